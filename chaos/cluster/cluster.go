@@ -1,0 +1,38 @@
+// Package cluster defines the clusters that chaos runs test, and their faults. The packages below it implement them: in this
+// process, as processes, as containers, and for an existing deployment.
+package cluster
+
+import (
+	"context"
+	"io"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+)
+
+// Cluster is a number of running Nacos servers. Its methods are safe for concurrent use.
+type Cluster interface {
+	// Nodes returns the servers as they were detected at the start. Their addresses never change, and faults of the network do
+	// not affect the connections between them and this program.
+	Nodes() []*fixtures.Target
+	// CanInject returns an error that tells the user why the cluster cannot have the fault, or nil.
+	CanInject(f Fault) error
+	// Inject starts a fault and returns when it is in place. If it fails, nothing is left to undo. Faults can overlap, but a node
+	// has only one at a time that is not of the network.
+	Inject(ctx context.Context, f Fault) (Undo, error)
+	// Close undoes the remaining faults, and removes all that was made for the cluster.
+	Close() error
+}
+
+// Undo ends a fault. It starts the nodes that the fault has ended, but need not wait until they answer.
+type Undo func(ctx context.Context) (Effect, error)
+
+// Effect is what a cluster has measured of a fault: "214 packets were dropped". It is empty if nothing was measured; then only
+// the clients can show that the fault had an effect.
+type Effect string
+
+// Capturer is a cluster that keeps the packets between its nodes.
+type Capturer interface {
+	// WriteCapture writes the packets of a period in the pcap format.
+	WriteCapture(w io.Writer, from, to time.Time) error
+}
