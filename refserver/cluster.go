@@ -167,6 +167,20 @@ func (c *Cluster) Stop(i int) error { return c.nodes[i].halt() }
 // servers send nothing more when they end.
 func (c *Cluster) Kill(i int) error { return c.nodes[i].halt() }
 
+// Erase removes the data of a stopped server, as if its disk had been replaced. After Start it gets the data from the others.
+func (c *Cluster) Erase(i int) error {
+	s := c.nodes[i]
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if !s.halted {
+		return fmt.Errorf("refserver: erase: expected server %d to be stopped: call Stop or Kill first", i)
+	}
+	if err := s.eraseData(); err != nil {
+		return fmt.Errorf("refserver: erase: %w", err)
+	}
+	return nil
+}
+
 // Remove stops a server and removes it from the list of members, until Start. The others notice with their next reports.
 func (c *Cluster) Remove(i int) error {
 	err := c.nodes[i].halt()

@@ -45,6 +45,15 @@ func (s *Server) closeData() error {
 	return problems
 }
 
+// eraseData removes the durable data of a member that is halted.
+func (s *Server) eraseData() error {
+	s.disk = nil
+	if s.options.data == "" {
+		return nil
+	}
+	return raftlog.Erase(s.options.data)
+}
+
 // rejoinTimeout is how long a server that starts again waits until it has caught up. Without a majority it cannot.
 const rejoinTimeout = 3 * time.Second
 
@@ -57,14 +66,15 @@ func (s *Server) joinCluster(ctx context.Context, st *state) (err error) {
 	if err != nil {
 		return &DataError{err}
 	}
-	if err := st.replica.Attach(st.registry, st.configs, st.accounts); err != nil {
+	if err := st.replica.Attach(s.withDefects(st.registry), s.withDefects(st.configs), s.withDefects(st.accounts)); err != nil {
 		return &DataError{err}
 	}
 	st.configs.ShareNumbers(crc32.ChecksumIEEE([]byte(s.peers.Self())))
-	naming, configs := raftlog.Limits{Write: s.b.Raft.NamingTimeout}, raftlog.Limits{Write: s.b.Raft.ConfigTimeout, Waits: true}
-	st.registry.SetLog(clusterLog{st.replica.Log(naming), s.b.Raft})
-	st.configs.SetLog(clusterLog{st.replica.Log(configs), s.b.Raft})
-	st.accounts.SetLog(clusterLog{st.replica.Log(configs), s.b.Raft})
+	naming := raftlog.Limits{Write: s.b.Raft.NamingTimeout}
+	configs := raftlog.Limits{Write: s.b.Raft.ConfigTimeout, Waits: s.b.Cluster.NeedsMajority}
+	for domain, limits := range map[durable.Domain]raftlog.Limits{st.registry: naming, st.configs: configs, st.accounts: configs} {
+		domain.SetLog(s.logWithDefects(clusterLog{st.replica.Log(limits), s.b.Raft}, domain))
+	}
 	if s.process != nil {
 		ctx, cancel := context.WithTimeout(ctx, rejoinTimeout)
 		defer cancel()

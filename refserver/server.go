@@ -210,6 +210,9 @@ func (s *Server) halt() error {
 	s.halted = true
 	s.beats.pause()
 	s.process.end()
+	if !s.b.Cluster.KeepsLog {
+		return errors.Join(s.closeFiles(), s.eraseData())
+	}
 	return s.closeFiles()
 }
 

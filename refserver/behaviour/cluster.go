@@ -2,7 +2,7 @@ package behaviour
 
 import "time"
 
-// Cluster decides how the members of a cluster watch each other and share ephemeral instances. A single server ignores it. C/
+// Cluster decides how the members of a cluster watch each other and share their data. A single server ignores it. C/
 // stands for core/src/main/java/com/alibaba/nacos/core/.
 type Cluster struct {
 	// Instances are shared service by service, and a service belongs to one member. Otherwise they are shared client by client.
@@ -58,6 +58,40 @@ type Cluster struct {
 	// A new member is UP before its first report. Otherwise it is DOWN.
 	// Source: nacos 1.4.8 C/cluster/ServerMemberManager.java:309-318; 2.5.1 C/cluster/ServerMemberManager.java:392-399.
 	StartsUp bool
+
+	// Members compare their copies with the responsible member and repair them. Otherwise copies are renewed as they are.
+	// Source: nacos 2.5.1 C/distributed/distro/task/verify/DistroVerifyTimedTask.java:67.
+	Verifies bool
+	// A message that has not reached a member is sent again. Source: as SyncDelay.
+	RetriesSync bool
+	// A starting member gets all instances from another one. Source: measured 3.0.3.
+	LoadsSnapshot bool
+	// The removal of an instance reaches the other members. Source: measured 1.4.8, 2.5.1, 3.0.3.
+	SyncsRemovals bool
+	// Copies have the weight and metadata of their instances. Source: measured 2.5.1.
+	SyncsAttributes bool
+	// The copy of a client ends when no member has renewed it for as long as clients may be silent.
+	// Source: nacos 2.5.1 N/core/v2/client/manager/impl/ConnectionBasedClientManager.java:133-142; measured 2.5.1.
+	CopiesExpire bool
+	// Members are sorted before the responsible one is chosen. Otherwise each puts itself first, and they disagree.
+	// Source: nacos 2.5.1 N/core/DistroMapper.java:78-138.
+	SortsOwners bool
+	// The others take over the instances of a member that is DOWN. Source: as SortsOwners.
+	TakesOver bool
+	// Changes of ephemeral instances that come from other members are pushed to subscribers. Source: measured 2.5.1.
+	PushesRemoteChanges bool
+	// Listeners are told of configurations that were written at other members. Source: measured 2.5.1.
+	NotifiesRemoteChanges bool
+	// A durable write fails without a majority. Otherwise the member acknowledges it and applies it to its own memory only.
+	// Source: measured 1.4.8, 2.5.1.
+	NeedsMajority bool
+	// A member keeps its log when it stops. Otherwise durable writes are lost when a majority restarts. Source: measured 2.5.1.
+	KeepsLog bool
+	// A member applies the durable writes that it missed while it was cut off or down. Source: measured 1.4.8, 2.5.1.
+	AppliesMissedWrites bool
+	// Compare-and-set of a configuration sees the writes of all members. Otherwise only those that have reached this one.
+	// Source: measured 2.5.1.
+	SharedCAS bool
 }
 
 // Faster returns the decisions with all times of members among themselves n times shorter.
@@ -81,6 +115,9 @@ func cluster25() Cluster {
 		ReadTimeoutText:    "java.net.SocketTimeoutException: Read timed out",
 		ReportInitial:      5 * time.Second, ReportPeriod: 2 * time.Second, DownReportPeriod: 5 * time.Second, ReportTimeout: 3 * time.Second,
 		MaxFailures: 3, StartsUp: true,
+		Verifies: true, RetriesSync: true, LoadsSnapshot: true, SyncsRemovals: true, SyncsAttributes: true, CopiesExpire: true,
+		SortsOwners: true, TakesOver: true, PushesRemoteChanges: true, NotifiesRemoteChanges: true,
+		NeedsMajority: true, KeepsLog: true, AppliesMissedWrites: true, SharedCAS: true,
 	}
 }
 

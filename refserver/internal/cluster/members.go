@@ -160,11 +160,15 @@ func (m *Members) refresh() []string {
 func (m *Members) distribute() {
 	m.owners = append(m.owners[:0:0], m.peers.Self())
 	for address, o := range m.others {
-		if o.State != Down {
+		if o.State != Down || !m.b.TakesOver {
 			m.owners = append(m.owners, address)
 		}
 	}
-	slices.Sort(m.owners)
+	if m.b.SortsOwners {
+		slices.Sort(m.owners)
+	} else {
+		slices.Sort(m.owners[1:])
+	}
 }
 
 // reportNext reports to one member after the other.

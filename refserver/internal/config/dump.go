@@ -93,6 +93,13 @@ func (c *Store) DumpWaiting() {
 	c.dumpAndNotify(func() []event { return c.dumpEach(c.dumps.waiting) })
 }
 
+// DumpSilently serves the writes since the last tick and notifies nobody.
+func (c *Store) DumpSilently() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.dumpEach(c.dumps.waiting)
+}
+
 // Dump serves everything that is stored and notifies listeners.
 func (c *Store) Dump() { c.dumpAndNotify(c.dumpAll) }
 

@@ -146,9 +146,15 @@ func (n *Node) send(to string, due time.Time) {
 	switch {
 	case closed || !known:
 	case !up && n.b.SyncNeedsUp:
-		n.schedule(to, n.b.SyncRetryDelay, ids...)
+		n.retry(to, ids)
 	default:
 		n.sendNow(to, ids)
+	}
+}
+
+func (n *Node) retry(to string, ids []string) {
+	if n.b.RetriesSync {
+		n.schedule(to, n.b.SyncRetryDelay, ids...)
 	}
 }
 
@@ -159,7 +165,7 @@ func (n *Node) sendNow(to string, ids []string) {
 	}
 	n.peers.Call(to, message, n.b.ReportTimeout, func(_ any, err error) {
 		if err != nil {
-			n.schedule(to, n.b.SyncRetryDelay, ids...)
+			n.retry(to, ids)
 		}
 	})
 }
@@ -212,7 +218,7 @@ func (n *Node) Receive(from string, message any) (any, error) {
 // responsible for one of them, and drop services that the other one no longer has.
 // Source: nacos 1.4.8 naming/src/main/java/com/alibaba/nacos/naming/consistency/ephemeral/distro/DistroConsistencyServiceImpl.java:171-234.
 func (n *Node) compare(from string, revisions map[string]uint64) []string {
-	if n.b.SharesServices {
+	if n.b.SharesServices && n.b.Verifies {
 		for id := range revisions {
 			if n.Owns(naming.OwnerTag(id)) {
 				return nil
@@ -228,7 +234,15 @@ func (n *Node) compare(from string, revisions map[string]uint64) []string {
 
 // Load gets all instances from one of the other members, and calls done after the last one was asked. Without any answer it tries
 // again later.
-func (n *Node) Load(done func()) { n.loadFrom(n.members.Others(false), done) }
+func (n *Node) Load(done func()) {
+	others := n.members.Others(false)
+	if len(others) == 0 || !n.b.LoadsSnapshot {
+		n.HasLoaded()
+		done()
+		return
+	}
+	n.loadFrom(others, done)
+}
 
 func (n *Node) loadFrom(members []string, done func()) {
 	if len(members) == 0 {

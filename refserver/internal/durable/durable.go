@@ -15,6 +15,8 @@ type Entry struct {
 	Changes []Change
 	// Locks are the keys that the checks of the write have locked in a SharedLog. They are not stored.
 	Locks []Lock
+	// Remote is set if another server has written the entry to a SharedLog.
+	Remote bool
 }
 
 // Log stores the entries of one domain.

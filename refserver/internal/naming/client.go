@@ -191,7 +191,7 @@ func (r *Registry) dropSilentClients() {
 	defer r.mu.Unlock()
 	now := r.clock.Now()
 	for _, c := range r.clients {
-		if c.kind != Ephemeral && !c.copied {
+		if c.kind != Ephemeral && !c.copied || !r.b.Cluster.CopiesExpire && !r.ownsClient(c) {
 			continue
 		}
 		silent := now.Sub(c.updated)

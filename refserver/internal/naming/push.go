@@ -28,7 +28,7 @@ func (r *Registry) changed(s *service, pushes bool) {
 	s.assumed = false
 	r.announce(s)
 	r.invalidateView(s)
-	if pushes {
+	if pushes && (!r.accepting || r.b.Cluster.PushesRemoteChanges) {
 		r.schedule(s, r.b.Push.Delay, allSubscribers)
 	} else {
 		r.schedule(s, r.b.Push.Delay, noSubscribers)

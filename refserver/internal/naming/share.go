@@ -185,7 +185,7 @@ func (r *Registry) Renew(revisions map[string]uint64) (differ []string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for id, revision := range revisions {
-		if r.revision(id) != revision {
+		if r.b.Cluster.Verifies && r.revision(id) != revision {
 			differ = append(differ, id)
 			continue
 		}
@@ -269,7 +269,7 @@ func (r *Registry) Accept(s Share) {
 	for _, e := range old {
 		listed := func(p Publication) bool { return p.Client == e.client.id }
 		if e.client.kind == Ephemeral && !slices.ContainsFunc(s.Publications, listed) {
-			r.withdraw(e.client, e.publication, r.b.Push.OnDeregistration)
+			r.acceptRemoval(e.client, e.publication)
 		}
 	}
 }
@@ -288,12 +288,18 @@ func (r *Registry) acceptClient(s Share) {
 	}
 	for _, p := range slices.Clone(c.publications) {
 		if !slices.ContainsFunc(s.Publications, func(n Publication) bool { return n.Service == p.service.key }) {
-			r.withdraw(c, p, r.b.Push.OnDeregistration)
+			r.acceptRemoval(c, p)
 		}
 	}
 	c.updated = r.clock.Now()
 	if len(c.publications)+len(c.subscriptions) == 0 {
 		r.disconnect(c)
+	}
+}
+
+func (r *Registry) acceptRemoval(c *client, p *publication) {
+	if r.b.Cluster.SyncsRemovals {
+		r.withdraw(c, p, r.b.Push.OnDeregistration)
 	}
 }
 
@@ -304,6 +310,9 @@ func (r *Registry) acceptPublication(c *client, p Publication) {
 	next := &publication{service: s, batch: p.Batch, instances: make([]published, len(p.Instances))}
 	changed := old == nil || len(old.instances) != len(next.instances)
 	for i, in := range p.Instances {
+		if !r.b.Cluster.SyncsAttributes {
+			in.Weight, in.Metadata = 1, nil
+		}
 		next.instances[i] = published{record: newRecord(in), beat: r.uptime()}
 		next.instances[i].ephemeral = r.b.View.KindOfInstance
 		if !changed && old.instances[i].equal(next.instances[i].record) {

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"sync"
 	"time"
 
 	"github.com/fxamacker/cbor/v2"
@@ -15,10 +16,17 @@ import (
 	"github.com/hashicorp/raft"
 	bolt "go.etcd.io/bbolt"
 	bolterrors "go.etcd.io/bbolt/errors"
+
+	"github.com/nacos-tck/nacos-tck/refserver/internal/store"
 )
 
 // File is the name of the log in the data directory of a member. Snapshots are in a folder beside it.
 const File = "raft.db"
+
+const (
+	progressFile   = "raft.applied"
+	snapshotFolder = "snapshots" // Raft chooses this name
+)
 
 // format is the version of the directory. Later ones are rejected.
 const format = "1"
@@ -62,7 +70,39 @@ func OpenDirectory(dir, model string, log *slog.Logger) (*Disk, error) {
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("open the snapshots: %w", err), db.Close())
 	}
-	return &Disk{logs: fileLog{db}, stable: fileStable{db}, snapshots: snapshots, close: db.Close}, nil
+	applied, err := os.OpenFile(filepath.Join(dir, progressFile), os.O_RDWR|os.O_CREATE, 0o600)
+	if err != nil {
+		return nil, errors.Join(err, db.Close())
+	}
+	return &Disk{
+		logs: fileLog{db}, stable: fileStable{db}, snapshots: snapshots, applied: fileProgress{applied},
+		close: sync.OnceValue(func() error { return errors.Join(applied.Close(), db.Close()) }),
+	}, nil
+}
+
+// Erase removes the data of a member from a directory that is not open, and nothing else.
+func Erase(dir string) (problems error) {
+	for _, name := range []string{progressFile, store.File, snapshotFolder, File} {
+		problems = errors.Join(problems, os.RemoveAll(filepath.Join(dir, name)))
+	}
+	return problems
+}
+
+// fileProgress implements progress. It is not synced, and errors are ignored: the leader tells the member what it has forgotten.
+type fileProgress struct{ file *os.File }
+
+// Store writes the index and its complement, by which Load recognizes damage.
+func (f fileProgress) Store(index uint64) {
+	_, _ = f.file.WriteAt(binary.BigEndian.AppendUint64(keyOf(index), ^index), 0)
+}
+
+func (f fileProgress) Load() uint64 {
+	var data [16]byte
+	_, err := f.file.ReadAt(data[:], 0)
+	if index := binary.BigEndian.Uint64(data[:]); err == nil && index == ^binary.BigEndian.Uint64(data[8:]) {
+		return index
+	}
+	return 0
 }
 
 // checkAbout initializes a new file, and rejects one that this version or line cannot use.

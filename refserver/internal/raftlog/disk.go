@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"sync"
+	"sync/atomic"
 
 	"github.com/hashicorp/raft"
 )
@@ -14,7 +15,14 @@ type Disk struct {
 	logs      raft.LogStore
 	stable    raft.StableStore
 	snapshots raft.SnapshotStore
+	applied   progress
 	close     func() error
+}
+
+// progress keeps the index of the last applied entry. It may be too low, but never too high.
+type progress interface {
+	Load() uint64
+	Store(index uint64)
 }
 
 // Close closes the files. A disk in memory can be used further.
@@ -34,7 +42,7 @@ func (d *Disk) SetImported() error { return d.stable.Set(keyImported, []byte{1})
 // NewMemory returns a disk in memory.
 func NewMemory() *Disk {
 	memory := raft.NewInmemStore()
-	return &Disk{logs: memory, stable: memory, snapshots: &memorySnapshots{}, close: func() error { return nil }}
+	return &Disk{logs: memory, stable: memory, snapshots: &memorySnapshots{}, applied: new(atomic.Uint64), close: func() error { return nil }}
 }
 
 // memorySnapshots keeps the latest complete snapshot in memory.

@@ -60,6 +60,8 @@ type machine struct {
 	state   *store.State
 	applied position
 	domains []durable.Domain
+	// progress gets each applied index, once the log was replayed.
+	progress progress
 	// pending are the writes of this member that have no outcome yet.
 	pending map[uint64]chan error
 	waiting []waiter
@@ -73,6 +75,26 @@ type waiter struct {
 
 func newMachine(self string, log *slog.Logger) *machine {
 	return &machine{self: self, log: log, state: &store.State{}, pending: map[uint64]chan error{}}
+}
+
+// replay applies the entries after the snapshot that were applied before the member stopped. Raft would wait until a leader
+// says that they are committed, and the member would serve a state from long ago meanwhile.
+func (m *machine) replay(d *Disk) error {
+	for index, last := m.last().Index+1, d.applied.Load(); index <= last; index++ {
+		var l raft.Log
+		switch err := d.logs.GetLog(index, &l); {
+		case errors.Is(err, raft.ErrLogNotFound): // a snapshot has replaced it
+		case err != nil:
+			return fmt.Errorf("read entry %d of the log: %w", index, err)
+		case l.Type == raft.LogCommand:
+			m.Apply(&l)
+		}
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.progress = d.applied
+	m.progress.Store(m.applied.Index)
+	return nil
 }
 
 // attach restores the state in empty domains, which then get all further changes.
@@ -124,6 +146,9 @@ func (m *machine) last() position {
 func (m *machine) Apply(l *raft.Log) any {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	if l.Index <= m.applied.Index {
+		return m.applied // it was replayed at the start
+	}
 	var e entry
 	err := decoding.Unmarshal(l.Data, &e)
 	switch {
@@ -155,13 +180,16 @@ func (m *machine) apply(e entry) error {
 		return err
 	}
 	for _, d := range m.domains {
-		d.Apply(durable.Entry{Time: time.Unix(0, e.Time), Changes: changes})
+		d.Apply(durable.Entry{Time: time.Unix(0, e.Time), Changes: changes, Remote: e.From != m.self})
 	}
 	return nil
 }
 
 func (m *machine) moveTo(to position) {
 	m.applied = to
+	if m.progress != nil {
+		m.progress.Store(to.Index)
+	}
 	m.wake()
 }
 
@@ -199,6 +227,9 @@ func (m *machine) Restore(from io.ReadCloser) error {
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	if at.Index < m.applied.Index {
+		return nil // the replayed log has more
+	}
 	changes, err := m.state.ChangesTo(next)
 	if err != nil {
 		return err

@@ -113,6 +113,9 @@ func (n *Node) open(c Config) error {
 		return fmt.Errorf("start Raft: %w", err)
 	}
 	leaders := n.observeLeader()
+	if err := n.machine.replay(c.Disk); err != nil {
+		return err
+	}
 	n.running.Go(func() { n.lead(elected, leaders) })
 	n.running.Go(func() { n.serveSessions(sessions) })
 	n.running.Go(n.electFirst)

@@ -1,0 +1,70 @@
+package refserver
+
+import (
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/refserver/internal/config"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/durable"
+)
+
+// The defects of mutants stand between the domains and Raft, which knows nothing of them. No release line has one.
+
+// withDefects returns the domain to which the log of the cluster is applied.
+func (s *Server) withDefects(d durable.Domain) durable.Domain {
+	if configs, ok := d.(*config.Store); ok && !s.b.Cluster.NotifiesRemoteChanges {
+		d = silentConfigs{configs}
+	}
+	if !s.b.Cluster.AppliesMissedWrites {
+		d = recentOnly{d, s.clock.Now}
+	}
+	return d
+}
+
+// logWithDefects returns the log to which a domain writes.
+func (s *Server) logWithDefects(log durable.SharedLog, d durable.Domain) durable.Log {
+	if !s.b.Cluster.NeedsMajority {
+		log = localFallback{log, d}
+	}
+	if _, ok := d.(*config.Store); ok && !s.b.Cluster.SharedCAS {
+		return struct{ durable.Log }{log} // without the locks of the cluster
+	}
+	return log
+}
+
+// silentConfigs tells no listener of the writes of other members.
+type silentConfigs struct{ *config.Store }
+
+func (c silentConfigs) Apply(e durable.Entry) {
+	c.Store.Apply(e)
+	if e.Remote {
+		c.DumpSilently()
+	}
+}
+
+// missedAfter is the age from which a write counts as missed.
+const missedAfter = 2 * time.Second
+
+// recentOnly ignores missed writes.
+type recentOnly struct {
+	durable.Domain
+	now func() time.Time
+}
+
+func (d recentOnly) Apply(e durable.Entry) {
+	if !e.Remote || d.now().Sub(e.Time) < missedAfter {
+		d.Domain.Apply(e)
+	}
+}
+
+// localFallback applies the writes that the cluster refuses to its own domain.
+type localFallback struct {
+	durable.SharedLog
+	domain durable.Domain
+}
+
+func (l localFallback) Propose(e durable.Entry) error {
+	if l.SharedLog.Propose(e) != nil {
+		l.domain.Apply(e)
+	}
+	return nil
+}
