@@ -1,0 +1,115 @@
+package process
+
+import (
+	"bufio"
+	"bytes"
+	"net/netip"
+	"os"
+	"os/exec"
+	"slices"
+	"syscall"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	"github.com/prometheus/procfs"
+
+	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+	"github.com/nacos-tck/nacos-tck/chaos/journal"
+)
+
+// allowsNamespaces asks another program, so that a defect of this package cannot pass for a limit of the machine.
+func allowsNamespaces() bool {
+	return exec.Command("unshare", "-Urnpf", "--mount-proc", "true").Run() == nil
+}
+
+func TestFaultsThatNeedNamespaces(t *testing.T) {
+	g, began, reason := setUp(t), time.Now(), ""
+	c := startCluster(t, g, Options{Command: nodeCommand("old", "{host}"), Nodes: 3, Notify: func(m string) { reason = m }})
+	push, err := c.Nodes()[0].ListenPacket(netip.MustParseAddrPort("127.0.0.1:0"))
+	g.Expect(err).To(Succeed())
+	defer push.Close()
+	push.SetDeadline(time.Now().Add(time.Minute))
+	g.Eventually(c.ask(0, "/udp", push.LocalAddr().String())).Should(Equal(noError))
+	size, _, err := push.ReadFrom(make([]byte, 10))
+	g.Expect(size, err).To(Equal(len("hello")))
+	if reason != "" {
+		g.Expect(allowsNamespaces()).To(BeFalse(), reason)
+		g.Expect(c.CanInject(cluster.Fault{Kind: cluster.Partition, Nodes: []int{0}})).To(MatchError(ContainSubstring("user namespaces")))
+		return
+	}
+
+	connects := func(from, to int) AsyncAssertion { return g.Eventually(c.ask(from, "/tcp", c.Nodes()[to].HTTP)) }
+	g.Expect(c.during(cluster.Fault{Kind: cluster.Partition, Port: cluster.RaftPort}, func() { connects(0, 1).Should(Equal(noError)) })).To(BeEmpty())
+	for _, f := range []cluster.Fault{
+		{Kind: cluster.Partition}, {Kind: cluster.Loss, Share: 1, Port: cluster.HTTPPort}, {Kind: cluster.Delay, By: time.Second}, {Kind: cluster.Throttle, Rate: 50},
+	} {
+		g.Expect(c.during(f, func() {
+			connects(0, 1).Should(HavePrefix("dial tcp " + c.Nodes()[1].HTTP))
+			connects(1, 2).Should(Equal(noError))
+		})).To(ContainSubstring("packets were"))
+		connects(0, 1).Should(Equal(noError))
+	}
+	var capture bytes.Buffer
+	g.Expect(c.Cluster.(cluster.Capturer).WriteCapture(&capture, began, time.Now())).To(Succeed())
+	g.Expect(capture.String()).To(And(ContainSubstring("hello"), Not(ContainSubstring("GET /nacos"))))
+
+	g.Expect(c.during(cluster.Fault{Kind: cluster.FullDisk}, func() {
+		g.Eventually(c.ask(0, "/write", "a")).Should(HaveSuffix("no space left on device"))
+		g.Eventually(c.ask(1, "/write", "a")).Should(Equal(noError))
+	})).To(ContainSubstring("no space"))
+	g.Eventually(c.ask(0, "/write", "a")).Should(Equal(noError))
+}
+
+// Namespaces without a name, and their devices and mounts, exist only as long as their processes.
+func TestKilledToolLeavesNothing(t *testing.T) {
+	type machine struct{ name, wrapper, networkFaults string }
+	machines := []machine{{"this machine", `exec "$@"`, ""}}
+	if allowsNamespaces() {
+		machines = append(machines,
+			machine{"without root", `exec unshare --map-user=1000 --map-group=1000 "$@"`, noError},
+			// A user without a mapping cannot make namespaces.
+			machine{"without namespaces", `exec unshare --user "$@"`, "root or user namespaces"})
+	}
+	for _, m := range machines {
+		t.Run(m.name, func(t *testing.T) {
+			g := setUp(t)
+			self, _ := os.Executable()
+			tool := exec.Command("sh", "-c", m.wrapper, "sh", self, "tool", `(trap '' TERM HUP; setsid sleep 600 &); `+nodeCommand("old", "{host}"))
+			tool.Stderr, tool.SysProcAttr = os.Stderr, &syscall.SysProcAttr{Setpgid: true}
+			input, _ := tool.StdinPipe()
+			defer input.Close()
+			output, _ := tool.StdoutPipe()
+			g.Expect(tool.Start()).To(Succeed())
+			g.Expect(bufio.NewReader(output).ReadString('\n')).To(ContainSubstring(m.networkFaults))
+			g.Eventually(func() []procfs.ProcStat { return descendants(tool.Process.Pid) }).Should(ContainElements(HaveField("Comm", "sleep"), HaveField("State", "T")))
+			started := descendants(tool.Process.Pid)
+			g.Expect(os.ReadFile("/proc/self/mounts")).NotTo(ContainSubstring(os.TempDir()))
+			g.Expect(journal.Recover(t.Context())).To(Equal(journal.Report{Running: 1}))
+
+			g.Expect(syscall.Kill(-tool.Process.Pid, syscall.SIGKILL)).To(Succeed())
+			tool.Wait()
+			g.Eventually(func() []procfs.ProcStat { return slices.DeleteFunc(slices.Clone(started), hasEnded) }).Should(BeEmpty())
+			g.Expect(journal.Recover(t.Context())).To(HaveField("Done", ConsistOf(HavePrefix("remove the directory"))))
+		})
+	}
+}
+
+func descendants(parent int) (all []procfs.ProcStat) {
+	processes, _ := procfs.AllProcs()
+	for _, p := range processes {
+		if stat, err := p.Stat(); err == nil && stat.PPID == parent {
+			all = append(append(all, stat), descendants(p.PID)...)
+		}
+	}
+	return all
+}
+
+func hasEnded(before procfs.ProcStat) bool {
+	p, err := procfs.NewProc(before.PID)
+	if err != nil {
+		return true
+	}
+	now, err := p.Stat()
+	return err != nil || now.Starttime != before.Starttime || now.State == "Z"
+}

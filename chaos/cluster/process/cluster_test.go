@@ -1,0 +1,107 @@
+//go:build unix
+
+package process
+
+import (
+	"context"
+	"net/http"
+	"net/url"
+	"os"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+	"github.com/nacos-tck/nacos-tck/wire"
+)
+
+// setUp gives a test its own directories, and expects that it leaves no temporary files.
+func setUp(t *testing.T) *WithT {
+	g := NewWithT(t)
+	g.SetDefaultEventuallyTimeout(time.Minute)
+	for _, name := range []string{"HOME", "XDG_CACHE_HOME", "TMPDIR"} {
+		t.Setenv(name, t.TempDir())
+	}
+	t.Cleanup(func() { g.Expect(os.ReadDir(os.TempDir())).To(BeEmpty()) })
+	return g
+}
+
+type testCluster struct {
+	cluster.Cluster
+	g *WithT
+}
+
+func startCluster(t *testing.T, g *WithT, o Options) testCluster {
+	c, err := Start(t.Context(), o)
+	g.Expect(err).To(Succeed())
+	t.Cleanup(func() { g.Expect(c.Close()).To(Succeed()) })
+	return testCluster{c, g}
+}
+
+// ask returns a function that calls a route of runNode, and returns the answer or the error.
+func (c testCluster) ask(node int, path, argument string) func() string {
+	return func() string {
+		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
+		defer cancel()
+		client := wire.NewHTTPClient(c.Nodes()[node].HTTPOptions())
+		defer client.Close()
+		x := client.Do(ctx, wire.HTTPRequest{Method: http.MethodGet, Path: path, Query: url.Values{"a": {argument}}})
+		return x.Body + x.Err
+	}
+}
+
+// noError is the answer of a node that did what it was asked.
+const noError = "<nil>"
+
+// during runs check while node 0 has the fault.
+func (c testCluster) during(f cluster.Fault, check func()) (string, error) {
+	f.Nodes = []int{0}
+	undo, err := c.Inject(context.Background(), f)
+	c.g.Expect(err).To(Succeed())
+	check()
+	effect, err := undo(context.Background())
+	return string(effect), err
+}
+
+func TestFaultsOfNodes(t *testing.T) {
+	g, logs := setUp(t), t.TempDir()
+	c := startCluster(t, g, Options{Command: nodeCommand("old", "127.0.0.1"), Upgrade: nodeCommand("new", "127.0.0.1") + " &", Nodes: 2, LogDir: logs})
+	g.Eventually(c.ask(0, "/write", "a")).Should(Equal(noError))
+	for _, step := range []struct {
+		kind                  cluster.Kind
+		effect, version, data string
+	}{
+		{cluster.Kill, "was killed", "old", "written"},
+		{cluster.Stop, "shut down", "old", "written"},
+		{cluster.Upgrade, "shut down", "new", "written"},
+		{cluster.Pause, "was paused", "new", "written"},
+		{cluster.Erase, "was killed and lost its data", "new", ""},
+	} {
+		g.Expect(c.during(cluster.Fault{Kind: step.kind}, func() {
+			g.Eventually(c.ask(0, "/version", "")).ShouldNot(BeElementOf("old", "new"))
+			g.Eventually(c.ask(1, "/version", "")).Should(Equal("old"))
+		})).To(BeEquivalentTo("node 0 " + step.effect))
+		g.Eventually(c.ask(0, "/version", "")).Should(Equal(step.version))
+		g.Eventually(c.ask(0, "/read", "a")).Should(Equal(step.data))
+	}
+	g.Expect(os.ReadFile(logs + "/node-0.log")).To(BeEquivalentTo("shutting down\nshutting down\n"))
+	g.Expect(c.CanInject(cluster.Fault{Kind: cluster.Delay, Nodes: []int{0}})).To(MatchError(ContainSubstring("need {host}")))
+}
+
+func TestNodeThatEndsAtTheStart(t *testing.T) {
+	setUp(t).Expect(Start(t.Context(), Options{Nodes: 2, Command: ": {port} {members}; sleep 600 & echo no java; exit {node}"})).Error().
+		To(MatchError("expected node 1 to run a server, it ended (exit status 1); its output ends with: no java"))
+}
+
+func TestWrongUsage(t *testing.T) {
+	for want, o := range map[string]Options{
+		"{port}":        {Command: ":", Nodes: 1},
+		"{members}":     {Command: ": {port}", Nodes: 2},
+		"--nodes":       {Command: ": {port}"},
+		"new version":   {Command: ": {port}", Upgrade: ":", Nodes: 1},
+		"both versions": {Command: ": {port}", Upgrade: ": {host} {port}", Nodes: 1},
+	} {
+		NewWithT(t).Expect(Start(t.Context(), o)).Error().To(MatchError(ContainSubstring(want)))
+	}
+}

@@ -1,0 +1,93 @@
+//go:build unix
+
+package process
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"syscall"
+
+	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+	"github.com/nacos-tck/nacos-tck/chaos/cluster/internal/faults"
+	"github.com/nacos-tck/nacos-tck/chaos/internal/shell"
+)
+
+func (c *processes) CanInject(f cluster.Fault) error {
+	switch err := faults.Check(f, len(c.nodes)); {
+	case err != nil:
+		return err
+	case f.Kind.OfNetwork():
+		return c.noNetwork
+	case (f.Kind == cluster.Erase || f.Kind == cluster.FullDisk) && !shell.Uses(c.options.Command, "{data}"):
+		return errors.New("the fault needs {data} in the command of --process, where the data directory belongs")
+	case f.Kind == cluster.FullDisk:
+		return c.noNamespaces
+	case f.Kind == cluster.ClockJump:
+		return c.noClock
+	case f.Kind == cluster.Upgrade && c.options.Upgrade == "":
+		return errors.New("the fault needs the command of the new version")
+	}
+	return nil
+}
+
+// Inject needs no journal: all faults end with the nodes, and those with this program.
+func (c *processes) Inject(ctx context.Context, f cluster.Fault) (cluster.Undo, error) {
+	switch err := c.CanInject(f); {
+	case err != nil:
+		return nil, err
+	case f.Kind.OfClients():
+		return nil, faults.ErrOfClients
+	case f.Kind.OfNetwork():
+		return c.network.inject(f), nil
+	}
+	return faults.OnEach(ctx, f.Nodes, func(i int) (cluster.Undo, error) {
+		wasRunning := c.nodes[i].Ended(ctx) == ""
+		happened, undo, err := c.injectInto(ctx, c.nodes[i], f)
+		if undo == nil {
+			return nil, err
+		}
+		return func(context.Context) (cluster.Effect, error) {
+			if !wasRunning || happened == "" {
+				return "", undo()
+			}
+			return faults.Effectf("node %d %s", i, happened), undo()
+		}, err
+	})
+}
+
+// injectInto returns what has happened to the node.
+func (c *processes) injectInto(ctx context.Context, n *node, f cluster.Fault) (happened string, undo func() error, err error) {
+	switch f.Kind {
+	case cluster.Kill:
+		happened, err = n.kill()
+		return happened, n.start, err
+	case cluster.Erase:
+		if happened, err = n.kill(); err == nil {
+			err = n.supervisor.Erase(n.data)
+		}
+		return happened + " and lost its data", n.start, err
+	case cluster.Upgrade:
+		n.upgraded.Store(true)
+		fallthrough
+	case cluster.Stop:
+		happened, err = n.stop(ctx)
+		return happened, n.start, err
+	case cluster.Pause:
+		return "was paused", func() error { return n.supervisor.Signal(syscall.SIGCONT) }, n.supervisor.Signal(syscall.SIGSTOP)
+	case cluster.FullDisk:
+		return "had no space left for a test write", n.freeDisk, n.supervisor.Fill(n.data)
+	case cluster.ClockJump:
+		happened, err = n.clock.jump(ctx, f.By, c.targets[n.index])
+		return happened, func() error { return n.clock.set(0) }, err
+	}
+	return "", nil, fmt.Errorf("unknown fault %q", f.Kind)
+}
+
+// freeDisk also starts a node that the full disk has ended.
+func (n *node) freeDisk() error {
+	if err := n.supervisor.Free(n.data); err != nil || n.job.Load().Status() == "" {
+		return err
+	}
+	return n.start()
+}
