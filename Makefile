@@ -26,14 +26,18 @@ help: ## Show what can be made
 build: ## Build bin/nacos-tck, one static binary
 	CGO_ENABLED=0 $(GO) build -trimpath -o bin/nacos-tck ./cmd/nacos-tck
 
+# Compiler, linters and tests spend much of their time collecting garbage, unless they may use more memory.
+test lint types: export GOGC ?= 400
+test lint types: export GOMEMLIMIT ?= 3GiB
+
+# The linters include vet, which would otherwise analyse every dependency once more for each step.
 .PHONY: test
 test: $(BIN)/.built ## Run all tests and checks; the last line counts them
 	@verify \
-		'unit, Ginkgo, fuzz seeds, $(DETECTOR)=$(GO) test -json $(RACE) -parallel 4 -timeout 15m $(OTHERS)' \
-		'mutants, stub servers, recordings of real servers=$(GO) test -json -timeout 15m $(VIRTUAL)' \
+		'unit, Ginkgo, fuzz seeds, $(DETECTOR)=$(GO) test -json -vet=off $(RACE) -parallel 4 -timeout 15m $(OTHERS)' \
+		'mutants, stub servers, recordings of real servers=$(GO) test -json -vet=off -timeout 15m $(VIRTUAL)' \
 		'tools=$(GO) -C tools test -json ./...' \
-		'vet=$(GO) vet ./...' \
-		'lint and format=make --no-print-directory lint' \
+		'vet, lint and format=make --no-print-directory lint' \
 		'generated files=make --no-print-directory check-generated'
 
 .PHONY: lint
@@ -97,16 +101,18 @@ fuzz: ## Run every fuzz target for FUZZTIME (30s) each
 # Packages whose tests compare generated files, and write them when NACOS_TCK_UPDATE is set.
 PAGES = $(sort $(dir $(shell grep -rl --include='*_test.go' 'nacos-tck/internal/golden"' .)))
 
+protogen = cd wire && protogen protoc-gen-go nacos_tck.proto $(1) && protogen protoc-gen-go-grpc services.proto $(1)
+
 .PHONY: generate
 generate: $(BIN)/.built ## Generate code from wire/*.proto and the pages under docs
-	cd wire && buf generate
+	$(call protogen,grpcpb)
 	NACOS_TCK_UPDATE=1 $(GO) test -count=1 $(PAGES)
 
 .PHONY: check-generated
 check-generated: $(BIN)/.built ## Show that the generated code is current
 	@fresh=$$(mktemp -d) && trap 'rm -rf "$$fresh"' EXIT && \
-		(cd wire && buf generate --output "$$fresh") && \
-		diff -r wire/grpcpb "$$fresh/grpcpb" || { echo "wire/grpcpb is not what wire/*.proto gives: run make generate"; exit 1; }
+		($(call protogen,"$$fresh")) && \
+		diff -r wire/grpcpb "$$fresh" || { echo "wire/grpcpb is not what wire/*.proto gives: run make generate"; exit 1; }
 
 .PHONY: release
 release: ## Build archives for Linux, macOS and Windows into dist, with checksums and software bills of materials (10 minutes)
@@ -126,8 +132,9 @@ clean: ## Remove what make built
 	rm -rf $(BIN) bin dist
 
 # Linters, code generators and verify, at the versions of tools/go.mod. Takes a few minutes at first, and after changes.
-$(BIN)/.built: tools/go.mod tools/go.sum $(wildcard tools/verify/*.go)
+$(BIN)/.built: tools/go.mod tools/go.sum $(wildcard tools/verify/*.go tools/protogen/*.go)
 	@echo "building development tools into .bin (a few minutes at first)"
 	@mkdir -p $(BIN)
-	@$(GO) build -C tools -buildvcs=false -o $(BIN)/ tool ./verify
+	@$(GO) build -C tools -buildvcs=false -gcflags=github.com/...=-dwarf=false -ldflags=-s -o $(BIN)/ ./verify ./protogen \
+		github.com/golangci/golangci-lint/v2/cmd/golangci-lint google.golang.org/protobuf/cmd/protoc-gen-go google.golang.org/grpc/cmd/protoc-gen-go-grpc
 	@touch $@
