@@ -8,10 +8,12 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/bench/operation"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
 	"github.com/nacos-tck/nacos-tck/bench/result"
@@ -31,6 +33,10 @@ type Options struct {
 	Seed    uint64
 	// Part is the part of the requests to send, all of them by default.
 	Part plan.Part
+	// Start is when the first request is due, so that all parts begin together. By default that is right after the preparation.
+	Start time.Time
+	// Meter measures the server. By default, only the processes of a server that the source started are measured.
+	Meter *meter.Meter
 	// Timeout is how long a request may take, by default DefaultTimeout.
 	Timeout time.Duration
 	// FindLimit first finds the highest rate that the server keeps up with, and tests with that.
@@ -47,7 +53,7 @@ const DefaultTimeout = 10 * time.Second
 // spareTime is enough for the preparation, and to find the highest rate.
 const spareTime = 3 * time.Minute
 
-// maxWaiting is the largest number of requests that wait for an answer, when the scenario has a rate.
+// maxWaiting is the largest number of requests that wait for an answer, unless the scenario has another one.
 const maxWaiting = 64
 
 // Files in the directory of a result.
@@ -61,7 +67,9 @@ const (
 func Run(ctx context.Context, o Options) (*result.Run, error) {
 	o.Timeout = cmp.Or(o.Timeout, DefaultTimeout)
 	left := o.leaveOut()
-	session, operations, err := open(ctx, &o, o.Scenario.Length)
+	o.Meter = cmp.Or(o.Meter, meterOf(o.Source))
+	idle := usageNow(ctx, o.Meter, o.Timeout)
+	session, operations, err := open(ctx, &o, max(0, time.Until(o.Start))+o.Scenario.Length)
 	if session != nil {
 		defer session.Close()
 	}
@@ -75,8 +83,15 @@ func Run(ctx context.Context, o Options) (*result.Run, error) {
 		}
 	}
 	t := newTest(o, operations)
+	if err := t.tryNullTarget(ctx); err != nil {
+		return nil, err
+	}
 	if err := t.createFiles(); err != nil {
 		return nil, err
+	}
+	select {
+	case <-time.After(time.Until(o.Start)):
+	case <-ctx.Done():
 	}
 	reopened, pushes := session.Reopened(), session.Pushes()
 	run, err := t.run(ctx)
@@ -84,6 +99,7 @@ func Run(ctx context.Context, o Options) (*result.Run, error) {
 		return nil, err
 	}
 	run.Steps, run.Reconnections, run.Pushes = steps, session.Reopened()-reopened, session.Pushes()-pushes
+	addMemoryPerConnection(run.Server, idle, session.Clients())
 	if len(left) > 0 {
 		run.Problems = append(run.Problems, "left out, because the server has no gRPC port: "+strings.Join(left, ", "))
 	}
@@ -91,6 +107,14 @@ func Run(ctx context.Context, o Options) (*result.Run, error) {
 		err = atomicfile.Write(filepath.Join(o.Out, ResultFile), 0o644, run.Write)
 	}
 	return run, err
+}
+
+// meterOf returns the meter for a server that the source started, nil if there is none.
+func meterOf(source fixtures.Source) *meter.Meter {
+	if p, started := source.(interface{ PID() int }); started && runtime.GOOS == "linux" {
+		return meter.ProcessGroup(p.PID())
+	}
+	return nil
 }
 
 // leaveOut removes the operations over gRPC when the server has no gRPC port and others are left, and returns their names.
@@ -124,9 +148,9 @@ func open(ctx context.Context, o *Options, length time.Duration) (*operation.Ses
 		names = append(names, op.Name())
 	}
 	session, operations, err := operation.Open(ctx, o.Source, names, operation.Population{
-		Services: o.Scenario.Services, Instances: o.Scenario.Instances, Connections: o.Scenario.Connections,
+		Services: max(1, o.Part.Share(o.Scenario.Services)), Instances: o.Scenario.Instances, Connections: o.Scenario.Connections,
 		MetadataLength: o.Scenario.MetadataLength, ConfigLength: cmp.Or(o.Scenario.ConfigLength, scenario.DefaultConfigLength),
-		Lifetime: 2*length + spareTime,
+		Subscriptions: o.Scenario.Subscriptions, API: o.Scenario.API, Lifetime: 2*length + spareTime,
 	}, max(o.workers(), maxWaiting), o.Timeout)
 	if err != nil {
 		err = &PreparationError{err}
@@ -134,7 +158,7 @@ func open(ctx context.Context, o *Options, length time.Duration) (*operation.Ses
 	return session, operations, err
 }
 
-func (o *Options) workers() int { return cmp.Or(o.Scenario.Workers, maxWaiting) }
+func (o *Options) workers() int { return cmp.Or(o.Scenario.Workers, o.Scenario.InFlight, maxWaiting) }
 
 func (t *test) createFiles() error {
 	if t.Out == "" {

@@ -52,6 +52,11 @@ func run(t *testing.T, line, content string, disturb func(s *refserver.Server, c
 	if err != nil {
 		t.Fatal(err)
 	}
+	return runScenario(t, line, s, disturb, options...)
+}
+
+func runScenario(t *testing.T, line string, s *scenario.Scenario, disturb func(*refserver.Server, func()), options ...refserver.Option) *result.Run {
+	t.Helper()
 	var r *result.Run
 	synctest.Test(t, func(t *testing.T) {
 		source, err := embedded.StartInMemory(embedded.Options{Line: line, Options: options})
@@ -169,5 +174,38 @@ func TestLongPolls(t *testing.T) {
 func TestReconnectStorm(t *testing.T) {
 	if r := run(t, "2.5", storms, nothing); r.Total.Failed > 0 || r.Total.OK == 0 || r.Reconnections < 20*r.Total.OK {
 		t.Errorf("expected storms with 20 new connections each, found %d, %+v", r.Reconnections, r.Total)
+	}
+}
+
+// TestBuiltInScenarios runs each one with a small population.
+func TestBuiltInScenarios(t *testing.T) {
+	for _, name := range scenario.Names() {
+		s, err := scenario.Load(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if s.Operations[0].Over == "sdk" { // it needs TCP: the tests of the command run it
+			continue
+		}
+		s.Rate, s.Workers, s.InFlight, s.Length = 10, 0, 0, time.Second
+		s.Services, s.Instances, s.Connections = 7, 2, 4
+		t.Run(name, func(t *testing.T) {
+			if r := runScenario(t, "2.5", s, nothing); r.Total.OK != 10 || r.Generator.Null.OK != 1 {
+				t.Errorf("expected 10 answers after one of the null target, found %+v %+v", r.Total, r.Generator.Null)
+			}
+		})
+	}
+}
+
+func TestHTTPVersions(t *testing.T) {
+	overHTTP, _, _ := strings.Cut(strings.Replace(mix, "20s", "6s", 1), "- {send: beat, over: grpc}")
+	for _, c := range []struct{ line, api, query string }{
+		{"2.5", "v2", "GET /nacos/v2/ns/instance/list"}, {"3.0", "v1", "GET /nacos/v1/ns/instance/list"}, {"3.0", "v3", "GET /nacos/v3/client/ns/instance/list"},
+	} {
+		queries := 0
+		r := run(t, c.line, overHTTP+"api: "+c.api, func(s *refserver.Server, _ func()) { queries = s.RequestCount(c.query) })
+		if r.Total.OK != 600 || queries < 150 {
+			t.Errorf("%+v: expected right answers over this API, found %d queries and %+v", c, queries, r.Total)
+		}
 	}
 }

@@ -3,7 +3,11 @@ package bench
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"maps"
+	"slices"
+	"sync"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/compare"
@@ -12,16 +16,23 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 )
 
-// Pair compares two servers. They get the same requests in turns, so that changes of the machine affect both. The length of the
-// scenario is that of all turns together. Source and Out of the options are not used.
+// Pair compares two servers. They get the same requests, so close in time that changes of the machine affect both: at a rate,
+// their requests alternate. Workers would take all processors, so they load one server after the other. Each turn gives one pair
+// of results; the length of the scenario is that of all turns together. Source, Meter and Out of the options are not used.
 func Pair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (compare.Pairs, error) {
 	o.Timeout = cmp.Or(o.Timeout, DefaultTimeout)
+	for _, o.Source = range []fixtures.Source{a, b} {
+		o.leaveOut()
+	}
 	s := *o.Scenario
-	s.Length /= time.Duration(2 * turns)
+	runTurn := interleaved
+	if s.Length /= time.Duration(turns); s.Workers > 0 {
+		runTurn, s.Length = oneAfterTheOther, s.Length/2
+	}
 	var sides [2]side
 	for i, source := range []fixtures.Source{a, b} {
 		sides[i].Options = o
-		sides[i].Source, sides[i].Out, sides[i].Scenario = source, "", &s
+		sides[i].Source, sides[i].Out, sides[i].Scenario, sides[i].Meter = source, "", &s, meterOf(source)
 		session, operations, err := open(ctx, &sides[i].Options, o.Scenario.Length)
 		if session != nil {
 			defer session.Close()
@@ -32,18 +43,9 @@ func Pair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (comp
 		sides[i].operations = operations
 	}
 	for turn := range turns {
-		for i := range sides {
-			if turn%2 == 1 {
-				i = 1 - i // each server is the first one equally often
-			}
-			run, err := newTest(sides[i].Options, sides[i].operations).run(ctx)
-			if err != nil {
-				return compare.Pairs{}, err
-			}
-			if run.Stop != nil {
-				return compare.Pairs{}, fmt.Errorf("%s: %s", run.Target.Name, run.Stop.Message)
-			}
-			sides[i].runs = append(sides[i].runs, run)
+		first := turn % 2 // each server equally often
+		if err := runTurn(ctx, &sides[first], &sides[1-first]); err != nil {
+			return compare.Pairs{}, err
 		}
 	}
 	return compare.InTurns(sides[0].runs, sides[1].runs), nil
@@ -53,4 +55,45 @@ type side struct {
 	Options
 	operations []operation.Operation
 	runs       []*result.Run
+}
+
+func oneAfterTheOther(ctx context.Context, first, second *side) error {
+	if err := first.runTurn(ctx, newTest(first.Options, first.operations)); err != nil {
+		return err
+	}
+	return second.runTurn(ctx, newTest(second.Options, second.operations))
+}
+
+// interleaved sends each request to the second server halfway between two requests to the first one.
+func interleaved(ctx context.Context, first, second *side) error {
+	sides := [2]*side{first, second}
+	tests := [2]*test{newTest(first.Options, first.operations), newTest(second.Options, second.operations)}
+	tests[0].start = time.Now().Add(time.Millisecond) // when both are ready
+	tests[1].start = tests[0].start.Add(time.Second / time.Duration(2*first.Scenario.Rate))
+	var errs [2]error
+	var both sync.WaitGroup
+	for i, s := range sides {
+		both.Go(func() {
+			if errs[i] = s.runTurn(ctx, tests[i]); errs[i] == nil {
+				s.runs[len(s.runs)-1].Generator.CPU = 0 // it is that for both servers
+			}
+		})
+	}
+	both.Wait()
+	return errors.Join(errs[:]...)
+}
+
+func (s *side) runTurn(ctx context.Context, t *test) error {
+	run, err := t.run(ctx)
+	switch {
+	case err != nil:
+		return err
+	case run.Stop != nil:
+		return fmt.Errorf("%s: %s", run.Target.Name, run.Stop.Message)
+	case run.Total.OK == 0 && run.Total.Failed > 0: // turns are too short to notice a silent server
+		return fmt.Errorf("%s: all requests of a turn failed: %s", run.Target.Name, slices.Min(slices.Collect(maps.Keys(run.Total.Errors))))
+	}
+	s.runs = append(s.runs, run)
+	s.Seed++ // other requests in the next turn
+	return nil
 }

@@ -1,6 +1,8 @@
 package bench
 
 import (
+	"cmp"
+	"errors"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/audit"
@@ -11,7 +13,7 @@ import (
 
 // result assembles the figures and judges them. cause is the reason for an early end, nil for none.
 func (t *test) result(stats load.Stats, cause error) *result.Run {
-	used := usageNow(t.server)
+	used := t.last
 	run := &result.Run{
 		Schema: result.Schema, Tool: t.Tool, Command: t.Command, Start: t.start, Environment: result.ThisEnvironment(), Stop: stopped(cause),
 		Scenario: result.Scenario{Name: t.Scenario.Name, Description: t.Scenario.Description, Published: t.Scenario.Published},
@@ -21,19 +23,31 @@ func (t *test) result(stats load.Stats, cause error) *result.Run {
 	}
 	run.Total, run.Operations = t.recorder.Totals()
 	requests := run.Total.OK + run.Total.Failed
-	generator, server, machine := used.generator-t.before.generator, used.server-t.before.server, used.machine-t.before.machine
+	generator, machine := used.generator-t.before.generator, used.machine-t.before.machine
 	length := used.at.Sub(t.before.at)
 	run.Generator = result.Generator{
 		CPU: record.PerRequest(generator, requests), CPUShare: share(generator, length),
-		OthersShare: max(0, share(machine-generator-server, length)), Lateness: record.LatencyOf(stats.Lateness),
-		Pause: float64(longestPause(t.start)) / float64(time.Millisecond), Waiting: t.waiting.mean(),
+		OthersShare: max(0, share(machine-generator, length)), Lateness: record.LatencyOf(stats.Lateness),
+		Waiting: t.waiting.mean(), Null: t.null,
+	}
+	if !t.inMemory() { // these are real times, and would be those of the server too
+		run.Generator.Pause, run.Generator.Scheduling = float64(longestPause(t.start))/float64(time.Millisecond), used.schedulingSince(t.before)
 	}
 	if requests > 0 {
 		run.Generator.Allocations = float64(used.allocations-t.before.allocations) / float64(requests)
 	}
-	if used.memory > 0 {
-		run.Server = &result.Server{CPU: record.PerRequest(server, requests), CPUShare: share(server, length), Memory: used.memory}
+	if server, known := used.serverSince(t.before); known {
+		run.Server = &result.Server{
+			Source: t.Meter.Source, Remote: t.Meter.Remote, CPU: record.PerRequest(server.CPU, requests), Memory: server.Memory,
+		}
+		if !t.Meter.Remote {
+			run.Server.CPUShare = share(server.CPU, length)
+			run.Generator.OthersShare = max(0, run.Generator.OthersShare-run.Server.CPUShare)
+		}
+	} else if t.Meter != nil {
+		run.Problems = append(run.Problems, "the cost of the server is not known: "+cmp.Or(used.err, t.before.err, errRestarted).Error())
 	}
+	run.Drift = audit.Drift(run.Seconds)
 	run.Verdict = audit.Judge(audit.Facts{
 		Total: run.Total, Generator: run.Generator, Server: run.Server, Planned: t.isPlanned(),
 		Busy: stats.Busy, Length: stats.Length, Seconds: run.Seconds,
@@ -44,11 +58,21 @@ func (t *test) result(stats load.Stats, cause error) *result.Run {
 	return run
 }
 
+var errRestarted = errors.New("its CPU time went back, as after a restart")
+
+// addMemoryPerConnection divides what the server has gained since it was idle. Few connections are lost in its other changes.
+func addMemoryPerConnection(s *result.Server, idle usage, connections int64) {
+	const enough = 500
+	if s != nil && idle.server != nil && connections >= enough {
+		s.Connections, s.MemoryPerConnection = connections, max(0, s.Memory-idle.server.Memory)/connections
+	}
+}
+
 func (t *test) describeLoad() result.Load {
 	s := t.Scenario
 	l := result.Load{
 		Seed: t.Seed, Duration: s.Length.Seconds(), Workers: t.workers(), Services: s.Services, Instances: s.Instances,
-		Connections: s.Connections, Part: result.Part(t.Part),
+		Connections: s.Connections, API: s.API, Part: result.Part(t.Part),
 	}
 	if t.isPlanned() {
 		l.Rate, l.RampTo = float64(s.Rate), float64(s.RampTo)

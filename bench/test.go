@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -21,10 +22,10 @@ type test struct {
 	Options
 	operations []operation.Operation
 	recorder   *record.Recorder
-	start      time.Time
-	server     []string // its processes
-	before     usage    // at the start
-	last       usage    // at the end of the last second
+	start      time.Time // by default when run is called
+	null       *result.Null
+	before     usage // at the start
+	last       usage // at the end of the last second
 	waiting    gauge
 }
 
@@ -33,11 +34,7 @@ func newTest(o Options, operations []operation.Operation) *test {
 	for _, op := range operations {
 		names = append(names, op.Name)
 	}
-	t := &test{Options: o, operations: operations, recorder: record.New(names...)}
-	if p, started := o.Source.(interface{ PID() int }); started {
-		t.server = processesOf(p.PID())
-	}
-	return t
+	return &test{Options: o, operations: operations, recorder: record.New(names...)}
 }
 
 // run sends the requests and returns the result.
@@ -52,24 +49,31 @@ func (t *test) run(ctx context.Context) (*result.Run, error) {
 	}
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	t.before = usageNow(t.server)
-	t.start, t.last = time.Now(), t.before
+	t.before = usageNow(ctx, t.Meter, t.Timeout)
+	t.start, t.last = cmp.Or(t.start, time.Now()), t.before
 	t.recorder.Start(t.start)
 	ended := make(chan struct{})
 	var watching sync.WaitGroup
-	watching.Go(func() { t.watch(ended, stop) })
-	sleep := load.SleepExactly
-	if t.Source.Target().Dial != nil {
-		sleep = time.Sleep // servers in memory may have a virtual time
-	}
+	watching.Go(func() { t.watch(ctx, ended, stop) })
 	stats := load.Run(ctx, load.Options{
 		Plan: p, Start: t.start, Planned: t.isPlanned(), Duration: t.Scenario.Length, Workers: t.workers(), Timeout: t.Timeout,
-		Sleep: sleep, Send: t.send, Record: t.recorder.Add,
+		Sleep: t.sleep, Send: t.send, Record: t.recorder.Add,
 	})
 	close(ended)
 	watching.Wait()
-	t.endSecond()
+	t.endSecond(ctx, t.Timeout)
 	return t.result(stats, context.Cause(ctx)), nil
+}
+
+// inMemory reports whether the server runs in this process, where time may be virtual.
+func (t *test) inMemory() bool { return t.Source.Target().Dial != nil }
+
+func (t *test) sleep(d time.Duration) {
+	if t.inMemory() {
+		time.Sleep(d)
+	} else {
+		load.SleepExactly(d)
+	}
 }
 
 // isPlanned reports whether requests have a planned time.
@@ -101,7 +105,7 @@ const silence = 10 * time.Second
 var errSilent = fmt.Errorf("no request has succeeded for %v", silence)
 
 // watch ends each second of the recording, and the test when the server has fallen silent.
-func (t *test) watch(ended <-chan struct{}, stop context.CancelCauseFunc) {
+func (t *test) watch(ctx context.Context, ended <-chan struct{}, stop context.CancelCauseFunc) {
 	const interval, second = 10 * time.Millisecond, time.Second
 	ticker := time.NewTicker(interval)
 	defer ticker.Stop()
@@ -118,7 +122,7 @@ func (t *test) watch(ended <-chan struct{}, stop context.CancelCauseFunc) {
 			continue
 		}
 		next = now.Truncate(second) + second
-		s := t.endSecond()
+		s := t.endSecond(ctx, second/2)
 		if s.OK > 0 {
 			answered = now
 		}
@@ -131,11 +135,14 @@ func (t *test) watch(ended <-chan struct{}, stop context.CancelCauseFunc) {
 	}
 }
 
-// endSecond ends the current second of the recording.
-func (t *test) endSecond() result.Second {
-	now, before := usageNow(t.server), t.last
+// endSecond ends the current second of the recording. The timeout is for the meter of the server.
+func (t *test) endSecond(ctx context.Context, timeout time.Duration) result.Second {
+	now, before := usageNow(ctx, t.Meter, timeout), t.last
 	t.last = now
-	return t.recorder.EndSecond(time.Since(t.start), now.generator-before.generator, now.server-before.server)
+	server, _ := now.serverSince(before)
+	return t.recorder.EndSecond(time.Since(t.start), record.Usage{
+		GeneratorCPU: now.generator - before.generator, GeneratorMemory: int64(now.memory), ServerCPU: server.CPU, ServerMemory: server.Memory,
+	})
 }
 
 // stopped explains an early end, nil for none.

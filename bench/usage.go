@@ -1,11 +1,14 @@
 package bench
 
 import (
+	"context"
 	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
 	"sync/atomic"
 	"time"
+
+	"github.com/nacos-tck/nacos-tck/bench/meter"
 )
 
 // gauge counts requests that wait for an answer, and their mean number over the samples.
@@ -28,24 +31,59 @@ func (g *gauge) mean() float64 {
 	return float64(g.sum) / float64(g.samples)
 }
 
-// usage is the CPU time that was used until a moment.
+// usage is what was used until a moment. Figures that are not known are 0.
 type usage struct {
-	at                         time.Time
-	generator, server, machine time.Duration
-	// memory is the resident memory of the server in bytes, 0 if it is not known.
-	memory int64
-	// allocations is the number of objects that the generator has allocated.
-	allocations uint64
+	at                 time.Time
+	generator, machine time.Duration
+	// allocations is the number of objects that the generator has allocated, memory the bytes that it holds.
+	allocations, memory uint64
+	// scheduling has the times that its goroutines waited for a processor.
+	scheduling *metrics.Float64Histogram
+	// server is nil without a meter, and after its error.
+	server *meter.Usage
+	err    error
 }
 
-// usageNow reads the CPU times. Those that are not known are 0. server has the processes of the server.
-func usageNow(server []string) usage {
-	u := usage{at: time.Now(), generator: ownTime(), machine: machineTime()}
-	u.server, u.memory = usageOf(server)
-	allocated := []metrics.Sample{{Name: "/gc/heap/allocs:objects"}}
-	metrics.Read(allocated)
-	u.allocations = allocated[0].Value.Uint64()
+// usageNow waits for the meter of the server, which may be nil, at most for the timeout, also when ctx has ended.
+func usageNow(ctx context.Context, server *meter.Meter, timeout time.Duration) (u usage) {
+	if server != nil {
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), timeout)
+		defer cancel()
+		var used meter.Usage
+		if used, u.err = server.Read(ctx); u.err == nil {
+			u.server = &used
+		}
+	}
+	own := []metrics.Sample{
+		{Name: "/gc/heap/allocs:objects"}, {Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"},
+		{Name: "/sched/latencies:seconds"},
+	}
+	metrics.Read(own)
+	u.allocations, u.memory, u.scheduling = own[0].Value.Uint64(), own[1].Value.Uint64()-own[2].Value.Uint64(), own[3].Value.Float64Histogram()
+	u.at, u.generator, u.machine = time.Now(), meter.OwnTime(), meter.MachineTime()
 	return u
+}
+
+// serverSince returns the CPU time of the server since an earlier moment, and its memory now. They are not known after a restart.
+func (u usage) serverSince(before usage) (used meter.Usage, known bool) {
+	if u.server == nil || before.server == nil || u.server.CPU < before.server.CPU {
+		return used, false
+	}
+	return meter.Usage{CPU: u.server.CPU - before.server.CPU, Memory: u.server.Memory}, true
+}
+
+// schedulingSince returns the 99th percentile of the times that goroutines waited for a processor, in milliseconds.
+func (u usage) schedulingSince(before usage) float64 {
+	var all, seen uint64
+	for i, count := range u.scheduling.Counts {
+		all += count - before.scheduling.Counts[i]
+	}
+	for i, count := range u.scheduling.Counts {
+		if seen += count - before.scheduling.Counts[i]; 100*seen >= 99*all {
+			return max(0, 1000*u.scheduling.Buckets[i])
+		}
+	}
+	return 0
 }
 
 // share returns the part of all processors that were used for a time.

@@ -74,11 +74,21 @@ func generator(f Facts) (reasons []string) {
 	if g.CPUShare > maxCPU {
 		reasons = append(reasons, fmt.Sprintf("the load generator used %s of all processors", percent(g.CPUShare)))
 	}
-	if f.Server != nil && g.OthersShare > maxOthers {
+	if f.Server != nil && !f.Server.Remote && g.OthersShare > maxOthers {
 		reasons = append(reasons, fmt.Sprintf("other programs used %s of all processors", percent(g.OthersShare)))
 	}
 	if f.isLate() && !f.serverTakesProcessors() {
 		reasons = append(reasons, fmt.Sprintf("the load generator released every hundredth request more than %.3g ms too late, because it got no processor", g.Lateness.P99))
+	}
+	if g.Scheduling > max(maxLateness, latenessPart*f.Total.Response.P99) && !f.serverTakesProcessors() {
+		reasons = append(reasons, fmt.Sprintf("every hundredth goroutine of the load generator waited more than %.3g ms for a processor", g.Scheduling))
+	}
+	if g.Pause > max(maxLateness, latenessPart*f.Total.Response.Max) && !f.serverTakesProcessors() {
+		reasons = append(reasons, fmt.Sprintf("the load generator paused for %.3g ms to collect garbage", g.Pause))
+	}
+	// A disturbance that was over when the test began does not count.
+	if n := g.Null; n != nil && (n.Dropped > 0 || n.Response.P50 > maxLateness) && (f.isLate() || f.Total.Dropped > 0) {
+		reasons = append(reasons, "the load generator did not keep up with this rate even for a null target, which answers at once")
 	}
 	if waiting := f.Busy.Seconds() / f.Length.Seconds(); g.Waiting > 1 && Deviation(waiting, g.Waiting) > maxContradiction {
 		reasons = append(reasons, fmt.Sprintf("the figures contradict each other: %.3g requests waited for an answer on average, but the latencies add up to %.3g", g.Waiting, waiting))

@@ -1,6 +1,7 @@
 package audit_test
 
 import (
+	"math"
 	"strings"
 	"testing"
 	"time"
@@ -47,6 +48,12 @@ func TestVerdicts(t *testing.T) {
 		{"late, but small beside a slow server", func(f *audit.Facts) {
 			f.Generator.Lateness.P99, f.Total.Response.P99, f.Total.Service.P99 = 10, 100, 95
 		}, result.Valid, ""},
+		{"measured server on an unknown machine", func(f *audit.Facts) { f.Generator.OthersShare, f.Server = 0.5, &result.Server{Remote: true} }, result.Valid, ""},
+		{"waits for a processor", func(f *audit.Facts) { f.Generator.Scheduling = 30 }, result.GeneratorLimit, "30 ms for a processor"},
+		{"garbage collection", func(f *audit.Facts) { f.Generator.Pause = 50 }, result.GeneratorLimit, "paused for 50 ms"},
+		{"dropped without a server too", func(f *audit.Facts) {
+			f.Total.Dropped, f.Generator.Null = 200, &result.Null{Counts: result.Counts{Dropped: 10}}
+		}, result.GeneratorLimit, "even for a null target"},
 		{"contradiction", func(f *audit.Facts) { f.Busy /= 2 }, result.GeneratorLimit, "contradict each other"},
 		{"dropped", func(f *audit.Facts) { f.Total.Dropped = 200 }, result.TargetLimit, "1 % of the planned requests were not sent"},
 		{"queue", func(f *audit.Facts) { f.Total.Response.P99 = 500 }, result.TargetLimit, "494 ms until one of the workers was free"},
@@ -65,5 +72,20 @@ func TestVerdicts(t *testing.T) {
 				t.Errorf("expected %s because %q, found %+v", test.want, test.reason, v)
 			}
 		})
+	}
+}
+
+// TestDrift: a leak of 36 MB per hour is found below garbage collections of 100 MB.
+func TestDrift(t *testing.T) {
+	var seconds []result.Second
+	for i := range int64(3600) {
+		garbage := 1 + i%11*10e6
+		seconds = append(seconds, result.Second{End: float64(i), GeneratorMemory: garbage, ServerMemory: garbage + i*10e3})
+	}
+	if d := audit.Drift(seconds); math.Abs(d.ServerMemory-36e6) > 1e6 || math.Abs(d.GeneratorMemory) > 1e6 {
+		t.Errorf("expected a leak in the server only, found %+v", d)
+	}
+	if d := audit.Drift(seconds[:60]); d != nil {
+		t.Errorf("expected nothing for a minute, found %+v", d)
 	}
 }

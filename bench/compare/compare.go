@@ -23,6 +23,8 @@ type Figure struct {
 	Name string
 	// Old and New are medians over parts of the tests.
 	Old, New float64
+	// OldRange and NewRange are their 95 % confidence intervals, as benchstat writes them: "3%" for ± 3 %.
+	OldRange, NewRange string
 	// P is the probability of a difference like this between equal servers.
 	P float64
 	// Control is true for a figure of the load generator, which tells how fast the machine was.
@@ -65,7 +67,13 @@ const maxMachineChange = 0.15
 // Results compares two results.
 func Results(before, after *result.Run) Comparison {
 	c := Comparison{Doubts: differences(before, after)}
-	for _, figure := range figures {
+	for _, figure := range figuresOf(after) {
+		if figure.ofSecond == nil { // a count of the whole run
+			if x, y := figure.ofRun(before), figure.ofRun(after); x > 0 && y > 0 && len(c.Figures) > 0 {
+				c.Figures = append(c.Figures, Figure{Name: figure.name, Old: x, New: y})
+			}
+			continue
+		}
 		x, y := parts(before.Seconds, figure.ofSecond), parts(after.Seconds, figure.ofSecond)
 		if len(x) == 0 || len(y) == 0 {
 			continue
@@ -83,13 +91,24 @@ func Results(before, after *result.Run) Comparison {
 	return c
 }
 
-// figures are the figures to compare. The first one that is known decides.
-var figures = []struct {
+// definition says how to get a figure, which is 0 if it is not known.
+type definition struct {
 	name     string
 	ofSecond func(result.Second) float64
 	ofRun    func(*result.Run) float64
 	control  bool
-}{
+}
+
+// figuresOf leaves out the relative CPU time for a remote server: the load generator says nothing about the speed of its machine.
+func figuresOf(r *result.Run) []definition {
+	if r.Server != nil && r.Server.Remote {
+		return figures[1:]
+	}
+	return figures
+}
+
+// figures are the figures to compare. The first one that is known decides.
+var figures = []definition{
 	{
 		"CPU time of the server relative to that of the load generator", relativeCPU,
 		func(r *result.Run) float64 {
@@ -106,8 +125,12 @@ var figures = []struct {
 		func(r *result.Run) float64 { return r.Total.Service.P99 }, false,
 	},
 	{
-		"Bytes sent and received per request", func(result.Second) float64 { return 0 },
+		"Bytes sent and received per request", nil,
 		func(r *result.Run) float64 { return r.Total.Sent + r.Total.Received }, false,
+	},
+	{
+		"Pushes per request", nil,
+		func(r *result.Run) float64 { return float64(r.Pushes) / float64(max(1, r.Total.OK)) }, false,
 	},
 	{
 		"CPU time of the load generator per request in µs", func(s result.Second) float64 { return s.GeneratorCPU },
@@ -126,7 +149,7 @@ type Value struct {
 // OfRun returns the figures of a result that are known. The first one that is no control decides comparisons.
 func OfRun(r *result.Run) []Value {
 	var known []Value
-	for _, figure := range figures {
+	for _, figure := range figuresOf(r) {
 		if v := figure.ofRun(r); v > 0 {
 			known = append(known, Value{figure.name, v, figure.control})
 		}
@@ -153,8 +176,9 @@ func relativeCPU(s result.Second) float64 {
 func summarize(before, after []float64) Figure {
 	const confidence = 0.95
 	x, y := benchmath.NewSample(before, &benchmath.DefaultThresholds), benchmath.NewSample(after, &benchmath.DefaultThresholds)
+	a, b := benchmath.AssumeNothing.Summary(x, confidence), benchmath.AssumeNothing.Summary(y, confidence)
 	return Figure{
-		Old: benchmath.AssumeNothing.Summary(x, confidence).Center, New: benchmath.AssumeNothing.Summary(y, confidence).Center,
+		Old: a.Center, New: b.Center, OldRange: a.PctRangeString(), NewRange: b.PctRangeString(),
 		P: benchmath.AssumeNothing.Compare(x, y).P,
 	}
 }
@@ -200,6 +224,9 @@ func differences(before, after *result.Run) (all []string) {
 		name string
 		run  *result.Run
 	}{{"old", before}, {"new", after}} {
+		if r.run.Stop != nil {
+			add("the %s result is partial: %s", r.name, r.run.Stop.Message)
+		}
 		if v := r.run.Verdict.Value; v != result.Valid {
 			add("the %s result is %s: %s", r.name, v, v.Meaning())
 		}

@@ -97,3 +97,13 @@ func TestPairs(t *testing.T) {
 		t.Errorf("found %d of %d slower servers, and %d alarms for equal ones", found, rounds, alarms)
 	}
 }
+
+func TestPairWithErrors(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	good, refusing := turn(random, 60, 1), turn(random, 30, 1)
+	refusing.Total.Counts = result.Counts{OK: 50, Failed: 50}
+	p := compare.InTurns([]*result.Run{good}, []*result.Run{refusing})
+	if len(p.Doubts) != 1 || !strings.Contains(p.Doubts[0], "50 of 100 requests to the second server failed") {
+		t.Errorf("expected a doubt about the cheap errors, found %q", p.Doubts)
+	}
+}

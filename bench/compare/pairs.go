@@ -40,7 +40,7 @@ func (r Ratio) Outcome() Outcome {
 
 // InTurns compares the results of two servers, with one pair of results for each turn.
 func InTurns(a, b []*result.Run) Pairs {
-	var p Pairs
+	p := Pairs{Doubts: append(incomplete("first", a), incomplete("second", b)...)}
 	for _, figure := range figures {
 		var ratios []float64
 		for i := range min(len(a), len(b)) {
@@ -62,6 +62,18 @@ func InTurns(a, b []*result.Run) Pairs {
 		p.Doubts = append(p.Doubts, "too few requests succeeded")
 	}
 	return p
+}
+
+// incomplete returns a doubt about a server that did not do the work: errors are often cheaper than answers.
+func incomplete(server string, turns []*result.Run) []string {
+	var all result.Counts
+	for _, r := range turns {
+		all.Add(r.Total.Counts)
+	}
+	if missing := all.Due() - all.OK; 100*missing > all.Due() {
+		return []string{fmt.Sprintf("%d of %d requests to the %s server failed or were dropped", missing, all.Due(), server)}
+	}
+	return nil
 }
 
 // center returns the median of the means of all pairs of values (Hodges and Lehmann), and between which values it lies with a

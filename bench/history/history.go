@@ -1,11 +1,14 @@
 // Package history finds out since when a server is slower, from results of load tests that are kept in a git repository.
 //
-// Each result is a separate file, so that branches merge without conflicts.
+// Results are JSON lines. Each new one gets its own file, so that branches merge without conflicts; files may be concatenated.
 package history
 
 import (
+	"bytes"
 	"cmp"
+	"encoding/json"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -26,23 +29,23 @@ func Add(directory string, run *result.Run, commit string) (string, error) {
 			return '-'
 		}
 		return c
-	}, fmt.Sprintf("%s-%s.json", run.Start.UTC().Format("20060102T150405.000"), run.Scenario.Name))
+	}, fmt.Sprintf("%s-%s.jsonl", run.Start.UTC().Format("20060102T150405.000"), run.Scenario.Name))
 	path := filepath.Join(directory, name)
 	if err := os.MkdirAll(directory, 0o755); err != nil {
 		return "", err
 	}
-	return path, atomicfile.Write(path, 0o644, short.Write)
+	return path, atomicfile.Write(path, 0o644, func(w io.Writer) error { return json.NewEncoder(w).Encode(short) })
 }
 
 // Read reads all results in a directory and those below it, the oldest one first.
 func Read(directory string) ([]*result.Run, error) {
 	var runs []*result.Run
 	err := filepath.WalkDir(directory, func(path string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() || filepath.Ext(path) != ".json" {
+		if err != nil || entry.IsDir() {
 			return err
 		}
-		run, err := result.Read(path)
-		runs = append(runs, run)
+		found, err := readFile(path)
+		runs = append(runs, found...)
 		return err
 	})
 	if err == nil && len(runs) == 0 {
@@ -52,6 +55,31 @@ func Read(directory string) ([]*result.Run, error) {
 		return nil, err
 	}
 	slices.SortFunc(runs, func(a, b *result.Run) int { return a.Start.Compare(b.Start) })
+	return runs, nil
+}
+
+// readFile reads JSON lines, or a single result as a load test writes it. It ignores other files.
+func readFile(path string) (runs []*result.Run, err error) {
+	switch filepath.Ext(path) {
+	case ".json":
+		run, err := result.Read(path)
+		return []*result.Run{run}, err
+	case ".jsonl":
+		content, err := os.ReadFile(path)
+		if err != nil {
+			return nil, err
+		}
+		for i, line := range bytes.Split(content, []byte("\n")) {
+			if len(bytes.TrimSpace(line)) == 0 {
+				continue
+			}
+			run, err := result.Parse(fmt.Sprintf("%s:%d", path, i+1), line)
+			if err != nil {
+				return nil, err
+			}
+			runs = append(runs, run)
+		}
+	}
 	return runs, nil
 }
 

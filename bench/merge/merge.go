@@ -4,38 +4,13 @@ package merge
 import (
 	"errors"
 	"fmt"
-	"os"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/record"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 )
-
-// Part is the result of one load generator.
-type Part struct {
-	Run *result.Run
-	// Intervals are its histograms for each second.
-	Intervals []record.Interval
-}
-
-// Read reads a part from its result and the file with its histograms.
-func Read(resultFile, histograms string) (Part, error) {
-	run, err := result.Read(resultFile)
-	if err != nil {
-		return Part{}, err
-	}
-	file, err := os.Open(histograms)
-	if err != nil {
-		return Part{}, err
-	}
-	defer file.Close()
-	intervals, err := record.ReadIntervals(file, run)
-	if err != nil {
-		return Part{}, fmt.Errorf("%s: %w", histograms, err)
-	}
-	return Part{run, intervals}, nil
-}
 
 // Results joins all parts of a plan, and writes the joined histograms to a file unless its name is empty. Latencies come from the
 // histograms, so that nothing is lost.
@@ -47,13 +22,18 @@ func Results(parts []Part, histograms string) (*result.Run, error) {
 	merged := *parts[0].Run
 	merged.Command = "" // no single command repeats all parts
 	merged.Load.Part, merged.Generator, merged.Server, merged.Problems, merged.Stop = result.Part{}, result.Generator{}, nil, nil, nil
-	merged.Reconnections, merged.Pushes = 0, 0
+	merged.Reconnections, merged.Pushes, merged.Drift = 0, 0, nil
+	if merged.Load.Rate == 0 {
+		merged.Load.Workers *= len(parts)
+	}
 	var names []string
 	for _, o := range merged.Operations {
 		names = append(names, o.Name)
 	}
 	recorder := record.New(names...)
+	var replays []*record.Replay
 	for _, p := range parts {
+		replays = append(replays, record.NewReplay(strings.NewReader(p.Histograms), p.Run))
 		join(&merged, p.Run)
 		recorder.AddErrors(p.Run.Operations)
 	}
@@ -63,22 +43,56 @@ func Results(parts []Part, histograms string) (*result.Run, error) {
 		}
 	}
 	recorder.Start(merged.Start)
-	for second := 0; ; second++ {
+	for {
 		end := 0.0
-		for _, p := range parts {
-			if second < len(p.Intervals) {
-				recorder.AddInterval(p.Intervals[second])
-				end = max(end, p.Run.Seconds[second].End)
+		for i, replay := range replays {
+			ended, err := replay.AddNext(recorder)
+			if err != nil {
+				return nil, errors.Join(fmt.Errorf("part %d: %w", i, err), recorder.Close())
 			}
+			end = max(end, ended)
 		}
 		if end == 0 {
 			break
 		}
-		recorder.EndSecond(time.Duration(end*float64(time.Second)), 0, 0)
+		recorder.EndSecond(time.Duration(end*float64(time.Second)), record.Usage{})
 	}
 	merged.Total, merged.Operations = recorder.Totals()
 	merged.Seconds = recorder.Seconds()
+	merged.Server = server(parts, merged.Total.Counts)
+	checkStarts(&merged, parts)
 	return &merged, recorder.Close()
+}
+
+// server returns the cost of a common server. The part that measured it has divided its CPU time by its own requests only.
+func server(parts []Part, all result.Counts) *result.Server {
+	for _, p := range parts {
+		if r := p.Run; r.Server != nil && !r.Target.Own {
+			s := *r.Server
+			s.CPU *= float64(r.Total.OK+r.Total.Failed) / float64(max(1, all.OK+all.Failed))
+			s.Connections, s.MemoryPerConnection = s.Connections*int64(len(parts)), s.MemoryPerConnection/int64(len(parts))
+			return &s
+		}
+	}
+	return nil
+}
+
+// checkStarts changes the verdict if the parts did not run together: their rates then do not add up.
+func checkStarts(merged *result.Run, parts []Part) {
+	const most = 0.05 // of the duration, and at least a second
+	last := slices.MaxFunc(parts, func(a, b Part) int { return a.Run.Start.Compare(b.Run.Start) }).Run
+	if late := last.Start.Sub(merged.Start).Seconds(); late > max(1, most*merged.Load.Duration) {
+		merged.Verdict = worse(merged.Verdict, result.Verdict{Value: result.GeneratorLimit})
+		merged.Verdict.Reasons = append(slices.Clone(merged.Verdict.Reasons), fmt.Sprintf(
+			"part %d began %.1f s after the first one: give all parts the same --start, with enough time to prepare", last.Load.Part.Index, late))
+	}
+}
+
+func worse(a, b result.Verdict) result.Verdict {
+	if slices.Index(result.Values(), b.Value) > slices.Index(result.Values(), a.Value) {
+		return b
+	}
+	return a
 }
 
 // check returns an error unless the parts are those of one plan.
@@ -99,6 +113,10 @@ func check(parts []Part) error {
 			return fmt.Errorf("expected one result for each part, found several for part %d/%d", part.Index, part.Of)
 		case p.Run.Scenario.Name != first.Scenario.Name || p.Run.Load.String() != first.Load.String():
 			return fmt.Errorf("expected equal loads, found %s with %s, and %s with %s", first.Scenario.Name, first.Load, p.Run.Scenario.Name, p.Run.Load)
+		case p.Run.Load.Seed != first.Load.Seed:
+			return fmt.Errorf("expected parts of one plan, found the seeds %d and %d", first.Load.Seed, p.Run.Load.Seed)
+		case !slices.EqualFunc(p.Run.Operations, first.Operations, func(a, b result.Operation) bool { return a.Name == b.Name }):
+			return fmt.Errorf("expected the same operations in all parts, found others in part %d/%d", part.Index, part.Of)
 		}
 		found[part.Index] = true
 	}
@@ -111,6 +129,7 @@ func join(into, from *result.Run) {
 	g.CPU += from.Generator.CPU / float64(from.Load.Part.Of)
 	g.Allocations += from.Generator.Allocations / float64(from.Load.Part.Of)
 	g.CPUShare, g.OthersShare = max(g.CPUShare, from.Generator.CPUShare), max(g.OthersShare, from.Generator.OthersShare)
+	g.Scheduling = max(g.Scheduling, from.Generator.Scheduling)
 	g.Pause, g.Waiting = max(g.Pause, from.Generator.Pause), g.Waiting+from.Generator.Waiting
 	if from.Generator.Lateness.P99 >= g.Lateness.P99 {
 		g.Lateness = from.Generator.Lateness
@@ -121,9 +140,7 @@ func join(into, from *result.Run) {
 	if from.Start.Before(into.Start) {
 		into.Start = from.Start
 	}
-	if into.Verdict.Value == result.Valid {
-		into.Verdict = from.Verdict
-	}
+	into.Verdict = worse(into.Verdict, from.Verdict)
 	into.Reconnections, into.Pushes = into.Reconnections+from.Reconnections, into.Pushes+from.Pushes
 	into.Problems = append(into.Problems, from.Problems...)
 }

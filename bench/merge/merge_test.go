@@ -71,7 +71,7 @@ func TestNothingIsLost(t *testing.T) {
 			parts[i%of].Add(s)
 		}
 		for _, r := range append(parts, whole) {
-			r.EndSecond(time.Duration(second+1)*time.Second, 0, 0)
+			r.EndSecond(time.Duration(second+1)*time.Second, record.Usage{})
 		}
 	}
 	var all []merge.Part
@@ -95,6 +95,38 @@ func TestNothingIsLost(t *testing.T) {
 	} {
 		if _, err := merge.Results(parts, ""); err == nil || !strings.Contains(err.Error(), says) {
 			t.Errorf("expected %q, found %v", says, err)
+		}
+	}
+}
+
+func TestPartsOfOneServer(t *testing.T) {
+	var parts []merge.Part
+	for i := range of {
+		r := newRecording(t)
+		r.Add(record.Sample{})
+		r.EndSecond(time.Second, record.Usage{})
+		parts = append(parts, r.part(t, i))
+		parts[i].Run.Verdict.Value, parts[i].Run.Server = result.Valid, &result.Server{CPU: 400}
+	}
+	if r, err := merge.Results(parts, ""); err != nil || r.Server.CPU != 100 || r.Verdict.Value != result.Valid {
+		t.Errorf("expected the CPU time divided by the requests of all parts, found %+v, %v", r, err)
+	}
+	parts[2].Run.Start = parts[2].Run.Start.Add(time.Minute)
+	if r, err := merge.Results(parts, ""); err != nil || r.Verdict.Value != result.GeneratorLimit {
+		t.Errorf("expected a doubt about a late part, found %+v, %v", r, err)
+	}
+	for _, c := range []struct {
+		damage func(*merge.Part)
+		says   string
+	}{
+		{func(p *merge.Part) { p.Histograms = "" }, "part 1: expected histograms for 1 seconds, found 0"},
+		{func(p *merge.Part) { p.Run.Seconds[0].Operations = nil }, "expected 2 operations in second 0"},
+		{func(p *merge.Part) { p.Run.Operations = nil }, "expected the same operations"},
+		{func(p *merge.Part) { p.Run.Load.Seed = 7 }, "found the seeds 0 and 7"},
+	} {
+		c.damage(&parts[1])
+		if _, err := merge.Results(parts, ""); err == nil || !strings.Contains(err.Error(), c.says) {
+			t.Errorf("expected %q, found %v", c.says, err)
 		}
 	}
 }

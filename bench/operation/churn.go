@@ -9,22 +9,36 @@ import (
 )
 
 // The kinds of services whose instances come and go.
-const churningHTTP, churningGRPC = "churning-http", "churning-grpc"
+const churningHTTP, churningGRPC, persistent = "churning-http", "churning-grpc", "persistent"
 
-// churnHTTP sends two requests each time, and measures them together.
-func (s *Session) churnHTTP(context.Context) (Operation, error) {
-	register, err := s.requests(s.size(), func(number int) api.Request { return s.api.Register(s.instance(churningHTTP, number)) })
-	if err != nil {
-		return Operation{}, err
-	}
-	deregister, err := s.requests(s.size(), func(number int) api.Request { return s.api.Deregister(s.instance(churningHTTP, number)) })
-	if err != nil {
-		return Operation{}, err
-	}
-	return both(s.overHTTP(register, inTurn, s.accepted()), s.overHTTP(deregister, inTurn, s.accepted())), s.deleteServicesLater(churningHTTP)
+func (s *Session) churnHTTP(ctx context.Context) (Operation, error) {
+	return s.churn(ctx, churningHTTP)
 }
 
-// churnGRPC is churnHTTP on the connection that owns the instance.
+func (s *Session) churnPersistent(ctx context.Context) (Operation, error) {
+	return s.churn(ctx, persistent)
+}
+
+// churn sends two requests over HTTP each time, and measures them together.
+func (s *Session) churn(ctx context.Context, kind string) (Operation, error) {
+	register, err := s.requests(s.size(), func(number int) api.Request { return s.api.Register(s.instance(kind, number)) })
+	if err != nil {
+		return Operation{}, err
+	}
+	remove := func(number int) api.Request { return s.api.Deregister(s.instance(kind, number)) }
+	deregister, err := s.requests(s.size(), remove)
+	if err != nil {
+		return Operation{}, err
+	}
+	if err := s.deleteServicesLater(kind); err != nil {
+		return Operation{}, err
+	}
+	// A test may end between the two requests.
+	err = s.each(ctx, s.size(), func(_, number int) error { return s.undoLater("deregister an instance of a load test", remove(number)) })
+	return both(s.overHTTP(register, inTurn, s.accepted()), s.overHTTP(deregister, inTurn, s.accepted())), err
+}
+
+// churnGRPC is churn on the connection that owns the instance.
 func (s *Session) churnGRPC(context.Context) (Operation, error) {
 	register, err := s.payloads(s.size(), func(number int) any { return api.GRPC.Register(s.instance(churningGRPC, number)).Payload })
 	if err != nil {

@@ -62,7 +62,7 @@ func (s *Session) publishOverHTTP(kind string) publish {
 // configOverHTTP returns the path for configurations, and the parameters that identify one.
 func (s *Session) configOverHTTP(kind string, number int) (path string, id url.Values) {
 	id = url.Values{"dataId": {s.configID(kind, number)}}
-	if s.api == api.V3 {
+	if s.admin == api.V3 {
 		id.Set("groupName", api.DefaultGroup)
 		return "/v3/admin/cs/config", id
 	}

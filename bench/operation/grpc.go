@@ -25,24 +25,28 @@ func (s *Session) prepareGRPC(ctx context.Context) error {
 		s.grpc[number], err = s.connect(ctx, func(m wire.StreamMessage) { s.subscribers.received(number, m) })
 		return err
 	})
-	if err != nil {
+	if err != nil || !s.needsInstances {
 		return err
 	}
-	if err := s.deleteServicesLater("grpc"); err != nil {
-		return err
-	}
-	s.registrations, err = s.payloads(s.size(), func(number int) any { return api.GRPC.Register(s.instance("grpc", number)).Payload })
-	if err != nil {
-		return err
-	}
-	err = s.each(ctx, s.size(), func(_, number int) error {
-		return s.owner(plan.Arrival{}, number).establish(ctx, request{s.registrations, number})
-	})
-	if err != nil {
+	if s.registrations, err = s.populate(ctx, "grpc"); err != nil {
 		return err
 	}
 	query, err := s.queryGRPC(ctx)
 	return s.awaitAnswers(ctx, query, err)
+}
+
+// populate registers all instances of a kind on their connections, and returns these requests.
+func (s *Session) populate(ctx context.Context, kind string) (*requests, error) {
+	if err := s.deleteServicesLater(kind); err != nil {
+		return nil, err
+	}
+	all, err := s.payloads(s.size(), func(number int) any { return api.GRPC.Register(s.instance(kind, number)).Payload })
+	if err != nil {
+		return nil, err
+	}
+	return all, s.each(ctx, s.size(), func(_, number int) error {
+		return s.owner(plan.Arrival{}, number).establish(ctx, request{all, number})
+	})
 }
 
 // connect opens a connection and keeps it open until the session is closed.
@@ -63,6 +67,7 @@ func (s *Session) connect(ctx context.Context, received func(wire.StreamMessage)
 	if err := c.open(ctx); err != nil {
 		return nil, err
 	}
+	s.clients.Add(1)
 	s.connections.Go(func() { c.keepOpen(s.open, &s.reopened) })
 	return c, nil
 }
@@ -102,6 +107,20 @@ func succeeded() check {
 
 func (s *Session) registerGRPC(context.Context) (Operation, error) {
 	return s.overGRPC(s.registrations, inTurn, s.owner, succeeded()), nil
+}
+
+// registerBatchGRPC registers all instances of a service with one request, always on the same connection.
+func (s *Session) registerBatchGRPC(context.Context) (Operation, error) {
+	const kind = "batch"
+	all, err := s.payloads(s.population.Services, func(service int) any {
+		var instances []api.Instance
+		for number := service; number < s.size(); number += s.population.Services {
+			instances = append(instances, s.instance(kind, number))
+		}
+		return api.RegisterBatch(s.service(kind, service), instances...).Payload
+	})
+	ofService := func(_ plan.Arrival, service int) *connection { return s.grpc[service%len(s.grpc)] }
+	return s.overGRPC(all, inTurn, ofService, succeeded()), errors.Join(err, s.deleteServicesLater(kind))
 }
 
 func (s *Session) queryGRPC(context.Context) (Operation, error) {

@@ -56,6 +56,7 @@ func (s *Session) changeConfigHTTP(ctx context.Context) (Operation, error) {
 	}
 	pollers := max(s.population.Connections, s.population.Instances)
 	o := s.changeConfigs(listenedHTTP, pollers, send)
+	s.clients.Add(int64(pollers))
 	for number := range pollers {
 		s.connections.Go(func() { s.newPoller(number).listen(s.open) })
 	}
@@ -74,7 +75,7 @@ func (s *Session) changeConfigs(kind string, listeners int, send publish) Operat
 	changing := make([]turns, s.population.Services)
 	for number := range changing {
 		changing[number] = newTurns()
-		s.subscribers.seen[s.configID(kind, number)] = make([]int64, listeners)
+		s.subscribers.add(s.configID(kind, number), listeners)
 	}
 	return Operation{Send: func(ctx context.Context, worker int, a plan.Arrival) (load.Traffic, error) {
 		number := inTurn(a, s.population.Services)
@@ -82,13 +83,7 @@ func (s *Session) changeConfigs(kind string, listeners int, send publish) Operat
 			return load.Traffic{}, err
 		}
 		defer changing[number].end()
-		id := s.configID(kind, number)
-		change := s.subscribers.begin(id)
-		traffic, err := send(ctx, worker, number, change)
-		if err != nil {
-			return traffic, err
-		}
-		return traffic, s.awaitSubscribers(ctx, id, change)
+		return s.deliver(ctx, s.configID(kind, number), func(change int64) (load.Traffic, error) { return send(ctx, worker, number, change) })
 	}}
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/load"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
 	"github.com/nacos-tck/nacos-tck/internal/suggest"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // Operation is a kind of request over one API.
@@ -27,25 +28,42 @@ var kinds = map[string]struct {
 	about string
 	build func(*Session, context.Context) (Operation, error)
 }{
-	"register/http":       {"register an instance again", (*Session).registerHTTP},
-	"query/http":          {"read the instances of a service", (*Session).queryHTTP},
-	"beat/http":           {"send the heartbeat of an instance", (*Session).beatHTTP},
-	"change/grpc":         {"change an instance, and wait until the last subscriber knows", (*Session).changeGRPC},
-	"change-config/http":  {"change a configuration, and wait until the last client with a long poll knows", (*Session).changeConfigHTTP},
-	"change-config/grpc":  {"change a configuration, and wait until the last listener knows", (*Session).changeConfigGRPC},
-	"connect/grpc":        {"open one more connection with a subscription, which stays open", (*Session).connectGRPC},
-	"reconnect/grpc":      {"close all connections at once, and wait until clients have restored them with instances and subscriptions", (*Session).reconnectGRPC},
-	"release/grpc":        {"replace the next instance of a service: deregister it, and register the one before again", (*Session).releaseGRPC},
-	"probe/grpc":          {"read a service during a release, and check that its list has the instances that run", (*Session).probeGRPC},
-	"churn/http":          {"register an instance and deregister it", (*Session).churnHTTP},
-	"churn/grpc":          {"register an instance and deregister it", (*Session).churnGRPC},
-	"register/sdk":        {"register an instance again with the official Go client", (*Session).registerSDK},
-	"register/grpc":       {"register an instance again on its connection", (*Session).registerGRPC},
-	"publish-config/grpc": {"publish a configuration with new content", (*Session).publishGRPC},
-	"get-config/grpc":     {"read a configuration", (*Session).readGRPC},
-	"subscribe/grpc":      {"subscribe a connection to a service", (*Session).subscribeGRPC},
-	"query/grpc":          {"read the instances of a service", (*Session).queryGRPC},
-	"beat/grpc":           {"send a health check, which keeps a connection and its instances alive", (*Session).beatGRPC},
+	"register/http":         {"register an instance again", (*Session).registerHTTP},
+	"query/http":            {"read the instances of a service", (*Session).queryHTTP},
+	"beat/http":             {"send the heartbeat of an instance", (*Session).beatHTTP},
+	"change/grpc":           {"change an instance, and wait until the last subscriber knows", (*Session).changeGRPC},
+	"change-config/http":    {"change a configuration, and wait until the last client with a long poll knows", (*Session).changeConfigHTTP},
+	"change-config/grpc":    {"change a configuration, and wait until the last listener knows", (*Session).changeConfigGRPC},
+	"connect/grpc":          {"open one more connection with a subscription, which stays open", (*Session).connectGRPC},
+	"reconnect/grpc":        {"close all connections at once, and wait until clients have restored them with instances and subscriptions", (*Session).reconnectGRPC},
+	"release/grpc":          {"replace the next instance of a service: deregister it, and register the one before again", (*Session).releaseGRPC},
+	"probe/grpc":            {"read a service during a release, and check that its list has the instances that run", (*Session).probeGRPC},
+	"churn/http":            {"register an instance and deregister it", (*Session).churnHTTP},
+	"churn/grpc":            {"register an instance and deregister it", (*Session).churnGRPC},
+	"churn-persistent/http": {"register a persistent instance and deregister it", (*Session).churnPersistent},
+	"register-batch/grpc":   {"register all instances of a service at once", (*Session).registerBatchGRPC},
+	"restart/grpc":          {"deregister an instance, register it again, and wait until the last subscriber knows", (*Session).restartGRPC},
+	"join/grpc":             {"open one more connection with an instance, which stays", (*Session).joinGRPC},
+	"register/sdk":          {"register an instance again with the official Go client", (*Session).registerSDK},
+	"register/grpc":         {"register an instance again on its connection", (*Session).registerGRPC},
+	"publish-config/grpc":   {"publish a configuration with new content", (*Session).publishGRPC},
+	"get-config/grpc":       {"read a configuration", (*Session).readGRPC},
+	"subscribe/grpc":        {"subscribe a connection to a service", (*Session).subscribeGRPC},
+	"query/grpc":            {"read the instances of a service", (*Session).queryGRPC},
+	"beat/grpc":             {"send a health check, which keeps a connection and its instances alive", (*Session).beatGRPC},
+}
+
+// withOwnInstances are the operations over gRPC that register the whole population themselves.
+var withOwnInstances = []string{"change/grpc", "restart/grpc", "register-batch/grpc"}
+
+var httpAPIs = map[string]*api.Version{"v1": api.V1, "v2": api.V2, "v3": api.V3}
+
+// CheckAPI returns an error for a name that is neither empty nor a version of the HTTP API.
+func CheckAPI(name string) error {
+	if name != "" && httpAPIs[name] == nil {
+		return fmt.Errorf("expected v1, v2 or v3, found %q", name)
+	}
+	return nil
 }
 
 // Names returns the names of all operations.
@@ -73,6 +91,10 @@ type Population struct {
 	Services, Instances int
 	// Connections is the number of gRPC connections, at least one for each instance of a service.
 	Connections int
+	// Subscriptions is the number of changing services that each connection subscribes to, 0 for all.
+	Subscriptions int
+	// API is the version of the HTTP API for instances. By default it is v1 if the server has all of it, otherwise v3.
+	API string
 	// MetadataLength is the length of the metadata of instances over gRPC, and ConfigLength that of configurations, in bytes.
 	MetadataLength, ConfigLength int
 	// Lifetime is how long the instances stay without heartbeats, so that the server removes them if the tool is killed.

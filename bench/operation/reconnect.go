@@ -3,6 +3,7 @@ package operation
 import (
 	"context"
 	"errors"
+	"sync/atomic"
 
 	"github.com/nacos-tck/nacos-tck/bench/load"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
@@ -19,6 +20,24 @@ func (s *Session) connectGRPC(context.Context) (Operation, error) {
 		}
 		return load.Traffic{}, c.establish(ctx, request{subscribe, inTurn(a, s.population.Services)})
 	}}, err
+}
+
+// joinGRPC adds clients with an instance each, which stay until the session is closed.
+func (s *Session) joinGRPC(context.Context) (Operation, error) {
+	const kind = "joining"
+	var joined atomic.Int64
+	return Operation{Send: func(ctx context.Context, _ int, _ plan.Arrival) (load.Traffic, error) {
+		i := s.instance(kind, int(joined.Add(1)))
+		register, err := s.payloads(1, func(int) any { return api.GRPC.Register(i).Payload })
+		if err != nil {
+			return load.Traffic{}, err
+		}
+		c, err := s.connect(ctx, nil)
+		if err != nil {
+			return load.Traffic{}, err
+		}
+		return load.Traffic{}, c.establish(ctx, request{register, 0})
+	}}, s.deleteServicesLater(kind)
 }
 
 // subscriptions returns a subscription to each service.

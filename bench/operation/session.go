@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"net"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -22,7 +24,7 @@ import (
 // Session has the connections of a load test, and the services and instances that it creates.
 type Session struct {
 	target     *fixtures.Target
-	api        *api.Version
+	api, admin *api.Version // for the load, and for what only administrators may do
 	population Population
 	timeout    time.Duration
 	prefix     string
@@ -30,18 +32,20 @@ type Session struct {
 	http []*client.HTTP // one for each worker
 	grpc []*connection
 
-	registrations *requests       // of the instances over gRPC
-	open          context.Context // ends when the session is closed
-	stop          context.CancelFunc
-	connections   sync.WaitGroup
-	reopened      atomic.Int64
-	pushes        atomic.Int64
+	needsInstances bool            // of the kind "grpc"
+	registrations  *requests       // of the instances over gRPC
+	open           context.Context // ends when the session is closed
+	stop           context.CancelFunc
+	connections    sync.WaitGroup
+	reopened       atomic.Int64
+	clients        atomic.Int64
+	pushes         atomic.Int64
 
 	sdk   []naming_client.INamingClient
 	files string // directory of the clients in sdk
 
 	subscribers subscribers
-	prepared    map[string]bool // kinds of configurations
+	prepared    map[string]bool // kinds of configurations and services
 
 	releases []release // of each service
 	arrivals *requests // of the instances in them
@@ -54,12 +58,18 @@ type Session struct {
 // that they need. The caller must call Close, also after an error.
 func Open(ctx context.Context, source fixtures.Source, names []string, p Population, workers int, timeout time.Duration) (*Session, []Operation, error) {
 	s := &Session{
-		target: source.Target(), api: fixtures.HTTPAPI(source), population: p, timeout: timeout,
-		prepared:    map[string]bool{},
-		prefix:      "nacos-tck-bench-" + strconv.FormatUint(uint64(rand.Uint32()), 36),
-		subscribers: subscribers{seen: map[string][]int64{}, newest: map[string]int64{}, changed: make(chan struct{})},
+		target: source.Target(), api: fixtures.HTTPAPI(source), admin: fixtures.HTTPAPI(source), population: p, timeout: timeout,
+		prepared:       map[string]bool{},
+		prefix:         "nacos-tck-bench-" + strconv.FormatUint(uint64(rand.Uint32()), 36),
+		subscribers:    subscribers{subjects: map[string]*subject{}},
+		needsInstances: slices.ContainsFunc(names, func(name string) bool { return !slices.Contains(withOwnInstances, name) }),
 	}
 	s.open, s.stop = context.WithCancel(context.Background())
+	if p.API != "" {
+		if s.api = httpAPIs[p.API]; s.api == nil || source.Feature(s.api.Client) != fixtures.Answered {
+			return s, nil, fmt.Errorf("expected a server with the HTTP API %s, found Nacos %s without it", p.API, s.target.Version)
+		}
+	}
 	for range workers {
 		s.http = append(s.http, client.NewHTTP(s.target.HTTPOptions(), timeout))
 	}
@@ -113,6 +123,12 @@ func (s *Session) instance(kind string, number int) api.Instance {
 	if length := s.population.MetadataLength; kind == "grpc" && length > 0 {
 		i = i.With("metadata", fmt.Sprintf(`{"data":"%0*d"}`, length, 0))
 	}
+	if kind == persistent { // servers probe these, which must reach nobody else
+		_, port, _ := net.SplitHostPort(s.target.HTTP)
+		i.Port, _ = strconv.Atoi(port)
+		i.IP = fmt.Sprintf("127.%d.%d.%d", 1+number>>16, number>>8&255, number&255)
+		i = i.With("ephemeral", "false")
+	}
 	if kind == "http" {
 		lifetime := s.population.Lifetime.Milliseconds()
 		i = i.With("metadata", fmt.Sprintf(`{"preserved.heart.beat.timeout":"%d","preserved.ip.delete.timeout":"%d"}`, lifetime, lifetime))
@@ -123,19 +139,24 @@ func (s *Session) instance(kind string, number int) api.Instance {
 // Reopened returns how many gRPC connections were lost and are open again.
 func (s *Session) Reopened() int64 { return s.reopened.Load() }
 
+// Clients returns how many clients hold a gRPC connection or a long poll.
+func (s *Session) Clients() int64 { return s.clients.Load() }
+
 // Pushes returns how many messages the server sent without a request.
 func (s *Session) Pushes() int64 { return s.pushes.Load() }
 
 func (s *Session) size() int { return s.population.Services * s.population.Instances }
 
-// each calls do for the numbers below count, from all workers, until the first error.
+// each calls do for the numbers below count, from several workers, until the first error.
 func (s *Session) each(ctx context.Context, count int, do func(worker, number int) error) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	var workers sync.WaitGroup
-	for worker := range s.http {
+	const most = 64
+	step := min(len(s.http), most)
+	for worker := range step {
 		workers.Go(func() {
-			for number := worker; number < count && ctx.Err() == nil; number += len(s.http) {
+			for number := worker; number < count && ctx.Err() == nil; number += step {
 				if err := do(worker, number); err != nil {
 					cancel(err)
 				}
@@ -164,7 +185,7 @@ func (s *Session) undoLater(description string, r api.Request) error {
 // deleteServicesLater records the services of a kind. Call it before their instances are registered.
 func (s *Session) deleteServicesLater(kind string) error {
 	for number := range s.population.Services {
-		if err := s.undoLater("delete a service of a load test", s.api.DeleteService(s.service(kind, number))); err != nil {
+		if err := s.undoLater("delete a service of a load test", s.admin.DeleteService(s.service(kind, number))); err != nil {
 			return err
 		}
 	}

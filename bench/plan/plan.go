@@ -6,6 +6,7 @@ import (
 	"errors"
 	"math"
 	"math/rand/v2"
+	"slices"
 	"sort"
 	"time"
 
@@ -25,10 +26,16 @@ type Options struct {
 	Part Part
 }
 
-// Part is one of several equal parts of a plan, which together have its rate. The zero value is the whole plan.
+// Part is one of several equal parts of a plan, which together have exactly its requests. The zero value is the whole plan.
 type Part struct {
 	// Index is from 0 to Of - 1.
 	Index, Of int
+}
+
+// Share returns how many of n things belong to the part.
+func (p Part) Share(n int) int {
+	of := max(p.Of, 1)
+	return (n - p.Index + of - 1) / of
 }
 
 // Arrival is one planned request.
@@ -38,7 +45,7 @@ type Arrival struct {
 	At time.Duration
 	// Operation is an index into the shares.
 	Operation int
-	// Ordinal is the number of earlier requests of the same operation.
+	// Ordinal is the number of earlier requests of the same operation in this part.
 	Ordinal int64
 	// Random is a random number that depends on the seed and the index alone.
 	Random uint64
@@ -53,7 +60,8 @@ type Plan struct {
 	count  int64
 	part   Part
 	block  []slot // the operations of successive requests, repeated without end
-	shares []int
+	shares []int  // how often the block has each operation
+	cycle  int64  // the sum of the shares of the whole plan
 }
 
 // slot is a position in the block: an operation, and how often the block has it before.
@@ -67,34 +75,34 @@ func New(o Options) (*Plan, error) {
 	if o.Part.Of == 0 {
 		o.Part.Of = 1
 	}
-	p := &Plan{seed: o.Seed + uint64(o.Part.Index), count: math.MaxInt64, shares: o.Shares, part: o.Part}
+	var cycle []int
 	for operation, share := range o.Shares {
 		if share < 0 {
 			return nil, errors.New("expected shares of at least 0")
 		}
-		for before := range share {
-			p.block = append(p.block, slot{operation, before})
-		}
+		cycle = append(cycle, slices.Repeat([]int{operation}, share)...)
 	}
-	if len(p.block) == 0 {
+	if len(cycle) == 0 {
 		return nil, errors.New("expected an operation with a share above 0")
 	}
-	p.shuffle()
+	rand.New(rand.NewPCG(o.Seed, 0)).Shuffle(len(cycle), func(i, j int) { cycle[i], cycle[j] = cycle[j], cycle[i] })
+	p := &Plan{seed: o.Seed, count: math.MaxInt64, part: o.Part, shares: make([]int, len(o.Shares)), cycle: int64(len(cycle))}
+	for index := range p.cycle * int64(o.Part.Of) {
+		operation := cycle[p.inWhole(index)%p.cycle]
+		p.block = append(p.block, slot{operation, p.shares[operation]})
+		p.shares[operation]++
+	}
 	if o.Rate != nil {
 		p.schedule(o.Rate, o.Duration)
 	}
 	return p, nil
 }
 
-// shuffle spreads the operations over the block and counts them again.
-func (p *Plan) shuffle() {
-	random := rand.New(rand.NewPCG(p.seed, 0))
-	random.Shuffle(len(p.block), func(i, j int) { p.block[i], p.block[j] = p.block[j], p.block[i] })
-	before := make([]int, len(p.shares))
-	for i, s := range p.block {
-		p.block[i].before = before[s.operation]
-		before[s.operation]++
-	}
+// inWhole returns the index that a request of this part has in the whole plan. The parts take requests in turns. Their order
+// rotates, or else one of two parts would get all requests of one of two operations.
+func (p *Plan) inWhole(index int64) int64 {
+	of := int64(p.part.Of)
+	return index*of + (int64(p.part.Index)+index/p.cycle)%of
 }
 
 // schedule adds up the rate with Simpson's rule, which is exact for constant and linear rates.
@@ -109,7 +117,9 @@ func (p *Plan) schedule(rate vegeta.Pacer, d time.Duration) {
 	}
 	const rounding = 1e-6
 	whole := int64(math.Ceil(sum - rounding))
-	p.count = (whole - int64(p.part.Index) + int64(p.part.Of) - 1) / int64(p.part.Of)
+	if p.count = whole / int64(p.part.Of); p.inWhole(p.count) < whole {
+		p.count++
+	}
 }
 
 // Len returns the number of requests. It is the largest number for a plan without a rate.
@@ -122,7 +132,7 @@ func (p *Plan) At(index int64) Arrival {
 	return Arrival{
 		Index: index, At: p.time(index), Operation: s.operation,
 		Ordinal: index/size*int64(p.shares[s.operation]) + int64(s.before),
-		Random:  mix(p.seed + uint64(index)),
+		Random:  mix(p.seed + uint64(p.inWhole(index))),
 	}
 }
 
@@ -130,7 +140,7 @@ func (p *Plan) time(index int64) time.Duration {
 	if p.expect == nil {
 		return 0
 	}
-	n := float64(index*int64(p.part.Of) + int64(p.part.Index))
+	n := float64(p.inWhole(index))
 	after := sort.Search(len(p.expect)-1, func(i int) bool { return p.expect[i] > n })
 	before := after - 1
 	part := (n - p.expect[before]) / (p.expect[after] - p.expect[before])

@@ -77,23 +77,34 @@ func TestOperations(t *testing.T) {
 	}
 }
 
-// TestParts: the parts of a plan have its requests at the same times.
+// TestParts: the parts of a plan have each of its requests once, and each part has all operations.
 func TestParts(t *testing.T) {
-	o := plan.Options{Rate: vegeta.LinearPacer{StartAt: vegeta.Rate{Freq: 100, Per: time.Second}, Slope: 100}, Duration: time.Second, Shares: []int{1, 2}}
-	whole, of := create(t, o), 4
-	sum := int64(0)
-	for index := range of {
-		o.Part = plan.Part{Index: index, Of: of}
-		p := create(t, o)
-		sum += p.Len()
-		for i := range p.Len() {
-			if got, want := p.At(i).At, whole.At(i*int64(of)+int64(index)).At; got != want {
-				t.Fatalf("part %d, request %d: expected it at %v, found %v", index, i, want, got)
-			}
-		}
+	o := plan.Options{Seed: 3, Rate: vegeta.LinearPacer{StartAt: vegeta.Rate{Freq: 100, Per: time.Second}, Slope: 100}, Duration: time.Second, Shares: []int{1, 3}}
+	request := func(a plan.Arrival) plan.Arrival {
+		return plan.Arrival{At: a.At, Operation: a.Operation, Random: a.Random}
 	}
-	if sum != whole.Len() {
-		t.Errorf("expected %d requests, found %d", whole.Len(), sum)
+	whole, left, things := create(t, o), map[plan.Arrival]bool{}, 0
+	for i := range whole.Len() {
+		left[request(whole.At(i))] = true
+	}
+	for index := range 4 {
+		o.Part = plan.Part{Index: index, Of: 4}
+		p, count := create(t, o), [2]int64{}
+		for i := range p.Len() {
+			a := p.At(i)
+			if !left[request(a)] || a.Ordinal != count[a.Operation] {
+				t.Fatalf("part %d: expected a new request of the whole plan with the ordinal %d, found %+v", index, count[a.Operation], a)
+			}
+			delete(left, request(a))
+			count[a.Operation]++
+		}
+		if count[0] == 0 || count[1] == 0 {
+			t.Errorf("part %d: expected both operations, found %d", index, count)
+		}
+		things += o.Part.Share(10)
+	}
+	if len(left) > 0 || things != 10 {
+		t.Errorf("expected all requests and 10 things in the parts, found %d missing and %d things", len(left), things)
 	}
 }
 

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"errors"
 	"fmt"
 	"io"
 
@@ -9,38 +10,43 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/result"
 )
 
-// Interval is one second of a recording, with the histograms of all operations.
-type Interval struct{ operations []*interval }
-
-// ReadIntervals reads the file of WriteHistograms that belongs to a result.
-func ReadIntervals(from io.Reader, run *result.Run) ([]Interval, error) {
-	var all []Interval
-	reader := hdrhistogram.NewHistogramLogReader(from)
-	for _, second := range run.Seconds {
-		var i Interval
-		for o, counts := range second.Operations {
-			response, errResponse := reader.NextIntervalHistogram()
-			service, errService := reader.NextIntervalHistogram()
-			if errResponse != nil || errService != nil || response == nil || service == nil {
-				return nil, fmt.Errorf("expected histograms for %d seconds, found %d", len(run.Seconds), len(all))
-			}
-			i.operations = append(i.operations, &interval{
-				response: response, service: service, counts: counts,
-				sent: int64(run.Operations[o].Sent) * counts.OK, received: int64(run.Operations[o].Received) * counts.OK,
-			})
-		}
-		all = append(all, i)
-	}
-	return all, nil
+// Replay reads the file of WriteHistograms that belongs to a result, second by second: decoded, a minute takes 100 MB and more.
+type Replay struct {
+	run    *result.Run
+	reader *hdrhistogram.HistogramLogReader
+	second int
 }
 
-// AddInterval adds a recording of the same operations to the current second.
-func (r *Recorder) AddInterval(i Interval) {
+// NewReplay returns a replay that is at the first second.
+func NewReplay(from io.Reader, run *result.Run) *Replay {
+	return &Replay{run: run, reader: hdrhistogram.NewHistogramLogReader(from)}
+}
+
+// AddNext adds the next second to the current one of a recorder with the same operations. It returns when that second ended, or 0
+// after the last one.
+func (p *Replay) AddNext(r *Recorder) (end float64, err error) {
+	if p.second == len(p.run.Seconds) {
+		return 0, nil
+	}
+	second := p.run.Seconds[p.second]
+	if len(second.Operations) != len(r.operations) {
+		return 0, fmt.Errorf("expected %d operations in second %d, found %d", len(r.operations), p.second, len(second.Operations))
+	}
 	r.ending.Lock()
 	defer r.ending.Unlock()
-	for o, in := range i.operations {
-		r.merge(r.operations[o].current, in)
+	for o, counts := range second.Operations {
+		response, errResponse := p.reader.NextIntervalHistogram()
+		service, errService := p.reader.NextIntervalHistogram()
+		if errors.Join(errResponse, errService) != nil || response == nil || service == nil {
+			return 0, fmt.Errorf("expected histograms for %d seconds, found %d", len(p.run.Seconds), p.second)
+		}
+		r.merge(r.operations[o].current, &interval{
+			response: response, service: service, counts: counts,
+			sent: int64(p.run.Operations[o].Sent) * counts.OK, received: int64(p.run.Operations[o].Received) * counts.OK,
+		})
 	}
+	p.second++
+	return second.End, nil
 }
 
 // AddErrors adds the errors of other recordings, which are not part of their intervals.

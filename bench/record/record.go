@@ -140,12 +140,17 @@ func (o *operation) countErrors(text string, n int64) {
 	o.errors[text] += n
 }
 
-// EndSecond ends the current interval at a time since the start, and returns its figures. Call it every second, and at the end. The
-// other arguments are the CPU times of the load generator and of the server within the interval, 0 if they are not known.
-func (r *Recorder) EndSecond(now, generator, server time.Duration) result.Second {
+// Usage has the CPU times within an interval, and the memory in bytes at its end. Figures that are not known are 0.
+type Usage struct {
+	GeneratorCPU, ServerCPU       time.Duration
+	GeneratorMemory, ServerMemory int64
+}
+
+// EndSecond ends the current interval at a time since the start, and returns its figures. Call it every second, and at the end.
+func (r *Recorder) EndSecond(now time.Duration, used Usage) result.Second {
 	r.ending.Lock()
 	defer r.ending.Unlock()
-	s := result.Second{Start: r.begin.Seconds(), End: now.Seconds()}
+	s := result.Second{Start: r.begin.Seconds(), End: now.Seconds(), GeneratorMemory: used.GeneratorMemory, ServerMemory: used.ServerMemory}
 	r.begin = now
 	all, ended := newInterval(), make([]*interval, len(r.operations))
 	for i, o := range r.operations {
@@ -158,7 +163,7 @@ func (r *Recorder) EndSecond(now, generator, server time.Duration) result.Second
 		s.Operations = append(s.Operations, ended[i].counts)
 	}
 	s.Counts, s.Response, s.Service = all.counts, LatencyOf(all.response), LatencyOf(all.service)
-	s.GeneratorCPU, s.ServerCPU = PerRequest(generator, s.OK+s.Failed), PerRequest(server, s.OK+s.Failed)
+	s.GeneratorCPU, s.ServerCPU = PerRequest(used.GeneratorCPU, s.OK+s.Failed), PerRequest(used.ServerCPU, s.OK+s.Failed)
 	r.seconds = append(r.seconds, s)
 	r.sinks = slices.DeleteFunc(r.sinks, func(to sink) bool {
 		err := to.write(r, &s, ended)

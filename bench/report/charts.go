@@ -81,6 +81,8 @@ type span struct {
 	half, longest float64
 	// server and generator are CPU times in microseconds.
 	server, generator float64
+	// serverMemory and generatorMemory are the largest ones in bytes.
+	serverMemory, generatorMemory int64
 }
 
 // mostSpans is the number of points of a curve over time.
@@ -101,12 +103,13 @@ func spans(seconds []result.Second, size float64) []span {
 		at.Add(s.Counts)
 		requests := float64(s.OK + s.Failed)
 		at.server, at.generator = at.server+s.ServerCPU*requests, at.generator+s.GeneratorCPU*requests
+		at.serverMemory, at.generatorMemory = max(at.serverMemory, s.ServerMemory), max(at.generatorMemory, s.GeneratorMemory)
 		at.half, at.longest = max(at.half, s.Response.P50), max(at.longest, s.Response.Max)
 	}
 	return all
 }
 
-// overTime draws the rates, latencies, errors and CPU times.
+// overTime draws the rates, latencies, errors, CPU times and memory.
 func overTime(results []*Result) []chart {
 	width := 1.0
 	for _, r := range results {
@@ -128,6 +131,9 @@ func overTime(results []*Result) []chart {
 		{"CPU time per request in µs", false, []string{"server", "load generator"}, func(s span) []float64 {
 			requests := max(1, float64(s.OK+s.Failed))
 			return []float64{known(s.server / requests), known(s.generator / requests)}
+		}},
+		{"Memory in MiB", false, []string{"server", "load generator"}, func(s span) []float64 {
+			return []float64{known(float64(s.serverMemory) / (1 << 20)), known(float64(s.generatorMemory) / (1 << 20))}
 		}},
 	} {
 		var all []series

@@ -99,15 +99,10 @@ func (r *Result) Facts() []Fact {
 		{"Load", []string{r.Load.String()}},
 		{"Start", []string{r.Start.UTC().Format(time.DateTime) + " UTC"}},
 		{"Machine", []string{fmt.Sprintf("%d × %s, %s/%s %s", e.CPUs, e.CPU, e.OS, e.Arch, e.Kernel)}},
-		{"Load generator", []string{
-			fmt.Sprintf("%s %s, %s", r.Tool.Name, r.Tool.Version, e.Go),
-			fmt.Sprintf("%s µs of CPU time per request, %.0f %% of the machine; other programs %.0f %%", number(r.Generator.CPU), 100*r.Generator.CPUShare, 100*r.Generator.OthersShare),
-		}},
+		{"Load generator", append([]string{fmt.Sprintf("%s %s, %s", r.Tool.Name, r.Tool.Version, e.Go)}, r.GeneratorCost()...)},
 	}...)
-	if s := r.Server; s != nil {
-		facts = append(facts, Fact{"Process of the server", []string{
-			fmt.Sprintf("%s µs of CPU time per request, %.0f %% of the machine, %d MiB of memory", number(s.CPU), 100*s.CPUShare, s.Memory>>20),
-		}})
+	if cost := r.ServerCost(); len(cost) > 0 {
+		facts = append(facts, Fact{"Cost of the server", cost})
 	}
 	if len(r.Scenario.Published) > 0 {
 		facts = append(facts, Fact{"Published figures", r.Scenario.Published})

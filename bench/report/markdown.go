@@ -19,15 +19,18 @@ func WriteMarkdown(w io.Writer, results ...*Result) error {
 		fmt.Fprintf(&b, "### %s %s: %s\n\n", r.Label("Load test"), plaintext.Code(r.Scenario.Name), r.Verdict.Value)
 		fmt.Fprintf(&b, "The verdict is **%s**: %s.\n", r.Verdict.Value, r.Verdict.Value.Meaning())
 		for _, reason := range r.Verdict.Reasons {
-			fmt.Fprintf(&b, "- %s\n", reason)
+			fmt.Fprintf(&b, "- %s\n", plaintext.Code(reason))
 		}
 		if r.Stop != nil {
-			fmt.Fprintf(&b, "- The result is partial: %s.\n", r.Stop.Message)
+			fmt.Fprintf(&b, "- The result is partial: %s.\n", plaintext.Code(r.Stop.Message))
+		}
+		for _, problem := range r.Problems {
+			fmt.Fprintf(&b, "- Note: %s\n", plaintext.Code(problem))
 		}
 		b.WriteString("\nLatency in ms, from the time when a request was due:\n\n")
 		b.WriteString("| operation | requests | failed | dropped | per second | 50 % | 99 % | longest |\n|---|--:|--:|--:|--:|--:|--:|--:|\n")
 		for _, o := range r.Rows() {
-			fmt.Fprintf(&b, "| %s | %d | %d | %d | %s | %s | %s | %s |\n", o.Name, o.Planned, o.Failed, o.Dropped, number(o.Rate),
+			fmt.Fprintf(&b, "| %s | %d | %d | %d | %s | %s | %s | %s |\n", strings.ReplaceAll(plaintext.Code(o.Name), "|", `\|`), o.Planned, o.Failed, o.Dropped, number(o.Rate),
 				latency(o.Response.P50), latency(o.Response.P99), latency(o.Response.Max))
 		}
 		b.WriteString("\n<details><summary>Test and environment</summary>\n\n")

@@ -41,7 +41,7 @@ func TestTextsStayText(t *testing.T) {
 	r := sample(t)
 	r.Scenario.Description, r.Scenario.Name, r.Target.Name, r.Target.Version = hostile, hostile, hostile, hostile
 	r.Total.Errors = map[string]int64{hostile: 1}
-	r.Stop = &result.Stop{Message: "interrupted by the user"}
+	r.Stop, r.Verdict.Reasons, r.Problems, r.Operations[0].Name = &result.Stop{Message: hostile}, []string{hostile}, []string{hostile}, hostile
 	r.Steps = []result.Step{{Rate: 100, Verdict: result.Valid}}
 	page := render(t, report.WriteHTML, r)
 	if strings.Contains(page, "<script") || strings.ContainsAny(page, "\x1b\u202e") || !strings.Contains(page, "&lt;script&gt;alert(1)") {
@@ -145,8 +145,12 @@ func TestInBrowser(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, size := range []string{"500,800", "1400,1000"} {
-		c := exec.CommandContext(t.Context(), browser, "--headless", "--no-sandbox", "--disable-gpu", "--user-data-dir="+t.TempDir(),
+		c := exec.CommandContext(t.Context(), browser, "--headless", "--disable-gpu", "--user-data-dir="+t.TempDir(),
+			"--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync",
 			"--enable-logging=stderr", "--window-size="+size, "--dump-dom", "file://"+path)
+		if os.Geteuid() == 0 { // Chromium refuses to run its sandbox as root
+			c.Args = append(c.Args, "--no-sandbox")
+		}
 		var log strings.Builder
 		c.Stderr = &log
 		dom, err := c.Output()

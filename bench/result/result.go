@@ -42,6 +42,8 @@ type Run struct {
 	// Server is absent when the tool cannot measure the process of the server.
 	Server  *Server  `json:"server,omitempty"`
 	Seconds []Second `json:"seconds"`
+	// Drift is present for runs of ten minutes or more.
+	Drift *Drift `json:"drift,omitempty"`
 	// Steps are the rates that were tried to find the highest one that the server keeps up with.
 	Steps []Step `json:"steps,omitempty"`
 	// Problems are other things to know, such as a file that could not be written or requests that the server does not support.
@@ -72,6 +74,8 @@ type Load struct {
 	Instances int `json:"instances"`
 	// Connections is the number of gRPC connections, absent when it is that of the instances in a service.
 	Connections int `json:"connections,omitempty"`
+	// API is the version of the HTTP API, absent when none was asked for.
+	API string `json:"api,omitempty"`
 	// Part is present when the load generator sent only a part of the requests.
 	Part Part `json:"part,omitzero"`
 }
@@ -190,26 +194,51 @@ type Generator struct {
 	CPU float64 `json:"cpu"`
 	// CPUShare is the part of all processors that it used, from 0 to 1.
 	CPUShare float64 `json:"cpuShare"`
-	// OthersShare is the part that other programs of its machine used, including a server there that the tool did not start.
+	// OthersShare is the part that other programs of its machine used, including a server there that is not measured.
 	OthersShare float64 `json:"othersShare"`
 	// Lateness is how late requests were released for reasons within the generator.
 	Lateness Latency `json:"lateness"`
 	// Pause is the longest pause for garbage collection in milliseconds.
 	Pause float64 `json:"pause"`
+	// Scheduling is the 99th percentile of the times that its goroutines waited for a processor, in milliseconds.
+	Scheduling float64 `json:"scheduling,omitempty"`
+	// Null is absent when workers send one request after the other.
+	Null *Null `json:"null,omitempty"`
 	// Allocations is the number of objects that it allocated per request.
 	Allocations float64 `json:"allocations,omitempty"`
 	// Waiting is the mean number of requests that waited for an answer.
 	Waiting float64 `json:"waiting"`
 }
 
-// Server is what the process of the server needed.
+// Null is a short test before the run, at its highest rate, of a target that answers at once.
+type Null struct {
+	Counts
+	Response Latency `json:"response"`
+}
+
+// Server is what the server needed.
 type Server struct {
+	// Source is where the figures come from: process, container or metrics.
+	Source string `json:"source,omitempty"`
+	// Remote is true unless the server is known to share the processors of the load generator.
+	Remote bool `json:"remote,omitempty"`
 	// CPU is the CPU time per request in microseconds.
 	CPU float64 `json:"cpu"`
-	// CPUShare is the part of all processors that it used, from 0 to 1.
+	// CPUShare is the part of all processors that it used, from 0 to 1. It is 0 for a remote server.
 	CPUShare float64 `json:"cpuShare"`
-	// Memory is its resident memory at the end, in bytes.
+	// Memory is its memory at the end, in bytes.
 	Memory int64 `json:"memory"`
+	// MemoryPerConnection is the growth of its memory since before the preparation, divided by Connections: the clients with a gRPC
+	// connection or a long poll. It includes their instances and subscriptions. Both are absent for fewer than 500.
+	MemoryPerConnection int64 `json:"memoryPerConnection,omitempty"`
+	Connections         int64 `json:"connections,omitempty"`
+}
+
+// Drift has changes per hour: of memory in bytes, and of the median latency from the send in milliseconds.
+type Drift struct {
+	ServerMemory    float64 `json:"serverMemory"`
+	GeneratorMemory float64 `json:"generatorMemory"`
+	Latency         float64 `json:"latency"`
 }
 
 // Second is what happened within about a second.
@@ -225,6 +254,9 @@ type Second struct {
 	// GeneratorCPU and ServerCPU are CPU times per request in microseconds, absent if they are not known.
 	GeneratorCPU float64 `json:"generatorCpu,omitempty"`
 	ServerCPU    float64 `json:"serverCpu,omitempty"`
+	// GeneratorMemory and ServerMemory are in bytes, absent if they are not known.
+	GeneratorMemory int64 `json:"generatorMemory,omitempty"`
+	ServerMemory    int64 `json:"serverMemory,omitempty"`
 }
 
 // Step is a short test with one rate.

@@ -43,9 +43,10 @@ func (r *Run) WriteText(w io.Writer) error {
 	r.writeSteps(&b)
 	r.writeTable(&b)
 	r.writeErrors(&b)
-	fmt.Fprintf(&b, "\nThe load generator used %.0f µs of CPU time per request, %.0f %% of this machine.\n", r.Generator.CPU, 100*r.Generator.CPUShare)
-	if r.Server != nil {
-		fmt.Fprintf(&b, "The server used %.0f µs of CPU time per request, %.0f %% of this machine, and %d MiB of memory.\n", r.Server.CPU, 100*r.Server.CPUShare, r.Server.Memory>>20)
+	const nextLine = "\n                "
+	fmt.Fprintf(&b, "\nLoad generator: %s\n", strings.Join(r.GeneratorCost(), nextLine))
+	if cost := r.ServerCost(); len(cost) > 0 {
+		fmt.Fprintf(&b, "Server:         %s\n", strings.Join(cost, nextLine))
 	}
 	if r.Reconnections > 0 {
 		fmt.Fprintf(&b, "Clients lost their gRPC connections and opened them again: %d times.\n", r.Reconnections)
@@ -67,6 +68,9 @@ func (l Load) String() string {
 		text = fmt.Sprintf("from %g to %g requests/s", l.Rate, l.RampTo)
 	case l.Rate > 0:
 		text = fmt.Sprintf("%g requests/s", l.Rate)
+	}
+	if l.API != "" {
+		text += " with HTTP " + l.API
 	}
 	return fmt.Sprintf("%s for %g s, %d services with %d instances each", text, l.Duration, l.Services, l.Instances)
 }

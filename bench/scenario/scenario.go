@@ -29,6 +29,10 @@ type Scenario struct {
 	RampTo int `yaml:"rampTo,omitempty"`
 	// Workers replaces the rate: each worker sends one request after the other.
 	Workers int `yaml:"workers,omitempty"`
+	// InFlight is the largest number of requests that wait for an answer at a rate, by default 64.
+	InFlight int `yaml:"inFlight,omitempty"`
+	// API is the version of the HTTP API: v1, v2 or v3. The default depends on the server.
+	API string `yaml:"api,omitempty"`
 	// Duration is the length of the test.
 	Duration string `yaml:"duration"`
 	// Services is the number of services with instances, Instances their number in each service.
@@ -36,6 +40,8 @@ type Scenario struct {
 	Instances int `yaml:"instances"`
 	// Connections is the number of gRPC connections, by default one for each instance of a service.
 	Connections int `yaml:"connections,omitempty"`
+	// Subscriptions is the number of changing services that each connection subscribes to, by default all.
+	Subscriptions int `yaml:"subscriptions,omitempty"`
 	// MetadataLength is the length of the metadata of instances over gRPC in bytes, ConfigLength that of configurations, by default
 	// DefaultConfigLength.
 	MetadataLength int `yaml:"metadataLength,omitempty"`
@@ -126,20 +132,15 @@ func Parse(name string, content []byte) (*Scenario, error) {
 	if s.RampTo < 0 || s.Workers > 0 && s.RampTo > 0 {
 		problem("rampTo", "expected it together with a rate")
 	}
-	if s.Services < 1 {
-		problem("services", "expected at least 1, found %d", s.Services)
+	err = errors.Join(err, s.CheckSize())
+	if invalid := operation.CheckAPI(s.API); invalid != nil {
+		problem("api", "%w", invalid)
 	}
-	if s.Instances < 1 {
-		problem("instances", "expected at least 1, found %d", s.Instances)
+	if subscribed := s.Subscriptions * max(s.Connections, s.Instances); subscribed > 0 && subscribed < s.Services {
+		problem("subscriptions", "expected a subscriber for each of the %d services, found %d", s.Services, subscribed)
 	}
 	if s.Connections != 0 && s.Connections < s.Instances {
 		problem("connections", "expected at least one for each of the %d instances of a service, found %d", s.Instances, s.Connections)
-	}
-	if s.MetadataLength < 0 {
-		problem("metadataLength", "expected at least 0, found %d", s.MetadataLength)
-	}
-	if s.ConfigLength < 0 {
-		problem("configLength", "expected at least 1, found %d", s.ConfigLength)
 	}
 	if len(s.Operations) == 0 {
 		problem("operations", "expected an operation, found none")
@@ -150,8 +151,11 @@ func Parse(name string, content []byte) (*Scenario, error) {
 			o.Share = 1
 		}
 		invalid := operation.Check(o.Name())
-		if o.Share < 0 {
-			invalid = errors.Join(invalid, fmt.Errorf("expected a share above 0, found %d", o.Share))
+		if o.Share < 0 || o.Share > maxShare {
+			invalid = errors.Join(invalid, fmt.Errorf("expected a share from 1 to %d, found %d", maxShare, o.Share))
+		}
+		if slices.ContainsFunc(s.Operations[:i], func(earlier Operation) bool { return earlier.Name() == o.Name() }) {
+			invalid = errors.Join(invalid, fmt.Errorf("expected %s once, found it again: give it a larger share", o.Name()))
 		}
 		if invalid != nil {
 			err = errors.Join(err, fmt.Errorf("%s: %w", positions.Of(fmt.Sprintf("operations[%d]", i)), invalid))

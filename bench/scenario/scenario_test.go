@@ -44,7 +44,12 @@ func TestMistakes(t *testing.T) {
 		{"services: 1", "servces: 1", `f:4: expected one of the keys`},
 		{"instances: 1", "instances: 3\nconnections: 2", "f: connections: expected at least one for each of the 3 instances"},
 		{"send: query", "send: qury", `f:7: operations[0]: no operation has the name "qury/http": did you mean query/http?`},
-		{"over: http", "over: http, share: -1", `f:7: operations[0]: expected a share above 0, found -1`},
+		{"over: http", "over: http, share: -1", `f:7: operations[0]: expected a share from 1 to 10000, found -1`},
+		{"rate: 1", "rate: 2000000", "f: rate: expected at most 1000000"},
+		{"rate: 1", "rate: 1\napi: v4", `f: api: expected v1, v2 or v3, found "v4"`},
+		{"services: 1\ninstances: 1", "services: 1000000\ninstances: 1000", "f: instances: expected at most 5, found 1000"},
+		{"services: 1", "services: 9\nsubscriptions: 2", "expected a subscriber for each of the 9 services, found 2"},
+		{"operations:", "operations:\n- {send: query, over: http}", "expected query/http once"},
 		{"- {send: query, over: http}", "  []", "f: operations: expected an operation, found none"},
 	} {
 		_, err := scenario.Parse("f", []byte(strings.Replace(valid, c.from, c.to, 1)))

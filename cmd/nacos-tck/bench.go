@@ -20,6 +20,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/nacos-tck/nacos-tck/bench"
+	"github.com/nacos-tck/nacos-tck/bench/operation"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
 	"github.com/nacos-tck/nacos-tck/bench/report"
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
@@ -41,6 +42,12 @@ type benchFlags struct {
 	seed     uint64
 	part     string
 	out      string
+	inFlight int
+	api      string
+	start    time.Time
+	cost     costFlags
+
+	temporary bool // whether out is removed at the end
 }
 
 func newBench() *cobra.Command {
@@ -69,7 +76,7 @@ usage, 69 if the server stopped responding, 130 after Ctrl-C.`,
 		RunE: func(c *cobra.Command, _ []string) error { return f.run(c, scenario.Default) },
 	}
 	f.register(c)
-	c.AddCommand(newBenchRun(), newBenchList(), newBenchMerge(), newBenchNacos(), newBenchPair(), newBenchCompare(), newBenchGate(), newBenchReport(), newBenchHistory())
+	c.AddCommand(newBenchRun(), newBenchList(), newBenchWorker(), newBenchMerge(), newBenchNacos(), newBenchPair(), newBenchCompare(), newBenchGate(), newBenchReport(), newBenchHistory())
 	return c
 }
 
@@ -122,16 +129,20 @@ func outcomesHelp() string {
 
 func (f *benchFlags) register(c *cobra.Command) {
 	addFlags(c, "Server", f.target.register)
+	addFlags(c, "Cost of the server", f.cost.register)
 	addFlags(c, "Load", func(flags *pflag.FlagSet) {
 		flags.IntVar(&f.rate, "rate", 0, "`requests` per second; default: that of the scenario")
-		flags.IntVar(&f.rampTo, "ramp", 0, "`requests` per second at the end; the rate changes evenly from --rate")
+		flags.IntVar(&f.rampTo, "ramp", 0, "`requests` per second at the end; the rate changes evenly from --rate, by default from a tenth")
 		flags.IntVar(&f.workers, "workers", 0, "`number` of workers that each send one request after the other, instead of a rate; this finds the highest rate, but hides how long requests wait")
 		flags.BoolVar(&f.limit, "find-limit", false, "first find the highest rate that the server keeps up with, beginning with --rate, and test with that")
 		flags.DurationVar(&f.duration, "duration", 0, "`length` of the test; default: that of the scenario")
-		flags.Uint64Var(&f.seed, "seed", 0, "`number` that gives the same requests in the same order again; default: random")
+		flags.IntVar(&f.inFlight, "in-flight", 0, "largest `number` of requests that wait for an answer at a rate; default: that of the scenario, or 64")
+		flags.StringVar(&f.api, "api", "", "`version` of the HTTP API (v1, v2, v3); default: v1 if the server has all of it, otherwise v3")
+		flags.Uint64Var(&f.seed, "seed", 0, "`number` that gives the same requests in the same order again; default: random, and 1 with --part")
 	})
 	addFlags(c, "Several machines", func(flags *pflag.FlagSet) {
 		flags.StringVar(&f.part, "part", "", "send one `part` of the requests: 0/4, 1/4, 2/4 and 3/4 for four load generators; then join their results with bench merge")
+		flags.TimeVar(&f.start, "start", time.Time{}, []string{time.RFC3339}, "`time` of the first request, such as 2030-01-02T15:04:05Z, so that all parts begin together")
 	})
 	addFlags(c, "Results", func(flags *pflag.FlagSet) {
 		flags.StringVar(&f.out, "out", "", "write "+report.PageFile+", "+bench.ResultFile+", "+bench.HistogramsFile+" (for HdrHistogram) and "+bench.RequestsFile+" (for vegeta) to a `directory`")
@@ -152,8 +163,20 @@ func (f *benchFlags) scenario(name string) (*scenario.Scenario, error) {
 		s.Workers, s.Rate, s.RampTo = f.workers, 0, 0
 	case f.rate > 0:
 		s.Rate, s.RampTo, s.Workers = f.rate, f.rampTo, 0
+	case f.rampTo > 0:
+		s.Rate, s.RampTo, s.Workers = max(1, f.rampTo/10), f.rampTo, 0
+	case f.limit && f.target.url != "":
+		s.Rate = min(max(s.Rate, 1), cautiousRate)
+	case f.limit && s.Rate == 0:
+		return nil, usage("--find-limit: expected a rate to begin with, which %s does not have: add --rate", s.Name)
 	}
-	s.Length = cmp.Or(f.duration, s.Length)
+	s.Length, s.InFlight, s.API = cmp.Or(f.duration, s.Length), cmp.Or(f.inFlight, s.InFlight), cmp.Or(f.api, s.API)
+	if err := operation.CheckAPI(s.API); err != nil {
+		return nil, usage("--api: %w", err)
+	}
+	if err := s.CheckSize(); err != nil {
+		return nil, fail(reports.ExitUsage, err)
+	}
 	return s, nil
 }
 
@@ -170,18 +193,26 @@ func (f *benchFlags) planPart() (p plan.Part, err error) {
 	if err != nil || p.Index < 0 || p.Index >= p.Of {
 		return p, usage("--part: expected a part such as 0/4, with an index from 0 to 3, found %q", f.part)
 	}
+	if p.Of > maxParts {
+		return p, usage("--part: expected at most %d parts, found %d", maxParts, p.Of)
+	}
 	return p, nil
 }
 
-// maxRate keeps the plan from taking longer than the test.
-const maxRate = 1_000_000
+const (
+	maxParts = 1000
+	// lateStart is how long after --start a part may still begin; bench merge judges whether that was too late.
+	lateStart = 5 * time.Minute
+	// cautiousRate is where --find-limit begins on a server that may have other users.
+	cautiousRate = 100
+)
 
 func (f *benchFlags) checkLoad() error {
 	switch {
 	case f.rate < 0:
 		return usage("--rate: expected at least one request per second, found %d", f.rate)
-	case max(f.rate, f.rampTo) > maxRate:
-		return usage("--rate: expected at most %d requests per second, which is more than one machine can send, found %d: use several machines with --part", maxRate, max(f.rate, f.rampTo))
+	case max(f.rate, f.rampTo) > scenario.MaxRate:
+		return usage("--rate: expected at most %d requests per second, which is more than one machine can send, found %d", scenario.MaxRate, max(f.rate, f.rampTo))
 	case f.rampTo < 0:
 		return usage("--ramp: expected at least one request per second, found %d", f.rampTo)
 	case f.workers < 0:
@@ -192,9 +223,11 @@ func (f *benchFlags) checkLoad() error {
 		return usage("expected one of --rate and --workers, found both")
 	case f.limit && (f.workers > 0 || f.rampTo > 0 || f.part != ""):
 		return usage("--find-limit: it chooses the rate itself: leave out --workers, --ramp and --part")
-	case f.rampTo > 0 && f.rate == 0:
-		return usage("--ramp: expected the rate at the start too: add --rate")
-	case f.rate == 0 && f.workers == 0 && f.target.url != "":
+	case f.rampTo > 0 && f.workers > 0:
+		return usage("expected one of --ramp and --workers, found both")
+	case !f.start.IsZero() && time.Since(f.start) > lateStart:
+		return usage("--start: expected a time after %s, found %s", time.Now().UTC().Format(time.RFC3339), f.start.Format(time.RFC3339))
+	case f.rate == 0 && f.workers == 0 && f.rampTo == 0 && !f.limit && f.target.url != "":
 		return usage("--rate: expected the number of requests per second with --target, because they slow the server down for its other users: begin with few, such as --rate 100")
 	}
 	return nil
@@ -216,6 +249,9 @@ func (f *benchFlags) runScenario(c *cobra.Command, s *scenario.Scenario) error {
 	if err != nil {
 		return err
 	}
+	if err := f.cost.open(c.Context(), f.target); err != nil {
+		return err
+	}
 	if err := f.checkOut(); err != nil {
 		return err
 	}
@@ -228,7 +264,28 @@ func (f *benchFlags) runScenario(c *cobra.Command, s *scenario.Scenario) error {
 	if err != nil {
 		return asToolError(err)
 	}
-	return fail(benchExit(run), nil)
+	if code := benchExit(run); code != reports.ExitExpected {
+		return fail(code, nil)
+	}
+	return nil
+}
+
+// runAndRead runs a scenario, and calls read with the directory of its result, if there is one. Without --out, that is a temporary one.
+func (f *benchFlags) runAndRead(c *cobra.Command, name string, read func(directory string) error) (err error) {
+	if f.temporary = f.out == ""; f.temporary {
+		if f.out, err = os.MkdirTemp("", "nacos-tck-bench-"); err != nil {
+			return asToolError(err)
+		}
+		defer os.RemoveAll(f.out)
+	}
+	if err := f.checkOut(); err != nil {
+		return err
+	}
+	err = f.run(c, name)
+	if _, missing := os.Stat(filepath.Join(f.out, bench.ResultFile)); missing != nil {
+		return err
+	}
+	return cmp.Or(err, read(f.out))
 }
 
 func (f *benchFlags) checkOut() error {
@@ -278,9 +335,15 @@ func (f *benchFlags) testAndClose(c *cobra.Command, source fixtures.Source, s *s
 	defer func() { err = errors.Join(err, source.Close()) }()
 	fmt.Fprintf(c.ErrOrStderr(), "%s: sending requests for %s\n", s.Name, reports.Duration(s.Length))
 	seed := cmp.Or(f.seed, uint64(rand.Uint32()))
+	if part.Of > 0 {
+		seed = cmp.Or(f.seed, 1) // all parts need the same one
+	}
+	if time.Now().Before(f.start) {
+		fmt.Fprintf(c.ErrOrStderr(), "the first request is due in %s\n", reports.Duration(time.Until(f.start)))
+	}
 	run, err = bench.Run(c.Context(), bench.Options{
 		Scenario: s, Source: source, Tool: thisTool(), Command: f.command(s, seed), Seed: seed, Out: f.out, FindLimit: f.limit, Part: part,
-		Progress: benchProgress(c.ErrOrStderr()),
+		Start: f.start, Meter: f.cost.meter, Progress: benchProgress(c.ErrOrStderr()),
 	})
 	if _, unprepared := errors.AsType[*bench.PreparationError](err); unprepared {
 		return nil, explain(c.Context(), err)
@@ -288,7 +351,7 @@ func (f *benchFlags) testAndClose(c *cobra.Command, source fixtures.Source, s *s
 	if run != nil {
 		err = errors.Join(err, run.WriteText(c.OutOrStdout()))
 	}
-	if err == nil && f.out != "" {
+	if err == nil && f.out != "" && !f.temporary {
 		err = f.report(c.ErrOrStderr())
 	}
 	return run, err
@@ -309,10 +372,13 @@ func (f *benchFlags) command(s *scenario.Scenario, seed uint64) string {
 	for _, flag := range []struct {
 		name  string
 		value int
-	}{{"rate", s.Rate}, {"ramp", s.RampTo}, {"workers", s.Workers}} {
+	}{{"rate", s.Rate}, {"ramp", s.RampTo}, {"workers", s.Workers}, {"in-flight", f.inFlight}} {
 		if flag.value > 0 {
 			words = append(words, "--"+flag.name, strconv.Itoa(flag.value))
 		}
+	}
+	if f.api != "" {
+		words = append(words, "--api", f.api)
 	}
 	if f.limit {
 		words = append(words, "--find-limit")

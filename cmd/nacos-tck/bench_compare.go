@@ -5,7 +5,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"text/tabwriter"
 
@@ -14,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench"
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -24,7 +24,8 @@ func newBenchCompare() *cobra.Command {
 		Long: `Compare two results of load tests, given as the directories of --out. Both need the same scenario, load and machine.
 
 On a shared machine, latencies differ from test to test. More reliable is the CPU time of the server in relation to that of
-the load generator, which does the same work each time. It is known for servers that nacos-tck started.`,
+the load generator, which does the same work each time. It is known for servers that nacos-tck started,
+and with --server-pid or --server-container. Ranges are 95 % confidence intervals.`,
 		Example: "  nacos-tck bench compare old new",
 		Args:    resultArguments(2, "expected the directories of an old and a new result"),
 		RunE: func(c *cobra.Command, args []string) error {
@@ -41,46 +42,6 @@ the load generator, which does the same work each time. It is known for servers 
 			return nil
 		},
 	}
-}
-
-func newBenchGate() *cobra.Command {
-	var baseline, most string
-	c := &cobra.Command{
-		Use:   "gate RESULT",
-		Short: "Fail when a result is worse than a baseline, for CI",
-		Long: `Compare a result with a baseline like "nacos-tck bench compare", and fail if the server needs more than it may.
-
-Exit codes: 0 if it is not worse, 1 if it is, 2 if the results cannot be compared.`,
-		Example: `  nacos-tck bench --out new
-  nacos-tck bench gate new --baseline old --max 5%`,
-		Args: resultArguments(1, "expected the directory of one result"),
-		RunE: func(c *cobra.Command, args []string) error {
-			limit, err := strconv.ParseFloat(strings.TrimSuffix(most, "%"), 64)
-			if err != nil || limit < 0 {
-				return usage("--max: expected a percentage such as 5%%, found %q", most)
-			}
-			if baseline == "" {
-				return usage("--baseline: expected the directory of a result to compare with")
-			}
-			comparison, err := compareResults(baseline, args[0])
-			if err != nil {
-				return err
-			}
-			if err := writeComparison(c.OutOrStdout(), comparison, limit/100); err != nil {
-				return asToolError(err)
-			}
-			switch {
-			case len(comparison.Doubts) > 0:
-				return fail(reports.ExitInconclusive, nil)
-			case comparison.Figures[0].Outcome(limit/100) == compare.Worse:
-				return fail(reports.ExitFailed, nil)
-			}
-			return nil
-		},
-	}
-	c.Flags().StringVar(&baseline, "baseline", "", "`directory` of the result to compare with")
-	c.Flags().StringVar(&most, "max", "5%", "largest `percentage` by which the server may be worse")
-	return c
 }
 
 func resultArguments(count int, expected string) cobra.PositionalArgs {
@@ -125,7 +86,7 @@ func writeComparison(w io.Writer, c compare.Comparison, most float64) error {
 		if f.Control {
 			outcome = "(control)"
 		}
-		fmt.Fprintf(table, "%.3g\t%.3g\t%+.1f %%\t%s\t%s\n", f.Old, f.New, 100*f.Change(), outcome, f.Name)
+		fmt.Fprintf(table, "%s\t%s\t%+.1f %%\t%s\t%s\n", withRange(f.Old, f.OldRange), withRange(f.New, f.NewRange), 100*f.Change(), outcome, f.Name)
 	}
 	if err := table.Flush(); err != nil {
 		return err
@@ -134,6 +95,13 @@ func writeComparison(w io.Writer, c compare.Comparison, most float64) error {
 	if len(c.Doubts) == 0 {
 		verdict = fmt.Sprintf("Verdict: %s. The first figure decides; changes up to %g %% do not count.", c.Figures[0].Outcome(most), 100*most)
 	}
-	_, err := fmt.Fprintf(w, "\n%s\n", verdict)
+	_, err := fmt.Fprintf(w, "\n%s\n", plaintext.Escape(verdict))
 	return err
+}
+
+func withRange(value float64, confidence string) string {
+	if confidence == "" {
+		return fmt.Sprintf("%.4g", value)
+	}
+	return fmt.Sprintf("%.4g ± %s", value, confidence)
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"os"
 	"path/filepath"
 
 	"github.com/spf13/cobra"
@@ -17,12 +18,11 @@ func newBenchMerge() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "merge RESULT...",
 		Short: "Join the results of several load generators",
-		Long: `Join the results of load generators that sent the parts of one load (bench --part), for example from several machines.
+		Long: `Join the results of "nacos-tck bench worker": the directories of --out, or files with what workers have printed.
 
-The joined latencies are exact. The verdict is that of the first part with a doubt.`,
-		Example: `  nacos-tck bench --target http://nacos:8848 --rate 20000 --part 0/2 --out part0    # on one machine
-  nacos-tck bench --target http://nacos:8848 --rate 20000 --part 1/2 --out part1    # on another one
-  nacos-tck bench merge part0 part1 --out all`,
+The joined latencies are exact. The verdict is the worst one of the parts, and not valid if they did not run at the same time.`,
+		Example: `  nacos-tck bench merge part0 part1 --out all
+  nacos-tck bench merge workers.log --out all`,
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			if f.out == "" {
@@ -32,12 +32,12 @@ The joined latencies are exact. The verdict is that of the first part with a dou
 				return err
 			}
 			var parts []merge.Part
-			for _, dir := range args {
-				part, err := merge.Read(filepath.Join(dir, bench.ResultFile), filepath.Join(dir, bench.HistogramsFile))
+			for _, path := range args {
+				found, err := readParts(path)
 				if err != nil {
 					return usage("expected the result of a part (bench --part 0/4 --out DIRECTORY): %w", err)
 				}
-				parts = append(parts, part)
+				parts = append(parts, found...)
 			}
 			run, err := merge.Results(parts, filepath.Join(f.out, bench.HistogramsFile))
 			if err != nil {
@@ -57,4 +57,13 @@ The joined latencies are exact. The verdict is that of the first part with a dou
 	}
 	c.Flags().StringVar(&f.out, "out", "", "write the joined "+report.PageFile+", "+bench.ResultFile+" and "+bench.HistogramsFile+" to a `directory`")
 	return c
+}
+
+// readParts reads the part in a directory, or those in a log.
+func readParts(path string) ([]merge.Part, error) {
+	if info, err := os.Stat(path); err != nil || !info.IsDir() {
+		return merge.ReadLog(path)
+	}
+	part, err := merge.Read(filepath.Join(path, bench.ResultFile), filepath.Join(path, bench.HistogramsFile))
+	return []merge.Part{part}, err
 }

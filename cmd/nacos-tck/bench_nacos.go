@@ -80,12 +80,15 @@ func (n *nacosBenchFlags) scenario() (*scenario.Scenario, error) {
 	}
 	s := &scenario.Scenario{
 		Name: "nacos-bench " + n.api, Description: "What nacos-bench sends",
-		Rate: min(n.rate, maxRate), Length: time.Duration(n.seconds) * time.Second, Services: n.services, Instances: n.instances,
+		Rate: n.rate, Length: time.Duration(n.seconds) * time.Second, Services: n.services, Instances: n.instances,
 		Connections: max(n.clients, n.instances), MetadataLength: max(n.metadata, 0), ConfigLength: n.content,
 		Operations: []scenario.Operation{{Send: operation, Over: "grpc", Share: 1}},
 	}
 	if strings.HasPrefix(n.api, "config") {
 		s.Services, s.Instances = n.configs, 1
+	}
+	if err := s.CheckSize(); err != nil {
+		return nil, usage("%w", err)
 	}
 	return s, nil
 }

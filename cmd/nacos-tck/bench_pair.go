@@ -14,7 +14,6 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench"
 	"github.com/nacos-tck/nacos-tck/bench/compare"
-	"github.com/nacos-tck/nacos-tck/bench/scenario"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -24,37 +23,42 @@ func newBenchPair() *cobra.Command {
 	var turns int
 	f := benchFlags{}
 	c := &cobra.Command{
-		Use:   "pair",
+		Use:   "pair [SCENARIO|FILE]",
 		Short: "Compare two servers in one test",
-		Long: `Compare two servers in one test. They get the same requests in turns, so that changes of the machine affect both.
+		Long: `Compare two servers in one test. They get the same requests alternately, so that changes of the machine affect both.
+The default scenario is everyday.
 
 Each server is a URL, or a shell command that runs it, with {port}, {grpc-port} and {data} to be filled in.
 
 Exit codes: 0 if the second server is not worse, 1 if it is, 2 if the servers cannot be compared.`,
 		Example: `  nacos-tck bench pair --a 'old/nacos-tck serve --port {port}' --b 'new/nacos-tck serve --port {port}'`,
-		Args:    noArguments("name the servers with --a and --b"),
-		RunE: func(c *cobra.Command, _ []string) error {
+		Args:    optionalScenario,
+		RunE: func(c *cobra.Command, args []string) error {
 			if a == "" || b == "" {
 				return usage("expected two servers: name them with --a and --b")
 			}
 			if turns < minTurns {
 				return usage("--turns: expected at least %d, found %d", minTurns, turns)
 			}
-			return f.pair(c, serverFlags(a, f.target.line), serverFlags(b, f.target.line), turns)
+			return f.pair(c, scenarioName(args), serverFlags(a, f.target.line), serverFlags(b, f.target.line), turns)
 		},
 	}
 	c.Flags().SortFlags = false
 	c.Flags().StringVar(&a, "a", "", "the first `server`")
 	c.Flags().StringVar(&b, "b", "", "the second `server`")
 	c.Flags().StringVar(&f.target.line, "line", "", "Nacos `line` of both servers ("+strings.Join(fixtures.Lines(), ", ")+"); default: detected from their versions")
-	c.Flags().IntVar(&f.rate, "rate", 0, "`requests` per second; default: that of the scenario everyday")
+	c.Flags().IntVar(&f.rate, "rate", 0, "`requests` per second; default: that of the scenario")
+	c.Flags().IntVar(&f.workers, "workers", 0, "`number` of workers instead of a rate; they load one server after the other")
 	c.Flags().DurationVar(&f.duration, "duration", 2*time.Minute, "`length` of the test")
-	c.Flags().IntVar(&turns, "turns", 40, "`number` of turns of each server")
+	c.Flags().IntVar(&turns, "turns", 40, "`number` of parts of the test, each of which compares the servers once")
 	return c
 }
 
-// minTurns are needed to tell a difference from chance.
-const minTurns = 10
+const (
+	minTurns     = 10 // to tell a difference from chance
+	maxTurns     = 2000
+	shortestTurn = 10 * time.Millisecond
+)
 
 // serverFlags returns the flags for a URL or a command.
 func serverFlags(server, line string) targetFlags {
@@ -64,11 +68,14 @@ func serverFlags(server, line string) targetFlags {
 	return targetFlags{url: server, line: line}
 }
 
-func (f *benchFlags) pair(c *cobra.Command, a, b targetFlags, turns int) (err error) {
+func (f *benchFlags) pair(c *cobra.Command, name string, a, b targetFlags, turns int) (err error) {
 	f.target.url = cmp.Or(a.url, b.url) // so that it needs a rate
-	s, err := f.scenario(scenario.Default)
+	s, err := f.scenario(name)
 	if err != nil {
 		return err
+	}
+	if most := min(maxTurns, int(s.Length/(2*shortestTurn))); turns > most {
+		return usage("--turns: expected at most %d in a test of %s, found %d", most, s.Length, turns)
 	}
 	var sources [2]fixtures.Source
 	for i, server := range []*targetFlags{&a, &b} {
@@ -83,7 +90,7 @@ func (f *benchFlags) pair(c *cobra.Command, a, b targetFlags, turns int) (err er
 			server.keepOutput(err != nil, c.ErrOrStderr())
 		}()
 	}
-	fmt.Fprintf(c.ErrOrStderr(), "sending requests to both servers in turns for %s\n", reports.Duration(s.Length))
+	fmt.Fprintf(c.ErrOrStderr(), "sending requests to both servers for %s\n", reports.Duration(s.Length))
 	pairs, err := bench.Pair(c.Context(), bench.Options{Scenario: s, Seed: uint64(rand.Uint32())}, sources[0], sources[1], turns)
 	switch {
 	case c.Context().Err() != nil:

@@ -37,6 +37,16 @@ func checkBench(t *testing.T, out string, r result) *benchresult.Run {
 	return run
 }
 
+// smallScenario writes a scenario with 100 requests that is prepared quickly, and returns its file.
+func smallScenario(t *testing.T, operations ...string) string {
+	t.Helper()
+	text := "description: x\nrate: 200\nduration: 500ms\nservices: 8\ninstances: 2\noperations:\n"
+	for _, o := range operations {
+		text += "- {send: " + strings.Replace(o, "/", ", over: ", 1) + "}\n"
+	}
+	return writeFile(t, text)
+}
+
 // TestBench loads a reference server in a separate process.
 func TestBench(t *testing.T) {
 	t.Setenv(asCommand, "1")
@@ -55,6 +65,7 @@ func TestBench(t *testing.T) {
 
 // TestBenchLeavesNothing: a server of the user has no services of the test when it has ended, for each release line.
 func TestBenchLeavesNothing(t *testing.T) {
+	small := smallScenario(t, "register/http", "register/grpc", "churn/http", "register-batch/grpc")
 	for _, line := range []string{"2.5", "3.0", "3.2"} {
 		t.Run(line, func(t *testing.T) {
 			server, err := embedded.Start(embedded.Options{Line: line})
@@ -63,7 +74,7 @@ func TestBenchLeavesNothing(t *testing.T) {
 			}
 			defer server.Close()
 			out := t.TempDir()
-			checkBench(t, out, run(t, "bench", "--target", server.Target().HTTP, "--grpc", server.Target().GRPC, "--rate", "200", "--duration", "500ms", "--out", out))
+			checkBench(t, out, run(t, "bench", "run", small, "--target", server.Target().HTTP, "--grpc", server.Target().GRPC, "--rate", "200", "--out", out))
 			if services := server.Server().Services(); len(services) > 0 {
 				t.Errorf("expected no services, found %v", services)
 			}
@@ -103,6 +114,17 @@ func TestBenchGate(t *testing.T) {
 	}
 }
 
+// TestBenchGateRunsTheTest: without a result, the load of the baseline is sent again.
+func TestBenchGateRunsTheTest(t *testing.T) {
+	t.Setenv(asCommand, "1")
+	baseline, out := t.TempDir(), t.TempDir()
+	before := checkBench(t, baseline, run(t, "bench", "run", smallScenario(t, "query/http"), "--rate", "400", "--duration", "250ms", "--out", baseline))
+	r := run(t, "bench", "gate", "--baseline", baseline, "--max", "5%", "--out", out)
+	if after := checkBench(t, out, r); after.Load != before.Load || r.code != reports.ExitInconclusive || !strings.Contains(r.stdout, "a test was too short") {
+		t.Errorf("expected %+v and a comparison, found %+v, exit code %d, %s", before.Load, after.Load, r.code, r.stdout)
+	}
+}
+
 // TestBenchOfServerThatRefuses: the error says that the server is the cause.
 func TestBenchOfServerThatRefuses(t *testing.T) {
 	server, err := embedded.Start(embedded.Options{Line: "2.5"})
@@ -120,8 +142,9 @@ func TestBenchOfServerThatRefuses(t *testing.T) {
 func TestBenchParts(t *testing.T) {
 	t.Setenv(asCommand, "1")
 	first, second, out := t.TempDir(), t.TempDir(), t.TempDir()
+	small := smallScenario(t, "query/http")
 	for part, dir := range map[string]string{"0/2": first, "1/2": second} {
-		if r := run(t, "bench", "--rate", "200", "--duration", "500ms", "--part", part, "--out", dir); r.code > reports.ExitInconclusive {
+		if r := run(t, "bench", "run", small, "--part", part, "--out", dir); r.code > reports.ExitInconclusive {
 			t.Fatalf("exit code %d: %s", r.code, r.stderr)
 		}
 	}
@@ -144,8 +167,8 @@ func TestNacosBench(t *testing.T) {
 func TestBenchPair(t *testing.T) {
 	t.Setenv(asCommand, "1")
 	server := "exec " + os.Args[0] + " serve --port {port}"
-	r := run(t, "bench", "pair", "--a", server, "--b", server, "--turns", "10", "--duration", "2s", "--rate", "100")
-	if r.code > reports.ExitInconclusive || !strings.Contains(r.stdout, "CPU time of the server relative to that of the load generator") {
+	r := run(t, "bench", "pair", smallScenario(t, "query/http", "query/grpc"), "--a", server, "--b", server, "--turns", "10", "--duration", "2s", "--rate", "100")
+	if r.code > reports.ExitInconclusive || !strings.Contains(r.stdout, "CPU time of the server per request") {
 		t.Errorf("expected ratios, found exit code %d, %s%s", r.code, r.stdout, r.stderr)
 	}
 }
@@ -154,7 +177,7 @@ func TestBenchPair(t *testing.T) {
 func TestBenchWithOfficialClient(t *testing.T) {
 	t.Setenv(asCommand, "1")
 	out := t.TempDir()
-	file := writeFile(t, "description: x\nrate: 200\nduration: 500ms\nservices: 5\ninstances: 2\noperations:\n- {send: register, over: sdk}\n")
+	file := smallScenario(t, "register/sdk")
 	checkBench(t, out, run(t, "bench", "run", file, "--out", out))
 }
 
@@ -192,7 +215,16 @@ func TestBenchWrongUse(t *testing.T) {
 		{"bench --rate -1", "expected at least one request per second"},
 		{"bench --rate 1 --workers 1", "expected one of --rate and --workers, found both"},
 		{"bench --rate 2000000", "expected at most 1000000 requests per second"},
-		{"bench --ramp 100", "add --rate"},
+		{"bench --ramp 100 --workers 1", "expected one of --ramp and --workers"},
+		{"bench --workers 1000000000", "workers: expected at most 50000"},
+		{"bench --api v4", `--api: expected v1, v2 or v3, found "v4"`},
+		{"bench run reconnect-storm --find-limit", "expected a rate to begin with"},
+		{"bench worker", "--part: expected the part that this worker sends"},
+		{"bench worker --part 0/2 --start 2001-01-01T00:00:00Z", "--start: expected a time after"},
+		{"bench --server-pid -1", "--server-pid: expected a server that it belongs to"},
+		{"bench --server-pid -1 --server-metrics x", "expected one of --server-pid and --server-metrics"},
+		{"bench --process x{port} --server-metrics x", "--server-metrics: expected a URL such as"},
+		{"bench gate x --baseline x --process x{port}", "expected a result or the flags of a new test"},
 		{"bench --duration -1s", "expected a time such as 30s"},
 		{"bench --find-limit --workers 1", "leave out --workers, --ramp and --part"},
 		{"bench compare x", "expected the directories of an old and a new result (bench --out DIRECTORY), found 1 arguments"},

@@ -1,14 +1,14 @@
 //go:build unix
 
-package bench
+package meter
 
 import (
 	"syscall"
 	"time"
 )
 
-// ownTime returns the CPU time of this process.
-func ownTime() time.Duration {
+// OwnTime returns the CPU time of this process.
+func OwnTime() time.Duration {
 	var u syscall.Rusage
 	if syscall.Getrusage(syscall.RUSAGE_SELF, &u) != nil {
 		return 0
