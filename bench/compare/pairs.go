@@ -76,14 +76,14 @@ func incomplete(server string, turns []*result.Run) []string {
 	return nil
 }
 
-// center returns the median of the means of all pairs of values (Hodges and Lehmann), and between which values it lies with a
+// center returns the median of the geometric means of all pairs of ratios (Hodges and Lehmann), and between which values it lies with a
 // probability of 99.5 % (Wilcoxon's signed ranks). Single turns that were disturbed change it little.
 func center(values []float64) (median, low, high float64) {
 	const z = 2.807 // standard deviations for 99.5 %
 	var means []float64
 	for i, x := range values {
 		for _, y := range values[i:] {
-			means = append(means, (x+y)/2)
+			means = append(means, math.Sqrt(x*y))
 		}
 	}
 	slices.Sort(means)
