@@ -78,13 +78,13 @@ func generator(f Facts) (reasons []string) {
 		reasons = append(reasons, fmt.Sprintf("other programs used %s of all processors", percent(g.OthersShare)))
 	}
 	if f.isLate() && !f.serverTakesProcessors() {
-		reasons = append(reasons, fmt.Sprintf("the load generator released every hundredth request more than %.3g ms too late, because it got no processor", g.Lateness.P99))
+		reasons = append(reasons, fmt.Sprintf("the load generator released every hundredth request more than %s ms too late, because it got no processor", result.Milliseconds(g.Lateness.P99)))
 	}
 	if g.Scheduling > max(maxLateness, latenessPart*f.Total.Response.P99) && !f.serverTakesProcessors() {
-		reasons = append(reasons, fmt.Sprintf("every hundredth goroutine of the load generator waited more than %.3g ms for a processor", g.Scheduling))
+		reasons = append(reasons, fmt.Sprintf("every hundredth goroutine of the load generator waited more than %.0f ms for a processor", g.Scheduling))
 	}
 	if g.Pause > max(maxLateness, latenessPart*f.Total.Response.Max) && !f.serverTakesProcessors() {
-		reasons = append(reasons, fmt.Sprintf("the load generator paused for %.3g ms to collect garbage", g.Pause))
+		reasons = append(reasons, fmt.Sprintf("the load generator paused for %.0f ms to collect garbage", g.Pause))
 	}
 	// A disturbance that was over when the test began does not count.
 	if n := g.Null; n != nil && (n.Dropped > 0 || n.Response.P50 > maxLateness) && (f.isLate() || f.Total.Dropped > 0) {
@@ -114,7 +114,7 @@ func target(f Facts) (reasons []string) {
 			percent(float64(f.Total.Dropped)/float64(f.Total.Planned))))
 	}
 	if queued := f.Total.Response.P99 - f.Total.Service.P99 - f.Generator.Lateness.P99; queued > f.Total.Service.P99 && queued > smallLateness {
-		reasons = append(reasons, fmt.Sprintf("every hundredth request waited more than %.3g ms until one of the workers was free", queued))
+		reasons = append(reasons, fmt.Sprintf("every hundredth request waited more than %s ms until one of the workers was free", result.Milliseconds(queued)))
 	}
 	return reasons
 }
@@ -132,7 +132,8 @@ func changes(f Facts) []string {
 	}
 	first, second := medianOf(f.Seconds[:n/2]), medianOf(f.Seconds[n/2:])
 	if low, high := min(first, second), max(first, second); high > most*low && high-low > ignored {
-		return []string{fmt.Sprintf("half of the requests took up to %.3g ms in the first half of the run, and %.3g ms in the second", first, second)}
+		return []string{fmt.Sprintf("half of the requests took up to %s ms in the first half of the run, and %s ms in the second",
+			result.Milliseconds(first), result.Milliseconds(second))}
 	}
 	return nil
 }

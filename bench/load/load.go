@@ -24,7 +24,7 @@ type Options struct {
 	// Workers is the largest number of requests that wait for an answer. While all workers wait, requests queue up; when the
 	// queue is full, they are dropped.
 	Workers int
-	// Timeout is how long a request may take. It also limits how long answers are awaited after the last request.
+	// Timeout is how long a request may take. It also limits how long queued requests are sent after the end of the plan.
 	Timeout time.Duration
 	// Sleep waits for short times between requests, by default time.Sleep; see SleepExactly.
 	Sleep func(time.Duration)
@@ -73,7 +73,8 @@ func Run(ctx context.Context, o Options) Stats {
 		releasing.Go(func() {
 			defer close(queue)
 			g.release(ctx, queue)
-			time.AfterFunc(o.Timeout, abandon)
+			time.AfterFunc(o.Timeout, func() { g.overdue.Store(true) })
+			time.AfterFunc(2*o.Timeout, abandon) // not earlier, or the last requests to a slow server would count as its errors
 		})
 	}
 	for worker := range o.Workers {
@@ -88,6 +89,7 @@ type generator struct {
 	Options
 	mu       sync.Mutex
 	index    int64
+	overdue  atomic.Bool // the rest of the queue is dropped
 	busy     atomic.Int64
 	lateness *hdrhistogram.Histogram
 }
@@ -146,7 +148,7 @@ func (g *generator) work(ctx, sending context.Context, worker int, next func(con
 		if ctx.Err() != nil {
 			return
 		}
-		if sending.Err() != nil {
+		if g.overdue.Load() {
 			g.drop(a)
 			continue
 		}

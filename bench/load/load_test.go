@@ -92,12 +92,12 @@ func TestWorkersWithoutPlan(t *testing.T) {
 	})
 }
 
-// TestHangingServer: the run ends after the timeout, and requests without a worker are dropped.
+// TestHangingServer: the run ends two timeouts after its plan, and requests without a worker are dropped.
 func TestHangingServer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		all, stats := run(t.Context(), t, load.Options{Planned: true, Duration: 10 * second, Workers: 4, Timeout: 5 * second, Send: takes(time.Hour)})
-		if all.OK != 0 || all.Failed != 4 || all.Dropped != 996 || stats.Length > 15*second {
-			t.Errorf("expected 4 failed and 996 dropped requests within 15 s, found %+v in %v", all.Counts, stats.Length)
+		if all.OK != 0 || all.Failed != 4 || all.Dropped != 996 || stats.Length > 20*second {
+			t.Errorf("expected 4 failed and 996 dropped requests within 20 s, found %+v in %v", all.Counts, stats.Length)
 		}
 	})
 }
@@ -129,6 +129,16 @@ func TestErrorsAreCounted(t *testing.T) {
 		})
 		if all.OK != 75 || all.Failed != 25 || all.Errors["refused"] != 25 {
 			t.Errorf("expected 25 of 100 requests to fail, found %+v", all)
+		}
+	})
+}
+
+// TestSlowServer: requests that the server answers in time are no errors, also at the end.
+func TestSlowServer(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		all, _ := run(t.Context(), t, load.Options{Planned: true, Duration: 10 * second, Workers: 4, Timeout: 5 * second, Send: takes(4 * second)})
+		if all.OK != 16 || all.Failed != 0 || all.Dropped != 984 {
+			t.Errorf("expected 16 answers and 984 dropped requests, found %+v", all.Counts)
 		}
 	})
 }

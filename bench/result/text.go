@@ -65,9 +65,9 @@ func (l Load) String() string {
 	text := fmt.Sprintf("%d workers, each with one request after the other,", l.Workers)
 	switch {
 	case l.RampTo > 0:
-		text = fmt.Sprintf("from %g to %g requests/s", l.Rate, l.RampTo)
+		text = fmt.Sprintf("from %.0f to %.0f requests/s", l.Rate, l.RampTo)
 	case l.Rate > 0:
-		text = fmt.Sprintf("%g requests/s", l.Rate)
+		text = fmt.Sprintf("%.0f requests/s", l.Rate)
 	}
 	if l.API != "" {
 		text += " with HTTP " + l.API
