@@ -24,7 +24,7 @@ import (
 var (
 	servePort  = flag.Int("serve", 0, "run a server on this port instead of the tests")
 	serveWaste = flag.Float64("waste", 0, "CPU time that this server wastes, as a part of what it needs")
-	pairLength = flag.Duration("pair-duration", 30*time.Second, "length of a comparison in BenchmarkPair")
+	pairLength = flag.Duration("pair-duration", 2*time.Minute, "length of a comparison in BenchmarkPair")
 	pairTurns  = flag.Int("pair-turns", 40, "its turns")
 )
 
