@@ -11,6 +11,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/cluster"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/compat"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/connection"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/discovery"
@@ -66,6 +67,7 @@ var withoutRules = sync.OnceValue(func() []Suite {
 		exclusivity.Suite(),
 		push.Suite(),
 		compat.Suite(),
+		cluster.Suite(),
 	}
 	groupByArea(suites)
 	labelChecksWithoutMutant(suites)

@@ -8,6 +8,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -39,6 +40,9 @@ func Plan(o Options) (*engine.Plan[*fixtures.Target], error) {
 	if o.SDK == nil {
 		excludeSDK(suites)
 	}
+	if !hasCluster(o.Source) {
+		excludeCluster(suites)
+	}
 	o.OneTargetEach = o.Source.CanStartNew()
 	o.Destructive = o.Destructive || o.Source.IsDisposable()
 	o.LatenessPolicy = Trust()
@@ -69,8 +73,10 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	env := newEnvironment(o.Source, o.SDK)
 	announced := announceWarmUp(o.Observer)
 	warm := warmUp(ctx, env.withAPI(o.Source.Target()), o.Source)
+	env.warmUpNodes(ctx)
 	announced.Stop()
 	o.Header.Target.Notes = slices.Concat(o.Header.Target.Notes, []string{basisOf(o.Source.Target().Line)}, warm.notes())
+	dropDoubt(&o.Header.Target, plan.Record())
 	return engine.Run(ctx, engine.Session[*fixtures.Target]{
 		Plan: plan, Environment: env, Header: o.Header,
 		Expectations: o.Expectations, Sink: o.Sink, Observer: o.Observer,
@@ -88,7 +94,10 @@ func newEnvironment(source fixtures.Source, sdk fixtures.SDK) environment {
 	return environment{source, sdk, sync.OnceValue(func() *api.Version { return fixtures.HTTPAPI(source) })}
 }
 
-func (e environment) Lease(ctx context.Context, _ string, class engine.Class) (*fixtures.Target, func(), error) {
+func (e environment) Lease(ctx context.Context, scenario string, class engine.Class) (*fixtures.Target, func(), error) {
+	if source, starts := e.Source.(fixtures.ClusterSource); starts && cluster.HasScenario(scenario) {
+		return e.leaseCluster(ctx, source)
+	}
 	if !class.ChangesWholeTarget() || !e.CanStartNew() {
 		return e.withAPI(e.Target()), func() {}, nil
 	}

@@ -320,6 +320,9 @@ func (st state) leader() func() (member string, term int) {
 	}
 	return func() (string, int) {
 		status := st.replica.Status()
+		if !st.registry.Behaviour().Cluster.ShowsLeader {
+			status.Leader = st.member.Peers().Self()
+		}
 		return status.Leader, int(status.Term)
 	}
 }

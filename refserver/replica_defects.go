@@ -3,6 +3,7 @@ package refserver
 import (
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/refserver/internal/clock"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/config"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/durable"
 )
@@ -16,6 +17,9 @@ func (s *Server) withDefects(d durable.Domain) durable.Domain {
 	}
 	if !s.b.Cluster.AppliesMissedWrites {
 		d = recentOnly{d, s.clock.Now}
+	}
+	if b := s.b.Cluster; b.ApplyDelay > 0 || b.ApplyAgainAfter > 0 {
+		d = delayed{d, s.clock, b.ApplyDelay, b.ApplyAgainAfter}
 	}
 	return d
 }
@@ -38,6 +42,25 @@ func (c silentConfigs) Apply(e durable.Entry) {
 	c.Store.Apply(e)
 	if e.Remote {
 		c.DumpSilently()
+	}
+}
+
+// delayed applies the writes of other members late, or twice.
+type delayed struct {
+	durable.Domain
+	clock        *clock.Clock
+	first, again time.Duration
+}
+
+func (d delayed) Apply(e durable.Entry) {
+	apply := func() { d.Domain.Apply(e) }
+	if e.Remote && d.first > 0 {
+		d.clock.After(d.first, apply)
+	} else {
+		apply()
+	}
+	if e.Remote && d.again > 0 {
+		d.clock.After(d.again, apply)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -114,5 +115,30 @@ func TestClusterBehindABalancer(t *testing.T) {
 				t.Errorf("expected a note with %q, found %+v", c.says, target)
 			}
 		})
+	}
+}
+
+func TestTargetWithSeveralNodes(t *testing.T) {
+	t.Parallel()
+	nodes := refserver.RunCluster(t, 3).Addrs()
+	all, out := strings.Join(nodes, ","), filepath.Join(t.TempDir(), "out")
+	const members = "naming.cluster.same-members"
+	run(t, "conformance", "--target", all, "--select", members, "--out", out).check(t, reports.ExitExpected)
+	log, err := reports.ReadLog(filepath.Join(out, reports.LogFile))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !slices.ContainsFunc(log.Results, func(r reports.Result) bool { return r.Check == members+".list" && r.Verdict == reports.Pass }) {
+		t.Errorf("expected %s to pass", members)
+	}
+	for says, args := range map[string][]string{
+		"expected each node once":  {"conformance", "--target", all + "," + nodes[0]},
+		"expected a URL":           {"conformance", "--target", all + ","},
+		"none for several nodes":   {"conformance", "--target", all, "--grpc", nodes[0]},
+		"expected different nodes": {"conformance", "--target", all + "," + strings.Replace(nodes[0], "127.0.0.1", "localhost", 1)},
+	} {
+		if r := run(t, args...); !strings.Contains(r.stderr, says) {
+			t.Errorf("%v: expected an error with %q, found %q", args, says, r.stderr)
+		}
 	}
 }

@@ -31,7 +31,7 @@ type conformanceFlags struct {
 }
 
 func newConformance() *cobra.Command {
-	var f conformanceFlags
+	f := conformanceFlags{target: targetFlags{takesNodes: true}}
 	c := &cobra.Command{
 		Use:   "conformance",
 		Short: "Test whether a server behaves like Nacos",
@@ -53,6 +53,9 @@ something there that no client can remove, run only with --destructive or on a s
 
   # run a part of the tests
   nacos-tck conformance --select heartbeat --level must
+
+  # test whether the nodes of a cluster agree
+  nacos-tck conformance --target 127.0.0.1:8848,127.0.0.1:8858,127.0.0.1:8868 --select cluster
 
   # accept the failures of today, and find new ones from then on
   nacos-tck conformance --target http://127.0.0.1:8848 --write-expectations known.yaml

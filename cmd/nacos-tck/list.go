@@ -139,7 +139,7 @@ func listTimelines(f listFlags, out io.Writer) error {
 func (f listFlags) plan() (reports.Plan, error) {
 	plan, err := conformance.Plan(conformance.Options{
 		Options: engine.Options{All: true, Destructive: true},
-		Source:  fixtures.NewRemote(&fixtures.Target{Line: f.line}),
+		Source:  fixtures.NewRemote(&fixtures.Target{Line: f.line, Nodes: []*fixtures.Target{{}, {}}}),
 		SDK:     nacossdk.SDK{},
 	})
 	if err != nil {

@@ -69,7 +69,7 @@ func judge(c *cobra.Command, path, out string, shown printFlags) error {
 	if err := fixtures.CheckLine(line); err != nil {
 		return usage("%s: %w", path, err)
 	}
-	suites, err := conformance.Suites(line)
+	suites, err := conformance.SuitesOf(recording.Log)
 	if err != nil {
 		return fail(reports.ExitDefect, err)
 	}

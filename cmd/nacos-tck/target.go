@@ -27,7 +27,8 @@ type targetFlags struct {
 	line                            string
 	wait                            time.Duration
 
-	output string // temporary file with the output of --process
+	takesNodes bool   // whether --target may list the nodes of a cluster
+	output     string // temporary file with the output of --process
 }
 
 // Environment variables that replace flags, so that secrets do not appear in the list of processes.
@@ -39,7 +40,11 @@ const (
 )
 
 func (f *targetFlags) register(flags *pflag.FlagSet) {
-	flags.StringVar(&f.url, "target", "", "`URL` of the server to test: http://127.0.0.1:8848; default: the built-in reference server")
+	nodes := ""
+	if f.takesNodes {
+		nodes = ", or those of the nodes of a cluster: a,b,c"
+	}
+	flags.StringVar(&f.url, "target", "", "`URL` of the server to test: http://127.0.0.1:8848"+nodes+"; default: the built-in reference server")
 	f.registerAccess(flags)
 	flags.StringVar(&f.process, "process", "", "shell `command` that runs the server to test, with {port}, {grpc-port} and {data} to be filled in")
 	flags.DurationVar(&f.wait, "wait", 0, "longest `time` to wait for the server; default: 2m if it answers that it is starting, or with --process, otherwise 0")
@@ -83,8 +88,12 @@ func (f *targetFlags) check() error {
 	if f.process != "" {
 		address.URL = "127.0.0.1"
 	}
-	if _, err := address.Target(); err != nil {
+	nodes, err := address.Nodes()
+	if err != nil {
 		return usage("%w", err)
+	}
+	if len(nodes) > 1 && !f.takesNodes {
+		return usage("--target: expected one server, found %d: name one node of the cluster", len(nodes))
 	}
 	return nil
 }

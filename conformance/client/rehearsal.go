@@ -32,7 +32,7 @@ func Rehearse(version *api.Version, scenario func(*Session)) Plan {
 	start := time.Now()
 	r := &rehearsal{now: start, plan: Plan{Optional: map[string]string{}}}
 	rec := engine.NewRecorder("", start, func(e reports.Event) { r.plan.Events = append(r.plan.Events, e) })
-	scenario(&Session{&state{ctx: context.Background(), rec: rec, unique: "plan", rehearsal: r, cleaned: map[string]bool{}}, version})
+	scenario(&Session{state: &state{ctx: context.Background(), rec: rec, unique: "plan", rehearsal: r, cleaned: map[string]bool{}}, API: version})
 	r.plan.Duration = r.now.Sub(start) + requestTime
 	slices.Sort(r.plan.Features)
 	return r.plan

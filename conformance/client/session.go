@@ -29,14 +29,16 @@ type Session struct {
 	*state
 	// API is the version of the HTTP API that the session uses.
 	API *api.Version
+
+	target *fixtures.Target
+	http   *wire.HTTPClient
+	isNode bool // see Nodes
 }
 
 // state is shared by the sessions of one scenario.
 type state struct {
 	ctx       context.Context
-	target    *fixtures.Target
 	rec       *engine.Recorder
-	http      *wire.HTTPClient
 	unique    string
 	rehearsal *rehearsal // nil when there is a server
 	host      netip.Addr // of endpoints; see NewEndpoint
@@ -57,9 +59,10 @@ func Run(ctx context.Context, target *fixtures.Target, rec *engine.Recorder, ver
 	}
 	own := *target
 	own.UseSystemNetwork()
-	s := &Session{&state{
-		ctx: ctx, target: &own, rec: rec, http: wire.NewHTTPClient(target.HTTPOptions()), unique: unique(), cleaned: map[string]bool{},
-	}, version}
+	s := &Session{
+		state: &state{ctx: ctx, rec: rec, unique: unique(), cleaned: map[string]bool{}},
+		API:   version, target: &own, http: wire.NewHTTPClient(target.HTTPOptions()),
+	}
 	defer s.close()
 	s.try(func() {
 		scenario(s)
@@ -77,7 +80,11 @@ func unique() string {
 }
 
 // Over returns the session with another version of the API.
-func (s *Session) Over(version *api.Version) *Session { return &Session{s.state, version} }
+func (s *Session) Over(version *api.Version) *Session {
+	other := *s
+	other.API = version
+	return &other
+}
 
 // close undoes the changes of the session, newest first, even if the run was interrupted.
 func (s *Session) close() {
@@ -150,7 +157,7 @@ func (s *Session) Send(name string, r api.Request) api.Answer {
 
 // awaitReplication waits after a change until the tested nodes of a cluster have it.
 func (s *Session) awaitReplication(r api.Request) {
-	if s.target != nil {
+	if s.target != nil && !s.isNode {
 		s.Sleep(s.target.ReplicationDelay(api.IsEphemeral(r)))
 	}
 }

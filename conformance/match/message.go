@@ -140,7 +140,7 @@ func ReceiveInOrder(name, what string, value func(Answer) (n int, found bool)) t
 	return &matcherBase{what: fmt.Sprintf("the %s of %q increases", what, name), decide: func(h engine.History) verdict {
 		var before reports.Event
 		var values []int
-		for _, e := range h.Named(name).Kind(reports.KindPush).Events() {
+		for _, e := range h.Named(name).Events() {
 			n, found := value(read(h, e))
 			if !found {
 				continue

@@ -986,7 +986,7 @@ requirements:
     id: naming.heartbeat.cluster-beat-anywhere
     description: Every node of a cluster must accept heartbeats.
     expected: the instance is healthy on every node
-    notTested: nacos-tck does not test clusters yet.
+    notTested: naming.cluster.beats-at-any-node tests it.
     sources:
       - nacos 2.5.1 naming/web/DistroIpPortTagGenerator.java:40
       - nacos 1.4.8 naming/web/DistroFilter.java:119
@@ -997,7 +997,7 @@ requirements:
       "1.4": {expected: at most 5 s later}
       "2.0": {expected: 2.1 s to 2.7 s later}
       "2.5": {expected: 1.1 s to 1.7 s later}
-    notTested: nacos-tck does not test clusters yet.
+    notTested: naming.cluster.unhealthy-replicated tests it.
     sources:
       - nacos 2.5.1 core/distributed/distro/DistroConstants.java
       - nacos 1.4.8 naming/core/ServiceManager.java:319
@@ -1007,6 +1007,6 @@ requirements:
     lines:
       "1.4": {notTested: known from the source code of 2.5.1 only}
       "2.0": {expected: an instance that sends heartbeats is kept when the responsible node stops}
-    notTested: nacos-tck does not test clusters yet.
+    notTested: It needs a node that fails, which conformance runs do not cause.
     sources:
       - nacos 2.5.1 naming/core/v2/client/manager/impl/EphemeralIpPortClientManager.java:127

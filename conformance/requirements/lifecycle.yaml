@@ -1647,7 +1647,7 @@ requirements:
   - id: naming.lifecycle.persistent-needs-quorum
     description: A server without a majority of its cluster must reject persistent instances and accept ephemeral ones.
     expected: status 500 for the persistent one
-    notTested: nacos-tck does not test clusters yet.
+    notTested: It needs a node that fails, which conformance runs do not cause.
     sources:
       - spec naming-persistent-cp-consistency §7a
       - nacos 2.5.1 naming/core/v2/service/impl/PersistentClientOperationServiceImpl.java:106
@@ -1677,7 +1677,7 @@ requirements:
       "1.4": {notApplicable: this line has no gRPC API}
       "2.0": {expected: absent on other nodes 2.5 to 3.2 s after the close}
       "2.5": {expected: absent on other nodes 1.5 to 2.2 s after the close}
-    notTested: nacos-tck does not test clusters yet.
+    notTested: naming.cluster.connection-end-replicated tests it.
     sources:
       - spec naming-ephemeral-distro-consistency §4
       - nacos 2.5.1 naming/consistency/ephemeral/distro/v2/DistroClientDataProcessor.java:115
@@ -1687,7 +1687,7 @@ requirements:
     lines:
       "1.4": {notApplicable: this line has no gRPC API}
       "2.0": {expected: absent 180 to 185 s after the last renewal}
-    notTested: nacos-tck does not test clusters yet.
+    notTested: It needs a node that fails, which conformance runs do not cause.
     sources:
       - nacos 2.5.1 naming/core/v2/client/manager/impl/ConnectionBasedClientManager.java:127
 

@@ -98,7 +98,7 @@
     6: A read should show what its node has applied so far.
     7a: Without a majority of the cluster, writes of persistent data must fail.
     7b: There are no batches of persistent instances.
-  noSuite: {cluster: [2, 6]}
+  excluded: {2: No client can make one Raft group fail alone.}
 
 - page: naming-ephemeral-distro-consistency
   file: specs/en/naming/naming-ephemeral-distro-consistency-spec.md
@@ -108,7 +108,7 @@
     4: Changes, closed connections and failed verifications must reach all nodes.
     5: The data for a starting node must not include clients that live by a connection.
     8: Nodes may show different ephemeral instances for a while.
-  noSuite: {cluster: [2, 5, 8]}
+  excluded: {5: Only nodes see this data.}
 
 - page: remote-connection
   file: specs/en/design/foundation-remote-connection-spec.md
@@ -371,14 +371,17 @@
     3: The list of nodes comes from a file, a setting or an address server; a standalone server knows only itself.
     4: An empty list must never replace the known nodes, and a report must never add a node.
     5: A node that does not respond becomes SUSPICIOUS, and then DOWN.
-  noSuite: {cluster: [2, 3, 4, 5]}
+  excluded:
+    3: nacos-tck cannot start the server with other settings.
+    4: A check would damage the member list of a cluster that violates it.
+    5: It needs a node that fails, which conformance runs do not cause.
 
 - page: cp-consistency
   file: specs/en/design/foundation-cp-consistency-spec.md
   commit: 0b695035
   rules:
     5: Raft requests must contain the identity of the server, which is checked when all nodes send it.
-  noSuite: {cluster: [5]}
+  excluded: {5: Only nodes send Raft requests.}
 
 - page: server-lifecycle-env
   file: specs/en/design/foundation-server-lifecycle-env-spec.md
@@ -394,4 +397,4 @@
     2: The default namespace always exists. Deleting another namespace may keep its data.
     4: The liveness check shows whether the process responds, the readiness check whether its modules are ready.
     5: Moving connections to other nodes must lose no data.
-  noSuite: {cluster: [5]}
+  excluded: {5: "Clients restore the data themselves, which the area redo tests on one node."}

@@ -103,9 +103,11 @@ func (s stub) start(t *testing.T) fixtures.Source {
 			t.Cleanup(func() { l.Close() })
 		}
 	}
-	return stubSource{&fixtures.Target{
+	target := &fixtures.Target{
 		HTTP: stubHTTP.String(), GRPC: stubGRPC.String(), ContextPath: "/nacos", Line: "2.5", Dial: network.Dial, Listen: network.Listen,
-	}}
+	}
+	target.Nodes = []*fixtures.Target{new(*target), new(*target)}
+	return stubSource{target}
 }
 
 // eachConnection serves every connection in its own goroutine.

@@ -89,6 +89,7 @@ func All() []Mutant {
 		connectionAreaMutants(),
 		operatorMutants(), errorMutants(),
 		healthMutants(),
+		clusterMutants(),
 		exclusivityMutants(),
 		pushMutants(),
 	)

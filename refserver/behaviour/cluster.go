@@ -92,6 +92,11 @@ type Cluster struct {
 	// Compare-and-set of a configuration sees the writes of all members. Otherwise only those that have reached this one.
 	// Source: measured 2.5.1.
 	SharedCAS bool
+	// How long a member waits before it applies a durable write of another one, and when it applies it again, 0 for never.
+	// Source: measured 1.4.8, 2.5.1, 3.0.3.
+	ApplyDelay, ApplyAgainAfter time.Duration
+	// The member list shows the elected leader. Otherwise each member shows itself. Source: measured 1.4.8, 2.5.1, 3.0.3.
+	ShowsLeader bool
 }
 
 // Faster returns the decisions with all times of members among themselves n times shorter.
@@ -117,7 +122,7 @@ func cluster25() Cluster {
 		MaxFailures: 3, StartsUp: true,
 		Verifies: true, RetriesSync: true, LoadsSnapshot: true, SyncsRemovals: true, SyncsAttributes: true, CopiesExpire: true,
 		SortsOwners: true, TakesOver: true, PushesRemoteChanges: true, NotifiesRemoteChanges: true,
-		NeedsMajority: true, KeepsLog: true, AppliesMissedWrites: true, SharedCAS: true,
+		NeedsMajority: true, KeepsLog: true, AppliesMissedWrites: true, SharedCAS: true, ShowsLeader: true,
 	}
 }
 

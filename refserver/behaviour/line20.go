@@ -10,6 +10,7 @@ func line20() Behaviour {
 	b.namespaces20()
 	b.Config, b.ConfigHTTP = config20(), configHTTP20()
 	b.Metrics = metrics20()
+	b.Cluster.SyncDelay *= 2
 	b.Raft.ClusterGroups = "nacos_config,naming_persistent_service"
 	b.Operations = Operations{
 		Core: true, EarlyCore: true, EarlyActuator: true, RemovesMembers: true, QueriesDerby: true, BecomesReady: true, ObeysSwitches: true, ChecksSwitches: true,

@@ -1,0 +1,69 @@
+package conformance
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/cluster"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// hasCluster reports whether the source has several nodes, or can start them.
+func hasCluster(source fixtures.Source) bool {
+	_, starts := source.(fixtures.ClusterSource)
+	return starts || len(source.Target().Nodes) > 1
+}
+
+// excludeCluster excludes the checks that compare nodes.
+func excludeCluster(all []Suite) {
+	for _, suite := range all {
+		for i := range suite.Checks {
+			if rule := &suite.Checks[i].Rule; suite.Area == cluster.Area && rule.Applies {
+				rule.Applies, rule.NotApplicableReason = false, "the check compares the nodes of a cluster: name them with --target a,b,c"
+			}
+		}
+	}
+}
+
+// SuitesOf returns the suites with the rules for the server of a recorded run.
+func SuitesOf(log *reports.Log) ([]Suite, error) {
+	all, err := Suites(log.Header.Line)
+	applied := func(c reports.PlannedCheck) bool {
+		return c.Area == cluster.Area && slices.ContainsFunc(log.Results, func(r reports.Result) bool {
+			return r.Check == c.ID && r.Verdict != reports.Inapplicable
+		})
+	}
+	planned := func(t reports.PlannedTimeline) bool { return cluster.HasScenario(t.ID) } // a killed run has no results
+	if !slices.ContainsFunc(log.Plan.Checks, applied) && !slices.ContainsFunc(log.Plan.Timelines, planned) {
+		excludeCluster(all)
+	}
+	return all, err
+}
+
+func (e environment) leaseCluster(ctx context.Context, source fixtures.ClusterSource) (*fixtures.Target, func(), error) {
+	target, release, err := source.LeaseCluster(ctx)
+	if err != nil {
+		return nil, nil, engine.Untestable("a cluster is needed: %w", err)
+	}
+	return e.withAPI(target), release, nil
+}
+
+// warmUpNodes warms up the nodes besides the first one, which is the target itself.
+func (e environment) warmUpNodes(ctx context.Context) {
+	for i, node := range e.Target().Nodes {
+		if i > 0 {
+			warmUp(ctx, e.withAPI(node), e.Source)
+		}
+	}
+}
+
+// dropDoubt makes failures count if a run only compares nodes: these checks allow for the time that replication takes.
+func dropDoubt(target *reports.Target, plan reports.Plan) {
+	other := func(t reports.PlannedTimeline) bool { return !cluster.HasScenario(t.ID) }
+	if doubt := target.Doubt; doubt != "" && !slices.ContainsFunc(plan.Timelines, other) {
+		target.Doubt, target.Notes = "", slices.DeleteFunc(target.Notes, func(note string) bool { return strings.Contains(note, doubt) })
+	}
+}

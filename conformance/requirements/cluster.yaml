@@ -1,0 +1,174 @@
+area: cluster
+about: >-
+  Whether the nodes of a cluster agree while none of them fails. The checks write at every node and read at every node, so they
+  need the nodes as a list: `--target a,b,c`. Those of configurations leave a history, and need `--destructive`.
+variants: [grpc]
+
+windows:
+  synced: {"1.4": "(0s, 2.3s]", "2.0": "(0s, 3.2s]", "2.5": "(0s, 2.2s]"}
+  applied: {"1.4": "(0s, 1.1s]"}
+
+requirements:
+
+  - section: Members
+    id: naming.cluster.same-members
+    description: All nodes must list the same members, and show them as UP.
+    expected: the same addresses at each node, all UP
+    variants: [list]
+    sources:
+      - spec cluster-membership §2
+      - nacos 2.5.1 core/cluster/ServerMemberManager.java:490
+      - measured on 1.4.8, 2.5.1 and 3.0.3
+
+  - id: naming.cluster.one-leader
+    description: The member lists of all nodes should name one leader for each Raft group and term.
+    expected: one leader in raftMetaData
+    variants: [list]
+    sources:
+      - measured on 1.4.8, 2.5.1 and 3.0.3
+
+  - section: Ephemeral instances
+    id: naming.cluster.registration-replicated
+    description: All nodes must list an instance that has registered at the node that is responsible for it.
+    tier: core
+    expected: "listed {window} after the registration"
+    window: synced
+    variants: [http, grpc]
+    sources:
+      - spec naming-ephemeral-distro-consistency §8
+      - nacos 2.5.1 core/distributed/distro/DistroConstants.java:24
+      - measured on 1.4.8, 2.5.1 and 3.0.3
+
+  - id: naming.cluster.same-data
+    description: All nodes must show the same weight, metadata and state of an instance.
+    tier: core
+    expected: the data of the registration
+    variants: [http, grpc, persistent]
+    sources:
+      - nacos 2.5.1 naming/consistency/ephemeral/distro/v2/DistroClientDataProcessor.java:139
+
+  - id: naming.cluster.deregistration-replicated
+    description: All nodes must remove an instance that has deregistered.
+    tier: core
+    expected: "absent {window} after the deregistration"
+    window: synced
+    variants: [http, grpc]
+    sources:
+      - spec naming-ephemeral-distro-consistency §4
+      - measured on 1.4.8, 2.5.1 and 3.0.3
+
+  - id: naming.cluster.connection-end-replicated
+    description: All nodes must remove the instances of a client that has closed its connection.
+    tier: core
+    expected: "absent {window} after the end of the connection"
+    window: synced
+    sources:
+      - spec naming-ephemeral-distro-consistency §4
+      - measured on 3.0.3
+
+  - id: naming.cluster.unhealthy-replicated
+    description: All nodes must show an instance without heartbeats as unhealthy.
+    tier: core
+    lines:
+      "1.4": {notTested: this line compares the health of instances in a separate task whose times were not measured}
+      "2.0": {expected: "with a heartbeat timeout of 5 s, unhealthy {window} after the registration", window: "(5s, 12.7s]"}
+    variants: [statuses]
+    sources:
+      - nacos 2.5.1 naming/healthcheck/heartbeat/UnhealthyInstanceChecker.java:73
+      - measured on 2.5.1
+
+  - id: naming.cluster.expiry-replicated
+    description: All nodes must remove an instance without heartbeats.
+    tier: core
+    expected: "with a delete timeout of 14 s, absent {window} after the registration"
+    window: "(14s, 21.7s]"
+    variants: [statuses]
+    sources:
+      - nacos 2.5.1 naming/healthcheck/heartbeat/ExpiredInstanceChecker.java:76
+      - measured on 1.4.8 and 2.5.1
+
+  - id: naming.cluster.remote-change-pushed
+    description: A node must notify its subscribers of an instance that has registered at another node.
+    tier: core
+    expected: "pushed {window} after the registration"
+    window: synced
+    sources:
+      - nacos 2.5.1 naming/consistency/ephemeral/distro/v2/DistroClientDataProcessor.java:139
+
+  - section: Ownership
+    id: naming.cluster.writes-at-any-node
+    description: A write over v1 must reach all nodes, also from a node that is not responsible for the instance.
+    tier: core
+    expected: "shown {window} after the request"
+    window: synced
+    variants: [register-v1, deregister-v1]
+    defects:
+      - id: only-v1-forwarded
+        versions: [2.5.1, 3.0.3]
+        effect: An instance that registers over v2 or v3 at a node that is not responsible for it never reaches the other nodes.
+    sources:
+      - nacos 2.5.1 naming/web/NamingConfig.java:31
+      - measured on 1.4.8, 2.5.1 and 3.0.3
+
+  - id: naming.cluster.beats-at-any-node
+    description: Heartbeats over v1 must keep an instance healthy on all nodes, whichever node receives them.
+    tier: core
+    expected: healthy for longer than its timeout
+    variants: [v1]
+    sources:
+      - nacos 1.4.8 naming/web/DistroFilter.java:119
+      - measured on 1.4.8 and 2.5.1
+
+  - id: naming.cluster.one-owner
+    description: Only one node should be responsible for an instance, and the others reject a write that was forwarded to them.
+    expected: status 400 at all nodes but one
+    variants: [v1]
+    sources:
+      - spec naming-ephemeral-distro-consistency §2
+      - nacos 1.4.8 naming/web/DistroFilter.java:125
+      - measured on 1.4.8, 2.5.1 and 3.0.3
+
+  - section: Durable data
+    id: naming.cluster.persistent-replicated
+    description: Each node must accept writes of persistent instances and services, and show those of the others.
+    tier: core
+    expected: "shown {window} after the request"
+    window: applied
+    variants: [register, deregister, service]
+    sources:
+      - spec naming-persistent-cp-consistency §6
+      - measured on 1.4.8, 2.5.1 and 3.0.3
+
+  - id: naming.cluster.writes-in-order
+    description: A node must not show an older version of a persistent instance or a configuration after a newer one.
+    tier: core
+    expected: versions that never decrease
+    variants: [persistent, config]
+    sources:
+      - spec naming-persistent-cp-consistency §6
+      - measured on 3.1.0
+
+  - id: naming.cluster.config-replicated
+    description: Each node must accept the publication and removal of a configuration, and serve those of the others.
+    tier: core
+    expected: "served {window} after the request"
+    window: applied
+    variants: [publish-remove]
+    sources:
+      - measured on 1.4.8, 2.5.1 and 3.0.3
+
+  - id: naming.cluster.remote-config-notified
+    description: A node must notify its listeners of a configuration that was published at another node.
+    tier: core
+    expected: "notified {window} after the publication"
+    window: applied
+    sources:
+      - measured on 3.1.0
+
+  - id: naming.cluster.one-compare-and-set
+    description: Of several publications with the same casMd5 at different nodes, exactly one must succeed.
+    lines:
+      "2.0": {notApplicable: this line does not report conflicts with embedded storage}
+      "2.5": {expected: "one success, whose content all nodes serve {window} later", window: "(0s, 1.1s]"}
+    sources:
+      - measured on 3.1.0
