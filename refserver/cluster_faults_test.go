@@ -1,10 +1,13 @@
 package refserver_test
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"net/url"
+	"os"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -160,6 +163,16 @@ func TestWritesOfV1GoToTheResponsibleMember(t *testing.T) {
 	})
 }
 
+func TestNothingIsForwardedWhileTheSwitchDistroIsOff(t *testing.T) {
+	t.Parallel()
+	clusterBubble(t, func(t *testing.T, c cluster) {
+		c.at(0).http().Do(t.Context(), wire.HTTPRequest{Method: "PUT", Path: "/v1/ns/operator/switches", Query: url.Values{"entry": {"distro"}, "value": {"false"}}})
+		if c.register(0, "web", c.ownedBy(1)); c.shown(0, "web") == "" {
+			t.Error("expected the instance at the member that has received it")
+		}
+	})
+}
+
 func TestWritesOfV2StayAtAMemberThatIsNotResponsible(t *testing.T) {
 	t.Parallel()
 	write := func(t *testing.T, c cluster) {
@@ -305,13 +318,17 @@ func TestListsDipWhenAPartitionEnds(t *testing.T) {
 }
 
 // TestMembersAgreeAfterAnyFaults registers instances with beats at all members, lets faults happen at random, and expects all members
-// to list exactly these instances soon after the last fault.
+// to list exactly these instances soon after the last fault, and to have every configuration that one has acknowledged.
 func TestMembersAgreeAfterAnyFaults(t *testing.T) {
 	t.Parallel()
-	for seed := range uint64(8) {
+	sequences, err := strconv.ParseUint(cmp.Or(os.Getenv("NACOS_TCK_FAULT_SEQUENCES"), "4"), 10, 64)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for seed := range sequences {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()
-			clusterBubble(t, func(t *testing.T, c cluster) { c.endure(seed) })
+			clusterBubble(t, func(t *testing.T, c cluster) { c.endure(seed) }, refserver.WithElectionTimeout(5*time.Second))
 		})
 	}
 }

@@ -28,7 +28,7 @@ func clusterBubble(t *testing.T, test func(t *testing.T, c cluster), opts ...ref
 	synctest.Test(t, func(t *testing.T) {
 		network := &memnet.Network{}
 		// A long election timeout means few heartbeats, and minutes pass faster.
-		opts = append(opts, refserver.WithMemoryNetwork(network), refserver.WithHost("10.1.0.1"), refserver.WithElectionTimeout(time.Minute))
+		opts = append([]refserver.Option{refserver.WithMemoryNetwork(network), refserver.WithHost("10.1.0.1"), refserver.WithElectionTimeout(time.Minute)}, opts...)
 		test(t, cluster{refserver.RunCluster(t, 3, opts...), t, network})
 	})
 }
@@ -130,4 +130,18 @@ func TestEphemeralInstancesReachAllMembers(t *testing.T) {
 			}, refserver.WithLine(line))
 		})
 	}
+}
+
+// TestAWriteCrossesAHealedPartition is the smallest test with a fault. Its duration is a published figure.
+func TestAWriteCrossesAHealedPartition(t *testing.T) {
+	clusterBubble(t, func(t *testing.T, c cluster) {
+		c.Partition(2)
+		c.connected(0)
+		if time.Sleep(10 * time.Second); c.shown(2, "web") != "" {
+			t.Error("expected no instance beyond the partition")
+		}
+		c.Heal()
+		c.must(c.WaitConverged(t.Context()))
+		c.expect("after the heal", "web", "10.0.0.1")
+	})
 }

@@ -22,6 +22,9 @@ type timelineLine struct {
 	Members any
 	Service string
 	List    string
+	Probe   string
+	// VisibleAfter has seconds by node, or a text if the node never showed the write.
+	VisibleAfter map[string]any `json:"visible_after"`
 }
 
 func (l timelineLine) at() time.Duration { return time.Duration(l.T * float64(time.Second)) }

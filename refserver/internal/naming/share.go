@@ -61,11 +61,21 @@ func (r *Registry) ownsClient(c *client) bool {
 	case c.kept:
 		return true
 	}
-	return r.sharing.Owns(OwnerTag(c.id))
+	return r.owns(OwnerTag(c.id))
+}
+
+// owns is true for everything while the switch distro is off.
+func (r *Registry) owns(tag string) bool { return !r.switches.DistroEnabled || r.sharing.Owns(tag) }
+
+// Owns reports whether this member of a cluster is responsible for an ip:port or for a grouped service name.
+func (r *Registry) Owns(tag string) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.owns(tag)
 }
 
 func (r *Registry) ownsService(s *service) bool {
-	return r.sharing == nil || s.kept || r.sharing.Owns(s.key.Grouped())
+	return r.sharing == nil || s.kept || r.owns(s.key.Grouped())
 }
 
 // touched tells the other members that a client has changed what it publishes.

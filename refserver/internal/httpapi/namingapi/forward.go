@@ -25,7 +25,7 @@ func (a *API) PassOwner(c *web.Call) bool {
 		return true
 	}
 	tag := a.ownerTag(c)
-	if a.cluster.Owns(tag) {
+	if a.registry.Owns(tag) {
 		return true
 	}
 	if strings.Contains(c.Agent(), peerAgent) {
