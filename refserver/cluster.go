@@ -161,11 +161,19 @@ func (c *Cluster) Addrs() []string {
 }
 
 // Stop ends a server until Start, as SIGTERM does: its connections and ports close. It stays in the list of members.
-func (c *Cluster) Stop(i int) error { return c.nodes[i].halt() }
+func (c *Cluster) Stop(i int) error { return c.halt(i) }
 
 // Kill ends a server until Start, as SIGKILL does. Like Stop, it loses ephemeral instances that the others do not have yet: real
 // servers send nothing more when they end.
-func (c *Cluster) Kill(i int) error { return c.nodes[i].halt() }
+func (c *Cluster) Kill(i int) error { return c.halt(i) }
+
+// halt ends a server, and its pause if it has one.
+func (c *Cluster) halt(i int) error {
+	if c.nodes[i].isRunning() {
+		c.Resume(i)
+	}
+	return c.nodes[i].halt()
+}
 
 // Erase removes the data of a stopped server, as if its disk had been replaced. After Start it gets the data from the others.
 func (c *Cluster) Erase(i int) error {
@@ -181,9 +189,10 @@ func (c *Cluster) Erase(i int) error {
 	return nil
 }
 
-// Remove stops a server and removes it from the list of members, until Start. The others notice with their next reports.
+// Remove stops a server and removes it from the list of members, until Start. The others notice with their next reports, and it
+// loses its vote.
 func (c *Cluster) Remove(i int) error {
-	err := c.nodes[i].halt()
+	err := c.halt(i)
 	c.network.Leave(c.nodes[i].Addr())
 	return err
 }
@@ -244,7 +253,7 @@ const (
 	convergenceLimit = time.Minute
 )
 
-// WaitConverged waits until all running servers see each other UP and have the same ephemeral instances. It waits for at most a
+// WaitConverged waits until all running servers see each other UP and have the same data. It waits for at most a
 // minute, or until the deadline of the context. The error says what differs.
 func (c *Cluster) WaitConverged(ctx context.Context) error {
 	if _, limited := ctx.Deadline(); !limited {
@@ -268,6 +277,7 @@ func (c *Cluster) WaitConverged(ctx context.Context) error {
 // difference returns an error if the running servers do not agree.
 func (c *Cluster) difference() error {
 	var first map[string]uint64
+	var applied uint64
 	var addresses []string
 	for _, s := range c.nodes {
 		if s.isRunning() {
@@ -286,8 +296,12 @@ func (c *Cluster) difference() error {
 		}
 		revisions := state.registry.Revisions(false)
 		if first == nil {
-			first = revisions
+			first, applied = revisions, state.replica.Applied()
 		}
+		if state.replica.Applied() != applied {
+			return fmt.Errorf("%s and %s have applied different durable writes", addresses[0], s.Addr())
+		}
+		state.configs.DumpWaiting()
 		if maps.Equal(first, revisions) {
 			continue
 		}

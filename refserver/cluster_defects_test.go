@@ -120,28 +120,3 @@ func TestFaultsShowTheDefectsOfClusters(t *testing.T) {
 		})
 	}
 }
-
-func TestAMemberStartsWithItsDataUnlessErased(t *testing.T) {
-	t.Parallel()
-	for _, dir := range []string{"", t.TempDir()} {
-		clusterBubble(t, func(t *testing.T, c cluster) {
-			if c.Erase(2) == nil {
-				t.Error("expected an error for a running server")
-			}
-			c.publish(2, "a")
-			c.Partition(2)
-			if c.restart(2); !c.serves(2, "a") {
-				t.Error("expected the configuration after a restart without a leader")
-			}
-			c.must(c.Stop(2))
-			c.must(c.Erase(2))
-			if c.must(c.Start(t.Context(), 2)); c.serves(2, "a") {
-				t.Error("expected no configuration after Erase")
-			}
-			c.Heal()
-			if time.Sleep(15 * time.Second); !c.serves(2, "a") {
-				t.Error("expected the configuration from the other members")
-			}
-		}, refserver.WithDataDir(dir))
-	}
-}

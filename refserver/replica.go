@@ -60,8 +60,12 @@ const rejoinTimeout = 3 * time.Second
 // joinCluster gives a process the durable state of its cluster. All changes then go to all members. The first process
 // of a server waits until a majority of the members has started, and adds what the options say.
 func (s *Server) joinCluster(ctx context.Context, st *state) (err error) {
+	if s.process == nil {
+		s.founders = s.peers.Members()
+	}
 	st.replica, err = raftlog.Open(raftlog.Config{
 		Peers: s.peers, Disk: s.disk, Election: s.options.election, Stale: s.b.Raft.StaleLeader, Moves: s.options.moves, Log: s.log,
+		Founders: s.founders, Rejoins: s.process != nil,
 	})
 	if err != nil {
 		return &DataError{err}

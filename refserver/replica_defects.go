@@ -30,7 +30,7 @@ func (s *Server) logWithDefects(log durable.SharedLog, d durable.Domain) durable
 		log = localFallback{log, d}
 	}
 	if _, ok := d.(*config.Store); ok && !s.b.Cluster.SharedCAS {
-		return struct{ durable.Log }{log} // without the locks of the cluster
+		return unlocked{log}
 	}
 	return log
 }
@@ -90,4 +90,13 @@ func (l localFallback) Propose(e durable.Entry) error {
 		l.domain.Apply(e)
 	}
 	return nil
+}
+
+// unlocked hides the locks of the cluster.
+type unlocked struct{ log durable.Log }
+
+// Propose takes a moment, so that simultaneous writes overlap in virtual time too.
+func (l unlocked) Propose(e durable.Entry) error {
+	time.Sleep(20 * time.Millisecond)
+	return l.log.Propose(e)
 }

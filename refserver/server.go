@@ -46,6 +46,8 @@ type Server struct {
 	// peers is the cluster that the server is a member of, nil for none.
 	peers cluster.Peers
 	disk  *raftlog.Disk // nil for a single server
+	// founders are the members at the first start.
+	founders []string
 	// remote is peers if the members run in other processes, otherwise nil.
 	remote *cluster.Remote
 	// founds is set for the first start of a cluster, where all members start together and have no instances.

@@ -26,9 +26,6 @@ type (
 	load struct{ From string }
 )
 
-// errStarting is the answer of a member that is still starting.
-var errStarting = errors.New("the member is still starting")
-
 // Node is a member of a cluster.
 type Node struct {
 	b        behaviour.Cluster
@@ -205,10 +202,7 @@ func (n *Node) Receive(from string, message any) (any, error) {
 		return true, nil
 	case verify:
 		return n.compare(from, m.Revisions), nil
-	case load:
-		if !n.isLoaded() {
-			return nil, errStarting
-		}
+	case load: // also before this member has loaded, or none ever would when all start together
 		return syncShares{n.registry.Shares(false)}, nil
 	}
 	return nil, errors.ErrUnsupported

@@ -41,7 +41,11 @@ type Config struct {
 	Stale time.Duration
 	// Moves is set if all members start at the same time, maybe with new addresses.
 	Moves bool
-	Log   *slog.Logger
+	// Founders are the members with which every log begins; nil for those of Peers.
+	Founders []string
+	// Rejoins is set if the member was part of the running cluster before. Its leader knows who has joined or left since.
+	Rejoins bool
+	Log     *slog.Logger
 }
 
 // Node is a member of the cluster.
@@ -105,7 +109,7 @@ func (n *Node) open(c Config) error {
 		Stream: streams{stream, n}, MaxPool: 3, Timeout: raftTimeout, Logger: conf.Logger,
 		MaxRPCsInFlight: 1, // more can block replication for ever after a rejected entry (raft 1.8.0)
 	})
-	if err := n.bootstrap(*conf, c.Moves); err != nil {
+	if err := n.bootstrap(*conf, c); err != nil {
 		return err
 	}
 	n.raft, err = raft.NewRaft(conf, n.machine, c.Disk.logs, c.Disk.stable, c.Disk.snapshots, n.transport)
@@ -119,6 +123,7 @@ func (n *Node) open(c Config) error {
 	n.running.Go(func() { n.lead(elected, leaders) })
 	n.running.Go(func() { n.serveSessions(sessions) })
 	n.running.Go(n.electFirst)
+	n.running.Go(n.followMembers)
 	return nil
 }
 
@@ -134,9 +139,12 @@ func (n *Node) listen(purpose string) (net.Listener, error) {
 const raftTimeout = 2 * time.Second
 
 // bootstrap writes the list of members into an empty log, and compares it with that of an existing one.
-func (n *Node) bootstrap(conf raft.Config, moves bool) error {
+func (n *Node) bootstrap(conf raft.Config, c Config) error {
+	if c.Founders == nil {
+		c.Founders = n.peers.Members()
+	}
 	var members raft.Configuration
-	for _, address := range n.peers.Members() {
+	for _, address := range c.Founders {
 		members.Servers = append(members.Servers, server(address))
 	}
 	d := n.disk
@@ -144,6 +152,8 @@ func (n *Node) bootstrap(conf raft.Config, moves bool) error {
 	switch {
 	case err != nil:
 		return err
+	case used && c.Rejoins:
+		return nil
 	case !used:
 		return raft.BootstrapCluster(&conf, d.logs, d.stable, d.snapshots, n.transport, members)
 	}
@@ -155,10 +165,10 @@ func (n *Node) bootstrap(conf raft.Config, moves bool) error {
 		return fmt.Errorf("read the members from the log: %w", err)
 	case slices.Equal(addressesOf(known), addressesOf(members)):
 		return nil
-	case moves && 2*len(members.Servers) <= len(known.Servers):
+	case c.Moves && 2*len(members.Servers) <= len(known.Servers):
 		return fmt.Errorf("the data directory belongs to a cluster of %d servers: start at least %d, because fewer may not have all data",
 			len(known.Servers), len(known.Servers)/2+1)
-	case moves:
+	case c.Moves:
 		return raft.RecoverCluster(&conf, newMachine(n.self, n.log), d.logs, d.stable, d.snapshots, n.transport, members)
 	}
 	return fmt.Errorf("the data directory belongs to a cluster of %s, but the members are %s: start it with the same members, or choose another directory",

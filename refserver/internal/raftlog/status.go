@@ -77,3 +77,6 @@ func (n *Node) CatchUp(ctx context.Context) error {
 		}
 	}
 }
+
+// Applied returns the index of the last entry that this member has applied.
+func (n *Node) Applied() uint64 { return n.machine.last().Index }
