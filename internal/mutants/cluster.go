@@ -55,6 +55,6 @@ func clusterMutants() []Mutant {
 			mustFail("never", "remote-config-notified.grpc"),
 		mutant("cluster.local-compare-and-set", "Each member compares casMd5 with its own state only.",
 			func(b *behaviour.Behaviour) { b.Cluster.SharedCAS = false }).
-			mustFail("wrong-body", "one-compare-and-set.grpc"),
+			mustFail("wrong-code", "one-compare-and-set.grpc"),
 	}
 }
