@@ -9,7 +9,7 @@ import (
 func Assemble(log *Log) *Run {
 	h := log.Header
 	run := &Run{
-		Schema: ReportSchema, Tool: h.Tool, Target: h.Target, Line: h.Line, Mode: h.Mode, Selection: h.Selection,
+		Schema: ReportSchema, Kind: h.Kind, Tool: h.Tool, Target: h.Target, Line: h.Line, Mode: h.Mode, Selection: h.Selection,
 		Command: h.Command, Environment: h.Environment, Start: h.Start, Seed: h.Seed,
 		Stop:         stopOf(log),
 		Checks:       checkResults(log),

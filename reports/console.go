@@ -35,6 +35,7 @@ func WriteConsole(w io.Writer, run *Run, o ConsoleOptions) error {
 	c.conclusion(problems)
 	c.areas()
 	c.problems(problems)
+	c.overviews()
 	c.section("Known failures, as expected:", c.knownFailures())
 	c.section("Not tested:", c.notTested())
 	if o.Verbose {

@@ -21,6 +21,7 @@ var (
 
 	reportContent = template.Must(template.New("report").Funcs(template.FuncMap{
 		"outcome": func(c CheckResult) string { return strings.ToLower(outcomeWord(c)) }, "found": actualText, "known": expectationReason,
+		"drawings": drawingsOf, "severities": severities,
 	}).Parse(reportTemplate))
 )
 
@@ -28,7 +29,7 @@ var (
 func WriteHTML(w io.Writer, run *Run) error {
 	problems := run.Problems()
 	return page.Page{
-		Title:   fmt.Sprintf("Conformance of %s: %s", run.Target.title(), run.Conclusion()),
+		Title:   fmt.Sprintf("%s of %s: %s", run.Kind.title(), run.Target.title(), run.Conclusion()),
 		Content: reportContent, Script: reportScript,
 		Data: struct {
 			*Run

@@ -61,7 +61,7 @@ func chartsOf(c CheckResult, timelines map[string]TimelineResult) []chart {
 		}
 	}
 	for _, id := range ids {
-		if length := shownLength(c, id); length > 0 {
+		if length := shownLength(c, id); length > 0 && timelines[id].Overview == nil {
 			charts = append(charts, newChart(c, timelines[id], id, length))
 		}
 	}

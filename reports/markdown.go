@@ -16,7 +16,7 @@ const mostMarkdown = 60_000
 func WriteMarkdown(w io.Writer, run *Run) error {
 	var b strings.Builder
 	problems := run.Problems()
-	fmt.Fprintf(&b, "### Conformance of %s: %s\n\n%s, on release line %s.\n\n", plaintext.Code(run.Target.title()), run.Conclusion(), run.counts(problems), plaintext.Code(run.Line))
+	fmt.Fprintf(&b, "### %s of %s: %s\n\n%s, on release line %s.\n\n", run.Kind.title(), plaintext.Code(run.Target.title()), run.Conclusion(), run.counts(problems), plaintext.Code(run.Line))
 	for _, doubt := range run.doubts() {
 		fmt.Fprintf(&b, "- %s\n", plaintext.Code(doubt))
 	}

@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"cmp"
 	"runtime"
 	"time"
 )
@@ -13,9 +14,11 @@ type Record interface{ kind() string }
 
 // Header opens a log: where the recording comes from.
 type Header struct {
-	Schema int    `json:"schema"`
-	Tool   Tool   `json:"tool"`
-	Target Target `json:"target"`
+	Schema int `json:"schema"`
+	// Kind is empty for a conformance run.
+	Kind   RunKind `json:"kind,omitempty"`
+	Tool   Tool    `json:"tool"`
+	Target Target  `json:"target"`
 	// Line is the release line of Nacos that the server is tested against: "2.5".
 	Line string `json:"line"`
 	// Mode says how time passed: "real-time" or "virtual-time".
@@ -26,6 +29,19 @@ type Header struct {
 	Environment Environment `json:"environment"`
 	Start       time.Time   `json:"start"`
 	Seed        uint64      `json:"seed"`
+}
+
+// RunKind is the command that made a run.
+type RunKind string
+
+const (
+	ChaosRun   RunKind = "chaos"
+	UpgradeRun RunKind = "upgrade"
+)
+
+// title begins the heading of a report.
+func (k RunKind) title() string {
+	return cmp.Or(map[RunKind]string{ChaosRun: "Chaos run", UpgradeRun: "Upgrade"}[k], "Conformance")
 }
 
 // Tool is the program that made the recording.

@@ -12,9 +12,11 @@ const ReportSchema = 1
 // seconds; those within the run count from its start.
 type Run struct {
 	// Schema is the version of this format.
-	Schema int    `json:"schema"`
-	Tool   Tool   `json:"tool"`
-	Target Target `json:"target"`
+	Schema int `json:"schema"`
+	// Kind is chaos or upgrade. It is absent from conformance runs.
+	Kind   RunKind `json:"kind,omitempty"`
+	Tool   Tool    `json:"tool"`
+	Target Target  `json:"target"`
 	// Line is the release line of Nacos that the server is tested against.
 	Line string `json:"line"`
 	// Mode says how time passed: real-time or virtual-time.
@@ -125,6 +127,8 @@ type TimelineResult struct {
 	// Outcome is "not-recorded" for a timeline that did not start or whose end is missing.
 	Outcome Outcome `json:"outcome"`
 	Reason  string  `json:"reason,omitempty"`
+	// Overview shows the faults and their consequences. It is absent from conformance runs.
+	Overview *Overview `json:"overview,omitempty"`
 	// Steps are the events of the timeline, if it has evidence. Only the HTML report shows them.
 	Steps []Step `json:"-"`
 }

@@ -1,7 +1,10 @@
 package cluster
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -38,6 +41,9 @@ func (k Kind) OfNetwork() bool { return k == Partition || k == Loss || k == Dela
 
 // OfClients reports whether the fault affects only connections of clients.
 func (k Kind) OfClients() bool { return k == Reset || k == HalfOpen }
+
+// OfNodes reports whether the fault affects the nodes themselves.
+func (k Kind) OfNodes() bool { return !k.OfNetwork() && !k.OfClients() }
 
 // EndsNodes reports whether the processes of the nodes end.
 func (k Kind) EndsNodes() bool { return k == Kill || k == Stop || k == Erase || k == Upgrade }
@@ -83,4 +89,24 @@ func (f Fault) Links(size int) []Link {
 		}
 	}
 	return links
+}
+
+// String describes the fault: "partition of nodes 0, 1 (one way)".
+func (f Fault) String() string {
+	nouns := map[Kind]string{
+		Erase: "data loss", FullDisk: "full disk", ClockJump: "clock jump", Loss: "packet loss", Throttle: "slow network",
+		Reset: "connection reset", HalfOpen: "half-open connections",
+	}
+	text := cmp.Or(nouns[f.Kind], string(f.Kind)) + " of node"
+	if len(f.Nodes) > 1 {
+		text += "s"
+	}
+	text += " " + strings.ReplaceAll(strings.Trim(fmt.Sprint(f.Nodes), "[]"), " ", ", ")
+	if f.OneWay {
+		text += " (one way)"
+	}
+	if f.Port != "" {
+		text += " (" + string(f.Port) + " port)"
+	}
+	return text
 }

@@ -47,7 +47,7 @@ func (b *evaluation) worstLateness(c Check) (worst reports.Lateness) {
 func (b *evaluation) checkSlowness(c Check, failed reports.Result) reports.Result {
 	slow := b.slowest(c.Scenarios)
 	took := slow.Received - slow.Sent
-	if took <= b.trust.bound() {
+	if c.WithFaults || took <= b.trust.bound() {
 		return failed
 	}
 	h := b.history(c)

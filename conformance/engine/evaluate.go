@@ -108,7 +108,7 @@ func (b *evaluation) evaluate(c Check) reports.Result {
 	if result.Verdict == reports.Fail {
 		result = b.doubt(c, result)
 	}
-	if result.Verdict == reports.Fail {
+	if result.Verdict == reports.Fail && !c.WithFaults {
 		result = b.mentionLostRequest(c, result)
 	}
 	return result

@@ -116,8 +116,9 @@ func (r *run[E]) recordScenario(ctx context.Context, t Scenario[E]) (err error) 
 	if release != nil {
 		defer release()
 	}
-	ctx, cancel := context.WithTimeoutCause(ctx, timeout(t.Class, t.Duration), &untestableError{reports.OutcomeBroken, "hangs",
-		fmt.Errorf("planned to last %s, it had not ended after %s", reports.Duration(t.Duration), reports.Duration(timeout(t.Class, t.Duration)))})
+	limit := timeout(t.Class, t.Duration) + t.Waiting
+	ctx, cancel := context.WithTimeoutCause(ctx, limit, &untestableError{reports.OutcomeBroken, "hangs",
+		fmt.Errorf("planned to last %s, it had not ended after %s", reports.Duration(t.Duration), reports.Duration(limit))})
 	defer cancel()
 	rec := NewRecorder(t.ID, r.start, func(e reports.Event) { r.write(e) })
 	err = t.Run(ctx, env, rec)

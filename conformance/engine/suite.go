@@ -48,6 +48,8 @@ type Scenario[E any] struct {
 	Group string
 	// Duration is the planned length, from which the plan calculates the length of the run.
 	Duration time.Duration
+	// Waiting is how much longer it may wait for something whose length cannot be planned, such as the start of a server.
+	Waiting time.Duration
 	// Features are the features that the target must have: "http.v2", "grpc".
 	Features []string
 	// Run acts on the target. It must return soon after ctx ends. An error made by Untestable means that a
@@ -69,6 +71,8 @@ type Check struct {
 	Scenarios []string
 	// Features are features that the check needs in addition to those of its scenarios.
 	Features []string
+	// WithFaults says that slow and lost answers are part of its scenarios, so that they put no failure in doubt.
+	WithFaults bool
 	// Verify states its expectations on h through g. The same history must always give the same verdict.
 	Verify func(g gomega.Gomega, h History)
 }

@@ -37,6 +37,11 @@ func decide(c Check, h History) (result reports.Result) {
 	return reports.Result{Verdict: reports.Pass, Reason: h.cited.measured}
 }
 
+// Decide ends a check that finds its verdict without assertions.
+func (h History) Decide(verdict reports.Verdict, code, reason string) {
+	panic(decided{Verdict: verdict, Code: code, Reason: reason})
+}
+
 // decided is the panic value with which an assertion ends its check.
 type decided reports.Result
 

@@ -1,0 +1,138 @@
+// Package chaos tests whether a cluster stays correct when things break. A scenario injects faults while a workload records a
+// history, and invariants evaluate that history. It all runs on the engine of the conformance suites, with their verdicts and
+// reports. An upgrade is one more fault.
+package chaos
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// Options say what to test and on which cluster.
+type Options struct {
+	engine.Options
+	Scenarios []scenario.Scenario
+	// Cluster runs one scenario after the other. The caller closes it.
+	Cluster cluster.Cluster
+	// StartNew, if not nil, starts another such cluster. Then each scenario has its own, and all run at the same time.
+	StartNew func(context.Context) (cluster.Cluster, error)
+	// Upgrade, if not nil, upgrades the nodes in place of the cluster. answers reports whether a node serves clients.
+	Upgrade func(ctx context.Context, answers func(node int) bool) error
+	// Wait is how long a node may take to start, 0 for DefaultWait.
+	Wait time.Duration
+	// Period is the time between two reads of a list, 0 for DefaultPeriod.
+	Period time.Duration
+	// Unsupported are features that the clients do not use.
+	Unsupported []string
+	// SDK is a real client library, or nil. It needs real time.
+	SDK fixtures.SDK
+
+	Header       reports.Header
+	Expectations []reports.Expectation
+	// Sink stores the log during the run. Observer shows the progress, and Notify gets a line for each step. All may be nil.
+	Sink     engine.Sink
+	Observer engine.Observer
+	Notify   func(string)
+}
+
+const (
+	DefaultWait   = 3 * time.Minute
+	DefaultPeriod = 500 * time.Millisecond
+)
+
+// Plan returns what Run will do. It fails if the selection matches nothing. Without a cluster, it plans for three nodes that can
+// have every fault.
+func Plan(o Options) (*engine.Plan[cluster.Cluster], error) {
+	var suites []engine.Suite[cluster.Cluster]
+	for _, s := range o.Scenarios {
+		suites = append(suites, o.suite(s))
+	}
+	if o.StartNew == nil {
+		o.MaxLive = 1
+	}
+	o.LatenessPolicy = trust()
+	return engine.NewPlan(suites, o.Options)
+}
+
+// trust makes failures inconclusive if the clients were so late that they may have missed beats. Lost data stays a failure.
+func trust() engine.LatenessPolicy {
+	return engine.LatenessPolicy{
+		TrustedLateness: 5 * time.Second,
+		TimedReasons:    []string{string(history.Missing), string(history.NotHealthy), string(history.Stale), string(history.Unavailable)},
+	}
+}
+
+// Run runs the scenarios and evaluates the invariants. The result is complete even if ctx ends. Errors come from the selection and
+// the sink.
+func Run(ctx context.Context, o Options) (*reports.Run, error) {
+	plan, err := Plan(o)
+	if err != nil {
+		return nil, err
+	}
+	o.Header.Line, o.Header.Start = o.line(), time.Now()
+	log, err := engine.Run(ctx, engine.Session[cluster.Cluster]{
+		Plan: plan, Environment: environment{o}, Header: o.Header, Expectations: o.Expectations, Sink: o.Sink, Observer: o.Observer,
+	})
+	if err != nil {
+		return nil, err
+	}
+	return assemble(log), nil
+}
+
+// CanRun returns why the cluster cannot have the faults of some steps, or nil.
+func (o Options) CanRun(steps ...scenario.Step) error {
+	if o.Cluster == nil {
+		return nil
+	}
+	faults, _, err := scenario.Plan(steps, o.size())
+	for _, f := range faults {
+		switch {
+		case err != nil, f.Kind == cluster.Upgrade && o.Upgrade != nil:
+		case !f.Kind.OfClients():
+			err = o.Cluster.CanInject(f)
+		case !slices.Contains(fixtures.LinesWith(fixtures.GRPC), o.line()) || slices.Contains(o.Unsupported, fixtures.GRPC):
+			err = fmt.Errorf("the fault %s needs a server with gRPC", f.Kind)
+		}
+	}
+	return err
+}
+
+func (o Options) size() int {
+	if o.Cluster == nil {
+		return 3
+	}
+	return len(o.Cluster.Nodes())
+}
+
+func (o Options) line() string {
+	if o.Cluster == nil {
+		return fixtures.DefaultLine
+	}
+	return o.Cluster.Nodes()[0].Line
+}
+
+// environment gives scenarios their cluster. They find out by themselves what it has, and expect it not to answer at times.
+type environment struct{ o Options }
+
+func (e environment) Lease(ctx context.Context, _ string, _ engine.Class) (cluster.Cluster, func(), error) {
+	if !e.CanStartNew() {
+		return e.o.Cluster, nil, nil
+	}
+	c, err := e.o.StartNew(ctx)
+	return c, func() { _ = c.Close() }, err // nothing of it is needed any more
+}
+
+func (e environment) CanStartNew() bool           { return e.o.StartNew != nil }
+func (e environment) IsDisposable() bool          { return e.CanStartNew() }
+func (environment) Feature(string) engine.Support { return engine.Answered }
+func (environment) FeatureAnswer(string) string   { return "" }
+func (environment) Alive(context.Context) error   { return nil }

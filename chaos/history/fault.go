@@ -1,0 +1,102 @@
+package history
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// Fault is a fault in a history.
+type Fault struct {
+	cluster.Fault
+	// Injected and Undone are the times after Start between which the fault was in place for certain.
+	Injected time.Duration  `json:"injected"`
+	Undone   time.Duration  `json:"undone"`
+	Effect   cluster.Effect `json:"effect,omitempty"`
+	// Err is why the fault could not be injected or undone.
+	Err string `json:"err,omitempty"`
+
+	Start time.Duration  `json:"-"`
+	End   time.Duration  `json:"-"`
+	Event *reports.Event `json:"-"`
+}
+
+// Covers reports whether the fault was in place during the whole operation.
+func (f Fault) Covers(o Entry) bool {
+	return f.Start+f.Injected < o.Start && o.End < f.Start+f.Undone
+}
+
+// Has reports whether the node is one of those of the fault.
+func (f Fault) Has(node int) bool { return slices.Contains(f.Nodes, node) }
+
+// StopsNodes reports whether the nodes of the fault answer nobody.
+func (f Fault) StopsNodes() bool { return f.Kind.EndsNodes() || f.Kind == cluster.Pause }
+
+// Evidence returns what shows that the fault had an effect, or "".
+func (h *History) Evidence(f Fault) string {
+	switch {
+	case f.Err != "":
+		return ""
+	case f.Effect != "":
+		return string(f.Effect)
+	case f.StopsNodes():
+		return h.evidenceOfStop(f)
+	case f.Kind.OfClients():
+		return ""
+	}
+	for _, a := range h.Anomalies {
+		if o := a.First(); f.Start <= o.End && o.Start <= f.End {
+			return fmt.Sprintf("%s: %s at %s", o.Name, a.Symptom, o.Actor())
+		}
+	}
+	if f.Kind == cluster.Partition {
+		return ""
+	}
+	const noticeable = 100 * time.Millisecond
+	before, during := h.slowestWrite(h.Ready, h.Faults[0].Start), h.slowestWrite(f.Start, f.End)
+	if during < before+noticeable {
+		return ""
+	}
+	return fmt.Sprintf("writes took up to %s instead of %s", reports.Duration(during), reports.Duration(before))
+}
+
+// evidenceOfStop needs a failed operation at each node of the fault.
+func (h *History) evidenceOfStop(f Fault) string {
+	failed, count := map[int]bool{}, 0
+	for _, o := range slices.Concat(h.Reads, h.Writes) {
+		if o.Outcome == Failed && o.Kind != CompareAndSet && f.Has(o.Node) && f.Start <= o.End && o.Start <= f.End {
+			failed[o.Node] = true
+			count++
+		}
+	}
+	if len(failed) < len(f.Nodes) {
+		return ""
+	}
+	return fmt.Sprintf("%d requests failed there", count)
+}
+
+func (h *History) slowestWrite(from, to time.Duration) (slowest time.Duration) {
+	for _, w := range h.Writes {
+		if from <= w.Start && w.End <= to {
+			slowest = max(slowest, w.End-w.Start)
+		}
+	}
+	return slowest
+}
+
+// Phase describes a time by the last fault that began before it: "after the kill of node 1".
+func (h *History) Phase(t time.Duration) string {
+	phase, ended := "without a fault", time.Duration(0)
+	for _, f := range slices.Backward(h.Faults) {
+		switch {
+		case f.Start <= t && t < f.End:
+			return "during the " + f.String()
+		case f.Start <= t && f.End > ended:
+			phase, ended = "after the "+f.String(), f.End
+		}
+	}
+	return phase
+}

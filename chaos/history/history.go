@@ -1,0 +1,129 @@
+package history
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// Names of the events that are not operations.
+const (
+	EventNodes = "nodes" // the first event: the number of nodes
+	EventReady = "ready" // the data is written, and the clients start
+	EventNote  = "note"  // a sentence for the report
+	EventFault = "fault" // a Fault, from its start until its nodes answer again
+)
+
+// Never is later than all times.
+const Never = time.Duration(math.MaxInt64 / 2)
+
+// History is the recording of one scenario. All lists are in the order of time.
+type History struct {
+	Nodes         int
+	Ready, End    time.Duration
+	Notes         []string
+	Faults        []Fault
+	Reads, Writes []Entry
+	// Anomalies are the periods in which reads were wrong or operations failed.
+	Anomalies []Anomaly
+
+	// firstRead is when the value of a write was read for the first time, by the event of the write.
+	firstRead map[*reports.Event]time.Duration
+}
+
+// series identifies the operations of one actor on one subject.
+type series struct{ actor, subject string }
+
+func (e Entry) series() series { return series{e.Actor(), e.Name} }
+
+// Decode returns the history in the events of a scenario.
+func Decode(events []reports.Event) (*History, error) {
+	h := &History{}
+	lastRead := map[series]Entry{}
+	for i := range events {
+		e := &events[i]
+		entry := Entry{Start: e.Sent - events[0].Sent, End: e.Received - events[0].Sent, Event: e, Answer: e}
+		if err := h.add(entry, lastRead); err != nil {
+			return nil, fmt.Errorf("event %d of %s is damaged: %w", e.Seq, e.Timeline, err)
+		}
+		h.End = max(h.End, entry.End)
+	}
+	byStart := func(a, b Entry) int { return cmp.Compare(a.Start, b.Start) }
+	slices.SortStableFunc(h.Reads, byStart)
+	slices.SortStableFunc(h.Writes, byStart)
+	slices.SortStableFunc(h.Faults, func(a, b Fault) int { return cmp.Compare(a.Start, b.Start) })
+	h.findFirstReads()
+	h.Anomalies = slices.Concat(h.wrongReads(), failures(h.Reads), failures(h.Writes))
+	slices.SortStableFunc(h.Anomalies, func(a, b Anomaly) int {
+		return cmp.Or(cmp.Compare(a.First().Start, b.First().Start), cmp.Compare(a.First().Event.Seq, b.First().Event.Seq), cmp.Compare(a.Key, b.Key))
+	})
+	return h, nil
+}
+
+func (h *History) add(entry Entry, lastRead map[series]Entry) (err error) {
+	switch e := entry.Event; {
+	case e.Kind == reports.KindRequest:
+		entry.Operation = &Operation{}
+		err = json.Unmarshal(e.Data, entry.Operation)
+		h.Writes = append(h.Writes, entry)
+	case e.Kind == reports.KindSample:
+		entry.Operation = &Operation{}
+		err = json.Unmarshal(e.Data, entry.Operation)
+		if before, found := lastRead[entry.series()]; found && entry.Same {
+			entry.Operation, entry.Answer = before.Operation, before.Answer
+		}
+		lastRead[entry.series()] = entry
+		h.Reads = append(h.Reads, entry)
+	case e.Name == EventFault:
+		f := Fault{Start: entry.Start, End: entry.End, Event: e}
+		err = json.Unmarshal(e.Data, &f)
+		h.Faults = append(h.Faults, f)
+	case e.Name == EventNodes:
+		err = json.Unmarshal(e.Data, &h.Nodes)
+	case e.Name == EventReady:
+		h.Ready = entry.End
+	case e.Name == EventNote:
+		var note string
+		err = json.Unmarshal(e.Data, &note)
+		h.Notes = append(h.Notes, note)
+	}
+	return err
+}
+
+// findFirstReads looks for evidence that failed writes have taken effect.
+func (h *History) findFirstReads() {
+	h.firstRead = map[*reports.Event]time.Duration{}
+	for _, w := range h.Writes {
+		if w.Outcome != Failed || w.Value == Absent {
+			continue
+		}
+		if r, found := h.FirstRead(w, func(Entry) bool { return true }); found {
+			h.firstRead[w.Event] = r.End
+		}
+	}
+}
+
+// FirstRead returns the first chosen read that shows the value of a write.
+func (h *History) FirstRead(w Entry, chosen func(Entry) bool) (Entry, bool) {
+	from, _ := slices.BinarySearchFunc(h.Reads, w.Start, func(r Entry, t time.Duration) int { return cmp.Compare(r.Start, t) })
+	for _, r := range h.Reads[from:] {
+		if r.Name == w.Name && r.Outcome == OK && r.Items[w.Key] == w.Value && chosen(r) {
+			return r, true
+		}
+	}
+	return Entry{}, false
+}
+
+// Done returns the time by which a write has taken effect for certain. A write that failed stays open until a read shows its
+// value; without such a read, the time is Never.
+func (h *History) Done(w Entry) time.Duration {
+	if w.Outcome == OK {
+		return w.End
+	}
+	return cmp.Or(h.firstRead[w.Event], Never)
+}

@@ -1,0 +1,80 @@
+package invariant
+
+import (
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+)
+
+// Limits are the times that a cluster may take. They were measured on three nodes with the default settings, and rounded up.
+type Limits struct {
+	// Replication is the time from a write until all nodes show it.
+	Replication time.Duration
+	// Recovery is the time from the end of a fault until all is right again.
+	Recovery time.Duration
+	// Detection is the time until the others notice that a node is gone.
+	Detection time.Duration
+	// CopyExpiry is how long a node keeps an instance whose removal it has missed.
+	CopyExpiry time.Duration
+}
+
+// LimitsOf returns the limits of a release line.
+func LimitsOf(line string) Limits {
+	l := Limits{Replication: 15 * time.Second, Recovery: 30 * time.Second, Detection: 25 * time.Second, CopyExpiry: 190 * time.Second}
+	if line == "1.4" {
+		l.Recovery, l.CopyExpiry = 45*time.Second, 60*time.Second
+	}
+	return l
+}
+
+// Observation is how long to watch a cluster after its last fault, so that there are reads after the limits.
+func (l Limits) Observation() time.Duration { return l.Recovery + 15*time.Second }
+
+// stableSince returns since when nothing has disturbed the cluster at the time of an operation, or Never. A cluster that lacks a
+// minority of its nodes is stable once it has noticed that.
+func (l Limits) stableSince(h *history.History, o history.Entry) time.Duration {
+	since, down := h.Ready, 0
+	for _, f := range h.Faults {
+		switch {
+		case o.End < f.Start:
+		case f.End <= o.Start:
+			since = max(since, f.End)
+		case f.StopsNodes() && f.Covers(o) && !f.Has(o.Node):
+			since, down = max(since, f.Start+f.Injected+l.Detection), down+len(f.Nodes)
+		default:
+			return history.Never
+		}
+	}
+	if 2*down >= h.Nodes {
+		return history.Never
+	}
+	return since
+}
+
+// Exceeded returns the first operation of an anomaly that neither a fault nor the time for replication explains.
+func (l Limits) Exceeded(h *history.History, a history.Anomaly) (history.Wrong, bool) {
+	recovery := l.Recovery
+	if l.leftAsCopy(h, a) {
+		recovery = l.CopyExpiry
+	}
+	for _, o := range a.Operations {
+		if o.Start > max(o.Since+l.Replication, l.stableSince(h, o.Entry)+recovery+o.Delay) {
+			return o, true
+		}
+	}
+	return history.Wrong{}, false
+}
+
+// leftAsCopy reports whether an anomaly is a dead instance that has lived through a fault, so that nodes may have a copy of it
+// for which nobody is responsible.
+func (l Limits) leftAsCopy(h *history.History, a history.Anomaly) bool {
+	o := a.First()
+	if a.Symptom != history.NotRemoved || !slices.Contains(ephemeral, o.Kind) || h.Nodes == 1 {
+		return false
+	}
+	registered := h.Writes[slices.IndexFunc(h.Writes, func(w history.Entry) bool { return w.Name == o.Name && w.Key == a.Key })].Start
+	return slices.ContainsFunc(h.Faults, func(f history.Fault) bool {
+		return !f.Kind.OfClients() && f.Start < o.Since+l.Replication && registered < f.End+l.Recovery
+	})
+}

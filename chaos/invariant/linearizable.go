@@ -1,0 +1,64 @@
+package invariant
+
+import (
+	"slices"
+	"time"
+
+	"github.com/anishathalye/porcupine"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// register is the model of a configuration. A write without an old value is unconditional.
+var register = porcupine.Model{
+	Init: func() any { return history.Absent },
+	Step: func(state, input, _ any) (bool, any) {
+		w := input.(history.Entry)
+		return w.Old == history.Absent || w.Old == state, w.Value
+	},
+}
+
+// notLinearizable looks at the writes that were acknowledged or read later. Reads are not part of it, because nodes answer them
+// from a cache. Neither are conflicts, because Nacos reports some failures of its storage as conflicts.
+func notLinearizable(e examination) *Result {
+	var writes []history.Entry
+	for _, w := range e.Writes {
+		if e.concerns(w) && e.Done(w) != history.Never {
+			writes = append(writes, w)
+		}
+	}
+	if !slices.ContainsFunc(writes, func(w history.Entry) bool { return w.Old != history.Absent }) {
+		return &Result{Verdict: reports.Inconclusive, Code: "not-exercised", Reason: "no compare-and-set has succeeded"}
+	}
+	var operations []porcupine.Operation
+	for _, w := range writes {
+		operations = append(operations, porcupine.Operation{Input: w, Call: int64(w.Start), Return: int64(e.Done(w))})
+	}
+	verdict, info := porcupine.CheckOperationsVerbose(register, operations, time.Minute)
+	if verdict == porcupine.Ok {
+		return nil
+	}
+	if verdict == porcupine.Unknown {
+		return &Result{Verdict: reports.Inconclusive, Code: "undecided", Reason: "the search for an order of the writes took too long"}
+	}
+	var longest []int
+	for _, order := range info.PartialLinearizations()[0] {
+		if len(order) > len(longest) || len(order) == len(longest) && slices.Compare(order, longest) < 0 {
+			longest = order
+		}
+	}
+	left := 0
+	for slices.Contains(longest, left) {
+		left++
+	}
+	w := writes[left]
+	var evidence []*reports.Event
+	for _, other := range writes {
+		if other.Old == w.Old && other.Event != w.Event {
+			evidence = append(evidence, other.Event)
+		}
+	}
+	return violation("not-linearizable", append(evidence, w.Event), "%s replaced %q at %s (%s), but the configuration no longer had this content",
+		history.NodeName(w.Node), w.Old, reports.Duration(w.Start), e.Phase(w.End))
+}

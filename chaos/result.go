@@ -1,0 +1,64 @@
+package chaos
+
+import (
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/chaos/timeline"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// assemble returns the outcome of a run, with an overview of each scenario.
+func assemble(log *reports.Log) *reports.Run {
+	run := reports.Assemble(log)
+	for i := range run.Timelines {
+		t := &run.Timelines[i]
+		var events []reports.Event
+		for _, e := range log.Events {
+			if e.Timeline == t.ID {
+				events = append(events, e)
+			}
+		}
+		if h, err := history.Decode(events); err == nil && len(h.Reads) > 0 { // the checks report the error
+			t.Overview = timeline.Overview(h, invariant.LimitsOf(run.Line))
+			t.Overview.Violation = firstViolation(run, t.Area)
+		}
+	}
+	return run
+}
+
+// firstViolation returns the second in which the first check of a scenario failed, or 0.
+func firstViolation(run *reports.Run, scenario string) (first float64) {
+	for _, c := range run.Checks {
+		if c.Area != scenario || c.Verdict != reports.Fail || len(c.Evidence) == 0 {
+			continue
+		}
+		if at := c.Evidence[len(c.Evidence)-1].Sent; first == 0 || at < first {
+			first = at
+		}
+	}
+	return first
+}
+
+// Judge evaluates the recording of an earlier run again.
+func Judge(recording *reports.Recording) (_ *reports.Run, err error) {
+	log := *recording.Log
+	var checks []engine.Check
+	var timelines []string
+	for _, c := range log.Plan.Checks {
+		if slices.Contains(timelines, timelineOf(c.Area)) {
+			continue
+		}
+		obstacle := ""
+		if !c.Applies {
+			obstacle = "the cluster could not have the faults of the scenario"
+		}
+		timelines, checks = append(timelines, timelineOf(c.Area)), append(checks, checksOf(c.Area, log.Header.Line, obstacle)...)
+	}
+	if log.Events, err = recording.Events(timelines...); err != nil {
+		return nil, err
+	}
+	return assemble(engine.EvaluateLog(checks, &log, trust())), nil
+}

@@ -1,0 +1,159 @@
+package chaos
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"hash/crc32"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/chaos/workload"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// baseline is how long the clients run before the first fault.
+const baseline = 12 * time.Second
+
+// runner records one scenario.
+type runner struct {
+	Options
+	scenario scenario.Scenario
+	rec      *engine.Recorder
+	workload *workload.Workload
+	// active are the faults that are in place, the innermost last.
+	active []cluster.Fault
+}
+
+func (r *runner) run(ctx context.Context) (err error) {
+	r.notify("writing data and starting clients")
+	r.workload, err = workload.Start(ctx, workload.Options{
+		Nodes: r.Cluster.Nodes(), Unsupported: r.Unsupported, Extras: r.scenario.Workload, SDK: r.SDK, Period: r.Period,
+		Seed: r.Seed ^ uint64(crc32.ChecksumIEEE([]byte(r.scenario.Name))),
+	}, r.rec)
+	if err != nil {
+		return engine.Untestable("%w", err)
+	}
+	defer r.workload.Close()
+	workload.Sleep(ctx, baseline)
+	if err := r.steps(ctx, r.scenario.Steps); err != nil || ctx.Err() != nil {
+		return err
+	}
+	r.workload.Disturbed()
+	observation := invariant.LimitsOf(r.line()).Observation()
+	r.notify("watching for " + reports.Duration(observation))
+	workload.Sleep(ctx, observation)
+	return nil
+}
+
+func (r *runner) notify(text string) {
+	if r.Notify != nil {
+		r.Notify(r.scenario.Name + ": " + text)
+	}
+}
+
+func (r *runner) steps(ctx context.Context, steps []scenario.Step) error {
+	for _, s := range steps {
+		leader, known := r.workload.Leader(ctx)
+		if !known && s.Nodes == "leader" && r.size() > 1 {
+			r.rec.Fact(history.EventNote, "No node says that it is the leader, so node 0 has the fault.")
+		}
+		faults, err := s.Faults(r.size(), leader)
+		if err != nil {
+			return err
+		}
+		for _, f := range faults {
+			if err := r.step(ctx, s, f); err != nil {
+				return err
+			}
+			workload.Sleep(ctx, s.Then.Value())
+		}
+	}
+	return nil
+}
+
+// step injects a fault and undoes it, also when ctx ends. If the fault does not work, the history says so.
+func (r *runner) step(ctx context.Context, s scenario.Step, f cluster.Fault) (err error) {
+	if ctx.Err() != nil {
+		return nil
+	}
+	r.notify(f.String())
+	recorded, start := history.Fault{Fault: f}, time.Now()
+	undo, problem := r.inject(ctx, f)
+	if problem == nil {
+		recorded.Injected = time.Since(start)
+		r.workload.Disturbed()
+		r.active = append(r.active, f)
+		workload.Sleep(ctx, s.For.Value())
+		err = r.steps(ctx, s.During)
+		r.active = r.active[:len(r.active)-1]
+		recorded.Undone = time.Since(start)
+		undoing, cancel := context.WithTimeout(context.WithoutCancel(ctx), r.Wait)
+		defer cancel()
+		recorded.Effect, problem = undo(undoing)
+	}
+	if problem != nil {
+		recorded.Err = problem.Error()
+	} else if len(r.active) == 0 && !f.Kind.OfClients() { // during another fault, nodes may be unable to start
+		r.awaitNodes(ctx, s, f)
+	}
+	if f.Kind == cluster.Upgrade && problem == nil {
+		recorded.Effect = r.versions(ctx, f)
+	}
+	r.rec.Record(reports.KindMark, history.EventFault, start, time.Now(), recorded)
+	return err
+}
+
+func (r *runner) inject(ctx context.Context, f cluster.Fault) (cluster.Undo, error) {
+	for _, outer := range r.active {
+		shared := slices.ContainsFunc(f.Nodes, func(node int) bool { return slices.Contains(outer.Nodes, node) })
+		if shared && outer.Kind.OfNodes() && f.Kind.OfNodes() {
+			return nil, fmt.Errorf("it cannot begin during the %s", outer)
+		}
+	}
+	switch {
+	case f.Kind.OfClients():
+		return r.workload.Inject(ctx, f)
+	case f.Kind == cluster.Upgrade && r.Upgrade != nil:
+		nothing := func(context.Context) (cluster.Effect, error) { return "", nil }
+		return nothing, r.Upgrade(ctx, func(node int) bool { return r.workload.Answers(ctx, node) })
+	}
+	return r.Cluster.Inject(ctx, f)
+}
+
+// awaitNodes waits for the nodes that a step has started again. If one does not answer in time, the invariants report it.
+func (r *runner) awaitNodes(ctx context.Context, s scenario.Step, f cluster.Fault) {
+	if !f.Kind.EndsNodes() && len(s.During) == 0 {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, r.Wait)
+	defer cancel()
+	for node := range r.size() {
+		for tries := 0; !r.workload.Answers(ctx, node) && workload.Sleep(ctx, DefaultPeriod); tries++ {
+			if tries == 4 {
+				r.notify(fmt.Sprintf("waiting up to %s for %s", reports.Duration(r.Wait), history.NodeName(node)))
+			}
+		}
+	}
+}
+
+// versions describes what an upgrade has changed.
+func (r *runner) versions(ctx context.Context, f cluster.Fault) cluster.Effect {
+	var changes []string
+	for _, node := range f.Nodes {
+		before, after := r.Cluster.Nodes()[node].Version, cmp.Or(r.workload.Version(ctx, node), fixtures.UnknownVersion)
+		change := "from version " + before + " to " + after
+		if before == after {
+			change = "the version is still " + after
+		}
+		changes = append(changes, change)
+	}
+	return cluster.Effect(strings.Join(slices.Compact(changes), ", "))
+}

@@ -1,0 +1,119 @@
+package scenario
+
+import (
+	_ "embed"
+	"errors"
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/goccy/go-yaml"
+
+	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+	"github.com/nacos-tck/nacos-tck/chaos/workload"
+	"github.com/nacos-tck/nacos-tck/internal/suggest"
+	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
+)
+
+type file struct {
+	Scenarios []Scenario `yaml:"scenarios"`
+}
+
+//go:embed scenarios.yaml
+var shipped []byte
+
+// Shipped returns the scenarios of nacos-tck.
+func Shipped() []Scenario {
+	all, err := Parse("scenarios.yaml", shipped)
+	if err != nil {
+		panic(err)
+	}
+	return all
+}
+
+// Find returns the shipped scenario with a name, or else the scenarios in the file with that name.
+func Find(name string) ([]Scenario, error) {
+	var names []string
+	for _, s := range Shipped() {
+		if s.Name == name {
+			return []Scenario{s}, nil
+		}
+		names = append(names, s.Name)
+	}
+	content, err := os.ReadFile(name)
+	if err == nil {
+		return Parse(name, content)
+	}
+	if !errors.Is(err, os.ErrNotExist) {
+		return nil, fmt.Errorf("expected a file with scenarios: %w", err)
+	}
+	hint := "`nacos-tck chaos list` shows all"
+	if near := suggest.Nearest(name, names, 2); len(near) > 0 {
+		hint = "did you mean " + strings.Join(near, " or ") + "?"
+	}
+	return nil, fmt.Errorf("expected the name of a scenario or a file, found %q; %s", name, hint)
+}
+
+// File returns the content of a file with the scenario.
+func (s Scenario) File() ([]byte, error) { return yaml.Marshal(file{[]Scenario{s}}) }
+
+var validName = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
+
+// Parse reads the content of a file. The error has a line for each mistake.
+func Parse(name string, content []byte) ([]Scenario, error) {
+	var f file
+	positions, err := yamlfile.Decode(name, content, &f)
+	if err != nil {
+		return nil, err
+	}
+	v := validation{Positions: positions}
+	v.expect(len(f.Scenarios) > 0, name, "at least one scenario, found none")
+	for i, s := range f.Scenarios {
+		path := fmt.Sprintf("scenarios[%d]", i)
+		v.expect(validName.MatchString(s.Name), path, "a name of small letters, digits and hyphens, found %q", s.Name)
+		v.expect(!slices.ContainsFunc(f.Scenarios[:i], func(o Scenario) bool { return o.Name == s.Name }), path, "each name once, found %q again", s.Name)
+		for _, extra := range s.Workload {
+			v.expect(slices.Contains(workload.Extras(), extra), path, "a workload out of %v, found %q", workload.Extras(), extra)
+		}
+		v.steps(path+".steps", s.Steps)
+	}
+	return f.Scenarios, errors.Join(v.mistakes...)
+}
+
+type validation struct {
+	yamlfile.Positions
+	mistakes []error
+}
+
+func (v *validation) expect(holds bool, path, format string, args ...any) {
+	if !holds {
+		v.mistakes = append(v.mistakes, fmt.Errorf("%s: expected %s", v.Of(path), fmt.Sprintf(format, args...)))
+	}
+}
+
+var kinds = []cluster.Kind{
+	cluster.Kill, cluster.Stop, cluster.Erase, cluster.Pause, cluster.FullDisk, cluster.ClockJump,
+	cluster.Partition, cluster.Loss, cluster.Delay, cluster.Throttle, cluster.Reset, cluster.HalfOpen,
+}
+
+func (v *validation) steps(list string, steps []Step) {
+	ports := []cluster.Port{cluster.HTTPPort, cluster.GRPCPort, cluster.RaftPort}
+	for i, s := range steps {
+		path := fmt.Sprintf("%s[%d]", list, i)
+		v.expect(slices.Contains(kinds, s.Fault), path, "a fault out of %v, found %q", kinds, s.Fault)
+		v.expect(slices.Contains(roles, s.Nodes) || indexes(s.Nodes) != nil, path, `nodes out of %v, or indexes such as "0,2", found %q`, roles, s.Nodes)
+		for _, d := range []Duration{s.For, s.Then, s.By} {
+			value, err := time.ParseDuration(string(d))
+			v.expect(d == "" || err == nil && value >= 0, path, "a time such as 30s, found %q", d)
+		}
+		v.expect(s.Port == "" || slices.Contains(ports, s.Port), path, "a port out of %v, found %q", ports, s.Port)
+		v.expect(s.Fault.OfNetwork() || s.Port == "" && !s.OneWay, path, `"port" and "oneWay" only with a fault of the network`)
+		v.expect((s.By != "") == (s.Fault == cluster.Delay || s.Fault == cluster.ClockJump), path, `"by" with the faults delay and clock-jump, and with no other`)
+		v.expect((s.Share > 0) == (s.Fault == cluster.Loss) && s.Share <= 1, path, `a "share" up to 1 with the fault loss, and with no other`)
+		v.expect((s.Rate > 0) == (s.Fault == cluster.Throttle), path, `a "rate" with the fault throttle, and with no other`)
+		v.steps(path+".during", s.During)
+	}
+}

@@ -1,0 +1,124 @@
+// Package scenario has the sequences of faults of chaos runs: those that nacos-tck ships, those in files, and random ones.
+package scenario
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+	"github.com/nacos-tck/nacos-tck/chaos/workload"
+)
+
+// Scenario is a sequence of faults.
+type Scenario struct {
+	Name        string `yaml:"name" json:"name"`
+	Description string `yaml:"description,omitempty" json:"description"`
+	// Issues are the numbers of the reports at github.com/alibaba/nacos that the scenario comes from. Reported are their versions.
+	Issues   []int  `yaml:"issues,omitempty" json:"issues,omitempty"`
+	Reported string `yaml:"reported,omitempty" json:"reported,omitempty"`
+	// Reproduced says on which version the scenario has last shown a defect, and which.
+	Reproduced string `yaml:"reproduced,omitempty" json:"reproduced,omitempty"`
+	// Optional scenarios run only if they are named, or with all.
+	Optional bool             `yaml:"optional,omitempty" json:"optional"`
+	Workload []workload.Extra `yaml:"workload,omitempty" json:"-"`
+	Steps    []Step           `yaml:"steps,omitempty" json:"-"`
+}
+
+// Step injects a fault, waits, runs the steps of During, undoes the fault, and waits again.
+type Step struct {
+	Fault cluster.Kind `yaml:"fault"`
+	// Nodes is one of roles, or indexes with commas.
+	Nodes  string   `yaml:"nodes"`
+	For    Duration `yaml:"for,omitempty"`
+	During []Step   `yaml:"during,omitempty"`
+	Then   Duration `yaml:"then,omitempty"`
+
+	OneWay bool         `yaml:"oneWay,omitempty"`
+	Port   cluster.Port `yaml:"port,omitempty"`
+	By     Duration     `yaml:"by,omitempty"`
+	Share  float64      `yaml:"share,omitempty"`
+	Rate   int          `yaml:"rate,omitempty"`
+}
+
+// Duration is a time as in a file: "30s".
+type Duration string
+
+// Value returns the time, 0 if there is none.
+func (d Duration) Value() time.Duration {
+	value, _ := time.ParseDuration(string(d)) // Parse has checked it
+	return value
+}
+
+// roles choose nodes in a cluster of any size. "each" repeats the step for one node after the other.
+var roles = []string{"leader", "follower", "minority", "majority", "all", "each"}
+
+// Faults returns the faults of the step in a cluster with the given size and leader.
+func (s Step) Faults(size, leader int) ([]cluster.Fault, error) {
+	all := make([]int, size)
+	for i := range all {
+		all[i] = i
+	}
+	groups := map[string][][]int{
+		"leader": {{leader}}, "follower": {{(leader + 1) % size}}, "minority": {all[size/2+1:]}, "majority": {all[:size/2+1]},
+		"all": {all}, "each": slices.Collect(slices.Chunk(all, 1)),
+	}[s.Nodes]
+	if groups == nil {
+		groups = [][]int{indexes(s.Nodes)}
+	}
+	var faults []cluster.Fault
+	for _, nodes := range groups {
+		if len(nodes) == 0 || slices.Max(nodes) >= size || s.Fault.OfNetwork() && len(nodes) == size {
+			return nil, fmt.Errorf("the fault %s (nodes: %s) needs more nodes than %d", s.Fault, s.Nodes, size)
+		}
+		faults = append(faults, cluster.Fault{Kind: s.Fault, Nodes: nodes, OneWay: s.OneWay, Port: s.Port, By: s.By.Value(), Share: s.Share, Rate: s.Rate})
+	}
+	if s.Fault == cluster.Erase && 2*len(groups[0]) >= size {
+		return nil, fmt.Errorf("the fault %s (nodes: %s) needs a majority that keeps its data", s.Fault, s.Nodes)
+	}
+	return faults, nil
+}
+
+// indexes returns nil unless the text is a list of different indexes.
+func indexes(text string) (nodes []int) {
+	for part := range strings.SplitSeq(text, ",") {
+		node, err := strconv.Atoi(strings.TrimSpace(part))
+		if err != nil || node < 0 || slices.Contains(nodes, node) {
+			return nil
+		}
+		nodes = append(nodes, node)
+	}
+	return nodes
+}
+
+// Plan returns the faults of the steps in a cluster whose leader is node 0, and their length without the starts of nodes.
+func Plan(steps []Step, size int) (all []cluster.Fault, length time.Duration, err error) {
+	for _, s := range steps {
+		faults, err := s.Faults(size, 0)
+		if err != nil {
+			return nil, 0, err
+		}
+		inner, during, err := Plan(s.During, size)
+		if err != nil {
+			return nil, 0, err
+		}
+		for _, f := range faults {
+			all, length = slices.Concat(all, []cluster.Fault{f}, inner), length+s.For.Value()+during+s.Then.Value()
+		}
+	}
+	return all, length, nil
+}
+
+// Upgrade returns the scenario of an upgrade: of one node after the other, or of all in one step.
+func Upgrade(rolling bool) Scenario {
+	s := Scenario{
+		Name: "upgrade", Description: "The servers are upgraded.", Workload: []workload.Extra{workload.AllData},
+		Steps: []Step{{Fault: cluster.Upgrade, Nodes: "all"}},
+	}
+	if rolling {
+		s.Description, s.Steps[0].Nodes, s.Steps[0].Then = "One node after the other is upgraded.", "each", "15s"
+	}
+	return s
+}

@@ -1,0 +1,201 @@
+# The scenarios of `nacos-tck chaos`. docs/chaos.md describes the format.
+scenarios:
+  - name: steady
+    description: Clients come and go without any fault.
+
+  - name: kill
+    description: The leader is killed and starts again.
+    issues: [4705, 5385, 1873, 4906]
+    reported: "1.1 to 1.4"
+    steps:
+      - {fault: kill, nodes: leader, for: 25s}
+
+  - name: restart
+    description: One node shuts down and starts again.
+    issues: [6967, 10209, 15236, 13518, 8633]
+    reported: "1.4.2 to 2.5.1"
+    steps:
+      - {fault: stop, nodes: follower, for: 10s}
+
+  - name: rolling-restart
+    description: One node after the other restarts, soon after the one before.
+    issues: [8436, 15857, 7242]
+    reported: "1.4.3 to 3.0.3"
+    steps:
+      - {fault: stop, nodes: each, for: 5s, then: 3s}
+
+  - name: kill-all
+    description: All nodes are killed at once and start again.
+    issues: [7219, 10818, 6684, 11178]
+    reported: "2.0.1"
+    workload: [all-data]
+    steps:
+      - {fault: kill, nodes: all, for: 10s}
+
+  - name: kill-majority
+    description: A majority is killed and starts again at the same addresses.
+    issues: [5776]
+    steps:
+      - {fault: kill, nodes: majority, for: 35s}
+
+  - name: data-loss
+    description: One node restarts without its data.
+    issues: [7237]
+    steps:
+      - {fault: erase, nodes: follower, for: 10s}
+
+  - name: pause
+    description: The leader stops for longer than instances live, as in a long garbage collection.
+    issues: [8090, 3853]
+    reported: "1.x, 2.x"
+    steps:
+      - {fault: pause, nodes: leader, for: 40s}
+
+  - name: partition
+    description: A minority is cut off until each side has removed the instances of the other.
+    issues: [13048, 4510, 9184]
+    reported: "1.3.0 to 2.x"
+    steps:
+      - {fault: partition, nodes: minority, for: 60s}
+
+  - name: one-way
+    description: What one node sends is lost, but it receives.
+    issues: [5020, 4624]
+    reported: "1.4, 2.0"
+    steps:
+      - {fault: partition, nodes: follower, oneWay: true, for: 30s}
+
+  - name: packet-loss
+    description: The links of one node lose every fifth packet.
+    issues: [5169]
+    reported: "2.0.0"
+    steps:
+      - {fault: loss, nodes: follower, share: 0.2, for: 30s}
+
+  - name: delay
+    description: The links of the leader are slow.
+    issues: [13825]
+    steps:
+      - {fault: delay, nodes: leader, by: 400ms, for: 30s}
+
+  - name: reset
+    description: The connections of all gRPC clients break, three times.
+    issues: [11034, 11953]
+    reported: "2.2.0"
+    steps:
+      - {fault: reset, nodes: all, then: 4s}
+      - {fault: reset, nodes: all, then: 4s}
+      - {fault: reset, nodes: all}
+
+  - name: half-open
+    description: The connections of all gRPC clients fall silent and stay open.
+    issues: [10088, 11637]
+    reported: "2.1"
+    steps:
+      - {fault: half-open, nodes: all, for: 10s}
+
+  - name: partition-leader
+    description: The leader is cut off.
+    issues: [3437, 3665]
+    reported: "1.3, 1.4"
+    optional: true
+    steps:
+      - {fault: partition, nodes: leader, for: 40s}
+
+  - name: partition-raft-port
+    description: The leader is cut off at its Raft port only.
+    issues: [12260]
+    reported: "2.x"
+    optional: true
+    steps:
+      - {fault: partition, nodes: leader, port: raft, for: 30s}
+
+  - name: partition-grpc-port
+    description: One node is cut off at the gRPC port for members only.
+    issues: [6791, 7529]
+    reported: "2.0"
+    optional: true
+    steps:
+      - {fault: partition, nodes: follower, port: grpc, for: 30s}
+
+  - name: partition-http-port
+    description: One node is cut off at its main port only, so that forwarded beats are lost.
+    optional: true
+    steps:
+      - {fault: partition, nodes: follower, port: http, for: 30s}
+
+  - name: slow-peer
+    description: The links of one node carry 4 kB per second.
+    issues: [7375, 7506]
+    optional: true
+    steps:
+      - {fault: throttle, nodes: follower, rate: 4000, for: 30s}
+
+  - name: slow-join
+    description: A node starts while the others cannot forward beats to it.
+    issues: [4829, 15599]
+    reported: "1.4.8"
+    optional: true
+    steps:
+      - {fault: partition, nodes: minority, port: http, during: [{fault: kill, nodes: minority, for: 20s, then: 30s}]}
+
+  - name: snapshot-fails
+    description: A node starts while it cannot reach the others.
+    issues: [12012]
+    reported: "2.x"
+    optional: true
+    steps:
+      - {fault: partition, nodes: minority, during: [{fault: kill, nodes: minority, for: 5s, then: 20s}]}
+
+  - name: long-outage
+    description: One node stays down until the copies of its clients have expired.
+    issues: [10693, 11602, 10909]
+    reported: "2.1 to 2.5"
+    optional: true
+    steps:
+      - {fault: kill, nodes: follower, for: 230s}
+
+  - name: long-pause
+    description: One node does nothing for two minutes.
+    issues: [8090, 2408]
+    reported: "1.x, 2.x"
+    optional: true
+    steps:
+      - {fault: pause, nodes: follower, for: 120s}
+
+  - name: after-partition
+    description: After a partition, the cluster is watched until all copies have expired.
+    issues: [1091, 1331, 7734, 8296, 9836]
+    reported: "1.1.3 and later"
+    optional: true
+    steps:
+      - {fault: partition, nodes: minority, for: 40s, then: 160s}
+
+  - name: metadata-reset
+    description: A client reconnects after an operator has changed its instance.
+    issues: [10975, 11890]
+    reported: "2.1.1 and later"
+    optional: true
+    workload: [overridden]
+    steps:
+      - {fault: reset, nodes: all, then: 60s}
+
+  - name: any-node
+    description: Clients of v2 and v3 register at nodes that do not own their instances.
+    optional: true
+    workload: [any-node]
+
+  - name: full-disk
+    description: The disk of one node is full for a while.
+    issues: [11145, 10333, 8239]
+    optional: true
+    steps:
+      - {fault: full-disk, nodes: follower, for: 30s}
+
+  - name: clock-jump
+    description: The clock of one node is ten minutes ahead for a while.
+    issues: [13588, 8633]
+    reported: "2.1.0"
+    optional: true
+    steps:
+      - {fault: clock-jump, nodes: follower, by: 10m, for: 30s}

@@ -1,0 +1,95 @@
+package timeline
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// convergence measures for each node how long it took to show writes, and to recover.
+func convergence(h *history.History) reports.Table {
+	t := reports.Table{
+		Title:   "Time until a node shows a write, as exact as the period of reads",
+		Columns: []string{"node", "writes", "median", "95 %", "longest", "complete after the last fault"},
+	}
+	for node := range h.Nodes {
+		if times := delays(h, node); len(times) > 0 {
+			quantile := func(percent int) string { return reports.Duration(times[(len(times)*percent+99)/100-1]) }
+			t.Rows = append(t.Rows, []string{history.NodeName(node), fmt.Sprint(len(times)), quantile(50), quantile(95), quantile(100), recovery(h, node)})
+		}
+	}
+	return t
+}
+
+// delays returns the sorted times from acknowledged writes of new values to their first reads at a node.
+func delays(h *history.History, node int) (times []time.Duration) {
+	written := map[[2]string]bool{}
+	for _, w := range h.Writes {
+		if value := [2]string{w.Key, w.Value}; w.Outcome == history.OK && w.Value != history.Absent && w.Start > h.Ready && !written[value] {
+			written[value] = true
+			if r, found := h.FirstRead(w, func(r history.Entry) bool { return r.Client == "" && r.Node == node }); found {
+				times = append(times, max(r.Start-w.End, 0))
+			}
+		}
+	}
+	slices.Sort(times)
+	return times
+}
+
+// recovery returns how long after the last fault a node lacked something for the last time.
+func recovery(h *history.History, node int) string {
+	var ended, complete time.Duration
+	for _, f := range h.Faults {
+		ended = max(ended, f.End)
+	}
+	for _, a := range h.Anomalies {
+		if o := a.First(); o.Client != "" || o.Node != node || !affectsClients(a) || a.Symptom == history.NotRemoved {
+			continue
+		}
+		if complete = max(complete, a.Until); a.Lasting {
+			return "not by the end"
+		}
+	}
+	if ended == 0 || complete <= ended {
+		return "at once"
+	}
+	return reports.Duration(complete - ended)
+}
+
+// calls estimates how many calls would fail if each subscriber spread them evenly over the healthy instances that it knows.
+func calls(h *history.History) reports.Table {
+	ended := map[string]time.Duration{}
+	for _, w := range slices.Backward(h.Writes) {
+		if w.Value == history.Absent {
+			ended[w.Key] = w.Start
+		}
+	}
+	failed, reads := map[string]float64{}, map[string]float64{}
+	for _, r := range h.Reads {
+		isSubscriber := r.Client != "" && (r.Kind == history.HTTPInstances || r.Kind == history.GRPCInstances)
+		if !isSubscriber || reads[r.Client] == 0 && len(r.Items) == 0 {
+			continue
+		}
+		var healthy, alive float64
+		for address, value := range r.Items {
+			if value == history.Unhealthy {
+				continue
+			}
+			healthy++
+			if end, dies := ended[address]; !dies || r.Start <= end {
+				alive++
+			}
+		}
+		reads[r.Client]++
+		failed[r.Client] += 1 - alive/max(healthy, 1)
+	}
+	t := reports.Table{Title: "Calls that would have found a dead instance or none; half of the providers crash", Columns: []string{"consumer", "share"}}
+	for _, client := range slices.Sorted(maps.Keys(reads)) {
+		t.Rows = append(t.Rows, []string{client, fmt.Sprintf("%.1f %%", 100*failed[client]/reads[client])})
+	}
+	return t
+}

@@ -1,0 +1,126 @@
+package workload
+
+import (
+	"context"
+	"crypto/md5"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"net/http"
+	"net/url"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// config identifies a configuration. As a subject it has one key, its id.
+type config struct{ namespace, id string }
+
+func (w *Workload) config(name string) config { return config{id: w.prefix + "-" + name} }
+
+// request returns a request about the configuration.
+func (c config) request(method, v1, v3 string, more url.Values) variants {
+	all := variants{
+		{Method: method, Path: v1, Query: url.Values{"dataId": {c.id}, "group": {api.DefaultGroup}, "tenant": {c.namespace}}},
+		{Method: method, Path: v3, Query: url.Values{"dataId": {c.id}, "groupName": {api.DefaultGroup}, "namespaceId": {c.namespace}}},
+	}
+	for _, r := range all {
+		maps.Copy(r.Query, more)
+	}
+	return all
+}
+
+const configsV1, configsV3 = "/v1/cs/configs", "/v3/admin/cs/config"
+
+func (c config) publish(content string, header map[string]string) variants {
+	all := c.request(http.MethodPost, configsV1, configsV3, url.Values{"content": {content}})
+	for i, r := range all {
+		all[i].Query, all[i].Form, all[i].Header = nil, r.Query, header
+	}
+	return all
+}
+
+func (c config) remove() variants { return c.request(http.MethodDelete, configsV1, configsV3, nil) }
+
+// reader reads the content. No content of the workload is JSON, so JSON is the envelope of v3.
+func (c config) reader() reader {
+	return reading(c.request(http.MethodGet, configsV1, "/v3/client/cs/config", nil), func(body string) items {
+		var envelope struct{ Data struct{ Content string } }
+		if json.Unmarshal([]byte(body), &envelope) == nil {
+			body = envelope.Data.Content
+		}
+		return items{c.id: contentValue(body)}
+	})
+}
+
+// contentValue is what the history keeps of a content.
+func contentValue(content string) string {
+	if len(content) > 64 {
+		return "md5 " + checksum(content)
+	}
+	return content
+}
+
+// checksum returns the checksum by which servers compare contents, "" for none.
+func checksum(content string) string {
+	if content == history.Absent {
+		return ""
+	}
+	return fmt.Sprintf("%x", md5.Sum([]byte(content)))
+}
+
+// listenOverGRPC starts a listener at each node. It reads when it is told of a change, and then checks that it has missed none.
+func (w *Workload) listenOverGRPC(ctx context.Context, s history.Subject, c config) {
+	ref := wire.ConfigRef{DataID: new(wire.Text(c.id)), Group: new(wire.Text(api.DefaultGroup)), Tenant: new(wire.Text(c.namespace))}
+	request := wire.NewRequest(wire.ModuleConfig)
+	for node := range w.nodes {
+		learn := w.cache(ctx, history.Operation{Subject: s, Client: fmt.Sprint("grpc listener ", node)})
+		session := func(conn *connection) {
+			for connected := true; connected; {
+				var known struct{ Content string }
+				if a := conn.call(ctx, wire.ConfigQueryRequest{Request: request, ConfigRef: ref}); a.outcome == history.OK && json.Unmarshal([]byte(a.Body), &known) == nil {
+					learn(items{c.id: known.Content}, a.Body)
+				}
+				a := conn.call(ctx, wire.ConfigBatchListenRequest{
+					Request: request, Listen: true, ConfigListenContexts: []wire.ConfigListenContext{{ConfigRef: ref, MD5: new(wire.Text(checksum(known.Content)))}},
+				})
+				switch {
+				case a.outcome != history.OK:
+					return
+				case strings.Contains(a.Body, c.id):
+					connected = Sleep(ctx, reconnectDelay)
+				default:
+					_, connected = conn.await(ctx, "ConfigChangeNotifyRequest")
+				}
+			}
+		}
+		w.running.Go(func() { w.stayConnected(ctx, wire.ModuleConfig, node, session) })
+	}
+}
+
+// longPoll is how long a server holds the request of a listener.
+const longPoll = 30 * time.Second
+
+// listenOverHTTP starts a listener of Nacos 1.x.
+func (w *Workload) listenOverHTTP(ctx context.Context, s history.Subject, c config) {
+	learn, read := w.cache(ctx, history.Operation{Subject: s, Client: "v1 listener"}), c.reader()
+	w.running.Go(func() {
+		content := history.Absent
+		for node, more := 0, true; more; more = Sleep(ctx, reconnectDelay) {
+			a := w.node(node).send(ctx, longPoll+requestTime, variants{{
+				Method: http.MethodPost, Path: configsV1 + "/listener", Header: map[string]string{"Long-Pulling-Timeout": strconv.FormatInt(longPoll.Milliseconds(), 10)},
+				Form: url.Values{"Listening-Configs": {c.id + "\x02" + api.DefaultGroup + "\x02" + checksum(content) + "\x01"}},
+			}})
+			if a.outcome != history.OK {
+				node++
+			} else if found, a := read(ctx, w.node(node)); a.outcome == history.OK {
+				content = found[c.id]
+				learn(found, a.Body)
+			}
+		}
+	})
+}

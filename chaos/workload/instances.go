@@ -1,0 +1,107 @@
+package workload
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/url"
+	"strconv"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// host is an instance in a list.
+type host struct {
+	IP                 string
+	Port               int
+	Weight             float64
+	Healthy, Ephemeral bool
+	Metadata           map[string]string
+}
+
+// value is what the history keeps of an instance. Nothing answers the health checks of persistent ones, so their health is no
+// part of it.
+func (h host) value() string {
+	if h.Ephemeral && !h.Healthy {
+		return history.Unhealthy
+	}
+	return strings.TrimSpace(strconv.FormatFloat(h.Weight, 'g', -1, 64) + " " + h.Metadata["zone"])
+}
+
+// valueOf returns the value with which an instance should be listed.
+func valueOf(i api.Instance) string {
+	p := i.Payload()
+	return host{Weight: float64(p.Weight), Metadata: map[string]string{"zone": string(p.Metadata["zone"])}}.value()
+}
+
+// instancesIn returns the instances in a list of v1 or v3, or in a message over gRPC. It returns nil for anything else.
+func instancesIn(body string) items {
+	var list struct {
+		Hosts, Data []host
+		ServiceInfo struct{ Hosts []host }
+	}
+	if json.Unmarshal([]byte(body), &list) != nil {
+		return nil
+	}
+	for _, hosts := range [][]host{list.Hosts, list.Data, list.ServiceInfo.Hosts} {
+		if hosts == nil {
+			continue
+		}
+		found := items{}
+		for _, h := range hosts {
+			// A client that has moved to another node can be listed twice.
+			if address := fmt.Sprintf("%s:%d", h.IP, h.Port); found[address] == history.Absent || found[address] == history.Unhealthy {
+				found[address] = h.value()
+			}
+		}
+		return found
+	}
+	return nil
+}
+
+// naming returns a request of the naming API in v1 and v3.
+func naming(request func(*api.Version) api.Request) variants {
+	return variants{request(api.V1).HTTPRequest, request(api.V3).HTTPRequest}
+}
+
+func register(i api.Instance) variants {
+	return naming(func(v *api.Version) api.Request { return v.Register(i) })
+}
+
+func deregister(i api.Instance) variants {
+	return naming(func(v *api.Version) api.Request { return v.Deregister(i) })
+}
+
+func update(i api.Instance) variants {
+	return naming(func(v *api.Version) api.Request { return v.Update(i) })
+}
+
+func deleteService(s api.Service) variants {
+	return naming(func(v *api.Version) api.Request { return v.DeleteService(s) })
+}
+
+// either returns a request that has the same parameters in v1 and v3.
+func either(method, v1, v3 string, query url.Values) variants {
+	return variants{{Method: method, Path: v1, Query: query}, {Method: method, Path: v3, Query: query}}
+}
+
+// reading returns a reader that sends a request. parse returns nil if it does not understand the response.
+func reading(request variants, parse func(body string) items) reader {
+	return func(ctx context.Context, n *node) (found items, a answer) {
+		switch a = n.send(ctx, requestTime, request); {
+		case a.isUnknown():
+			a.outcome = history.OK
+		case a.outcome == history.OK:
+			if found = parse(a.Body); found == nil {
+				a.outcome = history.Failed
+			}
+		}
+		return found, a
+	}
+}
+
+func listInstances(s api.Service) reader {
+	return reading(naming(func(v *api.Version) api.Request { return v.ListInstances(s) }), instancesIn)
+}

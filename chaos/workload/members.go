@@ -1,0 +1,143 @@
+package workload
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"net/http"
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// member is how a node describes itself.
+type member struct {
+	IP         string
+	ExtendInfo struct {
+		Version      string
+		RaftMetaData struct {
+			MetaDataMap map[string]struct {
+				Leader string
+				Term   int
+			}
+		}
+		RaftPort string
+	}
+}
+
+// readMembers returns the members that a node sees as UP.
+var readMembers = reading(either(http.MethodGet, "/v1/core/cluster/nodes", "/v3/admin/core/cluster/node/list", nil), func(body string) items {
+	var list struct {
+		Data []struct{ Address, State string }
+	}
+	if json.Unmarshal([]byte(body), &list) != nil {
+		return nil
+	}
+	up := items{}
+	for _, m := range list.Data {
+		if m.State == "UP" {
+			up[m.Address] = history.Present
+		}
+	}
+	return up
+})
+
+// self returns what a node says about itself.
+func (n *node) self(ctx context.Context) (member, answer) {
+	a := n.send(ctx, requestTime, either(http.MethodGet, "/v1/core/cluster/self", "/v3/admin/core/cluster/node/self", nil))
+	var self struct{ Data member }
+	_ = json.Unmarshal([]byte(a.Body), &self) // what it does not say stays empty
+	return self.Data, a
+}
+
+func readLeaders(ctx context.Context, n *node) (items, answer) {
+	m, a := n.self(ctx)
+	leaders := items{}
+	for name, group := range m.ExtendInfo.RaftMetaData.MetaDataMap {
+		if group.Leader != "" {
+			leaders[fmt.Sprintf("term %d of %s", group.Term, name)] = group.Leader
+		}
+	}
+	return leaders, a
+}
+
+// Leader returns the node that leads the Raft group of persistent instances, false if none says so.
+func (w *Workload) Leader(ctx context.Context) (int, bool) {
+	for _, group := range []string{"naming_persistent_service_v2", "naming_persistent_service"} {
+		for _, n := range w.nodes {
+			if m, _ := n.self(ctx); m.ExtendInfo.RaftMetaData.MetaDataMap[group].Leader == m.IP+":"+m.ExtendInfo.RaftPort {
+				return n.index, true
+			}
+		}
+	}
+	return 0, false
+}
+
+// Version returns the version of a node, "" if it does not say.
+func (w *Workload) Version(ctx context.Context, node int) string {
+	m, _ := w.nodes[node].self(ctx)
+	return m.ExtendInfo.Version
+}
+
+// Answers reports whether a node serves clients, or refuses them on purpose.
+func (w *Workload) Answers(ctx context.Context, node int) bool {
+	_, a := listInstances(w.service("persistent"))(ctx, w.nodes[node])
+	return a.outcome != history.Failed
+}
+
+// readAPIs returns the APIs that a node has.
+func (w *Workload) readAPIs(ctx context.Context, n *node) (items, answer) {
+	s, open := w.service("persistent"), items{}
+	requests := map[string]wire.HTTPRequest{
+		"v1 for clients": api.V1.ListInstances(s, "none").HTTPRequest, "v1 for administrators": api.V1.GetService(s).HTTPRequest,
+		"v1 of the console": {Method: http.MethodGet, Path: "/v1/console/health/liveness"}, "v2": api.V2.ListInstances(s, "none").HTTPRequest,
+		"v3 for clients": api.V3.ListInstances(s, "none").HTTPRequest, "v3 for administrators": api.V3.GetService(s).HTTPRequest,
+	}
+	all := noRequest()
+	all.node = n.index
+	for name, r := range requests {
+		a := n.send(ctx, requestTime, variants{r})
+		if a.outcome == history.Failed && !a.isUnknown() {
+			return nil, a
+		}
+		if all.received = a.received; a.outcome != history.Refused {
+			open[name] = history.Present
+		}
+	}
+	return open, all
+}
+
+// watchCluster watches what the servers say about themselves.
+func (w *Workload) watchCluster(ctx context.Context) {
+	if w.with(AllData) {
+		w.expectToStay(ctx, history.Subject{Kind: history.APIs, Name: "APIs"}, w.readAPIs)
+	}
+	if len(w.nodes) > 1 && w.expectToStay(ctx, history.Subject{Kind: history.Members, Name: "members that are UP"}, readMembers) {
+		w.watch(ctx, history.Subject{Kind: history.Leaders, Name: "leaders"}, w.durablePeriod(), readLeaders)
+	}
+}
+
+// expectToStay watches the keys that a subject has now at any node. It returns false if there are none.
+func (w *Workload) expectToStay(ctx context.Context, s history.Subject, read reader) bool {
+	expected := items{}
+	for _, n := range w.nodes {
+		found, _ := read(ctx, n)
+		maps.Copy(expected, found)
+	}
+	if len(expected) == 0 {
+		w.note("Not tested: %s, because no node shows them.", s.Name)
+		return false
+	}
+	for _, key := range slices.Sorted(maps.Keys(expected)) {
+		w.write(history.Operation{Subject: s, Client: "set-up", Key: key, Value: expected[key]}, noRequest())
+	}
+	w.watch(ctx, s, w.durablePeriod(), func(ctx context.Context, n *node) (items, answer) {
+		found, a := read(ctx, n)
+		maps.DeleteFunc(found, func(key, _ string) bool { return expected[key] == history.Absent })
+		return found, a
+	})
+	return true
+}

@@ -1,0 +1,119 @@
+package workload
+
+import (
+	"context"
+	"encoding/json"
+	"net/http"
+	"regexp"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/wire"
+)
+
+const (
+	// requestTime is the time limit of the official clients.
+	requestTime = 3 * time.Second
+	// durableTime is the time limit of a write that needs a majority.
+	durableTime = 6 * time.Second
+)
+
+// node sends HTTP requests to one server.
+type node struct {
+	*fixtures.Target
+	index int
+	http  *wire.HTTPClient
+	// accepted has the index of the variant that the node has last accepted, by method and path of the first one.
+	accepted sync.Map
+}
+
+// variants are the same request in several versions of the API. An upgrade can close one and open another.
+type variants []wire.HTTPRequest
+
+// send sends the variants until the node accepts one.
+func (n *node) send(ctx context.Context, limit time.Duration, all variants) answer {
+	ctx, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	route := [3]any{all[0].Method, all[0].Path, len(all[0].Query)}
+	stored, _ := n.accepted.Load(route)
+	first, _ := stored.(int)
+	var refusal answer
+	for i := range all {
+		at := (first + i) % len(all)
+		a := httpAnswer(n.http.Do(ctx, all[at]))
+		if a.node = n.index; a.outcome != history.Refused {
+			n.accepted.Store(route, at)
+			return a
+		}
+		if i == 0 || a.Status == http.StatusForbidden {
+			refusal = a
+		}
+	}
+	return refusal
+}
+
+// answer is a request with its response.
+type answer struct {
+	exchange
+	node           int
+	outcome        history.Outcome
+	sent, received time.Time
+}
+
+// noRequest returns the answer for what a client does or knows by itself.
+func noRequest() answer {
+	now := time.Now()
+	return answer{node: history.NoNode, sent: now, received: now}
+}
+
+func httpAnswer(x wire.HTTPExchange) answer {
+	a := answer{
+		exchange: exchange{Method: x.Method, URL: x.URL, Header: x.Header, RequestBody: x.RequestBody, Status: x.Status, Body: x.Body, Err: x.Err},
+		outcome:  history.Failed, sent: x.Sent, received: x.Received,
+	}
+	switch x.Status {
+	case http.StatusOK:
+		if code := a.code(); x.Err == "" && x.Body != "false" && (code == 0 || code == http.StatusOK || code == beatAccepted) {
+			a.outcome = history.OK
+		}
+	case http.StatusNotFound:
+		if !a.isUnknown() {
+			a.outcome = history.Refused
+		}
+	case http.StatusUnauthorized, http.StatusForbidden, http.StatusMethodNotAllowed, http.StatusGone, http.StatusNotImplemented:
+		a.outcome = history.Refused
+	}
+	return a
+}
+
+const beatAccepted = 10200
+
+// code returns the code in the body, or 0. The code of a beat over v2 is inside the envelope.
+func (a answer) code() int {
+	if !strings.Contains(a.Body, `"code"`) {
+		return 0
+	}
+	var body struct {
+		Code int
+		Data struct{ Code int }
+	}
+	_ = json.Unmarshal([]byte(a.Body), &body) // data can be of any type
+	return max(body.Code, body.Data.Code)
+}
+
+// unknown matches the errors of all versions for a configuration or service that does not exist.
+var unknown = regexp.MustCompile(`(?i)not exist|resource not found|not in beta|service [^"]*not found`)
+
+// isUnknown reports whether the request failed because the server does not have what it names.
+func (a answer) isUnknown() bool { return a.outcome == history.Failed && unknown.MatchString(a.Body) }
+
+// problem describes an answer that was not expected.
+func (a answer) problem() string {
+	if a.Err != "" {
+		return a.Err
+	}
+	return strings.TrimSpace(http.StatusText(a.Status) + " " + cut(a.Body, 200))
+}

@@ -1,0 +1,179 @@
+package workload
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+const (
+	beatPeriod = 5 * time.Second
+	// beatExpiry is how long a server may keep an instance after its last beat.
+	beatExpiry = 35 * time.Second
+	// shortLife is how long the providers live that come and go.
+	shortLife = 8 * time.Second
+)
+
+// errCrashed ends a provider without a deregistration.
+var errCrashed = errors.New("the client has crashed")
+
+// provider is an application with one ephemeral instance.
+type provider struct {
+	history.Operation // its registration
+	instance          api.Instance
+	node              int
+}
+
+// removal returns the write that removes the instance after a delay.
+func (p provider) removal(delay time.Duration) history.Operation {
+	p.Value, p.Delay = history.Absent, delay
+	return p.Operation
+}
+
+// generation is a kind of client, with a service of its own.
+type generation struct {
+	name string
+	kind history.Kind
+	// provide keeps the instance registered until ctx ends.
+	provide func(ctx context.Context, p provider)
+}
+
+func (g generation) subject() history.Subject {
+	return history.Subject{Kind: g.kind, Name: "instances of " + g.name + " clients"}
+}
+
+// startProviders starts the providers and subscribers of all generations that the server has.
+func (w *Workload) startProviders(ctx context.Context) {
+	if w.has(fixtures.HTTPv1) {
+		g := generation{"v1", history.HTTPInstances, w.overHTTP(api.V1, w.withFailover)}
+		w.startGeneration(ctx, g)
+		w.subscribeOverUDP(ctx, g)
+	}
+	if w.has(fixtures.HTTPv3) {
+		w.startGeneration(ctx, generation{"v3", history.HTTPInstances, w.overHTTP(api.V3, w.toAllNodes)})
+	}
+	if w.has(fixtures.GRPC) {
+		g := generation{"grpc", history.GRPCInstances, w.overGRPC}
+		w.startGeneration(ctx, g)
+		w.subscribeOverGRPC(ctx, g)
+		w.startSDK(ctx, g)
+	}
+	for _, v := range []*api.Version{api.V2, api.V3} {
+		if w.with(AnyNode) && w.has(v.Client) {
+			w.startGeneration(ctx, generation{"single-node-" + v.Name, history.AnyNodeInstances, w.overHTTP(v, w.toOneNode)})
+		}
+	}
+}
+
+// startGeneration starts two providers at each node, of which one dies in the first fault, and others that come and go.
+func (w *Workload) startGeneration(ctx context.Context, g generation) {
+	w.watchService(ctx, g)
+	for node := range w.nodes {
+		lasting, doomed := w.newProvider(g, "provider", node), w.newProvider(g, "crashing provider", node)
+		w.running.Go(func() { g.provide(ctx, lasting) })
+		w.running.Go(func() { g.provide(w.doomed, doomed) })
+	}
+	w.running.Go(func() {
+		for node := 0; ctx.Err() == nil; node++ {
+			life, cancel := context.WithTimeout(ctx, shortLife)
+			g.provide(life, w.newProvider(g, "short-lived provider", node%len(w.nodes)))
+			cancel()
+			w.pace(ctx)
+		}
+	})
+}
+
+func (w *Workload) watchService(ctx context.Context, g generation) {
+	s := w.service(g.name)
+	w.removeAtEnd("delete the service "+s.Name, deleteService(s), expires)
+	w.watch(ctx, g.subject(), w.Period, listInstances(s))
+}
+
+func (w *Workload) newProvider(g generation, role string, node int) provider {
+	i := w.newInstance(w.service(g.name))
+	return provider{history.Operation{Subject: g.subject(), Client: fmt.Sprint(g.name, " ", role, " ", node), Key: i.Address(), Value: valueOf(i)}, i, node}
+}
+
+func (w *Workload) overGRPC(ctx context.Context, p provider) {
+	end := noRequest()
+	w.stayConnected(ctx, wire.ModuleNaming, p.node, func(c *connection) {
+		if w.write(p.Operation, c.call(ctx, api.GRPC.Register(p.instance).Payload)) {
+			c.await(ctx, "")
+		}
+		if end = noRequest(); ctx.Err() != nil && !errors.Is(context.Cause(ctx), errCrashed) {
+			end = c.call(context.WithoutCancel(ctx), api.GRPC.Deregister(p.instance).Payload)
+		}
+	})
+	end.outcome, end.received = history.OK, time.Now() // the end of the connection removes the instance in any case
+	w.write(p.removal(0), end)
+}
+
+// routing chooses the nodes for a request of a provider.
+type routing func(p *provider, send func(*node) answer) answer
+
+func (w *Workload) toOneNode(p *provider, send func(*node) answer) answer {
+	return send(w.node(p.node))
+}
+
+// withFailover moves on to the next node after a failure, as clients of Nacos 1.x do.
+func (w *Workload) withFailover(p *provider, send func(*node) answer) (a answer) {
+	start := time.Now()
+	for range w.nodes {
+		if a = send(w.node(p.node)); a.outcome == history.OK {
+			break
+		}
+		p.node++
+	}
+	a.sent = start
+	return a
+}
+
+// toAllNodes is for v3, whose requests Nacos does not forward to the node that owns the instance.
+func (w *Workload) toAllNodes(_ *provider, send func(*node) answer) (best answer) {
+	start, answers := time.Now(), make(chan answer)
+	for _, n := range w.nodes {
+		go func() { answers <- send(n) }()
+	}
+	for i := range w.nodes {
+		if a := <-answers; i == 0 || a.outcome == history.OK {
+			best = a
+		}
+	}
+	best.sent = start
+	return best
+}
+
+// overHTTP returns a provider that sends beats, and registers again when a node does not know its instance.
+func (w *Workload) overHTTP(v *api.Version, route routing) func(context.Context, provider) {
+	return func(ctx context.Context, p provider) {
+		send := func(n *node, request func(api.Instance) api.Request) answer {
+			// A request that is cancelled could arrive after the deregistration.
+			return n.send(context.WithoutCancel(ctx), requestTime, variants{request(p.instance).HTTPRequest})
+		}
+		registered, failed := false, false
+		for more := true; more; more = Sleep(ctx, beatPeriod) {
+			a := route(&p, func(n *node) answer {
+				if registered {
+					if a := send(n, v.Beat); a.code() != v.BeatUnknown {
+						return a
+					}
+				}
+				return send(n, v.Register)
+			})
+			if !registered || failed || a.outcome != history.OK { // other beats add nothing to the history
+				failed = !w.write(p.Operation, a)
+				registered = registered || !failed
+			}
+		}
+		if errors.Is(context.Cause(ctx), errCrashed) || !w.write(p.removal(0), route(&p, func(n *node) answer { return send(n, v.Deregister) })) {
+			w.write(p.removal(beatExpiry), noRequest())
+			w.removeAtEnd("deregister an instance", deregister(p.instance), expires)
+		}
+	}
+}

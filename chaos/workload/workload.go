@@ -1,0 +1,158 @@
+// Package workload runs clients of every generation against a cluster, and records what they write and see as a history. All
+// names begin with a random prefix, and all instances have loopback addresses.
+package workload
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// Extra is a part of the workload that only some scenarios have.
+type Extra string
+
+const (
+	AllData    Extra = "all-data"   // a namespace, accounts, configurations of every kind, and the list of open APIs
+	AnyNode    Extra = "any-node"   // clients of v2 or v3 that send to one node only
+	Overridden Extra = "overridden" // an ephemeral instance whose weight an operator has changed
+)
+
+// Extras returns all extras.
+func Extras() []Extra { return []Extra{AllData, AnyNode, Overridden} }
+
+// Options describe a workload.
+type Options struct {
+	Nodes []*fixtures.Target
+	// Unsupported are features that the clients do not use.
+	Unsupported []string
+	Extras      []Extra
+	// SDK is a real client library, or nil. It needs real time.
+	SDK fixtures.SDK
+	// Period is the time between two reads of ephemeral instances. Other data is read less often.
+	Period time.Duration
+	// Seed chooses names and addresses.
+	Seed uint64
+}
+
+// Workload is a set of running clients.
+type Workload struct {
+	Options
+	recorder
+	prefix string
+	server *fixtures.Remote
+	nodes  []*node
+	// cleanups are in the order in which the data was made.
+	cleanups []cleanup
+
+	running sync.WaitGroup
+	stop    context.CancelFunc
+	// doomed is the context of the clients that die in the first fault.
+	doomed context.Context
+	crash  context.CancelCauseFunc
+
+	mu          sync.Mutex
+	instances   int
+	disturbed   time.Time
+	connections map[*connection]bool // false for those that are half-open
+}
+
+// Start writes the durable data, waits until every node shows it, and starts the clients. They run until Close or the end of ctx.
+func Start(ctx context.Context, o Options, rec *engine.Recorder) (*Workload, error) {
+	w := &Workload{
+		Options: o, recorder: recorder{rec}, prefix: fmt.Sprintf("tck-chaos-%08x", rand.New(rand.NewPCG(o.Seed, 0)).Uint32()),
+		server: fixtures.NewRemote(o.Nodes[0], o.Unsupported...), connections: map[*connection]bool{},
+	}
+	for i, t := range o.Nodes {
+		w.nodes = append(w.nodes, &node{Target: t, index: i, http: wire.NewHTTPClient(t.HTTPOptions())})
+	}
+	ctx, w.stop = context.WithCancel(ctx)
+	w.doomed, w.crash = context.WithCancelCause(ctx)
+	rec.Fact(history.EventNodes, len(o.Nodes))
+	if err := w.writeData(ctx); err != nil {
+		w.Close()
+		return nil, err
+	}
+	rec.Mark(history.EventReady)
+	w.disturbed = time.Now()
+	w.watchCluster(ctx)
+	w.startProviders(ctx)
+	w.startWriters(ctx)
+	return w, nil
+}
+
+// Disturbed tells the workload that a fault has begun or ended. The first call makes some clients die.
+func (w *Workload) Disturbed() {
+	w.crash(errCrashed)
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.disturbed = time.Now()
+}
+
+// Close stops the clients and removes their data. What it cannot remove stays in the undo log of the first node.
+func (w *Workload) Close() {
+	w.stop()
+	w.running.Wait()
+	for c := range w.connections {
+		c.Close()
+	}
+	w.cleanUp()
+	for _, n := range w.nodes {
+		n.http.Close()
+	}
+}
+
+func (w *Workload) has(feature string) bool { return w.server.Feature(feature) == fixtures.Answered }
+
+func (w *Workload) with(extra Extra) bool { return slices.Contains(w.Extras, extra) }
+
+// node returns a node by a number that clients increase when they move on.
+func (w *Workload) node(number int) *node { return w.nodes[number%len(w.nodes)] }
+
+func (w *Workload) service(name string) api.Service { return api.Service{Name: w.prefix + "-" + name} }
+
+// newInstance returns an instance with an address that no other one has. Its port is that of the discard service, because servers
+// connect to persistent instances.
+func (w *Workload) newInstance(s api.Service) api.Instance {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.instances++
+	n := w.Seed*4099 + uint64(w.instances)
+	return api.Instance{
+		Service: s, IP: fmt.Sprintf("127.%d.%d.%d", 64+n/254/256%64, n/254%256, 1+n%254), Port: 9,
+		Params: map[string]string{"weight": "2.5", "metadata": `{"zone":"华东"}`},
+	}
+}
+
+// writePeriod is the time between two changes of a client.
+const writePeriod = 5 * time.Second
+
+// pace waits for the next change. Changes become rarer while nothing happens, so that an upgrade of hours leaves little data.
+func (w *Workload) pace(ctx context.Context) bool {
+	for since := time.Now(); Sleep(ctx, writePeriod); {
+		w.mu.Lock()
+		quiet := time.Since(w.disturbed)
+		w.mu.Unlock()
+		if time.Since(since) >= quiet/30 {
+			return true
+		}
+	}
+	return false
+}
+
+// Sleep waits for d. It returns false if ctx ends first.
+func Sleep(ctx context.Context, d time.Duration) bool {
+	select {
+	case <-time.After(d):
+	case <-ctx.Done():
+	}
+	return ctx.Err() == nil
+}

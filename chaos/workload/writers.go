@@ -1,0 +1,97 @@
+package workload
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// The durable data that changes all the time.
+var (
+	persistent = history.Subject{Kind: history.PersistentInstances, Name: "persistent instances"}
+	changing   = history.Subject{Kind: history.Configurations, Name: "changing configuration"}
+	contended  = history.Subject{Kind: history.CompareAndSet, Name: "configuration for compare-and-set"}
+)
+
+// hasCompareAndSet reports whether the server has it over HTTP. Older ones ignore the condition.
+func (w *Workload) hasCompareAndSet() bool {
+	return !slices.Contains([]string{"1.4", "2.0"}, w.Nodes[0].Line)
+}
+
+// startWriters starts the clients that change durable data. Each stays with its node. Their requests are not cancelled, because
+// they could then arrive after the data is removed.
+func (w *Workload) startWriters(ctx context.Context) {
+	for _, n := range w.nodes {
+		w.running.Go(func() { w.writeInstances(ctx, n) })
+		w.running.Go(func() { w.publish(ctx, n) })
+	}
+	if w.hasCompareAndSet() {
+		w.running.Go(func() { w.contend(ctx) })
+	}
+	if w.has(fixtures.HTTPv1) {
+		w.listenOverHTTP(ctx, changing, w.config("changing"))
+	}
+	if w.has(fixtures.GRPC) {
+		w.listenOverGRPC(ctx, changing, w.config("changing"))
+	}
+}
+
+func (w *Workload) newPersistent(s api.Service) api.Instance {
+	return w.newInstance(s).With("ephemeral", "false")
+}
+
+// writeInstances registers persistent instances, and deregisters every second one again.
+func (w *Workload) writeInstances(ctx context.Context, n *node) {
+	o := history.Operation{Subject: persistent, Client: fmt.Sprint("persistent writer ", n.index)}
+	var i api.Instance
+	for count, stored := n.index, false; w.pace(ctx); count++ {
+		var request variants
+		if count%3 == 2 && stored {
+			request, o.Value = deregister(i), history.Absent
+		} else {
+			i = w.newPersistent(w.service("persistent"))
+			request, o.Key, o.Value = register(i), i.Address(), valueOf(i)
+			w.removeAtEnd("deregister an instance of "+i.Service.Name, deregister(i), stays)
+		}
+		stored = w.write(o, n.send(context.WithoutCancel(ctx), durableTime, request))
+	}
+}
+
+func (w *Workload) publish(ctx context.Context, n *node) {
+	c := w.config("changing")
+	o := history.Operation{Subject: changing, Client: fmt.Sprint("publisher ", n.index), Key: c.id}
+	Sleep(ctx, writePeriod*time.Duration(n.index)/time.Duration(len(w.nodes)))
+	for count := 1; w.pace(ctx); count++ {
+		o.Value = fmt.Sprintf("change %d at node %d", count, n.index)
+		w.write(o, n.send(context.WithoutCancel(ctx), durableTime, c.publish(o.Value, nil)))
+	}
+}
+
+// contend lets three clients read a configuration at different nodes at the same time, and replace what they have read.
+func (w *Workload) contend(ctx context.Context) {
+	c := w.config("contended")
+	read := c.reader()
+	for round := 1; w.pace(ctx); round++ {
+		var clients sync.WaitGroup
+		for client := range 3 {
+			clients.Go(func() {
+				n, name := w.node(round+client), fmt.Sprint("compare-and-set ", client)
+				found, a := read(ctx, n)
+				w.record(reports.KindSample, history.Operation{Subject: contended, Client: name, Items: found}, a)
+				if found[c.id] == history.Absent {
+					return
+				}
+				o := history.Operation{Subject: contended, Client: name, Key: c.id, Old: found[c.id], Value: fmt.Sprintf("round %d of client %d", round, client)}
+				w.write(o, n.send(context.WithoutCancel(ctx), durableTime, c.publish(o.Value, map[string]string{"casMd5": checksum(o.Old)})))
+			})
+		}
+		clients.Wait()
+	}
+}

@@ -1,0 +1,96 @@
+package reports
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"strings"
+	"text/tabwriter"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+)
+
+// overviews prints a line for each overview, and the whole of the only one or of the first with a violation.
+func (c *console) overviews() {
+	timelines := slices.DeleteFunc(slices.Clone(c.run.Timelines), func(t TimelineResult) bool { return t.Overview == nil })
+	violated := slices.IndexFunc(timelines, func(t TimelineResult) bool { return t.Overview.Violation > 0 })
+	summaries := Table{Title: "What clients saw (--verbose prints all time lines)"}
+	for i, t := range timelines {
+		if c.Verbose || len(timelines) == 1 || i == violated {
+			c.overview(t)
+		} else {
+			summaries.Rows = append(summaries.Rows, []string{t.Area, t.Overview.Summary})
+		}
+	}
+	c.table(summaries)
+}
+
+func (c *console) overview(t TimelineResult) {
+	c.wrapped(fmt.Sprintf("Time line of %s: %s %s", t.Area, t.About, t.Overview.Summary), 0)
+	c.lanes(t.Overview)
+	for _, table := range t.Overview.Tables {
+		c.table(table)
+	}
+	for _, note := range t.Overview.Notes {
+		c.wrapped(note, 0)
+	}
+	if len(t.Overview.Notes) > 0 {
+		c.line("")
+	}
+}
+
+// lanes draws the lanes that have something to show.
+func (c *console) lanes(o *Overview) {
+	const label, columns = 30, 80
+	p := o.centre()
+	column := func(t float64) int { return min(int(columns*p.share(t)), columns-1) }
+	row := func(name, text string) {
+		c.line("  %-*s %s", label, plaintext.Cut(name, label), strings.TrimRight(text, " "))
+	}
+	for _, l := range o.lanes() {
+		signs, spans := bytes.Repeat([]byte{'.'}, columns), p.visible(l.Spans)
+		for _, s := range spans {
+			for i := column(s.From); i <= column(s.To); i++ {
+				signs[i] = severities()[s.Severity.rank()].sign
+			}
+		}
+		if len(spans) > 0 || c.Verbose {
+			row(l.Name, string(signs))
+		}
+	}
+	if o.Violation > 0 {
+		row("first violation", strings.Repeat(" ", column(o.Violation))+"^")
+	}
+	axis, legend := "", ""
+	for _, t := range p.ticks() {
+		axis = fmt.Sprintf("%-*s|%g", column(t), axis, t)
+	}
+	for _, e := range severities() {
+		legend += fmt.Sprintf("%c %s   ", e.sign, e.Meaning)
+	}
+	row("seconds", axis)
+	row("", legend)
+	c.line("")
+}
+
+func (c *console) table(t Table) {
+	const mostRows = 25
+	if len(t.Rows) == 0 {
+		return
+	}
+	var text strings.Builder
+	w := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
+	for i, row := range append([][]string{t.Columns}, t.Rows...) {
+		if i > mostRows && !c.Verbose {
+			fmt.Fprintf(w, "and %d more: --verbose\n", len(t.Rows)-mostRows)
+			break
+		}
+		cells := make([]string, len(row))
+		for at, cell := range row {
+			cells[at] = plaintext.Line(cell)
+		}
+		fmt.Fprintln(w, strings.Join(cells, "\t"))
+	}
+	_ = w.Flush() // it writes to memory
+	c.section(t.Title+":", strings.Split(strings.Trim(text.String(), "\n"), "\n"))
+}
