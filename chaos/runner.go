@@ -36,7 +36,7 @@ func (r *runner) run(ctx context.Context) (err error) {
 	r.notify("writing data and starting clients")
 	r.workload, err = workload.Start(ctx, workload.Options{
 		Nodes: r.Cluster.Nodes(), Unsupported: r.Unsupported, Extras: r.scenario.Workload, SDK: r.SDK, Period: r.Period,
-		Seed: r.Seed ^ uint64(crc32.ChecksumIEEE([]byte(r.scenario.Name))),
+		Seed: r.Seed ^ uint64(crc32.ChecksumIEEE([]byte(r.scenario.Name+r.scenario.Description))),
 	}, r.rec)
 	if err != nil {
 		return engine.Untestable("%w", err)

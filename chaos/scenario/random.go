@@ -10,6 +10,9 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 )
 
+// RandomName is the name of all random scenarios, so that they have the same checks.
+const RandomName = "random"
+
 // Random returns a scenario with up to three faults, each of which can have another one inside. It has only steps that possible
 // accepts, and is the same for the same arguments.
 func Random(seed uint64, size int, possible func(Step) bool) Scenario {
@@ -22,10 +25,10 @@ func Random(seed uint64, size int, possible func(Step) bool) Scenario {
 		}
 		return nil
 	}
-	s := Scenario{Name: fmt.Sprint("seed-", seed), Description: "Random faults."}
+	s := Scenario{Name: RandomName, Description: fmt.Sprintf("Random faults of seed %d.", seed)}
 	for range 1 + random.IntN(3) {
 		for _, step := range pick(cluster.Kill, cluster.Kill, cluster.Stop, cluster.Pause, cluster.Partition, cluster.Partition, cluster.Loss, cluster.Delay, cluster.Reset, cluster.HalfOpen) {
-			if !step.Fault.OfClients() && !step.Fault.OfNetwork() && random.IntN(4) == 0 {
+			if step.Fault.OfNodes() && random.IntN(4) == 0 {
 				step.During = pick(cluster.Partition, cluster.Delay)
 			}
 			s.Steps = append(s.Steps, step)

@@ -111,6 +111,11 @@ func Plan(steps []Step, size int) (all []cluster.Fault, length time.Duration, er
 	return all, length, nil
 }
 
+// Has reports whether the steps have a kind of fault.
+func Has(steps []Step, kind cluster.Kind) bool {
+	return slices.ContainsFunc(steps, func(s Step) bool { return s.Fault == kind || Has(s.During, kind) })
+}
+
 // Upgrade returns the scenario of an upgrade: of one node after the other, or of all in one step.
 func Upgrade(rolling bool) Scenario {
 	s := Scenario{

@@ -39,7 +39,7 @@ type Options struct {
 	SDK fixtures.SDK
 	// Period is the time between two reads of ephemeral instances. Other data is read less often.
 	Period time.Duration
-	// Seed chooses names and addresses.
+	// Seed chooses the addresses. Names also depend on the time, so that two runs with the same seed do not share data.
 	Seed uint64
 }
 
@@ -68,7 +68,7 @@ type Workload struct {
 // Start writes the durable data, waits until every node shows it, and starts the clients. They run until Close or the end of ctx.
 func Start(ctx context.Context, o Options, rec *engine.Recorder) (*Workload, error) {
 	w := &Workload{
-		Options: o, recorder: recorder{rec}, prefix: fmt.Sprintf("tck-chaos-%08x", rand.New(rand.NewPCG(o.Seed, 0)).Uint32()),
+		Options: o, recorder: recorder{rec}, prefix: fmt.Sprintf("tck-chaos-%08x", rand.New(rand.NewPCG(o.Seed, uint64(time.Now().UnixNano()))).Uint32()),
 		server: fixtures.NewRemote(o.Nodes[0], o.Unsupported...), connections: map[*connection]bool{},
 	}
 	for i, t := range o.Nodes {

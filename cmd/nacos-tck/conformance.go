@@ -5,29 +5,22 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
 	"time"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/nacossdk"
-	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // conformanceFlags are the flags as given.
 type conformanceFlags struct {
-	target            targetFlags
-	selection         selectionFlags
-	expectations      string
-	writeExpectations string
-	out               string
-	print             printFlags
+	target    targetFlags
+	selection selectionFlags
+	resultFlags
 }
 
 func newConformance() *cobra.Command {
@@ -68,12 +61,7 @@ something there that no client can remove, run only with --destructive or on a s
 	}
 	addFlags(c, "Server", f.target.register)
 	addFlags(c, "Tests", f.selection.register)
-	addFlags(c, "Results", func(flags *pflag.FlagSet) {
-		flags.StringVar(&f.out, "out", "", "write "+reports.HTMLFile+", files for CI and all requests and responses to a `directory`")
-		flags.StringVar(&f.expectations, "expectations", "", "`file` that lists the known failures of the server")
-		flags.StringVar(&f.writeExpectations, "write-expectations", "", "write such a `file` from the failures of this run")
-		f.print.register(flags)
-	})
+	addFlags(c, "Results", f.resultFlags.register)
 	return c
 }
 
@@ -141,45 +129,7 @@ func (f *conformanceFlags) loadExpectations(o engine.Options) (*fixtures.Expecta
 	if err != nil {
 		return nil, fail(reports.ExitUsage, err)
 	}
-	if f.expectations == "" {
-		return &fixtures.Expectations{}, nil
-	}
-	known, err := fixtures.LoadExpectations(f.expectations)
-	if err != nil {
-		return nil, fail(reports.ExitUsage, err)
-	}
-	var ids []string
-	for _, check := range plan.Checks() {
-		ids = append(ids, check.ID)
-	}
-	if err := known.Unmatched(ids); err != nil {
-		return nil, fail(reports.ExitStale, err)
-	}
-	return known, nil
-}
-
-// checkFiles returns an error if the results could not be written at the end of the run.
-func (f *conformanceFlags) checkFiles() error {
-	if f.out != "" {
-		log := filepath.Join(f.out, reports.LogFile)
-		if _, err := os.Stat(log); err == nil {
-			return usage("--out: expected a directory without an earlier run, found %s: name another directory or remove that run", log)
-		}
-		if err := cmp.Or(os.MkdirAll(f.out, 0o755), atomicfile.Check(log)); err != nil {
-			return usage("--out: expected a directory that can be written: %w: name another", err)
-		}
-	}
-	file := f.writeExpectations
-	if file == "" {
-		return nil
-	}
-	if _, err := os.Stat(file); err == nil && file != f.expectations {
-		return usage("--write-expectations: expected a file that does not exist, found %s: name another, or give it as --expectations too to renew it", file)
-	}
-	if err := atomicfile.Check(file); err != nil {
-		return usage("--write-expectations: expected a file that can be written: %w: name another", err)
-	}
-	return nil
+	return f.readExpectations(plan.Checks())
 }
 
 // test runs the tests, then prints and saves the results. It returns the exit code of the run.

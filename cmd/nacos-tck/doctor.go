@@ -85,13 +85,19 @@ func writeDoctor(out io.Writer, r *doctor.Report, asJSON bool) error {
 		fmt.Fprintf(&b, "  Nacos %s, gRPC port %s", plaintext.Line(r.Version), r.GRPC)
 	}
 	fmt.Fprintf(&b, "\nexamined: %s\n", strings.Join(r.Examined, ", "))
-	for _, f := range r.Findings {
-		fmt.Fprintf(&b, "\n%-8s %s\n", f.Level, plaintext.Line(f.Title))
-		fmt.Fprintf(&b, "  found  %s\n  next   %s\n", plaintext.Line(f.Evidence), plaintext.Line(f.Next))
-	}
+	b.WriteString(findingsText(r.Findings))
 	if !r.HasProblem() {
 		b.WriteString("\nNothing keeps clients from working.\n")
 	}
 	_, err := io.WriteString(out, b.String())
 	return err
+}
+
+func findingsText(findings []doctor.Finding) string {
+	var b strings.Builder
+	for _, f := range findings {
+		fmt.Fprintf(&b, "\n%-8s %s\n", f.Level, plaintext.Line(f.Title))
+		fmt.Fprintf(&b, "  found  %s\n  next   %s\n", plaintext.Line(f.Evidence), plaintext.Line(f.Next))
+	}
+	return b.String()
 }

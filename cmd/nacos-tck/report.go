@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -36,7 +37,7 @@ func newJudge() *cobra.Command {
 		Short: "Evaluate the recording of an earlier run again",
 		Long: `Evaluate the recording of an earlier run again, with the checks of this version of nacos-tck. No server is needed.
 
-DIRECTORY is the one that conformance --out wrote; its file events.ndjson can be named too. An incomplete recording is
+DIRECTORY is the one of --out; its file events.ndjson can be named too. An incomplete recording is
 evaluated as far as it goes. The exit code is that of the run.`,
 		Example: `  nacos-tck conformance --out results
   nacos-tck report judge results`,
@@ -69,19 +70,14 @@ func judge(c *cobra.Command, path, out string, shown printFlags) error {
 	if err := fixtures.CheckLine(line); err != nil {
 		return usage("%s: %w", path, err)
 	}
-	suites, err := conformance.SuitesOf(recording.Log)
-	if err != nil {
-		return fail(reports.ExitDefect, err)
+	evaluate := judgeConformance
+	if recording.Log.Header.Kind != "" {
+		evaluate = chaos.Judge
 	}
-	var checks []engine.Check
-	for _, suite := range suites {
-		checks = append(checks, suite.Checks...)
-	}
-	log, err := engine.EvaluateRecording(checks, recording, conformance.Trust())
+	run, err := evaluate(recording)
 	if err != nil {
 		return fail(reports.ExitUsage, err)
 	}
-	run := reports.Assemble(log)
 	err = printRun(c, run, shown)
 	if out != "" {
 		err = errors.Join(err, os.MkdirAll(out, 0o755), reports.Save(out, run))
@@ -90,6 +86,22 @@ func judge(c *cobra.Command, path, out string, shown printFlags) error {
 		return asToolError(err)
 	}
 	return fail(run.Exit, nil)
+}
+
+func judgeConformance(recording *reports.Recording) (*reports.Run, error) {
+	suites, err := conformance.SuitesOf(recording.Log)
+	if err != nil {
+		return nil, err
+	}
+	var checks []engine.Check
+	for _, suite := range suites {
+		checks = append(checks, suite.Checks...)
+	}
+	log, err := engine.EvaluateRecording(checks, recording, conformance.Trust())
+	if err != nil {
+		return nil, err
+	}
+	return reports.Assemble(log), nil
 }
 
 func newMerge() *cobra.Command {

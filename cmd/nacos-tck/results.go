@@ -1,17 +1,79 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
+
+// resultFlags say what to expect of a run, and where its results go.
+type resultFlags struct {
+	expectations      string
+	writeExpectations string
+	out               string
+	print             printFlags
+}
+
+func (f *resultFlags) register(flags *pflag.FlagSet) {
+	flags.StringVar(&f.out, "out", "", "write "+reports.HTMLFile+", files for CI and all requests and responses to a `directory`")
+	flags.StringVar(&f.expectations, "expectations", "", "`file` that lists the known failures of the server")
+	flags.StringVar(&f.writeExpectations, "write-expectations", "", "write such a `file` from the failures of this run")
+	f.print.register(flags)
+}
+
+// readExpectations fails if an expectation matches none of the checks.
+func (f *resultFlags) readExpectations(checks []engine.Check) (*fixtures.Expectations, error) {
+	if f.expectations == "" {
+		return &fixtures.Expectations{}, nil
+	}
+	known, err := fixtures.LoadExpectations(f.expectations)
+	if err != nil {
+		return nil, fail(reports.ExitUsage, err)
+	}
+	var ids []string
+	for _, check := range checks {
+		ids = append(ids, check.ID)
+	}
+	if err := known.Unmatched(ids); err != nil {
+		return nil, fail(reports.ExitStale, err)
+	}
+	return known, nil
+}
+
+// checkFiles returns an error if the results could not be written at the end of the run.
+func (f *resultFlags) checkFiles() error {
+	if f.out != "" {
+		log := filepath.Join(f.out, reports.LogFile)
+		if _, err := os.Stat(log); err == nil {
+			return usage("--out: expected a directory without an earlier run, found %s: name another directory or remove that run", log)
+		}
+		if err := cmp.Or(os.MkdirAll(f.out, 0o755), atomicfile.Check(log)); err != nil {
+			return usage("--out: expected a directory that can be written: %w: name another", err)
+		}
+	}
+	file := f.writeExpectations
+	if file == "" {
+		return nil
+	}
+	if _, err := os.Stat(file); err == nil && file != f.expectations {
+		return usage("--write-expectations: expected a file that does not exist, found %s: name another, or give it as --expectations too to renew it", file)
+	}
+	if err := atomicfile.Check(file); err != nil {
+		return usage("--write-expectations: expected a file that can be written: %w: name another", err)
+	}
+	return nil
+}
 
 // printFlags say how to print a run.
 type printFlags struct{ verbose, noColor bool }
@@ -31,7 +93,7 @@ func printRun(c *cobra.Command, run *reports.Run, f printFlags) error {
 }
 
 // save writes the result files. It writes no expectations after an incomplete run, because failures would be missing.
-func (f *conformanceFlags) save(run *reports.Run, known *fixtures.Expectations) error {
+func (f *resultFlags) save(run *reports.Run, known *fixtures.Expectations) error {
 	var problems []error
 	if f.out != "" {
 		problems = append(problems, reports.Save(f.out, run))
@@ -43,7 +105,7 @@ func (f *conformanceFlags) save(run *reports.Run, known *fixtures.Expectations) 
 }
 
 // nextSteps returns lines about the written files and their use.
-func (f *conformanceFlags) nextSteps(run *reports.Run) []string {
+func (f *resultFlags) nextSteps(run *reports.Run) []string {
 	var steps []string
 	if f.out != "" {
 		steps = append(steps, fmt.Sprintf("Written to %s: open %s in a browser; the files for CI are beside it.", f.out, filepath.Join(f.out, reports.HTMLFile)))

@@ -58,6 +58,8 @@ A reference server is built in, so every command also runs without a server of y
 		Example: `  nacos-tck conformance                                  # test the built-in reference server
   nacos-tck conformance --target http://127.0.0.1:8848   # test your own server
   nacos-tck bench                                        # measure how fast a server is
+  nacos-tck chaos                                        # test a cluster under faults
+  nacos-tck upgrade --from 2.5 --to 3.0                  # find out what an upgrade loses
   nacos-tck serve                                        # run the reference server
   nacos-tck doctor http://127.0.0.1:8848                 # find out why clients cannot connect
   nacos-tck list checks                                  # see what is tested`,
@@ -70,7 +72,7 @@ A reference server is built in, so every command also runs without a server of y
 	root.SetVersionTemplate(versionText())
 	root.PersistentFlags().SortFlags = false
 	useHelp(root)
-	root.AddCommand(newConformance(), newBench(), newServe(), newDoctor(), newList(), newReport(), newVersion())
+	root.AddCommand(newConformance(), newBench(), newChaos(), newUpgrade(), newServe(), newDoctor(), newList(), newReport(), newVersion())
 	return root
 }
 

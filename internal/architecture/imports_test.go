@@ -31,7 +31,9 @@ var httpArea = []string{
 // other group.
 var mayImport = map[string][]string{
 	"bench":                         {"fixtures", "internal/yamlfile", "reports", "wire"},
-	"cmd":                           {"bench", "internal/mutants", "conformance", "conformance/engine", "conformance/requirements", "doctor", "fixtures", "fixtures/embedded", "fixtures/nacossdk", "refserver", "refserver/behaviour/decisions", "reports", "wire"},
+	"chaos":                         {"conformance/engine", "doctor", "fixtures", "fixtures/container", "internal/yamlfile", "reports", "wire"},
+	"chaos/cluster/inprocess":       {"chaos", "fixtures", "refserver", "wire"},
+	"cmd":                           {"bench", "chaos", "chaos/cluster/inprocess", "internal/mutants", "conformance", "conformance/engine", "conformance/requirements", "doctor", "fixtures", "fixtures/embedded", "fixtures/nacossdk", "refserver", "refserver/behaviour/decisions", "reports", "wire"},
 	"conformance":                   {"internal/mutants", "conformance/engine", "conformance/requirements", "fixtures", "reports", "wire"},
 	"conformance/engine":            {"reports"},
 	"conformance/requirements":      {"fixtures"},
@@ -98,7 +100,7 @@ func TestConformanceDoesNotKnowTheReferenceServer(t *testing.T) {
 // TestOnlyEmbeddedLinksTheReferenceServer: programs that test other servers do not link it. Package
 // behaviour, which describes the mutants, is allowed.
 func TestOnlyEmbeddedLinksTheReferenceServer(t *testing.T) {
-	for _, dependency := range dependencies(t, "./bench/...", "./conformance/...", "./doctor", "./fixtures", "./reports/...") {
+	for _, dependency := range dependencies(t, "./bench/...", "./chaos", "./conformance/...", "./doctor", "./fixtures", "./reports/...") {
 		if strings.HasPrefix(dependency, module+"/refserver") && dependency != module+"/refserver/behaviour" {
 			t.Errorf("bench, conformance, doctor, fixtures or reports links %s: only fixtures/embedded may", dependency)
 		}

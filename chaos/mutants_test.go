@@ -1,0 +1,77 @@
+package chaos_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// expectVerdict fails the test unless the invariant has the verdict and reason code in the only scenario of the run.
+func expectVerdict(t *testing.T, run *reports.Run, invariant string, verdict reports.Verdict, code string) {
+	t.Helper()
+	for _, c := range run.Checks {
+		if c.Requirement == "chaos."+invariant && c.Verdict == verdict && c.Code == code {
+			return
+		}
+	}
+	t.Errorf("expected %s to be %s (%s), found:\n%s", invariant, verdict, code, console(run))
+}
+
+// TestEveryMutantFailsItsInvariant uses only scenarios that a healthy cluster passes.
+func TestEveryMutantFailsItsInvariant(t *testing.T) {
+	type B = behaviour.Behaviour
+	for _, m := range []struct {
+		name, scenario, invariant, code string
+		defect                          func(*B)
+	}{
+		{"a minority accepts writes", "partition-leader", "majority", "no-majority", func(b *B) { b.Cluster.NeedsMajority = false }},
+		{"writes are lost in a restart", "kill-all", "configurations", "lost", func(b *B) { b.Cluster.KeepsLog = false }},
+		{"missed writes are never applied", "partition-leader", "persistent-instances", "stale", func(b *B) { b.Cluster.AppliesMissedWrites = false }},
+		{"compare-and-set is local", "steady", "compare-and-set", "not-linearizable", func(b *B) { b.Cluster.SharedCAS = false }},
+		{"no snapshot", "restart", "no-empty-list", "empty", func(b *B) { b.Cluster.LoadsSnapshot = false }},
+		{"no verification after a missing snapshot", "restart", "live-instances", "lost", func(b *B) { b.Cluster.Verifies, b.Cluster.LoadsSnapshot = false, false }},
+		{"removals are not sent", "steady", "dead-instances", "not-removed", func(b *B) { b.Cluster.SyncsRemovals = false }},
+		{"copies never expire", "long-outage", "dead-instances", "not-removed", func(b *B) { b.Cluster.CopiesExpire = false }},
+		{"wrong owner", "steady", "availability", "unavailable", func(b *B) { b.Cluster.SortsOwners = false }},
+		{"nobody takes over", "long-pause", "availability", "unavailable", func(b *B) { b.Cluster.TakesOver = false }},
+		{"writes are not forwarded", "steady", "live-instances", "stale", func(b *B) { b.Cluster.ForwardsV1 = false }},
+		{"copies lose their attributes", "steady", "unchanged", "changed", func(b *B) { b.Cluster.SyncsAttributes = false }},
+		{"slow replication", "steady", "live-instances", "stale", func(b *B) { b.Cluster.SyncDelay, b.Cluster.VerifyPeriod = time.Minute, time.Minute }},
+		{"changes of other nodes are not pushed", "steady", "subscribers", "not-removed", func(b *B) { b.Cluster.PushesRemoteChanges = false }},
+		{"changes of other nodes reach no listener", "steady", "listeners", "stale", func(b *B) { b.Cluster.NotifiesRemoteChanges = false }},
+		{"subscriptions are forgotten", "reset", "subscribers", "not-removed", func(b *B) { b.Push.OnRegistration, b.Push.OnDeregistration = false, false }},
+		{"late pushes", "steady", "subscribers", "stale", func(b *B) { b.Push.Delay = time.Minute }},
+		{"instances never expire", "half-open", "dead-instances", "not-removed", func(b *B) { b.Heartbeat.Expires = false }},
+		{"instances expire between beats", "steady", "live-instances", "unhealthy", func(b *B) { b.Heartbeat.Timeout, b.Heartbeat.CheckPeriod = time.Second, time.Second }},
+		{"half-open connections stay", "half-open", "dead-instances", "not-removed", func(b *B) { b.Connections.IdleAfter = time.Hour }},
+		{"connected clients expire", "steady", "live-instances", "unhealthy", func(b *B) { b.Heartbeat.ChecksConnections = true }},
+		{"a registration resets what an operator has set", "metadata-reset", "metadata", "lost", func(b *B) { b.Metadata.OutlivesRegistration = false }},
+		{"members stay down", "steady", "members", "stale", func(b *B) {
+			b.Cluster.StartsUp, b.Cluster.ReportInitial, b.Cluster.DownReportPeriod = false, time.Hour, 0
+		}},
+	} {
+		t.Run(m.name, func(t *testing.T) {
+			t.Parallel()
+			servers := threeNodes
+			servers.Defect = m.defect
+			expectVerdict(t, simulate(t, servers, shipped(t, m.scenario)), m.invariant, reports.Fail, m.code)
+		})
+	}
+}
+
+func strictly(o *chaos.Options) { o.Tiers, o.Period = nil, time.Second }
+
+func TestStrictInvariantsFindTheWeaknessesOfNacos(t *testing.T) {
+	t.Parallel()
+	expectVerdict(t, simulate(t, threeNodes, shipped(t, "partition"), strictly), "no-gaps", reports.Fail, "unhealthy")
+	expectVerdict(t, simulate(t, threeNodes, shipped(t, "any-node"), strictly), "any-node", reports.Fail, "stale")
+
+	better := threeNodes
+	better.Defect = func(b *behaviour.Behaviour) { b.Cluster.ForwardsV2 = true }
+	run := simulate(t, better, shipped(t, "any-node"), strictly)
+	expectVerdict(t, run, "any-node", reports.Pass, "")
+	expectVerdict(t, run, "no-gaps", reports.Pass, "")
+}

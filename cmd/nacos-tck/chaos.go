@@ -1,0 +1,145 @@
+package main
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/chaos/cluster/containers"
+	"github.com/nacos-tck/nacos-tck/chaos/journal"
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+func newChaos() *cobra.Command {
+	c := newChaosRun()
+	c.Use, c.Short, c.Args = "chaos", "Test whether a cluster stays correct when things break", onlyCommands
+	c.AddCommand(newChaosRun(), newChaosList(), newChaosExplore(), newChaosUndo())
+	return c
+}
+
+func newChaosRun() *cobra.Command {
+	var f chaosFlags
+	c := &cobra.Command{
+		Use:   "run [SCENARIO|FILE]...",
+		Short: "Run scenarios of faults",
+		Long: `Inject faults into a cluster while clients of every generation use it, and check what they have seen.
+
+Without --target, --process and --image, each scenario gets a cluster of built-in reference servers, and the run takes two
+minutes. On other clusters the scenarios run one after the other, for one or two minutes each.
+
+The nodes of --target get no faults but your own commands of --fault, and these only with --disposable. A run uses unique
+names, and removes its data.
+
+` + verdictsHelp() + "\n\n" + exitCodesHelp(),
+		Example: `  nacos-tck chaos
+  nacos-tck chaos run partition --tier core,complete,strict --out results
+  nacos-tck chaos run kill pause --nodes 3 --process 'nacos-tck serve --host {host} --port {port} --members {members} --data {data}'
+  nacos-tck chaos run kill --nodes 3 --image nacos/nacos-server:v2.5.1
+  nacos-tck chaos run kill --target nacos-0,nacos-1,nacos-2 --disposable --fault 'kill=kubectl delete pod nacos-{node}'`,
+		RunE: func(c *cobra.Command, args []string) error { return f.runScenarios(c, args) },
+	}
+	addFlags(c, "Cluster", f.cluster.register)
+	f.register(c)
+	return c
+}
+
+// runScenarios runs the named scenarios, or else all that the cluster can have.
+func (f *chaosFlags) runScenarios(c *cobra.Command, names []string) error {
+	all, command := scenario.Shipped(), "nacos-tck chaos run"
+	var named []scenario.Scenario
+	var labels []string
+	for _, name := range names {
+		found, err := scenario.Find(name)
+		if err != nil {
+			return usage("%w", err)
+		}
+		for _, s := range found {
+			s.Optional = false
+			all = append(slices.DeleteFunc(all, func(other scenario.Scenario) bool { return other.Name == s.Name }), s)
+			named, labels = append(named, s), append(labels, "area:"+s.Name)
+		}
+		command += " " + plaintext.ShellWord(name)
+	}
+	o, err := f.options(reports.ChaosRun, command, all)
+	if err != nil {
+		return err
+	}
+	if len(named) > 0 { // the others stay in the plan, so that one file of expectations serves all
+		o.Labels = "(" + strings.Join(labels, " || ") + ")"
+		if f.selection.labels != "" {
+			o.Labels += " && (" + f.selection.labels + ")"
+		}
+	}
+	return f.withCluster(c, o, func(o chaos.Options) error {
+		for _, s := range named {
+			if err := o.CanRun(s.Steps...); err != nil {
+				return usage("scenario %s: %w", s.Name, err)
+			}
+		}
+		return f.run(c, o)
+	})
+}
+
+func newChaosList() *cobra.Command {
+	var f listFlags
+	c := &cobra.Command{
+		Use:     "list",
+		Short:   "List the scenarios",
+		Example: "  nacos-tck chaos list\n  nacos-tck chaos list --json   # with the reports that each comes from",
+		Args:    noArguments("it lists all scenarios"),
+		RunE: func(c *cobra.Command, _ []string) error {
+			return show(f, c.OutOrStdout(), scenario.Shipped(), func(s scenario.Scenario) []string {
+				when, text := "default", s.Description
+				if s.Optional {
+					when = "--all"
+				}
+				if len(s.Issues) > 0 {
+					text += fmt.Sprintf(" (nacos#%d)", s.Issues[0])
+				}
+				return []string{s.Name, when, reports.Duration(chaos.Options{}.Length(s)), text}
+			})
+		},
+	}
+	c.Flags().BoolVar(&f.json, "json", false, "print JSON")
+	return c
+}
+
+func newChaosUndo() *cobra.Command {
+	var f deploymentFlags
+	c := &cobra.Command{
+		Use:   "undo",
+		Short: "Undo the faults of runs that were killed",
+		Long: `Undo the faults of runs that were killed, and remove their containers and files. Runs that are still going on are left alone.
+
+With --target, also remove the data that such runs have left on these servers.`,
+		Example: "  nacos-tck chaos undo\n  nacos-tck chaos undo --target nacos-0,nacos-1,nacos-2",
+		Args:    noArguments("name servers with --target"),
+		RunE: func(c *cobra.Command, _ []string) error {
+			report, err := journal.Recover(c.Context(), containers.Actions())
+			fmt.Fprintln(c.OutOrStdout(), plaintext.Escape(strings.TrimSpace(report.String())))
+			if f.url != "" {
+				if len(report.Done) > 0 { // nodes may be starting
+					f.wait = cmp.Or(f.wait, chaos.DefaultWait)
+				}
+				servers, problem := f.open(c, chaos.Options{}, "", false)
+				if problem == nil {
+					problem = servers.Close()
+				}
+				err = errors.Join(err, problem)
+			}
+			if err != nil {
+				return fail(reports.ExitFailed, err)
+			}
+			return nil
+		},
+	}
+	f.registerTarget(c.Flags())
+	return c
+}
