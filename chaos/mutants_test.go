@@ -42,7 +42,7 @@ func TestEveryMutantFailsItsInvariant(t *testing.T) {
 		{"slow replication", "steady", "live-instances", "stale", func(b *B) { b.Cluster.SyncDelay, b.Cluster.VerifyPeriod = time.Minute, time.Minute }},
 		{"changes of other nodes are not pushed", "steady", "subscribers", "not-removed", func(b *B) { b.Cluster.PushesRemoteChanges = false }},
 		{"changes of other nodes reach no listener", "steady", "listeners", "stale", func(b *B) { b.Cluster.NotifiesRemoteChanges = false }},
-		{"subscriptions are forgotten", "reset", "subscribers", "not-removed", func(b *B) { b.Push.OnRegistration, b.Push.OnDeregistration = false, false }},
+		{"subscriptions are forgotten", "reset", "subscribers", "stale", func(b *B) { b.Push.OnRegistration, b.Push.OnDeregistration = false, false }},
 		{"late pushes", "steady", "subscribers", "stale", func(b *B) { b.Push.Delay = time.Minute }},
 		{"instances never expire", "half-open", "dead-instances", "not-removed", func(b *B) { b.Heartbeat.Expires = false }},
 		{"instances expire between beats", "steady", "live-instances", "unhealthy", func(b *B) { b.Heartbeat.Timeout, b.Heartbeat.CheckPeriod = time.Second, time.Second }},

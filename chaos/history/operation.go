@@ -55,7 +55,7 @@ const (
 	Refused Outcome = "refused"
 )
 
-// NoNode is the node of an operation without a request.
+// NoNode is the node of an operation without a request, or of one that has failed at all nodes.
 const NoNode = -1
 
 // Operation is a read or a write. It is the data of an event.

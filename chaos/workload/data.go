@@ -49,7 +49,7 @@ func (w *Workload) data() []item {
 }
 
 func (w *Workload) persistentItem(name string, s api.Service) item {
-	i := w.newPersistent(s)
+	i := w.newPersistent(s, 0)
 	return item{
 		Subject: history.Subject{Kind: history.PersistentInstances, Name: name}, key: i.Address(), value: valueOf(i),
 		write: []variants{register(i)}, remove: []variants{deleteService(s), deregister(i)}, read: listInstances(s),
@@ -97,7 +97,7 @@ func overrideItem(name string, i api.Instance) item {
 }
 
 func (w *Workload) instanceSettings() item {
-	i := w.newPersistent(w.service("operated"))
+	i := w.newPersistent(w.service("operated"), 0)
 	it := overrideItem("operator's metadata of a persistent instance", i)
 	it.write, it.remove = append([]variants{register(i)}, it.write...), []variants{deleteService(i.Service), deregister(i)}
 	return it

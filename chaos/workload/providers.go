@@ -96,7 +96,7 @@ func (w *Workload) watchService(ctx context.Context, g generation) {
 }
 
 func (w *Workload) newProvider(g generation, role string, node int) provider {
-	i := w.newInstance(w.service(g.name))
+	i := w.newInstance(w.service(g.name), node+1) // so that its requests must be forwarded
 	return provider{history.Operation{Subject: g.subject(), Client: fmt.Sprint(g.name, " ", role, " ", node), Key: i.Address(), Value: valueOf(i)}, i, node}
 }
 
@@ -129,6 +129,7 @@ func (w *Workload) withFailover(p *provider, send func(*node) answer) (a answer)
 			break
 		}
 		p.node++
+		a.node = history.NoNode
 	}
 	a.sent = start
 	return a

@@ -91,7 +91,7 @@ func (w *Workload) store(ctx context.Context, it item) error {
 
 // overriddenProvider starts a gRPC client, and returns the change that an operator makes to its instance.
 func (w *Workload) overriddenProvider(ctx context.Context) item {
-	i := w.newInstance(w.service("overridden"))
+	i := w.newInstance(w.service("overridden"), 0)
 	w.removeAtEnd("delete the service "+i.Service.Name, deleteService(i.Service), expires)
 	w.running.Go(func() {
 		w.stayConnected(ctx, wire.ModuleNaming, 0, func(c *connection) {

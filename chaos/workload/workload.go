@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/javahash"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -39,7 +40,7 @@ type Options struct {
 	SDK fixtures.SDK
 	// Period is the time between two reads of ephemeral instances. Other data is read less often.
 	Period time.Duration
-	// Seed chooses the addresses. Names also depend on the time, so that two runs with the same seed do not share data.
+	// Seed and the time choose names and addresses. So runs in virtual time repeat, and others never share data.
 	Seed uint64
 }
 
@@ -60,15 +61,16 @@ type Workload struct {
 	crash  context.CancelCauseFunc
 
 	mu          sync.Mutex
-	instances   int
+	address     uint32 // the number of the last one
 	disturbed   time.Time
 	connections map[*connection]bool // false for those that are half-open
 }
 
 // Start writes the durable data, waits until every node shows it, and starts the clients. They run until Close or the end of ctx.
 func Start(ctx context.Context, o Options, rec *engine.Recorder) (*Workload, error) {
+	random := rand.New(rand.NewPCG(o.Seed, uint64(time.Now().UnixNano())))
 	w := &Workload{
-		Options: o, recorder: recorder{rec}, prefix: fmt.Sprintf("tck-chaos-%08x", rand.New(rand.NewPCG(o.Seed, uint64(time.Now().UnixNano()))).Uint32()),
+		Options: o, recorder: recorder{rec}, prefix: fmt.Sprintf("tck-chaos-%08x", random.Uint32()), address: random.Uint32(),
 		server: fixtures.NewRemote(o.Nodes[0], o.Unsupported...), connections: map[*connection]bool{},
 	}
 	for i, t := range o.Nodes {
@@ -119,17 +121,17 @@ func (w *Workload) node(number int) *node { return w.nodes[number%len(w.nodes)] 
 
 func (w *Workload) service(name string) api.Service { return api.Service{Name: w.prefix + "-" + name} }
 
-// newInstance returns an instance with an address that no other one has. Its port is that of the discard service, because servers
-// connect to persistent instances.
-func (w *Workload) newInstance(s api.Service) api.Instance {
+// newInstance returns an instance with an address that no other one has, and that the given one of the sorted members owns. Its
+// port is that of the discard service, because servers connect to persistent instances.
+func (w *Workload) newInstance(s api.Service, owner int) api.Instance {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.instances++
-	n := w.Seed*4099 + uint64(w.instances)
-	return api.Instance{
-		Service: s, IP: fmt.Sprintf("127.%d.%d.%d", 64+n/254/256%64, n/254%256, 1+n%254), Port: 9,
-		Params: map[string]string{"weight": "2.5", "metadata": `{"zone":"华东"}`},
+	i := api.Instance{Service: s, Port: 9, Params: map[string]string{"weight": "2.5", "metadata": `{"zone":"华东"}`}}
+	for i.IP == "" || javahash.Owner(i.Address(), len(w.nodes)) != owner%len(w.nodes) {
+		w.address++
+		i.IP = fmt.Sprintf("127.%d.%d.%d", 64+w.address/254/256%64, w.address/254%256, 1+w.address%254)
 	}
+	return i
 }
 
 // writePeriod is the time between two changes of a client.

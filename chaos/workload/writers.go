@@ -43,8 +43,8 @@ func (w *Workload) startWriters(ctx context.Context) {
 	}
 }
 
-func (w *Workload) newPersistent(s api.Service) api.Instance {
-	return w.newInstance(s).With("ephemeral", "false")
+func (w *Workload) newPersistent(s api.Service, owner int) api.Instance {
+	return w.newInstance(s, owner).With("ephemeral", "false")
 }
 
 // writeInstances registers persistent instances, and deregisters every second one again.
@@ -56,7 +56,7 @@ func (w *Workload) writeInstances(ctx context.Context, n *node) {
 		if count%3 == 2 && stored {
 			request, o.Value = deregister(i), history.Absent
 		} else {
-			i = w.newPersistent(w.service("persistent"))
+			i = w.newPersistent(w.service("persistent"), n.index+count)
 			request, o.Key, o.Value = register(i), i.Address(), valueOf(i)
 			w.removeAtEnd("deregister an instance of "+i.Service.Name, deregister(i), stays)
 		}

@@ -39,7 +39,7 @@ func (f *chaosFlags) register(c *cobra.Command) {
 		flags.StringSliceVar(&s.levels, "level", nil, "check only invariants of these `levels`: must, should")
 		flags.StringSliceVar(&s.tiers, "tier", nil, "check only invariants of these `tiers`: core, complete, strict (what released versions of Nacos do not keep); default: core,complete, and all of what --select or --label chooses")
 		flags.StringVar(&s.labels, "label", "", "run only checks whose labels match an `expression` of Ginkgo, such as '!area:pause'")
-		flags.Uint32Var(&f.seed, "seed", 0, "`number` that chooses addresses, lost packets and random faults; default: a random one")
+		flags.Uint32Var(&f.seed, "seed", 0, "`number` that chooses lost packets and random faults; default: a random one")
 		if c.Name() == "run" {
 			flags.BoolVar(&s.all, "all", false, "also run the optional scenarios")
 			flags.DurationVar(&s.budget, "budget", 0, "skip scenarios that do not fit into a `time` such as 10m")

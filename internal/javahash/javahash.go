@@ -11,3 +11,10 @@ func String(s string) int32 {
 	}
 	return hash
 }
+
+// Owner returns which of the sorted members of a cluster is responsible for an address or a service.
+// Source: nacos 2.5.1 naming/src/main/java/com/alibaba/nacos/naming/core/DistroMapper.java
+func Owner(tag string, members int) int {
+	hash := String(tag) % (1<<31 - 1)
+	return int(max(hash, -hash)) % members
+}
