@@ -34,6 +34,8 @@ type Options struct {
 	Wait time.Duration
 	// LogDir, if set, keeps the output of the nodes: node-0.log and so on.
 	LogDir string
+	// Notify, if set, receives messages for the user.
+	Notify func(string)
 }
 
 // Check returns an error for wrong usage. It starts nothing.
@@ -124,7 +126,8 @@ func (c *Cluster) addNode(ctx context.Context, index int) (err error) {
 }
 
 func (c *Cluster) detect(ctx context.Context) (err error) {
-	c.targets, err = startup.Await(ctx, c.nodes, startup.Detection{Address: c.options.Address, Wait: c.options.Wait, Unsupported: c.options.Unsupported})
+	o := c.options
+	c.targets, err = startup.Await(ctx, c.nodes, startup.Detection{Address: o.Address, Wait: o.Wait, Unsupported: o.Unsupported, Notify: o.Notify})
 	gateway, isLocal := c.engine.gateway(ctx)
 	for _, t := range c.targets {
 		t.Dial = wire.TCP

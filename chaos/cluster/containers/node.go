@@ -59,6 +59,13 @@ func (n *node) LastOutput(ctx context.Context) string {
 	return shell.LastLines(output.String())
 }
 
+func (n *node) Restart(ctx context.Context) error {
+	if err := n.change(ctx, n.remove); err != nil {
+		return err
+	}
+	return n.change(ctx, n.start)
+}
+
 func (n *node) copyOutput(ctx context.Context, w io.Writer) error {
 	output, err := n.container.Logs(ctx)
 	if err != nil {

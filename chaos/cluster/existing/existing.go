@@ -8,13 +8,11 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	"github.com/nacos-tck/nacos-tck/chaos/journal"
 	"github.com/nacos-tck/nacos-tck/fixtures"
-	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 )
 
 // Options describe a deployment.
@@ -24,8 +22,8 @@ type Options struct {
 	Faults []string
 	// Disposable allows Faults.
 	Disposable bool
-	// Wait is the time limit for a node to answer. The default is fixtures.StartTime after a fault or if it says that it is starting,
-	// otherwise 0.
+	// Wait is the time limit for a node to answer. The default is fixtures.StartTime, but Connect then waits only for a
+	// node that is starting.
 	Wait time.Duration
 	// Unsupported names the features that the servers are known to lack.
 	Unsupported []string
@@ -68,8 +66,8 @@ type Cluster struct {
 	options   Options
 	commands  map[cluster.Kind]command
 	journal   *journal.Journal
-	nodes     []*fixtures.Remote
-	disturbed atomic.Bool // a command has run, so nodes may be starting
+	nodes     []*fixtures.Target
+	recovered bool // Connect has undone faults, so nodes may be starting
 }
 
 // Connect detects the nodes, and undoes what killed runs have left on them: data and, if the deployment is disposable, faults.
@@ -82,7 +80,7 @@ func Connect(ctx context.Context, o Options) (*Cluster, error) {
 	if o.Disposable {
 		report, err := journal.RecoverOf(ctx, name)
 		c.notifyOfLeftovers(strings.Join(report.Done, ", "), err)
-		c.disturbed.Store(len(report.Done) > 0)
+		c.recovered = len(report.Done) > 0
 	}
 	for i := range o.Nodes {
 		node, err := c.connect(ctx, i)
@@ -90,11 +88,10 @@ func Connect(ctx context.Context, o Options) (*Cluster, error) {
 			return nil, fmt.Errorf("node %d: %w", i, err)
 		}
 		node.Target().UseSystemNetwork()
-		c.nodes = append(c.nodes, node)
+		c.nodes = append(c.nodes, node.Target())
 	}
 	for _, node := range c.nodes {
-		changes, err := node.UndoLeftovers(ctx)
-		c.notifyOfLeftovers(undo.Summary(changes), err)
+		c.undoLeftovers(ctx, node)
 	}
 	return c, nil
 }
@@ -102,7 +99,7 @@ func Connect(ctx context.Context, o Options) (*Cluster, error) {
 func (c *Cluster) connect(ctx context.Context, node int) (*fixtures.Remote, error) {
 	o := c.options
 	remote, err := fixtures.Connect(ctx, o.Nodes[node], o.Unsupported...)
-	if err == nil || o.Wait == 0 && !c.disturbed.Load() && !fixtures.IsStarting(err) {
+	if err == nil || o.Wait == 0 && !c.recovered && !fixtures.IsStarting(err) {
 		return remote, err
 	}
 	limit := cmp.Or(o.Wait, fixtures.StartTime)
@@ -126,32 +123,4 @@ func (c *Cluster) notifyOfLeftovers(steps string, err error) {
 }
 
 // Nodes implements cluster.Cluster.
-func (c *Cluster) Nodes() []*fixtures.Target {
-	targets := make([]*fixtures.Target, len(c.nodes))
-	for i, node := range c.nodes {
-		targets[i] = node.Target()
-	}
-	return targets
-}
-
-// Close undoes the remaining faults, and then the changes in the Undo logs of the nodes. Its error has a fixtures.NotUndoneError
-// when changes are left.
-func (c *Cluster) Close() error {
-	err := c.journal.Close()
-	if slices.ContainsFunc(c.Nodes(), func(t *fixtures.Target) bool { return len(t.Undo.Changes()) > 0 }) {
-		c.awaitNodes()
-	}
-	for _, node := range c.nodes {
-		err = errors.Join(err, node.Close())
-	}
-	return err
-}
-
-// awaitNodes waits for all nodes, because one alone cannot delete durable data. It gives up at the first that does not come back.
-func (c *Cluster) awaitNodes() {
-	for i := range c.nodes {
-		if _, err := c.connect(context.Background(), i); err != nil {
-			return
-		}
-	}
-}
+func (c *Cluster) Nodes() []*fixtures.Target { return slices.Clone(c.nodes) }

@@ -3,10 +3,12 @@ package existing_test
 import (
 	"fmt"
 	"net/http"
+	"net/http/httptest"
 	"net/netip"
 	"net/url"
 	"os"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -129,4 +131,25 @@ func TestCloseAndTheNextRunUndoFaultsAndData(t *testing.T) {
 	create(connect(t, o).Nodes()[0].Undo)
 	g.Expect(logged()).To(ConsistOf("resume"))
 	g.Expect(messages).To(HaveExactElements(ContainSubstring("undo pause"), HaveSuffix("delete a")))
+}
+
+func TestCloseWaitsForALeader(t *testing.T) {
+	var deletes atomic.Int32
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method == http.MethodDelete && deletes.Add(1) < 4 {
+			http.Error(w, "The Raft Group [nacos_config] did not find the Leader node", http.StatusInternalServerError)
+			return
+		}
+		fmt.Fprint(w, `{"version":"1.4.8","name":"a","hosts":[]}`)
+	}))
+	defer server.Close()
+	g, o := NewWithT(t), deployment(t, 0)
+	o.Nodes, o.Wait = []fixtures.Address{{URL: server.URL, GRPC: server.Listener.Addr().String()}}, time.Nanosecond
+	c, err := existing.Connect(t.Context(), o)
+	g.Expect(err).To(Succeed())
+	c.Nodes()[0].Undo.Add(undo.Change{Description: "delete a", Undo: wire.HTTPRequest{Method: http.MethodDelete, Path: "/a"}})
+	g.Expect(c.Close()).To(MatchError(HaveSuffix("delete a")))
+	o.Wait = 0
+	connect(t, o)
+	g.Expect(deletes.Load()).To(BeEquivalentTo(4))
 }

@@ -40,7 +40,6 @@ func (c *Cluster) Inject(ctx context.Context, f cluster.Fault) (cluster.Undo, er
 	if err := c.CanInject(f); err != nil {
 		return nil, err
 	}
-	c.disturbed.Store(true)
 	command := c.commands[f.Kind]
 	return faults.OnEach(ctx, c.calls(f), func(values map[string]string) (undo cluster.Undo, err error) {
 		if command.undo != "" {

@@ -160,7 +160,7 @@ func (c *processes) freeAddress() (netip.AddrPort, error) {
 }
 
 func (c *processes) detect(ctx context.Context) (err error) {
-	d := startup.Detection{Address: c.options.Address, Wait: c.options.Wait, Unsupported: c.options.Unsupported}
+	d := startup.Detection{Address: c.options.Address, Wait: c.options.Wait, Unsupported: c.options.Unsupported, Notify: c.options.Notify}
 	useNetwork := (*fixtures.Target).UseSystemNetwork
 	if c.network != nil {
 		d.Dial, useNetwork = c.network.dial, c.network.listenFor

@@ -47,7 +47,7 @@ func TestFaultsThatNeedNamespaces(t *testing.T) {
 		g.Expect(c.during(f, func() {
 			connects(0, 1).Should(HavePrefix("dial tcp " + c.Nodes()[1].HTTP))
 			connects(1, 2).Should(Equal(noError))
-		})).To(ContainSubstring("packets were"))
+		})).To(ContainSubstring("packet"))
 		connects(0, 1).Should(Equal(noError))
 	}
 	var capture bytes.Buffer

@@ -5,6 +5,7 @@ package process
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net"
 	"net/netip"
 
@@ -85,13 +86,20 @@ func (n *network) inject(f cluster.Fault) cluster.Undo {
 func describe(c netswitch.Counters) cluster.Effect {
 	switch {
 	case c.Delayed > 0 && c.Dropped > 0:
-		return faults.Effectf("%d packets were delayed and %d dropped", c.Delayed, c.Dropped)
+		return faults.Effectf("%s delayed and %d dropped", packetsWere(c.Delayed), c.Dropped)
 	case c.Delayed > 0:
-		return faults.Effectf("%d packets were delayed", c.Delayed)
+		return faults.Effectf("%s delayed", packetsWere(c.Delayed))
 	case c.Dropped > 0:
-		return faults.Effectf("%d packets were dropped", c.Dropped)
+		return faults.Effectf("%s dropped", packetsWere(c.Dropped))
 	}
 	return ""
+}
+
+func packetsWere(n int) string {
+	if n == 1 {
+		return "1 packet was"
+	}
+	return fmt.Sprint(n, " packets were")
 }
 
 func (n *network) close() error {

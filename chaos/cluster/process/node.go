@@ -48,6 +48,13 @@ func (n *node) start() error {
 	return nil
 }
 
+func (n *node) Restart(context.Context) error {
+	if _, err := n.kill(); err != nil {
+		return err
+	}
+	return n.start()
+}
+
 // kill and stop return what has happened to the node.
 func (n *node) kill() (string, error) {
 	if err := n.supervisor.Signal(syscall.SIGKILL); err != nil {

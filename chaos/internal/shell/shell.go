@@ -65,19 +65,25 @@ func Tail(f *os.File) string {
 	if err != nil {
 		return err.Error()
 	}
-	tail := make([]byte, min(4096, info.Size()))
+	tail := make([]byte, min(1<<16, info.Size()))
 	if _, err := f.ReadAt(tail, info.Size()-int64(len(tail))); err != nil {
 		return err.Error()
 	}
 	return LastLines(string(tail))
 }
 
+var javaFrame = regexp.MustCompile(`^\t+(at|\.\.\.) `)
+
 // LastLines returns the end of a program's output as one line, without the frames of Java stack traces.
 func LastLines(output string) string {
 	lines := strings.FieldsFunc(output, func(r rune) bool { return r == '\n' || r == '\r' })
-	lines = slices.DeleteFunc(lines, func(line string) bool { return strings.HasPrefix(line, "\tat ") })
+	lines = slices.DeleteFunc(lines, javaFrame.MatchString)
 	if len(lines) == 0 {
 		return "(nothing)"
 	}
-	return plaintext.Line(strings.Join(lines[max(0, len(lines)-5):], " ⏎ "))
+	lines = lines[max(0, len(lines)-5):]
+	for i, line := range lines {
+		lines[i] = plaintext.Line(plaintext.Cut(strings.TrimSpace(line), 300))
+	}
+	return strings.Join(lines, " ⏎ ")
 }

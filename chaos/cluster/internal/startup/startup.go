@@ -2,14 +2,12 @@
 package startup
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"net"
 	"net/netip"
 	"os"
 	"path/filepath"
-	"sync"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -37,62 +35,6 @@ func Check(nodes int, wait time.Duration, address fixtures.Address) error {
 	address.URL = "127.0.0.1"
 	_, err := address.Target()
 	return err
-}
-
-// Node is a server that has been started.
-type Node interface {
-	// Address returns host:port of the main port.
-	Address() string
-	// Ended returns how the server has ended, or "" while it runs.
-	Ended(ctx context.Context) string
-	// LastOutput returns the end of its output as one line.
-	LastOutput(ctx context.Context) string
-}
-
-// Detection says how to detect nodes; see fixtures.Await.
-type Detection struct {
-	Address     fixtures.Address // without URL
-	Dial        fixtures.DialFunc
-	Wait        time.Duration
-	Unsupported []string
-}
-
-// Await waits until all nodes answer, or one of them has ended.
-func Await[N Node](ctx context.Context, nodes []N, d Detection) ([]*fixtures.Target, error) {
-	var watcher sync.WaitGroup
-	defer watcher.Wait()
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	watcher.Go(func() { cancel(firstEnd(ctx, nodes)) })
-	targets := make([]*fixtures.Target, len(nodes))
-	for range 2 { // the first nodes were detected before their peers were there
-		for i, n := range nodes {
-			d.Address.URL = n.Address()
-			remote, err := fixtures.Await(ctx, cmp.Or(d.Wait, defaultWait), d.Address, d.Dial, d.Unsupported...)
-			if ctx.Err() != nil {
-				return nil, context.Cause(ctx)
-			} else if err != nil {
-				return nil, fmt.Errorf("expected node %d to be a server that can be tested: %w; its output ends with: %s", i, err, n.LastOutput(ctx))
-			}
-			targets[i] = remote.Target()
-		}
-	}
-	return targets, nil
-}
-
-func firstEnd[N Node](ctx context.Context, nodes []N) error {
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-time.After(200 * time.Millisecond):
-		}
-		for i, n := range nodes {
-			if status := n.Ended(ctx); status != "" {
-				return fmt.Errorf("expected node %d to run a server, it ended (%s); its output ends with: %s", i, status, n.LastOutput(ctx))
-			}
-		}
-	}
 }
 
 // CreateLog makes the file for the output of a node.
