@@ -128,7 +128,7 @@ func (c *Cluster) addNode(ctx context.Context, index int) (err error) {
 func (c *Cluster) detect(ctx context.Context) (err error) {
 	o := c.options
 	c.targets, err = startup.Await(ctx, c.nodes, startup.Detection{Address: o.Address, Wait: o.Wait, Unsupported: o.Unsupported, Notify: o.Notify})
-	gateway, isLocal := c.engine.gateway(ctx)
+	gateway, isLocal := c.engine.gateway(ctx, c.nodes[0].name())
 	for _, t := range c.targets {
 		t.Dial = wire.TCP
 		if isLocal {

@@ -30,7 +30,8 @@ type engine struct {
 const runLabel = "nacos-tck.chaos"
 
 func findEngine(ctx context.Context) (*engine, error) {
-	provider, err := testcontainers.NewDockerProvider(testcontainers.WithLogger(log.NewNoopLogger()))
+	// Without the name of the bridge, the provider would make a network and leave it behind.
+	provider, err := testcontainers.NewDockerProvider(testcontainers.WithLogger(log.NewNoopLogger()), testcontainers.WithDefaultBridgeNetwork(testcontainers.Bridge))
 	if err == nil {
 		err = provider.Health(ctx)
 	}
@@ -72,14 +73,18 @@ func (e *engine) pull(ctx context.Context, image string) error {
 	return nil
 }
 
-// gateway returns the address at which containers reach the machine of the engine, and whether that is this machine.
-func (e *engine) gateway(ctx context.Context) (address netip.Addr, isLocal bool) {
-	text, _ := e.provider.GetGatewayIP(ctx)
-	address, err := netip.ParseAddr(text)
+// gateway returns the address at which a container reaches the machine of the engine, and whether that is this machine.
+func (e *engine) gateway(ctx context.Context, container string) (address netip.Addr, isLocal bool) {
+	found, err := e.ContainerInspect(ctx, container, client.ContainerInspectOptions{})
 	if err != nil || e.host != "127.0.0.1" {
 		return address, false
 	}
-	probe, err := net.ListenPacket("udp4", net.JoinHostPort(text, "0"))
+	for name, endpoint := range found.Container.NetworkSettings.Networks {
+		if !strings.HasPrefix(name, e.run) {
+			address = endpoint.Gateway
+		}
+	}
+	probe, err := net.ListenPacket("udp4", netip.AddrPortFrom(address, 0).String())
 	return address, err == nil && probe.Close() == nil
 }
 
