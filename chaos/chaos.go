@@ -4,9 +4,11 @@
 package chaos
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
@@ -79,6 +81,7 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 		return nil, err
 	}
 	o.Header.Line, o.Header.Start = o.line(), time.Now()
+	o.Header.Target.Notes = slices.Concat(o.Header.Target.Notes, o.skipped(plan.Record()))
 	log, err := engine.Run(ctx, engine.Session[cluster.Cluster]{
 		Plan: plan, Environment: environment{o}, Header: o.Header, Expectations: o.Expectations, Sink: o.Sink, Observer: o.Observer,
 	})
@@ -86,6 +89,22 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 		return nil, err
 	}
 	return assemble(log), nil
+}
+
+// skipped returns a note on the selected scenarios that the cluster cannot have.
+func (o Options) skipped(plan reports.Plan) []string {
+	var names []string
+	var first error
+	for _, s := range o.Scenarios {
+		selected := slices.ContainsFunc(plan.Checks, func(c reports.PlannedCheck) bool { return c.Area == s.Name && c.NotRun == "" })
+		if err := o.CanRun(s.Steps...); selected && err != nil {
+			names, first = append(names, s.Name), cmp.Or(first, err)
+		}
+	}
+	if first == nil {
+		return nil
+	}
+	return []string{fmt.Sprintf("Not possible on this cluster: %s. For %s: %v.", strings.Join(names, ", "), names[0], first)}
 }
 
 // CanRun returns why the cluster cannot have the faults of some steps, or nil.

@@ -33,7 +33,7 @@ func (o Options) suite(s scenario.Scenario) engine.Suite[cluster.Cluster] {
 		},
 	}
 	if s.Optional {
-		recorded.Group = "optional"
+		recorded.Group = engine.Optional
 	}
 	obstacle := ""
 	if err := o.CanRun(s.Steps...); err != nil {

@@ -46,6 +46,7 @@ type Severity string
 const (
 	SpanFault       Severity = "fault"
 	SpanUnavailable Severity = "unavailable"
+	SpanOutdated    Severity = "outdated"
 	SpanWrong       Severity = "wrong"
 	SpanViolation   Severity = "violation"
 )
@@ -60,7 +61,8 @@ type legendEntry struct {
 // severities returns the legend, in the order in which spans are drawn over each other.
 func severities() []legendEntry {
 	return []legendEntry{
-		{SpanFault, "fault", '='}, {SpanUnavailable, "requests fail", '-'}, {SpanWrong, "wrong data", 'o'}, {SpanViolation, "for longer than allowed", 'X'},
+		{SpanFault, "fault", '='}, {SpanOutdated, "outdated", '~'}, {SpanUnavailable, "requests fail", '-'},
+		{SpanWrong, "missing or wrong", 'o'}, {SpanViolation, "for too long", 'X'},
 	}
 }
 

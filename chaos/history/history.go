@@ -13,10 +13,11 @@ import (
 
 // Names of the events that are not operations.
 const (
-	EventNodes = "nodes" // the first event: the number of nodes
-	EventReady = "ready" // the data is written, and the clients start
-	EventNote  = "note"  // a sentence for the report
-	EventFault = "fault" // a Fault, from its start until its nodes answer again
+	EventNodes  = "nodes"  // the first event: the number of nodes
+	EventReady  = "ready"  // the data is written, and the clients start
+	EventNote   = "note"   // a sentence for the report
+	EventPushes = "pushes" // Pushes by the name of a subscriber
+	EventFault  = "fault"  // a Fault, from its start until its nodes answer again
 )
 
 // Never is later than all times.
@@ -29,11 +30,19 @@ type History struct {
 	Notes         []string
 	Faults        []Fault
 	Reads, Writes []Entry
+	Pushes        map[string]Pushes
 	// Anomalies are the periods in which reads were wrong or operations failed.
 	Anomalies []Anomaly
 
 	// firstRead is when the value of a write was read for the first time, by the event of the write.
 	firstRead map[*reports.Event]time.Duration
+}
+
+// Pushes counts the pushes to a subscriber. Clients cope with repeated ones, and with those that are older than the one before.
+type Pushes struct {
+	Count      int `json:"count"`
+	Repeated   int `json:"repeated"`
+	OutOfOrder int `json:"outOfOrder"`
 }
 
 // series identifies the operations of one actor on one subject.
@@ -83,6 +92,8 @@ func (h *History) add(entry Entry, lastRead map[series]Entry) (err error) {
 		f := Fault{Start: entry.Start, End: entry.End, Event: e}
 		err = json.Unmarshal(e.Data, &f)
 		h.Faults = append(h.Faults, f)
+	case e.Name == EventPushes:
+		err = json.Unmarshal(e.Data, &h.Pushes)
 	case e.Name == EventNodes:
 		err = json.Unmarshal(e.Data, &h.Nodes)
 	case e.Name == EventReady:

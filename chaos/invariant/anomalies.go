@@ -1,8 +1,10 @@
 package invariant
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -31,31 +33,35 @@ func onlyAtClient(e examination, a history.Anomaly) bool {
 // missingMember chooses members that are not UP at the end. Earlier, they may really be down.
 func missingMember(e examination, a history.Anomaly) bool { return a.Lasting && !failing(e, a) }
 
-// beyondLimits finds the first chosen anomaly that lasts longer than the limits allow.
+// beyondLimits forbids the chosen anomalies to last longer than the limits allow.
 func beyondLimits(chosen filter) rule {
 	return rule{limited: true, find: func(e examination) *Result {
-		for _, a := range e.Anomalies {
-			if !e.concerns(a.First().Entry) {
-				continue
-			}
-			if late, exceeded := e.Exceeded(e.History, a); exceeded && chosen(e, a) {
-				return e.describe(a, late)
-			}
-		}
-		return nil
+		return e.first(chosen, func(a history.Anomaly) (history.Wrong, bool) { return e.Exceeded(e.History, a) })
 	}}
 }
 
-// ever finds the first chosen anomaly, however short.
-func ever(chosen filter) rule {
-	return rule{find: func(e examination) *Result {
-		for _, a := range e.Anomalies {
-			if e.concerns(a.First().Entry) && chosen(e, a) {
-				return e.describe(a, a.First())
-			}
+// never forbids the chosen anomalies, however short.
+func never(chosen filter) rule {
+	return always(func(e examination) *Result {
+		return e.first(chosen, func(a history.Anomaly) (history.Wrong, bool) { return a.First(), true })
+	})
+}
+
+// first describes the first chosen anomaly that is forbidden, and names the other subjects that have one.
+func (e examination) first(chosen filter, forbidden func(history.Anomaly) (history.Wrong, bool)) (result *Result) {
+	var subjects []string
+	for _, a := range e.Anomalies {
+		if !e.concerns(a.First().Entry) || slices.Contains(subjects, a.First().Name) {
+			continue
 		}
-		return nil
-	}}
+		if o, found := forbidden(a); found && chosen(e, a) {
+			result, subjects = cmp.Or(result, e.describe(a, o)), append(subjects, o.Name)
+		}
+	}
+	if len(subjects) > 1 {
+		result.Reason += "\nAlso affected: " + strings.Join(subjects[1:], ", ")
+	}
+	return result
 }
 
 // describe returns the violation that an operation of an anomaly proves.

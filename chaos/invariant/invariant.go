@@ -54,7 +54,7 @@ func All() []Invariant {
 		{"live-instances", "Every node lists each live instance as healthy.", must, "core", ephemeral, beyondLimits(absent)},
 		{"dead-instances", "No node keeps an instance whose client has deregistered it or has died.", must, "core", ephemeral, beyondLimits(atNodes(history.NotRemoved))},
 		{"no-empty-list", "A fault of a minority never empties a service whose gRPC clients are connected to all nodes.", should, "complete", only(history.GRPCInstances), always(emptyList)},
-		{"unchanged", "No weight, metadata or content ever has a value that nobody has written.", must, "core", slices.Concat(ofClients, only(history.Metadata)), ever(atNodes(history.Changed))},
+		{"unchanged", "No weight, metadata or content ever has a value that nobody has written.", must, "core", slices.Concat(ofClients, only(history.Metadata)), never(atNodes(history.Changed))},
 		{"subscribers", "Subscribers know the instances that the nodes list.", must, "core", ephemeral, beyondLimits(onlyAtClient)},
 		{"listeners", "Listeners know the configuration that the nodes serve.", must, "core", only(history.Configurations), beyondLimits(onlyAtClient)},
 		{"persistent-instances", "Every node has all acknowledged writes of persistent instances.", must, "core", only(history.PersistentInstances), beyondLimits(wrong)},
@@ -68,7 +68,7 @@ func All() []Invariant {
 		{"one-leader", "A Raft group has at most one leader in a term.", must, "complete", only(history.Leaders), always(secondLeader)},
 		{"members", "Every node sees the others as UP once all run.", must, "complete", only(history.Members), beyondLimits(missingMember)},
 		{"availability", "Reads and writes of clients succeed at every running node.", must, "core", ofClients, beyondLimits(failing)},
-		{"no-gaps", "A live instance never leaves a list, not even for a moment.", should, "strict", ephemeral, ever(atNodes(history.Missing, history.NotHealthy))},
+		{"no-gaps", "A live instance never leaves a list, not even for a moment.", should, "strict", ephemeral, never(atNodes(history.Missing, history.NotHealthy))},
 		{"any-node", "An instance reaches all nodes, whichever node has received it over v2 or v3.", should, "strict", only(history.AnyNodeInstances), beyondLimits(absent)},
 		{"open-apis", "Every API that was open stays open, also those for administrators.", should, "strict", only(history.APIs), beyondLimits(wrong)},
 	}

@@ -60,8 +60,8 @@ func recovery(h *history.History, node int) string {
 	return reports.Duration(complete - ended)
 }
 
-// calls estimates how many calls would fail if each subscriber spread them evenly over the healthy instances that it knows.
-func calls(h *history.History) reports.Table {
+// subscribers estimates how many calls would fail if each subscriber spread them evenly over the healthy instances that it knows.
+func subscribers(h *history.History) reports.Table {
 	ended := map[string]time.Duration{}
 	for _, w := range slices.Backward(h.Writes) {
 		if w.Value == history.Absent {
@@ -87,9 +87,13 @@ func calls(h *history.History) reports.Table {
 		reads[r.Client]++
 		failed[r.Client] += 1 - alive/max(healthy, 1)
 	}
-	t := reports.Table{Title: "Calls that would have found a dead instance or none; half of the providers crash", Columns: []string{"consumer", "share"}}
+	t := reports.Table{Title: "Subscribers; half of their providers crash", Columns: []string{"client", "calls to a dead instance or none", "pushes"}}
 	for _, client := range slices.Sorted(maps.Keys(reads)) {
-		t.Rows = append(t.Rows, []string{client, fmt.Sprintf("%.1f %%", 100*failed[client]/reads[client])})
+		pushes := ""
+		if p, counted := h.Pushes[client]; counted {
+			pushes = fmt.Sprintf("%d, of which %d without a change and %d out of order", p.Count, p.Repeated, p.OutOfOrder)
+		}
+		t.Rows = append(t.Rows, []string{client, fmt.Sprintf("%.1f %%", 100*failed[client]/reads[client]), pushes})
 	}
 	return t
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -20,12 +21,13 @@ var words = map[history.Symptom]string{
 // order has the most harmful symptoms first.
 var order = []history.Symptom{history.Changed, history.Missing, history.NotHealthy, history.Closed, history.NotRemoved, history.Stale, history.Unavailable}
 
-// finding joins the anomalies of a subject with the same symptom in the same phase.
+// finding joins the anomalies of a subject with the same symptom that began in the same phase, or lasted to the end.
 type finding struct {
 	cause
-	from, longest time.Duration
-	nodes         map[int]bool
-	clients       map[string]bool
+	from    string
+	longest time.Duration
+	nodes   map[int]bool
+	clients map[string]bool
 }
 
 type cause struct {
@@ -42,12 +44,15 @@ func findings(h *history.History) reports.Table {
 		}
 		o := a.First()
 		c := cause{o.Name, h.Phase(o.End), a.Symptom, a.Lasting}
-		if a.Symptom == history.Unavailable {
+		if a.Lasting {
+			c.phase = ""
+		}
+		if o.Outcome != history.OK {
 			c.subject = map[reports.Kind]string{reports.KindSample: "reads", reports.KindRequest: "writes"}[o.Event.Kind]
 		}
 		at := slices.IndexFunc(all, func(f finding) bool { return f.cause == c })
 		if at < 0 {
-			at, all = len(all), append(all, finding{cause: c, from: o.Start, nodes: map[int]bool{}, clients: map[string]bool{}})
+			at, all = len(all), append(all, finding{cause: c, from: reports.Duration(o.Start) + ", " + h.Phase(o.End), nodes: map[int]bool{}, clients: map[string]bool{}})
 		}
 		if all[at].longest = max(all[at].longest, a.Length()); o.Client == "" {
 			all[at].nodes[o.Node] = true
@@ -58,13 +63,13 @@ func findings(h *history.History) reports.Table {
 	slices.SortStableFunc(all, func(a, b finding) int {
 		return cmp.Compare(slices.Index(order, a.symptom), slices.Index(order, b.symptom))
 	})
-	t := reports.Table{Title: "What was wrong, also within the limits", Columns: []string{"what", "how", "where", "for up to", "from"}}
+	t := reports.Table{Title: "What was wrong, also within the limits", Columns: []string{"what", "how", "where", "how long", "from"}}
 	for _, f := range all {
 		length := reports.Duration(f.longest)
 		if f.lasting {
-			length = "the end"
+			length = "to the end"
 		}
-		t.Rows = append(t.Rows, []string{f.subject, words[f.symptom], f.places(), length, reports.Duration(f.from) + ", " + f.phase})
+		t.Rows = append(t.Rows, []string{f.subject, words[f.symptom], f.places(), length, f.from})
 	}
 	return t
 }
@@ -91,4 +96,13 @@ func closedAPIs(h *history.History) []string {
 		return nil
 	}
 	return []string{"APIs that have closed: " + strings.Join(slices.Sorted(maps.Keys(closed)), ", ") + "."}
+}
+
+func remainingCopies(h *history.History, limits invariant.Limits) []string {
+	for _, a := range h.Anomalies {
+		if _, exceeded := limits.Exceeded(h, a); a.Lasting && !exceeded && a.Symptom == history.NotRemoved && a.Length() > limits.Recovery {
+			return []string{"Dead instances were still listed at the end. After a fault, Nacos may keep them for " + reports.Duration(limits.CopyExpiry) + ", which is longer than this scenario watched."}
+		}
+	}
+	return nil
 }

@@ -15,13 +15,13 @@ import (
 
 // Overview returns the picture and the tables of a history.
 func Overview(h *history.History, limits invariant.Limits) *reports.Overview {
-	o := &reports.Overview{Summary: summary(h), Seconds: seconds(h.End), Lanes: lanes(h, limits), Notes: slices.Concat(closedAPIs(h), h.Notes)}
+	o := &reports.Overview{Summary: summary(h), Seconds: seconds(h.End), Lanes: lanes(h, limits), Notes: slices.Concat(closedAPIs(h), remainingCopies(h, limits), h.Notes)}
 	faults := reports.Table{Title: "Faults", Columns: []string{"fault", "from", "for", "evidence"}}
 	for _, f := range h.Faults {
 		o.Faults = append(o.Faults, reports.Span{From: seconds(f.Start), To: seconds(f.End), Severity: reports.SpanFault, Text: f.String()})
 		faults.Rows = append(faults.Rows, []string{f.String(), reports.Duration(f.Start), reports.Duration(f.End - f.Start), cmp.Or(h.Evidence(f), f.Err, "none")})
 	}
-	o.Tables = slices.DeleteFunc([]reports.Table{faults, findings(h), convergence(h), calls(h)}, func(t reports.Table) bool { return len(t.Rows) == 0 })
+	o.Tables = slices.DeleteFunc([]reports.Table{faults, findings(h), convergence(h), subscribers(h)}, func(t reports.Table) bool { return len(t.Rows) == 0 })
 	return o
 }
 
@@ -71,7 +71,10 @@ func lanes(h *history.History, limits invariant.Limits) (all []reports.Lane) {
 		}
 		o := a.First()
 		s := reports.Span{From: seconds(o.Start), To: seconds(a.Until), Severity: reports.SpanWrong, Text: o.Name + ": " + words[a.Symptom]}
-		if o.Outcome != history.OK {
+		switch a.Symptom {
+		case history.Stale, history.NotRemoved:
+			s.Severity = reports.SpanOutdated
+		case history.Unavailable, history.Closed:
 			s.Severity, s.Text = reports.SpanUnavailable, words[a.Symptom]
 		}
 		spans[o.Actor()] = join(spans[o.Actor()], s)

@@ -20,6 +20,7 @@ const stays, expires lifetime = true, false
 // cleanup removes a piece of data.
 type cleanup struct {
 	request variants
+	life    lifetime
 	// logged are the entries of the request in the undo log.
 	logged []func(undo.Send)
 }
@@ -27,7 +28,7 @@ type cleanup struct {
 // removeAtEnd is called before the data is made. The undo log gets the variants that the server may have when a later run finds
 // that this one was killed.
 func (w *Workload) removeAtEnd(description string, request variants, life lifetime) {
-	c := cleanup{request: request}
+	c := cleanup{request: request, life: life}
 	if log := w.Nodes[0].Undo; life == stays && log != nil {
 		if w.has(fixtures.HTTPv3) && !w.has(fixtures.HTTPv3Admin) { // it would stay in the log, for lack of a login
 			request = request[:1]
@@ -74,7 +75,7 @@ func (w *Workload) cleanUp() {
 			a := w.node(node).send(context.Background(), durableTime, c.request)
 			if a.outcome != history.OK && !a.isUnknown() {
 				node++
-				return a.outcome == history.Refused
+				return a.outcome == history.Refused || c.life == expires && time.Since(progress) > requestTime
 			}
 			c.done()
 			progress = time.Now()

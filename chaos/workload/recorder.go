@@ -76,6 +76,9 @@ type reader func(ctx context.Context, n *node) (items, answer)
 // poll records the result of read again and again.
 func (w *Workload) poll(ctx context.Context, o history.Operation, period time.Duration, read func() (items, answer)) {
 	w.running.Go(func() {
+		if o.Client != "" {
+			Sleep(ctx, requestTime) // it is still connecting
+		}
 		var last *answer
 		for more := true; more; more = Sleep(ctx, period) {
 			found, a := read()

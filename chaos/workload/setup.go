@@ -45,7 +45,7 @@ func (w *Workload) writeData(ctx context.Context) error {
 	return nil
 }
 
-var errRefused = errors.New("the server does not have this API, or does not allow it")
+var errRefused = errors.New("the server does not have this API, or does not allow it without another --user")
 
 // store writes an item and waits until every node shows it.
 func (w *Workload) store(ctx context.Context, it item) error {

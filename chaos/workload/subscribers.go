@@ -4,8 +4,10 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"net"
 	"net/netip"
+	"sync"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
@@ -13,15 +15,63 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
+// subscriber keeps the newest list that a node has sent.
+type subscriber struct {
+	learn func(items, string)
+
+	mu     sync.Mutex
+	known  items
+	time   int64
+	pushes history.Pushes
+}
+
+func (w *Workload) newSubscriber(ctx context.Context, g generation, name string, delay time.Duration) *subscriber {
+	s := &subscriber{learn: w.cache(ctx, history.Operation{Subject: g.subject(), Client: name, Delay: delay})}
+	w.running.Go(func() {
+		<-ctx.Done()
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		w.rec.Fact(history.EventPushes, map[string]history.Pushes{name: s.pushes})
+	})
+	return s
+}
+
+// receive takes the answer to a request, or a push unless that is older than what the subscriber knows.
+func (s *subscriber) receive(body string, pushed bool) {
+	var list struct {
+		LastRefTime int64
+		ServiceInfo struct{ LastRefTime int64 }
+	}
+	found := instancesIn(body)
+	if found == nil || json.Unmarshal([]byte(body), &list) != nil {
+		return
+	}
+	at := max(list.LastRefTime, list.ServiceInfo.LastRefTime)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if pushed {
+		if s.pushes.Count++; at < s.time {
+			s.pushes.OutOfOrder++
+			return
+		}
+		if maps.Equal(found, s.known) {
+			s.pushes.Repeated++
+		}
+	}
+	s.known, s.time = found, at
+	s.learn(found, body)
+}
+
 // subscribeOverGRPC starts a subscriber at each node. It relies on pushes alone.
 func (w *Workload) subscribeOverGRPC(ctx context.Context, g generation) {
 	for node := range w.nodes {
-		learn := w.cache(ctx, history.Operation{Subject: g.subject(), Client: fmt.Sprint("grpc subscriber ", node)})
+		s := w.newSubscriber(ctx, g, fmt.Sprint("grpc subscriber ", node), 0)
 		w.running.Go(func() {
 			w.stayConnected(ctx, wire.ModuleNaming, node, func(c *connection) {
 				a := c.call(ctx, api.Subscribe(w.service(g.name), true).Payload)
-				for body, ok := a.Body, a.outcome == history.OK; ok; body, ok = c.await(ctx, "NotifySubscriberRequest") {
-					learn(instancesIn(body), body)
+				s.receive(a.Body, false)
+				for body, connected := "", a.outcome == history.OK; connected; s.receive(body, true) {
+					body, connected = c.await(ctx, "NotifySubscriberRequest")
 				}
 			})
 		})
@@ -33,7 +83,7 @@ const listPeriod = 10 * time.Second
 
 // subscribeOverUDP starts a subscriber of Nacos 1.x. Where datagrams cannot reach it, it has only its own reads.
 func (w *Workload) subscribeOverUDP(ctx context.Context, g generation) {
-	learn := w.cache(ctx, history.Operation{Subject: g.subject(), Client: "v1 subscriber", Delay: listPeriod})
+	s := w.newSubscriber(ctx, g, "v1 subscriber", listPeriod)
 	list := api.V1.ListInstances(w.service(g.name))
 	list.Header = map[string]string{"User-Agent": "Nacos-Java-Client:v1.4.8"} // servers push only to clients that they know
 	if port, err := w.nodes[0].listenUDP(ctx); err != nil {
@@ -42,13 +92,13 @@ func (w *Workload) subscribeOverUDP(ctx context.Context, g generation) {
 		ip, number, _ := net.SplitHostPort(port.LocalAddr().String())
 		list = list.With("clientIP", ip).With("udpPort", number)
 		context.AfterFunc(ctx, func() { port.Close() })
-		w.running.Go(func() { receivePushes(port, learn) })
+		w.running.Go(func() { s.receivePushes(port) })
 	}
 	read := reading(variants{list.HTTPRequest}, instancesIn)
 	w.running.Go(func() {
 		for node := 0; ctx.Err() == nil; {
-			if found, a := read(ctx, w.node(node)); a.outcome == history.OK {
-				learn(found, a.Body)
+			if _, a := read(ctx, w.node(node)); a.outcome == history.OK {
+				s.receive(a.Body, false)
 				Sleep(ctx, listPeriod)
 			} else {
 				node++
@@ -79,7 +129,7 @@ func (n *node) listenUDP(ctx context.Context) (net.PacketConn, error) {
 }
 
 // receivePushes returns when the port is closed.
-func receivePushes(port net.PacketConn, learn func(items, string)) {
+func (s *subscriber) receivePushes(port net.PacketConn) {
 	buffer := make([]byte, wire.MaxDatagram)
 	for {
 		n, from, err := port.ReadFrom(buffer)
@@ -88,11 +138,8 @@ func receivePushes(port net.PacketConn, learn func(items, string)) {
 		}
 		d := wire.ReadDatagram(buffer[:n])
 		var push struct{ Data string }
-		if json.Unmarshal([]byte(d.Body), &push) != nil {
-			continue
-		}
-		if found := instancesIn(push.Data); found != nil {
-			learn(found, push.Data)
+		if json.Unmarshal([]byte(d.Body), &push) == nil && d.Ack != nil {
+			s.receive(push.Data, true)
 			_, _ = port.WriteTo(d.Ack, from) // it may get lost in any case
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"runtime/debug"
 	"slices"
 	"time"
 
@@ -114,6 +115,7 @@ func hasClockJump(scenarios []scenario.Scenario, plan reports.Plan) bool {
 // run runs the scenarios, then prints and saves the results. Its error has the exit code of the run.
 func (f *chaosFlags) run(c *cobra.Command, o chaos.Options) (err error) {
 	if o.StartNew != nil {
+		defer debug.SetGCPercent(debug.SetGCPercent(50)) // many clusters at once need memory, and little CPU time
 		o.Observer = reports.NewProgress(c.ErrOrStderr(), isTerminal(c.ErrOrStderr()))
 	} else {
 		o.Notify = notifier(c)

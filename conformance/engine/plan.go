@@ -97,6 +97,9 @@ func (p *Plan[E]) choose(timelines map[string]Scenario[E]) error {
 		}
 		for _, id := range c.Scenarios {
 			t := timelines[id]
+			if t.Group == Optional && !p.options.All {
+				c.skip(NotSlow, "its scenario is optional; --all runs it")
+			}
 			if t.Group != "" && !p.options.All {
 				c.skip(NotSlow, "it takes more than a minute; --all runs it")
 			}

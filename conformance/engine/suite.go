@@ -37,6 +37,9 @@ const (
 // Options.Destructive, which the caller also sets for targets that the tool started.
 func (c Class) ChangesWholeTarget() bool { return c == Exclusive || c == Destructive }
 
+// Optional is a group of scenarios that are left out like slow ones.
+const Optional = "optional"
+
 // Scenario acts on a target, with unique names, and records what happens. It evaluates nothing.
 type Scenario[E any] struct {
 	// ID is dotted and starts with the area: "heartbeat.never-renewed".
