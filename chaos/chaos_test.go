@@ -2,12 +2,16 @@ package chaos_test
 
 import (
 	"context"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	"github.com/nacos-tck/nacos-tck/chaos/cluster/inprocess"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -60,5 +64,80 @@ func TestAHealthyClusterPassesEveryScenario(t *testing.T) {
 				t.Error(console(run))
 			}
 		})
+	}
+}
+
+func TestEveryLineAndSize(t *testing.T) {
+	for _, servers := range []inprocess.Options{{Nodes: 3, Line: "1.4"}, {Nodes: 5, Line: "2.0"}, {Nodes: 1, Line: "2.5"}, {Nodes: 3, Line: "3.0"}, {Nodes: 3, Line: "3.2"}} {
+		t.Run(servers.Line, func(t *testing.T) {
+			t.Parallel()
+			if run := simulate(t, servers, shipped(t, "kill-all")); run.Exit != 0 || strings.Contains(console(run), "Not tested: ") {
+				t.Error(console(run))
+			}
+		})
+	}
+}
+
+// ineffective is a cluster whose faults do nothing.
+type ineffective struct{ cluster.Cluster }
+
+func (ineffective) Inject(context.Context, cluster.Fault) (cluster.Undo, error) {
+	return func(context.Context) (cluster.Effect, error) { return "", nil }, nil
+}
+
+func TestNothingPassesIfAFaultHasNoEffect(t *testing.T) {
+	t.Parallel()
+	for _, name := range []string{"restart", "one-way", "delay"} {
+		run := simulate(t, threeNodes, shipped(t, name), func(o *chaos.Options) { o.Cluster = ineffective{o.Cluster} })
+		if run.Exit != reports.ExitInconclusive || run.Summary.Verdicts[reports.Pass] > 0 {
+			t.Error(console(run))
+		}
+	}
+}
+
+func TestARecordingGivesTheSameResultsAgain(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	log, _ := reports.CreateLog(dir)
+	run := simulate(t, threeNodes, shipped(t, "kill-all"), strictly, func(o *chaos.Options) { o.Sink = log })
+	log.Close()
+	recording, err := reports.OpenRecording(filepath.Join(dir, reports.LogFile))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer recording.Close()
+	again, err := chaos.Judge(recording)
+	if err != nil || console(again) != console(run) {
+		t.Errorf("expected\n%s\nfound %v\n%s", console(run), err, console(again))
+	}
+	if content, _ := os.ReadFile(filepath.Join(dir, reports.LogFile)); strings.Contains(string(content), "password") {
+		t.Error("the log has a password or its hash")
+	}
+}
+
+func explore(t *testing.T, servers inprocess.Options, seeds int) *chaos.Counterexample {
+	found, _ := chaos.Exploration{
+		Seeds: seeds, FirstSeed: 1, Parallel: 1, Tried: func(scenario.Scenario, *reports.Run) {},
+		Generate: func(seed uint64) scenario.Scenario {
+			return scenario.Random(seed, 3, func(scenario.Step) bool { return true })
+		},
+		Run: func(s scenario.Scenario) (*reports.Run, error) { return simulate(t, servers, s), nil },
+	}.Explore(t.Context())
+	return found
+}
+
+func TestExploreFindsTheFaultThatLosesWrites(t *testing.T) {
+	t.Parallel()
+	servers := threeNodes
+	servers.Defect = func(b *behaviour.Behaviour) { b.Cluster.AppliesMissedWrites = false }
+	found := explore(t, servers, 20)
+	if found == nil {
+		t.Fatal("expected a sequence of faults that fails")
+	}
+	if steps := found.Scenario.Steps; len(steps) != 1 || found.Run.Exit != reports.ExitFailed {
+		t.Errorf("expected one fault, found %+v", steps)
+	}
+	if run := simulate(t, threeNodes, found.Scenario); run.Summary.Verdicts[reports.Fail] > 0 {
+		t.Errorf("expected that a healthy cluster passes it:\n%s", console(run))
 	}
 }

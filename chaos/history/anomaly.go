@@ -63,7 +63,7 @@ func (h *History) versionsOf(writes []Entry) versions {
 	add := func(value string, start, done time.Duration) {
 		v := version{from: start, until: Never}
 		for i, next := range writes {
-			if until := h.Done(next) + next.Delay; next.Value != value && next.Start > done && until < v.until {
+			if until := next.Done + next.Delay; next.Value != value && next.Start > done && until < v.until {
 				v.until, v.replacedBy = until, &writes[i]
 			}
 		}
@@ -71,7 +71,7 @@ func (h *History) versionsOf(writes []Entry) versions {
 	}
 	add(Absent, -1, -1)
 	for _, w := range writes {
-		add(w.Value, w.Start, h.Done(w))
+		add(w.Value, w.Start, w.Done)
 	}
 	return all
 }

@@ -33,9 +33,6 @@ type History struct {
 	Pushes        map[string]Pushes
 	// Anomalies are the periods in which reads were wrong or operations failed.
 	Anomalies []Anomaly
-
-	// firstRead is when the value of a write was read for the first time, by the event of the write.
-	firstRead map[*reports.Event]time.Duration
 }
 
 // Pushes counts the pushes to a subscriber. Clients cope with repeated ones, and with those that are older than the one before.
@@ -66,7 +63,9 @@ func Decode(events []reports.Event) (*History, error) {
 	slices.SortStableFunc(h.Reads, byStart)
 	slices.SortStableFunc(h.Writes, byStart)
 	slices.SortStableFunc(h.Faults, func(a, b Fault) int { return cmp.Compare(a.Start, b.Start) })
-	h.findFirstReads()
+	for i, w := range h.Writes {
+		h.Writes[i].Done = h.findDone(w)
+	}
 	h.Anomalies = slices.Concat(h.wrongReads(), failures(h.Reads), failures(h.Writes))
 	slices.SortStableFunc(h.Anomalies, func(a, b Anomaly) int {
 		return cmp.Or(cmp.Compare(a.First().Start, b.First().Start), cmp.Compare(a.First().Event.Seq, b.First().Event.Seq), cmp.Compare(a.Key, b.Key))
@@ -106,35 +105,49 @@ func (h *History) add(entry Entry, lastRead map[series]Entry) (err error) {
 	return err
 }
 
-// findFirstReads looks for evidence that failed writes have taken effect.
-func (h *History) findFirstReads() {
-	h.firstRead = map[*reports.Event]time.Duration{}
-	for _, w := range h.Writes {
-		if w.Outcome != Failed || w.Value == Absent {
+// findDone computes Entry.Done.
+func (h *History) findDone(w Entry) time.Duration {
+	switch {
+	case w.Outcome == Failed && w.Value != Absent:
+		if r, found := h.FirstRead(w, func(Entry) bool { return true }); found {
+			return r.End
+		}
+	case w.Outcome == OK && !h.mayBeIgnored(w):
+		return w.End
+	}
+	return Never
+}
+
+// mayBeIgnored reports whether a write removes a persistent instance that some node does not have yet. Such a node acknowledges
+// the removal, and does nothing.
+func (h *History) mayBeIgnored(w Entry) bool {
+	if w.Kind != PersistentInstances || w.Value != Absent {
+		return false
+	}
+	shown := map[int]bool{}
+	for _, r := range slices.Backward(h.Reads[:h.readsBefore(w.Start)]) {
+		if r.Name != w.Name || shown[r.Node] {
 			continue
 		}
-		if r, found := h.FirstRead(w, func(Entry) bool { return true }); found {
-			h.firstRead[w.Event] = r.End
+		if shown[r.Node] = true; r.Items[w.Key] == Absent || len(shown) == h.Nodes {
+			return r.Items[w.Key] == Absent
 		}
 	}
+	return true
+}
+
+// readsBefore counts the reads that began before a time.
+func (h *History) readsBefore(t time.Duration) int {
+	count, _ := slices.BinarySearchFunc(h.Reads, t, func(r Entry, t time.Duration) int { return cmp.Compare(r.Start, t) })
+	return count
 }
 
 // FirstRead returns the first chosen read that shows the value of a write.
 func (h *History) FirstRead(w Entry, chosen func(Entry) bool) (Entry, bool) {
-	from, _ := slices.BinarySearchFunc(h.Reads, w.Start, func(r Entry, t time.Duration) int { return cmp.Compare(r.Start, t) })
-	for _, r := range h.Reads[from:] {
+	for _, r := range h.Reads[h.readsBefore(w.Start):] {
 		if r.Name == w.Name && r.Outcome == OK && r.Items[w.Key] == w.Value && chosen(r) {
 			return r, true
 		}
 	}
 	return Entry{}, false
-}
-
-// Done returns the time by which a write has taken effect for certain. A write that failed stays open until a read shows its
-// value; without such a read, the time is Never.
-func (h *History) Done(w Entry) time.Duration {
-	if w.Outcome == OK {
-		return w.End
-	}
-	return cmp.Or(h.firstRead[w.Event], Never)
 }

@@ -88,7 +88,10 @@ func NodeName(node int) string { return "node " + strconv.Itoa(node) }
 type Entry struct {
 	*Operation
 	Start, End time.Duration
-	Event      *reports.Event
+	// Done is the time by which a write has taken effect for certain. A write that failed stays open until a read shows its value;
+	// without such a read, the time is Never.
+	Done  time.Duration
+	Event *reports.Event
 	// Answer is the event with the request and the response: for a repeated read, the first one with this result.
 	Answer *reports.Event
 }

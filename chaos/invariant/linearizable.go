@@ -24,7 +24,7 @@ var register = porcupine.Model{
 func notLinearizable(e examination) *Result {
 	var writes []history.Entry
 	for _, w := range e.Writes {
-		if e.concerns(w) && e.Done(w) != history.Never {
+		if e.concerns(w) && w.Done != history.Never {
 			writes = append(writes, w)
 		}
 	}
@@ -33,7 +33,7 @@ func notLinearizable(e examination) *Result {
 	}
 	var operations []porcupine.Operation
 	for _, w := range writes {
-		operations = append(operations, porcupine.Operation{Input: w, Call: int64(w.Start), Return: int64(e.Done(w))})
+		operations = append(operations, porcupine.Operation{Input: w, Call: int64(w.Start), Return: int64(w.Done)})
 	}
 	verdict, info := porcupine.CheckOperationsVerbose(register, operations, time.Minute)
 	if verdict == porcupine.Ok {

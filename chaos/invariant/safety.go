@@ -42,7 +42,7 @@ func rollback(e examination) *Result {
 		if !repeated {
 			p.start = w.Start
 		}
-		written[v] = period{p.start, max(p.done, e.Done(w))}
+		written[v] = period{p.start, max(p.done, w.Done)}
 	}
 	last := map[[2]string]history.Entry{}
 	for _, r := range e.Reads {

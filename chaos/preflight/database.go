@@ -26,7 +26,7 @@ func (u *upgrade) database() {
 			continue
 		}
 		name := strings.TrimSuffix(a.table+"."+a.column, ".id")
-		switch column := regexp.MustCompile(`[(,]\s*` + a.column + `\s[^,]*`).FindString(u.Schema[a.table]); {
+		switch column := regexp.MustCompile(`[(,]\s*` + a.column + `\s(?:[^,()]|\([^)]*\))*`).FindString(u.Schema[a.table]); {
 		case !u.reaches(a.since):
 		case column == "":
 			missing = append(missing, name)

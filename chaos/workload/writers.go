@@ -49,18 +49,22 @@ func (w *Workload) newPersistent(s api.Service, owner int) api.Instance {
 
 // writeInstances registers persistent instances, and deregisters every second one again.
 func (w *Workload) writeInstances(ctx context.Context, n *node) {
-	o := history.Operation{Subject: persistent, Client: fmt.Sprint("persistent writer ", n.index)}
-	var i api.Instance
-	for count, stored := n.index, false; w.pace(ctx); count++ {
-		var request variants
-		if count%3 == 2 && stored {
-			request, o.Value = deregister(i), history.Absent
-		} else {
-			i = w.newPersistent(w.service("persistent"), n.index+count)
-			request, o.Key, o.Value = register(i), i.Address(), valueOf(i)
-			w.removeAtEnd("deregister an instance of "+i.Service.Name, deregister(i), stays)
+	write := func(i api.Instance, value string, request variants) bool {
+		o := history.Operation{Subject: persistent, Client: fmt.Sprint("persistent writer ", n.index), Key: i.Address(), Value: value}
+		return w.write(o, n.send(context.WithoutCancel(ctx), durableTime, request))
+	}
+	var stored []api.Instance
+	for owner := n.index; w.pace(ctx); owner++ {
+		if len(stored) == 2 {
+			write(stored[0], history.Absent, deregister(stored[0]))
+			stored = nil
+			continue
 		}
-		stored = w.write(o, n.send(context.WithoutCancel(ctx), durableTime, request))
+		i := w.newPersistent(w.service("persistent"), owner)
+		w.removeAtEnd("deregister an instance of "+i.Service.Name, deregister(i), stays)
+		if write(i, valueOf(i), register(i)) {
+			stored = append(stored, i)
+		}
 	}
 }
 

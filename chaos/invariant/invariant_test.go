@@ -1,0 +1,142 @@
+package invariant_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+	. "github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// script writes the history of one key on three nodes by hand. Times are seconds.
+type script struct {
+	*engine.Recorder
+	kind Kind
+}
+
+func (s script) add(kind reports.Kind, name string, from, to int, data any) {
+	s.Record(kind, name, time.Unix(int64(from), 0), time.Unix(int64(to), 0), data)
+}
+
+func (s script) write(at int, o Operation) {
+	o.Subject, o.Client, o.Key = Subject{Kind: s.kind, Name: "data"}, "writer", "key"
+	s.add(reports.KindRequest, "", at, at, o)
+}
+
+func (s script) set(at int, value string) { s.write(at, Operation{Value: value}) }
+
+// reads adds a read in each second of a period.
+func (s script) reads(from, to int, o Operation) {
+	o.Subject, o.Items = Subject{Kind: s.kind, Name: "data"}, map[string]string{"key": o.Value}
+	for at := from; at <= to; at++ {
+		s.add(reports.KindSample, "", at, at, o)
+	}
+}
+
+func (s script) shows(node, from, to int, value string) {
+	s.reads(from, to, Operation{Node: node, Value: value})
+}
+
+func (s script) fault(kind cluster.Kind, from, to int, effect cluster.Effect, nodes ...int) {
+	s.add(reports.KindMark, EventFault, from, to, Fault{Fault: cluster.Fault{Kind: kind, Nodes: nodes}, Undone: time.Duration(to-from) * time.Second, Effect: effect})
+}
+
+// TestBoundaries has pairs of histories that differ in one detail: the first passes, the second does not.
+func TestBoundaries(t *testing.T) {
+	for _, c := range []struct {
+		name, invariant string
+		kind            Kind
+		code            string
+		write           func(s script, bad int)
+	}{
+		{"replication", "configurations", Configurations, "stale", func(s script, bad int) {
+			s.set(100, "a")
+			s.shows(0, 100, 115+bad, Absent)
+		}},
+		{"recovery", "live-instances", HTTPInstances, "missing", func(s script, bad int) {
+			s.set(1, "a")
+			s.fault(cluster.Partition, 10, 200, "cut", 2)
+			s.shows(0, 2, 9, "a")
+			s.shows(0, 10, 230+bad, Absent)
+			s.shows(0, 240, 240, "a")
+		}},
+		{"the others recover while a minority is down", "live-instances", HTTPInstances, "unhealthy", func(s script, bad int) {
+			s.set(1, "a")
+			s.fault(cluster.Kill, 10, 200, "killed", []int{1, 2}[bad:]...)
+			s.shows(0, 10, 100, Unhealthy)
+		}},
+		{"copies of dead instances", "dead-instances", GRPCInstances, "not-removed", func(s script, bad int) {
+			s.set(1, "a")
+			s.fault(cluster.Kill, 10, 20, "killed", 2)
+			s.set(11, Absent)
+			s.shows(0, 2, 210+bad, "a")
+		}},
+		{"a failed write counts once a node has shown it", "persistent-instances", PersistentInstances, "stale", func(s script, bad int) {
+			s.write(1, Operation{Value: "a", Outcome: Failed})
+			s.shows(0, 2, 100, []string{Absent, "a"}[bad])
+			s.shows(1, 2, 100, Absent)
+		}},
+		{"a failed write can take effect after a later one", "no-rollback", Configurations, "rollback", func(s script, bad int) {
+			s.write(1, Operation{Value: "a", Outcome: []Outcome{Failed, OK}[bad]})
+			s.set(5, "b")
+			s.shows(0, 6, 6, "b")
+			s.shows(0, 7, 7, "a")
+		}},
+		{"a removal counts if all nodes had the instance", "persistent-instances", PersistentInstances, "not-removed", func(s script, bad int) {
+			s.set(1, "a")
+			s.set(10, Absent)
+			s.shows(0, 2, 100, "a")
+			s.shows(1, 9, 9, "a")
+			s.shows(2, 9, 9, []string{Absent, "a"}[bad])
+		}},
+		{"a value before its write", "unchanged", Configurations, "changed", func(s script, bad int) {
+			s.set(5, "a")
+			s.shows(0, 5-bad, 10, "a")
+		}},
+		{"a subscriber is not blamed for its node", "subscribers", GRPCInstances, "stale", func(s script, bad int) {
+			s.set(1, "a")
+			s.shows(0, 2, 100, []string{Absent, "a"}[bad])
+			s.reads(2, 100, Operation{Client: "subscriber", Node: NoNode})
+		}},
+		{"two winners", "compare-and-set", CompareAndSet, "not-linearizable", func(s script, bad int) {
+			s.set(1, "a")
+			s.write(2, Operation{Old: "a", Value: "b"})
+			s.write(2, Operation{Old: "a", Value: "c", Outcome: Failed})
+			s.shows(0, 3, 3, []string{"b", "c"}[bad])
+		}},
+		{"two leaders", "one-leader", Leaders, "two-leaders", func(s script, bad int) {
+			s.shows(0, 1, 1, "a")
+			s.shows(1, 50, 50, []string{"a", "b"}[bad])
+		}},
+		{"a kill without effect", "configurations", Configurations, "not-exercised", func(s script, bad int) {
+			s.fault(cluster.Kill, 10, 20, "", 2)
+			s.reads(15, 15, Operation{Node: 2 - bad, Outcome: Failed})
+		}},
+		{"data that cannot be read at the end", "namespaces", Namespaces, "unread", func(s script, bad int) {
+			s.reads(1, 100, Operation{Outcome: Refused})
+			s.shows(bad, 101, 101, Absent)
+		}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			all := invariant.All()
+			tested := all[slices.IndexFunc(all, func(i invariant.Invariant) bool { return i.Name == c.invariant })]
+			for bad, code := range []string{"", c.code} {
+				var events []reports.Event
+				s := script{engine.NewRecorder("test", time.Unix(0, 0), func(e reports.Event) { events = append(events, e) }), c.kind}
+				s.add(reports.KindFact, EventNodes, 0, 0, 3)
+				c.write(s, bad)
+				h, err := Decode(events)
+				if err != nil {
+					t.Fatal(err)
+				}
+				if result := tested.Check(h, invariant.LimitsOf("2.5")); result.Code != code || (result.Verdict == reports.Pass) != (code == "") {
+					t.Errorf("expected the code %q, found %+v", code, result)
+				}
+			}
+		})
+	}
+}

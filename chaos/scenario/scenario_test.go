@@ -1,0 +1,73 @@
+package scenario
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+)
+
+func TestMistakesNameTheirLine(t *testing.T) {
+	for step, message := range map[string]string{
+		"{fault: kil, nodes: all}":                                `found "kil"`,
+		"{fault: kill, nodes: first}":                             `found "first"`,
+		`{fault: kill, nodes: "1,1"}`:                             `found "1,1"`,
+		"{fault: kill, nodes: 0, for: 30}":                        "a time such as 30s",
+		"{fault: kill, nodes: 0, oneWay: true}":                   "only with a fault of the network",
+		"{fault: loss, nodes: 0, share: 20}":                      `"share" up to 1`,
+		"{fault: delay, nodes: 0}":                                `"by"`,
+		"{fault: partition, nodes: 0, port: 7848}":                "[http grpc raft]",
+		"{fault: kill, nodes: 0, duration: 3s}":                   "duration",
+		"{fault: kill, nodes: 0, during: [{fault: x, nodes: 1}]}": "during[0]",
+	} {
+		_, err := Parse("my.yaml", []byte("\ufeffscenarios:\r\n  - name: mine\r\n    steps:\r\n      - "+step))
+		if err == nil || !strings.HasPrefix(err.Error(), "my.yaml:4: ") || !strings.Contains(err.Error(), message) {
+			t.Errorf("%s: expected %q in line 4, found %v", step, message, err)
+		}
+	}
+}
+
+func TestRoles(t *testing.T) {
+	for nodes, expected := range map[string]string{
+		"leader": "[kill of node 4]", "follower": "[kill of node 0]", "minority": "[kill of nodes 3, 4]", "majority": "[kill of nodes 0, 1, 2]",
+		"1, 3": "[kill of nodes 1, 3]", "5": "[]",
+	} {
+		if faults, _ := (Step{Fault: cluster.Kill, Nodes: nodes}).Faults(5, 4); fmt.Sprint(faults) != expected {
+			t.Errorf("%s: expected %s, found %v", nodes, expected, faults)
+		}
+	}
+	for _, kind := range []cluster.Kind{cluster.Partition, cluster.Erase} {
+		if _, err := (Step{Fault: kind, Nodes: "leader"}).Faults(1, 0); err == nil {
+			t.Errorf("expected that a single server cannot have the fault %s", kind)
+		}
+	}
+}
+
+func TestRandomScenariosRepeatAndCanBeSaved(t *testing.T) {
+	possible := func(s Step) bool { return s.Fault != cluster.Pause }
+	for seed := range uint64(30) {
+		file, _ := Random(seed, 3, possible).File()
+		read, err := Parse("random.yaml", file)
+		if diff := cmp.Diff([]Scenario{Random(seed, 3, possible)}, read); err != nil || diff != "" || Has(read[0].Steps, cluster.Pause) {
+			t.Fatalf("%s\n%v\n%s", file, err, diff)
+		}
+	}
+}
+
+func TestShrink(t *testing.T) {
+	long := Scenario{Steps: []Step{
+		{Fault: cluster.Pause, Nodes: "0"},
+		{Fault: cluster.Kill, Nodes: "1", During: []Step{{Fault: cluster.Partition, Nodes: "2", For: "40s", Then: "1s"}}},
+	}}
+	short := Shrink(long, func(s Scenario) bool {
+		_, length, _ := Plan(s.Steps, 3)
+		return length >= 8*time.Second
+	})
+	if diff := cmp.Diff([]Step{{Fault: cluster.Partition, Nodes: "2", For: "10s"}}, short.Steps); diff != "" {
+		t.Error(diff)
+	}
+}
