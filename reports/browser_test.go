@@ -18,6 +18,11 @@ import (
 // openPage opens the HTML report in Chromium. It returns nil if this machine has no Chromium.
 func openPage(t *testing.T, log *reports.Log, hash string) context.Context {
 	t.Helper()
+	return openHTML(t, rendered(t, "report.html", log), hash)
+}
+
+func openHTML(t *testing.T, page, hash string) context.Context {
+	t.Helper()
 	browser := ""
 	for _, name := range []string{"chromium", "chromium-browser", "google-chrome", "chrome"} {
 		if path, err := exec.LookPath(name); err == nil {
@@ -29,7 +34,7 @@ func openPage(t *testing.T, log *reports.Log, hash string) context.Context {
 		return nil
 	}
 	path := filepath.Join(t.TempDir(), "report.html")
-	if err := os.WriteFile(path, []byte(rendered(t, "report.html", log)), 0o600); err != nil {
+	if err := os.WriteFile(path, []byte(page), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(browser))

@@ -94,7 +94,7 @@ func TestRunningServers(t *testing.T) {
 		}
 		expectProblems(t, read(), c.line, c.to, c.before)
 		for _, r := range server.Requests() {
-			if r.Method != http.MethodGet {
+			if !strings.HasPrefix(r.Operation, "GET ") {
 				t.Errorf("expected only reads, found %+v", r)
 			}
 		}

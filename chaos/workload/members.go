@@ -100,10 +100,10 @@ func (w *Workload) readAPIs(ctx context.Context, n *node) (items, answer) {
 	all.node = n.index
 	for name, r := range requests {
 		a := n.send(ctx, requestTime, variants{r})
-		if a.outcome == history.Failed && !a.isUnknown() {
+		if a.Status == 0 || a.Status > http.StatusNotImplemented { // 2.0 answers 500 for routes that it lacks
 			return nil, a
 		}
-		if all.received = a.received; a.outcome != history.Refused {
+		if all.received = a.received; a.outcome == history.OK || a.isUnknown() {
 			open[name] = history.Present
 		}
 	}

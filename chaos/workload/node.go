@@ -105,7 +105,7 @@ func (a answer) code() int {
 }
 
 // unknown matches the errors of all versions for a configuration or service that does not exist.
-var unknown = regexp.MustCompile(`(?i)not exist|resource not found|not in beta|service [^"]*not found`)
+var unknown = regexp.MustCompile(`(?i)not exist|resource not found|not in beta|remove beta data error|service [^"]*not found`)
 
 // isUnknown reports whether the request failed because the server does not have what it names.
 func (a answer) isUnknown() bool { return a.outcome == history.Failed && unknown.MatchString(a.Body) }

@@ -1,0 +1,76 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/spf13/cobra"
+
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+func TestWrongUseOfChaosAndUpgrade(t *testing.T) {
+	t.Parallel()
+	server, witness := refserver.RunT(t).Addr(), filepath.Join(t.TempDir(), "witness")
+	for args, says := range map[string]string{
+		"chaos run partiton":                    "did you mean partition",
+		"chaos run " + writeFile(t, "steps: 3"): "scenarios",
+		"chaos run full-disk":                   "use --process",
+		"chaos run partition --nodes 1":         "needs more nodes than 1",
+		"chaos --nodes 0":                       "--nodes",
+		"chaos --image a --process b":           "found several",
+		"chaos --process server":                "{port}",
+		"chaos --fault kill=true":               "expected --target",
+		"chaos explore --seeds 0":               "--seeds",
+		"chaos run kill --target " + server:     "--fault",
+		"chaos run kill --target " + server + " --fault kill=>" + witness: "--disposable",
+		"upgrade":              "--target",
+		"upgrade ./upgrade.sh": "-- before the command",
+		"upgrade --target " + server + " -- ./missing.sh": "missing.sh",
+		"upgrade --from 2.5 --to nacos:3":                 "two images or two commands",
+		"upgrade --from 2.5 --to 9.9":                     "--to: expected a release line",
+		"upgrade check --from 2.5 --to newest":            `found "newest"`,
+		"upgrade check --from 2.5 --to 3.0 --home .":      "application.properties",
+	} {
+		if r := run(t, strings.Fields(args)...); r.code != reports.ExitUsage || !strings.Contains(r.stderr, says) {
+			t.Errorf("%s: expected a usage error with %q, found %+v", args, says, r)
+		}
+	}
+	if _, err := os.Stat(witness); err == nil {
+		t.Error("a fault was injected without --disposable")
+	}
+	run(t, "upgrade", "--target", closedAddress(t)).check(t, reports.ExitTarget)
+}
+
+func TestChaosAndUpgradeCommands(t *testing.T) {
+	t.Parallel()
+	server := refserver.RunT(t, refserver.WithLine("1.4")).Addr()
+	for _, c := range []struct {
+		args string
+		code int
+		says string
+	}{
+		{"chaos list --json", 0, `"issues"`},
+		{"chaos explore --seeds 1", 0, "1 of 1 sequences of faults passed"},
+		{"upgrade check --to 2.0.4 --target " + server, 0, "two more ports"},
+		{"upgrade check --to 3.0.3 --json --target " + server, 1, `"server-identity"`},
+	} {
+		if r := run(t, strings.Fields(c.args)...); r.code != c.code || !strings.Contains(r.stdout, c.says) {
+			t.Errorf("%s: expected %d and %q, found %+v", c.args, c.code, c.says, r)
+		}
+	}
+}
+
+func TestAnUpgradeByHandEndsWhenEveryNodeWasAway(t *testing.T) {
+	t.Parallel()
+	c, asked := &cobra.Command{}, map[int]int{}
+	c.SetIn(strings.NewReader(""))
+	c.SetErr(t.Output())
+	err := awaitUpgrade(t.Context(), c, 2, func(node int) bool { asked[node]++; return asked[node] != 1+2*node })
+	if err != nil || asked[1] != 3 {
+		t.Errorf("expected to wait for the restart of the second node, found %v after %v", err, asked)
+	}
+}

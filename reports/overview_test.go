@@ -1,0 +1,60 @@
+package reports_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// chaosRun has a violation in the middle of a long scenario, and a text in all places.
+func chaosRun(text string) *reports.Run {
+	run := reports.Assemble(sample())
+	run.Kind, run.Timelines = reports.ChaosRun, []reports.TimelineResult{{Area: "kill", About: text, Overview: &reports.Overview{
+		Summary: text, Seconds: 1000, Violation: 300, Notes: []string{text},
+		Faults: []reports.Span{{From: 240, To: 269, Severity: reports.SpanFault, Text: text}},
+		Lanes: []reports.Lane{{Name: text, Spans: []reports.Span{
+			{From: 300, To: 314, Severity: reports.SpanViolation, Text: text}, {From: 255, To: 314, Severity: reports.SpanWrong}, {From: 900, To: 910, Severity: reports.SpanWrong},
+		}}},
+		Tables: []reports.Table{{Title: text, Columns: []string{text}, Rows: [][]string{{text}}}},
+	}}}
+	return run
+}
+
+func TestOverviewAsText(t *testing.T) {
+	var text strings.Builder
+	reports.WriteConsole(&text, chaosRun("node 0"), reports.ConsoleOptions{})
+	const expected = `
+  faults                         ====================............................................................
+  node 0                         ..........ooooooooooooooooooooooooooooooXXXXXXXXXX..............................
+  first violation                                                        ^
+  seconds                              |250             |275             |300            |325             |350
+`
+	if !strings.Contains(text.String(), expected) {
+		t.Errorf("expected%s\nfound\n%s", expected, &text)
+	}
+	reports.WriteConsole(&text, chaosRun(hostile), reports.ConsoleOptions{})
+	if strings.ContainsAny(text.String(), "\x1b\x00\u202e") || strings.Contains(text.String(), "\n::") {
+		t.Errorf("expected escaped texts, found %q", &text)
+	}
+}
+
+func TestOverviewInBrowser(t *testing.T) {
+	t.Parallel()
+	var page strings.Builder
+	if err := reports.WriteHTML(&page, chaosRun(hostile)); err != nil {
+		t.Fatal(err)
+	}
+	ctx := openHTML(t, page.String(), "")
+	if ctx == nil {
+		return
+	}
+	const box = `document.querySelector(".lanes %s").getBoundingClientRect()`
+	picture, violation := strings.ReplaceAll(box, "%s", "svg"), strings.ReplaceAll(box, "%s", ".violation")
+	if at := evaluate[int](t, ctx, `Math.round(100 * (`+violation+`.x - `+picture+`.x) / `+picture+`.width)`); at != 50 {
+		t.Errorf("expected the violation in the centre, found it at %d %%", at)
+	}
+	if !evaluate[bool](t, ctx, `document.querySelectorAll("script, img").length === 1 && document.documentElement.scrollWidth <= 400`) {
+		t.Error("expected a page that shows texts as text, and fits a phone")
+	}
+}
