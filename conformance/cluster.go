@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/cluster"
@@ -53,9 +54,11 @@ func (e environment) leaseCluster(ctx context.Context, source fixtures.ClusterSo
 
 // warmUpNodes warms up the nodes besides the first one, which is the target itself.
 func (e environment) warmUpNodes(ctx context.Context) {
+	var warming sync.WaitGroup
+	defer warming.Wait()
 	for i, node := range e.Target().Nodes {
 		if i > 0 {
-			warmUp(ctx, e.withAPI(node), e.Source)
+			warming.Go(func() { warmUp(ctx, e.withAPI(node), e.Source) })
 		}
 	}
 }

@@ -112,7 +112,20 @@ func (c *Cluster) Start(ctx context.Context, nodes ...int) error {
 		}
 		s.peers, s.founds = c.network.Join(s.Addr(), s.clock), true
 	}
-	if err := c.each(nil, func(s *Server) error { return s.run(ctx) }); err != nil {
+	founders := withLogs(c.nodes)
+	starting, cancel := context.WithCancelCause(ctx) // the others would wait for a server that has failed
+	defer cancel(nil)
+	if err := c.each(nil, func(s *Server) error {
+		s.founders = founders
+		err := s.run(starting)
+		if err != nil {
+			cancel(err)
+		}
+		return err
+	}); err != nil {
+		if ctx.Err() == nil {
+			err = context.Cause(starting)
+		}
 		return errors.Join(err, c.Close())
 	}
 	// Now the first server has written the seed.

@@ -2,9 +2,11 @@ package refserver_test
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/wire/memnet"
 )
 
 func TestAMemberStartsWithItsDataUnlessErased(t *testing.T) {
@@ -74,4 +76,20 @@ func TestRemovedMembersHaveNoVote(t *testing.T) {
 			t.Error("expected one of three members to be no majority")
 		}
 	})
+}
+
+func TestAClusterKeepsItsDataWhenItGrows(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	for _, size := range []int{1, 3, 5} {
+		synctest.Test(t, func(t *testing.T) {
+			network := &memnet.Network{}
+			c := cluster{refserver.RunCluster(t, size, refserver.WithMemoryNetwork(network), refserver.WithDataDir(dir)), t, network}
+			if size == 1 {
+				c.publish(0, "a")
+			} else if !c.serves(size-1, "a") {
+				t.Errorf("expected the configuration at the last of %d members", size)
+			}
+		})
+	}
 }

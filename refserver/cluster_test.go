@@ -145,3 +145,19 @@ func TestAWriteCrossesAHealedPartition(t *testing.T) {
 		c.expect("after the heal", "web", "10.0.0.1")
 	})
 }
+
+func TestOperatorsSeeTheWholeCluster(t *testing.T) {
+	t.Parallel()
+	clusterBubble(t, func(t *testing.T, c cluster) {
+		c.connected(1)
+		c.Partition(2)
+		for path, want := range map[string]string{
+			"/v1/console/server/state": `"startup_mode":"cluster"`,
+			"/v2/core/loader/cluster":  `"memberCount":3,"metricsCount":2,"completed":false`,
+		} {
+			if x := c.at(0).http().Do(t.Context(), wire.HTTPRequest{Method: "GET", Path: path}); !strings.Contains(x.Body, want) {
+				t.Errorf("%s: expected %s, found %s", path, want, x.Body)
+			}
+		}
+	})
+}

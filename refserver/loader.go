@@ -1,6 +1,9 @@
 package refserver
 
 import (
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/refserver/internal/cluster"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/coreapi"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
@@ -18,6 +21,26 @@ func (l loader) Connections() []coreapi.Connection {
 		})
 	}
 	return all
+}
+
+func (l loader) OtherLoads() (all []cluster.Load) {
+	for _, to := range l.member.Members().Others(true) {
+		answer := await(l.process, func(done func(any)) {
+			l.member.Peers().Call(to, cluster.Load{Address: to}, time.Second, func(answer any, _ error) { done(answer) })
+		})
+		if load, answered := answer.(cluster.Load); answered {
+			all = append(all, load)
+		}
+	}
+	return all
+}
+
+// receive handles a message of another member.
+func (p *process) receive(from string, message any) (any, error) {
+	if asked, ok := message.(cluster.Load); ok {
+		return coreapi.LoadOf(asked.Address, loader{p}.Connections()), nil
+	}
+	return p.member.Receive(from, message)
 }
 
 // Reload ignores the answer of the client.

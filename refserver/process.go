@@ -73,7 +73,7 @@ func (s *Server) startProcess(st state) *process {
 		p.registry.SetPusher(naming.Poller, p.udp)
 	}
 	if p.member != nil {
-		p.leave = s.peers.Serve(cluster.Service{Receive: p.member.Receive, HTTP: p.handler})
+		p.leave = s.peers.Serve(cluster.Service{Receive: p.receive, HTTP: p.handler})
 	}
 	p.serve(s, "HTTP", s.options.http.Listener(s.http.Open()), p.http.Serve)
 	if s.grpc != nil {

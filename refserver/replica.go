@@ -45,6 +45,17 @@ func (s *Server) closeData() error {
 	return problems
 }
 
+// withLogs returns the addresses of the servers whose directories have a log. Others join later: with a vote from the start, they
+// could elect one of their own and lose the data.
+func withLogs(servers []*Server) (addresses []string) {
+	for _, s := range servers {
+		if raftlog.HasLog(s.options.data, s.b.Durable.Model) {
+			addresses = append(addresses, s.Addr())
+		}
+	}
+	return addresses
+}
+
 // eraseData removes the durable data of a member that is halted.
 func (s *Server) eraseData() error {
 	s.disk = nil
@@ -60,7 +71,7 @@ const rejoinTimeout = 3 * time.Second
 // joinCluster gives a process the durable state of its cluster. All changes then go to all members. The first process
 // of a server waits until a majority of the members has started, and adds what the options say.
 func (s *Server) joinCluster(ctx context.Context, st *state) (err error) {
-	if s.process == nil {
+	if s.founders == nil {
 		s.founders = s.peers.Members()
 	}
 	st.replica, err = raftlog.Open(raftlog.Config{

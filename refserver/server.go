@@ -46,7 +46,7 @@ type Server struct {
 	// peers is the cluster that the server is a member of, nil for none.
 	peers cluster.Peers
 	disk  *raftlog.Disk // nil for a single server
-	// founders are the members at the first start.
+	// founders are the members that have a vote at the first start.
 	founders []string
 	// remote is peers if the members run in other processes, otherwise nil.
 	remote *cluster.Remote

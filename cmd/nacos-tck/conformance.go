@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -160,6 +161,9 @@ func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *
 		return 0, err
 	}
 	fmt.Fprintf(c.ErrOrStderr(), "Highest load on the server: %s.\n", load.Peak(log))
+	if len(target.Nodes) == 0 && (target.Cluster != nil || run.Exit == reports.ExitUsage && strings.Contains(strings.Join(o.Select, ","), "cluster")) {
+		fmt.Fprintln(c.ErrOrStderr(), "To test whether the nodes of a cluster agree, name them all: --target a,b,c")
+	}
 	for _, step := range f.nextSteps(run) {
 		fmt.Fprintln(c.ErrOrStderr(), step)
 	}

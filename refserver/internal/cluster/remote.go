@@ -50,6 +50,7 @@ const messages = "messages"
 // returned listener has the others.
 func NewRemote(self string, members []string, l net.Listener, c *clock.Clock, dial Dial) (*Remote, net.Listener) {
 	gob.Register(Report{})
+	gob.Register(Load{})
 	r := &Remote{
 		self: self, members: slices.Sorted(slices.Values(members)), clock: c, dial: dial, incoming: split(l), clients: map[string]*rpc.Client{},
 		http: http.Client{Transport: &http.Transport{DialContext: dial, MaxIdleConnsPerHost: maxIdle}},

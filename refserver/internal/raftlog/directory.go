@@ -46,6 +46,20 @@ func IsMember(dir string) bool {
 	return err == nil
 }
 
+// HasLog reports whether the directory of a member has entries, or may have some because it cannot be read.
+func HasLog(dir, model string) bool {
+	if !IsMember(dir) {
+		return false
+	}
+	d, err := OpenDirectory(dir, model, slog.New(slog.DiscardHandler))
+	if err != nil {
+		return true
+	}
+	defer d.Close()
+	used, err := raft.HasExistingState(d.logs, d.stable, d.snapshots)
+	return used || err != nil
+}
+
 // OpenDirectory opens the data directory of a member, which is created if it is missing. Model is the data model of its
 // release line.
 func OpenDirectory(dir, model string, log *slog.Logger) (*Disk, error) {

@@ -20,7 +20,7 @@ func (n *Node) electFirst() {
 	for wait := retryInterval; !n.knowsLeader(); wait = min(2*wait, time.Second) {
 		known := n.greeting() // before the others, whose logs may have grown since
 		others := n.greetOthers()
-		best := true
+		best := known.Last.Index > 0 // otherwise it has no vote yet
 		for address, other := range others {
 			order := cmp.Or(cmp.Compare(known.Last.Term, other.Last.Term), cmp.Compare(known.Last.Index, other.Last.Index), cmp.Compare(address, n.self))
 			best = best && other.Leader == "" && order > 0

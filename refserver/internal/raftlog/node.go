@@ -41,7 +41,7 @@ type Config struct {
 	Stale time.Duration
 	// Moves is set if all members start at the same time, maybe with new addresses.
 	Moves bool
-	// Founders are the members with which every log begins; nil for those of Peers.
+	// Founders are the members with which every log begins; nil for those of Peers. The leader adds the others.
 	Founders []string
 	// Rejoins is set if the member was part of the running cluster before. Its leader knows who has joined or left since.
 	Rejoins bool
@@ -152,7 +152,7 @@ func (n *Node) bootstrap(conf raft.Config, c Config) error {
 	switch {
 	case err != nil:
 		return err
-	case used && c.Rejoins:
+	case used && c.Rejoins, !slices.Contains(c.Founders, n.self):
 		return nil
 	case !used:
 		return raft.BootstrapCluster(&conf, d.logs, d.stable, d.snapshots, n.transport, members)
@@ -166,7 +166,7 @@ func (n *Node) bootstrap(conf raft.Config, c Config) error {
 	case slices.Equal(addressesOf(known), addressesOf(members)):
 		return nil
 	case c.Moves && 2*len(members.Servers) <= len(known.Servers):
-		return fmt.Errorf("the data directory belongs to a cluster of %d servers: start at least %d, because fewer may not have all data",
+		return fmt.Errorf("the data directory belongs to a cluster of %d servers: start at least %d with their data, because fewer may not have all data",
 			len(known.Servers), len(known.Servers)/2+1)
 	case c.Moves:
 		return raft.RecoverCluster(&conf, newMachine(n.self, n.log), d.logs, d.stable, d.snapshots, n.transport, members)

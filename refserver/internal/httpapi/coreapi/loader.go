@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/refserver/internal/cluster"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/spring"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/web"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -15,6 +16,8 @@ import (
 type Loader interface {
 	// Connections returns all connections, including those of other servers.
 	Connections() []Connection
+	// OtherLoads returns the loads of the other members of the cluster that answer.
+	OtherLoads() []cluster.Load
 	// Reload asks an SDK client to reconnect, to redirect (host:port) if given, and waits for the response or a timeout. It
 	// ignores unknown connection ids.
 	Reload(id, redirect string)
@@ -40,9 +43,10 @@ type Connection struct {
 
 type noConnections struct{}
 
-func (noConnections) Connections() []Connection { return nil }
-func (noConnections) Reload(string, string)     {}
-func (noConnections) Shed(int, string)          {}
+func (noConnections) Connections() []Connection  { return nil }
+func (noConnections) Reload(string, string)      {}
+func (noConnections) Shed(int, string)           {}
+func (noConnections) OtherLoads() []cluster.Load { return nil }
 
 func loaderReloadClient(c call) (any, error) {
 	id, err := c.Params.Present("connectionId")
@@ -69,7 +73,7 @@ func loaderSmartReload(c call) (any, error) {
 	return web.TextBody("Ok"), err
 }
 
-// load is the load of the cluster, which has only this server.
+// load is the load of the cluster.
 type load struct {
 	Total       int          `json:"total"`
 	Min         int          `json:"min"`
@@ -90,15 +94,33 @@ type serverLoad struct {
 
 // loaderCluster counts SDK clients. The load of the machine is not measured.
 func loaderCluster(c call) (any, error) {
-	all := c.Loader.Connections()
-	sdk := sdkClients(all)
-	return load{
-		Total: sdk, Min: sdk, Avg: sdk, Max: sdk, MemberCount: 1, Metrics: 1, Completed: true,
-		Threshold: wire.Double(float64(sdk) * 1.1),
-		Detail: []serverLoad{{c.Self(), map[string]string{
-			"conCount": strconv.Itoa(len(all)), "sdkConCount": strconv.Itoa(sdk), "load": "0.0", "cpu": "0.0",
-		}}},
-	}, nil
+	sum, members := c.load()
+	for _, m := range members {
+		sum.Detail = append(sum.Detail, serverLoad{m.Address, map[string]string{
+			"conCount": strconv.Itoa(m.All), "sdkConCount": strconv.Itoa(m.SDK), "load": "0.0", "cpu": "0.0",
+		}})
+	}
+	return sum, nil
+}
+
+// load returns the load of the cluster without details, and that of each member that answers.
+func (c call) load() (load, []cluster.Load) {
+	members := []cluster.Load{LoadOf(c.self(), c.Loader.Connections())}
+	if c.Cluster != nil {
+		members = append(members, c.Loader.OtherLoads()...)
+	}
+	sum := load{Min: members[0].SDK, MemberCount: len(c.allMembers()), Metrics: len(members)}
+	for _, m := range members {
+		sum.Total, sum.Min, sum.Max = sum.Total+m.SDK, min(sum.Min, m.SDK), max(sum.Max, m.SDK)
+	}
+	sum.Avg, sum.Completed = sum.Total/len(members), sum.Metrics == sum.MemberCount
+	sum.Threshold = wire.Double(float64(sum.Avg) * 1.1)
+	return sum, members
+}
+
+// LoadOf returns the load of a member with these connections.
+func LoadOf(address string, all []Connection) cluster.Load {
+	return cluster.Load{Address: address, All: len(all), SDK: sdkClients(all)}
 }
 
 // sdkClients counts the connections of applications.

@@ -16,8 +16,9 @@ import (
 
 // crew is a loader that remembers what it was told.
 type crew struct {
-	connections []coreapi.Connection
-	told        []string
+	coreapi.Loader // a single server asks no other members
+	connections    []coreapi.Connection
+	told           []string
 }
 
 func (c *crew) Connections() []coreapi.Connection { return c.connections }

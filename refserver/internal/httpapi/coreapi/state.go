@@ -28,12 +28,16 @@ func v2Readiness(c call) (any, error) {
 
 // serverState returns the settings of the server as text.
 func serverState(c call) (any, error) {
+	mode := "standalone"
+	if c.Cluster != nil {
+		mode = "cluster"
+	}
 	if !c.B.Server.FullState {
-		return map[string]any{"version": c.B.Server.Version, "standalone_mode": "standalone", "function_mode": nil}, nil
+		return map[string]any{"version": c.B.Server.Version, "standalone_mode": mode, "function_mode": nil}, nil
 	}
 	s := c.Configs.Settings()
 	return map[string]any{
-		"version": c.B.Server.Version, "startup_mode": "standalone", "function_mode": nil,
+		"version": c.B.Server.Version, "startup_mode": mode, "function_mode": nil,
 		"server_port": strconv.Itoa(c.MainPort()), "console_ui_enabled": "true", "login_page_enabled": strconv.FormatBool(c.Auth.LoginPageEnabled()),
 		"auth_enabled": strconv.FormatBool(c.Auth.AuthEnabled()), "auth_system_type": "nacos", "auth_admin_request": strconv.FormatBool(c.Auth.NeedsAdministrator()),
 		"datasource_platform": "", "plugin_datasource_log_enabled": "false", "config_retention_days": "30",

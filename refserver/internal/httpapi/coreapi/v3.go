@@ -52,7 +52,7 @@ func withoutData(serve web.Serve[call]) web.Serve[call] {
 	}
 }
 
-// v3Load is the load of the cluster, which has only this server.
+// v3Load is the load of the cluster.
 type v3Load struct {
 	Detail    []v3ServerLoad `json:"detail"`
 	Members   int            `json:"memberCount"`
@@ -75,11 +75,13 @@ type v3ServerLoad struct {
 }
 
 func v3LoaderCluster(c call) (any, error) {
-	all := c.Loader.Connections()
-	sdk := sdkClients(all)
-	return v3Load{
-		Detail:  []v3ServerLoad{{c.Self(), sdk, len(all), "0.0", "0.0"}},
-		Members: 1, Metrics: 1, Completed: true, Max: sdk, Min: sdk, Avg: sdk, Total: sdk,
-		Threshold: string(web.Encode(wire.Double(float64(sdk) * 1.1))),
-	}, nil
+	sum, members := c.load()
+	l := v3Load{
+		Members: sum.MemberCount, Metrics: sum.Metrics, Completed: sum.Completed, Max: sum.Max, Min: sum.Min, Avg: sum.Avg, Total: sum.Total,
+		Threshold: string(web.Encode(sum.Threshold)),
+	}
+	for _, m := range members {
+		l.Detail = append(l.Detail, v3ServerLoad{m.Address, m.SDK, m.All, "0.0", "0.0"})
+	}
+	return l, nil
 }
