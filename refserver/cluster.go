@@ -12,6 +12,8 @@ import (
 	"sync"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"github.com/nacos-tck/nacos-tck/refserver/internal/clock"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/cluster"
 )
@@ -112,24 +114,25 @@ func (c *Cluster) Start(ctx context.Context, nodes ...int) error {
 		}
 		s.peers, s.founds = c.network.Join(s.Addr(), s.clock), true
 	}
-	founders := withLogs(c.nodes)
-	starting, cancel := context.WithCancelCause(ctx) // the others would wait for a server that has failed
-	defer cancel(nil)
-	if err := c.each(nil, func(s *Server) error {
-		s.founders = founders
-		err := s.run(starting)
-		if err != nil {
-			cancel(err)
-		}
-		return err
-	}); err != nil {
-		if ctx.Err() == nil {
-			err = context.Cause(starting)
-		}
+	if err := c.found(ctx); err != nil {
 		return errors.Join(err, c.Close())
 	}
 	// Now the first server has written the seed.
 	return c.each(nil, func(s *Server) error { return s.current().catchUp(ctx) })
+}
+
+// found runs all servers for the first time. If one fails, the others stop waiting for it.
+func (c *Cluster) found(ctx context.Context) error {
+	founders, err := withLogs(c.nodes)
+	if err != nil {
+		return fmt.Errorf("refserver: start: %w", &DataError{err})
+	}
+	group, ctx := errgroup.WithContext(ctx)
+	for _, s := range c.nodes {
+		s.founders = founders
+		group.Go(func() error { return s.run(ctx) })
+	}
+	return group.Wait()
 }
 
 // each calls f for the given servers at the same time, for all if none is given.

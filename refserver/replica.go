@@ -47,13 +47,17 @@ func (s *Server) closeData() error {
 
 // withLogs returns the addresses of the servers whose directories have a log. Others join later: with a vote from the start, they
 // could elect one of their own and lose the data.
-func withLogs(servers []*Server) (addresses []string) {
+func withLogs(servers []*Server) (addresses []string, _ error) {
 	for _, s := range servers {
-		if raftlog.HasLog(s.options.data, s.b.Durable.Model) {
+		has, err := raftlog.HasLog(s.options.data, s.b.Durable.Model)
+		if err != nil {
+			return nil, err
+		}
+		if has {
 			addresses = append(addresses, s.Addr())
 		}
 	}
-	return addresses
+	return addresses, nil
 }
 
 // eraseData removes the durable data of a member that is halted.

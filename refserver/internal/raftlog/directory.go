@@ -46,18 +46,17 @@ func IsMember(dir string) bool {
 	return err == nil
 }
 
-// HasLog reports whether the directory of a member has entries, or may have some because it cannot be read.
-func HasLog(dir, model string) bool {
+// HasLog reports whether the directory of a member has entries.
+func HasLog(dir, model string) (bool, error) {
 	if !IsMember(dir) {
-		return false
+		return false, nil
 	}
 	d, err := OpenDirectory(dir, model, slog.New(slog.DiscardHandler))
 	if err != nil {
-		return true
+		return false, err
 	}
 	defer d.Close()
-	used, err := raft.HasExistingState(d.logs, d.stable, d.snapshots)
-	return used || err != nil
+	return raft.HasExistingState(d.logs, d.stable, d.snapshots)
 }
 
 // OpenDirectory opens the data directory of a member, which is created if it is missing. Model is the data model of its
