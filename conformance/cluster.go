@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/suites/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // hasCluster reports whether the source has several nodes, or can start them.
@@ -44,12 +45,18 @@ func SuitesOf(log *reports.Log) ([]Suite, error) {
 	return all, err
 }
 
-func (e environment) leaseCluster(ctx context.Context, source fixtures.ClusterSource) (*fixtures.Target, func(), error) {
-	target, release, err := source.LeaseCluster(ctx)
-	if err != nil {
-		return nil, nil, engine.Untestable("a cluster is needed: %w", err)
+func (e environment) leaseCluster(ctx context.Context) (target *fixtures.Target, release func(), err error) {
+	target, release = e.Target(), func() {}
+	if source, starts := e.Source.(fixtures.ClusterSource); starts {
+		if target, release, err = source.LeaseCluster(ctx); err != nil {
+			return nil, nil, engine.Untestable("a cluster is needed: %w", err)
+		}
 	}
-	return e.withAPI(target), release, nil
+	target = e.withAPI(target)
+	if e.Source.Feature(fixtures.HTTPv3Admin) == fixtures.Answered {
+		target.API = api.V3 // a server that opens v1 to administrators still closes its member list and cluster settings
+	}
+	return target, release, nil
 }
 
 // warmUpNodes warms up the nodes besides the first one, which is the target itself.

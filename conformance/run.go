@@ -95,8 +95,8 @@ func newEnvironment(source fixtures.Source, sdk fixtures.SDK) environment {
 }
 
 func (e environment) Lease(ctx context.Context, scenario string, class engine.Class) (*fixtures.Target, func(), error) {
-	if source, starts := e.Source.(fixtures.ClusterSource); starts && cluster.HasScenario(scenario) {
-		return e.leaseCluster(ctx, source)
+	if cluster.HasScenario(scenario) {
+		return e.leaseCluster(ctx)
 	}
 	if !class.ChangesWholeTarget() || !e.CanStartNew() {
 		return e.withAPI(e.Target()), func() {}, nil
