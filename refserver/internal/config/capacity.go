@@ -33,7 +33,7 @@ func (c *Store) Capacity(key CapacityKey) (Capacity, error) {
 	defer c.writes.LockKey(capacityKey{})()
 	key = key.clean()
 	if c.capacities[key] == nil {
-		if err := c.writes.Commit(CapacityPut{c.newCapacity(key)}); err != nil {
+		if err := c.commit(CapacityPut{c.newCapacity(key)}); err != nil {
 			return Capacity{}, err
 		}
 	}
@@ -58,7 +58,7 @@ func (c *Store) SetCapacity(key CapacityKey, limits CapacityLimits) error {
 			*limit.to = *limit.from
 		}
 	}
-	return c.writes.Commit(CapacityPut{capacity})
+	return c.commit(CapacityPut{capacity})
 }
 
 // StoredCapacity returns a capacity without defaults.

@@ -22,7 +22,7 @@ func (c *Store) Apply(e durable.Entry) { c.writes.Apply(e) }
 
 func (c *Store) apply(changes []Change, _ time.Time) {
 	for _, change := range changes {
-		change.apply(c)
+		c.fromLog(change).apply(c)
 	}
 }
 

@@ -116,7 +116,7 @@ func (c *Store) dumpAndNotify(dump func() []event) {
 func (c *Store) Redump(key Key, name string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.scheduleDump(stored(key), name)
+	c.scheduleDump(c.stored(key), name)
 }
 
 // dumpAll serves everything that is stored. It keeps what is served but no longer stored.

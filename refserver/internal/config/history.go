@@ -14,7 +14,7 @@ func (c *Store) HistoryOf(key Key, pageNo, pageSize int) (table.Page[History], e
 	c.mu.RLock()
 	defer c.mu.RUnlock()
 	var rows []*History
-	if e := c.entries[stored(key)]; e != nil {
+	if e := c.entries[c.stored(key)]; e != nil {
 		rows = slices.Clone(e.history)
 		slices.Reverse(rows)
 	}
@@ -169,7 +169,7 @@ func (c *Store) cleanHistory() {
 		old = slices.Insert(old, 0, Change(HistoryNumbered{c.nid}))
 	}
 	for batch := range slices.Chunk(old, c.b.CleaningBatch) {
-		if c.writes.Commit(batch...) != nil {
+		if c.commit(batch...) != nil {
 			return // the next pass tries again
 		}
 	}

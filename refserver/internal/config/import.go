@@ -53,7 +53,7 @@ func (c *Store) importAll(all []Publication, policy Policy, rules importRules) (
 	written := importWriter{store: c, keys: map[Key]bool{}}
 	defer func() { err = cmp.Or(written.flush(), err) }()
 	for i, p := range all {
-		p.Key = stored(p.Key)
+		p.Key = c.stored(p.Key)
 		if err := c.checkImported(p, rules.checks); err != nil {
 			return done, err
 		}
@@ -102,7 +102,7 @@ func (w *importWriter) add(p Publication, policy Policy) (conflict bool, err err
 		}
 	}
 	w.keys[p.Key] = true
-	w.ends = append(w.ends, c.writes.LockKey(p.Key))
+	w.ends = append(w.ends, c.lock(p.Key))
 	if conflict = c.row(p.Key) != nil; conflict && policy != Overwrite {
 		return true, nil
 	}
@@ -116,7 +116,7 @@ func (w *importWriter) add(p Publication, policy Policy) (conflict bool, err err
 
 // flush writes the queued configurations and unlocks their keys.
 func (w *importWriter) flush() error {
-	err := w.store.writes.Commit(w.changes...)
+	err := w.store.commit(w.changes...)
 	for _, end := range w.ends {
 		end()
 	}

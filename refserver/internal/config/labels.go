@@ -81,7 +81,7 @@ func checkRule(rule Rule) error {
 
 // PublishGray stores a variant with its own name. The transport checks names and content first.
 func (c *Store) PublishGray(p Publication, name string, rule Rule) error {
-	p.Key = stored(p.Key)
+	p.Key = c.stored(p.Key)
 	if err := c.checkAdvanced(p); err != nil {
 		return err
 	}
@@ -90,15 +90,15 @@ func (c *Store) PublishGray(p Publication, name string, rule Rule) error {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	defer c.writes.LockKey(p.Key)()
+	defer c.lock(p.Key)()
 	return c.publishGray(p, name, rule)
 }
 
 // RemoveGray deletes a variant by its name. It fails if there is none, as the real server does with embedded storage.
 func (c *Store) RemoveGray(key Key, name string, by Author) error {
-	key = stored(key)
+	key = c.stored(key)
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	defer c.writes.LockKey(key)()
+	defer c.lock(key)()
 	return c.removeGray(key, name, by, false)
 }

@@ -6,13 +6,13 @@ import "github.com/nacos-tck/nacos-tck/refserver/internal/java"
 // missing. Clients are not notified, because the content is the same.
 // Source: nacos 3.1.0 config/src/main/java/com/alibaba/nacos/config/server/controller/v3/ConfigControllerV3.java; measured.
 func (c *Store) UpdateMetadata(key Key, tags, desc *string) error {
-	key = stored(key)
+	key = c.stored(key)
 	if err := c.checkAdvanced(Publication{Tags: tags, Desc: desc}); err != nil {
 		return err
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	defer c.writes.LockKey(key)()
+	defer c.lock(key)()
 	old := c.row(key)
 	if old == nil {
 		return nil
@@ -22,7 +22,7 @@ func (c *Store) UpdateMetadata(key Key, tags, desc *string) error {
 	if desc != nil {
 		row.Desc = desc
 	}
-	return c.writes.Commit(Put{row})
+	return c.commit(Put{row})
 }
 
 // setTags replaces the tags by a comma-separated list; nil keeps them.

@@ -127,10 +127,10 @@ func (c *Store) Namespace(name string) string {
 	return java.Trim(name)
 }
 
-// stored returns a key as it is stored: a blank namespace becomes empty.
-func stored(key Key) Key {
+// stored returns a key as it is stored: a blank namespace becomes the default one.
+func (c *Store) stored(key Key) Key {
 	if java.IsBlank(key.Namespace) {
-		key.Namespace = ""
+		key.Namespace = c.b.DefaultNamespace
 	}
 	return key
 }

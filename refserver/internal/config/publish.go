@@ -31,7 +31,7 @@ type Publication struct {
 // Publish stores a publication. The transport checks names, content, tag and namespace first: see CheckNames. Errors are of
 // type *failure.Error. Like real servers, it silently drops what is too long for the database.
 func (c *Store) Publish(p Publication) error {
-	p.Key = stored(p.Key)
+	p.Key = c.stored(p.Key)
 	if err := c.checkAdvanced(p); err != nil {
 		return err
 	}
@@ -46,7 +46,7 @@ func (c *Store) Publish(p Publication) error {
 	if !c.b.CAS || java.IsBlank(p.CASMD5) {
 		p.CASMD5 = ""
 	}
-	defer c.writes.LockKey(p.Key)()
+	defer c.lock(p.Key)()
 	switch {
 	case !java.IsBlank(p.BetaIPs):
 		return c.publishGray(p, Beta, Rule{RuleBeta, ruleVersion, p.BetaIPs, priorityBeta})
@@ -64,7 +64,7 @@ func (c *Store) publishFormal(p Publication) error {
 	if err != nil {
 		return err
 	}
-	return c.writes.Commit(changes...)
+	return c.commit(changes...)
 }
 
 // formalChanges returns the changes of a formal publication, none if it is dropped.
@@ -132,7 +132,7 @@ func (c *Store) publishGray(p Publication, name string, rule Rule) error {
 		return failure.NewChecked(http.StatusBadRequest, CodeGrayOverLimit, textGrayOverLimit, c.b.MaxGrays)
 	}
 	if old != nil && p.CASMD5 != "" && (!c.b.GrayCASWrites || old.MD5 != p.CASMD5) {
-		return c.writes.Commit(c.grayHistory(*old, OpUpdate, p.Author)...)
+		return c.commit(c.grayHistory(*old, OpUpdate, p.Author)...)
 	}
 	if !c.fits(p) {
 		return nil
@@ -146,10 +146,10 @@ func (c *Store) publishGray(p Publication, name string, rule Rule) error {
 	}
 	if old == nil {
 		g.ID = c.nextID()
-		return c.writes.Commit(append(c.grayHistory(g, OpInsert, p.Author), GrayPut{g})...)
+		return c.commit(append(c.grayHistory(g, OpInsert, p.Author), GrayPut{g})...)
 	}
 	g.ID = old.ID
-	return c.writes.Commit(append(c.grayHistory(*old, OpUpdate, p.Author), GrayPut{g})...)
+	return c.commit(append(c.grayHistory(*old, OpUpdate, p.Author), GrayPut{g})...)
 }
 
 // row returns the stored formal configuration of a key, or nil.

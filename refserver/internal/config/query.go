@@ -53,7 +53,7 @@ type Answer struct {
 // Query reads the served content. It does not normalize the namespace. It fails like the real server if the content was
 // removed but is still served.
 func (c *Store) Query(q Query) (Answer, error) {
-	q.Key = stored(q.Key)
+	q.Key = c.stored(q.Key)
 	c.mu.RLock()
 	defer c.mu.RUnlock()
 	e := c.entries[q.Key]
@@ -155,7 +155,7 @@ func (c *Store) md5(key Key, ip, tag string, labels map[string]string) string {
 func (c *Store) Lock(key Key) (unlock func()) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	key = stored(key)
+	key = c.stored(key)
 	c.polls.locked[key] = true
 	return func() {
 		c.mu.Lock()

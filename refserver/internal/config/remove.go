@@ -9,10 +9,10 @@ import (
 // configuration succeeds; for a missing variant, some lines fail. Variants stay stored without the formal configuration, but
 // they are not served until they are published again or the server restarts.
 func (c *Store) Remove(key Key, tag string, by Author) error {
-	key = stored(key)
+	key = c.stored(key)
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	defer c.writes.LockKey(key)()
+	defer c.lock(key)()
 	switch {
 	case java.IsBlank(tag):
 		return c.removeFormal(key, by)
@@ -24,10 +24,10 @@ func (c *Store) Remove(key Key, tag string, by Author) error {
 
 // StopBeta deletes the beta of a key.
 func (c *Store) StopBeta(key Key, by Author) error {
-	key = stored(key)
+	key = c.stored(key)
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	defer c.writes.LockKey(key)()
+	defer c.lock(key)()
 	return c.removeGray(key, Beta, by, c.b.StopsAnyBeta)
 }
 
@@ -50,7 +50,7 @@ func (c *Store) RemoveAll(ids []int64, within *string, by Author) (removed []Con
 
 // removeOne deletes a configuration if it still has the id after the wait for the lock.
 func (c *Store) removeOne(key Key, id int64, by Author, removed *[]Config) error {
-	defer c.writes.LockKey(key)()
+	defer c.lock(key)()
 	row := c.row(key)
 	if row == nil || row.ID != id {
 		return nil
@@ -62,7 +62,7 @@ func (c *Store) removeOne(key Key, id int64, by Author, removed *[]Config) error
 // removeFormal dumps the key even if nothing is stored, because that ends the serving of its variants.
 func (c *Store) removeFormal(key Key, by Author) error {
 	if row := c.row(key); row != nil {
-		return c.writes.Commit(Removed{key}, c.replaced(*row, OpDelete, by))
+		return c.commit(Removed{key}, c.replaced(*row, OpDelete, by))
 	}
 	c.scheduleDump(key, "")
 	return nil
@@ -77,5 +77,5 @@ func (c *Store) removeGray(key Key, name string, by Author, missingOK bool) erro
 	case old == nil:
 		return failure.NewUnexpected("%s", textVariantIsMissing)
 	}
-	return c.writes.Commit(append(c.grayHistory(*old, OpDelete, by), GrayRemoved{key, name})...)
+	return c.commit(append(c.grayHistory(*old, OpDelete, by), GrayRemoved{key, name})...)
 }

@@ -13,7 +13,7 @@ type Search struct {
 	// Blur makes DataID, Group, Content and Namespace patterns: * and % match any text, _ one character. Otherwise names are
 	// compared exactly.
 	Blur bool
-	// Namespace is always compared; blank is the namespace without id.
+	// Namespace is always compared; blank is the default one.
 	Namespace string
 	// DataID, Group, App and Content are ignored if blank.
 	DataID, Group, App, Content string
@@ -26,6 +26,7 @@ type Search struct {
 // Search returns a page of the matching configurations by id. Like real servers, it lists a configuration once for each
 // matching tag.
 func (c *Store) Search(s Search) (table.Page[Config], error) {
+	s.Namespace = c.stored(Key{Namespace: s.Namespace}).Namespace
 	m := newMatcher(s, c.b.BlursTags)
 	c.mu.RLock()
 	defer c.mu.RUnlock()
@@ -60,7 +61,7 @@ func newMatcher(s Search, blursTags bool) matcher {
 		return compare(pattern)
 	}
 	m := matcher{
-		namespace: compare(stored(Key{Namespace: s.Namespace}).Namespace), dataID: optional(s.DataID), group: optional(s.Group),
+		namespace: compare(s.Namespace), dataID: optional(s.DataID), group: optional(s.Group),
 		content: optional(s.Content), types: s.Types,
 	}
 	if !s.Blur && m.content != nil {
@@ -107,7 +108,7 @@ func (m matcher) times(row *Config) int {
 func (c *Store) Detail(key Key) (row Config, known bool) {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
-	if found := c.row(stored(key)); found != nil {
+	if found := c.row(c.stored(key)); found != nil {
 		return *found, true
 	}
 	return Config{}, false
@@ -117,7 +118,7 @@ func (c *Store) Detail(key Key) (row Config, known bool) {
 func (c *Store) Gray(key Key, name string) (g Gray, known bool) {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
-	if found := c.entries[stored(key)].gray(name); found != nil {
+	if found := c.entries[c.stored(key)].gray(name); found != nil {
 		return *found, true
 	}
 	return Gray{}, false
@@ -172,7 +173,7 @@ type Export struct {
 
 // Export returns the selected configurations by id.
 func (c *Store) Export(e Export) []Config {
-	dataID, namespace := wildcard(e.DataID), stored(Key{Namespace: e.Namespace}).Namespace
+	dataID, namespace := wildcard(e.DataID), c.stored(Key{Namespace: e.Namespace}).Namespace
 	c.mu.RLock()
 	defer c.mu.RUnlock()
 	all := []Config{}

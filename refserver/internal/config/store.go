@@ -33,6 +33,8 @@ type Store struct {
 	inTenant, inGroup map[string]int
 	capacities        map[CapacityKey]*Capacity
 	nid               int64
+	// named has the removals of the rows that are stored under the name of the default namespace; see commit.
+	named map[Change]bool
 
 	dumps    dumpQueue
 	switches switches
@@ -49,7 +51,7 @@ type Store struct {
 // New starts an empty store. Close stops its timers.
 func New(b behaviour.Config, settings Settings, c *clock.Clock) *Store {
 	store := &Store{
-		b: b, settings: settings, clock: c, epoch: c.Now(), entries: map[Key]*entry{},
+		b: b, settings: settings, clock: c, epoch: c.Now(), entries: map[Key]*entry{}, named: map[Change]bool{},
 		inTenant: map[string]int{}, inGroup: map[string]int{}, capacities: map[CapacityKey]*Capacity{},
 		dumps: newDumps(), watchers: newWatchers(), polls: newPolls(),
 	}
