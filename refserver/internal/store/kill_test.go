@@ -63,7 +63,7 @@ func TestKillLosesNothing(t *testing.T) {
 		if n%killsPerFile == 0 {
 			dir, progress = t.TempDir(), make([]int, len(writers))
 		}
-		acknowledged := runAndKill(t, dir, progress)
+		acknowledged := runAndKill(t, dir, progress, (n+1)%2*len(writers))
 		d, err := start(dir)
 		if err != nil {
 			t.Fatalf("after kill %d: %v", n+1, err)
@@ -124,7 +124,8 @@ func difference(expected, found []string) string {
 }
 
 // runAndKill lets a child go on with its writes and returns how many each writer had acknowledged when it was killed.
-func runAndKill(t *testing.T, dir string, progress []int) []int {
+// The time until the kill begins after a number of writes, so that there are some on a slow machine too.
+func runAndKill(t *testing.T, dir string, progress []int, least int) []int {
 	t.Helper()
 	var from []string
 	for _, n := range progress {
@@ -141,9 +142,13 @@ func runAndKill(t *testing.T, dir string, progress []int) []int {
 		t.Fatal(err)
 	}
 	lines := bufio.NewReader(out)
-	first, err := lines.ReadString('\n') // the child is there
-	if err != nil {
-		t.Fatalf("the child ended before it began: %v", err)
+	var first strings.Builder
+	for range 1 + least { // the first line says that the child is there
+		line, err := lines.ReadString('\n')
+		if err != nil {
+			t.Fatalf("the child ended before it was killed: %v", err)
+		}
+		first.WriteString(line)
 	}
 	timer := time.AfterFunc(time.Duration(rand.Int64N(int64(60*time.Millisecond))), func() { child.Process.Kill() })
 	defer timer.Stop()
@@ -153,7 +158,7 @@ func runAndKill(t *testing.T, dir string, progress []int) []int {
 	}
 	_ = child.Wait() // it was killed
 	acknowledged := slices.Clone(progress)
-	for line := range strings.Lines(first + string(rest)) {
+	for line := range strings.Lines(first.String() + string(rest)) {
 		var w, n int
 		if _, err := fmt.Sscanf(line, "%d %d\n", &w, &n); err == nil {
 			acknowledged[w] = n
