@@ -7,10 +7,16 @@ export PATH := $(BIN):$(PATH)
 
 # These run many servers in virtual time: too heavy for the race detector, which sees the same code in other tests.
 VIRTUAL := ./bench ./conformance/selftest ./conformance/specs ./conformance/suites/... ./internal/replay
-OTHERS = $(filter-out $(shell $(GO) list $(VIRTUAL)),$(shell $(GO) list ./...))
+# These start no goroutines.
+SEQUENTIAL := ./bench/compare ./bench/history ./bench/report ./docs ./internal/architecture
+# The official Go client replaces its connection without a lock.
+RACY := ./fixtures/nacossdk
+PLAIN := $(VIRTUAL) $(SEQUENTIAL) $(RACY)
+OTHERS = $(filter-out $(shell $(GO) list $(PLAIN)),$(shell $(GO) list ./...))
 
 ifeq ($(shell $(GO) env CGO_ENABLED),1)
-# These share no memory, and the race detector makes them 20 times slower.
+# These share no memory, and the race detector makes them 20 times slower. Add no package that uses sync.Map or atomic
+# values: its copies of their generic code can replace the instrumented ones, which gives false reports everywhere.
 PURE := golang.org/x/crypto/blowfish github.com/HdrHistogram/hdrhistogram-go compress/flate
 RACE := -race $(PURE:%=-gcflags=%=-race=false)
 DETECTOR := race detector
@@ -29,13 +35,15 @@ build: ## Build bin/nacos-tck, one static binary
 # Compiler, linters and tests spend much of their time collecting garbage, unless they may use more memory.
 test lint types: export GOGC ?= 400
 test lint types: export GOMEMLIMIT ?= 3GiB
+# By default, each test program and each process that it starts sleeps for a second at its end.
+test: export GORACE ?= atexit_sleep_ms=0
 
 # The linters include vet, which would otherwise analyse every dependency once more for each step.
 .PHONY: test
 test: $(BIN)/.built ## Run all tests and checks; the last line counts them
 	@verify \
 		'unit, Ginkgo, fuzz seeds, $(DETECTOR)=$(GO) test -json -vet=off $(RACE) -parallel 4 -timeout 15m $(OTHERS)' \
-		'mutants, stub servers, recordings of real servers=$(GO) test -json -vet=off -timeout 15m $(VIRTUAL)' \
+		'mutants, stub servers, recordings of real servers=$(GO) test -json -vet=off -timeout 15m $(PLAIN)' \
 		'tools=$(GO) -C tools test -json ./...' \
 		'vet, lint and format=make --no-print-directory lint' \
 		'generated files=make --no-print-directory check-generated'

@@ -49,7 +49,7 @@ func smallScenario(t *testing.T, operations ...string) string {
 
 // TestBench loads a reference server in a separate process.
 func TestBench(t *testing.T) {
-	t.Setenv(asCommand, "1")
+	t.Parallel()
 	out := t.TempDir()
 	run := checkBench(t, out, run(t, "bench", "--rate", "200", "--duration", "500ms", "--out", out))
 	if !run.Target.Own || run.Target.Addresses["grpc"] == "" {
@@ -116,7 +116,7 @@ func TestBenchGate(t *testing.T) {
 
 // TestBenchGateRunsTheTest: without a result, the load of the baseline is sent again.
 func TestBenchGateRunsTheTest(t *testing.T) {
-	t.Setenv(asCommand, "1")
+	t.Parallel()
 	baseline, out := t.TempDir(), t.TempDir()
 	before := checkBench(t, baseline, run(t, "bench", "run", smallScenario(t, "query/http"), "--rate", "400", "--duration", "250ms", "--out", baseline))
 	r := run(t, "bench", "gate", "--baseline", baseline, "--max", "5%", "--out", out)
@@ -140,7 +140,7 @@ func TestBenchOfServerThatRefuses(t *testing.T) {
 
 // TestBenchParts: two load generators send one plan, and their joined result has all requests.
 func TestBenchParts(t *testing.T) {
-	t.Setenv(asCommand, "1")
+	t.Parallel()
 	first, second, out := t.TempDir(), t.TempDir(), t.TempDir()
 	small := smallScenario(t, "query/http")
 	for part, dir := range map[string]string{"0/2": first, "1/2": second} {
@@ -153,7 +153,7 @@ func TestBenchParts(t *testing.T) {
 
 // TestNacosBench: each kind of request of the official load generator gives a result.
 func TestNacosBench(t *testing.T) {
-	t.Setenv(asCommand, "1")
+	t.Parallel()
 	for _, api := range nacosBenchAPIs {
 		t.Run(api, func(t *testing.T) {
 			out := t.TempDir()
@@ -165,7 +165,7 @@ func TestNacosBench(t *testing.T) {
 
 // TestBenchPair: two equal servers get as many requests.
 func TestBenchPair(t *testing.T) {
-	t.Setenv(asCommand, "1")
+	t.Parallel()
 	server := "exec " + os.Args[0] + " serve --port {port}"
 	r := run(t, "bench", "pair", smallScenario(t, "query/http", "query/grpc"), "--a", server, "--b", server, "--turns", "10", "--duration", "2s", "--rate", "100")
 	if r.code > reports.ExitInconclusive || !strings.Contains(r.stdout, "CPU time of the server per request") {
@@ -175,7 +175,7 @@ func TestBenchPair(t *testing.T) {
 
 // TestBenchWithOfficialClient: the Go client of Nacos sends the same registrations.
 func TestBenchWithOfficialClient(t *testing.T) {
-	t.Setenv(asCommand, "1")
+	t.Parallel()
 	out := t.TempDir()
 	file := smallScenario(t, "register/sdk")
 	checkBench(t, out, run(t, "bench", "run", file, "--out", out))

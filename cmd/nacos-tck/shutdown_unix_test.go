@@ -21,6 +21,7 @@ func TestMain(m *testing.M) {
 	if os.Getenv(asCommand) != "" {
 		main()
 	}
+	os.Setenv(asCommand, "1") // for commands that start this program again
 	cache, err := os.MkdirTemp("", "nacos-tck-cache-")
 	if err != nil {
 		panic(err)
