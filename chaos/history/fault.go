@@ -66,7 +66,7 @@ func (h *History) Evidence(f Fault) string {
 // evidenceOfStop needs a failed operation at each node of the fault.
 func (h *History) evidenceOfStop(f Fault) string {
 	failed, count := map[int]bool{}, 0
-	for _, o := range slices.Concat(h.Reads, h.Writes) {
+	for _, o := range slices.Concat(h.Reads, h.Writes, h.Disconnects) {
 		if o.Outcome == Failed && o.Kind != CompareAndSet && f.Has(o.Node) && f.Start <= o.End && o.Start <= f.End {
 			failed[o.Node] = true
 			count++
@@ -75,7 +75,7 @@ func (h *History) evidenceOfStop(f Fault) string {
 	if len(failed) < len(f.Nodes) {
 		return ""
 	}
-	return fmt.Sprintf("%d requests failed there", count)
+	return fmt.Sprintf("%d requests and connections failed there", count)
 }
 
 func (h *History) slowestWrite(from, to time.Duration) (slowest time.Duration) {

@@ -13,11 +13,12 @@ import (
 
 // Names of the events that are not operations.
 const (
-	EventNodes  = "nodes"  // the first event: the number of nodes
-	EventReady  = "ready"  // the data is written, and the clients start
-	EventNote   = "note"   // a sentence for the report
-	EventPushes = "pushes" // Pushes by the name of a subscriber
-	EventFault  = "fault"  // a Fault, from its start until its nodes answer again
+	EventNodes      = "nodes"      // the first event: the number of nodes
+	EventReady      = "ready"      // the data is written, and the clients start
+	EventNote       = "note"       // a sentence for the report
+	EventPushes     = "pushes"     // Pushes by the name of a subscriber
+	EventDisconnect = "disconnect" // the node whose gRPC connection has ended
+	EventFault      = "fault"      // a Fault, from its start until its nodes answer again
 )
 
 // Never is later than all times.
@@ -30,6 +31,7 @@ type History struct {
 	Notes         []string
 	Faults        []Fault
 	Reads, Writes []Entry
+	Disconnects   []Entry
 	Pushes        map[string]Pushes
 	// Anomalies are the periods in which reads were wrong or operations failed.
 	Anomalies []Anomaly
@@ -93,6 +95,10 @@ func (h *History) add(entry Entry, lastRead map[series]Entry) (err error) {
 		h.Faults = append(h.Faults, f)
 	case e.Name == EventPushes:
 		err = json.Unmarshal(e.Data, &h.Pushes)
+	case e.Name == EventDisconnect:
+		entry.Operation = &Operation{Outcome: Failed}
+		err = json.Unmarshal(e.Data, &entry.Node)
+		h.Disconnects = append(h.Disconnects, entry)
 	case e.Name == EventNodes:
 		err = json.Unmarshal(e.Data, &h.Nodes)
 	case e.Name == EventReady:

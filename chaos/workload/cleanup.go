@@ -27,14 +27,14 @@ type cleanup struct {
 
 // removeAtEnd is called before the data is made. The undo log gets the variants that the server may have when a later run finds
 // that this one was killed.
-func (w *Workload) removeAtEnd(description string, request variants, life lifetime) {
+func (w *Workload) removeAtEnd(request variants, life lifetime) {
 	c := cleanup{request: request, life: life}
 	if log := w.Nodes[0].Undo; life == stays && log != nil {
 		if w.has(fixtures.HTTPv3) && !w.has(fixtures.HTTPv3Admin) { // it would stay in the log, for lack of a login
 			request = request[:1]
 		}
 		for _, r := range request {
-			entry, _ := log.Add(undo.Change{Description: description, Undo: r}) // without a file, the log still works in this run
+			entry, _ := log.Add(undo.Change{Description: "delete data whose name begins with " + w.prefix, Undo: r}) // without a file, the log still works in this run
 			c.logged = append(c.logged, entry)
 		}
 	}

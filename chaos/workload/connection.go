@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
@@ -24,6 +25,7 @@ type connection struct {
 	node int
 	// pushes is closed when the stream has ended.
 	pushes chan wire.StreamMessage
+	ended  atomic.Bool
 }
 
 // stayConnected runs a session on a connection to a node, and again at the next node whenever it returns, until ctx ends. So
@@ -32,6 +34,9 @@ func (w *Workload) stayConnected(ctx context.Context, module string, node int, s
 	for more := true; more; more = Sleep(ctx, reconnectDelay) {
 		if c := w.connect(ctx, module, w.node(node)); c != nil {
 			session(c)
+			if c.ended.Load() {
+				w.rec.Fact(history.EventDisconnect, c.node)
+			}
 			w.disconnect(c)
 		}
 		node++
@@ -79,6 +84,7 @@ func (c *connection) setUp(ctx context.Context, module string) bool {
 // receive queues a push. If the queue is full it drops the oldest one, which the newer ones replace.
 func (c *connection) receive(m wire.StreamMessage) {
 	if m.End != "" {
+		c.ended.Store(true)
 		close(c.pushes)
 		return
 	}

@@ -27,7 +27,7 @@ func (w *Workload) writeData(ctx context.Context) error {
 	}
 	for _, it := range data {
 		for _, request := range it.remove {
-			w.removeAtEnd(fmt.Sprintf("delete the %s of %s", it.Name, w.prefix), request, stays)
+			w.removeAtEnd(request, stays)
 		}
 		switch err := w.store(ctx, it); {
 		case err == nil && it.Kind != history.CompareAndSet:
@@ -92,7 +92,7 @@ func (w *Workload) store(ctx context.Context, it item) error {
 // overriddenProvider starts a gRPC client, and returns the change that an operator makes to its instance.
 func (w *Workload) overriddenProvider(ctx context.Context) item {
 	i := w.newInstance(w.service("overridden"), 0)
-	w.removeAtEnd("delete the service "+i.Service.Name, deleteService(i.Service), expires)
+	w.removeAtEnd(deleteService(i.Service), expires)
 	w.running.Go(func() {
 		w.stayConnected(ctx, wire.ModuleNaming, 0, func(c *connection) {
 			if c.call(ctx, api.GRPC.Register(i).Payload).outcome == history.OK {

@@ -83,9 +83,9 @@ func Start(ctx context.Context, o Options, rec *engine.Recorder) (*Workload, err
 		w.Close()
 		return nil, err
 	}
+	w.watchCluster(ctx)
 	rec.Mark(history.EventReady)
 	w.disturbed = time.Now()
-	w.watchCluster(ctx)
 	w.startProviders(ctx)
 	w.startWriters(ctx)
 	return w, nil

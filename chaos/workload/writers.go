@@ -61,7 +61,7 @@ func (w *Workload) writeInstances(ctx context.Context, n *node) {
 			continue
 		}
 		i := w.newPersistent(w.service("persistent"), owner)
-		w.removeAtEnd("deregister an instance of "+i.Service.Name, deregister(i), stays)
+		w.removeAtEnd(deregister(i), stays)
 		if write(i, valueOf(i), register(i)) {
 			stored = append(stored, i)
 		}

@@ -570,7 +570,7 @@ func TestEveryCommandHasHelp(t *testing.T) {
 			}
 			for _, word := range words {
 				name, isFlag := strings.CutPrefix(word, "--")
-				if isFlag && !strings.Contains(line, "'") && named.Flag(name) == nil {
+				if isFlag && name != "" && !strings.Contains(line, "'") && named.Flag(name) == nil {
 					t.Errorf("%s: %s has no flag %s", line, named.CommandPath(), word)
 				}
 			}
