@@ -30,6 +30,10 @@ type runner struct {
 	workload *workload.Workload
 	// active are the faults that are in place, the innermost last.
 	active []cluster.Fault
+	// resumed is when all connections between the nodes carry data again, at the latest.
+	resumed time.Time
+	// lost is set when a node has not come back. Further faults would only do more damage.
+	lost bool
 }
 
 func (r *runner) run(ctx context.Context) (err error) {
@@ -43,11 +47,13 @@ func (r *runner) run(ctx context.Context) (err error) {
 	}
 	defer r.workload.Close()
 	workload.Sleep(ctx, baseline)
+	r.measure(ctx)
+	defer r.measure(ctx)
 	if err := r.steps(ctx, r.scenario.Steps); err != nil || ctx.Err() != nil {
 		return err
 	}
 	r.workload.Disturbed()
-	observation := invariant.LimitsOf(r.line()).Observation()
+	observation := max(time.Until(r.resumed), 0) + invariant.LimitsOf(r.line()).Observation()
 	r.notify("watching for " + reports.Duration(observation))
 	workload.Sleep(ctx, observation)
 	return nil
@@ -70,7 +76,7 @@ func (r *runner) steps(ctx context.Context, steps []scenario.Step) error {
 			return err
 		}
 		for _, f := range faults {
-			if err := r.step(ctx, s, f); err != nil {
+			if err := r.step(ctx, s, f); err != nil || r.lost {
 				return err
 			}
 			workload.Sleep(ctx, s.Then.Value())
@@ -94,6 +100,7 @@ func (r *runner) step(ctx context.Context, s scenario.Step, f cluster.Fault) (er
 		workload.Sleep(ctx, s.For.Value())
 		err = r.steps(ctx, s.During)
 		r.active = r.active[:len(r.active)-1]
+		r.measure(ctx)
 		recorded.Undone = time.Since(start)
 		undoing, cancel := context.WithTimeout(context.WithoutCancel(ctx), r.Wait)
 		defer cancel()
@@ -101,11 +108,14 @@ func (r *runner) step(ctx context.Context, s scenario.Step, f cluster.Fault) (er
 	}
 	if problem != nil {
 		recorded.Err = problem.Error()
-	} else if len(r.active) == 0 && !f.Kind.OfClients() { // during another fault, nodes may be unable to start
-		r.awaitNodes(ctx, s, f)
+	} else if (f.Kind.OfNodes() || len(s.During) > 0) && !slices.ContainsFunc(r.active, hindersStart) {
+		r.awaitNodes(ctx)
 	}
 	if f.Kind == cluster.Upgrade && problem == nil {
 		recorded.Effect = r.versions(ctx, f)
+	}
+	if resumed := time.Now().Add(invariant.Backoff(f.Kind, recorded.Undone)); resumed.After(r.resumed) {
+		r.resumed = resumed
 	}
 	r.rec.Record(reports.KindMark, history.EventFault, start, time.Now(), recorded)
 	return err
@@ -128,19 +138,44 @@ func (r *runner) inject(ctx context.Context, f cluster.Fault) (cluster.Undo, err
 	return r.Cluster.Inject(ctx, f)
 }
 
-// awaitNodes waits for the nodes that a step has started again. If one does not answer in time, the invariants report it.
-func (r *runner) awaitNodes(ctx context.Context, s scenario.Step, f cluster.Fault) {
-	if !f.Kind.EndsNodes() && len(s.During) == 0 {
-		return
-	}
-	ctx, cancel := context.WithTimeout(ctx, r.Wait)
-	defer cancel()
+// hindersStart reports whether nodes may be unable to start during a fault.
+func hindersStart(f cluster.Fault) bool { return f.Port != cluster.HTTPPort && !f.Kind.OfClients() }
+
+// awaitNodes waits until all nodes answer. If one does not, the invariants report it.
+func (r *runner) awaitNodes(ctx context.Context) {
+	deadline := time.Now().Add(r.Wait)
 	for node := range r.size() {
 		for tries := 0; !r.workload.Answers(ctx, node) && workload.Sleep(ctx, DefaultPeriod); tries++ {
 			if tries == 4 {
 				r.notify(fmt.Sprintf("waiting up to %s for %s", reports.Duration(r.Wait), history.NodeName(node)))
 			}
+			why := r.ended(ctx, node)
+			if why != "" || time.Now().After(deadline) {
+				text := fmt.Sprintf("Node %d has not come back, so there were no further faults: %s", node, cmp.Or(why, "it did not answer within "+reports.Duration(r.Wait)+" (--wait)."))
+				r.rec.Fact(history.EventNote, text)
+				r.lost = true
+				return
+			}
 		}
+	}
+}
+
+// ended returns how the process of a node has ended, if the cluster knows that it has.
+func (r *runner) ended(ctx context.Context, node int) string {
+	if m, knows := r.Cluster.(cluster.Monitor); knows {
+		return m.Ended(ctx, node)
+	}
+	return ""
+}
+
+// measure records what the nodes use, if the cluster knows it.
+func (r *runner) measure(ctx context.Context) {
+	if m, knows := r.Cluster.(cluster.Monitor); knows {
+		usage := make([]cluster.Usage, r.size())
+		for node := range usage {
+			usage[node] = m.Usage(ctx, node)
+		}
+		r.rec.Fact(history.EventUsage, usage)
 	}
 }
 

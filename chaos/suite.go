@@ -18,6 +18,10 @@ import (
 // Length returns how long a scenario takes, without the starts of nodes.
 func (o Options) Length(s scenario.Scenario) time.Duration {
 	_, length, _ := scenario.Plan(s.Steps, o.size()) // CanRun reports the error
+	if len(s.Steps) > 0 {
+		last := s.Steps[len(s.Steps)-1]
+		length += max(invariant.Backoff(last.Fault, last.For.Value())-last.Then.Value(), 0)
+	}
 	return baseline + length + invariant.LimitsOf(o.line()).Observation()
 }
 

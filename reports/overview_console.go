@@ -54,7 +54,7 @@ func (c *console) lanes(o *Overview) {
 				signs[i] = severities()[s.Severity.rank()].sign
 			}
 		}
-		if len(spans) > 0 || c.Verbose {
+		if len(spans) > 0 {
 			row(l.Name, string(signs))
 		}
 	}

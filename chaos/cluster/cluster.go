@@ -36,3 +36,18 @@ type Capturer interface {
 	// WriteCapture writes the packets of a period in the pcap format.
 	WriteCapture(w io.Writer, from, to time.Time) error
 }
+
+// Monitor is a cluster that sees the processes of its nodes.
+type Monitor interface {
+	// Ended returns how a node has ended, with its last output, or "" while it runs.
+	Ended(ctx context.Context, node int) string
+	Usage(ctx context.Context, node int) Usage
+}
+
+// Usage is what a node uses. Sizes are bytes, and what cannot be read is 0.
+type Usage struct {
+	Memory  int64 `json:"memory"`
+	Disk    int64 `json:"disk"`
+	Files   int64 `json:"files"`
+	Threads int64 `json:"threads"`
+}

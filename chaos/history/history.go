@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -18,6 +19,7 @@ const (
 	EventNote       = "note"       // a sentence for the report
 	EventPushes     = "pushes"     // Pushes by the name of a subscriber
 	EventDisconnect = "disconnect" // the node whose gRPC connection has ended
+	EventUsage      = "usage"      // a cluster.Usage for each node
 	EventFault      = "fault"      // a Fault, from its start until its nodes answer again
 )
 
@@ -33,6 +35,8 @@ type History struct {
 	Reads, Writes []Entry
 	Disconnects   []Entry
 	Pushes        map[string]Pushes
+	// Usage has measurements of all nodes: before the faults, in each, and at the end.
+	Usage [][]cluster.Usage
 	// Anomalies are the periods in which reads were wrong or operations failed.
 	Anomalies []Anomaly
 }
@@ -99,6 +103,9 @@ func (h *History) add(entry Entry, lastRead map[series]Entry) (err error) {
 		entry.Operation = &Operation{Outcome: Failed}
 		err = json.Unmarshal(e.Data, &entry.Node)
 		h.Disconnects = append(h.Disconnects, entry)
+	case e.Name == EventUsage:
+		h.Usage = append(h.Usage, nil)
+		err = json.Unmarshal(e.Data, &h.Usage[len(h.Usage)-1])
 	case e.Name == EventNodes:
 		err = json.Unmarshal(e.Data, &h.Nodes)
 	case e.Name == EventReady:

@@ -64,6 +64,11 @@ func TestBoundaries(t *testing.T) {
 			s.shows(0, 10, 230+bad, Absent)
 			s.shows(0, 240, 240, "a")
 		}},
+		{"TCP backs off in a partition", "configurations", Configurations, "stale", func(s script, bad int) {
+			s.fault(cluster.Partition, 10, 70, "cut", 2)
+			s.set(20, "a")
+			s.shows(2, 20, 160+bad, Absent)
+		}},
 		{"the others recover while a minority is down", "live-instances", HTTPInstances, "unhealthy", func(s script, bad int) {
 			s.set(1, "a")
 			s.fault(cluster.Kill, 10, 200, "killed", []int{1, 2}[bad:]...)

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 )
 
@@ -28,8 +29,17 @@ func LimitsOf(line string) Limits {
 	return l
 }
 
-// Observation is how long to watch a cluster after its last fault, so that there are reads after the limits.
+// Observation is how long to watch a cluster after its last fault and the Backoff, so that there are reads after the limits.
 func (l Limits) Observation() time.Duration { return l.Recovery + 15*time.Second }
+
+// Backoff is how long TCP may wait after a fault before it sends again. This delays durable data, because Raft keeps its
+// connections through a partition.
+func Backoff(kind cluster.Kind, length time.Duration) time.Duration {
+	if kind != cluster.Partition {
+		return 0
+	}
+	return min(length, 2*time.Minute)
+}
 
 // stableSince returns since when nothing has disturbed the cluster at the time of an operation, or Never. A cluster that lacks a
 // minority of its nodes is stable once it has noticed that.
@@ -38,8 +48,10 @@ func (l Limits) stableSince(h *history.History, o history.Entry) time.Duration {
 	for _, f := range h.Faults {
 		switch {
 		case o.End < f.Start:
-		case f.End <= o.Start:
+		case f.End <= o.Start && slices.Contains(ephemeral, o.Kind):
 			since = max(since, f.End)
+		case f.End <= o.Start:
+			since = max(since, f.End+Backoff(f.Kind, f.Undone))
 		case f.StopsNodes() && f.Covers(o) && !f.Has(o.Node):
 			since, down = max(since, f.Start+f.Injected+l.Detection), down+len(f.Nodes)
 		default:

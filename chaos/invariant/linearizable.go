@@ -54,11 +54,15 @@ func notLinearizable(e examination) *Result {
 	}
 	w := writes[left]
 	var evidence []*reports.Event
-	for _, other := range writes {
-		if other.Old == w.Old && other.Event != w.Event {
-			evidence = append(evidence, other.Event)
+	remark := ""
+	for _, rival := range writes {
+		if rival.Old != w.Old {
+			continue
+		}
+		evidence = append(evidence, rival.Event)
+		if read, found := e.FirstRead(rival, e.concerns); found && rival.Outcome != history.OK {
+			evidence, remark = append(evidence, read.Answer), "; a node served the content of one that had failed"
 		}
 	}
-	return violation("not-linearizable", append(evidence, w.Event), "%s replaced %q at %s (%s), but the configuration no longer had this content",
-		history.NodeName(w.Node), w.Old, reports.Duration(w.Start), e.Phase(w.End))
+	return violation("not-linearizable", evidence, "no order explains the writes that replaced %q at %s (%s)%s", w.Old, reports.Duration(w.Start), e.Phase(w.End), remark)
 }

@@ -56,7 +56,7 @@ scenarios:
     issues: [13048, 4510, 9184]
     reported: "1.3.0 to 2.x"
     steps:
-      - {fault: partition, nodes: minority, for: 60s}
+      - {fault: partition, nodes: minority, for: 45s}
 
   - name: one-way
     description: What one node sends is lost, but it receives.

@@ -97,3 +97,25 @@ func subscribers(h *history.History) reports.Table {
 	}
 	return t
 }
+
+func resources(h *history.History) reports.Table {
+	t := reports.Table{Title: "Resources: before the faults / highest / at the end", Columns: []string{"node", "memory in MiB", "disk in MiB", "open files", "threads"}}
+	measured := map[int][4][]int64{}
+	for _, all := range h.Usage {
+		for node, u := range all {
+			columns := measured[node]
+			for i, value := range []int64{u.Memory >> 20, u.Disk >> 20, u.Files, u.Threads} {
+				columns[i] = append(columns[i], value)
+			}
+			measured[node] = columns
+		}
+	}
+	for node := range len(measured) {
+		row := []string{history.NodeName(node)}
+		for _, values := range measured[node] {
+			row = append(row, fmt.Sprint(values[0], " / ", slices.Max(values), " / ", values[len(values)-1]))
+		}
+		t.Rows = append(t.Rows, row)
+	}
+	return t
+}

@@ -21,7 +21,7 @@ func Overview(h *history.History, limits invariant.Limits) *reports.Overview {
 		o.Faults = append(o.Faults, reports.Span{From: seconds(f.Start), To: seconds(f.End), Severity: reports.SpanFault, Text: f.String()})
 		faults.Rows = append(faults.Rows, []string{f.String(), reports.Duration(f.Start), reports.Duration(f.End - f.Start), cmp.Or(h.Evidence(f), f.Err, "none")})
 	}
-	o.Tables = slices.DeleteFunc([]reports.Table{faults, findings(h), convergence(h), subscribers(h)}, func(t reports.Table) bool { return len(t.Rows) == 0 })
+	o.Tables = slices.DeleteFunc([]reports.Table{faults, findings(h), convergence(h), subscribers(h), resources(h)}, func(t reports.Table) bool { return len(t.Rows) == 0 })
 	return o
 }
 

@@ -31,8 +31,8 @@ func newChaosRun() *cobra.Command {
 		Short: "Run scenarios of faults",
 		Long: `Inject faults into a cluster while clients of every generation use it, and check what they have seen.
 
-Without --target, --process and --image, each scenario gets a cluster of built-in reference servers, and the run takes two
-minutes. On other clusters the scenarios run one after the other, for one or two minutes each.
+Without --target, --process and --image, each scenario gets a cluster of built-in reference servers, and the run takes under
+three minutes. On other clusters the scenarios run one after the other, for one to three minutes each.
 
 The nodes of --target get no faults but your own commands of --fault, and these only with --disposable. A run uses unique
 names, and removes its data.
