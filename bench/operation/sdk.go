@@ -11,11 +11,11 @@ import (
 	"github.com/nacos-group/nacos-sdk-go/v2/clients"
 	"github.com/nacos-group/nacos-sdk-go/v2/clients/naming_client"
 	"github.com/nacos-group/nacos-sdk-go/v2/common/constant"
-	"github.com/nacos-group/nacos-sdk-go/v2/util"
 	"github.com/nacos-group/nacos-sdk-go/v2/vo"
 
 	"github.com/nacos-tck/nacos-tck/bench/load"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
+	"github.com/nacos-tck/nacos-tck/fixtures/nacossdk"
 )
 
 var errRefusedSDK = errors.New("the client reports that the server refused an instance")
@@ -31,7 +31,7 @@ func (s *Session) prepareSDK(ctx context.Context) (err error) {
 	if err := s.deleteServicesLater("sdk"); err != nil {
 		return err
 	}
-	util.LocalIP() // it keeps its result without a lock
+	nacossdk.Prepare()
 	s.sdk = make([]naming_client.INamingClient, s.population.Instances)
 	return s.each(ctx, len(s.sdk), func(_, number int) (err error) {
 		s.sdk[number], err = s.startSDK()

@@ -5,6 +5,7 @@ package main
 import (
 	"context"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -178,7 +179,12 @@ func TestBenchWithOfficialClient(t *testing.T) {
 	t.Parallel()
 	out := t.TempDir()
 	file := smallScenario(t, "register/sdk")
-	checkBench(t, out, run(t, "bench", "run", file, "--out", out))
+	c := exec.CommandContext(t.Context(), os.Args[0], "bench", "run", file, "--out", out) // the client would log to the real output
+	output, _ := c.CombinedOutput()
+	checkBench(t, out, result{code: c.ProcessState.ExitCode(), stdout: string(output), stderr: string(output)})
+	if strings.Contains(string(output), "INFO") {
+		t.Errorf("expected no log of the client, found %s", output)
+	}
 }
 
 // TestInterruptedBenchLeavesNothing: after Ctrl-C, the services of the test are removed too.

@@ -30,7 +30,7 @@ var httpArea = []string{
 // entry that is its folder or a folder above it. Every group may import itself and the helpers in "internal", which import no
 // other group.
 var mayImport = map[string][]string{
-	"bench":                         {"fixtures", "internal/yamlfile", "reports", "wire"},
+	"bench":                         {"fixtures", "fixtures/nacossdk", "internal/yamlfile", "reports", "wire"},
 	"chaos":                         {"conformance/engine", "doctor", "fixtures", "fixtures/container", "internal/yamlfile", "reports", "wire"},
 	"chaos/cluster/inprocess":       {"chaos", "fixtures", "refserver", "wire"},
 	"cmd":                           {"bench", "chaos", "chaos/cluster/inprocess", "internal/mutants", "conformance", "conformance/engine", "conformance/requirements", "doctor", "fixtures", "fixtures/embedded", "fixtures/nacossdk", "refserver", "refserver/behaviour/decisions", "reports", "wire"},
