@@ -65,23 +65,25 @@ func listDefects(f listFlags, out io.Writer) error {
 
 // reproduction returns the command that shows a defect, or the reason why there is none.
 func reproduction(r requirements.Requirement, d requirements.Defect, checks map[string]reports.PlannedCheck) (command, untested string) {
-	shown := d.Checks
-	if len(shown) == 0 {
-		shown = r.Checks
+	selection, shown := r.ID, r.Checks
+	if len(d.Checks) > 0 {
+		selection, shown = d.Checks[0], d.Checks[:1]
 	}
 	if len(shown) == 0 {
 		return "", r.NotTested
 	}
-	own := fixtures.LineOf(d.Versions[0])
-	words := []string{"nacos-tck conformance --target http://127.0.0.1:8848 --select", shown[0]}
+	own := fixtures.LineOf(d.Versions[0]) // empty for a release between the lines
+	words := []string{"nacos-tck conformance --target http://127.0.0.1:8848 --select", selection}
 	if r.Lines[own].Expected == "" {
-		line := lineWithValue(r)
-		if !slices.Contains(fixtures.LinesWith(fixtures.GRPC), own) && line != own {
+		if own != "" && !slices.Contains(fixtures.LinesWith(fixtures.GRPC), own) {
 			return "", "the check does not apply to line " + own
 		}
-		words = append(words, "--line", line)
+		words = append(words, "--line", lineWithValue(r, own))
 	}
-	labels := checks[shown[0]].Labels
+	var labels []string
+	for _, check := range shown {
+		labels = append(labels, checks[check].Labels...)
+	}
 	if slices.Contains(labels, "time:slow") {
 		words = append(words, "--all")
 	}
@@ -91,9 +93,11 @@ func reproduction(r requirements.Requirement, d requirements.Defect, checks map[
 	return strings.Join(words, " "), ""
 }
 
-// lineWithValue returns the first line that the requirement applies to. A server of another line fails its checks there.
-func lineWithValue(r requirements.Requirement) string {
-	for _, line := range fixtures.Lines() {
+// lineWithValue returns a line that the requirement applies to: the next one after own, or else an earlier one. A server with the
+// defect fails the checks of that line.
+func lineWithValue(r requirements.Requirement, own string) string {
+	lines := fixtures.Lines()
+	for _, line := range slices.Concat(lines[slices.Index(lines, own)+1:], lines) {
 		if r.Lines[line].Expected != "" {
 			return line
 		}
