@@ -25,6 +25,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/suites/protection"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/push"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/redo"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/selection"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/service"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/mutants"
@@ -58,6 +59,7 @@ func Suites(line string) ([]Suite, error) {
 var withoutRules = sync.OnceValue(func() []Suite {
 	suites := []Suite{
 		lifecycle.Suite(), heartbeat.Suite(), discovery.Suite(), protection.Suite(), metadata.Suite(),
+		selection.Suite(),
 		service.Suite(),
 		connection.Suite(),
 		redo.Suite(),

@@ -24,6 +24,22 @@ func (s *Session) NewInstanceAs(name string, service api.Service) api.Instance {
 	return i
 }
 
+// NewNeighbour returns an instance with the service and IP address of i, and another port. It records the address under the name.
+func (s *Session) NewNeighbour(name string, i api.Instance) api.Instance {
+	i.Port++
+	for s.target != nil && !s.target.Owns(i.IP, i.Port) {
+		i.Port++
+	}
+	s.RecordValue(name, i.Address())
+	return i
+}
+
+// Registrar registers instances: a Session over HTTP, or a Connection over gRPC.
+type Registrar interface {
+	Register(name string, i api.Instance) api.Answer
+	Deregister(name string, i api.Instance) api.Answer
+}
+
 // Register registers the instance. It is deregistered when the scenario has ended.
 func (s *Session) Register(name string, i api.Instance) api.Answer {
 	s.deregisterAtEnd(i)

@@ -54,6 +54,14 @@ type Requirement struct {
 	NotTested string
 	// Defects are what released servers do wrong.
 	Defects []Defect
+	// Imprecise is what texts about Nacos say instead, nil if they agree.
+	Imprecise *Imprecision
+}
+
+// Imprecision is a statement of the documentation of Nacos, or of articles about it, beside what servers do.
+type Imprecision struct {
+	Statement string `yaml:"statement"`
+	Servers   string `yaml:"servers"`
 }
 
 // Value is what a requirement means for one line. Exactly one of Expected, NotApplicable and NotTested is set.

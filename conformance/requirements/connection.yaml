@@ -60,6 +60,15 @@ requirements:
       - nacos 2.5.1 core/remote/ConnectionManager.java:147
       - measured on 2.0.4, 2.5.1, 3.0.3 and 3.1.0
 
+  - id: naming.connection.acknowledgements-count
+    description: The server must count responses to pushes as activity of a client.
+    expected: "no detection request in 29 s, and a push {window} after the last change"
+    window: "(0s, 0.65s]"
+    variants: [grpc]
+    sources:
+      - spec remote-connection §2b
+      - measured on 2.0.3, 2.3.2 and 3.1.0
+
   - id: naming.connection.negative-response
     description: The server should remove a client that responds to the detection request with an error.
     lines:
@@ -80,6 +89,13 @@ requirements:
       - spec remote-connection §8a
       - nacos 2.5.1 core/remote/ConnectionMeta.java:347
       - measured on 2.5.1 and 3.0.3
+
+  - id: naming.connection.ended-stream
+    description: The server may remove a client whose stream has ended as soon as it has to send something on it.
+    expected: removed at the next push or detection request
+    notTested: Clients reconnect when their stream ends. silent-client-removed covers the upper limit.
+    sources:
+      - source of Nacos 2.5.1
 
   - section: Reset
     id: naming.connection.reset-request
@@ -120,3 +136,13 @@ requirements:
     sources:
       - nacos 2.5.1 core/remote/grpc/GrpcSdkServer.java:77
       - measured on 2.0.4, 2.5.1, 3.0.3 and 3.1.0
+
+  - id: naming.connection.ports
+    description: The server should accept clients over gRPC at its HTTP port + 1000.
+    expected: 9848 for the HTTP port 8848
+    notTested: Every check over gRPC connects to this port unless --grpc names another one.
+    imprecise:
+      statement: The additional ports are 9848 and 9849.
+      servers: Nacos 3 also has a port for its console.
+    sources:
+      - measured on 2.0.3, 2.3.2 and 3.1.0

@@ -204,6 +204,15 @@ requirements:
       - spec naming-discovery-subscription §4a
       - measured on 3.0.3 and 3.1.0
 
+  - id: naming.discovery.watch-finished
+    description: The server must tell a client when it has sent all existing services of a pattern, because the client waits for that.
+    lines:
+      "2.0": {notApplicable: "the server has no such requests"}
+      "3.0": {expected: "a last message {window} after the request", window: "(0s, 2s]"}
+    variants: [grpc]
+    sources:
+      - measured on 3.1.0
+
   - id: naming.discovery.watch-limits
     description: The server may reject patterns of services or omit matches when a limit is reached.
     notTested: The limits are 20 patterns for the whole server and 500 services for each.

@@ -48,6 +48,8 @@ type entry struct {
 	Tier string `yaml:"tier"`
 	// Defects are what released servers do wrong.
 	Defects []defectEntry `yaml:"defects"`
+	// Imprecise is what texts about Nacos say instead.
+	Imprecise *Imprecision `yaml:"imprecise"`
 	// Sources are free text. "nacos 2.5.1 naming/misc/SwitchDomain.java:47" is a line in the source code of Nacos.
 	Sources []string `yaml:"sources"`
 }
@@ -174,6 +176,9 @@ func (e entry) requirement(named windows, p *problems) Requirement {
 	r.Tier = cmp.Or(Tier(e.Tier), Complete)
 	if !slices.Contains(Tiers, r.Tier) || e.Tier == string(Complete) {
 		p.add("tier: expected core, strict or none, which means complete, found %q", e.Tier)
+	}
+	if r.Imprecise = e.Imprecise; r.Imprecise != nil && (r.Imprecise.Statement == "" || r.Imprecise.Servers == "") {
+		p.add("imprecise: expected statement and servers, found %+v", *r.Imprecise)
 	}
 	for _, defect := range e.Defects {
 		r.Defects = append(r.Defects, defect.defect(r, variants, p))

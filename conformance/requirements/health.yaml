@@ -55,6 +55,9 @@ requirements:
     expected: "healthy after three connections, which takes {window}"
     window: "(0s, 19.6s]"
     variants: [late, started]
+    imprecise:
+      statement: A persistent instance becomes healthy when its check succeeds.
+      servers: They wait for three successes in a row, although one refused connection makes it unhealthy.
     sources:
       - nacos 2.5.1 naming/healthcheck/v2/processor/HealthCheckCommonV2.java:102
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
@@ -77,6 +80,23 @@ requirements:
     sources:
       - nacos 2.5.1 naming/healthcheck/v2/PersistentHealthStatusSynchronizer.java:42
 
+  - id: naming.health.recovery-pushed
+    description: The server must notify subscribers when a persistent instance becomes healthy.
+    tier: core
+    expected: "a push {window} after it has registered as unhealthy"
+    window: "(2s, 20s]"
+    variants: [grpc]
+    sources:
+      - measured on 2.3.2 and 3.1.0
+
+  - id: naming.health.change-keeps-data
+    description: A persistent instance must keep its weight and metadata when its health changes.
+    tier: core
+    expected: as registered
+    variants: [closed]
+    sources:
+      - measured on 2.3.2 and 3.1.0
+
   - id: naming.health.ephemeral-not-checked
     description: The server must not connect to ephemeral instances.
     expected: no connection in 10 s
@@ -86,6 +106,13 @@ requirements:
       - nacos 2.5.1 naming/core/v2/client/impl/IpPortBasedClient.java:133
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
 
+  - id: naming.health.deregistered-not-checked
+    description: The server must neither check nor list a persistent instance after its deregistration.
+    expected: no connection for 9 s
+    variants: [open]
+    sources:
+      - measured on 2.3.2 and 3.1.0
+
   - id: naming.health.connect-timeout
     description: The server should make a persistent instance unhealthy after three connections that time out.
     expected: unhealthy after three checks
@@ -93,6 +120,13 @@ requirements:
     sources:
       - nacos 2.5.1 naming/healthcheck/v2/processor/TcpHealthCheckProcessor.java:204
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
+
+  - id: naming.health.adaptive-interval
+    description: The server may check instances more often while they respond quickly.
+    expected: down to 1 s over TCP and 0.5 s over HTTP, up to 5 s while checks fail
+    notTested: Clients see only when the health changes, which refusal-unhealthy and three-successes limit.
+    sources:
+      - measured on 1.4.8, 2.5.1 and 3.0.3
 
   - section: HTTP
     id: naming.health.http-request
@@ -133,6 +167,13 @@ requirements:
     sources:
       - nacos 2.5.1 naming/healthcheck/v2/processor/HttpHealthCheckProcessor.java:135
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
+
+  - id: naming.health.results-in-a-row
+    description: Only equal results in a row must count towards a change of health.
+    expected: no change while failures and successes alternate
+    variants: [healthy, unhealthy]
+    sources:
+      - measured on 2.3.2 and 3.1.0
 
   - id: naming.health.http-expected-status
     description: The server may ignore the expected status in the settings of the cluster.
@@ -205,6 +246,15 @@ requirements:
       - nacos 2.5.1 naming/healthcheck/v2/processor/HealthCheckProcessorV2Delegate.java:55
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
 
+  - id: naming.health.settings-of-one-cluster
+    description: The settings of a cluster must not apply to other clusters of the service.
+    expected: "an instance with a closed port is unhealthy {window} after its registration"
+    window: first-check
+    variants: [closed]
+    sources:
+      - spec naming-metadata-selector §4
+      - measured on 2.3.2 and 3.1.0
+
   - id: naming.health.none-not-checked
     description: With the checker NONE, the server must not connect to instances, and their health must stay as it is.
     expected: "still unhealthy after 9 s, although its port is open"
@@ -213,6 +263,15 @@ requirements:
       - spec naming-health-protection §3.1a
       - nacos 2.5.1 naming/healthcheck/v2/processor/HealthCheckProcessorV2Delegate.java:55
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
+
+  - id: naming.health.registration-sets-health
+    description: A persistent instance that is not checked should have the health of its last registration.
+    lines:
+      "1.4": {notApplicable: "it keeps its first health"}
+      "2.0": {expected: "unhealthy, then healthy"}
+    variants: [persistent]
+    sources:
+      - measured on 2.3.2 and 3.1.0
 
   - id: naming.health.settings-returned
     description: The data of a service should contain the settings of its clusters for health checks.
@@ -230,6 +289,9 @@ requirements:
       "2.0": {expected: status 500, values: {status: "500"}}
       "2.5": {expected: status 400, values: {status: "400"}}
     variants: [http]
+    imprecise:
+      statement: The health can be set by hand if the checker is NONE.
+      servers: Since 2.0 they also reject the request for a cluster without settings, and return success for an unknown instance.
     sources:
       - spec naming-health-protection §3.2
       - nacos 2.5.1 naming/core/HealthOperatorV2Impl.java:62

@@ -22,6 +22,9 @@ requirements:
     tier: core
     expected: unhealthy {window} after the last heartbeat
     window: unhealthy
+    imprecise:
+      statement: An instance is unhealthy after 15 s and removed after 30 s.
+      servers: These are lower limits. The check runs every 5 s, and since 2.0 lists show its result 0.5 s later.
     sources:
       - spec naming-health-protection §2.1a
       - nacos 2.5.1 naming/healthcheck/heartbeat/UnhealthyInstanceChecker.java:49
@@ -128,6 +131,22 @@ requirements:
     sources:
       - nacos 2.5.1 naming/healthcheck/heartbeat/UnhealthyInstanceChecker.java:49
       - measured on 2.5.1
+
+  - id: naming.heartbeat.removal-from-one-service
+    description: The server must remove an address only from the services for which its heartbeats are missing.
+    tier: core
+    expected: removed from one service, listed in the other
+    variants: [list]
+    sources:
+      - measured on 2.0.3, 2.3.2 and 3.1.0
+
+  - id: naming.heartbeat.health-change-keeps-data
+    description: An instance must keep its weight and metadata when it becomes unhealthy and healthy again.
+    tier: core
+    expected: as registered
+    variants: [list]
+    sources:
+      - measured on 2.0.3, 2.3.2 and 3.1.0
 
   - id: naming.heartbeat.silence-counts-from-last-beat
     description: The heartbeat timeout must count from the last heartbeat, not from the registration.
@@ -247,7 +266,7 @@ requirements:
     lines:
       "1.4": {notApplicable: "this line has no clients, only instances"}
       "2.0": {expected: removed 30 to 35 s after its last subscription request}
-    notTested: Only subscriptions over UDP show such a client, and nacos-tck does not make them yet.
+    notTested: naming.push.subscription-expires covers what clients see of it.
     sources:
       - nacos 2.5.1 naming/core/v2/client/manager/impl/EphemeralIpPortClientManager.java:166
       - measured on 2.5.1
@@ -295,6 +314,15 @@ requirements:
     sources:
       - nacos 2.5.1 naming/healthcheck/heartbeat/ClientBeatProcessorV2.java:57
       - measured on 2.5.1
+
+  - id: naming.heartbeat.beat-renews-one-port
+    description: A heartbeat must not renew instances at other ports of its IP address.
+    tier: core
+    expected: the other instance stays unhealthy
+    variants: [http]
+    sources:
+      - spec naming-instance-lifecycle §5c
+      - measured on 2.0.3, 2.3.2 and 3.1.0
 
   - id: naming.heartbeat.update-does-not-renew
     description: Updating an instance should not count as a heartbeat.
@@ -377,6 +405,9 @@ requirements:
     tier: core
     expected: with 3000, unhealthy {window} after the registration
     window: unhealthy-after-3s
+    imprecise:
+      statement: Reserved metadata keys set the heartbeat interval and the timeouts.
+      servers: Timeouts apply up to 5 s late, and the interval only changes the response. Since 2.0, values of operators win, and no silent instance stays much longer than 180 s.
     sources:
       - spec naming-health-protection §2.1c
       - nacos 2.5.1 naming/healthcheck/heartbeat/UnhealthyInstanceChecker.java:59
@@ -442,7 +473,7 @@ requirements:
     lines:
       "1.4": {expected: "unhealthy {window} after the registration", window: unhealthy}
       "2.0": {notApplicable: a timeout that is not a number counts as 0}
-    notTested: Only line 1.4 behaves like this, and no check covers it yet.
+    variants: [v1]
     sources:
       - nacos 1.4.8 api/naming/pojo/Instance.java:249
       - measured on 1.4.8
@@ -514,6 +545,13 @@ requirements:
       - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:252
       - nacos 1.4.8 naming/controllers/InstanceController.java:470
       - measured on 2.5.1
+
+  - id: naming.heartbeat.light-beats-announced
+    description: The response to a heartbeat should say whether the client can send light heartbeats.
+    expected: the property lightBeatEnabled
+    variants: [legacy]
+    sources:
+      - measured on 2.0.3, 2.3.2 and 3.1.0
 
   - id: naming.heartbeat.custom-interval
     description: The metadata preserved.heart.beat.interval must set the interval in the responses to the heartbeats of an instance.
@@ -624,7 +662,7 @@ requirements:
     lines:
       "1.4": {expected: code 20404}
       "2.0": {notApplicable: the cluster is ignored}
-    notTested: Only line 1.4 behaves like this, and no check covers it yet.
+    variants: [v1]
     sources:
       - nacos 1.4.8 naming/core/ServiceManager.java:694
       - measured on 1.4.8
@@ -696,6 +734,9 @@ requirements:
     expected: healthy, enabled and ephemeral {window} after the heartbeat
     window: at-once
     variants: [unknown-legacy, removed-legacy]
+    imprecise:
+      statement: An instance that has expired has to register again.
+      servers: This holds for light heartbeats and for v3. A full heartbeat registers the instance.
     sources:
       - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:230
       - nacos 2.5.1 naming/pojo/instance/BeatInfoInstanceBuilder.java:78

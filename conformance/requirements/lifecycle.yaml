@@ -131,6 +131,15 @@ requirements:
       - nacos 2.5.1 naming/pojo/instance/InstanceIdGeneratorManager.java:52
       - measured on 1.4.8, 2.5.1 and 3.0.3
 
+  - id: naming.lifecycle.distinct-ids
+    description: Instances registered over v1 or gRPC should have different ids, because load balancers use them as keys.
+    lines:
+      "1.4": {expected: "an id for each instance over v1, and none over gRPC", exceptChecks: [grpc]}
+      "2.5": {expected: an id for each instance}
+    variants: [v1, grpc]
+    sources:
+      - measured on 2.0.3, 2.3.2 and 3.1.0
+
   - id: naming.lifecycle.instance-id-absent
     description: An instance registered over v2 or v3 may have no id.
     tier: strict
@@ -234,6 +243,21 @@ requirements:
     sources:
       - nacos 2.5.1 naming/core/v2/client/AbstractClient.java:72
       - measured on 2.5.1 and 3.1.0
+
+  - id: naming.lifecycle.any-address
+    description: The server must accept IPv6 addresses and host names as addresses of instances.
+    tier: core
+    expected: listed as registered
+    variants: [grpc]
+    sources:
+      - measured on 2.0.3, 2.3.2 and 3.1.0
+
+  - id: naming.lifecycle.service-of-request
+    description: A gRPC registration must use the service that the request names, not the service name in the data of the instance.
+    expected: listed in the service of the request
+    variants: [grpc]
+    sources:
+      - measured on 2.0.3, 2.3.2 and 3.1.0
 
   - id: naming.lifecycle.registration-in-form
     description: The server must accept the parameters of an HTTP registration in the request body.
@@ -371,6 +395,14 @@ requirements:
       - nacos 2.5.1 naming/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:102
       - measured on 1.4.8, 2.5.1 and 3.0.3
 
+  - id: naming.lifecycle.requests-in-order
+    description: The server must apply registrations and deregistrations of an instance in their order, however quickly they follow each other.
+    tier: core
+    expected: the result of the last request
+    variants: [http, grpc]
+    sources:
+      - measured on 2.0.3, 2.3.2 and 3.1.0
+
   - id: naming.lifecycle.deregistration-spares-others
     description: Deregistering an instance must not remove other instances of the service.
     tier: core
@@ -402,6 +434,14 @@ requirements:
       - nacos 2.5.1 naming/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:102
       - measured on 2.5.1 and 3.1.0
 
+  - id: naming.lifecycle.deregistration-of-one-service
+    description: A gRPC deregistration must not remove what the connection has registered in other services.
+    tier: core
+    expected: listed in the other service
+    variants: [grpc]
+    sources:
+      - measured on 2.0.3, 2.3.2 and 3.1.0
+
   - id: naming.lifecycle.deregistration-answer
     description: The server must respond to a deregistration with the success response of the API.
     tier: core
@@ -422,6 +462,9 @@ requirements:
     tier: core
     expected: success, other instances still listed
     variants: [http, grpc]
+    imprecise:
+      statement: Deregistering an unknown instance does nothing.
+      servers: All lines do so, also for an unknown service or the wrong type, so success does not show that anything was removed.
     sources:
       - spec naming-instance-lifecycle §4a
       - spec InstanceDeregisterOpenApiITCase §unknown
@@ -867,6 +910,9 @@ requirements:
       "2.0": {expected: status 500, values: {status: "500"}}
       "2.5": {expected: status 400, values: {status: "400"}}
     variants: [http-persistent, http-ephemeral, grpc]
+    imprecise:
+      statement: The type of an instance has to be that of its service.
+      servers: Nacos 1.4 allows both types in a service. Nacos 2.0 rejects the instance with status 500, later lines with 400.
     sources:
       - spec naming-instance-lifecycle §1a
       - nacos 2.5.1 naming/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:59
@@ -1116,6 +1162,13 @@ requirements:
       - nacos 2.5.1 naming/core/v2/index/ServiceStorage.java:107
       - measured on 2.5.1 and 3.0.3
 
+  - id: naming.lifecycle.apis-stand-apart
+    description: An address that registers over gRPC and with other metadata over HTTP should be two instances.
+    expected: listed twice, and once after the connection has closed
+    variants: [grpc]
+    sources:
+      - measured on 2.0.3, 2.3.2 and 3.1.0
+
   - id: naming.lifecycle.connection-close-spares-others
     description: An address that two connections have registered must stay listed when one of them closes.
     tier: core
@@ -1159,6 +1212,16 @@ requirements:
     sources:
       - nacos 2.5.1 naming/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:77
       - measured on 2.5.1 and 3.1.0
+
+  - id: naming.lifecycle.clusters-stand-apart
+    description: An address that a batch registers in two clusters should be two instances.
+    lines:
+      "2.0": {notApplicable: "the server has no batches"}
+      "2.5": {expected: "listed twice"}
+    variants: [grpc]
+    sources:
+      - spec naming-instance-lifecycle §5c
+      - measured on 2.3.2 and 3.1.0
 
   - id: naming.lifecycle.batch-replaces
     description: A batch must replace everything that the connection has registered in the service.
@@ -1308,7 +1371,7 @@ requirements:
     tier: core
     lines:
       "2.0": {expected: "absent {window} after the last request", window: "(21s, 26s]"}
-      "2.5": {expected: "absent {window} after the last request", window: "(25s, 29s]"}
+      "2.5": {expected: "absent {window} after the last request; later than 29 s only if the server first waits for another client", window: "(25s, 34s]"}
     variants: [grpc]
     defects:
       - id: silent-clients-stay
@@ -1316,6 +1379,9 @@ requirements:
         effect: The instances of a client whose machine has lost power stay listed for up to two hours.
         checks: [grpc]
         sources: ["nacos 2.2.4 core/remote/NacosRuntimeConnectionEjector.java:40"]
+    imprecise:
+      statement: A connection is closed after 20 s of silence.
+      servers: They first send a detection request, and remove the client after 20 to 28 s if it does not respond.
     sources:
       - spec remote-connection §8a
       - nacos 2.5.1 core/remote/ConnectionManager.java:249
@@ -1445,6 +1511,16 @@ requirements:
       - nacos 2.5.1 naming/core/v2/client/AbstractClient.java:121
       - measured on 2.5.1 and 3.1.0
 
+  - id: naming.lifecycle.subscription-stays
+    description: A subscription must stay when its connection deregisters an instance or unsubscribes another service, and when another subscriber disconnects.
+    tier: core
+    expected: "a push {window} after the next registration"
+    window: "(0s, 0.65s]"
+    variants: [grpc]
+    sources:
+      - spec naming-discovery-subscription §2b
+      - measured on 2.0.3, 2.3.2 and 3.1.0
+
   - id: naming.lifecycle.registration-push-delayed
     description: The server should push a change after 0.5 s, so that several changes cause one push.
     expected: pushed {window} after the response
@@ -1554,6 +1630,9 @@ requirements:
       "1.4": {notApplicable: "the settings have other names: nacos.naming.empty-service.*"}
       "2.0": {expected: nacos.naming.clean.empty-service.* and nacos.naming.clean.expired-metadata.*}
     notTested: The server reads the settings at startup, and nacos-tck cannot restart it with others.
+    imprecise:
+      statement: Four settings replace the one with which Nacos 1.x removes empty services.
+      servers: None of them switches the removal off, and it includes services that were created by a request.
     sources:
       - spec naming-instance-lifecycle §4c
       - nacos 2.5.1 naming/misc/GlobalConfig.java:46
@@ -1610,7 +1689,7 @@ requirements:
     lines:
       "1.4": {expected: a cluster without instances is shown}
       "2.0": {expected: a cluster without instances is not shown}
-    notTested: No check covers cluster settings yet.
+    notTested: naming.service.empty-cluster covers what is shown, and naming.health.check-port settings that precede the instances.
     sources:
       - nacos 2.5.1 naming/core/v2/index/ServiceStorage.java:106
       - measured on 1.4.8, 2.5.1 and 3.0.3
@@ -1620,7 +1699,7 @@ requirements:
     lines:
       "1.4": {notTested: measured on 2.5.1 and 3.0.3 only}
       "2.0": {expected: "status 404: cluster X is not found!"}
-    notTested: Only the console API shows it, and nacos-tck does not test that yet.
+    notTested: naming.errors.unknown-cluster covers it.
     sources:
       - nacos 2.5.1 naming/core/CatalogServiceV2Impl.java:116
       - measured on 2.5.1 and 3.0.3
@@ -1697,6 +1776,9 @@ requirements:
       "1.4": {notApplicable: this line has no gRPC API}
       "2.0": {expected: keep-alive every 2 hours by default}
     notTested: The default keep-alive of 2 hours is longer than a test run.
+    imprecise:
+      statement: The keep-alive of gRPC tells the server whether a client is alive.
+      servers: It comes only after 2 hours. Closed TCP connections, health checks of clients and detection requests decide.
     sources:
       - nacos 2.5.1 core/remote/grpc/GrpcServerConstants.java:72
 

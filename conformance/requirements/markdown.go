@@ -62,6 +62,9 @@ func (r Requirement) markdown(b *strings.Builder) {
 		fmt.Fprintf(b, "- %s: %s\n", span, r.Lines[lines[from]].markdown())
 		from = until + 1
 	}
+	if r.Imprecise != nil {
+		fmt.Fprintf(b, "\nTexts about Nacos say: %s\n\nWhat servers do: %s\n", r.Imprecise.Statement, r.Imprecise.Servers)
+	}
 	if r.NotTested != "" {
 		fmt.Fprintf(b, "\nNot tested: %s\n", r.NotTested)
 	} else {

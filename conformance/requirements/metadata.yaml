@@ -27,6 +27,9 @@ requirements:
     tier: core
     expected: the weight of the operator
     variants: [http, grpc]
+    imprecise:
+      statement: Operational metadata overrides registered metadata with the same key.
+      servers: It also replaces the weight and the enabled state, with their defaults if the update omits them.
     sources:
       - nacos 2.5.1 naming/utils/InstanceUtil.java:80
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
@@ -38,6 +41,38 @@ requirements:
     sources:
       - nacos 2.5.1 naming/utils/InstanceUtil.java:80
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
+
+  - id: naming.metadata.update-of-one-instance
+    description: An update must not change instances at other ports, or at the same address in other clusters or services.
+    tier: core
+    expected: the others as they have registered
+    variants: [http]
+    sources:
+      - spec naming-instance-lifecycle §5c
+      - measured on 2.3.2 and 3.1.0
+
+  - id: naming.metadata.update-in-detail
+    description: The details of an instance must show the weight and metadata that an operator has set.
+    expected: as in the instance list
+    variants: [http]
+    sources:
+      - measured on 2.3.2 and 3.1.0
+
+  - id: naming.metadata.update-keeps-health
+    description: An update must not make an unhealthy instance healthy.
+    expected: unhealthy until its next heartbeat
+    variants: [http]
+    sources:
+      - measured on 2.3.2 and 3.1.0
+
+  - id: naming.metadata.update-registers-nothing
+    description: An update of an unknown instance should not register it.
+    lines:
+      "1.4": {notApplicable: "it registers the instance, unless a Java client sends it"}
+      "2.0": {expected: "not listed"}
+    variants: [http]
+    sources:
+      - measured on 2.3.2 and 3.1.0
 
   - id: naming.metadata.update-replaces-update
     description: An update must replace all that an earlier update has set.
@@ -96,6 +131,24 @@ requirements:
     sources:
       - spec naming-metadata-selector §2b
 
+  - id: naming.metadata.internal-keys
+    description: Metadata keys of users should not collide with those that the server uses internally.
+    expected: any key is listed as registered
+    notTested: Nacos then fails to build the list every second, for as long as the instance is registered.
+    defects:
+      - id: internal-key-breaks-lists
+        versions: [2.5.1, 3.0.3]
+        effect: One instance with the metadata key publishInstanceWeight makes every list of its service return status 500.
+    sources:
+      - nacos 2.5.1 naming/utils/InstanceUtil.java:53
+
+  - id: naming.metadata.null-values
+    description: The server may reject an update with null as a metadata value, or omit the key.
+    expected: status 500 up to Nacos 2.5, omitted since 3.0
+    notTested: Both results are valid.
+    sources:
+      - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:139
+
   - section: Registrations after an update
     id: naming.metadata.registration-keeps-metadata
     description: Metadata that an operator has set must stay when the instance registers again with other values.
@@ -140,6 +193,26 @@ requirements:
       - nacos 2.5.1 naming/core/v2/metadata/NamingMetadataManager.java:260
       - measured on 2.0.4, 2.5.1 and 3.0.3
 
+  - id: naming.metadata.return-keeps-update
+    description: Weight and metadata that an operator has set must apply again when an instance returns after a lost connection, after missing heartbeats, or as a persistent one.
+    tier: core
+    lines:
+      "1.4": {notApplicable: "they are removed with the instance"}
+      "2.0": {expected: "the values of the operator"}
+    variants: [grpc-reconnected, expired, persistent]
+    sources:
+      - spec naming-metadata-selector §5a
+      - measured on 2.3.2 and 3.1.0
+
+  - id: naming.metadata.beat-keeps-update
+    description: Weight and metadata that an operator has set must stay when the instance sends heartbeats.
+    tier: core
+    expected: the values of the operator after a light and a full heartbeat
+    variants: [http]
+    sources:
+      - spec naming-metadata-selector §1a
+      - measured on 2.3.2 and 3.1.0
+
   - id: naming.metadata.last-writer-wins
     description: A registration should replace what operators have changed if the server does not store their changes apart.
     lines:
@@ -160,6 +233,24 @@ requirements:
     sources:
       - spec naming-metadata-selector §5b
       - https://github.com/alibaba/nacos/issues/11890
+
+  - id: naming.metadata.kept-for-ever
+    description: The server may keep the changes of an operator without a time limit if the instance was part of a batch or persistent.
+    expected: kept for batches, and in Nacos 2.0 for persistent instances
+    notTested: Keeping and removing them are both valid.
+    sources:
+      - nacos 2.5.1 naming/core/v2/metadata/NamingMetadataManager.java:235
+
+  - id: naming.metadata.expiry-spares-service
+    description: Removing expired metadata should change neither the settings nor the instances of a service that is in use.
+    expected: the service stays as it is
+    notTested: It takes up to four minutes, and only the source of Nacos 2.0 shows the defect.
+    defects:
+      - id: expiry-removes-service-settings
+        versions: [2.0.4]
+        effect: A service loses its protection threshold a minute after its last updated instance has gone.
+    sources:
+      - nacos 2.0.4 naming/core/v2/metadata/NamingMetadataManager.java:152
 
   - section: Partial updates
     id: naming.metadata.partial-update-keeps-metadata
@@ -200,6 +291,17 @@ requirements:
       - spec naming-instance-lifecycle §5b
       - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:155
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
+
+  - id: naming.metadata.partial-update-unchecked
+    description: A partial update may accept any weight, ignore the parameter healthy, and over v3 reset an omitted weight.
+    expected: no error
+    notTested: A server that is stricter is also valid. On Nacos 1.4, an invalid weight makes later partial updates fail.
+    defects:
+      - id: partial-update-over-v3-resets-weight
+        versions: ["3.0"]
+        effect: Every partial update over v3 that omits the weight sets it to 1.
+    sources:
+      - measured on 1.4.8, 2.5.1 and 3.0.3
 
   - section: Updates of several instances
     id: naming.metadata.batch-changes-named-instances

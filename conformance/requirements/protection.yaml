@@ -10,7 +10,7 @@ requirements:
     id: naming.protection.threshold-reached
     description: If the ratio of healthy instances is the protection threshold or less, lists must show all instances as healthy.
     tier: core
-    expected: one of two healthy instances and the threshold 0.5 give two healthy instances
+    expected: with the threshold 0.5, all are shown as healthy if one of two or one of four is
     sources:
       - spec naming-health-protection §5a
       - nacos 2.5.1 naming/utils/ServiceUtil.java:213
@@ -26,6 +26,32 @@ requirements:
       - nacos 1.4.8 naming/controllers/InstanceController.java:702
       - measured on 1.4.8, 2.5.1 and 3.1.0
 
+  - id: naming.protection.exact-ratio
+    description: The server must compare the ratio and the protection threshold with the same precision, and round neither.
+    expected: seven of ten healthy instances reach 0.7, but not 0.69
+    variants: [above, equal]
+    sources:
+      - spec naming-health-protection §5a
+      - measured on 2.3.2 and 3.1.0
+
+  - id: naming.protection.ends-with-recovery
+    description: Lists must show the health of each instance again when enough instances have recovered.
+    tier: core
+    expected: unhealthy instances are shown as such after the eighth of ten is healthy, at the threshold 0.7
+    variants: [list]
+    sources:
+      - spec naming-health-protection §5a
+      - measured on 2.3.2 and 3.1.0
+
+  - id: naming.protection.any-cause
+    description: The protection threshold must also apply to instances that miss their heartbeats, and to persistent instances.
+    tier: core
+    expected: one of two healthy instances and the threshold 0.6 give two healthy instances
+    variants: [heartbeats, persistent]
+    sources:
+      - spec naming-health-protection §5a
+      - measured on 2.3.2 and 3.1.0
+
   - id: naming.protection.disabled-not-counted
     description: Disabled instances must not count in the ratio.
     lines:
@@ -39,6 +65,13 @@ requirements:
       - spec naming-health-protection §5b
       - nacos 2.5.1 naming/utils/ServiceUtil.java:186
       - measured on 1.4.8, 2.5.1 and 3.1.0
+
+  - id: naming.protection.weights-not-counted
+    description: Instances must count in the ratio whatever their weight is.
+    expected: healthy instances with the weight 0 count as healthy
+    variants: [list]
+    sources:
+      - measured on 2.3.2 and 3.1.0
 
   - id: naming.protection.healthy-only-first
     description: A list with healthyOnly=true must not contain unhealthy instances when the threshold is reached.
@@ -81,6 +114,9 @@ requirements:
       - id: threshold-ignored-without-service
         versions: ["2.0", "2.5", "3.0"]
         effect: A protection threshold is ignored until the service is created or updated by a request, so that registering instances is not enough.
+    imprecise:
+      statement: The protection applies when the ratio is the threshold or less.
+      servers: Since 2.0 it applies only after the service or one of its clusters got settings. Then the default 0 is reached when no instance is healthy.
     sources:
       - nacos 2.5.1 naming/utils/ServiceUtil.java:188
       - measured on 1.4.8, 2.5.1 and 3.1.0
@@ -100,11 +136,20 @@ requirements:
 
   - id: naming.protection.health-kept
     description: The protection threshold must not change the health of instances.
-    expected: unhealthy when the instance is read by its address, and in lists after the threshold is lowered to 0.4
+    expected: unhealthy when the instance is read by its address, in the statuses, and in lists after the threshold is lowered to 0.4
     sources:
       - spec naming-health-protection §5c
       - nacos 2.5.1 naming/utils/ServiceUtil.java:217
       - measured on 1.4.8, 2.5.1, 3.0.3 and 3.1.0
+
+  - id: naming.protection.removal-continues
+    description: The protection threshold must not keep instances beyond their delete timeout.
+    tier: core
+    expected: removed as without a threshold
+    variants: [list]
+    sources:
+      - spec naming-health-protection §5c
+      - measured on 2.3.2 and 3.1.0
 
   - id: naming.protection.protection-pushed
     description: Pushes and responses to subscriptions must show all instances as healthy when the threshold is reached.
@@ -117,6 +162,14 @@ requirements:
       - nacos 2.5.1 naming/push/v2/executor/PushExecutorRpcImpl.java:58
       - measured on 2.5.1 and 3.1.0
 
+  - id: naming.protection.protection-in-datagrams
+    description: Pushes over UDP must show all instances as healthy when the threshold is reached.
+    expected: "a healthy instance {window} after it registers as unhealthy"
+    window: "(0s, 1.1s]"
+    variants: [udp]
+    sources:
+      - measured on 2.3.2 and 3.1.0
+
   - id: naming.protection.threshold-not-pushed
     description: The server may leave subscribers without a push when only the threshold changes.
     expected: no push until the next change of an instance
@@ -124,3 +177,17 @@ requirements:
     sources:
       - nacos 2.5.1 naming/core/v2/metadata/ServiceMetadataProcessor.java:125
       - measured on 2.5.1 and 3.1.0
+
+  - id: naming.protection.console-flag
+    description: The service list for administrators may show whether the protection threshold is reached.
+    expected: triggerFlag, from all instances of the service
+    notTested: Nacos computes it with another precision than for lists, so it is false for seven of ten at 0.7, where lists are protected.
+    sources:
+      - nacos 2.5.1 naming/core/CatalogServiceV2Impl.java:180
+
+  - id: naming.protection.after-selector
+    description: The ratio should be that of the instances that the selector of the service leaves.
+    expected: counted again after the selector
+    notTested: A selector removes instances only on servers with a plugin that has the labels.
+    sources:
+      - nacos 2.5.1 naming/utils/ServiceUtil.java:199

@@ -65,6 +65,16 @@ requirements:
       - nacos 2.5.1 naming/push/v2/task/PushDelayTask.java:57
       - measured on 2.0.3, 2.3.2 and 3.1.0
 
+  - id: naming.push.last-change-pushed
+    description: After several changes in a row, subscribers must get the result of the last one.
+    tier: core
+    expected: "the last metadata {window} after its registration"
+    window: pushed
+    variants: [grpc, udp]
+    sources:
+      - spec runtime-push-reconnect §2a
+      - measured on 2.0.3, 2.3.2 and 3.1.0
+
   - id: naming.push.newest-last
     description: The server must not push an older list after a newer one.
     tier: core
@@ -101,6 +111,13 @@ requirements:
     sources:
       - nacos 2.5.1 naming/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:66
       - measured on 2.5.1 and 3.0.3
+
+  - id: naming.push.additional-pushes
+    description: The server may push an unchanged list after a change in another cluster, or after the first health checks of an instance.
+    expected: a push with the same instances
+    notTested: Clients ignore such a push, so sending and omitting it are both valid.
+    sources:
+      - source of Nacos 1.4.8 and 2.5.1
 
   - id: naming.push.delay-configured
     description: The property nacos.naming.push.pushTaskDelay should set the time from a change to its push.
@@ -265,6 +282,9 @@ requirements:
     lines:
       "1.4": {expected: "cacheMillis is 10000, and 3000 for clients without pushes", values: {milliseconds: "3000"}}
       "2.0": {expected: "cacheMillis is 10000, also for clients without pushes", values: {milliseconds: "10000"}}
+    imprecise:
+      statement: Clients of Nacos 1.x read their lists every 10 s.
+      servers: Nacos 1.4 asks for 10 s only if it pushes to the client, and otherwise for 3 s.
     sources:
       - nacos 1.4.8 naming/controllers/InstanceController.java:672
       - nacos 2.5.1 naming/core/v2/index/ServiceStorage.java:96

@@ -78,3 +78,13 @@ requirements:
     sources:
       - spec client-local-cache-redo §7
       - measured on 2.5.1
+
+  - id: naming.redo.periodic-comparison
+    description: A client may compare its lists with those of the server from time to time.
+    expected: every 60 s in the Java client 2.0.4, on request in later ones
+    notTested: It is a rule for client libraries, which the server cannot influence.
+    imprecise:
+      statement: The comparison is optional and switched off.
+      servers: They get these queries from every Java client 2.0.4. The statement holds for 2.5.1 and later.
+    sources:
+      - source of the Java clients 2.0.4, 2.5.1 and 3.0.3

@@ -23,6 +23,13 @@ requirements:
       - nacos 2.5.1 naming/core/v2/metadata/ServiceMetadataProcessor.java:148
       - measured on 1.4.8, 2.5.1 and 3.0.3
 
+  - id: naming.service.update-keeps-clusters
+    description: An update of a service must not change the settings of its clusters.
+    expected: the checker NONE stays
+    variants: [checker]
+    sources:
+      - measured on 2.3.2 and 3.1.0
+
   - id: naming.service.omitted-threshold
     description: An update of a service without a protection threshold should be rejected over v1, and set the threshold to 0 over v2 and v3.
     expected: an error over v1, threshold 0 over v2 and v3

@@ -41,6 +41,9 @@ var faults = map[string]func(t *testing.T, target fixtures.Target) dialer{
 			return conn, err
 		}
 	},
+	"is behind a proxy that sends gRPC to the HTTP port": func(_ *testing.T, target fixtures.Target) dialer {
+		return func(ctx context.Context, _ string) (net.Conn, error) { return target.Dial(ctx, target.HTTP) }
+	},
 	"restarts without its data": func(t *testing.T, target fixtures.Target) dialer {
 		restarted := startInMemory(t, target.Line).Target()
 		begun := time.Now()
@@ -75,7 +78,7 @@ func TestFaultyServersGetVerdicts(t *testing.T) {
 						t.Errorf("%s: %s", r.Check, r.Reason)
 					}
 				}
-				if t.Log(verdicts); verdicts[reports.Pass] < 100 || verdicts[reports.Fail]+verdicts[reports.NotRun] < 50 {
+				if t.Log(verdicts); verdicts[reports.Pass] < 100 || verdicts[reports.Fail]+verdicts[reports.Undeclared]+verdicts[reports.NotRun] < 50 {
 					t.Errorf("expected checks that pass and others that do not, found %v", verdicts)
 				}
 			})
@@ -83,17 +86,24 @@ func TestFaultyServersGetVerdicts(t *testing.T) {
 	}
 }
 
-// TestManyServicesChangeNoVerdict runs the checks on a server whose lists of services have several pages.
+// TestManyServicesChangeNoVerdict runs the checks on a server whose lists of services have several pages. No request may
+// read more than one page of them, so that a million services cost a run no more memory than a thousand.
 func TestManyServicesChangeNoVerdict(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		source := startInMemory(t, line)
 		for i := range 1200 {
-			name := fmt.Sprintf("%c-%d", 'a'+i%26, i)
+			name := fmt.Sprintf("%c-foreign-%d", 'a'+i%26, i)
 			if x := ask(t, source, "POST", "/v1/ns/service", url.Values{"serviceName": {name}}); x.Status != 200 {
 				t.Fatalf("create %s: %d %s", name, x.Status, x.Body)
 			}
 		}
-		checkAllPass(t, record(t, conformance.Options{Source: source}))
+		log := record(t, conformance.Options{Source: source})
+		checkAllPass(t, log)
+		for _, e := range log.Events {
+			if n := strings.Count(string(e.Data), "-foreign-"); n > 500 {
+				t.Errorf("%s of %s: expected at most one page of services, found %d", e.Name, e.Timeline, n)
+			}
+		}
 	})
 }
 

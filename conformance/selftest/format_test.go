@@ -8,7 +8,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
-	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -17,7 +16,8 @@ import (
 func TestFormatOfJSONDoesNotMatter(t *testing.T) {
 	for _, line := range []string{line, lineWithV3} {
 		t.Run(line, func(t *testing.T) {
-			log := recordEmbedded(t, embedded.Options{Line: line})
+			log := new(*recordLine(t, line))
+			log.Events = slices.Clone(log.Events)
 			for i := range log.Events {
 				log.Events[i].Data = reformatBody(t, log.Events[i].Data)
 			}

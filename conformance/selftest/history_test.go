@@ -8,7 +8,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
-	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -60,13 +59,13 @@ func damages(timeline, step string) []damage {
 // TestDamagedHistoriesChangeVerdicts damages a clean recording. Every check must fail for some damage to a scenario that
 // it reads, and no damage may cause an internal error.
 func TestDamagedHistoriesChangeVerdicts(t *testing.T) {
-	for _, on := range []string{line, lineWithV3} {
+	for _, on := range provingLines {
 		t.Run(on, func(t *testing.T) {
 			t.Parallel()
-			clean := recordEmbedded(t, embedded.Options{Line: on})
+			clean := recordLine(t, on)
 			checks := map[string][]engine.Check{} // by scenario
 			for _, check := range allChecks(t, on) {
-				if !check.Rule.Applies || isOverV3(check.ID) != (on == lineWithV3) || slices.Contains(check.Labels, suites.LabelSDK) {
+				if !check.Rule.Applies || provingLine(check.ID) != on || slices.Contains(check.Labels, suites.LabelSDK) {
 					continue
 				}
 				for _, scenario := range check.Scenarios {
@@ -93,19 +92,28 @@ func TestDamagedHistoriesChangeVerdicts(t *testing.T) {
 // failOnDamage damages each step of a scenario in every way, and returns the checks that notice it. A check that has noticed the
 // damage of a step is not evaluated on that of further steps.
 func failOnDamage(t *testing.T, scenario string, checks []engine.Check, clean *reports.Log) (noticed []string) {
+	read := map[string]bool{}
+	for _, check := range checks {
+		for _, id := range check.Scenarios {
+			read[id] = true
+		}
+	}
 	var events []reports.Event
 	steps := map[string]bool{}
 	for _, e := range clean.Events {
-		if slices.ContainsFunc(checks, func(c engine.Check) bool { return slices.Contains(c.Scenarios, e.Timeline) }) {
+		if read[e.Timeline] {
 			events = append(events, e)
 		}
 		if e.Timeline == scenario {
 			steps[e.Name] = true
 		}
 	}
+	// Every evaluation indexes the plan and the ends of the log. Those of other scenarios would take most of the time.
+	damaged := *clean
+	damaged.Plan.Checks = nil
+	damaged.Ends = slices.DeleteFunc(slices.Clone(clean.Ends), func(e reports.TimelineEnd) bool { return !read[e.Timeline] })
 	for step := range steps {
 		for _, d := range damages(scenario, step) {
-			damaged := *clean
 			damaged.Events = d.apply(slices.Clone(events))
 			for _, r := range engine.Evaluate(checks, &damaged, conformance.Trust()) {
 				switch r.Verdict {

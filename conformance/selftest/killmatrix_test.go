@@ -26,11 +26,18 @@ const (
 // everything selects all scenarios. The embedded server may be changed, and waiting takes no time in virtual time.
 var everything = engine.Options{All: true, Destructive: true}
 
-// recordEmbedded runs the suites against the embedded server, or a mutant of it, in virtual time.
-func recordEmbedded(t *testing.T, e embedded.Options) *reports.Log {
-	return recordChecks(t, e, everything)
+// recordings holds a function for each line that records its reference server once.
+var recordings sync.Map
+
+// recordLine returns a run of everything against the reference server of a line. Tests share it, so it must not be changed.
+func recordLine(t *testing.T, line string) *reports.Log {
+	once, _ := recordings.LoadOrStore(line, sync.OnceValue(func() *reports.Log {
+		return recordChecks(t, embedded.Options{Line: line}, everything)
+	}))
+	return once.(func() *reports.Log)()
 }
 
+// recordChecks runs checks against the embedded server, or a mutant of it, in virtual time.
 func recordChecks(t *testing.T, e embedded.Options, chosen engine.Options) (log *reports.Log) {
 	synctest.Test(t, func(t *testing.T) {
 		source, err := embedded.StartInMemory(e)
@@ -60,67 +67,71 @@ func TestKillMatrixIsWritten(t *testing.T) {
 }
 
 func checkMutant(t *testing.T, mutant mutants.Mutant) {
-	if kills := killsOn(line, mutant); len(kills) > 0 {
+	for _, on := range provingLines {
+		kills := killsOn(on, mutant)
+		if len(kills) == 0 {
+			continue
+		}
 		chosen := everything
-		chosen.Select = areasOf(kills)
-		log := recordChecks(t, embedded.Options{Line: line, Mutant: mutant.ID}, chosen)
+		chosen.Select = kills
+		if on == line {
+			chosen.Select = slices.Concat(kills, mustPassBeside(kills, mutant))
+		}
+		log := recordChecks(t, embedded.Options{Line: on, Mutant: mutant.ID}, chosen)
 		checkKills(t, mutant, kills, log)
 		checkOthers(t, mutant, log)
 	}
 }
 
-// areasOf returns the areas of checks.
-func areasOf(checks []string) []string {
-	var areas []string
-	for _, check := range checks {
-		area := strings.Split(check, ".")[1]
-		if !slices.Contains(areas, area) {
-			areas = append(areas, area)
+// mustPassBeside returns the MUST checks in the areas of the killed ones that must not depend on the mutant.
+func mustPassBeside(kills []string, mutant mutants.Mutant) (checks []string) {
+	areas := map[string]bool{}
+	for _, check := range kills {
+		areas[areaOf(check)] = true
+	}
+	for check, rule := range rules()[line] {
+		if rule.Applies && rule.Level == reports.Must && areas[areaOf(check)] && !mayFail(mutant, check) {
+			checks = append(checks, check)
 		}
 	}
-	return areas
+	return checks
 }
 
-// TestEveryMutantIsKilledOverV3 runs the checks over v3 that a mutant names against a line that has v3, with the same change.
-func TestEveryMutantIsKilledOverV3(t *testing.T) {
-	for _, mutant := range mutants.All() {
-		chosen := everything
-		if chosen.Select = killsOn(lineWithV3, mutant); len(chosen.Select) == 0 {
-			continue
-		}
-		t.Run(mutant.ID, func(t *testing.T) {
-			t.Parallel()
-			checkKills(t, mutant, chosen.Select, recordChecks(t, embedded.Options{Line: lineWithV3, Mutant: mutant.ID}, chosen))
-		})
-	}
-}
+func areaOf(check string) string { return strings.Split(check, ".")[1] }
 
-// killsOn returns the checks that must fail on the line: those over v3 on the one that has it, all others on the usual one.
+// killsOn returns the checks of the mutant that must fail on the line.
 func killsOn(on string, mutant mutants.Mutant) []string {
-	return slices.DeleteFunc(slices.Clone(mutant.Kills), func(check string) bool { return isOverV3(check) != (on == lineWithV3) })
+	return slices.DeleteFunc(slices.Clone(mutant.Kills), func(check string) bool { return provingLine(check) != on })
 }
 
-// isOverV3 reports whether a check needs a server with v3: its requests do, or they came with Nacos 3.
-func isOverV3(check string) bool { return onlyWithV3()[check] }
+// provingLines are the lines on which checks are proven to fail: each check on the first one to which it applies.
+var provingLines = []string{line, lineWithV3, "1.4", "3.2"}
 
-// onlyWithV3 returns the checks that apply to the line with v3, but not to the usual one.
-var onlyWithV3 = sync.OnceValue(func() map[string]bool {
-	applying := func(on string) map[string]bool {
-		applies := map[string]bool{}
+func provingLine(check string) string {
+	for _, on := range provingLines {
+		if rules()[on][check].Applies {
+			return on
+		}
+	}
+	return line
+}
+
+// rules returns the rules by line and check.
+var rules = sync.OnceValue(func() map[string]map[string]engine.Rule {
+	all := map[string]map[string]engine.Rule{}
+	for _, on := range provingLines {
 		suites, err := conformance.Suites(on)
 		if err != nil {
 			panic(err)
 		}
+		all[on] = map[string]engine.Rule{}
 		for _, suite := range suites {
 			for _, check := range suite.Checks {
-				applies[check.ID] = check.Rule.Applies
+				all[on][check.ID] = check.Rule
 			}
 		}
-		return applies
 	}
-	only, usual := applying(lineWithV3), applying(line)
-	maps.DeleteFunc(only, func(check string, applies bool) bool { return !applies || usual[check] })
-	return only
+	return all
 })
 
 // checkOthers checks that no MUST check fails that the mutant does not name.
@@ -212,7 +223,8 @@ func killMatrix(t *testing.T) string {
 	b.WriteString("<!-- Generated by the tests of conformance/selftest. To update it, run: make generate -->\n\n# Kill matrix\n\n")
 	fmt.Fprintf(&b, "Each mutant is the reference server, line %s, with one decision changed. The checks in the last column must fail\n"+
 		"against it for the given reason. No other MUST check of the same area may fail, except those that are\n"+
-		"listed as such because they depend on the same decision. Checks over v3 must fail against line %s with the same change.\n\n", line, lineWithV3)
+		"listed as such because they depend on the same decision. A check that does not apply to this line must fail against the\n"+
+		"first of the lines %s to which it applies, with the same change.\n\n", line, strings.Join(provingLines[1:], ", "))
 	fmt.Fprintf(&b, "%d mutants, %d checks. %d checks are proven to fail.\n\n## Mutants\n\n| Mutant | What is wrong | Reason | Checks that fail |\n|---|---|---|---|\n",
 		len(all), len(checks), len(killers))
 	for _, m := range all {

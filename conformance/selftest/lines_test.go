@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
-	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -14,7 +13,7 @@ func TestEveryLineConforms(t *testing.T) {
 		t.Run(line, func(t *testing.T) {
 			t.Parallel()
 			passed := 0
-			for _, r := range recordEmbedded(t, embedded.Options{Line: line}).Results {
+			for _, r := range recordLine(t, line).Results {
 				switch r.Verdict {
 				case reports.Pass:
 					passed++

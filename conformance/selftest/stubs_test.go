@@ -41,6 +41,7 @@ var stubs = []stub{
 	{name: "empty 200", serve: httpServer(http.StatusOK, "")},
 	{name: "ok", serve: httpServer(http.StatusOK, "ok")},
 	{name: "login page", serve: httpServer(http.StatusOK, "<!DOCTYPE html><html><body><form action=login></form></body></html>")},
+	{name: "asks for credentials", serve: httpServer(http.StatusForbidden, "user not found!")},
 	{name: "404", serve: httpServer(http.StatusNotFound, "")},
 	{name: "500", serve: httpServer(http.StatusInternalServerError, "")},
 	{name: "gRPC success without content", serve: httpServer(http.StatusOK, "{}"), grpc: emptyGRPC},

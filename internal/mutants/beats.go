@@ -9,12 +9,12 @@ func beatMutants() []Mutant {
 			func(b *behaviour.Behaviour) { b.Heartbeat.BeatRestoresHealth = false }).
 			mustFail("never", "beat-restores-health.light-{v1,v2,v3} first-beat-makes-healthy.{v1,v2,v3} light-beat-ignores-cluster.{v1,v2,v3}",
 				"beat-restores-health.full-{v1,v2} full-beat-with-plain-service-name.{v1,v2} recovery-is-pushed.grpc").
-			mayFail("beat-renews-one-service recovery-restarts-silence"),
+			mayFail("beat-renews-one-service recovery-restarts-silence beat-renews-one-port"),
 		mutant("heartbeat.idle-beats", "Beats do not reset the time since the last beat.",
 			func(b *behaviour.Behaviour) { b.Heartbeat.BeatRefreshes = false }).
 			mustFail("gone", "beats-keep-healthy.light-{v1,v2,v3} beats-keep-healthy.full-{v1,v2} late-beats-keep-healthy.{v1,v2,v3} silence-concerns-one-instance.{v1,v2,v3}",
 				"recovery-restarts-silence.{v1,v2,v3} beats-keep-client.{v1,v3}").
-			mayFail("known-instance-answer.light-{v1,v2,v3} unhealthy-listed-by-default.{v1,v2}"),
+			mayFail("known-instance-answer.light-{v1,v2,v3} unhealthy-listed-by-default.{v1,v2} removal-from-one-service"),
 		mutant("heartbeat.idle-full-beats", "Full beats do not renew instances.",
 			func(b *behaviour.Behaviour) { b.Heartbeat.FullBeatRenews = false }).
 			mustFail("gone", "beats-keep-healthy.full-{v1,v2} recovery-restarts-silence.{v1,v2}").
@@ -24,7 +24,8 @@ func beatMutants() []Mutant {
 			mustFail("gone", "beats-keep-client.{v1,v3}"),
 		mutant("heartbeat.client-renewed", "A beat renews all instances at its address.",
 			func(b *behaviour.Behaviour) { b.Heartbeat.BeatRenewsClient = true }).
-			mustFail("wrong-body", "beat-renews-one-service.places-{v1,v2,v3} beat-renews-one-service.v1"),
+			mustFail("wrong-body", "beat-renews-one-service.places-{v1,v2,v3} beat-renews-one-service.v1").
+			mayFail("removal-from-one-service"),
 		mutant("heartbeat.namesakes-renewed", "A beat renews its address in all groups and namespaces.",
 			func(b *behaviour.Behaviour) { b.Heartbeat.BeatRenewsNamesakes = true }).
 			mustFail("wrong-body", "beat-renews-one-service.places-{v1,v2,v3}"),
@@ -33,7 +34,8 @@ func beatMutants() []Mutant {
 			mustFail("gone", "recovery-restarts-silence.{v1,v2,v3}"),
 		mutant("heartbeat.light-beat-resets", "A light beat resets weight and metadata.",
 			func(b *behaviour.Behaviour) { b.Heartbeat.LightBeatResets = true }).
-			mustFail("wrong-body", "light-beat-changes-no-data.{v1,v2} custom-interval.{v1,v2} custom-interval.full-{v1,v2} v3-beat-changes-no-data.v3"),
+			mustFail("wrong-body", "light-beat-changes-no-data.{v1,v2} custom-interval.{v1,v2} custom-interval.full-{v1,v2} v3-beat-changes-no-data.v3").
+			mayFail("health-change-keeps-data"),
 		mutant("heartbeat.update-renews", "An update counts as a beat, as in line 1.4.",
 			func(b *behaviour.Behaviour) { b.Heartbeat.UpdateRefreshes = true }).
 			mustFail("never", "update-does-not-renew.{v1,v2,v3}"),
@@ -114,7 +116,8 @@ func answerMutants() []Mutant {
 				"light-beat-unknown-instance.deregistered-v3 light-beat-unknown-instance.place-v3"),
 		mutant("heartbeat.no-light-flag", "Answers lack lightBeatEnabled.",
 			func(b *behaviour.Behaviour) { b.Heartbeat.LightBeatFlag = false }).
-			mustFail("wrong-body", "answer-fields.{v1,v2} answer-fields.full-{v1,v2} unknown-answer-fields.{v1,v2} light-beat-switch.v1"),
+			mustFail("wrong-body", "answer-fields.{v1,v2} answer-fields.full-{v1,v2} unknown-answer-fields.{v1,v2} light-beat-switch.v1",
+				"light-beats-announced.{v1,v2}"),
 		mutant("heartbeat.no-light-flag-on-unknown", "Only answers to known instances have lightBeatEnabled, as in line 1.4.",
 			func(b *behaviour.Behaviour) { b.Heartbeat.LightBeatFlagOnUnknown = false }).
 			mustFail("wrong-body", "unknown-answer-fields.{v1,v2}"),
@@ -141,5 +144,9 @@ func answerMutants() []Mutant {
 			mustFail("wrong-code", "beat-needs-service-name.{v2,v3} beat-needs-grouped-name.v2").
 			mayFail("naming.lifecycle.service-create-existing naming.lifecycle.service-delete-unknown naming.lifecycle.service-get-unknown",
 				"naming.lifecycle.service-update-unknown"),
+		mutant("heartbeat.any-cluster", "A beat may name any cluster, as in later lines.",
+			func(b *behaviour.Behaviour) { b.Heartbeat.ComparesCluster = false }).
+			ofLine(behaviour.Line14).
+			mustFail("wrong-code", "light-beat-names-its-cluster.v1"),
 	}
 }

@@ -31,5 +31,14 @@ func connectionAreaMutants() []Mutant {
 			func(b *behaviour.Behaviour) { b.Connections.NamingModules = nil }).
 			mustFail("never", "registration-restored.{grpc-lost-connection,grpc-restart,grpc-reset} batch-restored.grpc subscription-restored.{grpc-lost-connection,grpc-restart,grpc-reset}").
 			mayFail("old-connection-removed"),
+		mutant("connection.acknowledgements-ignored", "A client that only responds to pushes counts as idle.",
+			func(b *behaviour.Behaviour) { b.Connections.AckRefreshes = false }).
+			mustFail("unexpected", "acknowledgements-count.grpc"),
+		mutant("connection.no-ability-tables", "Abilities have the format of line 2.0.",
+			func(b *behaviour.Behaviour) { b.Connections.AbilityTables = false }).
+			mustFail("never", "announced-abilities.grpc"),
+		mutant("connection.other-unregistered-code", "Requests without a setup have the code 500, so that clients do not reconnect.",
+			func(b *behaviour.Behaviour) { b.Connections.UnregisteredCode = 500 }).
+			mustFail("wrong-code", "rejected-set-up.grpc"),
 	}
 }

@@ -20,7 +20,7 @@ func connectionMutants() []Mutant {
 			mustFail("unexpected", "subscribing-creates-nothing.grpc"),
 		mutant("lifecycle.grpc-no-ids", "Instances that are registered over gRPC have no id.",
 			func(b *behaviour.Behaviour) { b.Connections.FillsInstanceID = false }).
-			mustFail("wrong-body", "instance-id.grpc"),
+			mustFail("wrong-body", "instance-id.grpc distinct-ids.grpc"),
 		mutant("lifecycle.grpc-default-namespace", "The empty namespace over gRPC means public.",
 			func(b *behaviour.Behaviour) { b.Connections.DefaultsNamespace = true }).
 			mustFail("unexpected", "namespace-literal.grpc"),
@@ -95,7 +95,7 @@ func connectionMutants() []Mutant {
 			mustFail("unexpected", "batch-answer.grpc batch-replaces.grpc empty-batch-withdraws.grpc deregistration-ends-batch.grpc"),
 		mutant("lifecycle.one-host-per-address", "Two connections that register the same address show as one host.",
 			func(b *behaviour.Behaviour) { b.View.OneHostPerAddress = true }).
-			mustFail("missing", "publishers-stand-apart.grpc"),
+			mustFail("missing", "{publishers,apis,clusters}-stand-apart.grpc"),
 		mutant("lifecycle.close-ends-addresses", "Closing a connection also removes instances that others registered at its addresses.",
 			func(b *behaviour.Behaviour) { b.Connections.EndsItsAddresses = true }).
 			mustFail("gone", "connection-close-spares-others.grpc"),
@@ -120,7 +120,8 @@ func connectionMutants() []Mutant {
 			mustFail("unexpected", "second-subscription-not-pushed.grpc"),
 		mutant("lifecycle.no-push-of-registrations", "Registrations are not pushed.",
 			func(b *behaviour.Behaviour) { b.Push.OnRegistration = false }).
-			mustFail("never", "every-subscriber-pushed.grpc push-names-service.grpc subscriptions-add-up.grpc registration-pushed.grpc"),
+			mustFail("never", "every-subscriber-pushed.grpc push-names-service.grpc subscriptions-add-up.grpc registration-pushed.grpc").
+			mayFail("subscription-stays"),
 		mutant("lifecycle.no-empty-push", "Empty views are not pushed.",
 			func(b *behaviour.Behaviour) { b.Push.SendsEmpty = false }).
 			mustFail("never", "unsubscription-of-one-client.grpc connection-close-pushed.grpc first-subscription-pushed.grpc deregistration-pushed.grpc").

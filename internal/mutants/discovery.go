@@ -1,6 +1,10 @@
 package mutants
 
-import "github.com/nacos-tck/nacos-tck/refserver/behaviour"
+import (
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+)
 
 // discoveryMutants returns servers whose lists are incorrect.
 func discoveryMutants() []Mutant {
@@ -41,5 +45,13 @@ func discoveryMutants() []Mutant {
 		mutant("discovery.subscribers-lost", "One unsubscription removes every subscriber.",
 			func(b *behaviour.Behaviour) { b.Push.EndsForAll = true }).
 			mustFail("wrong-body", "subscribers-listed.grpc"),
+		mutant("discovery.watch-unfinished", "The end of the existing services of a pattern comes after a minute.",
+			func(b *behaviour.Behaviour) { b.Watch.FinishDelay = time.Minute }).
+			ofLine(behaviour.Line30).
+			mustFail("never", "watch-finished.grpc"),
+		mutant("discovery.watch-late", "The existing services of a pattern come after a minute.",
+			func(b *behaviour.Behaviour) { b.Watch.SyncDelay = time.Minute }).
+			ofLine(behaviour.Line30).
+			mustFail("never", "watched-services.grpc"),
 	}
 }

@@ -38,12 +38,13 @@ func silenceMutants() []Mutant {
 		mutant("heartbeat.first-service-checked", "Only the first service of a client is checked for missing beats.",
 			func(b *behaviour.Behaviour) { b.Heartbeat.ChecksAllServices = false }).
 			mustFail("never", "silence-counts-from-last-beat.early-{v1,v2,v3} checked-every-5s.late-{v1,v2,v3}").
-			mayFail("removal-counts-from-last-beat removal-is-final"),
+			mayFail("removal-counts-from-last-beat removal-is-final removal-from-one-service"),
 		mutant("heartbeat.no-health", "Instances without beats stay healthy.",
 			func(b *behaviour.Behaviour) { b.Heartbeat.MarksUnhealthy = false }).
 			mustFail("never", "checked-every-5s.{v1,v2,v3} update-does-not-renew.{v1,v2,v3} custom-timeout.{v1,v2,v3} updated-timeout.{v1,v2,v3}",
 				"invalid-timeout-is-zero.text-{v1,v2,v3} invalid-timeout-is-zero.negative-{v1,v2,v3}", unhealthy).
-			mayFail("listed-while-unhealthy unhealthy-listed-by-default beat-restores-health recovery-restarts-silence recovery-is-pushed"),
+			mayFail("listed-while-unhealthy unhealthy-listed-by-default beat-restores-health recovery-restarts-silence recovery-is-pushed",
+				"health-change-keeps-data"),
 		mutant("heartbeat.hasty-removal", "An instance is removed after 22 s without a beat.",
 			func(b *behaviour.Behaviour) { b.Heartbeat.DeleteTimeout = 22 * time.Second }).
 			mustFail("too-early", removed).
@@ -55,7 +56,7 @@ func silenceMutants() []Mutant {
 		mutant("heartbeat.late-removal", "An instance is removed only after 40 s without a beat.",
 			func(b *behaviour.Behaviour) { b.Heartbeat.DeleteTimeout = 40 * time.Second }).
 			mustFail("never", removed).
-			mayFail("removal-is-final"),
+			mayFail("removal-is-final removal-from-one-service"),
 		mutant("heartbeat.removal-a-second-early", "An instance is removed after 29 s without a beat.",
 			func(b *behaviour.Behaviour) { b.Heartbeat.DeleteTimeout = 29 * time.Second }).
 			mustFail("too-early", "removal-counts-from-last-beat.early-{v1,v2,v3}"),
@@ -65,13 +66,14 @@ func silenceMutants() []Mutant {
 		mutant("heartbeat.late-end", "An instance is removed only after 36 s without a beat.",
 			func(b *behaviour.Behaviour) { b.Heartbeat.DeleteTimeout = 36 * time.Second }).
 			mustFail("gone", "removal-is-final.{v1,v2,v3}").
-			mayFail(removed),
+			mayFail(removed,
+				"removal-from-one-service"),
 		mutant("heartbeat.no-removal", "Instances without beats are not removed.",
 			func(b *behaviour.Behaviour) { b.Heartbeat.Expires = false }).
 			mustFail("never", "custom-delete-timeout.{v1,v2,v3} both-limits-in-one-check.{v1,v2,v3} updated-delete-timeout.{v1,v2,v3}",
 				"invalid-delete-timeout-is-zero.text-{v1,v2,v3} invalid-delete-timeout-is-zero.negative-{v1,v2,v3} check-switch-resumes.{v1,v3}", removed).
 			mayFail("light-beat-unknown-instance.removed-{v1,v2,v3} light-beat-creates-nothing.removed-{v1,v2,v3} removal-is-final.{v1,v2,v3}",
-				"full-beat-registers.removed-{v1,v2}"),
+				"full-beat-registers.removed-{v1,v2} removal-from-one-service"),
 		mutant("heartbeat.fine-grid", "Clients are checked every second.",
 			func(b *behaviour.Behaviour) { b.Heartbeat.CheckPeriod = time.Second }).
 			mustFail("too-early", "checked-every-5s.{v1,v2,v3}"),
@@ -153,5 +155,32 @@ func timeoutMutants() []Mutant {
 		mutant("heartbeat.no-interval-switch", "The switch clientBeatInterval has no effect.",
 			func(b *behaviour.Behaviour) { b.Heartbeat.ObeysIntervalSwitch = false }).
 			mustFail("wrong-body", "interval-switch.v1"),
+		mutant("heartbeat.invalid-timeout-zero", "A timeout that is not a number counts as 0, as in later lines.",
+			func(b *behaviour.Behaviour) { b.Heartbeat.InvalidTimeoutIsZero = true }).
+			ofLine(behaviour.Line14).
+			mustFail("too-early", "invalid-timeout-is-ignored.v1"),
+		mutant("heartbeat.beat-for-all-ports", "A beat renews the instances of its service at all ports of its IP address.",
+			func(b *behaviour.Behaviour) { b.Heartbeat.BeatIgnoresPort = true }).
+			mustFail("wrong-body", "beat-renews-one-port.{v1,v2,v3}"),
+		mutant("heartbeat.removed-everywhere", "An instance that expires takes its address out of all services.",
+			func(b *behaviour.Behaviour) { b.Heartbeat.ExpiryEndsClient = true }).
+			mustFail("missing", "removal-from-one-service.list"),
+		mutant("heartbeat.unhealthy-without-data", "An instance gets the default weight when it becomes unhealthy.",
+			func(b *behaviour.Behaviour) { b.Heartbeat.TimeoutResetsWeight = true }).
+			mustFail("wrong-body", "health-change-keeps-data.list"),
+		mutant("heartbeat.late-first-check", "The first check of beats comes after 40 s.",
+			func(b *behaviour.Behaviour) { b.Heartbeat.CheckInitial = 40 * time.Second }).
+			mustFail("never", "unhealthy-after-timeout.{v1,v2}").
+			mayFail("naming.heartbeat"),
+		mutant("heartbeat.persistent-known", "Beats of persistent instances succeed, as in line 1.4.",
+			func(b *behaviour.Behaviour) { b.Heartbeat.KnowsPersistent = true }).
+			mustFail("wrong-code", "light-beat-persistent-instance.{v1,v2}"),
+		mutant("heartbeat.unhealthy-by-default", "New instances are unhealthy until their first beat.",
+			func(b *behaviour.Behaviour) { b.Registration.DefaultHealthy = false }).
+			mustFail("gone", "healthy-until-timeout.{v1,v2}").
+			mayFail("naming.heartbeat"),
+		mutant("heartbeat.rare-client-expiry", "Silent clients are looked for every 10 min.",
+			func(b *behaviour.Behaviour) { b.Cleaning.ClientPeriod = 10 * time.Minute }).
+			mustFail("never", "silent-client-expires.{v1,v2}"),
 	}
 }

@@ -39,7 +39,7 @@ func placeMutants() []Mutant {
 		mutant("lifecycle.one-subscription", "A connection is subscribed only to the last service.",
 			func(b *behaviour.Behaviour) { b.Push.ManySubscriptions = false }).
 			mustFail("never", "subscriptions-add-up.grpc").
-			mayFail("every-subscriber-pushed unsubscription-of-one-client"),
+			mayFail("every-subscriber-pushed unsubscription-of-one-client subscription-stays"),
 		mutant("lifecycle.unsubscribes-all", "One unsubscribe removes the subscriptions of all clients.",
 			func(b *behaviour.Behaviour) { b.Push.EndsForAll = true }).
 			mustFail("never", "unsubscription-of-one-client.grpc"),

@@ -19,7 +19,7 @@ func lifecycleMutants() []Mutant {
 				"deregistration-ignores-cluster.{v1,v2,v3} deregistration-ignores-address.grpc batch-visible.grpc",
 				"connection-close-removes.query connection-close-removes.list connection-close-pushed.grpc first-subscription-pushed.grpc",
 				"registration-pushed.grpc registration-push-delayed.grpc deregistration-pushed.grpc").
-			mayFail("naming.heartbeat"),
+			mayFail("naming.heartbeat subscription-stays"),
 		mutant("lifecycle.late-names", "New services are listed after 1.5 s.",
 			func(b *behaviour.Behaviour) { b.Services.ListedAfter = 1500 * time.Millisecond }).
 			mustFail("too-late", "registration-creates-service.{v1,v2,v3,grpc}"),
@@ -69,7 +69,7 @@ func lifecycleMutants() []Mutant {
 			mustFail("wrong-body", "default-metadata.{v1,v2,v3}"),
 		mutant("lifecycle.no-ids", "Instances that are registered over v1 have no id.",
 			func(b *behaviour.Behaviour) { b.Registration.IDOverV1 = false }).
-			mustFail("wrong-body", "instance-id.v1"),
+			mustFail("wrong-body", "instance-id.v1 distinct-ids.v1"),
 		mutant("lifecycle.generator-ignored", "The metadata does not select the generator of ids, as in line 2.0.",
 			func(b *behaviour.Behaviour) { b.Registration.ObeysGenerator = false }).
 			mustFail("wrong-body", "instance-id-generator.v1"),
@@ -200,5 +200,94 @@ func lifecycleMutants() []Mutant {
 		mutant("lifecycle.nameless", "Services without group or name are accepted, as by a real 2.5.1.",
 			func(b *behaviour.Behaviour) { b.Services.AcceptsNameless = true }).
 			mustFail("wrong-status", "nameless-service-breaks-no-list.{v1,v2}"),
+		mutant("lifecycle.deregisters-all-services", "A deregistration over gRPC removes the instances of the connection from all services.",
+			func(b *behaviour.Behaviour) { b.Deregister.AllServices = true }).
+			mustFail("missing", "deregistration-of-one-service.grpc").
+			mayFail("publications-per-service"),
+		mutant("lifecycle.unsubscribes-all-services", "One unsubscribe ends all subscriptions of the client.",
+			func(b *behaviour.Behaviour) { b.Push.EndsAllServices = true }).
+			mustFail("never", "subscription-stays.grpc"),
+		mutant("lifecycle.deregistration-overtaken", "A deregistration is applied late, after the next registration.",
+			func(b *behaviour.Behaviour) { b.Deregister.Delay = 200 * time.Millisecond }).
+			mustFail("missing", "requests-in-order.{v1,v2,v3,grpc}"),
+		mutant("lifecycle.address-cut", "The address of an instance ends at its first colon.",
+			func(b *behaviour.Behaviour) { b.Registration.CutsAtColon = true }).
+			mustFail("unexpected", "any-address.grpc"),
+		mutant("lifecycle.service-of-instance", "The service name in the data of an instance overrides that of the gRPC request.",
+			func(b *behaviour.Behaviour) { b.Registration.ServiceOfInstance = true }).
+			mustFail("missing", "service-of-request.grpc"),
+		mutant("lifecycle.persistent-by-default", "Instances without a type are persistent.",
+			func(b *behaviour.Behaviour) { b.Registration.DefaultEphemeral = false }).
+			mustFail("wrong-body", "default-ephemeral.{v1,v2}").
+			mayFail("deregistration-of-other-kind deregistration-of-others kind-chosen-at-creation one-kind-per-service",
+				"subscription-stays"),
+		mutant("lifecycle.other-default-namespace", "The default namespace has another name.",
+			func(b *behaviour.Behaviour) { b.Registration.DefaultNamespace = "other" }).
+			mustFail("missing", "default-namespace-and-group.{v1,v2}").
+			mayFail("any-address disabled-not-listed registration-visible requests-in-order service-get-unknown subscription-stays"),
+		mutant("lifecycle.other-default-group", "The default group has another name.",
+			func(b *behaviour.Behaviour) { b.Registration.DefaultGroup = "other" }).
+			mustFail("missing", "default-namespace-and-group.{v1,v2}").
+			mayFail("any-address disabled-not-listed requests-in-order subscription-stays"),
+		mutant("lifecycle.disabled-by-default", "New instances are disabled.",
+			func(b *behaviour.Behaviour) { b.Registration.DefaultEnabled = false }).
+			mustFail("missing", "default-enabled.{v1,v2}").
+			mayFail("naming.lifecycle"),
+		mutant("lifecycle.negative-weights", "Negative weights are accepted.",
+			func(b *behaviour.Behaviour) { b.Registration.MinWeight = -10000 }).
+			mustFail("wrong-body", "weight-bounds-refused.{v1,v2}"),
+		mutant("lifecycle.weights-lowered", "Weights above 100 become 100.",
+			func(b *behaviour.Behaviour) { b.Registration.MostWeight = 100 }).
+			mustFail("wrong-body", "weight-bounds-inclusive.{v1,v2}"),
+		mutant("lifecycle.service-needed", "Instances can register only in services that were created.",
+			func(b *behaviour.Behaviour) { b.Services.RegistrationCreates = false }).
+			mustFail("never", "registration-creates-service.v1").
+			mayFail("naming.lifecycle"),
+		mutant("lifecycle.empty-service-untyped", "An empty service accepts instances of either type.",
+			func(b *behaviour.Behaviour) { b.Services.KindOutlivesInstances = false }).
+			mustFail("wrong-status", "kind-outlives-instances.{v1,v2}").
+			mayFail("one-kind-per-service"),
+		mutant("lifecycle.v1-creates-ephemeral", "Services that are created over v1 are ephemeral.",
+			func(b *behaviour.Behaviour) { b.Services.V1CreatesPersistent = false }).
+			mustFail("unexpected", "one-kind-per-service.v1-ephemeral").
+			mayFail("one-kind-per-service"),
+		mutant("lifecycle.general-service-errors", "Errors for existing and unknown services have the code of invalid arguments.",
+			func(b *behaviour.Behaviour) { b.Services.RefusesAsArgument = true }).
+			mustFail("wrong-code", "service-create-existing.v2 service-delete-unknown.v2"),
+		mutant("lifecycle.settings-cleaned", "The settings of an empty service are removed with it.",
+			func(b *behaviour.Behaviour) { b.Metadata.OutlivesService = false }).
+			mustFail("wrong-body", "service-metadata-outlives.v2"),
+		mutant("lifecycle.shown-as-ephemeral", "New persistent instances are shown as ephemeral, as in line 2.0.",
+			func(b *behaviour.Behaviour) { b.View.AssumesEphemeral = true }).
+			mustFail("wrong-body", "default-ephemeral-switch.v1"),
+		mutant("lifecycle.close-not-pushed", "Subscribers get no push when the connection of an instance closes.",
+			func(b *behaviour.Behaviour) { b.Push.OnDisconnect = false }).
+			mustFail("never", "connection-close-pushed.grpc"),
+		mutant("lifecycle.late-first-cleaning", "Empty services are first looked for after an hour.",
+			func(b *behaviour.Behaviour) { b.Cleaning.EmptyServiceInitial = time.Hour }).
+			mustFail("never", "empty-service-cleaned.emptied").
+			mayFail("empty-service-cleaned"),
+		mutant("lifecycle.rare-cleaning", "Empty services are looked for every hour.",
+			func(b *behaviour.Behaviour) { b.Cleaning.EmptyServicePeriod = time.Hour }).
+			mustFail("never", "empty-service-cleaned.emptied").
+			mayFail("empty-service-cleaned"),
+		mutant("lifecycle.hesitant-cleaning", "A service is removed when it was found empty eight times.",
+			func(b *behaviour.Behaviour) { b.Cleaning.EmptyServicePasses = 8 }).
+			mustFail("never", "empty-service-cleaned.emptied").
+			mayFail("empty-service-cleaned"),
+		mutant("lifecycle.late-first-detection", "Idle connections are first looked for after an hour.",
+			func(b *behaviour.Behaviour) { b.Connections.DetectionInitial = time.Hour }).
+			mustFail("never", "idle-client-questioned.grpc").
+			mayFail("silent-client-removed"),
+		mutant("lifecycle.rare-detection", "Idle connections are looked for every hour.",
+			func(b *behaviour.Behaviour) { b.Connections.DetectionPeriod = time.Hour }).
+			mustFail("never", "idle-client-questioned.grpc").
+			mayFail("silent-client-removed"),
+		mutant("lifecycle.long-detection", "The server waits 40 s for the response to a detection request.",
+			func(b *behaviour.Behaviour) { b.Connections.DetectionTimeout = 40 * time.Second }).
+			mustFail("never", "silent-client-removed.grpc"),
+		mutant("lifecycle.runtime-errors-500", "Errors of handlers over gRPC have the code 500, as in line 2.0.",
+			func(b *behaviour.Behaviour) { b.Connections.RuntimeErrorsKeepCodes = false }).
+			mustFail("wrong-code", "one-kind-per-service.grpc naming-label-needed.grpc"),
 	}
 }

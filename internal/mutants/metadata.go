@@ -15,17 +15,19 @@ func metadataMutants() []Mutant {
 			mustFail("wrong-body", "update-overrides-metadata.{v1,v2,v3,grpc} update-overrides-weight.{v1,v2,v3,grpc}",
 				"registration-keeps-metadata.{v1,v2,v3,grpc} registration-keeps-weight.{v1,v2,v3,grpc} restart-keeps-update.{v1,v2,v3,grpc}",
 				"update-replaces-update.{v1,v2,v3} update-disables.{v1,v2,v3} registration-keeps-disabled.{v1,v2,v3}",
-				"partial-update-keeps-metadata.{v1,v3} partial-update-keeps-weight.v1",
-				"batch-changes-named-instances.{v1,v2,v3} batch-without-instances.{v1,v2,v3} batch-removes-keys.{v1,v2,v3}"),
+				"partial-update-keeps-metadata.{v1,v3} partial-update-keeps-weight.v1 update-in-detail.{v1,v2,v3}",
+				"batch-changes-named-instances.{v1,v2,v3} batch-without-instances.{v1,v2,v3} batch-removes-keys.{v1,v2,v3}").
+			mayFail("beat-keeps-update return-keeps-update update-of-one-instance"),
 		mutant("metadata.registration-wins", "Registering an instance again removes what operators have changed.",
 			func(b *behaviour.Behaviour) { b.Metadata.OutlivesRegistration = false }).
 			mustFail("wrong-body", "registration-keeps-metadata.{v1,v2,v3,grpc} registration-keeps-weight.{v1,v2,v3,grpc}",
-				"registration-keeps-disabled.{v1,v2,v3} restart-keeps-update.{v1,v2,v3,grpc}"),
+				"registration-keeps-disabled.{v1,v2,v3} restart-keeps-update.{v1,v2,v3,grpc}").
+			mayFail("return-keeps-update"),
 		mutant("metadata.lost-with-instance", "What operators have changed is lost when the instance deregisters.",
 			func(b *behaviour.Behaviour) {
 				b.Cleaning.MetadataInitial, b.Cleaning.MetadataPeriod, b.Cleaning.MetadataExpiry = time.Second, time.Second, 0
 			}).
-			mustFail("wrong-body", "restart-keeps-update.{v1,v2,v3,grpc}"),
+			mustFail("wrong-body", "restart-keeps-update.{v1,v2,v3,grpc} return-keeps-update.{grpc-reconnected,expired,persistent}"),
 		mutant("metadata.update-merges", "An update keeps metadata of earlier updates.",
 			func(b *behaviour.Behaviour) { b.Metadata.UpdateReplaces = false }).
 			mustFail("wrong-body", "update-replaces-update.{v1,v2,v3}"),
@@ -41,5 +43,24 @@ func metadataMutants() []Mutant {
 		mutant("metadata.silent-update", "Subscribers get no push when an operator changes an instance.",
 			func(b *behaviour.Behaviour) { b.Push.OnMetadata = false }).
 			mustFail("never", "update-pushed.{grpc,grpc-disabled}"),
+		mutant("metadata.update-of-all-ports", "Operational metadata applies to all ports of an IP address.",
+			func(b *behaviour.Behaviour) { b.Metadata.IgnoresPort = true }).
+			mustFail("wrong-body", "update-of-one-instance.{v1,v2,v3}"),
+		mutant("metadata.update-heals", "An instance with operational metadata is shown as healthy.",
+			func(b *behaviour.Behaviour) { b.Metadata.MakesHealthy = true }).
+			mustFail("wrong-body", "update-keeps-health.{v1,v2,v3}"),
+		mutant("metadata.update-registers", "Writing operational metadata for an unknown address registers it.",
+			func(b *behaviour.Behaviour) { b.Metadata.UpdateRegisters = true }).
+			mustFail("unexpected", "update-registers-nothing.{v1,v2,v3}"),
+		mutant("metadata.beat-wins", "A beat removes the operational metadata of its instance.",
+			func(b *behaviour.Behaviour) { b.Metadata.EndsWithBeat = true }).
+			mustFail("wrong-body", "beat-keeps-update.{v1,v2,v3}"),
+		mutant("metadata.lost-after-seconds", "What operators have changed is lost 20 s after the instance.",
+			func(b *behaviour.Behaviour) { b.Cleaning.MetadataExpiry = 20 * time.Second }).
+			mustFail("wrong-body", "return-keeps-update.grpc-reconnected"),
+		mutant("metadata.partial-update-of-registration", "A partial update changes the registered data, as in line 1.4.",
+			func(b *behaviour.Behaviour) { b.Metadata.Operational = false }).
+			mustFail("wrong-body", "partial-update-keeps-metadata.v1").
+			mayFail("partial-update-keeps-weight"),
 	}
 }

@@ -19,7 +19,7 @@ type Mutant struct {
 	Line behaviour.Line `json:"line"`
 	// Description is one sentence about the bug.
 	Description string `json:"about"`
-	// Kills are the ids of the checks that must fail. Those over v3 must fail against line 3.0 with the same change.
+	// Kills are the ids of the checks that must fail. Those of other lines must fail there with the same change.
 	Kills []string `json:"kills"`
 	// Reason is the reason code of their failure.
 	Reason string `json:"reason"`
@@ -85,7 +85,7 @@ func All() []Mutant {
 	return slices.Concat(
 		lifecycleMutants(), connectionMutants(), placeMutants(), dataMutants(),
 		silenceMutants(), timeoutMutants(), beatMutants(), answerMutants(),
-		discoveryMutants(), protectionMutants(), metadataMutants(), serviceMutants(),
+		discoveryMutants(), selectionMutants(), protectionMutants(), metadataMutants(), serviceMutants(),
 		connectionAreaMutants(),
 		operatorMutants(), errorMutants(),
 		healthMutants(),

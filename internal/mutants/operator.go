@@ -38,5 +38,8 @@ func operatorMutants() []Mutant {
 		mutant("operator.no-responsible-server", "The server does not tell which node is responsible for a client.",
 			func(b *behaviour.Behaviour) { b.V1.ClientMapper = false }).
 			mustFail("wrong-status", "responsible-server.v1"),
+		mutant("operator.lists-uncached", "Lists do not depend on pushes, as in line 1.4.",
+			func(b *behaviour.Behaviour) { b.View.Cached = false }).
+			mustFail("unexpected", "lists-without-pushes.v1"),
 	}
 }

@@ -13,14 +13,16 @@ func pushMutants() []Mutant {
 		mutant("push.no-registrations", "Registrations are not pushed.",
 			func(b *behaviour.Behaviour) { b.Push.OnRegistration = false }).
 			mustFail("never", "change-pushed.{persistent-udp,persistent-grpc} steady-changes-pushed.{grpc,udp} own-changes-pushed.grpc").
-			mayFail("acknowledged-not-repeated change-pushed clusters-replaced datagram-content newest-last polling-keeps-subscription subscribed-clusters"),
+			mayFail("acknowledged-not-repeated change-pushed clusters-replaced datagram-content newest-last polling-keeps-subscription subscribed-clusters",
+				"last-change-pushed"),
 		mutant("push.no-deregistrations", "Deregistrations are not pushed.",
 			func(b *behaviour.Behaviour) { b.Push.OnDeregistration = false }).
 			mustFail("never", "change-pushed.{deregistration-udp,persistent-udp,persistent-grpc}"),
 		mutant("push.late", "Changes are pushed after 2 s.",
 			func(b *behaviour.Behaviour) { b.Push.Delay = 2 * time.Second }).
 			mustFail("too-late", "change-pushed.{registration-udp,update-udp,recovery-udp,deregistration-udp} datagram-content.udp subscribed-clusters.udp clusters-replaced.grpc").
-			mayFail("acknowledged-not-repeated change-pushed newest-last own-changes-pushed polling-keeps-subscription steady-changes-pushed"),
+			mayFail("acknowledged-not-repeated change-pushed newest-last own-changes-pushed polling-keeps-subscription steady-changes-pushed",
+				"last-change-pushed"),
 		mutant("push.no-updates", "Changes of operators are not pushed.",
 			func(b *behaviour.Behaviour) { b.Push.OnMetadata = false }).
 			mustFail("too-late", "change-pushed.update-udp"),
@@ -74,5 +76,25 @@ func pushMutants() []Mutant {
 		mutant("push.other-interval", "Lists tell clients to read them again after 5 s.",
 			func(b *behaviour.Behaviour) { b.View.CacheMillis = 5 * time.Second }).
 			mustFail("wrong-body", "poll-interval.udp"),
+		mutant("push.first-change-only", "A push omits the changes that came while it was delayed.",
+			func(b *behaviour.Behaviour) { b.Push.SendsFirstChange = true }).
+			mustFail("never", "last-change-pushed.{grpc,udp}").
+			mayFail("clusters-replaced removal-pushed"),
+		mutant("push.short-poll-interval", "Readers without pushes are told to read sooner, as in line 1.4.",
+			func(b *behaviour.Behaviour) { b.View.ReadersCacheLess = true }).
+			mustFail("wrong-body", "poll-interval.udp"),
+		mutant("push.late-retry", "A failed push is repeated after a minute.",
+			func(b *behaviour.Behaviour) { b.Push.RetryDelay = time.Minute }).
+			mustFail("never", "{unacknowledged,rejected}-repeated.grpc"),
+		mutant("push.long-wait", "A push waits 40 s for its acknowledgement.",
+			func(b *behaviour.Behaviour) { b.Push.AckTimeout = 40 * time.Second }).
+			mustFail("never", "unacknowledged-repeated.grpc"),
+		mutant("push.long-wait-over-udp", "A datagram waits 80 s for its acknowledgement.",
+			func(b *behaviour.Behaviour) { b.Datagrams.AckTimeout = 80 * time.Second }).
+			mustFail("never", "{datagram,outdated}-repeated.udp"),
+		mutant("push.none-over-udp", "Subscribers over UDP get no pushes, as in line 3.2.",
+			func(b *behaviour.Behaviour) { b.Datagrams.Pushes = false }).
+			mustFail("never", "change-pushed.registration-udp").
+			mayFail("naming.push"),
 	}
 }

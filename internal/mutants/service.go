@@ -46,5 +46,12 @@ func serviceMutants() []Mutant {
 		mutant("service.search-ignored", "Service lists contain all services, whatever is searched.",
 			func(b *behaviour.Behaviour) { b.Services.ListsAllGroups = true }).
 			mustFail("wrong-body", "search.{v1,v3}"),
+		mutant("service.update-resets-clusters", "An update of a service removes the settings of its clusters.",
+			func(b *behaviour.Behaviour) { b.Services.UpdateResetsClusters = true }).
+			mustFail("wrong-body", "update-keeps-clusters.checker"),
+		mutant("service.delete-refused", "A service with instances cannot be deleted, as in later lines.",
+			func(b *behaviour.Behaviour) { b.Services.DeleteNeedsEmpty = true }).
+			ofLine(behaviour.Line14).
+			mustFail("wrong-status", "delete-removes-instances.v1"),
 	}
 }

@@ -92,4 +92,10 @@ type HealthChecks struct {
 	// A change of health is persisted.
 	// Source: nacos 2.5.1 N/healthcheck/v2/PersistentHealthStatusSynchronizer.java:42-47.
 	StoresHealth bool
+	// Equal results count although other results came between them. Source: measured 2.3.2, 3.1.0 (they do not).
+	CountsAddUp bool
+	// A stored change of health removes the metadata of the instance. Source: measured 2.3.2, 3.1.0 (it does not).
+	LosesMetadata bool
+	// The settings of the first cluster apply to the whole service. Source: measured 2.3.2, 3.1.0 (they do not).
+	SharesSettings bool
 }

@@ -139,4 +139,14 @@ type Heartbeat struct {
 	UpdateRefreshes bool
 	// A beat counts as a sign of life of its client. Source: nacos 2.5.1 N/core/InstanceOperatorClientImpl.java:247.
 	RefreshesClient bool
+	// A beat renews the instances of its service at all ports of its IP address.
+	// Source: measured 2.3.2, 3.1.0 (it does not).
+	BeatIgnoresPort bool
+	// An instance that expires takes its address out of all services. Source: measured 2.3.2, 3.1.0 (it does not).
+	ExpiryEndsClient bool
+	// An instance gets the default weight when it becomes unhealthy. Source: measured 2.3.2, 3.1.0 (it does not).
+	TimeoutResetsWeight bool
+	// Instances stay registered without beats while the protection threshold is reached.
+	// Source: measured 2.3.2, 3.1.0 (they do not).
+	KeepsProtected bool
 }

@@ -90,6 +90,13 @@ type Registration struct {
 	// Instances that were registered over v2 have an id.
 	// Source: nacos 2.5.1 N/controllers/v2/InstanceControllerV2.java:447-458 (they do not).
 	IDOverV2 bool
+	// A disabled instance stays disabled when it registers again. Source: measured 2.3.2, 3.1.0 (it does not).
+	KeepsDisabled bool
+	// The address of an instance ends at its first colon. Source: measured 2.3.2, 3.1.0 (it does not).
+	CutsAtColon bool
+	// The service name in the data of an instance overrides that of the gRPC request.
+	// Source: measured 2.3.2, 3.1.0 (it does not).
+	ServiceOfInstance bool
 }
 
 // Deregister decides what deregistering an instance does. Requirements: naming.lifecycle.deregistration-*,
@@ -118,6 +125,12 @@ type Deregister struct {
 	// Deregistering an unknown instance fails.
 	// Source: nacos 2.5.1 N/core/InstanceOperatorClientImpl.java:113-121 (it does not).
 	UnknownIsError bool
+	// A deregistration over gRPC removes the instances of the connection from all services.
+	// Source: measured 2.3.2, 3.1.0 (it does not).
+	AllServices bool
+	// The time from the response to a deregistration of an ephemeral instance to its effect.
+	// Source: measured 2.3.2, 3.1.0 (none).
+	Delay time.Duration
 }
 
 // Services decides how services are created, updated and deleted. Requirements: naming.lifecycle.service-*, kind-*,
@@ -206,6 +219,10 @@ type Services struct {
 	ChecksSelectors bool
 	// A service with instances cannot be deleted. Source: nacos 2.5.1 N/core/ServiceOperatorV2Impl.java:110-121.
 	DeleteNeedsEmpty bool
+	// Names of services that differ only in case are equal. Source: measured 2.3.2, 3.1.0 (they are not).
+	IgnoresCase bool
+	// An update of a service removes the settings of its clusters. Source: measured 2.3.2, 3.1.0 (it does not).
+	UpdateResetsClusters bool
 }
 
 // Metadata decides how long operational metadata of instances and metadata of services is kept, and how it is written.
@@ -251,6 +268,14 @@ type Metadata struct {
 	// The maximum total length of keys and values, 0 for no limit.
 	// Source: nacos 2.5.1 common/src/main/java/com/alibaba/nacos/common/paramcheck/DefaultParamChecker.java:408-430.
 	MaxLength int
+	// Operational metadata applies to all ports of an IP address. Source: measured 2.3.2, 3.1.0 (it does not).
+	IgnoresPort bool
+	// An instance with operational metadata is shown as healthy. Source: measured 2.3.2, 3.1.0 (it is not).
+	MakesHealthy bool
+	// Writing operational metadata for an unknown address registers it. Source: measured 2.3.2, 3.1.0 (it does not).
+	UpdateRegisters bool
+	// A beat removes the operational metadata of its instance. Source: measured 2.3.2, 3.1.0 (it does not).
+	EndsWithBeat bool
 }
 
 // Cleaning decides when unused clients, services and metadata are removed. Requirements:

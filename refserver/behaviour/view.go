@@ -75,6 +75,18 @@ type View struct {
 	// Instance lists report the switch defaultCacheMillis to readers that get no pushes.
 	// Source: nacos 1.4.8 N/controllers/InstanceController.java:672-687; measured 1.4.8 (they do), 2.5.1, 3.0.3.
 	ReadersCacheLess bool
+	// A cluster filter selects every cluster whose name is a part of it. Source: measured 2.3.2, 3.1.0 (it does not).
+	MatchesClusterParts bool
+	// Lists show the weight 0 as the default weight. Source: measured 2.3.2, 3.1.0 (they do not).
+	ZeroWeightIsDefault bool
+	// The response to a subscription omits unhealthy instances. Source: measured 2.3.2, 3.1.0 (it does not).
+	SubscribingOmitsUnhealthy bool
+	// The maximum number of instances in a view, 0 for no limit. Source: measured 2.3.2, 3.1.0 (no limit).
+	MaxHosts int
+	// How far above the threshold a ratio still reaches it. Source: measured 2.3.2, 3.1.0 (not at all).
+	ProtectionMargin float32
+	// Instances with the weight 0 count as unhealthy in the ratio. Source: measured 2.3.2, 3.1.0 (they do not).
+	ProtectionNeedsWeight bool
 }
 
 // Push decides when subscribers are notified of changes. Requirements: naming.lifecycle.*-pushed,
@@ -140,4 +152,14 @@ type Push struct {
 	// Source: nacos 2.5.1 N/utils/ServiceUtil.java:168-171; nacos 2.0.4
 	// N/push/v2/executor/PushExecutorRpcImpl.java:54-56, PushExecutorUdpImpl.java:45-85.
 	SubscriberClusters bool
+	// Pushes show all instances with the default weight. Source: measured 2.3.2, 3.1.0 (they do not).
+	OmitsWeights bool
+	// All subscribers of a service get the clusters of one of them. Source: measured 2.3.2, 3.1.0 (they do not).
+	SharesViews bool
+	// Pushes omit the cluster filter of the subscription. Source: measured 2.3.2, 3.1.0 (they do not).
+	OmitsClusters bool
+	// A push omits the changes that came while it was delayed. Source: measured 2.3.2, 3.1.0 (it does not).
+	SendsFirstChange bool
+	// One unsubscribe ends all subscriptions of the client. Source: measured 2.3.2, 3.1.0 (it does not).
+	EndsAllServices bool
 }

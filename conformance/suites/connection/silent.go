@@ -14,7 +14,7 @@ import (
 
 // silent is the only scenario with a silent client: a server that waits for one silent client detects others later.
 func silent() scenario {
-	const watched = 32 * time.Second
+	const watched = 36 * time.Second
 	return scenario{
 		ID:          "connection.silent",
 		Description: "A gRPC client with instances in two services falls silent without closing its connection, as if its process were paused. Another connection registers one of the instances again. Half a minute later the first client resumes.",

@@ -17,5 +17,5 @@ var (
 
 // Suite returns the suite of the area.
 func Suite() engine.Suite[*fixtures.Target] {
-	return suites.NewSuite("connection", []scenario{rejectedSetUp(), newerClient(), identity(), silent(), reset()})
+	return suites.NewSuite("connection", []scenario{acknowledging(), rejectedSetUp(), newerClient(), identity(), silent(), reset()})
 }

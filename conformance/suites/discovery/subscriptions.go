@@ -41,7 +41,7 @@ func subscriptions() scenario {
 				g.Expect(h).To(match.HaveResponse("a.subscribe").ShowingOnly(h, "first"))
 			}),
 			check("pushed-clusters", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(match.ReceiveMessage("a.push").Since("register-second").Where("with the two instances of the cluster", only(h, "first", "second")))
+				g.Expect(h).To(match.ReceiveMessage("a.push").Since("register-second").Where("with the two instances of the cluster", match.Only(h, "first", "second")))
 			}),
 			check("enabled-state-pushed", func(g gomega.Gomega, h engine.History) {
 				with, without := has(h, "second", true), has(h, "second", false)
@@ -50,18 +50,6 @@ func subscriptions() scenario {
 				g.Expect(h).To(match.ReceiveMessage("a.push").Since("enable").Where("with the enabled instance", with))
 			}),
 		},
-	}
-}
-
-// only tests for a list of exactly these instances.
-func only(h engine.History, facts ...string) func(match.Answer) bool {
-	return func(a match.Answer) bool {
-		for _, fact := range facts {
-			if !has(h, fact, true)(a) {
-				return false
-			}
-		}
-		return len(a.Addresses()) == len(facts)
 	}
 }
 

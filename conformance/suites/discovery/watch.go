@@ -39,6 +39,8 @@ func watch() scenario {
 			c.AwaitCount(change, 2, settle)
 		},
 		Checks: []suites.Check{
+			expect("watch-finished", match.ReceiveMessage("a."+matches).Since("a.watch").
+				Where("that ends the existing services", func(a match.Answer) bool { return a.Mentions(wire.FuzzyFinish) })),
 			check("watched-services", func(g gomega.Gomega, h engine.History) {
 				names := func(fact, change string) func(match.Answer) bool {
 					return func(a match.Answer) bool { return a.Mentions(match.Fact(h, fact)) && a.Mentions(change) }

@@ -43,5 +43,7 @@ func configure(s *client.Session, step string, service api.Service, checks api.H
 
 // Suite returns the suite of the area.
 func Suite() engine.Suite[*fixtures.Target] {
-	return suites.NewSuite("health", []scenario{tcp(), pushes(), ephemeral(), web(), database(), settings(), byHand(), switches()})
+	return suites.NewSuite("health", []scenario{
+		tcp(), pushes(), recoveryPushed(), ephemeral(), web(), flapping(), database(), settings(), scope(), byHand(), switches(),
+	})
 }

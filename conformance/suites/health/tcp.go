@@ -102,3 +102,29 @@ func ephemeral() scenario {
 		},
 	}
 }
+
+// recoveryPushed subscribes the service of an instance that turns healthy.
+func recoveryPushed() scenario {
+	const threeChecks = 22 * time.Second
+	return scenario{
+		ID:          "health.recovery-pushed",
+		Description: "A gRPC connection subscribes a service. A persistent instance with an open port registers as unhealthy.",
+		APIs:        suites.GRPC,
+		Run: func(s *client.Session) {
+			service := s.NewServiceIn("public", "recovered")
+			open := s.NewEndpoint("open")
+			open.Open(nil)
+			c := s.Connect("a")
+			c.Subscribe("subscribe", service, true)
+			s.Register("register", open.Instance(service).With("healthy", "false"))
+			c.KeepAlive(threeChecks/4, threeChecks)
+			s.RequireContact(s.SampleList(service).State(open.Address()), open)
+		},
+		Checks: []suites.Check{
+			check("recovery-pushed", func(g gomega.Gomega, h engine.History) {
+				g.Expect(h).To(match.ReceiveMessage("a.push").Since("register").
+					Where("with the healthy instance", match.Having(h, "open", func(x match.Host) bool { return x.Healthy })))
+			}),
+		},
+	}
+}

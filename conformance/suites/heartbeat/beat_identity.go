@@ -37,6 +37,7 @@ func incompleteBeats() scenario {
 		},
 		Checks: []suites.Check{
 			counts("light-beat-ignores-cluster", "cluster"),
+			expect("light-beat-names-its-cluster.v1", match.HaveResponse("beat-cluster").ForUnknownInstance()),
 			counts("full-beat-with-plain-service-name", "plain").Over(suites.Legacy),
 			expect("full-beat-without-service-name",
 				match.HaveResponse("beat-nameless").ForKnownInstance(),
@@ -75,6 +76,30 @@ func oneAddressTwoServices() scenario {
 			}),
 			check("full-beat-renews-the-service-it-names", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("second-after-full-beat").Showing(h, "instance", "a healthy instance", healthy))
+			}),
+		},
+	}
+}
+
+// twoPorts renews one of two unhealthy instances on one host.
+func twoPorts() scenario {
+	return scenario{
+		ID:          "heartbeat.two-ports",
+		Description: "Two instances with one IP address register as unhealthy; one of them sends a beat.",
+		APIs:        suites.HTTP,
+		Run: func(s *client.Session) {
+			i := s.NewInstance(s.NewService("ports"))
+			neighbour := s.NewNeighbour("neighbour", i)
+			s.Register("register", i.With("healthy", "false"))
+			s.Register("register", neighbour.With("healthy", "false"))
+			untilUnhealthy(s, i, neighbour)
+			s.Beat("beat", i)
+			s.Sleep(settle)
+			s.List("after", i.Service)
+		},
+		Checks: []suites.Check{
+			check("beat-renews-one-port", func(g gomega.Gomega, h engine.History) {
+				g.Expect(h).To(match.HaveResponse("after").ShowingAs(h, "instance", api.Healthy).ShowingAs(h, "neighbour", api.Unhealthy))
 			}),
 		},
 	}

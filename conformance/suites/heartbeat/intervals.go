@@ -135,7 +135,25 @@ func customInterval() scenario {
 			expect("updated-interval",
 				match.HaveResponse("update").Succeeding(),
 				match.HaveResponse("beat-updated").ForKnownInstance().WithProperty("clientBeatInterval", 3000)),
+			expect("light-beats-announced", match.HaveResponse("beat-plain").Satisfying("lightBeatEnabled as true or false", func(a match.Answer) bool {
+				_, found := a.JSON()["lightBeatEnabled"].(bool)
+				return found
+			})),
 			expect("default-interval", match.HaveResponse("beat-plain").ForKnownInstance().WithProperty("clientBeatInterval", 5000)),
 		},
+	}
+}
+
+// ignoredTimeout is for servers that apply the default in place of an invalid timeout.
+func ignoredTimeout() scenario {
+	return scenario{
+		ID:          "heartbeat.ignored-timeout",
+		Description: "An instance with the timeout abc registers and then sends nothing; another one of the service beats.",
+		Run: func(s *client.Session) {
+			i := s.NewInstance(s.NewService("ignored"))
+			s.Register("register", i.With("metadata", timeouts("", "abc", "")))
+			withHealthyPeer(s, i.Service, unhealthyWait, func() { watch(s, i.Service, pace, unhealthyWait) })
+		},
+		Checks: []suites.Check{expect("invalid-timeout-is-ignored", match.TurnUnhealthy().Since("register").In("list"))},
 	}
 }

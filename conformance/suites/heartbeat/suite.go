@@ -23,7 +23,7 @@ func Suite() engine.Suite[*fixtures.Target] {
 		recovery(), registeredWhileUnhealthy(), afterRemoval(),
 		registeredUnhealthy(), registeredUnhealthyLater(), deregistered(),
 		customTimeouts(), bothTimeoutsAtOnce(), invalidTimeouts(), timeoutsUpdated(), customInterval(), timeoutOrder(), timeoutOrderOverGRPC(),
-		exempt(), exemptService(),
+		exempt(), exemptService(), ignoredTimeout(), twoPorts(), oneServiceSilent(), dataOfSilent(),
 		lightBeats(), v3Beat(), fullBeatsOfUnknown(), fullBeatOfKnown(), incompleteBeats(), oneAddressTwoServices(), sameNames(),
 		malformedBeats(), persistentService(), persistentInstance(),
 		checkSwitch(), beatSwitches(),

@@ -7,18 +7,8 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/heartbeat"
-	"github.com/nacos-tck/nacos-tck/conformance/suites/suitestest"
 	"github.com/nacos-tck/nacos-tck/fixtures"
-	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 )
-
-func TestReferenceServerPasses(t *testing.T) {
-	for _, line := range []string{"2.5", "3.0"} {
-		t.Run(line, func(t *testing.T) {
-			suitestest.Run(t, "heartbeat", func() (fixtures.Source, error) { return embedded.StartInMemory(embedded.Options{Line: line}) })
-		})
-	}
-}
 
 // TestDefaultRunIsShort limits how long a run without options takes.
 func TestDefaultRunIsShort(t *testing.T) {

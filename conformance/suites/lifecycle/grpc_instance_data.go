@@ -118,6 +118,7 @@ func idleConnection() scenario {
 			c := s.Connect("a")
 			c.Register("register", i)
 			c.Await("ClientDetectionRequest", watched)
+			s.Sleep(time.Second) // without the response, the server would detect no other client for 5 s
 		},
 		Checks: []suites.Check{
 			expect("idle-client-questioned", match.ReceiveMessage("a.detection").Since("a.register")),

@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -54,6 +55,31 @@ func reregistration() scenario {
 			check("cluster-move-replaces", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("moved").ShowingOnly(h, "instance").
 					Showing(h, "instance", "the new cluster", func(x match.Host) bool { return x.Cluster == "elsewhere" }))
+			}),
+		},
+	}
+}
+
+// listedInstance registers an instance as lists show it, with a service name of its own. Tools that copy instances do so.
+func listedInstance() scenario {
+	return scenario{
+		ID:          "lifecycle.connection.listed-instance",
+		Description: "A gRPC connection registers an instance whose data contains the grouped name of its service.",
+		APIs:        suites.GRPC,
+		Run: func(s *client.Session) {
+			i := s.NewInstance(s.NewService("listed"))
+			data := i.Payload()
+			data.ServiceName = new(wire.Text(i.Service.Grouped()))
+			c := s.Connect("a")
+			c.Request("register", wire.InstanceRequest{
+				Request: wire.NewRequest(wire.ModuleNaming), ServiceRef: i.Service.Ref(), Type: new(wire.Text(wire.VerbRegister)), Instance: &data,
+			})
+			s.Sleep(2 * propagationTime) // also for the other nodes of a cluster
+			c.Query("query", i.Service)
+		},
+		Checks: []suites.Check{
+			check("service-of-request", func(g gomega.Gomega, h engine.History) {
+				g.Expect(h).To(match.HaveResponse("a.query").ShowingOnly(h, "instance"))
 			}),
 		},
 	}

@@ -35,8 +35,8 @@ func batch() scenario {
 		Checks: []suites.Check{
 			check("batch-changes-named-instances", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("set").WithStatus(http.StatusOK))
-				g.Expect(h).To(haveMetadata(h, "set-for-one", "named", "a=1,x=1,y=1"))
-				g.Expect(h).To(haveMetadata(h, "set-for-one", "other", "a=1"))
+				g.Expect(h).To(match.HaveResponse("set-for-one").ShowingMetadata(h, "named", "a=1,x=1,y=1"))
+				g.Expect(h).To(match.HaveResponse("set-for-one").ShowingMetadata(h, "other", "a=1"))
 			}),
 			check("batch-answer", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(updating(h, "set", "named"))
@@ -44,13 +44,13 @@ func batch() scenario {
 			}),
 			check("batch-without-instances", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(updating(h, "set-all", "named", "other"))
-				g.Expect(h).To(haveMetadata(h, "set-for-all", "named", "a=1,x=1,y=1,z=1"))
-				g.Expect(h).To(haveMetadata(h, "set-for-all", "other", "a=1,z=1"))
+				g.Expect(h).To(match.HaveResponse("set-for-all").ShowingMetadata(h, "named", "a=1,x=1,y=1,z=1"))
+				g.Expect(h).To(match.HaveResponse("set-for-all").ShowingMetadata(h, "other", "a=1,z=1"))
 			}),
 			check("batch-removes-keys", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("delete").WithStatus(http.StatusOK))
-				g.Expect(h).To(haveMetadata(h, "set-for-one", "named", "a=1,x=1,y=1"))
-				g.Expect(h).To(haveMetadata(h, "deleted", "named", h.Value("metadata")))
+				g.Expect(h).To(match.HaveResponse("set-for-one").ShowingMetadata(h, "named", "a=1,x=1,y=1"))
+				g.Expect(h).To(match.HaveResponse("deleted").ShowingMetadata(h, "named", h.Value("metadata")))
 			}),
 		},
 	}

@@ -1,9 +1,6 @@
 package metadata
 
 import (
-	"fmt"
-	"maps"
-	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
@@ -34,18 +31,12 @@ func listAfterChange(s *client.Session, name string, service api.Service) {
 	s.List(name, service)
 }
 
-// haveMetadata matches a list in which the instance has exactly the metadata, given as "a=1,b=2".
-func haveMetadata(h engine.History, step, instance, pairs string) *match.ResponseMatcher {
-	want := map[string]string{}
-	for pair := range strings.SplitSeq(pairs, ",") {
-		if key, value, ok := strings.Cut(pair, "="); ok {
-			want[key] = value
-		}
-	}
-	return match.HaveResponse(step).Showing(h, instance, "the metadata {"+pairs+"}", func(x match.Host) bool { return maps.Equal(x.Metadata, want) })
+// override returns the instance with the values of an operator.
+func override(i api.Instance) api.Instance {
+	return i.With("weight", "2").With("metadata", `{"a":"2"}`)
 }
 
-// haveWeight matches a list in which the instance has the weight.
-func haveWeight(h engine.History, step string, weight float64) *match.ResponseMatcher {
-	return match.HaveResponse(step).Showing(h, "instance", fmt.Sprintf("the weight %g", weight), func(x match.Host) bool { return x.Weight == weight })
+// overridden matches a response in which the instance has the values of override.
+func overridden(h engine.History, step string) *match.ResponseMatcher {
+	return match.HaveResponse(step).ShowingWeight(h, "instance", 2).ShowingMetadata(h, "instance", "a=2")
 }

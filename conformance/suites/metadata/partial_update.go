@@ -30,17 +30,17 @@ func partialUpdate() scenario {
 		Checks: []suites.Check{
 			check("partial-update-keeps-metadata", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("weight").Succeeding())
-				g.Expect(h).To(haveWeight(h, "weighed", 7))
-				g.Expect(h).To(haveMetadata(h, "weighed", "instance", h.Value("metadata")))
+				g.Expect(h).To(match.HaveResponse("weighed").ShowingWeight(h, "instance", 7))
+				g.Expect(h).To(match.HaveResponse("weighed").ShowingMetadata(h, "instance", h.Value("metadata")))
 			}),
 			check("partial-update-keeps-weight", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("metadata").Succeeding())
-				g.Expect(h).To(haveMetadata(h, "changed", "instance", h.Value("metadata")))
-				g.Expect(h).To(haveWeight(h, "changed", 7))
+				g.Expect(h).To(match.HaveResponse("changed").ShowingMetadata(h, "instance", h.Value("metadata")))
+				g.Expect(h).To(match.HaveResponse("changed").ShowingWeight(h, "instance", 7))
 			}).Over([]*api.Version{api.V1}),
 			check("first-partial-update-keeps-weight", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("metadata-first").Succeeding())
-				g.Expect(h).To(haveWeight(h, "first", 5))
+				g.Expect(h).To(match.HaveResponse("first").ShowingWeight(h, "instance", 5))
 			}).Over([]*api.Version{api.V1}),
 		},
 	}

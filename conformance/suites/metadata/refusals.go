@@ -30,7 +30,7 @@ func refusedUpdates() scenario {
 		Checks: []suites.Check{
 			check("update-checks-weight", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(suites.Refused(h, "update-heavy", 21001))
-				g.Expect(h).To(haveWeight(h, "after", 5))
+				g.Expect(h).To(match.HaveResponse("after").ShowingWeight(h, "instance", 5))
 			}),
 			check("update-needs-service", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(suites.Refused(h, "update-unknown", 21004, "{service}", match.Fact(h, "unknown")))

@@ -16,5 +16,6 @@ var check = suites.NewCheck
 func Suite() engine.Suite[*fixtures.Target] {
 	return suites.NewSuite("metadata", []scenario{
 		update(), updateOverGRPC(), disabled(), refusedUpdates(), partialUpdate(), batch(),
+		scope(), reconnected(), expired(), persistent(),
 	})
 }

@@ -10,14 +10,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// registrar registers instances over HTTP or on a gRPC connection.
-type registrar interface {
-	Register(name string, i api.Instance) api.Answer
-	Deregister(name string, i api.Instance) api.Answer
-}
-
 // overriddenInstance registers an instance, lets an operator update it, registers it again, and restarts it.
-func overriddenInstance(s *client.Session, r registrar, i api.Instance, read func(name string)) {
+func overriddenInstance(s *client.Session, r client.Registrar, i api.Instance, read func(name string)) {
 	r.Register("register", i.With("metadata", `{"a":"1","b":"1"}`).With("weight", "5"))
 	s.Sleep(settle) // the push for the registration has come
 	s.Update("update", i.With("metadata", `{"b":"2","c":"3"}`).With("weight", "2"))
@@ -39,25 +33,25 @@ func overrideChecks(prefix string) []suites.Check {
 	return []suites.Check{
 		check("update-overrides-metadata", func(g gomega.Gomega, h engine.History) {
 			g.Expect(h).To(match.HaveResponse("update").Succeeding())
-			g.Expect(h).To(haveMetadata(h, prefix+"updated", "instance", h.Value("metadata")))
+			g.Expect(h).To(match.HaveResponse(prefix+"updated").ShowingMetadata(h, "instance", h.Value("metadata")))
 		}),
 		check("update-overrides-weight", func(g gomega.Gomega, h engine.History) {
 			g.Expect(h).To(match.HaveResponse("update").Succeeding())
-			g.Expect(h).To(haveWeight(h, prefix+"updated", 2))
+			g.Expect(h).To(match.HaveResponse(prefix+"updated").ShowingWeight(h, "instance", 2))
 		}),
 		check("registration-keeps-metadata", func(g gomega.Gomega, h engine.History) {
 			g.Expect(h).To(match.HaveResponse("update").Succeeding())
-			g.Expect(h).To(haveMetadata(h, prefix+"registered-again", "instance", "b=2,c=3,d=4"))
+			g.Expect(h).To(match.HaveResponse(prefix+"registered-again").ShowingMetadata(h, "instance", "b=2,c=3,d=4"))
 		}),
 		check("registration-keeps-weight", func(g gomega.Gomega, h engine.History) {
 			g.Expect(h).To(match.HaveResponse("update").Succeeding())
-			g.Expect(h).To(haveWeight(h, prefix+"registered-again", 2))
+			g.Expect(h).To(match.HaveResponse(prefix+"registered-again").ShowingWeight(h, "instance", 2))
 		}),
 		check("restart-keeps-update", func(g gomega.Gomega, h engine.History) {
 			g.Expect(h).To(match.HaveResponse("update").Succeeding())
 			g.Expect(h).To(match.HaveResponse(prefix + "gone").ShowingOnly(h))
-			g.Expect(h).To(haveMetadata(h, prefix+"returned", "instance", "b=2,c=3,e=5"))
-			g.Expect(h).To(haveWeight(h, prefix+"returned", 2))
+			g.Expect(h).To(match.HaveResponse(prefix+"returned").ShowingMetadata(h, "instance", "b=2,c=3,e=5"))
+			g.Expect(h).To(match.HaveResponse(prefix+"returned").ShowingWeight(h, "instance", 2))
 		}),
 	}
 }
@@ -77,14 +71,14 @@ func update() scenario {
 		Checks: append(overrideChecks(""),
 			check("last-writer-wins", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("update").Succeeding())
-				g.Expect(h).To(haveMetadata(h, "updated", "instance", "b=2,c=3"))
-				g.Expect(h).To(haveMetadata(h, "registered-again", "instance", "b=9,d=4"))
-				g.Expect(h).To(haveWeight(h, "registered-again", 6))
+				g.Expect(h).To(match.HaveResponse("updated").ShowingMetadata(h, "instance", "b=2,c=3"))
+				g.Expect(h).To(match.HaveResponse("registered-again").ShowingMetadata(h, "instance", "b=9,d=4"))
+				g.Expect(h).To(match.HaveResponse("registered-again").ShowingWeight(h, "instance", 6))
 			}).Over([]*api.Version{api.V1}),
 			check("update-replaces-update", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("update-again").Succeeding())
-				g.Expect(h).To(haveMetadata(h, "updated-again", "instance", h.Value("metadata")))
-				g.Expect(h).To(haveWeight(h, "updated-again", 3))
+				g.Expect(h).To(match.HaveResponse("updated-again").ShowingMetadata(h, "instance", h.Value("metadata")))
+				g.Expect(h).To(match.HaveResponse("updated-again").ShowingWeight(h, "instance", 3))
 			}),
 		),
 	}

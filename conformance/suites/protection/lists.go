@@ -13,16 +13,20 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// settle is how long scenarios wait for the effect of a registration: the read lag of 0.65 s, and the grace of a second. All of a
-// scenario must fit into the 15 s after which instances without heartbeats become unhealthy.
+// settle is how long scenarios wait for the effect of a registration: the read lag of 0.65 s, and the grace of a second.
 const settle = 1700 * time.Millisecond
+
+// lasting keeps an instance healthy without heartbeats. On a slow server, scenarios take longer than the default of 15 s.
+func lasting(i api.Instance) api.Instance {
+	return i.With("metadata", `{"preserved.heart.beat.timeout":"90000","preserved.ip.delete.timeout":"90000"}`)
+}
 
 // register registers instances in four clusters, of which half, all, none and half are healthy. In the last one, two disabled
 // instances are healthy too. Of all enabled instances, half are healthy. It returns an unhealthy one of the first cluster.
 func register(s *client.Session, service api.Service) (unhealthy api.Instance) {
 	var all []func()
 	add := func(name, cluster, parameter, value string) api.Instance {
-		i := s.NewInstanceAs(name, service).With("clusterName", cluster).With(parameter, value)
+		i := lasting(s.NewInstanceAs(name, service)).With("clusterName", cluster).With(parameter, value)
 		all = append(all, func() { s.Register("register", i) })
 		return i
 	}
@@ -59,10 +63,12 @@ func read(s *client.Session, service api.Service, list func(step string, cluster
 	protect(s, service, "0.5")
 	list("half", "half")
 	list("half-and-all", "half", "all")
+	list("half-and-none", "half", "none")
 	list("mixed", "mixed")
 	list("unknown", "unknown")
 	healthyOnly("healthy-only", "half")
 	s.Send("detail", s.API.GetInstance(unhealthy))
+	s.Send("statuses", s.API.ListAllInstances(service).With("clusterName", "half"))
 	protect(s, service, "1")
 	list("all-at-1", "all")
 	protect(s, service, "0.4")
@@ -125,6 +131,7 @@ func checks(prefix string) []suites.Check {
 	return []suites.Check{
 		at("0.5", "threshold-reached", func(g gomega.Gomega, h engine.History) {
 			g.Expect(h).To(list("half").ShowingOnly(h, "healthy", "unhealthy").ShowingAs(h, "unhealthy", api.Healthy))
+			g.Expect(h).To(list("half-and-none").ShowingAs(h, "unhealthy", api.Healthy).ShowingAs(h, "third", api.Healthy).ShowingAs(h, "fourth", api.Healthy))
 		}),
 		at("0.5", "threshold-not-reached", func(g gomega.Gomega, h engine.History) {
 			g.Expect(h).To(list("half-and-all").ShowingOnly(h, "healthy", "unhealthy", "first", "second").ShowingAs(h, "unhealthy", api.Unhealthy))
@@ -155,6 +162,7 @@ func checks(prefix string) []suites.Check {
 		at("0.4", "health-kept", func(g gomega.Gomega, h engine.History) {
 			g.Expect(h).To(list("half").ShowingAs(h, "unhealthy", api.Healthy))
 			g.Expect(h).To(match.HaveResponse("detail").ShowingAs(h, "unhealthy", api.Unhealthy))
+			g.Expect(h).To(match.HaveResponse("statuses").ShowingAs(h, "unhealthy", api.Unhealthy))
 			g.Expect(h).To(list("half-at-0.4").ShowingAs(h, "unhealthy", api.Unhealthy))
 		}),
 	}

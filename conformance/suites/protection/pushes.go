@@ -43,3 +43,28 @@ func pushes() scenario {
 		},
 	}
 }
+
+// datagrams is pushes for clients of Nacos 1.x.
+func datagrams() scenario {
+	return scenario{
+		ID:          "protection.datagrams",
+		Description: "A client subscribes a service with a healthy instance and the protection threshold 0.6 over UDP. An unhealthy instance registers.",
+		APIs:        suites.AnyHTTP,
+		Run: func(s *client.Session) {
+			service := s.NewService("datagrams")
+			s.Register("register", s.NewInstanceAs("healthy", service))
+			s.Receive("a").Subscribe("subscribe", service)
+			s.Sleep(settle)
+			protect(s, service, "0.6")
+			s.Register("register-unhealthy", s.NewInstanceAs("unhealthy", service).With("healthy", "false"))
+			s.Sleep(2 * settle) // Nacos 1.4 pushes later
+		},
+		Checks: []suites.Check{
+			check("protection-in-datagrams.udp", func(g gomega.Gomega, h engine.History) {
+				g.Expect(h).To(match.HaveResponse("set-0.6").Succeeding())
+				g.Expect(h).To(match.ReceiveMessage("a.push").Since("register-unhealthy").
+					Where("that shows the instance as healthy", match.Having(h, "unhealthy", func(x match.Host) bool { return x.Healthy })))
+			}),
+		},
+	}
+}

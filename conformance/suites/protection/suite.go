@@ -16,5 +16,5 @@ var (
 
 // Suite returns the suite of the area.
 func Suite() engine.Suite[*fixtures.Target] {
-	return suites.NewSuite("protection", []scenario{lists(), queries(), pushes()})
+	return suites.NewSuite("protection", []scenario{lists(), queries(), pushes(), datagrams(), ratio(), outage(), persistent()})
 }

@@ -16,10 +16,11 @@ func changes(t transport) scenario {
 	const (
 		interval = 200 * time.Millisecond
 		length   = 3 * time.Second
+		last     = 100 // a version above those of the steady changes
 	)
 	return scenario{
 		ID:          "push.changes." + t.name,
-		Description: "A client subscribes a service with an instance. At once, two others register and the first one deregisters. Then one registers with other metadata five times a second.",
+		Description: "A client subscribes a service with an instance. At once, two others register and the first one deregisters. Then one registers with other metadata five times a second, and at last twice in a row.",
 		APIs:        t.apis,
 		Run: func(s *client.Session) {
 			first := s.NewInstanceAs("first", s.NewServiceIn("public", "changing"))
@@ -42,10 +43,14 @@ func changes(t transport) scenario {
 				s.Register("version", second.With("metadata", versioned(n)))
 			})
 			s.Sleep(settle)
+			repeat()
+			s.Register("version", second.With("metadata", versioned(last-1)))
+			s.Register("last-version", second.With("metadata", versioned(last)))
+			s.Sleep(settle)
 		},
 		Checks: []suites.Check{
 			check("changes-merged."+t.name, func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(pushed("a", "with the remaining instances", only(h, "instance", "third")).Since("change"))
+				g.Expect(h).To(pushed("a", "with the remaining instances", match.Only(h, "instance", "third")).Since("change"))
 				g.Expect(h).To(match.ReceiveMessages("a.push", 1, "changes", "steady"))
 			}),
 			check("steady-changes-pushed."+t.name, func(g gomega.Gomega, h engine.History) {
@@ -53,6 +58,9 @@ func changes(t transport) scenario {
 					_, found := version(h, a)
 					return found
 				}).Since("steady"))
+			}),
+			check("last-change-pushed."+t.name, func(g gomega.Gomega, h engine.History) {
+				g.Expect(h).To(pushed("a", "with the last version", inVersion(h, last)).Since("last-version"))
 			}),
 			check("newest-last."+t.name, func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(newestLast(h, "a"))
@@ -84,8 +92,8 @@ func persistent(t transport) scenario {
 		},
 		Checks: []suites.Check{
 			check("change-pushed.persistent-"+t.name, func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(pushed("a", "with the instance", only(h, "instance")).Since("register"))
-				g.Expect(h).To(pushed("a", "without instances", only(h)).Since("deregister"))
+				g.Expect(h).To(pushed("a", "with the instance", match.Only(h, "instance")).Since("register"))
+				g.Expect(h).To(pushed("a", "without instances", match.Only(h)).Since("deregister"))
 			}),
 		},
 	}

@@ -44,7 +44,7 @@ func datagrams() scenario {
 		},
 		Checks: []suites.Check{
 			check("change-pushed.registration-udp", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(pushed("a", "with both instances", only(h, "first", "second")).Since("register-second"))
+				g.Expect(h).To(pushed("a", "with both instances", match.Only(h, "first", "second")).Since("register-second"))
 			}),
 			check("change-pushed.update-udp", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("update").Succeeding())
@@ -54,8 +54,8 @@ func datagrams() scenario {
 				}).Since("update"))
 			}),
 			check("change-pushed.deregistration-udp", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(pushed("a", "with the remaining instance", only(h, "second")).Since("deregister-first"))
-				g.Expect(h).To(pushed("a", "without instances", only(h)).Since("deregister-second"))
+				g.Expect(h).To(pushed("a", "with the remaining instance", match.Only(h, "second")).Since("deregister-first"))
+				g.Expect(h).To(pushed("a", "without instances", match.Only(h)).Since("deregister-second"))
 			}),
 			check("datagram-content.udp", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(pushed("a", "with the list as text, the name of the service and a number", func(a match.Answer) bool {
@@ -65,7 +65,7 @@ func datagrams() scenario {
 				}).Since("register-second"))
 			}),
 			check("subscribed-clusters.udp", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(pushed("one", "with the instance of the cluster", only(h, "first")).Since("register-second"))
+				g.Expect(h).To(pushed("one", "with the instance of the cluster", match.Only(h, "first")).Since("register-second"))
 			}),
 			check("unknown-agent.udp", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("unknown.subscribe").ShowingAs(h, "first", api.Healthy))

@@ -34,19 +34,6 @@ func pushed(client, text string, test func(match.Answer) bool) *match.MessageMat
 	return match.ReceiveMessage(client+".push").Where(text, test)
 }
 
-// only tests for a list of exactly these instances.
-func only(h engine.History, facts ...string) func(match.Answer) bool {
-	return func(a match.Answer) bool {
-		hosts, isList := a.Hosts()
-		for _, fact := range facts {
-			if !a.State(match.Fact(h, fact)).IsPresent() {
-				return false
-			}
-		}
-		return isList && len(hosts) == len(facts)
-	}
-}
-
 // in tests for a list with the instance in this state.
 func in(h engine.History, fact string, state api.State) func(match.Answer) bool {
 	return func(a match.Answer) bool { return a.State(match.Fact(h, fact)) == state }

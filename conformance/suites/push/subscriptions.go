@@ -35,7 +35,7 @@ func polling() scenario {
 		},
 		Checks: []suites.Check{
 			check("polling-keeps-subscription.udp", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(pushed("polling", "with the instance", only(h, "instance")).Since("register"))
+				g.Expect(h).To(pushed("polling", "with the instance", match.Only(h, "instance")).Since("register"))
 			}),
 			check("subscription-expires.udp", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("silent.subscribe").ShowingOnly(h))
@@ -71,7 +71,7 @@ func clusters() scenario {
 		},
 		Checks: []suites.Check{
 			check("clusters-replaced.grpc", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(pushed("a", "with the instance of the second cluster", only(h, "two")).Since("register-two"))
+				g.Expect(h).To(pushed("a", "with the instance of the second cluster", match.Only(h, "two")).Since("register-two"))
 			}),
 			check("unchanged-pushed.grpc", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(pushed("a", "with the same instance", in(h, "two", api.Healthy)).Since("register-same"))

@@ -46,7 +46,7 @@ func unacknowledged() scenario {
 				g.Expect(h).To(pushed("silent", "with the latest metadata", inVersion(h, 2)).Since("pushed"))
 			}),
 			check("rejected-repeated.grpc", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(pushed("rejecting", "with the instance", only(h, "other")).Since("pushed"))
+				g.Expect(h).To(pushed("rejecting", "with the instance", match.Only(h, "other")).Since("pushed"))
 			}),
 			check("newest-last.repeated-grpc", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(newestLast(h, "silent"))
@@ -89,7 +89,7 @@ func unacknowledgedDatagram() scenario {
 		},
 		Checks: []suites.Check{
 			check("datagram-repeated.udp", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(pushed("silent", "with the instance", only(h, "once")).Since("pushed"))
+				g.Expect(h).To(pushed("silent", "with the instance", match.Only(h, "once")).Since("pushed"))
 				g.Expect(h).To(match.ReceiveMessages("silent.push", 2, "register", "end"))
 			}),
 			check("outdated-repeated.udp", func(g gomega.Gomega, h engine.History) {

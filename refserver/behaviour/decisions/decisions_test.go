@@ -60,3 +60,20 @@ func TestValuesAndProofs(t *testing.T) {
 		t.Errorf("expected the lines to differ in their versions, found %v", v.Values)
 	}
 }
+
+// TestDecisionsOfNamingAreProven requires a mutant for each of them, or the reason why no check depends on it.
+func TestDecisionsOfNamingAreProven(t *testing.T) {
+	naming := []string{
+		"Heartbeat", "HealthChecks", "Registration", "Deregister", "Services", "Metadata", "View", "Push", "Datagrams", "Cleaning", "Connections", "Watch",
+	}
+	for _, area := range all(t) {
+		if !slices.Contains(naming, area.Name) {
+			continue
+		}
+		for _, d := range area.Decisions {
+			if reason := whyUnchecked(d.ID); (reason == "") == (len(d.Requirements) == 0) {
+				t.Errorf("%s: expected either a mutant or a reason in unchecked.go, found %v and %q", d.ID, d.Requirements, reason)
+			}
+		}
+	}
+}

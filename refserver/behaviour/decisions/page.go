@@ -36,7 +36,11 @@ func (d Decision) row() string {
 	for _, line := range behaviour.Lines() {
 		cells = append(cells, d.Values[line])
 	}
-	cells = append(cells, strings.Join(d.Requirements, ", "), d.Source)
+	proof := strings.Join(d.Requirements, ", ")
+	if reason := whyUnchecked(d.ID); reason != "" {
+		proof = "*no check:* " + reason
+	}
+	cells = append(cells, proof, d.Source)
 	for i := range cells {
 		cells[i] = cell(cells[i])
 	}

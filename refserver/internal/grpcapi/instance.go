@@ -44,6 +44,9 @@ func (s *Server) instance(c call, r *wire.InstanceRequest) (any, *errorResponse)
 	if r.Instance == nil {
 		return s.registerWithoutInstance(c, key, answer)
 	}
+	if s.line.Registration.ServiceOfInstance && r.Instance.ServiceName != nil {
+		key.Name = text(r.Instance.ServiceName)
+	}
 	in, err := s.instanceOf(r.Instance, key)
 	if err == nil && s.line.Requests.ChecksInstances {
 		err = s.naming.CheckLegal(in)

@@ -40,7 +40,9 @@ func (s *Server) subscribe(c call, r *wire.SubscribeServiceRequest) (any, *error
 	if no := s.readable(r.ServiceRef); no != nil {
 		return nil, no
 	}
-	selection := naming.Selection{Clusters: text(r.Clusters), WithDisabled: s.line.Requests.SubscribingListsDisabled}
+	selection := naming.Selection{
+		Clusters: text(r.Clusters), WithDisabled: s.line.Requests.SubscribingListsDisabled, HealthyOnly: s.line.View.SubscribingOmitsUnhealthy,
+	}
 	answer := wire.SubscribeServiceResponse{Response: wire.OK(), ServiceInfo: s.view(r.ServiceRef, selection)}
 	answer.Message = new(wire.Text("success"))
 	answer.ServiceInfo.Clusters = r.Clusters

@@ -66,7 +66,7 @@ func (r *Registry) servicePut(key ServiceKey, s *service, ephemeral bool, m Serv
 	if s != nil {
 		ephemeral = s.ephemeral
 	}
-	if s := r.services[r.identity(key)]; s != nil && s.metadata != nil {
+	if s := r.services[r.identity(key)]; s != nil && s.metadata != nil && !r.b.Services.UpdateResetsClusters {
 		m.Clusters = maps.Clone(s.metadata.Clusters)
 	}
 	return ServicePut{Service: key, Ephemeral: ephemeral, Metadata: m}

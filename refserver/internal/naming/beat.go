@@ -55,6 +55,9 @@ func (r *Registry) Beat(key ServiceKey, beat Beat) (code int, err error) {
 		return 0, unexpected("")
 	}
 	r.renew(c, key, beat)
+	if r.b.Heartbeat.BeatIgnoresPort {
+		r.renewAllPorts(r.existing(key), beat)
+	}
 	if r.b.Heartbeat.RefreshesClient {
 		c.updated = r.clock.Now()
 	}
@@ -123,6 +126,17 @@ func (r *Registry) renew(c *client, key ServiceKey, beat Beat) {
 	}
 }
 
+// renewAllPorts applies a beat to all instances of a service that have its IP address.
+func (r *Registry) renewAllPorts(s *service, beat Beat) {
+	for c, p := range s.publishers {
+		for i := range p.instances {
+			if p.instances[i].ip == beat.IP {
+				r.renewInstance(c, s, &p.instances[i], beat.Full)
+			}
+		}
+	}
+}
+
 // sameNamedServices returns what the client publishes for services of this name in any namespace and group.
 func (c *client) sameNamedServices(name string) []*publication {
 	return slices.DeleteFunc(slices.Clone(c.publications), func(p *publication) bool { return p.service.key.Name != name })
@@ -131,6 +145,9 @@ func (c *client) sameNamedServices(name string) []*publication {
 func (r *Registry) renewInstance(c *client, s *service, in *published, full *FullBeat) {
 	if full != nil && !r.b.Heartbeat.FullBeatRenews {
 		return
+	}
+	if r.b.Metadata.EndsWithBeat {
+		delete(s.overlays, in.overlayID())
 	}
 	if r.b.Push.OnRenewal {
 		r.changed(s, true)
@@ -219,6 +236,9 @@ func (r *Registry) checkBeats(c *client) {
 				r.checkPublication(c, p)
 			}
 		}
+		if r.b.Heartbeat.ExpiryEndsClient && len(c.publications) < len(publications) {
+			r.withdrawAll(c)
+		}
 	}
 	c.check = r.clock.After(r.b.Heartbeat.CheckPeriod, func() { r.checkBeats(c) })
 }
@@ -232,12 +252,15 @@ func (r *Registry) checkPublication(c *client, p *publication) {
 		}
 		if in.healthy && r.b.Heartbeat.MarksUnhealthy && r.timedOut(s, in, KeyBeatTimeout, r.b.Heartbeat.Timeout) {
 			in.healthy = false
+			if r.b.Heartbeat.TimeoutResetsWeight {
+				in.weight = r.b.Registration.DefaultWeight
+			}
 			r.touched(c)
 			r.changed(s, r.b.Push.OnUnhealthy)
 		}
 		expired = expired || r.b.Heartbeat.Expires && r.timedOut(s, in, KeyDeleteTimeout, r.b.Heartbeat.DeleteTimeout)
 	}
-	if expired {
+	if expired && !(r.b.Heartbeat.KeepsProtected && r.isProtected(s)) {
 		r.withdraw(c, p, r.b.Push.OnExpiry)
 	}
 }

@@ -53,7 +53,7 @@ func (r *Registry) applyProbeResult(t *checkTask, a probedInstance, result probe
 func (r *Registry) passed(a probedInstance, in *published) {
 	state := in.check
 	first := r.b.HealthChecks.AnnouncesFirstPass && !state.announced
-	state.failures = 0
+	r.endSeries(&state.failures)
 	if in.healthy && !first {
 		return
 	}
@@ -67,7 +67,7 @@ func (r *Registry) passed(a probedInstance, in *published) {
 // failed counts a failure. Enough of them make a healthy instance unhealthy.
 func (r *Registry) failed(a probedInstance, in *published) {
 	state := in.check
-	state.passes = 0
+	r.endSeries(&state.passes)
 	if !in.healthy && !state.announced {
 		return
 	}
@@ -80,10 +80,17 @@ func (r *Registry) failed(a probedInstance, in *published) {
 
 func (r *Registry) failedAtOnce(a probedInstance, in *published) {
 	state := in.check
-	state.passes = 0
+	r.endSeries(&state.passes)
 	if (in.healthy || state.announced) && r.checksHealth() {
 		state.announced = false
 		r.setHealth(a, in, false)
+	}
+}
+
+// endSeries resets the count of equal results after a different one.
+func (r *Registry) endSeries(count *int) {
+	if !r.b.HealthChecks.CountsAddUp {
+		*count = 0
 	}
 }
 
@@ -114,6 +121,9 @@ func (r *Registry) storeHealth(a probedInstance, healthy bool) error {
 		next := p.instance()
 		if p.is(a.ip, a.port) && p.cluster == a.cluster {
 			next.Healthy = healthy
+			if r.b.HealthChecks.LosesMetadata {
+				next.Metadata = nil
+			}
 		}
 		put.Instances = append(put.Instances, next)
 	}

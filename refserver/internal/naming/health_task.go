@@ -1,7 +1,9 @@
 package naming
 
 import (
+	"maps"
 	"math"
+	"slices"
 	"strconv"
 	"time"
 
@@ -181,6 +183,9 @@ func (r *Registry) check(t *checkTask, c *client, p *publication, in *published)
 // clusterOf are the settings of a cluster now.
 func (r *Registry) clusterOf(s *service, name string) Cluster {
 	if s.metadata != nil {
+		if r.b.HealthChecks.SharesSettings && len(s.metadata.Clusters) > 0 {
+			name = slices.Sorted(maps.Keys(s.metadata.Clusters))[0]
+		}
 		if c, ok := s.metadata.Clusters[name]; ok {
 			if c.Checker.Type == "NONE" && r.b.HealthChecks.ProbesNone {
 				c.Checker.Type = probe.TCP

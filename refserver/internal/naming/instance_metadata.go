@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 )
 
@@ -21,6 +22,16 @@ func (s *service) metadataOf(in record) *InstanceMetadata {
 		return nil
 	}
 	return s.overlays[in.overlayID()]
+}
+
+// metadataAt returns the operational metadata of any instance with the IP address, or nil.
+func (s *service) metadataAt(ip string) *InstanceMetadata {
+	for id, o := range s.overlays {
+		if strings.HasPrefix(id, ip+":") {
+			return o
+		}
+	}
+	return nil
 }
 
 func newInstanceMetadata() *InstanceMetadata {
@@ -93,10 +104,14 @@ func (r *Registry) withMetadata(s *service, in record) record {
 		return in
 	}
 	o := s.metadataOf(in)
+	if o == nil && r.b.Metadata.IgnoresPort {
+		o = s.metadataAt(in.ip)
+	}
 	if o == nil {
 		return in
 	}
 	in.weight, in.enabled = o.Weight, o.Enabled
+	in.healthy = in.healthy || r.b.Metadata.MakesHealthy
 	if len(o.Metadata) > 0 {
 		in.metadata = in.metadata.merged(o.Metadata)
 	}
@@ -124,6 +139,11 @@ func (r *Registry) Update(key ServiceKey, in Instance, ephemeral bool) error {
 	maps.Copy(o.Metadata, in.Metadata)
 	if err := r.writes.Commit(InstanceMetadataPut{key, id, *o}); err != nil {
 		return err
+	}
+	if r.b.Metadata.UpdateRegisters {
+		if _, unknown := r.find(key, in.Cluster, in.IP, in.Port); unknown != nil {
+			return r.register(key, in, ephemeral, Attributes{})
+		}
 	}
 	if r.b.Heartbeat.UpdateRefreshes {
 		if p := r.clients[AddressID(in.IP, in.Port, true)].publication(r.existing(key)); p != nil {

@@ -2,6 +2,7 @@ package naming
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/refserver/internal/java"
 )
@@ -32,6 +33,9 @@ func (r *Registry) nextPublication(old *publication, kind Kind, in Instance) (ne
 			}
 			if r.b.Registration.KeepsHealth {
 				fresh.healthy = o.healthy
+			}
+			if r.b.Registration.KeepsDisabled && !o.enabled {
+				fresh.enabled = false
 			}
 			if r.b.Registration.KeepsID {
 				fresh.id = o.id
@@ -103,6 +107,18 @@ func (r *Registry) put(c *client, s *service, p *publication) {
 
 func (r *Registry) unpublish(c *client, s *service) {
 	c.updated = r.clock.Now()
+	if r.b.Deregister.Delay == 0 {
+		r.unpublishNow(c, s)
+		return
+	}
+	r.clock.After(r.b.Deregister.Delay, func() {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.unpublishNow(c, s)
+	})
+}
+
+func (r *Registry) unpublishNow(c *client, s *service) {
 	if p := c.publication(s); p != nil && r.b.Deregister.Removes {
 		r.withdraw(c, p, r.b.Push.OnDeregistration)
 	}
@@ -117,10 +133,20 @@ func (r *Registry) withdraw(c *client, p *publication, pushes bool) {
 	r.changed(p.service, pushes)
 }
 
+// withdrawAll removes all publications of a client.
+func (r *Registry) withdrawAll(c *client) {
+	for _, p := range slices.Clone(c.publications) {
+		r.withdraw(c, p, r.b.Push.OnDeregistration)
+	}
+}
+
 // published returns the record of an instance that is registered now.
 func (r *Registry) published(in Instance) published {
 	if java.IsBlank(in.Cluster) {
 		in.Cluster = r.b.Registration.DefaultCluster
+	}
+	if r.b.Registration.CutsAtColon {
+		in.IP, _, _ = strings.Cut(in.IP, ":")
 	}
 	in.Weight = r.bounded(in.Weight)
 	return published{record: newRecord(in), beat: r.uptime()}

@@ -92,6 +92,9 @@ func (r *Registry) Unpublish(clientID string, key ServiceKey) error {
 		return errNoClient(clientID)
 	}
 	r.unpublish(c, s)
+	if r.b.Deregister.AllServices {
+		r.withdrawAll(c)
+	}
 	r.removeOtherPublishers(s)
 	return nil
 }

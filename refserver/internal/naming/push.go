@@ -1,6 +1,7 @@
 package naming
 
 import (
+	"cmp"
 	"errors"
 	"maps"
 	"math"
@@ -20,6 +21,8 @@ type pushTask struct {
 	delay time.Duration
 	// targets are the ids of the clients to push to; nil for all subscribers.
 	targets map[string]bool
+	// view replaces the current one unless it is nil.
+	view *snapshot
 }
 
 // changed schedules a new view of a service and, if pushes is true, its push to all subscribers.
@@ -71,6 +74,9 @@ func (r *Registry) schedule(s *service, delay time.Duration, target string) {
 				next.targets[id] = true
 			}
 		}
+	}
+	if r.b.Push.SendsFirstChange {
+		next.view = r.rebuild(s)
 	}
 	s.push = next
 	r.scheduleTick(s, next.start.Add(delay))
@@ -147,7 +153,7 @@ func (r *Registry) runPushTask(s *service, p *pushTask) {
 }
 
 func (r *Registry) deliveries(s *service, p *pushTask) []delivery {
-	snap := r.rebuild(s)
+	snap := cmp.Or(p.view, r.rebuild(s))
 	// Subscribers with the same sight get the same view.
 	type sight struct {
 		kind     Kind
@@ -165,9 +171,12 @@ func (r *Registry) deliveries(s *service, p *pushTask) []delivery {
 		}
 		to := Subscription{c.id, s.key, c.subscriptions[s]}
 		seen := sight{c.kind, to.Subscriber.Clusters}
+		if r.b.Push.SharesViews {
+			seen.clusters = ""
+		}
 		view := views[seen]
 		if view == nil {
-			view = NewPushedView(r.pushedView(s, snap, to, c.kind))
+			view = NewPushedView(r.withoutOmitted(r.pushedView(s, snap, to, c.kind)))
 			views[seen] = view
 		}
 		if len(view.Hosts) > 0 || r.b.Push.SendsEmpty {
@@ -190,6 +199,19 @@ func (r *Registry) pushedView(s *service, snap *snapshot, to Subscription, kind 
 		view.Clusters = new(wire.Text(to.Subscriber.Clusters))
 		wanted := r.clusterFilter(to.Subscriber.Clusters)
 		view.Hosts = slices.DeleteFunc(view.Hosts, func(in wire.Instance) bool { return !wanted(string(*in.ClusterName)) })
+	}
+	return view
+}
+
+// withoutOmitted removes from a view what pushes omit.
+func (r *Registry) withoutOmitted(view wire.ServiceInfo) wire.ServiceInfo {
+	if r.b.Push.OmitsClusters {
+		view.Clusters = new(wire.Text)
+	}
+	if r.b.Push.OmitsWeights {
+		for i := range view.Hosts {
+			view.Hosts[i].Weight = wire.Double(r.b.Registration.DefaultWeight)
+		}
 	}
 	return view
 }

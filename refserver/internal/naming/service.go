@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/refserver/internal/clock"
@@ -101,6 +102,9 @@ func (r *Registry) dropPublisher(s *service, c *client) {
 func (r *Registry) identity(key ServiceKey) ServiceKey {
 	if !r.b.Services.NamespaceInIdentity && key.Namespace != "" {
 		key.Namespace = r.b.Registration.DefaultNamespace
+	}
+	if r.b.Services.IgnoresCase {
+		key.Name = strings.ToLower(key.Name)
 	}
 	return key
 }

@@ -55,6 +55,9 @@ func (r *Registry) rebuild(s *service) *snapshot {
 	if r.b.View.KindOfInstance {
 		s.sortHosts(snap.hosts)
 	}
+	if most := r.b.View.MaxHosts; most > 0 && len(snap.hosts) > most {
+		snap.hosts = snap.hosts[:most]
+	}
 	s.cache = snap
 	return snap
 }

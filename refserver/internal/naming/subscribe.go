@@ -60,6 +60,9 @@ func (r *Registry) Unsubscribe(clientID string, key ServiceKey) error {
 		if r.b.Push.EndsForAll {
 			r.endSubscriptions(s)
 		}
+		if r.b.Push.EndsAllServices {
+			r.unsubscribeAll(c)
+		}
 		r.release(s)
 	}
 	return nil

@@ -76,7 +76,7 @@ func (r *Registry) choose(hosts []record, sel Selection) (chosen []*record, n co
 		hidden := !in.enabled && !sel.WithDisabled && r.b.View.HidesDisabled
 		if !hidden || r.b.View.CountsDisabled {
 			n.total++
-			if in.healthy {
+			if in.healthy && !(r.b.View.ProtectionNeedsWeight && in.weight == 0) {
 				n.healthy++
 			}
 		}
@@ -93,8 +93,17 @@ func (r *Registry) clusterFilter(list string) func(cluster string) bool {
 	if java.IsBlank(list) || !r.b.View.ClusterFilter {
 		return func(string) bool { return true }
 	}
+	if r.b.View.MatchesClusterParts {
+		return func(cluster string) bool { return strings.Contains(list, cluster) }
+	}
 	clusters := strings.Split(list, ",")
 	return func(cluster string) bool { return slices.Contains(clusters, cluster) }
+}
+
+// isProtected reports whether the whole service has reached its protection threshold.
+func (r *Registry) isProtected(s *service) bool {
+	_, n := r.choose(r.current(s.key).hosts, Selection{})
+	return r.protects(s, n)
 }
 
 // protects reports whether so few of the hosts are healthy that all must be shown as healthy.
@@ -111,6 +120,7 @@ func (r *Registry) protects(s *service, n count) bool {
 	} else if r.b.View.ProtectionNeedsMetadata {
 		return false
 	}
+	threshold += r.b.View.ProtectionMargin
 	ratio := float32(n.healthy) / float32(n.total)
 	return ratio < threshold || ratio == threshold && r.b.View.ProtectionInclusive
 }

@@ -33,6 +33,9 @@ func (r *Registry) host(in *record, service *wire.Text, ephemeral bool, text fun
 	if r.b.View.KindOfInstance {
 		host.Ephemeral = wire.Bool(in.ephemeral)
 	}
+	if r.b.View.ZeroWeightIsDefault && in.weight == 0 {
+		host.Weight = wire.Double(r.b.Registration.DefaultWeight)
+	}
 	if in.noIP {
 		host.IP = nil
 	}

@@ -1,0 +1,31 @@
+package connection
+
+import (
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/conformance/client"
+	"github.com/nacos-tck/nacos-tck/conformance/match"
+	"github.com/nacos-tck/nacos-tck/conformance/suites"
+)
+
+// acknowledging has a subscriber whose only signs of life are its responses to pushes.
+func acknowledging() scenario {
+	const interval, length = 9 * time.Second, 27 * time.Second
+	return scenario{
+		ID:          "connection.acknowledging",
+		Description: "A gRPC client subscribes a service that changes every 9 s. It acknowledges the pushes and sends nothing else.",
+		APIs:        suites.GRPC,
+		Run: func(s *client.Session) {
+			service := s.NewService("acknowledged")
+			c := s.Connect("a")
+			c.Subscribe("subscribe", service, true)
+			s.Repeat(interval, length, func() { s.Register("register", s.NewInstance(service)) })
+			s.Sleep(2 * time.Second) // for the last push
+		},
+		Checks: []suites.Check{
+			suites.Expect("acknowledgements-count",
+				match.ReceiveNoMessage("a.detection", "a.subscribe"),
+				match.ReceiveMessage("a.push").Since("register")),
+		},
+	}
+}

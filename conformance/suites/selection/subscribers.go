@@ -1,0 +1,63 @@
+package selection
+
+import (
+	"github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/conformance/client"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/match"
+	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// subscribers subscribes different clusters of one service.
+func subscribers() scenario {
+	return scenario{
+		ID:          "selection.subscribers",
+		Description: "A cluster has a healthy, an unhealthy and a disabled instance. One gRPC connection subscribes it, another one two other clusters. An instance registers in each cluster.",
+		APIs:        suites.GRPC,
+		Run: func(s *client.Session) {
+			service := s.NewService("subscribed")
+			in := func(cluster, name string) api.Instance {
+				return s.NewInstanceAs(name, service).With("clusterName", cluster)
+			}
+			a, b := s.Connect("a"), s.Connect("b")
+			s.Register("register", in("one", "healthy"))
+			s.Register("register", in("one", "unhealthy").With("healthy", "false"))
+			s.Register("register", in("one", "disabled").With("enabled", "false"))
+			s.Sleep(settle)
+			a.Subscribe("subscribe", service, true, "one")
+			b.Subscribe("subscribe", service, true, "two", "three")
+			s.Sleep(settle)
+			s.Register("register-first", in("one", "first").With("weight", "3").With("metadata", `{"zone":"x"}`))
+			s.Register("register-second", in("two", "second"))
+			s.Register("register-third", in("three", "third"))
+			s.Sleep(settle)
+		},
+		Checks: []suites.Check{
+			check("subscription-has-unhealthy", func(g gomega.Gomega, h engine.History) {
+				g.Expect(h).To(match.HaveResponse("a.subscribe").ShowingAs(h, "healthy", api.Healthy).ShowingAs(h, "unhealthy", api.Unhealthy))
+			}),
+			check("subscription-omits-disabled", func(g gomega.Gomega, h engine.History) {
+				g.Expect(h).To(match.HaveResponse("a.subscribe").ShowingAs(h, "healthy", api.Healthy).ShowingAs(h, "disabled", api.Absent))
+			}),
+			check("clusters-of-each-subscriber", func(g gomega.Gomega, h engine.History) {
+				const own = "with the instances of its clusters"
+				g.Expect(h).To(match.ReceiveMessage("a.push").Since("register-first").Where(own, match.Only(h, "healthy", "unhealthy", "first")))
+				g.Expect(h).To(match.ReceiveMessage("b.push").Since("register-third").Where(own, match.Only(h, "second", "third")))
+			}),
+			check("clusters-named", func(g gomega.Gomega, h engine.History) {
+				const subscribed = "two,three"
+				g.Expect(h).To(match.HaveResponse("b.subscribe").WithContent("clusters", subscribed))
+				g.Expect(h).To(match.ReceiveMessage("b.push").Since("register-third").
+					Where("with the clusters "+subscribed, func(a match.Answer) bool { return a.Content()["clusters"] == subscribed }))
+			}),
+			check("data-pushed", func(g gomega.Gomega, h engine.History) {
+				g.Expect(h).To(match.ReceiveMessage("a.push").Since("register-first").
+					Where("with all data of the instance", match.Having(h, "first", func(x match.Host) bool {
+						return x.Weight == 3 && x.Healthy && x.Enabled && x.Ephemeral && x.Cluster == "one" && x.Metadata["zone"] == "x"
+					})))
+			}),
+		},
+	}
+}

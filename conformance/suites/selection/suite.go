@@ -1,0 +1,28 @@
+// Package selection is the suite of its area: which instances a client gets, and with which weights.
+package selection
+
+import (
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+type scenario = suites.Scenario
+
+var check = suites.NewCheck
+
+// settle is how long scenarios wait for the effect of a request: the read lag of 0.65 s, the grace of a second, and a little more.
+const settle = 2 * time.Second
+
+// Suite returns the suite of the area.
+func Suite() engine.Suite[*fixtures.Target] {
+	return suites.NewSuite("selection", []scenario{
+		names(), namesOverGRPC(), traffic(), trafficOverGRPC(), formerParameter(), subscribers(), longList(), pages(),
+	})
+}
+
+// reader reads the instances of a service, over HTTP or on a gRPC connection.
+type reader func(step string, service api.Service, clusters ...string) api.Answer

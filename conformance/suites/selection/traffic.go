@@ -1,0 +1,112 @@
+package selection
+
+import (
+	"fmt"
+
+	"github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/conformance/client"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/match"
+	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+const trafficChanges = "An instance registers with the weights 0, 2.25 and 1, as disabled and as enabled. An operator sets the weights 0 and 1."
+
+func traffic() scenario {
+	return scenario{
+		ID:          "selection.traffic",
+		Description: trafficChanges,
+		APIs:        suites.HTTP,
+		Run:         func(s *client.Session) { changeTraffic(s, s, s.List, s.NewService("traffic")) },
+		Checks:      trafficChecks(""),
+	}
+}
+
+func trafficOverGRPC() scenario {
+	return scenario{
+		ID:          "selection.traffic.grpc",
+		Description: trafficChanges + " Its gRPC connection has subscribed the service.",
+		APIs:        suites.GRPC,
+		Run: func(s *client.Session) {
+			service := s.NewService("traffic")
+			c := s.Connect("a")
+			c.Subscribe("subscribe", service, true)
+			changeTraffic(s, c, c.Query, service)
+		},
+		Checks: append(trafficChecks("a."),
+			check("weight-pushed.grpc-registered", func(g gomega.Gomega, h engine.History) {
+				g.Expect(h).To(pushedWeight(h, 2.25).Since("a.register-2.25"))
+			}),
+			check("weight-pushed.grpc-updated", func(g gomega.Gomega, h engine.History) {
+				g.Expect(h).To(match.HaveResponse("update-0").Succeeding())
+				g.Expect(h).To(pushedWeight(h, 0).Since("update-0"))
+			}),
+		),
+	}
+}
+
+// changeTraffic changes one value at a time. Some are the zero value or the default, which a server may mistake for no value.
+func changeTraffic(s *client.Session, r client.Registrar, read reader, service api.Service) {
+	i := s.NewInstance(service)
+	change := func(send func(string, api.Instance) api.Answer, step, parameter, value string) {
+		send(step, i.With(parameter, value))
+		s.Sleep(settle)
+		read("after-"+step, service)
+	}
+	change(r.Register, "register-0", "weight", "0")
+	change(r.Register, "register-2.25", "weight", "2.25")
+	change(r.Register, "register-1", "weight", "1")
+	change(r.Register, "disable", "enabled", "false")
+	change(r.Register, "enable", "enabled", "true")
+	change(s.Update, "update-0", "weight", "0")
+	change(s.Update, "update-1", "weight", "1")
+}
+
+// trafficChecks returns the checks of changeTraffic. The prefix is that of the steps of a gRPC connection.
+func trafficChecks(prefix string) []suites.Check {
+	after := func(step string) *match.ResponseMatcher { return match.HaveResponse(prefix + "after-" + step) }
+	return []suites.Check{
+		check("registered-weight", func(g gomega.Gomega, h engine.History) {
+			g.Expect(h).To(after("register-0").ShowingWeight(h, "instance", 0))
+			g.Expect(h).To(after("register-2.25").ShowingWeight(h, "instance", 2.25))
+			g.Expect(h).To(after("register-1").ShowingWeight(h, "instance", 1))
+		}),
+		check("registration-disables", func(g gomega.Gomega, h engine.History) {
+			g.Expect(h).To(after("disable").ShowingOnly(h))
+			g.Expect(h).To(after("enable").ShowingOnly(h, "instance"))
+		}),
+		check("updated-weight", func(g gomega.Gomega, h engine.History) {
+			g.Expect(h).To(match.HaveResponse("update-0").Succeeding())
+			g.Expect(h).To(after("update-0").ShowingWeight(h, "instance", 0))
+			g.Expect(h).To(after("update-1").ShowingWeight(h, "instance", 1))
+		}),
+	}
+}
+
+func pushedWeight(h engine.History, weight float64) *match.MessageMatcher {
+	return match.ReceiveMessage("a.push").Where(fmt.Sprintf("with the weight %g", weight),
+		match.Having(h, "instance", func(x match.Host) bool { return x.Raw["weight"] == weight }))
+}
+
+// formerParameter disables an instance as clients of Nacos 1.x do.
+func formerParameter() scenario {
+	return scenario{
+		ID:          "selection.former-parameter",
+		Description: "Instances register over v1 with enable=true and with enable=false.",
+		Run: func(s *client.Session) {
+			service := s.NewService("enable")
+			s.Register("register", s.NewInstanceAs("enabled", service).With("enable", "true"))
+			s.Register("register", s.NewInstanceAs("disabled", service).With("enable", "false"))
+			s.Sleep(settle)
+			s.List("list", service)
+		},
+		Checks: []suites.Check{
+			check("parameter-enable", func(g gomega.Gomega, h engine.History) {
+				g.Expect(h).To(match.HaveResponse("register").Succeeding())
+				g.Expect(h).To(match.HaveResponse("list").ShowingOnly(h, "enabled"))
+			}),
+		},
+	}
+}
