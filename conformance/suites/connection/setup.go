@@ -14,6 +14,9 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
+// eventually is the window of messages whose time other requirements limit.
+var eventually = engine.Window{Until: client.RequestTimeout}
+
 // settle is how long scenarios wait for the effect of a change, which readers see after 0.65 s.
 const settle = 2 * time.Second
 
@@ -73,7 +76,7 @@ func newerClient() scenario {
 			}),
 			expect("unknown-messages",
 				suites.DoneOverGRPC("a.subscribe", "SubscribeServiceResponse"),
-				match.ReceiveMessage("a.push").Since("a.subscribe")),
+				match.ReceiveMessage("a.push").Since("a.subscribe").Within(eventually)),
 		},
 	}
 }
@@ -97,7 +100,7 @@ func identity() scenario {
 		},
 		Checks: []suites.Check{
 			check("announced-abilities", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(match.ReceiveMessage("a.setup-ack").Since("a.server-check").Where("with the abilities "+h.Value("abilities"), func(a match.Answer) bool {
+				g.Expect(h).To(match.ReceiveMessage("a.setup-ack").Since("a.server-check").Within(eventually).Where("with the abilities "+h.Value("abilities"), func(a match.Answer) bool {
 					announced, _ := a.JSON()["abilityTable"].(map[string]any)
 					for ability := range strings.FieldsSeq(h.Value("abilities")) {
 						if announced[ability] != true {
