@@ -10,7 +10,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/suites/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
-	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // hasCluster reports whether the source has several nodes, or can start them.
@@ -46,17 +45,22 @@ func SuitesOf(log *reports.Log) ([]Suite, error) {
 }
 
 func (e environment) leaseCluster(ctx context.Context) (target *fixtures.Target, release func(), err error) {
-	target, release = e.Target(), func() {}
-	if source, starts := e.Source.(fixtures.ClusterSource); starts {
-		if target, release, err = source.LeaseCluster(ctx); err != nil {
-			return nil, nil, engine.Untestable("a cluster is needed: %w", err)
-		}
+	source, starts := e.Source.(fixtures.ClusterSource)
+	if !starts {
+		return e.withAPI(e.Target()), func() {}, nil
 	}
-	target = e.withAPI(target)
-	if e.Source.Feature(fixtures.HTTPv3Admin) == fixtures.Answered {
-		target.API = api.V3 // a server that opens v1 to administrators still closes its member list and cluster settings
+	var end func()
+	e.oneLeaseAtATime(func() { target, end, err = source.LeaseCluster(ctx) })
+	if err != nil {
+		return nil, nil, engine.Untestable("a cluster is needed: %w", err)
 	}
-	return target, release, nil
+	return e.withAPI(target), func() { e.oneLeaseAtATime(end) }, nil
+}
+
+func (e environment) oneLeaseAtATime(change func()) {
+	e.leasing <- struct{}{}
+	defer func() { <-e.leasing }()
+	change()
 }
 
 // warmUpNodes warms up the nodes besides the first one, which is the target itself.

@@ -88,10 +88,12 @@ type environment struct {
 	fixtures.Source
 	sdk fixtures.SDK
 	api func() *api.Version
+	// leasing is full while a cluster may be starting or closing. Waiting for a mutex would stop virtual time, which both need.
+	leasing chan struct{}
 }
 
 func newEnvironment(source fixtures.Source, sdk fixtures.SDK) environment {
-	return environment{source, sdk, sync.OnceValue(func() *api.Version { return fixtures.HTTPAPI(source) })}
+	return environment{source, sdk, sync.OnceValue(func() *api.Version { return fixtures.HTTPAPI(source) }), make(chan struct{}, 1)}
 }
 
 func (e environment) Lease(ctx context.Context, scenario string, class engine.Class) (*fixtures.Target, func(), error) {
