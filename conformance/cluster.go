@@ -63,14 +63,14 @@ func (e environment) oneLeaseAtATime(change func()) {
 	change()
 }
 
-// warmUpNodes warms up the nodes besides the first one, which is the target itself.
+// warmUpNodes warms up all nodes. The first request that a real one forwards can take many seconds.
 func (e environment) warmUpNodes(ctx context.Context) {
 	var warming sync.WaitGroup
 	defer warming.Wait()
-	for i, node := range e.Target().Nodes {
-		if i > 0 {
-			warming.Go(func() { warmUp(ctx, e.withAPI(node), e.Source) })
-		}
+	for _, node := range e.Target().Nodes {
+		node := e.withAPI(node)
+		node.Cluster = nil // so that it gets instances of other nodes too
+		warming.Go(func() { warmUp(ctx, node, e.Source) })
 	}
 }
 

@@ -85,7 +85,7 @@ func changes(lines []timelineLine) (found map[string]time.Duration, states map[s
 			event = l
 		case strings.HasPrefix(members+l.List, "!"): // no answer
 		case members != "":
-			for _, member := range strings.Fields(members) {
+			for member := range strings.FieldsSeq(members) {
 				number, state, _ := strings.Cut(member, ":")
 				set(l, observer+" shows member "+number, state)
 			}
@@ -96,7 +96,7 @@ func changes(lines []timelineLine) (found map[string]time.Duration, states map[s
 			}
 			prefix := observer + " lists " + service + ":"
 			listed := map[string]bool{}
-			for _, instance := range strings.Fields(strings.TrimPrefix(l.List, "(empty)")) {
+			for instance := range strings.FieldsSeq(strings.TrimPrefix(l.List, "(empty)")) {
 				name, state := instance[:len(instance)-1], "healthy"
 				if strings.HasSuffix(instance, "-") {
 					state = "unhealthy"
