@@ -52,7 +52,7 @@ func start(ctx context.Context, o Options) (cluster.Cluster, error) {
 		return c, nil
 	}
 	return struct {
-		cluster.Cluster
+		*processes
 		cluster.Capturer
 	}{c, c.network.capture}, nil
 }

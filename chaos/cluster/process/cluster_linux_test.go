@@ -95,14 +95,18 @@ func TestKilledToolLeavesNothing(t *testing.T) {
 	}
 }
 
-func descendants(parent int) (all []procfs.ProcStat) {
-	processes, _ := procfs.AllProcs()
-	for _, p := range processes {
-		if stat, err := p.Stat(); err == nil && stat.PPID == parent {
-			all = append(append(all, stat), descendants(p.PID)...)
-		}
-	}
-	return all
+func TestMonitor(t *testing.T) {
+	g := setUp(t)
+	c := startCluster(t, g, Options{Command: nodeCommand("old", "{host}"), Nodes: 1})
+	monitor := c.Cluster.(cluster.Monitor)
+	g.Eventually(c.ask(0, "/write", "a")).Should(Equal(noError))
+	used := monitor.Usage(t.Context(), 0)
+	g.Expect([]int64{used.Memory, used.Files, used.Threads}).To(HaveEach(BeNumerically(">", 2)))
+	g.Expect(monitor.Ended(t.Context(), 0)).To(BeEmpty())
+	c.during(cluster.Fault{Kind: cluster.Stop}, func() {
+		g.Expect(monitor.Ended(t.Context(), 0)).To(HaveSuffix("shutting down"))
+		g.Expect(monitor.Usage(t.Context(), 0).Disk).To(BeEquivalentTo(len("written")))
+	})
 }
 
 func hasEnded(before procfs.ProcStat) bool {

@@ -38,6 +38,9 @@ type Supervisor struct {
 	conn *net.UnixConn
 }
 
+// Pid returns the id of the process, of which all processes of its jobs are descendants.
+func (s *Supervisor) Pid() int { return s.cmd.Process.Pid }
+
 // Start starts a supervisor.
 func Start(c Config) (s *Supervisor, err error) {
 	program, choices, err := waysToStart(c)
