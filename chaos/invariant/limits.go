@@ -86,7 +86,8 @@ func (l Limits) leftAsCopy(h *history.History, a history.Anomaly) bool {
 		return false
 	}
 	registered := h.Writes[slices.IndexFunc(h.Writes, func(w history.Entry) bool { return w.Name == o.Name && w.Key == a.Key })].Start
+	noticed := o.Since + l.Detection + l.Replication // its connection may have been half-open
 	return slices.ContainsFunc(h.Faults, func(f history.Fault) bool {
-		return !f.Kind.OfClients() && f.Start < o.Since+l.Replication && registered < f.End+l.Recovery
+		return !f.Kind.OfClients() && f.Start < noticed && registered < f.End+l.Recovery
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"runtime/debug"
 	"strings"
 	"time"
 
@@ -67,6 +68,7 @@ func (f *chaosFlags) explore(c *cobra.Command, o chaos.Options, seeds int) error
 		},
 	}
 	if o.StartNew != nil {
+		defer debug.SetGCPercent(debug.SetGCPercent(400)) // virtual time needs CPU time, and little memory
 		e.Parallel = runtime.GOMAXPROCS(0)
 	}
 	found, err := e.Explore(c.Context())

@@ -31,6 +31,7 @@ func TestWrongUseOfChaosAndUpgrade(t *testing.T) {
 		"upgrade ./upgrade.sh": "-- before the command",
 		"upgrade --target " + server + " -- ./missing.sh": "missing.sh",
 		"upgrade --from 2.5 --to nacos:3":                 "two images or two commands",
+		"upgrade --from 1.4 --to 2.0":                     "share no data",
 		"upgrade --from 2.5 --to 9.9":                     "--to: expected a release line",
 		"upgrade check --from 2.5 --to newest":            `found "newest"`,
 		"upgrade check --from 2.5 --to 3.0 --home .":      "application.properties",

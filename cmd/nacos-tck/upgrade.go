@@ -103,6 +103,8 @@ func (f *upgradeFlags) chooseCluster(command []string) error {
 		return usage("expected the servers that the command upgrades: name them with --target")
 	case f.from == "" || f.to == "":
 		return usage("expected your servers (--target), or two versions to start (--from 2.5 --to 3.0)")
+	case (fixtures.LineOf(f.from) == "1.4") != (fixtures.LineOf(f.to) == "1.4"):
+		return usage("reference servers of line 1.4 share no data with other lines: rehearse this upgrade with images or commands of real ones")
 	}
 	from, errFrom := nodeOf("--from", f.from)
 	to, errTo := nodeOf("--to", f.to)
