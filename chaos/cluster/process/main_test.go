@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"os"
 	"os/signal"
+	"slices"
 	"syscall"
 	"testing"
 	"time"
@@ -20,7 +21,7 @@ import (
 
 // TestMain lets the test binary be a node, or a program that runs a cluster.
 func TestMain(m *testing.M) {
-	switch args := append(os.Args, ""); args[1] {
+	switch args := slices.Concat(os.Args, []string{""}); args[1] {
 	case "node":
 		runNode(args[2], args[3], args[4])
 	case "tool":

@@ -10,7 +10,7 @@ import (
 
 // waysToStart returns this program, and the attributes to try in turn. Root needs no user namespace, and would lose its access to
 // the files of other users in one.
-func waysToStart(c Config) (string, []*syscall.SysProcAttr, error) { //nolint:unparam // fails on other systems
+func waysToStart(c Config) (string, []*syscall.SysProcAttr, error) {
 	const program = "/proc/self/exe"
 	plain := syscall.SysProcAttr{Setsid: true}
 	if !c.Namespaces {
