@@ -24,7 +24,7 @@ func selectionMutants() []Mutant {
 		mutant("selection.one-push-for-all", "All subscribers of a service get the clusters of one of them.",
 			func(b *behaviour.Behaviour) { b.Push.SharesViews = true }).
 			mustFail("never", "clusters-of-each-subscriber.grpc").
-			mayFail("clusters-named"),
+			mayFail("clusters-named data-pushed"),
 		mutant("selection.clusters-unnamed", "Pushes omit the cluster filter of the subscription.",
 			func(b *behaviour.Behaviour) { b.Push.OmitsClusters = true }).
 			mustFail("never", "clusters-named.grpc"),
