@@ -2,12 +2,14 @@ package bench_test
 
 import (
 	"context"
+	"math"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench"
+	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
@@ -208,4 +210,30 @@ func TestHTTPVersions(t *testing.T) {
 			t.Errorf("%+v: expected right answers over this API, found %d queries and %+v", c, queries, r.Total)
 		}
 	}
+}
+
+// TestSlowMeter: waiting for the figures of the server changes neither the rate nor the CPU time per request.
+func TestSlowMeter(t *testing.T) {
+	s, err := scenario.Parse("test", []byte(strings.Replace(polls, "change-config", "query", 1)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	synctest.Test(t, func(t *testing.T) {
+		source, err := embedded.StartInMemory(embedded.Options{Line: "2.5"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer source.Close()
+		start := time.Now()
+		r, err := bench.Run(t.Context(), bench.Options{Scenario: s, Source: source, Meter: &meter.Meter{Read: func(context.Context) (meter.Usage, error) {
+			time.Sleep(900 * time.Millisecond)
+			return meter.Usage{CPU: time.Since(start) / 1000}, nil
+		}}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if cpu := r.Seconds[4].ServerCPU + r.Seconds[5].ServerCPU; math.Abs(r.Total.Rate-10) > 0.1 || math.Abs(cpu-100) > 10 {
+			t.Errorf("expected 10 requests/s with 100 µs each, found %v and %v", r.Total.Rate, cpu)
+		}
+	})
 }

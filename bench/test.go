@@ -24,8 +24,10 @@ type test struct {
 	recorder   *record.Recorder
 	start      time.Time // by default when run is called
 	null       *result.Null
-	before     usage // at the start
-	last       usage // at the end of the last second
+	before     usage         // at the start
+	last       usage         // the newest one
+	reading    chan usage    // the next one, nil unless it is on its way
+	ended      time.Duration // when the last second ended
 	waiting    gauge
 }
 
@@ -61,7 +63,11 @@ func (t *test) run(ctx context.Context) (*result.Run, error) {
 	})
 	close(ended)
 	watching.Wait()
-	t.endSecond(ctx, t.Timeout)
+	end := time.Since(t.start)
+	if t.reading != nil {
+		<-t.reading
+	}
+	t.recorder.EndSecond(end, t.usedWithin(end-t.ended, usageNow(ctx, t.Meter, t.Timeout)))
 	return t.result(stats, context.Cause(ctx)), nil
 }
 
@@ -122,7 +128,7 @@ func (t *test) watch(ctx context.Context, ended <-chan struct{}, stop context.Ca
 			continue
 		}
 		next = now.Truncate(second) + second
-		s := t.endSecond(ctx, second/2)
+		s := t.endSecond(ctx)
 		if s.OK > 0 {
 			answered = now
 		}
@@ -135,14 +141,35 @@ func (t *test) watch(ctx context.Context, ended <-chan struct{}, stop context.Ca
 	}
 }
 
-// endSecond ends the current second of the recording. The timeout is for the meter of the server.
-func (t *test) endSecond(ctx context.Context, timeout time.Duration) result.Second {
-	now, before := usageNow(ctx, t.Meter, timeout), t.last
+// endSecond ends the current second of the recording. It does not wait for a slow meter, such as a Docker engine: that reading
+// counts for a later second.
+func (t *test) endSecond(ctx context.Context) result.Second {
+	const patience = 50 * time.Millisecond
+	if t.reading == nil {
+		t.reading = make(chan usage, 1)
+		go func(to chan<- usage) { to <- usageNow(ctx, t.Meter, t.Timeout) }(t.reading)
+	}
+	var used record.Usage
+	select {
+	case now := <-t.reading:
+		used, t.reading = t.usedWithin(time.Since(t.start)-t.ended, now), nil
+	case <-time.After(patience):
+	}
+	t.ended = time.Since(t.start)
+	return t.recorder.EndSecond(t.ended, used)
+}
+
+// usedWithin takes a new reading, and scales the CPU times since the last one to a length of time.
+func (t *test) usedWithin(length time.Duration, now usage) record.Usage {
+	before := t.last
 	t.last = now
 	server, _ := now.serverSince(before)
-	return t.recorder.EndSecond(time.Since(t.start), record.Usage{
-		GeneratorCPU: now.generator - before.generator, GeneratorMemory: int64(now.memory), ServerCPU: server.CPU, ServerMemory: server.Memory,
-	})
+	scale := func(cpu time.Duration) time.Duration {
+		return time.Duration(float64(cpu) * float64(length) / float64(max(1, now.at.Sub(before.at))))
+	}
+	return record.Usage{
+		GeneratorCPU: scale(now.generator - before.generator), GeneratorMemory: int64(now.memory), ServerCPU: scale(server.CPU), ServerMemory: server.Memory,
+	}
 }
 
 // stopped explains an early end, nil for none.
