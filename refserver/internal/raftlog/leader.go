@@ -3,6 +3,7 @@ package raftlog
 import (
 	"context"
 	"errors"
+	"reflect"
 
 	"github.com/hashicorp/raft"
 )
@@ -51,7 +52,7 @@ func (n *Node) lead(elections <-chan bool, leaders <-chan raft.Observation) {
 
 // accept accepts writes once everything from earlier terms is applied.
 func (n *Node) accept() {
-	future := n.raft.Apply(entry{}.encode(), 0)
+	future := n.apply(entry{}.encode())
 	if future.Error() != nil {
 		return // not the leader any more
 	}
@@ -73,7 +74,7 @@ func (l *leadership) propose(data []byte, ids []uint64) error {
 		return ErrLeaderChanged
 	}
 	defer done()
-	future := l.node.raft.Apply(data, 0)
+	future := l.node.apply(data)
 	switch err := future.Error(); {
 	case errors.Is(err, raft.ErrNotLeader):
 		return ErrLeaderChanged
@@ -82,4 +83,14 @@ func (l *leadership) propose(data []byte, ids []uint64) error {
 	}
 	err, _ := future.Response().(error)
 	return err
+}
+
+// apply adds an entry to the log. Its future also ends when the member closes: raft 1.8.0 never answers entries that are in one of its
+// queues at a shutdown. Its futures have a field for that case, which it sets only for other requests.
+func (n *Node) apply(data []byte) raft.ApplyFuture {
+	future := n.raft.Apply(data, 0)
+	if queued := reflect.ValueOf(future); queued.Kind() == reflect.Pointer { // otherwise it has failed already
+		queued.Elem().FieldByName("ShutdownCh").Set(reflect.ValueOf(n.stopped))
+	}
+	return future
 }

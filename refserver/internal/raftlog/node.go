@@ -60,6 +60,7 @@ type Node struct {
 	listeners []net.Listener
 	conns     conns
 	closed    chan struct{}
+	stopped   chan struct{} // is closed once Raft commits nothing more
 	running   sync.WaitGroup
 	closing   sync.Once
 	number    atomic.Uint64
@@ -77,7 +78,7 @@ type Node struct {
 func Open(c Config) (*Node, error) {
 	n := &Node{
 		self: c.Peers.Self(), peers: c.Peers, disk: c.Disk, stale: c.Stale, log: c.Log,
-		machine: newMachine(c.Peers.Self(), c.Log), closed: make(chan struct{}), remote: make(chan *remote, 1),
+		machine: newMachine(c.Peers.Self(), c.Log), closed: make(chan struct{}), stopped: make(chan struct{}), remote: make(chan *remote, 1),
 	}
 	n.number.Store(rand.Uint64())
 	n.remote <- nil
@@ -209,6 +210,7 @@ func (n *Node) close() (problem error) {
 	if n.raft != nil {
 		problem = n.raft.Shutdown().Error()
 	}
+	close(n.stopped)
 	for _, l := range n.listeners {
 		problem = errors.Join(problem, l.Close())
 	}
