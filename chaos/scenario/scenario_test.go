@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 )
@@ -52,7 +53,7 @@ func TestRandomScenariosRepeatAndCanBeSaved(t *testing.T) {
 	for seed := range uint64(30) {
 		file, _ := Random(seed, 3, possible).File()
 		read, err := Parse("random.yaml", file)
-		if diff := cmp.Diff([]Scenario{Random(seed, 3, possible)}, read); err != nil || diff != "" || Has(read[0].Steps, cluster.Pause) {
+		if diff := cmp.Diff([]Scenario{Random(seed, 3, possible)}, read, cmpopts.EquateEmpty()); err != nil || diff != "" || Has(read[0].Steps, cluster.Pause) {
 			t.Fatalf("%s\n%v\n%s", file, err, diff)
 		}
 	}
