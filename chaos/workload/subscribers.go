@@ -70,8 +70,12 @@ func (w *Workload) subscribeOverGRPC(ctx context.Context, g generation) {
 			w.stayConnected(ctx, wire.ModuleNaming, node, func(c *connection) {
 				a := c.call(ctx, api.Subscribe(w.service(g.name), true).Payload)
 				s.receive(a.Body, false)
-				for body, connected := "", a.outcome == history.OK; connected; s.receive(body, true) {
-					body, connected = c.await(ctx, "NotifySubscriberRequest")
+				for a.outcome == history.OK {
+					body, connected := c.await(ctx, "NotifySubscriberRequest")
+					if !connected {
+						return
+					}
+					s.receive(body, true)
 				}
 			})
 		})

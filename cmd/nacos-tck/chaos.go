@@ -43,7 +43,7 @@ names, and removes its data.
   nacos-tck chaos run kill pause --nodes 3 --process 'nacos-tck serve --host {host} --port {port} --members {members} --data {data}'
   nacos-tck chaos run kill --nodes 3 --image nacos/nacos-server:v2.5.1
   nacos-tck chaos run kill --target nacos-0,nacos-1,nacos-2 --disposable --fault 'kill=kubectl delete pod nacos-{node}'`,
-		RunE: func(c *cobra.Command, args []string) error { return f.runScenarios(c, args) },
+		RunE: f.runScenarios,
 	}
 	addFlags(c, "Cluster", f.cluster.register)
 	f.register(c)
