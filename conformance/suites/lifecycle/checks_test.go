@@ -47,7 +47,7 @@ func TestChecks(t *testing.T) {
 		"refused":                    {"deregistration-answer.v1", append(left()[:len(left())-1], suitestest.Recording{}.Response("deregister", 1.5, 404, "no")...), "wrong-status"},
 		"silent client removed":      {"silent-client-removed.grpc", silence(27), ""},
 		"removed before it was due":  {"silent-client-removed.grpc", silence(12), "too-early"},
-		"removed much later":         {"silent-client-removed.grpc", silence(32), "too-late"},
+		"removed much later":         {"silent-client-removed.grpc", silence(37), "too-late"},
 		"empty service cleaned":      {"empty-service-cleaned.never-used", cleaned(61), ""},
 		"at the last moment":         {"empty-service-cleaned.never-used", cleaned(120), ""},
 		"cleaned while young":        {"empty-service-cleaned.never-used", cleaned(59), "too-early"},

@@ -327,6 +327,10 @@ func trace(t *testing.T, change func(*behaviour.HealthChecks)) (seen string) {
 		w.checker("web", Cluster{Checker: Checker{Type: "HTTP", Path: "/x", ExpectedCode: 206}, CheckPort: 81, UseInstancePort: true})
 		elsewhere := instance(1)
 		elsewhere.Cluster = "elsewhere"
+		noted := instance(1)
+		noted.Metadata = map[string]string{"note": " with metadata"}
+		w.at("10.0.9.1:1", closed, noted)
+		w.at("10.0.9.2:1", flaps, instance(1))
 		w.at("10.0.2.1:80", open, elsewhere)
 		w.checker("elsewhere", Cluster{Checker: Checker{Type: "TCP"}, CheckPort: 81})
 		none := instance(1)

@@ -128,7 +128,7 @@ func (w *world) note(format string, args ...any) {
 func (w *world) Push(_ Subscription, view *PushedView, done func(error)) {
 	var hosts []string
 	for _, h := range view.Hosts {
-		hosts = append(hosts, fmt.Sprintf("%s:%d=%t", *h.IP, h.Port, h.Healthy))
+		hosts = append(hosts, fmt.Sprintf("%s:%d=%t", *h.IP, h.Port, h.Healthy)+string(h.Metadata["note"]))
 	}
 	slices.Sort(hosts)
 	w.note("push %s", strings.Join(hosts, " "))
@@ -164,6 +164,14 @@ func failsUpTo(last int) target {
 		}
 		return open(ctx, n)
 	}
+}
+
+// flaps fails every second connect.
+func flaps(ctx context.Context, n int) (net.Conn, error) {
+	if n%2 == 0 {
+		return nil, errStrange
+	}
+	return open(ctx, n)
 }
 
 // answering is an HTTP endpoint that answers after a while.
