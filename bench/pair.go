@@ -68,7 +68,7 @@ func oneAfterTheOther(ctx context.Context, first, second *side) error {
 func interleaved(ctx context.Context, first, second *side) error {
 	sides := [2]*side{first, second}
 	tests := [2]*test{newTest(first.Options, first.operations), newTest(second.Options, second.operations)}
-	tests[0].start = time.Now().Add(time.Millisecond) // when both are ready
+	tests[0].start = time.Now().Add(20 * time.Millisecond) // when both are ready
 	tests[1].start = tests[0].start.Add(time.Second / time.Duration(2*first.Scenario.Rate))
 	var errs [2]error
 	var both sync.WaitGroup

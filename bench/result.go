@@ -7,6 +7,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/audit"
 	"github.com/nacos-tck/nacos-tck/bench/load"
+	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/bench/record"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 )
@@ -23,7 +24,7 @@ func (t *test) result(stats load.Stats, cause error) *result.Run {
 	}
 	run.Total, run.Operations = t.recorder.Totals()
 	requests := run.Total.OK + run.Total.Failed
-	generator, machine := used.generator-t.before.generator, used.machine-t.before.machine
+	generator, machine := used.generator-t.before.generator, meter.MachineTime()-t.machine
 	length := used.at.Sub(t.before.at)
 	run.Generator = result.Generator{
 		CPU: record.PerRequest(generator, requests), CPUShare: share(generator, length),

@@ -11,6 +11,7 @@ import (
 	vegeta "github.com/tsenart/vegeta/v12/lib"
 
 	"github.com/nacos-tck/nacos-tck/bench/load"
+	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/bench/operation"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
 	"github.com/nacos-tck/nacos-tck/bench/record"
@@ -28,6 +29,7 @@ type test struct {
 	last       usage         // the newest one
 	reading    chan usage    // the next one, nil unless it is on its way
 	ended      time.Duration // when the last second ended
+	machine    time.Duration // CPU time of all processes at the start
 	waiting    gauge
 }
 
@@ -51,6 +53,7 @@ func (t *test) run(ctx context.Context) (*result.Run, error) {
 	}
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
+	t.machine = meter.MachineTime()
 	t.before = usageNow(ctx, t.Meter, t.Timeout)
 	t.start, t.last = cmp.Or(t.start, time.Now()), t.before
 	t.recorder.Start(t.start)

@@ -33,8 +33,8 @@ func (g *gauge) mean() float64 {
 
 // usage is what was used until a moment. Figures that are not known are 0.
 type usage struct {
-	at                 time.Time
-	generator, machine time.Duration
+	at        time.Time
+	generator time.Duration
 	// allocations is the number of objects that the generator has allocated, memory the bytes that it holds.
 	allocations, memory uint64
 	// scheduling has the times that its goroutines waited for a processor.
@@ -60,7 +60,7 @@ func usageNow(ctx context.Context, server *meter.Meter, timeout time.Duration) (
 	}
 	metrics.Read(own)
 	u.allocations, u.memory, u.scheduling = own[0].Value.Uint64(), own[1].Value.Uint64()-own[2].Value.Uint64(), own[3].Value.Float64Histogram()
-	u.at, u.generator, u.machine = time.Now(), meter.OwnTime(), meter.MachineTime()
+	u.at, u.generator = time.Now(), meter.OwnTime()
 	return u
 }
 

@@ -2,6 +2,7 @@
 package audit
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"time"
@@ -80,7 +81,7 @@ func generator(f Facts) (reasons []string) {
 	if f.isLate() && !f.serverTakesProcessors() {
 		reasons = append(reasons, fmt.Sprintf("the load generator released every hundredth request more than %s ms too late, because it got no processor", result.Milliseconds(g.Lateness.P99)))
 	}
-	if g.Scheduling > max(maxLateness, latenessPart*f.Total.Response.P99) && !f.serverTakesProcessors() {
+	if g.Scheduling > max(maxLateness, latenessPart*cmp.Or(f.Total.Response.P99, f.Total.Response.Max)) && !f.serverTakesProcessors() {
 		reasons = append(reasons, fmt.Sprintf("every hundredth goroutine of the load generator waited more than %.0f ms for a processor", g.Scheduling))
 	}
 	if g.Pause > max(maxLateness, latenessPart*f.Total.Response.Max) && !f.serverTakesProcessors() {
@@ -90,7 +91,8 @@ func generator(f Facts) (reasons []string) {
 	if n := g.Null; n != nil && (n.Dropped > 0 || n.Response.P50 > maxLateness) && (f.isLate() || f.Total.Dropped > 0) {
 		reasons = append(reasons, "the load generator did not keep up with this rate even for a null target, which answers at once")
 	}
-	if waiting := f.Busy.Seconds() / f.Length.Seconds(); g.Waiting > 1 && Deviation(waiting, g.Waiting) > maxContradiction {
+	// Samples in step with a steady rate can be off by up to one request.
+	if waiting := f.Busy.Seconds() / f.Length.Seconds(); g.Waiting > 1 && math.Abs(waiting-g.Waiting) >= 1 && Deviation(waiting, g.Waiting) > maxContradiction {
 		reasons = append(reasons, fmt.Sprintf("the figures contradict each other: %.3g requests waited for an answer on average, but the latencies add up to %.3g", g.Waiting, waiting))
 	}
 	return reasons

@@ -54,6 +54,8 @@ func TestVerdicts(t *testing.T) {
 		{"dropped without a server too", func(f *audit.Facts) {
 			f.Total.Dropped, f.Generator.Null = 200, &result.Null{Counts: result.Counts{Dropped: 10}}
 		}, result.GeneratorLimit, "even for a null target"},
+		{"samples in step with the rate", func(f *audit.Facts) { f.Generator.Waiting = 1.3 }, result.Valid, ""},
+		{"short waits beside a few slow requests", func(f *audit.Facts) { f.Generator.Scheduling, f.Total.Response = 30, result.Latency{Max: 900} }, result.Valid, ""},
 		{"contradiction", func(f *audit.Facts) { f.Busy /= 2 }, result.GeneratorLimit, "contradict each other"},
 		{"dropped", func(f *audit.Facts) { f.Total.Dropped = 200 }, result.TargetLimit, "1 % of the planned requests were not sent"},
 		{"queue", func(f *audit.Facts) { f.Total.Response.P99 = 500 }, result.TargetLimit, "494 ms until one of the workers was free"},

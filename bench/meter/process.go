@@ -10,12 +10,24 @@ import (
 	"time"
 )
 
-// MachineTime returns the CPU time of all processes of this machine, 0 on systems without /proc.
-func MachineTime() time.Duration {
-	b, _ := os.ReadFile("/proc/stat")
-	line, _, _ := strings.Cut(string(b), "\n")
-	const user, nice, system, irq, softirq = 1, 2, 3, 6, 7 // the others are times of waiting, or part of these
-	return ticks(strings.Fields(line), user, nice, system, irq, softirq)
+// MachineTime returns the CPU time of all visible processes and their ended children, 0 on systems without /proc. The totals in
+// /proc/stat are of no use: they are samples at timer ticks, which a steady rate of requests hits or misses for seconds.
+func MachineTime() (sum time.Duration) {
+	const user, system, childUser, childSystem = 11, 12, 13, 14
+	for _, id := range allProcesses() {
+		sum += ticks(statistics(id), user, system, childUser, childSystem)
+	}
+	return sum
+}
+
+func allProcesses() (ids []int) {
+	entries, _ := os.ReadDir("/proc")
+	for _, entry := range entries {
+		if id, err := strconv.Atoi(entry.Name()); err == nil {
+			ids = append(ids, id)
+		}
+	}
+	return ids
 }
 
 // Process measures a process of this machine. It needs Linux.
@@ -25,12 +37,9 @@ func Process(id int) *Meter { return processes(id, []int{id}) }
 func ProcessGroup(group int) *Meter {
 	const groupField = 2
 	var members []int
-	entries, _ := os.ReadDir("/proc")
-	for _, entry := range entries {
-		if id, err := strconv.Atoi(entry.Name()); err == nil {
-			if fields := statistics(id); len(fields) > groupField && fields[groupField] == strconv.Itoa(group) {
-				members = append(members, id)
-			}
+	for _, id := range allProcesses() {
+		if fields := statistics(id); len(fields) > groupField && fields[groupField] == strconv.Itoa(group) {
+			members = append(members, id)
 		}
 	}
 	return processes(group, members)
