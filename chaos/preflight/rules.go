@@ -131,7 +131,7 @@ func (u *upgrade) settings() {
 	if u.to >= v33 {
 		u.problem("namespace-migration", `Nacos 3.3 no longer moves configurations from the namespace "" to public.`, u.jump(), "Go through a version from 3.0 to 3.2.")
 	} else {
-		u.note("namespace-migration", `Nacos 3 copies the configurations of the namespace "" to public, and does not start if one is in both with different contents.`, "alibaba/nacos#13554", "Look for rows of config_info whose tenant_id is public.")
+		u.note("namespace-migration", `Nacos 3 copies the configurations of the namespace "" to public, without their history, and does not start if one is in both with different contents.`, "alibaba/nacos#13554", "Look for rows of config_info whose tenant_id is public.")
 	}
 }
 

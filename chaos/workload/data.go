@@ -38,11 +38,12 @@ func (w *Workload) data() []item {
 	if !w.with(AllData) {
 		return all
 	}
+	inNamespace := config{w.prefix, w.prefix + ".yaml"}
 	return append(all, w.namespace(),
 		w.persistentItem("persistent instance in a namespace", api.Service{Namespace: w.prefix, Group: "ORDERS", Name: w.prefix}),
-		configItem(history.Subject{Kind: history.Configurations, Name: "configuration in a namespace"}, config{w.prefix, w.prefix + ".yaml"}, "port: 8080"),
+		configItem(history.Subject{Kind: history.Configurations, Name: "configuration in a namespace"}, inNamespace, "port: 8080"),
 		configItem(history.Subject{Kind: history.Configurations, Name: "large configuration"}, w.config("large"), strings.Repeat("key=value\n", 9000)),
-		w.betaConfig(), w.configHistory(),
+		w.betaConfig(), configHistory(inNamespace),
 		w.account("user", url.Values{"username": {w.prefix}}, url.Values{"password": {rand.Text()}}),
 		w.account("role", url.Values{"username": {w.prefix}, "role": {w.prefix}}, nil),
 		w.account("permission", url.Values{"role": {w.prefix}, "resource": {w.prefix + ":*:*"}, "action": {"r"}}, nil))
@@ -125,8 +126,8 @@ func firstPage() url.Values {
 	return url.Values{"search": {"accurate"}, "pageNo": {"1"}, "pageSize": {"500"}}
 }
 
-func (w *Workload) configHistory() item {
-	c := w.config("text")
+// configHistory is not for the default namespace, whose history Nacos 3 is known not to take over.
+func configHistory(c config) item {
 	return mentioned(history.Configurations, "history of a configuration", c.request(http.MethodGet, "/v1/cs/history", "/v3/admin/cs/history/list", firstPage()), c.id)
 }
 

@@ -20,9 +20,10 @@ var (
 	contended  = history.Subject{Kind: history.CompareAndSet, Name: "configuration for compare-and-set"}
 )
 
-// hasCompareAndSet reports whether the server has it over HTTP. Older ones ignore the condition.
+// hasCompareAndSet reports whether the server has it over HTTP. Older ones ignore the condition. Workloads that look
+// for lost data go without it, because 2.3 fails it before any fault.
 func (w *Workload) hasCompareAndSet() bool {
-	return !slices.Contains([]string{"1.4", "2.0"}, w.Nodes[0].Line)
+	return !w.with(AllData) && !slices.Contains([]string{"1.4", "2.0"}, w.Nodes[0].Line)
 }
 
 // startWriters starts the clients that change durable data. Each stays with its node. Their requests are not cancelled, because
