@@ -127,6 +127,9 @@ func (u *upgrade) settings() {
 			u.needs("renamed-property", "Nacos 3 ignores "+p.old+".", "Give it the value "+u.Home.Properties[p.old]+".", p.renamed)
 		}
 	}
+	if u.from < v25 && !u.isSingle() {
+		u.note("embedded-storage", "With embedded storage, a rolling upgrade from 2.3.2 to 3.1.0 has failed: the first new node could not publish, and the second did not start.", u.jump(), "Rehearse it with nacos-tck upgrade --from … --to ….")
+	}
 	u.note("java", "Nacos 3 needs Java 17, and has its console on port 8080.", u.jump(), "Install that Java, and open the port or set nacos.console.port.")
 	if u.to >= v33 {
 		u.problem("namespace-migration", `Nacos 3.3 no longer moves configurations from the namespace "" to public.`, u.jump(), "Go through a version from 3.0 to 3.2.")

@@ -14,6 +14,7 @@ scenarios:
     description: One node shuts down and starts again.
     issues: [6967, 10209, 15236, 13518, 8633]
     reported: "1.4.2 to 2.5.1"
+    reproduced: "3.1.0: live HTTP instances turn unhealthy and disappear while the node joins"
     steps:
       - {fault: stop, nodes: follower, for: 10s}
 
@@ -28,6 +29,7 @@ scenarios:
     description: All nodes are killed at once and start again.
     issues: [7219, 10818, 6684, 11178]
     reported: "2.0.1"
+    reproduced: "2.3.2: one node hangs in its start"
     workload: [all-data]
     steps:
       - {fault: kill, nodes: all, for: 10s}
@@ -48,6 +50,7 @@ scenarios:
     description: The leader stops for longer than instances live, as in a long garbage collection.
     issues: [8090, 3853]
     reported: "1.x, 2.x"
+    reproduced: "2.3.2: the node lacks live instances for seconds after it resumes"
     steps:
       - {fault: pause, nodes: leader, for: 40s}
 
@@ -55,6 +58,7 @@ scenarios:
     description: A minority is cut off until each side has removed the instances of the other.
     issues: [13048, 4510, 9184]
     reported: "1.3.0 to 2.x"
+    reproduced: "2.3.2, 3.1.0: live HTTP instances disappear after the partition"
     steps:
       - {fault: partition, nodes: minority, for: 45s}
 
@@ -135,6 +139,7 @@ scenarios:
     description: A node starts while the others cannot forward beats to it.
     issues: [4829, 15599]
     reported: "1.4.8"
+    reproduced: "3.1.0: live HTTP instances turn unhealthy"
     optional: true
     steps:
       - {fault: partition, nodes: minority, port: http, during: [{fault: kill, nodes: minority, for: 20s, then: 30s}]}
@@ -182,6 +187,7 @@ scenarios:
 
   - name: any-node
     description: Clients of v2 and v3 register at nodes that do not own their instances.
+    reproduced: "2.3.2, 3.1.0: the instances never reach the other nodes"
     optional: true
     workload: [any-node]
 

@@ -107,7 +107,7 @@ func (f *deploymentFlags) open(c *cobra.Command, o chaos.Options, logs string, c
 		containerlog.SetDefault(containerlog.NewNoopLogger())
 		return checked(ctx, containers.Start, containers.Options{
 			Image: f.image, Upgrade: f.upgraded, Nodes: f.size, Env: f.env, Address: f.address(), Unsupported: o.Unsupported,
-			Wait: cmp.Or(f.wait, chaos.DefaultWait), LogDir: logs,
+			Wait: cmp.Or(f.wait, chaos.DefaultWait), LogDir: logs, Notify: notify,
 		}, func() { notify("starting the containers") })
 	}
 	return f.startEmbedded(ctx)

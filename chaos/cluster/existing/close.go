@@ -5,8 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
-	"regexp"
 	"sync"
 	"time"
 
@@ -50,11 +48,8 @@ func (c *Cluster) finish(ctx context.Context, node *fixtures.Target, log *undo.L
 			attempt, cancel := context.WithTimeout(ctx, answerTime)
 			x := client.Do(attempt, request)
 			cancel()
-			if !isRecovering(x) {
+			if !undo.IsRecovering(x) || ctx.Err() != nil || time.Now().After(deadline()) {
 				return x
-			}
-			if ctx.Err() != nil || time.Now().After(deadline()) {
-				return wire.HTTPExchange{} // the log would take the error of a DELETE to mean that the thing is gone
 			}
 		}
 	})
@@ -62,11 +57,4 @@ func (c *Cluster) finish(ctx context.Context, node *fixtures.Target, log *undo.L
 		return &fixtures.NotUndoneError{Target: node.Name, Changes: left}
 	}
 	return nil
-}
-
-// peerFailure is in the errors of a node that has no Raft leader, or cannot forward a request.
-var peerFailure = regexp.MustCompile(`Raft|Leader|Consistency|conformance protocol|(Timeout|Connect|Socket)Exception|invalid redirect`)
-
-func isRecovering(x wire.HTTPExchange) bool {
-	return x.Status == 0 || x.Status >= http.StatusBadGateway || x.Status >= http.StatusBadRequest && peerFailure.MatchString(x.Body)
 }

@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"errors"
-	"math"
 	"slices"
 	"strings"
 	"sync"
@@ -122,8 +121,7 @@ func (m *Members) IsUp(address string) (up, known bool) {
 func (m *Members) Owner(tag string) string {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	hash := int(javahash.String(tag)) % math.MaxInt32
-	return m.owners[max(hash, -hash)%len(m.owners)]
+	return m.owners[javahash.Owner(tag, len(m.owners))]
 }
 
 // Heard notes a report of another member and returns that of this one.
