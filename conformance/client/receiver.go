@@ -1,12 +1,7 @@
 package client
 
 import (
-	"bytes"
-	"compress/gzip"
 	"context"
-	"encoding/json"
-	"fmt"
-	"io"
 	"net"
 	"net/netip"
 	"strconv"
@@ -15,6 +10,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -83,57 +79,23 @@ func (r *Receiver) Await(d time.Duration) {
 	}
 }
 
-// maxDatagram is the size of the longest datagram.
-const maxDatagram = 1 << 16
-
-// datagram is a push as it is recorded.
-type datagram struct {
-	Type string `json:"type"`
-	Body string `json:"body"`
-	// Size is the number of bytes that were sent.
-	Size       int  `json:"size"`
-	Compressed bool `json:"compressed"`
-}
-
 func (r *Receiver) read() {
-	buffer := make([]byte, maxDatagram)
+	buffer := make([]byte, wire.MaxDatagram)
 	for {
 		n, from, err := r.conn.ReadFrom(buffer)
 		if err != nil {
 			return // the port is closed
 		}
 		now := time.Now()
-		d, sequence := readDatagram(buffer[:n])
+		d := wire.ReadDatagram(buffer[:n])
 		r.session.rec.Record(reports.KindPush, r.name+".push", now, now, d)
 		r.session.udp.reachable.Store(true)
 		select {
 		case r.arrived <- struct{}{}:
 		default:
 		}
-		if sequence != "" && !r.silent.Load() {
-			ack := fmt.Appendf(nil, `{"type":"push-ack","lastRefTime":"%s","data":""}`, sequence)
-			_, _ = r.conn.WriteTo(ack, from) // it may get lost in any case
+		if d.Ack != nil && !r.silent.Load() {
+			_, _ = r.conn.WriteTo(d.Ack, from) // it may get lost in any case
 		}
 	}
 }
-
-// readDatagram returns a datagram with its sequence number, which is empty if the datagram is no push.
-func readDatagram(payload []byte) (datagram, json.Number) {
-	d := datagram{Size: len(payload)}
-	if reader, err := gzip.NewReader(bytes.NewReader(payload)); err == nil {
-		if text, err := io.ReadAll(io.LimitReader(reader, maxBody)); err == nil {
-			payload, d.Compressed = text, true
-		}
-	}
-	d.Body = string(payload)
-	var push struct {
-		Type        string
-		LastRefTime json.Number
-	}
-	_ = json.Unmarshal(payload, &push) // checks read the body
-	d.Type = push.Type
-	return d, push.LastRefTime
-}
-
-// maxBody is the size up to which a compressed datagram is read.
-const maxBody = 16 << 20

@@ -1,8 +1,6 @@
 package client
 
 import (
-	"bytes"
-	"compress/gzip"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -27,25 +25,6 @@ func TestConnectionIDsContainTheClient(t *testing.T) {
 		ip, found := clientIn(id)
 		if found != (want != "") || found && ip.String() != want {
 			t.Errorf("%q: expected the address %q, found %v", id, want, ip)
-		}
-	}
-}
-
-func TestDatagramsAreUnpacked(t *testing.T) {
-	const push = `{"type":"dom","data":"{}","lastRefTime":4712420371024}`
-	var compressed bytes.Buffer
-	w := gzip.NewWriter(&compressed)
-	_, _ = w.Write([]byte(push))
-	_ = w.Close()
-	for payload, want := range map[string]datagram{
-		push:                {Type: "dom", Body: push, Size: len(push)},
-		compressed.String(): {Type: "dom", Body: push, Size: compressed.Len(), Compressed: true},
-		"\x1f\x8b":          {Body: "\x1f\x8b", Size: 2},
-		"":                  {},
-	} {
-		got, sequence := readDatagram([]byte(payload))
-		if got != want || (sequence == "4712420371024") != (want.Type == "dom") {
-			t.Errorf("%q: expected %+v, found %+v with the number %q", payload, want, got, sequence)
 		}
 	}
 }
