@@ -6,7 +6,7 @@ BIN := $(CURDIR)/.bin
 export PATH := $(BIN):$(PATH)
 
 # These run many servers in virtual time: too heavy for the race detector, which sees the same code in other tests.
-VIRTUAL := ./bench ./conformance/selftest ./conformance/specs ./conformance/suites/... ./internal/replay
+VIRTUAL := ./bench ./chaos ./conformance/selftest ./conformance/specs ./conformance/suites/... ./internal/replay
 # These start no goroutines.
 SEQUENTIAL := ./bench/compare ./bench/history ./bench/report ./docs ./internal/architecture
 # The official Go client replaces its connection without a lock.
@@ -133,7 +133,7 @@ image: ## Build the container image IMAGE (nacos-tck) and start it in a test; ne
 		CGO_ENABLED=0 GOOS=linux $(GO) build -trimpath -ldflags=-s -o "$$context/nacos-tck" ./cmd/nacos-tck; \
 		cp Dockerfile "$$context"; \
 		docker build --tag $(IMAGE) "$$context"
-	NACOS_TCK_IMAGE=$(IMAGE) $(GO) test -count=1 ./fixtures/container
+	NACOS_TCK_IMAGE=$(IMAGE) $(GO) test -count=1 -tags docker ./fixtures/container ./chaos/cluster/containers
 
 .PHONY: clean
 clean: ## Remove what make built
