@@ -239,6 +239,9 @@ func closedAddress(t *testing.T) string {
 	return l.Addr().String()
 }
 
+// withoutSDK leaves out the official Go client, which has data races when it reconnects.
+const withoutSDK = "--label=!client:sdk"
+
 // trigger is a writer that acts once when it sees a text.
 type trigger struct {
 	mu   sync.Mutex
@@ -284,7 +287,7 @@ func TestInterruptLeavesAValidReport(t *testing.T) {
 			out := filepath.Join(t.TempDir(), "out")
 			stderr := &trigger{text: "checks on", act: func() { time.AfterFunc(time.Second, act) }}
 			var stdout bytes.Buffer
-			code := Run(ctx, []string{"conformance", "--target", target.Target().HTTP, "--out", out}, nil, &stdout, stderr)
+			code := Run(ctx, []string{"conformance", withoutSDK, "--target", target.Target().HTTP, "--out", out}, nil, &stdout, stderr)
 			if code != c.code {
 				t.Errorf("exit code %d, want %d\n%s%s", code, c.code, &stdout, &stderr.seen)
 			}

@@ -18,7 +18,7 @@ func (unread) Write([]byte) (int, error) { return 0, syscall.EPIPE }
 func TestClosedOutputEndsARunLikeASignal(t *testing.T) {
 	t.Parallel()
 	out := t.TempDir()
-	code := Run(t.Context(), []string{"conformance", "--out", out}, nil, io.Discard, unread{})
+	code := Run(t.Context(), []string{"conformance", withoutSDK, "--out", out}, nil, io.Discard, unread{})
 	if code != reports.ExitInterrupted {
 		t.Errorf("exit code %d, want %d", code, reports.ExitInterrupted)
 	}

@@ -45,7 +45,7 @@ func TestEveryEndOfARunRestoresTheServer(t *testing.T) {
 					t.Fatal(err)
 				}
 				defer w.Close()
-				c := exec.CommandContext(t.Context(), os.Args[0], append([]string{"conformance", "--target", url, "--grpc", server.Target().GRPC}, flags...)...)
+				c := exec.CommandContext(t.Context(), os.Args[0], append([]string{"conformance", withoutSDK, "--target", url, "--grpc", server.Target().GRPC}, flags...)...)
 				c.Env, c.Stdout, c.Stderr = append(os.Environ(), asCommand+"=1", "XDG_CACHE_HOME="+cache, "HOME="+cache), w, w
 				if err := c.Start(); err != nil {
 					t.Fatal(err)
@@ -87,7 +87,7 @@ func TestEveryEndOfARunEndsItsServer(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			ready := filepath.Join(t.TempDir(), "ready")
-			c := exec.CommandContext(t.Context(), os.Args[0], "conformance", "--process", "exec '"+os.Args[0]+"' serve --port {port} --ready-file '"+ready+"'")
+			c := exec.CommandContext(t.Context(), os.Args[0], "conformance", withoutSDK, "--process", "exec '"+os.Args[0]+"' serve --port {port} --ready-file '"+ready+"'")
 			c.Env = append(os.Environ(), asCommand+"=1", "TMPDIR="+t.TempDir())
 			if err := c.Start(); err != nil {
 				t.Fatal(err)
