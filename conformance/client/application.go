@@ -60,10 +60,15 @@ func (s *Session) RequireDefaultPorts() {
 		"a server whose gRPC port is its HTTP port + %d is needed", wire.GRPCOffset)
 }
 
-// Register registers the instance.
+// Register registers the instance. It tries again after an error: nacos-sdk-go waits only 0.1 s for the setup of its connection,
+// and reconnects if a busy server needs longer.
 func (a *Application) Register(i api.Instance) {
 	if a.client != nil {
-		err := a.client.Register(i)
+		var err error
+		a.session.WatchEvery(time.Second, RequestTimeout, func() bool {
+			err = a.client.Register(i)
+			return err == nil
+		})
 		a.session.Require(err == nil, "an application with an instance is needed: %v", err)
 	}
 	a.session.Mark(a.name + ".registered")

@@ -20,7 +20,45 @@ func (b *evaluation) doubt(c Check, failed reports.Result) reports.Result {
 			return inconclusive(failed, "nacos-tck itself ran %s late at %s", reports.Duration(late.Worst), reports.Duration(late.From))
 		}
 	}
+	for _, id := range c.Scenarios {
+		if overrun := b.overrun(id); overrun > trustedOverrun && b.overloaded(c, id) {
+			return inconclusive(failed, "the test machine was overloaded, and %s took %s longer than planned", id, reports.Duration(overrun))
+		}
+	}
 	return b.checkSlowness(c, failed)
+}
+
+const (
+	// trustedOverrun is how much longer than planned a scenario may take on an overloaded machine. After that, what it has set up
+	// may have expired, so that checks fail which measure no time.
+	trustedOverrun = 5 * time.Second
+	// overloadedShare is the part of a scenario in which this process runs late on an overloaded machine. A busy one causes only
+	// single delays.
+	overloadedShare = 0.1
+)
+
+// overrun returns how much longer than planned the scenario took, 0 if it was not planned.
+func (b *evaluation) overrun(scenario string) time.Duration {
+	for _, planned := range b.log.Plan.Timelines {
+		if planned.ID == scenario {
+			end := b.ends[scenario]
+			return end.Ended - end.Started - planned.Lasts
+		}
+	}
+	return 0
+}
+
+// overloaded reports whether this process ran late for much of a scenario of the check, at least once by more than is trusted.
+// That puts no check with faults in doubt, because its scenarios allow for delays.
+func (b *evaluation) overloaded(c Check, scenario string) bool {
+	end := b.ends[scenario]
+	var total, worst time.Duration
+	for _, late := range b.log.Lateness {
+		if overlap := min(late.To, end.Ended) - max(late.From, end.Started); overlap > 0 {
+			total, worst = total+overlap, max(worst, late.Worst)
+		}
+	}
+	return !c.WithFaults && worst > b.trust.bound() && total.Seconds() >= overloadedShare*(end.Ended-end.Started).Seconds()
 }
 
 func inconclusive(failed reports.Result, doubt string, args ...any) reports.Result {
@@ -81,14 +119,18 @@ func (b *evaluation) slowest(scenarios []string) (slowest reports.Event) {
 // answersTooSlowly is how long an answer may take before a missing prerequisite can be the effect of a slow server.
 const answersTooSlowly = time.Second
 
-// doubtUntestable makes the result of an untestable scenario inconclusive if the target is doubtful or answered slowly.
-func (b *evaluation) doubtUntestable(timeline string, untestable reports.Result) reports.Result {
+// doubtUntestable makes the result of an untestable scenario inconclusive if the target is doubtful or answered slowly, or if the
+// test machine was overloaded.
+func (b *evaluation) doubtUntestable(c Check, timeline string, untestable reports.Result) reports.Result {
 	if doubt := b.log.Header.Target.Doubt; doubt != "" {
 		return inconclusive(untestable, "%s", doubt)
 	}
 	slow := b.slowest([]string{timeline})
 	if slow.Received-slow.Sent > answersTooSlowly {
 		return slowServer(untestable, slow)
+	}
+	if b.overloaded(c, timeline) {
+		return inconclusive(untestable, "the test machine was overloaded")
 	}
 	return untestable
 }

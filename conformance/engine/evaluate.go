@@ -95,7 +95,7 @@ func (b *evaluation) evaluate(c Check) reports.Result {
 		return reports.Result{Verdict: reports.NotRun, Code: p.NotRun, Reason: p.Why}
 	}
 	for _, id := range c.Scenarios {
-		if result, decided := b.incompleteResult(id); decided {
+		if result, decided := b.incompleteResult(c, id); decided {
 			return result
 		}
 		for _, missing := range b.ends[id].Missing {
@@ -123,7 +123,7 @@ var verdictOf = map[reports.Outcome]reports.Verdict{
 }
 
 // incompleteResult returns the result of checks whose scenario was not completely recorded, false if it was.
-func (b *evaluation) incompleteResult(timeline string) (reports.Result, bool) {
+func (b *evaluation) incompleteResult(c Check, timeline string) (reports.Result, bool) {
 	end, ended := b.ends[timeline]
 	stop := b.log.Stop
 	verdict := verdictOf[end.Outcome]
@@ -141,7 +141,7 @@ func (b *evaluation) incompleteResult(timeline string) (reports.Result, bool) {
 	}
 	result := reports.Result{Verdict: verdict, Code: end.Code, Reason: end.Reason, Evidence: b.last(timeline)}
 	if verdict == reports.Untestable {
-		result = b.doubtUntestable(timeline, result)
+		result = b.doubtUntestable(c, timeline, result)
 	}
 	return result, true
 }
