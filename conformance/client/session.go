@@ -142,17 +142,38 @@ func (s *Session) RestartServer() {
 		s.Require(s.target.Restart != nil, "a server that nacos-tck can restart is needed: use --process, or the embedded server")
 		err := s.target.Restart(s.ctx)
 		s.Require(err == nil, "a server that can be restarted is needed: %v", err)
+		s.http.Close() // a write on a connection to the old server would fail, and not be repeated
 	}
 	s.Mark("restarted")
 }
 
 // Send sends a request and records it under the name.
 func (s *Session) Send(name string, r api.Request) api.Answer {
-	x := s.exchange(s.ctx, reports.KindRequest, name, r)
-	if r.Method != http.MethodGet {
-		s.awaitReplication(r)
+	if r.Method == http.MethodGet {
+		return api.HTTPAnswer(s.exchange(s.ctx, reports.KindRequest, name, r))
 	}
+	ctx, cancel := s.writeContext()
+	defer cancel()
+	x := s.exchange(ctx, reports.KindRequest, name, r)
+	s.awaitReplication(r)
 	return api.HTTPAnswer(x)
+}
+
+// writeGrace is how long an interrupted run waits for the response to a write that it has begun. Otherwise the server could
+// apply the write after the request that undoes it.
+const writeGrace = time.Second
+
+// writeContext returns a context that ends writeGrace after the scenario, unless that has ended already.
+func (s *Session) writeContext() (context.Context, context.CancelFunc) {
+	if s.ctx.Err() != nil {
+		return s.ctx, func() {}
+	}
+	ctx, cancel := context.WithCancel(context.WithoutCancel(s.ctx))
+	stop := context.AfterFunc(s.ctx, func() { time.AfterFunc(writeGrace, cancel) })
+	return ctx, func() {
+		stop()
+		cancel()
+	}
 }
 
 // awaitReplication waits after a change until the tested nodes of a cluster have it.

@@ -31,14 +31,16 @@ func namespaces() scenario {
 			one, list := namespacePaths[s.API][0], namespacePaths[s.API][1]
 			x := read(s, "before", list)
 			s.Require(x.Status != http.StatusNotFound, "namespaces are needed: %s is answered 404", list)
-			i := s.NewInstance(s.NewServiceIn(s.Name("namespace"), "kept"))
-			s.RecordValue("namespace", i.Service.Namespace)
+			namespace := s.Name("namespace")
+			s.RecordValue("namespace", namespace)
 			change := func(method string, query url.Values) api.Request {
 				return api.Request{HTTPRequest: wire.HTTPRequest{Method: method, Path: one, Query: query}, Feature: s.API.Admin}
 			}
-			id := []string{i.Service.Namespace}
+			id := []string{namespace}
 			remove := change(http.MethodDelete, url.Values{"namespaceId": id})
 			_ = s.UndoAtEnd("delete a namespace of a test", remove) // it has a unique name and does not affect others
+			// Changes are undone in reverse order, and some servers delete only namespaces without services.
+			i := s.NewInstance(s.NewServiceIn(namespace, "kept"))
 			create := change(http.MethodPost, url.Values{"customNamespaceId": id, "namespaceId": id, "namespaceName": id})
 			s.Send("create", create)
 			s.Send("create-again", create)
