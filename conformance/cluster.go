@@ -41,6 +41,9 @@ func SuitesOf(log *reports.Log) ([]Suite, error) {
 	if !slices.ContainsFunc(log.Plan.Checks, applied) && !slices.ContainsFunc(log.Plan.Timelines, planned) {
 		excludeCluster(all)
 	}
+	if !hadStorage(log) {
+		excludeStorage(all)
+	}
 	return all, err
 }
 

@@ -43,6 +43,9 @@ func Plan(o Options) (*engine.Plan[*fixtures.Target], error) {
 	if !hasCluster(o.Source) {
 		excludeCluster(suites)
 	}
+	if !hasStorage(o.Source) {
+		excludeStorage(suites)
+	}
 	o.OneTargetEach = o.Source.CanStartNew()
 	o.Destructive = o.Destructive || o.Source.IsDisposable()
 	o.LatenessPolicy = Trust()
@@ -103,7 +106,7 @@ func (e environment) Lease(ctx context.Context, scenario string, class engine.Cl
 	if !class.ChangesWholeTarget() || !e.CanStartNew() {
 		return e.withAPI(e.Target()), func() {}, nil
 	}
-	target, stop, err := e.StartNew(ctx)
+	target, stop, err := e.startFor(ctx, scenario)
 	if err != nil {
 		return nil, nil, engine.Untestable("a separate server is needed: %w", err)
 	}

@@ -128,6 +128,15 @@ requirements:
       - nacos 1.4.8 naming/web/DistroFilter.java:125
       - measured on 1.4.8, 2.5.1 and 3.0.3
 
+  - id: naming.cluster.choice-of-owner
+    description: The nodes may choose the responsible one by the service or by the address of an instance.
+    lines:
+      "1.4": {expected: by the service}
+      "2.0": {expected: by the address}
+    notTested: Every choice is valid. one-owner tests that the nodes agree.
+    sources:
+      - source of Nacos 1.4.8 and 2.5.1
+
   - section: Durable data
     id: naming.cluster.persistent-replicated
     description: Each node must accept writes of persistent instances and services, and show those of the others.

@@ -38,6 +38,16 @@ requirements:
       - https://nacos.io/docs/v2/upgrading/200-compatibility/
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
 
+  - id: naming.compat.internal-operations
+    description: The server may lack the obsolete and internal operations of Nacos 1, such as those below /v1/ns/api, /v1/ns/raft and /v1/ns/distro.
+    lines:
+      "1.4": {expected: served}
+      "2.0": {notTested: not verified against a real server of this line yet}
+      "2.5": {expected: status 501}
+    notTested: Having and lacking them are both valid.
+    sources:
+      - source of Nacos 1.4.8 and 2.5.1
+
   - section: Operations that Nacos 3 disables
     id: naming.compat.closed-operations
     description: The server should reject the operations for administrators and for the console that v3 replaces.
@@ -66,3 +76,23 @@ requirements:
     sources:
       - nacos 3.0.3 core/controller/compatibility/ApiCompatibilityFilter.java:117
       - measured on 3.0.3 and 3.1.0
+
+  - id: naming.compat.enabled-operations
+    description: Operations that the configuration enables again should work as in Nacos 2.
+    lines:
+      "1.4": {notApplicable: the operations are part of the API}
+      "3.0": {expected: "as on line 2.5, but the service list with instances, and reading a service with instances over v2, fail with status 500"}
+      "3.2": {notTested: not verified against a real server of this line yet}
+    notTested: The server reads the settings at startup, and nacos-tck cannot restart it with others.
+    sources:
+      - measured on 3.0.3
+
+  - id: naming.compat.statuses-stay-open
+    description: The server may serve the instance statuses over v2 while the rest of v2 is disabled.
+    lines:
+      "1.4": {notApplicable: no operations are disabled}
+      "3.0": {expected: served}
+      "3.2": {notTested: not verified against a real server of this line yet}
+    notTested: Serving and rejecting them are both valid.
+    sources:
+      - measured on 3.0.3

@@ -15,6 +15,17 @@ requirements:
       - nacos 2.5.1 core/remote/grpc/GrpcBiStreamRequestAcceptor.java:115
       - measured on 2.0.4, 2.5.1, 3.0.3 and 3.1.0
 
+  - id: naming.connection.set-up-while-starting
+    description: A server that is still starting should reject the setup of connections.
+    lines:
+      "1.4": {notApplicable: this line has no gRPC API}
+      "2.0": {expected: a reset request}
+      "2.5": {expected: the stream ends without a message}
+    notTested: nacos-tck waits until a restarted server is ready.
+    sources:
+      - nacos 2.0.4 core/remote/grpc/GrpcBiStreamRequestAcceptor.java:110
+      - measured on 2.5.1 and 3.0.3
+
   - id: naming.connection.unknown-properties
     description: The server must ignore properties of requests that it does not know, so that later clients can use it.
     expected: a registration with an unknown property succeeds
@@ -29,6 +40,35 @@ requirements:
     sources:
       - nacos 2.5.1 core/remote/grpc/GrpcBiStreamRequestAcceptor.java:97
       - measured on 2.0.4, 2.5.1, 3.0.3 and 3.1.0
+
+  - id: naming.connection.order-of-errors
+    description: The server may report any one of several errors of a request.
+    lines:
+      "1.4": {notApplicable: this line has no gRPC API}
+      "2.0": {notTested: not verified against a real server of this line yet}
+      "2.5": {expected: "first the type, then the missing setup, the body, the parameters and the operation"}
+    notTested: Every order is valid. Other requirements test each error alone.
+    sources:
+      - nacos 2.5.1 core/remote/grpc/GrpcRequestAcceptor.java:81
+      - measured on 2.5.1 and 3.0.3
+
+  - id: naming.connection.errors-in-payload
+    description: The server must report an error of a request in the response, not as a gRPC status.
+    lines:
+      "1.4": {notApplicable: this line has no gRPC API}
+      "2.0": {expected: "the status OK, and a response with errorCode"}
+    notTested: Checks of rejected requests read this response, for example those of naming.lifecycle.unknown-request-type.
+    sources:
+      - measured on 2.5.1 and 3.0.3
+
+  - id: naming.connection.success-property
+    description: A successful response should not contain success=false, because nacos-sdk-go prefers this property to the result code.
+    lines:
+      "1.4": {notApplicable: this line has no gRPC API}
+      "2.0": {expected: success is true or absent}
+    notTested: naming.redo.application-restores covers it with this library.
+    sources:
+      - nacos-sdk-go v2.3.5 common/remote/rpc/rpc_response/utils.go
 
   - id: naming.connection.client-data
     description: Administrators should see the version, the application and the address that a client has sent, until its connection closes.
@@ -50,6 +90,15 @@ requirements:
       - nacos 2.5.1 api/ability/register/impl/ServerAbilities.java:48
       - measured on 2.5.1, 3.0.3 and 3.1.0
 
+  - id: naming.connection.unauthorized-request
+    description: A server with authentication must reject requests without valid credentials.
+    lines:
+      "1.4": {notApplicable: this line has no gRPC API}
+      "2.0": {expected: errorCode 403 in a response of the usual type}
+    notTested: Authentication is off by default, and a run uses one login for all scenarios.
+    sources:
+      - nacos 2.5.1 core/auth/RemoteRequestAuthFilter.java:60
+
   - section: Clients that do not respond
     id: naming.connection.removed-client-notices
     description: A client that the server has removed must notice it, because only then does it reconnect.
@@ -68,6 +117,25 @@ requirements:
     sources:
       - spec remote-connection §2b
       - measured on 2.0.3, 2.3.2 and 3.1.0
+
+  - id: naming.connection.server-checks-do-not-count
+    description: The server may treat a client that sends only server checks as idle.
+    lines:
+      "1.4": {notApplicable: this line has no gRPC API}
+      "2.0": {expected: a detection request after 20 s}
+    notTested: Clients send server checks only before the setup.
+    sources:
+      - measured on 2.5.1 and 3.0.3
+
+  - id: naming.connection.result-code-decides
+    description: The server should evaluate a response of a client by its request id and result code alone.
+    lines:
+      "1.4": {notApplicable: this line has no gRPC API}
+      "2.0": {expected: "any type of response counts, also with success=false; unknown request ids are ignored"}
+    notTested: Only nacos-sdk-go sends success=false, after detection and reset requests. Nacos can remove a client after any response to the former, and keeps it after any response to the latter.
+    sources:
+      - nacos 2.5.1 core/remote/RpcAckCallbackSynchronizer.java:49
+      - nacos-sdk-go v2.3.5 common/remote/rpc/server_request_handler.go:60
 
   - id: naming.connection.negative-response
     description: The server should remove a client that responds to the detection request with an error.
@@ -91,11 +159,11 @@ requirements:
       - measured on 2.5.1 and 3.0.3
 
   - id: naming.connection.ended-stream
-    description: The server may remove a client whose stream has ended as soon as it has to send something on it.
-    expected: removed at the next push or detection request
+    description: The server may remove a client whose stream has ended when it cannot send something on it.
+    expected: removed at the next detection request, or 300 s after the next push
     notTested: Clients reconnect when their stream ends. silent-client-removed covers the upper limit.
     sources:
-      - source of Nacos 2.5.1
+      - measured on 2.5.1 and 3.0.3
 
   - section: Reset
     id: naming.connection.reset-request
@@ -105,6 +173,35 @@ requirements:
       - spec remote-connection §8b
       - nacos 2.5.1 core/remote/ConnectionManager.java:279
       - measured on 2.0.4, 2.5.1, 3.0.3 and 3.1.0
+
+  - id: naming.connection.reset-of-many
+    description: Administrators should be able to read the load of each node, and to reduce its connections to a number.
+    lines:
+      "1.4": {notApplicable: this line has no gRPC API}
+      "2.0": {expected: "reset requests to clients, but not to other nodes"}
+    notTested: Clients get the request that reset-request tests, and the server chooses which of them.
+    sources:
+      - nacos 2.5.1 core/remote/NacosRuntimeConnectionEjector.java:154
+      - measured on 2.5.1 and 3.0.3
+
+  - id: naming.connection.invalid-reset
+    description: The server may accept a reset for an unknown connection, or with an address without a port.
+    lines:
+      "1.4": {notApplicable: this line has no gRPC API}
+      "2.0": {notTested: not verified against a real server of this line yet}
+      "2.5": {expected: success; the address is left out}
+    notTested: Accepting and rejecting it are both valid.
+    sources:
+      - measured on 2.5.1 and 3.0.3
+
+  - id: naming.connection.stop-without-reset
+    description: A server that stops may close its connections without a reset request.
+    lines:
+      "1.4": {notApplicable: this line has no gRPC API}
+      "2.0": {expected: the stream ends with CANCELLED or UNAVAILABLE}
+    notTested: Clients reconnect in both cases, which the area redo tests.
+    sources:
+      - measured on 2.5.1 and 3.0.3
 
   - section: Limits
     id: naming.connection.connection-limit
@@ -126,6 +223,15 @@ requirements:
     sources:
       - nacos 2.5.1 core/control/remote/TpsControlRequestFilter.java:49
       - measured on 2.5.1
+
+  - id: naming.connection.ping-limit
+    description: The server may close an idle connection that sends HTTP/2 pings more often than every 5 minutes.
+    lines:
+      "1.4": {notApplicable: this line has no gRPC API}
+      "2.0": {expected: GOAWAY with ENHANCE_YOUR_CALM}
+    notTested: Connections of clients are never idle that long, because they send health checks.
+    sources:
+      - the default of grpc-java; not measured
 
   - id: naming.connection.message-size
     description: The server should reject messages of more than 10 MiB, and keep the connection.

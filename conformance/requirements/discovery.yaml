@@ -49,6 +49,16 @@ requirements:
       - nacos 2.5.1 api/naming/pojo/Instance.java:36
       - measured on 1.4.8, 2.5.1 and 3.1.0
 
+  - id: naming.discovery.own-instance-id
+    description: An instance that registers over gRPC with an id should be listed with this id.
+    lines:
+      "2.0": {notTested: not verified against a real server of this line yet}
+      "2.5": {expected: instanceId as registered}
+    variants: [grpc]
+    sources:
+      - nacos 2.5.1 naming/core/v2/service/ClientOperationService.java:94
+      - measured on 2.3.2 and 3.1.0
+
   - id: naming.discovery.text-weight-refused
     description: The server should reject a registration over HTTP whose weight is text, and register nothing.
     expected: status 400 over v1, status 500 over v2 and v3
@@ -87,6 +97,26 @@ requirements:
       - nacos 2.5.1 naming/utils/ServiceUtil.java:246
       - measured on 1.4.8, 2.5.1 and 3.1.0
 
+  - id: naming.discovery.further-properties
+    description: Lists may contain further properties, in any order and more than once.
+    lines:
+      "1.4": {expected: "dom, env, useSpecifiedURL, metadata and an MD5 checksum, fewer for an unknown service; valid and marked for each instance, for administrators also lastBeat and app"}
+      "2.0": {expected: "allIPs, valid and an empty checksum; the heartbeat times of each instance"}
+      "3.0": {expected: "as before, with allIps in place of allIPs"}
+    notTested: They differ between lines that the same clients use. instance-data and list-time test those that clients need.
+    sources:
+      - measured on 1.4.8, 2.5.1 and 3.0.3
+
+  - id: naming.discovery.obsolete-parameters
+    description: The server may ignore the parameters isCheck, env and tid of an instance list, and app of a partial update.
+    lines:
+      "1.4": {expected: they are read; with isCheck=true the list is an empty object}
+      "2.0": {notTested: not verified against a real server of this line yet}
+      "2.5": {expected: ignored}
+    notTested: Reading and ignoring them are both valid.
+    sources:
+      - source of Nacos 1.4.8 and 2.5.1
+
   - id: naming.discovery.disabled-for-administrators
     description: The instance list for administrators must contain disabled and unhealthy instances with their state.
     expected: every instance of the cluster, and the disabled one when it is read by its address
@@ -121,6 +151,16 @@ requirements:
     sources:
       - nacos 2.5.1 naming/core/ServiceOperatorV2Impl.java:139
       - measured on 1.4.8, 2.5.1 and 3.1.0
+
+  - id: naming.discovery.invalid-page-over-grpc
+    description: The server may accept a page number or size below 1 in a service list over gRPC.
+    lines:
+      "1.4": {notApplicable: this line has no gRPC API}
+      "2.0": {notTested: not verified against a real server of this line yet}
+      "2.5": {expected: the first page for such a number; no names and the full count for such a size}
+    notTested: Accepting and rejecting it are both valid.
+    sources:
+      - measured on 2.5.1 and 3.0.3
 
   - id: naming.discovery.service-selector-ignored
     description: The server may ignore the selector in a service list over gRPC.
@@ -184,6 +224,16 @@ requirements:
     sources:
       - nacos 2.5.1 naming/controllers/ServiceController.java:252
       - measured on 2.5.1 and 3.1.0
+
+  - id: naming.discovery.subscriber-properties
+    description: A list of subscribers may contain the port and the clusters of each.
+    lines:
+      "1.4": {expected: neither}
+      "2.0": {notTested: not verified against a real server of this line yet}
+      "2.5": {expected: port and cluster}
+    notTested: Both results are valid.
+    sources:
+      - source of Nacos 1.4.8 and 2.5.1
 
   - id: naming.discovery.subscriber-pages
     description: Every page of a list of subscribers should contain the number of all subscribers.

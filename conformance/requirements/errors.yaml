@@ -180,6 +180,22 @@ requirements:
     sources:
       - measured on 2.5.1 and 3.0.3
 
+  - id: naming.errors.trailing-slash
+    description: The server may accept a slash at the end of a path.
+    lines:
+      "1.4": {expected: accepted}
+      "3.0": {expected: status 404}
+    notTested: Accepting and rejecting it are both valid.
+    sources:
+      - measured on 1.4.8, 2.5.1 and 3.0.3
+
+  - id: naming.errors.unencoded-characters
+    description: The server may reject a URL with braces, brackets or quotes that are not percent-encoded.
+    expected: status 400 with an HTML page
+    notTested: Client libraries send no such request.
+    sources:
+      - the default of Tomcat
+
   - id: naming.errors.json-body
     description: The server should not read parameters from a JSON body.
     expected: "the error for missing parameters, and no new service"

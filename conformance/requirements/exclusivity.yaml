@@ -18,6 +18,16 @@ requirements:
       - nacos 2.5.1 naming/remote/rpc/handler/PersistentInstanceRequestHandler.java:60
       - measured on 2.5.1, 3.0.3 and 3.1.0
 
+  - id: naming.exclusivity.type-of-request
+    description: The server may choose the type of an instance by the type of the gRPC request, and ignore its property ephemeral.
+    lines:
+      "1.4": {notApplicable: this line has no gRPC API}
+      "2.0": {notTested: not verified against a real server of this line yet}
+      "2.5": {expected: "InstanceRequest registers an ephemeral instance, PersistentInstanceRequest a persistent one"}
+    notTested: Client libraries choose the request by this property, so the two never differ.
+    sources:
+      - measured on 2.5.1 and 3.0.3
+
   - id: naming.exclusivity.persistent-without-connection
     description: A persistent instance must stay registered when the connection closes over which it registered.
     tier: core
@@ -36,6 +46,16 @@ requirements:
     sources:
       - spec naming-instance-lifecycle §1e
       - measured on 2.5.1, 3.0.3 and 3.1.0
+
+  - id: naming.exclusivity.repeated-deregistration
+    description: Deregistering a persistent instance over gRPC must also succeed if it is not registered, because clients repeat requests.
+    lines:
+      "2.0": {notApplicable: the server has no such request}
+      "2.5": {expected: success}
+    variants: [grpc]
+    sources:
+      - nacos 2.5.1 naming/remote/rpc/handler/PersistentInstanceRequestHandler.java:60
+      - measured on 2.5.1 and 3.0.3
 
   - id: naming.exclusivity.persistent-refused-over-grpc
     description: The server must reject a persistent instance over gRPC if the service is ephemeral.
@@ -58,6 +78,16 @@ requirements:
     sources:
       - nacos 2.5.1 naming/core/v2/service/impl/PersistentClientOperationServiceImpl.java:110
       - measured on 2.5.1, 3.0.3 and 3.1.0
+
+  - id: naming.exclusivity.batch-refused
+    description: The server must reject a batch if the service is persistent.
+    lines:
+      "2.0": {notApplicable: this line has no batches}
+      "2.5": {expected: "errorCode 400, and only the persistent instance is listed"}
+    variants: [grpc]
+    sources:
+      - nacos 2.5.1 naming/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:77
+      - measured on 2.5.1 and 3.0.3
 
   - section: The other type
     id: naming.exclusivity.persistent-only-as-such

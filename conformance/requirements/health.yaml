@@ -281,6 +281,15 @@ requirements:
       - nacos 2.5.1 naming/core/ServiceOperatorV2Impl.java:124
       - measured on 1.4.8, 2.0.4, 2.5.1 and 3.1.0
 
+  - id: naming.health.checker-types
+    description: The server may list the types of health checks.
+    lines:
+      "1.4": {expected: status 501}
+      "2.0": {expected: "TCP, HTTP, MYSQL and NONE"}
+    notTested: The list is a constant that clients do not read. Other requirements test each type.
+    sources:
+      - measured on 1.4.8 and 2.5.1
+
   - section: Setting the health by request
     id: naming.health.set-only-if-unchecked
     description: The server must reject a request that sets the health of an instance if its cluster has another checker than NONE.
@@ -332,6 +341,16 @@ requirements:
       - nacos 2.5.1 naming/core/HealthOperatorV2Impl.java:62
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
 
+  - id: naming.health.set-for-others
+    description: The server may reject or ignore a request that sets the health of an ephemeral instance, or of one in an unknown service or cluster.
+    lines:
+      "1.4": {expected: it applies to ephemeral instances; status 500 for an unknown service or cluster}
+      "2.0": {notTested: not verified against a real server of this line yet}
+      "2.5": {expected: no effect on ephemeral instances; status 400 for an unknown service or cluster}
+    notTested: "Each result is valid: heartbeats decide the health of ephemeral instances."
+    sources:
+      - source of Nacos 1.4.8 and 2.5.1
+
   - section: Switches
     id: naming.health.switched-off
     description: While health checks are switched off, the server must not connect to persistent instances, and their health must stay as it is.
@@ -370,7 +389,7 @@ requirements:
   - id: naming.health.restart-keeps-health
     description: After a restart, persistent instances must have the health that they had before until they are checked with the settings of their cluster.
     expected: as before the restart
-    notTested: The embedded server of a run stores no data.
+    notTested: On Nacos the result depends on whether the first health check precedes the loading of the settings, so it would differ between runs.
     defects:
       - id: unhealthy-after-restart
         versions: [2.5.1, 3.0.3]

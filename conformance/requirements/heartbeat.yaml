@@ -578,7 +578,7 @@ requirements:
     description: An instance with the metadata enableClientBeat=true, set by registration or update, should be exempt from the heartbeat check.
     lines:
       "1.4": {notApplicable: the metadata key has no effect}
-      "2.0": {expected: "healthy in every read {window} after the registration, without a heartbeat", window: "(1.6s, 37s]"}
+      "2.0": {expected: "healthy in every read {window} after the registration or update, without a heartbeat", window: "(1.6s, 37s]"}
     variants: [registered-http, updated-http]
     sources:
       - nacos 2.5.1 naming/healthcheck/heartbeat/InstanceEnableBeatCheckInterceptor.java:36

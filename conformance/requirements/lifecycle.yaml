@@ -354,6 +354,26 @@ requirements:
       - nacos 2.5.1 naming/remote/rpc/handler/InstanceRequestHandler.java:59
       - measured on 2.5.1 and 3.0.3
 
+  - id: naming.lifecycle.null-over-grpc
+    description: The server may reject a gRPC request with null as its namespace, type or batch, or as the instance to deregister.
+    lines:
+      "1.4": {notApplicable: this line has no gRPC API}
+      "2.0": {notTested: not verified against a real server of this line yet}
+      "2.5": {expected: "errorCode 500; a deregistration takes effect nevertheless, and most queries succeed"}
+    notTested: Client libraries send no such request.
+    sources:
+      - measured on 2.5.1 and 3.0.3
+
+  - id: naming.lifecycle.blank-query
+    description: The server may accept a gRPC query without a service name or group.
+    lines:
+      "1.4": {notApplicable: this line has no gRPC API}
+      "2.0": {notTested: not verified against a real server of this line yet}
+      "2.5": {expected: success with no hosts}
+    notTested: Accepting and rejecting it are both valid.
+    sources:
+      - measured on 2.5.1 and 3.0.3
+
   - section: Repeated registration
     id: naming.lifecycle.reregistration-replaces
     description: Registering an address again must replace the weight and metadata of the instance.
@@ -1213,6 +1233,27 @@ requirements:
       - nacos 2.5.1 naming/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:77
       - measured on 2.5.1 and 3.1.0
 
+  - id: naming.lifecycle.batch-unchecked
+    description: The server may accept a batch with the same address twice, or with timeouts below the heartbeat interval.
+    lines:
+      "1.4": {notApplicable: this line has no gRPC API}
+      "2.0": {notApplicable: this line has no batches}
+      "2.5": {expected: all instances are listed}
+    notTested: Accepting and rejecting it are both valid.
+    sources:
+      - nacos 2.5.1 naming/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:77
+      - measured on 2.5.1 and 3.0.3
+
+  - id: naming.lifecycle.batch-with-grouped-names
+    description: The server may reject a batch whose instances contain a service name with a group.
+    lines:
+      "1.4": {notApplicable: this line has no gRPC API}
+      "2.0": {notApplicable: this line has no batches}
+      "2.5": {expected: errorCode 400}
+    notTested: Accepting and rejecting it are both valid.
+    sources:
+      - source of Nacos 2.5.1
+
   - id: naming.lifecycle.clusters-stand-apart
     description: An address that a batch registers in two clusters should be two instances.
     lines:
@@ -1716,8 +1757,8 @@ requirements:
   - id: naming.lifecycle.persistent-survives
     description: Persistent instances must stay registered when their client stops and when the server restarts.
     tier: core
-    expected: listed after the restart
-    notTested: The embedded server of a run stores no data.
+    expected: listed with its data at most 10 s after the restart; a deregistered one stays absent
+    variants: [restart]
     sources:
       - spec naming-instance-lifecycle §1e
       - nacos 2.5.1 naming/core/v2/service/impl/PersistentClientOperationServiceImpl.java:254

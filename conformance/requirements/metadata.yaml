@@ -204,6 +204,17 @@ requirements:
       - spec naming-metadata-selector §5a
       - measured on 2.3.2 and 3.1.0
 
+  - id: naming.metadata.update-survives
+    description: Weight and metadata that an operator has set must stay when the server restarts.
+    lines:
+      "1.4": {notApplicable: changes of operators are not stored apart from the instance}
+      "2.0": {notTested: not verified against a real server of this line yet}
+      "2.5": {expected: "as set, for a persistent instance and for an ephemeral one that registers again"}
+    variants: [persistent, ephemeral]
+    sources:
+      - nacos 2.5.1 naming/core/v2/metadata/InstanceMetadataProcessor.java:88
+      - measured on 2.3.2 and 3.1.0
+
   - id: naming.metadata.beat-keeps-update
     description: Weight and metadata that an operator has set must stay when the instance sends heartbeats.
     tier: core

@@ -30,6 +30,16 @@ requirements:
       - nacos 2.5.1 naming/controllers/OperatorController.java:180
       - measured on 1.4.8, 2.5.1 and 3.0.3
 
+  - id: naming.operator.services-counted-late
+    description: The number of services in the metrics may be outdated.
+    lines:
+      "1.4": {expected: current}
+      "2.0": {notTested: not verified against a real server of this line yet}
+      "2.5": {expected: up to 15 s old}
+    notTested: Both results are valid.
+    sources:
+      - source of Nacos 1.4.8 and 2.5.1
+
   - id: naming.operator.metrics-by-default
     description: The metrics may contain only the status unless the request has onlyStatus=false.
     lines:
@@ -88,6 +98,16 @@ requirements:
       - nacos 2.5.1 naming/web/TrafficReviseFilter.java:62
       - nacos 2.5.1 naming/cluster/ServerStatusManager.java:58
       - measured on 1.4.8, 2.5.1 and 3.0.3
+
+  - id: naming.operator.no-leader
+    description: A node without a Raft leader may reject requests over v1.
+    lines:
+      "1.4": {expected: status 503}
+      "2.0": {notTested: not verified against a real server of this line yet}
+      "2.5": {expected: it serves them}
+    notTested: It needs a node that fails, which conformance runs do not cause.
+    sources:
+      - source of Nacos 1.4.8 and 2.5.1
 
   - id: naming.operator.read-only
     description: A server whose status was set to READ_ONLY must reject changes over v1 with status 503, and respond normally to reads.

@@ -158,6 +158,16 @@ requirements:
       - nacos 2.5.1 naming/push/v2/task/PushExecuteTask.java:148
       - measured on 2.5.1 and 3.0.3
 
+  - id: naming.push.repetitions-add-up
+    description: The server may repeat each unacknowledged push over gRPC separately and without a limit, and a rejected one twice.
+    lines:
+      "1.4": {notApplicable: this line has no gRPC API}
+      "2.0": {notTested: not verified against a real server of this line yet}
+      "2.5": {expected: every 6 s for each push; after 1 s and 6 s for a rejected one}
+    notTested: Each repetition contains the current list, so any number of them is valid.
+    sources:
+      - measured on 2.5.1 and 3.0.3
+
   - id: naming.push.datagram-repeated
     description: The server should repeat a push over UDP once if it is not acknowledged.
     expected: "pushed again {window} after the first time, and then no more"
@@ -209,6 +219,23 @@ requirements:
     variants: [grpc]
     sources:
       - nacos 2.5.1 naming/core/v2/index/ClientServiceIndexesManager.java:143
+      - measured on 2.5.1 and 3.0.3
+
+  - id: naming.push.first-datagram
+    description: The server may send a push over UDP right after the first subscription.
+    lines:
+      "1.4": {expected: none}
+      "2.0": {expected: one}
+    notTested: The response contains the same list, so sending and omitting it are both valid.
+    sources:
+      - measured on 1.4.8 and 2.5.1
+
+  - id: naming.push.repeated-unsubscription
+    description: Unsubscribing must also succeed without a subscription, because clients repeat requests.
+    expected: success
+    variants: [grpc]
+    sources:
+      - nacos 2.5.1 naming/remote/rpc/handler/SubscribeServiceRequestHandler.java:71
       - measured on 2.5.1 and 3.0.3
 
   - id: naming.push.subscribed-clusters

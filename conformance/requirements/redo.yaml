@@ -88,3 +88,12 @@ requirements:
       servers: They get these queries from every Java client 2.0.4. The statement holds for 2.5.1 and later.
     sources:
       - source of the Java clients 2.0.4, 2.5.1 and 3.0.3
+
+  - id: naming.redo.client-policies
+    description: A client may choose when it checks its connection, repeats requests, reconnects and restores its data, and whether it caches empty lists.
+    lines:
+      "1.4": {notApplicable: this line has no gRPC API}
+      "2.0": {expected: the Java client restores its data up to 3 s after it has reconnected and accepts empty lists; nacos-sdk-go restores it at once and ignores them}
+    notTested: It is a rule for client libraries, which the server cannot influence.
+    sources:
+      - source of the Java client 2.5.1 and of nacos-sdk-go v2.3.5

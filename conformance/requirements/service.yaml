@@ -30,6 +30,15 @@ requirements:
     sources:
       - measured on 2.3.2 and 3.1.0
 
+  - id: naming.service.settings-survive
+    description: A service must keep its settings when the server restarts.
+    lines:
+      "1.4": {notTested: not verified against a real server of this line yet}
+      "2.5": {expected: the same protection threshold and metadata}
+    variants: [restart]
+    sources:
+      - measured on 2.3.2 and 3.1.0
+
   - id: naming.service.omitted-threshold
     description: An update of a service without a protection threshold should be rejected over v1, and set the threshold to 0 over v2 and v3.
     expected: an error over v1, threshold 0 over v2 and v3
@@ -176,6 +185,16 @@ requirements:
     sources:
       - nacos 2.5.1 naming/core/CatalogServiceV2Impl.java:186
       - measured on 1.4.8, 2.5.1 and 3.0.3
+
+  - id: naming.service.first-page-with-instances
+    description: The service list with instances may count its pages from 0.
+    lines:
+      "1.4": {expected: from 0}
+      "2.0": {notTested: not verified against a real server of this line yet}
+      "2.5": {expected: from 1}
+    notTested: Both results are valid.
+    sources:
+      - source of Nacos 1.4.8 and 2.5.1
 
   - id: naming.service.search-by-address
     description: Administrators may be able to search services by the address of an instance over v1.

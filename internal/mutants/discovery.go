@@ -53,5 +53,8 @@ func discoveryMutants() []Mutant {
 			func(b *behaviour.Behaviour) { b.Watch.SyncDelay = time.Minute }).
 			ofLine(behaviour.Line30).
 			mustFail("never", "watched-services.grpc"),
+		mutant("discovery.own-id-ignored", "The server replaces the id that a client gives its instance.",
+			func(b *behaviour.Behaviour) { b.Requests.IgnoresInstanceID = true }).
+			mustFail("wrong-body", "own-instance-id.grpc"),
 	}
 }

@@ -21,7 +21,8 @@ func placeMutants() []Mutant {
 			mustFail("unexpected", "services-of-one-group.{v1,v2,v3,grpc}"),
 		mutant("lifecycle.namesakes-leave", "A deregistration removes the address in all groups and namespaces.",
 			func(b *behaviour.Behaviour) { b.Deregister.Namesakes = true }).
-			mustFail("missing", "deregistration-of-one-instance.{v1,v2,v3}"),
+			mustFail("missing", "deregistration-of-one-instance.{v1,v2,v3}").
+			mayFail("persistent-survives"),
 		mutant("lifecycle.any-connection", "A connection can deregister instances of other connections.",
 			func(b *behaviour.Behaviour) { b.Deregister.AnyConnection = true }).
 			mustFail("gone", "deregistration-of-others.grpc"),

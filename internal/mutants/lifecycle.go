@@ -95,7 +95,7 @@ func lifecycleMutants() []Mutant {
 		mutant("lifecycle.all-leave", "Deregistering one instance removes all instances of the service.",
 			func(b *behaviour.Behaviour) { b.Deregister.SparesOthers = false }).
 			mustFail("gone", "deregistration-final.{v1,v2,v3,grpc} deregistration-spares-others.{v1,v2,v3,grpc}").
-			mayFail("deregistration-of-one-instance deregistration-of-others"),
+			mayFail("deregistration-of-one-instance deregistration-of-others persistent-survives"),
 		mutant("lifecycle.unknown-leaves", "Deregistering an unknown instance is an error.",
 			func(b *behaviour.Behaviour) { b.Deregister.UnknownIsError = true }).
 			mustFail("wrong-status", "deregistration-of-nothing.{v1,v2,v3} deregistration-of-unknown-service.{v1,v2,v3} deregistration-of-other-kind.{v1,v2,v3}",
@@ -250,7 +250,7 @@ func lifecycleMutants() []Mutant {
 		mutant("lifecycle.v1-creates-ephemeral", "Services that are created over v1 are ephemeral.",
 			func(b *behaviour.Behaviour) { b.Services.V1CreatesPersistent = false }).
 			mustFail("unexpected", "one-kind-per-service.v1-ephemeral").
-			mayFail("one-kind-per-service"),
+			mayFail("one-kind-per-service persistent-survives"),
 		mutant("lifecycle.general-service-errors", "Errors for existing and unknown services have the code of invalid arguments.",
 			func(b *behaviour.Behaviour) { b.Services.RefusesAsArgument = true }).
 			mustFail("wrong-code", "service-create-existing.v2 service-delete-unknown.v2"),
@@ -289,5 +289,8 @@ func lifecycleMutants() []Mutant {
 		mutant("lifecycle.runtime-errors-500", "Errors of handlers over gRPC have the code 500, as in line 2.0.",
 			func(b *behaviour.Behaviour) { b.Connections.RuntimeErrorsKeepCodes = false }).
 			mustFail("wrong-code", "one-kind-per-service.grpc naming-label-needed.grpc"),
+		mutant("lifecycle.instances-not-stored", "A restart loses persistent instances.",
+			func(b *behaviour.Behaviour) { b.Durable.LosesInstances = true }).
+			mustFail("missing", "persistent-survives.restart"),
 	}
 }

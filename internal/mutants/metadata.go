@@ -17,12 +17,12 @@ func metadataMutants() []Mutant {
 				"update-replaces-update.{v1,v2,v3} update-disables.{v1,v2,v3} registration-keeps-disabled.{v1,v2,v3}",
 				"partial-update-keeps-metadata.{v1,v3} partial-update-keeps-weight.v1 update-in-detail.{v1,v2,v3}",
 				"batch-changes-named-instances.{v1,v2,v3} batch-without-instances.{v1,v2,v3} batch-removes-keys.{v1,v2,v3}").
-			mayFail("beat-keeps-update return-keeps-update update-of-one-instance"),
+			mayFail("beat-keeps-update return-keeps-update update-of-one-instance update-survives"),
 		mutant("metadata.registration-wins", "Registering an instance again removes what operators have changed.",
 			func(b *behaviour.Behaviour) { b.Metadata.OutlivesRegistration = false }).
 			mustFail("wrong-body", "registration-keeps-metadata.{v1,v2,v3,grpc} registration-keeps-weight.{v1,v2,v3,grpc}",
 				"registration-keeps-disabled.{v1,v2,v3} restart-keeps-update.{v1,v2,v3,grpc}").
-			mayFail("return-keeps-update"),
+			mayFail("return-keeps-update update-survives"),
 		mutant("metadata.lost-with-instance", "What operators have changed is lost when the instance deregisters.",
 			func(b *behaviour.Behaviour) {
 				b.Cleaning.MetadataInitial, b.Cleaning.MetadataPeriod, b.Cleaning.MetadataExpiry = time.Second, time.Second, 0
@@ -62,5 +62,8 @@ func metadataMutants() []Mutant {
 			func(b *behaviour.Behaviour) { b.Metadata.Operational = false }).
 			mustFail("wrong-body", "partial-update-keeps-metadata.v1").
 			mayFail("partial-update-keeps-weight"),
+		mutant("metadata.not-stored", "A restart loses what operators have changed.",
+			func(b *behaviour.Behaviour) { b.Durable.LosesMetadata = true }).
+			mustFail("wrong-body", "update-survives.{persistent,ephemeral}"),
 	}
 }

@@ -96,5 +96,8 @@ func pushMutants() []Mutant {
 			func(b *behaviour.Behaviour) { b.Datagrams.Pushes = false }).
 			mustFail("never", "change-pushed.registration-udp").
 			mayFail("naming.push"),
+		mutant("push.second-unsubscription-fails", "Unsubscribing fails without a subscription.",
+			func(b *behaviour.Behaviour) { b.Push.EndNeedsSubscription = true }).
+			mustFail("wrong-type", "repeated-unsubscription.grpc"),
 	}
 }

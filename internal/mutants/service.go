@@ -12,7 +12,7 @@ func serviceMutants() []Mutant {
 		mutant("service.create-forgets", "A service is created without its settings.",
 			func(b *behaviour.Behaviour) { b.Services.CreateKeepsSettings = false }).
 			mustFail("wrong-body", "selector-kept.{v1,v2,v3}").
-			mayFail("settings-apart settings-deleted"),
+			mayFail("settings-apart settings-deleted settings-survive"),
 		mutant("service.update-merges", "An update keeps old metadata.",
 			func(b *behaviour.Behaviour) { b.Services.UpdateMerges = true }).
 			mustFail("wrong-body", "update-replaces-all.{v1,v2,v3}"),
@@ -53,5 +53,8 @@ func serviceMutants() []Mutant {
 			func(b *behaviour.Behaviour) { b.Services.DeleteNeedsEmpty = true }).
 			ofLine(behaviour.Line14).
 			mustFail("wrong-status", "delete-removes-instances.v1"),
+		mutant("service.settings-not-stored", "A restart loses the settings of services.",
+			func(b *behaviour.Behaviour) { b.Durable.LosesSettings = true }).
+			mustFail("wrong-body", "settings-survive.restart"),
 	}
 }

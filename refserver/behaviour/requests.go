@@ -55,6 +55,9 @@ type Requests struct {
 	// Source: nacos 2.3.0 N/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:56-58; measured 2.0.4 (they
 	// are not).
 	ChecksInstances bool
+	// The id that a client gives its instance is ignored.
+	// Source: nacos 2.5.1 N/core/v2/service/ClientOperationService.java:94-114 (it is kept).
+	IgnoresInstanceID bool
 	// The response to a subscription contains disabled instances.
 	// Source: nacos 2.0.4 N/remote/rpc/handler/SubscribeServiceRequestHandler.java:72-73; until 2.3.2.
 	SubscribingListsDisabled bool

@@ -162,4 +162,6 @@ type Push struct {
 	SendsFirstChange bool
 	// One unsubscribe ends all subscriptions of the client. Source: measured 2.3.2, 3.1.0 (it does not).
 	EndsAllServices bool
+	// Unsubscribing fails without a subscription. Source: measured 2.5.1 (it does not).
+	EndNeedsSubscription bool
 }

@@ -22,7 +22,7 @@ const settle = 2 * time.Second
 // Suite returns the suite of the area.
 func Suite() engine.Suite[*fixtures.Target] {
 	return suites.NewSuite("discovery", []scenario{
-		instances(), instancesOverGRPC(), services(), servicesOverGRPC(), subscriptions(), subscribers(), watch(),
+		instances(), instancesOverGRPC(), services(), servicesOverGRPC(), ownID(), subscriptions(), subscribers(), watch(),
 		weights(), weightsOverGRPC(),
 	})
 }

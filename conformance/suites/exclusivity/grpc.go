@@ -13,7 +13,7 @@ import (
 func persistentOverGRPC() scenario {
 	return scenario{
 		ID:          "exclusivity.persistent",
-		Description: "A persistent instance is registered on a gRPC connection, which closes, and deregistered on another connection.",
+		Description: "A persistent instance is registered on a gRPC connection, which closes, and deregistered twice on another connection.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewServiceIn("public", "persistent"))
@@ -28,6 +28,7 @@ func persistentOverGRPC() scenario {
 			b.DeregisterPersistent("deregister", i)
 			s.Sleep(settle)
 			b.Query("after-deregistration", i.Service)
+			b.DeregisterPersistent("deregister-again", i)
 		},
 		Checks: []suites.Check{
 			check("persistent-over-grpc", func(g gomega.Gomega, h engine.History) {
@@ -42,6 +43,7 @@ func persistentOverGRPC() scenario {
 				g.Expect(h).To(match.HaveResponse("b.deregister").WithType("InstanceResponse").WithProperty("resultCode", 200))
 				g.Expect(h).To(match.HaveResponse("b.after-deregistration").ShowingOnly(h))
 			}),
+			suites.Expect("repeated-deregistration", suites.DoneOverGRPC("b.deregister-again", "InstanceResponse")),
 		},
 	}
 }
@@ -69,6 +71,31 @@ func persistentInEphemeral() scenario {
 			}),
 			check("persistent-refused-over-grpc-text", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("a.persistent").WithProperty("message", suites.Text(h, "{service}", match.Fact(h, "grouped"))))
+			}),
+		},
+	}
+}
+
+// batchInPersistent registers a batch, whose instances are always ephemeral, in a service that has a persistent one.
+func batchInPersistent() scenario {
+	return scenario{
+		ID:          "exclusivity.batch",
+		Description: "A persistent instance registers over HTTP, and then a batch of the same service on a gRPC connection.",
+		APIs:        suites.GRPC,
+		Run: func(s *client.Session) {
+			i := s.NewInstance(s.NewServiceIn("public", "batch")).With("ephemeral", "false")
+			s.Register("register", i)
+			s.Sleep(settle)
+			c := s.Connect("a")
+			c.RegisterBatch("batch", i.Service, s.NewInstanceAs("other", i.Service))
+			s.Sleep(settle)
+			c.Query("list", i.Service)
+		},
+		Checks: []suites.Check{
+			check("batch-refused", func(g gomega.Gomega, h engine.History) {
+				g.Expect(h).To(match.HaveResponse("register").Succeeding())
+				g.Expect(h).To(match.HaveResponse("a.batch").WithType("ErrorResponse").WithProperty("errorCode", 400))
+				g.Expect(h).To(match.HaveResponse("a.list").ShowingOnly(h, "instance"))
 			}),
 		},
 	}

@@ -19,5 +19,5 @@ const settle = 1700 * time.Millisecond
 
 // Suite returns the suite of the area.
 func Suite() engine.Suite[*fixtures.Target] {
-	return suites.NewSuite("exclusivity", []scenario{persistentOverGRPC(), persistentInEphemeral(), otherType()})
+	return suites.NewSuite("exclusivity", []scenario{persistentOverGRPC(), persistentInEphemeral(), batchInPersistent(), otherType()})
 }

@@ -31,7 +31,7 @@ func exempt() scenario {
 			expect("exempt-from-check.registered-*", match.StayHealthy("registered").Since("register-registered").In("list")),
 			expect("exempt-from-check.updated-*",
 				match.HaveResponse("update").Succeeding(),
-				match.StayHealthy("updated").Since("register-updated").In("list")),
+				match.StayHealthy("updated").Since("update").In("list")), // some servers count it as a heartbeat
 		},
 	}
 }

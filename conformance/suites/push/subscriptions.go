@@ -49,7 +49,7 @@ func polling() scenario {
 func clusters() scenario {
 	return scenario{
 		ID:          "push.clusters",
-		Description: "A gRPC connection subscribes a cluster of a service, then another one instead. An instance registers in each, the second one again without a change. Then the connection unsubscribes, subscribes again and registers an instance itself.",
+		Description: "A gRPC connection subscribes a cluster of a service, then another one instead. An instance registers in each, the second one again without a change. Then the connection unsubscribes twice, subscribes again and registers an instance itself.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
 			service := s.NewServiceIn("public", "clusters")
@@ -64,6 +64,7 @@ func clusters() scenario {
 			s.Register("register-same", second)
 			s.Sleep(settle)
 			a.Subscribe("unsubscribe", service, false)
+			a.Subscribe("unsubscribe-again", service, false)
 			a.Subscribe("subscribe-again", service, true, "two")
 			s.Sleep(settle)
 			a.Register("register-own", s.NewInstanceAs("own", service).With("clusterName", "two"))
@@ -80,6 +81,7 @@ func clusters() scenario {
 				g.Expect(h).To(match.HaveResponse("a.subscribe-again").ShowingOnly(h, "two"))
 				g.Expect(h).To(pushed("a", "with the instance", in(h, "two", api.Healthy)).Since("a.subscribe-again"))
 			}),
+			suites.Expect("repeated-unsubscription.grpc", suites.DoneOverGRPC("a.unsubscribe-again", "SubscribeServiceResponse")),
 			check("own-changes-pushed.grpc", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(pushed("a", "with its own instance", in(h, "own", api.Healthy)).Since("a.register-own"))
 			}),

@@ -18,7 +18,7 @@ var (
 // Suite returns the suite of the area.
 func Suite() engine.Suite[*fixtures.Target] {
 	return suites.NewSuite("redo", []scenario{
-		lostConnection(), restart(), reset(), batch(),
+		lostConnection(), restart(), reset(), batch(), storedData(),
 		applicationWithoutServer(), applicationAtRestart(), applicationAtReset(),
 	})
 }

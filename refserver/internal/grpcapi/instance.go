@@ -184,6 +184,9 @@ func (s *Server) instanceOf(in *wire.Instance, key naming.ServiceKey) (naming.In
 	if !s.line.Registration.ConnectionsCarryData {
 		out.Weight, out.Cluster, out.Metadata = s.line.Registration.DefaultWeight, "", nil
 	}
+	if s.line.Requests.IgnoresInstanceID {
+		out.ID = ""
+	}
 	if out.ID != "" || !s.b.FillsInstanceID {
 		return out, nil
 	}

@@ -1,6 +1,7 @@
 package naming
 
 import (
+	"slices"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/refserver/internal/durable"
@@ -8,7 +9,20 @@ import (
 
 // Restore implements durable.Domain.
 func (r *Registry) Restore(changes []durable.Change) {
-	r.Apply(durable.Entry{Time: r.clock.Now(), Changes: changes})
+	r.Apply(durable.Entry{Time: r.clock.Now(), Changes: slices.DeleteFunc(slices.Clone(changes), r.loses)})
+}
+
+// loses reports whether a restart loses a stored change.
+func (r *Registry) loses(c durable.Change) bool {
+	switch c.(type) {
+	case PersistentPut:
+		return r.b.Durable.LosesInstances
+	case InstanceMetadataPut:
+		return r.b.Durable.LosesMetadata
+	case ServicePut:
+		return r.b.Durable.LosesSettings
+	}
+	return false
 }
 
 // SetLog implements durable.Domain.

@@ -35,10 +35,7 @@ func (r *Registry) Deregister(key ServiceKey, ip string, port int, cluster strin
 	}
 	p := c.publication(s)
 	if p == nil {
-		if r.b.Deregister.UnknownIsError {
-			return checked(http.StatusNotFound, CodeResourceNotFound, "no matched ip found!")
-		}
-		return nil
+		return r.nothingToDeregister()
 	}
 	if r.b.Deregister.ComparesCluster {
 		return r.withdrawCluster(c, p, ip, port, cluster)
@@ -47,6 +44,14 @@ func (r *Registry) Deregister(key ServiceKey, ip string, port int, cluster strin
 		return err
 	}
 	r.removeOtherPublishers(s)
+	return nil
+}
+
+// nothingToDeregister returns the result of deregistering an unknown instance.
+func (r *Registry) nothingToDeregister() error {
+	if r.b.Deregister.UnknownIsError {
+		return checked(http.StatusNotFound, CodeResourceNotFound, "no matched ip found!")
+	}
 	return nil
 }
 
@@ -90,7 +95,7 @@ func (r *Registry) DeregisterPersistent(key ServiceKey, ip string, port int) err
 	s := r.create(key, false)
 	c := r.clients[id]
 	if c.publication(s) == nil {
-		return nil
+		return r.nothingToDeregister()
 	}
 	return r.unpublishAddress(c, s, ip, port)
 }

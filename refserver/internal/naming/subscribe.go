@@ -54,7 +54,11 @@ func (r *Registry) Unsubscribe(clientID string, key ServiceKey) error {
 		return errNoClient(clientID)
 	}
 	c.updated = r.clock.Now()
-	if s := r.services[r.identity(key)]; s != nil && r.b.Push.EndsWithSubscription {
+	s := r.services[r.identity(key)]
+	if _, subscribed := c.subscriptions[s]; !subscribed && r.b.Push.EndNeedsSubscription {
+		return unexpected("no such subscription")
+	}
+	if s != nil && r.b.Push.EndsWithSubscription {
 		delete(c.subscriptions, s)
 		delete(s.subscribers, c)
 		if r.b.Push.EndsForAll {

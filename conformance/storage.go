@@ -1,0 +1,42 @@
+package conformance
+
+import (
+	"context"
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/conformance/suites/redo"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// hasStorage reports whether the source has a server with a data directory, or can start one.
+func hasStorage(source fixtures.Source) bool {
+	_, starts := source.(fixtures.StorageSource)
+	return starts || source.Target().StoresData
+}
+
+// hadStorage is hasStorage for a recorded run.
+func hadStorage(log *reports.Log) bool {
+	return slices.ContainsFunc(log.Plan.Checks, func(c reports.PlannedCheck) bool {
+		return c.Applies && slices.Contains(c.Reads, redo.StoredData)
+	})
+}
+
+// excludeStorage excludes the checks of what a server stores.
+func excludeStorage(all []Suite) {
+	for _, suite := range all {
+		for i := range suite.Checks {
+			if rule := &suite.Checks[i].Rule; rule.Applies && slices.Contains(suite.Checks[i].Scenarios, redo.StoredData) {
+				rule.Applies, rule.NotApplicableReason = false, "the check restarts a server that stores data: use --process with {data}"
+			}
+		}
+	}
+}
+
+// startFor starts a server for one scenario.
+func (e environment) startFor(ctx context.Context, scenario string) (*fixtures.Target, func(), error) {
+	if source, stores := e.Source.(fixtures.StorageSource); stores && scenario == redo.StoredData {
+		return source.StartWithStorage(ctx)
+	}
+	return e.StartNew(ctx)
+}
