@@ -160,10 +160,7 @@ func TestALaggingMemberGetsASnapshot(t *testing.T) {
 			t.Fatal(err)
 		}
 		time.Sleep(election)
-		for _, self := range addresses[:2] { // cut off but running, so that its domain has state
-			network.Drop(self, addresses[2], 1)
-			network.Drop(addresses[2], self, 1)
-		}
+		isolate(network, addresses[2]) // but running, so that its domain has state
 		if err := members[0].notes.Load().remove("removed"); err != nil {
 			t.Fatal(err)
 		}
@@ -198,12 +195,7 @@ func TestAFormerLeaderShowsItself(t *testing.T) {
 			t.Fatalf("expected a leader in term 1, found %+v", members[0].node.Status())
 		}
 		self, other := addresses[leader], (leader+1)%3
-		for _, to := range addresses {
-			if to != self {
-				network.Drop(self, to, 1)
-				network.Drop(to, self, 1)
-			}
-		}
+		isolate(network, self)
 		expect := func(when, old, others string) {
 			t.Helper()
 			if found := members[leader].node.Status().Leader; found != old {
@@ -225,4 +217,32 @@ func TestAFormerLeaderShowsItself(t *testing.T) {
 			m.stop(t)
 		}
 	})
+}
+
+func TestAWriteGoesToTheNextLeader(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		network := cluster.NewNetwork()
+		members := startCluster(t, network)
+		time.Sleep(election)
+		leader := slices.Index(addresses, members[0].node.Status().Leader)
+		isolate(network, addresses[leader])
+		other := members[(leader+1)%3]
+		other.notes.Load().SetLog(other.node.Log(raftlog.Limits{Write: time.Minute, Waits: true}))
+		if err := other.notes.Load().add("shared", "x"); err != nil {
+			t.Error(err)
+		}
+		for _, m := range members {
+			m.stop(t)
+		}
+	})
+}
+
+// isolate cuts a member off from the others.
+func isolate(network *cluster.Network, self string) {
+	for _, other := range addresses {
+		if other != self {
+			network.Drop(self, other, 1)
+			network.Drop(other, self, 1)
+		}
+	}
 }

@@ -78,13 +78,8 @@ func fault(t *testing.T, random *rand.Rand, network *cluster.Network, members []
 		m.start(t)
 	case 2:
 		network.Heal()
-	case 3: // alone
-		for _, other := range addresses {
-			if other != self {
-				network.Drop(self, other, 1)
-				network.Drop(other, self, 1)
-			}
-		}
+	case 3:
+		isolate(network, self)
 	case 4: // in one direction
 		network.Drop(self, addresses[random.IntN(len(addresses))], random.Float64()+0.5)
 	case 5:

@@ -64,7 +64,20 @@ func (l domainLog) Lock(key any) durable.Lock {
 	}
 }
 
+// lock locks a key. If a leader is elected meanwhile, it asks that one: the one before may never answer.
 func (l domainLog) lock(ctx context.Context, key string) *heldLock {
+	for {
+		attempt, cancel := l.untilNextLeader(ctx)
+		h := l.lockAtLeader(attempt, key)
+		replaced := attempt.Err() != nil && ctx.Err() == nil
+		cancel()
+		if h.err == nil || !replaced {
+			return h
+		}
+	}
+}
+
+func (l domainLog) lockAtLeader(ctx context.Context, key string) *heldLock {
 	h := &heldLock{}
 	if h.leader, h.err = l.leader(ctx); h.err != nil {
 		return h

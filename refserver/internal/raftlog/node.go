@@ -70,6 +70,8 @@ type Node struct {
 	// leadership is set while this member is the leader.
 	leadership *leadership
 	former     former
+	// nextLeader is closed and replaced when this member learns of a leader.
+	nextLeader chan struct{}
 	// remote has the connection to the last other leader, or nil. Who takes it out may replace it.
 	remote chan *remote
 }
@@ -77,7 +79,7 @@ type Node struct {
 // Open starts a member. It has the state of its disk at once, and that of the cluster as soon as there is a leader.
 func Open(c Config) (*Node, error) {
 	n := &Node{
-		self: c.Peers.Self(), peers: c.Peers, disk: c.Disk, stale: c.Stale, log: c.Log,
+		self: c.Peers.Self(), peers: c.Peers, disk: c.Disk, stale: c.Stale, log: c.Log, nextLeader: make(chan struct{}),
 		machine: newMachine(c.Peers.Self(), c.Log), closed: make(chan struct{}), stopped: make(chan struct{}), remote: make(chan *remote, 1),
 	}
 	n.number.Store(rand.Uint64())

@@ -50,14 +50,32 @@ func (n *Node) learn(o raft.Observation) {
 	leader, _ := o.Data.(raft.LeaderObservation)
 	if leader.LeaderID == "" {
 		n.log.Info("the leader of the cluster does not answer", "member", n.self)
-	} else {
-		n.log.Info("the cluster has a leader", "member", n.self, "leader", string(leader.LeaderID))
+		return
 	}
+	n.log.Info("the cluster has a leader", "member", n.self, "leader", string(leader.LeaderID))
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if id := string(leader.LeaderID); id != "" && id != n.self && n.former.replaced.IsZero() {
+	if string(leader.LeaderID) != n.self && n.former.replaced.IsZero() {
 		n.former.replaced = time.Now()
 	}
+	close(n.nextLeader)
+	n.nextLeader = make(chan struct{})
+}
+
+// untilNextLeader returns a context that also ends when this member learns of a leader.
+func (n *Node) untilNextLeader(ctx context.Context) (context.Context, context.CancelFunc) {
+	n.mu.Lock()
+	next := n.nextLeader
+	n.mu.Unlock()
+	ctx, cancel := context.WithCancel(ctx)
+	go func() {
+		select {
+		case <-next:
+			cancel()
+		case <-ctx.Done():
+		}
+	}()
+	return ctx, cancel
 }
 
 // CatchUp waits until this member has applied everything that was written before.
