@@ -40,6 +40,18 @@ func (n *Network) get(address string) (*Node, *runningService) {
 	return node, node.service
 }
 
+// beginRequest returns the service of a member, or nil if it does not run. The member does not stop before requests.Done.
+func (n *Network) beginRequest(address string) *runningService {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	node := n.nodes[address]
+	if node == nil || node.service == nil {
+		return nil
+	}
+	node.service.requests.Add(1)
+	return node.service
+}
+
 // Call implements Peers.
 func (n *Node) Call(to string, message any, timeout time.Duration, answer func(any, error)) {
 	var once sync.Once
@@ -83,7 +95,7 @@ func (n *Node) Forward(to string, r *http.Request, timeout time.Duration) (*Resp
 		}
 		return nil, ErrConnectTimeout
 	}
-	_, service := n.network.get(to)
+	service := n.network.beginRequest(to)
 	switch {
 	case service == nil && connected:
 		return nil, syscall.ECONNRESET
@@ -94,7 +106,8 @@ func (n *Node) Forward(to string, r *http.Request, timeout time.Duration) (*Resp
 	r.RemoteAddr = n.address
 	there, back := n.network.links.transit(route{n.address, to}), n.network.links.transit(route{to, n.address})
 	answered := make(chan *Response, 1)
-	service.requests.Go(func() {
+	go func() {
+		defer service.requests.Done()
 		if !sleep(ctx, there) {
 			return
 		}
@@ -102,7 +115,7 @@ func (n *Node) Forward(to string, r *http.Request, timeout time.Duration) (*Resp
 		if rec.serve(service.HTTP, r) && sleep(ctx, back) {
 			answered <- rec.response()
 		}
-	})
+	}()
 	select {
 	case response := <-answered:
 		n.setConnected(to, true)
