@@ -7,6 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/config"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/distro"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/durable"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/locks"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/raftlog"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/store"
@@ -23,6 +24,8 @@ type state struct {
 	registry *naming.Registry
 	configs  *config.Store
 	accounts *accounts.Directory
+	// locks are durable only in a cluster.
+	locks *locks.Table
 	// replica replicates all changes to the cluster, nil for a single server.
 	replica *raftlog.Node
 	// member shares ephemeral instances with the cluster, nil for a single server.
@@ -51,7 +54,7 @@ func (s *Server) loadState(ctx context.Context) (state, error) {
 	if err != nil {
 		return state{}, err
 	}
-	st := state{registry: naming.New(s.b, s.clock), configs: config.New(s.b.Config, s.options.configs, s.clock), accounts: directory}
+	st := state{registry: naming.New(s.b, s.clock), configs: config.New(s.b.Config, s.options.configs, s.clock), accounts: directory, locks: locks.New(s.clock.Now)}
 	if s.peers != nil {
 		st.member = distro.New(s.peers, st.registry, s.clock, s.starting)
 	}

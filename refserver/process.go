@@ -57,13 +57,14 @@ func (s *Server) startProcess(st state) *process {
 	p.handler = httpapi.New(httpapi.Options{
 		Registry: p.registry, Configs: p.configs, Accounts: p.accounts, Cluster: p.member, Leader: p.leader(), Loader: loader{p}, Datagrams: p.udp, Port: s.Port, ConsolePort: s.consolePort,
 		Starting:      s.starting,
+		Snapshot:      p.snapshot,
 		Metrics:       func(w io.Writer) error { return s.writeMetrics(p, w) },
 		ConfigMetrics: p.configMetrics,
 		Intercept:     func(next http.Handler) http.Handler { return s.interceptHTTP(p, next) },
 	})
 	p.http = p.newHTTP(s, p.handler)
 	p.grpc = grpcapi.New(grpcapi.Options{
-		Behaviour: s.b, Naming: p.registry, Configs: p.configs, Accounts: p.accounts, Limits: s.options.limits, Log: s.log,
+		Behaviour: s.b, Naming: p.registry, Configs: p.configs, Accounts: p.accounts, Locks: p.locks, Limits: s.options.limits, Log: s.log,
 		TLS: s.options.tls, ClusterTLS: s.options.clusterTLS,
 		Gate:      func(c grpcapi.Call) *grpcapi.Rejection { return s.interceptGRPC(p, c) },
 		PushDelay: s.faults.pushDelay, Observe: s.meters.GRPC, Starting: s.starting,

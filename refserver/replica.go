@@ -85,13 +85,13 @@ func (s *Server) joinCluster(ctx context.Context, st *state) (err error) {
 	if err != nil {
 		return &DataError{err}
 	}
-	if err := st.replica.Attach(s.withDefects(st.registry), s.withDefects(st.configs), s.withDefects(st.accounts)); err != nil {
+	if err := st.replica.Attach(s.withDefects(st.registry), s.withDefects(st.configs), s.withDefects(st.accounts), st.locks); err != nil {
 		return &DataError{err}
 	}
 	st.configs.ShareNumbers(crc32.ChecksumIEEE([]byte(s.peers.Self())))
 	naming := raftlog.Limits{Write: s.b.Raft.NamingTimeout}
 	configs := raftlog.Limits{Write: s.b.Raft.ConfigTimeout, Waits: s.b.Cluster.NeedsMajority}
-	for domain, limits := range map[durable.Domain]raftlog.Limits{st.registry: naming, st.configs: configs, st.accounts: configs} {
+	for domain, limits := range map[durable.Domain]raftlog.Limits{st.registry: naming, st.configs: configs, st.accounts: configs, st.locks: naming} {
 		domain.SetLog(s.logWithDefects(clusterLog{st.replica.Log(limits), s.b.Raft}, domain))
 	}
 	if s.process != nil {
@@ -147,6 +147,14 @@ func (st state) catchUp(ctx context.Context) error {
 	st.configs.DumpWaiting()
 	st.accounts.Refresh()
 	return nil
+}
+
+// snapshot makes a member write a snapshot of its log. A single server has no log.
+func (st state) snapshot() error {
+	if st.replica == nil {
+		return nil
+	}
+	return st.replica.Snapshot()
 }
 
 // clusterLog is the log of a domain. Its errors are those of the release line.

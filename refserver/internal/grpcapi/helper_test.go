@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/clock"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/config"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/grpcapi"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/locks"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/memnet"
@@ -70,7 +71,7 @@ func startLimited(t *testing.T, change func(*behaviour.Behaviour), limits grpcap
 	domain := clock.New(nil)
 	w.naming = naming.New(b, domain)
 	w.configs = config.New(b.Config, config.DefaultSettings(), domain)
-	w.server = grpcapi.New(grpcapi.Options{Behaviour: b, Naming: w.naming, Configs: w.configs, Limits: limits})
+	w.server = grpcapi.New(grpcapi.Options{Behaviour: b, Naming: w.naming, Configs: w.configs, Locks: locks.New(w.naming.Now), Limits: limits})
 	var served sync.WaitGroup
 	served.Go(func() {
 		if err := w.server.Serve(l); err != nil {

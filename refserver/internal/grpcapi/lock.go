@@ -4,46 +4,10 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
-
-// locks has the expiry times of the held locks, by key. Locks have no owners.
-// Source: nacos 3.0.3 lock/src/main/java/com/alibaba/nacos/lock/service/impl/LockOperationServiceImpl.java,
-// lock/src/main/java/com/alibaba/nacos/lock/core/reentrant/mutex/MutexAtomicLock.java:46-68.
-type locks struct {
-	b    behaviour.Locks
-	now  func() time.Time
-	mu   sync.Mutex
-	held map[string]time.Time
-}
-
-// acquire reports whether the lock was free or had expired.
-func (l *locks) acquire(key string, expiry time.Duration) bool {
-	if expiry < 0 {
-		expiry = l.b.DefaultExpiry
-	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	now := l.now()
-	if until, held := l.held[key]; held && now.Before(until) {
-		return false
-	}
-	l.held[key] = now.Add(min(expiry, l.b.MaxExpiry))
-	return true
-}
-
-// release removes a lock. It reports whether the lock was held, even if it had expired.
-func (l *locks) release(key string) bool {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	_, held := l.held[key]
-	delete(l.held, key)
-	return held
-}
 
 // lock acquires or releases a lock. Any client can release it.
 func (s *Server) lock(_ call, r *wire.LockOperationRequest) (any, *errorResponse) {
@@ -62,14 +26,23 @@ func (s *Server) lock(_ call, r *wire.LockOperationRequest) (any, *errorResponse
 	case *in.LockType != wire.LockMutex:
 		return lockRefusal("lockType: " + *in.LockType + " is not exist."), nil
 	}
-	answer := wire.LockOperationResponse{Response: wire.OK()}
-	if operation == wire.LockAcquire {
-		ms := min(int64(*in.ExpiredTime), s.locks.b.MaxExpiry.Milliseconds()) // larger values can overflow a duration
-		answer.Result = wire.Bool(s.locks.acquire(text(in.Key), time.Duration(max(ms, -1))*time.Millisecond))
-	} else {
-		answer.Result = wire.Bool(s.locks.release(text(in.Key)))
+	if operation == wire.LockRelease {
+		released, err := s.locks.Release(text(in.Key))
+		return lockResult(released, err, "unLock error."), nil
 	}
-	return answer, nil
+	expiry := s.line.Locks.DefaultExpiry
+	if ms := int64(*in.ExpiredTime); ms >= 0 {
+		expiry = time.Duration(min(ms, s.line.Locks.MaxExpiry.Milliseconds())) * time.Millisecond
+	}
+	acquired, err := s.locks.Acquire(text(in.Key), expiry)
+	return lockResult(acquired, err, "tryLock error."), nil
+}
+
+func lockResult(result bool, err error, failure wire.Text) wire.LockOperationResponse {
+	if err != nil {
+		return lockRefusal(failure)
+	}
+	return wire.LockOperationResponse{Response: wire.OK(), Result: wire.Bool(result)}
 }
 
 // lockOperation reads an enum value as a Java server does, by its name or number.

@@ -22,6 +22,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/accounts"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/clock"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/config"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/locks"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/metrics"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
 )
@@ -51,6 +52,7 @@ type Options struct {
 	Behaviour behaviour.Behaviour
 	Naming    *naming.Registry
 	Configs   *config.Store
+	Locks     *locks.Table
 	// Accounts is nil for a server without authentication.
 	Accounts *accounts.Directory
 	Limits   Limits
@@ -91,7 +93,7 @@ type Server struct {
 	limits    Limits
 	// tls has the settings of the port for clients under false, and of the port for servers under true.
 	tls       map[bool]TLS
-	locks     *locks
+	locks     *locks.Table
 	cached    map[string]*encodedPayload
 	requestID atomic.Int64
 	stop      sync.Once
@@ -138,7 +140,7 @@ func New(o Options) *Server {
 	if s.log == nil {
 		s.log = slog.New(slog.DiscardHandler)
 	}
-	s.locks = &locks{b: o.Behaviour.Locks, now: o.Naming.Now, held: map[string]time.Time{}}
+	s.locks = o.Locks
 	s.cached = cachedResponses()
 	s.handlers = s.newHandlers()
 	s.tls = map[bool]TLS{false: o.TLS, true: o.ClusterTLS}

@@ -30,6 +30,8 @@ type Options struct {
 	Cluster *distro.Node
 	// Leader returns the address and the term of the leader of the cluster; nil for a single server.
 	Leader func() (member string, term int)
+	// Snapshot writes a snapshot of the Raft log. It can be nil.
+	Snapshot func() error
 	// Loader manages connections for the loader routes; nil for none.
 	Loader coreapi.Loader
 	// ConfigMetrics asks the connected clients at an address for their copies of configurations, and returns the answer of
@@ -86,7 +88,8 @@ func New(o Options) *Handler {
 	areas := []routeGroup{
 		h.naming, configs, h.auth, mcpapi.API{},
 		coreapi.New(coreapi.Options{
-			Registry: o.Registry, Configs: o.Configs, Cluster: o.Cluster, Leader: o.Leader, Loader: o.Loader, Auth: h.auth, ConsolePort: o.ConsolePort, Status: h.status.now,
+			Registry: o.Registry, Configs: o.Configs, Cluster: o.Cluster, Leader: o.Leader, Snapshot: o.Snapshot,
+			Loader: o.Loader, Auth: h.auth, ConsolePort: o.ConsolePort, Status: h.status.now,
 			Starting: starting, Metrics: o.Metrics,
 		}),
 	}

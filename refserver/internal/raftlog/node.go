@@ -201,6 +201,14 @@ func server(address string) raft.Server {
 // Attach restores the state in empty domains. From then on they get all writes of the cluster.
 func (n *Node) Attach(domains ...durable.Domain) error { return n.machine.attach(domains) }
 
+// Snapshot stores the state, so that the next start does not have to apply the log up to now.
+func (n *Node) Snapshot() error {
+	if err := n.raft.Snapshot().Error(); !errors.Is(err, raft.ErrNothingNewToSnapshot) {
+		return err
+	}
+	return nil
+}
+
 // Close ends the member. Waiting writes fail.
 func (n *Node) Close() (problem error) {
 	n.closing.Do(func() { problem = n.close() })

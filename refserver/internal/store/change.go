@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"github.com/fxamacker/cbor/v2"
@@ -11,6 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/accounts"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/config"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/durable"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/locks"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
 )
 
@@ -38,15 +40,18 @@ const (
 	bucketUsers            = "users"
 	bucketRoles            = "roles"
 	bucketPermissions      = "permissions"
+	bucketLocks            = "locks" // not in the file
 )
 
-// kinds are the buckets in the order in which they are loaded: services before instances, which could create them with another
-// type; persistent instances before instance metadata; configurations before the history that shares their contents. Each has
-// the change that puts a value and, unless its values stay forever, the one that removes it.
-var kinds = []struct {
+// kind is a bucket with the change that puts a value and, unless its values stay forever, the one that removes it.
+type kind struct {
 	bucket          string
 	decode, removed func([]byte) (durable.Change, error)
-}{
+}
+
+// kinds are the buckets in the order in which they are loaded: services before instances, which could create them with another
+// type; persistent instances before instance metadata; configurations before the history that shares their contents.
+var kinds = []kind{
 	{bucketNamespaces, decode[naming.NamespacePut], decode[naming.NamespaceRemoved]},
 	{bucketSwitches, decode[naming.SwitchesPut], nil},
 	{bucketServices, decode[naming.ServicePut], decode[naming.ServiceRemoved]},
@@ -61,6 +66,9 @@ var kinds = []struct {
 	{bucketRoles, decode[accounts.RolePut], decode[accounts.RoleRemoved]},
 	{bucketPermissions, decode[accounts.PermissionPut], decode[accounts.PermissionRemoved]},
 }
+
+// replicatedKinds are those that the members of a cluster share.
+var replicatedKinds = slices.Concat(kinds, []kind{{bucketLocks, decode[locks.Acquired], decode[locks.Released]}})
 
 func writesOf(e durable.Entry) ([]write, error) {
 	writes := make([]write, 0, len(e.Changes))
@@ -127,6 +135,10 @@ func target(c durable.Change) (w write, puts bool) {
 		return named(bucketPermissions, c.Permission.Role, c.Permission.Resource, c.Permission.Action), true
 	case accounts.PermissionRemoved:
 		return named(bucketPermissions, c.Permission.Role, c.Permission.Resource, c.Permission.Action), false
+	case locks.Acquired:
+		return named(bucketLocks, c.Key), true
+	case locks.Released:
+		return named(bucketLocks, c.Key), false
 	}
 	panic(fmt.Sprintf("store: no bucket for changes of type %T", c))
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/accounts"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/config"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/durable"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/locks"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
 )
 
@@ -33,7 +34,7 @@ func Encode(changes []durable.Change) ([]Record, error) {
 }
 
 func (r Record) decode() (durable.Change, error) {
-	for _, kind := range kinds {
+	for _, kind := range replicatedKinds {
 		switch {
 		case kind.bucket != r.Bucket:
 		case !r.Removes:
@@ -68,6 +69,8 @@ func removal(put durable.Change) durable.Change {
 		return accounts.RoleRemoved(c)
 	case accounts.PermissionPut:
 		return accounts.PermissionRemoved(c)
+	case locks.Acquired:
+		return locks.Released{Key: c.Key}
 	}
 	return nil
 }
@@ -75,7 +78,7 @@ func removal(put durable.Change) durable.Change {
 // changesBetween returns the changes that turn one state into another.
 func changesBetween(from, to *State) ([]durable.Change, error) {
 	var removals, puts []durable.Change
-	for _, kind := range kinds {
+	for _, kind := range replicatedKinds {
 		old, err := decodeAll(from.missingIn(to, kind.bucket), kind.decode)
 		if err != nil {
 			return nil, err

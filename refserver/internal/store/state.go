@@ -117,7 +117,7 @@ func (s *State) Clone() *State {
 // Write writes the state, in the order of the first writes.
 func (s *State) Write(w io.Writer) error {
 	e := encoding.NewEncoder(w)
-	for _, kind := range kinds {
+	for _, kind := range replicatedKinds {
 		for _, v := range s.sorted(kind.bucket, func([keySize]byte, value) bool { return true }) {
 			if err := e.Encode(Record{Bucket: kind.bucket, Data: v.data}); err != nil {
 				return fmt.Errorf("write the state: %w", err)

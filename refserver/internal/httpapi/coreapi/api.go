@@ -21,6 +21,8 @@ type Options struct {
 	Cluster *distro.Node
 	// Leader returns the address and the term of the leader of the cluster; nil for a single server.
 	Leader func() (member string, term int)
+	// Snapshot writes a snapshot of the Raft log. It can be nil.
+	Snapshot func() error
 	// Loader has the gRPC connections; nil for none.
 	Loader Loader
 	Auth   Auth

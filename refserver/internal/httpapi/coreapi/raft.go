@@ -26,7 +26,7 @@ func (c call) raft(controller string) (any, error) {
 	return c.Rest(nil), nil
 }
 
-// raftRefusal returns why a command fails, empty if it succeeds. In a group of one member, commands change nothing.
+// raftRefusal returns why a command fails, empty if it succeeds. Only doSnapshot has an effect.
 // Source: nacos 2.5.1 core/src/main/java/com/alibaba/nacos/core/distributed/raft/utils/JRaftOps.java:38-160; measured.
 func (c call) raftRefusal(command map[string]wire.Text) string {
 	known := c.raftGroupNames()
@@ -51,6 +51,8 @@ func (c call) raftRefusal(command map[string]wire.Text) string {
 		switch {
 		case !isPeerAddress(value):
 			return "Null peer"
+		case itself && name == "doSnapshot":
+			return c.snapshot()
 		case itself:
 			return ""
 		case name == "doSnapshot":
@@ -75,6 +77,16 @@ func (c call) raftRefusal(command map[string]wire.Text) string {
 	default:
 		return "Not support command : " + name
 	}
+}
+
+// snapshot returns why no snapshot was written, or "".
+func (c call) snapshot() string {
+	if c.Snapshot != nil {
+		if err := c.Snapshot(); err != nil {
+			return err.Error()
+		}
+	}
+	return ""
 }
 
 // isPeerAddress reports whether a text is the address of a Raft member.
