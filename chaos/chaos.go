@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -123,6 +124,19 @@ func (o Options) CanRun(steps ...scenario.Step) error {
 		}
 	}
 	return err
+}
+
+// canHave returns why the release line cannot have a workload, or nil.
+func (o Options) canHave(extras []workload.Extra) error {
+	for _, e := range extras {
+		if e.Needs() == "" || o.Cluster == nil {
+			continue
+		}
+		if lines := fixtures.LinesWith(e.Needs()); !slices.Contains(lines, o.line()) {
+			return fmt.Errorf("the workload %s needs line %s or later", e, lines[0])
+		}
+	}
+	return nil
 }
 
 func (o Options) size() int {

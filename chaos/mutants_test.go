@@ -1,12 +1,16 @@
 package chaos_test
 
 import (
+	"bytes"
+	"context"
+	"net"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/chaos/cluster/inprocess"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -31,7 +35,7 @@ func TestEveryMutantFailsItsInvariant(t *testing.T) {
 	}{
 		{"a minority accepts writes", "partition-leader", "majority", "no-majority", func(b *B) { b.Cluster.NeedsMajority = false }},
 		{"writes are lost in a restart", "kill-all", "configurations", "lost", func(b *B) { b.Cluster.KeepsLog = false }},
-		{"missed writes are never applied", "partition-leader", "persistent-instances", "stale", func(b *B) { b.Cluster.AppliesMissedWrites = false }},
+		{"missed writes are never applied", "partition-leader", "persistent-instances", "stale not-removed", func(b *B) { b.Cluster.AppliesMissedWrites = false }},
 		{"compare-and-set is local", "steady", "compare-and-set", "not-linearizable", func(b *B) { b.Cluster.SharedCAS = false }},
 		{"no snapshot", "restart", "no-empty-list", "empty", func(b *B) { b.Cluster.LoadsSnapshot = false }},
 		{"no verification after a missing snapshot", "restart", "live-instances", "lost", func(b *B) { b.Cluster.Verifies, b.Cluster.LoadsSnapshot = false, false }},
@@ -75,4 +79,32 @@ func TestStrictInvariantsFindTheWeaknessesOfNacos(t *testing.T) {
 	run := simulate(t, better, shipped(t, "any-node"), strictly)
 	expectVerdict(t, run, "any-node", reports.Pass, "")
 	expectVerdict(t, run, "no-gaps", reports.Pass, "")
+}
+
+func TestLocks(t *testing.T) {
+	t.Parallel()
+	servers := inprocess.Options{Nodes: 3, Line: "3.0"}
+	expectVerdict(t, simulate(t, servers, shipped(t, "locks")), "locks", reports.Pass, "")
+	servers.Defect = func(b *behaviour.Behaviour) { b.Cluster.NeedsMajority = false }
+	expectVerdict(t, simulate(t, servers, shipped(t, "locks")), "locks", reports.Fail, "two-holders")
+}
+
+// wrongChecksum is a connection to a server that disagrees with its clients about the checksum of the content "a".
+type wrongChecksum struct{ net.Conn }
+
+func (c wrongChecksum) Write(b []byte) (int, error) {
+	return c.Conn.Write(bytes.ReplaceAll(b, []byte("0cc175b9"), []byte("cc175b90")))
+}
+
+func TestAWrongChecksumIsANotificationLoop(t *testing.T) {
+	t.Parallel()
+	run := simulate(t, threeNodes, shipped(t, "unusual-content"), func(o *chaos.Options) {
+		node := o.Cluster.Nodes()[2]
+		dial := node.Dial
+		node.Dial = func(ctx context.Context, address string) (net.Conn, error) {
+			conn, err := dial(ctx, address)
+			return wrongChecksum{conn}, err
+		}
+	})
+	expectVerdict(t, run, "no-notification-loop", reports.Fail, "loop")
 }

@@ -13,13 +13,15 @@ type Kind string
 
 // Faults of nodes.
 const (
-	Kill      Kind = "kill"       // the nodes end at once, as with SIGKILL
-	Stop      Kind = "stop"       // the nodes shut down, as with SIGTERM
-	Erase     Kind = "erase"      // the nodes are killed and lose their data
-	Pause     Kind = "pause"      // the nodes do nothing, as with SIGSTOP
-	FullDisk  Kind = "full-disk"  // the nodes cannot write to their data directories
-	ClockJump Kind = "clock-jump" // the clocks of the nodes are ahead by Fault.By
-	Upgrade   Kind = "upgrade"    // the nodes shut down, and start again with their data and the new version
+	Kill           Kind = "kill"            // the nodes end at once, as with SIGKILL
+	Stop           Kind = "stop"            // the nodes shut down, as with SIGTERM
+	Erase          Kind = "erase"           // the nodes are killed and lose their data
+	Pause          Kind = "pause"           // the nodes do nothing, as with SIGSTOP
+	FullDisk       Kind = "full-disk"       // the nodes cannot write to their data directories
+	FileLimit      Kind = "file-limit"      // the nodes can open no more files or connections
+	DatabaseOutage Kind = "database-outage" // the database that the nodes share is down
+	ClockJump      Kind = "clock-jump"      // the clocks of the nodes are ahead by Fault.By
+	Upgrade        Kind = "upgrade"         // the nodes shut down, and start again with their data and the new version
 )
 
 // Faults of the network, on Fault.Links.
@@ -95,7 +97,7 @@ func (f Fault) Links(size int) []Link {
 func (f Fault) String() string {
 	nouns := map[Kind]string{
 		Erase: "data loss", FullDisk: "full disk", ClockJump: "clock jump", Loss: "packet loss", Throttle: "slow network",
-		Reset: "connection reset", HalfOpen: "half-open connections",
+		FileLimit: "file limit", DatabaseOutage: "database outage", Reset: "connection reset", HalfOpen: "half-open connections",
 	}
 	text := cmp.Or(nouns[f.Kind], string(f.Kind)) + " of node"
 	if len(f.Nodes) > 1 {

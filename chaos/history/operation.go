@@ -24,12 +24,17 @@ const (
 	Metadata            Kind = "metadata" // what operators have set for services and instances
 	Configurations      Kind = "configurations"
 	CompareAndSet       Kind = "compare-and-set"
+	Notifications       Kind = "notifications" // the answers to listeners of configurations that never change
+	Locks               Kind = "locks"         // attempts to acquire one; Value is Present if it was granted
 	Namespaces          Kind = "namespaces"
 	Accounts            Kind = "accounts"
 	Members             Kind = "members" // those that are UP
 	Leaders             Kind = "leaders" // by Raft group and term
 	APIs                Kind = "apis"    // those that are open
 )
+
+// LockExpiry is the time for which clients ask to hold a lock.
+const LockExpiry = 10 * time.Second
 
 // Subject is what one request reads.
 type Subject struct {

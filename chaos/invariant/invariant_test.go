@@ -113,6 +113,14 @@ func TestBoundaries(t *testing.T) {
 			s.write(2, Operation{Old: "a", Value: "c", Outcome: Failed})
 			s.shows(0, 3, 3, []string{"b", "c"}[bad])
 		}},
+		{"two holders", "locks", Locks, "two-holders", func(s script, bad int) {
+			s.shows(0, 1, 1, Present)
+			s.shows(1, 10-bad, 10-bad, Present)
+		}},
+		{"a lock that never expires", "locks", Locks, "not-expired", func(s script, bad int) {
+			s.shows(0, 1, 1, Present)
+			s.shows(1, 2, 26+bad, Absent)
+		}},
 		{"two leaders", "one-leader", Leaders, "two-leaders", func(s script, bad int) {
 			s.shows(0, 1, 1, "a")
 			s.shows(1, 50, 50, []string{"a", "b"}[bad])

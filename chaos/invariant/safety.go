@@ -126,3 +126,21 @@ func secondLeader(e examination) *Result {
 	}
 	return nil
 }
+
+// notificationLoop finds a listener that has to listen again more than once a second, although its configuration never changes.
+func notificationLoop(e examination) *Result {
+	const rounds = 15
+	earlier := map[[2]string][]time.Duration{}
+	for _, r := range e.Reads {
+		if !e.concerns(r) {
+			continue
+		}
+		listener := [2]string{r.Client, r.Name}
+		if times := earlier[listener]; len(times) >= rounds && r.Start-times[len(times)-rounds] < rounds*time.Second {
+			return violation("loop", []*reports.Event{r.Event}, "%s: %s was told of a change %d times in a row until %s (%s), but there was none",
+				r.Name, r.Client, rounds, reports.Duration(r.Start), e.Phase(r.End))
+		}
+		earlier[listener] = append(earlier[listener], r.Start)
+	}
+	return nil
+}

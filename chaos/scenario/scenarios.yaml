@@ -205,3 +205,51 @@ scenarios:
     optional: true
     steps:
       - {fault: clock-jump, nodes: follower, by: 10m, for: 30s}
+
+  - name: file-limit
+    description: One node can open no more files while the clients connect again.
+    issues: [5898, 3071]
+    optional: true
+    steps:
+      - {fault: file-limit, nodes: follower, during: [{fault: reset, nodes: all, then: 30s}]}
+
+  - name: database-outage
+    description: The database that the nodes share is down for a while.
+    optional: true
+    steps:
+      - {fault: database-outage, nodes: all, for: 30s}
+
+  - name: raft-snapshot
+    description: All nodes are killed and start again from snapshots of their durable data.
+    issues: [6684, 9231, 10300, 3588]
+    reported: "2.0.1"
+    optional: true
+    workload: [all-data, raft-snapshot]
+    steps:
+      - {fault: kill, nodes: all, for: 5s}
+
+  - name: large-snapshot
+    description: One node restarts while the ephemeral data is too large for one message.
+    issues: [12344, 13518]
+    reported: "2.x"
+    optional: true
+    workload: [many-instances]
+    steps:
+      - {fault: stop, nodes: follower, for: 5s}
+
+  - name: unusual-content
+    description: Listeners of contents with a byte order mark and other pitfalls for checksums, while a node restarts.
+    issues: [13302, 2683]
+    optional: true
+    workload: [unusual-content]
+    steps:
+      - {fault: stop, nodes: follower, for: 5s}
+
+  - name: locks
+    description: Clients compete for a lock while one node after the other is cut off.
+    issues: [12962, 15279]
+    reported: "3.x"
+    optional: true
+    workload: [locks]
+    steps:
+      - {fault: partition, nodes: each, for: 25s, then: 10s}

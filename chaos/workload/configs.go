@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -73,12 +75,31 @@ func checksum(content string) string {
 	return fmt.Sprintf("%x", md5.Sum([]byte(content)))
 }
 
+// listen starts the listeners of a configuration.
+func (w *Workload) listen(ctx context.Context, s history.Subject, c config) {
+	if w.has(fixtures.HTTPv1) {
+		w.listenOverHTTP(ctx, s, c)
+	}
+	if w.has(fixtures.GRPC) {
+		w.listenOverGRPC(ctx, s, c)
+	}
+}
+
+// recordListening records the answer to a listener that knows the content, if that never changes.
+func (w *Workload) recordListening(listener history.Operation, a answer) {
+	if listener.Subject != changing && a.outcome == history.OK {
+		listener.Subject = history.Subject{Kind: history.Notifications, Name: "listening to the " + listener.Name}
+		w.record(reports.KindSample, listener, a)
+	}
+}
+
 // listenOverGRPC starts a listener at each node. It reads when it is told of a change, and then checks that it has missed none.
 func (w *Workload) listenOverGRPC(ctx context.Context, s history.Subject, c config) {
 	ref := wire.ConfigRef{DataID: new(wire.Text(c.id)), Group: new(wire.Text(api.DefaultGroup)), Tenant: new(wire.Text(c.namespace))}
 	request := wire.NewRequest(wire.ModuleConfig)
 	for node := range w.nodes {
-		learn := w.cache(ctx, history.Operation{Subject: s, Client: fmt.Sprint("grpc listener ", node)})
+		listener := history.Operation{Subject: s, Client: fmt.Sprint("grpc listener ", node)}
+		learn := w.cache(ctx, listener)
 		session := func(conn *connection) {
 			for connected := true; connected; {
 				var known struct{ Content string }
@@ -88,6 +109,9 @@ func (w *Workload) listenOverGRPC(ctx context.Context, s history.Subject, c conf
 				a := conn.call(ctx, wire.ConfigBatchListenRequest{
 					Request: request, Listen: true, ConfigListenContexts: []wire.ConfigListenContext{{ConfigRef: ref, MD5: new(wire.Text(checksum(known.Content)))}},
 				})
+				if known.Content != history.Absent {
+					w.recordListening(listener, a)
+				}
 				switch {
 				case a.outcome != history.OK:
 					return
@@ -107,7 +131,8 @@ const longPoll = 30 * time.Second
 
 // listenOverHTTP starts a listener of Nacos 1.x.
 func (w *Workload) listenOverHTTP(ctx context.Context, s history.Subject, c config) {
-	learn, read := w.cache(ctx, history.Operation{Subject: s, Client: "v1 listener"}), c.reader()
+	listener := history.Operation{Subject: s, Client: "v1 listener"}
+	learn, read := w.cache(ctx, listener), c.reader()
 	w.running.Go(func() {
 		content := history.Absent
 		for node, more := 0, true; more; more = Sleep(ctx, reconnectDelay) {
@@ -115,6 +140,9 @@ func (w *Workload) listenOverHTTP(ctx context.Context, s history.Subject, c conf
 				Method: http.MethodPost, Path: configsV1 + "/listener", Header: map[string]string{"Long-Pulling-Timeout": strconv.FormatInt(longPoll.Milliseconds(), 10)},
 				Form: url.Values{"Listening-Configs": {c.id + "\x02" + api.DefaultGroup + "\x02" + checksum(content) + "\x01"}},
 			}})
+			if content != history.Absent {
+				w.recordListening(listener, a)
+			}
 			if a.outcome != history.OK {
 				node++
 			} else if found, a := read(ctx, w.node(node)); a.outcome == history.OK {

@@ -31,6 +31,9 @@ func (w *Workload) data() []item {
 	if w.hasCompareAndSet() {
 		all = append(all, configItem(contended, w.config("contended"), "first"))
 	}
+	if w.with(UnusualContent) {
+		all = append(all, w.unusualContents()...)
+	}
 	for i := range all {
 		all[i].required = true
 	}

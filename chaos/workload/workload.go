@@ -18,18 +18,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// Extra is a part of the workload that only some scenarios have.
-type Extra string
-
-const (
-	AllData    Extra = "all-data"   // a namespace, accounts, configurations of every kind, and the list of open APIs
-	AnyNode    Extra = "any-node"   // clients of v2 or v3 that send to one node only
-	Overridden Extra = "overridden" // an ephemeral instance whose weight an operator has changed
-)
-
-// Extras returns all extras.
-func Extras() []Extra { return []Extra{AllData, AnyNode, Overridden} }
-
 // Options describe a workload.
 type Options struct {
 	Nodes []*fixtures.Target
@@ -79,9 +67,11 @@ func Start(ctx context.Context, o Options, rec *engine.Recorder) (*Workload, err
 	ctx, w.stop = context.WithCancel(ctx)
 	w.doomed, w.crash = context.WithCancelCause(ctx)
 	rec.Fact(history.EventNodes, len(o.Nodes))
-	if err := w.writeData(ctx); err != nil {
-		w.Close()
-		return nil, err
+	for _, prepare := range []func(context.Context) error{w.writeData, w.startExtras} {
+		if err := prepare(ctx); err != nil {
+			w.Close()
+			return nil, err
+		}
 	}
 	w.watchCluster(ctx)
 	rec.Mark(history.EventReady)

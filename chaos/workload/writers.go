@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -36,12 +35,7 @@ func (w *Workload) startWriters(ctx context.Context) {
 	if w.hasCompareAndSet() {
 		w.running.Go(func() { w.contend(ctx) })
 	}
-	if w.has(fixtures.HTTPv1) {
-		w.listenOverHTTP(ctx, changing, w.config("changing"))
-	}
-	if w.has(fixtures.GRPC) {
-		w.listenOverGRPC(ctx, changing, w.config("changing"))
-	}
+	w.listen(ctx, changing, w.config("changing"))
 }
 
 func (w *Workload) newPersistent(s api.Service, owner int) api.Instance {

@@ -18,6 +18,8 @@ func (c *Cluster) CanInject(f cluster.Fault) error {
 	switch err := faults.Check(f, c.options.Nodes); {
 	case err != nil:
 		return err
+	case f.Kind == cluster.DatabaseOutage:
+		return faults.ErrNoDatabase
 	case f.Kind == cluster.Upgrade && c.options.Upgrade == "":
 		return errors.New("the fault needs the image of the new version")
 	case f.Kind == cluster.Partition && (f.OneWay || f.Port != ""):

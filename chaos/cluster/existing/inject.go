@@ -57,6 +57,9 @@ func (c *Cluster) Inject(ctx context.Context, f cluster.Fault) (cluster.Undo, er
 // calls returns the values of the placeholders for each time that the command of a fault runs.
 func (c *Cluster) calls(f cluster.Fault) (calls []map[string]string) {
 	command := c.commands[f.Kind]
+	if f.Kind == cluster.DatabaseOutage {
+		f.Nodes = f.Nodes[:1] // there is one for all
+	}
 	if !command.perLink() {
 		for _, node := range f.Nodes {
 			calls = append(calls, c.values(f, node))

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+	"github.com/nacos-tck/nacos-tck/chaos/cluster/internal/faults"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
@@ -75,7 +76,10 @@ func (c *Cluster) Nodes() []*fixtures.Target { return c.nodes }
 
 // CanInject implements cluster.Cluster.
 func (c *Cluster) CanInject(f cluster.Fault) error {
-	if f.Port != "" || slices.Contains([]cluster.Kind{cluster.Throttle, cluster.FullDisk, cluster.ClockJump, cluster.Upgrade}, f.Kind) {
+	if f.Kind == cluster.DatabaseOutage {
+		return faults.ErrNoDatabase
+	}
+	if f.Port != "" || slices.Contains([]cluster.Kind{cluster.Throttle, cluster.FullDisk, cluster.FileLimit, cluster.ClockJump, cluster.Upgrade}, f.Kind) {
 		return fmt.Errorf("the %s needs servers in processes of their own: use --process", f)
 	}
 	return nil

@@ -117,3 +117,12 @@ func hasEnded(before procfs.ProcStat) bool {
 	now, err := p.Stat()
 	return err != nil || now.Starttime != before.Starttime || now.State == "Z"
 }
+
+func TestFileLimit(t *testing.T) {
+	g := setUp(t)
+	c := startCluster(t, g, Options{Command: nodeCommand("old", "{host}"), Nodes: 1})
+	g.Expect(c.during(cluster.Fault{Kind: cluster.FileLimit}, func() {
+		g.Expect(c.ask(0, "/write", "a")()).NotTo(Equal(noError))
+	})).To(ContainSubstring("no new connection"))
+	g.Eventually(c.ask(0, "/write", "a")).Should(Equal(noError))
+}

@@ -6,11 +6,16 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
+	"runtime"
 	"syscall"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	"github.com/nacos-tck/nacos-tck/chaos/cluster/internal/faults"
 	"github.com/nacos-tck/nacos-tck/chaos/internal/shell"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/wire"
 )
 
 func (c *processes) CanInject(f cluster.Fault) error {
@@ -23,8 +28,12 @@ func (c *processes) CanInject(f cluster.Fault) error {
 		return errors.New("the fault needs {data} in the command of --process, where the data directory belongs")
 	case f.Kind == cluster.FullDisk:
 		return c.noNamespaces
+	case f.Kind == cluster.FileLimit && runtime.GOOS != "linux":
+		return errors.New("the fault needs Linux")
 	case f.Kind == cluster.ClockJump:
 		return c.noClock
+	case f.Kind == cluster.DatabaseOutage:
+		return faults.ErrNoDatabase
 	case f.Kind == cluster.Upgrade && c.options.Upgrade == "":
 		return errors.New("the fault needs the command of the new version")
 	}
@@ -77,6 +86,11 @@ func (c *processes) injectInto(ctx context.Context, n *node, f cluster.Fault) (h
 		return "was paused", func() error { return n.supervisor.Signal(syscall.SIGCONT) }, n.supervisor.Signal(syscall.SIGSTOP)
 	case cluster.FullDisk:
 		return "had no space left for a test write", n.freeDisk, n.supervisor.Fill(n.data)
+	case cluster.FileLimit:
+		if undo, err = n.limitFiles(); !answers(ctx, c.targets[n.index]) {
+			happened = "served no new connection"
+		}
+		return happened, undo, err
 	case cluster.ClockJump:
 		happened, err = n.clock.jump(ctx, f.By, c.targets[n.index])
 		return happened, func() error { return n.clock.set(0) }, err
@@ -84,10 +98,30 @@ func (c *processes) injectInto(ctx context.Context, n *node, f cluster.Fault) (h
 	return "", nil, fmt.Errorf("unknown fault %q", f.Kind)
 }
 
-// freeDisk also starts a node that the full disk has ended.
+// answers reports whether a node answers on two new connections. A thread that waits for one has reserved its file already.
+func answers(ctx context.Context, node *fixtures.Target) bool {
+	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	once := func() bool {
+		client := wire.NewHTTPClient(node.HTTPOptions())
+		defer client.Close()
+		return client.Do(ctx, wire.HTTPRequest{Method: http.MethodGet, Path: "/v1/ns/operator/metrics"}).Err == ""
+	}
+	once()
+	return once()
+}
+
 func (n *node) freeDisk() error {
-	if err := n.supervisor.Free(n.data); err != nil || n.job.Load().Status() == "" {
+	if err := n.supervisor.Free(n.data); err != nil {
 		return err
+	}
+	return n.startIfEnded()
+}
+
+// startIfEnded starts a node that has not survived a fault.
+func (n *node) startIfEnded() error {
+	if n.job.Load().Status() == "" {
+		return nil
 	}
 	return n.start()
 }

@@ -87,3 +87,6 @@ func join(effects []cluster.Effect) (all cluster.Effect) {
 func Effectf(format string, args ...any) cluster.Effect {
 	return cluster.Effect(fmt.Sprintf(format, args...))
 }
+
+// ErrNoDatabase is why the clusters that nacos-tck starts have no outage of the database.
+var ErrNoDatabase = errors.New("the fault needs a deployment with a database: --target … --disposable --fault 'database-outage=COMMAND'")

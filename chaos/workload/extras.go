@@ -1,0 +1,144 @@
+package workload
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// Extra is a part of the workload that only some scenarios have.
+type Extra string
+
+const (
+	AllData        Extra = "all-data"        // a namespace, accounts, configurations of every kind, and the list of open APIs
+	AnyNode        Extra = "any-node"        // clients of v2 or v3 that send to one node only
+	Overridden     Extra = "overridden"      // an ephemeral instance whose weight an operator has changed
+	Locks          Extra = "locks"           // clients that compete for a lock
+	ManyInstances  Extra = "many-instances"  // more ephemeral data than fits into a message between nodes
+	RaftSnapshot   Extra = "raft-snapshot"   // every node writes a snapshot of the durable data before the clients start
+	UnusualContent Extra = "unusual-content" // listeners of contents whose checksum is easy to get wrong
+)
+
+// Extras returns all extras.
+func Extras() []Extra {
+	return []Extra{AllData, AnyNode, Overridden, Locks, ManyInstances, RaftSnapshot, UnusualContent}
+}
+
+// Needs returns the feature of the release lines on which the extra makes sense, or "".
+func (e Extra) Needs() string {
+	return map[Extra]string{Locks: fixtures.HTTPv3, ManyInstances: api.FeatureBatch}[e]
+}
+
+// startExtras starts the extras that are more than data or providers.
+func (w *Workload) startExtras(ctx context.Context) (err error) {
+	for _, extra := range w.Extras {
+		switch extra {
+		case Locks:
+			w.competeForLock(ctx)
+		case ManyInstances:
+			err = w.registerMany(ctx)
+		case RaftSnapshot:
+			err = w.writeSnapshots(ctx)
+		case UnusualContent:
+			for _, it := range w.unusualContents() {
+				w.listen(ctx, it.Subject, config{id: it.key})
+			}
+		}
+		if err != nil {
+			return fmt.Errorf("the workload %s: %w", extra, err)
+		}
+	}
+	return nil
+}
+
+// competeForLock starts a client at each node that asks for the same lock again and again. None releases it, as if it hung.
+func (w *Workload) competeForLock(ctx context.Context) {
+	acquire := wire.LockOperationRequest{Request: wire.NewRequest("lock"), LockOperationEnum: new(wire.Text(wire.LockAcquire)), LockInstance: &wire.LockInstance{
+		Key: new(wire.Text(w.prefix)), LockType: new(wire.Text(wire.LockMutex)), ExpiredTime: new(wire.Int(history.LockExpiry.Milliseconds())),
+	}}
+	for node := range w.nodes {
+		session := func(c *connection) {
+			for c.isHealthy(ctx) && Sleep(ctx, 2*w.Period) {
+				o := history.Operation{Subject: history.Subject{Kind: history.Locks, Name: "lock"}, Client: fmt.Sprint("lock client ", node)}
+				a := c.call(context.WithoutCancel(ctx), acquire)
+				var response wire.LockOperationResponse
+				if json.Unmarshal([]byte(a.Body), &response) == nil && response.Result {
+					o.Value = history.Present
+				}
+				w.record(reports.KindSample, o, a)
+			}
+		}
+		w.running.Go(func() { w.stayConnected(ctx, "lock", node, session) })
+	}
+}
+
+// registerMany starts clients with 12 MB of instances together. Nodes accept messages of up to 10 MiB, and metadata of 1,024 characters.
+func (w *Workload) registerMany(ctx context.Context) error {
+	const clients, instances = 8, 500
+	metadata := `{"text":"` + strings.Repeat("长", 1000) + `"}`
+	registered := make(chan struct{}, clients)
+	for client := range clients {
+		s, batch := w.service(fmt.Sprint("many-", client)), make([]api.Instance, instances)
+		for i := range batch {
+			batch[i] = w.newInstance(s, i).With("metadata", metadata)
+		}
+		w.removeAtEnd(deleteService(s), expires)
+		request, first := api.RegisterBatch(s, batch...).Payload, true
+		w.running.Go(func() {
+			w.stayConnected(ctx, wire.ModuleNaming, client, func(c *connection) {
+				if c.call(ctx, request).outcome != history.OK {
+					return
+				}
+				if first {
+					registered <- struct{}{}
+					first = false
+				}
+				c.await(ctx, "")
+			})
+		})
+	}
+	limit, cancel := context.WithTimeout(ctx, requiredTime)
+	defer cancel()
+	for count := range clients {
+		select {
+		case <-registered:
+		case <-limit.Done():
+			return fmt.Errorf("expected the nodes to accept %d batches of %d instances, found %d", clients, instances, count)
+		}
+	}
+	return nil
+}
+
+func (w *Workload) writeSnapshots(ctx context.Context) error {
+	for _, n := range w.nodes {
+		self, _ := n.self(ctx)
+		command, _ := json.Marshal(map[string]string{"command": "doSnapshot", "value": self.IP + ":" + self.ExtendInfo.RaftPort}) // texts never fail
+		request := either(http.MethodPost, "/v1/core/ops/raft", "/v3/admin/core/ops/raft", nil)
+		for i := range request {
+			request[i].Body, request[i].Header = string(command), map[string]string{"Content-Type": "application/json"}
+		}
+		if a := n.send(ctx, requiredTime, request); a.outcome != history.OK {
+			return fmt.Errorf("expected %s to write a snapshot; it answers: %s", history.NodeName(n.index), a.problem())
+		}
+	}
+	return nil
+}
+
+func (w *Workload) unusualContents() (all []item) {
+	for _, c := range []struct{ id, what, content string }{
+		{"bom", "a byte order mark", "\ufeffname: 订单\r\n"},
+		{"spaces", "spaces at its ends", " \tport: 80 \n\n"},
+		{"zero", "a checksum that begins with 0", "a"},
+	} {
+		all = append(all, configItem(history.Subject{Kind: history.Configurations, Name: "configuration with " + c.what}, w.config(c.id), c.content))
+	}
+	return all
+}
