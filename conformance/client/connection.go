@@ -146,6 +146,7 @@ func (c *Connection) exchange(kind reports.Kind, name string, r api.Request) api
 
 func (c *Connection) record(kind reports.Kind, name, payloadType string, send func(ctx context.Context) wire.GRPCExchange) api.Answer {
 	s := c.session
+	s.yield()
 	ctx, cancel := context.WithTimeout(s.ctx, RequestTimeout)
 	defer cancel()
 	now := time.Now()
@@ -235,7 +236,8 @@ func (c *Connection) AwaitCount(payloadType string, count int, d time.Duration) 
 		c.session.Sleep(d)
 		return false
 	}
-	timer := time.NewTimer(d)
+	defer c.session.yield()
+	timer := time.NewTimer(stretch(d))
 	defer timer.Stop()
 	for {
 		if c.count(payloadType) >= count {
@@ -253,6 +255,7 @@ func (c *Connection) AwaitCount(payloadType string, count int, d time.Duration) 
 
 // AwaitNext waits up to d for the next message of the type.
 func (c *Connection) AwaitNext(payloadType string, d time.Duration) bool {
+	c.session.yield()
 	return c.AwaitCount(payloadType, c.count(payloadType)+1, d)
 }
 

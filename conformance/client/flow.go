@@ -52,7 +52,7 @@ func (s *Session) SleepUntil(start time.Time, d time.Duration) {
 		s.rehearsal.advance(start.Add(d))
 		return
 	}
-	timer := time.NewTimer(time.Until(start.Add(d)))
+	timer := time.NewTimer(time.Until(start.Add(stretch(d))))
 	defer timer.Stop()
 	select {
 	case <-timer.C:
@@ -102,9 +102,10 @@ func (s *Session) Parallel(parts ...func()) {
 		return
 	}
 	panics := make(chan any, len(parts))
-	for _, part := range parts {
+	for i, part := range parts {
 		go func() {
 			defer func() { panics <- recover() }()
+			s.stagger(i)
 			part()
 		}()
 	}

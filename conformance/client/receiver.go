@@ -66,11 +66,12 @@ func (r *Receiver) Await(d time.Duration) {
 		r.session.Sleep(d)
 		return
 	}
+	r.session.yield()
 	select {
 	case <-r.arrived: // an earlier one
 	default:
 	}
-	timer := time.NewTimer(d)
+	timer := time.NewTimer(stretch(d))
 	defer timer.Stop()
 	select {
 	case <-r.arrived:
@@ -90,12 +91,12 @@ func (r *Receiver) read() {
 		d := wire.ReadDatagram(buffer[:n])
 		r.session.rec.Record(reports.KindPush, r.name+".push", now, now, d)
 		r.session.udp.reachable.Store(true)
-		select {
-		case r.arrived <- struct{}{}:
-		default:
-		}
 		if d.Ack != nil && !r.silent.Load() {
 			_, _ = r.conn.WriteTo(d.Ack, from) // it may get lost in any case
+		}
+		select { // last, because the scenario may now change whether pushes are acknowledged
+		case r.arrived <- struct{}{}:
+		default:
 		}
 	}
 }

@@ -94,6 +94,7 @@ func (s *Session) close() {
 	cleanup := s.cleanup
 	s.mu.Unlock()
 	for _, undo := range slices.Backward(cleanup) {
+		s.yield()
 		undo(ctx)
 	}
 	s.http.Close()
@@ -127,7 +128,10 @@ func (s *Session) IP(port int) string {
 func (s *Session) RecordValue(name string, value any) { s.rec.Fact(name, value) }
 
 // Mark records an event that happens now.
-func (s *Session) Mark(name string) { s.rec.Mark(name) }
+func (s *Session) Mark(name string) {
+	s.yield()
+	s.rec.Mark(name)
+}
 
 // restartTime is the planned time for a restart. Java servers need that long.
 const restartTime = 30 * time.Second
@@ -189,6 +193,7 @@ func (s *Session) Sample(series string, r api.Request) api.Answer {
 }
 
 func (s *Session) exchange(ctx context.Context, kind reports.Kind, name string, r api.Request) wire.HTTPExchange {
+	s.yield()
 	ctx, cancel := context.WithTimeout(ctx, RequestTimeout)
 	defer cancel()
 	now := time.Now()
