@@ -13,7 +13,7 @@ func TestWatchSkipsReadsThatAreLate(t *testing.T) {
 		start := time.Now()
 		var reads []time.Duration
 		s.WatchEvery(time.Second, 7*time.Second, func() bool {
-			reads = append(reads, time.Since(start))
+			reads = append(reads, time.Since(start).Truncate(time.Millisecond))
 			if len(reads) == 2 {
 				time.Sleep(3500 * time.Millisecond)
 			}

@@ -38,10 +38,17 @@ func (r *run[E]) write(record reports.Record) {
 	}
 }
 
-// longestPause returns the limit of the random pause before the next start. Hundreds of scenarios at once would overload many
-// servers, so the remaining ones start over the time by which they are shorter than the phase.
-func longestPause(spare time.Duration, remaining int) time.Duration {
-	return min(max(spare/time.Duration(remaining), 4*time.Millisecond), 250*time.Millisecond)
+// reserve is how long before the end of their phase delayed scenarios are planned to end, because responses may be slow.
+const reserve = 10 * time.Second
+
+// meanPause returns the pause before the next start. Hundreds of scenarios at once would overload many servers, so the waiting
+// ones start as evenly as they can without making the phase longer.
+func meanPause[E any](waiting []Scenario[E], left time.Duration) time.Duration {
+	mean := 160 * time.Millisecond
+	for i, t := range waiting {
+		mean = min(mean, (left-t.Duration)/time.Duration(i+1))
+	}
+	return max(mean, 2*time.Millisecond)
 }
 
 // runPhase starts the scenarios in order, no more than MaxLive at once, and returns when all have ended.
@@ -52,8 +59,8 @@ func (r *run[E]) runPhase(ctx context.Context, phase []Scenario[E]) {
 	defer running.Wait()
 	begun := time.Now()
 	for i, t := range phase {
-		longest := longestPause(phase[0].Duration-t.Duration-time.Since(begun), len(phase)-i)
-		if ctx.Err() != nil || i > 0 && !pause(ctx, time.Duration(random.Int64N(int64(longest)))) {
+		mean := meanPause(phase[i:], phase[0].Duration-reserve-time.Since(begun))
+		if ctx.Err() != nil || i > 0 && !pause(ctx, mean*3/4+time.Duration(random.Int64N(int64(mean/2)))) {
 			return
 		}
 		select {
