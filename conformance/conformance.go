@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/suites/cluster"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/compat"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/connection"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/details"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/discovery"
 	errorsuite "github.com/nacos-tck/nacos-tck/conformance/suites/errors"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/exclusivity"
@@ -69,6 +70,7 @@ var withoutRules = sync.OnceValue(func() []Suite {
 		exclusivity.Suite(),
 		push.Suite(),
 		compat.Suite(),
+		details.Suite(),
 		cluster.Suite(),
 	}
 	groupByArea(suites)
@@ -121,6 +123,12 @@ func addRules(suites []Suite, areas []requirements.Area, line string) error {
 			}
 		}
 	}
+	features := map[string][]string{} // by scenario
+	for _, suite := range suites {
+		for _, scenario := range suite.Scenarios {
+			features[scenario.ID] = scenario.Features
+		}
+	}
 	var problems []error
 	for _, suite := range suites {
 		for i := range suite.Checks {
@@ -131,9 +139,12 @@ func addRules(suites []Suite, areas []requirements.Area, line string) error {
 				continue
 			}
 			delete(unused, check.ID)
-			missing, err := missingFeature(line, suites, *check)
+			missing, err := missingFeature(line, features, *check)
 			problems = append(problems, err)
 			check.Rule = rule(r, line, check.ID, missing)
+			if check.Rule.Applies && r.FailsOn(line, check.ID) {
+				check.Labels = append(slices.Clip(check.Labels), reports.LabelDefect)
+			}
 		}
 	}
 	for check, r := range unused {
@@ -147,14 +158,10 @@ func addRules(suites []Suite, areas []requirements.Area, line string) error {
 
 // missingFeature returns the first feature that the check or its scenarios need and that the line does not serve by default,
 // empty if the line serves all.
-func missingFeature(line string, suites []Suite, check engine.Check) (string, error) {
+func missingFeature(line string, features map[string][]string, check engine.Check) (string, error) {
 	needed := slices.Clone(check.Features)
-	for _, suite := range suites {
-		for _, scenario := range suite.Scenarios {
-			if slices.Contains(check.Scenarios, scenario.ID) {
-				needed = append(needed, scenario.Features...)
-			}
-		}
+	for _, scenario := range check.Scenarios {
+		needed = append(needed, features[scenario]...)
 	}
 	for _, feature := range needed {
 		switch served := fixtures.LinesWith(feature); {

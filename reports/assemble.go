@@ -92,8 +92,14 @@ func selectOnly(c PlannedCheck) string {
 	if slices.Contains(c.Labels, "class:destructive") || slices.Contains(c.Labels, "class:exclusive") {
 		flags += " --destructive"
 	}
+	if slices.Contains(c.Labels, LabelDefect) {
+		flags += " --defects"
+	}
 	return flags
 }
+
+// LabelDefect is the label of checks that the official servers of the tested release line fail.
+const LabelDefect = "defect"
 
 // eventIndex finds the events that results cite as evidence.
 type eventIndex struct {

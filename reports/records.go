@@ -73,6 +73,7 @@ type Selection struct {
 	Tiers       []string `json:"tiers,omitempty"`
 	All         bool     `json:"all"`
 	Destructive bool     `json:"destructive"`
+	Defects     bool     `json:"defects,omitempty"`
 	// Budget is a length of time as Go writes it: "1m0s".
 	Budget string `json:"budget,omitempty"`
 }

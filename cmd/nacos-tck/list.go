@@ -138,7 +138,7 @@ func listTimelines(f listFlags, out io.Writer) error {
 // plan returns the plan of a run with all checks.
 func (f listFlags) plan() (reports.Plan, error) {
 	plan, err := conformance.Plan(conformance.Options{
-		Options: engine.Options{All: true, Destructive: true},
+		Options: engine.Options{All: true, Destructive: true, Defects: true},
 		Source:  fixtures.NewRemote(&fixtures.Target{Line: f.line, Nodes: []*fixtures.Target{{}, {}}}),
 		SDK:     nacossdk.SDK{},
 	})

@@ -54,9 +54,12 @@ func listDefects(f listFlags, out io.Writer) error {
 	}
 	for _, d := range all {
 		fmt.Fprintf(out, "%s (Nacos %s)\n  %s\n  Source: %s\n", d.ID, strings.Join(d.Versions, ", "), d.Effect, strings.Join(d.Sources, "; "))
-		if d.Command != "" {
-			fmt.Fprintf(out, "  Shown by: %s\n\n", d.Command)
-		} else {
+		switch {
+		case len(d.Fails) > 0:
+			fmt.Fprintf(out, "  Fails: %s\n\n", d.Command)
+		case d.Command != "":
+			fmt.Fprintf(out, "  Accepted by its requirement: %s\n\n", d.Command)
+		default:
 			fmt.Fprintf(out, "  Not shown by any check: %s\n\n", d.Untested)
 		}
 	}
@@ -67,7 +70,10 @@ func listDefects(f listFlags, out io.Writer) error {
 func reproduction(r requirements.Requirement, d requirements.Defect, checks map[string]reports.PlannedCheck) (command, untested string) {
 	selection, shown := r.ID, r.Checks
 	if len(d.Checks) > 0 {
-		selection, shown = d.Checks[0], d.Checks[:1]
+		shown = d.Checks
+	}
+	if len(d.Checks) == 1 {
+		selection = d.Checks[0]
 	}
 	if len(shown) == 0 {
 		return "", r.NotTested
@@ -79,6 +85,9 @@ func reproduction(r requirements.Requirement, d requirements.Defect, checks map[
 			return "", "the check does not apply to line " + own
 		}
 		words = append(words, "--line", lineWithValue(r, own))
+	}
+	if r.FailsOn(own, shown[0]) {
+		words = append(words, "--defects")
 	}
 	var labels []string
 	for _, check := range shown {

@@ -19,6 +19,7 @@ type selectionFlags struct {
 	labels           string
 	levels, tiers    []string
 	all, destructive bool
+	defects          bool
 	budget           time.Duration
 }
 
@@ -29,12 +30,13 @@ func (f *selectionFlags) register(flags *pflag.FlagSet) {
 	flags.StringVar(&f.labels, "label", "", "run only checks whose labels match an `expression` of Ginkgo, such as 'transport:grpc && !time:slow'")
 	flags.BoolVar(&f.all, "all", false, "also run tests over one minute")
 	flags.BoolVar(&f.destructive, "destructive", false, "also run tests that change the whole server: they turn its heartbeat checks off for some seconds, change its beat interval, and create services without a name or a group, which may stay")
+	flags.BoolVar(&f.defects, "defects", false, "also run checks that Nacos itself fails on the tested release line; see: nacos-tck list defects")
 	flags.DurationVar(&f.budget, "budget", 0, "skip tests that do not fit into a `time` such as 60s")
 }
 
 func (f *selectionFlags) options() (engine.Options, error) {
 	o := engine.Options{
-		Select: f.ids, Labels: f.labels, All: f.all, Destructive: f.destructive, Budget: f.budget,
+		Select: f.ids, Labels: f.labels, All: f.all, Destructive: f.destructive, Defects: f.defects, Budget: f.budget,
 		Seed: uint64(rand.Uint32()), // JSON readers can lose precision above 53 bits
 	}
 	for _, text := range f.levels {

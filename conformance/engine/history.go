@@ -88,6 +88,12 @@ func (h History) Value(name string) string {
 	return value
 }
 
+// HasValue reports whether the requirement has a value of the name for the line.
+func (h History) HasValue(name string) bool {
+	_, known := h.values[name]
+	return known
+}
+
 // AddEvidence adds events to the evidence for the next failure, which reports show.
 func (h History) AddEvidence(events ...reports.Event) {
 	if h.cited == nil {

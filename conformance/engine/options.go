@@ -7,7 +7,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// Options select what a run records and how. The zero value records everything except slow and destructive scenarios.
+// Options select what a run records and how. The zero value records everything except slow and destructive
+// scenarios and known defects.
 type Options struct {
 	// Select contains ids of areas, requirements or checks, or prefixes of ids. One string may contain several, separated by
 	// commas. Prefixes that end in the middle of a word count only if no others match. An empty list selects everything.
@@ -22,6 +23,8 @@ type Options struct {
 	All bool
 	// Destructive allows scenarios that change the whole target, see Class.ChangesWholeTarget.
 	Destructive bool
+	// Defects also runs the checks with the label reports.LabelDefect.
+	Defects bool
 	// OneTargetEach gives every exclusive and destructive scenario its own target.
 	OneTargetEach bool
 	// Budget bounds the planned length of the recording, 0 for no bound.
@@ -69,7 +72,7 @@ func (o Options) maxLive() int {
 
 // Selection is the part of the options that reports show.
 func (o Options) Selection() reports.Selection {
-	s := reports.Selection{Select: o.Select, Labels: o.Labels, Levels: o.Levels, Tiers: o.Tiers, All: o.All, Destructive: o.Destructive}
+	s := reports.Selection{Select: o.Select, Labels: o.Labels, Levels: o.Levels, Tiers: o.Tiers, All: o.All, Destructive: o.Destructive, Defects: o.Defects}
 	if o.Budget > 0 {
 		s.Budget = o.Budget.String()
 	}

@@ -15,6 +15,7 @@ const (
 	NotInTier      = "tier"        // its tier was not selected
 	NotSlow        = "slow"        // it needs a slow group, and those were not selected
 	NotDestructive = "destructive" // it changes the whole target, and that was not allowed
+	NotDefects     = "defects"     // it shows a known defect, and those were not asked for
 	NotInBudget    = "budget"      // its scenarios do not fit into the time given
 )
 
@@ -91,6 +92,9 @@ func (p *Plan[E]) choose(timelines map[string]Scenario[E]) error {
 		if !picked[c.ID] {
 			c.skip(NotSelected, "not selected")
 			continue
+		}
+		if slices.Contains(c.Labels, reports.LabelDefect) && !p.options.Defects {
+			c.skip(NotDefects, "official servers of this line fail it; --defects runs it")
 		}
 		if !p.options.hasTier(c.Check) {
 			c.skip(NotInTier, fmt.Sprintf("its tier is %s; --tier %s runs it", c.Rule.Tier, c.Rule.Tier))

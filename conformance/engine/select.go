@@ -104,13 +104,14 @@ func matching(checks []plannedCheck, selector string) []string {
 	if selector == "" {
 		return nil
 	}
+	parent := selector + "."
 	for _, fits := range []func(name string) bool{
-		func(name string) bool { return name == selector || strings.HasPrefix(name, selector+".") },
+		func(name string) bool { return name == selector || strings.HasPrefix(name, parent) },
 		func(name string) bool { return strings.HasPrefix(name, selector) },
 	} {
 		var ids []string
-		for _, c := range checks {
-			if fits(c.ID) || fits(c.area) {
+		for i := range checks {
+			if c := &checks[i]; fits(c.ID) || fits(c.area) {
 				ids = append(ids, c.ID)
 			}
 		}

@@ -8,9 +8,7 @@ requirements:
   - section: Operations of Nacos 1
     id: naming.compat.operations
     description: The server should have the operations over v1 that the documentation of Nacos 2 calls compatible with Nacos 1.
-    lines:
-      "1.4": {expected: a successful response to each}
-      "2.5": {expected: "a successful response to each, except the list of servers", exceptChecks: [servers]}
+    expected: a successful response to each
     variants:
       - register
       - deregister
@@ -34,6 +32,7 @@ requirements:
       - id: server-list-removed
         versions: ["2.5", "3.0"]
         effect: GET /v1/ns/operator/servers is answered 501, although the documentation calls it supported. /v1/core/cluster/nodes has the list.
+        checks: [servers]
     sources:
       - https://nacos.io/docs/v2/upgrading/200-compatibility/
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0

@@ -46,6 +46,13 @@ func (e defectEntry) defect(r Requirement, variants []string, p *problems) Defec
 	return d
 }
 
+// FailsOn reports whether a check of the requirement fails on a whole release line, and so on its reference server too.
+func (r Requirement) FailsOn(line, check string) bool {
+	return slices.ContainsFunc(r.Defects, func(d Defect) bool {
+		return slices.Contains(d.Versions, line) && slices.Contains(d.Checks, check)
+	})
+}
+
 // Defects returns the defects of all requirements.
 func Defects(areas []Area) []Defect {
 	var all []Defect

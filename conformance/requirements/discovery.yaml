@@ -67,15 +67,15 @@ requirements:
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
 
   - id: naming.discovery.nan-weight
-    description: The server may accept the weight NaN over HTTP.
-    tier: strict
+    description: A registration with the weight NaN should not lead to lists with a weight that is not a number.
     lines:
-      "1.4": {expected: "listed as the text \"NaN\""}
+      "1.4": {expected: "the instance is rejected, or listed with a number"}
       "3.0": {notTested: "it is only known that 3.1.0 lists the weight 1"}
     defects:
       - id: nan-weight-breaks-lists
-        versions: ["2.0", "2.5"]
+        versions: ["1.4", "2.0", "2.5"]
         effect: After one registration with the weight NaN, instance lists contain a text instead of a number, and many clients cannot read them.
+        checks: [legacy]
     sources:
       - nacos 2.5.1 naming/pojo/instance/HttpRequestInstanceBuilder.java:105
       - measured on 2.0.3, 2.3.2 and 3.1.0
@@ -162,14 +162,15 @@ requirements:
     sources:
       - measured on 2.5.1 and 3.0.3
 
-  - id: naming.discovery.service-selector-ignored
-    description: The server may ignore the selector in a service list over gRPC.
-    expected: services that the selector excludes are listed
+  - id: naming.discovery.service-selector
+    description: A service list over gRPC should omit the services that its selector excludes.
+    expected: no service for a selector that matches none
     variants: [grpc]
     defects:
       - id: service-selector-ignored
-        versions: ["2.0", "2.5", "3.0"]
+        versions: ["2.0", "2.5", "3.0", "3.2"]
         effect: A service list over gRPC contains services that its selector excludes.
+        checks: [grpc]
     sources:
       - spec grpc-api §7.3c
       - nacos 2.5.1 naming/remote/rpc/handler/ServiceListRequestHandler.java:55
@@ -195,14 +196,14 @@ requirements:
 
   - id: naming.discovery.pushed-clusters
     description: Pushes must contain only the instances of the subscribed clusters.
-    lines:
-      "2.0": {notApplicable: pushes contain the instances of all clusters}
-      "2.5": {expected: "the instances of the cluster {window} after a registration in it", window: visible}
+    expected: "the instances of the cluster {window} after a registration in it"
+    window: visible
     variants: [grpc]
     defects:
       - id: pushes-ignore-clusters
         versions: ["2.0"]
         effect: Subscribers of one cluster receive the instances of all clusters.
+        checks: [grpc]
     sources:
       - nacos 2.5.1 naming/utils/ServiceUtil.java:168
       - measured on 2.0.4, 2.5.1 and 3.1.0

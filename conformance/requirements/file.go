@@ -75,7 +75,8 @@ type defectEntry struct {
 	Versions []string `yaml:"versions"`
 	// Effect is a sentence about what users notice.
 	Effect string `yaml:"effect"`
-	// Checks are the variants that fail on these versions. There are none if the requirement accepts the defect.
+	// Checks are the variants that fail on these versions; on a whole line, they run only with --defects. There are none if the
+	// requirement accepts the defect.
 	Checks []string `yaml:"checks"`
 	// Sources are those of the requirement if there are none.
 	Sources []string `yaml:"sources"`

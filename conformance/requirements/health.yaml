@@ -326,16 +326,13 @@ requirements:
 
   - id: naming.health.set-by-hand
     description: The server should accept a request that sets the health of an instance if its cluster has the checker NONE.
-    lines:
-      "1.4": {expected: unhealthy after the request, values: {status: "200", state: unhealthy}}
-      "2.0": {expected: "status 500, and the health stays as it is", values: {status: "500", state: healthy}}
-      "2.5": {expected: "status 400, and the health stays as it is", values: {status: "400", state: healthy}}
-      "3.2": {expected: unhealthy after the request, values: {status: "200", state: unhealthy}}
+    expected: unhealthy after the request
     variants: [http]
     defects:
       - id: health-cannot-be-set
         versions: ["2.0", "2.5", "3.0"]
         effect: Nobody can set the health of a persistent instance. The error says that an ephemeral instance cannot be registered.
+        checks: [http]
     sources:
       - spec naming-health-protection §3.2
       - nacos 2.5.1 naming/core/HealthOperatorV2Impl.java:62
@@ -389,11 +386,11 @@ requirements:
   - id: naming.health.restart-keeps-health
     description: After a restart, persistent instances must have the health that they had before until they are checked with the settings of their cluster.
     expected: as before the restart
-    notTested: On Nacos the result depends on whether the first health check precedes the loading of the settings, so it would differ between runs.
+    variants: [restart]
     defects:
       - id: unhealthy-after-restart
         versions: [2.5.1, 3.0.3]
-        effect: After a restart, persistent instances whose cluster has other health checks than TCP are listed as unhealthy for about 10 s.
+        effect: If the first health check after a restart precedes the loading of the settings, persistent instances whose cluster has other health checks than TCP are listed as unhealthy for about 10 s.
         sources:
           - fixed in 3.3.0, alibaba/nacos#15477
     sources:

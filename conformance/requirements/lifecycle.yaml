@@ -95,15 +95,14 @@ requirements:
       - measured on 1.4.8, 2.5.1 and 3.0.3
 
   - id: naming.lifecycle.list-without-cluster
-    description: An instance list over v3 that names no cluster should contain the instances of all clusters, or before Nacos 3.2 only those of the cluster DEFAULT.
-    lines:
-      "3.0": {expected: instances of the cluster DEFAULT, values: {clusters: DEFAULT}}
-      "3.2": {expected: instances of all clusters, values: {clusters: all}}
+    description: An instance list over v3 that names no cluster should contain the instances of all clusters.
+    expected: instances of all clusters
     variants: [v3]
     defects:
       - id: list-without-cluster-incomplete
         versions: ["3.0"]
         effect: An instance list over v3 that names no cluster omits the instances of all clusters but DEFAULT.
+        checks: [v3]
     sources:
       - spec InstanceListOpenApiITCase §clusters
       - measured on 3.0.3
@@ -262,14 +261,12 @@ requirements:
   - id: naming.lifecycle.registration-in-form
     description: The server must accept the parameters of an HTTP registration in the request body.
     tier: core
-    lines:
-      "1.4": {notApplicable: "rejected, because the server does not read parameters in the body"}
-      "2.0": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: registered with the weight in the body}
+    expected: registered with the weight in the body
     defects:
       - id: registration-in-form-rejected
         versions: ["1.4"]
         effect: A registration with its parameters in the request body is rejected, because the server does not read them.
+        checks: [v1]
     sources:
       - nacos 2.5.1 naming/controllers/InstanceController.java:109
       - nacos 2.5.1 naming/controllers/v2/InstanceControllerV2.java:109
@@ -750,13 +747,12 @@ requirements:
 
   - id: naming.lifecycle.weight-kept
     description: The server should not change small weights.
-    lines:
-      "1.4": {notApplicable: a weight below 0.01 becomes 0.01}
-      "2.0": {expected: 0.001 is listed as 0.001}
+    expected: 0.001 is listed as 0.001
     defects:
       - id: small-weight-raised
         versions: ["1.4"]
         effect: A weight below 0.01 becomes 0.01, so that an instance with a weight of 0.001 gets ten times as many requests as intended.
+        checks: [v1]
     sources:
       - spec naming-health-protection §4b
       - nacos 2.5.1 naming/pojo/instance/HttpRequestInstanceBuilder.java:105
@@ -1664,6 +1660,18 @@ requirements:
       - spec naming-metadata-selector §5a
       - nacos 2.5.1 naming/core/v2/cleaner/ExpiredMetadataCleaner.java:39
       - measured on 2.5.1 and 3.0.3
+
+  - id: naming.lifecycle.persistent-metadata-expires
+    description: What operators have changed on a persistent instance should expire after its deregistration.
+    expected: the registered weight when it registers again after 66 s
+    variants: [v1, v3]
+    defects:
+      - id: persistent-metadata-stays
+        versions: ["2.0"]
+        effect: A persistent instance gets the weight and metadata that operators gave an earlier one at its address, however long ago.
+        checks: [v1]
+    sources:
+      - measured on 2.0.3, 2.5.1 and 3.1.0
 
   - id: naming.lifecycle.cleaning-configurable
     description: The intervals for removing empty services and expired metadata may be configurable at startup.

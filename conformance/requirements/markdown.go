@@ -77,6 +77,9 @@ func (r Requirement) markdown(b *strings.Builder) {
 	fmt.Fprintf(b, "\nSources: %s\n", linkSources(r.Sources))
 	for _, d := range r.Defects {
 		fmt.Fprintf(b, "\nDefect of Nacos %s: %s\n", strings.Join(d.Versions, ", "), d.Effect)
+		if len(d.Checks) > 0 {
+			fmt.Fprintf(b, "Checks that fail there: `%s`.\n", strings.Join(d.Checks, "`, `"))
+		}
 		if !slices.Equal(d.Sources, r.Sources) {
 			fmt.Fprintf(b, "Sources: %s\n", linkSources(d.Sources))
 		}

@@ -280,8 +280,12 @@ requirements:
     lines:
       "1.4": {expected: the new metadata alone and the former weight, values: {metadata: "c=4"}}
       "2.0": {expected: "the new metadata, registered metadata, and the former weight", values: {metadata: "a=1,b=1,c=4"}}
-      "3.0": {notApplicable: "over v3, Nacos 3.0 and 3.1 set the weight to 1 and enable the instance, against the official specification"}
-    variants: [v1]
+    variants: [v1, v3]
+    defects:
+      - id: partial-update-over-v3-resets-weight
+        versions: ["3.0", "3.2"]
+        effect: Every partial update over v3 that omits the weight sets it to 1.
+        checks: [v3]
     sources:
       - spec naming-instance-lifecycle §5b
       - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:147
@@ -290,27 +294,22 @@ requirements:
 
   - id: naming.metadata.first-partial-update-keeps-weight
     description: The first partial update of the metadata should not change the registered weight.
-    lines:
-      "1.4": {expected: the registered weight}
-      "2.0": {notApplicable: "the weight becomes 1 and the instance is enabled, also after the first update of several instances; this is a defect of Nacos since 2.0"}
-    variants: [v1]
+    expected: the registered weight
+    variants: [v1, v3]
     defects:
       - id: first-partial-update-resets-weight
-        versions: ["2.0", "2.5", "3.0"]
+        versions: ["2.0", "2.5", "3.0", "3.2"]
         effect: The first partial update of an instance sets its weight to 1 and enables it.
+        checks: [v1, v3]
     sources:
       - spec naming-instance-lifecycle §5b
       - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:155
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
 
   - id: naming.metadata.partial-update-unchecked
-    description: A partial update may accept any weight, ignore the parameter healthy, and over v3 reset an omitted weight.
+    description: A partial update may accept any weight and ignore the parameter healthy.
     expected: no error
     notTested: A server that is stricter is also valid. On Nacos 1.4, an invalid weight makes later partial updates fail.
-    defects:
-      - id: partial-update-over-v3-resets-weight
-        versions: ["3.0"]
-        effect: Every partial update over v3 that omits the weight sets it to 1.
     sources:
       - measured on 1.4.8, 2.5.1 and 3.0.3
 

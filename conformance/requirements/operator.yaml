@@ -198,14 +198,13 @@ requirements:
 
   - id: naming.operator.lists-without-pushes
     description: Instance lists should show changes while the switch pushEnabled is false.
-    lines:
-      "1.4": {expected: the new instance is listed, values: {list: current}}
-      "2.0": {expected: "the new instance is listed only after pushes are switched on", values: {list: old}}
+    expected: the new instance is listed
     variants: [v1, v3]
     defects:
       - id: lists-stop-with-pushes
-        versions: ["2.0", "2.5", "3.0"]
+        versions: ["2.0", "2.5", "3.0", "3.2"]
         effect: While pushes are switched off, instance lists of known services do not change, so that clients keep calling instances that have stopped.
+        checks: [v1, v3]
     sources:
       - nacos 2.5.1 naming/push/v2/task/PushDelayTaskExecuteEngine.java:84
       - measured on 1.4.8, 2.5.1 and 3.0.3
@@ -250,9 +249,6 @@ requirements:
     expected: the client of the instance, and the connection
     variants: [v2, v3]
     defects:
-      - id: publishers-need-address
-        versions: ["2.5"]
-        effect: Without an address in the request, the list of clients that have registered a service is empty.
       - id: subscribers-need-address
         versions: [2.3.2]
         effect: Without an address in the request, the list of clients that have subscribed a service is empty.
@@ -263,6 +259,19 @@ requirements:
     sources:
       - nacos 2.5.1 naming/controllers/v2/ClientInfoControllerV2.java:213
       - measured on 2.5.1 and 3.0.3
+
+  - id: naming.operator.all-publishers
+    description: The server should list all clients that have registered a service if the request names no address.
+    expected: the client of the instance
+    variants: [v2, v3]
+    defects:
+      - id: publishers-need-address
+        versions: ["2.5"]
+        effect: Without an address in the request, the list of clients that have registered a service is empty.
+        checks: [v2]
+    sources:
+      - nacos 2.5.1 naming/controllers/v2/ClientInfoControllerV2.java:213
+      - measured on 2.5.1 and 3.1.0
 
   - id: naming.operator.closed-client-gone
     description: The server must no longer list a client whose connection has closed.

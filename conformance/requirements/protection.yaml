@@ -54,13 +54,12 @@ requirements:
 
   - id: naming.protection.disabled-not-counted
     description: Disabled instances must not count in the ratio.
-    lines:
-      "1.4": {notApplicable: disabled instances count}
-      "2.0": {expected: "one of two healthy instances, beside two disabled ones, reaches the threshold 0.5"}
+    expected: one of two healthy instances, beside two disabled ones, reaches the threshold 0.5
     defects:
       - id: disabled-instances-counted
         versions: ["1.4"]
         effect: Disabled instances count as unhealthy, so that disabling some makes lists show the unhealthy ones as healthy.
+        checks: [v1]
     sources:
       - spec naming-health-protection §5b
       - nacos 2.5.1 naming/utils/ServiceUtil.java:186
@@ -76,14 +75,13 @@ requirements:
   - id: naming.protection.healthy-only-first
     description: A list with healthyOnly=true must not contain unhealthy instances when the threshold is reached.
     tier: core
-    lines:
-      "1.4": {notApplicable: "the list contains all instances, shown as healthy"}
-      "2.0": {expected: only the healthy instance}
+    expected: only the healthy instance
     variants: [legacy, grpc]
     defects:
       - id: protection-overrides-healthy-only
         versions: ["1.4"]
         effect: When the protection threshold is reached, a list with healthyOnly=true contains unhealthy instances, shown as healthy.
+        checks: [v1]
     sources:
       - spec naming-health-protection §5b
       - nacos 2.5.1 naming/utils/ServiceUtil.java:186

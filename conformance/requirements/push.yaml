@@ -177,16 +177,16 @@ requirements:
       - nacos 2.5.1 naming/remote/udp/UdpConnector.java:133
       - measured on 1.4.8, 2.0.4 and 2.5.1
 
-  - id: naming.push.outdated-repeated
-    description: The server may repeat a push over UDP that is not acknowledged although it has sent a newer list.
-    expected: "the old list {window} after a second change, whose push was acknowledged"
-    window: "(9.7s, 10.2s]"
+  - id: naming.push.outdated-not-repeated
+    description: The server should not repeat a push over UDP after it has sent a newer list.
+    expected: no old list after a second change whose push was acknowledged
     defects:
       - id: outdated-datagram-repeated
         versions: ["1.4", "2.0", "2.5", "3.0"]
         effect: >-
           When the acknowledgement of a push over UDP is lost, clients of Nacos 1.x get the old list again 10 s later and use it
           until they read the list the next time.
+        checks: [udp]
     sources:
       - nacos 1.4.8 naming/push/PushService.java:599
       - nacos 2.5.1 naming/remote/udp/UdpConnector.java:151

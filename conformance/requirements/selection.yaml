@@ -94,15 +94,14 @@ requirements:
 
   - id: naming.selection.subscription-omits-disabled
     description: The response to a subscription must omit disabled instances.
-    lines:
-      "2.0": {notApplicable: "the response contains them, and the next push does not"}
-      "2.5": {expected: "only the enabled instances"}
+    expected: only the enabled instances
     variants: [grpc]
     defects:
       - id: subscription-lists-disabled
         versions: ["2.0"]
         effect: A new subscriber knows disabled instances until its first push.
-        sources: [source of Nacos 2.0.4]
+        checks: [grpc]
+        sources: [measured on 2.0.3]
     imprecise:
       statement: Consumers never get disabled instances.
       servers: Nacos 2.0 returns them in the response to a subscription.

@@ -217,13 +217,14 @@ requirements:
   - id: naming.service.page-count
     description: A page of the service list for administrators should contain the number of pages.
     lines:
-      "3.0": {expected: "2 pages of 2 for 3 services; 4 of 1, although there are 3", values: {pages: "4"}}
+      "3.0": {expected: "for 3 services, 2 pages of 2 and 3 pages of 1"}
       "3.2": {notTested: The line contains releases with and without the defect.}
     variants: [v3]
     defects:
       - id: one-page-too-many
         versions: ["3.0"]
         effect: If the last page of a list is full, the server counts one page more, which is empty.
+        checks: [v3]
     sources:
       - nacos 3.0.3 core/utils/PageUtil.java:52
       - https://github.com/alibaba/nacos/issues/15446
@@ -232,14 +233,21 @@ requirements:
   - section: Names over v1
     id: naming.service.names-of-namespace
     description: The server should list the names of all services of a namespace, and those that contain an expression.
-    lines:
-      "1.4": {expected: "the names in the property services", values: {property: services}}
-      "2.5": {expected: "the names in the property META-INF/services", values: {property: META-INF/services}}
+    expected: the names in the property services or META-INF/services
+    variants: [v1]
+    sources:
+      - nacos 2.5.1 naming/controllers/ServiceController.java:232
+      - measured on 1.4.8, 2.0.4 and 2.5.1
+
+  - id: naming.service.names-property
+    description: The names of all services of a namespace should be in the property services.
+    expected: the property services
     variants: [v1]
     defects:
       - id: names-in-wrong-property
         versions: ["2.5"]
         effect: The list of service names is in the property META-INF/services, where clients of earlier versions do not find it.
+        checks: [v1]
     sources:
       - nacos 2.5.1 naming/controllers/ServiceController.java:232
       - measured on 1.4.8, 2.0.4 and 2.5.1

@@ -28,7 +28,7 @@ func TestFormatOfJSONDoesNotMatter(t *testing.T) {
 			for _, suite := range all {
 				recorded := slices.DeleteFunc(suite.Checks, func(c engine.Check) bool { return slices.Contains(c.Labels, suites.LabelSDK) })
 				for _, r := range engine.Evaluate(recorded, log, conformance.Trust()) {
-					if r.Verdict != reports.Pass && r.Verdict != reports.Inapplicable {
+					if r.Verdict != reports.Pass && r.Verdict != reports.Inapplicable && !isDefect(line, r.Check) {
 						t.Errorf("%s: expected pass, found %s (%s): %s", r.Check, r.Verdict, r.Code, r.Reason)
 					}
 				}

@@ -52,10 +52,17 @@ func healthMutants() []Mutant {
 			mustFail("never", "check-port.other"),
 		mutant("health.always-checked", "Instances with the checker NONE are checked over TCP.",
 			func(b *behaviour.Behaviour) { b.HealthChecks.ProbesNone = true }).
-			mustFail("unexpected", "none-not-checked.instance"),
+			mustFail("unexpected", "none-not-checked.instance").
+			mayFail("restart-keeps-health"),
 		mutant("health.set-while-checked", "The health of an instance can be set although it is checked.",
 			func(b *behaviour.Behaviour) { b.Services.ProbedHealth, b.Services.PersistentHealth = true, true }).
-			mustFail("wrong-status", "set-only-if-unchecked.{v1,v2,v3} set-only-if-unchecked-text.{v1,v2,v3} set-by-hand.{v1,v2,v3}"),
+			mustFail("wrong-status", "set-only-if-unchecked.{v1,v2,v3} set-only-if-unchecked-text.{v1,v2,v3}"),
+		mutant("health.not-settable", "The health of persistent instances cannot be set, as in line 3.0.",
+			func(b *behaviour.Behaviour) { b.Services.PersistentHealth = false }).
+			ofLine(behaviour.Line32).mustFail("wrong-status", "set-by-hand.v3"),
+		mutant("health.checked-after-restart", "After a restart, instances are checked with the default settings.",
+			func(b *behaviour.Behaviour) { b.Durable.LosesSettings = true }).
+			mustFail("wrong-body", "restart-keeps-health.restart"),
 		mutant("health.switch-ignored", "The switch for health checks has no effect.",
 			func(b *behaviour.Behaviour) { b.HealthChecks.ObeysCheckSwitch = false }).
 			mustFail("unexpected", "switched-off.closed").
@@ -83,10 +90,9 @@ func healthMutants() []Mutant {
 		mutant("health.long-timeout", "Health checks over HTTP wait 30 s for a response.",
 			func(b *behaviour.Behaviour) { b.HealthChecks.AnswerTimeout = 30 * time.Second }).
 			mustFail("never", "http-three-failures.silent"),
-		mutant("health.set-as-in-1-4", "The health is set by hand as in line 1.4.",
-			func(b *behaviour.Behaviour) { b.Services.ManualHealth = true }).
-			mustFail("wrong-status", "set-by-hand.v1").
-			mayFail("set-only-if-unchecked"),
+		mutant("health.set-as-in-2-0", "The health is set by hand as in line 2.0, where that fails.",
+			func(b *behaviour.Behaviour) { b.Services.ManualHealth = false }).
+			ofLine(behaviour.Line14).mustFail("wrong-status", "set-by-hand.v1"),
 		mutant("health.registration-keeps-health", "A persistent instance keeps its health when it registers again, as in line 1.4.",
 			func(b *behaviour.Behaviour) { b.Registration.KeepsHealth = true }).
 			mustFail("wrong-body", "registration-sets-health.persistent"),

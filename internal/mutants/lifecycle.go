@@ -44,9 +44,9 @@ func lifecycleMutants() []Mutant {
 		mutant("lifecycle.unknown-without-hosts", "The answer for an unknown service has no list of hosts.",
 			func(b *behaviour.Behaviour) { b.View.ListsUnknown = false }).
 			mustFail("wrong-body", "unknown-service-empty.{v1,v2,v3,grpc} subscription-answer.grpc"),
-		mutant("lifecycle.all-clusters", "Lists over v3 that name no cluster contain all, as in line 3.2.",
-			func(b *behaviour.Behaviour) { b.V3.ListsAllClusters = true }).
-			mustFail("wrong-body", "list-without-cluster.v3"),
+		mutant("lifecycle.default-cluster-only", "Lists over v3 that name no cluster contain only the cluster DEFAULT, as in line 3.0.",
+			func(b *behaviour.Behaviour) { b.V3.ListsAllClusters = false }).
+			ofLine(behaviour.Line32).mustFail("wrong-body", "list-without-cluster.v3"),
 		mutant("lifecycle.illegal-parameter-code", "Errors for illegal parameters over v3 have a code, as in line 3.2.",
 			func(b *behaviour.Behaviour) { b.V3.EnvelopesChecks = true }).
 			mustFail("wrong-body", "port-bounds-text.v3 name-characters-text.v3 name-lengths-text.v3 metadata-length-text.v3"),

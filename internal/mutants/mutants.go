@@ -92,6 +92,7 @@ func All() []Mutant {
 		clusterMutants(),
 		exclusivityMutants(),
 		pushMutants(),
+		detailMutants(),
 	)
 }
 

@@ -31,15 +31,15 @@ func operatorMutants() []Mutant {
 			mustFail("wrong-body", "closed-client-gone.{v2,v3}"),
 		mutant("operator.pushes-stay-on", "Pushes cannot be switched off.",
 			func(b *behaviour.Behaviour) { b.Push.StopsWithSwitch = false }).
-			mustFail("unexpected", "push-switch.grpc lists-without-pushes.{v1,v3}"),
+			mustFail("unexpected", "push-switch.grpc"),
 		mutant("operator.all-metrics", "The metrics are always complete, as in line 1.4.",
 			func(b *behaviour.Behaviour) { b.V1.MetricsOfClients = false }).
 			mustFail("wrong-body", "metrics-by-default.v1"),
 		mutant("operator.no-responsible-server", "The server does not tell which node is responsible for a client.",
 			func(b *behaviour.Behaviour) { b.V1.ClientMapper = false }).
 			mustFail("wrong-status", "responsible-server.v1"),
-		mutant("operator.lists-uncached", "Lists do not depend on pushes, as in line 1.4.",
-			func(b *behaviour.Behaviour) { b.View.Cached = false }).
-			mustFail("unexpected", "lists-without-pushes.v1"),
+		mutant("operator.lists-cached", "Lists change only with pushes, as in line 2.0.",
+			func(b *behaviour.Behaviour) { b.View.Cached, b.Push.StopsWithSwitch = true, true }).
+			ofLine(behaviour.Line14).mustFail("missing", "lists-without-pushes.v1"),
 	}
 }

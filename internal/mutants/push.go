@@ -53,7 +53,7 @@ func pushMutants() []Mutant {
 			mustFail("missing", "times-increase.{grpc,udp}"),
 		mutant("push.once", "Pushes are never repeated.",
 			func(b *behaviour.Behaviour) { b.Push.Retries, b.Datagrams.Sends = false, 1 }).
-			mustFail("never", "unacknowledged-repeated.grpc rejected-repeated.grpc datagram-repeated.udp outdated-repeated.udp"),
+			mustFail("never", "unacknowledged-repeated.grpc rejected-repeated.grpc datagram-repeated.udp"),
 		mutant("push.all-clusters", "Pushes and lists contain the instances of all clusters.",
 			func(b *behaviour.Behaviour) { b.View.ClusterFilter = false }).
 			mustFail("never", "clusters-replaced.grpc subscribed-clusters.udp"),
@@ -91,7 +91,7 @@ func pushMutants() []Mutant {
 			mustFail("never", "unacknowledged-repeated.grpc"),
 		mutant("push.long-wait-over-udp", "A datagram waits 80 s for its acknowledgement.",
 			func(b *behaviour.Behaviour) { b.Datagrams.AckTimeout = 80 * time.Second }).
-			mustFail("never", "{datagram,outdated}-repeated.udp"),
+			mustFail("never", "datagram-repeated.udp"),
 		mutant("push.none-over-udp", "Subscribers over UDP get no pushes, as in line 3.2.",
 			func(b *behaviour.Behaviour) { b.Datagrams.Pushes = false }).
 			mustFail("never", "change-pushed.registration-udp").

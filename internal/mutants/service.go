@@ -33,7 +33,7 @@ func serviceMutants() []Mutant {
 			mustFail("wrong-body", "empty-cluster.{v1,v2,v3}"),
 		mutant("service.names-elsewhere", "The names of services are in the property names.",
 			func(b *behaviour.Behaviour) { b.V1.NamesMember = "names" }).
-			mustFail("wrong-body", "names-of-namespace.v1"),
+			mustFail("wrong-body", "names-of-namespace.v1 names-property.v1"),
 		mutant("service.no-selector-types", "The types of selectors are not listed.",
 			func(b *behaviour.Behaviour) { b.V1.SelectorTypes = false }).
 			mustFail("wrong-status", "selector-types.v1"),

@@ -68,8 +68,9 @@ func servicesOverGRPC() scenario {
 		Checks: []suites.Check{
 			check("service-count", counted("a.page-1", "a.page-2", "a.page-3")),
 			check("service-pages", paged("a.page-1", "a.page-2", "a.page-3")),
-			check("service-selector-ignored", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(match.HaveResponse("a.selected").Naming(h, "first").Naming(h, "second").Naming(h, "third"))
+			check("service-selector", func(g gomega.Gomega, h engine.History) {
+				g.Expect(h).To(match.HaveResponse("a.page-1").Satisfying("some names", func(match.Answer) bool { return len(names(h, "a.page-1")) > 0 }))
+				g.Expect(h).To(match.HaveResponse("a.selected").NotNaming(h, "first").NotNaming(h, "second").NotNaming(h, "third"))
 			}),
 		},
 	}

@@ -9,16 +9,18 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // weights registers instances whose weight is not a number. The area lifecycle tests its bounds.
 func weights() scenario {
 	return scenario{
 		ID:          "discovery.weights",
-		Description: "Instances register with the weights abc and NaN.",
+		Description: "Instances register with the weights 1, abc and NaN.",
 		APIs:        suites.HTTP,
 		Run: func(s *client.Session) {
 			service := s.NewService("weights")
+			s.Register("register", s.NewInstanceAs("valid", service))
 			s.Register("register-text", s.NewInstanceAs("text", service).With("weight", "abc"))
 			s.Register("register-nan", s.NewInstanceAs("nan", service).With("weight", "NaN"))
 			s.Sleep(settle)
@@ -27,11 +29,15 @@ func weights() scenario {
 		Checks: []suites.Check{
 			check("text-weight-refused", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("register-text").Satisfying("an error", func(a match.Answer) bool { return a.Status >= http.StatusBadRequest }))
-				g.Expect(h).To(match.HaveResponse("list").ShowingOnly(h, "nan"))
+				g.Expect(h).To(match.HaveResponse("list").ShowingWeight(h, "valid", 1).ShowingAs(h, "text", api.Absent))
 			}),
 			check("nan-weight", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(match.HaveResponse("register-nan").Succeeding())
-				g.Expect(h).To(match.HaveResponse("list").Showing(h, "nan", "the text NaN as weight", func(x match.Host) bool { return x.Raw["weight"] == "NaN" }))
+				g.Expect(h).To(match.HaveResponse("register-nan"))
+				g.Expect(h).To(match.HaveResponse("list").ShowingWeight(h, "valid", 1).Satisfying("only numbers as weights", func(a match.Answer) bool {
+					host, listed := a.Host(match.Fact(h, "nan"))
+					_, isNumber := host.Raw["weight"].(float64)
+					return !listed || isNumber
+				}))
 			}),
 		},
 	}

@@ -86,8 +86,8 @@ func byHand() scenario {
 			}),
 			check("set-by-hand", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("none").Succeeding())
-				g.Expect(h).To(match.HaveResponse("set-unchecked").WithStatus(suites.Status(h)))
-				g.Expect(h).To(match.HaveResponse("after").ShowingAs(h, "unchecked", api.State(h.Value("state"))))
+				g.Expect(h).To(match.HaveResponse("set-unchecked").Succeeding())
+				g.Expect(h).To(match.HaveResponse("after").ShowingAs(h, "unchecked", api.Unhealthy))
 			}),
 		},
 	}

@@ -201,3 +201,33 @@ func instanceMetadata() scenario {
 		},
 	})
 }
+
+// persistentMetadata is instanceMetadata for a persistent instance.
+func persistentMetadata() scenario {
+	return slowScenario(scenario{
+		ID:          "lifecycle.cleaning.persistent-metadata",
+		Description: "A persistent instance whose weight an operator has changed leaves, and comes back after more than sixty-five seconds.",
+		APIs:        []*api.Version{api.V1, api.V3},
+		Run: func(s *client.Session) {
+			i := s.NewInstance(s.NewService("operational")).With("ephemeral", "false")
+			s.Register("register", s.NewNeighbour("staying", i))
+			s.Register("register", i)
+			s.Sleep(propagationTime)
+			s.Update("update", i.With("weight", "2"))
+			s.Sleep(propagationTime)
+			s.List("updated", i.Service)
+			s.Deregister("deregister", i)
+			s.Sleep(metadataLife)
+			s.Register("register", i)
+			s.Sleep(propagationTime)
+			s.List("back", i.Service)
+		},
+		Checks: []suites.Check{
+			check("persistent-metadata-expires", func(g gomega.Gomega, h engine.History) {
+				g.Expect(h).To(match.HaveResponse("update").Succeeding())
+				g.Expect(h).To(match.HaveResponse("updated").ShowingWeight(h, "instance", 2))
+				g.Expect(h).To(match.HaveResponse("back").ShowingWeight(h, "instance", 1))
+			}),
+		},
+	})
+}

@@ -207,11 +207,7 @@ func bounds() scenario {
 				g.Expect(h).To(match.HaveResponse("after").WithStatus(http.StatusOK).Satisfying("a view without it", without(h, "disabled")))
 			}),
 			check("list-without-cluster.v3", func(g gomega.Gomega, h engine.History) {
-				if h.Value("clusters") == "all" {
-					g.Expect(h).To(match.HaveResponse("after").ShowingAs(h, "elsewhere", api.Healthy))
-					return
-				}
-				g.Expect(h).To(match.HaveResponse("after").WithStatus(http.StatusOK).Satisfying("a list without it", without(h, "elsewhere")))
+				g.Expect(h).To(match.HaveResponse("after").ShowingAs(h, "elsewhere", api.Healthy))
 			}),
 			check("weight-bounds-inclusive", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("after").

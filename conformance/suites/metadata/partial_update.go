@@ -37,11 +37,11 @@ func partialUpdate() scenario {
 				g.Expect(h).To(match.HaveResponse("metadata").Succeeding())
 				g.Expect(h).To(match.HaveResponse("changed").ShowingMetadata(h, "instance", h.Value("metadata")))
 				g.Expect(h).To(match.HaveResponse("changed").ShowingWeight(h, "instance", 7))
-			}).Over([]*api.Version{api.V1}),
+			}),
 			check("first-partial-update-keeps-weight", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("metadata-first").Succeeding())
 				g.Expect(h).To(match.HaveResponse("first").ShowingWeight(h, "instance", 5))
-			}).Over([]*api.Version{api.V1}),
+			}),
 		},
 	}
 }

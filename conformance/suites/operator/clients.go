@@ -38,6 +38,7 @@ func clients() scenario {
 			read(s, "subscribed", path+"/subscribe/list", ofConnection)
 			group, name := [2]string{"groupName", i.Service.Group}, [2]string{"serviceName", i.Service.Name}
 			read(s, "publishers", path+"/service/publisher/list", group, name, [2]string{"ip", i.IP}, [2]string{"port", strconv.Itoa(i.Port)})
+			read(s, "all-publishers", path+"/service/publisher/list", group, name)
 			read(s, "subscribers", path+"/service/subscriber/list", group, name)
 			c.Close()
 			s.Sleep(settle)
@@ -57,6 +58,9 @@ func clients() scenario {
 			check("clients-of-service", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(mentioning("publishers", match.Fact(h, "instance")+"#true"))
 				g.Expect(h).To(mentioning("subscribers", match.Fact(h, "connection")))
+			}),
+			check("all-publishers", func(g gomega.Gomega, h engine.History) {
+				g.Expect(h).To(mentioning("all-publishers", match.Fact(h, "instance")+"#true"))
 			}),
 			check("closed-client-gone", func(g gomega.Gomega, h engine.History) {
 				connection := match.Fact(h, "connection")

@@ -68,11 +68,7 @@ func pushesOff() scenario {
 		Checks: []suites.Check{
 			check("lists-without-pushes", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("before").ShowingOnly(h, "first"))
-				if h.Value("list") == "current" {
-					g.Expect(h).To(match.HaveResponse("while-off").ShowingOnly(h, "first", "second"))
-				} else {
-					g.Expect(h).To(match.HaveResponse("while-off").ShowingOnly(h, "first"))
-				}
+				g.Expect(h).To(match.HaveResponse("while-off").ShowingOnly(h, "first", "second"))
 				g.Expect(h).To(match.HaveResponse("while-on").ShowingOnly(h, "first", "second"))
 			}),
 		},

@@ -33,8 +33,10 @@ func unacknowledged() scenario {
 			rejecting.SetAcks(wire.AckFail)
 			s.Register("register", i.With("metadata", versioned(1)))
 			silent.AwaitNext(message, settle)
-			s.Register("register-other", other)
-			s.Register("register-again", i.With("metadata", versioned(2)))
+			s.Parallel( // so that a slow network does not separate the pushes
+				func() { s.Register("register-other", other) },
+				func() { s.Register("register-again", i.With("metadata", versioned(2))) },
+			)
 			silent.AwaitNext(message, settle)
 			s.Sleep(100 * time.Millisecond) // so that the pushes are certainly before the mark
 			s.Mark("pushed")
@@ -92,9 +94,9 @@ func unacknowledgedDatagram() scenario {
 				g.Expect(h).To(pushed("silent", "with the instance", match.Only(h, "once")).Since("pushed"))
 				g.Expect(h).To(match.ReceiveMessages("silent.push", 2, "register", "end"))
 			}),
-			check("outdated-repeated.udp", func(g gomega.Gomega, h engine.History) {
+			check("outdated-not-repeated.udp", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(pushed("forgetful", "with the new metadata", inVersion(h, 2)).Since("register-again").Within(pushTime))
-				g.Expect(h).To(pushed("forgetful", "with the old metadata", inVersion(h, 1)).Since("register-again"))
+				g.Expect(h).To(newestLast(h, "forgetful"))
 			}),
 			check("acknowledged-not-repeated.udp", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.ReceiveMessages("responding.push", 1, "register", "end"))

@@ -1,6 +1,7 @@
 package redo
 
 import (
+	"strconv"
 	"time"
 
 	"github.com/onsi/gomega"
@@ -22,7 +23,7 @@ const loadTime = 10 * time.Second
 func storedData() scenario {
 	return scenario{
 		ID: StoredData,
-		Description: "A service is created with three persistent instances, of which one deregisters. An operator updates another one, and an " +
+		Description: "A service is created with three persistent instances, of which one deregisters. An operator updates an unhealthy one, and an " +
 			"ephemeral instance. The server restarts, and the ephemeral instance registers again.",
 		APIs:  suites.AnyHTTP,
 		Class: engine.Exclusive,
@@ -33,6 +34,11 @@ func storedData() scenario {
 					g.Expect(h).To(match.HaveResponse(list).ShowingOnly(h, "kept", "persistent").ShowingWeight(h, "kept", 3).ShowingMetadata(h, "kept", "a=1"))
 				}
 			}).Of("lifecycle"),
+			check("restart-keeps-health.restart", func(g gomega.Gomega, h engine.History) {
+				for _, list := range []string{"health-before", "health-after"} {
+					g.Expect(h).To(match.HaveResponse(list).ShowingAs(h, "kept", api.Healthy).ShowingAs(h, "persistent", api.Unhealthy))
+				}
+			}).Of("health"),
 			updateSurvives("persistent"),
 			updateSurvives("ephemeral"),
 			expect("settings-survive.restart",
@@ -49,7 +55,7 @@ func restartWithData(s *client.Session) {
 	s.Send("unchecked", s.API.UpdateCluster(service, api.DefaultCluster, api.HealthChecks{Checker: `{"type":"NONE"}`}))
 	register := func(name string, in api.Service, ephemeral string) api.Instance {
 		i := s.NewInstanceAs(name, in).With("ephemeral", ephemeral).With("weight", "3").With("metadata", `{"a":"1"}`)
-		s.Register("register-"+name, i)
+		s.Register("register-"+name, i.With("healthy", strconv.FormatBool(name != "persistent")))
 		return i
 	}
 	register("kept", service, "false")
@@ -63,7 +69,9 @@ func restartWithData(s *client.Session) {
 	s.List("persistent-before", service)
 	s.List("ephemeral-before", ephemeral.Service)
 
+	s.Send("health-before", s.API.ListAllInstances(service))
 	s.RestartServer()
+	end := s.Now().Add(loadTime) // the first health checks come before it
 	s.Register("register-again", ephemeral)
 	isUpdated := func(i api.Instance) bool {
 		list := s.SampleList(i.Service)
@@ -77,6 +85,7 @@ func restartWithData(s *client.Session) {
 	s.List("persistent-after", service)
 	s.List("ephemeral-after", ephemeral.Service)
 	s.Send("settings", s.API.GetService(service))
+	s.Repeat(time.Second, max(0, end.Sub(s.Now())), func() { s.Sample("health-after", s.API.ListAllInstances(service)) })
 }
 
 // updateSurvives expects the values of the operator for the instance of the kind, before and after the restart.

@@ -145,6 +145,9 @@ func disabledInstance() scenario {
 			s.Send("delete", s.API.DeleteService(i.Service))
 			s.Sleep(settle)
 			s.ServiceNames("names", i.Service)
+			s.Register("register-other", s.NewNeighbour("other", i))
+			s.Sleep(settle)
+			s.Send("again", s.API.ListAllInstances(i.Service))
 		},
 		Checks: []suites.Check{
 			check("delete-counts-disabled", func(g gomega.Gomega, h engine.History) {
@@ -154,6 +157,7 @@ func disabledInstance() scenario {
 			check("delete-removes-instances", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("delete").Succeeding())
 				g.Expect(h).To(match.HaveResponse("names").NotNaming(h, "service"))
+				g.Expect(h).To(match.HaveResponse("again").ShowingAs(h, "instance", api.Absent))
 			}).Over([]*api.Version{api.V1}),
 		},
 	}

@@ -72,7 +72,7 @@ func search() scenario {
 			}).Over([]*api.Version{api.V1}),
 			check("page-count.v3", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("page-1").WithContent("pagesAvailable", 2))
-				g.Expect(h).To(match.HaveResponse("page-of-one").WithContent("pagesAvailable", suites.Number(h, "pages")))
+				g.Expect(h).To(match.HaveResponse("page-of-one").WithContent("pagesAvailable", 3))
 			}),
 		},
 	}
@@ -122,6 +122,9 @@ func names() scenario {
 				g.Expect(h).To(naming(h, "of-namespace", "orders-new", "orders-old", "invoices"))
 				g.Expect(h).To(naming(h, "matching", "orders-new", "orders-old"))
 			}),
+			suites.Expect("names-property", match.HaveResponse("of-namespace").Satisfying("the property services", func(a match.Answer) bool {
+				return a.Content()["services"] != nil
+			})),
 			check("names-of-all-groups", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("create").Succeeding())
 				g.Expect(h).To(match.HaveResponse("of-all-groups").WithStatus(http.StatusOK).Satisfying("3 services", counting(3, 3)))
@@ -137,8 +140,11 @@ func names() scenario {
 
 // naming matches names by namespace that are exactly those of the services, with or without their group.
 func naming(h engine.History, step string, facts ...string) *match.ResponseMatcher {
-	return match.HaveResponse(step).WithStatus(http.StatusOK).Satisfying("the names of the services in the property "+h.Value("property"), func(a match.Answer) bool {
-		byNamespace, _ := a.Content()[h.Value("property")].(map[string]any)
+	return match.HaveResponse(step).WithStatus(http.StatusOK).Satisfying("the names of the services", func(a match.Answer) bool {
+		byNamespace, found := a.Content()["services"].(map[string]any)
+		if !found {
+			byNamespace, _ = a.Content()["META-INF/services"].(map[string]any)
+		}
 		names, _ := byNamespace[match.Fact(h, "namespace")].([]any)
 		for _, fact := range facts {
 			if !slices.ContainsFunc(names, func(name any) bool { return strings.HasSuffix(fmt.Sprint(name), match.Fact(h, fact)) }) {

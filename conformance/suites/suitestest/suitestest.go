@@ -35,7 +35,7 @@ func run(t *testing.T, area string, source fixtures.Source) {
 		t.Fatal(err)
 	}
 	for _, r := range log.Results {
-		if r.Verdict != reports.Pass && r.Verdict != reports.Inapplicable && r.Code != engine.NotSelected {
+		if r.Verdict != reports.Pass && r.Verdict != reports.Inapplicable && r.Code != engine.NotSelected && r.Code != engine.NotDefects {
 			t.Errorf("%s: %s (%s) %s", r.Check, r.Verdict, r.Code, r.Reason)
 		}
 	}

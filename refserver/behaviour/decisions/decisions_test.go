@@ -65,6 +65,7 @@ func TestValuesAndProofs(t *testing.T) {
 func TestDecisionsOfNamingAreProven(t *testing.T) {
 	naming := []string{
 		"Heartbeat", "HealthChecks", "Registration", "Deregister", "Services", "Metadata", "View", "Push", "Datagrams", "Cleaning", "Connections", "Watch",
+		"Requests", "HTTP", "V1", "Texts",
 	}
 	for _, area := range all(t) {
 		if !slices.Contains(naming, area.Name) {

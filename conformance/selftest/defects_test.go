@@ -1,0 +1,25 @@
+package selftest
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// TestDefectsRunOnRequest runs a check that line 2.5 fails and line 1.4 passes.
+func TestDefectsRunOnRequest(t *testing.T) {
+	const check = "naming.health.set-by-hand.v1"
+	for _, test := range []struct {
+		line    string
+		defects bool
+		want    reports.Verdict
+	}{{"2.5", false, reports.NotRun}, {"2.5", true, reports.Fail}, {"1.4", false, reports.Pass}} {
+		results := recordChecks(t, embedded.Options{Line: test.line}, engine.Options{Select: []string{check}, Defects: test.defects}).Results
+		if r := results[slices.IndexFunc(results, func(r reports.Result) bool { return r.Check == check })]; r.Verdict != test.want {
+			t.Errorf("%+v: found %s: %s", test, r.Verdict, r.Reason)
+		}
+	}
+}
