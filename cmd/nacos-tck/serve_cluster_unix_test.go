@@ -3,6 +3,7 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"math/rand/v2"
@@ -89,20 +90,20 @@ func TestKilledClusterKeepsWhatItAcknowledged(t *testing.T) {
 			}
 		}
 		names := make(chan string, 1000)
+		running, stop := context.WithCancel(t.Context())
 		go func() {
 			defer close(names)
-			for n := 0; ; n++ {
-				name := fmt.Sprint("c", start, "-", n)
-				if !publish(s.addresses[n%3], name) {
-					return
+			for n := 0; running.Err() == nil; n++ { // some fail if a busy machine causes an election
+				if name := fmt.Sprint("c", start, "-", n); publish(s.addresses[n%3], name) {
+					names <- name
 				}
-				names <- name
 			}
 		}()
 		for range 30 {
 			acknowledged = append(acknowledged, <-names)
 		}
 		s.kill()
+		stop()
 		for name := range names {
 			acknowledged = append(acknowledged, name)
 		}
@@ -165,7 +166,7 @@ func freePorts(t *testing.T, n int) (ports []int) {
 	t.Helper()
 search:
 	for len(ports) < n {
-		port := 12000 + rand.IntN(1000)*10
+		port := 7000 + rand.IntN(80)*10 // below the automatic ports of other tests, and never the gRPC port of another one
 		if slices.Contains(ports, port) {
 			continue
 		}

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"os"
 	"os/exec"
+	"os/signal"
 	"path/filepath"
 	"strings"
 	"syscall"
@@ -21,7 +22,10 @@ func TestMain(m *testing.M) {
 	if os.Getenv(asCommand) != "" {
 		main()
 	}
-	os.Setenv(asCommand, "1") // for commands that start this program again
+	os.Setenv(asCommand, "1")           // for commands that start this program again
+	if signal.Ignored(syscall.SIGHUP) { // as under nohup; the commands must not inherit that
+		signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP)
+	}
 	cache, err := os.MkdirTemp("", "nacos-tck-cache-")
 	if err != nil {
 		panic(err)
