@@ -71,8 +71,12 @@ func TestEveryLineAndSize(t *testing.T) {
 	for _, servers := range []inprocess.Options{{Nodes: 3, Line: "1.4"}, {Nodes: 5, Line: "2.0"}, {Nodes: 1, Line: "2.5"}, {Nodes: 3, Line: "3.0"}, {Nodes: 3, Line: "3.2"}} {
 		t.Run(servers.Line, func(t *testing.T) {
 			t.Parallel()
-			if run := simulate(t, servers, shipped(t, "kill-all")); run.Exit != 0 || strings.Contains(console(run), "Not tested: ") {
+			run := simulate(t, servers, shipped(t, "kill-all"))
+			if run.Exit != 0 || strings.Contains(console(run), "Not tested: ") {
 				t.Error(console(run))
+			}
+			if embedded := servers.Line != "1.4"; strings.Contains(console(run), "no beta configuration") != embedded {
+				t.Errorf("expected a beta configuration only without embedded storage:\n%s", console(run))
 			}
 		})
 	}

@@ -253,3 +253,10 @@ scenarios:
     workload: [locks]
     steps:
       - {fault: partition, nodes: each, for: 25s, then: 10s}
+
+  - name: beta-restart
+    description: One node restarts while there is a beta configuration.
+    optional: true
+    workload: [beta]
+    steps:
+      - {fault: stop, nodes: follower, for: 5s}

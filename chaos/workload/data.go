@@ -46,7 +46,7 @@ func (w *Workload) data() []item {
 		w.persistentItem("persistent instance in a namespace", api.Service{Namespace: w.prefix, Group: "ORDERS", Name: w.prefix}),
 		configItem(history.Subject{Kind: history.Configurations, Name: "configuration in a namespace"}, inNamespace, "port: 8080"),
 		configItem(history.Subject{Kind: history.Configurations, Name: "large configuration"}, w.config("large"), strings.Repeat("key=value\n", 9000)),
-		w.betaConfig(), configHistory(inNamespace),
+		configHistory(inNamespace),
 		w.account("user", url.Values{"username": {w.prefix}}, url.Values{"password": {rand.Text()}}),
 		w.account("role", url.Values{"username": {w.prefix}, "role": {w.prefix}}, nil),
 		w.account("permission", url.Values{"role": {w.prefix}, "resource": {w.prefix + ":*:*"}, "action": {"r"}}, nil))

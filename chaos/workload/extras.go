@@ -21,6 +21,7 @@ const (
 	AllData        Extra = "all-data"        // a namespace, accounts, configurations of every kind, and the list of open APIs
 	AnyNode        Extra = "any-node"        // clients of v2 or v3 that send to one node only
 	Overridden     Extra = "overridden"      // an ephemeral instance whose weight an operator has changed
+	Beta           Extra = "beta"            // a beta configuration, even where it keeps nodes from starting
 	Locks          Extra = "locks"           // clients that compete for a lock
 	ManyInstances  Extra = "many-instances"  // more ephemeral data than fits into a message between nodes
 	RaftSnapshot   Extra = "raft-snapshot"   // every node writes a snapshot of the durable data before the clients start
@@ -29,7 +30,7 @@ const (
 
 // Extras returns all extras.
 func Extras() []Extra {
-	return []Extra{AllData, AnyNode, Overridden, Locks, ManyInstances, RaftSnapshot, UnusualContent}
+	return []Extra{AllData, AnyNode, Overridden, Beta, Locks, ManyInstances, RaftSnapshot, UnusualContent}
 }
 
 // Needs returns the feature of the release lines on which the extra makes sense, or "".

@@ -22,6 +22,11 @@ const (
 // writeData writes the durable data and begins to watch it.
 func (w *Workload) writeData(ctx context.Context) error {
 	data := w.data()
+	if w.with(Beta) || w.with(AllData) && !w.mayReplicateDatabase(ctx) {
+		data = append(data, w.betaConfig())
+	} else if w.with(AllData) {
+		w.note("The data has no beta configuration: with one, a cluster of Nacos 2.5.1 or 3.0.3 with embedded storage cannot restart its nodes.")
+	}
 	if w.with(Overridden) && w.has(fixtures.GRPC) {
 		data = append(data, w.overriddenProvider(ctx))
 	}
