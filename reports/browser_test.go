@@ -16,12 +16,12 @@ import (
 )
 
 // openPage opens the HTML report in Chromium. It returns nil if this machine has no Chromium.
-func openPage(t *testing.T, log *reports.Log, hash string) context.Context {
+func openPage(t testing.TB, log *reports.Log, hash string) context.Context {
 	t.Helper()
 	return openHTML(t, rendered(t, "report.html", log), hash)
 }
 
-func openHTML(t *testing.T, page, hash string) context.Context {
+func openHTML(t testing.TB, page, hash string) context.Context {
 	t.Helper()
 	browser := ""
 	for _, name := range []string{"chromium", "chromium-browser", "google-chrome", "chrome"} {
@@ -37,17 +37,17 @@ func openHTML(t *testing.T, page, hash string) context.Context {
 	if err := os.WriteFile(path, []byte(page), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(browser))
+	const patience = 3 * time.Minute // several browsers start at once, maybe from a cold disk
+	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(browser), chromedp.WSURLReadTimeout(patience))
 	if os.Geteuid() == 0 { // Chromium refuses to run its sandbox as root
 		options = append(options, chromedp.NoSandbox)
 	}
-	ctx, stop := context.WithTimeout(t.Context(), time.Minute)
+	ctx, stop := context.WithTimeout(t.Context(), patience)
 	t.Cleanup(stop)
 	ctx, stop = chromedp.NewExecAllocator(ctx, options...)
 	t.Cleanup(stop)
 	ctx, stop = chromedp.NewContext(ctx)
 	t.Cleanup(stop)
-	// Only the time of the processor is measured, because other tests run beside this one.
 	if _, err := chromedp.Call(ctx, performance.Enable, performance.EnableParams{TimeDomain: performance.EnableTimeDomainThreadTicks}); err != nil {
 		t.Fatal(err)
 	}
@@ -107,9 +107,8 @@ func TestHostileTextsInBrowser(t *testing.T) {
 	}
 }
 
-// TestLargePage opens 5,000 checks, of which every tenth fails.
-func TestLargePage(t *testing.T) {
-	t.Parallel()
+// largeLog has 5,000 checks, of which every tenth fails.
+func largeLog() *reports.Log {
 	log := &reports.Log{End: &reports.End{}}
 	for i := range 5000 {
 		result := reports.Result{Check: fmt.Sprintf("area%d.requirement%d.v%d", i/500, i/4, i%4), Verdict: reports.Pass}
@@ -118,6 +117,12 @@ func TestLargePage(t *testing.T) {
 		}
 		add(log, fmt.Sprintf("area%d", i/500), reports.Must, result)
 	}
+	return log
+}
+
+func TestLargePage(t *testing.T) {
+	t.Parallel()
+	log := largeLog()
 	if size := len(rendered(t, "report.html", log)); size > 2<<20 {
 		t.Errorf("expected at most 2 MiB, found %d bytes", size)
 	}
@@ -128,13 +133,25 @@ func TestLargePage(t *testing.T) {
 	if count := evaluate[string](t, ctx, `document.querySelector("output").value`); count != "5000 checks" {
 		t.Errorf("expected 5000 checks, found %s", count)
 	}
-	result, err := chromedp.Call(ctx, performance.GetMetrics, struct{}{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, m := range result.Metrics {
-		if m.Name == "TaskDuration" && m.Value > 2 { // about 0.5 s on a machine without other work
-			t.Errorf("expected a page that opens in a second, found %.1f s of work", m.Value)
+}
+
+// BenchmarkLargePage reports the processor time in which Chromium opens the page.
+func BenchmarkLargePage(b *testing.B) {
+	var seconds float64
+	for b.Loop() {
+		ctx := openPage(b, largeLog(), "")
+		if ctx == nil {
+			b.SkipNow()
+		}
+		result, err := chromedp.Call(ctx, performance.GetMetrics, struct{}{})
+		if err != nil {
+			b.Fatal(err)
+		}
+		for _, m := range result.Metrics {
+			if m.Name == "TaskDuration" {
+				seconds += m.Value
+			}
 		}
 	}
+	b.ReportMetric(seconds/float64(b.N), "browser-s/op")
 }

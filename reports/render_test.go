@@ -42,7 +42,7 @@ var renderings = map[string]func(io.Writer, *reports.Run) error{
 	},
 }
 
-func rendered(t *testing.T, form string, log *reports.Log) string {
+func rendered(t testing.TB, form string, log *reports.Log) string {
 	t.Helper()
 	var b bytes.Buffer
 	if err := renderings[form](&b, reports.Assemble(log)); err != nil {
