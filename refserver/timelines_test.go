@@ -291,7 +291,7 @@ func TestTimelines(t *testing.T) {
 				if !maps.Equal(last, end) {
 					t.Errorf("in the end: expected %v, found %v", last, end)
 				}
-			}, refserver.WithLine(test.line))
+			}, refserver.WithLine(test.line), refserver.WithElectionTimeout(time.Hour)) // an election at a random time would change how long a start takes
 		})
 	}
 }

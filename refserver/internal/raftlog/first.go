@@ -14,9 +14,9 @@ import (
 // greetingTimeout is how long a starting member waits for the others to say what they know.
 const greetingTimeout = 200 * time.Millisecond
 
-// electFirst elects the first leader as soon as a majority of the members has started, without waiting for an election
+// electFirst elects the first leader as soon as so many members have started, without waiting for an election
 // timeout. The member with the longest log does it, so that it wins.
-func (n *Node) electFirst() {
+func (n *Node) electFirst(started int) {
 	for wait := retryInterval; !n.knowsLeader(); wait = min(2*wait, time.Second) {
 		known := n.greeting() // before the others, whose logs may have grown since
 		others := n.greetOthers()
@@ -25,7 +25,7 @@ func (n *Node) electFirst() {
 			order := cmp.Or(cmp.Compare(known.Last.Term, other.Last.Term), cmp.Compare(known.Last.Index, other.Last.Index), cmp.Compare(address, n.self))
 			best = best && other.Leader == "" && order > 0
 		}
-		if best && 2*(len(others)+1) > len(n.peers.Members()) {
+		if best && len(others)+1 >= started {
 			own := server(n.self)
 			_ = n.transport.TimeoutNow(own.ID, own.Address, &raft.TimeoutNowRequest{RPCHeader: n.header()}, &raft.TimeoutNowResponse{})
 			return // if the election fails, Raft repeats it

@@ -125,7 +125,11 @@ func (n *Node) open(c Config) error {
 	}
 	n.running.Go(func() { n.lead(elected, leaders) })
 	n.running.Go(func() { n.serveSessions(sessions) })
-	n.running.Go(n.electFirst)
+	needed := len(n.peers.Members())/2 + 1
+	if c.Moves && !c.Rejoins {
+		needed = len(n.peers.Members()) // so that the leader does not depend on who starts first
+	}
+	n.running.Go(func() { n.electFirst(needed) })
 	n.running.Go(n.followMembers)
 	return nil
 }
