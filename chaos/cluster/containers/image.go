@@ -43,6 +43,7 @@ func (o Options) settings(image, secret string) (args []string, env map[string]s
 		env["MODE"] = "standalone"
 	} else if o.Env["SPRING_DATASOURCE_PLATFORM"] == "" {
 		env["EMBEDDED_STORAGE"] = "embedded"
+		env["NACOS_NAMESPACE_MIGRATE_RETRY_TIMES"] = "60" // by default, Nacos 3 ends if the first election takes more than 4 s
 	}
 	maps.Copy(env, o.Env)
 	return nil, env

@@ -62,20 +62,6 @@ func Await[N Node](ctx context.Context, nodes []N, d Detection) ([]*fixtures.Tar
 	return targets, nil
 }
 
-// A node of Nacos 3 with embedded storage ends if the first election takes too long. So a node gets several attempts, unless it ends
-// as soon as a wrong command does.
-const (
-	wrongCommand = 5 * time.Second
-	maxAttempts  = 3
-)
-
-func (d Detection) restart(ctx context.Context, index int, n Node, why string) error {
-	if d.Notify != nil {
-		d.Notify(fmt.Sprintf("node %d %s; restarting it", index, why))
-	}
-	return n.Restart(ctx)
-}
-
 // await detects a node, and restarts it if it gets the turn meanwhile.
 func (d Detection) await(ctx context.Context, index int, n Node, turn chan struct{}) (*fixtures.Target, error) {
 	ctx, cancel := context.WithCancel(ctx)
@@ -88,7 +74,7 @@ func (d Detection) await(ctx context.Context, index int, n Node, turn chan struc
 		remote, err = fixtures.Await(ctx, cmp.Or(d.Wait, defaultWait), d.Address, d.Dial, d.Unsupported...)
 		detected <- err
 	}()
-	for restarted, attempts, began := false, 1, time.Now(); ; {
+	for restarted := false; ; {
 		select {
 		case err := <-detected:
 			if err != nil {
@@ -99,19 +85,14 @@ func (d Detection) await(ctx context.Context, index int, n Node, turn chan struc
 			}
 			return remote.Target(), nil
 		case <-time.After(200 * time.Millisecond):
-			switch status := n.Ended(ctx); {
-			case status == "":
-			case attempts < maxAttempts && time.Since(began) > wrongCommand:
-				attempts++
-				if err := d.restart(ctx, index, n, "has ended in its start"); err != nil {
-					return nil, err
-				}
-			default:
+			if status := n.Ended(ctx); status != "" {
 				return nil, fmt.Errorf("expected node %d to run a server, it ended (%s); its output ends with: %s", index, status, n.LastOutput(ctx))
 			}
 		case <-turn:
-			restarted = true
-			if err := d.restart(ctx, index, n, "seems to hang in its start"); err != nil {
+			if restarted = true; d.Notify != nil {
+				d.Notify(fmt.Sprintf("node %d seems to hang in its start; restarting it", index))
+			}
+			if err := n.Restart(ctx); err != nil {
 				return nil, err
 			}
 		}

@@ -52,23 +52,3 @@ func TestHangingNodesAreRestartedInTurn(t *testing.T) {
 		g.Expect(restarts).To(HaveExactElements(60*time.Second, 90*time.Second))
 	})
 }
-
-// endingNode ends some time after each start.
-type endingNode struct {
-	slowNode
-	after  time.Duration
-	starts int
-}
-
-func (n *endingNode) Ended(context.Context) string  { time.Sleep(n.after); return "exit status 1" }
-func (n *endingNode) Restart(context.Context) error { n.starts++; return nil }
-
-func TestNodesThatEndLateStartAgain(t *testing.T) {
-	for after, starts := range map[time.Duration]int{10 * time.Second: 3, time.Second: 1} {
-		synctest.Test(t, func(t *testing.T) {
-			g, node := NewWithT(t), &endingNode{slowNode{address: "127.0.0.1:8848"}, after, 1}
-			g.Expect(Await(t.Context(), []*endingNode{node}, Detection{Dial: new(memnet.Network).Dial})).Error().To(MatchError(ContainSubstring("exit status 1")))
-			g.Expect(node.starts).To(Equal(starts))
-		})
-	}
-}
