@@ -43,7 +43,7 @@ type Options struct {
 	FindLimit bool
 	// Out is the directory for the files, empty for none.
 	Out string
-	// Progress is called every second with the result of that second. It may be nil.
+	// Progress is called with the result of each interval, see result.Second. It may be nil.
 	Progress func(result.Second)
 }
 
@@ -59,7 +59,7 @@ const maxWaiting = 64
 // Files in the directory of a result.
 const (
 	ResultFile     = "result.json"  // the result, in the shape of result.Run
-	HistogramsFile = "latency.hlog" // histograms of each operation and second, for tools of HdrHistogram
+	HistogramsFile = "latency.hlog" // histograms of each operation and interval, for tools of HdrHistogram
 	RequestsFile   = "requests.csv" // every request, for vegeta report and vegeta plot
 )
 

@@ -28,7 +28,7 @@ func (t *test) tryNullTarget(ctx context.Context) error {
 		Plan: p, Planned: true, Workers: t.workers(), Timeout: t.Timeout, Sleep: t.sleep, Record: recorder.Add,
 		Send: func(context.Context, int, plan.Arrival) (load.Traffic, error) { return load.Traffic{}, nil },
 	})
-	all := recorder.EndSecond(stats.Length, record.Usage{})
+	all := recorder.EndInterval(stats.Length, record.Usage{})
 	t.null = &result.Null{Counts: all.Counts, Response: all.Response}
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	vegeta "github.com/tsenart/vegeta/v12/lib"
@@ -28,9 +29,10 @@ type test struct {
 	before     usage         // at the start
 	last       usage         // the newest one
 	reading    chan usage    // the next one, nil unless it is on its way
-	ended      time.Duration // when the last second ended
+	ended      time.Duration // when the last interval ended
 	machine    time.Duration // CPU time of all processes at the start
 	waiting    gauge
+	succeeded  atomic.Bool // whether a request has in this second
 }
 
 func newTest(o Options, operations []operation.Operation) *test {
@@ -70,7 +72,7 @@ func (t *test) run(ctx context.Context) (*result.Run, error) {
 	if t.reading != nil {
 		<-t.reading
 	}
-	t.recorder.EndSecond(end, t.usedWithin(end-t.ended, usageNow(ctx, t.Meter, t.Timeout)))
+	t.recorder.EndInterval(end, t.usedWithin(end-t.ended, usageNow(ctx, t.Meter, t.Timeout)))
 	return t.result(stats, context.Cause(ctx)), nil
 }
 
@@ -104,7 +106,11 @@ func (t *test) curve() vegeta.Pacer {
 func (t *test) send(ctx context.Context, worker int, a plan.Arrival) (load.Traffic, error) {
 	t.waiting.add(1)
 	defer t.waiting.add(-1)
-	return t.operations[a.Operation].Send(ctx, worker, a)
+	traffic, err := t.operations[a.Operation].Send(ctx, worker, a)
+	if err == nil {
+		t.succeeded.Store(true)
+	}
+	return traffic, err
 }
 
 // silence is how long a server may answer no request successfully until the test ends.
@@ -113,12 +119,12 @@ const silence = 10 * time.Second
 // errSilent means that the server no longer answers.
 var errSilent = fmt.Errorf("no request has succeeded for %v", silence)
 
-// watch ends each second of the recording, and the test when the server has fallen silent.
+// watch ends each interval of the recording, and the test when the server has fallen silent.
 func (t *test) watch(ctx context.Context, ended <-chan struct{}, stop context.CancelCauseFunc) {
-	const interval, second = 10 * time.Millisecond, time.Second
-	ticker := time.NewTicker(interval)
+	ticker := time.NewTicker(10 * time.Millisecond)
 	defer ticker.Stop()
-	next, answered := second, time.Duration(0)
+	interval := record.IntervalLength(t.Scenario.Length)
+	next, answered := time.Second, time.Duration(0)
 	for {
 		select {
 		case <-ended:
@@ -130,13 +136,15 @@ func (t *test) watch(ctx context.Context, ended <-chan struct{}, stop context.Ca
 		if now < next {
 			continue
 		}
-		next = now.Truncate(second) + second
-		s := t.endSecond(ctx)
-		if s.OK > 0 {
-			answered = now
+		next = now.Truncate(time.Second) + time.Second
+		if now/interval > t.ended/interval {
+			if s := t.endInterval(ctx); t.Progress != nil {
+				t.Progress(s)
+			}
 		}
-		if t.Progress != nil {
-			t.Progress(s)
+		t.recorder.Flush()
+		if t.succeeded.Swap(false) {
+			answered = now
 		}
 		if now-answered >= silence {
 			stop(errSilent)
@@ -144,9 +152,9 @@ func (t *test) watch(ctx context.Context, ended <-chan struct{}, stop context.Ca
 	}
 }
 
-// endSecond ends the current second of the recording. It does not wait for a slow meter, such as a Docker engine: that reading
-// counts for a later second.
-func (t *test) endSecond(ctx context.Context) result.Second {
+// endInterval ends the current interval of the recording. It does not wait for a slow meter, such as a Docker engine: that reading
+// counts for a later interval.
+func (t *test) endInterval(ctx context.Context) result.Second {
 	const patience = 50 * time.Millisecond
 	if t.reading == nil {
 		t.reading = make(chan usage, 1)
@@ -159,7 +167,7 @@ func (t *test) endSecond(ctx context.Context) result.Second {
 	case <-time.After(patience):
 	}
 	t.ended = time.Since(t.start)
-	return t.recorder.EndSecond(t.ended, used)
+	return t.recorder.EndInterval(t.ended, used)
 }
 
 // usedWithin takes a new reading, and scales the CPU times since the last one to a length of time.

@@ -5,8 +5,8 @@ import "github.com/nacos-tck/nacos-tck/bench/result"
 // Drift returns how the figures of a long run change per hour, nil for one of less than ten minutes. The first fifth is left out,
 // in which heaps and caches fill.
 func Drift(seconds []result.Second) *result.Drift {
-	const enough = 600
-	if len(seconds) < enough {
+	const enoughIntervals, enoughSeconds = 10, 599 // the last request is due shortly before the end
+	if n := len(seconds); n < enoughIntervals || seconds[n-1].End < enoughSeconds {
 		return nil
 	}
 	seconds = seconds[len(seconds)/5:]

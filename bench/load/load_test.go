@@ -32,7 +32,7 @@ func run(ctx context.Context, t *testing.T, o load.Options) (result.Operation, l
 	r := record.New("x")
 	o.Plan, o.Record = p, r.Add
 	stats := load.Run(ctx, o)
-	r.EndSecond(stats.Length, record.Usage{})
+	r.EndInterval(stats.Length, record.Usage{})
 	all, _ := r.Totals()
 	return all, stats
 }

@@ -55,7 +55,7 @@ func Results(parts []Part, histograms string) (*result.Run, error) {
 		if end == 0 {
 			break
 		}
-		recorder.EndSecond(time.Duration(end*float64(time.Second)), record.Usage{})
+		recorder.EndInterval(time.Duration(end*float64(time.Second)), record.Usage{})
 	}
 	merged.Total, merged.Operations = recorder.Totals()
 	merged.Seconds = recorder.Seconds()

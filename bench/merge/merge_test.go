@@ -71,7 +71,7 @@ func TestNothingIsLost(t *testing.T) {
 			parts[i%of].Add(s)
 		}
 		for _, r := range append(parts, whole) {
-			r.EndSecond(time.Duration(second+1)*time.Second, record.Usage{})
+			r.EndInterval(time.Duration(second+1)*time.Second, record.Usage{})
 		}
 	}
 	var all []merge.Part
@@ -104,7 +104,7 @@ func TestPartsOfOneServer(t *testing.T) {
 	for i := range of {
 		r := newRecording(t)
 		r.Add(record.Sample{})
-		r.EndSecond(time.Second, record.Usage{})
+		r.EndInterval(time.Second, record.Usage{})
 		parts = append(parts, r.part(t, i))
 		parts[i].Run.Verdict.Value, parts[i].Run.Server = result.Valid, &result.Server{CPU: 400}
 	}

@@ -17,7 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/result"
 )
 
-// WriteHistograms writes a histogram of each operation and second to a file in the log format of HdrHistogram. The tags are the
+// WriteHistograms writes a histogram of each operation and interval to a file in the log format of HdrHistogram. The tags are the
 // name of the operation with "/response" for latencies from the planned time, and "/service" for latencies from the send.
 // Call it before Start.
 func (r *Recorder) WriteHistograms(path string) error {
@@ -25,7 +25,7 @@ func (r *Recorder) WriteHistograms(path string) error {
 	if err != nil {
 		return err
 	}
-	r.sinks = append(r.sinks, &histogramFile{file: f, log: hdrhistogram.NewHistogramLogWriter(f)})
+	r.histograms = &histogramFile{file: f, log: hdrhistogram.NewHistogramLogWriter(f)}
 	return nil
 }
 
@@ -46,7 +46,7 @@ func (f *histogramFile) begin(start time.Time) error {
 func (f *histogramFile) write(r *Recorder, s *result.Second, intervals []*interval) error {
 	if !f.begun {
 		if err := f.begin(r.start); err != nil {
-			return f.explain(err)
+			return err
 		}
 	}
 	for i, in := range intervals {
@@ -58,11 +58,11 @@ func (f *histogramFile) write(r *Recorder, s *result.Second, intervals []*interv
 			h.histogram.SetStartTimeMs(r.start.UnixMilli() + int64(s.Start*1000))
 			h.histogram.SetEndTimeMs(r.start.UnixMilli() + int64(s.End*1000))
 			if err := f.log.OutputIntervalHistogram(h.histogram); err != nil {
-				return f.explain(err)
+				return err
 			}
 		}
 	}
-	return f.flush()
+	return nil
 }
 
 func tag(operation, kind string) string {
@@ -84,7 +84,7 @@ func (r *Recorder) WriteRequests(path string) error {
 	if err != nil {
 		return err
 	}
-	r.sinks, r.logsRequests = append(r.sinks, &requestFile{f, vegeta.NewCSVEncoder(f)}), true
+	r.requests = &requestFile{f, vegeta.NewCSVEncoder(f)}
 	return nil
 }
 
@@ -93,21 +93,35 @@ type requestFile struct {
 	encode vegeta.Encoder
 }
 
-func (f *requestFile) write(r *Recorder, _ *result.Second, intervals []*interval) error {
-	for i, in := range intervals {
-		slices.SortFunc(in.samples, func(a, b Sample) int { return cmp.Compare(a.Ordinal, b.Ordinal) })
-		for _, s := range in.samples {
-			if err := f.encode(r.requestOf(i, s)); err != nil {
-				return f.explain(err)
-			}
-		}
+// Flush writes the requests since its last call. Call it every second: they stay in memory until then.
+func (r *Recorder) Flush() {
+	if r.requests == nil {
+		return
 	}
-	return f.flush()
+	r.ending.Lock()
+	defer r.ending.Unlock()
+	for _, o := range r.operations {
+		o.mu.Lock()
+		samples := o.samples
+		o.samples = make([]Sample, 0, len(samples))
+		o.mu.Unlock()
+		r.requests.try(func() error { return r.requests.write(r, samples) })
+	}
 }
 
-func (r *Recorder) requestOf(operation int, s Sample) *vegeta.Result {
+func (f *requestFile) write(r *Recorder, samples []Sample) error {
+	slices.SortFunc(samples, func(a, b Sample) int { return cmp.Compare(a.Ordinal, b.Ordinal) })
+	for _, s := range samples {
+		if err := f.encode(r.requestOf(s)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (r *Recorder) requestOf(s Sample) *vegeta.Result {
 	v := &vegeta.Result{
-		Attack: r.operations[operation].name, Seq: uint64(s.Ordinal), Code: 200, Timestamp: r.start.Add(s.Planned), Latency: s.Done - s.Planned,
+		Attack: r.operations[s.Operation].name, Seq: uint64(s.Ordinal), Code: 200, Timestamp: r.start.Add(s.Planned), Latency: s.Done - s.Planned,
 		BytesOut: uint64(s.BytesOut), BytesIn: uint64(s.BytesIn),
 	}
 	if s.Err != nil {
@@ -119,7 +133,8 @@ func (r *Recorder) requestOf(operation int, s Sample) *vegeta.Result {
 // file is a buffered file.
 type file struct {
 	*bufio.Writer
-	f *os.File
+	f   *os.File
+	err error // of the first write that failed
 }
 
 func create(path string) (*file, error) {
@@ -127,20 +142,22 @@ func create(path string) (*file, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &file{bufio.NewWriterSize(f, 1<<16), f}, nil
+	return &file{Writer: bufio.NewWriterSize(f, 1<<16), f: f}, nil
 }
 
-func (f *file) flush() error { return f.explain(f.Flush()) }
-
-// explain says what a failed write means for the file.
-func (f *file) explain(err error) error {
-	if err == nil {
-		return nil
+// try calls write and empties the buffer, unless an earlier call has failed.
+func (f *file) try(write func() error) {
+	if f.err == nil {
+		f.err = cmp.Or(write(), f.Flush())
 	}
-	return fmt.Errorf("%s is not complete: %w", f.f.Name(), err)
 }
 
-func (f *file) close() error { return f.f.Close() }
+func (f *file) close() error {
+	if err := cmp.Or(f.err, f.f.Close()); err != nil {
+		return fmt.Errorf("%s is not complete: %w", f.f.Name(), err)
+	}
+	return nil
+}
 
 // ReadHistograms merges the histograms of a file of WriteHistograms by their tags.
 func ReadHistograms(from io.Reader) (map[string]*hdrhistogram.Histogram, error) {

@@ -1,4 +1,4 @@
-// Package record keeps the latencies of a load test in histograms, for each operation and second, and writes them to files that
+// Package record keeps the latencies of a load test in histograms, for each operation and interval, and writes them to files that
 // tools for HdrHistogram and vegeta read.
 package record
 
@@ -32,21 +32,15 @@ var ErrDropped = errors.New("not sent: too many requests were waiting for an ans
 // Recorder is safe for concurrent use.
 type Recorder struct {
 	operations []*operation
-	// logsRequests is true when a file contains every request.
-	logsRequests bool
-	start        time.Time
+	start      time.Time
 
-	ending   sync.Mutex
-	sinks    []sink
-	begin    time.Duration // of the current second
-	seconds  []result.Second
-	problems []error
-}
-
-// sink is a file for the recordings.
-type sink interface {
-	write(r *Recorder, s *result.Second, intervals []*interval) error
-	close() error
+	ending     sync.Mutex
+	histograms *histogramFile // nil for none
+	requests   *requestFile   // nil for none
+	begin      time.Duration  // of the current interval
+	all        *interval      // for sums over the operations
+	seconds    []result.Second
+	problems   []error
 }
 
 type operation struct {
@@ -57,14 +51,14 @@ type operation struct {
 	spare   *interval
 	total   *interval
 	errors  map[string]int64
+	samples []Sample // since the last call of Flush
 }
 
 // interval holds what happened to an operation within some time.
 type interval struct {
 	response, service *hdrhistogram.Histogram
 	counts            result.Counts
-	sent, received    int64    // bytes
-	samples           []Sample // only for files that contain every request
+	sent, received    int64 // bytes
 }
 
 // Histograms have three significant digits. Values are nanoseconds, in steps of at most 1 µs for short ones.
@@ -81,12 +75,12 @@ func newInterval() *interval { return &interval{response: newHistogram(), servic
 func (i *interval) reset() {
 	i.response.Reset()
 	i.service.Reset()
-	i.counts, i.sent, i.received, i.samples = result.Counts{}, 0, 0, i.samples[:0]
+	i.counts, i.sent, i.received = result.Counts{}, 0, 0
 }
 
 // New returns a recorder for the operations.
 func New(names ...string) *Recorder {
-	r := &Recorder{}
+	r := &Recorder{all: newInterval()}
 	for _, name := range names {
 		r.operations = append(r.operations, &operation{
 			name: name, current: newInterval(), spare: newInterval(), total: newInterval(), errors: map[string]int64{},
@@ -104,8 +98,8 @@ func (r *Recorder) Add(s Sample) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	c := o.current
-	if r.logsRequests && s.Ordinal < MaxRequests {
-		c.samples = append(c.samples, s)
+	if r.requests != nil && s.Ordinal < MaxRequests {
+		o.samples = append(o.samples, s)
 	}
 	switch {
 	case s.Err == nil:
@@ -146,13 +140,21 @@ type Usage struct {
 	GeneratorMemory, ServerMemory int64
 }
 
-// EndSecond ends the current interval at a time since the start, and returns its figures. Call it every second, and at the end.
-func (r *Recorder) EndSecond(now time.Duration, used Usage) result.Second {
+// MaxIntervals is the number of intervals into which IntervalLength divides a long test.
+const MaxIntervals = 600
+
+// IntervalLength returns the length of the intervals of a test: a second, or as many as keep the size of its result bounded.
+func IntervalLength(test time.Duration) time.Duration {
+	return ((test - 1) / MaxIntervals).Truncate(time.Second) + time.Second
+}
+
+// EndInterval ends the current interval at a time since the start, and returns its figures. Call it at the end of the test too.
+func (r *Recorder) EndInterval(now time.Duration, used Usage) result.Second {
 	r.ending.Lock()
 	defer r.ending.Unlock()
 	s := result.Second{Start: r.begin.Seconds(), End: now.Seconds(), GeneratorMemory: used.GeneratorMemory, ServerMemory: used.ServerMemory}
 	r.begin = now
-	all, ended := newInterval(), make([]*interval, len(r.operations))
+	all, ended := r.all, make([]*interval, len(r.operations))
 	for i, o := range r.operations {
 		o.mu.Lock()
 		ended[i] = o.current
@@ -165,14 +167,10 @@ func (r *Recorder) EndSecond(now time.Duration, used Usage) result.Second {
 	s.Counts, s.Response, s.Service = all.counts, LatencyOf(all.response), LatencyOf(all.service)
 	s.GeneratorCPU, s.ServerCPU = PerRequest(used.GeneratorCPU, s.OK+s.Failed), PerRequest(used.ServerCPU, s.OK+s.Failed)
 	r.seconds = append(r.seconds, s)
-	r.sinks = slices.DeleteFunc(r.sinks, func(to sink) bool {
-		err := to.write(r, &s, ended)
-		if err != nil {
-			r.problems = append(r.problems, errors.Join(err, to.close()))
-		}
-		return err != nil
-	})
-	for _, i := range ended {
+	if f := r.histograms; f != nil {
+		f.try(func() error { return f.write(r, &s, ended) })
+	}
+	for _, i := range append(ended, all) {
 		i.reset()
 	}
 	return s
@@ -194,7 +192,7 @@ func (r *Recorder) Seconds() []result.Second {
 	return slices.Clone(r.seconds)
 }
 
-// Totals returns the figures of all operations together, and of each one, up to the last call of EndSecond.
+// Totals returns the figures of all operations together, and of each one, up to the last call of EndInterval.
 func (r *Recorder) Totals() (all result.Operation, each []result.Operation) {
 	r.ending.Lock()
 	defer r.ending.Unlock()
@@ -253,11 +251,14 @@ func milliseconds(ns float64) float64 { return math.Round(ns/1e3) / 1e3 }
 
 // Close ends the files and returns what went wrong with them.
 func (r *Recorder) Close() error {
+	r.Flush()
 	r.ending.Lock()
 	defer r.ending.Unlock()
-	for _, s := range r.sinks {
-		r.problems = append(r.problems, s.close())
+	if r.histograms != nil {
+		r.problems = append(r.problems, r.histograms.close())
 	}
-	r.sinks = nil
+	if r.requests != nil {
+		r.problems = append(r.problems, r.requests.close())
+	}
 	return errors.Join(r.problems...)
 }

@@ -24,12 +24,12 @@ func fill(r *record.Recorder) {
 		s.Done = s.Planned + time.Duration(i+1)*ms
 		r.Add(s)
 		if i == 499 {
-			r.EndSecond(time.Second, record.Usage{})
+			r.EndInterval(time.Second, record.Usage{})
 		}
 	}
 	r.Add(record.Sample{Ordinal: 500, Planned: time.Second, Err: record.ErrDropped})
 	r.Add(record.Sample{Operation: 1, Ordinal: 500, Planned: time.Second, Err: errors.New("refused")})
-	r.EndSecond(2*time.Second, record.Usage{})
+	r.EndInterval(2*time.Second, record.Usage{})
 }
 
 func TestTotals(t *testing.T) {
@@ -59,7 +59,7 @@ func TestDifferentErrorsAreLimited(t *testing.T) {
 	for i := range 1000 {
 		r.Add(record.Sample{Err: fmt.Errorf("error %d", i)})
 	}
-	r.EndSecond(time.Second, record.Usage{})
+	r.EndInterval(time.Second, record.Usage{})
 	all, _ := r.Totals()
 	if len(all.Errors) > 30 || all.Errors[record.OtherErrors] < 900 {
 		t.Errorf("expected few texts and a sum of the others, found %v", all.Errors)

@@ -241,7 +241,7 @@ type Drift struct {
 	Latency         float64 `json:"latency"`
 }
 
-// Second is what happened within about a second.
+// Second is what happened within an interval: about a second, or several in a test of more than ten minutes.
 type Second struct {
 	// Start and End are in seconds since the start of the run.
 	Start float64 `json:"start"`

@@ -389,14 +389,15 @@ func (f *benchFlags) command(s *scenario.Scenario, seed uint64) string {
 	return f.target.command(words...)
 }
 
-// benchProgress prints a line every ten seconds.
+// benchProgress prints a line at most every ten seconds.
 func benchProgress(out io.Writer) func(benchresult.Second) {
 	const every = 10
 	printed := 0
 	return func(s benchresult.Second) {
 		if tens := int(s.End) / every; tens > printed {
 			printed = tens
-			fmt.Fprintf(out, "%4.0f s  %d requests/s, %d failed, half within %s ms\n", s.End, s.OK, s.Failed+s.Dropped, benchresult.Milliseconds(s.Response.P50))
+			fmt.Fprintf(out, "%4.0f s  %.0f requests/s, %d failed, half within %s ms\n",
+				s.End, float64(s.OK)/max(1, s.End-s.Start), s.Failed+s.Dropped, benchresult.Milliseconds(s.Response.P50))
 		}
 	}
 }
