@@ -16,15 +16,24 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 )
 
+// LongestPair is the default limit for a comparison that ends when its result is clear.
+const LongestPair = 5 * time.Minute
+
 // Pair compares two servers. They get the same requests, so close in time that changes of the machine affect both: at a rate,
 // their requests alternate. Workers would take all processors, so they load one server after the other. Each turn gives one pair
 // of results; the length of the scenario is that of all turns together. Source, Meter and Out of the options are not used.
+//
+// With 0 turns, the test ends as soon as the result is clear, which takes longer on a noisy machine.
 func Pair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (compare.Pairs, error) {
 	o.Timeout = cmp.Or(o.Timeout, DefaultTimeout)
 	for _, o.Source = range []fixtures.Source{a, b} {
 		o.leaveOut()
 	}
 	s := *o.Scenario
+	untilClear := turns == 0
+	if untilClear {
+		turns = max(1, int(s.Length/turnLength(s.Rate)))
+	}
 	runTurn := interleaved
 	if s.Length /= time.Duration(turns); s.Workers > 0 {
 		runTurn, s.Length = oneAfterTheOther, s.Length/2
@@ -47,8 +56,16 @@ func Pair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (comp
 		if err := runTurn(ctx, &sides[first], &sides[1-first]); err != nil {
 			return compare.Pairs{}, err
 		}
+		if untilClear && compare.Enough(sides[0].runs, sides[1].runs) {
+			break
+		}
 	}
 	return compare.InTurns(sides[0].runs, sides[1].runs), nil
+}
+
+// turnLength returns the time for 500 requests, within limits.
+func turnLength(rate int) time.Duration {
+	return min(max(500*time.Second/time.Duration(max(rate, 1)), 500*time.Millisecond), 3*time.Second)
 }
 
 type side struct {
@@ -93,6 +110,7 @@ func (s *side) runTurn(ctx context.Context, t *test) error {
 	case run.Total.OK == 0 && run.Total.Failed > 0: // turns are too short to notice a silent server
 		return fmt.Errorf("%s: all requests of a turn failed: %s", run.Target.Name, slices.Min(slices.Collect(maps.Keys(run.Total.Errors))))
 	}
+	run.Seconds = nil // only the totals are compared
 	s.runs = append(s.runs, run)
 	s.Seed++ // other requests in the next turn
 	return nil

@@ -4,6 +4,7 @@ import (
 	"context"
 	"flag"
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -24,8 +25,8 @@ import (
 var (
 	servePort  = flag.Int("serve", 0, "run a server on this port instead of the tests")
 	serveWaste = flag.Float64("waste", 0, "CPU time that this server wastes, as a part of what it needs")
-	pairLength = flag.Duration("pair-duration", 2*time.Minute, "length of a comparison in BenchmarkPair")
-	pairTurns  = flag.Int("pair-turns", 40, "its turns")
+	pairLength = flag.Duration("pair-duration", bench.LongestPair, "length of a comparison in BenchmarkPair")
+	pairTurns  = flag.Int("pair-turns", 0, "its turns; by default it ends when the result is clear")
 )
 
 func TestMain(m *testing.M) {
@@ -72,7 +73,7 @@ func BenchmarkPair(b *testing.B) {
 			outcomes := map[string]float64{}
 			for b.Loop() {
 				p := comparePair(b, waste)
-				b.Logf("%+v %q", p.Ratios[0], p.Doubts)
+				b.Logf("%s after %d turns: %+v %q", p.Ratios[0].Outcome(), p.Turns, p.Ratios[0], p.Doubts)
 				if len(p.Doubts) > 0 {
 					outcomes["doubtful"]++
 				} else {
@@ -100,7 +101,7 @@ func comparePair(b *testing.B, waste float64) compare.Pairs {
 		}
 		defer servers[i].Close()
 	}
-	p, err := bench.Pair(b.Context(), bench.Options{Scenario: s}, servers[0], servers[1], *pairTurns)
+	p, err := bench.Pair(b.Context(), bench.Options{Scenario: s, Seed: rand.Uint64()}, servers[0], servers[1], *pairTurns)
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -5,6 +5,7 @@ package client
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,6 +15,7 @@ import (
 	"net/http/httputil"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -55,7 +57,7 @@ type HTTP struct {
 
 	conn     net.Conn
 	deadline time.Time
-	stop     func() bool
+	watch    *watch // nil before the first request on a connection
 	reader   *bufio.Reader
 	body     []byte
 	answers  int // on this connection
@@ -89,7 +91,10 @@ func (c *HTTP) exchange(ctx context.Context, request []byte) (int, error) {
 			return 0, describe(err)
 		}
 	}
-	err := c.extendDeadline()
+	w := c.watchOf(ctx)
+	w.waiting.Store(true)
+	defer w.waiting.Store(false)
+	err := cmp.Or(ctx.Err(), c.extendDeadline())
 	if err == nil {
 		_, err = c.conn.Write(request)
 	}
@@ -111,6 +116,31 @@ func (c *HTTP) exchange(ctx context.Context, request []byte) (int, error) {
 	return status, nil
 }
 
+// watch closes a connection if a context ends during a request. An idle one stays open for the next part of the test.
+type watch struct {
+	done    <-chan struct{}
+	stop    func() bool
+	waiting atomic.Bool
+}
+
+// watchOf returns the same watch for successive requests with one context, because a new one takes time.
+func (c *HTTP) watchOf(ctx context.Context) *watch {
+	if c.watch != nil {
+		if c.watch.done == ctx.Done() {
+			return c.watch
+		}
+		c.watch.stop()
+	}
+	w, conn := &watch{done: ctx.Done()}, c.conn
+	w.stop = context.AfterFunc(ctx, func() {
+		if w.waiting.Load() {
+			conn.Close()
+		}
+	})
+	c.watch = w
+	return w
+}
+
 // extendDeadline gives a request about the whole timeout. It leaves a deadline that is nearly right, because changes take time.
 func (c *HTTP) extendDeadline() error {
 	next := time.Now().Add(c.timeout)
@@ -129,7 +159,6 @@ func (c *HTTP) connect(ctx context.Context) error {
 		return err
 	}
 	c.conn, c.answers, c.deadline = conn, 0, time.Time{}
-	c.stop = context.AfterFunc(ctx, func() { conn.Close() })
 	c.reader.Reset(conn)
 	return nil
 }
@@ -137,9 +166,9 @@ func (c *HTTP) connect(ctx context.Context) error {
 // Close closes the connection.
 func (c *HTTP) Close() {
 	if c.conn != nil {
-		c.stop()
+		c.watch.stop()
 		c.conn.Close()
-		c.conn = nil
+		c.conn, c.watch = nil, nil
 	}
 }
 

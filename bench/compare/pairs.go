@@ -14,6 +14,7 @@ type Pairs struct {
 	Doubts []string
 	// Ratios begin with the one that decides.
 	Ratios []Ratio
+	Turns  int
 }
 
 // Ratio is the relation of a figure of the second server to that of the first one. Smaller is better.
@@ -38,12 +39,23 @@ func (r Ratio) Outcome() Outcome {
 	return Same
 }
 
+// sensitivity is the difference that a comparison must either find or rule out.
+const sensitivity = 0.05
+
+// isClear reports whether more turns are needless: the interval shows a difference, or rules out one of sensitivity. The margin
+// makes up for asking again and again during a test, which gives chance more than one try.
+func (r Ratio) isClear() bool {
+	const margin = 0.01
+	differs := r.Outcome() != Same && (r.Low > 1+margin || r.High < 1-margin)
+	return differs || r.Low > 1-sensitivity+margin && r.High < 1+sensitivity-margin
+}
+
 // InTurns compares the results of two servers, with one pair of results for each turn.
 func InTurns(a, b []*result.Run) Pairs {
-	p := Pairs{Doubts: append(incomplete("first", a), incomplete("second", b)...)}
+	p := Pairs{Turns: min(len(a), len(b)), Doubts: append(incomplete("first", a), incomplete("second", b)...)}
 	for _, figure := range figures {
 		var ratios []float64
-		for i := range min(len(a), len(b)) {
+		for i := range p.Turns {
 			if x, y := figure.ofRun(a[i]), figure.ofRun(b[i]); x > 0 && y > 0 {
 				ratios = append(ratios, y/x)
 			}
@@ -60,8 +72,20 @@ func InTurns(a, b []*result.Run) Pairs {
 	}
 	if len(p.Ratios) == 0 || p.Ratios[0].Control {
 		p.Doubts = append(p.Doubts, "too few requests succeeded")
+	} else if r := p.Ratios[0]; len(p.Doubts) == 0 && r.Outcome() == Same && r.High > 1+sensitivity {
+		p.Doubts = append(p.Doubts, fmt.Sprintf("the figures vary too much to rule out that the second server is %g %% worse: test for longer", 100*sensitivity))
 	}
 	return p
+}
+
+// Enough reports whether a test without a fixed length can end after these turns.
+func Enough(a, b []*result.Run) bool {
+	const fewest, step = 40, 10
+	if len(a) < fewest || len(a)%step != 0 {
+		return false
+	}
+	p := InTurns(a, b)
+	return len(p.Ratios) == 0 || p.Ratios[0].isClear()
 }
 
 // incomplete returns a doubt about a server that did not do the work: errors are often cheaper than answers.

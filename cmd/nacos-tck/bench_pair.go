@@ -26,7 +26,8 @@ func newBenchPair() *cobra.Command {
 		Use:   "pair [SCENARIO|FILE]",
 		Short: "Compare two servers in one test",
 		Long: `Compare two servers in one test. They get the same requests alternately, so that changes of the machine affect both.
-The default scenario is everyday.
+The default scenario is everyday. Without --duration and --turns, the test ends when it has found a difference or ruled out one
+of 5 %: after 20 seconds to 5 minutes.
 
 Each server is a URL, or a shell command that runs it, with {port}, {grpc-port} and {data} to be filled in.
 
@@ -40,6 +41,10 @@ Exit codes: 0 if the second server is not worse, 1 if it is, 2 if the servers ca
 			if turns < minTurns {
 				return usage("--turns: expected at least %d, found %d", minTurns, turns)
 			}
+			if !c.Flags().Changed("duration") && !c.Flags().Changed("turns") {
+				f.duration, turns = bench.LongestPair, 0
+			}
+			f.duration = cmp.Or(f.duration, 2*time.Minute)
 			return f.pair(c, scenarioName(args), serverFlags(a, f.target.line), serverFlags(b, f.target.line), turns)
 		},
 	}
@@ -49,8 +54,8 @@ Exit codes: 0 if the second server is not worse, 1 if it is, 2 if the servers ca
 	c.Flags().StringVar(&f.target.line, "line", "", "Nacos `line` of both servers ("+strings.Join(fixtures.Lines(), ", ")+"); default: detected from their versions")
 	c.Flags().IntVar(&f.rate, "rate", 0, "`requests` per second; default: that of the scenario")
 	c.Flags().IntVar(&f.workers, "workers", 0, "`number` of workers instead of a rate; they load one server after the other")
-	c.Flags().DurationVar(&f.duration, "duration", 2*time.Minute, "`length` of the test")
-	c.Flags().IntVar(&turns, "turns", 40, "`number` of parts of the test, each of which compares the servers once")
+	c.Flags().DurationVar(&f.duration, "duration", 0, "`length` of the test; default: until the result is clear, or 2m with --turns")
+	c.Flags().IntVar(&turns, "turns", 40, "`number` of parts of a test with a fixed length, each of which compares the servers once")
 	return c
 }
 
@@ -90,7 +95,11 @@ func (f *benchFlags) pair(c *cobra.Command, name string, a, b targetFlags, turns
 			server.keepOutput(err != nil, c.ErrOrStderr())
 		}()
 	}
-	fmt.Fprintf(c.ErrOrStderr(), "sending requests to both servers for %s\n", reports.Duration(s.Length))
+	length := "for " + reports.Duration(s.Length)
+	if turns == 0 {
+		length = "until the result is clear, at most " + length
+	}
+	fmt.Fprintln(c.ErrOrStderr(), "sending requests to both servers", length)
 	pairs, err := bench.Pair(c.Context(), bench.Options{Scenario: s, Seed: uint64(rand.Uint32())}, sources[0], sources[1], turns)
 	switch {
 	case c.Context().Err() != nil:
@@ -134,7 +143,7 @@ func writePairs(w io.Writer, p compare.Pairs) error {
 
 func pairVerdict(r compare.Ratio) string {
 	if r.Outcome() == compare.Same {
-		return fmt.Sprintf("Verdict: no difference found. What the second server needs differs by %+.0f %% to %+.0f %%; a longer test narrows this down.",
+		return fmt.Sprintf("Verdict: no difference found. What the second server needs differs by %+.0f %% to %+.0f %%; a longer --duration narrows this down.",
 			100*(r.Low-1), 100*(r.High-1))
 	}
 	return fmt.Sprintf("Verdict: the second server is %s: it needs %+.0f %%.", r.Outcome(), 100*(r.Median-1))
