@@ -37,7 +37,7 @@ type Options struct {
 	Start time.Time
 	// Meter measures the server. By default, only the processes of a server that the source started are measured.
 	Meter *meter.Meter
-	// Timeout is how long a request may take, by default DefaultTimeout.
+	// Timeout is how long a request may take, by default that of the scenario or DefaultTimeout.
 	Timeout time.Duration
 	// FindLimit first finds the highest rate that the server keeps up with, and tests with that.
 	FindLimit bool
@@ -65,7 +65,7 @@ const (
 
 // Run runs a load test. A server that fails or is too slow makes no error: the result says so.
 func Run(ctx context.Context, o Options) (*result.Run, error) {
-	o.Timeout = cmp.Or(o.Timeout, DefaultTimeout)
+	o.Timeout = cmp.Or(o.Timeout, o.Scenario.RequestTimeout, DefaultTimeout)
 	left := o.leaveOut()
 	o.Meter = cmp.Or(o.Meter, meterOf(o.Source))
 	idle := usageNow(ctx, o.Meter, o.Timeout)
@@ -89,9 +89,11 @@ func Run(ctx context.Context, o Options) (*result.Run, error) {
 	if err := t.createFiles(); err != nil {
 		return nil, err
 	}
-	select {
-	case <-time.After(time.Until(o.Start)):
-	case <-ctx.Done():
+	for time.Now().Before(o.Start) && ctx.Err() == nil { // again if the clock was corrected meanwhile
+		select {
+		case <-time.After(time.Until(o.Start)):
+		case <-ctx.Done():
+		}
 	}
 	reopened, pushes := session.Reopened(), session.Pushes()
 	run, err := t.run(ctx)
@@ -150,7 +152,7 @@ func open(ctx context.Context, o *Options, length time.Duration) (*operation.Ses
 	session, operations, err := operation.Open(ctx, o.Source, names, operation.Population{
 		Services: max(1, o.Part.Share(o.Scenario.Services)), Instances: o.Scenario.Instances, Connections: o.Scenario.Connections,
 		MetadataLength: o.Scenario.MetadataLength, ConfigLength: cmp.Or(o.Scenario.ConfigLength, scenario.DefaultConfigLength),
-		Subscriptions: o.Scenario.Subscriptions, API: o.Scenario.API, Lifetime: 2*length + spareTime,
+		Subscriptions: o.Scenario.Subscriptions, API: o.Scenario.API, OneNode: o.Scenario.OneNode, Lifetime: 2*length + spareTime,
 	}, max(o.workers(), maxWaiting), o.Timeout)
 	if err != nil {
 		err = &PreparationError{err}

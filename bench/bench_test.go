@@ -50,11 +50,16 @@ const (
 // are left over fail the test.
 func run(t *testing.T, line, content string, disturb func(s *refserver.Server, cancel func()), options ...refserver.Option) *result.Run {
 	t.Helper()
+	return runScenario(t, line, parse(t, content), disturb, options...)
+}
+
+func parse(t *testing.T, content string) *scenario.Scenario {
+	t.Helper()
 	s, err := scenario.Parse("test", []byte(content))
 	if err != nil {
 		t.Fatal(err)
 	}
-	return runScenario(t, line, s, disturb, options...)
+	return s
 }
 
 func runScenario(t *testing.T, line string, s *scenario.Scenario, disturb func(*refserver.Server, func()), options ...refserver.Option) *result.Run {
@@ -72,6 +77,7 @@ func runScenario(t *testing.T, line string, s *scenario.Scenario, disturb func(*
 		r, err = bench.Run(ctx, bench.Options{Scenario: s, Source: source, Out: t.TempDir(), Progress: func(s result.Second) {
 			if s.End >= 5 && !begun {
 				begun = true
+				synctest.Wait() // for the request that is due at the same moment
 				disturb(source.Server(), cancel)
 			}
 		}})
@@ -186,7 +192,7 @@ func TestBuiltInScenarios(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if s.Operations[0].Over == "sdk" { // it needs TCP: the tests of the command run it
+		if s.Operations[0].Over == "sdk" || s.KillsNode() { // see the tests of the command, and TestBoot
 			continue
 		}
 		s.Rate, s.Workers, s.InFlight, s.Length = 10, 0, 0, time.Second
@@ -214,10 +220,7 @@ func TestHTTPVersions(t *testing.T) {
 
 // TestSlowMeter: waiting for the figures of the server changes neither the rate nor the CPU time per request.
 func TestSlowMeter(t *testing.T) {
-	s, err := scenario.Parse("test", []byte(strings.Replace(polls, "change-config", "query", 1)))
-	if err != nil {
-		t.Fatal(err)
-	}
+	s := parse(t, strings.Replace(polls, "change-config", "query", 1))
 	synctest.Test(t, func(t *testing.T) {
 		source, err := embedded.StartInMemory(embedded.Options{Line: "2.5"})
 		if err != nil {
@@ -236,4 +239,12 @@ func TestSlowMeter(t *testing.T) {
 			t.Errorf("expected 10 requests/s with 100 µs each, found %v and %v", r.Total.Rate, cpu)
 		}
 	})
+}
+
+// TestLongRun: the result has longer intervals instead of more.
+func TestLongRun(t *testing.T) {
+	r := run(t, "2.5", "description: x\nrate: 1\nduration: 602s\nservices: 1\ninstances: 1\noperations: [{send: nothing, over: none}]", nothing)
+	if len(r.Seconds) != 301 || r.Total.OK != 602 || r.Drift == nil {
+		t.Errorf("expected 602 requests in intervals of 2 s, and a drift, found %d in %d intervals, and %v", r.Total.OK, len(r.Seconds), r.Drift)
+	}
 }

@@ -7,6 +7,7 @@ import (
 	vegeta "github.com/tsenart/vegeta/v12/lib"
 
 	"github.com/nacos-tck/nacos-tck/bench/load"
+	"github.com/nacos-tck/nacos-tck/bench/operation"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
 	"github.com/nacos-tck/nacos-tck/bench/record"
 	"github.com/nacos-tck/nacos-tck/bench/result"
@@ -26,7 +27,7 @@ func (t *test) tryNullTarget(ctx context.Context) error {
 	recorder := record.New("null")
 	stats := load.Run(ctx, load.Options{
 		Plan: p, Planned: true, Workers: t.workers(), Timeout: t.Timeout, Sleep: t.sleep, Record: recorder.Add,
-		Send: func(context.Context, int, plan.Arrival) (load.Traffic, error) { return load.Traffic{}, nil },
+		Send: operation.SendNothing,
 	})
 	all := recorder.EndInterval(stats.Length, record.Usage{})
 	t.null = &result.Null{Counts: all.Counts, Response: all.Response}

@@ -25,7 +25,7 @@ const LongestPair = 5 * time.Minute
 //
 // With 0 turns, the test ends as soon as the result is clear, which takes longer on a noisy machine.
 func Pair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (compare.Pairs, error) {
-	o.Timeout = cmp.Or(o.Timeout, DefaultTimeout)
+	o.Timeout = cmp.Or(o.Timeout, o.Scenario.RequestTimeout, DefaultTimeout)
 	for _, o.Source = range []fixtures.Source{a, b} {
 		o.leaveOut()
 	}

@@ -27,11 +27,11 @@ func (t *test) result(stats load.Stats, cause error) *result.Run {
 	generator, machine := used.generator-t.before.generator, meter.MachineTime()-t.machine
 	length := used.at.Sub(t.before.at)
 	run.Generator = result.Generator{
-		CPU: record.PerRequest(generator, requests), CPUShare: share(generator, length),
-		OthersShare: max(0, share(machine-generator, length)), Lateness: record.LatencyOf(stats.Lateness),
+		CPU: record.PerRequest(generator, requests), Lateness: record.LatencyOf(stats.Lateness),
 		Waiting: t.waiting.mean(), Null: t.null,
 	}
 	if !t.inMemory() { // these are real times, and would be those of the server too
+		run.Generator.CPUShare, run.Generator.OthersShare = share(generator, length), max(0, share(machine-generator, length))
 		run.Generator.Pause, run.Generator.Scheduling = float64(longestPause(t.start))/float64(time.Millisecond), used.schedulingSince(t.before)
 	}
 	if requests > 0 {
@@ -75,6 +75,8 @@ func (t *test) describeLoad() result.Load {
 		Seed: t.Seed, Duration: s.Length.Seconds(), Workers: t.workers(), Services: s.Services, Instances: s.Instances,
 		Connections: s.Connections, API: s.API, Part: result.Part(t.Part),
 	}
+	l.Nodes = len(t.Source.Target().Nodes)
+	l.OneNode = s.OneNode && l.Nodes > 1
 	if t.isPlanned() {
 		l.Rate, l.RampTo = float64(s.Rate), float64(s.RampTo)
 	}

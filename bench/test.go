@@ -113,11 +113,8 @@ func (t *test) send(ctx context.Context, worker int, a plan.Arrival) (load.Traff
 	return traffic, err
 }
 
-// silence is how long a server may answer no request successfully until the test ends.
-const silence = 10 * time.Second
-
 // errSilent means that the server no longer answers.
-var errSilent = fmt.Errorf("no request has succeeded for %v", silence)
+var errSilent = errors.New("no request has succeeded")
 
 // watch ends each interval of the recording, and the test when the server has fallen silent.
 func (t *test) watch(ctx context.Context, ended <-chan struct{}, stop context.CancelCauseFunc) {
@@ -146,8 +143,8 @@ func (t *test) watch(ctx context.Context, ended <-chan struct{}, stop context.Ca
 		if t.succeeded.Swap(false) {
 			answered = now
 		}
-		if now-answered >= silence {
-			stop(errSilent)
+		if silence := max(t.Timeout, DefaultTimeout); now-answered >= silence {
+			stop(fmt.Errorf("%w for %v", errSilent, silence))
 		}
 	}
 }
@@ -189,7 +186,7 @@ func stopped(cause error) *result.Stop {
 	case cause == nil:
 		return nil
 	case errors.Is(cause, errSilent):
-		return &result.Stop{Cause: result.TargetLost, Message: errSilent.Error()}
+		return &result.Stop{Cause: result.TargetLost, Message: cause.Error()}
 	}
 	return &result.Stop{Cause: result.Interrupted, Message: "interrupted by the user"}
 }

@@ -52,7 +52,7 @@ func TestBodies(t *testing.T) {
 	long := strings.Repeat("0123456789", 5000)
 	var connections sync.Map
 	o := start(t, func(w http.ResponseWriter, r *http.Request) {
-		connections.Store(r.RemoteAddr, true)
+		connections.Store(r.Context().Value(http.LocalAddrContextKey), true) // a pointer: ports can be used again
 		switch r.URL.Path {
 		case "/nacos/chunked":
 			io.WriteString(w, long[:20000])
@@ -74,7 +74,9 @@ func TestBodies(t *testing.T) {
 	defer c.Close()
 	for range 2 {
 		for _, kind := range []string{"chunked", "length", "close", "until-end"} {
-			status, body, err := c.Do(t.Context(), encode(t, o, wire.HTTPRequest{Method: "GET", Path: "/" + kind}))
+			ctx, cancel := context.WithCancel(t.Context())
+			status, body, err := c.Do(ctx, encode(t, o, wire.HTTPRequest{Method: "GET", Path: "/" + kind}))
+			cancel() // as at the end of a turn, which must leave the connection open
 			if err != nil || status != 200 || string(body) != long {
 				t.Errorf("%s: found %d, %d bytes, %v", kind, status, len(body), err)
 			}

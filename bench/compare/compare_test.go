@@ -1,6 +1,7 @@
 package compare_test
 
 import (
+	"math"
 	"math/rand/v2"
 	"strings"
 	"testing"
@@ -105,5 +106,39 @@ func TestPairWithErrors(t *testing.T) {
 	p := compare.InTurns([]*result.Run{good}, []*result.Run{refusing})
 	if len(p.Doubts) != 1 || !strings.Contains(p.Doubts[0], "50 of 100 requests to the second server failed") {
 		t.Errorf("expected a doubt about the cheap errors, found %q", p.Doubts)
+	}
+}
+
+// TestEnough: more noise makes a test longer, not wrong. If it must end early, it does not call the servers equal.
+func TestEnough(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for cpu, want := range []compare.Outcome{compare.Better, compare.Same, compare.Worse} {
+		turns := 0
+		for _, noise := range []float64{0.01, 0.2} {
+			var a, b []*result.Run
+			for !compare.Enough(a, b) {
+				a = append(a, &result.Run{Server: &result.Server{CPU: 20}})
+				b = append(b, &result.Run{Server: &result.Server{CPU: float64(19+cpu) * math.Exp(noise*random.NormFloat64())}})
+			}
+			if p := compare.InTurns(a, b); p.Ratios[0].Outcome() != want || len(p.Doubts) > 0 || p.Turns <= turns {
+				t.Errorf("noise %v: expected %s after more than %d turns, found %+v", noise, want, turns, p)
+			}
+			if early := compare.InTurns(a[:10], b[:10]); (len(early.Doubts) > 0) != (noise > 0.1) {
+				t.Errorf("noise %v: found %+v after 10 turns", noise, early)
+			}
+			turns = len(a)
+		}
+	}
+}
+
+func TestClusters(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	one, three := sample(random, 60, 1), sample(random, 60, 1)
+	one.Total.Rate, three.Total.Rate, three.Load.Nodes = 1000, 1500, 3
+	if s := compare.Clusters(one, three); s.Efficiency != 0.5 || len(s.Doubts) > 0 {
+		t.Errorf("expected half the rate per node, found %+v", s)
+	}
+	if three.Load.Rate = 1500; compare.Clusters(one, three) != nil || compare.Clusters(one, one) != nil {
+		t.Error("expected no efficiency for a planned rate or equal sizes")
 	}
 }

@@ -112,9 +112,9 @@ func center(values []float64) (median, low, high float64) {
 	}
 	slices.Sort(means)
 	n := float64(len(values))
-	outside := int(n*(n+1)/4 - z*math.Sqrt(n*(n+1)*(2*n+1)/24))
+	outside := max(1, int(n*(n+1)/4-z*math.Sqrt(n*(n+1)*(2*n+1)/24)))
 	median = (means[(len(means)-1)/2] + means[len(means)/2]) / 2
-	if outside < 1 {
+	if n < 9 { // so few lie on one side of the true value too often
 		return median, math.Inf(-1), math.Inf(1)
 	}
 	return median, means[outside-1], means[len(means)-outside]

@@ -71,16 +71,18 @@ func Run(ctx context.Context, o Options) Stats {
 			return a, more
 		}
 		releasing.Go(func() {
-			defer close(queue)
 			g.release(ctx, queue)
-			time.AfterFunc(o.Timeout, func() { g.overdue.Store(true) })
-			time.AfterFunc(2*o.Timeout, abandon) // not earlier, or the last requests to a slow server would count as its errors
+			close(queue)
+			defer time.AfterFunc(o.Timeout, func() { g.overdue.Store(true) }).Stop()
+			defer time.AfterFunc(2*o.Timeout, abandon).Stop() // not earlier, or the last requests to a slow server would count as its errors
+			<-sending.Done()
 		})
 	}
 	for worker := range o.Workers {
 		workers.Go(func() { g.work(ctx, sending, worker, next) })
 	}
 	workers.Wait()
+	abandon()
 	releasing.Wait()
 	return Stats{Lateness: g.lateness, Busy: time.Duration(g.busy.Load()), Length: time.Since(g.Start)}
 }

@@ -10,10 +10,16 @@ import (
 	"time"
 )
 
+// Indexes into the result of statistics.
+const (
+	parentField, groupField              = 1, 2
+	user, system, childUser, childSystem = 11, 12, 13, 14
+	pages                                = 21
+)
+
 // MachineTime returns the CPU time of all visible processes and their ended children, 0 on systems without /proc. The totals in
 // /proc/stat are of no use: they are samples at timer ticks, which a steady rate of requests hits or misses for seconds.
 func MachineTime() (sum time.Duration) {
-	const user, system, childUser, childSystem = 11, 12, 13, 14
 	for _, id := range allProcesses() {
 		sum += ticks(statistics(id), user, system, childUser, childSystem)
 	}
@@ -35,7 +41,6 @@ func Process(id int) *Meter { return processes(id, []int{id}) }
 
 // ProcessGroup measures the processes that are in a group now. It needs Linux.
 func ProcessGroup(group int) *Meter {
-	const groupField = 2
 	var members []int
 	for _, id := range allProcesses() {
 		if fields := statistics(id); len(fields) > groupField && fields[groupField] == strconv.Itoa(group) {
@@ -46,13 +51,11 @@ func ProcessGroup(group int) *Meter {
 }
 
 func processes(leader int, ids []int) *Meter {
-	const user, system, pages = 11, 12, 21
 	return &Meter{Source: "process", Read: func(context.Context) (u Usage, err error) {
 		for _, id := range ids {
 			if fields := statistics(id); len(fields) > pages {
-				resident, _ := strconv.ParseInt(fields[pages], 10, 64)
 				u.CPU += max(ticks(fields, user, system), exactTime(id))
-				u.Memory += resident * int64(os.Getpagesize())
+				u.Memory += resident(fields)
 			}
 		}
 		if u.Memory == 0 {
@@ -60,6 +63,35 @@ func processes(leader int, ids []int) *Meter {
 		}
 		return u, err
 	}}
+}
+
+// Supervised measures all processes below the children of a process, which are their supervisors. The CPU time of those that have
+// ended still counts. It needs Linux.
+func Supervised(root int) *Meter {
+	return &Meter{Source: "process", Read: func(context.Context) (u Usage, _ error) {
+		all, children := map[int][]string{}, map[int][]int{}
+		for _, id := range allProcesses() {
+			if fields := statistics(id); len(fields) > pages {
+				parent, _ := strconv.Atoi(fields[parentField])
+				all[id], children[parent] = fields, append(children[parent], id)
+			}
+		}
+		var below []int
+		for _, supervisor := range children[root] {
+			u.CPU += ticks(all[supervisor], childUser, childSystem)
+			below = append(below, children[supervisor]...)
+		}
+		for ; len(below) > 0; below = append(below[1:], children[below[0]]...) {
+			u.CPU += ticks(all[below[0]], user, system, childUser, childSystem)
+			u.Memory += resident(all[below[0]])
+		}
+		return u, nil
+	}}
+}
+
+func resident(fields []string) int64 {
+	count, _ := strconv.ParseInt(fields[pages], 10, 64)
+	return count * int64(os.Getpagesize())
 }
 
 // statistics returns the fields after the name of the program, which may contain spaces. It returns none for a process that has ended.

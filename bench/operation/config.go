@@ -37,7 +37,7 @@ type publish func(ctx context.Context, worker, number int, change int64) (load.T
 
 func (s *Session) publishOverGRPC(kind string) publish {
 	return func(ctx context.Context, _, number int, change int64) (load.Traffic, error) {
-		return s.call(ctx, s.grpc[(number+int(change))%len(s.grpc)], wire.ConfigPublishRequest{
+		return s.call(ctx, s.grpc[(number+int(change)/s.population.Services)%len(s.grpc)], wire.ConfigPublishRequest{
 			Request: wire.NewRequest(wire.ModuleConfig), ConfigRef: s.config(kind, number), Content: new(wire.Text(s.content(change))),
 		})
 	}
@@ -98,10 +98,15 @@ func (s *Session) readGRPC(ctx context.Context) (Operation, error) {
 	if err := s.prepareConfigs(ctx, configs, s.publishOverGRPC(configs)); err != nil {
 		return Operation{}, err
 	}
+	read, err := s.readFrom(s.anyConnection)
+	return read, s.awaitAnswers(ctx, read, err)
+}
+
+func (s *Session) readFrom(connection route) (Operation, error) {
 	all, err := s.payloads(s.population.Services, func(number int) any {
 		return wire.ConfigQueryRequest{Request: wire.NewRequest(wire.ModuleConfig), ConfigRef: s.config(configs, number)}
 	})
-	read := s.overGRPC(all, anyOf, s.anyConnection, check{
+	return s.overGRPC(all, anyOf, connection, check{
 		isRight: func(body []byte) bool { return succeeded().isRight(body) && len(body) > s.population.ConfigLength },
 		explain: func(a api.Answer) error {
 			if err := succeeded().explain(a); err != nil {
@@ -113,6 +118,5 @@ func (s *Session) readGRPC(ctx context.Context) (Operation, error) {
 			}
 			return nil
 		},
-	})
-	return read, s.awaitAnswers(ctx, read, err)
+	}), err
 }

@@ -15,7 +15,8 @@ import (
 // connection is the gRPC connection of a client. When it is lost, the client opens it again, and repeats the requests whose effect
 // the server forgets with a connection.
 type connection struct {
-	dial func(context.Context) (*client.GRPC, error)
+	dial     func(context.Context) (*client.GRPC, error)
+	reopened *atomic.Int64 // counts for all connections
 
 	mu      sync.Mutex
 	current *client.GRPC
@@ -50,14 +51,17 @@ func (c *connection) open(ctx context.Context) error {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	if c.current != nil {
+		c.reopened.Add(1)
+	}
 	c.current = conn
 	close(c.opened)
 	c.opened = make(chan struct{})
 	return nil
 }
 
-// keepOpen opens the connection again whenever it is lost, until ctx ends, and counts how often.
-func (c *connection) keepOpen(ctx context.Context, reopened *atomic.Int64) {
+// keepOpen opens the connection again whenever it is lost, until ctx ends.
+func (c *connection) keepOpen(ctx context.Context) {
 	for {
 		conn, _ := c.state()
 		select {
@@ -74,7 +78,6 @@ func (c *connection) keepOpen(ctx context.Context, reopened *atomic.Int64) {
 		if ctx.Err() != nil {
 			break
 		}
-		reopened.Add(1)
 	}
 	if conn, _ := c.state(); conn != nil {
 		conn.Close()

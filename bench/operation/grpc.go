@@ -20,9 +20,9 @@ func (s *Session) prepareGRPC(ctx context.Context) error {
 	if s.target.GRPC == "" {
 		return errNoGRPC
 	}
-	s.grpc = make([]*connection, max(s.population.Connections, s.population.Instances))
+	s.grpc = make([]*connection, max(s.population.Connections, s.population.Instances, len(s.nodes)))
 	err := s.each(ctx, len(s.grpc), func(_, number int) (err error) {
-		s.grpc[number], err = s.connect(ctx, func(m wire.StreamMessage) { s.subscribers.received(number, m) })
+		s.grpc[number], err = s.connect(ctx, number, func(m wire.StreamMessage) { s.subscribers.received(number, m) })
 		return err
 	})
 	if err != nil || !s.needsInstances {
@@ -49,9 +49,9 @@ func (s *Session) populate(ctx context.Context, kind string) (*requests, error) 
 	})
 }
 
-// connect opens a connection and keeps it open until the session is closed.
-func (s *Session) connect(ctx context.Context, received func(wire.StreamMessage)) (*connection, error) {
-	o := s.target.GRPCOptions()
+// connect opens the connection of a client and keeps it open until the session is closed.
+func (s *Session) connect(ctx context.Context, number int, received func(wire.StreamMessage)) (*connection, error) {
+	o := s.node(number).GRPCOptions()
 	o.Received = func(m wire.StreamMessage) {
 		if m.End == "" {
 			s.pushes.Add(1)
@@ -62,13 +62,13 @@ func (s *Session) connect(ctx context.Context, received func(wire.StreamMessage)
 	}
 	c := &connection{
 		dial:    func(ctx context.Context) (*client.GRPC, error) { return client.DialGRPC(ctx, o, s.timeout) },
-		restore: map[request]bool{}, opened: make(chan struct{}),
+		restore: map[request]bool{}, opened: make(chan struct{}), reopened: &s.reopened,
 	}
 	if err := c.open(ctx); err != nil {
 		return nil, err
 	}
 	s.clients.Add(1)
-	s.connections.Go(func() { c.keepOpen(s.open, &s.reopened) })
+	s.connections.Go(func() { c.keepOpen(s.open) })
 	return c, nil
 }
 
@@ -123,10 +123,12 @@ func (s *Session) registerBatchGRPC(context.Context) (Operation, error) {
 	return s.overGRPC(all, inTurn, ofService, succeeded()), errors.Join(err, s.deleteServicesLater(kind))
 }
 
-func (s *Session) queryGRPC(context.Context) (Operation, error) {
+func (s *Session) queryGRPC(context.Context) (Operation, error) { return s.queryFrom(s.anyConnection) }
+
+func (s *Session) queryFrom(connection route) (Operation, error) {
 	all, err := s.payloads(s.population.Services, func(number int) any { return api.GRPC.ListInstances(s.service("grpc", number)).Payload })
 	complete := s.complete()
-	return s.overGRPC(all, anyOf, s.anyConnection, check{
+	return s.overGRPC(all, anyOf, connection, check{
 		isRight: func(body []byte) bool { return bytes.Contains(body, success) && complete.isRight(body) },
 		explain: func(a api.Answer) error {
 			if err := succeeded().explain(a); err != nil {

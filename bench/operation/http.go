@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/client"
 	"github.com/nacos-tck/nacos-tck/bench/load"
@@ -123,28 +122,6 @@ func (s *Session) queryHTTP(context.Context) (Operation, error) {
 	return s.overHTTP(all, anyOf, s.complete()), err
 }
 
-// awaitAnswers sends the request for each service until its answer is right: servers change lists some time after a write.
-func (s *Session) awaitAnswers(ctx context.Context, o Operation, err error) error {
-	const pause = 50 * time.Millisecond
-	if err != nil {
-		return err
-	}
-	limit := time.Now().Add(s.timeout)
-	return s.each(ctx, s.population.Services, func(worker, number int) error {
-		for {
-			_, err := o.Send(ctx, worker, plan.Arrival{Random: uint64(number)})
-			if err == nil || time.Now().After(limit) {
-				return err
-			}
-			select {
-			case <-time.After(pause):
-			case <-ctx.Done():
-				return ctx.Err()
-			}
-		}
-	})
-}
-
 // complete is the check for lists: they have all instances of the service.
 func (s *Session) complete() check {
 	ip := []byte(`"ip":`)
@@ -167,7 +144,7 @@ func (s *Session) complete() check {
 type choice func(a plan.Arrival, n int) int
 
 func inTurn(a plan.Arrival, n int) int { return int(a.Ordinal % int64(n)) }
-func anyOf(a plan.Arrival, n int) int  { return int(a.Random % uint64(n)) }
+func anyOf(a plan.Arrival, n int) int  { return int(uint32(a.Random) % uint32(n)) }
 
 func (s *Session) overHTTP(all *requests, choose choice, c check) Operation {
 	return Operation{Send: func(ctx context.Context, worker int, a plan.Arrival) (load.Traffic, error) {

@@ -99,7 +99,7 @@ type poller struct {
 const pollTime = 30 * time.Second
 
 func (s *Session) newPoller(number int) *poller {
-	p := &poller{s, number, client.NewHTTP(s.target.HTTPOptions(), pollTime+s.timeout), make([]string, s.population.Services)}
+	p := &poller{s, number, client.NewHTTP(s.node(number).HTTPOptions(), pollTime+s.timeout), make([]string, s.population.Services)}
 	for i := range p.known {
 		p.known[i] = s.md5(0)
 	}

@@ -51,6 +51,14 @@ var kinds = map[string]struct {
 	"subscribe/grpc":        {"subscribe a connection to a service", (*Session).subscribeGRPC},
 	"query/grpc":            {"read the instances of a service", (*Session).queryGRPC},
 	"beat/grpc":             {"send a health check, which keeps a connection and its instances alive", (*Session).beatGRPC},
+	"boot/grpc":             {"start a node without its data, and wait until it answers", (*Session).bootGRPC},
+	"boot-and-sync/grpc":    {"start a node without its data, and wait until it has all instances and configurations", (*Session).bootAndSyncGRPC},
+	"nothing/none":          {"send nothing", func(*Session, context.Context) (Operation, error) { return Operation{Send: SendNothing}, nil }},
+}
+
+// SendNothing is the request to a null target, which answers at once.
+func SendNothing(context.Context, int, plan.Arrival) (load.Traffic, error) {
+	return load.Traffic{}, nil
 }
 
 // withOwnInstances are the operations over gRPC that register the whole population themselves.
@@ -97,6 +105,8 @@ type Population struct {
 	API string
 	// MetadataLength is the length of the metadata of instances over gRPC, and ConfigLength that of configurations, in bytes.
 	MetadataLength, ConfigLength int
+	// OneNode connects all clients to the first node of a cluster. Otherwise they take the nodes in turns.
+	OneNode bool
 	// Lifetime is how long the instances stay without heartbeats, so that the server removes them if the tool is killed.
 	Lifetime time.Duration
 }

@@ -14,7 +14,7 @@ import (
 func (s *Session) connectGRPC(context.Context) (Operation, error) {
 	subscribe, err := s.subscriptions()
 	return Operation{Send: func(ctx context.Context, _ int, a plan.Arrival) (load.Traffic, error) {
-		c, err := s.connect(ctx, nil)
+		c, err := s.connect(ctx, int(a.Ordinal), nil)
 		if err != nil {
 			return load.Traffic{}, err
 		}
@@ -26,13 +26,13 @@ func (s *Session) connectGRPC(context.Context) (Operation, error) {
 func (s *Session) joinGRPC(context.Context) (Operation, error) {
 	const kind = "joining"
 	var joined atomic.Int64
-	return Operation{Send: func(ctx context.Context, _ int, _ plan.Arrival) (load.Traffic, error) {
+	return Operation{Send: func(ctx context.Context, _ int, a plan.Arrival) (load.Traffic, error) {
 		i := s.instance(kind, int(joined.Add(1)))
 		register, err := s.payloads(1, func(int) any { return api.GRPC.Register(i).Payload })
 		if err != nil {
 			return load.Traffic{}, err
 		}
-		c, err := s.connect(ctx, nil)
+		c, err := s.connect(ctx, int(a.Ordinal), nil)
 		if err != nil {
 			return load.Traffic{}, err
 		}

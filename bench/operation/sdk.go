@@ -7,6 +7,7 @@ import (
 	"net"
 	"os"
 	"strconv"
+	"time"
 
 	"github.com/nacos-group/nacos-sdk-go/v2/clients"
 	"github.com/nacos-group/nacos-sdk-go/v2/clients/naming_client"
@@ -34,17 +35,20 @@ func (s *Session) prepareSDK(ctx context.Context) (err error) {
 	nacossdk.Prepare()
 	s.sdk = make([]naming_client.INamingClient, s.population.Instances)
 	return s.each(ctx, len(s.sdk), func(_, number int) (err error) {
-		s.sdk[number], err = s.startSDK()
-		return err
+		if s.sdk[number], err = s.startSDK(number); err != nil {
+			return err
+		}
+		// A client whose first attempt to connect was too slow connects in the background.
+		return retry(ctx, time.Now().Add(s.timeout), func() error { return s.registerWithSDK(number * s.population.Services) })
 	})
 }
 
-func (s *Session) startSDK() (naming_client.INamingClient, error) {
-	host, port, err := splitAddress(s.target.HTTP)
+func (s *Session) startSDK(number int) (naming_client.INamingClient, error) {
+	host, port, err := splitAddress(s.node(number).HTTP)
 	if err != nil {
 		return nil, err
 	}
-	_, grpcPort, err := splitAddress(s.target.GRPC)
+	_, grpcPort, err := splitAddress(s.node(number).GRPC)
 	if err != nil {
 		return nil, err
 	}
@@ -67,16 +71,19 @@ func splitAddress(address string) (host string, port uint64, err error) {
 
 func (s *Session) registerSDK(context.Context) (Operation, error) {
 	return Operation{Send: func(_ context.Context, _ int, a plan.Arrival) (load.Traffic, error) {
-		number := inTurn(a, s.size())
-		i := s.instance("sdk", number)
-		ok, err := s.sdk[number/s.population.Services].RegisterInstance(vo.RegisterInstanceParam{
-			ServiceName: i.Service.Name, Ip: i.IP, Port: uint64(i.Port), Weight: 1, Enable: true, Healthy: true, Ephemeral: true,
-		})
-		if err == nil && !ok {
-			err = errRefusedSDK
-		}
-		return load.Traffic{}, err
+		return load.Traffic{}, s.registerWithSDK(inTurn(a, s.size()))
 	}}, nil
+}
+
+func (s *Session) registerWithSDK(number int) error {
+	i := s.instance("sdk", number)
+	ok, err := s.sdk[number/s.population.Services].RegisterInstance(vo.RegisterInstanceParam{
+		ServiceName: i.Service.Name, Ip: i.IP, Port: uint64(i.Port), Weight: 1, Enable: true, Healthy: true, Ephemeral: true,
+	})
+	if err == nil && !ok {
+		err = errRefusedSDK
+	}
+	return err
 }
 
 func (s *Session) closeSDK() {

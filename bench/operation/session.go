@@ -29,6 +29,10 @@ type Session struct {
 	timeout    time.Duration
 	prefix     string
 
+	nodes   []*fixtures.Target // those that have clients
+	cluster Cluster            // nil unless nodes may be killed
+	boots   turns
+
 	http []*client.HTTP // one for each worker
 	grpc []*connection
 
@@ -64,14 +68,21 @@ func Open(ctx context.Context, source fixtures.Source, names []string, p Populat
 		subscribers:    subscribers{subjects: map[string]*subject{}},
 		needsInstances: slices.ContainsFunc(names, func(name string) bool { return !slices.Contains(withOwnInstances, name) }),
 	}
+	s.cluster, _ = source.(Cluster)
+	s.nodes, s.boots = s.target.Nodes, newTurns()
+	if p.OneNode || len(s.nodes) == 0 {
+		s.nodes = []*fixtures.Target{s.target}
+	}
 	s.open, s.stop = context.WithCancel(context.Background())
 	if p.API != "" {
 		if s.api = httpAPIs[p.API]; s.api == nil || source.Feature(s.api.Client) != fixtures.Answered {
 			return s, nil, fmt.Errorf("expected a server with the HTTP API %s, found Nacos %s without it", p.API, s.target.Version)
 		}
 	}
-	for range workers {
-		s.http = append(s.http, client.NewHTTP(s.target.HTTPOptions(), timeout))
+	for len(s.http) < workers {
+		for _, node := range s.nodes {
+			s.http = append(s.http, client.NewHTTP(node.HTTPOptions(), timeout))
+		}
 	}
 	for _, protocol := range []struct {
 		name    string
@@ -107,6 +118,9 @@ func usesAPI(names []string, protocol string) bool {
 	}
 	return false
 }
+
+// node returns the server of a client.
+func (s *Session) node(client int) *fixtures.Target { return s.nodes[client%len(s.nodes)] }
 
 // service returns a service of a kind: http, grpc, or those that change.
 func (s *Session) service(kind string, number int) api.Service {

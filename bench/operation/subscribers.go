@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"sync"
 
+	"github.com/nacos-tck/nacos-tck/bench/client"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
@@ -19,6 +20,7 @@ type subscribers struct {
 // subject is an instance or a configuration.
 type subject struct {
 	subscribers int
+	sending     turns         // a change that overtook an earlier one would be overwritten, and look like a lost push
 	newest      int64         // number of the last change
 	seen        map[int]int64 // the last change that each client knows
 	pending     map[int64]*delivery
@@ -34,19 +36,25 @@ type delivery struct {
 func (s *subscribers) add(key string, subscribers int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.subjects[key] = &subject{subscribers: subscribers, seen: map[int]int64{}, pending: map[int64]*delivery{}}
+	s.subjects[key] = &subject{subscribers: subscribers, sending: newTurns(), seen: map[int]int64{}, pending: map[int64]*delivery{}}
 }
 
 // deliver calls send with the number of the next change, and waits until all subscribers know that change or a later one.
 func (s *subscribers) deliver(ctx context.Context, key string, send func(change int64) error) error {
 	s.mu.Lock()
 	of := s.subjects[key]
+	s.mu.Unlock()
+	if err := of.sending.take(ctx); err != nil {
+		return client.ErrTimeout
+	}
+	s.mu.Lock()
 	of.newest++
 	change, d := of.newest, &delivery{missing: of.subscribers, done: make(chan struct{})}
 	of.pending[change] = d
 	s.mu.Unlock()
 
 	err := send(change)
+	of.sending.end()
 	if err == nil {
 		select {
 		case <-d.done:
@@ -64,14 +72,14 @@ func (s *subscribers) deliver(ctx context.Context, key string, send func(change 
 }
 
 // told notes that a client knows all changes up to a number.
-func (s *subscribers) told(key string, client int, change int64) {
+func (s *subscribers) told(key string, subscriber int, change int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	of := s.subjects[key]
 	if of == nil {
 		return
 	}
-	before, change := of.seen[client], min(change, of.newest)
+	before, change := of.seen[subscriber], min(change, of.newest)
 	for number, d := range of.pending {
 		if before < number && number <= change {
 			if d.missing--; d.missing == 0 {
@@ -79,7 +87,7 @@ func (s *subscribers) told(key string, client int, change int64) {
 			}
 		}
 	}
-	of.seen[client] = max(before, change)
+	of.seen[subscriber] = max(before, change)
 }
 
 // received reads a push on a connection.

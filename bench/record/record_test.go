@@ -138,3 +138,13 @@ func TestFullDisk(t *testing.T) {
 		t.Errorf("expected all figures, found %+v", all)
 	}
 }
+
+func TestIntervalLength(t *testing.T) {
+	for test, want := range map[time.Duration]time.Duration{
+		ms: time.Second, 10 * time.Minute: time.Second, 10*time.Minute + ms: 2 * time.Second, 600 * time.Hour: time.Hour,
+	} {
+		if got := record.IntervalLength(test); got != want {
+			t.Errorf("%v: expected %v, found %v", test, want, got)
+		}
+	}
+}

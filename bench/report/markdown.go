@@ -28,10 +28,10 @@ func WriteMarkdown(w io.Writer, results ...*Result) error {
 			fmt.Fprintf(&b, "- Note: %s\n", plaintext.Code(problem))
 		}
 		b.WriteString("\nLatency in ms, from the time when a request was due:\n\n")
-		b.WriteString("| operation | requests | failed | dropped | per second | 50 % | 99 % | longest |\n|---|--:|--:|--:|--:|--:|--:|--:|\n")
+		b.WriteString("| operation | requests | failed | dropped | per second | mean | 50 % | 99 % | longest |\n|---|--:|--:|--:|--:|--:|--:|--:|--:|\n")
 		for _, o := range r.Rows() {
-			fmt.Fprintf(&b, "| %s | %d | %d | %d | %s | %s | %s | %s |\n", strings.ReplaceAll(plaintext.Code(o.Name), "|", `\|`), o.Planned, o.Failed, o.Dropped, number(o.Rate),
-				latency(o.Response.P50), latency(o.Response.P99), latency(o.Response.Max))
+			fmt.Fprintf(&b, "| %s | %d | %d | %d | %s | %s | %s | %s | %s |\n", strings.ReplaceAll(plaintext.Code(o.Name), "|", `\|`), o.Planned, o.Failed, o.Dropped, number(o.Rate),
+				latency(o.Response.Mean), latency(o.Response.P50), latency(o.Response.P99), latency(o.Response.Max))
 		}
 		b.WriteString("\n<details><summary>Test and environment</summary>\n\n")
 		for _, fact := range r.Facts() {

@@ -119,6 +119,16 @@ addEventListener("load", () => {
 });
 </script>`
 
+// profile returns a directory for the browser. Its helper processes may still write there at the end, which t.TempDir reports.
+func profile(t *testing.T) string {
+	directory, err := os.MkdirTemp("", "nacos-tck-browser-")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { os.RemoveAll(directory) })
+	return directory
+}
+
 // TestInBrowser opens the page in Chromium on a small and a large screen, if this machine has it.
 func TestInBrowser(t *testing.T) {
 	browser := ""
@@ -145,8 +155,9 @@ func TestInBrowser(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, size := range []string{"500,800", "1400,1000"} {
-		c := exec.CommandContext(t.Context(), browser, "--headless", "--disable-gpu", "--user-data-dir="+t.TempDir(),
+		c := exec.CommandContext(t.Context(), browser, "--headless", "--disable-gpu", "--user-data-dir="+profile(t),
 			"--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync",
+			"--disable-extensions", "--disable-component-extensions-with-background-pages", "--disable-dev-shm-usage",
 			"--enable-logging=stderr", "--window-size="+size, "--dump-dom", "file://"+path)
 		if os.Geteuid() == 0 { // Chromium refuses to run its sandbox as root
 			c.Args = append(c.Args, "--no-sandbox")

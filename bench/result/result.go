@@ -76,6 +76,9 @@ type Load struct {
 	Connections int `json:"connections,omitempty"`
 	// API is the version of the HTTP API, absent when none was asked for.
 	API string `json:"api,omitempty"`
+	// Nodes is the number of nodes that were started or named, absent for a single server. With OneNode, only the first had clients.
+	Nodes   int  `json:"nodes,omitempty"`
+	OneNode bool `json:"oneNode,omitempty"`
 	// Part is present when the load generator sent only a part of the requests.
 	Part Part `json:"part,omitzero"`
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 	"text/tabwriter"
@@ -34,7 +35,7 @@ func (r *Run) WriteText(w io.Writer) error {
 	fmt.Fprintf(&b, "Server:  %s (Nacos %s)\n", r.Target.Name, r.Target.Version)
 	fmt.Fprintf(&b, "Load:    %s\n", r.Load)
 	if r.Stop != nil {
-		fmt.Fprintf(&b, "Partial: %s after %.3g s of %g s\n", r.Stop.Message, r.length(), r.Load.Duration)
+		fmt.Fprintf(&b, "Partial: %s after %g s of %g s\n", r.Stop.Message, math.Round(10*r.length())/10, r.Load.Duration)
 	}
 	fmt.Fprintf(&b, "Verdict: %s: %s\n", r.Verdict.Value, r.Verdict.Value.Meaning())
 	for _, reason := range r.Verdict.Reasons {
@@ -64,10 +65,18 @@ func (r *Run) WriteText(w io.Writer) error {
 func (l Load) String() string {
 	text := fmt.Sprintf("%d workers, each with one request after the other,", l.Workers)
 	switch {
+	case l.Rate == 0 && l.Workers == 1:
+		text = "one request after the other"
 	case l.RampTo > 0:
 		text = fmt.Sprintf("from %.0f to %.0f requests/s", l.Rate, l.RampTo)
 	case l.Rate > 0:
 		text = fmt.Sprintf("%.0f requests/s", l.Rate)
+	}
+	switch {
+	case l.OneNode:
+		text += fmt.Sprintf(" on one of %d nodes", l.Nodes)
+	case l.Nodes > 1:
+		text += fmt.Sprintf(" on %d nodes", l.Nodes)
 	}
 	if l.API != "" {
 		text += " with HTTP " + l.API
@@ -90,9 +99,9 @@ func (r *Run) writeTable(b *strings.Builder) {
 	}
 	b.WriteString("\nLatency in ms, from the time when a request was due:\n")
 	table := tabwriter.NewWriter(b, 0, 0, 2, ' ', tabwriter.AlignRight)
-	fmt.Fprintln(table, "requests\tfailed\tdropped\tper second\t50 %\t99 %\t99.9 %\tlongest\t  operation\t")
+	fmt.Fprintln(table, "requests\tfailed\tdropped\tper second\tmean\t50 %\t99 %\t99.9 %\tlongest\t  operation\t")
 	for _, o := range rows {
-		fmt.Fprintf(table, "%d\t%d\t%d\t%.0f\t%s\t%s\t%s\t%s\t  %s\t\n", o.Planned, o.Failed, o.Dropped, o.Rate,
+		fmt.Fprintf(table, "%d\t%d\t%d\t%.0f\t%s\t%s\t%s\t%s\t%s\t  %s\t\n", o.Planned, o.Failed, o.Dropped, o.Rate, Milliseconds(o.Response.Mean),
 			Milliseconds(o.Response.P50), Milliseconds(o.Response.P99), Milliseconds(o.Response.P999), Milliseconds(o.Response.Max), o.Name)
 	}
 	table.Flush()

@@ -35,6 +35,12 @@ type Scenario struct {
 	API string `yaml:"api,omitempty"`
 	// Duration is the length of the test.
 	Duration string `yaml:"duration"`
+	// Timeout is how long a request may take, by default 10s.
+	Timeout string `yaml:"timeout,omitempty"`
+	// Nodes is the size of the cluster if the tool starts the servers, 0 for a single server.
+	Nodes int `yaml:"nodes,omitempty"`
+	// OneNode connects all clients to the first node.
+	OneNode bool `yaml:"oneNode,omitempty"`
 	// Services is the number of services with instances, Instances their number in each service.
 	Services  int `yaml:"services"`
 	Instances int `yaml:"instances"`
@@ -51,8 +57,13 @@ type Scenario struct {
 	// Operations are the requests of the load.
 	Operations []Operation `yaml:"operations"`
 
-	// Length is the parsed duration.
-	Length time.Duration
+	// Length is the parsed duration, RequestTimeout the parsed timeout or 0.
+	Length, RequestTimeout time.Duration
+}
+
+// KillsNode reports whether an operation kills a node of the cluster.
+func (s *Scenario) KillsNode() bool {
+	return slices.ContainsFunc(s.Operations, func(o Operation) bool { return operation.KillsNode(o.Name()) })
 }
 
 // Operation is a kind of request.
@@ -126,6 +137,10 @@ func Parse(name string, content []byte) (*Scenario, error) {
 	if s.Length, invalid = time.ParseDuration(s.Duration); invalid != nil || s.Length <= 0 {
 		problem("duration", "expected a time such as 30s, found %q", s.Duration)
 	}
+	if s.RequestTimeout, _ = time.ParseDuration(s.Timeout); s.Timeout != "" && (s.RequestTimeout <= 0 || s.RequestTimeout > time.Hour) {
+		problem("timeout", "expected a time such as 30s, at most 1h, found %q", s.Timeout)
+	}
+	s.OneNode = s.OneNode || s.KillsNode() // instances would end with the node of their clients
 	if (s.Rate > 0) == (s.Workers > 0) {
 		problem("rate", "expected a rate or a number of workers above 0")
 	}

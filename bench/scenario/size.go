@@ -13,6 +13,7 @@ const (
 	maxInstances   = 5_000_000
 	maxLength      = 10 << 20
 	maxMetadata    = 1 << 30 // of all instances
+	maxNodes       = 9
 	maxShare       = 10_000
 )
 
@@ -27,7 +28,7 @@ func (s *Scenario) CheckSize() (err error) {
 		{"services", s.Services, 1, maxInstances}, {"instances", s.Instances, 1, min(maxConnections, max(1, maxInstances/max(s.Services, 1)))},
 		{"connections", s.Connections, 0, maxConnections}, {"subscriptions", s.Subscriptions, 0, maxInstances},
 		{"metadataLength", s.MetadataLength, 0, min(maxLength, maxMetadata/max(s.Services, 1)/max(s.Instances, 1))},
-		{"configLength", s.ConfigLength, 0, maxLength},
+		{"configLength", s.ConfigLength, 0, maxLength}, {"nodes", s.Nodes, 0, maxNodes},
 	} {
 		switch {
 		case n.value < n.least:

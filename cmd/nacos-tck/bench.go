@@ -44,6 +44,9 @@ type benchFlags struct {
 	out      string
 	inFlight int
 	api      string
+	nodes    int
+	oneNode  bool
+	timeout  time.Duration
 	start    time.Time
 	cost     costFlags
 
@@ -128,7 +131,12 @@ func outcomesHelp() string {
 }
 
 func (f *benchFlags) register(c *cobra.Command) {
+	f.target.takesNodes = true
 	addFlags(c, "Server", f.target.register)
+	addFlags(c, "Cluster", func(flags *pflag.FlagSet) {
+		flags.IntVar(&f.nodes, "nodes", 0, "`number` of nodes to start; --process then needs {members}; default: that of the scenario")
+		flags.BoolVar(&f.oneNode, "one-node", false, "connect all clients to the first node")
+	})
 	addFlags(c, "Cost of the server", f.cost.register)
 	addFlags(c, "Load", func(flags *pflag.FlagSet) {
 		flags.IntVar(&f.rate, "rate", 0, "`requests` per second; default: that of the scenario")
@@ -137,6 +145,7 @@ func (f *benchFlags) register(c *cobra.Command) {
 		flags.BoolVar(&f.limit, "find-limit", false, "first find the highest rate that the server keeps up with, beginning with --rate, and test with that")
 		flags.DurationVar(&f.duration, "duration", 0, "`length` of the test; default: that of the scenario")
 		flags.IntVar(&f.inFlight, "in-flight", 0, "largest `number` of requests that wait for an answer at a rate; default: that of the scenario, or 64")
+		f.registerTimeout(flags)
 		flags.StringVar(&f.api, "api", "", "`version` of the HTTP API (v1, v2, v3); default: v1 if the server has all of it, otherwise v3")
 		flags.Uint64Var(&f.seed, "seed", 0, "`number` that gives the same requests in the same order again; default: random, and 1 with --part")
 	})
@@ -147,6 +156,10 @@ func (f *benchFlags) register(c *cobra.Command) {
 	addFlags(c, "Results", func(flags *pflag.FlagSet) {
 		flags.StringVar(&f.out, "out", "", "write "+report.PageFile+", "+bench.ResultFile+", "+bench.HistogramsFile+" (for HdrHistogram) and "+bench.RequestsFile+" (for vegeta) to a `directory`")
 	})
+}
+
+func (f *benchFlags) registerTimeout(flags *pflag.FlagSet) {
+	flags.DurationVar(&f.timeout, "timeout", 0, "longest `time` for a request; default: that of the scenario, or 10s")
 }
 
 // scenario returns the scenario with the changes of the flags.
@@ -171,13 +184,14 @@ func (f *benchFlags) scenario(name string) (*scenario.Scenario, error) {
 		return nil, usage("--find-limit: expected a rate to begin with, which %s does not have: add --rate", s.Name)
 	}
 	s.Length, s.InFlight, s.API = cmp.Or(f.duration, s.Length), cmp.Or(f.inFlight, s.InFlight), cmp.Or(f.api, s.API)
+	s.Nodes, s.OneNode = cmp.Or(f.nodes, s.Nodes), f.oneNode || s.OneNode
 	if err := operation.CheckAPI(s.API); err != nil {
 		return nil, usage("--api: %w", err)
 	}
 	if err := s.CheckSize(); err != nil {
 		return nil, fail(reports.ExitUsage, err)
 	}
-	return s, nil
+	return s, f.checkNodes(s)
 }
 
 // planPart returns the part of the plan that --part names.
@@ -245,6 +259,9 @@ func (f *benchFlags) run(c *cobra.Command, name string) error {
 }
 
 func (f *benchFlags) runScenario(c *cobra.Command, s *scenario.Scenario) error {
+	if f.timeout < 0 || f.timeout > time.Hour {
+		return usage("--timeout: expected a time such as 30s, at most 1h, found %s", f.timeout)
+	}
 	part, err := f.planPart()
 	if err != nil {
 		return err
@@ -309,7 +326,10 @@ func (f *benchFlags) open(ctx context.Context, s *scenario.Scenario, diagnostics
 		if login := f.target.address(); s.Authentication && login.User == "" && login.AccessKey == "" {
 			return nil, usage("%s: expected a server with authentication: add --user and --password", s.Name)
 		}
-		return f.target.open(ctx, nil, f.out, diagnostics)
+		if f.target.url != "" {
+			return f.target.connect(ctx, nil, diagnostics)
+		}
+		return f.startServers(ctx, f.target, s.Nodes, diagnostics)
 	}
 	program, err := os.Executable()
 	if err != nil {
@@ -322,10 +342,13 @@ func (f *benchFlags) open(ctx context.Context, s *scenario.Scenario, diagnostics
 		own.process += " --auth on --auth-identity nacos-tck:bench --auth-admin " + own.user + ":" + own.password +
 			" --auth-secret " + base64.StdEncoding.EncodeToString([]byte(cryptorand.Text()+cryptorand.Text()))
 	}
-	source, err := own.start(ctx, nil, f.out, diagnostics)
-	f.target.output = own.output
+	name := "reference server in a separate process"
+	if s.Nodes > 0 {
+		name, own.process = "reference servers in separate processes", own.process+" --members {members} --data {data}"
+	}
+	source, err := f.startServers(ctx, own, s.Nodes, diagnostics)
 	if err == nil {
-		source.Target().Name = "reference server in a separate process"
+		source.Target().Name = name
 	}
 	return source, err
 }
@@ -343,7 +366,7 @@ func (f *benchFlags) testAndClose(c *cobra.Command, source fixtures.Source, s *s
 	}
 	run, err = bench.Run(c.Context(), bench.Options{
 		Scenario: s, Source: source, Tool: thisTool(), Command: f.command(s, seed), Seed: seed, Out: f.out, FindLimit: f.limit, Part: part,
-		Start: f.start, Meter: f.cost.meter, Progress: benchProgress(c.ErrOrStderr()),
+		Start: f.start, Timeout: f.timeout, Meter: f.cost.meter, Progress: benchProgress(c.ErrOrStderr()),
 	})
 	if _, unprepared := errors.AsType[*bench.PreparationError](err); unprepared {
 		return nil, explain(c.Context(), err)
@@ -372,13 +395,19 @@ func (f *benchFlags) command(s *scenario.Scenario, seed uint64) string {
 	for _, flag := range []struct {
 		name  string
 		value int
-	}{{"rate", s.Rate}, {"ramp", s.RampTo}, {"workers", s.Workers}, {"in-flight", f.inFlight}} {
+	}{{"rate", s.Rate}, {"ramp", s.RampTo}, {"workers", s.Workers}, {"in-flight", f.inFlight}, {"nodes", f.nodes}} {
 		if flag.value > 0 {
 			words = append(words, "--"+flag.name, strconv.Itoa(flag.value))
 		}
 	}
 	if f.api != "" {
 		words = append(words, "--api", f.api)
+	}
+	if f.timeout > 0 {
+		words = append(words, "--timeout", f.timeout.String())
+	}
+	if f.oneNode {
+		words = append(words, "--one-node")
 	}
 	if f.limit {
 		words = append(words, "--find-limit")

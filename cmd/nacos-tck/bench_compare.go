@@ -25,21 +25,13 @@ func newBenchCompare() *cobra.Command {
 
 On a shared machine, latencies differ from test to test. More reliable is the CPU time of the server in relation to that of
 the load generator, which does the same work each time. It is known for servers that nacos-tck started,
-and with --server-pid or --server-container. Ranges are 95 % confidence intervals.`,
+and with --server-pid or --server-container. Ranges are 95 % confidence intervals.
+
+For tests with --workers of clusters with different sizes, the rates per node are compared.`,
 		Example: "  nacos-tck bench compare old new",
 		Args:    resultArguments(2, "expected the directories of an old and a new result"),
 		RunE: func(c *cobra.Command, args []string) error {
-			comparison, err := compareResults(args[0], args[1])
-			if err != nil {
-				return err
-			}
-			if err := writeComparison(c.OutOrStdout(), comparison, compare.DefaultChange); err != nil {
-				return asToolError(err)
-			}
-			if len(comparison.Doubts) > 0 {
-				return fail(reports.ExitInconclusive, nil)
-			}
-			return nil
+			return compareResults(c.OutOrStdout(), args[0], args[1])
 		},
 	}
 }
@@ -53,16 +45,40 @@ func resultArguments(count int, expected string) cobra.PositionalArgs {
 	}
 }
 
-func compareResults(before, after string) (compare.Comparison, error) {
+func compareResults(w io.Writer, before, after string) error {
 	x, err := readBench(before)
 	if err != nil {
-		return compare.Comparison{}, err
+		return err
 	}
 	y, err := readBench(after)
 	if err != nil {
-		return compare.Comparison{}, err
+		return err
 	}
-	return compare.Results(x, y), nil
+	var doubts []string
+	if scaling := compare.Clusters(x, y); scaling != nil {
+		doubts, err = scaling.Doubts, writeScaling(w, scaling, x, y)
+	} else {
+		comparison := compare.Results(x, y)
+		doubts, err = comparison.Doubts, writeComparison(w, comparison, compare.DefaultChange)
+	}
+	if err == nil && len(doubts) > 0 {
+		return fail(reports.ExitInconclusive, nil)
+	}
+	return asToolError(err)
+}
+
+func writeScaling(w io.Writer, s *compare.Scaling, runs ...*benchresult.Run) error {
+	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(table, "nodes\trequests/s\tverdict")
+	for _, r := range runs {
+		fmt.Fprintf(table, "%d\t%.0f\t%s\n", max(1, r.Load.Nodes), r.Total.Rate, r.Verdict.Value)
+	}
+	verdict := fmt.Sprintf("Efficiency: a node of the second cluster answers %.0f %% of what one of the first does.", 100*s.Efficiency)
+	if len(s.Doubts) > 0 {
+		verdict = "The results cannot be compared:\n  " + strings.Join(s.Doubts, "\n  ")
+	}
+	fmt.Fprintf(table, "\n%s\n", plaintext.Escape(verdict))
+	return table.Flush()
 }
 
 // readBench reads a result from its directory or its file.

@@ -15,7 +15,8 @@ import (
 )
 
 func newBenchGate() *cobra.Command {
-	var f benchFlags
+	noFlags := benchFlags{target: targetFlags{takesNodes: true}}
+	f := noFlags
 	var baseline, most string
 	c := &cobra.Command{
 		Use:   "gate [RESULT]",
@@ -34,7 +35,7 @@ Exit codes: 0 if it is not worse, 1 if it is, 2 if the results cannot be compare
 				return usage("--max: expected a percentage such as 5%%, found %q", most)
 			case baseline == "":
 				return usage("--baseline: expected the directory of a result to compare with")
-			case len(args) == 1 && f != benchFlags{}:
+			case len(args) == 1 && f != noFlags:
 				return usage("expected a result or the flags of a new test, found both")
 			}
 			old, err := readBench(baseline)
@@ -52,6 +53,7 @@ Exit codes: 0 if it is not worse, 1 if it is, 2 if the results cannot be compare
 	c.Flags().StringVar(&baseline, "baseline", "", "`directory` of the result to compare with")
 	c.Flags().StringVar(&most, "max", "5%", "largest `percentage` by which the server may be worse")
 	c.Flags().StringVar(&f.out, "out", "", "write the results of the new test to a `directory`")
+	f.registerTimeout(c.Flags())
 	addFlags(c, "Server", f.target.register)
 	addFlags(c, "Cost of the server", f.cost.register)
 	return c
@@ -60,6 +62,9 @@ Exit codes: 0 if it is not worse, 1 if it is, 2 if the results cannot be compare
 // repeat sets the flags that give a load again.
 func (f *benchFlags) repeat(l benchresult.Load) {
 	f.seed, f.api, f.duration = l.Seed, l.API, time.Duration(l.Duration*float64(time.Second))
+	if f.oneNode = l.OneNode; f.target.url == "" {
+		f.nodes = l.Nodes
+	}
 	if l.Rate == 0 {
 		f.workers = l.Workers
 	} else {

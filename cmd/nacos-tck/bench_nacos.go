@@ -34,7 +34,7 @@ Without --nacosServerAddr, the load goes to a reference server in a separate pro
 			if err != nil {
 				return err
 			}
-			f.target.url = n.server
+			f.target.url, f.target.takesNodes = n.server, true
 			if err := f.target.check(); err != nil {
 				return err
 			}
@@ -43,11 +43,12 @@ Without --nacosServerAddr, the load goes to a reference server in a separate pro
 	}
 	addFlags(c, "Flags of nacos-bench", n.register)
 	c.Flags().StringVar(&f.out, "out", "", "write the results to a `directory`, as nacos-tck bench does")
+	f.registerTimeout(c.Flags())
 	return c
 }
 
 func (n *nacosBenchFlags) register(flags *pflag.FlagSet) {
-	flags.StringVar(&n.server, "nacosServerAddr", "", "`address` of the server")
+	flags.StringVar(&n.server, "nacosServerAddr", "", "`address` of the server, or those of the nodes of a cluster: a,b,c")
 	flags.StringVar(&n.mode, "perfMode", "naming", "naming or config; the same follows from --perfApi")
 	flags.StringVar(&n.api, "perfApi", "namingReg", "`request` to send: "+strings.Join(nacosBenchAPIs, ", "))
 	flags.IntVar(&n.rate, "perfTps", 500, "`requests` per second")

@@ -70,7 +70,7 @@ func serverFlags(server, line string) targetFlags {
 	if strings.Contains(server, "{port}") {
 		return targetFlags{process: server, line: line}
 	}
-	return targetFlags{url: server, line: line}
+	return targetFlags{url: server, line: line, takesNodes: true}
 }
 
 func (f *benchFlags) pair(c *cobra.Command, name string, a, b targetFlags, turns int) (err error) {
@@ -78,6 +78,9 @@ func (f *benchFlags) pair(c *cobra.Command, name string, a, b targetFlags, turns
 	s, err := f.scenario(name)
 	if err != nil {
 		return err
+	}
+	if s.Nodes > 0 && cmp.Or(a.process, b.process) != "" {
+		return usage("%s: expected two running clusters: list the URLs of their nodes in --a and --b", s.Name)
 	}
 	if most := min(maxTurns, int(s.Length/(2*shortestTurn))); turns > most {
 		return usage("--turns: expected at most %d in a test of %s, found %d", most, s.Length, turns)
