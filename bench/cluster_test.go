@@ -93,3 +93,14 @@ func TestBoot(t *testing.T) {
 		})
 	}
 }
+
+func TestPreparationRepeatsRefusedConfigurations(t *testing.T) {
+	s := parse(t, "description: x\nrate: 5\nduration: 1s\nservices: 4\ninstances: 1\noperations: [{send: get-config, over: grpc}]")
+	synctest.Test(t, func(t *testing.T) {
+		c := startCluster(t)
+		c.servers.Node(0).FailNext(2, func(r refserver.Request) bool { return r.Operation == "ConfigPublishRequest" }, refserver.Failure{Status: 500})
+		if r := c.run(t, s); r.Total.OK != 5 {
+			t.Errorf("expected 5 configurations, found %+v", r.Total)
+		}
+	})
+}

@@ -113,9 +113,6 @@ func (t *test) send(ctx context.Context, worker int, a plan.Arrival) (load.Traff
 	return traffic, err
 }
 
-// errSilent means that the server no longer answers.
-var errSilent = errors.New("no request has succeeded")
-
 // watch ends each interval of the recording, and the test when the server has fallen silent.
 func (t *test) watch(ctx context.Context, ended <-chan struct{}, stop context.CancelCauseFunc) {
 	ticker := time.NewTicker(10 * time.Millisecond)
@@ -144,7 +141,7 @@ func (t *test) watch(ctx context.Context, ended <-chan struct{}, stop context.Ca
 			answered = now
 		}
 		if silence := max(t.Timeout, DefaultTimeout); now-answered >= silence {
-			stop(fmt.Errorf("%w for %v", errSilent, silence))
+			stop(fmt.Errorf("%w for %v", load.ErrSilent, silence))
 		}
 	}
 }
@@ -185,7 +182,7 @@ func stopped(cause error) *result.Stop {
 	switch {
 	case cause == nil:
 		return nil
-	case errors.Is(cause, errSilent):
+	case errors.Is(cause, load.ErrSilent):
 		return &result.Stop{Cause: result.TargetLost, Message: cause.Error()}
 	}
 	return &result.Stop{Cause: result.Interrupted, Message: "interrupted by the user"}

@@ -88,7 +88,7 @@ func (u usage) schedulingSince(before usage) float64 {
 
 // share returns the part of all processors that were used for a time.
 func share(cpu, length time.Duration) float64 {
-	return cpu.Seconds() / length.Seconds() / float64(runtime.NumCPU())
+	return min(1, cpu.Seconds()/length.Seconds()/float64(runtime.NumCPU())) // both are not read at the same moment
 }
 
 // longestPause returns the longest pause for garbage collection since a time.

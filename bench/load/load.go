@@ -3,6 +3,7 @@ package load
 
 import (
 	"context"
+	"errors"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -50,8 +51,15 @@ type Stats struct {
 // maxQueue limits the requests that are due but wait for a worker. Their latencies count from the planned time.
 const maxQueue = 10_000
 
+// ErrSilent is the cause for ending a load because the server no longer answers.
+var ErrSilent = errors.New("no request has succeeded")
+
+var errUnanswered = errors.New("no answer until the end of the test")
+
+func isInterruption(cause error) bool { return cause != nil && !errors.Is(cause, ErrSilent) }
+
 // Run sends the requests and waits for their answers. When ctx ends, it returns at once: requests without an answer are then
-// not recorded.
+// not recorded, unless the cause is ErrSilent.
 func Run(ctx context.Context, o Options) Stats {
 	if o.Start.IsZero() {
 		o.Start = time.Now()
@@ -147,18 +155,21 @@ func (g *generator) nextOfWorker(ctx context.Context) (plan.Arrival, bool) {
 
 func (g *generator) work(ctx, sending context.Context, worker int, next func(context.Context) (plan.Arrival, bool)) {
 	for a, more := next(ctx); more; a, more = next(ctx) {
-		if ctx.Err() != nil {
+		ended := context.Cause(ctx)
+		if isInterruption(ended) {
 			return
 		}
-		if g.overdue.Load() {
+		if ended != nil || g.overdue.Load() {
 			g.drop(a)
 			continue
 		}
 		sent := time.Since(g.Start)
 		traffic, err := g.Send(sending, worker, a)
 		done := time.Since(g.Start)
-		if ctx.Err() != nil {
+		if ended = context.Cause(ctx); isInterruption(ended) {
 			return
+		} else if ended != nil && err != nil {
+			err = errUnanswered
 		}
 		g.busy.Add(int64(done - sent))
 		g.Record(record.Sample{

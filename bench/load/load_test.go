@@ -142,3 +142,15 @@ func TestSlowServer(t *testing.T) {
 		}
 	})
 }
+
+// TestSilentServer: when the test gives up, all requests that were due count.
+func TestSilentServer(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		ctx, cancel := context.WithTimeoutCause(t.Context(), 995*time.Millisecond, load.ErrSilent)
+		defer cancel()
+		all, _ := run(ctx, t, load.Options{Planned: true, Duration: time.Minute, Workers: 4, Timeout: second, Send: takes(time.Hour)})
+		if all.Failed != 4 || all.Dropped != 96 {
+			t.Errorf("expected 4 failed and 96 dropped requests, found %+v", all.Counts)
+		}
+	})
+}

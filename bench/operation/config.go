@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/client"
 	"github.com/nacos-tck/nacos-tck/bench/load"
@@ -82,8 +83,11 @@ func (s *Session) prepareConfigs(ctx context.Context, kind string, send publish)
 		if err := s.undoLater("delete a configuration of a load test", remove); err != nil {
 			return err
 		}
-		_, err := send(ctx, worker, number, 0)
-		return err
+		// Nacos with Derby refuses some of many concurrent inserts: "A lock could not be obtained".
+		return retry(ctx, time.Now().Add(min(s.timeout, 5*time.Second)), func() error {
+			_, err := send(ctx, worker, number, 0)
+			return err
+		})
 	})
 }
 

@@ -23,6 +23,9 @@ const maxAge = 30 * time.Second
 func (s *Session) newRequests(count int, encode func(number int) ([]byte, error)) (*requests, error) {
 	r := &requests{encode: encode, signed: s.target.Credentials != nil, all: make([]atomic.Pointer[encoded], count)}
 	for number := range count {
+		if err := s.open.Err(); err != nil {
+			return nil, err
+		}
 		if _, err := r.get(number); err != nil {
 			return nil, err
 		}

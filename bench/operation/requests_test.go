@@ -17,7 +17,7 @@ func TestOldSignatures(t *testing.T) {
 	}{{nil, 1}, {wire.Token("x"), 11}} {
 		synctest.Test(t, func(t *testing.T) {
 			encodings := 0
-			s := &Session{target: &fixtures.Target{Credentials: c.credentials}}
+			s := &Session{open: t.Context(), target: &fixtures.Target{Credentials: c.credentials}}
 			all, err := s.newRequests(1, func(int) ([]byte, error) { encodings++; return []byte("request"), nil })
 			for range 10 {
 				time.Sleep(maxAge)

@@ -74,6 +74,7 @@ func Open(ctx context.Context, source fixtures.Source, names []string, p Populat
 		s.nodes = []*fixtures.Target{s.target}
 	}
 	s.open, s.stop = context.WithCancel(context.Background())
+	defer context.AfterFunc(ctx, s.stop)() // encoding a million requests takes too long to wait for
 	if p.API != "" {
 		if s.api = httpAPIs[p.API]; s.api == nil || source.Feature(s.api.Client) != fixtures.Answered {
 			return s, nil, fmt.Errorf("expected a server with the HTTP API %s, found Nacos %s without it", p.API, s.target.Version)

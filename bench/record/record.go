@@ -229,7 +229,7 @@ func LatencyOf(h *hdrhistogram.Histogram) result.Latency {
 	if h.TotalCount() == 0 {
 		return result.Latency{}
 	}
-	const needed = 10
+	const needed = 10 - 1e-6 // 100 - 99.9 is a little less than 0.1
 	at := func(percentile float64) float64 {
 		if float64(h.TotalCount())*(100-percentile)/100 < needed {
 			return 0

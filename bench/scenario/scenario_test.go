@@ -40,6 +40,8 @@ func TestMistakes(t *testing.T) {
 		{"rate: 1", "rate: 1\nworkers: 1", "expected a rate or a number of workers"},
 		{"rate: 1", "workers: 1\nrampTo: 2", "f: rampTo: expected it together with a rate"},
 		{"duration: 1s", "duration: 1", `f: duration: expected a time such as 30s, found "1"`},
+		{"duration: 1s", "duration: 2000000h", "f: duration: expected at most a year"},
+		{"rate: 1", "rate: 1\ntimeout: soon", "f: timeout: expected a time such as 30s"},
 		{"services: 1", "services: -1", "f: services: expected at least 1, found -1"},
 		{"services: 1", "servces: 1", `f:4: expected one of the keys`},
 		{"instances: 1", "instances: 3\nconnections: 2", "f: connections: expected at least one for each of the 3 instances"},

@@ -3,6 +3,7 @@ package scenario
 import (
 	"errors"
 	"fmt"
+	"time"
 )
 
 // Limits that keep a wrong number from filling the memory, or the plan from taking longer than the test.
@@ -13,6 +14,7 @@ const (
 	maxInstances   = 5_000_000
 	maxLength      = 10 << 20
 	maxMetadata    = 1 << 30 // of all instances
+	maxDuration    = 366 * 24 * time.Hour
 	maxNodes       = 9
 	maxShare       = 10_000
 )
@@ -36,6 +38,9 @@ func (s *Scenario) CheckSize() (err error) {
 		case n.value > n.most:
 			err = errors.Join(err, fmt.Errorf("%s: %s: expected at most %d, found %d", s.Name, n.key, n.most, n.value))
 		}
+	}
+	if s.Length > maxDuration {
+		err = errors.Join(err, fmt.Errorf("%s: duration: expected at most a year, found %v", s.Name, s.Length))
 	}
 	return err
 }

@@ -50,7 +50,8 @@ type benchFlags struct {
 	start    time.Time
 	cost     costFlags
 
-	temporary bool // whether out is removed at the end
+	again     string // the command that repeats the test, if bench run cannot
+	temporary bool   // whether out is removed at the end
 }
 
 func newBench() *cobra.Command {
@@ -356,7 +357,7 @@ func (f *benchFlags) open(ctx context.Context, s *scenario.Scenario, diagnostics
 // testAndClose also stops the server, or removes what the test has created there, if the test panics.
 func (f *benchFlags) testAndClose(c *cobra.Command, source fixtures.Source, s *scenario.Scenario, part plan.Part) (run *benchresult.Run, err error) {
 	defer func() { err = errors.Join(err, source.Close()) }()
-	fmt.Fprintf(c.ErrOrStderr(), "%s: sending requests for %s\n", s.Name, reports.Duration(s.Length))
+	fmt.Fprintf(c.ErrOrStderr(), "%s: preparing the server, then sending requests for %s\n", s.Name, reports.Duration(s.Length))
 	seed := cmp.Or(f.seed, uint64(rand.Uint32()))
 	if part.Of > 0 {
 		seed = cmp.Or(f.seed, 1) // all parts need the same one
@@ -365,7 +366,7 @@ func (f *benchFlags) testAndClose(c *cobra.Command, source fixtures.Source, s *s
 		fmt.Fprintf(c.ErrOrStderr(), "the first request is due in %s\n", reports.Duration(time.Until(f.start)))
 	}
 	run, err = bench.Run(c.Context(), bench.Options{
-		Scenario: s, Source: source, Tool: thisTool(), Command: f.command(s, seed), Seed: seed, Out: f.out, FindLimit: f.limit, Part: part,
+		Scenario: s, Source: source, Tool: thisTool(), Command: cmp.Or(f.again, f.command(s, seed)), Seed: seed, Out: f.out, FindLimit: f.limit, Part: part,
 		Start: f.start, Timeout: f.timeout, Meter: f.cost.meter, Progress: benchProgress(c.ErrOrStderr()),
 	})
 	if _, unprepared := errors.AsType[*bench.PreparationError](err); unprepared {

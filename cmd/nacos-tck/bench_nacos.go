@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
 // nacosBenchFlags are the flags of nacos-bench, the load generator of the Nacos project, with its names and defaults.
@@ -38,6 +39,12 @@ Without --nacosServerAddr, the load goes to a reference server in a separate pro
 			if err := f.target.check(); err != nil {
 				return err
 			}
+			f.again = c.CommandPath()
+			c.Flags().Visit(func(flag *pflag.Flag) {
+				if flag.Name != "out" {
+					f.again += " --" + flag.Name + " " + plaintext.ShellWord(flag.Value.String())
+				}
+			})
 			return f.runScenario(c, s)
 		},
 	}
@@ -70,6 +77,9 @@ func (n *nacosBenchFlags) scenario() (*scenario.Scenario, error) {
 	}[n.api]
 	if operation == "" {
 		return nil, usage("--perfApi: expected one of %s, found %q", strings.Join(nacosBenchAPIs, ", "), n.api)
+	}
+	if n.mode != "naming" && n.mode != "config" {
+		return nil, usage("--perfMode: expected naming or config, found %q", n.mode)
 	}
 	for name, value := range map[string]int{
 		"perfTps": n.rate, "perfTime": n.seconds, "nacosClientCount": n.clients, "serviceCount": n.services,

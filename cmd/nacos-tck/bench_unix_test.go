@@ -174,8 +174,11 @@ func TestNacosBench(t *testing.T) {
 	for _, api := range nacosBenchAPIs {
 		t.Run(api, func(t *testing.T) {
 			out := t.TempDir()
-			checkBench(t, out, run(t, "bench", "nacos-bench", "--perfApi="+api, "--perfTps=100", "--perfTime=1", "--nacosClientCount=10",
+			r := checkBench(t, out, run(t, "bench", "nacos-bench", "--perfApi="+api, "--perfTps=100", "--perfTime=1", "--nacosClientCount=10",
 				"--serviceCount=20", "--configCount=20", patient, "--out", out))
+			if !strings.HasPrefix(r.Command, "nacos-tck bench nacos-bench ") || !strings.Contains(r.Command, "--perfApi "+api) {
+				t.Errorf("expected a command that repeats the test, found %s", r.Command)
+			}
 		})
 	}
 }
@@ -266,6 +269,7 @@ func TestBenchWrongUse(t *testing.T) {
 		{"bench merge none --out " + t.TempDir(), "expected the result of a part (bench --part 0/4 --out DIRECTORY): open none"},
 		{"bench nacos-bench --perfApi x", `--perfApi: expected one of namingReg, namingQuery, namingSubscribe, configPub, configGet, found "x"`},
 		{"bench nacos-bench --perfTps 0", "--perfTps: expected at least 1, found 0"},
+		{"bench nacos-bench --perfMode x", "--perfMode: expected naming or config"},
 		{"bench pair --a x", "name them with --a and --b"},
 		{"bench pair --a x{port} --b y{port} --turns 1", "--turns: expected at least 10, found 1"},
 		{"bench pair --a http://127.0.0.1:1 --b y{port}", "--rate: expected the number of requests per second with --target"},
