@@ -8,6 +8,7 @@ import (
 	"os"
 	"runtime"
 	"strings"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/bench/operation"
@@ -49,6 +50,9 @@ func (f *benchFlags) startServers(ctx context.Context, server targetFlags, nodes
 	if err != nil {
 		return nil, err
 	}
+	if nodes > 1 && !awaitMembers(ctx, server.address(), started.Nodes()) && ctx.Err() == nil {
+		notify("not all nodes list the others as healthy members; testing anyway")
+	}
 	if runtime.GOOS == "linux" {
 		f.cost.meter = cmp.Or(f.cost.meter, meter.Supervised(os.Getpid()))
 	}
@@ -58,6 +62,27 @@ func (f *benchFlags) startServers(ctx context.Context, server targetFlags, nodes
 	target := *started.Nodes()[0]
 	target.Name, target.Nodes, target.Undo = server.process, started.Nodes(), nil
 	return benchCluster{fixtures.NewRemote(&target), started}, nil
+}
+
+// awaitMembers reports whether all nodes know each other in time. Until then they disagree on who owns an instance, and Nacos 1.x
+// loses registrations.
+func awaitMembers(ctx context.Context, address fixtures.Address, nodes []*fixtures.Target) bool {
+	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
+	defer cancel()
+	for _, node := range nodes {
+		address.URL = node.HTTP
+		for node.Cluster == nil || len(node.Cluster.Members) < len(nodes) {
+			select {
+			case <-time.After(250 * time.Millisecond):
+			case <-ctx.Done():
+				return false
+			}
+			if again, err := fixtures.ConnectWithin(ctx, 0, address); err == nil {
+				node.Cluster = again.Target().Cluster
+			}
+		}
+	}
+	return true
 }
 
 // benchCluster is a fixtures.Source and an operation.Cluster.

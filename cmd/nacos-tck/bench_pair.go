@@ -27,7 +27,7 @@ func newBenchPair() *cobra.Command {
 		Short: "Compare two servers in one test",
 		Long: `Compare two servers in one test. They get the same requests alternately, so that changes of the machine affect both.
 The default scenario is everyday. Without --duration and --turns, the test ends when it has found a difference or ruled out one
-of 5 %: after 20 seconds to 5 minutes.
+of 5 %: after 20 seconds to 5 minutes of load.
 
 Each server is a URL, or a shell command that runs it, with {port}, {grpc-port} and {data} to be filled in.
 
