@@ -121,7 +121,7 @@ addEventListener("load", () => {
 
 // profile returns a directory for the browser. Its helper processes may still write there at the end, which t.TempDir reports.
 func profile(t *testing.T) string {
-	directory, err := os.MkdirTemp("", "nacos-tck-browser-")
+	directory, err := os.MkdirTemp("", "nacos-tck-browser-") //nolint:usetesting // see above
 	if err != nil {
 		t.Fatal(err)
 	}
