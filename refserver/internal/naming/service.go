@@ -219,14 +219,20 @@ func compareKeys(a, b ServiceKey) int {
 
 // Services are the keys of the services that exist in a namespace, by group and name.
 func (r *Registry) Services(namespace string) []ServiceKey {
-	r.mu.Lock()
-	defer r.mu.Unlock()
+	return r.FindServices(namespace, func(ServiceKey) bool { return true })
+}
+
+// FindServices is Services for the keys that match. The registry is locked while match runs, but not while they are sorted.
+func (r *Registry) FindServices(namespace string, match func(ServiceKey) bool) []ServiceKey {
 	var keys []ServiceKey
+	r.mu.Lock()
+	now := r.clock.Now()
 	for key, s := range r.services {
-		if s.exists && key.Namespace == namespace && r.clock.Now().Sub(s.created) >= r.b.Services.ListedAfter {
+		if key.Namespace == namespace && match(key) && s.exists && now.Sub(s.created) >= r.b.Services.ListedAfter {
 			keys = append(keys, key)
 		}
 	}
+	r.mu.Unlock()
 	slices.SortFunc(keys, compareKeys)
 	return keys
 }
@@ -234,10 +240,8 @@ func (r *Registry) Services(namespace string) []ServiceKey {
 // ServiceNames are the names, without group, of the services that exist in a group.
 func (r *Registry) ServiceNames(namespace, group string) []string {
 	var names []string
-	for _, key := range r.Services(namespace) {
-		if key.Group == group || r.b.Services.ListsAllGroups {
-			names = append(names, key.Name)
-		}
+	for _, key := range r.FindServices(namespace, func(k ServiceKey) bool { return k.Group == group || r.b.Services.ListsAllGroups }) {
+		names = append(names, key.Name)
 	}
 	return names
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"net/http"
+	"regexp"
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/refserver/internal/failure"
@@ -181,13 +182,20 @@ func v1CatalogServices(c call) (any, error) {
 	return map[string]any{"count": count, "serviceList": list}, nil
 }
 
+// plainText matches fragments that have no special meaning in a regular expression.
+var plainText = regexp.MustCompile(`^[\w-]*$`)
+
 // matchingServices returns the services of a namespace whose names contain the fragments in the request.
 func (c call) matchingServices(namespace string) ([]naming.ServiceKey, error) {
-	all, err := c.services(namespace)
+	name, group := c.Params["serviceNameParam"], c.Params["groupNameParam"]
+	text := ""
+	if plainText.MatchString(name + group) {
+		text = group
+	}
+	all, err := c.services(namespace, text)
 	if err != nil {
 		return nil, err
 	}
-	name, group := c.Params["serviceNameParam"], c.Params["groupNameParam"]
 	if len(all) == 0 || c.B.Services.ListsAllGroups || web.Blank(name) && web.Blank(group) {
 		return all, nil
 	}

@@ -148,9 +148,12 @@ func v1ServiceList(c call) (any, error) {
 	return map[string]any{"count": count, "doms": page}, nil
 }
 
-// services returns the services of a namespace. On some lines it fails if one of them has no group or no name.
-func (c call) services(namespace string) ([]naming.ServiceKey, error) {
-	keys := c.registry.Services(namespace)
+// services returns the services of a namespace, but may omit those whose group and name do not contain the text. On some lines
+// it fails if any service of the namespace has no group or no name.
+func (c call) services(namespace, text string) ([]naming.ServiceKey, error) {
+	keys := c.registry.FindServices(namespace, func(k naming.ServiceKey) bool {
+		return strings.Contains(k.Group, text) || strings.Contains(k.Name, text) || k.IsUnnamed() || c.B.Services.ListsAllGroups
+	})
 	for _, k := range keys {
 		if c.B.Services.ListsGroupless {
 			break
@@ -167,7 +170,7 @@ func (c call) serviceNames(namespace, group string) ([]string, error) {
 	if c.B.V1.ClassicServiceLists {
 		return c.classicServiceNames(namespace, group)
 	}
-	keys, err := c.services(namespace)
+	keys, err := c.services(namespace, group)
 	names := []string{}
 	for _, k := range keys {
 		if k.Group == group || c.B.Services.ListsAllGroups {
@@ -189,7 +192,7 @@ func v1ServiceNames(c call) (any, error) {
 			return nil, web.Unexpected(`Cannot invoke "java.util.Map.entrySet()" because the return value of "com.alibaba.nacos.naming.core.ServiceManager.chooseServiceMap(String)" is null`)
 		}
 		found[namespace] = []string{}
-		keys, err := c.services(namespace)
+		keys, err := c.services(namespace, "")
 		if err == nil && len(keys) > 0 {
 			err = exprErr // which does not matter without services
 		}
