@@ -253,10 +253,11 @@ func (c *Connection) AwaitCount(payloadType string, count int, d time.Duration) 
 	}
 }
 
-// AwaitNext waits up to d for the next message of the type.
-func (c *Connection) AwaitNext(payloadType string, d time.Duration) bool {
-	c.session.yield()
-	return c.AwaitCount(payloadType, c.count(payloadType)+1, d)
+// AwaitNext runs cause, and then waits up to d for a message of the type unless one has arrived in the meantime.
+func (c *Connection) AwaitNext(payloadType string, d time.Duration, cause func()) bool {
+	before := c.count(payloadType)
+	cause()
+	return c.AwaitCount(payloadType, before+1, d)
 }
 
 func (c *Connection) count(payloadType string) int {

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"io"
 	"log"
-	"math/rand/v2"
 	"net"
 	"net/http"
 	"net/netip"
@@ -52,7 +51,7 @@ func (s *Session) freeAddress() (netip.AddrPort, error) {
 	}
 	var err error
 	for range 10 {
-		address := netip.AddrPortFrom(s.host, uint16(firstPort+rand.IntN(ports)))
+		address := netip.AddrPortFrom(s.host, uint16(s.nextPort()))
 		var l net.Listener
 		if l, err = s.listen(address); err == nil {
 			return address, l.Close()

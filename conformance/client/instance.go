@@ -16,9 +16,21 @@ func (s *Session) NewInstance(service api.Service) api.Instance {
 // Instances have random ports, so that scenarios do not share addresses.
 const firstPort, ports = 10_000, 20_000
 
+// nextPort returns a port that the scenario has not used yet. Otherwise an endpoint could get the address of a closed one.
+func (s *Session) nextPort() int {
+	const step = 37 // leaves room for neighbours, and reaches every port
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.port == 0 {
+		s.port = firstPort + rand.IntN(ports)
+	}
+	s.port = firstPort + (s.port-firstPort+step)%ports
+	return s.port
+}
+
 // NewInstanceAs is NewInstance for scenarios with several instances. It records the address under the name.
 func (s *Session) NewInstanceAs(name string, service api.Service) api.Instance {
-	port := firstPort + rand.IntN(ports)
+	port := s.nextPort()
 	i := api.Instance{Service: service, IP: s.IP(port), Port: port}
 	s.RecordValue(name, i.Address())
 	return i

@@ -47,6 +47,7 @@ type state struct {
 	mu         sync.Mutex // parts of a scenario run side by side
 	cleanup    []func(ctx context.Context)
 	cleaned    map[string]bool
+	port       int   // the last one of nextPort
 	unanswered int   // requests in a row
 	unmet      error // the prerequisite that ended the scenario
 }

@@ -43,7 +43,6 @@ func (all nodes) await(series string, r api.Request, limit time.Duration, enough
 
 // awaitHosts reads the series "list" at each node until the service has this number of instances.
 func (all nodes) awaitHosts(service api.Service, count int) {
-	all[0].Sleep(time.Millisecond) // in virtual time, the first read would have the time of the write
 	all.await("list", all[0].API.ListInstances(service), patience, func(a api.Answer) bool {
 		hosts, isList := a.Hosts()
 		return isList && len(hosts) == count

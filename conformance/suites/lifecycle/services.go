@@ -48,6 +48,7 @@ func serviceSettings() scenario {
 			s.Sleep(time.Second)
 			s.Send("updated", s.API.GetService(x))
 			s.Send("delete", s.API.DeleteService(x))
+			s.Sleep(time.Second) // Nacos 1 deletes a service after its response
 			s.Send("deleted", s.API.GetService(x))
 			s.ServiceNames("names-deleted", x)
 		},
@@ -111,6 +112,7 @@ func serviceWithInstance() scenario {
 			s.Deregister("deregister", leaves)
 			s.Sleep(propagationTime)
 			s.Send("delete-empty", s.API.DeleteService(leaves.Service))
+			s.Sleep(time.Second) // Nacos 1 deletes a service after its response
 			s.ServiceNames("names-deleted", i.Service)
 		},
 		Checks: []suites.Check{

@@ -31,7 +31,8 @@ func clients() scenario {
 
 			path := pathsOf[s.API].clients
 			ofInstance, ofConnection := [2]string{"clientId", i.Address() + "#true"}, [2]string{"clientId", registered}
-			read(s, "all", path+"/list")
+			all := read(s, "all", path+"/list") // it has no pages
+			s.Require(all.IsMissing() || all.Err == "", "a list of all clients that can be read is needed: %s", all.Err)
 			read(s, "of-instance", path, ofInstance)
 			read(s, "of-connection", path, ofConnection)
 			read(s, "registered", path+"/publish/list", ofInstance)

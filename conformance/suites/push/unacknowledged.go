@@ -31,13 +31,13 @@ func unacknowledged() scenario {
 			s.Sleep(settle)
 			silent.SetAcks(wire.AckNone)
 			rejecting.SetAcks(wire.AckFail)
-			s.Register("register", i.With("metadata", versioned(1)))
-			silent.AwaitNext(message, settle)
-			s.Parallel( // so that a slow network does not separate the pushes
-				func() { s.Register("register-other", other) },
-				func() { s.Register("register-again", i.With("metadata", versioned(2))) },
-			)
-			silent.AwaitNext(message, settle)
+			silent.AwaitNext(message, settle, func() { s.Register("register", i.With("metadata", versioned(1))) })
+			silent.AwaitNext(message, settle, func() {
+				s.Parallel( // so that a slow network does not separate the pushes
+					func() { s.Register("register-other", other) },
+					func() { s.Register("register-again", i.With("metadata", versioned(2))) },
+				)
+			})
 			s.Sleep(100 * time.Millisecond) // so that the pushes are certainly before the mark
 			s.Mark("pushed")
 			s.Sleep(length)

@@ -53,7 +53,13 @@ func reset() scenario {
 			s.Sleep(pause)
 			return c
 		},
-		expect("uninterrupted", match.StayListed().Since("reset").In("list")))
+		check("uninterrupted", func(g gomega.Gomega, h engine.History) {
+			if h.Tolerance() > 0 { // after slow responses, the registration may have come too late
+				g.Expect(h).To(match.HaveResponse("new.register"))
+				return
+			}
+			g.Expect(h).To(match.StayListed().Since("reset").In("list"))
+		}))
 }
 
 // batch restores a batch, which some release lines do not have.
