@@ -37,8 +37,8 @@ requirements:
     description: An instance that a full heartbeat registers without metadata should have empty metadata, in Nacos 1 null.
     tier: strict
     lines:
-      "1.4": {expected: 'status 200, with `"metadata":null`', values: {status: "200", with: '"metadata":null'}}
-      "2.0": {expected: 'status 200, with `"metadata":{}`, without `"metadata":null`', values: {status: "200", with: '"metadata":{}', without: '"metadata":null'}}
+      "1.4": {expected: 'status 200, with `"metadata":null,"port"`', values: {status: "200", with: '"metadata":null,"port"'}}
+      "2.0": {expected: 'status 200, with `"metadata":{}`, without `"metadata":null,"port"`', values: {status: "200", with: '"metadata":{}', without: '"metadata":null,"port"'}}
     sources: [decision Heartbeat.FullBeatNullMetadata]
 
   - id: naming.details.generated-id

@@ -134,8 +134,8 @@ requirements:
     defects:
       - id: service-count-of-one-page
         versions: [2.0.3]
-        effect: A service list over gRPC contains the number of services on its page, so that readers stop after the first page.
-        checks: [grpc]
+        effect: A service list contains the number of services on its page, so that readers stop after the first page.
+        checks: [v1, grpc]
         sources:
           - nacos 2.0.3 naming/remote/rpc/handler/ServiceListRequestHandler.java:56
           - measured on 2.0.3

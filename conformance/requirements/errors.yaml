@@ -80,6 +80,12 @@ requirements:
   - id: naming.errors.greatest-lengths
     description: The server must accept names and metadata of the greatest length.
     expected: "a service whose namespace has 64 characters, its group 128, its name 512, and its metadata 1024"
+    defects:
+      - id: long-service-lost
+        versions: [1.4.8]
+        effect: Creating a service whose names together are too long for a file name returns success, but the service does not exist.
+        checks: [v1]
+        sources: ["nacos 1.4.8 core/storage/kv/FileKvStorage.java:93", measured on 1.4.8]
     sources:
       - nacos 2.5.1 common/paramcheck/ParamCheckRule.java:26
       - measured on 1.4.8 and 2.5.1

@@ -865,6 +865,12 @@ requirements:
       "1.4": {expected: "status 500: caused: service G@@S is not found!;", values: {status: "500", text: "caused: service {grouped} is not found!;"}}
       "2.0": {expected: "status 500: caused: service not found, namespace: NS, serviceName: G@@S;", values: {status: "500", text: "caused: service not found, namespace: public, serviceName: {grouped};"}}
       "2.5": {expected: "status 400: service not found, namespace: NS, serviceName: G@@S; code 21008 over v2 and v3", values: {status: "400", text: "service not found, namespace: public, serviceName: {grouped}"}}
+    defects:
+      - id: unknown-service-found
+        versions: [2.0.3]
+        effect: Reading a service that does not exist, or was deleted, returns default settings instead of an error.
+        checks: [v1]
+        sources: ["nacos 2.0.3 naming/core/ServiceOperatorV2Impl.java:93", measured on 2.0.3]
     sources:
       - nacos 2.5.1 naming/core/ServiceOperatorV2Impl.java:124
       - measured on 1.4.8, 2.5.1 and 3.0.3
@@ -929,6 +935,12 @@ requirements:
     imprecise:
       statement: The type of an instance has to be that of its service.
       servers: Nacos 1.4 allows both types in a service. Nacos 2.0 rejects the instance with status 500, later lines with 400.
+    defects:
+      - id: types-mixed
+        versions: [2.0.3]
+        effect: A service accepts both ephemeral and persistent instances.
+        checks: [v1-persistent, v1-ephemeral]
+        sources: ["nacos 2.0.3 naming/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:49", measured on 2.0.3]
     sources:
       - spec naming-instance-lifecycle §1a
       - nacos 2.5.1 naming/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:59

@@ -79,9 +79,9 @@ requirements:
     variants: [legacy, grpc]
     defects:
       - id: protection-overrides-healthy-only
-        versions: ["1.4"]
+        versions: ["1.4", 2.0.3]
         effect: When the protection threshold is reached, a list with healthyOnly=true contains unhealthy instances, shown as healthy.
-        checks: [v1]
+        checks: [v1, grpc]
     sources:
       - spec naming-health-protection §5b
       - nacos 2.5.1 naming/utils/ServiceUtil.java:186
@@ -155,6 +155,12 @@ requirements:
     expected: "two healthy instances and reachProtectionThreshold {window} after the second one registers as unhealthy"
     window: "(0s, 0.65s]"
     variants: [grpc]
+    defects:
+      - id: subscription-unprotected
+        versions: [2.0.3]
+        effect: The response to a subscription of all clusters ignores the protection threshold.
+        checks: [grpc]
+        sources: ["nacos 2.0.3 naming/remote/rpc/handler/SubscribeServiceRequestHandler.java:74", measured on 2.0.3]
     sources:
       - spec naming-health-protection §5a
       - nacos 2.5.1 naming/push/v2/executor/PushExecutorRpcImpl.java:58
