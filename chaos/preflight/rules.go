@@ -114,7 +114,7 @@ func (u *upgrade) settings() {
 		u.note("raft-storage", "A rolling upgrade from 2.2.0 to 2.4.3 has failed on the Raft log.", "alibaba/nacos#14699", "Back up data/protocol on every node.")
 	}
 	if u.to >= v25 && !u.isSingle() {
-		u.note("beta-configurations", `With embedded storage, nodes of 2.5.1 and 3.0.3 end in their start if there is a beta configuration: "RowMapper must not be null".`, u.jump(), "Stop all beta releases first.")
+		u.note("beta-configurations", `With embedded storage, 2.5.1 and 3.0.3 cannot read beta configurations, and a node can end in its start: "RowMapper must not be null".`, u.jump(), "Stop all beta releases first.")
 	}
 	if !u.reaches(v30) {
 		return

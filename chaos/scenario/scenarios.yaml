@@ -58,7 +58,7 @@ scenarios:
     description: A minority is cut off until each side has removed the instances of the other.
     issues: [13048, 4510, 9184]
     reported: "1.3.0 to 2.x"
-    reproduced: "2.3.2, 3.1.0: live HTTP instances disappear after the partition"
+    reproduced: "2.3.2, 3.0.3, 3.1.0: live HTTP instances disappear after the partition"
     steps:
       - {fault: partition, nodes: minority, for: 45s}
 
@@ -187,7 +187,7 @@ scenarios:
 
   - name: any-node
     description: Clients of v2 and v3 register at nodes that do not own their instances.
-    reproduced: "2.3.2, 3.1.0: the instances never reach the other nodes"
+    reproduced: "2.3.2, 3.0.3, 3.1.0: the instances never reach the other nodes"
     optional: true
     workload: [any-node]
 
@@ -209,6 +209,7 @@ scenarios:
   - name: file-limit
     description: One node can open no more files while the clients connect again.
     issues: [5898, 3071]
+    reproduced: "2.5.1: the node answers that its configurations do not exist"
     optional: true
     steps:
       - {fault: file-limit, nodes: follower, during: [{fault: reset, nodes: all, then: 30s}]}
@@ -232,6 +233,7 @@ scenarios:
     description: One node restarts while the ephemeral data is too large for one message.
     issues: [12344, 13518]
     reported: "2.x"
+    reproduced: "2.5.1: the node serves empty lists"
     optional: true
     workload: [many-instances]
     steps:
@@ -256,6 +258,7 @@ scenarios:
 
   - name: beta-restart
     description: One node restarts while there is a beta configuration.
+    reproduced: "2.5.1 with embedded storage: the beta cannot be read, and the node does not come back"
     optional: true
     workload: [beta]
     steps:

@@ -25,7 +25,7 @@ func (w *Workload) writeData(ctx context.Context) error {
 	if w.with(Beta) || w.with(AllData) && !w.mayReplicateDatabase(ctx) {
 		data = append(data, w.betaConfig())
 	} else if w.with(AllData) {
-		w.note("The data has no beta configuration: with one, a cluster of Nacos 2.5.1 or 3.0.3 with embedded storage cannot restart its nodes.")
+		w.note("The data has no beta configuration: it can keep the nodes of a cluster with embedded storage from starting.")
 	}
 	if w.with(Overridden) && w.has(fixtures.GRPC) {
 		data = append(data, w.overriddenProvider(ctx))
