@@ -141,7 +141,7 @@ func BenchmarkLargePage(b *testing.B) {
 	for b.Loop() {
 		ctx := openPage(b, largeLog(), "")
 		if ctx == nil {
-			b.SkipNow()
+			b.Fatal("expected Chromium")
 		}
 		result, err := chromedp.Call(ctx, performance.GetMetrics, struct{}{})
 		if err != nil {
