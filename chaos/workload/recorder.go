@@ -83,7 +83,7 @@ func (w *Workload) poll(ctx context.Context, o history.Operation, period time.Du
 		for more := true; more; more = Sleep(ctx, period) {
 			found, a := read()
 			switch {
-			case ctx.Err() != nil:
+			case ctx.Err() != nil || w.closing.Load():
 			case last != nil && last.outcome == a.outcome && last.Status == a.Status && maps.Equal(o.Items, found):
 				a.exchange = exchange{}
 				w.record(reports.KindSample, history.Operation{Subject: history.Subject{Name: o.Name}, Client: o.Client, Same: true}, a)

@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
@@ -44,6 +45,8 @@ type Workload struct {
 
 	running sync.WaitGroup
 	stop    context.CancelFunc
+	// closing is set when reads are no longer recorded.
+	closing atomic.Bool
 	// doomed is the context of the clients that die in the first fault.
 	doomed context.Context
 	crash  context.CancelCauseFunc
@@ -91,6 +94,8 @@ func (w *Workload) Disturbed() {
 
 // Close stops the clients and removes their data. What it cannot remove stays in the undo log of the first node.
 func (w *Workload) Close() {
+	w.closing.Store(true)
+	time.Sleep(time.Millisecond) // at the same time as the last reads, the deregistrations would excuse instances that are lost
 	w.stop()
 	w.running.Wait()
 	for c := range w.connections {
