@@ -14,7 +14,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
-	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -98,7 +97,7 @@ func (o Options) skipped(plan reports.Plan) []string {
 	var first error
 	for _, s := range o.Scenarios {
 		selected := slices.ContainsFunc(plan.Checks, func(c reports.PlannedCheck) bool { return c.Area == s.Name && c.NotRun == "" })
-		if err := o.CanRun(s.Steps...); selected && err != nil {
+		if err := o.CanRunScenario(s); selected && err != nil {
 			names, first = append(names, s.Name), cmp.Or(first, err)
 		}
 	}
@@ -126,9 +125,9 @@ func (o Options) CanRun(steps ...scenario.Step) error {
 	return err
 }
 
-// canHave returns why the release line cannot have a workload, or nil.
-func (o Options) canHave(extras []workload.Extra) error {
-	for _, e := range extras {
+// CanRunScenario returns why the cluster cannot have the workload or the faults of a scenario, or nil.
+func (o Options) CanRunScenario(s scenario.Scenario) error {
+	for _, e := range s.Workload {
 		if e.Needs() == "" || o.Cluster == nil {
 			continue
 		}
@@ -136,7 +135,7 @@ func (o Options) canHave(extras []workload.Extra) error {
 			return fmt.Errorf("the workload %s needs line %s or later", e, lines[0])
 		}
 	}
-	return nil
+	return o.CanRun(s.Steps...)
 }
 
 func (o Options) size() int {

@@ -40,7 +40,7 @@ func (o Options) suite(s scenario.Scenario) engine.Suite[cluster.Cluster] {
 		recorded.Group = engine.Optional
 	}
 	obstacle := ""
-	if err := cmp.Or(o.CanRun(s.Steps...), o.canHave(s.Workload)); err != nil {
+	if err := o.CanRunScenario(s); err != nil {
 		obstacle = err.Error()
 	}
 	return engine.Suite[cluster.Cluster]{Area: s.Name, Scenarios: []engine.Scenario[cluster.Cluster]{recorded}, Checks: checksOf(s.Name, o.line(), obstacle)}

@@ -79,7 +79,7 @@ func (f *chaosFlags) runScenarios(c *cobra.Command, names []string) error {
 	}
 	return f.withCluster(c, o, func(o chaos.Options) error {
 		for _, s := range named {
-			if err := o.CanRun(s.Steps...); err != nil {
+			if err := o.CanRunScenario(s); err != nil {
 				return usage("scenario %s: %w", s.Name, err)
 			}
 		}

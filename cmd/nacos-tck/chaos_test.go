@@ -20,6 +20,7 @@ func TestWrongUseOfChaosAndUpgrade(t *testing.T) {
 		"chaos run " + writeFile(t, "steps: 3"): "scenarios",
 		"chaos run full-disk":                   "use --process",
 		"chaos run partition --nodes 1":         "needs more nodes than 1",
+		"chaos run locks":                       "needs line 3.0",
 		"chaos --nodes 0":                       "--nodes",
 		"chaos --image a --process b":           "found several",
 		"chaos --process server":                "{port}",
