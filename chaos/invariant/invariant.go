@@ -65,7 +65,7 @@ func All() []Invariant {
 		{"no-rollback", "A running node never serves an older configuration after a newer one.", should, "complete", only(history.Configurations), always(rollback)},
 		{"compare-and-set", "Successful compare-and-set writes of a configuration are linearizable.", must, "core", only(history.CompareAndSet), always(notLinearizable)},
 		{"locks", "A lock has one holder at a time, and is free again when it has expired.", must, "core", only(history.Locks), always(wrongLock)},
-		{"no-notification-loop", "Listeners are not told again and again of a change that there was not.", must, "complete", only(history.Notifications), always(notificationLoop)},
+		{"no-notification-loop", "Listeners of an unchanged configuration are not notified again and again.", must, "complete", only(history.Notifications), always(notificationLoop)},
 		{"majority", "A node that cannot reach a majority acknowledges no registration of a persistent instance.", must, "core", only(history.PersistentInstances), always(writeWithoutMajority)},
 		{"one-leader", "A Raft group has at most one leader in a term.", must, "complete", only(history.Leaders), always(secondLeader)},
 		{"members", "Every node sees the others as UP once all run.", must, "complete", only(history.Members), beyondLimits(missingMember)},

@@ -12,7 +12,7 @@ import (
 // clockTolerance is by how much the clocks of the nodes may differ.
 const clockTolerance = time.Second
 
-// wrongLock finds a lock that is granted before it has expired, or refused long after that. Nobody releases it.
+// wrongLock finds a lock that is granted before it has expired, or refused long after that. No client releases it.
 func wrongLock(e examination) *Result {
 	if slices.ContainsFunc(e.Faults, func(f history.Fault) bool { return f.Kind == cluster.ClockJump }) {
 		return &Result{Verdict: reports.Inapplicable, Code: "no-data", Reason: "locks expire by the clocks of the nodes"}
@@ -31,7 +31,7 @@ func wrongLock(e examination) *Result {
 		case r.Outcome != history.OK:
 			held = max(held, r.End)
 		case r.Start > max(held, e.stableSince(e.History, r))+history.LockExpiry+e.Replication:
-			return violation("not-expired", []*reports.Event{r.Event}, "%s did not get the lock at %s, although nobody had since %s",
+			return violation("not-expired", []*reports.Event{r.Event}, "%s did not get the lock at %s, although no client had acquired it since %s",
 				r.Client, reports.Duration(r.Start), reports.Duration(held))
 		}
 	}

@@ -4,7 +4,7 @@ import "time"
 
 // In virtual time a request takes no time, and timers fire exactly when they are due. A step of a scenario would often happen at
 // the same instant as a timer of the server, or as the effect of the step before, and the scheduler would decide their order.
-// The functions of this file give each step an instant of its own. In real time they change nothing that can be measured.
+// The functions of this file give each step a separate instant. In real time they change nothing that can be measured.
 
 // yield lets everything finish that happens at this instant.
 func (s *Session) yield() { s.yieldFor(time.Nanosecond) }

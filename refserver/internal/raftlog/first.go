@@ -14,7 +14,7 @@ import (
 // greetingTimeout is how long a starting member waits for the others to say what they know.
 const greetingTimeout = 200 * time.Millisecond
 
-// electFirst elects the first leader as soon as so many members have started, without waiting for an election
+// electFirst elects the first leader as soon as the given number of members has started, without waiting for an election
 // timeout. The member with the longest log does it, so that it wins.
 func (n *Node) electFirst(started int) {
 	for wait := retryInterval; !n.knowsLeader(); wait = min(2*wait, time.Second) {
