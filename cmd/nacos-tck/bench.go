@@ -27,6 +27,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -96,7 +97,7 @@ See "nacos-tck bench --help" for what a load test does to a server.`,
   nacos-tck bench run my-load.yaml --target http://127.0.0.1:8848 --rate 200`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 {
-				return usage("expected the name of one scenario or its file, found %d arguments; see: nacos-tck bench list", len(args))
+				return exit.Usage("expected the name of one scenario or its file, found %d arguments; see: nacos-tck bench list", len(args))
 			}
 			return nil
 		},
@@ -114,7 +115,7 @@ func newBenchList() *cobra.Command {
 			for _, name := range scenario.Names() {
 				s, err := scenario.Load(name)
 				if err != nil {
-					return asToolError(err)
+					return exit.Defect(err)
 				}
 				fmt.Fprintf(table, "%s\t%s\n", name, s.Description)
 			}
@@ -167,7 +168,7 @@ func (f *benchFlags) registerTimeout(flags *pflag.FlagSet) {
 func (f *benchFlags) scenario(name string) (*scenario.Scenario, error) {
 	s, err := scenario.Load(name)
 	if err != nil {
-		return nil, fail(reports.ExitUsage, err)
+		return nil, exit.With(reports.ExitUsage, err)
 	}
 	if err := f.checkLoad(); err != nil {
 		return nil, err
@@ -182,15 +183,15 @@ func (f *benchFlags) scenario(name string) (*scenario.Scenario, error) {
 	case f.limit && f.target.url != "":
 		s.Rate = min(max(s.Rate, 1), cautiousRate)
 	case f.limit && s.Rate == 0:
-		return nil, usage("--find-limit: expected a rate to begin with, which %s does not have: add --rate", s.Name)
+		return nil, exit.Usage("--find-limit: expected a rate to begin with, which %s does not have: add --rate", s.Name)
 	}
 	s.Length, s.InFlight, s.API = cmp.Or(f.duration, s.Length), cmp.Or(f.inFlight, s.InFlight), cmp.Or(f.api, s.API)
 	s.Nodes, s.OneNode = cmp.Or(f.nodes, s.Nodes), f.oneNode || s.OneNode
 	if err := operation.CheckAPI(s.API); err != nil {
-		return nil, usage("--api: %w", err)
+		return nil, exit.Usage("--api: %w", err)
 	}
 	if err := s.CheckSize(); err != nil {
-		return nil, fail(reports.ExitUsage, err)
+		return nil, exit.With(reports.ExitUsage, err)
 	}
 	return s, f.checkNodes(s)
 }
@@ -206,10 +207,10 @@ func (f *benchFlags) planPart() (p plan.Part, err error) {
 		p.Of, err = strconv.Atoi(of)
 	}
 	if err != nil || p.Index < 0 || p.Index >= p.Of {
-		return p, usage("--part: expected a part such as 0/4, with an index from 0 to 3, found %q", f.part)
+		return p, exit.Usage("--part: expected a part such as 0/4, with an index from 0 to 3, found %q", f.part)
 	}
 	if p.Of > maxParts {
-		return p, usage("--part: expected at most %d parts, found %d", maxParts, p.Of)
+		return p, exit.Usage("--part: expected at most %d parts, found %d", maxParts, p.Of)
 	}
 	return p, nil
 }
@@ -225,25 +226,25 @@ const (
 func (f *benchFlags) checkLoad() error {
 	switch {
 	case f.rate < 0:
-		return usage("--rate: expected at least one request per second, found %d", f.rate)
+		return exit.Usage("--rate: expected at least one request per second, found %d", f.rate)
 	case max(f.rate, f.rampTo) > scenario.MaxRate:
-		return usage("--rate: expected at most %d requests per second, which is more than one machine can send, found %d", scenario.MaxRate, max(f.rate, f.rampTo))
+		return exit.Usage("--rate: expected at most %d requests per second, which is more than one machine can send, found %d", scenario.MaxRate, max(f.rate, f.rampTo))
 	case f.rampTo < 0:
-		return usage("--ramp: expected at least one request per second, found %d", f.rampTo)
+		return exit.Usage("--ramp: expected at least one request per second, found %d", f.rampTo)
 	case f.workers < 0:
-		return usage("--workers: expected at least one, found %d", f.workers)
+		return exit.Usage("--workers: expected at least one, found %d", f.workers)
 	case f.duration < 0:
-		return usage("--duration: expected a time such as 30s, found %s", f.duration)
+		return exit.Usage("--duration: expected a time such as 30s, found %s", f.duration)
 	case f.rate > 0 && f.workers > 0:
-		return usage("expected one of --rate and --workers, found both")
+		return exit.Usage("expected one of --rate and --workers, found both")
 	case f.limit && (f.workers > 0 || f.rampTo > 0 || f.part != ""):
-		return usage("--find-limit: it chooses the rate itself: leave out --workers, --ramp and --part")
+		return exit.Usage("--find-limit: it chooses the rate itself: leave out --workers, --ramp and --part")
 	case f.rampTo > 0 && f.workers > 0:
-		return usage("expected one of --ramp and --workers, found both")
+		return exit.Usage("expected one of --ramp and --workers, found both")
 	case !f.start.IsZero() && time.Since(f.start) > lateStart:
-		return usage("--start: expected a time after %s, found %s", time.Now().UTC().Format(time.RFC3339), f.start.Format(time.RFC3339))
+		return exit.Usage("--start: expected a time after %s, found %s", time.Now().UTC().Format(time.RFC3339), f.start.Format(time.RFC3339))
 	case f.rate == 0 && f.workers == 0 && f.rampTo == 0 && !f.limit && f.target.url != "":
-		return usage("--rate: expected the number of requests per second with --target, because they slow the server down for its other users: begin with few, such as --rate 100")
+		return exit.Usage("--rate: expected the number of requests per second with --target, because they slow the server down for its other users: begin with few, such as --rate 100")
 	}
 	return nil
 }
@@ -261,7 +262,7 @@ func (f *benchFlags) run(c *cobra.Command, name string) error {
 
 func (f *benchFlags) runScenario(c *cobra.Command, s *scenario.Scenario) error {
 	if f.timeout < 0 || f.timeout > time.Hour {
-		return usage("--timeout: expected a time such as 30s, at most 1h, found %s", f.timeout)
+		return exit.Usage("--timeout: expected a time such as 30s, at most 1h, found %s", f.timeout)
 	}
 	part, err := f.planPart()
 	if err != nil {
@@ -280,10 +281,10 @@ func (f *benchFlags) runScenario(c *cobra.Command, s *scenario.Scenario) error {
 	run, err := f.testAndClose(c, source, s, part)
 	f.target.keepOutput(err != nil || run.Stop != nil, c.ErrOrStderr())
 	if err != nil {
-		return asToolError(err)
+		return exit.Defect(err)
 	}
 	if code := benchExit(run); code != reports.ExitExpected {
-		return fail(code, nil)
+		return exit.With(code, nil)
 	}
 	return nil
 }
@@ -292,7 +293,7 @@ func (f *benchFlags) runScenario(c *cobra.Command, s *scenario.Scenario) error {
 func (f *benchFlags) runAndRead(c *cobra.Command, name string, read func(directory string) error) (err error) {
 	if f.temporary = f.out == ""; f.temporary {
 		if f.out, err = os.MkdirTemp("", "nacos-tck-bench-"); err != nil {
-			return asToolError(err)
+			return exit.Defect(err)
 		}
 		defer os.RemoveAll(f.out)
 	}
@@ -312,10 +313,10 @@ func (f *benchFlags) checkOut() error {
 	}
 	file := filepath.Join(f.out, bench.ResultFile)
 	if _, err := os.Stat(file); err == nil {
-		return usage("--out: expected a directory without an earlier result, found %s: name another directory or remove that result", file)
+		return exit.Usage("--out: expected a directory without an earlier result, found %s: name another directory or remove that result", file)
 	}
 	if err := cmp.Or(os.MkdirAll(f.out, 0o755), atomicfile.Check(file)); err != nil {
-		return usage("--out: expected a directory that can be written: %w: name another", err)
+		return exit.Usage("--out: expected a directory that can be written: %w: name another", err)
 	}
 	return nil
 }
@@ -325,7 +326,7 @@ func (f *benchFlags) checkOut() error {
 func (f *benchFlags) open(ctx context.Context, s *scenario.Scenario, diagnostics io.Writer) (fixtures.Source, error) {
 	if f.target.url != "" || f.target.process != "" {
 		if login := f.target.address(); s.Authentication && login.User == "" && login.AccessKey == "" {
-			return nil, usage("%s: expected a server with authentication: add --user and --password", s.Name)
+			return nil, exit.Usage("%s: expected a server with authentication: add --user and --password", s.Name)
 		}
 		if f.target.url != "" {
 			return f.target.connect(ctx, nil, diagnostics)
@@ -334,7 +335,7 @@ func (f *benchFlags) open(ctx context.Context, s *scenario.Scenario, diagnostics
 	}
 	program, err := os.Executable()
 	if err != nil {
-		return nil, fail(reports.ExitDefect, fmt.Errorf("find this program, to start the reference server: %w", err))
+		return nil, exit.With(reports.ExitDefect, fmt.Errorf("find this program, to start the reference server: %w", err))
 	}
 	own := f.target
 	own.process = "exec " + plaintext.ShellWord(program) + " serve --port {port} --line " + own.lineOrDefault()

@@ -16,6 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	"github.com/nacos-tck/nacos-tck/chaos/cluster/process"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
@@ -23,15 +24,15 @@ import (
 func (f *benchFlags) checkNodes(s *scenario.Scenario) error {
 	switch {
 	case f.nodes > 0 && f.target.url != "":
-		return usage("--nodes: expected it only for a cluster that the tool starts: list the nodes of your own in --target")
+		return exit.Usage("--nodes: expected it only for a cluster that the tool starts: list the nodes of your own in --target")
 	case s.Nodes == 0 && strings.Contains(f.target.process, "{members}"):
-		return usage("--nodes: expected the number of nodes for a command with {members}")
+		return exit.Usage("--nodes: expected the number of nodes for a command with {members}")
 	case !s.KillsNode():
 		return nil
 	case f.target.url != "" || s.Nodes < 3:
-		return usage("%s: %w: use --nodes and --process", s.Name, operation.ErrNoCluster)
+		return exit.Usage("%s: %w: use --nodes and --process", s.Name, operation.ErrNoCluster)
 	case f.target.process != "" && !strings.Contains(f.target.process, "{data}"):
-		return usage("--process: expected {data} where the data directory belongs, because %s empties it", s.Name)
+		return exit.Usage("--process: expected {data} where the data directory belongs, because %s empties it", s.Name)
 	}
 	return nil
 }

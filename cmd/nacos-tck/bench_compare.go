@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench"
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -39,7 +40,7 @@ For tests with --workers of clusters with different sizes, the rates per node ar
 func resultArguments(count int, expected string) cobra.PositionalArgs {
 	return func(_ *cobra.Command, args []string) error {
 		if len(args) != count {
-			return usage("%s (bench --out DIRECTORY), found %d arguments", expected, len(args))
+			return exit.Usage("%s (bench --out DIRECTORY), found %d arguments", expected, len(args))
 		}
 		return nil
 	}
@@ -62,9 +63,9 @@ func compareResults(w io.Writer, before, after string) error {
 		doubts, err = comparison.Doubts, writeComparison(w, comparison, compare.DefaultChange)
 	}
 	if err == nil && len(doubts) > 0 {
-		return fail(reports.ExitInconclusive, nil)
+		return exit.With(reports.ExitInconclusive, nil)
 	}
-	return asToolError(err)
+	return exit.Defect(err)
 }
 
 func writeScaling(w io.Writer, s *compare.Scaling, runs ...*benchresult.Run) error {
@@ -88,7 +89,7 @@ func readBench(path string) (*benchresult.Run, error) {
 	}
 	run, err := benchresult.Read(path)
 	if err != nil {
-		return nil, usage("expected the result of a load test (bench --out DIRECTORY): %w", err)
+		return nil, exit.Usage("expected the result of a load test (bench --out DIRECTORY): %w", err)
 	}
 	return run, nil
 }

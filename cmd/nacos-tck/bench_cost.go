@@ -7,6 +7,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench"
 	"github.com/nacos-tck/nacos-tck/bench/meter"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 )
 
 // costFlags say where to read the CPU time and the memory of a server.
@@ -41,16 +42,16 @@ func (f *costFlags) open(ctx context.Context, target targetFlags) (err error) {
 	case len(given) == 0:
 		return nil
 	case len(given) > 1:
-		return usage("expected one of %s and %s, found both", given[0], given[1])
+		return exit.Usage("expected one of %s and %s, found both", given[0], given[1])
 	case target.url == "" && target.process == "":
-		return usage("%s: expected a server that it belongs to, found none: name it with --target", given[0])
+		return exit.Usage("%s: expected a server that it belongs to, found none: name it with --target", given[0])
 	case err == nil && target.url != "" && target.wait == 0: // other servers may not run yet
 		ctx, cancel := context.WithTimeout(ctx, bench.DefaultTimeout)
 		defer cancel()
 		_, err = f.meter.Read(ctx)
 	}
 	if err != nil {
-		return usage("%s: %w", given[0], err)
+		return exit.Usage("%s: %w", given[0], err)
 	}
 	return nil
 }

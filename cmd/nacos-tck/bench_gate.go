@@ -11,6 +11,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -32,11 +33,11 @@ Exit codes: 0 if it is not worse, 1 if it is, 2 if the results cannot be compare
 			limit, err := strconv.ParseFloat(strings.TrimSuffix(most, "%"), 64)
 			switch {
 			case err != nil || limit < 0 || math.IsNaN(limit):
-				return usage("--max: expected a percentage such as 5%%, found %q", most)
+				return exit.Usage("--max: expected a percentage such as 5%%, found %q", most)
 			case baseline == "":
-				return usage("--baseline: expected the directory of a result to compare with")
+				return exit.Usage("--baseline: expected the directory of a result to compare with")
 			case len(args) == 1 && f != noFlags:
-				return usage("expected a result or the flags of a new test, found both")
+				return exit.Usage("expected a result or the flags of a new test, found both")
 			}
 			old, err := readBench(baseline)
 			if err != nil {
@@ -79,13 +80,13 @@ func gate(w io.Writer, baseline *benchresult.Run, path string, most float64) err
 	}
 	comparison := compare.Results(baseline, run)
 	if err := writeComparison(w, comparison, most); err != nil {
-		return asToolError(err)
+		return exit.Defect(err)
 	}
 	switch {
 	case len(comparison.Doubts) > 0:
-		return fail(reports.ExitInconclusive, nil)
+		return exit.With(reports.ExitInconclusive, nil)
 	case comparison.Figures[0].Outcome(most) == compare.Worse:
-		return fail(reports.ExitFailed, nil)
+		return exit.With(reports.ExitFailed, nil)
 	}
 	return nil
 }

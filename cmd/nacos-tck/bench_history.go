@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/bench/history"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 )
 
 func newBenchHistory() *cobra.Command {
@@ -24,7 +25,7 @@ directory for each server. Only results of the same scenario, load and kind of m
   nacos-tck bench history benchmarks`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 {
-				return usage("expected the directory of one history, found %d arguments", len(args))
+				return exit.Usage("expected the directory of one history, found %d arguments", len(args))
 			}
 			return nil
 		},
@@ -33,13 +34,13 @@ directory for each server. Only results of the same scenario, load and kind of m
 				return addToHistory(c, args[0], add, commit)
 			}
 			if commit != "" {
-				return usage("--commit: it belongs to a new result: name that with --add")
+				return exit.Usage("--commit: it belongs to a new result: name that with --add")
 			}
 			runs, err := history.Read(args[0])
 			if err != nil {
-				return usage("expected the directory of a history; bench history --add creates it: %w", err)
+				return exit.Usage("expected the directory of a history; bench history --add creates it: %w", err)
 			}
-			return asToolError(history.WriteText(c.OutOrStdout(), history.Group(runs)))
+			return exit.Defect(history.WriteText(c.OutOrStdout(), history.Group(runs)))
 		},
 	}
 	c.Flags().StringVar(&add, "add", "", "add the result in this `directory` (bench --out) to the history")
@@ -59,16 +60,16 @@ func addToHistory(c *cobra.Command, directory, added, commit string) error {
 	}
 	path, err := history.Add(directory, run, commit)
 	if err != nil {
-		return usage("expected a directory that can be written: %w", err)
+		return exit.Usage("expected a directory that can be written: %w", err)
 	}
 	_, err = fmt.Fprintln(c.OutOrStdout(), path)
-	return asToolError(err)
+	return exit.Defect(err)
 }
 
 func currentCommit(c *cobra.Command) (string, error) {
 	out, err := exec.CommandContext(c.Context(), "git", "rev-parse", "--short=12", "HEAD").Output()
 	if err != nil {
-		return "", usage("--commit: expected the commit of the server that was tested, because git names none here")
+		return "", exit.Usage("--commit: expected the commit of the server that was tested, because git names none here")
 	}
 	return strings.TrimSpace(string(out)), nil
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/merge"
 	"github.com/nacos-tck/nacos-tck/bench/report"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -26,7 +27,7 @@ The joined latencies are exact. The verdict is the worst one of the parts, and n
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			if f.out == "" {
-				return usage("--out: expected a directory for the joined result")
+				return exit.Usage("--out: expected a directory for the joined result")
 			}
 			if err := f.checkOut(); err != nil {
 				return err
@@ -35,24 +36,24 @@ The joined latencies are exact. The verdict is the worst one of the parts, and n
 			for _, path := range args {
 				found, err := readParts(path)
 				if err != nil {
-					return usage("expected the result of a part (bench --part 0/4 --out DIRECTORY): %w", err)
+					return exit.Usage("expected the result of a part (bench --part 0/4 --out DIRECTORY): %w", err)
 				}
 				parts = append(parts, found...)
 			}
 			run, err := merge.Results(parts, filepath.Join(f.out, bench.HistogramsFile))
 			if err != nil {
-				return fail(reports.ExitUsage, err)
+				return exit.With(reports.ExitUsage, err)
 			}
 			if err := atomicfile.Write(filepath.Join(f.out, bench.ResultFile), 0o644, run.Write); err != nil {
-				return asToolError(err)
+				return exit.Defect(err)
 			}
 			if err := savePage(f.out); err != nil {
-				return asToolError(err)
+				return exit.Defect(err)
 			}
 			if err := run.WriteText(c.OutOrStdout()); err != nil {
-				return asToolError(err)
+				return exit.Defect(err)
 			}
-			return fail(benchExit(run), nil)
+			return exit.With(benchExit(run), nil)
 		},
 	}
 	c.Flags().StringVar(&f.out, "out", "", "write the joined "+report.PageFile+", "+bench.ResultFile+" and "+bench.HistogramsFile+" to a `directory`")

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
@@ -76,17 +77,17 @@ func (n *nacosBenchFlags) scenario() (*scenario.Scenario, error) {
 		"namingReg": "register", "namingQuery": "query", "namingSubscribe": "subscribe", "configPub": "publish-config", "configGet": "get-config",
 	}[n.api]
 	if operation == "" {
-		return nil, usage("--perfApi: expected one of %s, found %q", strings.Join(nacosBenchAPIs, ", "), n.api)
+		return nil, exit.Usage("--perfApi: expected one of %s, found %q", strings.Join(nacosBenchAPIs, ", "), n.api)
 	}
 	if n.mode != "naming" && n.mode != "config" {
-		return nil, usage("--perfMode: expected naming or config, found %q", n.mode)
+		return nil, exit.Usage("--perfMode: expected naming or config, found %q", n.mode)
 	}
 	for name, value := range map[string]int{
 		"perfTps": n.rate, "perfTime": n.seconds, "nacosClientCount": n.clients, "serviceCount": n.services,
 		"instanceCountPerService": n.instances, "configCount": n.configs, "configContentLength": n.content,
 	} {
 		if value < 1 {
-			return nil, usage("--%s: expected at least 1, found %d", name, value)
+			return nil, exit.Usage("--%s: expected at least 1, found %d", name, value)
 		}
 	}
 	s := &scenario.Scenario{
@@ -99,7 +100,7 @@ func (n *nacosBenchFlags) scenario() (*scenario.Scenario, error) {
 		s.Services, s.Instances = n.configs, 1
 	}
 	if err := s.CheckSize(); err != nil {
-		return nil, usage("%w", err)
+		return nil, exit.Usage("%w", err)
 	}
 	return s, nil
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench"
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -36,10 +37,10 @@ Exit codes: 0 if the second server is not worse, 1 if it is, 2 if the servers ca
 		Args:    optionalScenario,
 		RunE: func(c *cobra.Command, args []string) error {
 			if a == "" || b == "" {
-				return usage("expected two servers: name them with --a and --b")
+				return exit.Usage("expected two servers: name them with --a and --b")
 			}
 			if turns < minTurns {
-				return usage("--turns: expected at least %d, found %d", minTurns, turns)
+				return exit.Usage("--turns: expected at least %d, found %d", minTurns, turns)
 			}
 			if !c.Flags().Changed("duration") && !c.Flags().Changed("turns") {
 				f.duration, turns = bench.LongestPair, 0
@@ -80,10 +81,10 @@ func (f *benchFlags) pair(c *cobra.Command, name string, a, b targetFlags, turns
 		return err
 	}
 	if s.Nodes > 0 && cmp.Or(a.process, b.process) != "" {
-		return usage("%s: expected two running clusters: list the URLs of their nodes in --a and --b", s.Name)
+		return exit.Usage("%s: expected two running clusters: list the URLs of their nodes in --a and --b", s.Name)
 	}
 	if most := min(maxTurns, int(s.Length/(2*shortestTurn))); turns > most {
-		return usage("--turns: expected at most %d in a test of %s, found %d", most, s.Length, turns)
+		return exit.Usage("--turns: expected at most %d in a test of %s, found %d", most, s.Length, turns)
 	}
 	var sources [2]fixtures.Source
 	for i, server := range []*targetFlags{&a, &b} {
@@ -106,18 +107,18 @@ func (f *benchFlags) pair(c *cobra.Command, name string, a, b targetFlags, turns
 	pairs, err := bench.Pair(c.Context(), bench.Options{Scenario: s, Seed: uint64(rand.Uint32())}, sources[0], sources[1], turns)
 	switch {
 	case c.Context().Err() != nil:
-		return fail(reports.ExitInterrupted, errors.New("interrupted: the servers are not compared"))
+		return exit.With(reports.ExitInterrupted, errors.New("interrupted: the servers are not compared"))
 	case err != nil:
-		return fail(reports.ExitTarget, err)
+		return exit.With(reports.ExitTarget, err)
 	}
 	if err := writePairs(c.OutOrStdout(), pairs); err != nil {
-		return asToolError(err)
+		return exit.Defect(err)
 	}
 	switch {
 	case len(pairs.Doubts) > 0:
-		return fail(reports.ExitInconclusive, nil)
+		return exit.With(reports.ExitInconclusive, nil)
 	case pairs.Ratios[0].Outcome() == compare.Worse:
-		return fail(reports.ExitFailed, nil)
+		return exit.With(reports.ExitFailed, nil)
 	}
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/bench/report"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 )
 
 func newBenchReport() *cobra.Command {
@@ -20,23 +21,23 @@ no network. With an older result, the page shows both: ` + report.CompareFile + 
   nacos-tck bench report results --markdown >> summary.md    # for a pull request`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) < 1 || len(args) > 2 {
-				return usage("expected the directory of a result (bench --out DIRECTORY), or those of an old and a new one, found %d arguments", len(args))
+				return exit.Usage("expected the directory of a result (bench --out DIRECTORY), or those of an old and a new one, found %d arguments", len(args))
 			}
 			return nil
 		},
 		RunE: func(c *cobra.Command, directories []string) error {
 			results, err := report.Read(directories...)
 			if err != nil {
-				return usage("expected the directory of a result (bench --out DIRECTORY): %w", err)
+				return exit.Usage("expected the directory of a result (bench --out DIRECTORY): %w", err)
 			}
 			if markdown {
-				return asToolError(report.WriteMarkdown(c.OutOrStdout(), results...))
+				return exit.Defect(report.WriteMarkdown(c.OutOrStdout(), results...))
 			}
 			path, err := report.Save(directories[len(directories)-1], results...)
 			if err == nil {
 				_, err = fmt.Fprintln(c.OutOrStdout(), path)
 			}
-			return asToolError(err)
+			return exit.Defect(err)
 		},
 	}
 	c.Flags().BoolVar(&markdown, "markdown", false, "print a summary in Markdown instead")

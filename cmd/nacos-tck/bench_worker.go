@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 )
 
 func newBenchWorker() *cobra.Command {
@@ -24,7 +25,7 @@ The exit code is 0 if the part was sent to its end, whatever the verdict: bench 
 		Args:    optionalScenario,
 		RunE: func(c *cobra.Command, args []string) error {
 			if f.part == "" {
-				return usage("--part: expected the part that this worker sends, such as 0/4 for the first of four")
+				return exit.Usage("--part: expected the part that this worker sends, such as 0/4 for the first of four")
 			}
 			out, complete := c.OutOrStdout(), false
 			if f.out == "" {
@@ -36,7 +37,7 @@ The exit code is 0 if the part was sent to its end, whatever the verdict: bench 
 					err = parts[0].WriteLine(out)
 				}
 				complete = err == nil && parts[0].Run.Stop == nil
-				return asToolError(err)
+				return exit.Defect(err)
 			})
 			if complete {
 				return nil
@@ -50,7 +51,7 @@ The exit code is 0 if the part was sent to its end, whatever the verdict: bench 
 
 func optionalScenario(_ *cobra.Command, args []string) error {
 	if len(args) > 1 {
-		return usage("expected at most one scenario or its file, found %d arguments; see: nacos-tck bench list", len(args))
+		return exit.Usage("expected at most one scenario or its file, found %d arguments; see: nacos-tck bench list", len(args))
 	}
 	return nil
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/cluster/containers"
 	"github.com/nacos-tck/nacos-tck/chaos/journal"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -58,7 +59,7 @@ func (f *chaosFlags) runScenarios(c *cobra.Command, names []string) error {
 	for _, name := range names {
 		found, err := scenario.Find(name)
 		if err != nil {
-			return usage("%w", err)
+			return exit.Usage("%w", err)
 		}
 		for _, s := range found {
 			s.Optional = false
@@ -80,7 +81,7 @@ func (f *chaosFlags) runScenarios(c *cobra.Command, names []string) error {
 	return f.withCluster(c, o, func(o chaos.Options) error {
 		for _, s := range named {
 			if err := o.CanRunScenario(s); err != nil {
-				return usage("scenario %s: %w", s.Name, err)
+				return exit.Usage("scenario %s: %w", s.Name, err)
 			}
 		}
 		return f.run(c, o)
@@ -135,7 +136,7 @@ With --target, also remove the data that such runs have left on these servers.`,
 				err = errors.Join(err, problem)
 			}
 			if err != nil {
-				return fail(reports.ExitFailed, err)
+				return exit.With(reports.ExitFailed, err)
 			}
 			return nil
 		},

@@ -17,6 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/cluster/inprocess"
 	"github.com/nacos-tck/nacos-tck/chaos/cluster/process"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -61,19 +62,19 @@ func (f *deploymentFlags) check() error {
 	const mostNodes = 9
 	switch {
 	case f.url+f.process+f.image != cmp.Or(f.url, f.process, f.image):
-		return usage("expected one of --target, --process and --image, found several")
+		return exit.Usage("expected one of --target, --process and --image, found several")
 	case f.url == "" && (f.size < 1 || f.size > mostNodes):
-		return usage("--nodes: expected 1 to %d, found %d", mostNodes, f.size)
+		return exit.Usage("--nodes: expected 1 to %d, found %d", mostNodes, f.size)
 	case f.url == "" && len(f.faults) > 0:
-		return usage("--fault: expected --target; servers that nacos-tck starts need no commands for faults")
+		return exit.Usage("--fault: expected --target; servers that nacos-tck starts need no commands for faults")
 	case f.image == "" && len(f.env) > 0:
-		return usage("--env: expected containers that it belongs to")
+		return exit.Usage("--env: expected containers that it belongs to")
 	case f.grpc != "" && (f.url == "" || len(f.addresses()) > 1):
-		return usage("--grpc: expected a --target with one node; in a cluster, each gRPC port is 1000 above the main port")
+		return exit.Usage("--grpc: expected a --target with one node; in a cluster, each gRPC port is 1000 above the main port")
 	case f.wait < 0:
-		return usage("--wait: expected a time such as 2m, found %s", f.wait)
+		return exit.Usage("--wait: expected a time such as 2m, found %s", f.wait)
 	case fixtures.CheckLine(f.lineOrDefault()) != nil:
-		return usage("--line: %w", fixtures.CheckLine(f.line))
+		return exit.Usage("--line: %w", fixtures.CheckLine(f.line))
 	case f.isEmbedded():
 		return f.checkNoTarget()
 	}
@@ -116,7 +117,7 @@ func (f *deploymentFlags) open(c *cobra.Command, o chaos.Options, logs string, c
 // checked opens a cluster, with different exit codes for wrong options and for servers that do not work.
 func checked[O interface{ Check() error }, C cluster.Cluster](ctx context.Context, open func(context.Context, O) (C, error), o O, announce func()) (cluster.Cluster, error) {
 	if err := o.Check(); err != nil {
-		return nil, usage("%w", err)
+		return nil, exit.Usage("%w", err)
 	}
 	announce()
 	return open(ctx, o)

@@ -17,6 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/chaos/cluster/inprocess"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -36,7 +37,7 @@ The built-in cluster runs in virtual time, so a sequence takes about a second. O
 		Args:    noArguments("give the number of sequences with --seeds"),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if seeds < 1 {
-				return usage("--seeds: expected at least 1, found %d", seeds)
+				return exit.Usage("--seeds: expected at least 1, found %d", seeds)
 			}
 			f.seed = cmp.Or(f.seed, 1)
 			o, err := f.options(reports.ChaosRun, "nacos-tck chaos run "+counterexampleFile, []scenario.Scenario{{Name: scenario.RandomName}})
@@ -78,9 +79,9 @@ func (f *chaosFlags) explore(c *cobra.Command, o chaos.Options, seeds int) error
 	case found != nil:
 		return f.showCounterexample(c, found)
 	case c.Context().Err() != nil:
-		return fail(reports.ExitInterrupted, fmt.Errorf("interrupted after %d sequences had passed", passed))
+		return exit.With(reports.ExitInterrupted, fmt.Errorf("interrupted after %d sequences had passed", passed))
 	case passed == 0:
-		return fail(last.Exit, printRun(c, last, f.print))
+		return exit.With(last.Exit, printRun(c, last, f.print))
 	default:
 		fmt.Fprintf(c.OutOrStdout(), "%d of %d sequences of faults passed in %s; %d were inconclusive, none failed.\n", passed, seeds, reports.Duration(time.Since(start)), seeds-passed)
 		return nil
@@ -107,5 +108,5 @@ func (f *chaosFlags) showCounterexample(c *cobra.Command, found *chaos.Counterex
 		return err
 	}
 	fmt.Fprintf(c.OutOrStdout(), "\nThe shortest sequence that fails, as %s:\n\n%s", filepath.Join(f.out, counterexampleFile), file)
-	return fail(found.Run.Exit, nil)
+	return exit.With(found.Run.Exit, nil)
 }

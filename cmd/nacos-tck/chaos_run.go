@@ -19,6 +19,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/nacossdk"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -84,7 +85,7 @@ func (f *chaosFlags) withCluster(c *cobra.Command, o chaos.Options, use func(cha
 	}
 	plan, err := chaos.Plan(o)
 	if err != nil {
-		return usage("%w", err)
+		return exit.Usage("%w", err)
 	}
 	if f.known, err = f.readExpectations(plan.Checks()); err != nil {
 		return err
@@ -103,7 +104,7 @@ func (f *chaosFlags) withCluster(c *cobra.Command, o chaos.Options, use func(cha
 	}()
 	o.Header.Target = f.cluster.describe(o.Cluster.Nodes())
 	o.Header.Command += fmt.Sprintf("%s --seed=%d", clusterWords(c), o.Seed)
-	return asToolError(use(o))
+	return exit.Defect(use(o))
 }
 
 func hasClockJump(scenarios []scenario.Scenario, plan reports.Plan) bool {
@@ -124,7 +125,7 @@ func (f *chaosFlags) run(c *cobra.Command, o chaos.Options) (err error) {
 	if f.out != "" {
 		sink, err := reports.CreateLog(f.out)
 		if err != nil {
-			return usage("%w", err)
+			return exit.Usage("%w", err)
 		}
 		o.Sink, closeLog = sink, sink.Close
 	}
@@ -138,7 +139,7 @@ func (f *chaosFlags) run(c *cobra.Command, o chaos.Options) (err error) {
 	for _, step := range f.nextSteps(run) {
 		fmt.Fprintln(c.ErrOrStderr(), step)
 	}
-	return fail(run.Exit, nil)
+	return exit.With(run.Exit, nil)
 }
 
 // saveCaptures writes the packets around the first violation of each scenario, if the cluster has kept them.

@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/nacossdk"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -87,9 +88,9 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 	code, err := f.testAndClose(c, source, options, known)
 	f.target.keepOutput(err != nil || code != reports.ExitExpected, c.ErrOrStderr())
 	if err != nil {
-		return asToolError(err)
+		return exit.Defect(err)
 	}
-	return fail(code, nil)
+	return exit.With(code, nil)
 }
 
 // testAndClose also closes the source if the run panics, to undo changes and to stop servers that the tool started.
@@ -98,37 +99,29 @@ func (f *conformanceFlags) testAndClose(c *cobra.Command, source fixtures.Source
 	return f.test(c, conformance.Options{Options: o, Source: source, SDK: nacossdk.SDK{}, Expectations: known.Reports()}, known)
 }
 
-// asToolError returns the error with the exit code of a defect, unless it is nil or has an exit code.
-func asToolError(err error) error {
-	if _, coded := errors.AsType[*failure](err); coded || err == nil {
-		return err
-	}
-	return fail(reports.ExitDefect, err)
-}
-
 // explain returns the error of a connection to a target with its exit code.
 func explain(ctx context.Context, err error) error {
 	if ctx.Err() != nil {
-		return fail(reports.ExitInterrupted, errors.New("interrupted before the run began: nothing was tested"))
+		return exit.With(reports.ExitInterrupted, errors.New("interrupted before the run began: nothing was tested"))
 	}
 	if _, ok := errors.AsType[*fixtures.LineError](err); ok {
-		return fail(reports.ExitUsage, err)
+		return exit.With(reports.ExitUsage, err)
 	}
-	if _, coded := errors.AsType[*failure](err); coded {
+	if _, coded := errors.AsType[*exit.Error](err); coded {
 		return err
 	}
-	return fail(reports.ExitTarget, err)
+	return exit.With(reports.ExitTarget, err)
 }
 
 // loadExpectations reads the expectations. It fails if they or the selection match no check.
 func (f *conformanceFlags) loadExpectations(o engine.Options) (*fixtures.Expectations, error) {
 	line := f.target.lineOrDefault()
 	if _, err := conformance.Suites(line); err != nil {
-		return nil, fail(reports.ExitDefect, err)
+		return nil, exit.With(reports.ExitDefect, err)
 	}
 	plan, err := conformance.Plan(conformance.Options{Options: o, Source: fixtures.NewRemote(&fixtures.Target{Line: line}), SDK: nacossdk.SDK{}})
 	if err != nil {
-		return nil, fail(reports.ExitUsage, err)
+		return nil, exit.With(reports.ExitUsage, err)
 	}
 	return f.readExpectations(plan.Checks())
 }
@@ -146,7 +139,7 @@ func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *
 	if f.out != "" {
 		sink, openErr := reports.CreateLog(f.out) // err is the one that the deferred function joins
 		if openErr != nil {
-			return 0, fail(reports.ExitUsage, openErr)
+			return 0, exit.With(reports.ExitUsage, openErr)
 		}
 		defer func() { err = errors.Join(err, sink.Close()) }()
 		o.Sink = sink

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/doctor"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -33,7 +34,7 @@ The exit code is 0 if nothing is wrong, otherwise 1.`,
   nacos-tck doctor http://127.0.0.1:8848 --hold 2m       # does a proxy close idle connections?`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 {
-				return usage("expected the URL of one server, as in nacos-tck doctor http://127.0.0.1:8848; found %d arguments", len(args))
+				return exit.Usage("expected the URL of one server, as in nacos-tck doctor http://127.0.0.1:8848; found %d arguments", len(args))
 			}
 			return nil
 		},
@@ -41,22 +42,22 @@ The exit code is 0 if nothing is wrong, otherwise 1.`,
 			target.url = args[0]
 			switch {
 			case hold < 0:
-				return usage("--hold: expected a time such as 2m, found %v", hold)
+				return exit.Usage("--hold: expected a time such as 2m, found %v", hold)
 			case service.Name == "" && (service.Group != "" || service.Namespace != ""):
-				return usage("expected the name of the service that belongs to --group and --namespace: add --service")
+				return exit.Usage("expected the name of the service that belongs to --group and --namespace: add --service")
 			}
 			report, err := doctor.Examine(c.Context(), doctor.Options{Address: target.address(), Client: client, Service: service, Hold: hold})
 			if err != nil {
-				return usage("%w", err)
+				return exit.Usage("%w", err)
 			}
 			if c.Context().Err() != nil {
-				return fail(reports.ExitInterrupted, c.Context().Err())
+				return exit.With(reports.ExitInterrupted, c.Context().Err())
 			}
 			if err := writeDoctor(c.OutOrStdout(), report, asJSON); err != nil {
-				return asToolError(err)
+				return exit.Defect(err)
 			}
 			if report.HasProblem() {
-				return fail(reports.ExitFailed, nil)
+				return exit.With(reports.ExitFailed, nil)
 			}
 			return nil
 		},

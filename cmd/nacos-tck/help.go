@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/suggest"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -71,7 +72,7 @@ func flagError(c *cobra.Command, err error) error {
 	text := strings.Join(strings.Fields(err.Error()), " ")
 	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
 		if hint := similarFlags(c, unknown.GetSpecifiedName()); hint != "" {
-			return usage("%s%s", text, hint)
+			return exit.Usage("%s%s", text, hint)
 		}
 	}
 	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
@@ -79,7 +80,7 @@ func flagError(c *cobra.Command, err error) error {
 			text = fmt.Sprintf("invalid argument %q for \"--%s\" flag: expected %s", invalid.GetValue(), invalid.GetFlag().Name, values)
 		}
 	}
-	return usage("%s; see: %s --help", text, c.CommandPath())
+	return exit.Usage("%s; see: %s --help", text, c.CommandPath())
 }
 
 // validValues describes the values of flags by type. The errors of pflag name Go functions instead.
@@ -113,7 +114,7 @@ func noArguments(instead string) cobra.PositionalArgs {
 		if len(args) == 0 {
 			return nil
 		}
-		return usage("expected no argument, found %q: %s", args[0], instead)
+		return exit.Usage("expected no argument, found %q: %s", args[0], instead)
 	}
 }
 
@@ -129,9 +130,9 @@ func onlyCommands(c *cobra.Command, args []string) error {
 		}
 	}
 	if near := suggest.Nearest(args[0], names, 1); len(near) == 1 {
-		return usage("unknown command %q: did you mean %s %s?", args[0], c.CommandPath(), near[0])
+		return exit.Usage("unknown command %q: did you mean %s %s?", args[0], c.CommandPath(), near[0])
 	}
-	return usage("unknown command %q; see: %s --help", args[0], c.CommandPath())
+	return exit.Usage("unknown command %q; see: %s --help", args[0], c.CommandPath())
 }
 
 // exitCodesHelp lists the exit codes of a run.

@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/nacossdk"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/mutants"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -49,7 +50,7 @@ There are lists of:
 			if err := f.check(); err != nil {
 				return err
 			}
-			return asToolError(listPlan(f, &selection, c.OutOrStdout()))
+			return exit.Defect(listPlan(f, &selection, c.OutOrStdout()))
 		},
 	}
 	addFlags(c, "Tests", selection.register)
@@ -71,7 +72,7 @@ There are lists of:
 				if err := f.check(); err != nil {
 					return err
 				}
-				return asToolError(list.write(f, c.OutOrStdout()))
+				return exit.Defect(list.write(f, c.OutOrStdout()))
 			},
 		})
 	}
@@ -81,7 +82,7 @@ There are lists of:
 
 func (f listFlags) check() error {
 	if err := fixtures.CheckLine(f.line); err != nil {
-		return usage("--line: %w", err)
+		return exit.Usage("--line: %w", err)
 	}
 	return nil
 }

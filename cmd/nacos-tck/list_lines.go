@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour/decisions"
@@ -24,9 +25,9 @@ With --diff, only two lines are compared. Long values are cut; --json prints the
 		Args: func(_ *cobra.Command, args []string) error {
 			switch {
 			case diff && len(args) != 2:
-				return usage("--diff: expected two lines to compare, for example --diff 1.4 2.5, found %d", len(args))
+				return exit.Usage("--diff: expected two lines to compare, for example --diff 1.4 2.5, found %d", len(args))
 			case !diff && len(args) != 0:
-				return usage("expected no arguments without --diff, found %q", args)
+				return exit.Usage("expected no arguments without --diff, found %q", args)
 			}
 			return nil
 		},
@@ -37,10 +38,10 @@ With --diff, only two lines are compared. Long values are cut; --json prints the
 			}
 			for _, line := range lines {
 				if err := fixtures.CheckLine(line); err != nil {
-					return usage("--diff: %w", err)
+					return exit.Usage("--diff: %w", err)
 				}
 			}
-			return asToolError(listLines(*f, c.OutOrStdout(), lines))
+			return exit.Defect(listLines(*f, c.OutOrStdout(), lines))
 		},
 	}
 	c.Flags().BoolVar(&diff, "diff", false, "compare two lines, given as arguments")

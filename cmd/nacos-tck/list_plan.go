@@ -11,6 +11,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/nacossdk"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -22,7 +23,7 @@ func listPlan(f listFlags, selection *selectionFlags, out io.Writer) error {
 	}
 	made, err := conformance.Plan(conformance.Options{Options: options, Source: fixtures.NewRemote(&fixtures.Target{Line: f.line}), SDK: nacossdk.SDK{}})
 	if err != nil {
-		return usage("%w", err)
+		return exit.Usage("%w", err)
 	}
 	plan := made.Record()
 	if f.json {

@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -43,7 +44,7 @@ evaluated as far as it goes. The exit code is that of the run.`,
   nacos-tck report judge results`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 {
-				return usage("expected the directory of one earlier run (conformance --out DIRECTORY), found %d arguments", len(args))
+				return exit.Usage("expected the directory of one earlier run (conformance --out DIRECTORY), found %d arguments", len(args))
 			}
 			return nil
 		},
@@ -63,12 +64,12 @@ func judge(c *cobra.Command, path, out string, shown printFlags) error {
 	case errors.Is(err, reports.ErrTruncated):
 		fmt.Fprintln(c.ErrOrStderr(), err)
 	case err != nil:
-		return fail(reports.ExitUsage, err)
+		return exit.With(reports.ExitUsage, err)
 	}
 	defer recording.Close()
 	line := recording.Log.Header.Line
 	if err := fixtures.CheckLine(line); err != nil {
-		return usage("%s: %w", path, err)
+		return exit.Usage("%s: %w", path, err)
 	}
 	evaluate := judgeConformance
 	if recording.Log.Header.Kind != "" {
@@ -76,16 +77,16 @@ func judge(c *cobra.Command, path, out string, shown printFlags) error {
 	}
 	run, err := evaluate(recording)
 	if err != nil {
-		return fail(reports.ExitUsage, err)
+		return exit.With(reports.ExitUsage, err)
 	}
 	err = printRun(c, run, shown)
 	if out != "" {
 		err = errors.Join(err, os.MkdirAll(out, 0o755), reports.Save(out, run))
 	}
 	if err != nil {
-		return asToolError(err)
+		return exit.Defect(err)
 	}
-	return fail(run.Exit, nil)
+	return exit.With(run.Exit, nil)
 }
 
 func judgeConformance(recording *reports.Recording) (*reports.Run, error) {
@@ -117,7 +118,7 @@ time. NAME names the server; without it, the server has the name in the report o
   nacos-tck report merge ours=monday ours=tuesday >> summary.md`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) == 0 {
-				return usage("expected the directories of runs (conformance --out DIRECTORY), found none")
+				return exit.Usage("expected the directories of runs (conformance --out DIRECTORY), found none")
 			}
 			return nil
 		},
@@ -136,7 +137,7 @@ func mergeRuns(c *cobra.Command, args []string, out string) error {
 		}
 		run, err := reports.ReadRun(path)
 		if err != nil {
-			return fail(reports.ExitUsage, err)
+			return exit.With(reports.ExitUsage, err)
 		}
 		if file := filepath.Base(path); name == "" && filepath.Ext(file) == ".json" && file != reports.JSONFile {
 			name = strings.TrimSuffix(file, ".json")
@@ -145,7 +146,7 @@ func mergeRuns(c *cobra.Command, args []string, out string) error {
 	}
 	comparison := reports.Compare(runs)
 	if out == "" {
-		return asToolError(comparison.WriteMarkdown(c.OutOrStdout()))
+		return exit.Defect(comparison.WriteMarkdown(c.OutOrStdout()))
 	}
-	return asToolError(errors.Join(os.MkdirAll(out, 0o755), comparison.Save(out)))
+	return exit.Defect(errors.Join(os.MkdirAll(out, 0o755), comparison.Save(out)))
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -39,14 +40,14 @@ func (f *resultFlags) readExpectations(checks []engine.Check) (*fixtures.Expecta
 	}
 	known, err := fixtures.LoadExpectations(f.expectations)
 	if err != nil {
-		return nil, fail(reports.ExitUsage, err)
+		return nil, exit.With(reports.ExitUsage, err)
 	}
 	var ids []string
 	for _, check := range checks {
 		ids = append(ids, check.ID)
 	}
 	if err := known.Unmatched(ids); err != nil {
-		return nil, fail(reports.ExitStale, err)
+		return nil, exit.With(reports.ExitStale, err)
 	}
 	return known, nil
 }
@@ -56,10 +57,10 @@ func (f *resultFlags) checkFiles() error {
 	if f.out != "" {
 		log := filepath.Join(f.out, reports.LogFile)
 		if _, err := os.Stat(log); err == nil {
-			return usage("--out: expected a directory without an earlier run, found %s: name another directory or remove that run", log)
+			return exit.Usage("--out: expected a directory without an earlier run, found %s: name another directory or remove that run", log)
 		}
 		if err := cmp.Or(os.MkdirAll(f.out, 0o755), atomicfile.Check(log)); err != nil {
-			return usage("--out: expected a directory that can be written: %w: name another", err)
+			return exit.Usage("--out: expected a directory that can be written: %w: name another", err)
 		}
 	}
 	file := f.writeExpectations
@@ -67,10 +68,10 @@ func (f *resultFlags) checkFiles() error {
 		return nil
 	}
 	if _, err := os.Stat(file); err == nil && file != f.expectations {
-		return usage("--write-expectations: expected a file that does not exist, found %s: name another, or give it as --expectations too to renew it", file)
+		return exit.Usage("--write-expectations: expected a file that does not exist, found %s: name another, or give it as --expectations too to renew it", file)
 	}
 	if err := atomicfile.Check(file); err != nil {
-		return usage("--write-expectations: expected a file that can be written: %w: name another", err)
+		return exit.Usage("--write-expectations: expected a file that can be written: %w: name another", err)
 	}
 	return nil
 }

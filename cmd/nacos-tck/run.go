@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -37,15 +38,15 @@ func Run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.
 	if err == nil {
 		return reports.ExitExpected
 	}
-	ours, ok := errors.AsType[*failure](err)
+	ours, ok := errors.AsType[*exit.Error](err)
 	if !ok { // an error of cobra about flags or arguments
 		text := strings.Join(strings.Fields(err.Error()), " ")
-		ours = &failure{reports.ExitUsage, fmt.Errorf("%s; see: %s --help", text, command.CommandPath())}
+		ours = &exit.Error{Code: reports.ExitUsage, Err: fmt.Errorf("%s; see: %s --help", text, command.CommandPath())}
 	}
 	for line := range strings.Lines(ours.Error()) {
 		fmt.Fprintf(stderr, "nacos-tck: %s\n", plaintext.Line(strings.TrimSpace(line)))
 	}
-	return ours.code
+	return ours.Code
 }
 
 func newRoot() *cobra.Command {
@@ -74,28 +75,6 @@ A reference server is built in, so every command also runs without a server of y
 	useHelp(root)
 	root.AddCommand(newConformance(), newBench(), newChaos(), newUpgrade(), newServe(), newDoctor(), newList(), newReport(), newVersion())
 	return root
-}
-
-// failure is an error with an exit code. Without an error, only the exit code matters.
-type failure struct {
-	code int
-	err  error
-}
-
-func (f *failure) Error() string {
-	if f.err == nil {
-		return ""
-	}
-	return f.err.Error()
-}
-
-func (f *failure) Unwrap() error { return f.err }
-
-// fail returns an error with an exit code.
-func fail(code int, err error) error { return &failure{code, err} }
-
-func usage(format string, args ...any) error {
-	return fail(reports.ExitUsage, fmt.Errorf(format, args...))
 }
 
 func isTerminal(w io.Writer) bool {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -42,14 +43,14 @@ func (f *selectionFlags) options() (engine.Options, error) {
 	for _, text := range f.levels {
 		level := reports.Level(strings.ToUpper(strings.TrimSpace(text)))
 		if !slices.Contains([]reports.Level{reports.Must, reports.Should, reports.May}, level) {
-			return o, usage("--level: expected must, should or may, found %q", text)
+			return o, exit.Usage("--level: expected must, should or may, found %q", text)
 		}
 		o.Levels = append(o.Levels, level)
 	}
 	for _, text := range f.tiers {
 		tier := requirements.Tier(strings.ToLower(strings.TrimSpace(text)))
 		if !slices.Contains(requirements.Tiers, tier) {
-			return o, usage("--tier: expected core, complete or strict, found %q", text)
+			return o, exit.Usage("--tier: expected core, complete or strict, found %q", text)
 		}
 		o.Tiers = append(o.Tiers, string(tier))
 	}
@@ -57,7 +58,7 @@ func (f *selectionFlags) options() (engine.Options, error) {
 		o.Tiers = []string{string(requirements.Core), string(requirements.Complete)}
 	}
 	if f.budget < 0 {
-		return o, usage("--budget: expected a time such as 60s, found %s", f.budget)
+		return o, exit.Usage("--budget: expected a time such as 60s, found %s", f.budget)
 	}
 	return o, nil
 }

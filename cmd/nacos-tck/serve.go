@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/refserver"
 )
 
@@ -116,7 +117,7 @@ func (f *serveFlags) run(c *cobra.Command) error {
 	if ctx.Err() != nil {
 		err = nil // the user has stopped the server
 	}
-	return asToolError(errors.Join(err, server.close(), f.state.write(server.first), closeLogs()))
+	return exit.Defect(errors.Join(err, server.close(), f.state.write(server.first), closeLogs()))
 }
 
 // checkReady sends requests to every port, as clients do. Ports that need TLS or credentials are only connected to.
@@ -133,29 +134,29 @@ func (f *serveFlags) checkReady(ctx context.Context, t *fixtures.Target) error {
 
 func (f *serveFlags) check() error {
 	if err := fixtures.CheckLine(f.line); err != nil {
-		return usage("--line: %w", err)
+		return exit.Usage("--line: %w", err)
 	}
 	if _, err := netip.ParseAddr(f.host); err != nil && f.host != "localhost" {
-		return usage("--host: expected an address of this machine, or 0.0.0.0 for all of them; found %q", f.host)
+		return exit.Usage("--host: expected an address of this machine, or 0.0.0.0 for all of them; found %q", f.host)
 	}
 	if f.port < 0 || f.port > refserver.MaxPort {
-		return usage("--port: expected a port from 1 to %d, so that the gRPC ports fit above it, or 0; found %d", refserver.MaxPort, f.port)
+		return exit.Usage("--port: expected a port from 1 to %d, so that the gRPC ports fit above it, or 0; found %d", refserver.MaxPort, f.port)
 	}
 	if err := f.checkCluster(); err != nil {
 		return err
 	}
 	if f.console < noConsole || f.console > 65535 {
-		return usage("--console-port: expected a port from 1 to 65535, 0 or -1; found %d", f.console)
+		return exit.Usage("--console-port: expected a port from 1 to 65535, 0 or -1; found %d", f.console)
 	}
 	if f.starting < 0 {
-		return usage("--startup-delay: expected a time such as 10s, found %s", f.starting)
+		return exit.Usage("--startup-delay: expected a time such as 10s, found %s", f.starting)
 	}
 	if f.readyFile == "" {
 		return nil
 	}
 	// With the file of an earlier run, a waiting script would assume that this server is ready.
 	if err := os.Remove(f.readyFile); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return usage("--ready-file: expected a file that can be replaced: %w", err)
+		return exit.Usage("--ready-file: expected a file that can be replaced: %w", err)
 	}
 	return nil
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -23,7 +24,7 @@ import (
 func (f *serveFlags) announceAndWait(ctx context.Context, c *cobra.Command, all []*fixtures.Target, line behaviour.Behaviour) error {
 	if f.readyFile != "" {
 		if err := atomicfile.WriteFile(f.readyFile, readyText(all), 0o644); err != nil {
-			return usage("--ready-file: expected a file in a directory that can be written: %w: choose another", err)
+			return exit.Usage("--ready-file: expected a file in a directory that can be written: %w: choose another", err)
 		}
 		defer os.Remove(f.readyFile)
 	}
@@ -35,7 +36,7 @@ func (f *serveFlags) announceAndWait(ctx context.Context, c *cobra.Command, all 
 		greeting = f.clusterGreeting(all, line)
 	}
 	if _, err := fmt.Fprint(c.OutOrStdout(), greeting); err != nil {
-		return fail(reports.ExitDefect, fmt.Errorf("print the addresses: %w", err))
+		return exit.With(reports.ExitDefect, fmt.Errorf("print the addresses: %w", err))
 	}
 	<-ctx.Done()
 	return nil

@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/refserver"
 )
 
@@ -33,17 +34,17 @@ func (f *authFlags) options() ([]refserver.Option, error) {
 		a.Shipped = true
 	case "off":
 		if f.secret != "" || f.identity != "" || f.hardened || !f.cache {
-			return nil, usage("--auth-secret, --auth-identity, --auth-cache, --hardened: expected --auth on or shipped beside them")
+			return nil, exit.Usage("--auth-secret, --auth-identity, --auth-cache, --hardened: expected --auth on or shipped beside them")
 		}
 	default:
-		return nil, usage("--auth: expected on, shipped or off, found %q", f.mode)
+		return nil, exit.Usage("--auth: expected on, shipped or off, found %q", f.mode)
 	}
 	a.Secret, a.Uncached, a.Hardened = f.secret, !f.cache, f.hardened
 	if a.IdentityKey, a.IdentityValue, ok = strings.Cut(f.identity, ":"); f.identity != "" && !ok {
-		return nil, usage("--auth-identity: expected header:value, found %q", f.identity)
+		return nil, exit.Usage("--auth-identity: expected header:value, found %q", f.identity)
 	}
 	if a.Administrator, a.Password, ok = strings.Cut(f.admin, ":"); f.admin != "" && (!ok || a.Administrator == "" || a.Password == "") {
-		return nil, usage("--auth-admin: expected name:password, neither of them empty")
+		return nil, exit.Usage("--auth-admin: expected name:password, neither of them empty")
 	}
 	return []refserver.Option{refserver.WithAuthentication(a)}, nil
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 )
@@ -39,13 +40,13 @@ func (f *serveFlags) checkCluster() error {
 	nodes, last := f.cluster.nodes, (f.cluster.nodes-1)*refserver.PortStep
 	switch {
 	case nodes < 1 || nodes > maxNodes:
-		return usage("--nodes: expected 1 to %d servers, found %d", maxNodes, nodes)
+		return exit.Usage("--nodes: expected 1 to %d servers, found %d", maxNodes, nodes)
 	case f.port+last > refserver.MaxPort:
-		return usage("--port: expected a port from 1 to %d, so that the ports of %d servers fit above it, found %d", refserver.MaxPort-last, nodes, f.port)
+		return exit.Usage("--port: expected a port from 1 to %d, so that the ports of %d servers fit above it, found %d", refserver.MaxPort-last, nodes, f.port)
 	case len(f.cluster.members) > 0 && nodes > 1:
-		return usage("--members: expected it without --nodes: all members are servers of their own")
+		return exit.Usage("--members: expected it without --nodes: all members are servers of their own")
 	case len(f.cluster.members) > 0 && f.port == 0:
-		return usage("--members: expected --port with the port of this server in the list: the others need it")
+		return exit.Usage("--members: expected --port with the port of this server in the list: the others need it")
 	}
 	return nil
 }
@@ -64,7 +65,7 @@ func (f *serveFlags) memberOptions() ([]refserver.Option, error) {
 	}
 	self := f.self(members)
 	if self == "" {
-		return nil, usage("--members: expected the address of this server, %s, in the list, found %s: add it, or correct --host and --port",
+		return nil, exit.Usage("--members: expected the address of this server, %s, in the list, found %s: add it, or correct --host and --port",
 			net.JoinHostPort(f.host, strconv.Itoa(f.port)), strings.Join(members, ", "))
 	}
 	return []refserver.Option{refserver.WithMembers(self, members...)}, nil

@@ -10,6 +10,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/accounts"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -38,7 +39,7 @@ func (f *serveFlags) serverOptions(c *cobra.Command) (embedded.Options, error) {
 	chosen := c.Flags().Changed("console-port")
 	switch hasConsole := embedded.HasConsole(f.line); {
 	case chosen && f.console != noConsole && !hasConsole:
-		return e, usage("--console-port: expected a line whose console has a separate port; line %s has it under --port: leave --console-port out", f.line)
+		return e, exit.Usage("--console-port: expected a line whose console has a separate port; line %s has it under --port: leave --console-port out", f.line)
 	case hasConsole && f.console != noConsole:
 		if !chosen && f.port == 0 {
 			f.console = 0 // like the other ports
@@ -50,11 +51,11 @@ func (f *serveFlags) serverOptions(c *cobra.Command) (embedded.Options, error) {
 	}
 	if c.Flags().Changed("compat") {
 		if slices.Contains(f.compat, "none") && len(f.compat) > 1 {
-			return e, usage("--compat: expected client, admin and console, or none alone; found %s: leave out what is not meant", strings.Join(f.compat, ","))
+			return e, exit.Usage("--compat: expected client, admin and console, or none alone; found %s: leave out what is not meant", strings.Join(f.compat, ","))
 		}
 		e.Compat = slices.DeleteFunc(slices.Clone(f.compat), func(kind string) bool { return kind == "none" })
 		if err := e.CheckCompat(); err != nil {
-			return e, usage("--compat: %w", err)
+			return e, exit.Usage("--compat: %w", err)
 		}
 	}
 	return e, nil
@@ -72,28 +73,28 @@ func (f *serveFlags) start(c *cobra.Command, e embedded.Options) (*served, error
 	case err == nil:
 		return server, nil
 	case c.Context().Err() != nil:
-		return nil, fail(reports.ExitInterrupted, errors.New("stopped while it waited for the other members"))
+		return nil, exit.With(reports.ExitInterrupted, errors.New("stopped while it waited for the other members"))
 	case errors.As(err, &members):
-		return nil, usage("--members: %w", members)
+		return nil, exit.Usage("--members: %w", members)
 	case errors.As(err, &data):
-		return nil, usage("--data: %w", data)
+		return nil, exit.Usage("--data: %w", data)
 	case errors.As(err, &refused):
-		return nil, usage("%w", refused)
+		return nil, exit.Usage("%w", refused)
 	case errors.As(err, &guard):
-		return nil, usage("--auth-%s: %w", guard.Setting, guard)
+		return nil, exit.Usage("--auth-%s: %w", guard.Setting, guard)
 	case errors.Is(err, syscall.EADDRNOTAVAIL):
-		return nil, usage("--host: expected an address of this machine, or 0.0.0.0 for all of them; found %s: %w", f.host, err)
+		return nil, exit.Usage("--host: expected an address of this machine, or 0.0.0.0 for all of them; found %s: %w", f.host, err)
 	case errors.As(err, &taken):
-		return nil, usage("--port: expected %s, could not open the %s %d (%w): choose another, or 0 for any", f.ports(), taken.What, taken.Port, taken.Err)
+		return nil, exit.Usage("--port: expected %s, could not open the %s %d (%w): choose another, or 0 for any", f.ports(), taken.What, taken.Port, taken.Err)
 	case !errors.As(err, &problem):
-		return nil, usage("--line or --tls-cert: %w", err)
+		return nil, exit.Usage("--line or --tls-cert: %w", err)
 	case c.Flags().Changed("console-port"):
-		return nil, usage("--console-port: expected a free port, could not open %d (%w): choose another, 0 for any, or -1 for no console", problem.Port, problem.Err)
+		return nil, exit.Usage("--console-port: expected a free port, could not open %d (%w): choose another, 0 for any, or -1 for no console", problem.Port, problem.Err)
 	}
 	c.PrintErrf("No console: could not open its port %d (%v). Choose another with --console-port, or leave it out with --console-port -1.\n", problem.Port, problem.Err)
 	e.Console = nil
 	if server, err = f.startServers(c.Context(), e); err != nil {
-		return nil, usage("--port, --line or --tls-cert: %w", err)
+		return nil, exit.Usage("--port, --line or --tls-cert: %w", err)
 	}
 	return server, nil
 }
@@ -112,7 +113,7 @@ func (f *serveFlags) checkConsole(chosen bool) error {
 		return nil
 	}
 	if slices.Contains([]int{f.port, f.port + wire.GRPCOffset, f.port + wire.ClusterOffset}, f.console) {
-		return usage("--console-port: expected a port beside those that --port %d takes (%[1]d, %d and %d), found %d: choose another, or 0 for any",
+		return exit.Usage("--console-port: expected a port beside those that --port %d takes (%[1]d, %d and %d), found %d: choose another, or 0 for any",
 			f.port, f.port+wire.GRPCOffset, f.port+wire.ClusterOffset, f.console)
 	}
 	return nil

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/refserver"
 )
 
@@ -27,7 +28,7 @@ func (f *logFlags) options(c *cobra.Command) (options []refserver.Option, closeL
 	if f.level != "off" {
 		var level slog.Level
 		if err := level.UnmarshalText([]byte(f.level)); err != nil {
-			return nil, nil, usage("--log-level: expected debug, info, warn, error or off, found %q", f.level)
+			return nil, nil, exit.Usage("--log-level: expected debug, info, warn, error or off, found %q", f.level)
 		}
 		log := slog.New(slog.NewTextHandler(c.ErrOrStderr(), &slog.HandlerOptions{Level: level}))
 		options = append(options, refserver.WithLogger(log))
@@ -41,7 +42,7 @@ func (f *logFlags) options(c *cobra.Command) (options []refserver.Option, closeL
 	default:
 		file, err := os.OpenFile(f.access, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o644)
 		if err != nil {
-			return nil, nil, usage("--access-log: expected a file that can be appended to: %w: choose another, or - for standard output", err)
+			return nil, nil, exit.Usage("--access-log: expected a file that can be appended to: %w: choose another, or - for standard output", err)
 		}
 		out, closeLogs = file, file.Close
 	}

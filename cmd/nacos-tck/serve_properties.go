@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/refserver"
 )
 
@@ -20,10 +21,10 @@ func (f *propertyFlags) options() ([]refserver.Option, error) {
 	for _, property := range f.given {
 		name, value, ok := strings.Cut(property, "=")
 		if !ok {
-			return nil, usage("--property: expected name=value, found %q", property)
+			return nil, exit.Usage("--property: expected name=value, found %q", property)
 		}
 		if err := settings.Set(name, value); err != nil {
-			return nil, usage("--property: %w", err)
+			return nil, exit.Usage("--property: %w", err)
 		}
 	}
 	return []refserver.Option{refserver.WithConfigSettings(settings)}, nil

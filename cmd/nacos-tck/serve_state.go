@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/refserver"
 )
 
@@ -29,7 +30,7 @@ func (f *stateFlags) options() ([]refserver.Option, error) {
 	}
 	seed, err := refserver.ReadSeed(f.seed)
 	if err != nil {
-		return nil, usage("%w", err)
+		return nil, exit.Usage("%w", err)
 	}
 	return []refserver.Option{refserver.WithSeed(seed)}, nil
 }
@@ -40,10 +41,10 @@ func (f *stateFlags) checkDump() error {
 		return nil
 	}
 	if same(f.seed, f.dump) {
-		return usage("--dump: expected a file beside that of --seed, found the same (%s): choose another, so that what you wrote there stays", f.dump)
+		return exit.Usage("--dump: expected a file beside that of --seed, found the same (%s): choose another, so that what you wrote there stays", f.dump)
 	}
 	if err := atomicfile.Check(f.dump); err != nil {
-		return usage("--dump: expected a file that can be written: %w: choose another", err)
+		return exit.Usage("--dump: expected a file that can be written: %w: choose another", err)
 	}
 	return nil
 }

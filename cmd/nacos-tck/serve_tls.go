@@ -3,6 +3,7 @@ package main
 import (
 	"github.com/spf13/pflag"
 
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/refserver"
 )
 
@@ -24,11 +25,11 @@ func (f *tlsFlags) options() ([]refserver.Option, error) {
 	case f.cert == "" && f.key == "" && f.clientCA == "" && !f.only:
 		return nil, nil
 	case f.cert == "" || f.key == "":
-		return nil, usage("--tls-cert, --tls-key: expected both files where TLS is wanted")
+		return nil, exit.Usage("--tls-cert, --tls-key: expected both files where TLS is wanted")
 	}
 	config, err := refserver.LoadTLS(f.cert, f.key, f.clientCA)
 	if err != nil {
-		return nil, usage("--tls-cert, --tls-key, --tls-client-ca: %w", err)
+		return nil, exit.Usage("--tls-cert, --tls-key, --tls-client-ca: %w", err)
 	}
 	return []refserver.Option{refserver.WithTLS(refserver.TLS{Config: config, Only: f.only})}, nil
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -66,23 +67,23 @@ func (f *targetFlags) registerAccess(flags *pflag.FlagSet) {
 func (f *targetFlags) check() error {
 	if f.line != "" {
 		if err := fixtures.CheckLine(f.line); err != nil {
-			return usage("--line: %w", err)
+			return exit.Usage("--line: %w", err)
 		}
 	}
 	if f.wait < 0 {
-		return usage("--wait: expected a time such as 2m, found %s", f.wait)
+		return exit.Usage("--wait: expected a time such as 2m, found %s", f.wait)
 	}
 	if f.url != "" && f.process != "" {
-		return usage("expected one of --target and --process, found both")
+		return exit.Usage("expected one of --target and --process, found both")
 	}
 	if f.process != "" && !strings.Contains(f.process, "{port}") {
-		return usage("--process: expected a command with {port} where the port belongs, found %q", f.process)
+		return exit.Usage("--process: expected a command with {port} where the port belongs, found %q", f.process)
 	}
 	if f.url == "" && f.process == "" {
 		return f.checkNoTarget()
 	}
 	if f.grpc != "" && f.process != "" {
-		return usage("--grpc: a server that the tool starts gets its ports from the tool: write {grpc-port} into --process")
+		return exit.Usage("--grpc: a server that the tool starts gets its ports from the tool: write {grpc-port} into --process")
 	}
 	address := f.address()
 	if f.process != "" {
@@ -90,10 +91,10 @@ func (f *targetFlags) check() error {
 	}
 	nodes, err := address.Nodes()
 	if err != nil {
-		return usage("%w", err)
+		return exit.Usage("%w", err)
 	}
 	if len(nodes) > 1 && !f.takesNodes {
-		return usage("--target: expected one server, found %d: name one node of the cluster", len(nodes))
+		return exit.Usage("--target: expected one server, found %d: name one node of the cluster", len(nodes))
 	}
 	return nil
 }
@@ -108,7 +109,7 @@ func (f *targetFlags) checkNoTarget() error {
 		{"access-key", f.accessKey != ""}, {"secret-key", f.secretKey != ""}, {"wait", f.wait > 0},
 	} {
 		if flag.given {
-			return usage("--%s: expected a server that it belongs to, found none: name it with --target or --process", flag.name)
+			return exit.Usage("--%s: expected a server that it belongs to, found none: name it with --target or --process", flag.name)
 		}
 	}
 	return nil

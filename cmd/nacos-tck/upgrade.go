@@ -18,6 +18,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -45,7 +46,7 @@ The exit code is 0 if all is there at the end, 1 if something is lost, and 2 if 
   nacos-tck upgrade --from 2.5 --to 3.2   # with reference servers`,
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) > 0 && c.ArgsLenAtDash() != 0 {
-				return usage("expected check, or -- before the command that upgrades the servers; found %q", args[0])
+				return exit.Usage("expected check, or -- before the command that upgrades the servers; found %q", args[0])
 			}
 			return nil
 		},
@@ -91,20 +92,20 @@ func (f *upgradeFlags) upgrade(c *cobra.Command, command []string) error {
 func (f *upgradeFlags) chooseCluster(command []string) error {
 	switch {
 	case f.cluster.url != "" && f.from+f.to != "":
-		return usage("expected either --target or --from and --to, found both; to read what breaks in a version: nacos-tck upgrade check")
+		return exit.Usage("expected either --target or --from and --to, found both; to read what breaks in a version: nacos-tck upgrade check")
 	case f.cluster.url != "" && len(command) > 0:
 		if _, err := exec.LookPath(command[0]); err != nil {
-			return usage("expected a program that upgrades the servers: %w", err)
+			return exit.Usage("expected a program that upgrades the servers: %w", err)
 		}
 		return nil
 	case f.cluster.url != "":
 		return nil
 	case len(command) > 0:
-		return usage("expected the servers that the command upgrades: name them with --target")
+		return exit.Usage("expected the servers that the command upgrades: name them with --target")
 	case f.from == "" || f.to == "":
-		return usage("expected your servers (--target), or two versions to start (--from 2.5 --to 3.0)")
+		return exit.Usage("expected your servers (--target), or two versions to start (--from 2.5 --to 3.0)")
 	case (fixtures.LineOf(f.from) == "1.4") != (fixtures.LineOf(f.to) == "1.4"):
-		return usage("reference servers of line 1.4 share no data with other lines: rehearse this upgrade with images or commands of real ones")
+		return exit.Usage("reference servers of line 1.4 share no data with other lines: rehearse this upgrade with images or commands of real ones")
 	}
 	from, errFrom := nodeOf("--from", f.from)
 	to, errTo := nodeOf("--to", f.to)
@@ -113,7 +114,7 @@ func (f *upgradeFlags) chooseCluster(command []string) error {
 	case errFrom != nil || errTo != nil:
 		return cmp.Or(errFrom, errTo)
 	case isCommand != strings.Contains(to, " "):
-		return usage("--from and --to: expected two images or two commands, found %q and %q", f.from, f.to)
+		return exit.Usage("--from and --to: expected two images or two commands, found %q and %q", f.from, f.to)
 	case isCommand:
 		f.cluster.process = from
 	default:
@@ -129,14 +130,14 @@ func nodeOf(flag, value string) (string, error) {
 	}
 	line := fixtures.LineOf(value)
 	if line == "" {
-		return "", usage("%s: %w", flag, fixtures.CheckLine(value))
+		return "", exit.Usage("%s: %w", flag, fixtures.CheckLine(value))
 	}
 	self, err := os.Executable()
 	command := plaintext.ShellWord(self) + " serve --line " + line + " --port {port} --members {members} --data {data}"
 	if line >= "3" {
 		command += " --console-port 0"
 	}
-	return command, asToolError(err)
+	return command, exit.Defect(err)
 }
 
 // runUpgrade runs the command of the user. It gets the files of this process, not pipes, because servers that it starts outlive both.

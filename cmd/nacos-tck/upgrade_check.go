@@ -11,6 +11,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/preflight"
 	"github.com/nacos-tck/nacos-tck/doctor"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -47,10 +48,10 @@ properties, logs and database, so name these with --home and --schema.`,
 func (f *upgradeCheckFlags) run(c *cobra.Command) error {
 	to, err := preflight.ParseVersion(f.to)
 	if err != nil {
-		return usage("--to: %w", err)
+		return exit.Usage("--to: %w", err)
 	}
 	if f.from == "" && f.cluster.url == "" {
-		return usage("expected the servers (--target) or their version (--from), found neither")
+		return exit.Usage("expected the servers (--target) or their version (--from), found neither")
 	}
 	d, err := f.read(c.Context())
 	if err != nil {
@@ -61,7 +62,7 @@ func (f *upgradeCheckFlags) run(c *cobra.Command) error {
 	}
 	from, err := preflight.ParseVersion(f.from)
 	if err != nil {
-		return usage("the old version: %w; name it with --from", err)
+		return exit.Usage("the old version: %w; name it with --from", err)
 	}
 	findings := preflight.Check(d, from, to)
 	code, conclusion := reports.ExitExpected, "No problem was found. Check the notes by hand, and rehearse with nacos-tck upgrade."
@@ -73,18 +74,18 @@ func (f *upgradeCheckFlags) run(c *cobra.Command) error {
 	} else {
 		_, err = fmt.Fprintf(c.OutOrStdout(), "Upgrade from Nacos %s to %s\n%s\n%s\n", from, to, findingsText(findings), conclusion)
 	}
-	return cmp.Or(asToolError(err), fail(code, nil))
+	return cmp.Or(exit.Defect(err), exit.With(code, nil))
 }
 
 func (f *upgradeCheckFlags) read(ctx context.Context) (d preflight.Deployment, err error) {
 	if f.home != "" {
 		if d.Home, err = preflight.ReadHome(f.home); err != nil {
-			return d, usage("--home: %w", err)
+			return d, exit.Usage("--home: %w", err)
 		}
 	}
 	if f.schema != "" {
 		if d.Schema, err = preflight.ReadSchema(f.schema); err != nil {
-			return d, usage("--schema: %w", err)
+			return d, exit.Usage("--schema: %w", err)
 		}
 	}
 	if f.cluster.url == "" {
@@ -93,7 +94,7 @@ func (f *upgradeCheckFlags) read(ctx context.Context) (d preflight.Deployment, e
 	for _, address := range f.cluster.addresses() {
 		address.Line = cmp.Or(address.Line, fixtures.DefaultLine) // so that versions outside of all lines are accepted
 		if _, err := address.Target(); err != nil {
-			return d, usage("%w", err)
+			return d, exit.Usage("%w", err)
 		}
 		server, err := fixtures.ConnectWithin(ctx, f.cluster.wait, address, fixtures.GRPC)
 		if err != nil {
