@@ -23,15 +23,22 @@ func Assemble(log *Log) *Run {
 	for _, late := range log.Lateness {
 		run.WorstLateness = max(run.WorstLateness, seconds(late.Worst))
 	}
+	if log.End != nil {
+		run.Cleanup = log.End.Cleanup
+	}
 	run.Exit = run.exit()
 	return run
 }
 
-// Complete returns the record that ends a log with all results.
+// Complete returns the record that ends a log with all results. If the log has an end already, it keeps its clean-up.
 func Complete(log *Log, lasted time.Duration) End {
 	closed := *log
 	closed.End = &End{Lasted: lasted}
-	return End{Lasted: lasted, Exit: Assemble(&closed).Exit}
+	if log.End != nil {
+		closed.End.Cleanup = log.End.Cleanup
+	}
+	closed.End.Exit = Assemble(&closed).Exit
+	return *closed.End
 }
 
 func stopOf(log *Log) *RunStop {

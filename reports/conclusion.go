@@ -69,5 +69,5 @@ func (r *Run) doubts() []string {
 	if r.Summary.Ran() == 0 {
 		doubts = append(doubts, "no check ran: nothing was tested")
 	}
-	return doubts
+	return append(doubts, r.Cleanup.Failures()...)
 }

@@ -28,7 +28,7 @@ func (r *Run) exit() int {
 		return ExitTarget
 	case r.Stop != nil:
 		return ExitInterrupted
-	case slices.ContainsFunc(r.Checks, failedUnexpectedly):
+	case slices.ContainsFunc(r.Checks, failedUnexpectedly) || r.Cleanup.Failed():
 		return ExitFailed
 	case r.Summary.Expectations[Stale] > 0 || len(r.Unmatched) > 0:
 		return ExitStale

@@ -55,7 +55,7 @@ func (r *Run) facts() []fact {
 	for _, port := range sortedKeys(r.Target.Addresses) {
 		facts = append(facts, fact{"Address for " + port, r.Target.Addresses[port]})
 	}
-	for _, note := range r.Target.Notes {
+	for _, note := range slices.Concat(r.Target.Notes, r.Cleanup.Notes()) {
 		facts = append(facts, fact{"Note", note})
 	}
 	facts = append(facts, fact{"Release line", r.Line})

@@ -41,6 +41,9 @@ func WriteJUnit(w io.Writer, run *Run) error {
 		total += length
 		suites.AddSuite(suite)
 	}
+	if run.Cleanup.Failed() {
+		suites.AddSuite(failedCleanup(len(suites.Suites), run.Cleanup))
+	}
 	suites.Time = junitTime(total)
 	suites.Skipped = 0 // omitted: the schema of Jenkins allows it only in single suites
 	return suites.WriteXML(w)
@@ -131,3 +134,12 @@ func details(run *Run, c CheckResult) string {
 }
 
 func junitTime(milliseconds int) string { return fmt.Sprintf("%.3f", float64(milliseconds)/1000) }
+
+// failedCleanup returns a suite with one failure, so that CI servers do not show such a run as green.
+func failedCleanup(id int, c *Cleanup) junit.Testsuite {
+	const name = "clean-up"
+	suite := junit.Testsuite{ID: id, Name: name, Time: junitTime(0)}
+	failure := &junit.Result{Type: name, Message: plaintext.Escape(strings.Join(c.Failures(), "\n"))}
+	suite.AddTestcase(junit.Testcase{Classname: name, Name: name, Time: junitTime(0), Failure: failure})
+	return suite
+}

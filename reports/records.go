@@ -244,6 +244,8 @@ type End struct {
 	Lasted time.Duration `json:"lasted"`
 	// Exit is the exit code of the run.
 	Exit int `json:"exit"`
+	// Cleanup is absent if the run has left nothing on the server.
+	Cleanup *Cleanup `json:"cleanup,omitempty"`
 }
 
 func (Header) kind() string      { return "header" }

@@ -41,6 +41,8 @@ type Run struct {
 	Unmatched []string `json:"unmatchedExpectations"`
 	// WorstLateness is how late the test machine ran nacos-tck at worst.
 	WorstLateness float64 `json:"worstLateness"`
+	// Cleanup is absent if the run has left nothing on the server.
+	Cleanup *Cleanup `json:"cleanup,omitempty"`
 	// Exit is the exit code of the run.
 	Exit int `json:"exit"`
 }

@@ -2,6 +2,7 @@ package wire
 
 import (
 	"context"
+	"crypto/tls"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -35,6 +36,8 @@ type GRPCOptions struct {
 	Address string
 	// Dial is TCP if nil.
 	Dial Dialer
+	// TLS is nil for plain text.
+	TLS *tls.Config
 	// ClientIP is the address in the metadata of every message.
 	ClientIP string
 	// Credentials authenticate every request. They are nil without authentication.
@@ -66,16 +69,13 @@ var errOneConnection = errors.New("the connection is gone, and this client opens
 
 // DialGRPC opens the TCP connection and sends only the HTTP/2 preface. The caller sets the connection up.
 func DialGRPC(ctx context.Context, o GRPCOptions) (*GRPCConn, error) {
-	if o.Dial == nil {
-		o.Dial = TCP
-	}
 	if o.ClientIP == "" {
 		o.ClientIP = "127.0.0.1"
 	}
 	c := &GRPCConn{options: o, acks: o.Acks}
 	c.ctx, c.cancel = context.WithCancel(context.Background())
 	client, err := grpc.NewClient("passthrough:///"+o.Address,
-		grpc.WithTransportCredentials(insecure.NewCredentials()),
+		grpc.WithTransportCredentials(insecure.NewCredentials()), // the dialer adds TLS
 		grpc.WithContextDialer(c.dialOnce),
 		grpc.WithIdleTimeout(0),
 		grpc.WithDisableServiceConfig(),
@@ -112,7 +112,7 @@ func (c *GRPCConn) dialOnce(ctx context.Context, address string) (net.Conn, erro
 	if c.transport != nil {
 		return nil, errOneConnection
 	}
-	conn, err := c.options.Dial(ctx, address)
+	conn, err := c.options.Dialer()(ctx, address)
 	if err != nil {
 		return nil, err
 	}

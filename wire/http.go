@@ -2,6 +2,7 @@ package wire
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
@@ -38,6 +39,8 @@ type HTTPOptions struct {
 	ContextPath string
 	// Dial is TCP if nil.
 	Dial Dialer
+	// TLS is nil for plain HTTP.
+	TLS *tls.Config
 	// Credentials authenticate every request. They are nil without authentication.
 	Credentials Credentials
 }
@@ -47,16 +50,16 @@ const maxIdlePerHost = 256
 
 // NewHTTPClient returns a client. Close closes its connections.
 func NewHTTPClient(o HTTPOptions) *HTTPClient {
-	if o.Dial == nil {
-		o.Dial = TCP
-	}
+	dialer := o.Dialer()
+	dial := func(ctx context.Context, _, address string) (net.Conn, error) { return dialer(ctx, address) }
 	transport := &http.Transport{
-		DialContext:         func(ctx context.Context, _, address string) (net.Conn, error) { return o.Dial(ctx, address) },
+		DialContext:         dial,
+		DialTLSContext:      dial,
 		MaxIdleConnsPerHost: maxIdlePerHost,
 		DisableCompression:  true,
 	}
 	return &HTTPClient{
-		origin:      "http://" + o.Address + o.ContextPath,
+		origin:      o.Origin() + o.ContextPath,
 		credentials: o.Credentials,
 		client: &http.Client{
 			Transport:     transport,

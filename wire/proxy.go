@@ -23,16 +23,21 @@ type Proxy struct {
 
 // StartProxy starts a proxy for the server at the address. Dial is TCP if nil.
 func StartProxy(address string, dial Dialer) (*Proxy, error) {
-	if dial == nil {
-		dial = TCP
-	}
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		return nil, fmt.Errorf("start a proxy for %s: %w", address, err)
 	}
+	return StartProxyOn(l, address, dial), nil
+}
+
+// StartProxyOn is StartProxy for the connections of a listener, which Close closes.
+func StartProxyOn(l net.Listener, address string, dial Dialer) *Proxy {
+	if dial == nil {
+		dial = TCP
+	}
 	p := &Proxy{listener: l, to: address, dial: dial, open: map[net.Conn]bool{}}
 	p.serving.Go(p.accept)
-	return p, nil
+	return p
 }
 
 // Address is host:port of the proxy.
@@ -85,6 +90,13 @@ func (p *Proxy) remove(c net.Conn) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	delete(p.open, c)
+}
+
+// Clients returns the number of connections that are being forwarded.
+func (p *Proxy) Clients() int {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return len(p.open) / 2
 }
 
 // Interrupt closes all connections, and new ones at once, until Resume.

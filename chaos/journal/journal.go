@@ -8,26 +8,19 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"slices"
-	"sync"
 
-	"github.com/nacos-tck/nacos-tck/internal/undofile"
+	"github.com/nacos-tck/nacos-tck/internal/journal"
 )
 
 // Journal has the steps that a run has yet to take. Its methods are safe for concurrent use.
 type Journal struct {
-	deployment string
-	actions    Actions
-
-	mu    sync.Mutex
-	file  *undofile.File[Step] // nil before the first step
-	last  int
-	steps map[int]Step // by number
+	actions Actions
+	steps   *journal.Journal[Step]
 }
 
 // New returns the journal of a new run. deployment is the name for RecoverOf. Steps need actions unless this package made them.
 func New(deployment string, actions ...Actions) *Journal {
-	j := &Journal{deployment: deployment, actions: builtIn(), steps: map[int]Step{}}
+	j := &Journal{actions: builtIn(), steps: journal.New[Step](fileKind, filePrefix(deployment))}
 	for _, a := range actions {
 		maps.Copy(j.actions, a)
 	}
@@ -43,27 +36,16 @@ func filePrefix(deployment string) string {
 // Add writes a step to disk and returns a function that takes it, unless it has succeeded before. After an error the caller must not
 // do what the step would undo.
 func (j *Journal) Add(s Step) (take func(context.Context) error, err error) {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	j.last++
-	number := j.last
-	if j.file == nil {
-		j.file, err = undofile.Create[Step](fileKind, filePrefix(j.deployment))
+	number, err := j.steps.Add(s)
+	if err := errors.Join(err, j.steps.Sync()); err != nil {
+		j.steps.Undone(number)
+		return nil, err
 	}
-	if err == nil {
-		err = errors.Join(j.file.Add(number, s), j.file.Sync())
-	}
-	if err != nil {
-		return nil, fmt.Errorf("keep a journal of what must be undone (XDG_CACHE_HOME names another directory for it): %w", err)
-	}
-	j.steps[number] = s
 	return func(ctx context.Context) error { return j.take(ctx, number) }, nil
 }
 
 func (j *Journal) take(ctx context.Context, number int) error {
-	j.mu.Lock()
-	s, open := j.steps[number]
-	j.mu.Unlock()
+	s, open := j.steps.Get(number)
 	if !open {
 		return nil
 	}
@@ -74,12 +56,7 @@ func (j *Journal) take(ctx context.Context, number int) error {
 	if err := action(ctx, s); err != nil {
 		return fmt.Errorf("%s: %w", s.Description, err)
 	}
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	delete(j.steps, number)
-	if j.file != nil {
-		j.file.Undone(number)
-	}
+	j.steps.Undone(number)
 	return nil
 }
 
@@ -90,26 +67,15 @@ func (j *Journal) Close() error {
 }
 
 func (j *Journal) finish(ctx context.Context) (done []string, err error) {
-	j.mu.Lock()
-	steps := maps.Clone(j.steps)
-	j.mu.Unlock()
-	for _, number := range slices.Backward(slices.Sorted(maps.Keys(steps))) {
+	for number, s := range j.steps.Pending() {
 		if failure := j.take(ctx, number); failure != nil {
 			err = errors.Join(err, failure)
 		} else {
-			done = append(done, steps[number].Description)
+			done = append(done, s.Description)
 		}
 	}
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	if j.file == nil {
-		return done, err
+	if kept := j.steps.Close(); err != nil {
+		err = fmt.Errorf("%w; try again with nacos-tck chaos undo, or do it by hand and delete %s", err, kept)
 	}
-	if err != nil {
-		err = fmt.Errorf("%w; try again with nacos-tck chaos undo, or do it by hand and delete %s", err, j.file.Name())
-	}
-	j.file.Close(len(j.steps) == 0)
-	j.file = nil
-	clear(j.steps)
 	return done, err
 }

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/journal"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/internal/undofile"
 )
 
 // Report is what Recover did.
@@ -29,11 +29,11 @@ func RecoverOf(ctx context.Context, deployment string, actions ...Actions) (Repo
 }
 
 func recoverFiles(ctx context.Context, prefix string, actions []Actions) (Report, error) {
-	files, running, err := undofile.Abandoned[Step](fileKind, prefix)
+	abandoned, running, err := journal.Abandoned[Step](fileKind, prefix)
 	report := Report{Running: running}
-	for _, file := range files {
+	for _, steps := range abandoned {
 		j := New("", actions...)
-		j.file, j.steps = file, file.Left
+		j.steps = steps
 		done, failure := j.finish(ctx)
 		report.Done = append(report.Done, done...)
 		if failure != nil {

@@ -8,7 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/chaos/internal/shell"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
+	"github.com/nacos-tck/nacos-tck/internal/shell"
 )
 
 // Step undoes something. It may be taken twice, or although the run was killed before it did that thing.
@@ -39,7 +40,7 @@ func builtIn() Actions {
 // Command returns a step that runs a shell command in the present directory. It keeps the environment variables that select a
 // deployment, but no others, which may be secret.
 func Command(description, command string) Step {
-	s := Step{Description: description, Action: runAction, Object: command}
+	s := Step{Description: redact.Command(description), Action: runAction, Object: command}
 	s.Place, _ = os.Getwd() // without one, any directory will do
 	for _, name := range []string{"KUBECONFIG", "DOCKER_HOST", "DOCKER_CONTEXT"} {
 		s.Env = append(s.Env, name+"="+os.Getenv(name))

@@ -22,6 +22,8 @@ type Session[E any] struct {
 	Sink Sink
 	// Observer follows the run; it may be nil.
 	Observer Observer
+	// CleanUp is called after the last scenario, and returns what is left on the target. Both may be nil.
+	CleanUp func() *reports.Cleanup
 }
 
 // Sink keeps the records of a run. An error ends the run.
@@ -45,6 +47,9 @@ func Run[E any](ctx context.Context, s Session[E]) (*reports.Log, error) {
 	r.observe(func(o Observer) { o.RunStarted(r.log.Plan) })
 	r.record(ctx)
 	r.observe(Observer.RunEnded)
+	if s.CleanUp != nil {
+		r.log.End = &reports.End{Cleanup: s.CleanUp()}
+	}
 	r.evaluate()
 	if r.sinkErr != nil {
 		return nil, fmt.Errorf("the run ended because its log could not be kept: %w", r.sinkErr)

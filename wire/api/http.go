@@ -15,6 +15,7 @@ var V1 = versionBefore3("v1", "http.v1", "http.v1.admin")
 // V2 is the API that 2.x added. Its beats name the group and the service in one parameter.
 var V2 = func() *Version {
 	v := versionBefore3("v2", "http.v2", "http.v2")
+	v.routes = routesV2
 	renew, renewFully := v.Beat, v.FullBeat
 	v.Beat = func(i Instance) Request { return groupedName(renew(i), i.Service) }
 	v.FullBeat = func(i Instance, change map[string]any) Request { return groupedName(renewFully(i, change), i.Service) }
@@ -33,7 +34,7 @@ var V2 = func() *Version {
 // V3 is the API of Nacos 3.x: one part for clients, one for administrators.
 var V3 = func() *Version {
 	const client, admin = "/v3/client/ns", "/v3/admin/ns"
-	v := &Version{Name: "v3", Client: "http.v3", Admin: "http.v3.admin", BeatAccepted: 0, BeatUnknown: 21003}
+	v := &Version{Name: "v3", Client: "http.v3", Admin: "http.v3.admin", BeatAccepted: 0, BeatUnknown: 21003, routes: routesV3}
 	v.answerInEnvelopes()
 	v.Register = v.instances(v.client, http.MethodPost, client+"/instance")
 	v.Deregister = v.instances(v.client, http.MethodDelete, client+"/instance")
@@ -67,6 +68,7 @@ var AnyHTTP = func() *Version {
 func versionBefore3(name, client, admin string) *Version {
 	root := "/" + name + "/ns"
 	v := &Version{Name: name, Client: client, Admin: admin, BeatAccepted: 10200, BeatUnknown: 20404, Success: Result{Text: "ok"}, readResult: resultInStatus}
+	v.routes = routesV1
 	v.Register = v.instances(v.client, http.MethodPost, root+"/instance")
 	v.Deregister = v.instances(v.client, http.MethodDelete, root+"/instance")
 	v.Beat = v.instances(v.client, http.MethodPut, root+"/instance/beat")

@@ -1,4 +1,4 @@
-// Package api has a value for each version of the Nacos naming API. All versions build requests for the same operations and
+// Package api has a value for each version of the Nacos API. All versions build requests for the same operations and
 // read their answers, so that tests can run over every version.
 //
 //	request := api.V3.Register(api.Instance{Service: api.Service{Name: "orders"}, IP: "10.0.0.1", Port: 8080})
@@ -16,7 +16,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
-// Version is a version of the API. Operations that it lacks are nil.
+// Version is a version of the API. Naming operations are fields, and nil if it lacks them. The operations on configurations,
+// namespaces, accounts and the server itself are methods, for the HTTP versions only.
 type Version struct {
 	// Name is "v1", "v2", "v3" or "grpc".
 	Name string
@@ -81,6 +82,7 @@ type Version struct {
 	// HasCodes reports whether errors have codes in addition to the HTTP status.
 	HasCodes bool
 
+	routes     routes
 	readResult func(Answer) Result
 }
 

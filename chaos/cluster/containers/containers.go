@@ -3,19 +3,14 @@ package containers
 
 import (
 	"context"
-	"errors"
-	"fmt"
-	"net"
-	"slices"
-	"sync"
 	"time"
 
-	"github.com/distribution/reference"
-
-	"github.com/nacos-tck/nacos-tck/chaos/cluster/internal/startup"
+	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	"github.com/nacos-tck/nacos-tck/chaos/journal"
 	"github.com/nacos-tck/nacos-tck/fixtures"
-	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/internal/launch"
+	"github.com/nacos-tck/nacos-tck/internal/launch/containers"
+	"github.com/nacos-tck/nacos-tck/internal/launch/docker"
 )
 
 // Options describe a cluster.
@@ -38,116 +33,29 @@ type Options struct {
 	Notify func(string)
 }
 
+func (o Options) complete() containers.Options {
+	return containers.Options{
+		Options: launch.Options{
+			Nodes: o.Nodes, Address: o.Address, Unsupported: o.Unsupported, Wait: o.Wait, LogDir: o.LogDir, Notify: o.Notify, ForFaults: true,
+		},
+		Image: o.Image, Upgrade: o.Upgrade, Env: o.Env,
+	}
+}
+
 // Check returns an error for wrong usage. It starts nothing.
-func (o Options) Check() error {
-	for _, image := range o.images() {
-		if _, err := reference.ParseNormalizedNamed(image); err != nil {
-			return fmt.Errorf("expected an image such as nacos/nacos-server:v2.5.1, found %q: %w", image, err)
-		}
-	}
-	return startup.Check(o.Nodes, o.Wait, o.Address)
-}
+func (o Options) Check() error { return o.complete().Check() }
 
-func (o Options) images() []string {
-	if o.Upgrade == "" {
-		return []string{o.Image}
-	}
-	return []string{o.Image, o.Upgrade}
-}
-
-// Cluster implements cluster.Cluster.
-type Cluster struct {
-	options Options
-	engine  *engine
-	journal *journal.Journal
-	nodes   []*node
-	links   []*link
-	targets []*fixtures.Target
-	closing sync.Once
-}
+// Cluster implements cluster.Cluster. Its nodes have the published ports, and know each other as nacos-0:8848 and so on.
+type Cluster struct{ cluster.Cluster }
 
 // Start runs the nodes and waits until they answer. After an error only their output and the images are left.
 func Start(ctx context.Context, o Options) (*Cluster, error) {
-	if err := o.Check(); err != nil {
-		return nil, err
-	}
-	e, err := findEngine(ctx)
+	started, err := containers.Start(ctx, o.complete())
 	if err != nil {
 		return nil, err
 	}
-	c := &Cluster{options: o, engine: e, journal: journal.New("containers", Actions())}
-	if err = c.launch(ctx); err == nil {
-		err = c.detect(ctx)
-	}
-	if err != nil {
-		return nil, errors.Join(err, c.Close())
-	}
-	return c, nil
+	return &Cluster{started}, nil
 }
 
-func (c *Cluster) launch(ctx context.Context) error {
-	for _, image := range c.options.images() { // now, and not while a node is down
-		if err := c.engine.pull(ctx, image); err != nil {
-			return err
-		}
-	}
-	if _, err := c.journal.Add(c.engine.removal()); err != nil {
-		return err
-	}
-	for i := range c.options.Nodes {
-		if err := c.addNode(ctx, i); err != nil {
-			return err
-		}
-	}
-	for _, n := range c.nodes {
-		if err := n.startOnFreePorts(ctx); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (c *Cluster) addNode(ctx context.Context, index int) (err error) {
-	n := &node{cluster: c, index: index}
-	if c.options.LogDir != "" {
-		if n.log, err = startup.CreateLog(c.options.LogDir, index); err != nil {
-			return err
-		}
-	}
-	c.nodes = append(c.nodes, n)
-	for _, earlier := range c.nodes[:index] {
-		l, err := c.newLink(ctx, earlier, n)
-		if err != nil {
-			return err
-		}
-		c.links = append(c.links, l)
-	}
-	return nil
-}
-
-func (c *Cluster) detect(ctx context.Context) (err error) {
-	o := c.options
-	c.targets, err = startup.Await(ctx, c.nodes, startup.Detection{Address: o.Address, Wait: o.Wait, Unsupported: o.Unsupported, Notify: o.Notify})
-	gateway, isLocal := c.engine.gateway(ctx, c.nodes[0].name())
-	for _, t := range c.targets {
-		t.Dial = wire.TCP
-		if isLocal {
-			startup.ListenAt(t, gateway, net.ListenConfig{})
-		}
-	}
-	return err
-}
-
-// Nodes implements cluster.Cluster. The targets have the published ports; the nodes know each other as nacos-0:8848 and so on.
-func (c *Cluster) Nodes() []*fixtures.Target { return slices.Clone(c.targets) }
-
-// Close removes the containers, networks and volumes, which ends their faults.
-func (c *Cluster) Close() (err error) {
-	c.closing.Do(func() {
-		for _, n := range c.nodes {
-			err = errors.Join(err, n.close())
-		}
-		err = errors.Join(err, c.journal.Close(), c.engine.provider.Close())
-	})
-	return err
-}
+// Actions lets journal.Recover remove what a killed run has left in the engine.
+func Actions() journal.Actions { return docker.Actions() }

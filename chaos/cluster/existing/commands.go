@@ -8,7 +8,8 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
-	"github.com/nacos-tck/nacos-tck/chaos/internal/shell"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
+	"github.com/nacos-tck/nacos-tck/internal/shell"
 )
 
 // command has the shell commands of one kind of fault. Without undo, the nodes come back by themselves.
@@ -64,7 +65,7 @@ func byName(values []string) (map[string]string, error) {
 	for _, value := range values {
 		name, text, _ := strings.Cut(value, "=")
 		if strings.TrimSpace(text) == "" {
-			return nil, fmt.Errorf("--fault: expected NAME=COMMAND such as 'kill=kubectl delete pod nacos-{node}', found %q", value)
+			return nil, fmt.Errorf("--fault: expected NAME=COMMAND such as 'kill=kubectl delete pod nacos-{node}', found %q", redact.Command(value))
 		}
 		if given[name] != "" {
 			return nil, fmt.Errorf("--fault: expected one command for %q, found two", name)
@@ -89,11 +90,11 @@ func (c command) check(kind cluster.Kind, size int) error {
 	case c.undo == "" && !kind.EndsNodes():
 		return fmt.Errorf("expected a command that undoes it, found none: add --fault '%s=COMMAND'", undoNames[kind])
 	case size > 1 && kind != cluster.DatabaseOutage && !shell.Uses(c.inject, "{node}", "{host}", "{port}"):
-		return fmt.Errorf("expected {node}, {host} or {port} to select one of the %d nodes, found %q", size, c.inject)
+		return fmt.Errorf("expected {node}, {host} or {port} to select one of the %d nodes, found %q", size, redact.Command(c.inject))
 	case c.perLink() && !kind.OfNetwork():
-		return fmt.Errorf("expected a peer only in faults of the network, found %q", c.inject)
+		return fmt.Errorf("expected a peer only in faults of the network, found %q", redact.Command(c.inject))
 	case !c.perLink() && shell.Uses(c.undo, peerPlaceholders...), !c.perPort() && shell.Uses(c.undo, "{peer-port}"):
-		return fmt.Errorf("expected a peer or its port in the undo command only if the fault has it, found %q", c.undo)
+		return fmt.Errorf("expected a peer or its port in the undo command only if the fault has it, found %q", redact.Command(c.undo))
 	}
 	return nil
 }

@@ -13,6 +13,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	"github.com/nacos-tck/nacos-tck/chaos/journal"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/launch"
 )
 
 // Options describe a deployment.
@@ -63,11 +65,11 @@ func (o Options) parse() (string, map[cluster.Kind]command, error) {
 
 // Cluster implements cluster.Cluster.
 type Cluster struct {
-	options   Options
-	commands  map[cluster.Kind]command
-	journal   *journal.Journal
-	nodes     []*fixtures.Target
-	recovered bool // Connect has undone faults, so nodes may be starting
+	options  Options
+	commands map[cluster.Kind]command
+	journal  *journal.Journal
+	nodes    []*fixtures.Target
+	remote   *fixtures.Remote
 }
 
 // Connect detects the nodes, and undoes what killed runs have left on them: data and, if the deployment is disposable, faults.
@@ -77,35 +79,33 @@ func Connect(ctx context.Context, o Options) (*Cluster, error) {
 		return nil, err
 	}
 	c := &Cluster{options: o, commands: commands, journal: journal.New(name)}
+	wait := o.Wait
 	if o.Disposable {
 		report, err := journal.RecoverOf(ctx, name)
 		c.notifyOfLeftovers(strings.Join(report.Done, ", "), err)
-		c.recovered = len(report.Done) > 0
-	}
-	for i := range o.Nodes {
-		node, err := c.connect(ctx, i)
-		if err != nil {
-			return nil, fmt.Errorf("node %d: %w", i, err)
+		if len(report.Done) > 0 { // nodes may be starting
+			wait = cmp.Or(wait, fixtures.StartTime)
 		}
-		node.Target().UseSystemNetwork()
-		c.nodes = append(c.nodes, node.Target())
 	}
+	if c.remote, err = launch.Connect(ctx, o.Nodes, launch.Options{Wait: wait, Unsupported: o.Unsupported, Notify: o.Notify}); err != nil {
+		return nil, err
+	}
+	c.nodes = c.remote.Target().All()
 	for _, node := range c.nodes {
-		c.undoLeftovers(ctx, node)
+		if err := launch.RequirePorts(node, o.Unsupported); err != nil {
+			return nil, err
+		}
+		node.UseSystemNetwork()
 	}
+	c.remote.RecoveryTime = cmp.Or(o.Wait, fixtures.StartTime)
+	changes, err := c.remote.UndoLeftovers(ctx)
+	c.notifyOfLeftovers(undo.Summary(changes), err)
 	return c, nil
 }
 
-func (c *Cluster) connect(ctx context.Context, node int) (*fixtures.Remote, error) {
-	o := c.options
-	remote, err := fixtures.Connect(ctx, o.Nodes[node], o.Unsupported...)
-	if err == nil || o.Wait == 0 && !c.recovered && !fixtures.IsStarting(err) {
-		return remote, err
-	}
-	limit := cmp.Or(o.Wait, fixtures.StartTime)
-	c.notify(fmt.Sprintf("waiting up to %v for node %d", limit, node))
-	return fixtures.ConnectWithin(ctx, limit, o.Nodes[node], o.Unsupported...)
-}
+// Close undoes the remaining faults, and then the changes in the Undo log of the nodes. Its error has a fixtures.NotUndoneError
+// when changes are left.
+func (c *Cluster) Close() error { return errors.Join(c.journal.Close(), c.remote.Close()) }
 
 func (c *Cluster) notify(message string) {
 	if c.options.Notify != nil {

@@ -8,9 +8,9 @@ import (
 	"strconv"
 
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
-	"github.com/nacos-tck/nacos-tck/chaos/cluster/internal/faults"
-	"github.com/nacos-tck/nacos-tck/chaos/internal/shell"
 	"github.com/nacos-tck/nacos-tck/chaos/journal"
+	"github.com/nacos-tck/nacos-tck/internal/launch/faults"
+	"github.com/nacos-tck/nacos-tck/internal/shell"
 )
 
 // CanInject implements cluster.Cluster.

@@ -3,15 +3,15 @@
 package process
 
 import (
+	"cmp"
 	"context"
-	"errors"
-	"fmt"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
-	"github.com/nacos-tck/nacos-tck/chaos/cluster/internal/startup"
-	"github.com/nacos-tck/nacos-tck/chaos/internal/shell"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/launch"
+	"github.com/nacos-tck/nacos-tck/internal/launch/processes"
+	"github.com/nacos-tck/nacos-tck/internal/process"
 )
 
 // Options describe a cluster.
@@ -40,28 +40,7 @@ type Options struct {
 
 // Check returns an error for wrong usage. It starts nothing.
 func (o Options) Check() error {
-	if err := o.checkCommand(o.Command); err != nil {
-		return fmt.Errorf("--process: %w", err)
-	}
-	if o.Upgrade != "" {
-		if err := o.checkCommand(o.Upgrade); err != nil {
-			return fmt.Errorf("the new version: %w", err)
-		}
-		if shell.Uses(o.Command, "{host}") != shell.Uses(o.Upgrade, "{host}") {
-			return errors.New("expected {host} in the commands of both versions or of neither, found it in one")
-		}
-	}
-	return startup.Check(o.Nodes, o.Wait, o.Address)
-}
-
-func (o Options) checkCommand(command string) error {
-	switch {
-	case !shell.Uses(command, "{port}"):
-		return fmt.Errorf("expected a command with {port} where the port belongs, found %q", command)
-	case o.Nodes > 1 && !shell.Uses(command, "{members}"):
-		return fmt.Errorf("expected a command with {members} where the addresses of all %d nodes belong, found %q", o.Nodes, command)
-	}
-	return nil
+	return cmp.Or(process.CheckCommands(o.Nodes, o.Command, o.Upgrade), launch.Check(o.Nodes, o.Wait, o.Address))
 }
 
 // Start runs the nodes and waits until they answer. After an error only their output is left. A cluster with network namespaces is
@@ -70,5 +49,14 @@ func Start(ctx context.Context, o Options) (cluster.Cluster, error) {
 	if err := o.Check(); err != nil {
 		return nil, err
 	}
-	return start(ctx, o)
+	all := processes.Options{
+		Options: launch.Options{
+			Nodes: o.Nodes, Address: o.Address, Unsupported: o.Unsupported, Wait: o.Wait, LogDir: o.LogDir, Notify: o.Notify, ForFaults: true,
+		},
+		Program: process.Shell(o.Command, o.Address.Password, o.Address.SecretKey), Seed: o.Seed, ClockJumps: o.ClockJumps,
+	}
+	if o.Upgrade != "" {
+		all.Upgrade = process.Shell(o.Upgrade)
+	}
+	return processes.Start(ctx, all)
 }

@@ -1,0 +1,101 @@
+package launch
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+)
+
+// Node is a server that has been started.
+type Node interface {
+	// Address returns host:port of the main port.
+	Address() string
+	// Ended returns how the server has ended, or "" while it runs.
+	Ended(ctx context.Context) string
+	// LastOutput returns the end of its output as one line.
+	LastOutput(ctx context.Context) string
+	// Restart ends the server and starts it again with its data.
+	Restart(ctx context.Context) error
+}
+
+// minLateness is the least time after the first node at which others count as hanging.
+const minLateness = 20 * time.Second
+
+// Await waits until a write can be read at all nodes, or one of them has ended.
+//
+// In a new Nacos cluster with embedded storage, followers can wait forever for their first read from Raft. So nodes that take twice
+// as long as the first are restarted once. They take turns, to keep the leader.
+func Await[N Node](ctx context.Context, nodes []N, o Options) ([]*fixtures.Target, error) {
+	began, turn := time.Now(), make(chan struct{}, 1)
+	firstAnswers := sync.OnceFunc(func() { time.AfterFunc(max(minLateness, time.Since(began)), func() { turn <- struct{}{} }) })
+	targets := make([]*fixtures.Target, len(nodes))
+	group, starting := errgroup.WithContext(ctx)
+	for i, n := range nodes {
+		group.Go(func() (err error) {
+			defer firstAnswers()
+			targets[i], err = o.await(starting, i, n, turn)
+			return err
+		})
+	}
+	err := group.Wait()
+	if err == nil {
+		err = o.awaitWrites(ctx, targets)
+	}
+	for i := 0; i < len(nodes) && err == nil; i++ { // again, because the first nodes did not see all their peers
+		targets[i], err = o.await(ctx, i, nodes[i], nil)
+	}
+	if err != nil {
+		return nil, cmp.Or(ctx.Err(), err)
+	}
+	for i, n := range nodes {
+		targets[i].Restart = func(ctx context.Context) error {
+			if err := n.Restart(ctx); err != nil {
+				return err
+			}
+			_, err := o.await(ctx, i, n, nil)
+			return err
+		}
+	}
+	return targets, nil
+}
+
+// await detects a node, and restarts it if it gets the turn meanwhile.
+func (o Options) await(ctx context.Context, index int, n Node, turn chan struct{}) (*fixtures.Target, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	var target *fixtures.Target
+	detected := make(chan error, 1)
+	go func() {
+		var err error
+		target, err = o.detect(ctx, n.Address())
+		detected <- err
+	}()
+	for restarted := false; ; {
+		select {
+		case err := <-detected:
+			if err != nil {
+				return nil, fmt.Errorf("expected node %d to be a server that can be tested: %w; its output ends with: %s", index, err, n.LastOutput(ctx))
+			}
+			if restarted {
+				turn <- struct{}{}
+			}
+			return target, nil
+		case <-time.After(200 * time.Millisecond):
+			if status := n.Ended(ctx); status != "" {
+				return nil, fmt.Errorf("expected node %d to run a server, it ended (%s); its output ends with: %s", index, status, n.LastOutput(ctx))
+			}
+		case <-turn:
+			restarted = true
+			o.Say("node %d seems to hang in its start; restarting it", index)
+			if err := n.Restart(ctx); err != nil {
+				return nil, err
+			}
+		}
+	}
+}

@@ -1,0 +1,54 @@
+package launch
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"net/netip"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/wire/memnet"
+)
+
+// slowNode answers as Nacos 1.4, 30 seconds after Restart.
+type slowNode struct {
+	address string
+	network *memnet.Network
+	server  http.Server
+}
+
+func (n *slowNode) Address() string                   { return n.address }
+func (n *slowNode) Ended(context.Context) string      { return "" }
+func (n *slowNode) LastOutput(context.Context) string { return "" }
+
+func (n *slowNode) Restart(context.Context) error {
+	n.server.Handler = http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		io.WriteString(w, `{"version":"1.4.8","name":"a","hosts":[]}`)
+	})
+	time.AfterFunc(30*time.Second, func() {
+		listener, _ := n.network.Listen(netip.MustParseAddrPort(n.address))
+		n.server.Serve(listener)
+	})
+	return nil
+}
+
+func TestHangingNodesAreRestartedInTurn(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g, network, began := NewWithT(t), new(memnet.Network), time.Now()
+		var nodes []*slowNode
+		for i := range 3 {
+			nodes = append(nodes, &slowNode{address: fmt.Sprint("127.0.0.1:", 8848+i), network: network})
+			defer nodes[i].server.Close()
+		}
+		nodes[1].Restart(t.Context())
+		var restarts []time.Duration
+		notify := func(string) { restarts = append(restarts, time.Since(began).Truncate(time.Second)) }
+		g.Expect(Await(t.Context(), nodes, Options{Dial: network.Dial, Notify: notify})).To(HaveLen(3))
+		g.Expect(restarts).To(HaveExactElements(60*time.Second, 90*time.Second))
+	})
+}

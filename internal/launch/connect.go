@@ -1,0 +1,33 @@
+package launch
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// Connect detects servers that somebody else has started. Without Options.Wait, it waits only for one that says that it is starting.
+func Connect(ctx context.Context, nodes []fixtures.Address, o Options) (*fixtures.Remote, error) {
+	if o.Wait == 0 {
+		remote, err := fixtures.ConnectNodes(ctx, 0, nodes, o.Unsupported...)
+		if !fixtures.IsStarting(err) {
+			return remote, err
+		}
+	}
+	limit := cmp.Or(o.Wait, fixtures.StartTime)
+	o.Say("waiting up to %s for the server", reports.Duration(limit))
+	return fixtures.ConnectNodes(ctx, limit, nodes, o.Unsupported...)
+}
+
+// RequirePorts returns an error if a port of a node does not work. It is for runs that have no check to report that, and would pass
+// without the clients of that port.
+func RequirePorts(node *fixtures.Target, unsupported []string) error {
+	if node.HTTP == "" && !slices.Contains(unsupported, fixtures.HTTP) {
+		return fmt.Errorf("expected a Nacos server at %s, only its gRPC port answers: open the main port, or correct the address", node.Name)
+	}
+	return node.GRPCError
+}

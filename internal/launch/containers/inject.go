@@ -1,0 +1,111 @@
+package containers
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/moby/moby/client"
+
+	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/launch/faults"
+	"github.com/nacos-tck/nacos-tck/internal/process"
+)
+
+// CanInject implements cluster.Cluster.
+func (c *Cluster) CanInject(f cluster.Fault) error {
+	switch err := faults.Check(f, c.options.Nodes); {
+	case err != nil:
+		return err
+	case f.Kind == cluster.DatabaseOutage:
+		return c.options.CanInterruptDatabase()
+	case f.Kind == cluster.Upgrade && c.options.Upgrade == "":
+		return errors.New("the fault needs the image of the new version")
+	case f.Kind == cluster.Partition && (f.OneWay || f.Port != ""):
+		return errors.New("containers have no partition of one direction or port; --dist and --process have it on Linux")
+	case f.Kind.EndsNodes() || f.Kind.OfClients() || f.Kind == cluster.Pause || f.Kind == cluster.Partition:
+		return nil
+	}
+	return fmt.Errorf("containers do not have the fault %s; --dist and --process have it on Linux", f.Kind)
+}
+
+// Inject implements cluster.Cluster. The journal has no step for a fault, because it removes the whole cluster.
+func (c *Cluster) Inject(ctx context.Context, f cluster.Fault) (cluster.Undo, error) {
+	switch err := c.CanInject(f); {
+	case err != nil:
+		return nil, err
+	case f.Kind.OfClients():
+		return nil, faults.ErrOfClients
+	case f.Kind == cluster.Partition:
+		return c.partition(ctx, f.Nodes)
+	case f.Kind == cluster.DatabaseOutage:
+		return c.options.Database.Interrupt(), nil
+	}
+	if err := c.options.Prepare(ctx, f); err != nil {
+		return nil, err
+	}
+	return faults.OnEach(ctx, f.Nodes, func(i int) (undo cluster.Undo, err error) {
+		n := c.nodes[i]
+		err = n.change(ctx, func(ctx context.Context) (err error) {
+			switch {
+			case n.container == nil:
+				err = errors.New("it is down already")
+			case f.Kind == cluster.Pause:
+				undo, err = n.pause(ctx)
+			default:
+				undo, err = n.end(ctx, f.Kind)
+			}
+			return err
+		})
+		return undo, err
+	})
+}
+
+func (c *Cluster) partition(ctx context.Context, side []int) (cluster.Undo, error) {
+	return faults.OnEach(ctx, c.links, func(l *link) (cluster.Undo, error) {
+		if slices.Contains(side, l.first.index) == slices.Contains(side, l.second.index) {
+			return nil, nil
+		}
+		if err := l.addCuts(ctx, 1); err != nil {
+			return nil, err
+		}
+		return func(ctx context.Context) (cluster.Effect, error) {
+			return faults.Effectf("nodes %d and %d were disconnected", l.first.index, l.second.index), l.addCuts(ctx, -1)
+		}, nil
+	})
+}
+
+func (n *node) pause(ctx context.Context) (cluster.Undo, error) {
+	if _, err := n.cluster.engine.ContainerPause(ctx, n.name(), client.ContainerPauseOptions{}); err != nil {
+		return nil, err
+	}
+	return func(ctx context.Context) (cluster.Effect, error) {
+		return faults.Effectf("node %d was paused", n.index), n.change(ctx, func(ctx context.Context) error {
+			_, err := n.cluster.engine.ContainerUnpause(ctx, n.name(), client.ContainerUnpauseOptions{})
+			return err
+		})
+	}, nil
+}
+
+func (n *node) end(ctx context.Context, kind cluster.Kind) (undo cluster.Undo, err error) {
+	var effect cluster.Effect
+	switch {
+	case n.Ended(ctx) != "": // by itself
+	case kind == cluster.Stop || kind == cluster.Upgrade:
+		err = n.container.Stop(ctx, new(process.StopTime))
+		effect = faults.Effectf("node %d was stopped (%s)", n.index, n.Ended(ctx))
+	case kind == cluster.Erase:
+		effect = faults.Effectf("node %d was killed and lost its data", n.index)
+	default:
+		effect = faults.Effectf("node %d was killed", n.index)
+	}
+	if failure := n.remove(ctx); failure != nil {
+		return nil, failure
+	}
+	if kind == cluster.Erase {
+		_, err = n.cluster.engine.VolumeRemove(ctx, n.name(), client.VolumeRemoveOptions{})
+	}
+	n.upgraded = n.upgraded || kind == cluster.Upgrade
+	return func(ctx context.Context) (cluster.Effect, error) { return effect, n.change(ctx, n.start) }, err
+}

@@ -1,0 +1,58 @@
+package launch
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// Administrator is the first user of Nacos. Before 2.4, it exists from the start with InitialPassword.
+const Administrator, InitialPassword = "nacos", "nacos"
+
+// ErrInitialPassword means that the password of the administrator cannot be chosen.
+var ErrInitialPassword = errors.New("expected the password " + InitialPassword + ", which Nacos before 2.4 has at the start")
+
+// detect waits for the server at host:port, which may have been set up for HTTPS.
+func (o Options) detect(ctx context.Context, hostPort string) (*fixtures.Target, error) {
+	await := func(a fixtures.Address) (*fixtures.Remote, error) {
+		return fixtures.Await(ctx, cmp.Or(o.Wait, DefaultWait), a, o.Dial, o.Unsupported...)
+	}
+	address := o.Address
+	address.URL = hostPort
+	remote, err := await(address)
+	if refused, isTLS := errors.AsType[*fixtures.TLSError](err); isTLS && refused.Address == hostPort {
+		address.URL = "https://" + hostPort
+		remote, err = await(address)
+	}
+	if err != nil && o.Official && address.User == Administrator {
+		if problem := o.createAdministrator(ctx, address); problem != nil {
+			return nil, errors.Join(err, problem)
+		}
+		remote, err = await(address)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return remote.Target(), nil
+}
+
+// createAdministrator is for a new server that has refused the login.
+func (o Options) createAdministrator(ctx context.Context, address fixtures.Address) error {
+	target, err := address.Target()
+	if err != nil {
+		return err
+	}
+	target.Dial = o.Dial
+	for _, v := range []*api.Version{api.V3, api.V1} {
+		switch a := send(ctx, target, v.CreateAdministrator(address.Password)); {
+		case a.IsMissing():
+			return errors.New("no administrator could be created")
+		case !a.LacksRoute(): // the login shows whether it has worked, here or at another node
+			return nil
+		}
+	}
+	return ErrInitialPassword
+}

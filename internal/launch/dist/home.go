@@ -1,0 +1,118 @@
+package dist
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/magiconair/properties"
+
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
+	"github.com/nacos-tck/nacos-tck/internal/launch"
+	"github.com/nacos-tck/nacos-tck/internal/process"
+)
+
+// ofInstallation matches the properties that tie an installed server to its database, cluster, addresses and directories. A folder
+// may be that of a server in use, and the nodes of a test must touch nothing of that.
+var ofInstallation = regexp.MustCompile(`^(db\.(num|url|user|password|pool\.config\.(driver|jdbc))|spring\.(datasource|sql|config|profiles)|` +
+	`nacos\.(plugin\.datasource|member|core\.member|inetutils|home|logs|istio|k8s|server\.ip)|address\.server|` +
+	`server\.(port|ssl|servlet\.context|tomcat\.accesslog\.dir)|management\.(server|.*\.export)|logging\.file)`)
+
+// writeHome writes the folder conf of a node, and removes the log of its last start.
+func (d *Distribution) writeHome(p process.Place, s Settings) error {
+	conf := filepath.Join(p.Home, "conf")
+	if err := cmp.Or(os.RemoveAll(conf), os.RemoveAll(mainLog(p)), os.Mkdir(conf, 0o700)); err != nil {
+		return err
+	}
+	files := map[string][]byte{}
+	for _, name := range []string{"application.properties", logSettings, "schema.sql", "derby-schema.sql"} {
+		content, err := inputfile.Read(filepath.Join(d.dir, "conf", name), LargestFile)
+		if err == nil {
+			files[name] = content
+		} else if !errors.Is(err, fs.ErrNotExist) { // the jar has defaults
+			return err
+		}
+	}
+	var err error
+	if files["application.properties"], err = merge(files["application.properties"], d.properties(p, s)); err != nil {
+		return fmt.Errorf("conf/application.properties: %w", err)
+	}
+	if len(p.Members) > 1 {
+		files["cluster.conf"] = []byte(strings.Join(p.Members, "\n") + "\n")
+	}
+	for name, content := range files {
+		err = errors.Join(err, os.WriteFile(filepath.Join(conf, name), content, 0o600))
+	}
+	return err
+}
+
+// merge returns the shipped properties with the chosen ones.
+func merge(shipped []byte, chosen map[string]string) ([]byte, error) {
+	loader := properties.Loader{Encoding: properties.ISO_8859_1, DisableExpansion: true}
+	all, err := loader.LoadBytes(bytes.TrimPrefix(shipped, []byte("\ufeff")))
+	if err != nil {
+		return nil, err
+	}
+	for _, name := range all.Keys() {
+		if ofInstallation.MatchString(name) {
+			all.Delete(name)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(chosen)) {
+		if _, _, err := all.Set(name, chosen[name]); err != nil {
+			return nil, err
+		}
+	}
+	var text bytes.Buffer
+	_, err = all.Write(&text, properties.ISO_8859_1)
+	return text.Bytes(), err
+}
+
+// properties returns the settings of a node. Where releases differ in a name and ignore the others, it has all.
+func (d *Distribution) properties(p process.Place, s Settings) map[string]string {
+	all := map[string]string{}
+	set := func(value string, names ...string) {
+		for _, name := range names {
+			all[name] = value
+		}
+	}
+	port, contextPath, headerSize := "server.port", "server.servlet.contextPath", "server.max-http-header-size"
+	if d.Since(3) {
+		port, contextPath, headerSize = "nacos.server.main.port", "nacos.server.contextPath", "server.max-http-request-header-size"
+	}
+	set(strconv.Itoa(int(p.Address.Port())), port)
+	set(s.ContextPath, contextPath)
+	set("524288", headerSize) // as in startup.sh
+	set(p.Address.Addr().String(), "server.address")
+	set("file:.", "server.tomcat.basedir")
+	set("false", "server.tomcat.accesslog.enabled")
+	set("60", "nacos.namespace.migrate.retry.times") // by default, Nacos 3 ends if the first election takes more than 4 s
+
+	const auth = "nacos.core.auth."
+	set(strconv.FormatBool(s.Authentication), auth+"enabled", auth+"admin.enabled", auth+"console.enabled")
+	set("nacos", auth+"system.type")
+	set(launch.IdentityKey, auth+"server.identity.key")
+	set(s.Keys.Identity, auth+"server.identity.value")
+	set(s.Keys.Secret, auth+"default.token.secret.key", auth+"plugin.nacos.token.secret.key", "nacos.plugin.auth.nacos.token.secret.key")
+
+	if db := p.Database; db.Name != "" {
+		set("mysql", "spring.datasource.platform", "spring.sql.init.platform")
+		set("1", "db.num")
+		set(db.URL(), "db.url.0")
+		set(db.User, "db.user.0")
+		set(db.Password, "db.password.0")
+	} else {
+		set("60000", "db.pool.config.connectionTimeout") // Derby is slow to create its files on a busy machine
+	}
+	maps.Copy(all, s.Properties)
+	return all
+}

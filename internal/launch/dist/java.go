@@ -1,0 +1,89 @@
+package dist
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/internal/shell"
+)
+
+// java is a Java runtime.
+type java struct {
+	path string
+	// version is the feature release: 8 or 17.
+	version int
+}
+
+var javaVersion = regexp.MustCompile(`version "(?:1\.)?(\d+)`)
+
+// findJava returns the named Java, or else the first of JAVA_HOME and the PATH that can run the distribution.
+func (d *Distribution) findJava(ctx context.Context, named string) (java, error) {
+	candidates := []string{"java"}
+	if home := os.Getenv("JAVA_HOME"); named != "" {
+		candidates = []string{named}
+	} else if home != "" {
+		candidates = []string{home, "java"}
+	}
+	oldest := 8
+	if d.Since(3) {
+		oldest = 17
+	}
+	var found []string
+	for _, candidate := range candidates {
+		switch j, err := openJava(ctx, candidate); {
+		case err != nil:
+			found = append(found, fmt.Sprintf("none at %q (%v)", candidate, err))
+		case j.version < oldest:
+			found = append(found, fmt.Sprintf("Java %d at %s", j.version, j.path))
+		default:
+			return j, nil
+		}
+	}
+	return java{}, fmt.Errorf("expected Java %d or later for Nacos %s, found %s: name its program or folder with --java",
+		oldest, d.Version, strings.Join(found, " and "))
+}
+
+// openJava takes a program, or the folder of a runtime.
+func openJava(ctx context.Context, name string) (j java, err error) {
+	if j.path, err = exec.LookPath(name); err != nil {
+		inFolder, noFolder := exec.LookPath(filepath.Join(name, "bin", "java"))
+		if noFolder != nil {
+			return j, errors.Unwrap(err)
+		}
+		j.path = inFolder
+	}
+	if j.path, err = filepath.Abs(j.path); err != nil {
+		return j, err
+	}
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+	output, err := exec.CommandContext(ctx, j.path, "-version").CombinedOutput()
+	found := javaVersion.FindSubmatch(output)
+	if err != nil || found == nil {
+		return j, fmt.Errorf("-version prints: %s", shell.LastLines(string(output)))
+	}
+	j.version, err = strconv.Atoi(string(found[1]))
+	return j, err
+}
+
+// options returns the options of the JVM. Without load, a quick start matters more than the speed of compiled code.
+func (j java) options(underLoad bool) []string {
+	options := []string{"-Xms256m", "-Xmx1g", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"}
+	if underLoad {
+		options = []string{"-Xms512m", "-Xmx2g"}
+	}
+	if j.version > 8 { // Hessian and JRaft use reflection on these
+		for _, name := range []string{"java.lang", "java.lang.reflect", "java.util", "java.nio", "java.math", "sun.nio.ch"} {
+			options = append(options, "--add-opens=java.base/"+name+"=ALL-UNNAMED")
+		}
+	}
+	return append(options, "-XX:-UsePerfData", "-Dfile.encoding=UTF-8")
+}

@@ -1,0 +1,111 @@
+package dist
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
+	"github.com/nacos-tck/nacos-tck/internal/launch"
+	"github.com/nacos-tck/nacos-tck/internal/process"
+	"github.com/nacos-tck/nacos-tck/internal/process/supervisor"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
+	"github.com/nacos-tck/nacos-tck/internal/shell"
+)
+
+// Settings say how to run a distribution.
+type Settings struct {
+	// Java is a program or the folder of a runtime. The default is that of JAVA_HOME or on the PATH.
+	Java string
+	// JVMOptions and Properties override those that are chosen.
+	JVMOptions []string
+	Properties map[string]string
+	// ContextPath is "/" for none.
+	ContextPath    string
+	Authentication bool
+	Keys           launch.Keys
+	// UnderLoad chooses the JVM options for a load test.
+	UnderLoad bool
+}
+
+// Program returns the program of the nodes, and a description for reports.
+func (d *Distribution) Program(ctx context.Context, s Settings) (*process.Program, string, error) {
+	j, err := d.findJava(ctx, s.Java)
+	if err != nil {
+		return nil, "", err
+	}
+	return &process.Program{
+		UsesHost: true, UsesData: true,
+		Failure: func(p process.Place) string { return failure(p, j) },
+		Command: func(p process.Place) (supervisor.Command, error) {
+			if err := d.writeHome(p, s); err != nil {
+				return supervisor.Command{}, fmt.Errorf("write the configuration of node %d: %w", p.Node, err)
+			}
+			return supervisor.Command{Args: d.args(j, p, s), Dir: p.Home}, nil
+		},
+	}, fmt.Sprintf("Nacos %s on Java %d", d.Version, j.version), nil
+}
+
+func (d *Distribution) args(j java, p process.Place, s Settings) []string {
+	var plugins []string
+	for _, folder := range []string{"", "health", "cmdb", "selector"} {
+		plugins = append(plugins, filepath.Join(d.dir, "plugins", folder))
+	}
+	host := p.Address.Addr().String()
+	system := map[string]string{
+		"nacos.home": p.Home, "user.home": p.Home, "java.io.tmpdir": p.Home, "loader.path": strings.Join(plugins, ","),
+		"nacos.standalone": strconv.FormatBool(len(p.Members) == 1), "nacos.server.ip": host, "nacos.remote.grpc.listen.ip": host,
+		"nacos.deployment.type": "server", // 3.x without its console, which needs another port
+	}
+	if len(p.Members) > 1 && p.Database.Name == "" && s.Properties["db.url.0"] == "" {
+		system["embeddedStorage"] = "true"
+	}
+	for name, value := range s.Properties { // Nacos reads some only from here, but the list of processes must show no secret
+		if len(redact.In(name+"="+value)) == 0 {
+			system[name] = value
+		}
+	}
+	args := append([]string{j.path}, j.options(s.UnderLoad)...)
+	for _, name := range slices.Sorted(maps.Keys(system)) {
+		args = append(args, "-D"+name+"="+system[name])
+	}
+	conf := filepath.ToSlash(filepath.Join(p.Home, "conf")) + "/"
+	args = slices.Concat(args, s.JVMOptions, []string{"-jar", d.jar(), "--spring.config.additional-location=file:" + conf})
+	if _, err := os.Stat(conf + logSettings); err == nil {
+		args = append(args, "--logging.config="+conf+logSettings)
+	}
+	return args
+}
+
+const logSettings = "nacos-logback.xml"
+
+func mainLog(p process.Place) string { return filepath.Join(p.Home, "logs", "nacos.log") }
+
+var (
+	failedStart = regexp.MustCompile(`Startup errors|Application run failed|APPLICATION FAILED TO START`)
+	exception   = regexp.MustCompile(`(?m)^(?:Caused by: |Description:\s+)(.*)`)
+)
+
+// failure returns the innermost cause of a failed start. A JVM of Nacos 1.4 keeps running after it.
+func failure(p process.Place, j java) string {
+	const newestTried = 17
+	log, _ := inputfile.Read(mainLog(p), LargestFile) // it does not exist at first
+	at := failedStart.FindIndex(log)
+	if at == nil {
+		return ""
+	}
+	cause := shell.LastLines(string(log))
+	if all := exception.FindAllSubmatch(log[at[0]:], -1); all != nil {
+		cause = shell.LastLines(string(all[len(all)-1][1]))
+	}
+	if j.version > newestTried {
+		cause += fmt.Sprintf("; Java %d may be too new for it, --java names another", j.version)
+	}
+	return "Nacos failed to start: " + cause
+}

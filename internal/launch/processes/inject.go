@@ -1,0 +1,129 @@
+package processes
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"runtime"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/launch/faults"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+func (c *processes) CanInject(f cluster.Fault) error {
+	switch err := faults.Check(f, len(c.nodes)); {
+	case err != nil:
+		return err
+	case f.Kind.OfNetwork():
+		return c.noNetwork
+	case (f.Kind == cluster.Erase || f.Kind == cluster.FullDisk) && !c.options.Program.UsesData:
+		return errors.New("the fault needs {data} in the command of --process, where the data directory belongs")
+	case f.Kind == cluster.FullDisk:
+		return c.noNamespaces
+	case f.Kind == cluster.FileLimit && runtime.GOOS != "linux":
+		return errors.New("the fault needs Linux")
+	case f.Kind == cluster.ClockJump:
+		return c.noClock
+	case f.Kind == cluster.DatabaseOutage:
+		return c.options.CanInterruptDatabase()
+	case (f.Kind == cluster.Pause || f.Kind == cluster.Stop) && runtime.GOOS == "windows":
+		return errors.New("the fault needs Linux or macOS")
+	case f.Kind == cluster.Upgrade && c.options.Upgrade == nil:
+		return errors.New("the fault needs the command of the new version")
+	}
+	return nil
+}
+
+// Inject needs no journal: all faults end with the nodes, and those with this program.
+func (c *processes) Inject(ctx context.Context, f cluster.Fault) (cluster.Undo, error) {
+	switch err := c.CanInject(f); {
+	case err != nil:
+		return nil, err
+	case f.Kind.OfClients():
+		return nil, faults.ErrOfClients
+	case f.Kind.OfNetwork():
+		return c.network.inject(f), nil
+	case f.Kind == cluster.DatabaseOutage:
+		return c.options.Database.Interrupt(), nil
+	}
+	if err := c.options.Prepare(ctx, f); err != nil {
+		return nil, err
+	}
+	return faults.OnEach(ctx, f.Nodes, func(i int) (cluster.Undo, error) {
+		wasRunning := c.nodes[i].Ended(ctx) == ""
+		happened, undo, err := c.injectInto(ctx, c.nodes[i], f)
+		if undo == nil {
+			return nil, err
+		}
+		return func(context.Context) (cluster.Effect, error) {
+			if !wasRunning || happened == "" {
+				return "", undo()
+			}
+			return faults.Effectf("node %d %s", i, happened), undo()
+		}, err
+	})
+}
+
+// injectInto returns what has happened to the node.
+func (c *processes) injectInto(ctx context.Context, n *node, f cluster.Fault) (happened string, undo func() error, err error) {
+	switch f.Kind {
+	case cluster.Kill:
+		return "was killed", n.Start, n.Kill()
+	case cluster.Erase:
+		if err = n.Kill(); err == nil {
+			err = n.Supervisor.Erase(n.Place.Data())
+		}
+		return "was killed and lost its data", n.Start, err
+	case cluster.Upgrade:
+		n.Replace(c.options.Upgrade)
+		fallthrough
+	case cluster.Stop:
+		happened, err = n.stop(ctx)
+		return happened, n.Start, err
+	case cluster.Pause:
+		return "was paused", n.Supervisor.Resume, n.Supervisor.Pause()
+	case cluster.FullDisk:
+		return "had no space left for a test write", n.freeDisk, n.Supervisor.Fill(n.Place.Data())
+	case cluster.FileLimit:
+		if undo, err = n.limitFiles(); !answers(ctx, c.targets[n.Place.Node]) {
+			happened = "served no new connection"
+		}
+		return happened, undo, err
+	case cluster.ClockJump:
+		happened, err = n.clock.jump(ctx, f.By, c.targets[n.Place.Node])
+		return happened, func() error { return n.clock.set(0) }, err
+	}
+	return "", nil, fmt.Errorf("unknown fault %q", f.Kind)
+}
+
+// answers reports whether a node answers on two new connections. A thread that waits for one has reserved its file already.
+func answers(ctx context.Context, node *fixtures.Target) bool {
+	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	once := func() bool {
+		client := wire.NewHTTPClient(node.HTTPOptions())
+		defer client.Close()
+		return client.Do(ctx, api.V1.GetMetrics().HTTPRequest).Err == ""
+	}
+	once()
+	return once()
+}
+
+func (n *node) freeDisk() error {
+	if err := n.Supervisor.Free(n.Place.Data()); err != nil {
+		return err
+	}
+	return n.startIfEnded()
+}
+
+// startIfEnded starts a node that has not survived a fault.
+func (n *node) startIfEnded() error {
+	if n.Status() == "" {
+		return nil
+	}
+	return n.Start()
+}

@@ -1,0 +1,47 @@
+package processes
+
+import (
+	"context"
+	"fmt"
+	"io/fs"
+	"path/filepath"
+
+	"github.com/prometheus/procfs"
+
+	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+)
+
+// Ended implements cluster.Monitor.
+func (c *processes) Ended(ctx context.Context, node int) string {
+	if status := c.nodes[node].Ended(ctx); status != "" {
+		return fmt.Sprintf("it ended (%s); its output ends with: %s", status, c.nodes[node].LastOutput(ctx))
+	}
+	return ""
+}
+
+// Usage implements cluster.Monitor. It needs /proc, and leaves out processes and files that disappear meanwhile.
+func (c *processes) Usage(_ context.Context, node int) (u cluster.Usage) {
+	pid := c.nodes[node].Supervisor.Pid()
+	for _, stat := range descendants(pid) {
+		p, _ := procfs.NewProc(stat.PID)
+		files, _ := p.FileDescriptorsLen()
+		u.Memory, u.Threads, u.Files = u.Memory+int64(stat.ResidentMemory()), u.Threads+int64(stat.NumThreads), u.Files+int64(files)
+	}
+	_ = filepath.Walk(fmt.Sprintf("/proc/%d/root%s", pid, c.nodes[node].Place.Data()), func(_ string, file fs.FileInfo, err error) error {
+		if err == nil && !file.IsDir() {
+			u.Disk += file.Size()
+		}
+		return nil
+	})
+	return u
+}
+
+func descendants(parent int) (all []procfs.ProcStat) {
+	processes, _ := procfs.AllProcs()
+	for _, p := range processes {
+		if stat, err := p.Stat(); err == nil && stat.PPID == parent {
+			all = append(append(all, stat), descendants(p.PID)...)
+		}
+	}
+	return all
+}

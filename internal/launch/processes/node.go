@@ -1,0 +1,26 @@
+package processes
+
+import (
+	"context"
+
+	"github.com/nacos-tck/nacos-tck/internal/process"
+)
+
+// node implements launch.Node.
+type node struct {
+	*process.Server
+	clock clock
+}
+
+func (n *node) Address() string                   { return n.Place.Address.String() }
+func (n *node) Ended(context.Context) string      { return n.Status() }
+func (n *node) LastOutput(context.Context) string { return n.Tail() }
+
+// stop returns what has happened to the node.
+func (n *node) stop(ctx context.Context) (string, error) {
+	inTime, err := n.Stop(ctx)
+	if !inTime {
+		return "did not shut down in time and was killed", err
+	}
+	return "shut down", err
+}

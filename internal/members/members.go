@@ -1,0 +1,92 @@
+// Package members asks the nodes of a cluster about their members, over whichever API they have.
+package members
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// answerTime is the time limit of a request.
+const answerTime = 5 * time.Second
+
+var versions = []*api.Version{api.V3, api.V2, api.V1}
+
+// ask uses a new connection, so that a load balancer can choose another node each time.
+func ask(ctx context.Context, node wire.HTTPOptions, r api.Request) api.Answer {
+	ctx, cancel := context.WithTimeout(ctx, answerTime)
+	defer cancel()
+	client := wire.NewHTTPClient(node)
+	defer client.Close()
+	return api.HTTPAnswer(client.Do(ctx, r.HTTPRequest))
+}
+
+// List returns the members that a node knows, nil if it does not say.
+func List(ctx context.Context, node wire.HTTPOptions) []api.Member {
+	for _, v := range versions {
+		a := ask(ctx, node, v.ListMembers())
+		if all := a.Members(); len(all) > 0 || a.IsMissing() {
+			return all
+		}
+	}
+	return nil
+}
+
+// Healthy returns the sorted addresses of the members over which a node distributes instances.
+func Healthy(ctx context.Context, node wire.HTTPOptions) (addresses []string) {
+	for _, m := range List(ctx, node) {
+		if m.State == "UP" || m.State == "SUSPICIOUS" {
+			addresses = append(addresses, m.Address)
+		}
+	}
+	return addresses
+}
+
+// Self returns the member that answers, and the version of the API in which it does. That is nil if the node does not say.
+func Self(ctx context.Context, node wire.HTTPOptions) (api.Member, *api.Version) {
+	for _, v := range versions {
+		a := ask(ctx, node, v.GetSelf())
+		if m := a.Self(); m.Address != "" {
+			return m, v
+		}
+		if a.IsMissing() {
+			break
+		}
+	}
+	return api.Member{}, nil
+}
+
+// Only returns the address of the member that answers, or "" if several do, as behind a load balancer.
+func Only(ctx context.Context, node wire.HTTPOptions) string {
+	const repeats = 7
+	first, v := Self(ctx, node)
+	for range repeats {
+		if v == nil || ask(ctx, node, v.GetSelf()).Self().Address != first.Address {
+			return ""
+		}
+	}
+	return first.Address
+}
+
+// StoppedGroups returns the Raft groups that have an error or no leader at a member that is up, each with a description.
+func StoppedGroups(ctx context.Context, nodes []wire.HTTPOptions) map[string]string {
+	stopped := map[string]string{}
+	for _, node := range nodes {
+		for _, m := range List(ctx, node) {
+			for name, group := range m.RaftGroups {
+				switch {
+				case m.State != "UP":
+				case group.ErrMsg != "":
+					stopped[name] = fmt.Sprintf("has stopped at %s: %s", m.Address, plaintext.Cut(group.ErrMsg, 200))
+				case group.Leader == "" && stopped[name] == "":
+					stopped[name] = "has no leader at " + m.Address
+				}
+			}
+		}
+	}
+	return stopped
+}

@@ -1,0 +1,47 @@
+package members
+
+import (
+	"context"
+	"net/http"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// Stage is how far a cluster is on its way from Nacos 1.x.
+type Stage int
+
+const (
+	Unknown Stage = iota // a node does not answer, or all are of 1.x
+	// Leaving1x means that some members are newer, but not all have switched to the data model of 2.0. Writes of persistent naming
+	// data can then stop Raft on all nodes.
+	Leaving1x
+	Beyond1x
+)
+
+// StageOf asks all nodes.
+func StageOf(ctx context.Context, nodes []wire.HTTPOptions) Stage {
+	var old, newer, silent bool
+	for _, node := range nodes {
+		metrics := ask(ctx, node, api.GetUpgradeMetrics())
+		if metrics.JSON()["upgraded"] == false {
+			return Leaving1x
+		}
+		silent = silent || metrics.IsMissing() || metrics.Status == http.StatusServiceUnavailable
+		for _, m := range List(ctx, node) {
+			if strings.HasPrefix(m.Version, "1.") {
+				old = true
+			} else if m.Version != "" {
+				newer = true
+			}
+		}
+	}
+	switch {
+	case old && newer:
+		return Leaving1x
+	case newer && !silent:
+		return Beyond1x
+	}
+	return Unknown
+}

@@ -1,0 +1,90 @@
+// Package shell fills in and runs the commands of users.
+package shell
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
+)
+
+// placeholder also matches a variable of the shell, ${port}, so that it can be left alone.
+var placeholder = regexp.MustCompile(`\$?\{[a-z-]+\}`)
+
+// Expand replaces placeholders such as {port}, which are the keys of values. Each value becomes one word of the shell.
+func Expand(command string, values map[string]string) string {
+	return placeholder.ReplaceAllStringFunc(command, func(name string) string {
+		if value, known := values[name]; known {
+			return plaintext.ShellWord(value)
+		}
+		return name
+	})
+}
+
+// Uses reports whether the command has any of the placeholders.
+func Uses(command string, names ...string) bool {
+	return slices.ContainsFunc(placeholder.FindAllString(command, -1), func(name string) bool { return slices.Contains(names, name) })
+}
+
+// timeLimit is enough for a command that waits until a Java server has started.
+const timeLimit = 10 * time.Minute
+
+// Run runs a command to its end, in dir unless that is empty, with additional environment variables. Programs that it starts in the
+// background keep running.
+func Run(ctx context.Context, command, dir string, env []string) error {
+	output, err := os.CreateTemp("", "nacos-tck-output-") // programs in the background would keep a pipe open
+	if err != nil {
+		return err
+	}
+	if os.Remove(output.Name()) != nil { // Windows does not remove open files
+		defer os.Remove(output.Name())
+	}
+	defer output.Close()
+	ctx, cancel := context.WithTimeoutCause(ctx, timeLimit, fmt.Errorf("no end after %v", timeLimit))
+	defer cancel()
+	cmd := newCommand(ctx, command)
+	cmd.Dir, cmd.Stdout, cmd.Stderr = dir, output, output
+	cmd.Env = append(cmd.Environ(), env...)
+	if err = cmd.Run(); err == nil {
+		return nil
+	}
+	if ctx.Err() != nil {
+		err = context.Cause(ctx)
+	}
+	return fmt.Errorf("the command %q failed (%w); its output ends with: %s", redact.Command(command), err, Tail(output, redact.In(command)))
+}
+
+// Tail returns the LastLines of a file, without the secrets.
+func Tail(f *os.File, secrets redact.Secrets) string {
+	info, err := f.Stat()
+	if err != nil {
+		return err.Error()
+	}
+	tail := make([]byte, min(1<<16, info.Size()))
+	if _, err := f.ReadAt(tail, info.Size()-int64(len(tail))); err != nil {
+		return err.Error()
+	}
+	return LastLines(secrets.Hide(string(tail)))
+}
+
+var javaFrame = regexp.MustCompile(`^\t+(at|\.\.\.) `)
+
+// LastLines returns the end of a program's output as one line, without the frames of Java stack traces.
+func LastLines(output string) string {
+	lines := strings.FieldsFunc(output, func(r rune) bool { return r == '\n' || r == '\r' })
+	lines = slices.DeleteFunc(lines, javaFrame.MatchString)
+	if len(lines) == 0 {
+		return "(nothing)"
+	}
+	lines = lines[max(0, len(lines)-5):]
+	for i, line := range lines {
+		lines[i] = plaintext.Line(plaintext.Cut(strings.TrimSpace(line), 300))
+	}
+	return strings.Join(lines, " ⏎ ")
+}

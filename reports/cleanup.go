@@ -1,0 +1,56 @@
+package reports
+
+import "fmt"
+
+// Cleanup is what a run has left on a server that it did not start.
+type Cleanup struct {
+	// Left are the changes that could not be undone. The next run on the server tries again.
+	Left []Leftover `json:"left,omitempty"`
+	// Damage says what worked before the run, and does not after its clean-up.
+	Damage []string `json:"damage,omitempty"`
+	// Expiring is data that no request removes. It does not change the exit code.
+	Expiring []Leftover `json:"expiring,omitempty"`
+}
+
+// Leftover is a number of similar things on a server.
+type Leftover struct {
+	Description string `json:"description"`
+	Count       int    `json:"count"`
+	// Reason is why the first one could not be undone.
+	Reason string `json:"reason,omitempty"`
+	// Requests undo the first hundred.
+	Requests []string `json:"requests,omitempty"`
+}
+
+// Failed reports whether the server needs attention. A nil Cleanup has not failed.
+func (c *Cleanup) Failed() bool { return c != nil && len(c.Left)+len(c.Damage) > 0 }
+
+// Failures returns a sentence for each kind of change that is left, and for each damage.
+func (c *Cleanup) Failures() (sentences []string) {
+	if c == nil {
+		return nil
+	}
+	for _, l := range c.Left {
+		text := fmt.Sprintf("The clean-up could not %s (%s)", l.Description, number(l.Count, "time"))
+		if l.Reason != "" {
+			text += ": " + l.Reason
+		}
+		text += ". The next run tries again."
+		if len(l.Requests) > 0 {
+			text += " By hand, the first: " + l.Requests[0]
+		}
+		sentences = append(sentences, text)
+	}
+	return append(sentences, c.Damage...)
+}
+
+// Notes returns a sentence for each kind of data that expires.
+func (c *Cleanup) Notes() (sentences []string) {
+	if c == nil {
+		return nil
+	}
+	for _, l := range c.Expiring {
+		sentences = append(sentences, fmt.Sprintf("Left on the server: %d %s.", l.Count, l.Description))
+	}
+	return sentences
+}

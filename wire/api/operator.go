@@ -1,0 +1,43 @@
+package api
+
+import (
+	"encoding/json"
+	"net/http"
+)
+
+func (v *Version) get(path string) Request { return v.admin(http.MethodGet, path, nil) }
+
+// GetState reads the version and the modes of the server, in v1 and v3.
+func (v *Version) GetState() Request { return v.get(v.routes.state) }
+
+// GetLiveness asks whether the server runs.
+func (v *Version) GetLiveness() Request { return v.get(v.routes.liveness) }
+
+// GetReadiness asks whether the server has loaded its data.
+func (v *Version) GetReadiness() Request { return v.get(v.routes.readiness) }
+
+// GetMetrics reads the status of naming and, with onlyStatus=false, its counters.
+func (v *Version) GetMetrics() Request { return v.get(v.routes.metrics) }
+
+// GetResponsible reads which node is responsible for the address in the parameters ip and port, in v1 and v3.
+func (v *Version) GetResponsible() Request { return v.get(v.routes.responsible) }
+
+// InspectClients reads a route below that of naming clients, such as "/list", in v2 and v3.
+func (v *Version) InspectClients(route string) Request { return v.get(v.routes.clients + route) }
+
+// GetPushState reads the counters of pushes. Only v1 has them.
+func GetPushState() Request { return V1.get("/v1/ns/operator/push/state") }
+
+// GetConsoleState is GetState at the console of 3.x.
+func GetConsoleState() Request { return V3.get("/v3/console/server/state") }
+
+// GetUpgradeMetrics reads whether a node of 2.0 or 2.1 has left the mode of 1.x: the property upgraded.
+func GetUpgradeMetrics() Request { return V1.get("/v1/ns/upgrade/ops/metrics").With("json", "true") }
+
+// WriteRaftSnapshot makes the member write a snapshot of each Raft group.
+func (v *Version) WriteRaftSnapshot(m Member) Request {
+	command, _ := json.Marshal(map[string]string{"command": "doSnapshot", "value": m.RaftAddress}) // strings always encode
+	r := v.admin(http.MethodPost, v.routes.raft, nil)
+	r.Body, r.Header = string(command), map[string]string{"Content-Type": "application/json"}
+	return r
+}
