@@ -2,27 +2,18 @@ package main
 
 import (
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/nacos-tck/nacos-tck/bench/scenario"
-	"github.com/nacos-tck/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/internal/nacosbench"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
-// nacosBenchFlags are the flags of nacos-bench, the load generator of the Nacos project, with its names and defaults.
-type nacosBenchFlags struct {
-	server, mode, api                      string
-	rate, seconds                          int
-	clients, services, instances, metadata int
-	configs, content                       int
-}
-
 func newBenchNacos() *cobra.Command {
 	var f benchFlags
-	var n nacosBenchFlags
+	var n nacosbench.Options
 	c := &cobra.Command{
 		Use:   "nacos-bench",
 		Short: "Take the flags of nacos-bench, the load generator of the Nacos project",
@@ -30,13 +21,13 @@ func newBenchNacos() *cobra.Command {
 
 Without --nacosServerAddr, the load goes to a reference server in a separate process.`,
 		Example: `  nacos-tck bench nacos-bench --nacosServerAddr 127.0.0.1 --perfApi namingReg --perfTps 50 --perfTime 60`,
-		Args:    noArguments("use the flags of nacos-bench"),
+		Args:    help.NoArguments("use the flags of nacos-bench"),
 		RunE: func(c *cobra.Command, _ []string) error {
-			s, err := n.scenario()
+			s, err := n.Scenario()
 			if err != nil {
 				return err
 			}
-			f.target.url, f.target.takesNodes = n.server, true
+			f.target.url, f.target.takesNodes = n.Server, true
 			if err := f.target.check(); err != nil {
 				return err
 			}
@@ -49,58 +40,23 @@ Without --nacosServerAddr, the load goes to a reference server in a separate pro
 			return f.runScenario(c, s)
 		},
 	}
-	addFlags(c, "Flags of nacos-bench", n.register)
+	help.AddFlags(c, "Flags of nacos-bench", func(flags *pflag.FlagSet) { registerNacosBench(flags, &n) })
 	c.Flags().StringVar(&f.out, "out", "", "write the results to a `directory`, as nacos-tck bench does")
 	f.registerTimeout(c.Flags())
 	return c
 }
 
-func (n *nacosBenchFlags) register(flags *pflag.FlagSet) {
-	flags.StringVar(&n.server, "nacosServerAddr", "", "`address` of the server, or those of the nodes of a cluster: a,b,c")
-	flags.StringVar(&n.mode, "perfMode", "naming", "naming or config; the same follows from --perfApi")
-	flags.StringVar(&n.api, "perfApi", "namingReg", "`request` to send: "+strings.Join(nacosBenchAPIs, ", "))
-	flags.IntVar(&n.rate, "perfTps", 500, "`requests` per second")
-	flags.IntVar(&n.seconds, "perfTime", 600, "length of the test in `seconds`")
-	flags.IntVar(&n.clients, "nacosClientCount", 1000, "`number` of clients")
-	flags.IntVar(&n.services, "serviceCount", 15_000, "`number` of services")
-	flags.IntVar(&n.instances, "instanceCountPerService", 3, "`number` of instances in each service")
-	flags.IntVar(&n.metadata, "namingMetadataLength", 128, "length of the metadata of an instance in `bytes`")
-	flags.IntVar(&n.configs, "configCount", 1000, "`number` of configurations")
-	flags.IntVar(&n.content, "configContentLength", 128, "length of a configuration in `bytes`")
-}
-
-var nacosBenchAPIs = []string{"namingReg", "namingQuery", "namingSubscribe", "configPub", "configGet"}
-
-// scenario returns the scenario that the flags describe.
-func (n *nacosBenchFlags) scenario() (*scenario.Scenario, error) {
-	operation := map[string]string{
-		"namingReg": "register", "namingQuery": "query", "namingSubscribe": "subscribe", "configPub": "publish-config", "configGet": "get-config",
-	}[n.api]
-	if operation == "" {
-		return nil, exit.Usage("--perfApi: expected one of %s, found %q", strings.Join(nacosBenchAPIs, ", "), n.api)
-	}
-	if n.mode != "naming" && n.mode != "config" {
-		return nil, exit.Usage("--perfMode: expected naming or config, found %q", n.mode)
-	}
-	for name, value := range map[string]int{
-		"perfTps": n.rate, "perfTime": n.seconds, "nacosClientCount": n.clients, "serviceCount": n.services,
-		"instanceCountPerService": n.instances, "configCount": n.configs, "configContentLength": n.content,
-	} {
-		if value < 1 {
-			return nil, exit.Usage("--%s: expected at least 1, found %d", name, value)
-		}
-	}
-	s := &scenario.Scenario{
-		Name: "nacos-bench " + n.api, Description: "What nacos-bench sends",
-		Rate: n.rate, Length: time.Duration(n.seconds) * time.Second, Services: n.services, Instances: n.instances,
-		Connections: max(n.clients, n.instances), MetadataLength: max(n.metadata, 0), ConfigLength: n.content,
-		Operations: []scenario.Operation{{Send: operation, Over: "grpc", Share: 1}},
-	}
-	if strings.HasPrefix(n.api, "config") {
-		s.Services, s.Instances = n.configs, 1
-	}
-	if err := s.CheckSize(); err != nil {
-		return nil, exit.Usage("%w", err)
-	}
-	return s, nil
+// registerNacosBench defines the flags of nacos-bench, with its names and defaults.
+func registerNacosBench(flags *pflag.FlagSet, n *nacosbench.Options) {
+	flags.StringVar(&n.Server, "nacosServerAddr", "", "`address` of the server, or those of the nodes of a cluster: a,b,c")
+	flags.StringVar(&n.Mode, "perfMode", "naming", "naming or config; the same follows from --perfApi")
+	flags.StringVar(&n.API, "perfApi", "namingReg", "`request` to send: "+strings.Join(nacosbench.APIs, ", "))
+	flags.IntVar(&n.Rate, "perfTps", 500, "`requests` per second")
+	flags.IntVar(&n.Seconds, "perfTime", 600, "length of the test in `seconds`")
+	flags.IntVar(&n.Clients, "nacosClientCount", 1000, "`number` of clients")
+	flags.IntVar(&n.Services, "serviceCount", 15_000, "`number` of services")
+	flags.IntVar(&n.Instances, "instanceCountPerService", 3, "`number` of instances in each service")
+	flags.IntVar(&n.Metadata, "namingMetadataLength", 128, "length of the metadata of an instance in `bytes`")
+	flags.IntVar(&n.Configs, "configCount", 1000, "`number` of configurations")
+	flags.IntVar(&n.Content, "configContentLength", 128, "length of a configuration in `bytes`")
 }

@@ -27,7 +27,7 @@ func TestListOfPlan(t *testing.T) {
 func TestListOfDefects(t *testing.T) {
 	text, encoded := run(t, "list", "defects"), run(t, "list", "defects", "--json")
 	text.check(t, reports.ExitExpected)
-	var defects []defect
+	var defects []struct{ ID, Command, Untested string }
 	if err := json.Unmarshal([]byte(encoded.stdout), &defects); err != nil || len(defects) == 0 {
 		t.Fatalf("%d defects, %v", len(defects), err)
 	}

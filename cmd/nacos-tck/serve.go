@@ -1,43 +1,19 @@
 package main
 
 import (
-	"cmp"
-	"context"
-	"errors"
-	"io/fs"
-	"net/netip"
-	"os"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/internal/serving"
 	"github.com/nacos-tck/nacos-tck/refserver"
 )
 
-// serveFlags are the flags as given.
-type serveFlags struct {
-	line      string
-	host      string
-	port      int
-	console   int
-	compat    []string
-	data      string
-	readyFile string
-	starting  time.Duration
-	tls       tlsFlags
-	auth      authFlags
-	settings  propertyFlags
-	logs      logFlags
-	state     stateFlags
-	cluster   clusterFlags
-}
-
 func newServe() *cobra.Command {
-	var f serveFlags
+	var o serving.Options
 	c := &cobra.Command{
 		Use:   "serve",
 		Short: "Run the reference server",
@@ -66,97 +42,55 @@ Logs: the server logs to standard error (--log-level). --access-log writes a lin
   nacos-tck serve --seed data.yaml                  # start with configurations, services and users
   nacos-tck serve --data dir --dump state.yaml      # write the state to a file at the end
   nacos-tck serve --nodes 3 --data dir              # run a cluster`,
-		Args: noArguments("set the port with --port, and the state with --data or --seed"),
-		RunE: func(c *cobra.Command, _ []string) error { return f.run(c) },
+		Args: help.NoArguments("set the port with --port, and the state with --data or --seed"),
+		RunE: func(c *cobra.Command, _ []string) error {
+			o.ConsoleGiven, o.Stdout, o.Stderr = c.Flags().Changed("console-port"), c.OutOrStdout(), c.ErrOrStderr()
+			return serving.Run(c.Context(), o)
+		},
 	}
-	addFlags(c, "Server", func(flags *pflag.FlagSet) {
-		flags.StringVar(&f.line, "line", fixtures.DefaultLine, "`line` of Nacos to behave as ("+strings.Join(fixtures.Lines(), ", ")+")")
-		flags.StringVar(&f.host, "host", "127.0.0.1", "`address` to listen on; 0.0.0.0 for all, as containers need")
-		flags.IntVar(&f.port, "port", defaultPort, "`port` for HTTP; 0 for free ports")
-		flags.IntVar(&f.console, "console-port", defaultConsole, "`port` for the console (lines 3.0 and 3.2); 0 for a free port, -1 for no console")
-		flags.StringSliceVar(&f.compat, "compat", nil, "v1 and v2 APIs to serve (lines 3.0 and 3.2): `client,admin,console`, or none (default client on 3.0, none on 3.2)")
-		f.settings.register(flags)
+	help.AddFlags(c, "Server", func(flags *pflag.FlagSet) {
+		flags.StringVar(&o.Line, "line", fixtures.DefaultLine, "`line` of Nacos to behave as ("+strings.Join(fixtures.Lines(), ", ")+")")
+		flags.StringVar(&o.Host, "host", "127.0.0.1", "`address` to listen on; 0.0.0.0 for all, as containers need")
+		flags.IntVar(&o.Port, "port", serving.DefaultPort, "`port` for HTTP; 0 for free ports")
+		flags.IntVar(&o.Console, "console-port", serving.DefaultConsole,
+			"`port` for the console (lines 3.0 and 3.2); 0 for a free port, -1 for no console")
+		flags.StringSliceVar(&o.Compat, "compat", nil,
+			"v1 and v2 APIs to serve (lines 3.0 and 3.2): `client,admin,console`, or none (default client on 3.0, none on 3.2)")
+		flags.StringArrayVar(&o.Properties, "property", nil,
+			"set a property of configuration management: `name=value` ("+strings.Join(refserver.ConfigProperties(), ", ")+"); may be repeated")
 	})
-	addFlags(c, "Cluster", f.cluster.register)
-	addFlags(c, "State", func(flags *pflag.FlagSet) {
-		flags.StringVar(&f.data, "data", "", "`directory` for the state, created if missing; only one server can use it")
-		f.state.register(flags)
+	help.AddFlags(c, "Cluster", func(flags *pflag.FlagSet) {
+		flags.IntVar(&o.Nodes, "nodes", 1, "`number` of servers to run as one cluster in this process; their ports are 10 apart")
+		flags.StringSliceVar(&o.Members, "members", nil,
+			"`addresses` of all servers of a cluster, host:port of HTTP; this server is the one with --port")
 	})
-	addFlags(c, "Authentication", f.auth.register)
-	addFlags(c, "TLS", f.tls.register)
-	addFlags(c, "Logs and tests", func(flags *pflag.FlagSet) {
-		f.logs.register(flags)
-		flags.StringVar(&f.readyFile, "ready-file", "", "`file` with the addresses, written when the server is ready and removed when it ends")
-		flags.DurationVar(&f.starting, "startup-delay", 0, "`time` during which the server answers that it is still starting")
+	help.AddFlags(c, "State", func(flags *pflag.FlagSet) {
+		flags.StringVar(&o.Data, "data", "", "`directory` for the state, created if missing; only one server can use it")
+		flags.StringVar(&o.State.Seed, "seed", "", "start with the state in a YAML `file`, as --dump writes it")
+		flags.StringVar(&o.State.Dump, "dump", "", "write the state to a YAML `file` when the server ends")
+	})
+	help.AddFlags(c, "Authentication", func(flags *pflag.FlagSet) {
+		flags.StringVar(&o.Auth.Mode, "auth", "off",
+			"authentication: on, off, or `shipped`, the default of this Nacos version (line 3.0: for administrators and the console, others: off)")
+		flags.StringVar(&o.Auth.Secret, "auth-secret", "",
+			"secret that signs tokens: `base64` of at least 32 bytes, for example from openssl rand -base64 32")
+		flags.StringVar(&o.Auth.Identity, "auth-identity", "", "`header:value` that identifies other cluster nodes")
+		flags.StringVar(&o.Auth.Admin, "auth-admin", "", "create an administrator: `name:password`")
+		flags.BoolVar(&o.Auth.Cache, "auth-cache", true, "reload users, roles and permissions every 15 s, as Nacos does")
+		flags.BoolVar(&o.Auth.Hardened, "hardened", false, "also protect the routes that this version leaves open with --auth on")
+	})
+	help.AddFlags(c, "TLS", func(flags *pflag.FlagSet) {
+		flags.StringVar(&o.TLS.Cert, "tls-cert", "", "PEM `file` with a certificate, to accept TLS on the gRPC port of clients")
+		flags.StringVar(&o.TLS.Key, "tls-key", "", "PEM `file` with the key of the certificate")
+		flags.StringVar(&o.TLS.ClientCA, "tls-client-ca", "", "PEM `file` with certificate authorities; clients must have a certificate of one")
+		flags.BoolVar(&o.TLS.Only, "tls-only", false, "refuse connections without TLS on that port")
+	})
+	help.AddFlags(c, "Logs and tests", func(flags *pflag.FlagSet) {
+		flags.StringVar(&o.Logs.Level, "log-level", "warn", "log `level`: debug, info, warn, error or off")
+		flags.StringVar(&o.Logs.Access, "access-log", "",
+			"append a line for each HTTP request to a `file`, in the format of Nacos; - for standard output")
+		flags.StringVar(&o.ReadyFile, "ready-file", "", "`file` with the addresses, written when the server is ready and removed when it ends")
+		flags.DurationVar(&o.StartupDelay, "startup-delay", 0, "`time` during which the server answers that it is still starting")
 	})
 	return c
-}
-
-func (f *serveFlags) run(c *cobra.Command) error {
-	e, err := f.serverOptions(c)
-	if err != nil {
-		return err
-	}
-	logs, closeLogs, err := f.logs.options(c)
-	if err != nil {
-		return err
-	}
-	e.Options = append(e.Options, logs...)
-	e.Options = append(e.Options, refserver.WithHost(f.host), refserver.WithStartupDelay(f.starting))
-	server, err := f.start(c, e)
-	if err != nil {
-		return errors.Join(err, closeLogs())
-	}
-	ctx := c.Context()
-	for _, target := range server.targets {
-		err = cmp.Or(err, f.checkReady(ctx, target))
-	}
-	if err == nil {
-		err = f.announceAndWait(ctx, c, server.targets, server.first.Behaviour())
-	}
-	if ctx.Err() != nil {
-		err = nil // the user has stopped the server
-	}
-	return exit.Defect(errors.Join(err, server.close(), f.state.write(server.first), closeLogs()))
-}
-
-// checkReady sends requests to every port, as clients do. Ports that need TLS or credentials are only connected to.
-func (f *serveFlags) checkReady(ctx context.Context, t *fixtures.Target) error {
-	if f.auth.mode != "off" {
-		return fixtures.NewRemote(t).Alive(ctx)
-	}
-	if f.tls.only || f.starting > 0 {
-		return nil
-	}
-	_, err := fixtures.Connect(ctx, fixtures.Address{URL: t.HTTP, GRPC: t.GRPC, Line: t.Line})
-	return err
-}
-
-func (f *serveFlags) check() error {
-	if err := fixtures.CheckLine(f.line); err != nil {
-		return exit.Usage("--line: %w", err)
-	}
-	if _, err := netip.ParseAddr(f.host); err != nil && f.host != "localhost" {
-		return exit.Usage("--host: expected an address of this machine, or 0.0.0.0 for all of them; found %q", f.host)
-	}
-	if f.port < 0 || f.port > refserver.MaxPort {
-		return exit.Usage("--port: expected a port from 1 to %d, so that the gRPC ports fit above it, or 0; found %d", refserver.MaxPort, f.port)
-	}
-	if err := f.checkCluster(); err != nil {
-		return err
-	}
-	if f.console < noConsole || f.console > 65535 {
-		return exit.Usage("--console-port: expected a port from 1 to 65535, 0 or -1; found %d", f.console)
-	}
-	if f.starting < 0 {
-		return exit.Usage("--startup-delay: expected a time such as 10s, found %s", f.starting)
-	}
-	if f.readyFile == "" {
-		return nil
-	}
-	// With the file of an earlier run, a waiting script would assume that this server is ready.
-	if err := os.Remove(f.readyFile); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return exit.Usage("--ready-file: expected a file that can be replaced: %w", err)
-	}
-	return nil
 }

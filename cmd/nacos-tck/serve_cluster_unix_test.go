@@ -24,17 +24,17 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
-// serving is the command serve in a process of its own.
-type serving struct {
+// serveProcess is the command serve in a process of its own.
+type serveProcess struct {
 	*exec.Cmd
 	// addresses are those of the HTTP ports.
 	addresses []string
 }
 
-func startServing(t *testing.T, args ...string) *serving {
+func startServing(t *testing.T, args ...string) *serveProcess {
 	t.Helper()
 	ready := filepath.Join(t.TempDir(), "ready")
-	s := &serving{Cmd: exec.CommandContext(t.Context(), os.Args[0], append([]string{"serve", "--ready-file", ready}, args...)...)}
+	s := &serveProcess{Cmd: exec.CommandContext(t.Context(), os.Args[0], append([]string{"serve", "--ready-file", ready}, args...)...)}
 	s.Env, s.Stderr = append(os.Environ(), asCommand+"=1"), t.Output()
 	if err := s.Start(); err != nil {
 		t.Fatal(err)
@@ -57,7 +57,7 @@ func startServing(t *testing.T, args ...string) *serving {
 }
 
 // kill ends the process as kill -9 does.
-func (s *serving) kill() {
+func (s *serveProcess) kill() {
 	_ = s.Process.Kill()
 	_ = s.Wait()
 }
@@ -121,7 +121,7 @@ func TestMembersSurviveKills(t *testing.T) {
 	for i, port := range ports {
 		members[i], dirs[i] = "127.0.0.1:"+strconv.Itoa(port), t.TempDir()
 	}
-	processes := make([]*serving, 3)
+	processes := make([]*serveProcess, 3)
 	start := func(all ...int) {
 		var starting sync.WaitGroup
 		for _, i := range all {

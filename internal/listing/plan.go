@@ -1,4 +1,4 @@
-package main
+package listing
 
 import (
 	"cmp"
@@ -9,38 +9,37 @@ import (
 	"text/tabwriter"
 
 	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/nacossdk"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// listPlan prints what a run would test and how long it would take, and why it leaves out the rest.
-func listPlan(f listFlags, selection *selectionFlags, out io.Writer) error {
-	options, err := selection.options()
-	if err != nil {
-		return err
-	}
-	made, err := conformance.Plan(conformance.Options{Options: options, Source: fixtures.NewRemote(&fixtures.Target{Line: f.line}), SDK: nacossdk.SDK{}})
+// Plan prints what a run would test and how long it would take, and why it leaves out the rest.
+func Plan(o Options, selection engine.Options, out io.Writer) error {
+	made, err := conformance.Plan(conformance.Options{
+		Options: selection, Source: fixtures.NewRemote(&fixtures.Target{Line: o.Line}), SDK: nacossdk.SDK{},
+	})
 	if err != nil {
 		return exit.Usage("%w", err)
 	}
 	plan := made.Record()
-	if f.json {
-		return writeJSON(out, plan)
+	if o.JSON {
+		return WriteJSON(out, plan)
 	}
 	runs, leftOut := map[string]int{}, map[string]int{}
 	for _, c := range plan.Checks {
 		switch {
 		case !c.Applies:
-			leftOut["does not apply to line "+f.line]++
+			leftOut["does not apply to line "+o.Line]++
 		case c.NotRun != "":
 			leftOut[c.Why]++
 		default:
 			runs[c.Area]++
 		}
 	}
-	fmt.Fprintf(out, "A run against a server of line %s takes about %s.\n\nChecks that run:\n", f.line, reports.Duration(plan.Lasts))
+	fmt.Fprintf(out, "A run against a server of line %s takes about %s.\n\nChecks that run:\n", o.Line, reports.Duration(plan.Lasts))
 	printCounts(out, runs)
 	if len(leftOut) > 0 {
 		fmt.Fprintln(out, "\nChecks that do not run, and why:")

@@ -1,4 +1,4 @@
-package main
+package listing
 
 import (
 	"fmt"
@@ -25,14 +25,14 @@ type defect struct {
 	Untested string `json:"untested,omitempty"`
 }
 
-// listDefects lists the defects of all lines.
-func listDefects(f listFlags, out io.Writer) error {
+// Defects lists the defects of all lines.
+func Defects(o Options, out io.Writer) error {
 	areas, err := requirements.Load()
 	if err != nil {
 		return err
 	}
 	checks := map[string]reports.PlannedCheck{}
-	plan, err := f.plan()
+	plan, err := o.plan()
 	if err != nil {
 		return err
 	}
@@ -49,8 +49,8 @@ func listDefects(f listFlags, out io.Writer) error {
 			}
 		}
 	}
-	if f.json {
-		return writeJSON(out, all)
+	if o.JSON {
+		return WriteJSON(out, all)
 	}
 	for _, d := range all {
 		fmt.Fprintf(out, "%s (Nacos %s)\n  %s\n  Source: %s\n", d.ID, strings.Join(d.Versions, ", "), d.Effect, strings.Join(d.Sources, "; "))

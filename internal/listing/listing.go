@@ -1,0 +1,48 @@
+// Package listing prints what the kit knows, such as requirements, checks and defects, as tables or JSON.
+package listing
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+	"strings"
+	"text/tabwriter"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/exit"
+)
+
+// Options are those of all lists.
+type Options struct {
+	// Line is the release line of Nacos to list.
+	Line string
+	JSON bool
+}
+
+// Check returns a usage error for an unknown line.
+func (o Options) Check() error {
+	if err := fixtures.CheckLine(o.Line); err != nil {
+		return exit.Usage("--line: %w", err)
+	}
+	return nil
+}
+
+// Show prints the entries as JSON, or as a table.
+func Show[T any](o Options, out io.Writer, entries []T, columns func(T) []string) error {
+	if o.JSON {
+		return WriteJSON(out, append([]T{}, entries...))
+	}
+	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
+	for _, entry := range entries {
+		fmt.Fprintln(table, strings.Join(columns(entry), "\t"))
+	}
+	return table.Flush()
+}
+
+// WriteJSON prints a value as indented JSON.
+func WriteJSON(out io.Writer, value any) error {
+	e := json.NewEncoder(out)
+	e.SetEscapeHTML(false)
+	e.SetIndent("", "  ")
+	return e.Encode(value)
+}
