@@ -4,6 +4,8 @@ package main
 import (
 	"context"
 	"os"
+
+	_ "golang.org/x/crypto/x509roots/fallback" // root certificates for systems without any, such as the scratch image
 )
 
 func main() {
