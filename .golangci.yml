@@ -86,7 +86,7 @@ linters:
       - path: _test\.go
         text: should not use dot imports
       # These are programs that were written for the first release.
-      - path: ^refserver/internal/released/
+      - path: ^(refserver/)?internal/released/
         text: SA1019
 formatters:
   enable:

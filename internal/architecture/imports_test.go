@@ -41,7 +41,8 @@ var mayImport = map[string][]string{
 	"fixtures":                      {"internal/yamlfile", "reports", "wire"},
 	"fixtures/clients/golang":       {"refserver"},
 	"fixtures/container":            {"fixtures", "wire"},
-	"fixtures/embedded":             {"fixtures", "internal/mutants", "refserver", "wire"},
+	"fixtures/embedded":             {"fixtures", "fixtures/internal/launch", "refserver", "wire"},
+	"fixtures/internal/launch":      {"internal/mutants", "refserver", "wire"},
 	"fixtures/nacossdk":             {"fixtures", "wire"},
 	"internal":                      {},
 	"internal/exit":                 {"reports"},
@@ -78,6 +79,9 @@ func TestImportsRunOneWay(t *testing.T) {
 		if !known {
 			t.Errorf("%s: expected its folder in mayImport: add it", file)
 		}
+		if file == "fixtures/deprecated.go" { // StartEmbedded of the first release
+			allowed = slices.Concat(allowed, []string{"fixtures/internal/launch", "internal/mutants", "refserver"})
+		}
 		for _, imported := range imports(source) {
 			inside, ours := strings.CutPrefix(imported, module+"/")
 			if to := groupOf(inside); ours && to != group && to != "internal" && !slices.Contains(allowed, to) {
@@ -98,12 +102,11 @@ func TestConformanceDoesNotKnowTheReferenceServer(t *testing.T) {
 	})
 }
 
-// TestOnlyEmbeddedLinksTheReferenceServer: programs that test other servers do not link it. Package
-// behaviour, which describes the mutants, is allowed.
-func TestOnlyEmbeddedLinksTheReferenceServer(t *testing.T) {
-	for _, dependency := range dependencies(t, "./bench/...", "./chaos", "./conformance/...", "./doctor", "./fixtures", "./reports/...") {
-		if strings.HasPrefix(dependency, module+"/refserver") && dependency != module+"/refserver/behaviour" {
-			t.Errorf("bench, conformance, doctor, fixtures or reports links %s: only fixtures/embedded may", dependency)
+// TestClientsDoNotLinkTheReferenceServer: package fixtures links it for StartEmbedded, the packages below fixtures do not.
+func TestClientsDoNotLinkTheReferenceServer(t *testing.T) {
+	for _, dependency := range dependencies(t, "./conformance/engine", "./conformance/match", "./reports/...", "./wire/...") {
+		if strings.HasPrefix(dependency, module+"/refserver") {
+			t.Errorf("engine, match, reports or wire links %s: get targets from fixtures", dependency)
 		}
 	}
 }

@@ -1,0 +1,22 @@
+package reports
+
+import (
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/internal/suggest"
+)
+
+// ExitCode returns the exit code of the run.
+//
+// Deprecated: use the field Exit.
+func (r *Run) ExitCode() int { return r.Exit }
+
+// Finish is the former name of Complete.
+//
+// Deprecated: use Complete.
+func Finish(log *Log, lasted time.Duration) End { return Complete(log, lasted) }
+
+// Nearest returns up to n of the names that are most similar to a mistyped one, nearest first.
+//
+// Deprecated: use a library for edit distances.
+func Nearest(typed string, names []string, n int) []string { return suggest.Nearest(typed, names, n) }
