@@ -6,7 +6,7 @@ BIN := $(CURDIR)/.bin
 export PATH := $(BIN):$(PATH)
 
 # These run many servers in virtual time: too heavy for the race detector, which sees the same code in other tests.
-VIRTUAL := ./bench ./chaos ./conformance/selftest ./conformance/specs ./conformance/suites/... ./internal/replay
+VIRTUAL := ./bench ./chaos ./conformance/selftest ./conformance/specs ./conformance/suites/... ./internal/released ./internal/replay
 # These start no goroutines.
 SEQUENTIAL := ./bench/compare ./bench/history ./bench/report ./docs ./internal/architecture
 # The official Go client replaces its connection without a lock.
@@ -46,7 +46,8 @@ test: $(BIN)/.built ## Run all tests and checks; the last line counts them
 		'mutants, stub servers, recordings of real servers=$(GO) test -json -vet=off -timeout 15m $(PLAIN)' \
 		'tools=$(GO) -C tools test -json ./...' \
 		'vet, lint and format=make --no-print-directory lint' \
-		'generated files=make --no-print-directory check-generated'
+		'generated files=make --no-print-directory check-generated' \
+		'compatibility of the Go API=make --no-print-directory check-api'
 
 .PHONY: lint
 lint: $(BIN)/.built ## Run the linters and the format check
@@ -121,6 +122,18 @@ check-generated: $(BIN)/.built ## Show that the generated code is current
 	@fresh=$$(mktemp -d) && trap 'rm -rf "$$fresh"' EXIT && \
 		($(call protogen,"$$fresh")) && \
 		diff -r wire/grpcpb "$$fresh" || { echo "wire/grpcpb is not what wire/*.proto gives: run make generate"; exit 1; }
+
+# Programs that were written for these commits must still compile. A file lists the accepted differences from its commit.
+RELEASES := 360dfed ba97177=tools/checkapi/accepted-ba97177.txt
+.PHONY: check-api
+check-api: ## Show that importable packages are compatible with earlier releases; needs the git history
+	@$(GO) build -C tools -buildvcs=false -o $(BIN)/ ./checkapi
+	@$(BIN)/checkapi $(RELEASES)
+
+.PHONY: cross
+cross: ## Compile all packages for Windows and macOS
+	CGO_ENABLED=0 GOOS=windows GOARCH=amd64 $(GO) build ./...
+	CGO_ENABLED=0 GOOS=darwin GOARCH=arm64 $(GO) build ./...
 
 .PHONY: release
 release: ## Build archives for Linux, macOS and Windows into dist, with checksums and software bills of materials (10 minutes)
