@@ -38,7 +38,7 @@
 // # Options
 //
 //   - Behaviour: [WithLine], [WithBehaviour], [WithConfigSettings]
-//   - Ports: [WithHost], [WithPort], [WithConsolePort], [WithTLS], [WithClusterTLS]
+//   - Ports: [WithHost], [WithPort], [WithConsolePort], [WithHTTPS], [WithTLS], [WithClusterTLS]
 //   - State: [WithSeed], [WithDataDir]
 //   - Access: [WithAuthentication], [WithRequestFilter]
 //   - Limits: [WithHTTPLimits], [WithConnectionLimits]

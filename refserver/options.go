@@ -2,6 +2,7 @@ package refserver
 
 import (
 	"context"
+	"crypto/tls"
 	"io"
 	"log/slog"
 	"net"
@@ -27,6 +28,7 @@ type options struct {
 	port            int
 	console         *int
 	tls, clusterTLS TLS
+	https           *tls.Config
 
 	seed Seed
 	data string

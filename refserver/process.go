@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/grpcapi"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/tomcat"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/udppush"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
@@ -76,7 +77,7 @@ func (s *Server) startProcess(st state) *process {
 	if p.member != nil {
 		p.leave = s.peers.Serve(cluster.Service{Receive: p.receive, HTTP: p.handler})
 	}
-	p.serve(s, "HTTP", s.options.http.Listener(s.http.Open()), p.http.Serve)
+	p.serve(s, "HTTP", s.httpListener(s.http.Open()), p.http.Serve)
 	if s.grpc != nil {
 		p.serve(s, "gRPC", s.grpc.Open(), p.grpc.Serve)
 	}
@@ -85,12 +86,23 @@ func (s *Server) startProcess(st state) *process {
 	}
 	if s.console != nil {
 		p.console = p.newHTTP(s, p.handler.Console())
-		p.serve(s, "console", s.options.http.Listener(s.console.Open()), p.console.Serve)
+		p.serve(s, "console", s.httpListener(s.console.Open()), p.console.Serve)
 	}
 	return p
 }
 
+// httpListener adds TLS and the limits of HTTP to a port.
+func (s *Server) httpListener(on net.Listener) net.Listener {
+	if s.options.https != nil {
+		on = tomcat.TLSListener(on, s.options.https, s.log)
+	}
+	return s.options.http.Listener(on)
+}
+
 func (p *process) newHTTP(s *Server, h http.Handler) *http.Server {
+	if s.options.https != nil {
+		h = tomcat.MarkTLS(h)
+	}
 	server := s.options.http.Server(h)
 	server.ConnState, server.ErrorLog = p.trackConn, slog.NewLogLogger(s.log.Handler(), slog.LevelDebug)
 	return server

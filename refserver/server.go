@@ -103,6 +103,9 @@ func newServer(o options) (_ *Server, err error) {
 	if err := o.http.Check(); err != nil {
 		return nil, fmt.Errorf("refserver: WithHTTPLimits: %w", err)
 	}
+	if err := o.checkHTTPS(); err != nil {
+		return nil, fmt.Errorf("refserver: WithHTTPS: %w", err)
+	}
 	for name, t := range map[string]TLS{"WithTLS": o.tls, "WithClusterTLS": o.clusterTLS} {
 		if err := t.Check(s.b.Connections); err != nil {
 			return nil, fmt.Errorf("refserver: %s: %w", name, err)
@@ -319,8 +322,14 @@ func (s *Server) consolePort() int {
 	return defaultConsolePort
 }
 
-// URL returns the base URL of the HTTP API, such as http://127.0.0.1:8848/nacos.
-func (s *Server) URL() string { return "http://" + s.Addr() + s.b.HTTP.ContextPath }
+// URL returns the base URL of the HTTP API, such as http://127.0.0.1:8848/nacos. With WithHTTPS, its scheme is https.
+func (s *Server) URL() string {
+	scheme := "http://"
+	if s.options.https != nil {
+		scheme = "https://"
+	}
+	return scheme + s.Addr() + s.b.HTTP.ContextPath
+}
 
 // Host returns the host that clients connect to.
 func (s *Server) Host() string {

@@ -13,11 +13,29 @@ import (
 // TLS configures TLS for a gRPC port. Plain text is accepted too, unless Only is set.
 type TLS = grpcapi.TLS
 
-// WithTLS turns on TLS on the gRPC port for clients; see LoadTLS. HTTP has no TLS, as on real servers.
+// WithTLS turns on TLS on the gRPC port for clients; see LoadTLS. For HTTP, see WithHTTPS.
 func WithTLS(t TLS) Option { return func(o *options) { o.tls = t } }
 
 // WithClusterTLS turns on TLS on the gRPC port for other servers.
 func WithClusterTLS(t TLS) Option { return func(o *options) { o.clusterTLS = t } }
+
+// WithHTTPS makes the HTTP port and the console port accept only TLS, as server.ssl.enabled does in Nacos; see LoadTLS. Plain HTTP
+// gets status 400. The protocol is HTTP/1.1, whatever config.NextProtos says. A nil config means plain HTTP.
+//
+// It works on all lines and with NewCluster, but not with WithMembers. For gRPC, see WithTLS.
+func WithHTTPS(config *tls.Config) Option { return func(o *options) { o.https = config } }
+
+func (o options) checkHTTPS() error {
+	switch c := o.https; {
+	case c == nil:
+		return nil
+	case len(c.Certificates) == 0 && c.GetCertificate == nil && c.GetConfigForClient == nil:
+		return errors.New("expected a configuration with a certificate, found none: see LoadTLS")
+	case o.members != nil:
+		return errors.New("expected it without WithMembers, because members forward requests over plain HTTP: use NewCluster")
+	}
+	return nil
+}
 
 // LoadTLS reads a certificate chain and its key from PEM files. If clientCAFile is not empty, clients need a certificate signed
 // by one of its authorities.

@@ -84,6 +84,7 @@ Logs: the server logs to standard error (--log-level). --access-log writes a lin
 		flags.StringVar(&o.TLS.Key, "tls-key", "", "PEM `file` with the key of the certificate")
 		flags.StringVar(&o.TLS.ClientCA, "tls-client-ca", "", "PEM `file` with certificate authorities; clients must have a certificate of one")
 		flags.BoolVar(&o.TLS.Only, "tls-only", false, "refuse connections without TLS on that port")
+		flags.BoolVar(&o.TLS.HTTPS, "https", false, "use these files for the HTTP and console ports too, and refuse plain HTTP there")
 	})
 	help.AddFlags(c, "Logs and tests", func(flags *pflag.FlagSet) {
 		flags.StringVar(&o.Logs.Level, "log-level", "warn", "log `level`: debug, info, warn, error or off")

@@ -46,7 +46,12 @@ func TestPrintedCommandsWork(t *testing.T) {
 			stdout := make(texts, 10)
 			_, end := serve(t, filepath.Join(t.TempDir(), "ready"), stdout, append(strings.Fields(flags), "--console-port", "-1")...)
 			defer end()
-			commands := regexp.MustCompile(`curl (?:-X (\S+) )?'(.+)'`).FindAllStringSubmatch(<-stdout, -1)
+			greeting := <-stdout
+			if strings.Contains(greeting, "pa&ss") || strings.Contains(greeting, "pa%26ss") {
+				t.Errorf("expected no password, found\n%s", greeting)
+			}
+			greeting = strings.ReplaceAll(greeting, `' -G --data-urlencode "password=$NACOS_TCK_PASSWORD"`, "&password=pa%26ss'")
+			commands := regexp.MustCompile(`curl (?:-X (\S+) )?'(.+)'`).FindAllStringSubmatch(greeting, -1)
 			if len(commands) < 2 {
 				t.Fatalf("expected two commands, found %q", commands)
 			}

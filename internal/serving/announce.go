@@ -65,15 +65,18 @@ func (o *Options) isOpen() bool {
 }
 
 func (o *Options) greeting(t *fixtures.Target, line behaviour.Behaviour) string {
-	base := "http://" + t.HTTP + t.ContextPath
+	base := o.url(t.HTTP) + t.ContextPath
 	host, port, _ := net.SplitHostPort(t.HTTP)
+	if o.TLS.HTTPS {
+		port += ", scheme https"
+	}
 	var b strings.Builder
 	fmt.Fprintf(&b, "Nacos %s (line %s) is ready. %s; Ctrl-C ends it.\n\n  HTTP    %s\n", t.Version, t.Line, o.whereState(), base)
 	if t.GRPC != "" {
 		fmt.Fprintf(&b, "  gRPC    %s\n", t.GRPC)
 	}
 	if t.Console != "" {
-		fmt.Fprintf(&b, "  console http://%s\n", t.Console)
+		fmt.Fprintf(&b, "  console %s\n", o.url(t.Console))
 	}
 	fmt.Fprintf(&b, "  clients server address %s, port %s\n\n%s", host, port, o.suggestions(t, line))
 	return b.String()
@@ -95,6 +98,14 @@ func addresses(targets []*fixtures.Target) string {
 	return strings.Join(all, ",")
 }
 
+// serverAddresses is addresses with the scheme that clients need for HTTPS.
+func (o *Options) serverAddresses(targets []*fixtures.Target) string {
+	if !o.TLS.HTTPS {
+		return addresses(targets)
+	}
+	return "https://" + strings.ReplaceAll(addresses(targets), ",", ",https://")
+}
+
 // clusterGreeting names all servers of a cluster.
 func (o *Options) clusterGreeting(targets []*fixtures.Target, line behaviour.Behaviour) string {
 	var b strings.Builder
@@ -102,15 +113,15 @@ func (o *Options) clusterGreeting(targets []*fixtures.Target, line behaviour.Beh
 	fmt.Fprintf(&b, "A cluster of %d Nacos %s servers (line %s) is ready. %s; Ctrl-C ends it.\n\n",
 		len(targets), t.Version, t.Line, o.whereState())
 	for i, t := range targets {
-		fmt.Fprintf(&b, "  server %d  http://%s%s", i+1, t.HTTP, t.ContextPath)
+		fmt.Fprintf(&b, "  server %d  %s%s", i+1, o.url(t.HTTP), t.ContextPath)
 		if t.GRPC != "" {
 			fmt.Fprintf(&b, ", gRPC %s", t.GRPC)
 		}
 		if t.Console != "" {
-			fmt.Fprintf(&b, ", console http://%s", t.Console)
+			fmt.Fprintf(&b, ", console %s", o.url(t.Console))
 		}
 		b.WriteString("\n")
 	}
-	fmt.Fprintf(&b, "  clients   server addresses %s\n\n%s", addresses(targets), o.suggestions(t, line))
+	fmt.Fprintf(&b, "  clients   server addresses %s\n\n%s", o.serverAddresses(targets), o.suggestions(t, line))
 	return b.String()
 }

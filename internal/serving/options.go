@@ -82,7 +82,7 @@ func (o *Options) serverOptions() (embedded.Options, error) {
 		return e, err
 	}
 	for _, options := range []func() ([]refserver.Option, error){
-		o.TLS.options, o.Auth.options, o.propertyOptions, o.State.options, o.memberOptions,
+		o.tlsOptions, o.Auth.options, o.propertyOptions, o.State.options, o.memberOptions,
 	} {
 		more, err := options()
 		if err != nil {
@@ -123,7 +123,8 @@ func (o *Options) checkConsole(chosen bool) error {
 		return nil
 	}
 	if slices.Contains([]int{o.Port, o.Port + wire.GRPCOffset, o.Port + wire.ClusterOffset}, o.Console) {
-		return exit.Usage("--console-port: expected a port beside those that --port %d takes (%[1]d, %d and %d), found %d: choose another, or 0 for any",
+		return exit.Usage("--console-port: expected a port beside those that --port %d takes (%[1]d, %d and %d), found %d: "+
+			"choose another, or 0 for any",
 			o.Port, o.Port+wire.GRPCOffset, o.Port+wire.ClusterOffset, o.Console)
 	}
 	return nil

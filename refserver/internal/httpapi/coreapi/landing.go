@@ -41,7 +41,7 @@ func actuator(c call) (any, error) {
 		Href      string `json:"href"`
 		Templated bool   `json:"templated"`
 	}
-	base := "http://" + c.Host + c.URI
+	base := c.Origin() + c.URI
 	return web.TypedBody{Kind: c.actuatorType(), Body: web.Encode(map[string]map[string]link{"_links": {
 		"self": {Href: base}, "health": {Href: base + "/health"}, "health-path": {base + "/health/{*path}", true},
 	}})}, nil

@@ -47,9 +47,17 @@ func (c *Call) rejectMethod() {
 	}
 }
 
+// Origin returns the scheme and host of the request, for links in responses.
+func (c *Call) Origin() string {
+	if c.TLS != nil {
+		return "https://" + c.Host
+	}
+	return "http://" + c.Host
+}
+
 // redirectToContextPath adds the missing slash after the context path.
 func (c *Call) redirectToContextPath() {
-	location := "http://" + c.Host + c.URI + "/"
+	location := c.Origin() + c.URI + "/"
 	if c.URL.RawQuery != "" {
 		location += "?" + c.URL.RawQuery
 	}
