@@ -65,6 +65,19 @@ const (
 
 // Run runs a load test. A server that fails or is too slow makes no error: the result says so.
 func Run(ctx context.Context, o Options) (*result.Run, error) {
+	cleaner := fixtures.NewCleaner(ctx, 0, o.Source.Target().All()...)
+	run, err := measure(ctx, o)
+	if err != nil {
+		return nil, err
+	}
+	run.Cleanup = cleaner.Finish()
+	if o.Out != "" {
+		err = atomicfile.Write(filepath.Join(o.Out, ResultFile), 0o644, run.Write)
+	}
+	return run, err
+}
+
+func measure(ctx context.Context, o Options) (*result.Run, error) {
 	o.Timeout = cmp.Or(o.Timeout, o.Scenario.RequestTimeout, DefaultTimeout)
 	left := o.leaveOut()
 	o.Meter = cmp.Or(o.Meter, meterOf(o.Source))
@@ -105,16 +118,17 @@ func Run(ctx context.Context, o Options) (*result.Run, error) {
 	if len(left) > 0 {
 		run.Problems = append(run.Problems, "left out, because the server has no gRPC port: "+strings.Join(left, ", "))
 	}
-	if o.Out != "" {
-		err = atomicfile.Write(filepath.Join(o.Out, ResultFile), 0o644, run.Write)
-	}
-	return run, err
+	run.Problems = append(run.Problems, o.Source.Target().Assumptions...)
+	return run, nil
 }
 
 // meterOf returns the meter for a server that the source started, nil if there is none.
 func meterOf(source fixtures.Source) *meter.Meter {
 	if p, started := source.(interface{ PID() int }); started && runtime.GOOS == "linux" {
 		return meter.ProcessGroup(p.PID())
+	}
+	if p, started := source.(interface{ Supervisors() []int }); started && len(p.Supervisors()) > 0 && runtime.GOOS == "linux" {
+		return meter.Below(p.Supervisors()...)
 	}
 	return nil
 }

@@ -29,6 +29,8 @@ type Options struct {
 	StartNew func(context.Context) (cluster.Cluster, error)
 	// Upgrade, if not nil, upgrades the nodes in place of the cluster. answers reports whether a node serves clients.
 	Upgrade func(ctx context.Context, answers func(node int) bool) error
+	// PersistentWrites lets clients write persistent instances during an upgrade from 1.x, which can stop Raft on all nodes.
+	PersistentWrites bool
 	// Wait is how long a node may take to start, 0 for DefaultWait.
 	Wait time.Duration
 	// Period is the time between two reads of a list, 0 for DefaultPeriod.
@@ -82,8 +84,13 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 	}
 	o.Header.Line, o.Header.Start = o.line(), time.Now()
 	o.Header.Target.Notes = slices.Concat(o.Header.Target.Notes, o.skipped(plan.Record()))
+	var cleanUp func() *reports.Cleanup
+	if o.Cluster != nil {
+		cleanUp = fixtures.NewCleaner(ctx, cmp.Or(o.Wait, fixtures.StartTime), o.Cluster.Nodes()...).Finish
+	}
 	log, err := engine.Run(ctx, engine.Session[cluster.Cluster]{
 		Plan: plan, Environment: environment{o}, Header: o.Header, Expectations: o.Expectations, Sink: o.Sink, Observer: o.Observer,
+		CleanUp: cleanUp,
 	})
 	if err != nil {
 		return nil, err

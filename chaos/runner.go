@@ -40,7 +40,8 @@ func (r *runner) run(ctx context.Context) (err error) {
 	r.notify("writing data and starting clients")
 	r.workload, err = workload.Start(ctx, workload.Options{
 		Nodes: r.Cluster.Nodes(), Unsupported: r.Unsupported, Extras: r.scenario.Workload, SDK: r.SDK, Period: r.Period,
-		Seed: r.Seed ^ uint64(crc32.ChecksumIEEE([]byte(r.scenario.Name+r.scenario.Description))),
+		Leaves1x: r.leaves1x() && !r.PersistentWrites,
+		Seed:     r.Seed ^ uint64(crc32.ChecksumIEEE([]byte(r.scenario.Name+r.scenario.Description))),
 	}, r.rec)
 	if err != nil {
 		return engine.Untestable("%w", err)
@@ -57,6 +58,14 @@ func (r *runner) run(ctx context.Context) (err error) {
 	r.notify("watching for " + reports.Duration(observation))
 	workload.Sleep(ctx, observation)
 	return nil
+}
+
+// leaves1x reports whether the scenario upgrades a node of 1.x.
+func (r *runner) leaves1x() bool {
+	isOld := func(t *fixtures.Target) bool {
+		return t.Line == fixtures.Lines()[0] || strings.HasPrefix(t.Version, "1.")
+	}
+	return scenario.Has(r.scenario.Steps, cluster.Upgrade) && slices.ContainsFunc(r.Cluster.Nodes(), isOld)
 }
 
 func (r *runner) notify(text string) {

@@ -17,7 +17,7 @@ import (
 // Options say what to test and on which server.
 type Options struct {
 	engine.Options
-	// Source provides the server. The caller closes it, which undoes the remaining changes of the run.
+	// Source provides the server. The caller closes it.
 	Source fixtures.Source
 	// SDK is the client library for the scenarios that need one. Without it, their checks do not apply. Package
 	// fixtures/nacossdk has the official Go client.
@@ -74,6 +74,7 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 		return nil, err
 	}
 	env := newEnvironment(o.Source, o.SDK)
+	cleaner := fixtures.NewCleaner(ctx, 0, o.Source.Target().All()...)
 	announced := announceWarmUp(o.Observer)
 	warm := warmUp(ctx, env.withAPI(o.Source.Target()), o.Source)
 	env.warmUpNodes(ctx)
@@ -82,7 +83,7 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	dropDoubt(&o.Header.Target, plan.Record())
 	return engine.Run(ctx, engine.Session[*fixtures.Target]{
 		Plan: plan, Environment: env, Header: o.Header,
-		Expectations: o.Expectations, Sink: o.Sink, Observer: o.Observer,
+		Expectations: o.Expectations, Sink: o.Sink, Observer: o.Observer, CleanUp: cleaner.Finish,
 	})
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"math/rand/v2"
 	"slices"
 	"sync"
 	"time"
@@ -11,6 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -50,10 +52,23 @@ func warmUp(ctx context.Context, target *fixtures.Target, source fixtures.Source
 	ctx, cancel := context.WithTimeout(ctx, longestWarmUp)
 	defer cancel()
 	has := func(feature string) bool { return source.Feature(feature) == fixtures.Answered }
-	times := answerTimes(ctx, target, has, 1)
+	service := api.Service{Name: fmt.Sprintf("tck-warm-up-%08x", rand.Uint32())}
+	use := func(s *client.Session) { useAll(s, service, has) }
+	if has(fixtures.HTTP) {
+		// Without a journal, the server removes the empty service of a killed run.
+		entry, _ := target.Undo.Record(undo.Change{Description: "delete a service of a test", Undo: target.API.DeleteService(service).HTTPRequest})
+		defer func() {
+			if target.Undo == nil { // otherwise the end of the run does it
+				fixtures.Revert([]*undo.Entry{entry}, target)
+			}
+		}()
+	}
+	quick := *target
+	quick.Undo = nil // so that no round waits for its clean-up; the instances are ephemeral
+	times := answerTimes(ctx, &quick, use, 1)
 	w := warmth{steady: slowest(times.all()) <= promptAnswer}
 	for steadyRounds := 0; !w.steady && ctx.Err() == nil; {
-		times = answerTimes(ctx, target, has, warmSessions)
+		times = answerTimes(ctx, &quick, use, warmSessions)
 		if !times.steady() {
 			steadyRounds = 0
 			continue
@@ -89,7 +104,7 @@ func median(times []time.Duration) time.Duration {
 func slowest(times []time.Duration) time.Duration { return slices.Max(append(times, 0)) }
 
 // answerTimes runs sessions side by side and returns how long the server took for each of their requests.
-func answerTimes(ctx context.Context, target *fixtures.Target, has func(feature string) bool, sessions int) stepTimes {
+func answerTimes(ctx context.Context, target *fixtures.Target, use func(*client.Session), sessions int) stepTimes {
 	var mu sync.Mutex
 	times := stepTimes{}
 	note := func(e reports.Event) {
@@ -104,7 +119,7 @@ func answerTimes(ctx context.Context, target *fixtures.Target, has func(feature 
 	for range sessions {
 		running.Go(func() {
 			// Without a connection, there are only fewer times.
-			_ = client.Run(ctx, target, engine.NewRecorder("warm-up", start, note), api.AnyHTTP, func(s *client.Session) { useAll(s, has) })
+			_ = client.Run(ctx, target, engine.NewRecorder("warm-up", start, note), api.AnyHTTP, use)
 		})
 	}
 	running.Wait()
@@ -112,10 +127,9 @@ func answerTimes(ctx context.Context, target *fixtures.Target, has func(feature 
 }
 
 // useAll sends one request of each common kind that the server supports.
-func useAll(s *client.Session, has func(feature string) bool) {
-	service := api.Service{Name: s.Name("warm-up")}
+func useAll(s *client.Session, service api.Service, has func(feature string) bool) {
 	if has(fixtures.HTTP) {
-		i := s.NewInstance(s.CleanUpAfter(service))
+		i := s.NewInstance(service)
 		s.Register("register", i)
 		s.Beat("beat", i)
 		s.List("list", service)

@@ -2,10 +2,11 @@ package doctor
 
 import (
 	"context"
+	"errors"
 	"fmt"
-	"sync"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
@@ -21,24 +22,30 @@ func (x *examination) grpcPort(ctx context.Context) {
 				"If another port leads there, name it here with --grpc, and set nacos.server.grpc.port.offset in Java clients.")
 		return
 	}
-	first, problem := x.open(ctx)
-	if first != nil {
-		defer first.Close()
-	}
-	if problem {
+	if x.hasTLSProblem(x.target.FindGRPC(ctx)) {
 		return
 	}
+	if x.target.GRPCTLS != nil {
+		x.examined("TLS of the gRPC port")
+	}
+	first := x.open(ctx)
+	if first == nil {
+		return
+	}
+	defer first.Close()
 	x.examined("gRPC connection")
-	second, problem := x.open(ctx)
-	if second != nil {
-		defer second.Close()
-	}
-	if problem {
+	second := x.open(ctx)
+	if second == nil {
 		return
 	}
-	if first.id != "" && first.id == second.id {
+	defer second.Close()
+	if first.LacksAck && second.LacksAck {
+		x.add(Problem, "setup-ack", "The server does not acknowledge the set-up of connections, which Java clients since 2.3 wait for.",
+			"It announces that it negotiates abilities, and no SetupAckRequest arrives.", "A proxy may hold back the stream. "+forwardTCP)
+	}
+	if first.ID != "" && first.ID == second.ID {
 		x.add(Problem, "shared-connection", "A proxy sends several clients over one connection.",
-			fmt.Sprintf("Two connections have the same id on the server: %s.", first.id), forwardTCP)
+			fmt.Sprintf("Two connections have the same id on the server: %s.", first.ID), forwardTCP)
 		return
 	}
 	x.emptyNamespace(ctx, first)
@@ -47,122 +54,46 @@ func (x *examination) grpcPort(ctx context.Context) {
 	}
 }
 
-// connection is a gRPC connection that the server has registered.
-type connection struct {
-	*wire.GRPCConn
-	id string
-
-	mu sync.Mutex
-	// ended is what ended the stream, empty while it is open. reset is the server's request to leave.
-	ended, reset string
-	endedAt      time.Time
-	done         chan struct{}
-}
-
-func (c *connection) received(m wire.StreamMessage) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
+// open sets up a connection as a client does. If that fails, it adds the reason and returns nil.
+func (x *examination) open(ctx context.Context) *session.Conn {
+	c, err := session.Open(ctx, x.target.GRPCOptions(), session.Setup("nacos-tck-doctor", wire.ModuleNaming), 2*timeout)
+	failure, failed := errors.AsType[*session.Error](err)
 	switch {
-	case m.Type == "ConnectResetRequest":
-		c.reset = m.Body
-	case m.Type == "" && c.ended == "":
-		c.ended, c.endedAt = m.End, m.At
-		close(c.done)
-	}
-}
-
-func (c *connection) state() (ended, reset string) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.ended, c.reset
-}
-
-// open sets up a connection as a client does, and adds what is wrong with it.
-func (x *examination) open(ctx context.Context) (c *connection, problem bool) {
-	ctx, cancel := context.WithTimeout(ctx, timeout)
-	defer cancel()
-	c = &connection{done: make(chan struct{})}
-	o := x.target.GRPCOptions()
-	o.Received = c.received
-	conn, err := wire.DialGRPC(ctx, o)
-	if err != nil {
-		x.add(Problem, "grpc-port", "The port "+o.Address+" does not speak gRPC.", err.Error(), forwardTCP+" If the gRPC port is another one, name it with --grpc.")
-		return nil, true
-	}
-	c.GRPCConn = conn
-	check := conn.Request(ctx, wire.ServerCheckRequest{Request: wire.NewRequest(wire.ModuleInternal)})
-	var answer wire.ServerCheckResponse
-	if check.ResponseType != "ServerCheckResponse" || wire.Unmarshal([]byte(check.Body), &answer) != nil {
-		x.add(Problem, "grpc-port", "The gRPC port does not answer as a Nacos server.", answerOf(check), "Wait until the server has started. If it has, a proxy may change the requests: "+forwardTCP)
-		return c, true
-	}
-	c.id = string(answer.ConnectionID)
-	if err = conn.OpenStream(); err == nil {
-		err = conn.Send(wire.ConnectionSetupRequest{
-			ClientIdentity: wire.ClientIdentity{
-				Request: wire.NewRequest(wire.ModuleInternal), ClientVersion: new(wire.Text("nacos-tck-doctor")),
-				Labels: map[string]wire.Text{"source": "sdk", "module": "naming", "AppName": "nacos-tck-doctor"},
-			},
-			AbilityTable: map[string]wire.Bool{},
-		})
-	}
-	if err != nil {
+	case !failed:
+	case failure.Step == session.Connecting:
+		x.add(Problem, "grpc-port", "The port "+x.target.GRPC+" does not speak gRPC.", err.Error(),
+			forwardTCP+" If the gRPC port is another one, name it with --grpc.")
+	case failure.Step == session.Checking:
+		x.add(Problem, "grpc-port", "The gRPC port does not answer as a Nacos server.", err.Error(),
+			"Wait until the server has started. If it has, a proxy may change the requests: "+forwardTCP)
+	case failure.Step == session.Streaming:
 		x.add(Problem, "long-connection", "The long connection of clients cannot be opened.", err.Error(), forwardTCP)
-		return c, true
+	case failure.Loss.Type != "" || failure.Loss.End == "completed": // a proxy that cannot forward the stream ends it with an error
+		x.add(Problem, "connection-limit", "The server refuses new connections.", "It closed a connection that was being set up. "+failure.Loss.Body,
+			"Remove the limit of connections (the file data/loader/limitRule, or the plugin nacos.plugin.control), or add nodes.")
+	case failure.Loss.End != "":
+		x.add(Problem, "long-connection", "The long connection of clients is closed at once.", "The stream ended with: "+failure.Loss.End, forwardTCP)
+	default:
+		x.add(Problem, "unregistered", "The server does not know a connection that was set up.", err.Error(),
+			"Requests of one client probably reach different servers or connections. "+forwardTCP)
 	}
-	return c, x.isRefused(ctx, c)
-}
-
-// isRefused waits until the server has registered the connection, and adds the reason if it does not.
-func (x *examination) isRefused(ctx context.Context, c *connection) bool {
-	const pause = 20 * time.Millisecond
-	var last string
-	for {
-		health := c.Request(ctx, wire.HealthCheckRequest{Request: wire.NewRequest(wire.ModuleInternal)})
-		if health.ResponseType == "HealthCheckResponse" {
-			return false
-		}
-		if health.ResponseType != "" || last == "" {
-			last = answerOf(health)
-		}
-		ended, reset := c.state()
-		select {
-		case <-time.After(pause):
-			if ended == "" && reset == "" {
-				continue
-			}
-		case <-ctx.Done():
-		}
-		switch {
-		case reset != "" || ended == "completed": // a proxy that cannot forward the stream ends it with an error
-			x.add(Problem, "connection-limit", "The server refuses new connections.", "It closed a connection that was being set up. "+reset,
-				"Remove the limit of connections (the file data/loader/limitRule, or the plugin nacos.plugin.control), or add nodes.")
-		case ended != "":
-			x.add(Problem, "long-connection", "The long connection of clients is closed at once.", "The stream ended with: "+ended, forwardTCP)
-		default:
-			x.add(Problem, "unregistered", "The server does not know a connection that was set up.", last,
-				"Requests of one client probably reach different servers or connections. "+forwardTCP)
-		}
-		return true
-	}
+	return c
 }
 
 // hold keeps the connection open, without requests of the client, for the chosen time.
-func (x *examination) hold(ctx context.Context, c *connection) {
+func (x *examination) hold(ctx context.Context, c *session.Conn) {
 	x.examined("gRPC connection for " + x.Hold.String())
 	begin := time.Now()
 	select {
 	case <-time.After(x.Hold):
 	case <-ctx.Done():
-	case <-c.done:
-		c.mu.Lock()
-		defer c.mu.Unlock()
+	case <-c.Lost():
+		loss := c.Loss()
+		if loss.End == "" { // the server moves clients to other nodes
+			return
+		}
 		x.add(Problem, "long-connection", "Something closes connections that are idle.",
-			fmt.Sprintf("The connection ended after %v: %s", c.endedAt.Sub(begin).Round(time.Second), c.ended),
+			fmt.Sprintf("The connection ended after %v: %s", loss.At.Sub(begin).Round(time.Second), loss.End),
 			"Raise the idle time limit of the proxy or load balancer (in nginx proxy_timeout) above one minute.")
 	}
-}
-
-func answerOf(x wire.GRPCExchange) string {
-	return fmt.Sprintf("%s was answered with %s%s %.200s%s", x.Type, x.ResponseType, x.Code, x.Body, x.Err)
 }

@@ -4,9 +4,12 @@ package doctor
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -79,31 +82,59 @@ type examination struct {
 	http   *wire.HTTPClient
 	// api is the version of the API for administrators that the server has.
 	api *api.Version
+	// expectsGRPC is false for a server of 1.x.
+	expectsGRPC bool
 }
 
-// Examine examines a server. It returns an error if the options are wrong. What is wrong with the server is in the report.
+// Examine examines a server, or each one of a list. It returns an error if the options are wrong. What is wrong with the servers is
+// in the report.
 func Examine(ctx context.Context, o Options) (*Report, error) {
-	target, err := o.Address.Target()
+	addresses, err := o.Address.Nodes()
 	if err != nil {
 		return nil, err
 	}
 	if o.Client != "" && generation(o.Client) == 0 {
 		return nil, fmt.Errorf("client %q: expected a version such as 2.3.0", o.Client)
 	}
-	x := &examination{Options: o, target: target, report: &Report{Target: target.Name, GRPC: target.GRPC, Findings: []Finding{}}}
+	var all []*examination
+	var running sync.WaitGroup
+	for _, o.Address = range addresses {
+		target, _ := o.Address.Target() // Nodes has checked it
+		x := &examination{Options: o, target: target, report: &Report{Target: target.Name, GRPC: target.GRPC, Findings: []Finding{}}}
+		all = append(all, x)
+		running.Go(func() { x.run(ctx) })
+	}
+	running.Wait()
+	if len(all) == 1 {
+		return all[0].report, nil
+	}
+	return join(ctx, all), nil
+}
+
+func (x *examination) run(ctx context.Context) {
 	if !x.mainPort(ctx) {
-		return x.report, nil
+		return
 	}
 	defer x.http.Close()
-	x.generations()
-	if x.target.Line != "1.4" {
+	x.generations(ctx)
+	if x.expectsGRPC {
 		x.grpcPort(ctx)
 	}
 	x.status(ctx)
 	x.clock(ctx)
 	x.services(ctx)
-	return x.report, nil
 }
+
+// hasTLSProblem adds the error if it is one of TLS.
+func (x *examination) hasTLSProblem(err error) bool {
+	e, isTLS := errors.AsType[*fixtures.TLSError](err)
+	if isTLS {
+		x.add(Problem, "tls", "The TLS settings do not fit the port "+e.Address+".", sentence(e.Cause), sentence(e.Advice))
+	}
+	return isTLS
+}
+
+func sentence(text string) string { return strings.ToUpper(text[:1]) + text[1:] + "." }
 
 func (x *examination) examined(what string) { x.report.Examined = append(x.report.Examined, what) }
 
@@ -116,6 +147,9 @@ func (x *examination) mainPort(ctx context.Context) bool {
 	x.examined("main port")
 	grpcPort := x.target.GRPC
 	server, err := fixtures.Connect(ctx, x.Address, fixtures.GRPC)
+	if x.hasTLSProblem(err) {
+		return false
+	}
 	if err != nil {
 		found, next := splitAdvice(err.Error())
 		title := "Clients cannot use the main port."
@@ -127,7 +161,14 @@ func (x *examination) mainPort(ctx context.Context) bool {
 	}
 	x.target = server.Target()
 	x.target.GRPC = grpcPort
-	x.report.Version, x.report.Line = x.target.Version, x.target.Line
+	x.report.Target, x.report.Version, x.report.Line = x.target.Name, x.target.Version, x.target.Line
+	for _, assumption := range x.target.Assumptions {
+		x.add(Note, "assumption", assumption, "The server was reached at "+x.target.Name+".", "Check that the settings of clients agree with this.")
+	}
+	if server.Feature(fixtures.HTTP) != fixtures.Answered && server.Feature(fixtures.HTTPv2) != fixtures.Answered {
+		x.add(Problem, "main-port", "Clients cannot read instances over HTTP.", server.FeatureAnswer(fixtures.HTTP),
+			"Start the server with its naming module (nacos.functionMode), and let proxies pass all its routes.")
+	}
 	x.http = wire.NewHTTPClient(x.target.HTTPOptions())
 	x.api = fixtures.HTTPAPI(server)
 	if x.Client != "" && generation(x.Client) == 1 && server.Feature(fixtures.HTTPv1) != fixtures.Answered {
@@ -159,8 +200,7 @@ func splitAdvice(text string) (found, next string) {
 	if at < 0 {
 		return text, "Look at the log of the server."
 	}
-	next = text[at+2:]
-	return text[:at], strings.ToUpper(next[:1]) + next[1:] + "."
+	return text[:at], sentence(text[at+2:])
 }
 
 // generation returns the major version, 0 if the text is no version.
@@ -174,10 +214,11 @@ func generation(version string) int {
 }
 
 // generations compares the versions of client and server.
-func (x *examination) generations() {
+func (x *examination) generations(ctx context.Context) {
 	x.examined("versions")
+	x.expectsGRPC = slices.Contains(fixtures.LinesWith(fixtures.GRPC), x.target.Line) || x.target.FindGRPC(ctx) == nil
 	switch {
-	case x.target.Line == "1.4":
+	case !x.expectsGRPC:
 		level, title := Note, "Clients since 2.0 cannot use this server."
 		if generation(x.Client) >= 2 {
 			level = Problem

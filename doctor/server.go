@@ -8,14 +8,16 @@ import (
 	"strings"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // status reads what the server says about itself and the other members of its cluster.
 func (x *examination) status(ctx context.Context) {
 	x.examined("server status")
-	for _, path := range []string{"/v3/admin/ns/ops/metrics", "/v1/ns/operator/metrics"} {
-		a := x.get(ctx, wire.HTTPRequest{Method: http.MethodGet, Path: path})
+	for _, v := range []*api.Version{api.V3, api.V1} {
+		a := x.get(ctx, v.GetMetrics().HTTPRequest)
 		var metrics struct {
 			Status string
 			Data   struct{ Status string }
@@ -38,21 +40,12 @@ func (x *examination) status(ctx context.Context) {
 
 // members reads the states of the nodes.
 func (x *examination) members(ctx context.Context) {
-	for _, path := range []string{"/v3/admin/core/cluster/node/list", "/v2/core/cluster/node/list", "/v1/core/cluster/nodes"} {
-		a := x.get(ctx, wire.HTTPRequest{Method: http.MethodGet, Path: path})
-		var list struct {
-			Data []struct{ Address, State string }
+	for _, member := range members.List(ctx, x.target.HTTPOptions()) {
+		if member.State != "UP" && member.State != "" {
+			x.add(Problem, "member-state", fmt.Sprintf("The node %s of the cluster is %s.", member.Address, member.State),
+				"The member list of "+x.target.HTTP+" says so.",
+				"Start the node, or let the other nodes reach its main port and the ports 1000 and 1001 above and 1000 below it.")
 		}
-		if a.Status != http.StatusOK || json.Unmarshal([]byte(a.Body), &list) != nil || len(list.Data) == 0 {
-			continue
-		}
-		for _, member := range list.Data {
-			if member.State != "UP" && member.State != "" {
-				x.add(Problem, "member-state", fmt.Sprintf("The node %s of the cluster is %s.", member.Address, member.State), "GET "+path,
-					"Start the node, or let the other nodes reach its main port and the ports 1000 and 1001 above and 1000 below it.")
-			}
-		}
-		return
 	}
 }
 

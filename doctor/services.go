@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -18,11 +19,6 @@ const (
 	mostNamespaces = 50
 	mostNamed      = 5
 )
-
-type namespace struct {
-	ID   string `json:"namespace"`
-	Name string `json:"namespaceShowName"`
-}
 
 // service is a service with the numbers of its instances.
 type service struct {
@@ -43,8 +39,8 @@ func (s service) isProtected() bool { return fmt.Sprint(s.ProtectionReported) ==
 // services looks for instances that clients do not see, or see although they are gone.
 func (x *examination) services(ctx context.Context) {
 	namespaces := x.namespaces(ctx)
-	if !slices.ContainsFunc(namespaces, func(n namespace) bool { return n.ID == api.DefaultNamespace }) {
-		namespaces = append(namespaces, namespace{api.DefaultNamespace, api.DefaultNamespace})
+	if !slices.ContainsFunc(namespaces, func(n api.Namespace) bool { return n.ID == api.DefaultNamespace }) {
+		namespaces = append(namespaces, api.Namespace{ID: api.DefaultNamespace, Name: api.DefaultNamespace})
 	}
 	var all []service
 	readable := false
@@ -92,17 +88,15 @@ func names(all []service) string {
 	return strings.Join(texts, ", ")
 }
 
-func (x *examination) namespaces(ctx context.Context) []namespace {
-	for _, path := range []string{"/v3/admin/core/namespace/list", "/v1/console/namespaces"} {
-		a := x.get(ctx, wire.HTTPRequest{Method: http.MethodGet, Path: path})
-		var list struct{ Data []namespace }
-		if a.Status != http.StatusOK || json.Unmarshal([]byte(a.Body), &list) != nil || len(list.Data) == 0 {
-			continue
+func (x *examination) namespaces(ctx context.Context) []api.Namespace {
+	for _, v := range []*api.Version{api.V3, api.V1} {
+		list := api.HTTPAnswer(x.get(ctx, v.ListNamespaces().HTTPRequest)).Namespaces()
+		for i := range list {
+			list[i].ID = cmp.Or(list[i].ID, api.DefaultNamespace)
 		}
-		for i := range list.Data {
-			list.Data[i].ID = cmp.Or(list.Data[i].ID, api.DefaultNamespace)
+		if len(list) > 0 {
+			return list
 		}
-		return list.Data
 	}
 	return nil
 }
@@ -126,15 +120,15 @@ func (x *examination) summarize(ctx context.Context, namespace string) ([]servic
 }
 
 // find looks for the service where the client looks, and then everywhere.
-func (x *examination) find(ctx context.Context, all []service, namespaces []namespace) {
+func (x *examination) find(ctx context.Context, all []service, namespaces []api.Namespace) {
 	wanted := x.Service
 	if group, name, grouped := strings.Cut(wanted.Name, "@@"); grouped {
 		wanted.Group, wanted.Name = cmp.Or(wanted.Group, group), name
 	}
 	wanted.Group, wanted.Namespace = cmp.Or(wanted.Group, api.DefaultGroup), cmp.Or(wanted.Namespace, api.DefaultNamespace)
-	if !slices.ContainsFunc(namespaces, func(n namespace) bool { return n.ID == wanted.Namespace }) {
+	if !slices.ContainsFunc(namespaces, func(n api.Namespace) bool { return n.ID == wanted.Namespace }) {
 		next := "Create the namespace, or use one that exists."
-		if i := slices.IndexFunc(namespaces, func(n namespace) bool { return n.Name == wanted.Namespace }); i >= 0 {
+		if i := slices.IndexFunc(namespaces, func(n api.Namespace) bool { return n.Name == wanted.Namespace }); i >= 0 {
 			next = fmt.Sprintf("Give clients the id %s: %q is its name.", namespaces[i].ID, wanted.Namespace)
 		}
 		x.add(Problem, "namespace", fmt.Sprintf("No namespace has the id %q.", wanted.Namespace), "The server accepts requests for unknown namespaces, and finds nothing there.", next)
@@ -182,7 +176,7 @@ func (x *examination) visible(ctx context.Context, wanted api.Service, registere
 
 // emptyNamespace looks for services that clients have registered over gRPC with an empty namespace, which some releases keep
 // apart from the namespace "public".
-func (x *examination) emptyNamespace(ctx context.Context, c *connection) {
+func (x *examination) emptyNamespace(ctx context.Context, c *session.Conn) {
 	list := func(namespace wire.Text) []string {
 		ctx, cancel := context.WithTimeout(ctx, timeout)
 		defer cancel()

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"sync"
 	"time"
 
 	"google.golang.org/grpc"
@@ -14,6 +13,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/grpcpb"
 )
@@ -36,7 +36,7 @@ type GRPC struct {
 	*wire.GRPCConn
 	timeout time.Duration
 	calls   []grpc.CallOption
-	lost    chan struct{}
+	lost    <-chan struct{}
 }
 
 // Lost is closed when the connection has ended, or when the server asks the client to open another one.
@@ -44,74 +44,12 @@ func (c *GRPC) Lost() <-chan struct{} { return c.lost }
 
 // DialGRPC opens a connection and waits until the server has registered it.
 func DialGRPC(ctx context.Context, o wire.GRPCOptions, timeout time.Duration) (*GRPC, error) {
-	ctx, cancel := context.WithTimeout(ctx, timeout)
-	defer cancel()
-	acknowledged, lost := make(chan struct{}, 1), make(chan struct{})
-	lose := sync.OnceFunc(func() { close(lost) })
-	received := o.Received
-	o.Received = func(m wire.StreamMessage) {
-		if received != nil {
-			received(m)
-		}
-		if m.Type == "SetupAckRequest" {
-			select {
-			case acknowledged <- struct{}{}:
-			default:
-			}
-		}
-		if m.End != "" || m.Type == "ConnectResetRequest" {
-			lose()
-		}
-	}
-	conn, err := wire.DialGRPC(ctx, o)
+	conn, err := session.Open(ctx, o, session.Setup("nacos-tck-bench", wire.ModuleNaming), timeout)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("open a connection to %s: %w", o.Address, err)
 	}
-	if err := setUp(ctx, conn, acknowledged); err != nil {
-		conn.Close()
-		return nil, fmt.Errorf("gRPC connection to %s: %w", o.Address, err)
-	}
-	return &GRPC{GRPCConn: conn, timeout: timeout, calls: []grpc.CallOption{grpc.ForceCodecV2(encoded{}), grpc.StaticMethod()}, lost: lost}, nil
-}
-
-func setUp(ctx context.Context, conn *wire.GRPCConn, acknowledged <-chan struct{}) error {
-	x := conn.Request(ctx, wire.ServerCheckRequest{Request: wire.NewRequest(wire.ModuleInternal)})
-	var check wire.ServerCheckResponse
-	if x.ResponseType != "ServerCheckResponse" || wire.Unmarshal([]byte(x.Body), &check) != nil {
-		return fmt.Errorf("expected an answer to a server check, found %s %s%s", x.ResponseType, x.Body, x.Err)
-	}
-	err := conn.OpenStream()
-	if err == nil {
-		err = conn.Send(wire.ConnectionSetupRequest{
-			ClientIdentity: wire.ClientIdentity{
-				Request: wire.NewRequest(wire.ModuleInternal), ClientVersion: new(wire.Text("nacos-tck-bench")),
-				Labels: map[string]wire.Text{"source": "sdk", "module": "naming", "AppName": "nacos-tck-bench"},
-			},
-			AbilityTable: map[string]wire.Bool{},
-		})
-	}
-	if err != nil {
-		return err
-	}
-	if negotiates := check.SupportAbilityNegotiation; negotiates != nil && bool(*negotiates) {
-		select {
-		case <-acknowledged:
-		case <-ctx.Done():
-			return errors.New("expected the server to acknowledge the set-up, it did not")
-		}
-	}
-	const pause = 10 * time.Millisecond
-	for {
-		x := conn.Request(ctx, wire.HealthCheckRequest{Request: wire.NewRequest(wire.ModuleInternal)})
-		if x.ResponseType == "HealthCheckResponse" {
-			return nil
-		}
-		select {
-		case <-time.After(pause):
-		case <-ctx.Done():
-			return fmt.Errorf("expected the server to register the connection, a health check is answered by %s %s%s", x.ResponseType, x.Body, x.Err)
-		}
-	}
+	calls := []grpc.CallOption{grpc.ForceCodecV2(encoded{}), grpc.StaticMethod()}
+	return &GRPC{GRPCConn: conn.GRPCConn, timeout: timeout, calls: calls, lost: conn.Lost()}, nil
 }
 
 // ErrLost means that a gRPC connection has ended and is not open again yet.

@@ -23,7 +23,7 @@ import (
 
 // EncodeHTTP returns the bytes of a request, signed and with the context path.
 func EncodeHTTP(o wire.HTTPOptions, r wire.HTTPRequest) ([]byte, error) {
-	target, body := "http://"+o.Address+o.ContextPath+r.Path, r.Body
+	target, body := o.Origin()+o.ContextPath+r.Path, r.Body
 	if len(r.Query) > 0 {
 		target += "?" + r.Query.Encode()
 	}
@@ -65,11 +65,7 @@ type HTTP struct {
 
 // NewHTTP returns a client that connects with its first request.
 func NewHTTP(o wire.HTTPOptions, timeout time.Duration) *HTTP {
-	c := &HTTP{address: o.Address, dial: o.Dial, timeout: timeout, reader: bufio.NewReaderSize(nil, 16<<10)}
-	if c.dial == nil {
-		c.dial = wire.TCP
-	}
-	return c
+	return &HTTP{address: o.Address, dial: o.Dialer(), timeout: timeout, reader: bufio.NewReaderSize(nil, 16<<10)}
 }
 
 // Do sends an encoded request and returns the status and the body of the response. The body is valid until the next call.

@@ -68,6 +68,13 @@ func processes(leader int, ids []int) *Meter {
 // Supervised measures all processes below the children of a process, which are their supervisors. The CPU time of those that have
 // ended still counts. It needs Linux.
 func Supervised(root int) *Meter {
+	return below(func(children map[int][]int) []int { return children[root] })
+}
+
+// Below is Supervised for some supervisors.
+func Below(supervisors ...int) *Meter { return below(func(map[int][]int) []int { return supervisors }) }
+
+func below(supervisors func(children map[int][]int) []int) *Meter {
 	return &Meter{Source: "process", Read: func(context.Context) (u Usage, _ error) {
 		all, children := map[int][]string{}, map[int][]int{}
 		for _, id := range allProcesses() {
@@ -77,12 +84,12 @@ func Supervised(root int) *Meter {
 			}
 		}
 		var below []int
-		for _, supervisor := range children[root] {
+		for _, supervisor := range supervisors(children) {
 			u.CPU += ticks(all[supervisor], childUser, childSystem)
 			below = append(below, children[supervisor]...)
 		}
 		for ; len(below) > 0; below = append(below[1:], children[below[0]]...) {
-			u.CPU += ticks(all[below[0]], user, system, childUser, childSystem)
+			u.CPU += max(ticks(all[below[0]], user, system), exactTime(below[0])) + ticks(all[below[0]], childUser, childSystem)
 			u.Memory += resident(all[below[0]])
 		}
 		return u, nil

@@ -1,17 +1,15 @@
 package operation
 
 import (
-	"bytes"
 	"context"
 	"fmt"
-	"net/http"
-	"net/url"
 	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/client"
 	"github.com/nacos-tck/nacos-tck/bench/load"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -24,8 +22,8 @@ func (s *Session) configID(kind string, number int) string {
 	return fmt.Sprintf("%s-%s-%d", s.prefix, kind, number)
 }
 
-func (s *Session) config(kind string, number int) wire.ConfigRef {
-	return wire.ConfigRef{DataID: new(wire.Text(s.configID(kind, number))), Group: new(wire.Text(api.DefaultGroup)), Tenant: new(wire.Text(""))}
+func (s *Session) config(kind string, number int) api.Config {
+	return api.Config{DataID: s.configID(kind, number)}
 }
 
 // content returns the content of a configuration after a change.
@@ -38,37 +36,30 @@ type publish func(ctx context.Context, worker, number int, change int64) (load.T
 
 func (s *Session) publishOverGRPC(kind string) publish {
 	return func(ctx context.Context, _, number int, change int64) (load.Traffic, error) {
-		return s.call(ctx, s.grpc[(number+int(change)/s.population.Services)%len(s.grpc)], wire.ConfigPublishRequest{
-			Request: wire.NewRequest(wire.ModuleConfig), ConfigRef: s.config(kind, number), Content: new(wire.Text(s.content(change))),
-		})
+		return s.countHistory(s.call(ctx, s.grpc[(number+int(change)/s.population.Services)%len(s.grpc)], wire.ConfigPublishRequest{
+			Request: wire.NewRequest(wire.ModuleConfig), ConfigRef: s.config(kind, number).Ref(), Content: new(wire.Text(s.content(change))),
+		}))
 	}
 }
 
 func (s *Session) publishOverHTTP(kind string) publish {
-	published := check{
-		isRight: func(body []byte) bool { return bytes.Contains(body, []byte("true")) },
-		explain: func(a api.Answer) error { return refused(s.api, a) },
-	}
+	published := s.accepted()
 	return func(ctx context.Context, worker, number int, change int64) (load.Traffic, error) {
-		path, form := s.configOverHTTP(kind, number)
-		form.Set("content", s.content(change))
-		message, err := client.EncodeHTTP(s.target.HTTPOptions(), wire.HTTPRequest{Method: http.MethodPost, Path: path, Form: form})
+		request := s.admin.PublishConfig(s.config(kind, number), s.content(change))
+		message, err := client.EncodeHTTP(s.target.HTTPOptions(), request.HTTPRequest)
 		if err != nil {
 			return load.Traffic{}, err
 		}
-		return s.exchange(ctx, worker, message, published)
+		return s.countHistory(s.exchange(ctx, worker, message, published))
 	}
 }
 
-// configOverHTTP returns the path for configurations, and the parameters that identify one.
-func (s *Session) configOverHTTP(kind string, number int) (path string, id url.Values) {
-	id = url.Values{"dataId": {s.configID(kind, number)}}
-	if s.admin == api.V3 {
-		id.Set("groupName", api.DefaultGroup)
-		return "/v3/admin/cs/config", id
+// countHistory passes the result of a publication on, and counts the row that it has added to the history.
+func (s *Session) countHistory(traffic load.Traffic, err error) (load.Traffic, error) {
+	if err == nil {
+		s.target.Undo.Leaves(undo.ConfigHistory)
 	}
-	id.Set("group", api.DefaultGroup)
-	return "/v1/cs/configs", id
+	return traffic, err
 }
 
 // prepareConfigs publishes all configurations of a kind once.
@@ -77,9 +68,8 @@ func (s *Session) prepareConfigs(ctx context.Context, kind string, send publish)
 		return nil
 	}
 	s.prepared[kind] = true
-	return s.each(ctx, s.population.Services, func(worker, number int) error {
-		path, id := s.configOverHTTP(kind, number)
-		remove := api.Request{HTTPRequest: wire.HTTPRequest{Method: http.MethodDelete, Path: path, Query: id}}
+	return s.create(ctx, s.population.Services, func(worker, number int) error {
+		remove := s.admin.DeleteConfig(s.config(kind, number))
 		if err := s.undoLater("delete a configuration of a load test", remove); err != nil {
 			return err
 		}
@@ -108,7 +98,7 @@ func (s *Session) readGRPC(ctx context.Context) (Operation, error) {
 
 func (s *Session) readFrom(connection route) (Operation, error) {
 	all, err := s.payloads(s.population.Services, func(number int) any {
-		return wire.ConfigQueryRequest{Request: wire.NewRequest(wire.ModuleConfig), ConfigRef: s.config(configs, number)}
+		return wire.ConfigQueryRequest{Request: wire.NewRequest(wire.ModuleConfig), ConfigRef: s.config(configs, number).Ref()}
 	})
 	return s.overGRPC(all, anyOf, connection, check{
 		isRight: func(body []byte) bool { return succeeded().isRight(body) && len(body) > s.population.ConfigLength },

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
-	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/client"
 	"github.com/nacos-tck/nacos-tck/bench/load"
+	"github.com/nacos-tck/nacos-tck/internal/session"
 )
 
 // connection is the gRPC connection of a client. When it is lost, the client opens it again, and repeats the requests whose effect
@@ -62,32 +62,14 @@ func (c *connection) open(ctx context.Context) error {
 
 // keepOpen opens the connection again whenever it is lost, until ctx ends.
 func (c *connection) keepOpen(ctx context.Context) {
-	for {
+	for open := true; open; open = session.Reconnect(ctx, 1, func() error { return c.open(ctx) }) {
 		conn, _ := c.state()
 		select {
 		case <-conn.Lost():
 		case <-ctx.Done():
 		}
 		conn.Close()
-		for attempt := 1; ctx.Err() == nil && c.open(ctx) != nil; attempt++ {
-			select {
-			case <-time.After(pauseAfter(attempt)):
-			case <-ctx.Done():
-			}
-		}
-		if ctx.Err() != nil {
-			break
-		}
 	}
-	if conn, _ := c.state(); conn != nil {
-		conn.Close()
-	}
-}
-
-// pauseAfter returns how long the official clients wait after failed attempts to connect.
-func pauseAfter(attempts int) time.Duration {
-	const longest = 50
-	return time.Duration(min(attempts, longest)) * 100 * time.Millisecond
 }
 
 // state returns the current connection, and a channel that is closed when the next one is open.

@@ -15,10 +15,17 @@ import (
 
 var errNoGRPC = errors.New("the server has no gRPC port: choose a scenario without gRPC")
 
-// prepareGRPC opens the connections and registers the instances.
-func (s *Session) prepareGRPC(ctx context.Context) error {
+func (s *Session) requireGRPC() error {
 	if s.target.GRPC == "" {
 		return errNoGRPC
+	}
+	return s.target.GRPCError
+}
+
+// prepareGRPC opens the connections and registers the instances.
+func (s *Session) prepareGRPC(ctx context.Context) error {
+	if err := s.requireGRPC(); err != nil {
+		return err
 	}
 	s.grpc = make([]*connection, max(s.population.Connections, s.population.Instances, len(s.nodes)))
 	err := s.each(ctx, len(s.grpc), func(_, number int) (err error) {
@@ -44,7 +51,7 @@ func (s *Session) populate(ctx context.Context, kind string) (*requests, error) 
 	if err != nil {
 		return nil, err
 	}
-	return all, s.each(ctx, s.size(), func(_, number int) error {
+	return all, s.create(ctx, s.size(), func(_, number int) error {
 		return s.owner(plan.Arrival{}, number).establish(ctx, request{all, number})
 	})
 }
@@ -97,7 +104,7 @@ func succeeded() check {
 	return check{
 		isRight: func(body []byte) bool { return bytes.Contains(body, success) },
 		explain: func(a api.Answer) error {
-			if code, isNumber := a.JSON()["resultCode"].(float64); isNumber && code == wire.CodeSuccess {
+			if a.Acknowledged() {
 				return nil
 			}
 			return refused(api.GRPC, a)

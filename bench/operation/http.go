@@ -2,22 +2,28 @@ package operation
 
 import (
 	"bytes"
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 
 	"github.com/nacos-tck/nacos-tck/bench/client"
 	"github.com/nacos-tck/nacos-tck/bench/load"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
+	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // prepareHTTP registers the instances.
 func (s *Session) prepareHTTP(ctx context.Context) error {
+	if s.target.HTTP == "" {
+		return errors.New("the main port of the server does not answer: open it, or choose a scenario without HTTP")
+	}
 	if err := s.deleteServicesLater("http"); err != nil {
 		return err
 	}
-	err := s.each(ctx, s.size(), func(worker, number int) error {
+	err := s.create(ctx, s.size(), func(worker, number int) error {
 		i := s.instance("http", number)
 		if err := s.undoLater("deregister an instance of a load test", s.api.Deregister(i)); err != nil {
 			return err
@@ -67,6 +73,10 @@ func (s *Session) exchange(ctx context.Context, worker int, request []byte, c ch
 func refused(v *api.Version, a api.Answer) error {
 	const longest = 200
 	r := v.Result(a)
+	if a.IsForbidden() || r.Code == wire.CodeForbidden { // without the time in the body, so that equal errors are counted together
+		message, _ := a.JSON()["message"].(string)
+		return fmt.Errorf("%w: %.*s", errForbidden, longest, cmp.Or(message, r.Text))
+	}
 	text := r.Text
 	if text == "" {
 		text = r.Message
@@ -83,7 +93,7 @@ func (s *Session) accepted() check {
 	return check{
 		isRight: func(body []byte) bool { return string(body) == usual },
 		explain: func(a api.Answer) error {
-			if s.api.Result(a) == s.api.Success {
+			if a.Acknowledged() {
 				return nil
 			}
 			return refused(s.api, a)

@@ -27,7 +27,7 @@ func (s *Session) changeConfigGRPC(ctx context.Context) (Operation, error) {
 	}
 	contexts := make([]wire.ConfigListenContext, s.population.Services)
 	for number := range contexts {
-		contexts[number] = wire.ConfigListenContext{ConfigRef: s.config(listenedGRPC, number), MD5: new(wire.Text(s.md5(0)))}
+		contexts[number] = wire.ConfigListenContext{ConfigRef: s.config(listenedGRPC, number).Ref(), MD5: new(wire.Text(s.md5(0)))}
 	}
 	listen, err := s.payloads(1, func(int) any {
 		return wire.ConfigBatchListenRequest{Request: wire.NewRequest(wire.ModuleConfig), Listen: true, ConfigListenContexts: contexts}
@@ -123,14 +123,11 @@ func (p *poller) listen(ctx context.Context) {
 
 // poll waits until configurations differ from those that the client knows.
 func (p *poller) poll(ctx context.Context) error {
-	var listening strings.Builder
+	var known []api.KnownConfig
 	for number, sum := range p.known {
-		fmt.Fprintf(&listening, "%s\x02%s\x02%s\x01", p.configID(listenedHTTP, number), api.DefaultGroup, sum)
+		known = append(known, api.KnownConfig{Config: p.config(listenedHTTP, number), MD5: sum})
 	}
-	answer, err := p.request(ctx, wire.HTTPRequest{
-		Method: http.MethodPost, Path: "/v1/cs/configs/listener", Form: url.Values{"Listening-Configs": {listening.String()}},
-		Header: map[string]string{"Long-Pulling-Timeout": strconv.FormatInt(pollTime.Milliseconds(), 10)},
-	})
+	answer, err := p.request(ctx, api.LongPoll(pollTime, known...).HTTPRequest)
 	if err != nil {
 		return err
 	}
@@ -147,9 +144,7 @@ func (p *poller) poll(ctx context.Context) error {
 // read reads a configuration that has changed. Its content is the number of the change.
 func (p *poller) read(ctx context.Context, number int) error {
 	id := p.configID(listenedHTTP, number)
-	content, err := p.request(ctx, wire.HTTPRequest{
-		Method: http.MethodGet, Path: "/v1/cs/configs", Query: url.Values{"dataId": {id}, "group": {api.DefaultGroup}},
-	})
+	content, err := p.request(ctx, api.V1.GetConfig(api.Config{DataID: id}).HTTPRequest)
 	if err != nil {
 		return err
 	}

@@ -51,7 +51,7 @@ func (s *Session) prepareReleases(ctx context.Context) error {
 	}
 	s.releases = make([]release, s.population.Services)
 	first := len(s.releases)
-	err = s.each(ctx, s.size()-first, func(_, number int) error {
+	err = s.create(ctx, s.size()-first, func(_, number int) error {
 		return s.owner(plan.Arrival{}, first+number).establish(ctx, request{s.arrivals, first + number})
 	})
 	for service := range s.releases {

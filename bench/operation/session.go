@@ -12,12 +12,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/nacos-group/nacos-sdk-go/v2/clients/naming_client"
-
 	"github.com/nacos-tck/nacos-tck/bench/client"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
-	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -45,8 +42,7 @@ type Session struct {
 	clients        atomic.Int64
 	pushes         atomic.Int64
 
-	sdk   []naming_client.INamingClient
-	files string // directory of the clients in sdk
+	sdk []fixtures.SDKClient
 
 	subscribers subscribers
 	prepared    map[string]bool // kinds of configurations and services
@@ -54,8 +50,8 @@ type Session struct {
 	releases []release // of each service
 	arrivals *requests // of the instances in them
 
-	mu    sync.Mutex
-	undos []func(undo.Send)
+	mu      sync.Mutex
+	changes []*undo.Entry
 }
 
 // Open returns the operations with the names, for workers with numbers below the given one. It creates the services and instances
@@ -106,6 +102,7 @@ func Open(ctx context.Context, source fixtures.Source, names []string, p Populat
 			return s, nil, fmt.Errorf("%s: %w", name, err)
 		}
 		o.Name = name
+		o = s.renewing(o)
 		operations = append(operations, o)
 	}
 	return s, operations, nil
@@ -182,23 +179,52 @@ func (s *Session) each(ctx context.Context, count int, do func(worker, number in
 	return context.Cause(ctx)
 }
 
+// create is each for the requests that fill the server. On a server with other users, a worker that has waited for its answer gives
+// the server three times as long to catch up.
+func (s *Session) create(ctx context.Context, count int, do func(worker, number int) error) error {
+	if s.target.Undo == nil || s.size() < pacedSize {
+		return s.each(ctx, count, do)
+	}
+	return s.each(ctx, count, func(worker, number int) error {
+		began := time.Now()
+		if err := do(worker, number); err != nil {
+			return err
+		}
+		select {
+		case <-time.After(3 * (time.Since(began) - promptAnswer)):
+		case <-ctx.Done():
+		}
+		return nil
+	})
+}
+
+const (
+	// pacedSize is the number of instances of one kind from which a preparation lasts long enough to be felt.
+	pacedSize = 2000
+	// promptAnswer is how long a server takes at most that is not busy.
+	promptAnswer = 20 * time.Millisecond
+)
+
 // undoLater records what a request creates on a server that stays, before it is sent.
 func (s *Session) undoLater(description string, r api.Request) error {
 	if s.target.Undo == nil {
 		return nil
 	}
-	revert, err := s.target.Undo.Add(undo.Change{Description: description, Undo: r.HTTPRequest})
+	entry, err := s.target.Undo.Record(undo.Change{Description: description, Undo: r.HTTPRequest})
 	if err != nil {
 		return err
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.undos = append(s.undos, revert)
+	s.changes = append(s.changes, entry)
 	return nil
 }
 
 // deleteServicesLater records the services of a kind. Call it before their instances are registered.
 func (s *Session) deleteServicesLater(kind string) error {
+	if s.target.HTTP == "" { // only the server can remove them
+		return nil
+	}
 	for number := range s.population.Services {
 		if err := s.undoLater("delete a service of a load test", s.admin.DeleteService(s.service(kind, number))); err != nil {
 			return err
@@ -207,33 +233,13 @@ func (s *Session) deleteServicesLater(kind string) error {
 	return nil
 }
 
-// undoTime limits the time for undoing.
-const undoTime = time.Minute
-
 // Close removes what the load test has created, and closes the connections. What it cannot remove stays in the log of the target,
 // which tries again.
 func (s *Session) Close() {
 	s.stop()
 	s.connections.Wait()
 	s.closeSDK()
-	ctx, cancel := context.WithTimeout(context.Background(), undoTime)
-	defer cancel()
-	sender := wire.NewHTTPClient(s.target.HTTPOptions())
-	defer sender.Close()
-	send := func(r wire.HTTPRequest) wire.HTTPExchange {
-		sending, stop := context.WithTimeout(ctx, s.timeout)
-		defer stop()
-		x := sender.Do(sending, r)
-		if x.Status == 0 {
-			cancel() // the server is gone
-		}
-		return x
-	}
-	// Instances come after their services, which can be deleted only when they are empty.
-	_ = s.each(ctx, len(s.undos), func(_, number int) error {
-		s.undos[len(s.undos)-1-number](send)
-		return nil
-	})
+	fixtures.Revert(s.changes, s.target.All()...)
 	for _, c := range s.http {
 		c.Close()
 	}

@@ -3,6 +3,7 @@ package report
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/bench/compare"
@@ -24,7 +25,7 @@ func WriteMarkdown(w io.Writer, results ...*Result) error {
 		if r.Stop != nil {
 			fmt.Fprintf(&b, "- The result is partial: %s.\n", plaintext.Code(r.Stop.Message))
 		}
-		for _, problem := range r.Problems {
+		for _, problem := range slices.Concat(r.Cleanup.Failures(), r.Problems, r.Cleanup.Notes()) {
 			fmt.Fprintf(&b, "- Note: %s\n", plaintext.Code(problem))
 		}
 		b.WriteString("\nLatency in ms, from the time when a request was due:\n\n")

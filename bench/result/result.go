@@ -48,6 +48,8 @@ type Run struct {
 	Steps []Step `json:"steps,omitempty"`
 	// Problems are other things to know, such as a file that could not be written or requests that the server does not support.
 	Problems []string `json:"problems,omitempty"`
+	// Cleanup is absent if the test has left nothing on the server.
+	Cleanup *reports.Cleanup `json:"cleanup,omitempty"`
 }
 
 // Scenario names what was tested.

@@ -55,7 +55,10 @@ func (r *Run) WriteText(w io.Writer) error {
 	for _, figure := range r.Scenario.Published {
 		fmt.Fprintf(&b, "Published: %s\n", figure)
 	}
-	for _, problem := range r.Problems {
+	for _, failure := range r.Cleanup.Failures() {
+		fmt.Fprintf(&b, "FAILED: %s\n", failure)
+	}
+	for _, problem := range slices.Concat(r.Problems, r.Cleanup.Notes()) {
 		fmt.Fprintf(&b, "Note: %s\n", problem)
 	}
 	_, err := io.WriteString(w, plaintext.Escape(b.String()))

@@ -4,12 +4,12 @@ import (
 	"context"
 	"encoding/json"
 	"net/http"
-	"net/url"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -35,30 +35,38 @@ type Member struct {
 	}
 }
 
-// getter reads the first of some paths that the server has.
-type getter func(into any, query url.Values, paths ...string)
+func memberOf(m api.Member) Member {
+	groups := map[string]struct{ Leader, ErrMsg string }{}
+	for name, g := range m.RaftGroups {
+		groups[name] = struct{ Leader, ErrMsg string }{g.Leader, g.ErrMsg}
+	}
+	member := Member{Address: m.Address, State: m.State}
+	member.ExtendInfo.RaftMetaData.MetaDataMap = groups
+	return member
+}
+
+// getter reads the JSON of an answer.
+type getter func(into any, r api.Request)
 
 // ReadNode asks a server.
 func ReadNode(ctx context.Context, t *fixtures.Target) Node {
 	client := wire.NewHTTPClient(t.HTTPOptions())
 	defer client.Close()
-	get := func(into any, query url.Values, paths ...string) {
+	get := func(into any, r api.Request) {
 		ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 		defer cancel()
-		for _, path := range paths {
-			x := client.Do(ctx, wire.HTTPRequest{Method: http.MethodGet, Path: path, Query: query})
-			if x.Status == http.StatusOK && json.Unmarshal([]byte(x.Body), into) == nil {
-				return
-			}
+		if x := client.Do(ctx, r.HTTPRequest); x.Status == http.StatusOK {
+			_ = json.Unmarshal([]byte(x.Body), into) // what it does not show stays empty
 		}
 	}
-	var members struct{ Data []Member }
 	var switches struct{ DoubleWriteEnabled bool }
 	var metrics struct{ InstanceCount, EphemeralIPPortClientCount int }
-	get(&members, nil, "/v1/core/cluster/nodes", "/v3/admin/core/cluster/node/list")
-	get(&switches, nil, "/v1/ns/operator/switches")
-	get(&metrics, url.Values{"onlyStatus": {"false"}}, "/v1/ns/operator/metrics")
-	n := Node{Address: t.HTTP, Version: t.Version, Members: members.Data, DoubleWrite: switches.DoubleWriteEnabled, HTTPClients: metrics.EphemeralIPPortClientCount}
+	get(&switches, api.V1.GetSwitches())
+	get(&metrics, api.V1.GetMetrics().With("onlyStatus", "false"))
+	n := Node{Address: t.HTTP, Version: t.Version, DoubleWrite: switches.DoubleWriteEnabled, HTTPClients: metrics.EphemeralIPPortClientCount}
+	for _, m := range members.List(ctx, t.HTTPOptions()) {
+		n.Members = append(n.Members, memberOf(m))
+	}
 	if strings.HasPrefix(t.Version, "1.") {
 		n.HTTPClients, n.EmptyServices = metrics.InstanceCount, emptyServices(get)
 	}
@@ -68,7 +76,7 @@ func ReadNode(ctx context.Context, t *fixtures.Target) Node {
 func emptyServices(get getter) (names []string) {
 	const pageSize = 500
 	var namespaces struct{ Data []struct{ Namespace string } }
-	get(&namespaces, nil, "/v1/console/namespaces")
+	get(&namespaces, api.V1.ListNamespaces())
 	for _, n := range namespaces.Data {
 		for page, count := 0, 1; page*pageSize < count; page++ {
 			var list struct {
@@ -78,7 +86,8 @@ func emptyServices(get getter) (names []string) {
 					IPCount         int
 				}
 			}
-			get(&list, url.Values{"namespaceId": {n.Namespace}, "pageNo": {strconv.Itoa(page + 1)}, "pageSize": {strconv.Itoa(pageSize)}}, "/v1/ns/catalog/services")
+			first := api.V1.SummarizeServices(api.Service{Namespace: n.Namespace}).With("groupNameParam")
+			get(&list, first.With("pageNo", strconv.Itoa(page+1)).With("pageSize", strconv.Itoa(pageSize)))
 			count = list.Count
 			for _, s := range list.ServiceList {
 				if s.IPCount == 0 {

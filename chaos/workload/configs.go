@@ -5,10 +5,6 @@ import (
 	"crypto/md5"
 	"encoding/json"
 	"fmt"
-	"maps"
-	"net/http"
-	"net/url"
-	"strconv"
 	"strings"
 	"time"
 
@@ -25,32 +21,25 @@ type config struct{ namespace, id string }
 func (w *Workload) config(name string) config { return config{id: w.prefix + "-" + name} }
 
 // request returns a request about the configuration.
-func (c config) request(method, v1, v3 string, more url.Values) variants {
-	all := variants{
-		{Method: method, Path: v1, Query: url.Values{"dataId": {c.id}, "group": {api.DefaultGroup}, "tenant": {c.namespace}}},
-		{Method: method, Path: v3, Query: url.Values{"dataId": {c.id}, "groupName": {api.DefaultGroup}, "namespaceId": {c.namespace}}},
-	}
-	for _, r := range all {
-		maps.Copy(r.Query, more)
-	}
-	return all
+func (c config) request(build func(*api.Version, api.Config) api.Request) variants {
+	return inV1AndV3(func(v *api.Version) api.Request { return build(v, c.key()) })
 }
 
-const configsV1, configsV3 = "/v1/cs/configs", "/v3/admin/cs/config"
+func (c config) key() api.Config { return api.Config{Namespace: c.namespace, DataID: c.id} }
 
 func (c config) publish(content string, header map[string]string) variants {
-	all := c.request(http.MethodPost, configsV1, configsV3, url.Values{"content": {content}})
-	for i, r := range all {
-		all[i].Query, all[i].Form, all[i].Header = nil, r.Query, header
-	}
-	return all
+	return inV1AndV3(func(v *api.Version) api.Request {
+		r := v.PublishConfig(c.key(), content)
+		r.Header = header
+		return r
+	})
 }
 
-func (c config) remove() variants { return c.request(http.MethodDelete, configsV1, configsV3, nil) }
+func (c config) remove() variants { return c.request((*api.Version).DeleteConfig) }
 
 // reader reads the content. No content of the workload is JSON, so JSON is the envelope of v3.
 func (c config) reader() reader {
-	return reading(c.request(http.MethodGet, configsV1, "/v3/client/cs/config", nil), func(body string) items {
+	return reading(c.request((*api.Version).GetConfig), func(body string) items {
 		var envelope struct{ Data struct{ Content string } }
 		if json.Unmarshal([]byte(body), &envelope) == nil {
 			body = envelope.Data.Content
@@ -95,7 +84,7 @@ func (w *Workload) recordListening(listener history.Operation, a answer) {
 
 // listenOverGRPC starts a listener at each node. It reads when it is told of a change, and then checks that it has missed none.
 func (w *Workload) listenOverGRPC(ctx context.Context, s history.Subject, c config) {
-	ref := wire.ConfigRef{DataID: new(wire.Text(c.id)), Group: new(wire.Text(api.DefaultGroup)), Tenant: new(wire.Text(c.namespace))}
+	ref := c.key().Ref()
 	request := wire.NewRequest(wire.ModuleConfig)
 	for node := range w.nodes {
 		listener := history.Operation{Subject: s, Client: fmt.Sprint("grpc listener ", node)}
@@ -136,10 +125,8 @@ func (w *Workload) listenOverHTTP(ctx context.Context, s history.Subject, c conf
 	w.running.Go(func() {
 		content := history.Absent
 		for node, more := 0, true; more; more = Sleep(ctx, reconnectDelay) {
-			a := w.node(node).send(ctx, longPoll+requestTime, variants{{
-				Method: http.MethodPost, Path: configsV1 + "/listener", Header: map[string]string{"Long-Pulling-Timeout": strconv.FormatInt(longPoll.Milliseconds(), 10)},
-				Form: url.Values{"Listening-Configs": {c.id + "\x02" + api.DefaultGroup + "\x02" + checksum(content) + "\x01"}},
-			}})
+			poll := api.LongPoll(longPoll, api.KnownConfig{Config: c.key(), MD5: checksum(content)})
+			a := w.node(node).send(ctx, longPoll+requestTime, variants{poll.HTTPRequest})
 			if content != history.Absent {
 				w.recordListening(listener, a)
 			}

@@ -2,16 +2,16 @@ package workload
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
-	"net/http"
 	"slices"
 	"sync/atomic"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 const (
@@ -21,64 +21,44 @@ const (
 
 // connection is a gRPC connection that is set up.
 type connection struct {
-	*wire.GRPCConn
+	*session.Conn
 	node int
 	// pushes is closed when the stream has ended.
 	pushes chan wire.StreamMessage
 	ended  atomic.Bool
 }
 
-// stayConnected runs a session on a connection to a node, and again at the next node whenever it returns, until ctx ends. So
+// stayConnected calls use with a connection to a node, and again at the next node whenever it returns, until ctx ends. So
 // the official clients restore what they have registered and subscribed.
-func (w *Workload) stayConnected(ctx context.Context, module string, node int, session func(*connection)) {
-	for more := true; more; more = Sleep(ctx, reconnectDelay) {
-		if c := w.connect(ctx, module, w.node(node)); c != nil {
-			session(c)
-			if c.ended.Load() {
-				w.rec.Fact(history.EventDisconnect, c.node)
-			}
-			w.disconnect(c)
-		}
+func (w *Workload) stayConnected(ctx context.Context, module string, node int, use func(*connection)) {
+	var c *connection
+	connect := func() (err error) {
+		c, err = w.connect(ctx, module, w.node(node))
 		node++
+		return err
+	}
+	for session.Reconnect(ctx, len(w.nodes), connect) {
+		use(c)
+		if c.ended.Load() {
+			w.rec.Fact(history.EventDisconnect, c.node)
+		}
+		w.disconnect(c)
+		Sleep(ctx, reconnectDelay)
 	}
 }
 
-// connect returns nil if the node does not accept the connection.
-func (w *Workload) connect(ctx context.Context, module string, n *node) *connection {
-	ctx, cancel := context.WithTimeout(ctx, requestTime)
-	defer cancel()
-	c := &connection{node: n.index, pushes: make(chan wire.StreamMessage, 16)}
+// connect opens a connection that faults can break.
+func (w *Workload) connect(ctx context.Context, module string, n *node) (c *connection, err error) {
+	c = &connection{node: n.index, pushes: make(chan wire.StreamMessage, 16)}
 	o := n.GRPCOptions()
 	o.Received = c.receive
-	var err error
-	if c.GRPCConn, err = wire.DialGRPC(ctx, o); err != nil {
-		return nil
-	}
-	if !c.setUp(ctx, module) {
-		c.Close()
-		return nil
+	if c.Conn, err = session.Open(ctx, o, session.Setup("nacos-tck", module), requestTime); err != nil {
+		return nil, err
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.connections[c] = true
-	return c
-}
-
-func (c *connection) setUp(ctx context.Context, module string) bool {
-	internal := wire.NewRequest(wire.ModuleInternal)
-	setup := wire.ConnectionSetupRequest{ClientIdentity: wire.ClientIdentity{
-		Request: internal, ClientVersion: new(wire.Text("nacos-tck")),
-		Labels: map[string]wire.Text{"source": "sdk", "module": wire.Text(module), "AppName": "nacos-tck"},
-	}}
-	if c.call(ctx, wire.ServerCheckRequest{Request: internal}).outcome != history.OK || c.OpenStream() != nil || c.Send(setup) != nil {
-		return false
-	}
-	for Sleep(ctx, 100*time.Millisecond) { // older servers do not acknowledge the set-up
-		if c.isHealthy(ctx) {
-			return true
-		}
-	}
-	return false
+	return c, nil
 }
 
 // receive queues a push. If the queue is full it drops the oldest one, which the newer ones replace.
@@ -115,8 +95,7 @@ func (c *connection) call(ctx context.Context, payload any) answer {
 	defer cancel()
 	x := c.Request(ctx, payload)
 	a := answer{exchange: exchange{Type: x.Type, RequestBody: x.RequestBody, Body: x.Body, Err: x.Err}, node: c.node, sent: x.Sent, received: x.Received}
-	var response struct{ ResultCode int }
-	if json.Unmarshal([]byte(x.Body), &response) != nil || response.ResultCode != http.StatusOK {
+	if !api.GRPCAnswer(x).Acknowledged() {
 		a.outcome = history.Failed
 	}
 	return a

@@ -2,7 +2,6 @@ package workload
 
 import (
 	"crypto/rand"
-	"net/http"
 	"net/url"
 	"strings"
 
@@ -47,9 +46,9 @@ func (w *Workload) data() []item {
 		configItem(history.Subject{Kind: history.Configurations, Name: "configuration in a namespace"}, inNamespace, "port: 8080"),
 		configItem(history.Subject{Kind: history.Configurations, Name: "large configuration"}, w.config("large"), strings.Repeat("key=value\n", 9000)),
 		configHistory(inNamespace),
-		w.account("user", url.Values{"username": {w.prefix}}, url.Values{"password": {rand.Text()}}),
-		w.account("role", url.Values{"username": {w.prefix}, "role": {w.prefix}}, nil),
-		w.account("permission", url.Values{"role": {w.prefix}, "resource": {w.prefix + ":*:*"}, "action": {"r"}}, nil))
+		w.account(api.User, url.Values{"username": {w.prefix}}, rand.Text()),
+		w.account(api.Role, url.Values{"username": {w.prefix}, "role": {w.prefix}}, ""),
+		w.account(api.Permission, url.Values{"role": {w.prefix}, "resource": {w.prefix + ":*:*"}, "action": {"r"}}, ""))
 }
 
 func (w *Workload) persistentItem(name string, s api.Service) item {
@@ -82,8 +81,8 @@ func mentioned(kind history.Kind, name string, request variants, key string, tex
 // serviceSettings belong to a service with instances, because servers delete empty ones.
 func (w *Workload) serviceSettings() item {
 	s, settings := w.service("persistent"), map[string]string{"protectThreshold": "0.25", "metadata": `{"team":"payments"}`, "ephemeral": "false"}
-	it := mentioned(history.Metadata, "service metadata and threshold", naming(func(v *api.Version) api.Request { return v.GetService(s) }), s.Name, "0.25", "payments")
-	it.write = []variants{naming(func(v *api.Version) api.Request { return v.UpdateService(s, settings) })}
+	it := mentioned(history.Metadata, "service metadata and threshold", inV1AndV3(func(v *api.Version) api.Request { return v.GetService(s) }), s.Name, "0.25", "payments")
+	it.write = []variants{inV1AndV3(func(v *api.Version) api.Request { return v.UpdateService(s, settings) })}
 	return it
 }
 
@@ -94,7 +93,7 @@ func overridden(i api.Instance) api.Instance {
 
 // overrideItem is present while an instance is listed with what an operator has set.
 func overrideItem(name string, i api.Instance) item {
-	list := naming(func(v *api.Version) api.Request { return v.ListInstances(i.Service) })
+	list := inV1AndV3(func(v *api.Version) api.Request { return v.ListInstances(i.Service) })
 	it := mentioned(history.Metadata, name, list, i.IP, `"weight":0.5`, "moved")
 	it.write = []variants{update(overridden(i))}
 	return it
@@ -108,42 +107,31 @@ func (w *Workload) instanceSettings() item {
 }
 
 func (w *Workload) namespace() item {
-	const v1, v3 = "/v1/console/namespaces", "/v3/admin/core/namespace"
-	it := mentioned(history.Namespaces, "namespace", either(http.MethodGet, v1, v3+"/list", nil), w.prefix)
-	it.write = []variants{either(http.MethodPost, v1, v3, url.Values{
-		"customNamespaceId": {w.prefix}, "namespaceId": {w.prefix}, "namespaceName": {w.prefix}, "namespaceDesc": {"nacos-tck"},
+	it := mentioned(history.Namespaces, "namespace", inV1AndV3((*api.Version).ListNamespaces), w.prefix)
+	it.write = []variants{inV1AndV3(func(v *api.Version) api.Request {
+		return v.CreateNamespace(w.prefix).With("namespaceDesc", "nacos-tck")
 	})}
-	it.remove = []variants{either(http.MethodDelete, v1, v3, url.Values{"namespaceId": {w.prefix}})}
+	it.remove = []variants{inV1AndV3(func(v *api.Version) api.Request { return v.DeleteNamespace(w.prefix) })}
 	return it
 }
 
 func (w *Workload) betaConfig() item {
-	c, beta := w.config("beta"), url.Values{"beta": {"true"}}
-	it := mentioned(history.Configurations, "beta configuration", c.request(http.MethodGet, configsV1, configsV3+"/beta", beta), c.id, "for some")
+	c := w.config("beta")
+	it := mentioned(history.Configurations, "beta configuration", c.request((*api.Version).GetBeta), c.id, "for some")
 	it.write = []variants{c.publish("for all", nil), c.publish("for some", map[string]string{"betaIps": "127.63.0.1"})}
-	it.remove = []variants{c.remove(), c.request(http.MethodDelete, configsV1, configsV3+"/beta", beta)}
+	it.remove = []variants{c.remove(), c.request((*api.Version).DeleteBeta)}
 	return it
-}
-
-func firstPage() url.Values {
-	return url.Values{"search": {"accurate"}, "pageNo": {"1"}, "pageSize": {"500"}}
 }
 
 // configHistory is not for the default namespace, whose history Nacos 3 is known not to take over.
 func configHistory(c config) item {
-	return mentioned(history.Configurations, "history of a configuration", c.request(http.MethodGet, "/v1/cs/history", "/v3/admin/cs/history/list", firstPage()), c.id)
+	return mentioned(history.Configurations, "history of a configuration", c.request((*api.Version).ListHistory), c.id)
 }
 
 // account returns a user, a role or a permission. The user has a random password, and may only read the namespace of the run.
-func (w *Workload) account(kind string, id, secret url.Values) item {
-	v1, v3 := "/v1/auth/"+kind+"s", "/v3/auth/"+kind
-	search := firstPage()
-	search["username"], search["role"] = id["username"], id["role"]
-	it := mentioned(history.Accounts, kind, either(http.MethodGet, v1, v3+"/list", search), w.prefix)
-	create := either(http.MethodPost, v1, v3, id)
-	for i := range create {
-		create[i].Form = secret
-	}
-	it.write, it.remove = []variants{create}, []variants{either(http.MethodDelete, v1, v3, id)}
+func (w *Workload) account(kind api.AccountKind, id url.Values, password string) item {
+	it := mentioned(history.Accounts, string(kind), inV1AndV3(func(v *api.Version) api.Request { return v.FindAccount(kind, id) }), w.prefix)
+	it.write = []variants{inV1AndV3(func(v *api.Version) api.Request { return v.CreateAccount(kind, id, password) })}
+	it.remove = []variants{inV1AndV3(func(v *api.Version) api.Request { return v.DeleteAccount(kind, id) })}
 	return it
 }

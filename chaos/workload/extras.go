@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"net/http"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
@@ -91,7 +90,7 @@ func (w *Workload) registerMany(ctx context.Context) error {
 		for i := range batch {
 			batch[i] = w.newInstance(s, i).With("metadata", metadata)
 		}
-		w.removeAtEnd(deleteService(s), expires)
+		w.removeAtEnd("a service", deleteService(s))
 		request, first := api.RegisterBatch(s, batch...).Payload, true
 		w.running.Go(func() {
 			w.stayConnected(ctx, wire.ModuleNaming, client, func(c *connection) {
@@ -121,11 +120,7 @@ func (w *Workload) registerMany(ctx context.Context) error {
 func (w *Workload) writeSnapshots(ctx context.Context) error {
 	for _, n := range w.nodes {
 		self, _ := n.self(ctx)
-		command, _ := json.Marshal(map[string]string{"command": "doSnapshot", "value": self.IP + ":" + self.ExtendInfo.RaftPort}) // texts never fail
-		request := either(http.MethodPost, "/v1/core/ops/raft", "/v3/admin/core/ops/raft", nil)
-		for i := range request {
-			request[i].Body, request[i].Header = string(command), map[string]string{"Content-Type": "application/json"}
-		}
+		request := inV1AndV3(func(v *api.Version) api.Request { return v.WriteRaftSnapshot(self) })
 		if a := n.send(ctx, requiredTime, request); a.outcome != history.OK {
 			return fmt.Errorf("expected %s to write a snapshot; it answers: %s", history.NodeName(n.index), a.problem())
 		}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"net/url"
 	"strconv"
 	"strings"
 
@@ -61,30 +60,25 @@ func instancesIn(body string) items {
 	return nil
 }
 
-// naming returns a request of the naming API in v1 and v3.
-func naming(request func(*api.Version) api.Request) variants {
+// inV1AndV3 returns the variants of a request.
+func inV1AndV3(request func(*api.Version) api.Request) variants {
 	return variants{request(api.V1).HTTPRequest, request(api.V3).HTTPRequest}
 }
 
 func register(i api.Instance) variants {
-	return naming(func(v *api.Version) api.Request { return v.Register(i) })
+	return inV1AndV3(func(v *api.Version) api.Request { return v.Register(i) })
 }
 
 func deregister(i api.Instance) variants {
-	return naming(func(v *api.Version) api.Request { return v.Deregister(i) })
+	return inV1AndV3(func(v *api.Version) api.Request { return v.Deregister(i) })
 }
 
 func update(i api.Instance) variants {
-	return naming(func(v *api.Version) api.Request { return v.Update(i) })
+	return inV1AndV3(func(v *api.Version) api.Request { return v.Update(i) })
 }
 
 func deleteService(s api.Service) variants {
-	return naming(func(v *api.Version) api.Request { return v.DeleteService(s) })
-}
-
-// either returns a request that has the same parameters in v1 and v3.
-func either(method, v1, v3 string, query url.Values) variants {
-	return variants{{Method: method, Path: v1, Query: query}, {Method: method, Path: v3, Query: query}}
+	return inV1AndV3(func(v *api.Version) api.Request { return v.DeleteService(s) })
 }
 
 // reading returns a reader that sends a request. parse returns nil if it does not understand the response.
@@ -103,5 +97,5 @@ func reading(request variants, parse func(body string) items) reader {
 }
 
 func listInstances(s api.Service) reader {
-	return reading(naming(func(v *api.Version) api.Request { return v.ListInstances(s) }), instancesIn)
+	return reading(inV1AndV3(func(v *api.Version) api.Request { return v.ListInstances(s) }), instancesIn)
 }

@@ -2,7 +2,6 @@ package workload
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"net/http"
@@ -13,31 +12,14 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// member is how a node describes itself.
-type member struct {
-	IP         string
-	ExtendInfo struct {
-		Version      string
-		RaftMetaData struct {
-			MetaDataMap map[string]struct {
-				Leader string
-				Term   int
-			}
-		}
-		RaftPort string
-	}
-}
-
 // readMembers returns the members that a node sees as UP.
-var readMembers = reading(either(http.MethodGet, "/v1/core/cluster/nodes", "/v3/admin/core/cluster/node/list", nil), func(body string) items {
-	var list struct {
-		Data []struct{ Address, State string }
-	}
-	if json.Unmarshal([]byte(body), &list) != nil {
+var readMembers = reading(inV1AndV3((*api.Version).ListMembers), func(body string) items {
+	list := api.Answer{Status: http.StatusOK, Body: body}.Members()
+	if list == nil {
 		return nil
 	}
 	up := items{}
-	for _, m := range list.Data {
+	for _, m := range list {
 		if m.State == "UP" {
 			up[m.Address] = history.Present
 		}
@@ -46,17 +28,15 @@ var readMembers = reading(either(http.MethodGet, "/v1/core/cluster/nodes", "/v3/
 })
 
 // self returns what a node says about itself.
-func (n *node) self(ctx context.Context) (member, answer) {
-	a := n.send(ctx, requestTime, either(http.MethodGet, "/v1/core/cluster/self", "/v3/admin/core/cluster/node/self", nil))
-	var self struct{ Data member }
-	_ = json.Unmarshal([]byte(a.Body), &self) // what it does not say stays empty
-	return self.Data, a
+func (n *node) self(ctx context.Context) (api.Member, answer) {
+	a := n.send(ctx, requestTime, inV1AndV3((*api.Version).GetSelf))
+	return api.Answer{Status: a.Status, Body: a.Body}.Self(), a
 }
 
 func readLeaders(ctx context.Context, n *node) (items, answer) {
 	m, a := n.self(ctx)
 	leaders := items{}
-	for name, group := range m.ExtendInfo.RaftMetaData.MetaDataMap {
+	for name, group := range m.RaftGroups {
 		if group.Leader != "" {
 			leaders[fmt.Sprintf("term %d of %s", group.Term, name)] = group.Leader
 		}
@@ -68,7 +48,7 @@ func readLeaders(ctx context.Context, n *node) (items, answer) {
 func (w *Workload) Leader(ctx context.Context) (int, bool) {
 	for _, group := range []string{"naming_persistent_service_v2", "naming_persistent_service"} {
 		for _, n := range w.nodes {
-			if m, _ := n.self(ctx); m.ExtendInfo.RaftMetaData.MetaDataMap[group].Leader == m.IP+":"+m.ExtendInfo.RaftPort {
+			if m, _ := n.self(ctx); m.RaftAddress != "" && m.RaftGroups[group].Leader == m.RaftAddress {
 				return n.index, true
 			}
 		}
@@ -79,7 +59,7 @@ func (w *Workload) Leader(ctx context.Context) (int, bool) {
 // mayReplicateDatabase reports whether the nodes are a cluster with embedded storage, or one that does not say.
 func (w *Workload) mayReplicateDatabase(ctx context.Context) bool {
 	m, _ := w.nodes[0].self(ctx)
-	groups := m.ExtendInfo.RaftMetaData.MetaDataMap
+	groups := m.RaftGroups
 	_, embedded := groups["nacos_config"]
 	return embedded || len(groups) == 0 && len(w.nodes) > 1
 }
@@ -87,7 +67,7 @@ func (w *Workload) mayReplicateDatabase(ctx context.Context) bool {
 // Version returns the version of a node, "" if it does not say.
 func (w *Workload) Version(ctx context.Context, node int) string {
 	m, _ := w.nodes[node].self(ctx)
-	return m.ExtendInfo.Version
+	return m.Version
 }
 
 // Answers reports whether a node serves clients, or refuses them on purpose.
@@ -101,7 +81,7 @@ func (w *Workload) readAPIs(ctx context.Context, n *node) (items, answer) {
 	s, open := w.service("persistent"), items{}
 	requests := map[string]wire.HTTPRequest{
 		"v1 for clients": api.V1.ListInstances(s, "none").HTTPRequest, "v1 for administrators": api.V1.GetService(s).HTTPRequest,
-		"v1 of the console": {Method: http.MethodGet, Path: "/v1/console/health/liveness"}, "v2": api.V2.ListInstances(s, "none").HTTPRequest,
+		"v1 of the console": api.V1.GetLiveness().HTTPRequest, "v2": api.V2.ListInstances(s, "none").HTTPRequest,
 		"v3 for clients": api.V3.ListInstances(s, "none").HTTPRequest, "v3 for administrators": api.V3.GetService(s).HTTPRequest,
 	}
 	all := noRequest()

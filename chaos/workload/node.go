@@ -4,14 +4,15 @@ import (
 	"context"
 	"encoding/json"
 	"net/http"
-	"regexp"
 	"strings"
 	"sync"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 const (
@@ -25,9 +26,16 @@ const (
 type node struct {
 	*fixtures.Target
 	index int
+	log   *undo.Log // of the run
 	http  *wire.HTTPClient
-	// accepted has the index of the variant that the node has last accepted, by method and path of the first one.
+	// accepted has the index of the variant that the node has last accepted, by the route of the first one.
 	accepted sync.Map
+}
+
+// route identifies an operation of v1, where the path for configurations also serves their beta releases.
+type route struct {
+	method, path string
+	beta         bool
 }
 
 // variants are the same request in several versions of the API. An upgrade can close one and open another.
@@ -37,13 +45,15 @@ type variants []wire.HTTPRequest
 func (n *node) send(ctx context.Context, limit time.Duration, all variants) answer {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	route := [3]any{all[0].Method, all[0].Path, len(all[0].Query)}
+	route := route{method: all[0].Method, path: all[0].Path, beta: all[0].Query.Has("beta")}
 	stored, _ := n.accepted.Load(route)
 	first, _ := stored.(int)
 	var refusal answer
 	for i := range all {
 		at := (first + i) % len(all)
-		a := httpAnswer(n.http.Do(ctx, all[at]))
+		x := n.http.Do(ctx, all[at])
+		n.log.Wrote(all[at], api.HTTPAnswer(x))
+		a := httpAnswer(x)
 		if a.node = n.index; a.outcome != history.Refused {
 			n.accepted.Store(route, at)
 			return a
@@ -74,22 +84,19 @@ func httpAnswer(x wire.HTTPExchange) answer {
 		exchange: exchange{Method: x.Method, URL: x.URL, Header: x.Header, RequestBody: x.RequestBody, Status: x.Status, Body: x.Body, Err: x.Err},
 		outcome:  history.Failed, sent: x.Sent, received: x.Received,
 	}
-	switch x.Status {
-	case http.StatusOK:
-		if code := a.code(); x.Err == "" && x.Body != "false" && (code == 0 || code == http.StatusOK || code == beatAccepted) {
-			a.outcome = history.OK
-		}
-	case http.StatusNotFound:
-		if !a.isUnknown() {
-			a.outcome = history.Refused
-		}
-	case http.StatusUnauthorized, http.StatusForbidden, http.StatusMethodNotAllowed, http.StatusGone, http.StatusNotImplemented:
+	response := api.HTTPAnswer(x)
+	succeeded := response.Acknowledged()
+	if x.Method == http.MethodGet || strings.HasSuffix(x.URL, "/listener") { // the answer is data
+		succeeded = x.Status == http.StatusOK && x.Err == "" && (a.code() == 0 || a.code() == http.StatusOK)
+	}
+	switch {
+	case succeeded:
+		a.outcome = history.OK
+	case response.LacksRoute() || response.IsForbidden():
 		a.outcome = history.Refused
 	}
 	return a
 }
-
-const beatAccepted = 10200
 
 // code returns the code in the body, or 0. The code of a beat over v2 is inside the envelope.
 func (a answer) code() int {
@@ -104,11 +111,10 @@ func (a answer) code() int {
 	return max(body.Code, body.Data.Code)
 }
 
-// unknown matches the errors of all versions for a configuration or service that does not exist.
-var unknown = regexp.MustCompile(`(?i)not exist|resource not found|not in beta|remove beta data error|service [^"]*not found`)
-
 // isUnknown reports whether the request failed because the server does not have what it names.
-func (a answer) isUnknown() bool { return a.outcome == history.Failed && unknown.MatchString(a.Body) }
+func (a answer) isUnknown() bool {
+	return a.outcome == history.Failed && api.Answer{Body: a.Body}.IsNotFound()
+}
 
 // problem describes an answer that was not expected.
 func (a answer) problem() string {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -33,6 +34,7 @@ const longestBody = 1000
 
 func (r recorder) record(kind reports.Kind, o history.Operation, a answer) {
 	o.Node, o.Outcome = a.node, a.outcome
+	a.Body = redact.OtherTenants(a.URL, a.Body, "tck-chaos-")
 	a.RequestBody, a.Body = cut(a.RequestBody, longestBody), cut(a.Body, longestBody)
 	if o.Kind == history.Accounts { // requests have a password, and lists the hashes of all passwords
 		a.RequestBody = ""

@@ -36,6 +36,7 @@ func (w *Workload) runSDK(ctx context.Context, p provider, subscribed generation
 			defer proxy.Close()
 			*address = proxy.Address()
 		}
+		local.Dial = nil
 		nodes = append(nodes, &local)
 	}
 	client, err := w.SDK.Connect(nodes[0], nodes[1:]...)

@@ -8,6 +8,8 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -21,6 +23,9 @@ const (
 
 // writeData writes the durable data and begins to watch it.
 func (w *Workload) writeData(ctx context.Context) error {
+	if w.Leaves1x && w.stage(ctx) == members.Leaving1x {
+		return errors.New("expected a cluster that is not halfway from Nacos 1.x, where persistent writes can stop Raft: finish that upgrade first")
+	}
 	data := w.data()
 	if w.with(Beta) || w.with(AllData) && !w.mayReplicateDatabase(ctx) {
 		data = append(data, w.betaConfig())
@@ -31,8 +36,12 @@ func (w *Workload) writeData(ctx context.Context) error {
 		data = append(data, w.overriddenProvider(ctx))
 	}
 	for _, it := range data {
+		var removals []*undo.Entry
 		for _, request := range it.remove {
-			w.removeAtEnd(request, stays)
+			removals = append(removals, w.removeAtEnd("the "+it.Name, request))
+		}
+		if err := w.journalError(); err != nil {
+			return err
 		}
 		switch err := w.store(ctx, it); {
 		case err == nil && it.Kind != history.CompareAndSet:
@@ -42,7 +51,9 @@ func (w *Workload) writeData(ctx context.Context) error {
 			return fmt.Errorf("expected a healthy cluster before the first fault: %s: %w", it.Name, err)
 		default:
 			if errors.Is(err, errRefused) && len(it.write) == 1 {
-				w.cancelRemovals(len(it.remove))
+				for _, removal := range removals {
+					removal.Forget()
+				}
 			}
 			w.note("Not tested: %s, because %v.", it.Name, err)
 		}
@@ -97,7 +108,7 @@ func (w *Workload) store(ctx context.Context, it item) error {
 // overriddenProvider starts a gRPC client, and returns the change that an operator makes to its instance.
 func (w *Workload) overriddenProvider(ctx context.Context) item {
 	i := w.newInstance(w.service("overridden"), 0)
-	w.removeAtEnd(deleteService(i.Service), expires)
+	w.removeAtEnd("a service", deleteService(i.Service))
 	w.running.Go(func() {
 		w.stayConnected(ctx, wire.ModuleNaming, 0, func(c *connection) {
 			if c.call(ctx, api.GRPC.Register(i).Payload).outcome == history.OK {

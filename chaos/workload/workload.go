@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/javahash"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -27,6 +28,8 @@ type Options struct {
 	Extras      []Extra
 	// SDK is a real client library, or nil. It needs real time.
 	SDK fixtures.SDK
+	// Leaves1x stops the writes of persistent instances after the set-up, until all nodes have left the mode of Nacos 1.x.
+	Leaves1x bool
 	// Period is the time between two reads of ephemeral instances. Other data is read less often.
 	Period time.Duration
 	// Seed and the time choose names and addresses. So runs in virtual time repeat, and others never share data.
@@ -40,8 +43,6 @@ type Workload struct {
 	prefix string
 	server *fixtures.Remote
 	nodes  []*node
-	// cleanups are in the order in which the data was made.
-	cleanups []cleanup
 
 	running sync.WaitGroup
 	stop    context.CancelFunc
@@ -54,6 +55,8 @@ type Workload struct {
 	mu          sync.Mutex
 	address     uint32 // the number of the last one
 	disturbed   time.Time
+	changes     []*undo.Entry // in the order in which the data was made
+	journalErr  error
 	connections map[*connection]bool // false for those that are half-open
 }
 
@@ -65,7 +68,7 @@ func Start(ctx context.Context, o Options, rec *engine.Recorder) (*Workload, err
 		server: fixtures.NewRemote(o.Nodes[0], o.Unsupported...), connections: map[*connection]bool{},
 	}
 	for i, t := range o.Nodes {
-		w.nodes = append(w.nodes, &node{Target: t, index: i, http: wire.NewHTTPClient(t.HTTPOptions())})
+		w.nodes = append(w.nodes, &node{Target: t, index: i, log: o.Nodes[0].Undo, http: wire.NewHTTPClient(t.HTTPOptions())})
 	}
 	ctx, w.stop = context.WithCancel(ctx)
 	w.doomed, w.crash = context.WithCancelCause(ctx)
@@ -101,7 +104,7 @@ func (w *Workload) Close() {
 	for c := range w.connections {
 		c.Close()
 	}
-	w.cleanUp()
+	fixtures.Revert(w.changes, w.Nodes...)
 	for _, n := range w.nodes {
 		n.http.Close()
 	}

@@ -8,7 +8,10 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -28,14 +31,41 @@ func (w *Workload) hasCompareAndSet() bool {
 // startWriters starts the clients that change durable data. Each stays with its node. Their requests are not cancelled, because
 // they could then arrive after the data is removed.
 func (w *Workload) startWriters(ctx context.Context) {
+	w.running.Go(func() {
+		if w.Leaves1x && !w.awaitSwitch(ctx) {
+			return
+		}
+		for _, n := range w.nodes {
+			w.running.Go(func() { w.writeInstances(ctx, n) })
+		}
+	})
 	for _, n := range w.nodes {
-		w.running.Go(func() { w.writeInstances(ctx, n) })
 		w.running.Go(func() { w.publish(ctx, n) })
 	}
 	if w.hasCompareAndSet() {
 		w.running.Go(func() { w.contend(ctx) })
 	}
 	w.listen(ctx, changing, w.config("changing"))
+}
+
+// awaitSwitch waits until all nodes have left the mode of 1.x. It returns false if ctx ends first.
+func (w *Workload) awaitSwitch(ctx context.Context) bool {
+	w.note("Persistent instances were only read until all nodes had left the mode of Nacos 1.x, because a write can stop Raft then. " +
+		"Stop such writes of your applications too; --persistent-writes tests them.")
+	for Sleep(ctx, writePeriod) {
+		if w.stage(ctx) == members.Beyond1x {
+			return true
+		}
+	}
+	return false
+}
+
+func (w *Workload) stage(ctx context.Context) members.Stage {
+	var nodes []wire.HTTPOptions
+	for _, n := range w.nodes {
+		nodes = append(nodes, n.HTTPOptions())
+	}
+	return members.StageOf(ctx, nodes)
 }
 
 func (w *Workload) newPersistent(s api.Service, owner int) api.Instance {
@@ -49,16 +79,22 @@ func (w *Workload) writeInstances(ctx context.Context, n *node) {
 		return w.write(o, n.send(context.WithoutCancel(ctx), durableTime, request))
 	}
 	var stored []api.Instance
+	var removals []*undo.Entry
 	for owner := n.index; w.pace(ctx); owner++ {
+		if w.Leaves1x && w.stage(ctx) != members.Beyond1x { // a rollback has begun
+			continue
+		}
 		if len(stored) == 2 {
-			write(stored[0], history.Absent, deregister(stored[0]))
-			stored = nil
+			if write(stored[0], history.Absent, deregister(stored[0])) {
+				removals[0].Sent()
+			}
+			stored, removals = nil, nil
 			continue
 		}
 		i := w.newPersistent(w.service("persistent"), owner)
-		w.removeAtEnd(deregister(i), stays)
+		removal := w.removeAtEnd("a persistent instance", deregister(i))
 		if write(i, valueOf(i), register(i)) {
-			stored = append(stored, i)
+			stored, removals = append(stored, i), append(removals, removal)
 		}
 	}
 }

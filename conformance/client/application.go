@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"net"
+	"net/netip"
 	"strconv"
 	"time"
 
@@ -31,7 +32,8 @@ func (s *Session) StartApplication(name string) *Application {
 	}
 	s.Require(s.target.SDK != nil, "a client library is needed")
 	behind := *s.target
-	behind.HTTP, behind.GRPC = a.proxy(behind.HTTP), a.proxy(behind.GRPC)
+	behind.Dial = nil // the proxies use it
+	behind.HTTP, behind.GRPC = a.proxy(behind.HTTP, s.target.Dial), a.proxy(behind.GRPC, s.target.Dial)
 	sdk, err := s.target.SDK.Connect(&behind)
 	s.Require(err == nil, "a connected client library is needed: %v", err)
 	a.client = sdk
@@ -41,8 +43,8 @@ func (s *Session) StartApplication(name string) *Application {
 }
 
 // proxy returns the address of a new proxy for the server at the address.
-func (a *Application) proxy(address string) string {
-	p, err := wire.StartProxy(address, a.session.target.Dial)
+func (a *Application) proxy(address string, dial wire.Dialer) string {
+	p, err := wire.StartProxy(address, dial)
 	a.session.Require(err == nil, "a proxy is needed: %v", err)
 	a.proxies = append(a.proxies, p)
 	a.session.Cleanup(func(context.Context) { p.Close() })
@@ -54,10 +56,24 @@ func (s *Session) RequireDefaultPorts() {
 	if s.rehearsal != nil {
 		return
 	}
+	s.Require(s.hasDefaultPorts(), "a server whose gRPC port is its HTTP port + %d is needed", wire.GRPCOffset)
+}
+
+func (s *Session) hasDefaultPorts() bool {
 	host, text, _ := net.SplitHostPort(s.target.HTTP)
 	port, _ := strconv.Atoi(text) // targets have valid addresses
-	s.Require(s.target.GRPC == net.JoinHostPort(host, strconv.Itoa(port+wire.GRPCOffset)),
-		"a server whose gRPC port is its HTTP port + %d is needed", wire.GRPCOffset)
+	return s.target.GRPC == net.JoinHostPort(host, strconv.Itoa(port+wire.GRPCOffset))
+}
+
+// Reset makes the server ask the application to reconnect. The address that it names leads to a proxy, because the library could
+// not reach a server with TLS, IPv6 or other ports by itself.
+func (a *Application) Reset(name, connectionID string) {
+	s, address := a.session, ""
+	if a.client != nil {
+		proxy := netip.MustParseAddrPort(a.proxy(s.target.GRPC, s.target.GRPCOptions().Dialer()))
+		address = netip.AddrPortFrom(proxy.Addr(), proxy.Port()-wire.GRPCOffset).String()
+	}
+	s.resetClient(name, connectionID, address)
 }
 
 // Register registers the instance. It tries again after an error: nacos-sdk-go waits only 0.1 s for the setup of its connection,

@@ -3,9 +3,11 @@ package client
 import (
 	"context"
 	"net/http"
+	"strings"
 	"sync"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -15,8 +17,8 @@ import (
 type Connection struct {
 	session *Session
 	name    string
-	id      string         // that the server has given it, known after SetUp
-	conn    *wire.GRPCConn // nil in a rehearsal
+	id      string        // that the server has given it, known after SetUp
+	conn    *session.Conn // nil in a rehearsal
 
 	mu       sync.Mutex
 	received []wire.StreamMessage
@@ -34,7 +36,7 @@ func (s *Session) Dial(name string) *Connection {
 	o.Acks, o.Received, o.Sent = wire.AckAll, c.onReceived, c.onSent
 	ctx, cancel := context.WithTimeout(s.ctx, RequestTimeout)
 	defer cancel()
-	conn, err := wire.DialGRPC(ctx, o)
+	conn, err := session.Dial(ctx, o)
 	s.Require(err == nil, "a gRPC connection is needed: %v", err)
 	c.conn = conn
 	s.Cleanup(func(context.Context) { conn.Close() })
@@ -49,16 +51,7 @@ func (s *Session) Connect(name string) *Connection {
 }
 
 // NamingSetup returns the set-up message of a naming client.
-func NamingSetup() wire.ConnectionSetupRequest {
-	return wire.ConnectionSetupRequest{
-		ClientIdentity: wire.ClientIdentity{
-			Request:       wire.NewRequest(wire.ModuleInternal),
-			ClientVersion: new(wire.Text("nacos-tck")),
-			Labels:        map[string]wire.Text{"source": "sdk", "module": "naming", "AppName": "nacos-tck"},
-		},
-		AbilityTable: map[string]wire.Bool{},
-	}
-}
+func NamingSetup() wire.ConnectionSetupRequest { return session.Setup("nacos-tck", wire.ModuleNaming) }
 
 // SetUp sends a server check, opens the stream and sends the set-up. If the server negotiates abilities, SetUp waits for the
 // acknowledgement, as clients do. Then it sends health checks until one succeeds.
@@ -67,30 +60,18 @@ func (c *Connection) SetUp(setup wire.ConnectionSetupRequest) {
 	if s.rehearsal != nil {
 		return
 	}
-	check := readServerCheck(c.Request("server-check", wire.ServerCheckRequest{Request: wire.NewRequest(wire.ModuleInternal)}))
-	c.id = string(check.ConnectionID)
-	c.OpenStream()
-	err := c.Send(setup)
-	s.Require(err == nil, "a set-up connection is needed: %v", err)
-	deadline := time.Now().Add(RequestTimeout)
-	if check.SupportAbilityNegotiation != nil && bool(*check.SupportAbilityNegotiation) && setup.AbilityTable != nil {
-		c.Await("SetupAckRequest", RequestTimeout) // other scenarios test whether it comes
-	}
-	for {
-		x := c.HealthCheck("set-up")
-		if x.Type == "HealthCheckResponse" {
-			return
+	ctx, cancel := context.WithTimeout(s.ctx, 2*RequestTimeout)
+	defer cancel()
+	err := c.conn.SetUp(ctx, setup, func(_ context.Context, payload any) wire.GRPCExchange {
+		step := "set-up"
+		if _, isCheck := payload.(wire.ServerCheckRequest); isCheck {
+			step = "server-check"
 		}
-		s.Require(!s.Done() && time.Now().Before(deadline), "a set-up connection is needed: %v after the set-up a health check is answered by %q %s %s",
-			RequestTimeout, x.Type, x.Body, x.Err)
-		s.Sleep(20 * time.Millisecond)
-	}
-}
-
-// readServerCheck reads the response to a server check. It is empty if there is none.
-func readServerCheck(a api.Answer) (check wire.ServerCheckResponse) {
-	_ = wire.Unmarshal([]byte(a.Body), &check) // other scenarios test the response
-	return check
+		a := c.Request(step, payload)
+		return wire.GRPCExchange{Type: wire.TypeOf(payload), ResponseType: a.Type, Body: a.Body, Err: a.Err}
+	})
+	s.Require(err == nil, "a set-up connection is needed: %v", err)
+	c.id = c.conn.ID
 }
 
 // OpenStream opens the stream. If the server refuses, the scenario is untestable.
@@ -155,6 +136,7 @@ func (c *Connection) record(kind reports.Kind, name, payloadType string, send fu
 		x = send(ctx)
 		s.note(x.ResponseType != "")
 	}
+	x.Body = s.withoutOthers(x.Type, x.Body)
 	s.rec.Record(kind, c.name+"."+name, x.Sent, x.Received, x)
 	return api.GRPCAnswer(x)
 }
@@ -205,10 +187,18 @@ func (c *Connection) Reset(name string) { c.session.ResetClient(name, c.id) }
 // server as "address". Without an API for that, the scenario is untestable.
 func (s *Session) ResetClient(name, connectionID string) {
 	address := ""
+	if s.rehearsal == nil {
+		address = s.target.HTTP
+	}
+	if strings.HasPrefix(address, "[") { // Nacos cuts it at the first colon
+		address = "localhost" + address[strings.LastIndex(address, ":"):]
+	}
+	s.resetClient(name, connectionID, address)
+}
+
+func (s *Session) resetClient(name, connectionID, address string) {
 	if s.rehearsal != nil {
 		s.rehearsal.require(s.API.Admin)
-	} else {
-		address = s.target.HTTP
 	}
 	s.RecordValue("address", address)
 	x := s.Send(name, s.API.ResetClient(connectionID, address))

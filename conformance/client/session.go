@@ -10,11 +10,13 @@ import (
 	"net/http"
 	"net/netip"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -47,9 +49,12 @@ type state struct {
 	mu         sync.Mutex // parts of a scenario run side by side
 	cleanup    []func(ctx context.Context)
 	cleaned    map[string]bool
-	port       int   // the last one of nextPort
-	unanswered int   // requests in a row
-	unmet      error // the prerequisite that ended the scenario
+	changes    []change
+	accepted   map[string]bool // by path: false if the server has forbidden all writes
+	values     []string        // the texts of RecordValue
+	port       int             // the last one of nextPort
+	unanswered int             // requests in a row
+	unmet      error           // the prerequisite that ended the scenario
 }
 
 // Run runs a scenario over a version of the HTTP API and then undoes its changes on the server. For api.AnyHTTP the target
@@ -61,7 +66,7 @@ func Run(ctx context.Context, target *fixtures.Target, rec *engine.Recorder, ver
 	own := *target
 	own.UseSystemNetwork()
 	s := &Session{
-		state: &state{ctx: ctx, rec: rec, unique: unique(), cleaned: map[string]bool{}},
+		state: &state{ctx: ctx, rec: rec, unique: unique(), cleaned: map[string]bool{}, accepted: map[string]bool{}},
 		API:   version, target: &own, http: wire.NewHTTPClient(target.HTTPOptions()),
 	}
 	defer s.close()
@@ -98,6 +103,7 @@ func (s *Session) close() {
 		s.yield()
 		undo(ctx)
 	}
+	s.finishUndo(ctx)
 	s.http.Close()
 }
 
@@ -126,7 +132,22 @@ func (s *Session) IP(port int) string {
 }
 
 // RecordValue records a name that the scenario chose.
-func (s *Session) RecordValue(name string, value any) { s.rec.Fact(name, value) }
+func (s *Session) RecordValue(name string, value any) {
+	s.rec.Fact(name, value)
+	if text, isText := value.(string); isText && text != "" {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.values = append(s.values, `"`+text, text+`"`)
+	}
+}
+
+// withoutOthers hides the entries of other users in a list. Those of a scenario have a name from Name, or a recorded value.
+func (s *Session) withoutOthers(request, body string) string {
+	s.mu.Lock()
+	own := append([]string{s.unique, strings.ToUpper(s.unique)}, s.values...)
+	s.mu.Unlock()
+	return redact.OtherTenants(request, body, own...)
+}
 
 // Mark records an event that happens now.
 func (s *Session) Mark(name string) {
@@ -144,7 +165,7 @@ func (s *Session) RestartServer() {
 	if s.rehearsal != nil {
 		s.Sleep(restartTime)
 	} else {
-		s.Require(s.target.Restart != nil, "a server that nacos-tck can restart is needed: use --process, or the embedded server")
+		s.Require(s.target.Restart != nil, "a server that nacos-tck can restart is needed: use --dist, --process or the embedded server")
 		err := s.target.Restart(s.ctx)
 		s.Require(err == nil, "a server that can be restarted is needed: %v", err)
 		s.http.Close() // a write on a connection to the old server would fail, and not be repeated
@@ -160,6 +181,7 @@ func (s *Session) Send(name string, r api.Request) api.Answer {
 	ctx, cancel := s.writeContext()
 	defer cancel()
 	x := s.exchange(ctx, reports.KindRequest, name, r)
+	s.noteWrite(r, api.HTTPAnswer(x))
 	s.awaitReplication(r)
 	return api.HTTPAnswer(x)
 }
@@ -205,6 +227,7 @@ func (s *Session) exchange(ctx context.Context, kind reports.Kind, name string, 
 	case !s.isUnresponsive():
 		x = s.http.Do(ctx, r.HTTPRequest)
 		s.note(x.Status != 0)
+		x.Body = s.withoutOthers(r.Path, x.Body)
 	}
 	s.rec.Record(kind, name, x.Sent, x.Received, x)
 	return x

@@ -2,6 +2,8 @@ package client
 
 import (
 	"context"
+	"sync"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -15,13 +17,23 @@ func (s *Session) UndoAtEnd(description string, r api.Request) error {
 	if s.rehearsal != nil {
 		return nil
 	}
-	undoChange, err := s.target.Undo.Add(undo.Change{Description: description, Undo: r.HTTPRequest})
+	entry, err := s.target.Undo.Record(undo.Change{Description: description, Undo: r.HTTPRequest})
+	s.mu.Lock()
+	s.changes = append(s.changes, change{entry, s})
+	s.mu.Unlock()
 	s.Cleanup(func(ctx context.Context) {
-		undoChange(func(undo wire.HTTPRequest) wire.HTTPExchange {
-			return s.exchange(ctx, reports.KindRequest, "cleanup", api.Request{HTTPRequest: undo})
-		})
+		if accepted, written := s.accepted[r.Path]; written && !accepted {
+			entry.Forget()
+		}
+		entry.Begin(s.cleanupSender(ctx))
 	})
 	return err
+}
+
+// change is undone by the session that made it: in a cluster, only its node may be able to.
+type change struct {
+	*undo.Entry
+	session *Session
 }
 
 // undoOnceAtEnd is UndoAtEnd for changes that a scenario repeats: changes with the same key are undone once.
@@ -34,4 +46,40 @@ func (s *Session) undoOnceAtEnd(key, description string, r api.Request) error {
 		return nil
 	}
 	return s.UndoAtEnd(description, r)
+}
+
+// noteWrite keeps what the clean-up must know of a write.
+func (s *Session) noteWrite(r api.Request, a api.Answer) {
+	if s.rehearsal != nil {
+		return
+	}
+	s.target.Undo.Wrote(r.HTTPRequest, a)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.accepted[r.Path] = s.accepted[r.Path] || !a.IsForbidden()
+}
+
+func (s *Session) cleanupSender(ctx context.Context) undo.Send {
+	return func(r wire.HTTPRequest) wire.HTTPExchange {
+		return s.exchange(ctx, reports.KindRequest, "cleanup", api.Request{HTTPRequest: r})
+	}
+}
+
+// finishUndo waits briefly until reads show that the changes are undone. The end of the run takes care of the rest.
+func (s *Session) finishUndo(ctx context.Context) {
+	waiting, cancel := context.WithTimeout(ctx, 2*time.Second)
+	defer cancel()
+	byNode, senders := map[*wire.HTTPClient][]*undo.Entry{}, map[*wire.HTTPClient]undo.Send{}
+	for _, c := range s.changes {
+		node := c.session.http
+		byNode[node], senders[node] = append(byNode[node], c.Entry), c.session.cleanupSender(ctx)
+	}
+	var nodes sync.WaitGroup
+	for node, entries := range byNode {
+		nodes.Go(func() {
+			defer node.Close()
+			undo.Revert(waiting, entries, undo.Options{Send: senders[node]})
+		})
+	}
+	nodes.Wait()
 }

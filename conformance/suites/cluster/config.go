@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
-	"net/url"
 	"strconv"
 	"strings"
 
@@ -24,8 +23,6 @@ type config struct {
 	id  string
 }
 
-const configGroup = "DEFAULT_GROUP"
-
 // newConfig returns a configuration with a unique id, which it records under the name. It is removed when the scenario has ended.
 func newConfig(s *client.Session, name string) config {
 	c := config{s.API, s.Name(strings.ReplaceAll(name, "@", "-"))}
@@ -35,24 +32,14 @@ func newConfig(s *client.Session, name string) config {
 	return c
 }
 
-func (c config) read() api.Request   { return c.request(http.MethodGet, "client", c.api.Client) }
-func (c config) remove() api.Request { return c.request(http.MethodDelete, "admin", c.api.Admin) }
+func (c config) read() api.Request   { return c.api.GetConfig(api.Config{DataID: c.id}) }
+func (c config) remove() api.Request { return c.api.DeleteConfig(api.Config{DataID: c.id}) }
 
 func (c config) publish(content string) api.Request {
-	return c.request(http.MethodPost, "admin", c.api.Admin).With("content", content)
+	return c.api.PublishConfig(api.Config{DataID: c.id}, content)
 }
 
-func (c config) request(method, partOfV3, feature string) api.Request {
-	path, group := "/v1/cs/configs", "group"
-	if c.api == api.V3 {
-		path, group = "/v3/"+partOfV3+"/cs/config", "groupName"
-	}
-	return api.Request{HTTPRequest: wire.HTTPRequest{Method: method, Path: path, Query: url.Values{"dataId": {c.id}, group: {configGroup}}}, Feature: feature}
-}
-
-func (c config) ref() wire.ConfigRef {
-	return wire.ConfigRef{DataID: new(wire.Text(c.id)), Group: new(wire.Text(configGroup)), Tenant: new(wire.Text(""))}
-}
+func (c config) ref() wire.ConfigRef { return api.Config{DataID: c.id}.Ref() }
 
 // codeNotFound is the code of v3 for a configuration that does not exist.
 const codeNotFound = 20004

@@ -1,11 +1,9 @@
 package cluster
 
 import (
-	"encoding/json"
 	"fmt"
 	"net/http"
 	"slices"
-	"strings"
 
 	"github.com/onsi/gomega"
 
@@ -13,51 +11,19 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
-	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// member is a node in the member list.
-type member struct {
-	Address, State string
-	ExtendInfo     struct {
-		RaftMetaData struct{ MetaDataMap map[string]raftGroup }
-	}
-}
-
-type raftGroup struct {
-	Leader string
-	Term   int
-}
-
-func listMembers(v *api.Version) api.Request {
-	path := "/v1/core/cluster/nodes"
-	if v == api.V3 {
-		path = "/v3/admin/core/cluster/node/list"
-	}
-	return api.Request{HTTPRequest: wire.HTTPRequest{Method: http.MethodGet, Path: path}, Feature: v.Admin}
-}
-
-// membersIn returns the members in an answer by address, none if it is no member list.
-func membersIn(a match.Answer) []member {
-	var list struct{ Data []member }
-	if json.Unmarshal([]byte(a.Body), &list) != nil {
-		return nil
-	}
-	slices.SortFunc(list.Data, func(a, b member) int { return strings.Compare(a.Address, b.Address) })
-	return list.Data
-}
-
-func membersAt(h engine.History, node int) []member {
+func membersAt(h engine.History, node int) []api.Member {
 	e, _ := h.Named(at("members", node)).First()
-	return membersIn(match.Read(e))
+	return match.Read(e).Members()
 }
 
 // oneLeaderPerTerm reports whether the members name leaders, and never two for the same group and term.
-func oneLeaderPerTerm(all []member) bool {
+func oneLeaderPerTerm(all []api.Member) bool {
 	leaders := map[string]string{}
 	for _, m := range all {
-		for name, group := range m.ExtendInfo.RaftMetaData.MetaDataMap {
+		for name, group := range m.RaftGroups {
 			term := fmt.Sprint(name, " ", group.Term)
 			switch known := leaders[term]; {
 			case group.Leader == "":
@@ -77,20 +43,20 @@ func members() scenario {
 		Description: "An administrator reads the member list of each node.",
 		APIs:        suites.AnyHTTP,
 		Run: func(s *client.Session) {
-			nodes(s.Nodes()).each(func(n int, s *client.Session) { s.Send(at("members", n), listMembers(s.API)) })
+			nodes(s.Nodes()).each(func(n int, s *client.Session) { s.Send(at("members", n), s.API.ListMembers()) })
 		},
 		Checks: []suites.Check{
 			perNode("same-members.list", func(g gomega.Gomega, h engine.History, n int) {
 				g.Expect(h).To(match.HaveResponse(at("members", n)).WithStatus(http.StatusOK).
-					Satisfying(fmt.Sprintf("at least %d members", size(h)), func(a match.Answer) bool { return len(membersIn(a)) >= size(h) }).
+					Satisfying(fmt.Sprintf("at least %d members", size(h)), func(a match.Answer) bool { return len(a.Members()) >= size(h) }).
 					Satisfying("the members that node 1 lists, all UP", func(a match.Answer) bool {
-						return slices.EqualFunc(membersIn(a), membersAt(h, 0), func(m, first member) bool { return m.Address == first.Address && m.State == "UP" })
+						return slices.EqualFunc(a.Members(), membersAt(h, 0), func(m, first api.Member) bool { return m.Address == first.Address && m.State == "UP" })
 					}))
 			}),
 			perPair("one-leader.list", func(g gomega.Gomega, h engine.History, other, n int) {
 				g.Expect(h).To(match.HaveResponse(at("members", n)).
 					Satisfying(fmt.Sprintf("one leader for each Raft group and term, the same as at node %d", other+1), func(a match.Answer) bool {
-						return oneLeaderPerTerm(append(membersIn(a), membersAt(h, other)...))
+						return oneLeaderPerTerm(append(a.Members(), membersAt(h, other)...))
 					}))
 			}),
 		},

@@ -29,22 +29,22 @@ func clients() scenario {
 			registered, _ := c.Request("id", wire.ServerCheckRequest{Request: wire.NewRequest(wire.ModuleInternal)}).JSON()["connectionId"].(string)
 			s.RecordValue("connection", registered)
 
-			path := pathsOf[s.API].clients
+			inspect := s.API.InspectClients
 			ofInstance, ofConnection := [2]string{"clientId", i.Address() + "#true"}, [2]string{"clientId", registered}
-			all := read(s, "all", path+"/list") // it has no pages
+			all := read(s, "all", inspect("/list")) // it has no pages
 			s.Require(all.IsMissing() || all.Err == "", "a list of all clients that can be read is needed: %s", all.Err)
-			read(s, "of-instance", path, ofInstance)
-			read(s, "of-connection", path, ofConnection)
-			read(s, "registered", path+"/publish/list", ofInstance)
-			read(s, "subscribed", path+"/subscribe/list", ofConnection)
+			read(s, "of-instance", inspect(""), ofInstance)
+			read(s, "of-connection", inspect(""), ofConnection)
+			read(s, "registered", inspect("/publish/list"), ofInstance)
+			read(s, "subscribed", inspect("/subscribe/list"), ofConnection)
 			group, name := [2]string{"groupName", i.Service.Group}, [2]string{"serviceName", i.Service.Name}
-			read(s, "publishers", path+"/service/publisher/list", group, name, [2]string{"ip", i.IP}, [2]string{"port", strconv.Itoa(i.Port)})
-			read(s, "all-publishers", path+"/service/publisher/list", group, name)
-			read(s, "subscribers", path+"/service/subscriber/list", group, name)
+			read(s, "publishers", inspect("/service/publisher/list"), group, name, [2]string{"ip", i.IP}, [2]string{"port", strconv.Itoa(i.Port)})
+			read(s, "all-publishers", inspect("/service/publisher/list"), group, name)
+			read(s, "subscribers", inspect("/service/subscriber/list"), group, name)
 			c.Close()
 			s.Sleep(settle)
-			read(s, "all-after", path+"/list")
-			read(s, "of-connection-after", path, ofConnection)
+			read(s, "all-after", inspect("/list"))
+			read(s, "of-connection-after", inspect(""), ofConnection)
 		},
 		Checks: []suites.Check{
 			check("clients-listed", func(g gomega.Gomega, h engine.History) {
@@ -87,9 +87,9 @@ func responsibleServer() scenario {
 		APIs:        []*api.Version{api.V1, api.V3},
 		Run: func(s *client.Session) {
 			const port = 8080
-			ip, path := [2]string{"ip", s.IP(port)}, pathsOf[s.API].responsible
+			ip, request := [2]string{"ip", s.IP(port)}, s.API.GetResponsible()
 			for _, step := range []string{"first", "second"} {
-				read(s, step, path, ip, [2]string{"port", strconv.Itoa(port)})
+				read(s, step, request, ip, [2]string{"port", strconv.Itoa(port)})
 			}
 		},
 		Checks: []suites.Check{

@@ -2,7 +2,6 @@ package operator
 
 import (
 	"net/http"
-	"net/url"
 
 	"github.com/onsi/gomega"
 
@@ -10,16 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
-	"github.com/nacos-tck/nacos-tck/wire"
-	"github.com/nacos-tck/nacos-tck/wire/api"
 )
-
-// namespacePaths are the paths for one namespace and for the list of all.
-var namespacePaths = map[*api.Version][2]string{
-	api.V1: {"/v1/console/namespaces", "/v1/console/namespaces"},
-	api.V2: {"/v2/console/namespace", "/v2/console/namespace/list"},
-	api.V3: {"/v3/admin/core/namespace", "/v3/admin/core/namespace/list"},
-}
 
 // namespaces creates a namespace, registers an instance in it, and deletes it.
 func namespaces() scenario {
@@ -28,20 +18,16 @@ func namespaces() scenario {
 		Description: "A namespace is created, an instance registers in it, and the namespace is deleted.",
 		APIs:        suites.HTTP,
 		Run: func(s *client.Session) {
-			one, list := namespacePaths[s.API][0], namespacePaths[s.API][1]
+			list := s.API.ListNamespaces()
 			x := read(s, "before", list)
-			s.Require(x.Status != http.StatusNotFound, "namespaces are needed: %s is answered 404", list)
+			s.Require(x.Status != http.StatusNotFound, "namespaces are needed: %s is answered 404", list.Path)
 			namespace := s.Name("namespace")
 			s.RecordValue("namespace", namespace)
-			change := func(method string, query url.Values) api.Request {
-				return api.Request{HTTPRequest: wire.HTTPRequest{Method: method, Path: one, Query: query}, Feature: s.API.Admin}
-			}
-			id := []string{namespace}
-			remove := change(http.MethodDelete, url.Values{"namespaceId": id})
+			remove := s.API.DeleteNamespace(namespace)
 			_ = s.UndoAtEnd("delete a namespace of a test", remove) // it has a unique name and does not affect others
 			// Changes are undone in reverse order, and some servers delete only namespaces without services.
 			i := s.NewInstance(s.NewServiceIn(namespace, "kept"))
-			create := change(http.MethodPost, url.Values{"customNamespaceId": id, "namespaceId": id, "namespaceName": id})
+			create := s.API.CreateNamespace(namespace)
 			s.Send("create", create)
 			s.Send("create-again", create)
 			read(s, "created", list)

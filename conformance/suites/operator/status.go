@@ -22,16 +22,15 @@ func status() scenario {
 		Run: func(s *client.Session) {
 			s.Register("register", s.NewInstance(s.NewService("counted")))
 			s.Sleep(settle)
-			paths := pathsOf[s.API]
-			read(s, "liveness", paths.liveness)
-			read(s, "readiness", paths.readiness)
-			read(s, "metrics", paths.metrics, [2]string{"onlyStatus", "false"})
-			read(s, "metrics-by-default", paths.metrics)
-			if paths.state != "" {
-				read(s, "state", paths.state)
+			read(s, "liveness", s.API.GetLiveness())
+			read(s, "readiness", s.API.GetReadiness())
+			read(s, "metrics", s.API.GetMetrics(), [2]string{"onlyStatus", "false"})
+			read(s, "metrics-by-default", s.API.GetMetrics())
+			if s.API != api.V2 {
+				read(s, "state", s.API.GetState())
 			}
-			if paths.pushes != "" {
-				read(s, "pushes", paths.pushes)
+			if s.API == api.V1 {
+				read(s, "pushes", api.GetPushState())
 			}
 		},
 		Checks: []suites.Check{
@@ -108,8 +107,8 @@ func forcedStatus() scenario {
 				s.Sleep(statusDelay)
 				s.List("list-"+status, i.Service)
 				s.Register("register-"+status, i)
-				read(s, "liveness-"+status, pathsOf[s.API].liveness)
-				read(s, "readiness-"+status, pathsOf[s.API].readiness)
+				read(s, "liveness-"+status, s.API.GetLiveness())
+				read(s, "readiness-"+status, s.API.GetReadiness())
 			}
 		},
 		Checks: []suites.Check{

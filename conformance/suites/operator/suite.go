@@ -2,15 +2,12 @@
 package operator
 
 import (
-	"net/http"
-	"net/url"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
 	"github.com/nacos-tck/nacos-tck/fixtures"
-	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -28,31 +25,10 @@ func Suite() engine.Suite[*fixtures.Target] {
 	})
 }
 
-// paths are the paths of an API version for operators. Those that it lacks are empty.
-type paths struct {
-	liveness, readiness, state, metrics, pushes, clients, responsible string
-}
-
-var pathsOf = map[*api.Version]paths{
-	api.V1: {
-		liveness: "/v1/console/health/liveness", readiness: "/v1/console/health/readiness", state: "/v1/console/server/state",
-		metrics: "/v1/ns/operator/metrics", pushes: "/v1/ns/operator/push/state", responsible: "/v1/ns/operator/distro/client",
-	},
-	api.V2: {
-		liveness: "/v2/console/health/liveness", readiness: "/v2/console/health/readiness",
-		metrics: "/v2/ns/operator/metrics", clients: "/v2/ns/client",
-	},
-	api.V3: {
-		liveness: "/v3/admin/core/state/liveness", readiness: "/v3/admin/core/state/readiness", state: "/v3/admin/core/state",
-		metrics: "/v3/admin/ns/ops/metrics", clients: "/v3/admin/ns/client", responsible: "/v3/admin/ns/client/distro",
-	},
-}
-
-// read sends a request for the path. Each parameter is a name with its value.
-func read(s *client.Session, name, path string, parameters ...[2]string) api.Answer {
-	query := url.Values{}
+// read sends a request. Each parameter is a name with its value.
+func read(s *client.Session, name string, r api.Request, parameters ...[2]string) api.Answer {
 	for _, p := range parameters {
-		query.Set(p[0], p[1])
+		r = r.With(p[0], p[1])
 	}
-	return s.Send(name, api.Request{HTTPRequest: wire.HTTPRequest{Method: http.MethodGet, Path: path, Query: query}, Feature: s.API.Admin})
+	return s.Send(name, r)
 }

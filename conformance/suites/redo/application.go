@@ -71,12 +71,11 @@ func applicationAtRestart() scenario {
 func applicationAtReset() scenario {
 	return application("reset", engine.Shared,
 		"An administrator asks an application to reconnect, which has an instance and a subscription.",
-		func(s *client.Session, _ *client.Application, i api.Instance) {
-			s.RequireDefaultPorts()
+		func(s *client.Session, a *client.Application, i api.Instance) {
 			old := publisher(s.Send("old-publisher", s.API.ListPublishers(i)))
 			s.Require(old != "", "a server that shows which connection has registered an instance is needed")
 			s.RecordValue("old", old)
-			s.ResetClient("reset", old)
+			a.Reset("reset", old)
 			s.Watch(redoTime, func() bool {
 				id := publisher(s.Sample("publisher", s.API.ListPublishers(i)))
 				return id != "" && id != old
