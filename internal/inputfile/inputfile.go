@@ -3,7 +3,6 @@
 package inputfile
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -41,78 +40,66 @@ func Size(n int64) string {
 	return fmt.Sprintf("%d bytes", n)
 }
 
-// Read is like [os.ReadFile] for a file of at most limit bytes. A larger file is refused unread, a pipe or device after limit
-// bytes. Errors name the file.
-func Read(path string, limit int64) ([]byte, error) {
-	file, err := Open(path, limit)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = file.Close() }()
-	return readAll(file, file.size)
+// maxPipe limits input whose size is known only when it has been read.
+const maxPipe = 64 * MiB
+
+// Reader fails after its limit, with an error that names the file.
+type Reader struct {
+	from     io.Reader
+	path     string
+	regular  bool
+	size     int64 // of a regular file
+	limit    int64
+	read     int64
+	tooLarge error
 }
 
-// readAll collects blocks and joins them at the end, so that input that is refused has not been copied.
-func readAll(r io.Reader, expected int64) ([]byte, error) {
-	var blocks [][]byte
-	block := make([]byte, 0, expected+bytes.MinRead)
-	for {
-		n, err := r.Read(block[len(block):cap(block)])
-		block = block[:len(block)+n]
-		switch {
-		case errors.Is(err, io.EOF) && blocks == nil:
-			return block, nil
-		case errors.Is(err, io.EOF):
-			return bytes.Join(append(blocks, block), nil), nil
-		case err != nil:
-			return nil, err
-		case len(block) == cap(block):
-			blocks, block = append(blocks, block), make([]byte, 0, min(2*len(block), MiB))
+// Limit returns a reader of at most limit bytes. For a regular file that is larger, the first read fails.
+func Limit(from io.Reader, path string, limit int64) *Reader {
+	r := &Reader{from: from, path: path}
+	r.setLimit(limit, Exceeded("at most %s", Size(limit)))
+	if file, ok := from.(fs.File); ok {
+		if info, err := file.Stat(); err == nil && info.Mode().IsRegular() {
+			r.regular, r.size = true, info.Size()
 		}
 	}
+	return r
 }
 
-// File is an open file whose Read fails after the limit.
+func (r *Reader) setLimit(limit int64, err error) {
+	r.limit, r.tooLarge = limit, &fs.PathError{Op: "read", Path: r.path, Err: err}
+}
+
+func (r *Reader) Read(p []byte) (int, error) {
+	if max(r.size, r.read) > r.limit {
+		return 0, r.tooLarge
+	}
+	n, err := r.from.Read(p)
+	if r.read += int64(n); r.read > r.limit {
+		return 0, r.tooLarge
+	}
+	return n, err
+}
+
+// File is an open file with a limit.
 type File struct {
-	file  fs.File
-	path  string
-	size  int64 // 0 for pipes and devices
-	limit int64
-	read  int64
+	*Reader
+	io.Closer
 }
 
-// Open opens a file of at most limit bytes. Errors, also those of reading, name the file.
+// Open opens a file of at most limit bytes; see [Limit]. A pipe or device is also limited to 64 MiB. Errors name the file.
 func Open(path string, limit int64) (*File, error) {
 	file, err := os.Open(path)
 	if err != nil {
 		return nil, err
 	}
-	return limited(file, path, limit)
+	return &File{limitFile(file, path, limit), file}, nil
 }
 
-func limited(file fs.File, path string, limit int64) (*File, error) {
-	f := &File{file: file, path: path, limit: limit}
-	if info, err := file.Stat(); err == nil && info.Mode().IsRegular() {
-		f.size = info.Size()
+func limitFile(file fs.File, path string, limit int64) *Reader {
+	r := Limit(file, path, limit)
+	if !r.regular && limit > maxPipe {
+		r.setLimit(maxPipe, limitError("expected at most "+Size(maxPipe)+" from a pipe or device, found more: name a regular file"))
 	}
-	if f.size > limit {
-		_ = file.Close()
-		return nil, f.tooLarge()
-	}
-	return f, nil
-}
-
-func (f *File) Read(p []byte) (int, error) {
-	n, err := f.file.Read(p)
-	if f.read += int64(n); f.read > f.limit {
-		return 0, f.tooLarge()
-	}
-	return n, err
-}
-
-// Close closes the file.
-func (f *File) Close() error { return f.file.Close() }
-
-func (f *File) tooLarge() error {
-	return &fs.PathError{Op: "read", Path: f.path, Err: Exceeded("at most %s", Size(f.limit))}
+	return r
 }
