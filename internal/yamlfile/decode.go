@@ -9,13 +9,22 @@ import (
 	"strings"
 
 	"github.com/goccy/go-yaml/ast"
+
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
 
 // decoder fills structs from nodes and collects the mistakes.
 type decoder struct {
 	positions Positions
-	text      []string // the lines of the file
+	text      string
+	prefix    bool     // whether text is only the start of the file
+	lines     []string // of text, from the first mistake on
+	fields    map[reflect.Type]map[string]field
 	mistakes  []mistake
+}
+
+func newDecoder(name, text string) *decoder {
+	return &decoder{positions: Positions{file: name, lines: map[string]int{}}, text: text, fields: map[reflect.Type]map[string]field{}}
 }
 
 type mistake struct {
@@ -25,6 +34,9 @@ type mistake struct {
 
 // addError adds a mistake at a node. The path is empty for the whole document.
 func (d *decoder) addError(at ast.Node, path, format string, args ...any) {
+	if len(d.mistakes) > inputfile.MaxMistakes {
+		return
+	}
 	if path != "" {
 		path += ": "
 	}
@@ -41,6 +53,8 @@ func lineOf(n ast.Node) int {
 // decode sets v from a node.
 func (d *decoder) decode(n ast.Node, path string, v reflect.Value) {
 	switch n.(type) {
+	case cutOff:
+		return
 	case *ast.AnchorNode, *ast.AliasNode:
 		d.addError(n, path, "expected a value, found an anchor or a reference to one: write the value out")
 		return
@@ -75,41 +89,48 @@ func (d *decoder) list(n ast.Node, path string, v reflect.Value) {
 }
 
 func (d *decoder) structure(n ast.Node, path string, v reflect.Value) {
-	pairs, ok := d.keys(n, path)
-	if !ok {
+	names, pairs := d.keys(n, path)
+	if pairs == nil {
 		return
 	}
-	fields := fieldsOf(v.Type())
-	for name, pair := range pairs {
+	fields := d.fields[v.Type()]
+	if fields == nil {
+		fields = fieldsOf(v.Type())
+		d.fields[v.Type()] = fields
+	}
+	for _, name := range names {
+		pair := pairs[name]
 		f, known := fields[name]
 		if !known {
-			d.addError(pair.Key, path, "expected one of the keys %s, found %q: correct or remove it", strings.Join(namesOf(fields), ", "), name)
+			keys := strings.Join(namesOf(fields), ", ")
+			d.addError(pair.Key, path, "expected one of the keys %s, found %q: correct or remove it", keys, shorten(name))
 			continue
 		}
 		d.decode(pair.Value, join(path, name), v.FieldByIndex(f.index))
 	}
 	for _, name := range namesOf(fields) {
-		if pairs[name] == nil && !fields[name].optional {
+		if pairs[name] == nil && !fields[name].optional && !d.prefix {
 			d.addError(n, path, "expected the key %q, found none: add it", name)
 		}
 	}
 }
 
 func (d *decoder) stringMap(n ast.Node, path string, v reflect.Value) {
-	pairs, ok := d.keys(n, path)
-	if !ok {
+	names, pairs := d.keys(n, path)
+	if pairs == nil {
 		return
 	}
 	v.Set(reflect.MakeMap(v.Type()))
-	for name, pair := range pairs {
+	for _, name := range names {
+		pair := pairs[name]
 		value := reflect.New(v.Type().Elem()).Elem()
 		d.decode(pair.Value, join(path, name), value)
 		v.SetMapIndex(reflect.ValueOf(name), value)
 	}
 }
 
-// keys returns the pairs of a mapping by key. Keys must be unique strings. It returns false for other nodes.
-func (d *decoder) keys(n ast.Node, path string) (map[string]*ast.MappingValueNode, bool) {
+// keys returns the keys of a mapping in their order, and its pairs by key. Keys must be unique strings. It returns nil for other nodes.
+func (d *decoder) keys(n ast.Node, path string) ([]string, map[string]*ast.MappingValueNode) {
 	var pairs []*ast.MappingValueNode
 	switch n := n.(type) {
 	case *ast.MappingNode:
@@ -118,8 +139,9 @@ func (d *decoder) keys(n ast.Node, path string) (map[string]*ast.MappingValueNod
 		pairs = []*ast.MappingValueNode{n}
 	default:
 		d.addError(n, path, "expected keys with values, found %s", describe(n))
-		return nil, false
+		return nil, nil
 	}
+	var names []string
 	seen := map[string]*ast.MappingValueNode{}
 	for _, pair := range pairs {
 		name, err := text(pair.Key)
@@ -131,10 +153,10 @@ func (d *decoder) keys(n ast.Node, path string) (map[string]*ast.MappingValueNod
 		case seen[name] != nil:
 			d.addError(pair.Key, path, "expected the key %q once, found it again after line %d: remove one", name, lineOf(seen[name].Key))
 		default:
-			seen[name] = pair
+			names, seen[name] = append(names, name), pair
 		}
 	}
-	return seen, true
+	return names, seen
 }
 
 // field is a struct field with a yaml tag.

@@ -6,14 +6,15 @@ import (
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding/simplifiedchinese"
-	"golang.org/x/text/encoding/unicode"
+
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
 
 // Text decodes a file in UTF-8 or UTF-16, with or without byte-order mark. For other encodings it returns an error with the
 // line and, for GBK, its text. name is the file name in errors.
 func Text(name string, b []byte) (string, error) {
-	if isUTF16(b) {
-		decoded, err := unicode.UTF16(byteOrder(b), unicode.UseBOM).NewDecoder().Bytes(b)
+	if decoder := inputfile.UTF16(b); decoder != nil {
+		decoded, err := decoder.Bytes(b)
 		if err != nil || bytes.ContainsRune(decoded, utf8.RuneError) {
 			return "", fmt.Errorf("%s:1: expected UTF-8, found damaged UTF-16: save the file as UTF-8", name)
 		}
@@ -34,20 +35,14 @@ func Text(name string, b []byte) (string, error) {
 	return string(b), nil
 }
 
-// isUTF16 reports whether a file starts with the byte-order mark of UTF-16, or with an ASCII character in UTF-16.
-func isUTF16(b []byte) bool {
-	if len(b) < 2 {
-		return false
+// prefixText is like Text for a prefix, which may end inside a character.
+func prefixText(name string, b []byte) (text string, err error) {
+	for cut := range min(utf8.UTFMax, len(b)) {
+		if text, err = Text(name, b[:len(b)-cut]); err == nil {
+			break
+		}
 	}
-	return b[0] == 0xFF && b[1] == 0xFE || b[0] == 0xFE && b[1] == 0xFF || (b[0] == 0) != (b[1] == 0)
-}
-
-// byteOrder returns the byte order of UTF-16 without byte-order mark, whose first character is ASCII.
-func byteOrder(b []byte) unicode.Endianness {
-	if b[0] == 0 {
-		return unicode.BigEndian
-	}
-	return unicode.LittleEndian
+	return text, err
 }
 
 // fromGBK decodes a line if its non-ASCII bytes come in pairs, as for common Chinese characters in GBK. In Western encodings,

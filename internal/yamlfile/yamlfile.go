@@ -15,6 +15,17 @@ import (
 	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/ast"
 	"github.com/goccy/go-yaml/parser"
+	"github.com/goccy/go-yaml/token"
+
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
+)
+
+// MaxSize is the limit in bytes for files that people write by hand.
+const MaxSize = 4 * inputfile.MiB
+
+const (
+	maxDepth   = 100
+	maxRepeats = 10_000
 )
 
 // Positions has the line numbers of list items.
@@ -35,18 +46,67 @@ func (p Positions) Of(path string) string {
 // and keys without omitempty are required. Fields can be structs, slices, maps of strings, pointers to these, strings,
 // booleans and numbers. A string field accepts numbers and booleans and keeps their spelling.
 //
-// The error has a line for each mistake, in the order of the file.
+// The error has a line for each mistake, in the order of the file. The tree of a file needs many times its size, so a large file is
+// refused as soon as one of its prefixes has mistakes.
 func Decode(name string, b []byte, into any) (Positions, error) {
-	d := &decoder{positions: Positions{file: name, lines: map[string]int{}}}
+	for _, n := range prefixes(b) {
+		if err := CheckPrefix(name, b[:n], into); err != nil {
+			return Positions{}, err
+		}
+	}
 	text, err := Text(name, b)
 	if err != nil {
-		return d.positions, err
+		return Positions{}, err
 	}
-	d.text = strings.Split(text, "\n")
-	v := reflect.ValueOf(into).Elem()
-	root, err := d.document(text, v.Type())
+	d := newDecoder(name, text)
+	return d.positions, d.decodeFile(reflect.ValueOf(into).Elem())
+}
+
+// prefixes adds the first place that looks like deep nesting to the usual prefixes: there, every byte would be a token. It is only
+// a guess, because it knows nothing of quotes.
+func prefixes(b []byte) []int {
+	lengths := slices.Collect(inputfile.Prefixes(len(b)))
+	brackets, dashes := 0, 0
+	for i, c := range b {
+		switch c {
+		case '[', '{':
+			brackets++
+		case ']', '}':
+			brackets = max(0, brackets-1)
+		case '-':
+			dashes++
+		case ' ':
+		default:
+			dashes = 0
+		}
+		if brackets+dashes > maxRepeats {
+			lengths = append(lengths, i)
+			break
+		}
+	}
+	slices.Sort(lengths)
+	return lengths
+}
+
+// CheckPrefix returns the mistakes that every file with this prefix has. It uses only the type of into.
+func CheckPrefix(name string, prefix []byte, into any) error {
+	text, err := prefixText(name, prefix)
 	if err != nil {
-		return d.positions, err
+		return err
+	}
+	d := newDecoder(name, text)
+	d.prefix = true
+	return d.decodeFile(reflect.New(reflect.TypeOf(into).Elem()).Elem())
+}
+
+func (d *decoder) decodeFile(v reflect.Value) error {
+	root, err := d.document()
+	if err != nil || root == nil && d.prefix {
+		return err
+	}
+	if root == nil {
+		keys := strings.Join(namesOf(fieldsOf(v.Type())), ", ")
+		return d.errorAt(1, "expected some of the keys %s, found an empty file: add one, or write {} for none", keys)
 	}
 	d.decode(root, "", v)
 	slices.SortStableFunc(d.mistakes, func(a, b mistake) int {
@@ -56,30 +116,51 @@ func Decode(name string, b []byte, into any) (Positions, error) {
 	for _, m := range d.mistakes {
 		all = append(all, d.errorAt(m.line, "%s", m.text))
 	}
-	return d.positions, errors.Join(all...)
+	return inputfile.Join(all)
 }
 
-func (d *decoder) document(text string, t reflect.Type) (ast.Node, error) {
-	file, err := parser.ParseBytes([]byte(text), 0, parser.AllowDuplicateMapKey())
+// document returns the only document, or nil for an empty file.
+func (d *decoder) document() (root ast.Node, err error) {
+	tokens, err := d.tokens()
+	if err != nil {
+		return nil, err
+	}
+	documents, err := parser.CreateGroupedTokens(tokens)
 	if y, ok := errors.AsType[yaml.Error](err); ok && y.GetToken() != nil {
-		return nil, d.errorAt(y.GetToken().Position.Line, "expected YAML, found a mistake: %s", y.GetMessage())
+		return nil, d.syntaxError(y.GetToken().Position.Line, y.GetMessage())
 	} else if err != nil {
-		return nil, d.errorAt(1, "expected YAML, found a mistake: %s", strings.Join(strings.Fields(err.Error()), " "))
+		return nil, d.syntaxError(1, strings.Join(strings.Fields(err.Error()), " "))
 	}
-	docs := slices.DeleteFunc(file.Docs, func(doc *ast.DocumentNode) bool {
-		return doc.Body == nil || doc.Body.Type() == ast.DirectiveType
-	})
-	switch len(docs) {
-	case 0:
-		return nil, d.errorAt(1, "expected some of the keys %s, found an empty file: add one, or write {} for none", strings.Join(namesOf(fieldsOf(t)), ", "))
-	case 1:
-		return docs[0].Body, nil
+	for _, document := range documents {
+		line := document.Line()
+		body := slices.DeleteFunc(document.Group.Tokens, func(t *parser.Token) bool {
+			return t.Type() == token.DocumentHeaderType || t.Type() == token.DocumentEndType
+		})
+		if len(body) == 0 {
+			continue
+		}
+		if body[0].Type() == token.DirectiveType {
+			if !isValidDirective(tokens[slices.Index(tokens, body[0].RawToken()):]) {
+				return nil, d.syntaxError(line, "the line is not a directive such as %YAML 1.2")
+			}
+			continue
+		}
+		if root != nil {
+			return nil, d.errorAt(line, "expected one document, found a second one after ---: put it into another file")
+		}
+		if root, err = d.tree(body); err != nil {
+			return nil, err
+		}
 	}
-	return nil, d.errorAt(docs[1].Start.Position.Line, "expected one document, found a second one after ---: put it into another file")
+	return root, nil
+}
+
+func (d *decoder) syntaxError(line int, message string) error {
+	return d.errorAt(line, "expected YAML, found a mistake: %.200s", message)
 }
 
 func (d *decoder) errorAt(line int, format string, args ...any) error {
-	return fmt.Errorf("%s:%d: %s%s", d.positions.file, line, fmt.Sprintf(format, args...), d.hint(line))
+	return fmt.Errorf("%s:%d: %w%s", d.positions.file, line, fmt.Errorf(format, args...), d.hint(line))
 }
 
 // lookalike matches the start of a line up to the value. It includes spaces and colons that only look like those of YAML,
@@ -88,10 +169,13 @@ var lookalike = regexp.MustCompile(`^[\s\p{Zs}]*(?:-[\s\p{Zs}]+)*(?:["']?[\w.-]+
 
 // hint explains a mistake that is caused by invisible differences between characters.
 func (d *decoder) hint(line int) string {
-	if line > len(d.text) {
+	if d.lines == nil {
+		d.lines = strings.Split(d.text, "\n")
+	}
+	if line < 1 || line > len(d.lines) {
 		return ""
 	}
-	start := lookalike.FindString(d.text[line-1])
+	start := lookalike.FindString(fmt.Sprintf("%.1000s", d.lines[line-1]))
 	indent := start[:len(start)-len(strings.TrimLeft(start, " \t"))]
 	for _, r := range start {
 		switch {
