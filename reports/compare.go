@@ -2,13 +2,14 @@ package reports
 
 import (
 	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
 	"time"
+
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
 
 // Named is a run with a name for its server. Runs of one name and release line are compared over time.
@@ -30,12 +31,15 @@ func ReadRun(path string) (*Run, error) {
 	if filepath.Ext(path) == filepath.Ext(LogFile) {
 		return readLogAsRun(path)
 	}
-	text, err := os.ReadFile(path)
-	if err != nil {
+	text, err := inputfile.ReadChecked(path, maxReportSize, inputfile.CheckJSON)
+	if _, unread := errors.AsType[*os.PathError](err); unread {
 		return nil, fmt.Errorf("expected the directory or the %s of a run: %w", JSONFile, err)
 	}
 	var run Run
-	if err := json.Unmarshal(text, &run); err != nil {
+	if err == nil {
+		err = inputfile.DecodeJSON(text, &run)
+	}
+	if err != nil {
 		return nil, fmt.Errorf("%s: expected a %s, found something else: %w", path, JSONFile, err)
 	}
 	if run.Schema != ReportSchema || run.Tool.Name == "" {

@@ -8,6 +8,14 @@ import (
 	"fmt"
 	"io"
 	"os"
+
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
+)
+
+const (
+	maxLogSize    = 64 * inputfile.GiB
+	maxRecordSize = 128 * inputfile.MiB
+	maxReportSize = 2 * inputfile.GiB
 )
 
 // ErrTruncated means that a log is incomplete: the run crashed, or the file was truncated. Its records can be evaluated.
@@ -36,10 +44,14 @@ func Read(in io.Reader, name string) (*Log, error) {
 
 // readRecords calls add for each complete record.
 func readRecords(in io.Reader, name string, add func(Record, span)) error {
-	lines := bufio.NewReaderSize(in, 64<<10)
+	lines := bufio.NewReaderSize(inputfile.Limit(in, name, maxLogSize), 64<<10)
 	start, ended := int64(0), false
 	for number := 1; ; number++ {
-		line, err := lines.ReadBytes('\n')
+		var check inputfile.Check
+		if number == 1 { // a later line that is not JSON may be the end of a crashed run
+			check = inputfile.CheckJSON
+		}
+		line, err := inputfile.ReadLine(lines, maxRecordSize, check)
 		last := errors.Is(err, io.EOF)
 		switch {
 		case err != nil && !last:

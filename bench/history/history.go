@@ -7,6 +7,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"io/fs"
@@ -17,7 +18,11 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
+
+// maxFile is the limit of a file with JSON lines.
+const maxFile = 512 * inputfile.MiB
 
 // Add writes a result to the directory of a history and returns its path. The commit is that of the tested server, "" if it is not
 // known. Figures of single seconds are left out.
@@ -65,20 +70,31 @@ func readFile(path string) (runs []*result.Run, err error) {
 		run, err := result.Read(path)
 		return []*result.Run{run}, err
 	case ".jsonl":
-		content, err := os.ReadFile(path)
+		return readLines(path)
+	}
+	return nil, nil
+}
+
+func readLines(path string) (runs []*result.Run, err error) {
+	file, err := inputfile.Open(path, maxFile)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	lines := inputfile.NewTextReader(file)
+	for number, last := 1, false; !last; number++ {
+		line, err := inputfile.ReadLine(lines, maxFile, inputfile.CheckJSON)
+		if last = errors.Is(err, io.EOF); err != nil && !last {
+			return nil, fmt.Errorf("%s:%d: cannot read the result of a load test: %w", path, number, err)
+		}
+		if len(bytes.TrimSpace(line)) == 0 {
+			continue
+		}
+		run, err := result.Parse(fmt.Sprintf("%s:%d", path, number), line)
 		if err != nil {
 			return nil, err
 		}
-		for i, line := range bytes.Split(content, []byte("\n")) {
-			if len(bytes.TrimSpace(line)) == 0 {
-				continue
-			}
-			run, err := result.Parse(fmt.Sprintf("%s:%d", path, i+1), line)
-			if err != nil {
-				return nil, err
-			}
-			runs = append(runs, run)
-		}
+		runs = append(runs, run)
 	}
 	return runs, nil
 }

@@ -10,6 +10,8 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/record"
 	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/internal/histogramlog"
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
 
 // Results joins all parts of a plan, and writes the joined histograms to a file unless its name is empty. Latencies come from the
@@ -105,6 +107,8 @@ func check(parts []Part) error {
 	for _, p := range parts {
 		part := p.Run.Load.Part
 		switch {
+		case len(p.Run.Operations) > histogramlog.MaxOperations:
+			return inputfile.Exceeded("results with at most %d operations", histogramlog.MaxOperations)
 		case part.Of == 0:
 			return errors.New("expected results of bench --part, found one of a whole plan")
 		case part.Of != len(parts):

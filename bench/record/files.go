@@ -15,6 +15,8 @@ import (
 	vegeta "github.com/tsenart/vegeta/v12/lib"
 
 	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/internal/histogramlog"
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
 
 // WriteHistograms writes a histogram of each operation and interval to a file in the log format of HdrHistogram. The tags are the
@@ -162,12 +164,15 @@ func (f *file) close() error {
 // ReadHistograms merges the histograms of a file of WriteHistograms by their tags.
 func ReadHistograms(from io.Reader) (map[string]*hdrhistogram.Histogram, error) {
 	all := map[string]*hdrhistogram.Histogram{}
-	for reader := hdrhistogram.NewHistogramLogReader(from); ; {
+	for reader := hdrhistogram.NewHistogramLogReader(histogramlog.Limit(from)); ; {
 		h, err := reader.NextIntervalHistogram()
 		if err != nil || h == nil {
 			return all, err
 		}
 		if all[h.Tag()] == nil {
+			if len(all) == 2*histogramlog.MaxOperations {
+				return nil, inputfile.Exceeded("histograms with at most %d tags", len(all))
+			}
 			all[h.Tag()] = newHistogram()
 		}
 		if dropped := all[h.Tag()].Merge(h); dropped > 0 {

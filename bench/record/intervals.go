@@ -1,13 +1,14 @@
 package record
 
 import (
-	"errors"
+	"cmp"
 	"fmt"
 	"io"
 
 	"github.com/HdrHistogram/hdrhistogram-go"
 
 	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/internal/histogramlog"
 )
 
 // Replay reads the file of WriteHistograms that belongs to a result, second by second: decoded, a minute takes 100 MB and more.
@@ -19,7 +20,7 @@ type Replay struct {
 
 // NewReplay returns a replay that is at the first second.
 func NewReplay(from io.Reader, run *result.Run) *Replay {
-	return &Replay{run: run, reader: hdrhistogram.NewHistogramLogReader(from)}
+	return &Replay{run: run, reader: hdrhistogram.NewHistogramLogReader(histogramlog.Limit(from))}
 }
 
 // AddNext adds the next second to the current one of a recorder with the same operations. It returns when that second ended, or 0
@@ -37,7 +38,10 @@ func (p *Replay) AddNext(r *Recorder) (end float64, err error) {
 	for o, counts := range second.Operations {
 		response, errResponse := p.reader.NextIntervalHistogram()
 		service, errService := p.reader.NextIntervalHistogram()
-		if errors.Join(errResponse, errService) != nil || response == nil || service == nil {
+		if err := cmp.Or(errResponse, errService); err != nil {
+			return 0, fmt.Errorf("expected histograms for %d seconds, found %d: %w", len(p.run.Seconds), p.second, err)
+		}
+		if response == nil || service == nil {
 			return 0, fmt.Errorf("expected histograms for %d seconds, found %d", len(p.run.Seconds), p.second)
 		}
 		r.merge(r.operations[o].current, &interval{

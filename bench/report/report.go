@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"os"
 	"path/filepath"
 
 	"github.com/HdrHistogram/hdrhistogram-go"
@@ -15,6 +14,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/record"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
+	"github.com/nacos-tck/nacos-tck/internal/histogramlog"
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
 
 // Files that Save writes.
@@ -54,7 +55,7 @@ func read(directory string) (*Result, error) {
 		return nil, err
 	}
 	r := &Result{Run: run}
-	file, err := os.Open(filepath.Join(directory, bench.HistogramsFile))
+	file, err := inputfile.Open(filepath.Join(directory, bench.HistogramsFile), histogramlog.MaxSize)
 	if err == nil {
 		defer file.Close()
 		r.Histograms, err = record.ReadHistograms(file)

@@ -2,10 +2,12 @@ package result
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
-	"os"
 	"slices"
+
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
 
 // Write writes the result as JSON.
@@ -16,20 +18,35 @@ func (r *Run) Write(w io.Writer) error {
 	return e.Encode(r)
 }
 
+// maxSize is enough for a test of several weeks.
+const maxSize = 4 * inputfile.GiB
+
 // Read reads a file that Write has written.
 func Read(path string) (*Run, error) {
-	b, err := os.ReadFile(path)
+	b, err := inputfile.ReadChecked(path, maxSize, func(prefix []byte) error {
+		if err := inputfile.CheckJSON(prefix); err != nil {
+			return notAResult(path, err)
+		}
+		return nil
+	})
 	if err != nil {
 		return nil, err
 	}
 	return Parse(path, b)
 }
 
+func notAResult(path string, cause error) error {
+	return fmt.Errorf("%s: expected the result of a load test, found something else: %w", path, cause)
+}
+
 // Parse reads a result in JSON. The path is part of its errors.
 func Parse(path string, b []byte) (*Run, error) {
 	r := &Run{}
-	if err := json.Unmarshal(b, r); err != nil || r.Schema == 0 {
-		return nil, fmt.Errorf("%s: expected the result of a load test, found something else", path)
+	if err := inputfile.DecodeJSON(b, r); err != nil {
+		return nil, notAResult(path, err)
+	}
+	if r.Schema == 0 {
+		return nil, notAResult(path, errors.New(`it has no key "schema"`))
 	}
 	if r.Schema > Schema {
 		return nil, fmt.Errorf("%s: expected format %d or older, found %d: use the version of nacos-tck that wrote it, or a newer one", path, Schema, r.Schema)

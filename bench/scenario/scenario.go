@@ -6,13 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/operation"
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/suggest"
 	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
 )
@@ -107,7 +107,7 @@ func Load(name string) (*Scenario, error) {
 	if b, err := files.ReadFile(path.Join(folder, name+ending)); err == nil {
 		return Parse(name, b)
 	}
-	if b, err := os.ReadFile(name); err == nil {
+	if b, err := inputfile.Read(name, yamlfile.MaxSize); err == nil {
 		return Parse(name, b)
 	} else if isFile(name) || !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("expected the file of a scenario: %w", err)
@@ -160,6 +160,8 @@ func Parse(name string, content []byte) (*Scenario, error) {
 	if len(s.Operations) == 0 {
 		problem("operations", "expected an operation, found none")
 	}
+	var mistakes []error
+	seen := map[string]bool{}
 	for i := range s.Operations {
 		o := &s.Operations[i]
 		if o.Share == 0 {
@@ -169,12 +171,16 @@ func Parse(name string, content []byte) (*Scenario, error) {
 		if o.Share < 0 || o.Share > maxShare {
 			invalid = errors.Join(invalid, fmt.Errorf("expected a share from 1 to %d, found %d", maxShare, o.Share))
 		}
-		if slices.ContainsFunc(s.Operations[:i], func(earlier Operation) bool { return earlier.Name() == o.Name() }) {
+		if seen[o.Name()] {
 			invalid = errors.Join(invalid, fmt.Errorf("expected %s once, found it again: give it a larger share", o.Name()))
 		}
+		seen[o.Name()] = true
 		if invalid != nil {
-			err = errors.Join(err, fmt.Errorf("%s: %w", positions.Of(fmt.Sprintf("operations[%d]", i)), invalid))
+			mistakes = append(mistakes, fmt.Errorf("%s: %w", positions.Of(fmt.Sprintf("operations[%d]", i)), invalid))
+		}
+		if len(mistakes) > inputfile.MaxMistakes {
+			break
 		}
 	}
-	return s, err
+	return s, errors.Join(err, inputfile.Join(mistakes))
 }

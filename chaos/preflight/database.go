@@ -1,13 +1,8 @@
 package preflight
 
 import (
-	"fmt"
-	"os"
 	"regexp"
-	"slices"
 	"strings"
-
-	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
 )
 
 // additions are the columns that a version needs in an external database. The column id stands for a whole table.
@@ -46,39 +41,4 @@ func (u *upgrade) database() {
 	if len(withoutDefault) > 0 {
 		u.problem("database-default", "Old nodes cannot publish while a new column has no default.", strings.Join(withoutDefault, ", "), "Add DEFAULT ''.")
 	}
-}
-
-var (
-	noise       = regexp.MustCompile(`(?s)'(?:[^'\\]|\\.)*'|--[^\n]*|/\*.*?\*/|["` + "`]")
-	createTable = regexp.MustCompile(`create table (?:if not exists )?(?:\w+\.)?(\w+) ?(\([^;]*)`)
-)
-
-// ReadSchema reads the CREATE TABLE statements of a file, in small letters and without quotes and comments.
-func ReadSchema(path string) (map[string]string, error) {
-	text, err := readText(path)
-	if err != nil {
-		return nil, err
-	}
-	text = strings.Join(strings.Fields(noise.ReplaceAllString(strings.ToLower(text), "")), " ")
-	tables := map[string]string{}
-	for _, found := range createTable.FindAllStringSubmatch(text, -1) {
-		tables[found[1]] = found[2]
-	}
-	if tables["config_info"] == "" {
-		return nil, fmt.Errorf("%s: expected CREATE TABLE config_info, as in the output of mysqldump --no-data; found %d other tables", path, len(tables))
-	}
-	return tables, nil
-}
-
-// readText reads UTF-16 and all encodings that contain ASCII. Nothing but ASCII matters in these files.
-func readText(path string) (string, error) {
-	content, err := os.ReadFile(path)
-	if err != nil {
-		return "", err
-	}
-	text, err := yamlfile.Text(path, content)
-	if err != nil && !slices.Contains(content, 0) {
-		return strings.ToValidUTF8(string(content), "?"), nil
-	}
-	return text, err
 }

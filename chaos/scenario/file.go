@@ -14,6 +14,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/suggest"
 	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
 )
@@ -43,7 +44,7 @@ func Find(name string) ([]Scenario, error) {
 		}
 		names = append(names, s.Name)
 	}
-	content, err := os.ReadFile(name)
+	content, err := inputfile.Read(name, yamlfile.MaxSize)
 	if err == nil {
 		return Parse(name, content)
 	}
@@ -71,16 +72,18 @@ func Parse(name string, content []byte) ([]Scenario, error) {
 	}
 	v := validation{Positions: positions}
 	v.expect(len(f.Scenarios) > 0, name, "at least one scenario, found none")
+	seen := map[string]bool{}
 	for i, s := range f.Scenarios {
 		path := fmt.Sprintf("scenarios[%d]", i)
 		v.expect(validName.MatchString(s.Name), path, "a name of small letters, digits and hyphens, found %q", s.Name)
-		v.expect(!slices.ContainsFunc(f.Scenarios[:i], func(o Scenario) bool { return o.Name == s.Name }), path, "each name once, found %q again", s.Name)
+		v.expect(!seen[s.Name], path, "each name once, found %q again", s.Name)
+		seen[s.Name] = true
 		for _, extra := range s.Workload {
 			v.expect(slices.Contains(workload.Extras(), extra), path, "a workload out of %v, found %q", workload.Extras(), extra)
 		}
 		v.steps(path+".steps", s.Steps)
 	}
-	return f.Scenarios, errors.Join(v.mistakes...)
+	return f.Scenarios, inputfile.Join(v.mistakes)
 }
 
 type validation struct {
@@ -89,7 +92,7 @@ type validation struct {
 }
 
 func (v *validation) expect(holds bool, path, format string, args ...any) {
-	if !holds {
+	if !holds && len(v.mistakes) <= inputfile.MaxMistakes {
 		v.mistakes = append(v.mistakes, fmt.Errorf("%s: expected %s", v.Of(path), fmt.Sprintf(format, args...)))
 	}
 }

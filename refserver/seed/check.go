@@ -2,7 +2,6 @@ package seed
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"math"
 	"regexp"
@@ -12,6 +11,7 @@ import (
 
 	"golang.org/x/crypto/bcrypt"
 
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
 )
 
@@ -43,7 +43,7 @@ func (s Seed) Check() error {
 	for i, sw := range s.Switches {
 		c.at("switches[%d]", i).named("entry", sw.Entry).requireUnique("switch", sw.Entry, sw.part())
 	}
-	return errors.Join(c.problems...)
+	return inputfile.Join(c.problems)
 }
 
 type checker struct {
@@ -59,6 +59,9 @@ func (c *checker) at(format string, args ...any) *checker {
 }
 
 func (c *checker) addError(format string, args ...any) {
+	if len(c.problems) > inputfile.MaxMistakes {
+		return
+	}
 	c.problems = append(c.problems, fmt.Errorf("%s: %s", c.positions.Of(c.path), fmt.Sprintf(format, args...)))
 }
 

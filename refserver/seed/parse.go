@@ -7,7 +7,13 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
+)
+
+const (
+	maxSeed    = 2 * inputfile.GiB // of the file, which can be the dump of a large server, and of its other files together
+	maxContent = 128 * inputfile.MiB
 )
 
 // document is the format of a seed file. The contents of configurations can be in other files.
@@ -24,9 +30,16 @@ type configEntry struct {
 
 // Read reads a seed from a file, and contents from files in the same directory or below. The error has a line for each mistake.
 func Read(file string) (Seed, error) {
-	text, err := os.ReadFile(file)
-	if err != nil {
+	text, err := inputfile.ReadChecked(file, maxSeed, func(prefix []byte) error {
+		if len(prefix) > inputfile.MiB {
+			return nil // it is a seed; Parse checks the longer prefixes
+		}
+		return yamlfile.CheckPrefix(file, prefix, &document{})
+	})
+	if _, unread := errors.AsType[*fs.PathError](err); unread && !errors.Is(err, inputfile.ErrLimit) {
 		return Seed{}, fmt.Errorf("expected a seed that can be read: %w: correct the name", err)
+	} else if err != nil {
+		return Seed{}, err
 	}
 	dir, err := os.OpenRoot(filepath.Dir(file))
 	if err != nil {
@@ -48,6 +61,9 @@ func decode(file string, text []byte, beside fs.FS) (Seed, error) {
 	if err != nil {
 		return Seed{}, err
 	}
+	if doc.sizeOfFiles(beside) > maxSeed {
+		return Seed{}, fmt.Errorf("%s: %w", file, inputfile.Exceeded("at most %s of contents in other files", inputfile.Size(maxSeed)))
+	}
 	s := doc.Seed
 	s.positions = positions
 	var problems []error
@@ -59,7 +75,20 @@ func decode(file string, text []byte, beside fs.FS) (Seed, error) {
 		entry.Config.Content = content
 		s.Configs = append(s.Configs, entry.Config)
 	}
-	return s, errors.Join(problems...)
+	return s, inputfile.Join(problems)
+}
+
+// sizeOfFiles adds up the files with contents. It leaves out those that will be refused when they are read.
+func (d document) sizeOfFiles(beside fs.FS) (size int64) {
+	for _, c := range d.Configs {
+		if c.File == nil || beside == nil || !fs.ValidPath(*c.File) {
+			continue
+		}
+		if info, err := fs.Stat(beside, *c.File); err == nil && info.Size() <= maxContent {
+			size += info.Size()
+		}
+	}
+	return size
 }
 
 func (c configEntry) content(beside fs.FS) (string, error) {
@@ -75,7 +104,7 @@ func (c configEntry) content(beside fs.FS) (string, error) {
 	case !fs.ValidPath(*c.File):
 		return "", fmt.Errorf("expected a file in the directory of the seed or below, such as configs/app.yaml, found %q", *c.File)
 	}
-	text, err := fs.ReadFile(beside, *c.File)
+	text, err := inputfile.ReadFS(beside, *c.File, maxContent)
 	if err != nil {
 		return "", fmt.Errorf("read the content: %w", err)
 	}

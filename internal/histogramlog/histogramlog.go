@@ -1,0 +1,49 @@
+// Package histogramlog limits logs of HdrHistogram. The reader of the library accepts lines of any length, and skips any amount of
+// other text.
+package histogramlog
+
+import (
+	"bufio"
+	"bytes"
+	"io"
+
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
+)
+
+const (
+	// MaxSize is the limit of a file in bytes.
+	MaxSize = 64 * inputfile.GiB
+	// MaxOperations is the limit of operations. Each has two tags, and each tag needs a histogram in memory.
+	MaxOperations = 128
+
+	maxLine      = inputfile.MiB
+	maxOtherText = inputfile.MiB
+)
+
+type reader struct {
+	lines     *bufio.Reader
+	line      []byte // the part that has not been returned
+	otherText int
+	err       error
+}
+
+// Limit returns a reader that fails at a line that is too long, or after too many lines without histograms.
+func Limit(from io.Reader) io.Reader { return &reader{lines: bufio.NewReader(from)} }
+
+func (r *reader) Read(p []byte) (int, error) {
+	if len(r.line) == 0 && r.err == nil {
+		r.line, r.err = inputfile.ReadLine(r.lines, maxLine, nil)
+		if !bytes.Contains(r.line, []byte(",HIST")) { // the start of every encoded histogram
+			r.otherText += len(r.line)
+		}
+		if r.otherText > maxOtherText {
+			r.line, r.err = nil, inputfile.Exceeded("histograms with at most %s of other text", inputfile.Size(maxOtherText))
+		}
+	}
+	if len(r.line) == 0 {
+		return 0, r.err
+	}
+	n := copy(p, r.line)
+	r.line = r.line[n:]
+	return n, nil
+}
