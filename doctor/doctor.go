@@ -26,6 +26,8 @@ type Options struct {
 	Service api.Service
 	// Hold is how long to keep a gRPC connection open, to find out whether a proxy closes it.
 	Hold time.Duration
+	// Wait is how long to wait for a server that is starting.
+	Wait time.Duration
 }
 
 // Level is the importance of a finding.
@@ -146,7 +148,7 @@ func (x *examination) add(level Level, id, title, evidence, next string) {
 func (x *examination) mainPort(ctx context.Context) bool {
 	x.examined("main port")
 	grpcPort := x.target.GRPC
-	server, err := fixtures.Connect(ctx, x.Address, fixtures.GRPC)
+	server, err := fixtures.ConnectWithin(ctx, x.Wait, x.Address, fixtures.GRPC)
 	if x.hasTLSProblem(err) {
 		return false
 	}

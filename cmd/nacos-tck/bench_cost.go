@@ -43,9 +43,9 @@ func (f *costFlags) open(ctx context.Context, target targetFlags) (err error) {
 		return nil
 	case len(given) > 1:
 		return exit.Usage("expected one of %s and %s, found both", given[0], given[1])
-	case target.url == "" && target.process == "":
+	case target.IsReference():
 		return exit.Usage("%s: expected a server that it belongs to, found none: name it with --target", given[0])
-	case err == nil && target.url != "" && target.wait == 0: // other servers may not run yet
+	case err == nil && target.URL != "" && target.Wait == 0: // other servers may not run yet
 		ctx, cancel := context.WithTimeout(ctx, bench.DefaultTimeout)
 		defer cancel()
 		_, err = f.meter.Read(ctx)

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/bench/history"
+	"github.com/nacos-tck/nacos-tck/internal/benchdiff"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
 )
 
@@ -49,7 +50,7 @@ directory for each server. Only results of the same scenario, load and kind of m
 }
 
 func addToHistory(c *cobra.Command, directory, added, commit string) error {
-	run, err := readBench(added)
+	run, err := benchdiff.Read(added)
 	if err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/merge"
 	"github.com/nacos-tck/nacos-tck/bench/report"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
+	"github.com/nacos-tck/nacos-tck/internal/benchrun"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -53,7 +54,7 @@ The joined latencies are exact. The verdict is the worst one of the parts, and n
 			if err := run.WriteText(c.OutOrStdout()); err != nil {
 				return exit.Defect(err)
 			}
-			return exit.With(benchExit(run), nil)
+			return exit.With(benchrun.ExitCode(run), nil)
 		},
 	}
 	c.Flags().StringVar(&f.out, "out", "", "write the joined "+report.PageFile+", "+bench.ResultFile+" and "+bench.HistogramsFile+" to a `directory`")

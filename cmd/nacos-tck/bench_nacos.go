@@ -1,6 +1,8 @@
 package main
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -27,13 +29,14 @@ Without --nacosServerAddr, the load goes to a reference server in a separate pro
 			if err != nil {
 				return err
 			}
-			f.target.url, f.target.takesNodes = n.Server, true
+			f.target.URL = cmp.Or(n.Server, f.target.URL)
+			s.Nodes = f.target.Nodes
 			if err := f.target.check(); err != nil {
 				return err
 			}
-			f.again = c.CommandPath()
+			f.again = f.target.command(c.CommandPath())
 			c.Flags().Visit(func(flag *pflag.Flag) {
-				if flag.Name != "out" {
+				if flag.Name != "out" && flag.Name != "yes" && !slices.Contains(f.target.flags, flag) {
 					f.again += " --" + flag.Name + " " + plaintext.ShellWord(flag.Value.String())
 				}
 			})
@@ -41,8 +44,9 @@ Without --nacosServerAddr, the load goes to a reference server in a separate pro
 		},
 	}
 	help.AddFlags(c, "Flags of nacos-bench", func(flags *pflag.FlagSet) { registerNacosBench(flags, &n) })
+	f.target.register(c)
 	c.Flags().StringVar(&f.out, "out", "", "write the results to a `directory`, as nacos-tck bench does")
-	f.registerTimeout(c.Flags())
+	f.registerCommon(c.Flags())
 	return c
 }
 

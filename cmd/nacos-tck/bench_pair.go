@@ -4,17 +4,18 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"math/rand/v2"
-	"strings"
-	"text/tabwriter"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/bench"
 	"github.com/nacos-tck/nacos-tck/bench/compare"
+	"github.com/nacos-tck/nacos-tck/bench/scenario"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/internal/benchdiff"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -30,11 +31,13 @@ func newBenchPair() *cobra.Command {
 The default scenario is everyday. Without --duration and --turns, the test ends when it has found a difference or ruled out one
 of 5 %: after 20 seconds to 5 minutes of load.
 
-Each server is a URL, or a shell command that runs it, with {port}, {grpc-port} and {data} to be filled in.
+Each server is a URL or a list of them, a distribution, an image with its tag, a shell command with {port}, or a line of
+the reference server. The other flags apply to each server that can have them.
 
 Exit codes: 0 if the second server is not worse, 1 if it is, 2 if the servers cannot be compared.`,
-		Example: `  nacos-tck bench pair --a 'old/nacos-tck serve --port {port}' --b 'new/nacos-tck serve --port {port}'`,
-		Args:    optionalScenario,
+		Example: `  nacos-tck bench pair --a nacos-server-2.5.1.zip --b nacos-server-3.0.3.zip
+  nacos-tck bench pair --a 'old/nacos-tck serve --port {port}' --b 'new/nacos-tck serve --port {port}'`,
+		Args: optionalScenario,
 		RunE: func(c *cobra.Command, args []string) error {
 			if a == "" || b == "" {
 				return exit.Usage("expected two servers: name them with --a and --b")
@@ -43,20 +46,22 @@ Exit codes: 0 if the second server is not worse, 1 if it is, 2 if the servers ca
 				return exit.Usage("--turns: expected at least %d, found %d", minTurns, turns)
 			}
 			if !c.Flags().Changed("duration") && !c.Flags().Changed("turns") {
-				f.duration, turns = bench.LongestPair, 0
+				f.Duration, turns = bench.LongestPair, 0
 			}
-			f.duration = cmp.Or(f.duration, 2*time.Minute)
-			return f.pair(c, scenarioName(args), serverFlags(a, f.target.line), serverFlags(b, f.target.line), turns)
+			f.Duration = cmp.Or(f.Duration, 2*time.Minute)
+			return f.pair(c, scenarioName(args), f.target.Pair(a, b), turns)
 		},
 	}
 	c.Flags().SortFlags = false
 	c.Flags().StringVar(&a, "a", "", "the first `server`")
 	c.Flags().StringVar(&b, "b", "", "the second `server`")
-	c.Flags().StringVar(&f.target.line, "line", "", "Nacos `line` of both servers ("+strings.Join(fixtures.Lines(), ", ")+"); default: detected from their versions")
-	c.Flags().IntVar(&f.rate, "rate", 0, "`requests` per second; default: that of the scenario")
-	c.Flags().IntVar(&f.workers, "workers", 0, "`number` of workers instead of a rate; they load one server after the other")
-	c.Flags().DurationVar(&f.duration, "duration", 0, "`length` of the test; default: until the result is clear, or 2m with --turns")
+	c.Flags().IntVar(&f.Rate, "rate", 0, "`requests` per second; default: that of the scenario")
+	c.Flags().IntVar(&f.Workers, "workers", 0, "`number` of workers instead of a rate; they load one server after the other")
+	c.Flags().DurationVar(&f.Duration, "duration", 0, "`length` of the test; default: until the result is clear, or 2m with --turns")
 	c.Flags().IntVar(&turns, "turns", 40, "`number` of parts of a test with a fixed length, each of which compares the servers once")
+	f.registerCommon(c.Flags())
+	f.target.registerAccess(c)
+	f.target.registerStart(c)
 	return c
 }
 
@@ -66,89 +71,57 @@ const (
 	shortestTurn = 10 * time.Millisecond
 )
 
-// serverFlags returns the flags for a URL or a command.
-func serverFlags(server, line string) targetFlags {
-	if strings.Contains(server, "{port}") {
-		return targetFlags{process: server, line: line}
-	}
-	return targetFlags{url: server, line: line, takesNodes: true}
-}
-
-func (f *benchFlags) pair(c *cobra.Command, name string, a, b targetFlags, turns int) (err error) {
-	f.target.url = cmp.Or(a.url, b.url) // so that it needs a rate
-	s, err := f.scenario(name)
-	if err != nil {
+func (f *benchFlags) pair(c *cobra.Command, name string, servers [2]target.Spec, turns int) error {
+	a, b := targetFlags{Spec: servers[0]}, targetFlags{Spec: servers[1]}
+	if err := cmp.Or(a.check(), b.check()); err != nil {
 		return err
 	}
-	if s.Nodes > 0 && cmp.Or(a.process, b.process) != "" {
-		return exit.Usage("%s: expected two running clusters: list the URLs of their nodes in --a and --b", s.Name)
+	if a.GRPC != "" && b.GRPC != "" {
+		return exit.Usage("--grpc: it would be the port of both servers: let each have gRPC at its main port + 1000")
+	}
+	f.target.URL = cmp.Or(a.URL, b.URL) // so that it needs a rate
+	s, err := f.Scenario(name, f.target.Spec)
+	if err != nil {
+		return err
 	}
 	if most := min(maxTurns, int(s.Length/(2*shortestTurn))); turns > most {
 		return exit.Usage("--turns: expected at most %d in a test of %s, found %d", most, s.Length, turns)
 	}
-	var sources [2]fixtures.Source
-	for i, server := range []*targetFlags{&a, &b} {
-		if err := server.check(); err != nil {
-			return err
-		}
-		if sources[i], err = server.open(c.Context(), nil, "", c.ErrOrStderr()); err != nil {
-			return explain(c.Context(), err)
-		}
-		defer func() {
-			err = errors.Join(err, sources[i].Close())
-			server.keepOutput(err != nil, c.ErrOrStderr())
-		}()
-	}
+	return f.use(c, a, s, func(first fixtures.Source) error {
+		return f.use(c, b, s, func(second fixtures.Source) error { return f.compare(c, s, first, second, turns) })
+	})
+}
+
+func (f *benchFlags) compare(c *cobra.Command, s *scenario.Scenario, a, b fixtures.Source, turns int) error {
 	length := "for " + reports.Duration(s.Length)
 	if turns == 0 {
 		length = "until the result is clear, at most " + length
 	}
 	fmt.Fprintln(c.ErrOrStderr(), "sending requests to both servers", length)
-	pairs, err := bench.Pair(c.Context(), bench.Options{Scenario: s, Seed: uint64(rand.Uint32())}, sources[0], sources[1], turns)
+	cleaners := []*fixtures.Cleaner{fixtures.NewCleaner(c.Context(), 0, a.Target().All()...), fixtures.NewCleaner(c.Context(), 0, b.Target().All()...)}
+	pairs, err := bench.Pair(c.Context(), bench.Options{Scenario: s, Seed: uint64(rand.Uint32()), Timeout: f.Timeout}, a, b, turns)
+	clean := true
+	for _, cleaner := range cleaners {
+		left := cleaner.Finish()
+		clean = clean && !left.Failed()
+		for _, sentence := range slices.Concat(left.Failures(), left.Notes()) {
+			notifier(c)(sentence)
+		}
+	}
 	switch {
 	case c.Context().Err() != nil:
 		return exit.With(reports.ExitInterrupted, errors.New("interrupted: the servers are not compared"))
 	case err != nil:
 		return exit.With(reports.ExitTarget, err)
 	}
-	if err := writePairs(c.OutOrStdout(), pairs); err != nil {
+	if err := benchdiff.WritePairs(c.OutOrStdout(), pairs); err != nil {
 		return exit.Defect(err)
 	}
 	switch {
 	case len(pairs.Doubts) > 0:
 		return exit.With(reports.ExitInconclusive, nil)
-	case pairs.Ratios[0].Outcome() == compare.Worse:
+	case pairs.Ratios[0].Outcome() == compare.Worse || !clean:
 		return exit.With(reports.ExitFailed, nil)
 	}
 	return nil
-}
-
-// writePairs prints the ratios. The first one decides.
-func writePairs(w io.Writer, p compare.Pairs) error {
-	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, "second/first\tbetween\t")
-	for _, r := range p.Ratios {
-		outcome := string(r.Outcome())
-		if r.Control {
-			outcome = "(control)"
-		}
-		fmt.Fprintf(table, "%.3f\t%.3f and %.3f\t%s\t%s\n", r.Median, r.Low, r.High, outcome, r.Name)
-	}
-	if err := table.Flush(); err != nil {
-		return err
-	}
-	verdict := "The servers cannot be compared:\n  " + strings.Join(p.Doubts, "\n  ")
-	if len(p.Doubts) == 0 {
-		verdict = pairVerdict(p.Ratios[0]) + " The first figure decides."
-	}
-	_, err := fmt.Fprintf(w, "\n%s\n", verdict)
-	return err
-}
-
-func pairVerdict(r compare.Ratio) string {
-	if r.Outcome() == compare.Same {
-		return fmt.Sprintf("Verdict: no difference found. What the second server needs differs by %+.0f %% to %+.0f %%; a longer --duration narrows this down.",
-			100*(r.Low-1), 100*(r.High-1))
-	}
-	return fmt.Sprintf("Verdict: the second server is %s: it needs %+.0f %%.", r.Outcome(), 100*(r.Median-1))
 }

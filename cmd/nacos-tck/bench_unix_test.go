@@ -15,6 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/report"
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/internal/nacosbench"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -171,7 +172,7 @@ func TestBenchParts(t *testing.T) {
 // TestNacosBench: each kind of request of the official load generator gives a result.
 func TestNacosBench(t *testing.T) {
 	t.Parallel()
-	for _, api := range nacosBenchAPIs {
+	for _, api := range nacosbench.APIs {
 		t.Run(api, func(t *testing.T) {
 			out := t.TempDir()
 			r := checkBench(t, out, run(t, "bench", "nacos-bench", "--perfApi="+api, "--perfTps=100", "--perfTime=1", "--nacosClientCount=10",

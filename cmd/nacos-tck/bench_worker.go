@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"io"
 
 	"github.com/spf13/cobra"
@@ -24,7 +23,7 @@ The exit code is 0 if the part was sent to its end, whatever the verdict: bench 
 		Example: `  nacos-tck bench worker --target http://nacos:8848 --rate 20000 --start 2030-01-02T15:04:05Z --part 0/2 --out part0`,
 		Args:    optionalScenario,
 		RunE: func(c *cobra.Command, args []string) error {
-			if f.part == "" {
+			if f.Part == "" {
 				return exit.Usage("--part: expected the part that this worker sends, such as 0/4 for the first of four")
 			}
 			out, complete := c.OutOrStdout(), false
@@ -36,7 +35,7 @@ The exit code is 0 if the part was sent to its end, whatever the verdict: bench 
 				if err == nil && f.temporary {
 					err = parts[0].WriteLine(out)
 				}
-				complete = err == nil && parts[0].Run.Stop == nil
+				complete = err == nil && parts[0].Run.Stop == nil && !parts[0].Run.Cleanup.Failed()
 				return exit.Defect(err)
 			})
 			if complete {
@@ -56,4 +55,9 @@ func optionalScenario(_ *cobra.Command, args []string) error {
 	return nil
 }
 
-func scenarioName(args []string) string { return cmp.Or(cmp.Or(args...), scenario.Default) }
+func scenarioName(args []string) string {
+	if len(args) == 0 {
+		return scenario.Default
+	}
+	return args[0]
+}

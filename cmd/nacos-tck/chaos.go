@@ -13,14 +13,19 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/cluster/containers"
 	"github.com/nacos-tck/nacos-tck/chaos/journal"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/internal/listing"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 func newChaos() *cobra.Command {
 	c := newChaosRun()
-	c.Use, c.Short, c.Args = "chaos", "Test whether a cluster stays correct when things break", onlyCommands
+	c.Use, c.Short, c.Args = "chaos", "Test whether a cluster stays correct when things break", help.OnlyCommands
 	c.AddCommand(newChaosRun(), newChaosList(), newChaosExplore(), newChaosUndo())
 	return c
 }
@@ -32,21 +37,22 @@ func newChaosRun() *cobra.Command {
 		Short: "Run scenarios of faults",
 		Long: `Inject faults into a cluster while clients of every generation use it, and check what they have seen.
 
-Without --target, --process and --image, each scenario gets a cluster of built-in reference servers, and the run takes under
+Without a server of your own, each scenario gets a cluster of built-in reference servers, and the run takes under
 three minutes. On other clusters the scenarios run one after the other, for one to three minutes each.
 
 The nodes of --target get no faults but your own commands of --fault, and these only with --disposable. A run uses unique
 names, and removes its data.
 
-` + verdictsHelp() + "\n\n" + exitCodesHelp(),
+` + help.Verdicts() + "\n\n" + help.ExitCodes(),
 		Example: `  nacos-tck chaos
   nacos-tck chaos run partition --tier core,complete,strict --out results
   nacos-tck chaos run kill pause --nodes 3 --process 'nacos-tck serve --host {host} --port {port} --members {members} --data {data}'
+  nacos-tck chaos run kill database-outage --dist nacos-server-2.5.1.zip --mysql start
   nacos-tck chaos run kill --nodes 3 --image nacos/nacos-server:v2.5.1
   nacos-tck chaos run kill --target nacos-0,nacos-1,nacos-2 --disposable --fault 'kill=kubectl delete pod nacos-{node}'`,
 		RunE: f.runScenarios,
 	}
-	addFlags(c, "Cluster", f.cluster.register)
+	f.registerCluster(c)
 	f.register(c)
 	return c
 }
@@ -89,14 +95,14 @@ func (f *chaosFlags) runScenarios(c *cobra.Command, names []string) error {
 }
 
 func newChaosList() *cobra.Command {
-	var f listFlags
+	var f listing.Options
 	c := &cobra.Command{
 		Use:     "list",
 		Short:   "List the scenarios",
 		Example: "  nacos-tck chaos list\n  nacos-tck chaos list --json   # with the reports that each comes from",
-		Args:    noArguments("it lists all scenarios"),
+		Args:    help.NoArguments("it lists all scenarios"),
 		RunE: func(c *cobra.Command, _ []string) error {
-			return show(f, c.OutOrStdout(), scenario.Shipped(), func(s scenario.Scenario) []string {
+			return listing.Show(f, c.OutOrStdout(), scenario.Shipped(), func(s scenario.Scenario) []string {
 				when, text := "default", s.Description
 				if s.Optional {
 					when = "--all"
@@ -108,12 +114,12 @@ func newChaosList() *cobra.Command {
 			})
 		},
 	}
-	c.Flags().BoolVar(&f.json, "json", false, "print JSON")
+	c.Flags().BoolVar(&f.JSON, "json", false, "print JSON")
 	return c
 }
 
 func newChaosUndo() *cobra.Command {
-	var f deploymentFlags
+	var f targetFlags
 	c := &cobra.Command{
 		Use:   "undo",
 		Short: "Undo the faults of runs that were killed",
@@ -121,26 +127,41 @@ func newChaosUndo() *cobra.Command {
 
 With --target, also remove the data that such runs have left on these servers.`,
 		Example: "  nacos-tck chaos undo\n  nacos-tck chaos undo --target nacos-0,nacos-1,nacos-2",
-		Args:    noArguments("name servers with --target"),
+		Args:    help.NoArguments("name servers with --target"),
 		RunE: func(c *cobra.Command, _ []string) error {
 			report, err := journal.Recover(c.Context(), containers.Actions())
-			fmt.Fprintln(c.OutOrStdout(), plaintext.Escape(strings.TrimSpace(report.String())))
-			if f.url != "" {
+			if f.URL != "" {
 				if len(report.Done) > 0 { // nodes may be starting
-					f.wait = cmp.Or(f.wait, chaos.DefaultWait)
+					f.Wait = cmp.Or(f.Wait, chaos.DefaultWait)
 				}
-				servers, problem := f.open(c, chaos.Options{}, "", false)
-				if problem == nil {
-					problem = servers.Close()
-				}
-				err = errors.Join(err, problem)
+				err = errors.Join(err, f.undoData(c, &report))
 			}
+			fmt.Fprintln(c.OutOrStdout(), plaintext.Escape(strings.TrimSpace(report.String())))
 			if err != nil {
 				return exit.With(reports.ExitFailed, err)
 			}
 			return nil
 		},
 	}
-	f.registerTarget(c.Flags())
+	f.registerURL(c)
+	f.registerAccess(c)
 	return c
+}
+
+// undoData removes the data that earlier runs have left on the target.
+func (f *targetFlags) undoData(c *cobra.Command, report *journal.Report) error {
+	if err := f.check(); err != nil {
+		return err
+	}
+	return f.use(c, target.Options{Use: target.Reading, Unsupported: []string{fixtures.GRPC}}, func(servers *target.Servers) error {
+		server := fixtures.NewRemote(servers.Source.Target())
+		server.RecoveryTime = cmp.Or(f.Wait, fixtures.StartTime)
+		changes, err := server.UndoLeftovers(c.Context())
+		if err != nil {
+			report.Unfinished++
+		} else if len(changes) > 0 {
+			report.Done = append(report.Done, undo.Summary(changes))
+		}
+		return err
+	})
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/cluster/inprocess"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/internal/help"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -34,7 +35,7 @@ scenario file for "chaos run". The seeds count up from --seed, or from 1.
 
 The built-in cluster runs in virtual time, so a sequence takes about a second. On other clusters it takes minutes.`,
 		Example: "  nacos-tck chaos explore --seeds 200\n  nacos-tck chaos explore --select chaos.no-gaps --out found",
-		Args:    noArguments("give the number of sequences with --seeds"),
+		Args:    help.NoArguments("give the number of sequences with --seeds"),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if seeds < 1 {
 				return exit.Usage("--seeds: expected at least 1, found %d", seeds)
@@ -48,7 +49,7 @@ The built-in cluster runs in virtual time, so a sequence takes about a second. O
 		},
 	}
 	c.Flags().IntVar(&seeds, "seeds", 20, "`number` of sequences to try")
-	addFlags(c, "Cluster", f.cluster.register)
+	f.registerCluster(c)
 	f.register(c)
 	return c
 }

@@ -2,12 +2,14 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
 	"path/filepath"
 	"runtime/debug"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -15,27 +17,38 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+	"github.com/nacos-tck/nacos-tck/chaos/cluster/inprocess"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/nacossdk"
+	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
-	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/help"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // chaosFlags are the flags that chaos and upgrade have in common.
 type chaosFlags struct {
 	resultFlags
-	cluster   deploymentFlags
+	target    targetFlags
 	selection selectionFlags
 	seed      uint32
 
 	known *fixtures.Expectations
 }
 
+// defaultNodes is the smallest cluster that survives the loss of a node.
+const defaultNodes = 3
+
+func (f *chaosFlags) registerCluster(c *cobra.Command) {
+	f.target.Nodes = defaultNodes
+	f.target.register(c)
+	f.target.registerFaults(c)
+}
+
 func (f *chaosFlags) register(c *cobra.Command) {
-	addFlags(c, "Checks", func(flags *pflag.FlagSet) {
+	help.AddFlags(c, "Checks", func(flags *pflag.FlagSet) {
 		s := &f.selection
 		flags.StringSliceVar(&s.ids, "select", nil, "run only these scenarios, invariants or checks: `ids` or prefixes of them, separated by commas")
 		flags.StringSliceVar(&s.levels, "level", nil, "check only invariants of these `levels`: must, should")
@@ -47,41 +60,30 @@ func (f *chaosFlags) register(c *cobra.Command) {
 			flags.DurationVar(&s.budget, "budget", 0, "skip scenarios that do not fit into a `time` such as 10m")
 		}
 	})
-	addFlags(c, "Results", f.resultFlags.register)
+	help.AddFlags(c, "Results", f.resultFlags.register)
 }
 
 // options checks the flags and returns the options of a run without its cluster.
 func (f *chaosFlags) options(kind reports.RunKind, command string, scenarios []scenario.Scenario) (chaos.Options, error) {
+	if f.target.URL != "" {
+		f.target.Nodes = 0
+	} else if f.target.Nodes == 0 {
+		return chaos.Options{}, exit.Usage("--nodes: expected at least 1, found 0")
+	}
 	selection, err := f.selection.options()
 	selection.Seed = cmp.Or(uint64(f.seed), selection.Seed)
 	return chaos.Options{
-		Options: selection, Scenarios: scenarios, Wait: f.cluster.wait, SDK: nacossdk.SDK{},
+		Options: selection, Scenarios: scenarios, Wait: f.target.Wait, SDK: nacossdk.SDK{},
 		Header: reports.Header{Kind: kind, Tool: thisTool(), Mode: "real-time", Command: command, Environment: reports.ThisEnvironment()},
-	}, cmp.Or(err, f.cluster.check())
-}
-
-// clusterWords returns the flags that repeat a run on the same cluster, without those that may have secrets.
-func clusterWords(c *cobra.Command) (words string) {
-	for _, name := range []string{"target", "grpc", "context-path", "user", "access-key", "line", "process", "image", "from", "to", "nodes", "disposable", "fault"} {
-		flag := c.Flags().Lookup(name)
-		if flag == nil || !flag.Changed {
-			continue
-		}
-		values := []string{flag.Value.String()}
-		if list, isList := flag.Value.(pflag.SliceValue); isList {
-			values = list.GetSlice()
-		}
-		for _, value := range values {
-			words += " --" + name + "=" + plaintext.ShellWord(value)
-		}
-	}
-	return words
+	}, cmp.Or(err, f.target.check())
 }
 
 // withCluster checks the selection and the files, and then calls use with a running cluster.
 func (f *chaosFlags) withCluster(c *cobra.Command, o chaos.Options, use func(chaos.Options) error) (err error) {
-	if f.cluster.isEmbedded() {
-		o.StartNew = f.cluster.startEmbedded
+	if f.target.IsReference() && f.target.Upgrade == "" {
+		o.StartNew = func(ctx context.Context) (cluster.Cluster, error) {
+			return inprocess.Start(ctx, inprocess.Options{Nodes: f.target.Nodes, Line: cmp.Or(f.target.Line, fixtures.DefaultLine)})
+		}
 	}
 	plan, err := chaos.Plan(o)
 	if err != nil {
@@ -94,17 +96,27 @@ func (f *chaosFlags) withCluster(c *cobra.Command, o chaos.Options, use func(cha
 		return err
 	}
 	o.Expectations, o.Unsupported = f.known.Reports(), f.known.DeclaresUnsupported()
-	if o.Cluster, err = f.cluster.open(c, o, f.out, hasClockJump(o.Scenarios, plan.Record())); err != nil {
-		return explain(c.Context(), err)
+	needs := target.Options{
+		Use: target.Faults, Unsupported: o.Unsupported, LogDir: f.out, Seed: o.Seed, ClockJumps: hasClockJump(o.Scenarios, plan.Record()),
 	}
-	defer func() {
-		if left := o.Cluster.Close(); left != nil { // the exit code stays that of the checks
-			notifier(c)("nacos-tck: " + left.Error())
-		}
-	}()
-	o.Header.Target = f.cluster.describe(o.Cluster.Nodes())
-	o.Header.Command += fmt.Sprintf("%s --seed=%d", clusterWords(c), o.Seed)
-	return exit.Defect(use(o))
+	return f.target.use(c, needs, func(servers *target.Servers) error {
+		o.Cluster, o.Header.Target = servers.Cluster, describeCluster(servers.Source.Target())
+		o.Header.Command = fmt.Sprintf("%s --seed=%d", f.target.command(o.Header.Command), o.Seed)
+		return use(o)
+	})
+}
+
+// describeCluster returns the servers as reports name them.
+func describeCluster(t *fixtures.Target) reports.Target {
+	notes := slices.Clone(t.Assumptions)
+	if t.LineReason != "" && fixtures.LineOf(t.Version) != t.Line {
+		notes = append(notes, fmt.Sprintf("Tested against line %s: %s.", t.Line, t.LineReason))
+	}
+	if c := t.Cluster; c != nil && len(c.Members) > len(t.All()) {
+		notes = append(notes, fmt.Sprintf("The cluster has %d nodes. To watch each of them, name all with --target: %s.",
+			len(c.Members), strings.Join(c.Members, ",")))
+	}
+	return reports.Target{Name: t.Name, Version: t.Version, Notes: notes}
 }
 
 func hasClockJump(scenarios []scenario.Scenario, plan reports.Plan) bool {

@@ -2,7 +2,6 @@ package main
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"strings"
@@ -14,7 +13,9 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/nacossdk"
+	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/internal/help"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -26,19 +27,19 @@ type conformanceFlags struct {
 }
 
 func newConformance() *cobra.Command {
-	f := conformanceFlags{target: targetFlags{takesNodes: true}}
+	var f conformanceFlags
 	c := &cobra.Command{
 		Use:   "conformance",
 		Short: "Test whether a server behaves like Nacos",
 		Long: `Test whether a server behaves like Nacos.
 
-Without --target and --process, the built-in reference server is tested. Tests run in parallel, so a run takes as long as
-its longest test: about 45 s. Tests over one minute are skipped unless --all is given.
+Without --target, --dist, --image and --process, the built-in reference server is tested. Tests run in parallel, so a run
+takes as long as its longest test: about 45 s. Tests over one minute are skipped unless --all is given.
 
 A run uses unique service names and removes what it registers. Tests that change settings of the whole server, or leave
 something there that no client can remove, run only with --destructive or on a server that nacos-tck started.
 
-` + verdictsHelp() + "\n\n" + exitCodesHelp(),
+` + help.Verdicts() + "\n\n" + help.ExitCodes(),
 		Example: `  # test the built-in reference server, then your own
   nacos-tck conformance
   nacos-tck conformance --target http://127.0.0.1:8848 --out results
@@ -57,13 +58,14 @@ something there that no client can remove, run only with --destructive or on a s
   nacos-tck conformance --target http://127.0.0.1:8848 --expectations known.yaml
 
   # test a server that is started for the run
+  nacos-tck conformance --dist nacos-server-2.5.1.zip
   nacos-tck conformance --process 'nacos-tck serve --port {port} --data {data}'`,
-		Args: noArguments("name the server with --target, and choose tests with --select"),
+		Args: help.NoArguments("name the server with --target, and choose tests with --select"),
 		RunE: func(c *cobra.Command, _ []string) error { return f.run(c) },
 	}
-	addFlags(c, "Server", f.target.register)
-	addFlags(c, "Tests", f.selection.register)
-	addFlags(c, "Results", f.resultFlags.register)
+	f.target.register(c)
+	help.AddFlags(c, "Tests", f.selection.register)
+	help.AddFlags(c, "Results", f.resultFlags.register)
 	return c
 }
 
@@ -80,42 +82,15 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 	if err := f.checkFiles(); err != nil {
 		return err
 	}
-	ctx := c.Context()
-	source, err := f.target.open(ctx, known.DeclaresUnsupported(), f.out, c.ErrOrStderr())
-	if err != nil {
-		return explain(ctx, err)
-	}
-	code, err := f.testAndClose(c, source, options, known)
-	f.target.keepOutput(err != nil || code != reports.ExitExpected, c.ErrOrStderr())
-	if err != nil {
-		return exit.Defect(err)
-	}
-	return exit.With(code, nil)
-}
-
-// testAndClose also closes the source if the run panics, to undo changes and to stop servers that the tool started.
-func (f *conformanceFlags) testAndClose(c *cobra.Command, source fixtures.Source, o engine.Options, known *fixtures.Expectations) (code int, err error) {
-	defer func() { err = errors.Join(err, source.Close()) }()
-	return f.test(c, conformance.Options{Options: o, Source: source, SDK: nacossdk.SDK{}, Expectations: known.Reports()}, known)
-}
-
-// explain returns the error of a connection to a target with its exit code.
-func explain(ctx context.Context, err error) error {
-	if ctx.Err() != nil {
-		return exit.With(reports.ExitInterrupted, errors.New("interrupted before the run began: nothing was tested"))
-	}
-	if _, ok := errors.AsType[*fixtures.LineError](err); ok {
-		return exit.With(reports.ExitUsage, err)
-	}
-	if _, coded := errors.AsType[*exit.Error](err); coded {
-		return err
-	}
-	return exit.With(reports.ExitTarget, err)
+	return f.target.use(c, target.Options{Unsupported: known.DeclaresUnsupported(), LogDir: f.out}, func(servers *target.Servers) error {
+		code, err := f.test(c, conformance.Options{Options: options, Source: servers.Source, SDK: nacossdk.SDK{}, Expectations: known.Reports()}, known)
+		return cmp.Or(err, exit.With(code, nil))
+	})
 }
 
 // loadExpectations reads the expectations. It fails if they or the selection match no check.
 func (f *conformanceFlags) loadExpectations(o engine.Options) (*fixtures.Expectations, error) {
-	line := f.target.lineOrDefault()
+	line := cmp.Or(f.target.Line, fixtures.DefaultLine)
 	if _, err := conformance.Suites(line); err != nil {
 		return nil, exit.With(reports.ExitDefect, err)
 	}

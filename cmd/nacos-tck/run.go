@@ -13,6 +13,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/nacos-tck/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/internal/help"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -65,19 +66,20 @@ A reference server is built in, so every command also runs without a server of y
   nacos-tck doctor http://127.0.0.1:8848                 # find out why clients cannot connect
   nacos-tck list checks                                  # see what is tested`,
 		Version:       thisTool().Version,
-		Args:          onlyCommands,
+		Args:          help.OnlyCommands,
 		SilenceErrors: true,
 		SilenceUsage:  true,
 		RunE:          func(c *cobra.Command, _ []string) error { return c.Help() },
 	}
 	root.SetVersionTemplate(versionText())
 	root.PersistentFlags().SortFlags = false
-	useHelp(root)
+	help.Use(root)
 	root.AddCommand(newConformance(), newBench(), newChaos(), newUpgrade(), newServe(), newDoctor(), newList(), newReport(), newVersion())
 	return root
 }
 
-func isTerminal(w io.Writer) bool {
+// isTerminal takes an input or an output.
+func isTerminal(w any) bool {
 	if o, ok := w.(*output); ok {
 		w = o.Writer
 	}

@@ -2,7 +2,6 @@ package main
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"slices"
 
@@ -11,12 +10,15 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/preflight"
 	"github.com/nacos-tck/nacos-tck/doctor"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/internal/listing"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 type upgradeCheckFlags struct {
-	cluster                deploymentFlags
+	target                 targetFlags
 	from, to, home, schema string
 	json                   bool
 }
@@ -32,16 +34,17 @@ A problem will break this deployment, and makes the exit code 1. A note is somet
 properties, logs and database, so name these with --home and --schema.`,
 		Example: `  nacos-tck upgrade check --target nacos-0,nacos-1,nacos-2 --to 3.0.3 --home /opt/nacos --schema schema.sql
   nacos-tck upgrade check --from 1.4.8 --to 2.5.1`,
-		Args: noArguments("name the servers with --target, and the new version with --to"),
+		Args: help.NoArguments("name the servers with --target, and the new version with --to"),
 		RunE: func(c *cobra.Command, _ []string) error { return f.run(c) },
 	}
 	flags := c.Flags()
 	flags.StringVar(&f.to, "to", "", "new `version`: 3.0.3")
 	flags.StringVar(&f.from, "from", "", "old `version`; default: that of --target")
-	f.cluster.registerTarget(flags)
 	flags.StringVar(&f.home, "home", "", "`directory` of a node, with the conf/application.properties that the new version will get")
 	flags.StringVar(&f.schema, "schema", "", "`file` with the tables of the database, from mysqldump --no-data")
 	flags.BoolVar(&f.json, "json", false, "print JSON")
+	f.target.registerURL(c)
+	f.target.registerAccess(c)
 	return c
 }
 
@@ -50,12 +53,12 @@ func (f *upgradeCheckFlags) run(c *cobra.Command) error {
 	if err != nil {
 		return exit.Usage("--to: %w", err)
 	}
-	if f.from == "" && f.cluster.url == "" {
+	if f.from == "" && f.target.URL == "" {
 		return exit.Usage("expected the servers (--target) or their version (--from), found neither")
 	}
-	d, err := f.read(c.Context())
+	d, err := f.read(c)
 	if err != nil {
-		return explain(c.Context(), err)
+		return err
 	}
 	if f.from == "" {
 		f.from = d.Nodes[0].Version
@@ -70,14 +73,14 @@ func (f *upgradeCheckFlags) run(c *cobra.Command) error {
 		code, conclusion = reports.ExitFailed, "Solve the problems before the upgrade."
 	}
 	if f.json {
-		err = writeJSON(c.OutOrStdout(), map[string]any{"from": f.from, "to": f.to, "findings": findings})
+		err = listing.WriteJSON(c.OutOrStdout(), map[string]any{"from": f.from, "to": f.to, "findings": findings})
 	} else {
 		_, err = fmt.Fprintf(c.OutOrStdout(), "Upgrade from Nacos %s to %s\n%s\n%s\n", from, to, findingsText(findings), conclusion)
 	}
 	return cmp.Or(exit.Defect(err), exit.With(code, nil))
 }
 
-func (f *upgradeCheckFlags) read(ctx context.Context) (d preflight.Deployment, err error) {
+func (f *upgradeCheckFlags) read(c *cobra.Command) (d preflight.Deployment, err error) {
 	if f.home != "" {
 		if d.Home, err = preflight.ReadHome(f.home); err != nil {
 			return d, exit.Usage("--home: %w", err)
@@ -88,19 +91,17 @@ func (f *upgradeCheckFlags) read(ctx context.Context) (d preflight.Deployment, e
 			return d, exit.Usage("--schema: %w", err)
 		}
 	}
-	if f.cluster.url == "" {
+	if f.target.URL == "" {
 		return d, nil
 	}
-	for _, address := range f.cluster.addresses() {
-		address.Line = cmp.Or(address.Line, fixtures.DefaultLine) // so that versions outside of all lines are accepted
-		if _, err := address.Target(); err != nil {
-			return d, exit.Usage("%w", err)
-		}
-		server, err := fixtures.ConnectWithin(ctx, f.cluster.wait, address, fixtures.GRPC)
-		if err != nil {
-			return d, err
-		}
-		d.Nodes = append(d.Nodes, preflight.ReadNode(ctx, server.Target()))
+	if err := f.target.check(); err != nil {
+		return d, err
 	}
-	return d, nil
+	err = f.target.use(c, target.Options{Use: target.Reading, Unsupported: []string{fixtures.GRPC}}, func(servers *target.Servers) error {
+		for _, node := range servers.Source.Target().All() {
+			d.Nodes = append(d.Nodes, preflight.ReadNode(c.Context(), node))
+		}
+		return nil
+	})
+	return d, err
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/help"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -17,7 +18,7 @@ func newVersion() *cobra.Command {
 		Use:     "version",
 		Short:   "Print the version, and the release lines of Nacos that it tests",
 		Example: "  nacos-tck version",
-		Args:    noArguments("leave it out"),
+		Args:    help.NoArguments("leave it out"),
 		Run:     func(c *cobra.Command, _ []string) { fmt.Fprint(c.OutOrStdout(), versionText()) },
 	}
 }

@@ -41,3 +41,11 @@ func Default(code int, err error) error {
 
 // Defect is Default with the code for a defect of the tool.
 func Defect(err error) error { return Default(reports.ExitDefect, err) }
+
+// Code returns the exit code of an error, 0 for nil.
+func Code(err error) int {
+	if e, coded := errors.AsType[*Error](Defect(err)); coded {
+		return e.Code
+	}
+	return reports.ExitExpected
+}

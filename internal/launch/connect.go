@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -30,4 +31,15 @@ func RequirePorts(node *fixtures.Target, unsupported []string) error {
 		return fmt.Errorf("expected a Nacos server at %s, only its gRPC port answers: open the main port, or correct the address", node.Name)
 	}
 	return node.GRPCError
+}
+
+// UndoLeftovers undoes the changes of earlier runs, and says so. What it cannot undo stays in their journals.
+func UndoLeftovers(ctx context.Context, server *fixtures.Remote, o Options) {
+	changes, err := server.UndoLeftovers(ctx)
+	if len(changes) > 0 {
+		o.Say("an earlier run could not undo its changes on this server; undoing them: %s", undo.Summary(changes))
+	}
+	if err != nil {
+		o.Say("%v", err)
+	}
 }

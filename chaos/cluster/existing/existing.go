@@ -13,7 +13,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	"github.com/nacos-tck/nacos-tck/chaos/journal"
 	"github.com/nacos-tck/nacos-tck/fixtures"
-	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/launch"
 )
 
@@ -87,7 +86,8 @@ func Connect(ctx context.Context, o Options) (*Cluster, error) {
 			wait = cmp.Or(wait, fixtures.StartTime)
 		}
 	}
-	if c.remote, err = launch.Connect(ctx, o.Nodes, launch.Options{Wait: wait, Unsupported: o.Unsupported, Notify: o.Notify}); err != nil {
+	common := launch.Options{Wait: wait, Unsupported: o.Unsupported, Notify: o.Notify}
+	if c.remote, err = launch.Connect(ctx, o.Nodes, common); err != nil {
 		return nil, err
 	}
 	c.nodes = c.remote.Target().All()
@@ -98,8 +98,7 @@ func Connect(ctx context.Context, o Options) (*Cluster, error) {
 		node.UseSystemNetwork()
 	}
 	c.remote.RecoveryTime = cmp.Or(o.Wait, fixtures.StartTime)
-	changes, err := c.remote.UndoLeftovers(ctx)
-	c.notifyOfLeftovers(undo.Summary(changes), err)
+	launch.UndoLeftovers(ctx, c.remote, common)
 	return c, nil
 }
 
