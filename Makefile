@@ -146,7 +146,7 @@ image: ## Build the container image IMAGE (nacos-tck) and start it in a test; ne
 		CGO_ENABLED=0 GOOS=linux $(GO) build -trimpath -ldflags=-s -o "$$context/nacos-tck" ./cmd/nacos-tck; \
 		cp Dockerfile "$$context"; \
 		docker build --tag $(IMAGE) "$$context"
-	NACOS_TCK_IMAGE=$(IMAGE) $(GO) test -count=1 -tags docker ./fixtures/container ./chaos/cluster/containers
+	NACOS_TCK_IMAGE=$(IMAGE) $(GO) test -count=1 -tags docker ./fixtures/container ./internal/launch/containers
 
 .PHONY: clean
 clean: ## Remove what make built

@@ -43,6 +43,10 @@ type HTTPOptions struct {
 	TLS *tls.Config
 	// Credentials authenticate every request. They are nil without authentication.
 	Credentials Credentials
+	// Token is used if there are no Credentials.
+	//
+	// Deprecated: use Credentials with a Token.
+	Token string
 }
 
 // maxIdlePerHost is enough to keep the connections of all scenarios that poll in parallel.
@@ -60,7 +64,7 @@ func NewHTTPClient(o HTTPOptions) *HTTPClient {
 	}
 	return &HTTPClient{
 		origin:      o.Origin() + o.ContextPath,
-		credentials: o.Credentials,
+		credentials: orToken(o.Credentials, o.Token),
 		client: &http.Client{
 			Transport:     transport,
 			CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },

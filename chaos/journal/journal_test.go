@@ -6,7 +6,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/internal/undofile"
+	"github.com/nacos-tck/nacos-tck/internal/journal"
 )
 
 func setUp(t *testing.T) *WithT {
@@ -31,14 +31,14 @@ func TestRecoverFinishesOnlyRunsThatEnded(t *testing.T) {
 	g.Expect(Recover(t.Context())).To(Equal(Report{Running: 1}))
 	g.Expect(dir).To(BeADirectory())
 
-	j.file.Close(false) // as when the run is killed
+	j.steps.Close() // as when the run is killed
 	t.Setenv("KUBECONFIG", "production")
 	t.Chdir(t.TempDir())
 	g.Expect(RecoverOf(t.Context(), "b")).To(BeZero())
 	g.Expect(Recover(t.Context())).To(Equal(Report{Done: []string{"third", "first", "remove the directory " + dir}}))
 	g.Expect(os.ReadFile(home + "/log")).To(BeEquivalentTo("second\nthird\nfirst staging\n"))
 	g.Expect(dir).NotTo(BeADirectory())
-	files, _ := undofile.Dir(fileKind)
+	files, _ := journal.Dir(fileKind)
 	g.Expect(os.ReadDir(files)).To(BeEmpty())
 }
 

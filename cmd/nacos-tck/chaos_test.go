@@ -6,8 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/spf13/cobra"
-
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -63,16 +61,5 @@ func TestChaosAndUpgradeCommands(t *testing.T) {
 		if r := run(t, strings.Fields(c.args)...); r.code != c.code || !strings.Contains(r.stdout, c.says) {
 			t.Errorf("%s: expected %d and %q, found %+v", c.args, c.code, c.says, r)
 		}
-	}
-}
-
-func TestAnUpgradeByHandEndsWhenEveryNodeWasAway(t *testing.T) {
-	t.Parallel()
-	c, asked := &cobra.Command{}, map[int]int{}
-	c.SetIn(strings.NewReader(""))
-	c.SetErr(t.Output())
-	err := awaitUpgrade(t.Context(), c, 2, func(node int) bool { asked[node]++; return asked[node] != 1+2*node })
-	if err != nil || asked[1] != 3 {
-		t.Errorf("expected to wait for the restart of the second node, found %v after %v", err, asked)
 	}
 }

@@ -30,23 +30,54 @@ var httpArea = []string{
 // entry that is its folder or a folder above it. Every group may import itself and the helpers in "internal", which import no
 // other group.
 var mayImport = map[string][]string{
-	"bench":                         {"fixtures", "fixtures/nacossdk", "internal/yamlfile", "reports", "wire"},
-	"chaos":                         {"conformance/engine", "doctor", "fixtures", "fixtures/container", "internal/yamlfile", "reports", "wire"},
-	"chaos/cluster/inprocess":       {"chaos", "fixtures", "refserver", "wire"},
-	"cmd":                           {"bench", "chaos", "chaos/cluster/inprocess", "internal/exit", "internal/mutants", "conformance", "conformance/engine", "conformance/requirements", "doctor", "fixtures", "fixtures/embedded", "fixtures/nacossdk", "refserver", "refserver/behaviour/decisions", "reports", "wire"},
-	"conformance":                   {"internal/mutants", "conformance/engine", "conformance/requirements", "fixtures", "reports", "wire"},
-	"conformance/engine":            {"reports"},
-	"conformance/requirements":      {"fixtures"},
-	"doctor":                        {"fixtures", "wire"},
-	"fixtures":                      {"internal/yamlfile", "reports", "wire"},
-	"fixtures/clients/golang":       {"refserver"},
-	"fixtures/container":            {"fixtures", "wire"},
-	"fixtures/embedded":             {"fixtures", "fixtures/internal/launch", "refserver", "wire"},
-	"fixtures/internal/launch":      {"internal/mutants", "refserver", "wire"},
-	"fixtures/nacossdk":             {"fixtures", "wire"},
-	"internal":                      {},
-	"internal/exit":                 {"reports"},
+	"bench": {"fixtures", "fixtures/nacossdk", "internal/session", "internal/yamlfile", "reports", "wire"},
+	"chaos": {
+		"chaos/cluster", "chaos/journal", "conformance/engine", "doctor", "fixtures", "internal/members", "internal/session", "internal/yamlfile",
+		"reports", "wire",
+	},
+	"chaos/cluster":           {"chaos/journal", "fixtures", "internal/launch", "internal/process", "wire"},
+	"chaos/cluster/inprocess": {"chaos/cluster", "fixtures", "internal/launch", "refserver", "wire"},
+	"chaos/journal":           {},
+	"chaos/netswitch":         {},
+	"cmd": {
+		"bench", "chaos", "chaos/cluster", "chaos/cluster/inprocess", "chaos/journal", "conformance", "conformance/engine",
+		"conformance/requirements", "doctor", "fixtures", "fixtures/nacossdk", "fixtures/target", "internal/benchdiff", "internal/benchrun",
+		"internal/exit", "internal/help", "internal/listing", "internal/nacosbench", "internal/savedrun", "internal/serving",
+		"internal/upgrading", "refserver", "reports", "wire",
+	},
+	"conformance":                 {"conformance/engine", "conformance/requirements", "fixtures", "internal/mutants", "internal/session", "reports", "wire"},
+	"conformance/engine":          {"reports"},
+	"conformance/requirements":    {"fixtures"},
+	"doctor":                      {"fixtures", "internal/members", "internal/session", "wire"},
+	"fixtures":                    {"internal/members", "internal/process", "internal/yamlfile", "reports", "wire"},
+	"fixtures/clients/golang":     {"refserver"},
+	"fixtures/container":          {"fixtures", "internal/launch"},
+	"fixtures/embedded":           {"fixtures", "fixtures/internal/reference", "refserver", "wire"},
+	"fixtures/internal/reference": {"internal/mutants", "refserver", "wire"},
+	"fixtures/nacossdk":           {"fixtures", "wire"},
+	"fixtures/target": {
+		"chaos/cluster", "chaos/cluster/inprocess", "fixtures", "fixtures/embedded", "internal/launch", "internal/process", "internal/yamlfile",
+	},
+	"internal":           {},
+	"internal/benchdiff": {"bench", "internal/exit", "reports"},
+	"internal/benchrun":  {"bench", "fixtures/target", "internal/exit", "reports"},
+	"internal/exit":      {"reports"},
+	"internal/help":      {"internal/exit", "reports"},
+	"internal/launch": {
+		"chaos/cluster", "chaos/journal", "chaos/netswitch", "fixtures", "internal/members", "internal/process", "reports", "wire",
+	},
+	"internal/listing": {
+		"conformance", "conformance/engine", "conformance/requirements", "fixtures", "fixtures/nacossdk", "internal/exit", "internal/mutants",
+		"refserver", "refserver/behaviour/decisions", "reports",
+	},
+	"internal/members":              {"wire"},
 	"internal/mutants":              {"refserver", "reports"},
+	"internal/nacosbench":           {"bench", "internal/exit"},
+	"internal/process":              {"wire"},
+	"internal/savedrun":             {"chaos", "conformance", "conformance/engine", "fixtures", "internal/exit", "reports"},
+	"internal/serving":              {"fixtures", "fixtures/embedded", "internal/exit", "refserver", "reports", "wire"},
+	"internal/session":              {"wire"},
+	"internal/upgrading":            {"fixtures", "fixtures/target", "internal/exit"},
 	"internal/yamlfile":             {},
 	"refserver/behaviour/decisions": {"internal/mutants", "refserver"},
 	"refserver":                     {"internal/yamlfile", "refserver/internal/httpapi", "refserver/internal/httpapi/coreapi", "refserver/internal/httpapi/tomcat", "wire"},
@@ -80,7 +111,7 @@ func TestImportsRunOneWay(t *testing.T) {
 			t.Errorf("%s: expected its folder in mayImport: add it", file)
 		}
 		if file == "fixtures/deprecated.go" { // StartEmbedded of the first release
-			allowed = slices.Concat(allowed, []string{"fixtures/internal/launch", "internal/mutants", "refserver"})
+			allowed = slices.Concat(allowed, []string{"fixtures/internal/reference", "internal/mutants", "refserver"})
 		}
 		for _, imported := range imports(source) {
 			inside, ours := strings.CutPrefix(imported, module+"/")

@@ -16,6 +16,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	"github.com/nacos-tck/nacos-tck/chaos/journal"
+	"github.com/nacos-tck/nacos-tck/internal/process"
 )
 
 // allowsNamespaces asks another program, so that a defect of this package cannot pass for a limit of the machine.
@@ -82,8 +83,8 @@ func TestKilledToolLeavesNothing(t *testing.T) {
 			output, _ := tool.StdoutPipe()
 			g.Expect(tool.Start()).To(Succeed())
 			g.Expect(bufio.NewReader(output).ReadString('\n')).To(ContainSubstring(m.networkFaults))
-			g.Eventually(func() []procfs.ProcStat { return descendants(tool.Process.Pid) }).Should(ContainElements(HaveField("Comm", "sleep"), HaveField("State", "T")))
-			started := descendants(tool.Process.Pid)
+			g.Eventually(func() []procfs.ProcStat { return process.Descendants(tool.Process.Pid) }).Should(ContainElements(HaveField("Comm", "sleep"), HaveField("State", "T")))
+			started := process.Descendants(tool.Process.Pid)
 			g.Expect(os.ReadFile("/proc/self/mounts")).NotTo(ContainSubstring(os.TempDir()))
 			g.Expect(journal.Recover(t.Context())).To(Equal(journal.Report{Running: 1}))
 

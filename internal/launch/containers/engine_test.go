@@ -16,6 +16,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/launch"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
@@ -27,7 +28,7 @@ type testCluster struct {
 func startCluster(t *testing.T, nodes int) testCluster {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	g, image := NewWithT(t), os.Getenv("NACOS_TCK_IMAGE")
-	c, err := Start(t.Context(), Options{Image: image, Upgrade: image, Nodes: nodes, LogDir: t.TempDir()})
+	c, err := Start(t.Context(), Options{Image: image, Upgrade: image, Options: launch.Options{Nodes: nodes, LogDir: t.TempDir(), ForFaults: true}})
 	g.Expect(err).To(Succeed())
 	t.Cleanup(func() {
 		g.Expect(c.Close()).To(Succeed())

@@ -9,6 +9,7 @@ import (
 	"github.com/prometheus/procfs"
 
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/process"
 )
 
 // Ended implements cluster.Monitor.
@@ -22,7 +23,7 @@ func (c *processes) Ended(ctx context.Context, node int) string {
 // Usage implements cluster.Monitor. It needs /proc, and leaves out processes and files that disappear meanwhile.
 func (c *processes) Usage(_ context.Context, node int) (u cluster.Usage) {
 	pid := c.nodes[node].Supervisor.Pid()
-	for _, stat := range descendants(pid) {
+	for _, stat := range process.Descendants(pid) {
 		p, _ := procfs.NewProc(stat.PID)
 		files, _ := p.FileDescriptorsLen()
 		u.Memory, u.Threads, u.Files = u.Memory+int64(stat.ResidentMemory()), u.Threads+int64(stat.NumThreads), u.Files+int64(files)
@@ -34,14 +35,4 @@ func (c *processes) Usage(_ context.Context, node int) (u cluster.Usage) {
 		return nil
 	})
 	return u
-}
-
-func descendants(parent int) (all []procfs.ProcStat) {
-	processes, _ := procfs.AllProcs()
-	for _, p := range processes {
-		if stat, err := p.Stat(); err == nil && stat.PPID == parent {
-			all = append(append(all, stat), descendants(p.PID)...)
-		}
-	}
-	return all
 }

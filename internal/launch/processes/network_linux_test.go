@@ -24,8 +24,9 @@ func echoNetwork(b *testing.B, connections int) (n *network, roundTrips []func()
 	b.Cleanup(func() { n.close() })
 	var nodes [2]*supervisor.Supervisor
 	for i := range nodes {
-		nodes[i], err = n.addNode(supervisor.Config{})
+		nodes[i], err = supervisor.Start(n.next(supervisor.Config{}))
 		g.Expect(err).To(Succeed())
+		n.add(nodes[i])
 		b.Cleanup(func() { nodes[i].Close() })
 	}
 	n.connect(1)
