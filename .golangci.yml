@@ -1,4 +1,6 @@
 version: "2"
+run:
+  build-tags: [mysql]
 linters:
   default: standard
   enable:

@@ -14,6 +14,9 @@ RACY := ./fixtures/nacossdk
 PLAIN := $(VIRTUAL) $(SEQUENTIAL) $(RACY)
 OTHERS = $(filter-out $(shell $(GO) list $(PLAIN)),$(shell $(GO) list ./...))
 
+# Tests that need more than Go: mysql needs mariadbd or mysqld.
+TAGS ?=
+
 ifeq ($(shell $(GO) env CGO_ENABLED),1)
 # These share no memory, and the race detector makes them 20 times slower. Add no package that uses sync.Map or atomic
 # values: its copies of their generic code can replace the instrumented ones, which gives false reports everywhere.
@@ -42,7 +45,7 @@ test: export GORACE ?= atexit_sleep_ms=0
 .PHONY: test
 test: $(BIN)/.built ## Run all tests and checks; the last line counts them
 	@verify \
-		'unit, Ginkgo, fuzz seeds, $(DETECTOR)=$(GO) test -json -vet=off $(RACE) -parallel 4 -timeout 15m $(OTHERS)' \
+		'unit, Ginkgo, fuzz seeds, $(DETECTOR)=$(GO) test -json -vet=off -tags=$(TAGS) $(RACE) -parallel 4 -timeout 15m $(OTHERS)' \
 		'mutants, stub servers, recordings of real servers=$(GO) test -json -vet=off -timeout 15m $(PLAIN)' \
 		'tools=$(GO) -C tools test -json ./...' \
 		'vet, lint and format=make --no-print-directory lint' \

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -89,4 +90,34 @@ func TestUpgrade(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestAnUpgradeFrom1xWritesNoPersistentInstancesUnlessAsked(t *testing.T) {
+	for _, asked := range []bool{false, true} {
+		synctest.Test(t, func(t *testing.T) {
+			d := &deployment{t: t, data: t.TempDir()}
+			d.start("1.4")
+			d.target = &fixtures.Target{HTTP: d.server.Addr(), ContextPath: "/nacos", Version: "1.4.8", Line: "1.4", Dial: d.network.Dial}
+			var writes persistentWrites
+			var before int32
+			o := chaos.Options{Scenarios: []scenario.Scenario{scenario.Upgrade(false)}, Cluster: d, Sink: &writes, PersistentWrites: asked}
+			o.Upgrade = func(context.Context, func(int) bool) error {
+				before, d.data = writes.Load(), t.TempDir()
+				return d.replace("2.0")
+			}
+			if _, err := chaos.Run(t.Context(), o); err != nil || (before > 0) != asked || writes.Load() == before {
+				t.Errorf("asked: %t; found %d writes on 1.4 and %d in all, %v", asked, before, writes.Load(), err)
+			}
+		})
+	}
+}
+
+// persistentWrites counts them in the log of a run.
+type persistentWrites struct{ atomic.Int32 }
+
+func (w *persistentWrites) Write(r reports.Record) error {
+	if e, isEvent := r.(reports.Event); isEvent && strings.HasPrefix(e.Name, "persistent writer") {
+		w.Add(1)
+	}
+	return nil
 }

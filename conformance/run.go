@@ -73,6 +73,10 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	if err != nil {
 		return nil, err
 	}
+	defects, err := knownDefects(o)
+	if err != nil {
+		return nil, err
+	}
 	env := newEnvironment(o.Source, o.SDK)
 	cleaner := fixtures.NewCleaner(ctx, 0, o.Source.Target().All()...)
 	announced := announceWarmUp(o.Observer)
@@ -83,7 +87,7 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	dropDoubt(&o.Header.Target, plan.Record())
 	return engine.Run(ctx, engine.Session[*fixtures.Target]{
 		Plan: plan, Environment: env, Header: o.Header,
-		Expectations: o.Expectations, Sink: o.Sink, Observer: o.Observer, CleanUp: cleaner.Finish,
+		Expectations: slices.Concat(o.Expectations, defects), Sink: o.Sink, Observer: o.Observer, CleanUp: cleaner.Finish,
 	})
 }
 

@@ -2,6 +2,7 @@ package reports
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -70,4 +71,15 @@ func (r *Run) doubts() []string {
 		doubts = append(doubts, "no check ran: nothing was tested")
 	}
 	return append(doubts, r.Cleanup.Failures()...)
+}
+
+// notes are sentences about the server that do not change the outcome.
+func (r *Run) notes() []string {
+	notes := slices.Clone(r.Target.Notes)
+	for _, c := range r.Checks {
+		if e := c.Expectation; e.KnownDefect && !slices.Contains(notes, e.Reason) {
+			notes = append(notes, e.Reason)
+		}
+	}
+	return append(notes, r.Cleanup.Notes()...)
 }

@@ -101,7 +101,7 @@ func (c *console) heading() {
 		parts = append(parts, port+" "+r.Target.Addresses[port])
 	}
 	c.line("%s", strings.Join(parts, " · "))
-	for _, note := range slices.Concat(r.Target.Notes, r.Cleanup.Notes()) {
+	for _, note := range r.notes() {
 		c.wrapped(note, 0)
 	}
 	c.line("")

@@ -31,8 +31,8 @@ func Apply(expectations []Expectation, checks []CheckResult) (unmatched []string
 // expectationStatus uses the first expectation that covers the check.
 func expectationStatus(expectations []Expectation, c CheckResult) Standing {
 	for _, e := range expectations {
-		if e.Covers(c.ID) {
-			return Standing{Status: e.status(c.Verdict), Reason: e.Reason, Link: e.Link}
+		if e.Covers(c.ID) && (!e.MayPass || c.Verdict == e.Verdict) {
+			return Standing{Status: e.status(c.Verdict), Reason: e.Reason, Link: e.Link, KnownDefect: e.MayPass}
 		}
 	}
 	if failed(c.Verdict) || c.Verdict == Inconclusive || c.Verdict == HarnessError {
@@ -64,17 +64,16 @@ func (e Expectation) Covers(check string) bool {
 
 // matches reports whether the id matches the pattern, in which "*" stands for any characters.
 func matches(pattern, id string) bool {
-	first, rest, wild := strings.Cut(pattern, "*")
-	if !wild {
+	parts := strings.Split(pattern, "*")
+	if len(parts) == 1 {
 		return pattern == id
 	}
-	if !strings.HasPrefix(id, first) {
-		return false
-	}
-	for i := len(first); i <= len(id); i++ {
-		if matches(rest, id[i:]) {
-			return true
+	rest, found := strings.CutPrefix(id, parts[0])
+	for _, part := range parts[1 : len(parts)-1] {
+		if !found {
+			return false
 		}
+		_, rest, found = strings.Cut(rest, part)
 	}
-	return false
+	return found && strings.HasSuffix(rest, parts[len(parts)-1])
 }

@@ -45,7 +45,12 @@ func WriteHTML(w io.Writer, run *Run) error {
 }
 
 // title names the server for people.
-func (t Target) title() string { return strings.TrimSpace(t.Name + " " + t.Version) }
+func (t Target) title() string {
+	if strings.Contains(t.Name, " "+t.Version+" ") {
+		return t.Name
+	}
+	return strings.TrimSpace(t.Name + " " + t.Version)
+}
 
 // fact is something that readers need to judge or repeat a run.
 type fact struct{ Label, Text string }
@@ -55,7 +60,7 @@ func (r *Run) facts() []fact {
 	for _, port := range sortedKeys(r.Target.Addresses) {
 		facts = append(facts, fact{"Address for " + port, r.Target.Addresses[port]})
 	}
-	for _, note := range slices.Concat(r.Target.Notes, r.Cleanup.Notes()) {
+	for _, note := range r.notes() {
 		facts = append(facts, fact{"Note", note})
 	}
 	facts = append(facts, fact{"Release line", r.Line})

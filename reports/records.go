@@ -236,6 +236,8 @@ type Expectation struct {
 	Verdict Verdict `json:"verdict,omitempty"`
 	Reason  string  `json:"reason"`
 	Link    string  `json:"link,omitempty"`
+	// MayPass is true for a known defect of a release, which need not show in every run.
+	MayPass bool `json:"mayPass,omitempty"`
 }
 
 // End is the last record of a complete log.

@@ -96,6 +96,8 @@ type Standing struct {
 	// Reason and Link are those of the expectation that matches the check.
 	Reason string `json:"reason,omitempty"`
 	Link   string `json:"link,omitempty"`
+	// KnownDefect is true if the failure is expected because the official release has it.
+	KnownDefect bool `json:"knownDefect,omitempty"`
 }
 
 // AllowedTime is the time in which a change may come, or in which a state must last, counted from the start of a timeline.

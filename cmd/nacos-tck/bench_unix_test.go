@@ -248,7 +248,7 @@ func TestBenchWrongUse(t *testing.T) {
 		{"bench --workers 1000000000", "workers: expected at most 50000"},
 		{"bench --api v4", `--api: expected v1, v2 or v3, found "v4"`},
 		{"bench run reconnect-storm --find-limit", "expected a rate to begin with"},
-		{"bench --nodes 10", "nodes: expected at most 9"},
+		{"bench --nodes 10", "nodes: expected 1 to 9"},
 		{"bench --nodes 3 --process x{port}", "expected a command with {members}"},
 		{"bench run cluster-boot --nodes 2", "expected a cluster of at least 3 nodes that the tool has started"},
 		{"bench --timeout -1s", "--timeout: expected a time such as 30s"},

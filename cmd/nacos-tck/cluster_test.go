@@ -133,7 +133,7 @@ func TestTargetWithSeveralNodes(t *testing.T) {
 	}
 	for says, args := range map[string][]string{
 		"expected each node once":  {"conformance", "--target", all + "," + nodes[0]},
-		"expected a URL":           {"conformance", "--target", all + ","},
+		"expected a URL":           {"conformance", "--target", all + ",:"},
 		"none for several nodes":   {"conformance", "--target", all, "--grpc", nodes[0]},
 		"expected different nodes": {"conformance", "--target", all + "," + strings.Replace(nodes[0], "127.0.0.1", "localhost", 1)},
 	} {

@@ -33,15 +33,16 @@ func Rehearse(version *api.Version, scenario func(*Session)) Plan {
 	r := &rehearsal{now: start, plan: Plan{Optional: map[string]string{}}}
 	rec := engine.NewRecorder("", start, func(e reports.Event) { r.plan.Events = append(r.plan.Events, e) })
 	scenario(&Session{state: &state{ctx: context.Background(), rec: rec, unique: "plan", rehearsal: r, cleaned: map[string]bool{}}, API: version})
-	r.plan.Duration = r.now.Sub(start) + requestTime
+	r.plan.Duration = r.now.Sub(start) + requestTime + r.cleanup
 	slices.Sort(r.plan.Features)
 	return r.plan
 }
 
 // rehearsal is the simulated clock and the plan of a scenario without a server.
 type rehearsal struct {
-	now  time.Time
-	plan Plan
+	now     time.Time
+	plan    Plan
+	cleanup time.Duration // how long undoing takes
 }
 
 // need adds the feature of a step to the plan. Features of administrators are optional.

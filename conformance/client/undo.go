@@ -15,6 +15,9 @@ import (
 // that the change would stay if this run were killed. Scenarios that change the whole server must not ignore it.
 func (s *Session) UndoAtEnd(description string, r api.Request) error {
 	if s.rehearsal != nil {
+		if r.Query.Get("ephemeral") == "false" { // it is only deregistered when reads have settled
+			s.rehearsal.cleanup = undoTime
+		}
 		return nil
 	}
 	entry, err := s.target.Undo.Record(undo.Change{Description: description, Undo: r.HTTPRequest})
@@ -65,9 +68,11 @@ func (s *Session) cleanupSender(ctx context.Context) undo.Send {
 	}
 }
 
+const undoTime = 2 * time.Second
+
 // finishUndo waits briefly until reads show that the changes are undone. The end of the run takes care of the rest.
 func (s *Session) finishUndo(ctx context.Context) {
-	waiting, cancel := context.WithTimeout(ctx, 2*time.Second)
+	waiting, cancel := context.WithTimeout(ctx, undoTime)
 	defer cancel()
 	byNode, senders := map[*wire.HTTPClient][]*undo.Entry{}, map[*wire.HTTPClient]undo.Send{}
 	for _, c := range s.changes {

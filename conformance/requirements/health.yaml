@@ -391,8 +391,10 @@ requirements:
       - id: unhealthy-after-restart
         versions: [2.5.1, 3.0.3]
         effect: If the first health check after a restart precedes the loading of the settings, persistent instances whose cluster has other health checks than TCP are listed as unhealthy for about 10 s.
+        checks: [restart]
         sources:
           - fixed in 3.3.0, alibaba/nacos#15477
+          - measured on 2.5.1 and 3.0.3
     sources:
       - spec naming-health-protection §3.1c
       - nacos 2.5.1 naming/healthcheck/v2/PersistentHealthStatusSynchronizer.java:42

@@ -6,6 +6,7 @@ import (
 	"io"
 	"net/http"
 	"net/netip"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -47,7 +48,11 @@ func TestHangingNodesAreRestartedInTurn(t *testing.T) {
 		}
 		nodes[1].Restart(t.Context())
 		var restarts []time.Duration
-		notify := func(string) { restarts = append(restarts, time.Since(began).Truncate(time.Second)) }
+		notify := func(text string) {
+			if strings.Contains(text, "restarting") {
+				restarts = append(restarts, time.Since(began).Truncate(time.Second))
+			}
+		}
 		g.Expect(Await(t.Context(), nodes, Options{Dial: network.Dial, Notify: notify})).To(HaveLen(3))
 		g.Expect(restarts).To(HaveExactElements(60*time.Second, 90*time.Second))
 	})

@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 )
 
 // Mask stands for a secret.
@@ -27,7 +28,7 @@ var secretPlaces = []*regexp.Regexp{
 	regexp.MustCompile(`(?i)(?:^|[^\w.'"-])` + secretName + `=` + shellWord), // NAME=value, --name=value, -Dname=value
 	regexp.MustCompile(`(?i)\s-` + secretName + `\s+` + shellWord),           // --name value
 	regexp.MustCompile(`(?i)(?:bearer|basic|accessToken:) +([\w.=+/-]{8,})`),
-	regexp.MustCompile(`://[^\s:/@]*:([^\s@]+)@`),
+	regexp.MustCompile(`://[^\s:/@]*:([^\s@/]+)@`),
 	regexp.MustCompile(`\w:(\S+)@(?:tcp|unix)\(`),
 	regexp.MustCompile(`\b(?:mysql|mariadb|sshpass)\w*(?:\s[^;|&]*)?\s-p ?` + shellWord),
 	regexp.MustCompile(`\bcurl(?:\s[^;|&]*)?\s(?:-u|--user) ['"]?[^\s:]+:([^\s'"]+)`),
@@ -50,7 +51,7 @@ func In(command string, known ...string) Secrets {
 		secrets = append(secrets, value, strings.Trim(password, `'"`), url.QueryEscape(cmp.Or(password, value)))
 	}
 	// The default password is no secret, and is a part of most names and paths.
-	secrets = slices.DeleteFunc(secrets, func(s string) bool { return s == "" || s == "nacos" })
+	secrets = slices.DeleteFunc(secrets, func(s string) bool { return !strings.ContainsFunc(s, isAlphanumeric) && len(s) < short || s == "nacos" })
 	slices.SortFunc(secrets, func(a, b string) int { return cmp.Or(len(b)-len(a), strings.Compare(a, b)) })
 	return slices.Compact(secrets)
 }
@@ -72,9 +73,13 @@ func maskPlaces(command string) (masked string, values []string) {
 	return command, values
 }
 
+// short is the length below which a secret may well be a part of other text.
+const short = 6
+
+func isAlphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+
 // Hide masks the secrets in a text. Short ones are masked only as whole words, or they would garble other words.
 func (s Secrets) Hide(text string) string {
-	const short = 6
 	for _, secret := range s {
 		switch {
 		case !strings.Contains(text, secret):

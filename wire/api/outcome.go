@@ -33,7 +33,7 @@ func (a Answer) Acknowledged() bool {
 
 // notFound matches the errors of all versions for data that does not exist.
 var notFound = regexp.MustCompile(`(?i)not exist|resource not found|not in beta|remove beta data error|` +
-	`(service|instance|cluster|config)[^"]* not found|no (matched ip|ips|service)[^"]* found`)
+	`(^|[^/\w])(service|instance|cluster|config)\b[^"]* not found|no (matched ip|ips|service)[^"]* found`)
 
 // IsNotFound reports whether the server says that it does not have the data that the request names.
 func (a Answer) IsNotFound() bool { return !a.IsForbidden() && notFound.MatchString(a.Body) }

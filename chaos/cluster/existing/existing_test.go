@@ -130,7 +130,7 @@ func TestCloseAndTheNextRunUndoFaultsAndData(t *testing.T) {
 	o.Notify = func(m string) { messages = append(messages, m) }
 	create(connect(t, o).Nodes()[0].Undo)
 	g.Expect(logged()).To(ConsistOf("resume"))
-	g.Expect(messages).To(HaveExactElements(ContainSubstring("undo pause"), HaveSuffix("delete a")))
+	g.Expect(messages).To(HaveExactElements(ContainSubstring("undo pause"), HavePrefix("waiting"), HaveSuffix("delete a")))
 }
 
 func TestCloseWaitsForALeader(t *testing.T) {
@@ -144,12 +144,10 @@ func TestCloseWaitsForALeader(t *testing.T) {
 	}))
 	defer server.Close()
 	g, o := NewWithT(t), deployment(t, 0)
-	o.Nodes, o.Wait = []fixtures.Address{{URL: server.URL, GRPC: server.Listener.Addr().String()}}, time.Nanosecond
+	o.Nodes = []fixtures.Address{{URL: server.URL, GRPC: server.Listener.Addr().String()}}
 	c, err := existing.Connect(t.Context(), o)
 	g.Expect(err).To(Succeed())
 	c.Nodes()[0].Undo.Add(undo.Change{Description: "delete a", Undo: wire.HTTPRequest{Method: http.MethodDelete, Path: "/a"}})
-	g.Expect(c.Close()).To(MatchError(HaveSuffix("delete a")))
-	o.Wait = 0
-	connect(t, o)
+	g.Expect(c.Close()).To(Succeed())
 	g.Expect(deletes.Load()).To(BeEquivalentTo(4))
 }

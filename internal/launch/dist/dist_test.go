@@ -1,0 +1,110 @@
+//go:build unix
+
+package dist
+
+import (
+	"archive/zip"
+	"errors"
+	"io"
+	"net/netip"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/internal/launch"
+	"github.com/nacos-tck/nacos-tck/internal/process"
+)
+
+func zipped(files map[string]string) string {
+	var b strings.Builder
+	w := zip.NewWriter(&b)
+	for name, content := range files {
+		file, _ := w.Create(name)
+		io.WriteString(file, content)
+	}
+	w.Close()
+	return b.String()
+}
+
+func write(t *testing.T, path, content string) string {
+	NewWithT(t).Expect(errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(content), 0o700))).To(Succeed())
+	return path
+}
+
+// release opens an archive with the files of a server that is in use.
+func release(t *testing.T, version string) *Distribution {
+	library := zipped(map[string]string{"META-INF/nacos-db.sql": "packed"})
+	archive := write(t, t.TempDir()+"/release.zip", zipped(map[string]string{
+		"nacos/" + serverJar: zipped(map[string]string{
+			"BOOT-INF/lib/nacos-config-plugin-9.9.jar": "", "BOOT-INF/lib/nacos-config-" + version + ".jar": library,
+		}),
+		"nacos/conf/cluster.conf": "production:8848",
+		"nacos/conf/application.properties": "\ufeffdb.url.0=jdbc:mysql://production/nacos\r\nnacos.member.list=production\r\n" +
+			"spring.datasource.platform=production\r\nkept=${VALUE:1}\r\nserver.port=8848\r\nchanged=1",
+	}))
+	d, err := Open(t.Context(), archive, t.TempDir())
+	NewWithT(t).Expect(err).To(Succeed())
+	return d
+}
+
+// javaHome returns the folder of a runtime that only prints its version.
+func javaHome(t *testing.T, version string) string {
+	home := t.TempDir()
+	write(t, home+"/bin/java", "#!/bin/sh\necho 'openjdk version \""+version+"\"' >&2")
+	return home
+}
+
+func TestNodesTouchNothingOfAnInstallation(t *testing.T) {
+	g, d := NewWithT(t), release(t, "3.0.3")
+	settings := Settings{Java: javaHome(t, "17.0.1"), Keys: launch.NewKeys(), Properties: map[string]string{"changed": "名", "a.password": "s3cret"}}
+	program, name, err := d.Program(t.Context(), settings)
+	g.Expect(name, err).To(Equal("Nacos 3.0.3 on Java 17"))
+	place := process.Place{Address: netip.MustParseAddrPort("127.0.0.1:12345"), Members: []string{"127.0.0.1:12345"}, Home: t.TempDir()}
+	command, err := program.Command(place)
+	g.Expect(strings.Join(command.Args, " "), err).To(And(
+		ContainSubstring("-Dnacos.standalone=true"), ContainSubstring("--add-opens"), Not(ContainSubstring("s3cret"))))
+	g.Expect(os.ReadFile(place.Home + "/conf/application.properties")).To(And(
+		ContainSubstring("kept = ${VALUE:1}"), ContainSubstring(`changed = \u540d`), ContainSubstring("nacos.server.main.port = 12345"),
+		ContainSubstring("s3cret"), Not(MatchRegexp(`production|8848`))))
+	g.Expect(place.Home + "/conf/cluster.conf").NotTo(BeAnExistingFile())
+
+	g.Expect(program.Failure(place)).To(BeEmpty())
+	write(t, mainLog(place), "ERROR Startup errors :\nCaused by: outer\n\tat x\nCaused by: No DataSource set\n\tat y\n")
+	g.Expect(program.Failure(place)).To(HaveSuffix("No DataSource set"))
+}
+
+func TestChoiceOfJava(t *testing.T) {
+	g, old, current := NewWithT(t), javaHome(t, "1.8.0_412"), javaHome(t, "21")
+	t.Setenv("JAVA_HOME", old)
+	t.Setenv("PATH", current+"/bin")
+	g.Expect(release(t, "1.4.8").findJava(t.Context(), "")).To(Equal(java{old + "/bin/java", 8}))
+	d := release(t, "3.0.3")
+	g.Expect(d.findJava(t.Context(), "")).To(Equal(java{current + "/bin/java", 21}))
+	g.Expect(d.findJava(t.Context(), old)).Error().To(MatchError(ContainSubstring("expected Java 17 or later for Nacos 3.0.3, found Java 8")))
+	g.Expect(d.findJava(t.Context(), "/none")).Error().To(MatchError(ContainSubstring("--java")))
+}
+
+func TestDatabaseOfReleases(t *testing.T) {
+	g := NewWithT(t)
+	for version, needs := range map[string]bool{"1.4.1": false, "1.4.8": true, "2.1.0-SNAPSHOT": false, "2.2.3": true, "2.5.1": false} {
+		g.Expect(release(t, version).ClusterNeedsDatabase()).To(Equal(needs), version)
+	}
+	d := release(t, "1.4.8")
+	g.Expect(d.Schema()).To(BeEquivalentTo("packed"))
+	write(t, d.dir+"/conf/nacos-mysql.sql", "shipped")
+	g.Expect(d.Schema()).To(BeEquivalentTo("shipped"))
+}
+
+func TestWhatIsNoDistribution(t *testing.T) {
+	broken := t.TempDir()
+	write(t, broken+"/"+serverJar, zipped(nil))
+	for path, says := range map[string]string{
+		"/none": "no such file", t.TempDir(): "not the source code", broken: "no library nacos-config",
+		write(t, t.TempDir()+"/a.zip", "<html>"): "check the download",
+	} {
+		NewWithT(t).Expect(Open(t.Context(), path, t.TempDir())).Error().To(MatchError(ContainSubstring(says)))
+	}
+}

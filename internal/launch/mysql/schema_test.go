@@ -1,0 +1,56 @@
+//go:build mysql
+
+// This test needs mariadbd or mysqld.
+
+package mysql
+
+import (
+	"net"
+	"testing"
+
+	. "github.com/onsi/gomega"
+)
+
+func TestSchemasOnARealServer(t *testing.T) {
+	t.Setenv("HOME", t.TempDir())
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	g, ctx := NewWithT(t), t.Context()
+	g.Expect(Installed()).NotTo(BeEmpty())
+	server, err := Start(ctx, Installed(), t.TempDir())
+	g.Expect(err).To(Succeed())
+	defer server.Close()
+	run := func(statement string) error { return execute(ctx, server.Config, statement) }
+	create := func() *Schema {
+		s, err := Create(ctx, server.Config, true, parse(t, "CREATE TABLE a (b int)"),
+			parse(t, "CREATE TABLE a (b int, c text NOT NULL); CREATE TABLE d (e int)"))
+		g.Expect(err).To(Succeed())
+		return s
+	}
+
+	running, killed := create(), create()
+	killed.journal.Close()
+	s := create()
+	g.Expect(run("USE " + killed.name)).NotTo(Succeed())
+
+	g.Expect(s.Upgrade(ctx)).To(Succeed())
+	g.Expect(s.Upgrade(ctx)).To(Succeed())
+	g.Expect(s.run(ctx, []string{"INSERT INTO a (b) VALUES (1)", "SELECT c, e FROM a, d"})).To(Succeed())
+
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	g.Expect(err).To(Succeed())
+	forwarded := server.Config.Clone()
+	forwarded.Addr = s.Through(l).Address
+	node, _ := connect(forwarded, s.name)
+	defer node.Close()
+	g.Expect(node.Ping()).To(Succeed())
+	resume := s.Interrupt()
+	g.Expect(node.Ping()).NotTo(Succeed())
+	g.Expect(run("DO 1")).To(Succeed(), "other users notice no outage")
+	g.Expect(resume(ctx)).NotTo(BeEmpty())
+	g.Expect(node.Ping()).To(Succeed())
+
+	g.Expect(s.Close()).To(Succeed())
+	g.Expect(run("USE " + s.name)).NotTo(Succeed())
+	g.Expect(run("USE " + running.name)).To(Succeed())
+	g.Expect(running.Close()).To(Succeed())
+}
