@@ -39,8 +39,11 @@ type slowConn struct {
 }
 
 func (c slowConn) Read(p []byte) (int, error) {
-	defer time.Sleep(c.delay)
-	return c.Conn.Read(p)
+	n, err := c.Conn.Read(p)
+	if err == nil {
+		time.Sleep(c.delay)
+	}
+	return n, err
 }
 
 func TestShortTokensAndWhatStays(t *testing.T) {

@@ -207,10 +207,14 @@ const (
 
 // undoLater records what a request creates on a server that stays, before it is sent.
 func (s *Session) undoLater(description string, r api.Request) error {
+	return s.record(undo.Change{Description: description, Undo: r.HTTPRequest})
+}
+
+func (s *Session) record(c undo.Change) error {
 	if s.target.Undo == nil {
 		return nil
 	}
-	entry, err := s.target.Undo.Record(undo.Change{Description: description, Undo: r.HTTPRequest})
+	entry, err := s.target.Undo.Record(c)
 	if err != nil {
 		return err
 	}
@@ -226,7 +230,9 @@ func (s *Session) deleteServicesLater(kind string) error {
 		return nil
 	}
 	for number := range s.population.Services {
-		if err := s.undoLater("delete a service of a load test", s.admin.DeleteService(s.service(kind, number))); err != nil {
+		// Its instances have entries of their own, unless they end with their connections.
+		request := s.admin.DeleteService(s.service(kind, number)).HTTPRequest
+		if err := s.record(undo.Change{Description: "delete a service of a load test", Undo: request, Expires: true}); err != nil {
 			return err
 		}
 	}

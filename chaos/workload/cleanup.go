@@ -6,9 +6,16 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 )
 
+// lifetime says what happens to data that the workload does not remove.
+type lifetime bool
+
+const stays, expires lifetime = true, false
+
 // removeAtEnd is called before the data is made. what is its kind: "an instance".
-func (w *Workload) removeAtEnd(what string, request variants) *undo.Entry {
-	change := undo.Change{Description: "delete " + what + " of the run " + w.prefix, Undo: request[0], Alternatives: request[1:]}
+func (w *Workload) removeAtEnd(what string, request variants, life lifetime) *undo.Entry {
+	change := undo.Change{
+		Description: "delete " + what + " of the run " + w.prefix, Undo: request[0], Alternatives: request[1:], Expires: life == expires,
+	}
 	entry, err := w.Nodes[0].Undo.Record(change)
 	w.mu.Lock()
 	defer w.mu.Unlock()

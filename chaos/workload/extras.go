@@ -90,7 +90,7 @@ func (w *Workload) registerMany(ctx context.Context) error {
 		for i := range batch {
 			batch[i] = w.newInstance(s, i).With("metadata", metadata)
 		}
-		w.removeAtEnd("a service", deleteService(s))
+		w.removeAtEnd("a service", deleteService(s), expires)
 		request, first := api.RegisterBatch(s, batch...).Payload, true
 		w.running.Go(func() {
 			w.stayConnected(ctx, wire.ModuleNaming, client, func(c *connection) {

@@ -91,7 +91,7 @@ func (w *Workload) startGeneration(ctx context.Context, g generation) {
 
 func (w *Workload) watchService(ctx context.Context, g generation) {
 	s := w.service(g.name)
-	w.removeAtEnd("a service", deleteService(s))
+	w.removeAtEnd("a service", deleteService(s), expires)
 	w.watch(ctx, g.subject(), w.Period, listInstances(s))
 }
 
@@ -174,7 +174,7 @@ func (w *Workload) overHTTP(v *api.Version, route routing) func(context.Context,
 		}
 		if errors.Is(context.Cause(ctx), errCrashed) || !w.write(p.removal(0), route(&p, func(n *node) answer { return send(n, v.Deregister) })) {
 			w.write(p.removal(beatExpiry), noRequest())
-			w.removeAtEnd("an ephemeral instance", deregister(p.instance))
+			w.removeAtEnd("an ephemeral instance", deregister(p.instance), expires)
 		}
 	}
 }

@@ -38,7 +38,7 @@ func (w *Workload) writeData(ctx context.Context) error {
 	for _, it := range data {
 		var removals []*undo.Entry
 		for _, request := range it.remove {
-			removals = append(removals, w.removeAtEnd("the "+it.Name, request))
+			removals = append(removals, w.removeAtEnd("the "+it.Name, request, stays))
 		}
 		if err := w.journalError(); err != nil {
 			return err
@@ -108,7 +108,7 @@ func (w *Workload) store(ctx context.Context, it item) error {
 // overriddenProvider starts a gRPC client, and returns the change that an operator makes to its instance.
 func (w *Workload) overriddenProvider(ctx context.Context) item {
 	i := w.newInstance(w.service("overridden"), 0)
-	w.removeAtEnd("a service", deleteService(i.Service))
+	w.removeAtEnd("a service", deleteService(i.Service), expires)
 	w.running.Go(func() {
 		w.stayConnected(ctx, wire.ModuleNaming, 0, func(c *connection) {
 			if c.call(ctx, api.GRPC.Register(i).Payload).outcome == history.OK {

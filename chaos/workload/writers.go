@@ -92,7 +92,7 @@ func (w *Workload) writeInstances(ctx context.Context, n *node) {
 			continue
 		}
 		i := w.newPersistent(w.service("persistent"), owner)
-		removal := w.removeAtEnd("a persistent instance", deregister(i))
+		removal := w.removeAtEnd("a persistent instance", deregister(i), stays)
 		if write(i, valueOf(i), register(i)) {
 			stored, removals = append(stored, i), append(removals, removal)
 		}

@@ -4,6 +4,7 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"net/url"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -60,6 +61,9 @@ func (s *Session) Register(name string, i api.Instance) api.Answer {
 
 // RegisterAs registers with any parameters, and deregisters with them when the scenario has ended.
 func (s *Session) RegisterAs(name string, r api.Request) api.Answer {
+	if p := r.Query; p.Get("serviceName") != "" && !strings.HasPrefix(p.Get("serviceName"), "@@") { // Nacos 1.x accepts any name
+		s.deleteAtEnd(api.Service{Namespace: p.Get("namespaceId"), Group: p.Get("groupName"), Name: p.Get("serviceName")})
+	}
 	undo := r
 	undo.Method = http.MethodDelete
 	_ = s.UndoAtEnd("deregister an instance of a test", undo) // the server removes an instance that does not beat

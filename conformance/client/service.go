@@ -1,6 +1,10 @@
 package client
 
-import "github.com/nacos-tck/nacos-tck/wire/api"
+import (
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
 
 // NewService returns a service with a unique name, and records the name as "service".
 func (s *Session) NewService(stem string) api.Service {
@@ -17,8 +21,25 @@ func (s *Session) NewServiceIn(namespace, stem string) api.Service {
 // service as "service".
 func (s *Session) CleanUpAfter(service api.Service) api.Service {
 	s.RecordValue("service", service.Name)
-	_ = s.UndoAtEnd("delete a service of a test", s.API.DeleteService(service)) // the server removes an empty service
+	s.deleteAtEnd(service)
 	return service
+}
+
+// deleteAtEnd uses the API of the run, because a server may have that of the scenario only for clients.
+func (s *Session) deleteAtEnd(service api.Service) {
+	version := s.API
+	if s.target != nil && s.target.API == api.V3 {
+		version = api.V3
+	}
+	key := "delete " + service.Namespace + " " + service.Grouped()
+	_ = s.undoOnceAtEnd(key, "delete a service of a test", version.DeleteService(service)) // the server removes an empty service
+}
+
+// DeleteService deletes a service, and waits up to d until lists no longer have it. Nacos 1.x deletes it after its answer, with all
+// that was written meanwhile.
+func (s *Session) DeleteService(name string, service api.Service, d time.Duration) {
+	s.Send(name, s.API.DeleteService(service))
+	s.Watch(d, func() bool { return s.SampleServiceNames(service).State(service.Name) == api.Absent })
 }
 
 // CreateService creates the service with settings: ephemeral, protectThreshold, metadata …

@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -14,6 +16,9 @@ const Administrator, InitialPassword = "nacos", "nacos"
 
 // ErrInitialPassword means that the password of the administrator cannot be chosen.
 var ErrInitialPassword = errors.New("expected the password " + InitialPassword + ", which Nacos before 2.4 has at the start")
+
+// accountCacheTime is how long Nacos may not know a new user.
+const accountCacheTime = 15 * time.Second
 
 // detect waits for the server at host:port, which may have been set up for HTTPS.
 func (o Options) detect(ctx context.Context, hostPort string) (*fixtures.Target, error) {
@@ -31,7 +36,10 @@ func (o Options) detect(ctx context.Context, hostPort string) (*fixtures.Target,
 		if problem := o.createAdministrator(ctx, address); problem != nil {
 			return nil, errors.Join(err, problem)
 		}
-		remote, err = await(address)
+		poll.Until(ctx, 2*accountCacheTime, time.Second, func() bool {
+			remote, err = await(address)
+			return err == nil
+		})
 	}
 	if err != nil {
 		return nil, err

@@ -51,7 +51,7 @@ func TestNoSecretSurvives(t *testing.T) {
 		form := []string{"x --password %s y", "API_KEY=%s x", "x --auth-secret=%s", "x -Ddb.password.0=%s"}[random.IntN(4)]
 		command := fmt.Sprintf(form, plaintext.ShellWord(secret))
 		var log strings.Builder
-		if err := In(command).Copy(&log, strings.NewReader("a\nit is "+secret)); err != nil || log.String() != "a\nit is ***" {
+		if err := In(command).Copy(&log, strings.NewReader("log\nit is "+secret)); err != nil || log.String() != "log\nit is ***" {
 			t.Fatalf("%s: found the log %q, %v", command, &log, err)
 		}
 		if got := Command(command); got != fmt.Sprintf(form, Mask) {

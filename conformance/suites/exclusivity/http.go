@@ -7,7 +7,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
-	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // otherType treats a persistent instance as an ephemeral one. Then it deletes the service and creates it again with the other type.
@@ -28,10 +27,7 @@ func otherType() scenario {
 			s.List("after", ephemeral.Service)
 			s.Deregister("deregister", persistent)
 			s.Sleep(settle)
-			s.Send("delete", s.API.DeleteService(ephemeral.Service))
-			s.Watch(settle, func() bool { // line 1.4 deletes it after its answer, with the instances that it has by then
-				return s.SampleServiceNames(ephemeral.Service).State(ephemeral.Service.Name) == api.Absent
-			})
+			s.DeleteService("delete", ephemeral.Service, settle)
 			s.Register("register-ephemeral", ephemeral)
 			s.Sleep(settle)
 			s.List("list", ephemeral.Service)

@@ -25,7 +25,7 @@ func recreated() scenario {
 			s.CreateService("create", i.Service, map[string]string{"protectThreshold": "0.5", "metadata": `{"a":"1"}`})
 			s.Sleep(settle)
 			s.Send("created", s.API.GetService(i.Service))
-			s.Send("delete", s.API.DeleteService(i.Service))
+			s.DeleteService("delete", i.Service, settle)
 			s.Register("register", i)
 			s.Sleep(settle)
 			s.Send("recreated", s.API.GetService(i.Service))
