@@ -4,6 +4,9 @@ import (
 	"bufio"
 	"bytes"
 	"fmt"
+	"io/fs"
+	"maps"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -22,6 +25,12 @@ type Home struct {
 	HasRaftLog  bool
 	// Upgraded is whether the node has run in 2.0 mode before.
 	Upgraded bool
+
+	derby, clustered bool
+	raftTables       int
+	// moreProperties is whether Spring has sources that were not read. They are in unread.
+	moreProperties bool
+	unread         []string
 }
 
 const leaderRead = "go to Leader read"
@@ -34,17 +43,38 @@ const (
 
 // ReadHome reads the directory of a node. It needs only conf/application.properties.
 func ReadHome(dir string) (*Home, error) {
-	path := filepath.Join(dir, "conf", "application.properties")
-	text, err := readText(path)
-	if err != nil {
+	home := &Home{Properties: map[string]string{}}
+	if err := home.load(filepath.Join(dir, "conf", "application.properties")); err != nil {
 		return nil, fmt.Errorf("expected the directory of a Nacos server: %w", err)
 	}
-	settings, err := (&properties.Loader{Encoding: properties.UTF8, DisableExpansion: true}).LoadBytes([]byte(text))
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
+	find := func(pattern string) []string {
+		names, _ := fs.Glob(os.DirFS(dir), pattern) // the patterns are valid
+		return names
 	}
+	others := slices.Concat(find("conf/application-*.properties"), find("conf/application*.y*ml"))
+	profiles, _ := home.lookup("spring.profiles.active")
+	for profile := range strings.SplitSeq(profiles, ",") {
+		if i := slices.Index(others, "conf/application-"+strings.TrimSpace(profile)+".properties"); i >= 0 {
+			if err := home.load(filepath.Join(dir, others[i])); err != nil {
+				return nil, err
+			}
+			others = slices.Delete(others, i, i+1)
+		}
+	}
+	for _, name := range []string{"spring.config.import", "spring.config.activate.on-profile"} {
+		if _, found := home.lookup(name); found {
+			home.moreProperties, others = true, append(others, "the effect of "+name)
+		}
+	}
+	home.unread = others
+	if len(find("data/*")) == 0 {
+		home.unread = append(home.unread, "the files of Derby and Raft: --home has nothing readable in data")
+	}
+	home.derby = len(find("data/derby-data")) > 0
+	home.clustered = len(find("conf/cluster.conf"))+len(find("data/protocol/raft/nacos_config")) > 0
+	home.raftTables = len(find("data/protocol/raft/*/log/*.sst"))
 	state, _ := inputfile.Read(filepath.Join(dir, "data", "upgrade.state"), maxProperties) // most nodes have none
-	home := &Home{Properties: settings.Map(), Upgraded: bytes.Contains(state, []byte("upgraded=true"))}
+	home.Upgraded = bytes.Contains(state, []byte("upgraded=true"))
 	if log, err := inputfile.Open(filepath.Join(dir, "logs", "protocol-raft.log"), maxRaftLog); err == nil {
 		defer log.Close()
 		lines := bufio.NewScanner(log)
@@ -54,6 +84,21 @@ func ReadHome(dir string) (*Home, error) {
 		home.HasRaftLog = lines.Err() == nil
 	}
 	return home, nil
+}
+
+// load adds the properties of a file, which override those so far.
+func (h *Home) load(path string) error {
+	text, err := readText(path)
+	if err != nil {
+		return err
+	}
+	text = strings.ReplaceAll(text, "\r\n", "\n") // the library does not continue a line across CR LF
+	settings, err := (&properties.Loader{Encoding: properties.UTF8, DisableExpansion: true}).LoadBytes([]byte(text))
+	if err != nil {
+		return fmt.Errorf("%s: %w", path, err)
+	}
+	maps.Copy(h.Properties, settings.Map())
+	return nil
 }
 
 // readText reads UTF-16 and all encodings that contain ASCII. Nothing but ASCII matters in these files.

@@ -56,7 +56,8 @@ func TestHome(t *testing.T) {
 		}
 		return Deployment{Home: h}
 	}
-	const complete = "nacos.core.auth.server.identity.key = a\r\nnacos.core.auth.server.identity.value:${VALUE}\r\nnacos.core.auth.plugin.nacos.token.secret.key=c\r\n"
+	const complete = "nacos.core.auth.server.identity.key = a\r\nnacos.core.auth.server.identity.value:${VALUE}\r\n" +
+		secretIs + key + "\r\n"
 	expectProblems(t, home("\ufeff"+complete), "2.5", "3.0", "")
 	expectProblems(t, home("# \xc5\xe4\xd6\xc3 in GBK\n"+complete+"server.port=9000"), "2.5", "3.0", "renamed-property")
 	expectProblems(t, home("#"+complete), "2.5", "3.0", "server-identity")

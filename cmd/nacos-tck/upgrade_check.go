@@ -3,12 +3,10 @@ package main
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/chaos/preflight"
-	"github.com/nacos-tck/nacos-tck/doctor"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
@@ -28,7 +26,7 @@ func newUpgradeCheck() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "check",
 		Short: "List what is known to break between two versions",
-		Long: `List what is known to break when a deployment is upgraded. It only reads.
+		Long: `Plan an upgrade: its stops, what is known to break, and what to do before and after each step. It only reads.
 
 A problem will break this deployment, and makes the exit code 1. A note is something to check by hand: servers do not show their
 properties, logs and database, so name these with --home and --schema.`,
@@ -49,7 +47,7 @@ properties, logs and database, so name these with --home and --schema.`,
 }
 
 func (f *upgradeCheckFlags) run(c *cobra.Command) error {
-	to, err := preflight.ParseVersion(f.to)
+	to, err := preflight.ParseRelease(f.to)
 	if err != nil {
 		return exit.Usage("--to: %w", err)
 	}
@@ -63,19 +61,20 @@ func (f *upgradeCheckFlags) run(c *cobra.Command) error {
 	if f.from == "" {
 		f.from = d.Nodes[0].Version
 	}
-	from, err := preflight.ParseVersion(f.from)
+	from, err := preflight.ParseRelease(f.from)
 	if err != nil {
 		return exit.Usage("the old version: %w; name it with --from", err)
 	}
-	findings := preflight.Check(d, from, to)
-	code, conclusion := reports.ExitExpected, "No problem was found. Check the notes by hand, and rehearse with nacos-tck upgrade."
-	if slices.ContainsFunc(findings, func(f doctor.Finding) bool { return f.Level == doctor.Problem }) {
-		code, conclusion = reports.ExitFailed, "Solve the problems before the upgrade."
+	plan, code := preflight.NewPlan(d, from, to), reports.ExitExpected
+	if plan.HasProblems() {
+		code = reports.ExitFailed
 	}
 	if f.json {
-		err = listing.WriteJSON(c.OutOrStdout(), map[string]any{"from": f.from, "to": f.to, "findings": findings})
+		err = listing.WriteJSON(c.OutOrStdout(), map[string]any{
+			"from": f.from, "to": f.to, "findings": plan.Findings, "steps": plan.Steps, "notExamined": plan.NotExamined,
+		})
 	} else {
-		_, err = fmt.Fprintf(c.OutOrStdout(), "Upgrade from Nacos %s to %s\n%s\n%s\n", from, to, findingsText(findings), conclusion)
+		_, err = fmt.Fprint(c.OutOrStdout(), plan.Text())
 	}
 	return cmp.Or(exit.Defect(err), exit.With(code, nil))
 }

@@ -1,0 +1,451 @@
+# What is known about upgrades. A range includes "since" and excludes "before"; write both with their patch number.
+#
+#   from, to  the ranges of the old and the new version
+#   new       the new version is in this range and the old one is not. If both are, what the probe finds for certain is a note.
+#   if        conditions (rules.go), all of which must hold
+#   probe     what to look for (probes.go), with the arguments in "names". Without one, the rule always gives a finding.
+#   level     problem by default. It is note whenever a condition or the probe is not certain.
+#   source    classes and files are those of alibaba/nacos; "measured" is on real servers
+
+newest: "3.3"
+
+# In ascending order. After a stop, "from" is that stop.
+stops:
+  - id: path
+    from: {before: 1.2.0}
+    to: {since: 2.0.0}
+    via: 1.4.8
+    title: Versions before 1.2 cannot be upgraded to 2.x.
+    next: Upgrade to 1.4.8 first.
+    source: upgrade manual of 2.0
+  - id: path
+    from: {before: 2.0.0}
+    to: {since: 2.2.0}
+    if: [cluster]
+    via: 2.0.4
+    title: Nacos 2.2 and later do not read the naming data of 1.x. Persistent instances, service settings and switches are silently lost.
+    next: Take a cluster through 2.0.4, with the risks listed for that step. Or save these data and create them again afterwards.
+    source: measured from 1.4.8 to 2.2.3 and 2.5.1; 2.2.0 removes UpgradeJudgement
+  - id: path
+    from: {before: 2.0.0}
+    to: {since: 3.0.0}
+    via: 2.5.1
+    title: Nacos 3 does not support an upgrade from 1.x.
+    next: Go through 2.5.1.
+    source: upgrade manual of 3.0
+  - id: rehearsed-path
+    from: {before: 2.1.0}
+    to: {since: 3.0.0}
+    if: [cluster]
+    via: 2.5.1
+    level: note
+    title: The manual allows a jump from 2.0 to 3.0, but only the path through 2.5.1 was rehearsed.
+    next: Go through 2.5.1, or rehearse the jump yourself.
+    source: upgrade manual of 3.0
+  - id: namespace-migration
+    from: {before: 3.0.0}
+    to: {since: 3.3.0}
+    via: 3.0.3
+    title: Nacos 3.3 no longer moves configurations from the namespace "" to public.
+    next: Go through a version from 3.0 to 3.2.
+    source: upgrade manual of 3.3
+
+rules:
+  # The present state
+  - id: health
+    if: [first step]
+    probe: unhealthy
+    title: The cluster is not healthy, so stopping a node can stop all.
+    next: Repair it before the upgrade. Errors of Raft are in logs/protocol-raft.log.
+    source: the member lists
+  - id: health
+    if: [first step]
+    probe: no member list
+    level: note
+    title: It is not known whether the cluster is healthy.
+    next: Log in as an administrator with --user.
+    source: the member lists
+  - id: upgrade-mode
+    to: {since: 2.0.0}
+    if: [first step]
+    probe: 1.X mode
+    title: Nodes are still in 1.X mode. They refuse gRPC naming, and disagree with nodes that have switched.
+    next: Stop gRPC clients and persistent writes, delete empty services, and wait. Closing double write forces the switch, but loses
+      the services in service.V1.not.in.V2.
+    source: measured on 2.0.4; alibaba/nacos#9185
+  - id: double-write
+    from: {since: 2.0.0, before: 2.1.0}
+    to: {since: 2.2.0}
+    if: [first step, cluster]
+    probe: double write
+    title: &double-write Double write is on, which 2.2 no longer has.
+    next: &close Set the switch doubleWriteEnabled to false once all nodes are in 2.0 mode. There is no way back to 1.x afterwards.
+    source: upgrade manual of 2.0
+  - id: double-write
+    from: {since: 2.1.0, before: 2.2.0}
+    to: {since: 2.2.0}
+    if: [first step, cluster, support for 1.x]
+    probe: double write
+    title: *double-write
+    next: *close
+    source: DoubleWriteEventListener of 2.1.2, which ignores the switch without nacos.core.support.upgrade.from.1x
+
+  # Going back
+  - id: downgrade
+    from: {since: 2.0.0}
+    to: {before: 2.0.0}
+    title: Going back to 1.x loses gRPC clients, and persistent instances unless double write was always on.
+    next: Move the clients to 1.x first, and save a list of the persistent instances.
+    source: measured from 2.0.4 to 1.4.8
+  - id: downgrade
+    if: [downgrade]
+    level: note
+    title: This is a downgrade, for which there are few rules here.
+    next: &rehearse Rehearse it with nacos-tck upgrade --from … --to ….
+    source: the two versions
+  - id: raft-identity
+    from: {since: 3.2.4}
+    to: {before: 3.2.4}
+    if: [cluster]
+    level: note
+    title: Once all nodes have run 3.2.4 or later, Raft refuses older nodes, which do not send the server identity.
+    next: Do not count on going back node by node. Plan a stop of the whole cluster, and rehearse it.
+    source: &raft-identity alibaba/nacos#15687; nacos-group/nacos-group.github.io#1145
+
+  # Leaving 1.x
+  - id: path
+    from: {before: 2.0.0}
+    to: {since: 2.0.0}
+    if: [single server]
+    probe: naming data
+    title: A single server loses the persistent instances, service metadata and thresholds of 1.x, whichever 2.x comes next.
+    next: Save a list of them. After the upgrade, register the instances again and restore the settings of the services.
+    source: measured from 1.4.8 to 2.0.4 and 2.5.1
+  - id: upgrade-from-1x
+    from: {before: 2.0.0}
+    to: {since: 2.1.0, before: 2.2.0}
+    if: [cluster]
+    probe: property is off
+    names: [nacos.core.support.upgrade.from.1x]
+    title: Nacos 2.1 takes over the data of 1.x only if it is told to.
+    next: Set it to true on every node.
+    source: UpgradeJudgement of 2.1.0
+  - id: empty-services
+    from: {before: 2.0.0}
+    to: {since: 2.0.0, before: 2.2.0}
+    if: [cluster]
+    probe: empty services
+    title: Services without instances keep the cluster in 1.X mode.
+    next: Delete them.
+    source: measured from 1.4.8 to 2.0.4
+  - id: upgrade-state
+    from: {before: 2.0.0}
+    to: {since: 2.0.2, before: 2.2.0}
+    if: [cluster]
+    probe: upgrade.state
+    title: The node would start in 2.0 mode, with empty lists.
+    next: Delete this file on every node.
+    source: measured on 2.0.4; UpgradeStates of 2.0.2
+  - id: switch-to-2
+    from: {before: 2.0.0}
+    to: {since: 2.0.0, before: 2.2.0}
+    if: [cluster]
+    level: note
+    title: gRPC clients and persistent writes can keep some nodes in 1.X mode. The writes, removals too, can also stop Raft for good.
+    next: Stop both before the first node, and start them only when every node is in 2.0 mode.
+    source: measured from 1.4.8 to 2.0.4
+  - &reads
+    id: raft-log
+    from: {since: 1.4.0, before: 2.0.0}
+    to: {since: 2.0.0, before: 2.1.0}
+    if: [cluster]
+    probe: leader reads
+    title: The new version cannot replay reads in the Raft log of the old one, and then answers naming requests with 503.
+    next: Wait until Raft has compacted its log (every 30 minutes), and watch the first new node for 15 s before you go on.
+    source: measured from 1.4.8 to 2.0.4; ProtoMessageUtil tells reads from writes only since 1.4.4 and 2.1.0
+  - {<<: *reads, from: {since: 1.4.0, before: 1.4.4}, to: {since: 2.1.0, before: 2.2.0}}
+  - id: raft-format
+    from: {since: 1.4.4, before: 2.0.0}
+    to: {since: 2.0.0, before: 2.2.1}
+    if: [cluster]
+    probe: RocksDB tables
+    title: The new version has an older RocksDB. It cannot read the Raft log of a node that has restarted ("Unknown Footer version").
+    next: Save a list of the persistent instances and service settings, and try the step on copies of the data directories, or create
+      these data in a new cluster. Recovery from the other nodes was not rehearsed.
+    source: measured from 1.4.8 to 2.0.4; pom.xml has JRaft 1.3.9 since 1.4.4, but at most 1.3.8 from 2.0.0 to 2.2.0.1
+  - id: ports
+    new: {since: 2.0.0}
+    level: note
+    title: Nacos 2 needs two more ports.
+    next: Open the main port + 1000 for clients, and + 1001 between the nodes.
+    source: upgrade manual of 2.0
+
+  # Storage
+  - id: derby
+    new: {since: 2.1.0}
+    if: [embedded storage]
+    title: Embedded storage (Derby) from before 2.1 lacks the column encrypted_data_key. The new version gets ready, but cannot publish.
+    next: Export the configurations of each namespace. Start the new version with an empty data directory and import them. Create
+      namespaces, accounts, persistent instances and service settings again.
+    source: measured from 1.4.8 and 2.0.4 to 2.5.1, and from 2.0.4 to 2.2.3; alibaba/nacos#10635
+  - id: database
+    new: {since: 2.1.0}
+    if: [external database]
+    probe: missing in schema
+    names: &keys [config_info.encrypted_data_key, config_info_beta.encrypted_data_key, his_config_info.encrypted_data_key]
+    title: Nacos 2.1 and later do not start without new columns in an external database.
+    next: Add each as varchar(1024) NOT NULL DEFAULT '' before the first node is upgraded.
+    source: measured on 2.5.1; nacos-mysql.sql of 2.1.0
+  - id: database-default
+    from: {before: 2.1.0}
+    to: {since: 2.1.0}
+    if: [cluster]
+    probe: no default
+    names: *keys
+    title: &no-default Old nodes cannot publish while a new column has no default.
+    next: Change each to varchar(1024) NOT NULL DEFAULT ''. MySQL refuses this default for the type text.
+    source: measured on 2.0.4; alibaba/nacos#10639
+  - id: database
+    new: {since: 2.5.0}
+    if: [external database]
+    probe: missing in schema
+    names: [his_config_info.publish_type, his_config_info.gray_name, his_config_info.ext_info, config_info_gray]
+    title: Nacos 2.5 and later do not start without new columns and a new table in an external database.
+    next: &add Add them as in the schema file of the new version, before the first node is upgraded.
+    source: measured on 2.5.1; mysql-schema.sql of 2.5.0
+  - id: database-default
+    from: {before: 2.5.0}
+    to: {since: 2.5.0}
+    if: [cluster]
+    probe: no default
+    names: [his_config_info.publish_type, his_config_info.gray_name, his_config_info.ext_info]
+    title: *no-default
+    next: Allow NULL in these columns.
+    source: mysql-schema.sql of 2.5.0
+  - id: database
+    new: {since: 3.2.0}
+    if: [external database]
+    probe: missing in schema
+    names: [pipeline_execution, ai_resource, ai_resource_version]
+    title: Nacos 3.2 and later need new tables in an external database.
+    next: *add
+    source: nacos-group/nacos-group.github.io#1064
+  - id: database
+    new: {since: 3.3.0}
+    if: [external database]
+    probe: missing in schema
+    names: [ai_resource_search_document, ai_resource_search_chunk, ai_resource_task]
+    title: Nacos 3.3 needs new tables in an external database.
+    next: *add
+    source: upgrade manual of 3.3
+  - id: database-width
+    new: {since: 3.3.0}
+    if: [external database]
+    level: note
+    title: Nacos 3.3 widens the column permissions.resource.
+    next: Give it the type that it has in the schema file of the new version.
+    source: upgrade manual of 3.3
+  - id: database-null
+    new: {since: 3.2.2}
+    if: [PostgreSQL]
+    level: note
+    title: With PostgreSQL, Nacos 3.2.2 and later do not start if a column tenant_id may be null.
+    next: Run pg-upgrade-null-tenant-id.sql of the new version.
+    source: alibaba/nacos#15275
+  - id: raft-storage
+    from: {since: 2.0.0, before: 2.4.0}
+    to: {since: 2.4.0}
+    if: [cluster]
+    level: note
+    title: A rolling upgrade from 2.2.0 to 2.4.3 has failed on the Raft log.
+    next: Back up data/protocol on every node.
+    source: alibaba/nacos#14699
+  - id: beta-configurations
+    to: {since: 2.5.0}
+    from: {before: 3.1.0}
+    if: [cluster, embedded storage]
+    level: note
+    title: With embedded storage, 2.5.1 and 3.0.3 cannot read beta configurations, and a start can fail ("RowMapper must not be null").
+    next: Stop all beta releases first.
+    source: measured on 2.5.1 and 3.0.3; ConfigRowMapperInjector
+  - id: embedded-storage
+    from: {before: 2.5.0}
+    to: {since: 3.0.0}
+    if: [cluster, embedded storage]
+    level: note
+    title: With embedded storage, such a rolling upgrade has failed. The first new node could not publish, and the second did not start.
+    next: *rehearse
+    source: measured from 2.3.2 to 3.1.0
+  - id: namespace-migration
+    new: {since: 3.0.0}
+    level: note
+    title: Nacos 3 copies the configurations of the namespace "" to public, without their history. It does not start if one is in both
+      with different contents.
+    next: Look for rows of config_info whose tenant_id is public.
+    source: alibaba/nacos#13554
+  - id: mcp-migration
+    from: {since: 3.0.0, before: 3.0.1}
+    to: {since: 3.0.1}
+    level: note
+    title: The console cannot read the MCP servers that 3.0.0 has stored.
+    next: If you have any, convert them with the mcp-migration-tool of Nacos.
+    source: upgrade manual of 3.3
+  - id: a2a-migration
+    from: {since: 3.1.0, before: 3.3.0}
+    to: {since: 3.3.0}
+    level: note
+    title: Nacos 3.3 does not take over old A2A agents by default.
+    next: If you have any, set nacos.ai.a2a.compatibility.mode=AUTO.
+    source: upgrade manual of 3.3
+
+  # Properties
+  - &basedir
+    id: tomcat-basedir
+    new: {since: 2.1.1}
+    probe: empty property
+    names: [server.tomcat.basedir]
+    title: The new version does not start with the empty server.tomcat.basedir of older releases ("Failed to bind properties").
+    next: Set it to "file:.".
+    source: measured on 2.2.3 and 2.5.1; alibaba/nacos#8960; 1.4.4 and 2.1.1 bring Spring Boot 2.6
+  - {<<: *basedir, new: {since: 1.4.4, before: 2.0.0}}
+  - &secret
+    id: token-secret
+    new: {since: 2.2.2, before: 3.0.0}
+    if: [authentication]
+    probe: weak secret
+    names: [nacos.core.auth.plugin.nacos.token.secret.key]
+    title: The new version does not start without a secret for tokens.
+    next: Set at least 32 bytes in Base64, the same on every node. Since 2.1.0, nacos.core.auth.default.token.secret.key is ignored.
+    source: measured on 2.5.1; JwtTokenManager of 2.2.0.1, 2.2.2 and 3.0.3; alibaba/nacos#10047
+  - {<<: *secret, new: {since: 2.2.0.1, before: 2.2.2}, if: []}
+  - {<<: *secret, new: {since: 3.0.0, before: 3.3.0}, if: [login of clients or console]}
+  - <<: *secret
+    new: {since: 2.1.0, before: 2.2.0.1}
+    level: note
+    title: Without a secret under its new name, the new version signs tokens with a key that is public.
+    source: application.properties in the jar of 2.1.0 to 2.2.0
+  - <<: *secret
+    new: {since: 3.3.0}
+    if: [login of clients or console]
+    names: [nacos.plugin.auth.nacos.token.secret.key, nacos.core.auth.plugin.nacos.token.secret.key]
+    next: Set at least 32 bytes in Base64. nacos.plugin.auth.nacos.token.secret.key overrides the older name even if it is empty.
+    source: upgrade manual of 3.3
+  - &identity
+    id: server-identity
+    new: {since: 2.2.1, before: 3.0.0}
+    if: [cluster, authentication]
+    probe: missing property
+    names: [nacos.core.auth.server.identity.key, nacos.core.auth.server.identity.value]
+    title: With authentication, the new version does not start without a server identity.
+    next: Set the same values on every node.
+    source: AuthConfigs of 2.2.1 and 2.3.1
+  - {<<: *identity, new: {since: 2.2.1, before: 2.3.1}, if: [no cluster, authentication]}
+  - <<: *identity
+    new: {since: 3.0.0}
+    if: [cluster or login]
+    title: Nacos 3 needs a server identity. Even without authentication, its nodes otherwise see each other as DOWN.
+    source: measured from 2.5.1 to 3.0.3
+  - id: raft-identity
+    new: {since: 3.2.4}
+    if: [cluster]
+    level: note
+    title: Once all nodes run 3.2.4 or later, Raft demands the server identity for good, and older nodes can no longer join.
+    next: Make sure that all nodes have the same identity. Decide on a rollback before you replace the last node.
+    source: *raft-identity
+  - id: renamed-property
+    new: {since: 3.0.0}
+    probe: property is set
+    names: [server.port]
+    title: Nacos 3 also gives server.port to its console, which then fails to start ("Port 8848 was already in use").
+    next: Rename it to nacos.server.main.port.
+    source: measured on 3.0.3; nacos-console.properties
+  - id: renamed-property
+    new: {since: 3.0.0}
+    probe: renamed property
+    names: [server.servlet.context-path, nacos.server.contextPath, /nacos]
+    title: Nacos 3 has a new property for the context path.
+    next: Move the value to the new name, and remove the old one.
+    source: nacos-server.properties of 3.0.3
+  - id: datasource-platform
+    new: {since: 3.3.0}
+    probe: old platform
+    title: Nacos 3.3 ignores spring.datasource.platform. A single server then starts on an empty Derby database.
+    next: Give its value to nacos.plugin.datasource-dialect.type.
+    source: upgrade manual of 3.3; alibaba/nacos#15552 and alibaba/nacos#15856
+  - id: authentication
+    from: {before: 3.3.0}
+    to: {since: 3.3.0}
+    probe: missing property
+    names: [nacos.core.auth.enabled]
+    level: note
+    title: Nacos 3.3 asks clients to log in by default.
+    next: Give them accounts, or set nacos.core.auth.enabled=false.
+    source: alibaba/nacos#15357
+
+  # Around the servers
+  - id: java
+    new: {since: 3.0.0}
+    level: note
+    title: Nacos 3 needs Java 17, and has its console on port 8080.
+    next: Install that Java, and open the port or set nacos.console.port.
+    source: upgrade manual of 3.0
+  - id: closed-routes
+    from: {before: 3.0.0}
+    to: {since: 3.0.0, before: 3.2.0}
+    level: note
+    title: The v2 routes, and the v1 routes of administrators and of the console, answer 410.
+    next: Move scripts, gateways and health probes to v3, or set nacos.core.api.compatibility.admin.enabled and ….console.enabled.
+    source: ApiCompatibilityFilter of 3.0.3
+  - id: closed-routes
+    new: {since: 3.2.0}
+    level: note
+    title: All v1 and v2 routes are gone, and so are pushes over UDP.
+    next: Move scripts, gateways and health probes to v3, or install nacos-api-legacy-adapter.
+    source: nacos-group/nacos-group.github.io#1042
+  - id: old-clients
+    from: {before: 3.2.0}
+    to: {since: 3.2.0}
+    probe: HTTP clients
+    title: Clients of 1.x, and all others that use HTTP v1, no longer work.
+    next: Upgrade them to 2.x or later first.
+    source: nacos-group/nacos-group.github.io#1042
+
+# What to do in each step, after the upgrade manuals and the rehearsals below. These take from, to and if.
+before:
+  - next: Back up the database, and conf and data of every node. Note the switches and the numbers of configurations and instances.
+  - next: Act on the problems and notes of this step, and run this check again.
+during:
+  - if: [no cluster]
+    next: Stop the server and start the new version. Clients get no answers meanwhile.
+  - if: [cluster]
+    next: Replace one node at a time, keeping its address. Go on when all members are UP and every Raft group has a leader.
+after:
+  - from: {before: 2.0.0}
+    to: {since: 2.0.0, before: 2.2.0}
+    if: [cluster]
+    next: Wait for 2.0 mode on every node. Since 2.0.2, /v1/ns/upgrade/ops/metrics shows it as upgraded = true.
+  - from: {before: 2.0.0}
+    to: {since: 2.0.0}
+    if: [no cluster]
+    next: Register persistent instances again, and restore the settings of services and their clusters.
+  - next: On every node, compare the version, switches and numbers, publish a configuration and register an instance.
+  - from: {before: 2.0.0}
+    to: {since: 2.0.0, before: 2.2.0}
+    if: [cluster]
+    next: Close double write with PUT /v1/ns/operator/switches?entry=doubleWriteEnabled&value=false. This ends the way back to 1.x.
+
+# Runs on real servers. "setup" has conditions.
+rehearsals:
+  - from: 1.4.8
+    to: 2.0.4
+    setup: &mysql [cluster, external database]
+    result: all data kept in a new, quiet cluster. With persistent writes, gRPC clients or empty services, most runs left it broken.
+  - {from: 2.0.4, to: 1.4.8, setup: *mysql, result: gRPC clients lost; persistent instances kept only while double write was on.}
+  - {from: 2.0.4, to: 2.5.1, setup: *mysql, result: all data kept after closing double write and changing the schema.}
+  - {from: 2.5.1, to: 3.0.3, setup: *mysql, result: all data kept.}
+  - {from: 2.5.1, to: 3.0.3, setup: [cluster, embedded storage], result: all data kept with all nodes stopped at once.}
+  - {from: 2.3.2, to: 3.1.0, setup: [cluster, embedded storage], result: failed at the second node.}
+  - {from: 1.4.8, to: 2.0.4, setup: &derby [single server, embedded storage], result: naming data lost; configurations kept.}
+  - {from: 1.4.8, to: 2.5.1, setup: *derby, result: naming data and switches lost; publishing failed.}
+  - {from: 2.0.4, to: 2.2.3, setup: *derby, result: reading and publishing configurations failed.}
+  - {from: 2.0.4, to: 2.5.1, setup: *derby, result: publishing failed.}
