@@ -116,6 +116,7 @@ func (f *resultFlags) nextSteps(run *reports.Run) []string {
 		steps = append(steps, fmt.Sprintf("Not written: %s, because the run is not complete.", file))
 	case file != "":
 		steps = append(steps, fmt.Sprintf("Written: %s. Replace each reason that begins with \"observed\" by the cause, then use the file with --expectations %s", file, plaintext.ShellWord(file)))
+	case run.Cleanup.Failed() && len(run.Problems()) == 0: // expectations cannot accept that
 	case run.Exit == reports.ExitFailed && f.expectations == "":
 		steps = append(steps, "To accept these failures and find only new ones: add --write-expectations known.yaml, and later --expectations known.yaml")
 	case run.Exit == reports.ExitFailed || run.Exit == reports.ExitStale:

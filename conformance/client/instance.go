@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"math/rand/v2"
 	"net/http"
 	"net/url"
@@ -72,8 +73,9 @@ func (s *Session) RegisterAs(name string, r api.Request) api.Answer {
 
 // deregisterAtEnd deregisters the instance once, when the scenario has ended and before its service is deleted.
 func (s *Session) deregisterAtEnd(i api.Instance) {
-	_ = s.undoOnceAtEnd("deregister "+i.Service.Namespace+" "+i.Service.Grouped()+" "+i.Address()+" "+i.Params["ephemeral"],
-		"deregister an instance of a test", s.API.Deregister(i)) // the server removes an instance that does not beat
+	cluster := cmp.Or(i.Params["clusterName"], api.DefaultCluster)
+	key := strings.Join([]string{"deregister", i.Service.Namespace, i.Service.Grouped(), cluster, i.Address(), i.Params["ephemeral"]}, " ")
+	_ = s.undoOnceAtEnd(key, "deregister an instance of a test", s.API.Deregister(i)) // the server removes an instance that does not beat
 }
 
 // Deregister deregisters the instance.
@@ -98,6 +100,9 @@ func (s *Session) FullBeat(name string, i api.Instance, change map[string]any) a
 		return api.Answer{}
 	}
 	s.deregisterAtEnd(i)
+	if cluster, changed := change["cluster"].(string); changed {
+		s.deregisterAtEnd(i.With("clusterName", cluster))
+	}
 	return s.Send(name, s.API.FullBeat(i, change))
 }
 

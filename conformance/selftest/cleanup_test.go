@@ -1,0 +1,59 @@
+package selftest
+
+import (
+	"testing"
+	"testing/synctest"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+)
+
+// Each scenario runs alone, because an instance that it forgets would expire during a longer run.
+func TestEveryScenarioRemovesItsData(t *testing.T) {
+	t.Setenv("HOME", t.TempDir())
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	for _, line := range []string{"1.4", "2.5", "3.2"} {
+		for scenario, check := range checkOfEachScenario(t, line) {
+			onUsersServer(t, line, func(t *testing.T, o conformance.Options) {
+				o.Select = []string{check}
+				if cleanup := record(t, o).End.Cleanup; cleanup.Failed() {
+					t.Errorf("%s on line %s leaves %+v", scenario, line, cleanup.Left)
+				}
+			})
+		}
+	}
+}
+
+func checkOfEachScenario(t *testing.T, line string) map[string]string {
+	checks := map[string]string{}
+	onUsersServer(t, line, func(t *testing.T, o conformance.Options) {
+		plan, err := conformance.Plan(o)
+		NewWithT(t).Expect(err).To(Succeed())
+		for _, check := range plan.Record().Checks {
+			if check.Applies && check.NotRun == "" && len(check.Reads) == 1 {
+				checks[check.Reads[0]] = check.ID
+			}
+		}
+	})
+	NewWithT(t).Expect(len(checks)).To(BeNumerically(">", 50))
+	return checks
+}
+
+// onUsersServer calls the test in virtual time, with a reference server that the run does not own.
+func onUsersServer(t *testing.T, line string, test func(*testing.T, conformance.Options)) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		server, err := embedded.StartInMemory(embedded.Options{Line: line})
+		g.Expect(err).To(Succeed())
+		defer server.Close()
+		source, err := fixtures.Await(t.Context(), 0, fixtures.Address{URL: server.Target().HTTP}, server.Target().Dial)
+		g.Expect(err).To(Succeed())
+		source.Target().Undo = undo.NewLog("server")
+		test(t, conformance.Options{Source: source, Options: engine.Options{All: true, Destructive: true}})
+	})
+}
