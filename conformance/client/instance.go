@@ -3,7 +3,6 @@ package client
 import (
 	"cmp"
 	"math/rand/v2"
-	"net/http"
 	"net/url"
 	"strings"
 
@@ -65,10 +64,7 @@ func (s *Session) RegisterAs(name string, r api.Request) api.Answer {
 	if p := r.Query; p.Get("serviceName") != "" && !strings.HasPrefix(p.Get("serviceName"), "@@") { // Nacos 1.x accepts any name
 		s.deleteAtEnd(api.Service{Namespace: p.Get("namespaceId"), Group: p.Get("groupName"), Name: p.Get("serviceName")})
 	}
-	undo := r
-	undo.Method = http.MethodDelete
-	_ = s.UndoAtEnd("deregister an instance of a test", undo) // the server removes an instance that does not beat
-	return s.Send(name, r)
+	return s.Create(name, r, "deregister an instance of a test")
 }
 
 // deregisterAtEnd deregisters the instance once, when the scenario has ended and before its service is deleted.

@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"net/http"
 	"sync"
 	"time"
 
@@ -14,11 +15,30 @@ import (
 // UndoAtEnd sends the request when the scenario has ended. Call it before the change that the request undoes. An error means
 // that the change would stay if this run were killed. Scenarios that change the whole server must not ignore it.
 func (s *Session) UndoAtEnd(description string, r api.Request) error {
+	_, err := s.recordUndo(description, r)
+	return err
+}
+
+// Create sends a POST whose parameters may be invalid, and a DELETE with the same parameters when the scenario has ended. The
+// description is that of the DELETE. It is only for data that the server also removes by itself.
+func (s *Session) Create(name string, r api.Request, description string) api.Answer {
+	deletion := r
+	deletion.Method = http.MethodDelete
+	entry, _ := s.recordUndo(description, deletion)
+	a := s.Send(name, r)
+	if entry != nil && a.Status >= http.StatusBadRequest {
+		entry.Refused()
+	}
+	return a
+}
+
+// recordUndo returns no entry in a rehearsal.
+func (s *Session) recordUndo(description string, r api.Request) (*undo.Entry, error) {
 	if s.rehearsal != nil {
 		if r.Query.Get("ephemeral") == "false" { // it is only deregistered when reads have settled
 			s.rehearsal.cleanup = undoTime
 		}
-		return nil
+		return nil, nil
 	}
 	entry, err := s.target.Undo.Record(undo.Change{Description: description, Undo: r.HTTPRequest})
 	s.mu.Lock()
@@ -30,7 +50,7 @@ func (s *Session) UndoAtEnd(description string, r api.Request) error {
 		}
 		entry.Begin(s.cleanupSender(ctx))
 	})
-	return err
+	return entry, err
 }
 
 // change is undone by the session that made it: in a cluster, only its node may be able to.

@@ -52,11 +52,10 @@ func invalidRequests() scenario {
 					request := r.request(s.API, i, other)
 					if request.Method == http.MethodPost {
 						s.RecordValue("service of "+r.step(), request.Query.Get("serviceName"))
-						undo := request
-						undo.Method = http.MethodDelete
-						_ = s.UndoAtEnd("delete what an invalid request has created", undo) // the server removes empty services
+						s.Create(r.step(), request, "delete what an invalid request has created")
+					} else {
+						s.Send(r.step(), request)
 					}
-					s.Send(r.step(), request)
 				}
 			}
 			s.Sleep(settle)
