@@ -117,7 +117,9 @@ func (w *Workload) with(extra Extra) bool { return slices.Contains(w.Extras, ext
 // node returns a node by a number that clients increase when they move on.
 func (w *Workload) node(number int) *node { return w.nodes[number%len(w.nodes)] }
 
-func (w *Workload) service(name string) api.Service { return api.Service{Name: w.prefix + "-" + name} }
+func (w *Workload) service(name string) api.Service {
+	return api.Service{Namespace: w.Nodes[0].DefaultNamespace, Name: w.prefix + "-" + name}
+}
 
 // newInstance returns an instance with an address that no other one has, and that the given one of the sorted members owns. Its
 // port is that of the discard service, because servers connect to persistent instances.

@@ -35,6 +35,8 @@ type Session struct {
 	target *fixtures.Target
 	http   *wire.HTTPClient
 	isNode bool // see Nodes
+
+	omitsNamespace bool
 }
 
 // state is shared by the sessions of one scenario.
@@ -225,7 +227,7 @@ func (s *Session) exchange(ctx context.Context, kind reports.Kind, name string, 
 	case s.rehearsal != nil:
 		s.rehearsal.need(name, r.Feature)
 	case !s.isUnresponsive():
-		x = s.http.Do(ctx, r.HTTPRequest)
+		x = s.http.Do(ctx, s.withNamespace(r).HTTPRequest)
 		s.note(x.Status != 0)
 		x.Body = s.withoutOthers(r.Path, x.Body)
 	}

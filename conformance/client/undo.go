@@ -40,7 +40,7 @@ func (s *Session) recordUndo(description string, r api.Request) (*undo.Entry, er
 		}
 		return nil, nil
 	}
-	entry, err := s.target.Undo.Record(undo.Change{Description: description, Undo: r.HTTPRequest})
+	entry, err := s.target.Undo.Record(undo.Change{Description: description, Undo: s.withNamespace(r).HTTPRequest})
 	s.mu.Lock()
 	s.changes = append(s.changes, change{entry, s})
 	s.mu.Unlock()

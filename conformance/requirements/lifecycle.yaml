@@ -163,7 +163,7 @@ requirements:
 
   - section: Defaults
     id: naming.lifecycle.default-namespace-and-group
-    description: An HTTP registration without namespace and group must use the namespace public and the group DEFAULT_GROUP.
+    description: An HTTP registration or list without namespace and group must use the namespace public and the group DEFAULT_GROUP.
     tier: core
     expected: found under namespaceId=public and groupName=DEFAULT_GROUP
     sources:

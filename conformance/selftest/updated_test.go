@@ -60,6 +60,18 @@ func startInMemory(t *testing.T, line string) fixtures.Source {
 
 // behindProxy returns the target with its HTTP port behind a proxy that answers 404 to requests with the hidden prefixes.
 func behindProxy(t *testing.T, target fixtures.Target, hidden ...string) fixtures.Target {
+	return behindFilter(t, target, func(w http.ResponseWriter, r *http.Request) bool {
+		path := strings.TrimPrefix(r.URL.Path, target.ContextPath)
+		hides := slices.ContainsFunc(hidden, func(prefix string) bool { return strings.HasPrefix(path, prefix) })
+		if hides {
+			http.NotFound(w, r)
+		}
+		return hides
+	})
+}
+
+// behindFilter returns the target behind a proxy that forwards the requests that the filter has not answered.
+func behindFilter(t *testing.T, target fixtures.Target, answered func(http.ResponseWriter, *http.Request) bool) fixtures.Target {
 	var network memnet.Network
 	port := netip.MustParseAddrPort("127.0.0.1:80")
 	listener, err := network.Listen(port)
@@ -71,12 +83,9 @@ func behindProxy(t *testing.T, target fixtures.Target, hidden ...string) fixture
 	forward := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: server})
 	forward.Transport = transport
 	proxy := &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		path := strings.TrimPrefix(r.URL.Path, target.ContextPath)
-		if slices.ContainsFunc(hidden, func(prefix string) bool { return strings.HasPrefix(path, prefix) }) {
-			http.NotFound(w, r)
-			return
+		if !answered(w, r) {
+			forward.ServeHTTP(w, r)
 		}
-		forward.ServeHTTP(w, r)
 	})}
 	go proxy.Serve(listener)
 	t.Cleanup(func() { proxy.Close(); transport.CloseIdleConnections() })
