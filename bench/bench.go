@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/bench/internal/threshold"
 	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/bench/operation"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
@@ -41,6 +42,8 @@ type Options struct {
 	Timeout time.Duration
 	// FindLimit first finds the highest rate that the server keeps up with, and tests with that.
 	FindLimit bool
+	// Max is the regression that Pair allows, see compare.InTurnsWithin.
+	Max float64
 	// Out is the directory for the files, empty for none.
 	Out string
 	// Progress is called with the result of each interval, see result.Second. It may be nil.
@@ -114,6 +117,7 @@ func measure(ctx context.Context, o Options) (*result.Run, error) {
 		return nil, err
 	}
 	run.Steps, run.Reconnections, run.Pushes = steps, session.Reopened()-reopened, session.Pushes()-pushes
+	run.Thresholds = threshold.Judge(o.Scenario.Thresholds, run, t.recorder)
 	addMemoryPerConnection(run.Server, idle, session.Clients())
 	if len(left) > 0 {
 		run.Problems = append(run.Problems, "left out, because the server has no gRPC port: "+strings.Join(left, ", "))

@@ -56,11 +56,11 @@ func Pair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (comp
 		if err := runTurn(ctx, &sides[first], &sides[1-first]); err != nil {
 			return compare.Pairs{}, err
 		}
-		if untilClear && compare.Enough(sides[0].runs, sides[1].runs) {
+		if untilClear && compare.EnoughWithin(sides[0].runs, sides[1].runs, o.Max) {
 			break
 		}
 	}
-	return compare.InTurns(sides[0].runs, sides[1].runs), nil
+	return compare.InTurnsWithin(sides[0].runs, sides[1].runs, o.Max), nil
 }
 
 // turnLength returns the time for 500 requests, within limits.
@@ -110,7 +110,6 @@ func (s *side) runTurn(ctx context.Context, t *test) error {
 	case run.Total.OK == 0 && run.Total.Failed > 0: // turns are too short to notice a silent server
 		return fmt.Errorf("%s: all requests of a turn failed: %s", run.Target.Name, slices.Min(slices.Collect(maps.Keys(run.Total.Errors))))
 	}
-	run.Seconds = nil // only the totals are compared
 	s.runs = append(s.runs, run)
 	s.Seed++ // other requests in the next turn
 	return nil

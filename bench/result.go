@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/audit"
+	"github.com/nacos-tck/nacos-tck/bench/internal/identity"
 	"github.com/nacos-tck/nacos-tck/bench/load"
 	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/bench/record"
@@ -22,6 +23,7 @@ func (t *test) result(stats load.Stats, cause error) *result.Run {
 		Target:   t.describeTarget(),
 		Seconds:  t.recorder.Seconds(),
 	}
+	run.Scenario.Content = identity.Content(t.Scenario)
 	run.Total, run.Operations = t.recorder.Totals()
 	requests := run.Total.OK + run.Total.Failed
 	generator, machine := used.generator-t.before.generator, meter.MachineTime()-t.machine
@@ -51,7 +53,7 @@ func (t *test) result(stats load.Stats, cause error) *result.Run {
 	run.Drift = audit.Drift(run.Seconds)
 	run.Verdict = audit.Judge(audit.Facts{
 		Total: run.Total, Generator: run.Generator, Server: run.Server, Planned: t.isPlanned(),
-		Busy: stats.Busy, Length: stats.Length, Seconds: run.Seconds,
+		Busy: stats.Busy, Length: stats.Length, Seconds: run.Seconds, Operations: run.Operations,
 	})
 	if err := t.recorder.Close(); err != nil {
 		run.Problems = append(run.Problems, err.Error())

@@ -21,6 +21,7 @@ type Facts struct {
 	// requests that waited for an answer, as counted during the run.
 	Busy, Length time.Duration
 	Seconds      []result.Second
+	Operations   []result.Operation
 }
 
 // Limits of a valid run.
@@ -50,15 +51,25 @@ func Judge(f Facts) result.Verdict {
 	return result.Verdict{Value: result.Valid, Reasons: []string{}}
 }
 
-func failures(f Facts) []string {
+func failures(f Facts) (reasons []string) {
 	sent := f.Total.OK + f.Total.Failed
 	switch {
 	case f.Total.OK == 0:
 		return []string{"no request succeeded"}
 	case float64(f.Total.Failed) > mostFailed*float64(sent):
-		return []string{fmt.Sprintf("%s of the requests failed", percent(float64(f.Total.Failed)/float64(sent)))}
+		reasons = append(reasons, fmt.Sprintf("%s of the requests failed", percent(float64(f.Total.Failed)/float64(sent))))
 	}
-	return nil
+	for _, o := range f.Operations {
+		if len(f.Operations) > 1 && TooManyFailed(o.Counts) {
+			reasons = append(reasons, fmt.Sprintf("%s: %d of %d requests failed", o.Name, o.Failed, o.OK+o.Failed))
+		}
+	}
+	return reasons
+}
+
+// TooManyFailed reports whether more than 1 % of the requests of an operation failed. One or two count only if none succeeded.
+func TooManyFailed(c result.Counts) bool {
+	return float64(c.Failed) > mostFailed*float64(c.OK+c.Failed) && (c.Failed > 2 || c.OK == 0)
 }
 
 // isLate reports whether the load generator released requests too late.

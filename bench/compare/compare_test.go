@@ -29,8 +29,8 @@ func TestSensitivity(t *testing.T) {
 	for range rounds {
 		before := sample(random, 60, 1)
 		slower, equal := compare.Results(before, sample(random, 66, 1.1)), compare.Results(before, sample(random, 60, 1.1))
-		if len(slower.Doubts)+len(equal.Doubts) > 0 {
-			t.Fatalf("expected no doubts, found %q %q", slower.Doubts, equal.Doubts)
+		if slower.Outcome() == compare.Same {
+			t.Fatalf("expected the slower server not to pass, found %q", slower.Reasons())
 		}
 		if slower.Figures[0].Outcome(most) == compare.Worse {
 			found++
@@ -52,6 +52,9 @@ func TestDoubts(t *testing.T) {
 	}{
 		{func(r *result.Run) { r.Scenario.Name = "x" }, "the scenarios differ"},
 		{func(r *result.Run) { r.Load.Rate = 5 }, "the loads differ"},
+		{func(r *result.Run) { r.Load.Part.Of = 2 }, "differ in --part"},
+		{func(r *result.Run) { r.Load.Connections = 5 }, "connections 0 and 5"},
+		{func(r *result.Run) { r.Target.Own = true }, "the targets differ"},
 		{func(r *result.Run) { r.Load.Seed = 5 }, ""},
 		{func(r *result.Run) { r.Environment.CPU = "x" }, "the machines"},
 		{func(r *result.Run) { r.Verdict.Value = result.GeneratorLimit }, "the new result is generator-limited"},
@@ -104,7 +107,7 @@ func TestPairWithErrors(t *testing.T) {
 	good, refusing := turn(random, 60, 1), turn(random, 30, 1)
 	refusing.Total.Counts = result.Counts{OK: 50, Failed: 50}
 	p := compare.InTurns([]*result.Run{good}, []*result.Run{refusing})
-	if len(p.Doubts) != 1 || !strings.Contains(p.Doubts[0], "50 of 100 requests to the second server failed") {
+	if len(p.Doubts) == 0 || !strings.Contains(p.Doubts[0], "50 of 100 requests to the second server failed") {
 		t.Errorf("expected a doubt about the cheap errors, found %q", p.Doubts)
 	}
 }

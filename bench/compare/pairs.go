@@ -1,10 +1,11 @@
 package compare
 
 import (
+	"cmp"
 	"fmt"
-	"math"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/bench/audit"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 )
 
@@ -15,14 +16,18 @@ type Pairs struct {
 	// Ratios begin with the one that decides.
 	Ratios []Ratio
 	Turns  int
+	// Comparison has the verdict. Doubts and Ratios are taken from it.
+	Comparison Comparison
 }
 
 // Ratio is the relation of a figure of the second server to that of the first one. Smaller is better.
 type Ratio struct {
 	Name string
-	// Median is that of all turns, and lies between Low and High with a probability of 99.5 %.
+	// Median is the typical ratio of all turns. Low and High are its 95 % confidence interval.
 	Median, Low, High float64
 	Control           bool
+
+	outcome Outcome
 }
 
 // least is the smallest difference between two servers that counts: smaller ones can come from the order of their memory.
@@ -31,6 +36,8 @@ const least = 0.02
 // Outcome is the result of comparing the second server with the first one.
 func (r Ratio) Outcome() Outcome {
 	switch {
+	case r.outcome != "":
+		return r.outcome
 	case r.Low > 1 && r.Median > 1+least:
 		return Worse
 	case r.High < 1 && r.Median < 1-least:
@@ -39,83 +46,57 @@ func (r Ratio) Outcome() Outcome {
 	return Same
 }
 
-// sensitivity is the difference that a comparison must either find or rule out.
-const sensitivity = 0.05
-
-// isClear reports whether more turns are needless: the interval shows a difference, or rules out one of sensitivity. The margin
-// makes up for asking again and again during a test, which gives chance more than one try.
-func (r Ratio) isClear() bool {
-	const margin = 0.01
-	differs := r.Outcome() != Same && (r.Low > 1+margin || r.High < 1-margin)
-	return differs || r.Low > 1-sensitivity+margin && r.High < 1+sensitivity-margin
-}
-
 // InTurns compares the results of two servers, with one pair of results for each turn.
-func InTurns(a, b []*result.Run) Pairs {
-	p := Pairs{Turns: min(len(a), len(b)), Doubts: append(incomplete("first", a), incomplete("second", b)...)}
-	for _, figure := range figures {
-		var ratios []float64
-		for i := range p.Turns {
-			if x, y := figure.ofRun(a[i]), figure.ofRun(b[i]); x > 0 && y > 0 {
-				ratios = append(ratios, y/x)
-			}
-		}
-		if len(ratios) == 0 {
-			continue
-		}
-		r := Ratio{Name: figure.name, Control: figure.control}
-		r.Median, r.Low, r.High = center(ratios)
-		p.Ratios = append(p.Ratios, r)
-		if r.Control && r.Outcome() != Same {
-			p.Doubts = append(p.Doubts, fmt.Sprintf("the load generator itself needed %+.1f %% CPU time for the second server: their answers differ, or other programs disturbed the test", 100*(r.Median-1)))
-		}
-	}
-	if len(p.Ratios) == 0 || p.Ratios[0].Control {
-		p.Doubts = append(p.Doubts, "too few requests succeeded")
-	} else if r := p.Ratios[0]; len(p.Doubts) == 0 && r.Outcome() == Same && r.High > 1+sensitivity {
-		p.Doubts = append(p.Doubts, fmt.Sprintf("the figures vary too much to rule out that the second server is %g %% worse: test for longer", 100*sensitivity))
+func InTurns(a, b []*result.Run) Pairs { return InTurnsWithin(a, b, 0) }
+
+// InTurnsWithin is InTurns for a second server that may be worse by a part of the first one's values. With 0, it is worse from 2 %,
+// and DefaultMax must be ruled out.
+func InTurnsWithin(a, b []*result.Run, most float64) Pairs {
+	n := min(len(a), len(b))
+	t := trial{design: paired, before: a[:n], after: b[:n], least: cmp.Or(most, least), most: cmp.Or(most, DefaultMax)}
+	first := incomplete("first", a)
+	t.disturbed = len(first) > 0
+	c := t.compare(append(first, incomplete("second", b)...))
+	p := Pairs{Turns: n, Doubts: c.Doubts, Comparison: c}
+	for _, f := range c.Figures {
+		p.Ratios = append(p.Ratios, Ratio{f.Name, 1 + f.Change(), 1 + f.Low, 1 + f.High, f.Control, f.Outcome(t.least)})
 	}
 	return p
 }
 
 // Enough reports whether a test without a fixed length can end after these turns.
-func Enough(a, b []*result.Run) bool {
-	const fewest, step = 40, 10
+func Enough(a, b []*result.Run) bool { return EnoughWithin(a, b, 0) }
+
+// EnoughWithin is Enough for InTurnsWithin.
+func EnoughWithin(a, b []*result.Run, most float64) bool {
+	const fewest, step = 40, 20
 	if len(a) < fewest || len(a)%step != 0 {
 		return false
 	}
-	p := InTurns(a, b)
-	return len(p.Ratios) == 0 || p.Ratios[0].isClear()
+	// Asking again and again gives chance more than one try, so ending early needs a margin.
+	c := InTurnsWithin(a, b, most).Comparison
+	if c.Outcome() == Worse {
+		return slices.ContainsFunc(c.Figures, func(f Figure) bool { return f.Verdict == Worse && f.P < alpha/10 })
+	}
+	return !slices.ContainsFunc(c.Figures, func(f Figure) bool {
+		return f.isOpen() || f.main && f.Verdict == Same && max(f.High, -f.Low) > 0.7*f.allowed
+	})
 }
 
 // incomplete returns a doubt about a server that did not do the work: errors are often cheaper than answers.
 func incomplete(server string, turns []*result.Run) []string {
-	var all result.Counts
-	for _, r := range turns {
-		all.Add(r.Total.Counts)
+	if len(turns) == 0 {
+		return nil
 	}
-	if missing := all.Due() - all.OK; 100*missing > all.Due() {
-		return []string{fmt.Sprintf("%d of %d requests to the %s server failed or were dropped", missing, all.Due(), server)}
-	}
-	return nil
-}
-
-// center returns the median of the geometric means of all pairs of ratios (Hodges and Lehmann), and between which values it lies with a
-// probability of 99.5 % (Wilcoxon's signed ranks). Single turns that were disturbed change it little.
-func center(values []float64) (median, low, high float64) {
-	const z = 2.807 // standard deviations for 99.5 %
-	var means []float64
-	for i, x := range values {
-		for _, y := range values[i:] {
-			means = append(means, math.Sqrt(x*y))
+	for _, o := range append([]result.Operation{{}}, turns[0].Operations...) {
+		var all result.Counts
+		for _, r := range turns {
+			all.Add(whole(r, o.Name).Counts)
+		}
+		if missing := all.Due() - all.OK; audit.TooManyFailed(result.Counts{OK: all.OK, Failed: missing}) {
+			return []string{fmt.Sprintf("%d of %d requests to the %s server failed or were dropped (%s)",
+				missing, all.Due(), server, cmp.Or(o.Name, "all operations"))}
 		}
 	}
-	slices.Sort(means)
-	n := float64(len(values))
-	outside := max(1, int(n*(n+1)/4-z*math.Sqrt(n*(n+1)*(2*n+1)/24)))
-	median = (means[(len(means)-1)/2] + means[len(means)/2]) / 2
-	if n < 9 { // so few lie on one side of the true value too often
-		return median, math.Inf(-1), math.Inf(1)
-	}
-	return median, means[outside-1], means[len(means)-outside]
+	return nil
 }

@@ -16,6 +16,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/bench/internal/identity"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
@@ -104,19 +105,21 @@ type Series struct {
 	Runs []*result.Run
 	// Doubtful is the number of results that were left out, because their verdict is not valid or they are partial.
 	Doubtful int
+
+	last    *result.Run   // the newest result
+	failing []*result.Run // those since the last valid one in which the server failed or fell behind
 }
 
-// key says which results belong together.
+// key says which results belong together, if their scenarios are equal.
 type key struct {
-	scenario    string
 	load        result.Load
 	line        string
-	own         bool
+	kind        string
 	environment result.Environment
 }
 
 func keyOf(r *result.Run) key {
-	k := key{r.Scenario.Name, r.Load, r.Target.Line, r.Target.Own, r.Environment}
+	k := key{r.Load, r.Target.Line, r.Target.Kind(), r.Environment}
 	k.load.Seed, k.load.Duration = 0, 0
 	// Updates are named where they may explain a change. With a new series for each, no history would be long enough.
 	k.environment.Kernel, k.environment.Go = "", ""
@@ -125,20 +128,22 @@ func keyOf(r *result.Run) key {
 
 // Group sorts results into series, in the order of their scenarios.
 func Group(runs []*result.Run) []*Series {
-	byKey := map[key]*Series{}
 	var all []*Series
 	for _, r := range runs {
-		s := byKey[keyOf(r)]
-		if s == nil {
-			s = &Series{}
-			byKey[keyOf(r)] = s
-			all = append(all, s)
+		at := slices.IndexFunc(all, func(s *Series) bool { return keyOf(s.last) == keyOf(r) && identity.Difference(s.last, r) == "" })
+		if at < 0 {
+			at, all = len(all), append(all, &Series{})
+		}
+		s := all[at]
+		s.last = r
+		if r.Verdict.Value == result.NotExercised || r.Verdict.Value == result.TargetLimit {
+			s.failing = append(s.failing, r)
 		}
 		if r.Verdict.Value != result.Valid || r.Stop != nil {
 			s.Doubtful++
 			continue
 		}
-		s.Runs = append(s.Runs, r)
+		s.Runs, s.failing = append(s.Runs, r), nil
 	}
 	all = slices.DeleteFunc(all, func(s *Series) bool { return len(s.Runs) == 0 })
 	slices.SortStableFunc(all, func(a, b *Series) int { return cmp.Compare(a.Runs[0].Scenario.Name, b.Runs[0].Scenario.Name) })

@@ -9,6 +9,7 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
@@ -45,44 +46,63 @@ func (s *Series) write(b *strings.Builder) {
 		if n := len(t.Changes); n > 0 {
 			old, now = t.Changes[0].Old, t.Changes[n-1].New
 		}
-		fmt.Fprintf(table, "%.3g\t%.3g\t%+.1f %%\t%s\t%s\n", old, now, 100*(now/old-1), curve(t.Values), t.Name)
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", result.Milliseconds(old), result.Milliseconds(now), difference(old, now),
+			curve(t.Values), t.Name)
 	}
 	table.Flush()
-	fmt.Fprintf(b, "\n%s\n", verdict(len(s.Runs), trends))
+	fmt.Fprintf(b, "\n%s\n", s.verdict(trends))
 }
 
-// verdict names the changes of the figure that decides, and then those of others.
-func verdict(results int, trends []Trend) string {
-	decides := slices.IndexFunc(trends, func(t Trend) bool { return !t.Control })
+func difference(old, now float64) string {
+	if old == now {
+		return "+0.0 %"
+	}
+	return compare.Figure{Old: old, New: now}.Difference()
+}
+
+// verdict names the changes that a comparison confirms, and then the others.
+func (s *Series) verdict(trends []Trend) string {
+	var b, others strings.Builder
+	explained := map[*result.Run]bool{}
+	for _, t := range trends {
+		for _, c := range t.Changes {
+			what := fmt.Sprintf("since %s: %s: %s", name(c.After), t.Name, difference(c.Old, c.New))
+			if c.Outcome != compare.Worse && c.Outcome != compare.Better {
+				fmt.Fprintf(&others, "Also changed %s\n", what)
+				continue
+			}
+			fmt.Fprintf(&b, "Verdict: %s %s\n", c.Outcome, what)
+			if !explained[c.After] {
+				explained[c.After] = true
+				c.writeCauses(&b)
+			}
+		}
+	}
 	switch {
-	case decides < 0:
-		return "Verdict: unknown: the results have no figures of the server.\n"
-	case results < Enough:
-		return fmt.Sprintf("Verdict: unknown: %d results are needed to tell a change from chance.\n", Enough)
-	}
-	var b strings.Builder
-	if len(trends[decides].Changes) == 0 {
-		fmt.Fprintf(&b, "Verdict: no change of the figure that decides: %s.\n", trends[decides].Name)
-	}
-	for _, c := range trends[decides].Changes {
-		outcome := "better"
-		if c.Ratio() > 0 {
+	case len(s.failing) > 0:
+		outcome, first := "unknown", s.failing[0]
+		if compare.Series(s.Runs[max(0, len(s.Runs)-longest):], s.failing).Outcome() == compare.Worse {
 			outcome = "worse"
 		}
-		fmt.Fprintf(&b, "Verdict: %s since %s: %s: %+.1f %%\n", outcome, name(c.After), trends[decides].Name, 100*c.Ratio())
-		if c.Before.Commit != "" && c.After.Commit != "" && c.Before.Commit != c.After.Commit {
-			fmt.Fprintf(&b, "  The cause is probably one of these commits: git log %s..%s\n", c.Before.Commit, c.After.Commit)
-		}
-		for _, doubt := range c.Doubts {
-			fmt.Fprintf(&b, "  Doubt: %s\n", doubt)
-		}
+		fmt.Fprintf(&b, "Verdict: %s since %s: no result is valid any more: %s\n",
+			outcome, name(first), strings.Join(first.Verdict.Reasons, "; "))
+	case !slices.ContainsFunc(trends, func(t Trend) bool { return !t.Control }):
+		return "Verdict: unknown: the results have no figures of the server.\n"
+	case len(s.Runs) < Enough:
+		return fmt.Sprintf("Verdict: unknown: %d results are needed to tell a change from chance.\n", Enough)
+	case b.Len() == 0:
+		b.WriteString("Verdict: no change that is clearly better or worse.\n")
 	}
-	for _, t := range trends[decides+1:] {
-		for _, c := range t.Changes {
-			fmt.Fprintf(&b, "Also changed since %s: %s: %+.1f %%\n", name(c.After), t.Name, 100*c.Ratio())
-		}
+	return b.String() + others.String()
+}
+
+func (c Change) writeCauses(b *strings.Builder) {
+	if c.Before.Commit != "" && c.After.Commit != "" && c.Before.Commit != c.After.Commit {
+		fmt.Fprintf(b, "  The cause is probably one of these commits: git log %s..%s\n", c.Before.Commit, c.After.Commit)
 	}
-	return b.String()
+	for _, doubt := range c.Doubts {
+		fmt.Fprintf(b, "  Doubt: %s\n", doubt)
+	}
 }
 
 // name names a result by the commit, or the version of the server, and the day.

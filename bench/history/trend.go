@@ -3,6 +3,7 @@ package history
 import (
 	"fmt"
 	"math"
+	"slices"
 
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/result"
@@ -25,24 +26,30 @@ type Change struct {
 	Old, New float64
 	// Doubts are other causes than the server.
 	Doubts []string
+	// Outcome is that of comparing the results before and after the change, empty for a figure that is only shown.
+	Outcome compare.Outcome
 }
 
 // Ratio returns the change as a part of the old value: 0.1 for 10 % more.
 func (c Change) Ratio() float64 { return c.New/c.Old - 1 }
 
-// Trends returns the figures that all results have. The first one that is no control decides.
+// Trends returns the figures that all results have.
 func (s *Series) Trends() []Trend {
 	var all []Trend
-	for _, first := range compare.OfRun(s.Runs[0]) {
+	var figures [][]compare.Value
+	for _, r := range s.Runs {
+		figures = append(figures, compare.OfRun(r))
+	}
+	for _, first := range figures[0] {
 		t := Trend{Name: first.Name, Control: first.Control}
-		for _, r := range s.Runs {
-			for _, v := range compare.OfRun(r) {
+		for _, values := range figures {
+			for _, v := range values {
 				if v.Name == t.Name {
 					t.Values = append(t.Values, v.Value)
 				}
 			}
 		}
-		if len(t.Values) == len(s.Runs) {
+		if len(t.Values) == len(s.Runs) && slices.Max(t.Values) > 0 {
 			all = append(all, t)
 		}
 	}
@@ -58,6 +65,11 @@ func (s *Series) Trends() []Trend {
 			}
 			c := Change{
 				Before: s.Runs[at-1], After: s.Runs[at], Old: median(all[i].Values[start:at]), New: median(all[i].Values[at:end]),
+			}
+			for _, f := range compare.Series(s.Runs[start:at], s.Runs[at:end]).Figures {
+				if f.Name == all[i].Name {
+					c.Outcome = f.Verdict
+				}
 			}
 			c.Doubts = append(updates(c.Before, c.After), machine(all, start, at, end)...)
 			all[i].Changes = append(all[i].Changes, c)

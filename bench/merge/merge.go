@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/bench/internal/identity"
+	"github.com/nacos-tck/nacos-tck/bench/internal/threshold"
 	"github.com/nacos-tck/nacos-tck/bench/record"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/internal/histogramlog"
@@ -63,6 +65,18 @@ func Results(parts []Part, histograms string) (*result.Run, error) {
 	merged.Seconds = recorder.Seconds()
 	merged.Server = server(parts, merged.Total.Counts)
 	checkStarts(&merged, parts)
+	var servers, rules []string
+	for _, p := range parts {
+		servers = append(servers, p.Run.Target.Name)
+		for _, t := range p.Run.Thresholds {
+			rules = append(rules, t.Rule)
+		}
+	}
+	if servers = slices.Compact(slices.Sorted(slices.Values(servers))); len(servers) > 1 {
+		merged.Target.Name = strings.Join(servers, ", ")
+		merged.Problems = append(merged.Problems, "the parts had different targets: their figures add up only for nodes of one cluster")
+	}
+	merged.Thresholds = threshold.Judge(rules, &merged, recorder)
 	return &merged, recorder.Close()
 }
 
@@ -115,12 +129,16 @@ func check(parts []Part) error {
 			return fmt.Errorf("expected %d results, one for each part, found %d", part.Of, len(parts))
 		case found[part.Index]:
 			return fmt.Errorf("expected one result for each part, found several for part %d/%d", part.Index, part.Of)
-		case p.Run.Scenario.Name != first.Scenario.Name || p.Run.Load.String() != first.Load.String():
+		case p.Run.Load.String() != first.Load.String():
 			return fmt.Errorf("expected equal loads, found %s with %s, and %s with %s", first.Scenario.Name, first.Load, p.Run.Scenario.Name, p.Run.Load)
 		case p.Run.Load.Seed != first.Load.Seed:
 			return fmt.Errorf("expected parts of one plan, found the seeds %d and %d", first.Load.Seed, p.Run.Load.Seed)
 		case !slices.EqualFunc(p.Run.Operations, first.Operations, func(a, b result.Operation) bool { return a.Name == b.Name }):
 			return fmt.Errorf("expected the same operations in all parts, found others in part %d/%d", part.Index, part.Of)
+		case identity.Difference(first, p.Run) != "":
+			return fmt.Errorf("expected equal loads, found different scenarios: %s", identity.Difference(first, p.Run))
+		case p.Run.Target.Kind() != first.Target.Kind():
+			return fmt.Errorf("expected one target, found %s and %s", first.Target.Kind(), p.Run.Target.Kind())
 		}
 		found[part.Index] = true
 	}

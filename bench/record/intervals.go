@@ -9,6 +9,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/internal/histogramlog"
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
 
 // Replay reads the file of WriteHistograms that belongs to a result, second by second: decoded, a minute takes 100 MB and more.
@@ -51,6 +52,28 @@ func (p *Replay) AddNext(r *Recorder) (end float64, err error) {
 	}
 	p.second++
 	return second.End, nil
+}
+
+// AddPercentiles completes a result of an older version from its file of WriteHistograms. If that is missing, damaged or of another
+// test, the result stays as it is.
+func AddPercentiles(run *result.Run, histograms string) {
+	if len(run.Seconds) == 0 || run.Seconds[0].Percentiles != nil || len(run.Operations) > histogramlog.MaxOperations {
+		return
+	}
+	file, err := inputfile.Open(histograms, histogramlog.MaxSize)
+	if err != nil {
+		return
+	}
+	defer file.Close()
+	replay, r := NewReplay(file, run), New(make([]string, len(run.Operations))...)
+	for _, s := range run.Seconds {
+		if _, err := replay.AddNext(r); err != nil || r.EndInterval(0, Usage{}).Service.Max != s.Service.Max {
+			return
+		}
+	}
+	for i, s := range r.seconds {
+		run.Seconds[i].Percentiles = s.Percentiles
+	}
 }
 
 // AddErrors adds the errors of other recordings, which are not part of their intervals.

@@ -163,6 +163,7 @@ func (r *Recorder) EndInterval(now time.Duration, used Usage) result.Second {
 		r.merge(all, ended[i])
 		r.merge(o.total, ended[i])
 		s.Operations = append(s.Operations, ended[i].counts)
+		s.Percentiles = append(s.Percentiles, percentilesOf(ended[i].service))
 	}
 	s.Counts, s.Response, s.Service = all.counts, LatencyOf(all.response), LatencyOf(all.service)
 	s.GeneratorCPU, s.ServerCPU = PerRequest(used.GeneratorCPU, s.OK+s.Failed), PerRequest(used.ServerCPU, s.OK+s.Failed)
@@ -208,6 +209,26 @@ func (r *Recorder) Totals() (all result.Operation, each []result.Operation) {
 		each = append(each, figures(o.name, o.total, counted, r.begin))
 	}
 	return figures("all", sum, errorCounts, r.begin), each
+}
+
+// Percentile returns a latency from the planned time in milliseconds, for an operation of Totals.
+func (r *Recorder) Percentile(operation string, percentile float64) float64 {
+	r.ending.Lock()
+	defer r.ending.Unlock()
+	sum := newHistogram()
+	for _, o := range r.operations {
+		if operation == o.name || operation == "all" {
+			sum.Merge(o.total.response)
+		}
+	}
+	return milliseconds(float64(sum.ValueAtPercentile(percentile)))
+}
+
+func percentilesOf(h *hdrhistogram.Histogram) result.Percentiles {
+	if h.TotalCount() == 0 {
+		return result.Percentiles{}
+	}
+	return result.Percentiles{Median: milliseconds(float64(h.ValueAtPercentile(50))), Tail: milliseconds(float64(h.ValueAtPercentile(99)))}
 }
 
 func figures(name string, i *interval, errorCounts map[string]int64, d time.Duration) result.Operation {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"html/template"
 	"io"
-	"math"
 	"slices"
 	"time"
 
@@ -18,7 +17,7 @@ import (
 var pageText string
 
 var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
-	"number": number, "latency": latency, "change": change, "outcome": outcome, "coordinate": func(v float64) string { return fmt.Sprintf("%.1f", v) },
+	"number": number, "latency": latency, "coordinate": func(v float64) string { return fmt.Sprintf("%.1f", v) },
 }).Parse(pageText))
 
 // WriteHTML writes a page that needs no other files and no scripts, about one result, or about an old and a new one.
@@ -58,19 +57,6 @@ func comparison(results []*Result) *compare.Comparison {
 	}
 	c := compare.Results(results[0].Run, results[1].Run)
 	return &c
-}
-
-// change describes the change of a figure.
-func change(f compare.Figure) string {
-	return fmt.Sprintf("%+.1f %%", math.Round(1000*f.Change())/10+0) // + 0 turns -0 into 0
-}
-
-// outcome returns better, worse or same for a figure.
-func outcome(f compare.Figure) string {
-	if f.Control {
-		return "(control)"
-	}
-	return string(f.Outcome(compare.DefaultChange))
 }
 
 // Rows returns the operations, and the total if there are several.

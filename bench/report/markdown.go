@@ -22,6 +22,9 @@ func WriteMarkdown(w io.Writer, results ...*Result) error {
 		for _, reason := range r.Verdict.Reasons {
 			fmt.Fprintf(&b, "- %s\n", plaintext.Code(reason))
 		}
+		for _, t := range r.Thresholds {
+			fmt.Fprintf(&b, "- Threshold %s\n", plaintext.Code(t.String()))
+		}
 		if r.Stop != nil {
 			fmt.Fprintf(&b, "- The result is partial: %s.\n", plaintext.Code(r.Stop.Message))
 		}
@@ -47,20 +50,21 @@ func WriteMarkdown(w io.Writer, results ...*Result) error {
 }
 
 func markdownComparison(b *strings.Builder, c compare.Comparison) {
-	if len(c.Doubts) > 0 {
-		b.WriteString("### The results cannot be compared\n\n")
-		for _, doubt := range c.Doubts {
-			fmt.Fprintf(b, "- %s\n", plaintext.Code(doubt))
-		}
-		b.WriteString("\n")
+	fmt.Fprintf(b, "### %s\n\n", map[compare.Outcome]string{
+		compare.Better: "The server is better than before", compare.Worse: "The server is worse than before",
+		compare.Same: "The server is as fast as before", compare.Unresolved: "The results cannot be compared",
+	}[c.Outcome()])
+	for _, reason := range c.Reasons() {
+		fmt.Fprintf(b, "- %s\n", plaintext.Code(reason))
+	}
+	b.WriteString("\n")
+	if len(c.Figures) == 0 {
 		return
 	}
-	fmt.Fprintf(b, "### The server is %s\n\nThe first figure decides:\n\n", map[compare.Outcome]string{
-		compare.Better: "better than before", compare.Worse: "worse than before", compare.Same: "as fast as before",
-	}[c.Figures[0].Outcome(compare.DefaultChange)])
 	b.WriteString("| figure | old | new | change | outcome |\n|---|--:|--:|--:|---|\n")
 	for _, f := range c.Figures {
-		fmt.Fprintf(b, "| %s | %s | %s | %s | %s |\n", f.Name, number(f.Old), number(f.New), change(f), outcome(f))
+		fmt.Fprintf(b, "| %s | %s | %s | %s | %s |\n",
+			strings.ReplaceAll(plaintext.Code(f.Name), "|", `\|`), number(f.Old), number(f.New), f.Difference(), f.Verdict)
 	}
 	b.WriteString("\n")
 }

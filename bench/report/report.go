@@ -54,6 +54,7 @@ func read(directory string) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
+	record.AddPercentiles(run, filepath.Join(directory, bench.HistogramsFile))
 	r := &Result{Run: run}
 	file, err := inputfile.Open(filepath.Join(directory, bench.HistogramsFile), histogramlog.MaxSize)
 	if err == nil {

@@ -5,6 +5,7 @@
 package result
 
 import (
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -30,6 +31,8 @@ type Run struct {
 	Stop *Stop `json:"stop,omitempty"`
 	// Verdict is the result of the audit: whether the figures describe the server.
 	Verdict Verdict `json:"verdict"`
+	// Thresholds are absent if the test had none.
+	Thresholds []Threshold `json:"thresholds,omitempty"`
 	// Total has the requests of all operations.
 	Total Operation `json:"total"`
 	// Operations are in the order of the scenario.
@@ -56,6 +59,8 @@ type Run struct {
 type Scenario struct {
 	Name        string `json:"name"`
 	Description string `json:"description"`
+	// Content is equal for scenarios that send the same requests at the same Load. Older results do not have it.
+	Content string `json:"content,omitempty"`
 	// Published are figures of others for a similar load.
 	Published []string `json:"published,omitempty"`
 }
@@ -99,6 +104,17 @@ type Target struct {
 	Addresses map[string]string `json:"addresses,omitempty"`
 	// Own reports whether the tool started the server, so that nothing else used it.
 	Own bool `json:"own"`
+}
+
+// Kind says in words what the target is. Only results of the same kind are comparable.
+func (t Target) Kind() string {
+	switch {
+	case !t.Own:
+		return "a running server (--target)"
+	case strings.HasPrefix(t.Name, "reference server"):
+		return "the built-in reference server"
+	}
+	return "a server that nacos-tck starts (--process, --dist or --image)"
 }
 
 // Environment is the machine of the load generator. Absolute figures are comparable only between equal environments.
@@ -256,12 +272,21 @@ type Second struct {
 	Operations []Counts `json:"operations"`
 	Response   Latency  `json:"response"`
 	Service    Latency  `json:"service"`
+	// Percentiles are in the order of the run's operations. Older results do not have them.
+	Percentiles []Percentiles `json:"percentiles,omitempty"`
 	// GeneratorCPU and ServerCPU are CPU times per request in microseconds, absent if they are not known.
 	GeneratorCPU float64 `json:"generatorCpu,omitempty"`
 	ServerCPU    float64 `json:"serverCpu,omitempty"`
 	// GeneratorMemory and ServerMemory are in bytes, absent if they are not known.
 	GeneratorMemory int64 `json:"generatorMemory,omitempty"`
 	ServerMemory    int64 `json:"serverMemory,omitempty"`
+}
+
+// Percentiles are latencies of an operation from the send, however few requests succeeded. They are absent if none did.
+type Percentiles struct {
+	Median float64 `json:"median,omitempty"`
+	// Tail is the 99th percentile.
+	Tail float64 `json:"tail,omitempty"`
 }
 
 // Step is a short test with one rate.

@@ -41,6 +41,9 @@ func (r *Run) WriteText(w io.Writer) error {
 	for _, reason := range r.Verdict.Reasons {
 		fmt.Fprintf(&b, "         %s\n", reason)
 	}
+	for _, t := range r.Thresholds {
+		fmt.Fprintf(&b, "Threshold %s\n", t)
+	}
 	r.writeSteps(&b)
 	r.writeTable(&b)
 	r.writeErrors(&b)

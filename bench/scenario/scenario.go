@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/bench/internal/threshold"
 	"github.com/nacos-tck/nacos-tck/bench/operation"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/suggest"
@@ -56,6 +57,8 @@ type Scenario struct {
 	Authentication bool `yaml:"authentication,omitempty"`
 	// Operations are the requests of the load.
 	Operations []Operation `yaml:"operations"`
+	// Thresholds are limits that decide the exit code, such as query:p99<20ms.
+	Thresholds []string `yaml:"thresholds,omitempty"`
 
 	// Length is the parsed duration, RequestTimeout the parsed timeout or 0.
 	Length, RequestTimeout time.Duration
@@ -64,6 +67,20 @@ type Scenario struct {
 // KillsNode reports whether an operation kills a node of the cluster.
 func (s *Scenario) KillsNode() bool {
 	return slices.ContainsFunc(s.Operations, func(o Operation) bool { return operation.KillsNode(o.Name()) })
+}
+
+// CheckThresholds returns an error for the first threshold that is malformed or names no operation of the scenario.
+func (s *Scenario) CheckThresholds() error {
+	var names []string
+	for _, o := range s.Operations {
+		names = append(names, o.Name())
+	}
+	for _, text := range s.Thresholds {
+		if err := threshold.Check(text, names); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // Operation is a kind of request.
@@ -181,6 +198,9 @@ func Parse(name string, content []byte) (*Scenario, error) {
 		if len(mistakes) > inputfile.MaxMistakes {
 			break
 		}
+	}
+	if invalid := s.CheckThresholds(); invalid != nil && len(mistakes) == 0 {
+		problem("thresholds", "%w", invalid)
 	}
 	return s, errors.Join(err, inputfile.Join(mistakes))
 }

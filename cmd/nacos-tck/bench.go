@@ -36,6 +36,7 @@ type benchFlags struct {
 	cost   costFlags
 	out    string
 	yes    bool
+	most   float64 // --max of bench pair
 
 	again     string // the command that repeats the test, if bench run cannot
 	temporary bool   // whether out is removed at the end
@@ -57,7 +58,8 @@ A load test takes processor time, memory and connections from the other users of
 --target. The test uses its own services, whose names begin with nacos-tck-bench, and removes them at the end.
 
 Exit codes: 0 for figures that describe the server, 1 if too many requests or the clean-up failed, 2 for other doubtful
-figures, 64 for wrong usage, 69 if the server stopped responding, 130 after Ctrl-C.`,
+figures, 64 for wrong usage, 69 if the server stopped responding, 130 after Ctrl-C. With thresholds: 0 if all are met, 1 also
+if one failed, 2 if one is undecided.`,
 		Example: `  nacos-tck bench                                # the reference server, for a minute
   nacos-tck bench --rate 5000 --duration 10s     # more requests, for a shorter time
   nacos-tck bench --target http://127.0.0.1:8848 --rate 200 --out results
@@ -138,8 +140,14 @@ func (f *benchFlags) register(c *cobra.Command) {
 		flags.TimeVar(&f.Start, "start", time.Time{}, []string{time.RFC3339}, "`time` of the first request, such as 2030-01-02T15:04:05Z, so that all parts begin together")
 	})
 	help.AddFlags(c, "Results", func(flags *pflag.FlagSet) {
+		f.registerThresholds(flags)
 		flags.StringVar(&f.out, "out", "", "write "+report.PageFile+", "+bench.ResultFile+", "+bench.HistogramsFile+" (for HdrHistogram) and "+bench.RequestsFile+" (for vegeta) to a `directory`")
 	})
+}
+
+func (f *benchFlags) registerThresholds(flags *pflag.FlagSet) {
+	flags.StringArrayVar(&f.Thresholds, "threshold", nil,
+		"fail unless a `limit` is met, such as 'query:p99<20ms', 'failed<0.1%' or 'rate>500'; can be repeated")
 }
 
 // registerCommon adds the flags of all commands that send a load.
@@ -193,6 +201,9 @@ func (f *benchFlags) runAndRead(c *cobra.Command, name string, read func(directo
 	err = f.run(c, name)
 	if _, missing := os.Stat(filepath.Join(f.out, bench.ResultFile)); missing != nil {
 		return err
+	}
+	if exit.Code(err) == reports.ExitInconclusive { // a doubtful result can still be clearly worse
+		return cmp.Or(read(f.out), err)
 	}
 	return cmp.Or(err, read(f.out))
 }

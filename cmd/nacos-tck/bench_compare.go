@@ -8,22 +8,30 @@ import (
 )
 
 func newBenchCompare() *cobra.Command {
-	return &cobra.Command{
+	var most string
+	c := &cobra.Command{
 		Use:   "compare OLD NEW",
 		Short: "Say whether a server has become slower between two results",
-		Long: `Compare two results of load tests, given as the directories of --out. Both need the same scenario, load and machine.
+		Long: `Compare two results of load tests, given as the directories of --out. Both need the same scenario, load, machine
+and kind of target.
 
-On a shared machine, latencies differ from test to test. More reliable is the CPU time of the server in relation to that of
-the load generator, which does the same work each time. It is known for servers that nacos-tck started,
-and with --server-pid or --server-container. Ranges are 95 % confidence intervals.
+Compared are the failures, median, tail and throughput of each operation, and the stalls, CPU time and memory of the server.
+It is worse if any of them clearly is. It is the same if a regression above --max is ruled out for the figures that the verdict
+names. Otherwise the exit code is 2. To fail for a worse server, use "nacos-tck bench gate".
 
 For tests with --workers of clusters with different sizes, the rates per node are compared.`,
 		Example: "  nacos-tck bench compare old new",
 		Args:    resultArguments(2, "expected the directories of an old and a new result"),
 		RunE: func(c *cobra.Command, args []string) error {
-			return benchdiff.Compare(c.OutOrStdout(), args[0], args[1])
+			limit, err := benchdiff.ParseMax(most)
+			if err != nil {
+				return err
+			}
+			return benchdiff.Compare(c.OutOrStdout(), args[0], args[1], limit)
 		},
 	}
+	c.Flags().StringVar(&most, "max", "5%", "largest `percentage` by which the server may be worse")
+	return c
 }
 
 func resultArguments(count int, expected string) cobra.PositionalArgs {

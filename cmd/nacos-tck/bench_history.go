@@ -20,7 +20,8 @@ func newBenchHistory() *cobra.Command {
 		Long: `Show how the figures of load tests changed over time, and since which commit.
 
 DIRECTORY belongs to a git repository. It has one small file for each result, so branches merge without conflicts. Use one
-directory for each server. Only results of the same scenario, load and kind of machine are compared with each other.`,
+directory for each server. Only results of the same scenario, load, kind of target and kind of machine are compared,
+by the figures of "nacos-tck bench compare".`,
 		Example: `  nacos-tck bench --process 'my-server --port {port}' --out results
   nacos-tck bench history benchmarks --add results
   nacos-tck bench history benchmarks`,

@@ -11,7 +11,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/bench"
-	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
@@ -21,7 +20,7 @@ import (
 )
 
 func newBenchPair() *cobra.Command {
-	var a, b string
+	var a, b, most string
 	var turns int
 	f := benchFlags{}
 	c := &cobra.Command{
@@ -29,16 +28,21 @@ func newBenchPair() *cobra.Command {
 		Short: "Compare two servers in one test",
 		Long: `Compare two servers in one test. They get the same requests alternately, so that changes of the machine affect both.
 The default scenario is everyday. Without --duration and --turns, the test ends when it has found a difference or ruled out one
-of 5 %: after 20 seconds to 5 minutes of load.
+above --max: after 20 seconds to 5 minutes of load. The figures are those of "nacos-tck bench compare", with --a as the old server.
 
 Each server is a URL or a list of them, a distribution, an image with its tag, a shell command with {port}, or a line of
 the reference server. The other flags apply to each server that can have them.
 
-Exit codes: 0 if the second server is not worse, 1 if it is, 2 if the servers cannot be compared.`,
+Exit codes: 0 if the second server is not worse, 1 if it is, 2 if that is neither shown nor ruled out.`,
 		Example: `  nacos-tck bench pair --a nacos-server-2.5.1.zip --b nacos-server-3.0.3.zip
   nacos-tck bench pair --a 'old/nacos-tck serve --port {port}' --b 'new/nacos-tck serve --port {port}'`,
 		Args: optionalScenario,
-		RunE: func(c *cobra.Command, args []string) error {
+		RunE: func(c *cobra.Command, args []string) (err error) {
+			if most != "" {
+				if f.most, err = benchdiff.ParseMax(most); err != nil {
+					return err
+				}
+			}
 			if a == "" || b == "" {
 				return exit.Usage("expected two servers: name them with --a and --b")
 			}
@@ -59,6 +63,7 @@ Exit codes: 0 if the second server is not worse, 1 if it is, 2 if the servers ca
 	c.Flags().IntVar(&f.Workers, "workers", 0, "`number` of workers instead of a rate; they load one server after the other")
 	c.Flags().DurationVar(&f.Duration, "duration", 0, "`length` of the test; default: until the result is clear, or 2m with --turns")
 	c.Flags().IntVar(&turns, "turns", 40, "`number` of parts of a test with a fixed length, each of which compares the servers once")
+	c.Flags().StringVar(&most, "max", "", "largest `percentage` by which --b may be worse; default: rule out 5%, and fail from a clear 2%")
 	f.registerCommon(c.Flags())
 	f.target.registerAccess(c)
 	f.target.registerStart(c)
@@ -98,8 +103,11 @@ func (f *benchFlags) compare(c *cobra.Command, s *scenario.Scenario, a, b fixtur
 		length = "until the result is clear, at most " + length
 	}
 	fmt.Fprintln(c.ErrOrStderr(), "sending requests to both servers", length)
+	if len(s.Thresholds) > 0 {
+		notifier(c)("The thresholds of the scenario are not checked: use bench run for them.")
+	}
 	cleaners := []*fixtures.Cleaner{fixtures.NewCleaner(c.Context(), 0, a.Target().All()...), fixtures.NewCleaner(c.Context(), 0, b.Target().All()...)}
-	pairs, err := bench.Pair(c.Context(), bench.Options{Scenario: s, Seed: uint64(rand.Uint32()), Timeout: f.Timeout}, a, b, turns)
+	pairs, err := bench.Pair(c.Context(), bench.Options{Scenario: s, Seed: uint64(rand.Uint32()), Timeout: f.Timeout, Max: f.most}, a, b, turns)
 	clean := true
 	for _, cleaner := range cleaners {
 		left := cleaner.Finish()
@@ -114,14 +122,8 @@ func (f *benchFlags) compare(c *cobra.Command, s *scenario.Scenario, a, b fixtur
 	case err != nil:
 		return exit.With(reports.ExitTarget, err)
 	}
-	if err := benchdiff.WritePairs(c.OutOrStdout(), pairs); err != nil {
-		return exit.Defect(err)
+	if err := benchdiff.Judge(c.OutOrStdout(), pairs.Comparison); err != nil || clean {
+		return err
 	}
-	switch {
-	case len(pairs.Doubts) > 0:
-		return exit.With(reports.ExitInconclusive, nil)
-	case pairs.Ratios[0].Outcome() == compare.Worse || !clean:
-		return exit.With(reports.ExitFailed, nil)
-	}
-	return nil
+	return exit.With(reports.ExitFailed, nil)
 }

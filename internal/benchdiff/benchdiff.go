@@ -6,11 +6,13 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"text/tabwriter"
 
 	"github.com/nacos-tck/nacos-tck/bench"
 	"github.com/nacos-tck/nacos-tck/bench/compare"
+	"github.com/nacos-tck/nacos-tck/bench/record"
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
@@ -18,7 +20,7 @@ import (
 )
 
 // Compare prints the differences of two saved results. If they cannot be compared, the error has reports.ExitInconclusive.
-func Compare(w io.Writer, before, after string) error {
+func Compare(w io.Writer, before, after string, most float64) error {
 	x, err := Read(before)
 	if err != nil {
 		return err
@@ -31,8 +33,8 @@ func Compare(w io.Writer, before, after string) error {
 	if scaling := compare.Clusters(x, y); scaling != nil {
 		doubts, err = scaling.Doubts, writeScaling(w, scaling, x, y)
 	} else {
-		comparison := compare.Results(x, y)
-		doubts, err = comparison.Doubts, Write(w, comparison, compare.DefaultChange)
+		comparison := compare.ResultsWithin(x, y, most)
+		doubts, err = comparison.Doubts, write(w, comparison)
 	}
 	if err == nil && len(doubts) > 0 {
 		return exit.With(reports.ExitInconclusive, nil)
@@ -63,35 +65,62 @@ func Read(path string) (*benchresult.Run, error) {
 	if err != nil {
 		return nil, exit.Usage("expected the result of a load test (bench --out DIRECTORY): %w", err)
 	}
+	record.AddPercentiles(run, filepath.Join(filepath.Dir(path), bench.HistogramsFile))
 	return run, nil
 }
 
-// Write prints the figures. The first one decides.
-func Write(w io.Writer, c compare.Comparison, most float64) error {
-	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, "old\tnew\tchange\t")
-	for _, f := range c.Figures {
-		outcome := string(f.Outcome(most))
-		if f.Control {
-			outcome = "(control)"
-		}
-		fmt.Fprintf(table, "%s\t%s\t%+.1f %%\t%s\t%s\n",
-			withRange(f.Old, f.OldRange), withRange(f.New, f.NewRange), 100*f.Change(), outcome, f.Name)
+// ParseMax reads the value of --max, and returns 0.05 for 5%.
+func ParseMax(text string) (float64, error) {
+	most, err := strconv.ParseFloat(strings.TrimSuffix(text, "%"), 64)
+	if err != nil || !(most >= 0) {
+		return 0, exit.Usage("--max: expected a percentage such as 5%%, found %q", text)
 	}
-	if err := table.Flush(); err != nil {
-		return err
-	}
-	verdict := "The results cannot be compared:\n  " + strings.Join(c.Doubts, "\n  ")
-	if len(c.Doubts) == 0 {
-		verdict = fmt.Sprintf("Verdict: %s. The first figure decides; changes up to %g %% do not count.", c.Figures[0].Outcome(most), 100*most)
-	}
-	_, err := fmt.Fprintf(w, "\n%s\n", plaintext.Escape(verdict))
-	return err
+	return max(most/100, 1e-9), nil // 0 would select the default of a pair
 }
 
-func withRange(value float64, confidence string) string {
-	if confidence == "" {
-		return fmt.Sprintf("%.4g", value)
+// Gate compares a saved result with a baseline, as Judge does.
+func Gate(w io.Writer, baseline *benchresult.Run, path string, most float64) error {
+	run, err := Read(path)
+	if err != nil {
+		return err
 	}
-	return fmt.Sprintf("%.4g ± %s", value, confidence)
+	return Judge(w, compare.ResultsWithin(baseline, run, most), run.Thresholds...)
+}
+
+// Judge prints a comparison and the thresholds that are not met. Unless the server passes, the error has the exit code.
+func Judge(w io.Writer, c compare.Comparison, thresholds ...benchresult.Threshold) error {
+	if err := write(w, c); err != nil {
+		return exit.Defect(err)
+	}
+	failed, open := c.Outcome() == compare.Worse, c.Outcome() == compare.Unresolved
+	for _, t := range thresholds {
+		if !t.Met {
+			fmt.Fprintln(w, "Threshold", plaintext.Line(t.String()))
+			failed, open = failed || t.Failed(), true
+		}
+	}
+	switch {
+	case failed:
+		return exit.With(reports.ExitFailed, nil)
+	case open:
+		return exit.With(reports.ExitInconclusive, nil)
+	}
+	return nil
+}
+
+func write(w io.Writer, c compare.Comparison) error {
+	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	if len(c.Figures) > 0 {
+		fmt.Fprintln(table, "old\tnew\tchange (95 % confidence)\t")
+	}
+	for _, f := range c.Figures {
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n",
+			benchresult.Milliseconds(f.Old), benchresult.Milliseconds(f.New), f.Difference(), f.Verdict, plaintext.Line(f.Name))
+	}
+	verdict := fmt.Sprintf("Verdict: %s.", c.Outcome())
+	if len(c.Figures) == 0 {
+		verdict = "The results cannot be compared:"
+	}
+	fmt.Fprintf(table, "\n%s\n  %s\n", verdict, plaintext.Escape(strings.Join(c.Reasons(), "\n  ")))
+	return table.Flush()
 }

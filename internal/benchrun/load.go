@@ -3,6 +3,8 @@ package benchrun
 
 import (
 	"cmp"
+	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -26,6 +28,7 @@ type Load struct {
 	Seed                            uint64
 	Part, API                       string
 	Start                           time.Time
+	Thresholds                      []string
 }
 
 // Scenario returns the scenario with these changes, for a target.
@@ -53,6 +56,10 @@ func (l *Load) Scenario(name string, t target.Spec) (*scenario.Scenario, error) 
 	s.Nodes, s.OneNode = cmp.Or(t.Nodes, s.Nodes), l.OneNode || s.OneNode
 	if err := operation.CheckAPI(s.API); err != nil {
 		return nil, exit.Usage("--api: %w", err)
+	}
+	s.Thresholds = append(s.Thresholds, l.Thresholds...)
+	if err := s.CheckThresholds(); err != nil {
+		return nil, exit.Usage("--threshold: %w", err)
 	}
 	if err := s.CheckSize(); err != nil {
 		return nil, exit.With(reports.ExitUsage, err)
@@ -139,6 +146,9 @@ func (l *Load) Command(s *scenario.Scenario, seed uint64) []string {
 	if l.Part != "" {
 		words = append(words, "--part", l.Part)
 	}
+	for _, t := range l.Thresholds {
+		words = append(words, "--threshold", plaintext.ShellWord(t))
+	}
 	return words
 }
 
@@ -151,6 +161,19 @@ func (l *Load) Repeat(old benchresult.Load) {
 	} else {
 		l.Rate, l.RampTo, l.InFlight = int(old.Rate), int(old.RampTo), old.Workers
 	}
+}
+
+// CheckKind returns an error if a test of the target would not be comparable with the baseline.
+func CheckKind(t target.Spec, baseline benchresult.Target) error {
+	next := benchresult.Target{Own: t.URL == ""}
+	if t.IsReference() {
+		next.Name = "reference server"
+	}
+	if next.Kind() == baseline.Kind() {
+		return nil
+	}
+	return exit.With(reports.ExitInconclusive,
+		fmt.Errorf("expected %s as in the baseline, found %s: name the server in the same way", baseline.Kind(), next.Kind()))
 }
 
 // Fit returns the target with the nodes that a scenario needs, or an error if it cannot be the server of that scenario.
@@ -179,9 +202,12 @@ func ExitCode(run *benchresult.Run) int {
 		return reports.ExitTarget
 	case run.Stop != nil:
 		return reports.ExitInterrupted
-	case run.Verdict.Value == benchresult.NotExercised || run.Cleanup.Failed():
+	case run.Verdict.Value == benchresult.NotExercised || run.Cleanup.Failed(),
+		slices.ContainsFunc(run.Thresholds, benchresult.Threshold.Failed):
 		return reports.ExitFailed
-	case run.Verdict.Value == benchresult.Valid || run.Verdict.Value == benchresult.TargetLimit:
+	case slices.ContainsFunc(run.Thresholds, func(t benchresult.Threshold) bool { return !t.Met }):
+		return reports.ExitInconclusive
+	case len(run.Thresholds) > 0 || run.Verdict.Value == benchresult.Valid || run.Verdict.Value == benchresult.TargetLimit:
 		return reports.ExitExpected
 	}
 	return reports.ExitInconclusive

@@ -1,0 +1,52 @@
+// Package identity says whether two load tests had the same scenario.
+package identity
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/bench/scenario"
+)
+
+// Content describes what a scenario sends, as far as result.Load does not. Stored results have this text: do not change it.
+func Content(s *scenario.Scenario) string {
+	var words []string
+	total := 0
+	for _, o := range s.Operations {
+		total += o.Share
+	}
+	for _, o := range s.Operations {
+		words = append(words, fmt.Sprintf("%s=%.5g%%", o.Name(), float64(100*o.Share)/float64(total)))
+	}
+	slices.Sort(words)
+	return fmt.Sprintf("%s subscriptions=%d metadataLength=%d configLength=%d authentication=%t",
+		strings.Join(words, " "), s.Subscriptions, s.MetadataLength, cmp.Or(s.ConfigLength, scenario.DefaultConfigLength), s.Authentication)
+}
+
+// Difference returns how the scenarios of two results differ, "" if they do not.
+func Difference(a, b *result.Run) string {
+	x, y := a.Scenario.Content, b.Scenario.Content
+	if x == "" || y == "" { // from an older version
+		if x, y = filepath.Base(a.Scenario.Name), filepath.Base(b.Scenario.Name); x == y && !sameMix(a, b) {
+			return x + " had other operations or shares"
+		}
+	}
+	if x == y {
+		return ""
+	}
+	return x + ", and " + y
+}
+
+// sameMix allows for tests that end within a cycle of their operations.
+func sameMix(a, b *result.Run) bool {
+	n, m := float64(max(1, a.Total.Planned)), float64(max(1, b.Total.Planned))
+	return slices.EqualFunc(a.Operations, b.Operations, func(x, y result.Operation) bool {
+		p, q := float64(x.Planned)/n, float64(y.Planned)/m
+		return x.Name == y.Name && math.Abs(p-q) <= 3*math.Sqrt((p+q)/min(n, m))
+	})
+}
