@@ -73,11 +73,11 @@ func BenchmarkPair(b *testing.B) {
 			outcomes := map[string]float64{}
 			for b.Loop() {
 				p := comparePair(b, waste)
-				b.Logf("%s after %d turns: %+v %q", p.Ratios[0].Outcome(), p.Turns, p.Ratios[0], p.Doubts)
+				b.Logf("%s after %d turns: %+v %q", p.Comparison.Outcome(), p.Turns, p.Ratios[0], p.Doubts)
 				if len(p.Doubts) > 0 {
 					outcomes["doubtful"]++
 				} else {
-					outcomes[string(p.Ratios[0].Outcome())]++
+					outcomes[string(p.Comparison.Outcome())]++
 				}
 			}
 			for outcome, count := range outcomes {

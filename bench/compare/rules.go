@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -81,8 +82,11 @@ func (t trial) units(d definition, runs []*result.Run) (all [][]interval) {
 
 // parts returns the logarithms of a figure in parts of equal length, -Inf where it is not known. Neighbouring seconds are not independent.
 func (t trial) parts(d definition, runs []*result.Run) []float64 {
-	units := t.units(d, runs)
-	logs := make([]float64, min(len(units), 20))
+	units, most := t.units(d, runs), 20
+	if t.design == paired && (d.kind == cpu || d.kind == relativeCPU) {
+		most = 40 // every turn has enough requests for these
+	}
+	logs := make([]float64, min(len(units), most))
 	for i := range logs {
 		logs[i] = math.Log(d.mean(slices.Concat(units[len(units)*i/len(logs) : len(units)*(i+1)/len(logs)]...)))
 	}
@@ -142,6 +146,9 @@ func (t trial) noise(k kind, old []float64) float64 {
 		drift := trimmed(old[:half]).minus(trimmed(old[half:]))
 		factor *= math.Exp(max(0, math.Abs(drift.mean)-2*math.Sqrt(drift.variance)) * [3]float64{separate: 1, paired: 0.25}[t.design])
 	}
+	if t.design == separate { // other programs change even CPU times, through shared caches and cores
+		factor *= 1 + max(t.before[0].Generator.OthersShare, t.after[0].Generator.OthersShare)/2
+	}
 	if t.disturbed {
 		return max(factor, gross)
 	}
@@ -152,16 +159,14 @@ func (t trial) noise(k kind, old []float64) float64 {
 // a request has several.
 func (t trial) wait(k kind) (ms float64) {
 	const waits = 3
-	for _, r := range t.after {
+	for _, r := range slices.Concat(t.before, t.after) {
 		switch late := r.Generator.Lateness; {
 		case k == stalls:
 			ms = max(ms, late.Max, r.Generator.Pause)
 		case t.design == separate && k == median:
-			ms = late.Mean
-		case t.design == separate && late.P99 > 0:
-			ms = late.P99
+			ms = max(ms, late.Mean)
 		case t.design == separate:
-			ms = late.Max
+			ms = max(ms, cmp.Or(late.P99, late.Max))
 		}
 	}
 	return waits * ms

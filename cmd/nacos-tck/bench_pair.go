@@ -107,7 +107,8 @@ func (f *benchFlags) compare(c *cobra.Command, s *scenario.Scenario, a, b fixtur
 		notifier(c)("The thresholds of the scenario are not checked: use bench run for them.")
 	}
 	cleaners := []*fixtures.Cleaner{fixtures.NewCleaner(c.Context(), 0, a.Target().All()...), fixtures.NewCleaner(c.Context(), 0, b.Target().All()...)}
-	pairs, err := bench.Pair(c.Context(), bench.Options{Scenario: s, Seed: uint64(rand.Uint32()), Timeout: f.Timeout, Max: f.most}, a, b, turns)
+	o := bench.Options{Scenario: s, Seed: uint64(rand.Uint32()), Timeout: f.Timeout, Max: f.most}
+	pairs, err := bench.Pair(c.Context(), o, a, b, turns)
 	clean := true
 	for _, cleaner := range cleaners {
 		left := cleaner.Finish()

@@ -11,7 +11,7 @@ import (
 )
 
 func TestCheck(t *testing.T) {
-	for _, text := range strings.Fields("p99 p99<20 p99>20ms p0<1s p100<1s p99<-1s speed<1s failed<0.1 failed>1% rate<5 quer:max<1s") {
+	for text := range strings.FieldsSeq("p99 p99<20 p99>20ms p0<1s p100<1s p99<-1s speed<1s failed<0.1 failed>1% rate<5 quer:max<1s") {
 		if err := Check(text, []string{"query/http"}); err == nil || !strings.Contains(err.Error(), text) {
 			t.Errorf("%s: expected an error that repeats it, found %v", text, err)
 		}
