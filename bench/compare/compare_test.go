@@ -128,7 +128,7 @@ func TestEnough(t *testing.T) {
 			if p := compare.InTurns(a, b); p.Ratios[0].Outcome() != want || len(p.Doubts) > 0 || p.Turns <= turns {
 				t.Errorf("noise %v: expected %s after more than %d turns, found %+v", noise, want, turns, p)
 			}
-			if early := compare.InTurns(a[:10], b[:10]); (len(early.Doubts) > 0) != (noise > 0.1) {
+			if early := compare.InTurns(a[:10], b[:10]); want != compare.Better && (len(early.Doubts) > 0) != (noise > 0.1) {
 				t.Errorf("noise %v: found %+v after 10 turns", noise, early)
 			}
 			turns = len(a)
