@@ -47,9 +47,16 @@ func (t trial) compare(doubts []string) Comparison {
 // maxMachineChange is how much faster or slower the machine may be in the new test.
 const maxMachineChange = 0.15
 
-func (f Figure) rank() int {
-	return slices.Index([]bool{f.Verdict == Worse, f.Verdict == Better && f.main, true}, true)
+// meaning is what the figure says about the whole comparison.
+func (f Figure) meaning() Outcome {
+	if f.Verdict == Worse || f.Verdict == Better && f.main {
+		return f.Verdict
+	}
+	return Same
 }
+
+// rank puts the figure first that decides the comparison.
+func (f Figure) rank() int { return slices.Index([]Outcome{Worse, Better, Same}, f.meaning()) }
 
 // isOpen reports whether the figure keeps a server from passing, although it is not clearly worse.
 func (f Figure) isOpen() bool { return f.Verdict == Unresolved && (f.main || f.suspect) }
@@ -81,7 +88,7 @@ func (c Comparison) Outcome() Outcome {
 	if len(c.Doubts) > 0 || len(c.Figures) == 0 {
 		return Unresolved
 	}
-	return []Outcome{Worse, Better, Same}[c.Figures[0].rank()]
+	return c.Figures[0].meaning()
 }
 
 // Reasons explain the outcome: the doubts, or the figures that are worse, or what is ruled out and what is not.

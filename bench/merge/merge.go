@@ -2,6 +2,7 @@
 package merge
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -14,6 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/internal/histogramlog"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
+	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // Results joins all parts of a plan, and writes the joined histograms to a file unless its name is empty. Latencies come from the
@@ -64,6 +66,7 @@ func Results(parts []Part, histograms string) (*result.Run, error) {
 	merged.Total, merged.Operations = recorder.Totals()
 	merged.Seconds = recorder.Seconds()
 	merged.Server = server(parts, merged.Total.Counts)
+	merged.Cleanup = cleanup(parts)
 	checkStarts(&merged, parts)
 	var servers, rules []string
 	for _, p := range parts {
@@ -78,6 +81,19 @@ func Results(parts []Part, histograms string) (*result.Run, error) {
 	}
 	merged.Thresholds = threshold.Judge(rules, &merged, recorder)
 	return &merged, recorder.Close()
+}
+
+// cleanup returns what all parts have left on the server.
+func cleanup(parts []Part) (all *reports.Cleanup) {
+	for _, p := range parts {
+		if c := p.Run.Cleanup; c != nil {
+			all = cmp.Or(all, &reports.Cleanup{})
+			all.Left = append(all.Left, c.Left...)
+			all.Damage = append(all.Damage, c.Damage...)
+			all.Expiring = append(all.Expiring, c.Expiring...)
+		}
+	}
+	return all
 }
 
 // server returns the cost of a common server. The part that measured it has divided its CPU time by its own requests only.

@@ -12,6 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/merge"
 	"github.com/nacos-tck/nacos-tck/bench/record"
 	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 const of = 4
@@ -110,6 +111,10 @@ func TestPartsOfOneServer(t *testing.T) {
 	}
 	if r, err := merge.Results(parts, ""); err != nil || r.Server.CPU != 100 || r.Verdict.Value != result.Valid {
 		t.Errorf("expected the CPU time divided by the requests of all parts, found %+v, %v", r, err)
+	}
+	parts[2].Run.Cleanup = &reports.Cleanup{Left: []reports.Leftover{{Count: 1}}}
+	if r, err := merge.Results(parts, ""); err != nil || !r.Cleanup.Failed() {
+		t.Errorf("expected the failed clean-up of a part, found %+v, %v", r, err)
 	}
 	parts[2].Run.Start = parts[2].Run.Start.Add(time.Minute)
 	if r, err := merge.Results(parts, ""); err != nil || r.Verdict.Value != result.GeneratorLimit {

@@ -54,6 +54,7 @@ func onUsersServer(t *testing.T, line string, test func(*testing.T, conformance.
 		source, err := fixtures.Await(t.Context(), 0, fixtures.Address{URL: server.Target().HTTP}, server.Target().Dial)
 		g.Expect(err).To(Succeed())
 		source.Target().Undo = undo.NewLog("server")
+		source.Target().Listen, source.Target().ListenPacket = server.Target().Listen, server.Target().ListenPacket
 		test(t, conformance.Options{Source: source, Options: engine.Options{All: true, Destructive: true}})
 	})
 }

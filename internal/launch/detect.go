@@ -11,8 +11,11 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// Administrator is the first user of Nacos. Before 2.4, it exists from the start with InitialPassword.
-const Administrator, InitialPassword = "nacos", "nacos"
+// The login that Nacos before 2.4 creates by itself. Later releases keep the name.
+const (
+	Administrator   = "nacos"
+	InitialPassword = "nacos"
+)
 
 // ErrInitialPassword means that the password of the administrator cannot be chosen.
 var ErrInitialPassword = errors.New("expected the password " + InitialPassword + ", which Nacos before 2.4 has at the start")
