@@ -122,7 +122,7 @@ func (s *Session) node(client int) *fixtures.Target { return s.nodes[client%len(
 
 // service returns a service of a kind: http, grpc, or those that change.
 func (s *Session) service(kind string, number int) api.Service {
-	return api.Service{Namespace: s.target.DefaultNamespace, Name: fmt.Sprintf("%s-%s-%d", s.prefix, kind, number)}
+	return api.Service{Namespace: s.target.DefaultNamespace, Group: s.target.DefaultGroup, Name: fmt.Sprintf("%s-%s-%d", s.prefix, kind, number)}
 }
 
 // instance returns an instance by its number, from 0 to the number of all instances of a kind. Successive numbers belong to

@@ -118,7 +118,7 @@ func (w *Workload) with(extra Extra) bool { return slices.Contains(w.Extras, ext
 func (w *Workload) node(number int) *node { return w.nodes[number%len(w.nodes)] }
 
 func (w *Workload) service(name string) api.Service {
-	return api.Service{Namespace: w.Nodes[0].DefaultNamespace, Name: w.prefix + "-" + name}
+	return api.Service{Namespace: w.Nodes[0].DefaultNamespace, Group: w.Nodes[0].DefaultGroup, Name: w.prefix + "-" + name}
 }
 
 // newInstance returns an instance with an address that no other one has, and that the given one of the sorted members owns. Its

@@ -36,7 +36,7 @@ type Session struct {
 	http   *wire.HTTPClient
 	isNode bool // see Nodes
 
-	omitsNamespace bool
+	omitsDefaults bool
 }
 
 // state is shared by the sessions of one scenario.
@@ -227,7 +227,7 @@ func (s *Session) exchange(ctx context.Context, kind reports.Kind, name string, 
 	case s.rehearsal != nil:
 		s.rehearsal.need(name, r.Feature)
 	case !s.isUnresponsive():
-		x = s.http.Do(ctx, s.withNamespace(r).HTTPRequest)
+		x = s.http.Do(ctx, s.withDefaults(r).HTTPRequest)
 		s.note(x.Status != 0)
 		x.Body = s.withoutOthers(r.Path, x.Body)
 	}

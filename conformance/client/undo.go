@@ -3,6 +3,7 @@ package client
 import (
 	"context"
 	"net/http"
+	"strings"
 	"sync"
 	"time"
 
@@ -40,7 +41,9 @@ func (s *Session) recordUndo(description string, r api.Request) (*undo.Entry, er
 		}
 		return nil, nil
 	}
-	entry, err := s.target.Undo.Record(undo.Change{Description: description, Undo: s.withNamespace(r).HTTPRequest})
+	// Instances without entries of their own are ephemeral: those of gRPC connections, and those that a server creates for a beat.
+	expires := strings.HasSuffix(r.Path, "/ns/service")
+	entry, err := s.target.Undo.Record(undo.Change{Description: description, Undo: s.withDefaults(r).HTTPRequest, Expires: expires})
 	s.mu.Lock()
 	s.changes = append(s.changes, change{entry, s})
 	s.mu.Unlock()

@@ -21,9 +21,9 @@ func TestEveryScenarioRemovesItsData(t *testing.T) {
 		for scenario, check := range checkOfEachScenario(t, line) {
 			onUsersServer(t, line, func(t *testing.T, o conformance.Options) {
 				o.Select = []string{check}
-				if cleanup := record(t, o).End.Cleanup; cleanup.Failed() {
-					t.Errorf("%s on line %s leaves %+v", scenario, line, cleanup.Left)
-				}
+				g, cleanup := NewWithT(t), record(t, o).End.Cleanup
+				g.Expect(cleanup.Failures()).To(BeEmpty(), "%s on line %s", scenario, line)
+				g.Expect(cleanup.Notes()).NotTo(ContainElement(ContainSubstring(string(undo.DeadInstances))), "%s on line %s", scenario, line)
 			})
 		}
 	}

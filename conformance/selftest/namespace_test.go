@@ -25,7 +25,7 @@ func TestAMissingDefaultNamespaceFailsOneCheck(t *testing.T) {
 		})
 		source, err := fixtures.Await(t.Context(), 0, fixtures.Address{URL: target.HTTP, GRPC: target.GRPC}, target.Dial)
 		g.Expect(err).To(Succeed())
-		g.Expect(source.Target().Notes()).To(ContainElement(ContainSubstring("name the namespace public")))
+		g.Expect(source.Target().Notes()).To(ContainElement(ContainSubstring("name public and DEFAULT_GROUP")))
 		source.Target().Listen = target.Listen
 		var failed []string
 		for _, r := range record(t, conformance.Options{Source: source}).Results {

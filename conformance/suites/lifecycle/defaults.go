@@ -28,7 +28,7 @@ func defaults() scenario {
 			service := s.NewService("defaults")
 			i := s.NewInstance(service)
 			s.RecordValue("grouped", service.Grouped())
-			plain := s.WithoutDefaultNamespace()
+			plain := s.WithoutDefaults()
 			plain.Register("register", i)
 			untilListed(s, i)
 			plain.List("listed", service)
