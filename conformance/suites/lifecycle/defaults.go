@@ -17,7 +17,7 @@ import (
 func defaults() scenario {
 	shows := func(requirement, text string, test func(match.Host) bool) suites.Check {
 		return check(requirement, func(g gomega.Gomega, h engine.History) {
-			g.Expect(h).To(match.HaveResponse("explicit").Showing(h, "instance", text, test))
+			g.Expect(h).To(match.HaveResponse("listed").Showing(h, "instance", text, test))
 		})
 	}
 	return scenario{
@@ -28,16 +28,16 @@ func defaults() scenario {
 			service := s.NewService("defaults")
 			i := s.NewInstance(service)
 			s.RecordValue("grouped", service.Grouped())
-			plain := s.WithoutDefaults()
-			plain.Register("register", i)
+			s.Register("register", i)
 			untilListed(s, i)
-			plain.List("listed", service)
+			s.List("listed", service)
+			s.WithoutDefaults().List("implicit", service)
 			s.List("explicit", api.Service{Namespace: api.DefaultNamespace, Group: api.DefaultGroup, Name: service.Name})
 		},
 		Checks: []suites.Check{
 			check("default-namespace-and-group", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("explicit").ShowingOnly(h, "instance"))
-				g.Expect(h).To(match.HaveResponse("listed").ShowingOnly(h, "instance"))
+				g.Expect(h).To(match.HaveResponse("implicit").ShowingOnly(h, "instance"))
 			}),
 			shows("default-cluster", "cluster DEFAULT", func(x match.Host) bool { return x.Cluster == "DEFAULT" }),
 			shows("default-ephemeral", "an ephemeral instance", func(x match.Host) bool { return x.Ephemeral }),
