@@ -27,17 +27,19 @@ type reader struct {
 	err       error
 }
 
-// Limit returns a reader that fails at a line that is too long, or after too many lines without histograms.
+// Limit returns a reader of the lines with histograms. It fails at a line that is too long, or after too many other lines.
+// Those are left out, because the library would match each against several regular expressions.
 func Limit(from io.Reader) io.Reader { return &reader{lines: bufio.NewReader(from)} }
 
 func (r *reader) Read(p []byte) (int, error) {
-	if len(r.line) == 0 && r.err == nil {
+	for len(r.line) == 0 && r.err == nil {
 		r.line, r.err = inputfile.ReadLine(r.lines, maxLine, nil)
 		if !bytes.Contains(r.line, []byte(",HIST")) { // the start of every encoded histogram
 			r.otherText += len(r.line)
+			r.line = nil
 		}
 		if r.otherText > maxOtherText {
-			r.line, r.err = nil, inputfile.Exceeded("histograms with at most %s of other text", inputfile.Size(maxOtherText))
+			r.err = inputfile.Exceeded("histograms with at most %s of other text", inputfile.Size(maxOtherText))
 		}
 	}
 	if len(r.line) == 0 {
