@@ -29,6 +29,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/suites/selection"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/service"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/checkid"
 	"github.com/nacos-tck/nacos-tck/internal/mutants"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -87,7 +88,7 @@ func groupByArea(suites []Suite) {
 	}
 	for _, check := range checks {
 		for i, suite := range suites {
-			if strings.HasPrefix(check.ID, "naming."+suite.Area+".") {
+			if strings.HasPrefix(check.ID, checkid.Prefix(suite.Area)) {
 				suites[i].Checks = append(suites[i].Checks, check)
 			}
 		}

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/goccy/go-yaml"
+	"github.com/nacos-tck/nacos-tck/internal/checkid"
 )
 
 // areaFile is the YAML file of an area.
@@ -110,7 +111,7 @@ func readArea(from fs.FS, name string) (Area, error) {
 	seen := map[string]bool{}
 	for _, e := range f.Requirements {
 		p.where = name + ": " + e.ID
-		if prefix := "naming." + f.Area + "."; !strings.HasPrefix(e.ID, prefix) {
+		if prefix := checkid.Prefix(f.Area); !strings.HasPrefix(e.ID, prefix) {
 			p.add("id: expected one that starts with %q, found %q", prefix, e.ID)
 		}
 		if seen[e.ID] {

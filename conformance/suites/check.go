@@ -12,6 +12,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
+	"github.com/nacos-tck/nacos-tck/internal/checkid"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -64,7 +65,7 @@ func (c Check) over(version *api.Version, area string, several bool) (check engi
 	case several && !slices.Contains(strings.Split(variant, "-"), version.Name):
 		return check, false
 	}
-	requirement := "naming." + cmp.Or(c.area, area) + "." + c.requirement
+	requirement := checkid.Prefix(cmp.Or(c.area, area)) + c.requirement
 	return engine.Check{ID: requirement + "." + variant, Requirement: requirement, Verify: c.verify}, true
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/checkid"
 	"github.com/nacos-tck/nacos-tck/internal/suggest"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 )
@@ -50,14 +51,14 @@ func (m Mutant) mayFail(ids ...string) Mutant {
 	return m
 }
 
-// expand returns the ids in lists separated by spaces. An id that does not start with "naming." belongs to the area of the
+// expand returns the ids in lists separated by spaces. An id without the prefix of an area belongs to the area of the
 // mutant. As in a shell, health.{v1,v2} means health.v1 and health.v2.
 func (m Mutant) expand(lists []string) []string {
 	area, _, _ := strings.Cut(m.ID, ".")
 	var ids []string
 	for id := range strings.FieldsSeq(strings.Join(lists, " ")) {
-		if !strings.HasPrefix(id, "naming.") {
-			id = "naming." + area + "." + id
+		if !checkid.IsFull(id) {
+			id = checkid.Prefix(area) + id
 		}
 		start, rest, _ := strings.Cut(id, "{")
 		alternatives, end, _ := strings.Cut(rest, "}")

@@ -3,12 +3,14 @@ package suitestest
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/checkid"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -29,7 +31,7 @@ func Run(t *testing.T, area string, start func() (fixtures.Source, error)) {
 
 func run(t *testing.T, area string, source fixtures.Source) {
 	log, err := conformance.Run(t.Context(), conformance.Options{
-		Source: source, Options: engine.Options{Select: []string{"naming." + area}, All: true, Destructive: true},
+		Source: source, Options: engine.Options{Select: []string{strings.TrimSuffix(checkid.Prefix(area), ".")}, All: true, Destructive: true},
 	})
 	if err != nil {
 		t.Fatal(err)
