@@ -24,13 +24,13 @@ func TestCatalogueIsValidAndItsPagesAreCurrent(t *testing.T) {
 		t.Fatal("the catalogue is empty")
 	}
 	for _, area := range areas {
-		golden.Check(t, filepath.Join("..", "..", "docs", "requirements", area.Name+".md"), []byte(area.Markdown()))
+		golden.Check(t, filepath.Join("..", "..", "docs", "reference", "requirements", area.Name+".md"), []byte(area.Markdown()))
 	}
 	pages, err := LoadSpecification()
 	if err != nil {
 		t.Fatal(err)
 	}
-	golden.Check(t, filepath.Join("..", "..", "docs", "requirements", "specification.md"), []byte(SpecificationMarkdown(pages)))
+	golden.Check(t, filepath.Join("..", "..", "docs", "reference", "requirements", "specification.md"), []byte(SpecificationMarkdown(pages)))
 }
 
 // TestReleasedIDsStay compares the catalogue with the ids of the first release. Programs and files of users name them.

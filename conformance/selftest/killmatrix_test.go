@@ -61,9 +61,9 @@ func TestEveryMutantIsKilled(t *testing.T) {
 	}
 }
 
-// TestKillMatrixIsWritten compares docs/kill-matrix.md with the mutants.
+// TestKillMatrixIsWritten compares docs/reference/kill-matrix.md with the mutants.
 func TestKillMatrixIsWritten(t *testing.T) {
-	golden.Check(t, filepath.Join("..", "..", "docs", "kill-matrix.md"), []byte(killMatrix(t)))
+	golden.Check(t, filepath.Join("..", "..", "docs", "reference", "kill-matrix.md"), []byte(killMatrix(t)))
 }
 
 func checkMutant(t *testing.T, mutant mutants.Mutant) {
@@ -231,7 +231,7 @@ func allChecks(t *testing.T, line string) (checks []engine.Check) {
 	return checks
 }
 
-// killMatrix returns the page docs/kill-matrix.md.
+// killMatrix returns the page docs/reference/kill-matrix.md.
 func killMatrix(t *testing.T) string {
 	var b strings.Builder
 	all, checks, killers := mutants.All(), allChecks(t, line), killersOf()

@@ -32,7 +32,7 @@ func find(t *testing.T, id string) Decision {
 }
 
 func TestPageIsCurrent(t *testing.T) {
-	golden.Check(t, filepath.Join("..", "..", "..", "docs", "lines.md"), []byte(Page(all(t))))
+	golden.Check(t, filepath.Join("..", "..", "..", "docs", "reference", "lines.md"), []byte(Page(all(t))))
 }
 
 func TestEveryDecisionIsExplained(t *testing.T) {
