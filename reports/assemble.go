@@ -12,6 +12,7 @@ func Assemble(log *Log) *Run {
 		Schema: ReportSchema, Kind: h.Kind, Tool: h.Tool, Target: h.Target, Line: h.Line, Mode: h.Mode, Selection: h.Selection,
 		Command: h.Command, Environment: h.Environment, Start: h.Start, Seed: h.Seed,
 		Stop:         stopOf(log),
+		Statements:   slices.Concat(h.Statements, log.Statements),
 		Checks:       checkResults(log),
 		Timelines:    timelineResults(log),
 		Requirements: log.Plan.Requirements,

@@ -41,6 +41,7 @@ func WriteConsole(w io.Writer, run *Run, o ConsoleOptions) error {
 	if o.Verbose {
 		c.legend()
 	}
+	c.statements(run.statements(StatementNote))
 	c.ending(problems)
 	_, err := io.WriteString(w, jobCommand.ReplaceAllStringFunc(c.out.String(), func(start string) string {
 		return strings.NewReplacer("::", `\x3a:`, "##", `\x23#`).Replace(start)
@@ -113,7 +114,18 @@ func (c *console) conclusion(problems []Problem) {
 	for _, doubt := range c.run.doubts() {
 		c.wrapped(doubt, 0)
 	}
+	c.statements(c.run.leadingStatements())
 	c.line("")
+}
+
+func (c *console) statements(all []Statement) {
+	for _, s := range all {
+		c.wrapped(s.Text, 0)
+		for _, detail := range s.Details {
+			c.out.WriteString("  - ")
+			c.wrapped(detail, len("  - "))
+		}
+	}
 }
 
 // conclusionColors have the colours of verdicts.

@@ -37,6 +37,7 @@ func hostileLog(t *testing.T) *reports.Log {
 	log.Header.Target = reports.Target{Name: hostile, Version: hostile, Notes: []string{hostile}, Addresses: map[string]string{hostile: hostile}}
 	log.Header.Line, log.Header.Command, log.Header.Tool.Version = hostile, hostile, hostile
 	log.Expectations = append(log.Expectations, reports.Expectation{Check: hostile, Reason: hostile, Link: hostile})
+	log.Statements = []reports.Statement{{Topic: hostile, Kind: reports.StatementSummary, Text: hostile, Details: []string{hostile}}}
 	log.Stop = &reports.Stop{Cause: reports.CauseInterrupted, Reason: hostile}
 	return log
 }

@@ -20,6 +20,12 @@ func WriteMarkdown(w io.Writer, run *Run) error {
 	for _, doubt := range run.doubts() {
 		fmt.Fprintf(&b, "- %s\n", plaintext.Code(doubt))
 	}
+	for _, s := range run.statements(StatementSummary, StatementWarning, StatementNote) {
+		fmt.Fprintf(&b, "- %s\n", plaintext.Code(s.Text))
+		for _, detail := range s.Details {
+			fmt.Fprintf(&b, "  - %s\n", plaintext.Code(detail))
+		}
+	}
 	b.WriteString("\n| area | checks |")
 	for _, v := range run.occurring() {
 		fmt.Fprintf(&b, " %s |", v)

@@ -123,6 +123,7 @@ var decoders = map[string]func(line []byte) (Record, error){
 	Stop{}.kind():        as[Stop],
 	Result{}.kind():      as[Result],
 	Canary{}.kind():      as[Canary],
+	Statement{}.kind():   as[Statement],
 	End{}.kind():         as[End],
 }
 

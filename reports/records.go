@@ -29,6 +29,8 @@ type Header struct {
 	Environment Environment `json:"environment"`
 	Start       time.Time   `json:"start"`
 	Seed        uint64      `json:"seed"`
+	// Statements are those that are known before the run. Later ones are records of their own.
+	Statements []Statement `json:"statements,omitempty"`
 }
 
 // RunKind is the command that made a run.
@@ -259,6 +261,7 @@ func (TimelineEnd) kind() string { return "timeline-end" }
 func (Stop) kind() string        { return "stop" }
 func (Result) kind() string      { return "result" }
 func (Canary) kind() string      { return "canary" }
+func (Statement) kind() string   { return "statement" }
 func (End) kind() string         { return "end" }
 
 // Log is an event log in memory: the records by kind, in their order.
@@ -272,6 +275,7 @@ type Log struct {
 	Stop         *Stop
 	Results      []Result
 	Canaries     []Canary
+	Statements   []Statement
 	// End is nil during the run, and in an incomplete log.
 	End *End
 
@@ -299,6 +303,8 @@ func (l *Log) Append(record Record) {
 		l.Results = append(l.Results, r)
 	case Canary:
 		l.Canaries = append(l.Canaries, r)
+	case Statement:
+		l.Statements = append(l.Statements, r)
 	case End:
 		l.End = &r
 	}

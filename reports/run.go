@@ -29,10 +29,12 @@ type Run struct {
 	// Seed is that of the random numbers of the run.
 	Seed uint64 `json:"seed"`
 	// Stop says why the recording is incomplete. It is absent from complete ones.
-	Stop      *RunStop         `json:"stop,omitempty"`
-	Summary   Summary          `json:"summary"`
-	Checks    []CheckResult    `json:"checks"`
-	Timelines []TimelineResult `json:"timelines"`
+	Stop *RunStop `json:"stop,omitempty"`
+	// Statements are what readers must know besides the verdicts.
+	Statements []Statement      `json:"statements,omitempty"`
+	Summary    Summary          `json:"summary"`
+	Checks     []CheckResult    `json:"checks"`
+	Timelines  []TimelineResult `json:"timelines"`
 	// Requirements are those of the checks. Older reports lack them.
 	Requirements []Requirement `json:"requirements,omitempty"`
 	// Canaries are the self-checks of nacos-tck.

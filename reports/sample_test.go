@@ -31,6 +31,12 @@ func sample() *reports.Log {
 		Canaries: []reports.Canary{{ID: "canary.calm", Want: reports.Fail, Got: reports.Fail, Reason: "it sang"}},
 		End:      &reports.End{Lasted: 41234567 * time.Microsecond, Exit: reports.ExitDefect},
 	}
+	log.Header.Statements = []reports.Statement{{Topic: reports.TopicKnownDefects, Kind: reports.StatementWarning,
+		Text: "Nacos 2.5.1 has 1 known defect.", Details: []string{"Lists are late. Fixed in 2.5.2."}}}
+	log.Statements = []reports.Statement{
+		{Topic: "repeated", Kind: reports.StatementNote, Text: "1 scenario was recorded twice."},
+		{Topic: "clients", Kind: reports.StatementSummary, Text: "Clients of 1.x will not work."},
+	}
 	log.Plan.Lasts = 36 * time.Second
 	log.Plan.Timelines = []reports.PlannedTimeline{
 		{ID: "heartbeat.silent", Area: "heartbeat", About: "An instance is never renewed.", Class: "shared", Lasts: 36 * time.Second},
@@ -111,6 +117,9 @@ func records(log *reports.Log) []reports.Record {
 	}
 	for _, c := range log.Canaries {
 		all = append(all, c)
+	}
+	for _, s := range log.Statements {
+		all = append(all, s)
 	}
 	if log.End != nil {
 		all = append(all, *log.End)

@@ -1,0 +1,50 @@
+package reports
+
+import "slices"
+
+// Statement is something that a reader must know about a run, and that is not the verdict of a check: what an upgrade has lost, or
+// which defects a release is known to have. It never changes the exit code.
+type Statement struct {
+	// Topic is a stable name for programs, such as "known-defects".
+	Topic string        `json:"topic"`
+	Kind  StatementKind `json:"kind"`
+	// Text is one or two sentences that can be read alone.
+	Text string `json:"text"`
+	// Details are shown as a list below the text.
+	Details []string `json:"details,omitempty"`
+}
+
+// StatementKind says where reports show a statement.
+type StatementKind string
+
+const (
+	StatementSummary StatementKind = "summary" // the result in the user's terms, next to the verdict
+	StatementWarning StatementKind = "warning" // needs attention also if the run has passed; below the verdict
+	StatementNote    StatementKind = "note"    // how the run was made; at the end
+)
+
+// statements returns those of some kinds, in the order of the kinds.
+func (r *Run) statements(kinds ...StatementKind) []Statement {
+	var found []Statement
+	for _, kind := range kinds {
+		for _, s := range r.Statements {
+			if s.Kind == kind {
+				found = append(found, s)
+			}
+		}
+	}
+	return found
+}
+
+// leadingStatements are those of the first screen.
+func (r *Run) leadingStatements() []Statement {
+	return r.statements(StatementSummary, StatementWarning)
+}
+
+// hasStatement reports whether the run says something about a topic.
+func (r *Run) hasStatement(topic string) bool {
+	return slices.ContainsFunc(r.Statements, func(s Statement) bool { return s.Topic == topic })
+}
+
+// TopicKnownDefects is the topic of the statement that lists the known defects of the tested release.
+const TopicKnownDefects = "known-defects"
