@@ -5,16 +5,13 @@ import (
 	"bytes"
 	"fmt"
 	"io/fs"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
-	"github.com/magiconair/properties"
-
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
-	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
+	"github.com/nacos-tck/nacos-tck/internal/spring"
 )
 
 // Home is what the directory of a node says.
@@ -44,7 +41,7 @@ const (
 // ReadHome reads the directory of a node. It needs only conf/application.properties.
 func ReadHome(dir string) (*Home, error) {
 	home := &Home{Properties: map[string]string{}}
-	if err := home.load(filepath.Join(dir, "conf", "application.properties")); err != nil {
+	if err := spring.Properties(home.Properties).Load(filepath.Join(dir, "conf", "application.properties")); err != nil {
 		return nil, fmt.Errorf("expected the directory of a Nacos server: %w", err)
 	}
 	find := func(pattern string) []string {
@@ -55,7 +52,7 @@ func ReadHome(dir string) (*Home, error) {
 	profiles, _ := home.lookup("spring.profiles.active")
 	for profile := range strings.SplitSeq(profiles, ",") {
 		if i := slices.Index(others, "conf/application-"+strings.TrimSpace(profile)+".properties"); i >= 0 {
-			if err := home.load(filepath.Join(dir, others[i])); err != nil {
+			if err := spring.Properties(home.Properties).Load(filepath.Join(dir, others[i])); err != nil {
 				return nil, err
 			}
 			others = slices.Delete(others, i, i+1)
@@ -84,32 +81,4 @@ func ReadHome(dir string) (*Home, error) {
 		home.HasRaftLog = lines.Err() == nil
 	}
 	return home, nil
-}
-
-// load adds the properties of a file, which override those so far.
-func (h *Home) load(path string) error {
-	text, err := readText(path)
-	if err != nil {
-		return err
-	}
-	text = strings.ReplaceAll(text, "\r\n", "\n") // the library does not continue a line across CR LF
-	settings, err := (&properties.Loader{Encoding: properties.UTF8, DisableExpansion: true}).LoadBytes([]byte(text))
-	if err != nil {
-		return fmt.Errorf("%s: %w", path, err)
-	}
-	maps.Copy(h.Properties, settings.Map())
-	return nil
-}
-
-// readText reads UTF-16 and all encodings that contain ASCII. Nothing but ASCII matters in these files.
-func readText(path string) (string, error) {
-	content, err := inputfile.Read(path, maxProperties)
-	if err != nil {
-		return "", err
-	}
-	text, err := yamlfile.Text(path, content)
-	if err != nil && !slices.Contains(content, 0) {
-		return strings.ToValidUTF8(string(content), "?"), nil
-	}
-	return text, err
 }

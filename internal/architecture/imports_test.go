@@ -32,8 +32,8 @@ var httpArea = []string{
 var mayImport = map[string][]string{
 	"bench": {"fixtures", "fixtures/nacossdk", "internal/session", "internal/yamlfile", "reports", "wire"},
 	"chaos": {
-		"chaos/cluster", "chaos/journal", "conformance/engine", "doctor", "fixtures", "internal/members", "internal/session", "internal/yamlfile",
-		"reports", "wire",
+		"chaos/cluster", "chaos/journal", "conformance/engine", "doctor", "fixtures", "internal/members", "internal/session",
+		"internal/spring", "internal/yamlfile", "reports", "wire",
 	},
 	"chaos/cluster":           {"chaos/journal", "fixtures", "internal/launch", "internal/process", "wire"},
 	"chaos/cluster/inprocess": {"chaos/cluster", "fixtures", "internal/launch", "refserver", "wire"},
@@ -48,7 +48,7 @@ var mayImport = map[string][]string{
 	"conformance":                 {"conformance/engine", "conformance/requirements", "fixtures", "internal/mutants", "internal/session", "reports", "wire"},
 	"conformance/engine":          {"reports"},
 	"conformance/requirements":    {"fixtures"},
-	"doctor":                      {"fixtures", "internal/members", "internal/session", "wire"},
+	"doctor":                      {"fixtures", "internal/members", "internal/session", "internal/spring", "internal/yamlfile", "reports", "wire"},
 	"fixtures":                    {"internal/members", "internal/process", "internal/yamlfile", "reports", "wire"},
 	"fixtures/clients/golang":     {"refserver"},
 	"fixtures/container":          {"fixtures", "internal/launch"},
@@ -77,6 +77,7 @@ var mayImport = map[string][]string{
 	"internal/savedrun":             {"chaos", "conformance", "conformance/engine", "fixtures", "internal/exit", "reports"},
 	"internal/serving":              {"fixtures", "fixtures/embedded", "internal/exit", "refserver", "reports", "wire"},
 	"internal/session":              {"wire"},
+	"internal/spring":               {"internal/yamlfile"},
 	"internal/upgrading":            {"fixtures", "fixtures/target", "internal/exit"},
 	"internal/yamlfile":             {},
 	"refserver/behaviour/decisions": {"internal/mutants", "refserver"},

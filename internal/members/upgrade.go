@@ -25,7 +25,7 @@ func StageOf(ctx context.Context, nodes []wire.HTTPOptions) Stage {
 	var old, newer, silent bool
 	for _, node := range nodes {
 		metrics := ask(ctx, node, api.GetUpgradeMetrics())
-		if metrics.JSON()["upgraded"] == false {
+		if mode := modeIn(metrics); mode != nil && !mode.Upgraded {
 			return Leaving1x
 		}
 		silent = silent || metrics.IsMissing() || metrics.Status == http.StatusServiceUnavailable

@@ -1,0 +1,113 @@
+// Package spring reads properties as Spring Boot does.
+package spring
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/magiconair/properties"
+
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
+)
+
+// Properties are values by name, with their placeholders.
+type Properties map[string]string
+
+const maxFile = inputfile.MiB
+
+// Load adds the properties of a file, which override those so far.
+func (p Properties) Load(path string) error {
+	text, err := readText(path)
+	if err != nil {
+		return err
+	}
+	text = strings.ReplaceAll(text, "\r\n", "\n") // the library does not continue a line across CR LF
+	settings, err := (&properties.Loader{Encoding: properties.UTF8, DisableExpansion: true}).LoadBytes([]byte(text))
+	if err != nil {
+		return fmt.Errorf("%s: %w", path, err)
+	}
+	maps.Copy(p, settings.Map())
+	return nil
+}
+
+// readText reads UTF-16 and all encodings that contain ASCII. Nothing but ASCII matters in these files.
+func readText(path string) (string, error) {
+	content, err := inputfile.Read(path, maxFile)
+	if err != nil {
+		return "", err
+	}
+	text, err := yamlfile.Text(path, content)
+	if err != nil && !slices.Contains(content, 0) {
+		return strings.ToValidUTF8(string(content), "?"), nil
+	}
+	return text, err
+}
+
+var withoutSeparators = strings.NewReplacer("-", "", "_", "")
+
+// Lookup follows the relaxed binding of Spring Boot: context-path also finds contextPath and context_path, but not the reverse.
+func (p Properties) Lookup(name string) (string, bool) {
+	if text, found := p[name]; found || name != strings.ToLower(name) {
+		return text, found
+	}
+	name = withoutSeparators.Replace(name)
+	for _, key := range slices.Sorted(maps.Keys(p)) {
+		if strings.EqualFold(withoutSeparators.Replace(key), name) {
+			return p[key], true
+		}
+	}
+	return "", false
+}
+
+// Resolve replaces ${name} and ${name:default}, which can be nested, and returns the names that are not defined. It does not use
+// our environment, which is not that of the program.
+func (p Properties) Resolve(text string) (resolved string, undefined []string) {
+	r := resolver{properties: p}
+	resolved = r.resolve(text)
+	return resolved, r.undefined
+}
+
+type resolver struct {
+	properties Properties
+	replaced   int
+	undefined  []string
+}
+
+const maxPlaceholders = 32 // in one property; this ends circular references
+
+func (r *resolver) resolve(text string) string {
+	before, rest, _ := strings.Cut(text, "${")
+	inner, after, closed := cutOutsideBraces(rest, '}')
+	if !closed {
+		return text
+	}
+	if r.replaced++; r.replaced > maxPlaceholders {
+		return ""
+	}
+	name, fallback, _ := cutOutsideBraces(inner, ':')
+	name = r.resolve(name)
+	replacement, found := r.properties.Lookup(name)
+	if !found {
+		replacement, r.undefined = fallback, append(r.undefined, plaintext.Cut(name, 80))
+	}
+	return before + r.resolve(replacement) + r.resolve(after)
+}
+
+func cutOutsideBraces(text string, separator rune) (before, after string, found bool) {
+	depth := 0
+	for i, c := range text {
+		switch {
+		case c == separator && depth == 0:
+			return text[:i], text[i+1:], true
+		case c == '{':
+			depth++
+		case c == '}':
+			depth--
+		}
+	}
+	return text, "", false
+}
