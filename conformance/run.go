@@ -26,6 +26,9 @@ type Options struct {
 	Header reports.Header
 	// Expectations list the known failures of the server.
 	Expectations []reports.Expectation
+	// Catalogue is that of the file with the expectations: newer checks run, but do not change the exit code. If it is 0, all checks
+	// count without Expectations, and with them those that existed before files had this number.
+	Catalogue int
 	// Sink stores the log during the run, Observer shows the progress. Both may be nil.
 	Sink     engine.Sink
 	Observer engine.Observer
@@ -87,7 +90,7 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	dropDoubt(&o.Header.Target, plan.Record())
 	return engine.Run(ctx, engine.Session[*fixtures.Target]{
 		Plan: plan, Environment: env, Header: o.Header,
-		Expectations: slices.Concat(o.Expectations, defects), Sink: o.Sink, Observer: o.Observer, CleanUp: cleaner.Finish,
+		Expectations: slices.Concat(o.Expectations, defects, newChecks(o, plan.Record())), Sink: o.Sink, Observer: o.Observer, CleanUp: cleaner.Finish,
 	})
 }
 

@@ -21,6 +21,7 @@ func (r *Run) exit() int {
 	failedUnexpectedly := func(c CheckResult) bool {
 		return failed(c.Verdict) && c.Expectation.Status == Unexpected
 	}
+	inconclusive := func(c CheckResult) bool { return c.Verdict == Inconclusive && !c.isExcusedAsNew() }
 	switch {
 	case v[HarnessError] > 0 || slices.ContainsFunc(r.Canaries, broken):
 		return ExitDefect
@@ -32,7 +33,7 @@ func (r *Run) exit() int {
 		return ExitFailed
 	case r.Summary.Expectations[Stale] > 0 || len(r.Unmatched) > 0:
 		return ExitStale
-	case v[Inconclusive] > 0:
+	case slices.ContainsFunc(r.Checks, inconclusive):
 		return ExitInconclusive
 	case r.Summary.Ran() == 0:
 		return ExitUsage

@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 )
@@ -13,6 +14,13 @@ const (
 	Unexpected Status = "unexpected" // a new failure, or an inconclusive result
 	Stale      Status = "stale"      // a known failure that no longer fails: update the expectations
 )
+
+// ReasonNewCheck is the reason of an expectation for a check that is newer than the expectations file. It accepts any result of
+// the server.
+const ReasonNewCheck = "the check is newer than the expectations file"
+
+// isExcusedAsNew reports whether the check would change the exit code if the expectations file knew it.
+func (c CheckResult) isExcusedAsNew() bool { return c.Expectation.Reason == ReasonNewCheck }
 
 // Apply compares the checks with the expectations. It returns the patterns that match no check.
 func Apply(expectations []Expectation, checks []CheckResult) (unmatched []string) {
@@ -31,7 +39,13 @@ func Apply(expectations []Expectation, checks []CheckResult) (unmatched []string
 // expectationStatus uses the first expectation that covers the check.
 func expectationStatus(expectations []Expectation, c CheckResult) Standing {
 	for _, e := range expectations {
-		if e.Covers(c.ID) && (!e.MayPass || c.Verdict == e.Verdict) {
+		switch {
+		case !e.Covers(c.ID):
+		case e.Reason == ReasonNewCheck:
+			if failed(c.Verdict) || c.Verdict == Inconclusive {
+				return Standing{Status: Expected, Reason: e.Reason}
+			}
+		case !e.MayPass || c.Verdict == e.Verdict:
 			return Standing{Status: e.status(c.Verdict), Reason: e.Reason, Link: e.Link, KnownDefect: e.MayPass}
 		}
 	}
@@ -76,4 +90,25 @@ func matches(pattern, id string) bool {
 		_, rest, found = strings.Cut(rest, part)
 	}
 	return found && strings.HasSuffix(rest, parts[len(parts)-1])
+}
+
+// NewChecks returns the warning about checks that did not pass, and do not count because they are newer than the expectations file.
+// It returns none if there are no such checks.
+func (r *Run) NewChecks() []Statement {
+	const mostDetails = 10
+	var details []string
+	for _, c := range r.Checks {
+		if c.isExcusedAsNew() {
+			details = append(details, fmt.Sprintf("%s: %s", c.ID, c.Cause()))
+		}
+	}
+	if len(details) == 0 {
+		return nil
+	}
+	text := fmt.Sprintf("Newer than the expectations file and not passed: %s. New checks change the exit code only after you "+
+		"renew the file with --write-expectations.", number(len(details), "check"))
+	if more := len(details) - mostDetails; more > 0 {
+		details = append(details[:mostDetails], fmt.Sprintf("and %d more", more))
+	}
+	return []Statement{{Topic: "new-checks", Kind: StatementWarning, Text: text, Details: details}}
 }

@@ -83,7 +83,9 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 		return err
 	}
 	return f.target.use(c, target.Options{Unsupported: known.DeclaresUnsupported(), LogDir: f.out}, func(servers *target.Servers) error {
-		code, err := f.test(c, conformance.Options{Options: options, Source: servers.Source, SDK: nacossdk.SDK{}, Expectations: known.Reports()}, known)
+		code, err := f.test(c, conformance.Options{
+			Options: options, Source: servers.Source, SDK: nacossdk.SDK{}, Expectations: known.Reports(), Catalogue: known.Catalogue,
+		}, known)
 		return cmp.Or(err, exit.With(code, nil))
 	})
 }
@@ -125,6 +127,7 @@ func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *
 		return 0, err
 	}
 	run := reports.Assemble(log)
+	run.Statements = append(run.Statements, run.NewChecks()...)
 	if err := errors.Join(f.save(run, known), printRun(c, run, f.print)); err != nil {
 		return 0, err
 	}

@@ -1,4 +1,4 @@
-// Package checkid knows how the ids of requirements and checks begin.
+// Package checkid knows how the ids of requirements and checks begin, and in which order the checks were added.
 package checkid
 
 import (
