@@ -25,7 +25,12 @@ func (c CheckResult) isExcusedAsNew() bool { return c.Expectation.Reason == Reas
 // Apply compares the checks with the expectations. It returns the patterns that match no check.
 func Apply(expectations []Expectation, checks []CheckResult) (unmatched []string) {
 	for i := range checks {
-		checks[i].Expectation = expectationStatus(expectations, checks[i])
+		c := &checks[i]
+		c.Expectation = expectationStatus(expectations, *c)
+		isNew := func(e Expectation) bool { return e.Reason == ReasonNewCheck && e.Check == c.ID }
+		if c.Expectation.Status != Expected && c.Verdict != HarnessError && slices.ContainsFunc(expectations, isNew) {
+			c.Expectation = Standing{Status: Expected, Reason: ReasonNewCheck}
+		}
 	}
 	unmatched = []string{}
 	for _, e := range expectations {
@@ -39,13 +44,7 @@ func Apply(expectations []Expectation, checks []CheckResult) (unmatched []string
 // expectationStatus uses the first expectation that covers the check.
 func expectationStatus(expectations []Expectation, c CheckResult) Standing {
 	for _, e := range expectations {
-		switch {
-		case !e.Covers(c.ID):
-		case e.Reason == ReasonNewCheck:
-			if failed(c.Verdict) || c.Verdict == Inconclusive {
-				return Standing{Status: Expected, Reason: e.Reason}
-			}
-		case !e.MayPass || c.Verdict == e.Verdict:
+		if e.Covers(c.ID) && (!e.MayPass || c.Verdict == e.Verdict) {
 			return Standing{Status: e.status(c.Verdict), Reason: e.Reason, Link: e.Link, KnownDefect: e.MayPass}
 		}
 	}
@@ -98,7 +97,7 @@ func (r *Run) NewChecks() []Statement {
 	const mostDetails = 10
 	var details []string
 	for _, c := range r.Checks {
-		if c.isExcusedAsNew() {
+		if c.isExcusedAsNew() && c.Verdict != Pass && c.Verdict != Unsupported {
 			details = append(details, fmt.Sprintf("%s: %s", c.ID, c.Cause()))
 		}
 	}
