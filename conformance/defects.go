@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -13,7 +14,7 @@ import (
 // excused if the user has named its line, asked for defects, or selected the requirement.
 func knownDefects(o Options) ([]reports.Expectation, error) {
 	target := o.Source.Target()
-	if o.Defects || !target.IsRelease {
+	if version, _ := release.Parse(target.Version); o.Defects || !target.IsRelease || !version.IsOfficial() {
 		return nil, nil
 	}
 	areas, err := requirements.Load()
@@ -34,7 +35,7 @@ func knownDefects(o Options) ([]reports.Expectation, error) {
 
 func expectDefects(r requirements.Requirement, version string) (known []reports.Expectation) {
 	for _, d := range r.Defects {
-		if !slices.Contains(d.Versions, version) {
+		if !d.Affects(version) {
 			continue
 		}
 		reason := fmt.Sprintf("Nacos %s has the known defect %s, which fails only with --defects: %s", version, d.ID, d.Effect)

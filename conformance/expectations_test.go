@@ -62,7 +62,7 @@ func TestDefectsAreExpected(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, d := range requirements.Defects(areas) {
-			if !slices.Contains(d.Versions, version) && !slices.Contains(d.Versions, fixtures.LineOf(version)) {
+			if !d.Affects(version) {
 				continue
 			}
 			for _, check := range d.Checks {

@@ -1,13 +1,10 @@
 // Package requirements is the catalogue of what a Nacos server must do. Each area is a YAML file, whose format is described
 // in file.go.
 //
-// A release line without an entry has the value of the line before it. If a line serves none of the APIs that the checks of a
-// requirement use, the requirement does not apply to the line and needs no entry.
+// A value begins at a line or a release, and holds up to the next one. If a release serves none of the APIs that the checks of a
+// requirement use, the requirement does not apply to it and needs no entry.
 //
-// To add a release line such as 3.2, which no longer has v1 and v2:
-//   - Add "3.2" to the lines (fixtures/line.go), and the last line that has them to the features "http.v1" and "http.v2"
-//     (fixtures/features.go).
-//   - Add an entry for 3.2 to the requirements whose value differs from that of 3.0.
+// To add a release, add its row to the table in internal/release, and an entry to each requirement whose value it changes.
 //
 // The variants of a requirement name its checks. The variant http stands for one check over each of v1, v2 and v3, legacy
 // for v1 and v2 alone.
@@ -48,6 +45,8 @@ type Requirement struct {
 	Sources []string
 	// Lines holds the value of every release line.
 	Lines map[string]Value
+	// Releases holds the value of every known release, by version.
+	Releases map[string]Value
 	// Checks are the ids of the checks for this requirement.
 	Checks []string
 	// NotTested is the reason why there are no checks.
@@ -93,6 +92,22 @@ var embedded = sync.OnceValues(func() (catalogue, error) { return load(files) })
 func Load() ([]Area, error) {
 	c, err := embedded()
 	return c.areas, err
+}
+
+// Find returns the requirement with an id.
+func Find(id string) (Requirement, error) {
+	areas, err := Load()
+	if err != nil {
+		return Requirement{}, err
+	}
+	for _, area := range areas {
+		for _, r := range area.Requirements {
+			if r.ID == id {
+				return r, nil
+			}
+		}
+	}
+	return Requirement{}, fmt.Errorf("expected the id of a requirement, found %q", id)
 }
 
 // LoadSpecification returns the rules of the official specification, with the requirements that cite them.

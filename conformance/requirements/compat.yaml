@@ -30,7 +30,7 @@ requirements:
       - delete-metadata
     defects:
       - id: server-list-removed
-        versions: ["2.5", "3.0"]
+        versions: [2.5..3.0]
         effect: GET /v1/ns/operator/servers is answered 501, although the documentation calls it supported. /v1/core/cluster/nodes has the list.
         checks: [servers]
     sources:

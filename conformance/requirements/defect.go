@@ -3,15 +3,16 @@ package requirements
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
 // Defect is what some releases of Nacos do wrong.
 type Defect struct {
 	ID string
-	// Versions are release lines ("2.5") or single releases ("2.5.1").
+	// Versions are lines ("2.5"), releases ("2.5.1") or ranges of them ("2.2.0..2.3.2", "2.4.0..").
 	Versions []string
 	// Effect is a sentence about what users notice.
 	Effect string
@@ -21,8 +22,6 @@ type Defect struct {
 	Checks []string
 }
 
-var release = regexp.MustCompile(`^\d+\.\d+\.\d+$`)
-
 // defect converts the entry of a requirement.
 func (e defectEntry) defect(r Requirement, variants []string, p *problems) Defect {
 	d := Defect{ID: e.ID, Versions: e.Versions, Effect: e.Effect, Sources: r.Sources}
@@ -30,8 +29,8 @@ func (e defectEntry) defect(r Requirement, variants []string, p *problems) Defec
 		p.add("defects: expected id, versions and effect, found %+v", e)
 	}
 	for _, version := range e.Versions {
-		if !slices.Contains(lines, version) && !release.MatchString(version) {
-			p.add("defect %s: versions: expected some of %s, or releases such as 2.5.1, found %q", e.ID, strings.Join(lines, ", "), version)
+		if _, err := release.ParseRange(version); err != nil {
+			p.add("defect %s: versions: %v", e.ID, err)
 		}
 	}
 	for _, variant := range expand(e.Checks) {
@@ -49,8 +48,43 @@ func (e defectEntry) defect(r Requirement, variants []string, p *problems) Defec
 // FailsOn reports whether a check of the requirement fails on a whole release line, and so on its reference server too.
 func (r Requirement) FailsOn(line, check string) bool {
 	return slices.ContainsFunc(r.Defects, func(d Defect) bool {
-		return slices.Contains(d.Versions, line) && slices.Contains(d.Checks, check)
+		return slices.Contains(d.Checks, check) && slices.ContainsFunc(d.ranges(), func(in release.Range) bool { return in.ContainsLine(line) })
 	})
+}
+
+func (d Defect) ranges() (all []release.Range) {
+	for _, text := range d.Versions {
+		if r, err := release.ParseRange(text); err == nil {
+			all = append(all, r)
+		}
+	}
+	return all
+}
+
+// Releases returns the affected releases for readers: "1.4.1 to 2.0.3, 2.5.1".
+func (d Defect) Releases() string {
+	var texts []string
+	for _, r := range d.ranges() {
+		texts = append(texts, r.String())
+	}
+	return strings.Join(texts, ", ")
+}
+
+// Affects reports whether a line or a version has the defect. A version that is not known counts as the nearest known release.
+func (d Defect) Affects(version string) bool {
+	found, _ := release.Find(version)
+	return slices.ContainsFunc(d.ranges(), func(r release.Range) bool { return r.Contains(found) })
+}
+
+// FixedIn returns the first release after a version that does not have the defect, "" if all known ones have it.
+func (d Defect) FixedIn(version string) string {
+	found, _ := release.Find(version)
+	for _, later := range releases[slices.Index(releases, found)+1:] {
+		if !d.Affects(later.Version) {
+			return later.Version
+		}
+	}
+	return ""
 }
 
 // Defects returns the defects of all requirements.

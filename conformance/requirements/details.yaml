@@ -125,7 +125,7 @@ requirements:
     variants: [v1, v3]
     defects:
       - id: null-in-metadata-is-server-error
-        versions: ["2.0", "2.5"]
+        versions: [2.0..2.5]
         effect: An update of an instance with a metadata value that is null returns status 500 without a reason.
         checks: [v1]
     sources: [decision Metadata.SkipsNulls]
@@ -270,7 +270,7 @@ requirements:
     description: The error for an unsupported method should be escaped for HTML.
     tier: strict
     lines:
-      "2.5": {expected: 'status 500, with `&#39;PATCH&#39;`', values: {status: "500", with: '&#39;PATCH&#39;'}}
+      2.2.0: {expected: 'status 500, with `&#39;PATCH&#39;`', values: {status: "500", with: '&#39;PATCH&#39;'}}
     variants: [v2]
     sources: [decision HTTP.EscapesErrors]
 
@@ -462,7 +462,7 @@ requirements:
     variants: [grpc]
     defects:
       - id: null-headers-are-server-error
-        versions: ["2.5", "3.0", "3.2"]
+        versions: [2.5..]
         effect: Requests whose headers are null fail with an internal error if the client has not named its application.
         checks: [grpc]
     sources: [decision Requests.HeaderApps]

@@ -73,7 +73,7 @@ requirements:
       "3.0": {notTested: "it is only known that 3.1.0 lists the weight 1"}
     defects:
       - id: nan-weight-breaks-lists
-        versions: ["1.4", "2.0", "2.5"]
+        versions: [1.4..2.5]
         effect: After one registration with the weight NaN, instance lists contain a text instead of a number, and many clients cannot read them.
         checks: [legacy]
     sources:
@@ -168,7 +168,7 @@ requirements:
     variants: [grpc]
     defects:
       - id: service-selector-ignored
-        versions: ["2.0", "2.5", "3.0", "3.2"]
+        versions: [2.0..]
         effect: A service list over gRPC contains services that its selector excludes.
         checks: [grpc]
     sources:

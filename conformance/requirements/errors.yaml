@@ -147,7 +147,7 @@ requirements:
     variants: [v2, v3]
     defects:
       - id: blank-address-registered
-        versions: ["1.4", "2.0", "2.5"]
+        versions: [1.4..2.5]
         effect: An instance with a blank address can be registered over v1, and Nacos 1.4 never removes it.
     sources:
       - spec naming-resource §7b
@@ -173,7 +173,7 @@ requirements:
     id: naming.errors.wrong-method
     description: The server should reject a request with a method that the path does not have.
     lines:
-      "2.5": {expected: status 500, values: {status: "500"}}
+      2.2.0: {expected: status 500, values: {status: "500"}}
       "3.0": {expected: status 405, values: {status: "405"}}
     variants: [v2, v3]
     sources:

@@ -6,13 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/goccy/go-yaml"
 	"github.com/nacos-tck/nacos-tck/internal/checkid"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
 // areaFile is the YAML file of an area.
@@ -27,8 +27,8 @@ type areaFile struct {
 	Requirements []entry                      `yaml:"requirements"`
 }
 
-// entry is a requirement. It has either one value for all lines (expected, window, values) or a value for each line that
-// differs from the line before it (lines).
+// entry is a requirement. It has either one value for all lines (expected, window, values) or a value for each line or release
+// that differs from the one before it (lines). A line stands for its first release there.
 type entry struct {
 	// Section begins a section of the generated page with this title.
 	Section string `yaml:"section"`
@@ -55,7 +55,7 @@ type entry struct {
 	Sources []string `yaml:"sources"`
 }
 
-// lineEntry is the value of a line, and of the lines after it up to the next entry.
+// lineEntry is the value of a line or release, and of those after it up to the next entry.
 type lineEntry struct {
 	// Expected contains {window} where there is a window: "unhealthy {window} after the last heartbeat".
 	Expected string `yaml:"expected"`
@@ -72,7 +72,7 @@ type lineEntry struct {
 type defectEntry struct {
 	// ID is new in the whole catalogue: "lists-rejected-after-empty-group".
 	ID string `yaml:"id"`
-	// Versions are release lines ("2.5") or single releases ("2.5.1").
+	// Versions are lines ("2.5"), releases ("2.5.1") or ranges of them ("2.2.0..2.3.2", "2.4.0..").
 	Versions []string `yaml:"versions"`
 	// Effect is a sentence about what users notice.
 	Effect string `yaml:"effect"`
@@ -142,15 +142,6 @@ func (f areaFile) windows(p *problems) windows {
 	return all
 }
 
-// checkLines reports keys that are not release lines.
-func checkLines[T any](byLine map[string]T, what string, p *problems) {
-	for _, line := range slices.Sorted(maps.Keys(byLine)) {
-		if !slices.Contains(lines, line) {
-			p.add("%s: expected lines out of %s, found %q", what, strings.Join(lines, ", "), line)
-		}
-	}
-}
-
 func (e entry) requirement(named windows, p *problems) Requirement {
 	r := Requirement{Section: e.Section, ID: e.ID, Description: e.Description, Level: levelOf(e.Description), NotTested: e.NotTested}
 	if r.Level == "" {
@@ -174,7 +165,10 @@ func (e entry) requirement(named windows, p *problems) Requirement {
 			r.Checks = append(r.Checks, id)
 		}
 	}
-	r.Lines = e.values(variants, named, p)
+	r.Releases, r.Lines = e.values(variants, named, p), map[string]Value{}
+	for _, line := range release.Lines() {
+		r.Lines[line] = r.On(line)
+	}
 	r.Tier = cmp.Or(Tier(e.Tier), Complete)
 	if !slices.Contains(Tiers, r.Tier) || e.Tier == string(Complete) {
 		p.add("tier: expected core, strict or none, which means complete, found %q", e.Tier)

@@ -182,7 +182,7 @@ requirements:
     variants: [empty]
     defects:
       - id: expected-status-ignored
-        versions: ["1.4", "2.0", "2.5", "3.0"]
+        versions: [1.4..3.0]
         effect: Instances that answer health checks with another status than 200 are unhealthy, even if the settings of the cluster expect that status.
     sources:
       - nacos 2.5.1 api/naming/pojo/healthcheck/impl/Http.java:50
@@ -330,7 +330,7 @@ requirements:
     variants: [http]
     defects:
       - id: health-cannot-be-set
-        versions: ["2.0", "2.5", "3.0"]
+        versions: [2.0..3.0]
         effect: Nobody can set the health of a persistent instance. The error says that an ephemeral instance cannot be registered.
         checks: [http]
     sources:

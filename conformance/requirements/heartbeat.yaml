@@ -95,7 +95,7 @@ requirements:
     variants: [v3]
     defects:
       - id: healthy-only-ignored
-        versions: ["3.0", "3.2"]
+        versions: [3.0..]
         effect: An instance list over v3 with healthyOnly=true contains unhealthy instances.
     sources:
       - spec InstanceListOpenApiITCase §healthy
@@ -759,7 +759,7 @@ requirements:
     variants: [legacy]
     defects:
       - id: beat-registers-without-weight
-        versions: ["1.4", "2.0", "2.5", "3.0"]
+        versions: [1.4..3.0]
         effect: An instance that returns with a full heartbeat without a weight has weight 0, so that clients send it no requests.
     sources:
       - nacos 2.5.1 naming/healthcheck/RsInfo.java:50
@@ -822,7 +822,7 @@ requirements:
     variants: [legacy]
     defects:
       - id: beat-without-service-name-lost
-        versions: ["2.0", "2.5", "3.0"]
+        versions: [2.0..3.0]
         effect: A heartbeat whose JSON names no service returns success, but the instance expires.
     sources:
       - nacos 2.5.1 naming/healthcheck/heartbeat/ClientBeatProcessorV2.java:57
@@ -836,7 +836,7 @@ requirements:
     variants: [v1]
     defects:
       - id: beat-renews-other-service
-        versions: ["2.0", "2.5", "3.0"]
+        versions: [2.0..3.0]
         effect: A heartbeat whose JSON names another service than the request renews that one, and the instance of the request expires.
     sources:
       - nacos 2.5.1 naming/healthcheck/heartbeat/ClientBeatProcessorV2.java:57

@@ -1424,7 +1424,7 @@ requirements:
     variants: [grpc]
     defects:
       - id: silent-clients-stay
-        versions: [2.2.0, 2.2.1, 2.2.2, 2.2.3, 2.2.4]
+        versions: [2.2.0..2.2.4]
         effect: The instances of a client whose machine has lost power stay listed for up to two hours.
         checks: [grpc]
         sources: ["nacos 2.2.4 core/remote/NacosRuntimeConnectionEjector.java:40"]
@@ -1446,7 +1446,7 @@ requirements:
     notTested: A race condition in Nacos removes about half of the clients that respond, so both results are valid.
     defects:
       - id: responding-clients-removed
-        versions: ["2.5", "3.0"]
+        versions: [2.5..3.0]
         effect: A client that is idle for 20 s and responds to the detection request can lose its connection and its instances.
     sources:
       - spec remote-connection §8a

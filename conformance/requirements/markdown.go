@@ -18,8 +18,8 @@ func (a Area) Markdown() string {
 			tested++
 		}
 	}
-	fmt.Fprintf(&b, "There are %d requirements, and checks for %d of them. Each requirement lists the expected behaviour of the release\n"+
-		"lines of Nacos. The id of a check consists of the id of its requirement and a variant, for example\n`%s`.\n\n",
+	fmt.Fprintf(&b, "There are %d requirements, and checks for %d of them. Each requirement lists the expected behaviour of the\n"+
+		"releases of Nacos. The id of a check consists of the id of its requirement and a variant, for example\n`%s`.\n\n",
 		len(a.Requirements), tested, a.exampleCheck())
 	for _, r := range a.Requirements {
 		if r.Section != "" {
@@ -50,16 +50,16 @@ func (r Requirement) markdown(b *strings.Builder) {
 		importance += ", " + string(r.Tier)
 	}
 	fmt.Fprintf(b, "\n### %s\n\n**%s.** %s\n\n", r.ID, importance, r.Description)
-	for from := 0; from < len(lines); {
-		until := from
-		for until+1 < len(lines) && reflect.DeepEqual(r.Lines[lines[until+1]], r.Lines[lines[from]]) {
+	for from := 0; from < len(releases); {
+		value, until := r.Releases[releases[from].Version], from
+		for until+1 < len(releases) && reflect.DeepEqual(r.Releases[releases[until+1].Version], value) {
 			until++
 		}
-		span := lines[from]
+		span := releases[from].Version
 		if until > from {
-			span += " to " + lines[until]
+			span += " to " + releases[until].Version
 		}
-		fmt.Fprintf(b, "- %s: %s\n", span, r.Lines[lines[from]].markdown())
+		fmt.Fprintf(b, "- %s: %s\n", span, value.markdown())
 		from = until + 1
 	}
 	if r.Imprecise != nil {
@@ -76,7 +76,7 @@ func (r Requirement) markdown(b *strings.Builder) {
 	}
 	fmt.Fprintf(b, "\nSources: %s\n", linkSources(r.Sources))
 	for _, d := range r.Defects {
-		fmt.Fprintf(b, "\nDefect of Nacos %s: %s\n", strings.Join(d.Versions, ", "), d.Effect)
+		fmt.Fprintf(b, "\nDefect of Nacos %s: %s\n", d.Releases(), d.Effect)
 		if len(d.Checks) > 0 {
 			fmt.Fprintf(b, "Checks that fail there: `%s`.\n", strings.Join(d.Checks, "`, `"))
 		}

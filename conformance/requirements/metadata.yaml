@@ -283,7 +283,7 @@ requirements:
     variants: [v1, v3]
     defects:
       - id: partial-update-over-v3-resets-weight
-        versions: ["3.0", "3.2"]
+        versions: [3.0..]
         effect: Every partial update over v3 that omits the weight sets it to 1.
         checks: [v3]
     sources:
@@ -298,7 +298,7 @@ requirements:
     variants: [v1, v3]
     defects:
       - id: first-partial-update-resets-weight
-        versions: ["2.0", "2.5", "3.0", "3.2"]
+        versions: [2.0..]
         effect: The first partial update of an instance sets its weight to 1 and enables it.
         checks: [v1, v3]
     sources:

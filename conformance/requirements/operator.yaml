@@ -202,7 +202,7 @@ requirements:
     variants: [v1, v3]
     defects:
       - id: lists-stop-with-pushes
-        versions: ["2.0", "2.5", "3.0", "3.2"]
+        versions: [2.0..]
         effect: While pushes are switched off, instance lists of known services do not change, so that clients keep calling instances that have stopped.
         checks: [v1, v3]
     sources:

@@ -136,7 +136,7 @@ requirements:
     variants: [grpc]
     defects:
       - id: unacknowledged-pushes-multiply
-        versions: ["2.0", "2.5", "3.0"]
+        versions: [2.0..3.0]
         effect: >-
           Each push that is not acknowledged is repeated on its own, so a client that does not respond gets more pushes with every
           change.
@@ -152,7 +152,7 @@ requirements:
     variants: [grpc]
     defects:
       - id: rejected-push-repeated-twice
-        versions: ["2.0", "2.5", "3.0"]
+        versions: [2.0..3.0]
         effect: A push that a client rejects is repeated twice, 1 s and 6 s later.
     sources:
       - nacos 2.5.1 naming/push/v2/task/PushExecuteTask.java:148
@@ -182,7 +182,7 @@ requirements:
     expected: no old list after a second change whose push was acknowledged
     defects:
       - id: outdated-datagram-repeated
-        versions: ["1.4", "2.0", "2.5", "3.0"]
+        versions: [1.4..3.0]
         effect: >-
           When the acknowledgement of a push over UDP is lost, clients of Nacos 1.x get the old list again 10 s later and use it
           until they read the list the next time.

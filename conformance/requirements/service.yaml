@@ -108,7 +108,7 @@ requirements:
     notTested: Nacos 2.5 to 3.1 respond with status 101 and no body, after which HTTP clients wait for another protocol.
     defects:
       - id: malformed-selector-switches-protocols
-        versions: ["2.5", "3.0"]
+        versions: [2.5..3.0]
         effect: A service with a selector that is not JSON is rejected with status 101, which HTTP clients take for a change of the protocol.
     sources:
       - nacos 2.5.1 naming/exception/ResponseExceptionHandler.java:36

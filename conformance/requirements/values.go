@@ -1,20 +1,21 @@
 package requirements
 
 import (
+	"maps"
 	"reflect"
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
-// lines are the release lines of Nacos, oldest first.
-var lines = fixtures.Lines()
+// releases are the known releases of Nacos, oldest first.
+var releases = release.All()
 
-// windows are the named windows of an area, by name and line.
+// windows are the named windows of an area, by name and by the line or release at which they begin.
 type windows map[string]map[string]Window
 
-// values returns the value of every line. Lines that serve none of the variants need no entry.
+// values returns the value of every release. Releases that serve none of the variants need no entry.
 func (e entry) values(variants []string, named windows, p *problems) map[string]Value {
 	current := lineEntry{Expected: e.Expected, Window: e.Window, Values: e.Values}
 	found := !reflect.DeepEqual(current, lineEntry{})
@@ -23,36 +24,36 @@ func (e entry) values(variants []string, named windows, p *problems) map[string]
 		return nil
 	}
 	checkLines(e.Lines, "lines", p)
-	all, unchecked := map[string]Value{}, found
-	for _, line := range lines {
-		missing := missingAPI(variants, line)
-		if entry, given := e.Lines[line]; given {
+	all, unchecked, reported := map[string]Value{}, found, false
+	for _, r := range releases {
+		missing, name := missingAPI(variants, r), nameOf(r)
+		if entry, given := beginningAt(e.Lines, r); given {
 			if missing != "" {
-				p.add("line %s: expected no value, because %s is not served by default, found one", line, missing)
+				p.add("line %s: expected no value, because %s is not served by default, found one", name, missing)
 			}
 			if reflect.DeepEqual(entry, current) {
-				p.add("line %s: expected a value only where it differs from the line before, found the same", line)
+				p.add("line %s: expected a value only where it differs from the line before, found the same", name)
 			}
 			current, found, unchecked = entry, true, true
 		}
 		switch {
 		case missing != "":
-			all[line] = Value{NotApplicable: missing + " is not served by default"}
+			all[r.Version] = Value{NotApplicable: missing + " is not served by default"}
 			continue
-		case !found:
-			p.add("line %s: expected a value or the reason for having none (notApplicable, notTested), found nothing", line)
-			continue
+		case !found && !reported:
+			p.add("line %s: expected a value or the reason for having none (notApplicable, notTested), found nothing", name)
+			reported = true
 		case unchecked:
-			current.check(line, variants, named, p)
+			current.check(r, variants, named, p)
 			unchecked = false
 		}
-		all[line] = current.on(line, e.ID, named)
+		all[r.Version] = current.on(r, e.ID, named)
 	}
 	return all
 }
 
-func (l lineEntry) check(line string, variants []string, named windows, p *problems) {
-	given := 0
+func (l lineEntry) check(r release.Release, variants []string, named windows, p *problems) {
+	line, given := nameOf(r), 0
 	for _, text := range []string{l.Expected, l.NotApplicable, l.NotTested} {
 		if text != "" {
 			given++
@@ -73,7 +74,7 @@ func (l lineEntry) check(line string, variants []string, named windows, p *probl
 		}
 	}
 	if byLine, isNamed := named[l.Window]; isNamed {
-		if _, found := at(byLine, line); !found {
+		if _, found := at(byLine, r); !found {
 			p.add("line %s: expected a window that starts at this line or before, found %q", line, l.Window)
 		}
 	} else if _, valid := parseWindow(l.Window); !valid && l.Window != "" {
@@ -81,14 +82,14 @@ func (l lineEntry) check(line string, variants []string, named windows, p *probl
 	}
 }
 
-// on returns the value for one line, with the short names replaced.
-func (l lineEntry) on(line, id string, named windows) Value {
+// on returns the value for one release, with the short names replaced.
+func (l lineEntry) on(r release.Release, id string, named windows) Value {
 	v := Value{Expected: l.Expected, Values: l.Values, NotApplicable: l.NotApplicable, NotTested: l.NotTested}
 	for _, variant := range expand(l.ExceptChecks) {
 		v.ExceptChecks = append(v.ExceptChecks, id+"."+variant)
 	}
 	if byLine, isNamed := named[l.Window]; isNamed {
-		v.Window, _ = at(byLine, line)
+		v.Window, _ = at(byLine, r)
 	} else if l.Window != "" {
 		v.Window, _ = parseWindow(l.Window)
 	}
@@ -96,12 +97,46 @@ func (l lineEntry) on(line, id string, named windows) Value {
 	return v
 }
 
-// at returns the value of a line, from the last entry up to it.
-func at[T any](byLine map[string]T, line string) (value T, found bool) {
-	for _, l := range lines[:slices.Index(lines, line)+1] {
-		if v, given := byLine[l]; given {
-			value, found = v, true
+// at returns the value of a release, from the last entry up to it.
+func at[T any](entries map[string]T, r release.Release) (value T, found bool) {
+	for _, earlier := range slices.Backward(releases[:slices.Index(releases, r)+1]) {
+		if value, found = beginningAt(entries, earlier); found {
+			break
 		}
 	}
 	return value, found
+}
+
+// beginningAt returns the entry that begins at a release: its own, or that of the line whose first release it is.
+func beginningAt[T any](entries map[string]T, r release.Release) (value T, found bool) {
+	if value, found = entries[r.Version]; !found {
+		value, found = entries[nameOf(r)]
+	}
+	return value, found
+}
+
+// nameOf returns the line for the first release of a line, and the version for others.
+func nameOf(r release.Release) string {
+	if r.BeginsLine() {
+		return r.Line
+	}
+	return r.Version
+}
+
+// checkLines reports keys that are neither lines nor known releases, and two keys for one release.
+func checkLines[T any](entries map[string]T, what string, p *problems) {
+	for _, key := range slices.Sorted(maps.Keys(entries)) {
+		i := slices.IndexFunc(releases, func(r release.Release) bool { return r.Version == key || r.Line == key })
+		if i < 0 {
+			p.add("%s: expected lines out of %s, or known releases, found %q", what, strings.Join(release.Lines(), ", "), key)
+		} else if _, twice := entries[releases[i].Version]; twice && key != releases[i].Version {
+			p.add("%s: expected either %s or its first release %s, found both", what, key, releases[i].Version)
+		}
+	}
+}
+
+// On returns the value for a line or a release. A version that is not known has the value of the nearest known release.
+func (r Requirement) On(lineOrRelease string) Value {
+	found, _ := release.Find(lineOrRelease)
+	return r.Releases[found.Version]
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
 // apis maps the parts of variants that stand for an API to the feature of that API.
@@ -44,12 +45,12 @@ func featureOf(variant string) string {
 	return ""
 }
 
-// missingAPI returns the feature that the first variant needs if the line serves none of the variants, otherwise nothing.
-func missingAPI(variants []string, line string) string {
+// missingAPI returns the feature that the first variant needs if the release serves none of the variants, otherwise nothing.
+func missingAPI(variants []string, r release.Release) string {
 	missing := ""
 	for _, variant := range variants {
 		feature := featureOf(variant)
-		if feature == "" || slices.Contains(fixtures.LinesWith(feature), line) {
+		if feature == "" || r.Has(feature) {
 			return ""
 		}
 		if missing == "" {

@@ -8,15 +8,18 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // defect is one entry of the list of defects.
 type defect struct {
-	ID          string   `json:"id"`
-	Versions    []string `json:"versions"`
-	Effect      string   `json:"effect"`
-	Requirement string   `json:"requirement"`
+	ID       string   `json:"id"`
+	Versions []string `json:"versions"`
+	// Releases are the versions in words.
+	Releases    string `json:"releases"`
+	Effect      string `json:"effect"`
+	Requirement string `json:"requirement"`
 	// Fails are the checks that fail on these versions.
 	Fails   []string `json:"fails,omitempty"`
 	Sources []string `json:"sources"`
@@ -43,7 +46,9 @@ func Defects(o Options, out io.Writer) error {
 	for _, area := range areas {
 		for _, r := range area.Requirements {
 			for _, d := range r.Defects {
-				entry := defect{ID: d.ID, Versions: d.Versions, Effect: d.Effect, Requirement: r.ID, Fails: d.Checks, Sources: d.Sources}
+				entry := defect{
+					ID: d.ID, Versions: d.Versions, Releases: d.Releases(), Effect: d.Effect, Requirement: r.ID, Fails: d.Checks, Sources: d.Sources,
+				}
 				entry.Command, entry.Untested = reproduction(r, d, checks)
 				all = append(all, entry)
 			}
@@ -53,7 +58,7 @@ func Defects(o Options, out io.Writer) error {
 		return WriteJSON(out, all)
 	}
 	for _, d := range all {
-		fmt.Fprintf(out, "%s (Nacos %s)\n  %s\n  Source: %s\n", d.ID, strings.Join(d.Versions, ", "), d.Effect, strings.Join(d.Sources, "; "))
+		fmt.Fprintf(out, "%s (Nacos %s)\n  %s\n  Source: %s\n", d.ID, d.Releases, d.Effect, strings.Join(d.Sources, "; "))
 		switch {
 		case len(d.Fails) > 0:
 			fmt.Fprintf(out, "  Fails: %s\n\n", d.Command)
@@ -78,10 +83,10 @@ func reproduction(r requirements.Requirement, d requirements.Defect, checks map[
 	if len(shown) == 0 {
 		return "", r.NotTested
 	}
-	own := fixtures.LineOf(d.Versions[0]) // empty for a release between the lines
+	own := release.MustRange(d.Versions[0]).First().Line
 	words := []string{"nacos-tck conformance --target http://127.0.0.1:8848 --select", selection}
 	if r.Lines[own].Expected == "" {
-		if own != "" && !slices.Contains(fixtures.LinesWith(fixtures.GRPC), own) {
+		if !slices.Contains(fixtures.LinesWith(fixtures.GRPC), own) {
 			return "", "the check does not apply to line " + own
 		}
 		words = append(words, "--line", lineWithValue(r, own))

@@ -1,0 +1,74 @@
+package requirements
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/release"
+)
+
+// KnownDefect is a defect as one release has it.
+type KnownDefect struct {
+	Defect
+	// Requirement is the id of the requirement that the defect belongs to, and Level and Tier are those of that requirement.
+	Requirement, Level string
+	Tier               Tier
+	// Fixed is the first later release without the defect, "" if there is none.
+	Fixed string
+	// Removed is true if that release no longer serves the API that the defect is in.
+	Removed bool
+}
+
+// Remedy is a sentence about the release that ends the defect.
+func (d KnownDefect) Remedy() string {
+	switch {
+	case d.Fixed == "":
+		return "No known release fixes it."
+	case d.Removed:
+		return "It ends with " + d.Fixed + ", which no longer serves this API."
+	}
+	return "Fixed in " + d.Fixed + "."
+}
+
+// KnownDefects returns the defects of a version as a server reports it, or of a line, the most important first. A version that is
+// not known has those of the nearest known release, and a text that is no version of Nacos has none.
+func KnownDefects(version string) ([]KnownDefect, error) {
+	areas, err := Load()
+	if err != nil {
+		return nil, err
+	}
+	var known []KnownDefect
+	for _, area := range areas {
+		for _, r := range area.Requirements {
+			for _, d := range r.Defects {
+				if d.Affects(version) {
+					known = append(known, r.known(d, version))
+				}
+			}
+		}
+	}
+	slices.SortStableFunc(known, func(a, b KnownDefect) int { return cmp.Compare(rank(a.Tier, a.Level), rank(b.Tier, b.Level)) })
+	return known, nil
+}
+
+func (r Requirement) known(d Defect, version string) KnownDefect {
+	fixed := d.FixedIn(version)
+	checks := d.Checks
+	if len(checks) == 0 {
+		checks = r.Checks
+	}
+	var variants []string
+	for _, check := range checks {
+		variants = append(variants, strings.TrimPrefix(check, r.ID+"."))
+	}
+	successor, isFixed := release.Find(fixed)
+	removed := isFixed && missingAPI(variants, successor) != ""
+	return KnownDefect{Defect: d, Requirement: r.ID, Level: r.Level, Tier: r.Tier, Fixed: fixed, Removed: removed}
+}
+
+// rank is smaller for what is more important.
+func rank(tier Tier, level string) int {
+	levels := []string{"MUST", "SHOULD", "MAY"}
+	return slices.Index(Tiers, tier)*len(levels) + slices.Index(levels, level)
+}

@@ -1,0 +1,85 @@
+// Package release knows the releases of Nacos, their lines and their features. No other package compares versions.
+//
+// A line is a group of releases that the reference server simulates with one behaviour. It is named after one of them, so line
+// 2.5 begins with release 2.3.0.
+package release
+
+import "slices"
+
+// Release is an official release of Nacos.
+type Release struct {
+	Version string
+	Line    string
+	// StandsForLine is true for the one release of a line that the reference server simulates, and that the name of the line
+	// selects.
+	StandsForLine bool
+	// Recorded is true if the catalogue was confirmed by a run against this release.
+	Recorded bool
+	// Reports is the version that the server reports, if that is not Version.
+	Reports string
+}
+
+// table has the releases, oldest first. Repairs such as 2.4.0.1 are left out: they report the version that they repair.
+var table = []Release{
+	{Version: "1.4.1", Line: "1.4"},
+	{Version: "1.4.2", Line: "1.4"},
+	{Version: "1.4.3", Line: "1.4"},
+	{Version: "1.4.4", Line: "1.4"},
+	{Version: "1.4.5", Line: "1.4"},
+	{Version: "1.4.6", Line: "1.4"},
+	{Version: "1.4.7", Line: "1.4"},
+	{Version: "1.4.8", Line: "1.4", StandsForLine: true, Recorded: true},
+	{Version: "2.0.0", Line: "2.0"},
+	{Version: "2.0.1", Line: "2.0"},
+	{Version: "2.0.2", Line: "2.0"},
+	{Version: "2.0.3", Line: "2.0"},
+	{Version: "2.0.4", Line: "2.0", StandsForLine: true, Recorded: true, Reports: "2.1.0-SNAPSHOT"},
+	{Version: "2.1.0", Line: "2.0"},
+	{Version: "2.1.1", Line: "2.0"},
+	{Version: "2.1.2", Line: "2.0"},
+	{Version: "2.2.0", Line: "2.0"},
+	{Version: "2.2.1", Line: "2.0"},
+	{Version: "2.2.2", Line: "2.0"},
+	{Version: "2.2.3", Line: "2.0"},
+	{Version: "2.2.4", Line: "2.0"},
+	{Version: "2.3.0", Line: "2.5"},
+	{Version: "2.3.1", Line: "2.5"},
+	{Version: "2.3.2", Line: "2.5"},
+	{Version: "2.4.0", Line: "2.5"},
+	{Version: "2.4.1", Line: "2.5"},
+	{Version: "2.4.2", Line: "2.5"},
+	{Version: "2.4.3", Line: "2.5"},
+	{Version: "2.5.0", Line: "2.5"},
+	{Version: "2.5.1", Line: "2.5", StandsForLine: true, Recorded: true},
+	{Version: "3.0.0", Line: "3.0"},
+	{Version: "3.0.1", Line: "3.0"},
+	{Version: "3.0.2", Line: "3.0"},
+	{Version: "3.0.3", Line: "3.0", StandsForLine: true, Recorded: true},
+	{Version: "3.1.0", Line: "3.0", Recorded: true},
+	{Version: "3.2.0", Line: "3.2", StandsForLine: true},
+	{Version: "3.3.0", Line: "3.2"},
+}
+
+// All returns the known releases, oldest first.
+func All() []Release { return slices.Clone(table) }
+
+// Lines returns the names of the lines, oldest first.
+func Lines() []string {
+	var lines []string
+	for _, r := range table {
+		if r.StandsForLine {
+			lines = append(lines, r.Line)
+		}
+	}
+	return lines
+}
+
+// BeginsLine reports whether the release is the first of its line.
+func (r Release) BeginsLine() bool {
+	return table[slices.IndexFunc(table, func(other Release) bool { return other.Line == r.Line })] == r
+}
+
+// OfLine returns the releases of a line, oldest first, and none for another name.
+func OfLine(line string) []Release {
+	return slices.DeleteFunc(All(), func(r Release) bool { return r.Line != line })
+}

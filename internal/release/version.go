@@ -1,0 +1,101 @@
+package release
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// Version is a version as servers report it, such as 2.5.1, 2.4.0.1 or 3.2.0-BETA.
+type Version struct {
+	Major, Minor, Patch int
+	// Suffix is what follows the three numbers: ".1", "-BETA".
+	Suffix string
+}
+
+var versionPattern = regexp.MustCompile(`^v?(\d{1,6})\.(\d{1,6})(?:\.(\d{1,6}))?([-+._].*)?$`)
+
+// Parse reads a version. A missing third number is 0.
+func Parse(text string) (v Version, valid bool) {
+	parts := versionPattern.FindStringSubmatch(text)
+	if parts == nil {
+		return Version{}, false
+	}
+	number := func(digits string) int {
+		n, _ := strconv.Atoi(digits) // the pattern allows only a few digits, or none
+		return n
+	}
+	return Version{Major: number(parts[1]), Minor: number(parts[2]), Patch: number(parts[3]), Suffix: parts[4]}, true
+}
+
+// Compare returns -1 if v is older than other, 1 if it is newer, and 0 if their three numbers are the same.
+func (v Version) Compare(other Version) int {
+	return slices.Compare([]int{v.Major, v.Minor, v.Patch}, []int{other.Major, other.Minor, other.Patch})
+}
+
+// officialSuffix matches the suffixes of the tags and snapshots of Nacos.
+var officialSuffix = regexp.MustCompile(`(?i)^(\.\d+)?(-(alpha|beta|rc|snapshot|bugfix)(\.?\d+)?)?$`)
+
+// IsOfficial reports whether Nacos itself could have the version. Forks have other suffixes, as in 2.3.2-OEM.
+func (v Version) IsOfficial() bool { return v.Major > 0 && officialSuffix.MatchString(v.Suffix) }
+
+// Compare compares two versions as servers report them; see Version.Compare. A text that is no version is older than all others.
+func Compare(a, b string) int { return reported(a).Compare(reported(b)) }
+
+// reported is Parse that knows the releases which report another version than their own.
+func reported(text string) Version {
+	if i := slices.IndexFunc(table, func(r Release) bool { return r.Reports != "" && r.Reports == text }); i >= 0 {
+		text = table[i].Version
+	}
+	v, _ := Parse(text)
+	return v
+}
+
+// Find returns the release that a name stands for: a line such as "2.5", or a version as a server reports it. For a version that
+// is not in the table it returns the nearest release: the last one before it with the same major version, or else the next one.
+// It returns false for texts that are no version, and for versions below 1, which belong to other implementations.
+func Find(name string) (r Release, found bool) {
+	if i := slices.IndexFunc(table, func(r Release) bool { return r.StandsForLine && r.Line == name }); i >= 0 {
+		return table[i], true
+	}
+	v := reported(name)
+	if v.Major == 0 {
+		return Release{}, false
+	}
+	next := slices.IndexFunc(versions, func(known Version) bool { return known.Compare(v) > 0 })
+	switch {
+	case next < 0:
+		return table[len(table)-1], true
+	case next == 0 || versions[next-1].Major != v.Major:
+		return table[next], true
+	}
+	return table[next-1], true
+}
+
+// versions are those of the table.
+var versions = func() (all []Version) {
+	for _, r := range table {
+		v, _ := Parse(r.Version)
+		all = append(all, v)
+	}
+	return all
+}()
+
+// Is reports whether a reported version is this release, and not only near it.
+func (r Release) Is(version string) bool { return Compare(r.Version, version) == 0 }
+
+// Select is Find for the value of --line. It accepts a line, or a version with three numbers.
+func Select(name string) (Release, error) {
+	r, found := Find(name)
+	switch {
+	case found && (r.Line == name || strings.Count(name, ".") >= 2):
+		return r, nil
+	case found:
+		return Release{}, fmt.Errorf("expected a release line of Nacos (%s) or a release such as %s, found %q: Nacos %s belongs to line %s",
+			strings.Join(Lines(), ", "), r.Version, name, name, r.Line)
+	}
+	return Release{}, fmt.Errorf("expected a release line of Nacos (%s) or a release such as 2.2.3, found %q",
+		strings.Join(Lines(), ", "), name)
+}
