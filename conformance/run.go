@@ -36,7 +36,7 @@ type Options struct {
 
 // Plan returns what Run will do. It fails if the selection matches nothing.
 func Plan(o Options) (*engine.Plan[*fixtures.Target], error) {
-	suites, err := Suites(o.Source.Target().Line)
+	suites, err := suitesFor(o.Source.Target())
 	if err != nil {
 		return nil, err
 	}
@@ -86,11 +86,16 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	warm := warmUp(ctx, env.withAPI(o.Source.Target()), o.Source)
 	env.warmUpNodes(ctx)
 	announced.Stop()
-	o.Header.Target.Notes = slices.Concat(o.Header.Target.Notes, []string{basisOf(o.Source.Target().Line)}, warm.notes())
+	ctx, stopWatching := watchVisibility(ctx, env)
+	cleanUp := func() *reports.Cleanup {
+		stopWatching()
+		return cleaner.Finish()
+	}
+	o.Header = describe(o, warm)
 	dropDoubt(&o.Header.Target, plan.Record())
 	return engine.Run(ctx, engine.Session[*fixtures.Target]{
 		Plan: plan, Environment: env, Header: o.Header,
-		Expectations: slices.Concat(o.Expectations, defects, newChecks(o, plan.Record())), Sink: o.Sink, Observer: o.Observer, CleanUp: cleaner.Finish,
+		Expectations: slices.Concat(o.Expectations, defects, newChecks(o, plan.Record())), Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp,
 	})
 }
 

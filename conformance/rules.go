@@ -1,0 +1,105 @@
+package conformance
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// addRules sets the rule of every check.
+func addRules(suites []Suite, areas []requirements.Area, line string) error {
+	unused := map[string]requirements.Requirement{} // by the id of the check
+	for _, area := range areas {
+		for _, r := range area.Requirements {
+			for _, check := range r.Checks {
+				unused[check] = r
+			}
+		}
+	}
+	features := map[string][]string{} // by scenario
+	for _, suite := range suites {
+		for _, scenario := range suite.Scenarios {
+			features[scenario.ID] = scenario.Features
+		}
+	}
+	var problems []error
+	for _, suite := range suites {
+		for i := range suite.Checks {
+			check := &suite.Checks[i]
+			r, listed := unused[check.ID]
+			if !listed || r.ID != check.Requirement {
+				problems = append(problems, fmt.Errorf("check %s is for requirement %q, the catalogue lists it under %q", check.ID, check.Requirement, r.ID))
+				continue
+			}
+			delete(unused, check.ID)
+			missing, err := missingFeature(line, features, *check)
+			problems = append(problems, err)
+			check.Rule = rule(r, line, check.ID, missing)
+			if check.Rule.Applies && r.FailsOn(line, check.ID) {
+				check.Labels = append(slices.Clip(check.Labels), reports.LabelDefect)
+			}
+		}
+	}
+	for check, r := range unused {
+		problems = append(problems, fmt.Errorf("requirement %s lists check %s, which no suite has", r.ID, check))
+	}
+	if err := errors.Join(problems...); err != nil {
+		return fmt.Errorf("suites and catalogue disagree:\n%w", err)
+	}
+	return nil
+}
+
+// missingFeature returns the first feature that the check or its scenarios need and that the line does not serve by default,
+// empty if the line serves all.
+func missingFeature(line string, features map[string][]string, check engine.Check) (string, error) {
+	needed := slices.Clone(check.Features)
+	for _, scenario := range check.Scenarios {
+		needed = append(needed, features[scenario]...)
+	}
+	for _, feature := range needed {
+		switch served := fixtures.LinesWith(feature); {
+		case len(served) == 0:
+			return "", fmt.Errorf("check %s needs the feature %q: add it to fixtures/features.go", check.ID, feature)
+		case !slices.Contains(served, line):
+			return feature, nil
+		}
+	}
+	return "", nil
+}
+
+// rule returns the rule of a requirement for one line and one of its checks.
+func rule(r requirements.Requirement, line, check, missingFeature string) engine.Rule {
+	value, reason, notExamined := r.Lines[line], "", false
+	switch {
+	case value.NotApplicable != "":
+		reason = fmt.Sprintf("the requirement does not apply to line %s: %s", line, value.NotApplicable)
+	case value.NotTested != "":
+		reason, notExamined = fmt.Sprintf("the requirement is not tested on line %s: %s", line, value.NotTested), true
+	case slices.Contains(value.ExceptChecks, check):
+		reason = fmt.Sprintf("the check does not apply to line %s: %s", line, value.Expected)
+	case missingFeature != "":
+		reason = fmt.Sprintf("the check does not apply to line %s: %s is not served by default", line, missingFeature)
+	}
+	var sources []reports.Source
+	for _, source := range r.Sources {
+		text, url := requirements.Link(source)
+		sources = append(sources, reports.Source{Text: text, URL: url})
+	}
+	return engine.Rule{
+		Description:         r.Description,
+		Level:               reports.Level(r.Level),
+		Tier:                string(r.Tier),
+		Sources:             sources,
+		Expected:            value.Expected,
+		Window:              engine.Window(value.Window),
+		Values:              value.Values,
+		Applies:             reason == "",
+		NotApplicableReason: reason,
+		NotExamined:         notExamined,
+	}
+}
