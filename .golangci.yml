@@ -1,6 +1,6 @@
 version: "2"
 run:
-  build-tags: [mysql]
+  build-tags: [docker, mysql]
 linters:
   default: standard
   enable:
@@ -37,7 +37,7 @@ linters:
       forbid:
         - pattern: \.Skip(f|Now)?$
           pkg: ^testing$
-          msg: expected a test that runs; delete one that cannot
+          msg: use internal/testenv, which fails in CI
     gocritic:
       disabled-checks:
         - ifElseChain

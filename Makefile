@@ -14,18 +14,10 @@ RACY := ./fixtures/nacossdk
 PLAIN := $(VIRTUAL) $(SEQUENTIAL) $(RACY)
 OTHERS = $(filter-out $(shell $(GO) list $(PLAIN)),$(shell $(GO) list ./...))
 
-# Tests that need more than Go: mysql needs mariadbd or mysqld.
-TAGS ?=
-
-ifeq ($(shell $(GO) env CGO_ENABLED),1)
 # These share no memory, and the race detector makes them 20 times slower. Add no package that uses sync.Map or atomic
 # values: its copies of their generic code can replace the instrumented ones, which gives false reports everywhere.
 PURE := golang.org/x/crypto/blowfish github.com/HdrHistogram/hdrhistogram-go compress/flate
 RACE := -race $(PURE:%=-gcflags=%=-race=false)
-DETECTOR := race detector
-else
-DETECTOR := no race detector (it needs a C compiler)
-endif
 
 .PHONY: help
 help: ## Show what can be made
@@ -36,18 +28,23 @@ build: ## Build bin/nacos-tck, one static binary
 	CGO_ENABLED=0 $(GO) build -trimpath -o bin/nacos-tck ./cmd/nacos-tck
 
 # Compiler, linters and tests spend much of their time collecting garbage, unless they may use more memory.
-test lint types: export GOGC ?= 400
-test lint types: export GOMEMLIMIT ?= 3GiB
+test check lint types: export GOGC ?= 400
+test check lint types: export GOMEMLIMIT ?= 3GiB
 # By default, each test program and each process that it starts sleeps for a second at its end.
-test: export GORACE ?= atexit_sleep_ms=0
+check: export GORACE ?= atexit_sleep_ms=0
 
-# The linters include vet, which would otherwise analyse every dependency once more for each step.
+# The linters of "make check" include vet, which would otherwise analyse every dependency once more. Without debug information,
+# about a hundred test programs link in half the time.
+TEST = test -json -vet=off -ldflags=-s -parallel 4 -timeout 20m
+
 .PHONY: test
-test: $(BIN)/.built ## Run all tests and checks; the last line counts them
+test: $(BIN)/verify ## Run all tests; needs only Go. The last line counts them
+	@verify 'tests=$(GO) $(TEST) ./...' 'tests of the development tools=$(GO) -C tools $(TEST) ./...'
+
+.PHONY: check
+check: $(BIN)/verify $(BIN)/.built ## Run the race detector, vet and the linters, and check generated files and the Go API; needs a C compiler
 	@verify \
-		'unit, Ginkgo, fuzz seeds, $(DETECTOR)=$(GO) test -json -vet=off -tags=$(TAGS) $(RACE) -parallel 4 -timeout 15m $(OTHERS)' \
-		'mutants, stub servers, recordings of real servers=$(GO) test -json -vet=off -timeout 15m $(PLAIN)' \
-		'tools=$(GO) -C tools test -json ./...' \
+		'race detector=$(GO) $(TEST) $(RACE) $(OTHERS)' \
 		'vet, lint and format=make --no-print-directory lint' \
 		'generated files=make --no-print-directory check-generated' \
 		'compatibility of the Go API=make --no-print-directory check-api'
@@ -155,10 +152,13 @@ image: ## Build the container image IMAGE (nacos-tck) and start it in a test; ne
 clean: ## Remove what make built
 	rm -rf $(BIN) bin dist
 
-# Linters, code generators and verify, at the versions of tools/go.mod. Takes a few minutes at first, and after changes.
-$(BIN)/.built: tools/go.mod tools/go.sum $(wildcard tools/verify/*.go tools/protogen/*.go)
+$(BIN)/verify: $(wildcard tools/verify/*.go tools/host/*.go)
+	@$(GO) build -C tools -buildvcs=false -o $@ ./verify
+
+# Linters and code generators, at the versions of tools/go.mod. Takes a few minutes at first, and after changes.
+$(BIN)/.built: tools/go.mod tools/go.sum $(wildcard tools/protogen/*.go)
 	@echo "building development tools into .bin (a few minutes at first)"
 	@mkdir -p $(BIN)
-	@$(GO) build -C tools -buildvcs=false -gcflags=github.com/...=-dwarf=false -ldflags=-s -o $(BIN)/ ./verify ./protogen \
+	@$(GO) build -C tools -buildvcs=false -gcflags=github.com/...=-dwarf=false -ldflags=-s -o $(BIN)/ ./protogen \
 		github.com/golangci/golangci-lint/v2/cmd/golangci-lint google.golang.org/protobuf/cmd/protoc-gen-go google.golang.org/grpc/cmd/protoc-gen-go-grpc
 	@touch $@

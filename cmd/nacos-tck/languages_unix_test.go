@@ -9,6 +9,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/nacos-tck/nacos-tck/internal/testenv"
 )
 
 // javaMain uses the class of the guide. Java runs the first class of a file.
@@ -21,7 +23,7 @@ const javaMain = `class Main {
 }
 `
 
-// TestGuidesOfOtherLanguages runs the code of the page, in the languages that this machine has. CI installs all of them.
+// TestGuidesOfOtherLanguages runs the code of the page.
 func TestGuidesOfOtherLanguages(t *testing.T) {
 	t.Parallel()
 	page, err := os.ReadFile("../../docs/other-languages.md")
@@ -39,25 +41,24 @@ func TestGuidesOfOtherLanguages(t *testing.T) {
 	for _, c := range []struct{ language, needs, command, file string }{
 		{"python", "python3", "python3", "guide.py"}, {"js", "node", "node", "guide.mjs"}, {"java", "javac", "java", "Guide.java"},
 	} {
-		block := regexp.MustCompile("(?s)```" + c.language + "\n(.*?)```").FindStringSubmatch(string(page))
-		if block == nil {
-			t.Fatalf("expected code in %s, found none", c.language)
-		}
-		if _, err := exec.LookPath(c.needs); err != nil {
-			t.Log(err)
-			continue
-		}
-		code, file := block[1], filepath.Join(directory, c.file)
-		if c.language == "java" {
-			code = strings.Replace(code, "/**", javaMain+"/**", 1)
-		}
-		if err := os.WriteFile(file, []byte(code), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		guide := exec.CommandContext(t.Context(), c.command, file)
-		guide.Env = append(os.Environ(), asCommand+"=1", "PATH="+directory+":"+os.Getenv("PATH"), "no_proxy=127.0.0.1")
-		if output, err := guide.CombinedOutput(); err != nil {
-			t.Errorf("%s: %v: %s", c.language, err, output)
-		}
+		t.Run(c.language, func(t *testing.T) {
+			block := regexp.MustCompile("(?s)```" + c.language + "\n(.*?)```").FindStringSubmatch(string(page))
+			if block == nil {
+				t.Fatalf("expected code in %s, found none", c.language)
+			}
+			testenv.Program(t, c.needs)
+			code, file := block[1], filepath.Join(directory, c.file)
+			if c.language == "java" {
+				code = strings.Replace(code, "/**", javaMain+"/**", 1)
+			}
+			if err := os.WriteFile(file, []byte(code), 0o600); err != nil {
+				t.Fatal(err)
+			}
+			guide := exec.CommandContext(t.Context(), c.command, file)
+			guide.Env = append(os.Environ(), asCommand+"=1", "PATH="+directory+":"+os.Getenv("PATH"), "no_proxy=127.0.0.1")
+			if output, err := guide.CombinedOutput(); err != nil {
+				t.Errorf("%s: %v: %s", c.language, err, output)
+			}
+		})
 	}
 }

@@ -17,10 +17,10 @@ type event struct {
 
 // test is a test, benchmark or example that has started. The test without a name is its package.
 type test struct {
-	output        strings.Builder
-	children      int
-	failedBelow   bool
-	passed, fails int
+	output      strings.Builder
+	children    int
+	failedBelow bool
+	count
 }
 
 type key struct{ pkg, name string }
@@ -30,7 +30,7 @@ type counter struct {
 	out   io.Writer
 	tests map[key]*test
 	build map[string]*strings.Builder
-	count
+	total count
 }
 
 // countTests reads events until their end.
@@ -48,10 +48,10 @@ func countTests(events io.Reader, out io.Writer) (count, error) {
 			}
 		}
 		if errors.Is(err, io.EOF) {
-			return c.count, nil
+			return c.total, nil
 		}
 		if err != nil {
-			return c.count, fmt.Errorf("read the output of go test: %w", err)
+			return c.total, fmt.Errorf("read the output of go test: %w", err)
 		}
 	}
 }
@@ -78,18 +78,20 @@ func (c *counter) add(e event) {
 	}
 }
 
-// endTest counts tests without subtests, and failed tests without failed subtests. A skipped test counts as failed, because it
-// tested nothing.
+// endTest counts tests without subtests, and failed tests without failed subtests. A skipped test is shown with its reason.
 func (c *counter) endTest(e event) {
 	t, pkg := c.test(e.Package, e.Test), c.test(e.Package, "")
 	switch {
-	case e.Action != "pass":
+	case e.Action == "skip":
+		fmt.Fprintf(c.out, "SKIP %s %s\n%s", e.Package, e.Test, t.output.String())
+		pkg.skipped++
+	case e.Action == "fail":
 		if up := parent(e.Test); up != "" {
 			c.test(e.Package, up).failedBelow = true
 		}
-		fmt.Fprintf(c.out, "%s %s %s\n%s", strings.ToUpper(e.Action), e.Package, e.Test, t.output.String())
+		fmt.Fprintf(c.out, "FAIL %s %s\n%s", e.Package, e.Test, t.output.String())
 		if !t.failedBelow {
-			pkg.fails++
+			pkg.failed++
 		}
 	case t.children == 0:
 		pkg.passed++
@@ -99,15 +101,14 @@ func (c *counter) endTest(e event) {
 
 func (c *counter) endPackage(e event) {
 	t := c.test(e.Package, "")
-	if e.Action == "fail" && t.fails == 0 {
-		t.fails++ // it did not build, or failed outside of its tests
+	if e.Action == "fail" && t.failed == 0 {
+		t.failed++ // it did not build, or failed outside of its tests
 		fmt.Fprintf(c.out, "FAIL %s\n%s", e.Package, c.allOutput(e.Package))
 	}
-	c.passed += t.passed
-	c.failed += t.fails
+	c.total.add(t.count)
 	switch {
-	case t.fails > 0:
-		fmt.Fprintf(c.out, "    FAIL %s  %d passed, %d failed, %.1f s\n", e.Package, t.passed, t.fails, e.Elapsed)
+	case t.failed > 0:
+		fmt.Fprintf(c.out, "    FAIL %s  %d passed, %d failed, %.1f s\n", e.Package, t.passed, t.failed, e.Elapsed)
 	case t.passed > 0:
 		fmt.Fprintf(c.out, "    ok   %s  %d passed, %.1f s\n", e.Package, t.passed, e.Elapsed)
 	}

@@ -32,11 +32,11 @@ func TestCountTests(t *testing.T) {
 {"Action":"fail","Package":"p"}`,
 			want: count{failed: 1}, says: "FAIL p A/x\nexpected 1, got 2\n",
 		},
-		"a skipped test has shown nothing": {
+		"a skipped test is shown, and has not passed": {
 			events: `{"Action":"run","Package":"p","Test":"A"}
 {"Action":"skip","Package":"p","Test":"A"}
 {"Action":"pass","Package":"p"}`,
-			want: count{failed: 1}, says: "SKIP p A",
+			want: count{skipped: 1}, says: "SKIP p A",
 		},
 		"a package that does not build": {
 			events: `{"Action":"build-output","ImportPath":"p","Output":"p.go:1: syntax error\n"}

@@ -1,5 +1,5 @@
-// Command verify runs the steps of `make test` in sequence and counts the tests. It continues after failures, so that one run shows
-// all of them. Its last line is "N passed, N failed".
+// Command verify runs the steps of `make test` or `make check` in sequence and counts the tests. It continues after failures, so
+// that one run shows all of them. Its last line is "N passed, N failed", followed by ", N skipped" if tests lacked a prerequisite.
 //
 // Each argument is one step, NAME=COMMAND. The output of "go test -json" is counted test by test; any other command
 // counts as one.
@@ -22,7 +22,21 @@ import (
 func main() { host.Main(run) }
 
 // count is the result of a step.
-type count struct{ passed, failed int }
+type count struct{ passed, failed, skipped int }
+
+func (c *count) add(other count) {
+	c.passed += other.passed
+	c.failed += other.failed
+	c.skipped += other.skipped
+}
+
+func (c count) String() string {
+	text := fmt.Sprintf("%d passed, %d failed", c.passed, c.failed)
+	if c.skipped > 0 {
+		text += fmt.Sprintf(", %d skipped", c.skipped)
+	}
+	return text
+}
 
 func run(ctx context.Context, args []string, out io.Writer) int {
 	var total count
@@ -35,11 +49,10 @@ func run(ctx context.Context, args []string, out io.Writer) int {
 		fmt.Fprintf(out, "=== %s\n", name)
 		start := time.Now()
 		c := step(ctx, strings.Fields(command), out)
-		fmt.Fprintf(out, "    %d passed, %d failed in %.1f s\n", c.passed, c.failed, time.Since(start).Seconds())
-		total.passed += c.passed
-		total.failed += c.failed
+		fmt.Fprintf(out, "    %s in %.1f s\n", c, time.Since(start).Seconds())
+		total.add(c)
 	}
-	fmt.Fprintf(out, "%d passed, %d failed\n", total.passed, total.failed)
+	fmt.Fprintln(out, total)
 	if total.failed > 0 || total.passed == 0 {
 		return 1
 	}
