@@ -21,8 +21,11 @@ import (
 // Cluster is a number of servers in this process that are members of one Nacos cluster. Its methods identify them by their index,
 // which starts at 0. They can be called from any goroutine.
 type Cluster struct {
-	nodes   []*Server
 	network *cluster.Network
+
+	mu sync.Mutex
+	// nodes is replaced, never changed.
+	nodes []*Server
 }
 
 // PortStep is the distance between the HTTP ports of members on one host.
@@ -99,7 +102,7 @@ func RunCluster(t T, n int, opts ...Option) *Cluster {
 // Start starts the given servers, all if none is given. When it returns, they answer. A server that was stopped starts again at its
 // former addresses, and gets the ephemeral instances of the others first. If the first start fails, the cluster is closed.
 func (c *Cluster) Start(ctx context.Context, nodes ...int) error {
-	if c.nodes[0].http != nil {
+	if c.Node(0).http != nil {
 		return c.each(nodes, func(s *Server) error {
 			c.network.Return(s.peers.(*cluster.Node))
 			return s.resume(ctx)
@@ -108,7 +111,7 @@ func (c *Cluster) Start(ctx context.Context, nodes ...int) error {
 	if len(nodes) > 0 {
 		return errors.New("refserver: start: the cluster was not started yet: start all servers first")
 	}
-	for _, s := range c.nodes {
+	for _, s := range c.servers() {
 		if err := s.open(ctx); err != nil {
 			return errors.Join(err, c.Close())
 		}
@@ -123,12 +126,12 @@ func (c *Cluster) Start(ctx context.Context, nodes ...int) error {
 
 // found runs all servers for the first time. If one fails, the others stop waiting for it.
 func (c *Cluster) found(ctx context.Context) error {
-	founders, err := withLogs(c.nodes)
+	founders, err := withLogs(c.servers())
 	if err != nil {
 		return fmt.Errorf("refserver: start: %w", &DataError{err})
 	}
 	group, ctx := errgroup.WithContext(ctx)
-	for _, s := range c.nodes {
+	for _, s := range c.servers() {
 		s.founders = founders
 		group.Go(func() error { return s.run(ctx) })
 	}
@@ -138,14 +141,14 @@ func (c *Cluster) found(ctx context.Context) error {
 // each calls f for the given servers at the same time, for all if none is given.
 func (c *Cluster) each(nodes []int, f func(*Server) error) error {
 	if len(nodes) == 0 {
-		for i := range c.nodes {
+		for i := range c.servers() {
 			nodes = append(nodes, i)
 		}
 	}
 	var running sync.WaitGroup
 	problems := make([]error, len(nodes))
 	for at, i := range nodes {
-		running.Go(func() { problems[at] = f(c.nodes[i]) })
+		running.Go(func() { problems[at] = f(c.Node(i)) })
 	}
 	running.Wait()
 	return errors.Join(problems...)
@@ -153,7 +156,7 @@ func (c *Cluster) each(nodes []int, f func(*Server) error) error {
 
 // Close stops all servers.
 func (c *Cluster) Close() error {
-	for i, s := range c.nodes {
+	for i, s := range c.servers() {
 		if s.peers != nil {
 			c.Resume(i)
 		}
@@ -162,15 +165,21 @@ func (c *Cluster) Close() error {
 }
 
 // Size returns the number of servers, running or not.
-func (c *Cluster) Size() int { return len(c.nodes) }
+func (c *Cluster) Size() int { return len(c.servers()) }
 
 // Node returns a server.
-func (c *Cluster) Node(i int) *Server { return c.nodes[i] }
+func (c *Cluster) Node(i int) *Server { return c.servers()[i] }
+
+func (c *Cluster) servers() []*Server {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.nodes
+}
 
 // Addrs returns the addresses of the HTTP ports, for clients that know several servers.
 func (c *Cluster) Addrs() []string {
-	all := make([]string, len(c.nodes))
-	for i, s := range c.nodes {
+	all := make([]string, len(c.servers()))
+	for i, s := range c.servers() {
 		all[i] = s.Addr()
 	}
 	return all
@@ -185,15 +194,15 @@ func (c *Cluster) Kill(i int) error { return c.halt(i) }
 
 // halt ends a server, and its pause if it has one.
 func (c *Cluster) halt(i int) error {
-	if c.nodes[i].isRunning() {
+	if c.Node(i).isRunning() {
 		c.Resume(i)
 	}
-	return c.nodes[i].halt()
+	return c.Node(i).halt()
 }
 
 // Erase removes the data of a stopped server, as if its disk had been replaced. After Start it gets the data from the others.
 func (c *Cluster) Erase(i int) error {
-	s := c.nodes[i]
+	s := c.Node(i)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if !s.halted {
@@ -209,13 +218,13 @@ func (c *Cluster) Erase(i int) error {
 // loses its vote.
 func (c *Cluster) Remove(i int) error {
 	err := c.halt(i)
-	c.network.Leave(c.nodes[i].Addr())
+	c.network.Leave(c.Node(i).Addr())
 	return err
 }
 
 // Pause makes a server do nothing until Resume, as SIGSTOP does: its ports accept connections, but nobody gets an answer.
 func (c *Cluster) Pause(i int) {
-	s := c.nodes[i]
+	s := c.Node(i)
 	s.Pause()
 	s.peers.(*cluster.Node).SetPaused(true)
 	s.clock.Pause()
@@ -223,7 +232,7 @@ func (c *Cluster) Pause(i int) {
 
 // Resume ends Pause.
 func (c *Cluster) Resume(i int) {
-	s := c.nodes[i]
+	s := c.Node(i)
 	s.peers.(*cluster.Node).SetPaused(false)
 	s.clock.Resume()
 	s.Resume()
@@ -231,8 +240,8 @@ func (c *Cluster) Resume(i int) {
 
 // Partition cuts the given servers off from all others, in both directions, until Heal. Clients reach all servers.
 func (c *Cluster) Partition(nodes ...int) {
-	for from := range c.nodes {
-		for to := range c.nodes {
+	for from := range c.servers() {
+		for to := range c.servers() {
 			if slices.Contains(nodes, from) != slices.Contains(nodes, to) {
 				c.Drop(from, to, 1)
 			}
@@ -242,12 +251,12 @@ func (c *Cluster) Partition(nodes ...int) {
 
 // Drop loses a share of what one server sends to another, from 0 for nothing to 1 for everything.
 func (c *Cluster) Drop(from, to int, share float64) {
-	c.network.Drop(c.nodes[from].Addr(), c.nodes[to].Addr(), share)
+	c.network.Drop(c.Node(from).Addr(), c.Node(to).Addr(), share)
 }
 
 // Delay makes everything that one server sends to another take longer.
 func (c *Cluster) Delay(from, to int, by time.Duration) {
-	c.network.Delay(c.nodes[from].Addr(), c.nodes[to].Addr(), by)
+	c.network.Delay(c.Node(from).Addr(), c.Node(to).Addr(), by)
 }
 
 // Heal ends Partition, Drop and Delay.
@@ -255,8 +264,8 @@ func (c *Cluster) Heal() { c.network.Heal() }
 
 // Advance moves the time of all servers forward together, as Server.Advance does for one.
 func (c *Cluster) Advance(d time.Duration) {
-	clocks := make([]*clock.Clock, len(c.nodes))
-	for i, s := range c.nodes {
+	clocks := make([]*clock.Clock, len(c.servers()))
+	for i, s := range c.servers() {
 		clocks[i] = s.clock
 	}
 	clock.Advance(d, clocks...)
@@ -295,12 +304,12 @@ func (c *Cluster) difference() error {
 	var first map[string]uint64
 	var applied uint64
 	var addresses []string
-	for _, s := range c.nodes {
+	for _, s := range c.servers() {
 		if s.isRunning() {
 			addresses = append(addresses, s.Addr())
 		}
 	}
-	for _, s := range c.nodes {
+	for _, s := range c.servers() {
 		if !s.isRunning() {
 			continue
 		}

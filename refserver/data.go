@@ -11,6 +11,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/raftlog"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/store"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/upgrade"
 )
 
 // DataError is the error for a data directory that cannot be used. Start and Restart return it.
@@ -30,10 +31,15 @@ type state struct {
 	replica *raftlog.Node
 	// member shares ephemeral instances with the cluster, nil for a single server.
 	member *distro.Node
+	// upgrade keeps the data of 1.x and 2.x apart, nil if the server knows only one of them.
+	upgrade *upgrade.Node
 }
 
 func (st state) close() {
 	st.stopWrites()
+	if st.upgrade != nil {
+		st.upgrade.Close()
+	}
 	if st.member != nil {
 		st.member.Close()
 	}

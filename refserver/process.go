@@ -56,7 +56,8 @@ func (s *Server) startProcess(st state) *process {
 		Encode: func(to naming.Subscription, view wire.ServiceInfo) []byte { return p.handler.PushData(to, view) },
 	})
 	p.handler = httpapi.New(httpapi.Options{
-		Registry: p.registry, Configs: p.configs, Accounts: p.accounts, Cluster: p.member, Leader: p.leader(), Loader: loader{p}, Datagrams: p.udp, Port: s.Port, ConsolePort: s.consolePort,
+		Registry: p.registry, Configs: p.configs, Accounts: p.accounts, Cluster: p.member, Upgrade: p.upgrade,
+		Leader: p.leader(), Loader: loader{p}, Datagrams: p.udp, Port: s.Port, ConsolePort: s.consolePort,
 		Starting:      s.starting,
 		Snapshot:      p.snapshot,
 		Metrics:       func(w io.Writer) error { return s.writeMetrics(p, w) },

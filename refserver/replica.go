@@ -17,6 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/raftlog"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/store"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/upgrade"
 )
 
 // openData opens the data directory, if there is one. It stays open over restarts.
@@ -85,14 +86,27 @@ func (s *Server) joinCluster(ctx context.Context, st *state) (err error) {
 	if err != nil {
 		return &DataError{err}
 	}
-	if err := st.replica.Attach(s.withDefects(st.registry), s.withDefects(st.configs), s.withDefects(st.accounts), st.locks); err != nil {
+	st.upgrade = upgrade.New(upgrade.Config{
+		Registry: st.registry, Members: st.member.Members(), Clock: s.clock, History: s.history, Log: s.log,
+		Replaceable: s.options.data == "" && s.remote == nil,
+	})
+	var services durable.Domain = st.registry
+	namingLog := st.replica.Log(raftlog.Limits{Write: s.b.Raft.NamingTimeout})
+	servicesLog := namingLog
+	if st.upgrade != nil {
+		services, servicesLog = st.upgrade, st.upgrade.Writes(namingLog)
+	}
+	if err := st.replica.Attach(s.withDefects(services), s.withDefects(st.configs), s.withDefects(st.accounts), st.locks); err != nil {
 		return &DataError{err}
 	}
 	st.configs.ShareNumbers(crc32.ChecksumIEEE([]byte(s.peers.Self())))
-	naming := raftlog.Limits{Write: s.b.Raft.NamingTimeout}
-	configs := raftlog.Limits{Write: s.b.Raft.ConfigTimeout, Waits: s.b.Cluster.NeedsMajority}
-	for domain, limits := range map[durable.Domain]raftlog.Limits{st.registry: naming, st.configs: configs, st.accounts: configs, st.locks: naming} {
-		domain.SetLog(s.logWithDefects(clusterLog{st.replica.Log(limits), s.b.Raft}, domain))
+	configLog := st.replica.Log(raftlog.Limits{Write: s.b.Raft.ConfigTimeout, Waits: s.b.Cluster.NeedsMajority})
+	logs := map[durable.Domain]durable.SharedLog{st.registry: servicesLog, st.configs: configLog, st.accounts: configLog, st.locks: namingLog}
+	for domain, log := range logs {
+		domain.SetLog(s.logWithDefects(clusterLog{log, s.b.Raft}, domain))
+	}
+	if st.upgrade != nil {
+		st.upgrade.Start()
 	}
 	if s.process != nil {
 		ctx, cancel := context.WithTimeout(ctx, rejoinTimeout)

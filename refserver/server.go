@@ -20,20 +20,22 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/raftlog"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/store"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/tomcat"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/upgrade"
 )
 
 // Server is a Nacos server in this process. Its methods can be called from any goroutine, those for addresses, time, state
 // and connections after Start.
 type Server struct {
-	options  options
-	b        behaviour.Behaviour
-	log      *slog.Logger
-	clock    *clock.Clock
-	faults   faults
-	requests *requestLog
-	access   *tomcat.AccessLog // nil without WithAccessLog
-	meters   *metrics.Collector
-	beats    *beatSender
+	// given are the options before the behaviour has completed them.
+	given, options options
+	b              behaviour.Behaviour
+	log            *slog.Logger
+	clock          *clock.Clock
+	faults         faults
+	requests       *requestLog
+	access         *tomcat.AccessLog // nil without WithAccessLog
+	meters         *metrics.Collector
+	beats          *beatSender
 	// instances is beats or, for an external server, its client.
 	instances instanceClient
 	existing  *externalServer // nil for the embedded server
@@ -46,6 +48,8 @@ type Server struct {
 	// peers is the cluster that the server is a member of, nil for none.
 	peers cluster.Peers
 	disk  *raftlog.Disk // nil for a single server
+	// history is what the server remembers of upgrades.
+	history *upgrade.History
 	// founders are the members that have a vote at the first start.
 	founders []string
 	// remote is peers if the members run in other processes, otherwise nil.
@@ -72,7 +76,7 @@ func newOptions(opts []Option) options {
 }
 
 func newServer(o options) (_ *Server, err error) {
-	s := &Server{options: o, log: o.log, requests: newRequestLog(o.requests)}
+	s := &Server{given: o, options: o, log: o.log, requests: newRequestLog(o.requests)}
 	if s.log == nil {
 		s.log = slog.New(slog.DiscardHandler)
 	}
@@ -91,6 +95,7 @@ func newServer(o options) (_ *Server, err error) {
 	if err := s.options.authentication.Check(s.b.Auth); err != nil {
 		return nil, fmt.Errorf("refserver: WithAuthentication: %w", err)
 	}
+	s.history = upgrade.NewHistory(s.b)
 	s.meters = metrics.New(s.b.Metrics, time.Now)
 	s.beats = &beatSender{log: s.log, all: map[instanceID]*registration{}}
 	s.instances = s.beats

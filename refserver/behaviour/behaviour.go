@@ -43,6 +43,7 @@ type Behaviour struct {
 	Operations   Operations
 	ConfigHTTP   ConfigHTTP
 	Metrics      Metrics
+	Upgrade      Upgrade
 }
 
 // Server decides what a server reports about itself.

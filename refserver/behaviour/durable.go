@@ -12,3 +12,8 @@ type Durable struct {
 	// A restart loses the settings of services. Source: measured 2.3.2 (it does not).
 	LosesSettings bool
 }
+
+const oldModel = "1.x"
+
+// IsOld reports whether the data model is that of 1.x.
+func (d Durable) IsOld() bool { return d.Model == oldModel }

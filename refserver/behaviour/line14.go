@@ -15,7 +15,7 @@ func line14() Behaviour {
 	b.http14()
 	b.pushes14()
 	b.checks14()
-	b.Durable.Model = "1.x"
+	b.Durable.Model, b.Upgrade = oldModel, Upgrade{}
 	b.Raft = Raft{
 		ClusterGroups: "naming_persistent_service",
 		InstanceGroup: "naming_persistent_service", ServiceGroup: "naming_persistent_service", MetadataGroup: "naming_persistent_service",

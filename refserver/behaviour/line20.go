@@ -17,6 +17,7 @@ func line20() Behaviour {
 		RaftGroups: "naming_instance_metadata,naming_persistent_service_v2,naming_service_metadata",
 	}
 	b.Auth = auth20()
+	b.Upgrade = upgrade20()
 	return b
 }
 

@@ -23,11 +23,17 @@ type Options struct {
 	Line  string
 	// Defect changes the behaviour of the line. It may be nil.
 	Defect func(*behaviour.Behaviour)
+	// Upgrade, if set, is the line of a node after the fault cluster.Upgrade. UpgradeDefect changes it, and may be nil.
+	Upgrade       string
+	UpgradeDefect func(*behaviour.Behaviour)
+	// Servers returns further options of the servers, such as a seed. It may be nil.
+	Servers func() []refserver.Option
 }
 
 // Cluster implements cluster.Cluster. Its network is in memory, so it also runs in virtual time.
 type Cluster struct {
 	servers *refserver.Cluster
+	memory  *memnet.Network
 	nodes   []*fixtures.Target
 
 	// starting are the nodes that wait for the others before they answer.
@@ -37,6 +43,26 @@ type Cluster struct {
 
 	mu      sync.Mutex
 	network []*cluster.Fault
+	// lines has the line of each node, and next the version after an upgrade, nil for none.
+	lines []string
+	next  *version
+}
+
+// version is a line with its behaviour.
+type version struct {
+	line      string
+	behaviour behaviour.Behaviour
+}
+
+func newVersion(line string, defect func(*behaviour.Behaviour)) (*version, error) {
+	b, err := behaviour.ForLine(behaviour.Line(line))
+	if err != nil {
+		return nil, err
+	}
+	if defect != nil {
+		defect(&b)
+	}
+	return &version{line: line, behaviour: b}, nil
 }
 
 // electionTimeout is that of real servers.
@@ -44,32 +70,63 @@ const electionTimeout = 5 * time.Second
 
 // Start starts the servers.
 func Start(ctx context.Context, o Options) (*Cluster, error) {
-	b, err := behaviour.ForLine(behaviour.Line(o.Line))
+	first, err := newVersion(o.Line, o.Defect)
 	if err != nil {
 		return nil, err
 	}
-	if o.Defect != nil {
-		o.Defect(&b)
+	c := &Cluster{memory: &memnet.Network{}}
+	if o.Upgrade != "" {
+		if err := c.SetUpgrade(o.Upgrade, o.UpgradeDefect); err != nil {
+			return nil, err
+		}
 	}
-	network := &memnet.Network{}
-	servers, err := refserver.NewCluster(o.Nodes, refserver.WithBehaviour(b), refserver.WithMemoryNetwork(network), refserver.WithElectionTimeout(electionTimeout))
-	if err != nil {
+	options := []refserver.Option{
+		refserver.WithBehaviour(first.behaviour), refserver.WithMemoryNetwork(c.memory), refserver.WithElectionTimeout(electionTimeout),
+	}
+	if o.Servers != nil {
+		options = append(options, o.Servers()...)
+	}
+	if c.servers, err = refserver.NewCluster(o.Nodes, options...); err != nil {
 		return nil, err
 	}
-	if err := servers.Start(ctx); err != nil {
+	if err := c.servers.Start(ctx); err != nil {
 		return nil, err
 	}
-	c := &Cluster{servers: servers}
 	c.open, c.close = context.WithCancel(context.Background())
+	c.lines = slices.Repeat([]string{o.Line}, o.Nodes)
 	for i := range o.Nodes {
-		s := servers.Node(i)
-		c.nodes = append(c.nodes, &fixtures.Target{
-			Name: "embedded reference cluster", HTTP: s.Addr(), GRPC: s.GRPCAddr(), ContextPath: b.HTTP.ContextPath,
-			Version: b.Server.Version, Line: o.Line, Dial: network.Dial, Listen: network.Listen, ListenPacket: network.ListenPacket,
-		})
+		c.nodes = append(c.nodes, c.Target(i))
 	}
 	return c, nil
 }
+
+// SetUpgrade sets the line that nodes have after later faults of the kind cluster.Upgrade. It can be an older one. The defect changes
+// its behaviour, and may be nil.
+func (c *Cluster) SetUpgrade(line string, defect func(*behaviour.Behaviour)) error {
+	next, err := newVersion(line, defect)
+	if err != nil {
+		return err
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.next = next
+	return nil
+}
+
+// Target returns a node as it is now. After an upgrade, it differs from that of Nodes.
+func (c *Cluster) Target(node int) *fixtures.Target {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	s := c.servers.Node(node)
+	b := s.Behaviour()
+	return &fixtures.Target{
+		Name: "embedded reference cluster", HTTP: s.Addr(), GRPC: s.GRPCAddr(), ContextPath: b.HTTP.ContextPath,
+		Version: b.Server.Version, Line: c.lines[node], Dial: c.memory.Dial, Listen: c.memory.Listen, ListenPacket: c.memory.ListenPacket,
+	}
+}
+
+// Servers returns the servers, for tests that change or inspect them.
+func (c *Cluster) Servers() *refserver.Cluster { return c.servers }
 
 // Nodes implements cluster.Cluster.
 func (c *Cluster) Nodes() []*fixtures.Target { return c.nodes }
@@ -79,8 +136,13 @@ func (c *Cluster) CanInject(f cluster.Fault) error {
 	if f.Kind == cluster.DatabaseOutage {
 		return faults.ErrNoDatabase
 	}
-	if f.Port != "" || slices.Contains([]cluster.Kind{cluster.Throttle, cluster.FullDisk, cluster.FileLimit, cluster.ClockJump, cluster.Upgrade}, f.Kind) {
+	if f.Port != "" || slices.Contains([]cluster.Kind{cluster.Throttle, cluster.FullDisk, cluster.FileLimit, cluster.ClockJump}, f.Kind) {
 		return fmt.Errorf("the %s needs servers in processes of their own: use --process", f)
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if f.Kind == cluster.Upgrade && c.next == nil {
+		return errors.New("an upgrade needs a new version: use nacos-tck upgrade with --from and --to")
 	}
 	return nil
 }
@@ -105,9 +167,22 @@ func (c *Cluster) Inject(_ context.Context, f cluster.Fault) (cluster.Undo, erro
 			problems = append(problems, c.servers.Kill(node))
 		case cluster.Erase:
 			problems = append(problems, c.servers.Kill(node), c.servers.Erase(node))
+		case cluster.Upgrade:
+			problems = append(problems, c.servers.Stop(node), c.replace(node))
 		}
 	}
 	return func(context.Context) (cluster.Effect, error) { c.restore(f); return "", nil }, errors.Join(problems...)
+}
+
+// replace gives a stopped node the next version.
+func (c *Cluster) replace(node int) error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if err := c.servers.Replace(node, refserver.WithBehaviour(c.next.behaviour)); err != nil {
+		return err
+	}
+	c.lines[node] = c.next.line
+	return nil
 }
 
 func (c *Cluster) restore(f cluster.Fault) {

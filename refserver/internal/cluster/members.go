@@ -30,19 +30,21 @@ type Member struct {
 	Failures int
 	// Refreshed is the time of the last report in either direction, zero for none.
 	Refreshed time.Time
-	// Version is empty until the first report.
-	Version string
+	// Report is the last one of the member, empty until the first.
+	Report
 }
 
 // Members watches the other members by reports to them. Each server has its own view; there is no agreement.
 type Members struct {
 	b     behaviour.Cluster
-	own   Report
 	peers Peers
 	clock *clock.Clock
 
-	mu     sync.Mutex
-	others map[string]*other
+	mu  sync.Mutex
+	own Report
+	// onReport is called after each report of another member.
+	onReport func()
+	others   map[string]*other
 	// owners are the addresses of the members that can be responsible for instances, in order.
 	owners []string
 	// next is the index of the member that gets the next report.
@@ -61,12 +63,17 @@ type other struct {
 // Source: measured 2.5.1.
 const reportsUntilLost = 2
 
-// Report says that its sender runs, and its version.
-type Report struct{ Version string }
+// Report says that its sender runs.
+type Report struct {
+	Version string
+	// Old is set for a member of 1.x. Ready is set for a later one that is in 2.0 mode, or ready for it.
+	Old, Ready bool
+}
 
 // NewMembers starts to watch the members. Close ends that.
 func NewMembers(b behaviour.Behaviour, peers Peers, c *clock.Clock) *Members {
-	m := &Members{b: b.Cluster, own: Report{b.Server.Version}, peers: peers, clock: c, others: map[string]*other{}}
+	own := Report{Version: b.Server.Version, Old: b.Durable.IsOld(), Ready: !b.Durable.IsOld()}
+	m := &Members{b: b.Cluster, own: own, onReport: func() {}, peers: peers, clock: c, others: map[string]*other{}}
 	m.refresh()
 	m.stops = append(m.stops, c.Every(m.b.ReportInitial, m.b.ReportPeriod, m.reportNext))
 	if m.b.DownReportPeriod > 0 {
@@ -86,7 +93,7 @@ func (m *Members) Close() {
 func (m *Members) All() []Member {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	all := []Member{{Address: m.peers.Self(), State: Up, Refreshed: m.clock.Now(), Version: m.own.Version}}
+	all := []Member{{Address: m.peers.Self(), State: Up, Refreshed: m.clock.Now(), Report: m.own}}
 	for _, o := range m.others {
 		all = append(all, o.Member)
 	}
@@ -127,9 +134,25 @@ func (m *Members) Owner(tag string) string {
 // Heard notes a report of another member and returns that of this one.
 func (m *Members) Heard(from string, r Report) Report {
 	m.mu.Lock()
-	defer m.mu.Unlock()
 	m.succeeded(from, r)
-	return m.own
+	own, notify := m.own, m.onReport
+	m.mu.Unlock()
+	notify()
+	return own
+}
+
+// OnReport sets the function that is called after each report of another member, as a task of the clock.
+func (m *Members) OnReport(f func()) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.onReport = f
+}
+
+// SetReady sets what further reports say about 2.0 mode.
+func (m *Members) SetReady(ready bool) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.own.Ready = ready
 }
 
 // refresh takes over the list of members and returns it without this server.
@@ -193,7 +216,7 @@ func (m *Members) reportDown() {
 
 func (m *Members) report(to string) {
 	m.mu.Lock()
-	timeout, lost := m.b.ReportTimeout, false
+	own, timeout, lost := m.own, m.b.ReportTimeout, false
 	if o := m.others[to]; o != nil {
 		lost = !m.b.TimeoutFails && o.silent >= reportsUntilLost
 		if o.State != Up && m.b.ConnectTimeout > 0 {
@@ -204,13 +227,15 @@ func (m *Members) report(to string) {
 		m.failed(to, false)
 	}
 	m.mu.Unlock()
-	m.peers.Call(to, m.own, timeout, func(answer any, err error) {
+	m.peers.Call(to, own, timeout, func(answer any, err error) {
+		if err == nil {
+			r, _ := answer.(Report)
+			m.Heard(to, r)
+			return
+		}
 		m.mu.Lock()
 		defer m.mu.Unlock()
 		switch {
-		case err == nil:
-			r, _ := answer.(Report)
-			m.succeeded(to, r)
 		case errors.Is(err, ErrTimeout) && !m.b.TimeoutFails:
 			if o := m.others[to]; o != nil {
 				o.silent++
@@ -223,7 +248,7 @@ func (m *Members) report(to string) {
 
 func (m *Members) succeeded(address string, r Report) {
 	if o := m.others[address]; o != nil {
-		o.Member, o.silent = Member{Address: address, State: Up, Refreshed: m.clock.Now(), Version: r.Version}, 0
+		o.Member, o.silent = Member{Address: address, State: Up, Refreshed: m.clock.Now(), Report: r}, 0
 		m.distribute()
 	}
 }

@@ -5,6 +5,7 @@ package distro
 import (
 	"encoding/gob"
 	"errors"
+	"maps"
 	"slices"
 	"sync"
 	"syscall"
@@ -21,9 +22,15 @@ type (
 	// syncShares has shares that have changed. Those without publications have ended.
 	syncShares struct{ Shares []naming.Share }
 	// verify has the revisions of all shares that its sender is responsible for. The answer are the ids of those that differ.
-	verify struct{ Revisions map[string]uint64 }
-	// load asks for all shares. The answer is syncShares.
-	load struct{ From string }
+	verify struct {
+		Revisions  map[string]uint64
+		OfServices bool
+	}
+	// load asks for all shares of services, or of clients. The answer is syncShares.
+	load struct {
+		From       string
+		OfServices bool
+	}
 )
 
 // Node is a member of a cluster.
@@ -172,12 +179,12 @@ func (n *Node) verify() {
 	if !n.isLoaded() {
 		return
 	}
-	revisions := n.registry.Revisions(true)
-	if len(revisions) == 0 {
+	own := verify{OfServices: n.registry.SharesServices(), Revisions: n.registry.Revisions(true)}
+	if len(own.Revisions) == 0 {
 		return
 	}
 	for _, to := range n.members.Others(true) {
-		n.peers.Call(to, verify{revisions}, n.b.ReportTimeout, func(answer any, err error) {
+		n.peers.Call(to, own, n.b.ReportTimeout, func(answer any, err error) {
 			if differ, ok := answer.([]string); ok && err == nil && len(differ) > 0 {
 				n.sendNow(to, differ)
 			}
@@ -201,9 +208,12 @@ func (n *Node) Receive(from string, message any) (any, error) {
 		}
 		return true, nil
 	case verify:
-		return n.compare(from, m.Revisions), nil
+		return n.compare(from, m), nil
 	case load: // also before this member has loaded, or none ever would when all start together
-		return syncShares{n.registry.Shares(false)}, nil
+		if m.OfServices != n.registry.SharesServices() && !n.registry.DoubleWrites() {
+			return nil, errors.ErrUnsupported
+		}
+		return syncShares{n.registry.Shares(m.OfServices)}, nil
 	}
 	return nil, errors.ErrUnsupported
 }
@@ -211,8 +221,16 @@ func (n *Node) Receive(from string, message any) (any, error) {
 // compare returns the ids of the shares whose copies differ. Members that share services ignore all revisions if they are
 // responsible for one of them, and drop services that the other one no longer has.
 // Source: nacos 1.4.8 naming/src/main/java/com/alibaba/nacos/naming/consistency/ephemeral/distro/DistroConsistencyServiceImpl.java:171-234.
-func (n *Node) compare(from string, revisions map[string]uint64) []string {
-	if n.b.SharesServices && n.b.Verifies {
+func (n *Node) compare(from string, m verify) []string {
+	revisions := m.Revisions
+	switch {
+	case m.OfServices == n.registry.SharesServices():
+	case n.registry.InOldMode():
+		return slices.Sorted(maps.Keys(revisions)) // the registry keeps them for 2.0 mode
+	default:
+		return nil
+	}
+	if m.OfServices && n.b.Verifies {
 		for id := range revisions {
 			if n.Owns(naming.OwnerTag(id)) {
 				return nil
@@ -248,7 +266,8 @@ func (n *Node) loadFrom(members []string, done func()) {
 		done()
 		return
 	}
-	n.peers.Call(members[0], load{n.peers.Self()}, n.b.ReportTimeout, func(answer any, err error) {
+	request := load{From: n.peers.Self(), OfServices: n.registry.SharesServices()}
+	n.peers.Call(members[0], request, n.b.ReportTimeout, func(answer any, err error) {
 		all, ok := answer.(syncShares)
 		if err != nil || !ok {
 			n.loadFrom(members[1:], done)

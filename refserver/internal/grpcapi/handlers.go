@@ -86,6 +86,9 @@ func serve[T any, R request[T]](s *Server, typed any, run func(call, R) (any, *e
 			refusal.typed = typed
 			return nil, refusal
 		}
+		if s.naming.InOldMode() && isNaming(r) {
+			return nil, &errorResponse{code: wire.CodeFail, message: new(oldModeText), typed: typed}
+		}
 		if s.b.ChecksParameters {
 			if text := s.checkParams(r); text != "" {
 				return nil, &errorResponse{code: wire.CodeInvalidParam, message: new(wire.Text("Param check invalid:" + text)), typed: typed}
@@ -93,6 +96,19 @@ func serve[T any, R request[T]](s *Server, typed any, run func(call, R) (any, *e
 		}
 		return run(call{c, p.GetMetadata().GetHeaders()}, r)
 	}
+}
+
+// oldModeText is the refusal of naming requests in 1.x mode. Source: nacos 2.0.4 N/remote/rpc/filter/GrpcRequestFilter.java:45.
+const oldModeText wire.Text = "Nacos cluster is running with 1.X mode, can't accept gRPC request temporarily. " +
+	"Please check the server status or close Double write to force open 2.0 mode. Detail https://nacos.io/en-us/docs/2.0.0-upgrading.html."
+
+// isNaming reports whether a request is one of the naming requests of line 2.0.
+func isNaming(r any) bool {
+	switch r.(type) {
+	case *wire.InstanceRequest, *wire.ServiceQueryRequest, *wire.ServiceListRequest, *wire.SubscribeServiceRequest:
+		return true
+	}
+	return false
 }
 
 func (s *Server) parse(p *grpcpb.Payload, r any, common *wire.Request) *errorResponse {

@@ -17,6 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/namingapi"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/web"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
@@ -28,6 +29,8 @@ type Options struct {
 	Configs  *config.Store
 	// Cluster is the cluster of the server; nil for a single server.
 	Cluster *distro.Node
+	// Upgrade is the part of the server in an upgrade of its cluster; nil for none.
+	Upgrade *upgrade.Node
 	// Leader returns the address and the term of the leader of the cluster; nil for a single server.
 	Leader func() (member string, term int)
 	// Snapshot writes a snapshot of the Raft log. It can be nil.
@@ -84,7 +87,9 @@ func New(o Options) *Handler {
 		Configs: o.Configs, NamespaceKnown: known, KnownUser: func(c *web.Call) string { return h.auth.KnownUser(c) }, Metrics: o.ConfigMetrics,
 	})
 	h.auth = authapi.New(b, o.Accounts, configs.Polled)
-	h.naming = namingapi.New(o.Registry, o.Datagrams, o.Cluster, h.status.now)
+	h.naming = namingapi.New(namingapi.Options{
+		Registry: o.Registry, Datagrams: o.Datagrams, Cluster: o.Cluster, Upgrade: o.Upgrade, Status: h.status.now,
+	})
 	areas := []routeGroup{
 		h.naming, configs, h.auth, mcpapi.API{},
 		coreapi.New(coreapi.Options{

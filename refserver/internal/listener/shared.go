@@ -3,6 +3,7 @@ package listener
 
 import (
 	"net"
+	"net/netip"
 	"strconv"
 	"sync"
 )
@@ -38,6 +39,13 @@ func (s *Shared) Reopen(l net.Listener) {
 	closed := make(chan struct{})
 	s.port, s.closed = l, closed
 	s.pump.Go(func() { s.accept(l, closed) })
+}
+
+// Above returns a closed port on the same host, whose number is higher by an offset.
+func (s *Shared) Above(offset int) *Shared {
+	at := netip.MustParseAddrPort(s.addr.String()) // it is that of a TCP listener
+	addr := net.TCPAddrFromAddrPort(netip.AddrPortFrom(at.Addr(), at.Port()+uint16(offset)))
+	return &Shared{addr: addr, incoming: make(chan acceptResult)}
 }
 
 // Addr returns the address that the port listens on.

@@ -211,7 +211,7 @@ func (r *Registry) Totals() Totals {
 		t.Subscriptions += len(c.subscriptions)
 		for _, p := range c.publications {
 			t.Instances += len(p.instances)
-			if r.b.Cluster.SharesServices && r.ownsService(p.service) || owned && !r.b.Cluster.SharesServices {
+			if r.SharesServices() && r.ownsService(p.service) || owned && !r.SharesServices() {
 				t.OwnedInstances += len(p.instances)
 			}
 		}

@@ -226,13 +226,13 @@ func (r *Registry) checkBeats(c *client) {
 	if c.check == nil {
 		return
 	}
-	if (r.switches.HealthCheckEnabled || !r.b.Heartbeat.ObeysCheckSwitch) && r.ownsClient(c) {
+	if (r.switches.HealthCheckEnabled || !r.b.Heartbeat.ObeysCheckSwitch) && (r.InOldMode() || r.ownsClient(c)) {
 		publications := c.publications
 		if len(publications) > 1 {
 			publications = slices.Clone(publications) // one that ends changes the order of the others
 		}
 		for n, p := range publications {
-			if n == 0 || r.b.Heartbeat.ChecksAllServices {
+			if (n == 0 || r.b.Heartbeat.ChecksAllServices) && (!r.InOldMode() || r.ownsService(p.service)) {
 				r.checkPublication(c, p)
 			}
 		}

@@ -110,8 +110,13 @@ func (r *Registry) withMetadata(s *service, in record) record {
 	if o == nil {
 		return in
 	}
-	in.weight, in.enabled = o.Weight, o.Enabled
 	in.healthy = in.healthy || r.b.Metadata.MakesHealthy
+	return o.over(in)
+}
+
+// over returns an instance with the operational metadata applied.
+func (o *InstanceMetadata) over(in record) record {
+	in.weight, in.enabled = o.Weight, o.Enabled
 	if len(o.Metadata) > 0 {
 		in.metadata = in.metadata.merged(o.Metadata)
 	}
@@ -137,7 +142,7 @@ func (r *Registry) Update(key ServiceKey, in Instance, ephemeral bool) error {
 	}
 	o.Weight, o.Enabled = in.Weight, in.Enabled
 	maps.Copy(o.Metadata, in.Metadata)
-	if err := r.writes.Commit(InstanceMetadataPut{key, id, *o}); err != nil {
+	if err := r.commitMetadata(InstanceMetadataPut{key, id, *o}); err != nil {
 		return err
 	}
 	if r.b.Metadata.UpdateRegisters {
@@ -192,7 +197,7 @@ func (r *Registry) Patch(key ServiceKey, cluster, ip string, port int, p Patch) 
 	if p.Weight != nil {
 		o.Weight = *p.Weight
 	}
-	return r.writes.Commit(InstanceMetadataPut{key, id, *o})
+	return r.commitMetadata(InstanceMetadataPut{key, id, *o})
 }
 
 func (s *service) overlayCopy(id string) *InstanceMetadata {
@@ -239,11 +244,11 @@ func (r *Registry) EditMetadata(key ServiceKey, targets []Target, edit func(map[
 		}
 		edit(edited[id].Metadata)
 	}
-	var puts []Change
+	var puts []InstanceMetadataPut
 	for _, id := range slices.Sorted(maps.Keys(edited)) {
 		puts = append(puts, InstanceMetadataPut{key, id, *edited[id]})
 	}
-	if err := r.writes.Commit(puts...); err != nil {
+	if err := r.commitMetadata(puts...); err != nil {
 		return nil, err
 	}
 	return found, nil

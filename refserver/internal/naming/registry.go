@@ -4,6 +4,7 @@ import (
 	"math/rand/v2"
 	"regexp"
 	"sync"
+	"sync/atomic"
 	"time"
 	"unique"
 
@@ -47,6 +48,9 @@ type Registry struct {
 	// sharing connects the registry to those of a cluster, nil for a single server. accepting is set while it takes their data.
 	sharing   Sharing
 	accepting bool
+	// oldMode is set in 1.x mode, and changes under the lock. hidden are the shares that readers do not see meanwhile, by id.
+	oldMode atomic.Bool
+	hidden  map[string]hiddenShare
 
 	snowflakes snowflakes
 	watches    watches

@@ -19,6 +19,8 @@ type service struct {
 	// kept is true if one of the publishers is.
 	kept      bool
 	ephemeral bool
+	// onlyOld is true in 1.x mode for an empty service that 2.0 mode would have removed.
+	onlyOld bool
 	// created is when the service was created, updated when it was created or last changed.
 	created, updated time.Time
 
@@ -120,6 +122,7 @@ func (r *Registry) existing(key ServiceKey) *service {
 // remove deletes a service. Its metadata, overlays, subscribers and publishers stay.
 func (r *Registry) remove(s *service) {
 	s.exists, s.cache, s.clusters, s.emptyPasses = false, nil, nil, 0
+	s.onlyOld = false
 	s.stopCheck()
 	s.stopChecks()
 	r.release(s)
@@ -145,6 +148,10 @@ func (r *Registry) dropEmptyServices() {
 			continue
 		}
 		if r.b.Cleaning.SparesSubscribed && len(s.subscribers) > 0 {
+			continue
+		}
+		if r.InOldMode() {
+			s.onlyOld = true
 			continue
 		}
 		r.expireServiceMetadata(s)

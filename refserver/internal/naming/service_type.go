@@ -21,7 +21,7 @@ func (r *Registry) checkKind(key ServiceKey, ephemeral bool, verb string) error 
 	switch {
 	case s == nil && !r.b.Services.RegistrationCreates:
 		return checked(http.StatusBadRequest, CodeServiceNotFound, "service %s not found!", key.Grouped())
-	case s == nil, s.ephemeral == ephemeral, r.acceptsKind(s), !r.b.Registration.ExclusiveKinds:
+	case s == nil, s.ephemeral == ephemeral, r.acceptsKind(s), !r.b.Registration.ExclusiveKinds, r.InOldMode():
 		return nil
 	case ephemeral:
 		return r.errKind(key, "persistent", verb, "ephemeral")
@@ -31,7 +31,7 @@ func (r *Registry) checkKind(key ServiceKey, ephemeral bool, verb string) error 
 
 // acceptsKind reports whether the next instance decides the kind of a service.
 func (r *Registry) acceptsKind(s *service) bool {
-	return len(s.publishers) == 0 && !r.b.Services.KindOutlivesInstances
+	return len(s.publishers) == 0 && (!r.b.Services.KindOutlivesInstances || r.InOldMode())
 }
 
 func (r *Registry) setKind(s *service, ephemeral bool) {

@@ -14,6 +14,8 @@ import (
 type Share struct {
 	// ID is that of the client or service.
 	ID string
+	// OfService is set for the share of a service.
+	OfService bool
 	// Kind and Attributes are those of the client.
 	Kind         Kind
 	Attributes   Attributes
@@ -80,7 +82,7 @@ func (r *Registry) ownsService(s *service) bool {
 
 // touched tells the other members that a client has changed what it publishes.
 func (r *Registry) touched(c *client) {
-	if r.sharing == nil || r.accepting || r.b.Cluster.SharesServices || c.kind != Ephemeral && c.kind != Connection || !r.ownsClient(c) {
+	if r.sharing == nil || r.accepting || r.SharesServices() || c.kind != Ephemeral && c.kind != Connection || !r.ownsClient(c) {
 		return
 	}
 	r.sharing.Changed(c.id)
@@ -88,7 +90,7 @@ func (r *Registry) touched(c *client) {
 
 // announce tells the other members that a service has changed.
 func (r *Registry) announce(s *service) {
-	if r.sharing != nil && r.b.Cluster.SharesServices && !r.accepting && r.ownsService(s) {
+	if r.sharing != nil && r.SharesServices() && !r.accepting && r.ownsService(s) {
 		r.sharing.Changed(serviceShare(s.key))
 	}
 }
@@ -110,13 +112,13 @@ func (r *Registry) Keep(key ServiceKey, ip string, port int) {
 func (r *Registry) Share(id string) (Share, bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	s := r.share(id)
+	s := r.share(id, r.SharesServices())
 	return s, len(s.Publications) > 0
 }
 
-func (r *Registry) share(id string) Share {
-	share := Share{ID: id, Kind: Ephemeral}
-	if r.b.Cluster.SharesServices {
+func (r *Registry) share(id string, ofService bool) Share {
+	share := Share{ID: id, OfService: ofService, Kind: Ephemeral}
+	if ofService {
 		for _, e := range r.sharedService(id).ordered() {
 			if e.client.kind == Ephemeral {
 				share.Publications = append(share.Publications, e.publication.snapshot(e.client))
@@ -146,13 +148,13 @@ func (r *Registry) sharedService(id string) *service {
 	return &service{}
 }
 
-// Shares returns all shares, or only those that this server is responsible for.
-func (r *Registry) Shares(owned bool) []Share {
+// Shares returns all shares: those of services, or those of clients.
+func (r *Registry) Shares(ofServices bool) []Share {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	var all []Share
-	for id := range r.shareIDs(owned) {
-		if s := r.share(id); len(s.Publications) > 0 {
+	for id := range r.shareIDs(ofServices, false) {
+		if s := r.share(id, ofServices); len(s.Publications) > 0 {
 			all = append(all, s)
 		}
 	}
@@ -160,9 +162,9 @@ func (r *Registry) Shares(owned bool) []Share {
 }
 
 // shareIDs returns the ids of all shares, or of those that this server is responsible for.
-func (r *Registry) shareIDs(owned bool) map[string]bool {
+func (r *Registry) shareIDs(ofServices, owned bool) map[string]bool {
 	ids := map[string]bool{}
-	if r.b.Cluster.SharesServices {
+	if ofServices {
 		for key, s := range r.services {
 			if len(s.publishers) > 0 && (!owned || r.ownsService(s)) {
 				ids[serviceShare(key)] = true
@@ -183,7 +185,7 @@ func (r *Registry) Revisions(owned bool) map[string]uint64 {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	all := map[string]uint64{}
-	for id := range r.shareIDs(owned) {
+	for id := range r.shareIDs(r.SharesServices(), owned) {
 		all[id] = r.revision(id)
 	}
 	return all
@@ -198,6 +200,11 @@ func (r *Registry) Renew(revisions map[string]uint64) (differ []string) {
 		if r.b.Cluster.Verifies && r.revision(id) != revision {
 			differ = append(differ, id)
 			continue
+		}
+		if r.InOldMode() {
+			for c := range r.sharedService(id).publishers {
+				c.updated = r.clock.Now()
+			}
 		}
 		if c := r.clients[id]; c != nil {
 			c.updated = r.clock.Now()
@@ -222,7 +229,7 @@ func (r *Registry) revision(id string) (sum uint64) {
 		}
 		sum += h.Sum64()
 	}
-	if r.b.Cluster.SharesServices {
+	if r.SharesServices() {
 		for c, p := range r.sharedService(id).publishers {
 			if c.kind == Ephemeral {
 				add(c, p)
@@ -261,16 +268,25 @@ func (r *record) hash(h hash.Hash64) {
 	}
 }
 
-// Accept replaces a share with that of another member. One without publications has ended.
+// Accept replaces a share with that of another member. One without publications has ended. Members that share services and those
+// that share clients do not understand each other.
 func (r *Registry) Accept(s Share) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.accepting = true
 	defer func() { r.accepting = false }()
-	if !r.b.Cluster.SharesServices {
+	switch {
+	case s.OfService && r.SharesServices():
+		r.acceptService(s)
+	case s.OfService:
+	case r.InOldMode():
+		r.hide(s)
+	case !r.SharesServices():
 		r.acceptClient(s)
-		return
 	}
+}
+
+func (r *Registry) acceptService(s Share) {
 	service := r.sharedService(s.ID)
 	old := service.ordered()
 	for _, p := range s.Publications {
@@ -339,9 +355,9 @@ func (r *Registry) acceptPublication(c *client, p Publication) {
 
 // Drop removes copies of shares that other members no longer have: those for which gone returns true.
 func (r *Registry) Drop(gone func(id string) bool) {
-	for _, s := range r.Shares(false) {
+	for _, s := range r.Shares(r.SharesServices()) {
 		if gone(s.ID) {
-			r.Accept(Share{ID: s.ID, Kind: s.Kind})
+			r.Accept(Share{ID: s.ID, OfService: s.OfService, Kind: s.Kind})
 		}
 	}
 }

@@ -69,6 +69,7 @@ func (s Switches) writes() []SwitchWrite {
 		{"distro", strconv.FormatBool(s.DistroEnabled)},
 		{"distroServerExpiredMillis", strconv.FormatInt(s.DistroServerExpired, 10)},
 		{"distroThreshold", strconv.FormatFloat(float64(s.DistroThreshold), 'g', -1, 32)},
+		{"doubleWriteEnabled", strconv.FormatBool(s.DoubleWriteEnabled == nil || *s.DoubleWriteEnabled)},
 		{"healthCheckTimes", strconv.Itoa(s.CheckTimes)},
 		{"httpHealthParams", encode(s.HTTPHealthParams)},
 		{"lightBeatEnabled", strconv.FormatBool(s.LightBeatEnabled)},

@@ -22,6 +22,12 @@ func (r *Registry) switchEntries() map[string]setter {
 	if r.b.V1.BatchSwitch {
 		entries["batch"] = r.setAll
 	}
+	if r.b.V1.DoubleWriteSwitch {
+		entries["doubleWriteEnabled"] = func(s *Switches, v string) error {
+			s.DoubleWriteEnabled = new(ParseLenientBool(v))
+			return nil
+		}
+	}
 	if !r.b.V1.CSharpSwitch {
 		set := entries["pushVersion"]
 		entries["pushVersion"] = func(s *Switches, v string) error {

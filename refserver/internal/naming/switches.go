@@ -109,6 +109,9 @@ func (r *Registry) SetSwitch(entry, value string, debug bool) error {
 }
 
 func (r *Registry) useSwitches(next Switches) {
+	if !r.b.V1.DoubleWriteSwitch || next.DoubleWriteEnabled == nil { // another line may have written them
+		next.DoubleWriteEnabled = defaultSwitches(r.b).DoubleWriteEnabled
+	}
 	resumed := next.PushEnabled && !r.switches.PushEnabled
 	r.switches = next
 	if resumed {

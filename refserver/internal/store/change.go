@@ -40,7 +40,8 @@ const (
 	bucketUsers            = "users"
 	bucketRoles            = "roles"
 	bucketPermissions      = "permissions"
-	bucketLocks            = "locks" // not in the file
+	bucketLocks            = "locks"       // not in the file
+	bucketOtherModel       = "other-model" // not in the file
 )
 
 // kind is a bucket with the change that puts a value and, unless its values stay forever, the one that removes it.
@@ -68,7 +69,10 @@ var kinds = []kind{
 }
 
 // replicatedKinds are those that the members of a cluster share.
-var replicatedKinds = slices.Concat(kinds, []kind{{bucketLocks, decode[locks.Acquired], decode[locks.Released]}})
+var replicatedKinds = slices.Concat(kinds, []kind{
+	{bucketLocks, decode[locks.Acquired], decode[locks.Released]},
+	{bucketOtherModel, decode[OtherModel], decode[OtherModel]},
+})
 
 func writesOf(e durable.Entry) ([]write, error) {
 	writes := make([]write, 0, len(e.Changes))
@@ -139,6 +143,8 @@ func target(c durable.Change) (w write, puts bool) {
 		return named(bucketLocks, c.Key), true
 	case locks.Released:
 		return named(bucketLocks, c.Key), false
+	case OtherModel:
+		return named(bucketOtherModel, c.Record.Bucket, string(c.Key[:])), !c.Record.Removes
 	}
 	panic(fmt.Sprintf("store: no bucket for changes of type %T", c))
 }

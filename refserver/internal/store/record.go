@@ -71,6 +71,8 @@ func removal(put durable.Change) durable.Change {
 		return accounts.PermissionRemoved(c)
 	case locks.Acquired:
 		return locks.Released{Key: c.Key}
+	case OtherModel:
+		return c.removal()
 	}
 	return nil
 }

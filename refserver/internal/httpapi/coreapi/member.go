@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -24,6 +25,8 @@ type member struct {
 	Failures  int             `json:"failAccessCnt"`
 	Abilities memberAbilities `json:"abilities"`
 	Reports   bool            `json:"grpcReportEnabled"`
+	// old is set for a member of 1.x.
+	old bool
 }
 
 type memberExtension struct {
@@ -72,7 +75,8 @@ func (c call) allMembers() []cluster.Member {
 
 // selfMember returns this server.
 func (c call) selfMember() member {
-	return c.member(cluster.Member{Address: c.self(), State: cluster.Up, Refreshed: c.Registry.Now()})
+	all := c.allMembers()
+	return c.member(all[slices.IndexFunc(all, func(m cluster.Member) bool { return m.Address == c.self() })])
 }
 
 // self returns the address of this server in the list of members.
@@ -93,9 +97,10 @@ func raftAddress(member string) (host string, port int, raftPort string) {
 func (c call) member(known cluster.Member) member {
 	host, port, raftPort := raftAddress(known.Address)
 	m := member{
-		IP: host, Port: port, State: string(known.State), Address: known.Address, Failures: known.Failures, Reports: true,
+		IP: host, Port: port, State: string(known.State), Address: known.Address, Failures: known.Failures, Reports: true, old: known.Old,
 		Extended: memberExtension{
-			RaftPort: raftPort, Upgrades: true, Gray: true, Version: cmp.Or(known.Version, c.B.Server.Version), Raft: c.raftGroups(),
+			RaftPort: raftPort, Upgrades: known.Ready || known.Version == "" && !c.B.Upgrade.DoubleWrites,
+			Gray: true, Version: cmp.Or(known.Version, c.B.Server.Version), Raft: c.raftGroups(),
 		},
 	}
 	if !known.Refreshed.IsZero() {
@@ -207,6 +212,9 @@ func (c call) peer(own member) peerMember {
 	if c.B.V1.PeerAbilities || c.Cluster != nil {
 		peer.Extended.Raft = &own.Extended.Raft
 	}
+	if c.Cluster != nil && !own.old && !c.B.Durable.IsOld() {
+		peer.Extended.Ready = &own.Extended.Upgrades
+	}
 	if c.B.V1.PeerAbilities {
 		peer.Abilities = map[string]map[string]bool{
 			"remoteAbility": {"supportRemoteConnection": true}, "configAbility": {"supportRemoteMetrics": false},
@@ -231,5 +239,6 @@ type peerExtension struct {
 	Refreshed int64   `json:"lastRefreshTime"`
 	Raft      *groups `json:"raftMetaData,omitempty"`
 	RaftPort  string  `json:"raftPort"`
+	Ready     *bool   `json:"readyToUpgrade,omitempty"`
 	Version   string  `json:"version"`
 }

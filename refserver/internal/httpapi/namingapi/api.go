@@ -7,6 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/distro"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/web"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/upgrade"
 )
 
 // API serves services and instances.
@@ -15,15 +16,28 @@ type API struct {
 	registry  *naming.Registry
 	datagrams Datagrams
 	cluster   *distro.Node
+	upgrade   *upgrade.Node
 	status    func() string
 }
 
-// New returns the API. Datagrams are nil if the server sends none, the cluster is nil for a single server. The status of the server decides which requests it accepts.
-func New(registry *naming.Registry, datagrams Datagrams, cluster *distro.Node, status func() string) *API {
-	if datagrams == nil {
-		datagrams = noDatagrams{}
+// Options configure the API.
+type Options struct {
+	Registry *naming.Registry
+	// Datagrams is nil if the server sends none.
+	Datagrams Datagrams
+	// Cluster and Upgrade are nil for a single server.
+	Cluster *distro.Node
+	Upgrade *upgrade.Node
+	// Status returns the status of the server, which decides which requests it accepts.
+	Status func() string
+}
+
+// New returns the API.
+func New(o Options) *API {
+	if o.Datagrams == nil {
+		o.Datagrams = noDatagrams{}
 	}
-	return &API{registry.Behaviour(), registry, datagrams, cluster, status}
+	return &API{b: o.Registry.Behaviour(), registry: o.Registry, datagrams: o.Datagrams, cluster: o.Cluster, upgrade: o.Upgrade, status: o.Status}
 }
 
 // call is a request with its API.

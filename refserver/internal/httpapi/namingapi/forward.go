@@ -61,7 +61,7 @@ func (a *API) forwards(c *web.Call) bool {
 
 // ownerTag returns what decides which member is responsible for a request.
 func (a *API) ownerTag(c *web.Call) string {
-	if a.b.Cluster.SharesServices {
+	if a.registry.SharesServices() {
 		return c.Params["serviceName"]
 	}
 	ip, port := c.Params["ip"], c.Params["port"]

@@ -77,8 +77,8 @@ func addPeers(t routes) {
 	}
 }
 
-// addUpgrade adds the routes that show the progress of an upgrade from 1.x. A standalone server is upgraded when it starts,
-// so these routes show the same registry as the others.
+// addUpgrade adds the routes that show the progress of an upgrade from 1.x. Those for services and instances ignore the
+// parameter ver: they show the data model of the server's mode, as the other routes do.
 func addUpgrade(t routes) {
 	t.Add("/v1/ns/upgrade/ops", plain, nil, handlers{
 		"GET /metrics":   upgradeMetrics,

@@ -2,10 +2,14 @@ package namingapi
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/spring"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/web"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/upgrade"
 )
 
 // upgradeCreateService creates a service, by default of the same kind as instances.
@@ -18,7 +22,7 @@ type upgradeMetric struct {
 	value any
 }
 
-// upgradeMetrics compares the registry of 1.x, which is empty, with that of 2.x. The response is a table or JSON, both as text.
+// upgradeMetrics compares the data model of 1.x with that of 2.x. The response is a table or JSON, both as text.
 func upgradeMetrics(c call) (any, error) {
 	asJSON, err := spring.Boolean.Read(c.Params, "json", false)
 	if err != nil {
@@ -41,19 +45,42 @@ func upgradeMetrics(c call) (any, error) {
 }
 
 func (c call) upgradeMetrics() []upgradeMetric {
-	t := c.registry.Totals()
-	services, instances, only := map[bool]int{}, map[bool]int{}, []string{}
+	p, t := upgrade.ProgressOf(c.upgrade, c.registry), c.registry.Totals()
+	persistent := map[naming.ServiceKey]int{}
 	for _, s := range c.registry.ServiceStates() {
-		services[s.Ephemeral]++
-		instances[s.Ephemeral] += len(c.registry.Hosts(s.Key))
-		only = append(only, s.Key.Namespace+"##"+s.Key.Grouped())
+		if instances, known := p.New[s.Key]; known && !s.Ephemeral {
+			persistent[s.Key] = instances
+		}
 	}
+	owned := maps.Clone(p.Old)
+	maps.DeleteFunc(owned, func(key naming.ServiceKey, _ int) bool { return c.cluster != nil && !c.registry.Owns(key.Grouped()) })
 	return []upgradeMetric{
-		{"upgraded", true}, {"isAll20XVersion", true}, {"isDoubleWriteEnabled", true}, {"doubleWriteDelayTaskCount", 0},
-		{"serviceCountV1", 0}, {"instanceCountV1", 0}, {"serviceCountV2", t.Services}, {"instanceCountV2", t.Instances},
-		{"subscribeCountV2", t.Subscriptions}, {"responsibleServiceCountV1", 0}, {"responsibleInstanceCountV1", 0},
-		{"ephemeralServiceCountV2", services[true]}, {"persistentServiceCountV2", services[false]},
-		{"ephemeralInstanceCountV2", instances[true]}, {"persistentInstanceCountV2", instances[false]},
-		{"service.V1.not.in.V2", ""}, {"service.V2.not.in.V1", strings.Join(only, "\n")},
+		{"upgraded", p.Upgraded}, {"isAll20XVersion", p.AllNew},
+		{"isDoubleWriteEnabled", c.registry.DoubleWrites()}, {"doubleWriteDelayTaskCount", p.Waiting},
+		{"serviceCountV1", len(p.Old)}, {"instanceCountV1", sum(p.Old)},
+		{"serviceCountV2", len(p.New)}, {"instanceCountV2", sum(p.New)}, {"subscribeCountV2", t.Subscriptions},
+		{"responsibleServiceCountV1", len(owned)}, {"responsibleInstanceCountV1", sum(owned)},
+		{"ephemeralServiceCountV2", len(p.New) - len(persistent)}, {"persistentServiceCountV2", len(persistent)},
+		{"ephemeralInstanceCountV2", sum(p.New) - sum(persistent)}, {"persistentInstanceCountV2", sum(persistent)},
+		{"service.V1.not.in.V2", missing(p.Old, p.New)}, {"service.V2.not.in.V1", missing(p.New, p.Old)},
 	}
+}
+
+func sum(instances map[naming.ServiceKey]int) (total int) {
+	for _, n := range instances {
+		total += n
+	}
+	return total
+}
+
+// missing returns the services of one data model that another one does not have, each on a line.
+func missing(services, in map[naming.ServiceKey]int) string {
+	var names []string
+	for key := range services {
+		if _, there := in[key]; !there {
+			names = append(names, key.Namespace+"##"+key.Grouped())
+		}
+	}
+	slices.Sort(names)
+	return strings.Join(names, "\n")
 }
