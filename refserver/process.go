@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/grpcapi"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/rewrite"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/tomcat"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/udppush"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -62,7 +63,7 @@ func (s *Server) startProcess(st state) *process {
 		Snapshot:      p.snapshot,
 		Metrics:       func(w io.Writer) error { return s.writeMetrics(p, w) },
 		ConfigMetrics: p.configMetrics,
-		Intercept:     func(next http.Handler) http.Handler { return s.interceptHTTP(p, next) },
+		Intercept:     func(next http.Handler) http.Handler { return s.interceptHTTP(p, rewrite.HTTP(s.b.Mutation, next)) },
 	})
 	p.http = p.newHTTP(s, p.handler)
 	p.grpc = grpcapi.New(grpcapi.Options{

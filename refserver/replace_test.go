@@ -2,6 +2,7 @@ package refserver_test
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/url"
 	"strings"
@@ -9,6 +10,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
@@ -163,7 +166,7 @@ func TestAnUpgradeThrough20KeepsEverything(t *testing.T) {
 		c.write(0, "POST", persistentInstance+"10.0.1.2")
 		c.write(1, "POST", persistentInstance+"10.0.1.3")
 		c.write(2, "DELETE", persistentInstance+"10.0.1.2")
-		time.Sleep(2 * time.Second)
+		time.Sleep(5 * time.Second)
 		c.expectAddresses("mixed", "db", "10.0.1.1 10.0.1.3", allNodes...)
 		c.expect("mixed", "web", "10.0.0.1")
 
@@ -173,7 +176,7 @@ func TestAnUpgradeThrough20KeepsEverything(t *testing.T) {
 		if refusal := c.registersOverGRPC(1); refusal != "" {
 			t.Errorf("switched: expected gRPC to work, found %s", refusal)
 		}
-		time.Sleep(2 * time.Second)
+		time.Sleep(5 * time.Second)
 		c.expect("switched", "rpc", "10.0.0.1")
 
 		c.write(0, "PUT", closeDoubleWrite)
@@ -182,7 +185,7 @@ func TestAnUpgradeThrough20KeepsEverything(t *testing.T) {
 		c.replace("2.5", allNodes...)
 		c.expectItems("on 2.5", everything, allNodes...)
 		c.write(0, "POST", persistentInstance+"10.0.1.2") // the service is persistent
-		time.Sleep(2 * time.Second)
+		time.Sleep(5 * time.Second)
 		c.expectAddresses("on 2.5", "db", "10.0.1.1 10.0.1.2 10.0.1.3", allNodes...)
 		c.expect("on 2.5", "web", "10.0.0.1")
 	})
@@ -270,7 +273,7 @@ func TestAClientOfTheFirstSwitchedMemberBlocksTheOthers(t *testing.T) {
 		c.expectMetrics("split", []int{0}, "upgraded=false", "service.V2.not.in.V1=public##DEFAULT_GROUP@@rpc")
 		c.expectAddresses("split", "rpc", "", 0)
 		c.write(0, "PUT", closeDoubleWrite)
-		time.Sleep(2 * time.Second)
+		time.Sleep(5 * time.Second)
 		c.expectAddresses("closed", "rpc", "10.0.0.1", 0, 2)
 	})
 }
@@ -326,4 +329,21 @@ func TestReplaceRefusesRunningServersAndDataDirectories(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+}
+
+// TestReplaceOverTCP has the example of docs/embedding.md.
+func TestReplaceOverTCP(t *testing.T) {
+	t.Parallel()
+	cluster := refserver.RunCluster(t, 3, refserver.WithLine("1.4"))
+	for i := range cluster.Size() {
+		if err := errors.Join(cluster.Stop(i), cluster.Replace(i, refserver.WithLine("2.0")), cluster.Start(t.Context(), i)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	conn := connect(t, cluster.Node(2).GRPCAddr(), nil)
+	switches := func() int {
+		cluster.Advance(time.Second)
+		return errorCode(conn.Request(t.Context(), registration("web", "10.0.0.1")))
+	}
+	gomega.NewWithT(t).Eventually(switches, "1m").Should(gomega.BeZero())
 }

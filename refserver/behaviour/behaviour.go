@@ -44,6 +44,7 @@ type Behaviour struct {
 	ConfigHTTP   ConfigHTTP
 	Metrics      Metrics
 	Upgrade      Upgrade
+	Mutation     Mutation
 }
 
 // Server decides what a server reports about itself.

@@ -48,7 +48,7 @@ func (s *Server) answer(ctx context.Context, p *grpcpb.Payload) (any, *errorResp
 	if s.starting() {
 		return nil, newErrorResponse(wire.CodeStarting, "Server is starting,please try later.")
 	}
-	return s.dispatch(c, p)
+	return s.dispatchRewritten(s.rewrites, c, p)
 }
 
 // dispatch runs the checks that come before the handler, in the order of the line, and then the handler.

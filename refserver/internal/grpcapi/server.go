@@ -25,6 +25,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/locks"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/metrics"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/rewrite"
 )
 
 // Call is a unary request for Options.Gate.
@@ -97,6 +98,8 @@ type Server struct {
 	cached    map[string]*encodedPayload
 	requestID atomic.Int64
 	stop      sync.Once
+	// rewrites are empty except in mutants.
+	rewrites rewrite.Rules
 
 	// admission is held while the limits are checked and a connection is registered.
 	admission sync.Mutex
@@ -141,6 +144,7 @@ func New(o Options) *Server {
 		s.log = slog.New(slog.DiscardHandler)
 	}
 	s.locks = o.Locks
+	s.rewrites = rewrite.Compile(o.Behaviour.Mutation)
 	s.cached = cachedResponses()
 	s.handlers = s.newHandlers()
 	s.tls = map[bool]TLS{false: o.TLS, true: o.ClusterTLS}

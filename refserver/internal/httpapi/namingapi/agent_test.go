@@ -18,7 +18,7 @@ func TestAgentsThatArePushedTo(t *testing.T) {
 		defer c.Close()
 		r := naming.New(b, c)
 		defer r.Close()
-		h := New(r, nil, nil, nil)
+		h := New(Options{Registry: r})
 		switches := r.Switches()
 		for agent, expected := range map[string]bool{
 			"Nacos-Java-Client:v1.4.8": true, "Nacos-Java-Client:v0.1.0": true, "Nacos-Java-Client:v0.0.9": false,
