@@ -4,18 +4,19 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/chromedp/cdproto/performance"
 	"github.com/chromedp/chromedp"
 
+	"github.com/nacos-tck/nacos-tck/internal/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// openPage opens the HTML report in Chromium. It returns nil if this machine has no Chromium.
+// openPage opens the HTML report in Chromium.
 func openPage(t testing.TB, log *reports.Log, hash string) context.Context {
 	t.Helper()
 	return openHTML(t, rendered(t, "report.html", log), hash)
@@ -23,26 +24,17 @@ func openPage(t testing.TB, log *reports.Log, hash string) context.Context {
 
 func openHTML(t testing.TB, page, hash string) context.Context {
 	t.Helper()
-	browser := ""
-	for _, name := range []string{"chromium", "chromium-browser", "google-chrome", "chrome"} {
-		if path, err := exec.LookPath(name); err == nil {
-			browser = path
-		}
-	}
-	if browser == "" {
-		t.Log("this machine has no Chromium")
-		return nil
-	}
+	browser := testenv.Program(t, "chromium", "chromium-browser", "google-chrome", "chrome")
 	path := filepath.Join(t.TempDir(), "report.html")
 	if err := os.WriteFile(path, []byte(page), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	const patience = 3 * time.Minute // several browsers start at once, maybe from a cold disk
-	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(browser), chromedp.WSURLReadTimeout(patience))
+	const timeout = 3 * time.Minute // several browsers start at once, maybe from a cold disk
+	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(browser), chromedp.WSURLReadTimeout(timeout))
 	if os.Geteuid() == 0 { // Chromium refuses to run its sandbox as root
 		options = append(options, chromedp.NoSandbox)
 	}
-	ctx, stop := context.WithTimeout(t.Context(), patience)
+	ctx, stop := context.WithTimeout(t.Context(), timeout)
 	t.Cleanup(stop)
 	ctx, stop = chromedp.NewExecAllocator(ctx, options...)
 	t.Cleanup(stop)
@@ -72,9 +64,6 @@ func TestPageInBrowser(t *testing.T) {
 	log := sample()
 	log.Results[1].Allowed = &reports.Allowed{Since: log.Results[1].Evidence[0], Window: log.Plan.Checks[1].Window}
 	ctx := openPage(t, log, "")
-	if ctx == nil {
-		return
-	}
 	const failure = `document.getElementById("heartbeat.unhealthy.v1")`
 	if evaluate[bool](t, ctx, failure+`.checkVisibility()`) {
 		t.Error("expected a closed failure")
@@ -99,9 +88,6 @@ func TestPageInBrowser(t *testing.T) {
 func TestHostileTextsInBrowser(t *testing.T) {
 	t.Parallel()
 	ctx := openPage(t, hostileLog(t), "")
-	if ctx == nil {
-		return
-	}
 	if count := evaluate[int](t, ctx, `document.querySelectorAll("script, img, main [onerror], a[href^=javascript]").length`); count != 1 {
 		t.Errorf("expected the script of the page alone, found %d elements", count)
 	}
@@ -127,9 +113,6 @@ func TestLargePage(t *testing.T) {
 		t.Errorf("expected at most 2 MiB, found %d bytes", size)
 	}
 	ctx := openPage(t, log, "#area5.requirement640.v0")
-	if ctx == nil {
-		return
-	}
 	if count := evaluate[string](t, ctx, `document.querySelector("output").value`); count != "5000 checks" {
 		t.Errorf("expected 5000 checks, found %s", count)
 	}
@@ -140,9 +123,6 @@ func BenchmarkLargePage(b *testing.B) {
 	var seconds float64
 	for b.Loop() {
 		ctx := openPage(b, largeLog(), "")
-		if ctx == nil {
-			b.Fatal("expected Chromium")
-		}
 		result, err := chromedp.Call(ctx, performance.GetMetrics, struct{}{})
 		if err != nil {
 			b.Fatal(err)
@@ -154,4 +134,24 @@ func BenchmarkLargePage(b *testing.B) {
 		}
 	}
 	b.ReportMetric(seconds/float64(b.N), "browser-s/op")
+}
+
+// TestMatrixInBrowser: each server has a named column, whose cells are below its name in all tables and differ in colour.
+func TestMatrixInBrowser(t *testing.T) {
+	t.Parallel()
+	var page strings.Builder
+	runs := []reports.Named{{Run: runOf(1, "1", reports.Pass, reports.Fail)}, {Run: runOf(1, "2", reports.Pass, reports.Pass)}}
+	if err := reports.Compare(runs).WriteHTML(&page); err != nil {
+		t.Fatal(err)
+	}
+	ctx := openHTML(t, page.String(), "")
+	const cells = `[...document.getElementById("area.b").cells].slice(1)`
+	const header = `cell.closest("table").tHead.rows[0].cells[cell.cellIndex]`
+	found := evaluate[string](t, ctx, cells+`.map(cell => `+header+`.firstChild.data + ": " + cell.textContent).join(", ")`)
+	if found != "ours 1: 0 of 1, ours 2: 1 of 1" {
+		t.Errorf("expected the results below the names of the servers, found %s", found)
+	}
+	if evaluate[int](t, ctx, `new Set(`+cells+`.map(cell => getComputedStyle(cell).backgroundColor)).size`) != 2 {
+		t.Error("expected different colours for a failure and a pass")
+	}
 }

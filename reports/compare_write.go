@@ -36,25 +36,35 @@ func (s share) String() string {
 	return fmt.Sprintf("%d of %d", s.Passed, s.Ran)
 }
 
-// Class is the verdict that has the colour of the share.
-func (s share) Class() Verdict {
-	switch {
-	case s.Ran == 0:
-		return NotRun
-	case s.Passed == s.Ran:
-		return Pass
+// Hue is the colour of the share, from 0 for red to 120 for green. Only a server that passes all is green: one failure among many
+// checks must be seen.
+func (s share) Hue() int {
+	const green, yellow = 120, 55
+	if s.Passed == s.Ran {
+		return green
 	}
-	return Fail
+	return yellow * s.Passed / s.Ran
 }
 
-// rows returns the line, date and results of the servers, in all and by area.
-func (c *Comparison) rows() []row {
-	rows := []row{{Name: "release line"}, {Name: "date"}}
+// facts returns the release line and the date of the servers.
+func (c *Comparison) facts() []row {
+	lines, dates := row{Name: "release line"}, row{Name: "date"}
 	for _, s := range c.Servers {
-		rows[0].Cells = append(rows[0].Cells, share{Text: s.Line})
-		rows[1].Cells = append(rows[1].Cells, share{Text: s.Start.UTC().Format(time.DateOnly)})
+		lines.Cells = append(lines.Cells, share{Text: s.Line})
+		dates.Cells = append(dates.Cells, share{Text: s.Start.UTC().Format(time.DateOnly)})
 	}
-	return slices.Concat(rows, c.shares(func(CheckResult) string { return "all areas" }), c.shares(func(c CheckResult) string { return c.Area }))
+	return []row{lines, dates}
+}
+
+func (c *Comparison) total() []row { return c.shares(func(CheckResult) string { return "all areas" }) }
+
+// byArea returns the areas in which a check has run.
+func (c *Comparison) byArea() []row {
+	return slices.DeleteFunc(c.shares(func(c CheckResult) string { return c.Area }), func(r row) bool { return !hasRun(r.Cells) })
+}
+
+func hasRun(cells []share) bool {
+	return slices.ContainsFunc(cells, func(s share) bool { return s.Ran > 0 })
 }
 
 // shares groups the checks by a property, in the order of the first server that has it.
@@ -85,7 +95,7 @@ func (c *Comparison) shares(property func(CheckResult) string) []row {
 // WriteMarkdown writes who passes what and what has changed, for the page of a CI job or a README.
 func (c *Comparison) WriteMarkdown(w io.Writer) error {
 	var b strings.Builder
-	c.writeTable(&b, "checks passed", c.rows(), mostMarkdown/4)
+	c.writeTable(&b, "checks passed", slices.Concat(c.facts(), c.total(), c.byArea()), mostMarkdown/4)
 	for _, s := range c.Servers {
 		if s.Before == nil {
 			continue
@@ -158,6 +168,8 @@ type comparedRequirement struct {
 // comparedCheck has the results of the servers that do not pass.
 type comparedCheck struct {
 	ID, Name string
+	// Verdict is pass, or fail if a server does not pass.
+	Verdict  Verdict
 	Failures []comparedFailure
 }
 
@@ -167,7 +179,7 @@ type comparedFailure struct {
 	Reason  string
 }
 
-// areas groups the requirements by area.
+// areas groups the requirements by area, without the checks that have run on no server.
 func (c *Comparison) areas() []comparedArea {
 	requirements, checks := map[string]*comparedRequirement{}, map[string]*comparedCheck{}
 	for _, r := range c.shares(func(c CheckResult) string { return c.Requirement }) {
@@ -177,6 +189,9 @@ func (c *Comparison) areas() []comparedArea {
 	var areas []comparedArea
 	for _, s := range c.Servers {
 		for _, result := range s.Checks {
+			if !ran(result.Verdict) {
+				continue
+			}
 			at, known := index[result.Area]
 			if !known {
 				at = len(areas)
@@ -190,11 +205,12 @@ func (c *Comparison) areas() []comparedArea {
 			}
 			check := checks[result.ID]
 			if check == nil {
-				check = &comparedCheck{ID: result.ID, Name: strings.TrimPrefix(result.ID, result.Requirement+".")}
+				check = &comparedCheck{ID: result.ID, Name: strings.TrimPrefix(result.ID, result.Requirement+"."), Verdict: Pass}
 				checks[result.ID] = check
 				r.Checks = append(r.Checks, check)
 			}
-			if ran(result.Verdict) && result.Verdict != Pass {
+			if result.Verdict != Pass {
+				check.Verdict = Fail
 				check.Failures = append(check.Failures, comparedFailure{s.Name, result.Verdict, result.Reason})
 			}
 		}
@@ -207,11 +223,11 @@ func (c *Comparison) WriteHTML(w io.Writer) error {
 	return page.Page{
 		Title: "Conformance of " + number(len(c.Servers), "server"), Content: reportContent.Lookup("comparison"), Script: reportScript,
 		Data: struct {
-			Servers   []Server
-			Rows      []row
-			Areas     []comparedArea
-			Occurring []Verdict
-		}{c.Servers, c.rows(), c.areas(), []Verdict{Pass, Fail}},
+			Servers     []Server
+			Rows, Total []row
+			Areas       []comparedArea
+			Occurring   []Verdict
+		}{Servers: c.Servers, Rows: c.byArea(), Total: c.total(), Areas: c.areas(), Occurring: []Verdict{Pass, Fail}},
 	}.Write(w)
 }
 

@@ -2,6 +2,7 @@ package reports
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -20,28 +21,17 @@ func (r *Run) Conclusion() string {
 	}[r.Exit]
 }
 
-// counts returns the numbers of checks that ran, by outcome: "251 of 514 checks passed, 263 failed for 29 reasons".
-func (r *Run) counts(problems []Problem) string {
-	s := r.Summary
-	failures, reasons := 0, 0
-	for _, p := range problems {
-		if failed(p.Checks[0].Verdict) {
-			failures, reasons = failures+len(p.Checks), reasons+1
+// counts returns the numbers of the checks that ran, which add up: "251 of 514 checks passed, 263 failed".
+func (r *Run) counts() string {
+	total := r.total()
+	parts := []string{fmt.Sprintf("%d of %s passed", total.Counts[passed], number(total.Checks, "check"))}
+	for _, g := range total.groups() {
+		if g != passed {
+			parts = append(parts, fmt.Sprintf("%d %s", total.Counts[g], g))
 		}
 	}
-	known := s.Verdicts[Fail] + s.Verdicts[Undeclared] + s.Verdicts[Untestable] - failures
-	parts := []string{fmt.Sprintf("%d of %s passed", s.Verdicts[Pass], number(s.Ran(), "check"))}
-	add := func(count int, text string) {
-		if count > 0 {
-			parts = append(parts, fmt.Sprintf("%d %s", count, text))
-		}
-	}
-	add(failures, "failed for "+number(reasons, "reason"))
-	add(known, "failed as expected")
-	add(s.Verdicts[Inconclusive], "inconclusive")
-	add(s.Verdicts[HarnessError], "with an internal error")
-	if outdated := s.Expectations[Stale]; outdated > 0 {
-		parts = append(parts, number(outdated, "outdated expectation"))
+	if outdated := r.Summary.Expectations[Stale]; outdated > 0 {
+		return strings.Join(parts, ", ") + "; " + number(outdated, "outdated expectation")
 	}
 	return strings.Join(parts, ", ")
 }
@@ -83,4 +73,51 @@ func (r *Run) notes() []string {
 		}
 	}
 	return append(notes, r.Cleanup.Notes()...)
+}
+
+// leftOut says in one line which checks did not run, and how to run them. It is empty if all have run.
+func (r *Run) leftOut() string {
+	counts := map[string]int{}
+	for _, c := range r.Checks {
+		if reason := r.reasonForLeavingOut(c); reason != "" {
+			counts[reason]++
+		}
+	}
+	reasons := sortedKeys(counts)
+	slices.SortStableFunc(reasons, func(a, b string) int { return counts[b] - counts[a] })
+	for i, reason := range reasons {
+		reasons[i] = fmt.Sprintf("%d %s", counts[reason], reason)
+	}
+	if len(reasons) == 0 {
+		return ""
+	}
+	return "Checks left out: " + strings.Join(reasons, ", ") + "."
+}
+
+// notSelected is the reason code of checks that the selection of the user leaves out.
+const notSelected = "selection"
+
+// flagInReason finds the flag in a reason such as "its tier is strict; --tier strict runs it".
+var flagInReason = regexp.MustCompile(`(--[a-z-]+( [a-z]+)?) runs it|run it with (--[a-z-]+)`)
+
+// reasonForLeavingOut returns a few words that can follow a number, or "" for a check that has run.
+func (r *Run) reasonForLeavingOut(c CheckResult) string {
+	switch {
+	case c.Code == NotExamined:
+		return "not examined on line " + r.Line
+	case c.Verdict == Inapplicable:
+		return "not applicable"
+	case c.Verdict == Unsupported:
+		return "declared as unsupported"
+	case c.Verdict != NotRun:
+		return ""
+	case c.Code == notSelected:
+		return "not selected"
+	case c.Code == "budget":
+		return "beyond the budget"
+	}
+	if flag := flagInReason.FindStringSubmatch(c.Reason); flag != nil {
+		return "without " + flag[1] + flag[3]
+	}
+	return "not run"
 }

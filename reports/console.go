@@ -1,11 +1,12 @@
 package reports
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"regexp"
-	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
@@ -26,22 +27,23 @@ type ConsoleOptions struct {
 	Verbose bool
 }
 
-// WriteConsole prints the run for people: the outcome, the numbers by area and the most important problems. Texts of the server are
-// escaped.
+// WriteConsole prints the run for people: the outcome, the most important problems, the numbers by area, and then details. Texts of
+// the server are escaped.
 func WriteConsole(w io.Writer, run *Run, o ConsoleOptions) error {
 	c := &console{run: run, ConsoleOptions: o}
 	problems := run.Problems()
 	c.heading()
-	c.conclusion(problems)
-	c.areas()
-	c.problems(problems)
+	c.conclusion()
+	c.headlines(problems)
 	c.overviews()
+	c.areas()
+	c.details(problems)
 	c.section("Known failures, as expected:", c.knownFailures())
-	c.section("Not tested:", c.notTested())
 	if o.Verbose {
+		c.section("Not tested:", c.notTested())
 		c.legend()
 	}
-	c.statements(run.statements(StatementNote))
+	c.notes()
 	c.ending(problems)
 	_, err := io.WriteString(w, jobCommand.ReplaceAllStringFunc(c.out.String(), func(start string) string {
 		return strings.NewReplacer("::", `\x3a:`, "##", `\x23#`).Replace(start)
@@ -102,19 +104,17 @@ func (c *console) heading() {
 		parts = append(parts, port+" "+r.Target.Addresses[port])
 	}
 	c.line("%s", strings.Join(parts, " · "))
-	for _, note := range r.notes() {
-		c.wrapped(note, 0)
-	}
 	c.line("")
 }
 
-func (c *console) conclusion(problems []Problem) {
+func (c *console) conclusion() {
 	c.out.WriteString(c.paint(strings.ToUpper(c.run.Conclusion()), conclusionColors[c.run.Exit]) + "\n")
-	c.wrapped(c.run.counts(problems), 0)
+	c.statements(c.run.statements(StatementSummary))
+	c.wrapped(c.run.counts(), 0)
 	for _, doubt := range c.run.doubts() {
 		c.wrapped(doubt, 0)
 	}
-	c.statements(c.run.leadingStatements())
+	c.statements(c.run.statements(StatementWarning))
 	c.line("")
 }
 
@@ -134,56 +134,49 @@ var conclusionColors = map[int]Verdict{
 	ExitInconclusive: Inconclusive, ExitStale: Inconclusive, ExitUsage: Inconclusive, ExitInterrupted: Inconclusive,
 }
 
-// areas prints a table of areas, with a column for each verdict that occurs. Unless verbose, it leaves out areas without a result.
+// areas prints a table of the areas in which checks ran, with a bar for each, and the sum.
 func (c *console) areas() {
-	rows := slices.DeleteFunc(c.run.areas(), func(a Area) bool {
-		return !c.Verbose && a.Verdicts[NotRun]+a.Verdicts[Inapplicable] == a.Checks
-	})
-	longest := len("area")
-	for _, row := range rows {
-		longest = max(longest, len(row.Name))
-	}
-	header := fmt.Sprintf("%-*s  checks", longest, "area")
-	for _, v := range c.run.occurring() {
-		header += "  " + string(v)
-	}
-	c.line("%s", header)
-	for _, row := range rows {
-		text := fmt.Sprintf("%-*s  %6d", longest, row.Name, row.Checks)
-		for _, v := range c.run.occurring() {
-			text += fmt.Sprintf("  %*d", len(v), row.Verdicts[v])
+	rows, total := c.run.tallies(), c.run.total()
+	if len(rows) > 1 {
+		longest := 0
+		for _, row := range append(rows, total) {
+			longest = max(longest, len(c.run.Kind.areaName()), utf8.RuneCountInString(plaintext.Line(row.Name)))
 		}
-		c.line("%s", text)
+		header := fmt.Sprintf("%-*s  checks", longest, c.run.Kind.areaName())
+		for _, g := range total.groups() {
+			header += "  " + string(g)
+		}
+		c.line("%s", header)
+		for _, row := range append(rows, total) {
+			fmt.Fprintf(&c.out, "%-*s  %6d", longest, plaintext.Line(row.Name), row.Checks)
+			for _, g := range total.groups() {
+				fmt.Fprintf(&c.out, "  %*s", len(g), cmp.Or(row.shown(g), "."))
+			}
+			c.out.WriteString("  " + c.bar(row) + "\n")
+		}
 	}
-	c.line("")
+	leftOut := c.run.leftOut()
+	if leftOut != "" {
+		c.wrapped(leftOut, 0)
+	}
+	if len(rows) > 1 || leftOut != "" {
+		c.line("")
+	}
 }
 
-// problems lists the problems, the first ones with details.
-func (c *console) problems(problems []Problem) {
-	if len(problems) == 0 {
-		return
+// bar draws the shares of a tally. Each group has its own sign, for output without colours, and at least one.
+func (c *console) bar(t tally) string {
+	const length = 20
+	groups := t.groups()
+	var bar strings.Builder
+	drawn, sum := 0, 0
+	for i, g := range groups {
+		sum += t.Counts[g]
+		end := min(max(length*sum/t.Checks, drawn+1), length-(len(groups)-1-i))
+		bar.WriteString(c.paint(strings.Repeat(looks[g].sign, end-drawn), looks[g].color))
+		drawn = end
 	}
-	listed, explained := mostProblems, mostExplained
-	if c.Verbose {
-		listed, explained = len(problems), len(problems)
-	}
-	if len(problems) > 1 {
-		c.line("Reasons, the most important first:")
-		c.line("")
-	}
-	for i, p := range problems[:min(listed, len(problems))] {
-		c.problem(i+1, p, i < explained)
-	}
-	checks := 0
-	for _, p := range problems[min(listed, len(problems)):] {
-		checks += len(p.Checks)
-	}
-	if checks > 0 {
-		c.line("    and %s for %d other reasons", number(checks, "check"), len(problems)-listed)
-	}
-	if explained < len(problems) {
-		c.line("")
-	}
+	return bar.String()
 }
 
 // knownFailures returns the failures that the expectations explain.
@@ -197,12 +190,11 @@ func (c *console) knownFailures() []string {
 	return lines
 }
 
-// notTested counts the checks without a result for the server by reason. Unless verbose, it leaves out those that no option of the
-// run would test.
+// notTested counts the checks without a result for the server by reason.
 func (c *console) notTested() []string {
 	counts := map[string]int{}
 	for _, check := range c.run.Checks {
-		if check.Verdict == NotRun && (c.Verbose || check.Code != "selection") || c.Verbose && (check.Verdict == Inapplicable || check.Verdict == Unsupported) {
+		if groupOf(check) == "" {
 			counts[fmt.Sprintf("%s: %s", check.label(), check.Reason)]++
 		}
 	}
@@ -221,12 +213,17 @@ func (c *console) legend() {
 	c.line("")
 }
 
+// notes says how the run was made.
+func (c *console) notes() {
+	for _, note := range c.run.notes() {
+		c.wrapped(note, 0)
+	}
+	c.statements(c.run.statements(StatementNote))
+}
+
 func (c *console) ending(problems []Problem) {
-	if s := c.run.Summary; s.NotExamined > 0 {
-		c.line("not examined: %d of the inapplicable, because it is not known what servers of line %s do", s.NotExamined, c.run.Line)
-	}
 	if !c.Verbose && len(problems) > mostExplained {
-		c.line("All reasons and checks: --verbose, or %s in the directory of --out", HTMLFile)
+		c.line("Details of all findings: --verbose, or %s in the directory of --out", HTMLFile)
 	}
-	c.line("%d checks in %.1f s, exit %d: %s", c.run.Summary.Checks, c.run.Summary.Seconds, c.run.Exit, ExitMeaning(c.run.Exit))
+	c.line("%s after %.1f s, exit %d: %s", capitalize(c.run.Conclusion()), c.run.Summary.Seconds, c.run.Exit, ExitMeaning(c.run.Exit))
 }

@@ -20,3 +20,12 @@ func Finish(log *Log, lasted time.Duration) End { return Complete(log, lasted) }
 //
 // Deprecated: use a library for edit distances.
 func Nearest(typed string, names []string, n int) []string { return suggest.Nearest(typed, names, n) }
+
+// Area has the numbers of checks of an area.
+//
+// Deprecated: no function returns it.
+type Area struct {
+	Name     string
+	Checks   int
+	Verdicts map[Verdict]int
+}

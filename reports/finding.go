@@ -9,23 +9,55 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
-// problem prints a problem on one line, and details of its first check if it is to be explained.
-func (c *console) problem(at int, p Problem, explain bool) {
+// headlines lists what is wrong, the most important first.
+func (c *console) headlines(problems []Problem) {
+	listed := problems
+	if !c.Verbose {
+		listed = problems[:min(mostProblems, len(problems))]
+	}
+	for i, p := range listed {
+		c.headline(i+1, p)
+	}
+	checks := 0
+	for _, p := range problems[len(listed):] {
+		checks += len(p.Checks)
+	}
+	if checks > 0 {
+		c.line("    and %s with %s", number(len(problems)-len(listed), "more finding"), number(checks, "check"))
+	}
+	if len(problems) > 0 {
+		c.line("")
+	}
+}
+
+func (c *console) headline(at int, p Problem) {
 	check := p.Checks[0]
 	word := outcomeWord(check)
-	fmt.Fprintf(&c.out, "%2d  %s", at, c.paint(word, outcomeColor(check)))
-	title := fmt.Sprintf("  %s  %s: %s", check.Level, number(len(p.Checks), "check"), p.Title)
-	c.lineFrom(4+len(word), "%s", title)
-	if !explain {
-		return
+	fmt.Fprintf(&c.out, "%2d  %s  ", at, c.paint(word, outcomeColor(check)))
+	c.wrapped(fmt.Sprintf("%s (%s, %s)", p.Title, check.Level, p.extent()), len(" 1    ")+utf8.RuneCountInString(word))
+}
+
+// details explains the most important problems.
+func (c *console) details(problems []Problem) {
+	if !c.Verbose {
+		problems = problems[:min(mostExplained, len(problems))]
 	}
+	for i, p := range problems {
+		c.headline(i+1, p)
+		c.explain(p)
+	}
+}
+
+// explain prints the details of the first check of a problem.
+func (c *console) explain(p Problem) {
+	check := p.Checks[0]
 	if len(check.Evidence) > 0 { // otherwise the cause is not what the requirement is about
 		c.field("requires", check.Sentence)
 		if check.Expected != "" {
 			c.field("expected", check.Expected)
 		}
 	}
-	if p.Title != actualText(check) || 4+len(word)+utf8.RuneCountInString(title) > width {
+	if p.Title != capitalize(actualText(check)) {
 		c.field("found", actualText(check))
 	}
 	if check.Expectation.Reason != "" {

@@ -80,7 +80,7 @@ func TestSummaryFitsIntoComments(t *testing.T) {
 		add(log, "a", reports.Must, reports.Result{Check: "a." + reason + ".v1", Verdict: reports.Fail, Reason: reason})
 	}
 	text := rendered(t, "summary.md", log)
-	if len(text) > 65536 || !strings.Contains(text, "other reasons are in report.html") {
+	if len(text) > 65536 || !strings.Contains(text, "more findings are in report.html") {
 		t.Errorf("expected a summary that names the rest, found %d bytes", len(text))
 	}
 	if count := strings.Count(rendered(t, "annotations.txt", log), "::error "); count != 10 {

@@ -20,27 +20,45 @@ var (
 	reportScript string
 
 	reportContent = template.Must(template.New("report").Funcs(template.FuncMap{
-		"outcome": func(c CheckResult) string { return strings.ToLower(outcomeWord(c)) }, "found": actualText, "known": expectationReason,
-		"drawings": drawingsOf, "severities": severities,
+		"outcome": func(c CheckResult) string { return strings.ToLower(outcomeWord(c)) },
+		"found":   actualText, "known": expectationReason,
+		"drawings": drawingsOf, "severities": severities, "quietLanes": (*Overview).quietLanes,
+		"groups": tally.groups, "shown": tally.shown, "extent": Problem.extent,
+		"firstLine": CheckResult.found, "capitalize": capitalize,
 	}).Parse(reportTemplate))
 )
 
+// reportPage is the data of the template.
+type reportPage struct {
+	*Run
+	Counts, LeftOut, AreaName string
+	Doubts                    []string
+	Summaries, Warnings       []Statement
+	// Worst are the problems of the first screen, More the others.
+	Worst, More []Problem
+	Tallies     []tally
+	Total       tally
+	// Overviews are the timelines that have one, those with a violation first.
+	Overviews []TimelineResult
+	Areas     []section
+	Occurring []Verdict
+	Facts     []fact
+}
+
 // WriteHTML writes the run as a page that needs no other files.
 func WriteHTML(w io.Writer, run *Run) error {
+	const mostOpen = 5
 	problems := run.Problems()
+	worst := min(mostOpen, len(problems))
 	return page.Page{
 		Title:   fmt.Sprintf("%s of %s: %s", run.Kind.title(), run.Target.title(), run.Conclusion()),
 		Content: reportContent, Script: reportScript,
-		Data: struct {
-			*Run
-			Counts    string
-			Doubts    []string
-			Facts     []fact
-			Areas     []Area
-			Occurring []Verdict
-			Problems  []Problem
-			Sections  []section
-		}{run, run.counts(problems), run.doubts(), run.facts(), run.areas(), run.occurring(), problems, run.sections()},
+		Data: reportPage{
+			Run: run, Counts: run.counts(), LeftOut: run.leftOut(), AreaName: run.Kind.areaName(), Doubts: run.doubts(),
+			Summaries: run.statements(StatementSummary), Warnings: run.statements(StatementWarning),
+			Worst: problems[:worst], More: problems[worst:], Tallies: run.tallies(), Total: run.total(),
+			Overviews: run.overviews(), Areas: run.sections(), Occurring: run.occurring(), Facts: run.facts(),
+		},
 	}.Write(w)
 }
 
@@ -63,6 +81,9 @@ func (r *Run) facts() []fact {
 	for _, note := range r.notes() {
 		facts = append(facts, fact{"Note", note})
 	}
+	for _, s := range r.statements(StatementNote) {
+		facts = append(facts, fact{"Note", strings.Join(append([]string{s.Text}, s.Details...), " ")})
+	}
 	facts = append(facts, fact{"Release line", r.Line})
 	if !r.Start.IsZero() {
 		facts = append(facts, fact{"Start", r.Start.UTC().Format(time.DateTime) + " UTC"})
@@ -77,7 +98,7 @@ func (r *Run) facts() []fact {
 
 // section has the requirements of an area.
 type section struct {
-	Area         string
+	Name         string
 	Requirements []*requirement
 }
 
@@ -96,7 +117,7 @@ type count struct {
 	Number int
 }
 
-// sections groups the checks by area and requirement.
+// sections groups the checks by area and requirement. It leaves out what the user has not selected.
 func (r *Run) sections() []section {
 	known := map[string]Requirement{}
 	for _, k := range r.Requirements {
@@ -109,11 +130,14 @@ func (r *Run) sections() []section {
 	areas, requirements := map[string]int{}, map[string]*requirement{}
 	var sections []section
 	for _, c := range r.Checks {
+		if c.Verdict == NotRun && c.Code == notSelected {
+			continue
+		}
 		at, found := areas[c.Area]
 		if !found {
 			at = len(sections)
 			areas[c.Area] = at
-			sections = append(sections, section{Area: c.Area})
+			sections = append(sections, section{Name: c.Area})
 		}
 		q := requirements[c.Requirement]
 		if q == nil {

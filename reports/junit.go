@@ -122,7 +122,7 @@ func message(c CheckResult) string {
 
 func details(run *Run, c CheckResult) string {
 	const width = 200
-	text := "requires: " + c.Sentence + "\n"
+	text := c.title() + "\nrequires: " + c.Sentence + "\n"
 	if c.Expected != "" {
 		text += "expected: " + c.Expected + "\n"
 	}

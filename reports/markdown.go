@@ -16,41 +16,60 @@ const mostMarkdown = 60_000
 func WriteMarkdown(w io.Writer, run *Run) error {
 	var b strings.Builder
 	problems := run.Problems()
-	fmt.Fprintf(&b, "### %s of %s: %s\n\n%s, on release line %s.\n\n", run.Kind.title(), plaintext.Code(run.Target.title()), run.Conclusion(), run.counts(problems), plaintext.Code(run.Line))
+	fmt.Fprintf(&b, "### %s of %s: %s\n\n", run.Kind.title(), plaintext.Code(run.Target.title()), run.Conclusion())
+	b.WriteString(statementsMarkdown(run.statements(StatementSummary)))
+	fmt.Fprintf(&b, "%s, on release line %s.\n\n", run.counts(), plaintext.Code(run.Line))
 	for _, doubt := range run.doubts() {
-		fmt.Fprintf(&b, "- %s\n", plaintext.Code(doubt))
+		fmt.Fprintf(&b, "%s\n\n", plaintext.Code(doubt))
 	}
-	for _, s := range run.statements(StatementSummary, StatementWarning, StatementNote) {
-		fmt.Fprintf(&b, "- %s\n", plaintext.Code(s.Text))
-		for _, detail := range s.Details {
-			fmt.Fprintf(&b, "  - %s\n", plaintext.Code(detail))
-		}
-	}
-	b.WriteString("\n| area | checks |")
-	for _, v := range run.occurring() {
-		fmt.Fprintf(&b, " %s |", v)
-	}
-	b.WriteString("\n|---|--:|" + strings.Repeat("--:|", len(run.occurring())) + "\n")
-	for _, area := range run.areas() {
-		fmt.Fprintf(&b, "| %s | %d |", cell(area.Name), area.Checks)
-		for _, v := range run.occurring() {
-			fmt.Fprintf(&b, " %d |", area.Verdicts[v])
-		}
-		b.WriteString("\n")
-	}
-	if len(problems) > 0 {
-		b.WriteString("\n#### Reasons, the most important first\n\n")
-	}
+	b.WriteString(statementsMarkdown(run.statements(StatementWarning)))
+	ending := areasMarkdown(run) + statementsMarkdown(run.statements(StatementNote))
 	for i, p := range problems {
 		text := problemMarkdown(run, p)
-		if b.Len()+len(text) > mostMarkdown {
-			fmt.Fprintf(&b, "\n%d other reasons are in %s.\n", len(problems)-i, HTMLFile)
+		if i == mostProblems && len(problems) > mostProblems+1 || b.Len()+len(text)+len(ending) > mostMarkdown {
+			fmt.Fprintf(&b, "\n%d more findings are in %s.\n", len(problems)-i, HTMLFile)
 			break
 		}
 		b.WriteString(text)
 	}
-	_, err := io.WriteString(w, b.String())
+	if len(problems) > 0 {
+		b.WriteString("\n")
+	}
+	_, err := io.WriteString(w, b.String()+ending)
 	return err
+}
+
+func statementsMarkdown(all []Statement) string {
+	var b strings.Builder
+	for _, s := range all {
+		fmt.Fprintf(&b, "%s\n", plaintext.Code(s.Text))
+		for _, detail := range s.Details {
+			fmt.Fprintf(&b, "- %s\n", plaintext.Code(detail))
+		}
+		b.WriteString("\n")
+	}
+	return b.String()
+}
+
+func areasMarkdown(run *Run) string {
+	var b strings.Builder
+	total := run.total()
+	fmt.Fprintf(&b, "| %s | checks |", run.Kind.areaName())
+	for _, g := range total.groups() {
+		fmt.Fprintf(&b, " %s |", g)
+	}
+	b.WriteString("\n|---|--:|" + strings.Repeat("--:|", len(total.groups())) + "\n")
+	for _, row := range append(run.tallies(), total) {
+		fmt.Fprintf(&b, "| %s | %d |", cell(row.Name), row.Checks)
+		for _, g := range total.groups() {
+			fmt.Fprintf(&b, " %s |", row.shown(g))
+		}
+		b.WriteString("\n")
+	}
+	if leftOut := run.leftOut(); leftOut != "" {
+		fmt.Fprintf(&b, "\n%s\n", plaintext.Code(leftOut))
+	}
+	return b.String() + "\n"
 }
 
 // cell shows a text as it is in a table.
@@ -60,8 +79,11 @@ func problemMarkdown(run *Run, p Problem) string {
 	const mostChecks = 20
 	var b strings.Builder
 	first := p.Checks[0]
-	fmt.Fprintf(&b, "1. %s %s, %s: %s\n", plaintext.Code(outcomeWord(first)), plaintext.Code(string(first.Level)), number(len(p.Checks), "check"), plaintext.Code(plaintext.Cut(p.Title, 500)))
-	b.WriteString("   <details><summary>Checks</summary>\n\n")
+	const longest = 500
+	fmt.Fprintf(&b, "1. %s %s (%s, %s)\n", plaintext.Code(outcomeWord(first)), plaintext.Code(plaintext.Cut(p.Title, longest)),
+		plaintext.Code(string(first.Level)), p.extent())
+	b.WriteString("   <details><summary>Details</summary>\n\n")
+	fmt.Fprintf(&b, "   Found: %s\n\n", plaintext.Code(plaintext.Cut(first.found(), longest)))
 	for _, c := range p.Checks[:min(mostChecks, len(p.Checks))] {
 		fmt.Fprintf(&b, "   - %s\n", plaintext.Code(c.ID))
 	}

@@ -105,5 +105,34 @@ func (p period) ticks() (times []float64) {
 	return times
 }
 
-// lanes begins with a lane for the faults.
-func (o *Overview) lanes() []Lane { return append([]Lane{{"faults", o.Faults}}, o.Lanes...) }
+// lanes returns a lane for the faults, and those in which something has happened.
+func (o *Overview) lanes() []Lane {
+	all := append([]Lane{{Name: "faults", Spans: o.Faults}}, o.Lanes...)
+	return slices.DeleteFunc(all, func(l Lane) bool { return len(l.Spans) == 0 })
+}
+
+// quietLanes returns the names of the nodes and clients at which nothing was wrong.
+func (o *Overview) quietLanes() []string {
+	var names []string
+	for _, l := range o.Lanes {
+		if len(l.Spans) == 0 {
+			names = append(names, l.Name)
+		}
+	}
+	return names
+}
+
+// overviews returns the timelines that have an overview, those with a violation first.
+func (r *Run) overviews() []TimelineResult {
+	var violated, others []TimelineResult
+	for _, t := range r.Timelines {
+		switch {
+		case t.Overview == nil:
+		case t.Overview.Violation > 0:
+			violated = append(violated, t)
+		default:
+			others = append(others, t)
+		}
+	}
+	return append(violated, others...)
+}

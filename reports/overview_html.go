@@ -28,6 +28,9 @@ type box struct {
 }
 
 func drawingsOf(o *Overview) []drawing {
+	if len(o.lanes()) == 0 {
+		return nil
+	}
 	whole := o.draw("The whole scenario", o.whole())
 	if o.centre() == o.whole() {
 		return []drawing{whole}

@@ -46,9 +46,6 @@ func TestOverviewInBrowser(t *testing.T) {
 		t.Fatal(err)
 	}
 	ctx := openHTML(t, page.String(), "")
-	if ctx == nil {
-		return
-	}
 	const box = `document.querySelector(".lanes %s").getBoundingClientRect()`
 	picture, violation := strings.ReplaceAll(box, "%s", "svg"), strings.ReplaceAll(box, "%s", ".violation")
 	if at := evaluate[int](t, ctx, `Math.round(100 * (`+violation+`.x - `+picture+`.x) / `+picture+`.width)`); at != 50 {

@@ -7,43 +7,87 @@ import (
 	"strings"
 )
 
-// Problem is a group of checks with unexpected results that probably have the same cause.
+// Problem is a group of checks with unexpected results: the failures of one requirement, or checks that probably have one cause.
 type Problem struct {
-	// Title is the reason of the checks, without what differs between them.
+	// Title says what is wrong. For failures it is the headline of the first check.
 	Title string
 	// Checks begin with the most important one.
 	Checks []CheckResult
 }
 
+// cause is what the checks of a problem have in common.
+type cause struct {
+	status  Status
+	verdict Verdict
+	text    string
+}
+
+func (c CheckResult) cause() cause {
+	key := cause{status: c.Expectation.Status, verdict: c.Verdict}
+	switch _, _, swapped := c.otherErrorStatus(); {
+	case c.Verdict != Fail:
+		key.text = c.Code + " " + c.commonReason()
+	case swapped:
+		key.text = c.Headline()
+	default:
+		key.text = c.Requirement
+	}
+	return key
+}
+
+// title says what is wrong with a check whose result is not the expected one.
+func (c CheckResult) title() string {
+	switch {
+	case c.Expectation.Status == Stale:
+		return "A known failure has gone: remove its expectation"
+	case c.Verdict == Fail:
+		return c.Headline()
+	case c.Verdict == Inconclusive:
+		return "Too slow to decide: " + strings.TrimSuffix(c.Sentence, ".")
+	}
+	return capitalize(c.found())
+}
+
+// requirements returns the first check of each requirement.
+func (p Problem) requirements() []CheckResult {
+	var first []CheckResult
+	for _, c := range p.Checks {
+		if !slices.ContainsFunc(first, func(other CheckResult) bool { return other.Requirement == c.Requirement }) {
+			first = append(first, c)
+		}
+	}
+	return first
+}
+
+// extent says how much a problem concerns: "23 checks of 14 requirements".
+func (p Problem) extent() string {
+	text := number(len(p.Checks), "check")
+	if count := len(p.requirements()); count > 1 {
+		text += " of " + number(count, "requirement")
+	}
+	return text
+}
+
 // Problems groups the checks with unexpected results. The most important problems come first: failures before results that are
 // outdated or inconclusive, then by the level and tier of the requirements, then by the number of checks.
 func (r *Run) Problems() []Problem {
-	type cause struct {
-		Status
-		Verdict
-		code, text string
-	}
 	index := map[cause]int{}
 	var problems []Problem
 	for _, c := range r.Checks {
 		if c.Expectation.Status == Expected {
 			continue
 		}
-		key := cause{c.Expectation.Status, c.Verdict, c.Code, c.commonReason()}
-		at, known := index[key]
-		if !known {
-			at = len(problems)
-			index[key] = at
-			problems = append(problems, Problem{Title: c.found()})
+		key := c.cause()
+		if _, known := index[key]; !known {
+			index[key] = len(problems)
+			problems = append(problems, Problem{})
 		}
-		p := &problems[at]
-		if p.Checks = append(p.Checks, c); p.Title != c.found() {
-			p.Title = key.text
-		}
+		problems[index[key]].Checks = append(problems[index[key]].Checks, c)
 	}
 	importance := r.importance()
-	for _, p := range problems {
+	for i, p := range problems {
 		slices.SortStableFunc(p.Checks, func(a, b CheckResult) int { return cmp.Compare(importance(a), importance(b)) })
+		problems[i].Title = p.Checks[0].title()
 	}
 	slices.SortStableFunc(problems, func(a, b Problem) int {
 		return cmp.Or(cmp.Compare(importance(a.Checks[0]), importance(b.Checks[0])), cmp.Compare(len(b.Checks), len(a.Checks)))
@@ -59,6 +103,9 @@ func (r *Run) importance() func(CheckResult) int {
 	}
 	return func(c CheckResult) int {
 		rank := 3*slices.Index([]Level{Must, Should, May}, c.Level) + tiers[c.Requirement]
+		if _, _, swapped := c.otherErrorStatus(); swapped { // the server does what matters in the requirement
+			rank = max(rank, 2)
+		}
 		if !failed(c.Verdict) {
 			rank += 10
 		}

@@ -46,6 +46,14 @@ func (k RunKind) title() string {
 	return cmp.Or(map[RunKind]string{ChaosRun: "Chaos run", UpgradeRun: "Upgrade"}[k], "Conformance")
 }
 
+// areaName is what the areas of a run are.
+func (k RunKind) areaName() string {
+	if k == "" {
+		return "area"
+	}
+	return "scenario"
+}
+
 // Tool is the program that made the recording.
 type Tool struct {
 	Name     string `json:"name"`

@@ -110,7 +110,7 @@ func TestChecksThatNobodyExaminedAreCountedApart(t *testing.T) {
 	}
 	g.Expect(rendered(t, "console-verbose.txt", log)).To(And(
 		ContainSubstring("  1 not examined: no server was at hand"),
-		ContainSubstring("not examined: 1 of the inapplicable")))
+		ContainSubstring("1 not examined on line 2.5")))
 	g.Expect(rendered(t, "report.json", log)).To(And(ContainSubstring(`"notExamined": 1`), ContainSubstring(`"inapplicable": 1`)))
 	g.Expect(rendered(t, "junit.xml", log)).To(And(
 		ContainSubstring(`<property name="notExamined" value="1">`),
@@ -141,27 +141,49 @@ func TestConsoleKeepsCommandsAndAddressesWhole(t *testing.T) {
 	g.Expect(text).To(ContainSubstring(" " + url + "\n"))
 }
 
-// TestConsoleGroupsFailures: checks that fail for the same reason stand together, and the most important reason comes first.
+// TestConsoleGroupsFailures: the checks of a requirement stand together, and so do errors with the wrong status. The most
+// important finding comes first.
 func TestConsoleGroupsFailures(t *testing.T) {
 	g := NewWithT(t)
 	log := &reports.Log{End: &reports.End{}}
-	fail := func(level reports.Level, check, code, reason string) {
-		add(log, "a", level, reports.Result{Check: check, Verdict: reports.Fail, Code: code, Reason: reason})
+	fail := func(level reports.Level, check, sentence, reason string) {
+		add(log, "a", level, reports.Result{Check: check, Verdict: reports.Fail, Reason: reason})
+		log.Plan.Checks[len(log.Plan.Checks)-1].Sentence = sentence
 	}
-	fail(reports.Should, "a.text.v1", "text", "other text")
-	fail(reports.Must, "a.late.v1", "late", "healthy 20.4 s after the last beat of 127.1.2.3:8080")
-	fail(reports.Must, "a.status.v1", "status", `"create" got HTTP 500 "a", expected status 400`)
-	fail(reports.Must, "a.status.v2", "status", `"delete" got HTTP 500 "b \"c\"", expected status 400`)
+	fail(reports.Should, "a.text.v1", "An error should name the port.", "other text")
+	fail(reports.Must, "a.create.v1", "Creating a service twice must fail.", `"create" got HTTP 500 "a", expected status 400`)
+	fail(reports.Must, "a.delete.v1", "Deleting a service twice must fail.", `"delete" got HTTP 500 "b \"c\"", expected status 400`)
+	fail(reports.Must, "a.stays.v1", "Instances must stay.", "absent")
+	fail(reports.Must, "a.stays.v2", "Instances must stay.", "not listed")
 	for i := range 9 {
-		fail(reports.May, fmt.Sprintf("a.may%d.v1", i), fmt.Sprintf("may%d", i), "it may")
+		fail(reports.May, fmt.Sprintf("a.may%d.v1", i), "It may.", "it does not")
 	}
 	text := rendered(t, "console.txt", log)
-	g.Expect(text).To(ContainSubstring("FAILED\n0 of 13 checks passed, 13 failed for 12 reasons\n"))
-	g.Expect(text).To(MatchRegexp(`(?s) 1  FAIL  MUST  2 checks: got HTTP 500 …, expected status 400\n.* 2  FAIL  MUST  1 check: healthy 20.4 s .* 3  FAIL  SHOULD  1 check: other text\n`))
-	g.Expect(text).To(ContainSubstring("  checks    a.status.v1\n            a.status.v2\n"))
+	g.Expect(text).To(ContainSubstring(`FAILED
+0 of 14 checks passed, 14 failed
+
+ 1  FAIL  Instances do not stay (MUST, 2 checks)
+ 2  FAIL  Errors have HTTP status 500 instead of 400 (MUST, 2 checks of 2 requirements)
+ 3  FAIL  An error does not name the port (SHOULD, 1 check)
+`))
+	g.Expect(text).To(ContainSubstring("  checks    a.stays.v1\n            a.stays.v2\n"))
 	g.Expect(strings.Count(text, "  again  ")).To(Equal(3))
-	g.Expect(text).To(ContainSubstring("    and 2 checks for 2 other reasons\n"))
+	g.Expect(text).To(ContainSubstring("    and 2 more findings with 2 checks\n"))
 	g.Expect(strings.Count(rendered(t, "console-verbose.txt", log), "  again  ")).To(Equal(12))
+}
+
+// TestNumbersAddUp: the rows of the table add up to the one total, and with what was left out to all checks.
+func TestNumbersAddUp(t *testing.T) {
+	NewWithT(t).Expect(rendered(t, "summary.md", sample())).To(And(
+		ContainSubstring("2 of 8 checks passed, 3 failed, 1 failed as expected, 1 inconclusive, 1 not evaluated"),
+		ContainSubstring("| `heartbeat` | 6 | 2 | 1 | 1 | 1 | 1 |\n| `lifecycle` | 2 |  | 2 |  |  |  |\n| `total` | 8 | 2 | 3 | 1 | 1 | 1 |\n"),
+		ContainSubstring("Checks left out: 2 without --all, 1 declared as unsupported, 1 not applicable.")))
+}
+
+func TestPageLeavesOutWhatWasNotSelected(t *testing.T) {
+	log := sample()
+	add(log, "unchosen", reports.Must, reports.Result{Check: "unchosen.a.v1", Verdict: reports.NotRun, Code: "selection"})
+	NewWithT(t).Expect(rendered(t, "report.html", log)).To(And(ContainSubstring("1 not selected"), Not(ContainSubstring("unchosen"))))
 }
 
 // TestConsoleGivesNoCommands: CI systems run some texts in the output of a job as commands.

@@ -1,7 +1,7 @@
 "use strict";
 const form = document.querySelector(".filter");
 const requirements = [...document.querySelectorAll(".requirement")].map(element => ({
-	element, area: element.parentElement.dataset.area, level: element.dataset.level,
+	element, area: element.closest("[data-area]").dataset.area, level: element.dataset.level,
 	checks: [...element.querySelectorAll("[data-verdict]")],
 }));
 // textOf reads the text of a requirement when somebody searches for the first time.

@@ -36,11 +36,6 @@ func (r *Run) statements(kinds ...StatementKind) []Statement {
 	return found
 }
 
-// leadingStatements are those of the first screen.
-func (r *Run) leadingStatements() []Statement {
-	return r.statements(StatementSummary, StatementWarning)
-}
-
 // hasStatement reports whether the run says something about a topic.
 func (r *Run) hasStatement(topic string) bool {
 	return slices.ContainsFunc(r.Statements, func(s Statement) bool { return s.Topic == topic })

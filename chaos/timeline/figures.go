@@ -17,23 +17,31 @@ func convergence(h *history.History) reports.Table {
 		Columns: []string{"node", "writes", "median", "95 %", "longest", "complete after the last fault"},
 	}
 	for node := range h.Nodes {
-		if times := delays(h, node); len(times) > 0 {
-			quantile := func(percent int) string { return reports.Duration(times[(len(times)*percent+99)/100-1]) }
-			t.Rows = append(t.Rows, []string{history.NodeName(node), fmt.Sprint(len(times)), quantile(50), quantile(95), quantile(100), recovery(h, node)})
+		times := delays(h, node)
+		if len(times) == 0 {
+			continue
 		}
+		quantile := func(percent int) string { return reports.Duration(times[(len(times)*percent+99)/100-1]) }
+		t.Rows = append(t.Rows, []string{
+			history.NodeName(node), fmt.Sprint(len(times)), quantile(50), quantile(95), quantile(100), recovery(h, node),
+		})
 	}
 	return t
 }
 
 // delays returns the sorted times from acknowledged writes of new values to their first reads at a node.
 func delays(h *history.History, node int) (times []time.Duration) {
-	written := map[[2]string]bool{}
+	type item struct{ key, value string }
+	written := map[item]bool{}
+	atNode := func(r history.Entry) bool { return r.Client == "" && r.Node == node }
 	for _, w := range h.Writes {
-		if value := [2]string{w.Key, w.Value}; w.Outcome == history.OK && w.Value != history.Absent && w.Start > h.Ready && !written[value] {
-			written[value] = true
-			if r, found := h.FirstRead(w, func(r history.Entry) bool { return r.Client == "" && r.Node == node }); found {
-				times = append(times, max(r.Start-w.End, 0))
-			}
+		it := item{key: w.Key, value: w.Value}
+		if w.Outcome != history.OK || w.Value == history.Absent || w.Start <= h.Ready || written[it] {
+			continue
+		}
+		written[it] = true
+		if r, found := h.FirstRead(w, atNode); found {
+			times = append(times, max(r.Start-w.End, 0))
 		}
 	}
 	slices.Sort(times)
@@ -50,9 +58,10 @@ func recovery(h *history.History, node int) string {
 		if o := a.First(); o.Client != "" || o.Node != node || !affectsClients(a) || a.Symptom == history.NotRemoved {
 			continue
 		}
-		if complete = max(complete, a.Until); a.Lasting {
+		if a.Lasting {
 			return "not by the end"
 		}
+		complete = max(complete, a.Until)
 	}
 	if ended == 0 || complete <= ended {
 		return "at once"
@@ -87,7 +96,10 @@ func subscribers(h *history.History) reports.Table {
 		reads[r.Client]++
 		failed[r.Client] += 1 - alive/max(healthy, 1)
 	}
-	t := reports.Table{Title: "Subscribers; half of their providers crash", Columns: []string{"client", "calls to a dead instance or none", "pushes"}}
+	t := reports.Table{
+		Title:   "Subscribers; half of their providers crash",
+		Columns: []string{"client", "calls to a dead instance or none", "pushes"},
+	}
 	for _, client := range slices.Sorted(maps.Keys(reads)) {
 		pushes := ""
 		if p, counted := h.Pushes[client]; counted {
@@ -99,7 +111,10 @@ func subscribers(h *history.History) reports.Table {
 }
 
 func resources(h *history.History) reports.Table {
-	t := reports.Table{Title: "Resources: before the faults / highest / at the end", Columns: []string{"node", "memory in MiB", "disk in MiB", "open files", "threads"}}
+	t := reports.Table{
+		Title:   "Resources: before the faults / highest / at the end",
+		Columns: []string{"node", "memory in MiB", "disk in MiB", "open files", "threads"},
+	}
 	measured := map[int][4][]int64{}
 	for _, all := range h.Usage {
 		for node, u := range all {

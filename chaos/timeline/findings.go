@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -19,7 +20,9 @@ var words = map[history.Symptom]string{
 }
 
 // order has the most harmful symptoms first.
-var order = []history.Symptom{history.Changed, history.Missing, history.NotHealthy, history.Closed, history.NotRemoved, history.Stale, history.Unavailable}
+var order = []history.Symptom{
+	history.Changed, history.Missing, history.NotHealthy, history.Closed, history.NotRemoved, history.Stale, history.Unavailable,
+}
 
 // finding joins the anomalies of a subject with the same symptom that began in the same phase, or lasted to the end.
 type finding struct {
@@ -36,31 +39,55 @@ type cause struct {
 	lasting        bool
 }
 
+// causeOf returns what an anomaly shares with the others of its finding.
+func causeOf(h *history.History, a history.Anomaly) cause {
+	first := a.First()
+	c := cause{subject: first.Name, symptom: a.Symptom, lasting: a.Lasting}
+	if !a.Lasting {
+		c.phase = h.Phase(first.End)
+	}
+	if first.Outcome != history.OK { // failed requests are one finding, whatever they were about
+		c.subject = requestKinds[first.Event.Kind]
+	}
+	return c
+}
+
+var requestKinds = map[reports.Kind]string{reports.KindSample: "reads", reports.KindRequest: "writes"}
+
+func newFinding(h *history.History, a history.Anomaly) *finding {
+	first := a.First()
+	return &finding{
+		cause: causeOf(h, a), from: reports.Duration(first.Start) + ", " + h.Phase(first.End),
+		nodes: map[int]bool{}, clients: map[string]bool{},
+	}
+}
+
+func (f *finding) add(a history.Anomaly) {
+	f.longest = max(f.longest, a.Length())
+	if first := a.First(); first.Client == "" {
+		f.nodes[first.Node] = true
+	} else {
+		f.clients[first.Client] = true
+	}
+}
+
+// findings lists what was wrong for clients, the most harmful first.
 func findings(h *history.History) reports.Table {
-	var all []finding
+	var all []*finding
+	byCause := map[cause]*finding{}
 	for _, a := range h.Anomalies {
 		if !affectsClients(a) {
 			continue
 		}
-		o := a.First()
-		c := cause{o.Name, h.Phase(o.End), a.Symptom, a.Lasting}
-		if a.Lasting {
-			c.phase = ""
+		f := byCause[causeOf(h, a)]
+		if f == nil {
+			f = newFinding(h, a)
+			byCause[f.cause] = f
+			all = append(all, f)
 		}
-		if o.Outcome != history.OK {
-			c.subject = map[reports.Kind]string{reports.KindSample: "reads", reports.KindRequest: "writes"}[o.Event.Kind]
-		}
-		at := slices.IndexFunc(all, func(f finding) bool { return f.cause == c })
-		if at < 0 {
-			at, all = len(all), append(all, finding{cause: c, from: reports.Duration(o.Start) + ", " + h.Phase(o.End), nodes: map[int]bool{}, clients: map[string]bool{}})
-		}
-		if all[at].longest = max(all[at].longest, a.Length()); o.Client == "" {
-			all[at].nodes[o.Node] = true
-		} else {
-			all[at].clients[o.Client] = true
-		}
+		f.add(a)
 	}
-	slices.SortStableFunc(all, func(a, b finding) int {
+	slices.SortStableFunc(all, func(a, b *finding) int {
 		return cmp.Compare(slices.Index(order, a.symptom), slices.Index(order, b.symptom))
 	})
 	t := reports.Table{Title: "What was wrong, also within the limits", Columns: []string{"what", "how", "where", "how long", "from"}}
@@ -75,9 +102,13 @@ func findings(h *history.History) reports.Table {
 }
 
 // places names the nodes, or else the clients, which follow their nodes.
-func (f finding) places() string {
+func (f *finding) places() string {
 	if len(f.nodes) > 0 {
-		return "node " + strings.ReplaceAll(strings.Trim(fmt.Sprint(slices.Sorted(maps.Keys(f.nodes))), "[]"), " ", ", ")
+		var numbers []string
+		for _, node := range slices.Sorted(maps.Keys(f.nodes)) {
+			numbers = append(numbers, strconv.Itoa(node))
+		}
+		return "node " + strings.Join(numbers, ", ")
 	}
 	if len(f.clients) == 1 {
 		return "1 client"
@@ -100,8 +131,10 @@ func closedAPIs(h *history.History) []string {
 
 func remainingCopies(h *history.History, limits invariant.Limits) []string {
 	for _, a := range h.Anomalies {
-		if _, exceeded := limits.Exceeded(h, a); a.Lasting && !exceeded && a.Symptom == history.NotRemoved && a.Length() > limits.Recovery {
-			return []string{"Dead instances were still listed at the end. After a fault, Nacos may keep them for " + reports.Duration(limits.CopyExpiry) + ", which is longer than this scenario watched."}
+		remains := a.Lasting && a.Symptom == history.NotRemoved && a.Length() > limits.Recovery
+		if _, exceeded := limits.Exceeded(h, a); remains && !exceeded {
+			return []string{"Dead instances were still listed at the end. After a fault, Nacos may keep them for " +
+				reports.Duration(limits.CopyExpiry) + ", which is longer than this scenario watched."}
 		}
 	}
 	return nil

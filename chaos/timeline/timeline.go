@@ -15,13 +15,18 @@ import (
 
 // Overview returns the picture and the tables of a history.
 func Overview(h *history.History, limits invariant.Limits) *reports.Overview {
-	o := &reports.Overview{Summary: summary(h), Seconds: seconds(h.End), Lanes: lanes(h, limits), Notes: slices.Concat(closedAPIs(h), remainingCopies(h, limits), h.Notes)}
+	o := &reports.Overview{
+		Summary: summary(h), Seconds: seconds(h.End), Lanes: lanes(h, limits),
+		Notes: slices.Concat(closedAPIs(h), remainingCopies(h, limits), h.Notes),
+	}
 	faults := reports.Table{Title: "Faults", Columns: []string{"fault", "from", "for", "evidence"}}
 	for _, f := range h.Faults {
 		o.Faults = append(o.Faults, reports.Span{From: seconds(f.Start), To: seconds(f.End), Severity: reports.SpanFault, Text: f.String()})
-		faults.Rows = append(faults.Rows, []string{f.String(), reports.Duration(f.Start), reports.Duration(f.End - f.Start), cmp.Or(h.Evidence(f), f.Err, "none")})
+		evidence := cmp.Or(h.Evidence(f), f.Err, "none")
+		faults.Rows = append(faults.Rows, []string{f.String(), reports.Duration(f.Start), reports.Duration(f.End - f.Start), evidence})
 	}
-	o.Tables = slices.DeleteFunc([]reports.Table{faults, findings(h), convergence(h), subscribers(h), resources(h)}, func(t reports.Table) bool { return len(t.Rows) == 0 })
+	tables := []reports.Table{findings(h), faults, convergence(h), subscribers(h), resources(h)}
+	o.Tables = slices.DeleteFunc(tables, func(t reports.Table) bool { return len(t.Rows) == 0 })
 	return o
 }
 

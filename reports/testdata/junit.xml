@@ -7,7 +7,8 @@
 		</properties>
 		<testcase name="heartbeat.alive.v1" classname="heartbeat.alive" time="4.582"></testcase>
 		<testcase name="heartbeat.unhealthy.v1" classname="heartbeat.unhealthy" time="4.581">
-			<failure message="fail: still healthy 20.40 s after the last beat, which is later than 20.00 s" type="too-late"><![CDATA[requires: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat.
+			<failure message="fail: still healthy 20.40 s after the last beat, which is later than 20.00 s" type="too-late"><![CDATA[Not met: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat
+requires: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat.
 expected: unhealthy in (15 s, 20 s] after the last beat
 found: still healthy 20.40 s after the last beat, which is later than 20.00 s
 exchanges:
@@ -23,21 +24,24 @@ again: nacos-tck conformance --target http://127.0.0.1:8848/nacos --select heart
 			<skipped message="fail: status 500 (known: answers 500 instead of 404 https://example.org/1)" type="wrong-status"><![CDATA[fail: status 500 (known: answers 500 instead of 404 https://example.org/1)]]></skipped>
 		</testcase>
 		<testcase name="heartbeat.cured.v1" classname="heartbeat.cured" time="4.581">
-			<failure message="pass, although the expectations say that it fails: remove the expectation" type="stale"><![CDATA[requires: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat.
+			<failure message="pass, although the expectations say that it fails: remove the expectation" type="stale"><![CDATA[A known failure has gone: remove its expectation
+requires: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat.
 expected: unhealthy in (15 s, 20 s] after the last beat
 found: pass, although the expectations say that it fails: remove the expectation
 again: nacos-tck conformance --target http://127.0.0.1:8848/nacos --select heartbeat.cured.v1
 ]]></failure>
 		</testcase>
 		<testcase name="heartbeat.busy.v1" classname="heartbeat.busy" time="4.582">
-			<error message="inconclusive: late machine" type="too-late"><![CDATA[requires: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat.
+			<error message="inconclusive: late machine" type="too-late"><![CDATA[Too slow to decide: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat
+requires: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat.
 expected: unhealthy in (15 s, 20 s] after the last beat
 found: late machine
 again: nacos-tck conformance --target http://127.0.0.1:8848/nacos --select heartbeat.busy.v1
 ]]></error>
 		</testcase>
 		<testcase name="heartbeat.panic.v1" classname="heartbeat.panic" time="4.582">
-			<error message="harness-error: panic at x.go:3: oops" type="panic"><![CDATA[requires: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat.
+			<error message="harness-error: panic at x.go:3: oops" type="panic"><![CDATA[Panic at x.go:3: oops
+requires: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat.
 expected: unhealthy in (15 s, 20 s] after the last beat
 found: panic at x.go:3: oops
 again: nacos-tck conformance --target http://127.0.0.1:8848/nacos --select heartbeat.panic.v1
@@ -51,14 +55,16 @@ again: nacos-tck conformance --target http://127.0.0.1:8848/nacos --select heart
 			<property name="notExamined" value="0"></property>
 		</properties>
 		<testcase name="lifecycle.claimed.v2" classname="lifecycle.claimed" time="4.581">
-			<failure message="undeclared: v2 is claimed and does not answer" type="silent"><![CDATA[requires: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat.
+			<failure message="undeclared: v2 is claimed and does not answer" type="silent"><![CDATA[V2 is claimed and does not answer
+requires: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat.
 expected: unhealthy in (15 s, 20 s] after the last beat
 found: v2 is claimed and does not answer
 again: nacos-tck conformance --target http://127.0.0.1:8848/nacos --select lifecycle.claimed.v2
 ]]></failure>
 		</testcase>
 		<testcase name="lifecycle.user.v1" classname="lifecycle.user" time="4.582">
-			<failure message="untestable: no user" type="prerequisite"><![CDATA[requires: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat.
+			<failure message="untestable: no user" type="prerequisite"><![CDATA[No user
+requires: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat.
 expected: unhealthy in (15 s, 20 s] after the last beat
 found: no user
 again: nacos-tck conformance --target http://127.0.0.1:8848/nacos --select lifecycle.user.v1

@@ -1,0 +1,107 @@
+package reports
+
+import (
+	"slices"
+	"strconv"
+)
+
+// group is what a check that has run counts as. Tables have a column for each, so that their numbers add up.
+type group string
+
+const (
+	passed        group = "passed"
+	failing       group = "failed"
+	knownFailure  group = "failed as expected"
+	undecided     group = "inconclusive"
+	internalError group = "not evaluated"
+)
+
+// looks say how bars show the groups.
+var looks = map[group]struct {
+	sign  string
+	color Verdict
+	class string
+}{
+	passed:        {sign: "=", color: Pass, class: "passed"},
+	failing:       {sign: "X", color: Fail, class: "failed"},
+	knownFailure:  {sign: "x", color: NotRun, class: "known"},
+	undecided:     {sign: "?", color: Inconclusive, class: "undecided"},
+	internalError: {sign: "!", color: HarnessError, class: "error"},
+}
+
+// Class is the name of the group in style sheets.
+func (g group) Class() string { return looks[g].class }
+
+// groupOf returns "" for a check that has not run.
+func groupOf(c CheckResult) group {
+	switch {
+	case c.Verdict == Pass:
+		return passed
+	case failed(c.Verdict) && c.Expectation.Status == Expected:
+		return knownFailure
+	case failed(c.Verdict):
+		return failing
+	case c.Verdict == Inconclusive:
+		return undecided
+	case c.Verdict == HarnessError:
+		return internalError
+	}
+	return ""
+}
+
+// tally counts the checks that have run, in an area or in all.
+type tally struct {
+	Name   string
+	Checks int
+	Counts map[group]int
+}
+
+func newTally(name string) tally { return tally{Name: name, Counts: map[group]int{}} }
+
+func (t *tally) add(c CheckResult) {
+	if g := groupOf(c); g != "" {
+		t.Checks++
+		t.Counts[g]++
+	}
+}
+
+// groups returns those that have a check.
+func (t tally) groups() []group {
+	all := []group{passed, failing, knownFailure, undecided, internalError}
+	return slices.DeleteFunc(all, func(g group) bool { return t.Counts[g] == 0 })
+}
+
+// shown returns the number of a group for tables, in which zeros would hide the other numbers.
+func (t tally) shown(g group) string {
+	if t.Counts[g] == 0 {
+		return ""
+	}
+	return strconv.Itoa(t.Counts[g])
+}
+
+// tallies returns the areas in which a check has run, in the order of the checks.
+func (r *Run) tallies() []tally {
+	index := map[string]int{}
+	var areas []tally
+	for _, c := range r.Checks {
+		if _, known := index[c.Area]; !known {
+			index[c.Area] = len(areas)
+			areas = append(areas, newTally(c.Area))
+		}
+		areas[index[c.Area]].add(c)
+	}
+	return slices.DeleteFunc(areas, func(t tally) bool { return t.Checks == 0 })
+}
+
+func (r *Run) total() tally {
+	total := newTally("total")
+	for _, c := range r.Checks {
+		total.add(c)
+	}
+	return total
+}
+
+// occurring returns the verdicts that at least one check has.
+func (r *Run) occurring() []Verdict {
+	return slices.DeleteFunc(Verdicts(), func(v Verdict) bool { return r.Summary.Verdicts[v] == 0 })
+}
