@@ -2,6 +2,7 @@ package reports
 
 import (
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -27,6 +28,7 @@ func Assemble(log *Log) *Run {
 	if log.End != nil {
 		run.Cleanup = log.End.Cleanup
 	}
+	run.Statements = slices.Concat(run.Statements, run.NewChecks(), clientStatements(run))
 	run.Exit = run.exit()
 	return run
 }
@@ -174,19 +176,27 @@ func addSteps(run *Run, log *Log) {
 	}
 }
 
+// repetitionSign is in the id of a timeline that repeats a planned one: "ID#2".
+const repetitionSign = "#"
+
+// timelineResults returns the planned timelines, each followed by its repetitions.
 func timelineResults(log *Log) []TimelineResult {
-	ends := map[string]TimelineEnd{}
+	ends := map[string][]TimelineEnd{}
 	for _, e := range log.Ends {
-		ends[e.Timeline] = e
+		planned, _, _ := strings.Cut(e.Timeline, repetitionSign)
+		ends[planned] = append(ends[planned], e)
 	}
 	timelines := []TimelineResult{}
 	for _, t := range log.Plan.Timelines {
 		result := TimelineResult{ID: t.ID, Area: t.Area, About: t.About, Class: t.Class, Outcome: OutcomeNotRecorded}
-		if e, ended := ends[t.ID]; ended {
-			result.Started, result.Seconds = seconds(e.Started), seconds(e.Ended-e.Started)
-			result.Outcome, result.Reason = e.Outcome, e.Reason
+		if len(ends[t.ID]) == 0 {
+			timelines = append(timelines, result)
 		}
-		timelines = append(timelines, result)
+		for _, e := range ends[t.ID] {
+			result.ID, result.Started, result.Seconds = e.Timeline, seconds(e.Started), seconds(e.Ended-e.Started)
+			result.Outcome, result.Reason = e.Outcome, e.Reason
+			timelines = append(timelines, result)
+		}
 	}
 	return timelines
 }

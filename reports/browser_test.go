@@ -64,11 +64,12 @@ func TestPageInBrowser(t *testing.T) {
 	log := sample()
 	log.Results[1].Allowed = &reports.Allowed{Since: log.Results[1].Evidence[0], Window: log.Plan.Checks[1].Window}
 	ctx := openPage(t, log, "")
+	const worst = `h2 + .problems > li:first-child`
 	const failure = `document.getElementById("heartbeat.unhealthy.v1")`
 	if evaluate[bool](t, ctx, failure+`.checkVisibility()`) {
 		t.Error("expected a closed failure")
 	}
-	if err := chromedp.Do(ctx, chromedp.Click(`.problems summary`), chromedp.Click(`.problems a`)); err != nil {
+	if err := chromedp.Do(ctx, chromedp.Click(worst+` strong`), chromedp.Click(worst+` a`)); err != nil {
 		t.Fatal(err)
 	}
 	if !evaluate[bool](t, ctx, failure+`.open && `+failure+`.querySelector("rect.band").getBoundingClientRect().width > 10`) {
@@ -113,8 +114,8 @@ func TestLargePage(t *testing.T) {
 		t.Errorf("expected at most 2 MiB, found %d bytes", size)
 	}
 	ctx := openPage(t, log, "#area5.requirement640.v0")
-	if count := evaluate[string](t, ctx, `document.querySelector("output").value`); count != "5000 checks" {
-		t.Errorf("expected 5000 checks, found %s", count)
+	if count := evaluate[int](t, ctx, `document.querySelectorAll("[data-verdict]:not([hidden])").length`); count != 5000 {
+		t.Errorf("expected 5000 checks, found %d", count)
 	}
 }
 

@@ -2,6 +2,8 @@ package reports_test
 
 import (
 	"bytes"
+	"compress/gzip"
+	"io"
 	"os"
 	"path/filepath"
 	"testing"
@@ -47,7 +49,7 @@ func TestCompareServersAndDays(t *testing.T) {
 // TestReadOldReports reads the reports that the first release wrote, damaged ones, and other files.
 func TestReadOldReports(t *testing.T) {
 	g := NewWithT(t)
-	run, err := reports.ReadRun("../docs/results/r-nacos-0.8.5.json")
+	run, err := reports.ReadRun(unpacked(t, "testdata/first-release-report.json.gz"))
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(run.Summary.Verdicts[reports.Pass]).To(Equal(122))
 	for form := range renderings {
@@ -67,4 +69,19 @@ func TestReadOldReports(t *testing.T) {
 	}
 	_, err = reports.ReadRun(filepath.Join(dir, "none"))
 	g.Expect(err).To(MatchError(ContainSubstring("expected the directory or the report.json of a run")))
+}
+
+// unpacked returns the path of a temporary report with the content of a gzip file.
+func unpacked(t *testing.T, packed string) string {
+	t.Helper()
+	g := NewWithT(t)
+	content, err := os.ReadFile(packed)
+	g.Expect(err).NotTo(HaveOccurred())
+	reader, err := gzip.NewReader(bytes.NewReader(content))
+	g.Expect(err).NotTo(HaveOccurred())
+	content, err = io.ReadAll(reader)
+	g.Expect(err).NotTo(HaveOccurred())
+	path := filepath.Join(t.TempDir(), reports.JSONFile)
+	g.Expect(os.WriteFile(path, content, 0o600)).To(Succeed())
+	return path
 }

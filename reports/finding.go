@@ -33,8 +33,13 @@ func (c *console) headlines(problems []Problem) {
 func (c *console) headline(at int, p Problem) {
 	check := p.Checks[0]
 	word := outcomeWord(check)
-	fmt.Fprintf(&c.out, "%2d  %s  ", at, c.paint(word, outcomeColor(check)))
-	c.wrapped(fmt.Sprintf("%s (%s, %s)", p.Title, check.Level, p.extent()), len(" 1    ")+utf8.RuneCountInString(word))
+	before, after := fmt.Sprintf("%2d  ", at), "  "+plaintext.Line(string(check.Level))+"  "
+	c.out.WriteString(before + c.paint(word, outcomeColor(check)) + after)
+	title := p.Title
+	if len(p.Checks) > 1 {
+		title += " (" + p.extent() + ")"
+	}
+	c.wrapped(title, utf8.RuneCountInString(before+word+after))
 }
 
 // details explains the most important problems.
@@ -57,7 +62,7 @@ func (c *console) explain(p Problem) {
 			c.field("expected", check.Expected)
 		}
 	}
-	if p.Title != capitalize(actualText(check)) {
+	if p.Title != actualText(check) {
 		c.field("found", actualText(check))
 	}
 	if check.Expectation.Reason != "" {

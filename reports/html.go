@@ -64,8 +64,11 @@ func WriteHTML(w io.Writer, run *Run) error {
 
 // title names the server for people.
 func (t Target) title() string {
-	if strings.Contains(t.Name, " "+t.Version+" ") {
+	switch {
+	case strings.Contains(t.Name, " "+t.Version+" "):
 		return t.Name
+	case strings.Contains(t.Name, "://") && t.Version != "":
+		return t.Name + " (version " + t.Version + ")"
 	}
 	return strings.TrimSpace(t.Name + " " + t.Version)
 }

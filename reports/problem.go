@@ -45,7 +45,7 @@ func (c CheckResult) title() string {
 	case c.Verdict == Inconclusive:
 		return "Too slow to decide: " + strings.TrimSuffix(c.Sentence, ".")
 	}
-	return capitalize(c.found())
+	return c.found()
 }
 
 // requirements returns the first check of each requirement.

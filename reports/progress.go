@@ -3,6 +3,7 @@ package reports
 import (
 	"fmt"
 	"io"
+	"strings"
 	"sync"
 	"time"
 
@@ -76,7 +77,9 @@ func (p *Progress) TimelineEnded(end TimelineEnd) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	delete(p.running, end.Timeline)
-	p.ended++
+	if !strings.Contains(end.Timeline, repetitionSign) {
+		p.ended++
+	}
 }
 
 // RunEnded ends the display and clears its line.

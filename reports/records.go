@@ -67,6 +67,8 @@ type Tool struct {
 type Target struct {
 	Name    string `json:"name"`
 	Version string `json:"version"`
+	// Release is the release of Nacos that the server was tested as. It is empty if that is the one of the line.
+	Release string `json:"release,omitempty"`
 	// Addresses are keyed by port: "http", "grpc".
 	Addresses map[string]string `json:"addresses,omitempty"`
 	// Notes are sentences about how the server is tested, such as why a release line was chosen.
@@ -246,7 +248,8 @@ type Expectation struct {
 	Verdict Verdict `json:"verdict,omitempty"`
 	Reason  string  `json:"reason"`
 	Link    string  `json:"link,omitempty"`
-	// MayPass is true for a known defect of a release, which need not show in every run.
+	// MayPass is true for a known defect of a release, which need not show in every run, and for a check that is newer than the
+	// expectations file.
 	MayPass bool `json:"mayPass,omitempty"`
 }
 

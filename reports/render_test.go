@@ -162,9 +162,9 @@ func TestConsoleGroupsFailures(t *testing.T) {
 	g.Expect(text).To(ContainSubstring(`FAILED
 0 of 14 checks passed, 14 failed
 
- 1  FAIL  Instances do not stay (MUST, 2 checks)
- 2  FAIL  Errors have HTTP status 500 instead of 400 (MUST, 2 checks of 2 requirements)
- 3  FAIL  An error does not name the port (SHOULD, 1 check)
+ 1  FAIL  MUST  Instances do not stay (2 checks)
+ 2  FAIL  MUST  Errors have HTTP status 500 instead of 400 (2 checks of 2 requirements)
+ 3  FAIL  SHOULD  An error does not name the port
 `))
 	g.Expect(text).To(ContainSubstring("  checks    a.stays.v1\n            a.stays.v2\n"))
 	g.Expect(strings.Count(text, "  again  ")).To(Equal(3))

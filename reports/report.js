@@ -22,7 +22,8 @@ function filter() {
 		shown += r.element.hidden ? 0 : checks;
 	}
 	for (const section of document.querySelectorAll("section[data-area]")) section.hidden = !section.querySelector(".requirement:not([hidden])");
-	form.querySelector("output").value = shown + (shown === 1 ? " check" : " checks");
+	const isFiltered = text || verdict || form.area.value || form.level.value;
+	form.querySelector("output").value = isFiltered ? shown + (shown === 1 ? " check" : " checks") : "";
 }
 // open shows the check or requirement that the address names.
 function open() {

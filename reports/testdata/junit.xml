@@ -40,7 +40,7 @@ again: nacos-tck conformance --target http://127.0.0.1:8848/nacos --select heart
 ]]></error>
 		</testcase>
 		<testcase name="heartbeat.panic.v1" classname="heartbeat.panic" time="4.582">
-			<error message="harness-error: panic at x.go:3: oops" type="panic"><![CDATA[Panic at x.go:3: oops
+			<error message="harness-error: panic at x.go:3: oops" type="panic"><![CDATA[panic at x.go:3: oops
 requires: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat.
 expected: unhealthy in (15 s, 20 s] after the last beat
 found: panic at x.go:3: oops
@@ -55,7 +55,7 @@ again: nacos-tck conformance --target http://127.0.0.1:8848/nacos --select heart
 			<property name="notExamined" value="0"></property>
 		</properties>
 		<testcase name="lifecycle.claimed.v2" classname="lifecycle.claimed" time="4.581">
-			<failure message="undeclared: v2 is claimed and does not answer" type="silent"><![CDATA[V2 is claimed and does not answer
+			<failure message="undeclared: v2 is claimed and does not answer" type="silent"><![CDATA[v2 is claimed and does not answer
 requires: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat.
 expected: unhealthy in (15 s, 20 s] after the last beat
 found: v2 is claimed and does not answer
@@ -63,7 +63,7 @@ again: nacos-tck conformance --target http://127.0.0.1:8848/nacos --select lifec
 ]]></failure>
 		</testcase>
 		<testcase name="lifecycle.user.v1" classname="lifecycle.user" time="4.582">
-			<failure message="untestable: no user" type="prerequisite"><![CDATA[No user
+			<failure message="untestable: no user" type="prerequisite"><![CDATA[no user
 requires: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat.
 expected: unhealthy in (15 s, 20 s] after the last beat
 found: no user

@@ -1,0 +1,4 @@
+package reports
+
+// clientStatements says which clients will work with the server.
+func clientStatements(*Run) []Statement { return nil }
