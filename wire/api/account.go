@@ -35,6 +35,16 @@ func (v *Version) FindAccount(kind AccountKind, id url.Values) Request {
 	return r.With("username", id["username"]...).With("role", id["role"]...)
 }
 
+// SetPassword changes the password of a user.
+func (v *Version) SetPassword(user, password string) Request {
+	return v.admin(http.MethodPut, fmt.Sprintf(v.routes.account, User), url.Values{"username": {user}, "newPassword": {password}}).InForm()
+}
+
+// Login gets a token, over v1 or v3.
+func (v *Version) Login(user, password string) Request {
+	return v.client(http.MethodPost, v.routes.login, url.Values{"username": {user}, "password": {password}}).InForm()
+}
+
 // CreateAdministrator creates the user nacos on a server that has no administrator yet, since 2.4.
 func (v *Version) CreateAdministrator(password string) Request {
 	return v.admin(http.MethodPost, v.routes.administrator, url.Values{"password": {password}}).InForm()
@@ -48,4 +58,13 @@ func Logins(user, password string) []Request {
 		V3.client(http.MethodPost, routesV3.login, form).InForm(),
 		V1.client(http.MethodPost, "/v1/auth/users/login", form).InForm(),
 	}
+}
+
+// IsRefused is IsForbidden that also knows the error codes of gRPC.
+func (a Answer) IsRefused() bool {
+	if a.Type == "" {
+		return a.IsForbidden()
+	}
+	code := GRPC.Result(a).Code
+	return code == http.StatusUnauthorized || code == http.StatusForbidden
 }

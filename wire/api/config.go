@@ -2,6 +2,7 @@ package api
 
 import (
 	"cmp"
+	"maps"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -31,19 +32,93 @@ func (v *Version) configQuery(c Config) url.Values {
 	return q
 }
 
-// GetConfig reads the content of a configuration, as clients do.
+// GetConfig reads the content of a configuration, as clients do. Like PublishConfig and DeleteConfig, it also works over gRPC.
 func (v *Version) GetConfig(c Config) Request {
+	if v == GRPC {
+		return payload(wire.ConfigQueryRequest{Request: wire.NewRequest(wire.ModuleConfig), ConfigRef: c.Ref()})
+	}
 	return v.client(http.MethodGet, v.routes.clientConfig, v.configQuery(c))
+}
+
+// GetTaggedConfig reads the gray release for a tag. v3 cannot.
+func (v *Version) GetTaggedConfig(c Config, tag string) Request {
+	if v == GRPC {
+		return payload(wire.ConfigQueryRequest{Request: wire.NewRequest(wire.ModuleConfig), ConfigRef: c.Ref(), Tag: new(wire.Text(tag))})
+	}
+	return v.GetConfig(c).With("tag", tag)
+}
+
+// Publication is the content of a configuration with what else a publication can say. Empty parts are left out.
+type Publication struct {
+	Content string
+	// Type is the format of the content, such as yaml. Tags are separated by commas.
+	Type, Description, Tags, App string
+	// CASMD5 is the checksum that the current content must have.
+	CASMD5 string
+	// BetaIPs and GrayTag make it a gray release: for the clients at these addresses, separated by commas, or with this tag.
+	BetaIPs, GrayTag string
 }
 
 // PublishConfig creates a configuration or replaces its content.
 func (v *Version) PublishConfig(c Config, content string) Request {
-	return v.admin(http.MethodPost, v.routes.config, v.configQuery(c)).With("content", content).InForm()
+	return v.Publish(c, Publication{Content: content})
+}
+
+// Publish is PublishConfig with further settings.
+func (v *Version) Publish(c Config, p Publication) Request {
+	tags := "config_tags"
+	if v.HasCodes {
+		tags = "configTags"
+	}
+	settings := withoutEmpty(map[string]string{"type": p.Type, "desc": p.Description, tags: p.Tags, "appName": p.App, "tag": p.GrayTag})
+	if v == GRPC {
+		return publishPayload(c, p, settings)
+	}
+	r := v.writeConfig(http.MethodPost, c).With("content", p.Content)
+	for name, value := range settings {
+		r = r.With(name, value)
+	}
+	if header := withoutEmpty(map[string]string{"casMd5": p.CASMD5, "betaIps": p.BetaIPs}); len(header) > 0 {
+		r.Header = header
+	}
+	return r.InForm()
+}
+
+func publishPayload(c Config, p Publication, settings map[string]string) Request {
+	r := wire.ConfigPublishRequest{
+		Request: wire.NewRequest(wire.ModuleConfig), ConfigRef: c.Ref(), Content: new(wire.Text(p.Content)), AdditionMap: map[string]wire.Text{},
+	}
+	for name, value := range settings {
+		r.AdditionMap[name] = wire.Text(value)
+	}
+	if p.BetaIPs != "" {
+		r.AdditionMap["betaIps"] = wire.Text(p.BetaIPs)
+	}
+	if p.CASMD5 != "" {
+		r.CASMD5 = new(wire.Text(p.CASMD5))
+	}
+	return payload(r)
+}
+
+func withoutEmpty(values map[string]string) map[string]string {
+	maps.DeleteFunc(values, func(_, value string) bool { return value == "" })
+	return values
+}
+
+// writeConfig returns a request that clients send over v1, and administrators over later versions.
+func (v *Version) writeConfig(method string, c Config) Request {
+	if v == V1 {
+		return v.client(method, v.routes.config, v.configQuery(c))
+	}
+	return v.admin(method, v.routes.config, v.configQuery(c))
 }
 
 // DeleteConfig deletes a configuration. Its history stays.
 func (v *Version) DeleteConfig(c Config) Request {
-	return v.admin(http.MethodDelete, v.routes.config, v.configQuery(c))
+	if v == GRPC {
+		return payload(wire.ConfigRemoveRequest{Request: wire.NewRequest(wire.ModuleConfig), ConfigRef: c.Ref()})
+	}
+	return v.writeConfig(http.MethodDelete, c)
 }
 
 // GetBeta reads the beta release of a configuration, in v1 and v3.
@@ -80,4 +155,13 @@ func LongPoll(hold time.Duration, known ...KnownConfig) Request {
 	r := V1.client(http.MethodPost, routesV1.config+"/listener", url.Values{"Listening-Configs": {list.String()}}).InForm()
 	r.Header = map[string]string{"Long-Pulling-Timeout": strconv.FormatInt(hold.Milliseconds(), 10)}
 	return r
+}
+
+// Listen starts or stops listening to configurations over gRPC. The response names those that have another checksum.
+func Listen(listen bool, known ...KnownConfig) Request {
+	r := wire.ConfigBatchListenRequest{Request: wire.NewRequest(wire.ModuleConfig), Listen: wire.Bool(listen)}
+	for _, c := range known {
+		r.ConfigListenContexts = append(r.ConfigListenContexts, wire.ConfigListenContext{ConfigRef: c.Ref(), MD5: new(wire.Text(c.MD5))})
+	}
+	return payload(r)
 }

@@ -9,11 +9,27 @@ import (
 type Namespace struct {
 	ID   string `json:"namespace"`
 	Name string `json:"namespaceShowName"`
+	// Configs is the number of configurations in it.
+	Configs int `json:"configCount"`
 }
 
 // CreateNamespace creates a namespace whose name is its id.
 func (v *Version) CreateNamespace(id string) Request {
 	return v.admin(http.MethodPost, v.routes.namespace, url.Values{"customNamespaceId": {id}, "namespaceId": {id}, "namespaceName": {id}})
+}
+
+// RenameNamespace changes the name and the description of a namespace.
+func (v *Version) RenameNamespace(id, name, description string) Request {
+	q := url.Values{"namespaceId": {id}, "namespaceName": {name}, "namespaceDesc": {description}}
+	if !v.HasCodes {
+		q = url.Values{"namespace": {id}, "namespaceShowName": {name}, "namespaceDesc": {description}}
+	}
+	return v.admin(http.MethodPut, v.routes.namespace, q)
+}
+
+// GetNamespace reads one namespace with its description.
+func (v *Version) GetNamespace(id string) Request {
+	return v.admin(http.MethodGet, v.routes.namespace, url.Values{"namespaceId": {id}, "show": {"all"}})
 }
 
 // DeleteNamespace deletes a namespace, but not the data in it.
