@@ -34,6 +34,7 @@ func (e *SeedError) Unwrap() error { return e.Err }
 func (s *Server) Apply(state Seed) error { return s.applySeed(s.current().state, state) }
 
 func (s *Server) applySeed(st state, items Seed) error {
+	items, _ = items.Applicable()
 	if err := s.domains(st).Apply(items); err != nil {
 		return &SeedError{err}
 	}

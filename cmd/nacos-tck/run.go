@@ -62,6 +62,7 @@ A reference server is built in, so every command also runs without a server of y
   nacos-tck bench                                        # measure how fast a server is
   nacos-tck chaos                                        # test a cluster under faults
   nacos-tck upgrade --from 2.5 --to 3.0                  # find out what an upgrade loses
+  nacos-tck snapshot --target nacos-0 --out before.yaml  # save the data of a server
   nacos-tck serve                                        # run the reference server
   nacos-tck doctor http://127.0.0.1:8848                 # find out why clients cannot connect
   nacos-tck list checks                                  # see what is tested`,
@@ -74,7 +75,7 @@ A reference server is built in, so every command also runs without a server of y
 	root.SetVersionTemplate(versionText())
 	root.PersistentFlags().SortFlags = false
 	help.Use(root)
-	root.AddCommand(newConformance(), newBench(), newChaos(), newUpgrade(), newServe(), newDoctor(), newList(), newReport(), newVersion())
+	root.AddCommand(newConformance(), newBench(), newChaos(), newUpgrade(), newSnapshot(), newServe(), newDoctor(), newList(), newReport(), newVersion())
 	return root
 }
 

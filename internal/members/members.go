@@ -90,3 +90,15 @@ func StoppedGroups(ctx context.Context, nodes []wire.HTTPOptions) map[string]str
 	}
 	return stopped
 }
+
+// Version returns the version that a node reports now, "" if it does not.
+func Version(ctx context.Context, node wire.HTTPOptions) string {
+	for _, r := range []api.Request{api.V1.GetState(), api.V3.GetState()} {
+		a := ask(ctx, node, r)
+		if version, _ := a.Content()["version"].(string); version != "" || a.IsMissing() {
+			return version
+		}
+	}
+	self, _ := Self(ctx, node)
+	return self.Version
+}

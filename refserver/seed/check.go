@@ -12,13 +12,12 @@ import (
 	"golang.org/x/crypto/bcrypt"
 
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
-	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
 )
 
 // Check rejects duplicates and items that are invalid on all lines. The error has a line for each mistake. Server.Apply checks
 // what depends on the line.
 func (s Seed) Check() error {
-	c := &checker{positions: s.positions, seen: map[string]string{}}
+	c := &checker{position: s.Position, seen: map[string]string{}}
 	for i, n := range s.Namespaces {
 		c.at("namespaces[%d]", i).named("id", n.ID).requireUnique("namespace", n.ID)
 	}
@@ -47,10 +46,10 @@ func (s Seed) Check() error {
 }
 
 type checker struct {
-	positions yamlfile.Positions
-	seen      map[string]string
-	path      string
-	problems  []error
+	position func(path string) string
+	seen     map[string]string
+	path     string
+	problems []error
 }
 
 func (c *checker) at(format string, args ...any) *checker {
@@ -62,7 +61,7 @@ func (c *checker) addError(format string, args ...any) {
 	if len(c.problems) > inputfile.MaxMistakes {
 		return
 	}
-	c.problems = append(c.problems, fmt.Errorf("%s: %s", c.positions.Of(c.path), fmt.Sprintf(format, args...)))
+	c.problems = append(c.problems, fmt.Errorf("%s: %s", c.position(c.path), fmt.Sprintf(format, args...)))
 }
 
 // named rejects an empty name.
@@ -83,7 +82,7 @@ func (c *checker) requireUnique(what string, names ...string) *checker {
 		c.addError("expected %s once, found it again after %s: remove one", id, first)
 		return c
 	}
-	c.seen[id] = c.positions.Of(c.path)
+	c.seen[id] = c.position(c.path)
 	return c
 }
 

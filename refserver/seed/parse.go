@@ -52,6 +52,9 @@ func Read(file string) (Seed, error) {
 // Parse reads a seed from YAML. Errors use the name file. The other files with contents are in beside, which can be nil.
 func Parse(file string, text []byte, beside fs.FS) (Seed, error) {
 	s, err := decode(file, text, beside)
+	if s.Snapshot != nil { // a real server can hold what Check rejects, and it can still be compared
+		return s, err
+	}
 	return s, errors.Join(err, s.Check())
 }
 
@@ -93,6 +96,10 @@ func (d document) sizeOfFiles(beside fs.FS) (size int64) {
 
 func (c configEntry) content(beside fs.FS) (string, error) {
 	switch {
+	case c.ContentHash != "" && c.Content == nil && c.File == nil:
+		return "", nil
+	case c.ContentHash != "":
+		return "", errors.New("expected a content or contentHash, found both: remove the hash")
 	case c.Content != nil && c.File != nil:
 		return "", errors.New("expected content or file, found both: remove one")
 	case c.Content != nil:

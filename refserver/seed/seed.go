@@ -7,10 +7,17 @@
 // Generated ids, times, authors and history are not part of a seed.
 package seed
 
-import "github.com/nacos-tck/nacos-tck/internal/yamlfile"
+import (
+	"cmp"
+
+	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
+)
 
 // Seed is a state, or part of one.
 type Seed struct {
+	// Snapshot is nil unless the seed was read from a running server.
+	Snapshot *Snapshot `yaml:"snapshot,omitempty"`
+
 	Namespaces  []Namespace  `yaml:"namespaces,omitempty"`
 	Services    []Service    `yaml:"services,omitempty"`
 	Configs     []Config     `yaml:"configs,omitempty"`
@@ -21,10 +28,12 @@ type Seed struct {
 	Switches    []Switch     `yaml:"switches,omitempty"`
 
 	positions yamlfile.Positions
+	// configPaths has the paths in the file, after configurations were left out.
+	configPaths map[string]string
 }
 
 // Position returns the file and line of the item at a path such as users[0], for messages.
-func (s Seed) Position(path string) string { return s.positions.Of(path) }
+func (s Seed) Position(path string) string { return s.positions.Of(cmp.Or(s.configPaths[path], path)) }
 
 // IsZero reports whether the seed is empty.
 func (s Seed) IsZero() bool {
@@ -56,6 +65,8 @@ type Service struct {
 	Instances        []Instance        `yaml:"instances,omitempty"`
 	// InstanceMetadata has settings of operators for instances, on lines that store them separately.
 	InstanceMetadata []InstanceMetadata `yaml:"instanceMetadata,omitempty"`
+	// EphemeralInstances counts, in a snapshot, the healthy ones that a service of 1.x has beside persistent ones. It is not applied.
+	EphemeralInstances int `yaml:"ephemeralInstances,omitempty"`
 }
 
 // Selector selects instances by labels.
@@ -136,12 +147,14 @@ type Config struct {
 	Schema           *string  `yaml:"schema,omitempty"`
 	EncryptedDataKey string   `yaml:"encryptedDataKey,omitempty"`
 	Content          string   `yaml:"content"`
+	// ContentHash replaces Content in a snapshot without contents: "sha256:" and the hexadecimal digits.
+	ContentHash string `yaml:"contentHash,omitempty"`
 }
 
 // User is a user. An existing user keeps the stored hash if it matches Password.
 type User struct {
 	Name string `yaml:"name"`
-	// Set either Password, in clear text, or PasswordHash, its bcrypt hash.
+	// Set either Password, in clear text, or PasswordHash, its bcrypt hash. A snapshot can lack both.
 	Password     string `yaml:"password,omitempty"`
 	PasswordHash string `yaml:"passwordHash,omitempty"`
 }

@@ -17,7 +17,7 @@ import (
 // some carriage returns, tabs and trailing spaces.
 func (s Seed) Write(out io.Writer) error {
 	w := &writer{}
-	if s.IsZero() {
+	if s.IsZero() && s.Snapshot == nil {
 		w.WriteString("{}\n")
 	}
 	w.fields(reflect.ValueOf(s), "", "")
@@ -32,13 +32,18 @@ func (w *writer) fields(v reflect.Value, first, indent string) {
 	for f, value := range v.Fields() {
 		tag, tagged := f.Tag.Lookup("yaml")
 		name, optional := strings.CutSuffix(tag, ",omitempty")
-		if !tagged || optional && omitted(value) {
+		if !tagged || optional && omitted(value) || name == "content" && isHashed(v) {
 			continue
 		}
 		w.WriteString(first + name + ":")
 		first = indent
 		w.value(value, indent)
 	}
+}
+
+func isHashed(v reflect.Value) bool {
+	c, isConfig := reflect.TypeAssert[Config](v)
+	return isConfig && c.ContentHash != ""
 }
 
 // omitted reports whether an optional value is left out. Only nil maps are, not empty ones.

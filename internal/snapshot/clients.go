@@ -1,0 +1,66 @@
+package snapshot
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// subscriber is a client that gets pushes over UDP. Other clients of HTTP leave no trace of their version.
+type subscriber struct {
+	IP, Agent string
+	Port      int
+}
+
+// readSubscribers asks only the first node, which collects those of the others.
+func (r *reader) readSubscribers(ctx context.Context, s api.Service) {
+	if !r.options.Clients || !r.isFirst || r.isV3() {
+		return
+	}
+	var found struct{ Subscribers []subscriber }
+	r.unread(seed.Unread{Part: partClients}, r.get(ctx, api.V1.ListSubscribers(s).With("pageNo", "1").With("pageSize", "100000"), &found))
+	r.shared.Lock()
+	defer r.shared.Unlock()
+	for _, each := range found.Subscribers {
+		if each.Port != 0 { // the others use gRPC
+			r.subscribers[each] = true
+		}
+	}
+}
+
+func (r *reader) readClients(ctx context.Context) {
+	for s := range r.subscribers {
+		r.about.Clients = addClients(r.about.Clients, seed.Clients{Version: cmp.Or(s.Agent, "unknown"), Protocol: "udp", Count: 1})
+	}
+	if strings.HasPrefix(r.about.Nodes[0].Version, "1.") {
+		return
+	}
+	path := "/v2/core/loader/current"
+	if r.isV3() {
+		path = "/v3/admin/core/loader/current"
+	}
+	var connections map[string]struct{ MetaInfo struct{ Version string } }
+	r.unread(seed.Unread{Part: partClients}, r.get(ctx, request(path, nil), &connections))
+	for _, c := range connections {
+		r.about.Clients = addClients(r.about.Clients, seed.Clients{Version: cmp.Or(c.MetaInfo.Version, "unknown"), Protocol: "grpc", Count: 1})
+	}
+}
+
+// addClients adds to a sorted list.
+func addClients(all []seed.Clients, more ...seed.Clients) []seed.Clients {
+	for _, c := range more {
+		i, found := slices.BinarySearchFunc(all, c, func(a, b seed.Clients) int {
+			return cmp.Or(strings.Compare(a.Version, b.Version), strings.Compare(a.Protocol, b.Protocol))
+		})
+		if found {
+			all[i].Count += c.Count
+		} else {
+			all = slices.Insert(all, i, c)
+		}
+	}
+	return all
+}

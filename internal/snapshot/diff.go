@@ -1,0 +1,209 @@
+package snapshot
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+)
+
+// How is how an item differs in the second snapshot.
+type How string
+
+const (
+	Missing How = "missing"
+	Changed How = "changed"
+	New     How = "new"
+)
+
+// Change is an item that differs.
+type Change struct {
+	Key
+	How How `json:"how"`
+	// Detail names the attributes that differ. It has no contents and no values of metadata, which can be secrets.
+	Detail string `json:"detail,omitempty"`
+	// Count is 1, or the number by which the ephemeral instances of a service differ.
+	Count int `json:"count"`
+	// Excuse says why the change is no loss.
+	Excuse string `json:"excuse,omitempty"`
+
+	// expires is true if the item comes and goes by itself.
+	expires bool
+}
+
+// IsLoss reports whether something of the first snapshot is missing or changed without an excuse.
+func (c Change) IsLoss() bool { return c.How != New && c.Excuse == "" }
+
+func (c Change) String() string {
+	text := c.Key.String()
+	for _, remark := range []string{c.Detail, c.Excuse} {
+		if remark != "" {
+			text += ": " + remark
+		}
+	}
+	return text
+}
+
+// Diff is the comparison of two snapshots.
+type Diff struct {
+	Changes []Change `json:"changes"`
+	// Compared counts the items of the first snapshot that the second one could have shown.
+	Compared map[Kind]int `json:"compared"`
+	// UnreadBefore and UnreadAfter were not compared.
+	UnreadBefore []seed.Unread `json:"unreadBefore,omitempty"`
+	UnreadAfter  []seed.Unread `json:"unreadAfter,omitempty"`
+	// DisagreedBefore and DisagreedAfter are the differences between the nodes of each snapshot.
+	DisagreedBefore []seed.Disagreement `json:"disagreedBefore,omitempty"`
+	DisagreedAfter  []seed.Disagreement `json:"disagreedAfter,omitempty"`
+}
+
+// Compare returns what is missing, changed or new in the second snapshot.
+func Compare(before, after Snapshot) Diff {
+	a, b := before.about(), after.about()
+	d := Diff{
+		Changes: []Change{}, Compared: map[Kind]int{}, UnreadBefore: unreadData(a), UnreadAfter: unreadData(b),
+		DisagreedBefore: a.Disagreements, DisagreedAfter: b.Disagreements,
+	}
+	old, now := before.items(), after.items()
+	for key, was := range old {
+		is, found := now[key]
+		if !found && (key.Kind == Access || !wasRead(b, key)) {
+			continue
+		}
+		d.Compared[key.Kind] += was.count
+		if c, differs := compareItem(key, was, is); differs {
+			c.Excuse = excuse(c, after)
+			d.Changes = append(d.Changes, c)
+		}
+	}
+	for key, is := range now {
+		if _, found := old[key]; !found && key.Kind != Access && wasRead(a, key) {
+			d.Changes = append(d.Changes, newItem(key, is))
+		}
+	}
+	slices.SortFunc(d.Changes, func(a, b Change) int { return compareKeys(a.Key, b.Key) })
+	return d
+}
+
+// unreadData leaves out the clients, which are not compared.
+func unreadData(about seed.Snapshot) []seed.Unread {
+	return slices.DeleteFunc(slices.Clone(about.Unread), func(u seed.Unread) bool { return u.Part == partClients })
+}
+
+// wasRead reports whether a snapshot would have the item if the server had it.
+func wasRead(about seed.Snapshot, key Key) bool {
+	if key.Namespace != "" && about.OnlyNamespaces != nil && !slices.Contains(about.OnlyNamespaces, key.Namespace) {
+		return false
+	}
+	return !slices.ContainsFunc(about.Unread, func(u seed.Unread) bool {
+		return u.Node == "" && covers(u, key.Kind.part(), key.Namespace, key.Name)
+	})
+}
+
+// compareItem gets the zero value for an item that is missing.
+func compareItem(key Key, was, is item) (c Change, differs bool) {
+	c = Change{Key: key, How: Changed, Count: 1, expires: was.expires}
+	switch {
+	case key.Kind == Ephemeral:
+		c.Detail, c.Count = fmt.Sprintf("%d before, %d now", was.count, is.count), was.count-is.count
+		if is.count == 0 {
+			c.How = Missing
+		} else if c.Count < 0 {
+			c.How, c.Count = New, -c.Count
+		}
+		return c, c.Count != 0
+	case is.count == 0:
+		c.How = Missing
+		if key.Kind == Switch {
+			byDefault, _ := defaultOf(key.Name)
+			c.Detail = fmt.Sprintf("%s before, now the default %s", was.attributes["value"], byDefault)
+		}
+		return c, true
+	}
+	c.Detail, c.expires = differences(was.attributes, is.attributes), false
+	return c, c.Detail != ""
+}
+
+// newItem counts a switch as changed, because it had its default before.
+func newItem(key Key, is item) Change {
+	c := Change{Key: key, How: New, Count: is.count, expires: is.expires}
+	switch key.Kind {
+	case Switch:
+		c.How, c.Detail = Changed, "the default before, now "+is.attributes["value"]
+	case Ephemeral:
+		c.Detail = fmt.Sprintf("0 before, %d now", is.count)
+	}
+	return c
+}
+
+func differences(was, is attributes) string {
+	if maps.Equal(was, is) {
+		return ""
+	}
+	show := func(value string) string { return plaintext.Cut(cmp.Or(value, "the default"), 60) }
+	var all []string
+	for _, name := range sortedSet(slices.AppendSeq(slices.Collect(maps.Keys(was)), maps.Keys(is))) {
+		switch {
+		case was[name] == is[name]:
+		case name == "description" && (was[name] == "" || is[name] == ""): // the list of namespaces lacks it before 2.2
+		case name == "content" || name == "headers" || strings.HasPrefix(name, "metadata "):
+			all = append(all, name+" differs")
+		default:
+			all = append(all, fmt.Sprintf("%s was %s, is %s", name, show(was[name]), show(is[name])))
+		}
+	}
+	return strings.Join(all, "; ")
+}
+
+// excuse returns why a difference is to be expected between two servers, or "".
+func excuse(c Change, after Snapshot) string {
+	isAdministrator := c.Name == administrator && (c.Kind == User || c.Kind == Role && c.Member == administratorRole)
+	switch {
+	case c.Kind == Service && c.expires:
+		return "it had no persistent instances, and servers remove empty services"
+	case isAdministrator && !slices.ContainsFunc(after.Roles, func(r seed.Role) bool { return r.Role == administratorRole }):
+		return "since 2.4, a new server has no administrator until you create one"
+	case c.Kind == Access:
+		name := strings.TrimPrefix(c.Name, "to ")
+		ofClients := slices.ContainsFunc(anonymousReads(), func(r anonymousRead) bool { return r.name == name && r.ofClients })
+		if !ofClients && after.about().Anonymous[name] == refused {
+			return "only administrators need that, and Nacos 3 asks them to log in"
+		}
+	}
+	return ""
+}
+
+// HasLoss reports whether any change is a loss.
+func (d Diff) HasLoss() bool { return slices.ContainsFunc(d.Changes, Change.IsLoss) }
+
+// Losses counts the items that are lost in one way: "8 of 8 persistent instances, 1 of 3 configurations". It is empty for none.
+func (d Diff) Losses(how How) string {
+	counts := map[Kind]int{}
+	for _, c := range d.Changes {
+		effect := c.How
+		if c.Kind == Ephemeral { // those that are fewer are missing
+			effect = Missing
+		}
+		if c.IsLoss() && effect == how {
+			counts[c.Kind] += c.Count
+		}
+	}
+	if counts[Instance] > 0 { // a service is lost with its instances
+		delete(counts, Service)
+	}
+	var parts []string
+	for _, kind := range Kinds() {
+		switch count := counts[kind]; {
+		case count == 0:
+		case kind == Switch || kind == Access:
+			parts = append(parts, kind.Count(count))
+		default:
+			parts = append(parts, fmt.Sprint(count, " of ", kind.Count(d.Compared[kind])))
+		}
+	}
+	return strings.Join(parts, ", ")
+}

@@ -1,0 +1,104 @@
+package snapshot
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// CompareInUse is Compare for two snapshots of the same server, whose clients went on between them. It excuses what they have
+// published, and the instances and services that come and go. A deletion stays a loss, because a script can cause it as well as a
+// client; the change says who made it.
+func CompareInUse(ctx context.Context, before, after Snapshot, node *fixtures.Target, rate int) Diff {
+	d := Compare(before, after)
+	c := newClient(node, rate)
+	defer c.close()
+	h := historyReader{client: c, before: before, after: after, old: map[Key]seed.Config{}}
+	for _, config := range before.Configs {
+		h.old[configKey(config)] = config
+	}
+	_ = c.chooseVersion(ctx) // without an answer, no history is found
+
+	fewer, published := 0, map[Key]bool{}
+	for _, change := range d.Changes {
+		if change.Kind == Ephemeral && change.How == New {
+			fewer -= change.Count
+		} else if change.Kind == Ephemeral {
+			fewer += change.Count
+		}
+	}
+	for i := range d.Changes {
+		switch change := &d.Changes[i]; {
+		case !change.IsLoss():
+		case change.Kind == Config:
+			h.explain(ctx, change)
+			published[change.Key] = change.Excuse != ""
+		case change.Kind == Beta && published[change.owner()]: // configurations come first
+			change.Excuse = "a client has published the configuration meanwhile"
+		case change.Kind == Ephemeral && change.How == Changed && fewer*10 <= d.Compared[Ephemeral]:
+			change.Excuse = "clients come and go, and the server has at least nine tenths of the earlier number"
+		case change.expires:
+			change.Excuse = "it had no instances, and servers remove empty services"
+		}
+	}
+	return d
+}
+
+// historyReader finds the change that has replaced a content.
+type historyReader struct {
+	*client
+	before, after Snapshot
+	old           map[Key]seed.Config
+	// deletions counts those that were looked up.
+	deletions int
+}
+
+// revision is an entry in the history of a configuration. An update or a deletion has the content that it replaced.
+type revision struct {
+	ID                     wire.Text
+	OpType, SrcIP, SrcUser string
+	Content                string
+}
+
+func (r revision) author() string {
+	return cmp.Or(strings.TrimPrefix(r.SrcUser+" at "+r.SrcIP, " at "), "a client")
+}
+
+func (h *historyReader) explain(ctx context.Context, c *Change) {
+	const mostDeletions = 100 // they are losses in any case
+	switch {
+	case c.How == Missing && h.deletions < mostDeletions:
+		h.deletions++
+		if r, found := h.replacement(ctx, c.Key); found {
+			c.Detail = "the history says that it was deleted by " + r.author()
+		}
+	case c.How == Changed && h.after.modified[c.Key] > h.before.modified[c.Key]:
+		if r, found := h.replacement(ctx, c.Key); found {
+			c.Excuse = fmt.Sprintf("%s has published it meanwhile", r.author())
+		}
+	}
+}
+
+// replacement returns the newest revision that has replaced the earlier content.
+func (h *historyReader) replacement(ctx context.Context, key Key) (revision, bool) {
+	old := h.old[key]
+	listing := h.version.ListHistory(api.Config{Namespace: h.tenant(key.Namespace), Group: old.Group, DataID: old.DataID})
+	var revisions page[revision]
+	if h.get(ctx, listing, &revisions) != nil {
+		return revision{}, false
+	}
+	for _, r := range revisions.PageItems {
+		details := listing.With("search").With("pageNo").With("pageSize").With("nid", string(r.ID))
+		details.Path = strings.TrimSuffix(details.Path, "/list")
+		if strings.TrimSpace(r.OpType) != "I" && h.get(ctx, details, &r) == nil && hash(r.Content) == hashOf(old) {
+			return r, true
+		}
+	}
+	return revision{}, false
+}

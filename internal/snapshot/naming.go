@@ -1,0 +1,229 @@
+package snapshot
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// namespacesOfServices asks v1 for the namespaces that have services. A server that does not say has only those that it lists.
+func (r *reader) namespacesOfServices(ctx context.Context) (ids []string) {
+	var names struct {
+		Services map[string]json.RawMessage
+		Since2   map[string]json.RawMessage `json:"META-INF/services"`
+	}
+	if !r.isV3() {
+		_ = json.Unmarshal([]byte(r.send(ctx, request("/v1/ns/service/names", nil)).Body), &names)
+	}
+	return slices.AppendSeq(slices.Collect(maps.Keys(names.Services)), maps.Keys(names.Since2))
+}
+
+// namespacesOfClients is for v3, which lists no such namespaces. If the server counts more services than were read, its clients
+// say where they are.
+func (r *reader) namespacesOfClients(ctx context.Context, known []string) (ids []string) {
+	var metrics struct{ ServiceCount int }
+	var clients []string
+	if r.get(ctx, api.V3.GetMetrics().With("onlyStatus", "false"), &metrics) != nil || metrics.ServiceCount <= r.listedServices {
+		return nil
+	}
+	r.unread(seed.Unread{Part: partClients}, r.get(ctx, api.V3.InspectClients("/list"), &clients))
+	for i, id := range clients {
+		r.progress("clients, for services in namespaces that are not listed: %d of %d", i, len(clients))
+		var services []struct{ NamespaceID string }
+		_ = r.get(ctx, api.V3.InspectClients("/publish/list").With("clientId", id), &services) // the client may have left
+		for _, s := range services {
+			if !slices.Contains(known, namespaceID(s.NamespaceID)) && !r.skips(s.NamespaceID) {
+				ids = append(ids, s.NamespaceID)
+			}
+		}
+	}
+	return sortedSet(ids)
+}
+
+func (r *reader) readServices(ctx context.Context, namespace string) {
+	listEntries := func() (entries []entry, err error) {
+		type view struct{ GroupName, Name string }
+		views, err := list(ctx, r.client, r.version.SummarizeServices(api.Service{Namespace: namespace}).With("groupNameParam"), itself[view])
+		for _, v := range views {
+			entries = append(entries, entry{group: v.GroupName, name: v.Name})
+		}
+		r.listedServices += len(entries)
+		return entries, err
+	}
+	services := readEach(ctx, r, Key{Kind: Service, Namespace: namespace}, listEntries, func(e entry) ([]seed.Service, error) {
+		return r.readService(ctx, api.Service{Namespace: namespace, Group: e.group, Name: e.name})
+	})
+	r.state.Services = append(r.state.Services, services...)
+}
+
+type settingsJSON struct {
+	ProtectThreshold float32
+	Metadata         map[string]string
+	Selector         struct{ Type, Expression string }
+}
+
+// serviceJSON has the properties of v1, and then those of v3.
+type serviceJSON struct {
+	Service  *settingsJSON
+	Clusters []clusterJSON
+
+	settingsJSON
+	ClusterMap map[string]clusterJSON
+	Ephemeral  *bool
+}
+
+type clusterJSON struct {
+	Name          string
+	Metadata      map[string]string
+	HealthChecker struct {
+		Type, Path, Headers  string
+		ExpectedResponseCode *int
+		User, Pwd, Cmd       *string
+	}
+	// Each pair has the names in v1 and v3.
+	DefaultCheckPort, HealthyCheckPort       *int
+	UseIPPort4Check, UseInstancePortForCheck *bool
+}
+
+type instanceJSON struct {
+	IP                          string
+	Port                        int
+	Weight                      float64
+	Healthy, Enabled, Ephemeral bool
+	Metadata                    map[string]*string
+}
+
+// readService reads the catalog, because the lists for clients leave out disabled instances and obey the threshold.
+func (r *reader) readService(ctx context.Context, id api.Service) ([]seed.Service, error) {
+	s := seed.Service{Namespace: omitDefault(id.Namespace, api.DefaultNamespace), Group: omitDefault(id.Group, api.DefaultGroup), Name: id.Name}
+	details := r.version.GetService(id)
+	if !r.isV3() {
+		id = api.Service{Namespace: id.Namespace, Name: id.Grouped()} // the catalog of 1.x has no parameter for the group
+		details = request("/v1/ns/catalog/service", id.Query())
+	}
+	var found serviceJSON
+	if err := r.get(ctx, details, &found); err != nil {
+		return nil, err
+	}
+	settings := cmp.Or(found.Service, &found.settingsJSON)
+	s.ProtectThreshold, s.Metadata = settings.ProtectThreshold, nilIfEmpty(settings.Metadata)
+	if selector := settings.Selector; selector.Expression != "" {
+		s.Selector = &seed.Selector{Type: selector.Type, Expression: selector.Expression}
+	}
+	for name, c := range found.ClusterMap {
+		c.Name = name
+		found.Clusters = append(found.Clusters, c)
+	}
+	slices.SortFunc(found.Clusters, func(a, b clusterJSON) int { return strings.Compare(a.Name, b.Name) })
+	var persistent, ephemeral []seed.Instance
+	for _, c := range found.Clusters {
+		if cluster := c.cluster(r.options.Contents); len(clusterAttributes(cluster)) > 0 {
+			s.Clusters = append(s.Clusters, cluster)
+		}
+		instances, err := r.readInstances(ctx, id, c.Name)
+		if err != nil {
+			return nil, err
+		}
+		for _, i := range instances {
+			if i.Ephemeral {
+				ephemeral = append(ephemeral, i.instance(c.Name))
+			} else {
+				persistent = append(persistent, i.instance(c.Name))
+			}
+		}
+	}
+	if len(persistent) > 0 {
+		s.Instances, s.EphemeralInstances = persistent, countHealthy(ephemeral)
+	} else {
+		s.Instances, s.Ephemeral = ephemeral, found.Ephemeral == nil || *found.Ephemeral
+	}
+	r.readSubscribers(ctx, id)
+	return []seed.Service{s}, nil
+}
+
+// readInstances lists each address once. A client that has moved to another node can have two rows for some minutes.
+func (r *reader) readInstances(ctx context.Context, s api.Service, cluster string) ([]instanceJSON, error) {
+	var found struct{ List []instanceJSON }
+	var err error
+	if all := r.version.ListCluster(s, cluster); r.isV3() {
+		err = r.get(ctx, all, &found.List)
+	} else { // one page, because the order changes between requests
+		err = r.get(ctx, all.With("pageSize", "1000000"), &found)
+	}
+	if answerIn(err).IsNotFound() { // its last instance has just left
+		return nil, nil
+	}
+	order := func(a, b instanceJSON) int { return cmp.Or(strings.Compare(a.IP, b.IP), cmp.Compare(a.Port, b.Port)) }
+	slices.SortStableFunc(found.List, order)
+	return slices.CompactFunc(found.List, func(a, b instanceJSON) bool { return order(a, b) == 0 && a.Ephemeral == b.Ephemeral }), err
+}
+
+func (c clusterJSON) cluster(withPassword bool) seed.Cluster {
+	h := c.HealthChecker
+	cluster := seed.Cluster{
+		Name: c.Name, Metadata: nilIfEmpty(c.Metadata),
+		CheckPort: cmp.Or(c.DefaultCheckPort, c.HealthyCheckPort), UseInstancePort: cmp.Or(c.UseIPPort4Check, c.UseInstancePortForCheck),
+		Checker: seed.Checker{
+			Type: cmp.Or(h.Type, "TCP"), Path: h.Path, Headers: h.Headers, ExpectedCode: h.ExpectedResponseCode, User: h.User, Command: h.Cmd,
+		},
+	}
+	if withPassword {
+		cluster.Checker.Password = h.Pwd
+	}
+	return cluster
+}
+
+func (i instanceJSON) instance(cluster string) seed.Instance {
+	in := seed.Instance{IP: i.IP, Port: i.Port, Cluster: omitDefault(cluster, api.DefaultCluster)}
+	if i.Weight != 1 {
+		in.Weight = new(i.Weight)
+	}
+	if !i.Healthy {
+		in.Healthy = new(false)
+	}
+	if !i.Enabled {
+		in.Enabled = new(false)
+	}
+	metadata := map[string]string{}
+	for name, value := range i.Metadata {
+		if value == nil {
+			in.Nulls = append(in.Nulls, name)
+		} else {
+			metadata[name] = *value
+		}
+	}
+	slices.Sort(in.Nulls)
+	in.Metadata = nilIfEmpty(metadata)
+	return in
+}
+
+func nilIfEmpty(m map[string]string) map[string]string {
+	if len(m) == 0 {
+		return nil
+	}
+	return m
+}
+
+// countHealthy leaves out ephemeral instances that are about to expire.
+func countHealthy(instances []seed.Instance) (count int) {
+	for _, i := range instances {
+		if or(i.Healthy, true) {
+			count++
+		}
+	}
+	return count
+}
+
+// or returns *p, or the fallback if p is nil.
+func or[T any](p *T, fallback T) T {
+	if p == nil {
+		return fallback
+	}
+	return *p
+}

@@ -1,0 +1,197 @@
+package snapshot
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/members"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// The parts of a state, in seed.Unread.
+const (
+	partAll         = "all"
+	partNamespaces  = "namespaces"
+	partServices    = "services"
+	partConfigs     = "configs"
+	partBetas       = "betas"
+	partUsers       = "users"
+	partRoles       = "roles"
+	partPermissions = "permissions"
+	partSwitches    = "switches"
+	partClients     = "clients"
+)
+
+// reader reads one node.
+type reader struct {
+	*client
+	options Options
+	node    *fixtures.Target
+	isFirst bool
+	wanted  map[Key]bool
+
+	state Snapshot
+	about seed.Snapshot
+	// listedServices includes those that are skipped. reported is the time of the last line of progress.
+	listedServices int
+	reported       time.Time
+
+	// shared guards subscribers, and what workers add to state and about.
+	shared      sync.Mutex
+	subscribers map[subscriber]bool
+}
+
+func (r *reader) read(ctx context.Context) Snapshot {
+	r.state = Snapshot{Seed: seed.Seed{Snapshot: &r.about}, modified: map[Key]int64{}}
+	r.reported, r.subscribers = time.Now(), map[subscriber]bool{}
+	if err := r.chooseVersion(ctx); err != nil {
+		r.about.Nodes = []seed.Node{{Address: r.node.HTTP}}
+		r.unread(seed.Unread{Part: partAll}, err)
+		return r.state
+	}
+	r.about.Nodes = []seed.Node{{Address: r.node.HTTP, Version: members.Version(ctx, r.node.HTTPOptions())}}
+	r.readAnonymous(ctx)
+	r.readSwitches(ctx)
+	r.readAccounts(ctx)
+	namespaces := r.readNamespaces(ctx)
+	for _, namespace := range namespaces {
+		r.readServices(ctx, namespace)
+		r.readConfigs(ctx, namespace)
+	}
+	if r.isV3() && r.about.OnlyNamespaces == nil && r.wanted == nil {
+		for _, namespace := range r.namespacesOfClients(ctx, namespaces) {
+			r.readServices(ctx, namespace)
+		}
+	}
+	if r.options.Clients {
+		r.readClients(ctx)
+	}
+	return r.state
+}
+
+func (r *reader) skips(name string) bool { return r.options.Skip != nil && r.options.Skip(name) }
+
+// unread records that a part could not be read, unless err is nil.
+func (r *reader) unread(u seed.Unread, err error) {
+	if err == nil {
+		return
+	}
+	u.Cause, u.Answer = answerIn(err).cause(), err.Error()
+	r.shared.Lock()
+	defer r.shared.Unlock()
+	if !slices.ContainsFunc(r.about.Unread, func(other seed.Unread) bool { return covers(other, u.Part, u.Namespace, u.Name) }) {
+		r.about.Unread = append(r.about.Unread, u)
+	}
+}
+
+// covers reports whether an item is among those that were not read.
+func covers(u seed.Unread, part, namespace, name string) bool {
+	inPart := u.Part == part || u.Part == partAll || u.Part == partConfigs && part == partBetas
+	return inPart && (u.Namespace == "" || u.Namespace == namespace) && (u.Name == "" || u.Name == name)
+}
+
+// readNamespaces returns the ids of all namespaces to read. Clients can also use those that nobody has created.
+func (r *reader) readNamespaces(ctx context.Context) []string {
+	var listed []struct {
+		Namespace, NamespaceShowName string
+		NamespaceDesc                *string
+	}
+	err := r.getData(ctx, r.version.ListNamespaces(), &listed)
+	r.unread(seed.Unread{Part: partNamespaces}, err)
+	ids := append([]string{""}, r.options.Also...)
+	for _, n := range listed {
+		if namespaceID(n.Namespace) != api.DefaultNamespace && !r.skips(n.Namespace) {
+			r.state.Namespaces = append(r.state.Namespaces, seed.Namespace{ID: n.Namespace, Name: n.NamespaceShowName, Description: n.NamespaceDesc})
+			ids = append(ids, n.Namespace)
+		}
+	}
+	switch {
+	case len(r.options.Only) > 0:
+		ids = slices.Clone(r.options.Only)
+	case r.wanted != nil:
+		for key := range r.wanted {
+			ids = append(ids, key.Namespace)
+		}
+	default:
+		ids = slices.Concat(ids, r.namespacesOfServices(ctx), r.namespacesOfConfigs(ctx))
+	}
+	for i, id := range ids {
+		ids[i] = namespaceID(id)
+	}
+	ids = slices.DeleteFunc(sortedSet(ids), r.skips)
+	if err != nil || len(r.options.Only) > 0 {
+		r.about.OnlyNamespaces = ids
+	}
+	return ids
+}
+
+// entry is a service or a configuration in the list of a namespace.
+type entry struct{ group, name string }
+
+func (e entry) String() string { return e.group + "@@" + e.name }
+
+// readEach lists the services or configurations of a namespace, and reads each of them. Those that are removed meanwhile are no error.
+func readEach[T any](ctx context.Context, r *reader, in Key, listEntries func() ([]entry, error), read func(entry) ([]T, error)) []T {
+	const workers, mostFailures = 8, 10
+	whole := seed.Unread{Part: in.Kind.part(), Namespace: in.Namespace}
+	entries, err := listEntries()
+	r.unread(whole, err)
+	entries = slices.DeleteFunc(entries, func(e entry) bool {
+		return r.skips(e.name) || r.wanted != nil && !r.wanted[Key{Kind: in.Kind, Namespace: in.Namespace, Name: e.String()}]
+	})
+	slices.SortFunc(entries, compareEntries)
+
+	results, problems, failures := make([][]T, len(entries)), map[entry]error{}, 0
+	group, reading := errgroup.WithContext(ctx)
+	group.SetLimit(workers)
+	for i := 0; i < len(entries) && reading.Err() == nil; i++ {
+		r.progress("%s of %s: %d of %d", whole.Part, in.Namespace, i, len(entries))
+		group.Go(func() (err error) {
+			if results[i], err = read(entries[i]); err == nil {
+				return nil
+			}
+			r.shared.Lock()
+			defer r.shared.Unlock()
+			problems[entries[i]] = err
+			if a := answerIn(err); !a.IsNotFound() && a.Status != http.StatusOK {
+				failures++
+			}
+			if failures < mostFailures {
+				return nil
+			}
+			return err
+		})
+	}
+	r.unread(whole, group.Wait())
+	if len(problems) > 0 {
+		remaining, err := listEntries()
+		r.unread(whole, err)
+		slices.SortFunc(remaining, compareEntries)
+		for _, e := range remaining {
+			r.unread(seed.Unread{Part: whole.Part, Namespace: in.Namespace, Name: e.String()}, problems[e])
+		}
+	}
+	return slices.Concat(results...)
+}
+
+func compareEntries(a, b entry) int {
+	return cmp.Or(strings.Compare(a.group, b.group), strings.Compare(a.name, b.name))
+}
+
+func (r *reader) progress(format string, args ...any) {
+	const period = 2 * time.Second
+	if r.isFirst && r.options.Progress != nil && time.Since(r.reported) >= period {
+		r.reported = time.Now()
+		r.options.Progress("reading the " + fmt.Sprintf(format, args...))
+	}
+}

@@ -1,0 +1,173 @@
+package snapshot
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/members"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// Restoration is the plan that creates the durable items of a snapshot which a server lacks. It replaces and deletes nothing.
+type Restoration struct {
+	Steps []Step
+	// Diff goes from the snapshot to the server.
+	Diff Diff
+
+	wanted  Snapshot
+	nodes   []*fixtures.Target
+	options Options
+}
+
+// PlanRestoration only reads. An item counts as missing if no node has it.
+func PlanRestoration(ctx context.Context, wanted Snapshot, nodes []*fixtures.Target, o Options) (*Restoration, error) {
+	o.Also = wanted.NamespaceIDs()
+	found, err := Take(ctx, nodes, o)
+	if err != nil {
+		return nil, err
+	}
+	r := &Restoration{Diff: Compare(wanted, found), wanted: wanted, nodes: nodes, options: o}
+	p := planner{client: newClient(nodes[0], o.Rate), missing: map[Key]bool{}, present: found.items()}
+	defer p.close()
+	if err := p.chooseVersion(ctx); err != nil {
+		return nil, fmt.Errorf("expected an answer of %s: %w", nodes[0].Name, err)
+	}
+	p.is1x = strings.HasPrefix(found.about().Nodes[0].Version, "1.")
+	p.hasV2 = p.send(ctx, api.V2.ListNamespaces()).Namespaces() != nil
+	for _, c := range r.Diff.Changes {
+		p.missing[c.Key] = c.How == Missing && c.IsLoss()
+	}
+	for _, d := range r.Diff.DisagreedAfter {
+		delete(p.missing, keyOf(d))
+	}
+	p.plan(wanted)
+	r.Steps = p.steps
+	return r, nil
+}
+
+// Writes counts the steps without an obstacle.
+func (r *Restoration) Writes() (count int) {
+	for _, s := range r.Steps {
+		if s.Obstacle == "" {
+			count++
+		}
+	}
+	return count
+}
+
+// Text lists the plan for a terminal.
+func (r *Restoration) Text() string {
+	var t table
+	for _, s := range r.Steps {
+		switch {
+		case s.Obstacle != "":
+			t.add("cannot", s.String()+": "+s.Obstacle)
+		case s.Remark != "":
+			t.add("create", s.String()+": "+s.Remark)
+		default:
+			t.add("create", s.String())
+		}
+	}
+	for _, c := range r.Diff.Changes {
+		if c.How == Changed && c.IsLoss() && c.Kind != Ephemeral && c.Kind != Access {
+			t.add("keep", c.String())
+		} else if c.Kind == User && c.Excuse != "" {
+			t.add("note", c.String())
+		}
+	}
+	for _, d := range r.Diff.DisagreedAfter {
+		t.add("keep", DescribeDisagreement(d))
+	}
+	for _, u := range r.Diff.UnreadAfter {
+		t.add("not read", DescribeUnread(u))
+	}
+	return t.String()
+}
+
+// Apply makes the writes, and reads the server again. Its error names each item that is not there afterwards.
+func (r *Restoration) Apply(ctx context.Context) error {
+	var nodes []wire.HTTPOptions
+	for _, node := range r.nodes {
+		nodes = append(nodes, node.HTTPOptions())
+	}
+	if members.StageOf(ctx, nodes) == members.Leaving1x {
+		return errors.New("expected a cluster that is not halfway from Nacos 1.x, where persistent writes can stop Raft: finish that upgrade first")
+	}
+	failed, err := r.write(ctx)
+	if err != nil {
+		return err
+	}
+	var left *Restoration
+	poll.Until(ctx, 3*replicationTime, time.Second, func() bool {
+		left, err = PlanRestoration(ctx, r.wanted, r.nodes, r.options)
+		return err != nil || left.Writes() <= len(failed)
+	})
+	if err != nil {
+		return err
+	}
+	var problems []error
+	for _, s := range left.Steps {
+		if cause, refused := failed[s.Key]; refused {
+			problems = append(problems, fmt.Errorf("%s was not created: %w", s, cause))
+		} else if s.Obstacle == "" {
+			problems = append(problems, fmt.Errorf("%s was written, but the server does not show it", s))
+		}
+	}
+	return errors.Join(problems...)
+}
+
+// write goes on after a failure, unless many follow each other.
+func (r *Restoration) write(ctx context.Context) (failed map[Key]error, err error) {
+	const mostInARow, progressPeriod = 10, 2 * time.Second
+	c := newClient(r.nodes[0], r.options.Rate)
+	defer c.close()
+	failed = map[Key]error{}
+	inARow, reported := 0, time.Now()
+	steps := slices.DeleteFunc(slices.Clone(r.Steps), func(s Step) bool { return s.Obstacle != "" })
+	for i, s := range steps {
+		if r.options.Progress != nil && time.Since(reported) >= progressPeriod {
+			reported = time.Now()
+			r.options.Progress(fmt.Sprintf("writing: %d of %d", i, len(steps)))
+		}
+		err := c.create(ctx, s)
+		if err == nil {
+			inARow = 0
+			continue
+		}
+		failed[s.Key] = err
+		inARow++
+		if inARow == mostInARow || ctx.Err() != nil {
+			return nil, fmt.Errorf("stopped after %d of %d writes, at %s: %w; it is safe to repeat this command", i, len(steps), s, err)
+		}
+	}
+	return failed, nil
+}
+
+// create repeats a write that the server cannot do yet: in 1.x, a new service takes a moment to appear.
+func (c *client) create(ctx context.Context, s Step) (err error) {
+	poll.Until(ctx, replicationTime, retryPause, func() bool {
+		if s.check.Path != "" && hasContent(c.send(ctx, s.check)) { // a client was faster
+			err = nil
+			return true
+		}
+		a := c.send(ctx, s.write)
+		if a.Acknowledged() {
+			err = nil
+			return true
+		}
+		err = answerError{a}
+		isRefusal := a.Status >= http.StatusBadRequest && a.Status < http.StatusInternalServerError && !a.IsNotFound()
+		return isRefusal
+	})
+	return err
+}
+
+func hasContent(a api.Answer) bool { return a.Status == http.StatusOK && a.Content()["content"] != nil }

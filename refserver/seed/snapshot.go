@@ -1,0 +1,91 @@
+package seed
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// Snapshot describes a seed that was read from a running server. Servers do not apply it.
+type Snapshot struct {
+	// Time is when the reading began, as in RFC 3339.
+	Time string `yaml:"time"`
+	// Nodes were all read. The items of the seed are those of the first.
+	Nodes []Node `yaml:"nodes,omitempty"`
+	// OnlyNamespaces are the namespaces that were read, if there may be others.
+	OnlyNamespaces []string `yaml:"onlyNamespaces,omitempty"`
+	// Anonymous says for some reads whether a request without a login is "allowed" or "refused".
+	Anonymous     map[string]string `yaml:"anonymous,omitempty"`
+	Clients       []Clients         `yaml:"clients,omitempty"`
+	Unread        []Unread          `yaml:"unread,omitempty"`
+	Disagreements []Disagreement    `yaml:"disagreements,omitempty"`
+}
+
+// Node is a server that was read.
+type Node struct {
+	Address string `yaml:"address"`
+	Version string `yaml:"version,omitempty"`
+}
+
+// Clients counts the gRPC connections, or the subscribers over UDP, that report the same version.
+type Clients struct {
+	Version  string `yaml:"version"`
+	Protocol string `yaml:"protocol"`
+	Count    int    `yaml:"count"`
+}
+
+// Unread is a part of the state that a node did not show.
+type Unread struct {
+	// Part is a key of the seed, such as services, or clients.
+	Part string `yaml:"part" json:"part"`
+	// Namespace and Name are empty for all. Node is empty for the first one.
+	Namespace string `yaml:"namespace,omitempty" json:"namespace,omitempty"`
+	Name      string `yaml:"name,omitempty" json:"name,omitempty"`
+	Node      string `yaml:"node,omitempty" json:"node,omitempty"`
+	// Cause is forbidden, unsupported or failed.
+	Cause  string `yaml:"cause" json:"cause"`
+	Answer string `yaml:"answer,omitempty" json:"answer,omitempty"`
+}
+
+// Disagreement is an item that a node does not have like the first one.
+type Disagreement struct {
+	Kind      string `yaml:"kind" json:"kind"`
+	Namespace string `yaml:"namespace,omitempty" json:"namespace,omitempty"`
+	Name      string `yaml:"name" json:"name"`
+	Member    string `yaml:"member,omitempty" json:"member,omitempty"`
+	Node      string `yaml:"node" json:"node"`
+	// How is missing, changed or new, seen from the first node.
+	How    string `yaml:"how" json:"how"`
+	Detail string `yaml:"detail,omitempty" json:"detail,omitempty"`
+}
+
+// noPassword has the form of a bcrypt hash, but no password has it.
+var noPassword = "$2a$04$" + strings.Repeat(".", 53)
+
+// Applicable returns what a server can apply of a snapshot without contents, and a sentence about each kind that it lacks.
+// Configurations that have only a hash are left out, and users get a hash that no password has.
+func (s Seed) Applicable() (applicable Seed, lacks []string) {
+	applicable = s
+	applicable.Configs, applicable.configPaths = nil, map[string]string{}
+	for i, c := range s.Configs {
+		if c.ContentHash == "" {
+			applicable.configPaths[fmt.Sprintf("configs[%d]", len(applicable.Configs))] = fmt.Sprintf("configs[%d]", i)
+			applicable.Configs = append(applicable.Configs, c)
+		}
+	}
+	if left := len(s.Configs) - len(applicable.Configs); left > 0 {
+		lacks = append(lacks, fmt.Sprintf("Configurations that have only a hash are left out (%d): take the snapshot with --contents.", left))
+	}
+	locked := 0
+	applicable.Users = slices.Clone(s.Users)
+	for i, u := range s.Users {
+		if s.Snapshot != nil && u.Password+u.PasswordHash == "" {
+			applicable.Users[i].PasswordHash = noPassword
+			locked++
+		}
+	}
+	if locked > 0 {
+		lacks = append(lacks, fmt.Sprintf("Users without a password cannot log in (%d).", locked))
+	}
+	return applicable, lacks
+}
