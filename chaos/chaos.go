@@ -31,6 +31,14 @@ type Options struct {
 	Upgrade func(ctx context.Context, answers func(node int) bool) error
 	// PersistentWrites lets clients write persistent instances during an upgrade from 1.x, which can stop Raft on all nodes.
 	PersistentWrites bool
+	// To is the version that all nodes must have after Upgrade. Without it, any other version than before will do.
+	To string
+	// Path describes the steps of an upgrade by the cluster; see Rehearsal.
+	Path []cluster.UpgradeStep
+	// ReadOnly watches an upgrade without a write.
+	ReadOnly bool
+	// Rate limits the requests per second and node that read the data of the user, before and after an upgrade. 0 is no limit.
+	Rate int
 	// Wait is how long a node may take to start, 0 for DefaultWait.
 	Wait time.Duration
 	// Period is the time between two reads of a list, 0 for DefaultPeriod.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
-	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/chaos/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/chaos/timeline"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -22,8 +22,11 @@ func assemble(log *reports.Log) *reports.Run {
 			}
 		}
 		if h, err := history.Decode(events); err == nil && len(h.Reads) > 0 { // the checks report the error
-			t.Overview = timeline.Overview(h, invariant.LimitsOf(run.Line))
+			t.Overview = timeline.Overview(h, limitsOf(t.Area, run.Line))
 			t.Overview.Violation = firstViolation(run, t.Area)
+			if record, err := upgrade.Decode(h, events); err == nil {
+				run.Statements = append(run.Statements, record.Statements()...)
+			}
 		}
 	}
 	return run
@@ -42,6 +45,8 @@ func firstViolation(run *reports.Run, scenario string) (first float64) {
 	return first
 }
 
+func isOfUpgrade(c reports.PlannedCheck) bool { return c.ID == "chaos.upgraded."+upgradeScenario }
+
 // Judge evaluates the recording of an earlier run again.
 func Judge(recording *reports.Recording) (_ *reports.Run, err error) {
 	log := *recording.Log
@@ -54,6 +59,9 @@ func Judge(recording *reports.Recording) (_ *reports.Run, err error) {
 		obstacle := ""
 		if !c.Applies {
 			obstacle = "the cluster could not have the faults of the scenario"
+		}
+		if c.Area == upgradeScenario && slices.ContainsFunc(log.Plan.Checks, isOfUpgrade) { // older recordings lack their data
+			checks = append(checks, upgradeChecks(obstacle)...)
 		}
 		timelines, checks = append(timelines, timelineOf(c.Area)), append(checks, checksOf(c.Area, log.Header.Line, obstacle)...)
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -34,14 +35,35 @@ type runner struct {
 	resumed time.Time
 	// lost is set when a node has not come back. Further faults would only do more damage.
 	lost bool
+	// upgraded has the version of each node after its last upgrade.
+	upgraded map[int]string
 }
 
-func (r *runner) run(ctx context.Context) (err error) {
-	r.notify("writing data and starting clients")
+func (r *runner) run(ctx context.Context) error {
+	if isUpgrade(r.scenario) {
+		return (&upgradeRunner{runner: r}).run(ctx)
+	}
+	return r.withWorkload(ctx, func() error {
+		if err := r.steps(ctx, r.scenario.Steps); err != nil || ctx.Err() != nil {
+			return err
+		}
+		r.workload.Resume()
+		r.observe(ctx)
+		return nil
+	})
+}
+
+// withWorkload calls faults while the clients run, and removes their data afterwards.
+func (r *runner) withWorkload(ctx context.Context, faults func() error) (err error) {
+	if r.ReadOnly {
+		r.notify("starting clients that only read")
+	} else {
+		r.notify("writing data and starting clients")
+	}
 	r.workload, err = workload.Start(ctx, workload.Options{
 		Nodes: r.Cluster.Nodes(), Unsupported: r.Unsupported, Extras: r.scenario.Workload, SDK: r.SDK, Period: r.Period,
-		Leaves1x: r.leaves1x() && !r.PersistentWrites,
-		Seed:     r.Seed ^ uint64(crc32.ChecksumIEEE([]byte(r.scenario.Name+r.scenario.Description))),
+		Leaves1x: r.leaves1x() && !r.PersistentWrites, ReadOnly: r.ReadOnly,
+		Seed: r.Seed ^ uint64(crc32.ChecksumIEEE([]byte(r.scenario.Name+r.scenario.Description))),
 	}, r.rec)
 	if err != nil {
 		return engine.Untestable("%w", err)
@@ -50,21 +72,19 @@ func (r *runner) run(ctx context.Context) (err error) {
 	workload.Sleep(ctx, baseline)
 	r.measure(ctx)
 	defer r.measure(ctx)
-	if err := r.steps(ctx, r.scenario.Steps); err != nil || ctx.Err() != nil {
-		return err
-	}
-	r.workload.Disturbed()
+	return faults()
+}
+
+// observe lets the clients run until the cluster must have recovered, and a little longer.
+func (r *runner) observe(ctx context.Context) {
 	observation := max(time.Until(r.resumed), 0) + invariant.LimitsOf(r.line()).Observation()
 	r.notify("watching for " + reports.Duration(observation))
 	workload.Sleep(ctx, observation)
-	return nil
 }
 
 // leaves1x reports whether the scenario upgrades a node of 1.x.
 func (r *runner) leaves1x() bool {
-	isOld := func(t *fixtures.Target) bool {
-		return t.Line == fixtures.Lines()[0] || strings.HasPrefix(t.Version, "1.")
-	}
+	isOld := func(t *fixtures.Target) bool { return members.Is1x(t.Line) || members.Is1x(t.Version) }
 	return scenario.Has(r.scenario.Steps, cluster.Upgrade) && slices.ContainsFunc(r.Cluster.Nodes(), isOld)
 }
 
@@ -160,8 +180,8 @@ func (r *runner) awaitNodes(ctx context.Context) {
 			}
 			why := r.ended(ctx, node)
 			if why != "" || time.Now().After(deadline) {
-				text := fmt.Sprintf("Node %d has not come back, so there were no further faults: %s", node, cmp.Or(why, "it did not answer within "+reports.Duration(r.Wait)+" (--wait)."))
-				r.rec.Fact(history.EventNote, text)
+				why = cmp.Or(why, "it did not answer within "+reports.Duration(r.Wait)+" (--wait).")
+				r.rec.Fact(history.EventNote, fmt.Sprintf("Node %d has not come back, so there were no further faults: %s", node, why))
 				r.lost = true
 				return
 			}
@@ -192,7 +212,9 @@ func (r *runner) measure(ctx context.Context) {
 func (r *runner) versions(ctx context.Context, f cluster.Fault) cluster.Effect {
 	var changes []string
 	for _, node := range f.Nodes {
-		before, after := r.Cluster.Nodes()[node].Version, cmp.Or(r.workload.Version(ctx, node), fixtures.UnknownVersion)
+		before := cmp.Or(r.upgraded[node], r.Cluster.Nodes()[node].Version)
+		after := cmp.Or(r.workload.Version(ctx, node), fixtures.UnknownVersion)
+		r.upgraded[node] = after
 		change := "from version " + before + " to " + after
 		if before == after {
 			change = "the version is still " + after

@@ -9,9 +9,11 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/chaos/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -22,7 +24,11 @@ func (o Options) Length(s scenario.Scenario) time.Duration {
 		last := s.Steps[len(s.Steps)-1]
 		length += max(invariant.Backoff(last.Fault, last.For.Value())-last.Then.Value(), 0)
 	}
-	return baseline + length + invariant.LimitsOf(o.line()).Observation()
+	observations := 1
+	if isUpgrade(s) {
+		observations = len(s.Steps)
+	}
+	return baseline + length + time.Duration(observations)*invariant.LimitsOf(o.line()).Observation()
 }
 
 // suite returns a scenario as an area of its own, with a check for each invariant.
@@ -31,7 +37,7 @@ func (o Options) suite(s scenario.Scenario) engine.Suite[cluster.Cluster] {
 	recorded := engine.Scenario[cluster.Cluster]{
 		ID: timelineOf(s.Name), Description: s.Description, Class: engine.Shared, Duration: o.Length(s), Waiting: forNodesAndPeople,
 		Run: func(ctx context.Context, c cluster.Cluster, rec *engine.Recorder) error {
-			r := runner{Options: o, scenario: s, rec: rec}
+			r := runner{Options: o, scenario: s, rec: rec, upgraded: map[int]string{}}
 			r.Cluster, r.Wait, r.Period = c, cmp.Or(o.Wait, DefaultWait), cmp.Or(o.Period, DefaultPeriod)
 			return r.run(ctx)
 		},
@@ -43,32 +49,71 @@ func (o Options) suite(s scenario.Scenario) engine.Suite[cluster.Cluster] {
 	if err := o.CanRunScenario(s); err != nil {
 		obstacle = err.Error()
 	}
-	return engine.Suite[cluster.Cluster]{Area: s.Name, Scenarios: []engine.Scenario[cluster.Cluster]{recorded}, Checks: checksOf(s.Name, o.line(), obstacle)}
+	checks := checksOf(s.Name, o.line(), obstacle)
+	if isUpgrade(s) {
+		checks = append(upgradeChecks(obstacle), checks...)
+	}
+	return engine.Suite[cluster.Cluster]{Area: s.Name, Scenarios: []engine.Scenario[cluster.Cluster]{recorded}, Checks: checks}
 }
 
 func timelineOf(scenario string) string { return scenario + ".history" }
 
 // checksOf returns the checks of a scenario. With an obstacle, they do not apply.
 func checksOf(scenario, line, obstacle string) (checks []engine.Check) {
-	limits := invariant.LimitsOf(line)
+	limits := limitsOf(scenario, line)
 	for _, i := range invariant.All() {
 		requirement := "chaos." + i.Name
 		checks = append(checks, engine.Check{
 			ID: requirement + "." + scenario, Requirement: requirement, Scenarios: []string{timelineOf(scenario)}, WithFaults: true,
 			Rule: engine.Rule{
 				Description: i.Description, Level: i.Level, Tier: i.Tier, Applies: obstacle == "", NotApplicableReason: obstacle,
-				Expected: i.Expected(limits), Sources: []reports.Source{{Text: "clusters of three nodes of Nacos 1.4.8, 2.5.1 and 3.0.3, measured"}},
+				Expected: i.Expected(limits),
+				Sources:  []reports.Source{{Text: "clusters of three nodes of Nacos 1.4.8, 2.5.1 and 3.0.3, measured"}},
 			},
 			Verify: func(_ gomega.Gomega, recording engine.History) {
-				result := i.Check(decodeOnce(recording), limits)
-				for _, e := range result.Evidence {
-					recording.AddEvidence(*e)
-				}
-				recording.Decide(result.Verdict, result.Code, result.Reason)
+				decide(recording, i.Check(decodeOnce(recording), limits))
 			},
 		})
 	}
 	return checks
+}
+
+// upgradeChecks returns the checks that only an upgrade has.
+func upgradeChecks(obstacle string) (checks []engine.Check) {
+	for _, c := range upgrade.Checks() {
+		requirement := "chaos." + c.Name
+		checks = append(checks, engine.Check{
+			ID: requirement + "." + upgradeScenario, Requirement: requirement, Scenarios: []string{timelineOf(upgradeScenario)}, WithFaults: true,
+			Rule: engine.Rule{
+				Description: c.Description, Level: reports.Must, Tier: "core", Applies: obstacle == "", NotApplicableReason: obstacle,
+				Expected: "after each step of the upgrade", Sources: []reports.Source{{Text: "upgrades of Nacos 1.4.8 to 3.0.3, measured"}},
+			},
+			Verify: func(_ gomega.Gomega, recording engine.History) {
+				record, err := upgrade.Decode(decodeOnce(recording), recording.Events())
+				if err != nil {
+					recording.Decide(reports.HarnessError, "log", err.Error())
+				}
+				decide(recording, c.Evaluate(record))
+			},
+		})
+	}
+	return checks
+}
+
+func decide(recording engine.History, result invariant.Result) {
+	for _, e := range result.Evidence {
+		recording.AddEvidence(*e)
+	}
+	recording.Decide(result.Verdict, result.Code, result.Reason)
+}
+
+// limitsOf returns the limits of a scenario. An upgrade begins on one line, and may end on one that keeps copies for longer.
+func limitsOf(scenario, line string) invariant.Limits {
+	limits := invariant.LimitsOf(line)
+	if scenario == upgradeScenario {
+		limits.CopyExpiry = invariant.LimitsOf(fixtures.DefaultLine).CopyExpiry
+	}
+	return limits
 }
 
 // decodeOnce returns the same history to all checks of a scenario.

@@ -31,6 +31,16 @@ type Undo func(ctx context.Context) (Effect, error)
 // the clients can show that the fault had an effect.
 type Effect string
 
+// UpgradeStep describes what the fault Upgrade does to a node. Each time that a node has this fault, it takes the next step.
+type UpgradeStep struct {
+	// Version is the new one, or its release line. It is empty if it is not known beforehand.
+	Version string
+	// Schema has the statements that change the database before the first node takes the step.
+	Schema []string
+	// Rollback is true for a step back to the version before.
+	Rollback bool
+}
+
 // Capturer is a cluster that keeps the packets between its nodes.
 type Capturer interface {
 	// WriteCapture writes the packets of a period in the pcap format.

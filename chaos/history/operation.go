@@ -28,9 +28,10 @@ const (
 	Locks               Kind = "locks"         // attempts to acquire one; Value is Present if it was granted
 	Namespaces          Kind = "namespaces"
 	Accounts            Kind = "accounts"
-	Members             Kind = "members" // those that are UP
-	Leaders             Kind = "leaders" // by Raft group and term
-	APIs                Kind = "apis"    // those that are open
+	Requests            Kind = "requests" // reads of nothing, which only show whether a node answers
+	Members             Kind = "members"  // those that are UP
+	Leaders             Kind = "leaders"  // by Raft group and term
+	APIs                Kind = "apis"     // those that are open
 )
 
 // LockExpiry is the time for which clients ask to hold a lock.

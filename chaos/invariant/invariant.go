@@ -51,27 +51,115 @@ func All() []Invariant {
 	absent := atNodes(history.Missing, history.NotHealthy, history.Stale)
 	wrong := atNodes(history.Missing, history.Stale, history.NotRemoved)
 	return []Invariant{
-		{"live-instances", "Every node lists each live instance as healthy.", must, "core", ephemeral, beyondLimits(absent)},
-		{"dead-instances", "No node keeps an instance whose client has deregistered it or has died.", must, "core", ephemeral, beyondLimits(atNodes(history.NotRemoved))},
-		{"no-empty-list", "A fault of a minority never empties a service whose gRPC clients are connected to all nodes.", should, "complete", only(history.GRPCInstances), always(emptyList)},
-		{"unchanged", "No weight, metadata or content ever has a value that nobody has written.", must, "core", slices.Concat(ofClients, only(history.Metadata)), never(atNodes(history.Changed))},
-		{"subscribers", "Subscribers know the instances that the nodes list.", must, "core", ephemeral, beyondLimits(onlyAtClient)},
-		{"listeners", "Listeners know the configuration that the nodes serve.", must, "core", only(history.Configurations), beyondLimits(onlyAtClient)},
-		{"persistent-instances", "Every node has all acknowledged writes of persistent instances.", must, "core", only(history.PersistentInstances), beyondLimits(wrong)},
-		{"configurations", "Every node has all acknowledged writes of configurations.", must, "core", only(history.Configurations), beyondLimits(wrong)},
-		{"metadata", "Every node keeps what operators have set for services and instances.", must, "core", only(history.Metadata), beyondLimits(wrong)},
-		{"namespaces", "Every node keeps the namespaces.", must, "core", only(history.Namespaces), beyondLimits(wrong)},
-		{"accounts", "Every node keeps the users, roles and permissions.", must, "core", only(history.Accounts), beyondLimits(wrong)},
-		{"no-rollback", "A running node never serves an older configuration after a newer one.", should, "complete", only(history.Configurations), always(rollback)},
-		{"compare-and-set", "Successful compare-and-set writes of a configuration are linearizable.", must, "core", only(history.CompareAndSet), always(notLinearizable)},
-		{"locks", "A lock has one holder at a time, and is free again when it has expired.", must, "core", only(history.Locks), always(wrongLock)},
-		{"no-notification-loop", "Listeners of an unchanged configuration are not notified again and again.", must, "complete", only(history.Notifications), always(notificationLoop)},
-		{"majority", "A node that cannot reach a majority acknowledges no registration of a persistent instance.", must, "core", only(history.PersistentInstances), always(writeWithoutMajority)},
-		{"one-leader", "A Raft group has at most one leader in a term.", must, "complete", only(history.Leaders), always(secondLeader)},
-		{"members", "Every node sees the others as UP once all run.", must, "complete", only(history.Members), beyondLimits(missingMember)},
-		{"availability", "Reads and writes of clients succeed at every running node.", must, "core", slices.Concat(ofClients, only(history.Locks)), beyondLimits(failing)},
-		{"no-gaps", "A live instance never leaves a list, not even for a moment.", should, "strict", ephemeral, never(atNodes(history.Missing, history.NotHealthy))},
-		{"any-node", "An instance reaches all nodes, whichever node has received it over v2 or v3.", should, "strict", only(history.AnyNodeInstances), beyondLimits(absent)},
-		{"open-apis", "Every API that was open stays open, also those for administrators.", should, "strict", only(history.APIs), beyondLimits(wrong)},
+		{
+			Name: "live-instances", Level: must, Tier: "core",
+			Description: "Every node lists each live instance as healthy.",
+			Kinds:       ephemeral, rule: beyondLimits(absent),
+		},
+		{
+			Name: "dead-instances", Level: must, Tier: "core",
+			Description: "No node keeps an instance whose client has deregistered it or has died.",
+			Kinds:       ephemeral, rule: beyondLimits(atNodes(history.NotRemoved)),
+		},
+		{
+			Name: "no-empty-list", Level: should, Tier: "complete",
+			Description: "A fault of a minority never empties a service whose gRPC clients are connected to all nodes.",
+			Kinds:       only(history.GRPCInstances), rule: always(emptyList),
+		},
+		{
+			Name: "unchanged", Level: must, Tier: "core",
+			Description: "No weight, metadata or content ever has a value that nobody has written.",
+			Kinds:       slices.Concat(ofClients, only(history.Metadata)), rule: never(atNodes(history.Changed)),
+		},
+		{
+			Name: "subscribers", Level: must, Tier: "core",
+			Description: "Subscribers know the instances that the nodes list.",
+			Kinds:       ephemeral, rule: beyondLimits(onlyAtClient),
+		},
+		{
+			Name: "listeners", Level: must, Tier: "core",
+			Description: "Listeners know the configuration that the nodes serve.",
+			Kinds:       only(history.Configurations), rule: beyondLimits(onlyAtClient),
+		},
+		{
+			Name: "persistent-instances", Level: must, Tier: "core",
+			Description: "Every node has all acknowledged writes of persistent instances.",
+			Kinds:       only(history.PersistentInstances), rule: beyondLimits(wrong),
+		},
+		{
+			Name: "configurations", Level: must, Tier: "core",
+			Description: "Every node has all acknowledged writes of configurations.",
+			Kinds:       only(history.Configurations), rule: beyondLimits(wrong),
+		},
+		{
+			Name: "metadata", Level: must, Tier: "core",
+			Description: "Every node keeps what operators have set for services and instances.",
+			Kinds:       only(history.Metadata), rule: beyondLimits(wrong),
+		},
+		{
+			Name: "namespaces", Level: must, Tier: "core",
+			Description: "Every node keeps the namespaces.",
+			Kinds:       only(history.Namespaces), rule: beyondLimits(wrong),
+		},
+		{
+			Name: "accounts", Level: must, Tier: "core",
+			Description: "Every node keeps the users, roles and permissions.",
+			Kinds:       only(history.Accounts), rule: beyondLimits(wrong),
+		},
+		{
+			Name: "no-rollback", Level: should, Tier: "complete",
+			Description: "A running node never serves an older configuration after a newer one.",
+			Kinds:       only(history.Configurations), rule: always(rollback),
+		},
+		{
+			Name: "compare-and-set", Level: must, Tier: "core",
+			Description: "Successful compare-and-set writes of a configuration are linearizable.",
+			Kinds:       only(history.CompareAndSet), rule: always(notLinearizable),
+		},
+		{
+			Name: "locks", Level: must, Tier: "core",
+			Description: "A lock has one holder at a time, and is free again when it has expired.",
+			Kinds:       only(history.Locks), rule: always(wrongLock),
+		},
+		{
+			Name: "no-notification-loop", Level: must, Tier: "complete",
+			Description: "Listeners of an unchanged configuration are not notified again and again.",
+			Kinds:       only(history.Notifications), rule: always(notificationLoop),
+		},
+		{
+			Name: "majority", Level: must, Tier: "core",
+			Description: "A node that cannot reach a majority acknowledges no registration of a persistent instance.",
+			Kinds:       only(history.PersistentInstances), rule: always(writeWithoutMajority),
+		},
+		{
+			Name: "one-leader", Level: must, Tier: "complete",
+			Description: "A Raft group has at most one leader in a term.",
+			Kinds:       only(history.Leaders), rule: always(secondLeader),
+		},
+		{
+			Name: "members", Level: must, Tier: "complete",
+			Description: "Every node sees the others as UP once all run.",
+			Kinds:       only(history.Members), rule: beyondLimits(missingMember),
+		},
+		{
+			Name: "availability", Level: must, Tier: "core",
+			Description: "Reads and writes of clients succeed at every running node.",
+			Kinds:       slices.Concat(ofClients, only(history.Locks), only(history.Requests)), rule: beyondLimits(failing),
+		},
+		{
+			Name: "no-gaps", Level: should, Tier: "strict",
+			Description: "A live instance never leaves a list, not even for a moment.",
+			Kinds:       ephemeral, rule: never(atNodes(history.Missing, history.NotHealthy)),
+		},
+		{
+			Name: "any-node", Level: should, Tier: "strict",
+			Description: "An instance reaches all nodes, whichever node has received it over v2 or v3.",
+			Kinds:       only(history.AnyNodeInstances), rule: beyondLimits(absent),
+		},
+		{
+			Name: "open-apis", Level: should, Tier: "strict",
+			Description: "Every API that was open stays open, also those for administrators.",
+			Kinds:       only(history.APIs), rule: beyondLimits(wrong),
+		},
 	}
 }

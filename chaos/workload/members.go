@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -66,8 +67,7 @@ func (w *Workload) mayReplicateDatabase(ctx context.Context) bool {
 
 // Version returns the version of a node, "" if it does not say.
 func (w *Workload) Version(ctx context.Context, node int) string {
-	m, _ := w.nodes[node].self(ctx)
-	return m.Version
+	return members.Version(ctx, w.nodes[node].HTTPOptions())
 }
 
 // Answers reports whether a node serves clients, or refuses them on purpose.

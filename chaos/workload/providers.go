@@ -81,6 +81,10 @@ func (w *Workload) startGeneration(ctx context.Context, g generation) {
 	}
 	w.running.Go(func() {
 		for node := 0; ctx.Err() == nil; node++ {
+			if w.steady.Load() {
+				Sleep(ctx, writePeriod)
+				continue
+			}
 			life, cancel := context.WithTimeout(ctx, shortLife)
 			g.provide(life, w.newProvider(g, "short-lived provider", node%len(w.nodes)))
 			cancel()

@@ -28,8 +28,11 @@ type Options struct {
 	Extras      []Extra
 	// SDK is a real client library, or nil. It needs real time.
 	SDK fixtures.SDK
-	// Leaves1x stops the writes of persistent instances after the set-up, until all nodes have left the mode of Nacos 1.x.
+	// Leaves1x stops the writes of persistent instances after the set-up, until all nodes have left the mode of Nacos 1.x. Until
+	// Resume, no ephemeral instance comes or goes either: a node switches only while both its models have the same numbers.
 	Leaves1x bool
+	// ReadOnly writes nothing. The history then shows only whether the nodes answer, and what they say about themselves.
+	ReadOnly bool
 	// Period is the time between two reads of ephemeral instances. Other data is read less often.
 	Period time.Duration
 	// Seed and the time choose names and addresses. So runs in virtual time repeat, and others never share data.
@@ -48,6 +51,10 @@ type Workload struct {
 	stop    context.CancelFunc
 	// closing is set when reads are no longer recorded.
 	closing atomic.Bool
+	// steady is set while no instance may come or go.
+	steady atomic.Bool
+	// alive ends with Close, for the clients that start later.
+	alive context.Context
 	// doomed is the context of the clients that die in the first fault.
 	doomed context.Context
 	crash  context.CancelCauseFunc
@@ -72,7 +79,15 @@ func Start(ctx context.Context, o Options, rec *engine.Recorder) (*Workload, err
 	}
 	ctx, w.stop = context.WithCancel(ctx)
 	w.doomed, w.crash = context.WithCancelCause(ctx)
+	w.alive = ctx
+	w.steady.Store(o.Leaves1x)
 	rec.Fact(history.EventNodes, len(o.Nodes))
+	if o.ReadOnly {
+		w.watchRequests(ctx)
+		w.watchCluster(ctx)
+		rec.Mark(history.EventReady)
+		return w, nil
+	}
 	for _, prepare := range []func(context.Context) error{w.writeData, w.startExtras} {
 		if err := prepare(ctx); err != nil {
 			w.Close()
@@ -89,10 +104,18 @@ func Start(ctx context.Context, o Options, rec *engine.Recorder) (*Workload, err
 
 // Disturbed tells the workload that a fault has begun or ended. The first call makes some clients die.
 func (w *Workload) Disturbed() {
-	w.crash(errCrashed)
+	if !w.steady.Load() {
+		w.crash(errCrashed)
+	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.disturbed = time.Now()
+}
+
+// Resume lets instances come and go after an upgrade from 1.x, and is like Disturbed.
+func (w *Workload) Resume() {
+	w.steady.Store(false)
+	w.Disturbed()
 }
 
 // Close stops the clients and removes their data. What it cannot remove stays in the undo log of the first node.
@@ -104,7 +127,9 @@ func (w *Workload) Close() {
 	for c := range w.connections {
 		c.Close()
 	}
-	fixtures.Revert(w.changes, w.Nodes...)
+	if !w.ReadOnly {
+		fixtures.Revert(w.changes, w.Nodes...)
+	}
 	for _, n := range w.nodes {
 		n.http.Close()
 	}

@@ -79,7 +79,11 @@ func (f *chaosFlags) options(kind reports.RunKind, command string, scenarios []s
 }
 
 // withCluster checks the selection and the files, and then calls use with a running cluster.
-func (f *chaosFlags) withCluster(c *cobra.Command, o chaos.Options, use func(chaos.Options) error) (err error) {
+func (f *chaosFlags) withCluster(c *cobra.Command, o chaos.Options, use func(chaos.Options) error) error {
+	return f.withServers(c, o, target.Faults, func(o chaos.Options, _ *target.Servers) error { return use(o) })
+}
+
+func (f *chaosFlags) withServers(c *cobra.Command, o chaos.Options, purpose target.Use, use func(chaos.Options, *target.Servers) error) error {
 	if f.target.IsReference() && f.target.Upgrade == "" {
 		o.StartNew = func(ctx context.Context) (cluster.Cluster, error) {
 			return inprocess.Start(ctx, inprocess.Options{Nodes: f.target.Nodes, Line: cmp.Or(f.target.Line, fixtures.DefaultLine)})
@@ -97,12 +101,12 @@ func (f *chaosFlags) withCluster(c *cobra.Command, o chaos.Options, use func(cha
 	}
 	o.Expectations, o.Unsupported = f.known.Reports(), f.known.DeclaresUnsupported()
 	needs := target.Options{
-		Use: target.Faults, Unsupported: o.Unsupported, LogDir: f.out, Seed: o.Seed, ClockJumps: hasClockJump(o.Scenarios, plan.Record()),
+		Use: purpose, Unsupported: o.Unsupported, LogDir: f.out, Seed: o.Seed, ClockJumps: hasClockJump(o.Scenarios, plan.Record()),
 	}
 	return f.target.use(c, needs, func(servers *target.Servers) error {
 		o.Cluster, o.Header.Target = servers.Cluster, describeCluster(servers.Source.Target())
 		o.Header.Command = fmt.Sprintf("%s --seed=%d", f.target.command(o.Header.Command), o.Seed)
-		return use(o)
+		return use(o, servers)
 	})
 }
 

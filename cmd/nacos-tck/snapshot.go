@@ -84,7 +84,7 @@ The exit code is 2 if the server did not show all its data. The file then names 
 			if out == "" {
 				return exit.Usage("expected the servers and a file: --target 127.0.0.1:8848 --out before.yaml")
 			}
-			if _, err := os.Stat(out); err == nil { // it may be the only record of lost data
+			if info, err := os.Stat(out); err == nil && info.Size() > 0 { // it may be the only record of lost data
 				return exit.Usage("--out: expected a file that does not exist, found %s: name another or remove it", out)
 			}
 			if err := atomicfile.Check(out); err != nil {

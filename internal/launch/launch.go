@@ -70,8 +70,8 @@ type Database interface {
 	Through(net.Listener) process.Database
 	// Interrupt closes the connections of Through, and new ones at once.
 	Interrupt() cluster.Undo
-	// Upgrade adds the tables and columns of the new version. Further calls do nothing.
-	Upgrade(context.Context) error
+	// Upgrade adds the tables and columns of a later version, counted from 0. Further calls for it do nothing.
+	Upgrade(ctx context.Context, step int) error
 }
 
 // Say sends a message to Notify.
@@ -101,12 +101,13 @@ func (o Options) CanInterruptDatabase() error {
 	return nil
 }
 
-// Prepare does what must come before a fault reaches the nodes: the manuals of Nacos change the schema before an upgrade.
-func (o Options) Prepare(ctx context.Context, f cluster.Fault) error {
+// Prepare does what must come before a fault reaches the nodes: the manuals of Nacos change the schema before an upgrade. step is the
+// number of upgrades that the nodes have had.
+func (o Options) Prepare(ctx context.Context, f cluster.Fault, step int) error {
 	if f.Kind != cluster.Upgrade || o.Database == nil {
 		return nil
 	}
-	return o.Database.Upgrade(ctx)
+	return o.Database.Upgrade(ctx, step)
 }
 
 // ListenAt makes Listen and ListenPacket of a target use the only host at which nodes reach this program.

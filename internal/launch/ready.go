@@ -68,6 +68,11 @@ func checkMembers(ctx context.Context, nodes []*fixtures.Target) error {
 	if members.StageOf(ctx, all) == members.Leaving1x {
 		return errors.New("not all nodes have left the mode of Nacos 1.x")
 	}
+	if members.Is1x(nodes[0].Version) { // a write without a leader can leave an entry in the Raft log that 2.0 cannot read
+		for group, state := range members.StoppedGroups(ctx, all) {
+			return fmt.Errorf("the Raft group %s %s", group, state)
+		}
+	}
 	return nil
 }
 

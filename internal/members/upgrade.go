@@ -3,8 +3,8 @@ package members
 import (
 	"context"
 	"net/http"
-	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -20,6 +20,12 @@ const (
 	Beyond1x
 )
 
+// Is1x reports whether a version or a release line is one of Nacos 1.x.
+func Is1x(version string) bool {
+	v, _ := release.Parse(version)
+	return v.Major == 1
+}
+
 // StageOf asks all nodes.
 func StageOf(ctx context.Context, nodes []wire.HTTPOptions) Stage {
 	var old, newer, silent bool
@@ -30,7 +36,7 @@ func StageOf(ctx context.Context, nodes []wire.HTTPOptions) Stage {
 		}
 		silent = silent || metrics.IsMissing() || metrics.Status == http.StatusServiceUnavailable
 		for _, m := range List(ctx, node) {
-			if strings.HasPrefix(m.Version, "1.") {
+			if Is1x(m.Version) {
 				old = true
 			} else if m.Version != "" {
 				newer = true

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -36,7 +37,7 @@ func (r *reader) readClients(ctx context.Context) {
 	for s := range r.subscribers {
 		r.about.Clients = addClients(r.about.Clients, seed.Clients{Version: cmp.Or(s.Agent, "unknown"), Protocol: "udp", Count: 1})
 	}
-	if strings.HasPrefix(r.about.Nodes[0].Version, "1.") {
+	if members.Is1x(r.about.Nodes[0].Version) {
 		return
 	}
 	path := "/v2/core/loader/current"

@@ -164,9 +164,9 @@ func excuse(c Change, after Snapshot) string {
 	isAdministrator := c.Name == administrator && (c.Kind == User || c.Kind == Role && c.Member == administratorRole)
 	switch {
 	case c.Kind == Service && c.expires:
-		return "it had no persistent instances, and servers remove empty services"
+		return "gone, but it had no persistent instances, and servers remove empty services"
 	case isAdministrator && !slices.ContainsFunc(after.Roles, func(r seed.Role) bool { return r.Role == administratorRole }):
-		return "since 2.4, a new server has no administrator until you create one"
+		return "missing, because since 2.4 a new server has no administrator until you create one"
 	case c.Kind == Access:
 		name := strings.TrimPrefix(c.Name, "to ")
 		ofClients := slices.ContainsFunc(anonymousReads(), func(r anonymousRead) bool { return r.name == name && r.ofClients })
@@ -175,6 +175,38 @@ func excuse(c Change, after Snapshot) string {
 		}
 	}
 	return ""
+}
+
+// Of returns the part of a comparison that concerns some kinds.
+func (d Diff) Of(chosen func(Kind) bool) Diff {
+	otherPart := func(u seed.Unread) bool {
+		return !slices.ContainsFunc(Kinds(), func(k Kind) bool { return chosen(k) && covers(u, k.part(), u.Namespace, u.Name) })
+	}
+	otherKind := func(each seed.Disagreement) bool { return !chosen(Kind(each.Kind)) }
+	part := Diff{
+		Changes:         slices.DeleteFunc(slices.Clone(d.Changes), func(c Change) bool { return !chosen(c.Kind) }),
+		Compared:        maps.Clone(d.Compared),
+		UnreadBefore:    slices.DeleteFunc(slices.Clone(d.UnreadBefore), otherPart),
+		UnreadAfter:     slices.DeleteFunc(slices.Clone(d.UnreadAfter), otherPart),
+		DisagreedBefore: slices.DeleteFunc(slices.Clone(d.DisagreedBefore), otherKind),
+		DisagreedAfter:  slices.DeleteFunc(slices.Clone(d.DisagreedAfter), otherKind),
+	}
+	maps.DeleteFunc(part.Compared, func(k Kind, _ int) bool { return !chosen(k) })
+	return part
+}
+
+// Shortened keeps a number of losses, and as many other changes, of each kind.
+func (d Diff) Shortened(most int) Diff {
+	type class struct {
+		kind   Kind
+		isLoss bool
+	}
+	counts := map[class]int{}
+	d.Changes = slices.DeleteFunc(slices.Clone(d.Changes), func(c Change) bool {
+		counts[class{c.Kind, c.IsLoss()}]++
+		return counts[class{c.Kind, c.IsLoss()}] > most
+	})
+	return d
 }
 
 // HasLoss reports whether any change is a loss.

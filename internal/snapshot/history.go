@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -14,7 +15,7 @@ import (
 
 // CompareInUse is Compare for two snapshots of the same server, whose clients went on between them. It excuses what they have
 // published, and the instances and services that come and go. A deletion stays a loss, because a script can cause it as well as a
-// client; the change says who made it.
+// client; the change says who made it. Of the disagreements between nodes, it keeps those that are new.
 func CompareInUse(ctx context.Context, before, after Snapshot, node *fixtures.Target, rate int) Diff {
 	d := Compare(before, after)
 	c := newClient(node, rate)
@@ -44,9 +45,13 @@ func CompareInUse(ctx context.Context, before, after Snapshot, node *fixtures.Ta
 		case change.Kind == Ephemeral && change.How == Changed && fewer*10 <= d.Compared[Ephemeral]:
 			change.Excuse = "clients come and go, and the server has at least nine tenths of the earlier number"
 		case change.expires:
-			change.Excuse = "it had no instances, and servers remove empty services"
+			change.Excuse = "gone, but it had no instances, and servers remove empty services"
 		}
 	}
+	d.DisagreedAfter = slices.DeleteFunc(slices.Clone(d.DisagreedAfter), func(now seed.Disagreement) bool {
+		isCopy := Kind(now.Kind) == Ephemeral && How(now.How) != Missing // nodes keep copies of dead instances for minutes
+		return isCopy || slices.ContainsFunc(d.DisagreedBefore, func(was seed.Disagreement) bool { return keyOf(was) == keyOf(now) })
+	})
 	return d
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -24,15 +25,25 @@ func (r *reader) namespacesOfServices(ctx context.Context) (ids []string) {
 	return slices.AppendSeq(slices.Collect(maps.Keys(names.Services)), maps.Keys(names.Since2))
 }
 
-// namespacesOfClients is for v3, which lists no such namespaces. If the server counts more services than were read, its clients
-// say where they are.
+// namespacesOfClients is for v3, which lists no such namespaces. It asks for the services of each address that has no instance in the
+// snapshot, and of all clients if the server counts more services than it has listed. That count lags by some seconds.
 func (r *reader) namespacesOfClients(ctx context.Context, known []string) (ids []string) {
 	var metrics struct{ ServiceCount int }
 	var clients []string
-	if r.get(ctx, api.V3.GetMetrics().With("onlyStatus", "false"), &metrics) != nil || metrics.ServiceCount <= r.listedServices {
-		return nil
-	}
+	_ = r.get(ctx, api.V3.GetMetrics().With("onlyStatus", "false"), &metrics) // then the addresses decide
 	r.unread(seed.Unread{Part: partClients}, r.get(ctx, api.V3.InspectClients("/list"), &clients))
+	if metrics.ServiceCount <= r.listedServices {
+		seen := map[string]bool{}
+		for _, s := range r.state.Services {
+			for _, i := range s.Instances {
+				seen[fmt.Sprint(i.IP, ":", i.Port)] = true
+			}
+		}
+		clients = slices.DeleteFunc(clients, func(id string) bool {
+			address, _, overHTTP := strings.Cut(id, "#")
+			return !overHTTP || seen[address]
+		})
+	}
 	for i, id := range clients {
 		r.progress("clients, for services in namespaces that are not listed: %d of %d", i, len(clients))
 		var services []struct{ NamespaceID string }
@@ -89,6 +100,8 @@ type clusterJSON struct {
 	// Each pair has the names in v1 and v3.
 	DefaultCheckPort, HealthyCheckPort       *int
 	UseIPPort4Check, UseInstancePortForCheck *bool
+	// DefCkport is the port that 1.x uses. It also has DefaultCheckPort, which is always 80.
+	DefCkport *int
 }
 
 type instanceJSON struct {
@@ -168,7 +181,8 @@ func (c clusterJSON) cluster(withPassword bool) seed.Cluster {
 	h := c.HealthChecker
 	cluster := seed.Cluster{
 		Name: c.Name, Metadata: nilIfEmpty(c.Metadata),
-		CheckPort: cmp.Or(c.DefaultCheckPort, c.HealthyCheckPort), UseInstancePort: cmp.Or(c.UseIPPort4Check, c.UseInstancePortForCheck),
+		CheckPort:       cmp.Or(c.DefCkport, c.DefaultCheckPort, c.HealthyCheckPort),
+		UseInstancePort: cmp.Or(c.UseIPPort4Check, c.UseInstancePortForCheck),
 		Checker: seed.Checker{
 			Type: cmp.Or(h.Type, "TCP"), Path: h.Path, Headers: h.Headers, ExpectedCode: h.ExpectedResponseCode, User: h.User, Command: h.Cmd,
 		},

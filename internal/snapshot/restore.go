@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -40,7 +39,7 @@ func PlanRestoration(ctx context.Context, wanted Snapshot, nodes []*fixtures.Tar
 	if err := p.chooseVersion(ctx); err != nil {
 		return nil, fmt.Errorf("expected an answer of %s: %w", nodes[0].Name, err)
 	}
-	p.is1x = strings.HasPrefix(found.about().Nodes[0].Version, "1.")
+	p.is1x = members.Is1x(found.about().Nodes[0].Version)
 	p.hasV2 = p.send(ctx, api.V2.ListNamespaces()).Namespaces() != nil
 	for _, c := range r.Diff.Changes {
 		p.missing[c.Key] = c.How == Missing && c.IsLoss()

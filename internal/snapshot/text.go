@@ -24,30 +24,6 @@ func Counts(counts map[Kind]int) string {
 	return strings.Join(parts, ", ")
 }
 
-// DescribeUnread says what was not read, and what to do about it.
-func DescribeUnread(u seed.Unread) string {
-	what := map[string]string{partAll: "all data", partConfigs: "configurations"}[u.Part]
-	if what == "" {
-		what = u.Part
-	}
-	if u.Name != "" {
-		what += " " + u.Name
-	}
-	if u.Namespace != "" {
-		what += " in " + u.Namespace
-	}
-	if u.Node != "" {
-		what += " at " + u.Node
-	}
-	switch u.Cause {
-	case Forbidden:
-		return what + ": not allowed; log in as an administrator with --user"
-	case Unsupported:
-		return what + ": the server does not have this API"
-	}
-	return what + ": " + u.Answer
-}
-
 // DescribeDisagreement says how a node differs from the first one.
 func DescribeDisagreement(d seed.Disagreement) string {
 	switch How(d.How) {
@@ -93,21 +69,6 @@ func (s Snapshot) Text() string {
 	return t.String()
 }
 
-// IsComplete reports whether all data that the server has an API for was read.
-func (s Snapshot) IsComplete() bool { return !slices.ContainsFunc(unreadData(s.about()), Hides) }
-
-// Hides reports whether there may be data that was not read. A server without accounts, switches or betas has none.
-func Hides(u seed.Unread) bool {
-	return u.Cause != Unsupported || slices.Contains([]string{partAll, partNamespaces, partServices, partConfigs}, u.Part)
-}
-
-// IsComplete reports whether all data of both snapshots was compared.
-func (d Diff) IsComplete() bool {
-	return !slices.ContainsFunc(d.UnreadBefore, Hides) && !slices.ContainsFunc(d.UnreadAfter, func(u seed.Unread) bool {
-		return !slices.ContainsFunc(d.UnreadBefore, func(before seed.Unread) bool { return before.Part == u.Part })
-	})
-}
-
 // Text lists the differences for a terminal.
 func (d Diff) Text() string {
 	var t table
@@ -120,7 +81,7 @@ func (d Diff) Text() string {
 	}
 	for _, c := range d.Changes {
 		if c.Excuse != "" {
-			t.add("note", c.Key.String()+" differs: "+c.Excuse)
+			t.add("note", c.String())
 		}
 	}
 	for _, each := range d.DisagreedBefore {

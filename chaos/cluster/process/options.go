@@ -56,7 +56,7 @@ func Start(ctx context.Context, o Options) (cluster.Cluster, error) {
 		Program: process.Shell(o.Command, o.Address.Password, o.Address.SecretKey), Seed: o.Seed, ClockJumps: o.ClockJumps,
 	}
 	if o.Upgrade != "" {
-		all.Upgrade = process.Shell(o.Upgrade)
+		all.Upgrades = []*process.Program{process.Shell(o.Upgrade)}
 	}
 	return processes.Start(ctx, all)
 }

@@ -24,6 +24,8 @@ type Options struct {
 	launch.Options
 	// Upgrade, if set, replaces Image in the fault cluster.Upgrade.
 	Image, Upgrade string
+	// Later are the images of further such faults. The last one stays.
+	Later []string
 	// Env adds to the environment variables of the containers, or overrides them.
 	Env map[string]string
 	// BindsRaftToName is true for Nacos 3.3 and later, whose Raft listens only at the address that the name of the node has.
@@ -44,7 +46,7 @@ func (o Options) images() []string {
 	if o.Upgrade == "" {
 		return []string{o.Image}
 	}
-	return []string{o.Image, o.Upgrade}
+	return append([]string{o.Image, o.Upgrade}, o.Later...)
 }
 
 // Cluster implements cluster.Cluster.

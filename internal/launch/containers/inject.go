@@ -42,7 +42,7 @@ func (c *Cluster) Inject(ctx context.Context, f cluster.Fault) (cluster.Undo, er
 	case f.Kind == cluster.DatabaseOutage:
 		return c.options.Database.Interrupt(), nil
 	}
-	if err := c.options.Prepare(ctx, f); err != nil {
+	if err := c.options.Prepare(ctx, f, int(c.nodes[f.Nodes[0]].upgrades.Load())); err != nil {
 		return nil, err
 	}
 	return faults.OnEach(ctx, f.Nodes, func(i int) (undo cluster.Undo, err error) {
@@ -106,6 +106,8 @@ func (n *node) end(ctx context.Context, kind cluster.Kind) (undo cluster.Undo, e
 	if kind == cluster.Erase {
 		_, err = n.cluster.engine.VolumeRemove(ctx, n.name(), client.VolumeRemoveOptions{})
 	}
-	n.upgraded = n.upgraded || kind == cluster.Upgrade
+	if kind == cluster.Upgrade {
+		n.upgrades.Add(1)
+	}
 	return func(ctx context.Context) (cluster.Effect, error) { return effect, n.change(ctx, n.start) }, err
 }

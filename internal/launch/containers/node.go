@@ -8,6 +8,7 @@ import (
 	"os"
 	"strconv"
 	"sync"
+	"sync/atomic"
 
 	"github.com/moby/moby/api/types/container"
 	"github.com/moby/moby/api/types/mount"
@@ -25,9 +26,11 @@ type node struct {
 	port    int      // the published main port
 	log     *os.File // may be nil
 
-	mu               sync.Mutex
-	container        *testcontainers.DockerContainer // nil while the node is down
-	upgraded, closed bool
+	mu        sync.Mutex
+	container *testcontainers.DockerContainer // nil while the node is down
+	closed    bool
+	// upgrades counts those that the node has had.
+	upgrades atomic.Int32
 }
 
 // maxAttempts limits the search for subnets. Only the engine, which may be on another machine, knows which are free.
@@ -79,10 +82,8 @@ func (n *node) startOnFreePorts(ctx context.Context) error {
 
 func (n *node) start(ctx context.Context) (err error) {
 	c, nacos := n.cluster, n.cluster.nacos
-	nacos.Image = c.options.Image
-	if n.upgraded {
-		nacos.Image = c.options.Upgrade
-	}
+	images := c.options.images()
+	nacos.Image = images[min(int(n.upgrades.Load()), len(images)-1)]
 	n.container, err = c.engine.RunContainer(ctx, nacos.Image,
 		testcontainers.WithNoStart(), testcontainers.WithName(n.name()),
 		testcontainers.WithCmd(nacos.Args()...), testcontainers.WithEnv(nacos.Variables()),

@@ -9,6 +9,7 @@ import (
 	"net"
 	"net/url"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -30,20 +31,26 @@ type Schema struct {
 	name   string
 	// journal is nil on a server that ends with the run.
 	journal *journal.Journal[string]
-	// upgrade has the statements for the new version.
-	upgrade   []string
-	upgrading sync.Once
-	proxy     *wire.Proxy // nil if the nodes connect directly
+	proxy   *wire.Proxy // nil if the nodes connect directly
+
+	mu sync.Mutex
+	// changes has the statements for each later version. The first upgraded ones have run.
+	changes  [][]string
+	upgraded int
 }
 
 const journalKind, namePrefix = "schemas", "nacos_tck_"
 
 var ownName = regexp.MustCompile(`^` + namePrefix + `[a-z2-7]{12}$`)
 
-// Create makes a schema with the tables of a script. next is the script of the new version, or nil. On a server that stays, it
-// first drops the schemas of runs that were killed.
-func Create(ctx context.Context, server *driver.Config, stays bool, script, next Script) (*Schema, error) {
-	s := &Schema{server: server, name: namePrefix + strings.ToLower(rand.Text()[:12]), upgrade: next.Since(script)}
+// Create makes a schema with the tables of a script. later has the scripts of later versions, nil where unknown. On a server that
+// stays, it first drops the schemas of runs that were killed.
+func Create(ctx context.Context, server *driver.Config, stays bool, script Script, later ...Script) (*Schema, error) {
+	s := &Schema{server: server, name: namePrefix + strings.ToLower(rand.Text()[:12])}
+	earlier := script
+	for _, next := range later {
+		s.changes, earlier = append(s.changes, next.Since(earlier)), slices.Concat(earlier, next)
+	}
 	if err := execute(ctx, server, "DO 1"); err != nil {
 		return nil, fmt.Errorf("expected a MySQL server at %s that accepts the user %s: %w", server.Addr, server.User, err)
 	}
@@ -124,10 +131,19 @@ func (s *Schema) Interrupt() cluster.Undo {
 }
 
 // Upgrade implements launch.Database.
-func (s *Schema) Upgrade(ctx context.Context) (err error) {
-	s.upgrading.Do(func() { err = s.run(ctx, s.upgrade) })
-	return err
+func (s *Schema) Upgrade(ctx context.Context, step int) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for ; s.upgraded <= step && s.upgraded < len(s.changes); s.upgraded++ {
+		if err := s.run(ctx, s.changes[s.upgraded]); err != nil {
+			return err
+		}
+	}
+	return nil
 }
+
+// Changes returns the statements of Upgrade.
+func (s *Schema) Changes(step int) []string { return s.changes[step] }
 
 // Close drops the schema if its server stays.
 func (s *Schema) Close() error {

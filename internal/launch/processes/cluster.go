@@ -25,8 +25,9 @@ import (
 // Options describe a cluster.
 type Options struct {
 	launch.Options
-	// Upgrade, if not nil, replaces Program in the fault cluster.Upgrade.
-	Program, Upgrade *process.Program
+	Program *process.Program
+	// Upgrades replace Program one after the other, in the faults cluster.Upgrade. The last one stays.
+	Upgrades []*process.Program
 	// Seed selects the packets that cluster.Loss loses.
 	Seed uint64
 	// ClockJumps loads libfaketime into the nodes, which cluster.ClockJump needs and which slows them down.
@@ -55,7 +56,10 @@ func Start(ctx context.Context, o Options) (cluster.Cluster, error) {
 		return nil, err
 	}
 	o.Program = new(*o.Program)
-	o.Program.Secrets = slices.Concat(o.Program.Secrets, o.Secrets, cmp.Or(o.Upgrade, o.Program).Secrets)
+	o.Program.Secrets = slices.Concat(o.Program.Secrets, o.Secrets)
+	for _, later := range o.Upgrades {
+		o.Program.Secrets = append(o.Program.Secrets, later.Secrets...)
+	}
 	c := &processes{options: o, dir: dir}
 	c.probe()
 	if err = c.launch(); err == nil {

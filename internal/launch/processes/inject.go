@@ -32,7 +32,7 @@ func (c *processes) CanInject(f cluster.Fault) error {
 		return c.options.CanInterruptDatabase()
 	case (f.Kind == cluster.Pause || f.Kind == cluster.Stop) && runtime.GOOS == "windows":
 		return errors.New("the fault needs Linux or macOS")
-	case f.Kind == cluster.Upgrade && c.options.Upgrade == nil:
+	case f.Kind == cluster.Upgrade && len(c.options.Upgrades) == 0:
 		return errors.New("the fault needs the command of the new version")
 	}
 	return nil
@@ -50,7 +50,7 @@ func (c *processes) Inject(ctx context.Context, f cluster.Fault) (cluster.Undo, 
 	case f.Kind == cluster.DatabaseOutage:
 		return c.options.Database.Interrupt(), nil
 	}
-	if err := c.options.Prepare(ctx, f); err != nil {
+	if err := c.options.Prepare(ctx, f, int(c.nodes[f.Nodes[0]].upgrades.Load())); err != nil {
 		return nil, err
 	}
 	return faults.OnEach(ctx, f.Nodes, func(i int) (cluster.Undo, error) {
@@ -79,7 +79,8 @@ func (c *processes) injectInto(ctx context.Context, n *node, f cluster.Fault) (h
 		}
 		return "was killed and lost its data", n.Start, err
 	case cluster.Upgrade:
-		n.Replace(c.options.Upgrade)
+		later := c.options.Upgrades
+		n.Replace(later[min(int(n.upgrades.Add(1)), len(later))-1])
 		fallthrough
 	case cluster.Stop:
 		happened, err = n.stop(ctx)

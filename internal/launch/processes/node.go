@@ -2,6 +2,7 @@ package processes
 
 import (
 	"context"
+	"sync/atomic"
 
 	"github.com/nacos-tck/nacos-tck/internal/process"
 )
@@ -10,6 +11,8 @@ import (
 type node struct {
 	*process.Server
 	clock clock
+	// upgrades counts those that the node has had.
+	upgrades atomic.Int32
 }
 
 func (n *node) Address() string                   { return n.Place.Address.String() }

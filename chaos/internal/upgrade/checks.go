@@ -1,0 +1,205 @@
+package upgrade
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/internal/members"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// Check is a requirement for an upgrade.
+type Check struct {
+	Name, Description string
+	// examine returns the result for one step.
+	examine func(*Record, Stop) invariant.Result
+}
+
+// Checks returns the checks.
+func Checks() []Check {
+	isData := func(k snapshot.Kind) bool { return k != snapshot.Switch && k != snapshot.Access }
+	isSwitch := func(k snapshot.Kind) bool { return k == snapshot.Switch }
+	return []Check{
+		{Name: "upgraded", Description: "Every node must run the new version.", examine: examineVersions},
+		{Name: "upgrade-mode", Description: "Every node must leave the mode of Nacos 1.x with all its data.", examine: examineMode},
+		{Name: "raft-groups", Description: "Every Raft group must have a leader and no error, also after the clean-up.", examine: examineGroups},
+		{Name: "own-data", Description: "Every node must keep the data that the servers had before.", examine: keeps(isData)},
+		{Name: "switches", Description: "The switches must keep their values.", examine: keeps(isSwitch)},
+		{Name: "authentication", Description: "Requests without a login must get the same access as before.", examine: examineAccess},
+	}
+}
+
+var passed = invariant.Result{Verdict: reports.Pass}
+
+func result(verdict reports.Verdict, code, format string, args ...any) invariant.Result {
+	return invariant.Result{Verdict: verdict, Code: code, Reason: fmt.Sprintf(format, args...)}
+}
+
+// Evaluate returns the worst result of all steps. Nothing passes unless the upgrade was carried out.
+func (c Check) Evaluate(r *Record) invariant.Result {
+	if r.Start == nil || len(r.Stops) == 0 {
+		return result(reports.Inconclusive, "not-exercised", "the run ended before the upgrade was complete")
+	}
+	order := []reports.Verdict{reports.Fail, reports.Inconclusive, reports.Pass, reports.Inapplicable}
+	var results []invariant.Result
+	for _, s := range r.Stops {
+		found := c.examine(r, s)
+		if found.Verdict == reports.Fail && len(r.Stops) > 1 {
+			found.Reason = r.describeStep(s) + ": " + found.Reason
+		}
+		results = append(results, found)
+	}
+	worst := slices.MinFunc(results, func(a, b invariant.Result) int {
+		return slices.Index(order, a.Verdict) - slices.Index(order, b.Verdict)
+	})
+	if failure := r.failure(); failure != "" && worst.Verdict == reports.Pass {
+		return result(reports.Inconclusive, "not-exercised", "the upgrade did not work: %s", failure)
+	}
+	return worst
+}
+
+// failure returns why the command of the user, or the replacement of a node, has failed, or "".
+func (r *Record) failure() string {
+	for _, f := range r.History.Faults {
+		if f.Err != "" {
+			return f.Err
+		}
+	}
+	return ""
+}
+
+func (r *Record) describeStep(s Stop) string {
+	if s.Rollback {
+		return "after the rollback to " + versionsOf(s.Nodes)
+	}
+	return "on " + versionsOf(s.Nodes)
+}
+
+func examineMode(r *Record, s Stop) invariant.Result {
+	var waiting, onlyV1, onlyV2 []string
+	shown := false
+	for _, n := range s.Nodes {
+		if n.Mode == nil {
+			continue
+		}
+		shown = true
+		if !n.Mode.Upgraded {
+			waiting, onlyV1, onlyV2 = append(waiting, n.Name), append(onlyV1, n.Mode.OnlyV1...), append(onlyV2, n.Mode.OnlyV2...)
+		}
+	}
+	switch {
+	case len(waiting) > 0:
+		reason := fmt.Sprintf("still in 1.x mode, which refuses naming over gRPC: %s (%d of %d nodes)", some(waiting), len(waiting), len(s.Nodes))
+		if len(onlyV1) > 0 {
+			reason += "\nOnly in the model of 1.x (service.V1.not.in.V2); delete those that are empty: " + some(onlyV1)
+		}
+		if len(onlyV2) > 0 {
+			reason += "\nOnly in the model of 2.0 (service.V2.not.in.V1); stop their gRPC clients: " + some(onlyV2)
+		}
+		return result(reports.Fail, "1x-mode", "%s", reason)
+	case len(s.Stranded) > 0:
+		return result(reports.Fail, "one-model", "persistent instances are only in the model of 1.x, where no client sees them: %s", some(s.Stranded))
+	case !shown || !r.leaves1x():
+		return result(reports.Inapplicable, "no-data", "only an upgrade from 1.x to 2.0 or 2.1 has modes")
+	}
+	return passed
+}
+
+func (r *Record) leaves1x() bool {
+	return slices.ContainsFunc(r.Start.Nodes, func(n Node) bool { return members.Is1x(n.Version) || n.Mode != nil && !n.Mode.Upgraded })
+}
+
+func examineGroups(r *Record, s Stop) invariant.Result {
+	before := r.Start.Groups.Stopped
+	if names := s.Groups.stoppedSince(before); len(names) > 0 {
+		return result(reports.Fail, "stopped", "the Raft group %s %s", names[0], s.Groups.Stopped[names[0]])
+	}
+	if r.Cleaned != nil {
+		if names := r.Cleaned.stoppedSince(before); len(names) > 0 {
+			return result(reports.Fail, "stopped", "after the clean-up, the Raft group %s %s", names[0], r.Cleaned.Stopped[names[0]])
+		}
+	}
+	switch {
+	case s.Groups.Shown:
+		return passed
+	case r.Start.Groups.Shown:
+		return result(reports.Inconclusive, "unread", "no node shows its Raft groups any more; Nacos 3 needs an administrator for that (--user)")
+	}
+	return result(reports.Inapplicable, "no-data", "the nodes do not show Raft groups")
+}
+
+// keeps returns the check that items of some kinds are the same at all nodes.
+func keeps(chosen func(snapshot.Kind) bool) func(*Record, Stop) invariant.Result {
+	return func(_ *Record, s Stop) invariant.Result {
+		d := s.Data.Of(chosen)
+		if lost, found := describeLosses(d); found {
+			return lost
+		}
+		for _, u := range d.NewlyUnread() {
+			if u.Cause == snapshot.Failed {
+				return result(reports.Fail, "unreadable", "the servers no longer show %s", snapshot.DescribeUnread(u))
+			}
+		}
+		switch unread := d.NotCompared(); {
+		case len(unread) > 0:
+			return result(reports.Inconclusive, "unread", "not compared: %s", snapshot.DescribeUnread(unread[0]))
+		case len(d.UnreadBefore) > 0 && len(d.Compared) == 0:
+			return result(reports.Inapplicable, "no-data", "%s", snapshot.DescribeUnread(d.UnreadBefore[0]))
+		}
+		return passed
+	}
+}
+
+func examineAccess(_ *Record, s Stop) invariant.Result {
+	d := s.Data.Of(func(k snapshot.Kind) bool { return k == snapshot.Access })
+	if lost, found := describeLosses(d); found {
+		return lost
+	}
+	if d.Compared[snapshot.Access] == 0 {
+		return result(reports.Inconclusive, "unread", "no request without a login was answered both before and after")
+	}
+	return passed
+}
+
+// describeLosses returns the failure for items that are missing or changed, at all nodes or at some.
+func describeLosses(d snapshot.Diff) (failure invariant.Result, found bool) {
+	var lines []string
+	code := ""
+	for _, c := range d.Changes {
+		if !c.IsLoss() {
+			continue
+		}
+		lines = append(lines, string(c.How)+": "+c.String())
+		if c.How == snapshot.Missing {
+			code = "lost"
+		}
+		code = cmp.Or(code, "changed")
+	}
+	for _, each := range d.DisagreedAfter {
+		lines, code = append(lines, snapshot.DescribeDisagreement(each)), cmp.Or(code, "disagree")
+	}
+	return result(reports.Fail, code, "%s", strings.Join(first(lines), "\n")), len(lines) > 0
+}
+
+// first shortens a list for a report.
+func first(lines []string) []string {
+	const most = 15
+	if len(lines) <= most {
+		return lines
+	}
+	return append(lines[:most:most], "and more; nacos-tck snapshot diff lists all")
+}
+
+// some lists the first of the different names.
+func some(names []string) string {
+	const most = 5
+	names = slices.Compact(slices.Sorted(slices.Values(names)))
+	if len(names) > most {
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
+	}
+	return strings.Join(names, ", ")
+}

@@ -1,0 +1,131 @@
+package upgrade
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/chaos/workload"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/members"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// Observer reads the state of the nodes. It never writes.
+type Observer struct {
+	nodes   []*fixtures.Target
+	options snapshot.Options
+	before  snapshot.Snapshot
+	// stopped are the Raft groups that did not work before.
+	stopped map[string]string
+}
+
+// Observe reads the state before an upgrade. rate is that of snapshot.Options.
+func Observe(ctx context.Context, nodes []*fixtures.Target, rate int, notify func(string)) (*Observer, State) {
+	isOfTests := func(name string) bool {
+		return strings.HasPrefix(name, "tck-chaos-") || strings.HasPrefix(name, "nacos-tck-ready-")
+	}
+	o := &Observer{nodes: nodes, options: snapshot.Options{Rate: rate, Skip: isOfTests, Progress: notify}}
+	o.before, _ = snapshot.Take(ctx, nodes, o.options) // the run notices that ctx has ended
+	o.options.Also = o.before.NamespaceIDs()
+	for _, u := range snapshot.Compare(o.before, o.before).UnreadBefore {
+		notify("cannot compare " + snapshot.DescribeUnread(u))
+	}
+	state := State{Nodes: o.Nodes(ctx), Groups: o.readGroups(ctx)}
+	o.stopped = state.Groups.Stopped
+	return o, state
+}
+
+// Addresses returns the options of a client for each node.
+func (o *Observer) Addresses() (all []wire.HTTPOptions) {
+	for _, t := range o.nodes {
+		all = append(all, t.HTTPOptions())
+	}
+	return all
+}
+
+// Nodes asks each node. If the cluster has more members than were named, the member list of the first node stands for all.
+func (o *Observer) Nodes(ctx context.Context) (nodes []Node) {
+	for i, t := range o.nodes {
+		n := Node{Name: history.NodeName(i), Version: members.Version(ctx, t.HTTPOptions()), Mode: members.ModeOf(ctx, t.HTTPOptions())}
+		n.Down = n.Version == "" && fixtures.NewRemote(t).Alive(ctx) != nil
+		nodes = append(nodes, n)
+	}
+	listed := members.List(ctx, o.nodes[0].HTTPOptions())
+	if len(listed) <= len(nodes) || slices.ContainsFunc(listed, func(m api.Member) bool { return m.Version == "" && m.State == "UP" }) {
+		return nodes
+	}
+	modes := map[string]*members.Mode{}
+	for i, t := range o.nodes {
+		self, _ := members.Self(ctx, t.HTTPOptions())
+		modes[self.Address] = nodes[i].Mode
+	}
+	nodes = nil
+	for _, m := range listed {
+		nodes = append(nodes, Node{Name: m.Address, Version: m.Version, Down: m.State == "DOWN", Mode: modes[m.Address]})
+	}
+	return nodes
+}
+
+func (o *Observer) readGroups(ctx context.Context) Groups {
+	hasGroups := func(m api.Member) bool { return len(m.RaftGroups) > 0 }
+	shows := func(node wire.HTTPOptions) bool { return slices.ContainsFunc(members.List(ctx, node), hasGroups) }
+	return Groups{Shown: slices.ContainsFunc(o.Addresses(), shows), Stopped: members.StoppedGroups(ctx, o.Addresses())}
+}
+
+// Groups allows for an election.
+func (o *Observer) Groups(ctx context.Context) (groups Groups) {
+	const electionTime = 30 * time.Second
+	poll.Until(ctx, electionTime, time.Second, func() bool {
+		groups = o.readGroups(ctx)
+		return len(groups.stoppedSince(o.stopped)) == 0
+	})
+	return groups
+}
+
+// stoppedSince returns the names of the groups that do not work, and did earlier.
+func (g Groups) stoppedSince(earlier map[string]string) []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(g.Stopped)), func(name string) bool { return earlier[name] != "" })
+}
+
+// Stop reads the state after a step. It confirms losses by a second reading, because clients of the user may be on their way back.
+func (o *Observer) Stop(ctx context.Context) Stop {
+	const secondReading, mostChanges = 10 * time.Second, 100
+	d := o.compare(ctx)
+	if (d.HasLoss() || len(d.DisagreedAfter) > 0 || !d.IsComplete()) && workload.Sleep(ctx, secondReading) {
+		d = o.compare(ctx)
+	}
+	s := Stop{State: State{Nodes: o.Nodes(ctx), Groups: o.Groups(ctx)}, Lost: d.Losses(snapshot.Missing), Changed: d.Losses(snapshot.Changed)}
+	s.Stranded = stranded(s.Nodes, d)
+	s.Data = d.Shortened(mostChanges)
+	return s
+}
+
+func (o *Observer) compare(ctx context.Context) snapshot.Diff {
+	after, _ := snapshot.Take(ctx, o.nodes, o.options) // the run notices that ctx has ended
+	return snapshot.CompareInUse(ctx, o.before, after, o.nodes[0], o.options.Rate)
+}
+
+// stranded returns the services that have lost persistent instances, and that a node still has in its model of 1.x.
+func stranded(nodes []Node, d snapshot.Diff) (services []string) {
+	inV1 := map[string]bool{}
+	for _, n := range nodes {
+		if n.Mode != nil {
+			for _, name := range n.Mode.OnlyV1 {
+				inV1[name] = true
+			}
+		}
+	}
+	for _, c := range d.Changes {
+		if name := c.Namespace + "##" + c.Name; c.Kind == snapshot.Instance && c.How == snapshot.Missing && inV1[name] {
+			services = append(services, name)
+		}
+	}
+	return slices.Compact(services)
+}

@@ -1,0 +1,103 @@
+// Package upgrade has what a run records of an upgrade besides the history of its clients: the versions, modes and Raft groups of the
+// nodes, and what has become of the data of the user. Its checks and its summary are pure functions of that.
+package upgrade
+
+import (
+	"encoding/json"
+	"fmt"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/internal/members"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// Names of the events.
+const (
+	EventStart   = "before the upgrade"  // a Start
+	EventStop    = "after the upgrade"   // a Stop, for each step
+	EventCleaned = "after the clean-up"  // Groups
+	EventRunbook = "step of the runbook" // a sentence
+)
+
+// Start is the state before the upgrade, and what is expected of it.
+type Start struct {
+	State
+	// To is the version that the user expects, or empty.
+	To string `json:"to,omitempty"`
+	// Steps is the number of steps of a rehearsal, and 0 if the user upgrades.
+	Steps    int  `json:"steps,omitempty"`
+	ReadOnly bool `json:"readOnly,omitempty"`
+}
+
+// State is what the nodes say about themselves.
+type State struct {
+	Nodes  []Node `json:"nodes"`
+	Groups Groups `json:"groups"`
+}
+
+// Node is a member of the cluster.
+type Node struct {
+	Name string `json:"name"`
+	// Version is empty if the node does not report one.
+	Version string        `json:"version,omitempty"`
+	Down    bool          `json:"down,omitempty"`
+	Mode    *members.Mode `json:"mode,omitempty"`
+}
+
+// Groups is the state of Raft.
+type Groups struct {
+	// Shown is false if no node reports a group.
+	Shown bool `json:"shown"`
+	// Stopped describes those that have an error or no leader, by name.
+	Stopped map[string]string `json:"stopped,omitempty"`
+}
+
+// Stop is the state after a step.
+type Stop struct {
+	State
+	Rollback bool `json:"rollback,omitempty"`
+	// Data compares the data of the user with that before the first step. It may have only the first of many changes.
+	Data snapshot.Diff `json:"data"`
+	// Lost and Changed count all losses; see snapshot.Diff.Losses.
+	Lost    string `json:"lost,omitempty"`
+	Changed string `json:"changed,omitempty"`
+	// Stranded are the services with persistent instances that a node has only in its model of 1.x.
+	Stranded []string `json:"stranded,omitempty"`
+}
+
+// Record is all that is known about an upgrade.
+type Record struct {
+	History *history.History
+	Start   *Start
+	Stops   []Stop
+	// Cleaned is nil if the run has not come that far.
+	Cleaned *Groups
+	Runbook []string
+}
+
+// Decode returns the record in the events of a scenario. Its Start is nil if the scenario is no upgrade.
+func Decode(h *history.History, events []reports.Event) (*Record, error) {
+	r := &Record{History: h}
+	for _, e := range events {
+		var into any
+		switch e.Name {
+		case EventStart:
+			into = &r.Start
+		case EventStop:
+			r.Stops = append(r.Stops, Stop{})
+			into = &r.Stops[len(r.Stops)-1]
+		case EventCleaned:
+			into = &r.Cleaned
+		case EventRunbook:
+			r.Runbook = append(r.Runbook, "")
+			into = &r.Runbook[len(r.Runbook)-1]
+		default:
+			continue
+		}
+		if err := json.Unmarshal(e.Data, into); err != nil {
+			return nil, fmt.Errorf("event %d of %s is damaged: %w", e.Seq, e.Timeline, err)
+		}
+	}
+	return r, nil
+}

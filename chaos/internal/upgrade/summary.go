@@ -1,0 +1,210 @@
+package upgrade
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/chaos/workload"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// Statements answers the questions of an operator: what runs now, what is lost, and how long the service was down.
+func (r *Record) Statements() (all []reports.Statement) {
+	if r.Start == nil || len(r.Stops) == 0 {
+		return nil
+	}
+	add := func(topic string, kind reports.StatementKind, text string, details []string) {
+		all = append(all, reports.Statement{Topic: topic, Kind: kind, Text: text, Details: details})
+	}
+	last := r.Stops[len(r.Stops)-1]
+	add("upgrade", reports.StatementSummary, r.summary(), nil)
+	if r.leaves1x() && slices.ContainsFunc(last.Nodes, func(n Node) bool { return n.Mode != nil && n.Mode.Upgraded && n.Mode.DoubleWrite }) {
+		add("upgrade-double-write", reports.StatementWarning, "Double write is still on. Close it when you no longer need the way back to 1.x: "+
+			"PUT /v1/ns/operator/switches?entry=doubleWriteEnabled&value=false", nil)
+	}
+	if before := r.earlierProblems(last); len(before) > 0 {
+		add("upgrade-before", reports.StatementWarning, "The cluster had problems before the upgrade, which do not count against it.", first(before))
+	}
+	if others := harmlessChanges(last.Data); len(others) > 0 {
+		add("upgrade-changes", reports.StatementNote, "These changes of your data are no losses.", first(others))
+	}
+	if r.Start.ReadOnly {
+		add("upgrade-read-only", reports.StatementNote, "The run has only read, so it does not show that the servers accept writes.", nil)
+	}
+	if len(r.Runbook) > 0 {
+		var steps []string
+		for i, step := range r.Runbook {
+			steps = append(steps, fmt.Sprintf("%d. %s", i+1, step))
+		}
+		add("runbook", reports.StatementNote, "Runbook: the steps that this rehearsal has taken.", steps)
+	}
+	return all
+}
+
+func (r *Record) summary() string {
+	last := r.Stops[len(r.Stops)-1]
+	path := versionsOf(r.Start.Nodes)
+	for _, s := range r.Stops {
+		if s.Rollback {
+			path += " → back to " + versionsOf(s.Nodes)
+		} else {
+			path += " → " + versionsOf(s.Nodes)
+		}
+	}
+	sentences := []string{fmt.Sprintf("%s, %d of %d nodes.", path, r.upgradedNodes(last), len(last.Nodes))}
+	if len(last.Nodes) == 1 {
+		sentences[0] = strings.Replace(sentences[0], "nodes.", "node.", 1)
+	}
+	naming, configs := r.outage("Naming", isNaming), r.outage("Reading configurations", isConfig)
+	if naming.lasting {
+		sentences = append(sentences, naming.String())
+	}
+	if waiting := count(last.Nodes, func(n Node) bool { return n.Mode != nil && !n.Mode.Upgraded }); waiting > 0 {
+		sentences = append(sentences, fmt.Sprintf("Still in 1.x mode: %d of %d.", waiting, len(last.Nodes)))
+	}
+	if stopped := last.Groups.stoppedSince(r.Start.Groups.Stopped); len(stopped) > 0 {
+		sentences = append(sentences, "Raft has stopped for "+some(stopped)+".")
+	}
+	sentences = append(sentences, r.losses()...)
+	if !naming.lasting {
+		sentences = append(sentences, naming.String())
+	}
+	if configs.lasting || configs.length > naming.length+5*time.Second { // otherwise they were down together
+		sentences = append(sentences, configs.String())
+	}
+	return strings.Join(sentences, " ")
+}
+
+func count(nodes []Node, chosen func(Node) bool) (n int) {
+	for _, node := range nodes {
+		if chosen(node) {
+			n++
+		}
+	}
+	return n
+}
+
+// losses describes the data of the user at the end, and also before a rollback, and then the data of the workload.
+func (r *Record) losses() (sentences []string) {
+	last := r.Stops[len(r.Stops)-1]
+	if last.Rollback && len(r.Stops) > 1 {
+		sentences = append(r.Stops[len(r.Stops)-2].losses(), "After the rollback:")
+	}
+	sentences = append(sentences, last.losses()...)
+	var subjects []string
+	for _, a := range r.History.Anomalies {
+		o := a.First()
+		aboutServers := slices.Contains([]history.Kind{history.Members, history.Leaders, history.APIs}, o.Kind)
+		if a.Lasting && a.Symptom == history.Missing && o.Client == "" && !aboutServers {
+			subjects = append(subjects, o.Name)
+		}
+	}
+	if len(subjects) > 0 && last.Lost == "" {
+		sentences = append(sentences, "Lost of the test data: "+some(subjects)+".")
+	}
+	return sentences
+}
+
+func (s Stop) losses() (sentences []string) {
+	if s.Lost != "" {
+		sentences = append(sentences, "Lost: "+s.Lost+".")
+	}
+	if s.Changed != "" {
+		sentences = append(sentences, "Changed: "+s.Changed+".")
+	}
+	if n := len(s.Data.DisagreedAfter); n > 0 {
+		sentences = append(sentences, "The nodes disagree on "+snapshot.DescribeDisagreement(s.Data.DisagreedAfter[0])+".")
+	}
+	if !s.Data.IsComplete() {
+		return append(sentences, "Not all of your data could be compared.")
+	}
+	if len(sentences) == 0 {
+		return []string{"Kept: " + snapshot.Counts(s.Data.Compared) + "."}
+	}
+	return sentences
+}
+
+func (r *Record) earlierProblems(last Stop) (lines []string) {
+	for _, name := range slices.Sorted(maps.Keys(r.Start.Groups.Stopped)) {
+		lines = append(lines, "the Raft group "+name+" "+r.Start.Groups.Stopped[name])
+	}
+	for _, d := range last.Data.DisagreedBefore {
+		lines = append(lines, snapshot.DescribeDisagreement(d))
+	}
+	return lines
+}
+
+// harmlessChanges begins with those that have an excuse.
+func harmlessChanges(d snapshot.Diff) []string {
+	var excused, added []string
+	for _, c := range d.Changes {
+		if c.Excuse != "" {
+			excused = append(excused, c.String())
+		} else if c.How == snapshot.New {
+			added = append(added, "new: "+c.String())
+		}
+	}
+	return append(excused, added...)
+}
+
+// outage is the time in which no node answered some reads.
+type outage struct {
+	what    string
+	length  time.Duration
+	lasting bool
+}
+
+func (o outage) String() string {
+	switch {
+	case o.lasting:
+		return fmt.Sprintf("%s is down at all nodes, after %s.", o.what, seconds(o.length))
+	case o.length == 0:
+		return o.what + " was never down."
+	}
+	return fmt.Sprintf("%s was down for %s.", o.what, seconds(o.length))
+}
+
+func seconds(d time.Duration) string { return fmt.Sprintf("%.0f s", max(d, time.Second).Seconds()) }
+
+func isNaming(s history.Subject) bool {
+	return s.Kind == history.HTTPInstances || s.Kind == history.PersistentInstances || s.Name == workload.NamingRequests
+}
+
+func isConfig(s history.Subject) bool {
+	return s.Kind == history.Configurations || s.Name == workload.ConfigRequests
+}
+
+// outage counts a node as down while the last read of each chosen subject has failed there.
+func (r *Record) outage(what string, chosen func(history.Subject) bool) outage {
+	type series struct {
+		node    int
+		subject string
+	}
+	o := outage{what: what}
+	working := map[series]bool{}
+	var lastSuccess, previous time.Duration
+	for _, read := range r.History.Reads {
+		if read.Client != "" || !chosen(read.Subject) {
+			continue
+		}
+		if o.lasting {
+			o.length += read.Start - previous
+		}
+		previous = read.Start
+		if read.Outcome == history.OK {
+			working[series{read.Node, read.Name}], lastSuccess = true, read.Start
+		} else {
+			delete(working, series{read.Node, read.Name})
+		}
+		if down := len(working) == 0; down && !o.lasting {
+			o.length += read.Start - lastSuccess // the slowest reader is the last to notice
+		}
+		o.lasting = len(working) == 0
+	}
+	return o
+}

@@ -1,0 +1,113 @@
+package upgrade
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// examineVersions needs no change of version in a rehearsal, where nacos-tck itself has replaced the program.
+func examineVersions(r *Record, s Stop) invariant.Result {
+	var each []string
+	for _, n := range s.Nodes {
+		each = append(each, n.Name+": "+r.versionBefore(n)+" → "+n.label())
+	}
+	found, isRehearsal := strings.Join(each, ", "), r.Start.Steps > 0
+	switch upgraded := r.upgradedNodes(s); {
+	case r.failure() != "":
+		return result(reports.Inconclusive, "not-exercised", "the upgrade did not work: %s (%s)", r.failure(), found)
+	case slices.ContainsFunc(s.Nodes, func(n Node) bool { return n.Down }):
+		return result(reports.Fail, "down", "not all nodes have come back: %s", found)
+	case isRehearsal && len(r.Stops) < r.Start.Steps && upgraded == len(s.Nodes):
+		return result(reports.Inconclusive, "not-exercised", "the rehearsal ended after %d of %d steps", len(r.Stops), r.Start.Steps)
+	case !isRehearsal && slices.ContainsFunc(s.Nodes, func(n Node) bool { return n.Version == "" }):
+		return result(reports.Inconclusive, "unread", "not all nodes report their version; Nacos 3 may need --user for that: %s", found)
+	case upgraded == len(s.Nodes):
+		return passed
+	case upgraded > 0:
+		return result(reports.Fail, "partial", "only %d of %d nodes have the new version: %s", upgraded, len(s.Nodes), found)
+	case r.Start.To != "":
+		return result(reports.Fail, "other-version", "no node has version %s: %s", r.Start.To, found)
+	case !slices.ContainsFunc(r.Start.Nodes, func(n Node) bool { return n.Version != "" }):
+		return result(reports.Inconclusive, "unread", "no node reported its version before the upgrade: name the new one with --to")
+	}
+	return result(reports.Fail, "not-upgraded", "nothing was upgraded: %s\nIf the old version is right, as after a rollback, name it with --to.", found)
+}
+
+// upgradedNodes counts the nodes that have the new version.
+func (r *Record) upgradedNodes(s Stop) (count int) {
+	to := r.Start.To
+	if to == "" {
+		var changed bool
+		if to, changed = r.newVersion(s); !changed && r.Start.Steps == 0 {
+			return 0
+		}
+	}
+	for _, n := range s.Nodes {
+		if !n.Down && matches(n.Version, to) {
+			count++
+		}
+	}
+	return count
+}
+
+// newVersion returns the newest version that a node has changed to. If none has changed, it returns that of the first node.
+func (r *Record) newVersion(s Stop) (version string, changed bool) {
+	for _, n := range s.Nodes {
+		before := r.versionBefore(n)
+		if n.Version != "" && before != unknown && before != n.label() && (!changed || release.Compare(n.Version, version) > 0) {
+			version, changed = n.Version, true
+		}
+	}
+	if !changed && len(s.Nodes) > 0 {
+		version = s.Nodes[0].Version
+	}
+	return version, changed
+}
+
+// versionBefore returns that of all nodes for a node with a new address.
+func (r *Record) versionBefore(n Node) string {
+	if i := slices.IndexFunc(r.Start.Nodes, func(old Node) bool { return old.Name == n.Name }); i >= 0 {
+		return r.Start.Nodes[i].label()
+	}
+	return versionsOf(r.Start.Nodes)
+}
+
+// matches reports whether a version is the wanted one, or begins with it: 2.5.1 is 2.5, and 2.3.2-OEM is 2.3.2.
+func matches(version, wanted string) bool {
+	rest, begins := strings.CutPrefix(ReleaseName(version), ReleaseName(wanted))
+	return begins && (rest == "" || strings.ContainsRune(".-+_", rune(rest[0])))
+}
+
+// ReleaseName returns the name under which a version was released. 2.0.4 reports another.
+func ReleaseName(version string) string {
+	if r, found := release.Find(version); found && r.Reports == version {
+		return r.Version
+	}
+	return strings.TrimPrefix(version, "v")
+}
+
+const unknown = "unknown"
+
+func (n Node) label() string {
+	if n.Down {
+		return "down"
+	}
+	return cmp.Or(ReleaseName(n.Version), unknown)
+}
+
+// versionsOf names the versions of the nodes that run: "2.5.1", or "2.0.4 and 2.5.1".
+func versionsOf(nodes []Node) string {
+	var labels []string
+	for _, n := range nodes {
+		if !n.Down {
+			labels = append(labels, n.label())
+		}
+	}
+	slices.Sort(labels)
+	return cmp.Or(strings.Join(slices.Compact(labels), " and "), "down")
+}

@@ -1,0 +1,86 @@
+package workload
+
+import (
+	"context"
+	"fmt"
+	"net"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// Names of the subjects of the kind history.Requests.
+const (
+	NamingRequests = "requests for instances"
+	ConfigRequests = "requests for configurations"
+	GRPCRequests   = "requests for instances over gRPC"
+)
+
+// watchRequests asks each node for a service and a configuration that do not exist.
+func (w *Workload) watchRequests(ctx context.Context) {
+	w.watch(ctx, history.Subject{Kind: history.Requests, Name: NamingRequests}, w.Period, listInstances(w.service("none")))
+	w.watch(ctx, history.Subject{Kind: history.Requests, Name: ConfigRequests}, w.durablePeriod(), w.config("none").reader())
+	if w.has(fixtures.GRPC) {
+		w.watchGRPC(ctx)
+	}
+}
+
+// StartGRPC adds clients of gRPC to a workload that began on Nacos 1.x. Call it only when all nodes have left the mode of 1.x: an
+// instance at a node that has switched keeps the others from switching.
+func (w *Workload) StartGRPC() {
+	if slices.Contains(w.Unsupported, fixtures.GRPC) {
+		return
+	}
+	ctx := w.alive
+	w.watchGRPC(ctx)
+	if w.ReadOnly {
+		return
+	}
+	g := generation{name: "grpc", kind: history.GRPCInstances, provide: w.overGRPC}
+	w.watchService(ctx, g)
+	for node := range w.nodes {
+		p := w.newProvider(g, "provider", node)
+		w.running.Go(func() { g.provide(ctx, p) })
+	}
+	w.subscribeOverGRPC(ctx, g)
+}
+
+// watchGRPC sends queries to each node. Unlike other clients these stay with their node, and record that they cannot connect.
+func (w *Workload) watchGRPC(ctx context.Context) {
+	s := history.Subject{Kind: history.Requests, Name: GRPCRequests}
+	query := api.GRPC.ListInstances(w.service("none")).Payload
+	for _, n := range w.nodes {
+		var c *connection
+		w.poll(ctx, history.Operation{Subject: s}, w.durablePeriod(), func() (items, answer) {
+			if c == nil {
+				failed := answer{node: n.index, outcome: history.Failed, sent: time.Now()}
+				var err error
+				if c, err = w.connect(ctx, wire.ModuleNaming, n); err != nil {
+					failed.Err, failed.received = fmt.Sprintf("connect to the gRPC port %s: %v", n.grpcAddress(), err), time.Now()
+					return nil, failed
+				}
+			}
+			a := c.call(ctx, query)
+			if a.outcome != history.OK {
+				w.disconnect(c)
+				c = nil
+			}
+			return nil, a
+		})
+	}
+}
+
+// grpcAddress is also known for a node of 1.x, which opens that port after its upgrade.
+func (n *node) grpcAddress() string {
+	host, port, _ := net.SplitHostPort(n.HTTP)
+	number, err := strconv.Atoi(port)
+	if n.GRPC != "" || err != nil {
+		return n.GRPC
+	}
+	return net.JoinHostPort(host, strconv.Itoa(number+wire.GRPCOffset))
+}
