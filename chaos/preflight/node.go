@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"net/http"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -82,7 +81,7 @@ func ReadNode(ctx context.Context, t *fixtures.Target) Node {
 	switch line, err := ParseVersion(t.Version); {
 	case err != nil:
 		n.expect("its version", false)
-		n.readMode(get)
+		n.readMode(get, members.ModeOf(ctx, t.HTTPOptions()))
 	case line < 200:
 		n.HTTPClients = metrics.InstanceCount
 		count, complete := n.readServices(get)
@@ -90,7 +89,7 @@ func ReadNode(ctx context.Context, t *fixtures.Target) Node {
 		n.expect("all its services", complete)
 		n.counted = complete && n.mode == "standalone"
 	case line < 202:
-		n.readMode(get)
+		n.readMode(get, members.ModeOf(ctx, t.HTTPOptions()))
 	}
 	return n
 }
@@ -101,17 +100,13 @@ func (n *Node) expect(what string, shown bool) {
 	}
 }
 
-func (n *Node) readMode(get getter) {
+func (n *Node) readMode(get getter, mode *members.Mode) {
 	var switches struct{ DoubleWriteEnabled bool }
 	n.expect("its switches", get(&switches, api.V1.GetSwitches()))
 	n.DoubleWrite = switches.DoubleWriteEnabled
-	var metrics struct {
-		Upgraded *bool
-		OnlyV1   string `json:"service.V1.not.in.V2"`
-	}
-	n.expect("whether it has left 1.X mode", get(&metrics, api.GetUpgradeMetrics()) && metrics.Upgraded != nil)
-	if metrics.Upgraded != nil && !*metrics.Upgraded {
-		n.notUpgraded = "upgraded is false, service.V1.not.in.V2 is " + cmp.Or(some(strings.Fields(metrics.OnlyV1), ", "), "empty")
+	n.expect("whether it has left 1.X mode", mode != nil)
+	if mode != nil && !mode.Upgraded {
+		n.notUpgraded = "upgraded is false, service.V1.not.in.V2 is " + cmp.Or(some(mode.OnlyV1, ", "), "empty")
 	}
 }
 

@@ -24,7 +24,7 @@ stops:
     if: [cluster]
     via: 2.0.4
     title: Nacos 2.2 and later do not read the naming data of 1.x. Persistent instances, service settings and switches are silently lost.
-    next: Take a cluster through 2.0.4, with the risks listed for that step. Or save these data and create them again afterwards.
+    next: Take a cluster through 2.0.4, with the risks listed for that step. Or use nacos-tck snapshot before, and snapshot restore afterwards.
     source: measured from 1.4.8 to 2.2.3 and 2.5.1; 2.2.0 removes UpgradeJudgement
   - id: path
     from: {before: 2.0.0}
@@ -412,7 +412,7 @@ rules:
 
 # What to do in each step, after the upgrade manuals and the rehearsals below. These take from, to and if.
 before:
-  - next: Back up the database, and conf and data of every node. Note the switches and the numbers of configurations and instances.
+  - next: Back up the database, and conf and data of every node. Save the data with nacos-tck snapshot --contents.
   - next: Act on the problems and notes of this step, and run this check again.
 during:
   - if: [no cluster]
@@ -427,8 +427,8 @@ after:
   - from: {before: 2.0.0}
     to: {since: 2.0.0}
     if: [no cluster]
-    next: Register persistent instances again, and restore the settings of services and their clusters.
-  - next: On every node, compare the version, switches and numbers, publish a configuration and register an instance.
+    next: Create the persistent instances and the settings of services again with nacos-tck snapshot restore.
+  - next: Compare the data of all nodes with nacos-tck snapshot diff. On each, publish a configuration and register an instance.
   - from: {before: 2.0.0}
     to: {since: 2.0.0, before: 2.2.0}
     if: [cluster]

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
 // Version is the major and minor number of a version as major*100 + minor. A Release also has the patch number.
@@ -21,7 +23,7 @@ func (v Version) String() string { return fmt.Sprintf("%d.%d", v/100, v%100) }
 
 func (v Version) newest() Release { return Release{[4]int{int(v) / 100, int(v) % 100, newestPatch}} }
 
-// Release is a version of Nacos with up to four numbers: 2.2.0.1.
+// Release is a version of Nacos with up to four numbers: 2.2.0.1. Rules need the fourth, which package release leaves out.
 type Release struct{ numbers [4]int }
 
 const newestPatch = 1000
@@ -30,8 +32,8 @@ var releasePattern = regexp.MustCompile(`^[vV]?([0-3])\.(\d\d?)(?:\.(\d{1,3})(?:
 
 // ParseRelease reads "v2.5.1", "2.2.0.1" or "2.3.2-OEM". "2.5" stands for the newest release of that line.
 func ParseRelease(text string) (r Release, err error) {
-	if text == "2.1.0-SNAPSHOT" { // what 2.0.4 reports
-		text = "2.0.4"
+	if known, found := release.Find(text); found && known.Reports == text {
+		text = known.Version
 	}
 	parts := releasePattern.FindStringSubmatch(text)
 	if parts == nil {

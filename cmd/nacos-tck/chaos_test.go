@@ -28,12 +28,15 @@ func TestWrongUseOfChaosAndUpgrade(t *testing.T) {
 		"chaos run kill --target " + server + " --fault kill=>" + witness: "--disposable",
 		"upgrade":              "--target",
 		"upgrade ./upgrade.sh": "-- before the command",
-		"upgrade --target " + server + " -- ./missing.sh": "missing.sh",
-		"upgrade --from 2.5 --to nacos:3":                 "two images or two commands",
-		"upgrade --from 1.4 --to 2.0":                     "share no data",
-		"upgrade --from 2.5 --to 9.9":                     "--to: expected a release line",
-		"upgrade check --from 2.5 --to newest":            `found "newest"`,
-		"upgrade check --from 2.5 --to 3.0 --home .":      "application.properties",
+		"upgrade --target " + server + " -- ./missing.sh":     "missing.sh",
+		"upgrade --from 2.5 --to nacos:3":                     "versions of one kind",
+		"upgrade --from 1.4 --to 2.0 --read-only":             "--target",
+		"upgrade --from 1.4 --to 2.0 --snapshot missing.yaml": "missing.yaml",
+		"upgrade --to newest --target " + server:              "such as 2.5.1",
+		"upgrade --rollback --target " + server:               "found both",
+		"upgrade --from 2.5 --to 9.9":                         "--to: expected a release line",
+		"upgrade check --from 2.5 --to newest":                `found "newest"`,
+		"upgrade check --from 2.5 --to 3.0 --home .":          "application.properties",
 	} {
 		if r := run(t, strings.Fields(args)...); r.code != reports.ExitUsage || !strings.Contains(r.stderr, says) {
 			t.Errorf("%s: expected a usage error with %q, found %+v", args, says, r)

@@ -99,7 +99,7 @@ func (f *upgradeFlags) watch(c *cobra.Command, command []string) error {
 		return err
 	}
 	o.PersistentWrites, o.To, o.ReadOnly, o.Rate = f.persistentWrites, f.to, f.readOnly, f.rate
-	o.Header.CommandEnd = f.commandEnd(command)
+	_ = f.commandEnd(command) // CommandEnd
 	o.Upgrade = func(ctx context.Context, answers func(int) bool) error {
 		if len(command) > 0 {
 			return upgrading.ByCommand(ctx, c.InOrStdin(), os.Stderr, command)

@@ -32,6 +32,8 @@ const (
 	Forbidden   = "forbidden"
 	Unsupported = "unsupported"
 	Failed      = "failed"
+	// unexplained is only in comparisons: an item differs, and its history is not known.
+	unexplained = "unexplained"
 )
 
 // client sends requests to one node at a limited rate.

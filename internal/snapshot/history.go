@@ -20,7 +20,7 @@ func CompareInUse(ctx context.Context, before, after Snapshot, node *fixtures.Ta
 	d := Compare(before, after)
 	c := newClient(node, rate)
 	defer c.close()
-	h := historyReader{client: c, before: before, after: after, old: map[Key]seed.Config{}}
+	h := historyReader{client: c, before: before, after: after, old: map[Key]seed.Config{}, migrated: map[Key]bool{}}
 	for _, config := range before.Configs {
 		h.old[configKey(config)] = config
 	}
@@ -48,6 +48,16 @@ func CompareInUse(ctx context.Context, before, after Snapshot, node *fixtures.Ta
 			change.Excuse = "gone, but it had no instances, and servers remove empty services"
 		}
 	}
+	d.Changes = slices.DeleteFunc(d.Changes, func(c Change) bool {
+		if h.migrated[c.Key] && c.How == Changed && c.IsLoss() {
+			d.UnreadAfter = append(d.UnreadAfter, seed.Unread{
+				Part: partConfigs, Namespace: c.Namespace, Name: c.Name, Cause: unexplained,
+				Answer: c.Detail + ", and Nacos 3 does not show whether a client has published it before the move to public",
+			})
+			return true
+		}
+		return false
+	})
 	d.DisagreedAfter = slices.DeleteFunc(slices.Clone(d.DisagreedAfter), func(now seed.Disagreement) bool {
 		isCopy := Kind(now.Kind) == Ephemeral && How(now.How) != Missing // nodes keep copies of dead instances for minutes
 		return isCopy || slices.ContainsFunc(d.DisagreedBefore, func(was seed.Disagreement) bool { return keyOf(was) == keyOf(now) })
@@ -60,6 +70,8 @@ type historyReader struct {
 	*client
 	before, after Snapshot
 	old           map[Key]seed.Config
+	// migrated are the configurations whose history begins with their move to the default namespace of Nacos 3.
+	migrated map[Key]bool
 	// deletions counts those that were looked up.
 	deletions int
 }
@@ -99,6 +111,9 @@ func (h *historyReader) replacement(ctx context.Context, key Key) (revision, boo
 		return revision{}, false
 	}
 	for _, r := range revisions.PageItems {
+		if r.SrcUser == "nacos_namespace_migrate" && h.isV3() {
+			h.migrated[key] = true
+		}
 		details := listing.With("search").With("pageNo").With("pageSize").With("nid", string(r.ID))
 		details.Path = strings.TrimSuffix(details.Path, "/list")
 		if strings.TrimSpace(r.OpType) != "I" && h.get(ctx, details, &r) == nil && hash(r.Content) == hashOf(old) {

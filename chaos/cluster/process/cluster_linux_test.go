@@ -17,6 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	"github.com/nacos-tck/nacos-tck/chaos/journal"
 	"github.com/nacos-tck/nacos-tck/internal/process"
+	"github.com/nacos-tck/nacos-tck/internal/testenv"
 )
 
 // allowsNamespaces asks another program, so that a defect of this package cannot pass for a limit of the machine.
@@ -37,7 +38,7 @@ func TestFaultsThatNeedNamespaces(t *testing.T) {
 	if reason != "" {
 		g.Expect(allowsNamespaces()).To(BeFalse(), reason)
 		g.Expect(c.CanInject(cluster.Fault{Kind: cluster.Partition, Nodes: []int{0}})).To(MatchError(ContainSubstring("user namespaces")))
-		return
+		testenv.Missing(t, "root or user namespaces")
 	}
 
 	connects := func(from, to int) AsyncAssertion { return g.Eventually(c.ask(from, "/tcp", c.Nodes()[to].HTTP)) }
@@ -65,15 +66,17 @@ func TestFaultsThatNeedNamespaces(t *testing.T) {
 // Namespaces without a name, and their devices and mounts, exist only as long as their processes.
 func TestKilledToolLeavesNothing(t *testing.T) {
 	type machine struct{ name, wrapper, networkFaults string }
-	machines := []machine{{"this machine", `exec "$@"`, ""}}
-	if allowsNamespaces() {
-		machines = append(machines,
-			machine{"without root", `exec unshare --map-user=1000 --map-group=1000 "$@"`, noError},
-			// A user without a mapping cannot make namespaces.
-			machine{"without namespaces", `exec unshare --user "$@"`, "root or user namespaces"})
+	machines := []machine{
+		{name: "this machine", wrapper: `exec "$@"`},
+		{name: "without root", wrapper: `exec unshare --map-user=1000 --map-group=1000 "$@"`, networkFaults: noError},
+		// A user without a mapping cannot make namespaces.
+		{name: "without namespaces", wrapper: `exec unshare --user "$@"`, networkFaults: "root or user namespaces"},
 	}
 	for _, m := range machines {
 		t.Run(m.name, func(t *testing.T) {
+			if m.networkFaults != "" && !allowsNamespaces() {
+				testenv.Missing(t, "root or user namespaces")
+			}
 			g := setUp(t)
 			self, _ := os.Executable()
 			tool := exec.Command("sh", "-c", m.wrapper, "sh", self, "tool", `(trap '' TERM HUP; setsid sleep 600 &); `+nodeCommand("old", "{host}"))

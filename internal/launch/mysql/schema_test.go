@@ -1,7 +1,3 @@
-//go:build mysql
-
-// This test needs mariadbd or mysqld.
-
 package mysql
 
 import (
@@ -9,13 +5,17 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/internal/testenv"
 )
 
 func TestSchemasOnARealServer(t *testing.T) {
+	if Installed() == "" {
+		testenv.Missing(t, "mariadbd or mysqld")
+	}
 	t.Setenv("HOME", t.TempDir())
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	g, ctx := NewWithT(t), t.Context()
-	g.Expect(Installed()).NotTo(BeEmpty())
 	server, err := Start(ctx, Installed(), t.TempDir())
 	g.Expect(err).To(Succeed())
 	defer server.Close()
@@ -32,8 +32,8 @@ func TestSchemasOnARealServer(t *testing.T) {
 	s := create()
 	g.Expect(run("USE " + killed.name)).NotTo(Succeed())
 
-	g.Expect(s.Upgrade(ctx)).To(Succeed())
-	g.Expect(s.Upgrade(ctx)).To(Succeed())
+	g.Expect(s.Upgrade(ctx, 0)).To(Succeed())
+	g.Expect(s.Upgrade(ctx, 0)).To(Succeed())
 	g.Expect(s.run(ctx, []string{"INSERT INTO a (b) VALUES (1)", "SELECT c, e FROM a, d"})).To(Succeed())
 
 	l, err := net.Listen("tcp", "127.0.0.1:0")

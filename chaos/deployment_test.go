@@ -1,0 +1,219 @@
+package chaos_test
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"net/url"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/chaos/cluster/inprocess"
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/chaos/workload"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+const ownData = `
+namespaces: [{id: prod, name: Production}]
+services:
+  - name: orders
+    protectThreshold: 0.5
+    clusters: [{name: DEFAULT, checker: {type: NONE}}]
+    instances: [{ip: 127.9.0.1, port: 9, weight: 2}, {ip: 127.9.0.2, port: 9, enabled: false}]
+configs:
+  - {dataId: app.yaml, content: first}
+  - {dataId: app.yaml, beta: 127.9.9.9, content: next}
+  - {dataId: db.yaml, namespace: prod, content: first}
+users: [{name: alice, passwordHash: "$2a$04$....................................................."}]
+roles: [{role: dev, user: alice}]
+permissions: [{role: dev, resource: "prod:*:*", action: r}]
+switches: [{entry: pushCacheMillis, value: "20000"}]
+`
+
+// upgradeCase is an upgrade by the script of an operator, on servers with ownData.
+type upgradeCase struct {
+	name string
+	// nodes is 1 by default, and from 2.0.
+	nodes int
+	from  string
+	// login protects the old servers, and gives the run an administrator.
+	login bool
+	// clients is the number of ephemeral instances of the service web.
+	clients int
+	servers []refserver.Option
+	options func(*chaos.Options)
+	script  func(*site)
+
+	// says is in the report. A bad upgrade also fails the invariant with the reason code.
+	says, invariant, code string
+}
+
+// site is a deployment in virtual time.
+type site struct {
+	*inprocess.Cluster
+	t     *testing.T
+	ctx   context.Context
+	nodes []*fixtures.Target
+
+	mu  sync.Mutex
+	web []int // the ports of the instances that send beats
+}
+
+func (s *site) Nodes() []*fixtures.Target { return s.nodes }
+
+func (c upgradeCase) run(t *testing.T) (run *reports.Run) {
+	t.Helper()
+	inprocess.InVirtualTime(func() {
+		ctx, stop := context.WithCancel(context.WithoutCancel(t.Context()))
+		defer stop()
+		s := &site{t: t, ctx: ctx}
+		if !s.start(c) {
+			return
+		}
+		defer s.Close()
+		var clients sync.WaitGroup
+		defer clients.Wait()
+		defer stop()
+		s.setClients(1, c.clients)
+		clients.Go(s.sendBeats)
+		time.Sleep(6 * time.Second)
+
+		o := chaos.Options{Scenarios: []scenario.Scenario{scenario.Upgrade(false)}, Cluster: s, Period: chaos.ExplorePeriod, Wait: time.Minute}
+		o.Tiers, o.Header.Kind = []string{"core", "complete"}, reports.UpgradeRun
+		o.Upgrade = func(context.Context, func(int) bool) error {
+			c.script(s)
+			return nil
+		}
+		if c.options != nil {
+			c.options(&o)
+		}
+		var err error
+		run, err = chaos.Run(ctx, o)
+		s.check(err)
+	})
+	if run == nil {
+		t.FailNow()
+	}
+	return run
+}
+
+const adminPassword = "secret"
+
+func protected() refserver.Option {
+	return refserver.WithAuthentication(refserver.PasswordAuthentication(adminPassword))
+}
+
+func (s *site) start(c upgradeCase) bool {
+	o := inprocess.Options{Nodes: cmp.Or(c.nodes, 1), Line: cmp.Or(c.from, "2.0")}
+	if c.login {
+		c.servers = append(c.servers, protected())
+	}
+	o.Servers = func() []refserver.Option { return c.servers }
+	var err error
+	if s.Cluster, err = inprocess.Start(s.ctx, o); !s.check(err) {
+		return false
+	}
+	s.nodes = s.Cluster.Nodes()
+	s.apply(ownData)
+	if c.login {
+		for _, node := range s.nodes {
+			remote, err := fixtures.Await(s.ctx, time.Minute, fixtures.Address{URL: node.HTTP, User: "nacos", Password: adminPassword}, node.Dial)
+			if s.check(err) {
+				node.Credentials = remote.Target().Credentials
+			}
+		}
+	}
+	return true
+}
+
+func (s *site) check(err error) bool {
+	if err != nil {
+		s.t.Error(err)
+	}
+	return err == nil
+}
+
+func (s *site) apply(text string) {
+	data, err := seed.Parse("data.yaml", []byte(text), nil)
+	s.check(cmp.Or(err, s.Servers().Node(0).Apply(data)))
+}
+
+// replace gives a node another line after some time.
+func (s *site) replace(node int, down time.Duration, options ...refserver.Option) {
+	s.check(s.Servers().Stop(node))
+	time.Sleep(down)
+	s.check(s.Servers().Replace(node, options...))
+	s.check(s.Servers().Start(s.ctx, node))
+}
+
+// upgrade replaces one node after the other.
+func (s *site) upgrade(line behaviour.Line, options ...refserver.Option) {
+	for node := range s.nodes {
+		s.replace(node, 10*time.Second, append(options, refserver.WithLine(line))...)
+		time.Sleep(10 * time.Second)
+	}
+}
+
+func (s *site) send(node int, r wire.HTTPRequest) api.Answer {
+	client := wire.NewHTTPClient(s.nodes[node].HTTPOptions())
+	defer client.Close()
+	ctx, cancel := context.WithTimeout(s.ctx, 3*time.Second)
+	defer cancel()
+	return api.HTTPAnswer(client.Do(ctx, r))
+}
+
+// call sends a write such as "DELETE /v1/cs/configs?dataId=a", which must succeed.
+func (s *site) call(request string) {
+	method, address, _ := strings.Cut(request, " ")
+	u, _ := url.Parse(address)
+	if a := s.send(0, wire.HTTPRequest{Method: method, Path: u.Path, Query: u.Query()}); !a.Acknowledged() {
+		s.t.Errorf("%s: %+v", request, a)
+	}
+}
+
+// setClients replaces the instances of web by some with consecutive ports.
+func (s *site) setClients(firstPort, count int) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.web = nil
+	for i := range count {
+		s.web = append(s.web, firstPort+i)
+	}
+}
+
+func (s *site) sendBeats() {
+	for more := true; more; more = workload.Sleep(s.ctx, 5*time.Second) {
+		s.mu.Lock()
+		ports := s.web
+		s.mu.Unlock()
+		for _, port := range ports {
+			beat := api.V1.FullBeat(api.Instance{Service: api.Service{Name: "web"}, IP: "127.9.1.1", Port: port}, nil)
+			for node := 0; node < len(s.nodes) && s.send(node, beat.HTTPRequest).Status != http.StatusOK; {
+				node++
+			}
+		}
+	}
+}
+
+// failing makes a server answer the requests that contain a text with an error.
+func failing(status int, text string) refserver.Option {
+	return refserver.WithRequestFilter(func(r refserver.IncomingRequest) *refserver.Failure {
+		if strings.Contains(r.Operation+"?"+r.Query, text) {
+			return &refserver.Failure{Status: status, Message: "made to fail"}
+		}
+		return nil
+	})
+}
+
+// inOneLine returns the report without its line breaks.
+func inOneLine(run *reports.Run) string { return strings.Join(strings.Fields(console(run)), " ") }

@@ -1,0 +1,258 @@
+package chaos_test
+
+import (
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// upgradeAnd returns a script that upgrades to 2.5, and then sends some writes.
+func upgradeAnd(requests ...string) func(*site) {
+	return func(s *site) {
+		s.upgrade("2.5")
+		for _, r := range requests {
+			s.call(r)
+		}
+	}
+}
+
+func to(version string) func(*chaos.Options) { return func(o *chaos.Options) { o.To = version } }
+
+func readOnly(o *chaos.Options) { o.ReadOnly = true }
+
+const (
+	ordersInstance = "/v1/ns/instance?serviceName=orders&ephemeral=false&port=9&ip="
+	appConfig      = "/v1/cs/configs?dataId=app.yaml&group=DEFAULT_GROUP"
+)
+
+func TestBadUpgradesFail(t *testing.T) {
+	for _, c := range []upgradeCase{
+		{name: "nothing", script: func(*site) {}, invariant: "upgraded", code: "not-upgraded", says: "2.0.4 → 2.0.4, 0 of 1 node."},
+		{
+			name: "the old version again", script: func(s *site) { s.upgrade("2.0") },
+			invariant: "upgraded", code: "not-upgraded", says: "name it with --to",
+		},
+		{
+			name: "another version", options: to("3.0.3"), script: upgradeAnd(),
+			invariant: "upgraded", code: "other-version", says: "no node has version 3.0.3",
+		},
+		{
+			name: "one node of three", nodes: 3, options: readOnly, script: func(s *site) { s.replace(1, time.Second, refserver.WithLine("2.5")) },
+			invariant: "upgraded", code: "partial", says: "2.0.4 → 2.0.4 and 2.5.1, 1 of 3 nodes.",
+		},
+		{
+			name: "the server stays down", options: readOnly, script: func(s *site) { s.check(s.Servers().Stop(0)) },
+			invariant: "upgraded", code: "down", says: "Naming is down at all nodes",
+		},
+		{
+			name: "no majority for Raft", nodes: 3, options: readOnly,
+			script:    func(s *site) { s.upgrade("2.5"); s.Servers().Partition(0); s.Servers().Partition(1) },
+			invariant: "raft-groups", code: "stopped", says: "has no leader",
+		},
+		{
+			name: "an instance is lost", script: upgradeAnd("DELETE " + ordersInstance + "127.9.0.2"),
+			invariant: "own-data", code: "lost", says: "Lost: 1 of 2 persistent instances.",
+		},
+		{
+			name: "a disabled instance is enabled", script: upgradeAnd("PUT " + ordersInstance + "127.9.0.2&enabled=true"),
+			invariant: "own-data", code: "changed", says: "enabled was false",
+		},
+		{
+			name: "a threshold is reset", script: upgradeAnd("PUT /v1/ns/service?serviceName=orders&protectThreshold=0"),
+			invariant: "own-data", code: "lost", says: "service settings of orders",
+		},
+		{
+			name:      "a health check is reset",
+			script:    upgradeAnd(`PUT /v1/ns/cluster?serviceName=orders&clusterName=DEFAULT&checkPort=80&useInstancePort4Check=true&healthChecker={"type":"TCP"}`),
+			invariant: "own-data", code: "lost", says: "cluster setting DEFAULT of orders",
+		},
+		{
+			name: "a configuration is deleted", script: upgradeAnd("DELETE /v1/cs/configs?dataId=db.yaml&group=DEFAULT_GROUP&tenant=prod"),
+			invariant: "own-data", code: "lost", says: "db.yaml in prod: the history says that it was deleted by",
+		},
+		{
+			name: "a beta is lost", script: upgradeAnd("DELETE " + appConfig + "&beta=true"),
+			invariant: "own-data", code: "lost", says: "Lost: 1 of 1 beta.",
+		},
+		{
+			name: "an old backup", options: readOnly, script: func(s *site) {
+				s.check(s.Servers().Stop(0))
+				s.check(s.Servers().Erase(0))
+				s.check(s.Servers().Replace(0, refserver.WithLine("2.5")))
+				s.check(s.Servers().Start(s.ctx, 0))
+				s.apply(strings.ReplaceAll(ownData, "content: first", "content: older"))
+			},
+			invariant: "own-data", code: "changed", says: "app.yaml: content differs",
+		},
+		{
+			name: "a namespace is lost", script: upgradeAnd("DELETE /v1/console/namespaces?namespaceId=prod"),
+			invariant: "own-data", code: "lost", says: "Lost: 1 of 1 namespace.",
+		},
+		{
+			name: "a user is lost", script: upgradeAnd("DELETE /v1/auth/users?username=alice"),
+			invariant: "own-data", code: "lost", says: "user alice",
+		},
+		{
+			name: "a permission is lost", script: upgradeAnd("DELETE /v1/auth/permissions?role=dev&resource=prod:*:*&action=r"),
+			invariant: "own-data", code: "lost", says: "permission r on prod:*:* of dev",
+		},
+		{
+			name: "a third of the clients stay away", clients: 3, script: func(s *site) { s.upgrade("2.5"); s.setClients(1, 2) },
+			invariant: "own-data", code: "changed", says: "Lost: 1 of 3 ephemeral instances.",
+		},
+		{
+			name: "the database lacks a column", options: readOnly, script: func(s *site) { s.upgrade("2.5", failing(500, "search=accurate&tenant")) },
+			invariant: "own-data", code: "unreadable", says: "no longer show configurations",
+		},
+		{
+			name: "a switch is reset", script: upgradeAnd("PUT /v1/ns/operator/switches?entry=pushCacheMillis&value=10000"),
+			invariant: "switches", code: "lost", says: "pushCacheMillis: 20000 before",
+		},
+		{
+			name: "a switch of one node differs", nodes: 3, options: readOnly, script: func(s *site) {
+				s.upgrade("2.5")
+				s.send(2, api.V1.SetSwitch("pushEnabled", "false").HTTPRequest)
+			},
+			invariant: "switches", code: "disagree", says: "switch pushEnabled",
+		},
+		{
+			name: "authentication is off", login: true,
+			script:    func(s *site) { s.upgrade("2.5", refserver.WithAuthentication(refserver.Authentication{})) },
+			invariant: "authentication", code: "changed", says: "result was refused, is allowed",
+		},
+		{
+			name: "clients need a login", options: readOnly, script: func(s *site) { s.upgrade("2.5", protected()) },
+			invariant: "authentication", code: "changed", says: "result was allowed, is refused",
+		},
+		{
+			name: "the jump from 1.4 to 2.5", from: "1.4", nodes: 3, script: upgradeAnd(),
+			invariant: "own-data", code: "lost", says: "1.4.8 → 2.5.1, 3 of 3 nodes. Lost: 2 of 2 persistent instances",
+		},
+		{
+			name: "a single server leaves 1.4", from: "1.4", script: func(s *site) { s.upgrade("2.0") },
+			invariant: "upgrade-mode", code: "one-model", says: "public##DEFAULT_GROUP@@orders",
+		},
+		{
+			name: "the nodes never switch", from: "1.4", nodes: 3, options: readOnly, script: func(s *site) {
+				b, _ := behaviour.ForLine("2.0")
+				b.Upgrade.BecomesReady = false
+				for node := range 3 {
+					s.replace(node, time.Second, refserver.WithBehaviour(b))
+				}
+			},
+			invariant: "upgrade-mode", code: "1x-mode", says: "Still in 1.x mode: 3 of 3.",
+		},
+		{
+			name: "gRPC does not work after 1.4", from: "1.4", nodes: 3, options: readOnly,
+			script:    func(s *site) { s.upgrade("2.0", failing(http.StatusInternalServerError, "ServiceQueryRequest")) },
+			invariant: "availability", code: "unavailable", says: "over gRPC",
+		},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			run := c.run(t)
+			expectVerdict(t, run, c.invariant, reports.Fail, c.code)
+			if run.Exit != reports.ExitFailed || !strings.Contains(inOneLine(run), c.says) {
+				t.Errorf("expected the exit code 1 and %q, found:\n%s", c.says, console(run))
+			}
+		})
+	}
+}
+
+func TestHarmlessUpgradesPass(t *testing.T) {
+	for _, c := range []upgradeCase{
+		{name: "a single server", script: upgradeAnd(), says: "2.0.4 → 2.5.1, 1 of 1 node. Kept: 2 persistent instances, 2 configurations"},
+		{name: "to 3.0, which spells the default namespace", from: "2.5", script: func(s *site) { s.upgrade("3.0") }, says: "2.5.1 → 3.0.3"},
+		{name: "within 3.x", from: "3.0", options: readOnly, script: func(s *site) { s.upgrade("3.2") }, says: "3.0.3 → 3.2"},
+		{name: "the line of --to", options: to("2.5"), script: upgradeAnd(), says: "1 of 1 node."},
+		{name: "with a login", login: true, script: upgradeAnd(), says: "2 users"},
+		{name: "a cluster", nodes: 3, clients: 3, script: upgradeAnd(), says: "Naming was never down."},
+		{
+			name: "a cluster leaves 1.4", from: "1.4", nodes: 3, clients: 2, script: func(s *site) { s.upgrade("2.0") },
+			says: "Double write is still on.",
+		},
+		{
+			name: "a rollback to 1.4", from: "1.4", nodes: 3, options: to("1.4.8"),
+			script: func(s *site) { s.upgrade("2.0"); time.Sleep(30 * time.Second); s.upgrade("1.4") }, says: "1.4.8 → 1.4.8, 3 of 3 nodes.",
+		},
+		{name: "a rollback", options: to("2.0.4"), script: func(s *site) { s.upgrade("2.5"); s.upgrade("2.0") }, says: "2.0.4 → 2.0.4, 1 of 1"},
+		{name: "a downgrade", from: "2.5", options: readOnly, script: func(s *site) { s.upgrade("2.0") }, says: "2.5.1 → 2.0.4, 1 of 1"},
+		{
+			name: "a slow node", nodes: 3, options: readOnly, script: func(s *site) {
+				for node, down := range []time.Duration{time.Second, 4 * time.Minute, time.Second} {
+					s.replace(node, down, refserver.WithLine("2.5"))
+				}
+			},
+			says: "3 of 3 nodes.",
+		},
+		{
+			name: "a long outage", clients: 2, script: func(s *site) { s.replace(0, 90*time.Second, refserver.WithLine("2.5")) },
+			says: "Naming was down for 9",
+		},
+		{name: "instances move", clients: 3, script: func(s *site) { s.upgrade("2.5"); s.setClients(100, 3) }, says: "3 ephemeral instances"},
+		{name: "more clients", clients: 1, script: func(s *site) { s.upgrade("2.5"); s.setClients(1, 4) }, says: "1 before, 4 now"},
+		{name: "one client of twelve leaves", clients: 12, script: func(s *site) { s.upgrade("2.5"); s.setClients(1, 11) }, says: "12 before, 11 now"},
+		{
+			name: "a publication before the stop", script: func(s *site) {
+				s.call("POST /v1/cs/configs?dataId=db.yaml&group=DEFAULT_GROUP&tenant=prod&content=second")
+				s.upgrade("2.5")
+			},
+			says: "has published it meanwhile",
+		},
+		{
+			name: "two publications", script: upgradeAnd("POST "+appConfig+"&content=second", "POST "+appConfig+"&content=third"),
+			says: "has published it meanwhile",
+		},
+		{name: "another type", script: upgradeAnd("POST " + appConfig + "&content=first&type=yaml"), says: "type was the default, is yaml"},
+		{
+			name: "a beta is released", script: upgradeAnd("POST "+appConfig+"&content=next", "DELETE "+appConfig+"&beta=true"),
+			says: "beta app.yaml: a client has published the configuration meanwhile",
+		},
+		{name: "a new configuration", script: upgradeAnd("POST /v1/cs/configs?dataId=new&group=G&content=x"), says: "new: configuration G@@new"},
+		{name: "a new instance", script: upgradeAnd("POST " + ordersInstance + "127.9.0.3"), says: "new: persistent instance 127.9.0.3:9"},
+		{
+			name: "an instance is registered again", says: "Kept: 2 persistent instances",
+			script: upgradeAnd("DELETE "+ordersInstance+"127.9.0.1", "POST "+ordersInstance+"127.9.0.1&weight=2"),
+		},
+		{name: "double write is closed", script: func(s *site) {
+			s.call("PUT /v1/ns/operator/switches?entry=doubleWriteEnabled&value=false")
+			s.upgrade("2.5")
+		}, says: "1 switch."},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			if run := c.run(t); run.Exit != reports.ExitExpected || !strings.Contains(inOneLine(run), c.says) {
+				t.Errorf("expected the exit code 0 and %q, found:\n%s", c.says, console(run))
+			}
+		})
+	}
+}
+
+func TestDataThatCannotBeReadDoesNotPass(t *testing.T) {
+	t.Parallel()
+	run := upgradeCase{options: readOnly, script: func(s *site) { s.upgrade("2.5", failing(http.StatusForbidden, "/auth/users")) }}.run(t)
+	expectVerdict(t, run, "own-data", reports.Inconclusive, "unread")
+}
+
+func TestAReadOnlyRunWritesNothing(t *testing.T) {
+	t.Parallel()
+	watch := refserver.WithRequestFilter(func(r refserver.IncomingRequest) *refserver.Failure {
+		reads := []string{"GET ", "ServerCheckRequest", "ConnectionSetupRequest", "ServiceQueryRequest"}
+		if !slices.ContainsFunc(reads, func(prefix string) bool { return strings.HasPrefix(r.Operation, prefix) }) {
+			t.Errorf("expected only reads, found %s?%s", r.Operation, r.Query)
+		}
+		return nil
+	})
+	run := upgradeCase{options: readOnly, servers: []refserver.Option{watch}, script: upgradeAnd()}.run(t)
+	if run.Exit != reports.ExitExpected || !strings.Contains(inOneLine(run), "does not show that the servers accept writes") {
+		t.Error(console(run))
+	}
+}

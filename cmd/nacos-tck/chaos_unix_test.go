@@ -1,0 +1,93 @@
+//go:build unix
+
+package main
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/internal/testenv"
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// expectOutput fails the test unless a command has the exit code, and prints the texts, wherever it breaks its lines.
+func expectOutput(t *testing.T, r result, code int, texts ...string) {
+	t.Helper()
+	for _, text := range texts {
+		if r.code != code || !strings.Contains(strings.Join(strings.Fields(r.stdout), " "), text) {
+			t.Fatalf("expected the exit code %d and %q, found %d:\n%s%s", code, text, r.code, r.stdout, r.stderr)
+		}
+	}
+}
+
+// TestWholeRunsInVirtualTime begins on line 1.4, whose clients do not include the SDK, which needs real time.
+func TestWholeRunsInVirtualTime(t *testing.T) {
+	t.Parallel()
+	data := writeFile(t, "services: [{name: mine, instances: [{ip: 192.0.2.1, port: 80}]}]\nconfigs: [{dataId: a, contentHash: 'sha256:0'}]")
+	for _, c := range []struct {
+		args string
+		code int
+		says []string
+	}{
+		{args: "chaos run restart --line 1.4", says: []string{"PASSED"}},
+		{args: "upgrade --from 1.4 --to 2.0", says: []string{"1.4.8 → 2.0.4, 3 of 3 nodes. Kept: 3 persistent instances", "Close double write"}},
+		{
+			args: "upgrade --from 1.4 --via 2.0 --to 2.5 --nodes 1 --rollback --snapshot " + data, code: reports.ExitFailed,
+			says: []string{"1.4.8 → 2.0.4 → 2.5.1 → back to 2.0.4", "Lost: 1 of 1 persistent instance.", "127.32.0.1:9 of mine"},
+		},
+	} {
+		t.Run(c.args, func(t *testing.T) {
+			out := t.TempDir()
+			synctest.Test(t, func(t *testing.T) {
+				expectOutput(t, run(t, append(strings.Fields(c.args), "--out", out)...), c.code, c.says...)
+			})
+			expectOutput(t, run(t, "report", "judge", out), c.code, c.says...)
+		})
+	}
+}
+
+func TestAnUpgradeCommandThatDoesNothingFails(t *testing.T) {
+	t.Parallel()
+	r := run(t, "upgrade", "--target", refserver.RunT(t).Addr(), "--read-only", "--", testenv.Program(t, "true"))
+	expectOutput(t, r, reports.ExitFailed, "2.5.1 → 2.5.1, 0 of 1 node.", "true # first restore the old version")
+}
+
+func TestChaosUndoRemovesTheDataOfAKilledRun(t *testing.T) {
+	t.Parallel()
+	g, server := NewWithT(t), refserver.RunT(t)
+	self, _ := os.Executable()
+	killed := exec.Command(self, "upgrade", "--target", server.Addr())
+	g.Expect(killed.Start()).To(Succeed())
+	defer killed.Process.Kill()
+	g.Eventually(server.Permissions, time.Minute).ShouldNot(BeEmpty())
+	killed.Process.Kill()
+	killed.Wait()
+
+	expectOutput(t, run(t, "chaos", "undo", "--target", server.Addr()), reports.ExitExpected, "delete")
+	g.Expect(fmt.Sprint(server.Configs(), server.Namespaces(), server.Users(), server.Permissions())).NotTo(ContainSubstring("tck-chaos"))
+}
+
+func TestSnapshotCommands(t *testing.T) {
+	t.Parallel()
+	state, err := refserver.ReadSeed(writeFile(t, "configs: [{dataId: app.yaml, content: mine}]"))
+	NewWithT(t).Expect(err).To(Succeed())
+	old := refserver.RunT(t, refserver.WithLine("1.4"), refserver.WithSeed(state)).Addr()
+	next, file := refserver.RunT(t, refserver.WithLine("3.0")).Addr(), filepath.Join(t.TempDir(), "before.yaml")
+
+	expectOutput(t, run(t, "snapshot", "--target", old, "--contents", "--out", file), 0, "1 configuration")
+	run(t, "snapshot", "--target", next, "--out", file).check(t, reports.ExitUsage, "does not exist")
+	expectOutput(t, run(t, "snapshot", "restore", file, "--target", next), 0, "create configuration app.yaml", "Nothing was written.")
+	expectOutput(t, run(t, "snapshot", "diff", file, next), reports.ExitFailed, "missing configuration app.yaml")
+	expectOutput(t, run(t, "snapshot", "restore", file, "--target", next, "--apply"), 0, "Created")
+	expectOutput(t, run(t, "snapshot", "diff", old, next), 0, "Nothing is missing or changed")
+	run(t, "snapshot", "diff", "missing.yaml", next).check(t, reports.ExitUsage, "missing.yaml")
+}
