@@ -124,7 +124,7 @@ func TestBadUpgradesFail(t *testing.T) {
 			invariant: "switches", code: "disagree", says: "switch pushEnabled",
 		},
 		{
-			name: "authentication is off", login: true,
+			name: "authentication is off", login: true, options: readOnly,
 			script:    func(s *site) { s.upgrade("2.5", refserver.WithAuthentication(refserver.Authentication{})) },
 			invariant: "authentication", code: "changed", says: "result was refused, is allowed",
 		},
@@ -173,7 +173,7 @@ func TestHarmlessUpgradesPass(t *testing.T) {
 		{name: "to 3.0, which spells the default namespace", from: "2.5", script: func(s *site) { s.upgrade("3.0") }, says: "2.5.1 → 3.0.3"},
 		{name: "within 3.x", from: "3.0", options: readOnly, script: func(s *site) { s.upgrade("3.2") }, says: "3.0.3 → 3.2"},
 		{name: "the line of --to", options: to("2.5"), script: upgradeAnd(), says: "1 of 1 node."},
-		{name: "with a login", login: true, script: upgradeAnd(), says: "2 users"},
+		{name: "with a login", from: "2.5", login: true, options: readOnly, script: func(s *site) { s.upgrade("3.0") }, says: "2 users"},
 		{name: "a cluster", nodes: 3, clients: 3, script: upgradeAnd(), says: "Naming was never down."},
 		{
 			name: "a cluster leaves 1.4", from: "1.4", nodes: 3, clients: 2, script: func(s *site) { s.upgrade("2.0") },
@@ -245,7 +245,7 @@ func TestDataThatCannotBeReadDoesNotPass(t *testing.T) {
 func TestAReadOnlyRunWritesNothing(t *testing.T) {
 	t.Parallel()
 	watch := refserver.WithRequestFilter(func(r refserver.IncomingRequest) *refserver.Failure {
-		reads := []string{"GET ", "ServerCheckRequest", "ConnectionSetupRequest", "ServiceQueryRequest"}
+		reads := []string{"GET ", "ServerCheckRequest", "HealthCheckRequest", "ConnectionSetupRequest", "ServiceQueryRequest"}
 		if !slices.ContainsFunc(reads, func(prefix string) bool { return strings.HasPrefix(r.Operation, prefix) }) {
 			t.Errorf("expected only reads, found %s?%s", r.Operation, r.Query)
 		}

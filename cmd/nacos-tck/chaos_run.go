@@ -86,7 +86,7 @@ func (f *chaosFlags) withCluster(c *cobra.Command, o chaos.Options, use func(cha
 func (f *chaosFlags) withServers(c *cobra.Command, o chaos.Options, purpose target.Use, use func(chaos.Options, *target.Servers) error) error {
 	if f.target.IsReference() && f.target.Upgrade == "" {
 		o.StartNew = func(ctx context.Context) (cluster.Cluster, error) {
-			return inprocess.Start(ctx, inprocess.Options{Nodes: f.target.Nodes, Line: cmp.Or(f.target.Line, fixtures.DefaultLine)})
+			return inprocess.Start(ctx, inprocess.Options{Nodes: f.target.Nodes, Line: cmp.Or(fixtures.LineOf(f.target.Line), fixtures.DefaultLine)})
 		}
 	}
 	plan, err := chaos.Plan(o)

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -55,6 +56,14 @@ func (r *reader) namespacesOfClients(ctx context.Context, known []string) (ids [
 		}
 	}
 	return sortedSet(ids)
+}
+
+// refreshViews is for 2.0, which lists persistent instances as ephemeral after an operator has changed one. The metrics of the upgrade
+// make it compute all lists again, with the right kind.
+func (r *reader) refreshViews(ctx context.Context) {
+	if known, _ := release.Find(r.about.Nodes[0].Version); known.Line == "2.0" {
+		r.send(ctx, api.GetUpgradeMetrics())
+	}
 }
 
 func (r *reader) readServices(ctx context.Context, namespace string) {

@@ -64,6 +64,7 @@ func (r *reader) read(ctx context.Context) Snapshot {
 	r.readSwitches(ctx)
 	r.readAccounts(ctx)
 	namespaces := r.readNamespaces(ctx)
+	r.refreshViews(ctx)
 	for _, namespace := range namespaces {
 		r.readServices(ctx, namespace)
 		r.readConfigs(ctx, namespace)

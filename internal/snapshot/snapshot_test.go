@@ -56,6 +56,7 @@ func parse(t testing.TB, text string) Snapshot {
 func start(t *testing.T, line behaviour.Line, s Snapshot, options ...refserver.Option) []*fixtures.Target {
 	network := &memnet.Network{}
 	server := refserver.RunT(t, append(options, refserver.WithLine(line), refserver.WithMemoryNetwork(network), refserver.WithSeed(s.Seed))...)
+	time.Sleep(time.Second) // until its first push, line 2.0 lists all instances as ephemeral
 	return []*fixtures.Target{{HTTP: server.Addr(), ContextPath: "/nacos", Dial: network.Dial}}
 }
 

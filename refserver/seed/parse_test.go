@@ -13,12 +13,12 @@ func TestMistakesAreNamed(t *testing.T) {
 	config := func(more string) string { return "configs:\n  - dataId: a\n    content: x\n" + more }
 	service := func(more string) string { return "services:\n  - name: s\n" + more }
 	for _, c := range []struct{ yaml, says string }{
-		{"", "data.yaml:1: expected some of the keys capacities, configs, namespaces, permissions, roles, services, switches, users, found an empty file"},
+		{"", "data.yaml:1: expected some of the keys capacities, configs, namespaces, permissions, roles, services, snapshot, switches, users, found an empty file"},
 		{"hello", `data.yaml:1: expected keys with values, found the text "hello"`},
 		{"- a", "data.yaml:1: expected keys with values, found a list"},
 		{"configs: {}", "data.yaml:1: configs: expected a list, found keys with values: begin each item with -"},
 		{"configs:\n", "data.yaml:1: configs: expected a list, found nothing"},
-		{"config: []", `data.yaml:1: expected one of the keys capacities, configs, namespaces, permissions, roles, services, switches, users, found "config": correct or remove it`},
+		{"config: []", `data.yaml:1: expected one of the keys capacities, configs, namespaces, permissions, roles, services, snapshot, switches, users, found "config": correct or remove it`},
 		{"configs: [", "data.yaml:1: expected YAML, found a mistake"},
 		{"configs:\n\t- a", "data.yaml:2: expected YAML, found a mistake"},
 		{"a\nb: \xff", "data.yaml:2: expected UTF-8, found other bytes"},
