@@ -102,7 +102,7 @@ func (u *upgradeRunner) take(ctx context.Context, index int) (canGoOn bool, err 
 	if ctx.Err() != nil {
 		return false, nil
 	}
-	stop.Rollback = step.Rollback
+	stop.To, stop.Rollback = step.Version, step.Rollback
 	u.rec.Fact(upgrade.EventStop, stop)
 	u.instruct("Compare the data: nacos-tck snapshot diff before.yaml NODES")
 	return settled || next.Rollback && !u.lost, nil

@@ -74,9 +74,9 @@ func (r *Record) failure() string {
 
 func (r *Record) describeStep(s Stop) string {
 	if s.Rollback {
-		return "after the rollback to " + versionsOf(s.Nodes)
+		return "after the rollback to " + s.label()
 	}
-	return "on " + versionsOf(s.Nodes)
+	return "on " + s.label()
 }
 
 func examineMode(r *Record, s Stop) invariant.Result {
@@ -140,7 +140,7 @@ func keeps(chosen func(snapshot.Kind) bool) func(*Record, Stop) invariant.Result
 			return lost
 		}
 		for _, u := range d.NewlyUnread() {
-			if u.Cause == snapshot.Failed {
+			if u.Cause == snapshot.Failed && len(s.down()) < len(s.Nodes) {
 				return result(reports.Fail, "unreadable", "the servers no longer show %s", snapshot.DescribeUnread(u))
 			}
 		}

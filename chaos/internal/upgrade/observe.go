@@ -54,7 +54,7 @@ func (o *Observer) Addresses() (all []wire.HTTPOptions) {
 func (o *Observer) Nodes(ctx context.Context) (nodes []Node) {
 	for i, t := range o.nodes {
 		n := Node{Name: history.NodeName(i), Version: members.Version(ctx, t.HTTPOptions()), Mode: members.ModeOf(ctx, t.HTTPOptions())}
-		n.Down = n.Version == "" && fixtures.NewRemote(t).Alive(ctx) != nil
+		n.Down = n.Version == "" && isDown(ctx, t)
 		nodes = append(nodes, n)
 	}
 	listed := members.List(ctx, o.nodes[0].HTTPOptions())
@@ -71,6 +71,10 @@ func (o *Observer) Nodes(ctx context.Context) (nodes []Node) {
 		nodes = append(nodes, Node{Name: m.Address, Version: m.Version, Down: m.State == "DOWN", Mode: modes[m.Address]})
 	}
 	return nodes
+}
+
+func isDown(ctx context.Context, t *fixtures.Target) bool {
+	return fixtures.NewRemote(t).Alive(ctx) != nil
 }
 
 func (o *Observer) readGroups(ctx context.Context) Groups {
@@ -107,9 +111,14 @@ func (o *Observer) Stop(ctx context.Context) Stop {
 	return s
 }
 
+// compare leaves out nodes that are down. They fail another check, and say nothing about the data.
 func (o *Observer) compare(ctx context.Context) snapshot.Diff {
-	after, _ := snapshot.Take(ctx, o.nodes, o.options) // the run notices that ctx has ended
-	return snapshot.CompareInUse(ctx, o.before, after, o.nodes[0], o.options.Rate)
+	running := slices.DeleteFunc(slices.Clone(o.nodes), func(t *fixtures.Target) bool { return isDown(ctx, t) })
+	if len(running) == 0 {
+		running = o.nodes[:1]
+	}
+	after, _ := snapshot.Take(ctx, running, o.options) // the run notices that ctx has ended
+	return snapshot.CompareInUse(ctx, o.before, after, running[0], o.options.Rate)
 }
 
 // stranded returns the services that have lost persistent instances, and that a node still has in its model of 1.x.

@@ -56,7 +56,9 @@ type Groups struct {
 // Stop is the state after a step.
 type Stop struct {
 	State
-	Rollback bool `json:"rollback,omitempty"`
+	// To is the version of a step in a rehearsal, if it was known beforehand.
+	To       string `json:"to,omitempty"`
+	Rollback bool   `json:"rollback,omitempty"`
 	// Data compares the data of the user with that before the first step. It may have only the first of many changes.
 	Data snapshot.Diff `json:"data"`
 	// Lost and Changed count all losses; see snapshot.Diff.Losses.

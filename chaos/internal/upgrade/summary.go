@@ -51,9 +51,9 @@ func (r *Record) summary() string {
 	path := versionsOf(r.Start.Nodes)
 	for _, s := range r.Stops {
 		if s.Rollback {
-			path += " → back to " + versionsOf(s.Nodes)
+			path += " → back to " + s.label()
 		} else {
-			path += " → " + versionsOf(s.Nodes)
+			path += " → " + s.label()
 		}
 	}
 	sentences := []string{fmt.Sprintf("%s, %d of %d nodes.", path, r.upgradedNodes(last), len(last.Nodes))}
@@ -63,6 +63,9 @@ func (r *Record) summary() string {
 	naming, configs := r.outage("Naming", isNaming), r.outage("Reading configurations", isConfig)
 	if naming.lasting {
 		sentences = append(sentences, naming.String())
+	}
+	if down := last.down(); len(down) > 0 {
+		sentences = append(sentences, "Not back: "+some(down)+".")
 	}
 	if waiting := count(last.Nodes, func(n Node) bool { return n.Mode != nil && !n.Mode.Upgraded }); waiting > 0 {
 		sentences = append(sentences, fmt.Sprintf("Still in 1.x mode: %d of %d.", waiting, len(last.Nodes)))

@@ -20,7 +20,7 @@ func examineVersions(r *Record, s Stop) invariant.Result {
 	switch upgraded := r.upgradedNodes(s); {
 	case r.failure() != "":
 		return result(reports.Inconclusive, "not-exercised", "the upgrade did not work: %s (%s)", r.failure(), found)
-	case slices.ContainsFunc(s.Nodes, func(n Node) bool { return n.Down }):
+	case len(s.down()) > 0:
 		return result(reports.Fail, "down", "not all nodes have come back: %s", found)
 	case isRehearsal && len(r.Stops) < r.Start.Steps && upgraded == len(s.Nodes):
 		return result(reports.Inconclusive, "not-exercised", "the rehearsal ended after %d of %d steps", len(r.Stops), r.Start.Steps)
@@ -40,7 +40,7 @@ func examineVersions(r *Record, s Stop) invariant.Result {
 
 // upgradedNodes counts the nodes that have the new version.
 func (r *Record) upgradedNodes(s Stop) (count int) {
-	to := r.Start.To
+	to := cmp.Or(r.Start.To, s.missedVersion())
 	if to == "" {
 		var changed bool
 		if to, changed = r.newVersion(s); !changed && r.Start.Steps == 0 {
@@ -99,6 +99,26 @@ func (n Node) label() string {
 	}
 	return cmp.Or(ReleaseName(n.Version), unknown)
 }
+
+// down names the nodes that do not answer.
+func (s Stop) down() (names []string) {
+	for _, n := range s.Nodes {
+		if n.Down {
+			names = append(names, n.Name)
+		}
+	}
+	return names
+}
+
+// missedVersion returns the version of a step in which a node has not come back, so that perhaps none reports it.
+func (s Stop) missedVersion() string {
+	if len(s.down()) == 0 {
+		return ""
+	}
+	return ReleaseName(s.To)
+}
+
+func (s Stop) label() string { return cmp.Or(s.missedVersion(), versionsOf(s.Nodes)) }
 
 // versionsOf names the versions of the nodes that run: "2.5.1", or "2.0.4 and 2.5.1".
 func versionsOf(nodes []Node) string {

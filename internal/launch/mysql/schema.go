@@ -49,7 +49,13 @@ func Create(ctx context.Context, server *driver.Config, stays bool, script Scrip
 	s := &Schema{server: server, name: namePrefix + strings.ToLower(rand.Text()[:12])}
 	earlier := script
 	for _, next := range later {
-		s.changes, earlier = append(s.changes, next.Since(earlier)), slices.Concat(earlier, next)
+		var changes []string
+		for _, statement := range next.Since(earlier) {
+			if !slices.Contains(slices.Concat(s.changes...), statement) {
+				changes = append(changes, statement)
+			}
+		}
+		s.changes, earlier = append(s.changes, changes), slices.Concat(earlier, next)
 	}
 	if err := execute(ctx, server, "DO 1"); err != nil {
 		return nil, fmt.Errorf("expected a MySQL server at %s that accepts the user %s: %w", server.Addr, server.User, err)

@@ -106,5 +106,18 @@ func (s Script) Since(older Script) (statements []string) {
 			statements = append(statements, fmt.Sprintf("ALTER TABLE `%s` ADD COLUMN %s", next.table, column))
 		}
 	}
+	if has[betaTable] && !has[betaTable+"."+keyColumn] && s.replacesBetaTable() {
+		statements = append(statements, fmt.Sprintf("ALTER TABLE `%s` ADD COLUMN `%s` varchar(1024) NOT NULL DEFAULT ''", betaTable, keyColumn))
+	}
 	return statements
+}
+
+// The script of 2.5 no longer has the table for betas. The server still reads its rows at the start, with a column of 2.1.
+const betaTable, keyColumn = "config_info_beta", "encrypted_data_key"
+
+func (s Script) replacesBetaTable() bool {
+	creates := func(table string) bool {
+		return slices.ContainsFunc(s, func(each statement) bool { return each.table == table })
+	}
+	return creates("config_info_gray") && !creates(betaTable)
 }

@@ -49,3 +49,9 @@ func TestParseDSN(t *testing.T) {
 		g.Expect(ParseDSN(dsn)).Error().To(MatchError(Not(ContainSubstring("s3cret"))))
 	}
 }
+
+func TestTheOldTableForBetasGetsTheColumnThatNewServersRead(t *testing.T) {
+	old := parse(t, "CREATE TABLE config_info_beta (id int)")
+	NewWithT(t).Expect(parse(t, "CREATE TABLE config_info_gray (id int)").Since(old)).To(ContainElement(
+		HavePrefix("ALTER TABLE `config_info_beta` ADD COLUMN `encrypted_data_key`")))
+}
