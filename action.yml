@@ -1,6 +1,9 @@
 name: Nacos conformance
-description: Test whether a server behaves like Nacos
+description: Test whether a server behaves like Nacos, or whether it has become slower
 inputs:
+  command:
+    description: conformance or bench
+    default: conformance
   target:
     description: Address of the server, such as http://127.0.0.1:8848. Without it, the built-in reference server is tested.
     default: ""
@@ -8,38 +11,112 @@ inputs:
     description: Command that starts the server, such as ./server --port {port}. It is used instead of target.
     default: ""
   flags:
-    description: Other flags of nacos-tck conformance, such as --expectations known.yaml
+    description: Other flags of the command, such as --expectations known.yaml or --threshold 'p99<20ms'
     default: ""
   results:
-    description: Directory for the reports. They are also kept as an artifact of the job.
+    description: Directory for the reports, another one for each use in a job. They are also kept as an artifact of the job.
     default: nacos-tck-results
+  inconclusive:
+    description: What exit code 2 does, with which the run could not decide (fail or warn)
+    default: fail
+  scenario:
+    description: For bench, the name or the file of the scenario
+    default: everyday
+  baseline:
+    description: For bench, the directory of the result to compare with. If it has none, it gets the new one.
+    default: ""
+  base:
+    description: For bench, the server to compare with in the same test, as for bench pair --a
+    default: ""
+  max:
+    description: For baseline and base, the percentage by which the server may be worse, such as 10%
+    default: ""
+outputs:
+  exit-code:
+    description: The exit code of nacos-tck
+    value: ${{ steps.test.outputs.exit-code }}
 runs:
   using: composite
   steps:
+    - id: job
+      shell: bash
+      run: |
+        if command -v go > /dev/null; then echo "has-go=true" >> "$GITHUB_OUTPUT"; fi
+        echo >> "$RUNNER_TEMP/nacos-tck-uses"
+        uses=$(($(wc -l < "$RUNNER_TEMP/nacos-tck-uses")))
+        if [ "$uses" -gt 1 ]; then echo "suffix=-$uses" >> "$GITHUB_OUTPUT"; fi
+    # This changes the Go version of later steps, so it is only for runners without any.
     - uses: actions/setup-go@v6
+      if: steps.job.outputs.has-go != 'true'
       with: { go-version: "1.26", cache: false }
     - shell: bash
+      env: { GOTOOLCHAIN: auto, GOWORK: "off", GOFLAGS: "", GOOS: "", GOARCH: "" }
       run: go -C "$GITHUB_ACTION_PATH" build -o "$RUNNER_TEMP/nacos-tck" ./cmd/nacos-tck
-    - shell: bash
+    - id: test
+      shell: bash
       env:
+        COMMAND: ${{ inputs.command }}
         TARGET: ${{ inputs.target }}
         PROCESS: ${{ inputs.process }}
         FLAGS: ${{ inputs.flags }}
         RESULTS: ${{ inputs.results }}
+        INCONCLUSIVE: ${{ inputs.inconclusive }}
+        SCENARIO: ${{ inputs.scenario }}
+        BASELINE: ${{ inputs.baseline }}
+        BASE: ${{ inputs.base }}
+        MAX: ${{ inputs.max }}
       run: |
+        tck() { "$RUNNER_TEMP/nacos-tck" "$@"; }
+        refuse() { echo "::error::$1"; exit 64; }
+        case ${COMMAND:=conformance} in conformance | bench) ;; *) refuse "command: expected conformance or bench" ;; esac
+        case ${INCONCLUSIVE:=fail} in fail | warn) ;; *) refuse "inconclusive: expected fail or warn" ;; esac
+        if [ -n "$BASE$BASELINE" ] && [ "$COMMAND" != bench ]; then refuse "base and baseline need command: bench"; fi
+        if [ -n "$BASE" ] && [ -n "$BASELINE" ]; then refuse "expected base or baseline, found both"; fi
+
+        # xargs honours quotes, and runs nothing that the flags contain.
+        words=$(xargs -n 1 printf '%s\n' <<< "${FLAGS//\\/\\\\}")
+        flags=()
+        while IFS= read -r word; do
+          if [ -n "$word" ]; then flags+=("$word"); fi
+        done <<< "$words"
+        server=(${TARGET:+--target "$TARGET" --wait 2m} ${PROCESS:+--process "$PROCESS"})
+
         commands=$RANDOM$RANDOM$RANDOM
         echo "::stop-commands::$commands" # what a server answers must not be run as a command
         code=0
-        "$RUNNER_TEMP/nacos-tck" conformance ${TARGET:+--target "$TARGET" --wait 2m} ${PROCESS:+--process "$PROCESS"} --out "$RESULTS" $FLAGS || code=$?
-        echo "::$commands::"
-        if [ -f "$RESULTS/summary.md" ]; then
-          cat "$RESULTS/annotations.txt"
-          cat "$RESULTS/summary.md" >> "$GITHUB_STEP_SUMMARY"
+        notice=
+        if [ "$COMMAND" = conformance ]; then
+          tck conformance "${server[@]}" --out "$RESULTS" "${flags[@]}" || code=$?
+        elif [ -n "$BASE" ]; then
+          tck bench pair "$SCENARIO" --a "$BASE" --b "${PROCESS:-$TARGET}" ${TARGET:+--wait 2m} ${MAX:+--max "$MAX"} \
+            --out "$RESULTS" "${flags[@]}" || code=$?
+        else
+          tck bench run "$SCENARIO" "${server[@]}" --out "$RESULTS" "${flags[@]}" || code=$?
         fi
-        exit $code
+        if [ -n "$BASELINE" ] && [ -f "$BASELINE/result.json" ] && [ "$code" -le 2 ]; then
+          compared=0
+          tck bench gate "$RESULTS" --baseline "$BASELINE" ${MAX:+--max "$MAX"} --out "$RESULTS" || compared=$?
+          tck bench report "$BASELINE" "$RESULTS" || true
+          if [ "$code" != 1 ] && [ "$compared" != 0 ]; then code=$compared; fi
+        elif [ -n "$BASELINE" ] && [ "$code" = 0 ]; then
+          mkdir -p "$BASELINE"
+          cp "$RESULTS/result.json" "$RESULTS/latency.hlog" "$BASELINE"
+          notice="Nothing was compared: there was no baseline. This result is the baseline now."
+        fi
+        echo "::$commands::"
+
+        if [ -n "$notice" ]; then echo "::notice::$notice"; fi
+        if [ -f "$RESULTS/annotations.txt" ]; then cat "$RESULTS/annotations.txt"; fi
+        if [ -f "$RESULTS/summary.md" ]; then cat "$RESULTS/summary.md" >> "$GITHUB_STEP_SUMMARY"; fi
+        echo "exit-code=$code" >> "${GITHUB_OUTPUT:-/dev/null}"
+        if [ "$code" = 2 ] && [ "$INCONCLUSIVE" = warn ]; then
+          echo "::warning::nacos-tck could not decide: the summary of the job says why."
+          code=0
+        fi
+        exit "$code"
     - uses: actions/upload-artifact@v7
       if: always()
       with:
-        name: nacos-tck-${{ github.job }}-${{ strategy.job-index }}
+        name: nacos-tck-${{ github.job }}-${{ strategy.job-index }}${{ steps.job.outputs.suffix }}
         path: ${{ inputs.results }}
         if-no-files-found: ignore

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/bench/audit"
 	"github.com/nacos-tck/nacos-tck/bench/internal/threshold"
 	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/bench/operation"
@@ -38,6 +39,8 @@ type Options struct {
 	Start time.Time
 	// Meter measures the server. By default, only the processes of a server that the source started are measured.
 	Meter *meter.Meter
+	// PairMeters are Meter for the two servers of Pair.
+	PairMeters [2]*meter.Meter
 	// Timeout is how long a request may take, by default that of the scenario or DefaultTimeout.
 	Timeout time.Duration
 	// FindLimit first finds the highest rate that the server keeps up with, and tests with that.
@@ -111,12 +114,22 @@ func measure(ctx context.Context, o Options) (*result.Run, error) {
 		case <-ctx.Done():
 		}
 	}
-	reopened, pushes := session.Reopened(), session.Pushes()
+	reopened, pushes, unanswered := session.Reopened(), session.Pushes(), session.Unanswered()
+	readBack := session.StartReadBack(ctx)
 	run, err := t.run(ctx)
 	if err != nil {
 		return nil, err
 	}
 	run.Steps, run.Reconnections, run.Pushes = steps, session.Reopened()-reopened, session.Pushes()-pushes
+	run.Unanswered = session.Unanswered() - unanswered
+	if run.Stop == nil {
+		run.ReadBack = readBack.Finish()
+	} else {
+		run.ReadBack = readBack.Take()
+	}
+	if reasons := audit.WrongAnswers(run); len(reasons) > 0 {
+		run.Verdict = result.Verdict{Value: result.NotExercised, Reasons: append(reasons, run.Verdict.Reasons...)}
+	}
 	run.Thresholds = threshold.Judge(o.Scenario.Thresholds, run, t.recorder)
 	addMemoryPerConnection(run.Server, idle, session.Clients())
 	if len(left) > 0 {
@@ -171,6 +184,7 @@ func open(ctx context.Context, o *Options, length time.Duration) (*operation.Ses
 		Services: max(1, o.Part.Share(o.Scenario.Services)), Instances: o.Scenario.Instances, Connections: o.Scenario.Connections,
 		MetadataLength: o.Scenario.MetadataLength, ConfigLength: cmp.Or(o.Scenario.ConfigLength, scenario.DefaultConfigLength),
 		Subscriptions: o.Scenario.Subscriptions, API: o.Scenario.API, OneNode: o.Scenario.OneNode, Lifetime: 2*length + spareTime,
+		Rate: o.Scenario.Rate,
 	}, max(o.workers(), maxWaiting), o.Timeout)
 	if err != nil {
 		err = &PreparationError{err}

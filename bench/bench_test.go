@@ -3,6 +3,7 @@ package bench_test
 import (
 	"context"
 	"math"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -144,10 +145,11 @@ func TestServerWithPause(t *testing.T) {
 // TestErrorAnswers: they are counted, and make the figures doubtful.
 func TestErrorAnswers(t *testing.T) {
 	r := run(t, "2.5", mix, func(s *refserver.Server, _ func()) {
-		s.FailNext(100, nil, refserver.Failure{Status: 503, Message: "overloaded"})
+		isBeat := func(r refserver.Request) bool { return strings.HasSuffix(r.Operation, "/beat") } // nothing is read back with these
+		s.FailNext(50, isBeat, refserver.Failure{Status: 503, Message: "overloaded"})
 	})
-	if r.Total.Failed != 100 || r.Total.OK != 1900 || r.Verdict.Value != result.NotExercised {
-		t.Errorf("expected 100 errors, found %+v %+v", r.Total, r.Verdict)
+	if r.Total.Failed != 50 || r.Total.OK != 1950 || r.Verdict.Value != result.NotExercised {
+		t.Errorf("expected 50 errors, found %+v %+v", r.Total, r.Verdict)
 	}
 	if r.Total.Errors["refused with code 503: overloaded"] == 0 {
 		t.Errorf("expected the text of the server, found %v", r.Total.Errors)
@@ -200,6 +202,8 @@ func TestBuiltInScenarios(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			if r := runScenario(t, "2.5", s, nothing); r.Total.OK != 10 || r.Generator.Null.OK != 1 {
 				t.Errorf("expected 10 answers after one of the null target, found %+v %+v", r.Total, r.Generator.Null)
+			} else if slices.ContainsFunc(r.ReadBack, func(b result.ReadBack) bool { return b.Visible == 0 || b.Lost+b.Unknown > 0 }) {
+				t.Errorf("expected all writes to be read back, found %v", r.ReadBack)
 			}
 		})
 	}

@@ -104,3 +104,42 @@ func TestPreparationRepeatsRefusedConfigurations(t *testing.T) {
 		}
 	})
 }
+
+// TestReadBackInCluster: each write goes to one node and is read at another, which learns of it later.
+func TestReadBackInCluster(t *testing.T) {
+	s := parse(t, "description: x\nrate: 10\nduration: 7s\nservices: 4\ninstances: 1\noperations:\n"+
+		"- {send: query, over: http}\n- {send: register, over: grpc}\n- {send: churn-persistent, over: http}\n- {send: get-config, over: grpc}\n")
+	synctest.Test(t, func(t *testing.T) {
+		r := startCluster(t).run(t, s)
+		if len(r.ReadBack) != 4 || r.Verdict.Value != result.Valid {
+			t.Fatalf("expected four kinds of writes and a valid result, found %v and %+v", r.ReadBack, r.Verdict)
+		}
+		for _, b := range r.ReadBack {
+			if b.Visible < 3 || b.Late+b.Lost+b.Unknown > 0 {
+				t.Errorf("expected a creation, a change and a removal in time, found %+v", b)
+			}
+		}
+	})
+}
+
+// TestFailover: the clients of the last node move each time, and the wait for that node is not part of the latency.
+func TestFailover(t *testing.T) {
+	const start = 20 * time.Second
+	s := parse(t, "description: x\nworkers: 1\nduration: 30s\ntimeout: 2m\nservices: 3\ninstances: 2\nconnections: 6\n"+
+		"operations: [{send: failover, over: grpc}]")
+	synctest.Test(t, func(t *testing.T) {
+		servers := startCluster(t)
+		servers.restarted = func(node *refserver.Server) {
+			ready := time.Now().Add(start)
+			isEarly := func(r refserver.Request) bool { return r.Protocol == refserver.GRPC && time.Now().Before(ready) }
+			node.FailNext(1_000_000, isEarly, refserver.Failure{})
+		}
+		r := servers.run(t, s)
+		if r.Total.OK != 3 || r.Total.Failed > 0 || r.Total.Response.Max > 1000*start.Seconds()/2 {
+			t.Errorf("expected three short failovers, found %+v", r.Total)
+		}
+		if moves := 2 * (2*r.Total.OK - 1); r.Reconnections != moves {
+			t.Errorf("expected two clients to leave and return, %d times in all, found %d", moves, r.Reconnections)
+		}
+	})
+}

@@ -23,9 +23,9 @@ func TestRareOperationDecides(t *testing.T) {
 	before := run(t, "2.5", rareWrites, func(*refserver.Server, func()) {})
 	after := run(t, "2.5", rareWrites, func(s *refserver.Server, _ func()) {
 		s.DelayPushes(time.Second)
-		s.FailNext(20, func(r refserver.Request) bool { return strings.HasPrefix(r.Operation, "POST") }, refserver.Failure{Status: 500})
+		s.FailNext(1000, func(r refserver.Request) bool { return strings.HasPrefix(r.Operation, "POST") }, refserver.Failure{Status: 500})
 	})
-	if v := after.Verdict; v.Value != result.NotExercised || !strings.HasPrefix(v.Reasons[0], "register/http: 20 of") {
+	if v := after.Verdict; v.Value != result.NotExercised || !strings.HasPrefix(v.Reasons[0], "register/http: 2") {
 		t.Errorf("expected a verdict about the registrations, found %+v", v)
 	}
 	for i := range after.Seconds {

@@ -11,7 +11,9 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/compare"
+	"github.com/nacos-tck/nacos-tck/bench/internal/threshold"
 	"github.com/nacos-tck/nacos-tck/bench/operation"
+	"github.com/nacos-tck/nacos-tck/bench/record"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 )
@@ -29,38 +31,62 @@ func Pair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (comp
 	for _, o.Source = range []fixtures.Source{a, b} {
 		o.leaveOut()
 	}
-	s := *o.Scenario
+	turn := *o.Scenario
 	untilClear := turns == 0
 	if untilClear {
-		turns = max(1, int(s.Length/turnLength(s.Rate)))
+		turns = max(1, int(turn.Length/turnLength(turn.Rate)))
 	}
-	runTurn := interleaved
-	if s.Length /= time.Duration(turns); s.Workers > 0 {
-		runTurn, s.Length = oneAfterTheOther, s.Length/2
+	turn.Length /= time.Duration(turns)
+	if turn.Workers > 0 {
+		turn.Length /= 2
 	}
-	var sides [2]side
+	sides := [2]*side{{Options: o}, {Options: o}}
 	for i, source := range []fixtures.Source{a, b} {
-		sides[i].Options = o
-		sides[i].Source, sides[i].Out, sides[i].Scenario, sides[i].Meter = source, "", &s, meterOf(source)
-		session, operations, err := open(ctx, &sides[i].Options, o.Scenario.Length)
-		if session != nil {
-			defer session.Close()
+		s := sides[i]
+		s.Source, s.Out, s.Scenario, s.Meter = source, "", &turn, cmp.Or(o.PairMeters[i], meterOf(source))
+		var err error
+		s.session, s.operations, err = open(ctx, &s.Options, o.Scenario.Length)
+		if s.session != nil {
+			defer s.session.Close()
 		}
 		if err != nil {
 			return compare.Pairs{}, fmt.Errorf("%s: %w", source.Target().Name, err)
 		}
-		sides[i].operations = operations
+	}
+	first, second := sides[0], sides[1]
+	err := runTurns(ctx, sides, turns, untilClear)
+	pairs := compare.InTurnsWithin(first.runs, second.runs, o.Max)
+	// A second server that stops answering is worse. Nothing else can be said after an early end.
+	if err != nil && (ctx.Err() != nil || first.silent || !second.silent || pairs.Comparison.Outcome() != compare.Worse) {
+		return compare.Pairs{}, err
+	}
+	pairs.Thresholds = second.thresholds()
+	return pairs, nil
+}
+
+func runTurns(ctx context.Context, sides [2]*side, turns int, untilClear bool) error {
+	runTurn := interleaved
+	if sides[0].Scenario.Workers > 0 {
+		runTurn = oneAfterTheOther
+	}
+	for _, s := range sides {
+		s.readBack, s.unanswered = s.session.StartReadBack(ctx), s.session.Unanswered()
+		s.total = record.New(namesOf(s.operations)...)
 	}
 	for turn := range turns {
 		first := turn % 2 // each server equally often
-		if err := runTurn(ctx, &sides[first], &sides[1-first]); err != nil {
-			return compare.Pairs{}, err
+		if err := runTurn(ctx, sides[first], sides[1-first]); err != nil {
+			return err
 		}
-		if untilClear && compare.EnoughWithin(sides[0].runs, sides[1].runs, o.Max) {
+		if untilClear && compare.EnoughWithin(sides[0].runs, sides[1].runs, sides[0].Max) {
 			break
 		}
 	}
-	return compare.InTurnsWithin(sides[0].runs, sides[1].runs, o.Max), nil
+	for _, s := range sides {
+		last := s.runs[len(s.runs)-1]
+		last.ReadBack = result.AddReadBack(last.ReadBack, s.readBack.Finish()...)
+	}
+	return nil
 }
 
 // turnLength returns the time for 500 requests, within limits.
@@ -68,33 +94,39 @@ func turnLength(rate int) time.Duration {
 	return min(max(500*time.Second/time.Duration(max(rate, 1)), 500*time.Millisecond), 3*time.Second)
 }
 
+// side is one of the two servers.
 type side struct {
 	Options
+	session    *operation.Session
 	operations []operation.Operation
-	runs       []*result.Run
+	readBack   *operation.ReadBack
+	unanswered int64 // before the current turn
+
+	runs   []*result.Run    // of each turn
+	total  *record.Recorder // the requests of all turns
+	silent bool             // whether no request of the last turn succeeded
+}
+
+func (s *side) newTurn() *test {
+	t := newTest(s.Options, s.operations)
+	t.alsoRecord = s.total.Add
+	return t
 }
 
 func oneAfterTheOther(ctx context.Context, first, second *side) error {
-	if err := first.runTurn(ctx, newTest(first.Options, first.operations)); err != nil {
-		return err
-	}
-	return second.runTurn(ctx, newTest(second.Options, second.operations))
+	return errors.Join(first.runTurn(ctx, first.newTurn()), second.runTurn(ctx, second.newTurn()))
 }
 
 // interleaved sends each request to the second server halfway between two requests to the first one.
 func interleaved(ctx context.Context, first, second *side) error {
 	sides := [2]*side{first, second}
-	tests := [2]*test{newTest(first.Options, first.operations), newTest(second.Options, second.operations)}
+	tests := [2]*test{first.newTurn(), second.newTurn()}
 	tests[0].start = time.Now().Add(20 * time.Millisecond) // when both are ready
 	tests[1].start = tests[0].start.Add(time.Second / time.Duration(2*first.Scenario.Rate))
 	var errs [2]error
 	var both sync.WaitGroup
 	for i, s := range sides {
-		both.Go(func() {
-			if errs[i] = s.runTurn(ctx, tests[i]); errs[i] == nil {
-				s.runs[len(s.runs)-1].Generator.CPU = 0 // it is that for both servers
-			}
-		})
+		both.Go(func() { errs[i] = s.runTurn(ctx, tests[i]) })
 	}
 	both.Wait()
 	return errors.Join(errs[:]...)
@@ -102,15 +134,45 @@ func interleaved(ctx context.Context, first, second *side) error {
 
 func (s *side) runTurn(ctx context.Context, t *test) error {
 	run, err := t.run(ctx)
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
-	case run.Stop != nil:
-		return fmt.Errorf("%s: %s", run.Target.Name, run.Stop.Message)
-	case run.Total.OK == 0 && run.Total.Failed > 0: // turns are too short to notice a silent server
-		return fmt.Errorf("%s: all requests of a turn failed: %s", run.Target.Name, slices.Min(slices.Collect(maps.Keys(run.Total.Errors))))
 	}
+	if t.isPlanned() {
+		run.Generator.CPU = 0 // it is that for both servers
+	}
+	run.ReadBack, run.Unanswered = s.readBack.Take(), s.session.Unanswered()-s.unanswered
+	s.unanswered += run.Unanswered
 	s.runs = append(s.runs, run)
 	s.Seed++ // other requests in the next turn
+
+	s.silent = run.Total.OK == 0 && run.Total.Failed > 0 // turns are too short for the test to notice that
+	switch {
+	case run.Stop != nil:
+		return fmt.Errorf("%s: %s", run.Target.Name, run.Stop.Message)
+	case s.silent:
+		return fmt.Errorf("%s: all requests of a turn failed: %s", run.Target.Name, slices.Min(slices.Collect(maps.Keys(run.Total.Errors))))
+	}
 	return nil
+}
+
+// thresholds checks the thresholds of the scenario for all turns together.
+func (s *side) thresholds() []result.Threshold {
+	var all result.Run
+	var length time.Duration
+	disturbed := 0
+	for _, r := range s.runs {
+		// Each turn waits for its last answer, which a single test does only once.
+		sending := r.Seconds[len(r.Seconds)-1].End - r.Total.Service.Max/1000
+		length += max(s.Scenario.Length, time.Duration(sending*float64(time.Second)))
+		all.Generator.Lateness.Max = max(all.Generator.Lateness.Max, r.Generator.Lateness.Max)
+		if r.Verdict.Value == result.GeneratorLimit {
+			disturbed++
+		}
+	}
+	if disturbed > len(s.runs)/2 {
+		all.Verdict.Value = result.GeneratorLimit
+	}
+	s.total.EndInterval(length, record.Usage{})
+	all.Total, all.Operations = s.total.Totals()
+	return threshold.Judge(s.Scenario.Thresholds, &all, s.total)
 }

@@ -26,15 +26,17 @@ func (t *test) result(stats load.Stats, cause error) *result.Run {
 	run.Scenario.Content = identity.Content(t.Scenario)
 	run.Total, run.Operations = t.recorder.Totals()
 	requests := run.Total.OK + run.Total.Failed
-	generator, machine := used.generator-t.before.generator, meter.MachineTime()-t.machine
+	generator := used.generator - t.before.generator
 	length := used.at.Sub(t.before.at)
 	run.Generator = result.Generator{
 		CPU: record.PerRequest(generator, requests), Lateness: record.LatencyOf(stats.Lateness),
 		Waiting: t.waiting.mean(), Null: t.null,
 	}
 	if !t.inMemory() { // these are real times, and would be those of the server too
-		run.Generator.CPUShare, run.Generator.OthersShare = share(generator, length), max(0, share(machine-generator, length))
-		run.Generator.Pause, run.Generator.Scheduling = float64(longestPause(t.start))/float64(time.Millisecond), used.schedulingSince(t.before)
+		others := meter.MachineTime() - t.machine - generator
+		run.Generator.CPUShare, run.Generator.OthersShare = share(generator, length), max(0, share(others, length))
+		run.Generator.Pause = float64(longestPause(t.start)) / float64(time.Millisecond)
+		run.Generator.Scheduling = used.schedulingSince(t.before)
 	}
 	if requests > 0 {
 		run.Generator.Allocations = float64(used.allocations-t.before.allocations) / float64(requests)
@@ -46,6 +48,9 @@ func (t *test) result(stats load.Stats, cause error) *result.Run {
 		if !t.Meter.Remote {
 			run.Server.CPUShare = share(server.CPU, length)
 			run.Generator.OthersShare = max(0, run.Generator.OthersShare-run.Server.CPUShare)
+		}
+		if server.CPU == 0 && requests >= noticeableRequests {
+			run.Problems = append(run.Problems, "the measured "+t.Meter.Source+" used no CPU time: check that it belongs to this server")
 		}
 	} else if t.Meter != nil {
 		run.Problems = append(run.Problems, "the cost of the server is not known: "+cmp.Or(used.err, t.before.err, errRestarted).Error())
@@ -61,6 +66,9 @@ func (t *test) result(stats load.Stats, cause error) *result.Run {
 	return run
 }
 
+// noticeableRequests take any server more than a tick of the clock that counts CPU time.
+const noticeableRequests = 500
+
 var errRestarted = errors.New("its CPU time went back, as after a restart")
 
 // addMemoryPerConnection divides what the server has gained since it was idle. Few connections are lost in its other changes.
@@ -75,7 +83,7 @@ func (t *test) describeLoad() result.Load {
 	s := t.Scenario
 	l := result.Load{
 		Seed: t.Seed, Duration: s.Length.Seconds(), Workers: t.workers(), Services: s.Services, Instances: s.Instances,
-		Connections: s.Connections, API: s.API, Part: result.Part(t.Part),
+		Connections: s.Connections, API: s.API, Part: result.Part(t.Part), PerClient: s.HasClients(),
 	}
 	l.Nodes = len(t.Source.Target().Nodes)
 	l.OneNode = s.OneNode && l.Nodes > 1

@@ -58,7 +58,8 @@ func TestShortTokensAndWhatStays(t *testing.T) {
 			r, err := bench.Run(t.Context(), bench.Options{Scenario: s, Source: source})
 			g.Expect(err).To(Succeed())
 			g.Expect(r.Total.OK).To(BeEquivalentTo(600), "%v", r.Total.Errors)
-			g.Expect(r.Cleanup).To(Equal(&reports.Cleanup{Expiring: []reports.Leftover{{Description: string(undo.ConfigHistory), Count: 204}}}))
+			rows := 200 + 2*2 + int(r.ReadBack[0].Checked()) + 1 // the load, creation and deletion, and what was read back
+			g.Expect(r.Cleanup).To(Equal(&reports.Cleanup{Expiring: []reports.Leftover{{Description: string(undo.ConfigHistory), Count: rows}}}))
 		})
 	}
 }

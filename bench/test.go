@@ -24,7 +24,8 @@ type test struct {
 	Options
 	operations []operation.Operation
 	recorder   *record.Recorder
-	start      time.Time // by default when run is called
+	alsoRecord func(record.Sample) // may be nil
+	start      time.Time           // by default when run is called
 	null       *result.Null
 	before     usage         // at the start
 	last       usage         // the newest one
@@ -36,11 +37,21 @@ type test struct {
 }
 
 func newTest(o Options, operations []operation.Operation) *test {
-	var names []string
+	return &test{Options: o, operations: operations, recorder: record.New(namesOf(operations)...)}
+}
+
+func namesOf(operations []operation.Operation) (names []string) {
 	for _, op := range operations {
 		names = append(names, op.Name)
 	}
-	return &test{Options: o, operations: operations, recorder: record.New(names...)}
+	return names
+}
+
+func (t *test) record(s record.Sample) {
+	t.recorder.Add(s)
+	if t.alsoRecord != nil {
+		t.alsoRecord(s)
+	}
 }
 
 // run sends the requests and returns the result.
@@ -55,7 +66,9 @@ func (t *test) run(ctx context.Context) (*result.Run, error) {
 	}
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	t.machine = meter.MachineTime()
+	if !t.inMemory() {
+		t.machine = meter.MachineTime()
+	}
 	t.before = usageNow(ctx, t.Meter, t.Timeout)
 	t.start, t.last = cmp.Or(t.start, time.Now()), t.before
 	t.recorder.Start(t.start)
@@ -64,7 +77,7 @@ func (t *test) run(ctx context.Context) (*result.Run, error) {
 	watching.Go(func() { t.watch(ctx, ended, stop) })
 	stats := load.Run(ctx, load.Options{
 		Plan: p, Start: t.start, Planned: t.isPlanned(), Duration: t.Scenario.Length, Workers: t.workers(), Timeout: t.Timeout,
-		Sleep: t.sleep, Send: t.send, Record: t.recorder.Add,
+		Sleep: t.sleep, Send: t.send, Record: t.record,
 	})
 	close(ended)
 	watching.Wait()
@@ -173,7 +186,8 @@ func (t *test) usedWithin(length time.Duration, now usage) record.Usage {
 		return time.Duration(float64(cpu) * float64(length) / float64(max(1, now.at.Sub(before.at))))
 	}
 	return record.Usage{
-		GeneratorCPU: scale(now.generator - before.generator), GeneratorMemory: int64(now.memory), ServerCPU: scale(server.CPU), ServerMemory: server.Memory,
+		GeneratorCPU: scale(now.generator - before.generator), GeneratorMemory: int64(now.memory),
+		ServerCPU: scale(server.CPU), ServerMemory: server.Memory,
 	}
 }
 

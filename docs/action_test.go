@@ -1,56 +1,166 @@
 package docs
 
 import (
-	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/goccy/go-yaml"
+
+	"github.com/nacos-tck/nacos-tck/internal/testenv"
 )
 
-// TestActionShowsTheResults runs the main step of action.yml with a program in place of nacos-tck.
-func TestActionShowsTheResults(t *testing.T) {
+// stub stands for nacos-tck. It prints its arguments, writes reports, and ends with the code in EXIT_<second argument>.
+const stub = `#!/bin/bash
+(IFS='|'; echo "ran $*")
+code=EXIT_${2//-/}
+mkdir -p "$RESULTS"
+(cd "$RESULTS"; touch result.json latency.hlog; echo "### $1 $2" > summary.md; echo '::error::a' > annotations.txt)
+exit "${!code:-0}"
+`
+
+type actionStep struct {
+	ID, Run, Uses string
+	Env, With     map[string]any
+}
+
+// job runs steps of action.yml as a runner does, in one directory.
+type job struct {
+	t         *testing.T
+	directory string
+	action    struct {
+		Inputs map[string]struct{ Default string }
+		Runs   struct{ Steps []actionStep }
+	}
+}
+
+func newJob(t *testing.T) *job {
+	t.Helper()
 	if runtime.GOOS == "windows" {
-		return // the script needs bash
+		testenv.Missing(t, "a Unix shell")
 	}
-	text, err := os.ReadFile(filepath.Join(root, "action.yml"))
-	if err != nil {
+	j := &job{t: t, directory: t.TempDir()}
+	if err := yaml.Unmarshal([]byte(j.read(filepath.Join(root, "action.yml"))), &j.action); err != nil {
 		t.Fatal(err)
 	}
-	var action struct {
-		Runs struct{ Steps []struct{ Run string } }
-	}
-	if err := yaml.Unmarshal(text, &action); err != nil {
+	if err := os.WriteFile(filepath.Join(j.directory, "nacos-tck"), []byte(stub), 0o700); err != nil {
 		t.Fatal(err)
 	}
-	script := ""
-	for _, step := range action.Runs.Steps {
-		if strings.Contains(step.Run, "conformance") {
-			script = step.Run
+	return j
+}
+
+func (j *job) read(path string) string {
+	text, _ := os.ReadFile(path) // a missing file fails the expectation of its content
+	return string(text)
+}
+
+func (j *job) file(name string) string { return j.read(filepath.Join(j.directory, name)) }
+
+// run runs the step with an id, and returns its exit code and output.
+func (j *job) run(id string, inputs map[string]any, env ...string) (int, string) {
+	j.t.Helper()
+	for name := range inputs {
+		if _, known := j.action.Inputs[name]; !known {
+			j.t.Errorf("the action has no input %q", name)
 		}
 	}
-	dir := t.TempDir()
-	program := "#!/bin/sh\nprintf '%s|' \"$@\"\necho\nmkdir results; echo '::error::a' > results/annotations.txt; echo '### b' > results/summary.md; exit 1\n"
-	if err := os.WriteFile(filepath.Join(dir, "nacos-tck"), []byte(program), 0o700); err != nil {
-		t.Fatal(err)
+	step := j.action.Runs.Steps[slices.IndexFunc(j.action.Runs.Steps, func(s actionStep) bool { return s.ID == id })]
+	for variable, expression := range step.Env {
+		name := strings.TrimSuffix(strings.TrimPrefix(expression.(string), "${{ inputs."), " }}")
+		value, given := inputs[name].(string)
+		if !given {
+			value = j.action.Inputs[name].Default
+		}
+		env = append(env, variable+"="+value)
 	}
-	bash := exec.CommandContext(t.Context(), "bash", "--noprofile", "--norc", "-e", "-o", "pipefail", "-c", script)
-	bash.Dir = dir
-	bash.Env = append(os.Environ(), "RUNNER_TEMP="+dir, "GITHUB_STEP_SUMMARY="+filepath.Join(dir, "summary"),
-		"TARGET=http://127.0.0.1:8848", "PROCESS=", "FLAGS=--level must", "RESULTS=results")
-	out, err := bash.CombinedOutput()
-	if failed, is := errors.AsType[*exec.ExitError](err); !is || failed.ExitCode() != 1 {
-		t.Errorf("expected the exit code of nacos-tck, found %v", err)
+	bash := exec.CommandContext(j.t.Context(), testenv.Program(j.t, "bash"), "--noprofile", "--norc", "-e", "-o", "pipefail", "-c", step.Run)
+	bash.Dir = j.directory
+	bash.Env = slices.Concat(os.Environ(), env, []string{"RUNNER_TEMP=" + j.directory, "GITHUB_STEP_SUMMARY=summary", "GITHUB_OUTPUT=output"})
+	out, _ := bash.CombinedOutput()
+	return bash.ProcessState.ExitCode(), string(out)
+}
+
+// expect runs the main step, and compares its exit code and parts of its output.
+func (j *job) expect(inputs map[string]any, env string, code int, texts ...string) {
+	j.t.Helper()
+	found, out := j.run("test", inputs, strings.Fields(env)...)
+	if found != code || slices.ContainsFunc(texts, func(text string) bool { return !strings.Contains(out, text) }) {
+		j.t.Errorf("%v with %q: expected exit code %d and %q, found %d and\n%s", inputs, env, code, texts, found, out)
 	}
-	lines := strings.Split(string(out), "\n")
-	if len(lines) < 4 || lines[1] != "conformance|--target|http://127.0.0.1:8848|--wait|2m|--out|results|--level|must|" || lines[3] != "::error::a" {
-		t.Errorf("found the output\n%s", out)
+}
+
+// recipe returns the inputs of the action in the workflow of ci.md that has a certain one.
+func (j *job) recipe(input string) map[string]any {
+	j.t.Helper()
+	for _, block := range regexp.MustCompile("(?ms)^```yaml\n((?:on|name):.*?)^```$").FindAllStringSubmatch(j.read("ci.md"), -1) {
+		var workflow struct {
+			Jobs map[string]struct{ Steps []actionStep }
+		}
+		if err := yaml.Unmarshal([]byte(block[1]), &workflow); err != nil {
+			j.t.Fatal(err)
+		}
+		for _, steps := range workflow.Jobs {
+			for _, step := range steps.Steps {
+				if strings.HasPrefix(step.Uses, "nacos-tck/") && step.With[input] != nil {
+					return step.With
+				}
+			}
+		}
 	}
-	if summary, err := os.ReadFile(filepath.Join(dir, "summary")); string(summary) != "### b\n" {
-		t.Errorf("expected the summary of the job, found %q, %v", summary, err)
+	j.t.Fatalf("expected a workflow with %s in ci.md, found none", input)
+	return nil
+}
+
+func TestActionShowsTheResults(t *testing.T) {
+	j := newJob(t)
+	inputs := j.recipe("target")
+	inputs["flags"] = `--level must --select 'a b' $(false) *`
+	j.expect(inputs, "EXIT_target=1", 1,
+		"ran conformance|--target|http://127.0.0.1:8848|--wait|2m|--out|nacos-tck-results|--level|must|--select|a b|$(false)|*\n", "::\n::error::a\n")
+	if summary := j.file("summary"); summary != "### conformance --target\n" {
+		t.Errorf("expected the summary of the job, found %q", summary)
+	}
+	j.expect(map[string]any{"command": "chaos"}, "", 64, "expected conformance or bench")
+	j.expect(map[string]any{"baseline": "old"}, "", 64, "need command: bench")
+}
+
+func TestActionWithBaseline(t *testing.T) {
+	j := newJob(t)
+	inputs := j.recipe("baseline")
+	j.expect(inputs, "EXIT_run=2", 2) // a doubtful result is no baseline
+	j.expect(inputs, "", 0, "ran bench|run|everyday|--process|./my-server --port {port}|--out|", "::notice::Nothing was compared")
+	j.expect(inputs, "", 0, "ran bench|gate|nacos-tck-results|--baseline|baseline|--out|nacos-tck-results\n")
+	for env, code := range map[string]int{
+		"EXIT_gate=1": 1, "EXIT_gate=2": 2, "EXIT_run=2 EXIT_gate=1": 1, "EXIT_run=1 EXIT_gate=2": 1, "EXIT_run=69": 69,
+	} {
+		j.expect(inputs, env, code)
+	}
+}
+
+func TestActionWithBaseAndHead(t *testing.T) {
+	j := newJob(t)
+	inputs := j.recipe("base")
+	j.expect(inputs, "EXIT_pair=1", 1, "ran bench|pair|everyday|--a|base/my-server --port {port}|--b|head/my-server --port {port}|--out|")
+	j.expect(inputs, "EXIT_pair=2", 2)
+	inputs["inconclusive"] = "warn"
+	j.expect(inputs, "EXIT_pair=1", 1)
+	j.expect(inputs, "EXIT_pair=2", 0, "::warning::")
+	if output := j.file("output"); !strings.HasSuffix(output, "exit-code=2\n") {
+		t.Errorf("expected the real exit code as an output, found %q", output)
+	}
+}
+
+// TestActionTwiceInAJob: artifacts need different names.
+func TestActionTwiceInAJob(t *testing.T) {
+	j := newJob(t)
+	for _, suffixes := range []int{0, 1} {
+		if code, out := j.run("job", nil); code != 0 || strings.Count(j.file("output"), "suffix=-2\n") != suffixes {
+			t.Errorf("expected a suffix only for the second use, found %q and %s", j.file("output"), out)
+		}
 	}
 }

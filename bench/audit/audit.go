@@ -72,6 +72,25 @@ func TooManyFailed(c result.Counts) bool {
 	return float64(c.Failed) > mostFailed*float64(c.OK+c.Failed) && (c.Failed > 2 || c.OK == 0)
 }
 
+// TooManyLost reports whether more than 1 % of the writes that were read back are lost. One counts only if no other was visible.
+func TooManyLost(c result.Counts) bool {
+	return float64(c.Failed) > mostFailed*float64(c.OK+c.Failed) && (c.Failed > 1 || c.OK == 0)
+}
+
+// WrongAnswers returns the reasons why a run is not exercised although its requests seem to have succeeded.
+func WrongAnswers(r *result.Run) (reasons []string) {
+	for _, b := range r.ReadBack {
+		if TooManyLost(result.Counts{OK: b.Visible + b.Late, Failed: b.Lost}) {
+			reasons = append(reasons, fmt.Sprintf("%s: %d of %d acknowledged writes were not visible after %g s: they are lost, or reads are stale",
+				b.Name, b.Lost, b.Checked(), result.LostAfter.Seconds()))
+		}
+	}
+	if sent := r.Total.OK + r.Total.Failed; TooManyFailed(result.Counts{OK: sent - r.Unanswered, Failed: r.Unanswered}) {
+		reasons = append(reasons, fmt.Sprintf("the server closed the connection of %d of %d requests without an answer", r.Unanswered, sent))
+	}
+	return reasons
+}
+
 // isLate reports whether the load generator released requests too late.
 func (f Facts) isLate() bool {
 	late := f.Generator.Lateness.P99
@@ -90,7 +109,8 @@ func generator(f Facts) (reasons []string) {
 		reasons = append(reasons, fmt.Sprintf("other programs used %s of all processors", percent(g.OthersShare)))
 	}
 	if f.isLate() && !f.serverTakesProcessors() {
-		reasons = append(reasons, fmt.Sprintf("the load generator released every hundredth request more than %s ms too late, because it got no processor", result.Milliseconds(g.Lateness.P99)))
+		reasons = append(reasons, fmt.Sprintf(
+			"the load generator released every hundredth request more than %s ms too late, because it got no processor", result.Milliseconds(g.Lateness.P99)))
 	}
 	if g.Scheduling > max(maxLateness, latenessPart*cmp.Or(f.Total.Response.P99, f.Total.Response.Max)) && !f.serverTakesProcessors() {
 		reasons = append(reasons, fmt.Sprintf("every hundredth goroutine of the load generator waited more than %.0f ms for a processor", g.Scheduling))

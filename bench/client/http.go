@@ -61,6 +61,10 @@ type HTTP struct {
 	reader   *bufio.Reader
 	body     []byte
 	answers  int // on this connection
+
+	answered    time.Time     // when the last request ended
+	longestIdle time.Duration // the longest time for which the server has kept an idle connection open
+	unanswered  atomic.Int64
 }
 
 // NewHTTP returns a client that connects with its first request.
@@ -70,13 +74,25 @@ func NewHTTP(o wire.HTTPOptions, timeout time.Duration) *HTTP {
 
 // Do sends an encoded request and returns the status and the body of the response. The body is valid until the next call.
 func (c *HTTP) Do(ctx context.Context, request []byte) (status int, body []byte, err error) {
-	reused := c.answers > 0
+	reused, idle := c.answers > 0, time.Since(c.answered)
 	status, err = c.exchange(ctx, request)
-	if err != nil && reused && errors.Is(err, errClosed) && ctx.Err() == nil { // the server has closed an idle connection
+	switch {
+	case !reused:
+	case err == nil:
+		c.longestIdle = max(c.longestIdle, idle)
+	case errors.Is(err, errClosed) && ctx.Err() == nil:
+		if idle <= c.longestIdle { // otherwise the server may have closed it before, for being idle
+			c.unanswered.Add(1)
+		}
 		status, err = c.exchange(ctx, request)
 	}
+	c.answered = time.Now()
 	return status, c.body, err
 }
+
+// Unanswered returns how many requests Do has repeated, because the server closed the connection instead of answering. It may be
+// called at any time.
+func (c *HTTP) Unanswered() int64 { return c.unanswered.Load() }
 
 // errClosed means that the connection ended before a response.
 var errClosed = errors.New("the server closed the connection without an answer")

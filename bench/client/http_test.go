@@ -7,14 +7,18 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"net/netip"
 	"net/url"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/client"
 	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/memnet"
 )
 
 func start(t *testing.T, h http.HandlerFunc) wire.HTTPOptions {
@@ -116,6 +120,35 @@ func TestClosedWhileIdle(t *testing.T) {
 			t.Fatalf("found %d %q %v", status, body, err)
 		}
 	}
+}
+
+// TestUnanswered: a connection that is closed in reply to a request counts, and one that was idle for too long does not.
+func TestUnanswered(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		network, address := &memnet.Network{}, netip.MustParseAddrPort("127.0.0.1:80")
+		listener, err := network.Listen(address)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var hangUp atomic.Bool
+		server := &http.Server{IdleTimeout: 2 * time.Second, Handler: http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
+			if hangUp.Swap(false) {
+				panic(http.ErrAbortHandler)
+			}
+		})}
+		defer server.Close()
+		go server.Serve(listener)
+		o := wire.HTTPOptions{Address: address.String(), Dial: network.Dial}
+		c, request := client.NewHTTP(o, time.Minute), encode(t, o, wire.HTTPRequest{Method: "GET", Path: "/"})
+		defer c.Close()
+		for i, idle := range []time.Duration{0, time.Second, 3 * time.Second, 3 * time.Second, time.Second} {
+			time.Sleep(idle)
+			hangUp.Store(i == 4)
+			if _, _, err := c.Do(t.Context(), request); err != nil || c.Unanswered() != int64(i/4) {
+				t.Errorf("request %d: found %d unanswered, %v", i, c.Unanswered(), err)
+			}
+		}
+	})
 }
 
 func TestErrors(t *testing.T) {

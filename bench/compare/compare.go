@@ -2,8 +2,10 @@
 package compare
 
 import (
+	"cmp"
 	"fmt"
 	"math"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/bench/internal/identity"
 	"github.com/nacos-tck/nacos-tck/bench/result"
@@ -39,6 +41,7 @@ type Figure struct {
 	ofOperation bool
 	main        bool    // whether it must be resolved for a server to pass
 	suspect     bool    // whether it is probably worse
+	growing     bool    // whether a longer test may show that it is worse
 	allowed     float64 // the largest change that is the same
 	unseen      float64 // the largest value that would pass, without a confidence interval
 }
@@ -88,7 +91,7 @@ func ResultsWithin(before, after *result.Run, most float64) Comparison {
 	// Errors are cheaper than answers, so an old server that failed is no measure for small changes either.
 	t.disturbed = before.Verdict.Value != result.Valid || after.Verdict.Value == result.GeneratorLimit ||
 		after.Verdict.Value == result.Unstable
-	return t.compare(invalid(before, after))
+	return t.compare(flaws(before, after))
 }
 
 // Series compares the results before and after a point of a history, with DefaultChange. They must be of equal tests.
@@ -121,22 +124,25 @@ func differences(before, after *result.Run) (all []string) {
 		add("the machines or their Go versions differ: figures are comparable only on equal ones")
 	}
 	for i, r := range []*result.Run{before, after} {
-		if r.Stop != nil {
+		// A new server that falls silent can still be shown to be worse.
+		if r.Stop != nil && (r == before || r.Stop.Cause != result.TargetLost) {
 			add("the %s result is partial: %s", ages[i], r.Stop.Message)
 		}
-	}
-	const enough = fewestParts + 1
-	if len(before.Seconds) <= enough || len(after.Seconds) <= enough {
-		add("a test was too short: expected more than %d s", enough)
 	}
 	return all
 }
 
-// invalid names the results that are not valid.
-func invalid(before, after *result.Run) (all []string) {
-	for i, v := range []result.Value{before.Verdict.Value, after.Verdict.Value} {
-		if v != result.Valid {
-			all = append(all, fmt.Sprintf("the %s result is %s: %s", ages[i], v, v.Meaning()))
+// flaws returns why comparable tests cannot show that the new server is as good as the old one.
+func flaws(before, after *result.Run) (all []string) {
+	const enough = fewestParts + 1
+	if after.Stop != nil {
+		all = append(all, "the new result is partial: "+after.Stop.Message)
+	} else if len(before.Seconds) <= enough || len(after.Seconds) <= enough {
+		all = append(all, fmt.Sprintf("a test was too short: expected a --duration of more than %d s", enough))
+	}
+	for i, v := range []result.Verdict{before.Verdict, after.Verdict} {
+		if v.Value != result.Valid {
+			all = append(all, fmt.Sprintf("the %s result is %s: %s", ages[i], v.Value, cmp.Or(strings.Join(v.Reasons, "; "), v.Value.Meaning())))
 		}
 	}
 	return all

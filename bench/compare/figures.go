@@ -2,9 +2,11 @@ package compare
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/bench/audit"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 )
 
@@ -19,6 +21,7 @@ const (
 	throughput  kind = "throughput"
 	failures    kind = "failures"
 	stalls      kind = "stalls"
+	ownStalls   kind = "stalls of an operation" // only shown if they stand out
 	memory      kind = "memory"
 	traffic     kind = "traffic" // only shown
 	control     kind = "control"
@@ -37,41 +40,48 @@ type definition struct {
 	kind      kind
 	operation string // empty for all
 	value     func(interval) float64
+	// count is set for a figure that is a share of bad events.
+	count func(*result.Run) (bad, all int64)
+	// tooMany reports whether a test with such events is not exercised. It is nil for events that a busy machine can cause.
+	tooMany func(result.Counts) bool
+	// serious is true if one new event is enough to keep a server from passing.
+	serious bool
 }
 
 // definitions returns the figures of tests like this one.
 func definitions(r *result.Run) []definition {
-	var (
-		medianOf = func(i interval) float64 { return i.Median }
-		failed   = func(i interval) float64 { return 100 * divide(float64(i.Due()-i.OK), float64(i.Due())) }
-		pace     = func(i interval) float64 { return 1000 * divide(i.End-i.Start, float64(i.OK)) }
-	)
 	all := []definition{
 		// The work of the load generator is always the same, so this does not depend on the speed of the machine.
-		{"CPU time of the server relative to that of the load generator", relativeCPU, "", func(i interval) float64 {
-			return divide(i.ServerCPU, i.GeneratorCPU)
-		}},
-		{"CPU time of the server per request in µs", cpu, "", func(i interval) float64 { return i.ServerCPU }},
-		{"Latency of half of the requests in ms", median, "", medianOf},
-		{"Latency of 99 % of the requests in ms", tail, "", func(i interval) float64 { return i.Service.P99 }},
-		{"Throughput, as ms between answers", throughput, "", pace},
-		{"Failed requests in %", failures, "", failed},
-		{"Longest stall in ms", stalls, "", func(i interval) float64 { return i.Service.Max }},
-		{"Memory of the server in MiB", memory, "", func(i interval) float64 { return float64(i.ServerMemory) / (1 << 20) }},
+		{name: "CPU time of the server relative to that of the load generator", kind: relativeCPU, value: interval.relativeCPU},
+		{name: "CPU time of the server per request in µs", kind: cpu, value: func(i interval) float64 { return i.ServerCPU }},
+		{name: "Latency of half of the requests in ms", kind: median, value: interval.median},
+		{name: "Latency of 99 % of the requests in ms", kind: tail, value: func(i interval) float64 { return i.Service.P99 }},
+		{name: "Throughput, as ms between answers", kind: throughput, value: interval.pace},
+		failedRequests("Failed requests in %", ""),
+		{name: "Longest stall in ms", kind: stalls, value: func(i interval) float64 { return i.Service.Max }},
+		{name: "Memory of the server in MiB", kind: memory, value: func(i interval) float64 { return float64(i.ServerMemory) / (1 << 20) }},
+		share("Connections closed without an answer, in % of the requests", func(r *result.Run) (bad, all int64) {
+			return r.Unanswered, r.Total.OK + r.Total.Failed
+		}),
 	}
 	for _, o := range r.Operations {
-		all = append(all, []definition{
-			{o.Name + ": failed requests in %", failures, o.Name, failed},
-			{o.Name + ": median latency in ms", median, o.Name, medianOf},
-			{o.Name + ": tail latency in ms", tail, o.Name, func(i interval) float64 { return i.Tail }},
-			{o.Name + ": throughput, as ms between answers", throughput, o.Name, pace},
-		}...)
+		all = append(all,
+			failedRequests(o.Name+": failed requests in %", o.Name),
+			definition{name: o.Name + ": median latency in ms", kind: median, operation: o.Name, value: interval.median},
+			definition{name: o.Name + ": tail latency in ms", kind: tail, operation: o.Name, value: interval.tail},
+			definition{name: o.Name + ": throughput, as ms between answers", kind: throughput, operation: o.Name, value: interval.pace},
+			// An operation that always takes long, such as a push, would hide the stalls of the others.
+			definition{name: o.Name + ": longest stall in ms", kind: ownStalls, operation: o.Name, value: interval.tail},
+		)
 	}
-	all = append(all, []definition{
-		{"Bytes sent and received per request", traffic, "", func(i interval) float64 { return i.run.Total.Sent + i.run.Total.Received }},
-		{"Pushes per request", traffic, "", func(i interval) float64 { return divide(float64(i.run.Pushes), float64(i.run.Total.OK)) }},
+	for _, b := range r.ReadBack {
+		all = append(all, staleReads(b.Name)...)
+	}
+	all = append(all,
+		definition{name: "Bytes sent and received per request", kind: traffic, value: interval.bytes},
+		definition{name: "Pushes per request", kind: traffic, value: interval.pushes},
 		generatorCPU,
-	}...)
+	)
 	return slices.DeleteFunc(all, func(d definition) bool {
 		// At a planned rate, throughput is only lost by requests that fail or are dropped.
 		return d.kind == throughput && r.Load.Rate > 0 || d.kind == relativeCPU && r.Server != nil && r.Server.Remote
@@ -79,7 +89,50 @@ func definitions(r *result.Run) []definition {
 }
 
 var generatorCPU = definition{
-	"CPU time of the load generator per request in µs", control, "", func(i interval) float64 { return i.GeneratorCPU },
+	name: "CPU time of the load generator per request in µs", kind: control, value: func(i interval) float64 { return i.GeneratorCPU },
+}
+
+func (i interval) relativeCPU() float64 { return divide(i.ServerCPU, i.GeneratorCPU) }
+func (i interval) median() float64      { return i.Median }
+func (i interval) tail() float64        { return i.Tail }
+func (i interval) pace() float64        { return 1000 * divide(i.End-i.Start, float64(i.OK)) }
+func (i interval) bytes() float64       { return i.run.Total.Sent + i.run.Total.Received }
+func (i interval) pushes() float64      { return divide(float64(i.run.Pushes), float64(i.run.Total.OK)) }
+
+// share returns the figure for bad events of a whole test, in percent.
+func share(name string, count func(*result.Run) (bad, all int64)) definition {
+	return definition{name: name, kind: failures, count: count, tooMany: audit.TooManyFailed, value: func(i interval) float64 {
+		bad, all := count(i.run)
+		return 100 * divide(float64(bad), float64(all))
+	}}
+}
+
+func failedRequests(name, operation string) definition {
+	d := share(name, func(r *result.Run) (bad, all int64) {
+		counts := whole(r, operation).Counts
+		if r.Verdict.Value == result.GeneratorLimit {
+			counts.Dropped = 0
+		}
+		return counts.Failed + counts.Dropped, counts.Due()
+	})
+	d.operation = operation
+	return d
+}
+
+// staleReads returns the figures for the writes of one kind that were read back.
+func staleReads(name string) []definition {
+	of := func(r *result.Run) result.ReadBack {
+		if at := slices.IndexFunc(r.ReadBack, func(b result.ReadBack) bool { return b.Name == name }); at >= 0 {
+			return r.ReadBack[at]
+		}
+		return result.ReadBack{}
+	}
+	lost := share(name+": lost writes or stale reads in %", func(r *result.Run) (bad, all int64) { return of(r).Lost, of(r).Checked() })
+	late := share(fmt.Sprintf("%s: writes that are not visible within %g s in %%", name, result.LateAfter.Seconds()),
+		func(r *result.Run) (bad, all int64) { return of(r).Late + of(r).Lost, of(r).Checked() })
+	lost.tooMany, lost.serious = audit.TooManyLost, true
+	late.tooMany = nil
+	return []definition{lost, late}
 }
 
 func divide(a, b float64) float64 {
@@ -97,8 +150,9 @@ func whole(r *result.Run, operation string) interval {
 	}
 	l := o.Service
 	i := interval{
-		result.Second{Counts: o.Counts, Service: l, End: divide(float64(o.OK), o.Rate), GeneratorCPU: r.Generator.CPU},
-		result.Percentiles{Median: cmp.Or(l.P50, l.Mean), Tail: cmp.Or(l.P99, l.Max)}, r,
+		Second:      result.Second{Counts: o.Counts, Service: l, End: divide(float64(o.OK), o.Rate), GeneratorCPU: r.Generator.CPU},
+		Percentiles: result.Percentiles{Median: cmp.Or(l.P50, l.Mean), Tail: cmp.Or(l.P99, l.Max)},
+		run:         r,
 	}
 	if r.Server != nil {
 		i.ServerCPU, i.ServerMemory = r.Server.CPU, r.Server.Memory
@@ -149,12 +203,16 @@ type Value struct {
 	Control bool
 }
 
-// OfRun returns the figures of a result that are known. Only those of failed requests can be 0.
+// OfRun returns the figures of a result that are known. Only those that count failures can be 0.
 func OfRun(r *result.Run) []Value {
 	var known []Value
 	for _, d := range definitions(r) {
-		if i := whole(r, d.operation); d.value(i) > 0 || d.kind == failures && i.Due() > 0 {
-			known = append(known, Value{d.name, d.value(i), d.kind == control})
+		value, events := d.value(whole(r, d.operation)), int64(0)
+		if d.count != nil {
+			_, events = d.count(r)
+		}
+		if d.kind != ownStalls && (value > 0 || events > 0) {
+			known = append(known, Value{Name: d.name, Value: value, Control: d.kind == control})
 		}
 	}
 	return known

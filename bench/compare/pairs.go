@@ -18,6 +18,8 @@ type Pairs struct {
 	Turns  int
 	// Comparison has the verdict. Doubts and Ratios are taken from it.
 	Comparison Comparison
+	// Thresholds are those of the scenario for the second server. Only bench.Pair sets them.
+	Thresholds []result.Threshold
 }
 
 // Ratio is the relation of a figure of the second server to that of the first one. Smaller is better.
@@ -59,7 +61,9 @@ func InTurnsWithin(a, b []*result.Run, most float64) Pairs {
 	c := t.compare(append(first, incomplete("second", b)...))
 	p := Pairs{Turns: n, Doubts: c.Doubts, Comparison: c}
 	for _, f := range c.Figures {
-		p.Ratios = append(p.Ratios, Ratio{f.Name, 1 + f.Change(), 1 + f.Low, 1 + f.High, f.Control, f.Outcome(t.least)})
+		p.Ratios = append(p.Ratios, Ratio{
+			Name: f.Name, Median: 1 + f.Change(), Low: 1 + f.Low, High: 1 + f.High, Control: f.Control, outcome: f.Outcome(t.least),
+		})
 	}
 	return p
 }
@@ -79,7 +83,7 @@ func EnoughWithin(a, b []*result.Run, most float64) bool {
 		return slices.ContainsFunc(c.Figures, func(f Figure) bool { return f.Verdict == Worse && f.P < alpha/10 })
 	}
 	return !slices.ContainsFunc(c.Figures, func(f Figure) bool {
-		return f.isOpen() || f.main && f.Verdict == Same && max(f.High, -f.Low) > 0.7*f.allowed
+		return f.isOpen() || f.growing || f.main && f.Verdict == Same && max(f.High, -f.Low) > 0.7*f.allowed
 	})
 }
 
@@ -98,5 +102,14 @@ func incomplete(server string, turns []*result.Run) []string {
 				missing, all.Due(), server, cmp.Or(o.Name, "all operations"))}
 		}
 	}
-	return nil
+	var sum result.Run
+	for _, r := range turns {
+		sum.Total.Add(r.Total.Counts)
+		sum.Unanswered, sum.ReadBack = sum.Unanswered+r.Unanswered, result.AddReadBack(sum.ReadBack, r.ReadBack...)
+	}
+	var doubts []string
+	for _, reason := range audit.WrongAnswers(&sum) {
+		doubts = append(doubts, fmt.Sprintf("the %s server: %s", server, reason))
+	}
+	return doubts
 }

@@ -32,6 +32,13 @@ var noise = map[kind][3]float64{
 // resolution is the change of a latency in ms that never counts: where the kernel puts a process makes as much of a difference.
 var resolution = [3]float64{separate: 0.1, paired: 0.03, repeated: 0.03}
 
+// driftWeight is how much of the change of the old server during its test counts as noise.
+var driftWeight = [3]float64{separate: 1, paired: 0.25}
+
+// A server whose first part is coldStart times as slow as its second half compiles its code while it runs, as Java does. Two such
+// processes of one program end up with different code, by up to the factor compilerNoise.
+const coldStart, compilerNoise = 2, 1.1
+
 // gross is a factor that a disturbed machine does not explain.
 const gross = 3
 
@@ -52,6 +59,10 @@ func (t trial) figure(d definition) (f Figure, known bool) {
 		f = t.failures(d)
 	case d.kind == stalls && t.design != repeated:
 		f = t.stalls(d)
+	case d.kind == ownStalls:
+		if f = t.stalls(d); t.design == repeated || !f.suspect && f.Verdict != Worse {
+			return Figure{}, false
+		}
 	case d.kind == memory && t.design != repeated:
 		f = t.memory(d)
 	default:
@@ -104,7 +115,8 @@ func (t trial) means(d definition) Figure {
 	for i := range min(len(x), len(y)) {
 		differences = append(differences, y[i]-x[i])
 	}
-	if x, y, differences = finite(x), finite(y), finite(differences); len(x) == 0 || len(y) == 0 {
+	x, y, differences = finite(x), finite(y), finite(differences)
+	if len(x) == 0 || len(y) == 0 {
 		return Figure{}
 	}
 	before, after := trimmed(x), trimmed(y)
@@ -123,10 +135,12 @@ func (t trial) means(d definition) Figure {
 	}
 	p := change.beyond(math.Log(explained))
 	f.P = min(1, 2*p*float64(t.figures)) // for better and for worse
-	if f.Verdict = f.Outcome(t.least); f.Verdict == Same && f.High > f.allowed {
+	f.Verdict = f.Outcome(t.least)
+	if f.Verdict == Same && f.High > f.allowed {
 		// A median that has certainly grown must not pass, even if the machine may be the cause.
 		grown := d.kind == median && change.beyond(math.Log1p(f.allowed))*float64(t.figures) < alpha
-		f.Verdict, f.suspect = Unresolved, f.Change() > f.allowed && (p < oneSide || grown || f.New > gross*explained*f.Old)
+		f.Verdict = Unresolved
+		f.suspect = f.Change() > f.allowed && (p < oneSide || grown || f.New > gross*explained*f.Old)
 	}
 	return f
 }
@@ -144,7 +158,11 @@ func (t trial) noise(k kind, old []float64) float64 {
 	factor := max(1, noise[k][t.design])
 	if half := len(old) / 2; half >= fewestParts {
 		drift := trimmed(old[:half]).minus(trimmed(old[half:]))
-		factor *= math.Exp(max(0, math.Abs(drift.mean)-2*math.Sqrt(drift.variance)) * [3]float64{separate: 1, paired: 0.25}[t.design])
+		certain := max(0, math.Abs(drift.mean)-2*math.Sqrt(drift.variance))
+		factor *= math.Exp(certain * driftWeight[t.design])
+		if t.design != repeated && old[0]-trimmed(old[half:]).mean > math.Log(coldStart) {
+			factor *= compilerNoise
+		}
 	}
 	if t.design == separate { // other programs change even CPU times, through shared caches and cores
 		factor *= 1 + max(t.before[0].Generator.OthersShare, t.after[0].Generator.OthersShare)/2
@@ -155,105 +173,19 @@ func (t trial) noise(k kind, old []float64) float64 {
 	return factor
 }
 
-// wait returns the latency in ms that a busy machine explains. The lateness of the load generator shows one wait for a processor;
-// a request has several.
+// waits is how often a request waits for a processor. The lateness of the load generator shows one such wait.
+const waits = 3
+
+// wait returns the median or tail latency in ms that a busy machine explains.
 func (t trial) wait(k kind) (ms float64) {
-	const waits = 3
 	for _, r := range slices.Concat(t.before, t.after) {
 		switch late := r.Generator.Lateness; {
-		case k == stalls:
-			ms = max(ms, late.Max, r.Generator.Pause)
-		case t.design == separate && k == median:
+		case t.design != separate: // it affects both servers alike
+		case k == median:
 			ms = max(ms, late.Mean)
-		case t.design == separate:
+		default:
 			ms = max(ms, cmp.Or(late.P99, late.Max))
 		}
 	}
 	return waits * ms
-}
-
-// failures counts all requests. Failures come in bursts, so they must at least double.
-func (t trial) failures(d definition) Figure {
-	count := func(runs []*result.Run) (failed, due float64) {
-		for _, r := range runs {
-			i := whole(r, d.operation)
-			if r.Verdict.Value == result.GeneratorLimit {
-				i.Dropped = 0
-			}
-			failed, due = failed+float64(i.Failed+i.Dropped), due+float64(i.Due())
-		}
-		return failed, due
-	}
-	a, n := count(t.before)
-	b, m := count(t.after)
-	if a+b == 0 || n == 0 || m == 0 {
-		return Figure{}
-	}
-	p := proportionsDiffer(a, n, b, m)
-	f := Figure{Old: 100 * a / n, New: 100 * b / m, P: 1, Low: -1, High: math.Inf(1)}
-	if max(f.Old, f.New) > 2*min(f.Old, f.New) {
-		f.P = min(1, p*float64(t.figures))
-	}
-	if f.Verdict = f.Outcome(t.least); f.Verdict == Same {
-		f.Verdict, f.suspect = Unresolved, f.Change() > t.most && p < oneSide
-		f.unseen = 100 * (b + 2*math.Sqrt(b) + 4) / m // above the confidence interval of a Poisson count
-	}
-	return f
-}
-
-// values returns the known values of all units.
-func (t trial) values(d definition, runs []*result.Run) (all []float64) {
-	for _, unit := range t.units(d, runs) {
-		if v := d.mean(unit); v > 0 {
-			all = append(all, v)
-		}
-	}
-	return all
-}
-
-// stalls looks for requests that took far longer than any of the old server: for a very long one, or for too many to be chance.
-func (t trial) stalls(d definition) Figure {
-	const (
-		short, long   = 10, 500 // ms
-		several, many = 3, 8    // seconds or turns
-	)
-	x, y := t.values(d, t.before), t.values(d, t.after)
-	if len(x) == 0 || len(y) == 0 {
-		return Figure{}
-	}
-	usual := max(gross, 1+t.most) * slices.Max(x)
-	explained, count := max(usual, t.wait(stalls)), 0.0
-	for _, v := range y {
-		if v > explained+short {
-			count += min(1, float64(len(x))/float64(len(y)))
-		}
-	}
-	f := single(slices.Max(x), slices.Max(y), slices.Max(y) > explained+long || count >= many && !t.disturbed)
-	f.unseen = usual + long
-	f.suspect = f.New > f.unseen || count >= several
-	return f
-}
-
-// memory compares the peak of the old server with the least that the new one needs near the end, because garbage comes and goes.
-func (t trial) memory(d definition) Figure {
-	const factor, spare = 1.5, 32 // MiB
-	x, y := t.values(d, t.before), t.values(d, t.after)
-	if len(x) == 0 || len(y) == 0 {
-		return Figure{}
-	}
-	limit, kept := max(factor, 1+t.most)*slices.Max(x)+spare, slices.Min(y[len(y)*3/4:])
-	// Otherwise the servers may differ in age, and a heap grows for a long time without a leak.
-	equalAge := t.after[0].Target.Own && t.after[0].Load.Duration <= t.before[0].Load.Duration
-	f := single(slices.Max(x), slices.Max(y), kept > limit && equalAge)
-	f.unseen, f.suspect = max(limit, f.New), kept > limit
-	return f
-}
-
-// single returns a figure of which a test has one value, and so no confidence interval.
-func single(before, after float64, worse bool) Figure {
-	f := Figure{Old: before, New: after, P: 1, Low: -1, High: math.Inf(1), Verdict: Unresolved}
-	if worse {
-		f.P, f.Verdict = 0, Worse
-	}
-	return f
 }

@@ -18,6 +18,6 @@ func Clusters(first, second *result.Run) *Scaling {
 	}
 	equalSize := *second
 	equalSize.Load.Nodes, equalSize.Load.OneNode = first.Load.Nodes, first.Load.OneNode
-	doubts := append(differences(first, &equalSize), invalid(first, second)...)
+	doubts := append(differences(first, &equalSize), flaws(first, second)...)
 	return &Scaling{Efficiency: second.Total.Rate / float64(b) / (first.Total.Rate / float64(a)), Doubts: doubts}
 }

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/nacos-tck/nacos-tck/bench/result"
 )
 
 // compare is the comparison behind all commands. The doubts keep a server from passing, but not from being worse.
@@ -18,8 +20,8 @@ func (t trial) compare(doubts []string) Comparison {
 			doubts = append(doubts, "the load generator itself needed "+percent(f.Change())+
 				" CPU time per request: the machine was not equally fast, or the answers differ")
 		}
-		all := definitions(t.after[0])
-		t.figures = len(all)
+		all := definitions(t.sample())
+		t.figures = len(all) - len(t.after[0].Operations) // the stalls of operations have no p-value
 		for _, d := range all {
 			if f, known := t.figure(d); known {
 				firstCPU := len(c.Figures) == 0 && (d.kind == relativeCPU || d.kind == cpu)
@@ -42,6 +44,15 @@ func (t trial) compare(doubts []string) Comparison {
 	}
 	c.Doubts = doubts
 	return c
+}
+
+// sample returns a new test with all kinds of writes that were read back. A single turn may have none.
+func (t trial) sample() *result.Run {
+	sample := *t.after[0]
+	for _, r := range t.after[1:] {
+		sample.ReadBack = result.AddReadBack(sample.ReadBack, r.ReadBack...)
+	}
+	return &sample
 }
 
 // maxMachineChange is how much faster or slower the machine may be in the new test.

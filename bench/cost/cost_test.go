@@ -148,7 +148,7 @@ func BenchmarkHTTP(b *testing.B) {
 			_, _, err := ours[worker].Do(ctx, request)
 			return err
 		})},
-		contender{"fortio", 1, inParallel(func(worker int) { fast[worker].StreamFetch(b.Context()) })},
+		contender{"fortio", 1.05, inParallel(func(worker int) { fast[worker].StreamFetch(b.Context()) })},
 		contender{"vegeta", 0.6, func() {
 			a := vegeta.NewAttacker(vegeta.Workers(workers), vegeta.MaxWorkers(workers), vegeta.KeepAlive(true))
 			sent := 0
@@ -190,7 +190,7 @@ func BenchmarkGRPC(b *testing.B) {
 			_, _, err := ours.Do(ctx, message)
 			return err
 		})},
-		contender{"grpc-go", 1.15, inParallel(func(int) {
+		contender{"grpc-go", 1.1, inParallel(func(int) {
 			if _, err := bare.Request(b.Context(), payload); err != nil {
 				b.Error(err)
 			}

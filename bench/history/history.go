@@ -119,7 +119,7 @@ type key struct {
 }
 
 func keyOf(r *result.Run) key {
-	k := key{r.Load, r.Target.Line, r.Target.Kind(), r.Environment}
+	k := key{load: r.Load, kind: r.Target.Kind(), line: r.Target.Line, environment: r.Environment}
 	k.load.Seed, k.load.Duration = 0, 0
 	// Updates are named where they may explain a change. With a new series for each, no history would be long enough.
 	k.environment.Kernel, k.environment.Go = "", ""

@@ -101,7 +101,8 @@ func machine(all []Trend, start, at, end int) (found []string) {
 	for _, t := range all {
 		if t.Control {
 			if ratio := median(t.Values[at:end])/median(t.Values[start:at]) - 1; math.Abs(ratio) > most {
-				found = append(found, fmt.Sprintf("the load generator itself needed %+.0f %% CPU time per request: the machine was not equally fast", 100*ratio))
+				found = append(found,
+					fmt.Sprintf("the load generator itself needed %+.0f %% CPU time per request: the machine was not equally fast", 100*ratio))
 			}
 		}
 	}

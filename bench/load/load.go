@@ -36,7 +36,11 @@ type Options struct {
 }
 
 // Traffic is the size of a request and of its answer in bytes.
-type Traffic struct{ Out, In int }
+type Traffic struct {
+	Out, In int
+	// Preparation is the time before the part of a request that is measured.
+	Preparation time.Duration
+}
 
 // Stats describe the generator itself.
 type Stats struct {
@@ -173,7 +177,7 @@ func (g *generator) work(ctx, sending context.Context, worker int, next func(con
 		}
 		g.busy.Add(int64(done - sent))
 		g.Record(record.Sample{
-			Operation: a.Operation, Ordinal: a.Ordinal, Planned: a.At, Sent: sent, Done: done,
+			Operation: a.Operation, Ordinal: a.Ordinal, Planned: a.At + traffic.Preparation, Sent: sent + traffic.Preparation, Done: done,
 			BytesOut: traffic.Out, BytesIn: traffic.In, Err: err,
 		})
 	}

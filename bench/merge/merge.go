@@ -28,7 +28,7 @@ func Results(parts []Part, histograms string) (*result.Run, error) {
 	merged := *parts[0].Run
 	merged.Command = "" // no single command repeats all parts
 	merged.Load.Part, merged.Generator, merged.Server, merged.Problems, merged.Stop = result.Part{}, result.Generator{}, nil, nil, nil
-	merged.Reconnections, merged.Pushes, merged.Drift = 0, 0, nil
+	merged.Reconnections, merged.Pushes, merged.Drift, merged.Unanswered, merged.ReadBack = 0, 0, nil, 0, nil
 	if merged.Load.Rate == 0 {
 		merged.Load.Workers *= len(parts)
 	}
@@ -180,5 +180,6 @@ func join(into, from *result.Run) {
 	}
 	into.Verdict = worse(into.Verdict, from.Verdict)
 	into.Reconnections, into.Pushes = into.Reconnections+from.Reconnections, into.Pushes+from.Pushes
+	into.Unanswered, into.ReadBack = into.Unanswered+from.Unanswered, result.AddReadBack(into.ReadBack, from.ReadBack...)
 	into.Problems = append(into.Problems, from.Problems...)
 }

@@ -69,7 +69,8 @@ func scrape(ctx context.Context, u *url.URL) (map[string]float64, error) {
 	}
 	defer answer.Body.Close()
 	if answer.StatusCode != http.StatusOK {
-		return nil, fmt.Errorf("expected metrics at %s, found status %d: Nacos needs management.endpoints.web.exposure.include=prometheus", u.Redacted(), answer.StatusCode)
+		return nil, fmt.Errorf("expected metrics at %s, found status %d: Nacos needs management.endpoints.web.exposure.include=prometheus; "+
+			"3.0.0 and 3.2.1 have no such endpoint: use --server-pid or --server-container", u.Redacted(), answer.StatusCode)
 	}
 	return sums(io.LimitReader(answer.Body, longest))
 }

@@ -22,7 +22,10 @@ type Cluster interface {
 var ErrNoCluster = errors.New("expected a cluster of at least 3 nodes that the tool has started, because one of them is killed")
 
 // KillsNode reports whether an operation needs a Cluster.
-func KillsNode(name string) bool { return name == "boot/grpc" || name == "boot-and-sync/grpc" }
+func KillsNode(name string) bool { return BootsNode(name) || name == "failover/grpc" }
+
+// BootsNode reports whether an operation measures the start of a node, which must have no clients.
+func BootsNode(name string) bool { return name == "boot/grpc" || name == "boot-and-sync/grpc" }
 
 // bootGRPC takes until the node answers a query, with whatever instances.
 func (s *Session) bootGRPC(ctx context.Context) (Operation, error) {
@@ -58,17 +61,25 @@ func (s *Session) boot(ctx context.Context, then func(context.Context, route) er
 		if err := s.cluster.RestartEmpty(ctx, last); err != nil {
 			return load.Traffic{}, err
 		}
-		var c *connection
-		err := retry(ctx, time.Now().Add(s.timeout), func() (err error) {
-			c, err = s.tryNode(ctx, last)
-			return err
-		})
+		c, err := s.awaitNode(ctx, last)
 		if err != nil {
-			return load.Traffic{}, fmt.Errorf("a new node did not answer in time: %w", err)
+			return load.Traffic{}, err
 		}
 		defer c.current.Close()
 		return load.Traffic{}, then(ctx, func(plan.Arrival, int) *connection { return c })
 	}}, s.prepareConfigs(ctx, configs, s.publishOverGRPC(configs))
+}
+
+// awaitNode is tryNode for a node that is starting.
+func (s *Session) awaitNode(ctx context.Context, node int) (c *connection, err error) {
+	err = retry(ctx, time.Now().Add(s.timeout), func() (err error) {
+		c, err = s.tryNode(ctx, node)
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("a new node did not answer in time: %w", err)
+	}
+	return c, nil
 }
 
 // tryNode returns a connection on which a node has answered a query.

@@ -1,8 +1,12 @@
 package operation
 
 import (
+	"bytes"
 	"context"
 	"fmt"
+	"math"
+	"net/http"
+	"strconv"
 	"strings"
 	"time"
 
@@ -14,8 +18,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// The kinds of configurations: those that are published and read, and those with listeners.
-const configs, listenedHTTP, listenedGRPC = "config", "listened-http", "listened-grpc"
+// The kinds of configurations: those that are published and read, those with listeners, and those with gray releases.
+const configs, listenedHTTP, listenedGRPC, gray = "config", "listened-http", "listened-grpc", "gray"
 
 // configID returns the id of a configuration of a kind. There is one for each service.
 func (s *Session) configID(kind string, number int) string {
@@ -34,32 +38,56 @@ func (s *Session) content(change int64) string {
 // publish publishes a change of a configuration.
 type publish func(ctx context.Context, worker, number int, change int64) (load.Traffic, error)
 
+func publication(c api.Config, content string) wire.ConfigPublishRequest {
+	return wire.ConfigPublishRequest{Request: wire.NewRequest(wire.ModuleConfig), ConfigRef: c.Ref(), Content: new(wire.Text(content))}
+}
+
 func (s *Session) publishOverGRPC(kind string) publish {
 	return func(ctx context.Context, _, number int, change int64) (load.Traffic, error) {
-		return s.countHistory(s.call(ctx, s.grpc[(number+int(change)/s.population.Services)%len(s.grpc)], wire.ConfigPublishRequest{
-			Request: wire.NewRequest(wire.ModuleConfig), ConfigRef: s.config(kind, number).Ref(), Content: new(wire.Text(s.content(change))),
-		}))
+		c := s.grpc[(number+int(change)/s.population.Services)%len(s.grpc)]
+		traffic, err := s.call(ctx, c, publication(s.config(kind, number), s.content(change)))
+		return traffic, s.countHistory(err)
 	}
 }
 
 func (s *Session) publishOverHTTP(kind string) publish {
+	return s.publishWith(kind, s.admin.PublishConfig)
+}
+
+func (s *Session) publishWith(kind string, request func(c api.Config, content string) api.Request) publish {
 	published := s.accepted()
 	return func(ctx context.Context, worker, number int, change int64) (load.Traffic, error) {
-		request := s.admin.PublishConfig(s.config(kind, number), s.content(change))
-		message, err := client.EncodeHTTP(s.target.HTTPOptions(), request.HTTPRequest)
+		message, err := client.EncodeHTTP(s.target.HTTPOptions(), request(s.config(kind, number), s.content(change)).HTTPRequest)
 		if err != nil {
 			return load.Traffic{}, err
 		}
-		return s.countHistory(s.exchange(ctx, worker, message, published))
+		traffic, err := s.exchange(ctx, worker, message, published)
+		return traffic, s.countHistory(err)
 	}
 }
 
-// countHistory passes the result of a publication on, and counts the row that it has added to the history.
-func (s *Session) countHistory(traffic load.Traffic, err error) (load.Traffic, error) {
+// grayRelease publishes content for an address that no client has.
+func (s *Session) grayRelease(c api.Config, content string) api.Request {
+	r := s.admin.PublishConfig(c, content)
+	r.Header = map[string]string{"betaIps": "192.0.2.1"}
+	return r
+}
+
+// countHistory passes the error of a publication on. Without one, it counts the row that was added to the history.
+func (s *Session) countHistory(err error) error {
 	if err == nil {
 		s.target.Undo.Leaves(undo.ConfigHistory)
 	}
-	return traffic, err
+	return err
+}
+
+func (s *Session) deleteConfigLater(c api.Config) error {
+	return s.undoLater("delete a configuration of a load test", s.admin.DeleteConfig(c))
+}
+
+// deleteGrayLater records a gray release, which outlasts its configuration on older servers.
+func (s *Session) deleteGrayLater(c api.Config) error {
+	return s.undoLater("delete a gray release of a load test", s.admin.DeleteBeta(c))
 }
 
 // prepareConfigs publishes all configurations of a kind once.
@@ -69,8 +97,7 @@ func (s *Session) prepareConfigs(ctx context.Context, kind string, send publish)
 	}
 	s.prepared[kind] = true
 	return s.create(ctx, s.population.Services, func(worker, number int) error {
-		remove := s.admin.DeleteConfig(s.config(kind, number))
-		if err := s.undoLater("delete a configuration of a load test", remove); err != nil {
+		if err := s.deleteConfigLater(s.config(kind, number)); err != nil {
 			return err
 		}
 		// Nacos with Derby refuses some of many concurrent inserts: "A lock could not be obtained".
@@ -81,11 +108,42 @@ func (s *Session) prepareConfigs(ctx context.Context, kind string, send publish)
 	})
 }
 
-func (s *Session) publishGRPC(ctx context.Context) (Operation, error) {
-	send := s.publishOverGRPC(configs)
+// publishing returns the operation that gives the configurations new content in turns.
+func (s *Session) publishing(send publish) Operation {
 	return Operation{Send: func(ctx context.Context, worker int, a plan.Arrival) (load.Traffic, error) {
 		return send(ctx, worker, inTurn(a, s.population.Services), a.Ordinal+1)
-	}}, s.prepareConfigs(ctx, configs, send)
+	}}
+}
+
+func (s *Session) publishGRPC(ctx context.Context) (Operation, error) {
+	send := s.publishOverGRPC(configs)
+	return s.publishing(send), s.prepareConfigs(ctx, configs, send)
+}
+
+func (s *Session) publishHTTP(ctx context.Context) (Operation, error) {
+	send := s.publishOverHTTP(configs)
+	return s.publishing(send), s.prepareConfigs(ctx, configs, send)
+}
+
+func (s *Session) publishGray(ctx context.Context) (Operation, error) {
+	if err := s.prepareConfigs(ctx, gray, s.publishOverHTTP(gray)); err != nil {
+		return Operation{}, err
+	}
+	for number := range s.population.Services {
+		if err := s.deleteGrayLater(s.config(gray, number)); err != nil {
+			return Operation{}, err
+		}
+	}
+	return s.publishing(s.publishWith(gray, s.grayRelease)), nil
+}
+
+func (s *Session) readHTTP(ctx context.Context) (Operation, error) {
+	if err := s.prepareConfigs(ctx, configs, s.publishOverHTTP(configs)); err != nil {
+		return Operation{}, err
+	}
+	all, err := s.requests(s.population.Services, func(number int) api.Request { return s.api.GetConfig(s.config(configs, number)) })
+	read := s.overHTTP(all, anyOf, s.hasContent(s.api))
+	return read, s.awaitAnswers(ctx, read, err)
 }
 
 func (s *Session) readGRPC(ctx context.Context) (Operation, error) {
@@ -100,17 +158,48 @@ func (s *Session) readFrom(connection route) (Operation, error) {
 	all, err := s.payloads(s.population.Services, func(number int) any {
 		return wire.ConfigQueryRequest{Request: wire.NewRequest(wire.ModuleConfig), ConfigRef: s.config(configs, number).Ref()}
 	})
-	return s.overGRPC(all, anyOf, connection, check{
-		isRight: func(body []byte) bool { return succeeded().isRight(body) && len(body) > s.population.ConfigLength },
-		explain: func(a api.Answer) error {
-			if err := succeeded().explain(a); err != nil {
-				return err
+	return s.overGRPC(all, anyOf, connection, s.hasContent(api.GRPC)), err
+}
+
+// hasContent is the check for an answer with a configuration of the load.
+func (s *Session) hasContent(v *api.Version) check {
+	length, accepted := s.population.ConfigLength, []byte(`"code":0`)
+	if v == api.GRPC {
+		accepted = success
+	}
+	// Contents are numbers with leading zeros.
+	zeros := bytes.Repeat([]byte("0"), max(0, length-len(strconv.Itoa(math.MaxInt))))
+	return check{
+		isRight: func(body []byte) bool {
+			if v == api.V1 {
+				return len(body) == length && len(zeros) > 0 && bytes.HasPrefix(body, zeros)
 			}
-			content, _ := a.JSON()["content"].(string)
-			if digits := strings.Trim(content, "0123456789"); len(content) != s.population.ConfigLength || digits != "" {
-				return fmt.Errorf("expected a configuration of %d bytes, found %d", s.population.ConfigLength, len(content))
+			return len(body) > length && bytes.Contains(body, accepted) && bytes.Contains(body, zeros)
+		},
+		explain: func(a api.Answer) error {
+			content, found := contentOf(a)
+			if !found {
+				return refused(v, a)
+			}
+			if len(content) < length || strings.Trim(content, "0123456789") != "" {
+				return fmt.Errorf("expected a configuration of %d digits, found %d other bytes", length, len(content))
 			}
 			return nil
 		},
-	}), err
+	}
+}
+
+// contentOf returns the configuration in an answer of any API. Those of a load test are no JSON objects themselves.
+func contentOf(a api.Answer) (content string, found bool) {
+	object := a.JSON()
+	switch {
+	case object == nil:
+		return a.Body, a.Status == http.StatusOK
+	case !a.Acknowledged():
+		return "", false
+	}
+	if content, found = object["data"].(string); !found {
+		content, _ = a.Content()["content"].(string)
+	}
+	return content, true
 }

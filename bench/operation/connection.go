@@ -17,6 +17,7 @@ import (
 type connection struct {
 	dial     func(context.Context) (*client.GRPC, error)
 	reopened *atomic.Int64 // counts for all connections
+	used     atomic.Bool   // whether a request was sent; see checkWhenIdle
 
 	mu      sync.Mutex
 	current *client.GRPC
@@ -103,6 +104,7 @@ func (c *connection) establish(ctx context.Context, r request) error {
 }
 
 func (c *connection) send(ctx context.Context, message []byte, k check) (load.Traffic, error) {
+	c.used.Store(true)
 	conn, _ := c.state()
 	return exchangeGRPC(ctx, conn, message, k)
 }

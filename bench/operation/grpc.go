@@ -22,16 +22,21 @@ func (s *Session) requireGRPC() error {
 	return s.target.GRPCError
 }
 
-// prepareGRPC opens the connections and registers the instances.
-func (s *Session) prepareGRPC(ctx context.Context) error {
-	if err := s.requireGRPC(); err != nil {
+// openConnections opens the connections of the clients, unless they are open.
+func (s *Session) openConnections(ctx context.Context, count int) error {
+	if err := s.requireGRPC(); err != nil || s.grpc != nil {
 		return err
 	}
-	s.grpc = make([]*connection, max(s.population.Connections, s.population.Instances, len(s.nodes)))
-	err := s.each(ctx, len(s.grpc), func(_, number int) (err error) {
+	s.grpc = make([]*connection, count)
+	return s.each(ctx, count, func(_, number int) (err error) {
 		s.grpc[number], err = s.connect(ctx, number, func(m wire.StreamMessage) { s.subscribers.received(number, m) })
 		return err
 	})
+}
+
+// prepareGRPC opens the connections and registers the instances.
+func (s *Session) prepareGRPC(ctx context.Context) error {
+	err := s.openConnections(ctx, max(s.population.Connections, s.population.Instances, len(s.nodes)))
 	if err != nil || !s.needsInstances {
 		return err
 	}
@@ -58,19 +63,19 @@ func (s *Session) populate(ctx context.Context, kind string) (*requests, error) 
 
 // connect opens the connection of a client and keeps it open until the session is closed.
 func (s *Session) connect(ctx context.Context, number int, received func(wire.StreamMessage)) (*connection, error) {
-	o := s.node(number).GRPCOptions()
-	o.Received = func(m wire.StreamMessage) {
-		if m.End == "" {
-			s.pushes.Add(1)
+	dial := func(ctx context.Context) (*client.GRPC, error) {
+		o := s.nodeOfConnection(number).GRPCOptions()
+		o.Received = func(m wire.StreamMessage) {
+			if m.End == "" {
+				s.pushes.Add(1)
+			}
+			if received != nil {
+				received(m)
+			}
 		}
-		if received != nil {
-			received(m)
-		}
+		return client.DialGRPC(ctx, o, s.timeout)
 	}
-	c := &connection{
-		dial:    func(ctx context.Context) (*client.GRPC, error) { return client.DialGRPC(ctx, o, s.timeout) },
-		restore: map[request]bool{}, opened: make(chan struct{}), reopened: &s.reopened,
-	}
+	c := &connection{dial: dial, restore: map[request]bool{}, opened: make(chan struct{}), reopened: &s.reopened}
 	if err := c.open(ctx); err != nil {
 		return nil, err
 	}
@@ -116,26 +121,33 @@ func (s *Session) registerGRPC(context.Context) (Operation, error) {
 	return s.overGRPC(s.registrations, inTurn, s.owner, succeeded()), nil
 }
 
+// batch is the kind of the services whose instances are registered together.
+const batch = "batch"
+
 // registerBatchGRPC registers all instances of a service with one request, always on the same connection.
 func (s *Session) registerBatchGRPC(context.Context) (Operation, error) {
-	const kind = "batch"
 	all, err := s.payloads(s.population.Services, func(service int) any {
 		var instances []api.Instance
 		for number := service; number < s.size(); number += s.population.Services {
-			instances = append(instances, s.instance(kind, number))
+			instances = append(instances, s.instance(batch, number))
 		}
-		return api.RegisterBatch(s.service(kind, service), instances...).Payload
+		return api.RegisterBatch(s.service(batch, service), instances...).Payload
 	})
 	ofService := func(_ plan.Arrival, service int) *connection { return s.grpc[service%len(s.grpc)] }
-	return s.overGRPC(all, inTurn, ofService, succeeded()), errors.Join(err, s.deleteServicesLater(kind))
+	return s.overGRPC(all, inTurn, ofService, succeeded()), errors.Join(err, s.deleteServicesLater(batch))
 }
 
 func (s *Session) queryGRPC(context.Context) (Operation, error) { return s.queryFrom(s.anyConnection) }
 
 func (s *Session) queryFrom(connection route) (Operation, error) {
 	all, err := s.payloads(s.population.Services, func(number int) any { return api.GRPC.ListInstances(s.service("grpc", number)).Payload })
-	complete := s.complete()
-	return s.overGRPC(all, anyOf, connection, check{
+	return s.overGRPC(all, anyOf, connection, listedOverGRPC(s.population.Instances)), err
+}
+
+// listedOverGRPC is the check for a list with a number of instances.
+func listedOverGRPC(instances int) check {
+	complete := listed(instances)
+	return check{
 		isRight: func(body []byte) bool { return bytes.Contains(body, success) && complete.isRight(body) },
 		explain: func(a api.Answer) error {
 			if err := succeeded().explain(a); err != nil {
@@ -143,7 +155,7 @@ func (s *Session) queryFrom(connection route) (Operation, error) {
 			}
 			return complete.explain(a)
 		},
-	}), err
+	}
 }
 
 func (s *Session) subscribeGRPC(context.Context) (Operation, error) {
@@ -160,7 +172,7 @@ func (s *Session) subscribeGRPC(context.Context) (Operation, error) {
 }
 
 func (s *Session) beatGRPC(context.Context) (Operation, error) {
-	all, err := s.payloads(1, func(int) any { return wire.HealthCheckRequest{Request: wire.NewRequest(wire.ModuleInternal)} })
+	all, err := s.healthCheck()
 	return s.overGRPC(all, inTurn, s.anyConnection, succeeded()), err
 }
 

@@ -7,6 +7,8 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/bench/client"
 	"github.com/nacos-tck/nacos-tck/bench/load"
@@ -20,11 +22,20 @@ func (s *Session) prepareHTTP(ctx context.Context) error {
 	if s.target.HTTP == "" {
 		return errors.New("the main port of the server does not answer: open it, or choose a scenario without HTTP")
 	}
-	if err := s.deleteServicesLater("http"); err != nil {
+	if err := s.populateHTTP(ctx, "http"); err != nil {
 		return err
 	}
-	err := s.create(ctx, s.size(), func(worker, number int) error {
-		i := s.instance("http", number)
+	query, err := s.queryHTTP(ctx)
+	return s.awaitAnswers(ctx, query, err)
+}
+
+// populateHTTP registers all instances of a kind.
+func (s *Session) populateHTTP(ctx context.Context, kind string) error {
+	if err := s.deleteServicesLater(kind); err != nil {
+		return err
+	}
+	return s.create(ctx, s.size(), func(worker, number int) error {
+		i := s.instance(kind, number)
 		if err := s.undoLater("deregister an instance of a load test", s.api.Deregister(i)); err != nil {
 			return err
 		}
@@ -34,11 +45,6 @@ func (s *Session) prepareHTTP(ctx context.Context) error {
 		}
 		return err
 	})
-	if err != nil {
-		return err
-	}
-	query, err := s.queryHTTP(ctx)
-	return s.awaitAnswers(ctx, query, err)
 }
 
 // check recognises right answers.
@@ -129,21 +135,25 @@ func (s *Session) beatHTTP(context.Context) (Operation, error) {
 
 func (s *Session) queryHTTP(context.Context) (Operation, error) {
 	all, err := s.requests(s.population.Services, func(number int) api.Request { return s.api.ListInstances(s.service("http", number)) })
-	return s.overHTTP(all, anyOf, s.complete()), err
+	return s.overHTTP(all, anyOf, listed(s.population.Instances)), err
 }
 
-// complete is the check for lists: they have all instances of the service.
-func (s *Session) complete() check {
-	ip := []byte(`"ip":`)
+var anyAddress, markerAddress = []byte(`"ip":`), []byte(`"ip":"` + markerNetwork)
+
+// listed is the check for a list with a number of instances, apart from markers.
+func listed(instances int) check {
 	return check{
-		isRight: func(body []byte) bool { return bytes.Count(body, ip) == s.population.Instances },
+		isRight: func(body []byte) bool {
+			return bytes.Count(body, anyAddress)-bytes.Count(body, markerAddress) == instances
+		},
 		explain: func(a api.Answer) error {
 			hosts, isList := a.Hosts()
+			hosts = slices.DeleteFunc(hosts, func(h api.Host) bool { return strings.HasPrefix(h.Address, markerNetwork) })
 			switch {
 			case !isList:
 				return fmt.Errorf("expected a list of instances, found %.200s", a.Body)
-			case len(hosts) != s.population.Instances:
-				return fmt.Errorf("expected %d instances in a list, found %d", s.population.Instances, len(hosts))
+			case len(hosts) != instances:
+				return fmt.Errorf("expected %d instances in a list, found %d", instances, len(hosts))
 			}
 			return nil
 		},

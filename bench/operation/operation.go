@@ -53,7 +53,23 @@ var kinds = map[string]struct {
 	"beat/grpc":             {"send a health check, which keeps a connection and its instances alive", (*Session).beatGRPC},
 	"boot/grpc":             {"start a node without its data, and wait until it answers", (*Session).bootGRPC},
 	"boot-and-sync/grpc":    {"start a node without its data, and wait until it has all instances and configurations", (*Session).bootAndSyncGRPC},
-	"nothing/none":          {"send nothing", func(*Session, context.Context) (Operation, error) { return Operation{Send: SendNothing}, nil }},
+	"failover/grpc":         {"kill a node, and wait until its clients have restored everything at the others", (*Session).failoverGRPC},
+
+	"deregister/http":     {"deregister an instance that is there", rotating("http", (*rotation).deregister)},
+	"reregister/http":     {"register an instance that was deregistered", rotating("http", (*rotation).reregister)},
+	"deregister/grpc":     {"deregister an instance that is there", rotating("grpc", (*rotation).deregister)},
+	"reregister/grpc":     {"register an instance that was deregistered", rotating("grpc", (*rotation).reregister)},
+	"publish-config/http": {"publish a configuration with new content", (*Session).publishHTTP},
+	"get-config/http":     {"read a configuration", (*Session).readHTTP},
+	"publish-gray/http":   {"publish new content of a configuration for some clients", (*Session).publishGray},
+
+	"deregister/" + NacosBench:     {"deregister an instance of a client", rotating(NacosBench, (*rotation).deregister)},
+	"reregister/" + NacosBench:     {"register it again a second later", rotating(NacosBench, (*rotation).reregister)},
+	"query/" + NacosBench:          {"read a service in which the client has an instance", (*Session).queryNacosBench},
+	"publish-config/" + NacosBench: {"publish a random configuration", (*Session).publishNacosBench},
+	"get-config/" + NacosBench:     {"read a random configuration", (*Session).readGRPC},
+
+	"nothing/none": {"send nothing", func(*Session, context.Context) (Operation, error) { return Operation{Send: SendNothing}, nil }},
 }
 
 // SendNothing is the request to a null target, which answers at once.
@@ -62,7 +78,7 @@ func SendNothing(context.Context, int, plan.Arrival) (load.Traffic, error) {
 }
 
 // withOwnInstances are the operations over gRPC that register the whole population themselves.
-var withOwnInstances = []string{"change/grpc", "restart/grpc", "register-batch/grpc"}
+var withOwnInstances = []string{"change/grpc", "restart/grpc", "register-batch/grpc", "deregister/grpc", "reregister/grpc"}
 
 var httpAPIs = map[string]*api.Version{"v1": api.V1, "v2": api.V2, "v3": api.V3}
 
@@ -107,6 +123,8 @@ type Population struct {
 	MetadataLength, ConfigLength int
 	// OneNode connects all clients to the first node of a cluster. Otherwise they take the nodes in turns.
 	OneNode bool
+	// Rate is the planned number of requests per second, 0 if there is none.
+	Rate int
 	// Lifetime is how long the instances stay without heartbeats, so that the server removes them if the tool is killed.
 	Lifetime time.Duration
 }

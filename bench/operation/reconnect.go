@@ -47,36 +47,58 @@ func (s *Session) subscriptions() (*requests, error) {
 
 var errNotRestored = errors.New("not all clients had restored their connections in time")
 
-// reconnectGRPC closes all connections each time. Each client has a subscription and its instances.
-func (s *Session) reconnectGRPC(ctx context.Context) (Operation, error) {
+// subscribeEach subscribes each connection to a service.
+func (s *Session) subscribeEach(ctx context.Context) error {
 	subscribe, err := s.subscriptions()
 	if err != nil {
-		return Operation{}, err
+		return err
 	}
-	err = s.each(ctx, len(s.grpc), func(_, number int) error {
+	return s.each(ctx, len(s.grpc), func(_, number int) error {
 		return s.grpc[number].establish(ctx, request{subscribe, number % s.population.Services})
 	})
+}
+
+// reconnectGRPC closes all connections each time. Each client has a subscription and its instances.
+func (s *Session) reconnectGRPC(ctx context.Context) (Operation, error) {
 	storms := newTurns()
 	return Operation{Send: func(ctx context.Context, _ int, _ plan.Arrival) (load.Traffic, error) {
 		if err := storms.take(ctx); err != nil {
 			return load.Traffic{}, err
 		}
 		defer storms.end()
-		ctx, cancel := context.WithTimeout(ctx, s.timeout)
-		defer cancel()
-		var restored []<-chan struct{}
-		for _, c := range s.grpc {
-			conn, opened := c.state()
-			restored = append(restored, opened)
+		return load.Traffic{}, s.reconnect(ctx, s.grpc)
+	}}, s.subscribeEach(ctx)
+}
+
+// reconnect closes connections, and waits until they are restored.
+func (s *Session) reconnect(ctx context.Context, connections []*connection) error {
+	return s.awaitRestored(ctx, connections, func() error {
+		for _, c := range connections {
+			conn, _ := c.state()
 			conn.Close()
 		}
-		for _, opened := range restored {
-			select {
-			case <-opened:
-			case <-ctx.Done():
-				return load.Traffic{}, errNotRestored
-			}
+		return nil
+	})
+}
+
+// awaitRestored calls a function that ends connections, and waits until their clients have restored them.
+func (s *Session) awaitRestored(ctx context.Context, connections []*connection, end func() error) error {
+	ctx, cancel := context.WithTimeout(ctx, s.timeout)
+	defer cancel()
+	var restored []<-chan struct{}
+	for _, c := range connections {
+		_, opened := c.state()
+		restored = append(restored, opened)
+	}
+	if err := end(); err != nil {
+		return err
+	}
+	for _, opened := range restored {
+		select {
+		case <-opened:
+		case <-ctx.Done():
+			return errNotRestored
 		}
-		return load.Traffic{}, nil
-	}}, err
+	}
+	return nil
 }

@@ -25,13 +25,16 @@ type Session struct {
 	population Population
 	timeout    time.Duration
 	prefix     string
+	names      []string // of the operations
 
-	nodes   []*fixtures.Target // those that have clients
-	cluster Cluster            // nil unless nodes may be killed
-	boots   turns
+	nodes      []*fixtures.Target // those that have clients
+	cluster    Cluster            // nil unless nodes may be killed
+	boots      turns
+	failedOver atomic.Bool // whether the clients of the last node are at the others
 
-	http []*client.HTTP // one for each worker
-	grpc []*connection
+	http  []*client.HTTP // one for each worker
+	extra []*client.HTTP // for requests beside the load
+	grpc  []*connection
 
 	needsInstances bool            // of the kind "grpc"
 	registrations  *requests       // of the instances over gRPC
@@ -47,6 +50,10 @@ type Session struct {
 	subscribers subscribers
 	prepared    map[string]bool // kinds of configurations and services
 
+	markers             []marker
+	rotations           map[string]*rotation // of each protocol
+	clientRegistrations *requests            // of the instances of NacosBench
+
 	releases []release // of each service
 	arrivals *requests // of the instances in them
 
@@ -56,9 +63,13 @@ type Session struct {
 
 // Open returns the operations with the names, for workers with numbers below the given one. It creates the services and instances
 // that they need. The caller must call Close, also after an error.
-func Open(ctx context.Context, source fixtures.Source, names []string, p Population, workers int, timeout time.Duration) (*Session, []Operation, error) {
+func Open(
+	ctx context.Context, source fixtures.Source, names []string, p Population, workers int, timeout time.Duration,
+) (*Session, []Operation, error) {
 	s := &Session{
 		target: source.Target(), api: fixtures.HTTPAPI(source), admin: fixtures.HTTPAPI(source), population: p, timeout: timeout,
+		names:          names,
+		rotations:      map[string]*rotation{},
 		prepared:       map[string]bool{},
 		prefix:         "nacos-tck-bench-" + strconv.FormatUint(uint64(rand.Uint32()), 36),
 		subscribers:    subscribers{subjects: map[string]*subject{}},
@@ -84,7 +95,7 @@ func Open(ctx context.Context, source fixtures.Source, names []string, p Populat
 	for _, protocol := range []struct {
 		name    string
 		prepare func(context.Context) error
-	}{{"http", s.prepareHTTP}, {"grpc", s.prepareGRPC}, {"sdk", s.prepareSDK}} {
+	}{{"http", s.prepareHTTP}, {"grpc", s.prepareGRPC}, {"sdk", s.prepareSDK}, {NacosBench, s.prepareNacosBench}} {
 		if !usesAPI(names, protocol.name) {
 			continue
 		}
@@ -105,7 +116,7 @@ func Open(ctx context.Context, source fixtures.Source, names []string, p Populat
 		o = s.renewing(o)
 		operations = append(operations, o)
 	}
-	return s, operations, nil
+	return s, operations, s.prepareMarkers(ctx, names)
 }
 
 func usesAPI(names []string, protocol string) bool {
@@ -141,7 +152,7 @@ func (s *Session) instance(kind string, number int) api.Instance {
 		i.IP = fmt.Sprintf("127.%d.%d.%d", 1+number>>16, number>>8&255, number&255)
 		i = i.With("ephemeral", "false")
 	}
-	if kind == "http" {
+	if kind == "http" || kind == leavingHTTP {
 		lifetime := s.population.Lifetime.Milliseconds()
 		i = i.With("metadata", fmt.Sprintf(`{"preserved.heart.beat.timeout":"%d","preserved.ip.delete.timeout":"%d"}`, lifetime, lifetime))
 	}
@@ -156,6 +167,14 @@ func (s *Session) Clients() int64 { return s.clients.Load() }
 
 // Pushes returns how many messages the server sent without a request.
 func (s *Session) Pushes() int64 { return s.pushes.Load() }
+
+// Unanswered returns how many requests over HTTP were sent again, because the server had closed their connection without an answer.
+func (s *Session) Unanswered() (all int64) {
+	for _, c := range s.http {
+		all += c.Unanswered()
+	}
+	return all
+}
 
 func (s *Session) size() int { return s.population.Services * s.population.Instances }
 
@@ -226,17 +245,23 @@ func (s *Session) record(c undo.Change) error {
 
 // deleteServicesLater records the services of a kind. Call it before their instances are registered.
 func (s *Session) deleteServicesLater(kind string) error {
-	if s.target.HTTP == "" { // only the server can remove them
+	if s.target.Undo == nil {
 		return nil
 	}
 	for number := range s.population.Services {
-		// Its instances have entries of their own, unless they end with their connections.
-		request := s.admin.DeleteService(s.service(kind, number)).HTTPRequest
-		if err := s.record(undo.Change{Description: "delete a service of a load test", Undo: request, Expires: true}); err != nil {
+		if err := s.deleteServiceLater(s.service(kind, number)); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+func (s *Session) deleteServiceLater(service api.Service) error {
+	if s.target.HTTP == "" { // only the server can remove it
+		return nil
+	}
+	// Its instances have entries of their own, unless they end with their connections.
+	return s.record(undo.Change{Description: "delete a service of a load test", Undo: s.admin.DeleteService(service).HTTPRequest, Expires: true})
 }
 
 // Close removes what the load test has created, and closes the connections. What it cannot remove stays in the log of the target,
@@ -246,7 +271,7 @@ func (s *Session) Close() {
 	s.connections.Wait()
 	s.closeSDK()
 	fixtures.Revert(s.changes, s.target.All()...)
-	for _, c := range s.http {
+	for _, c := range slices.Concat(s.http, s.extra) {
 		c.Close()
 	}
 }

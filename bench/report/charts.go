@@ -126,8 +126,12 @@ func overTime(results []*Result) []chart {
 		values      func(span) []float64
 	}{
 		{"Successful requests per second", false, []string{"successful"}, func(s span) []float64 { return []float64{s.rate(s.OK)} }},
-		{"Latency in ms, from the planned time", true, []string{"50 % of the requests", "longest"}, func(s span) []float64 { return []float64{known(s.half), known(s.longest)} }},
-		{"Errors per second", false, []string{"failed", "dropped"}, func(s span) []float64 { return []float64{s.rate(s.Failed), s.rate(s.Dropped)} }},
+		{"Latency in ms, from the planned time", true, []string{"50 % of the requests", "longest"}, func(s span) []float64 {
+			return []float64{known(s.half), known(s.longest)}
+		}},
+		{"Errors per second", false, []string{"failed", "dropped"}, func(s span) []float64 {
+			return []float64{s.rate(s.Failed), s.rate(s.Dropped)}
+		}},
 		{"CPU time per request in µs", false, []string{"server", "load generator"}, func(s span) []float64 {
 			requests := max(1, float64(s.OK+s.Failed))
 			return []float64{known(s.server / requests), known(s.generator / requests)}
@@ -155,7 +159,7 @@ func overTime(results []*Result) []chart {
 		if len(all) == 0 {
 			continue
 		}
-		drawn := newChart(c.title, "from second", all, ticksAt(roundValues(width)), ticksAt(slices.Sorted(maps.Keys(rows))), c.logarithmic)
+		drawn := newChart(c.title, "from", all, ticksAt(roundValues(width)), ticksAt(slices.Sorted(maps.Keys(rows))), c.logarithmic)
 		for _, r := range results {
 			for _, e := range events(r.Run) {
 				drawn.mark(e.at, width, r.Label(e.text))
@@ -176,10 +180,11 @@ func known(v float64) float64 {
 
 func (s span) rate(count int64) float64 { return float64(count) / max(s.end-s.start, 1e-3) }
 
+// ticksAt returns ticks for seconds.
 func ticksAt(places []float64) []tick {
 	var ticks []tick
 	for _, place := range places {
-		ticks = append(ticks, tick{place, number(place)})
+		ticks = append(ticks, tick{At: place, Label: number(place) + " s"})
 	}
 	return ticks
 }

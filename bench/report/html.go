@@ -16,9 +16,11 @@ import (
 //go:embed page.html
 var pageText string
 
-var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
-	"number": number, "latency": latency, "coordinate": func(v float64) string { return fmt.Sprintf("%.1f", v) },
-}).Parse(pageText))
+var functions = template.FuncMap{
+	"number": number, "latency": latency, "headline": headline, "coordinate": func(v float64) string { return fmt.Sprintf("%.1f", v) },
+}
+
+var pageTemplate = template.Must(template.New("page").Funcs(functions).Parse(pageText))
 
 // WriteHTML writes a page that needs no other files and no scripts, about one result, or about an old and a new one.
 func WriteHTML(w io.Writer, results ...*Result) error {

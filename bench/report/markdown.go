@@ -12,11 +12,22 @@ import (
 
 // WriteMarkdown writes a summary for a pull request, about one result, or about an old and a new one.
 func WriteMarkdown(w io.Writer, results ...*Result) error {
+	return Summary{Comparison: comparison(results), Results: results}.WriteMarkdown(w)
+}
+
+// WriteMarkdown writes the summary for a pull request or a CI job.
+func (s Summary) WriteMarkdown(w io.Writer) error {
 	var b strings.Builder
-	if c := comparison(results); c != nil {
-		markdownComparison(&b, *c)
+	if s.Comparison != nil {
+		markdownComparison(&b, *s.Comparison)
 	}
-	for _, r := range results {
+	for _, t := range s.Thresholds {
+		fmt.Fprintf(&b, "- Threshold %s\n", plaintext.Code(t.String()))
+	}
+	for _, failure := range s.CleanupFailures {
+		fmt.Fprintf(&b, "- Failed: %s\n", plaintext.Code(failure))
+	}
+	for _, r := range s.Results {
 		fmt.Fprintf(&b, "### %s %s: %s\n\n", r.Label("Load test"), plaintext.Code(r.Scenario.Name), r.Verdict.Value)
 		fmt.Fprintf(&b, "The verdict is **%s**: %s.\n", r.Verdict.Value, r.Verdict.Value.Meaning())
 		for _, reason := range r.Verdict.Reasons {
@@ -28,13 +39,14 @@ func WriteMarkdown(w io.Writer, results ...*Result) error {
 		if r.Stop != nil {
 			fmt.Fprintf(&b, "- The result is partial: %s.\n", plaintext.Code(r.Stop.Message))
 		}
-		for _, problem := range slices.Concat(r.Cleanup.Failures(), r.Problems, r.Cleanup.Notes()) {
+		for _, problem := range slices.Concat(r.Cleanup.Failures(), r.Observations(), r.Problems, r.Cleanup.Notes()) {
 			fmt.Fprintf(&b, "- Note: %s\n", plaintext.Code(problem))
 		}
 		b.WriteString("\nLatency in ms, from the time when a request was due:\n\n")
-		b.WriteString("| operation | requests | failed | dropped | per second | mean | 50 % | 99 % | longest |\n|---|--:|--:|--:|--:|--:|--:|--:|--:|\n")
+		b.WriteString("| operation | requests | failed | dropped | per second | mean | 50 % | 99 % | longest |\n")
+		b.WriteString("|---|--:|--:|--:|--:|--:|--:|--:|--:|\n")
 		for _, o := range r.Rows() {
-			fmt.Fprintf(&b, "| %s | %d | %d | %d | %s | %s | %s | %s | %s |\n", strings.ReplaceAll(plaintext.Code(o.Name), "|", `\|`), o.Planned, o.Failed, o.Dropped, number(o.Rate),
+			fmt.Fprintf(&b, "| %s | %d | %d | %d | %s | %s | %s | %s | %s |\n", cell(o.Name), o.Planned, o.Failed, o.Dropped, number(o.Rate),
 				latency(o.Response.Mean), latency(o.Response.P50), latency(o.Response.P99), latency(o.Response.Max))
 		}
 		b.WriteString("\n<details><summary>Test and environment</summary>\n\n")
@@ -50,10 +62,7 @@ func WriteMarkdown(w io.Writer, results ...*Result) error {
 }
 
 func markdownComparison(b *strings.Builder, c compare.Comparison) {
-	fmt.Fprintf(b, "### %s\n\n", map[compare.Outcome]string{
-		compare.Better: "The server is better than before", compare.Worse: "The server is worse than before",
-		compare.Same: "The server is as fast as before", compare.Unresolved: "The results cannot be compared",
-	}[c.Outcome()])
+	fmt.Fprintf(b, "### %s\n\n", headline(c))
 	for _, reason := range c.Reasons() {
 		fmt.Fprintf(b, "- %s\n", plaintext.Code(reason))
 	}
@@ -64,7 +73,22 @@ func markdownComparison(b *strings.Builder, c compare.Comparison) {
 	b.WriteString("| figure | old | new | change | outcome |\n|---|--:|--:|--:|---|\n")
 	for _, f := range c.Figures {
 		fmt.Fprintf(b, "| %s | %s | %s | %s | %s |\n",
-			strings.ReplaceAll(plaintext.Code(f.Name), "|", `\|`), number(f.Old), number(f.New), f.Difference(), f.Verdict)
+			cell(f.Name), number(f.Old), number(f.New), f.Difference(), f.Verdict)
 	}
 	b.WriteString("\n")
+}
+
+// cell returns a text of a server or a user for a table.
+func cell(text string) string { return strings.ReplaceAll(plaintext.Code(text), "|", `\|`) }
+
+func headline(c compare.Comparison) string {
+	if len(c.Figures) == 0 {
+		return "The results cannot be compared"
+	}
+	return map[compare.Outcome]string{
+		compare.Better:     "The server is better than before",
+		compare.Worse:      "The server is worse than before",
+		compare.Same:       "The server is as fast as before",
+		compare.Unresolved: "A regression is neither shown nor ruled out",
+	}[c.Outcome()]
 }

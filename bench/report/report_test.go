@@ -1,6 +1,7 @@
 package report_test
 
 import (
+	"encoding/xml"
 	"io"
 	"os"
 	"os/exec"
@@ -13,6 +14,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/report"
 	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/internal/testenv"
 )
 
 // sample returns a short test of a reference server.
@@ -49,6 +51,12 @@ func TestTextsStayText(t *testing.T) {
 	}
 	if strings.Contains(page, "ZgotmplZ") {
 		t.Error("expected no value that the template refuses")
+	}
+	cases := render(t, func(w io.Writer, results ...*report.Result) error {
+		return report.Summary{Results: results}.WriteJUnit(w)
+	}, r)
+	if err := xml.Unmarshal([]byte(cases), new(struct{})); err != nil || !strings.Contains(cases, "<error") {
+		t.Errorf("expected XML with an error for the early end, found %v in %s", err, cases)
 	}
 	summary := render(t, report.WriteMarkdown, r)
 	for line := range strings.SplitSeq(summary, "\n") {
@@ -129,18 +137,9 @@ func profile(t *testing.T) string {
 	return directory
 }
 
-// TestInBrowser opens the page in Chromium on a small and a large screen, if this machine has it.
+// TestInBrowser opens the page in Chromium on a small and a large screen.
 func TestInBrowser(t *testing.T) {
-	browser := ""
-	for _, name := range []string{"chromium", "chromium-browser", "google-chrome", "chrome"} {
-		if path, err := exec.LookPath(name); err == nil {
-			browser = path
-		}
-	}
-	if browser == "" {
-		t.Log("this machine has no Chromium")
-		return
-	}
+	browser := testenv.Program(t, "chromium", "chromium-browser", "google-chrome", "chrome")
 	both, err := report.Read("testdata/run", "testdata/run")
 	if err != nil {
 		t.Fatal(err)

@@ -40,6 +40,10 @@ type Run struct {
 	Generator  Generator   `json:"generator"`
 	// Reconnections is how often clients lost their gRPC connection and opened it again.
 	Reconnections int64 `json:"reconnections,omitempty"`
+	// Unanswered is the number of requests over HTTP that were sent again, because the server closed their connection without an answer.
+	Unanswered int64 `json:"unanswered,omitempty"`
+	// ReadBack has the writes beside the load that were read back. It is absent if the operations need none, and from older results.
+	ReadBack []ReadBack `json:"readBack,omitempty"`
 	// Pushes is the number of messages that the server sent over gRPC without a request, such as changes of services.
 	Pushes int64 `json:"pushes,omitempty"`
 	// Server is absent when the tool cannot measure the process of the server.
@@ -81,6 +85,8 @@ type Load struct {
 	Instances int `json:"instances"`
 	// Connections is the number of gRPC connections, absent when it is that of the instances in a service.
 	Connections int `json:"connections,omitempty"`
+	// PerClient is true if Instances is the number of instances of each connection, in services that it draws.
+	PerClient bool `json:"perClient,omitempty"`
 	// API is the version of the HTTP API, absent when none was asked for.
 	API string `json:"api,omitempty"`
 	// Nodes is the number of nodes that were started or named, absent for a single server. With OneNode, only the first had clients.
@@ -157,7 +163,7 @@ const (
 	GeneratorLimit Value = "generator-limited" // the load generator was too slow or disturbed: the figures describe it
 	TargetLimit    Value = "target-limited"    // the server was slower than the plan: the rate is what it can do
 	Unstable       Value = "unstable"          // the figures changed during the run
-	NotExercised   Value = "not-exercised"     // too few requests succeeded to say anything
+	NotExercised   Value = "not-exercised"     // too few requests succeeded, or had an effect, to say anything
 )
 
 // Operation has the figures of an operation, or of all.

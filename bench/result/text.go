@@ -17,10 +17,10 @@ func (v Value) Meaning() string { return meanings[v] }
 
 var meanings = map[Value]string{
 	Valid:          "the server kept up with the plan, and these figures describe it",
-	GeneratorLimit: "the load generator was the limit: the server may be faster than these figures",
+	GeneratorLimit: "the load generator was the limit, or was disturbed: the server may be faster than these figures",
 	TargetLimit:    "the server was slower than the plan: its rate here is the most that it can do",
 	Unstable:       "the server changed during the run: run longer",
-	NotExercised:   "too many requests failed: these figures do not describe the server",
+	NotExercised:   "too many requests failed or had no effect: these figures do not describe the server",
 }
 
 // Values returns all outcomes, the best one first.
@@ -52,8 +52,8 @@ func (r *Run) WriteText(w io.Writer) error {
 	if cost := r.ServerCost(); len(cost) > 0 {
 		fmt.Fprintf(&b, "Server:         %s\n", strings.Join(cost, nextLine))
 	}
-	if r.Reconnections > 0 {
-		fmt.Fprintf(&b, "Clients lost their gRPC connections and opened them again: %d times.\n", r.Reconnections)
+	for _, line := range r.Observations() {
+		fmt.Fprintln(&b, line)
 	}
 	for _, figure := range r.Scenario.Published {
 		fmt.Fprintf(&b, "Published: %s\n", figure)
@@ -86,6 +86,10 @@ func (l Load) String() string {
 	}
 	if l.API != "" {
 		text += " with HTTP " + l.API
+	}
+	if l.PerClient {
+		return fmt.Sprintf("%s for %g s, %d clients with %d instances each in %d services",
+			text, l.Duration, l.Connections, l.Instances, l.Services)
 	}
 	return fmt.Sprintf("%s for %g s, %d services with %d instances each", text, l.Duration, l.Services, l.Instances)
 }

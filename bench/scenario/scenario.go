@@ -69,6 +69,11 @@ func (s *Scenario) KillsNode() bool {
 	return slices.ContainsFunc(s.Operations, func(o Operation) bool { return operation.KillsNode(o.Name()) })
 }
 
+// HasClients reports whether instances and subscriptions are counted for each client; see operation.NacosBench.
+func (s *Scenario) HasClients() bool {
+	return slices.ContainsFunc(s.Operations, func(o Operation) bool { return o.Over == operation.NacosBench })
+}
+
 // CheckThresholds returns an error for the first threshold that is malformed or names no operation of the scenario.
 func (s *Scenario) CheckThresholds() error {
 	var names []string
@@ -157,7 +162,8 @@ func Parse(name string, content []byte) (*Scenario, error) {
 	if s.RequestTimeout, _ = time.ParseDuration(s.Timeout); s.Timeout != "" && (s.RequestTimeout <= 0 || s.RequestTimeout > time.Hour) {
 		problem("timeout", "expected a time such as 30s, at most 1h, found %q", s.Timeout)
 	}
-	s.OneNode = s.OneNode || s.KillsNode() // instances would end with the node of their clients
+	// Instances would end with the node of their clients.
+	s.OneNode = s.OneNode || slices.ContainsFunc(s.Operations, func(o Operation) bool { return operation.BootsNode(o.Name()) })
 	if (s.Rate > 0) == (s.Workers > 0) {
 		problem("rate", "expected a rate or a number of workers above 0")
 	}
@@ -168,10 +174,10 @@ func Parse(name string, content []byte) (*Scenario, error) {
 	if invalid := operation.CheckAPI(s.API); invalid != nil {
 		problem("api", "%w", invalid)
 	}
-	if subscribed := s.Subscriptions * max(s.Connections, s.Instances); subscribed > 0 && subscribed < s.Services {
+	if subscribed := s.Subscriptions * max(s.Connections, s.Instances); subscribed > 0 && subscribed < s.Services && !s.HasClients() {
 		problem("subscriptions", "expected a subscriber for each of the %d services, found %d", s.Services, subscribed)
 	}
-	if s.Connections != 0 && s.Connections < s.Instances {
+	if s.Connections != 0 && s.Connections < s.Instances && !s.HasClients() {
 		problem("connections", "expected at least one for each of the %d instances of a service, found %d", s.Instances, s.Connections)
 	}
 	if len(s.Operations) == 0 {
@@ -187,6 +193,9 @@ func Parse(name string, content []byte) (*Scenario, error) {
 		invalid := operation.Check(o.Name())
 		if o.Share < 0 || o.Share > maxShare {
 			invalid = errors.Join(invalid, fmt.Errorf("expected a share from 1 to %d, found %d", maxShare, o.Share))
+		}
+		if s.HasClients() && o.Over != operation.NacosBench {
+			invalid = errors.Join(invalid, fmt.Errorf("expected all operations over %s or none, found %s", operation.NacosBench, o.Name()))
 		}
 		if seen[o.Name()] {
 			invalid = errors.Join(invalid, fmt.Errorf("expected %s once, found it again: give it a larger share", o.Name()))

@@ -21,15 +21,19 @@ const (
 
 // CheckSize returns an error for each number that is too small, or too large for a load generator.
 func (s *Scenario) CheckSize() (err error) {
+	owners := max(s.Services, 1) // of Instances each
+	if s.HasClients() {
+		owners = max(s.Connections, 1)
+	}
 	for _, n := range []struct {
 		key                string
 		value, least, most int
 	}{
 		{"rate", s.Rate, 0, MaxRate}, {"rampTo", s.RampTo, 0, MaxRate},
 		{"workers", s.Workers, 0, maxWorkers}, {"inFlight", s.InFlight, 0, maxWorkers},
-		{"services", s.Services, 1, maxInstances}, {"instances", s.Instances, 1, min(maxConnections, max(1, maxInstances/max(s.Services, 1)))},
+		{"services", s.Services, 1, maxInstances}, {"instances", s.Instances, 1, min(maxConnections, max(1, maxInstances/owners))},
 		{"connections", s.Connections, 0, maxConnections}, {"subscriptions", s.Subscriptions, 0, maxInstances},
-		{"metadataLength", s.MetadataLength, 0, min(maxLength, maxMetadata/max(s.Services, 1)/max(s.Instances, 1))},
+		{"metadataLength", s.MetadataLength, 0, min(maxLength, maxMetadata/owners/max(s.Instances, 1))},
 		{"configLength", s.ConfigLength, 0, maxLength}, {"nodes", s.Nodes, 0, maxNodes},
 	} {
 		switch {

@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"text/tabwriter"
 	"time"
@@ -37,6 +38,7 @@ type benchFlags struct {
 	out    string
 	yes    bool
 	most   float64 // --max of bench pair
+	pids   []int   // --server-pid of bench pair
 
 	again     string // the command that repeats the test, if bench run cannot
 	temporary bool   // whether out is removed at the end
@@ -57,7 +59,7 @@ for a minute. Each result shows whether its figures can be trusted:
 A load test takes processor time, memory and connections from the other users of a server. So the rate must be given with
 --target. The test uses its own services, whose names begin with nacos-tck-bench, and removes them at the end.
 
-Exit codes: 0 for figures that describe the server, 1 if too many requests or the clean-up failed, 2 for other doubtful
+Exit codes: 0 for figures that describe the server, 1 if too many requests, writes or the clean-up failed, 2 for other doubtful
 figures, 64 for wrong usage, 69 if the server stopped responding, 130 after Ctrl-C. With thresholds: 0 if all are met, 1 also
 if one failed, 2 if one is undecided.`,
 		Example: `  nacos-tck bench                                # the reference server, for a minute
@@ -65,11 +67,17 @@ if one failed, 2 if one is undecided.`,
   nacos-tck bench --target http://127.0.0.1:8848 --rate 200 --out results
   nacos-tck bench list
   nacos-tck bench run everyday --duration 10s`,
-		Args: help.OnlyCommands,
+		Args: func(c *cobra.Command, args []string) error {
+			if len(args) > 0 && (slices.Contains(scenario.Names(), args[0]) || strings.HasSuffix(args[0], ".yaml")) {
+				return exit.Usage("unknown command %q: did you mean %s run %s?", args[0], c.CommandPath(), args[0])
+			}
+			return help.OnlyCommands(c, args)
+		},
 		RunE: func(c *cobra.Command, _ []string) error { return f.run(c, scenario.Default) },
 	}
 	f.register(c)
-	c.AddCommand(newBenchRun(), newBenchList(), newBenchWorker(), newBenchMerge(), newBenchNacos(), newBenchPair(), newBenchCompare(), newBenchGate(), newBenchReport(), newBenchHistory())
+	c.AddCommand(newBenchRun(), newBenchList(), newBenchWorker(), newBenchMerge(), newBenchNacos(),
+		newBenchPair(), newBenchCompare(), newBenchGate(), newBenchReport(), newBenchHistory())
 	return c
 }
 
@@ -126,22 +134,28 @@ func (f *benchFlags) register(c *cobra.Command) {
 	help.AddFlags(c, "Load", func(flags *pflag.FlagSet) {
 		flags.IntVar(&f.Rate, "rate", 0, "`requests` per second; default: that of the scenario")
 		flags.IntVar(&f.RampTo, "ramp", 0, "`requests` per second at the end; the rate changes evenly from --rate, by default from a tenth")
-		flags.IntVar(&f.Workers, "workers", 0, "`number` of workers that each send one request after the other, instead of a rate; this finds the highest rate, but hides how long requests wait")
-		flags.BoolVar(&f.FindLimit, "find-limit", false, "first find the highest rate that the server keeps up with, beginning with --rate, and test with that")
+		flags.IntVar(&f.Workers, "workers", 0,
+			"`number` of workers that each send one request after the other, instead of a rate; "+
+				"this finds the highest rate, but hides how long requests wait")
+		flags.BoolVar(&f.FindLimit, "find-limit", false,
+			"first find the highest rate that the server keeps up with, beginning with --rate, and test with that")
 		flags.DurationVar(&f.Duration, "duration", 0, "`length` of the test; default: that of the scenario")
-		flags.IntVar(&f.InFlight, "in-flight", 0, "largest `number` of requests that wait for an answer at a rate; default: that of the scenario, or 64")
+		flags.IntVar(&f.InFlight, "in-flight", 0,
+			"largest `number` of requests that wait for an answer at a rate; default: that of the scenario, or 64")
 		flags.BoolVar(&f.OneNode, "one-node", false, "connect all clients to the first node of a cluster")
 		f.registerCommon(flags)
 		flags.StringVar(&f.API, "api", "", "`version` of the HTTP API (v1, v2, v3); default: v1 if the server has all of it, otherwise v3")
 		flags.Uint64Var(&f.Seed, "seed", 0, "`number` that gives the same requests in the same order again; default: random, and 1 with --part")
 	})
 	help.AddFlags(c, "Several machines", func(flags *pflag.FlagSet) {
-		flags.StringVar(&f.Part, "part", "", "send one `part` of the requests: 0/4, 1/4, 2/4 and 3/4 for four load generators; then join their results with bench merge")
-		flags.TimeVar(&f.Start, "start", time.Time{}, []string{time.RFC3339}, "`time` of the first request, such as 2030-01-02T15:04:05Z, so that all parts begin together")
+		flags.StringVar(&f.Part, "part", "",
+			"send one `part` of the requests: 0/4, 1/4, 2/4 and 3/4 for four load generators; then join their results with bench merge")
+		flags.TimeVar(&f.Start, "start", time.Time{}, []string{time.RFC3339},
+			"`time` of the first request, such as 2030-01-02T15:04:05Z, so that all parts begin together")
 	})
 	help.AddFlags(c, "Results", func(flags *pflag.FlagSet) {
 		f.registerThresholds(flags)
-		flags.StringVar(&f.out, "out", "", "write "+report.PageFile+", "+bench.ResultFile+", "+bench.HistogramsFile+" (for HdrHistogram) and "+bench.RequestsFile+" (for vegeta) to a `directory`")
+		flags.StringVar(&f.out, "out", "", "write a page, the result, files for CI, histograms and all requests to a `directory`")
 	})
 }
 
@@ -159,6 +173,9 @@ func (f *benchFlags) registerCommon(flags *pflag.FlagSet) {
 func (f *benchFlags) run(c *cobra.Command, name string) error {
 	if err := f.target.check(); err != nil {
 		return err
+	}
+	if c.Flags().Changed("in-flight") && f.InFlight < 1 {
+		return exit.Usage("--in-flight: expected at least one request, found %d", f.InFlight)
 	}
 	s, err := f.Scenario(name, f.target.Spec)
 	if err != nil {
@@ -252,7 +269,8 @@ func (f *benchFlags) test(c *cobra.Command, source fixtures.Source, s *scenario.
 		fmt.Fprintf(c.ErrOrStderr(), "the first request is due in %s\n", reports.Duration(time.Until(f.Start)))
 	}
 	run, err = bench.Run(c.Context(), bench.Options{
-		Scenario: s, Source: source, Tool: thisTool(), Command: cmp.Or(f.again, f.target.command(f.Command(s, seed)...)), Seed: seed, Out: f.out, FindLimit: f.FindLimit, Part: part,
+		Scenario: s, Source: source, Tool: thisTool(), Command: cmp.Or(f.again, f.target.command(f.Command(s, seed)...)),
+		Seed: seed, Out: f.out, FindLimit: f.FindLimit, Part: part,
 		Start: f.Start, Timeout: f.Timeout, Meter: f.cost.meter, Progress: benchProgress(c.ErrOrStderr()),
 	})
 	if _, unprepared := errors.AsType[*bench.PreparationError](err); unprepared {
@@ -267,12 +285,13 @@ func (f *benchFlags) test(c *cobra.Command, source fixtures.Source, s *scenario.
 	return run, err
 }
 
-// report writes the page, and names all files.
+// report writes the reports, and names all files.
 func (f *benchFlags) report(diagnostics io.Writer) error {
-	if err := savePage(f.out); err != nil {
+	if err := saveReports(f.out); err != nil {
 		return err
 	}
-	_, err := fmt.Fprintf(diagnostics, "Written to %s: %s (for your browser), %s, %s and %s.\n", f.out, report.PageFile, bench.ResultFile, bench.HistogramsFile, bench.RequestsFile)
+	_, err := fmt.Fprintf(diagnostics, "Written to %s: %s (for your browser), %s, %s, %s, %s and %s.\n",
+		f.out, report.PageFile, report.SummaryFile, report.JUnitFile, bench.ResultFile, bench.HistogramsFile, bench.RequestsFile)
 	return err
 }
 

@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -28,7 +29,9 @@ Exit codes: 0 if a regression above --max is ruled out for the main figures, 1 i
 		Args: cobra.MaximumNArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			forNewTest := false
-			c.Flags().Visit(func(flag *pflag.Flag) { forNewTest = forNewTest || flag.Name != "baseline" && flag.Name != "max" })
+			c.Flags().Visit(func(flag *pflag.Flag) {
+				forNewTest = forNewTest || !slices.Contains([]string{"baseline", "max", "out"}, flag.Name)
+			})
 			limit, err := benchdiff.ParseMax(most)
 			switch {
 			case err != nil:
@@ -42,7 +45,8 @@ Exit codes: 0 if a regression above --max is ruled out for the main figures, 1 i
 			if err != nil {
 				return err
 			}
-			judge := func(path string) error { return benchdiff.Gate(c.OutOrStdout(), old, path, limit) }
+			out := f.out // a new test replaces an empty one
+			judge := func(path string) error { return benchdiff.Gate(c.OutOrStdout(), old, path, limit, out) }
 			if len(args) == 1 {
 				return judge(args[0])
 			}
@@ -58,7 +62,7 @@ Exit codes: 0 if a regression above --max is ruled out for the main figures, 1 i
 	}
 	c.Flags().StringVar(&baseline, "baseline", "", "`directory` of the result to compare with")
 	c.Flags().StringVar(&most, "max", "5%", "largest `percentage` by which the server may be worse")
-	c.Flags().StringVar(&f.out, "out", "", "write the results of the new test to a `directory`")
+	c.Flags().StringVar(&f.out, "out", "", "write summary.md and junit.xml, and the results of a new test, to a `directory`")
 	f.registerThresholds(c.Flags())
 	f.registerCommon(c.Flags())
 	f.target.register(c)

@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"io"
 	"os/exec"
 	"strings"
 
@@ -14,6 +15,7 @@ import (
 
 func newBenchHistory() *cobra.Command {
 	var add, commit string
+	var o benchdiff.HistoryOptions
 	c := &cobra.Command{
 		Use:   "history DIRECTORY",
 		Short: "Say since which commit a server is slower",
@@ -21,10 +23,12 @@ func newBenchHistory() *cobra.Command {
 
 DIRECTORY belongs to a git repository. It has one small file for each result, so branches merge without conflicts. Use one
 directory for each server. Only results of the same scenario, load, kind of target and kind of machine are compared,
-by the figures of "nacos-tck bench compare".`,
+by the figures of "nacos-tck bench compare".
+
+Exit codes with --fail-on-change: 1 if the server has become worse, 2 if there are too few valid results to tell.`,
 		Example: `  nacos-tck bench --process 'my-server --port {port}' --out results
   nacos-tck bench history benchmarks --add results
-  nacos-tck bench history benchmarks`,
+  nacos-tck bench history benchmarks --html history.html --fail-on-change`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 {
 				return exit.Usage("expected the directory of one history, found %d arguments", len(args))
@@ -32,25 +36,32 @@ by the figures of "nacos-tck bench compare".`,
 			return nil
 		},
 		RunE: func(c *cobra.Command, args []string) error {
-			if add != "" {
-				return addToHistory(c, args[0], add, commit)
-			}
-			if commit != "" {
+			switch {
+			case add == "" && commit != "":
 				return exit.Usage("--commit: it belongs to a new result: name that with --add")
+			case add == "":
+				return benchdiff.History(c.OutOrStdout(), args[0], o)
+			case o == benchdiff.HistoryOptions{}:
+				return addToHistory(c, c.OutOrStdout(), args[0], add, commit)
 			}
-			runs, err := history.Read(args[0])
-			if err != nil {
-				return exit.Usage("expected the directory of a history; bench history --add creates it: %w", err)
+			if err := addToHistory(c, c.ErrOrStderr(), args[0], add, commit); err != nil {
+				return err
 			}
-			return exit.Defect(history.WriteText(c.OutOrStdout(), history.Group(runs)))
+			return benchdiff.History(c.OutOrStdout(), args[0], o)
 		},
 	}
+	c.Flags().SortFlags = false
 	c.Flags().StringVar(&add, "add", "", "add the result in this `directory` (bench --out) to the history")
 	c.Flags().StringVar(&commit, "commit", "", "`commit` of the server that was tested; default: that of the git repository here")
+	c.Flags().BoolVar(&o.JSON, "json", false, "print all figures and change points as JSON")
+	c.Flags().StringVar(&o.Page, "html", "", "write a page with a chart for each figure to a `file`")
+	c.Flags().BoolVar(&o.Fail, "fail-on-change", false, "fail if a figure has become worse at a change point, and has not recovered")
+	c.Flags().StringVar(&o.Accept, "accept", "", "accept the changes up to and including a `commit`")
 	return c
 }
 
-func addToHistory(c *cobra.Command, directory, added, commit string) error {
+// addToHistory prints the path of the new file.
+func addToHistory(c *cobra.Command, w io.Writer, directory, added, commit string) error {
 	run, err := benchdiff.Read(added)
 	if err != nil {
 		return err
@@ -64,7 +75,7 @@ func addToHistory(c *cobra.Command, directory, added, commit string) error {
 	if err != nil {
 		return exit.Usage("expected a directory that can be written: %w", err)
 	}
-	_, err = fmt.Fprintln(c.OutOrStdout(), path)
+	_, err = fmt.Fprintln(w, path)
 	return exit.Defect(err)
 }
 

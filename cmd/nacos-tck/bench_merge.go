@@ -8,7 +8,6 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench"
 	"github.com/nacos-tck/nacos-tck/bench/merge"
-	"github.com/nacos-tck/nacos-tck/bench/report"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/internal/benchrun"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
@@ -48,7 +47,7 @@ The joined latencies are exact. The verdict is the worst one of the parts, and n
 			if err := atomicfile.Write(filepath.Join(f.out, bench.ResultFile), 0o644, run.Write); err != nil {
 				return exit.Defect(err)
 			}
-			if err := savePage(f.out); err != nil {
+			if err := saveReports(f.out); err != nil {
 				return exit.Defect(err)
 			}
 			if err := run.WriteText(c.OutOrStdout()); err != nil {
@@ -57,7 +56,7 @@ The joined latencies are exact. The verdict is the worst one of the parts, and n
 			return exit.With(benchrun.ExitCode(run), nil)
 		},
 	}
-	c.Flags().StringVar(&f.out, "out", "", "write the joined "+report.PageFile+", "+bench.ResultFile+" and "+bench.HistogramsFile+" to a `directory`")
+	c.Flags().StringVar(&f.out, "out", "", "write the joined result and its reports to a `directory`")
 	return c
 }
 

@@ -2,15 +2,19 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"path/filepath"
 	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/bench"
+	"github.com/nacos-tck/nacos-tck/bench/meter"
+	"github.com/nacos-tck/nacos-tck/bench/report"
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
@@ -33,7 +37,7 @@ above --max: after 20 seconds to 5 minutes of load. The figures are those of "na
 Each server is a URL or a list of them, a distribution, an image with its tag, a shell command with {port}, or a line of
 the reference server. The other flags apply to each server that can have them.
 
-Exit codes: 0 if the second server is not worse, 1 if it is, 2 if that is neither shown nor ruled out.`,
+Exit codes: 0 if the second server is not worse, 1 if it is or misses a threshold, 2 if that is neither shown nor ruled out.`,
 		Example: `  nacos-tck bench pair --a nacos-server-2.5.1.zip --b nacos-server-3.0.3.zip
   nacos-tck bench pair --a 'old/nacos-tck serve --port {port}' --b 'new/nacos-tck serve --port {port}'`,
 		Args: optionalScenario,
@@ -64,6 +68,9 @@ Exit codes: 0 if the second server is not worse, 1 if it is, 2 if that is neithe
 	c.Flags().DurationVar(&f.Duration, "duration", 0, "`length` of the test; default: until the result is clear, or 2m with --turns")
 	c.Flags().IntVar(&turns, "turns", 40, "`number` of parts of a test with a fixed length, each of which compares the servers once")
 	c.Flags().StringVar(&most, "max", "", "largest `percentage` by which --b may be worse; default: rule out 5%, and fail from a clear 2%")
+	c.Flags().IntSliceVar(&f.pids, "server-pid", nil, "`ids` of the processes of two running servers on this machine (Linux): 4711,4712")
+	c.Flags().StringVar(&f.out, "out", "", "write summary.md, junit.xml and the output of the servers to a `directory`")
+	f.registerThresholds(c.Flags())
 	f.registerCommon(c.Flags())
 	f.target.registerAccess(c)
 	f.target.registerStart(c)
@@ -92,9 +99,28 @@ func (f *benchFlags) pair(c *cobra.Command, name string, servers [2]target.Spec,
 	if most := min(maxTurns, int(s.Length/(2*shortestTurn))); turns > most {
 		return exit.Usage("--turns: expected at most %d in a test of %s, found %d", most, s.Length, turns)
 	}
-	return f.use(c, a, s, func(first fixtures.Source) error {
-		return f.use(c, b, s, func(second fixtures.Source) error { return f.compare(c, s, first, second, turns) })
+	forA, forB := *f, *f
+	if f.out != "" { // servers of the same kind give their logs the same names
+		forA.out, forB.out = filepath.Join(f.out, "a"), filepath.Join(f.out, "b")
+	}
+	if err := cmp.Or(checkPairPIDs(c.Context(), f.pids), forA.checkOut(), forB.checkOut()); err != nil {
+		return err
+	}
+	return forA.use(c, a, s, func(first fixtures.Source) error {
+		return forB.use(c, b, s, func(second fixtures.Source) error { return f.compare(c, s, first, second, turns) })
 	})
+}
+
+func checkPairPIDs(ctx context.Context, pids []int) error {
+	if len(pids) != 0 && len(pids) != 2 {
+		return exit.Usage("--server-pid: expected the ids of both servers, such as 4711,4712, found %d", len(pids))
+	}
+	for _, pid := range pids {
+		if _, err := meter.Process(pid).Read(ctx); err != nil {
+			return exit.Usage("--server-pid: %w", err)
+		}
+	}
+	return nil
 }
 
 func (f *benchFlags) compare(c *cobra.Command, s *scenario.Scenario, a, b fixtures.Source, turns int) error {
@@ -103,16 +129,19 @@ func (f *benchFlags) compare(c *cobra.Command, s *scenario.Scenario, a, b fixtur
 		length = "until the result is clear, at most " + length
 	}
 	fmt.Fprintln(c.ErrOrStderr(), "sending requests to both servers", length)
-	if len(s.Thresholds) > 0 {
-		notifier(c)("The thresholds of the scenario are not checked: use bench run for them.")
-	}
-	cleaners := []*fixtures.Cleaner{fixtures.NewCleaner(c.Context(), 0, a.Target().All()...), fixtures.NewCleaner(c.Context(), 0, b.Target().All()...)}
 	o := bench.Options{Scenario: s, Seed: uint64(rand.Uint32()), Timeout: f.Timeout, Max: f.most}
+	var cleaners []*fixtures.Cleaner
+	for i, source := range []fixtures.Source{a, b} {
+		cleaners = append(cleaners, fixtures.NewCleaner(c.Context(), 0, source.Target().All()...))
+		if len(f.pids) > 0 {
+			o.PairMeters[i] = meter.Process(f.pids[i])
+		}
+	}
 	pairs, err := bench.Pair(c.Context(), o, a, b, turns)
-	clean := true
+	summary := report.Summary{Comparison: &pairs.Comparison, Thresholds: pairs.Thresholds}
 	for _, cleaner := range cleaners {
 		left := cleaner.Finish()
-		clean = clean && !left.Failed()
+		summary.CleanupFailures = append(summary.CleanupFailures, left.Failures()...)
 		for _, sentence := range slices.Concat(left.Failures(), left.Notes()) {
 			notifier(c)(sentence)
 		}
@@ -123,8 +152,9 @@ func (f *benchFlags) compare(c *cobra.Command, s *scenario.Scenario, a, b fixtur
 	case err != nil:
 		return exit.With(reports.ExitTarget, err)
 	}
-	if err := benchdiff.Judge(c.OutOrStdout(), pairs.Comparison); err != nil || clean {
-		return err
+	verdict := benchdiff.Judge(c.OutOrStdout(), pairs.Comparison, pairs.Thresholds...)
+	if len(summary.CleanupFailures) > 0 {
+		verdict = exit.With(reports.ExitFailed, nil)
 	}
-	return exit.With(reports.ExitFailed, nil)
+	return cmp.Or(benchdiff.Save(f.out, summary), verdict)
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/spf13/cobra"
@@ -44,11 +45,12 @@ no network. With an older result, the page shows both: ` + report.CompareFile + 
 	return c
 }
 
-// savePage writes the page of a result to its directory.
-func savePage(directory string) error {
+// saveReports writes the page of a result and the files for CI to its directory.
+func saveReports(directory string) error {
 	results, err := report.Read(directory)
-	if err == nil {
-		_, err = report.Save(directory, results...)
+	if err != nil {
+		return err
 	}
-	return err
+	_, err = report.Save(directory, results...)
+	return cmp.Or(err, report.Summary{Results: results}.Save(directory))
 }

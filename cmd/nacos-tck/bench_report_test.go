@@ -32,4 +32,5 @@ func TestBenchHistory(t *testing.T) {
 	printed(t, "everyday.json", "bench", "history", directory, "--add", benchSample, "--commit", "abc")
 	run(t, "bench", "history", directory, "--commit", "abc").check(t, reports.ExitUsage, "name that with --add")
 	printed(t, "none is valid", "bench", "history", directory)
+	run(t, "bench", "history", directory, "--fail-on-change").check(t, reports.ExitInconclusive, "no result is valid")
 }

@@ -66,6 +66,11 @@ func TestBench(t *testing.T) {
 	if page, err := os.ReadFile(filepath.Join(out, report.PageFile)); err != nil || !strings.Contains(string(page), run.Command) || run.Command == "" {
 		t.Errorf("expected a page with the command %q, found %v", run.Command, err)
 	}
+	for _, file := range []string{report.SummaryFile, report.JUnitFile} {
+		if text, err := os.ReadFile(filepath.Join(out, file)); !strings.Contains(string(text), "everyday") {
+			t.Errorf("expected the scenario in %s, found %q, %v", file, text, err)
+		}
+	}
 	if len(run.Operations) != 6 {
 		t.Errorf("expected 6 operations, found %d", len(run.Operations))
 	}
@@ -125,7 +130,13 @@ func TestBenchGate(t *testing.T) {
 		{write(70, benchresult.Valid), "Verdict: worse", reports.ExitFailed},
 		{write(70, benchresult.Unstable), "the new result is unstable", reports.ExitInconclusive},
 	} {
-		r := run(t, "bench", "gate", c.result, "--baseline", baseline)
+		out := t.TempDir()
+		r := run(t, "bench", "gate", c.result, "--baseline", baseline, "--out", out)
+		cases, _ := os.ReadFile(filepath.Join(out, report.JUnitFile))
+		failed, open := strings.Contains(string(cases), "<failure"), strings.Contains(string(cases), "<error")
+		if len(cases) == 0 || failed != (c.code == reports.ExitFailed) || open != (c.code == reports.ExitInconclusive) {
+			t.Errorf("expected JUnit cases for exit code %d, found %s", c.code, cases)
+		}
 		if r.code != c.code || !strings.Contains(r.stdout, c.says) {
 			t.Errorf("expected exit code %d and %q, found %d and %s%s", c.code, c.says, r.code, r.stdout, r.stderr)
 		}
@@ -175,7 +186,7 @@ func TestNacosBench(t *testing.T) {
 	for _, api := range nacosbench.APIs {
 		t.Run(api, func(t *testing.T) {
 			out := t.TempDir()
-			r := checkBench(t, out, run(t, "bench", "nacos-bench", "--perfApi="+api, "--perfTps=100", "--perfTime=1", "--nacosClientCount=10",
+			r := checkBench(t, out, run(t, "bench", "nacos-bench", "--perfApi="+api, "-perfTps", "100", "-perfTime=1", "--nacosClientCount=50",
 				"--serviceCount=20", "--configCount=20", patient, "--out", out))
 			if !strings.HasPrefix(r.Command, "nacos-tck bench nacos-bench ") || !strings.Contains(r.Command, "--perfApi "+api) {
 				t.Errorf("expected a command that repeats the test, found %s", r.Command)
@@ -237,6 +248,11 @@ func TestInterruptedBenchLeavesNothing(t *testing.T) {
 func TestBenchWrongUse(t *testing.T) {
 	for _, c := range []struct{ args, says string }{
 		{"bench evryday", `unknown command "evryday"`},
+		{"bench everyday", "did you mean nacos-tck bench run everyday?"},
+		{"bench --in-flight 0", "--in-flight: expected at least one request"},
+		{"bench --part 2/2", "such as 0/2, with an index from 0 to 1"},
+		{"bench nacos-bench -perfTps x", "perfTps"},
+		{"bench pair --a 2.5 --b 2.5 --server-pid 1", "expected the ids of both servers"},
 		{"bench run", "expected the name of one scenario or its file, found 0 arguments"},
 		{"bench run evryday", `found "evryday": did you mean everyday?`},
 		{"bench run none.yaml", "expected the file of a scenario: open none.yaml: no such file"},

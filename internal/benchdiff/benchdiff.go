@@ -2,8 +2,10 @@
 package benchdiff
 
 import (
+	"cmp"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -13,6 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench"
 	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/record"
+	"github.com/nacos-tck/nacos-tck/bench/report"
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
@@ -72,32 +75,44 @@ func Read(path string) (*benchresult.Run, error) {
 // ParseMax reads the value of --max, and returns 0.05 for 5%.
 func ParseMax(text string) (float64, error) {
 	most, err := strconv.ParseFloat(strings.TrimSuffix(text, "%"), 64)
-	if err != nil || !(most >= 0) {
+	if err != nil || !(most >= 0) || math.IsInf(most, 0) {
 		return 0, exit.Usage("--max: expected a percentage such as 5%%, found %q", text)
 	}
 	return max(most/100, 1e-9), nil // 0 would select the default of a pair
 }
 
-// Gate compares a saved result with a baseline, as Judge does.
-func Gate(w io.Writer, baseline *benchresult.Run, path string, most float64) error {
+// Gate compares a saved result with a baseline, as Judge does. With a directory, it also writes the files for CI there.
+func Gate(w io.Writer, baseline *benchresult.Run, path string, most float64, out string) error {
 	run, err := Read(path)
 	if err != nil {
 		return err
 	}
-	return Judge(w, compare.ResultsWithin(baseline, run, most), run.Thresholds...)
+	comparison := compare.ResultsWithin(baseline, run, most)
+	verdict := Judge(w, comparison, run.Thresholds...)
+	results := []*report.Result{{Run: baseline, Name: "old"}, {Run: run, Name: "new"}}
+	return cmp.Or(Save(out, report.Summary{Comparison: &comparison, Results: results}), verdict)
 }
 
-// Judge prints a comparison and the thresholds that are not met. Unless the server passes, the error has the exit code.
+// Save writes the files for CI to a directory, unless its name is empty.
+func Save(directory string, s report.Summary) error {
+	if directory == "" {
+		return nil
+	}
+	if err := cmp.Or(os.MkdirAll(directory, 0o755), s.Save(directory)); err != nil {
+		return exit.Usage("--out: expected a directory that can be written: %w: name another", err)
+	}
+	return nil
+}
+
+// Judge prints a comparison and thresholds. Unless the server passes, the error has the exit code.
 func Judge(w io.Writer, c compare.Comparison, thresholds ...benchresult.Threshold) error {
 	if err := write(w, c); err != nil {
 		return exit.Defect(err)
 	}
 	failed, open := c.Outcome() == compare.Worse, c.Outcome() == compare.Unresolved
 	for _, t := range thresholds {
-		if !t.Met {
-			fmt.Fprintln(w, "Threshold", plaintext.Line(t.String()))
-			failed, open = failed || t.Failed(), true
-		}
+		fmt.Fprintln(w, "Threshold", plaintext.Line(t.String()))
+		failed, open = failed || t.Failed(), open || !t.Met
 	}
 	switch {
 	case failed:

@@ -82,6 +82,7 @@ var catalogue = []struct {
 	{"faster but for one operation", func(r *request) { r.latency /= 2; delay("register", 1, 20)(r) }, "register/http: median"},
 	{"half the rate for workers", func(r *request) { r.latency *= 2 }, "query/http: throughput"},
 	{"wasted CPU time", func(r *request) { r.cpu *= 1.15 }, "CPU time of the server"},
+	{"slow memory leak", func(r *request) { r.memory += 2 * r.at }, "Memory of the server"},
 	{"memory leak", func(r *request) { r.memory += 5 * r.at }, "Memory of the server"},
 }
 
@@ -119,7 +120,10 @@ func (m simulation) run(serve server, from, seconds int) *result.Run {
 		for i, o := range mix {
 			var own []float64
 			for range o.rate {
-				r := request{o.name, float64(from+second) + m.Float64(), m.Float64(), o.latency * speed * m.vary(0.3), 99 * speed, 50, 0.05, false}
+				r := request{
+					operation: o.name, at: float64(from+second) + m.Float64(), chance: m.Float64(),
+					latency: o.latency * speed * m.vary(0.3), cpu: 99 * speed, memory: 50, lateness: 0.05,
+				}
 				if serve(&r); !r.failed {
 					own = append(own, r.latency)
 				}
@@ -222,6 +226,33 @@ func TestHealthyServersAreNotWorse(t *testing.T) {
 				t.Errorf("expected none to fail and %d to pass, found %q %q", c.pass, verdicts[1], verdicts[2])
 			}
 		})
+	}
+}
+
+// TestStallsAreNotHidden: neither by one long request to the old server, nor by an operation that always takes long.
+func TestStallsAreNotHidden(t *testing.T) {
+	slowPushes := delay("change", 1, 600)
+	for name, c := range map[string]struct{ a, b server }{
+		"one hiccup":  {a: pause(0.15, 15), b: pause(0.1, 2)},
+		"slow pushes": {a: slowPushes, b: func(r *request) { slowPushes(r); pause(1.2, 25)(r) }},
+	} {
+		inAllWays(t, name, func(t *testing.T, _ *simulation, judge func(a, b server) (int, string)) {
+			if code, verdict := judge(c.a, c.b); code != 1 || !strings.Contains(verdict, "stall") {
+				t.Errorf("expected exit code 1 for stalls, found %d: %s", code, verdict)
+			}
+		})
+	}
+}
+
+// TestOlderBaseline: it has not read writes back, but a server that loses them is worse all the same.
+func TestOlderBaseline(t *testing.T) {
+	m := simulation{Rand: rand.New(rand.NewPCG(1, 2))}
+	before, after := m.run(healthy, 0, length), m.run(healthy, 0, length)
+	for lost, want := range []compare.Outcome{compare.Same, compare.Unresolved, compare.Worse} {
+		after.ReadBack = []result.ReadBack{{Name: "instances/http", Visible: 40, Lost: int64(lost)}}
+		if c := compare.Results(before, after); c.Outcome() != want {
+			t.Errorf("%d lost writes: expected %s, found %s: %q", lost, want, c.Outcome(), c.Reasons())
+		}
 	}
 }
 

@@ -19,6 +19,9 @@ import (
 // Large is the number of items from which a user must be told before they are created on a server that stays.
 const Large = 10_000
 
+// writesReadBack is the largest number of writes per second beside the load.
+const writesReadBack = 4
+
 // Footprint is what a scenario creates on a server at most.
 type Footprint struct {
 	Services, Instances, Configs, HistoryRows int
@@ -44,6 +47,10 @@ func FootprintOf(s *scenario.Scenario, findsLimit bool) Footprint {
 			kind = "changing"
 		case "register-batch":
 			kind = o.Send
+		case "deregister", "reregister":
+			services["leaving "+o.Over] = true
+		case "publish-gray":
+			configs["gray"], f.HistoryRows = true, f.HistoryRows+requests()
 		case "release", "probe":
 			services["release"] = true
 		case "churn", "churn-persistent":
@@ -61,8 +68,17 @@ func FootprintOf(s *scenario.Scenario, findsLimit bool) Footprint {
 		}
 		services[kind] = true
 	}
-	f.Services += len(services) * s.Services
-	f.Instances += len(services) * s.Services * s.Instances
+	switch {
+	case !s.HasClients():
+		f.Services += len(services) * s.Services
+		f.Instances += len(services) * s.Services * s.Instances
+	case len(configs) == 0:
+		f.Instances = s.Connections * s.Instances
+		f.Services = min(s.Services, f.Instances+s.Connections*s.Subscriptions)
+	}
+	if configs["shared"] || configs["gray"] {
+		f.HistoryRows += writesReadBack * int(s.Length.Seconds())
+	}
 	f.Configs = len(configs) * s.Services
 	f.HistoryRows += 2 * f.Configs // creation and deletion
 	return f

@@ -78,7 +78,11 @@ func (l *Load) PlanPart() (p plan.Part, err error) {
 		p.Of, err = strconv.Atoi(of)
 	}
 	if err != nil || p.Index < 0 || p.Index >= p.Of {
-		return p, exit.Usage("--part: expected a part such as 0/4, with an index from 0 to 3, found %q", l.Part)
+		of := 4
+		if p.Of > 0 {
+			of = p.Of
+		}
+		return p, exit.Usage("--part: expected a part such as 0/%d, with an index from 0 to %d, found %q", of, of-1, l.Part)
 	}
 	if p.Of > maxParts {
 		return p, exit.Usage("--part: expected at most %d parts, found %d", maxParts, p.Of)
@@ -99,7 +103,8 @@ func (l *Load) check(t target.Spec) error {
 	case l.Rate < 0:
 		return exit.Usage("--rate: expected at least one request per second, found %d", l.Rate)
 	case max(l.Rate, l.RampTo) > scenario.MaxRate:
-		return exit.Usage("--rate: expected at most %d requests per second, which is more than one machine can send, found %d", scenario.MaxRate, max(l.Rate, l.RampTo))
+		return exit.Usage("--rate: expected at most %d requests per second, which is more than one machine can send, found %d",
+			scenario.MaxRate, max(l.Rate, l.RampTo))
 	case l.RampTo < 0:
 		return exit.Usage("--ramp: expected at least one request per second, found %d", l.RampTo)
 	case l.Workers < 0:
@@ -115,7 +120,8 @@ func (l *Load) check(t target.Spec) error {
 	case !l.Start.IsZero() && time.Since(l.Start) > lateStart:
 		return exit.Usage("--start: expected a time after %s, found %s", time.Now().UTC().Format(time.RFC3339), l.Start.Format(time.RFC3339))
 	case l.Rate == 0 && l.Workers == 0 && l.RampTo == 0 && !l.FindLimit && t.URL != "":
-		return exit.Usage("--rate: expected the number of requests per second with --target, because they slow the server down for its other users: begin with few, such as --rate 100")
+		return exit.Usage("--rate: expected the number of requests per second with --target, " +
+			"because they slow the server down for its other users: begin with few, such as --rate 100")
 	}
 	return nil
 }

@@ -1,0 +1,196 @@
+package history
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/bench/compare"
+	"github.com/nacos-tck/nacos-tck/bench/result"
+)
+
+// Summary is what a series says. Its JSON is an interface for other programs.
+type Summary struct {
+	Scenario    string             `json:"scenario"`
+	Load        result.Load        `json:"load"`
+	Target      result.Target      `json:"target"`
+	Environment result.Environment `json:"environment"`
+	// Outcome is worse while a regression is neither undone nor accepted, unresolved with a doubt, and otherwise same.
+	Outcome compare.Outcome `json:"outcome"`
+	Doubt   string          `json:"doubt,omitempty"`
+	// Results are the valid ones, the oldest one first. LeftOut is the number of the others.
+	Results  []Point   `json:"results"`
+	LeftOut  int       `json:"leftOut"`
+	Figures  []Figure  `json:"figures"`
+	Findings []Finding `json:"changes"`
+}
+
+// Point names a result.
+type Point struct {
+	Commit  string    `json:"commit,omitempty"`
+	Version string    `json:"version"`
+	Start   time.Time `json:"start"`
+}
+
+func pointOf(r *result.Run) Point {
+	return Point{Commit: r.Commit, Version: r.Target.Version, Start: r.Start}
+}
+
+// String names the commit, or the version of the server, and the day.
+func (p Point) String() string {
+	return fmt.Sprintf("%s (%s)", cmp.Or(p.Commit, "Nacos "+p.Version), p.Start.Format(time.DateOnly))
+}
+
+// Figure has a value for each result. Smaller is better.
+type Figure struct {
+	Name string `json:"name"`
+	// Control is true for a figure of the load generator.
+	Control bool `json:"control,omitempty"`
+	// First and Now are the medians before the first change and after the last one.
+	First  float64   `json:"first"`
+	Now    float64   `json:"now"`
+	Values []float64 `json:"values"`
+}
+
+// Difference describes the change from First to Now.
+func (f Figure) Difference() string { return difference(f.First, f.Now) }
+
+// Changed is the outcome of a change that is neither clearly better nor clearly worse.
+const Changed compare.Outcome = "changed"
+
+// Finding is a change point of a figure, or the point since which the server fails the test.
+type Finding struct {
+	Outcome compare.Outcome `json:"outcome"`
+	// Figure is empty if no result is valid any more. Reason then says why.
+	Figure string `json:"figure,omitempty"`
+	Reason string `json:"reason,omitempty"`
+	// Before is the last result before the change, Since the first one after it, and Index the place of that among the results.
+	Before Point `json:"before"`
+	Since  Point `json:"since"`
+	Index  int   `json:"index"`
+	// Old and New are the medians before and after the change.
+	Old float64 `json:"old"`
+	New float64 `json:"new"`
+	// Undone is true for a regression after which the figure has recovered, Accepted for one that the user knows of.
+	Undone   bool     `json:"undone,omitempty"`
+	Accepted bool     `json:"accepted,omitempty"`
+	Doubts   []string `json:"doubts,omitempty"`
+}
+
+// Word returns the outcome for people.
+func (f Finding) Word() string {
+	if f.Outcome == compare.Unresolved {
+		return "unknown"
+	}
+	return string(f.Outcome)
+}
+
+// Difference describes the change from Old to New.
+func (f Finding) Difference() string { return difference(f.Old, f.New) }
+
+func (f Finding) String() string {
+	if f.Figure == "" {
+		return fmt.Sprintf("since %s: no result is valid any more: %s", f.Since, f.Reason)
+	}
+	text := fmt.Sprintf("since %s: %s: %s", f.Since, f.Figure, f.Difference())
+	switch {
+	case f.Undone:
+		text += ", undone later"
+	case f.Accepted:
+		text += ", accepted"
+	}
+	return text
+}
+
+// Causes returns sentences about what may have caused the change.
+func (f Finding) Causes() (lines []string) {
+	if f.Before.Commit != "" && f.Since.Commit != "" && f.Before.Commit != f.Since.Commit {
+		lines = append(lines, fmt.Sprintf("The cause is probably one of these commits: git log %s..%s", f.Before.Commit, f.Since.Commit))
+	}
+	for _, doubt := range f.Doubts {
+		lines = append(lines, "Doubt: "+doubt)
+	}
+	return lines
+}
+
+// Summary evaluates the series. Changes of figures that began until a time are accepted.
+func (s *Series) Summary(acceptedUntil time.Time) Summary {
+	last := s.Runs[len(s.Runs)-1]
+	sum := Summary{
+		Scenario: last.Scenario.Name, Load: last.Load, Target: last.Target, Environment: last.Environment, LeftOut: s.Doubtful,
+		Figures: []Figure{}, Findings: []Finding{},
+	}
+	for _, r := range s.Runs {
+		sum.Results = append(sum.Results, pointOf(r))
+	}
+	for _, t := range s.Trends() {
+		figure := Figure{Name: t.Name, Control: t.Control, First: median(t.Values), Now: median(t.Values), Values: t.Values}
+		if n := len(t.Changes); n > 0 {
+			figure.First, figure.Now = t.Changes[0].Old, t.Changes[n-1].New
+		}
+		sum.Figures = append(sum.Figures, figure)
+		for _, c := range t.Changes {
+			sum.Findings = append(sum.Findings, s.findingOf(c, figure, acceptedUntil))
+		}
+	}
+	if len(s.failing) > 0 {
+		sum.Findings = append(sum.Findings, s.failure())
+	}
+	sum.judge()
+	return sum
+}
+
+func (s *Series) findingOf(c Change, figure Figure, acceptedUntil time.Time) Finding {
+	f := Finding{
+		Outcome: c.Outcome, Figure: figure.Name, Before: pointOf(c.Before), Since: pointOf(c.After), Index: slices.Index(s.Runs, c.After),
+		Old: c.Old, New: c.New, Doubts: c.Doubts,
+	}
+	switch c.Outcome {
+	case compare.Worse:
+		f.Undone = figure.Now <= c.Old*(1+compare.DefaultChange)
+		f.Accepted = !acceptedUntil.IsZero() && !c.After.Start.After(acceptedUntil)
+	case compare.Better:
+	default:
+		f.Outcome = Changed
+	}
+	return f
+}
+
+// failure describes the results since the last valid one.
+func (s *Series) failure() Finding {
+	first := s.failing[0]
+	f := Finding{
+		Outcome: compare.Unresolved, Reason: strings.Join(first.Verdict.Reasons, "; "),
+		Before: pointOf(s.Runs[len(s.Runs)-1]), Since: pointOf(first), Index: len(s.Runs),
+	}
+	if compare.Series(s.Runs[max(0, len(s.Runs)-longest):], s.failing).Outcome() == compare.Worse {
+		f.Outcome = compare.Worse
+	}
+	return f
+}
+
+func (s *Summary) judge() {
+	s.Outcome = compare.Unresolved
+	switch {
+	case slices.ContainsFunc(s.Findings, func(f Finding) bool { return f.Outcome == compare.Worse && !f.Undone && !f.Accepted }):
+		s.Outcome = compare.Worse
+	case slices.ContainsFunc(s.Findings, func(f Finding) bool { return f.Outcome == compare.Unresolved }):
+		s.Doubt = "the latest results are not valid"
+	case !slices.ContainsFunc(s.Figures, func(f Figure) bool { return !f.Control }):
+		s.Doubt = "the results have no figures of the server"
+	case len(s.Results) < Enough:
+		s.Doubt = fmt.Sprintf("%d results are needed to tell a change from chance", Enough)
+	default:
+		s.Outcome = compare.Same
+	}
+}
+
+// IsCurrent reports whether none of the other series has a newer result of the same scenario and load, as after a change of machines.
+func (s *Series) IsCurrent(all []*Series) bool {
+	return !slices.ContainsFunc(all, func(other *Series) bool {
+		sameTest := other.last.Scenario.Name == s.last.Scenario.Name && keyOf(other.last).load == keyOf(s.last).load
+		return sameTest && other.last.Start.After(s.last.Start)
+	})
+}

@@ -1,0 +1,153 @@
+package report
+
+import (
+	"cmp"
+	_ "embed"
+	"fmt"
+	"html/template"
+	"io"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/bench/compare"
+	"github.com/nacos-tck/nacos-tck/bench/history"
+	"github.com/nacos-tck/nacos-tck/reports/page"
+)
+
+//go:embed history.html
+var historyText string
+
+var historyTemplate = template.Must(template.New("history").Funcs(functions).Parse(historyText))
+
+// seriesView is a series of a history on its page.
+type seriesView struct {
+	history.Summary
+	First, Last history.Point
+	// ChangePoints are the findings that are better or worse, the newest ones first.
+	ChangePoints []changePoint
+	// Changed are the charts of figures with such a finding, Others the rest.
+	Changed, Others []trendChart
+}
+
+// changePoint has the findings that begin with one result.
+type changePoint []history.Finding
+
+// trendChart shows a figure for each result, in the coordinates of its SVG element.
+type trendChart struct {
+	history.Figure
+	XTicks, YTicks []tick
+	Path           string
+	Dots           []dot
+	Marks          []changeMark
+	// Levels is the path of the medians between the changes.
+	Levels string
+}
+
+type dot struct {
+	X, Y, Value float64
+	Result      history.Point
+}
+
+// changeMark is a vertical line between two results. Its label is on the side with more room.
+type changeMark struct {
+	history.Finding
+	X, LabelY     float64
+	Label, Anchor string
+}
+
+// WriteHistory writes a page that needs no other files and no scripts, with a chart for each figure of each series.
+func WriteHistory(w io.Writer, all []history.Summary) error {
+	var views []seriesView
+	for _, s := range all {
+		view := seriesView{Summary: s, First: s.Results[0], Last: s.Results[len(s.Results)-1], ChangePoints: changePoints(s.Findings)}
+		for _, f := range s.Figures {
+			c := newTrendChart(s, f)
+			if slices.ContainsFunc(c.Marks, func(m changeMark) bool { return m.Outcome != history.Changed }) {
+				view.Changed = append(view.Changed, c)
+			} else {
+				view.Others = append(view.Others, c)
+			}
+		}
+		views = append(views, view)
+	}
+	return page.Page{Title: "History of load tests", Content: historyTemplate, Data: views}.Write(w)
+}
+
+func changePoints(findings []history.Finding) (all []changePoint) {
+	findings = slices.DeleteFunc(slices.Clone(findings), func(f history.Finding) bool { return f.Outcome == history.Changed })
+	slices.SortStableFunc(findings, func(a, b history.Finding) int { return b.Index - a.Index })
+	for i, f := range findings {
+		if i == 0 || f.Index != findings[i-1].Index {
+			all = append(all, nil)
+		}
+		all[len(all)-1] = append(all[len(all)-1], f)
+	}
+	return all
+}
+
+func newTrendChart(s history.Summary, f history.Figure) trendChart {
+	c, n := trendChart{Figure: f}, len(f.Values)
+	x := func(index float64) float64 { return left + (right-left)*(index+0.5)/float64(n) }
+	y, ticks := around(slices.Min(f.Values), slices.Max(f.Values))
+	for _, v := range ticks {
+		c.YTicks = append(c.YTicks, tick{At: y(v), Label: number(v)})
+	}
+	const labels = 5
+	values := series{values: map[float64]float64{}}
+	for i, v := range f.Values {
+		values.values[float64(i)] = v
+		c.Dots = append(c.Dots, dot{X: x(float64(i)), Y: y(v), Value: v, Result: s.Results[i]})
+		if step := (n + labels - 1) / labels; i%step == step/2 {
+			c.XTicks = append(c.XTicks, tick{At: x(float64(i)), Label: shortName(s.Results[i])})
+		}
+	}
+	c.Path = values.path(x, y)
+	c.Levels = fmt.Sprintf("M%.1f %.1f", left, y(f.First))
+	for _, finding := range s.Findings {
+		if finding.Figure == f.Name {
+			mark := newChangeMark(finding, x(float64(finding.Index)-0.5), len(c.Marks))
+			c.Marks = append(c.Marks, mark)
+			c.Levels += fmt.Sprintf("H%.1fM%.1f %.1f", mark.X, mark.X, y(finding.New))
+		}
+	}
+	c.Levels += fmt.Sprintf("H%.1f", right)
+	return c
+}
+
+// newChangeMark puts the labels of successive changes below each other.
+func newChangeMark(f history.Finding, x float64, earlier int) changeMark {
+	const lineHeight, lines = 15, 3
+	m := changeMark{
+		Finding: f, X: x, LabelY: top + lineHeight*float64(1+earlier%lines), Label: shortName(f.Since) + ": " + f.Difference(), Anchor: "start",
+	}
+	if x > (left+right)/2 {
+		m.Anchor = "end"
+	}
+	return m
+}
+
+// Colour returns the variable of the style sheet for the outcome.
+func (m changeMark) Colour() template.CSS {
+	return cmp.Or(map[compare.Outcome]template.CSS{compare.Worse: "var(--bad)", compare.Better: "var(--good)"}[m.Outcome], "var(--soft)")
+}
+
+// shortName returns the commit as git abbreviates it, or else the day.
+func shortName(p history.Point) string {
+	return cmp.Or(fmt.Sprintf("%.7s", p.Commit), p.Start.Format(time.DateOnly))
+}
+
+// around returns a scale for values in a range, with room for labels above them. It spans at least a fifth of the highest value, so
+// that noise does not look like a change.
+func around(low, high float64) (func(float64) float64, []float64) {
+	span := max(high-low, high/5)
+	middle := (low + high) / 2
+	low, high = max(0, middle-0.6*span), middle+0.8*span
+	step := 2 * roundValues(high - low)[1]
+	ticks := []float64{math.Floor(low/step) * step}
+	for len(ticks) < 2 || ticks[len(ticks)-1] < high {
+		ticks = append(ticks, ticks[0]+float64(len(ticks))*step)
+	}
+	first, last := ticks[0], ticks[len(ticks)-1]
+	return func(v float64) float64 { return bottom - (bottom-top)*(v-first)/(last-first) }, ticks
+}

@@ -1,0 +1,7 @@
+description: New content for 200 configurations of 5 kB over HTTP
+rate: 200
+duration: 30s
+services: 200
+instances: 1
+operations:
+- {send: publish-config, over: http}
