@@ -3,6 +3,8 @@ package bench
 import (
 	"cmp"
 	"errors"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/audit"
@@ -11,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/bench/record"
 	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/bench/scenario"
 )
 
 // result assembles the figures and judges them. cause is the reason for an early end, nil for none.
@@ -84,6 +87,9 @@ func (t *test) describeLoad() result.Load {
 	l := result.Load{
 		Seed: t.Seed, Duration: s.Length.Seconds(), Workers: t.workers(), Services: s.Services, Instances: s.Instances,
 		Connections: s.Connections, API: s.API, Part: result.Part(t.Part), PerClient: s.HasClients(),
+	}
+	if l.PerClient && !slices.ContainsFunc(s.Operations, func(o scenario.Operation) bool { return !strings.HasSuffix(o.Send, "-config") }) {
+		l.Instances = 0
 	}
 	l.Nodes = len(t.Source.Target().Nodes)
 	l.OneNode = s.OneNode && l.Nodes > 1

@@ -82,6 +82,22 @@ func (t trial) stalls(d definition) Figure {
 	return f
 }
 
+// hiddenStalls is stalls for an operation beside one that always takes long, such as a push. It returns no figure unless they stand out.
+func (t trial) hiddenStalls(d definition) Figure {
+	const hidden = 50 // ms
+	if t.design == repeated {
+		return Figure{}
+	}
+	own, all := t.values(d, t.before), t.values(longestStall, t.before)
+	if len(own) == 0 || len(all) == 0 || upperDecile(all) < upperDecile(own)+hidden {
+		return Figure{}
+	}
+	if f := t.stalls(d); f.suspect || f.Verdict == Worse {
+		return f
+	}
+	return Figure{}
+}
+
 func upperDecile(values []float64) float64 {
 	return slices.Sorted(slices.Values(values))[len(values)*9/10]
 }

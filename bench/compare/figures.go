@@ -21,7 +21,7 @@ const (
 	throughput  kind = "throughput"
 	failures    kind = "failures"
 	stalls      kind = "stalls"
-	ownStalls   kind = "stalls of an operation" // only shown if they stand out
+	ownStalls   kind = "stalls of an operation" // see trial.hiddenStalls
 	memory      kind = "memory"
 	traffic     kind = "traffic" // only shown
 	control     kind = "control"
@@ -58,7 +58,7 @@ func definitions(r *result.Run) []definition {
 		{name: "Latency of 99 % of the requests in ms", kind: tail, value: func(i interval) float64 { return i.Service.P99 }},
 		{name: "Throughput, as ms between answers", kind: throughput, value: interval.pace},
 		failedRequests("Failed requests in %", ""),
-		{name: "Longest stall in ms", kind: stalls, value: func(i interval) float64 { return i.Service.Max }},
+		longestStall,
 		{name: "Memory of the server in MiB", kind: memory, value: func(i interval) float64 { return float64(i.ServerMemory) / (1 << 20) }},
 		share("Connections closed without an answer, in % of the requests", func(r *result.Run) (bad, all int64) {
 			return r.Unanswered, r.Total.OK + r.Total.Failed
@@ -70,7 +70,6 @@ func definitions(r *result.Run) []definition {
 			definition{name: o.Name + ": median latency in ms", kind: median, operation: o.Name, value: interval.median},
 			definition{name: o.Name + ": tail latency in ms", kind: tail, operation: o.Name, value: interval.tail},
 			definition{name: o.Name + ": throughput, as ms between answers", kind: throughput, operation: o.Name, value: interval.pace},
-			// An operation that always takes long, such as a push, would hide the stalls of the others.
 			definition{name: o.Name + ": longest stall in ms", kind: ownStalls, operation: o.Name, value: interval.tail},
 		)
 	}
@@ -87,6 +86,8 @@ func definitions(r *result.Run) []definition {
 		return d.kind == throughput && r.Load.Rate > 0 || d.kind == relativeCPU && r.Server != nil && r.Server.Remote
 	})
 }
+
+var longestStall = definition{name: "Longest stall in ms", kind: stalls, value: func(i interval) float64 { return i.Service.Max }}
 
 var generatorCPU = definition{
 	name: "CPU time of the load generator per request in µs", kind: control, value: func(i interval) float64 { return i.GeneratorCPU },

@@ -32,6 +32,9 @@ var noise = map[kind][3]float64{
 // resolution is the change of a latency in ms that never counts: where the kernel puts a process makes as much of a difference.
 var resolution = [3]float64{separate: 0.1, paired: 0.03, repeated: 0.03}
 
+// Waits for a processor triple a short tail, but not a long one: that can differ by the factor longTailNoise plus shortTail ms.
+const longTailNoise, shortTail = 1.5, 5
+
 // driftWeight is how much of the change of the old server during its test counts as noise.
 var driftWeight = [3]float64{separate: 1, paired: 0.25}
 
@@ -60,9 +63,7 @@ func (t trial) figure(d definition) (f Figure, known bool) {
 	case d.kind == stalls && t.design != repeated:
 		f = t.stalls(d)
 	case d.kind == ownStalls:
-		if f = t.stalls(d); t.design == repeated || !f.suspect && f.Verdict != Worse {
-			return Figure{}, false
-		}
+		f = t.hiddenStalls(d)
 	case d.kind == memory && t.design != repeated:
 		f = t.memory(d)
 	default:
@@ -129,6 +130,9 @@ func (t trial) means(d definition) Figure {
 		Low: math.Expm1(change.mean - change.margin()), High: math.Expm1(change.mean + change.margin()), allowed: t.most,
 	}
 	explained := t.noise(d.kind, x)
+	if d.kind == tail && t.design == separate && !t.disturbed {
+		explained *= min(1, (longTailNoise+shortTail/f.Old)/noise[tail][separate])
+	}
 	if d.kind == median || d.kind == tail {
 		f.allowed = max(t.most, resolution[t.design]/f.Old)
 		explained += (resolution[t.design] + t.wait(d.kind)) / f.Old

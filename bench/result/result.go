@@ -85,7 +85,8 @@ type Load struct {
 	Instances int `json:"instances"`
 	// Connections is the number of gRPC connections, absent when it is that of the instances in a service.
 	Connections int `json:"connections,omitempty"`
-	// PerClient is true if Instances is the number of instances of each connection, in services that it draws.
+	// PerClient is true if Instances is the number of instances of each connection, in services that it draws. Without
+	// instances, Services is the number of configurations.
 	PerClient bool `json:"perClient,omitempty"`
 	// API is the version of the HTTP API, absent when none was asked for.
 	API string `json:"api,omitempty"`

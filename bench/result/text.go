@@ -87,6 +87,9 @@ func (l Load) String() string {
 	if l.API != "" {
 		text += " with HTTP " + l.API
 	}
+	if l.PerClient && l.Instances == 0 {
+		return fmt.Sprintf("%s for %g s, %d clients and %d configurations", text, l.Duration, l.Connections, l.Services)
+	}
 	if l.PerClient {
 		return fmt.Sprintf("%s for %g s, %d clients with %d instances each in %d services",
 			text, l.Duration, l.Connections, l.Instances, l.Services)

@@ -256,6 +256,17 @@ func TestOlderBaseline(t *testing.T) {
 	}
 }
 
+// TestLongTail: the noise that can triple a tail of a millisecond does not excuse a distant server.
+func TestLongTail(t *testing.T) {
+	distant := delay("", 1, 20)
+	inAllWays(t, "twice as long", func(t *testing.T, _ *simulation, judge func(a, b server) (int, string)) {
+		code, verdict := judge(distant, func(r *request) { distant(r); delay("query", 0.1, 25)(r) })
+		if code != 1 || !strings.Contains(verdict, "tail") {
+			t.Errorf("expected exit code 1 for the tail, found %d: %s", code, verdict)
+		}
+	})
+}
+
 func TestUncertainResultsDoNotPass(t *testing.T) {
 	inAllWays(t, "20 % slower", func(t *testing.T, m *simulation, judge func(a, b server) (int, string)) {
 		erratic := func(ms float64) server { return func(r *request) { r.latency = ms * m.vary(6) } }
