@@ -59,7 +59,8 @@ func TestLoadOfNacosBench(t *testing.T) {
 			}
 			// The last deregistration may be before or after its registration.
 			near := found.instances >= want.instances-1 && found.instances <= want.instances+1
-			if !near || found.connections != want.connections || found.subscriptions != want.subscriptions || !maps.Equal(found.requests, want.requests) {
+			clients := found.connections == want.connections && found.subscriptions == want.subscriptions
+			if !near || !clients || !maps.Equal(found.requests, want.requests) {
 				t.Errorf("%s: expected %+v, found %+v", api, want, found)
 			}
 		})

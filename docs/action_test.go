@@ -121,7 +121,8 @@ func TestActionShowsTheResults(t *testing.T) {
 	inputs := j.recipe("target")
 	inputs["flags"] = `--level must --select 'a b' $(false) *`
 	j.expect(inputs, "EXIT_target=1", 1,
-		"ran conformance|--target|http://127.0.0.1:8848|--wait|2m|--out|nacos-tck-results|--level|must|--select|a b|$(false)|*\n", "::\n::error::a\n")
+		"ran conformance|--target|http://127.0.0.1:8848|--wait|2m|--out|nacos-tck-results|--level|must|--select|a b|$(false)|*\n",
+		"::\n::error::a\n")
 	if summary := j.file("summary"); summary != "### conformance --target\n" {
 		t.Errorf("expected the summary of the job, found %q", summary)
 	}

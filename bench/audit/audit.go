@@ -110,10 +110,12 @@ func generator(f Facts) (reasons []string) {
 	}
 	if f.isLate() && !f.serverTakesProcessors() {
 		reasons = append(reasons, fmt.Sprintf(
-			"the load generator released every hundredth request more than %s ms too late, because it got no processor", result.Milliseconds(g.Lateness.P99)))
+			"the load generator released every hundredth request more than %s ms too late, because it got no processor",
+			result.Milliseconds(g.Lateness.P99)))
 	}
 	if g.Scheduling > max(maxLateness, latenessPart*cmp.Or(f.Total.Response.P99, f.Total.Response.Max)) && !f.serverTakesProcessors() {
-		reasons = append(reasons, fmt.Sprintf("every hundredth goroutine of the load generator waited more than %.0f ms for a processor", g.Scheduling))
+		reasons = append(reasons,
+			fmt.Sprintf("every hundredth goroutine of the load generator waited more than %.0f ms for a processor", g.Scheduling))
 	}
 	if g.Pause > max(maxLateness, latenessPart*f.Total.Response.Max) && !f.serverTakesProcessors() {
 		reasons = append(reasons, fmt.Sprintf("the load generator paused for %.0f ms to collect garbage", g.Pause))
@@ -123,8 +125,11 @@ func generator(f Facts) (reasons []string) {
 		reasons = append(reasons, "the load generator did not keep up with this rate even for a null target, which answers at once")
 	}
 	// Samples in step with a steady rate can be off by up to one request.
-	if waiting := f.Busy.Seconds() / f.Length.Seconds(); g.Waiting > 1 && math.Abs(waiting-g.Waiting) >= 1 && Deviation(waiting, g.Waiting) > maxContradiction {
-		reasons = append(reasons, fmt.Sprintf("the figures contradict each other: %.3g requests waited for an answer on average, but the latencies add up to %.3g", g.Waiting, waiting))
+	waiting := f.Busy.Seconds() / f.Length.Seconds()
+	if g.Waiting > 1 && math.Abs(waiting-g.Waiting) >= 1 && Deviation(waiting, g.Waiting) > maxContradiction {
+		reasons = append(reasons, fmt.Sprintf(
+			"the figures contradict each other: %.3g requests waited for an answer on average, but the latencies add up to %.3g",
+			g.Waiting, waiting))
 	}
 	return reasons
 }
@@ -147,7 +152,8 @@ func target(f Facts) (reasons []string) {
 			percent(float64(f.Total.Dropped)/float64(f.Total.Planned))))
 	}
 	if queued := f.Total.Response.P99 - f.Total.Service.P99 - f.Generator.Lateness.P99; queued > f.Total.Service.P99 && queued > smallLateness {
-		reasons = append(reasons, fmt.Sprintf("every hundredth request waited more than %s ms until one of the workers was free", result.Milliseconds(queued)))
+		reasons = append(reasons,
+			fmt.Sprintf("every hundredth request waited more than %s ms until one of the workers was free", result.Milliseconds(queued)))
 	}
 	return reasons
 }

@@ -48,7 +48,8 @@ func (s *Session) churnGRPC(context.Context) (Operation, error) {
 	if err != nil {
 		return Operation{}, err
 	}
-	return both(s.overGRPC(register, inTurn, s.owner, succeeded()), s.overGRPC(deregister, inTurn, s.owner, succeeded())), s.deleteServicesLater(churningGRPC)
+	churn := both(s.overGRPC(register, inTurn, s.owner, succeeded()), s.overGRPC(deregister, inTurn, s.owner, succeeded()))
+	return churn, s.deleteServicesLater(churningGRPC)
 }
 
 // both returns an operation that sends the requests of two, one after the other.

@@ -35,7 +35,7 @@ var kinds = map[string]struct {
 	"change-config/http":    {"change a configuration, and wait until the last client with a long poll knows", (*Session).changeConfigHTTP},
 	"change-config/grpc":    {"change a configuration, and wait until the last listener knows", (*Session).changeConfigGRPC},
 	"connect/grpc":          {"open one more connection with a subscription, which stays open", (*Session).connectGRPC},
-	"reconnect/grpc":        {"close all connections at once, and wait until clients have restored them with instances and subscriptions", (*Session).reconnectGRPC},
+	"reconnect/grpc":        {"close all connections at once, and wait until clients have restored everything", (*Session).reconnectGRPC},
 	"release/grpc":          {"replace the next instance of a service: deregister it, and register the one before again", (*Session).releaseGRPC},
 	"probe/grpc":            {"read a service during a release, and check that its list has the instances that run", (*Session).probeGRPC},
 	"churn/http":            {"register an instance and deregister it", (*Session).churnHTTP},

@@ -10,7 +10,8 @@ func (r *Run) GeneratorCost() []string {
 		fmt.Sprintf("99 %% of its waits for a processor within %.2f ms, longest pause for garbage collection %.2f ms", g.Scheduling, g.Pause),
 	}
 	if n := g.Null; n != nil && n.Response.P50 > 0 {
-		lines = append(lines, fmt.Sprintf("latency of a null target, which answers at once: 50 %% %s, longest %s ms", Milliseconds(n.Response.P50), Milliseconds(n.Response.Max)))
+		lines = append(lines, fmt.Sprintf("latency of a null target, which answers at once: 50 %% %s, longest %s ms",
+			Milliseconds(n.Response.P50), Milliseconds(n.Response.Max)))
 	}
 	if r.Drift != nil {
 		lines = append(lines, memoryDrift(r.Drift.GeneratorMemory))
@@ -30,7 +31,8 @@ func (r *Run) ServerCost() (lines []string) {
 		}
 		lines = append(lines, line)
 		if s.MemoryPerConnection > 0 {
-			lines = append(lines, fmt.Sprintf("%d KiB for each of %d connections, with its instances and subscriptions", s.MemoryPerConnection>>10, s.Connections))
+			lines = append(lines, fmt.Sprintf("%d KiB for each of %d connections, with its instances and subscriptions",
+				s.MemoryPerConnection>>10, s.Connections))
 		}
 		if r.Drift != nil && s.Memory > 0 {
 			lines = append(lines, memoryDrift(r.Drift.ServerMemory))

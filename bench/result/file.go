@@ -49,7 +49,8 @@ func Parse(path string, b []byte) (*Run, error) {
 		return nil, notAResult(path, errors.New(`it has no key "schema"`))
 	}
 	if r.Schema > Schema {
-		return nil, fmt.Errorf("%s: expected format %d or older, found %d: use the version of nacos-tck that wrote it, or a newer one", path, Schema, r.Schema)
+		return nil, fmt.Errorf("%s: expected format %d or older, found %d: use the version of nacos-tck that wrote it, or a newer one",
+			path, Schema, r.Schema)
 	}
 	if v := r.Verdict.Value; v != "" && !slices.Contains(Values(), v) {
 		return nil, fmt.Errorf("%s: expected a verdict such as valid, found %q", path, v)

@@ -15,8 +15,8 @@ func newBenchReport() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "report [OLD] RESULT",
 		Short: "Show a result as an HTML page, or beside an older one",
-		Long: `Write a page with the figures and charts of a load test to its directory, that of --out: ` + report.PageFile + `. The page is one file that needs
-no network. With an older result, the page shows both: ` + report.CompareFile + `.`,
+		Long: `Write a page with the figures and charts of a load test to its directory, that of --out: ` + report.PageFile + `.
+The page is one file that needs no network. With an older result, the page shows both: ` + report.CompareFile + `.`,
 		Example: `  nacos-tck bench report results
   nacos-tck bench report old new
   nacos-tck bench report results --markdown >> summary.md    # for a pull request`,
