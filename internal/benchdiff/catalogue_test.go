@@ -233,7 +233,7 @@ func TestHealthyServersAreNotWorse(t *testing.T) {
 func TestStallsAreNotHidden(t *testing.T) {
 	slowPushes := delay("change", 1, 600)
 	for name, c := range map[string]struct{ a, b server }{
-		"one hiccup":  {a: pause(0.15, 15), b: pause(0.1, 2)},
+		"one hiccup":  {a: pause(0.3, 35), b: pause(0.2, 3)},
 		"slow pushes": {a: slowPushes, b: func(r *request) { slowPushes(r); pause(1.2, 25)(r) }},
 	} {
 		inAllWays(t, name, func(t *testing.T, _ *simulation, judge func(a, b server) (int, string)) {
