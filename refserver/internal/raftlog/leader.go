@@ -85,12 +85,31 @@ func (l *leadership) propose(data []byte, ids []uint64) error {
 	return err
 }
 
-// apply adds an entry to the log. Its future also ends when the member closes: raft 1.8.0 never answers entries that are in one of its
-// queues at a shutdown. Its futures have a field for that case, which it sets only for other requests.
+// apply adds an entry to the log. Its future also ends when the member closes.
 func (n *Node) apply(data []byte) raft.ApplyFuture {
 	future := n.raft.Apply(data, 0)
-	if queued := reflect.ValueOf(future); queued.Kind() == reflect.Pointer { // otherwise it has failed already
-		queued.Elem().FieldByName("ShutdownCh").Set(reflect.ValueOf(n.stopped))
-	}
+	endWith(future, n.stopped)
 	return future
+}
+
+// endWith makes a future fail when a channel is closed, and reports whether it could.
+//
+// raft 1.8.0 never answers entries that are in one of its queues at a shutdown, so a goroutine that waits for one would stay for ever.
+// Its futures have a field for that case, which it sets only for other requests, and their type is not exported. A future without
+// the field has failed already, or is of another version of raft, which a program that embeds the server can choose.
+func endWith(future raft.Future, stopped chan struct{}) bool {
+	queued := reflect.Indirect(reflect.ValueOf(future))
+	if queued.Kind() != reflect.Struct {
+		return false
+	}
+	declared, found := queued.Type().FieldByName("ShutdownCh")
+	if !found {
+		return false
+	}
+	field, err := queued.FieldByIndexErr(declared.Index)
+	if err != nil || !field.CanSet() || field.Type() != reflect.TypeOf(stopped) {
+		return false
+	}
+	field.Set(reflect.ValueOf(stopped))
+	return true
 }
