@@ -1,6 +1,10 @@
 package grpcapi
 
-import "github.com/nacos-tck/nacos-tck/wire"
+import (
+	"sync"
+
+	"github.com/nacos-tck/nacos-tck/wire"
+)
 
 // cachedResponses returns the successful responses to instance requests, which are the most frequent, by their verb.
 func cachedResponses() map[string]*encodedPayload {
@@ -19,7 +23,15 @@ func cachedResponses() map[string]*encodedPayload {
 	return ready
 }
 
+// healthy is the response to a health check, which idle clients send every five seconds.
+var healthy = wire.HealthCheckResponse{Response: wire.OK()}
+
+var encodedHealthy = sync.OnceValues(func() (*encodedPayload, error) { return encodeMessage(healthy, "") })
+
 func (s *Server) encode(answer any) (*encodedPayload, error) {
+	if r, ok := answer.(wire.HealthCheckResponse); ok && r == healthy {
+		return encodedHealthy()
+	}
 	if r, ok := answer.(wire.InstanceResponse); ok && bool(r.Success) {
 		if e := s.cached[text(r.Type)]; e != nil {
 			return e, nil

@@ -2,7 +2,6 @@ package metrics
 
 import (
 	"slices"
-	"strings"
 	"sync"
 	"time"
 )
@@ -34,18 +33,27 @@ func newTimers(now func() time.Time, labels ...string) *timers {
 }
 
 func (t *timers) observe(took time.Duration, values ...string) {
+	var room [256]byte // so that known values allocate nothing
+	key, now := appendKey(room[:0], values), t.now()
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	key := strings.Join(values, "\x00")
-	one := t.all[key]
+	one := t.all[string(key)]
 	if one == nil {
-		one = &timer{values: values, rotated: t.now()}
-		t.all[key] = one
+		one = &timer{values: slices.Clone(values), rotated: now}
+		t.all[string(key)] = one
 	}
-	one.rotate(t.now())
+	one.rotate(now)
 	one.count++
 	one.sum += took.Seconds()
 	one.recent = max(one.recent, took.Seconds())
+}
+
+// appendKey appends the key of the timer for some values.
+func appendKey(key []byte, values []string) []byte {
+	for _, value := range values {
+		key = append(append(key, value...), 0)
+	}
+	return key
 }
 
 // rotate expires old maxima.
@@ -80,7 +88,7 @@ func (t *timers) snapshot() []timerSnapshot {
 func (t *timers) count(values ...string) uint64 {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if one := t.all[strings.Join(values, "\x00")]; one != nil {
+	if one := t.all[string(appendKey(nil, values))]; one != nil {
 		return one.count
 	}
 	return 0

@@ -31,9 +31,9 @@ type client struct {
 type publication struct {
 	service *service
 	// place is the index among the client's publications.
-	place     int
-	sequence  uint64
+	place     int32
 	batch     bool
+	sequence  uint64
 	instances []published
 }
 
@@ -60,7 +60,7 @@ func (c *client) replace(old, p *publication) {
 		c.publications[p.place] = p
 		return
 	}
-	p.place = len(c.publications)
+	p.place = int32(len(c.publications))
 	c.publications = append(c.publications, p)
 }
 

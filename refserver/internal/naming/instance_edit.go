@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unique"
 
 	"github.com/nacos-tck/nacos-tck/wire"
 )
@@ -107,7 +108,7 @@ func (p Patch) apply(in *record) {
 		in.metadata = nullMetadata
 	}
 	if p.App != "" {
-		in.app = intern(p.App)
+		in.app = unique.Make(p.App)
 	}
 	if p.Weight != nil {
 		in.weight = *p.Weight

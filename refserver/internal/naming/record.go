@@ -6,12 +6,13 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unique"
 )
 
 // record is an instance as the registry keeps it: as Instance, in less memory.
 type record struct {
 	id, ip, cluster string
-	app             string
+	app             unique.Handle[string]
 	weight          float64
 	port            int32
 	healthy         bool
@@ -26,16 +27,25 @@ func newRecord(in Instance) record {
 	if in.NoMetadata {
 		metadata = nullMetadata
 	}
+	id := strings.Clone(in.ID)
 	return record{
-		app: intern(in.App), id: strings.Clone(in.ID), ip: strings.Clone(in.IP), cluster: intern(in.Cluster), weight: in.Weight,
+		app: unique.Make(in.App), id: id, ip: startOf(id, in.IP), cluster: intern(in.Cluster), weight: in.Weight,
 		port: int32(in.Port), healthy: in.Healthy, enabled: in.Enabled, noIP: in.NoIP, metadata: metadata,
 	}
+}
+
+// startOf returns a copy of a text. If an id starts with it, as most do with their address, they share the memory.
+func startOf(id, text string) string {
+	if strings.HasPrefix(id, text) {
+		return id[:len(text)]
+	}
+	return strings.Clone(text)
 }
 
 func (r record) instance() Instance {
 	return Instance{
 		ID: r.id, IP: r.ip, NoIP: r.noIP, Port: int(r.port), Weight: r.weight, Healthy: r.healthy, Enabled: r.enabled,
-		Cluster: r.cluster, Metadata: r.metadata.toMap(), Nulls: r.metadata.nulls(), NoMetadata: r.metadata.isNull(), App: r.app,
+		Cluster: r.cluster, Metadata: r.metadata.toMap(), Nulls: r.metadata.nulls(), NoMetadata: r.metadata.isNull(), App: r.app.Value(),
 	}
 }
 

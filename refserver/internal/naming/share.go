@@ -253,7 +253,7 @@ func writeTexts(h hash.Hash64, texts ...string) {
 }
 
 func (r *record) hash(h hash.Hash64) {
-	writeTexts(h, r.id, r.ip, r.cluster, r.app)
+	writeTexts(h, r.id, r.ip, r.cluster, r.app.Value())
 	var flags uint64
 	for i, flag := range []bool{r.healthy, r.enabled, r.noIP} {
 		if flag {
