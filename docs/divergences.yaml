@@ -289,3 +289,150 @@ divergences:
     lines: ["3.2"]
     differs: {"get_v3_admin_cs_config_export": ["*"], "con_get_v3_console_cs_config_export2": ["*"], "post_v3_auth_user_login": ["*"]}
     why: An export needs no ids, and a failed login returns 403 with a text.
+  # Line 2.2 is put together from the decisions of 2.0 and 2.5. These details of 2.2.3 are like neither, or concern no client.
+  - scenario: capacity
+    lines: ["2.2"]
+    differs:
+      "*": [".body.message: *"]
+      "set-nobody": [".body: *"]
+    why: Both fail with an SQL error, whose text differs.
+  - scenario: core-cluster
+    lines: ["2.2"]
+    differs:
+      "self": [".body[3]: *", ".body[5]: *"]
+      "nodes": [".body[3]: *", ".body[5]: *"]
+      "leave": [".body.data: *", ".body.message: *"]
+      "v2-self": [".body[3]: *", ".body[5]: *"]
+    why: Members have the properties of 2.5, and the refusal to remove one is in another property.
+  - scenario: core-ops
+    lines: ["2.2"]
+    differs:
+      "derby": [".body.data: *"]
+      "derby-not-select": [".body.message: *"]
+    why: The reference server has no embedded database that could run a query.
+  - scenario: health-state
+    lines: ["2.2"]
+    differs:
+      "v2-live": [".body.*", ".status: 404 ≠ 200"]
+      "v2-ready": [".body.*", ".status: 404 ≠ 200"]
+      "state-v1": [".body.auth_enabled: *", ".body.auth_system_type: *", ".body.login_page_enabled: *"]
+      "guide": [".body.*", ".status: 404 ≠ 200"]
+      "announcement": [".body.data: *"]
+      "actuator-prom": [".body: *", ".contentType: *", ".status: *"]
+      "prom-sd": [".body.*", ".status: 403 ≠ 404"]
+    why: These routes of the console and its state are those of 2.0 or 2.5. No client uses them. Metrics are always served.
+  - scenario: namespaces-v1
+    lines: ["2.2"]
+    differs:
+      "list-envelope": [".body[3].namespaceDesc: *"]
+    why: The default namespace has the description of 2.0.
+  - scenario: namespaces-v2
+    lines: ["2.2"]
+    differs:
+      "dup": [".body.code: *", ".body.data: *", ".body.message: *", ".status: *"]
+      "list-first": [".body[2].namespaceDesc: *"]
+    why: The default namespace has the description of 2.0, and one that exists is refused as on 2.5.
+  - scenario: v2-clients
+    lines: ["2.2"]
+    differs:
+      "10": [".body.data[0].cluster: *"]
+    why: Publishers have their cluster, as on 2.5.
+  - scenario: v2-other-missing
+    lines: ["2.2"]
+    differs:
+      "23": [".body: *", ".contentType: *"]
+    why: The same error is text, as on 2.5.
+  - scenario: big-message
+    lines: ["2.2"]
+    differs:
+      "2": [".details: *"]
+    why: As on line 2.0.
+  - scenario: cfg-grpc-publish-query-remove
+    lines: ["2.2"]
+    differs:
+      "query-unknown-tag": [".body.contentType: *", ".body.tag: *"]
+    why: A query for an unknown tag is answered as on 2.0.
+  - scenario: cfg-grpc-errors
+    lines: ["2.2"]
+    differs:
+      "p-six-tags": [".body.errorCode: *"]
+      "p-long-desc": [".body.errorCode: *"]
+    why: Both refuse the publication; the error code is that of 2.0.
+  - scenario: cfg-grpc-size
+    lines: ["2.2"]
+    differs:
+      "m11": [".details: *"]
+    why: As big-message on line 2.0.
+  - scenario: cfg-v1-publish-get-delete
+    lines: ["2.2"]
+    differs:
+      "read": [".hdr.Encrypted-Data-Key: *"]
+    why: An empty key of encryption is sent, as on 2.5.
+  - scenario: cfg-v1-search
+    lines: ["2.2"]
+    differs:
+      "*": [".body.pageItems[*].encryptedDataKey: *"]
+    why: An empty key of encryption is null, not empty.
+  - scenario: cfg-v1-history
+    lines: ["2.2"]
+    differs:
+      "previous": [".body.encryptedDataKey: *"]
+    why: An empty key of encryption is empty, not null.
+  - scenario: cfg-v1-export-import-clone
+    lines: ["2.2"]
+    differs:
+      "import-bad-policy": [".body: *"]
+    why: Both refuse the policy, with another text.
+  - scenario: cfg-v1-capacity
+    lines: ["2.2"]
+    differs:
+      "*": [".body.message: *"]
+      "set-no-target": [".body: *"]
+    why: Both fail with an SQL error, whose text differs.
+  - scenario: cfg-v1-internal-endpoints
+    lines: ["2.2"]
+    differs:
+      "derby-delete": [".body.message: *"]
+    why: The reference server has no embedded database that could run a query.
+  - scenario: cfg-v1-beta
+    lines: ["2.2"]
+    differs:
+      "query-beta": [".body.data.encryptedDataKey: *", ".body.data.lastModified: *"]
+    why: A beta has the properties of 2.0, and an empty key of encryption is null.
+  - scenario: cfg-v1-beta-without-formal-and-cas
+    lines: ["2.2"]
+    differs:
+      "unlisted": [".contentType: *"]
+      "old-ip": [".contentType: *"]
+    why: The text for a missing configuration has the content type of 2.0.
+  - scenario: cfg-v1-tag
+    lines: ["2.2"]
+    differs:
+      "explicit-unknown": [".contentType: *"]
+      "both": [".contentType: *"]
+      "after-delete-tag": [".contentType: *"]
+    why: The text for a missing configuration has the content type of 2.0.
+  - scenario: cfg-v2-publish-get-delete
+    lines: ["2.2"]
+    differs:
+      "absent": [".contentType: *", ".hdr.Content-Type: *"]
+      "read": [".hdr.Encrypted-Data-Key: *"]
+      "read-tenant-param": [".body.data: *"]
+      "gone": [".contentType: *"]
+      "public-gone": [".contentType: *"]
+    why: Configurations over v2 are served as on 2.5, which has other headers and also reads the parameter tenant.
+  - scenario: cfg-v2-cas-tag-beta
+    lines: ["2.2"]
+    differs:
+      "r-tag": [".hdr.tag: *"]
+      "r-unknown-tag": [".contentType: *"]
+    why: Configurations over v2 are served as on 2.5, which has other headers.
+  - scenario: cfg-v2-history-and-search
+    lines: ["2.2"]
+    differs:
+      "search-detail-star": [".body.pageItems[*].encryptedDataKey: *"]
+      "search-detail-star-without-search": [".body.pageItems[*].encryptedDataKey: *"]
+      "detail-pair": [".body.*", ".status: 404 ≠ 200"]
+      "detail-pair-newest": [".body.*", ".status: 404 ≠ 200"]
+      "previous": [".body.data.encryptedDataKey: *"]
+    why: Configurations over v2 are served as on 2.5, which has more routes for the history.

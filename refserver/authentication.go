@@ -41,9 +41,11 @@ func PasswordAuthentication(password string) Authentication {
 }
 
 // resolve sets the switches that depend on the line or on Hardened.
-func (a *Authentication) resolve(b *behaviour.Auth) {
+func (a *Authentication) resolve(line *behaviour.Behaviour) {
+	b := &line.Auth
 	if a.Shipped {
 		a.Settings = a.Settings.LineDefaults(*b)
+		a.Open = line.Server.GuardsClients
 	}
 	if a.Hardened {
 		a.Open, a.Admin, a.Console = true, true, true

@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/durable"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/locks"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/ownedlocks"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/raftlog"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/store"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/upgrade"
@@ -27,6 +28,8 @@ type state struct {
 	accounts *accounts.Directory
 	// locks are durable only in a cluster.
 	locks *locks.Table
+	// ownedLocks replace them on lines whose locks have owners, and are nil on others.
+	ownedLocks *ownedlocks.Table
 	// replica replicates all changes to the cluster, nil for a single server.
 	replica *raftlog.Node
 	// member shares ephemeral instances with the cluster, nil for a single server.
@@ -42,6 +45,9 @@ func (st state) close() {
 	}
 	if st.member != nil {
 		st.member.Close()
+	}
+	if st.ownedLocks != nil {
+		st.ownedLocks.Close()
 	}
 	st.registry.Close()
 	st.configs.Close()
@@ -61,6 +67,9 @@ func (s *Server) loadState(ctx context.Context) (state, error) {
 		return state{}, err
 	}
 	st := state{registry: naming.New(s.b, s.clock), configs: config.New(s.b.Config, s.options.configs, s.clock), accounts: directory, locks: locks.New(s.clock.Now)}
+	if s.b.Locks.HaveOwners {
+		st.ownedLocks = ownedlocks.New(s.clock)
+	}
 	if s.peers != nil {
 		st.member = distro.New(s.peers, st.registry, s.clock, s.starting)
 	}

@@ -48,9 +48,10 @@ type options struct {
 	// faster divides the times of members of a cluster; 0 for 1.
 	faster int
 
-	log      *slog.Logger
-	access   io.Writer
-	requests int
+	log        *slog.Logger
+	access     io.Writer
+	requests   int
+	statusPage bool
 
 	listeners ports
 	memory    *memnet.Network

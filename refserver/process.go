@@ -63,11 +63,14 @@ func (s *Server) startProcess(st state) *process {
 		Snapshot:      p.snapshot,
 		Metrics:       func(w io.Writer) error { return s.writeMetrics(p, w) },
 		ConfigMetrics: p.configMetrics,
-		Intercept:     func(next http.Handler) http.Handler { return s.interceptHTTP(p, rewrite.HTTP(s.b.Mutation, next)) },
+		Intercept: func(next http.Handler) http.Handler {
+			return s.interceptHTTP(p, s.withStatusPage(st, rewrite.HTTP(s.b.Mutation, next)))
+		},
 	})
 	p.http = p.newHTTP(s, p.handler)
 	p.grpc = grpcapi.New(grpcapi.Options{
-		Behaviour: s.b, Naming: p.registry, Configs: p.configs, Accounts: p.accounts, Locks: p.locks, Limits: s.options.limits, Log: s.log,
+		Behaviour: s.b, Naming: p.registry, Configs: p.configs, Accounts: p.accounts, Locks: p.locks, OwnedLocks: p.ownedLocks,
+		Limits: s.options.limits, Log: s.log,
 		TLS: s.options.tls, ClusterTLS: s.options.clusterTLS,
 		Gate:      func(c grpcapi.Call) *grpcapi.Rejection { return s.interceptGRPC(p, c) },
 		PushDelay: s.faults.pushDelay, Observe: s.meters.GRPC, Starting: s.starting,

@@ -63,6 +63,11 @@ func connect(t testing.TB, address string, by wire.Dialer) *wire.GRPCConn {
 // dial opens a connection and sets it up as that of a naming client.
 func dial(t testing.TB, o wire.GRPCOptions) *wire.GRPCConn {
 	t.Helper()
+	return dialAs(t, o, "naming")
+}
+
+func dialAs(t testing.TB, o wire.GRPCOptions, module wire.Text) *wire.GRPCConn {
+	t.Helper()
 	c, err := wire.DialGRPC(t.Context(), o)
 	if err != nil {
 		t.Fatal(err)
@@ -72,7 +77,7 @@ func dial(t testing.TB, o wire.GRPCOptions) *wire.GRPCConn {
 		t.Fatal(err)
 	}
 	setup := wire.ConnectionSetupRequest{ClientIdentity: wire.ClientIdentity{
-		Request: wire.NewRequest(wire.ModuleInternal), Labels: map[string]wire.Text{"module": "naming"},
+		Request: wire.NewRequest(wire.ModuleInternal), Labels: map[string]wire.Text{"module": module},
 	}}
 	if err := c.Send(setup); err != nil {
 		t.Fatal(err)

@@ -49,6 +49,8 @@ func (s *Server) successor(opts []Option) (*Server, error) {
 		return nil, err
 	}
 	next.clock, next.peers, next.disk, next.history, next.founders = s.clock, s.peers, s.disk, s.history, s.founders
+	// The default administrator is a row of the database, which stays.
+	next.b.Auth.SeedsAdministrator = next.b.Auth.SeedsAdministrator || s.b.Auth.SeedsAdministrator
 	next.http, next.console = s.http, s.console
 	if next.b.Server.GRPC {
 		next.grpc, next.cluster = s.http.Above(wire.GRPCOffset), s.http.Above(wire.ClusterOffset)

@@ -347,3 +347,15 @@ func TestReplaceOverTCP(t *testing.T) {
 	}
 	gomega.NewWithT(t).Eventually(switches, "1m").Should(gomega.BeZero())
 }
+
+func TestAnUpgradeKeepsTheDefaultAdministrator(t *testing.T) {
+	t.Parallel()
+	a := refserver.Authentication{Password: "secret"}
+	a.Open, a.Secret, a.IdentityKey, a.IdentityValue = true, "VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg=", "node", "test"
+	clusterBubble(t, func(t *testing.T, c cluster) {
+		c.replace("2.5", 0)
+		if answer := c.ask(0, "GET", "/v1/ns/instance/list?serviceName=db&username=nacos&password=secret"); !strings.Contains(answer, "hosts") {
+			t.Errorf("expected a list, found %s", answer)
+		}
+	}, refserver.WithLine("2.0"), refserver.WithAuthentication(a), refserver.WithElectionTimeout(5*time.Second))
+}

@@ -96,12 +96,16 @@ func (s *Server) joinCluster(ctx context.Context, st *state) (err error) {
 	if st.upgrade != nil {
 		services, servicesLog = st.upgrade, st.upgrade.Writes(namingLog)
 	}
-	if err := st.replica.Attach(s.withDefects(services), s.withDefects(st.configs), s.withDefects(st.accounts), st.locks); err != nil {
+	var locks durable.Domain = st.locks
+	if st.ownedLocks != nil {
+		locks = st.ownedLocks
+	}
+	if err := st.replica.Attach(s.withDefects(services), s.withDefects(st.configs), s.withDefects(st.accounts), locks); err != nil {
 		return &DataError{err}
 	}
 	st.configs.ShareNumbers(crc32.ChecksumIEEE([]byte(s.peers.Self())))
 	configLog := st.replica.Log(raftlog.Limits{Write: s.b.Raft.ConfigTimeout, Waits: s.b.Cluster.NeedsMajority})
-	logs := map[durable.Domain]durable.SharedLog{st.registry: servicesLog, st.configs: configLog, st.accounts: configLog, st.locks: namingLog}
+	logs := map[durable.Domain]durable.SharedLog{st.registry: servicesLog, st.configs: configLog, st.accounts: configLog, locks: namingLog}
 	for domain, log := range logs {
 		domain.SetLog(s.logWithDefects(clusterLog{log, s.b.Raft}, domain))
 	}

@@ -91,7 +91,7 @@ func newServer(o options) (_ *Server, err error) {
 	if o.faster > 1 {
 		s.b.Cluster = s.b.Cluster.Faster(o.faster)
 	}
-	s.options.authentication.resolve(&s.b.Auth)
+	s.options.authentication.resolve(&s.b)
 	if err := s.options.authentication.Check(s.b.Auth); err != nil {
 		return nil, fmt.Errorf("refserver: WithAuthentication: %w", err)
 	}

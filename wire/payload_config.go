@@ -23,7 +23,12 @@ type ConfigQueryRequest struct {
 	Request
 	ConfigRef
 	Tag *Text `json:"tag,omitempty"`
+	// LocalMD5 is that of the content which the client has. Since 3.3, the answer is CodeConfigNotModified if it is current.
+	LocalMD5 *Text `json:"localMd5,omitempty"`
 }
+
+// CodeConfigNotModified is the error code of a ConfigQueryResponse that leaves out the content because the client has it.
+const CodeConfigNotModified = 304
 
 // ConfigQueryResponse answers a ConfigQueryRequest. ContentType is the type of the configuration, LastModified is in
 // milliseconds since 1970.

@@ -37,11 +37,11 @@ var table = []Release{
 	{Version: "2.1.0", Line: "2.0"},
 	{Version: "2.1.1", Line: "2.0"},
 	{Version: "2.1.2", Line: "2.0"},
-	{Version: "2.2.0", Line: "2.0"},
-	{Version: "2.2.1", Line: "2.0"},
-	{Version: "2.2.2", Line: "2.0"},
-	{Version: "2.2.3", Line: "2.0"},
-	{Version: "2.2.4", Line: "2.0"},
+	{Version: "2.2.0", Line: "2.2"},
+	{Version: "2.2.1", Line: "2.2"},
+	{Version: "2.2.2", Line: "2.2"},
+	{Version: "2.2.3", Line: "2.2", StandsForLine: true, Recorded: true},
+	{Version: "2.2.4", Line: "2.2"},
 	{Version: "2.3.0", Line: "2.5"},
 	{Version: "2.3.1", Line: "2.5"},
 	{Version: "2.3.2", Line: "2.5"},
@@ -57,7 +57,7 @@ var table = []Release{
 	{Version: "3.0.3", Line: "3.0", StandsForLine: true, Recorded: true},
 	{Version: "3.1.0", Line: "3.0", Recorded: true},
 	{Version: "3.2.0", Line: "3.2", StandsForLine: true},
-	{Version: "3.3.0", Line: "3.2"},
+	{Version: "3.3.0", Line: "3.3", StandsForLine: true},
 }
 
 // All returns the known releases, oldest first.

@@ -12,6 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -72,6 +73,7 @@ func (o *Options) greeting(t *fixtures.Target, line behaviour.Behaviour) string 
 	}
 	var b strings.Builder
 	fmt.Fprintf(&b, "Nacos %s (line %s) is ready. %s; Ctrl-C ends it.\n\n  HTTP    %s\n", t.Version, t.Line, o.whereState(), base)
+	fmt.Fprintf(&b, "  status  %s\n", o.url(t.HTTP)+refserver.StatusPath)
 	if t.GRPC != "" {
 		fmt.Fprintf(&b, "  gRPC    %s\n", t.GRPC)
 	}
@@ -122,6 +124,7 @@ func (o *Options) clusterGreeting(targets []*fixtures.Target, line behaviour.Beh
 		}
 		b.WriteString("\n")
 	}
+	fmt.Fprintf(&b, "  status    %s\n", o.url(t.HTTP)+refserver.StatusPath)
 	fmt.Fprintf(&b, "  clients   server addresses %s\n\n%s", o.serverAddresses(targets), o.suggestions(t, line))
 	return b.String()
 }

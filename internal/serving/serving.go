@@ -17,12 +17,13 @@ func Run(ctx context.Context, o Options) error {
 	if err != nil {
 		return err
 	}
+	defer tuneCollector()()
 	logs, closeLogs, err := o.Logs.options(o.Stdout, o.Stderr)
 	if err != nil {
 		return err
 	}
 	e.Options = append(e.Options, logs...)
-	e.Options = append(e.Options, refserver.WithHost(o.Host), refserver.WithStartupDelay(o.StartupDelay))
+	e.Options = append(e.Options, refserver.WithHost(o.Host), refserver.WithStartupDelay(o.StartupDelay), refserver.WithStatusPage())
 	server, err := o.start(ctx, e)
 	if err != nil {
 		return errors.Join(err, closeLogs())

@@ -43,6 +43,9 @@ type API struct {
 	// The list of connections names the namespace namespaceId, not tenant.
 	// Source: nacos 3.0.3 core/src/main/java/com/alibaba/nacos/core/remote/ConnectionMeta.java; measured 3.0.3.
 	ConnectionsHaveNamespaceID bool
+	// Later pages of a catalogue that is shorter than one page are empty. Otherwise each has all services.
+	// Source: nacos 2.5.1 and 3.0.3 N/core/CatalogServiceV2Impl.java (doPage); measured 3.0.3.
+	EndsCatalog bool
 }
 
 // Opening returns the API with only these kinds of deprecated routes (client, admin, console) enabled. It fails for other

@@ -58,4 +58,6 @@ type Server struct {
 	GRPC bool
 	// The server state contains settings, not only the version and the modes. Source: measured 1.4.8, 2.5.1.
 	FullState bool
+	// The default settings require authentication of clients. Source: alibaba/nacos#15357 and #15824; not measured.
+	GuardsClients bool
 }

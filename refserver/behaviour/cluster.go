@@ -31,7 +31,7 @@ type Cluster struct {
 	// Writes of v1 go to the member that is responsible. Source: nacos 2.5.1 N/web/DistroFilter.java:75-150.
 	ForwardsV1 bool
 	// Writes of v2 and v3 go to the member that is responsible. Otherwise other members keep such instances for themselves.
-	// Source: nacos 2.5.1 N/web/NamingConfig.java:31-71 (they do not); measured 2.5.1, 3.0.3.
+	// Source: nacos 2.5.1 N/web/NamingConfig.java:31-71 (they do not); measured 2.5.1, 3.0.3; for 3.2.4 alibaba/nacos#15262.
 	ForwardsV2 bool
 	// How long a forwarded request may take. Source: nacos 2.5.1 N/web/DistroFilter.java:62-64.
 	ForwardTimeout time.Duration

@@ -11,7 +11,8 @@ type Connections struct {
 	// The delay of the first detection of idle connections.
 	// Source: nacos 2.5.1 C/RuntimeConnectionEjector.java:32, C/NacosRuntimeConnectionEjector.java:59-149.
 	DetectionInitial time.Duration
-	// The delay between the end of a detection and the next one. Source: as DetectionInitial.
+	// The delay between the end of a detection and the next one; 0 if connections are never detected or ejected.
+	// Source: as DetectionInitial; measured 2.2.3 (never).
 	DetectionPeriod time.Duration
 	// A connection is probed once it was silent for this long, inclusive. Source: as DetectionInitial.
 	IdleAfter time.Duration

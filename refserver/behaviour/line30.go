@@ -13,6 +13,7 @@ func line30() Behaviour {
 	b.API = API{
 		V3: true, OwnConsole: true, OpensClient: true,
 		HidesFailures: true, SummarizesClients: true, LosesHosts: true, TellsRights: true, CamelCasesIP: true, ConnectionsHaveNamespaceID: true,
+		EndsCatalog: true,
 	}
 	b.Framework = Framework{
 		Hardens: true, NamesEndpoints: true, RefusesMethods: true, NamesArguments: true, PagesErrors: true, PagesStatuses: true, RedactsSource: true,

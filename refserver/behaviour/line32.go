@@ -1,11 +1,12 @@
 package behaviour
 
-// line32 returns Nacos 3.2 and 3.3 as differences from 3.1: it removes the v1 and v2 API.
+// line32 returns Nacos 3.2 as differences from 3.1: it removes the v1 and v2 API.
 func line32() Behaviour {
 	b := line31()
 	b.Server.Version = "3.2.4"
 	b.API.OpensClient, b.API.RemovesDeprecated = false, true
 	b.Datagrams.Pushes = false
+	b.Cluster.ForwardsV2 = true
 	b.Connections.Abilities = append(b.Connections.Abilities, "agentCardV1")
 	b.Services.PersistentHealth = true
 	b.V3 = V3{

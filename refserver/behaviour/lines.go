@@ -12,13 +12,15 @@ type Line string
 const (
 	Line14 Line = "1.4"
 	Line20 Line = "2.0"
+	Line22 Line = "2.2"
 	Line25 Line = "2.5"
 	Line30 Line = "3.0"
 	Line32 Line = "3.2"
+	Line33 Line = "3.3"
 )
 
 // Lines returns all release lines, oldest first.
-func Lines() []Line { return []Line{Line14, Line20, Line25, Line30, Line32} }
+func Lines() []Line { return []Line{Line14, Line20, Line22, Line25, Line30, Line32, Line33} }
 
 // ForLine returns the behaviour of a release line.
 func ForLine(line Line) (Behaviour, error) {
@@ -27,12 +29,16 @@ func ForLine(line Line) (Behaviour, error) {
 		return line14(), nil
 	case Line20:
 		return line20(), nil
+	case Line22:
+		return line22(), nil
 	case Line25:
 		return line25(), nil
 	case Line30:
 		return line30(), nil
 	case Line32:
 		return line32(), nil
+	case Line33:
+		return line33(), nil
 	}
 	var known []string
 	for _, l := range Lines() {

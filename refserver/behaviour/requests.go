@@ -3,6 +3,9 @@ package behaviour
 // Requests decides which gRPC requests are served and when they fail. Requirements: naming.connection.*,
 // naming.lifecycle.*. C/ stands for core/src/main/java/com/alibaba/nacos/core/remote/.
 type Requests struct {
+	// A query for a configuration that names the MD5 sum of the current content gets code 304 in place of that content.
+	// Source: ConfigQueryRequest and ConfigQueryResponse of nacos-client 3.3.0; not measured.
+	ConditionalQueries bool
 	// BatchInstanceRequest is served.
 	// Source: nacos 2.1.1 N/remote/rpc/handler/BatchInstanceRequestHandler.java; measured 2.0.4 (it is not).
 	Batches bool

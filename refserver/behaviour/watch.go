@@ -31,6 +31,10 @@ type Locks struct {
 	// How long a lock with a negative expiry is held, and the maximum for all locks.
 	// Source: nacos 3.0.3 lock/src/main/java/com/alibaba/nacos/lock/constant/PropertiesConstant.java.
 	DefaultExpiry, MaxExpiry time.Duration
+	// Locks have an owner and a queue, can be renewed, and end with the connection of a lock client. Otherwise any client can release
+	// a lock, and it lasts until then or until it expires.
+	// Source: nacos 3.3.0 lock/src/main/java/com/alibaba/nacos/lock/service/impl/LockOperationServiceImpl.java; not measured.
+	HaveOwners bool
 }
 
 func watch30() Watch {

@@ -24,7 +24,7 @@ var unchecked = map[string][]string{
 	"only other servers see it": {
 		"Requests.BetweenServers", "Requests.AsksIdentity", "Requests.ReportsLimits", "Requests.DistroFailureSucceeds",
 	},
-	"it is not part of naming": {"Requests.MCP", "Requests.Agents"},
+	"it is not part of naming": {"Requests.MCP", "Requests.Agents", "Requests.ConditionalQueries"},
 }
 
 // whyUnchecked returns the reason why no check depends on a decision, empty if none is given.

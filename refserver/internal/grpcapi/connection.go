@@ -174,6 +174,9 @@ func (s *Server) unregister(c *connection, why string) {
 	if was {
 		s.naming.Disconnect(c.id)
 		s.configs.Disconnect(c.id)
+		if s.ownedLocks != nil && c.client().Labels["module"] == lockModule {
+			s.ownedLocks.Disconnect(c.id)
+		}
 		s.log.Debug("connection unregistered", "connection", c.id, "why", why)
 	}
 }

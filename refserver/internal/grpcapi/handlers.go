@@ -44,6 +44,12 @@ func (s *Server) newHandlers() map[string]handler {
 	if s.line.Locks.Served {
 		table["LockOperationRequest"] = serve(s, nil, s.lock)
 	}
+	if s.ownedLocks != nil {
+		table["LockOperationRequest"] = serve(s, nil, s.ownedLock)
+	}
+	if s.line.Requests.ConditionalQueries {
+		table["ConfigQueryRequest"] = serve(s, wire.ConfigQueryResponse{}, s.conditionalQuery)
+	}
 	if s.line.Requests.MCP {
 		maps.Copy(table, s.mcpHandlers())
 	}
@@ -120,7 +126,7 @@ func (s *Server) parse(p *grpcpb.Payload, r any, common *wire.Request) *errorRes
 	case err != nil:
 		s.log.Debug("malformed body", "type", p.GetMetadata().GetType(), "error", err)
 		return s.unparsable(p)
-	case overflowsInt32(r) || !validEnums(r) || s.line.Requests.RejectsUnknownProperties && hasUnknownProperty(p, r):
+	case overflowsInt32(r) || !s.validEnums(r) || s.line.Requests.RejectsUnknownProperties && hasUnknownProperty(p, r):
 		return s.unparsable(p)
 	case withHeaders && common.Headers == nil:
 		return newErrorResponse(s.b.UnparsableCode, `Cannot invoke "java.util.Map.putAll(java.util.Map)" because "this.headers" is null`)
@@ -167,12 +173,12 @@ func overflowsInt32(r any) bool {
 }
 
 // validEnums reports whether the enum values of a request exist.
-func validEnums(r any) bool {
+func (s *Server) validEnums(r any) bool {
 	l, ok := r.(*wire.LockOperationRequest)
 	if !ok || l.LockOperationEnum == nil {
 		return true
 	}
-	_, known := lockOperation(*l.LockOperationEnum)
+	_, known := s.lockOperation(*l.LockOperationEnum)
 	return known
 }
 

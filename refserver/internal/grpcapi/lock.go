@@ -11,7 +11,7 @@ import (
 
 // lock acquires or releases a lock. Any client can release it.
 func (s *Server) lock(_ call, r *wire.LockOperationRequest) (any, *errorResponse) {
-	operation, _ := lockOperation(wire.Text(text(r.LockOperationEnum)))
+	operation, _ := s.lockOperation(wire.Text(text(r.LockOperationEnum)))
 	if operation != wire.LockAcquire && operation != wire.LockRelease {
 		return lockRefusal("There is no Handler of such operations!"), nil
 	}
@@ -30,12 +30,16 @@ func (s *Server) lock(_ call, r *wire.LockOperationRequest) (any, *errorResponse
 		released, err := s.locks.Release(text(in.Key))
 		return lockResult(released, err, "unLock error."), nil
 	}
-	expiry := s.line.Locks.DefaultExpiry
-	if ms := int64(*in.ExpiredTime); ms >= 0 {
-		expiry = time.Duration(min(ms, s.line.Locks.MaxExpiry.Milliseconds())) * time.Millisecond
-	}
-	acquired, err := s.locks.Acquire(text(in.Key), expiry)
+	acquired, err := s.locks.Acquire(text(in.Key), s.lockExpiry(*in.ExpiredTime))
 	return lockResult(acquired, err, "tryLock error."), nil
+}
+
+// lockExpiry returns how long a lock is held for which a client asks with a time in milliseconds.
+func (s *Server) lockExpiry(ms wire.Int) time.Duration {
+	if ms < 0 {
+		return s.line.Locks.DefaultExpiry
+	}
+	return time.Duration(min(int64(ms), s.line.Locks.MaxExpiry.Milliseconds())) * time.Millisecond
 }
 
 func lockResult(result bool, err error, failure wire.Text) wire.LockOperationResponse {
@@ -46,9 +50,12 @@ func lockResult(result bool, err error, failure wire.Text) wire.LockOperationRes
 }
 
 // lockOperation reads an enum value as a Java server does, by its name or number.
-func lockOperation(text wire.Text) (string, bool) {
+func (s *Server) lockOperation(text wire.Text) (string, bool) {
 	name := strings.TrimSpace(string(text))
 	constants := []string{wire.LockAcquire, wire.LockRelease, wire.LockExpire}
+	if s.line.Locks.HaveOwners {
+		constants = append(constants, wire.LockRenew, wire.LockCancelWait, "CLEANUP_CONNECTION")
+	}
 	if n, err := strconv.Atoi(name); err == nil && n >= 0 && n < len(constants) {
 		name = constants[n]
 	}

@@ -25,6 +25,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/locks"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/metrics"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/ownedlocks"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/rewrite"
 )
 
@@ -54,6 +55,8 @@ type Options struct {
 	Naming    *naming.Registry
 	Configs   *config.Store
 	Locks     *locks.Table
+	// OwnedLocks replace Locks on lines whose locks have owners.
+	OwnedLocks *ownedlocks.Table
 	// Accounts is nil for a server without authentication.
 	Accounts *accounts.Directory
 	Limits   Limits
@@ -93,11 +96,12 @@ type Server struct {
 	handlers  map[string]handler
 	limits    Limits
 	// tls has the settings of the port for clients under false, and of the port for servers under true.
-	tls       map[bool]TLS
-	locks     *locks.Table
-	cached    map[string]*encodedPayload
-	requestID atomic.Int64
-	stop      sync.Once
+	tls        map[bool]TLS
+	locks      *locks.Table
+	ownedLocks *ownedlocks.Table
+	cached     map[string]*encodedPayload
+	requestID  atomic.Int64
+	stop       sync.Once
 	// rewrites are empty except in mutants.
 	rewrites rewrite.Rules
 
@@ -143,7 +147,10 @@ func New(o Options) *Server {
 	if s.log == nil {
 		s.log = slog.New(slog.DiscardHandler)
 	}
-	s.locks = o.Locks
+	s.locks, s.ownedLocks = o.Locks, o.OwnedLocks
+	if s.ownedLocks != nil {
+		s.ownedLocks.SetNotifier(s.notifyWaiter)
+	}
 	s.rewrites = rewrite.Compile(o.Behaviour.Mutation)
 	s.cached = cachedResponses()
 	s.handlers = s.newHandlers()
@@ -174,7 +181,9 @@ func New(o Options) *Server {
 	s.naming.SetPusher(naming.Connection, s)
 	s.naming.SetFuzzyWatchNotifier(s.message)
 	s.configs.SetNotifier(s)
-	s.clock.After(s.b.DetectionInitial, s.detect)
+	if s.b.DetectionPeriod > 0 {
+		s.clock.After(s.b.DetectionInitial, s.detect)
+	}
 	return s
 }
 

@@ -62,6 +62,17 @@ func (r *Registry) rebuild(s *service) *snapshot {
 	return snap
 }
 
+// RebuildViews computes the view of every service again, with its real kind, as the metrics of an upgrade do.
+// Source: nacos 2.0.4 N/controllers/UpgradeOpsController.java:183.
+func (r *Registry) RebuildViews() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, s := range r.services {
+		s.assumed = false
+		r.rebuild(s)
+	}
+}
+
 // endpoint is the address of an instance.
 type endpoint struct {
 	ip   string

@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/durable"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/locks"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/ownedlocks"
 )
 
 const keySize = sha256.Size
@@ -41,6 +42,7 @@ const (
 	bucketRoles            = "roles"
 	bucketPermissions      = "permissions"
 	bucketLocks            = "locks"       // not in the file
+	bucketOwnedLocks       = "owned-locks" // not in the file
 	bucketOtherModel       = "other-model" // not in the file
 )
 
@@ -71,6 +73,7 @@ var kinds = []kind{
 // replicatedKinds are those that the members of a cluster share.
 var replicatedKinds = slices.Concat(kinds, []kind{
 	{bucketLocks, decode[locks.Acquired], decode[locks.Released]},
+	{bucketOwnedLocks, decode[ownedlocks.Lock], decode[ownedlocks.Removed]},
 	{bucketOtherModel, decode[OtherModel], decode[OtherModel]},
 })
 
@@ -143,6 +146,10 @@ func target(c durable.Change) (w write, puts bool) {
 		return named(bucketLocks, c.Key), true
 	case locks.Released:
 		return named(bucketLocks, c.Key), false
+	case ownedlocks.Lock:
+		return named(bucketOwnedLocks, c.Key.Type, c.Key.Name), true
+	case ownedlocks.Removed:
+		return named(bucketOwnedLocks, c.Key.Type, c.Key.Name), false
 	case OtherModel:
 		return named(bucketOtherModel, c.Record.Bucket, string(c.Key[:])), !c.Record.Removes
 	}

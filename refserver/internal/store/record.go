@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/durable"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/locks"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/ownedlocks"
 )
 
 // Record is an encoded change, as servers send it to each other.
@@ -71,6 +72,8 @@ func removal(put durable.Change) durable.Change {
 		return accounts.PermissionRemoved(c)
 	case locks.Acquired:
 		return locks.Released{Key: c.Key}
+	case ownedlocks.Lock:
+		return ownedlocks.Removed{Key: c.Key}
 	case OtherModel:
 		return c.removal()
 	}

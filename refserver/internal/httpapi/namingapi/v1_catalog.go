@@ -156,11 +156,11 @@ func v1CatalogServices(c call) (any, error) {
 	if withInstances && c.B.V1.ClassicCatalog {
 		return c.classicServices(classicPage(keys, no, size)), nil
 	}
-	if withInstances && c.B.API.LosesHosts && len(catalogPage(keys, no, size)) > 0 {
+	if withInstances && c.B.API.LosesHosts && len(c.catalogPage(keys, no, size)) > 0 {
 		return nil, web.Unexpected(`Cannot invoke "java.lang.Boolean.booleanValue()" because the return value of "com.alibaba.nacos.api.naming.pojo.maintainer.ServiceDetailInfo.isEphemeral()" is null`)
 	}
 	if withInstances {
-		return c.servicesWithInstances(catalogPage(keys, no, size)), nil
+		return c.servicesWithInstances(c.catalogPage(keys, no, size)), nil
 	}
 	if hideEmpty {
 		keys = slices.DeleteFunc(keys, func(k naming.ServiceKey) bool { return len(c.registry.Hosts(k)) == 0 })
@@ -173,7 +173,7 @@ func v1CatalogServices(c call) (any, error) {
 			count = 0
 		}
 	} else {
-		page = catalogPage(keys, no, size)
+		page = c.catalogPage(keys, no, size)
 	}
 	list := []serviceSummary{}
 	for _, k := range page {
@@ -218,9 +218,10 @@ func (c call) matchingServices(namespace string) ([]naming.ServiceKey, error) {
 	return matching, nil
 }
 
-// catalogPage returns a page of the catalogue, with at least one service. A list shorter than a page is returned whole.
-func catalogPage(keys []naming.ServiceKey, no, size int) []naming.ServiceKey {
-	if len(keys) < size {
+// catalogPage returns a page of the catalogue, with at least one service. On some lines, a list shorter than a page is
+// returned whole for any page.
+func (c call) catalogPage(keys []naming.ServiceKey, no, size int) []naming.ServiceKey {
+	if len(keys) < size && (no <= 1 || !c.B.API.EndsCatalog) {
 		return keys
 	}
 	start := min(naming.PageStart(no, size), len(keys))

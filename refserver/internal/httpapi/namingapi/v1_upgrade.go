@@ -45,6 +45,7 @@ func upgradeMetrics(c call) (any, error) {
 }
 
 func (c call) upgradeMetrics() []upgradeMetric {
+	c.registry.RebuildViews()
 	p, t := upgrade.ProgressOf(c.upgrade, c.registry), c.registry.Totals()
 	persistent := map[naming.ServiceKey]int{}
 	for _, s := range c.registry.ServiceStates() {

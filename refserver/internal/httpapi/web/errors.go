@@ -171,7 +171,7 @@ func (c *Call) failV2(err error) {
 		reject(http.StatusBadRequest, b.Code, b.Reason)
 	case errors.As(err, &e) && e.Status > maxStatus && c.B.Framework.PagesStatuses:
 		c.ErrorPage(http.StatusInternalServerError, c.PublicMessage(e.Message))
-	case errors.As(err, &e) && e.Flavour != failure.Unexpected:
+	case errors.As(err, &e) && e.Flavour != failure.Unexpected && (e.Flavour != failure.Runtime || !c.B.HTTP.WrapsErrors):
 		reject(ClampStatus(e.Status), e.Code, e.Error())
 	default:
 		c.JSON(http.StatusInternalServerError, Envelope{Code: failure.CodeServerError, Message: OrNull(err.Error())})
