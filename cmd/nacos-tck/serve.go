@@ -53,9 +53,9 @@ Logs: the server logs to standard error (--log-level). --access-log writes a lin
 		flags.StringVar(&o.Host, "host", "127.0.0.1", "`address` to listen on; 0.0.0.0 for all, as containers need")
 		flags.IntVar(&o.Port, "port", serving.DefaultPort, "`port` for HTTP; 0 for free ports")
 		flags.IntVar(&o.Console, "console-port", serving.DefaultConsole,
-			"`port` for the console (lines 3.0 and 3.2); 0 for a free port, -1 for no console")
+			"`port` for the console (since line 3.0); 0 for a free port, -1 for no console")
 		flags.StringSliceVar(&o.Compat, "compat", nil,
-			"v1 and v2 APIs to serve (lines 3.0 and 3.2): `client,admin,console`, or none (default client on 3.0, none on 3.2)")
+			"v1 and v2 APIs to serve (since line 3.0): `client,admin,console`, or none (default client on 3.0, later none)")
 		flags.StringArrayVar(&o.Properties, "property", nil,
 			"set a property of configuration management: `name=value` ("+strings.Join(refserver.ConfigProperties(), ", ")+"); may be repeated")
 	})

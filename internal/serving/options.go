@@ -82,7 +82,7 @@ func (o *Options) serverOptions() (embedded.Options, error) {
 		return e, err
 	}
 	for _, options := range []func() ([]refserver.Option, error){
-		o.tlsOptions, o.Auth.options, o.propertyOptions, o.State.options, o.memberOptions,
+		o.tlsOptions, o.Auth.options, o.propertyOptions, o.stateOptions, o.memberOptions,
 	} {
 		more, err := options()
 		if err != nil {

@@ -14,16 +14,20 @@ type State struct {
 	Seed, Dump string
 }
 
-func (o *State) options() ([]refserver.Option, error) {
-	if err := o.checkDump(); err != nil {
+func (o *Options) stateOptions() ([]refserver.Option, error) {
+	if err := o.State.checkDump(); err != nil {
 		return nil, err
 	}
-	if o.Seed == "" {
+	if o.State.Seed == "" {
 		return nil, nil
 	}
-	seed, err := refserver.ReadSeed(o.Seed)
+	seed, err := refserver.ReadSeed(o.State.Seed)
 	if err != nil {
 		return nil, exit.Usage("%w", err)
+	}
+	_, lacks := seed.Applicable()
+	for _, sentence := range lacks {
+		fmt.Fprintln(o.Stderr, sentence)
 	}
 	return []refserver.Option{refserver.WithSeed(seed)}, nil
 }
