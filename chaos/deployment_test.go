@@ -51,8 +51,10 @@ type upgradeCase struct {
 	// clients is the number of ephemeral instances of the service web.
 	clients int
 	servers []refserver.Option
-	options func(*chaos.Options)
-	script  func(*site)
+	// writes runs all clients, which costs more time than those of a read-only run.
+	writes bool
+	to     string
+	script func(*site)
 
 	// says is in the report. A bad upgrade also fails the invariant with the reason code.
 	says, invariant, code string
@@ -94,9 +96,7 @@ func (c upgradeCase) run(t *testing.T) (run *reports.Run) {
 			c.script(s)
 			return nil
 		}
-		if c.options != nil {
-			c.options(&o)
-		}
+		o.To, o.ReadOnly = c.to, !c.writes
 		var err error
 		run, err = chaos.Run(ctx, o)
 		s.check(err)

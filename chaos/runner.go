@@ -35,11 +35,14 @@ type runner struct {
 	resumed time.Time
 	// lost is set when a node has not come back. Further faults would only do more damage.
 	lost bool
+	// in1x is true in an upgrade until the nodes have left Nacos 1.x for good.
+	in1x bool
 	// upgraded has the version of each node after its last upgrade.
 	upgraded map[int]string
 }
 
 func (r *runner) run(ctx context.Context) error {
+	r.in1x = r.leaves1x()
 	if isUpgrade(r.scenario) {
 		return (&upgradeRunner{runner: r}).run(ctx)
 	}
@@ -62,7 +65,7 @@ func (r *runner) withWorkload(ctx context.Context, faults func() error) (err err
 	}
 	r.workload, err = workload.Start(ctx, workload.Options{
 		Nodes: r.Cluster.Nodes(), Unsupported: r.Unsupported, Extras: r.scenario.Workload, SDK: r.SDK, Period: r.Period,
-		Leaves1x: r.leaves1x() && !r.PersistentWrites, ReadOnly: r.ReadOnly,
+		Leaves1x: r.in1x && !r.PersistentWrites, ReadOnly: r.ReadOnly,
 		Seed: r.Seed ^ uint64(crc32.ChecksumIEEE([]byte(r.scenario.Name+r.scenario.Description))),
 	}, r.rec)
 	if err != nil {

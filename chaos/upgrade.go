@@ -38,8 +38,6 @@ func Rehearsal(steps int) scenario.Scenario {
 type upgradeRunner struct {
 	*runner
 	observer *upgrade.Observer
-	// in1x is true until the nodes have left Nacos 1.x for good.
-	in1x bool
 }
 
 func (u *upgradeRunner) isRehearsal() bool { return u.Upgrade == nil }
@@ -56,13 +54,14 @@ func (u *upgradeRunner) run(ctx context.Context) error {
 	u.notify("reading the data of the servers")
 	start := upgrade.Start{To: u.To, ReadOnly: u.ReadOnly}
 	u.observer, start.State = upgrade.Observe(ctx, u.Cluster.Nodes(), u.Rate, u.notify)
-	u.in1x = u.leaves1x()
+	u.in1x = u.in1x || start.In1x()
 	if u.isRehearsal() {
 		start.Steps = len(u.scenario.Steps)
 	}
 	err := u.withWorkload(ctx, func() error {
 		u.rec.Fact(upgrade.EventStart, start)
-		u.instruct("Back up the database and the folders conf and data. Save the data: nacos-tck snapshot --target NODES --contents --out before.yaml")
+		u.instruct("Back up the database and the folders conf and data. " +
+			"Save the data: nacos-tck snapshot --target NODES --contents --out before.yaml")
 		for index := range u.scenario.Steps {
 			if canGoOn, err := u.take(ctx, index); err != nil || !canGoOn {
 				return err

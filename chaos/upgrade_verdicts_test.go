@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -24,10 +23,6 @@ func upgradeAnd(requests ...string) func(*site) {
 	}
 }
 
-func to(version string) func(*chaos.Options) { return func(o *chaos.Options) { o.To = version } }
-
-func readOnly(o *chaos.Options) { o.ReadOnly = true }
-
 const (
 	ordersInstance = "/v1/ns/instance?serviceName=orders&ephemeral=false&port=9&ip="
 	appConfig      = "/v1/cs/configs?dataId=app.yaml&group=DEFAULT_GROUP"
@@ -35,30 +30,33 @@ const (
 
 func TestBadUpgradesFail(t *testing.T) {
 	for _, c := range []upgradeCase{
-		{name: "nothing", script: func(*site) {}, invariant: "upgraded", code: "not-upgraded", says: "2.0.4 → 2.0.4, 0 of 1 node."},
+		{
+			name: "nothing", writes: true,
+			script: func(*site) {}, invariant: "upgraded", code: "not-upgraded", says: "2.0.4 → 2.0.4, 0 of 1 node.",
+		},
 		{
 			name: "the old version again", script: func(s *site) { s.upgrade("2.0") },
 			invariant: "upgraded", code: "not-upgraded", says: "name it with --to",
 		},
 		{
-			name: "another version", options: to("3.0.3"), script: upgradeAnd(),
+			name: "another version", to: "3.0.3", script: upgradeAnd(),
 			invariant: "upgraded", code: "other-version", says: "no node has version 3.0.3",
 		},
 		{
-			name: "one node of three", nodes: 3, options: readOnly, script: func(s *site) { s.replace(1, time.Second, refserver.WithLine("2.5")) },
+			name: "one node of three", nodes: 3, script: func(s *site) { s.replace(1, time.Second, refserver.WithLine("2.5")) },
 			invariant: "upgraded", code: "partial", says: "2.0.4 → 2.0.4 and 2.5.1, 1 of 3 nodes.",
 		},
 		{
-			name: "the server stays down", options: readOnly, script: func(s *site) { s.check(s.Servers().Stop(0)) },
+			name: "the server stays down", script: func(s *site) { s.check(s.Servers().Stop(0)) },
 			invariant: "upgraded", code: "down", says: "Naming is down at all nodes",
 		},
 		{
-			name: "no majority for Raft", nodes: 3, options: readOnly,
+			name: "no majority for Raft", nodes: 3,
 			script:    func(s *site) { s.upgrade("2.5"); s.Servers().Partition(0); s.Servers().Partition(1) },
 			invariant: "raft-groups", code: "stopped", says: "has no leader",
 		},
 		{
-			name: "an instance is lost", script: upgradeAnd("DELETE " + ordersInstance + "127.9.0.2"),
+			name: "an instance is lost", writes: true, script: upgradeAnd("DELETE " + ordersInstance + "127.9.0.2"),
 			invariant: "own-data", code: "lost", says: "Lost: 1 of 2 persistent instances.",
 		},
 		{
@@ -70,8 +68,9 @@ func TestBadUpgradesFail(t *testing.T) {
 			invariant: "own-data", code: "lost", says: "service settings of orders",
 		},
 		{
-			name:      "a health check is reset",
-			script:    upgradeAnd(`PUT /v1/ns/cluster?serviceName=orders&clusterName=DEFAULT&checkPort=80&useInstancePort4Check=true&healthChecker={"type":"TCP"}`),
+			name: "a health check is reset",
+			script: upgradeAnd("PUT /v1/ns/cluster?serviceName=orders&clusterName=DEFAULT&checkPort=80" +
+				`&useInstancePort4Check=true&healthChecker={"type":"TCP"}`),
 			invariant: "own-data", code: "lost", says: "cluster setting DEFAULT of orders",
 		},
 		{
@@ -83,7 +82,7 @@ func TestBadUpgradesFail(t *testing.T) {
 			invariant: "own-data", code: "lost", says: "Lost: 1 of 1 beta.",
 		},
 		{
-			name: "an old backup", options: readOnly, script: func(s *site) {
+			name: "an old backup", script: func(s *site) {
 				s.check(s.Servers().Stop(0))
 				s.check(s.Servers().Erase(0))
 				s.check(s.Servers().Replace(0, refserver.WithLine("2.5")))
@@ -109,7 +108,7 @@ func TestBadUpgradesFail(t *testing.T) {
 			invariant: "own-data", code: "changed", says: "Lost: 1 of 3 ephemeral instances.",
 		},
 		{
-			name: "the database lacks a column", options: readOnly, script: func(s *site) { s.upgrade("2.5", failing(500, "search=accurate&tenant")) },
+			name: "the database lacks a column", script: func(s *site) { s.upgrade("2.5", failing(500, "search=accurate&tenant")) },
 			invariant: "own-data", code: "unreadable", says: "no longer show configurations",
 		},
 		{
@@ -117,19 +116,19 @@ func TestBadUpgradesFail(t *testing.T) {
 			invariant: "switches", code: "lost", says: "pushCacheMillis: 20000 before",
 		},
 		{
-			name: "a switch of one node differs", nodes: 3, options: readOnly, script: func(s *site) {
+			name: "a switch of one node differs", nodes: 3, script: func(s *site) {
 				s.upgrade("2.5")
 				s.send(2, api.V1.SetSwitch("pushEnabled", "false").HTTPRequest)
 			},
 			invariant: "switches", code: "disagree", says: "switch pushEnabled",
 		},
 		{
-			name: "authentication is off", login: true, options: readOnly,
+			name: "authentication is off", login: true,
 			script:    func(s *site) { s.upgrade("2.5", refserver.WithAuthentication(refserver.Authentication{})) },
 			invariant: "authentication", code: "changed", says: "result was refused, is allowed",
 		},
 		{
-			name: "clients need a login", options: readOnly, script: func(s *site) { s.upgrade("2.5", protected()) },
+			name: "clients need a login", script: func(s *site) { s.upgrade("2.5", protected()) },
 			invariant: "authentication", code: "changed", says: "result was allowed, is refused",
 		},
 		{
@@ -137,11 +136,11 @@ func TestBadUpgradesFail(t *testing.T) {
 			invariant: "own-data", code: "lost", says: "1.4.8 → 2.5.1, 3 of 3 nodes. Lost: 2 of 2 persistent instances",
 		},
 		{
-			name: "a single server leaves 1.4", from: "1.4", script: func(s *site) { s.upgrade("2.0") },
+			name: "a single server leaves 1.4", writes: true, from: "1.4", script: func(s *site) { s.upgrade("2.0") },
 			invariant: "upgrade-mode", code: "one-model", says: "public##DEFAULT_GROUP@@orders",
 		},
 		{
-			name: "the nodes never switch", from: "1.4", nodes: 3, options: readOnly, script: func(s *site) {
+			name: "the nodes never switch", from: "1.4", nodes: 3, script: func(s *site) {
 				b, _ := behaviour.ForLine("2.0")
 				b.Upgrade.BecomesReady = false
 				for node := range 3 {
@@ -151,7 +150,7 @@ func TestBadUpgradesFail(t *testing.T) {
 			invariant: "upgrade-mode", code: "1x-mode", says: "Still in 1.x mode: 3 of 3.",
 		},
 		{
-			name: "gRPC does not work after 1.4", from: "1.4", nodes: 3, options: readOnly,
+			name: "gRPC does not work after 1.4", from: "1.4", nodes: 3,
 			script:    func(s *site) { s.upgrade("2.0", failing(http.StatusInternalServerError, "ServiceQueryRequest")) },
 			invariant: "availability", code: "unavailable", says: "over gRPC",
 		},
@@ -169,24 +168,33 @@ func TestBadUpgradesFail(t *testing.T) {
 
 func TestHarmlessUpgradesPass(t *testing.T) {
 	for _, c := range []upgradeCase{
-		{name: "a single server", script: upgradeAnd(), says: "2.0.4 → 2.5.1, 1 of 1 node. Kept: 2 persistent instances, 2 configurations"},
-		{name: "to 3.0, which spells the default namespace", from: "2.5", script: func(s *site) { s.upgrade("3.0") }, says: "2.5.1 → 3.0.3"},
-		{name: "within 3.x", from: "3.0", options: readOnly, script: func(s *site) { s.upgrade("3.2") }, says: "3.0.3 → 3.2"},
-		{name: "the line of --to", options: to("2.5"), script: upgradeAnd(), says: "1 of 1 node."},
-		{name: "with a login", from: "2.5", login: true, options: readOnly, script: func(s *site) { s.upgrade("3.0") }, says: "2 users"},
+		{
+			name: "a single server", writes: true,
+			script: upgradeAnd(), says: "2.0.4 → 2.5.1, 1 of 1 node. Kept: 2 persistent instances, 2 configurations",
+		},
+		{
+			name: "to 3.0, which spells the default namespace", writes: true, from: "2.5",
+			script: func(s *site) { s.upgrade("3.0") }, says: "2.5.1 → 3.0.3",
+		},
+		{name: "within 3.x", from: "3.0", script: func(s *site) { s.upgrade("3.2") }, says: "3.0.3 → 3.2"},
+		{name: "the line of --to", to: "2.5", script: upgradeAnd(), says: "1 of 1 node."},
+		{name: "with a login", from: "2.5", login: true, script: func(s *site) { s.upgrade("3.0") }, says: "2 users"},
 		{name: "a cluster", nodes: 3, clients: 3, script: upgradeAnd(), says: "Naming was never down."},
 		{
-			name: "a cluster leaves 1.4", from: "1.4", nodes: 3, clients: 2, script: func(s *site) { s.upgrade("2.0") },
+			name: "a cluster leaves 1.4", writes: true, from: "1.4", nodes: 3, clients: 2, script: func(s *site) { s.upgrade("2.0") },
 			says: "Double write is still on.",
 		},
 		{
-			name: "a rollback to 1.4", from: "1.4", nodes: 3, options: to("1.4.8"),
+			name: "a rollback to 1.4", writes: true, from: "1.4", nodes: 3, to: "1.4.8",
 			script: func(s *site) { s.upgrade("2.0"); time.Sleep(30 * time.Second); s.upgrade("1.4") }, says: "1.4.8 → 1.4.8, 3 of 3 nodes.",
 		},
-		{name: "a rollback", options: to("2.0.4"), script: func(s *site) { s.upgrade("2.5"); s.upgrade("2.0") }, says: "2.0.4 → 2.0.4, 1 of 1"},
-		{name: "a downgrade", from: "2.5", options: readOnly, script: func(s *site) { s.upgrade("2.0") }, says: "2.5.1 → 2.0.4, 1 of 1"},
 		{
-			name: "a slow node", nodes: 3, options: readOnly, script: func(s *site) {
+			name: "a rollback", writes: true, to: "2.0.4",
+			script: func(s *site) { s.upgrade("2.5"); s.upgrade("2.0") }, says: "2.0.4 → 2.0.4, 1 of 1",
+		},
+		{name: "a downgrade", from: "2.5", script: func(s *site) { s.upgrade("2.0") }, says: "2.5.1 → 2.0.4, 1 of 1"},
+		{
+			name: "a slow node", nodes: 3, script: func(s *site) {
 				for node, down := range []time.Duration{time.Second, 4 * time.Minute, time.Second} {
 					s.replace(node, down, refserver.WithLine("2.5"))
 				}
@@ -194,12 +202,15 @@ func TestHarmlessUpgradesPass(t *testing.T) {
 			says: "3 of 3 nodes.",
 		},
 		{
-			name: "a long outage", clients: 2, script: func(s *site) { s.replace(0, 90*time.Second, refserver.WithLine("2.5")) },
+			name: "a long outage", writes: true, clients: 2, script: func(s *site) { s.replace(0, 90*time.Second, refserver.WithLine("2.5")) },
 			says: "Naming was down for 9",
 		},
 		{name: "instances move", clients: 3, script: func(s *site) { s.upgrade("2.5"); s.setClients(100, 3) }, says: "3 ephemeral instances"},
 		{name: "more clients", clients: 1, script: func(s *site) { s.upgrade("2.5"); s.setClients(1, 4) }, says: "1 before, 4 now"},
-		{name: "one client of twelve leaves", clients: 12, script: func(s *site) { s.upgrade("2.5"); s.setClients(1, 11) }, says: "12 before, 11 now"},
+		{
+			name: "one client of twelve leaves", clients: 12,
+			script: func(s *site) { s.upgrade("2.5"); s.setClients(1, 11) }, says: "12 before, 11 now",
+		},
 		{
 			name: "a publication before the stop", script: func(s *site) {
 				s.call("POST /v1/cs/configs?dataId=db.yaml&group=DEFAULT_GROUP&tenant=prod&content=second")
@@ -216,7 +227,10 @@ func TestHarmlessUpgradesPass(t *testing.T) {
 			name: "a beta is released", script: upgradeAnd("POST "+appConfig+"&content=next", "DELETE "+appConfig+"&beta=true"),
 			says: "beta app.yaml: a client has published the configuration meanwhile",
 		},
-		{name: "a new configuration", script: upgradeAnd("POST /v1/cs/configs?dataId=new&group=G&content=x"), says: "new: configuration G@@new"},
+		{
+			name:   "a new configuration",
+			script: upgradeAnd("POST /v1/cs/configs?dataId=new&group=G&content=x"), says: "new: configuration G@@new",
+		},
 		{name: "a new instance", script: upgradeAnd("POST " + ordersInstance + "127.9.0.3"), says: "new: persistent instance 127.9.0.3:9"},
 		{
 			name: "an instance is registered again", says: "Kept: 2 persistent instances",
@@ -238,7 +252,7 @@ func TestHarmlessUpgradesPass(t *testing.T) {
 
 func TestDataThatCannotBeReadDoesNotPass(t *testing.T) {
 	t.Parallel()
-	run := upgradeCase{options: readOnly, script: func(s *site) { s.upgrade("2.5", failing(http.StatusForbidden, "/auth/users")) }}.run(t)
+	run := upgradeCase{script: func(s *site) { s.upgrade("2.5", failing(http.StatusForbidden, "/auth/users")) }}.run(t)
 	expectVerdict(t, run, "own-data", reports.Inconclusive, "unread")
 }
 
@@ -251,7 +265,7 @@ func TestAReadOnlyRunWritesNothing(t *testing.T) {
 		}
 		return nil
 	})
-	run := upgradeCase{options: readOnly, servers: []refserver.Option{watch}, script: upgradeAnd()}.run(t)
+	run := upgradeCase{servers: []refserver.Option{watch}, script: upgradeAnd()}.run(t)
 	if run.Exit != reports.ExitExpected || !strings.Contains(inOneLine(run), "does not show that the servers accept writes") {
 		t.Error(console(run))
 	}

@@ -64,5 +64,6 @@ func notLinearizable(e examination) *Result {
 			evidence, remark = append(evidence, read.Answer), "; a node served the content of one that had failed"
 		}
 	}
-	return violation("not-linearizable", evidence, "no order explains the writes that replaced %q at %s (%s)%s", w.Old, reports.Duration(w.Start), e.Phase(w.End), remark)
+	return violation("not-linearizable", evidence, "no order explains the writes that replaced %q at %s (%s)%s",
+		w.Old, reports.Duration(w.Start), e.Phase(w.End), remark)
 }

@@ -114,7 +114,8 @@ func (v *validation) steps(list string, steps []Step) {
 		}
 		v.expect(s.Port == "" || slices.Contains(ports, s.Port), path, "a port out of %v, found %q", ports, s.Port)
 		v.expect(s.Fault.OfNetwork() || s.Port == "" && !s.OneWay, path, `"port" and "oneWay" only with a fault of the network`)
-		v.expect((s.By != "") == (s.Fault == cluster.Delay || s.Fault == cluster.ClockJump), path, `"by" with the faults delay and clock-jump, and with no other`)
+		needsBy := s.Fault == cluster.Delay || s.Fault == cluster.ClockJump
+		v.expect((s.By != "") == needsBy, path, `"by" with the faults delay and clock-jump, and with no other`)
 		v.expect((s.Share > 0) == (s.Fault == cluster.Loss) && s.Share <= 1, path, `a "share" up to 1 with the fault loss, and with no other`)
 		v.expect((s.Rate > 0) == (s.Fault == cluster.Throttle), path, `a "rate" with the fault throttle, and with no other`)
 		v.steps(path+".during", s.During)

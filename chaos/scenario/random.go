@@ -27,7 +27,10 @@ func Random(seed uint64, size int, possible func(Step) bool) Scenario {
 	}
 	s := Scenario{Name: RandomName, Description: fmt.Sprintf("Random faults of seed %d.", seed)}
 	for range 1 + random.IntN(3) {
-		for _, step := range pick(cluster.Kill, cluster.Kill, cluster.Stop, cluster.Pause, cluster.Partition, cluster.Partition, cluster.Loss, cluster.Delay, cluster.Reset, cluster.HalfOpen) {
+		for _, step := range pick(
+			cluster.Kill, cluster.Kill, cluster.Stop, cluster.Pause, cluster.Partition, cluster.Partition,
+			cluster.Loss, cluster.Delay, cluster.Reset, cluster.HalfOpen,
+		) {
 			// Only the links between two running nodes show a second fault.
 			if step.Fault.OfNodes() && indexes(step.Nodes) != nil && size > 2 && random.IntN(2) == 0 {
 				step.During = slices.DeleteFunc(pick(cluster.Partition), func(inner Step) bool { return inner.Nodes == step.Nodes })

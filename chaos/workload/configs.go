@@ -92,7 +92,8 @@ func (w *Workload) listenOverGRPC(ctx context.Context, s history.Subject, c conf
 		session := func(conn *connection) {
 			for connected := true; connected; {
 				var known struct{ Content string }
-				if a := conn.call(ctx, wire.ConfigQueryRequest{Request: request, ConfigRef: ref}); a.outcome == history.OK && json.Unmarshal([]byte(a.Body), &known) == nil {
+				a := conn.call(ctx, wire.ConfigQueryRequest{Request: request, ConfigRef: ref})
+				if a.outcome == history.OK && json.Unmarshal([]byte(a.Body), &known) == nil {
 					learn(items{c.id: known.Content}, a.Body)
 				}
 				a := conn.call(ctx, wire.ConfigBatchListenRequest{

@@ -94,7 +94,8 @@ func (c *connection) call(ctx context.Context, payload any) answer {
 	ctx, cancel := context.WithTimeout(ctx, requestTime)
 	defer cancel()
 	x := c.Request(ctx, payload)
-	a := answer{exchange: exchange{Type: x.Type, RequestBody: x.RequestBody, Body: x.Body, Err: x.Err}, node: c.node, sent: x.Sent, received: x.Received}
+	a := answer{node: c.node, sent: x.Sent, received: x.Received}
+	a.exchange = exchange{Type: x.Type, RequestBody: x.RequestBody, Body: x.Body, Err: x.Err}
 	if !api.GRPCAnswer(x).Acknowledged() {
 		a.outcome = history.Failed
 	}

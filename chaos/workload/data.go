@@ -60,7 +60,10 @@ func (w *Workload) persistentItem(name string, s api.Service) item {
 }
 
 func configItem(s history.Subject, c config, content string) item {
-	return item{Subject: s, key: c.id, value: contentValue(content), write: []variants{c.publish(content, nil)}, remove: []variants{c.remove()}, read: c.reader()}
+	return item{
+		Subject: s, key: c.id, value: contentValue(content),
+		write: []variants{c.publish(content, nil)}, remove: []variants{c.remove()}, read: c.reader(),
+	}
 }
 
 // mentioned returns an item that is present if the response to a request contains its key and some other texts.
@@ -81,7 +84,8 @@ func mentioned(kind history.Kind, name string, request variants, key string, tex
 // serviceSettings belong to a service with instances, because servers delete empty ones.
 func (w *Workload) serviceSettings() item {
 	s, settings := w.service("persistent"), map[string]string{"protectThreshold": "0.25", "metadata": `{"team":"payments"}`, "ephemeral": "false"}
-	it := mentioned(history.Metadata, "service metadata and threshold", inV1AndV3(func(v *api.Version) api.Request { return v.GetService(s) }), s.Name, "0.25", "payments")
+	read := inV1AndV3(func(v *api.Version) api.Request { return v.GetService(s) })
+	it := mentioned(history.Metadata, "service metadata and threshold", read, s.Name, "0.25", "payments")
 	it.write = []variants{inV1AndV3(func(v *api.Version) api.Request { return v.UpdateService(s, settings) })}
 	return it
 }

@@ -61,9 +61,10 @@ func (w *Workload) startExtras(ctx context.Context) (err error) {
 
 // competeForLock starts a client at each node that asks for the same lock again and again. None releases it, as if it hung.
 func (w *Workload) competeForLock(ctx context.Context) {
-	acquire := wire.LockOperationRequest{Request: wire.NewRequest("lock"), LockOperationEnum: new(wire.Text(wire.LockAcquire)), LockInstance: &wire.LockInstance{
+	lock := &wire.LockInstance{
 		Key: new(wire.Text(w.prefix)), LockType: new(wire.Text(wire.LockMutex)), ExpiredTime: new(wire.Int(history.LockExpiry.Milliseconds())),
-	}}
+	}
+	acquire := wire.LockOperationRequest{Request: wire.NewRequest("lock"), LockOperationEnum: new(wire.Text(wire.LockAcquire)), LockInstance: lock}
 	for node := range w.nodes {
 		session := func(c *connection) {
 			for c.isHealthy(ctx) && Sleep(ctx, 2*w.Period) {
@@ -76,7 +77,8 @@ func (w *Workload) competeForLock(ctx context.Context) {
 				w.record(reports.KindSample, o, a)
 			}
 		}
-		w.running.Go(func() { w.stayConnected(ctx, "lock", node, session) })
+		// With the label of the module lock, 3.3 would free the lock when the connection of its holder ends.
+		w.running.Go(func() { w.stayConnected(ctx, wire.ModuleNaming, node, session) })
 	}
 }
 

@@ -101,7 +101,9 @@ func (w *Workload) watchService(ctx context.Context, g generation) {
 
 func (w *Workload) newProvider(g generation, role string, node int) provider {
 	i := w.newInstance(w.service(g.name), node+1) // so that its requests must be forwarded
-	return provider{history.Operation{Subject: g.subject(), Client: fmt.Sprint(g.name, " ", role, " ", node), Key: i.Address(), Value: valueOf(i)}, i, node}
+	client := fmt.Sprint(g.name, " ", role, " ", node)
+	registration := history.Operation{Subject: g.subject(), Client: client, Key: i.Address(), Value: valueOf(i)}
+	return provider{Operation: registration, instance: i, node: node}
 }
 
 func (w *Workload) overGRPC(ctx context.Context, p provider) {

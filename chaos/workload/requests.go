@@ -33,7 +33,7 @@ func (w *Workload) watchRequests(ctx context.Context) {
 // StartGRPC adds clients of gRPC to a workload that began on Nacos 1.x. Call it only when all nodes have left the mode of 1.x: an
 // instance at a node that has switched keeps the others from switching.
 func (w *Workload) StartGRPC() {
-	if slices.Contains(w.Unsupported, fixtures.GRPC) {
+	if slices.Contains(w.Unsupported, fixtures.GRPC) || w.has(fixtures.GRPC) { // such clients run since the start
 		return
 	}
 	ctx := w.alive

@@ -52,7 +52,9 @@ func (f *chaosFlags) register(c *cobra.Command) {
 		s := &f.selection
 		flags.StringSliceVar(&s.ids, "select", nil, "run only these scenarios, invariants or checks: `ids` or prefixes of them, separated by commas")
 		flags.StringSliceVar(&s.levels, "level", nil, "check only invariants of these `levels`: must, should")
-		flags.StringSliceVar(&s.tiers, "tier", nil, "check only invariants of these `tiers`: core, complete, strict (what released versions of Nacos do not keep); default: core,complete, and all of what --select or --label chooses")
+		flags.StringSliceVar(&s.tiers, "tier", nil,
+			"check only invariants of these `tiers`: core, complete, strict (what released versions of Nacos do not keep); "+
+				"default: core,complete, and all of what --select or --label chooses")
 		flags.StringVar(&s.labels, "label", "", "run only checks whose labels match an `expression` of Ginkgo, such as '!area:pause'")
 		flags.Uint32Var(&f.seed, "seed", 0, "`number` that chooses lost packets and random faults; default: a random one")
 		if c.Name() == "run" {
@@ -125,7 +127,8 @@ func describeCluster(t *fixtures.Target) reports.Target {
 
 func hasClockJump(scenarios []scenario.Scenario, plan reports.Plan) bool {
 	return slices.ContainsFunc(scenarios, func(s scenario.Scenario) bool {
-		return scenario.Has(s.Steps, cluster.ClockJump) && slices.ContainsFunc(plan.Timelines, func(t reports.PlannedTimeline) bool { return t.Area == s.Name })
+		isPlanned := slices.ContainsFunc(plan.Timelines, func(t reports.PlannedTimeline) bool { return t.Area == s.Name })
+		return isPlanned && scenario.Has(s.Steps, cluster.ClockJump)
 	})
 }
 
@@ -167,7 +170,8 @@ func (f *chaosFlags) saveCaptures(run *reports.Run, servers cluster.Cluster) err
 			continue
 		}
 		name, at := t.Area+".pcap", run.Start.Add(time.Duration((t.Started+t.Overview.Violation)*float64(time.Second)))
-		if err := atomicfile.Write(filepath.Join(f.out, name), 0o600, func(w io.Writer) error { return packets.WriteCapture(w, at.Add(-before), at.Add(after)) }); err != nil {
+		write := func(w io.Writer) error { return packets.WriteCapture(w, at.Add(-before), at.Add(after)) }
+		if err := atomicfile.Write(filepath.Join(f.out, name), 0o600, write); err != nil {
 			return fmt.Errorf("write the packet capture: %w", err)
 		}
 		t.Overview.Notes = append(t.Overview.Notes, "The packets between the nodes around the first violation are in "+name+".")

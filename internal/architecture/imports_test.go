@@ -86,7 +86,10 @@ var mayImport = map[string][]string{
 	},
 	"internal/yamlfile":             {},
 	"refserver/behaviour/decisions": {"internal/mutants", "refserver"},
-	"refserver":                     {"internal/yamlfile", "refserver/internal/httpapi", "refserver/internal/httpapi/coreapi", "refserver/internal/httpapi/tomcat", "wire"},
+	"refserver": {
+		"internal/yamlfile", "refserver/internal/httpapi", "refserver/internal/httpapi/coreapi", "refserver/internal/httpapi/tomcat",
+		"refserver/internal/statuspage", "wire",
+	},
 	"refserver/internal/httpapi": {
 		"refserver", "refserver/internal/httpapi/authapi", "refserver/internal/httpapi/configapi", "refserver/internal/httpapi/coreapi", "refserver/internal/httpapi/mcpapi",
 		"refserver/internal/httpapi/namingapi", "refserver/internal/httpapi/web", "wire",
@@ -102,6 +105,7 @@ var mayImport = map[string][]string{
 	"refserver/internal/httpapi/jackson": {"refserver"},
 	"refserver/internal/httpapi/spring":  {"refserver"},
 	"refserver/internal/httpapi/tomcat":  {"refserver"},
+	"refserver/internal/statuspage":      {"refserver", "reports"},
 	"reports":                            {},
 	"wire":                               {},
 }

@@ -65,7 +65,7 @@ type Diff struct {
 func Compare(before, after Snapshot) Diff {
 	a, b := before.about(), after.about()
 	d := Diff{
-		Changes: []Change{}, Compared: map[Kind]int{}, UnreadBefore: unreadData(a), UnreadAfter: unreadData(b),
+		Changes: []Change{}, Compared: map[Kind]int{}, UnreadBefore: before.Unread(), UnreadAfter: after.Unread(),
 		DisagreedBefore: a.Disagreements, DisagreedAfter: b.Disagreements,
 	}
 	old, now := before.items(), after.items()
@@ -87,11 +87,6 @@ func Compare(before, after Snapshot) Diff {
 	}
 	slices.SortFunc(d.Changes, func(a, b Change) int { return compareKeys(a.Key, b.Key) })
 	return d
-}
-
-// unreadData leaves out the clients, which are not compared.
-func unreadData(about seed.Snapshot) []seed.Unread {
-	return slices.DeleteFunc(slices.Clone(about.Unread), func(u seed.Unread) bool { return u.Part == partClients })
 }
 
 // wasRead reports whether a snapshot would have the item if the server had it.
@@ -195,7 +190,7 @@ func (d Diff) Of(chosen func(Kind) bool) Diff {
 	return part
 }
 
-// Shortened keeps a number of losses, and as many other changes, of each kind.
+// Shortened keeps a number of losses of each kind, and as many other changes and disagreements.
 func (d Diff) Shortened(most int) Diff {
 	type class struct {
 		kind   Kind
@@ -203,9 +198,17 @@ func (d Diff) Shortened(most int) Diff {
 	}
 	counts := map[class]int{}
 	d.Changes = slices.DeleteFunc(slices.Clone(d.Changes), func(c Change) bool {
-		counts[class{c.Kind, c.IsLoss()}]++
-		return counts[class{c.Kind, c.IsLoss()}] > most
+		its := class{kind: c.Kind, isLoss: c.IsLoss()}
+		counts[its]++
+		return counts[its] > most
 	})
+	for _, list := range []*[]seed.Disagreement{&d.DisagreedBefore, &d.DisagreedAfter} {
+		byKind := map[string]int{}
+		*list = slices.DeleteFunc(slices.Clone(*list), func(each seed.Disagreement) bool {
+			byKind[each.Kind]++
+			return byKind[each.Kind] > most
+		})
+	}
 	return d
 }
 

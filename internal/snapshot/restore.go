@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -120,7 +121,7 @@ func (r *Restoration) Apply(ctx context.Context) error {
 			problems = append(problems, fmt.Errorf("%s was written, but the server does not show it", s))
 		}
 	}
-	return errors.Join(problems...)
+	return inputfile.Join(problems)
 }
 
 // write goes on after a failure, unless many follow each other.

@@ -11,8 +11,13 @@ func Hides(u seed.Unread) bool {
 	return u.Cause != Unsupported || slices.Contains([]string{partAll, partNamespaces, partServices, partConfigs}, u.Part)
 }
 
+// Unread returns the data that the server did not show. That does not include the clients, which are not compared.
+func (s Snapshot) Unread() []seed.Unread {
+	return slices.DeleteFunc(slices.Clone(s.about().Unread), func(u seed.Unread) bool { return u.Part == partClients })
+}
+
 // IsComplete reports whether all data of the server was read.
-func (s Snapshot) IsComplete() bool { return !slices.ContainsFunc(unreadData(s.about()), Hides) }
+func (s Snapshot) IsComplete() bool { return !slices.ContainsFunc(s.Unread(), Hides) }
 
 // IsComplete reports whether all data of the first snapshot was compared.
 func (d Diff) IsComplete() bool { return len(d.NotCompared()) == 0 }

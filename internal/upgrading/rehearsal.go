@@ -31,7 +31,8 @@ func Rehearsal(s target.Spec, versions ...string) (target.Spec, error) {
 			}
 		}
 		if each.IsReference() && members.Is1x(all[0].Line) && each.Line == "2.0" && release.Compare(versions[i], "2.2.0") >= 0 {
-			return s, exit.Usage("expected a release that keeps the data of 1.x, as line 2.0 does, found %s: rehearse that jump with 2.5", versions[i])
+			return s, exit.Usage("expected a release that keeps the data of 1.x, as line 2.0 does, found %s: rehearse that jump with 2.5",
+				versions[i])
 		}
 		if each.IsReference() && withCommands {
 			all[i] = s

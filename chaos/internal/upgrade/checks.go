@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
-	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -102,15 +101,12 @@ func examineMode(r *Record, s Stop) invariant.Result {
 		}
 		return result(reports.Fail, "1x-mode", "%s", reason)
 	case len(s.Stranded) > 0:
-		return result(reports.Fail, "one-model", "persistent instances are only in the model of 1.x, where no client sees them: %s", some(s.Stranded))
-	case !shown || !r.leaves1x():
+		return result(reports.Fail, "one-model", "persistent instances are only in the model of 1.x, where no client sees them: %s",
+			some(s.Stranded))
+	case !shown || !r.Start.In1x():
 		return result(reports.Inapplicable, "no-data", "only an upgrade from 1.x to 2.0 or 2.1 has modes")
 	}
 	return passed
-}
-
-func (r *Record) leaves1x() bool {
-	return slices.ContainsFunc(r.Start.Nodes, func(n Node) bool { return members.Is1x(n.Version) || n.Mode != nil && !n.Mode.Upgraded })
 }
 
 func examineGroups(r *Record, s Stop) invariant.Result {

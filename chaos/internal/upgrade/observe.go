@@ -34,7 +34,7 @@ func Observe(ctx context.Context, nodes []*fixtures.Target, rate int, notify fun
 	o := &Observer{nodes: nodes, options: snapshot.Options{Rate: rate, Skip: isOfTests, Progress: notify}}
 	o.before, _ = snapshot.Take(ctx, nodes, o.options) // the run notices that ctx has ended
 	o.options.Also = o.before.NamespaceIDs()
-	for _, u := range snapshot.Compare(o.before, o.before).UnreadBefore {
+	for _, u := range o.before.Unread() {
 		notify("cannot compare " + snapshot.DescribeUnread(u))
 	}
 	state := State{Nodes: o.Nodes(ctx), Groups: o.readGroups(ctx)}

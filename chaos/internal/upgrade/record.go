@@ -5,6 +5,7 @@ package upgrade
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/internal/members"
@@ -43,6 +44,13 @@ type Node struct {
 	Version string        `json:"version,omitempty"`
 	Down    bool          `json:"down,omitempty"`
 	Mode    *members.Mode `json:"mode,omitempty"`
+}
+
+func (n Node) isIn1xMode() bool { return n.Mode != nil && !n.Mode.Upgraded }
+
+// In1x reports whether a node runs Nacos 1.x, or is in its mode.
+func (s State) In1x() bool {
+	return slices.ContainsFunc(s.Nodes, func(n Node) bool { return members.Is1x(n.Version) || n.isIn1xMode() })
 }
 
 // Groups is the state of Raft.

@@ -23,9 +23,8 @@ func (r *Record) Statements() (all []reports.Statement) {
 	}
 	last := r.Stops[len(r.Stops)-1]
 	add("upgrade", reports.StatementSummary, r.summary(), nil)
-	if r.leaves1x() && slices.ContainsFunc(last.Nodes, func(n Node) bool { return n.Mode != nil && n.Mode.Upgraded && n.Mode.DoubleWrite }) {
-		add("upgrade-double-write", reports.StatementWarning, "Double write is still on. Close it when you no longer need the way back to 1.x: "+
-			"PUT /v1/ns/operator/switches?entry=doubleWriteEnabled&value=false", nil)
+	if advice := r.doubleWriteAdvice(last); advice != "" {
+		add("upgrade-double-write", reports.StatementWarning, advice, inOneModel(last.Nodes))
 	}
 	if before := r.earlierProblems(last); len(before) > 0 {
 		add("upgrade-before", reports.StatementWarning, "The cluster had problems before the upgrade, which do not count against it.", first(before))
@@ -44,6 +43,32 @@ func (r *Record) Statements() (all []reports.Statement) {
 		add("runbook", reports.StatementNote, "Runbook: the steps that this rehearsal has taken.", steps)
 	}
 	return all
+}
+
+// inOneModel names the services that a node has in only one of its data models.
+func inOneModel(nodes []Node) (lines []string) {
+	for _, n := range nodes {
+		if n.Mode != nil && len(n.Mode.OnlyV1) > 0 {
+			lines = append(lines, n.Name+" has only in the model of 1.x: "+some(n.Mode.OnlyV1))
+		}
+		if n.Mode != nil && len(n.Mode.OnlyV2) > 0 {
+			lines = append(lines, n.Name+" has only in the model of 2.0: "+some(n.Mode.OnlyV2))
+		}
+	}
+	return lines
+}
+
+// doubleWriteAdvice does not ask to close it while the model of 1.x may have the only copy of something.
+func (r *Record) doubleWriteAdvice(last Stop) string {
+	isOn := func(n Node) bool { return n.Mode != nil && n.Mode.DoubleWrite }
+	switch {
+	case !r.Start.In1x() || !slices.ContainsFunc(last.Nodes, isOn):
+		return ""
+	case last.Data.HasLoss() || slices.ContainsFunc(last.Nodes, Node.isIn1xMode):
+		return "Double write is still on. Closing it deletes the data of 1.x and ends the way back, so solve the failures first."
+	}
+	return "Double write is still on. Close it when you no longer need the way back to 1.x: " +
+		"PUT /v1/ns/operator/switches?entry=doubleWriteEnabled&value=false"
 }
 
 func (r *Record) summary() string {
@@ -67,7 +92,7 @@ func (r *Record) summary() string {
 	if down := last.down(); len(down) > 0 {
 		sentences = append(sentences, "Not back: "+some(down)+".")
 	}
-	if waiting := count(last.Nodes, func(n Node) bool { return n.Mode != nil && !n.Mode.Upgraded }); waiting > 0 {
+	if waiting := count(last.Nodes, Node.isIn1xMode); waiting > 0 {
 		sentences = append(sentences, fmt.Sprintf("Still in 1.x mode: %d of %d.", waiting, len(last.Nodes)))
 	}
 	if stopped := last.Groups.stoppedSince(r.Start.Groups.Stopped); len(stopped) > 0 {
@@ -120,16 +145,20 @@ func (s Stop) losses() (sentences []string) {
 	if s.Changed != "" {
 		sentences = append(sentences, "Changed: "+s.Changed+".")
 	}
-	if n := len(s.Data.DisagreedAfter); n > 0 {
-		sentences = append(sentences, "The nodes disagree on "+snapshot.DescribeDisagreement(s.Data.DisagreedAfter[0])+".")
+	if len(s.Data.DisagreedAfter) > 0 {
+		sentences = append(sentences, "The nodes do not have the same data.")
 	}
 	if !s.Data.IsComplete() {
 		return append(sentences, "Not all of your data could be compared.")
 	}
-	if len(sentences) == 0 {
-		return []string{"Kept: " + snapshot.Counts(s.Data.Compared) + "."}
+	switch kept := snapshot.Counts(s.Data.Compared); {
+	case len(sentences) > 0:
+		return sentences
+	case kept == snapshot.Counts(nil):
+		return []string{"The servers had no data of yours."}
+	default:
+		return []string{"Kept: " + kept + "."}
 	}
-	return sentences
 }
 
 func (r *Record) earlierProblems(last Stop) (lines []string) {

@@ -35,7 +35,8 @@ func examineVersions(r *Record, s Stop) invariant.Result {
 	case !slices.ContainsFunc(r.Start.Nodes, func(n Node) bool { return n.Version != "" }):
 		return result(reports.Inconclusive, "unread", "no node reported its version before the upgrade: name the new one with --to")
 	}
-	return result(reports.Fail, "not-upgraded", "nothing was upgraded: %s\nIf the old version is right, as after a rollback, name it with --to.", found)
+	return result(reports.Fail, "not-upgraded",
+		"nothing was upgraded: %s\nIf the old version is right, as after a rollback, name it with --to.", found)
 }
 
 // upgradedNodes counts the nodes that have the new version.
