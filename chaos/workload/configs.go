@@ -96,9 +96,8 @@ func (w *Workload) listenOverGRPC(ctx context.Context, s history.Subject, c conf
 				if a.outcome == history.OK && json.Unmarshal([]byte(a.Body), &known) == nil {
 					learn(items{c.id: known.Content}, a.Body)
 				}
-				a := conn.call(ctx, wire.ConfigBatchListenRequest{
-					Request: request, Listen: true, ConfigListenContexts: []wire.ConfigListenContext{{ConfigRef: ref, MD5: new(wire.Text(checksum(known.Content)))}},
-				})
+				contexts := []wire.ConfigListenContext{{ConfigRef: ref, MD5: new(wire.Text(checksum(known.Content)))}}
+				a = conn.call(ctx, wire.ConfigBatchListenRequest{Request: request, Listen: true, ConfigListenContexts: contexts})
 				if known.Content != history.Absent {
 					w.recordListening(listener, a)
 				}
