@@ -3,37 +3,33 @@ package conformance
 import (
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
-// TestRecordedReleases compares the releases with the recordings in the repository.
-func TestRecordedReleases(t *testing.T) {
+// TestReleasesWithRecordingsAreMarked compares the table of releases with the recordings in the repository.
+func TestReleasesWithRecordingsAreMarked(t *testing.T) {
 	files, err := os.ReadDir(filepath.Join("..", "internal", "replay", "testdata", "recordings"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	var recorded, listed []string
 	for _, file := range files {
-		recorded = append(recorded, strings.TrimSuffix(file.Name(), ".ndjson.gz"))
-	}
-	for _, line := range fixtures.Lines() {
-		listed = append(listed, recordedReleases[line]...)
-	}
-	if !slices.Equal(listed, recorded) {
-		t.Errorf("expected the releases %v, which have recordings, found %v", recorded, listed)
+		version := strings.TrimSuffix(file.Name(), ".ndjson.gz")
+		if r, _ := release.Find(version); !r.Is(version) || !r.Recorded {
+			t.Errorf("expected %s, which has recordings, as a recorded release, found %+v", version, r)
+		}
 	}
 }
 
-func TestBasisOfALine(t *testing.T) {
-	for line, want := range map[string]string{
-		"3.0": "The expectations of line 3.0 were recorded from real servers of Nacos 3.0.3 and 3.1.0.",
-		"3.2": "The expectations of line 3.2 come from the documents and the source code of Nacos, not from a real server.",
+func TestBasis(t *testing.T) {
+	for name, want := range map[string]string{
+		"3.0":   "The expectations for line 3.0 were confirmed on a real server of Nacos 3.0.3.",
+		"2.2.3": "The expectations for Nacos 2.2.3 were confirmed on a real server of Nacos 2.2.3.",
+		"3.2":   "The expectations for line 3.2 come from the documents and the source code of Nacos, not from a real server of that release.",
 	} {
-		if got := basisOf(line); got != want {
+		if got := basisOf(name); got != want {
 			t.Errorf("expected %q, found %q", want, got)
 		}
 	}

@@ -1,6 +1,7 @@
 package conformance
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -31,7 +32,8 @@ func excludeCluster(all []Suite) {
 
 // SuitesOf returns the suites with the rules for the server of a recorded run.
 func SuitesOf(log *reports.Log) ([]Suite, error) {
-	all, err := Suites(log.Header.Line)
+	all, err := Suites(cmp.Or(log.Header.Target.Release, log.Header.Line))
+	excludeAsRecorded(all, log)
 	applied := func(c reports.PlannedCheck) bool {
 		return c.Area == cluster.Area && slices.ContainsFunc(log.Results, func(r reports.Result) bool {
 			return r.Check == c.ID && r.Verdict != reports.Inapplicable

@@ -52,7 +52,7 @@ func TestReasonsForNotApplying(t *testing.T) {
 			t.Errorf("line %s: %s: expected the reason %q, found %q", test.line, test.check, test.want, check.Rule.NotApplicableReason)
 		}
 	}
-	if _, err := Suites("2.1"); err == nil || !strings.Contains(err.Error(), `expected a release line of Nacos (1.4, 2.0, 2.5, 3.0, 3.2), found "2.1"`) {
+	if _, err := Suites("2.1"); err == nil || !strings.Contains(err.Error(), `found "2.1": Nacos 2.1 belongs to line 2.0`) {
 		t.Errorf("expected an error for an unknown line, found: %v", err)
 	}
 }

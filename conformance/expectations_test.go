@@ -62,7 +62,7 @@ func TestDefectsAreExpected(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, d := range requirements.Defects(areas) {
-			if !d.Affects(version) {
+			if !d.Affects(version) || !slices.Contains(d.SimulatedIn, fixtures.LineOf(version)) { // others may not show in every run
 				continue
 			}
 			for _, check := range d.Checks {

@@ -7,12 +7,13 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// addRules sets the rule of every check.
-func addRules(suites []Suite, areas []requirements.Area, line string) error {
+// addRules sets the rule of every check for a line or a release.
+func addRules(suites []Suite, areas []requirements.Area, name string) error {
+	tested, _ := release.Find(name)
 	unused := map[string]requirements.Requirement{} // by the id of the check
 	for _, area := range areas {
 		for _, r := range area.Requirements {
@@ -37,10 +38,10 @@ func addRules(suites []Suite, areas []requirements.Area, line string) error {
 				continue
 			}
 			delete(unused, check.ID)
-			missing, err := missingFeature(line, features, *check)
+			missing, err := missingFeature(tested, features, *check)
 			problems = append(problems, err)
-			check.Rule = rule(r, line, check.ID, missing)
-			if check.Rule.Applies && r.FailsOn(line, check.ID) {
+			check.Rule = rule(r, name, check.ID, missing)
+			if check.Rule.Applies && r.FailsOn(name, check.ID) {
 				check.Labels = append(slices.Clip(check.Labels), reports.LabelDefect)
 			}
 		}
@@ -54,36 +55,40 @@ func addRules(suites []Suite, areas []requirements.Area, line string) error {
 	return nil
 }
 
-// missingFeature returns the first feature that the check or its scenarios need and that the line does not serve by default,
-// empty if the line serves all.
-func missingFeature(line string, features map[string][]string, check engine.Check) (string, error) {
+// missingFeature returns the first feature that the check or its scenarios need and that the release does not serve by default,
+// empty if it serves all.
+func missingFeature(tested release.Release, features map[string][]string, check engine.Check) (string, error) {
 	needed := slices.Clone(check.Features)
 	for _, scenario := range check.Scenarios {
 		needed = append(needed, features[scenario]...)
 	}
 	for _, feature := range needed {
-		switch served := fixtures.LinesWith(feature); {
-		case len(served) == 0:
-			return "", fmt.Errorf("check %s needs the feature %q: add it to fixtures/features.go", check.ID, feature)
-		case !slices.Contains(served, line):
+		switch {
+		case !release.IsFeature(feature):
+			return "", fmt.Errorf("check %s needs the feature %q: add it to internal/release/features.go", check.ID, feature)
+		case !tested.Has(feature):
 			return feature, nil
 		}
 	}
 	return "", nil
 }
 
-// rule returns the rule of a requirement for one line and one of its checks.
-func rule(r requirements.Requirement, line, check, missingFeature string) engine.Rule {
-	value, reason, notExamined := r.Lines[line], "", false
+// rule returns the rule of a requirement for one line or release and one of its checks.
+func rule(r requirements.Requirement, name, check, missingFeature string) engine.Rule {
+	value, reason, notExamined := r.On(name), "", false
+	subject := "Nacos " + name
+	if slices.Contains(release.Lines(), name) {
+		subject = "line " + name
+	}
 	switch {
 	case value.NotApplicable != "":
-		reason = fmt.Sprintf("the requirement does not apply to line %s: %s", line, value.NotApplicable)
+		reason = fmt.Sprintf("the requirement does not apply to %s: %s", subject, value.NotApplicable)
 	case value.NotTested != "":
-		reason, notExamined = fmt.Sprintf("the requirement is not tested on line %s: %s", line, value.NotTested), true
+		reason, notExamined = fmt.Sprintf("the requirement is not tested on %s: %s", subject, value.NotTested), true
 	case slices.Contains(value.ExceptChecks, check):
-		reason = fmt.Sprintf("the check does not apply to line %s: %s", line, value.Expected)
+		reason = fmt.Sprintf("the check does not apply to %s: %s", subject, value.Expected)
 	case missingFeature != "":
-		reason = fmt.Sprintf("the check does not apply to line %s: %s is not served by default", line, missingFeature)
+		reason = fmt.Sprintf("the check does not apply to %s: %s is not served by default", subject, missingFeature)
 	}
 	var sources []reports.Source
 	for _, source := range r.Sources {

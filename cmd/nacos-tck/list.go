@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/help"
 	"github.com/nacos-tck/nacos-tck/internal/listing"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
 func newList() *cobra.Command {
@@ -26,11 +27,13 @@ There are lists of:
   checks        tests for the requirements; use their ids with --select
   timelines     the scenarios that a run records for the checks
   defects       what released versions of Nacos do wrong
+  changes       what two releases do differently
   mutants       deliberately broken servers, and the checks that must detect them
   lines         differences between Nacos versions`,
 		Example: `  nacos-tck list --all --line 3.0
   nacos-tck list checks
   nacos-tck list requirements --json
+  nacos-tck list changes 2.2.3 2.5.1
   nacos-tck list lines --diff 1.4 2.5`,
 		Args: help.OnlyCommands,
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -45,7 +48,8 @@ There are lists of:
 		},
 	}
 	help.AddFlags(c, "Tests", selection.register)
-	c.PersistentFlags().StringVar(&f.Line, "line", fixtures.DefaultLine, "`line` of Nacos to list ("+strings.Join(fixtures.Lines(), ", ")+")")
+	c.PersistentFlags().StringVar(&f.Line, "line", fixtures.DefaultLine,
+		"`line` of Nacos to list ("+strings.Join(fixtures.Lines(), ", ")+"), or a release such as 2.2.3")
 	c.PersistentFlags().BoolVar(&f.JSON, "json", false, "print JSON")
 	for _, list := range []struct {
 		name, about string
@@ -67,7 +71,7 @@ There are lists of:
 			},
 		})
 	}
-	c.AddCommand(newListLines(&f))
+	c.AddCommand(newListLines(&f), newListChanges(&f))
 	return c
 }
 
@@ -104,4 +108,29 @@ With --diff, only two lines are compared. Long values are cut; --json prints the
 	}
 	c.Flags().BoolVar(&diff, "diff", false, "compare two lines, given as arguments")
 	return c
+}
+
+func newListChanges(f *listing.Options) *cobra.Command {
+	return &cobra.Command{
+		Use:   "changes FROM TO",
+		Short: "List what two releases of Nacos do differently",
+		Long: `List what behaves differently between two releases or lines of Nacos, the most important first, with the defects that
+are fixed and gained. The list covers what the catalogue of requirements covers; it does not replace the release notes.`,
+		Example: `  nacos-tck list changes 2.2.3 2.5.1
+  nacos-tck list changes 2.5 3.0 --json`,
+		Args: func(_ *cobra.Command, args []string) error {
+			if len(args) != 2 {
+				return exit.Usage("expected two releases, for example: list changes 2.2.3 2.5.1, found %d", len(args))
+			}
+			for _, name := range args {
+				if _, err := release.Select(name); err != nil {
+					return exit.Usage("%w", err)
+				}
+			}
+			return nil
+		},
+		RunE: func(c *cobra.Command, args []string) error {
+			return exit.Defect(listing.Changes(*f, c.OutOrStdout(), args[0], args[1]))
+		},
+	}
 }

@@ -11,12 +11,25 @@ type unmetPrerequisite struct{}
 
 // Require ends the scenario if a prerequisite is missing. Its checks are then untestable, with the text as the reason.
 func (s *Session) Require(met bool, format string, args ...any) {
-	if met || s.rehearsal != nil {
+	if !met {
+		s.end(engine.Untestable(format, args...))
+	}
+}
+
+// Assume ends the scenario if the server has a permitted setting that its requirements do not hold for. Its checks then do not apply.
+func (s *Session) Assume(holds bool, format string, args ...any) {
+	if !holds {
+		s.end(engine.NotApplicable(format, args...))
+	}
+}
+
+func (s *Session) end(reason error) {
+	if s.rehearsal != nil {
 		return
 	}
 	s.mu.Lock()
 	if s.unmet == nil {
-		s.unmet = engine.Untestable(format, args...)
+		s.unmet = reason
 	}
 	s.mu.Unlock()
 	panic(unmetPrerequisite{})

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"net/http"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -42,9 +43,14 @@ func (s *Session) DeleteService(name string, service api.Service, d time.Duratio
 	s.Watch(d, func() bool { return s.SampleServiceNames(service).State(service.Name) == api.Absent })
 }
 
-// CreateService creates the service with settings: ephemeral, protectThreshold, metadata …
+// CreateService creates the service with settings: ephemeral, protectThreshold, metadata … If that succeeds, it waits until the
+// service can be read: Nacos 1.x creates it after its answer.
 func (s *Session) CreateService(name string, service api.Service, settings map[string]string) api.Answer {
-	return s.Send(name, s.API.CreateService(service, settings))
+	a := s.Send(name, s.API.CreateService(service, settings))
+	if a.Status == http.StatusOK {
+		s.AwaitVisible(func() bool { return s.Sample("new-service", s.API.GetService(service)).Status == http.StatusOK })
+	}
+	return a
 }
 
 // ServiceNames reads the names of the services in the group and namespace of the service.

@@ -217,7 +217,24 @@ func (s *Session) Sample(series string, r api.Request) api.Answer {
 	return api.HTTPAnswer(s.exchange(s.ctx, reports.KindSample, series, r))
 }
 
+// SendUntil repeats a read up to three times until its answer passes the test. It records only the last one.
+func (s *Session) SendUntil(name string, r api.Request, test func(api.Answer) bool) api.Answer {
+	x := s.do(s.ctx, name, r)
+	for try := 0; try < 3 && !test(api.HTTPAnswer(x)); try++ {
+		s.Sleep(PollInterval)
+		x = s.do(s.ctx, name, r)
+	}
+	s.rec.Record(reports.KindRequest, name, x.Sent, x.Received, x)
+	return api.HTTPAnswer(x)
+}
+
 func (s *Session) exchange(ctx context.Context, kind reports.Kind, name string, r api.Request) wire.HTTPExchange {
+	x := s.do(ctx, name, r)
+	s.rec.Record(kind, name, x.Sent, x.Received, x)
+	return x
+}
+
+func (s *Session) do(ctx context.Context, name string, r api.Request) wire.HTTPExchange {
 	s.yield()
 	ctx, cancel := context.WithTimeout(ctx, RequestTimeout)
 	defer cancel()
@@ -231,7 +248,6 @@ func (s *Session) exchange(ctx context.Context, kind reports.Kind, name string, 
 		s.note(x.Status != 0)
 		x.Body = s.withoutOthers(r.Path, x.Body)
 	}
-	s.rec.Record(kind, name, x.Sent, x.Received, x)
 	return x
 }
 

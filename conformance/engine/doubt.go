@@ -40,7 +40,7 @@ const (
 // overrun returns how much longer than planned the scenario took, 0 if it was not planned.
 func (b *evaluation) overrun(scenario string) time.Duration {
 	for _, planned := range b.log.Plan.Timelines {
-		if planned.ID == scenario {
+		if planned.ID == firstRecording(scenario) {
 			end := b.ends[scenario]
 			return end.Ended - end.Started - planned.Lasts
 		}

@@ -38,6 +38,14 @@ func Untestable(format string, args ...any) error {
 	return &untestableError{reports.OutcomeUntestable, "prerequisite", fmt.Errorf(format, args...)}
 }
 
+// bySetting is the reason code of NotApplicable.
+const bySetting = "setting"
+
+// NotApplicable returns the error of a scenario which has found a permitted setting that its requirements do not hold for.
+func NotApplicable(format string, args ...any) error {
+	return &untestableError{outcome: reports.OutcomeUntestable, code: bySetting, error: fmt.Errorf(format, args...)}
+}
+
 // untestableError is an error with its outcome for the scenario.
 type untestableError struct {
 	outcome reports.Outcome

@@ -14,7 +14,7 @@ func Evaluate(checks []Check, log *reports.Log, trust LatenessPolicy) []reports.
 	b := newEvaluation(log, trust)
 	results := make([]reports.Result, 0, len(checks))
 	for _, c := range checks {
-		result := b.evaluate(c)
+		result := b.evaluateLast(c)
 		result.Check = c.ID
 		results = append(results, result)
 	}
@@ -135,6 +135,8 @@ func (b *evaluation) incompleteResult(c Check, timeline string) (reports.Result,
 			Reason: fmt.Sprintf("the log holds no complete recording of timeline %s", timeline)}, true
 	case end.Outcome == reports.OutcomeRecorded:
 		return reports.Result{}, false
+	case end.Code == bySetting:
+		return reports.Result{Verdict: reports.Inapplicable, Code: end.Code, Reason: end.Reason}, true
 	case verdict == "":
 		return reports.Result{Verdict: reports.HarnessError, Code: "log",
 			Reason: fmt.Sprintf("timeline %s ended as %q, which is not a known outcome", timeline, end.Outcome)}, true

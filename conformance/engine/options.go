@@ -2,6 +2,7 @@ package engine
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -58,6 +59,19 @@ func (t LatenessPolicy) bound() time.Duration {
 }
 
 func (t LatenessPolicy) timed(code string) bool { return slices.Contains(t.TimedReasons, code) }
+
+// Names reports whether the selection names a check or its requirement, and not only an area that contains it.
+func (o Options) Names(check string) bool {
+	requirement := check[:max(0, strings.LastIndex(check, "."))]
+	return slices.ContainsFunc(splitSelectors(o.Select), func(selector string) bool {
+		return strings.HasPrefix(check, selector) && strings.HasPrefix(selector+".", requirement+".")
+	})
+}
+
+// asksForDefect reports whether a check with the label reports.LabelDefect is to run.
+func (o Options) asksForDefect(check string) bool {
+	return o.Defects || o.Names(check) || strings.Contains(o.Labels, reports.LabelDefect)
+}
 
 func (o Options) hasTier(c Check) bool {
 	return len(o.Tiers) == 0 || slices.Contains(o.Tiers, c.Rule.Tier)

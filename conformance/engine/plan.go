@@ -93,7 +93,7 @@ func (p *Plan[E]) choose(timelines map[string]Scenario[E]) error {
 			c.skip(NotSelected, "not selected")
 			continue
 		}
-		if slices.Contains(c.Labels, reports.LabelDefect) && !p.options.Defects {
+		if slices.Contains(c.Labels, reports.LabelDefect) && !p.options.asksForDefect(c.ID) {
 			c.skip(NotDefects, "official servers of this line fail it; --defects runs it")
 		}
 		if !p.options.hasTier(c.Check) {

@@ -22,6 +22,8 @@ type run[E any] struct {
 	mu      sync.Mutex
 	log     reports.Log
 	sinkErr error
+	stalls  []stall
+	delayed map[string]bool // by scenario; see Recorder.Delayed
 }
 
 // write adds a record to the log in memory and to the sink. The first error of the sink ends the run.
@@ -51,10 +53,10 @@ func meanPause[E any](waiting []Scenario[E], left time.Duration) time.Duration {
 	return max(mean, 2*time.Millisecond)
 }
 
-// runPhase starts the scenarios in order, no more than MaxLive at once, and returns when all have ended.
-func (r *run[E]) runPhase(ctx context.Context, phase []Scenario[E]) {
+// runPhase starts the scenarios in order, no more than maxLive at once, and returns when all have ended.
+func (r *run[E]) runPhase(ctx context.Context, phase []Scenario[E], maxLive int) {
 	random := rand.New(rand.NewPCG(r.Plan.options.Seed, 0))
-	slots := make(chan struct{}, r.Plan.options.maxLive())
+	slots := make(chan struct{}, maxLive)
 	var running sync.WaitGroup
 	defer running.Wait()
 	begun := time.Now()
@@ -82,7 +84,7 @@ func (r *run[E]) runScenario(ctx context.Context, t Scenario[E]) {
 	end.Outcome, end.Code, end.Reason = outcome(ctx, r.recordScenario(ctx, t))
 	end.Ended = time.Since(r.start)
 	if end.Outcome == reports.OutcomeRecorded {
-		end.Missing = missing(r.Environment, r.Plan.featuresOfChecks(t.ID))
+		end.Missing = missing(r.Environment, r.Plan.featuresOfChecks(firstRecording(t.ID)))
 	}
 	r.write(end)
 	r.observe(func(o Observer) { o.TimelineEnded(end) })
@@ -116,7 +118,7 @@ func (r *run[E]) recordScenario(ctx context.Context, t Scenario[E]) (err error) 
 	if features := missing(r.Environment, t.Features); len(features) > 0 {
 		return &untestableError{features[0].Outcome, features[0].Code, errors.New(features[0].Reason)}
 	}
-	env, release, err := r.Environment.Lease(ctx, t.ID, t.Class)
+	env, release, err := r.Environment.Lease(ctx, firstRecording(t.ID), t.Class)
 	if err != nil {
 		return fmt.Errorf("no target for timeline %s: %w", t.ID, err)
 	}
@@ -132,7 +134,13 @@ func (r *run[E]) recordScenario(ctx context.Context, t Scenario[E]) (err error) 
 	if ctx.Err() != nil {
 		err = context.Cause(ctx)
 	}
-	return errors.Join(err, rec.close())
+	err = errors.Join(err, rec.close())
+	if rec.delayed {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.delayed[t.ID] = true
+	}
+	return err
 }
 
 // outcome returns the outcome of a scenario that returned err. Errors do not count after the end of the run, except panics.

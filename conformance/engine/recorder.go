@@ -21,6 +21,8 @@ type Recorder struct {
 	seq    int
 	closed bool
 	defect error
+	// delayed is set by Delayed.
+	delayed bool
 }
 
 // NewRecorder returns a recorder for a scenario. Times of events count from start. Calls of emit do not overlap.
@@ -56,6 +58,14 @@ func (r *Recorder) Fact(name string, value any) {
 func (r *Recorder) Mark(name string) {
 	now := time.Now()
 	r.Record(reports.KindMark, name, now, now, nil)
+}
+
+// Delayed notes that the target was slow in a way that the times of requests do not show. If a check fails, a repeatable scenario
+// is then recorded once more.
+func (r *Recorder) Delayed() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.delayed = true
 }
 
 // close ends the recording and returns its first error.

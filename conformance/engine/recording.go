@@ -26,7 +26,11 @@ func EvaluateRecording(checks []Check, recording *reports.Recording, trust Laten
 	for _, key := range order {
 		part := *recording.Log
 		var err error
-		if part.Events, err = recording.Events(groups[key][0].Scenarios...); err != nil {
+		scenarios := groups[key][0].Scenarios
+		if repeated, recorded := again(groups[key][0], recording.Log); recorded {
+			scenarios = slices.Concat(scenarios, repeated.Scenarios)
+		}
+		if part.Events, err = recording.Events(scenarios...); err != nil {
 			return nil, err
 		}
 		for _, result := range Evaluate(groups[key], &part, trust) {

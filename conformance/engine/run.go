@@ -42,7 +42,7 @@ type Observer interface {
 func Run[E any](ctx context.Context, s Session[E]) (*reports.Log, error) {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	r := &run[E]{Session: s, start: time.Now(), stop: stop}
+	r := &run[E]{Session: s, start: time.Now(), stop: stop, delayed: map[string]bool{}}
 	r.open()
 	r.observe(func(o Observer) { o.RunStarted(r.log.Plan) })
 	r.record(ctx)
@@ -78,8 +78,9 @@ func (r *run[E]) record(ctx context.Context) {
 	monitors.Go(func() { r.watchTime(recording) })
 	monitors.Go(func() { r.watchTarget(ctx, recording) })
 	for _, phase := range r.Plan.phases {
-		r.runPhase(ctx, phase)
+		r.runPhase(ctx, phase, r.Plan.options.maxLive())
 	}
+	r.repeat(ctx)
 	done()
 	monitors.Wait()
 	if cause := context.Cause(ctx); cause != nil {

@@ -251,8 +251,8 @@ func TestHangingTargetIsLost(t *testing.T) {
 			<-ctx.Done()
 			return ctx.Err()
 		}}
-		log := run(t, t.Context(), w, engine.Options{}, alone(lasting("a.long", time.Minute)))
-		NewWithT(t).Expect(log.End.Lasted).To(Equal(9 * time.Second))
+		log := run(t, t.Context(), w, engine.Options{}, alone(lasting("a.long", 2*time.Minute)))
+		NewWithT(t).Expect(log.End.Lasted).To(Equal(63 * time.Second))
 		NewWithT(t).Expect(log.End.Exit).To(Equal(reports.ExitTarget))
 	})
 }

@@ -56,15 +56,23 @@ func describe(o Options) string {
 		parts = append(parts, fmt.Sprintf("labels %q", o.Labels))
 	}
 	if len(o.Levels) > 0 {
-		parts = append(parts, fmt.Sprintf("levels %v", o.Levels))
+		parts = append(parts, fmt.Sprintf("levels %s", joined(o.Levels)))
 	}
 	if len(o.Tiers) > 0 {
-		parts = append(parts, fmt.Sprintf("tiers %v", o.Tiers))
+		parts = append(parts, fmt.Sprintf("tiers %s", joined(o.Tiers)))
 	}
 	if len(parts) == 0 {
 		return "everything"
 	}
 	return strings.Join(parts, " and ")
+}
+
+func joined[T ~string](names []T) string {
+	var texts []string
+	for _, name := range names {
+		texts = append(texts, string(name))
+	}
+	return strings.Join(texts, ", ")
 }
 
 func chosenByID(checks []plannedCheck, selectors []string) (map[string]bool, error) {

@@ -44,6 +44,8 @@ const Optional = "optional"
 type Scenario[E any] struct {
 	// ID is dotted and starts with the area: "heartbeat.never-renewed".
 	ID string
+	// FormerArea is set if the scenario has moved to another area. Its id then starts with the former one.
+	FormerArea string
 	// Description is one sentence for readers of plans and reports.
 	Description string
 	Class       Class
@@ -53,6 +55,8 @@ type Scenario[E any] struct {
 	Duration time.Duration
 	// Waiting is how much longer it may wait for something whose length cannot be planned, such as the start of a server.
 	Waiting time.Duration
+	// Repeatable allows a second recording if the target or the test machine was too slow for the first.
+	Repeatable bool
 	// Features are the features that the target must have: "http.v2", "grpc".
 	Features []string
 	// Run acts on the target. It must return soon after ctx ends. An error made by Untestable means that a

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -48,7 +49,7 @@ func (v *validation) claim(kind, id string) {
 
 func validateTimeline[E any](v *validation, area string, t Scenario[E]) {
 	v.claim("timeline", t.ID)
-	if !strings.HasPrefix(t.ID, area+".") {
+	if area = cmp.Or(t.FormerArea, area); !strings.HasPrefix(t.ID, area+".") {
 		v.wrong("timeline %q: expected an id that begins with its area, %q", t.ID, area+".")
 	}
 	if !slices.Contains([]Class{Shared, Quiet, Exclusive, Destructive}, t.Class) {

@@ -9,11 +9,12 @@ import (
 )
 
 const (
-	tick        = 50 * time.Millisecond // how often lateness is measured
-	lateTick    = 20 * time.Millisecond // how late a tick must be to be recorded
-	probeEvery  = time.Second           // how often the target is probed
-	probeWithin = 2 * time.Second       // how long a probe may take
-	probeMisses = 3                     // how many failed probes in a row end the run
+	tick         = 50 * time.Millisecond // how often lateness is measured
+	lateTick     = 20 * time.Millisecond // how late a tick must be to be recorded
+	probeEvery   = time.Second           // how often the target is probed
+	probeWithin  = 2 * time.Second       // how long a probe may take
+	probeMisses  = 3                     // how many failed probes in a row end the run
+	longestPause = time.Minute           // how long probes may time out instead: a busy server answers late, one that has ended refuses at once
 )
 
 // watchTime records when this process ran late.
@@ -51,11 +52,12 @@ func (s *latePeriod) tick(due, now time.Duration) (ended *reports.Lateness) {
 // targetLost is the cause of a run that ended because its target stopped answering.
 type targetLost struct {
 	trusted time.Duration
+	probes  int
 	err     error
 }
 
 func (e *targetLost) Error() string {
-	return fmt.Sprintf("the server stopped responding after %s (%d probes failed): %v", reports.Duration(e.trusted), probeMisses, e.err)
+	return fmt.Sprintf("the server stopped responding after %s (%d probes failed): %v", reports.Duration(e.trusted), e.probes, e.err)
 }
 
 func (e *targetLost) Unwrap() error { return e.err }
@@ -63,7 +65,7 @@ func (e *targetLost) Unwrap() error { return e.err }
 // watchTarget ends the run when several probes of the target fail in a row. It also probes after the recording, so that the
 // last scenarios are not evaluated if the target has stopped.
 func (r *run[E]) watchTarget(ctx, recording context.Context) {
-	misses, trusted := 0, time.Duration(0)
+	misses, refusals, trusted := 0, 0, time.Duration(0)
 	for {
 		over := !pause(recording, probeEvery)
 		if over && misses > 0 {
@@ -71,15 +73,22 @@ func (r *run[E]) watchTarget(ctx, recording context.Context) {
 		}
 		sent := time.Since(r.start)
 		err := r.probe(ctx)
+		answered := time.Since(r.start)
+		if answered-sent > r.Plan.options.bound() {
+			r.noteStall(stall{from: sent, to: answered, worst: answered - sent})
+		}
 		switch {
 		case ctx.Err() != nil || err == nil && over:
 			return
 		case err == nil:
-			misses, trusted = 0, sent
+			misses, refusals, trusted = 0, 0, sent
 			continue
 		}
-		if misses++; misses == probeMisses {
-			r.stop(&targetLost{trusted, err})
+		if misses++; answered-sent < probeWithin {
+			refusals++
+		}
+		if refusals == probeMisses || misses >= probeMisses && answered-trusted > longestPause {
+			r.stop(&targetLost{trusted: trusted, probes: misses, err: err})
 			return
 		}
 	}

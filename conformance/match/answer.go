@@ -87,6 +87,8 @@ func (a Answer) summary() string {
 	switch {
 	case a.Err != "" && a.IsMissing():
 		return "no answer (" + strings.TrimSpace(a.Code+" "+a.Err) + ")"
+	case a.Status != 0 && a.JSON() != nil:
+		return fmt.Sprintf("HTTP %d %s", a.Status, shorten(strings.Join(strings.Fields(a.Body), " ")))
 	case a.Status != 0:
 		return fmt.Sprintf("HTTP %d %q", a.Status, shorten(a.Body))
 	}

@@ -152,7 +152,7 @@ func ReceiveInOrder(name, what string, value func(Answer) (n int, found bool)) t
 			before, values = e, append(values, n)
 		}
 		if len(values) == 0 || values[0] == values[len(values)-1] {
-			return wrong(Missing, "%q came with the %ss %v, expected several", name, what, values)
+			return wrong(Missing, "%q came %d times with one %s, expected several", name, len(values), what)
 		}
 		return ok()
 	}}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"html"
 	"net/http"
 	"reflect"
 	"slices"
@@ -107,7 +108,7 @@ func (a *ResponseMatcher) WithText(text string) *ResponseMatcher {
 // Containing requires a value in the answer to contain the text.
 func (a *ResponseMatcher) Containing(text string) *ResponseMatcher {
 	return a.require(func(x Answer) verdict {
-		if x.Mentions(text) {
+		if x.Mentions(text) || x.Mentions(strings.ReplaceAll(text, "'", "&#39;")) { // some releases escape errors for HTML
 			return ok()
 		}
 		return wrong(WrongBody, "%q got %s, expected one that contains %q", a.step, x.summary(), text)
@@ -149,7 +150,11 @@ func property(value any) string {
 	if value == nil {
 		return "none"
 	}
-	return fmt.Sprint(value)
+	if text, isText := value.(string); isText && text != "" {
+		return text
+	}
+	text, _ := json.Marshal(value) // it was read from JSON, or is compared with JSON
+	return string(text)
 }
 
 // sameJSON compares a value read from JSON with one from Go.
@@ -241,7 +246,7 @@ func (a *ResponseMatcher) RefusedAs(r Refusal) *ResponseMatcher {
 		found := x.API.Result(x.Answer)
 		if !x.API.HasCodes || r.Code == 0 {
 			text := cmp.Or(r.PlainText, r.Text)
-			if strings.TrimSpace(x.Body) != strings.TrimSpace(text) {
+			if strings.TrimSpace(html.UnescapeString(x.Body)) != strings.TrimSpace(text) { // some releases escape it
 				return wrong(WrongBody, "%q got %s, expected the body %q", a.step, x.summary(), text)
 			}
 			return ok()
@@ -285,9 +290,10 @@ func (a *ResponseMatcher) Showing(h engine.History, fact, text string, test func
 
 // ShowingOnly requires a list of exactly these instances, or an empty list if there are none.
 func (a *ResponseMatcher) ShowingOnly(h engine.History, facts ...string) *ResponseMatcher {
-	want := map[string]int{}
+	want, addresses := map[string]int{}, []string{}
 	for _, f := range facts {
 		want[Fact(h, f)]++
+		addresses = append(addresses, Fact(h, f))
 	}
 	return a.require(func(x Answer) verdict {
 		hosts, isView := x.Hosts()
@@ -303,10 +309,15 @@ func (a *ResponseMatcher) ShowingOnly(h engine.History, facts ...string) *Respon
 			if len(hosts) < len(facts) {
 				code = Missing
 			}
-			return wrong(code, "%q shows %v, expected %v", a.step, x.Addresses(), want)
+			return wrong(code, "%q shows %s, expected %s", a.step, instances(x.Addresses()), instances(addresses))
 		}
 		return ok()
 	})
+}
+
+// instances returns addresses for messages.
+func instances(addresses []string) string {
+	return cmp.Or(strings.Join(addresses, ", "), "no instance")
 }
 
 // Naming requires a list of service names with the service that the scenario recorded under the name.

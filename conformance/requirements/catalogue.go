@@ -51,6 +51,8 @@ type Requirement struct {
 	Checks []string
 	// NotTested is the reason why there are no checks.
 	NotTested string
+	// Assumes are the names of settings. The requirement does not apply to a server on which one differs from its default.
+	Assumes []string
 	// Defects are what released servers do wrong.
 	Defects []Defect
 	// Imprecise is what texts about Nacos say instead, nil if they agree.

@@ -107,7 +107,8 @@ func TestValuesOfLines(t *testing.T) {
 			"1.4": {NotApplicable: noV3}, "2.0": {NotApplicable: noV3}, "2.5": {NotApplicable: noV3}, "3.0": {Expected: "a"},
 		}},
 		{"one API that was removed", "    expected: a\n    variants: [v2]", map[string]Value{
-			"1.4": {NotApplicable: noV2}, "2.0": {NotApplicable: noV2}, "2.5": {Expected: "a"}, "3.0": {NotApplicable: noV2},
+			"1.4": {NotApplicable: noV2}, "2.0": {NotApplicable: noV2}, "2.2": {Expected: "a"},
+			"2.5": {Expected: "a"}, "3.0": {NotApplicable: noV2},
 		}},
 		{"one API that the last line removed", "    expected: a\n    variants: [v1]", map[string]Value{
 			"1.4": {Expected: "a"}, "2.0": {Expected: "a"}, "2.5": {Expected: "a"}, "3.0": {Expected: "a"}, "3.2": {NotApplicable: noV1},
@@ -134,6 +135,10 @@ func TestValuesOfLines(t *testing.T) {
 			if _, differs := test.want["3.2"]; !differs {
 				test.want["3.2"] = test.want["3.0"]
 			}
+			if _, differs := test.want["2.2"]; !differs {
+				test.want["2.2"] = test.want["2.0"]
+			}
+			test.want["3.3"] = test.want["3.2"]
 			if diff := cmp.Diff(test.want, c.areas[0].Requirements[0].Lines); diff != "" {
 				t.Errorf("- expected, + found:\n%s", diff)
 			}
@@ -186,8 +191,8 @@ func TestTierAndDefects(t *testing.T) {
 		t.Errorf("expected the tiers core and complete, found %q and %q", one.Tier, two.Tier)
 	}
 	want := []Defect{
-		{ID: "lost", Versions: []string{"2.5", "3.0.3"}, Effect: "It is lost.", Sources: one.Sources, Checks: []string{"naming.x.one.v1", "naming.x.one.v2"}},
-		{ID: "late", Versions: []string{"2.0.4"}, Effect: "It is late.", Sources: []string{"nacos 2.0.4 core/src/main/java/com/alibaba/nacos/core/A.java:1"}},
+		{ID: "lost", SimulatedIn: []string{"2.5"}, Versions: []string{"2.5", "3.0.3"}, Effect: "It is lost.", Sources: one.Sources, Checks: []string{"naming.x.one.v1", "naming.x.one.v2"}},
+		{ID: "late", SimulatedIn: []string{}, Versions: []string{"2.0.4"}, Effect: "It is late.", Sources: []string{"nacos 2.0.4 core/src/main/java/com/alibaba/nacos/core/A.java:1"}},
 	}
 	if diff := cmp.Diff(want, one.Defects); diff != "" {
 		t.Errorf("- expected, + found:\n%s", diff)
@@ -220,16 +225,16 @@ func TestLoadReportsMistakes(t *testing.T) {
 		{"window that starts later", `{"1.4": "(0s, 0.2s]", "2.5"`, `{"2.5"`, `line 1.4: expected a window that starts at this line or before, found "soon"`},
 		{"tier", "sources:", "tier: important\n    sources:", `tier: expected core, strict or none, which means complete, found "important"`},
 		{"defect without effect", "sources:", "defects: [{id: a, versions: [2.5.1]}]\n    sources:", "defects: expected id, versions and effect, found"},
-		{"defect of another server", "sources:", "defects: [{id: a, versions: [new], effect: b}]\n    sources:", `defect a: versions: expected a line (1.4, 2.0, 2.5, 3.0, 3.2), a known release such as 2.5.1, or a range such as 2.2.0..2.3.2, found "new"`},
+		{"defect of another server", "sources:", "defects: [{id: a, versions: [new], effect: b}]\n    sources:", `defect a: versions: expected a line (1.4, 2.0, 2.2, 2.5, 3.0, 3.2, 3.3), a known release such as 2.5.1, or a range such as 2.2.0..2.3.2, found "new"`},
 		{"defect with an unknown check", "sources:", "defects: [{id: a, versions: [2.5.1], effect: b, checks: [grpc]}]\n    sources:", `defect a: checks: expected some of v1, v2, found "grpc"`},
 		{"defect twice", "sources:", "defects: [{id: a, versions: [2.5.1], effect: b}, {id: a, versions: [2.5.1], effect: b}]\n    sources:", "defect a: id: expected a new one, found it twice"},
 		{"named window", "(0s, 0.2s]", "0.2s", `window soon: line 1.4: expected an interval such as "(15s, 20.6s]", found "0.2s"`},
-		{"line of a window", `{"1.4": "(0s`, `{"1.3": "(0s`, `window soon: expected lines out of 1.4, 2.0, 2.5, 3.0, 3.2, or known releases, found "1.3"`},
+		{"line of a window", `{"1.4": "(0s`, `{"1.3": "(0s`, `window soon: expected lines out of 1.4, 2.0, 2.2, 2.5, 3.0, 3.2, 3.3, or known releases, found "1.3"`},
 	} {
 		t.Run(test.name, func(t *testing.T) { expectMistake(t, strings.Replace(valid, test.from, test.to, 1), valid, test.want) })
 	}
 	for _, test := range []struct{ name, lines, want string }{
-		{"unknown line", `"1.4": {expected: a}, "2.1": {expected: b}`, `lines: expected lines out of 1.4, 2.0, 2.5, 3.0, 3.2, or known releases, found "2.1"`},
+		{"unknown line", `"1.4": {expected: a}, "2.1": {expected: b}`, `lines: expected lines out of 1.4, 2.0, 2.2, 2.5, 3.0, 3.2, 3.3, or known releases, found "2.1"`},
 		{"missing start", `"2.0": {expected: a}`, "line 1.4: expected a value or the reason for having none (notApplicable, notTested), found nothing"},
 		{"repeated value", `"1.4": {expected: a}, "2.5": {expected: a}`, "line 2.5: expected a value only where it differs from the line before, found the same"},
 		{"value and reason", `"1.4": {expected: a, notApplicable: b}`, "line 1.4: expected one of expected, notApplicable and notTested, found 2"},

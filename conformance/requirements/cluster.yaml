@@ -104,7 +104,7 @@ requirements:
     variants: [register-v1, deregister-v1]
     defects:
       - id: only-v1-forwarded
-        versions: [2.5.1, 3.0.3]
+        versions: [2.2.0..3.0]
         effect: An instance that registers over v2 or v3 at a node that is not responsible for it never reaches the other nodes.
     sources:
       - nacos 2.5.1 naming/web/NamingConfig.java:31
@@ -159,6 +159,7 @@ requirements:
 
   - id: naming.cluster.config-replicated
     description: Each node must accept the publication and removal of a configuration, and serve those of the others.
+    assumes: [nacos.functionMode]
     tier: core
     expected: "served {window} after the request"
     window: applied
@@ -168,6 +169,7 @@ requirements:
 
   - id: naming.cluster.remote-config-notified
     description: A node must notify its listeners of a configuration that was published at another node.
+    assumes: [nacos.functionMode]
     tier: core
     expected: "notified {window} after the publication"
     window: applied
@@ -176,6 +178,8 @@ requirements:
 
   - id: naming.cluster.one-compare-and-set
     description: Of several publications with the same casMd5 at different nodes, exactly one must succeed.
+    assumes: [nacos.functionMode]
+    tier: core
     lines:
       "2.0": {notApplicable: this line does not report conflicts with embedded storage}
       "2.5": {expected: "one success, whose content all nodes serve {window} later", window: "(0s, 1.1s]"}

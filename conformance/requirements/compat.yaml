@@ -1,7 +1,7 @@
 area: compat
 about: >-
   Which operations of older versions of the API a server still has, and how it rejects the others. What the operations do is tested
-  in the other areas.
+  in the other areas. Also whether it understands requests as real clients write them, and keeps unusual values.
 
 requirements:
 
@@ -30,7 +30,8 @@ requirements:
       - delete-metadata
     defects:
       - id: server-list-removed
-        versions: [2.5..3.0]
+        versions: [2.2.0..3.0]
+        fixUnknown: true
         effect: GET /v1/ns/operator/servers is answered 501, although the documentation calls it supported. /v1/core/cluster/nodes has the list.
         checks: [servers]
     sources:
@@ -95,3 +96,54 @@ requirements:
     notTested: Serving and rejecting them are both valid.
     sources:
       - measured on 3.0.3
+
+  - section: Requests as clients send them
+    id: naming.compat.official-clients
+    description: The server must understand requests in the form in which each official client sends them.
+    tier: core
+    expected: the instance is registered, renewed, listed and deregistered
+    variants: [java-v1, node-v1, python-v1, go-v1, java-grpc, go-grpc]
+    sources:
+      - recorded from nacos-client 1.4.8, nacos-naming 2.6.0 and nacos-sdk-python 0.1.16
+      - the source of nacos-sdk-go 1.1.6 and 2.3, and of nacos-client 2.5.1
+    defects:
+      - id: go-client-cannot-register
+        versions: [1.4.4..1.4]
+        effect: nacos-sdk-go 1.x cannot register instances, because it sends the parameters in the request body.
+        checks: [go-v1]
+        sources: [measured on 1.4.8]
+
+  - id: naming.compat.other-clients
+    description: The server should treat empty optional parameters as missing and ignore unknown ones, because clients of other projects send both.
+    expected: the instance is registered, renewed, listed and deregistered
+    variants: [use-nacos-v1, apisix-v1, empty-http]
+    sources:
+      - recorded from use-nacos 0.1.6
+      - the discovery module of Apache APISIX
+      - nacos 2.5.1 core/utils/WebUtils.java
+
+  - section: Unusual values
+    id: naming.compat.values-kept
+    description: Every API must show metadata exactly as it was registered over any other, also with the characters that URLs and JSON reserve.
+    tier: core
+    expected: 'the same keys and values, whether Chinese, long, empty, or like a number; names may contain ":._-"'
+    variants: &pairs [v1-to-v1, v1-to-v2, v1-to-v3, v1-to-grpc, v2-to-v1, v2-to-v2, v2-to-grpc, v3-to-v1, v3-to-v3, v3-to-grpc,
+      grpc-to-v1, grpc-to-v2, grpc-to-v3, grpc-to-grpc]
+    sources:
+      - Dubbo registers URLs and JSON as metadata, and names with colons
+
+  - id: naming.compat.reserved-characters-in-names
+    description: Every API should keep the characters that URLs and JSON reserve in the names of services.
+    lines:
+      "1.4": {notApplicable: such names are rejected}
+      "2.0": {expected: the instance is listed under the same name}
+    variants: *pairs
+    sources:
+      - nacos 2.5.1 common/paramcheck/ParamCheckRule.java
+
+  - id: naming.compat.administered-values-kept
+    description: The server should keep metadata that administrators give to services and instances exactly as it was sent.
+    expected: the same keys and values in the service, the instance and the list
+    variants: [http]
+    sources:
+      - nacos 2.5.1 naming/misc/UtilsAndCommons.java

@@ -35,7 +35,7 @@ requirements:
       - measured on 2.0.4, 2.5.1, 3.0.3 and 3.1.0
 
   - id: naming.connection.unknown-messages
-    description: The server must ignore messages on the stream that it does not understand.
+    description: The server should ignore messages on the stream that it does not understand.
     expected: pushes still arrive
     sources:
       - nacos 2.5.1 core/remote/grpc/GrpcBiStreamRequestAcceptor.java:97
@@ -54,6 +54,7 @@ requirements:
 
   - id: naming.connection.errors-in-payload
     description: The server must report an error of a request in the response, not as a gRPC status.
+    tier: core
     lines:
       "1.4": {notApplicable: this line has no gRPC API}
       "2.0": {expected: "the status OK, and a response with errorCode"}
@@ -74,7 +75,7 @@ requirements:
     description: Administrators should see the version, the application and the address that a client has sent, until its connection closes.
     lines:
       "2.0": {notApplicable: this line cannot show a client}
-      "2.5": {expected: "version, appName and clientIp as sent; after the close status 404"}
+      2.2.0: {expected: "version, appName and clientIp as sent; after the close status 404"}
     sources:
       - nacos 2.5.1 naming/controllers/v2/ClientInfoControllerV2.java:81
       - measured on 2.5.1, 3.0.3 and 3.1.0
@@ -92,6 +93,7 @@ requirements:
 
   - id: naming.connection.unauthorized-request
     description: A server with authentication must reject requests without valid credentials.
+    tier: core
     lines:
       "1.4": {notApplicable: this line has no gRPC API}
       "2.0": {expected: errorCode 403 in a response of the usual type}

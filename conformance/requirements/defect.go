@@ -14,17 +14,29 @@ type Defect struct {
 	ID string
 	// Versions are lines ("2.5"), releases ("2.5.1") or ranges of them ("2.2.0..2.3.2", "2.4.0..").
 	Versions []string
+	// FixUnknown is true if the releases after the last one were not examined for the defect.
+	FixUnknown bool
+	// SimulatedIn are the lines whose reference server has the defect.
+	SimulatedIn []string
 	// Effect is a sentence about what users notice.
 	Effect string
 	// Sources are the documents, code and measurements that show the defect.
 	Sources []string
 	// Checks are the ids of the checks that fail on these versions. There are none if the requirement accepts the defect.
 	Checks []string
+	// AlsoFails are the checks of other requirements that fail with them.
+	AlsoFails []string
 }
 
 // defect converts the entry of a requirement.
 func (e defectEntry) defect(r Requirement, variants []string, p *problems) Defect {
-	d := Defect{ID: e.ID, Versions: e.Versions, Effect: e.Effect, Sources: r.Sources}
+	d := Defect{ID: e.ID, Versions: e.Versions, Effect: e.Effect, Sources: r.Sources, AlsoFails: e.AlsoFails}
+	d.FixUnknown, d.SimulatedIn = e.FixUnknown, e.SimulatedIn
+	if d.SimulatedIn == nil {
+		d.SimulatedIn = slices.DeleteFunc(release.Lines(), func(line string) bool {
+			return !slices.ContainsFunc(d.ranges(), func(r release.Range) bool { return r.ContainsLine(line) })
+		})
+	}
 	if e.ID == "" || e.Effect == "" || len(e.Versions) == 0 {
 		p.add("defects: expected id, versions and effect, found %+v", e)
 	}
@@ -45,10 +57,11 @@ func (e defectEntry) defect(r Requirement, variants []string, p *problems) Defec
 	return d
 }
 
-// FailsOn reports whether a check of the requirement fails on a whole release line, and so on its reference server too.
-func (r Requirement) FailsOn(line, check string) bool {
+// FailsOn reports whether a check of the requirement fails on a line or a release, and on the reference server of that line too.
+func (r Requirement) FailsOn(lineOrRelease, check string) bool {
 	return slices.ContainsFunc(r.Defects, func(d Defect) bool {
-		return slices.Contains(d.Checks, check) && slices.ContainsFunc(d.ranges(), func(in release.Range) bool { return in.ContainsLine(line) })
+		found, _ := release.Find(lineOrRelease)
+		return slices.Contains(d.Checks, check) && slices.Contains(d.SimulatedIn, found.Line) && d.Affects(found.Version)
 	})
 }
 
@@ -98,15 +111,27 @@ func Defects(areas []Area) []Defect {
 	return all
 }
 
-// checkDefectIDs reports ids that two defects have.
+// checkDefectIDs reports ids that two defects have, and ids of checks that do not exist.
 func checkDefectIDs(areas []Area) error {
 	var problems []error
-	seen := map[string]bool{}
+	seen, checks := map[string]bool{}, map[string]bool{}
+	for _, area := range areas {
+		for _, r := range area.Requirements {
+			for _, check := range r.Checks {
+				checks[check] = true
+			}
+		}
+	}
 	for _, d := range Defects(areas) {
 		if seen[d.ID] {
 			problems = append(problems, fmt.Errorf("defect %s: id: expected a new one, found it twice", d.ID))
 		}
 		seen[d.ID] = true
+		for _, check := range d.AlsoFails {
+			if !checks[check] {
+				problems = append(problems, fmt.Errorf("defect %s: alsoFails: expected the id of a check, found %q", d.ID, check))
+			}
+		}
 	}
 	return errors.Join(problems...)
 }

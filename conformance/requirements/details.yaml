@@ -27,6 +27,7 @@ requirements:
 
   - id: naming.details.invalid-interval
     description: The response to a heartbeat should have a fixed interval if that of the instance is not a number.
+    assumes: [clientBeatInterval]
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `"clientBeatInterval":5000`', values: {status: "200", with: '"clientBeatInterval":5000'}}
@@ -87,7 +88,7 @@ requirements:
     lines:
       "1.4": {expected: 'status 500, with `no ips found for cluster nowhere`', values: {status: "500", with: 'no ips found for cluster nowhere'}}
       "2.0": {expected: 'status 500, with `no matched ip found!`', values: {status: "500", with: 'no matched ip found!'}}
-      "2.5": {expected: 'status 404, with `no matched ip found!`', values: {status: "404", with: 'no matched ip found!'}}
+      2.4.2: {expected: 'status 404, with `no matched ip found!`', values: {status: "404", with: 'no matched ip found!'}}
     sources: [decision View.DetailOfCluster, decision HTTP.FailureStatus]
 
   - id: naming.details.instance-of-unknown-service
@@ -96,7 +97,7 @@ requirements:
     lines:
       "1.4": {expected: 'status 500, with `no service {group}@@{service}-unknown found!`', values: {status: "500", with: 'no service {group}@@{service}-unknown found!'}}
       "2.0": {expected: 'status 500, with `no ips found for cluster DEFAULT`', values: {status: "500", with: 'no ips found for cluster DEFAULT'}}
-      "2.5": {expected: 'status 404, with `no ips found for cluster DEFAULT`', values: {status: "404", with: 'no ips found for cluster DEFAULT'}}
+      2.4.2: {expected: 'status 404, with `no ips found for cluster DEFAULT`', values: {status: "404", with: 'no ips found for cluster DEFAULT'}}
     sources: [decision Texts.NoService]
 
   - id: naming.details.patch-of-unknown-instance
@@ -105,7 +106,7 @@ requirements:
     lines:
       "1.4": {expected: 'status 400, with `instance not found`', values: {status: "400", with: 'instance not found'}}
       "2.0": {expected: 'status 500, with `no matched ip found!`', values: {status: "500", with: 'no matched ip found!'}}
-      "2.5": {expected: 'status 404, with `no matched ip found!`', values: {status: "404", with: 'no matched ip found!'}}
+      2.4.2: {expected: 'status 404, with `no matched ip found!`', values: {status: "404", with: 'no matched ip found!'}}
     sources: [decision Texts.PatchUnknown]
 
   - id: naming.details.order-of-errors
@@ -144,7 +145,8 @@ requirements:
     lines:
       "1.4": {expected: 'status 400, with `cluster name can only have these characters`', values: {status: "400", with: 'cluster name can only have these characters'}}
       "2.0": {notApplicable: 'the name is accepted'}
-      "2.5": {expected: 'status 400, with `should be characters with only 0-9a-zA-Z-. (current: a_b)`', values: {status: "400", with: 'should be characters with only 0-9a-zA-Z-. (current: a_b)'}}
+      2.1.1: {expected: 'status 500, with `should be characters with only 0-9a-zA-Z-. (current: a_b)`', values: {status: "500", with: 'should be characters with only 0-9a-zA-Z-. (current: a_b)'}}
+      2.4.2: {expected: 'status 400, with `should be characters with only 0-9a-zA-Z-. (current: a_b)`', values: {status: "400", with: 'should be characters with only 0-9a-zA-Z-. (current: a_b)'}}
     sources: [decision Services.ClusterSyntax, decision Texts.BadCluster]
 
   - section: Services
@@ -153,8 +155,9 @@ requirements:
     tier: strict
     lines:
       "1.4": {expected: 'status 500, with `service {group}@@{service}-unknown is not found!`', values: {status: "500", with: 'service {group}@@{service}-unknown is not found!'}}
-      "2.0": {expected: 'status 500, with `service not found, namespace: public`', values: {status: "500", with: 'service not found, namespace: public'}}
-      "2.5": {expected: 'status 400, with `service not found, namespace: public`', values: {status: "400", with: 'service not found, namespace: public'}}
+      "2.0": {notApplicable: the request succeeds}
+      2.0.4: {expected: 'status 500, with `service not found, namespace: public`', values: {status: "500", with: 'service not found, namespace: public'}}
+      2.4.2: {expected: 'status 400, with `service not found, namespace: public`', values: {status: "400", with: 'service not found, namespace: public'}}
     sources: [decision Texts.GetUnknown]
 
   - id: naming.details.invalid-service
@@ -170,7 +173,7 @@ requirements:
     tier: strict
     lines:
       "1.4": {expected: 'status 500, with `service not found:{group}@@{service}-unknown`', values: {status: "500", with: 'service not found:{group}@@{service}-unknown'}}
-      "2.5": {expected: 'status 400, with `service not found:{group}@@{service}-unknown`', values: {status: "400", with: 'service not found:{group}@@{service}-unknown'}}
+      2.4.2: {expected: 'status 400, with `service not found:{group}@@{service}-unknown`', values: {status: "400", with: 'service not found:{group}@@{service}-unknown'}}
       "3.0": {expected: 'status 400, with `service not found groupName: {group},serviceName:`', values: {status: "400", with: 'service not found groupName: {group},serviceName:'}}
     variants: [v1, v3]
     sources: [decision Services.NamesGroupApart]
@@ -180,11 +183,14 @@ requirements:
     tier: strict
     lines:
       "1.4": {expected: 'status 500, with `not found`', values: {status: "500", with: 'not found'}}
-      "2.5": {expected: 'status 400, with `groupName can''t be empty`', values: {status: "400", with: 'groupName can''t be empty'}}
+      "2.0": {notApplicable: the request succeeds}
+      2.0.4: {expected: 'status 500, with `not found`', values: {status: "500", with: 'not found'}}
+      2.1.2: {expected: 'status 400, with `groupName can''t be empty`', values: {status: "400", with: 'groupName can''t be empty'}}
     sources: [decision HTTP.ChecksGroupedNames]
 
   - id: naming.details.second-separator
     description: A grouped name with a second @@ should be read as in Nacos.
+    assumes: [nacos.core.param.check.enabled]
     tier: strict
     lines:
       "1.4": {expected: 'status 500, with `@@more is not found!`', values: {status: "500", with: '@@more is not found!'}}
@@ -197,7 +203,7 @@ requirements:
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `"selector":{"type":"none"}`', values: {status: "200", with: '"selector":{"type":"none"}'}}
-      "2.0": {expected: 'status 200, with `"selector":{"contextType":"NONE","type":"none"}`', values: {status: "200", with: '"selector":{"contextType":"NONE","type":"none"}'}}
+      2.0.4: {expected: 'status 200, with `"selector":{"contextType":"NONE","type":"none"}`', values: {status: "200", with: '"selector":{"contextType":"NONE","type":"none"}'}}
     sources: [decision V1.SelectorContext]
 
   - id: naming.details.grouped-names
@@ -224,16 +230,20 @@ requirements:
     description: A list of subscribers should contain their clusters, except in Nacos 1.
     tier: strict
     lines:
-      "1.4": {expected: 'status 200, with `"addrStr":`, without `"cluster":`', values: {status: "200", with: '"addrStr":', without: '"cluster":'}}
-      "2.0": {expected: 'status 200, with `"cluster":"DEFAULT"`', values: {status: "200", with: '"cluster":"DEFAULT"'}}
+      "1.4": {notApplicable: the list needs a page number}
+      1.4.2: {expected: 'status 200, with `"addrStr":`, without `"cluster":`', values: {status: "200", with: '"addrStr":', without: '"cluster":'}}
+      "2.0": {notApplicable: the list needs a page number}
+      2.0.1: {expected: 'status 200, with `"cluster":"DEFAULT"`', values: {status: "200", with: '"cluster":"DEFAULT"'}}
     sources: [decision V1.SubscriberPlaces]
 
   - id: naming.details.subscriber-identity
     description: A UDP port that subscribes two clusters one after the other should be one subscriber, in Nacos 1 two.
     tier: strict
     lines:
-      "1.4": {expected: 'status 200, with `"count":2`', values: {status: "200", with: '"count":2'}}
-      "2.0": {expected: 'status 200, with `"count":1`', values: {status: "200", with: '"count":1'}}
+      "1.4": {notApplicable: the list needs a page number}
+      1.4.2: {expected: 'status 200, with `"count":2`', values: {status: "200", with: '"count":2'}}
+      "2.0": {notApplicable: the list needs a page number}
+      2.0.1: {expected: 'status 200, with `"count":1`', values: {status: "200", with: '"count":1'}}
     sources: [decision Datagrams.Pollers]
 
   - id: naming.details.subscribers-by-prefix
@@ -253,9 +263,11 @@ requirements:
     description: The error for reading a service without a name should have the same status and text as in Nacos.
     tier: strict
     lines:
-      "1.4": {expected: 'status 500, with `for method parameter type String is not present`', values: {status: "500", with: 'for method parameter type String is not present'}}
+      "1.4": {expected: 'status 500, with `Required String parameter ''serviceName'' is not present`', values: {status: "500", with: 'Required String parameter ''serviceName'' is not present'}}
+      1.4.4: {expected: 'status 500, with `for method parameter type String is not present`', values: {status: "500", with: 'for method parameter type String is not present'}}
       "2.0": {expected: 'status 500, with `Required String parameter ''serviceName'' is not present`', values: {status: "500", with: 'Required String parameter ''serviceName'' is not present'}}
-      "2.5": {expected: 'status 400, with `Parameter ''serviceName'' is missing`', values: {status: "400", with: 'Parameter ''serviceName'' is missing'}}
+      2.1.1: {expected: 'status 500, with `for method parameter type String is not present`', values: {status: "500", with: 'for method parameter type String is not present'}}
+      2.4.2: {expected: 'status 400, with `Parameter ''serviceName'' is missing`', values: {status: "400", with: 'Parameter ''serviceName'' is missing'}}
     sources: [decision HTTP.MissingStatus, decision HTTP.NamesMethodParameters]
 
   - id: naming.details.parameter-dom
@@ -270,26 +282,29 @@ requirements:
     description: The error for an unsupported method should be escaped for HTML.
     tier: strict
     lines:
-      2.2.0: {expected: 'status 500, with `&#39;PATCH&#39;`', values: {status: "500", with: '&#39;PATCH&#39;'}}
+      2.2.0: {notApplicable: errors are not escaped}
+      "2.5": {expected: 'status 500, with `&#39;PATCH&#39;`', values: {status: "500", with: '&#39;PATCH&#39;'}}
     variants: [v2]
     sources: [decision HTTP.EscapesErrors]
 
   - id: naming.details.charset
-    description: The content type of an instance list should have a charset only in Nacos 2.0.
+    description: The content type of an instance list should have a charset only in the releases with Spring Boot 2.1.
     tier: strict
     lines:
-      "1.4": {expected: 'status 200, with `Content-Type: application/json`, without `charset=`', values: {status: "200", with: 'Content-Type: application/json', without: 'charset='}}
+      "1.4": {expected: 'status 200, with `Content-Type: application/json;charset=UTF-8`', values: {status: "200", with: 'Content-Type: application/json;charset=UTF-8'}}
+      1.4.4: {expected: 'status 200, with `Content-Type: application/json`, without `charset=`', values: {status: "200", with: 'Content-Type: application/json', without: 'charset='}}
       "2.0": {expected: 'status 200, with `Content-Type: application/json;charset=UTF-8`', values: {status: "200", with: 'Content-Type: application/json;charset=UTF-8'}}
-      "2.5": {expected: 'status 200, with `Content-Type: application/json`, without `charset=`', values: {status: "200", with: 'Content-Type: application/json', without: 'charset='}}
+      2.1.1: {expected: 'status 200, with `Content-Type: application/json`, without `charset=`', values: {status: "200", with: 'Content-Type: application/json', without: 'charset='}}
     sources: [decision HTTP.TellsCharset]
 
   - id: naming.details.vary
     description: Responses should say that they depend on the header Origin, even if the request has none.
     tier: strict
     lines:
-      "1.4": {expected: 'status 200, with `Vary: Origin`', values: {status: "200", with: 'Vary: Origin'}}
+      "1.4": {notApplicable: 'they do not'}
+      1.4.4: {expected: 'status 200, with `Vary: Origin`', values: {status: "200", with: 'Vary: Origin'}}
       "2.0": {notApplicable: 'they do not'}
-      "2.5": {expected: 'status 200, with `Vary: Origin`', values: {status: "200", with: 'Vary: Origin'}}
+      2.1.1: {expected: 'status 200, with `Vary: Origin`', values: {status: "200", with: 'Vary: Origin'}}
       "3.0": {notApplicable: 'only those of the console do'}
     sources: [decision HTTP.SecuresAnswers]
 
@@ -297,18 +312,20 @@ requirements:
     description: The server may reject a request with an invalid header Accept.
     tier: strict
     lines:
-      "1.4": {expected: 'status 500', values: {status: "500"}}
+      "1.4": {expected: 'status 406', values: {status: "406"}}
+      1.4.4: {expected: 'status 500', values: {status: "500"}}
       "2.0": {expected: 'status 406', values: {status: "406"}}
-      "2.5": {expected: 'status 500', values: {status: "500"}}
+      2.1.1: {expected: 'status 500', values: {status: "500"}}
     sources: [decision HTTP.UnreadableAccept]
 
   - id: naming.details.unacceptable-error
     description: A client that accepts neither JSON nor HTML should get the same error for an unknown path as in Nacos.
     tier: strict
     lines:
-      "1.4": {expected: 'status 501', values: {status: "501"}}
+      "1.4": {expected: 'status 500, with `Could not find acceptable representation`', values: {status: "500", with: 'Could not find acceptable representation'}}
+      1.4.4: {expected: 'status 501', values: {status: "501"}}
       "2.0": {expected: 'status 500, with `Could not find acceptable representation`', values: {status: "500", with: 'Could not find acceptable representation'}}
-      "2.5": {expected: 'status 501', values: {status: "501"}}
+      2.1.1: {expected: 'status 501', values: {status: "501"}}
     sources: [decision HTTP.ExplainsUnacceptable]
 
   - section: Operators
@@ -317,7 +334,7 @@ requirements:
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `"responsibleServiceCount":`', values: {status: "200", with: '"responsibleServiceCount":'}}
-      "2.5": {expected: 'status 200, with `"serviceCount":`, without `"responsibleServiceCount":`', values: {status: "200", with: '"serviceCount":', without: '"responsibleServiceCount":'}}
+      2.2.0: {expected: 'status 200, with `"serviceCount":`, without `"responsibleServiceCount":`', values: {status: "200", with: '"serviceCount":', without: '"responsibleServiceCount":'}}
     sources: [decision V1.MetricsOfServices]
 
   - id: naming.details.push-state
@@ -357,7 +374,7 @@ requirements:
     lines:
       "1.4": {notApplicable: 'there is no such switch'}
       "2.0": {expected: 'status 200, with `"doubleWriteEnabled":`', values: {status: "200", with: '"doubleWriteEnabled":'}}
-      "2.5": {notApplicable: 'there is no such switch'}
+      2.2.0: {notApplicable: 'there is no such switch'}
     sources: [decision V1.DoubleWriteSwitch]
 
   - id: naming.details.server-list
@@ -366,7 +383,7 @@ requirements:
     lines:
       "1.4": {expected: 'status 200, with `"servers":`, without `"abilities":`', values: {status: "200", with: '"servers":', without: '"abilities":'}}
       "2.0": {expected: 'status 200, with `"abilities":`', values: {status: "200", with: '"abilities":'}}
-      "2.5": {notApplicable: 'there is no such list'}
+      2.2.0: {notApplicable: 'there is no such list'}
     sources: [decision V1.PeerAbilities, decision V1.PeerRoutes]
 
   - id: naming.details.distro-status
@@ -383,7 +400,7 @@ requirements:
     lines:
       "1.4": {notApplicable: 'there is no such operation'}
       "2.0": {expected: 'status 200, with `isAll20XVersion`', values: {status: "200", with: 'isAll20XVersion'}}
-      "2.5": {notApplicable: 'there is no such operation'}
+      2.2.0: {notApplicable: 'there is no such operation'}
     sources: [decision V1.UpgradeRoutes]
 
   - id: naming.details.oldest-list
@@ -399,7 +416,7 @@ requirements:
     tier: strict
     lines:
       "1.4": {notApplicable: 'the switch cannot be set'}
-      "2.5": {expected: 'status 400, with `min check time for http or tcp is too small`', values: {status: "400", with: 'min check time for http or tcp is too small'}}
+      2.4.2: {expected: 'status 400, with `min check time for http or tcp is too small`', values: {status: "400", with: 'min check time for http or tcp is too small'}}
     sources: [decision V1.ProbeSwitches]
 
   - id: naming.details.batch-switch
@@ -407,7 +424,7 @@ requirements:
     tier: strict
     lines:
       "1.4": {expected: 'status 400, with `min check time for http or tcp is too small`', values: {status: "400", with: 'min check time for http or tcp is too small'}}
-      "2.5": {notApplicable: 'switches are set one by one'}
+      2.4.2: {notApplicable: 'switches are set one by one'}
     sources: [decision V1.BatchSwitch]
 
   - id: naming.details.csharp-switch
@@ -415,7 +432,7 @@ requirements:
     tier: strict
     lines:
       "1.4": {notApplicable: 'it does not know them'}
-      "2.5": {expected: 'status 200, with `ok`', values: {status: "200", with: 'ok'}}
+      2.4.2: {expected: 'status 200, with `ok`', values: {status: "200", with: 'ok'}}
     sources: [decision V1.CSharpSwitch]
 
   - section: gRPC
@@ -433,7 +450,7 @@ requirements:
     tier: strict
     lines:
       "2.0": {expected: 'with `Nacos deserialize for class`', values: {with: 'Nacos deserialize for class'}}
-      "2.5": {expected: 'with `Nacos deserialize failed.`', values: {with: 'Nacos deserialize failed.'}}
+      2.1.1: {expected: 'with `Nacos deserialize failed.`', values: {with: 'Nacos deserialize failed.'}}
     variants: [grpc]
     sources: [decision Requests.NamesClass]
 
@@ -462,7 +479,7 @@ requirements:
     variants: [grpc]
     defects:
       - id: null-headers-are-server-error
-        versions: [2.5..]
+        versions: [2.4.0..]
         effect: Requests whose headers are null fail with an internal error if the client has not named its application.
         checks: [grpc]
     sources: [decision Requests.HeaderApps]
@@ -523,6 +540,7 @@ requirements:
 
   - id: naming.details.first-success
     description: The first successful checks of a healthy instance should cause a push only in Nacos 1.
+    assumes: [checkTimes]
     tier: strict
     lines:
       "1.4": {expected: a push, values: {pushes: "1"}}
@@ -533,6 +551,7 @@ requirements:
   - section: Health checks
     id: naming.details.check-encoding
     description: Health checks over HTTP should accept gzip only in Nacos 1.
+    assumes: [tcpHealthParams]
     tier: strict
     lines:
       "1.4": {expected: 'with `"Accept-Encoding":["gzip"]`', values: {with: '"Accept-Encoding":["gzip"]'}}
@@ -542,6 +561,7 @@ requirements:
 
   - id: naming.details.check-connection
     description: Health checks over HTTP should ask to keep their connection.
+    assumes: [tcpHealthParams]
     tier: strict
     lines:
       "1.4": {expected: 'with `"Connection":["Keep-Alive"]`', values: {with: '"Connection":["Keep-Alive"]'}}
@@ -551,6 +571,7 @@ requirements:
 
   - id: naming.details.check-without-content
     description: An instance that answers with status 205 should become unhealthy after three checks, since Nacos 3 after one.
+    assumes: [checkTimes, tcpHealthParams, httpHealthParams]
     tier: strict
     lines:
       "1.4": {expected: "unhealthy {window} after the registration", window: "(0s, 20.6s]", values: {checks: "3"}}
@@ -560,6 +581,7 @@ requirements:
 
   - id: naming.details.check-repeated
     description: A health check that gets status 429 should be repeated since Nacos 3.
+    assumes: [checkTimes, tcpHealthParams, httpHealthParams]
     tier: strict
     lines:
       "1.4": {expected: an instance that answers every second request so is unhealthy, values: {state: unhealthy}}

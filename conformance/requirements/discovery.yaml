@@ -53,7 +53,7 @@ requirements:
     description: An instance that registers over gRPC with an id should be listed with this id.
     lines:
       "2.0": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: instanceId as registered}
+      2.2.0: {expected: instanceId as registered}
     variants: [grpc]
     sources:
       - nacos 2.5.1 naming/core/v2/service/ClientOperationService.java:94
@@ -118,7 +118,7 @@ requirements:
       - source of Nacos 1.4.8 and 2.5.1
 
   - id: naming.discovery.disabled-for-administrators
-    description: The instance list for administrators must contain disabled and unhealthy instances with their state.
+    description: The instance list for administrators should contain disabled and unhealthy instances with their state.
     expected: every instance of the cluster, and the disabled one when it is read by its address
     variants: [v1, v3]
     sources:
@@ -133,7 +133,7 @@ requirements:
     variants: [http, grpc]
     defects:
       - id: service-count-of-one-page
-        versions: [2.0.3]
+        versions: [2.0.0..2.0.3]
         effect: A service list contains the number of services on its page, so that readers stop after the first page.
         checks: [v1, grpc]
         sources:
@@ -196,12 +196,14 @@ requirements:
 
   - id: naming.discovery.pushed-clusters
     description: Pushes must contain only the instances of the subscribed clusters.
+    tier: core
     expected: "the instances of the cluster {window} after a registration in it"
     window: visible
     variants: [grpc]
     defects:
       - id: pushes-ignore-clusters
-        versions: ["2.0"]
+        versions: [2.0.0..2.1.1]
+        simulatedIn: ["2.0"]
         effect: Subscribers of one cluster receive the instances of all clusters.
         checks: [grpc]
     sources:
@@ -219,7 +221,7 @@ requirements:
       - measured on 2.5.1 and 3.1.0
 
   - id: naming.discovery.subscribers-listed
-    description: The server must list the subscribers of a service for administrators until their subscriptions end.
+    description: The server should list the subscribers of a service for administrators until their subscriptions end.
     expected: both subscribers, then one; clients with the same address and version are listed as one
     variants: [grpc]
     sources:
@@ -257,6 +259,7 @@ requirements:
 
   - id: naming.discovery.watch-finished
     description: The server must tell a client when it has sent all existing services of a pattern, because the client waits for that.
+    tier: core
     lines:
       "2.0": {notApplicable: "the server has no such requests"}
       "3.0": {expected: "a last message {window} after the request", window: "(0s, 2s]"}

@@ -27,6 +27,7 @@ requirements:
 
   - id: naming.errors.characters
     description: The server must reject a request with invalid characters in a name or address, and change nothing.
+    assumes: [nacos.core.param.check.enabled]
     lines:
       "1.4": {notApplicable: "only the name and group of a new service are checked"}
       "2.0": {notApplicable: names are not checked}
@@ -39,6 +40,7 @@ requirements:
 
   - id: naming.errors.characters-text
     description: The error for invalid characters should have the same text as in Nacos.
+    assumes: [nacos.core.param.check.enabled]
     lines:
       "1.4": {notApplicable: "only the name and group of a new service are checked"}
       "2.0": {notApplicable: names are not checked}
@@ -59,7 +61,8 @@ requirements:
       - measured on 1.4.8 and 2.5.1
 
   - id: naming.errors.lengths
-    description: The server must reject a request with a name, address or metadata that is too long, and change nothing.
+    description: The server should reject a request with a name, address or metadata that is too long, and change nothing.
+    assumes: [nacos.core.param.check.enabled]
     lines:
       "1.4": {notApplicable: lengths are not checked}
       "2.5": {expected: "an error for more than 64 characters of a namespace or cluster, 128 of a group or address, 512 of a service name, and 1024 of metadata"}
@@ -69,6 +72,7 @@ requirements:
 
   - id: naming.errors.lengths-text
     description: The error for a value that is too long should have the same text as in Nacos.
+    assumes: [nacos.core.param.check.enabled]
     lines:
       "1.4": {notApplicable: lengths are not checked}
       "2.5": {expected: "Param 'serviceName' is illegal, the param length should not exceed 512."}
@@ -78,11 +82,11 @@ requirements:
       - measured on 2.5.1 and 3.0.3
 
   - id: naming.errors.greatest-lengths
-    description: The server must accept names and metadata of the greatest length.
+    description: The server should accept names and metadata of the greatest length.
     expected: "a service whose namespace has 64 characters, its group 128, its name 512, and its metadata 1024"
     defects:
       - id: long-service-lost
-        versions: [1.4.8]
+        versions: [1.4.1..1.4.8]
         effect: Creating a service whose names together are too long for a file name returns success, but the service does not exist.
         checks: [v1]
         sources: ["nacos 1.4.8 core/storage/kv/FileKvStorage.java:93", measured on 1.4.8]
@@ -92,6 +96,7 @@ requirements:
 
   - id: naming.errors.ports
     description: The server must reject a request whose port is not a number from 0 to 65535, and change nothing.
+    assumes: [nacos.core.param.check.enabled]
     lines:
       "1.4": {notApplicable: "only the form of the number is checked"}
       "2.5": {expected: an error}
@@ -102,6 +107,7 @@ requirements:
 
   - id: naming.errors.ports-text
     description: The error for an invalid port should have the same text as in Nacos.
+    assumes: [nacos.core.param.check.enabled]
     lines:
       "1.4": {notApplicable: "only the form of the number is checked"}
       "2.5": {expected: "Param 'port' is illegal, the value should be between 0 and 65535."}
@@ -111,7 +117,7 @@ requirements:
       - measured on 2.5.1 and 3.0.3
 
   - id: naming.errors.metadata
-    description: The server must reject a request whose metadata is neither a flat JSON object nor a list of key=value pairs, and change nothing.
+    description: The server should reject a request whose metadata is neither a flat JSON object nor a list of key=value pairs, and change nothing.
     expected: an error
     sources:
       - nacos 2.5.1 naming/misc/UtilsAndCommons.java:158
@@ -148,6 +154,7 @@ requirements:
     defects:
       - id: blank-address-registered
         versions: [1.4..2.5]
+        fixUnknown: true
         effect: An instance with a blank address can be registered over v1, and Nacos 1.4 never removes it.
     sources:
       - spec naming-resource §7b
@@ -172,6 +179,7 @@ requirements:
   - section: Paths, methods and content types
     id: naming.errors.wrong-method
     description: The server should reject a request with a method that the path does not have.
+    tier: strict
     lines:
       2.2.0: {expected: status 500, values: {status: "500"}}
       "3.0": {expected: status 405, values: {status: "405"}}
@@ -204,7 +212,7 @@ requirements:
 
   - id: naming.errors.json-body
     description: The server should not read parameters from a JSON body.
-    expected: "the error for missing parameters, and no new service"
+    expected: "an error, and no new service"
     sources:
       - measured on 1.4.8, 2.5.1 and 3.0.3
 

@@ -49,6 +49,7 @@ requirements:
 
   - id: naming.exclusivity.repeated-deregistration
     description: Deregistering a persistent instance over gRPC must also succeed if it is not registered, because clients repeat requests.
+    tier: core
     lines:
       "2.0": {notApplicable: the server has no such request}
       "2.5": {expected: success}
@@ -61,7 +62,7 @@ requirements:
     description: The server must reject a persistent instance over gRPC if the service is ephemeral.
     lines:
       "2.0": {notApplicable: the server has no such request}
-      "2.5": {expected: "ErrorResponse with errorCode 400; the ephemeral instance is still listed"}
+      "2.5": {expected: "an error; the ephemeral instance is still listed"}
     sources:
       - spec naming-instance-lifecycle §1a
       - nacos 2.5.1 naming/core/v2/service/impl/PersistentClientOperationServiceImpl.java:106
@@ -80,10 +81,10 @@ requirements:
       - measured on 2.5.1, 3.0.3 and 3.1.0
 
   - id: naming.exclusivity.batch-refused
-    description: The server must reject a batch if the service is persistent.
+    description: The server should reject a batch if the service is persistent.
     lines:
       "2.0": {notApplicable: this line has no batches}
-      "2.5": {expected: "errorCode 400, and only the persistent instance is listed"}
+      2.1.1: {expected: "an error, and only the persistent instance is listed"}
     variants: [grpc]
     sources:
       - nacos 2.5.1 naming/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:77

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/goccy/go-yaml"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/checkid"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 )
@@ -47,6 +48,8 @@ type entry struct {
 	// Tier is core if clients depend on the requirement, strict if only exact texts or formats are at stake, and otherwise
 	// empty, which means complete.
 	Tier string `yaml:"tier"`
+	// Assumes are settings of the server that must have their defaults; see fixtures.SettingNames.
+	Assumes []string `yaml:"assumes"`
 	// Defects are what released servers do wrong.
 	Defects []defectEntry `yaml:"defects"`
 	// Imprecise is what texts about Nacos say instead.
@@ -74,11 +77,17 @@ type defectEntry struct {
 	ID string `yaml:"id"`
 	// Versions are lines ("2.5"), releases ("2.5.1") or ranges of them ("2.2.0..2.3.2", "2.4.0..").
 	Versions []string `yaml:"versions"`
+	// FixUnknown is true if the releases after the last one were not examined for the defect.
+	FixUnknown bool `yaml:"fixUnknown"`
+	// SimulatedIn are the lines whose reference server has the defect. By default these are the lines that have it to their end.
+	SimulatedIn []string `yaml:"simulatedIn"`
 	// Effect is a sentence about what users notice.
 	Effect string `yaml:"effect"`
 	// Checks are the variants that fail on these versions; on a whole line, they run only with --defects. There are none if the
 	// requirement accepts the defect.
 	Checks []string `yaml:"checks"`
+	// AlsoFails are the ids of checks of other requirements that the defect makes fail.
+	AlsoFails []string `yaml:"alsoFails"`
 	// Sources are those of the requirement if there are none.
 	Sources []string `yaml:"sources"`
 }
@@ -175,6 +184,12 @@ func (e entry) requirement(named windows, p *problems) Requirement {
 	}
 	if r.Imprecise = e.Imprecise; r.Imprecise != nil && (r.Imprecise.Statement == "" || r.Imprecise.Servers == "") {
 		p.add("imprecise: expected statement and servers, found %+v", *r.Imprecise)
+	}
+	r.Assumes = e.Assumes
+	for _, setting := range e.Assumes {
+		if !slices.Contains(fixtures.SettingNames(), setting) {
+			p.add("assumes: expected some of %s, found %q", strings.Join(fixtures.SettingNames(), ", "), setting)
+		}
 	}
 	for _, defect := range e.Defects {
 		r.Defects = append(r.Defects, defect.defect(r, variants, p))

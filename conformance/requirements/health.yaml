@@ -11,6 +11,7 @@ requirements:
   - section: TCP
     id: naming.health.checked-by-default
     description: Unless the settings of the cluster say otherwise, the server must check a persistent instance by connecting to its port.
+    assumes: [tcpHealthParams]
     tier: core
     expected: a connection {window} after the registration
     window: first-check
@@ -31,6 +32,7 @@ requirements:
 
   - id: naming.health.closed-port-unhealthy
     description: A persistent instance whose port refuses connections must become unhealthy.
+    assumes: [tcpHealthParams]
     tier: core
     expected: unhealthy {window} after the registration
     window: first-check
@@ -41,6 +43,7 @@ requirements:
 
   - id: naming.health.refusal-unhealthy
     description: One refused connection should make a persistent instance unhealthy.
+    assumes: [tcpHealthParams]
     lines:
       "1.4": {expected: "unhealthy {window} after its port closed, because checks of healthy instances are 1 s apart", window: "(0s, 1.3s]"}
       "2.0": {expected: "unhealthy {window} after its port closed, because checks of healthy instances are 1 s apart", window: "(0s, 1.9s]"}
@@ -51,6 +54,7 @@ requirements:
 
   - id: naming.health.three-successes
     description: An unhealthy persistent instance must become healthy after three successful checks in a row.
+    assumes: [checkTimes, tcpHealthParams]
     tier: core
     expected: "healthy after three connections, which takes {window}"
     window: "(0s, 19.6s]"
@@ -73,6 +77,7 @@ requirements:
 
   - id: naming.health.change-pushed
     description: The server must push a changed health of a persistent instance to subscribers.
+    assumes: [tcpHealthParams]
     tier: core
     expected: "pushed as unhealthy {window} after the registration"
     window: "(0s, 7.9s]"
@@ -82,6 +87,7 @@ requirements:
 
   - id: naming.health.recovery-pushed
     description: The server must notify subscribers when a persistent instance becomes healthy.
+    assumes: [checkTimes, tcpHealthParams]
     tier: core
     expected: "a push {window} after it has registered as unhealthy"
     window: "(2s, 20s]"
@@ -91,6 +97,7 @@ requirements:
 
   - id: naming.health.change-keeps-data
     description: A persistent instance must keep its weight and metadata when its health changes.
+    assumes: [tcpHealthParams]
     tier: core
     expected: as registered
     variants: [closed]
@@ -107,7 +114,7 @@ requirements:
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
 
   - id: naming.health.deregistered-not-checked
-    description: The server must neither check nor list a persistent instance after its deregistration.
+    description: The server should neither check nor list a persistent instance after its deregistration.
     expected: no connection for 9 s
     variants: [open]
     sources:
@@ -131,6 +138,7 @@ requirements:
   - section: HTTP
     id: naming.health.http-request
     description: A health check over HTTP must request the path that the settings of the cluster name, with their headers.
+    assumes: [tcpHealthParams]
     tier: core
     expected: a GET request {window} after the registration
     window: first-check
@@ -150,7 +158,8 @@ requirements:
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
 
   - id: naming.health.http-error
-    description: One health check that is answered with status 404 must make a persistent instance unhealthy.
+    description: One health check that is answered with status 404 should make a persistent instance unhealthy.
+    assumes: [tcpHealthParams]
     expected: unhealthy after one request, {window} after the registration
     window: first-check
     variants: [missing]
@@ -159,7 +168,8 @@ requirements:
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
 
   - id: naming.health.http-three-failures
-    description: Status 503 and missing answers must make a persistent instance unhealthy only after three health checks in a row.
+    description: Status 503 and missing answers should make a persistent instance unhealthy only after three health checks in a row.
+    assumes: [checkTimes, tcpHealthParams, httpHealthParams]
     lines:
       "1.4": {expected: "unhealthy after three requests, {window} after the registration", window: "(0s, 20.6s]"}
       "3.0": {expected: "unhealthy after three checks, {window} after the registration; a request that is answered with 503 is repeated once", window: "(0s, 21.6s]"}
@@ -169,7 +179,8 @@ requirements:
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
 
   - id: naming.health.results-in-a-row
-    description: Only equal results in a row must count towards a change of health.
+    description: Only equal results in a row should count towards a change of health.
+    assumes: [checkTimes, tcpHealthParams, httpHealthParams]
     expected: no change while failures and successes alternate
     variants: [healthy, unhealthy]
     sources:
@@ -177,12 +188,14 @@ requirements:
 
   - id: naming.health.http-expected-status
     description: The server may ignore the expected status in the settings of the cluster.
+    assumes: [checkTimes, tcpHealthParams, httpHealthParams]
     expected: an instance that answers with the expected status 204 becomes unhealthy {window} after the registration
     window: "(0s, 20.6s]"
     variants: [empty]
     defects:
       - id: expected-status-ignored
         versions: [1.4..3.0]
+        fixUnknown: true
         effect: Instances that answer health checks with another status than 200 are unhealthy, even if the settings of the cluster expect that status.
     sources:
       - nacos 2.5.1 api/naming/pojo/healthcheck/impl/Http.java:50
@@ -190,6 +203,7 @@ requirements:
 
   - id: naming.health.http-redirect
     description: The server may follow redirects in health checks.
+    assumes: [tcpHealthParams]
     lines:
       "1.4": {expected: an instance that answers with a redirect becomes unhealthy, values: {state: unhealthy}}
       "3.0": {expected: the answer at the new location counts, values: {state: healthy}}
@@ -201,6 +215,7 @@ requirements:
   - section: MySQL
     id: naming.health.mysql-port
     description: A health check with a MySQL command must connect to the port of the instance, whatever port the settings of the cluster name.
+    assumes: [tcpHealthParams]
     expected: a connection to the instance {window} after the registration, and none to the other port
     window: first-check
     variants: [instance]
@@ -210,7 +225,8 @@ requirements:
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
 
   - id: naming.health.mysql-failure
-    description: A persistent instance that is no database must become unhealthy if it is checked with a MySQL command.
+    description: A persistent instance that is no database should become unhealthy if it is checked with a MySQL command.
+    assumes: [tcpHealthParams, mysqlHealthParams]
     expected: unhealthy {window} after the registration
     window: "(0s, 8.9s]"
     variants: [instance]
@@ -219,7 +235,7 @@ requirements:
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
 
   - id: naming.health.mysql-success
-    description: A database must stay healthy while its MySQL command succeeds and it is not a read-only replica.
+    description: A database should stay healthy while its MySQL command succeeds and it is not a read-only replica.
     expected: healthy
     notTested: It needs a MySQL server.
     sources:
@@ -228,6 +244,7 @@ requirements:
   - section: Settings
     id: naming.health.check-port
     description: If the settings of a cluster name a port, the server must connect to that port instead of the port of each instance.
+    assumes: [tcpHealthParams]
     expected: a connection {window} after the registration, and none to the port of the instance
     window: first-check
     variants: [other]
@@ -238,6 +255,7 @@ requirements:
 
   - id: naming.health.settings-take-effect
     description: Changed settings of a cluster must apply to registered instances from the next health check.
+    assumes: [tcpHealthParams]
     expected: unhealthy {window} after the settings name its own port, which is closed
     window: first-check
     variants: [port]
@@ -248,6 +266,7 @@ requirements:
 
   - id: naming.health.settings-of-one-cluster
     description: The settings of a cluster must not apply to other clusters of the service.
+    assumes: [tcpHealthParams]
     expected: "an instance with a closed port is unhealthy {window} after its registration"
     window: first-check
     variants: [closed]
@@ -257,6 +276,7 @@ requirements:
 
   - id: naming.health.none-not-checked
     description: With the checker NONE, the server must not connect to instances, and their health must stay as it is.
+    assumes: [tcpHealthParams]
     expected: "still unhealthy after 9 s, although its port is open"
     variants: [instance]
     sources:
@@ -293,10 +313,7 @@ requirements:
   - section: Setting the health by request
     id: naming.health.set-only-if-unchecked
     description: The server must reject a request that sets the health of an instance if its cluster has another checker than NONE.
-    lines:
-      "1.4": {expected: status 400, values: {status: "400"}}
-      "2.0": {expected: status 500, values: {status: "500"}}
-      "2.5": {expected: status 400, values: {status: "400"}}
+    expected: an error
     variants: [http]
     imprecise:
       statement: The health can be set by hand if the checker is NONE.
@@ -314,9 +331,10 @@ requirements:
         expected: "caused: health check is still working, service: X;"
         values: {status: "400", text: "caused: health check is still working, service: {service};"}
       "2.0":
+        exceptChecks: [v2]
         expected: "caused: health check is still working, service: X, cluster: DEFAULT;"
         values: {status: "500", text: "caused: health check is still working, service: {service}, cluster: DEFAULT;"}
-      "2.5":
+      2.4.2:
         expected: "health check is still working, service: X, cluster: DEFAULT; code 30000 over v2 and v3"
         values: {status: "400", text: "health check is still working, service: {service}, cluster: DEFAULT"}
     variants: [http]
@@ -358,7 +376,8 @@ requirements:
       - nacos 2.5.1 naming/healthcheck/v2/HealthCheckTaskV2.java:153
 
   - id: naming.health.switched-on
-    description: When health checks are switched on again, the server must check all persistent instances again.
+    description: When health checks are switched on again, the server should check all persistent instances again.
+    assumes: [tcpHealthParams]
     expected: the instance with the closed port is unhealthy {window} later
     window: first-check
     variants: [closed]
@@ -367,6 +386,7 @@ requirements:
 
   - id: naming.health.number-of-results
     description: The switch healthCheckTimes should set how many equal results in a row change the health of a persistent instance.
+    assumes: [tcpHealthParams]
     expected: with 1, healthy after the first successful check, {window} after checks are switched on
     window: first-check
     variants: [started]
@@ -389,7 +409,8 @@ requirements:
     variants: [restart]
     defects:
       - id: unhealthy-after-restart
-        versions: [2.5.1, 3.0.3]
+        versions: [2.0..3.2]
+        simulatedIn: []
         effect: If the first health check after a restart precedes the loading of the settings, persistent instances whose cluster has other health checks than TCP are listed as unhealthy for about 10 s.
         checks: [restart]
         sources:

@@ -32,7 +32,7 @@ requirements:
       - measured on 2.5.1
 
   - id: naming.heartbeat.health-in-statuses
-    description: The instance statuses of a service must show the same health as the instance list.
+    description: The instance statuses of a service should show the same health as the instance list.
     expected: health changes from true to false {window} after the last heartbeat
     window: unhealthy
     sources:
@@ -41,7 +41,7 @@ requirements:
       - measured on 2.5.1
 
   - id: naming.heartbeat.health-in-detail
-    description: The details of an instance must show the same health as the instance list.
+    description: The details of an instance should show the same health as the instance list.
     expected: healthy changes from true to false {window} after the last heartbeat
     window: unhealthy
     sources:
@@ -51,6 +51,7 @@ requirements:
 
   - id: naming.heartbeat.health-in-query
     description: A service query over gRPC must show the same health of instances registered over HTTP as the instance list.
+    tier: core
     expected: healthy changes from true to false {window} after the last heartbeat
     window: unhealthy
     variants: [grpc]
@@ -187,7 +188,7 @@ requirements:
     description: The server should remove instances at the same checks, every 5 s.
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: "with the last heartbeat 4.5 s after the registration, removed {window} after the registration", window: "(35s, 35.6s]"}
+      2.2.0: {expected: "with the last heartbeat 4.5 s after the registration, removed {window} after the registration", window: "(35s, 35.6s]"}
     variants: [http]
     sources:
       - nacos 2.5.1 naming/healthcheck/HealthCheckReactor.java:56
@@ -195,10 +196,10 @@ requirements:
       - measured on 2.5.1 and 3.1.0
 
   - id: naming.heartbeat.removal-is-final
-    description: An instance that was removed for missing heartbeats must stay absent until it registers or sends a heartbeat.
+    description: An instance that was removed for missing heartbeats should stay absent until it registers or sends a heartbeat.
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: "absent {window} after the registration", window: "(37s, 43s]"}
+      2.2.0: {expected: "absent {window} after the registration", window: "(37s, 43s]"}
     variants: [http]
     sources:
       - nacos 2.5.1 naming/healthcheck/heartbeat/ExpiredInstanceChecker.java:76
@@ -213,7 +214,7 @@ requirements:
       - nacos 1.4.8 naming/healthcheck/HealthCheckReactor.java:53
 
   - id: naming.heartbeat.disabled-instances-expire
-    description: The server must also remove a disabled instance when its delete timeout has passed.
+    description: The server should also remove a disabled instance when its delete timeout has passed.
     expected: removed {window} after the registration
     window: removed
     sources:
@@ -242,6 +243,7 @@ requirements:
 
   - id: naming.heartbeat.beats-keep-client
     description: The server must keep a client whose instance sends heartbeats.
+    tier: core
     expected: healthy in every read {window} after the registration
     window: "(1.6s, 187s]"
     variants: [v1, v3]
@@ -355,9 +357,10 @@ requirements:
 
   - id: naming.heartbeat.recovery-restarts-silence
     description: A heartbeat that makes an instance healthy must restart its heartbeat timeout.
+    tier: core
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: "healthy {window} after the heartbeat, without another one", window: "(2s, 12s]"}
+      2.2.0: {expected: "healthy {window} after the heartbeat, without another one", window: "(2s, 12s]"}
     variants: [http]
     sources:
       - nacos 2.5.1 naming/healthcheck/heartbeat/ClientBeatProcessorV2.java:57
@@ -382,7 +385,7 @@ requirements:
       - measured on 2.5.1
 
   - id: naming.heartbeat.initial-health
-    description: A new instance must have the health given in its registration until its first heartbeat.
+    description: A new instance should have the health given in its registration until its first heartbeat.
     expected: with healthy=false, unhealthy in every read {window} after the registration
     window: "(1.6s, 3s]"
     sources:
@@ -391,7 +394,7 @@ requirements:
       - measured on 2.5.1
 
   - id: naming.heartbeat.first-beat-makes-healthy
-    description: An instance registered with healthy=false must become healthy with its first heartbeat.
+    description: An instance registered with healthy=false should become healthy with its first heartbeat.
     expected: healthy {window} after the heartbeat
     window: at-once
     sources:
@@ -426,10 +429,10 @@ requirements:
       - measured on 2.5.1
 
   - id: naming.heartbeat.registration-replaces-timeouts
-    description: Registering an instance again without timeouts must restore the default timeouts.
+    description: Registering an instance again without timeouts should restore the default timeouts.
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: "healthy {window} after the second registration", window: "(2s, 14s]"}
+      2.2.0: {expected: "healthy {window} after the second registration", window: "(2s, 14s]"}
     variants: [http]
     sources:
       - nacos 2.5.1 naming/core/v2/client/AbstractClient.java:72
@@ -500,10 +503,23 @@ requirements:
     description: The server should reject a registration or update whose heartbeat timeout or delete timeout is shorter than the heartbeat interval.
     lines:
       "1.4": {notApplicable: accepted}
-      "2.5": {expected: "v1: status 400 with the text: Instance 'heart beat interval' must less than 'heart beat timeout' and 'ip delete timeout'. v2 and v3: status 400 with code 21004 and the same text as data. gRPC: code 400 with the same text, but batches are accepted."}
+      2.1.1: {expected: "an error; batches are accepted"}
     variants: [timeout-http, delete-http, interval-http, update-http, timeout-grpc]
     sources:
       - spec naming-resource §7d
+      - nacos 2.5.1 api/naming/utils/NamingUtils.java:150
+      - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:103
+      - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:126
+      - measured on 2.5.1
+
+  - id: naming.heartbeat.timeout-below-interval-refused-text
+    description: The error for a timeout below the heartbeat interval should have the same status and text as in Nacos.
+    tier: strict
+    lines:
+      "1.4": {notApplicable: "accepted, or since 2.1.1 rejected with status 500 over v1"}
+      2.4.2: {expected: "v1: status 400 with the text: Instance 'heart beat interval' must less than 'heart beat timeout' and 'ip delete timeout'. v2 and v3: status 400 with code 21004 and the same text as data. gRPC: code 400 with the same text, but batches are accepted."}
+    variants: [http, grpc]
+    sources:
       - nacos 2.5.1 api/naming/utils/NamingUtils.java:150
       - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:103
       - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:126
@@ -513,7 +529,7 @@ requirements:
     description: The server should compare timeouts with 5000 ms when the heartbeat interval is not a number.
     lines:
       "1.4": {notApplicable: timeouts are not compared with the interval}
-      "2.5": {expected: interval abc with timeout 4000 is rejected}
+      2.1.1: {expected: interval abc with timeout 4000 is rejected}
     sources:
       - nacos 2.5.1 api/naming/utils/NamingUtils.java:150
       - measured on 2.5.1
@@ -522,7 +538,7 @@ requirements:
     description: A registration that is rejected for its timeouts should not create an instance.
     lines:
       "1.4": {notApplicable: no registration is rejected for its timeouts}
-      "2.5": {expected: an empty list}
+      2.1.1: {expected: an empty list}
     sources:
       - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:103
       - measured on 2.5.1
@@ -537,6 +553,7 @@ requirements:
 
   - id: naming.heartbeat.default-interval
     description: The response to a heartbeat must contain the heartbeat interval, 5000 ms by default.
+    assumes: [clientBeatInterval]
     tier: core
     expected: clientBeatInterval is 5000
     variants: [legacy]
@@ -596,7 +613,8 @@ requirements:
 
   - section: Responses
     id: naming.heartbeat.answer-fields
-    description: The response to a heartbeat must be a JSON object with exactly the fields clientBeatInterval, code and lightBeatEnabled.
+    description: The response to a heartbeat should be a JSON object with exactly the fields clientBeatInterval, code and lightBeatEnabled.
+    assumes: [lightBeatEnabled]
     tier: strict
     expected: three fields; lightBeatEnabled is true
     variants: [legacy, full-legacy]
@@ -607,6 +625,7 @@ requirements:
 
   - id: naming.heartbeat.unknown-answer-fields
     description: The response to a heartbeat of an unknown instance should have the same fields as that of a registered one.
+    assumes: [clientBeatInterval]
     tier: strict
     lines:
       "1.4": {notApplicable: lightBeatEnabled is missing}
@@ -687,9 +706,19 @@ requirements:
 
   - id: naming.heartbeat.beat-needs-service-name
     description: The server should reject a heartbeat without serviceName.
+    expected: an error
+    variants: [http]
+    sources:
+      - nacos 2.5.1 naming/controllers/InstanceController.java:391
+      - nacos 2.5.1 naming/controllers/v2/InstanceControllerV2.java:368
+      - measured on 2.5.1 and 3.1.0
+
+  - id: naming.heartbeat.beat-needs-service-name-text
+    description: The error for a heartbeat without serviceName should have the same status and text as in Nacos.
+    tier: strict
     lines:
       "1.4": {notApplicable: "the text is: caused: Param 'serviceName' is required.;"}
-      "2.5": {expected: "v1: status 400 with the text: Param 'serviceName' is required. v2 and v3: status 400 with code 10000."}
+      2.4.2: {expected: "v1: status 400 with the text: Param 'serviceName' is required. v2 and v3: status 400 with code 10000."}
     variants: [http]
     sources:
       - nacos 2.5.1 naming/controllers/InstanceController.java:391
@@ -698,6 +727,7 @@ requirements:
 
   - id: naming.heartbeat.beat-needs-grouped-name
     description: The server should reject a heartbeat over v2 whose serviceName has no group.
+    tier: strict
     expected: status 400, code 20002
     variants: [v2]
     sources:
@@ -707,6 +737,16 @@ requirements:
 
   - id: naming.heartbeat.beat-port-out-of-range
     description: The server should reject a heartbeat whose port is not a number from 0 to 65535.
+    expected: an error
+    variants: [http]
+    sources:
+      - nacos 2.5.1 common/paramcheck/ParamCheckRule.java:26
+      - measured on 2.5.1 and 3.1.0
+
+  - id: naming.heartbeat.beat-port-out-of-range-text
+    description: The error for a heartbeat with an invalid port should have the same status and text as in Nacos.
+    assumes: [nacos.core.param.check.enabled]
+    tier: strict
     lines:
       "1.4": {notApplicable: rejected with another text}
       "2.5": {expected: "status 400 with the text: Param 'port' is illegal, the value should be between 0 and 65535.", values: {code: "0"}}
@@ -766,7 +806,7 @@ requirements:
       - measured on 2.5.1
 
   - id: naming.heartbeat.full-beat-cluster-wins
-    description: The cluster in the JSON of a full heartbeat must override the parameter clusterName.
+    description: The cluster in the JSON of a full heartbeat should override the parameter clusterName.
     expected: the cluster of the JSON
     variants: [legacy]
     sources:
@@ -776,6 +816,7 @@ requirements:
 
   - id: naming.heartbeat.full-beat-in-form
     description: The server must accept the parameters of a full heartbeat in the request body.
+    tier: core
     expected: code 10200; the instance is registered
     variants: [legacy]
     sources:
@@ -798,7 +839,7 @@ requirements:
     lines:
       "1.4": {notTested: "the heartbeat in the scenario names no cluster, so this line does not find the instance in cluster c2"}
       "2.0": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: "weight, metadata and cluster as registered; a disabled instance stays unlisted"}
+      2.2.0: {expected: "weight, metadata and cluster as registered; a disabled instance stays unlisted"}
     variants: [legacy]
     sources:
       - nacos 2.5.1 naming/healthcheck/heartbeat/ClientBeatProcessorV2.java:57
@@ -846,8 +887,21 @@ requirements:
     description: The server should reject a full heartbeat for a persistent service, because it would register an ephemeral instance.
     lines:
       "1.4": {notApplicable: "accepted, because a service may have instances of both types"}
-      "2.0": {expected: status 500 and a text that names the service and its type, values: {status: "500", text: "caused: errCode: 400, errMsg: Current service {grouped} is persistent service, can't register ephemeral instance. ;"}}
-      "2.5": {expected: status 400 and a text that names the service and its type; over v2 with code 30000, values: {status: "400", text: "errCode: 400, errMsg: Current service {grouped} is persistent service, can't register ephemeral instance. "}}
+      2.0.4: {expected: "an error, and nothing listed"}
+    variants: [legacy]
+    sources:
+      - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:230
+      - nacos 2.5.1 naming/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:59
+      - measured on 2.5.1
+
+  - id: naming.heartbeat.full-beat-persistent-service-text
+    description: The error for a full heartbeat for a persistent service should have the same status and text as in Nacos.
+    tier: strict
+    lines:
+      "1.4": {notApplicable: "accepted, because a service may have instances of both types"}
+      2.0.4: {expected: status 500 and a text that names the service and its type, values: {status: "500", text: "caused: errCode: 400, errMsg: Current service {grouped} is persistent service, can't register ephemeral instance. ;"}, exceptChecks: [v2]}
+      2.3.2: {expected: status 400 and a text that names the service and its type, values: {status: "400", text: "caused: errCode: 400, errMsg: Current service {grouped} is persistent service, can't register ephemeral instance. ;"}, exceptChecks: [v2]}
+      2.4.2: {expected: status 400 and a text that names the service and its type; over v2 with code 30000, values: {status: "400", text: "errCode: 400, errMsg: Current service {grouped} is persistent service, can't register ephemeral instance. "}}
     variants: [legacy]
     sources:
       - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:230
@@ -863,6 +917,7 @@ requirements:
     defects:
       - id: empty-beat-freezes-service
         versions: [1.4.8]
+        fixUnknown: true
         effect: After one heartbeat with an empty JSON object, the server loses all later changes of the service and returns success.
     sources:
       - nacos 2.5.1 naming/pojo/instance/BeatInfoInstanceBuilder.java:78
@@ -870,7 +925,7 @@ requirements:
 
   - section: Switches
     id: naming.heartbeat.check-switch-stops
-    description: The server must neither make instances unhealthy nor remove them while the switch "check" is off.
+    description: The server should neither make instances unhealthy nor remove them while the switch "check" is off.
     expected: with timeouts of 1 s, healthy in every read {window} after the registration
     window: "(1.6s, 10s]"
     variants: [v1, v3]
@@ -880,7 +935,7 @@ requirements:
       - measured on 2.5.1
 
   - id: naming.heartbeat.check-switch-resumes
-    description: When the switch "check" is on again, the next check must find the instances whose timeout has passed in the meantime.
+    description: When the switch "check" is on again, the next check should find the instances whose timeout has passed in the meantime.
     expected: removed {window} after the change of the switch
     window: next-check
     variants: [v1, v3]
@@ -889,7 +944,7 @@ requirements:
       - measured on 2.5.1
 
   - id: naming.heartbeat.interval-switch
-    description: The switch clientBeatInterval must set the interval in heartbeat responses for instances that do not set one.
+    description: The switch clientBeatInterval should set the interval in heartbeat responses for instances that do not set one.
     expected: with 7000, clientBeatInterval is 7000
     variants: [v1]
     sources:
@@ -898,7 +953,7 @@ requirements:
       - measured on 2.5.1
 
   - id: naming.heartbeat.light-beat-switch
-    description: The switch lightBeatEnabled must set the field lightBeatEnabled in heartbeat responses.
+    description: The switch lightBeatEnabled should set the field lightBeatEnabled in heartbeat responses.
     expected: with false, lightBeatEnabled is false
     variants: [v1]
     sources:
@@ -942,7 +997,7 @@ requirements:
       - measured on 2.5.1
 
   - id: naming.heartbeat.renewal-is-not-pushed
-    description: The server must not notify subscribers of heartbeats that change nothing.
+    description: The server should not notify subscribers of heartbeats that change nothing.
     expected: no push during 10 s of heartbeats
     variants: [grpc]
     sources:
@@ -1026,6 +1081,7 @@ requirements:
   - section: Clusters of servers
     id: naming.heartbeat.cluster-beat-anywhere
     description: Every node of a cluster must accept heartbeats.
+    tier: core
     expected: the instance is healthy on every node
     notTested: naming.cluster.beats-at-any-node tests it.
     sources:
@@ -1034,6 +1090,7 @@ requirements:
 
   - id: naming.heartbeat.cluster-flip-spreads
     description: Every node of a cluster must show a change in the health of an instance.
+    tier: core
     lines:
       "1.4": {expected: at most 5 s later}
       "2.0": {expected: 2.1 s to 2.7 s later}
@@ -1045,6 +1102,7 @@ requirements:
 
   - id: naming.heartbeat.cluster-copy-lives
     description: A node that is not responsible for an instance must keep it while the responsible node confirms it.
+    tier: core
     lines:
       "1.4": {notTested: known from the source code of 2.5.1 only}
       "2.0": {expected: an instance that sends heartbeats is kept when the responsible node stops}

@@ -27,6 +27,8 @@ func (d KnownDefect) Remedy() string {
 		return "No known release fixes it."
 	case d.Removed:
 		return "It ends with " + d.Fixed + ", which no longer serves this API."
+	case d.FixUnknown:
+		return "Whether " + d.Fixed + " and later releases have it is not known."
 	}
 	return "Fixed in " + d.Fixed + "."
 }

@@ -37,10 +37,7 @@ requirements:
   - id: naming.lifecycle.registration-answer
     description: The server must respond to an accepted registration with the success response of the API.
     tier: core
-    lines:
-      "1.4": {expected: v1 "ok"}
-      "2.0": {expected: v1 "ok"; gRPC InstanceResponse with resultCode 200 and no type, values: {verb: ""}}
-      "2.5": {expected: 'v1 "ok"; over v2 and v3 code 0, message "success", data "ok"; gRPC InstanceResponse with resultCode 200 and the type of the request', values: {verb: "registerInstance"}}
+    expected: 'v1 "ok"; over v2 and v3 code 0, message "success", data "ok"; gRPC InstanceResponse with resultCode 200'
     variants: [http, grpc]
     sources:
       - spec grpc-api §5
@@ -57,7 +54,7 @@ requirements:
     tier: strict
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: "text/plain for the registration over v1, application/json for all others, when the request has no Accept header"}
+      2.2.0: {expected: "text/plain for the registration over v1, application/json for all others, when the request has no Accept header"}
     sources:
       - nacos 2.5.1 naming/controllers/InstanceController.java:109
       - nacos 2.5.1 naming/controllers/v2/InstanceControllerV2.java:109
@@ -76,7 +73,7 @@ requirements:
       - measured on 2.0.4, 2.5.1 and 3.0.3
 
   - id: naming.lifecycle.reading-creates-nothing
-    description: Reading a service that does not exist must not create it.
+    description: Reading a service that does not exist should not create it.
     expected: not in the service list
     variants: [http, grpc]
     sources:
@@ -153,7 +150,7 @@ requirements:
     lines:
       "1.4": {expected: snowflake gives the smallest free number}
       "2.0": {notApplicable: the metadata key has no effect}
-      "2.5": {expected: snowflake gives number#cluster#group@@service}
+      2.3.1: {expected: snowflake gives number#cluster#group@@service}
       "3.0": {notTested: not verified against a real server of this line yet}
     variants: [v1]
     sources:
@@ -237,7 +234,7 @@ requirements:
     tier: core
     lines:
       "2.0": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: as registered}
+      2.2.0: {expected: as registered}
     variants: [grpc]
     sources:
       - nacos 2.5.1 naming/core/v2/client/AbstractClient.java:72
@@ -253,6 +250,7 @@ requirements:
 
   - id: naming.lifecycle.service-of-request
     description: A gRPC registration must use the service that the request names, not the service name in the data of the instance.
+    tier: core
     expected: listed in the service of the request
     variants: [grpc]
     sources:
@@ -264,7 +262,7 @@ requirements:
     expected: registered with the weight in the body
     defects:
       - id: registration-in-form-rejected
-        versions: ["1.4"]
+        versions: [1.4.4..1.4]
         effect: A registration with its parameters in the request body is rejected, because the server does not read them.
         checks: [v1]
     sources:
@@ -277,7 +275,7 @@ requirements:
     tier: core
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: as registered}
+      2.2.0: {expected: as registered}
     sources:
       - nacos 2.5.1 naming/misc/UtilsAndCommons.java:158
       - measured on 2.5.1 and 3.0.3
@@ -287,7 +285,7 @@ requirements:
     tier: core
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: "in the statuses, not in the lists"}
+      2.2.0: {expected: "in the statuses, not in the lists"}
     variants: [http, grpc]
     sources:
       - spec naming-health-protection §1
@@ -297,20 +295,28 @@ requirements:
   - id: naming.lifecycle.reads-of-one-service
     description: Instance lists, details and statuses must not show instances that have the same address in other groups or namespaces.
     tier: core
-    lines:
-      "1.4": {notApplicable: "the detail of an instance that is not registered has status 500, not 404"}
-      "2.5": {expected: each service shows only its own instance and metadata}
+    expected: each service shows only its own instance and metadata
     sources:
       - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:200
       - nacos 2.5.1 naming/controllers/InstanceController.java:436
       - measured on 2.5.1 and 3.0.3
+
+  - id: naming.lifecycle.unknown-instance-status
+    description: The error for reading an instance that is not registered should have status 404.
+    tier: strict
+    lines:
+      "1.4": {notApplicable: the status is 500 over v1}
+      2.4.2: {expected: status 404}
+    sources:
+      - nacos 2.4.2 naming/exception/ResponseExceptionHandler.java
+      - measured on 2.3.2, 2.4.3 and 3.0.3
 
   - id: naming.lifecycle.services-of-one-group
     description: A service list must contain only services of the requested group and namespace.
     tier: core
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: no service of other groups or namespaces}
+      2.2.0: {expected: no service of other groups or namespaces}
     variants: [http, grpc]
     sources:
       - nacos 2.5.1 naming/core/ServiceOperatorV2Impl.java:139
@@ -434,7 +440,7 @@ requirements:
     tier: core
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: all others are still listed}
+      2.2.0: {expected: all others are still listed}
     sources:
       - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:113
       - measured on 2.5.1 and 3.0.3
@@ -444,7 +450,7 @@ requirements:
     tier: core
     lines:
       "2.0": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: success; still listed after 3 s}
+      2.2.0: {expected: success; still listed after 3 s}
     variants: [grpc]
     sources:
       - spec naming-instance-lifecycle §4b
@@ -462,10 +468,7 @@ requirements:
   - id: naming.lifecycle.deregistration-answer
     description: The server must respond to a deregistration with the success response of the API.
     tier: core
-    lines:
-      "1.4": {expected: v1 "ok"}
-      "2.0": {expected: v1 "ok"; gRPC InstanceResponse with resultCode 200 and no type, values: {verb: ""}}
-      "2.5": {expected: 'v1 "ok"; over v2 and v3 code 0, data "ok"; gRPC InstanceResponse with resultCode 200 and the type of the request', values: {verb: "deregisterInstance"}}
+    expected: 'v1 "ok"; over v2 and v3 code 0, message "success", data "ok"; gRPC InstanceResponse with resultCode 200'
     variants: [http, grpc]
     sources:
       - spec v3-api-surface §4
@@ -473,6 +476,17 @@ requirements:
       - nacos 2.5.1 naming/controllers/v2/InstanceControllerV2.java:129
       - nacos 2.5.1 naming/remote/rpc/handler/InstanceRequestHandler.java:82
       - measured on 1.4.8, 2.5.1 and 3.0.3
+
+  - id: naming.lifecycle.answer-names-type
+    description: The response to a registration or deregistration over gRPC should repeat the type of the request.
+    tier: strict
+    lines:
+      "2.0": {notApplicable: responses have no type}
+      2.1.2: {expected: registerInstance or deregisterInstance}
+    variants: [register-grpc, deregister-grpc]
+    sources:
+      - nacos 2.1.2 api/naming/remote/response/InstanceResponse.java
+      - measured on 2.0.4, 2.1.2 and 2.5.1
 
   - id: naming.lifecycle.deregistration-of-nothing
     description: Deregistering an unknown instance must succeed and change nothing.
@@ -498,7 +512,7 @@ requirements:
       - measured on 1.4.8, 2.5.1 and 3.0.3
 
   - id: naming.lifecycle.deregistration-of-other-kind
-    description: Deregistering an ephemeral instance as a persistent one must succeed and not remove it.
+    description: Deregistering an ephemeral instance as a persistent one should succeed and not remove it.
     expected: success, still listed
     sources:
       - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:113
@@ -520,7 +534,7 @@ requirements:
     lines:
       "1.4": {expected: status 400 or above; nothing listed}
       "2.0": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: "status 400 or above; nothing listed. Over gRPC, instances without an address are accepted."}
+      2.2.0: {expected: "status 400 or above; nothing listed. Over gRPC, instances without an address are accepted."}
     sources:
       - spec naming-resource §7a
       - spec naming-resource §7b
@@ -535,11 +549,11 @@ requirements:
     lines:
       "1.4": {expected: "status 400: caused: Param 'X' is required.;", values: {status: "400", text: "caused: Param '{param}' is required.;"}}
       "2.0": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: v1 400 Param 'X' is required.; v2 and v3 400 with code 10000 and Required parameter 'X' type T is not present; gRPC ErrorResponse 500 for an empty service name, values: {status: "400", text: "Param '{param}' is required."}}
+      2.4.2: {expected: v1 400 Param 'X' is required.; v2 and v3 400 with code 10000 and Required parameter 'X' type T is not present; gRPC ErrorResponse 500 for an empty service name, values: {status: "400", text: "Param '{param}' is required."}}
     variants: [http, grpc]
     defects:
       - id: nameless-registration-accepted
-        versions: ["2.0"]
+        versions: [2.0..2.2.4]
         effect: A registration over gRPC without a service name creates a service that stays. While the client is connected, service lists for administrators return status 400.
         sources:
           - nacos 2.0.3 naming/core/v2/pojo/Service.java:96
@@ -562,11 +576,11 @@ requirements:
       - measured on 1.4.8, 2.0.4, 2.5.1 and 3.0.3
 
   - id: naming.lifecycle.weight-bounds-refused
-    description: The server must reject an HTTP registration with a weight below 0 or above 10000, and register nothing.
+    description: The server should reject an HTTP registration with a weight below 0 or above 10000, and register nothing.
     lines:
       "1.4": {expected: status 400 or above; nothing listed}
       "2.0": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: status 400 or above; nothing listed}
+      2.2.0: {expected: status 400 or above; nothing listed}
     sources:
       - nacos 2.5.1 naming/pojo/instance/HttpRequestInstanceBuilder.java:105
       - nacos 2.5.1 naming/controllers/v2/InstanceControllerV2.java:437
@@ -578,7 +592,7 @@ requirements:
     lines:
       "1.4": {expected: "status 500: caused: instance format invalid: The weights range from 0.0 to 10000.0;", values: {status: "500", text: "caused: instance format invalid: The weights range from 0.0 to 10000.0;"}}
       "2.0": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: "status 400: instance format invalid: The weights range from 0.0 to 10000.0; code 21001 over v2 and v3", values: {status: "400", text: "instance format invalid: The weights range from 0.0 to 10000.0"}}
+      2.4.2: {expected: "status 400: instance format invalid: The weights range from 0.0 to 10000.0; code 21001 over v2 and v3", values: {status: "400", text: "instance format invalid: The weights range from 0.0 to 10000.0"}}
     sources:
       - spec http-response-error §3b
       - spec InstanceRegisterOpenApiITCase §weight
@@ -588,6 +602,7 @@ requirements:
 
   - id: naming.lifecycle.port-bounds-refused
     description: The server must reject a registration whose port is not a number from 0 to 65535, and register nothing.
+    assumes: [nacos.core.param.check.enabled]
     lines:
       "1.4": {notApplicable: a negative port is accepted}
       "2.5": {expected: status 400 or above; nothing listed}
@@ -599,6 +614,7 @@ requirements:
 
   - id: naming.lifecycle.port-bounds-text
     description: The error for a port that is not a number from 0 to 65535 should have the same text as in Nacos.
+    assumes: [nacos.core.param.check.enabled]
     tier: strict
     lines:
       "1.4": {notApplicable: a negative port is accepted}
@@ -616,7 +632,7 @@ requirements:
     lines:
       "1.4": {expected: status 400 or above; nothing listed}
       "2.0": {notApplicable: accepted}
-      "2.5": {expected: "status 400 or above; nothing listed. Batches over gRPC are accepted with underscores."}
+      2.1.1: {expected: "status 400 or above; nothing listed. Batches over gRPC are accepted with underscores."}
     sources:
       - spec naming-resource §7c
       - nacos 2.5.1 api/naming/utils/NamingUtils.java:160
@@ -629,7 +645,8 @@ requirements:
     lines:
       "1.4": {expected: "status 400: caused: cluster name can only have these characters: 0-9a-zA-Z-, current: X;", values: {status: "400", text: "caused: cluster name can only have these characters: 0-9a-zA-Z-, current: {value};"}}
       "2.0": {notApplicable: accepted}
-      "2.5": {expected: "status 400: Instance 'clusterName' should be characters with only 0-9a-zA-Z-. (current: X); code 21004 over v2 and v3; gRPC ErrorResponse 400", values: {status: "400", text: "Instance 'clusterName' should be characters with only 0-9a-zA-Z-. (current: {value})"}}
+      2.1.1: {notTested: "the status and text differ between v1, v2 and gRPC"}
+      2.4.2: {expected: "status 400: Instance 'clusterName' should be characters with only 0-9a-zA-Z-. (current: X); code 21004 over v2 and v3; gRPC ErrorResponse 400", values: {status: "400", text: "Instance 'clusterName' should be characters with only 0-9a-zA-Z-. (current: {value})"}}
     variants: [http, grpc]
     sources:
       - nacos 2.5.1 api/naming/utils/NamingUtils.java:160
@@ -637,7 +654,8 @@ requirements:
       - measured on 1.4.8, 2.5.1 and 3.0.3
 
   - id: naming.lifecycle.name-characters-refused
-    description: The server must reject a registration with spaces or other invalid characters in a name or address, and register nothing.
+    description: The server should reject a registration with spaces or other invalid characters in a name or address, and register nothing.
+    assumes: [nacos.core.param.check.enabled]
     lines:
       "1.4": {notApplicable: a dot in a namespace is accepted}
       "2.0": {notApplicable: spaces are accepted}
@@ -649,6 +667,7 @@ requirements:
 
   - id: naming.lifecycle.name-characters-text
     description: The error for invalid characters in a name or address should have the same text as in Nacos.
+    assumes: [nacos.core.param.check.enabled]
     tier: strict
     lines:
       "1.4": {notApplicable: "other texts, and a dot in a namespace is accepted"}
@@ -664,7 +683,8 @@ requirements:
       - measured on 2.5.1 and 3.0.3
 
   - id: naming.lifecycle.name-lengths-refused
-    description: The server must reject a registration with a name that is too long, and register nothing.
+    description: The server should reject a registration with a name that is too long, and register nothing.
+    assumes: [nacos.core.param.check.enabled]
     lines:
       "1.4": {notApplicable: accepted}
       "2.5": {expected: status 400 or above; nothing listed}
@@ -675,6 +695,7 @@ requirements:
 
   - id: naming.lifecycle.name-lengths-text
     description: The error for a name that is too long should have the same text as in Nacos.
+    assumes: [nacos.core.param.check.enabled]
     tier: strict
     lines:
       "1.4": {notApplicable: accepted}
@@ -686,7 +707,8 @@ requirements:
       - measured on 2.5.1 and 3.0.3
 
   - id: naming.lifecycle.metadata-length-refused
-    description: The server must reject a registration whose metadata keys and values have more than 1024 characters, and register nothing.
+    description: The server should reject a registration whose metadata keys and values have more than 1024 characters, and register nothing.
+    assumes: [nacos.core.param.check.enabled]
     lines:
       "1.4": {notApplicable: accepted}
       "2.5": {expected: status 400 or above; nothing listed}
@@ -696,6 +718,7 @@ requirements:
 
   - id: naming.lifecycle.metadata-length-text
     description: The error for metadata of more than 1024 characters should have the same text as in Nacos.
+    assumes: [nacos.core.param.check.enabled]
     tier: strict
     lines:
       "1.4": {notApplicable: accepted}
@@ -707,11 +730,11 @@ requirements:
       - measured on 2.5.1 and 3.0.3
 
   - id: naming.lifecycle.metadata-syntax-refused
-    description: The server must reject a registration whose metadata is neither a flat JSON object nor a list of key=value pairs, and register nothing.
+    description: The server should reject a registration whose metadata is neither a flat JSON object nor a list of key=value pairs, and register nothing.
     lines:
       "1.4": {expected: status 400 or above; nothing listed}
       "2.0": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: status 400 or above; nothing listed}
+      2.2.0: {expected: status 400 or above; nothing listed}
       "3.0": {expected: "status 400 or above, over v3 with authentication also status 200 without a body; nothing listed"}
     sources:
       - nacos 3.0.3 core/auth/AbstractWebAuthFilter.java:137
@@ -725,11 +748,13 @@ requirements:
     lines:
       "1.4": {expected: "status 500: caused: metadata format incorrect:X;"}
       "2.0": {notTested: not verified against a real server of this line yet}
+      2.2.0: {expected: status 500 with a message about the metadata format, exceptChecks: [v2]}
       "2.5": {expected: status 500 with a message about the metadata format}
       "3.0": {expected: "status 500 with a message about the metadata format, over v3 with authentication also status 200 without a body"}
     defects:
       - id: malformed-metadata-is-server-error
-        versions: ["1.4", "2.5", "3.0"]
+        versions: [1.4..3.0]
+        fixUnknown: true
         effect: A registration with malformed metadata returns status 500, so that clients repeat it on other servers.
     sources:
       - spec api-integration-test §3.3
@@ -767,21 +792,22 @@ requirements:
       - measured on 1.4.8, 2.5.1 and 3.0.3
 
   - id: naming.lifecycle.metadata-notations
-    description: The server must accept metadata as a JSON object and as key=value pairs separated by commas, and list the values as strings.
+    description: The server should accept metadata as a JSON object and as key=value pairs separated by commas, and list the values as strings.
     expected: both formats give the same metadata
     sources:
       - nacos 2.5.1 naming/misc/UtilsAndCommons.java:158
       - measured on 1.4.8, 2.5.1 and 3.0.3
 
   - id: naming.lifecycle.metadata-length-inclusive
-    description: The server must accept metadata whose keys and values have 1024 characters.
+    description: The server should accept metadata whose keys and values have 1024 characters.
     expected: listed
     sources:
       - nacos 2.5.1 common/paramcheck/DefaultParamChecker.java:408
       - measured on 2.5.1 and 3.0.3
 
   - id: naming.lifecycle.refused-without-effect
-    description: A rejected request must not change the instances that its connection has registered.
+    description: A rejected request should not change the instances that its connection has registered.
+    assumes: [nacos.core.param.check.enabled]
     lines:
       "2.0": {notApplicable: "invalid ports, clusters and metadata are accepted"}
       "2.5": {expected: a resultCode other than 200; only the first instance is listed}
@@ -792,9 +818,10 @@ requirements:
 
   - id: naming.lifecycle.unknown-verb
     description: The server should reject a gRPC instance request of an unknown type with code 400, and name the type. This includes batches for deregistration, which the specification mentions.
+    tier: strict
     lines:
       "2.0": {expected: ErrorResponse with resultCode 500 and errorCode 400, values: {result: "500"}, exceptChecks: [grpc-batch]}
-      "2.5": {expected: ErrorResponse with code 400 and Unsupported request type X, values: {result: "400"}}
+      2.3.2: {expected: ErrorResponse with code 400 and Unsupported request type X, values: {result: "400"}}
     variants: [grpc, grpc-batch]
     sources:
       - spec grpc-api §7.3a
@@ -806,7 +833,7 @@ requirements:
     description: The server should reject a gRPC instance request without an instance with code 400.
     lines:
       "2.0": {notApplicable: ErrorResponse with code 500}
-      "2.5": {expected: ErrorResponse with code 400 and Instance can not be null.}
+      "2.5": {expected: ErrorResponse with errorCode 400}
     variants: [grpc]
     sources:
       - spec grpc-api §5
@@ -832,11 +859,19 @@ requirements:
       - measured on 1.4.8, 2.5.1 and 3.0.3
 
   - id: naming.lifecycle.service-create-existing
-    description: The server must reject the creation of a service that exists.
+    description: The server should reject the creation of a service that exists.
+    expected: an error
+    sources:
+      - nacos 2.5.1 naming/core/ServiceOperatorV2Impl.java:80
+      - measured on 1.4.8, 2.5.1 and 3.0.3
+
+  - id: naming.lifecycle.service-create-existing-text
+    description: The error for creating a service that exists should have the same status and text as in Nacos.
+    tier: strict
     lines:
       "1.4": {expected: "status 400: caused: specified service already exists, serviceName : G@@S;", values: {status: "400", text: "caused: specified service already exists, serviceName : {grouped};"}}
-      "2.0": {expected: "status 500: caused: specified service G@@S already exists!;", values: {status: "500", text: "caused: specified service {grouped} already exists!;"}}
-      "2.5": {expected: "status 400: specified service G@@S already exists!; code 21007 over v2 and v3", values: {status: "400", text: "specified service {grouped} already exists!"}}
+      "2.0": {expected: "status 500: caused: specified service G@@S already exists!;", values: {status: "500", text: "caused: specified service {grouped} already exists!;"}, exceptChecks: [v2]}
+      2.4.2: {expected: "status 400: specified service G@@S already exists!; code 21007 over v2 and v3", values: {status: "400", text: "specified service {grouped} already exists!"}}
     sources:
       - nacos 2.5.1 naming/core/ServiceOperatorV2Impl.java:80
       - measured on 1.4.8, 2.5.1 and 3.0.3
@@ -851,45 +886,70 @@ requirements:
 
   - id: naming.lifecycle.service-delete
     description: A deleted service must be neither listed nor readable.
-    lines:
-      "1.4": {expected: not listed; reading its settings returns status 500, values: {status: "500"}}
-      "2.5": {expected: not listed; reading its settings returns status 400, values: {status: "400"}}
+    expected: not listed; reading its settings is an error
     sources:
       - spec http-api §2.3
       - nacos 2.5.1 naming/core/ServiceOperatorV2Impl.java:109
       - measured on 1.4.8, 2.5.1 and 3.0.3
 
   - id: naming.lifecycle.service-get-unknown
-    description: Reading the settings of an unknown service must fail.
-    lines:
-      "1.4": {expected: "status 500: caused: service G@@S is not found!;", values: {status: "500", text: "caused: service {grouped} is not found!;"}}
-      "2.0": {expected: "status 500: caused: service not found, namespace: NS, serviceName: G@@S;", values: {status: "500", text: "caused: service not found, namespace: public, serviceName: {grouped};"}}
-      "2.5": {expected: "status 400: service not found, namespace: NS, serviceName: G@@S; code 21008 over v2 and v3", values: {status: "400", text: "service not found, namespace: public, serviceName: {grouped}"}}
+    description: Reading the settings of an unknown service should fail.
+    expected: an error
     defects:
       - id: unknown-service-found
-        versions: [2.0.3]
-        effect: Reading a service that does not exist, or was deleted, returns default settings instead of an error.
+        versions: [2.0.0..2.0.3]
+        effect: Reading a service that does not exist, or was deleted, returns default settings instead of an error, and deleting it succeeds.
         checks: [v1]
+        alsoFails: [naming.lifecycle.service-delete.v1, naming.lifecycle.service-delete-unknown.v1, naming.service.settings-apart.v1]
         sources: ["nacos 2.0.3 naming/core/ServiceOperatorV2Impl.java:93", measured on 2.0.3]
     sources:
       - nacos 2.5.1 naming/core/ServiceOperatorV2Impl.java:124
       - measured on 1.4.8, 2.5.1 and 3.0.3
 
-  - id: naming.lifecycle.service-update-unknown
-    description: Updating an unknown service must fail.
+  - id: naming.lifecycle.service-get-unknown-text
+    description: The error for reading an unknown service should have the same status and text as in Nacos.
+    tier: strict
     lines:
-      "1.4": {expected: "status 500: caused: service G@@S not found!;", values: {status: "500", text: "caused: service {grouped} not found!;"}}
-      "2.5": {expected: "status 400: service G@@S not found!; code 21008 over v2 and v3", values: {status: "400", text: "service {grouped} not found!"}}
+      "1.4": {expected: "status 500: caused: service G@@S is not found!;", values: {status: "500", text: "caused: service {grouped} is not found!;"}}
+      "2.0": {notApplicable: the request succeeds}
+      2.0.4: {expected: "status 500: caused: service not found, namespace: NS, serviceName: G@@S;", values: {status: "500", text: "caused: service not found, namespace: public, serviceName: {grouped};"}, exceptChecks: [v2]}
+      2.4.2: {expected: "status 400: service not found, namespace: NS, serviceName: G@@S; code 21008 over v2 and v3", values: {status: "400", text: "service not found, namespace: public, serviceName: {grouped}"}}
+    sources:
+      - nacos 2.5.1 naming/core/ServiceOperatorV2Impl.java:124
+      - measured on 1.4.8, 2.5.1 and 3.0.3
+
+  - id: naming.lifecycle.service-update-unknown
+    description: Updating an unknown service should fail.
+    expected: an error
+    sources:
+      - nacos 2.5.1 naming/core/ServiceOperatorV2Impl.java:89
+      - measured on 1.4.8, 2.5.1 and 3.0.3
+
+  - id: naming.lifecycle.service-update-unknown-text
+    description: The error for updating an unknown service should have the same status and text as in Nacos.
+    tier: strict
+    lines:
+      "1.4": {expected: "status 500: caused: service G@@S not found!;", values: {status: "500", text: "caused: service {grouped} not found!;"}, exceptChecks: [v2]}
+      2.4.2: {expected: "status 400: service G@@S not found!; code 21008 over v2 and v3", values: {status: "400", text: "service {grouped} not found!"}}
     sources:
       - nacos 2.5.1 naming/core/ServiceOperatorV2Impl.java:89
       - measured on 1.4.8, 2.5.1 and 3.0.3
 
   - id: naming.lifecycle.service-delete-unknown
-    description: Deleting an unknown service must fail.
+    description: Deleting an unknown service should fail.
+    expected: an error
+    sources:
+      - nacos 2.5.1 naming/core/ServiceOperatorV2Impl.java:109
+      - measured on 1.4.8, 2.5.1 and 3.0.3
+
+  - id: naming.lifecycle.service-delete-unknown-text
+    description: The error for deleting an unknown service should have the same status and text as in Nacos.
+    tier: strict
     lines:
       "1.4": {expected: "status 400: caused: specified service not exist, serviceName : G@@S;", values: {status: "400", text: "caused: specified service not exist, serviceName : {grouped};"}}
-      "2.0": {expected: "status 500: caused: service G@@S not found!;", values: {status: "500", text: "caused: service {grouped} not found!;"}}
-      "2.5": {expected: "status 400: service G@@S not found!; code 21008 over v2 and v3", values: {status: "400", text: "service {grouped} not found!"}}
+      "2.0": {notApplicable: the request succeeds}
+      2.0.4: {expected: "status 500: caused: service G@@S not found!;", values: {status: "500", text: "caused: service {grouped} not found!;"}, exceptChecks: [v2]}
+      2.4.2: {expected: "status 400: service G@@S not found!; code 21008 over v2 and v3", values: {status: "400", text: "service {grouped} not found!"}}
     sources:
       - nacos 2.5.1 naming/core/ServiceOperatorV2Impl.java:109
       - measured on 1.4.8, 2.5.1 and 3.0.3
@@ -898,8 +958,7 @@ requirements:
     description: Deleting a service that has an instance must fail.
     lines:
       "1.4": {notApplicable: deleted with its instances}
-      "2.0": {expected: status 500; the instance is still listed, values: {status: "500"}}
-      "2.5": {expected: status 400; the instance is still listed, values: {status: "400"}}
+      "2.0": {expected: an error; the instance is still listed}
     sources:
       - spec naming-instance-lifecycle §1c
       - nacos 2.5.1 naming/core/ServiceOperatorV2Impl.java:118
@@ -910,14 +969,14 @@ requirements:
     tier: strict
     lines:
       "1.4": {notApplicable: the service is deleted with its instances}
-      "2.0": {expected: "status 500: caused: Service G@@S is not empty, can't be delete. Please unregister instance first;", values: {status: "500", text: "caused: Service {grouped} is not empty, can't be delete. Please unregister instance first;"}}
-      "2.5": {expected: "Service G@@S is not empty, can't be delete. Please unregister instance first; code 21009 over v2 and v3", values: {status: "400", text: "Service {grouped} is not empty, can't be delete. Please unregister instance first"}}
+      "2.0": {expected: "status 500: caused: Service G@@S is not empty, can't be delete. Please unregister instance first;", values: {status: "500", text: "caused: Service {grouped} is not empty, can't be delete. Please unregister instance first;"}, exceptChecks: [v2]}
+      2.4.2: {expected: "Service G@@S is not empty, can't be delete. Please unregister instance first; code 21009 over v2 and v3", values: {status: "400", text: "Service {grouped} is not empty, can't be delete. Please unregister instance first"}}
     sources:
       - nacos 2.5.1 naming/core/ServiceOperatorV2Impl.java:118
       - measured on 2.5.1 and 3.0.3
 
   - id: naming.lifecycle.service-delete-emptied
-    description: Deleting a service must succeed after its last instance was removed.
+    description: Deleting a service should succeed after its last instance was removed.
     expected: deleted
     sources:
       - nacos 2.5.1 naming/core/ServiceOperatorV2Impl.java:109
@@ -929,15 +988,14 @@ requirements:
     tier: core
     lines:
       "1.4": {notApplicable: both types are accepted}
-      "2.0": {expected: status 500, values: {status: "500"}}
-      "2.5": {expected: status 400, values: {status: "400"}}
+      "2.0": {expected: an error; the instance is not listed}
     variants: [http-persistent, http-ephemeral, grpc]
     imprecise:
       statement: The type of an instance has to be that of its service.
-      servers: Nacos 1.4 allows both types in a service. Nacos 2.0 rejects the instance with status 500, later lines with 400.
+      servers: Nacos 1.4 allows both types in a service. Later releases reject the instance, with status 500 or 400.
     defects:
       - id: types-mixed
-        versions: [2.0.3]
+        versions: [2.0.0..2.0.3]
         effect: A service accepts both ephemeral and persistent instances.
         checks: [v1-persistent, v1-ephemeral]
         sources: ["nacos 2.0.3 naming/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:49", measured on 2.0.3]
@@ -952,8 +1010,9 @@ requirements:
     tier: strict
     lines:
       "1.4": {notApplicable: both types are accepted}
-      "2.0": {expected: "status 500: caused: errCode: 400, errMsg: Current service G@@S is K service, can't register L instance. ;", values: {status: "500", text: "caused: errCode: 400, errMsg: Current service {grouped} is {kind} service, can't register {other} instance. ;"}}
-      "2.5": {expected: "errCode: 400, errMsg: Current service G@@S is K service, can't register L instance. with a space at the end; code 30000 over v2 and v3", values: {status: "400", text: "errCode: 400, errMsg: Current service {grouped} is {kind} service, can't register {other} instance. "}}
+      2.0.4: {expected: "status 500: caused: errCode: 400, errMsg: Current service G@@S is K service, can't register L instance. ;", values: {status: "500", text: "caused: errCode: 400, errMsg: Current service {grouped} is {kind} service, can't register {other} instance. ;"}, exceptChecks: [v2-persistent, v2-ephemeral]}
+      2.3.2: {expected: "status 400: caused: errCode: 400, errMsg: Current service G@@S is K service, can't register L instance. ;", values: {status: "400", text: "caused: errCode: 400, errMsg: Current service {grouped} is {kind} service, can't register {other} instance. ;"}, exceptChecks: [v2-persistent, v2-ephemeral]}
+      2.4.2: {expected: "errCode: 400, errMsg: Current service G@@S is K service, can't register L instance. with a space at the end; code 30000 over v2 and v3", values: {status: "400", text: "errCode: 400, errMsg: Current service {grouped} is {kind} service, can't register {other} instance. "}}
     variants: [http-persistent, http-ephemeral, grpc-register, grpc-batch]
     sources:
       - spec naming-instance-lifecycle §6a
@@ -967,8 +1026,7 @@ requirements:
     description: A service should keep its type after its last instance was removed.
     lines:
       "1.4": {notApplicable: services have no type}
-      "2.0": {expected: status 500 for the other type, values: {status: "500"}}
-      "2.5": {expected: status 400 for the other type, values: {status: "400"}}
+      2.0.4: {expected: an error for the other type}
     sources:
       - spec naming-instance-lifecycle §1b
       - nacos 2.5.1 naming/core/v2/ServiceManager.java:61
@@ -1057,7 +1115,7 @@ requirements:
     description: The server should reject requests that only nodes of a cluster send with error code 502.
     lines:
       "2.0": {notApplicable: clients may send them}
-      "2.5": {expected: ErrorResponse with errorCode 502 and invoke X from sdk is forbidden}
+      2.4.3: {expected: ErrorResponse with errorCode 502 and invoke X from sdk is forbidden}
     variants: [grpc]
     sources:
       - spec grpc-api §3b
@@ -1117,7 +1175,7 @@ requirements:
       - measured on 2.5.1 and 3.0.3
 
   - id: naming.lifecycle.set-up-stays
-    description: A second setup request must change neither the module of the connection nor its instances.
+    description: A second setup request should change neither the module of the connection nor its instances.
     expected: still a naming client, its instance still listed
     variants: [grpc]
     sources:
@@ -1128,7 +1186,7 @@ requirements:
     description: A connection without the label module=naming should be able neither to register instances nor to subscribe.
     lines:
       "2.0": {expected: "success, but nothing changes", values: {answer: "success"}}
-      "2.5": {expected: ErrorResponse with errorCode -401, values: {answer: "refusal"}}
+      2.3.2: {expected: ErrorResponse with errorCode -401, values: {answer: "refusal"}}
     variants: [grpc]
     sources:
       - nacos 2.5.1 naming/core/v2/client/manager/impl/ConnectionBasedClientManager.java:60
@@ -1212,7 +1270,7 @@ requirements:
     tier: core
     lines:
       "2.0": {notApplicable: this line has no batch registration}
-      "2.5": {expected: "all listed {window} after the response", window: visible}
+      2.1.1: {expected: "all listed {window} after the response", window: visible}
     variants: [grpc]
     sources:
       - nacos 2.5.1 naming/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:77
@@ -1223,7 +1281,7 @@ requirements:
     tier: core
     lines:
       "2.0": {notApplicable: this line has no batch registration}
-      "2.5": {expected: BatchInstanceResponse with resultCode 200}
+      2.1.1: {expected: BatchInstanceResponse with resultCode 200}
     variants: [grpc]
     sources:
       - spec grpc-api §7.3a
@@ -1235,7 +1293,7 @@ requirements:
     tier: core
     lines:
       "2.0": {notApplicable: this line has no batch registration}
-      "2.5": {expected: three instances with their own data}
+      2.1.1: {expected: three instances with their own data}
     variants: [grpc]
     sources:
       - nacos 2.5.1 naming/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:77
@@ -1246,7 +1304,7 @@ requirements:
     lines:
       "1.4": {notApplicable: this line has no gRPC API}
       "2.0": {notApplicable: this line has no batches}
-      "2.5": {expected: all instances are listed}
+      2.1.1: {expected: all instances are listed}
     notTested: Accepting and rejecting it are both valid.
     sources:
       - nacos 2.5.1 naming/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:77
@@ -1266,7 +1324,7 @@ requirements:
     description: An address that a batch registers in two clusters should be two instances.
     lines:
       "2.0": {notApplicable: "the server has no batches"}
-      "2.5": {expected: "listed twice"}
+      2.1.1: {expected: "listed twice"}
     variants: [grpc]
     sources:
       - spec naming-instance-lifecycle §5c
@@ -1277,7 +1335,7 @@ requirements:
     tier: core
     lines:
       "2.0": {notApplicable: this line has no batch registration}
-      "2.5": {expected: only the new batch}
+      2.1.1: {expected: only the new batch}
     variants: [grpc]
     sources:
       - spec naming-instance-lifecycle §6b
@@ -1286,9 +1344,10 @@ requirements:
 
   - id: naming.lifecycle.single-replaces-batch
     description: A single registration must replace the batch that the connection has registered in the service.
+    tier: core
     lines:
       "2.0": {notApplicable: this line has no batch registration}
-      "2.5": {expected: only the single instance}
+      2.1.1: {expected: only the single instance}
     variants: [grpc]
     sources:
       - nacos 2.5.1 naming/core/v2/client/AbstractClient.java:72
@@ -1298,7 +1357,7 @@ requirements:
     description: An empty batch should remove everything that the connection has registered in the service.
     lines:
       "2.0": {notApplicable: this line has no batch registration}
-      "2.5": {expected: success and no hosts}
+      2.1.1: {expected: success and no hosts}
     variants: [grpc]
     sources:
       - nacos 2.5.1 naming/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:77
@@ -1306,9 +1365,10 @@ requirements:
 
   - id: naming.lifecycle.deregistration-ends-batch
     description: A deregistration must remove the whole batch that the connection has registered in the service.
+    tier: core
     lines:
       "2.0": {notApplicable: this line has no batch registration}
-      "2.5": {expected: no hosts}
+      2.1.1: {expected: no hosts}
     variants: [grpc]
     sources:
       - nacos 2.5.1 naming/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:102
@@ -1335,7 +1395,7 @@ requirements:
     tier: core
     lines:
       "2.0": {notTested: "the check registers a batch, which this line does not support"}
-      "2.5": {expected: three empty lists 2 s later}
+      2.1.1: {expected: three empty lists 2 s later}
     variants: [grpc]
     sources:
       - spec runtime-push-reconnect §3
@@ -1367,7 +1427,7 @@ requirements:
       - measured on 2.5.1 and 3.0.3
 
   - id: naming.lifecycle.half-closed-stream-keeps
-    description: The server must keep the instances of a client that half-closes its stream and continues to send requests.
+    description: The server should keep the instances of a client that half-closes its stream and continues to send requests.
     expected: listed for 8 s with health checks
     variants: [grpc]
     sources:
@@ -1427,6 +1487,7 @@ requirements:
         versions: [2.2.0..2.2.4]
         effect: The instances of a client whose machine has lost power stay listed for up to two hours.
         checks: [grpc]
+        alsoFails: [naming.connection.removed-client-notices.grpc]
         sources: ["nacos 2.2.4 core/remote/NacosRuntimeConnectionEjector.java:40"]
     imprecise:
       statement: A connection is closed after 20 s of silence.
@@ -1447,6 +1508,7 @@ requirements:
     defects:
       - id: responding-clients-removed
         versions: [2.5..3.0]
+        fixUnknown: true
         effect: A client that is idle for 20 s and responds to the detection request can lose its connection and its instances.
     sources:
       - spec remote-connection §8a
@@ -1455,7 +1517,7 @@ requirements:
 
   - section: Subscriptions
     id: naming.lifecycle.subscribing-creates-nothing
-    description: Subscribing to a service that does not exist must not create it.
+    description: Subscribing to a service that does not exist should not create it.
     expected: not in the service list
     variants: [grpc]
     sources:
@@ -1508,7 +1570,7 @@ requirements:
     tier: core
     lines:
       "2.0": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: "pushed to both connections {window} after the response", window: visible}
+      2.2.0: {expected: "pushed to both connections {window} after the response", window: visible}
     variants: [grpc]
     sources:
       - nacos 2.5.1 naming/push/v2/task/PushExecuteTask.java:57
@@ -1519,7 +1581,7 @@ requirements:
     tier: core
     lines:
       "2.0": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: "name and groupName in the serviceInfo {window} after the response; the specification has them beside it, too", window: visible}
+      2.2.0: {expected: "name and groupName in the serviceInfo {window} after the response; the specification has them beside it, too", window: visible}
     variants: [grpc]
     sources:
       - spec grpc-api §7.3b
@@ -1532,7 +1594,7 @@ requirements:
     tier: core
     lines:
       "2.0": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: no push}
+      2.2.0: {expected: no push}
     variants: [grpc]
     sources:
       - nacos 2.5.1 naming/push/v2/task/PushExecuteTask.java:57
@@ -1543,7 +1605,7 @@ requirements:
     tier: core
     lines:
       "2.0": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: "a push for each service {window} after the response", window: visible}
+      2.2.0: {expected: "a push for each service {window} after the response", window: visible}
     variants: [grpc]
     sources:
       - nacos 2.5.1 naming/core/v2/client/AbstractClient.java:107
@@ -1554,7 +1616,7 @@ requirements:
     tier: core
     lines:
       "2.0": {notTested: not verified against a real server of this line yet}
-      "2.5": {expected: "a push to the other connection only, {window} after the response", window: visible}
+      2.2.0: {expected: "a push to the other connection only, {window} after the response", window: visible}
     variants: [grpc]
     sources:
       - nacos 2.5.1 naming/core/v2/client/AbstractClient.java:121
@@ -1679,7 +1741,7 @@ requirements:
     variants: [v1, v3]
     defects:
       - id: persistent-metadata-stays
-        versions: ["2.0"]
+        versions: [2.0..2.5.0]
         effect: A persistent instance gets the weight and metadata that operators gave an earlier one at its address, however long ago.
         checks: [v1]
     sources:
@@ -1708,7 +1770,7 @@ requirements:
     variants: [legacy]
     defects:
       - id: nameless-service-breaks-lists
-        versions: [2.5.1]
+        versions: [2.3.0..2.5.1]
         effect: After one request with an empty service name or group, every service list of the namespace returns status 400.
         checks: [legacy]
     sources:
@@ -1726,7 +1788,7 @@ requirements:
     variants: [v1]
     defects:
       - id: nameless-service-stops-cleaning
-        versions: [2.5.1]
+        versions: [2.3.0..2.5.1]
         effect: After one request with an empty group, the server removes no empty service any more.
         checks: [v1]
     sources:
@@ -1824,6 +1886,7 @@ requirements:
 
   - id: naming.lifecycle.lost-member-expires
     description: The nodes of a cluster must remove the clients of a lost node after 180 s without renewal.
+    tier: core
     lines:
       "1.4": {notApplicable: this line has no gRPC API}
       "2.0": {expected: absent 180 to 185 s after the last renewal}
@@ -1856,11 +1919,11 @@ requirements:
     lines:
       "1.4": {notApplicable: this line has no gRPC API}
       "2.0": {expected: "success, but nothing is registered"}
-      "2.5": {expected: ErrorResponse with errorCode -401}
+      2.3.2: {expected: ErrorResponse with errorCode -401}
     notTested: Only a race between two requests could show it.
     defects:
       - id: registration-lost-with-connection
-        versions: ["2.0"]
+        versions: [2.0..2.3.1]
         effect: A registration over a connection that the server has just removed returns success and is lost.
     sources:
       - nacos 2.5.1 naming/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:140

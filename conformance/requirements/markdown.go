@@ -62,6 +62,12 @@ func (r Requirement) markdown(b *strings.Builder) {
 		fmt.Fprintf(b, "- %s: %s\n", span, value.markdown())
 		from = until + 1
 	}
+	if len(r.Assumes) > 0 {
+		fmt.Fprintf(b, "\nIt holds for the default of: %s.\n", strings.Join(r.Assumes, ", "))
+	}
+	if r.Tier == Core {
+		fmt.Fprintf(b, "\nClients that depend on it: %s.\n", r.clients())
+	}
 	if r.Imprecise != nil {
 		fmt.Fprintf(b, "\nTexts about Nacos say: %s\n\nWhat servers do: %s\n", r.Imprecise.Statement, r.Imprecise.Servers)
 	}

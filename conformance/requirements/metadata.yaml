@@ -52,14 +52,14 @@ requirements:
       - measured on 2.3.2 and 3.1.0
 
   - id: naming.metadata.update-in-detail
-    description: The details of an instance must show the weight and metadata that an operator has set.
+    description: The details of an instance should show the weight and metadata that an operator has set.
     expected: as in the instance list
     variants: [http]
     sources:
       - measured on 2.3.2 and 3.1.0
 
   - id: naming.metadata.update-keeps-health
-    description: An update must not make an unhealthy instance healthy.
+    description: An update should not make an unhealthy instance healthy.
     expected: unhealthy until its next heartbeat
     variants: [http]
     sources:
@@ -86,11 +86,19 @@ requirements:
 
   - id: naming.metadata.update-checks-weight
     description: The server must reject an update with a weight above 10000, and change nothing.
-    lines:
-      "1.4": {expected: "status 500: caused: instance format invalid: The weights range from 0.0 to 10000.0;", values: {status: "500", text: "caused: instance format invalid: The weights range from 0.0 to 10000.0;"}}
-      "2.5": {expected: "status 400: instance format invalid: The weights range from 0.0 to 10000.0; code 21001 over v2 and v3", values: {status: "400", text: "instance format invalid: The weights range from 0.0 to 10000.0"}}
+    expected: an error, and the former weight
     sources:
       - spec naming-instance-lifecycle §5a
+      - nacos 2.5.1 naming/controllers/v2/InstanceControllerV2.java:150
+      - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
+
+  - id: naming.metadata.update-checks-weight-text
+    description: The error for an update with a weight above 10000 should have the same status and text as in Nacos.
+    tier: strict
+    lines:
+      "1.4": {expected: "status 500: caused: instance format invalid: The weights range from 0.0 to 10000.0;", values: {status: "500", text: "caused: instance format invalid: The weights range from 0.0 to 10000.0;"}, exceptChecks: [v2]}
+      2.4.2: {expected: "status 400: instance format invalid: The weights range from 0.0 to 10000.0; code 21001 over v2 and v3", values: {status: "400", text: "instance format invalid: The weights range from 0.0 to 10000.0"}}
+    sources:
       - nacos 2.5.1 naming/controllers/v2/InstanceControllerV2.java:150
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
 
@@ -98,12 +106,23 @@ requirements:
     description: The server should reject an update of an instance whose service does not exist.
     lines:
       "1.4": {notApplicable: the update registers the instance}
+      "2.0": {expected: an error}
+    sources:
+      - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:125
+      - measured on 2.0.4, 2.5.1, 3.0.3 and 3.1.0
+
+  - id: naming.metadata.update-needs-service-text
+    description: The error for an update in an unknown service should have the same status and text as in Nacos.
+    tier: strict
+    lines:
+      "1.4": {notApplicable: the update registers the instance}
       "2.0":
+        exceptChecks: [v2]
         expected: "status 500: service not found"
         values:
           status: "500"
           text: "caused: service not found, namespace: public, service: Service{namespace='public', group='DEFAULT_GROUP', name='{service}', ephemeral=true, revision=0};"
-      "2.5":
+      2.4.2:
         expected: "status 400: service not found; code 21004 over v2 and v3"
         values:
           status: "400"
@@ -137,7 +156,8 @@ requirements:
     notTested: Nacos then fails to build the list every second, for as long as the instance is registered.
     defects:
       - id: internal-key-breaks-lists
-        versions: [2.5.1, 3.0.3]
+        versions: [2.5.1..3.0]
+        fixUnknown: true
         effect: One instance with the metadata key publishInstanceWeight makes every list of its service return status 500.
     sources:
       - nacos 2.5.1 naming/utils/InstanceUtil.java:53
@@ -184,7 +204,7 @@ requirements:
       - measured on 2.5.1, 3.0.3 and 3.1.0
 
   - id: naming.metadata.restart-keeps-update
-    description: Weight and metadata that an operator has set must apply again when an instance deregisters and returns after seconds.
+    description: Weight and metadata that an operator has set should apply again when an instance deregisters and returns after seconds.
     lines:
       "1.4": {notApplicable: lost with the instance}
       "2.0": {expected: "the weight and metadata of the operator, and the other registered keys"}
@@ -205,7 +225,7 @@ requirements:
       - measured on 2.3.2 and 3.1.0
 
   - id: naming.metadata.update-survives
-    description: Weight and metadata that an operator has set must stay when the server restarts.
+    description: Weight and metadata that an operator has set should stay when the server restarts.
     lines:
       "1.4": {notApplicable: changes of operators are not stored apart from the instance}
       "2.0": {notTested: not verified against a real server of this line yet}
@@ -259,6 +279,7 @@ requirements:
     defects:
       - id: expiry-removes-service-settings
         versions: [2.0.4]
+        fixUnknown: true
         effect: A service loses its protection threshold a minute after its last updated instance has gone.
     sources:
       - nacos 2.0.4 naming/core/v2/metadata/NamingMetadataManager.java:152
@@ -315,7 +336,7 @@ requirements:
 
   - section: Updates of several instances
     id: naming.metadata.batch-changes-named-instances
-    description: A metadata update that names instances must add its keys to these instances only.
+    description: A metadata update that names instances should add its keys to these instances only.
     expected: "the new keys beside the others, and no change of other instances"
     sources:
       - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:277
@@ -339,7 +360,7 @@ requirements:
       - measured on 2.0.4, 2.5.1, 3.0.3 and 3.1.0
 
   - id: naming.metadata.batch-removes-keys
-    description: Operators must be able to remove metadata keys that they have set.
+    description: Operators should be able to remove metadata keys that they have set.
     lines:
       "1.4": {expected: "removed, and so are registered keys", values: {metadata: "y=1"}}
       "2.0": {expected: "removed; registered keys stay", values: {metadata: "a=1,y=1,z=1"}}

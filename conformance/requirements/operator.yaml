@@ -9,7 +9,9 @@ requirements:
   - section: Status
     id: naming.operator.ready
     description: The server must respond to checks of its liveness and readiness with success while it works normally.
-    expected: OK over v1, code 0 over v2 and v3
+    lines:
+      "1.4": {expected: OK over v1, exceptChecks: [v2]}
+      "2.5": {expected: "OK over v1, code 0 over v2 and v3"}
     tier: core
     sources:
       - spec core-operations §4
@@ -22,6 +24,12 @@ requirements:
     sources:
       - nacos 2.5.1 naming/controllers/OperatorController.java:150
       - measured on 1.4.8, 2.5.1 and 3.0.3
+    defects:
+      - id: metrics-fail-while-clients-leave
+        versions: [2.0..3.0]
+        fixUnknown: true
+        effect: Reading all metrics can return status 500 if a client disconnects at the same moment.
+        sources: ["nacos 2.5.1 naming/controllers/OperatorController.java", measured on 2.2.0]
 
   - id: naming.operator.instances-counted
     description: The metrics of the server should contain the number of its instances.
@@ -29,6 +37,13 @@ requirements:
     sources:
       - nacos 2.5.1 naming/controllers/OperatorController.java:180
       - measured on 1.4.8, 2.5.1 and 3.0.3
+    defects:
+      - id: instance-count-negative
+        versions: [2.1.1..2.2.4]
+        simulatedIn: []
+        effect: After batch registrations the number of instances in the metrics is wrong, and can be negative.
+        checks: [legacy]
+        sources: ["nacos 2.1.2 naming/monitor/MetricsMonitor.java", measured on 2.1.2]
 
   - id: naming.operator.services-counted-late
     description: The number of services in the metrics may be outdated.
@@ -91,7 +106,7 @@ requirements:
 
   - section: A status set by an operator
     id: naming.operator.down-rejects
-    description: A server whose status was set to DOWN must reject requests over v1 with status 503, until its status is reset.
+    description: A server whose status was set to DOWN should reject requests over v1 with status 503, until its status is reset.
     expected: status 503 within 5 s, then normal responses within 5 s
     variants: [v1]
     sources:
@@ -110,7 +125,7 @@ requirements:
       - source of Nacos 1.4.8 and 2.5.1
 
   - id: naming.operator.read-only
-    description: A server whose status was set to READ_ONLY must reject changes over v1 with status 503, and respond normally to reads.
+    description: A server whose status was set to READ_ONLY should reject changes over v1 with status 503, and respond normally to reads.
     expected: an instance list, and status 503 for a registration
     variants: [v1]
     sources:
@@ -118,7 +133,7 @@ requirements:
       - measured on 1.4.8, 2.5.1 and 3.0.3
 
   - id: naming.operator.write-only
-    description: A server whose status was set to WRITE_ONLY must reject reads over v1 with status 503, and respond normally to changes.
+    description: A server whose status was set to WRITE_ONLY should reject reads over v1 with status 503, and respond normally to changes.
     expected: status 503 for an instance list, and a registration
     variants: [v1]
     sources:
@@ -156,14 +171,15 @@ requirements:
 
   - section: Switches
     id: naming.operator.switch-set
-    description: The server must show the new value of a switch after an operator has changed it.
+    description: The server should show the new value of a switch after an operator has changed it.
     expected: the new value
     sources:
       - nacos 2.5.1 naming/misc/SwitchManager.java:107
       - measured on 1.4.8, 2.5.1 and 3.0.3
 
   - id: naming.operator.switch-checked
-    description: The server must reject an invalid value of a switch, and keep the former one.
+    description: The server should reject an invalid value of a switch, and keep the former one.
+    assumes: [defaultPushCacheMillis]
     expected: an error for a number that is too low and for a text that is no number
     sources:
       - nacos 2.5.1 naming/misc/SwitchManager.java:107
@@ -172,8 +188,8 @@ requirements:
   - id: naming.operator.switch-text
     description: The error for an invalid value of a switch should have the same text as in Nacos. Its status over v2 and v3 is 500, although the specification asks for 400.
     lines:
-      "1.4": {expected: "caused: min cache time for http or tcp is too small(<10000);", values: {text: "caused: min cache time for http or tcp is too small(<10000);"}}
-      "2.5": {expected: "min cache time for http or tcp is too small(<10000); code 30000 over v2 and v3", values: {text: min cache time for http or tcp is too small(<10000)}}
+      "1.4": {expected: "caused: min cache time for http or tcp is too small(<10000);", values: {text: "caused: min cache time for http or tcp is too small(<10000);"}, exceptChecks: [v2]}
+      2.4.2: {expected: "min cache time for http or tcp is too small(<10000); code 30000 over v2 and v3", values: {text: min cache time for http or tcp is too small(<10000)}}
     tier: strict
     sources:
       - spec api-integration-test §3.3
@@ -188,7 +204,7 @@ requirements:
       - measured on 1.4.8, 2.5.1 and 3.0.3
 
   - id: naming.operator.push-switch
-    description: The server must push nothing while the switch pushEnabled is false, and push changes again afterwards.
+    description: The server should push nothing while the switch pushEnabled is false, and push changes again afterwards.
     expected: pushed {window} after a registration that follows the change of the switch
     window: "(0s, 0.65s]"
     variants: [grpc]
@@ -213,7 +229,7 @@ requirements:
     description: The entry batch may set all switches at once.
     lines:
       "1.4": {expected: all switches have the new values}
-      "2.5": {notApplicable: the entry has no effect}
+      2.4.2: {notApplicable: the entry has no effect}
     notTested: The entry also changes switches whose former values cannot be set again.
     sources:
       - nacos 1.4.8 naming/misc/SwitchManager.java:77
@@ -250,7 +266,7 @@ requirements:
     variants: [v2, v3]
     defects:
       - id: subscribers-need-address
-        versions: [2.3.2]
+        versions: [2.2.0..2.4.3]
         effect: Without an address in the request, the list of clients that have subscribed a service is empty.
         checks: [v2]
         sources:
@@ -266,7 +282,7 @@ requirements:
     variants: [v2, v3]
     defects:
       - id: publishers-need-address
-        versions: ["2.5"]
+        versions: [2.2.0..2.5]
         effect: Without an address in the request, the list of clients that have registered a service is empty.
         checks: [v2]
     sources:

@@ -66,7 +66,7 @@ requirements:
       - measured on 1.4.8, 2.5.1 and 3.1.0
 
   - id: naming.protection.weights-not-counted
-    description: Instances must count in the ratio whatever their weight is.
+    description: Instances should count in the ratio whatever their weight is.
     expected: healthy instances with the weight 0 count as healthy
     variants: [list]
     sources:
@@ -79,7 +79,7 @@ requirements:
     variants: [legacy, grpc]
     defects:
       - id: protection-overrides-healthy-only
-        versions: ["1.4", 2.0.3]
+        versions: [1.4..2.0.3]
         effect: When the protection threshold is reached, a list with healthyOnly=true contains unhealthy instances, shown as healthy.
         checks: [v1, grpc]
     sources:
@@ -111,6 +111,7 @@ requirements:
     defects:
       - id: threshold-ignored-without-service
         versions: [2.0..3.0]
+        fixUnknown: true
         effect: A protection threshold is ignored until the service is created or updated by a request, so that registering instances is not enough.
     imprecise:
       statement: The protection applies when the ratio is the threshold or less.
@@ -157,7 +158,7 @@ requirements:
     variants: [grpc]
     defects:
       - id: subscription-unprotected
-        versions: [2.0.3]
+        versions: [2.0.0..2.0.3]
         effect: The response to a subscription of all clusters ignores the protection threshold.
         checks: [grpc]
         sources: ["nacos 2.0.3 naming/remote/rpc/handler/SubscribeServiceRequestHandler.java:74", measured on 2.0.3]
@@ -168,6 +169,7 @@ requirements:
 
   - id: naming.protection.protection-in-datagrams
     description: Pushes over UDP must show all instances as healthy when the threshold is reached.
+    tier: core
     expected: "a healthy instance {window} after it registers as unhealthy"
     window: "(0s, 1.1s]"
     variants: [udp]

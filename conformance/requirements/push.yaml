@@ -96,6 +96,7 @@ requirements:
 
   - id: naming.push.own-changes-pushed
     description: The server must also notify the connection that has changed the service.
+    tier: core
     expected: "its own instance {window} after the registration"
     window: pushed
     variants: [grpc]
@@ -137,6 +138,7 @@ requirements:
     defects:
       - id: unacknowledged-pushes-multiply
         versions: [2.0..3.0]
+        fixUnknown: true
         effect: >-
           Each push that is not acknowledged is repeated on its own, so a client that does not respond gets more pushes with every
           change.
@@ -153,6 +155,7 @@ requirements:
     defects:
       - id: rejected-push-repeated-twice
         versions: [2.0..3.0]
+        fixUnknown: true
         effect: A push that a client rejects is repeated twice, 1 s and 6 s later.
     sources:
       - nacos 2.5.1 naming/push/v2/task/PushExecuteTask.java:148
@@ -193,7 +196,7 @@ requirements:
       - measured on 2.0.3, 2.3.2 and 3.1.0
 
   - id: naming.push.acknowledged-not-repeated
-    description: The server must not repeat a push that is acknowledged, even if other subscribers do not acknowledge it.
+    description: The server should not repeat a push that is acknowledged, even if other subscribers do not acknowledge it.
     expected: one push for each change
     variants: [grpc, udp]
     sources:
@@ -203,10 +206,10 @@ requirements:
 
   - section: Subscriptions
     id: naming.push.clusters-replaced
-    description: A new subscription of a connection must replace the clusters of its earlier one.
+    description: A new subscription of a connection should replace the clusters of its earlier one.
     lines:
       "2.0": {notApplicable: pushes contain the instances of all clusters}
-      "2.5": {expected: "the instance of the new cluster {window} after the registration", window: pushed}
+      2.1.2: {expected: "the instance of the new cluster {window} after the registration", window: pushed}
     variants: [grpc]
     sources:
       - nacos 2.5.1 naming/core/v2/client/AbstractClient.java:112
@@ -232,6 +235,7 @@ requirements:
 
   - id: naming.push.repeated-unsubscription
     description: Unsubscribing must also succeed without a subscription, because clients repeat requests.
+    tier: core
     expected: success
     variants: [grpc]
     sources:
@@ -240,6 +244,7 @@ requirements:
 
   - id: naming.push.subscribed-clusters
     description: Pushes over UDP must contain only the instances of the subscribed clusters.
+    tier: core
     expected: "the instance of the cluster {window} after a registration in another one"
     window: pushed
     sources:
@@ -306,6 +311,7 @@ requirements:
 
   - id: naming.push.poll-interval
     description: An instance list should tell clients to read it again after 10 s, or sooner if they get no pushes.
+    assumes: [defaultPushCacheMillis, defaultCacheMillis]
     lines:
       "1.4": {expected: "cacheMillis is 10000, and 3000 for clients without pushes", values: {milliseconds: "3000"}}
       "2.0": {expected: "cacheMillis is 10000, also for clients without pushes", values: {milliseconds: "10000"}}

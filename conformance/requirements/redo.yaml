@@ -38,7 +38,7 @@ requirements:
     description: A client must be able to register its batch again after it has lost its connection.
     lines:
       "2.0": {notApplicable: this line has no batches}
-      "2.5": {expected: "both instances listed once, {window} after the registration", window: "(0s, 0.65s]"}
+      2.1.1: {expected: "both instances listed once, {window} after the registration", window: "(0s, 0.65s]"}
     sources:
       - spec runtime-push-reconnect §5
       - nacos 2.5.1 naming/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:77
@@ -60,7 +60,7 @@ requirements:
     description: An application with nacos-sdk-go should have its instance and its subscription back after it has lost its connection, after a restart of the server, and after a reset.
     lines:
       "2.0": {expected: "back {window} after the server can be reached; the reset is not tested, because the server cannot show the connection of an application", window: "(0s, 10s]", exceptChecks: [grpc-reset]}
-      "2.5": {expected: "back {window} after the server can be reached, or after the reset", window: "(0s, 10s]"}
+      2.2.0: {expected: "back {window} after the server can be reached, or after the reset", window: "(0s, 10s]"}
     tier: core
     variants: [grpc-lost-connection, grpc-restart, grpc-reset]
     sources:

@@ -98,7 +98,8 @@ requirements:
     variants: [grpc]
     defects:
       - id: subscription-lists-disabled
-        versions: ["2.0"]
+        versions: [2.0.0..2.1.0]
+        simulatedIn: ["2.0"]
         effect: A new subscriber knows disabled instances until its first push.
         checks: [grpc]
         sources: [measured on 2.0.3]
@@ -114,7 +115,7 @@ requirements:
     tier: core
     lines:
       "2.0": {notApplicable: "pushes contain the instances of all clusters"}
-      "2.5": {expected: "different pushes {window} after the registrations", window: pushed}
+      2.1.2: {expected: "different pushes {window} after the registrations", window: pushed}
     variants: [grpc]
     sources:
       - measured on 2.3.2 and 3.1.0
@@ -124,7 +125,7 @@ requirements:
     tier: core
     lines:
       "2.0": {notApplicable: "pushes contain the instances of all clusters"}
-      "2.5": {expected: "the same clusters in the same order, in a push {window} after a registration", window: pushed}
+      2.1.2: {expected: "the same clusters in the same order, in a push {window} after a registration", window: pushed}
     variants: [grpc]
     sources:
       - measured on 2.3.2 and 3.1.0
@@ -145,7 +146,7 @@ requirements:
     tier: core
     lines:
       "2.0": {notApplicable: "the check needs a batch"}
-      "2.5": {expected: "130 instances over gRPC and over HTTP"}
+      2.1.1: {expected: "130 instances over gRPC and over HTTP"}
     variants: [grpc-query, grpc-list]
     sources:
       - measured on 2.3.2 and 3.1.0
@@ -155,7 +156,7 @@ requirements:
     tier: core
     lines:
       "2.0": {notApplicable: "the check needs a batch"}
-      "2.5": {expected: "130 instances {window} after their registration", window: pushed}
+      2.1.1: {expected: "130 instances {window} after their registration", window: pushed}
     variants: [grpc]
     sources:
       - measured on 2.3.2 and 3.1.0

@@ -17,21 +17,21 @@ requirements:
       - nacos 1.4.8 naming/core/ServiceManager.java:871
 
   - id: naming.service.update-replaces-all
-    description: An update of a service must replace all its settings, so that omitted metadata and an omitted selector are removed.
+    description: An update of a service should replace all its settings, so that omitted metadata and an omitted selector are removed.
     expected: the new threshold, no metadata and no selector
     sources:
       - nacos 2.5.1 naming/core/v2/metadata/ServiceMetadataProcessor.java:148
       - measured on 1.4.8, 2.5.1 and 3.0.3
 
   - id: naming.service.update-keeps-clusters
-    description: An update of a service must not change the settings of its clusters.
+    description: An update of a service should not change the settings of its clusters.
     expected: the checker NONE stays
     variants: [checker]
     sources:
       - measured on 2.3.2 and 3.1.0
 
   - id: naming.service.settings-survive
-    description: A service must keep its settings when the server restarts.
+    description: A service should keep its settings when the server restarts.
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
       "2.5": {expected: the same protection threshold and metadata}
@@ -66,14 +66,14 @@ requirements:
 
   - section: Selectors
     id: naming.service.selector-kept
-    description: A service must keep the selector that it was created with.
+    description: A service should keep the selector that it was created with.
     expected: the type label and the expression
     sources:
       - nacos 2.5.1 naming/selector/SelectorManager.java:132
       - measured on 1.4.8, 2.5.1 and 3.0.3
 
   - id: naming.service.selector-checked
-    description: The server must not create a service with a selector of an unknown type or with an invalid expression.
+    description: The server should not create a service with a selector of an unknown type or with an invalid expression.
     expected: an error, and no such service
     sources:
       - nacos 2.5.1 naming/selector/SelectorManager.java:132
@@ -83,8 +83,8 @@ requirements:
     description: The error for a selector of an unknown type should have the same text as in Nacos.
     lines:
       "1.4": {expected: "status 400: caused: No enum constant com.alibaba.nacos.api.selector.SelectorType.zone;", values: {status: "400", text: "caused: No enum constant com.alibaba.nacos.api.selector.SelectorType.zone;"}}
-      "2.0": {expected: "status 500: caused: not match any type of selector!;", values: {status: "500", text: "caused: not match any type of selector!;"}}
-      "2.5": {expected: "status 400: not match any type of selector!; code 21006 over v2 and v3", values: {status: "400", text: not match any type of selector!}}
+      2.0.4: {expected: "status 500: caused: not match any type of selector!;", values: {status: "500", text: "caused: not match any type of selector!;"}, exceptChecks: [v2]}
+      2.4.2: {expected: "status 400: not match any type of selector!; code 21006 over v2 and v3", values: {status: "400", text: not match any type of selector!}}
     tier: strict
     sources:
       - nacos 2.5.1 naming/controllers/ServiceController.java:295
@@ -94,8 +94,8 @@ requirements:
     description: The error for a selector with an invalid expression should have the same text as in Nacos. Its status is 500, although the specification asks for 400.
     lines:
       "1.4": {expected: "status 500: caused: parse expression failed!;", values: {status: "500", text: "caused: parse expression failed!;"}}
-      "2.0": {expected: "status 500: caused: Selector parses failed: parse expression failed!;", values: {status: "500", text: "caused: Selector parses failed: parse expression failed!;"}}
-      "2.5": {expected: "status 500: Selector parses failed: parse expression failed!; code 30000 over v2 and v3", values: {status: "500", text: "Selector parses failed: parse expression failed!"}}
+      2.0.4: {expected: "status 500: caused: Selector parses failed: parse expression failed!;", values: {status: "500", text: "caused: Selector parses failed: parse expression failed!;"}, exceptChecks: [v2]}
+      2.4.2: {expected: "status 500: Selector parses failed: parse expression failed!; code 30000 over v2 and v3", values: {status: "500", text: "Selector parses failed: parse expression failed!"}}
     tier: strict
     sources:
       - spec api-integration-test §3.3
@@ -109,6 +109,7 @@ requirements:
     defects:
       - id: malformed-selector-switches-protocols
         versions: [2.5..3.0]
+        fixUnknown: true
         effect: A service with a selector that is not JSON is rejected with status 101, which HTTP clients take for a change of the protocol.
     sources:
       - nacos 2.5.1 naming/exception/ResponseExceptionHandler.java:36
@@ -118,7 +119,7 @@ requirements:
     description: The server may list the types that selectors can have.
     lines:
       "1.4": {notApplicable: this list does not exist}
-      "2.0": {expected: label and none}
+      2.0.4: {expected: label and none}
     variants: [v1, v3]
     sources:
       - nacos 2.5.1 naming/selector/SelectorManager.java:121
@@ -126,7 +127,7 @@ requirements:
 
   - section: Deletion
     id: naming.service.settings-deleted
-    description: A service that is deleted and created again must not have its former settings.
+    description: A service that is deleted and created again should not have its former settings.
     expected: the threshold 0 and no metadata
     sources:
       - nacos 2.5.1 naming/core/v2/metadata/ServiceMetadataProcessor.java:158
@@ -163,7 +164,7 @@ requirements:
 
   - section: Search
     id: naming.service.search
-    description: Administrators must be able to search services by a part of their name and of their group.
+    description: Administrators should be able to search services by a part of their name and of their group.
     expected: exactly the services that match
     variants: [v1, v3]
     sources:
@@ -245,7 +246,7 @@ requirements:
     variants: [v1]
     defects:
       - id: names-in-wrong-property
-        versions: ["2.5"]
+        versions: [2.2.1..2.5]
         effect: The list of service names is in the property META-INF/services, where clients of earlier versions do not find it.
         checks: [v1]
     sources:

@@ -13,11 +13,14 @@ import (
 func TestDefectsRunOnRequest(t *testing.T) {
 	const check = "naming.health.set-by-hand.v1"
 	for _, test := range []struct {
-		line    string
-		defects bool
-		want    reports.Verdict
-	}{{"2.5", false, reports.NotRun}, {"2.5", true, reports.Fail}, {"1.4", false, reports.Pass}} {
-		results := recordChecks(t, embedded.Options{Line: test.line}, engine.Options{Select: []string{check}, Defects: test.defects}).Results
+		line, selected string
+		defects        bool
+		want           reports.Verdict
+	}{
+		{"2.5", "naming.health.set-by", false, reports.NotRun}, {"2.5", "naming.health.set-by", true, reports.Fail},
+		{"2.5", check, false, reports.Fail}, {"1.4", "naming.health.set-by", false, reports.Pass},
+	} {
+		results := recordChecks(t, embedded.Options{Line: test.line}, engine.Options{Select: []string{test.selected}, Defects: test.defects}).Results
 		if r := results[slices.IndexFunc(results, func(r reports.Result) bool { return r.Check == check })]; r.Verdict != test.want {
 			t.Errorf("%+v: found %s: %s", test, r.Verdict, r.Reason)
 		}

@@ -3,6 +3,7 @@ package suites
 import (
 	"cmp"
 	"fmt"
+	"net/http"
 	"slices"
 	"strconv"
 	"strings"
@@ -101,4 +102,9 @@ func Number(h engine.History, value string) int {
 // Text returns the text that the requirement gives for the line, with each "{name}" replaced by the value that follows it.
 func Text(h engine.History, pairs ...string) string {
 	return strings.NewReplacer(pairs...).Replace(h.Value("text"))
+}
+
+// LacksRoute reports whether a response is that for a path which the server does not have.
+func LacksRoute(a api.Answer) bool {
+	return a.Status == http.StatusNotImplemented || a.Status == http.StatusNotFound && a.Body == ""
 }

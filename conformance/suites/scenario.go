@@ -3,6 +3,7 @@
 package suites
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -17,6 +18,8 @@ import (
 type Scenario struct {
 	// ID begins with the area. A scenario over several versions of the API gets the name of each as the last part.
 	ID string
+	// FormerArea is the area that the scenario has moved from, if any. Its id and its requirements stay in that area.
+	FormerArea string
 	// Description is one sentence for readers of plans and reports.
 	Description string
 	// APIs are the versions of the API over which the scenario runs, V1 when empty.
@@ -55,7 +58,7 @@ func NewSuite(area string, scenarios []Scenario) engine.Suite[*fixtures.Target] 
 		}
 		for _, version := range s.APIs {
 			planned, plan := s.over(version)
-			checks := s.checksOver(version, area, plan)
+			checks := s.checksOver(version, cmp.Or(s.FormerArea, area), plan)
 			for i := range checks {
 				checks[i].Scenarios = []string{planned.ID}
 				checks[i].Labels = []string{"transport:" + transport(version, planned.Features)}
@@ -83,7 +86,11 @@ func (s Scenario) over(version *api.Version) (engine.Scenario[*fixtures.Target],
 	plan := client.Rehearse(version, s.Run)
 	return engine.Scenario[*fixtures.Target]{
 		ID: id, Description: s.Description, Class: s.Class, Group: s.Group, Duration: plan.Duration, Features: plan.Features,
+		FormerArea: s.FormerArea, Repeatable: s.Class != engine.Destructive,
 		Run: func(ctx context.Context, target *fixtures.Target, rec *engine.Recorder) error {
+			if s.Class.ChangesWholeTarget() {
+				ctx = client.WithoutVisibility(ctx)
+			}
 			return client.Run(ctx, target, rec, version, s.Run)
 		},
 	}, plan

@@ -83,15 +83,15 @@ func reproduction(r requirements.Requirement, d requirements.Defect, checks map[
 	if len(shown) == 0 {
 		return "", r.NotTested
 	}
-	own := release.MustRange(d.Versions[0]).First().Line
+	own := release.MustRange(d.Versions[0]).Last()
 	words := []string{"nacos-tck conformance --target http://127.0.0.1:8848 --select", selection}
-	if r.Lines[own].Expected == "" {
-		if !slices.Contains(fixtures.LinesWith(fixtures.GRPC), own) {
-			return "", "the check does not apply to line " + own
+	if r.On(own.Version).Expected == "" {
+		if !own.Has(fixtures.GRPC) {
+			return "", "the check does not apply to line " + own.Line
 		}
-		words = append(words, "--line", lineWithValue(r, own))
+		words = append(words, "--line", lineWithValue(r, own.Line))
 	}
-	if r.FailsOn(own, shown[0]) {
+	if r.FailsOn(own.Version, shown[0]) {
 		words = append(words, "--defects")
 	}
 	var labels []string

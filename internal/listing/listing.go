@@ -8,20 +8,20 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
 // Options are those of all lists.
 type Options struct {
-	// Line is the release line of Nacos to list.
+	// Line is the release line or the release of Nacos to list.
 	Line string
 	JSON bool
 }
 
 // Check returns a usage error for an unknown line.
 func (o Options) Check() error {
-	if err := fixtures.CheckLine(o.Line); err != nil {
+	if _, err := release.Select(o.Line); err != nil {
 		return exit.Usage("--line: %w", err)
 	}
 	return nil

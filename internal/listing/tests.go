@@ -36,7 +36,7 @@ func Requirements(o Options, out io.Writer) error {
 	var all []requirement
 	for _, area := range areas {
 		for _, r := range area.Requirements {
-			if value := r.Lines[o.Line]; value.Expected != "" {
+			if value := r.On(o.Line); value.Expected != "" {
 				all = append(all, requirement{r.ID, r.Level, string(r.Tier), r.Description, value.Expected, r.Sources, r.Checks, r.NotTested})
 			}
 		}

@@ -82,7 +82,7 @@ func beatMutants() []Mutant {
 			mustFail("wrong-body", "full-beat-without-weight.{v1,v2}"),
 		mutant("heartbeat.kinds-mixed", "A service may have ephemeral and persistent instances, as in line 1.4.",
 			func(b *behaviour.Behaviour) { b.Registration.ExclusiveKinds = false }).
-			mustFail("wrong-status", "full-beat-persistent-service.{v1,v2}").
+			mustFail("wrong-status", "full-beat-persistent-service.v1 full-beat-persistent-service-text.{v1,v2}").
 			mayFail("naming.lifecycle.one-kind-per-service"),
 		mutant("heartbeat.light-beat-registers", "A light beat of an unknown instance registers it, as in r-nacos.",
 			func(b *behaviour.Behaviour) { b.Heartbeat.LightBeatRegisters = true }).
@@ -132,16 +132,16 @@ func answerMutants() []Mutant {
 			mustFail("wrong-status", "malformed-beat.text-{v1,v2} malformed-beat.array-{v1,v2}"),
 		mutant("heartbeat.beats-unchecked", "Names and addresses in beats are not checked.",
 			func(b *behaviour.Behaviour) { b.Heartbeat.ChecksParameters = false }).
-			mustFail("wrong-body", "beat-port-out-of-range.{v1,v2}"),
+			mustFail("wrong-body", "beat-port-out-of-range-text.{v1,v2}"),
 		mutant("heartbeat.plain-name-accepted", "Beats over v2 may name their service without the group.",
 			func(b *behaviour.Behaviour) { b.Heartbeat.NeedsGroupedName = false }).
 			mustFail("wrong-status", "beat-needs-grouped-name.v2"),
 		mutant("heartbeat.refusal-status", "v1 answers 500 to refused parameters.",
 			func(b *behaviour.Behaviour) { b.HTTP.RefusalStatus = 500 }).
-			mustFail("wrong-status", "beat-needs-service-name.v1"),
+			mustFail("wrong-status", "beat-needs-service-name-text.v1"),
 		mutant("heartbeat.no-error-codes", "All v2 errors have the same code.",
 			func(b *behaviour.Behaviour) { b.HTTP.ErrorCodes = false }).
-			mustFail("wrong-code", "beat-needs-service-name.{v2,v3} beat-needs-grouped-name.v2").
+			mustFail("wrong-code", "beat-needs-service-name-text.{v2,v3} beat-needs-grouped-name.v2").
 			mayFail("naming.lifecycle.service-create-existing naming.lifecycle.service-delete-unknown naming.lifecycle.service-get-unknown",
 				"naming.lifecycle.service-update-unknown"),
 		mutant("heartbeat.any-cluster", "A beat may name any cluster, as in later lines.",

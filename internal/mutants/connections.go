@@ -14,7 +14,7 @@ func connectionMutants() []Mutant {
 			mustFail("too-early", "registration-push-delayed.grpc"),
 		mutant("lifecycle.silent-verb", "Answers over gRPC do not repeat the verb.",
 			func(b *behaviour.Behaviour) { b.Connections.EchoesVerb = false }).
-			mustFail("wrong-body", "registration-answer.grpc deregistration-answer.grpc batch-answer.grpc"),
+			mustFail("wrong-body", "answer-names-type.{register,deregister}-grpc batch-answer.grpc"),
 		mutant("lifecycle.subscribing-creates", "Subscribing to a service creates it.",
 			func(b *behaviour.Behaviour) { b.Services.SubscriptionCreates = true }).
 			mustFail("unexpected", "subscribing-creates-nothing.grpc"),
@@ -38,7 +38,7 @@ func connectionMutants() []Mutant {
 			mustFail("wrong-body", "port-bounds-text.grpc name-characters-text.grpc metadata-length-text.grpc refused-without-effect.grpc"),
 		mutant("lifecycle.thrown-500", "Errors thrown over gRPC have result code 500, as in line 2.0.",
 			func(b *behaviour.Behaviour) { b.Connections.ThrownCodeIsResult = false }).
-			mustFail("wrong-code", "cluster-characters-text.grpc unknown-verb.{grpc,grpc-batch} missing-instance.grpc"),
+			mustFail("wrong-code", "cluster-characters-text.grpc unknown-verb.{grpc,grpc-batch}"),
 		mutant("lifecycle.blank-name-code", "Blank names over gRPC are answered with code 400.",
 			func(b *behaviour.Behaviour) { b.Connections.BlankNameCode = 400 }).
 			mustFail("wrong-code", "missing-parameter-text.grpc"),

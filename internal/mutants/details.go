@@ -168,9 +168,9 @@ func detailMutants() []Mutant {
 			func(b *behaviour.Behaviour) { b.HealthChecks.CountsSurvive = true }),
 
 		// Checks of other areas show these.
-		detail(behaviour.Line30, "Texts.ServiceExists", "wrong-body", "naming.lifecycle.service-create-existing.v3",
+		detail(behaviour.Line30, "Texts.ServiceExists", "wrong-body", "naming.lifecycle.service-create-existing-text.v3",
 			func(b *behaviour.Behaviour) { b.Texts.ServiceExists = "failed: %s" }),
-		detail(behaviour.Line30, "Texts.DeleteUnknown", "wrong-body", "naming.lifecycle.service-delete-unknown.v3",
+		detail(behaviour.Line30, "Texts.DeleteUnknown", "wrong-body", "naming.lifecycle.service-delete-unknown-text.v3",
 			func(b *behaviour.Behaviour) { b.Texts.DeleteUnknown = "failed: %s" }),
 		detail(behaviour.Line30, "Texts.StillChecked", "wrong-body", "naming.health.set-only-if-unchecked-text.v3",
 			func(b *behaviour.Behaviour) { b.Texts.StillChecked = "failed: %s, %s" }),

@@ -4,7 +4,7 @@ import "github.com/nacos-tck/nacos-tck/refserver/behaviour"
 
 // errorMutants returns servers that accept invalid requests or reject valid ones.
 func errorMutants() []Mutant {
-	return []Mutant{
+	return append(compatMutants(), []Mutant{
 		mutant("errors.port-optional", "A request without port concerns port 0.",
 			func(b *behaviour.Behaviour) { b.Registration.NeedsPort = false }).
 			mustFail("wrong-status", "missing-parameter.{v1,v2,v3}"),
@@ -30,5 +30,5 @@ func errorMutants() []Mutant {
 		mutant("errors.malformed-ignored", "Malformed metadata is ignored.",
 			func(b *behaviour.Behaviour) { b.Metadata.RefusesMalformed = false }).
 			mustFail("wrong-status", "metadata.{v1,v2,v3}"),
-	}
+	}...)
 }

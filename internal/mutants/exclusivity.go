@@ -15,7 +15,7 @@ func exclusivityMutants() []Mutant {
 			mayFail("persistent-over-grpc persistent-refused-over-grpc persistent-refused-over-grpc-text"),
 		mutant("exclusivity.both-types", "A service can have instances of both types, as in line 1.4.",
 			func(b *behaviour.Behaviour) { b.Registration.ExclusiveKinds = false }).
-			mustFail("wrong-type", "persistent-refused-over-grpc.grpc batch-refused.grpc").
+			mustFail("wrong-status", "persistent-refused-over-grpc.grpc batch-refused.grpc").
 			mayFail("persistent-refused-over-grpc-text"),
 		mutant("exclusivity.type-kept", "Deleting a service has no effect.",
 			func(b *behaviour.Behaviour) { b.Services.DeleteRemoves = false }).

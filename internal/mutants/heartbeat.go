@@ -139,7 +139,7 @@ func timeoutMutants() []Mutant {
 				"unreadable-interval-is-default.{v1,v2,v3} refused-registration-creates-nothing.{v1,v2,v3}"),
 		mutant("heartbeat.unchecked-intervals-over-grpc", "Timeouts may be below the beat interval over gRPC, too.",
 			func(b *behaviour.Behaviour) { b.Registration.ChecksIntervals = false }).
-			mustFail("wrong-type", "timeout-below-interval-refused.timeout-grpc"),
+			mustFail("wrong-status", "timeout-below-interval-refused.timeout-grpc"),
 		mutant("heartbeat.equal-intervals-refused", "Timeouts must exceed the beat interval.",
 			func(b *behaviour.Behaviour) { b.Registration.EqualIntervals = false }).
 			mustFail("wrong-status", "timeout-equal-to-interval-accepted.{v1,v2,v3}"),

@@ -125,7 +125,7 @@ func lifecycleMutants() []Mutant {
 			func(b *behaviour.Behaviour) { b.HTTP.ChecksParameters = false }).
 			mustFail("wrong-body", "port-bounds-refused.{v1,v2,v3} port-bounds-text.{v1,v2,v3} name-characters-refused.{v1,v2,v3} name-characters-text.{v1,v2,v3}",
 				"name-lengths-refused.{v1,v2,v3} name-lengths-text.{v1,v2,v3} metadata-length-refused.{v1,v2,v3}",
-				"metadata-length-text.{v1,v2,v3} naming.heartbeat.beat-port-out-of-range.v3"),
+				"metadata-length-text.{v1,v2,v3} naming.heartbeat.beat-port-out-of-range-text.v3"),
 		mutant("lifecycle.metadata-below", "1024 characters of metadata are refused.",
 			func(b *behaviour.Behaviour) { b.Metadata.MaxLength = 1023 }).
 			mustFail("missing", "metadata-length-inclusive.{v1,v2,v3}"),
@@ -137,13 +137,13 @@ func lifecycleMutants() []Mutant {
 			mustFail("wrong-body", "metadata-syntax-refused.{v1,v2,v3} metadata-syntax-text.{v1,v2,v3}"),
 		mutant("lifecycle.wrapped-errors", "v1 wraps its errors as line 1.4 does.",
 			func(b *behaviour.Behaviour) { b.HTTP.WrapsErrors = true }).
-			mustFail("wrong-body", "missing-parameter-text.v1 weight-bounds-text.v1 cluster-characters-text.v1 service-create-existing.v1 service-get-unknown.v1",
-				"service-update-unknown.v1 service-delete-unknown.v1 service-delete-occupied-text.v1 one-kind-per-service-text.v1-persistent",
+			mustFail("wrong-body", "missing-parameter-text.v1 weight-bounds-text.v1 cluster-characters-text.v1 service-create-existing-text.v1 service-get-unknown-text.v1",
+				"service-update-unknown-text.v1 service-delete-unknown-text.v1 service-delete-occupied-text.v1 one-kind-per-service-text.v1-persistent",
 				"one-kind-per-service-text.v1-ephemeral"),
 		mutant("lifecycle.no-error-codes", "All v2 errors have the same code.",
 			func(b *behaviour.Behaviour) { b.HTTP.ErrorCodes = false }).
-			mustFail("wrong-code", "missing-parameter-text.{v2,v3} missing-parameter-named.{v2,v3} weight-bounds-text.{v2,v3} cluster-characters-text.{v2,v3} service-create-existing.{v2,v3}",
-				"service-get-unknown.{v2,v3} service-update-unknown.{v2,v3} service-delete-unknown.{v2,v3} service-delete-occupied-text.{v2,v3}"),
+			mustFail("wrong-code", "missing-parameter-text.{v2,v3} missing-parameter-named.{v2,v3} weight-bounds-text.{v2,v3} cluster-characters-text.{v2,v3} service-create-existing-text.{v2,v3}",
+				"service-get-unknown-text.{v2,v3} service-update-unknown-text.{v2,v3} service-delete-unknown-text.{v2,v3} service-delete-occupied-text.{v2,v3}"),
 		mutant("lifecycle.route-not-found", "Unknown v1 routes are not found.",
 			func(b *behaviour.Behaviour) { b.HTTP.UnknownRouteStatus = 404 }).
 			mustFail("wrong-status", "unknown-route.v1"),
@@ -253,7 +253,7 @@ func lifecycleMutants() []Mutant {
 			mayFail("one-kind-per-service persistent-survives"),
 		mutant("lifecycle.general-service-errors", "Errors for existing and unknown services have the code of invalid arguments.",
 			func(b *behaviour.Behaviour) { b.Services.RefusesAsArgument = true }).
-			mustFail("wrong-code", "service-create-existing.v2 service-delete-unknown.v2"),
+			mustFail("wrong-code", "service-create-existing-text.v2 service-delete-unknown-text.v2"),
 		mutant("lifecycle.settings-cleaned", "The settings of an empty service are removed with it.",
 			func(b *behaviour.Behaviour) { b.Metadata.OutlivesService = false }).
 			mustFail("wrong-body", "service-metadata-outlives.v2"),
@@ -288,7 +288,7 @@ func lifecycleMutants() []Mutant {
 			mustFail("never", "silent-client-removed.grpc"),
 		mutant("lifecycle.runtime-errors-500", "Errors of handlers over gRPC have the code 500, as in line 2.0.",
 			func(b *behaviour.Behaviour) { b.Connections.RuntimeErrorsKeepCodes = false }).
-			mustFail("wrong-code", "one-kind-per-service.grpc naming-label-needed.grpc"),
+			mustFail("wrong-code", "one-kind-per-service-text.grpc-{register,batch} naming-label-needed.grpc"),
 		mutant("lifecycle.instances-not-stored", "A restart loses persistent instances.",
 			func(b *behaviour.Behaviour) { b.Durable.LosesInstances = true }).
 			mustFail("missing", "persistent-survives.restart"),

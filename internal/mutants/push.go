@@ -20,7 +20,7 @@ func pushMutants() []Mutant {
 			mustFail("never", "change-pushed.{deregistration-udp,persistent-udp,persistent-grpc}"),
 		mutant("push.late", "Changes are pushed after 2 s.",
 			func(b *behaviour.Behaviour) { b.Push.Delay = 2 * time.Second }).
-			mustFail("too-late", "change-pushed.{registration-udp,update-udp,recovery-udp,deregistration-udp} datagram-content.udp subscribed-clusters.udp clusters-replaced.grpc").
+			mustFail("too-late", "change-pushed.{registration-udp,update-udp,recovery-udp,deregistration-udp} datagram-content.udp subscribed-clusters.udp").
 			mayFail("acknowledged-not-repeated change-pushed newest-last own-changes-pushed polling-keeps-subscription steady-changes-pushed",
 				"last-change-pushed"),
 		mutant("push.no-updates", "Changes of operators are not pushed.",

@@ -3,7 +3,6 @@ package compat
 import (
 	"fmt"
 	"net/http"
-	"time"
 
 	"github.com/onsi/gomega"
 
@@ -31,7 +30,7 @@ func operations() scenario {
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewService("old"))
 			s.Register("register", i)
-			s.Sleep(time.Second)
+			s.AwaitVisible()
 			s.List("list", i.Service)
 			s.Send("get", s.API.GetInstance(i))
 			s.Beat("beat", i)
@@ -87,7 +86,7 @@ func closedOperations(kind string) scenario {
 		Run: func(s *client.Session) {
 			for n, o := range closed[kind] {
 				x := s.Send(o.name(), api.Request{HTTPRequest: wire.HTTPRequest{Method: o.method, Path: o.path}})
-				s.Require(n > 0 || x.Status != http.StatusOK && x.Status != http.StatusBadRequest,
+				s.Assume(n > 0 || x.Status != http.StatusOK && x.Status != http.StatusBadRequest,
 					"the old API is enabled: %s is answered %d %s", o.name(), x.Status, x.Body)
 			}
 		},

@@ -1,7 +1,10 @@
-// Package compat is the suite of its area: which operations of older versions of the API a server still has.
+// Package compat is the suite of its area: which operations of older versions of the API a server still has, and whether it
+// understands requests as real clients write them.
 package compat
 
 import (
+	"slices"
+
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -13,5 +16,6 @@ var check = suites.NewCheck
 
 // Suite returns the suite of the area.
 func Suite() engine.Suite[*fixtures.Target] {
-	return suites.NewSuite("compat", []scenario{operations(), closedOperations("admin"), closedOperations("console")})
+	old := []scenario{operations(), closedOperations("admin"), closedOperations("console")}
+	return suites.NewSuite("compat", slices.Concat(old, clients(), unusualValues()))
 }

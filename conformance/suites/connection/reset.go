@@ -23,7 +23,7 @@ func reset() scenario {
 			i := s.NewInstance(s.NewServiceIn("public", "reset"))
 			c := s.Connect("a")
 			c.Register("register", i)
-			s.Watch(settle, func() bool { return s.SampleList(i.Service).State(i.Address()).IsPresent() })
+			s.AwaitVisible(func() bool { return s.SampleList(i.Service).State(i.Address()).IsPresent() })
 			c.Reset("reset")
 			s.Repeat(client.PollInterval, watched, func() { s.SampleList(i.Service) })
 			c.HealthCheck("kept")

@@ -2,7 +2,6 @@ package connection
 
 import (
 	"strings"
-	"time"
 
 	"github.com/onsi/gomega"
 
@@ -17,9 +16,6 @@ import (
 // eventually is the window of messages whose time other requirements limit.
 var eventually = engine.Window{Until: client.RequestTimeout}
 
-// settle is how long scenarios wait for the effect of a change, which readers see after 0.65 s.
-const settle = 2 * time.Second
-
 // rejectedSetUp sends the only setup request that every server rejects, and then a valid one.
 func rejectedSetUp() scenario {
 	return scenario{
@@ -31,13 +27,13 @@ func rejectedSetUp() scenario {
 			c := s.Dial("a")
 			c.OpenStream()
 			c.SendRaw("ConnectionSetupRequest", `{"clientVersion":"nacos-tck","labels":null,"abilityTable":{}}`)
-			c.AwaitEnd(settle)
+			c.AwaitEnd(client.VisibleWithin())
 			c.HealthCheck("rejected")
 			c.OpenStream()
 			_ = c.Send(client.NamingSetup()) // the next requests show the effect
-			s.Sleep(settle)
+			s.AwaitVisible()
 			c.Register("register", i)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			c.Query("registered", i.Service)
 		},
 		Checks: []suites.Check{
@@ -61,13 +57,13 @@ func newerClient() scenario {
 			c := s.Connect("a")
 			body, _ := wire.Marshal(api.GRPC.Register(i).Payload) // requests can be encoded
 			c.Call("register", "InstanceRequest", `{"newProperty":{"values":[1,null]},`+string(body[1:]))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			c.Query("registered", i.Service)
 			c.SendRaw("NewRequest", `{"requestId":"1"}`)
 			c.SendRaw("NewResponse", `{"requestId":"1","resultCode":200}`)
 			c.SendRaw("ConnectionSetupRequest", "{")
 			c.Subscribe("subscribe", i.Service, true)
-			c.Await("NotifySubscriberRequest", settle)
+			c.Await("NotifySubscriberRequest", client.VisibleWithin())
 		},
 		Checks: []suites.Check{
 			check("unknown-properties", func(g gomega.Gomega, h engine.History) {
@@ -95,7 +91,7 @@ func identity() scenario {
 			c.SetUp(setup)
 			c.Client("connected")
 			c.Close()
-			s.Sleep(settle)
+			s.AwaitVisible()
 			c.Client("closed")
 		},
 		Checks: []suites.Check{

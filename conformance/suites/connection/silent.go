@@ -25,7 +25,7 @@ func silent() scenario {
 			a := s.Connect("a")
 			a.Register("register-other", again)
 			a.Register("register", i)
-			s.Watch(settle, func() bool { return s.SampleList(i.Service).State(i.Address()).IsPresent() })
+			s.AwaitVisible(func() bool { return s.SampleList(i.Service).State(i.Address()).IsPresent() })
 			a.HealthCheck("last-sign")
 			a.StopResponding()
 			b := s.Connect("b")
@@ -38,7 +38,7 @@ func silent() scenario {
 			)
 			b.Query("left", again.Service)
 			a.Resume()
-			a.AwaitEnd(settle)
+			a.AwaitEnd(client.VisibleWithin())
 			a.HealthCheck("resumed-check")
 		},
 		Checks: []suites.Check{

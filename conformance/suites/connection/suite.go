@@ -5,6 +5,7 @@ package connection
 import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/exact"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 )
 
@@ -17,5 +18,5 @@ var (
 
 // Suite returns the suite of the area.
 func Suite() engine.Suite[*fixtures.Target] {
-	return suites.NewSuite("connection", []scenario{acknowledging(), rejectedSetUp(), newerClient(), identity(), silent(), reset()})
+	return suites.NewSuite("connection", append([]scenario{acknowledging(), rejectedSetUp(), newerClient(), identity(), silent(), reset()}, exact.Details(details()...)...))
 }

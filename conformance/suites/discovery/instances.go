@@ -3,7 +3,6 @@ package discovery
 import (
 	"maps"
 	"net/http"
-	"time"
 
 	"github.com/onsi/gomega"
 
@@ -28,7 +27,7 @@ func register(s *client.Session, service api.Service) (disabled api.Instance) {
 	add("unhealthy", "one", "healthy", "false")
 	disabled = add("disabled", "one", "enabled", "false")
 	add("elsewhere", "two", "weight", "1")
-	s.Sleep(settle)
+	s.AwaitVisible()
 	return disabled
 }
 
@@ -57,7 +56,7 @@ func instances() scenario {
 			s.Send("select", s.API.UpdateService(service, map[string]string{
 				"protectThreshold": "0", "selector": `{"type":"label","expression":"CONSUMER.label.zone = PROVIDER.label.zone"}`,
 			}))
-			s.Sleep(time.Second)
+			s.AwaitVisible()
 			s.Send("selected", s.API.ListInstances(service, "one", "two").With("clientIP", "127.0.0.1"))
 		},
 		Checks: []suites.Check{

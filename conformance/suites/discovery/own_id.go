@@ -24,7 +24,7 @@ func ownID() scenario {
 			registration.Instance.InstanceID = new(wire.Text(id))
 			c := s.Connect("a")
 			c.Request("register", registration)
-			s.Watch(settle, func() bool { return c.SampleQuery(i.Service).State(i.Address()).IsPresent() })
+			s.AwaitVisible(func() bool { return c.SampleQuery(i.Service).State(i.Address()).IsPresent() })
 			c.Query("list", i.Service)
 		},
 		Checks: []suites.Check{

@@ -24,7 +24,7 @@ func registerThree(s *client.Session) api.Service {
 		s.RecordValue(name, other.Name)
 		s.Register("register", s.NewInstanceAs(name+"-instance", other))
 	}
-	s.Sleep(settle)
+	s.AwaitVisible()
 	return service
 }
 

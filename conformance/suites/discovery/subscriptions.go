@@ -25,16 +25,16 @@ func subscriptions() scenario {
 			second := s.NewInstanceAs("second", service).With("clusterName", "one")
 			s.Register("register", first)
 			s.Register("register", elsewhere)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			c := s.Connect("a")
 			c.Subscribe("subscribe", service, true, "one")
-			c.AwaitCount(push, 1, settle)
+			c.AwaitCount(push, 1, client.VisibleWithin())
 			s.Register("register-second", second)
-			c.AwaitCount(push, 2, settle)
+			c.AwaitCount(push, 2, client.VisibleWithin())
 			s.Update("disable", second.With("enabled", "false"))
-			c.AwaitCount(push, 3, settle)
+			c.AwaitCount(push, 3, client.VisibleWithin())
 			s.Update("enable", second.With("enabled", "true"))
-			c.AwaitCount(push, 4, settle)
+			c.AwaitCount(push, 4, client.VisibleWithin())
 		},
 		Checks: []suites.Check{
 			check("subscription-clusters", func(g gomega.Gomega, h engine.History) {
@@ -77,12 +77,12 @@ func subscribers() scenario {
 			b.SetUp(setup)
 			a.Subscribe("subscribe", service, true)
 			b.Subscribe("subscribe", service, true)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			list := s.API.ListSubscribers(service)
 			s.Send("both", list)
 			s.Send("page", list.With("pageNo", "2").With("pageSize", "1"))
 			b.Subscribe("unsubscribe", service, false)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Send("one", list)
 		},
 		Checks: []suites.Check{

@@ -1,8 +1,6 @@
 package discovery
 
 import (
-	"time"
-
 	"github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
@@ -26,17 +24,17 @@ func watch() scenario {
 			second.Service.Name = s.Name("added")
 			s.RecordValue("second", s.CleanUpAfter(second.Service).Name)
 			s.Register("register", first)
-			s.Sleep(time.Second)
+			s.AwaitVisible()
 			c := s.Connect("a")
 			c.Request("watch", wire.NamingFuzzyWatchRequest{
 				Request: wire.NewRequest(wire.ModuleNaming), Namespace: new(wire.Text("public")), ReceivedGroupKeys: []*wire.Text{},
 				GroupKeyPattern: new(wire.Text("public>>" + first.Service.Group + ">>*")), WatchType: new(wire.Text(wire.WatchServices)), Initializing: true,
 			})
-			c.AwaitCount(matches, 2, 2*settle) // the matches, and that there are no more
+			c.AwaitCount(matches, 2, 2*client.VisibleWithin()) // the matches, and that there are no more
 			s.Register("add", second)
-			c.AwaitCount(change, 1, settle)
+			c.AwaitCount(change, 1, client.VisibleWithin())
 			s.Deregister("remove", second)
-			c.AwaitCount(change, 2, settle)
+			c.AwaitCount(change, 2, client.VisibleWithin())
 		},
 		Checks: []suites.Check{
 			expect("watch-finished", match.ReceiveMessage("a."+matches).Since("a.watch").

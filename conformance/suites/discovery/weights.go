@@ -23,7 +23,7 @@ func weights() scenario {
 			s.Register("register", s.NewInstanceAs("valid", service))
 			s.Register("register-text", s.NewInstanceAs("text", service).With("weight", "abc"))
 			s.Register("register-nan", s.NewInstanceAs("nan", service).With("weight", "NaN"))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("list", service)
 		},
 		Checks: []suites.Check{
@@ -53,7 +53,7 @@ func weightsOverGRPC() scenario {
 			i := s.NewInstance(s.NewServiceIn("public", "heavy")).With("weight", "20000")
 			c := s.Connect("a")
 			c.Register("register", i)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			c.Query("list", i.Service)
 		},
 		Checks: []suites.Check{

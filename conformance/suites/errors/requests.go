@@ -58,7 +58,7 @@ func invalidRequests() scenario {
 					}
 				}
 			}
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.ServiceNames("services", service)
 			s.List("instances", service)
 		},
@@ -103,7 +103,7 @@ func limits() scenario {
 			}
 			service := s.CleanUpAfter(api.Service{Namespace: longest("n", 64), Group: longest("g", 128), Name: longest("s", 512)})
 			s.CreateService("create", service, map[string]string{"metadata": "k=" + strings.Repeat("v", 1023)})
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.ServiceNames("services", service)
 		},
 		Checks: []suites.Check{

@@ -19,14 +19,14 @@ func persistentOverGRPC() scenario {
 			i := s.NewInstance(s.NewServiceIn("public", "persistent"))
 			a := s.Connect("a")
 			a.RegisterPersistent("register", i)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			a.Query("list", i.Service)
 			a.Close()
-			s.Sleep(settle)
+			s.AwaitVisible()
 			b := s.Connect("b")
 			b.Query("after-close", i.Service)
 			b.DeregisterPersistent("deregister", i)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			b.Query("after-deregistration", i.Service)
 			b.DeregisterPersistent("deregister-again", i)
 		},
@@ -59,18 +59,19 @@ func persistentInEphemeral() scenario {
 			s.RecordValue("grouped", i.Service.Grouped())
 			c := s.Connect("a")
 			c.Register("register", i)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			c.RegisterPersistent("persistent", s.NewInstanceAs("other", i.Service))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			c.Query("list", i.Service)
 		},
 		Checks: []suites.Check{
 			check("persistent-refused-over-grpc", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(match.HaveResponse("a.persistent").WithType("ErrorResponse").WithProperty("errorCode", 400))
+				g.Expect(h).To(match.HaveResponse("a.persistent").Rejecting())
 				g.Expect(h).To(match.HaveResponse("a.list").ShowingOnly(h, "instance"))
 			}),
 			check("persistent-refused-over-grpc-text", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(match.HaveResponse("a.persistent").WithProperty("message", suites.Text(h, "{service}", match.Fact(h, "grouped"))))
+				g.Expect(h).To(match.HaveResponse("a.persistent").WithType("ErrorResponse").WithProperty("errorCode", 400).
+					WithProperty("message", suites.Text(h, "{service}", match.Fact(h, "grouped"))))
 			}),
 		},
 	}
@@ -85,16 +86,16 @@ func batchInPersistent() scenario {
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewServiceIn("public", "batch")).With("ephemeral", "false")
 			s.Register("register", i)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			c := s.Connect("a")
 			c.RegisterBatch("batch", i.Service, s.NewInstanceAs("other", i.Service))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			c.Query("list", i.Service)
 		},
 		Checks: []suites.Check{
 			check("batch-refused", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("register").Succeeding())
-				g.Expect(h).To(match.HaveResponse("a.batch").WithType("ErrorResponse").WithProperty("errorCode", 400))
+				g.Expect(h).To(match.HaveResponse("a.batch").Rejecting())
 				g.Expect(h).To(match.HaveResponse("a.list").ShowingOnly(h, "instance"))
 			}),
 		},

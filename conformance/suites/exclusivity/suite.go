@@ -3,8 +3,6 @@
 package exclusivity
 
 import (
-	"time"
-
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -13,9 +11,6 @@ import (
 type scenario = suites.Scenario
 
 var check = suites.NewCheck
-
-// settle is how long scenarios wait until every read shows a change.
-const settle = 1700 * time.Millisecond
 
 // Suite returns the suite of the area.
 func Suite() engine.Suite[*fixtures.Target] {

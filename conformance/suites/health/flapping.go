@@ -26,7 +26,7 @@ func flapping() scenario {
 	stays := func(name string, state *match.StateMatcher) suites.Check {
 		return expect("results-in-a-row."+name,
 			match.ReceiveMessage(name+".request").Since("register-"+name).Within(engine.Window{Until: firstCheck}),
-			state.Since("register-"+name).In("statuses").From(settle).Throughout())
+			state.Since("register-"+name).In("statuses").From(client.VisibleWithin()).Throughout())
 	}
 	return scenario{
 		ID:          "health.flapping",

@@ -70,16 +70,16 @@ func byHand() scenario {
 			two := s.NewInstanceAs("unchecked", unchecked).With("ephemeral", "false")
 			s.Register("register", one)
 			s.Register("register", two)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Send("set-checked", s.API.SetHealth(one, false))
 			s.Send("set-unchecked", s.API.SetHealth(two, false))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Send("after", s.API.GetInstance(two))
 		},
 		Checks: []suites.Check{
 			check("set-only-if-unchecked", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("register").Succeeding())
-				g.Expect(h).To(match.HaveResponse("set-checked").WithStatus(suites.Status(h)))
+				g.Expect(h).To(match.HaveResponse("set-checked").Rejecting())
 			}),
 			check("set-only-if-unchecked-text", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(suites.Refused(h, "set-checked", codeServerError, "{service}", match.Fact(h, "grouped")))
@@ -121,7 +121,7 @@ func switches() scenario {
 		Checks: []suites.Check{
 			expect("switched-off.closed",
 				match.ReceiveNoMessage("open.connection", "register", "on"),
-				match.StayHealthy("closed").Since("register-closed").In("statuses").From(settle).Until(firstCheck-time.Second)),
+				match.StayHealthy("closed").Since("register-closed").In("statuses").From(client.VisibleWithin()).Until(firstCheck-time.Second)),
 			expect("switched-on.closed", match.TurnUnhealthy("closed").Since("on").In("statuses")),
 			expect("number-of-results.started", match.TurnHealthy("started").Since("on").In("statuses").Following("started.connection", 1, 2)),
 		},

@@ -8,6 +8,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/exact"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -19,17 +20,21 @@ var (
 	expect = suites.Expect
 )
 
-// settle is how long scenarios wait until every read shows a change.
-const settle = 1700 * time.Millisecond
-
 // firstCheck is how long scenarios wait for the first check of an instance, which comes up to 7.3 s after the registration, and for
 // its effect.
 const firstCheck = 9 * time.Second
 
+// sampleStatuses reads the health of the instances. Lists cannot replace it, because they show all as healthy when none is.
+func sampleStatuses(s *client.Session, service api.Service) api.Answer {
+	a := s.SampleStatuses(service)
+	s.Require(!suites.LacksRoute(a), "a server that shows the statuses of all instances is needed: it answered %d", a.Status)
+	return a
+}
+
 // watch reads the health of the instances of a service for d. It returns the last state of the instance at the endpoint.
 func watch(s *client.Session, d time.Duration, service api.Service, e *client.Endpoint) api.State {
 	shown := api.Unknown
-	s.Watch(d, func() bool { shown = s.SampleStatuses(service).State(e.Address()); return false })
+	s.Watch(d, func() bool { shown = sampleStatuses(s, service).State(e.Address()); return false })
 	return shown
 }
 
@@ -43,7 +48,7 @@ func configure(s *client.Session, step string, service api.Service, checks api.H
 
 // Suite returns the suite of the area.
 func Suite() engine.Suite[*fixtures.Target] {
-	return suites.NewSuite("health", []scenario{
+	return suites.NewSuite("health", append([]scenario{
 		tcp(), pushes(), recoveryPushed(), ephemeral(), web(), flapping(), database(), settings(), scope(), byHand(), switches(),
-	})
+	}, exact.Details(details()...)...))
 }

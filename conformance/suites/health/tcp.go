@@ -31,12 +31,12 @@ func tcp() scenario {
 			s.Register("register-started", started.Instance(service).With("healthy", "false"))
 			start := s.Now()
 			s.Parallel(
-				func() { s.Watch(end, func() bool { s.SampleStatuses(service); return false }) },
+				func() { s.Watch(end, func() bool { sampleStatuses(s, service); return false }) },
 				func() {
 					s.SleepUntil(start, firstCheck)
 					late.Open(nil)
 					s.SleepUntil(start, recovered)
-					s.RequireContact(s.SampleStatuses(service).State(open.Address()), open)
+					s.RequireContact(sampleStatuses(s, service).State(open.Address()), open)
 					open.Close()
 				})
 		},
@@ -44,10 +44,10 @@ func tcp() scenario {
 			expect("checked-by-default.open",
 				match.HaveResponse("register").Succeeding(),
 				match.ReceiveMessage("open.connection").Since("register")),
-			expect("open-port-healthy.open", match.StayHealthy("open").Since("register").In("statuses").From(settle).Until(recovered-time.Second)),
+			expect("open-port-healthy.open", match.StayHealthy("open").Since("register").In("statuses").From(client.VisibleWithin()).Until(recovered-time.Second)),
 			expect("closed-port-unhealthy.closed", match.TurnUnhealthy("closed").Since("register-closed").In("statuses")),
 			expect("refusal-unhealthy.open", match.TurnUnhealthy("open").Since("open.closed").In("statuses")),
-			expect("unhealthy-stays-registered.closed", match.StayListed("closed").Since("register-closed").In("statuses").From(settle).Throughout()),
+			expect("unhealthy-stays-registered.closed", match.StayListed("closed").Since("register-closed").In("statuses").From(client.VisibleWithin()).Throughout()),
 			expect("three-successes.late", match.TurnHealthy("late").Since("late.opened").In("statuses").Following("late.connection", 3, 4)),
 			expect("three-successes.started", match.TurnHealthy("started").Since("register-started").In("statuses").Following("started.connection", 3, 4)),
 		},

@@ -65,13 +65,13 @@ func web() scenario {
 			})),
 			expect("http-success.ok",
 				match.HaveResponse("settings").Succeeding(),
-				match.StayHealthy("ok").Since("register-ok").In("statuses").From(settle).Throughout()),
+				match.StayHealthy("ok").Since("register-ok").In("statuses").From(client.VisibleWithin()).Throughout()),
 			expect("http-error.missing", match.TurnUnhealthy("missing").Since("register-missing").In("statuses").Following("missing.request", 1, 1)),
 			threeFailures("busy"), threeFailures("silent"),
 			expect("http-expected-status.empty", match.TurnUnhealthy("empty").Since("register-empty").In("statuses")),
 			check("http-redirect.moved", func(g gomega.Gomega, h engine.History) {
 				if h.Value("state") == string(api.Healthy) {
-					g.Expect(h).To(match.StayHealthy("moved").Since("register-moved").In("statuses").From(settle).Throughout())
+					g.Expect(h).To(match.StayHealthy("moved").Since("register-moved").In("statuses").From(client.VisibleWithin()).Throughout())
 				} else {
 					g.Expect(h).To(match.TurnUnhealthy("moved").Since("register-moved").In("statuses").Within(engine.Window{Until: threeChecks - 2*time.Second}))
 				}

@@ -33,7 +33,7 @@ func incompleteBeats() scenario {
 			s.Beat("beat-cluster", cluster.With("clusterName", "other"))
 			s.FullBeat("beat-plain", plain, map[string]any{"serviceName": plain.Service.Name})
 			s.FullBeat("beat-nameless", nameless, map[string]any{"serviceName": nil})
-			watch(s, cluster.Service, fine, 2*settle)
+			watch(s, cluster.Service, fine, 2*client.VisibleWithin())
 		},
 		Checks: []suites.Check{
 			counts("light-beat-ignores-cluster", "cluster"),
@@ -62,11 +62,11 @@ func oneAddressTwoServices() scenario {
 			}
 			untilUnhealthyIn(s, first, first.Service, second.Service)
 			s.Beat("light-beat", first)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("first-after-light-beat", first.Service)
 			s.List("second-after-light-beat", second.Service)
 			s.FullBeat("full-beat", first, map[string]any{"serviceName": second.Service.Grouped()})
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("second-after-full-beat", second.Service)
 		},
 		Checks: []suites.Check{
@@ -94,7 +94,7 @@ func twoPorts() scenario {
 			s.Register("register", neighbour.With("healthy", "false"))
 			untilUnhealthy(s, i, neighbour)
 			s.Beat("beat", i)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("after", i.Service)
 		},
 		Checks: []suites.Check{

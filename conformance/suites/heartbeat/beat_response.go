@@ -21,15 +21,15 @@ func lightBeats() scenario {
 		Run: func(s *client.Session) {
 			unknown := s.NewInstanceAs("unknown", s.NewService("beats"))
 			s.Beat("unknown-service", unknown)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("after-unknown-service", unknown.Service)
 			i := s.NewInstance(unknown.Service)
 			s.Register("register", i)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Beat("known", i)
 			s.Beat("unknown-address", unknown)
 			s.Send("no-address", s.API.Beat(unknown).With("ip").With("port"))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("after-unknown-address", unknown.Service)
 		},
 		Checks: []suites.Check{

@@ -23,7 +23,7 @@ func exempt() scenario {
 			updated := s.NewInstanceAs("updated", registered.Service)
 			s.Register("register-registered", registered.With("metadata", exemption))
 			s.Register("register-updated", updated)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Update("update", updated.With("metadata", exemption))
 			watch(s, registered.Service, time.Second, removalSeen)
 		},

@@ -32,7 +32,7 @@ func fullBeatsOfUnknown() scenario {
 			s.FullBeat("beat-weightless", weightless, map[string]any{"weight": nil})
 			s.FullBeat("beat-clustered", clustered.With("clusterName", "c3"), map[string]any{"cluster": "c4"})
 			s.FullBeatInForm("beat-formed", formed)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("after", described.Service)
 		},
 		Checks: []suites.Check{
@@ -67,11 +67,11 @@ func fullBeatOfKnown() scenario {
 			s.Register("register", i.With("weight", "2").With("metadata", `{"a":"1"}`))
 			s.Register("register", light.With("weight", "2").With("metadata", `{"a":"1"}`).With("clusterName", "c2"))
 			s.Register("register", disabled.With("enabled", "false"))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.FullBeat("beat", i, map[string]any{"weight": 9, "metadata": map[string]string{"q": "1"}, "cluster": "c3"})
 			s.Beat("beat-light", light)
 			s.Beat("beat-light", disabled)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("after", i.Service)
 		},
 		Checks: []suites.Check{

@@ -13,9 +13,6 @@ const (
 	pace = 500 * time.Millisecond
 	// fine is how often scenarios read that wait for the effect of a request.
 	fine = 100 * time.Millisecond
-	// settle is how long they wait for the effect: the read lag of 0.6 s, the grace of a second, and a little more, so that a
-	// late change can be distinguished from none.
-	settle = 2 * time.Second
 )
 
 // watch reads the list of instances at the pace, for d.

@@ -121,12 +121,12 @@ func customInterval() scenario {
 			plain := s.NewInstanceAs("plain", i.Service)
 			s.Register("register", i.With("metadata", timeouts("2000", "", "")))
 			s.Register("register", plain)
-			s.Sleep(settle) // a server may know the instances only a moment after its responses
+			s.AwaitVisible() // a server may know the instances only a moment after its responses
 			s.Beat("beat", i)
 			s.FullBeat("beat-full", i, nil)
 			s.Beat("beat-plain", plain)
 			s.Update("update", i.With("metadata", timeouts("3000", "", "")))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Beat("beat-updated", i)
 		},
 		Checks: []suites.Check{

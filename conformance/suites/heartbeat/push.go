@@ -21,8 +21,8 @@ func silencePushed() scenario {
 			i := s.NewInstance(s.NewService("silent"))
 			s.Register("register", i)
 			c := s.Connect("a")
-			withHealthyPeer(s, i.Service, settle+removalSeen, func() {
-				s.Sleep(settle) // a push from before the registration must not look like a removal
+			withHealthyPeer(s, i.Service, client.VisibleWithin()+removalSeen, func() {
+				s.AwaitVisible() // a push from before the registration must not look like a removal
 				c.Subscribe("subscribe", i.Service, true)
 				s.WatchEvery(pace, removalSeen, func() bool { c.SampleQuery(i.Service); return false })
 			})
@@ -61,9 +61,9 @@ func recoveryPushed() scenario {
 			untilUnhealthy(s, i)
 			c := s.Connect("a")
 			c.Subscribe("subscribe", i.Service, true)
-			s.Sleep(settle / 2) // the push for the subscription has come
+			s.Sleep(client.VisibleWithin() / 2) // the push for the subscription has come
 			s.Beat("beat", i)
-			s.Sleep(settle)
+			s.AwaitVisible()
 		},
 		Checks: []suites.Check{
 			check("recovery-is-pushed", func(g gomega.Gomega, h engine.History) {
@@ -88,7 +88,8 @@ func renewalsNotPushed() scenario {
 			s.Register("register", i)
 			c := s.Connect("a")
 			c.Subscribe("subscribe", i.Service, true)
-			s.Sleep(2 * settle) // the pushes for registration and subscription have come
+			s.AwaitVisible()
+			s.AwaitVisible() // the pushes for registration and subscription have come
 			s.Mark("settled")
 			s.Repeat(time.Second, length, func() {
 				s.Beat("beat-light", i)

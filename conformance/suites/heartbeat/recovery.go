@@ -32,7 +32,7 @@ func recovery() scenario {
 			s.Send("healthy-only", s.API.ListInstances(light.Service).With("healthyOnly", "true"))
 			s.Beat("beat-light", light)
 			s.FullBeat("beat-full", full, nil)
-			watch(s, light.Service, fine, settle)
+			watch(s, light.Service, fine, client.VisibleWithin())
 			watch(s, light.Service, pace, healthyAgain)
 		},
 		Checks: []suites.Check{
@@ -67,7 +67,7 @@ func registeredWhileUnhealthy() scenario {
 			s.Register("register", i)
 			untilUnhealthy(s, i)
 			s.Register("register-again", i)
-			watch(s, i.Service, fine, settle)
+			watch(s, i.Service, fine, client.VisibleWithin())
 		},
 		Checks: []suites.Check{
 			expect("registration-resets-health", match.TurnHealthy().Since("register-again").In("list")),
@@ -87,10 +87,10 @@ func afterRemoval() scenario {
 			s.Register("register", i.With("metadata", timeouts("500", "1000", "2000")))
 			untilRemoved(s, i)
 			s.Beat("light-beat", i)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("after-light-beat", i.Service)
 			s.FullBeat("full-beat", i, nil)
-			watch(s, i.Service, fine, settle)
+			watch(s, i.Service, fine, client.VisibleWithin())
 		},
 		Checks: []suites.Check{
 			expect("light-beat-unknown-instance.removed-*", match.HaveResponse("light-beat").ForUnknownInstance()),

@@ -30,16 +30,18 @@ func malformedBeats() scenario {
 		Checks: []suites.Check{
 			expect("malformed-beat.text-*", match.HaveResponse("text").WithStatus(500).WithProperty("status", 500)).Over(suites.Legacy),
 			expect("malformed-beat.array-*", match.HaveResponse("array").WithStatus(500).WithProperty("status", 500)).Over(suites.Legacy),
-			check("beat-port-out-of-range", func(g gomega.Gomega, h engine.History) {
+			expect("beat-port-out-of-range", match.HaveResponse("port").Rejecting()),
+			expect("beat-needs-service-name", match.HaveResponse("no-service").Rejecting()),
+			check("beat-port-out-of-range-text", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("port").RefusedAs(match.Refusal{
 					Code: suites.Number(h, "code"), Text: "Param 'port' is illegal, the value should be between 0 and 65535.",
 				}).WithStatus(400))
 			}),
-			expect("beat-needs-service-name", match.HaveResponse("no-service").WithStatus(400).RefusedAs(match.Refusal{
+			expect("beat-needs-service-name-text", match.HaveResponse("no-service").WithStatus(400).RefusedAs(match.Refusal{
 				Code: 10000, Text: "Required request parameter 'serviceName' for method parameter type String is not present",
 				PlainText: "Param 'serviceName' is required.",
 			})).Over(suites.Legacy),
-			expect("beat-needs-service-name.v3", match.HaveResponse("no-service").WithStatus(400).RefusedAs(match.Refusal{
+			expect("beat-needs-service-name-text.v3", match.HaveResponse("no-service").WithStatus(400).RefusedAs(match.Refusal{
 				Code: 10000, Text: "Required parameter 'serviceName' type String is not present",
 			})),
 			expect("beat-needs-grouped-name.v2", match.HaveResponse("plain-name").WithStatus(400).RefusedAs(match.Refusal{
@@ -60,7 +62,7 @@ func persistentService() scenario {
 			s.CreateService("create", i.Service, nil)
 			s.Beat("light-beat", i)
 			s.FullBeat("full-beat", i, nil)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("after", i.Service)
 		},
 		Checks: []suites.Check{
@@ -69,8 +71,12 @@ func persistentService() scenario {
 				match.HaveResponse("light-beat").ForUnknownInstance()),
 			check("full-beat-persistent-service", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("create").Succeeding())
-				g.Expect(h).To(suites.Refused(h, "full-beat", 30000, "{grouped}", "DEFAULT_GROUP@@"+match.Fact(h, "service")))
+				g.Expect(h).To(match.HaveResponse("full-beat").Rejecting())
 				g.Expect(h).To(match.HaveResponse("after").ShowingOnly(h))
+			}).Over(suites.Legacy),
+			check("full-beat-persistent-service-text", func(g gomega.Gomega, h engine.History) {
+				g.Expect(h).To(match.HaveResponse("create").Succeeding())
+				g.Expect(h).To(suites.Refused(h, "full-beat", 30000, "{grouped}", "DEFAULT_GROUP@@"+match.Fact(h, "service")))
 			}).Over(suites.Legacy),
 		},
 	}
@@ -85,7 +91,7 @@ func persistentInstance() scenario {
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewService("persistent"))
 			s.Register("register", i.With("ephemeral", "false"))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Beat("light-beat", i)
 			s.List("after", i.Service)
 		},

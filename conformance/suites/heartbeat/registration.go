@@ -20,12 +20,12 @@ func registeredUnhealthy() scenario {
 		APIs:        suites.HTTP,
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewService("unhealthy"))
-			withHealthyPeer(s, i.Service, before+settle, func() {
+			withHealthyPeer(s, i.Service, before+client.VisibleWithin(), func() {
 				s.Register("register", i.With("healthy", "false"))
 				watch(s, i.Service, pace, before)
 				s.Sleep(fine) // the last read must end before the beat
 				s.Beat("beat", i)
-				watch(s, i.Service, fine, settle)
+				watch(s, i.Service, fine, client.VisibleWithin())
 			})
 		},
 		Checks: []suites.Check{
@@ -44,9 +44,9 @@ func registeredUnhealthyLater() scenario {
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewService("unhealthy"))
 			s.Register("register", i)
-			watch(s, i.Service, pace, settle)
+			watch(s, i.Service, pace, client.VisibleWithin())
 			s.Register("register-again", i.With("healthy", "false"))
-			watch(s, i.Service, fine, settle)
+			watch(s, i.Service, fine, client.VisibleWithin())
 		},
 		Checks: []suites.Check{
 			expect("registration-sets-health", match.TurnUnhealthy().Since("register-again").In("list")),
@@ -63,11 +63,11 @@ func deregistered() scenario {
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewService("deregistered"))
 			s.Register("register", i)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Deregister("deregister", i)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Beat("beat", i)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("after", i.Service)
 		},
 		Checks: []suites.Check{

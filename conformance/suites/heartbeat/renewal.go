@@ -23,8 +23,8 @@ func renewedEvery5s() scenario {
 			s.Parallel(
 				func() { watch(s, light.Service, pace, length) },
 				func() {
-					s.Sleep(settle) // a server may know the instances only a moment after its responses
-					s.Repeat(5*time.Second, length-settle, func() {
+					s.AwaitVisible() // a server may know the instances only a moment after its responses
+					s.Repeat(5*time.Second, length-client.VisibleWithin(), func() {
 						s.Beat("beat-light", light)
 						s.FullBeat("beat-full", full, nil)
 					})

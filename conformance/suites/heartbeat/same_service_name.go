@@ -37,7 +37,7 @@ func sameNames() scenario {
 			s.Beat("beat", i)
 			i.Service = api.Service{Namespace: s.Name("other-ns"), Group: group, Name: base.Name}
 			s.Beat("beat-nowhere", i)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			for n, place := range all {
 				s.List(fmt.Sprint("after-", n), place)
 			}

@@ -50,7 +50,7 @@ func dataOfSilent() scenario {
 			untilUnhealthy(s, i)
 			s.List("changed", i.Service)
 			s.Beat("beat", i)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("changed", i.Service)
 		},
 		Checks: []suites.Check{

@@ -33,19 +33,21 @@ func timeoutOrder() scenario {
 			s.Register("equal", i.With("metadata", timeouts("", "5000", "")))
 			s.Register("all-equal", i.With("metadata", timeouts("30000", "30000", "30000")))
 			s.Register("register", i)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Update("update-below", i.With("metadata", timeouts("", "3000", "")))
 			s.List("after", service)
 			s.List("after-accepted", i.Service)
 		},
 		Checks: []suites.Check{
-			expect("timeout-below-interval-refused.timeout-*", relationRefused("register-timeout-below")),
-			expect("timeout-below-interval-refused.delete-*", relationRefused("register-delete-timeout-below")),
-			expect("timeout-below-interval-refused.interval-*", relationRefused("register-interval-above")),
-			expect("timeout-below-interval-refused.update-*", relationRefused("update-below")),
-			expect("unreadable-interval-is-default", relationRefused("register-unreadable-interval")),
+			expect("timeout-below-interval-refused.timeout-*", match.HaveResponse("register-timeout-below").Rejecting()),
+			expect("timeout-below-interval-refused.delete-*", match.HaveResponse("register-delete-timeout-below").Rejecting()),
+			expect("timeout-below-interval-refused.interval-*", match.HaveResponse("register-interval-above").Rejecting()),
+			expect("timeout-below-interval-refused.update-*", match.HaveResponse("update-below").Rejecting()),
+			expect("timeout-below-interval-refused-text",
+				match.HaveResponse("register-timeout-below").WithStatus(400).RefusedAs(match.Refusal{Code: 21004, Text: relationText})),
+			expect("unreadable-interval-is-default", match.HaveResponse("register-unreadable-interval").Rejecting()),
 			check("refused-registration-creates-nothing", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(relationRefused("register-timeout-below"))
+				g.Expect(h).To(match.HaveResponse("register-timeout-below").Rejecting())
 				g.Expect(h).To(match.HaveResponse("after").ShowingOnly(h))
 			}),
 			check("timeout-equal-to-interval-accepted", func(g gomega.Gomega, h engine.History) {
@@ -68,12 +70,9 @@ func timeoutOrderOverGRPC() scenario {
 			s.Connect("a").Register("register", i.With("metadata", timeouts("", "3000", "")))
 		},
 		Checks: []suites.Check{
-			expect("timeout-below-interval-refused.timeout-grpc",
+			expect("timeout-below-interval-refused.timeout-grpc", match.HaveResponse("a.register").Rejecting()),
+			expect("timeout-below-interval-refused-text",
 				match.HaveResponse("a.register").WithType("ErrorResponse").WithProperty("errorCode", 400).WithProperty("message", relationText)),
 		},
 	}
-}
-
-func relationRefused(step string) *match.ResponseMatcher {
-	return match.HaveResponse(step).WithStatus(400).RefusedAs(match.Refusal{Code: 21004, Text: relationText})
 }

@@ -21,9 +21,9 @@ func v3Beat() scenario {
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewService("v3-beat"))
 			s.Register("register", i.With("weight", "2").With("metadata", `{"a":"1"}`))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Beat("beat", i.With("weight", "9").With("metadata", `{"b":"2"}`))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("after", i.Service)
 		},
 		Checks: []suites.Check{

@@ -25,7 +25,7 @@ func otherAddresses() scenario {
 			}
 			register("ipv6", "::1")
 			register("named", "localhost")
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.List("list", service)
 		},
 		Checks: []suites.Check{
@@ -48,10 +48,10 @@ func addressOfBothAPIs() scenario {
 			c := s.Connect("a")
 			c.Register("register", i.With("metadata", `{"api":"grpc"}`))
 			s.Register("register", i.With("metadata", `{"api":"http"}`))
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.List("both", i.Service)
 			c.Close()
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.List("closed", i.Service)
 		},
 		Checks: []suites.Check{
@@ -73,7 +73,7 @@ func addressInTwoClusters() scenario {
 			i := s.NewInstance(s.NewService("clusters"))
 			c := s.Connect("a")
 			c.RegisterBatch("register", i.Service, i.With("clusterName", "one"), i.With("clusterName", "two"))
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			c.Query("all", i.Service)
 		},
 		Checks: []suites.Check{

@@ -28,7 +28,7 @@ func slowScenario(s scenario) scenario {
 
 // untilCleaned reads the service names of the group until the service is gone.
 func untilCleaned(s *client.Session, v api.Service) {
-	s.Sleep(propagationTime)
+	s.AwaitVisible()
 	s.WatchEvery(time.Second, cleanedAtLast, func() bool {
 		return s.SampleServiceNames(v).State(v.Name) == api.Absent
 	})
@@ -81,7 +81,7 @@ func neverUsedButSubscribed() scenario {
 			c := s.Connect("a")
 			s.CreateService("create", v, nil)
 			c.Subscribe("subscribe", v, true)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.WatchEvery(3500*time.Millisecond, cleaned, func() bool {
 				c.HealthCheck("health-check")
 				return s.SampleServiceNames(v).State(v.Name) == api.Absent
@@ -107,7 +107,7 @@ func recreatedService() scenario {
 			i := createdAndCleaned(s, "revived")
 			s.Sleep(20 * time.Second)
 			s.Register("register", i)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.Send("revived", s.API.GetService(i.Service))
 		},
 		Checks: []suites.Check{
@@ -132,7 +132,7 @@ func expiredMetadata() scenario {
 			i := createdAndCleaned(s, "forgotten")
 			s.Sleep(metadataLife)
 			s.Register("register", i)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.Send("forgotten", s.API.GetService(i.Service))
 		},
 		Checks: []suites.Check{
@@ -167,21 +167,21 @@ func instanceMetadata() scenario {
 			soon, late := s.NewInstanceAs("soon", v), s.NewInstanceAs("late", v)
 			s.Register("register", soon)
 			s.Register("register", late)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.Update("update", soon.With("metadata", `{"by":"operator"}`))
 			s.Update("update", late.With("metadata", `{"by":"operator"}`))
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.List("updated", v)
 			start := s.Now()
 			s.Deregister("deregister", soon)
 			s.Deregister("deregister", late)
 			s.SleepUntil(start, 50*time.Second)
 			s.Register("register-soon", soon)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.List("back-soon", v)
 			s.SleepUntil(start, metadataLife)
 			s.Register("register-late", late)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.List("back-late", v)
 		},
 		Checks: []suites.Check{
@@ -212,14 +212,14 @@ func persistentMetadata() scenario {
 			i := s.NewInstance(s.NewService("operational")).With("ephemeral", "false")
 			s.Register("register", s.NewNeighbour("staying", i))
 			s.Register("register", i)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.Update("update", i.With("weight", "2"))
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.List("updated", i.Service)
 			s.Deregister("deregister", i)
 			s.Sleep(metadataLife)
 			s.Register("register", i)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.List("back", i.Service)
 		},
 		Checks: []suites.Check{

@@ -23,15 +23,15 @@ func connectionClosed() scenario {
 			a.Register("register", i)
 			a.Subscribe("subscribe", watched, true)
 			b.Subscribe("subscribe", i.Service, true)
-			s.Watch(propagationTime, func() bool { return b.SampleQuery(i.Service).State(i.Address()).IsPresent() })
+			s.AwaitVisible(func() bool { return b.SampleQuery(i.Service).State(i.Address()).IsPresent() })
 			s.SampleSubscribers(watched)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.SampleList(i.Service)
 			a.Close()
 			s.Parallel(
-				func() { s.Watch(propagationTime, func() bool { b.SampleQuery(i.Service); return false }) },
-				func() { s.Watch(propagationTime, func() bool { s.SampleList(i.Service); return false }) },
-				func() { s.Watch(propagationTime, func() bool { s.SampleSubscribers(watched); return false }) },
+				func() { s.Watch(client.VisibleWithin(), func() bool { b.SampleQuery(i.Service); return false }) },
+				func() { s.Watch(client.VisibleWithin(), func() bool { s.SampleList(i.Service); return false }) },
+				func() { s.Watch(client.VisibleWithin(), func() bool { s.SampleSubscribers(watched); return false }) },
 			)
 			s.SampleSubscribers(watched)
 		},
@@ -40,7 +40,7 @@ func connectionClosed() scenario {
 			expect("connection-close-removes.list", match.Disappear().Since("a.closed").In("list")),
 			expect("connection-close-pushed", match.ReceiveMessage("b.push").Since("a.closed").Where("without the instance", empty)),
 			expect("connection-close-unsubscribes",
-				match.ReceiveMessage("subscribers").Since("a.subscribe").Within(engine.Window{Until: propagationTime}).
+				match.ReceiveMessage("subscribers").Since("a.subscribe").Within(engine.Window{Until: client.VisibleWithin()}).
 					Where("with one subscriber", subscribers(1)),
 				match.ReceiveMessage("subscribers").Since("a.closed").
 					Where("without subscribers", subscribers(0))),

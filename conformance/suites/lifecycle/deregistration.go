@@ -36,7 +36,7 @@ func deregistration() scenario {
 			expect("deregistration-visible", match.Disappear().Since("deregister").In("list")),
 			expect("deregistration-final",
 				match.StayListed("other").Since("deregister").In("list"),
-				match.StayAbsent().Since("deregister").In("list").From(propagationTime).Until(final)),
+				match.StayAbsent().Since("deregister").In("list").From(client.VisibleWithin()).Until(final)),
 			expect("deregistration-spares-others", match.StayListed("other").Since("deregister").In("list")),
 			check("deregistration-answer", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("before").ShowingOnly(h, "instance", "other"))
@@ -59,7 +59,7 @@ func deregistrationOverGRPC() scenario {
 			b := s.Connect("b")
 			a.Register("register", i)
 			b.Register("register", other)
-			s.Watch(propagationTime, func() bool {
+			s.Watch(client.VisibleWithin(), func() bool {
 				answer := b.SampleQuery(i.Service)
 				return answer.State(i.Address()).IsPresent() && answer.State(other.Address()).IsPresent()
 			})
@@ -72,12 +72,13 @@ func deregistrationOverGRPC() scenario {
 			expect("deregistration-visible", match.Disappear().Since("a.deregister").In("b.query")),
 			expect("deregistration-final",
 				match.StayListed("other").Since("a.deregister").In("b.query"),
-				match.StayAbsent().Since("a.deregister").In("b.query").From(propagationTime).Until(final)),
+				match.StayAbsent().Since("a.deregister").In("b.query").From(client.VisibleWithin()).Until(final)),
 			expect("deregistration-spares-others", match.StayListed("other").Since("a.deregister").In("b.query")),
 			check("deregistration-answer", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("a.before").ShowingOnly(h, "instance", "other"))
-				g.Expect(h).To(doneOverGRPC("a.deregister", "InstanceResponse").WithProperty("type", verb(h)))
+				g.Expect(h).To(doneOverGRPC("a.deregister", "InstanceResponse"))
 			}),
+			expect("answer-names-type.deregister-grpc", match.HaveResponse("a.deregister").WithProperty("type", "deregisterInstance")),
 			check("deregistration-of-nothing", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("a.before").ShowingOnly(h, "instance", "other"))
 				g.Expect(h).To(doneOverGRPC("a.deregister-again", "InstanceResponse"))
@@ -91,7 +92,7 @@ func deregistrationOfNothing() scenario {
 	harmless := func(requirement, step string) suites.Check {
 		return expect(requirement,
 			match.HaveResponse(step).Succeeding(),
-			match.StayListed().Since(step).In("list").Until(propagationTime))
+			match.StayListed().Since(step).In("list").Until(client.VisibleWithin()))
 	}
 	return scenario{
 		ID:          "lifecycle.deregistration-of-nothing",
@@ -105,9 +106,9 @@ func deregistrationOfNothing() scenario {
 			untilListed(s, i)
 			s.Deregister("unknown-instance", api.Instance{Service: i.Service, IP: i.IP, Port: 9090})
 			s.Deregister("unknown-service", api.Instance{Service: api.Service{Name: s.Name("unknown")}, IP: i.IP, Port: i.Port})
-			s.Watch(propagationTime, func() bool { s.SampleList(i.Service); return false })
+			s.Watch(client.VisibleWithin(), func() bool { s.SampleList(i.Service); return false })
 			s.Deregister("wrong-kind", i.With("ephemeral", "false"))
-			s.Watch(propagationTime, func() bool { s.SampleList(i.Service); return false })
+			s.Watch(client.VisibleWithin(), func() bool { s.SampleList(i.Service); return false })
 			s.Deregister("wrong-cluster", elsewhere.With("clusterName", "elsewhere"))
 			untilGone(s, elsewhere)
 		},

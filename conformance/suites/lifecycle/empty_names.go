@@ -81,7 +81,7 @@ func cleaningBesideNameless() scenario {
 				service.Name = s.Name(fmt.Sprint("beside-", n))
 				s.CreateService("create", s.CleanUpAfter(service), nil)
 			}
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.WatchEvery(time.Second, cleaned, func() bool {
 				names, isList := s.SampleServiceNames(service).ServiceNames()
 				return isList && len(names) == 0

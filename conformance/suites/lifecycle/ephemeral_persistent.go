@@ -2,7 +2,6 @@ package lifecycle
 
 import (
 	"fmt"
-	"time"
 
 	"github.com/onsi/gomega"
 
@@ -31,7 +30,7 @@ func ephemeralKind() scenario {
 			s.Register("register", i)
 			untilListed(s, i)
 			s.Register("persistent", lasting)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.List("after", i.Service)
 			s.Deregister("deregister", i)
 			untilGone(s, i)
@@ -40,7 +39,7 @@ func ephemeralKind() scenario {
 		Checks: []suites.Check{
 			check("one-kind-per-service.*-persistent", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("after").ShowingOnly(h, "instance"))
-				g.Expect(h).To(match.HaveResponse("persistent").WithStatus(suites.Status(h)))
+				g.Expect(h).To(match.HaveResponse("persistent").Rejecting())
 			}),
 			check("one-kind-per-service-text.*-persistent", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(refused(h, "persistent", codeServerError, "{kind}", "ephemeral", "{other}", "persistent"))
@@ -51,7 +50,7 @@ func ephemeralKind() scenario {
 			}).Over([]*api.Version{api.V1}),
 			check("kind-outlives-instances", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("register").Succeeding())
-				g.Expect(h).To(match.HaveResponse("persistent-when-empty").WithStatus(suites.Status(h)))
+				g.Expect(h).To(match.HaveResponse("persistent-when-empty").Rejecting())
 			}),
 		},
 	}
@@ -68,7 +67,7 @@ func persistentKind() scenario {
 			s.RecordValue("grouped", i.Service.Grouped())
 			s.CreateService("create", i.Service, nil)
 			s.Register("ephemeral", i)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.List("after", i.Service)
 			s.ServiceNames("names", i.Service)
 		},
@@ -77,7 +76,7 @@ func persistentKind() scenario {
 				g.Expect(h).To(match.HaveResponse("create").Succeeding())
 				g.Expect(h).To(match.HaveResponse("names").Naming(h, "service"))
 				g.Expect(h).To(match.HaveResponse("after").ShowingOnly(h))
-				g.Expect(h).To(match.HaveResponse("ephemeral").WithStatus(suites.Status(h)))
+				g.Expect(h).To(match.HaveResponse("ephemeral").Rejecting())
 			}),
 			check("one-kind-per-service-text.*-ephemeral", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("create").Succeeding())
@@ -107,7 +106,7 @@ func kindsOverGRPC() scenario {
 			c := s.Connect("a")
 			c.Register("register", i)
 			c.RegisterBatch("batch", i.Service, i)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			c.Query("after", i.Service)
 			c.ServiceNames("names", i.Service)
 		},
@@ -116,8 +115,8 @@ func kindsOverGRPC() scenario {
 				g.Expect(h).To(match.HaveResponse("create").Succeeding())
 				g.Expect(h).To(match.HaveResponse("a.names").Naming(h, "service"))
 				g.Expect(h).To(match.HaveResponse("a.after").ShowingOnly(h))
-				g.Expect(h).To(match.HaveResponse("a.register").WithProperty("errorCode", 400))
-				g.Expect(h).To(match.HaveResponse("a.batch").WithProperty("errorCode", 400))
+				g.Expect(h).To(match.HaveResponse("a.register").Rejecting())
+				g.Expect(h).To(match.HaveResponse("a.batch").Rejecting())
 			}),
 			check("one-kind-per-service-text.grpc-register", refused("a.register", "register")),
 			check("one-kind-per-service-text.grpc-batch", refused("a.batch", "batch register")),
@@ -135,7 +134,7 @@ func kindOfService() scenario {
 			i := s.NewInstance(s.NewServiceIn("", "kind"))
 			s.CreateService("create", i.Service, map[string]string{"ephemeral": "true"})
 			s.Send("update", s.API.UpdateService(i.Service, map[string]string{"ephemeral": "false"}))
-			s.Sleep(time.Second)
+			s.AwaitVisible()
 			s.Send("updated", s.API.GetService(i.Service))
 			s.Register("register", i)
 			untilListed(s, i)

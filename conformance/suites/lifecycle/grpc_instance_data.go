@@ -32,11 +32,11 @@ func dataOverGRPC() scenario {
 			b := s.Connect("b")
 			a.Register("register", i.With("weight", "2.5").With("clusterName", "c2").With("metadata", specialCharactersJSON))
 			b.Register("register", disabled.With("enabled", "false"))
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			a.Query("registered", i.Service)
 			s.Send("statuses", s.API.ListAllInstances(i.Service))
 			a.Register("register-again", i.With("weight", "3").With("metadata", `{"k":"2"}`))
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			a.Query("again", i.Service)
 		},
 		Checks: []suites.Check{
@@ -46,7 +46,7 @@ func dataOverGRPC() scenario {
 				}))
 			}),
 			check("disabled-not-listed", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(match.HaveResponse("statuses").ShowingAs(h, "disabled", api.Healthy))
+				g.Expect(h).To(inStatuses(h, "disabled"))
 				g.Expect(h).To(doneOverGRPC("a.registered", "QueryServiceResponse").Satisfying("a view without it", without(h, "disabled")))
 			}),
 			check("reregistration-replaces", func(g gomega.Gomega, h engine.History) {
@@ -141,13 +141,13 @@ func closedWithAll() scenario {
 			c.Register("register", one)
 			c.Register("register", two)
 			c.RegisterBatch("register-batch", three.Service, three, four)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			all := []api.Service{one.Service, two.Service, three.Service}
 			for n, v := range all {
 				s.List(fmt.Sprint("before-", n), v)
 			}
 			c.Close()
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			for n, v := range all {
 				s.List(fmt.Sprint("after-", n), v)
 			}

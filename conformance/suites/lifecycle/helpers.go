@@ -1,22 +1,27 @@
 package lifecycle
 
 import (
-	"time"
-
 	"github.com/nacos-tck/nacos-tck/conformance/client"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/match"
+	"github.com/nacos-tck/nacos-tck/conformance/suites"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// propagationTime is how long a scenario waits for a change that readers see within 0.65 s. It is longer than the grace of
-// the matchers, so that a late change can be distinguished from none.
-const propagationTime = 2 * time.Second
-
 // untilListed reads the instances of the service until the instance is among them.
 func untilListed(s *client.Session, i api.Instance) {
-	s.Watch(propagationTime, func() bool { return s.SampleList(i.Service).State(i.Address()).IsPresent() })
+	s.AwaitVisible(func() bool { return s.SampleList(i.Service).State(i.Address()).IsPresent() })
 }
 
 // untilGone reads the instances of the service until the instance is not among them.
 func untilGone(s *client.Session, i api.Instance) {
-	s.Watch(propagationTime, func() bool { return s.SampleList(i.Service).State(i.Address()) == api.Absent })
+	s.Watch(client.VisibleWithin(), func() bool { return s.SampleList(i.Service).State(i.Address()) == api.Absent })
+}
+
+// inStatuses matches statuses with the instance. Clients do not read them, so a server without the route passes too.
+func inStatuses(h engine.History, instance string) *match.ResponseMatcher {
+	address := match.Fact(h, instance)
+	return match.HaveResponse("statuses").Satisfying(address+" to be healthy", func(a match.Answer) bool {
+		return a.State(address) == api.Healthy || suites.LacksRoute(a.Answer)
+	})
 }

@@ -29,11 +29,11 @@ func keptAlive() scenario {
 		},
 		Checks: []suites.Check{
 			expect("health-checks-keep",
-				match.StayListed().Since("a.register").In("list").From(propagationTime).Until(watched),
+				match.StayListed().Since("a.register").In("list").From(client.VisibleWithin()).Until(watched),
 				doneOverGRPC("a.health-check", "HealthCheckResponse")),
 			expect("active-client-not-questioned",
 				match.ReceiveNoMessage("a.detection", "a.register"),
-				match.StayListed().Since("a.register").In("list").From(propagationTime).Until(watched)),
+				match.StayListed().Since("a.register").In("list").From(client.VisibleWithin()).Until(watched)),
 		},
 	}
 }

@@ -18,7 +18,7 @@ import (
 func occupiedServices() scenario {
 	const services, apart = 4, 15 * time.Second
 	stays := func(variant string) suites.Check {
-		return expect("occupied-service-stays."+variant, match.StayListed(variant).Since("register-"+variant).In("services").From(propagationTime).Until(cleaned))
+		return expect("occupied-service-stays."+variant, match.StayListed(variant).Since("register-"+variant).In("services").From(client.VisibleWithin()).Until(cleaned))
 	}
 	return slowScenario(scenario{
 		ID:          "lifecycle.cleaning.staggered",

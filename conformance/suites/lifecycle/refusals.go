@@ -136,7 +136,7 @@ func refusals() scenario {
 					s.RegisterAs(b.step, request)
 				}
 			}
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.List("after", i.Service)
 		},
 		Checks: checks,
@@ -195,7 +195,7 @@ func bounds() scenario {
 			add("elsewhere", 8080, "clusterName", "c2")
 			add("numbered", 8080, "metadata", `{"preserved.instance.id.generator":"snowflake"}`)
 			s.RegisterAs("register-formed", s.API.Register(s.NewInstanceAs("formed", service).With("weight", "2")).InForm())
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.List("after", service)
 			s.Send("statuses", s.API.ListAllInstances(service))
 		},
@@ -203,7 +203,7 @@ func bounds() scenario {
 			shown("metadata-text-kept", "words", "its metadata", func(x match.Host) bool { return maps.Equal(x.Metadata, specialCharacters) }),
 			shown("registration-in-form", "formed", "weight 2", func(x match.Host) bool { return x.Weight == 2 }),
 			check("disabled-not-listed", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(match.HaveResponse("statuses").ShowingAs(h, "disabled", api.Healthy))
+				g.Expect(h).To(inStatuses(h, "disabled"))
 				g.Expect(h).To(match.HaveResponse("after").WithStatus(http.StatusOK).Satisfying("a view without it", without(h, "disabled")))
 			}),
 			check("list-without-cluster.v3", func(g gomega.Gomega, h engine.History) {
@@ -271,7 +271,7 @@ func refusalOverGRPC() scenario {
 			send("metadata-long", func(r *wire.InstanceRequest) {
 				r.Instance.Metadata = map[string]wire.Text{"k": wire.Text(strings.Repeat("v", 1024))}
 			})
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			c.Query("after", i.Service)
 		},
 		Checks: []suites.Check{
@@ -289,7 +289,7 @@ func refusalOverGRPC() scenario {
 					WithProperty("resultCode", suites.Number(h, "result")).WithProperty("message", "Unsupported request type publishInstance"))
 			}),
 			thrown("unknown-verb.grpc-batch", "batch-deregistration", 400, "Unsupported request type deregisterInstance"),
-			thrown("missing-instance", "no-instance", 400, "Instance can not be null."),
+			expect("missing-instance", match.HaveResponse("a.no-instance").WithType("ErrorResponse").WithProperty("errorCode", 400)),
 			typed("name-characters-text", "group-blank", illegal("group")),
 			typed("port-bounds-text", "port-too-large", portText),
 			thrown("cluster-characters-text", "cluster-underscore", 400, clusterText),

@@ -28,16 +28,16 @@ func registration() scenario {
 			s.Sleep(time.Second)
 			s.ServiceNames("names-before", i.Service)
 			s.Register("register-first", first)
-			s.Watch(propagationTime, func() bool { return s.SampleServiceNames(i.Service).State(i.Service.Name) == api.Listed })
+			s.Watch(client.VisibleWithin(), func() bool { return s.SampleServiceNames(i.Service).State(i.Service.Name) == api.Listed })
 			untilListed(s, first)
 			s.Register("register", i)
 			s.Parallel(
 				func() { untilListed(s, i) },
 				func() {
-					s.Watch(propagationTime, func() bool { return s.SampleDetail(i).State(i.Address()).IsPresent() })
+					s.AwaitVisible(func() bool { return s.SampleDetail(i).State(i.Address()).IsPresent() })
 				},
 				func() {
-					s.Watch(propagationTime, func() bool { return s.SampleStatuses(i.Service).State(i.Address()).IsPresent() })
+					s.AwaitVisible(func() bool { return s.SampleStatuses(i.Service).State(i.Address()).IsPresent() })
 				},
 			)
 			s.List("listed", i.Service)
@@ -97,12 +97,12 @@ func registrationOverGRPC() scenario {
 			s.Sleep(time.Second)
 			c.ServiceNames("names-before", i.Service)
 			b.Register("register", first)
-			s.Watch(propagationTime, func() bool { return c.SampleServiceNames(i.Service).State(i.Service.Name) == api.Listed })
+			s.Watch(client.VisibleWithin(), func() bool { return c.SampleServiceNames(i.Service).State(i.Service.Name) == api.Listed })
 			untilListed(s, first)
 			c.Register("register", i)
 			s.Parallel(
 				func() {
-					s.Watch(propagationTime, func() bool { return c.SampleQuery(i.Service).State(i.Address()).IsPresent() })
+					s.AwaitVisible(func() bool { return c.SampleQuery(i.Service).State(i.Address()).IsPresent() })
 				},
 				func() { untilListed(s, i) },
 			)
@@ -113,9 +113,10 @@ func registrationOverGRPC() scenario {
 			expect("registration-visible.grpc-list", match.Appear().Since("a.register").In("list")),
 			expect("registration-creates-service", match.Appear("service").Since("b.register").In("a.services")),
 			check("registration-answer", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(doneOverGRPC("a.register", "InstanceResponse").WithProperty("type", verb(h)))
+				g.Expect(h).To(doneOverGRPC("a.register", "InstanceResponse"))
 				g.Expect(h).To(match.HaveResponse("a.listed").ShowingOnly(h, "first", "instance"))
 			}),
+			expect("answer-names-type.register-grpc", match.HaveResponse("a.register").WithProperty("type", "registerInstance")),
 			check("reading-creates-nothing", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(doneOverGRPC("a.read-unknown", "QueryServiceResponse"))
 				g.Expect(h).To(match.HaveResponse("a.names-before").NotNaming(h, "service"))
@@ -128,12 +129,4 @@ func registrationOverGRPC() scenario {
 			}),
 		},
 	}
-}
-
-// verb returns the request type that responses of the line repeat, nil if they repeat none.
-func verb(h engine.History) any {
-	if repeated := h.Value("verb"); repeated != "" {
-		return repeated
-	}
-	return nil
 }

@@ -41,7 +41,8 @@ func sendQuickly(s *client.Session, first, second api.Service, r client.Registra
 		r.Deregister("deregister", i)
 	}
 	r.Register("register-again", restarted)
-	s.Sleep(2 * propagationTime) // also for a request that the server applies late
+	s.AwaitVisible()
+	s.AwaitVisible() // also for a request that the server applies late
 	s.List("after-restart", restarted.Service)
 	s.List("after-stop", stopped.Service)
 }

@@ -29,13 +29,13 @@ func reregistration() scenario {
 			untilListed(s, i)
 			changed := i.With("metadata", `{"generation":"2"}`).With("weight", "2")
 			s.Register("register-again", changed)
-			s.Watch(propagationTime, func() bool { return isChanged(s.SampleList(i.Service)) })
+			s.Watch(client.VisibleWithin(), func() bool { return isChanged(s.SampleList(i.Service)) })
 			s.List("changed", i.Service)
 			s.Register("register-bare", i)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.List("bare", i.Service)
 			s.Register("register-elsewhere", changed.With("clusterName", "elsewhere"))
-			s.Watch(propagationTime, func() bool { s.SampleList(i.Service); return false })
+			s.Watch(client.VisibleWithin(), func() bool { s.SampleList(i.Service); return false })
 			s.List("moved", i.Service, api.DefaultCluster, "elsewhere")
 		},
 		Checks: []suites.Check{
@@ -74,7 +74,8 @@ func listedInstance() scenario {
 			c.Request("register", wire.InstanceRequest{
 				Request: wire.NewRequest(wire.ModuleNaming), ServiceRef: i.Service.Ref(), Type: new(wire.Text(wire.VerbRegister)), Instance: &data,
 			})
-			s.Sleep(2 * propagationTime) // also for the other nodes of a cluster
+			s.AwaitVisible()
+			s.AwaitVisible() // also for the other nodes of a cluster
 			c.Query("query", i.Service)
 		},
 		Checks: []suites.Check{

@@ -46,7 +46,7 @@ func oneAddress() scenario {
 				s.RecordValue(fact, neighbour.Name)
 				s.Register("register", s.NewInstanceAs("neighbour", neighbour))
 			}
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			for n, place := range all {
 				i.Service = place
 				s.List(fmt.Sprint("list-", n), place)
@@ -60,7 +60,7 @@ func oneAddress() scenario {
 			s.ServiceNames("names", first)
 			i.Service = first
 			s.Deregister("deregister", i)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			for n, place := range all {
 				s.List(fmt.Sprint("after-", n), place)
 			}
@@ -72,10 +72,15 @@ func oneAddress() scenario {
 					g.Expect(h).To(match.HaveResponse(fmt.Sprint("detail-", n)).WithStatus(http.StatusOK).Showing(h, "instance", fmt.Sprint("that of place ", n), in(n)))
 					g.Expect(h).To(match.HaveResponse(fmt.Sprint("statuses-", n)).WithStatus(http.StatusOK).ShowingAs(h, "instance", api.Healthy))
 				}
-				g.Expect(h).To(match.HaveResponse("detail-nowhere").WithStatus(http.StatusNotFound))
-				g.Expect(h).To(match.HaveResponse("detail-no-port").WithStatus(http.StatusNotFound))
-				g.Expect(h).To(match.HaveResponse("statuses-nowhere").ShowingAs(h, "instance", api.Absent))
+				g.Expect(h).To(match.HaveResponse("detail-nowhere").Rejecting())
+				g.Expect(h).To(match.HaveResponse("detail-no-port").Rejecting())
+				g.Expect(h).To(match.HaveResponse("statuses-nowhere").Satisfying("no such instance, or an error", func(a match.Answer) bool {
+					return a.Status != http.StatusOK || a.State(match.Fact(h, "instance")) == api.Absent
+				}))
 			}),
+			expect("unknown-instance-status",
+				match.HaveResponse("detail-nowhere").WithStatus(http.StatusNotFound),
+				match.HaveResponse("detail-no-port").WithStatus(http.StatusNotFound)),
 			check("services-of-one-group", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("names").Naming(h, "service").
 					NotNaming(h, "in-other-group").NotNaming(h, "in-other-namespace"))

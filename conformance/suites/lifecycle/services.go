@@ -3,7 +3,6 @@ package lifecycle
 import (
 	"net/http"
 	"strings"
-	"time"
 
 	"github.com/onsi/gomega"
 
@@ -40,15 +39,15 @@ func serviceSettings() scenario {
 			s.Send("update-unknown", s.API.UpdateService(x, map[string]string{"protectThreshold": "0.1"}))
 			s.Send("delete-unknown", s.API.DeleteService(x))
 			s.CreateService("create", x, map[string]string{"protectThreshold": "0.5", "metadata": `{"stage":"1","first":"yes"}`})
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.Send("created", s.API.GetService(x))
 			s.ServiceNames("names-created", x)
 			s.CreateService("create-again", x, map[string]string{"protectThreshold": "0.7"})
 			s.Send("update", s.API.UpdateService(x, map[string]string{"protectThreshold": "0.25", "metadata": `{"stage":"2"}`}))
-			s.Sleep(time.Second)
+			s.AwaitVisible()
 			s.Send("updated", s.API.GetService(x))
 			s.Send("delete", s.API.DeleteService(x))
-			s.Sleep(time.Second) // Nacos 1 deletes a service after its response
+			s.AwaitVisible() // Nacos 1 deletes a service after its response
 			s.Send("deleted", s.API.GetService(x))
 			s.ServiceNames("names-deleted", x)
 		},
@@ -58,7 +57,8 @@ func serviceSettings() scenario {
 				g.Expect(h).To(settings(h, "created", 0.5, map[string]string{"stage": "1", "first": "yes"}))
 				g.Expect(h).To(match.HaveResponse("names-created").Naming(h, "service"))
 			}),
-			check("service-create-existing", func(g gomega.Gomega, h engine.History) {
+			expect("service-create-existing", match.HaveResponse("create-again").Rejecting(), match.HaveResponse("create").Succeeding()),
+			check("service-create-existing-text", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(refused(h, "create-again", codeServiceExists))
 			}),
 			check("service-update", func(g gomega.Gomega, h engine.History) {
@@ -69,15 +69,18 @@ func serviceSettings() scenario {
 				g.Expect(h).To(match.HaveResponse("names-created").Naming(h, "service"))
 				g.Expect(h).To(match.HaveResponse("delete").Succeeding())
 				g.Expect(h).To(match.HaveResponse("names-deleted").NotNaming(h, "service"))
-				g.Expect(h).To(match.HaveResponse("deleted").WithStatus(suites.Status(h)))
+				g.Expect(h).To(match.HaveResponse("deleted").Rejecting())
 			}),
-			check("service-get-unknown", func(g gomega.Gomega, h engine.History) {
+			expect("service-get-unknown", match.HaveResponse("get-unknown").Rejecting(), match.HaveResponse("created").WithStatus(http.StatusOK)),
+			check("service-get-unknown-text", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(refused(h, "get-unknown", codeServiceUnknown))
 			}),
-			check("service-update-unknown", func(g gomega.Gomega, h engine.History) {
+			expect("service-update-unknown", match.HaveResponse("update-unknown").Rejecting(), match.HaveResponse("update").Succeeding()),
+			check("service-update-unknown-text", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(refused(h, "update-unknown", codeServiceUnknown))
 			}),
-			check("service-delete-unknown", func(g gomega.Gomega, h engine.History) {
+			expect("service-delete-unknown", match.HaveResponse("delete-unknown").Rejecting(), match.HaveResponse("delete").Succeeding()),
+			check("service-delete-unknown-text", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(refused(h, "delete-unknown", codeServiceUnknown))
 			}),
 		},
@@ -105,20 +108,20 @@ func serviceWithInstance() scenario {
 			s.RecordValue("emptied", leaves.Service.Name)
 			s.Register("register", i)
 			s.Register("register", leaves)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.ServiceNames("names-occupied", i.Service)
 			s.Send("delete-occupied", s.API.DeleteService(i.Service))
-			s.Watch(propagationTime, func() bool { s.SampleList(i.Service); return false })
+			s.Watch(client.VisibleWithin(), func() bool { s.SampleList(i.Service); return false })
 			s.Deregister("deregister", leaves)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.Send("delete-empty", s.API.DeleteService(leaves.Service))
-			s.Sleep(time.Second) // Nacos 1 deletes a service after its response
+			s.AwaitVisible() // Nacos 1 deletes a service after its response
 			s.ServiceNames("names-deleted", i.Service)
 		},
 		Checks: []suites.Check{
 			check("service-delete-occupied", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(match.HaveResponse("delete-occupied").WithStatus(suites.Status(h)))
-				g.Expect(h).To(match.StayListed().Since("delete-occupied").In("list").Until(propagationTime))
+				g.Expect(h).To(match.HaveResponse("delete-occupied").Rejecting())
+				g.Expect(h).To(match.StayListed().Since("delete-occupied").In("list").Until(client.VisibleWithin()))
 			}),
 			check("service-delete-occupied-text", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(refused(h, "delete-occupied", codeServiceNotEmpty))

@@ -40,7 +40,7 @@ func setUp() scenario {
 			c.Request("health", health)
 			c.Request("check", hello)
 			c.Register("register", i)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			c.Query("published", i.Service)
 			c.Call("unknown", "NoSuchRequest", "{}")
 			c.Call("unreadable", "HealthCheckRequest", "{")
@@ -54,7 +54,7 @@ func setUp() scenario {
 			s.Sleep(time.Second)
 			c.Query("kept", i.Service)
 			c.Register("register-again", i)
-			s.Sleep(time.Second)
+			s.AwaitVisible()
 			c.Query("after", i.Service)
 		},
 		Checks: []suites.Check{
@@ -113,7 +113,7 @@ func plainSetUp() scenario {
 			setup.AbilityTable = nil
 			s.Mark("set-up")
 			c.SetUp(setup)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			c.HealthCheck("health")
 		},
 		Checks: []suites.Check{
@@ -138,7 +138,7 @@ func unlabelledSetUp() scenario {
 			c.SetUp(setup)
 			c.Register("register", i)
 			c.Subscribe("subscribe", i.Service, true)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			c.Query("query", i.Service)
 		},
 		Checks: []suites.Check{

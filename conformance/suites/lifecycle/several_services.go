@@ -26,14 +26,14 @@ func severalServices() scenario {
 				a.Subscribe("subscribe", i.Service, true)
 			}
 			b.Subscribe("subscribe", first.Service, true)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			a.Deregister("deregister", first)
 			a.Subscribe("unsubscribe", second.Service, false)
 			b.Close()
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			a.Query("second", second.Service)
 			s.Register("register-later", s.NewInstanceAs("later", first.Service))
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 		},
 		Checks: []suites.Check{
 			check("deregistration-of-one-service", func(g gomega.Gomega, h engine.History) {

@@ -29,15 +29,15 @@ func manySubscriptions() scenario {
 			s.Register("register-neighbour", neighbour)
 			c.Subscribe("subscribe", api.Service{Namespace: "public", Group: neighbour.Service.Group, Name: i.Service.Name}, true)
 			c.Subscribe("subscribe", api.Service{Namespace: s.Name("other-ns"), Group: i.Service.Group, Name: i.Service.Name}, true)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.Register("register", i)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			s.Register("register-other", other)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 			c.ServiceNames("names", i.Service)
 			b.Subscribe("unsubscribe", i.Service, false)
 			s.Deregister("deregister", i)
-			s.Sleep(propagationTime)
+			s.AwaitVisible()
 		},
 		Checks: []suites.Check{
 			check("every-subscriber-pushed", func(g gomega.Gomega, h engine.History) {

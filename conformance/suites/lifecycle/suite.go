@@ -5,6 +5,7 @@ package lifecycle
 import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/exact"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 )
 
@@ -20,7 +21,7 @@ var (
 
 // Suite returns the suite of the area.
 func Suite() engine.Suite[*fixtures.Target] {
-	return suites.NewSuite("lifecycle", []scenario{
+	return suites.NewSuite("lifecycle", append([]scenario{
 		registration(), registrationOverGRPC(), defaults(), defaultType(), identity(), groupedName(), namespaceOverGRPC(), oneAddress(),
 		reregistration(), deregistration(), deregistrationOverGRPC(), deregistrationOfNothing(),
 		refusals(), bounds(), refusalOverGRPC(), routes(), missingParameters(),
@@ -31,5 +32,5 @@ func Suite() engine.Suite[*fixtures.Target] {
 		severalServices(), requestOrder(), requestOrderOverGRPC(), otherAddresses(), addressOfBothAPIs(), addressInTwoClusters(), listedInstance(),
 		emptied(), neverUsed(), neverUsedButSubscribed(), recreatedService(), expiredMetadata(), instanceMetadata(), persistentMetadata(), occupiedServices(),
 		withoutGroup(), withoutName(), withoutNameOverGRPC(), cleaningBesideNameless(),
-	})
+	}, exact.Details(details()...)...))
 }

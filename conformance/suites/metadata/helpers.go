@@ -1,20 +1,15 @@
 package metadata
 
 import (
-	"time"
-
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// settle is how long scenarios wait for the effect of a change, which readers see after 0.65 s.
-const settle = 2 * time.Second
-
 // untilListed reads the instances of the service until all of the given ones are among them.
 func untilListed(s *client.Session, instances ...api.Instance) {
-	s.Watch(settle, func() bool {
+	s.AwaitVisible(func() bool {
 		list := s.SampleList(instances[0].Service)
 		for _, i := range instances {
 			if !list.State(i.Address()).IsPresent() {
@@ -27,7 +22,7 @@ func untilListed(s *client.Session, instances ...api.Instance) {
 
 // listAfterChange reads the instances of the service when a change must be visible.
 func listAfterChange(s *client.Session, name string, service api.Service) {
-	s.Sleep(settle)
+	s.AwaitVisible()
 	s.List(name, service)
 }
 

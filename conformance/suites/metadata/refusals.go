@@ -29,10 +29,14 @@ func refusedUpdates() scenario {
 		},
 		Checks: []suites.Check{
 			check("update-checks-weight", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(suites.Refused(h, "update-heavy", 21001))
+				g.Expect(h).To(match.HaveResponse("update-heavy").Rejecting())
 				g.Expect(h).To(match.HaveResponse("after").ShowingWeight(h, "instance", 5))
 			}),
-			check("update-needs-service", func(g gomega.Gomega, h engine.History) {
+			check("update-checks-weight-text", func(g gomega.Gomega, h engine.History) {
+				g.Expect(h).To(suites.Refused(h, "update-heavy", 21001))
+			}),
+			suites.Expect("update-needs-service", match.HaveResponse("update-unknown").Rejecting(), match.HaveResponse("register").Succeeding()),
+			check("update-needs-service-text", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(suites.Refused(h, "update-unknown", 21004, "{service}", match.Fact(h, "unknown")))
 			}),
 		},

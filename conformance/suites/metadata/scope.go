@@ -40,7 +40,7 @@ func scope() scenario {
 			s.FullBeat("beat", i, map[string]any{"metadata": map[string]string{"a": "1"}})
 			listAfterChange(s, "renewed", i.Service)
 			s.Register("move", i.With("clusterName", "other"))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("moved", i.Service, "other")
 		},
 		Checks: []suites.Check{

@@ -13,18 +13,18 @@ import (
 // overriddenInstance registers an instance, lets an operator update it, registers it again, and restarts it.
 func overriddenInstance(s *client.Session, r client.Registrar, i api.Instance, read func(name string)) {
 	r.Register("register", i.With("metadata", `{"a":"1","b":"1"}`).With("weight", "5"))
-	s.Sleep(settle) // the push for the registration has come
+	s.AwaitVisible() // the push for the registration has come
 	s.Update("update", i.With("metadata", `{"b":"2","c":"3"}`).With("weight", "2"))
-	s.Sleep(settle)
+	s.AwaitVisible()
 	read("updated")
 	r.Register("register-again", i.With("metadata", `{"b":"9","d":"4"}`).With("weight", "6"))
-	s.Sleep(settle)
+	s.AwaitVisible()
 	read("registered-again")
 	r.Deregister("deregister", i)
-	s.Sleep(settle)
+	s.AwaitVisible()
 	read("gone")
 	r.Register("return", i.With("metadata", `{"e":"5"}`).With("weight", "7"))
-	s.Sleep(settle)
+	s.AwaitVisible()
 	read("returned")
 }
 
@@ -96,7 +96,7 @@ func updateOverGRPC() scenario {
 			c.Subscribe("subscribe", i.Service, true)
 			overriddenInstance(s, c, i, func(name string) { c.Query(name, i.Service) })
 			s.Update("disable", i.With("enabled", "false"))
-			s.Sleep(settle)
+			s.AwaitVisible()
 		},
 		Checks: append(overrideChecks("a."),
 			check("update-pushed", func(g gomega.Gomega, h engine.History) {

@@ -25,7 +25,7 @@ func clients() scenario {
 			s.Register("register", i)
 			c := s.Connect("a")
 			c.Subscribe("subscribe", i.Service, true)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			registered, _ := c.Request("id", wire.ServerCheckRequest{Request: wire.NewRequest(wire.ModuleInternal)}).JSON()["connectionId"].(string)
 			s.RecordValue("connection", registered)
 
@@ -42,7 +42,7 @@ func clients() scenario {
 			read(s, "all-publishers", inspect("/service/publisher/list"), group, name)
 			read(s, "subscribers", inspect("/service/subscriber/list"), group, name)
 			c.Close()
-			s.Sleep(settle)
+			s.AwaitVisible()
 			read(s, "all-after", inspect("/list"))
 			read(s, "of-connection-after", inspect(""), ofConnection)
 		},

@@ -32,7 +32,7 @@ func namespaces() scenario {
 			s.Send("create-again", create)
 			read(s, "created", list)
 			s.Register("register", i)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Send("delete", remove)
 			read(s, "deleted", list)
 			s.List("instances", i.Service)

@@ -21,10 +21,10 @@ func status() scenario {
 		APIs:        suites.HTTP,
 		Run: func(s *client.Session) {
 			s.Register("register", s.NewInstance(s.NewService("counted")))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			read(s, "liveness", s.API.GetLiveness())
 			read(s, "readiness", s.API.GetReadiness())
-			read(s, "metrics", s.API.GetMetrics(), [2]string{"onlyStatus", "false"})
+			readMetrics(s)
 			read(s, "metrics-by-default", s.API.GetMetrics())
 			if s.API != api.V2 {
 				read(s, "state", s.API.GetState())
@@ -65,6 +65,13 @@ func status() scenario {
 			check("version-reported.v3", versionReported),
 		},
 	}
+}
+
+// readMetrics reads all metrics. Nacos fails if a client of another scenario disconnects at that moment, so it tries again.
+func readMetrics(s *client.Session) {
+	s.SendUntil("metrics", s.API.GetMetrics().With("onlyStatus", "false"), func(a api.Answer) bool {
+		return a.Status != http.StatusInternalServerError
+	})
 }
 
 // healthy matches the positive response to a health check: OK over v1, code 0 over v2 and v3.

@@ -2,11 +2,10 @@
 package operator
 
 import (
-	"time"
-
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/exact"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -15,14 +14,11 @@ type scenario = suites.Scenario
 
 var check = suites.NewCheck
 
-// settle is how long scenarios wait for the effect of a change, which readers see after 0.65 s.
-const settle = 2 * time.Second
-
 // Suite returns the suite of the area.
 func Suite() engine.Suite[*fixtures.Target] {
-	return suites.NewSuite("operator", []scenario{
+	return suites.NewSuite("operator", append([]scenario{
 		status(), forcedStatus(), writeOnly(), switches(), pushesOff(), pushesOffOverGRPC(), clients(), responsibleServer(), namespaces(),
-	})
+	}, exact.Details(details()...)...))
 }
 
 // read sends a request. Each parameter is a name with its value.

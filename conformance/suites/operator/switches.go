@@ -55,14 +55,14 @@ func pushesOff() scenario {
 		Run: func(s *client.Session) {
 			service := s.NewService("frozen")
 			s.Register("register", s.NewInstanceAs("first", service))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("before", service)
 			s.SetSwitch("off", client.PushEnabled, "false")
 			s.Register("register", s.NewInstanceAs("second", service))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("while-off", service)
 			s.SetSwitch("on", client.PushEnabled, "true")
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("while-on", service)
 		},
 		Checks: []suites.Check{
@@ -86,15 +86,15 @@ func pushesOffOverGRPC() scenario {
 			service := s.NewServiceIn("public", "silent")
 			c := s.Connect("a")
 			c.Subscribe("subscribe", service, true)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.SetSwitch("off", client.PushEnabled, "false")
 			s.Register("register", s.NewInstanceAs("first", service))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Mark("still-off")
 			s.Sleep(client.PollInterval)
 			s.SetSwitch("on", client.PushEnabled, "true")
 			s.Register("register-again", s.NewInstanceAs("second", service))
-			s.Sleep(settle)
+			s.AwaitVisible()
 		},
 		Checks: []suites.Check{
 			check("push-switch", func(g gomega.Gomega, h engine.History) {

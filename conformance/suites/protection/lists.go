@@ -13,9 +13,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// settle is how long scenarios wait for the effect of a registration: the read lag of 0.65 s, and the grace of a second.
-const settle = 1700 * time.Millisecond
-
 // lasting keeps an instance healthy without heartbeats. On a slow server, scenarios take longer than the default of 15 s.
 func lasting(i api.Instance) api.Instance {
 	return i.With("metadata", `{"preserved.heart.beat.timeout":"90000","preserved.ip.delete.timeout":"90000"}`)
@@ -41,7 +38,7 @@ func register(s *client.Session, service api.Service) (unhealthy api.Instance) {
 	add("disabled-1", "mixed", "enabled", "false")
 	add("disabled-2", "mixed", "enabled", "false")
 	s.Parallel(all...)
-	s.Sleep(settle)
+	s.AwaitVisible()
 	return unhealthy
 }
 

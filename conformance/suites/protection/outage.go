@@ -28,7 +28,7 @@ func outage() scenario {
 			s.Parallel(
 				func() { s.Repeat(5*time.Second, removed, func() { s.Beat("beat", renewed) }) },
 				func() {
-					s.Sleep(settle)
+					s.AwaitVisible()
 					protect(s, service, "0.6")
 					s.SleepUntil(start, unhealthy)
 					s.Send("statuses", s.API.ListAllInstances(service))
@@ -63,13 +63,13 @@ func persistent() scenario {
 			s.Register("register", s.NewInstanceAs("healthy", service).With("ephemeral", "false"))
 			unhealthy := s.NewInstanceAs("unhealthy", service).With("ephemeral", "false")
 			s.Register("register", unhealthy.With("healthy", "false"))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("protected", service)
 			protect(s, service, "0.1")
 			s.List("unprotected", service)
 			s.Send("settings", s.API.GetService(service))
 			s.Register("register-healthy", unhealthy)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("registered-again", service)
 		},
 		Checks: []suites.Check{

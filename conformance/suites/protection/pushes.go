@@ -22,11 +22,11 @@ func pushes() scenario {
 			s.Register("register", healthy)
 			c := s.Connect("a")
 			c.Subscribe("subscribe", healthy.Service, true)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			protect(s, healthy.Service, "0.5")
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Register("register-unhealthy", unhealthy)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			c.Subscribe("subscribe-again", healthy.Service, true)
 		},
 		Checks: []suites.Check{
@@ -54,10 +54,11 @@ func datagrams() scenario {
 			service := s.NewService("datagrams")
 			s.Register("register", s.NewInstanceAs("healthy", service))
 			s.Receive("a").Subscribe("subscribe", service)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			protect(s, service, "0.6")
 			s.Register("register-unhealthy", s.NewInstanceAs("unhealthy", service).With("healthy", "false"))
-			s.Sleep(2 * settle) // Nacos 1.4 pushes later
+			s.AwaitVisible()
+			s.AwaitVisible() // Nacos 1.4 pushes later
 		},
 		Checks: []suites.Check{
 			check("protection-in-datagrams.udp", func(g gomega.Gomega, h engine.History) {

@@ -34,18 +34,18 @@ func ratio() scenario {
 				all = append(all, lasting(s.NewInstanceAs(fmt.Sprint("instance-", n), service)))
 				s.Register("register", all[n].With("healthy", strconv.FormatBool(n < healthy)))
 			}
-			s.Sleep(settle)
+			s.AwaitVisible()
 			protect(s, service, "0.69")
 			s.List("above", service)
 			protect(s, service, "0.7")
 			s.List("equal", service)
 			s.Beat("recover", all[healthy])
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("recovered", service)
 			for _, i := range all[:weightless] {
 				s.Register("drain", i.With("weight", "0"))
 			}
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("drained", service)
 		},
 		Checks: []suites.Check{

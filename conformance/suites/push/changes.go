@@ -27,14 +27,14 @@ func changes(t transport) scenario {
 			second, third := s.NewInstance(first.Service), s.NewInstanceAs("third", first.Service)
 			s.Register("register", first)
 			repeat := t.subscribe(s, "a", first.Service)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Mark("changes")
 			s.Parallel(
 				func() { s.Register("change", second) },
 				func() { s.Register("change", third) },
 				func() { s.Deregister("change", first) },
 			)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			repeat()
 			s.Mark("steady")
 			n := 0
@@ -42,11 +42,11 @@ func changes(t transport) scenario {
 				n++
 				s.Register("version", second.With("metadata", versioned(n)))
 			})
-			s.Sleep(settle)
+			s.AwaitVisible()
 			repeat()
 			s.Register("version", second.With("metadata", versioned(last-1)))
 			s.Register("last-version", second.With("metadata", versioned(last)))
-			s.Sleep(settle)
+			s.AwaitVisible()
 		},
 		Checks: []suites.Check{
 			check("changes-merged."+t.name, func(g gomega.Gomega, h engine.History) {
@@ -84,11 +84,11 @@ func persistent(t transport) scenario {
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewServiceIn("public", "persistent")).With("ephemeral", "false")
 			t.subscribe(s, "a", i.Service)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Register("register", i)
 			s.Sleep(1500 * time.Millisecond) // the first health check comes after 2 s, and may cause a push
 			s.Deregister("deregister", i)
-			s.Sleep(settle)
+			s.AwaitVisible()
 		},
 		Checks: []suites.Check{
 			check("change-pushed.persistent-"+t.name, func(g gomega.Gomega, h engine.History) {

@@ -22,7 +22,7 @@ func datagrams() scenario {
 			first := s.NewInstanceAs("first", service).With("clusterName", "one").With("metadata", lasting)
 			second := s.NewInstanceAs("second", service).With("clusterName", "two")
 			s.Register("register", first)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			a, one, unknown := s.Receive("a"), s.Receive("one"), s.Receive("unknown")
 			unknown.Agent = "curl/8.5.0"
 			subscribe := func() {
@@ -31,16 +31,16 @@ func datagrams() scenario {
 				unknown.Subscribe("subscribe", service)
 			}
 			subscribe()
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Register("register-second", second)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			subscribe() // clients repeat it every 10 s
 			s.Update("update", second.With("weight", "5"))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Deregister("deregister-first", first)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Deregister("deregister-second", second)
-			s.Sleep(settle)
+			s.AwaitVisible()
 		},
 		Checks: []suites.Check{
 			check("change-pushed.registration-udp", func(g gomega.Gomega, h engine.History) {
@@ -89,13 +89,13 @@ func longLists() scenario {
 			service := s.NewService("long")
 			a := s.Receive("a")
 			a.Subscribe("subscribe", service)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Register("register", s.NewInstance(service))
-			a.Await(settle)
+			a.Await(client.VisibleWithin())
 			for range 8 {
 				s.Register("register-more", s.NewInstanceAs("more", service))
 			}
-			a.Await(settle)
+			a.Await(client.VisibleWithin())
 		},
 		Checks: []suites.Check{
 			check("long-datagram-compressed.udp", func(g gomega.Gomega, h engine.History) {

@@ -30,7 +30,7 @@ func polling() scenario {
 			s.Repeat(interval, 3*interval, func() { polling.Subscribe("subscribe", i.Service) })
 			s.SleepUntil(start, length)
 			s.Register("register", i)
-			polling.Await(settle)
+			polling.Await(client.VisibleWithin())
 			s.Sleep(time.Second)
 		},
 		Checks: []suites.Check{
@@ -57,18 +57,18 @@ func clusters() scenario {
 			a := s.Connect("a")
 			a.Subscribe("subscribe-one", service, true, "one")
 			a.Subscribe("subscribe-two", service, true, "two")
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Register("register-one", s.NewInstanceAs("one", service).With("clusterName", "one"))
 			s.Register("register-two", second)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Register("register-same", second)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			a.Subscribe("unsubscribe", service, false)
 			a.Subscribe("unsubscribe-again", service, false)
 			a.Subscribe("subscribe-again", service, true, "two")
-			s.Sleep(settle)
+			s.AwaitVisible()
 			a.Register("register-own", s.NewInstanceAs("own", service).With("clusterName", "two"))
-			s.Sleep(settle)
+			s.AwaitVisible()
 		},
 		Checks: []suites.Check{
 			check("clusters-replaced.grpc", func(g gomega.Gomega, h engine.History) {

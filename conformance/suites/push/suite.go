@@ -2,11 +2,10 @@
 package push
 
 import (
-	"time"
-
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/exact"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -15,17 +14,13 @@ type scenario = suites.Scenario
 
 var check = suites.NewCheck
 
-// settle is how long scenarios wait for a push. It is longer than the latest one that passes, so that a late push can be
-// distinguished from none.
-const settle = 2500 * time.Millisecond
-
 // Suite returns the suite of the area.
 func Suite() engine.Suite[*fixtures.Target] {
 	scenarios := []scenario{datagrams(), health(), longLists(), polling(), unacknowledgedDatagram(), unacknowledged(), clusters()}
 	for _, t := range transports {
 		scenarios = append(scenarios, changes(t), persistent(t))
 	}
-	return suites.NewSuite("push", scenarios)
+	return suites.NewSuite("push", append(scenarios, exact.Details(details()...)...))
 }
 
 // transport is a way in which subscribers get pushes. Its name is the last part of the ids of its scenarios and checks.

@@ -28,11 +28,11 @@ func unacknowledged() scenario {
 			responding.Subscribe("subscribe", i.Service, true)
 			silent.Subscribe("subscribe", i.Service, true)
 			rejecting.Subscribe("subscribe", other.Service, true)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			silent.SetAcks(wire.AckNone)
 			rejecting.SetAcks(wire.AckFail)
-			silent.AwaitNext(message, settle, func() { s.Register("register", i.With("metadata", versioned(1))) })
-			silent.AwaitNext(message, settle, func() {
+			silent.AwaitNext(message, client.VisibleWithin(), func() { s.Register("register", i.With("metadata", versioned(1))) })
+			silent.AwaitNext(message, client.VisibleWithin(), func() {
 				s.Parallel( // so that a slow network does not separate the pushes
 					func() { s.Register("register-other", other) },
 					func() { s.Register("register-again", i.With("metadata", versioned(2))) },
@@ -74,16 +74,16 @@ func unacknowledgedDatagram() scenario {
 			responding.Subscribe("subscribe", i.Service)
 			silent.Subscribe("subscribe", i.Service)
 			forgetful.Subscribe("subscribe", changing.Service)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			silent.Acknowledge(false)
 			forgetful.Acknowledge(false)
 			s.Register("register-first", changing.With("metadata", versioned(1)))
-			forgetful.Await(settle)
+			forgetful.Await(client.VisibleWithin())
 			forgetful.Acknowledge(true)
 			s.Sleep(100 * time.Millisecond) // so that the push is certainly before the next request
 			s.Register("register-again", changing.With("metadata", versioned(2)))
 			s.Register("register", i)
-			silent.Await(settle)
+			silent.Await(client.VisibleWithin())
 			s.Sleep(100 * time.Millisecond) // so that the push is certainly before the mark
 			s.Mark("pushed")
 			s.Sleep(length)

@@ -30,18 +30,18 @@ func application(way string, class engine.Class, description string, disturb fun
 			a := s.StartApplication("app")
 			a.Register(i)
 			a.Subscribe(other.Service)
-			s.Watch(settle, func() bool { return s.SampleList(i.Service).State(i.Address()).IsPresent() })
+			s.AwaitVisible(func() bool { return s.SampleList(i.Service).State(i.Address()).IsPresent() })
 			disturb(s, a, i)
 			s.Watch(redoTime, func() bool { return s.SampleList(i.Service).State(i.Address()).IsPresent() })
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("after", i.Service)
 			s.Register("register-other", other)
-			s.Sleep(settle)
+			s.AwaitVisible()
 		},
 		Checks: []suites.Check{
 			check("application-restores.*-"+way, func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("after").ShowingOnly(h, "instance"))
-				g.Expect(h).To(match.ReceiveMessage("app.changed").Since("register-other").Within(engine.Window{Until: settle}).
+				g.Expect(h).To(match.ReceiveMessage("app.changed").Since("register-other").Within(engine.Window{Until: client.VisibleWithin()}).
 					Where("with the instance", func(a match.Answer) bool { return a.State(match.Fact(h, "other")).IsPresent() }))
 				g.Expect(h).To(back(h, match.Fact(h, "client library")+" had its instance back"))
 			}),

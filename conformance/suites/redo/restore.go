@@ -12,9 +12,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// settle is how long scenarios wait for the effect of a change, which readers see after 0.65 s.
-const settle = 2 * time.Second
-
 // reconnect is a way in which a client gets a new connection. It returns that connection, named "new".
 type reconnect func(s *client.Session, old *client.Connection, service api.Service) *client.Connection
 
@@ -47,7 +44,7 @@ func reset() scenario {
 		"An administrator asks a gRPC client to reconnect. The client restores its instance and its subscription on a new connection.",
 		func(s *client.Session, old *client.Connection, _ api.Service) *client.Connection {
 			old.Reset("reset")
-			old.Await("ConnectResetRequest", settle)
+			old.Await("ConnectResetRequest", client.VisibleWithin())
 			c := s.Connect("new")
 			old.Close()
 			s.Sleep(pause)
@@ -73,12 +70,12 @@ func batch() scenario {
 			two := s.NewInstanceAs("two", one.Service)
 			old := s.Connect("old")
 			old.RegisterBatch("register", one.Service, one, two)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			old.Close()
-			s.Sleep(settle) // until the server has removed the batch
+			s.AwaitVisible() // until the server has removed the batch
 			c := s.Connect("new")
 			c.RegisterBatch("register", one.Service, one, two)
-			s.Repeat(client.PollInterval, settle, func() { s.SampleList(one.Service) })
+			s.Repeat(client.PollInterval, client.VisibleWithin(), func() { s.SampleList(one.Service) })
 			s.List("after", one.Service)
 		},
 		Checks: []suites.Check{
@@ -104,16 +101,16 @@ func restore(way string, class engine.Class, description string, reconnect recon
 			old := s.Connect("old")
 			old.Register("register", i)
 			old.Subscribe("subscribe", other.Service, true)
-			s.Sleep(settle) // until the server has pushed the registration
+			s.AwaitVisible() // until the server has pushed the registration
 			s.SampleList(i.Service)
 			c := reconnect(s, old, i.Service)
 			s.SampleList(i.Service)
 			c.Register("register", i)
 			c.Subscribe("subscribe", other.Service, true)
-			s.Repeat(client.PollInterval, settle, func() { s.SampleList(i.Service) })
+			s.Repeat(client.PollInterval, client.VisibleWithin(), func() { s.SampleList(i.Service) })
 			s.List("after", i.Service)
 			s.Register("register-other", other)
-			c.AwaitCount("NotifySubscriberRequest", 2, settle) // the subscription causes the first one
+			c.AwaitCount("NotifySubscriberRequest", 2, client.VisibleWithin()) // the subscription causes the first one
 		},
 		Checks: append([]suites.Check{
 			check("registration-restored.*-"+way, func(g gomega.Gomega, h engine.History) {

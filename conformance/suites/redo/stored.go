@@ -61,11 +61,11 @@ func restartWithData(s *client.Session) {
 	register("kept", service, "false")
 	removed, persistent := register("removed", service, "false"), register("persistent", service, "false")
 	ephemeral := register("ephemeral", s.NewService("updated"), "true")
-	s.Sleep(settle)
+	s.AwaitVisible()
 	s.Update("update-persistent", persistent.With("weight", "2").With("metadata", `{"a":"2"}`))
 	s.Update("update-ephemeral", ephemeral.With("weight", "2").With("metadata", `{"a":"2"}`))
 	s.Deregister("deregister", removed)
-	s.Sleep(settle)
+	s.AwaitVisible()
 	s.List("persistent-before", service)
 	s.List("ephemeral-before", ephemeral.Service)
 

@@ -35,7 +35,7 @@ func longList() scenario {
 			c := s.Connect("a")
 			c.Subscribe("subscribe", service, true)
 			c.RegisterBatch("register", service, batch...)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			c.Query("query", service)
 			s.List("list", service)
 		},
@@ -57,7 +57,7 @@ func pages() scenario {
 			for _, name := range []string{"first", "second", "third"} {
 				s.Register("register", s.NewInstanceAs(name, service))
 			}
-			s.Sleep(settle)
+			s.AwaitVisible()
 			list := s.API.ListCluster(service, api.DefaultCluster).With("pageSize", "2")
 			s.Send("page-1", list)
 			s.Send("page-2", list.With("pageNo", "2"))

@@ -40,7 +40,7 @@ func readSimilarNames(s *client.Session, read reader) {
 	lower, upper := s.NewService("orders"), s.NewService("ORDERS")
 	s.Register("register", s.NewInstanceAs("lower", lower))
 	s.Register("register", s.NewInstanceAs("upper", upper))
-	s.Sleep(settle)
+	s.AwaitVisible()
 	read("short-cluster", zoned, "east")
 	read("long-cluster", zoned, "east-2")
 	read("partly-unknown", zoned, "west", "EAST")

@@ -25,14 +25,14 @@ func subscribers() scenario {
 			s.Register("register", in("one", "healthy"))
 			s.Register("register", in("one", "unhealthy").With("healthy", "false"))
 			s.Register("register", in("one", "disabled").With("enabled", "false"))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			a.Subscribe("subscribe", service, true, "one")
 			b.Subscribe("subscribe", service, true, "two", "three")
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Register("register-first", in("one", "first").With("weight", "3").With("metadata", `{"zone":"x"}`))
 			s.Register("register-second", in("two", "second"))
 			s.Register("register-third", in("three", "third"))
-			s.Sleep(settle)
+			s.AwaitVisible()
 		},
 		Checks: []suites.Check{
 			check("subscription-has-unhealthy", func(g gomega.Gomega, h engine.History) {

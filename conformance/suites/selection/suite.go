@@ -2,8 +2,6 @@
 package selection
 
 import (
-	"time"
-
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -13,9 +11,6 @@ import (
 type scenario = suites.Scenario
 
 var check = suites.NewCheck
-
-// settle is how long scenarios wait for the effect of a request: the read lag of 0.65 s, the grace of a second, and a little more.
-const settle = 2 * time.Second
 
 // Suite returns the suite of the area.
 func Suite() engine.Suite[*fixtures.Target] {

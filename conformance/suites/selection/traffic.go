@@ -52,7 +52,7 @@ func changeTraffic(s *client.Session, r client.Registrar, read reader, service a
 	i := s.NewInstance(service)
 	change := func(send func(string, api.Instance) api.Answer, step, parameter, value string) {
 		send(step, i.With(parameter, value))
-		s.Sleep(settle)
+		s.AwaitVisible()
 		read("after-"+step, service)
 	}
 	change(r.Register, "register-0", "weight", "0")
@@ -99,7 +99,7 @@ func formerParameter() scenario {
 			service := s.NewService("enable")
 			s.Register("register", s.NewInstanceAs("enabled", service).With("enable", "true"))
 			s.Register("register", s.NewInstanceAs("disabled", service).With("enable", "false"))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("list", service)
 		},
 		Checks: []suites.Check{

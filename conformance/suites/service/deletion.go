@@ -23,11 +23,11 @@ func recreated() scenario {
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewServiceIn("", "recreated"))
 			s.CreateService("create", i.Service, map[string]string{"protectThreshold": "0.5", "metadata": `{"a":"1"}`})
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Send("created", s.API.GetService(i.Service))
-			s.DeleteService("delete", i.Service, settle)
+			s.DeleteService("delete", i.Service, client.VisibleWithin())
 			s.Register("register", i)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Send("recreated", s.API.GetService(i.Service))
 		},
 		Checks: []suites.Check{
@@ -52,11 +52,11 @@ func subscribed() scenario {
 			s.CreateService("create", i.Service, nil)
 			c := s.Connect("a")
 			c.Subscribe("subscribe", i.Service, true)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Send("delete", s.API.DeleteService(i.Service))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Register("register", i)
-			s.Sleep(settle)
+			s.AwaitVisible()
 		},
 		Checks: []suites.Check{
 			check("subscription-kept", func(g gomega.Gomega, h engine.History) {
@@ -81,11 +81,11 @@ func clusters() scenario {
 			leaves := s.NewInstanceAs("leaves", service).With("clusterName", "two")
 			s.Register("register", stays)
 			s.Register("register", leaves)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.List("list", service) // some servers show only clusters that were read
 			s.Send("both", s.API.GetService(service))
 			s.Deregister("deregister", leaves)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Send("one", s.API.GetService(service))
 		},
 		Checks: []suites.Check{
@@ -141,12 +141,12 @@ func disabledInstance() scenario {
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewServiceIn("", "disabled")).With("enabled", "false")
 			s.Register("register", i)
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Send("delete", s.API.DeleteService(i.Service))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.ServiceNames("names", i.Service)
 			s.Register("register-other", s.NewNeighbour("other", i))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Send("again", s.API.ListAllInstances(i.Service))
 		},
 		Checks: []suites.Check{

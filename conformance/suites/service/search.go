@@ -29,7 +29,7 @@ func threeServices(s *client.Session) (api.Service, api.Instance) {
 	i := s.NewInstance(next("orders-new"))
 	s.RecordValue("ip", i.IP)
 	s.Register("register", i)
-	s.Sleep(settle)
+	s.AwaitVisible()
 	return i.Service, i
 }
 

@@ -26,13 +26,13 @@ func settings() scenario {
 		Run: func(s *client.Session) {
 			service := s.NewServiceIn("", "settings")
 			s.CreateService("create", service, map[string]string{"protectThreshold": "0.5", "metadata": `{"a":"1"}`, "selector": labelSelector})
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Send("created", s.API.GetService(service))
 			s.Send("update-threshold", s.API.UpdateService(service, map[string]string{"protectThreshold": "0.25"}))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Send("threshold-updated", s.API.GetService(service))
 			s.Send("update-metadata", s.API.UpdateService(service, map[string]string{"metadata": `{"b":"2"}`}))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Send("metadata-updated", s.API.GetService(service))
 		},
 		Checks: []suites.Check{
@@ -83,7 +83,7 @@ func selectors() scenario {
 			service := s.NewServiceIn("", "unselected")
 			s.CreateService("create-unknown-type", service, map[string]string{"selector": `{"type":"zone"}`})
 			s.CreateService("create-without-meaning", service, map[string]string{"selector": `{"type":"label","expression":"near"}`})
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.ServiceNames("names", service)
 			if s.API != api.V2 { // which has no such list
 				s.Send("types", s.API.ListSelectorTypes())
@@ -127,7 +127,7 @@ func sameNames() scenario {
 			s.CreateService("create", namespace, map[string]string{"protectThreshold": "0.3"})
 			s.Send("update", s.API.UpdateService(one, map[string]string{"protectThreshold": "0.4"}))
 			s.Send("delete", s.API.DeleteService(group))
-			s.Sleep(settle)
+			s.AwaitVisible()
 			s.Send("updated", s.API.GetService(one))
 			s.Send("deleted", s.API.GetService(group))
 			s.Send("unchanged", s.API.GetService(namespace))

@@ -1,8 +1,7 @@
-package details
+package health
 
 import (
 	"net/http"
-	"sync/atomic"
 	"time"
 
 	"github.com/onsi/gomega"
@@ -11,14 +10,15 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/exact"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // threeChecks is how long three health checks and their effect take at most.
 const threeChecks = 23 * time.Second
 
-// healthChecks returns the scenarios about the checks of persistent instances.
-func healthChecks() []scenario {
+// details returns the scenarios about the checks of persistent instances.
+func details() []scenario {
 	return []scenario{httpChecks(), repeatedRegistration(), firstSuccess()}
 }
 
@@ -29,35 +29,27 @@ func httpChecks() scenario {
 		APIs:        suites.AnyHTTP,
 		Run: func(s *client.Session) {
 			service := s.NewServiceIn("", "http-checks")
-			s.CreateService(prepare, service, nil)
-			s.Send(prepare, s.API.UpdateCluster(service, api.DefaultCluster, api.HealthChecks{Checker: `{"type":"HTTP","path":"/"}`}))
+			s.CreateService(exact.Prepare, service, nil)
+			s.Send(exact.Prepare, s.API.UpdateCluster(service, api.DefaultCluster, api.HealthChecks{Checker: `{"type":"HTTP","path":"/"}`}))
 			ok, empty, limited := s.NewEndpoint("ok"), s.NewEndpoint("empty"), s.NewEndpoint("limited")
 			ok.Open(nil)
-			empty.Open(inTurn(http.StatusResetContent))
-			limited.Open(inTurn(http.StatusTooManyRequests, http.StatusOK))
+			empty.Open(alternating(http.StatusResetContent))
+			limited.Open(alternating(http.StatusTooManyRequests, http.StatusOK))
 			for _, e := range []*client.Endpoint{ok, empty, limited} {
 				s.Register("register", e.Instance(service))
 			}
-			s.Repeat(client.PollInterval, threeChecks, func() { s.SampleStatuses(service) })
+			s.Repeat(client.PollInterval, threeChecks, func() { sampleStatuses(s, service) })
 			s.RequireContact(s.Send("after", s.API.ListAllInstances(service)).State(ok.Address()), ok)
 		},
 		Checks: []suites.Check{
-			compare("check-encoding.ok", "ok.request"),
-			compare("check-connection.ok", "ok.request"),
+			exact.Compare("check-encoding.ok", "ok.request"),
+			exact.Compare("check-connection.ok", "ok.request"),
 			suites.NewCheck("check-without-content.empty", func(g gomega.Gomega, h engine.History) {
 				n := suites.Number(h, "checks")
 				g.Expect(h).To(match.TurnUnhealthy("empty").Since("register").In("statuses").Following("empty.request", n, n+1))
 			}),
 			stateAsRequired("check-repeated", "limited"),
 		},
-	}
-}
-
-// inTurn answers with one status after the other.
-func inTurn(statuses ...int) http.HandlerFunc {
-	var count atomic.Int64
-	return func(w http.ResponseWriter, _ *http.Request) {
-		w.WriteHeader(statuses[int(count.Add(1)-1)%len(statuses)])
 	}
 }
 
@@ -78,7 +70,7 @@ func repeatedRegistration() scenario {
 			i := e.Instance(s.NewServiceIn("", "repeated")).With("healthy", "false")
 			for _, step := range []string{"register", "register-again"} {
 				s.Register(step, i)
-				s.Sleep(time.Second) // until reads show the registration
+				s.Sleep(time.Second) // until reads show the registration, and before the next check
 				state := api.Unknown
 				s.Watch(19*time.Second, func() bool {
 					state = s.Sample(step+"-statuses", s.API.ListAllInstances(i.Service)).State(e.Address())
@@ -104,11 +96,11 @@ func firstSuccess() scenario {
 			i := e.Instance(s.NewServiceIn("", "first-success"))
 			r.Subscribe("subscribe", i.Service)
 			s.Register("register", i)
-			s.Sleep(pushed)
+			s.Sleep(exact.PushTime)
 			s.Mark("pushed")
 			s.Repeat(5*time.Second, threeChecks, func() { r.Subscribe("subscribe", i.Service) })
 			s.RequireContact(s.List("end", i.Service).State(e.Address()), e)
 		},
-		Checks: []suites.Check{pushedAsRequired("first-success", "usual", "pushed", "end")},
+		Checks: []suites.Check{exact.Pushes("first-success", "usual", "pushed", "end")},
 	}
 }

@@ -1,21 +1,19 @@
-package details
+package connection
 
 import (
 	"fmt"
 	"strings"
 
-	"github.com/onsi/gomega"
-
 	"github.com/nacos-tck/nacos-tck/conformance/client"
-	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/exact"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// calls returns the scenarios about requests over gRPC.
-func calls() []scenario {
+// details returns the scenarios about requests over gRPC.
+func details() []scenario {
 	return []scenario{
 		overGRPC("query-format", "The instances of a service are queried.", func(c *client.Connection, i api.Instance) {
 			c.Query("request", i.Service)
@@ -34,18 +32,13 @@ func calls() []scenario {
 	}
 }
 
-// overGRPC is overV1 for a request on a new connection.
+// overGRPC is exact.OverV1 for a request on a new connection.
 func overGRPC(name, description string, send func(c *client.Connection, i api.Instance)) scenario {
 	return scenario{
 		ID: "details." + name, Description: description, APIs: suites.GRPC,
 		Run:    func(s *client.Session) { send(s.Connect("a"), s.NewInstance(s.NewServiceIn("public", name))) },
-		Checks: []suites.Check{compare(name, "a.request")},
+		Checks: []suites.Check{exact.Compare(name, "a.request")},
 	}
-}
-
-// compare returns a check that compares the responses or messages of a name with the catalogue.
-func compare(name, event string) suites.Check {
-	return suites.NewCheck(name, func(g gomega.Gomega, h engine.History) { g.Expect(h).To(asRequired(h, match.HaveResponse(event))) })
 }
 
 func nullHeaders() scenario {
@@ -59,7 +52,7 @@ func nullHeaders() scenario {
 			c.SetUp(setup)
 			c.Call("request", "HealthCheckRequest", `{"headers":null}`)
 		},
-		Checks: []suites.Check{compare("null-headers", "a.request")},
+		Checks: []suites.Check{exact.Compare("null-headers", "a.request")},
 	}
 }
 
@@ -75,10 +68,10 @@ func unansweredReset() scenario {
 			s.Mark("asked")
 			c.Reset("reset")
 			s.Mark("answered")
-			s.SleepUntil(start, 2*settle) // so that the plan has time for the response
+			s.SleepUntil(start, 2*client.VisibleWithin()) // so that the plan has time for the response
 		},
 		Checks: []suites.Check{
-			compare("reset-format", "a.ConnectResetRequest"),
+			exact.Compare("reset-format", "a.ConnectResetRequest"),
 			suites.Expect("reset-wait", match.ReceiveMessage("answered").Since("asked")),
 		},
 	}
@@ -97,14 +90,14 @@ func manyWatched() scenario {
 				service = s.NewServiceIn("public", fmt.Sprint("watched-", n))
 				c.Register("register", s.NewInstance(service))
 			}
-			s.Sleep(settle)
+			s.AwaitVisible()
 			c.Request("watch", wire.NamingFuzzyWatchRequest{
 				Request: wire.NewRequest(wire.ModuleNaming), Namespace: new(wire.Text("public")), ReceivedGroupKeys: []*wire.Text{},
 				GroupKeyPattern: new(wire.Text("public>>" + service.Group + ">>*")), WatchType: new(wire.Text(wire.WatchServices)), Initializing: true,
 			})
-			c.AwaitCount(message, 3, 2*settle)
+			c.AwaitCount(message, 3, 2*client.VisibleWithin())
 			c.Close()
-			s.Sleep(settle) // until the services are empty and can be deleted
+			s.AwaitVisible() // until the services are empty and can be deleted
 		},
 		Checks: []suites.Check{
 			suites.Expect("watch-batches", match.ReceiveMessage("a."+message).Since("a.watch").Where("as one of two batches", func(a match.Answer) bool {

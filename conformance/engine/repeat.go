@@ -1,0 +1,163 @@
+package engine
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// secondRecording ends the id of a scenario that is recorded once more.
+const secondRecording = "#2"
+
+// repetitionTime is how long the second recordings may take together. If they would take longer alone, some run side by side.
+const repetitionTime = 2 * time.Minute
+
+// stall is a period in which the target or this process was slow.
+type stall struct{ from, to, worst time.Duration }
+
+func (r *run[E]) noteStall(s stall) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.stalls = append(r.stalls, s)
+}
+
+// repeat records the scenarios once more whose results prove nothing. The checks with such results then read the new recording.
+func (r *run[E]) repeat(ctx context.Context) {
+	shared, alone := r.scenariosToRepeat()
+	lanes := 1
+	for lanes < len(shared) && phaseLength(shared, lanes) > max(repetitionTime, shared[0].Duration) {
+		lanes++
+	}
+	needed := phaseLength(shared, lanes) + phaseLength(alone, 1)
+	if budget := r.Plan.options.Budget; needed == 0 || ctx.Err() != nil || budget > 0 && time.Since(r.start)+needed > budget {
+		return
+	}
+	r.write(repetitionNote(slices.Concat(shared, alone), lanes))
+	r.runPhase(ctx, shared, lanes)
+	r.runPhase(ctx, alone, 1)
+}
+
+// scenariosToRepeat returns them with the ids of their second recordings, the longest first.
+func (r *run[E]) scenariosToRepeat() (shared, alone []Scenario[E]) {
+	scenarios := slices.Concat(r.Plan.phases...)
+	if !slices.ContainsFunc(scenarios, func(t Scenario[E]) bool { return t.Repeatable }) {
+		return nil, nil
+	}
+	doubtful := r.doubtfulScenarios()
+	for _, t := range scenarios {
+		if !t.Repeatable || !doubtful[t.ID] {
+			continue
+		}
+		t.ID += secondRecording
+		if t.Class == Shared {
+			shared = append(shared, t)
+		} else {
+			alone = append(alone, t)
+		}
+	}
+	return shared, alone
+}
+
+// doubtfulScenarios returns those of inconclusive checks, and of checks that failed unexpectedly while something was slow.
+func (r *run[E]) doubtfulScenarios() map[string]bool {
+	r.mu.Lock()
+	log, stalls, delayed := r.log, slices.Clone(r.stalls), maps.Clone(r.delayed)
+	r.mu.Unlock()
+	for _, late := range log.Lateness {
+		stalls = append(stalls, stall{from: late.From, to: late.To, worst: late.Worst})
+	}
+	if log.Header.Target.Doubt != "" || len(stalls) == 0 && len(delayed) == 0 && !hasSlowAnswer(log.Events, r.Plan.options.bound()) {
+		return nil
+	}
+	b, doubtful := newEvaluation(&log, r.Plan.options.LatenessPolicy), map[string]bool{}
+	for _, c := range r.Plan.Checks() {
+		result := b.evaluate(c)
+		failed := (result.Verdict == reports.Fail || result.Verdict == reports.Untestable) && !isExpected(log.Expectations, c, result)
+		wasSlow := func(id string) bool { return delayed[id] || b.stalled(id, stalls, result.Code) }
+		if result.Verdict == reports.Inconclusive || failed && slices.ContainsFunc(c.Scenarios, wasSlow) {
+			for _, id := range c.Scenarios {
+				doubtful[id] = true
+			}
+		}
+	}
+	return doubtful
+}
+
+func hasSlowAnswer(events []reports.Event, limit time.Duration) bool {
+	return slices.ContainsFunc(events, func(e reports.Event) bool { return e.Received-e.Sent > limit })
+}
+
+func isExpected(expectations []reports.Expectation, c Check, result reports.Result) bool {
+	results := []reports.CheckResult{{ID: c.ID, Verdict: result.Verdict}}
+	reports.Apply(expectations, results)
+	return results[0].Expectation.Status == reports.Expected
+}
+
+// stalled reports whether something was so slow during a scenario that a failure with this reason code can be the effect. A server
+// that is short of CPU time does its background work much later than it answers.
+func (b *evaluation) stalled(scenario string, stalls []stall, code string) bool {
+	limit := answersTooSlowly
+	if b.trust.timed(code) {
+		limit = b.trust.bound()
+	}
+	end := b.ends[scenario]
+	return hasSlowAnswer(b.events[scenario], limit) || slices.ContainsFunc(stalls, func(s stall) bool {
+		return s.worst > limit && s.from <= end.Ended && s.to >= end.Started
+	})
+}
+
+func repetitionNote[E any](scenarios []Scenario[E], lanes int) reports.Statement {
+	count, how := fmt.Sprintf("%d scenarios were", len(scenarios)), "alone"
+	if len(scenarios) == 1 {
+		count = "1 scenario was"
+	}
+	if lanes > 1 {
+		how = fmt.Sprintf("%d at a time", lanes)
+	}
+	note := reports.Statement{
+		Topic: "recorded-again", Kind: reports.StatementNote,
+		Text: fmt.Sprintf("%s recorded once more, %s, because the server or the test machine was too slow at first.", count, how),
+	}
+	for _, t := range scenarios {
+		note.Details = append(note.Details, firstRecording(t.ID))
+	}
+	return note
+}
+
+func firstRecording(id string) string { return strings.TrimSuffix(id, secondRecording) }
+
+// again returns the check as it reads the second recordings of its scenarios, false if one of them is not complete.
+func again(c Check, log *reports.Log) (_ Check, recorded bool) {
+	var ids []string
+	for _, id := range c.Scenarios {
+		id += secondRecording
+		if !slices.ContainsFunc(log.Ends, func(e reports.TimelineEnd) bool { return e.Timeline == id && e.Outcome != reports.OutcomeStopped }) {
+			return c, false
+		}
+		ids = append(ids, id)
+	}
+	c.Scenarios = ids
+	return c, len(ids) > 0
+}
+
+// evaluateLast is evaluate on the second recording, if there is one and the check has not passed on the first.
+func (b *evaluation) evaluateLast(c Check) reports.Result {
+	first := b.evaluate(c)
+	if !slices.Contains([]reports.Verdict{reports.Fail, reports.Untestable, reports.Inconclusive}, first.Verdict) {
+		return first
+	}
+	repeated, recorded := again(c, b.log)
+	if !recorded {
+		return first
+	}
+	second := b.evaluate(repeated)
+	if second.Verdict == reports.Untestable && first.Verdict != reports.Untestable {
+		return inconclusive(second, "the first recording, which was too slow, had this prerequisite")
+	}
+	return second
+}

@@ -1,0 +1,55 @@
+package requirements
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/release"
+)
+
+// Change is a requirement whose value differs between two releases.
+type Change struct {
+	Requirement Requirement
+	// Before and After say what the two releases do.
+	Before, After string
+	// Since is the last release up to the newer one that changed the value.
+	Since string
+}
+
+// Changes returns what two lines or versions do differently, the most important first. It leaves out requirements that are not
+// known for one of them, and those whose APIs only one serves; see release.Release.Has for these.
+func Changes(from, to string) ([]Change, error) {
+	areas, err := Load()
+	var changes []Change
+	for _, area := range areas {
+		for _, r := range area.Requirements {
+			before, after := r.On(from).behaviour(), r.On(to).behaviour()
+			if before != "" && after != "" && before != after {
+				changes = append(changes, Change{Requirement: r, Before: before, After: after, Since: r.changedIn(from, to)})
+			}
+		}
+	}
+	slices.SortStableFunc(changes, func(a, b Change) int {
+		return cmp.Compare(rank(a.Requirement.Tier, a.Requirement.Level), rank(b.Requirement.Tier, b.Requirement.Level))
+	})
+	return changes, err
+}
+
+// behaviour returns what a release does, "" if that is unknown or the release lacks the API.
+func (v Value) behaviour() string {
+	if strings.HasSuffix(v.NotApplicable, notServed) {
+		return ""
+	}
+	return cmp.Or(v.Expected, v.NotApplicable)
+}
+
+func (r Requirement) changedIn(from, to string) string {
+	a, _ := release.Find(from)
+	b, _ := release.Find(to)
+	i := max(slices.Index(releases, a), slices.Index(releases, b))
+	for i > 0 && r.Releases[releases[i-1].Version].behaviour() == r.Releases[releases[i].Version].behaviour() {
+		i--
+	}
+	return releases[i].Version
+}

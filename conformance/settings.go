@@ -1,0 +1,86 @@
+package conformance
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// bySetting begins the reason of a check that a setting of the server excludes.
+const bySetting = "the server has the setting "
+
+// excludeBySettings excludes the checks whose requirements assume other settings than the server has.
+func excludeBySettings(all []Suite, settings fixtures.Settings) error {
+	areas, err := requirements.Load()
+	reasons := map[string]string{} // by check
+	for _, area := range areas {
+		for _, r := range area.Requirements {
+			for _, check := range r.Checks {
+				reasons[check] = excludingSetting(r, settings)
+			}
+		}
+	}
+	exclude(all, reasons)
+	return err
+}
+
+// excludingSetting returns why a requirement does not apply with these settings, "" if it does.
+func excludingSetting(r requirements.Requirement, settings fixtures.Settings) string {
+	function, _, _ := strings.Cut(r.ID, ".")
+	if mode := settings.FunctionMode; mode != "" {
+		needsOther := (function == "naming" || function == "config") && function != mode
+		if needsOther || slices.Contains(r.Assumes, fixtures.FunctionMode) {
+			return fmt.Sprintf("%s%s=%s", bySetting, fixtures.FunctionMode, mode)
+		}
+	}
+	for _, name := range r.Assumes {
+		if value, changed := settings.Changed[name]; changed {
+			return fmt.Sprintf("%s%s=%s", bySetting, name, value)
+		}
+	}
+	return ""
+}
+
+// excludeAsRecorded is excludeBySettings for the server of a recorded run.
+func excludeAsRecorded(all []Suite, log *reports.Log) {
+	reasons := map[string]string{}
+	for _, r := range log.Results {
+		if r.Verdict == reports.Inapplicable && strings.HasPrefix(r.Reason, bySetting) {
+			reasons[r.Check] = r.Reason
+		}
+	}
+	exclude(all, reasons)
+}
+
+func exclude(all []Suite, reasons map[string]string) {
+	for _, suite := range all {
+		for i := range suite.Checks {
+			if check := &suite.Checks[i]; check.Rule.Applies && reasons[check.ID] != "" {
+				check.Rule.Applies, check.Rule.NotApplicableReason = false, reasons[check.ID]
+			}
+		}
+	}
+}
+
+// settingStatements names the settings that differ from the defaults.
+func settingStatements(settings fixtures.Settings) []reports.Statement {
+	var changed []string
+	if settings.FunctionMode != "" {
+		changed = append(changed, fixtures.FunctionMode+"="+settings.FunctionMode)
+	}
+	for _, name := range slices.Sorted(maps.Keys(settings.Changed)) {
+		changed = append(changed, name+"="+settings.Changed[name])
+	}
+	if len(changed) == 0 {
+		return nil
+	}
+	return []reports.Statement{{
+		Topic: "settings", Kind: reports.StatementWarning, Details: changed,
+		Text: "The server has other settings than the defaults. Requirements that only hold for the defaults were not tested.",
+	}}
+}
