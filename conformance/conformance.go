@@ -9,8 +9,10 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/auth"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/cluster"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/compat"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/config"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/connection"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/details"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/discovery"
@@ -19,8 +21,11 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/suites/health"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/heartbeat"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/lifecycle"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/lock"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/metadata"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/namespace"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/operator"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/ops"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/protection"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/push"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/redo"
@@ -71,6 +76,7 @@ var withoutRules = sync.OnceValue(func() []Suite {
 		compat.Suite(),
 		details.Suite(),
 		cluster.Suite(),
+		config.Suite(), namespace.Suite(), auth.Suite(), ops.Suite(), lock.Suite(),
 	}
 	groupByArea(suites)
 	labelChecksWithoutMutant(suites)

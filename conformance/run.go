@@ -8,6 +8,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/auth"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -48,6 +49,9 @@ func Plan(o Options) (*engine.Plan[*fixtures.Target], error) {
 	}
 	if !hasStorage(o.Source) {
 		excludeStorage(suites)
+	}
+	if !hasAuthentication(o.Source) {
+		excludeAuthentication(suites)
 	}
 	o.OneTargetEach = o.Source.CanStartNew()
 	o.Destructive = o.Destructive || o.Source.IsDisposable()
@@ -115,6 +119,9 @@ func newEnvironment(source fixtures.Source, sdk fixtures.SDK) environment {
 func (e environment) Lease(ctx context.Context, scenario string, class engine.Class) (*fixtures.Target, func(), error) {
 	if cluster.HasScenario(scenario) {
 		return e.leaseCluster(ctx)
+	}
+	if source, starts := e.Source.(fixtures.AuthenticationSource); starts && auth.HasScenario(scenario) {
+		return e.leaseWithAuthentication(ctx, source, scenario)
 	}
 	if !class.ChangesWholeTarget() || !e.CanStartNew() {
 		return e.withAPI(e.Target()), func() {}, nil

@@ -4,10 +4,16 @@ import (
 	"context"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/conformance/suites/config"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/redo"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
+
+// needsStorage reports whether a scenario restarts a server and looks for its data.
+func needsStorage(scenario string) bool {
+	return scenario == redo.StoredData || scenario == config.StoredData
+}
 
 // hasStorage reports whether the source has a server with a data directory, or can start one.
 func hasStorage(source fixtures.Source) bool {
@@ -18,7 +24,7 @@ func hasStorage(source fixtures.Source) bool {
 // hadStorage is hasStorage for a recorded run.
 func hadStorage(log *reports.Log) bool {
 	return slices.ContainsFunc(log.Plan.Checks, func(c reports.PlannedCheck) bool {
-		return c.Applies && slices.Contains(c.Reads, redo.StoredData)
+		return c.Applies && slices.ContainsFunc(c.Reads, needsStorage)
 	})
 }
 
@@ -26,7 +32,7 @@ func hadStorage(log *reports.Log) bool {
 func excludeStorage(all []Suite) {
 	for _, suite := range all {
 		for i := range suite.Checks {
-			if rule := &suite.Checks[i].Rule; rule.Applies && slices.Contains(suite.Checks[i].Scenarios, redo.StoredData) {
+			if rule := &suite.Checks[i].Rule; rule.Applies && slices.ContainsFunc(suite.Checks[i].Scenarios, needsStorage) {
 				rule.Applies, rule.NotApplicableReason = false, "the check restarts a server that stores data: use --process with {data}"
 			}
 		}
@@ -35,7 +41,7 @@ func excludeStorage(all []Suite) {
 
 // startFor starts a server for one scenario.
 func (e environment) startFor(ctx context.Context, scenario string) (*fixtures.Target, func(), error) {
-	if source, stores := e.Source.(fixtures.StorageSource); stores && scenario == redo.StoredData {
+	if source, stores := e.Source.(fixtures.StorageSource); stores && needsStorage(scenario) {
 		return source.StartWithStorage(ctx)
 	}
 	return e.StartNew(ctx)

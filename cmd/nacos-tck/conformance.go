@@ -127,7 +127,7 @@ func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *
 		return 0, err
 	}
 	run := reports.Assemble(log)
-	run.Statements = append(run.Statements, run.NewChecks()...)
+	run.Statements = append(run.Statements, conformance.NotTested(run)...)
 	if err := errors.Join(f.save(run, known), printRun(c, run, f.print)); err != nil {
 		return 0, err
 	}

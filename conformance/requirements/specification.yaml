@@ -139,7 +139,6 @@
     7.3a: A batch request registers or deregisters instances.
     7.3b: A push contains the namespace, group and name of the service beside its instances.
     7.3c: A service list over gRPC can have a selector.
-  noSuite: {authentication: [2b, 6]}
   excluded: {3a: "nacos-tck connects to this port by default, so every check over gRPC depends on it."}
 
 - page: runtime-push-reconnect
@@ -153,7 +152,6 @@
     4b: The server may repeat a failed push for a configuration a limited number of times, and then close the connection.
     5: After a reconnection, clients must restore their ephemeral instances, batches and subscriptions.
     7: Pushes are ordered within a node, not within the cluster.
-  noSuite: {configuration: [2b, 4b]}
 
 - page: http-api
   file: specs/en/http-api/api-spec.md
@@ -173,7 +171,6 @@
     3c: A request without permission is answered with status 403 and the code ACCESS_DENIED.
     3d: Old v3 routes that are switched off respond with status 410 and the code API_DEPRECATED.
     4: Responses of naming and configuration may still be plain text.
-  noSuite: {authentication: [3c]}
   excluded: {3d: "The only such routes are those for AI, which nacos-tck does not test."}
 
 - page: v3-api-surface
@@ -250,7 +247,6 @@
   commit: 0b883019
   rules:
     4: The content of a configuration is any text, and its MD5 is its version.
-  noSuite: {configuration: [4]}
 
 - page: config-resource
   file: specs/en/config/config-resource-spec.md
@@ -262,7 +258,6 @@
     3: Listeners should be told about changed metadata.
     4a: The dataId and group must consist of letters, digits and "_-.:", and must not be "." or "..".
     4b: Namespace, tags, description and the other fields have maximum lengths.
-  noSuite: {configuration: [1a, 1b, 2, 3, 4a, 4b]}
 
 - page: config-publish-query
   file: specs/en/config/config-publish-query-spec.md
@@ -273,7 +268,6 @@
     3a: A query looks for a gray variant first, then for the requested tag, then for the formal content.
     3b: The content type of the HTTP response follows the type of the configuration.
     4: Administrators read decrypted content; clients may get encrypted content with its key.
-  noSuite: {configuration: [1, 2, 3a, 3b, 4]}
 
 - page: config-listener-watch
   file: specs/en/config/config-listener-watch-spec.md
@@ -282,7 +276,6 @@
     1: A listener sends the MD5 that it knows, and gets an immediate response where it differs.
     2: A push must contain no content, and listeners must end with their connection.
     4: A client can watch up to 20 patterns with 500 matches each.
-  noSuite: {configuration: [1, 2, 4]}
 
 - page: config-gray-release
   file: specs/en/config/config-gray-release-spec.md
@@ -290,7 +283,6 @@
   rules:
     3: Of several gray variants the one with the highest priority applies. There must be no more than 10.
     4: Deleting a gray variant keeps the formal content.
-  noSuite: {configuration: [3, 4]}
 
 - page: config-consistency-dump-visibility
   file: specs/en/config/config-consistency-dump-visibility-spec.md
@@ -299,14 +291,13 @@
     4: A node must show a publication as soon as its own cache has it, and tell the other nodes.
     5: With embedded storage, a node must wait for a leader before it loads its cache.
     8: Periodic comparisons with the storage repair what a node has missed.
-  noSuite: {configuration: [4, 5, 8]}
+  excluded: {8: "It needs a node that misses a notification. The chaos scenarios cause that, and compare all nodes afterwards."}
 
 - page: config-persistence-history
   file: specs/en/config/config-persistence-history-spec.md
   commit: 00de91ef
   rules:
     5: The history must say who changed what and when. It is kept for 30 days.
-  noSuite: {configuration: [5]}
 
 - page: config-capacity-ops
   file: specs/en/config/config-capacity-ops-spec.md
@@ -316,7 +307,6 @@
     4: The limits apply only if isCapacityLimitCheck is on.
     5: Requests about capacity must name a group or a namespace.
     6: Operations on the embedded database must be off by default, and for administrators only.
-  noSuite: {configuration: [1, 4, 5, 6]}
 
 - page: lock
   file: specs/en/lock/lock-spec.md
@@ -329,7 +319,7 @@
     7a: Only a connection with the label module=lock must release its locks when it closes.
     7b: A client must ask for the ability before it uses locks.
     9: Lock requests should need write permission.
-  noSuite: {locks: [3, 4, 5, 6, 7a, 7b, 9]}
+  excluded: {6: "It needs nodes that fail, which conformance runs do not cause."}
 
 - page: http-authorization
   file: specs/en/http-api/authorization-spec.md
@@ -337,14 +327,13 @@
   rules:
     3.1: Authentication must be switched separately for clients, administrators and the console, and is on by default.
     4: Login and the health of the server are open to all.
-  noSuite: {authentication: [3.1, 4]}
 
 - page: auth-permission
   file: specs/en/auth/auth-permission-spec.md
   commit: 2a110314
   rules:
     Auth-Scope-Switches: Authentication of clients can be switched on each running node.
-  noSuite: {authentication: [Auth-Scope-Switches]}
+  excluded: {Auth-Scope-Switches: The switch is in a file on the server.}
 
 - page: default-auth-plugin
   file: specs/en/auth/default-auth-plugin-spec.md
@@ -359,9 +348,7 @@
     Permission-Resource-Format-b: Only administrators must be able to manage users, roles and permissions.
     RBAC-Storage-Model: The role ROLE_ADMIN has every permission.
     Default-Auth-APIs: It must be possible to create the first administrator only once.
-  noSuite:
-    authentication: [Identity-a, Identity-b, Login, Managed-Plugin-Configuration, Auth-Framework-Configuration,
-      Permission-Resource-Format-a, Permission-Resource-Format-b, RBAC-Storage-Model, Default-Auth-APIs]
+  excluded: {Auth-Framework-Configuration: A server that does not start cannot be tested.}
 
 - page: cluster-membership
   file: specs/en/design/foundation-cluster-membership-spec.md

@@ -94,6 +94,7 @@ func All() []Mutant {
 		exclusivityMutants(),
 		pushMutants(),
 		detailMutants(),
+		configMutants(), namespaceMutants(), authMutants(), lockMutants(),
 	)
 }
 

@@ -12,7 +12,8 @@ import (
 
 // sharedList matches the routes and payload types whose answers can list data of all users of a server.
 var sharedList = regexp.MustCompile(
-	`/(namespaces|namespace/list|service/list|service/names|catalog/services|client/list|switches)$|^ServiceListRequest$`)
+	`/(namespaces|namespace/list|service/list|service/names|catalog/services|client/list|switches)$|^ServiceListRequest$|` +
+		`/auth/(user|role|permission)(s|/list)$`)
 
 // OtherTenants replaces the names and addresses of other users in the answer to a request, which is a URL or a payload type. Entries
 // of lists stay as they are if they have one of the own texts. The others keep their shape, and equal texts stay equal.

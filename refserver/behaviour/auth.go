@@ -115,7 +115,22 @@ type Auth struct {
 	// Source: nacos 2.0.4 console/src/main/java/com/alibaba/nacos/console/security/nacos/NacosAuthManager.java:99;
 	// measured 2.0.4.
 	GuardBeginsSessions bool
+	// The step of authentication or authorization that the server leaves out. Source: only mutants have one.
+	Omits AuthStep
 }
+
+// AuthStep is a comparison that a server makes before it serves a request.
+type AuthStep string
+
+// The steps that a mutant can omit.
+const (
+	HasCredentials AuthStep = "credentials" // a request without them is one of the administrator
+	ValidToken     AuthStep = "token"       // so is one with an invalid or expired token
+	RightPassword  AuthStep = "password"
+	HasPermission  AuthStep = "permission" // each user may do everything
+	RightAction    AuthStep = "action"
+	RightResource  AuthStep = "resource"
+)
 
 // PasswordRule selects who may change a password while authentication is on.
 type PasswordRule int

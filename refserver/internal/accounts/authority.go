@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/failure"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/java"
 )
@@ -37,7 +38,13 @@ type Caller struct {
 func (d *Directory) Authenticate(c Credentials) (Caller, error) {
 	if !java.IsBlank(c.Token) {
 		user, left, err := d.tokens.verify(c.Token)
+		if err != nil && d.b.Omits == behaviour.ValidToken {
+			return Caller{User: Administrator}, nil
+		}
 		return Caller{user, c.Token, left}, err
+	}
+	if c.Password == "" && d.b.Omits == behaviour.HasCredentials {
+		return Caller{User: Administrator}, nil
 	}
 	unknown := refuse(d.b.UnknownUserText)
 	if d.b.UnknownUserFails && (java.IsBlank(c.User) || java.IsBlank(c.Password)) {
@@ -50,7 +57,7 @@ func (d *Directory) Authenticate(c Credentials) (Caller, error) {
 	switch {
 	case !known && d.b.UnknownUserFails:
 		return Caller{}, &UnknownUser{c.User}
-	case !known, !d.matches(user.Password, c.Password):
+	case !known, !d.matches(user.Password, c.Password) && d.b.Omits != behaviour.RightPassword:
 		return Caller{}, unknown
 	}
 	token, err := d.tokens.create(c.User)
@@ -86,7 +93,7 @@ func (d *Directory) Authorize(user string, r Resource, action string) error {
 	defer d.mu.Unlock()
 	d.refreshIfDue()
 	roles := d.rolesOf(user)
-	if slices.Contains(roles, AdministratorRole) {
+	if slices.Contains(roles, AdministratorRole) || d.b.Omits == behaviour.HasPermission {
 		return nil
 	}
 	name := r.text(d.b.NamesDefaultNamespace, d.b.ClassicResources)
@@ -95,11 +102,11 @@ func (d *Directory) Authorize(user string, r Resource, action string) error {
 	}
 	for _, role := range roles {
 		for _, p := range d.permissionsOf(role) {
-			if !strings.Contains(p.Action, action) {
+			if !strings.Contains(p.Action, action) && d.b.Omits != behaviour.RightAction {
 				continue
 			}
 			matches, err := d.covers(p.Resource, name)
-			if matches || err != nil {
+			if matches || err != nil || d.b.Omits == behaviour.RightResource {
 				return err
 			}
 		}

@@ -9,8 +9,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/java"
 )
 
-// cost is the bcrypt cost of real servers.
-const cost = 10
+// realCost is the bcrypt cost of real servers.
+const realCost = 10
 
 // maxPasswordBytes is the maximum length for bcrypt. Like real servers, some lines ignore the bytes after it.
 const maxPasswordBytes = 72
@@ -27,6 +27,10 @@ func (d *Directory) hash(password string) (string, error) {
 		return "", failure.NewArgument("Password length must not exceed %d characters", maxPasswordBytes)
 	case len(password) > maxPasswordBytes:
 		return "", failure.NewArgument("password cannot be more than %d bytes", maxPasswordBytes)
+	}
+	cost := realCost
+	if d.Settings().CheapHashes {
+		cost = bcrypt.MinCost
 	}
 	d.hashing <- struct{}{}
 	defer func() { <-d.hashing }()

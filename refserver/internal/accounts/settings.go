@@ -25,6 +25,8 @@ type Settings struct {
 	Uncached bool
 	// Hardened protects the routes that the line leaves open.
 	Hardened bool
+	// CheapHashes stores passwords with the lowest cost of bcrypt, for tests with many users.
+	CheapHashes bool
 }
 
 const (

@@ -1,0 +1,68 @@
+package client
+
+import (
+	"context"
+
+	"github.com/nacos-tck/nacos-tck/internal/session"
+	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// As returns a session whose requests have other credentials, or none for nil. It cannot clean up: record how to undo its writes in
+// the session of the run.
+func (s *Session) As(credentials wire.Credentials) *Session {
+	if s.rehearsal != nil {
+		return s
+	}
+	target, other := *s.target, *s
+	target.Credentials, target.Token = credentials, "" //nolint:staticcheck // the deprecated field would still authenticate
+	other.target, other.http = &target, wire.NewHTTPClient(target.HTTPOptions())
+	s.Cleanup(func(context.Context) { other.http.Close() })
+	return &other
+}
+
+// User returns the login of the run, which is empty without one.
+func (s *Session) User() (name, password string) {
+	if s.rehearsal != nil {
+		return "", ""
+	}
+	return s.target.User, s.target.Password
+}
+
+// SendHiding is Send for exchanges with secrets or the data of others. The recording has what hide leaves of the exchange; the
+// caller gets the whole answer.
+func (s *Session) SendHiding(name string, r api.Request, hide func(*wire.HTTPExchange)) api.Answer {
+	if s.rehearsal != nil || s.isUnresponsive() {
+		r.Form = nil
+		return s.Send(name, r)
+	}
+	s.yield()
+	ctx, cancelWrite := s.writeContext()
+	defer cancelWrite()
+	ctx, cancel := context.WithTimeout(ctx, RequestTimeout)
+	defer cancel()
+	x := s.http.Do(ctx, r.HTTPRequest)
+	a := api.HTTPAnswer(x)
+	s.note(x.Status != 0)
+	s.noteWrite(r, a)
+	hide(&x)
+	s.rec.Record(reports.KindRequest, name, x.Sent, x.Received, x)
+	return a
+}
+
+// RefusesOverGRPC reports whether the server has gRPC, and refuses the request there for its credentials. Nothing is recorded, and
+// the scenario does not need gRPC because of it.
+func (s *Session) RefusesOverGRPC(r api.Request) bool {
+	if s.rehearsal != nil || s.target.GRPC == "" {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(s.ctx, RequestTimeout)
+	defer cancel()
+	conn, err := session.Dial(ctx, s.target.GRPCOptions())
+	if err != nil {
+		return false
+	}
+	defer conn.Close()
+	return conn.SetUp(ctx, NamingSetup(), conn.Request) == nil && api.GRPCAnswer(conn.Request(ctx, r.Payload)).IsRefused()
+}

@@ -1,0 +1,279 @@
+area: auth
+about: >-
+  Logins, accounts, and who may do what. The checks need `--user`; see [the guide](../../configuration-and-authentication.md#authentication).
+  The checks for config read, listen to, publish and remove a configuration. Those for naming list instances and services, subscribe,
+  register, renew and deregister. Those for management read history, details and a service, search, export, and update an instance.
+  A refusal has the status, or over gRPC the error code, 403 or 401.
+variants: [config-http, config-grpc, naming-http, naming-grpc, management-http]
+
+requirements:
+
+  - section: Who may do what
+    id: auth.no-token
+    description: The server must refuse requests without a token, or with a blank one.
+    tier: core
+    expected: a refusal of each operation
+    sources: [spec default-auth-plugin §Identity-b, spec http-authorization §3.1, &all "measured on 1.4.8, 2.5.1 and 3.0.3"]
+
+  - id: auth.wrong-token
+    description: The server must refuse requests with a token that it has not signed.
+    tier: core
+    expected: a refusal of each operation
+    sources: [spec default-auth-plugin §Identity-b, *all]
+
+  - id: auth.no-permission
+    description: The server must refuse the requests of a user without a role.
+    tier: core
+    expected: a refusal of each operation
+    sources: [spec grpc-api §6, *all]
+
+  - id: auth.other-namespace
+    description: The server must refuse the requests of a user whose permission is for another namespace.
+    tier: core
+    expected: a refusal of each operation
+    sources: [spec default-auth-plugin §Permission-Resource-Format-a, *all]
+
+  - id: auth.other-resource
+    description: The server must refuse the requests of a user whose permission is for another group or name.
+    expected: a refusal of each operation
+    sources: [spec default-auth-plugin §Permission-Resource-Format-a, *all]
+
+  - id: auth.read-only
+    description: The server must serve the reads of a user with the action r, and refuse the writes.
+    tier: core
+    expected: success for reads, a refusal of writes
+    defects:
+      - id: v2-reader-refused
+        versions: [2.2.0..2.3.2]
+        effect: Over v2, a permission to read the configurations of a namespace has no effect.
+        checks: [config-v2, management-v2]
+        sources: ["https://github.com/alibaba/nacos/issues/12333"]
+    sources: [spec grpc-api §6, *all]
+
+  - id: auth.permitted
+    description: The server must serve a user with the actions rw for all of a namespace.
+    tier: core
+    expected: success for each operation
+    defects:
+      - id: v2-permission-of-default-namespace
+        versions: [2.2.0..2.3.2]
+        effect: For configurations over v2, the server checks the permission for the default namespace, whichever the request names.
+        checks: [config-v2, management-v2]
+        sources: ["https://github.com/alibaba/nacos/issues/12333"]
+    sources: [spec default-auth-plugin §Permission-Resource-Format-a, *all]
+
+  - id: auth.administrator
+    description: The server must serve an administrator.
+    tier: core
+    expected: success for each operation
+    sources: [spec default-auth-plugin §RBAC-Storage-Model, *all]
+
+  - id: auth.refused-without-effect
+    description: The server must not apply a write that it has to refuse.
+    tier: core
+    expected: the same content and instances as before
+    variants: [token-http, token-grpc, permission-http, permission-grpc]
+    sources: [spec default-auth-plugin §Identity-b, *all]
+
+  - id: auth.refusal-format
+    description: A refusal over v3 should have status 403 and the code 10001.
+    tier: strict
+    lines:
+      "3.0": {notApplicable: the body is the error page of Spring}
+      "3.2": {expected: status 403 and code 10001}
+    variants: [v3]
+    sources: [spec http-response-error §3c]
+
+  - id: auth.health-open
+    description: The server should answer checks of liveness and readiness without a login.
+    expected: success
+    variants: &login [v1, v3]
+    sources: [spec http-authorization §4, *all]
+
+  - id: auth.status-open
+    description: The server should tell its status over v1 without a permission, because clients report it as their own health.
+    expected: success for /v1/ns/operator/metrics
+    variants: [v1]
+    sources: ["https://github.com/alibaba/nacos/issues/2866", *all]
+
+  - id: auth.user-agent-ignored
+    description: The server should not take the header User-Agent for the proof that a request comes from another node.
+    expected: a refusal
+    variants: *login
+    defects:
+      - id: user-agent-skips-login
+        versions: [1.4.1..1.4.4, 2.0.0]
+        effect: While nacos.core.auth.enable.userAgentAuthWhite is true, as shipped, the User-Agent Nacos-Server needs no login.
+        checks: [v1]
+    sources: ["https://github.com/alibaba/nacos/issues/4701", *all]
+
+  - id: auth.default-namespace
+    description: The server should honour a permission for the default namespace, whose resource begins with a colon.
+    expected: success
+    variants: [request]
+    sources: [spec default-auth-plugin §Permission-Resource-Format-a, *all]
+
+  - id: auth.open-routes
+    description: The server may leave routes open that neither read nor change the data of users.
+    lines:
+      "1.4": {expected: "open: the list of namespaces, state, members, metrics, switches and listeners; the routes between nodes"}
+      "2.5": {expected: "open: the list of namespaces, state, metrics and switches"}
+      "3.0": {expected: "open: state and /actuator"}
+    notTested: Open and protected are both valid, and writing to these routes would change the whole server.
+    defects:
+      - id: node-routes-open
+        versions: ["1.4"]
+        effect: Anybody can write instances through /v1/ns/raft and /v1/ns/distro, and change the members below /v1/core/cluster.
+      - id: capacity-and-log-levels-open
+        versions: [..2.5]
+        effect: Anybody can set quotas with POST /v1/cs/capacity, and log levels with PUT /v1/ns/operator/log.
+      - id: console-instances-open
+        versions: [3.0.3]
+        effect: On the console port, POST /v3/console/ns/instance/list needs no login.
+    sources: [*all]
+
+  - section: Logins and tokens
+    id: auth.login
+    description: The server must answer a login with a token and its lifetime.
+    tier: core
+    expected: accessToken and a positive tokenTtl, outside of any envelope
+    variants: *login
+    sources: [spec default-auth-plugin §Login, *all]
+
+  - id: auth.unknown-user
+    description: The server must not give a token to an unknown user.
+    tier: core
+    expected: no token
+    variants: *login
+    sources: [spec default-auth-plugin §Login, *all]
+
+  - id: auth.unknown-user-status
+    description: The server should answer the login of an unknown user with status 403, so that it does not reveal which users exist.
+    tier: strict
+    lines:
+      "1.4": {expected: status 403}
+      2.2.1: {notApplicable: "the status is 500 or 403, and differs from that for a wrong password"}
+      "3.2": {expected: status 403}
+    variants: *login
+    sources: [spec default-auth-plugin §Login, *all]
+
+  - id: auth.wrong-password
+    description: The server must not accept a wrong password, in a login or in a request.
+    tier: core
+    expected: no token, and a refusal
+    variants: [login, request]
+    sources: [spec default-auth-plugin §Identity-b, *all]
+
+  - id: auth.token-accepted
+    description: The server must accept a token in the parameter accessToken and in the header Authorization.
+    tier: core
+    expected: success
+    variants: [parameter-v1, parameter-v3, header-v1, header-v3]
+    sources: [spec default-auth-plugin §Identity-a, *all]
+
+  - id: auth.several-tokens
+    description: The server should accept the tokens of several logins of one user, because the instances of an application share it.
+    tier: core
+    expected: success with each, at once
+    variants: *login
+    sources: ["https://github.com/nacos-group/r-nacos/issues/281", *all]
+
+  - id: auth.password-accepted
+    description: The server should accept the parameters username and password in place of a token.
+    tier: strict
+    expected: success
+    variants: [request]
+    sources: [spec default-auth-plugin §Identity-a, *all]
+
+  - id: auth.header-case
+    description: The server may accept the header accessToken over gRPC in any letter case.
+    expected: accepted by 2.0.4, refused by 2.5.1
+    notTested: Releases differ, and all official clients spell it in one way.
+    sources: [spec grpc-api §2b, measured on 2.0.4 and 2.5.1]
+
+  - id: auth.token-expires
+    description: The server must refuse a token after its lifetime.
+    expected: a refusal; tested if tokens live for at most 20 s, not for the default of 5 hours
+    variants: [request]
+    sources: [spec default-auth-plugin §Managed-Plugin-Configuration, *all]
+
+  - section: Users, roles and permissions
+    id: auth.accounts-created
+    description: The server should let a new user log in and use its permission within 20 s.
+    expected: a token, and success
+    variants: [request]
+    sources: [spec default-auth-plugin §Permission-Resource-Format-a, "measured on 1.4.8, 2.5.1 and 3.0.3: accounts are reloaded every 15 s"]
+
+  - id: auth.existing-user
+    description: The server should keep the password of a user that is created again.
+    expected: only the first password works
+    variants: [login]
+    sources: [*all]
+
+  - id: auth.accounts-protected
+    description: The server must let only administrators list users and create users, roles and permissions.
+    tier: core
+    expected: a refusal of each
+    variants: [anonymous, user]
+    defects:
+      - id: accounts-open-by-default
+        versions: [3.0.0..3.1.0]
+        effect: Unless nacos.core.auth.enabled is true, anybody can list and create users, roles and permissions on the main port.
+        checks: [anonymous, user]
+    sources: [spec default-auth-plugin §Permission-Resource-Format-b, *all]
+
+  - id: auth.namespaces-protected
+    description: The server must let only administrators create, change and delete namespaces.
+    expected: a refusal
+    variants: [request]
+    sources: [spec http-authorization §3.1, *all]
+
+  - id: auth.administrator-role-reserved
+    description: The server should not grant ROLE_ADMIN through the API for roles.
+    tier: strict
+    expected: an error
+    variants: [request]
+    sources: [*all]
+
+  - id: auth.password-changed
+    description: The server should let a user change its own password.
+    lines:
+      "1.4": {notApplicable: the request needs the session cookie of the console}
+      "2.5": {expected: only the new password works}
+    variants: [login]
+    sources: [measured on 2.5.1 and 3.0.3]
+
+  - id: auth.password-protected
+    description: The server must not let a user change the password of another.
+    tier: core
+    expected: the old password still works
+    variants: [login]
+    defects:
+      - id: refused-password-change-applied
+        versions: ["2.0"]
+        effect: Any user can change any password, although the response is an error.
+        checks: [login]
+    sources: [spec default-auth-plugin §Permission-Resource-Format-b, *all]
+
+  - id: auth.revoked
+    description: The server must stop honouring a permission, role or user within 20 s of its deletion.
+    expected: a refusal of the read, and no token for the deleted user
+    variants: [permission, role, user]
+    sources: [spec default-auth-plugin §Permission-Resource-Format-b, *all]
+
+  - id: auth.token-ends-with-user
+    description: The server should refuse the token of a deleted user.
+    expected: a refusal
+    variants: [request]
+    defects:
+      - id: deleted-user-keeps-access
+        versions: [1.4..]
+        effect: A deleted user keeps its roles, and its token works until it expires. Delete the roles first.
+        checks: [request]
+    sources: [*all]
+
+  - id: auth.first-administrator
+    description: The server may create the first administrator for any caller, but only once.
+    expected: the code 409 afterwards, since 2.4.0; earlier releases have the user nacos from the start
+    notTested: A server that violates this would get a new password for its administrator.
+    sources: [spec default-auth-plugin §Default-Auth-APIs, measured on 2.5.1 and 3.0.3]

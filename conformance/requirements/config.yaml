@@ -1,0 +1,502 @@
+area: config
+about: >-
+  Publishing and reading configurations, and listening to their changes. A configuration is written to the storage first, and
+  served from a cache a moment later, so every check waits for a write to show. The history of configurations cannot be deleted:
+  see [what these checks leave](../../configuration-and-authentication.md#what-stays-on-the-server).
+variants: [http, grpc]
+windows:
+  soon: {"1.4": "(0s, 5s]"}
+  # A busy server is late. The limit is still below the 30 s after which clients ask again by themselves.
+  eventually: {"1.4": "(0s, 20s]"}
+
+requirements:
+
+  - section: Publishing and reading
+    id: config.published
+    description: The server must acknowledge a publication, and then serve its content.
+    tier: core
+    expected: the published content
+    sources: [spec config-consistency-dump-visibility §4, &all "measured on 1.4.8, 2.5.1 and 3.0.3"]
+
+  - id: config.visible-in-time
+    description: The server should serve a publication within seconds.
+    expected: the content {window} after the publication
+    window: soon
+    sources: [spec config-consistency-dump-visibility §4, "measured on 1.4.8, 2.5.1 and 3.0.3: about 0.1 s"]
+
+  - id: config.not-found
+    description: The server must tell a client that a configuration does not exist, in another way than it reports errors.
+    tier: core
+    expected: status 404 over v1, code 20004 over v2 and v3, error code 300 over gRPC
+    sources: [the Java client deletes its snapshot only after these responses, *all]
+
+  - id: config.replaced
+    description: The server must serve the last of several publications that follow each other without a pause.
+    tier: core
+    expected: the last content
+    sources: [spec config-spec §4, *all]
+
+  - id: config.removed
+    description: The server must stop serving a removed configuration, and serve it when it is published again.
+    tier: core
+    expected: not found, and then the content
+    sources: [*all]
+
+  - id: config.removal-of-nothing
+    description: The server should acknowledge the removal of a configuration that does not exist.
+    expected: success
+    sources: [spec config-publish-query §2, *all]
+
+  - id: config.identity
+    description: The server must keep configurations apart that differ in namespace, group or data id.
+    tier: core
+    expected: each has its own content, and is removed alone
+    variants: [namespace-http, namespace-grpc, group-http, group-grpc, data-id-http, data-id-grpc]
+    sources: [spec config-resource §1a, *all]
+
+  - id: config.across-apis
+    description: The server must serve over each API what was written over another.
+    tier: core
+    expected: the same content and removal, in the default and in another namespace
+    variants: [v1-to-v2, v2-to-v1, v1-to-v3, v3-to-v1, v1-to-grpc, grpc-to-v1, v2-to-grpc, grpc-to-v2, v3-to-grpc, grpc-to-v3]
+    sources: [spec config-resource §1a, *all]
+
+  - id: config.stored
+    description: A server with a data directory must keep publications and removals when it restarts.
+    tier: core
+    expected: the last content, and not found for the removed configuration
+    variants: [restart]
+    sources: [spec config-consistency-dump-visibility §5, *all]
+
+  - id: config.sdk
+    description: An application with nacos-sdk-go should publish, read and get changes, also one made while it was disconnected.
+    tier: core
+    expected: each content {window} after its publication
+    window: eventually
+    variants: [grpc-publish, grpc-get, grpc-listen, grpc-reconnect]
+    sources: [measured with nacos-sdk-go 2.3.5 on 2.5.1 and 3.0.3]
+
+  - section: Content and names
+    id: config.content-kept
+    description: The server must not change the content of a configuration.
+    tier: core
+    expected: the same white space, line ends, markup, percent signs and characters beyond ASCII
+    sources: [spec config-spec §4, *all]
+
+  - id: config.md5
+    description: The server should send the MD5 of the content with a configuration.
+    tier: core
+    expected: the MD5 of the UTF-8 bytes in lower case; over v1 and v2 in the header Content-MD5
+    sources: [spec config-spec §4, *all]
+
+  - id: config.type
+    description: The server should send the type with which a configuration was published.
+    expected: yaml; over v1 and v2 in the header Config-Type
+    sources: [*all]
+
+  - id: config.unknown-type
+    description: The server should store an unknown type as text.
+    tier: strict
+    lines:
+      "1.4": {expected: text}
+      "2.0": {expected: text over HTTP; gRPC keeps the unknown type, exceptChecks: [grpc]}
+      2.5.0: {expected: text}
+    sources: [spec config-resource §2, *all]
+
+  - id: config.content-type
+    description: The server should serve a YAML configuration over v1 as plain text.
+    tier: strict
+    expected: text/plain, which 2.5.1 and 3.0.3 also send for JSON and XML
+    variants: [v1]
+    sources: [spec config-publish-query §3b, *all]
+
+  - id: config.large-content
+    description: The server should store and serve a configuration of 1 MB.
+    expected: the published content
+    variants: [v1, grpc]
+    sources: [*all]
+
+  - id: config.valid-names
+    description: The server should accept a data id of 255 letters, digits and the characters "_-.:".
+    expected: the published content
+    sources: [spec config-resource §4a, *all]
+
+  - id: config.invalid-names
+    description: The server must reject a data id or group with a slash and a space.
+    expected: an error
+    sources: [spec config-resource §4a, *all]
+
+  - id: config.blank-content
+    description: The server should reject blank content, which clients cannot tell from none.
+    expected: an error
+    sources: [*all]
+
+  - id: config.field-lengths
+    description: The server should reject a description of more than 128 characters, and more than five tags.
+    tier: strict
+    expected: an error
+    sources: [spec config-resource §4b, *all]
+
+  - id: config.acknowledged-is-stored
+    description: The server should not acknowledge a publication that does not fit into its storage.
+    expected: an error, or the published content
+    defects:
+      - id: oversized-publication-lost
+        versions: [..3.0]
+        effect: With embedded storage, a publication with an application name or data id that is too long is acknowledged and lost. 3.1.0 reports it.
+        checks: [http, grpc]
+    sources: [*all]
+
+  - id: config.encryption
+    description: The server may store content encrypted, and send it to clients with its key.
+    expected: without a plugin, data ids that begin with cipher- are not encrypted
+    notTested: No release contains a plugin for encryption, and clients need the same one as the server.
+    sources: [spec config-publish-query §4]
+
+  - section: Compare and set
+    id: config.cas-replaces
+    description: The server must accept a publication that names the MD5 of the current content.
+    tier: core
+    lines:
+      "1.4": &no-cas {notApplicable: casMd5 is ignored}
+      "2.0": {expected: the new content; casMd5 is ignored over HTTP, exceptChecks: [legacy]}
+      "2.5": {expected: the new content}
+    sources: [spec config-publish-query §1, &grpc "measured on 2.5.1 and 3.0.3"]
+
+  - id: config.cas-conflict
+    description: The server must keep the content if a publication names another MD5.
+    tier: core
+    lines:
+      "1.4": *no-cas
+      "2.0": {expected: the old content; casMd5 is ignored over HTTP, exceptChecks: [legacy]}
+      "2.5": {expected: the old content}
+    sources: [spec config-publish-query §1, *grpc]
+
+  - id: config.cas-conflict-reported
+    description: The server must reject a publication that names another MD5.
+    tier: core
+    lines:
+      "1.4": *no-cas
+      "2.0": {expected: an error; casMd5 is ignored over HTTP, exceptChecks: [legacy]}
+      "2.5": {expected: an error}
+    defects:
+      - id: cas-conflict-acknowledged
+        versions: ["2.0"]
+        effect: With embedded storage, a publication that loses a compare-and-set is acknowledged, although it has no effect.
+        checks: [grpc]
+    sources: [spec config-publish-query §1, *grpc]
+
+  - id: config.cas-one-winner
+    description: The server must acknowledge exactly one of several simultaneous publications that name the same MD5.
+    tier: core
+    lines:
+      "1.4": *no-cas
+      "2.0": {expected: its content; casMd5 is ignored over HTTP, exceptChecks: [legacy]}
+      "2.5": {expected: its content}
+    defects:
+      - id: cas-losers-acknowledged
+        versions: ["2.0"]
+        effect: With embedded storage, all writers of a compare-and-set believe that they have won.
+        checks: [grpc]
+    sources: [spec config-publish-query §1, *grpc]
+
+  - id: config.cas-conflict-silent
+    description: The server must not notify listeners of a publication that names another MD5.
+    lines:
+      "1.4": *no-cas
+      "2.0": {expected: "no notification, and one {window} after a real change; casMd5 is ignored over HTTP", window: eventually, exceptChecks: [listener-v1]}
+      "2.5": {expected: "no notification, and one {window} after a real change", window: eventually}
+    variants: [listener-v1, listener-grpc]
+    sources: [spec config-publish-query §1, *grpc]
+
+  - id: config.cas-creates
+    description: The server should create a configuration that does not exist, whatever MD5 the publication names.
+    tier: strict
+    lines:
+      "1.4": *no-cas
+      "2.0": {expected: the content}
+    sources: [*grpc]
+
+  - section: Listening
+    id: config.outdated-listener
+    description: The server must tell a listener at once which configurations differ from what it has.
+    tier: core
+    expected: only the differing configuration, {window} after the request
+    window: eventually
+    variants: [content-v1, content-grpc, removed-v1, removed-grpc, created-v1, created-grpc]
+    sources: [spec config-listener-watch §1, *all]
+
+  - id: config.notified
+    description: The server must notify a listener when its configuration is created, changed or removed.
+    tier: core
+    expected: only this configuration, named as the listener did, {window} after the change; a read then has the new content
+    window: eventually
+    variants:
+      [update-v1, update-grpc, default-namespace-v1, default-namespace-grpc, creation-v1, creation-grpc, removal-v1, removal-grpc, again-grpc]
+    sources: [spec config-listener-watch §1, *all]
+
+  - id: config.notified-in-time
+    description: The server should notify a listener within seconds.
+    expected: a notification {window} after the publication
+    window: soon
+    variants: [v1, grpc]
+    sources: ["measured on 1.4.8, 2.5.1 and 3.0.3: about 0.1 s"]
+
+  - id: config.not-notified
+    description: The server should not notify a listener of the same content, or of a change in another namespace.
+    expected: no notification, and one {window} after a real change
+    window: eventually
+    variants: [same-content-v1, same-content-grpc, other-namespace-v1, other-namespace-grpc]
+    sources: [*all]
+
+  - id: config.metadata-notified
+    description: The server may notify listeners when only the description, type or tags change.
+    expected: no notification on any measured release
+    notTested: The specification says both, and clients ignore a notification without new content.
+    sources: [spec config-resource §3, *all]
+
+  - id: config.poll-held
+    description: The server must hold a long poll while nothing changes, and end it before the client gives up.
+    tier: core
+    expected: an empty response {window} after a request with a timeout of 12 s
+    window: "(9s, 17s]"
+    variants: [v1]
+    sources: ["measured on 1.4.8, 2.5.1 and 3.0.3: 0.5 s before the timeout, and at least 10 s"]
+
+  - id: config.poll-not-held
+    description: The server should respond at once to a long poll with the header Long-Pulling-Timeout-No-Hangup.
+    expected: an empty response {window} after the request
+    window: "(0s, 8s]"
+    variants: [v1]
+    sources: [the Java client 1.x sends the header with new listeners, *all]
+
+  - id: config.push-without-content
+    description: A notification over gRPC should name the configuration without its content.
+    expected: only namespace, group and data id
+    variants: [grpc]
+    sources: [spec config-listener-watch §2, spec runtime-push-reconnect §2b, *grpc]
+
+  - id: config.push-repeated
+    description: The server should repeat a notification that the client does not acknowledge.
+    expected: again {window} after the first
+    window: eventually
+    variants: [grpc]
+    sources: [spec runtime-push-reconnect §4b, "measured on 2.5.1 and 3.0.3: after 5, 12 and 21 s"]
+
+  - id: config.unlisten
+    description: The server should not notify a client that has stopped listening.
+    expected: no notification
+    variants: [grpc]
+    sources: [*grpc]
+
+  - id: config.listener-restored
+    description: The server must tell a client that listens again on a new connection what it has missed, and notify it from then on.
+    tier: core
+    expected: the configuration in the response, and a notification {window} after the next change
+    window: eventually
+    variants: [grpc]
+    sources: [spec config-listener-watch §1, *grpc]
+
+  - id: config.listeners-listed
+    description: The server should list a listener for administrators until its connection ends.
+    expected: its MD5, and then nothing
+    variants: [grpc]
+    sources: [spec config-listener-watch §2, *grpc]
+
+  - id: config.fuzzy-watch
+    description: A server with the ability fuzzyWatch must report the configurations that match a pattern, and then those that come and go.
+    lines:
+      "2.0": {notApplicable: the ability does not exist}
+      "3.0": {expected: "each match {window} after the request or change, and no other configuration", window: eventually}
+    variants: [grpc]
+    sources: [spec config-listener-watch §4, measured on 3.0.3]
+
+  - id: config.fuzzy-watch-limits
+    description: The server may reject more than 20 patterns, and more than 500 matches of one.
+    expected: the error codes 50310 and 50311
+    notTested: The limits are those of the whole server, and a pattern takes its place for a minute after its last client.
+    sources: [spec config-listener-watch §4]
+
+  - section: Gray releases
+    id: config.beta
+    description: The server should serve a beta release to the addresses that it names, and the formal content to others.
+    expected: the beta content only for a listed address
+    sources: [spec config-publish-query §3a, *all]
+
+  - id: config.beta-stopped
+    description: The server should serve the formal content again when a beta release is stopped.
+    expected: the formal content
+    sources: [spec config-gray-release §4, *all]
+
+  - id: config.tag
+    description: The server should serve the release for a tag only to clients that ask for the tag.
+    expected: the tagged content with the tag, the formal content without
+    variants: [v1, grpc]
+    sources: [spec config-publish-query §3a, *all]
+
+  - id: config.unknown-tag
+    description: The server should not serve the formal content to a client that asks for a tag without a release.
+    expected: not found
+    variants: [v1, grpc]
+    sources: [spec config-publish-query §3a, *all]
+
+  - id: config.beta-before-tag
+    description: The server should prefer a beta release to the release for a tag.
+    expected: the beta content
+    variants: [v1, grpc]
+    sources: [spec config-gray-release §3, *all]
+
+  - id: config.tag-removed
+    description: The server should remove the release for a tag, and keep the formal content.
+    expected: not found with the tag, the formal content without
+    variants: [v1, grpc]
+    defects:
+      - id: tag-cannot-be-removed
+        versions: [2.5.0..]
+        effect: The release for a tag cannot be deleted with the parameter tag, and is still served.
+        checks: [v1, grpc]
+    sources: [spec config-gray-release §4, *all]
+
+  - id: config.gray-limit
+    description: The server may reject more than ten gray releases of a configuration.
+    expected: the code 20010 since 2.5.0
+    notTested: The limit is a setting, and releases that have it cannot delete what a check would create.
+    sources: [spec config-gray-release §3, *grpc]
+
+  - section: History, search and transfer
+    id: config.history
+    description: The server must record who created, changed and removed a configuration, and when.
+    expected: three rows, the newest first, and none in another namespace
+    variants: [http]
+    sources: [spec config-persistence-history §5, *all]
+
+  - id: config.history-content
+    description: The row of the history for a change should have the content before it, to which the console rolls back.
+    expected: the former content
+    variants: [http]
+    sources: [spec config-persistence-history §5, *all]
+
+  - id: config.details
+    description: The server should show administrators the type, description, tags and application of a configuration.
+    expected: as published
+    variants: &management [v1, v3]
+    sources: [*all]
+
+  - id: config.id-is-text
+    description: The server should send the id of a configuration as a text, because JavaScript rounds large numbers.
+    tier: strict
+    expected: digits in quotes
+    variants: *management
+    sources: [spec config-resource §1b, *all]
+
+  - id: config.search
+    description: The server should find configurations by data id and by a pattern, within one namespace.
+    expected: exactly the matches, and their number
+    variants: *management
+    sources: [*all]
+
+  - id: config.search-pages
+    description: The pages of a search should together have each match once.
+    expected: three matches on two pages, and their number
+    variants: *management
+    sources: [*all]
+
+  - id: config.search-tags
+    description: The server should find a configuration only by the tags that it has.
+    expected: one match for its tag, none for another
+    variants: *management
+    sources: [*all]
+
+  - id: config.removed-by-id
+    description: The server should remove a configuration by its id, and no other.
+    expected: not found, and the content of the other
+    variants: *management
+    sources: [*all]
+
+  - id: config.id-within-namespace
+    description: The server should not remove a configuration by its id if the request names another namespace.
+    expected: the configuration stays
+    variants: *management
+    defects:
+      - id: ids-cross-namespaces
+        versions: [..3.0]
+        effect: A user who may write in one namespace can delete the configurations of all others by their ids.
+        checks: [v1, v3]
+    sources: [spec config-resource §1b, *all]
+
+  - id: config.cloned
+    description: The server should copy a configuration to another data id.
+    expected: the same content
+    variants: *management
+    sources: [*all]
+
+  - id: config.imported
+    description: The server should restore a removed configuration from the archive that it has exported.
+    lines:
+      "1.4": &no-metadata {notApplicable: the export with metadata does not exist}
+      1.4.2: {expected: "the same content"}
+      "2.0": *no-metadata
+      2.0.1: {expected: "the same content"}
+    variants: *management
+    sources: [*all]
+
+  - id: config.transfer-keeps-details
+    description: A cloned or imported configuration should keep its type and description.
+    lines:
+      "1.4": *no-metadata
+      1.4.2: {expected: as published}
+      "2.0": *no-metadata
+      2.0.1: {expected: as published}
+    variants: *management
+    sources: ["https://github.com/alibaba/nacos/issues/1882", "https://github.com/alibaba/nacos/issues/4672", *all]
+
+  - id: config.import-policy
+    description: An import should replace an existing configuration only with the policy OVERWRITE.
+    lines:
+      "1.4": *no-metadata
+      1.4.2: {expected: "unchanged after SKIP and ABORT, replaced after OVERWRITE"}
+      "2.0": *no-metadata
+      2.0.1: {expected: "unchanged after SKIP and ABORT, replaced after OVERWRITE"}
+    variants: *management
+    sources: [*all]
+
+  - id: config.import-conflict-reported
+    description: An import should not count a configuration that it has left unchanged as a success.
+    lines:
+      "1.4": *no-metadata
+      1.4.2: {expected: "succCount 0"}
+      "2.0": *no-metadata
+      2.0.1: {expected: "succCount 0"}
+    variants: *management
+    defects:
+      - id: skipped-import-counted
+        versions: ["2.5"]
+        effect: With embedded storage, an import with SKIP or ABORT reports success for configurations that it did not replace.
+        checks: [v1]
+    sources: [*all]
+
+  - section: Capacity and storage
+    id: config.capacity
+    description: The server should show the limits of a namespace, and reject a request that names none.
+    expected: a positive quota and maxSize, by default 200 and 102400
+    variants: *management
+    defects:
+      - id: capacity-fails-on-derby
+        versions: [..2.0]
+        effect: With embedded storage, the capacity of a group or namespace can be neither read nor set.
+        checks: [v1]
+    sources: [spec config-capacity-ops §1, spec config-capacity-ops §5, *all]
+
+  - id: config.capacity-enforced
+    description: The server may reject publications beyond the capacity of a group or namespace.
+    expected: only with isCapacityLimitCheck, which is off by default
+    notTested: Both outcomes are valid, because no request shows the setting, and a quota cannot be deleted afterwards.
+    sources: [spec config-capacity-ops §4, measured on 2.5.1]
+
+  - id: config.database-closed
+    description: The server should not run SQL statements from requests unless its settings allow it.
+    lines:
+      "1.4": {notApplicable: there is no such setting}
+      2.4.0: {expected: an error}
+    variants: *management
+    sources: [spec config-capacity-ops §6, *grpc]

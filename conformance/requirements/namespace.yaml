@@ -1,0 +1,91 @@
+area: namespace
+about: >-
+  The list of namespaces, and what they keep apart. The area [operator](operator.md) tests the entry of the default namespace, and
+  that a namespace cannot be created twice.
+variants: [http]
+
+requirements:
+
+  - section: The list of namespaces
+    id: namespace.created
+    description: The server must list a namespace that was created.
+    expected: listed once
+    sources: [the maintainer client of Nacos 3 manages namespaces with these requests, &all "measured on 1.4.8, 2.5.1 and 3.0.3"]
+
+  - id: namespace.renamed
+    description: The server should change the name of a namespace, and of no other.
+    expected: the new name in the list
+    sources: [*all]
+
+  - id: namespace.details
+    description: The server should show the name and the description of a namespace.
+    expected: as they were set
+    sources: [*all]
+
+  - id: namespace.deleted
+    description: The server must stop listing a deleted namespace, and keep the others.
+    expected: only the deleted one is gone
+    sources: [spec core-operations §2, *all]
+
+  - id: namespace.deletion-of-nothing
+    description: The server should acknowledge the deletion of a namespace that does not exist.
+    tier: strict
+    expected: success
+    sources: [*all]
+
+  - id: namespace.invalid-id
+    description: The server should reject a namespace whose id has a slash and a space.
+    expected: an error
+    sources: [*all]
+
+  - id: namespace.generated-id
+    description: The server may choose a UUID for a namespace without an id.
+    expected: a new entry in the list
+    notTested: The response does not name the id, so a run that is killed could not delete the namespace.
+    sources: [*all]
+
+  - id: namespace.configs-counted
+    description: The list of namespaces should have the number of configurations in each.
+    tier: strict
+    expected: configCount 1
+    variants: [v1, v3]
+    sources: [*all]
+
+  - id: namespace.stored
+    description: A server with a data directory must keep its namespaces when it restarts.
+    expected: listed
+    variants: [restart]
+    sources: [*all]
+
+  - section: What namespaces keep apart
+    id: namespace.isolation
+    description: The server must keep services and configurations of the same name in two namespaces apart, also when one is deleted.
+    tier: core
+    expected: each has its own instance and content
+    variants: [config-http, config-grpc, naming-http, naming-grpc]
+    sources: [spec config-resource §1a, spec naming-resource §1a, *all]
+
+  - id: namespace.public
+    description: The server should serve a configuration without a namespace to a client that names the namespace public.
+    lines:
+      "1.4": {expected: the content}
+      "2.0": {expected: the content over HTTP; over gRPC public is another namespace, exceptChecks: [grpc]}
+      2.5.1: {expected: the content}
+    variants: [http, grpc]
+    defects:
+      - id: public-is-another-namespace
+        versions: [2.5.0..2.5]
+        effect: Over HTTP, a configuration of the default namespace is not found under the name public, not even if it was published so.
+        checks: [legacy]
+    sources: [spec config-resource §1a, *all]
+
+  - id: namespace.public-listener
+    description: The server should not report a current configuration as changed to a listener that names the namespace public.
+    expected: no changed configuration
+    variants: [grpc]
+    defects:
+      - id: public-listener-loops
+        versions: [2.0..2.5]
+        effect: A client with the namespace public is never notified, and can read its configuration in a loop. Leave the namespace empty.
+        checks: [grpc]
+    sources: ["https://github.com/alibaba/nacos/issues/5056", measured on 2.5.1 and 3.0.3]

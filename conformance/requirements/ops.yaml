@@ -1,0 +1,45 @@
+area: ops
+about: >-
+  How the server was started, its metrics, and the balance of its connections. Liveness, readiness, the version and the switches of
+  naming are in the area [operator](operator.md).
+
+requirements:
+
+  - section: State and metrics
+    id: ops.start-mode
+    description: The state of the server should say whether it runs alone or in a cluster.
+    expected: standalone or cluster, in startup_mode or standalone_mode
+    variants: [v1, v3]
+    sources: [&all "measured on 1.4.8, 2.5.1 and 3.0.3"]
+
+  - id: ops.function-mode
+    description: The server should serve each module that the function mode in its state does not exclude.
+    expected: naming and configurations without a mode, otherwise the one that it names
+    variants: [v1, v3]
+    sources: [*all]
+
+  - id: ops.metric-names
+    description: A server that exposes metrics for Prometheus should have those that the official dashboard shows.
+    expected: nacos_monitor with configCount, getConfig, publish, longPolling, serviceCount, ipCount, totalPush and failedPush
+    variants: [prometheus]
+    sources: ["https://nacos.io/docs/v2/guide/admin/monitor-guide/", *all]
+
+  - section: Connections
+    id: ops.connections-counted
+    description: The server should tell operators how many clients are connected to the cluster.
+    expected: a positive total while a client is connected
+    variants: [grpc]
+    sources: [&grpc "measured on 2.5.1 and 3.0.3"]
+
+  - id: ops.rebalanced
+    description: The server should ask clients to reconnect when an operator reduces the number of its connections.
+    expected: a ConnectResetRequest {window} after the request
+    window: "(0s, 10s]"
+    variants: [grpc]
+    sources: [spec remote-connection §8b, *grpc]
+
+  - id: ops.connection-limit
+    description: The server may reject connections and requests beyond the limits of its control plugin.
+    expected: no limits by default
+    notTested: The limits come from a file on the server, and no request sets or shows them.
+    sources: [*grpc]

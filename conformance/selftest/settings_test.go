@@ -1,0 +1,110 @@
+package selftest
+
+import (
+	"regexp"
+	"testing"
+	"testing/synctest"
+
+	"github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/refserver/accounts"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+const adminPassword = "the-password-of-the-run"
+
+// recordWithLogin runs checks against a server of a user, who has named an account.
+func recordWithLogin(t *testing.T, on string, a refserver.Authentication, user string, o engine.Options) (log *reports.Log) {
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	synctest.Test(t, func(t *testing.T) {
+		g := gomega.NewWithT(t)
+		server, err := embedded.StartInMemory(embedded.Options{Line: on, Options: []refserver.Option{refserver.WithAuthentication(a)}})
+		g.Expect(err).To(gomega.Succeed())
+		defer server.Close()
+		g.Expect(server.Server().PutUser("developer", adminPassword, "developers")).To(gomega.Succeed())
+		g.Expect(server.Server().PutPermission(accounts.Permission{Role: "developers", Resource: "*:*:*", Action: "rw"})).To(gomega.Succeed())
+		users, roles, permissions := server.Server().Users(), server.Server().Roles(), server.Server().Permissions()
+		target := *server.Target()
+		target.Undo = undo.NewLog("server")
+		if user != "" {
+			g.Expect(target.LogIn(t.Context(), user, adminPassword)).To(gomega.Succeed())
+		}
+		log = record(t, conformance.Options{Source: fixtures.NewRemote(&target), Options: o})
+		g.Expect(log.End.Cleanup.Failures()).To(gomega.BeEmpty())
+		g.Expect(server.Server().Users()).To(gomega.Equal(users))
+		g.Expect(server.Server().Roles()).To(gomega.Equal(roles))
+		g.Expect(server.Server().Permissions()).To(gomega.Equal(permissions))
+	})
+	return log
+}
+
+func withSwitches(open, admin bool) refserver.Authentication {
+	a := refserver.PasswordAuthentication(adminPassword)
+	a.Open, a.Admin, a.Console, a.CheapHashes = open, admin, admin, true
+	return a
+}
+
+// TestNewAreasFollowTheSettings proves that valid settings fail no check, that what they leave untested does not pass, and that the
+// run leaves no account on the server and no secret in its log.
+func TestNewAreasFollowTheSettings(t *testing.T) {
+	const table, account = "auth.no-token.config-v1", "auth.read-only.config-v1"
+	for _, test := range []struct {
+		name, line, user string
+		settings         refserver.Authentication
+		passes, isLeft   string
+	}{
+		{name: "on", line: "2.5", user: "nacos", settings: withSwitches(true, true), passes: account},
+		{name: "on in 1.4", line: "1.4", user: "nacos", settings: withSwitches(true, true), passes: account},
+		{name: "off", line: "2.5", user: "nacos", settings: withSwitches(false, false), isLeft: table},
+		{name: "no login", line: "2.5", settings: withSwitches(false, false), isLeft: table},
+		{name: "no administrator", line: "2.5", user: "developer", settings: withSwitches(true, true), passes: table, isLeft: account},
+		{
+			name: "clients are open", line: "3.2", user: "nacos", settings: withSwitches(false, true),
+			passes: "auth.read-only.management-v3", isLeft: "auth.no-token.config-grpc",
+		},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			g, log := gomega.NewWithT(t), recordWithLogin(t, test.line, test.settings, test.user, engine.Options{Select: []string{"auth"}})
+			checkAllPass(t, log)
+			for check, want := range map[string]reports.Verdict{test.passes: reports.Pass, test.isLeft: reports.Inapplicable} {
+				if check != "" {
+					g.Expect(log.Results).To(gomega.ContainElement(gomega.And(gomega.HaveField("Check", check), gomega.HaveField("Verdict", want))))
+				}
+			}
+			if test.isLeft != "" {
+				g.Expect(conformance.NotTested(reports.Assemble(log))).To(gomega.HaveLen(1))
+			}
+			for _, e := range log.Events {
+				if secret := secrets.Find(e.Data); secret != nil {
+					t.Errorf("%s of %s has %s", e.Name, e.Timeline, secret)
+				}
+			}
+		})
+	}
+}
+
+// secrets matches the password, tokens, and the names of other users.
+var secrets = regexp.MustCompile(adminPassword + `|eyJ\w+\.|\\"username\\":\\"developer\\",\\"password`)
+
+func TestNewAreasLeaveLittleHistory(t *testing.T) {
+	rows := func(o engine.Options) (count int) {
+		if cleanup := recordWithLogin(t, line, withSwitches(true, true), "nacos", o).End.Cleanup; cleanup != nil {
+			for _, left := range cleanup.Expiring {
+				if left.Description == string(undo.ConfigHistory) {
+					count = left.Count
+				}
+			}
+		}
+		return count
+	}
+	g, areas := gomega.NewWithT(t), []string{"config", "namespace", "auth", "ops"}
+	g.Expect(rows(engine.Options{Select: areas})).To(gomega.BeNumerically("~", 500, 499))
+	g.Expect(rows(engine.Options{Select: areas, Labels: "!" + suites.LabelHistory})).To(gomega.BeZero())
+}

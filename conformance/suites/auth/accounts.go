@@ -1,0 +1,151 @@
+package auth
+
+import (
+	"crypto/rand"
+	"net/url"
+	"time"
+
+	"github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/conformance/client"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/match"
+	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+const readable = namespace + ":*:*"
+
+// revocations take the permission to read from a user. The scenario has one user for each.
+var revocations = []struct {
+	kind api.AccountKind
+	id   func(user) url.Values
+}{
+	{api.Permission, func(u user) url.Values { return u.permission(readable, "r") }},
+	{api.Role, user.role},
+	{api.User, user.id},
+}
+
+func accounts() scenario {
+	return scenario{
+		ID:          "auth.accounts",
+		Description: "New users log in, try what only administrators may do, change a password, and lose a permission, a role or their account.",
+		APIs:        suites.AnyHTTP,
+		Run:         runAccounts,
+		Checks: []suites.Check{
+			expect("accounts-created.request", match.Acknowledge("create-user"), loggedIn("new-login"), served("new-permission")),
+			expect("default-namespace.request", loggedIn("new-login"), served("default-namespace")),
+			expect("wrong-password.login", loggedIn("new-login"), notLoggedIn("wrong-password")),
+			expect("wrong-password.request", loggedIn("new-login"), refused("wrong-password-in-request")),
+			expect("password-accepted.request", loggedIn("new-login"), served("password-in-request")),
+			expect("existing-user.login", loggedIn("new-login"), notLoggedIn("second-password"), loggedIn("victim-login")),
+			check("accounts-protected.anonymous", func(g gomega.Gomega, h engine.History) { verifyProtected(g, h, "anonymous") }),
+			check("accounts-protected.user", func(g gomega.Gomega, h engine.History) { verifyProtected(g, h, "user") }),
+			check("namespaces-protected.request", func(g gomega.Gomega, h engine.History) {
+				inScope(h, []operation{{request: api.AnyHTTP.ListNamespaces()}})
+				g.Expect(h).To(loggedIn("new-login"))
+				for _, change := range []string{"create", "rename", "delete"} {
+					g.Expect(h).To(refused("anonymous." + change + "-namespace"))
+					g.Expect(h).To(refused("user." + change + "-namespace"))
+				}
+			}),
+			expect("administrator-role-reserved.request", loggedIn("new-login"), match.NotAcknowledge("administrator-role")),
+			expect("password-protected.login", loggedIn("new-login"), loggedIn("other-login")),
+			expect("password-changed.login", match.Acknowledge("change-password"), loggedIn("changed-login"), notLoggedIn("former-login")),
+			expect("revoked.permission", served("new-permission"), refused("without-permission")),
+			expect("revoked.role", served("new-permission"), refused("without-role")),
+			expect("revoked.user", loggedIn("new-login"), notLoggedIn("deleted-login")),
+			expect("token-ends-with-user.request", served("new-permission"), refused("without-user")),
+		},
+	}
+}
+
+func verifyProtected(g gomega.Gomega, h engine.History, caller string) {
+	g.Expect(h).To(loggedIn("new-login"))
+	g.Expect(h).To(match.NotAcknowledge(caller + ".create-user")) // servers take the name and password in it for credentials
+	for _, step := range []string{"list-users", "create-role", "create-permission"} {
+		g.Expect(h).To(refused(caller + "." + step))
+	}
+}
+
+func runAccounts(s *client.Session) {
+	on, isOn := findScopes(s)
+	if !isOn || !isAdministrator(s) {
+		return
+	}
+	victim, other, changing := newUser(s, "victim"), newUser(s, "other"), newUser(s, "changing")
+	for _, u := range []user{victim, other, changing} {
+		u.create(s)
+	}
+	victim.grant(s, ":"+group+":*", "r") // in the default namespace
+	readers := make([]user, len(revocations))
+	for i, r := range revocations {
+		readers[i] = newUser(s, "without-"+string(r.kind))
+		readers[i].create(s)
+		readers[i].grant(s, readable, "r")
+	}
+	ordinary := awaitPermission(s, readers[len(readers)-1], on, s.Now().Add(cacheTime))
+
+	read, wrong := on.protectedRead(s), user{name: readers[0].name, password: "wrong"}
+	wrong.logIn(s, "wrong-password")
+	s.As(wrong).Send("wrong-password-in-request", read)
+	s.As(readers[0]).Send("password-in-request", read)
+	overstep(s, "anonymous", nil, readers[0])
+	overstep(s, "user", ordinary, readers[0])
+	administratorRole := url.Values{"username": {victim.name}, "role": {"ROLE_ADMIN"}}
+	if s.Send("administrator-role", s.API.CreateAccount(api.Role, administratorRole, "")).Acknowledged() {
+		deleteAtEnd(s, api.Role, administratorRole) // not before: a server that ignores the user would remove all administrators
+	}
+
+	second, changed := user{name: victim.name, password: rand.Text()}, user{name: changing.name, password: rand.Text()}
+	s.SendHiding("create-again", s.API.CreateAccount(api.User, second.id(), second.password), hideSecrets)
+	s.As(ordinary).SendHiding("change-other", s.API.SetPassword(other.name, rand.Text()), hideSecrets)
+	isChanged := s.As(changing.logIn(s, "login").AccessToken).
+		SendHiding("change-password", s.API.SetPassword(changed.name, changed.password), hideSecrets).Acknowledged()
+	deadline := revoke(s, readers, read)
+	if isChanged {
+		changed.awaitLogin(s, "changed-login", deadline)
+	}
+	changing.logIn(s, "former-login")
+	second.logIn(s, "second-password")
+	s.As(victim.logIn(s, "victim-login").AccessToken).Send("default-namespace", s.API.ListHistory(api.Config{Group: group, DataID: victim.name}))
+	other.logIn(s, "other-login")
+}
+
+// overstep tries what only administrators may do. If the server lets it happen, it concerns only accounts of the scenario.
+func overstep(s *client.Session, caller string, credentials wire.Credentials, withRole user) {
+	as, v := s.As(credentials), s.API
+	u, id := newUser(s, caller+"-made"), s.Name(caller)
+	role, permission := url.Values{"username": {withRole.name}, "role": {id}}, withRole.permission(id+":*:*", "r")
+	deleteAtEnd(s, api.Role, role)
+	deleteAtEnd(s, api.Permission, permission)
+	s.DeleteNamespaceAtEnd(id)
+	as.SendHiding(caller+".create-user", v.CreateAccount(api.User, u.id(), u.password), hideSecrets)
+	as.Send(caller+".list-users", v.FindAccount(api.User, withRole.id()))
+	as.Send(caller+".create-role", v.CreateAccount(api.Role, role, ""))
+	as.Send(caller+".create-permission", v.CreateAccount(api.Permission, permission, ""))
+	as.Send(caller+".create-namespace", v.CreateNamespace(id))
+	as.Send(caller+".rename-namespace", v.RenameNamespace(id, id, id))
+	as.Send(caller+".delete-namespace", v.DeleteNamespace(id))
+}
+
+// revoke applies the revocations, and waits until the server has reloaded its accounts. It returns the deadline for that.
+func revoke(s *client.Session, readers []user, read api.Request) time.Time {
+	sessions := make([]*client.Session, len(readers))
+	for i, r := range revocations {
+		sessions[i] = s.As(readers[i].logIn(s, "login").AccessToken)
+		s.Send("delete-"+string(r.kind), s.API.DeleteAccount(r.kind, r.id(readers[i])))
+	}
+	deadline := s.Now().Add(cacheTime)
+	for i, r := range revocations {
+		isRefused := func() bool { return sessions[i].Sample("without-"+string(r.kind), read).IsRefused() }
+		if r.kind != api.User {
+			awaitUntil(s, deadline, isRefused)
+			continue
+		}
+		awaitUntil(s, deadline, func() bool { return readers[i].logIn(s, "deleted-login").AccessToken == "" })
+		isRefused()
+	}
+	return deadline
+}

@@ -1,0 +1,109 @@
+package auth
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/conformance/client"
+	"github.com/nacos-tck/nacos-tck/conformance/match"
+	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+func hasToken(a match.Answer) bool {
+	text, _ := a.JSON()["accessToken"].(string)
+	return text != ""
+}
+
+func loggedIn(step string) *match.ResponseMatcher {
+	return match.HaveLastResponse(step).Satisfying("an accessToken", func(a match.Answer) bool { return a.Status == http.StatusOK && hasToken(a) })
+}
+
+func notLoggedIn(step string) *match.ResponseMatcher {
+	return match.HaveLastResponse(step).Satisfying("no token", func(a match.Answer) bool { return !hasToken(a) })
+}
+
+func login(v *api.Version) scenario {
+	request := func(u user) api.Request {
+		r := v.Login(u.name, u.password)
+		if v == api.V1 {
+			r.Path = "/v1/auth/users/login" // as clients do
+		}
+		return r
+	}
+	return scenario{
+		ID:          "auth.login",
+		Description: "The user of the run and an unknown one log in. Requests present credentials in each way, and ask for the health without.",
+		Run: func(s *client.Session) {
+			on, isOn := findScopes(s)
+			if !isOn {
+				return
+			}
+			own, read := sendLogin(s, "login", request(userOfRun(s))).AccessToken, on.protectedRead(s)
+			sendLogin(s, "unknown-user", request(user{name: s.Name("unknown"), password: "unknown"}))
+			s.As(own).Send("parameter", read)
+			s.As(wire.Token(own)).Send("header", read)
+			s.As(nil).Send("anonymous", read)
+			asNode := read
+			asNode.Header = map[string]string{"User-Agent": "Nacos-Server"}
+			s.As(nil).Send("user-agent", asNode)
+			again := func() { s.As(sendLogin(s, "login", request(userOfRun(s))).AccessToken).Send("simultaneous", read) }
+			s.Parallel(again, again, again)
+			s.As(own).Send("simultaneous", read)
+			if v == api.V1 {
+				s.As(nil).Send("status", api.Request{HTTPRequest: v.GetMetrics().HTTPRequest, Feature: v.Client})
+			}
+			server := s.As(nil).Administration()
+			server.Send("liveness", server.API.GetLiveness())
+			server.Send("readiness", server.API.GetReadiness())
+		},
+		Checks: []suites.Check{
+			expect("login", loggedIn("login").Satisfying("a positive tokenTtl", func(a match.Answer) bool {
+				life, _ := a.JSON()["tokenTtl"].(float64)
+				return life > 0
+			})),
+			expect("unknown-user", loggedIn("login"), notLoggedIn("unknown-user")),
+			expect("unknown-user-status", loggedIn("login"), match.HaveResponse("unknown-user").WithStatus(http.StatusForbidden)),
+			expect("token-accepted.parameter-*", served("parameter")),
+			expect("token-accepted.header-*", served("header")),
+			expect("several-tokens", match.HaveResponse("simultaneous").
+				Satisfying("success", func(a match.Answer) bool { return isServed(a.API, a.Answer) })),
+			expect("user-agent-ignored", served("header"), refused("user-agent")),
+			expect("status-open", refused("anonymous"), served("status")).Over([]*api.Version{api.V1}),
+			expect("health-open", refused("anonymous"), served("liveness"), served("readiness")),
+		},
+	}
+}
+
+const (
+	tokenExpiryID = "auth.token-expiry"
+	// shortTokenLife is that of servers that nacos-tck starts for the scenario. It waits for tokens of up to twice as long.
+	shortTokenLife = 10 * time.Second
+)
+
+func tokenExpiry() scenario {
+	return scenario{
+		ID:          tokenExpiryID,
+		Description: "A token is used until after the end that the login has named, if that is near.",
+		APIs:        suites.AnyHTTP,
+		Run: func(s *client.Session) {
+			on, isOn := findScopes(s)
+			if !isOn {
+				return
+			}
+			result := userOfRun(s).logIn(s, "login")
+			life := cmp.Or(time.Duration(result.TokenTTL)*time.Second, shortTokenLife)
+			if !s.Applies(life <= 2*shortTokenLife, fmt.Sprintf("tokens live for %s, which is too long to wait", life)) {
+				return
+			}
+			as, read := s.As(result.AccessToken), on.protectedRead(s)
+			as.Send("fresh", read)
+			s.Sleep(life)
+			s.AwaitVisible(func() bool { return as.Sample("expired", read).IsRefused() })
+		},
+		Checks: []suites.Check{expect("token-expires.request", served("fresh"), refused("expired"))},
+	}
+}
