@@ -109,8 +109,13 @@ func (c call) permissionRule() (permissionRule, bool) {
 }
 
 func (c call) listedRule(method string) (permissionRule, bool) {
-	for _, rule := range c.rules[method+" "+strings.TrimSuffix(c.Path, "/")] {
-		if c.onThisPort() && (rule.name == "" || c.Params[rule.name] == rule.value) {
+	path := c.Path
+	if c.Port.Console {
+		// Its filter knows the routes of both ports, with or without the context path of the main one. Source: measured 3.0.3.
+		path = strings.TrimPrefix(path, c.B.HTTP.ContextPath)
+	}
+	for _, rule := range c.rules[method+" "+strings.TrimSuffix(path, "/")] {
+		if (c.Port.Console || c.onThisPort()) && (rule.name == "" || c.Params[rule.name] == rule.value) {
 			return rule, true
 		}
 	}
