@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
@@ -97,7 +98,7 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	}
 	o.Header = describe(o, warm)
 	dropDoubt(&o.Header.Target, plan.Record())
-	return engine.Run(ctx, engine.Session[*fixtures.Target]{
+	return engine.Run(client.WithQueues(ctx), engine.Session[*fixtures.Target]{
 		Plan: plan, Environment: env, Header: o.Header,
 		Expectations: slices.Concat(o.Expectations, defects, newChecks(o, plan.Record())), Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp,
 	})

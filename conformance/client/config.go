@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"sync/atomic"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
@@ -54,6 +55,7 @@ type Configs struct {
 
 	session *Session
 	name    string
+	wrote   atomic.Bool
 	// gaveUp is true when the server has not shown a write in time. Later waits are short, so that the scenario ends.
 	gaveUp bool
 	// polled is closed when the last long poll has ended.
@@ -112,6 +114,9 @@ func (c *Configs) Remove(step string, config api.Config) api.Answer {
 }
 
 func (c *Configs) write(step string, r api.Request) api.Answer {
+	if c.polled == nil && c.wrote.CompareAndSwap(false, true) { // a long poll could end while the write waits
+		defer c.session.awaitTurn(firstWrites)()
+	}
 	a := c.Send(step, r)
 	c.session.Require(!a.IsMissing(), "a response to %q is needed: %s", c.name+"."+step, a.Err)
 	if c.Connection != nil && a.Acknowledged() {

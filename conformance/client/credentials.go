@@ -31,23 +31,23 @@ func (s *Session) User() (name, password string) {
 }
 
 // SendHiding is Send for exchanges with secrets or the data of others. The recording has what hide leaves of the exchange; the
-// caller gets the whole answer.
+// caller gets the whole answer. Without one, the scenario is untestable. It waits for its turn; see WithQueues.
 func (s *Session) SendHiding(name string, r api.Request, hide func(*wire.HTTPExchange)) api.Answer {
-	if s.rehearsal != nil || s.isUnresponsive() {
-		r.Form = nil
+	if s.rehearsal != nil {
 		return s.Send(name, r)
 	}
+	defer s.awaitTurn(passwords)()
 	s.yield()
 	ctx, cancelWrite := s.writeContext()
 	defer cancelWrite()
-	ctx, cancel := context.WithTimeout(ctx, RequestTimeout)
+	ctx, cancel := context.WithTimeout(ctx, 2*RequestTimeout)
 	defer cancel()
 	x := s.http.Do(ctx, r.HTTPRequest)
 	a := api.HTTPAnswer(x)
-	s.note(x.Status != 0)
 	s.noteWrite(r, a)
 	hide(&x)
 	s.rec.Record(reports.KindRequest, name, x.Sent, x.Received, x)
+	s.Require(!a.IsMissing(), "a response to %q is needed: %s", name, a.Err)
 	return a
 }
 

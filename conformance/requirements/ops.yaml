@@ -36,6 +36,12 @@ requirements:
     expected: a ConnectResetRequest {window} after the request
     window: "(0s, 10s]"
     variants: [grpc]
+    defects:
+      - id: rebalancing-ignored
+        versions: [2.2.0..2.2.4]
+        effect: A request to reduce the number of connections is acknowledged, and no client is moved.
+        checks: [grpc]
+        sources: ["measured on 2.2.3; in the source of 2.2.0 to 2.2.4 nothing reads the number"]
     sources: [spec remote-connection §8b, *grpc]
 
   - id: ops.connection-limit

@@ -12,7 +12,7 @@ func configMutants() []Mutant {
 	const anyRequest = configPublications + "|" + configReads + "|" + configRemovals
 	return []Mutant{
 		mutant("config.publications-lost", "Publications are acknowledged and never served.", rewriting(misreading(configPublications, "dataId"))).
-			mustFail("wrong-body", "published."+overAll, "stored.restart"),
+			mustFail("wrong-body", "published."+overAll, "stored.restart namespace.stored.restart"),
 		mutant("config.last-write-lost", "The second of two quick publications is lost.",
 			rewriting(inRequest(configPublications, `version(%3D|=)3`, "version${1}2"))).
 			mustFail("wrong-body", "replaced."+overAll),

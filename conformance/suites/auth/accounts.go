@@ -132,9 +132,11 @@ func overstep(s *client.Session, caller string, credentials wire.Credentials, wi
 
 // revoke applies the revocations, and waits until the server has reloaded its accounts. It returns the deadline for that.
 func revoke(s *client.Session, readers []user, read api.Request) time.Time {
-	sessions := make([]*client.Session, len(readers))
+	var sessions []*client.Session
+	for _, u := range readers {
+		sessions = append(sessions, s.As(u.logIn(s, "login").AccessToken))
+	}
 	for i, r := range revocations {
-		sessions[i] = s.As(readers[i].logIn(s, "login").AccessToken)
 		s.Send("delete-"+string(r.kind), s.API.DeleteAccount(r.kind, r.id(readers[i])))
 	}
 	deadline := s.Now().Add(cacheTime)

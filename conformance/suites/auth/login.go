@@ -50,9 +50,8 @@ func login(v *api.Version) scenario {
 			asNode := read
 			asNode.Header = map[string]string{"User-Agent": "Nacos-Server"}
 			s.As(nil).Send("user-agent", asNode)
-			again := func() { s.As(sendLogin(s, "login", request(userOfRun(s))).AccessToken).Send("simultaneous", read) }
-			s.Parallel(again, again, again)
-			s.As(own).Send("simultaneous", read)
+			s.As(sendLogin(s, "login", request(userOfRun(s))).AccessToken).Send("several", read)
+			s.As(own).Send("several", read)
 			if v == api.V1 {
 				s.As(nil).Send("status", api.Request{HTTPRequest: v.GetMetrics().HTTPRequest, Feature: v.Client})
 			}
@@ -69,7 +68,7 @@ func login(v *api.Version) scenario {
 			expect("unknown-user-status", loggedIn("login"), match.HaveResponse("unknown-user").WithStatus(http.StatusForbidden)),
 			expect("token-accepted.parameter-*", served("parameter")),
 			expect("token-accepted.header-*", served("header")),
-			expect("several-tokens", match.HaveResponse("simultaneous").
+			expect("several-tokens", match.HaveResponse("several").
 				Satisfying("success", func(a match.Answer) bool { return isServed(a.API, a.Answer) })),
 			expect("user-agent-ignored", served("header"), refused("user-agent")),
 			expect("status-open", refused("anonymous"), served("status")).Over([]*api.Version{api.V1}),

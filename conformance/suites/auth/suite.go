@@ -31,7 +31,11 @@ func Suite() engine.Suite[*fixtures.Target] {
 		suites.Over(api.Versions(), credentials), suites.Over(api.Versions(), permissions), suites.Over([]*api.Version{api.V1, api.V3}, login),
 		[]scenario{tokenExpiry(), accounts()},
 	)
-	return suites.WritingConfigs(suites.WhereApplicable(suites.NewSuite(Area, scenarios)), "auth.credentials.", "auth.permissions.")
+	suite := suites.WritingConfigs(suites.WhereApplicable(suites.NewSuite(Area, scenarios)), "auth.credentials.", "auth.permissions.")
+	for i := range suite.Scenarios {
+		suite.Scenarios[i].Waiting = 5 * time.Minute // all share the queue for logins
+	}
+	return suite
 }
 
 // HasScenario reports whether a scenario belongs to the suite.

@@ -2,6 +2,7 @@ package auth
 
 import (
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -41,13 +42,13 @@ func credentials(v *api.Version) scenario {
 			if !isOn {
 				return
 			}
-			t := newTable(s, v, on)
-			parts := append(strings.SplitN(string(userOfRun(s).logIn(s, "login").AccessToken), ".", 3), "", "")
+			own := userOfRun(s).logIn(s, "login").AccessToken
+			parts, t := append(strings.SplitN(string(own), ".", 3), "", ""), newTable(s, v, on)
 			for _, stranger := range strangers {
 				t.send(stranger.caller, stranger.from(parts[0], parts[1], parts[2]))
 			}
 			t.readBack()
-			t.send(owner, userOfRun(s).logIn(s, "login").AccessToken)
+			t.send(owner, own)
 		},
 		Checks: append(tableChecks(v, callers, "token"), check("refusal-format", func(g gomega.Gomega, h engine.History) {
 			const accessDenied = 10001
@@ -93,15 +94,19 @@ func permissions(v *api.Version) scenario {
 					u.grant(s, m.resource, m.action)
 				}
 			}
-			awaitPermission(s, users[len(users)-1], on, s.Now().Add(cacheTime)) // the others are older
+			last := len(users) - 1
+			tokens := make([]token, len(users))
+			tokens[last] = awaitPermission(s, users[last], on, s.Now().Add(cacheTime)) // the others are older
+			for i, u := range users[:last] {
+				tokens[i] = u.logIn(s, "login").AccessToken
+			}
+			s.Require(!slices.Contains(tokens, ""), "logins of the new users are needed")
 			t := newTable(s, v, on)
 			for i, m := range members {
 				if m.mayWrite {
 					t.readBack()
 				}
-				own := users[i].logIn(s, "login").AccessToken
-				s.Require(own != "", "a login of the new user %s is needed", users[i].name)
-				t.send(m.caller, own)
+				t.send(m.caller, tokens[i])
 			}
 		},
 		Checks: tableChecks(v, callers, "permission"),

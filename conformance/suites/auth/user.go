@@ -19,7 +19,7 @@ const (
 	// cacheTime is how long a change of accounts may take: Nacos reloads them every 15 s.
 	cacheTime = 20 * time.Second
 	// loginInterval spares the server, for which each login is expensive.
-	loginInterval = time.Second
+	loginInterval = 2 * time.Second
 )
 
 // token authenticates as the official clients do.

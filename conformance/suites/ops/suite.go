@@ -87,7 +87,7 @@ func metrics() scenario {
 		Run: func(s *client.Session) {
 			r := api.Request{HTTPRequest: wire.HTTPRequest{Method: http.MethodGet, Path: "/actuator/prometheus"}, Feature: s.API.Client}
 			a := s.SendHiding("metrics", r, onlyGauges)
-			s.Applies(a.Status == http.StatusOK || a.IsMissing(), "the server does not expose /actuator/prometheus, which is off by default")
+			s.Applies(a.Status == http.StatusOK, "the server does not expose /actuator/prometheus, which is off by default")
 		},
 		Checks: []suites.Check{expect("metric-names.prometheus", read)},
 	}
