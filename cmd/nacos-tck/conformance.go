@@ -36,8 +36,9 @@ func newConformance() *cobra.Command {
 Without --target, --dist, --image and --process, the built-in reference server is tested. Tests run in parallel, so a run
 takes as long as its longest test: about 45 s. Tests over one minute are skipped unless --all is given.
 
-A run uses unique service names and removes what it registers. Tests that change settings of the whole server, or leave
-something there that no client can remove, run only with --destructive or on a server that nacos-tck started.
+A run uses unique names and removes what it creates. Only the history of its configurations stays; --label '!leaves:history'
+leaves those tests out. Authentication is tested if --user names an administrator. Tests that change settings of the
+whole server, or leave something else there, run only with --destructive or on a server that nacos-tck started.
 
 ` + help.Verdicts() + "\n\n" + help.ExitCodes(),
 		Example: `  # test the built-in reference server, then your own

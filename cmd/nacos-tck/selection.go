@@ -30,7 +30,7 @@ func (f *selectionFlags) register(flags *pflag.FlagSet) {
 	flags.StringSliceVar(&f.tiers, "tier", nil, "run only requirements of these `tiers`, separated by commas: core (what clients depend on), complete (the other behaviour), strict (exact texts and formats); default: core,complete, and all of what --select or --label chooses")
 	flags.StringVar(&f.labels, "label", "", "run only checks whose labels match an `expression` of Ginkgo, such as 'transport:grpc && !time:slow'")
 	flags.BoolVar(&f.all, "all", false, "also run tests over one minute")
-	flags.BoolVar(&f.destructive, "destructive", false, "also run tests that change the whole server: they turn its heartbeat checks off for some seconds, change its beat interval, and create services without a name or a group, which may stay")
+	flags.BoolVar(&f.destructive, "destructive", false, "also run tests that change the whole server: they turn its heartbeat checks off for some seconds, change its beat interval, ask all clients to reconnect, and create large configurations and services without a name, which may stay")
 	flags.BoolVar(&f.defects, "defects", false, "also run checks that Nacos itself fails on the tested release line; see: nacos-tck list defects")
 	flags.DurationVar(&f.budget, "budget", 0, "skip tests that do not fit into a `time` such as 60s")
 }

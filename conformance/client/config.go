@@ -33,8 +33,11 @@ func (s *Session) Administration() *Session {
 	return s.Over(s.target.API)
 }
 
-// DeleteConfigAtEnd deletes the configuration when the scenario has ended. Call it before the configuration is created.
+// DeleteConfigAtEnd deletes the configuration when the scenario has ended. Call it before the configuration is created, if possible.
 func (s *Session) DeleteConfigAtEnd(c api.Config) {
+	if s.rehearsal == nil && s.target.HTTP == "" {
+		return // see removeAtEnd
+	}
 	key := "config " + c.Namespace + " " + c.Group + " " + c.DataID
 	_ = s.undoOnceAtEnd(key, "delete a configuration of a test", s.API.DeleteConfig(c)) // only a killed run would leave it
 }

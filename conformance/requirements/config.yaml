@@ -181,7 +181,7 @@ requirements:
       "2.5": {expected: an error}
     defects:
       - id: cas-conflict-acknowledged
-        versions: ["2.0"]
+        versions: [2.0..2.2]
         effect: With embedded storage, a publication that loses a compare-and-set is acknowledged, although it has no effect.
         checks: [grpc]
     sources: [spec config-publish-query §1, *grpc]
@@ -195,7 +195,7 @@ requirements:
       "2.5": {expected: its content}
     defects:
       - id: cas-losers-acknowledged
-        versions: ["2.0"]
+        versions: [2.0..2.2]
         effect: With embedded storage, all writers of a compare-and-set believe that they have won.
         checks: [grpc]
     sources: [spec config-publish-query §1, *grpc]
@@ -482,7 +482,7 @@ requirements:
     variants: *management
     defects:
       - id: capacity-fails-on-derby
-        versions: [..2.0]
+        versions: [..2.2]
         effect: With embedded storage, the capacity of a group or namespace can be neither read nor set.
         checks: [v1]
     sources: [spec config-capacity-ops §1, spec config-capacity-ops §5, *all]

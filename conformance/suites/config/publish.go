@@ -180,7 +180,9 @@ func invalid(v *api.Version) scenario {
 			for _, k := range cases {
 				p := publication{config, api.Publication{Content: second}}
 				k.change(&p)
-				c.PublishWith(k.step, p.Config, p.Publication)
+				if c.Send(k.step, v.Publish(p.Config, p.Publication)).Acknowledged() {
+					s.DeleteConfigAtEnd(p.Config) // not before: no read could show that an invalid name is absent
+				}
 			}
 		},
 		Checks: checks,
