@@ -38,7 +38,7 @@ requirements:
     variants: [grpc]
     defects:
       - id: rebalancing-ignored
-        versions: [2.2.0..2.2.4]
+        versions: ["2.2"]
         effect: A request to reduce the number of connections is acknowledged, and no client is moved.
         checks: [grpc]
         sources: ["measured on 2.2.3; in the source of 2.2.0 to 2.2.4 nothing reads the number"]
