@@ -44,7 +44,8 @@ requirements:
     expected: success for reads, a refusal of writes
     defects:
       - id: v2-reader-refused
-        versions: [2.2.0..2.2.4, 2.3.0..2.3.2]
+        versions: [2.2.0..2.3.2]
+        simulatedIn: []
         effect: Over v2, a permission to read the configurations of a namespace has no effect.
         checks: [config-v2, management-v2]
         sources: ["https://github.com/alibaba/nacos/issues/12333"]
@@ -56,7 +57,8 @@ requirements:
     expected: success for each operation
     defects:
       - id: v2-permission-of-default-namespace
-        versions: [2.2.0..2.2.4, 2.3.0..2.3.2]
+        versions: [2.2.0..2.3.2]
+        simulatedIn: []
         effect: For configurations over v2, the server checks the permission for the default namespace, whichever the request names.
         checks: [config-v2, management-v2]
         sources: ["https://github.com/alibaba/nacos/issues/12333"]
@@ -218,6 +220,7 @@ requirements:
     defects:
       - id: accounts-open-by-default
         versions: [3.0.0..3.1.0]
+        simulatedIn: []
         effect: Unless nacos.core.auth.enabled is true, anybody can list and create users, roles and permissions on the main port.
         checks: [anonymous, user]
     sources: [spec default-auth-plugin §Permission-Resource-Format-b, *all]
@@ -250,8 +253,9 @@ requirements:
     variants: [login]
     defects:
       - id: refused-password-change-applied
-        versions: [1.4.1..1.4.4, "2.0"]
-        effect: Any user can change any password, although the response is an error. 2.1.0 has fixed it.
+        versions: [1.4.1..1.4.4, 2.0.0..2.0.4]
+        simulatedIn: ["2.0"]
+        effect: Any user can change any password, although the response is an error.
         checks: [login]
     sources: [spec default-auth-plugin §Permission-Resource-Format-b, *all]
 

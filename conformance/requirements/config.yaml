@@ -142,8 +142,9 @@ requirements:
     expected: an error, or the published content
     defects:
       - id: oversized-publication-lost
-        versions: [..3.0]
-        effect: With embedded storage, a publication with an application name or data id that is too long is acknowledged and lost. 3.1.0 reports it.
+        versions: [..3.0.3]
+        simulatedIn: ["1.4", "2.0", "2.2", "2.5", "3.0"]
+        effect: With embedded storage, a publication with an application name or data id that is too long is acknowledged and lost.
         checks: [http, grpc]
     sources: [*all]
 
