@@ -11,35 +11,41 @@ requirements:
   - section: Who may do what
     id: auth.no-token
     description: The server must refuse requests without a token, or with a blank one.
+    assumes: [nacos.functionMode]
     tier: core
     expected: a refusal of each operation
     sources: [spec default-auth-plugin §Identity-b, spec http-authorization §3.1, &all "measured on 1.4.8, 2.5.1 and 3.0.3"]
 
   - id: auth.wrong-token
     description: The server must refuse requests with a token that it has not signed.
+    assumes: [nacos.functionMode]
     tier: core
     expected: a refusal of each operation
     sources: [spec default-auth-plugin §Identity-b, *all]
 
   - id: auth.no-permission
     description: The server must refuse the requests of a user without a role.
+    assumes: [nacos.functionMode]
     tier: core
     expected: a refusal of each operation
     sources: [spec grpc-api §6, *all]
 
   - id: auth.other-namespace
     description: The server must refuse the requests of a user whose permission is for another namespace.
+    assumes: [nacos.functionMode]
     tier: core
     expected: a refusal of each operation
     sources: [spec default-auth-plugin §Permission-Resource-Format-a, *all]
 
   - id: auth.other-resource
     description: The server must refuse the requests of a user whose permission is for another group or name.
+    assumes: [nacos.functionMode]
     expected: a refusal of each operation
     sources: [spec default-auth-plugin §Permission-Resource-Format-a, *all]
 
   - id: auth.read-only
     description: The server must serve the reads of a user with the action r, and refuse the writes.
+    assumes: [nacos.functionMode]
     tier: core
     expected: success for reads, a refusal of writes
     defects:
@@ -53,6 +59,7 @@ requirements:
 
   - id: auth.permitted
     description: The server must serve a user with the actions rw for all of a namespace.
+    assumes: [nacos.functionMode]
     tier: core
     expected: success for each operation
     defects:
@@ -66,12 +73,14 @@ requirements:
 
   - id: auth.administrator
     description: The server must serve an administrator.
+    assumes: [nacos.functionMode]
     tier: core
     expected: success for each operation
     sources: [spec default-auth-plugin §RBAC-Storage-Model, *all]
 
   - id: auth.refused-without-effect
     description: The server must not apply a write that it has to refuse.
+    assumes: [nacos.functionMode]
     tier: core
     expected: the same content and instances as before
     variants: [token-http, token-grpc, permission-http, permission-grpc]
@@ -79,6 +88,7 @@ requirements:
 
   - id: auth.refusal-format
     description: A refusal over v3 should have status 403 and the code 10001.
+    assumes: [nacos.functionMode]
     tier: strict
     lines:
       "3.0": {notApplicable: the body is the error page of Spring}
@@ -111,6 +121,7 @@ requirements:
 
   - id: auth.default-namespace
     description: The server should honour a permission for the default namespace, whose resource begins with a colon.
+    assumes: [nacos.functionMode]
     expected: success
     variants: [request]
     sources: [spec default-auth-plugin §Permission-Resource-Format-a, *all]

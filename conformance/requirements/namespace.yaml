@@ -46,6 +46,7 @@ requirements:
 
   - id: namespace.configs-counted
     description: The list of namespaces should have the number of configurations in each.
+    assumes: [nacos.functionMode]
     tier: strict
     expected: configCount 1
     variants: [v1, v3]
@@ -53,6 +54,7 @@ requirements:
 
   - id: namespace.stored
     description: A server with a data directory must keep its namespaces when it restarts.
+    assumes: [nacos.functionMode]
     expected: listed
     variants: [restart]
     sources: [*all]
@@ -60,6 +62,7 @@ requirements:
   - section: What namespaces keep apart
     id: namespace.isolation
     description: The server must keep services and configurations of the same name in two namespaces apart, also when one is deleted.
+    assumes: [nacos.functionMode]
     tier: core
     expected: each has its own instance and content
     variants: [config-http, config-grpc, naming-http, naming-grpc]
@@ -67,6 +70,7 @@ requirements:
 
   - id: namespace.public
     description: The server should serve a configuration without a namespace to a client that names the namespace public.
+    assumes: [nacos.functionMode]
     lines:
       "1.4": {expected: the content}
       "2.0": {expected: the content over HTTP; over gRPC public is another namespace, exceptChecks: [grpc]}
@@ -81,6 +85,7 @@ requirements:
 
   - id: namespace.public-listener
     description: The server should not report a current configuration as changed to a listener that names the namespace public.
+    assumes: [nacos.functionMode]
     expected: no changed configuration
     variants: [grpc]
     defects:

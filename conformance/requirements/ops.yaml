@@ -20,6 +20,7 @@ requirements:
 
   - id: ops.metric-names
     description: A server that exposes metrics for Prometheus should have those that the official dashboard shows.
+    assumes: [nacos.functionMode]
     expected: nacos_monitor with configCount, getConfig, publish, longPolling, serviceCount, ipCount, totalPush and failedPush
     variants: [prometheus]
     sources: ["https://nacos.io/docs/v2/guide/admin/monitor-guide/", *all]
