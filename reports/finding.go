@@ -93,7 +93,7 @@ func (c *console) checks(checks []CheckResult) {
 
 // runAgain returns the command that repeats the check, always on one line.
 func runAgain(run *Run, check CheckResult) string {
-	return plaintext.Line(run.Command + " " + check.Select)
+	return plaintext.Line(strings.TrimSpace(run.Command + " " + check.Select + " " + run.CommandEnd))
 }
 
 func outcomeWord(check CheckResult) string {

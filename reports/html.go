@@ -85,7 +85,10 @@ func (r *Run) facts() []fact {
 		facts = append(facts, fact{"Note", note})
 	}
 	for _, s := range r.statements(StatementNote) {
-		facts = append(facts, fact{"Note", strings.Join(append([]string{s.Text}, s.Details...), " ")})
+		facts = append(facts, fact{"Note", s.Text})
+		for _, detail := range s.Details {
+			facts = append(facts, fact{Text: detail})
+		}
 	}
 	facts = append(facts, fact{"Release line", r.Line})
 	if !r.Start.IsZero() {
@@ -93,7 +96,7 @@ func (r *Run) facts() []fact {
 	}
 	return append(facts,
 		fact{"Length", Duration(time.Duration(r.Summary.Seconds * float64(time.Second)))},
-		fact{"Command", r.Command},
+		fact{"Command", strings.TrimSpace(r.Command + " " + r.CommandEnd)},
 		fact{"Tool", strings.TrimSpace(r.Tool.Name + " " + r.Tool.Version + " " + r.Tool.Revision)},
 		fact{"Machine", fmt.Sprintf("%s/%s, %d CPUs, %s", r.Environment.OS, r.Environment.Arch, r.Environment.CPUs, r.Environment.Go)},
 		fact{"Exit code", fmt.Sprintf("%d: %s", r.Exit, ExitMeaning(r.Exit))})

@@ -43,7 +43,7 @@ func (c CheckResult) title() string {
 	case c.Verdict == Fail:
 		return c.Headline()
 	case c.Verdict == Inconclusive:
-		return "Too slow to decide: " + strings.TrimSuffix(c.Sentence, ".")
+		return "Not decided: " + strings.TrimSuffix(c.Sentence, ".")
 	}
 	return c.found()
 }

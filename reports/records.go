@@ -25,7 +25,9 @@ type Header struct {
 	Mode      string    `json:"mode"`
 	Selection Selection `json:"selection"`
 	// Command repeats the run when a selection is added to it: "nacos-tck conformance --target http://…".
-	Command     string      `json:"command"`
+	Command string `json:"command"`
+	// CommandEnd follows the selection: "-- ./upgrade.sh".
+	CommandEnd  string      `json:"commandEnd,omitempty"`
 	Environment Environment `json:"environment"`
 	Start       time.Time   `json:"start"`
 	Seed        uint64      `json:"seed"`

@@ -23,7 +23,9 @@ type Run struct {
 	Mode      string    `json:"mode"`
 	Selection Selection `json:"selection"`
 	// Command repeats the run when a selection is added to it.
-	Command     string      `json:"command"`
+	Command string `json:"command"`
+	// CommandEnd follows the selection.
+	CommandEnd  string      `json:"commandEnd,omitempty"`
 	Environment Environment `json:"environment"`
 	Start       time.Time   `json:"start"`
 	// Seed is that of the random numbers of the run.

@@ -32,7 +32,7 @@ again: nacos-tck conformance --target http://127.0.0.1:8848/nacos --select heart
 ]]></failure>
 		</testcase>
 		<testcase name="heartbeat.busy.v1" classname="heartbeat.busy" time="4.582">
-			<error message="inconclusive: late machine" type="too-late"><![CDATA[Too slow to decide: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat
+			<error message="inconclusive: late machine" type="too-late"><![CDATA[Not decided: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat
 requires: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat.
 expected: unhealthy in (15 s, 20 s] after the last beat
 found: late machine
