@@ -25,13 +25,18 @@ func (p Properties) Load(path string) error {
 	if err != nil {
 		return err
 	}
+	settings, err := parseProperties(path, text)
+	maps.Copy(p, settings)
+	return err
+}
+
+func parseProperties(path, text string) (Properties, error) {
 	text = strings.ReplaceAll(text, "\r\n", "\n") // the library does not continue a line across CR LF
 	settings, err := (&properties.Loader{Encoding: properties.UTF8, DisableExpansion: true}).LoadBytes([]byte(text))
 	if err != nil {
-		return fmt.Errorf("%s: %w", path, err)
+		return nil, fmt.Errorf("%s: %w", path, err)
 	}
-	maps.Copy(p, settings.Map())
-	return nil
+	return settings.Map(), nil
 }
 
 // readText reads UTF-16 and all encodings that contain ASCII. Nothing but ASCII matters in these files.
@@ -66,15 +71,16 @@ func (p Properties) Lookup(name string) (string, bool) {
 // Resolve replaces ${name} and ${name:default}, which can be nested, and returns the names that are not defined. It does not use
 // our environment, which is not that of the program.
 func (p Properties) Resolve(text string) (resolved string, undefined []string) {
-	r := resolver{properties: p}
+	r := resolver{lookup: p.Lookup}
 	resolved = r.resolve(text)
 	return resolved, r.undefined
 }
 
 type resolver struct {
-	properties Properties
-	replaced   int
-	undefined  []string
+	lookup   func(name string) (string, bool)
+	replaced int
+	// undefined are the names without a value, and missing those of them that have no default either.
+	undefined, missing []string
 }
 
 const maxPlaceholders = 32 // in one property; this ends circular references
@@ -88,11 +94,14 @@ func (r *resolver) resolve(text string) string {
 	if r.replaced++; r.replaced > maxPlaceholders {
 		return ""
 	}
-	name, fallback, _ := cutOutsideBraces(inner, ':')
+	name, fallback, hasDefault := cutOutsideBraces(inner, ':')
 	name = r.resolve(name)
-	replacement, found := r.properties.Lookup(name)
+	replacement, found := r.lookup(name)
 	if !found {
 		replacement, r.undefined = fallback, append(r.undefined, plaintext.Cut(name, 80))
+	}
+	if !found && !hasDefault {
+		r.missing = append(r.missing, plaintext.Cut(name, 80))
 	}
 	return before + r.resolve(replacement) + r.resolve(after)
 }

@@ -1,0 +1,89 @@
+package spring
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// activeProfiles returns the profiles of an environment: the included ones, then the chosen or active ones, each with its group.
+func activeProfiles(e *Environment, chosen []string) ([]string, error) {
+	names, err := e.ListOfAll("spring.profiles.include")
+	if err != nil {
+		return nil, err
+	}
+	if len(chosen) == 0 {
+		if chosen, err = e.List("spring.profiles.active"); err != nil {
+			return nil, err
+		}
+	}
+	var profiles []string
+	for names = append(names, chosen...); len(names) > 0; {
+		name := names[0]
+		if names = names[1:]; slices.Contains(profiles, name) {
+			continue
+		}
+		group, err := e.List("spring.profiles.group." + name)
+		if err != nil {
+			return nil, err
+		}
+		profiles, names = append(profiles, name), append(group, names...)
+	}
+	return profiles, nil
+}
+
+// condition returns the expressions of which one must hold for a document to count, none if it always does. Before Spring Boot
+// 2.4, they were in spring.profiles.
+func (p Properties) condition() []string {
+	texts := slices.Concat(p.items("spring.config.activate.on-profile"), p.items("spring.profiles"))
+	return strings.FieldsFunc(strings.Join(texts, ","), func(r rune) bool { return r == ',' })
+}
+
+func (p Properties) appliesTo(profiles []string) bool {
+	condition := p.condition()
+	return len(condition) == 0 || slices.ContainsFunc(condition, func(text string) bool {
+		return (&expression{rest: expressionPart.FindAllString(text, maxExpression), profiles: profiles}).evaluate()
+	})
+}
+
+const maxExpression = 200 // parts
+
+var expressionPart = regexp.MustCompile(`[()&|!]|[^()&|!\s]+`)
+
+// expression is a condition such as "prod & !(eu | us)". Spring asks for parentheses where & and | are mixed.
+type expression struct{ rest, profiles []string }
+
+func (e *expression) next() string {
+	if len(e.rest) == 0 {
+		return ""
+	}
+	part := e.rest[0]
+	e.rest = e.rest[1:]
+	return part
+}
+
+// evaluate reads up to the end or a closing parenthesis.
+func (e *expression) evaluate() bool {
+	holds := e.operand()
+	for {
+		switch e.next() {
+		case "&":
+			holds = e.operand() && holds
+		case "|":
+			holds = e.operand() || holds
+		default:
+			return holds
+		}
+	}
+}
+
+func (e *expression) operand() bool {
+	switch part := e.next(); part {
+	case "!":
+		return !e.operand()
+	case "(":
+		return e.evaluate()
+	default:
+		return slices.Contains(e.profiles, part)
+	}
+}
