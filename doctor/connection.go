@@ -4,39 +4,79 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"strconv"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
+
+// setupTime is the time limit for setting up a connection.
+const setupTime = 6 * time.Second
 
 const forwardTCP = "Forward the port as TCP (in nginx with a stream block, in Envoy with tcp_proxy), not as HTTP."
 
-// grpcPort connects as clients since 2.0 do.
-func (x *examination) grpcPort(ctx context.Context) {
-	x.examined("gRPC port")
-	address := x.target.GRPC
-	if err := x.dial(ctx, address); err != nil {
-		x.add(Problem, "grpc-port", "Clients since 2.0 cannot connect: nothing answers on the gRPC port "+address+".", err.Error(),
-			"Open the port in firewalls, and publish it when the server runs in a container. Clients add 1000 to the main port. "+
-				"If another port leads there, name it here with --grpc, and set nacos.server.grpc.port.offset in Java clients.")
+// chooseAPI connects as the client does. If gRPC does not work, the examination goes on over HTTP.
+func (x *examination) chooseAPI(ctx context.Context) {
+	x.examined("versions")
+	client, server := generation(x.clientVersion), generation(x.Version)
+	x.api = api.V1
+	if client == 1 {
+		x.skipped("the gRPC port, which clients of 1.x do not use")
 		return
 	}
-	if x.hasTLSProblem(x.target.FindGRPC(ctx)) {
+	if x.Line != "" && !slices.Contains(fixtures.LinesWith(fixtures.GRPC), x.Line) {
+		level := Note
+		if client > 1 {
+			level = Problem
+		}
+		x.add(level, "client-version", "Clients since 2.0 cannot use this server.",
+			fmt.Sprintf("The server has version %s. Clients since 2.0 need gRPC, which servers have since 2.0.", x.Version),
+			"Use a client of 1.x, or upgrade the server. Spring Cloud Alibaba has a client of 2.x since 2.2.7 and 2021.0.4.")
 		return
+	}
+	if server > 0 && client > server {
+		x.add(Note, "client-version", "The client is newer than the server.",
+			fmt.Sprintf("The client has version %s, the server %s.", x.clientVersion, x.Version),
+			"Upgrade the server first: newer servers support older clients.")
+	}
+	switch x.conn = x.grpcPort(ctx); {
+	case x.conn != nil:
+		x.api = api.GRPC
+	case x.send(ctx, api.V1.ListInstances(api.Service{Name: probe})).lacksModule():
+		x.api = api.V3
+	}
+}
+
+// grpcPort returns a connection as clients since 2.0 have it, or nil after adding why they have none.
+func (x *examination) grpcPort(ctx context.Context) *session.Conn {
+	x.examined("gRPC port")
+	if err := x.dial(ctx, x.target.GRPC); err != nil {
+		x.add(Problem, "grpc-port", "Clients since 2.0 cannot connect: nothing answers on the gRPC port "+x.target.GRPC+".", err.Error(),
+			x.grpcPortAdvice(ctx))
+		return nil
+	}
+	if x.hasTLSProblem(x.target.FindGRPC(ctx)) {
+		return nil
 	}
 	if x.target.GRPCTLS != nil {
 		x.examined("TLS of the gRPC port")
+		if x.address.TLS == (fixtures.TLS{}) {
+			x.add(Note, "tls", "The gRPC port has TLS.", x.target.GRPC+" speaks gRPC over TLS.",
+				"Start Java clients with -Dnacos.remote.client.rpc.tls.enable=true: https:// in their address is not enough.")
+		}
 	}
 	first := x.open(ctx)
 	if first == nil {
-		return
+		return nil
 	}
-	defer first.Close()
 	x.examined("gRPC connection")
 	second := x.open(ctx)
 	if second == nil {
-		return
+		return first
 	}
 	defer second.Close()
 	if first.LacksAck && second.LacksAck {
@@ -46,17 +86,28 @@ func (x *examination) grpcPort(ctx context.Context) {
 	if first.ID != "" && first.ID == second.ID {
 		x.add(Problem, "shared-connection", "A proxy sends several clients over one connection.",
 			fmt.Sprintf("Two connections have the same id on the server: %s.", first.ID), forwardTCP)
-		return
+		first.Close()
+		return nil
 	}
-	x.emptyNamespace(ctx, first)
-	if x.Hold > 0 {
-		x.hold(ctx, first)
+	return first
+}
+
+// grpcPortAdvice names the ports on both sides of a proxy or container, if the server says which one it has.
+func (x *examination) grpcPortAdvice(ctx context.Context) string {
+	advice := "Open the port in firewalls, and publish it when the server runs in a container."
+	state, _ := x.administer(ctx, (*api.Version).GetState)
+	own, _ := state.Content()["server_port"].(string)
+	if port, err := strconv.Atoi(own); err == nil && own != portOf(x.target.HTTP) {
+		advice = fmt.Sprintf("The port %s leads to the port %d of the server, so forward %s to its port %d as TCP.",
+			portOf(x.target.HTTP), port, portOf(x.target.GRPC), port+wire.GRPCOffset)
 	}
+	return advice + " Clients add 1000 to the main port. If another port leads there, name it here with --grpc, and set " +
+		"nacos.server.grpc.port.offset in Java clients."
 }
 
 // open sets up a connection as a client does. If that fails, it adds the reason and returns nil.
 func (x *examination) open(ctx context.Context) *session.Conn {
-	c, err := session.Open(ctx, x.target.GRPCOptions(), session.Setup("nacos-tck-doctor", wire.ModuleNaming), 2*timeout)
+	c, err := session.Open(ctx, x.target.GRPCOptions(), session.Setup("nacos-tck-doctor", wire.ModuleNaming), setupTime)
 	failure, failed := errors.AsType[*session.Error](err)
 	switch {
 	case !failed:
@@ -68,11 +119,13 @@ func (x *examination) open(ctx context.Context) *session.Conn {
 			"Wait until the server has started. If it has, a proxy may change the requests: "+forwardTCP)
 	case failure.Step == session.Streaming:
 		x.add(Problem, "long-connection", "The long connection of clients cannot be opened.", err.Error(), forwardTCP)
-	case failure.Loss.Type != "" || failure.Loss.End == "completed": // a proxy that cannot forward the stream ends it with an error
-		x.add(Problem, "connection-limit", "The server refuses new connections.", "It closed a connection that was being set up. "+failure.Loss.Body,
+	case failure.Loss.Type != "" || failure.Loss.End == "completed": // a proxy would end the stream with an error
+		x.add(Problem, "connection-limit", "The server refuses new connections.",
+			"It closed a connection that was being set up. "+failure.Loss.Body,
 			"Remove the limit of connections (the file data/loader/limitRule, or the plugin nacos.plugin.control), or add nodes.")
 	case failure.Loss.End != "":
-		x.add(Problem, "long-connection", "The long connection of clients is closed at once.", "The stream ended with: "+failure.Loss.End, forwardTCP)
+		x.add(Problem, "long-connection", "The long connection of clients is closed at once.",
+			"The stream ended with: "+failure.Loss.End, forwardTCP)
 	default:
 		x.add(Problem, "unregistered", "The server does not know a connection that was set up.", err.Error(),
 			"Requests of one client probably reach different servers or connections. "+forwardTCP)
@@ -80,20 +133,46 @@ func (x *examination) open(ctx context.Context) *session.Conn {
 	return c
 }
 
-// hold keeps the connection open, without requests of the client, for the chosen time.
-func (x *examination) hold(ctx context.Context, c *session.Conn) {
-	x.examined("gRPC connection for " + x.Hold.String())
-	begin := time.Now()
-	select {
-	case <-time.After(x.Hold):
-	case <-ctx.Done():
-	case <-c.Lost():
-		loss := c.Loss()
-		if loss.End == "" { // the server moves clients to other nodes
+// longConnections keeps open what clients keep open.
+func (x *examination) longConnections(ctx context.Context) {
+	poll := x.startLongPoll(ctx)
+	switch {
+	case x.conn != nil && x.hold > 0:
+		x.holdConnection(ctx)
+	case x.conn != nil:
+		x.skipped("whether a proxy ends long connections (--hold 2m)")
+	}
+	x.finishLongPoll(poll)
+}
+
+// holdConnection keeps the gRPC connection open as the Java client does, with a health check every 5 s.
+func (x *examination) holdConnection(ctx context.Context) {
+	x.examined("gRPC connection for " + x.hold.String())
+	begin, end := time.Now(), time.After(x.hold)
+	checks := time.NewTicker(5 * time.Second)
+	defer checks.Stop()
+	ended := func(how string) {
+		x.add(Problem, "long-connection", "Something ends the long connections of clients.",
+			fmt.Sprintf("The connection ended after %v: %s", time.Since(begin).Round(time.Second), how),
+			"Remove the time limit of the proxy or load balancer (in nginx grpc_read_timeout, grpc_send_timeout or proxy_timeout). "+forwardTCP)
+	}
+	for {
+		select {
+		case <-end:
+			return
+		case <-ctx.Done():
+			return
+		case <-checks.C:
+			r := x.send(ctx, api.Request{Payload: wire.HealthCheckRequest{Request: wire.NewRequest(wire.ModuleInternal)}})
+			if r.Type != "HealthCheckResponse" && ctx.Err() == nil {
+				ended(r.String())
+				return
+			}
+		case <-x.conn.Lost():
+			if loss := x.conn.Loss(); loss.End != "" { // otherwise the server moves clients to other nodes
+				ended(loss.End)
+			}
 			return
 		}
-		x.add(Problem, "long-connection", "Something closes connections that are idle.",
-			fmt.Sprintf("The connection ended after %v: %s", loss.At.Sub(begin).Round(time.Second), loss.End),
-			"Raise the idle time limit of the proxy or load balancer (in nginx proxy_timeout) above one minute.")
 	}
 }

@@ -10,10 +10,12 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"google.golang.org/grpc"
+	"google.golang.org/protobuf/types/known/anypb"
 
 	"github.com/nacos-tck/nacos-tck/doctor"
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -65,7 +67,7 @@ func TestHealthyServers(t *testing.T) {
 			}
 			o := at(server.Addr(), server.GRPCAddr())
 			o.Service.Name = "orders"
-			if r := examine(t, o); r.HasProblem() || r.Line != string(line) || !slices.Contains(r.Examined, "services") {
+			if r := examine(t, o); r.HasProblem() || r.Line != string(line) || !strings.Contains(r.Text(), "service orders over") {
 				t.Errorf("expected no problem on line %s, found %+v", line, r)
 			}
 		})
@@ -104,8 +106,8 @@ func TestMainPort(t *testing.T) {
 	guarded := refserver.RunT(t, refserver.WithAuthentication(refserver.PasswordAuthentication("secret")))
 	o := at(guarded.Addr(), guarded.GRPCAddr())
 	r = examine(t, o)
-	expect(t, r, "main-port", doctor.Problem, "answered 403")
-	if !strings.HasPrefix(r.Findings[0].Next, "Log in with --user") {
+	expect(t, r, "login", doctor.Problem, "403")
+	if !strings.Contains(r.Findings[0].Next, "--user") {
 		t.Errorf("expected to be told to log in, found %+v", r.Findings[0])
 	}
 	o.Address.User, o.Address.Password = "nacos", "secret"
@@ -141,6 +143,10 @@ func (p *port) Request(_ context.Context, in *grpcpb.Payload) (*grpcpb.Payload, 
 		answer = wire.ServerCheckResponse{Response: wire.Response{ResultCode: wire.CodeSuccess, Success: true}, ConnectionID: wire.Text(p.id())}
 	case "HealthCheckRequest":
 		answer = p.health
+	case "ServiceQueryRequest":
+		return &grpcpb.Payload{
+			Metadata: &grpcpb.Metadata{Type: "QueryServiceResponse"}, Body: &anypb.Any{Value: []byte(`{"serviceInfo":{"hosts":[]}}`)},
+		}, nil
 	default:
 		answer = wire.ServiceListResponse{Response: wire.Response{ResultCode: wire.CodeSuccess, Success: true}}
 	}
@@ -163,8 +169,8 @@ func TestLongConnections(t *testing.T) {
 	t.Parallel()
 	healthy := wire.HealthCheckResponse{Response: wire.Response{ResultCode: wire.CodeSuccess, Success: true}}
 	unregistered := wire.ErrorResponse{Response: wire.Response{ResultCode: wire.CodeFail, ErrorCode: wire.CodeUnregistered, Message: new(wire.Text("Connection is unregistered."))}}
-	count := 0
-	next := func() string { count++; return string(rune('a' + count)) }
+	var count atomic.Int32
+	next := func() string { return string('a' + count.Add(1)) }
 	server := refserver.RunT(t)
 	for _, c := range []struct {
 		name     string
@@ -176,11 +182,12 @@ func TestLongConnections(t *testing.T) {
 		{"a proxy sends all clients over one connection", &port{id: func() string { return "1" }, health: healthy, stream: open}, "shared-connection", "same id"},
 		{"requests reach different servers", &port{id: next, health: unregistered, stream: open}, "unregistered", "Connection is unregistered"},
 		{"an idle connection is closed", &port{id: next, health: healthy, stream: func(grpc.BidiStreamingServer[grpcpb.Payload, grpcpb.Payload]) error {
-			time.Sleep(time.Second) // the idle time limit of the proxy
+			time.Sleep(3 * time.Second) // the time limit of the proxy
 			return nil
 		}}, "long-connection", "ended after"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
 			l, err := net.Listen("tcp", "127.0.0.1:0")
 			if err != nil {
 				t.Fatal(err)
@@ -224,7 +231,10 @@ func TestClock(t *testing.T) {
 
 func TestServicesThatClientsDoNotSee(t *testing.T) {
 	t.Parallel()
-	server := refserver.RunT(t, refserver.WithSeed(seed.Seed{Namespaces: []seed.Namespace{{ID: "8f1a", Name: "dev"}}}))
+	server := refserver.RunT(t, refserver.WithSeed(seed.Seed{
+		Namespaces: []seed.Namespace{{ID: "8f1a", Name: "dev"}},
+		Services:   []seed.Service{{Namespace: "8f1a", Group: "shop", Name: "orders", Ephemeral: true, ProtectThreshold: 0.5}},
+	}))
 	if err := server.Register("orders", "10.0.0.1", 8080, refserver.InGroup("shop"), refserver.InNamespace("8f1a")); err != nil {
 		t.Fatal(err)
 	}

@@ -2,50 +2,29 @@ package doctor
 
 import (
 	"context"
-	"encoding/json"
+	"crypto/tls"
 	"fmt"
 	"net/http"
-	"strings"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/members"
+	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// status reads what the server says about itself and the other members of its cluster.
+// status reads what the server says about itself.
 func (x *examination) status(ctx context.Context) {
+	r, _ := x.administer(ctx, (*api.Version).GetMetrics)
+	status, _ := r.Content()["status"].(string)
+	if r.Status != http.StatusOK || status == "" {
+		x.skipped("the status of the server, which it does not show to this account")
+		return
+	}
 	x.examined("server status")
-	for _, v := range []*api.Version{api.V3, api.V1} {
-		a := x.get(ctx, v.GetMetrics().HTTPRequest)
-		var metrics struct {
-			Status string
-			Data   struct{ Status string }
-		}
-		if a.Status != http.StatusOK || json.Unmarshal([]byte(a.Body), &metrics) != nil {
-			continue
-		}
-		if status := metrics.Status + metrics.Data.Status; status != "" && status != "UP" {
-			x.add(Problem, "server-status", "The server says that it is "+status+", so clients cannot register.", summary(a),
-				"Wait until it has started. If that takes minutes, look for errors of the database or of Raft in naming-server.log and alipay-jraft.log.")
-		}
-		break
-	}
-	if x.target.Cluster != nil && x.target.Cluster.Node == "" {
-		x.add(Note, "load-balancer", "Requests reach several nodes of a cluster.", "The nodes are "+strings.Join(x.target.Cluster.Members, ", ")+".",
-			"Forward the gRPC port as TCP. Better give clients the addresses of all nodes.")
-	}
-	x.members(ctx)
-}
-
-// members reads the states of the nodes.
-func (x *examination) members(ctx context.Context) {
-	for _, member := range members.List(ctx, x.target.HTTPOptions()) {
-		if member.State != "UP" && member.State != "" {
-			x.add(Problem, "member-state", fmt.Sprintf("The node %s of the cluster is %s.", member.Address, member.State),
-				"The member list of "+x.target.HTTP+" says so.",
-				"Start the node, or let the other nodes reach its main port and the ports 1000 and 1001 above and 1000 below it.")
-		}
+	if status != "UP" {
+		x.add(Problem, "server-status", "The server says that it is "+status+", so clients cannot register.", r.String(),
+			"Wait until it has started. If that takes minutes, look for errors of the database or of Raft in naming-server.log "+
+				"and alipay-jraft.log.")
 	}
 }
 
@@ -54,16 +33,62 @@ const clockDifference = time.Minute
 
 // clock compares the time of the server with that of this machine.
 func (x *examination) clock(ctx context.Context) {
-	a := x.get(ctx, wire.HTTPRequest{Method: http.MethodGet, Path: "/"})
-	server, err := http.ParseTime(a.ResponseHeader["Date"])
+	r := x.send(ctx, api.Request{HTTPRequest: wire.HTTPRequest{Method: http.MethodGet, Path: "/"}})
+	server, err := http.ParseTime(r.header["Date"])
 	if err != nil {
 		return
 	}
 	x.examined("clock")
-	here := a.Sent.Add(a.Received.Sub(a.Sent) / 2)
-	if difference := server.Sub(here); difference.Abs() > clockDifference {
-		x.add(Problem, "clock", fmt.Sprintf("The clocks of the server and of this machine differ by %v.", difference.Abs().Round(time.Second)),
+	here := time.Now()
+	if difference := server.Sub(here).Abs(); difference > clockDifference {
+		x.add(Problem, "clock", fmt.Sprintf("The clocks of the server and of this machine differ by %v.", difference.Round(time.Second)),
 			fmt.Sprintf("It is %s there and %s here.", server.UTC().Format(time.DateTime), here.UTC().Format(time.DateTime)),
 			"Synchronize both clocks. Clients ignore instance lists that are older than the one they have, and signatures expire.")
+	}
+}
+
+// certificates looks for certificates that end soon. Those that do not work have ended the connection before.
+func (x *examination) certificates(ctx context.Context) {
+	x.certificate(ctx, x.target.HTTP, x.target.HTTPTLS)
+	if x.conn != nil {
+		x.certificate(ctx, x.target.GRPC, x.target.GRPCTLS)
+	}
+}
+
+func (x *examination) certificate(ctx context.Context, address string, settings *tls.Config) {
+	const soon = 14 * 24 * time.Hour
+	if settings == nil {
+		return
+	}
+	if settings.InsecureSkipVerify {
+		x.skipped("whether clients trust the certificates (without --insecure)")
+	}
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	conn, err := (&tls.Dialer{Config: settings}).DialContext(ctx, "tcp", address)
+	if err != nil {
+		return
+	}
+	defer conn.Close()
+	x.examined("certificates")
+	for _, c := range conn.(*tls.Conn).ConnectionState().PeerCertificates {
+		if time.Until(c.NotAfter) < soon {
+			x.add(Note, "certificate", "A certificate of the port "+address+" ends soon, or has ended.",
+				fmt.Sprintf("That of %q is valid until %s UTC.", c.Subject.CommonName, c.NotAfter.UTC().Format(time.DateTime)), "Renew it.")
+		}
+	}
+}
+
+// knownDefects names those of the release that the server reports.
+func (x *examination) knownDefects() {
+	if !x.target.IsRelease {
+		return
+	}
+	defects, err := requirements.KnownDefects(x.target.Version)
+	if err != nil {
+		x.skipped("known defects: " + err.Error())
+	}
+	for _, d := range defects {
+		x.KnownDefects = appendNew(x.KnownDefects, KnownDefect{ID: d.ID, Effect: d.Effect, Remedy: d.Remedy()})
 	}
 }

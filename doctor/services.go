@@ -1,210 +1,166 @@
 package doctor
 
 import (
-	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
-	"net/http"
+	"net"
+	"net/netip"
+	"regexp"
 	"slices"
-	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// Limits for servers with many namespaces and services.
-const (
-	mostNamespaces = 50
-	mostNamed      = 5
-)
+// noSuchService matches the errors with which servers before 1.4 and other implementations answer in place of an empty list.
+var noSuchService = regexp.MustCompile(`(?i)\bservice (\S+ )?(is |does )?not (found|exist)`)
 
-// service is a service with the numbers of its instances.
-type service struct {
-	namespace          string
-	Name               string
-	GroupName          string
-	IPCount            int
-	HealthyCount       int `json:"healthyInstanceCount"`
-	ProtectionReported any `json:"triggerFlag"` // true, or the text "true"
+// readService reads the instances as the client does. listed is false if the server answers with an error.
+func (x *examination) readService(ctx context.Context, s api.Service) (r response, hosts []api.Host, listed bool) {
+	r = x.send(ctx, x.api.ListInstances(s))
+	hosts, listed = r.Hosts()
+	_, hasHosts := r.Content()["hosts"] // it may be null
+	return r, hosts, listed || hasHosts || noSuchService.MatchString(r.Body)
 }
 
-func (s service) String() string {
-	return fmt.Sprintf("%s (group %s, namespace %s)", s.Name, s.GroupName, s.namespace)
+func describeService(s api.Service) string {
+	return fmt.Sprintf("%s (group %s, namespace %s)", s.Name, s.Group, s.Namespace)
 }
 
-func (s service) isProtected() bool { return fmt.Sprint(s.ProtectionReported) == "true" }
-
-// services looks for instances that clients do not see, or see although they are gone.
-func (x *examination) services(ctx context.Context) {
-	namespaces := x.namespaces(ctx)
-	if !slices.ContainsFunc(namespaces, func(n api.Namespace) bool { return n.ID == api.DefaultNamespace }) {
-		namespaces = append(namespaces, api.Namespace{ID: api.DefaultNamespace, Name: api.DefaultNamespace})
-	}
-	var all []service
-	readable := false
-	for _, n := range namespaces[:min(len(namespaces), mostNamespaces)] {
-		found, ok := x.summarize(ctx, n.ID)
-		readable = readable || ok
-		all = append(all, found...)
-	}
-	if !readable {
-		if x.Service.Name != "" {
-			x.add(Note, "service-list", "The services of the server cannot be listed.", "The routes for administrators are closed or need a login.", "Log in with --user and --password.")
-		}
+// service looks for a service as the client does.
+func (x *examination) service(ctx context.Context, wanted wantedService) {
+	x.examined("service " + wanted.Name + " over " + x.protocol())
+	r, hosts, listed := x.readService(ctx, wanted.Service)
+	if !listed {
+		x.refusal(Problem, "services", wanted.Namespace, r)
 		return
 	}
-	x.examined("services")
-	if x.Service.Name != "" {
-		x.find(ctx, all, namespaces)
+	if x.api == api.V3 {
+		x.skipped("instances outside of the cluster DEFAULT, which Nacos 3.0 and 3.1 do not list over HTTP")
+	}
+	x.checkNamespace(wanted.Namespace, len(hosts) > 0 || wanted.own)
+	if wanted.own {
+		x.mayRegister(ctx, wanted)
+		x.instanceType(wanted, hosts)
+	}
+	if len(hosts) == 0 {
+		x.missingService(ctx, wanted)
 		return
 	}
-	if protected := filter(all, service.isProtected); len(protected) > 0 {
-		x.add(Problem, "protection-threshold", "Clients get unhealthy instances as healthy ones.",
-			"The protection threshold is reached by "+names(protected)+".",
-			"Start the missing instances, or lower the protection threshold of the service.")
+	x.usable(ctx, wanted, r, hosts)
+	x.addresses(hosts)
+}
+
+// mayRegister finds out whether the account may write, by deregistering an instance over a connection that has registered none.
+// That needs the same permission as a registration, and changes nothing.
+func (x *examination) mayRegister(ctx context.Context, wanted wantedService) {
+	if x.api != api.GRPC {
+		x.skipped("whether the application may register")
+		return
 	}
-	left := filter(all, func(s service) bool { return s.IPCount > s.HealthyCount && !s.isProtected() })
-	if len(left) > 0 {
-		x.add(Note, "unhealthy-instances", "Some instances are unhealthy.", "These services have some: "+names(left)+".",
-			"Ephemeral instances without heartbeats disappear after 30 seconds. Persistent ones (ephemeral=false) stay until they are deregistered.")
+	x.examined("permission to register")
+	r := x.send(ctx, api.GRPC.Deregister(api.Instance{Service: wanted.Service, IP: "127.0.0.1", Port: 1}))
+	if r.isForbidden() {
+		x.forbidden(Problem, "register instances", wanted.Namespace, r)
 	}
 }
 
-func filter(all []service, keep func(service) bool) []service {
-	return slices.DeleteFunc(slices.Clone(all), func(s service) bool { return !keep(s) })
+// instanceType compares the type of the application's instance with that of the service, which has only one since 2.0.
+func (x *examination) instanceType(wanted wantedService, hosts []api.Host) {
+	types := map[bool]string{true: "ephemeral", false: "persistent"}
+	if generation(x.Version) > 1 && len(hosts) > 0 && hosts[0].Ephemeral == wanted.persistent {
+		x.add(Problem, "instance-type", "The application cannot register, because the service has instances of the other type.",
+			fmt.Sprintf("The application is %s, and %s is %s.", types[!wanted.persistent], hosts[0].Address, types[hosts[0].Ephemeral]),
+			"Change spring.cloud.nacos.discovery.ephemeral, or remove the instances and delete the service.")
+	}
 }
 
-// names lists the first services.
-func names(all []service) string {
-	var texts []string
-	for _, s := range all[:min(len(all), mostNamed)] {
-		texts = append(texts, s.String())
+// usable examines the instances that the client gets.
+func (x *examination) usable(ctx context.Context, wanted wantedService, r response, hosts []api.Host) {
+	level := Problem
+	if wanted.own {
+		level = Note
 	}
-	if more := len(all) - mostNamed; more > 0 {
-		texts = append(texts, fmt.Sprintf("%d more", more))
+	usable := filter(hosts, func(h api.Host) bool { return h.Healthy && h.Weight > 0 })
+	evidence := fmt.Sprintf("Of the instances of %s, clients get %d and use %d.", describeService(wanted.Service), len(hosts), len(usable))
+	registered, isKnown := x.summary(ctx, wanted.Service)
+	if isKnown {
+		evidence += fmt.Sprintf(" %d are registered, %d of them healthy.", registered.IPCount, registered.HealthyCount)
 	}
-	return strings.Join(texts, ", ")
-}
-
-func (x *examination) namespaces(ctx context.Context) []api.Namespace {
-	for _, v := range []*api.Version{api.V3, api.V1} {
-		list := api.HTTPAnswer(x.get(ctx, v.ListNamespaces().HTTPRequest)).Namespaces()
-		for i := range list {
-			list[i].ID = cmp.Or(list[i].ID, api.DefaultNamespace)
-		}
-		if len(list) > 0 {
-			return list
-		}
-	}
-	return nil
-}
-
-// summarize reads the first 500 services of all groups of a namespace.
-func (x *examination) summarize(ctx context.Context, namespace string) ([]service, bool) {
-	r := x.api.SummarizeServices(api.Service{Namespace: namespace}).With("groupNameParam", "")
-	a := x.get(ctx, r.HTTPRequest)
-	var list struct {
-		ServiceList []service
-		Data        struct{ PageItems []service }
-	}
-	if a.Status != http.StatusOK || json.Unmarshal([]byte(a.Body), &list) != nil {
-		return nil, false
-	}
-	all := slices.Concat(list.ServiceList, list.Data.PageItems)
-	for i := range all {
-		all[i].namespace = namespace
-	}
-	return all, true
-}
-
-// find looks for the service where the client looks, and then everywhere.
-func (x *examination) find(ctx context.Context, all []service, namespaces []api.Namespace) {
-	wanted := x.Service
-	if group, name, grouped := strings.Cut(wanted.Name, "@@"); grouped {
-		wanted.Group, wanted.Name = cmp.Or(wanted.Group, group), name
-	}
-	wanted.Group, wanted.Namespace = cmp.Or(wanted.Group, api.DefaultGroup), cmp.Or(wanted.Namespace, api.DefaultNamespace)
-	if !slices.ContainsFunc(namespaces, func(n api.Namespace) bool { return n.ID == wanted.Namespace }) {
-		next := "Create the namespace, or use one that exists."
-		if i := slices.IndexFunc(namespaces, func(n api.Namespace) bool { return n.Name == wanted.Namespace }); i >= 0 {
-			next = fmt.Sprintf("Give clients the id %s: %q is its name.", namespaces[i].ID, wanted.Namespace)
-		}
-		x.add(Problem, "namespace", fmt.Sprintf("No namespace has the id %q.", wanted.Namespace), "The server accepts requests for unknown namespaces, and finds nothing there.", next)
-	}
-	named := filter(all, func(s service) bool {
-		_, name, grouped := strings.Cut(s.Name, "@@")
-		return s.Name == wanted.Name || grouped && name == wanted.Name
-	})
-	here := slices.IndexFunc(named, func(s service) bool {
-		return s.Name == wanted.Name && s.GroupName == wanted.Group && s.namespace == wanted.Namespace
-	})
-	where := fmt.Sprintf("%s (group %s, namespace %s)", wanted.Name, wanted.Group, wanted.Namespace)
 	switch {
-	case here >= 0 && named[here].IPCount > 0:
-		x.visible(ctx, wanted, named[here])
-	case slices.ContainsFunc(named, func(s service) bool { return s.IPCount > 0 }):
-		x.add(Problem, "other-place", "The service is registered in another place.",
-			fmt.Sprintf("Clients look for %s. It is registered as %s.", where, names(filter(named, func(s service) bool { return s.IPCount > 0 }))),
-			"Use the same namespace id, group and name in the application that registers and in the one that reads. The group is not part of the name.")
-	default:
-		x.add(Problem, "no-instances", "The service has no instances.", "No namespace or group has an instance of "+wanted.Name+". Clients look for "+where+".",
-			"Look at the log of the application that should register.")
-	}
-}
-
-// visible compares what clients get with what is registered.
-func (x *examination) visible(ctx context.Context, wanted api.Service, registered service) {
-	a := api.HTTPAnswer(x.get(ctx, x.api.ListInstances(wanted).HTTPRequest))
-	hosts, _ := a.Hosts()
-	x.repeated(hosts)
-	usable := slices.DeleteFunc(slices.Clone(hosts), func(h api.Host) bool { return !h.Healthy || h.Weight <= 0 })
-	evidence := fmt.Sprintf("%d instances are registered, %d of them healthy; clients get %d, and use %d.", registered.IPCount, registered.HealthyCount, len(hosts), len(usable))
-	switch {
-	case registered.isProtected():
-		x.add(Problem, "protection-threshold", "Clients get unhealthy instances as healthy ones.", evidence+" The protection threshold is reached.",
-			"Start the missing instances, or lower the protection threshold of the service.")
+	case r.Content()["reachProtectionThreshold"] == true || isKnown && registered.isProtected() && len(usable) > registered.HealthyCount:
+		x.protection(level, evidence+" The protection threshold is reached.")
 	case len(usable) == 0:
-		x.add(Problem, "no-usable-instance", "Clients can use no instance of the service.", evidence,
-			"Instances must be enabled, healthy and have a weight above 0. Look at them in the console.")
-	case registered.IPCount > len(usable):
+		x.noUsableInstance(level, evidence)
+	case len(usable) < max(len(hosts), registered.IPCount):
 		x.add(Note, "unhealthy-instances", "Clients use only some instances of the service.", evidence,
 			"The others are disabled, unhealthy or have the weight 0. Persistent ones (ephemeral=false) stay until they are deregistered.")
 	}
 }
 
-// emptyNamespace looks for services that clients have registered over gRPC with an empty namespace, which some releases keep
-// apart from the namespace "public".
-func (x *examination) emptyNamespace(ctx context.Context, c *session.Conn) {
-	list := func(namespace wire.Text) []string {
-		ctx, cancel := context.WithTimeout(ctx, timeout)
-		defer cancel()
-		answer := c.Request(ctx, wire.ServiceListRequest{
-			Request: wire.NewRequest(wire.ModuleNaming), ServiceRef: wire.ServiceRef{Namespace: &namespace, GroupName: new(wire.Text(api.DefaultGroup))},
-			PageNo: 1, PageSize: 500,
-		})
-		names, _ := api.GRPCAnswer(answer).ServiceNames()
-		return names
+func (x *examination) protection(level Level, evidence string) {
+	x.add(level, "protection-threshold", "Clients get unhealthy instances as healthy ones.", evidence,
+		"Start or deregister the missing instances, or lower the protection threshold of the service.")
+}
+
+func (x *examination) noUsableInstance(level Level, evidence string) {
+	x.add(level, "no-usable-instance", "Clients can use no instance of the service.", evidence,
+		"Instances must be enabled, healthy and have a weight above 0; what was set in the console outlasts their restart. "+
+			"A persistent instance is healthy only if the server can connect to it.")
+}
+
+// dockerBridge is the default network of Docker.
+var dockerBridge = netip.MustParsePrefix("172.17.0.0/16")
+
+// addresses looks for addresses that are listed twice, or that other machines cannot reach. It connects to none.
+func (x *examination) addresses(hosts []api.Host) {
+	x.skipped("whether the instances answer")
+	server, _, _ := net.SplitHostPort(x.target.HTTP)
+	seen := map[string]bool{}
+	var repeated, local []string
+	for _, h := range hosts {
+		if seen[h.Address] {
+			repeated = appendNew(repeated, h.Address)
+		}
+		seen[h.Address] = true
+		address, _ := netip.ParseAddrPort(h.Address) // a name is none of these
+		ip := address.Addr()
+		if ip.IsLoopback() && !isLoopback(server) || ip.IsUnspecified() || ip.IsLinkLocalUnicast() || dockerBridge.Contains(ip) {
+			local = appendNew(local, h.Address)
+		}
 	}
-	public := list(api.DefaultNamespace)
-	apart := slices.DeleteFunc(list(""), func(name string) bool { return slices.Contains(public, name) })
-	if len(apart) > 0 {
-		x.add(Problem, "empty-namespace", "Some clients register with an empty namespace, which this server keeps apart from public.",
-			fmt.Sprintf("Only there: %s.", strings.Join(apart[:min(len(apart), mostNamed)], ", ")),
-			"Give all clients the namespace public, or none of them.")
+	if len(repeated) > 0 {
+		x.add(Note, "repeated-address", "The address "+repeated[0]+" is listed more than once.",
+			"Two clients have registered it, or one client in two clusters.",
+			"Register each address once. If one client registers several instances of a service, it must do so in one batch: "+
+				"over gRPC, each registration replaces the one before.")
+	}
+	if len(local) > 0 {
+		x.add(Note, "local-address", "Instances have addresses that other machines cannot reach.",
+			"Loopback, link-local or in the default network of Docker: "+enumerate(local)+".",
+			"Register the address and the published port of the host: in Spring with spring.cloud.nacos.discovery.ip and port.")
 	}
 }
 
-// repeated looks for addresses that are listed more than once.
-func (x *examination) repeated(hosts []api.Host) {
-	seen := map[string]bool{}
-	for _, h := range hosts {
-		if seen[h.Address] {
-			x.add(Note, "repeated-address", "The address "+h.Address+" is listed more than once.", "Two clients have registered it, or one client in two clusters.",
-				"Register each address once. If one client registers several instances of a service, it must do so in one batch: over gRPC, each registration replaces the one before.")
-			return
-		}
-		seen[h.Address] = true
+// emptyNamespace looks for services that clients have registered over gRPC with an empty namespace, which some releases keep
+// apart from the namespace "public".
+func (x *examination) emptyNamespace(ctx context.Context) {
+	if x.api != api.GRPC || len(x.services) == 0 && len(x.configs) > 0 {
+		return
+	}
+	list := func(namespace wire.Text) ([]string, bool) {
+		ref := wire.ServiceRef{Namespace: &namespace, GroupName: new(wire.Text(api.DefaultGroup))}
+		request := wire.ServiceListRequest{Request: wire.NewRequest(wire.ModuleNaming), ServiceRef: ref, PageNo: 1, PageSize: 500}
+		return x.send(ctx, api.Request{Payload: request}).ServiceNames()
+	}
+	public, readable := list(api.DefaultNamespace)
+	empty, _ := list("")
+	apart := filter(empty, func(name string) bool {
+		isWanted := len(x.services) == 0 || slices.ContainsFunc(x.services, func(s wantedService) bool { return s.Name == name })
+		return isWanted && !slices.Contains(public, name)
+	})
+	if readable && len(apart) > 0 {
+		x.add(Problem, "empty-namespace", "Some clients register with an empty namespace, which this server keeps apart from public.",
+			"Only there: "+enumerate(apart)+".", "Give all clients the namespace public, or none of them.")
 	}
 }

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"fmt"
 	"io"
 	"strings"
 
@@ -11,7 +10,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/listing"
-	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -26,28 +24,35 @@ func newDoctor() *cobra.Command {
 	var f doctorFlags
 	c := &cobra.Command{
 		Use:   "doctor URL",
-		Short: "Find out why clients cannot connect, or do not see a service",
-		Long: `Find out why clients cannot connect to a server, or do not see a service.
+		Short: "Find out why a client cannot connect, or does not find a service or configuration",
+		Long: `Find out why a client cannot connect to a server, or does not find a service or a configuration.
 
-It examines the ports, TLS, long connections, versions, login, server status, clocks, namespaces and services. It only reads.
-The exit code is 0 if nothing is wrong, otherwise 1.`,
+It does what the client does: run it on the client's machine, with the client's address and account. It changes nothing.
+The exit code is 1 if it finds a problem, otherwise 0. It lists what it has not examined.`,
 		Example: `  nacos-tck doctor http://127.0.0.1:8848
   nacos-tck doctor http://127.0.0.1:8848 --service orders --client 2.3.0
-  nacos-tck doctor http://127.0.0.1:8848 --hold 2m       # does a proxy close idle connections?`,
+  nacos-tck doctor http://127.0.0.1:8848 --data-id orders.yaml --namespace dev
+  nacos-tck doctor --app src/main/resources/application.yml --profile dev
+  nacos-tck doctor http://127.0.0.1:8848 --hold 2m       # does a proxy end long connections?`,
 		Args: func(_ *cobra.Command, args []string) error {
-			if len(args) > 1 || (len(args) == 1) != f.target.IsReference() {
-				return exit.Usage("expected the URL of one server or a list with commas, as in nacos-tck doctor http://127.0.0.1:8848; found %d arguments", len(args))
+			hasServer := !f.target.IsReference()
+			if len(args) > 1 || len(args) == 1 && hasServer || len(args) == 0 && !hasServer && f.App == "" {
+				return exit.Usage("expected --app, or the URL of one server or a list with commas, as in nacos-tck doctor "+
+					"http://127.0.0.1:8848; found %d arguments", len(args))
 			}
 			return nil
 		},
 		RunE: f.run,
 	}
 	flags := c.Flags()
-	flags.StringVar(&f.Service.Name, "service", "", "`name` of a service that clients do not see")
-	flags.StringVar(&f.Service.Group, "group", "", "its `group`; default: "+api.DefaultGroup)
-	flags.StringVar(&f.Service.Namespace, "namespace", "", "`id` of its namespace; default: "+api.DefaultNamespace)
-	flags.StringVar(&f.Client, "client", "", "`version` of the client that has the problem: 2.3.0")
-	flags.DurationVar(&f.Hold, "hold", 0, "`time` to keep an idle connection open, to find out whether a proxy closes it")
+	flags.StringVar(&f.Service.Name, "service", "", "`name` of a service that the client does not see")
+	flags.StringVar(&f.Config.DataID, "data-id", "", "`id` of a configuration that the client does not find")
+	flags.StringVar(&f.Service.Group, "group", "", "their `group`; default: "+api.DefaultGroup)
+	flags.StringVar(&f.Service.Namespace, "namespace", "", "`id` of the client's namespace; default: none")
+	flags.StringVar(&f.Client, "client", "", "`version` of the Java client, such as 2.3.0, or 1 for any client over HTTP")
+	flags.StringVar(&f.App, "app", "", "take all this from a Spring Cloud Alibaba application: its application.yml, another `file`, or its folder")
+	flags.StringVar(&f.Profiles, "profile", "", "active `profiles` of the application, with commas; default: those in its files")
+	flags.DurationVar(&f.Hold, "hold", 0, "`time` to keep a connection and a long poll open, to find out whether a proxy ends them")
 	flags.BoolVar(&f.json, "json", false, "print JSON")
 	f.target.register(c)
 	return c
@@ -57,18 +62,12 @@ func (f *doctorFlags) run(c *cobra.Command, args []string) error {
 	if len(args) == 1 {
 		f.target.URL = args[0]
 	}
-	switch err := f.target.check(); {
-	case err != nil:
+	if err := f.check(); err != nil {
 		return err
-	case f.Hold < 0:
-		return exit.Usage("--hold: expected a time such as 2m, found %v", f.Hold)
-	case f.Service.Name == "" && (f.Service.Group != "" || f.Service.Namespace != ""):
-		return exit.Usage("expected the name of the service that belongs to --group and --namespace: add --service")
-	case f.target.IsReference():
-		return exit.Usage("expected the URL of a server, found an empty text")
 	}
 	f.Address, f.Wait = f.target.Address, f.target.Wait
-	if f.target.URL != "" { // what would keep it from being opened is what the user wants to know
+	f.Config.Namespace, f.Config.Group = f.Service.Namespace, f.Service.Group
+	if f.target.URL != "" || f.target.IsReference() { // what would keep it from being opened is what the user wants to know
 		return f.examine(c)
 	}
 	return f.target.use(c, target.Options{Use: target.Reading}, func(servers *target.Servers) error {
@@ -79,6 +78,22 @@ func (f *doctorFlags) run(c *cobra.Command, args []string) error {
 		f.Address.URL = strings.Join(urls, ",")
 		return f.examine(c)
 	})
+}
+
+func (f *doctorFlags) check() error {
+	switch {
+	case f.Hold < 0:
+		return exit.Usage("--hold: expected a time such as 2m, found %v", f.Hold)
+	case f.Service.Group != "" && f.Service.Name+f.Config.DataID+f.App == "":
+		return exit.Usage("expected the name of what belongs to --group: add --service or --data-id")
+	case f.Profiles != "" && f.App == "":
+		return exit.Usage("expected the application that --profile belongs to: add --app")
+	case f.target.IsReference() && f.App == "":
+		return exit.Usage("expected the URL of a server, found an empty text")
+	case f.target.IsReference(): // the application has the address
+		return nil
+	}
+	return f.target.check()
 }
 
 func (f *doctorFlags) examine(c *cobra.Command) error {
@@ -102,25 +117,6 @@ func writeDoctor(out io.Writer, r *doctor.Report, asJSON bool) error {
 	if asJSON {
 		return listing.WriteJSON(out, r)
 	}
-	var b strings.Builder
-	fmt.Fprintf(&b, "%s", r.Target)
-	if r.Version != "" {
-		fmt.Fprintf(&b, "  Nacos %s, gRPC port %s", plaintext.Line(r.Version), r.GRPC)
-	}
-	fmt.Fprintf(&b, "\nexamined: %s\n", strings.Join(r.Examined, ", "))
-	b.WriteString(findingsText(r.Findings))
-	if !r.HasProblem() {
-		b.WriteString("\nNothing keeps clients from working.\n")
-	}
-	_, err := io.WriteString(out, b.String())
+	_, err := io.WriteString(out, r.Text())
 	return err
-}
-
-func findingsText(findings []doctor.Finding) string {
-	var b strings.Builder
-	for _, f := range findings {
-		fmt.Fprintf(&b, "\n%-8s %s\n", f.Level, plaintext.Line(f.Title))
-		fmt.Fprintf(&b, "  found  %s\n  next   %s\n", plaintext.Line(f.Evidence), plaintext.Line(f.Next))
-	}
-	return b.String()
 }

@@ -1,0 +1,139 @@
+package doctor
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"regexp"
+	"slices"
+	"strconv"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// logIn gets a token. If that fails, the Java client goes on without one, and so does the examination.
+func (x *examination) logIn(ctx context.Context) {
+	if x.target.User+x.target.AccessKey == "" {
+		return
+	}
+	x.examined("login")
+	x.loginError = x.target.LogIn(ctx)
+	if x.Version != "" {
+		x.Version = x.target.Version
+	}
+}
+
+// loginOutcome reports a failed login that no read has suffered from.
+func (x *examination) loginOutcome() {
+	if x.loginError != nil && !slices.ContainsFunc(x.Findings, func(f Finding) bool { return f.ID == "login" }) {
+		found, _ := splitAdvice(x.loginError)
+		x.add(Note, "login", "The login fails, but the server answers without one.", found,
+			"Remove the account ("+x.accountSettings+"), or correct it. Java clients log the failure again and again, other clients stop.")
+	}
+}
+
+// probe names a service and a configuration that do not exist.
+const probe = "nacos-tck-probe"
+
+// anyRead finds out whether the client can read at all.
+func (x *examination) anyRead(ctx context.Context) {
+	namespace := cmp.Or(x.namespace, api.DefaultNamespace)
+	instances, _, listed := x.readService(ctx, api.Service{Namespace: namespace, Group: api.DefaultGroup, Name: probe})
+	config, served := x.readConfig(ctx, api.Config{Namespace: x.namespace, DataID: probe})
+	if instances.isForbidden() && x.target.Credentials != nil && x.namespace == "" && !badToken.MatchString(instances.Body) {
+		x.skipped("reads, because the account has no rights in the namespace public (--namespace)")
+		return
+	}
+	x.examined("reads over " + x.protocol())
+	switch {
+	case !listed && instances.lacksModule() && served.NotFound && generation(x.clientVersion) != 1:
+		x.refusal(Note, "services", namespace, instances)
+	case !listed:
+		x.refusal(Problem, "services", namespace, instances)
+	case !served.NotFound && served.Content == "":
+		x.refusal(Note, "configurations", namespace, config)
+	}
+}
+
+func (x *examination) protocol() string {
+	if x.api == api.GRPC {
+		return "gRPC"
+	}
+	return "HTTP"
+}
+
+// code returns the HTTP status, or the error code over gRPC.
+func (r response) code() int {
+	if r.Type != "" {
+		return api.GRPC.Result(r.Answer).Code
+	}
+	return r.Status
+}
+
+func (r response) isForbidden() bool {
+	return r.code() == http.StatusUnauthorized || r.code() == http.StatusForbidden
+}
+
+// lacksModule reports whether the server does not know the request.
+func (r response) lacksModule() bool {
+	const noHandler = 302
+	return r.Type != "" && r.code() == noHandler || r.Type == "" && r.LacksRoute()
+}
+
+var (
+	badToken      = regexp.MustCompile(`(?i)token (is )?(invalid|expired)|invalid (token|signature)|user not found`)
+	oldMode       = regexp.MustCompile(`(?i)1\.X mode`)
+	badParameter  = regexp.MustCompile(`(?i)param check invalid|is illegal|invalid (dataId|group|tenant|namespace)`)
+	tooManyCalls  = regexp.MustCompile(`(?i)flow restricted|too many requests`)
+	answerOfNacos = regexp.MustCompile(`(?i)"timestamp"|"code"|whitelabel|user not found|authorization failed|token|unknown user`)
+)
+
+// refusal explains why the client cannot read or write something in a namespace.
+func (x *examination) refusal(level Level, what, namespace string, r response) {
+	switch {
+	case r.isForbidden():
+		x.forbidden(level, "read "+what, namespace, r)
+	case oldMode.MatchString(r.Body):
+		x.add(level, "upgrade-mode", oldModeTitle, r.String(), oldModeAdvice)
+	case r.lacksModule() && generation(x.clientVersion) == 1 && generation(x.Version) > 2:
+		x.add(level, "client-version", "Clients of 1.x cannot use this server.", r.String(),
+			"Use a client of 2.x or later. Nacos 3.0 and 3.1 serve the old API with nacos.core.api.compatibility.client.enabled=true, "+
+				"later releases need the legacy adapter.")
+	case r.lacksModule():
+		x.add(level, "function-mode", "The server does not serve "+what+".", r.String(),
+			"Start it with all modules (without -f, FUNCTION_MODE or nacos.functionMode), and let proxies pass all its routes.")
+	case badParameter.MatchString(r.Body):
+		x.add(level, "invalid-name", "The server refuses a name.", r.String(),
+			"Use only letters, digits and - _ . : in data ids and groups, no spaces or @@ in names of services, and the id of the namespace.")
+	case tooManyCalls.MatchString(r.Body) || r.Status == http.StatusTooManyRequests:
+		x.add(level, "rate-limit", "The server or a proxy limits requests.", r.String(), "Raise the limit, or find the client that uses it up.")
+	default:
+		x.add(level, "server-error", "Clients cannot read "+what+".", r.String(),
+			"Look for this error in nacos.log of the server, and in the log of a proxy before it.")
+	}
+}
+
+// forbidden explains why the server refuses an action such as "read services".
+func (x *examination) forbidden(level Level, action, namespace string, r response) {
+	switch {
+	case r.Type == "" && x.Version == fixtures.UnknownVersion && !answerOfNacos.MatchString(r.Body):
+		x.add(level, "main-port", "Something that does not answer like Nacos refuses all requests.", r.String(),
+			"Let the proxy or gateway pass the requests of this machine, or correct the address.")
+	case x.loginError != nil:
+		found, _ := splitAdvice(x.loginError)
+		x.add(level, "login", "The server refuses the login of "+strconv.Quote(x.target.User)+".", found,
+			"Correct the user or the password ("+x.accountSettings+"). A new user works after 15 s. Since 2.4, a new server has no "+
+				"user until the password of the administrator is set in the console.")
+	case x.target.Credentials == nil:
+		x.add(level, "login", "The server needs a login, and the client has no account.", r.String(),
+			"Log in with a user and a password ("+x.accountSettings+").")
+	case x.target.User != "" && badToken.MatchString(r.Body):
+		x.add(level, "token", "The server refuses the token of its own login.", r.String(),
+			"Give all nodes the same nacos.core.auth.plugin.nacos.token.secret.key and the same time, and let proxies pass the token.")
+	default:
+		x.add(level, "permission", "The account may not "+action+" in the namespace "+namespace+".", r.String(),
+			"Give one of its roles that permission for the id of this namespace, or use the namespace that it has rights in. "+
+				"Changes take up to 15 s.")
+	}
+}

@@ -1,0 +1,88 @@
+package doctor
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// client is what a Nacos client connects to and asks for. An application can have two, for services and for configurations.
+type client struct {
+	address fixtures.Address
+	// namespace is the one to read in if there are no services and configurations.
+	namespace string
+	services  []wantedService
+	configs   []wantedConfig
+	// accountSettings say where the user and the password are set.
+	accountSettings string
+}
+
+// wantedService has the defaults of clients.
+type wantedService struct {
+	api.Service
+	// own is true for the service that the application registers. It has no instances while the application does not run.
+	own, persistent bool
+}
+
+// wantedConfig has the namespace as the user has written it.
+type wantedConfig struct {
+	api.Config
+	need need
+	// isYAML is true if the application reads the content as YAML.
+	isYAML bool
+}
+
+// need is how much a client depends on a configuration.
+type need int
+
+const (
+	required need = iota
+	optional      // the application names it, and starts without it
+	implicit      // the application tries several data ids that follow from its name
+)
+
+// clientsOf returns the clients that the options describe. It adds what is wrong with an application to the report.
+func clientsOf(o Options, report *Report) ([]client, error) {
+	switch {
+	case o.Client != "" && generation(o.Client) == 0:
+		return nil, fmt.Errorf("client %q: expected a version such as 2.3.0", o.Client)
+	case o.App != "":
+		return clientsOfApplication(o, report)
+	}
+	c := client{address: o.Address, namespace: o.Service.Namespace, accountSettings: "here --user and --password"}
+	if o.Service.Name != "" {
+		c.services = []wantedService{{Service: withDefaults(o.Service)}}
+	}
+	if o.Config.DataID != "" {
+		o.Config.Group = cmp.Or(o.Config.Group, api.DefaultGroup)
+		c.configs = []wantedConfig{{Config: o.Config, isYAML: isYAML(o.Config.DataID)}}
+	}
+	return []client{c}, nil
+}
+
+// withDefaults completes a service, whose name may be group@@name.
+func withDefaults(s api.Service) api.Service {
+	if group, name, grouped := strings.Cut(s.Name, "@@"); grouped {
+		s.Group, s.Name = cmp.Or(s.Group, group), name
+	}
+	s.Group, s.Namespace = cmp.Or(s.Group, api.DefaultGroup), cmp.Or(s.Namespace, api.DefaultNamespace)
+	return s
+}
+
+func isYAML(dataID string) bool {
+	return strings.HasSuffix(dataID, ".yaml") || strings.HasSuffix(dataID, ".yml")
+}
+
+// generation returns the major version, 0 if the text is no version.
+func generation(version string) int {
+	major, _, _ := strings.Cut(strings.TrimPrefix(version, "v"), ".")
+	n, err := strconv.Atoi(major)
+	if err != nil || n < 1 || n > 9 {
+		return 0
+	}
+	return n
+}

@@ -1,0 +1,107 @@
+package doctor
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/members"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+const (
+	oldModeTitle  = "The cluster is still in the mode of 1.x, in which it refuses to register and list instances over gRPC."
+	oldModeAdvice = "Upgrade and start all nodes, and remove others from cluster.conf: the cluster then switches by itself. If it " +
+		"has no nodes of 1.x and no data of them, end the mode with PUT /v1/ns/operator/switches?entry=doubleWriteEnabled&value=false."
+)
+
+// cluster reads what the server knows about its members.
+func (x *examination) cluster(ctx context.Context) {
+	node := x.target.HTTPOptions()
+	x.members = members.List(ctx, node)
+	if len(x.members) == 0 {
+		x.skipped("the members of the cluster and their Raft groups, which the server does not show to this account")
+		return
+	}
+	x.examined("members and Raft groups")
+	x.memberStates()
+	x.raftGroups(ctx, node)
+	x.upgradeMode(ctx, node)
+	if _, answers := members.Self(ctx, node); answers == nil || members.Only(ctx, node) != "" {
+		return
+	}
+	if len(x.members) == 1 {
+		x.add(Problem, "load-balancer", "Requests reach several servers that are not one cluster, so clients see different data.",
+			"Different servers answer at "+x.target.HTTP+", and list only themselves as members.",
+			"Start them as a cluster (not with -m standalone), or run only one.")
+		return
+	}
+	x.add(Note, "load-balancer", "Requests reach several nodes of a cluster.", "The nodes are "+enumerate(addressesOf(x.members))+".",
+		"Forward the gRPC port as TCP. Better give clients the addresses of all nodes, and name those here.")
+}
+
+func addressesOf(all []api.Member) []string {
+	var addresses []string
+	for _, m := range all {
+		addresses = append(addresses, m.Address)
+	}
+	return addresses
+}
+
+func (x *examination) memberStates() {
+	var versions []string
+	for _, m := range x.members {
+		if m.State != "UP" && m.State != "" {
+			x.add(Problem, "member-state", fmt.Sprintf("The node %s of the cluster is %s.", m.Address, m.State), "The member list says so.",
+				"Start the node, or let the other nodes reach its main port and the ports 1000 and 1001 above and 1000 below it. "+
+					"If it does not exist, correct cluster.conf; nacos.inetutils.ip-address sets the address that a node gives itself.")
+		}
+		if m.Version != "" {
+			versions = appendNew(versions, m.Version)
+		}
+	}
+	if len(versions) > 1 {
+		x.add(Note, "mixed-versions", "The nodes of the cluster have different versions.", "They have "+strings.Join(versions, ", ")+".",
+			"Finish the upgrade: until then, nodes can differ in what they accept and list.")
+	}
+}
+
+// raftGroups names the groups that cannot store anything.
+func (x *examination) raftGroups(ctx context.Context, node wire.HTTPOptions) {
+	stopped := members.StoppedGroups(ctx, []wire.HTTPOptions{node})
+	if len(stopped) == 0 {
+		return
+	}
+	var states []string
+	for _, name := range slices.Sorted(maps.Keys(stopped)) {
+		states = append(states, name+" "+stopped[name])
+	}
+	x.add(Problem, "raft-leader", "A Raft group has no leader, so persistent instances and changes in the console cannot be stored.",
+		enumerate(states)+".",
+		"Start more than half of the nodes, and let them reach each other 1000 below the main port. If addresses of nodes have "+
+			"changed, stop them and move the folder data/protocol away, which loses persistent instances.")
+}
+
+// upgradeMode explains a node of 2.0 or 2.1 that has not left the mode of 1.x.
+func (x *examination) upgradeMode(ctx context.Context, node wire.HTTPOptions) {
+	mode := members.ModeOf(ctx, node)
+	if mode == nil || mode.Upgraded {
+		return
+	}
+	evidence := "The node says that it is not upgraded."
+	if old := filter(x.members, func(m api.Member) bool { return generation(m.Version) == 1 }); len(old) > 0 {
+		evidence += " These nodes are of 1.x: " + enumerate(addressesOf(old)) + "."
+	}
+	if blocking := slices.Concat(mode.OnlyV1, mode.OnlyV2); len(blocking) > 0 {
+		evidence += " Only one of its two data models has " + enumerate(blocking) + "."
+	}
+	level := Note
+	if at := slices.IndexFunc(x.Findings, func(f Finding) bool { return f.ID == "upgrade-mode" }); at >= 0 {
+		level, evidence = x.Findings[at].Level, x.Findings[at].Evidence+" "+evidence
+		x.Findings = slices.Delete(x.Findings, at, at+1)
+	}
+	x.add(level, "upgrade-mode", oldModeTitle, evidence, oldModeAdvice)
+}

@@ -1,0 +1,158 @@
+package doctor
+
+import (
+	"cmp"
+	"context"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// missingConfigs explains why the client does not find configurations. One that the application can do without is a problem only if
+// it gets none at all.
+func (x *examination) missingConfigs(ctx context.Context, missing []wantedConfig) {
+	hasOthers, isExplained := len(x.served) > 0, false
+	var tried []config
+	for _, wanted := range missing {
+		level := Problem
+		if wanted.need != required && hasOthers {
+			level = Note
+		}
+		x.checkNamespace(wanted.Namespace, hasOthers)
+		switch {
+		case x.explainMissing(ctx, level, wanted):
+			isExplained = true
+		case wanted.need == implicit:
+			tried = append(tried, config(wanted.Config))
+		default:
+			x.noConfig(level, config(wanted.Config))
+		}
+	}
+	if len(tried) > 0 && !hasOthers && !isExplained && len(missing) == len(x.configs) {
+		x.noConfig(Problem, tried...)
+	}
+}
+
+func (x *examination) noConfig(level Level, tried ...config) {
+	x.add(level, "no-config", "The configuration does not exist.", "Clients look for "+enumerate(tried)+".",
+		"Publish it, or correct the data id, the group and the id of the namespace.")
+}
+
+// explainMissing looks for what the user may have meant, and reports whether it has found something.
+func (x *examination) explainMissing(ctx context.Context, level Level, wanted wantedConfig) bool {
+	own := config(wanted.Config)
+	own.Namespace = cmp.Or(own.Namespace, api.DefaultNamespace)
+	evidence := "Clients look for " + own.String() + "."
+	others := x.otherConfigs(ctx, own)
+	if slices.Contains(others, own) {
+		x.add(Problem, "config-not-served", "The configuration is in the database, but the server does not serve it.",
+			evidence+" Administrators see it there.",
+			"Publish it again in the console. Servers do not notice rows that were written to the database directly until they restart. "+
+				"If it stays so, look at config-dump.log and at the free space of the disk.")
+		return true
+	}
+	others = filter(others, func(c config) bool { return !x.isWanted(c) })
+	elsewhere := filter(others, func(c config) bool { return c.DataID == own.DataID })
+	similar := filter(others, func(c config) bool { return isSimilarID(c.DataID, own.DataID) && c.DataID != own.DataID })
+	if wanted.need == implicit && len(x.served) > 0 { // other namespaces have the same configurations for other stages
+		isNear := func(c config) bool { return c.Namespace == own.Namespace }
+		elsewhere, similar = filter(elsewhere, isNear), filter(similar, isNear)
+	}
+	switch {
+	case len(elsewhere) > 0:
+		x.add(level, "other-place", "The configuration is in another group or namespace.", evidence+" It exists as "+enumerate(elsewhere)+".",
+			"Give the client that group and the id of that namespace. In Spring, config and discovery each have their own.")
+	case len(similar) > 0 && (wanted.need != implicit || path.Ext(own.DataID) != ""):
+		x.add(level, "similar-config", "The configuration does not exist, but one with a similar data id does.",
+			evidence+" Similar: "+enumerate(similar)+".",
+			"Use exactly the same data id: its extension, its profile, upper and lower case and spaces count.")
+	default:
+		return false
+	}
+	return true
+}
+
+// isWanted reports whether the client also asks for this configuration.
+func (x *examination) isWanted(c config) bool {
+	return slices.ContainsFunc(x.configs, func(w wantedConfig) bool {
+		return w.DataID == c.DataID && w.Group == c.Group && cmp.Or(w.Namespace, api.DefaultNamespace) == c.Namespace
+	})
+}
+
+// usualExtensions are those of data ids.
+var usualExtensions = []string{"", ".yaml", ".yml", ".properties", ".json"}
+
+// stem returns a data id without its extension.
+func stem(dataID string) string {
+	dataID = strings.TrimSpace(dataID)
+	if extension := path.Ext(dataID); slices.Contains(usualExtensions, strings.ToLower(extension)) {
+		return strings.TrimSuffix(dataID, extension)
+	}
+	return dataID
+}
+
+// isSimilarID is true for another spelling or extension, and for the same name with or without a profile.
+func isSimilarID(a, b string) bool {
+	a, b = stem(a), stem(b)
+	return isSimilar(a, b) || strings.HasPrefix(a, b+"-") || strings.HasPrefix(b, a+"-")
+}
+
+// otherConfigs returns the configurations of the namespace, and those of other namespaces that begin like the wanted one. Where the
+// account may not list them, it guesses.
+func (x *examination) otherConfigs(ctx context.Context, wanted config) []config {
+	others, searched := x.searchConfigs(ctx, wanted.Namespace, "*")
+	for _, namespace := range x.namespaceIDs(wanted.Namespace) {
+		found, readable := x.searchConfigs(ctx, namespace, "*"+stem(wanted.DataID)+"*")
+		if !readable {
+			found = x.guessConfigs(ctx, wanted, namespace)
+		}
+		others, searched = appendNew(others, found...), searched && readable
+	}
+	if !searched || len(x.namespaces) == 0 {
+		x.skipped("configurations in other namespaces and groups, which only an administrator may list")
+	}
+	return others
+}
+
+// searchConfigs returns the first 500 configurations whose data ids match a pattern, or false if the account may not list them.
+func (x *examination) searchConfigs(ctx context.Context, namespace, pattern string) ([]config, bool) {
+	r, succeeded := x.administer(ctx, func(v *api.Version) api.Request {
+		request := v.SearchConfigs(api.Config{Namespace: storedNamespace(namespace), DataID: pattern}, "")
+		if v == api.V3 {
+			return request.With("groupName", "")
+		}
+		return request.With("group", "")
+	})
+	var found []config
+	for _, item := range r.Items() {
+		text := func(name string) string { value, _ := item[name].(string); return value }
+		found = append(found, config{Namespace: namespace, Group: cmp.Or(text("group"), text("groupName")), DataID: text("dataId")})
+	}
+	return found, succeeded
+}
+
+// storedNamespace returns the id under which all releases find the configurations of a namespace.
+func storedNamespace(id string) string {
+	if id == api.DefaultNamespace {
+		return ""
+	}
+	return id
+}
+
+// guessConfigs reads as a client with the usual extensions, and in the default group.
+func (x *examination) guessConfigs(ctx context.Context, wanted config, namespace string) []config {
+	guesses := []config{
+		{Namespace: namespace, Group: wanted.Group, DataID: wanted.DataID},
+		{Namespace: namespace, Group: api.DefaultGroup, DataID: wanted.DataID},
+	}
+	if namespace == wanted.Namespace {
+		for _, extension := range usualExtensions {
+			guesses = append(guesses, config{Namespace: namespace, Group: wanted.Group, DataID: stem(wanted.DataID) + extension})
+		}
+	}
+	return filter(appendNew(nil, guesses...), func(c config) bool {
+		return c != wanted && x.hasConfig(ctx, api.Config{Namespace: storedNamespace(namespace), Group: c.Group, DataID: c.DataID})
+	})
+}

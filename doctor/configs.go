@@ -1,0 +1,136 @@
+package doctor
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
+	"github.com/nacos-tck/nacos-tck/internal/spring"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+func (x *examination) readConfig(ctx context.Context, c api.Config) (response, api.ServedConfig) {
+	r := x.send(ctx, x.api.GetConfig(c))
+	served := x.api.ServedConfig(r.Answer, r.header)
+	served.NotFound = served.NotFound && !(r.Type == "" && r.LacksRoute())
+	return r, served
+}
+
+func (x *examination) hasConfig(ctx context.Context, c api.Config) bool {
+	_, served := x.readConfig(ctx, c)
+	return served.Content != ""
+}
+
+// config is a configuration that prints as users know it.
+type config api.Config
+
+func (c config) String() string {
+	return fmt.Sprintf("%q (group %s, namespace %s)", c.DataID, c.Group, cmp.Or(c.Namespace, api.DefaultNamespace))
+}
+
+// validName matches the data ids and groups that the Java client sends.
+var validName = regexp.MustCompile(`^[\pL\pN_.:-]+$`)
+
+// configurations reads the configurations as the client does.
+func (x *examination) configurations(ctx context.Context) {
+	var missing []wantedConfig
+	for _, wanted := range x.configs {
+		x.examined("configuration " + wanted.DataID + " over " + x.protocol())
+		if wanted.Namespace == "" && generation(x.clientVersion) > 2 {
+			wanted.Namespace = api.DefaultNamespace
+		}
+		if !validName.MatchString(wanted.DataID + wanted.Group) {
+			x.add(Problem, "invalid-name", "Clients refuse the data id or the group.", fmt.Sprintf("%q, group %q.", wanted.DataID, wanted.Group),
+				"Use only letters, digits and - _ . : in both.")
+			continue
+		}
+		switch r, served := x.readConfig(ctx, wanted.Config); {
+		case served.Content != "":
+			x.foundConfig(ctx, wanted, r, served)
+		case !served.NotFound:
+			x.refusal(Problem, "configurations", cmp.Or(wanted.Namespace, api.DefaultNamespace), r)
+		case wanted.Namespace != api.DefaultNamespace || !x.onlyWithEmptyNamespace(ctx, wanted):
+			missing = append(missing, wanted)
+		}
+	}
+	x.missingConfigs(ctx, missing)
+	x.listen(ctx)
+}
+
+func (x *examination) foundConfig(ctx context.Context, wanted wantedConfig, r response, served api.ServedConfig) {
+	x.served = append(x.served, api.KnownConfig{Config: wanted.Config, MD5: api.MD5(served.Content)})
+	x.checkNamespace(wanted.Namespace, true)
+	if r.header["Isbeta"] == "true" || r.Type != "" && r.JSON()["beta"] == true {
+		x.add(Note, "config-beta", "This machine gets a beta release of the configuration.", config(wanted.Config).String()+" has one.",
+			"Stop the beta release in the console: until then, later changes do not reach its machines.")
+	}
+	if wanted.isYAML {
+		x.checkYAML(wanted, served.Content)
+	}
+	public := wanted.Config
+	if public.Namespace = api.DefaultNamespace; wanted.Namespace == "" && x.clientVersion == "" && x.api == api.GRPC && !x.hasConfig(ctx, public) {
+		x.add(Note, "public-namespace", "Clients of 3.x do not find configurations of the default namespace on this server.",
+			"They ask for the namespace public, and the server has "+wanted.DataID+" only under the empty id.", publicAdvice)
+	}
+}
+
+// checkYAML does not report a problem, because the parser is not that of the application.
+func (x *examination) checkYAML(wanted wantedConfig, content string) {
+	documents, err := spring.ParseYAML(wanted.DataID, strings.TrimPrefix(content, "\ufeff"))
+	isOnlyText := func(p spring.Properties) bool { return p[""] != "" }
+	switch {
+	case errors.Is(err, inputfile.ErrLimit):
+	case err != nil:
+		x.add(Note, "config-content", "The configuration is not valid YAML.", err.Error(), "Correct it in the console.")
+	case slices.ContainsFunc(documents, isOnlyText):
+		x.add(Note, "config-content", "The configuration is read as YAML, but has no keys.", config(wanted.Config).String()+" is one text.",
+			"Write a colon and a space after each key, or use the extension properties.")
+	}
+}
+
+const publicAdvice = "Leave the namespace empty in clients before 3.0. Clients of 3.x always ask for public: upgrade the server, " +
+	"or move the configurations to another namespace."
+
+// onlyWithEmptyNamespace reports whether the client misses a configuration because it calls the default namespace "public".
+func (x *examination) onlyWithEmptyNamespace(ctx context.Context, wanted wantedConfig) bool {
+	if wanted.Namespace = ""; !x.hasConfig(ctx, wanted.Config) {
+		return false
+	}
+	x.add(Problem, "public-namespace", "The client asks for the namespace public, which this server keeps apart from the default namespace.",
+		wanted.DataID+" is found with an empty namespace, and not with public.", publicAdvice)
+	return true
+}
+
+// listen finds out whether the server agrees that the client has the current configurations.
+func (x *examination) listen(ctx context.Context) {
+	if x.api != api.GRPC || len(x.served) == 0 {
+		return
+	}
+	x.examined("listening")
+	r := x.send(ctx, api.Listen(true, x.served...))
+	if !r.Acknowledged() {
+		x.refusal(Problem, "changes of configurations", cmp.Or(x.served[0].Namespace, api.DefaultNamespace), r)
+		return
+	}
+	unchanged := filter(r.ChangedConfigs(), func(c api.Config) bool { // somebody may have published in between
+		_, now := x.readConfig(ctx, c)
+		return slices.ContainsFunc(x.served, func(k api.KnownConfig) bool { return k.DataID == c.DataID && k.MD5 == api.MD5(now.Content) })
+	})
+	if len(unchanged) > 0 {
+		x.listenerLoop(unchanged)
+	}
+}
+
+func (x *examination) listenerLoop(changed []api.Config) {
+	next := "Start the server and the clients with -Dfile.encoding=UTF-8, and publish the configuration again."
+	if changed[0].Namespace == api.DefaultNamespace {
+		next = publicAdvice
+	}
+	x.add(Note, "config-listener", "The server reports a change that has not happened, so a listening client reads again and again.",
+		"It does so for "+config(changed[0]).String()+", with the checksum of the content that it has just sent.", next)
+}

@@ -1,0 +1,165 @@
+package doctor
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net"
+	"net/http"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/session"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// timeout is the time limit of each request.
+const timeout = 5 * time.Second
+
+// examination is that of one server, for one client.
+type examination struct {
+	*Report
+	client
+	// clientVersion is empty if the user has not named it.
+	clientVersion string
+	hold, wait    time.Duration
+
+	target *fixtures.Target
+	http   *wire.HTTPClient
+	// api is the one that the client reads over. conn is its connection if that is gRPC.
+	api  *api.Version
+	conn *session.Conn
+	// loginError says why the client has to go on without its account.
+	loginError error
+	// namespaces is empty if the account may not list them.
+	namespaces []api.Namespace
+	// members is empty if the account may not list them.
+	members []api.Member
+	// served has the configurations that the client has got.
+	served []api.KnownConfig
+}
+
+// examinationsOf returns an examination for each server in the address of a client.
+func examinationsOf(c client, o Options) ([]*examination, error) {
+	addresses, err := c.address.Nodes()
+	if err != nil {
+		return nil, err
+	}
+	var all []*examination
+	for _, address := range addresses {
+		target, _ := address.Target() // Nodes has checked it
+		all = append(all, &examination{
+			Report: &Report{Target: target.Name, GRPC: target.GRPC},
+			client: c, clientVersion: o.Client, hold: o.Hold, wait: o.Wait, target: target,
+		})
+	}
+	return all, nil
+}
+
+// run follows a client from its first connection on, and then asks the server about itself.
+func (x *examination) run(ctx context.Context) {
+	if !x.mainPort(ctx) {
+		x.skipped("all that needs the main port")
+		return
+	}
+	x.logIn(ctx)
+	x.http = wire.NewHTTPClient(x.target.HTTPOptions())
+	defer x.http.Close()
+	x.chooseAPI(ctx)
+	if x.conn != nil {
+		defer x.conn.Close()
+	}
+	x.namespaces = x.listNamespaces(ctx)
+	x.read(ctx)
+	x.loginOutcome()
+	x.longConnections(ctx)
+	x.status(ctx)
+	x.cluster(ctx)
+	x.clock(ctx)
+	x.certificates(ctx)
+	x.knownDefects()
+}
+
+// read asks for what the client wants.
+func (x *examination) read(ctx context.Context) {
+	for _, s := range x.services {
+		x.service(ctx, s)
+	}
+	x.configurations(ctx)
+	if len(x.services)+len(x.configs) == 0 {
+		x.anyRead(ctx)
+		x.allServices(ctx)
+		x.skipped("a certain service (--service) or configuration (--data-id)")
+	}
+	x.emptyNamespace(ctx)
+}
+
+// response is an answer over HTTP or gRPC.
+type response struct {
+	api.Answer
+	// request names the request for evidence.
+	request string
+	header  map[string]string
+}
+
+// String returns the request and the start of the answer.
+func (r response) String() string {
+	const longest = 240
+	switch {
+	case r.IsMissing():
+		return fmt.Sprintf("%s got no answer: %s", r.request, r.Err)
+	case r.Type != "":
+		result := api.GRPC.Result(r.Answer)
+		return fmt.Sprintf("%s answered with the error %d: %s", r.request, result.Code, plaintext.Cut(result.Text, longest))
+	}
+	text, _ := r.JSON()["message"].(string) // error pages of Spring begin with the time
+	if r.JSON()["timestamp"] == nil {
+		text = ""
+	}
+	return fmt.Sprintf("%s answered %d %s", r.request, r.Status, plaintext.Cut(cmp.Or(text, r.Body), longest))
+}
+
+// send sends a request over the connection of the client, or over HTTP.
+func (x *examination) send(ctx context.Context, r api.Request) response {
+	return x.sendWithin(ctx, r, timeout)
+}
+
+func (x *examination) sendWithin(ctx context.Context, r api.Request, limit time.Duration) response {
+	ctx, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	if r.Payload != nil {
+		exchange := x.conn.Request(ctx, r.Payload)
+		return response{Answer: api.GRPCAnswer(exchange), request: exchange.Type}
+	}
+	exchange := x.http.Do(ctx, r.HTTPRequest)
+	return response{Answer: api.HTTPAnswer(exchange), request: r.Method + " " + x.target.ContextPath + r.Path, header: exchange.ResponseHeader}
+}
+
+// administer sends a request for administrators over each API that has it, and returns the first success.
+func (x *examination) administer(ctx context.Context, request func(*api.Version) api.Request) (r response, succeeded bool) {
+	for _, v := range []*api.Version{api.V3, api.V1} {
+		r = x.send(ctx, request(v))
+		if code, _ := r.JSON()["code"].(float64); r.Status == http.StatusOK && r.JSON() != nil && (code == 0 || code == http.StatusOK) {
+			return r, true
+		}
+	}
+	return r, false
+}
+
+// dial opens a TCP connection.
+func (x *examination) dial(ctx context.Context, address string) error {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	conn, err := wire.TCP(ctx, address)
+	if err != nil {
+		return err
+	}
+	return conn.Close()
+}
+
+func portOf(address string) string {
+	_, port, _ := net.SplitHostPort(address)
+	return port
+}

@@ -1,0 +1,154 @@
+package doctor
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/wire"
+)
+
+// mainPort finds out what answers at the address, and reports whether the client gets further.
+func (x *examination) mainPort(ctx context.Context) bool {
+	x.examined("main port")
+	err := x.target.Identify(ctx, x.wait)
+	switch {
+	case err == nil:
+		x.Target = x.target.Name
+		x.Version, x.Line = x.target.Version, x.target.Line
+		for _, assumption := range x.target.Assumptions {
+			x.add(Note, "assumption", assumption, "The server was reached at "+x.target.Name+".",
+				"Check that the settings of clients agree with this. Their context path is /nacos unless they set another.")
+		}
+		return true
+	case x.hasTLSProblem(err):
+	case fixtures.IsStarting(err):
+		x.notReady(ctx, err)
+	default:
+		return x.unusableMainPort(ctx, err)
+	}
+	return false
+}
+
+// notReady explains the status 502, 503 or 504. Nacos itself answers 503 also when Raft does not work.
+func (x *examination) notReady(ctx context.Context, err error) {
+	found, _ := splitAdvice(err)
+	if strings.Contains(found, "answered 502") || strings.Contains(found, "answered 504") {
+		x.add(Problem, "main-port", "A proxy answers, but does not reach the server behind it.", found,
+			"Start the server, or correct its address in the proxy.")
+		return
+	}
+	x.add(Problem, "main-port", "The server is not ready.", found,
+		"Wait until it has started. If it stays so, Raft has no leader or the database does not answer: look at alipay-jraft.log and "+
+			"nacos.log. A single server needs -m standalone, and after a change of its IP address a new folder data/protocol.")
+	_ = x.target.LogIn(ctx) // the members may also answer without an account
+	x.cluster(ctx)
+}
+
+// unusableMainPort explains why the main port is not that of Nacos, and reports whether the client works without it.
+func (x *examination) unusableMainPort(ctx context.Context, err error) bool {
+	found, next := splitAdvice(err)
+	title := "Clients cannot use the main port."
+	switch dialError := x.dial(ctx, x.target.HTTP); {
+	case dialError != nil && generation(x.clientVersion) > 1 && x.target.User == "" && x.target.FindGRPC(ctx) == nil:
+		x.add(Note, "main-port", "Only the gRPC port answers.", dialError.Error(),
+			"Clients since 2.0 need the main port only to log in. Open it for that, and for older clients.")
+		return true
+	case dialError != nil:
+		found = dialError.Error()
+		title, next = explainDial("main port", x.target.HTTP, dialError)
+	case x.isGRPCPort(ctx):
+		title, found = "The address names a gRPC port, not the main port.", "Nacos answers over gRPC at "+x.target.HTTP+"."
+		next = fmt.Sprintf("Give clients the main port, by default 8848. They add %d to it themselves.", wire.GRPCOffset)
+	case strings.Contains(found, "found the console"):
+		title = "The address names the console, not the main port."
+	default:
+		if path, exists := x.otherContextPath(ctx); exists {
+			title = "The server has another context path."
+			next = fmt.Sprintf("Nacos answers below %s. Give clients that context path (contextPath in Java, context-path in Spring), "+
+				"or change server.servlet.contextPath of the server.", path)
+		}
+	}
+	x.add(Problem, "main-port", title, found, next)
+	return false
+}
+
+// explainDial says what an error of a TCP connection means.
+func explainDial(port, address string, err error) (title, next string) {
+	host, _, _ := net.SplitHostPort(address)
+	if _, isName := errors.AsType[*net.DNSError](err); isName {
+		return "The name " + host + " cannot be resolved.",
+			"Correct it. Names of Docker and Kubernetes only work inside their network, and across namespaces as NAME.NAMESPACE."
+	}
+	if e, isNet := errors.AsType[net.Error](err); isNet && e.Timeout() {
+		return "Nothing answers on the " + port + " " + address + ".",
+			"Packets are dropped: open the port in firewalls and security groups, or correct the address."
+	}
+	next = "Start the server, open or publish the port, or correct the address."
+	if isLoopback(host) {
+		next += " In a container, " + host + " is the container itself."
+	}
+	return "Nothing listens on the " + port + " " + address + ".", next
+}
+
+func isLoopback(host string) bool { return host == "localhost" || net.ParseIP(host).IsLoopback() }
+
+func (x *examination) isGRPCPort(ctx context.Context) bool {
+	same := *x.target
+	same.GRPC = same.HTTP
+	return same.FindGRPC(ctx) == nil
+}
+
+// otherContextPath tries the usual context paths.
+func (x *examination) otherContextPath(ctx context.Context) (string, bool) {
+	for _, path := range []string{"/nacos", "/"} {
+		other := *x.target
+		if other.ContextPath = strings.TrimSuffix(path, "/"); other.ContextPath == x.target.ContextPath {
+			continue
+		}
+		if other.Identify(ctx, 0) == nil && other.Version != fixtures.UnknownVersion {
+			return path, true
+		}
+	}
+	return "", false
+}
+
+// hasTLSProblem adds the error if it is one of TLS.
+func (x *examination) hasTLSProblem(err error) bool {
+	e, isTLS := errors.AsType[*fixtures.TLSError](err)
+	if isTLS {
+		x.add(Problem, "tls", "The TLS settings do not fit the port "+e.Address+".", sentence(e.Cause), sentence(e.Advice))
+	}
+	return isTLS
+}
+
+func sentence(text string) string { return strings.ToUpper(text[:1]) + text[1:] + "." }
+
+// splitAdvice separates an error of package fixtures into what was found and what to do, which is the part after the last colon
+// or semicolon outside of quotes and parentheses.
+func splitAdvice(err error) (found, next string) {
+	text := err.Error()
+	at, quoted, depth := -1, false, 0
+	for i := 0; i+2 < len(text); i++ {
+		switch c := text[i]; {
+		case c == '\\':
+			i++
+		case c == '"':
+			quoted = !quoted
+		case quoted:
+		case c == '(':
+			depth++
+		case c == ')':
+			depth--
+		case depth == 0 && (c == ':' || c == ';') && text[i+1] == ' ':
+			at = i
+		}
+	}
+	if at < 0 {
+		return text, "Look at the log of the server."
+	}
+	return text[:at], sentence(text[at+2:])
+}
