@@ -40,7 +40,6 @@ func clientsOfApplication(o Options, report *Report) ([]client, error) {
 	}
 	a := &application{Application: loaded, Report: report, options: o}
 	a.examined("settings of the application")
-	a.skipped("the dependencies and command line of the application")
 	a.state("read %s", strings.Join(a.Files, ", "))
 	if len(a.Profiles) > 0 {
 		a.state("profiles %s", strings.Join(a.Profiles, ", "))
@@ -51,6 +50,7 @@ func clientsOfApplication(o Options, report *Report) ([]client, error) {
 			o.App, commonPrefix)
 	}
 	clients := combine(slices.Concat(a.discoveryClient(), a.configClient()))
+	a.dependencies(clients)
 	if variables := a.Variables(); len(variables) > 0 {
 		a.state("used the environment variables %s", strings.Join(variables, ", "))
 	}
@@ -177,7 +177,7 @@ func (a *application) discoveryClient() []client {
 // the bootstrap files.
 func (a *application) configClient() []client {
 	e, imports := a.Main, a.imports()
-	if a.Bootstrap != nil && len(imports) == 0 {
+	if a.readsConfigsEarly(imports) {
 		e = a.Bootstrap
 	}
 	isUsed := len(imports) > 0 || hasSettings(a.Main, configPrefix) || a.options.Config.DataID != ""
@@ -215,9 +215,16 @@ func (a *application) configClient() []client {
 	return []client{c}
 }
 
-// imports returns the entries of spring.config.import that are for Nacos.
-func (a *application) imports() []string {
-	all, err := a.Main.ListOfAll("spring.config.import")
+// readsConfigsEarly reports whether the client for configurations starts with the bootstrap file, and so sees only that.
+func (a *application) readsConfigsEarly(imports []string) bool {
+	return a.Bootstrap != nil && (len(imports) == 0 || len(a.importsOf(a.Bootstrap)) > 0)
+}
+
+func (a *application) imports() []string { return a.importsOf(a.Main) }
+
+// importsOf returns the entries of spring.config.import that are for Nacos.
+func (a *application) importsOf(e *spring.Environment) []string {
+	all, err := e.ListOfAll("spring.config.import")
 	a.err = cmp.Or(a.err, err)
 	return filter(all, func(location string) bool {
 		return strings.HasPrefix(strings.TrimPrefix(location, "optional:"), "nacos:")
@@ -237,7 +244,8 @@ func (a *application) importedConfigs(base api.Config, imports []string) []wante
 		}
 		query, _ := url.ParseQuery(parameters) // Spring also ignores what it cannot read
 		c := wantedConfig{Config: api.Config{Namespace: base.Namespace, Group: cmp.Or(query.Get("group"), base.Group), DataID: dataID}}
-		if c.isYAML = isYAML(dataID); isOptional {
+		c.isYAML = isYAML(dataID)
+		if isOptional {
 			c.need = optional
 		}
 		all = append(all, c)

@@ -118,14 +118,12 @@ func (a *application) misplacedConfigSettings(imports []string) {
 	case len(imports) > 0 && hasList:
 		a.add(Note, "app-settings", "Shared and extension configurations are not read together with spring.config.import.",
 			"The application has both.", "Add each of them to spring.config.import.")
-	case len(imports) > 0:
-	case a.Bootstrap == nil:
+	case len(imports) == 0 && a.Bootstrap == nil:
 		a.add(Note, "app-import", "The application reads no configurations from Nacos, unless it has further files.",
 			"It has settings below "+configPrefix+"*, but no bootstrap file and no entry nacos: in spring.config.import.",
 			"Add spring.config.import: nacos:DATA-ID. Before Spring Cloud 2021, move the settings to bootstrap.yml. "+
 				"The data ids that it would then read were examined.")
-	default:
-		a.skipped("whether the application reads its bootstrap file, which since Spring Cloud 2020 needs spring-cloud-starter-bootstrap")
+	case a.readsConfigsEarly(imports):
 		for _, name := range filter(knownSettings(), func(name string) bool { return strings.HasPrefix(name, configPrefix) }) {
 			if early, _ := a.Bootstrap.Get(name); early == "" && a.isSet(name) {
 				a.add(Note, "app-import", "A setting comes too late for the client of configurations.", name+" is not in the bootstrap file.",
@@ -135,8 +133,8 @@ func (a *application) misplacedConfigSettings(imports []string) {
 	}
 }
 
-// publicNamespace returns what the application sends for the namespace public. Spring Cloud Alibaba sends an empty one since
-// it knows that servers before 3.0 need that.
+// publicNamespace returns what the application sends for the namespace public. Since late 2022, Spring Cloud Alibaba sends an
+// empty one, because servers before 3.0 need that.
 func (a *application) publicNamespace() string {
 	if generation(a.options.Client) == 1 {
 		return api.DefaultNamespace

@@ -33,6 +33,7 @@ func shop(t *testing.T, options ...refserver.Option) *refserver.Server {
 			{Namespace: "8f1a", DataID: "orders-dev.yml", Content: "a: 2"},
 			{Namespace: "8f1a", Group: "shared", DataID: "db.yaml", Content: "a: [1"},
 			{DataID: "common.properties", Content: "a=1"},
+			{DataID: "job.yaml", Content: "job:\n  ip=:\n  port: 1"},
 		},
 	}))...)
 	NewWithT(t).Expect(server.Register("orders", "10.0.0.1", 8080, refserver.InNamespace("8f1a"), refserver.InCluster("hz"))).To(Succeed())
@@ -113,6 +114,11 @@ func TestAccounts(t *testing.T) {
 	own := o
 	own.App = application(t, "application.yml", "spring.application.name: orders")
 	expect(t, examine(t, own), "permission", doctor.Problem, "InstanceRequest")
+	old := o
+	old.Client = "1.1.4"
+	expect(t, examine(t, old), "client-version", doctor.Problem, "cannot log in")
+	old.Client = "1.3.3" // this password has no special characters
+	expectNoProblem(t, examine(t, old))
 	o.Service.Namespace = ""
 	expect(t, examine(t, o), "permission", doctor.Problem, "403")
 	o.Address.Password = "wrong"
@@ -163,6 +169,7 @@ func TestConfigurations(t *testing.T) {
 		expect(t, look(api.Config{DataID: "bills.yaml"}), "no-config", doctor.Problem, "bills.yaml")
 		expect(t, look(api.Config{DataID: "a b"}), "invalid-name", doctor.Problem, "a b")
 		expect(t, look(api.Config{Namespace: "8f1a", Group: "shared", DataID: "db.yaml"}), "config-content", doctor.Note, "db.yaml:1")
+		expect(t, look(api.Config{DataID: "job.yaml"}), "config-content", doctor.Note, "job.ip=")
 		if line == behaviour.Line20 {
 			o.Client = "3.0.1"
 			expect(t, look(api.Config{DataID: "common.properties"}), "public-namespace", doctor.Problem, "empty namespace")
@@ -242,7 +249,9 @@ func application(t *testing.T, files ...string) string {
 	t.Helper()
 	dir := t.TempDir()
 	for i := 0; i < len(files); i += 2 {
-		NewWithT(t).Expect(os.WriteFile(filepath.Join(dir, files[i]), []byte(files[i+1]), 0o600)).To(Succeed())
+		path := filepath.Join(dir, files[i])
+		NewWithT(t).Expect(os.MkdirAll(filepath.Dir(path), 0o755)).To(Succeed())
+		NewWithT(t).Expect(os.WriteFile(path, []byte(files[i+1]), 0o600)).To(Succeed())
 	}
 	return dir
 }
@@ -251,6 +260,7 @@ func TestApplications(t *testing.T) {
 	t.Parallel()
 	server := shop(t)
 	const (
+		starter   = "spring-cloud-starter-alibaba-nacos-config"
 		name      = "spring.application.name: orders\n"
 		common    = name + "spring.cloud.nacos.server-addr: ADDRESS\n"
 		discovery = "spring.cloud.nacos.discovery: {server-addr: 'ADDRESS', namespace: 8f1a}\n"
@@ -283,6 +293,19 @@ func TestApplications(t *testing.T) {
 		},
 		"the address comes after the bootstrap": {
 			files: []string{"bootstrap.yml", config, "application.yml", common}, id: "app-address", level: doctor.Problem,
+		},
+		"the namespace comes after the import": {
+			files: []string{"bootstrap.yml", common + "spring.config.import: nacos:orders.yaml", "application.yml", config},
+			id:    "other-place", level: doctor.Problem, evidence: "namespace 8f1a",
+		},
+		"a bootstrap file that is not read": {
+			files: []string{"src/main/resources/bootstrap.yml", common + config, "build.gradle", "'" + starter + ":2021.0.4.0'"},
+			id:    "app-dependency", level: doctor.Note, evidence: "spring-cloud-starter-bootstrap",
+		},
+		"a release without bootstrap": {
+			files: []string{"src/main/resources/bootstrap.yml", common + config, "pom.xml",
+				"<sca>2023.0.1.3</sca><artifactId>" + starter + "</artifactId>\n<version>${sca}</version>"},
+			id: "app-import", level: doctor.Note, evidence: "2023.0.1.3",
 		},
 		"no import": {files: []string{"application.yml", common + config}, id: "app-import", level: doctor.Note},
 		"a path in the address": {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -17,7 +18,9 @@ import (
 func (x *examination) readConfig(ctx context.Context, c api.Config) (response, api.ServedConfig) {
 	r := x.send(ctx, x.api.GetConfig(c))
 	served := x.api.ServedConfig(r.Answer, r.header)
-	served.NotFound = served.NotFound && !(r.Type == "" && r.LacksRoute())
+	if r.lacksModule() { // the status 404 has both meanings
+		served.NotFound = false
+	}
 	return r, served
 }
 
@@ -72,8 +75,9 @@ func (x *examination) foundConfig(ctx context.Context, wanted wantedConfig, r re
 	if wanted.isYAML {
 		x.checkYAML(wanted, served.Content)
 	}
-	public := wanted.Config
-	if public.Namespace = api.DefaultNamespace; wanted.Namespace == "" && x.clientVersion == "" && x.api == api.GRPC && !x.hasConfig(ctx, public) {
+	public := api.Config{Namespace: api.DefaultNamespace, Group: wanted.Group, DataID: wanted.DataID}
+	mayBeNewer := x.clientVersion == "" && x.api == api.GRPC
+	if wanted.Namespace == "" && mayBeNewer && !x.hasConfig(ctx, public) {
 		x.add(Note, "public-namespace", "Clients of 3.x do not find configurations of the default namespace on this server.",
 			"They ask for the namespace public, and the server has "+wanted.DataID+" only under the empty id.", publicAdvice)
 	}
@@ -91,6 +95,18 @@ func (x *examination) checkYAML(wanted wantedConfig, content string) {
 		x.add(Note, "config-content", "The configuration is read as YAML, but has no keys.", config(wanted.Config).String()+" is one text.",
 			"Write a colon and a space after each key, or use the extension properties.")
 	}
+	for _, document := range documents {
+		var odd []string
+		for _, key := range slices.Sorted(maps.Keys(document)) {
+			if name, _, hasSign := strings.Cut(key, "="); hasSign { // the rest may be a secret
+				odd = append(odd, name+"=")
+			}
+		}
+		if len(odd) > 0 {
+			x.add(Note, "config-content", "Keys of the configuration have an equals sign, so the application does not find their values.",
+				config(wanted.Config).String()+" has "+enumerate(odd)+".", "Remove the sign: YAML has a colon after each key.")
+		}
+	}
 }
 
 const publicAdvice = "Leave the namespace empty in clients before 3.0. Clients of 3.x always ask for public: upgrade the server, " +
@@ -98,7 +114,7 @@ const publicAdvice = "Leave the namespace empty in clients before 3.0. Clients o
 
 // onlyWithEmptyNamespace reports whether the client misses a configuration because it calls the default namespace "public".
 func (x *examination) onlyWithEmptyNamespace(ctx context.Context, wanted wantedConfig) bool {
-	if wanted.Namespace = ""; !x.hasConfig(ctx, wanted.Config) {
+	if !x.hasConfig(ctx, api.Config{Group: wanted.Group, DataID: wanted.DataID}) {
 		return false
 	}
 	x.add(Problem, "public-namespace", "The client asks for the namespace public, which this server keeps apart from the default namespace.",

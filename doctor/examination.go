@@ -65,6 +65,7 @@ func (x *examination) run(ctx context.Context) {
 		return
 	}
 	x.logIn(ctx)
+	x.clientDefects(ctx)
 	x.http = wire.NewHTTPClient(x.target.HTTPOptions())
 	defer x.http.Close()
 	x.chooseAPI(ctx)

@@ -106,10 +106,8 @@ func (x *examination) isGRPCPort(ctx context.Context) bool {
 func (x *examination) otherContextPath(ctx context.Context) (string, bool) {
 	for _, path := range []string{"/nacos", "/"} {
 		other := *x.target
-		if other.ContextPath = strings.TrimSuffix(path, "/"); other.ContextPath == x.target.ContextPath {
-			continue
-		}
-		if other.Identify(ctx, 0) == nil && other.Version != fixtures.UnknownVersion {
+		other.ContextPath = strings.TrimSuffix(path, "/")
+		if other.ContextPath != x.target.ContextPath && other.Identify(ctx, 0) == nil && other.Version != fixtures.UnknownVersion {
 			return path, true
 		}
 	}

@@ -1,0 +1,72 @@
+package doctor
+
+import (
+	"context"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// isAtLeast compares a version of a client library, which can have four numbers, with some numbers.
+func isAtLeast(version string, least ...int) bool {
+	var numbers []int
+	for part := range strings.SplitSeq(strings.TrimPrefix(version, "v"), ".") {
+		n, _ := strconv.Atoi(part) // RELEASE counts as 0
+		numbers = append(numbers, n)
+	}
+	return slices.Compare(numbers, least) >= 0
+}
+
+// loginDefects are those of old Java clients, which the login of the doctor does not have. Sources: SecurityProxy of these releases,
+// and alibaba/nacos#2462, #2831, #3992 and #7067.
+var loginDefects = []struct {
+	clients *regexp.Regexp
+	// password matches those that the defect concerns.
+	password *regexp.Regexp
+	effect   string
+}{
+	{
+		clients: regexp.MustCompile(`^1\.[01]\.`), password: regexp.MustCompile(``),
+		effect: "Clients before 1.2.0 cannot log in.",
+	},
+	{
+		clients: regexp.MustCompile(`^1\.2\.0$`), password: regexp.MustCompile(``),
+		effect: "With Spring Cloud Alibaba, client 1.2.0 sends its login without the context path, unless context-path is set.",
+	},
+	{
+		clients: regexp.MustCompile(`^1\.(2\.\d|3\.0)$`), password: regexp.MustCompile(`[&+%]`),
+		effect: "Clients up to 1.3.0 do not encode the password, and this one has one of & + %.",
+	},
+	{
+		clients: regexp.MustCompile(`^1\.3\.[1-3]$`), password: regexp.MustCompile(`[^\w.*-]`),
+		effect: "Clients 1.3.1 to 1.3.3 encode the password twice, and this one has special characters.",
+	},
+}
+
+// clientDefects names what keeps the user's client from logging in although the account is right.
+func (x *examination) clientDefects(ctx context.Context) {
+	for _, d := range loginDefects {
+		if x.target.User == "" || !d.clients.MatchString(x.clientVersion) || !d.password.MatchString(x.target.Password) {
+			continue
+		}
+		level := Note
+		if x.needsLogin(ctx) {
+			level = Problem
+		}
+		x.add(level, "client-version", "The login of this client has a known defect.", d.effect, "Use client 1.4.1 or later.")
+	}
+}
+
+func (x *examination) needsLogin(ctx context.Context) bool {
+	options := x.target.HTTPOptions()
+	options.Credentials = nil
+	anonymous := wire.NewHTTPClient(options)
+	defer anonymous.Close()
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	return api.HTTPAnswer(anonymous.Do(ctx, api.V1.ListInstances(api.Service{Name: probe}).HTTPRequest)).IsForbidden()
+}
