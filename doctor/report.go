@@ -68,7 +68,7 @@ func (r *Report) Text() string {
 	line := func(format string, args ...any) { b.WriteString(plaintext.Line(fmt.Sprintf(format, args...)) + "\n") }
 	if r.Version != "" {
 		line("%s  Nacos %s, gRPC port %s", r.Target, r.Version, r.GRPC)
-	} else {
+	} else if r.Target != "" {
 		line("%s", r.Target)
 	}
 	for _, fact := range r.Application {

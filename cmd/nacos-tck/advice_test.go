@@ -74,7 +74,7 @@ func TestAdviceInSources(t *testing.T) {
 		"bench/":              {"bench"},
 		"internal/bench":      {"bench"},
 		"chaos/":              {"chaos", "upgrade"},
-		"internal/upgrading/": {"upgrade"},
+		"internal/upgrading/": {"upgrade", "snapshot"},
 		"conformance/":        {"conformance"},
 		"internal/serving/":   {"serve"},
 		"internal/listing/":   {"list", "conformance"},
