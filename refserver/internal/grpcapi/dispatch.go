@@ -16,7 +16,6 @@ type handler func(c *connection, p *grpcpb.Payload) (any, *errorResponse)
 
 // serveCall answers one unary call. Errors of handlers are in the payload, not in the gRPC status.
 func (s *Server) serveCall(_ any, ss grpc.ServerStream) error {
-	growStack(0)
 	m := new(message)
 	if err := ss.RecvMsg(m); err != nil {
 		return err

@@ -126,6 +126,10 @@ const writeBuffer = 8 << 10
 // pings to measure the bandwidth.
 const window = 1 << 20
 
+// workers is the number of goroutines that serve one call after the other, so that their stacks do not have to grow for each. The
+// stream of a client keeps one. When all are busy, calls get new goroutines.
+const workers = 128
+
 // maxReadFactor limits what is read of oversized messages, as a multiple of the allowed size. Up to this limit, the response has
 // the text of a Java server.
 const maxReadFactor = 4
@@ -169,6 +173,7 @@ func New(o Options) *Server {
 		grpc.WriteBufferSize(writeBuffer),
 		grpc.UnknownServiceHandler(unimplemented),
 		grpc.WaitForHandlers(true),
+		grpc.NumStreamWorkers(workers),
 	)
 	s.grpc.RegisterService(&grpc.ServiceDesc{
 		ServiceName: "Request",
