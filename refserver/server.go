@@ -88,6 +88,9 @@ func newServer(o options) (_ *Server, err error) {
 	if err := o.checkMembers(); err != nil {
 		return nil, fmt.Errorf("refserver: WithMembers: %w", err)
 	}
+	if o.seed.Snapshot != nil && o.dial == nil {
+		s.b.HealthChecks.Probes = false // the instances of a copy are those of a real deployment
+	}
 	if o.faster > 1 {
 		s.b.Cluster = s.b.Cluster.Faster(o.faster)
 	}
