@@ -28,3 +28,20 @@ func TestTheCatalogEndsSince30(t *testing.T) {
 		}, refserver.WithBehaviour(b))
 	}
 }
+
+// Source: measured 3.0.3.
+func TestTheConsoleGuardsRoutesThatItDoesNotServe(t *testing.T) {
+	t.Parallel()
+	s := refserver.RunT(t, refserver.WithLine("3.0"), refserver.WithConsolePort(0), shippedAuthentication())
+	console := wire.NewHTTPClient(wire.HTTPOptions{Address: s.ConsoleAddr()})
+	defer console.Close()
+	for path, want := range map[string]int{
+		"/nacos/v1/ns/instance/list": 403, "/v1/ns/instance/list": 403, "/nacos/v3/client/ns/instance/list": 403,
+		"/nacos/v3/admin/ns/service/list": 403, "/nacos/v3/console/ns/service/list": 403, "/nacos/v1/cs/configs": 403,
+		"/nacos/v1/ns/operator/metrics": 500, "/nacos/v1/ns/nope": 500, "/nacos/v3/console/server/state": 500, "/v3/console/server/state": 200,
+	} {
+		if x := console.Do(t.Context(), wire.HTTPRequest{Method: "GET", Path: path}); x.Status != want {
+			t.Errorf("%s: expected %d, found %d %s", path, want, x.Status, x.Body)
+		}
+	}
+}

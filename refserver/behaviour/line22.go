@@ -8,7 +8,7 @@ func line22() Behaviour {
 	b.Upgrade = Upgrade{}
 	b.V1, b.Framework, b.Raft, b.Cluster = later.V1, later.Framework, later.Raft, later.Cluster
 	b.Registration.ChecksIntervals, b.Registration.ChecksCluster = true, true
-	b.Push.SubscriberClusters = true
+	b.Push.SubscriberClusters, b.View.AssumesEphemeral = true, false
 	b.http22()
 	b.grpc22()
 	b.configs22()
