@@ -60,7 +60,7 @@ func (a *ConfigApplication) Get(step string, c api.Config) {
 func (a *ConfigApplication) Listen(step string, c api.Config) {
 	a.call(step, func() (string, error) {
 		return "", a.client.Listen(c, func(content string) {
-			a.record("changed", "Content", content)
+			a.record("changed", content)
 			select {
 			case a.got <- content:
 			default:
@@ -85,25 +85,23 @@ func (a *ConfigApplication) Await(content string) {
 // Interrupt is Application.Interrupt.
 func (a *ConfigApplication) Interrupt(d time.Duration) { a.application.Interrupt(d) }
 
-// call records the result of a call as a message of the type Content or Error.
+// call records the content that a call returns. If the library fails, the scenario is untestable, as with an Application.
 func (a *ConfigApplication) call(step string, call func() (string, error)) {
 	if a.client == nil {
 		return
 	}
+	s := a.application.session
 	var content string
 	var err error
-	a.application.session.WatchEvery(time.Second, RequestTimeout, func() bool {
+	s.WatchEvery(time.Second, s.ConfigPatience(), func() bool {
 		content, err = call()
 		return err == nil
 	})
-	if err != nil {
-		a.record(step, "Error", err.Error())
-		return
-	}
-	a.record(step, "Content", content)
+	s.Require(err == nil, "an application that can %s is needed: %v", step, err)
+	a.record(step, content)
 }
 
-func (a *ConfigApplication) record(name, messageType, body string) {
+func (a *ConfigApplication) record(name, content string) {
 	now := time.Now()
-	a.application.session.rec.Record(reports.KindPush, a.application.name+"."+name, now, now, wire.StreamMessage{Type: messageType, Body: body})
+	a.application.session.rec.Record(reports.KindPush, a.application.name+"."+name, now, now, wire.StreamMessage{Type: "Content", Body: content})
 }

@@ -31,12 +31,14 @@ func (s *Session) User() (name, password string) {
 }
 
 // SendHiding is Send for exchanges with secrets or the data of others. The recording has what hide leaves of the exchange; the
-// caller gets the whole answer. Without one, the scenario is untestable. It waits for its turn; see WithQueues.
+// caller gets the whole answer. Without one, the scenario is untestable. A password waits for its turn; see WithQueues.
 func (s *Session) SendHiding(name string, r api.Request, hide func(*wire.HTTPExchange)) api.Answer {
 	if s.rehearsal != nil {
 		return s.Send(name, r)
 	}
-	defer s.awaitTurn(passwords)()
+	if r.Form.Has("password") || r.Form.Has("newPassword") {
+		defer s.awaitTurn(passwords)()
+	}
 	s.yield()
 	ctx, cancelWrite := s.writeContext()
 	defer cancelWrite()

@@ -159,7 +159,9 @@ func transfer(v *api.Version) scenario {
 			s.Send("clone", v.CloneConfig(cmp.Or(idOf(s.Send("details", v.GetConfigDetails(config))), "0"), clone))
 			c.Await("cloned", clone, difficultText)
 			s.Send("cloned-details", v.GetConfigDetails(clone))
-			archive := s.Send("export", v.ExportConfigs(config.Namespace).With("dataId", config.DataID)).Body
+			export := s.Send("export", v.ExportConfigs(config.Namespace).With("dataId", config.DataID))
+			s.Require(!export.IsMissing(), "a response to the export is needed: %s", export.Err)
+			archive := export.Body
 			c.Remove("remove", config)
 			c.Await("removed", config, none)
 			s.Send("import", v.ImportConfigs(config.Namespace, archive, "ABORT"))
