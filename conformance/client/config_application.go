@@ -29,9 +29,7 @@ func (s *Session) StartConfigApplication(name string) *ConfigApplication {
 		return a
 	}
 	sdk, hasConfigs := s.target.SDK.(fixtures.ConfigSDK)
-	if !s.Applies(hasConfigs, "the client library of this program has no configurations") {
-		return a
-	}
+	s.Assume(hasConfigs, "the client library of this program has no configurations")
 	behind := *s.target
 	behind.Dial = nil // the proxies use it
 	behind.HTTP, behind.GRPC = a.application.proxy(behind.HTTP, s.target.Dial), a.application.proxy(behind.GRPC, s.target.Dial)

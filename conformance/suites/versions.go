@@ -5,13 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/onsi/gomega"
-
-	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/fixtures"
-	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -47,18 +42,6 @@ func WritingConfigs(suite engine.Suite[*fixtures.Target], prefixes ...string) en
 	return suite
 }
 
-// CodeSwitchedOff is the reason code of checks that do not apply because of the settings of the server or the options of the run.
-const CodeSwitchedOff = "settings"
-
-// WhereApplicable makes the checks of a suite inapplicable if their scenario has found that; see client.Session.Applies.
-func WhereApplicable(suite engine.Suite[*fixtures.Target]) engine.Suite[*fixtures.Target] {
-	for i, c := range suite.Checks {
-		suite.Checks[i].Verify = func(g gomega.Gomega, h engine.History) {
-			if _, found := h.Named(client.NotApplicable).First(); found {
-				h.Decide(reports.Inapplicable, CodeSwitchedOff, match.Fact(h, client.NotApplicable))
-			}
-			c.Verify(g, h)
-		}
-	}
-	return suite
-}
+// CodeSwitchedOff is the reason code of checks that do not apply because of the settings of the server, as after
+// client.Session.Assume.
+const CodeSwitchedOff = 

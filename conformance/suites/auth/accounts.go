@@ -70,10 +70,8 @@ func verifyProtected(g gomega.Gomega, h engine.History, caller string) {
 }
 
 func runAccounts(s *client.Session) {
-	on, isOn := findScopes(s)
-	if !isOn || !isAdministrator(s) {
-		return
-	}
+	on := findScopes(s)
+	assumeAdministrator(s)
 	victim, other, changing := newUser(s, "victim"), newUser(s, "other"), newUser(s, "changing")
 	for _, u := range []user{victim, other, changing} {
 		u.create(s)

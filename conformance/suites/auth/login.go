@@ -2,7 +2,6 @@ package auth
 
 import (
 	"cmp"
-	"fmt"
 	"net/http"
 	"time"
 
@@ -38,10 +37,7 @@ func login(v *api.Version) scenario {
 		ID:          "auth.login",
 		Description: "The user of the run and an unknown one log in. Requests present credentials in each way, and ask for the health without.",
 		Run: func(s *client.Session) {
-			on, isOn := findScopes(s)
-			if !isOn {
-				return
-			}
+			on := findScopes(s)
 			own, read := sendLogin(s, "login", request(userOfRun(s))).AccessToken, on.protectedRead(s)
 			sendLogin(s, "unknown-user", request(user{name: s.Name("unknown"), password: "unknown"}))
 			s.As(own).Send("parameter", read)
@@ -89,15 +85,10 @@ func tokenExpiry() scenario {
 		Description: "A token is used until after the end that the login has named, if that is near.",
 		APIs:        suites.AnyHTTP,
 		Run: func(s *client.Session) {
-			on, isOn := findScopes(s)
-			if !isOn {
-				return
-			}
+			on := findScopes(s)
 			result := userOfRun(s).logIn(s, "login")
 			life := cmp.Or(time.Duration(result.TokenTTL)*time.Second, shortTokenLife)
-			if !s.Applies(life <= 2*shortTokenLife, fmt.Sprintf("tokens live for %s, which is too long to wait", life)) {
-				return
-			}
+			s.Assume(life <= 2*shortTokenLife, "tokens live for %s, which is too long to wait", life)
 			as, read := s.As(result.AccessToken), on.protectedRead(s)
 			as.Send("fresh", read)
 			s.Sleep(life)

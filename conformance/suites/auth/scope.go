@@ -18,9 +18,9 @@ const (
 	administratorsOff = "authentication of administrators is off"
 )
 
-// findScopes returns false if authentication is off altogether. A scope counts as on if the server refuses any anonymous read in it,
+// findScopes ends the scenario if authentication is off altogether. A scope counts as on if the server refuses any anonymous read in it,
 // or says so in its state. Otherwise a server that fails to check some requests would look like one without authentication.
-func findScopes(s *client.Session) (scopes, bool) {
+func findScopes(s *client.Session) scopes {
 	anonymous := s.Administration().As(nil)
 	v, config, service := anonymous.API, api.Config{Namespace: namespace, Group: group, DataID: s.Name("probe")}, api.Service{Name: s.Name("probe")}
 	refuses := func(r api.Request) bool { return anonymous.Send("probe", r).IsRefused() }
@@ -38,7 +38,7 @@ func findScopes(s *client.Session) (scopes, bool) {
 		on = scopes{clients: isOn, administrators: isOn}
 	}
 	if v == api.AnyHTTP { // a rehearsal
-		return scopes{clients: true, administrators: true}, true
+		return scopes{clients: true, administrators: true}
 	}
 	if !on.clients {
 		s.RecordValue(clientsOff, true)
@@ -46,7 +46,8 @@ func findScopes(s *client.Session) (scopes, bool) {
 	if !on.administrators {
 		s.RecordValue(administratorsOff, true)
 	}
-	return on, s.Applies(on.clients || on.administrators, "authentication is off: the server refuses no anonymous request")
+	s.Assume(on.clients || on.administrators, "authentication is off: the server refuses no anonymous request")
+	return on
 }
 
 func recordedScopes(h engine.History) scopes {

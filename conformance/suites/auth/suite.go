@@ -31,7 +31,7 @@ func Suite() engine.Suite[*fixtures.Target] {
 		suites.Over(api.Versions(), credentials), suites.Over(api.Versions(), permissions), suites.Over([]*api.Version{api.V1, api.V3}, login),
 		[]scenario{tokenExpiry(), accounts()},
 	)
-	suite := suites.WritingConfigs(suites.WhereApplicable(suites.NewSuite(Area, scenarios)), "auth.credentials.", "auth.permissions.")
+	suite := suites.WritingConfigs(suites.NewSuite(Area, scenarios), "auth.credentials.", "auth.permissions.")
 	for i := range suite.Scenarios {
 		suite.Scenarios[i].Waiting = 5 * time.Minute // all share the queue for logins
 	}

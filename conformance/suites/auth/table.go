@@ -38,10 +38,7 @@ func credentials(v *api.Version) scenario {
 		ID:          "auth.credentials",
 		Description: "Each operation is sent without a token, with wrong ones, and with that of the administrator.",
 		Run: func(s *client.Session) {
-			on, isOn := findScopes(s)
-			if !isOn {
-				return
-			}
+			on := findScopes(s)
 			own := userOfRun(s).logIn(s, "login").AccessToken
 			parts, t := append(strings.SplitN(string(own), ".", 3), "", ""), newTable(s, v, on)
 			for _, stranger := range strangers {
@@ -80,16 +77,12 @@ func permissions(v *api.Version) scenario {
 		ID:          "auth.permissions",
 		Description: "Each operation is sent by new users: without a role, with permissions for other data, to read, and to write.",
 		Run: func(s *client.Session) {
-			on, isOn := findScopes(s)
-			if !isOn || !isAdministrator(s) {
-				return
-			}
+			on := findScopes(s)
+			assumeAdministrator(s)
 			var users []user
 			for _, m := range members {
 				u := newUser(s, m.name)
-				if !s.Applies(!u.create(s).LacksRoute(), "the check creates accounts, for which the server has no API") {
-					return
-				}
+				s.Assume(!u.create(s).LacksRoute(), "the check creates accounts, for which the server has no API")
 				if users = append(users, u); m.resource != "" {
 					u.grant(s, m.resource, m.action)
 				}

@@ -135,10 +135,10 @@ func awaitUntil(s *client.Session, deadline time.Time, holds func() bool) {
 	s.WatchEvery(loginInterval, max(0, deadline.Sub(s.Now())), holds)
 }
 
-// isAdministrator reports whether the user of the run may create accounts, and otherwise makes the checks inapplicable.
-func isAdministrator(s *client.Session) bool {
+// assumeAdministrator ends the scenario unless the user of the run may create accounts.
+func assumeAdministrator(s *client.Session) {
 	is := userOfRun(s).logIn(s, "own-login").GlobalAdmin
-	return s.Applies(is == nil || *is, "the check creates accounts: name an administrator with --user")
+	s.Assume(is == nil || *is, "the check creates accounts: name an administrator with --user")
 }
 
 var (

@@ -134,9 +134,7 @@ func fuzzyWatch() scenario {
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
 			c := s.Configs(name, api.GRPC)
-			if !s.Applies(c.Connection.Announces("fuzzyWatch"), "the server does not announce the ability fuzzyWatch") {
-				return
-			}
+			s.Assume(c.Connection.Announces("fuzzyWatch"), "the server does not announce the ability fuzzyWatch")
 			existing, other := s.NewConfig("existing"), s.NewConfig("other")
 			added := existing
 			added.DataID += "-added"

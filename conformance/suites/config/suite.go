@@ -37,7 +37,7 @@ func Suite() engine.Suite[*fixtures.Target] {
 		suites.Over(management, limits), suites.Over(all, oversized), suites.Over(all, speed),
 		[]scenario{storedData(), hold(), unlisten(), unacknowledged(), reconnection(), fuzzyWatch(), application()},
 	)
-	return suites.WritingConfigs(suites.WhereApplicable(suites.NewSuite("config", scenarios)), "config.")
+	return suites.WritingConfigs(suites.NewSuite("config", scenarios), "config.")
 }
 
 // Contents of configurations. They are not JSON, so that no server has a reason to change them.

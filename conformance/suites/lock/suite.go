@@ -24,9 +24,9 @@ var expect = suites.Expect
 
 // Suite returns the suite.
 func Suite() engine.Suite[*fixtures.Target] {
-	return suites.WhereApplicable(suites.NewSuite("lock", []scenario{
+	return suites.NewSuite("lock", []scenario{
 		exclusion(), race(), expiry("expires", 3*time.Second, 3*time.Second), expiry("default-lease", -time.Millisecond, 30*time.Second),
-	}))
+	})
 }
 
 // lease is long enough for a slow server. A killed run leaves its locks for this time.
@@ -38,12 +38,13 @@ type holder struct {
 	s *client.Session
 }
 
-// connect returns false if the server has no locks.
-func connect(s *client.Session, name string) (holder, bool) {
+// connect ends the scenario if the server has no locks.
+func connect(s *client.Session, name string) holder {
 	c, setup := s.Dial(name), client.NamingSetup()
 	setup.Labels["module"] = "lock"
 	c.SetUp(setup)
-	return holder{Connection: c, s: s}, s.Applies(c.Announces("lock"), "the server does not announce the ability lock")
+	s.Assume(c.Announces("lock"), "the server does not announce the ability lock")
+	return holder{Connection: c, s: s}
 }
 
 func (h holder) send(step, operation, key string, lease time.Duration) bool {
@@ -77,11 +78,8 @@ func exclusion() scenario {
 		Description: "A client asks for a lock while another holds it, for another lock, and for the first after its release.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
-			a, hasLocks := connect(s, "a")
-			if !hasLocks {
-				return
-			}
-			b, _ := connect(s, "b")
+			a := connect(s, "a")
+			b := connect(s, "b")
 			a.acquire("free", "lock", lease)
 			b.acquire("held", "lock", lease)
 			b.acquire("other", "other", lease)
@@ -107,10 +105,7 @@ func race() scenario {
 		Run: func(s *client.Session) {
 			var attempts, releases []func()
 			for _, name := range names {
-				h, hasLocks := connect(s, name)
-				if !hasLocks {
-					return
-				}
+				h := connect(s, name)
 				attempts = append(attempts, func() { h.acquire("acquire", "lock", lease) })
 				releases = append(releases, func() { h.release("end", "lock") })
 			}
@@ -138,11 +133,8 @@ func expiry(requirement string, asked, effective time.Duration) scenario {
 		Description: "A client never releases its lock, and another asks for it until it gets it.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
-			a, hasLocks := connect(s, "a")
-			if !hasLocks {
-				return
-			}
-			b, _ := connect(s, "b")
+			a := connect(s, "a")
+			b := connect(s, "b")
 			a.acquire("acquire", "lock", asked)
 			s.WatchEvery(interval, effective+margin, func() bool { return b.acquire("acquire", "lock", lease) })
 			b.release("end", "lock")

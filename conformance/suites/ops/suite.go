@@ -25,7 +25,7 @@ var expect = suites.Expect
 
 // Suite returns the suite.
 func Suite() engine.Suite[*fixtures.Target] {
-	return suites.WhereApplicable(suites.NewSuite("ops", []scenario{state(), metrics(), connections(), rebalance()}))
+	return suites.NewSuite("ops", []scenario{state(), metrics(), connections(), rebalance()})
 }
 
 func state() scenario {
@@ -87,7 +87,7 @@ func metrics() scenario {
 		Run: func(s *client.Session) {
 			r := api.Request{HTTPRequest: wire.HTTPRequest{Method: http.MethodGet, Path: "/actuator/prometheus"}, Feature: s.API.Client}
 			a := s.SendHiding("metrics", r, onlyGauges)
-			s.Applies(a.Status == http.StatusOK, "the server does not expose /actuator/prometheus, which is off by default")
+			s.Assume(a.Status == http.StatusOK, "the server does not expose /actuator/prometheus, which is off by default")
 		},
 		Checks: []suites.Check{expect("metric-names.prometheus", read)},
 	}
