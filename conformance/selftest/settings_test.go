@@ -34,7 +34,8 @@ func recordWithLogin(t *testing.T, on string, a refserver.Authentication, user s
 		target := *server.Target()
 		target.Undo = undo.NewLog("server")
 		if user != "" {
-			g.Expect(target.LogIn(t.Context(), user, adminPassword)).To(gomega.Succeed())
+			target.User, target.Password = user, adminPassword
+			g.Expect(target.LogIn(t.Context())).To(gomega.Succeed())
 		}
 		log = record(t, conformance.Options{Source: fixtures.NewRemote(&target), Options: o})
 		g.Expect(log.End.Cleanup.Failures()).To(gomega.BeEmpty())

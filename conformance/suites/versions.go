@@ -44,4 +44,4 @@ func WritingConfigs(suite engine.Suite[*fixtures.Target], prefixes ...string) en
 
 // CodeSwitchedOff is the reason code of checks that do not apply because of the settings of the server, as after
 // client.Session.Assume.
-const CodeSwitchedOff = 
+const CodeSwitchedOff = "setting"
