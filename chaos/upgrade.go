@@ -120,7 +120,7 @@ func (u *upgradeRunner) prepare(ctx context.Context, step cluster.UpgradeStep) {
 		u.instruct("Stop all writes of persistent instances and services, and let no client use gRPC yet.")
 	}
 	version := upgrade.ReleaseName(step.Version)
-	if u.in1x && strings.HasPrefix(version, "2.1") {
+	if u.in1x && release.Compare(version, "2.1.0") >= 0 && release.Compare(version, withoutDoubleWrite) < 0 {
 		u.instruct("Set nacos.core.support.upgrade.from.1x=true for the new nodes.")
 	}
 	if step.Rollback {

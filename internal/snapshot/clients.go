@@ -17,25 +17,33 @@ type subscriber struct {
 	Port      int
 }
 
+// mostSubscribed limits the services whose subscribers are read. For each request, a server goes through all subscriptions.
+const mostSubscribed = 500
+
 // readSubscribers asks only the first node, which collects those of the others.
-func (r *reader) readSubscribers(ctx context.Context, s api.Service) {
-	if !r.options.Clients || !r.isFirst || r.isV3() {
-		return
-	}
-	var found struct{ Subscribers []subscriber }
-	r.unread(seed.Unread{Part: partClients}, r.get(ctx, api.V1.ListSubscribers(s).With("pageNo", "1").With("pageSize", "100000"), &found))
-	r.shared.Lock()
-	defer r.shared.Unlock()
-	for _, each := range found.Subscribers {
-		if each.Port != 0 { // the others use gRPC
-			r.subscribers[each] = true
+func (r *reader) readSubscribers(ctx context.Context) {
+	services, seen := r.state.Services, map[subscriber]bool{}
+	asked := min(len(services), mostSubscribed)
+	for i := range asked {
+		s := services[i*len(services)/asked]
+		id := api.Service{Namespace: namespaceID(s.Namespace), Name: serviceKey(Service, s, "").Name}
+		var found struct{ Subscribers []subscriber }
+		if err := r.get(ctx, api.V1.ListSubscribers(id).With("pageNo", "1").With("pageSize", "100000"), &found); err != nil {
+			r.unread(seed.Unread{Part: partClients}, err)
+			return
+		}
+		for _, each := range found.Subscribers {
+			if each.Port != 0 && !seen[each] { // those without a port use gRPC
+				seen[each] = true
+				r.about.Clients = addClients(r.about.Clients, seed.Clients{Version: cmp.Or(each.Agent, "unknown"), Protocol: "udp", Count: 1})
+			}
 		}
 	}
 }
 
 func (r *reader) readClients(ctx context.Context) {
-	for s := range r.subscribers {
-		r.about.Clients = addClients(r.about.Clients, seed.Clients{Version: cmp.Or(s.Agent, "unknown"), Protocol: "udp", Count: 1})
+	if r.isFirst && !r.isV3() {
+		r.readSubscribers(ctx)
 	}
 	if members.Is1x(r.about.Nodes[0].Version) {
 		return

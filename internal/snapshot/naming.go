@@ -165,7 +165,6 @@ func (r *reader) readService(ctx context.Context, id api.Service) ([]seed.Servic
 	} else {
 		s.Instances, s.Ephemeral = ephemeral, found.Ephemeral == nil || *found.Ephemeral
 	}
-	r.readSubscribers(ctx, id)
 	return []seed.Service{s}, nil
 }
 

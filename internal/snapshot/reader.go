@@ -46,14 +46,13 @@ type reader struct {
 	listedServices int
 	reported       time.Time
 
-	// shared guards subscribers, and what workers add to state and about.
-	shared      sync.Mutex
-	subscribers map[subscriber]bool
+	// shared guards what workers add to state and about.
+	shared sync.Mutex
 }
 
 func (r *reader) read(ctx context.Context) Snapshot {
 	r.state = Snapshot{Seed: seed.Seed{Snapshot: &r.about}, modified: map[Key]int64{}}
-	r.reported, r.subscribers = time.Now(), map[subscriber]bool{}
+	r.reported = time.Now()
 	if err := r.chooseVersion(ctx); err != nil {
 		r.about.Nodes = []seed.Node{{Address: r.node.HTTP}}
 		r.unread(seed.Unread{Part: partAll}, err)

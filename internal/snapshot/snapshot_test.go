@@ -15,9 +15,12 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 	"github.com/nacos-tck/nacos-tck/wire/memnet"
 )
 
@@ -57,7 +60,7 @@ func start(t *testing.T, line behaviour.Line, s Snapshot, options ...refserver.O
 	network := &memnet.Network{}
 	server := refserver.RunT(t, append(options, refserver.WithLine(line), refserver.WithMemoryNetwork(network), refserver.WithSeed(s.Seed))...)
 	time.Sleep(time.Second) // until its first push, line 2.0 lists all instances as ephemeral
-	return []*fixtures.Target{{HTTP: server.Addr(), ContextPath: "/nacos", Dial: network.Dial}}
+	return []*fixtures.Target{{HTTP: server.Addr(), GRPC: server.GRPCAddr(), ContextPath: "/nacos", Dial: network.Dial}}
 }
 
 func take(t *testing.T, nodes []*fixtures.Target, o Options) Snapshot {
@@ -261,4 +264,23 @@ func BenchmarkTake(b *testing.B) {
 			}
 		})
 	}
+}
+
+func TestClientsAreCountedByVersion(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g, nodes := NewWithT(t), start(t, "2.5", parse(t, data))
+		node := nodes[0]
+		subscribe := api.V1.ListInstances(api.Service{Namespace: "prod", Group: "SHOP", Name: "orders"}).With("udpPort", "9").With("clientIP", "127.0.0.1")
+		subscribe.Header = map[string]string{"User-Agent": "Nacos-Java-Client:v1.4.1"}
+		c := newClient(node, 0)
+		defer c.close()
+		g.Expect(c.send(t.Context(), subscribe).Status).To(Equal(http.StatusOK))
+		conn, err := session.Open(t.Context(), node.GRPCOptions(), session.Setup("web", wire.ModuleNaming), time.Minute)
+		g.Expect(err).To(Succeed())
+		defer conn.Close()
+		g.Expect(take(t, nodes, Options{Clients: true}).about().Clients).To(ConsistOf(
+			seed.Clients{Version: "Nacos-Java-Client:v1.4.1", Protocol: "udp", Count: 1},
+			And(HaveField("Protocol", "grpc"), HaveField("Version", Not(Equal("unknown")))),
+		))
+	})
 }

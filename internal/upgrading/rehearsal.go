@@ -15,9 +15,9 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
-// Rehearsal returns the target that starts with the first of at least two versions, and is upgraded to the others. All are named as
+// rehearsal returns the target that starts with the first of at least two versions, and is upgraded to the others. All are named as
 // for target.Spec.With, and are of one kind. Among commands, a line stands for the command of the reference server.
-func Rehearsal(s target.Spec, versions ...string) (target.Spec, error) {
+func rehearsal(s target.Spec, versions []string) (target.Spec, error) {
 	var all []target.Spec
 	for _, version := range versions {
 		all = append(all, toStart(s, version))

@@ -87,5 +87,8 @@ func (s Seed) Applicable() (applicable Seed, lacks []string) {
 	if locked > 0 {
 		lacks = append(lacks, fmt.Sprintf("Users without a password cannot log in (%d).", locked))
 	}
+	if s.Snapshot != nil && len(s.Services) > 0 {
+		lacks = append(lacks, "This is a copy of a real server, so it checks no instance: persistent ones keep their health.")
+	}
 	return applicable, lacks
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/archive"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
 // Distribution is an unpacked release of Nacos.
@@ -83,9 +84,8 @@ func (d *Distribution) readVersion() error {
 
 // Since reports whether the version is the given one or later: Since(3, 3).
 func (d *Distribution) Since(version ...int) bool {
-	own := make([]int, 3)
-	_, _ = fmt.Sscanf(d.Version, "%d.%d.%d", &own[0], &own[1], &own[2]) // the last number may be missing
-	return slices.Compare(own, version) >= 0
+	numbers := append(slices.Clone(version), 0, 0)
+	return release.Compare(d.Version, fmt.Sprintf("%d.%d.%d", numbers[0], numbers[1], numbers[2])) >= 0
 }
 
 // ClusterNeedsDatabase reports whether the nodes of this release fail to start on empty embedded storage.
