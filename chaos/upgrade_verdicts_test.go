@@ -236,6 +236,10 @@ func TestHarmlessUpgradesPass(t *testing.T) {
 			name: "an instance is registered again", says: "Kept: 2 persistent instances",
 			script: upgradeAnd("DELETE "+ordersInstance+"127.9.0.1", "POST "+ordersInstance+"127.9.0.1&weight=2"),
 		},
+		{
+			name: "2.0 lists the instances as ephemeral after a change", from: "2.5", says: "Kept: 2 persistent instances",
+			script: func(s *site) { s.upgrade("2.0"); s.call("PUT " + ordersInstance + "127.9.0.1&weight=2") },
+		},
 		{name: "double write is closed", script: func(s *site) {
 			s.call("PUT /v1/ns/operator/switches?entry=doubleWriteEnabled&value=false")
 			s.upgrade("2.5")

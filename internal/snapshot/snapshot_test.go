@@ -59,7 +59,6 @@ func parse(t testing.TB, text string) Snapshot {
 func start(t *testing.T, line behaviour.Line, s Snapshot, options ...refserver.Option) []*fixtures.Target {
 	network := &memnet.Network{}
 	server := refserver.RunT(t, append(options, refserver.WithLine(line), refserver.WithMemoryNetwork(network), refserver.WithSeed(s.Seed))...)
-	time.Sleep(time.Second) // until its first push, line 2.0 lists all instances as ephemeral
 	return []*fixtures.Target{{HTTP: server.Addr(), GRPC: server.GRPCAddr(), ContextPath: "/nacos", Dial: network.Dial}}
 }
 
@@ -270,7 +269,8 @@ func TestClientsAreCountedByVersion(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g, nodes := NewWithT(t), start(t, "2.5", parse(t, data))
 		node := nodes[0]
-		subscribe := api.V1.ListInstances(api.Service{Namespace: "prod", Group: "SHOP", Name: "orders"}).With("udpPort", "9").With("clientIP", "127.0.0.1")
+		subscribe := api.V1.ListInstances(api.Service{Namespace: "prod", Group: "SHOP", Name: "orders"}).
+			With("udpPort", "9").With("clientIP", "127.0.0.1")
 		subscribe.Header = map[string]string{"User-Agent": "Nacos-Java-Client:v1.4.1"}
 		c := newClient(node, 0)
 		defer c.close()
@@ -280,7 +280,7 @@ func TestClientsAreCountedByVersion(t *testing.T) {
 		defer conn.Close()
 		g.Expect(take(t, nodes, Options{Clients: true}).about().Clients).To(ConsistOf(
 			seed.Clients{Version: "Nacos-Java-Client:v1.4.1", Protocol: "udp", Count: 1},
-			And(HaveField("Protocol", "grpc"), HaveField("Version", Not(Equal("unknown")))),
+			seed.Clients{Version: "web", Protocol: "grpc", Count: 1},
 		))
 	})
 }

@@ -110,7 +110,8 @@ func (r *Run) Prepare(ctx context.Context, o *chaos.Options, servers *target.Ser
 	if nodes[0].GRPC == "" { // a server of 1.x opens that port later
 		nodes[0].GRPC = r.Spec.GRPC
 	}
-	o.To, o.ReadOnly, o.Rate, o.Header.CommandEnd = r.To, r.ReadOnly, r.Rate, r.commandEnd()
+	o.To, o.ReadOnly, o.Rate = r.To, r.ReadOnly, r.Rate
+	_ = r.commandEnd() // CommandEnd
 	o.Upgrade = func(ctx context.Context, answers func(int) bool) error {
 		if len(r.Command) > 0 {
 			return ByCommand(ctx, r.Stdin, r.Output, r.Command)
