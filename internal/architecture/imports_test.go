@@ -83,7 +83,7 @@ var mayImport = map[string][]string{
 	"internal/snapshotting": {"fixtures", "internal/exit", "internal/listing", "internal/snapshot", "reports"},
 	"internal/spring":       {"internal/yamlfile"},
 	"internal/upgrading": {
-		"chaos", "chaos/cluster", "fixtures", "fixtures/target", "internal/exit", "internal/launch", "internal/members", "internal/snapshot",
+		"chaos", "chaos/cluster", "fixtures", "fixtures/target", "internal/exit", "internal/launch", "internal/snapshot",
 		"refserver",
 	},
 	"internal/yamlfile":             {},

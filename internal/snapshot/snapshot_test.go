@@ -59,6 +59,7 @@ func parse(t testing.TB, text string) Snapshot {
 func start(t *testing.T, line behaviour.Line, s Snapshot, options ...refserver.Option) []*fixtures.Target {
 	network := &memnet.Network{}
 	server := refserver.RunT(t, append(options, refserver.WithLine(line), refserver.WithMemoryNetwork(network), refserver.WithSeed(s.Seed))...)
+	time.Sleep(time.Second) // until the first push, which some lines need to list the right kind of instances
 	return []*fixtures.Target{{HTTP: server.Addr(), GRPC: server.GRPCAddr(), ContextPath: "/nacos", Dial: network.Dial}}
 }
 

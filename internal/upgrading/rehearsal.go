@@ -10,9 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
-	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
 // rehearsal returns the target that starts with the first of at least two versions, and is upgraded to the others. All are named as
@@ -29,10 +27,6 @@ func rehearsal(s target.Spec, versions []string) (target.Spec, error) {
 			if err := fixtures.CheckLine(each.Line); err != nil {
 				return s, exit.Usage("--from, --via and --to: %w", err)
 			}
-		}
-		if each.IsReference() && members.Is1x(all[0].Line) && each.Line == "2.0" && release.Compare(versions[i], "2.2.0") >= 0 {
-			return s, exit.Usage("expected a release that keeps the data of 1.x, as line 2.0 does, found %s: rehearse that jump with 2.5",
-				versions[i])
 		}
 		if each.IsReference() && withCommands {
 			all[i] = s

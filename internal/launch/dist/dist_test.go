@@ -34,8 +34,8 @@ func write(t *testing.T, path, content string) string {
 	return path
 }
 
-// release opens an archive with the files of a server that is in use.
-func release(t *testing.T, version string) *Distribution {
+// newRelease opens an archive with the files of a server that is in use.
+func newRelease(t *testing.T, version string) *Distribution {
 	library := zipped(map[string]string{"META-INF/nacos-db.sql": "packed"})
 	archive := write(t, t.TempDir()+"/release.zip", zipped(map[string]string{
 		"nacos/" + serverJar: zipped(map[string]string{
@@ -58,7 +58,7 @@ func javaHome(t *testing.T, version string) string {
 }
 
 func TestNodesTouchNothingOfAnInstallation(t *testing.T) {
-	g, d := NewWithT(t), release(t, "3.0.3")
+	g, d := NewWithT(t), newRelease(t, "3.0.3")
 	settings := Settings{Java: javaHome(t, "17.0.1"), Keys: launch.NewKeys(), Properties: map[string]string{"changed": "名", "a.password": "s3cret"}}
 	program, name, err := d.Program(t.Context(), settings)
 	g.Expect(name, err).To(Equal("Nacos 3.0.3 on Java 17"))
@@ -80,8 +80,8 @@ func TestChoiceOfJava(t *testing.T) {
 	g, old, current := NewWithT(t), javaHome(t, "1.8.0_412"), javaHome(t, "21")
 	t.Setenv("JAVA_HOME", old)
 	t.Setenv("PATH", current+"/bin")
-	g.Expect(release(t, "1.4.8").findJava(t.Context(), "")).To(Equal(java{old + "/bin/java", 8}))
-	d := release(t, "3.0.3")
+	g.Expect(newRelease(t, "1.4.8").findJava(t.Context(), "")).To(Equal(java{old + "/bin/java", 8}))
+	d := newRelease(t, "3.0.3")
 	g.Expect(d.findJava(t.Context(), "")).To(Equal(java{current + "/bin/java", 21}))
 	g.Expect(d.findJava(t.Context(), old)).Error().To(MatchError(ContainSubstring("expected Java 17 or later for Nacos 3.0.3, found Java 8")))
 	g.Expect(d.findJava(t.Context(), "/none")).Error().To(MatchError(ContainSubstring("--java")))
@@ -90,9 +90,9 @@ func TestChoiceOfJava(t *testing.T) {
 func TestDatabaseOfReleases(t *testing.T) {
 	g := NewWithT(t)
 	for version, needs := range map[string]bool{"1.4.1": false, "1.4.8": true, "2.1.0-SNAPSHOT": false, "2.2.3": true, "2.5.1": false} {
-		g.Expect(release(t, version).ClusterNeedsDatabase()).To(Equal(needs), version)
+		g.Expect(newRelease(t, version).ClusterNeedsDatabase()).To(Equal(needs), version)
 	}
-	d := release(t, "1.4.8")
+	d := newRelease(t, "1.4.8")
 	g.Expect(d.Schema()).To(BeEquivalentTo("packed"))
 	write(t, d.dir+"/conf/nacos-mysql.sql", "shipped")
 	g.Expect(d.Schema()).To(BeEquivalentTo("shipped"))
