@@ -11,6 +11,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
 // rehearsal returns the target that starts with the first of at least two versions, and is upgraded to the others. All are named as
@@ -24,7 +25,7 @@ func rehearsal(s target.Spec, versions []string) (target.Spec, error) {
 	var names []string
 	for i, each := range all {
 		if each.IsReference() {
-			if err := fixtures.CheckLine(each.Line); err != nil {
+			if _, err := release.Select(versions[i]); err != nil {
 				return s, exit.Usage("--from, --via and --to: %w", err)
 			}
 		}
