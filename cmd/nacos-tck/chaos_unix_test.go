@@ -58,7 +58,7 @@ func TestWholeRunsInVirtualTime(t *testing.T) {
 func TestAnUpgradeCommandThatDoesNothingFails(t *testing.T) {
 	t.Parallel()
 	r := run(t, "upgrade", "--target", refserver.RunT(t).Addr(), "--read-only", "--", testenv.Program(t, "true"))
-	expectOutput(t, r, reports.ExitFailed, "2.5.1 → 2.5.1, 0 of 1 node.")
+	expectOutput(t, r, reports.ExitFailed, "2.5.1 → 2.5.1, 0 of 1 node.", "true # first restore the old version")
 }
 
 func TestChaosUndoRemovesTheDataOfAKilledRun(t *testing.T) {

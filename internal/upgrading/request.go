@@ -111,7 +111,7 @@ func (r *Run) Prepare(ctx context.Context, o *chaos.Options, servers *target.Ser
 		nodes[0].GRPC = r.Spec.GRPC
 	}
 	o.To, o.ReadOnly, o.Rate = r.To, r.ReadOnly, r.Rate
-	_ = r.commandEnd() // CommandEnd
+	o.Header.CommandEnd = r.commandEnd()
 	o.Upgrade = func(ctx context.Context, answers func(int) bool) error {
 		if len(r.Command) > 0 {
 			return ByCommand(ctx, r.Stdin, r.Output, r.Command)
