@@ -31,9 +31,18 @@ func Changes(from, to string) ([]Change, error) {
 		}
 	}
 	slices.SortStableFunc(changes, func(a, b Change) int {
-		return cmp.Compare(rank(a.Requirement.Tier, a.Requirement.Level), rank(b.Requirement.Tier, b.Requirement.Level))
+		return slices.Compare(a.order(from, to), b.order(from, to))
 	})
 	return changes, err
+}
+
+// order sorts by tier and level, and then puts what only happens sooner or later last.
+func (c Change) order(from, to string) []int {
+	r, timing := c.Requirement, 0
+	if r.On(from).Window != (Window{}) && r.On(to).Window != (Window{}) {
+		timing = 1
+	}
+	return []int{rank(r.Tier, r.Level), timing}
 }
 
 // behaviour returns what a release does, "" if that is unknown or the release lacks the API.
