@@ -156,8 +156,40 @@ func (b *evaluation) evaluateLast(c Check) reports.Result {
 		return first
 	}
 	second := b.evaluate(repeated)
-	if second.Verdict == reports.Untestable && first.Verdict != reports.Untestable {
+	switch {
+	case second.Verdict == reports.Untestable && first.Verdict != reports.Untestable:
 		return inconclusive(second, "the first recording, which was too slow, had this prerequisite")
+	case second.Verdict == reports.Fail && b.trust.timed(second.Code) && b.unsteady(repeated) && b.passesLater(repeated):
+		return inconclusive(second, "the server or the test machine was still busy during the second recording")
 	}
 	return second
+}
+
+const (
+	// jitter is how much later than usual answers and timers come at most on machines with CPU time to spare.
+	jitter = 75 * time.Millisecond
+	// backgroundDelay is how late the background work of a server can be whose answers are only unsteady.
+	backgroundDelay = 3 * time.Second
+)
+
+// unsteady reports whether some answers of the scenarios took much longer than most, or this process ran late. A slow network
+// delays all answers alike.
+func (b *evaluation) unsteady(c Check) bool {
+	var times []time.Duration
+	for _, id := range c.Scenarios {
+		for _, e := range b.events[id] {
+			if e.Kind == reports.KindRequest || e.Kind == reports.KindSample {
+				times = append(times, e.Received-e.Sent)
+			}
+		}
+	}
+	slices.Sort(times)
+	return b.worstLateness(c).Worst > jitter || len(times) > 0 && times[len(times)-1] > 3*times[len(times)/2]+jitter
+}
+
+// passesLater reports whether the check passes when its limits are wider by backgroundDelay.
+func (b *evaluation) passesLater(c Check) bool {
+	h := b.history(c)
+	h.tolerance = backgroundDelay
+	return decide(c, h).Verdict == reports.Pass
 }

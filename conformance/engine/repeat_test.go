@@ -60,3 +60,36 @@ func TestAPauseOfTheTargetIsNoLoss(t *testing.T) {
 		NewWithT(t).Expect(log.End.Exit).To(Equal(reports.ExitExpected))
 	})
 }
+
+// TestOnlyASteadyTargetIsTooLateTwice has a check that misses its limit narrowly in both recordings.
+func TestOnlyASteadyTargetIsTooLateTwice(t *testing.T) {
+	for slowest, want := range map[time.Duration]reports.Verdict{
+		10 * time.Millisecond: reports.Fail, 150 * time.Millisecond: reports.Inconclusive,
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			scenario := scenarioOf("a.one", func(_ context.Context, _ string, rec *engine.Recorder) error {
+				rec.Delayed()
+				for _, took := range []time.Duration{5 * time.Millisecond, 5 * time.Millisecond, slowest} {
+					rec.Record(reports.KindRequest, "read", time.Now(), time.Now().Add(took), nil)
+				}
+				return nil
+			})
+			scenario.Repeatable = true
+			check := ends("a.one", "a.one")
+			check.Verify = func(g Gomega, h engine.History) {
+				if h.Tolerance() > time.Second {
+					g.Expect(h).To(coded{})
+				} else {
+					g.Expect(h).To(coded{message: "too-late: it came late"})
+				}
+			}
+			suites := []suite{{Area: "a", Scenarios: []timeline{scenario}, Checks: []engine.Check{check}}}
+			plan, err := engine.NewPlan(suites, engine.Options{LatenessPolicy: engine.LatenessPolicy{TimedReasons: []string{"too-late"}}})
+			g := NewWithT(t)
+			g.Expect(err).NotTo(HaveOccurred())
+			log, err := engine.Run(t.Context(), engine.Session[string]{Plan: plan, Environment: &world{}})
+			g.Expect(err).NotTo(HaveOccurred())
+			g.Expect(verdicts(log)).To(HaveKeyWithValue(check.ID, want))
+		})
+	}
+}
