@@ -46,6 +46,9 @@ func SuitesOf(log *reports.Log) ([]Suite, error) {
 	if !hadStorage(log) {
 		excludeStorage(all)
 	}
+	if !hadAuthentication(log) {
+		excludeAuthentication(all)
+	}
 	return all, err
 }
 

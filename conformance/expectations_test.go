@@ -8,6 +8,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/checkid"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -66,6 +67,9 @@ func TestDefectsAreExpected(t *testing.T) {
 				continue
 			}
 			for _, check := range d.Checks {
+				if slices.Contains(checkid.Since(known.Catalogue), check) {
+					continue // it is newer than the file
+				}
 				if !slices.ContainsFunc(known.Reports(), func(e reports.Expectation) bool { return e.Covers(check) }) {
 					t.Errorf("%s: expected %s, which fails because of the defect %s", filepath.Base(file), check, d.ID)
 				}

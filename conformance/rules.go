@@ -14,6 +14,7 @@ import (
 // addRules sets the rule of every check for a line or a release.
 func addRules(suites []Suite, areas []requirements.Area, name string) error {
 	tested, _ := release.Find(name)
+	failing := simulatedFailures(areas, tested)
 	unused := map[string]requirements.Requirement{} // by the id of the check
 	for _, area := range areas {
 		for _, r := range area.Requirements {
@@ -41,7 +42,7 @@ func addRules(suites []Suite, areas []requirements.Area, name string) error {
 			missing, err := missingFeature(tested, features, *check)
 			problems = append(problems, err)
 			check.Rule = rule(r, name, check.ID, missing)
-			if check.Rule.Applies && r.FailsOn(name, check.ID) {
+			if check.Rule.Applies && slices.Contains(failing, check.ID) {
 				check.Labels = append(slices.Clip(check.Labels), reports.LabelDefect)
 			}
 		}
@@ -53,6 +54,16 @@ func addRules(suites []Suite, areas []requirements.Area, name string) error {
 		return fmt.Errorf("suites and catalogue disagree:\n%w", err)
 	}
 	return nil
+}
+
+// simulatedFailures returns the checks that fail on a release because of defects that the reference server of its line has too.
+func simulatedFailures(areas []requirements.Area, tested release.Release) (checks []string) {
+	for _, d := range requirements.Defects(areas) {
+		if slices.Contains(d.SimulatedIn, tested.Line) && d.Affects(tested.Version) {
+			checks = slices.Concat(checks, d.Checks, d.AlsoFails)
+		}
+	}
+	return checks
 }
 
 // missingFeature returns the first feature that the check or its scenarios need and that the release does not serve by default,

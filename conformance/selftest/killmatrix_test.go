@@ -12,6 +12,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/internal/golden"
 	"github.com/nacos-tck/nacos-tck/internal/mutants"
@@ -134,7 +135,7 @@ func isDefect(on, check string) bool {
 // checksByLine returns the checks by line and id.
 var checksByLine = sync.OnceValue(func() map[string]map[string]engine.Check {
 	all := map[string]map[string]engine.Check{}
-	for _, on := range provingLines {
+	for _, on := range fixtures.Lines() {
 		suites, err := conformance.Suites(on)
 		if err != nil {
 			panic(err)

@@ -4,21 +4,18 @@ import "github.com/nacos-tck/nacos-tck/refserver/behaviour"
 
 // compatMutants returns servers that change unusual values, or reject requests in the form of some client.
 func compatMutants() []Mutant {
-	replacing := func(when, old, replacement string) func(*behaviour.Behaviour) {
-		return func(b *behaviour.Behaviour) {
-			b.Mutation.Rewrites = []behaviour.Rewrite{{When: when, Old: old, New: replacement}}
-		}
-	}
 	// rejecting takes the service name or the type out of the requests that match.
 	rejecting := func(when string) func(*behaviour.Behaviour) {
-		return replacing(when, `serviceName=|registerInstance`, "unknown=")
+		return rewriting(inRequest(when, `serviceName=|registerInstance`, "unknown="))
 	}
 	const pairs = "{v1-to-v1,v1-to-v2,v1-to-v3,v1-to-grpc,v2-to-v1,v2-to-v2,v2-to-grpc,v3-to-v1,v3-to-v3,v3-to-grpc," +
 		"grpc-to-v1,grpc-to-v2,grpc-to-v3,grpc-to-grpc}"
 	return []Mutant{
-		mutant("compat.plus-signs-changed", "A plus sign in metadata is replaced.", replacing("", `plus(%2B|\+)sign( |\+)and`, "plus_sign${2}and")).
+		mutant("compat.plus-signs-changed", "A plus sign in metadata is replaced.",
+			rewriting(inRequest("", `plus(%2B|\+)sign( |\+)and`, "plus_sign${2}and"))).
 			mustFail("wrong-body", "values-kept."+pairs, "administered-values-kept.{v1,v2,v3}"),
-		mutant("compat.names-decoded-twice", "An escape sequence in a name is decoded once too often.", replacing("", `sign%(25)?41`, "signA")).
+		mutant("compat.names-decoded-twice", "An escape sequence in a name is decoded once too often.",
+			rewriting(inRequest("", `sign%(25)?41`, "signA"))).
 			mustFail("wrong-body", "reserved-characters-in-names."+pairs),
 		mutant("compat.empty-parameters-rejected", "A request over HTTP with an empty cluster is rejected.", rejecting(`clusterName=&`)).
 			mustFail("wrong-status", "official-clients.go-v1 other-clients.{use-nacos-v1,empty-v1,empty-v2,empty-v3}"),
@@ -28,10 +25,8 @@ func compatMutants() []Mutant {
 			mustFail("wrong-status", "official-clients.python-v1"),
 		mutant("compat.encoded-spaces-rejected", "A request with %20 for a space is rejected.", rejecting(`b%20c`)).
 			mustFail("wrong-status", "official-clients.node-v1"),
-		mutant("compat.success-with-another-code", "Registrations and deregistrations over gRPC succeed with the resultCode 0.",
-			func(b *behaviour.Behaviour) {
-				b.Mutation.Rewrites = []behaviour.Rewrite{{InResponse: true, When: "^InstanceRequest", Old: `"resultCode":200`, New: `"resultCode":0`}}
-			}).
+		mutant("compat.success-with-another-code", "Registrations and deregistrations over gRPC take effect, but have the resultCode 500.",
+			rewriting(inResponse("^InstanceRequest", `"resultCode":200`, `"resultCode":500`))).
 			mustFail("wrong-code", "naming.lifecycle.registration-answer.grpc naming.lifecycle.deregistration-answer.grpc").
 			mayFail("naming.lifecycle"),
 		mutant("compat.computed-properties-rejected", "A registration over gRPC with the intervals of its instance is rejected.",

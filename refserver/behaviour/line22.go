@@ -25,12 +25,15 @@ func (b *Behaviour) http22() {
 	h := &b.HTTP
 	h.ServesV2, h.ServesEarlyV2 = true, false
 	h.ChecksGroupedNames, h.NamesMethodParameters, h.TellsCharset = true, true, false
+	h.SecuresAnswers, h.ExplainsUnacceptable, h.UnreadableAccept = true, false, 0
+	b.V1.ProbeSwitches, b.V1.BatchSwitch, b.V1.CSharpSwitch = false, true, false
 }
 
 func (b *Behaviour) grpc22() {
 	c, r := &b.Connections, &b.Requests
 	c.EchoesVerb, c.TLS = true, true
 	c.DetectionPeriod = 0
+	c.RuntimeErrorsKeepCodes = true
 	r.Batches, r.ChecksInstances = true, true
 	r.NamesClass, r.SubscribingListsDisabled = false, false
 	r.BetweenServers = requests25().BetweenServers
