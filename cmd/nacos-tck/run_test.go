@@ -92,7 +92,7 @@ func TestWrongUse(t *testing.T) {
 		{"conformance --budget soon", `invalid argument "soon" for "--budget" flag: expected a time such as 60s`},
 		{"conformance --budget -1s", "expected a time such as 60s, found -1s"},
 		{"conformance --line 3.1", `found "3.1": Nacos 3.1 belongs to line 3.0`},
-		{"conformance --line 9.9", `expected a release line of Nacos (1.4, 2.0, 2.5, 3.0, 3.2), found "9.9"`},
+		{"conformance --line 9.9", `or a release such as 2.2.3, found "9.9"`},
 		{"conformance --level should,could", `expected must, should or may, found "could"`},
 		{"conformance --tier nice", `expected core, complete or strict, found "nice"`},
 		{"conformance --select nothing.like.this", `"nothing.like.this" matches no check`},

@@ -89,13 +89,18 @@ func (r Release) Is(version string) bool { return Compare(r.Version, version) ==
 // Select is Find for the value of --line. It accepts a line, or a version with three numbers.
 func Select(name string) (Release, error) {
 	r, found := Find(name)
-	switch {
-	case found && (r.Line == name || strings.Count(name, ".") >= 2):
+	if found && (r.Line == name || strings.Count(name, ".") >= 2) {
 		return r, nil
-	case found:
-		return Release{}, fmt.Errorf("expected a release line of Nacos (%s) or a release such as %s, found %q: Nacos %s belongs to line %s",
-			strings.Join(Lines(), ", "), r.Version, name, name, r.Line)
 	}
-	return Release{}, fmt.Errorf("expected a release line of Nacos (%s) or a release such as 2.2.3, found %q",
-		strings.Join(Lines(), ", "), name)
+	return Release{}, fmt.Errorf("expected a release line of Nacos (%s) or a release such as 2.2.3, found %q%s",
+		strings.Join(Lines(), ", "), name, Hint(name))
+}
+
+// Hint ends an error about a name that is no line with the line that it belongs to, if its first two numbers are known.
+func Hint(name string) string {
+	r, found := Find(name)
+	if v, known := reported(name), reported(r.Version); !found || v.Major != known.Major || v.Minor != known.Minor {
+		return ""
+	}
+	return fmt.Sprintf(": Nacos %s belongs to line %s", name, r.Line)
 }
