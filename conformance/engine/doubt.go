@@ -140,8 +140,7 @@ func (b *evaluation) doubtUntestable(c Check, timeline string, untestable report
 func (b *evaluation) mentionLostRequest(c Check, failed reports.Result) reports.Result {
 	for _, id := range c.Scenarios {
 		for _, e := range b.events[id] {
-			var exchange struct{ Err string }
-			if e.Kind != reports.KindRequest || json.Unmarshal(e.Data, &exchange) != nil || exchange.Err == "" {
+			if e.Kind != reports.KindRequest || !isLost(e) {
 				continue
 			}
 			if !slices.Contains(failed.Evidence, e.Ref()) {
@@ -152,4 +151,10 @@ func (b *evaluation) mentionLostRequest(c Check, failed reports.Result) reports.
 		}
 	}
 	return failed
+}
+
+// isLost reports whether an exchange has ended with an error in place of an answer.
+func isLost(e reports.Event) bool {
+	var exchange struct{ Err string }
+	return json.Unmarshal(e.Data, &exchange) == nil && exchange.Err != ""
 }

@@ -93,3 +93,25 @@ func TestOnlyASteadyTargetIsTooLateTwice(t *testing.T) {
 		})
 	}
 }
+
+func TestATargetThatAnswersScenariosIsNotLost(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		recovered := time.Now().Add(2 * time.Minute)
+		w := &world{alive: func(ctx context.Context) error {
+			if time.Now().Before(recovered) {
+				<-ctx.Done()
+			}
+			return ctx.Err()
+		}}
+		scenario := lasting("a.long", 2*time.Minute)
+		scenario.Run = func(_ context.Context, _ string, rec *engine.Recorder) error {
+			for time.Now().Before(recovered) {
+				time.Sleep(time.Second)
+				rec.Record(reports.KindSample, "read", time.Now(), time.Now(), nil)
+			}
+			rec.Mark("end")
+			return nil
+		}
+		NewWithT(t).Expect(run(t, t.Context(), w, engine.Options{}, alone(scenario)).End.Exit).To(Equal(reports.ExitExpected))
+	})
+}

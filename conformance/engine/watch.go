@@ -3,6 +3,7 @@ package engine
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -80,7 +81,7 @@ func (r *run[E]) watchTarget(ctx, recording context.Context) {
 		switch {
 		case ctx.Err() != nil || err == nil && over:
 			return
-		case err == nil:
+		case err == nil, answered-sent >= probeWithin && r.hasAnswerSince(sent): // the target is only busy
 			misses, refusals, trusted = 0, 0, sent
 			continue
 		}
@@ -92,6 +93,22 @@ func (r *run[E]) watchTarget(ctx, recording context.Context) {
 			return
 		}
 	}
+}
+
+// hasAnswerSince reports whether a request of a scenario was answered after a moment.
+func (r *run[E]) hasAnswerSince(moment time.Duration) bool {
+	r.mu.Lock()
+	events := r.log.Events
+	r.mu.Unlock()
+	for _, e := range slices.Backward(events) {
+		if e.Received < moment {
+			break
+		}
+		if (e.Kind == reports.KindRequest || e.Kind == reports.KindSample) && !isLost(e) {
+			return true
+		}
+	}
+	return false
 }
 
 func (r *run[E]) probe(ctx context.Context) error {
