@@ -145,6 +145,9 @@ func (b *evaluation) incompleteResult(c Check, timeline string) (reports.Result,
 	if verdict == reports.Untestable {
 		result = b.doubtUntestable(c, timeline, result)
 	}
+	if slow := b.slowest([]string{timeline}); end.Code == hangs && !c.WithFaults && slow.Received-slow.Sent > answersTooSlowly {
+		result = slowServer(result, slow)
+	}
 	return result, true
 }
 

@@ -99,6 +99,9 @@ func (r *run[E]) observe(notify func(Observer)) {
 	notify(r.Observer)
 }
 
+// hangs is the reason code of a scenario that has not ended within its timeout.
+const hangs = "hangs"
+
 // timeout returns how long a scenario may take before it counts as hanging. Those that may restart the target have more time,
 // because some servers need minutes to start.
 func timeout(class Class, planned time.Duration) time.Duration {
@@ -126,7 +129,7 @@ func (r *run[E]) recordScenario(ctx context.Context, t Scenario[E]) (err error) 
 		defer release()
 	}
 	limit := timeout(t.Class, t.Duration) + t.Waiting
-	ctx, cancel := context.WithTimeoutCause(ctx, limit, &untestableError{reports.OutcomeBroken, "hangs",
+	ctx, cancel := context.WithTimeoutCause(ctx, limit, &untestableError{reports.OutcomeBroken, hangs,
 		fmt.Errorf("planned to last %s, it had not ended after %s", reports.Duration(t.Duration), reports.Duration(limit))})
 	defer cancel()
 	rec := NewRecorder(t.ID, r.start, func(e reports.Event) { r.write(e) })

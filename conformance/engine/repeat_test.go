@@ -115,3 +115,18 @@ func TestATargetThatAnswersScenariosIsNotLost(t *testing.T) {
 		NewWithT(t).Expect(run(t, t.Context(), w, engine.Options{}, alone(scenario)).End.Exit).To(Equal(reports.ExitExpected))
 	})
 }
+
+func TestSlowAnswersExplainAScenarioThatDoesNotEnd(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		scenario := scenarioOf("a.one", func(ctx context.Context, _ string, rec *engine.Recorder) error {
+			for ctx.Err() == nil {
+				sent := time.Now()
+				time.Sleep(5 * time.Second)
+				rec.Record(reports.KindRequest, "read", sent, time.Now(), nil)
+			}
+			return nil
+		})
+		log := run(t, t.Context(), &world{}, engine.Options{}, alone(scenario))
+		NewWithT(t).Expect(verdicts(log)).To(HaveKeyWithValue("rule.a.one.v1", reports.Inconclusive))
+	})
+}

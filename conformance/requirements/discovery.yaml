@@ -151,6 +151,12 @@ requirements:
     sources:
       - nacos 2.5.1 naming/core/ServiceOperatorV2Impl.java:139
       - measured on 1.4.8, 2.5.1 and 3.1.0
+    defects:
+      - id: service-pages-ignored
+        versions: [3.0.0..3.0.1]
+        effect: Every page of a service list over v3 contains all services.
+        checks: [v3]
+        sources: ["nacos 3.0.1 naming/core/CatalogServiceV2Impl.java:175", measured on 3.0.1]
 
   - id: naming.discovery.invalid-page-over-grpc
     description: The server may accept a page number or size below 1 in a service list over gRPC.
