@@ -48,7 +48,8 @@ func (r *Run) doubts() []string {
 	var doubts []string
 	for _, canary := range r.Canaries {
 		if canary.Got != canary.Want {
-			doubts = append(doubts, fmt.Sprintf("self-check %s: expected %s, found %s: nacos-tck has a defect, do not rely on any verdict", canary.ID, canary.Want, canary.Got))
+			doubts = append(doubts, fmt.Sprintf("self-check %s: expected %s, found %s: nacos-tck has a defect, do not rely on any verdict",
+				canary.ID, canary.Want, canary.Got))
 		}
 	}
 	for _, pattern := range r.Unmatched {

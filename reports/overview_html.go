@@ -53,8 +53,10 @@ func (o *Overview) draw(title string, p period) drawing {
 		d.Title += fmt.Sprintf("; the dashed line is the first violation, at %.1f s", o.Violation)
 	}
 	for _, l := range o.lanes() {
-		d.Lanes = append(d.Lanes, drawnLane{l.Name, d.Height, boxes(l.Spans)})
-		d.Height += laneHeight
+		if drawn := boxes(l.Spans); len(drawn) > 0 {
+			d.Lanes = append(d.Lanes, drawnLane{Name: l.Name, Y: d.Height, Boxes: drawn})
+			d.Height += laneHeight
+		}
 	}
 	for _, t := range p.ticks() {
 		d.Ticks = append(d.Ticks, tick{percent(p.share(t)), fmt.Sprintf("%g s", t)})

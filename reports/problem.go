@@ -48,6 +48,15 @@ func (c CheckResult) title() string {
 	return c.found()
 }
 
+// title is that of the first check. What keeps several requirements from being decided says more than one of them.
+func (p Problem) title() string {
+	first := p.Checks[0]
+	if first.Verdict == Inconclusive && len(p.requirements()) > 1 {
+		return first.found()
+	}
+	return first.title()
+}
+
 // requirements returns the first check of each requirement.
 func (p Problem) requirements() []CheckResult {
 	var first []CheckResult
@@ -87,7 +96,7 @@ func (r *Run) Problems() []Problem {
 	importance := r.importance()
 	for i, p := range problems {
 		slices.SortStableFunc(p.Checks, func(a, b CheckResult) int { return cmp.Compare(importance(a), importance(b)) })
-		problems[i].Title = p.Checks[0].title()
+		problems[i].Title = p.title()
 	}
 	slices.SortStableFunc(problems, func(a, b Problem) int {
 		return cmp.Or(cmp.Compare(importance(a.Checks[0]), importance(b.Checks[0])), cmp.Compare(len(b.Checks), len(a.Checks)))

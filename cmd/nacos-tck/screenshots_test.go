@@ -1,0 +1,95 @@
+//go:build screenshots
+
+package main
+
+import (
+	"context"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"sync"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/internal/testenv"
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+const (
+	imageFolder   = "../../docs/images"
+	maxImagesSize = 700_000
+)
+
+// TestScreenshots renews the pictures of the guides from runs on reference servers. Each is a subtest, for -run.
+func TestScreenshots(t *testing.T) {
+	NewWithT(t).Expect(os.MkdirAll(imageFolder, 0o755)).To(Succeed())
+	t.Run("conformance", func(t *testing.T) {
+		var merged []string
+		var running sync.WaitGroup
+		runs := t.TempDir()
+		for _, line := range []behaviour.Line{behaviour.Line25, behaviour.Line20, behaviour.Line14} {
+			server, out := refserver.RunT(t, refserver.WithLine(line)), filepath.Join(runs, string(line))
+			merged = append(merged, "line "+string(line)+" as 2.5="+out)
+			running.Go(func() { run(t, "conformance", "--target", server.Addr(), "--line=2.5", "--tier=core", "--out", out) })
+		}
+		running.Wait()
+		photographReport(t, filepath.Join(runs, string(behaviour.Line20)), "conformance")
+		photographRun(t, "merged", append([]string{"report", "merge"}, merged...)...)
+	})
+	t.Run("chaos", func(t *testing.T) { photographRun(t, "chaos", "chaos", "run", "kill") })
+	t.Run("bench", func(t *testing.T) { photographRun(t, "bench", "bench", "--rate=300", "--duration=20s") })
+	t.Run("status", func(t *testing.T) {
+		configs := seed.Seed{Configs: []seed.Config{{DataID: "orders.yaml", Content: "limit: 20"}}}
+		server := refserver.RunT(t, refserver.WithSeed(configs), refserver.WithStatusPage())
+		for port, service := range map[int]string{8080: "orders", 8081: "orders", 8082: "payments"} {
+			NewWithT(t).Expect(server.Register(service, "10.0.0.1", port)).To(Succeed())
+		}
+		photograph(t, "http://"+server.Addr()+"/", "status")
+	})
+
+	size := int64(0)
+	images, err := os.ReadDir(imageFolder)
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	for _, image := range images {
+		info, err := image.Info()
+		NewWithT(t).Expect(err).NotTo(HaveOccurred())
+		size += info.Size()
+	}
+	NewWithT(t).Expect(size).To(BeNumerically("<", maxImagesSize), "everybody who imports the module downloads the pictures")
+}
+
+func photographRun(t *testing.T, name string, command ...string) {
+	t.Helper()
+	out := t.TempDir()
+	t.Log(run(t, append(command, "--out", out)...).stderr)
+	photographReport(t, out, name)
+}
+
+func photographReport(t *testing.T, folder, name string) {
+	t.Helper()
+	page := filepath.Join(folder, reports.HTMLFile)
+	NewWithT(t).Expect(page).To(BeARegularFile())
+	photograph(t, "file://"+page, name)
+}
+
+// photograph saves the first screen of a page.
+func photograph(t *testing.T, address, name string) {
+	t.Helper()
+	g := NewWithT(t)
+	image, err := filepath.Abs(filepath.Join(imageFolder, name+".png"))
+	g.Expect(err).NotTo(HaveOccurred())
+	args := []string{"--headless", "--hide-scrollbars", "--window-size=1200,760", "--user-data-dir=" + t.TempDir(), "--screenshot=" + image}
+	if os.Geteuid() == 0 { // Chromium refuses to run its sandbox as root
+		args = append(args, "--no-sandbox")
+	}
+	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
+	defer cancel()
+	browser := testenv.Program(t, "chromium", "chromium-browser", "google-chrome", "chrome")
+	output, err := exec.CommandContext(ctx, browser, append(args, address)...).CombinedOutput()
+	g.Expect(err).NotTo(HaveOccurred(), "%s", output)
+}
