@@ -123,7 +123,8 @@ type count struct {
 	Number int
 }
 
-// sections groups the checks by area and requirement. It leaves out what the user has not selected.
+// sections groups the checks by area and requirement. It leaves out what the user has not selected, and scenarios with faults
+// that have not run.
 func (r *Run) sections() []section {
 	known := map[string]Requirement{}
 	for _, k := range r.Requirements {
@@ -133,10 +134,14 @@ func (r *Run) sections() []section {
 	for _, t := range r.Timelines {
 		timelines[t.ID] = t
 	}
+	tested := map[string]bool{}
+	for _, area := range r.tallies() {
+		tested[area.Name] = true
+	}
 	areas, requirements := map[string]int{}, map[string]*requirement{}
 	var sections []section
 	for _, c := range r.Checks {
-		if c.Verdict == NotRun && c.Code == notSelected {
+		if c.Code == notSelected || r.Kind != "" && !tested[c.Area] {
 			continue
 		}
 		at, found := areas[c.Area]

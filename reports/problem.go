@@ -35,6 +35,8 @@ func (c CheckResult) cause() cause {
 	return key
 }
 
+var answerAndAdvice = regexp.MustCompile(`( \(|; ).*`)
+
 // title says what is wrong with a check whose result is not the expected one.
 func (c CheckResult) title() string {
 	switch {
@@ -42,6 +44,8 @@ func (c CheckResult) title() string {
 		return "A known failure has gone: remove its expectation"
 	case c.Verdict == Fail:
 		return c.Headline()
+	case c.Verdict == Undeclared: // the answer and the advice come below
+		return answerAndAdvice.ReplaceAllString(c.found(), "")
 	case c.Verdict == Inconclusive:
 		return "Not decided: " + strings.TrimSuffix(c.Sentence, ".")
 	}
