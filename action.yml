@@ -98,6 +98,9 @@ runs:
           tck bench gate "$RESULTS" --baseline "$BASELINE" ${MAX:+--max "$MAX"} --out "$RESULTS" || compared=$?
           tck bench report "$BASELINE" "$RESULTS" || true
           if [ "$code" != 1 ] && [ "$compared" != 0 ]; then code=$compared; fi
+        elif [ -n "$BASELINE" ] && [ "$code" = 0 ] && ! grep -q '"value": "valid"' "$RESULTS/result.json"; then
+          notice="There is no baseline yet, and only a valid result can become one."
+          code=2
         elif [ -n "$BASELINE" ] && [ "$code" = 0 ]; then
           mkdir -p "$BASELINE"
           cp "$RESULTS/result.json" "$RESULTS/latency.hlog" "$BASELINE"

@@ -222,7 +222,7 @@ func TestUnusualServersPass(t *testing.T) {
 		})
 	}
 	slow := delay(5 * time.Millisecond)
-	for _, c := range []compare.Comparison{compare.Results(measure(t, slow)[0], baseline[0]), pair(t, slow, healthy, true).Comparison} {
+	for _, c := range []compare.Comparison{compare.Results(measure(t, slow)[0], baseline[0]), pair(t, slow, healthy, false).Comparison} {
 		if c.Outcome() != compare.Better {
 			t.Errorf("expected a faster server to be better, found %s: %q", c.Outcome(), c.Reasons())
 		}

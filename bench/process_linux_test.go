@@ -61,9 +61,10 @@ func command(b *testing.B, directory string) func(args ...string) (code int, ver
 			b.Fatalf("%v: %s", err, out)
 		}
 	}
+	logs := b.TempDir() // nacos-tck keeps those of servers that fail
 	return func(args ...string) (int, string) {
 		c := exec.CommandContext(b.Context(), path, append([]string{"bench"}, args...)...)
-		c.Dir = directory
+		c.Dir, c.Env = directory, append(os.Environ(), "TMPDIR="+logs)
 		out, _ := c.CombinedOutput()
 		return c.ProcessState.ExitCode(), string(out[max(0, bytes.LastIndex(out, []byte("Verdict: "))):])
 	}

@@ -77,8 +77,8 @@ func newProxy(fault func(*call), usual func(), spend func(time.Duration, int)) (
 func (p *proxy) newTransport() *http.Transport {
 	dial := func(ctx context.Context, _, address string) (net.Conn, error) {
 		conn, err := p.backend.Target().Dial(ctx, address)
-		if err != nil {
-			return nil, err
+		if err != nil || address == p.backend.Target().HTTP {
+			return conn, err
 		}
 		// In memory, a write waits for its reader. Both ends of HTTP/2 begin with a write.
 		near, far := net.Pipe()

@@ -20,7 +20,8 @@ const stub = `#!/bin/bash
 (IFS='|'; echo "ran $*")
 code=EXIT_${2//-/}
 mkdir -p "$RESULTS"
-(cd "$RESULTS"; touch result.json latency.hlog; echo "### $1 $2" > summary.md; echo '::error::a' > annotations.txt)
+echo "{\"value\": \"${VERDICT:-valid}\"}" > "$RESULTS/result.json"
+(cd "$RESULTS"; touch latency.hlog; echo "### $1 $2" > summary.md; echo '::error::a' > annotations.txt)
 exit "${!code:-0}"
 `
 
@@ -134,6 +135,7 @@ func TestActionWithBaseline(t *testing.T) {
 	j := newJob(t)
 	inputs := j.recipe("baseline")
 	j.expect(inputs, "EXIT_run=2", 2) // a doubtful result is no baseline
+	j.expect(inputs, "VERDICT=target-limited", 2, "only a valid result")
 	j.expect(inputs, "", 0, "ran bench|run|everyday|--process|./my-server --port {port}|--out|", "::notice::Nothing was compared")
 	j.expect(inputs, "", 0, "ran bench|gate|nacos-tck-results|--baseline|baseline|--out|nacos-tck-results\n")
 	for env, code := range map[string]int{

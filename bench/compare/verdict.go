@@ -85,7 +85,9 @@ func (t trial) advice(f Figure) string {
 	switch {
 	case f.kind == memory:
 		return "the servers may differ in age: let nacos-tck start both, for tests of equal length"
-	case t.design == separate && f.Low > f.allowed:
+	case t.disturbed && f.Low > f.allowed:
+		return "a test was disturbed: repeat it on a quiet machine"
+	case t.design == separate && f.Low > f.allowed && f.New < gross*f.Old:
 		return "separate tests of equal servers can differ as much: use bench pair"
 	case room > 0 && !math.IsInf(f.High, 0): // the interval shrinks with the root of the length
 		times = min(max(2, math.Pow((math.Log1p(f.High)-math.Log1p(f.Change()))/room, 2)), 100)
