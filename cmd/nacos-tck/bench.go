@@ -17,13 +17,13 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/nacos-tck/nacos-tck/bench"
+	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
 	"github.com/nacos-tck/nacos-tck/bench/report"
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
-	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/internal/benchrun"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/help"
@@ -34,14 +34,15 @@ import (
 type benchFlags struct {
 	benchrun.Load
 	target targetFlags
-	cost   costFlags
+	cost   benchrun.Cost
 	out    string
 	yes    bool
 	most   float64 // --max of bench pair
 	pids   []int   // --server-pid of bench pair
 
-	again     string // the command that repeats the test, if bench run cannot
-	temporary bool   // whether out is removed at the end
+	meters    [2]*meter.Meter // of the server, or of both of a pair
+	again     string          // the command that repeats the test, if bench run cannot
+	temporary bool            // whether out is removed at the end
 }
 
 func newBench() *cobra.Command {
@@ -130,7 +131,7 @@ func outcomesHelp() string {
 
 func (f *benchFlags) register(c *cobra.Command) {
 	f.target.register(c)
-	help.AddFlags(c, "Cost of the server", f.cost.register)
+	help.AddFlags(c, "Cost of the server", f.registerCost)
 	help.AddFlags(c, "Load", func(flags *pflag.FlagSet) {
 		flags.IntVar(&f.Rate, "rate", 0, "`requests` per second; default: that of the scenario")
 		flags.IntVar(&f.RampTo, "ramp", 0, "`requests` per second at the end; the rate changes evenly from --rate, by default from a tenth")
@@ -157,6 +158,12 @@ func (f *benchFlags) register(c *cobra.Command) {
 		f.registerThresholds(flags)
 		flags.StringVar(&f.out, "out", "", "write a page, the result, files for CI, histograms and all requests to a `directory`")
 	})
+}
+
+func (f *benchFlags) registerCost(flags *pflag.FlagSet) {
+	flags.IntVar(&f.cost.PID, "server-pid", 0, "`id` of its process on this machine (Linux); default: that of a server that the tool starts")
+	flags.StringVar(&f.cost.Container, "server-container", "", "`name` or id of its Docker container")
+	flags.StringVar(&f.cost.Metrics, "server-metrics", "", "`URL` of its Prometheus metrics: http://127.0.0.1:8848/nacos/actuator/prometheus")
 }
 
 func (f *benchFlags) registerThresholds(flags *pflag.FlagSet) {
@@ -189,10 +196,10 @@ func (f *benchFlags) runScenario(c *cobra.Command, s *scenario.Scenario) error {
 	if err != nil {
 		return err
 	}
-	if err := f.cost.open(c.Context(), f.target); err != nil {
+	if f.meters[0], err = f.cost.Meter(c.Context(), f.target.Spec); err != nil {
 		return err
 	}
-	if err := f.checkOut(); err != nil {
+	if err := benchrun.PrepareOut(f.out); err != nil {
 		return err
 	}
 	return f.use(c, f.target, s, func(source fixtures.Source) error {
@@ -212,7 +219,7 @@ func (f *benchFlags) runAndRead(c *cobra.Command, name string, read func(directo
 		}
 		defer os.RemoveAll(f.out)
 	}
-	if err := f.checkOut(); err != nil {
+	if err := benchrun.PrepareOut(f.out); err != nil {
 		return err
 	}
 	err = f.run(c, name)
@@ -223,20 +230,6 @@ func (f *benchFlags) runAndRead(c *cobra.Command, name string, read func(directo
 		return cmp.Or(read(f.out), err)
 	}
 	return cmp.Or(err, read(f.out))
-}
-
-func (f *benchFlags) checkOut() error {
-	if f.out == "" {
-		return nil
-	}
-	file := filepath.Join(f.out, bench.ResultFile)
-	if _, err := os.Stat(file); err == nil {
-		return exit.Usage("--out: expected a directory without an earlier result, found %s: name another directory or remove that result", file)
-	}
-	if err := cmp.Or(os.MkdirAll(f.out, 0o755), atomicfile.Check(file)); err != nil {
-		return exit.Usage("--out: expected a directory that can be written: %w: name another", err)
-	}
-	return nil
 }
 
 // use opens a target for a scenario. It first says if that creates much on a server that stays, and asks on a terminal.
@@ -271,7 +264,7 @@ func (f *benchFlags) test(c *cobra.Command, source fixtures.Source, s *scenario.
 	run, err = bench.Run(c.Context(), bench.Options{
 		Scenario: s, Source: source, Tool: thisTool(), Command: cmp.Or(f.again, f.target.command(f.Command(s, seed)...)),
 		Seed: seed, Out: f.out, FindLimit: f.FindLimit, Part: part,
-		Start: f.Start, Timeout: f.Timeout, Meter: f.cost.meter, Progress: benchProgress(c.ErrOrStderr()),
+		Start: f.Start, Timeout: f.Timeout, Meter: f.meters[0], Progress: benchrun.Progress(c.ErrOrStderr()),
 	})
 	if _, unprepared := errors.AsType[*bench.PreparationError](err); unprepared {
 		return nil, explain(c.Context(), err)
@@ -287,23 +280,10 @@ func (f *benchFlags) test(c *cobra.Command, source fixtures.Source, s *scenario.
 
 // report writes the reports, and names all files.
 func (f *benchFlags) report(diagnostics io.Writer) error {
-	if err := saveReports(f.out); err != nil {
+	if err := benchrun.SaveReports(f.out); err != nil {
 		return err
 	}
 	_, err := fmt.Fprintf(diagnostics, "Written to %s: %s (for your browser), %s, %s, %s, %s and %s.\n",
 		f.out, report.PageFile, report.SummaryFile, report.JUnitFile, bench.ResultFile, bench.HistogramsFile, bench.RequestsFile)
 	return err
-}
-
-// benchProgress prints a line at most every ten seconds.
-func benchProgress(out io.Writer) func(benchresult.Second) {
-	const every = 10
-	printed := 0
-	return func(s benchresult.Second) {
-		if tens := int(s.End) / every; tens > printed {
-			printed = tens
-			fmt.Fprintf(out, "%4.0f s  %.0f requests/s, %d failed, half within %s ms\n",
-				s.End, float64(s.OK)/max(1, s.End-s.Start), s.Failed+s.Dropped, benchresult.Milliseconds(s.Response.P50))
-		}
-	}
 }

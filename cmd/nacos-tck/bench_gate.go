@@ -66,6 +66,6 @@ Exit codes: 0 if a regression above --max is ruled out for the main figures, 1 i
 	f.registerThresholds(c.Flags())
 	f.registerCommon(c.Flags())
 	f.target.register(c)
-	help.AddFlags(c, "Cost of the server", f.cost.register)
+	help.AddFlags(c, "Cost of the server", f.registerCost)
 	return c
 }

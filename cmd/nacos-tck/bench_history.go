@@ -1,14 +1,8 @@
 package main
 
 import (
-	"fmt"
-	"io"
-	"os/exec"
-	"strings"
-
 	"github.com/spf13/cobra"
 
-	"github.com/nacos-tck/nacos-tck/bench/history"
 	"github.com/nacos-tck/nacos-tck/internal/benchdiff"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
 )
@@ -42,9 +36,9 @@ Exit codes with --fail-on-change: 1 if the server has become worse, 2 if there a
 			case add == "":
 				return benchdiff.History(c.OutOrStdout(), args[0], o)
 			case o == benchdiff.HistoryOptions{}:
-				return addToHistory(c, c.OutOrStdout(), args[0], add, commit)
+				return benchdiff.AddToHistory(c.Context(), c.OutOrStdout(), args[0], add, commit)
 			}
-			if err := addToHistory(c, c.ErrOrStderr(), args[0], add, commit); err != nil {
+			if err := benchdiff.AddToHistory(c.Context(), c.ErrOrStderr(), args[0], add, commit); err != nil {
 				return err
 			}
 			return benchdiff.History(c.OutOrStdout(), args[0], o)
@@ -58,31 +52,4 @@ Exit codes with --fail-on-change: 1 if the server has become worse, 2 if there a
 	c.Flags().BoolVar(&o.Fail, "fail-on-change", false, "fail if a figure has become worse at a change point, and has not recovered")
 	c.Flags().StringVar(&o.Accept, "accept", "", "accept the changes up to and including a `commit`")
 	return c
-}
-
-// addToHistory prints the path of the new file.
-func addToHistory(c *cobra.Command, w io.Writer, directory, added, commit string) error {
-	run, err := benchdiff.Read(added)
-	if err != nil {
-		return err
-	}
-	if commit == "" {
-		if commit, err = currentCommit(c); err != nil {
-			return err
-		}
-	}
-	path, err := history.Add(directory, run, commit)
-	if err != nil {
-		return exit.Usage("expected a directory that can be written: %w", err)
-	}
-	_, err = fmt.Fprintln(w, path)
-	return exit.Defect(err)
-}
-
-func currentCommit(c *cobra.Command) (string, error) {
-	out, err := exec.CommandContext(c.Context(), "git", "rev-parse", "--short=12", "HEAD").Output()
-	if err != nil {
-		return "", exit.Usage("--commit: expected the commit of the server that was tested, because git names none here")
-	}
-	return strings.TrimSpace(string(out)), nil
 }

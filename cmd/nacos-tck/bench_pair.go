@@ -2,7 +2,6 @@ package main
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"math/rand/v2"
@@ -13,12 +12,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/bench"
-	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/bench/report"
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/benchdiff"
+	"github.com/nacos-tck/nacos-tck/internal/benchrun"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -103,24 +102,13 @@ func (f *benchFlags) pair(c *cobra.Command, name string, servers [2]target.Spec,
 	if f.out != "" { // servers of the same kind give their logs the same names
 		forA.out, forB.out = filepath.Join(f.out, "a"), filepath.Join(f.out, "b")
 	}
-	if err := cmp.Or(checkPairPIDs(c.Context(), f.pids), forA.checkOut(), forB.checkOut()); err != nil {
+	f.meters, err = benchrun.PairMeters(c.Context(), f.pids)
+	if err := cmp.Or(err, benchrun.PrepareOut(forA.out), benchrun.PrepareOut(forB.out)); err != nil {
 		return err
 	}
 	return forA.use(c, a, s, func(first fixtures.Source) error {
 		return forB.use(c, b, s, func(second fixtures.Source) error { return f.compare(c, s, first, second, turns) })
 	})
-}
-
-func checkPairPIDs(ctx context.Context, pids []int) error {
-	if len(pids) != 0 && len(pids) != 2 {
-		return exit.Usage("--server-pid: expected the ids of both servers, such as 4711,4712, found %d", len(pids))
-	}
-	for _, pid := range pids {
-		if _, err := meter.Process(pid).Read(ctx); err != nil {
-			return exit.Usage("--server-pid: %w", err)
-		}
-	}
-	return nil
 }
 
 func (f *benchFlags) compare(c *cobra.Command, s *scenario.Scenario, a, b fixtures.Source, turns int) error {
@@ -129,13 +117,10 @@ func (f *benchFlags) compare(c *cobra.Command, s *scenario.Scenario, a, b fixtur
 		length = "until the result is clear, at most " + length
 	}
 	fmt.Fprintln(c.ErrOrStderr(), "sending requests to both servers", length)
-	o := bench.Options{Scenario: s, Seed: uint64(rand.Uint32()), Timeout: f.Timeout, Max: f.most}
+	o := bench.Options{Scenario: s, Seed: uint64(rand.Uint32()), Timeout: f.Timeout, Max: f.most, PairMeters: f.meters}
 	var cleaners []*fixtures.Cleaner
-	for i, source := range []fixtures.Source{a, b} {
+	for _, source := range []fixtures.Source{a, b} {
 		cleaners = append(cleaners, fixtures.NewCleaner(c.Context(), 0, source.Target().All()...))
-		if len(f.pids) > 0 {
-			o.PairMeters[i] = meter.Process(f.pids[i])
-		}
 	}
 	pairs, err := bench.Pair(c.Context(), o, a, b, turns)
 	summary := report.Summary{Comparison: &pairs.Comparison, Thresholds: pairs.Thresholds}

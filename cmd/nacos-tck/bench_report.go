@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"fmt"
 
 	"github.com/spf13/cobra"
@@ -43,14 +42,4 @@ The page is one file that needs no network. With an older result, the page shows
 	}
 	c.Flags().BoolVar(&markdown, "markdown", false, "print a summary in Markdown instead")
 	return c
-}
-
-// saveReports writes the page of a result and the files for CI to its directory.
-func saveReports(directory string) error {
-	results, err := report.Read(directory)
-	if err != nil {
-		return err
-	}
-	_, err = report.Save(directory, results...)
-	return cmp.Or(err, report.Summary{Results: results}.Save(directory))
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
+	"github.com/nacos-tck/nacos-tck/internal/benchrun"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
 )
 
@@ -31,7 +32,7 @@ The exit code is 0 if the part was sent to its end, whatever the verdict: bench 
 				c.SetOut(io.Discard)
 			}
 			err := f.runAndRead(c, scenarioName(args), func(directory string) error {
-				parts, err := readParts(directory)
+				parts, err := benchrun.ReadParts(directory)
 				if err == nil && f.temporary {
 					err = parts[0].WriteLine(out)
 				}

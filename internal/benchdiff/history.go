@@ -1,10 +1,12 @@
 package benchdiff
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"os/exec"
 	"strings"
 	"time"
 
@@ -29,6 +31,27 @@ type HistoryOptions struct {
 
 // historySchema is the version of the JSON. It grows when a program that reads it must change.
 const historySchema = 1
+
+// AddToHistory adds a saved result to a history, and prints the path of the new file. The default commit is that of the current directory.
+func AddToHistory(ctx context.Context, w io.Writer, directory, added, commit string) error {
+	run, err := Read(added)
+	if err != nil {
+		return err
+	}
+	if commit == "" {
+		head, err := exec.CommandContext(ctx, "git", "rev-parse", "--short=12", "HEAD").Output()
+		if err != nil {
+			return exit.Usage("--commit: expected the commit of the server that was tested, because git names none here")
+		}
+		commit = strings.TrimSpace(string(head))
+	}
+	path, err := history.Add(directory, run, commit)
+	if err != nil {
+		return exit.Usage("expected a directory that can be written: %w", err)
+	}
+	_, err = fmt.Fprintln(w, path)
+	return exit.Defect(err)
+}
 
 // History prints what the history in a directory says.
 func History(w io.Writer, directory string, o HistoryOptions) error {
