@@ -1,6 +1,6 @@
 version: "2"
 run:
-  build-tags: [docker, mysql]
+  build-tags: [docker, screenshots]
 linters:
   default: standard
   enable:

@@ -148,6 +148,10 @@ image: ## Build the container image IMAGE (nacos-tck) and start it in a test; ne
 		docker build --tag $(IMAGE) "$$context"
 	NACOS_TCK_IMAGE=$(IMAGE) $(GO) test -count=1 -tags docker ./fixtures/container ./internal/launch/containers
 
+.PHONY: screenshots
+screenshots: ## Renew the pictures in docs/images; needs Chromium and a quiet machine (4 minutes)
+	$(GO) test -count=1 -tags screenshots -run TestScreenshots -timeout 15m ./cmd/nacos-tck
+
 .PHONY: clean
 clean: ## Remove what make built
 	rm -rf $(BIN) bin dist
