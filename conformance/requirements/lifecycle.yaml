@@ -1484,7 +1484,7 @@ requirements:
     variants: [grpc]
     defects:
       - id: silent-clients-stay
-        versions: [2.2.0..2.2.4]
+        versions: ["2.2"]
         effect: The instances of a client whose machine has lost power stay listed for up to two hours.
         checks: [grpc]
         alsoFails: [naming.connection.removed-client-notices.grpc]

@@ -267,6 +267,7 @@ requirements:
     defects:
       - id: subscribers-need-address
         versions: [2.2.0..2.4.3]
+        simulatedIn: []
         effect: Without an address in the request, the list of clients that have subscribed a service is empty.
         checks: [v2]
         sources:

@@ -25,9 +25,11 @@ func compatMutants() []Mutant {
 			mustFail("wrong-status", "official-clients.python-v1"),
 		mutant("compat.encoded-spaces-rejected", "A request with %20 for a space is rejected.", rejecting(`b%20c`)).
 			mustFail("wrong-status", "official-clients.node-v1"),
-		mutant("compat.success-with-another-code", "Registrations and deregistrations over gRPC take effect, but have the resultCode 500.",
-			rewriting(inResponse("^InstanceRequest", `"resultCode":200`, `"resultCode":500`))).
-			mustFail("wrong-code", "naming.lifecycle.registration-answer.grpc naming.lifecycle.deregistration-answer.grpc").
+		mutant("compat.registration-type-unknown", "The type of registrations over gRPC is unknown.", rejecting(`"registerInstance"`)).
+			mustFail("wrong-type", "naming.lifecycle.registration-answer.grpc").
+			mayFail("naming.lifecycle"),
+		mutant("compat.deregistration-type-unknown", "The type of deregistrations over gRPC is unknown.", rejecting(`"deregisterInstance"`)).
+			mustFail("wrong-type", "naming.lifecycle.deregistration-answer.grpc").
 			mayFail("naming.lifecycle"),
 		mutant("compat.computed-properties-rejected", "A registration over gRPC with the intervals of its instance is rejected.",
 			rejecting(`"a":"b c"},"instanceHeartBeatInterval"`)).
