@@ -54,7 +54,8 @@ func configMutants() []Mutant {
 			mustFail("too-early", "poll-held.v1"),
 		mutant("config.no-wildcards", "A watched pattern matches only its own text.", rewriting(inRequest(`^ConfigFuzzyWatchRequest`, `\*`, ""))).
 			ofLine(behaviour.Line30).mustFail("never", "fuzzy-watch.grpc"),
-		mutant("config.removal-is-update", "The history shows removals as changes.", rewriting(inResponse(`/cs/history`, `"opType":"D`, `"opType":"U`))).
+		mutant("config.removal-is-update", "The history shows removals as changes.",
+			rewriting(inResponse(`/cs/history`, `"opType":"D`, `"opType":"U`))).
 			mustFail("wrong-body", "history.{v1,v2,v3}"),
 		mutant("config.beta-for-all", "A beta release replaces the formal content.", rewriting(ignoring(configPublications, "betaIps"))).
 			mustFail("wrong-body", "beta."+overAll, "beta-stopped."+overAll),
