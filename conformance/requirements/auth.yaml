@@ -14,6 +14,18 @@ requirements:
     assumes: [nacos.functionMode]
     tier: core
     expected: a refusal of each operation
+    defects:
+      - id: history-needs-no-login
+        versions: [1.4.1..1.4.3, 2.0.0..2.0.2]
+        simulatedIn: []
+        effect: Anybody can list the history of a configuration.
+        checks: [management-v1]
+        alsoFails:
+          - auth.wrong-token.management-v1
+          - auth.no-permission.management-v1
+          - auth.other-namespace.management-v1
+          - auth.other-resource.management-v1
+        sources: [measured on 1.4.1; the source of the others has no permission for it either]
     sources: [spec default-auth-plugin §Identity-b, spec http-authorization §3.1, &all "measured on 1.4.8, 2.5.1 and 3.0.3"]
 
   - id: auth.wrong-token
@@ -255,6 +267,13 @@ requirements:
       "1.4": {notApplicable: the request needs the session cookie of the console}
       "2.5": {expected: only the new password works}
     variants: [login]
+    defects:
+      - id: password-change-needs-client-switch
+        versions: [3.0.0..3.1.0]
+        fixUnknown: true
+        simulatedIn: []
+        effect: Unless nacos.core.auth.enabled is true, a change of a password on the main port is answered "session expired!".
+        checks: [login]
     sources: [measured on 2.5.1 and 3.0.3]
 
   - id: auth.password-protected

@@ -62,10 +62,12 @@ func operations(v *api.Version, d data) []operation {
 			operation{module: namingModule, name: "beat", writes: true, request: v.Beat(d.instance)})
 	}
 	if v == api.V1 || v == api.V3 {
+		// All releases have the export without metadata.
+		export := v.ExportConfigs(namespace).With("dataId", d.config.DataID).With("exportV2").With("export", "true")
 		all = append(all,
 			operation{module: managementModule, name: "details", request: v.GetConfigDetails(d.config)},
 			operation{module: managementModule, name: "search", request: v.SearchConfigs(d.config, "")},
-			operation{module: managementModule, name: "export", request: v.ExportConfigs(namespace).With("dataId", d.config.DataID)})
+			operation{module: managementModule, name: "export", request: export})
 	}
 	return append(all,
 		operation{module: configModule, name: "publish", writes: true, request: v.PublishConfig(d.config, overwritten)},
