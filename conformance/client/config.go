@@ -33,7 +33,7 @@ func (s *Session) Administration() *Session {
 	return s.Over(s.target.API)
 }
 
-// DeleteConfigAtEnd deletes the configuration when the scenario has ended. Call it before the configuration is created, if possible.
+// DeleteConfigAtEnd deletes the configuration when the scenario has ended. Call it before the configuration is created.
 func (s *Session) DeleteConfigAtEnd(c api.Config) {
 	if s.rehearsal == nil && s.target.HTTP == "" {
 		return // see removeAtEnd

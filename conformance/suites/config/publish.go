@@ -181,7 +181,7 @@ func invalid(v *api.Version) scenario {
 				p := publication{config, api.Publication{Content: second}}
 				k.change(&p)
 				if c.Send(k.step, v.Publish(p.Config, p.Publication)).Acknowledged() {
-					s.DeleteConfigAtEnd(p.Config) // not before: no read could show that an invalid name is absent
+					c.Remove("remove", p.Config) // over the same API, because the clean-up over HTTP may reject the name
 				}
 			}
 		},

@@ -123,10 +123,10 @@ func isolation(v *api.Version) scenario {
 			list("kept", instances["first"].Service)
 		},
 		Checks: []suites.Check{
-			expect("isolation.config-*", match.Acknowledge("delete"),
+			expect("isolation.config-*", match.HaveResponse("delete"), // a server may refuse to delete a namespace with data
 				match.ServeConfig("client.second-read", "second"), match.ServeConfig("client.kept", "first")),
 			check("isolation.naming-*", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(match.Acknowledge("delete"))
+				g.Expect(h).To(match.HaveResponse("delete"))
 				g.Expect(h).To(match.HaveLastResponse("a.second").ShowingOnly(h, "second-instance"))
 				g.Expect(h).To(match.HaveResponse("a.kept").ShowingOnly(h, "first-instance"))
 			}),
