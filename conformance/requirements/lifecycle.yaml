@@ -1157,7 +1157,10 @@ requirements:
 
   - id: naming.lifecycle.no-abilities-no-acknowledgement
     description: The server should not acknowledge a connection setup request without abilities.
-    expected: no SetupAckRequest, and the connection is served
+    lines:
+      "2.0": {expected: "no SetupAckRequest, and the connection is served"}
+      2.3.0: {notApplicable: every setup request is acknowledged}
+      2.3.1: {expected: "no SetupAckRequest, and the connection is served"}
     variants: [grpc]
     sources:
       - spec grpc-api §4b
