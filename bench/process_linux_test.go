@@ -154,10 +154,10 @@ func BenchmarkReadBack(b *testing.B) {
 	defer server.Close()
 	population := operation.Population{Services: 4, Instances: 10, Lifetime: time.Hour}
 	session, _, err := operation.Open(b.Context(), server, []string{"query/http", "query/grpc"}, population, 1, time.Minute)
-	defer session.Close()
 	if err != nil {
 		b.Fatal(err)
 	}
+	defer session.Close()
 	before := meter.OwnTime()
 	session.StartReadBack(b.Context())
 	for b.Loop() {

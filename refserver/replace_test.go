@@ -147,7 +147,7 @@ func oldCluster(t *testing.T, test func(c cluster)) {
 func (c cluster) registersOverGRPC(node int) (refusal string) {
 	c.t.Helper()
 	if x := c.at(node).connect().Request(c.t.Context(), registration("rpc", "10.0.0.1")); errorCode(x) != 0 {
-		return string(x.Body)
+		return x.Body
 	}
 	return ""
 }

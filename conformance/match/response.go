@@ -355,3 +355,6 @@ func (a *ResponseMatcher) Satisfying(text string, test func(Answer) bool) *Respo
 		return wrong(WrongBody, "%q got %s, expected %s", a.step, x.summary(), text)
 	})
 }
+
+// List joins names for a message. It returns "none" for no names.
+func List(names []string) string { return cmp.Or(strings.Join(names, ", "), "none") }

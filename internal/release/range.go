@@ -53,7 +53,9 @@ func span(name string) (first, last int) {
 }
 
 // Contains reports whether the release is in the range.
-func (r Range) Contains(release Release) bool { return slices.Contains(table[r.first:r.last+1], release) }
+func (r Range) Contains(release Release) bool {
+	return slices.Contains(table[r.first:r.last+1], release)
+}
 
 // ContainsLine reports whether the range contains the release that stands for a line, and all later ones of that line. One that
 // ends with a release of the line does not, because the next one may differ.

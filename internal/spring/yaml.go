@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -107,8 +108,8 @@ func (f *flattener) merge(to Properties, node ast.Node) {
 		f.add(to, "", node)
 		return
 	}
-	for i := len(list.Values) - 1; i >= 0; i-- {
-		f.add(to, "", list.Values[i])
+	for _, mapping := range slices.Backward(list.Values) {
+		f.add(to, "", mapping)
 	}
 }
 

@@ -52,7 +52,7 @@ func compareAndSet(v *api.Version) scenario {
 					}
 				}
 				g.Expect(h).To(match.HaveResponse(step("winner")).Satisfying(
-					fmt.Sprintf("the content of the only writer that was acknowledged; these were: %q", winners),
+					"the content of the only writer that was acknowledged; these were: "+match.List(winners),
 					func(a match.Answer) bool { return slices.Equal(winners, []string{a.Config().Content}) }))
 			}),
 		},

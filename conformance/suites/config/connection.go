@@ -48,7 +48,7 @@ func unlisten() scenario {
 		},
 		Checks: []suites.Check{
 			check("notified.again-*", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(naming(configOf(h, "config"), push).Since(step(third)))
+				g.Expect(h).To(naming(configOf(h), push).Since(step(third)))
 			}),
 			expect("push-without-content", match.HaveResponse(push).Satisfying("no content", func(a match.Answer) bool {
 				return len(a.ChangedConfigs()) > 0 && !a.Mentions("version=")
@@ -75,7 +75,7 @@ func unacknowledged() scenario {
 		},
 		Checks: []suites.Check{
 			check("push-repeated", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(naming(configOf(h, "config"), push).Since("ignored").Reporting("the notification came again"))
+				g.Expect(h).To(naming(configOf(h), push).Since("ignored").Reporting("the notification came again"))
 			}),
 		},
 	}
@@ -112,8 +112,8 @@ func reconnection() scenario {
 		},
 		Checks: []suites.Check{
 			check("listener-restored.grpc", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(naming(configOf(h, "config"), step("listen")).Since(step("listen")))
-				g.Expect(h).To(naming(configOf(h, "config"), push).Since(step("change")))
+				g.Expect(h).To(naming(configOf(h), step("listen")).Since(step("listen")))
+				g.Expect(h).To(naming(configOf(h), push).Since(step("change")))
 			}),
 			expect("listeners-listed", lists("listeners", "a listener with its MD5", true), lists("listeners-after", "no listener", false)),
 		},

@@ -102,7 +102,7 @@ func (k listenerCase) place(config api.Config) api.Config {
 }
 
 func (k listenerCase) verify(g gomega.Gomega, h engine.History, v *api.Version) {
-	config, message := k.place(configOf(h, "config")), notification(v)
+	config, message := k.place(configOf(h)), notification(v)
 	switch {
 	case k.change == nil && v == api.GRPC:
 		g.Expect(h).To(naming(config, step("listen")).Since(step("listen")))
@@ -185,7 +185,7 @@ func speed(v *api.Version) scenario {
 			expect("visible-in-time", match.ReceiveMessage(step("publish-read")).Since(step("publish")).Reporting("the content was served").
 				Where("with the content", func(a match.Answer) bool { return a.Config().Content == first })),
 			check("notified-in-time", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(naming(configOf(h, "config"), notification(v)).Since(step("publish")).Reporting("the listener was notified"))
+				g.Expect(h).To(naming(configOf(h), notification(v)).Since(step("publish")).Reporting("the listener was notified"))
 			}).Over(listening),
 		},
 	}

@@ -83,7 +83,8 @@ func search(v *api.Version) scenario {
 			found = append(found, column(match.Read(e).Answer, "dataId")...)
 		}
 		slices.Sort(found)
-		return match.HaveResponse(pages[0]).Satisfying(fmt.Sprintf("%q in %q, found %q", want, pages, found), func(a match.Answer) bool {
+		expected := fmt.Sprintf("%s in %s, found %s", match.List(want), match.List(pages), match.List(found))
+		return match.HaveResponse(pages[0]).Satisfying(expected, func(a match.Answer) bool {
 			total, counted := a.Count()
 			return counted && total == len(want) && slices.Equal(found, want)
 		})

@@ -65,7 +65,7 @@ func serves(read, content string) *match.ResponseMatcher {
 // a server that does nothing.
 func published(write, content string) *match.ResponseMatcher { return serves(write+"-read", content) }
 
-// configOf returns a configuration from NewConfig.
-func configOf(h engine.History, name string) api.Config {
-	return api.Config{Namespace: client.ConfigNamespace, Group: client.ConfigGroup, DataID: match.Fact(h, name)}
+// configOf returns the configuration that the scenario has named "config".
+func configOf(h engine.History) api.Config {
+	return api.Config{Namespace: client.ConfigNamespace, Group: client.ConfigGroup, DataID: match.Fact(h, "config")}
 }

@@ -2,7 +2,6 @@
 package lock
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -118,7 +117,7 @@ func race() scenario {
 					won, _ := granted(name + ".acquire").Match(h)
 					return !won
 				})
-				g.Expect(h).To(match.HaveResponse("a.acquire").Satisfying(fmt.Sprintf("one client with the lock, found %q", winners),
+				g.Expect(h).To(match.HaveResponse("a.acquire").Satisfying("one client with the lock, found "+match.List(winners),
 					func(match.Answer) bool { return len(winners) == 1 }))
 			}),
 		},

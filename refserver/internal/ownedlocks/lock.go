@@ -103,12 +103,12 @@ func (l *Lock) renew(owner string, until time.Time) Result {
 	return Result{OK: held}
 }
 
-// expire ends a hold whose time is over, and removes and returns such waiters.
-func (l *Lock) expire(now time.Time) (late []Waiter) {
+// expire ends a hold whose time is over, and removes such waiters.
+func (l *Lock) expire(now time.Time) {
 	if l.Count > 0 && now.UnixNano() > l.Until {
 		l.free()
 	}
-	return l.leave(func(w Waiter) bool { return now.UnixNano() > w.Until })
+	l.leave(func(w Waiter) bool { return now.UnixNano() > w.Until })
 }
 
 // isDue reports whether expire would change the lock.
@@ -116,18 +116,9 @@ func (l *Lock) isDue(now time.Time) bool {
 	return l.Count > 0 && now.UnixNano() > l.Until || slices.ContainsFunc(l.Queue, func(w Waiter) bool { return now.UnixNano() > w.Until })
 }
 
-// leave removes and returns the waiters that match.
-func (l *Lock) leave(match func(Waiter) bool) (left []Waiter) {
-	var staying []Waiter
-	for _, w := range l.Queue {
-		if match(w) {
-			left = append(left, w)
-		} else {
-			staying = append(staying, w)
-		}
-	}
-	l.Queue = staying
-	return left
+// leave removes the waiters that match.
+func (l *Lock) leave(match func(Waiter) bool) {
+	l.Queue = slices.DeleteFunc(slices.Clone(l.Queue), match)
 }
 
 func (l *Lock) free() { l.Holder, l.Count, l.Until = Client{}, 0, 0 }
