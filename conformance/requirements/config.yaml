@@ -162,6 +162,14 @@ requirements:
       "1.4": &no-cas {notApplicable: casMd5 is ignored}
       "2.0": {expected: the new content; casMd5 is ignored over HTTP, exceptChecks: [legacy]}
       "2.5": {expected: the new content}
+    defects:
+      - id: cas-over-http-lost
+        versions: [2.3.0..2.3.1]
+        effect: Over HTTP, a publication that names the right MD5 is acknowledged, but has no effect.
+        checks: [v1, v2]
+        alsoFails: [config.cas-conflict.v1, config.cas-conflict.v2, config.cas-conflict-reported.v1, config.cas-conflict-reported.v2,
+          config.cas-one-winner.v1, config.cas-one-winner.v2]
+        sources: [source of Nacos 2.3.1 and 2.3.2, measured on 2.3.0]
     sources: [spec config-publish-query §1, &grpc "measured on 2.5.1 and 3.0.3"]
 
   - id: config.cas-conflict
@@ -182,7 +190,7 @@ requirements:
       "2.5": {expected: an error}
     defects:
       - id: cas-conflict-acknowledged
-        versions: [2.0..2.2]
+        versions: [2.0..2.3.1]
         effect: With embedded storage, a publication that loses a compare-and-set is acknowledged, although it has no effect.
         checks: [grpc]
     sources: [spec config-publish-query §1, *grpc]
@@ -196,7 +204,7 @@ requirements:
       "2.5": {expected: its content}
     defects:
       - id: cas-losers-acknowledged
-        versions: [2.0..2.2]
+        versions: [2.0..2.3.1]
         effect: With embedded storage, all writers of a compare-and-set believe that they have won.
         checks: [grpc]
     sources: [spec config-publish-query §1, *grpc]
@@ -406,6 +414,12 @@ requirements:
     description: The server should find a configuration only by the tags that it has.
     expected: one match for its tag, none for another
     variants: *management
+    defects:
+      - id: search-by-tag-fails
+        versions: [2.3.0]
+        effect: An exact search for configurations with a tag fails with status 500.
+        checks: [v1]
+        sources: [measured on 2.3.0]
     sources: [*all]
 
   - id: config.removed-by-id
