@@ -135,8 +135,12 @@ func TestImportsRunOneWay(t *testing.T) {
 }
 
 // TestConformanceDoesNotKnowTheReferenceServer also covers tests: they get the reference server from fixtures, like any other target.
+// Only the tests of conformance/selftest give it settings.
 func TestConformanceDoesNotKnowTheReferenceServer(t *testing.T) {
 	eachFile(t, func(file string, source *ast.File) {
+		if path.Dir(file) == "conformance/selftest" {
+			return
+		}
 		for _, imported := range imports(source) {
 			if strings.HasPrefix(file, "conformance/") && strings.HasPrefix(imported, module+"/refserver") {
 				t.Errorf("%s imports %s: get targets from fixtures", file, imported)
