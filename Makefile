@@ -8,11 +8,12 @@ export PATH := $(BIN):$(PATH)
 # These run many servers in virtual time: too heavy for the race detector, which sees the same code in other tests.
 VIRTUAL := ./bench ./chaos ./conformance/selftest ./conformance/specs ./conformance/suites/... ./internal/released ./internal/replay
 # These start no goroutines.
-SEQUENTIAL := ./bench/compare ./bench/history ./bench/report ./docs ./internal/architecture
+SEQUENTIAL := ./bench/compare ./bench/history ./bench/report ./conformance/requirements ./docs ./internal/architecture \
+	./internal/archive ./internal/benchdiff ./internal/spring ./internal/yamlfile
 # The official Go client replaces its connection without a lock.
 RACY := ./fixtures/nacossdk
 PLAIN := $(VIRTUAL) $(SEQUENTIAL) $(RACY)
-OTHERS = $(filter-out $(shell $(GO) list $(PLAIN)),$(shell $(GO) list ./...))
+except = $(filter-out $(shell $(GO) list $(1)),$(shell $(GO) list ./...))
 
 # These share no memory, and the race detector makes them 20 times slower. Add no package that uses sync.Map or atomic
 # values: its copies of their generic code can replace the instrumented ones, which gives false reports everywhere.
@@ -35,16 +36,22 @@ check: export GORACE ?= atexit_sleep_ms=0
 
 # The linters of "make check" include vet, which would otherwise analyse every dependency once more. Without debug information,
 # about a hundred test programs link in half the time.
-TEST = test -json -vet=off -ldflags=-s -parallel 4 -timeout 20m
+TEST = test -json -vet=off -ldflags=-s -timeout 20m
+# Many tests mostly wait, so more of them run at once than there are cores. Ginkgo refuses that flag.
+PARALLEL := -parallel 4
+GINKGO := ./conformance/specs
 
 .PHONY: test
 test: $(BIN)/verify ## Run all tests; needs only Go. The last line counts them
-	@verify 'tests=$(GO) $(TEST) ./...' 'tests of the development tools=$(GO) -C tools $(TEST) ./...'
+	@verify \
+		'tests=$(GO) $(TEST) $(PARALLEL) $(call except,$(GINKGO))' \
+		'Ginkgo specs=$(GO) $(TEST) $(GINKGO)' \
+		'development tools=$(GO) -C tools $(TEST) ./...'
 
 .PHONY: check
 check: $(BIN)/verify $(BIN)/.built ## Run the race detector, vet and the linters, and check generated files and the Go API; needs a C compiler
 	@verify \
-		'race detector=$(GO) $(TEST) $(RACE) $(OTHERS)' \
+		'race detector=$(GO) $(TEST) $(PARALLEL) $(RACE) $(call except,$(PLAIN))' \
 		'vet, lint and format=make --no-print-directory lint' \
 		'generated files=make --no-print-directory check-generated' \
 		'compatibility of the Go API=make --no-print-directory check-api'

@@ -178,13 +178,21 @@ func (b *evaluation) unsteady(c Check) bool {
 	var times []time.Duration
 	for _, id := range c.Scenarios {
 		for _, e := range b.events[id] {
-			if e.Kind == reports.KindRequest || e.Kind == reports.KindSample {
+			if e.Kind == reports.KindSample || e.Kind == reports.KindRequest && !b.isAlwaysSlow(e) {
 				times = append(times, e.Received-e.Sent)
 			}
 		}
 	}
 	slices.Sort(times)
 	return b.worstLateness(c).Worst > jitter || len(times) > 0 && times[len(times)-1] > 3*times[len(times)/2]+jitter
+}
+
+// isAlwaysSlow reports whether a slow request of a second recording took as long in the first. Then the server waits on purpose.
+func (b *evaluation) isAlwaysSlow(request reports.Event) bool {
+	took := request.Received - request.Sent
+	return took > 2*jitter && slices.ContainsFunc(b.events[firstRecording(request.Timeline)], func(e reports.Event) bool {
+		return e.Name == request.Name && (e.Received-e.Sent-took).Abs() < jitter
+	})
 }
 
 // passesLater reports whether the check passes when its limits are wider by backgroundDelay.

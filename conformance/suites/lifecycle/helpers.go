@@ -1,6 +1,8 @@
 package lifecycle
 
 import (
+	"net/http"
+
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
@@ -11,6 +13,11 @@ import (
 // untilListed reads the instances of the service until the instance is among them.
 func untilListed(s *client.Session, i api.Instance) {
 	s.AwaitVisible(func() bool { return s.SampleList(i.Service).State(i.Address()).IsPresent() })
+}
+
+// showsOrIsClosed reports whether there is no reason to repeat a read for administrators, which some servers do not serve.
+func showsOrIsClosed(a api.Answer, i api.Instance) bool {
+	return a.State(i.Address()).IsPresent() || a.Status == http.StatusGone || a.IsForbidden()
 }
 
 // untilGone reads the instances of the service until the instance is not among them.

@@ -33,12 +33,8 @@ func registration() scenario {
 			s.Register("register", i)
 			s.Parallel(
 				func() { untilListed(s, i) },
-				func() {
-					s.AwaitVisible(func() bool { return s.SampleDetail(i).State(i.Address()).IsPresent() })
-				},
-				func() {
-					s.AwaitVisible(func() bool { return s.SampleStatuses(i.Service).State(i.Address()).IsPresent() })
-				},
+				func() { s.AwaitVisible(func() bool { return showsOrIsClosed(s.SampleDetail(i), i) }) },
+				func() { s.AwaitVisible(func() bool { return showsOrIsClosed(s.SampleStatuses(i.Service), i) }) },
 			)
 			s.List("listed", i.Service)
 		},

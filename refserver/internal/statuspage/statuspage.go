@@ -4,6 +4,7 @@ package statuspage
 
 import (
 	_ "embed"
+	"fmt"
 	"html/template"
 	"net/http"
 	"strings"
@@ -63,7 +64,7 @@ func (p Page) serve(w http.ResponseWriter, r *http.Request) {
 		}
 	}
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	title := "Nacos " + p.Registry.Behaviour().Server.Version + " reference server"
+	title := fmt.Sprintf("Nacos %s reference server", p.Registry.Behaviour().Server.Version)
 	_ = page.Page{Title: title, Content: content, Data: p.collect(v)}.Write(w) // fails if the client has gone
 }
 
