@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -121,7 +122,11 @@ func (c *console) conclusion() {
 func (c *console) statements(all []Statement) {
 	for _, s := range all {
 		c.wrapped(s.Text, 0)
-		for _, detail := range s.Details {
+		details := s.Details
+		if more := len(s.MoreDetails()); more > 0 && !c.Verbose {
+			details = slices.Concat(s.FirstDetails(), []string{fmt.Sprintf("and %d more, which --verbose and %s list", more, HTMLFile)})
+		}
+		for _, detail := range details {
 			c.out.WriteString("  - ")
 			c.wrapped(detail, len("  - "))
 		}

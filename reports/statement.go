@@ -23,6 +23,18 @@ const (
 	StatementNote    StatementKind = "note"    // how the run was made; at the end
 )
 
+// FirstDetails returns the details that fit on the first screen, and MoreDetails the others. Notes are below it, and have all.
+func (s Statement) FirstDetails() []string {
+	const most = 5
+	if s.Kind == StatementNote || len(s.Details) <= most+1 {
+		return s.Details
+	}
+	return s.Details[:most]
+}
+
+// MoreDetails returns those after FirstDetails.
+func (s Statement) MoreDetails() []string { return s.Details[len(s.FirstDetails()):] }
+
 // statements returns those of some kinds, in the order of the kinds.
 func (r *Run) statements(kinds ...StatementKind) []Statement {
 	var found []Statement

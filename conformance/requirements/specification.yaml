@@ -60,7 +60,7 @@
     5a: If the ratio of healthy instances is not above the protection threshold, all instances are shown as healthy and the list says so.
     5b: The ratio is calculated after all filters, including the one for health.
     5c: The protection threshold changes what lists show, not the instances.
-  noSuite: {clients: [4a]}
+  excluded: {4a: &ofClients It is a rule for client libraries and not for servers.}
 
 - page: naming-discovery-subscription
   file: specs/en/naming/naming-discovery-subscription-spec.md
@@ -219,7 +219,7 @@
     3a: A client that does not receive the announced abilities in time must close the connection.
     3b: An unknown ability must count as unsupported, and clients must ask for abilities again after each reconnection.
     5: Clients should register persistent instances over gRPC only if the server has this ability, otherwise over HTTP.
-  noSuite: {clients: [3a, 3b, 5]}
+  excluded: {3a: *ofClients, 3b: *ofClients, 5: *ofClients}
 
 - page: client-local-cache-redo
   file: specs/en/client/client-local-cache-redo-spec.md
@@ -231,7 +231,7 @@
     6: Data is restored only while the client is connected; a disconnection must mark everything as not registered.
     7: A client restores ephemeral instances and subscriptions, but should not restore persistent instances.
     9: A client that is closed must end its tasks and connections, and leave its files.
-  noSuite: {clients: [2a, 2b, 4, 9]}
+  excluded: {2a: *ofClients, 2b: *ofClients, 4: *ofClients, 9: *ofClients}
 
 - page: client-connection-failover
   file: specs/en/client/client-connection-failover-spec.md
@@ -240,7 +240,7 @@
     2: A client leaves a server that is no longer in its address list.
     5.1: Each HTTP request must have a new UUID in the header Nacos-Request-Id.
     7: Cached data must not hide that a request was rejected for its permissions.
-  noSuite: {clients: [2, 5.1, 7]}
+  excluded: {2: *ofClients, 5.1: *ofClients, 7: *ofClients}
 
 - page: config-spec
   file: specs/en/config/config-spec.md

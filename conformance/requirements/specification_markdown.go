@@ -36,7 +36,9 @@ func SpecificationMarkdown(pages []Page) string {
 	b.WriteString(specificationHeader)
 	b.WriteString("\n## Rules with requirements\n\n| rule | requirements |\n|---|---|\n" + tested)
 	b.WriteString("\n## Rules that no check can test\n\n" + excluded)
-	b.WriteString("\n## Rules of areas without a suite\n")
+	if len(noSuite) > 0 {
+		b.WriteString("\n## Rules of areas without a suite\n")
+	}
 	for _, area := range slices.Sorted(maps.Keys(noSuite)) {
 		fmt.Fprintf(&b, "\n### %s\n\n%s", area, noSuite[area])
 	}
