@@ -497,7 +497,7 @@ requirements:
     variants: *management
     defects:
       - id: capacity-fails-on-derby
-        versions: [..2.4.2]
+        versions: [..2.4.3]
         effect: With embedded storage, the capacity of a group or namespace can be neither read nor set.
         checks: [v1]
     sources: [spec config-capacity-ops §1, spec config-capacity-ops §5, *all]
