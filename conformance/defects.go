@@ -30,7 +30,7 @@ func knownDefects(o Options) ([]reports.Expectation, error) {
 	for _, d := range defects {
 		reason := fmt.Sprintf("Nacos %s has the known defect %s, which fails only with --defects: %s", target.Version, d.ID, d.Effect)
 		for _, check := range slices.Concat(d.Checks, d.AlsoFails) {
-			if !o.Names(check) {
+			if !o.NamedDefects || !o.Names(check) {
 				known = append(known, reports.Expectation{Check: check, Verdict: reports.Fail, Reason: reason, MayPass: true})
 			}
 		}

@@ -23,10 +23,10 @@ func TestOnlyOfficialReleasesAreExcused(t *testing.T) {
 	for name, c := range map[string]struct{ got, want reports.Status }{
 		"the defect shows":    {status(release, engine.Options{}, reports.Fail), reports.Expected},
 		"it does not show":    {status(release, engine.Options{}, reports.Pass), reports.Expected},
-		"its area":            {status(release, engine.Options{Select: []string{"errors"}}, reports.Fail), reports.Expected},
+		"its area":            {status(release, engine.Options{Select: []string{"errors"}, NamedDefects: true}, reports.Fail), reports.Expected},
 		"another verdict":     {status(release, engine.Options{}, reports.Untestable), reports.Unexpected},
 		"--defects":           {status(release, engine.Options{Defects: true}, reports.Fail), reports.Unexpected},
-		"--select":            {status(release, engine.Options{Select: []string{check}}, reports.Fail), reports.Unexpected},
+		"--select":            {status(release, engine.Options{Select: []string{check}, NamedDefects: true}, reports.Fail), reports.Unexpected},
 		"--line":              {status(fixtures.Target{Version: "1.4.8"}, engine.Options{}, reports.Fail), reports.Unexpected},
 		"a version of a fork": {status(fixtures.Target{Version: "1.4.8-x", IsRelease: true}, engine.Options{}, reports.Fail), reports.Unexpected},
 	} {

@@ -37,7 +37,8 @@ func (f *selectionFlags) register(flags *pflag.FlagSet) {
 
 func (f *selectionFlags) options() (engine.Options, error) {
 	o := engine.Options{
-		Select: f.ids, Labels: f.labels, All: f.all, Destructive: f.destructive, Defects: f.defects, Budget: f.budget,
+		Select: f.ids, Labels: f.labels, All: f.all, Destructive: f.destructive, Budget: f.budget,
+		Defects: f.defects, NamedDefects: true,
 		Seed: uint64(rand.Uint32()), // JSON readers can lose precision above 53 bits
 	}
 	for _, text := range f.levels {

@@ -26,6 +26,8 @@ type Options struct {
 	Destructive bool
 	// Defects also runs the checks with the label reports.LabelDefect.
 	Defects bool
+	// NamedDefects runs only those of them that Select names, or all if Labels mentions the label.
+	NamedDefects bool
 	// OneTargetEach gives every exclusive and destructive scenario its own target.
 	OneTargetEach bool
 	// Budget bounds the planned length of the recording, 0 for no bound.
@@ -70,7 +72,7 @@ func (o Options) Names(check string) bool {
 
 // asksForDefect reports whether a check with the label reports.LabelDefect is to run.
 func (o Options) asksForDefect(check string) bool {
-	return o.Defects || o.Names(check) || strings.Contains(o.Labels, reports.LabelDefect)
+	return o.Defects || o.NamedDefects && (o.Names(check) || strings.Contains(o.Labels, reports.LabelDefect))
 }
 
 func (o Options) hasTier(c Check) bool {

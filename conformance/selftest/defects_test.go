@@ -20,7 +20,8 @@ func TestDefectsRunOnRequest(t *testing.T) {
 		{"2.5", "naming.health.set-by", false, reports.NotRun}, {"2.5", "naming.health.set-by", true, reports.Fail},
 		{"2.5", check, false, reports.Fail}, {"1.4", "naming.health.set-by", false, reports.Pass},
 	} {
-		results := recordChecks(t, embedded.Options{Line: test.line}, engine.Options{Select: []string{test.selected}, Defects: test.defects}).Results
+		o := engine.Options{Select: []string{test.selected}, Defects: test.defects, NamedDefects: true}
+		results := recordChecks(t, embedded.Options{Line: test.line}, o).Results
 		if r := results[slices.IndexFunc(results, func(r reports.Result) bool { return r.Check == check })]; r.Verdict != test.want {
 			t.Errorf("%+v: found %s: %s", test, r.Verdict, r.Reason)
 		}

@@ -1,0 +1,39 @@
+// The race detector can crash when many timers fire in virtual time: https://go.dev/issue/78156.
+
+//go:build unix && !race
+
+package main
+
+import (
+	"strings"
+	"testing"
+	"testing/synctest"
+
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// TestWholeRunsInVirtualTime begins on line 1.4, whose clients do not include the SDK, which needs real time.
+func TestWholeRunsInVirtualTime(t *testing.T) {
+	t.Parallel()
+	data := writeFile(t, "services: [{name: mine, instances: [{ip: 192.0.2.1, port: 80}]}]\nconfigs: [{dataId: a, contentHash: 'sha256:0'}]")
+	for _, c := range []struct {
+		args string
+		code int
+		says []string
+	}{
+		{args: "chaos run restart --line 1.4", says: []string{"PASSED"}},
+		{args: "upgrade --from 1.4 --to 2.0", says: []string{"1.4.8 → 2.0.4, 3 of 3 nodes. Kept: 3 persistent instances", "Close double write"}},
+		{
+			args: "upgrade --from 1.4 --via 2.0 --to 2.5 --nodes 1 --rollback --snapshot " + data, code: reports.ExitFailed,
+			says: []string{"1.4.8 → 2.0.4 → 2.5.1 → back to 2.0.4", "Lost: 1 of 1 persistent instance.", "127.32.0.1:9 of mine"},
+		},
+	} {
+		t.Run(c.args, func(t *testing.T) {
+			out := t.TempDir()
+			synctest.Test(t, func(t *testing.T) {
+				expectOutput(t, run(t, append(strings.Fields(c.args), "--out", out)...), c.code, c.says...)
+			})
+			expectOutput(t, run(t, "report", "judge", out), c.code, c.says...)
+		})
+	}
+}
