@@ -8,8 +8,10 @@ export PATH := $(BIN):$(PATH)
 # These run many servers in virtual time: too heavy for the race detector, which sees the same code in other tests.
 VIRTUAL := ./bench ./chaos ./conformance/selftest ./conformance/specs ./conformance/suites/... ./internal/released ./internal/replay
 # These start no goroutines.
-SEQUENTIAL := ./bench/compare ./bench/history ./bench/report ./conformance/requirements ./docs ./internal/architecture \
-	./internal/archive ./internal/benchdiff ./internal/spring ./internal/yamlfile
+SEQUENTIAL := ./bench/compare ./bench/history ./bench/merge ./bench/report ./bench/result ./bench/scenario ./chaos/invariant \
+	./chaos/scenario ./conformance/internal/components ./conformance/match ./conformance/requirements ./docs \
+	./internal/architecture ./internal/archive ./internal/benchdiff ./internal/mutants ./internal/spring ./internal/yamlfile \
+	./refserver/behaviour/...
 # The official Go client replaces its connection without a lock.
 RACY := ./fixtures/nacossdk
 PLAIN := $(VIRTUAL) $(SEQUENTIAL) $(RACY)
@@ -29,8 +31,8 @@ build: ## Build bin/nacos-tck, one static binary
 	CGO_ENABLED=0 $(GO) build -trimpath -o bin/nacos-tck ./cmd/nacos-tck
 
 # Compiler, linters and tests spend much of their time collecting garbage, unless they may use more memory.
-test check lint types: export GOGC ?= 400
-test check lint types: export GOMEMLIMIT ?= 3GiB
+test check lint types cross: export GOGC ?= 400
+test check lint types cross: export GOMEMLIMIT ?= 3GiB
 # By default, each test program and each process that it starts sleeps for a second at its end.
 check: export GORACE ?= atexit_sleep_ms=0
 
@@ -137,10 +139,12 @@ check-api: ## Show that importable packages are compatible with earlier releases
 	@$(GO) build -C tools -buildvcs=false -o $(BIN)/ ./checkapi
 	@$(BIN)/checkapi $(RELEASES)
 
+# The code is not run, and compiles faster without optimization and debug information.
+QUICK := '-gcflags=all=-N -l -dwarf=false'
 .PHONY: cross
 cross: ## Compile all packages for Windows and macOS
-	CGO_ENABLED=0 GOOS=windows GOARCH=amd64 $(GO) build ./...
-	CGO_ENABLED=0 GOOS=darwin GOARCH=arm64 $(GO) build ./...
+	CGO_ENABLED=0 GOOS=windows GOARCH=amd64 $(GO) build $(QUICK) ./...
+	CGO_ENABLED=0 GOOS=darwin GOARCH=arm64 $(GO) build $(QUICK) ./...
 
 .PHONY: release
 release: ## Build archives for Linux, macOS and Windows into dist, with checksums and software bills of materials (10 minutes)
