@@ -11,9 +11,14 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-const noLogin = "the check needs a login: name an administrator with --user"
+// Reasons why a check does not apply to a run without an account.
+const (
+	noLogin         = "the check needs a login: name an administrator with --user"
+	noAdministrator = "the server protects its API for administrators: name one with --user"
+)
 
 // hasAuthentication reports whether the source has a server with a login, or can start one.
 func hasAuthentication(source fixtures.Source) bool {
@@ -30,6 +35,26 @@ func excludeAuthentication(all []Suite) {
 			}
 		}
 	}
+}
+
+// excludeAdministration excludes the checks that need an API for administrators which the source does not serve.
+func excludeAdministration(all []Suite, source fixtures.Source) {
+	isClosed := func(feature string) bool { return api.IsAdmin(feature) && source.Feature(feature) == fixtures.Unanswered }
+	closed := map[string]bool{} // by scenario
+	for _, suite := range all {
+		for _, s := range suite.Scenarios {
+			closed[s.ID] = slices.ContainsFunc(s.Features, isClosed)
+		}
+	}
+	reasons := map[string]string{} // by check
+	for _, suite := range all {
+		for _, c := range suite.Checks {
+			if slices.ContainsFunc(c.Features, isClosed) || slices.ContainsFunc(c.Scenarios, func(id string) bool { return closed[id] }) {
+				reasons[c.ID] = noAdministrator
+			}
+		}
+	}
+	exclude(all, reasons)
 }
 
 // hadAuthentication is hasAuthentication for a recorded run.
@@ -58,11 +83,17 @@ func NotTested(run *reports.Run) []reports.Statement {
 	})
 	count := map[string]int{}
 	for _, c := range run.Checks {
-		if c.Verdict == reports.Inapplicable && (c.Code == suites.CodeSwitchedOff || c.Reason == noLogin && wantsLogin) {
-			reason := c.Area + ": " + c.Reason
-			if count[reason]++; count[reason] == 1 {
-				reasons = append(reasons, reason)
-			}
+		reason := c.Area + ": " + c.Reason
+		switch {
+		case c.Verdict != reports.Inapplicable:
+			continue
+		case c.Reason == noAdministrator: // these are in most areas
+			reason = c.Reason
+		case c.Code != suites.CodeSwitchedOff && (c.Reason != noLogin || !wantsLogin):
+			continue
+		}
+		if count[reason]++; count[reason] == 1 {
+			reasons = append(reasons, reason)
 		}
 	}
 	if len(reasons) == 0 {

@@ -50,7 +50,7 @@ func excludingSetting(r requirements.Requirement, settings fixtures.Settings) st
 func excludeAsRecorded(all []Suite, log *reports.Log) {
 	reasons := map[string]string{}
 	for _, r := range log.Results {
-		if r.Verdict == reports.Inapplicable && strings.HasPrefix(r.Reason, bySetting) {
+		if r.Verdict == reports.Inapplicable && (strings.HasPrefix(r.Reason, bySetting) || r.Reason == noAdministrator) {
 			reasons[r.Check] = r.Reason
 		}
 	}

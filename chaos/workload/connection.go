@@ -55,6 +55,7 @@ func (w *Workload) connect(ctx context.Context, module string, n *node) (c *conn
 	if c.Conn, err = session.Open(ctx, o, session.Setup("nacos-tck", module), requestTime); err != nil {
 		return nil, err
 	}
+	c.AwaitModules(ctx)
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.connections[c] = true

@@ -71,6 +71,7 @@ func (c *Connection) SetUp(setup wire.ConnectionSetupRequest) {
 		return wire.GRPCExchange{Type: wire.TypeOf(payload), ResponseType: a.Type, Body: a.Body, Err: a.Err}
 	})
 	s.Require(err == nil, "a set-up connection is needed: %v", err)
+	c.conn.AwaitModules(ctx)
 	c.id = c.conn.ID
 }
 
@@ -197,9 +198,7 @@ func (s *Session) ResetClient(name, connectionID string) {
 }
 
 func (s *Session) resetClient(name, connectionID, address string) {
-	if s.rehearsal != nil {
-		s.rehearsal.require(s.API.Admin)
-	}
+	s.NeedAdministrator()
 	s.RecordValue("address", address)
 	x := s.Send(name, s.API.ResetClient(connectionID, address))
 	s.Require(x.Status == http.StatusOK, "a server that can ask clients to reconnect is needed: it answered %d %q %s", x.Status, x.Body, x.Err)

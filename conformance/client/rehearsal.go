@@ -38,6 +38,13 @@ func Rehearse(version *api.Version, scenario func(*Session)) Plan {
 	return r.plan
 }
 
+// NeedAdministrator says that all checks of the scenario need the API for administrators, not only those that read its answers.
+func (s *Session) NeedAdministrator() {
+	if s.rehearsal != nil {
+		s.rehearsal.require(s.API.Admin)
+	}
+}
+
 // rehearsal is the simulated clock and the plan of a scenario without a server.
 type rehearsal struct {
 	now     time.Time

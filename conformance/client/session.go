@@ -122,6 +122,11 @@ func (s *Session) Name(stem string) string { return "tck-" + stem + "-" + s.uniq
 // HasLogin reports whether the requests of the session are authenticated.
 func (s *Session) HasLogin() bool { return s.target != nil && s.target.Credentials != nil }
 
+// HasAuthentication reports whether the server is known to check logins for at least one of its APIs.
+func (s *Session) HasAuthentication() bool {
+	return s.HasLogin() || s.target != nil && s.target.Settings.NeedsLogin
+}
+
 // IP returns a random loopback address for an instance with the port. Servers identify instances that are registered over HTTP by
 // their address. In a cluster, the tested node is responsible for it.
 func (s *Session) IP(port int) string {

@@ -38,9 +38,7 @@ func (s *Session) SetSwitch(name string, w Switch, value string) {
 
 // TrySwitch is SetSwitch for values that the server may reject.
 func (s *Session) TrySwitch(name string, w Switch, value string) api.Answer {
-	if s.rehearsal != nil {
-		s.rehearsal.require(s.API.Admin)
-	}
+	s.NeedAdministrator()
 	x := s.Send("switches", s.API.GetSwitches())
 	former, known := x.Content()[w.Property]
 	s.Require(known, "the switch %s is needed: the server shows its switches as %d %q %s", w.Property, x.Status, x.Body, x.Err)

@@ -1291,6 +1291,13 @@ requirements:
       - spec grpc-api §7.3a
       - nacos 2.5.1 naming/remote/rpc/handler/BatchInstanceRequestHandler.java:59
       - measured on 2.5.1 and 3.0.3
+    defects:
+      - id: batch-answer-without-type
+        versions: [2.1.1]
+        simulatedIn: []
+        effect: The response to a batch registration does not name the type of the request.
+        checks: [grpc]
+        sources: ["nacos 2.1.1 api/naming/remote/response/BatchInstanceResponse.java", measured on 2.1.1]
 
   - id: naming.lifecycle.batch-keeps-data
     description: Each instance of a batch must have the weight, cluster and metadata of its registration.

@@ -91,6 +91,39 @@ func TestNewAreasFollowTheSettings(t *testing.T) {
 	}
 }
 
+// TestAdministratorsNeedALogin tests Nacos 3 as it is shipped, without an account.
+func TestAdministratorsNeedALogin(t *testing.T) {
+	const ofAdministrators, ofClients = "naming.lifecycle.service-create.v3", "naming.lifecycle.metadata-syntax-refused.v3"
+	verdicts := func(t *testing.T, isRelease bool, o engine.Options) (log *reports.Log) {
+		synctest.Test(t, func(t *testing.T) {
+			shipped := refserver.WithAuthentication(withSwitches(false, true))
+			server, err := embedded.StartInMemory(embedded.Options{Line: lineWithV3, Options: []refserver.Option{shipped}})
+			gomega.NewWithT(t).Expect(err).To(gomega.Succeed())
+			defer server.Close()
+			target := *server.Target()
+			target.IsRelease, target.Settings.NeedsLogin = isRelease, true
+			log = record(t, conformance.Options{Source: fixtures.NewRemote(&target), Options: o})
+		})
+		return log
+	}
+	result := func(check string, v reports.Verdict, reason string) gomega.OmegaMatcher {
+		return gomega.ContainElement(gomega.And(
+			gomega.HaveField("Check", check), gomega.HaveField("Verdict", v), gomega.HaveField("Reason", gomega.ContainSubstring(reason))))
+	}
+	t.Run("official release", func(t *testing.T) {
+		g, log := gomega.NewWithT(t), verdicts(t, true, engine.Options{All: true})
+		checkAllPass(t, log)
+		g.Expect(log.Results).To(result(ofClients, reports.Pass, ""))
+		g.Expect(log.Results).To(result(ofAdministrators, reports.Inapplicable, "--user"))
+		g.Expect(conformance.NotTested(reports.Assemble(log))).To(gomega.ConsistOf(
+			gomega.HaveField("Details", gomega.ContainElement(gomega.HavePrefix("the server protects its API for administrators")))))
+	})
+	t.Run("other implementation", func(t *testing.T) {
+		log := verdicts(t, false, engine.Options{Select: []string{ofAdministrators}})
+		gomega.NewWithT(t).Expect(log.Results).To(result(ofAdministrators, reports.Undeclared, "name an administrator with --user"))
+	})
+}
+
 // secrets matches the password, tokens, and the names of other users.
 var secrets = regexp.MustCompile(adminPassword + `|eyJ\w+\.|\\"username\\":\\"developer\\",\\"password`)
 

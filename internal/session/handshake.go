@@ -109,6 +109,20 @@ func (c *Conn) awaitRegistration(ctx context.Context, call Caller) error {
 	}
 }
 
+// modulesTime is how long the Java client waits after a set-up that is not acknowledged.
+const modulesTime = 100 * time.Millisecond
+
+// AwaitModules waits after SetUp as the official clients do, unless the server has acknowledged the set-up. Nacos before 2.3 answers
+// health checks before its naming module knows the connection. Until then, it confirms registrations and subscriptions and drops them.
+func (c *Conn) AwaitModules(ctx context.Context) {
+	select {
+	case <-c.acknowledged:
+	case <-c.lost:
+	case <-ctx.Done():
+	case <-time.After(modulesTime):
+	}
+}
+
 func unexpected(x wire.GRPCExchange) error {
 	return fmt.Errorf("%s was answered with %s%s %.200s%s", x.Type, x.ResponseType, x.Code, x.Body, x.Err)
 }

@@ -62,6 +62,12 @@ var V3 = func() *Version {
 var AnyHTTP = func() *Version {
 	v := versionBefore3("http", "http", "http.admin")
 	v.FullBeat = nil
+	listServices := v.ListServices
+	v.ListServices = func(s Service) Request { // over v3, only administrators list services
+		r := listServices(s)
+		r.Feature = v.Admin
+		return r
+	}
 	return v
 }()
 

@@ -28,6 +28,7 @@ func httpChecks() scenario {
 		Description: "Persistent instances are checked over HTTP. They answer with status 200, with 205, and with 429 and 200 in turn.",
 		APIs:        suites.AnyHTTP,
 		Run: func(s *client.Session) {
+			s.NeedAdministrator()
 			service := s.NewServiceIn("", "http-checks")
 			s.CreateService(exact.Prepare, service, nil)
 			s.Send(exact.Prepare, s.API.UpdateCluster(service, api.DefaultCluster, api.HealthChecks{Checker: `{"type":"HTTP","path":"/"}`}))

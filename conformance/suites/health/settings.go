@@ -42,6 +42,7 @@ func settings() scenario {
 		},
 		Checks: []suites.Check{
 			expect("check-port.other",
+				match.HaveResponse("settings").Succeeding(),
 				match.ReceiveMessage("other.connection").Since("register"),
 				match.ReceiveNoMessage("instance.connection", "register", "instance.closed")),
 			expect("settings-take-effect.port",

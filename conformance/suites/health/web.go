@@ -59,10 +59,12 @@ func web() scenario {
 			s.Send("read-settings", s.API.GetService(service))
 		},
 		Checks: []suites.Check{
-			expect("http-request.ok", match.ReceiveMessage("ok.request").Since("register-ok").Where("with the path and headers of the settings", func(a match.Answer) bool {
-				header, _ := a.JSON()["header"].(map[string]any)
-				return a.JSON()["path"] == "/health?tck=1" && header["X-Tck"] != nil && header["X-Other"] != nil
-			})),
+			expect("http-request.ok",
+				match.HaveResponse("settings").Succeeding(),
+				match.ReceiveMessage("ok.request").Since("register-ok").Where("with the path and headers of the settings", func(a match.Answer) bool {
+					header, _ := a.JSON()["header"].(map[string]any)
+					return a.JSON()["path"] == "/health?tck=1" && header["X-Tck"] != nil && header["X-Other"] != nil
+				})),
 			expect("http-success.ok",
 				match.HaveResponse("settings").Succeeding(),
 				match.StayHealthy("ok").Since("register-ok").In("statuses").From(client.VisibleWithin()).Throughout()),

@@ -49,7 +49,7 @@ func exemptService() scenario {
 			watch(s, i.Service, time.Second, removalSeen)
 		},
 		Checks: []suites.Check{
-			expect("exempt-service", match.StayHealthy("served").Since("register-served").In("list")),
+			expect("exempt-service", match.HaveResponse("create").Succeeding(), match.StayHealthy("served").Since("register-served").In("list")),
 		},
 	}
 }

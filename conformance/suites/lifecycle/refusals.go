@@ -120,7 +120,7 @@ func refusals() scenario {
 		Description: "Registrations with one invalid parameter each are sent beside a valid one.",
 		APIs:        suites.HTTP,
 		Run: func(s *client.Session) {
-			if s.HasLogin() {
+			if s.HasAuthentication() {
 				s.RecordValue("login", "yes")
 			}
 			i := s.NewInstance(s.NewService("refusals"))
