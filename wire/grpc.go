@@ -267,7 +267,10 @@ func (c *GRPCConn) SendRaw(payloadType string, body []byte) error {
 	if c.options.Sent != nil {
 		c.options.Sent(StreamMessage{Type: payloadType, Body: string(body), At: time.Now()})
 	}
-	if err := c.stream.Send(Raw(payloadType, body, c.options.ClientIP, c.signed(payloadType, body, nil))); err != nil {
+	switch err := c.stream.Send(Raw(payloadType, body, c.options.ClientIP, c.signed(payloadType, body, nil))); {
+	case errors.Is(err, io.EOF): // the reader gets the status
+		return fmt.Errorf("send %s on the stream, which the server has ended: %w", payloadType, err)
+	case err != nil:
 		return fmt.Errorf("send %s on the stream: %w", payloadType, err)
 	}
 	return nil

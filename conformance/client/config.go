@@ -147,7 +147,7 @@ func (c *Configs) Await(series string, config api.Config, content string) {
 func (c *Configs) AwaitRead(series string, r api.Request, content string) {
 	c.AwaitUntil(series, r, func(served api.ServedConfig) bool {
 		isCached := served.MD5 == "" || served.MD5 == api.MD5(content) // 1.x has the content before the checksum
-		return served.Content == content && served.NotFound == (content == "") && isCached
+		return served.Is(content) && isCached
 	})
 }
 

@@ -13,7 +13,15 @@ func (s *Session) WithoutDefaults() *Session {
 	return &plain
 }
 
-// withDefaults adds the default namespace and group of the target, if it has them, to a naming request that names none.
+// WithoutType returns a session that does not say that instances are ephemeral, even to a server that needs other defaults.
+func (s *Session) WithoutType() *Session {
+	plain := *s
+	plain.omitsType = true
+	return &plain
+}
+
+// withDefaults completes a naming request for a target that lacks the defaults of Nacos. Official clients always name the namespace,
+// the group and the type of an instance.
 func (s *Session) withDefaults(r api.Request) api.Request {
 	if s.target.DefaultNamespace == "" || s.omitsDefaults || !strings.Contains(r.Path, "/ns/") {
 		return r
@@ -24,6 +32,9 @@ func (s *Session) withDefaults(r api.Request) api.Request {
 	}
 	if lacks("groupName") && !strings.Contains(r.Query.Get("serviceName"), "@@") {
 		r = r.With("groupName", s.target.DefaultGroup)
+	}
+	if lacks("ephemeral") && !s.omitsType && strings.HasSuffix(r.Path, "/instance") {
+		r = r.With("ephemeral", "true")
 	}
 	return r
 }

@@ -36,7 +36,7 @@ type Session struct {
 	http   *wire.HTTPClient
 	isNode bool // see Nodes
 
-	omitsDefaults bool
+	omitsDefaults, omitsType bool
 }
 
 // state is shared by the sessions of one scenario.

@@ -22,10 +22,12 @@ func NotAcknowledge(step string) *ResponseMatcher {
 
 // ServeConfig matches if the last read of the series has the content. The empty content stands for "not found".
 func ServeConfig(series, content string) *ResponseMatcher {
-	return HaveLastResponse(series).Satisfying(describeContent(content), func(a Answer) bool {
-		c := a.Config()
-		return c.Content == content && c.NotFound == (content == "")
-	})
+	return HaveLastResponse(series).Satisfying(describeContent(content), func(a Answer) bool { return a.Config().Is(content) })
+}
+
+// ReportNoConfig is ServeConfig for "not found" in the way that clients understand.
+func ReportNoConfig(series string) *ResponseMatcher {
+	return ServeConfig(series, "").Satisfying(`the code of Nacos for "not found"`, func(a Answer) bool { return a.Config().NotFound })
 }
 
 func describeContent(content string) string {

@@ -187,15 +187,26 @@ func (a *ResponseMatcher) WithContent(name string, value any) *ResponseMatcher {
 	})
 }
 
-// Succeeding requires the response of the API for a successful write.
+// Succeeding requires a response that says that a write has succeeded.
 func (a *ResponseMatcher) Succeeding() *ResponseMatcher {
 	return a.WithStatus(http.StatusOK).require(func(x Answer) verdict {
-		if found := x.API.Result(x.Answer); found != x.API.Success {
-			code := WrongBody
-			if found.Code != x.API.Success.Code {
-				code = WrongCode
-			}
-			return wrong(code, "%q got %s, expected the success of %s", a.step, x.summary(), x.API.Name)
+		if x.API.Accepts(x.Answer) {
+			return ok()
+		}
+		code := WrongBody
+		if x.API.Result(x.Answer).Code != x.API.Success.Code {
+			code = WrongCode
+		}
+		return wrong(code, "%q got %s, expected the success of %s", a.step, x.summary(), x.API.Name)
+	})
+}
+
+// SucceedingExactly is Succeeding with the message and the data of Nacos. It is for requirements about the response itself, so that
+// another text does not fail every check that writes.
+func (a *ResponseMatcher) SucceedingExactly() *ResponseMatcher {
+	return a.Succeeding().require(func(x Answer) verdict {
+		if want := x.API.Success; x.API.Result(x.Answer) != want {
+			return wrong(WrongBody, "%q got %s, expected the message %q and the data %q", a.step, x.summary(), want.Message, want.Text)
 		}
 		return ok()
 	})

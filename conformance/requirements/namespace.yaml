@@ -11,6 +11,24 @@ requirements:
     description: The server must list a namespace that was created.
     expected: listed once
     sources: [the maintainer client of Nacos 3 manages namespaces with these requests, &all "measured on 1.4.8, 2.5.1 and 3.0.3"]
+    defects:
+      - id: namespaces-unreadable-on-derby
+        versions: [2.4.2]
+        simulatedIn: []
+        effect: With embedded storage, reading namespaces fails with an SQL error. The repair 2.4.2.1 does not have this defect.
+        checks: [v1, v2]
+        alsoFails:
+          - namespace.renamed.v1
+          - namespace.renamed.v2
+          - namespace.details.v1
+          - namespace.details.v2
+          - namespace.deleted.v1
+          - namespace.deleted.v2
+          - naming.operator.default-namespace.v1
+          - naming.operator.default-namespace.v2
+          - naming.operator.deleted-namespace.v1
+          - naming.operator.deleted-namespace.v2
+        sources: ["https://github.com/alibaba/nacos/pull/12659", measured on 2.4.2]
 
   - id: namespace.renamed
     description: The server should change the name of a namespace, and of no other.

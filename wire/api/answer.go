@@ -51,6 +51,15 @@ type Result struct {
 // Result reads the outcome of a request of the version.
 func (v *Version) Result(a Answer) Result { return v.readResult(a) }
 
+// Accepts reports whether the answer says that a write over HTTP has succeeded. In an envelope the code says so, whatever data
+// other than false it has.
+func (v *Version) Accepts(a Answer) bool {
+	if object := a.JSON(); v.HasCodes && object["code"] == 0.0 {
+		return a.Status == http.StatusOK && object["data"] != false
+	}
+	return v.Result(a) == v.Success
+}
+
 func resultInStatus(a Answer) Result {
 	r := Result{Text: strings.TrimSpace(a.Body)}
 	if a.Status != http.StatusOK {

@@ -21,13 +21,18 @@ func MD5(content string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// ServedConfig is what the answer to GetConfig says. It is the zero value for an error.
+// ServedConfig is what the answer to GetConfig says. It is the zero value for other errors than "not found".
 type ServedConfig struct {
 	// Content is not empty if the configuration was found. MD5 and Type are empty if the server does not send them.
 	Content, MD5, Type string
 	// NotFound is true if the server says so in the way that clients understand.
 	NotFound bool
+	// IsAbsent is true if the server says so in any way.
+	IsAbsent bool
 }
+
+// Is reports whether the configuration has the content. The empty content stands for one that does not exist.
+func (c ServedConfig) Is(content string) bool { return c.Content == content && c.IsAbsent == (content == "") }
 
 // ServedConfig reads the answer to GetConfig. The HTTP headers have canonical names.
 func (v *Version) ServedConfig(a Answer, header map[string]string) ServedConfig {
@@ -40,12 +45,13 @@ func (v *Version) ServedConfig(a Answer, header map[string]string) ServedConfig 
 	_ = json.Unmarshal([]byte(a.Body), &body) // properties of another type stay empty
 	switch {
 	case v == GRPC && body.ErrorCode == wire.CodeConfigNotFound, v.HasCodes && body.Code == codeNotFound:
-		return ServedConfig{NotFound: true}
+		return ServedConfig{NotFound: true, IsAbsent: true}
 	case v != V3 && a.Status == http.StatusNotFound:
-		return ServedConfig{NotFound: true}
+		return ServedConfig{NotFound: true, IsAbsent: true}
 	case v == GRPC && body.ResultCode == wire.CodeSuccess:
 		_ = json.Unmarshal([]byte(a.Body), &found)
 	case a.Status != http.StatusOK, v.HasCodes && body.Code != 0:
+		return ServedConfig{IsAbsent: a.IsNotFound()}
 	case v == V3:
 		_ = json.Unmarshal(body.Data, &found)
 	case v == V2:

@@ -124,7 +124,7 @@ func isSuccess(a match.Answer) bool {
 	if a.API == api.GRPC {
 		return a.JSON()["resultCode"] == float64(http.StatusOK)
 	}
-	return a.API.Result(a.Answer) == a.API.Success
+	return a.API.Accepts(a.Answer)
 }
 
 // succeed matches the response to a successful write over HTTP or gRPC.

@@ -40,7 +40,7 @@ func deregistration() scenario {
 			expect("deregistration-spares-others", match.StayListed("other").Since("deregister").In("list")),
 			check("deregistration-answer", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("before").ShowingOnly(h, "instance", "other"))
-				g.Expect(h).To(match.HaveResponse("deregister").Succeeding())
+				g.Expect(h).To(match.HaveResponse("deregister").SucceedingExactly())
 			}),
 		},
 	}

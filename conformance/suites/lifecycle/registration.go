@@ -44,7 +44,7 @@ func registration() scenario {
 			expect("registration-visible.*-statuses", match.Appear().Since("register").In("statuses")),
 			expect("registration-creates-service", match.Appear("service").Since("register-first").In("services")),
 			check("registration-answer", func(g gomega.Gomega, h engine.History) {
-				g.Expect(h).To(match.HaveResponse("register").Succeeding())
+				g.Expect(h).To(match.HaveResponse("register").SucceedingExactly())
 				g.Expect(h).To(match.HaveResponse("listed").ShowingOnly(h, "first", "instance"))
 			}),
 			expect("answer-type.v1", ofType("register", "text/plain"), ofType("listed", "application/json")),

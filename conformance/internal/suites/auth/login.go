@@ -14,10 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-func hasToken(a match.Answer) bool {
-	text, _ := a.JSON()["accessToken"].(string)
-	return text != ""
-}
+func hasToken(a match.Answer) bool { return a.Grant().AccessToken != "" }
 
 func loggedIn(step string) *match.ResponseMatcher {
 	return match.HaveLastResponse(step).Satisfying("an accessToken", func(a match.Answer) bool { return a.Status == http.StatusOK && hasToken(a) })
@@ -58,9 +55,9 @@ func login(v *api.Version) scenario {
 			server.Send("readiness", server.API.GetReadiness())
 		},
 		Checks: []suites.Check{
-			expect("login", loggedIn("login").Satisfying("a positive tokenTtl", func(a match.Answer) bool {
+			expect("login", loggedIn("login").Satisfying("accessToken and a positive tokenTtl at the top level", func(a match.Answer) bool {
 				life, _ := a.JSON()["tokenTtl"].(float64)
-				return life > 0
+				return life > 0 && a.JSON()["accessToken"] != nil
 			})),
 			expect("unknown-user", loggedIn("login"), notLoggedIn("unknown-user")),
 			expect("unknown-user-status", loggedIn("login"), match.HaveResponse("unknown-user").WithStatus(http.StatusForbidden)),

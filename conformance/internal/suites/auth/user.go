@@ -2,7 +2,6 @@ package auth
 
 import (
 	"crypto/rand"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"net/http"
@@ -116,7 +115,8 @@ func (u user) logIn(s *client.Session, step string) session {
 
 func sendLogin(s *client.Session, step string, r api.Request) (result session) {
 	if a := s.As(nil).SendHiding(step, r, hideSecrets); a.Status == http.StatusOK {
-		_ = json.Unmarshal([]byte(a.Body), &result) // properties of another type stay empty
+		grant := a.Grant()
+		result = session{AccessToken: token(grant.AccessToken), TokenTTL: int(grant.TokenTTL), GlobalAdmin: grant.GlobalAdmin}
 	}
 	return result
 }

@@ -32,7 +32,7 @@ func lifecycle(v *api.Version) scenario {
 		},
 		Checks: []suites.Check{
 			expect("published", acknowledged("publish"), published("publish", first)),
-			expect("not-found", published("publish", first), serves("unknown", none)),
+			expect("not-found", published("publish", first), match.ReportNoConfig(step("unknown"))),
 			expect("replaced", acknowledged("replace"), acknowledged("replace-again"), published("replace-again", third)),
 			expect("removed", published("publish", first), acknowledged("remove"), serves("removed", none), published("publish-again", third)),
 			expect("removal-of-nothing", serves("removed", none), acknowledged("remove-again")),
