@@ -82,6 +82,15 @@ func (r response) lacksModule() bool {
 	return r.Type != "" && r.code() == noHandler || r.Type == "" && r.LacksRoute()
 }
 
+// isLimited reports whether the server or a proxy has refused the request because there were too many.
+func (r response) isLimited() bool {
+	return tooManyCalls.MatchString(r.Body) || r.Status == http.StatusTooManyRequests
+}
+
+func (x *examination) rateLimit(level Level, r response) {
+	x.add(level, "rate-limit", "The server or a proxy limits requests.", r.String(), "Raise the limit, or find the client that uses it up.")
+}
+
 var (
 	badToken      = regexp.MustCompile(`(?i)token (is )?(invalid|expired)|invalid (token|signature)|user not found|unknown user`)
 	oldMode       = regexp.MustCompile(`(?i)1\.X mode`)
@@ -147,8 +156,8 @@ func (x *examination) refusal(level Level, what, namespace string, r response) {
 	case badParameter.MatchString(r.Body):
 		x.add(level, "invalid-name", "The server refuses a name.", r.String(),
 			"Use only letters, digits and - _ . : in data ids and groups, no spaces or @@ in names of services, and the id of the namespace.")
-	case tooManyCalls.MatchString(r.Body) || r.Status == http.StatusTooManyRequests:
-		x.add(level, "rate-limit", "The server or a proxy limits requests.", r.String(), "Raise the limit, or find the client that uses it up.")
+	case r.isLimited():
+		x.rateLimit(level, r)
 	default:
 		x.add(level, "server-error", "Clients cannot read "+what+".", r.String(),
 			"Look for this error in nacos.log of the server, and in the log of a proxy before it.")

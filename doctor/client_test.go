@@ -260,6 +260,8 @@ func TestLongPolls(t *testing.T) {
 	o := at(behind(t, server, answering("/listener", http.StatusGatewayTimeout, "Gateway Time-out")), "")
 	o.Config.DataID = "common.properties"
 	expect(t, examine(t, o), "long-poll", doctor.Problem, "504")
+	o.Address.URL = behind(t, server, answering("/listener", http.StatusTooManyRequests, ""))
+	expect(t, examine(t, o), "rate-limit", doctor.Problem, "429")
 	o.Address.URL = behind(t, server, answering("/listener", http.StatusOK, ""))
 	expect(t, examine(t, o), "long-poll", doctor.Problem, "200")
 	o.Address.URL = server.Addr()

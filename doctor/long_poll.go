@@ -58,6 +58,8 @@ func (x *examination) finishLongPoll(started <-chan longPoll) {
 	}
 	evidence := fmt.Sprintf("After %v of %v, %s", poll.lasted.Round(100*time.Millisecond), poll.hold, poll.response)
 	switch changed := poll.ChangedConfigs(); {
+	case poll.isLimited():
+		x.rateLimit(level, poll.response)
 	case poll.Status != http.StatusOK:
 		x.add(level, "long-poll", "Something ends the long polls with which clients over HTTP wait for changes.", evidence,
 			"Raise the read time limit of the proxy or load balancer (in nginx proxy_read_timeout) above 45 s.")

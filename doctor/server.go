@@ -24,7 +24,7 @@ func (x *examination) status(ctx context.Context) {
 	if status != "UP" {
 		x.add(Problem, "server-status", "The server says that it is "+status+", so clients cannot register.", r.String(),
 			"Wait until it has started. If that takes minutes, look for errors of the database or of Raft in naming-server.log "+
-				"and alipay-jraft.log.")
+				"and alipay-jraft.log. The switch overriddenServerStatus can also set this status.")
 	}
 }
 
