@@ -128,6 +128,9 @@ func (u *upgradeRunner) prepare(ctx context.Context, step cluster.UpgradeStep) {
 	if u.in1x && release.Compare(version, "2.1.0") >= 0 && release.Compare(version, withoutDoubleWrite) < 0 {
 		u.instruct("Set nacos.core.support.upgrade.from.1x=true for the new nodes.")
 	}
+	if u.in1x && !step.Rollback && len(u.observer.Addresses()) > 1 {
+		u.instruct("Keep nacos.naming.data.warmup off for the new nodes. The official images need -Dnacos.naming.data.warmup=false in JAVA_OPT.")
+	}
 	if step.Rollback {
 		version = cmp.Or(version, "the version before") + " again"
 	}

@@ -62,6 +62,8 @@ func TestHome(t *testing.T) {
 	expectProblems(t, home("# \xc5\xe4\xd6\xc3 in GBK\n"+complete+"server.port=9000"), "2.5", "3.0", "renamed-property")
 	expectProblems(t, home("#"+complete), "2.5", "3.0", "server-identity")
 	expectProblems(t, home(""), "1.4", "2.1", "upgrade-from-1x")
+	expectProblems(t, home("nacos.naming.data.warmup=true"), "1.4", "2.0", "data-warmup")
+	expectProblems(t, home("nacos.naming.data.warmup=false"), "1.4", "2.0", "")
 	expectProblems(t, home("", "logs/protocol-raft.log", "started\n"), "1.4", "2.0", "")
 	expectProblems(t, home("", "logs/protocol-raft.log", "No leader at term 5., go to Leader read.\n", "data/upgrade.state", "upgraded=true"), "1.4", "2.0", "upgrade-state raft-log")
 }

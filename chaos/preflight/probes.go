@@ -36,6 +36,10 @@ var probes = map[string]probe{
 		v := u.property(names...)
 		return v.judge(v.isSet, "is set")
 	},
+	"property is on": func(u upgrade, names []string) (truth, string) {
+		v := u.property(names...)
+		return v.judge(v.isOn(false) == yes, "is true")
+	},
 	"property is off": func(u upgrade, names []string) (truth, string) {
 		v := u.property(names...)
 		return v.judge(v.isOn(false) != yes, "is not true")

@@ -130,6 +130,15 @@ rules:
     title: Nacos 2.1 takes over the data of 1.x only with a setting.
     next: Set it to true on every node.
     source: UpgradeJudgement of 2.1.0
+  - id: data-warmup
+    from: {before: 2.0.0}
+    to: {since: 2.0.0}
+    if: [cluster]
+    probe: property is on
+    names: [nacos.naming.data.warmup]
+    title: With the warm-up of data, which the official images turn on, the first new node stays DOWN ("Distro protocol is not initialized").
+    next: Set the property to false for the new nodes; in an image, add -Dnacos.naming.data.warmup=false to JAVA_OPT.
+    source: measured from 1.4.8 to 2.0.4 in containers; DistroLoadDataTask waits for data that only 2.x can send
   - id: empty-services
     from: {before: 2.0.0}
     to: {since: 2.0.0, before: 2.2.0}

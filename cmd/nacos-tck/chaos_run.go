@@ -25,6 +25,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/internal/launch"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -72,10 +73,14 @@ func (f *chaosFlags) options(kind reports.RunKind, command string, scenarios []s
 	} else if f.target.Nodes == 0 {
 		return chaos.Options{}, exit.Usage("--nodes: expected at least 1, found 0")
 	}
+	wait := f.target.Wait
+	if f.target.URL == "" { // a node may take as long to restart as it did to start
+		wait = cmp.Or(wait, launch.DefaultWait)
+	}
 	selection, err := f.selection.options()
 	selection.Seed = cmp.Or(uint64(f.seed), selection.Seed)
 	return chaos.Options{
-		Options: selection, Scenarios: scenarios, Wait: f.target.Wait, SDK: nacossdk.SDK{},
+		Options: selection, Scenarios: scenarios, Wait: wait, SDK: nacossdk.SDK{},
 		Header: reports.Header{Kind: kind, Tool: thisTool(), Mode: "real-time", Command: command, Environment: reports.ThisEnvironment()},
 	}, cmp.Or(err, f.target.check())
 }
