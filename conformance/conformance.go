@@ -46,18 +46,31 @@ func Suites(line string) ([]Suite, error) {
 	if _, err := release.Select(line); err != nil {
 		return nil, err
 	}
+	if suites, known := withRules.Load(line); known {
+		return clone(suites.([]Suite)), nil
+	}
 	areas, err := requirements.Load()
 	if err != nil {
 		return nil, err
 	}
-	suites := slices.Clone(withoutRules())
-	for i := range suites {
-		suites[i].Checks = slices.Clone(suites[i].Checks)
-	}
+	suites := clone(withoutRules())
 	if err := addRules(suites, areas, line); err != nil {
 		return nil, err
 	}
-	return suites, nil
+	withRules.Store(line, suites)
+	return clone(suites), nil
+}
+
+// withRules has the suites by line or release, for programs that test many servers.
+var withRules sync.Map
+
+// clone returns suites whose checks the caller may change.
+func clone(suites []Suite) []Suite {
+	suites = slices.Clone(suites)
+	for i := range suites {
+		suites[i].Checks = slices.Clone(suites[i].Checks)
+	}
+	return suites
 }
 
 // withoutRules returns the suites as they are for all lines. It makes them once, because that rehearses all scenarios.

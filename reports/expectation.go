@@ -72,7 +72,8 @@ func (e Expectation) Covers(check string) bool {
 	if strings.Contains(e.Check, "*") {
 		return matches(e.Check, check)
 	}
-	return check == e.Check || strings.HasPrefix(check, e.Check+".")
+	rest, begins := strings.CutPrefix(check, e.Check)
+	return begins && (rest == "" || rest[0] == '.')
 }
 
 // matches reports whether the id matches the pattern, in which "*" stands for any characters.
