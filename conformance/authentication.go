@@ -37,6 +37,20 @@ func excludeAuthentication(all []Suite) {
 	}
 }
 
+// lacksAdministrator reports whether a run leaves out the checks for administrators. A server that is no official release must show
+// that it has their API, so that a refusal cannot stand in for it.
+func lacksAdministrator(target *fixtures.Target) bool { return target.IsRelease && target.Settings.NeedsLogin }
+
+func loginStatements(target *fixtures.Target) []reports.Statement {
+	if !lacksAdministrator(target) {
+		return nil
+	}
+	return []reports.Statement{{
+		Topic: "login", Kind: reports.StatementWarning,
+		Text: "The API for administrators needs a login, so the requirements that need it were not tested. Name an administrator with --user.",
+	}}
+}
+
 // excludeAdministration excludes the checks that need an API for administrators which the source does not serve.
 func excludeAdministration(all []Suite, source fixtures.Source) {
 	isClosed := func(feature string) bool { return api.IsAdmin(feature) && source.Feature(feature) == fixtures.Unanswered }

@@ -54,8 +54,7 @@ func Plan(o Options) (*engine.Plan[*fixtures.Target], error) {
 	if !hasAuthentication(o.Source) {
 		excludeAuthentication(suites)
 	}
-	// A server that is no official release must show that it has the API, so that a refusal cannot stand in for it.
-	if target := o.Source.Target(); target.IsRelease && target.Settings.NeedsLogin {
+	if lacksAdministrator(o.Source.Target()) {
 		excludeAdministration(suites, o.Source)
 	}
 	o.OneTargetEach = o.Source.CanStartNew()

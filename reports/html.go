@@ -65,7 +65,7 @@ func WriteHTML(w io.Writer, run *Run) error {
 // title names the server for people.
 func (t Target) title() string {
 	switch {
-	case strings.Contains(t.Name, " "+t.Version+" "):
+	case strings.Contains(t.Name, " "+t.Version+" "), strings.Contains(t.Name+" ", ":v"+t.Version+" "):
 		return t.Name
 	case strings.Contains(t.Name, "://") && t.Version != "":
 		return t.Name + " (version " + t.Version + ")"
@@ -138,10 +138,18 @@ func (r *Run) sections() []section {
 	for _, area := range r.tallies() {
 		tested[area.Name] = true
 	}
+	// A check that does not apply has that verdict even if it was not selected, so the others of its area or requirement tell.
+	unselected := map[string]bool{}
+	for _, c := range r.Checks {
+		if c.Code == notSelected {
+			unselected[c.Requirement], unselected[c.Area] = true, !tested[c.Area]
+		}
+	}
 	areas, requirements := map[string]int{}, map[string]*requirement{}
 	var sections []section
 	for _, c := range r.Checks {
-		if c.Code == notSelected || r.Kind != "" && !tested[c.Area] {
+		besideUnselected := c.Verdict == Inapplicable && (unselected[c.Requirement] || unselected[c.Area])
+		if c.Code == notSelected || besideUnselected || r.Kind != "" && !tested[c.Area] {
 			continue
 		}
 		at, found := areas[c.Area]

@@ -183,6 +183,7 @@ func TestNumbersAddUp(t *testing.T) {
 func TestPageLeavesOutWhatWasNotSelected(t *testing.T) {
 	log := sample()
 	add(log, "unchosen", reports.Must, reports.Result{Check: "unchosen.a.v1", Verdict: reports.NotRun, Code: "selection"})
+	add(log, "unchosen", reports.Must, reports.Result{Check: "unchosen.b.v3", Verdict: reports.Inapplicable})
 	NewWithT(t).Expect(rendered(t, "report.html", log)).To(And(ContainSubstring("1 not selected"), Not(ContainSubstring("unchosen"))))
 }
 

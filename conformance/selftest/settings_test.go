@@ -113,6 +113,7 @@ func TestAdministratorsNeedALogin(t *testing.T) {
 	t.Run("official release", func(t *testing.T) {
 		g, log := gomega.NewWithT(t), verdicts(t, true, engine.Options{All: true})
 		checkAllPass(t, log)
+		g.Expect(log.Header.Statements).To(gomega.ContainElement(gomega.HaveField("Topic", "login")))
 		g.Expect(log.Results).To(result(ofClients, reports.Pass, ""))
 		g.Expect(log.Results).To(result(ofAdministrators, reports.Inapplicable, "--user"))
 		g.Expect(conformance.NotTested(reports.Assemble(log))).To(gomega.ConsistOf(

@@ -11,7 +11,7 @@ import (
 // By default, Go collects garbage when the heap has doubled: all the time on a server with little data, and too late on one with
 // much. Here the heap grows by leastPercent between two collections, but by at least leastBytes.
 const (
-	leastPercent = 40
+	leastPercent = 30
 	leastBytes   = 32 << 20
 	// smallestHeap is what the runtime takes for the size of smaller heaps.
 	smallestHeap = 4 << 20
