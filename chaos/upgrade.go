@@ -129,7 +129,7 @@ func (u *upgradeRunner) prepare(ctx context.Context, step cluster.UpgradeStep) {
 		u.instruct("Set nacos.core.support.upgrade.from.1x=true for the new nodes.")
 	}
 	if u.in1x && !step.Rollback && len(u.observer.Addresses()) > 1 {
-		u.instruct("Keep nacos.naming.data.warmup off for the new nodes. The official images need -Dnacos.naming.data.warmup=false in JAVA_OPT.")
+		u.instruct("Start the new nodes with " + cluster.OptionsToLeave1x + ", which official images take from JAVA_OPT.")
 	}
 	if step.Rollback {
 		version = cmp.Or(version, "the version before") + " again"

@@ -31,6 +31,10 @@ type Undo func(ctx context.Context) (Effect, error)
 // the clients can show that the fault had an effect.
 type Effect string
 
+// OptionsToLeave1x are options of Java for nodes of 2.x that join nodes of 1.x. The official images have other defaults: with the warm-up,
+// the first new node waits for data that only 2.x can send, and without UTF-8 it turns other text than ASCII into question marks.
+const OptionsToLeave1x = "-Dnacos.naming.data.warmup=false -Dfile.encoding=UTF-8"
+
 // UpgradeStep describes what the fault Upgrade does to a node. Each time that a node has this fault, it takes the next step.
 type UpgradeStep struct {
 	// Version is the new one, or its release line. It is empty if it is not known beforehand.

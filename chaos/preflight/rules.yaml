@@ -139,6 +139,14 @@ rules:
     title: With the warm-up of data, which the official images turn on, the first new node stays DOWN ("Distro protocol is not initialized").
     next: Set the property to false for the new nodes; in an image, add -Dnacos.naming.data.warmup=false to JAVA_OPT.
     source: measured from 1.4.8 to 2.0.4 in containers; DistroLoadDataTask waits for data that only 2.x can send
+  - id: file-encoding
+    from: {before: 2.0.0}
+    to: {since: 2.0.0, before: 2.2.0}
+    if: [cluster]
+    level: note
+    title: Where UTF-8 is not the default of Java, as in the image of 2.0.4, new nodes turn other metadata than ASCII into question marks.
+    next: Start them with -Dfile.encoding=UTF-8; in an image, add it to JAVA_OPT.
+    source: measured from 1.4.8 to 2.0.4 in containers; NamingProxy of 2.0.4 uses the default charset
   - id: empty-services
     from: {before: 2.0.0}
     to: {since: 2.0.0, before: 2.2.0}

@@ -25,7 +25,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/help"
-	"github.com/nacos-tck/nacos-tck/internal/launch"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -75,7 +74,7 @@ func (f *chaosFlags) options(kind reports.RunKind, command string, scenarios []s
 	}
 	wait := f.target.Wait
 	if f.target.URL == "" { // a node may take as long to restart as it did to start
-		wait = cmp.Or(wait, launch.DefaultWait)
+		wait = cmp.Or(wait, target.DefaultWait)
 	}
 	selection, err := f.selection.options()
 	selection.Seed = cmp.Or(uint64(f.seed), selection.Seed)
