@@ -131,8 +131,7 @@ func BenchmarkEqualServers(b *testing.B) {
 			for j := range i {
 				for _, order := range [][2]int{{i, j}, {j, i}} {
 					code, verdict := run("gate", fmt.Sprint(order[0]), "--baseline", fmt.Sprint(order[1]))
-					outcome, _, _ := strings.Cut(strings.TrimPrefix(verdict, "Verdict: "), ".")
-					counts[strings.Fields(outcome)[0]]++
+					counts[outcomeOf(verdict)]++
 					if code != 0 {
 						fmt.Printf("tests %d and %d: %s\n", order[1], order[0], verdict)
 					}
@@ -143,6 +142,30 @@ func BenchmarkEqualServers(b *testing.B) {
 	for outcome, count := range counts {
 		b.ReportMetric(count, outcome)
 	}
+}
+
+// BenchmarkEqualPairs counts the verdicts of pair for two new processes of the reference server, with the default settings.
+func BenchmarkEqualPairs(b *testing.B) {
+	counts := map[string]float64{}
+	run, server := command(b, b.TempDir()), serverCommand(b, "")
+	for b.Loop() {
+		start := time.Now()
+		code, verdict := run("pair", "--a", server, "--b", server)
+		counts[outcomeOf(verdict)]++
+		fmt.Printf("exit code %d after %v\n", code, time.Since(start).Round(time.Second))
+		if code != 0 {
+			fmt.Println(verdict)
+		}
+	}
+	for outcome, count := range counts {
+		b.ReportMetric(count, outcome)
+	}
+}
+
+// outcomeOf returns the first word of a verdict.
+func outcomeOf(verdict string) string {
+	outcome, _, _ := strings.Cut(strings.TrimPrefix(verdict, "Verdict: "), ".")
+	return strings.Fields(outcome)[0]
 }
 
 // BenchmarkReadBack measures the CPU time that reading back needs in each second, whatever the rate of the load.
