@@ -91,6 +91,15 @@ func runScenario(t *testing.T, line string, s *scenario.Scenario, disturb func(*
 
 func nothing(*refserver.Server, func()) {}
 
+func TestInstancesOutliveALongTestWithFewHeartbeats(t *testing.T) {
+	const queries = "description: x\nrate: 1\nduration: 10m\nservices: 20\ninstances: 5\noperations:\n- {send: query, over: http, share: 9}\n"
+	for _, content := range []string{queries, queries + "- {send: beat, over: http}\n"} {
+		if total := run(t, "2.5", content, nothing).Total; total.Failed > 0 || total.OK == 0 {
+			t.Errorf("expected only successful requests, found %+v with %v", total.Counts, total.Errors)
+		}
+	}
+}
+
 func TestAllLines(t *testing.T) {
 	for _, line := range []string{"2.0", "2.5", "3.0", "3.2"} {
 		t.Run(line, func(t *testing.T) {

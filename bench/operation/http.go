@@ -25,6 +25,7 @@ func (s *Session) prepareHTTP(ctx context.Context) error {
 	if err := s.populateHTTP(ctx, "http"); err != nil {
 		return err
 	}
+	s.keepAlive()
 	query, err := s.queryHTTP(ctx)
 	return s.awaitAnswers(ctx, query, err)
 }
@@ -122,7 +123,11 @@ func (s *Session) registerHTTP(context.Context) (Operation, error) {
 func (s *Session) beatHTTP(context.Context) (Operation, error) {
 	all, err := s.requests(s.size(), func(number int) api.Request { return s.api.Beat(s.instance("http", number)) })
 	known := fmt.Appendf(nil, `"code":%d`, s.api.BeatAccepted)
-	return s.overHTTP(all, inTurn, check{
+	counted := func(a plan.Arrival, n int) int {
+		s.beats.Add(1)
+		return inTurn(a, n)
+	}
+	return s.overHTTP(all, counted, check{
 		isRight: func(body []byte) bool { return bytes.Contains(body, known) },
 		explain: func(a api.Answer) error {
 			if code, isNumber := a.JSON()["code"].(float64); isNumber && int(code) == s.api.BeatAccepted {

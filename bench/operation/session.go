@@ -44,6 +44,7 @@ type Session struct {
 	reopened       atomic.Int64
 	clients        atomic.Int64
 	pushes         atomic.Int64
+	beats          atomic.Int64 // that the load has sent over HTTP; see keepAlive
 
 	sdk []fixtures.SDKClient
 
