@@ -41,12 +41,14 @@ check: export GORACE ?= atexit_sleep_ms=0
 TEST = test -json -vet=off -ldflags=-s -timeout 20m
 # Many tests mostly wait, so more of them run at once than there are cores. Ginkgo refuses that flag.
 PARALLEL := -parallel 4
+# The same holds for packages.
+PACKAGES := -p $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1)))
 GINKGO := ./conformance/specs
 
 .PHONY: test
 test: $(BIN)/verify ## Run all tests; needs only Go. The last line counts them
 	@verify \
-		'tests=$(GO) $(TEST) $(PARALLEL) $(call except,$(GINKGO))' \
+		'tests=$(GO) $(TEST) $(PACKAGES) $(PARALLEL) $(call except,$(GINKGO))' \
 		'Ginkgo specs=$(GO) $(TEST) $(GINKGO)' \
 		'development tools=$(GO) -C tools $(TEST) ./...'
 

@@ -39,7 +39,9 @@ func excludeAuthentication(all []Suite) {
 
 // lacksAdministrator reports whether a run leaves out the checks for administrators. A server that is no official release must show
 // that it has their API, so that a refusal cannot stand in for it.
-func lacksAdministrator(target *fixtures.Target) bool { return target.IsRelease && target.Settings.NeedsLogin }
+func lacksAdministrator(target *fixtures.Target) bool {
+	return target.IsRelease && target.Settings.NeedsLogin
+}
 
 func loginStatements(target *fixtures.Target) []reports.Statement {
 	if !lacksAdministrator(target) {
@@ -53,7 +55,9 @@ func loginStatements(target *fixtures.Target) []reports.Statement {
 
 // excludeAdministration excludes the checks that need an API for administrators which the source does not serve.
 func excludeAdministration(all []Suite, source fixtures.Source) {
-	isClosed := func(feature string) bool { return api.IsAdmin(feature) && source.Feature(feature) == fixtures.Unanswered }
+	isClosed := func(feature string) bool {
+		return api.IsAdmin(feature) && source.Feature(feature) == fixtures.Unanswered
+	}
 	closed := map[string]bool{} // by scenario
 	for _, suite := range all {
 		for _, s := range suite.Scenarios {

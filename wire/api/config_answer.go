@@ -32,7 +32,9 @@ type ServedConfig struct {
 }
 
 // Is reports whether the configuration has the content. The empty content stands for one that does not exist.
-func (c ServedConfig) Is(content string) bool { return c.Content == content && c.IsAbsent == (content == "") }
+func (c ServedConfig) Is(content string) bool {
+	return c.Content == content && c.IsAbsent == (content == "")
+}
 
 // ServedConfig reads the answer to GetConfig. The HTTP headers have canonical names.
 func (v *Version) ServedConfig(a Answer, header map[string]string) ServedConfig {
