@@ -51,11 +51,10 @@ type Result struct {
 // Result reads the outcome of a request of the version.
 func (v *Version) Result(a Answer) Result { return v.readResult(a) }
 
-// Accepts reports whether the answer says that a write over HTTP has succeeded. In an envelope the code says so, whatever data
-// other than false it has.
+// Accepts is Answer.Acknowledged for a write over HTTP, but only in the form of this version: the code 0, or else its text.
 func (v *Version) Accepts(a Answer) bool {
-	if object := a.JSON(); v.HasCodes && object["code"] == 0.0 {
-		return a.Status == http.StatusOK && object["data"] != false
+	if v.HasCodes && a.JSON()["code"] == 0.0 {
+		return a.Acknowledged()
 	}
 	return v.Result(a) == v.Success
 }
