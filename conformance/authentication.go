@@ -101,14 +101,13 @@ func NotTested(run *reports.Run) []reports.Statement {
 	})
 	count := map[string]int{}
 	for _, c := range run.Checks {
-		reason := c.Area + ": " + c.Reason
-		switch {
-		case c.Verdict != reports.Inapplicable:
+		isUntested := c.Code == suites.CodeSwitchedOff || c.Reason == noAdministrator || c.Reason == noLogin && wantsLogin
+		if c.Verdict != reports.Inapplicable || !isUntested {
 			continue
-		case c.Reason == noAdministrator: // these are in most areas
-			reason = c.Reason
-		case c.Code != suites.CodeSwitchedOff && (c.Reason != noLogin || !wantsLogin):
-			continue
+		}
+		reason := c.Reason
+		if reason != noAdministrator { // that one concerns most areas, and gets one line
+			reason = c.Area + ": " + reason
 		}
 		if count[reason]++; count[reason] == 1 {
 			reasons = append(reasons, reason)

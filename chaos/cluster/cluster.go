@@ -31,8 +31,8 @@ type Undo func(ctx context.Context) (Effect, error)
 // the clients can show that the fault had an effect.
 type Effect string
 
-// OptionsToLeave1x are options of Java for nodes of 2.x that join nodes of 1.x. The official images have other defaults: with the warm-up,
-// the first new node waits for data that only 2.x can send, and without UTF-8 it turns other text than ASCII into question marks.
+// OptionsToLeave1x are the Java options that nodes of 2.x need to join nodes of 1.x. The official images lack them. With the warm-up on,
+// the first new node waits for data that only 2.x can send. Without UTF-8, it turns non-ASCII text into question marks.
 const OptionsToLeave1x = "-Dnacos.naming.data.warmup=false -Dfile.encoding=UTF-8"
 
 // UpgradeStep describes what the fault Upgrade does to a node. Each time that a node has this fault, it takes the next step.

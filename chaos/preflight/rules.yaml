@@ -144,7 +144,7 @@ rules:
     to: {since: 2.0.0, before: 2.2.0}
     if: [cluster]
     level: note
-    title: Where UTF-8 is not the default of Java, as in the image of 2.0.4, new nodes turn other metadata than ASCII into question marks.
+    title: Where UTF-8 is not the default of Java, as in the image of 2.0.4, new nodes turn non-ASCII metadata into question marks.
     next: Start them with -Dfile.encoding=UTF-8; in an image, add it to JAVA_OPT.
     source: measured from 1.4.8 to 2.0.4 in containers; NamingProxy of 2.0.4 uses the default charset
   - id: empty-services
