@@ -45,6 +45,23 @@ type Figure struct {
 	growing     bool    // whether a longer test may show that it is worse
 	allowed     float64 // the largest change that is the same
 	unseen      float64 // the largest value that would pass, without a confidence interval
+	// adjusted is the logarithm of the change on an equally fast machine, nil if that is not known.
+	adjusted *estimate
+}
+
+// changedBy sets the new value and the confidence interval from the logarithm of a change.
+func (f Figure) changedBy(change estimate) Figure {
+	f.New = f.Old * math.Exp(change.mean)
+	f.Low, f.High = math.Expm1(change.mean-change.margin()), math.Expm1(change.mean+change.margin())
+	return f
+}
+
+// judged returns the figure that decides between same and unresolved.
+func (f Figure) judged() Figure {
+	if f.adjusted == nil {
+		return f
+	}
+	return f.changedBy(*f.adjusted)
 }
 
 // Change returns the change as a part of the old value: 0.1 for 10 % more.

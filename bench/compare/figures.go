@@ -53,7 +53,7 @@ func definitions(r *result.Run) []definition {
 	all := []definition{
 		// The work of the load generator is always the same, so this does not depend on the speed of the machine.
 		{name: "CPU time of the server relative to that of the load generator", kind: relativeCPU, value: interval.relativeCPU},
-		{name: "CPU time of the server per request in µs", kind: cpu, value: func(i interval) float64 { return i.ServerCPU }},
+		serverCPU,
 		{name: "Latency of half of the requests in ms", kind: median, value: interval.median},
 		{name: "Latency of 99 % of the requests in ms", kind: tail, value: func(i interval) float64 { return i.Service.P99 }},
 		{name: "Throughput, as ms between answers", kind: throughput, value: interval.pace},
@@ -88,6 +88,8 @@ func definitions(r *result.Run) []definition {
 }
 
 var longestStall = definition{name: "Longest stall in ms", kind: stalls, value: func(i interval) float64 { return i.Service.Max }}
+
+var serverCPU = definition{name: "CPU time of the server per request in µs", kind: cpu, value: func(i interval) float64 { return i.ServerCPU }}
 
 var generatorCPU = definition{
 	name: "CPU time of the load generator per request in µs", kind: control, value: func(i interval) float64 { return i.GeneratorCPU },

@@ -108,8 +108,10 @@ func (t trial) parts(d definition, runs []*result.Run) []float64 {
 }
 
 func finite(values []float64) []float64 {
-	return slices.DeleteFunc(values, func(v float64) bool { return math.IsInf(v, 0) || math.IsNaN(v) })
+	return slices.DeleteFunc(values, func(v float64) bool { return !isFinite(v) })
 }
+
+func isFinite(v float64) bool { return !math.IsInf(v, 0) && !math.IsNaN(v) }
 
 // means is the rule for figures that every part of a test has.
 func (t trial) means(d definition) Figure {
@@ -127,10 +129,7 @@ func (t trial) means(d definition) Figure {
 	if t.design == paired && len(differences) > 0 {
 		change = trimmed(differences)
 	}
-	f := Figure{
-		Old: math.Exp(before.mean), New: math.Exp(before.mean + change.mean), OldRange: rangeOf(before), NewRange: rangeOf(after),
-		Low: math.Expm1(change.mean - change.margin()), High: math.Expm1(change.mean + change.margin()), allowed: t.most,
-	}
+	f := Figure{Old: math.Exp(before.mean), OldRange: rangeOf(before), NewRange: rangeOf(after), allowed: t.most}.changedBy(change)
 	explained := t.noise(d.kind, x)
 	if d.kind == tail && t.design == separate && !t.disturbed {
 		explained *= min(1, (longTailNoise+shortTail/f.Old)/noise[tail][separate])
@@ -139,15 +138,29 @@ func (t trial) means(d definition) Figure {
 		f.allowed = max(t.most, resolution[t.design]/f.Old)
 		explained += (resolution[t.design] + t.wait(d.kind)) / f.Old
 	}
-	p := change.beyond(math.Log(explained))
-	f.P = min(1, 2*p*float64(t.figures)) // for better and for worse
-	f.Verdict = f.Outcome(t.least)
-	if f.Verdict == Same && f.High > f.allowed {
+	f = t.tested(f, change, explained)
+	judged := f
+	if adjusted, known := t.onEqualMachine(d, f.Old); known {
+		change, f.adjusted, judged = adjusted, &adjusted, t.tested(f, adjusted, explained)
+		if judged.Verdict != f.Verdict { // the estimate of the machine can be wrong too, so worse and better need both
+			f.Verdict, f.P = Same, max(f.P, judged.P)
+		}
+	}
+	if f.Verdict == Same && judged.High > f.allowed {
 		// A median that has certainly grown must not pass, even if the machine may be the cause.
 		grown := d.kind == median && change.beyond(math.Log1p(f.allowed))*float64(t.figures) < alpha
+		probable := change.beyond(math.Log(explained)) < oneSide
 		f.Verdict = Unresolved
-		f.suspect = f.Change() > f.allowed && (p < oneSide || grown || f.New > gross*explained*f.Old)
+		f.suspect = judged.Change() > f.allowed && (probable || grown || f.New > gross*explained*f.Old)
 	}
+	return f
+}
+
+// tested returns the figure with a change, and whether that is clearly beyond the factor that noise explains.
+func (t trial) tested(f Figure, change estimate, explained float64) Figure {
+	f = f.changedBy(change)
+	f.P = min(1, 2*change.beyond(math.Log(explained))*float64(t.figures)) // for better and for worse
+	f.Verdict = f.Outcome(t.least)
 	return f
 }
 

@@ -15,10 +15,9 @@ import (
 func (t trial) compare(doubts []string) Comparison {
 	c := Comparison{most: t.most, resolution: resolution[t.design]}
 	if len(t.before) > 0 && len(t.after) > 0 {
-		if f, known := t.figure(generatorCPU); known && math.Abs(f.Change()) > maxMachineChange {
+		if doubt := t.generatorDoubt(); doubt != "" {
 			t.disturbed = t.disturbed || t.design == separate
-			doubts = append(doubts, "the load generator itself needed "+percent(f.Change())+
-				" CPU time per request: the machine was not equally fast, or the answers differ")
+			doubts = append(doubts, doubt)
 		}
 		all := definitions(t.sample())
 		t.figures = len(all) - len(t.after[0].Operations) // the stalls of operations have no p-value
@@ -39,7 +38,7 @@ func (t trial) compare(doubts []string) Comparison {
 	}
 	for _, f := range c.Figures {
 		if f.isOpen() {
-			doubts = append(doubts, fmt.Sprintf("%s: %s: %s", f.Name, f.Difference(), t.advice(f)))
+			doubts = append(doubts, fmt.Sprintf("%s: %s: %s", f.Name, f.judgedDifference(), t.advice(f.judged())))
 		}
 	}
 	c.Doubts = doubts
@@ -54,9 +53,6 @@ func (t trial) sample() *result.Run {
 	}
 	return &sample
 }
-
-// maxMachineChange is how much faster or slower the machine may be in the new test.
-const maxMachineChange = 0.15
 
 // meaning is what the figure says about the whole comparison.
 func (f Figure) meaning() Outcome {
@@ -110,12 +106,16 @@ func (c Comparison) Reasons() (lines []string) {
 	if outcome == Unresolved {
 		return c.Doubts
 	}
-	var ruledOut []string
+	var ruledOut, adjusted []string
 	var open []Figure // the least certain one of each kind
 	for _, f := range c.Figures {
 		if f.Verdict == outcome && outcome != Same {
 			lines = append(lines, f.Name+": "+f.Difference())
 		}
+		if f.main && f.adjusted != nil {
+			adjusted = append(adjusted, fmt.Sprintf("%s: %s", f.kind, f.judgedDifference()))
+		}
+		f = f.judged()
 		switch at := slices.IndexFunc(open, func(o Figure) bool { return o.kind == f.kind }); {
 		case f.main && f.High > c.most:
 			ruledOut = append(ruledOut, fmt.Sprintf("%s (only above %g ms)", f.kind, c.resolution))
@@ -133,6 +133,7 @@ func (c Comparison) Reasons() (lines []string) {
 	}
 	lines = append(lines, fmt.Sprintf("a regression above %.4g %% is ruled out, over all requests, for: %s",
 		100*c.most, strings.Join(ruledOut, ", ")))
+	lines = append(lines, adjusted...)
 	for _, f := range open {
 		bound := "up to " + percent(f.High)
 		if f.unseen > 0 {
@@ -160,6 +161,14 @@ func (f Figure) Difference() string {
 		return percent(f.Change())
 	}
 	return fmt.Sprintf("%s (%s to %s)", percent(f.Change()), percent(f.Low), percent(f.High))
+}
+
+// judgedDifference is Difference, followed by that on an equally fast machine if it is known.
+func (f Figure) judgedDifference() string {
+	if f.adjusted == nil {
+		return f.Difference()
+	}
+	return fmt.Sprintf("%s as measured, %s on an equally fast machine", percent(f.Change()), f.judged().Difference())
 }
 
 func percent(part float64) string { return fmt.Sprintf("%+.1f %%", math.Round(1000*part)/10+0) } // + 0 turns -0 into 0
