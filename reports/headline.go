@@ -16,7 +16,9 @@ func (c CheckResult) Headline() string {
 	}
 	text := strings.TrimSuffix(strings.TrimSpace(c.Sentence), ".")
 	d, parsed := parseDemand(text)
-	switch {
+	switch step := c.failedStep(d); {
+	case step != "":
+		return step + ` in the check of "` + text + `"`
 	case !parsed:
 		return negateStatement(text)
 	case d.forbids:
@@ -25,26 +27,10 @@ func (c CheckResult) Headline() string {
 		return d.firstPart().asFact() + ", but too late"
 	case c.Code == "too-early":
 		return d.firstPart().asFact() + ", but too early"
-	case (d.verb == "reject" || d.verb == "fail") && wasRejected.MatchString(c.Reason):
+	case d.isAboutErrors() && wasRejected.MatchString(c.Reason):
 		return d.firstPart().asFact() + ", but with the wrong error"
 	}
 	return d.negated()
-}
-
-// The reasons of checks of responses begin with the step and what it got.
-var (
-	wrongErrorStatus = regexp.MustCompile(`^"[^"]*" got HTTP ([45]\d\d) .*, expected status ([45]\d\d)$`)
-	wasRejected      = regexp.MustCompile(`^"[^"]*" got (HTTP [45]\d\d|ErrorResponse) `)
-)
-
-// otherErrorStatus reports whether the server has rejected a request as required, but with another status. That says little about
-// the requirement, and usually has one cause for many of them.
-func (c CheckResult) otherErrorStatus() (got, want string, is bool) {
-	found := wrongErrorStatus.FindStringSubmatch(c.found())
-	if found == nil {
-		return "", "", false
-	}
-	return found[1], found[2], true
 }
 
 // demand is a sentence of the form "SUBJECT must [not] VERB REST".
@@ -87,6 +73,8 @@ func parseDemand(text string) (demand, bool) {
 	}
 	return d, !unclear
 }
+
+func (d demand) isAboutErrors() bool { return d.verb == "reject" || d.verb == "refuse" || d.verb == "fail" }
 
 // asFact says that the subject does what the verb says.
 func (d demand) asFact() string { return d.condition + d.subject + " " + d.conjugate(d.verb) + d.rest }
