@@ -46,14 +46,15 @@ func (s share) Hue() int {
 	return yellow * s.Passed / s.Ran
 }
 
-// facts returns the release line and the date of the servers.
+// facts returns the release line, the date and the verdict of the servers.
 func (c *Comparison) facts() []row {
-	lines, dates := row{Name: "release line"}, row{Name: "date"}
+	lines, dates, verdicts := row{Name: "release line"}, row{Name: "date"}, row{Name: "verdict"}
 	for _, s := range c.Servers {
 		lines.Cells = append(lines.Cells, share{Text: s.Line})
 		dates.Cells = append(dates.Cells, share{Text: s.Start.UTC().Format(time.DateOnly)})
+		verdicts.Cells = append(verdicts.Cells, share{Text: s.Conclusion()})
 	}
-	return []row{lines, dates}
+	return []row{lines, dates, verdicts}
 }
 
 func (c *Comparison) total() []row { return c.shares(func(CheckResult) string { return "all areas" }) }

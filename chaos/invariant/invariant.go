@@ -118,7 +118,7 @@ func All() []Invariant {
 		},
 		{
 			Name: "locks", Level: must, Tier: "core",
-			Description: "A lock has one holder at a time, and is free again when it has expired.",
+			Description: "No lock has two holders at a time, or stays taken after it has expired.",
 			Kinds:       only(history.Locks), rule: always(wrongLock),
 		},
 		{
@@ -148,12 +148,12 @@ func All() []Invariant {
 		},
 		{
 			Name: "no-gaps", Level: should, Tier: "strict",
-			Description: "A live instance never leaves a list, not even for a moment.",
+			Description: "A live instance is never missing or unhealthy, not even for a moment.",
 			Kinds:       ephemeral, rule: never(atNodes(history.Missing, history.NotHealthy)),
 		},
 		{
 			Name: "any-node", Level: should, Tier: "strict",
-			Description: "An instance reaches all nodes, whichever node has received it over v2 or v3.",
+			Description: "Every node gets an instance that any node has accepted over v2 or v3.",
 			Kinds:       only(history.AnyNodeInstances), rule: beyondLimits(absent),
 		},
 		{

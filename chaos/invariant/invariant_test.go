@@ -2,12 +2,14 @@ package invariant_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	. "github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/chaos/timeline"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -43,6 +45,19 @@ func (s script) shows(node, from, to int, value string) {
 
 func (s script) fault(kind cluster.Kind, from, to int, effect cluster.Effect, nodes ...int) {
 	s.add(reports.KindMark, EventFault, from, to, Fault{Fault: cluster.Fault{Kind: kind, Nodes: nodes}, Undone: time.Duration(to-from) * time.Second, Effect: effect})
+}
+
+func historyOf(t *testing.T, kind Kind, write func(script)) *History {
+	t.Helper()
+	var events []reports.Event
+	s := script{engine.NewRecorder("test", time.Unix(0, 0), func(e reports.Event) { events = append(events, e) }), kind}
+	s.add(reports.KindFact, EventNodes, 0, 0, 3)
+	write(s)
+	h, err := Decode(events)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return h
 }
 
 // TestBoundaries has pairs of histories that differ in one detail: the first passes, the second does not.
@@ -138,18 +153,50 @@ func TestBoundaries(t *testing.T) {
 			all := invariant.All()
 			tested := all[slices.IndexFunc(all, func(i invariant.Invariant) bool { return i.Name == c.invariant })]
 			for bad, code := range []string{"", c.code} {
-				var events []reports.Event
-				s := script{engine.NewRecorder("test", time.Unix(0, 0), func(e reports.Event) { events = append(events, e) }), c.kind}
-				s.add(reports.KindFact, EventNodes, 0, 0, 3)
-				c.write(s, bad)
-				h, err := Decode(events)
-				if err != nil {
-					t.Fatal(err)
-				}
+				h := historyOf(t, c.kind, func(s script) { c.write(s, bad) })
 				if result := tested.Check(h, invariant.LimitsOf("2.5")); result.Code != code || (result.Verdict == reports.Pass) != (code == "") {
 					t.Errorf("expected the code %q, found %+v", code, result)
 				}
 			}
 		})
+	}
+}
+
+func TestEveryInvariantHasAHeadline(t *testing.T) {
+	for _, i := range invariant.All() {
+		if headline := (reports.CheckResult{Sentence: i.Description}).Headline(); strings.HasPrefix(headline, "Not met") {
+			t.Errorf("%s: expected a headline that says what is broken, found %q", i.Name, headline)
+		}
+	}
+}
+
+// TestSummaryAgreesWithTheLimits: a write that never arrives has not disappeared, but the summary must not read as if all were well.
+func TestSummaryAgreesWithTheLimits(t *testing.T) {
+	for until, want := range map[int]string{
+		115: "Nothing disappeared; no write failed.",
+		116: "Nothing disappeared; data was outdated or wrong beyond the limits; no write failed.",
+	} {
+		h := historyOf(t, Configurations, func(s script) {
+			s.set(100, "a")
+			s.shows(0, 100, until, Absent)
+		})
+		if found := timeline.Overview(h, invariant.LimitsOf("2.5")).Summary; found != want {
+			t.Errorf("outdated until %d s: expected %q, found %q", until, want, found)
+		}
+	}
+}
+
+func TestFindingsTellNodesFromClients(t *testing.T) {
+	h := historyOf(t, HTTPInstances, func(s script) {
+		s.set(1, "a")
+		for client, until := range map[string]int{"": 19, "subscriber": 24} {
+			s.reads(2, 9, Operation{Client: client, Value: "a"})
+			s.reads(10, until, Operation{Client: client, Value: Absent})
+			s.reads(until+1, 30, Operation{Client: client, Value: "a"})
+		}
+	})
+	o := timeline.Overview(h, invariant.LimitsOf("2.5"))
+	if row := o.Tables[0].Rows[0]; !slices.Contains(row, "10 s, clients 15 s") || !strings.Contains(o.Summary, "up to 10 s") {
+		t.Errorf("expected 10 s at the node and 15 s at its client, found %q and %q", o.Summary, row)
 	}
 }

@@ -27,10 +27,11 @@ var order = []history.Symptom{
 // finding joins the anomalies of a subject with the same symptom that began in the same phase, or lasted to the end.
 type finding struct {
 	cause
-	from    string
-	longest time.Duration
-	nodes   map[int]bool
-	clients map[string]bool
+	from string
+	// atNodes and atClients are the lengths of their longest anomalies.
+	atNodes, atClients time.Duration
+	nodes              map[int]bool
+	clients            map[string]bool
 }
 
 type cause struct {
@@ -63,12 +64,24 @@ func newFinding(h *history.History, a history.Anomaly) *finding {
 }
 
 func (f *finding) add(a history.Anomaly) {
-	f.longest = max(f.longest, a.Length())
 	if first := a.First(); first.Client == "" {
-		f.nodes[first.Node] = true
+		f.nodes[first.Node], f.atNodes = true, max(f.atNodes, a.Length())
 	} else {
-		f.clients[first.Client] = true
+		f.clients[first.Client], f.atClients = true, max(f.atClients, a.Length())
 	}
+}
+
+// length says how long it lasted at the places, and at the clients of these nodes if that was longer.
+func (f *finding) length() string {
+	switch {
+	case f.lasting:
+		return "to the end"
+	case len(f.nodes) == 0:
+		return reports.Duration(f.atClients)
+	case f.atClients > f.atNodes+time.Second:
+		return reports.Duration(f.atNodes) + ", clients " + reports.Duration(f.atClients)
+	}
+	return reports.Duration(f.atNodes)
 }
 
 // findings lists what was wrong for clients, the most harmful first.
@@ -92,11 +105,7 @@ func findings(h *history.History) reports.Table {
 	})
 	t := reports.Table{Title: "What was wrong, also within the limits", Columns: []string{"what", "how", "where", "how long", "from"}}
 	for _, f := range all {
-		length := reports.Duration(f.longest)
-		if f.lasting {
-			length = "to the end"
-		}
-		t.Rows = append(t.Rows, []string{f.subject, words[f.symptom], f.places(), length, f.from})
+		t.Rows = append(t.Rows, []string{f.subject, words[f.symptom], f.places(), f.length(), f.from})
 	}
 	return t
 }

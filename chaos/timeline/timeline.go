@@ -16,7 +16,7 @@ import (
 // Overview returns the picture and the tables of a history.
 func Overview(h *history.History, limits invariant.Limits) *reports.Overview {
 	o := &reports.Overview{
-		Summary: summary(h), Seconds: seconds(h.End), Lanes: lanes(h, limits),
+		Summary: summary(h, limits), Seconds: seconds(h.End), Lanes: lanes(h, limits),
 		Notes: slices.Concat(closedAPIs(h), remainingCopies(h, limits), h.Notes),
 	}
 	faults := reports.Table{Title: "Faults", Columns: []string{"fault", "from", "for", "evidence"}}
@@ -37,10 +37,10 @@ func affectsClients(a history.Anomaly) bool {
 	return !slices.Contains([]history.Kind{history.Members, history.Leaders, history.APIs}, a.First().Kind)
 }
 
-// summary names the longest gap in the lists, and the longest time without writes.
-func summary(h *history.History) string {
+// summary names the longest gap in the lists of the nodes, other data that was wrong beyond the limits, and the longest time without writes.
+func summary(h *history.History, limits invariant.Limits) string {
 	var missing, failing time.Duration
-	lasting := false
+	var lasting, wrong bool
 	for _, a := range h.Anomalies {
 		switch o := a.First(); {
 		case !affectsClients(a):
@@ -48,6 +48,9 @@ func summary(h *history.History) string {
 			missing, lasting = max(missing, a.Length()), lasting || a.Lasting
 		case o.Event.Kind == reports.KindRequest:
 			failing = max(failing, a.Length())
+		case o.Outcome == history.OK:
+			_, exceeded := limits.Exceeded(h, a)
+			wrong = wrong || exceeded || a.Symptom == history.Changed
 		}
 	}
 	text := "Nothing disappeared"
@@ -55,6 +58,9 @@ func summary(h *history.History) string {
 		text = "Data was missing at the end"
 	} else if missing > 0 {
 		text = "Data was missing or unhealthy for up to " + reports.Duration(missing)
+	}
+	if wrong {
+		text += "; data was outdated or wrong beyond the limits"
 	}
 	if failing > 0 {
 		return fmt.Sprintf("%s; writes failed for up to %s.", text, reports.Duration(failing))

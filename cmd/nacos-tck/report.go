@@ -2,7 +2,9 @@ package main
 
 import (
 	"errors"
+	"fmt"
 	"os"
+	"path/filepath"
 
 	"github.com/spf13/cobra"
 
@@ -97,5 +99,9 @@ func mergeRuns(c *cobra.Command, args []string, out string) error {
 	if out == "" {
 		return exit.Defect(comparison.WriteMarkdown(c.OutOrStdout()))
 	}
-	return exit.Defect(errors.Join(os.MkdirAll(out, 0o755), comparison.Save(out)))
+	if err := errors.Join(os.MkdirAll(out, 0o755), comparison.Save(out)); err != nil {
+		return exit.Defect(err)
+	}
+	fmt.Fprintf(c.ErrOrStderr(), "Written to %s: open %s in a browser.\n", out, filepath.Join(out, reports.HTMLFile))
+	return nil
 }
