@@ -33,6 +33,8 @@ build: ## Build bin/nacos-tck, one static binary
 # Compiler, linters and tests spend much of their time collecting garbage, unless they may use more memory.
 test check lint types cross: export GOGC ?= 400
 test check lint types cross: export GOMEMLIMIT ?= 3GiB
+# The compiler is faster without debug information. The linters have the flag too, to reuse what the tests have compiled.
+test check lint: export GOFLAGS := $(shell $(GO) env GOFLAGS) -gcflags=all=-dwarf=false
 # By default, each test program and each process that it starts sleeps for a second at its end.
 check: export GORACE ?= atexit_sleep_ms=0
 

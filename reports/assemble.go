@@ -71,12 +71,12 @@ func lasted(log *Log) time.Duration {
 
 // checkResults joins plan and results. An incomplete log may lack results.
 func checkResults(log *Log) []CheckResult {
-	results := map[string]Result{}
+	results := make(map[string]Result, len(log.Results))
 	for _, r := range log.Results {
 		results[r.Check] = r
 	}
 	evidence := newEventIndex(log)
-	checks := []CheckResult{}
+	checks := make([]CheckResult, 0, len(log.Plan.Checks))
 	for _, c := range log.Plan.Checks {
 		r, found := results[c.ID]
 		if !found {

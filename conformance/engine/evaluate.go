@@ -66,7 +66,7 @@ type evaluation struct {
 func newEvaluation(log *reports.Log, trust LatenessPolicy) *evaluation {
 	b := &evaluation{
 		log: log, trust: trust,
-		planned: map[string]reports.PlannedCheck{},
+		planned: make(map[string]reports.PlannedCheck, len(log.Plan.Checks)),
 		ends:    map[string]reports.TimelineEnd{},
 		events:  map[string][]reports.Event{},
 		read:    decodeCache{},

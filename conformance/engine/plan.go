@@ -159,7 +159,7 @@ func (p *Plan[E]) featuresOfChecks(scenario string) []string {
 
 // Checks returns all checks, including skipped ones.
 func (p *Plan[E]) Checks() []Check {
-	var checks []Check
+	checks := make([]Check, 0, len(p.checks))
 	for _, c := range p.checks {
 		checks = append(checks, c.Check)
 	}
@@ -169,7 +169,8 @@ func (p *Plan[E]) Checks() []Check {
 // Record returns the plan as the log contains it.
 func (p *Plan[E]) Record() reports.Plan {
 	record := reports.Plan{
-		Checks: []reports.PlannedCheck{}, Requirements: requirementsOf(p.Checks()), Timelines: []reports.PlannedTimeline{}, Lasts: p.lasts,
+		Checks: make([]reports.PlannedCheck, 0, len(p.checks)), Requirements: requirementsOf(p.Checks()),
+		Timelines: []reports.PlannedTimeline{}, Lasts: p.lasts,
 	}
 	for _, c := range p.checks {
 		record.Checks = append(record.Checks, c.record())

@@ -30,6 +30,7 @@ func health(healthy bool) State {
 // State returns the state of an instance, given as ip:port, or of a service, given by its name. The answer may be a list of
 // instances, statuses or services, or the data of one instance.
 func (a Answer) State(subject string) State {
+	a = a.Parsed()
 	if names, isList := a.ServiceNames(); isList {
 		if slices.Contains(names, subject) {
 			return Listed
