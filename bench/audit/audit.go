@@ -151,9 +151,15 @@ func target(f Facts) (reasons []string) {
 		reasons = append(reasons, fmt.Sprintf("%s of the planned requests were not sent, because too many others were waiting for an answer",
 			percent(float64(f.Total.Dropped)/float64(f.Total.Planned))))
 	}
-	if queued := f.Total.Response.P99 - f.Total.Service.P99 - f.Generator.Lateness.P99; queued > f.Total.Service.P99 && queued > smallLateness {
+	which, least, tail := "hundredth", smallLateness, func(l result.Latency) float64 { return l.P99 }
+	// That needs a thousand requests. With fewer, a late load generator goes unnoticed, so only long waits count.
+	if f.Total.Response.P99 == 0 {
+		which, least, tail = "tenth", maxLateness, func(l result.Latency) float64 { return l.P90 }
+	}
+	service := tail(f.Total.Service)
+	if queued := tail(f.Total.Response) - service - tail(f.Generator.Lateness); queued > service && queued > least {
 		reasons = append(reasons,
-			fmt.Sprintf("every hundredth request waited more than %s ms until one of the workers was free", result.Milliseconds(queued)))
+			fmt.Sprintf("every %s request waited more than %s ms until one of the workers was free", which, result.Milliseconds(queued)))
 	}
 	return reasons
 }
