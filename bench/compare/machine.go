@@ -29,7 +29,7 @@ func (t trial) generatorDoubt() string {
 	}
 	tooLarge := math.Abs(f.judged().Change()) > maxGeneratorChange
 	if math.Abs(f.Change()) > maxGeneratorChange {
-		_, effectKnown := t.onEqualMachine(definition{kind: relativeCPU}, 0)
+		_, effectKnown := t.onEqualMachine(definition{kind: relativeCPU})
 		tooLarge = tooLarge || !effectKnown || math.Abs(math.Log1p(f.Change())) > math.Log(noise[cpu][separate])
 	}
 	if !tooLarge {
@@ -43,20 +43,19 @@ func (t trial) generatorDoubt() string {
 }
 
 // onEqualMachine returns the change of a figure as if the machine had been equally fast in two separate tests, and whether that is known.
-func (t trial) onEqualMachine(d definition, old float64) (change estimate, known bool) {
+func (t trial) onEqualMachine(d definition) (change estimate, known bool) {
 	// A server can slow the load generator down by taking its processors. That must not excuse it, so its CPU time has to be judged too.
 	if t.design != separate || !hasLocalCost(t.before[0]) || !hasLocalCost(t.after[0]) {
 		return estimate{}, false
 	}
-	machine, mostExcused := sendDelay, math.Inf(1)
+	machine, farthest := sendDelay, math.Inf(1) // the largest distance between the tests that is allowed for
 	switch d.kind {
 	case relativeCPU:
 		d, machine = serverCPU, generatorCPU
 	case control: // the CPU time of the load generator
 	case median:
 		// Requests are also delayed while a slow server keeps all workers busy. The lateness does not include that.
-		later := t.after[0].Generator.Lateness.Mean - t.before[0].Generator.Lateness.Mean
-		mostExcused = math.Log1p(max(0, later)/old)
+		farthest = math.Log(max(1, divide(t.after[0].Generator.Lateness.Mean, t.before[0].Generator.Lateness.Mean)))
 	default:
 		return estimate{}, false
 	}
@@ -68,7 +67,7 @@ func (t trial) onEqualMachine(d definition, old float64) (change estimate, known
 	}
 	distance := stats.Mean(after.x) - stats.Mean(before.x)
 	change = trimmed(after.without(slope.mean)).minus(trimmed(before.without(slope.mean)))
-	change.mean += max(0, slope.mean*distance-mostExcused)
+	change.mean += slope.mean * max(0, distance-farthest)
 	change.variance += slope.variance * distance * distance
 	return change, true
 }

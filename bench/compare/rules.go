@@ -140,7 +140,7 @@ func (t trial) means(d definition) Figure {
 	}
 	f = t.tested(f, change, explained)
 	judged := f
-	if adjusted, known := t.onEqualMachine(d, f.Old); known {
+	if adjusted, known := t.onEqualMachine(d); known {
 		change, f.adjusted, judged = adjusted, &adjusted, t.tested(f, adjusted, explained)
 		if judged.Verdict != f.Verdict { // the estimate of the machine can be wrong too, so worse and better need both
 			f.Verdict, f.P = Same, max(f.P, judged.P)
