@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"net/netip"
+	"regexp"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -261,4 +262,21 @@ func TestPairChecksThresholdsOfSecondServer(t *testing.T) {
 	if len(found) != 3 || !found[0].Met || !found[1].Failed() || !found[2].Met {
 		t.Errorf("expected only the second threshold to fail, found %v", found)
 	}
+}
+
+// TestRampNamesTheHighestRate: eight requests in flight of 100 ms each allow less than 80 per second, but the mean is much lower.
+func TestRampNamesTheHighestRate(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		source, _ := startInMemory(t, delay(100*time.Millisecond))
+		ramp := parse(t, "description: x\nrate: 1\nrampTo: 120\nduration: 12s\ninFlight: 8\nservices: 2\ninstances: 2\n"+
+			"operations:\n- {send: beat, over: http}\n")
+		r, err := bench.Run(t.Context(), bench.Options{Scenario: ramp, Source: source})
+		if err != nil {
+			t.Fatal(err)
+		}
+		named := regexp.MustCompile(`the best second had (7\d|80) successful requests`)
+		if r.Verdict.Value != result.TargetLimit || r.Total.Rate > 65 || !slices.ContainsFunc(r.Problems, named.MatchString) {
+			t.Errorf("expected a target-limited result that names its highest rate, found %v at %.0f per second: %q", r.Verdict, r.Total.Rate, r.Problems)
+		}
+	})
 }

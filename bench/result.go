@@ -3,6 +3,7 @@ package bench
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -63,10 +64,22 @@ func (t *test) result(stats load.Stats, cause error) *result.Run {
 		Total: run.Total, Generator: run.Generator, Server: run.Server, Planned: t.isPlanned(),
 		Busy: stats.Busy, Length: stats.Length, Seconds: run.Seconds, Operations: run.Operations,
 	})
+	if run.Load.RampTo > 0 && run.Verdict.Value == result.TargetLimit {
+		run.Problems = append(run.Problems, fmt.Sprintf(
+			"the rates of a ramp are means that include its start: the best second had %.0f successful requests", highestRate(run.Seconds)))
+	}
 	if err := t.recorder.Close(); err != nil {
 		run.Problems = append(run.Problems, err.Error())
 	}
 	return run
+}
+
+// highestRate returns the successful requests per second of the best interval. A short one at the end counts as a second.
+func highestRate(seconds []result.Second) (rate float64) {
+	for _, s := range seconds {
+		rate = max(rate, float64(s.OK)/max(1, s.End-s.Start))
+	}
+	return rate
 }
 
 // noticeableRequests take any server more than a tick of the clock that counts CPU time.

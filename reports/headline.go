@@ -74,7 +74,9 @@ func parseDemand(text string) (demand, bool) {
 	return d, !unclear
 }
 
-func (d demand) isAboutErrors() bool { return d.verb == "reject" || d.verb == "refuse" || d.verb == "fail" }
+func (d demand) isAboutErrors() bool {
+	return d.verb == "reject" || d.verb == "refuse" || d.verb == "fail"
+}
 
 // asFact says that the subject does what the verb says.
 func (d demand) asFact() string { return d.condition + d.subject + " " + d.conjugate(d.verb) + d.rest }

@@ -17,6 +17,8 @@ type chart struct {
 	// XName is the heading of the first column of the table.
 	XName string
 	Rows  []row
+
+	x func(float64) float64 // the coordinate of a place on the horizontal axis
 }
 
 type tick struct {
@@ -60,19 +62,19 @@ func newChart(title, xName string, all []series, xTicks, rows []tick, logarithmi
 			}
 		}
 	}
-	x := func(v float64) float64 { return left + (right-left)*v/max(width, 1e-9) }
+	c.x = func(v float64) float64 { return left + (right-left)*v/max(width, 1e-9) }
 	y, ticks := linear(high)
 	if logarithmic && high > 0 {
 		y, ticks = decades(low, high)
 	}
 	for _, t := range xTicks {
-		c.XTicks = append(c.XTicks, tick{x(t.At), t.Label})
+		c.XTicks = append(c.XTicks, tick{c.x(t.At), t.Label})
 	}
 	for _, v := range ticks {
 		c.YTicks = append(c.YTicks, tick{y(v), number(v)})
 	}
 	for _, s := range all {
-		c.Lines = append(c.Lines, line{s.name, s.class, s.path(x, y)})
+		c.Lines = append(c.Lines, line{s.name, s.class, s.path(c.x, y)})
 	}
 	for _, r := range rows {
 		values := make([]string, len(all))
@@ -87,10 +89,8 @@ func newChart(title, xName string, all []series, xTicks, rows []tick, logarithmi
 	return c
 }
 
-// mark adds a vertical line at a place of the horizontal axis, which ends at width.
-func (c *chart) mark(at, width float64, text string) {
-	c.Marks = append(c.Marks, mark{left + (right-left)*min(at/width, 1), text})
-}
+// mark adds a vertical line at a place of the horizontal axis.
+func (c *chart) mark(at float64, text string) { c.Marks = append(c.Marks, mark{c.x(at), text}) }
 
 func (s series) path(x, y func(float64) float64) string {
 	var places []float64

@@ -162,7 +162,7 @@ func overTime(results []*Result) []chart {
 		drawn := newChart(c.title, "from", all, ticksAt(roundValues(width)), ticksAt(slices.Sorted(maps.Keys(rows))), c.logarithmic)
 		for _, r := range results {
 			for _, e := range events(r.Run) {
-				drawn.mark(e.at, width, r.Label(e.text))
+				drawn.mark(e.at, r.Label(e.text))
 			}
 		}
 		charts = append(charts, drawn)

@@ -17,7 +17,8 @@ import (
 var pageText string
 
 var functions = template.FuncMap{
-	"number": number, "latency": latency, "headline": headline, "coordinate": func(v float64) string { return fmt.Sprintf("%.1f", v) },
+	"number": number, "latency": latency, "headline": headline, "missesThreshold": missesThreshold,
+	"coordinate": func(v float64) string { return fmt.Sprintf("%.1f", v) },
 }
 
 var pageTemplate = template.Must(template.New("page").Funcs(functions).Parse(pageText))
@@ -25,7 +26,7 @@ var pageTemplate = template.Must(template.New("page").Funcs(functions).Parse(pag
 // WriteHTML writes a page that needs no other files and no scripts, about one result, or about an old and a new one.
 func WriteHTML(w io.Writer, results ...*Result) error {
 	last := results[len(results)-1]
-	title := fmt.Sprintf("Load test %s: %s", last.Scenario.Name, last.Verdict.Value)
+	title := fmt.Sprintf("Load test %s: %s", last.Scenario.Name, conclusion(last))
 	content := struct {
 		Comparison         *compare.Comparison
 		Results            []*Result
@@ -33,7 +34,7 @@ func WriteHTML(w io.Writer, results ...*Result) error {
 		Charts, Operations []chart
 	}{Comparison: comparison(results), Results: results}
 	if content.Comparison != nil {
-		title = fmt.Sprintf("Load test %s: old and new result", last.Scenario.Name)
+		title = fmt.Sprintf("Load test %s, old and new result: %s", last.Scenario.Name, content.Comparison.Outcome())
 	}
 	for _, r := range results {
 		for _, e := range events(r.Run) {
@@ -50,6 +51,18 @@ func WriteHTML(w io.Writer, results ...*Result) error {
 		}
 	}
 	return page.Page{Title: title, Content: pageTemplate, Data: content}.Write(w)
+}
+
+// conclusion is the verdict for a heading. A valid result must not look as if it had passed while a threshold fails the run.
+func conclusion(r *Result) string {
+	if missesThreshold(r) {
+		return string(r.Verdict.Value) + ", and a threshold failed"
+	}
+	return string(r.Verdict.Value)
+}
+
+func missesThreshold(r *Result) bool {
+	return slices.ContainsFunc(r.Thresholds, result.Threshold.Failed)
 }
 
 // comparison compares two results, and returns nil for a single one.

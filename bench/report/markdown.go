@@ -28,7 +28,7 @@ func (s Summary) WriteMarkdown(w io.Writer) error {
 		fmt.Fprintf(&b, "- Failed: %s\n", plaintext.Code(failure))
 	}
 	for _, r := range s.Results {
-		fmt.Fprintf(&b, "### %s %s: %s\n\n", r.Label("Load test"), plaintext.Code(r.Scenario.Name), r.Verdict.Value)
+		fmt.Fprintf(&b, "### %s %s: %s\n\n", r.Label("Load test"), plaintext.Code(r.Scenario.Name), conclusion(r))
 		fmt.Fprintf(&b, "The verdict is **%s**: %s.\n", r.Verdict.Value, r.Verdict.Value.Meaning())
 		for _, reason := range r.Verdict.Reasons {
 			fmt.Fprintf(&b, "- %s\n", plaintext.Code(reason))

@@ -77,6 +77,32 @@ func TestVerdictIsBesideFigures(t *testing.T) {
 	}
 }
 
+func TestAFailedThresholdIsInTheHeading(t *testing.T) {
+	for _, met := range []bool{true, false} {
+		r := sample(t)
+		r.Verdict.Value, r.Thresholds = result.Valid, []result.Threshold{{Rule: "p99<1ms", Met: met}}
+		page, summary := render(t, report.WriteHTML, r), render(t, report.WriteMarkdown, r)
+		const heading = ": valid, and a threshold failed"
+		if strings.Contains(page, heading) == met || strings.Contains(summary, heading) == met || strings.Contains(page, `"verdict valid"`) != met {
+			t.Errorf("met=%t: expected a green page only if the threshold is met, and otherwise %q", met, heading)
+		}
+	}
+}
+
+// TestEventsAreMarkedAtTheirTime: the axis of a test of 32 s ends at 35 s.
+func TestEventsAreMarkedAtTheirTime(t *testing.T) {
+	r := &report.Result{Run: &result.Run{}}
+	for second := range 32 {
+		r.Seconds = append(r.Seconds, result.Second{Start: float64(second), End: float64(second + 1), Counts: result.Counts{OK: 1}})
+	}
+	r.Seconds[20].Failed = 1
+	page := render(t, report.WriteHTML, r)
+	tick := regexp.MustCompile(`<text x="([\d.]+)"[^>]*>20 s<`).FindStringSubmatch(page)
+	if tick == nil || !strings.Contains(page, `class="mark" d="M`+tick[1]+" ") {
+		t.Errorf("expected a mark at the tick %q, found %q", tick, regexp.MustCompile(`class="mark"[^>]*`).FindString(page))
+	}
+}
+
 // TestIncompleteResults: a run that ended at once, or whose file of latencies is missing or damaged, still has a page.
 func TestIncompleteResults(t *testing.T) {
 	empty := &report.Result{Run: &result.Run{Stop: &result.Stop{Message: "interrupted by the user"}}}

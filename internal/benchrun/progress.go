@@ -14,7 +14,7 @@ func Progress(out io.Writer) func(benchresult.Second) {
 	return func(s benchresult.Second) {
 		if tens := int(s.End) / every; tens > printed {
 			printed = tens
-			fmt.Fprintf(out, "%4.0f s  %.0f requests/s, %d failed, half within %s ms\n",
+			fmt.Fprintf(out, "%4.0f s  %.0f requests/s, %d failed or dropped, half within %s ms\n",
 				s.End, float64(s.OK)/max(1, s.End-s.Start), s.Failed+s.Dropped, benchresult.Milliseconds(s.Response.P50))
 		}
 	}
