@@ -46,18 +46,21 @@ PARALLEL := -parallel 4
 # The same holds for packages.
 PACKAGES := -p $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1)))
 GINKGO := ./conformance/specs
+# The tests that -short shortens and that the race detector does not run in full.
+SHORTENED := -run ^TestEvery(MutantIsKilled|ScenarioRemovesItsData) ./conformance/selftest
 
 .PHONY: test
-test: $(BIN)/verify ## Run all tests; needs only Go. The last line counts them
+test: $(BIN)/verify ## Run all tests, the longest ones with fewer cases; needs only Go. The last line counts them
 	@verify \
-		'tests=$(GO) $(TEST) $(PACKAGES) $(PARALLEL) $(call except,$(GINKGO))' \
+		'tests=$(GO) $(TEST) -short $(PACKAGES) $(PARALLEL) $(call except,$(GINKGO))' \
 		'Ginkgo specs=$(GO) $(TEST) $(GINKGO)' \
 		'development tools=$(GO) -C tools $(TEST) ./...'
 
 .PHONY: check
-check: $(BIN)/verify $(BIN)/.built ## Run the race detector, vet and the linters, and check generated files and the Go API; needs a C compiler
+check: $(BIN)/verify $(BIN)/.built ## Run the race detector, all cases of long tests and the linters, and check generated files and the Go API; needs a C compiler
 	@verify \
 		'race detector=$(GO) $(TEST) $(PARALLEL) $(RACE) $(call except,$(PLAIN))' \
+		'all cases of long tests=$(GO) $(TEST) $(PARALLEL) $(SHORTENED)' \
 		'vet, lint and format=make --no-print-directory lint' \
 		'generated files=make --no-print-directory check-generated' \
 		'compatibility of the Go API=make --no-print-directory check-api'

@@ -17,7 +17,11 @@ import (
 func TestEveryScenarioRemovesItsData(t *testing.T) {
 	t.Setenv("HOME", t.TempDir())
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
-	for _, line := range []string{"1.4", "2.0", "2.5", "3.0", "3.2"} {
+	lines := []string{"1.4", "2.0", "2.5", "3.0", "3.2"}
+	if testing.Short() {
+		lines = []string{lineWithV3} // it has all APIs
+	}
+	for _, line := range lines {
 		for scenario, check := range checkOfEachScenario(t, line) {
 			onUsersServer(t, line, func(t *testing.T, o conformance.Options) {
 				o.Select = []string{check}

@@ -53,6 +53,7 @@ func recordChecks(t *testing.T, e embedded.Options, chosen engine.Options) (log 
 
 // TestEveryMutantIsKilled runs the areas of the checks that a mutant names against it. These checks must fail for the
 // reason that it names. No other MUST check of the areas may fail, except those in MayAlsoFail.
+// With -short, only the named checks run.
 func TestEveryMutantIsKilled(t *testing.T) {
 	for _, mutant := range mutants.All() {
 		t.Run(mutant.ID, func(t *testing.T) {
@@ -75,7 +76,7 @@ func checkMutant(t *testing.T, mutant mutants.Mutant) {
 		}
 		chosen := everything
 		chosen.Select = kills
-		if on == line {
+		if on == line && !testing.Short() {
 			chosen.Select = slices.Concat(kills, mustPassBeside(kills, mutant))
 		}
 		log := recordChecks(t, embedded.Options{Line: on, Mutant: mutant.ID}, chosen)
