@@ -58,7 +58,6 @@ func TestChaosAndUpgradeCommands(t *testing.T) {
 		says string
 	}{
 		{"chaos list --json", 0, `"issues"`},
-		{"chaos explore --seeds 1", 0, "1 of 1 sequences of faults passed"},
 		{"upgrade check --to 2.0.4 --target " + server, 0, "two more ports"},
 		{"upgrade check --to 3.0.3 --json --target " + server, 1, `"server-identity"`},
 	} {

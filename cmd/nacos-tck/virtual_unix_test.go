@@ -37,3 +37,9 @@ func TestWholeRunsInVirtualTime(t *testing.T) {
 		})
 	}
 }
+
+// TestChaosExplore is here because the command itself uses virtual time.
+func TestChaosExplore(t *testing.T) {
+	t.Parallel()
+	expectOutput(t, run(t, "chaos", "explore", "--seeds", "1"), reports.ExitExpected, "1 of 1 sequences of faults passed")
+}
