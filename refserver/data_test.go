@@ -66,15 +66,19 @@ func TestRestartKeepsWhatIsDurable(t *testing.T) {
 
 // randomWrite is a write of some kind to one of a few services, refused or not.
 func randomWrite(random *rand.Rand, r *naming.Registry) {
+	randomWriteTo(random, r, random.IntN(4), random.IntN(4) > 0)
+}
+
+// randomWriteTo is randomWrite for a given service and kind of instance.
+func randomWriteTo(random *rand.Rand, r *naming.Registry, service int, persistent bool) {
 	b := r.Behaviour()
-	key := naming.ServiceKey{Namespace: "public", Group: "DEFAULT_GROUP", Name: fmt.Sprint("s", random.IntN(4))}
+	key := naming.ServiceKey{Namespace: "public", Group: "DEFAULT_GROUP", Name: fmt.Sprint("s", service)}
 	in := naming.Instance{
 		IP: fmt.Sprint("10.0.0.", random.IntN(5)), Port: 80, Cluster: string(rune('A' + random.IntN(2))),
 		Weight: float64(random.IntN(3)), Healthy: random.IntN(2) == 0, Enabled: true, Metadata: map[string]string{"n": fmt.Sprint(random.IntN(100))},
 	}
 	m := naming.NoMetadata()
 	m.ProtectThreshold, m.Metadata["m"] = random.Float32(), fmt.Sprint(random.IntN(100))
-	persistent := random.IntN(4) > 0
 	namespace := naming.Namespace{ID: fmt.Sprint("n", random.IntN(4)), Name: fmt.Sprint(random.IntN(100)), Description: &m.Selector.Type}
 	switch random.IntN(15) {
 	case 12:

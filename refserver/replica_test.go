@@ -20,6 +20,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/accounts"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/config"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire/memnet"
 )
@@ -42,36 +43,63 @@ func expectEqualMembers(t *testing.T, c *Cluster, when string) {
 
 func TestDurableWritesReachAllMembers(t *testing.T) {
 	for _, line := range []behaviour.Line{behaviour.Line14, behaviour.Line25, behaviour.Line30} {
-		t.Run(string(line), func(t *testing.T) {
-			t.Parallel()
-			synctest.Test(t, func(t *testing.T) {
-				c := RunCluster(t, 3, WithLine(line), WithMemoryNetwork(&memnet.Network{}), WithSeed(Seed{Configs: []seed.Config{{DataID: "seed", Content: "x"}}}))
-				for i := range c.Size() {
-					if _, known := c.Node(i).current().configs.Detail(c.Node(i).ConfigKey("seed")); !known {
-						t.Errorf("expected the seed on member %d", i+1)
-					}
-				}
-				random := rand.New(rand.NewPCG(1, 0))
-				write := func() {
-					for range 60 {
-						st := c.Node(random.IntN(c.Size())).current().state
-						randomWrite(random, st.registry)
-						randomPublication(random, st.configs)
-						randomAccount(random, st.accounts)
-					}
-				}
-				write()
-				expectEqualMembers(t, c, "after writes")
-				if err := c.Stop(1); err != nil {
-					t.Fatal(err)
-				}
-				if err := c.Start(t.Context(), 1); err != nil {
-					t.Fatal(err)
-				}
-				expectEqualMembers(t, c, "after a restart")
+		for number := range uint64(3) {
+			t.Run(fmt.Sprintf("%s/seed %d", line, number), func(t *testing.T) {
+				t.Parallel()
+				synctest.Test(t, func(t *testing.T) { writeAtRandomMembers(t, line, rand.New(rand.NewPCG(number, 0))) })
 			})
-		})
+		}
 	}
+}
+
+func writeAtRandomMembers(t *testing.T, line behaviour.Line, random *rand.Rand) {
+	t.Helper()
+	c := RunCluster(t, 3, WithLine(line), WithMemoryNetwork(&memnet.Network{}), WithSeed(Seed{Configs: []seed.Config{{DataID: "seed", Content: "x"}}}))
+	for i := range c.Size() {
+		if _, known := c.Node(i).current().configs.Detail(c.Node(i).ConfigKey("seed")); !known {
+			t.Errorf("expected the seed on member %d", i+1)
+		}
+	}
+	for range 60 {
+		st := c.Node(random.IntN(c.Size())).current().state
+		// Each service gets instances of one kind only: see TestMembersKeepTheKindThatTheySawFirst.
+		service := random.IntN(4)
+		randomWriteTo(random, st.registry, service, service > 0)
+		randomPublication(random, st.configs)
+		randomAccount(random, st.accounts)
+	}
+	expectEqualMembers(t, c, "after writes")
+	if err := c.Stop(1); err != nil {
+		t.Fatal(err)
+	}
+	if err := c.Start(t.Context(), 1); err != nil {
+		t.Fatal(err)
+	}
+	expectEqualMembers(t, c, "after a restart")
+}
+
+// TestMembersKeepTheKindThatTheySawFirst: an ephemeral instance reaches the other members after a second. If one of them gets a
+// persistent instance before that, they disagree on the kind of the service from then on.
+// Source: nacos 2.5.1 N/core/v2/ServiceManager.java:61-68; measured 2.5.1 (three nodes).
+func TestMembersKeepTheKindThatTheySawFirst(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := RunCluster(t, 3, WithLine(behaviour.Line25), WithMemoryNetwork(&memnet.Network{}))
+		if err := c.Node(0).Register("orders", "10.0.0.1", 80); err != nil {
+			t.Fatal(err)
+		}
+		persistent := naming.Instance{IP: "10.0.0.2", Port: 80, Cluster: "DEFAULT", Weight: 1, Enabled: true}
+		if err := c.Node(1).current().registry.RegisterPersistent(c.Node(1).Key("orders"), persistent); err != nil {
+			t.Fatal(err)
+		}
+		if err := c.WaitConverged(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		for i, ephemeral := range []bool{true, false, false} {
+			if s := c.Node(i).Services()[0]; s.Ephemeral != ephemeral || s.Publishers != 2 {
+				t.Errorf("member %d: expected both instances and ephemeral=%t, found %+v", i+1, ephemeral, s)
+			}
+		}
+	})
 }
 
 // TestSimultaneousPublicationsWithOneMD5: one of them succeeds, whichever member gets it.
