@@ -35,6 +35,7 @@ func WriteHTML(w io.Writer, results ...*Result) error {
 	}{Comparison: comparison(results), Results: results}
 	if content.Comparison != nil {
 		title = fmt.Sprintf("Load test %s, old and new result: %s", last.Scenario.Name, content.Comparison.Outcome())
+		title += thresholdRemark(last.Thresholds)
 	}
 	for _, r := range results {
 		for _, e := range events(r.Run) {
@@ -53,12 +54,15 @@ func WriteHTML(w io.Writer, results ...*Result) error {
 	return page.Page{Title: title, Content: pageTemplate, Data: content}.Write(w)
 }
 
-// conclusion is the verdict for a heading. A valid result must not look as if it had passed while a threshold fails the run.
-func conclusion(r *Result) string {
-	if missesThreshold(r) {
-		return string(r.Verdict.Value) + ", and a threshold failed"
+// conclusion is the verdict for a heading.
+func conclusion(r *Result) string { return string(r.Verdict.Value) + thresholdRemark(r.Thresholds) }
+
+// thresholdRemark ends a heading, which must not look like a success while a threshold fails the run.
+func thresholdRemark(thresholds []result.Threshold) string {
+	if slices.ContainsFunc(thresholds, result.Threshold.Failed) {
+		return ", and a threshold failed"
 	}
-	return string(r.Verdict.Value)
+	return ""
 }
 
 func missesThreshold(r *Result) bool {

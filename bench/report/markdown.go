@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/bench/compare"
+	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
@@ -19,7 +20,7 @@ func WriteMarkdown(w io.Writer, results ...*Result) error {
 func (s Summary) WriteMarkdown(w io.Writer) error {
 	var b strings.Builder
 	if s.Comparison != nil {
-		markdownComparison(&b, *s.Comparison)
+		markdownComparison(&b, *s.Comparison, s.judgedThresholds())
 	}
 	for _, t := range s.Thresholds {
 		fmt.Fprintf(&b, "- Threshold %s\n", plaintext.Code(t.String()))
@@ -61,8 +62,8 @@ func (s Summary) WriteMarkdown(w io.Writer) error {
 	return err
 }
 
-func markdownComparison(b *strings.Builder, c compare.Comparison) {
-	fmt.Fprintf(b, "### %s\n\n", headline(c))
+func markdownComparison(b *strings.Builder, c compare.Comparison, thresholds []result.Threshold) {
+	fmt.Fprintf(b, "### %s%s\n\n", headline(c), thresholdRemark(thresholds))
 	for _, reason := range c.Reasons() {
 		fmt.Fprintf(b, "- %s\n", plaintext.Code(reason))
 	}

@@ -89,6 +89,21 @@ func TestAFailedThresholdIsInTheHeading(t *testing.T) {
 	}
 }
 
+// TestAFailedThresholdIsInTheHeadingOfAComparison: only those of the new result count.
+func TestAFailedThresholdIsInTheHeadingOfAComparison(t *testing.T) {
+	heading := regexp.MustCompile(`(<title>|^### ).*, and a threshold failed`)
+	for _, met := range []bool{true, false} {
+		before, after := sample(t), sample(t)
+		before.Thresholds = []result.Threshold{{Rule: "p99<1ms", Met: !met}}
+		after.Thresholds = []result.Threshold{{Rule: "p99<1ms", Met: met}}
+		for _, text := range []string{render(t, report.WriteHTML, before, after), render(t, report.WriteMarkdown, before, after)} {
+			if heading.MatchString(text) == met {
+				t.Errorf("met=%t: expected a remark in the heading only for a threshold that failed, found %.300s", met, text)
+			}
+		}
+	}
+}
+
 // TestEventsAreMarkedAtTheirTime: the axis of a test of 32 s ends at 35 s.
 func TestEventsAreMarkedAtTheirTime(t *testing.T) {
 	r := &report.Result{Run: &result.Run{}}

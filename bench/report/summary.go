@@ -32,6 +32,14 @@ type Summary struct {
 	CleanupFailures []string
 }
 
+// judgedThresholds returns the thresholds that decide the exit code.
+func (s Summary) judgedThresholds() []result.Threshold {
+	if len(s.Results) == 0 {
+		return s.Thresholds
+	}
+	return s.Results[len(s.Results)-1].Thresholds
+}
+
 // Save writes the files for CI to a directory.
 func (s Summary) Save(directory string) error {
 	return errors.Join(
@@ -44,7 +52,7 @@ func (s Summary) Save(directory string) error {
 // gives 2 an error.
 func (s Summary) WriteJUnit(w io.Writer) error {
 	suite := junit.Testsuite{Name: "bench", Time: "0.000"}
-	thresholds, left := s.Thresholds, s.CleanupFailures
+	left := s.CleanupFailures
 	var cases []junit.Testcase
 	if len(s.Results) > 0 {
 		r := s.Results[len(s.Results)-1]
@@ -53,9 +61,9 @@ func (s Summary) WriteJUnit(w io.Writer) error {
 		suite.AddProperty("target", plaintext.Line(r.Target.Name+" "+r.Target.Version))
 		suite.AddProperty("load", plaintext.Line(r.Load.String()))
 		cases = append(cases, verdictCase(r.Run, suite.Time))
-		thresholds, left = r.Thresholds, r.Cleanup.Failures()
+		left = r.Cleanup.Failures()
 	}
-	for _, t := range thresholds {
+	for _, t := range s.judgedThresholds() {
 		cases = append(cases, thresholdCase(t))
 	}
 	if s.Comparison != nil {
