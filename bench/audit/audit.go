@@ -151,17 +151,25 @@ func target(f Facts) (reasons []string) {
 		reasons = append(reasons, fmt.Sprintf("%s of the planned requests were not sent, because too many others were waiting for an answer",
 			percent(float64(f.Total.Dropped)/float64(f.Total.Planned))))
 	}
-	which, least, tail := "hundredth", smallLateness, func(l result.Latency) float64 { return l.P99 }
-	// That needs a thousand requests. With fewer, a late load generator goes unnoticed, so only long waits count.
-	if f.Total.Response.P99 == 0 {
-		which, least, tail = "tenth", maxLateness, func(l result.Latency) float64 { return l.P90 }
+	return append(reasons, queue(f)...)
+}
+
+// queue finds requests that waited for a free worker for longer than they then waited for the server.
+func queue(f Facts) []string {
+	// A percentile is 0 if there are too few requests for it. Without the 99th, a late load generator goes unnoticed, so only long
+	// waits count.
+	which, least, figure := "the average", maxLateness, func(l result.Latency) float64 { return l.Mean }
+	switch {
+	case f.Total.Response.P99 > 0:
+		which, least, figure = "every hundredth", smallLateness, func(l result.Latency) float64 { return l.P99 }
+	case f.Total.Response.P90 > 0:
+		which, figure = "every tenth", func(l result.Latency) float64 { return l.P90 }
 	}
-	service := tail(f.Total.Service)
-	if queued := tail(f.Total.Response) - service - tail(f.Generator.Lateness); queued > service && queued > least {
-		reasons = append(reasons,
-			fmt.Sprintf("every %s request waited more than %s ms until one of the workers was free", which, result.Milliseconds(queued)))
+	service := figure(f.Total.Service)
+	if queued := figure(f.Total.Response) - service - figure(f.Generator.Lateness); queued > service && queued > least {
+		return []string{fmt.Sprintf("%s request waited more than %s ms until one of the workers was free", which, result.Milliseconds(queued))}
 	}
-	return reasons
+	return nil
 }
 
 // changes compares the median latency of the first half of the run with that of the second.

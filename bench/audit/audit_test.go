@@ -59,6 +59,18 @@ func TestVerdicts(t *testing.T) {
 		{"contradiction", func(f *audit.Facts) { f.Busy /= 2 }, result.GeneratorLimit, "contradict each other"},
 		{"dropped", func(f *audit.Facts) { f.Total.Dropped = 200 }, result.TargetLimit, "1 % of the planned requests were not sent"},
 		{"queue", func(f *audit.Facts) { f.Total.Response.P99 = 500 }, result.TargetLimit, "494 ms until one of the workers was free"},
+		{"queue in a short test", func(f *audit.Facts) {
+			f.Total.Response, f.Total.Service = result.Latency{P90: 500}, result.Latency{P90: 100}
+		}, result.TargetLimit, "every tenth request waited more than 400 ms"},
+		{"queue of a few requests", func(f *audit.Facts) {
+			f.Total.Response, f.Total.Service = result.Latency{Mean: 500}, result.Latency{Mean: 100}
+		}, result.TargetLimit, "the average request waited more than 400 ms"},
+		{"a few slow requests without a queue", func(f *audit.Facts) {
+			f.Total.Response, f.Total.Service = result.Latency{Mean: 501}, result.Latency{Mean: 500}
+		}, result.Valid, ""},
+		{"a few requests that were released late", func(f *audit.Facts) {
+			f.Total.Response, f.Total.Service, f.Generator.Lateness = result.Latency{Mean: 31}, result.Latency{Mean: 1}, result.Latency{Mean: 29}
+		}, result.Valid, ""},
 		{"queue of workers without a plan", func(f *audit.Facts) { f.Total.Response.P99, f.Planned = 500, false }, result.Valid, ""},
 		{"slower and slower", func(f *audit.Facts) {
 			for i := range f.Seconds {
