@@ -36,11 +36,14 @@ type GRPC struct {
 	*wire.GRPCConn
 	timeout time.Duration
 	calls   []grpc.CallOption
-	lost    <-chan struct{}
+	session *session.Conn
 }
 
+// AwaitModules waits until the server keeps what is registered on the connection, which takes up to 100 ms before Nacos 2.3.
+func (c *GRPC) AwaitModules(ctx context.Context) { c.session.AwaitModules(ctx) }
+
 // Lost is closed when the connection has ended, or when the server asks the client to open another one.
-func (c *GRPC) Lost() <-chan struct{} { return c.lost }
+func (c *GRPC) Lost() <-chan struct{} { return c.session.Lost() }
 
 // DialGRPC opens a connection and waits until the server has registered it.
 func DialGRPC(ctx context.Context, o wire.GRPCOptions, timeout time.Duration) (*GRPC, error) {
@@ -49,7 +52,7 @@ func DialGRPC(ctx context.Context, o wire.GRPCOptions, timeout time.Duration) (*
 		return nil, fmt.Errorf("open a connection to %s: %w", o.Address, err)
 	}
 	calls := []grpc.CallOption{grpc.ForceCodecV2(encoded{}), grpc.StaticMethod()}
-	return &GRPC{GRPCConn: conn.GRPCConn, timeout: timeout, calls: calls, lost: conn.Lost()}, nil
+	return &GRPC{GRPCConn: conn.GRPCConn, timeout: timeout, calls: calls, session: conn}, nil
 }
 
 // ErrLost means that a gRPC connection has ended and is not open again yet.

@@ -80,6 +80,12 @@ func (c *connection) state() (current *client.GRPC, opened <-chan struct{}) {
 	return c.current, c.opened
 }
 
+// awaitModules waits until old servers keep what is registered. Operations that measure new connections do not call it.
+func (c *connection) awaitModules(ctx context.Context) {
+	conn, _ := c.state()
+	conn.AwaitModules(ctx)
+}
+
 // restoreLater says whether to repeat a request whenever the connection is open again.
 func (c *connection) restoreLater(r request, repeat bool) {
 	c.mu.Lock()

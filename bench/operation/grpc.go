@@ -28,10 +28,17 @@ func (s *Session) openConnections(ctx context.Context, count int) error {
 		return err
 	}
 	s.grpc = make([]*connection, count)
-	return s.each(ctx, count, func(_, number int) (err error) {
+	err := s.each(ctx, count, func(_, number int) (err error) {
 		s.grpc[number], err = s.connect(ctx, number, func(m wire.StreamMessage) { s.subscribers.received(number, m) })
 		return err
 	})
+	if err != nil {
+		return err
+	}
+	for _, c := range s.grpc {
+		c.awaitModules(ctx)
+	}
+	return nil
 }
 
 // prepareGRPC opens the connections and registers the instances.

@@ -129,6 +129,10 @@ func (s *Session) httpMarker(_ context.Context, kind string, number int) (marker
 // grpcMarker writes on a connection of its own, because a connection has one instance in a service.
 func (s *Session) grpcMarker(ctx context.Context, kind string, number int) (marker, error) {
 	writer, err := s.connect(ctx, number, nil)
+	if err != nil {
+		return marker{}, err
+	}
+	writer.awaitModules(ctx)
 	reader := writer
 	if len(s.grpc) > 0 {
 		reader = s.grpc[(number+1)%len(s.grpc)]
@@ -159,7 +163,7 @@ func (s *Session) grpcMarker(ctx context.Context, kind string, number int) (mark
 				return versionInList(api.GRPC, answer, i)
 			}
 		},
-	}, err
+	}, nil
 }
 
 func versionInList(v *api.Version, answer api.Answer, i api.Instance) (int64, error) {

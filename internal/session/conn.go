@@ -19,6 +19,7 @@ type Conn struct {
 	acknowledged, lost chan struct{}
 	acknowledge, lose  sync.Once
 	loss               wire.StreamMessage
+	registered         time.Time // when SetUp ended
 }
 
 // Dial opens a connection that is not set up yet. Its error is an *Error.

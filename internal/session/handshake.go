@@ -94,6 +94,7 @@ func (c *Conn) awaitRegistration(ctx context.Context, call Caller) error {
 	for attempt := 1; ; attempt++ {
 		x := call(ctx, wire.HealthCheckRequest{Request: wire.NewRequest(wire.ModuleInternal)})
 		if x.ResponseType == "HealthCheckResponse" {
+			c.registered = time.Now()
 			return nil
 		}
 		if x.ResponseType != "" || last == nil { // an answer says more than the timeout at the end
@@ -119,7 +120,7 @@ func (c *Conn) AwaitModules(ctx context.Context) {
 	case <-c.acknowledged:
 	case <-c.lost:
 	case <-ctx.Done():
-	case <-time.After(modulesTime):
+	case <-time.After(modulesTime - time.Since(c.registered)):
 	}
 }
 

@@ -11,9 +11,11 @@ import (
 func TestAwaitModulesWaitsOnlyWithoutAnAcknowledgement(t *testing.T) {
 	for message, want := range map[string]time.Duration{"SetupAckRequest": 0, "ConnectResetRequest": 0, "ClientDetectionRequest": modulesTime} {
 		synctest.Test(t, func(t *testing.T) {
-			c, start := &Conn{acknowledged: make(chan struct{}), lost: make(chan struct{})}, time.Now()
+			start := time.Now()
+			c := &Conn{acknowledged: make(chan struct{}), lost: make(chan struct{}), registered: start}
 			c.notice(wire.StreamMessage{Type: message})
 			c.AwaitModules(t.Context())
+			c.AwaitModules(t.Context()) // the time counts from the set-up
 			if waited := time.Since(start); waited != want {
 				t.Errorf("after %s: expected to wait for %v, found %v", message, want, waited)
 			}
