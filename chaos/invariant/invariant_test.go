@@ -162,6 +162,25 @@ func TestBoundaries(t *testing.T) {
 	}
 }
 
+// TestRivalWritesAreShownInOrder: the read that shows the success of a failed write comes after the other write.
+func TestRivalWritesAreShownInOrder(t *testing.T) {
+	h := historyOf(t, CompareAndSet, func(s script) {
+		s.set(1, "a")
+		s.write(2, Operation{Old: "a", Value: "b", Outcome: Failed})
+		s.write(3, Operation{Old: "a", Value: "c"})
+		s.shows(0, 9, 9, "b")
+	})
+	all := invariant.All()
+	tested := all[slices.IndexFunc(all, func(i invariant.Invariant) bool { return i.Name == "compare-and-set" })]
+	var seconds []float64
+	for _, e := range tested.Check(h, invariant.LimitsOf("2.5")).Evidence {
+		seconds = append(seconds, e.Sent.Seconds())
+	}
+	if expected := []float64{2, 3, 9}; !slices.Equal(seconds, expected) {
+		t.Errorf("expected evidence at %v s, found %v", expected, seconds)
+	}
+}
+
 func TestEveryInvariantHasAHeadline(t *testing.T) {
 	for _, i := range invariant.All() {
 		if headline := (reports.CheckResult{Sentence: i.Description}).Headline(); strings.HasPrefix(headline, "Not met") {

@@ -1,6 +1,7 @@
 package invariant
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -64,6 +65,7 @@ func notLinearizable(e examination) *Result {
 			evidence, remark = append(evidence, read.Answer), "; a node served the content of one that had failed"
 		}
 	}
+	slices.SortStableFunc(evidence, func(a, b *reports.Event) int { return cmp.Compare(a.Sent, b.Sent) })
 	return violation("not-linearizable", evidence, "no order explains the writes that replaced %q at %s (%s)%s",
 		w.Old, reports.Duration(w.Start), e.Phase(w.End), remark)
 }
