@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/suites/auth"
@@ -95,14 +94,10 @@ func (e environment) leaseWithAuthentication(
 // any. Their number alone would hide that a whole area is missing.
 func NotTested(run *reports.Run) []reports.Statement {
 	var reasons []string
-	// Checks that do not apply have that verdict even if they were not selected.
-	wantsLogin := len(run.Selection.Select) == 0 || slices.ContainsFunc(run.Selection.Select, func(id string) bool {
-		return strings.Contains(id, auth.Area)
-	})
 	count := map[string]int{}
 	for _, c := range run.Checks {
-		isUntested := c.Code == suites.CodeSwitchedOff || c.Reason == noAdministrator || c.Reason == noLogin && wantsLogin
-		if c.Verdict != reports.Inapplicable || !isUntested {
+		isUntested := c.Code == suites.CodeSwitchedOff || c.Reason == noAdministrator || c.Reason == noLogin
+		if c.Verdict != reports.Inapplicable || !isUntested || c.Unselected {
 			continue
 		}
 		reason := c.Reason

@@ -87,7 +87,7 @@ func checkResults(log *Log) []CheckResult {
 			Verdict: r.Verdict, Code: r.Code, Reason: r.Reason, Evidence: evidence.of(r.Evidence),
 			Allowed:   evidence.allowed(r.Allowed),
 			Timelines: append([]string{}, c.Reads...), Labels: append([]string{}, c.Labels...),
-			Select: selectOnly(c),
+			Unselected: c.NotRun == notSelected, Select: selectOnly(c),
 		})
 	}
 	return checks

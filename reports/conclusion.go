@@ -98,12 +98,17 @@ func (r *Run) leftOut() string {
 // notSelected is the reason code of checks that the selection of the user leaves out.
 const notSelected = "selection"
 
+// isUnselected also works for reports of earlier releases, which have only the reason code.
+func (c CheckResult) isUnselected() bool { return c.Unselected || c.Code == notSelected }
+
 // flagInReason finds the flag in a reason such as "its tier is strict; --tier strict runs it".
 var flagInReason = regexp.MustCompile(`(--[a-z-]+( [a-z]+)?) runs it|run it with (--[a-z-]+)`)
 
 // reasonForLeavingOut returns a few words that can follow a number, or "" for a check that has run.
 func (r *Run) reasonForLeavingOut(c CheckResult) string {
 	switch {
+	case c.isUnselected():
+		return "not selected"
 	case c.Code == NotExamined:
 		return "not examined on line " + r.Line
 	case c.Verdict == Inapplicable:
@@ -112,8 +117,6 @@ func (r *Run) reasonForLeavingOut(c CheckResult) string {
 		return "declared as unsupported"
 	case c.Verdict != NotRun:
 		return ""
-	case c.Code == notSelected:
-		return "not selected"
 	case c.Code == "budget":
 		return "beyond the budget"
 	}

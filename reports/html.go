@@ -138,18 +138,10 @@ func (r *Run) sections() []section {
 	for _, area := range r.tallies() {
 		tested[area.Name] = true
 	}
-	// A check that does not apply has that verdict even if it was not selected, so the others of its area or requirement tell.
-	unselected := map[string]bool{}
-	for _, c := range r.Checks {
-		if c.Code == notSelected {
-			unselected[c.Requirement], unselected[c.Area] = true, !tested[c.Area]
-		}
-	}
 	areas, requirements := map[string]int{}, map[string]*requirement{}
 	var sections []section
 	for _, c := range r.Checks {
-		besideUnselected := c.Verdict == Inapplicable && (unselected[c.Requirement] || unselected[c.Area])
-		if c.Code == notSelected || besideUnselected || r.Kind != "" && !tested[c.Area] {
+		if c.isUnselected() || r.Kind != "" && !tested[c.Area] {
 			continue
 		}
 		at, found := areas[c.Area]

@@ -184,7 +184,13 @@ func TestPageLeavesOutWhatWasNotSelected(t *testing.T) {
 	log := sample()
 	add(log, "unchosen", reports.Must, reports.Result{Check: "unchosen.a.v1", Verdict: reports.NotRun, Code: "selection"})
 	add(log, "unchosen", reports.Must, reports.Result{Check: "unchosen.b.v3", Verdict: reports.Inapplicable})
-	NewWithT(t).Expect(rendered(t, "report.html", log)).To(And(ContainSubstring("1 not selected"), Not(ContainSubstring("unchosen"))))
+	add(log, "heartbeat", reports.Must, reports.Result{Check: "heartbeat.unchosen.v3", Verdict: reports.Inapplicable})
+	for i, c := range log.Plan.Checks {
+		if strings.Contains(c.ID, "unchosen") {
+			log.Plan.Checks[i].NotRun = "selection"
+		}
+	}
+	NewWithT(t).Expect(rendered(t, "report.html", log)).To(And(ContainSubstring("3 not selected"), Not(ContainSubstring("unchosen"))))
 }
 
 // TestConsoleGivesNoCommands: CI systems run some texts in the output of a job as commands.

@@ -119,6 +119,11 @@ func TestAdministratorsNeedALogin(t *testing.T) {
 		g.Expect(conformance.NotTested(reports.Assemble(log))).To(gomega.ConsistOf(
 			gomega.HaveField("Details", gomega.ContainElement(gomega.HavePrefix("the server protects its API for administrators")))))
 	})
+	t.Run("only selected checks count as not tested", func(t *testing.T) {
+		log := verdicts(t, true, engine.Options{Select: []string{ofClients, ofAdministrators}})
+		gomega.NewWithT(t).Expect(conformance.NotTested(reports.Assemble(log))).To(gomega.ConsistOf(
+			gomega.HaveField("Details", gomega.ConsistOf(gomega.HaveSuffix("--user (1)")))))
+	})
 	t.Run("other implementation", func(t *testing.T) {
 		log := verdicts(t, false, engine.Options{Select: []string{ofAdministrators}})
 		gomega.NewWithT(t).Expect(log.Results).To(result(ofAdministrators, reports.Undeclared, "name an administrator with --user"))
