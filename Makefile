@@ -20,7 +20,9 @@ except = $(filter-out $(shell $(GO) list $(1)),$(shell $(GO) list ./...))
 # These share no memory, and the race detector makes them 20 times slower. Add no package that uses sync.Map or atomic
 # values: its copies of their generic code can replace the instrumented ones, which gives false reports everywhere.
 PURE := golang.org/x/crypto/blowfish github.com/HdrHistogram/hdrhistogram-go compress/flate
-RACE := -race $(PURE:%=-gcflags=%=-race=false)
+# The race detector crashes when two threads fire timers of one virtual clock: https://go.dev/issue/78156. It finds races with one
+# thread too, because it looks for accesses without synchronization, not for simultaneous ones.
+RACE := -race -cpu 1 $(PURE:%=-gcflags=%=-race=false)
 
 .PHONY: help
 help: ## Show what can be made
