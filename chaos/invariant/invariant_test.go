@@ -47,6 +47,11 @@ func (s script) fault(kind cluster.Kind, from, to int, effect cluster.Effect, no
 	s.add(reports.KindMark, EventFault, from, to, Fault{Fault: cluster.Fault{Kind: kind, Nodes: nodes}, Undone: time.Duration(to-from) * time.Second, Effect: effect})
 }
 
+func named(name string) invariant.Invariant {
+	all := invariant.All()
+	return all[slices.IndexFunc(all, func(i invariant.Invariant) bool { return i.Name == name })]
+}
+
 func historyOf(t *testing.T, kind Kind, write func(script)) *History {
 	t.Helper()
 	var events []reports.Event
@@ -150,8 +155,7 @@ func TestBoundaries(t *testing.T) {
 		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			all := invariant.All()
-			tested := all[slices.IndexFunc(all, func(i invariant.Invariant) bool { return i.Name == c.invariant })]
+			tested := named(c.invariant)
 			for bad, code := range []string{"", c.code} {
 				h := historyOf(t, c.kind, func(s script) { c.write(s, bad) })
 				if result := tested.Check(h, invariant.LimitsOf("2.5")); result.Code != code || (result.Verdict == reports.Pass) != (code == "") {
@@ -170,10 +174,8 @@ func TestRivalWritesAreShownInOrder(t *testing.T) {
 		s.write(3, Operation{Old: "a", Value: "c"})
 		s.shows(0, 9, 9, "b")
 	})
-	all := invariant.All()
-	tested := all[slices.IndexFunc(all, func(i invariant.Invariant) bool { return i.Name == "compare-and-set" })]
 	var seconds []float64
-	for _, e := range tested.Check(h, invariant.LimitsOf("2.5")).Evidence {
+	for _, e := range named("compare-and-set").Check(h, invariant.LimitsOf("2.5")).Evidence {
 		seconds = append(seconds, e.Sent.Seconds())
 	}
 	if expected := []float64{2, 3, 9}; !slices.Equal(seconds, expected) {
