@@ -90,7 +90,7 @@ type CheckResult struct {
 	Allowed   *AllowedTime `json:"allowed,omitempty"`
 	Timelines []string     `json:"timelines"`
 	Labels    []string     `json:"labels"`
-	// Unselected is true if the selection of the run leaves the check out. One that does not apply is inapplicable even then.
+	// Unselected is true if the user did not select the check. Its verdict is then not-run, or inapplicable if it does not apply.
 	Unselected bool `json:"unselected,omitempty"`
 	// Select are the flags that make the command of the run run only this check.
 	Select string `json:"select"`

@@ -154,10 +154,10 @@ func target(f Facts) (reasons []string) {
 	return append(reasons, queue(f)...)
 }
 
-// queue finds requests that waited for a free worker for longer than they then waited for the server.
+// queue returns a reason if requests waited longer for a free worker than for their answer.
 func queue(f Facts) []string {
-	// A percentile is 0 if there are too few requests for it. Without the 99th, a late load generator goes unnoticed, so only long
-	// waits count.
+	// Short tests have too few requests for the higher percentiles, which are then 0. Only long waits count in such tests, because
+	// isLate needs the 99th percentile to notice a late load generator.
 	which, least, figure := "the average", maxLateness, func(l result.Latency) float64 { return l.Mean }
 	switch {
 	case f.Total.Response.P99 > 0:
