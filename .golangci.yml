@@ -37,7 +37,7 @@ linters:
       forbid:
         - pattern: \.Skip(f|Now)?$
           pkg: ^testing$
-          msg: use internal/testenv, which fails in CI
+          msg: use internal/test/testenv, which fails in CI
     gocritic:
       disabled-checks:
         - ifElseChain
@@ -88,7 +88,7 @@ linters:
       - path: _test\.go
         text: should not use dot imports
       # These are programs that were written for the first release.
-      - path: ^(refserver/)?internal/released/
+      - path: ^(internal/test|refserver/internal)/compat/
         text: SA1019
 formatters:
   enable:

@@ -6,11 +6,11 @@ BIN := $(CURDIR)/.bin
 export PATH := $(BIN):$(PATH)
 
 # These run many servers in virtual time: too heavy for the race detector, which sees the same code in other tests.
-VIRTUAL := ./bench ./chaos ./conformance/selftest ./conformance/specs ./conformance/suites/... ./internal/released ./internal/replay
+VIRTUAL := ./bench ./chaos ./conformance/selftest ./conformance/specs ./conformance/suites/... ./internal/test/compat ./refserver/internal/replay
 # These start no goroutines.
 SEQUENTIAL := ./bench/compare ./bench/history ./bench/merge ./bench/report ./bench/result ./bench/scenario ./chaos/invariant \
 	./chaos/scenario ./conformance/internal/components ./conformance/match ./conformance/requirements ./docs \
-	./internal/architecture ./internal/archive ./internal/benchdiff ./internal/mutants ./internal/spring ./internal/yamlfile \
+	./internal/test/architecture ./internal/launch/archive ./cmd/nacos-tck/internal/bench/benchdiff ./internal/mutants ./internal/spring ./internal/yamlfile \
 	./refserver/behaviour/...
 # The official Go client replaces its connection without a lock.
 RACY := ./fixtures/nacossdk
@@ -80,14 +80,14 @@ format: $(BIN)/.built ## Format all Go files
 bench: ## Run all benchmarks
 	$(GO) test -run '^$$' -bench . -benchmem ./...
 
-# Scenarios and recordings are in internal/replay/testdata; the package comment of internal/replay explains them.
+# Scenarios and recordings are in refserver/internal/replay/testdata; the package comment of refserver/internal/replay explains them.
 LINES ?=
 AREAS ?=
 ONLY ?=
 SERVER ?=
 CONSOLE ?=
 PROFILE ?= plain
-REPLAY = $(GO) -C internal/replay test -count=1 -timeout 60m -run '^TestRecordings$$' -args -areas '$(AREAS)' -only '$(ONLY)' \
+REPLAY = $(GO) -C refserver/internal/replay test -count=1 -timeout 60m -run '^TestRecordings$$' -args -areas '$(AREAS)' -only '$(ONLY)' \
 	-server '$(SERVER)' -console '$(CONSOLE)' -profile '$(PROFILE)'
 .PHONY: golden
 golden: ## Compare the reference server, or your own SERVER, with recordings of real ones: LINES, AREAS, ONLY, DESTRUCTIVE (1 minute)

@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"github.com/nacos-tck/nacos-tck/chaos"
-	"github.com/nacos-tck/nacos-tck/chaos/cluster"
-	"github.com/nacos-tck/nacos-tck/chaos/cluster/inprocess"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
 )

@@ -11,10 +11,10 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos"
-	"github.com/nacos-tck/nacos-tck/chaos/cluster/inprocess"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"

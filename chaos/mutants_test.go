@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos"
-	"github.com/nacos-tck/nacos-tck/chaos/cluster/inprocess"
+	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
 )

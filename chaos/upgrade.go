@@ -8,10 +8,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/release"

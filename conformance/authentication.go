@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/suites/auth"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/auth"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"

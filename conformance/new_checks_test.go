@@ -15,7 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/internal/checkid"
-	"github.com/nacos-tck/nacos-tck/internal/golden"
+	"github.com/nacos-tck/nacos-tck/internal/test/golden"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 

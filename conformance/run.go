@@ -7,9 +7,9 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/suites/auth"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/auth"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/suites/config"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/config"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/redo"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"

@@ -12,7 +12,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"github.com/nacos-tck/nacos-tck/internal/testenv"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
 // stub stands for nacos-tck. It prints its arguments, writes reports, and ends with the code in EXIT_<second argument>.

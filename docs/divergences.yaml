@@ -1,7 +1,7 @@
 # Where the reference server differs from the recordings of real servers on purpose. `make golden` and the tests fail on
 # every other difference, and on an entry that is out of date.
 #
-#   scenario   its name in internal/replay/testdata/scenarios
+#   scenario   its name in refserver/internal/replay/testdata/scenarios
 #   lines      the lines of the reference server that differ; 3.1 stands for the releases 3.1 of line 3.0
 #   differs    for each step (* for any step), what `make golden` prints for it; * stands for any text
 #   why        the reason for not doing what the real server does

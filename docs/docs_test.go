@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/nacos-tck/nacos-tck/internal/repository"
+	"github.com/nacos-tck/nacos-tck/internal/test/repository"
 )
 
 const root = ".."

@@ -16,7 +16,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/doctor"
 	"github.com/nacos-tck/nacos-tck/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/testcert"
+	"github.com/nacos-tck/nacos-tck/internal/test/testcert"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/reports/finding"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -34,24 +35,16 @@ type Options struct {
 }
 
 // Level is the importance of a finding.
-type Level string
+type Level = finding.Level
 
 // Problems keep clients from working. Notes may.
 const (
-	Problem Level = "problem"
-	Note    Level = "note"
+	Problem = finding.Problem
+	Note    = finding.Note
 )
 
 // Finding is one cause of trouble.
-type Finding struct {
-	// ID names the cause: "grpc-port".
-	ID    string `json:"id"`
-	Level Level  `json:"level"`
-	// Title says what is wrong, Evidence what the server answered, Next what to do.
-	Title    string `json:"title"`
-	Evidence string `json:"evidence"`
-	Next     string `json:"next"`
-}
+type Finding = finding.Finding
 
 // Report is the result of an examination.
 type Report struct {

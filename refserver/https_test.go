@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/testcert"
+	"github.com/nacos-tck/nacos-tck/internal/test/testcert"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 )

@@ -7,9 +7,9 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/refserver/internal/connector"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/grpcapi"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/metrics"
-	"github.com/nacos-tck/nacos-tck/refserver/internal/tomcat"
 )
 
 // interceptHTTP logs every HTTP request and injects the faults before it is served.
@@ -82,7 +82,7 @@ func (x *exchange) Close() error { return x.body.Close() }
 
 func (x *exchange) WriteHeader(status int) {
 	x.status = status
-	if tomcat.EndsConnection(status) {
+	if connector.EndsConnection(status) {
 		x.Header().Set("Connection", "close")
 	}
 	x.ResponseWriter.WriteHeader(status)

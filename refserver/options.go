@@ -10,9 +10,9 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/config"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/connector"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/grpcapi"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/probe"
-	"github.com/nacos-tck/nacos-tck/refserver/internal/tomcat"
 	"github.com/nacos-tck/nacos-tck/wire/memnet"
 )
 
@@ -128,10 +128,10 @@ type ConnectionLimits = grpcapi.Limits
 func WithConnectionLimits(l ConnectionLimits) Option { return func(o *options) { o.limits = l } }
 
 // HTTPLimits limit the HTTP port and the console.
-type HTTPLimits = tomcat.Limits
+type HTTPLimits = connector.Limits
 
 // DefaultHTTPLimits returns the limits of real servers, which are the same on all lines.
-func DefaultHTTPLimits() HTTPLimits { return tomcat.DefaultLimits() }
+func DefaultHTTPLimits() HTTPLimits { return connector.DefaultLimits() }
 
 // WithHTTPLimits changes the limits of the HTTP port and the console. Start from DefaultHTTPLimits.
 func WithHTTPLimits(l HTTPLimits) Option { return func(o *options) { o.http = l } }

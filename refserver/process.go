@@ -10,11 +10,11 @@ import (
 	"sync"
 
 	"github.com/nacos-tck/nacos-tck/refserver/internal/cluster"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/connector"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/grpcapi"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/rewrite"
-	"github.com/nacos-tck/nacos-tck/refserver/internal/tomcat"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/udppush"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
@@ -99,14 +99,14 @@ func (s *Server) startProcess(st state) *process {
 // httpListener adds TLS and the limits of HTTP to a port.
 func (s *Server) httpListener(on net.Listener) net.Listener {
 	if s.options.https != nil {
-		on = tomcat.TLSListener(on, s.options.https, s.log)
+		on = connector.TLSListener(on, s.options.https, s.log)
 	}
 	return s.options.http.Listener(on)
 }
 
 func (p *process) newHTTP(s *Server, h http.Handler) *http.Server {
 	if s.options.https != nil {
-		h = tomcat.MarkTLS(h)
+		h = connector.MarkTLS(h)
 	}
 	server := s.options.http.Server(h)
 	server.ConnState, server.ErrorLog = p.trackConn, slog.NewLogLogger(s.log.Handler(), slog.LevelDebug)

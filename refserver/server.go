@@ -15,11 +15,11 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/clock"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/cluster"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/connector"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/listener"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/metrics"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/raftlog"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/store"
-	"github.com/nacos-tck/nacos-tck/refserver/internal/tomcat"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/upgrade"
 )
 
@@ -33,7 +33,7 @@ type Server struct {
 	clock          *clock.Clock
 	faults         faults
 	requests       *requestLog
-	access         *tomcat.AccessLog // nil without WithAccessLog
+	access         *connector.AccessLog // nil without WithAccessLog
 	meters         *metrics.Collector
 	beats          *beatSender
 	// instances is beats or, for an external server, its client.
@@ -103,7 +103,7 @@ func newServer(o options) (_ *Server, err error) {
 	s.beats = &beatSender{log: s.log, all: map[instanceID]*registration{}}
 	s.instances = s.beats
 	if o.access != nil {
-		s.access = tomcat.NewAccessLog(o.access, s.b.Server.AccessLogUnit)
+		s.access = connector.NewAccessLog(o.access, s.b.Server.AccessLogUnit)
 	}
 	if err := o.limits.Check(s.b.Connections); err != nil {
 		return nil, fmt.Errorf("refserver: WithConnectionLimits: %w", err)

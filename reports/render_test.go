@@ -16,7 +16,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/internal/golden"
+	"github.com/nacos-tck/nacos-tck/internal/test/golden"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 

@@ -13,7 +13,7 @@ import (
 	. "github.com/onsi/gomega"
 	validator "github.com/santhosh-tekuri/jsonschema/v6"
 
-	"github.com/nacos-tck/nacos-tck/internal/golden"
+	"github.com/nacos-tck/nacos-tck/internal/test/golden"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 

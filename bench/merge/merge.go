@@ -9,11 +9,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/bench/internal/histogramlog"
 	"github.com/nacos-tck/nacos-tck/bench/internal/identity"
 	"github.com/nacos-tck/nacos-tck/bench/internal/threshold"
 	"github.com/nacos-tck/nacos-tck/bench/record"
 	"github.com/nacos-tck/nacos-tck/bench/result"
-	"github.com/nacos-tck/nacos-tck/internal/histogramlog"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/reports"
 )

@@ -8,8 +8,8 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/nacos-tck/nacos-tck/bench/internal/histogramlog"
 	"github.com/nacos-tck/nacos-tck/bench/result"
-	"github.com/nacos-tck/nacos-tck/internal/histogramlog"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
 

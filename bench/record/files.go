@@ -14,8 +14,8 @@ import (
 	"github.com/HdrHistogram/hdrhistogram-go"
 	vegeta "github.com/tsenart/vegeta/v12/lib"
 
+	"github.com/nacos-tck/nacos-tck/bench/internal/histogramlog"
 	"github.com/nacos-tck/nacos-tck/bench/result"
-	"github.com/nacos-tck/nacos-tck/internal/histogramlog"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"github.com/HdrHistogram/hdrhistogram-go"
 
+	"github.com/nacos-tck/nacos-tck/bench/internal/histogramlog"
 	"github.com/nacos-tck/nacos-tck/bench/result"
-	"github.com/nacos-tck/nacos-tck/internal/histogramlog"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
 

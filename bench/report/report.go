@@ -11,10 +11,10 @@ import (
 	"github.com/HdrHistogram/hdrhistogram-go"
 
 	"github.com/nacos-tck/nacos-tck/bench"
+	"github.com/nacos-tck/nacos-tck/bench/internal/histogramlog"
 	"github.com/nacos-tck/nacos-tck/bench/record"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
-	"github.com/nacos-tck/nacos-tck/internal/histogramlog"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
 

@@ -14,7 +14,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/report"
 	"github.com/nacos-tck/nacos-tck/bench/result"
-	"github.com/nacos-tck/nacos-tck/internal/testenv"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
 // sample returns a short test of a reference server.

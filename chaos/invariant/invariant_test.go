@@ -6,11 +6,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	. "github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/timeline"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 

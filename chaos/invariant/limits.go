@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 )
 
 // Limits are the times that a cluster may take. They were measured on three nodes with the default settings, and rounded up.

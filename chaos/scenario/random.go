@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 )
 
 // RandomName is the name of all random scenarios, so that they have the same checks.

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 )
 
 // Scenario is a sequence of faults.

@@ -15,8 +15,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/nacos-tck/nacos-tck/internal/repository"
-	"github.com/nacos-tck/nacos-tck/internal/testcert"
+	"github.com/nacos-tck/nacos-tck/internal/test/repository"
+	"github.com/nacos-tck/nacos-tck/internal/test/testcert"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 )
@@ -69,17 +69,19 @@ func textsIn(source string) []string {
 // TestAdviceInSources: the texts of the code behind some commands name only flags that one of these commands has.
 func TestAdviceInSources(t *testing.T) {
 	commandsOf := map[string][]string{
-		"doctor/":             {"doctor"},
-		"internal/spring/":    {"doctor"},
-		"bench/":              {"bench"},
-		"internal/bench":      {"bench"},
-		"chaos/":              {"chaos", "upgrade"},
-		"internal/upgrading/": {"upgrade", "snapshot"},
-		"conformance/":        {"conformance"},
-		"internal/serving/":   {"serve"},
-		"internal/listing/":   {"list", "conformance"},
-		"reports/":            {"conformance", "chaos", "upgrade"},
-		"fixtures/":           {"conformance", "chaos"},
+		"doctor/":                         {"doctor"},
+		"internal/spring/":                {"doctor"},
+		"bench/":                          {"bench"},
+		"cmd/nacos-tck/internal/bench/":   {"bench"},
+		"chaos/":                          {"chaos", "upgrade"},
+		"cmd/nacos-tck/internal/upgrade/": {"upgrade", "snapshot"},
+		"internal/upgrade/":               {"upgrade", "snapshot"},
+		"internal/launch/existing/":       {"chaos"},
+		"conformance/":                    {"conformance"},
+		"cmd/nacos-tck/internal/serve/":   {"serve"},
+		"cmd/nacos-tck/internal/list/":    {"list", "conformance"},
+		"reports/":                        {"conformance", "chaos", "upgrade"},
+		"fixtures/":                       {"conformance", "chaos"},
 	}
 	sources := repository.Files(t, "../..", ".go")
 	for folder, commands := range commandsOf {

@@ -14,8 +14,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench"
 	"github.com/nacos-tck/nacos-tck/bench/report"
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/nacosbench"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
-	"github.com/nacos-tck/nacos-tck/internal/nacosbench"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
 )

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/nacos-tck/nacos-tck/internal/repository"
+	"github.com/nacos-tck/nacos-tck/internal/test/repository"
 )
 
 var (

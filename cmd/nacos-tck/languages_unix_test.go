@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/nacos-tck/nacos-tck/internal/testenv"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
 // javaMain uses the class of the guide. Java runs the first class of a file.

@@ -14,7 +14,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
-	"github.com/nacos-tck/nacos-tck/internal/archive"
+	"github.com/nacos-tck/nacos-tck/internal/launch/archive"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 

@@ -5,15 +5,24 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"runtime/debug"
 	"strings"
 
 	"github.com/spf13/cobra"
-	"golang.org/x/term"
 
-	"github.com/nacos-tck/nacos-tck/internal/exit"
-	"github.com/nacos-tck/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/chaos"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/conformance"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/doctor"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/list"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/report"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/serve"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/version"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -23,7 +32,8 @@ import (
 func Run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.Writer) (code int) {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	stdout, stderr = &output{Writer: stdout, stop: stop}, &output{Writer: stderr, stop: stop}
+	stdout = cli.NewOutput(stdout, stop)
+	stderr = cli.NewOutput(stderr, stop)
 	defer func() {
 		if p := recover(); p != nil {
 			fmt.Fprintf(stderr, "nacos-tck: internal error: %v\n%s", p, debug.Stack())
@@ -66,29 +76,26 @@ A reference server is built in, so every command also runs without a server of y
   nacos-tck serve                                        # run the reference server
   nacos-tck doctor http://127.0.0.1:8848                 # find out why clients cannot connect
   nacos-tck list checks                                  # see what is tested`,
-		Version:       thisTool().Version,
+		Version:       cli.ThisTool().Version,
 		Args:          help.OnlyCommands,
 		SilenceErrors: true,
 		SilenceUsage:  true,
 		RunE:          func(c *cobra.Command, _ []string) error { return c.Help() },
 	}
-	root.SetVersionTemplate(versionText())
+	root.SetVersionTemplate(version.Text())
 	root.PersistentFlags().SortFlags = false
 	help.Use(root)
-	root.AddCommand(newConformance(), newBench(), newChaos(), newUpgrade(), newSnapshot(), newServe(), newDoctor(), newList(), newReport(), newVersion())
+	root.AddCommand(
+		conformance.New(),
+		bench.New(),
+		chaos.New(),
+		upgrade.New(),
+		snapshot.New(),
+		serve.New(),
+		doctor.New(),
+		list.New(),
+		report.New(),
+		version.New(),
+	)
 	return root
-}
-
-// isTerminal takes an input or an output.
-func isTerminal(w any) bool {
-	if o, ok := w.(*output); ok {
-		w = o.Writer
-	}
-	f, ok := w.(*os.File)
-	return ok && term.IsTerminal(int(f.Fd()))
-}
-
-// colored reports whether to write colours to w; see no-color.org.
-func colored(w io.Writer, noColor bool) bool {
-	return !noColor && os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb" && isTerminal(w)
 }

@@ -386,7 +386,7 @@ func TestLists(t *testing.T) {
 func TestServe(t *testing.T) {
 	var stdout bytes.Buffer
 	ready := filepath.Join(t.TempDir(), "ready")
-	address, end := serve(t, ready, &stdout)
+	address, end := runServe(t, ready, &stdout)
 	if _, err := fixtures.Connect(t.Context(), fixtures.Address{URL: address["http"], GRPC: address["grpc"]}); err != nil {
 		t.Errorf("the file appeared, yet: %v", err)
 	}
@@ -437,7 +437,7 @@ func TestServeKeepsDurableState(t *testing.T) {
 	instance := "/nacos/v1/ns/instance?serviceName=demo&ephemeral=false&ip=10.0.0.1&port=8080"
 	for start := range 2 {
 		var stdout bytes.Buffer
-		address, end := serve(t, filepath.Join(t.TempDir(), "ready"), &stdout, "--data", dir)
+		address, end := runServe(t, filepath.Join(t.TempDir(), "ready"), &stdout, "--data", dir)
 		if start == 0 {
 			answer, err := http.Post("http://"+address["http"]+instance, "", nil)
 			if err != nil {
@@ -462,8 +462,8 @@ func TestServeKeepsDurableState(t *testing.T) {
 	run(t, "serve", "--port", "0", "--line", "1.4", "--data", dir).check(t, reports.ExitUsage, "--data", `lines of the model "2.x"`)
 }
 
-// serve runs the command serve on any ports. It returns what the ready file names, and what ends the server.
-func serve(t *testing.T, ready string, stdout io.Writer, args ...string) (address map[string]string, end func()) {
+// runServe runs the command serve on any ports. It returns what the ready file names, and what ends the server.
+func runServe(t *testing.T, ready string, stdout io.Writer, args ...string) (address map[string]string, end func()) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan int)
@@ -503,7 +503,7 @@ func TestServeWithAConsole(t *testing.T) {
 		return r.StatusCode
 	}
 	var stdout bytes.Buffer
-	address, end := serve(t, filepath.Join(t.TempDir(), "ready"), &stdout, "--line", "3.0", "--compat", "admin")
+	address, end := runServe(t, filepath.Join(t.TempDir(), "ready"), &stdout, "--line", "3.0", "--compat", "admin")
 	defer func() {
 		end()
 		for _, expected := range []string{"console http://" + address["console"], "/v3/client/ns/instance/list?serviceName=demo"} {
@@ -523,7 +523,7 @@ func TestServeWithAConsole(t *testing.T) {
 	}
 	_, port, _ := net.SplitHostPort(address["console"])
 	run(t, "serve", "--line", "3.0", "--port", "0", "--console-port", port).check(t, reports.ExitUsage, "--console-port", "choose another")
-	other, endOther := serve(t, filepath.Join(t.TempDir(), "ready"), t.Output(), "--line", "3.0", "--console-port", "-1")
+	other, endOther := runServe(t, filepath.Join(t.TempDir(), "ready"), t.Output(), "--line", "3.0", "--console-port", "-1")
 	if other["console"] != "" {
 		t.Errorf("expected no console, found one at %s", other["console"])
 	}

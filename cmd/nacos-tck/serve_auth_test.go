@@ -44,7 +44,7 @@ func TestPrintedCommandsWork(t *testing.T) {
 	} {
 		t.Run(flags, func(t *testing.T) {
 			stdout := make(texts, 10)
-			_, end := serve(t, filepath.Join(t.TempDir(), "ready"), stdout, append(strings.Fields(flags), "--console-port", "-1")...)
+			_, end := runServe(t, filepath.Join(t.TempDir(), "ready"), stdout, append(strings.Fields(flags), "--console-port", "-1")...)
 			defer end()
 			greeting := <-stdout
 			if strings.Contains(greeting, "pa&ss") || strings.Contains(greeting, "pa%26ss") {
@@ -85,7 +85,7 @@ func TestPrintedAdvice(t *testing.T) {
 		"--line 2.5 --auth on --auth-identity a:b": "sleep 15",
 	} {
 		stdout := make(texts, 10)
-		_, end := serve(t, filepath.Join(t.TempDir(), "ready"), stdout, append(strings.Fields(flags), secret)...)
+		_, end := runServe(t, filepath.Join(t.TempDir(), "ready"), stdout, append(strings.Fields(flags), secret)...)
 		if found := <-stdout; !strings.Contains(found, says) {
 			t.Errorf("%s: expected %q, found\n%s", flags, says, found)
 		}

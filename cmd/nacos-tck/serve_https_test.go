@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/nacos-tck/nacos-tck/internal/testcert"
+	"github.com/nacos-tck/nacos-tck/internal/test/testcert"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -19,7 +19,7 @@ func TestServeHTTPS(t *testing.T) {
 		t.Run(flags, func(t *testing.T) {
 			stdout := make(texts, 10)
 			args := append(strings.Fields(flags), "--https", "--tls-cert", cert.CertFile, "--tls-key", cert.KeyFile, "--tls-client-ca", ca.File)
-			ports, end := serve(t, filepath.Join(t.TempDir(), "ready"), stdout, args...)
+			ports, end := runServe(t, filepath.Join(t.TempDir(), "ready"), stdout, args...)
 			defer end()
 			greeting := <-stdout
 			for name, address := range ports {

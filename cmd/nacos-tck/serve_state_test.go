@@ -37,7 +37,7 @@ func TestServeSeedAndDump(t *testing.T) {
 		{"--seed", dumps[0], "--data", data, "--dump", dumps[1]},
 		{"--data", data, "--dump", dumps[2]},
 	} {
-		address, end := serve(t, filepath.Join(t.TempDir(), "ready"), t.Output(), args...)
+		address, end := runServe(t, filepath.Join(t.TempDir(), "ready"), t.Output(), args...)
 		if i == 0 {
 			answer, err := http.Post("http://"+address["http"]+mine+"&content=a%0D%0Ab", "", nil)
 			if err != nil || answer.StatusCode != http.StatusOK {

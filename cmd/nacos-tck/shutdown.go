@@ -2,11 +2,8 @@ package main
 
 import (
 	"context"
-	"errors"
-	"io"
 	"os"
 	"os/signal"
-	"sync"
 	"syscall"
 
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -36,29 +33,4 @@ func withSignals(parent context.Context) context.Context {
 		}
 	}()
 	return ctx
-}
-
-// output is stdout or stderr. When its reader is gone, for example a closed terminal or head(1), it stops the command like a
-// signal and drops further output. Like a file, it can be used by several goroutines.
-type output struct {
-	io.Writer
-	stop context.CancelFunc
-
-	mu     sync.Mutex
-	closed bool
-}
-
-func (o *output) Write(p []byte) (int, error) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	if o.closed {
-		return len(p), nil
-	}
-	n, err := o.Writer.Write(p)
-	if errors.Is(err, syscall.EPIPE) || errors.Is(err, syscall.EIO) {
-		o.closed = true
-		o.stop()
-		return len(p), nil
-	}
-	return n, err
 }

@@ -19,7 +19,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/testcert"
+	"github.com/nacos-tck/nacos-tck/internal/test/testcert"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
 )

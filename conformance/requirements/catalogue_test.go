@@ -12,7 +12,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/nacos-tck/nacos-tck/internal/golden"
+	"github.com/nacos-tck/nacos-tck/internal/test/golden"
 )
 
 func TestCatalogueIsValidAndItsPagesAreCurrent(t *testing.T) {

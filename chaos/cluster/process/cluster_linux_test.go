@@ -14,10 +14,10 @@ import (
 	. "github.com/onsi/gomega"
 	"github.com/prometheus/procfs"
 
-	"github.com/nacos-tck/nacos-tck/chaos/cluster"
-	"github.com/nacos-tck/nacos-tck/chaos/journal"
-	"github.com/nacos-tck/nacos-tck/internal/process"
-	"github.com/nacos-tck/nacos-tck/internal/testenv"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/launch/process"
+	"github.com/nacos-tck/nacos-tck/internal/launch/teardown"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
 // allowsNamespaces asks another program, so that a defect of this package cannot pass for a limit of the machine.
@@ -89,12 +89,12 @@ func TestKilledToolLeavesNothing(t *testing.T) {
 			g.Eventually(func() []procfs.ProcStat { return process.Descendants(tool.Process.Pid) }).Should(ContainElements(HaveField("Comm", "sleep"), HaveField("State", "T")))
 			started := process.Descendants(tool.Process.Pid)
 			g.Expect(os.ReadFile("/proc/self/mounts")).NotTo(ContainSubstring(os.TempDir()))
-			g.Expect(journal.Recover(t.Context())).To(Equal(journal.Report{Running: 1}))
+			g.Expect(teardown.Recover(t.Context())).To(Equal(teardown.Report{Running: 1}))
 
 			g.Expect(syscall.Kill(-tool.Process.Pid, syscall.SIGKILL)).To(Succeed())
 			tool.Wait()
 			g.Eventually(func() []procfs.ProcStat { return slices.DeleteFunc(slices.Clone(started), hasEnded) }).Should(BeEmpty())
-			g.Expect(journal.Recover(t.Context())).To(HaveField("Done", ConsistOf(HavePrefix("remove the directory"))))
+			g.Expect(teardown.Recover(t.Context())).To(HaveField("Done", ConsistOf(HavePrefix("remove the directory"))))
 		})
 	}
 }

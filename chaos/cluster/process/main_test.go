@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 

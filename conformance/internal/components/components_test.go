@@ -10,7 +10,7 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
-	"github.com/nacos-tck/nacos-tck/internal/golden"
+	"github.com/nacos-tck/nacos-tck/internal/test/golden"
 )
 
 const header = `<!-- Generated from conformance/internal/components/components.yaml. Change that file, then run: make generate -->

@@ -15,7 +15,7 @@ import (
 	"github.com/moby/moby/client"
 	. "github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/launch"
 	"github.com/nacos-tck/nacos-tck/wire"
 )

@@ -8,9 +8,9 @@ import (
 
 	"github.com/moby/moby/client"
 
-	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/launch/faults"
-	"github.com/nacos-tck/nacos-tck/internal/process"
+	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 )
 
 // CanInject implements cluster.Cluster.

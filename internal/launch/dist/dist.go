@@ -13,8 +13,8 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/nacos-tck/nacos-tck/internal/archive"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
+	"github.com/nacos-tck/nacos-tck/internal/launch/archive"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 

@@ -18,7 +18,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/launch"
-	"github.com/nacos-tck/nacos-tck/internal/process"
+	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 )
 
 // ofInstallation matches the properties that tie an installed server to its database, cluster, addresses and directories. A folder

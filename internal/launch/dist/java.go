@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/shell"
+	"github.com/nacos-tck/nacos-tck/internal/launch/shell"
 )
 
 // java is a Java runtime.

@@ -13,10 +13,10 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/launch"
-	"github.com/nacos-tck/nacos-tck/internal/process"
-	"github.com/nacos-tck/nacos-tck/internal/process/supervisor"
+	"github.com/nacos-tck/nacos-tck/internal/launch/process"
+	"github.com/nacos-tck/nacos-tck/internal/launch/process/supervisor"
+	"github.com/nacos-tck/nacos-tck/internal/launch/shell"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
-	"github.com/nacos-tck/nacos-tck/internal/shell"
 )
 
 // Settings say how to run a distribution.

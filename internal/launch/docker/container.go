@@ -11,9 +11,9 @@ import (
 	"github.com/moby/moby/client"
 	"github.com/testcontainers/testcontainers-go"
 
-	"github.com/nacos-tck/nacos-tck/internal/archive"
+	"github.com/nacos-tck/nacos-tck/internal/launch/archive"
+	"github.com/nacos-tck/nacos-tck/internal/launch/shell"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
-	"github.com/nacos-tck/nacos-tck/internal/shell"
 )
 
 // Status returns how a container has ended, or "" while it runs.

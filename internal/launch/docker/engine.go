@@ -17,7 +17,7 @@ import (
 	"github.com/testcontainers/testcontainers-go"
 	"github.com/testcontainers/testcontainers-go/log"
 
-	"github.com/nacos-tck/nacos-tck/chaos/journal"
+	"github.com/nacos-tck/nacos-tck/internal/launch/teardown"
 )
 
 // Engine is a Docker engine, for one run.
@@ -29,7 +29,7 @@ type Engine struct {
 	Run string
 
 	provider *testcontainers.DockerProvider
-	journal  *journal.Journal
+	journal  *teardown.Journal
 }
 
 const runLabel = "nacos-tck.chaos"
@@ -46,7 +46,7 @@ func Find(ctx context.Context) (*Engine, error) {
 			strings.ReplaceAll(err.Error(), "\n", "; "))
 	}
 	e := &Engine{APIClient: provider.Client(), provider: provider, Run: "nacos-tck-" + strings.ToLower(rand.Text()[:10])}
-	e.journal = journal.New("containers", Actions())
+	e.journal = teardown.New("containers", Actions())
 	if e.Host, err = provider.DaemonHost(ctx); err != nil {
 		return nil, errors.Join(err, provider.Close())
 	}
@@ -56,7 +56,7 @@ func Find(ctx context.Context) (*Engine, error) {
 	return e, nil
 }
 
-// Open is Find for an engine whose Close removes all that has its labels. If the run is killed, journal.Recover does.
+// Open is Find for an engine whose Close removes all that has its labels. If the run is killed, teardown.Recover does.
 func Open(ctx context.Context) (*Engine, error) {
 	e, err := Find(ctx)
 	if err != nil {
@@ -121,14 +121,14 @@ func (e *Engine) Gateway(ctx context.Context) (address netip.Addr, isLocal bool)
 
 const removeAction = "remove-containers"
 
-// Actions lets journal.Recover remove what a killed run has left in the engine.
-func Actions() journal.Actions { return journal.Actions{removeAction: removeRun} }
+// Actions lets teardown.Recover remove what a killed run has left in the engine.
+func Actions() teardown.Actions { return teardown.Actions{removeAction: removeRun} }
 
-func (e *Engine) removal() journal.Step {
-	return journal.Step{Description: "remove the containers, networks and volumes " + e.Run + "-*", Action: removeAction, Object: e.Run, Place: e.DaemonHost()}
+func (e *Engine) removal() teardown.Step {
+	return teardown.Step{Description: "remove the containers, networks and volumes " + e.Run + "-*", Action: removeAction, Object: e.Run, Place: e.DaemonHost()}
 }
 
-func removeRun(ctx context.Context, s journal.Step) (problems error) {
+func removeRun(ctx context.Context, s teardown.Step) (problems error) {
 	ctx, cancel := Uninterrupted(ctx)
 	defer cancel()
 	e, err := Find(ctx)

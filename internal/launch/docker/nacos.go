@@ -13,7 +13,7 @@ import (
 	"github.com/moby/moby/api/types/network"
 
 	"github.com/nacos-tck/nacos-tck/internal/launch"
-	"github.com/nacos-tck/nacos-tck/internal/process"
+	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 

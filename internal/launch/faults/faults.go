@@ -8,7 +8,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 

@@ -17,11 +17,11 @@ import (
 
 	driver "github.com/go-sql-driver/mysql"
 
-	"github.com/nacos-tck/nacos-tck/chaos/cluster"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/journal"
 	"github.com/nacos-tck/nacos-tck/internal/launch/faults"
+	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/internal/process"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 

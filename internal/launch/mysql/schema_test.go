@@ -6,7 +6,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/internal/testenv"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
 func TestSchemasOnARealServer(t *testing.T) {

@@ -22,9 +22,9 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/launch"
 	"github.com/nacos-tck/nacos-tck/internal/launch/docker"
+	"github.com/nacos-tck/nacos-tck/internal/launch/process"
+	"github.com/nacos-tck/nacos-tck/internal/launch/process/supervisor"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
-	"github.com/nacos-tck/nacos-tck/internal/process"
-	"github.com/nacos-tck/nacos-tck/internal/process/supervisor"
 )
 
 // Image is the database for machines that have none installed.

@@ -15,11 +15,11 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/launch"
-	"github.com/nacos-tck/nacos-tck/internal/process"
-	"github.com/nacos-tck/nacos-tck/internal/process/supervisor"
+	"github.com/nacos-tck/nacos-tck/internal/launch/process"
+	"github.com/nacos-tck/nacos-tck/internal/launch/process/supervisor"
 )
 
 // Options describe a cluster.

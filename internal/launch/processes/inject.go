@@ -7,8 +7,8 @@ import (
 	"runtime"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/chaos/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/launch/faults"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"

@@ -8,8 +8,8 @@ import (
 
 	"github.com/prometheus/procfs"
 
-	"github.com/nacos-tck/nacos-tck/chaos/cluster"
-	"github.com/nacos-tck/nacos-tck/internal/process"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 )
 
 // Ended implements cluster.Monitor.

@@ -7,12 +7,12 @@ import (
 	"net"
 	"net/netip"
 
-	"github.com/nacos-tck/nacos-tck/chaos/cluster"
-	"github.com/nacos-tck/nacos-tck/chaos/netswitch"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/launch"
 	"github.com/nacos-tck/nacos-tck/internal/launch/faults"
-	"github.com/nacos-tck/nacos-tck/internal/process/supervisor"
+	"github.com/nacos-tck/nacos-tck/internal/launch/netswitch"
+	"github.com/nacos-tck/nacos-tck/internal/launch/process/supervisor"
 )
 
 const (

@@ -11,8 +11,8 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/chaos/cluster"
-	"github.com/nacos-tck/nacos-tck/internal/process/supervisor"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/launch/process/supervisor"
 )
 
 // echoNetwork has two nodes. It returns a function for each TCP connection between them, which sends 600 bytes there and back.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"sync/atomic"
 
-	"github.com/nacos-tck/nacos-tck/internal/process"
+	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 )
 
 // node implements launch.Node.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/nacos-tck/nacos-tck/internal/golden"
+	"github.com/nacos-tck/nacos-tck/internal/test/golden"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 )
 

@@ -1,0 +1,141 @@
+// Package benchdiff reads saved results of load tests and prints their differences.
+package benchdiff
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"math"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"text/tabwriter"
+
+	"github.com/nacos-tck/nacos-tck/bench"
+	"github.com/nacos-tck/nacos-tck/bench/compare"
+	"github.com/nacos-tck/nacos-tck/bench/record"
+	"github.com/nacos-tck/nacos-tck/bench/report"
+	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// Compare prints the differences of two saved results. If they cannot be compared, the error has reports.ExitInconclusive.
+func Compare(w io.Writer, before, after string, most float64) error {
+	x, err := Read(before)
+	if err != nil {
+		return err
+	}
+	y, err := Read(after)
+	if err != nil {
+		return err
+	}
+	var doubts []string
+	if scaling := compare.Clusters(x, y); scaling != nil {
+		doubts, err = scaling.Doubts, writeScaling(w, scaling, x, y)
+	} else {
+		comparison := compare.ResultsWithin(x, y, most)
+		doubts, err = comparison.Doubts, write(w, comparison)
+	}
+	if err == nil && len(doubts) > 0 {
+		return exit.With(reports.ExitInconclusive, nil)
+	}
+	return exit.Defect(err)
+}
+
+func writeScaling(w io.Writer, s *compare.Scaling, runs ...*benchresult.Run) error {
+	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(table, "nodes\trequests/s\tverdict")
+	for _, r := range runs {
+		fmt.Fprintf(table, "%d\t%.0f\t%s\n", max(1, r.Load.Nodes), r.Total.Rate, r.Verdict.Value)
+	}
+	verdict := fmt.Sprintf("Efficiency: a node of the second cluster answers %.0f %% of what one of the first does.", 100*s.Efficiency)
+	if len(s.Doubts) > 0 {
+		verdict = "The results cannot be compared:\n  " + strings.Join(s.Doubts, "\n  ")
+	}
+	fmt.Fprintf(table, "\n%s\n", plaintext.Escape(verdict))
+	return table.Flush()
+}
+
+// Read reads a result from its directory or its file.
+func Read(path string) (*benchresult.Run, error) {
+	if info, err := os.Stat(path); err == nil && info.IsDir() {
+		path = filepath.Join(path, bench.ResultFile)
+	}
+	run, err := benchresult.Read(path)
+	if err != nil {
+		return nil, exit.Usage("expected the result of a load test (bench --out DIRECTORY): %w", err)
+	}
+	record.AddPercentiles(run, filepath.Join(filepath.Dir(path), bench.HistogramsFile))
+	return run, nil
+}
+
+// ParseMax reads the value of --max, and returns 0.05 for 5%.
+func ParseMax(text string) (float64, error) {
+	most, err := strconv.ParseFloat(strings.TrimSuffix(text, "%"), 64)
+	if err != nil || !(most >= 0) || math.IsInf(most, 0) {
+		return 0, exit.Usage("--max: expected a percentage such as 5%%, found %q", text)
+	}
+	return max(most/100, 1e-9), nil // 0 would select the default of a pair
+}
+
+// Gate compares a saved result with a baseline, as Judge does. With a directory, it also writes the files for CI there.
+func Gate(w io.Writer, baseline *benchresult.Run, path string, most float64, out string) error {
+	run, err := Read(path)
+	if err != nil {
+		return err
+	}
+	comparison := compare.ResultsWithin(baseline, run, most)
+	verdict := Judge(w, comparison, run.Thresholds...)
+	results := []*report.Result{{Run: baseline, Name: "old"}, {Run: run, Name: "new"}}
+	return cmp.Or(Save(out, report.Summary{Comparison: &comparison, Results: results}), verdict)
+}
+
+// Save writes the files for CI to a directory, unless its name is empty.
+func Save(directory string, s report.Summary) error {
+	if directory == "" {
+		return nil
+	}
+	if err := cmp.Or(os.MkdirAll(directory, 0o755), s.Save(directory)); err != nil {
+		return exit.Usage("--out: expected a directory that can be written: %w: name another", err)
+	}
+	return nil
+}
+
+// Judge prints a comparison and thresholds. Unless the server passes, the error has the exit code.
+func Judge(w io.Writer, c compare.Comparison, thresholds ...benchresult.Threshold) error {
+	if err := write(w, c); err != nil {
+		return exit.Defect(err)
+	}
+	failed, open := c.Outcome() == compare.Worse, c.Outcome() == compare.Unresolved
+	for _, t := range thresholds {
+		fmt.Fprintln(w, "Threshold", plaintext.Line(t.String()))
+		failed, open = failed || t.Failed(), open || !t.Met
+	}
+	switch {
+	case failed:
+		return exit.With(reports.ExitFailed, nil)
+	case open:
+		return exit.With(reports.ExitInconclusive, nil)
+	}
+	return nil
+}
+
+func write(w io.Writer, c compare.Comparison) error {
+	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	if len(c.Figures) > 0 {
+		fmt.Fprintln(table, "old\tnew\tchange (95 % confidence)\t")
+	}
+	for _, f := range c.Figures {
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n",
+			benchresult.Milliseconds(f.Old), benchresult.Milliseconds(f.New), f.Difference(), f.Verdict, plaintext.Line(f.Name))
+	}
+	verdict := fmt.Sprintf("Verdict: %s.", c.Outcome())
+	if len(c.Figures) == 0 {
+		verdict = "The results cannot be compared:"
+	}
+	fmt.Fprintf(table, "\n%s\n  %s\n", verdict, plaintext.Escape(strings.Join(c.Reasons(), "\n  ")))
+	return table.Flush()
+}

@@ -1,0 +1,62 @@
+package benchrun
+
+import (
+	"context"
+
+	"github.com/nacos-tck/nacos-tck/bench"
+	"github.com/nacos-tck/nacos-tck/bench/meter"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/fixtures/target"
+)
+
+// Cost has the values of the flags that say where to read the CPU time and the memory of a server.
+type Cost struct {
+	PID                int
+	Container, Metrics string
+}
+
+// Meter returns the meter, nil without a flag. It tries it, so that a mistake shows before the test.
+func (c Cost) Meter(ctx context.Context, t target.Spec) (m *meter.Meter, err error) {
+	var given []string
+	if c.PID != 0 {
+		given, m = append(given, "--server-pid"), meter.Process(c.PID)
+	}
+	if c.Container != "" {
+		given = append(given, "--server-container")
+		m, err = meter.Container(c.Container)
+	}
+	if c.Metrics != "" {
+		given = append(given, "--server-metrics")
+		m, err = meter.Prometheus(c.Metrics)
+	}
+	switch {
+	case len(given) == 0:
+		return nil, nil
+	case len(given) > 1:
+		return nil, exit.Usage("expected one of %s and %s, found both", given[0], given[1])
+	case t.IsReference():
+		return nil, exit.Usage("%s: expected a server that it belongs to, found none: name it with --target", given[0])
+	case err == nil && t.URL != "" && t.Wait == 0: // other servers may not run yet
+		ctx, cancel := context.WithTimeout(ctx, bench.DefaultTimeout)
+		defer cancel()
+		_, err = m.Read(ctx)
+	}
+	if err != nil {
+		return nil, exit.Usage("%s: %w", given[0], err)
+	}
+	return m, nil
+}
+
+// PairMeters is Cost.Meter for the processes of two servers, or of none.
+func PairMeters(ctx context.Context, pids []int) (meters [2]*meter.Meter, err error) {
+	if len(pids) != 0 && len(pids) != len(meters) {
+		return meters, exit.Usage("--server-pid: expected the ids of both servers, such as 4711,4712, found %d", len(pids))
+	}
+	for i, pid := range pids {
+		meters[i] = meter.Process(pid)
+		if _, err := meters[i].Read(ctx); err != nil {
+			return meters, exit.Usage("--server-pid: %w", err)
+		}
+	}
+	return meters, nil
+}

@@ -1,0 +1,146 @@
+package bench
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/nacos-tck/nacos-tck/bench"
+	"github.com/nacos-tck/nacos-tck/bench/report"
+	"github.com/nacos-tck/nacos-tck/bench/scenario"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchdiff"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchrun"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+func newPair() *cobra.Command {
+	var a, b, most string
+	var turns int
+	f := benchFlags{}
+	c := &cobra.Command{
+		Use:   "pair [SCENARIO|FILE]",
+		Short: "Compare two servers in one test",
+		Long: `Compare two servers in one test. They get the same requests alternately, so that changes of the machine affect both.
+The default scenario is everyday. Without --duration and --turns, the test ends when it has found a difference or ruled out one
+above --max: after 20 seconds to 5 minutes of load. The figures are those of "nacos-tck bench compare", with --a as the old server.
+
+Each server is a URL or a list of them, a distribution, an image with its tag, a shell command with {port}, or a line of
+the reference server. The other flags apply to each server that can have them.
+
+Exit codes: 0 if the second server is not worse, 1 if it is or misses a threshold, 2 if that is neither shown nor ruled out.`,
+		Example: `  nacos-tck bench pair --a nacos-server-2.5.1.zip --b nacos-server-3.0.3.zip
+  nacos-tck bench pair --a 'old/nacos-tck serve --port {port}' --b 'new/nacos-tck serve --port {port}'`,
+		Args: optionalScenario,
+		RunE: func(c *cobra.Command, args []string) (err error) {
+			if most != "" {
+				if f.most, err = benchdiff.ParseMax(most); err != nil {
+					return err
+				}
+			}
+			if a == "" || b == "" {
+				return exit.Usage("expected two servers: name them with --a and --b")
+			}
+			if turns < minTurns {
+				return exit.Usage("--turns: expected at least %d, found %d", minTurns, turns)
+			}
+			if !c.Flags().Changed("duration") && !c.Flags().Changed("turns") {
+				f.Duration, turns = bench.LongestPair, 0
+			}
+			f.Duration = cmp.Or(f.Duration, 2*time.Minute)
+			return f.pair(c, scenarioName(args), f.target.Pair(a, b), turns)
+		},
+	}
+	c.Flags().SortFlags = false
+	c.Flags().StringVar(&a, "a", "", "the first `server`")
+	c.Flags().StringVar(&b, "b", "", "the second `server`")
+	c.Flags().IntVar(&f.Rate, "rate", 0, "`requests` per second; default: that of the scenario")
+	c.Flags().IntVar(&f.Workers, "workers", 0, "`number` of workers instead of a rate; they load one server after the other")
+	c.Flags().DurationVar(&f.Duration, "duration", 0, "`length` of the test; default: until the result is clear, or 2m with --turns")
+	c.Flags().IntVar(&turns, "turns", 40, "`number` of parts of a test with a fixed length, each of which compares the servers once")
+	c.Flags().StringVar(&most, "max", "", "largest `percentage` by which --b may be worse; default: rule out 5%, and fail from a clear 2%")
+	c.Flags().IntSliceVar(&f.pids, "server-pid", nil, "`ids` of the processes of two running servers on this machine (Linux): 4711,4712")
+	c.Flags().StringVar(&f.out, "out", "", "write summary.md, junit.xml and the output of the servers to a `directory`")
+	f.registerThresholds(c.Flags())
+	f.registerCommon(c.Flags())
+	f.target.RegisterAccess(c)
+	f.target.RegisterStart(c)
+	return c
+}
+
+const (
+	minTurns     = 10 // to tell a difference from chance
+	maxTurns     = 2000
+	shortestTurn = 10 * time.Millisecond
+)
+
+func (f *benchFlags) pair(c *cobra.Command, name string, servers [2]target.Spec, turns int) error {
+	a, b := cli.TargetFlags{Spec: servers[0]}, cli.TargetFlags{Spec: servers[1]}
+	if err := cmp.Or(a.Complete(), b.Complete()); err != nil {
+		return err
+	}
+	if a.GRPC != "" && b.GRPC != "" {
+		return exit.Usage("--grpc: it would be the port of both servers: let each have gRPC at its main port + 1000")
+	}
+	f.target.URL = cmp.Or(a.URL, b.URL) // so that it needs a rate
+	s, err := f.Scenario(name, f.target.Spec)
+	if err != nil {
+		return err
+	}
+	if most := min(maxTurns, int(s.Length/(2*shortestTurn))); turns > most {
+		return exit.Usage("--turns: expected at most %d in a test of %s, found %d", most, s.Length, turns)
+	}
+	forA, forB := *f, *f
+	if f.out != "" { // servers of the same kind give their logs the same names
+		forA.out, forB.out = filepath.Join(f.out, "a"), filepath.Join(f.out, "b")
+	}
+	f.meters, err = benchrun.PairMeters(c.Context(), f.pids)
+	if err := cmp.Or(err, benchrun.PrepareOut(forA.out), benchrun.PrepareOut(forB.out)); err != nil {
+		return err
+	}
+	return forA.use(c, a, s, func(first fixtures.Source) error {
+		return forB.use(c, b, s, func(second fixtures.Source) error { return f.compare(c, s, first, second, turns) })
+	})
+}
+
+func (f *benchFlags) compare(c *cobra.Command, s *scenario.Scenario, a, b fixtures.Source, turns int) error {
+	length := "for " + reports.Duration(s.Length)
+	if turns == 0 {
+		length = "until the result is clear, at most " + length
+	}
+	fmt.Fprintln(c.ErrOrStderr(), "sending requests to both servers", length)
+	o := bench.Options{Scenario: s, Seed: uint64(rand.Uint32()), Timeout: f.Timeout, Max: f.most, PairMeters: f.meters}
+	var cleaners []*fixtures.Cleaner
+	for _, source := range []fixtures.Source{a, b} {
+		cleaners = append(cleaners, fixtures.NewCleaner(c.Context(), 0, source.Target().All()...))
+	}
+	pairs, err := bench.Pair(c.Context(), o, a, b, turns)
+	summary := report.Summary{Comparison: &pairs.Comparison, Thresholds: pairs.Thresholds}
+	for _, cleaner := range cleaners {
+		left := cleaner.Finish()
+		summary.CleanupFailures = append(summary.CleanupFailures, left.Failures()...)
+		for _, sentence := range slices.Concat(left.Failures(), left.Notes()) {
+			cli.Notifier(c)(sentence)
+		}
+	}
+	switch {
+	case c.Context().Err() != nil:
+		return exit.With(reports.ExitInterrupted, errors.New("interrupted: the servers are not compared"))
+	case err != nil:
+		return exit.With(reports.ExitTarget, err)
+	}
+	verdict := benchdiff.Judge(c.OutOrStdout(), pairs.Comparison, pairs.Thresholds...)
+	if len(summary.CleanupFailures) > 0 {
+		verdict = exit.With(reports.ExitFailed, nil)
+	}
+	return cmp.Or(benchdiff.Save(f.out, summary), verdict)
+}

@@ -1,0 +1,170 @@
+// Package chaos is the command "chaos": faults, and the invariants that must survive them.
+package chaos
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/list"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/launch/docker"
+	"github.com/nacos-tck/nacos-tck/internal/launch/teardown"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// New returns the command "chaos".
+func New() *cobra.Command {
+	c := newRun()
+	c.Use, c.Short, c.Args = "chaos", "Test whether a cluster stays correct when things break", help.OnlyCommands
+	c.AddCommand(newRun(), newList(), newExplore(), newUndo())
+	return c
+}
+
+func newRun() *cobra.Command {
+	var f Flags
+	c := &cobra.Command{
+		Use:   "run [SCENARIO|FILE]...",
+		Short: "Run scenarios of faults",
+		Long: `Inject faults into a cluster while clients of every generation use it, and check what they have seen.
+
+Without a server of your own, each scenario gets a cluster of built-in reference servers, and the run takes under
+three minutes. On other clusters the scenarios run one after the other, for one to three minutes each.
+
+The nodes of --target get no faults but your own commands of --fault, and these only with --disposable. A run uses unique
+names, and removes its data.
+
+` + help.Verdicts() + "\n\n" + help.ExitCodes(),
+		Example: `  nacos-tck chaos
+  nacos-tck chaos run partition --tier core,complete,strict --out results
+  nacos-tck chaos run kill pause --nodes 3 --process 'nacos-tck serve --host {host} --port {port} --members {members} --data {data}'
+  nacos-tck chaos run kill database-outage --dist nacos-server-2.5.1.zip --mysql start
+  nacos-tck chaos run kill --nodes 3 --image nacos/nacos-server:v2.5.1
+  nacos-tck chaos run kill --target nacos-0,nacos-1,nacos-2 --disposable --fault 'kill=kubectl delete pod nacos-{node}'`,
+		RunE: f.runScenarios,
+	}
+	f.registerCluster(c)
+	f.Register(c)
+	return c
+}
+
+// runScenarios runs the named scenarios, or else all that the cluster can have.
+func (f *Flags) runScenarios(c *cobra.Command, names []string) error {
+	all, command := scenario.Shipped(), "nacos-tck chaos run"
+	var named []scenario.Scenario
+	var labels []string
+	for _, name := range names {
+		found, err := scenario.Find(name)
+		if err != nil {
+			return exit.Usage("%w", err)
+		}
+		for _, s := range found {
+			s.Optional = false
+			all = append(slices.DeleteFunc(all, func(other scenario.Scenario) bool { return other.Name == s.Name }), s)
+			named, labels = append(named, s), append(labels, "area:"+s.Name)
+		}
+		command += " " + plaintext.ShellWord(name)
+	}
+	o, err := f.Options(reports.ChaosRun, command, all)
+	if err != nil {
+		return err
+	}
+	if len(named) > 0 { // the others stay in the plan, so that one file of expectations serves all
+		o.Labels = "(" + strings.Join(labels, " || ") + ")"
+		if f.selection.Labels != "" {
+			o.Labels += " && (" + f.selection.Labels + ")"
+		}
+	}
+	return f.withCluster(c, o, func(o chaos.Options) error {
+		for _, s := range named {
+			if err := o.CanRunScenario(s); err != nil {
+				return exit.Usage("scenario %s: %w", s.Name, err)
+			}
+		}
+		return f.Run(c, o)
+	})
+}
+
+func newList() *cobra.Command {
+	var f list.Options
+	c := &cobra.Command{
+		Use:     "list",
+		Short:   "List the scenarios",
+		Example: "  nacos-tck chaos list\n  nacos-tck chaos list --json   # with the reports that each comes from",
+		Args:    help.NoArguments("it lists all scenarios"),
+		RunE: func(c *cobra.Command, _ []string) error {
+			return list.Show(f, c.OutOrStdout(), scenario.Shipped(), func(s scenario.Scenario) []string {
+				when, text := "default", s.Description
+				if s.Optional {
+					when = "--all"
+				}
+				if len(s.Issues) > 0 {
+					text += fmt.Sprintf(" (nacos#%d)", s.Issues[0])
+				}
+				return []string{s.Name, when, reports.Duration(chaos.Options{}.Length(s)), text}
+			})
+		},
+	}
+	c.Flags().BoolVar(&f.JSON, "json", false, "print JSON")
+	return c
+}
+
+func newUndo() *cobra.Command {
+	var f cli.TargetFlags
+	c := &cobra.Command{
+		Use:   "undo",
+		Short: "Undo the faults of runs that were killed",
+		Long: `Undo the faults of runs that were killed, and remove their containers and files. Runs that are still going on are left alone.
+
+With --target, also remove the data that such runs have left on these servers.`,
+		Example: "  nacos-tck chaos undo\n  nacos-tck chaos undo --target nacos-0,nacos-1,nacos-2",
+		Args:    help.NoArguments("name servers with --target"),
+		RunE: func(c *cobra.Command, _ []string) error {
+			report, err := teardown.Recover(c.Context(), docker.Actions())
+			if f.URL != "" {
+				if len(report.Done) > 0 { // nodes may be starting
+					f.Wait = cmp.Or(f.Wait, chaos.DefaultWait)
+				}
+				err = errors.Join(err, undoData(c, &f, &report))
+			}
+			fmt.Fprintln(c.OutOrStdout(), plaintext.Escape(strings.TrimSpace(report.String())))
+			if err != nil {
+				return exit.With(reports.ExitFailed, err)
+			}
+			return nil
+		},
+	}
+	f.RegisterURL(c)
+	f.RegisterAccess(c)
+	return c
+}
+
+// undoData removes the data that earlier runs have left on the target.
+func undoData(c *cobra.Command, f *cli.TargetFlags, report *teardown.Report) error {
+	if err := f.Complete(); err != nil {
+		return err
+	}
+	return f.Use(c, target.Options{Use: target.Reading, Unsupported: []string{fixtures.GRPC}}, func(servers *target.Servers) error {
+		server := fixtures.NewRemote(servers.Source.Target())
+		server.RecoveryTime = cmp.Or(f.Wait, fixtures.StartTime)
+		changes, err := server.UndoLeftovers(c.Context())
+		if err != nil {
+			report.Unfinished++
+		} else if len(changes) > 0 {
+			report.Done = append(report.Done, undo.Summary(changes))
+		}
+		return err
+	})
+}

@@ -1,0 +1,187 @@
+package chaos
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+	"runtime/debug"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/fixtures/nacossdk"
+	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
+	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// Flags are the flags that chaos and upgrade have in common.
+type Flags struct {
+	cli.ResultFlags
+	Target    cli.TargetFlags
+	selection cli.SelectionFlags
+	seed      uint32
+
+	known *fixtures.Expectations
+}
+
+// DefaultNodes is the smallest cluster that survives the loss of a node.
+const DefaultNodes = 3
+
+func (f *Flags) registerCluster(c *cobra.Command) {
+	f.Target.Nodes = DefaultNodes
+	f.Target.Register(c)
+	f.Target.RegisterFaults(c)
+}
+
+// Register adds the flags that select checks, and those for the results.
+func (f *Flags) Register(c *cobra.Command) {
+	help.AddFlags(c, "Checks", func(flags *pflag.FlagSet) {
+		s := &f.selection
+		flags.StringSliceVar(&s.IDs, "select", nil, "run only these scenarios, invariants or checks: `ids` or prefixes of them, separated by commas")
+		flags.StringSliceVar(&s.Levels, "level", nil, "check only invariants of these `levels`: must, should")
+		flags.StringSliceVar(&s.Tiers, "tier", nil,
+			"check only invariants of these `tiers`: core, complete, strict (what released versions of Nacos do not keep); "+
+				"default: core,complete, and all of what --select or --label chooses")
+		flags.StringVar(&s.Labels, "label", "", "run only checks whose labels match an `expression` of Ginkgo, such as '!area:pause'")
+		flags.Uint32Var(&f.seed, "seed", 0, "`number` that chooses lost packets and random faults; default: a random one")
+		if c.Name() == "run" {
+			flags.BoolVar(&s.All, "all", false, "also run the optional scenarios")
+			flags.DurationVar(&s.Budget, "budget", 0, "skip scenarios that do not fit into a `time` such as 10m")
+		}
+	})
+	help.AddFlags(c, "Results", f.ResultFlags.Register)
+}
+
+// Options checks the flags and returns the options of a run without its cluster.
+func (f *Flags) Options(kind reports.RunKind, command string, scenarios []scenario.Scenario) (chaos.Options, error) {
+	if f.Target.URL != "" {
+		f.Target.Nodes = 0
+	} else if f.Target.Nodes == 0 {
+		return chaos.Options{}, exit.Usage("--nodes: expected at least 1, found 0")
+	}
+	wait := f.Target.Wait
+	if f.Target.URL == "" { // a node may take as long to restart as it did to start
+		wait = cmp.Or(wait, target.DefaultWait)
+	}
+	selection, err := f.selection.Options()
+	selection.Seed = cmp.Or(uint64(f.seed), selection.Seed)
+	return chaos.Options{
+		Options: selection, Scenarios: scenarios, Wait: wait, SDK: nacossdk.SDK{},
+		Header: reports.Header{Kind: kind, Tool: cli.ThisTool(), Mode: "real-time", Command: command, Environment: reports.ThisEnvironment()},
+	}, cmp.Or(err, f.Target.Complete())
+}
+
+// withCluster checks the selection and the files, and then calls use with a running cluster.
+func (f *Flags) withCluster(c *cobra.Command, o chaos.Options, use func(chaos.Options) error) error {
+	return f.WithServers(c, o, target.Faults, func(o chaos.Options, _ *target.Servers) error { return use(o) })
+}
+
+// WithServers is withCluster for servers that are opened for another purpose than faults.
+func (f *Flags) WithServers(c *cobra.Command, o chaos.Options, purpose target.Use, use func(chaos.Options, *target.Servers) error) error {
+	if f.Target.IsReference() && f.Target.Upgrade == "" {
+		o.StartNew = func(ctx context.Context) (cluster.Cluster, error) {
+			return inprocess.Start(ctx, inprocess.Options{Nodes: f.Target.Nodes, Line: cmp.Or(fixtures.LineOf(f.Target.Line), fixtures.DefaultLine)})
+		}
+	}
+	plan, err := chaos.Plan(o)
+	if err != nil {
+		return exit.Usage("%w", err)
+	}
+	if f.known, err = f.ReadExpectations(plan.Checks()); err != nil {
+		return err
+	}
+	if err := f.CheckFiles(); err != nil {
+		return err
+	}
+	o.Expectations, o.Unsupported = f.known.Reports(), f.known.DeclaresUnsupported()
+	needs := target.Options{
+		Use: purpose, Unsupported: o.Unsupported, LogDir: f.Out, Seed: o.Seed, ClockJumps: hasClockJump(o.Scenarios, plan.Record()),
+	}
+	return f.Target.Use(c, needs, func(servers *target.Servers) error {
+		o.Cluster, o.Header.Target = servers.Cluster, describeCluster(servers.Source.Target())
+		o.Header.Command = fmt.Sprintf("%s --seed=%d", f.Target.Command(o.Header.Command), o.Seed)
+		return use(o, servers)
+	})
+}
+
+// describeCluster returns the servers as reports name them.
+func describeCluster(t *fixtures.Target) reports.Target {
+	notes := slices.Clone(t.Assumptions)
+	if t.LineReason != "" && fixtures.LineOf(t.Version) != t.Line {
+		notes = append(notes, fmt.Sprintf("Tested against line %s: %s.", t.Line, t.LineReason))
+	}
+	if c := t.Cluster; c != nil && len(c.Members) > len(t.All()) {
+		notes = append(notes, fmt.Sprintf("The cluster has %d nodes. To watch each of them, name all with --target: %s.",
+			len(c.Members), strings.Join(c.Members, ",")))
+	}
+	return reports.Target{Name: t.Name, Version: t.Version, Notes: notes}
+}
+
+func hasClockJump(scenarios []scenario.Scenario, plan reports.Plan) bool {
+	return slices.ContainsFunc(scenarios, func(s scenario.Scenario) bool {
+		isPlanned := slices.ContainsFunc(plan.Timelines, func(t reports.PlannedTimeline) bool { return t.Area == s.Name })
+		return isPlanned && scenario.Has(s.Steps, cluster.ClockJump)
+	})
+}
+
+// Run runs the scenarios, then prints and saves the results. Its error has the exit code of the run.
+func (f *Flags) Run(c *cobra.Command, o chaos.Options) (err error) {
+	if o.StartNew != nil {
+		defer debug.SetGCPercent(debug.SetGCPercent(50)) // many clusters at once need memory, and little CPU time
+		o.Observer = reports.NewProgress(c.ErrOrStderr(), cli.IsTerminal(c.ErrOrStderr()))
+	} else {
+		o.Notify = cli.Notifier(c)
+	}
+	closeLog := func() error { return nil }
+	if f.Out != "" {
+		sink, err := reports.CreateLog(f.Out)
+		if err != nil {
+			return exit.Usage("%w", err)
+		}
+		o.Sink, closeLog = sink, sink.Close
+	}
+	run, err := chaos.Run(c.Context(), o)
+	if err := errors.Join(err, closeLog()); err != nil {
+		return err
+	}
+	if err := errors.Join(f.saveCaptures(run, o.Cluster), f.Save(run, f.known), cli.PrintRun(c, run, f.Print)); err != nil {
+		return err
+	}
+	for _, step := range f.NextSteps(run) {
+		fmt.Fprintln(c.ErrOrStderr(), step)
+	}
+	return exit.With(run.Exit, nil)
+}
+
+// saveCaptures writes the packets around the first violation of each scenario, if the cluster has kept them.
+func (f *Flags) saveCaptures(run *reports.Run, servers cluster.Cluster) error {
+	const before, after = time.Minute, 10 * time.Second
+	packets, kept := servers.(cluster.Capturer)
+	for _, t := range run.Timelines {
+		if !kept || f.Out == "" || t.Overview == nil || t.Overview.Violation == 0 {
+			continue
+		}
+		name, at := t.Area+".pcap", run.Start.Add(time.Duration((t.Started+t.Overview.Violation)*float64(time.Second)))
+		write := func(w io.Writer) error { return packets.WriteCapture(w, at.Add(-before), at.Add(after)) }
+		if err := atomicfile.Write(filepath.Join(f.Out, name), 0o600, write); err != nil {
+			return fmt.Errorf("write the packet capture: %w", err)
+		}
+		t.Overview.Notes = append(t.Overview.Notes, "The packets between the nodes around the first violation are in "+name+".")
+	}
+	return nil
+}

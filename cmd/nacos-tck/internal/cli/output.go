@@ -1,0 +1,63 @@
+package cli
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"io"
+	"os"
+	"sync"
+	"syscall"
+
+	"golang.org/x/term"
+)
+
+// NewOutput returns stdout or stderr for commands. It calls stop when the reader is gone.
+func NewOutput(w io.Writer, stop context.CancelFunc) io.Writer { return &output{Writer: w, stop: stop} }
+
+// output is stdout or stderr. When its reader is gone, for example a closed terminal or head(1), it stops the command like a
+// signal and drops further output. Like a file, it can be used by several goroutines.
+type output struct {
+	io.Writer
+	stop context.CancelFunc
+
+	mu     sync.Mutex
+	closed bool
+}
+
+func (o *output) Write(p []byte) (int, error) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	if o.closed {
+		return len(p), nil
+	}
+	n, err := o.Writer.Write(p)
+	if errors.Is(err, syscall.EPIPE) || errors.Is(err, syscall.EIO) {
+		o.closed = true
+		o.stop()
+		return len(p), nil
+	}
+	return n, err
+}
+
+// IsTerminal reports whether an input or an output is a terminal.
+func IsTerminal(w any) bool {
+	if o, ok := w.(*output); ok {
+		w = o.Writer
+	}
+	f, ok := w.(*os.File)
+	return ok && term.IsTerminal(int(f.Fd()))
+}
+
+// colored reports whether to write colours to w; see no-color.org.
+func colored(w io.Writer, noColor bool) bool {
+	return !noColor && os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb" && IsTerminal(w)
+}
+
+// WriteJSON prints a value as indented JSON.
+func WriteJSON(out io.Writer, value any) error {
+	e := json.NewEncoder(out)
+	e.SetEscapeHTML(false)
+	e.SetIndent("", "  ")
+	return e.Encode(value)
+}

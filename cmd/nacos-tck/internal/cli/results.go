@@ -1,0 +1,128 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// ResultFlags say what to expect of a run, and where its results go.
+type ResultFlags struct {
+	expectations      string
+	writeExpectations string
+	Out               string
+	Print             PrintFlags
+}
+
+// Register adds the flags.
+func (f *ResultFlags) Register(flags *pflag.FlagSet) {
+	flags.StringVar(&f.Out, "out", "", "write "+reports.HTMLFile+", files for CI and all requests and responses to a `directory`")
+	flags.StringVar(&f.expectations, "expectations", "", "`file` that lists the known failures of the server")
+	flags.StringVar(&f.writeExpectations, "write-expectations", "", "write such a `file` from the failures of this run")
+	f.Print.Register(flags)
+}
+
+// ReadExpectations fails if an expectation matches none of the checks.
+func (f *ResultFlags) ReadExpectations(checks []engine.Check) (*fixtures.Expectations, error) {
+	if f.expectations == "" {
+		return &fixtures.Expectations{}, nil
+	}
+	known, err := fixtures.LoadExpectations(f.expectations)
+	if err != nil {
+		return nil, exit.With(reports.ExitUsage, err)
+	}
+	var ids []string
+	for _, check := range checks {
+		ids = append(ids, check.ID)
+	}
+	if err := known.Unmatched(ids); err != nil {
+		return nil, exit.With(reports.ExitStale, err)
+	}
+	return known, nil
+}
+
+// CheckFiles returns an error if the results could not be written at the end of the run.
+func (f *ResultFlags) CheckFiles() error {
+	if f.Out != "" {
+		log := filepath.Join(f.Out, reports.LogFile)
+		if _, err := os.Stat(log); err == nil {
+			return exit.Usage("--out: expected a directory without an earlier run, found %s: name another directory or remove that run", log)
+		}
+		if err := cmp.Or(os.MkdirAll(f.Out, 0o755), atomicfile.Check(log)); err != nil {
+			return exit.Usage("--out: expected a directory that can be written: %w: name another", err)
+		}
+	}
+	file := f.writeExpectations
+	if file == "" {
+		return nil
+	}
+	if _, err := os.Stat(file); err == nil && file != f.expectations {
+		return exit.Usage("--write-expectations: expected a file that does not exist, found %s: name another, or give it as --expectations too to renew it", file)
+	}
+	if err := atomicfile.Check(file); err != nil {
+		return exit.Usage("--write-expectations: expected a file that can be written: %w: name another", err)
+	}
+	return nil
+}
+
+// PrintFlags say how to print a run.
+type PrintFlags struct{ verbose, noColor bool }
+
+// Register adds the flags.
+func (f *PrintFlags) Register(flags *pflag.FlagSet) {
+	flags.BoolVar(&f.verbose, "verbose", false, "print all failures with their requests and responses, not only the most important ones")
+	flags.BoolVar(&f.noColor, "no-color", false, "print without colours, as does the environment variable NO_COLOR")
+}
+
+// PrintRun prints the report for people.
+func PrintRun(c *cobra.Command, run *reports.Run, f PrintFlags) error {
+	out := c.OutOrStdout()
+	if err := reports.WriteConsole(out, run, reports.ConsoleOptions{Color: colored(out, f.noColor), Verbose: f.verbose}); err != nil {
+		return fmt.Errorf("print the report: %w", err)
+	}
+	return nil
+}
+
+// Save writes the result files. It writes no expectations after an incomplete run, because failures would be missing.
+func (f *ResultFlags) Save(run *reports.Run, known *fixtures.Expectations) error {
+	var problems []error
+	if f.Out != "" {
+		problems = append(problems, reports.Save(f.Out, run))
+	}
+	if f.writeExpectations != "" && run.Stop == nil {
+		problems = append(problems, fixtures.ExpectationsFrom(run, known).Write(f.writeExpectations))
+	}
+	return errors.Join(problems...)
+}
+
+// NextSteps returns lines about the written files and their use.
+func (f *ResultFlags) NextSteps(run *reports.Run) []string {
+	var steps []string
+	if f.Out != "" {
+		steps = append(steps, fmt.Sprintf("Written to %s: open %s in a browser; the files for CI are beside it.", f.Out, filepath.Join(f.Out, reports.HTMLFile)))
+	}
+	switch file := f.writeExpectations; {
+	case file != "" && run.Stop != nil:
+		steps = append(steps, fmt.Sprintf("Not written: %s, because the run is not complete.", file))
+	case file != "":
+		steps = append(steps, fmt.Sprintf("Written: %s. Replace each reason that begins with \"observed\" by the cause, then use the file with --expectations %s", file, plaintext.ShellWord(file)))
+	case run.Cleanup.Failed() && len(run.Problems()) == 0: // expectations cannot accept that
+	case run.Exit == reports.ExitFailed && f.expectations == "":
+		steps = append(steps, "To accept these failures and find only new ones: add --write-expectations known.yaml, and later --expectations known.yaml")
+	case run.Exit == reports.ExitFailed || run.Exit == reports.ExitStale:
+		steps = append(steps, fmt.Sprintf("To bring the expectations up to date: add --write-expectations %s", plaintext.ShellWord(f.expectations)))
+	}
+	return steps
+}

@@ -1,0 +1,146 @@
+// Package conformance is the command "conformance": does a server behave like Nacos?
+package conformance
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/nacossdk"
+	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// conformanceFlags are the flags as given.
+type conformanceFlags struct {
+	target    cli.TargetFlags
+	selection cli.SelectionFlags
+	cli.ResultFlags
+}
+
+// New returns the command "conformance".
+func New() *cobra.Command {
+	var f conformanceFlags
+	c := &cobra.Command{
+		Use:   "conformance",
+		Short: "Test whether a server behaves like Nacos",
+		Long: `Test whether a server behaves like Nacos.
+
+Without --target, --dist, --image and --process, the built-in reference server is tested. Tests run in parallel, so a run
+takes as long as its longest test: about 45 s. Tests over one minute are skipped unless --all is given.
+
+A run uses unique names and removes what it creates. Only the history of its configurations stays; --label '!leaves:history'
+leaves those tests out. Authentication is tested if --user names an administrator. Tests that change settings of the
+whole server, or leave something else there, run only with --destructive or on a server that nacos-tck started.
+
+` + help.Verdicts() + "\n\n" + help.ExitCodes(),
+		Example: `  # test the built-in reference server, then your own
+  nacos-tck conformance
+  nacos-tck conformance --target http://127.0.0.1:8848 --out results
+
+  # log in; the password is better kept in the environment variable NACOS_TCK_PASSWORD
+  nacos-tck conformance --target http://127.0.0.1:8848 --user nacos --password nacos
+
+  # run a part of the tests
+  nacos-tck conformance --select heartbeat --level must
+
+  # test whether the nodes of a cluster agree
+  nacos-tck conformance --target 127.0.0.1:8848,127.0.0.1:8858,127.0.0.1:8868 --select cluster
+
+  # accept the failures of today, and find new ones from then on
+  nacos-tck conformance --target http://127.0.0.1:8848 --write-expectations known.yaml
+  nacos-tck conformance --target http://127.0.0.1:8848 --expectations known.yaml
+
+  # test a server that is started for the run
+  nacos-tck conformance --dist nacos-server-2.5.1.zip
+  nacos-tck conformance --process 'nacos-tck serve --port {port} --data {data}'`,
+		Args: help.NoArguments("name the server with --target, and choose tests with --select"),
+		RunE: func(c *cobra.Command, _ []string) error { return f.run(c) },
+	}
+	f.target.Register(c)
+	help.AddFlags(c, "Tests", f.selection.Register)
+	help.AddFlags(c, "Results", f.ResultFlags.Register)
+	return c
+}
+
+// run checks flags and files, then connects to the server and tests it.
+func (f *conformanceFlags) run(c *cobra.Command) error {
+	options, err := f.selection.Options()
+	if err := cmp.Or(err, f.target.Complete()); err != nil {
+		return err
+	}
+	known, err := f.loadExpectations(options)
+	if err != nil {
+		return err
+	}
+	if err := f.CheckFiles(); err != nil {
+		return err
+	}
+	return f.target.Use(c, target.Options{Unsupported: known.DeclaresUnsupported(), LogDir: f.Out}, func(servers *target.Servers) error {
+		code, err := f.test(c, conformance.Options{
+			Options: options, Source: servers.Source, SDK: nacossdk.SDK{}, Expectations: known.Reports(), Catalogue: known.Catalogue,
+		}, known)
+		return cmp.Or(err, exit.With(code, nil))
+	})
+}
+
+// loadExpectations reads the expectations. It fails if they or the selection match no check.
+func (f *conformanceFlags) loadExpectations(o engine.Options) (*fixtures.Expectations, error) {
+	line := cmp.Or(f.target.Line, fixtures.DefaultLine)
+	if _, err := conformance.Suites(line); err != nil {
+		return nil, exit.With(reports.ExitDefect, err)
+	}
+	plan, err := conformance.Plan(conformance.Options{Options: o, Source: fixtures.NewRemote(&fixtures.Target{Line: line}), SDK: nacossdk.SDK{}})
+	if err != nil {
+		return nil, exit.With(reports.ExitUsage, err)
+	}
+	return f.ReadExpectations(plan.Checks())
+}
+
+// test runs the tests, then prints and saves the results. It returns the exit code of the run.
+func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *fixtures.Expectations) (code int, err error) {
+	target := o.Source.Target()
+	o.Header = reports.Header{
+		Tool:   cli.ThisTool(),
+		Target: reports.Target{Name: target.Name, Version: target.Version, Addresses: target.Addresses(), Notes: target.Notes(), Doubt: target.Doubt()},
+		Line:   target.Line, Mode: "real-time", Command: f.target.Command("nacos-tck", "conformance"),
+		Environment: reports.ThisEnvironment(), Start: time.Now(),
+	}
+	o.Observer = reports.NewProgress(c.ErrOrStderr(), cli.IsTerminal(c.ErrOrStderr()))
+	if f.Out != "" {
+		sink, openErr := reports.CreateLog(f.Out) // err is the one that the deferred function joins
+		if openErr != nil {
+			return 0, exit.With(reports.ExitUsage, openErr)
+		}
+		defer func() { err = errors.Join(err, sink.Close()) }()
+		o.Sink = sink
+	}
+	load := conformance.MeasureLoad(target)
+	log, err := conformance.Run(c.Context(), o)
+	if err != nil {
+		return 0, err
+	}
+	run := reports.Assemble(log)
+	run.Statements = append(run.Statements, conformance.NotTested(run)...)
+	if err := errors.Join(f.Save(run, known), cli.PrintRun(c, run, f.Print)); err != nil {
+		return 0, err
+	}
+	fmt.Fprintf(c.ErrOrStderr(), "Highest load on the server: %s.\n", load.Peak(log))
+	if len(target.Nodes) == 0 && (target.Cluster != nil || run.Exit == reports.ExitUsage && strings.Contains(strings.Join(o.Select, ","), "cluster")) {
+		fmt.Fprintln(c.ErrOrStderr(), "To test whether the nodes of a cluster agree, name them all: --target a,b,c")
+	}
+	for _, step := range f.NextSteps(run) {
+		fmt.Fprintln(c.ErrOrStderr(), step)
+	}
+	return run.Exit, nil
+}

@@ -1,0 +1,63 @@
+package list
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"text/tabwriter"
+
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/nacossdk"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// Plan prints what a run would test and how long it would take, and why it leaves out the rest.
+func Plan(o Options, selection engine.Options, out io.Writer) error {
+	made, err := conformance.Plan(conformance.Options{
+		Options: selection, Source: fixtures.NewRemote(&fixtures.Target{Line: o.Line}), SDK: nacossdk.SDK{},
+	})
+	if err != nil {
+		return exit.Usage("%w", err)
+	}
+	plan := made.Record()
+	if o.JSON {
+		return cli.WriteJSON(out, plan)
+	}
+	runs, leftOut := map[string]int{}, map[string]int{}
+	for _, c := range plan.Checks {
+		switch {
+		case !c.Applies:
+			leftOut["does not apply to line "+o.Line]++
+		case c.NotRun != "":
+			leftOut[c.Why]++
+		default:
+			runs[c.Area]++
+		}
+	}
+	fmt.Fprintf(out, "A run against a server of line %s takes about %s.\n\nChecks that run:\n", o.Line, reports.Duration(plan.Lasts))
+	printCounts(out, runs)
+	if len(leftOut) > 0 {
+		fmt.Fprintln(out, "\nChecks that do not run, and why:")
+		printCounts(out, leftOut)
+	}
+	fmt.Fprintln(out, "\nFor details: nacos-tck list --help")
+	return nil
+}
+
+// printCounts prints names with their numbers, the largest first.
+func printCounts(out io.Writer, counts map[string]int) {
+	names := slices.SortedFunc(maps.Keys(counts), func(a, b string) int {
+		return cmp.Or(cmp.Compare(counts[b], counts[a]), cmp.Compare(a, b))
+	})
+	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', tabwriter.AlignRight)
+	for _, name := range names {
+		fmt.Fprintf(table, "%d\t  %s\n", counts[name], name)
+	}
+	table.Flush()
+}

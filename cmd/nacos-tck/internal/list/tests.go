@@ -1,0 +1,93 @@
+package list
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/nacossdk"
+	"github.com/nacos-tck/nacos-tck/internal/mutants"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// requirement is one entry of the list of requirements.
+type requirement struct {
+	ID       string   `json:"id"`
+	Level    string   `json:"level"`
+	Tier     string   `json:"tier"`
+	Sentence string   `json:"sentence"`
+	Expected string   `json:"expected,omitempty"`
+	Sources  []string `json:"sources"`
+	Checks   []string `json:"checks,omitempty"`
+	// Unchecked is the reason for having no checks.
+	Unchecked string `json:"unchecked,omitempty"`
+}
+
+// Requirements lists what a server of the line must do.
+func Requirements(o Options, out io.Writer) error {
+	areas, err := requirements.Load()
+	if err != nil {
+		return err
+	}
+	var all []requirement
+	for _, area := range areas {
+		for _, r := range area.Requirements {
+			if value := r.On(o.Line); value.Expected != "" {
+				all = append(all, requirement{r.ID, r.Level, string(r.Tier), r.Description, value.Expected, r.Sources, r.Checks, r.NotTested})
+			}
+		}
+	}
+	return Show(o, out, all, func(r requirement) []string { return []string{r.ID, r.Level, r.Tier, r.Sentence} })
+}
+
+// Checks lists the checks with their levels and labels.
+func Checks(o Options, out io.Writer) error {
+	plan, err := o.plan()
+	if err != nil {
+		return err
+	}
+	return Show(o, out, plan.Checks, func(c reports.PlannedCheck) []string {
+		return []string{c.ID, string(c.Level), strings.Join(c.Labels, " ")}
+	})
+}
+
+// Timelines lists the scenarios that a run records.
+func Timelines(o Options, out io.Writer) error {
+	plan, err := o.plan()
+	if err != nil {
+		return err
+	}
+	return Show(o, out, plan.Timelines, func(t reports.PlannedTimeline) []string {
+		return []string{t.ID, t.Class, reports.Duration(t.Lasts), t.About}
+	})
+}
+
+// plan returns the plan of a run with all checks.
+func (o Options) plan() (reports.Plan, error) {
+	plan, err := conformance.Plan(conformance.Options{
+		Options: engine.Options{All: true, Destructive: true, Defects: true},
+		Source:  fixtures.NewRemote(&fixtures.Target{Line: o.Line, Nodes: []*fixtures.Target{{}, {}}}),
+		SDK:     nacossdk.SDK{},
+	})
+	if err != nil {
+		return reports.Plan{}, err
+	}
+	return plan.Record(), nil
+}
+
+// Mutants lists the deliberately broken servers of the line.
+func Mutants(o Options, out io.Writer) error {
+	var all []mutants.Mutant
+	for _, m := range mutants.All() {
+		if string(m.Line) == o.Line {
+			all = append(all, m)
+		}
+	}
+	return Show(o, out, all, func(m mutants.Mutant) []string {
+		return []string{m.ID, fmt.Sprintf("%d checks", len(m.Kills)), m.Description}
+	})
+}

@@ -1,0 +1,61 @@
+package report
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+
+	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// Judge evaluates the recording in a directory or file again, and calls use with the result while the recording is open. An
+// incomplete recording is evaluated as far as it goes, with a line to warnings.
+func Judge(path string, warnings io.Writer, use func(*reports.Run) error) error {
+	if info, err := os.Stat(path); err == nil && info.IsDir() {
+		path = filepath.Join(path, reports.LogFile)
+	}
+	recording, err := reports.OpenRecording(path)
+	switch {
+	case errors.Is(err, reports.ErrTruncated):
+		fmt.Fprintln(warnings, err)
+	case err != nil:
+		return exit.With(reports.ExitUsage, err)
+	}
+	defer recording.Close()
+	line := recording.Log.Header.Line
+	if err := fixtures.CheckLine(line); err != nil {
+		return exit.Usage("%s: %w", path, err)
+	}
+	evaluate := judgeConformance
+	if recording.Log.Header.Kind != "" {
+		evaluate = chaos.Judge
+	}
+	run, err := evaluate(recording)
+	if err != nil {
+		return exit.With(reports.ExitUsage, err)
+	}
+	return use(run)
+}
+
+func judgeConformance(recording *reports.Recording) (*reports.Run, error) {
+	suites, err := conformance.SuitesOf(recording.Log)
+	if err != nil {
+		return nil, err
+	}
+	var checks []engine.Check
+	for _, suite := range suites {
+		checks = append(checks, suite.Checks...)
+	}
+	log, err := engine.EvaluateRecording(checks, recording, conformance.Trust())
+	if err != nil {
+		return nil, err
+	}
+	return reports.Assemble(log), nil
+}

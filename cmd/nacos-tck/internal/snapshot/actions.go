@@ -1,0 +1,159 @@
+package snapshot
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// Command is what the commands have in common. Their errors have exit codes.
+type Command struct {
+	// Options need a Progress.
+	Options snapshot.Options
+	Out     io.Writer
+	// Connect calls use with the servers at some URLs, without any write.
+	Connect func(urls string, use func(*fixtures.Target) error) error
+}
+
+func (c Command) withNodes(ctx context.Context, urls string, use func([]*fixtures.Target) error) error {
+	if urls == "" {
+		return exit.Usage("expected the servers: name them with --target")
+	}
+	if c.Options.Rate < 0 {
+		return exit.Usage("--rate: expected a number of requests per second, or 0 for no limit, found %d", c.Options.Rate)
+	}
+	return c.Connect(urls, func(t *fixtures.Target) error {
+		if t.Cluster != nil && len(t.Cluster.Members) > len(t.All()) {
+			c.Options.Progress("to compare the nodes of this cluster, name all of them: " + strings.Join(t.Cluster.Members, ","))
+		}
+		err := use(t.All())
+		if ctx.Err() != nil {
+			return exit.With(reports.ExitInterrupted, ctx.Err())
+		}
+		return err
+	})
+}
+
+func (c Command) take(ctx context.Context, urls string) (s snapshot.Snapshot, err error) {
+	err = c.withNodes(ctx, urls, func(nodes []*fixtures.Target) (err error) {
+		s, err = snapshot.Take(ctx, nodes, c.Options)
+		return err
+	})
+	return s, err
+}
+
+// Save writes the snapshot of some servers to a new file.
+func (c Command) Save(ctx context.Context, urls, file string) error {
+	if file == "" {
+		return exit.Usage("expected the servers and a file: --target 127.0.0.1:8848 --out before.yaml")
+	}
+	if info, err := os.Stat(file); err == nil && info.Size() > 0 { // it may be the only record of lost data
+		return exit.Usage("--out: expected a file that does not exist, found %s: name another or remove it", file)
+	}
+	if err := atomicfile.Check(file); err != nil {
+		return exit.Usage("--out: expected a file that can be written: %w: name another", err)
+	}
+	c.Options.Clients = true
+	s, err := c.take(ctx, urls)
+	if err != nil {
+		return err
+	}
+	if err := s.Save(file); err != nil {
+		return exit.Defect(err)
+	}
+	fmt.Fprintf(c.Out, "%s\nWritten: %s\n", s.Text(), file)
+	if !c.Options.Contents && len(s.Configs) > 0 {
+		fmt.Fprintln(c.Out, "It has only hashes of the configurations. To restore or serve them, add --contents.")
+	}
+	if !s.IsComplete() {
+		return exit.With(reports.ExitInconclusive, nil)
+	}
+	return nil
+}
+
+// Diff compares two files or servers.
+func (c Command) Diff(ctx context.Context, first, second string, asJSON bool) error {
+	before, err := c.load(ctx, first)
+	if err != nil {
+		return err
+	}
+	c.Options.Also = before.NamespaceIDs()
+	after, err := c.load(ctx, second)
+	if err != nil {
+		return err
+	}
+	d := snapshot.Compare(before, after)
+	if asJSON {
+		err = cli.WriteJSON(c.Out, d)
+	} else {
+		_, err = fmt.Fprint(c.Out, d.Text())
+	}
+	switch {
+	case err != nil:
+		return exit.Defect(err)
+	case d.HasLoss() || len(d.DisagreedAfter) > 0:
+		return exit.With(reports.ExitFailed, nil)
+	case !d.IsComplete():
+		return exit.With(reports.ExitInconclusive, nil)
+	}
+	return nil
+}
+
+// load reads a file, or else servers.
+func (c Command) load(ctx context.Context, name string) (snapshot.Snapshot, error) {
+	info, missing := os.Stat(name)
+	if (missing != nil || info.IsDir()) && !slices.Contains([]string{".yaml", ".yml"}, filepath.Ext(name)) {
+		return c.take(ctx, name)
+	}
+	s, err := snapshot.Read(name)
+	return s.Within(c.Options.Only), exit.Default(reports.ExitUsage, err)
+}
+
+// Restore prints what some servers lack of a file, and with apply creates it.
+func (c Command) Restore(ctx context.Context, file, urls string, apply bool) error {
+	wanted, err := snapshot.Read(file)
+	if err != nil {
+		return exit.Usage("%w", err)
+	}
+	return c.withNodes(ctx, urls, func(nodes []*fixtures.Target) error {
+		plan, err := snapshot.PlanRestoration(ctx, wanted, nodes, c.Options)
+		if err != nil {
+			return exit.With(reports.ExitTarget, err)
+		}
+		return c.carryOut(ctx, plan, apply)
+	})
+}
+
+func (c Command) carryOut(ctx context.Context, plan *snapshot.Restoration, apply bool) error {
+	writes := plan.Writes()
+	fmt.Fprint(c.Out, plan.Text())
+	switch {
+	case writes == 0:
+		fmt.Fprintln(c.Out, "Nothing to create.")
+	case !apply:
+		fmt.Fprintf(c.Out, "Nothing was written. To create these items (%d), add --apply.\n", writes)
+	default:
+		if err := plan.Apply(ctx); err != nil {
+			return exit.With(reports.ExitFailed, err)
+		}
+		fmt.Fprintf(c.Out, "Created, and read again: %d.\n", writes)
+	}
+	switch {
+	case apply && writes < len(plan.Steps):
+		return exit.With(reports.ExitFailed, fmt.Errorf("items that cannot be created are still missing: %d", len(plan.Steps)-writes))
+	case slices.ContainsFunc(plan.Diff.UnreadAfter, snapshot.Hides):
+		return exit.With(reports.ExitInconclusive, nil)
+	}
+	return nil
+}

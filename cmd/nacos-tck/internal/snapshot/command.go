@@ -1,0 +1,110 @@
+// Package snapshot is the command "snapshot": it saves, compares and restores the data of servers.
+package snapshot
+
+import (
+	"github.com/spf13/cobra"
+
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+)
+
+// snapshotFlags are the flags that all commands for snapshots have.
+type snapshotFlags struct {
+	target  cli.TargetFlags
+	options snapshot.Options
+}
+
+func (f *snapshotFlags) register(c *cobra.Command) {
+	c.Flags().IntVar(&f.options.Rate, "rate", snapshot.DefaultRate, "most `requests` per second to each node; 0 for no limit")
+	c.Flags().StringSliceVar(&f.options.Only, "namespace", nil, "only the services and configurations in these `namespaces`; default: all")
+	f.target.RegisterAccess(c)
+}
+
+func (f *snapshotFlags) command(c *cobra.Command) Command {
+	f.options.Progress = cli.Notifier(c)
+	connect := func(urls string, use func(*fixtures.Target) error) error {
+		f.target.URL = urls
+		if err := f.target.Complete(); err != nil {
+			return err
+		}
+		reading := target.Options{Use: target.Reading, Unsupported: []string{fixtures.GRPC}}
+		return f.target.Use(c, reading, func(servers *target.Servers) error { return use(servers.Source.Target()) })
+	}
+	return Command{Options: f.options, Out: c.OutOrStdout(), Connect: connect}
+}
+
+// New returns the command "snapshot".
+func New() *cobra.Command {
+	var f snapshotFlags
+	var out string
+	c := &cobra.Command{
+		Use:   "snapshot",
+		Short: "Save the data of a server, compare it, or restore what is missing",
+		Long: `Read the services, instances, configurations, namespaces, accounts and switches of a server into a file. It only reads.
+
+The file is a seed, so "serve --seed" starts a copy of the server. Only its owner can read it.
+
+The exit code is 2 if the server did not show all its data. The file then names what it lacks.`,
+		Example: `  nacos-tck snapshot --target nacos-0,nacos-1,nacos-2 --contents --out before.yaml
+  nacos-tck snapshot diff before.yaml nacos-0,nacos-1,nacos-2
+  nacos-tck snapshot restore before.yaml --target nacos-0 --apply`,
+		Args: help.OnlyCommands,
+		RunE: func(c *cobra.Command, _ []string) error { return f.command(c).Save(c.Context(), f.target.URL, out) },
+	}
+	c.Flags().StringVar(&out, "out", "", "`file` to write")
+	c.Flags().BoolVar(&f.options.Contents, "contents", false, "keep the contents of configurations and the hashes of passwords")
+	f.target.RegisterURL(c)
+	f.register(c)
+	c.AddCommand(newDiff(), newRestore())
+	return c
+}
+
+func newDiff() *cobra.Command {
+	var f snapshotFlags
+	var asJSON bool
+	c := &cobra.Command{
+		Use:   "diff A B",
+		Short: "List what is missing, changed or new in B",
+		Long: `List what is missing, changed or new in B. Each of A and B is a snapshot, another seed, or the URLs of servers.
+
+The exit code is 1 if something of A is missing or changed, or the nodes of B disagree, and 2 if not all data could be read.`,
+		Example: "  nacos-tck snapshot diff before.yaml after.yaml\n  nacos-tck snapshot diff before.yaml nacos-0,nacos-1,nacos-2",
+		RunE: func(c *cobra.Command, args []string) error {
+			if len(args) != 2 {
+				return exit.Usage("expected two files or servers, such as: before.yaml 127.0.0.1:8848; found %d", len(args))
+			}
+			return f.command(c).Diff(c.Context(), args[0], args[1], asJSON)
+		},
+	}
+	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	f.register(c)
+	return c
+}
+
+func newRestore() *cobra.Command {
+	var f snapshotFlags
+	var apply bool
+	c := &cobra.Command{
+		Use:   "restore FILE",
+		Short: "Create the durable items of a snapshot that a server lacks",
+		Long: `Create the namespaces, persistent instances, settings, configurations, accounts and switches of a snapshot that a server lacks.
+It prints its plan, and writes only with --apply. It never replaces or deletes an item, so it is safe to repeat.
+
+The exit code is 1 if an item is still missing after --apply, and 2 if the server did not show all its data.`,
+		Example: "  nacos-tck snapshot restore before.yaml --target nacos-0\n  nacos-tck snapshot restore before.yaml --target nacos-0 --apply",
+		RunE: func(c *cobra.Command, args []string) error {
+			if len(args) != 1 {
+				return exit.Usage("expected one file of nacos-tck snapshot, found %d", len(args))
+			}
+			return f.command(c).Restore(c.Context(), args[0], f.target.URL, apply)
+		},
+	}
+	c.Flags().BoolVar(&apply, "apply", false, "make the writes of the plan")
+	f.target.RegisterURL(c)
+	f.register(c)
+	return c
+}

@@ -1,0 +1,93 @@
+// Package upgrade is the command "upgrade": it watches an upgrade, rehearses one, or prints its plan.
+package upgrade
+
+import (
+	"os"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	chaoscmd "github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/chaos"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+type upgradeFlags struct {
+	chaoscmd.Flags
+	request Request
+}
+
+// New returns the command "upgrade".
+func New() *cobra.Command {
+	var f upgradeFlags
+	c := &cobra.Command{
+		Use:   "upgrade [-- COMMAND...]",
+		Short: "Find out what an upgrade loses",
+		Long: `Find out whether every node is upgraded, what became of your data, and for how long clients were not served. The run reads
+your data before and after. It also holds clients of every generation, whose data has unique names and is removed at the end.
+
+With --target, COMMAND upgrades your deployment. Without a command, you upgrade it by hand and then press Enter. With --from
+and --to, nacos-tck rehearses the upgrade on a cluster that it starts, and prints the steps as a runbook.
+
+The exit code is 0 if all nodes are upgraded and have kept all, 1 if not, and 2 if that is not known or the command has failed.`,
+		Example: `  nacos-tck upgrade check --target nacos-0,nacos-1,nacos-2 --to 3.0.3
+  nacos-tck upgrade --from 1.4 --to 2.0   # with reference servers
+  nacos-tck upgrade --from nacos-server-1.4.8.zip --via nacos-server-2.0.4.zip --to nacos-server-2.5.1.zip --snapshot before.yaml
+  nacos-tck upgrade --from nacos/nacos-server:v2.5.1 --to nacos/nacos-server:v3.0.3 --rollback
+  nacos-tck upgrade --target nacos-0,nacos-1,nacos-2 --to 2.5.1 --read-only --out results -- ./upgrade.sh`,
+		Args: func(c *cobra.Command, args []string) error {
+			if len(args) > 0 && c.ArgsLenAtDash() != 0 {
+				return exit.Usage("expected check, or -- before the command that upgrades the servers; found %q", args[0])
+			}
+			return nil
+		},
+		RunE: f.upgrade,
+	}
+	f.Target.Nodes = chaoscmd.DefaultNodes
+	f.Target.RegisterURL(c)
+	f.Target.AddGroup(c, "Server", func(flags *pflag.FlagSet) {
+		r := &f.request
+		flags.StringVar(&r.From, "from", "",
+			"old `version` to start: a distribution, a container image, a command as for chaos --process, or a release line of the reference server")
+		flags.StringVar(&r.To, "to", "", "new `version`, of the same kind; with --target, the one that all nodes must report at the end")
+		flags.StringArrayVar(&r.Via, "via", nil, "`version` to stop at on the way; can be repeated")
+		flags.BoolVar(&r.Rollback, "rollback", false, "afterwards go back by one version")
+		flags.StringVar(&r.Snapshot, "snapshot", "", "`file` of nacos-tck snapshot with the data for the old version; default: a sample")
+		flags.BoolVar(&r.ReadOnly, "read-only", false, "write nothing to --target")
+		flags.IntVar(&r.Rate, "rate", snapshot.DefaultRate,
+			"most `requests` per second to each node of --target for your data; 0 for no limit")
+		flags.BoolVar(&r.PersistentWrites, "persistent-writes", false,
+			"also write persistent instances during an upgrade from 1.x, which can stop Raft on all nodes for good")
+	})
+	f.Target.RegisterAccess(c)
+	f.Target.RegisterStart(c)
+	f.Register(c)
+	c.AddCommand(newCheck())
+	return c
+}
+
+func (f *upgradeFlags) upgrade(c *cobra.Command, command []string) error {
+	r := f.request
+	r.Command, r.Stdin, r.Output, r.Notify = command, c.InOrStdin(), os.Stderr, cli.Notifier(c)
+	run, err := r.Plan(f.Target.Spec)
+	if err != nil {
+		return err
+	}
+	f.Target.Spec = run.Spec
+	o, err := f.Options(reports.UpgradeRun, "nacos-tck upgrade", []scenario.Scenario{run.Scenario})
+	if err != nil {
+		return err
+	}
+	run.Spec = f.Target.Spec // with the secrets of the environment, to hide them
+	return f.WithServers(c, o, run.Use, func(o chaos.Options, servers *target.Servers) error {
+		if err := run.Prepare(c.Context(), &o, servers); err != nil {
+			return cli.Explain(c.Context(), err)
+		}
+		return f.Run(c, o)
+	})
+}

@@ -1,0 +1,116 @@
+package upgrade
+
+import (
+	"context"
+	_ "embed"
+	"fmt"
+	"net/netip"
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/launch"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+)
+
+//go:embed sample.yaml
+var sample []byte
+
+// Data is what the old servers of a rehearsal get.
+type Data struct {
+	snapshot snapshot.Snapshot
+	isSample bool
+	// Notes say how it differs from the snapshot.
+	Notes []string
+}
+
+// ReadData reads a snapshot, or the sample data for "".
+func ReadData(file string) (Data, error) {
+	if file == "" {
+		s, err := seed.Parse("sample.yaml", sample, nil)
+		return Data{snapshot: snapshot.Snapshot{Seed: s}, isSample: true, Notes: []string{"The data is a sample; --snapshot uses yours."}}, err
+	}
+	s, err := snapshot.Read(file)
+	d := Data{snapshot: s}
+	d.omitEphemeral()
+	d.replaceAddresses()
+	d.replaceHashes()
+	return d, err
+}
+
+func (d *Data) note(count int, format string) {
+	if count > 0 {
+		d.Notes = append(d.Notes, fmt.Sprintf(format, count))
+	}
+}
+
+// omitEphemeral leaves out what exists only while its clients run. The run has such clients of its own.
+func (d *Data) omitEphemeral() {
+	all := len(d.snapshot.Services)
+	d.snapshot.Services = slices.DeleteFunc(d.snapshot.Services, func(s seed.Service) bool { return s.Ephemeral && len(s.Instances) > 0 })
+	d.note(all-len(d.snapshot.Services), "Services with only ephemeral instances were left out (%d).")
+}
+
+// replaceAddresses keeps the health checks of the servers away from the real instances.
+func (d *Data) replaceAddresses() {
+	const discardPort = 9
+	type address struct {
+		ip   string
+		port int
+	}
+	replacements, next := map[address]string{}, netip.MustParseAddr("127.32.0.0")
+	for _, s := range d.snapshot.Services {
+		for i := range s.Instances {
+			in := &s.Instances[i]
+			if ip, err := netip.ParseAddr(in.IP); err == nil && ip.IsLoopback() {
+				continue
+			}
+			old := address{ip: in.IP, port: in.Port}
+			if replacements[old] == "" {
+				next = next.Next()
+				replacements[old] = next.String()
+			}
+			in.IP, in.Port = replacements[old], discardPort
+		}
+	}
+	d.note(len(replacements), "Addresses of instances were replaced by loopback addresses (%d), so that no health check reaches them.")
+}
+
+func (d *Data) replaceHashes() {
+	count := 0
+	for i, c := range d.snapshot.Configs {
+		if c.ContentHash != "" {
+			d.snapshot.Configs[i].Content, d.snapshot.Configs[i].ContentHash = c.ContentHash, ""
+			count++
+		}
+	}
+	d.note(count, "Configurations have their hashes as contents (%d), because the snapshot was taken without --contents.")
+}
+
+// Prepare writes the data to the old servers, and restarts each once: only then do they have the files that servers in use have.
+func (d *Data) Prepare(ctx context.Context, c cluster.Cluster, wait time.Duration, notify func(string)) error {
+	notify("writing the data")
+	if err := d.write(ctx, c, notify); err != nil && (!d.isSample || ctx.Err() != nil) {
+		return fmt.Errorf("expected the old servers to accept the snapshot: %w", err)
+	} else if err != nil { // another implementation may lack a kind
+		d.Notes = append(d.Notes, "The servers did not accept all of the sample.")
+	}
+	if c.CanInject(cluster.Fault{Kind: cluster.Stop, Nodes: []int{0}}) != nil {
+		d.Notes = append(d.Notes, "The old nodes could not be restarted first on this system.")
+		return nil
+	}
+	return launch.Options{Wait: wait, Notify: notify}.RestartEach(ctx, c)
+}
+
+func (d *Data) write(ctx context.Context, c cluster.Cluster, notify func(string)) error {
+	plan, err := snapshot.PlanRestoration(ctx, d.snapshot, c.Nodes(), snapshot.Options{Progress: notify})
+	if err != nil {
+		return err
+	}
+	for _, u := range plan.Diff.UnreadAfter {
+		d.Notes = append(d.Notes, "Not written: "+snapshot.DescribeUnread(u)+".")
+	}
+	d.note(len(plan.Steps)-plan.Writes(), "Items that no API of the old version creates were left out (%d).")
+	return plan.Apply(ctx)
+}

@@ -1,0 +1,35 @@
+// Package version is the command "version".
+package version
+
+import (
+	"fmt"
+	"runtime"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+)
+
+// New returns the command "version".
+func New() *cobra.Command {
+	return &cobra.Command{
+		Use:     "version",
+		Short:   "Print the version, and the release lines of Nacos that it tests",
+		Example: "  nacos-tck version",
+		Args:    help.NoArguments("leave it out"),
+		Run:     func(c *cobra.Command, _ []string) { fmt.Fprint(c.OutOrStdout(), Text()) },
+	}
+}
+
+// Text returns what the command prints.
+func Text() string {
+	tool := cli.ThisTool()
+	text := fmt.Sprintf("%s %s\n", tool.Name, tool.Version)
+	if tool.Revision != "" {
+		text += fmt.Sprintf("revision  %s\n", tool.Revision)
+	}
+	return text + fmt.Sprintf("lines     %s\nbuilt by  %s for %s/%s\n", strings.Join(fixtures.Lines(), ", "), runtime.Version(), runtime.GOOS, runtime.GOARCH)
+}

@@ -1,0 +1,150 @@
+package process
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"os"
+	"path/filepath"
+	"sync/atomic"
+	"syscall"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/internal/launch/process/supervisor"
+	"github.com/nacos-tck/nacos-tck/internal/launch/shell"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
+)
+
+// StopTime is the time after which a server that does not shut down is killed. Nacos may never end when it is cut off from its peers.
+const StopTime = 15 * time.Second
+
+// Options describe a server.
+type Options struct {
+	Place   Place
+	Program *Program
+	// Log is the file for its output.
+	Log string
+	// Env has additional environment variables.
+	Env []string
+	// Config is that of the supervisor, without Output.
+	Config supervisor.Config
+}
+
+// Server is a place at which programs run one after the other. Its supervisor, and with it the network and the data, outlasts each.
+type Server struct {
+	Place      Place
+	Supervisor *supervisor.Supervisor
+
+	env     []string
+	secrets redact.Secrets
+	// output is log, or a private file if the output can have secrets.
+	output, log *os.File
+
+	program atomic.Pointer[Program]
+	job     atomic.Pointer[supervisor.Job]
+}
+
+// New prepares a server, but does not start it.
+func New(o Options) (*Server, error) {
+	s := &Server{Place: o.Place, env: o.Env, secrets: o.Program.Secrets}
+	s.program.Store(o.Program)
+	err := os.MkdirAll(o.Place.Data(), 0o700)
+	if err != nil {
+		return nil, fmt.Errorf("make a data directory: %w", err)
+	}
+	const flags = os.O_CREATE | os.O_TRUNC | os.O_RDWR | os.O_APPEND
+	if s.log, err = os.OpenFile(o.Log, flags, 0o644); err != nil {
+		return nil, fmt.Errorf("keep the output of the server: %w", err)
+	}
+	s.output = s.log
+	if len(s.secrets) > 0 {
+		if s.output, err = os.OpenFile(filepath.Join(o.Place.Home, "output"), flags, 0o600); err != nil {
+			return nil, errors.Join(err, s.log.Close())
+		}
+	}
+	o.Config.Output = s.output
+	if s.Supervisor, err = supervisor.Start(o.Config); err != nil {
+		return nil, errors.Join(fmt.Errorf("start a supervisor: %w", err), s.closeLog())
+	}
+	return s, nil
+}
+
+// Replace sets the program of the next start. Its secrets must be among those of the first one.
+func (s *Server) Replace(p *Program) { s.program.Store(p) }
+
+// Start runs the program, and does not wait until it answers.
+func (s *Server) Start() error {
+	command, err := s.program.Load().Command(s.Place)
+	if err != nil {
+		return err
+	}
+	command.Env = append(command.Env, s.env...)
+	job, err := s.Supervisor.Run(command)
+	if err != nil {
+		return fmt.Errorf("start %s: %w", command.Args[0], err)
+	}
+	s.job.Store(job)
+	return nil
+}
+
+// PID returns the id of the first process of the program, which leads a process group. With namespaces it has no meaning outside.
+func (s *Server) PID() int { return s.job.Load().Pid }
+
+// Done is closed when the present program has ended.
+func (s *Server) Done() <-chan struct{} { return s.job.Load().Done }
+
+// Status returns how the program has ended or why it has failed, or "" while it runs.
+func (s *Server) Status() string {
+	status := s.job.Load().Status()
+	if failure := s.program.Load().Failure; failure != nil {
+		return cmp.Or(s.secrets.Hide(failure(s.Place)), status)
+	}
+	return status
+}
+
+// Tail returns the end of the output as one line.
+func (s *Server) Tail() string { return shell.Tail(s.output, s.secrets) }
+
+// Kill ends the program at once.
+func (s *Server) Kill() error {
+	if err := s.Supervisor.Signal(syscall.SIGKILL); err != nil {
+		return err
+	}
+	<-s.Done()
+	return nil
+}
+
+// Stop asks the program to shut down, and kills it if that takes too long.
+func (s *Server) Stop(ctx context.Context) (inTime bool, err error) {
+	if err := s.Supervisor.Signal(syscall.SIGTERM); err != nil {
+		return false, err
+	}
+	select {
+	case <-s.Done():
+		return true, nil
+	case <-ctx.Done():
+	case <-time.After(StopTime):
+	}
+	return false, s.Kill()
+}
+
+// Restart stops the program and starts it again with its data.
+func (s *Server) Restart(ctx context.Context) error {
+	if _, err := s.Stop(ctx); err != nil {
+		return err
+	}
+	return s.Start()
+}
+
+// Close ends the program and completes the log. The caller removes Place.Home.
+func (s *Server) Close() error { return errors.Join(s.Supervisor.Close(), s.closeLog()) }
+
+func (s *Server) closeLog() (err error) {
+	if s.output != s.log {
+		err = errors.Join(s.secrets.Copy(s.log, io.NewSectionReader(s.output, 0, math.MaxInt64)), s.output.Close())
+	}
+	return errors.Join(err, s.log.Close())
+}

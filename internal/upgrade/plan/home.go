@@ -1,0 +1,84 @@
+package plan
+
+import (
+	"bufio"
+	"bytes"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
+	"github.com/nacos-tck/nacos-tck/internal/spring"
+)
+
+// Home is what the directory of a node says.
+type Home struct {
+	Properties map[string]string
+	// LeaderReads counts the reads that may have become entries of the Raft log, if HasRaftLog.
+	LeaderReads int
+	HasRaftLog  bool
+	// Upgraded is whether the node has run in 2.0 mode before.
+	Upgraded bool
+
+	derby, clustered bool
+	raftTables       int
+	// moreProperties is whether Spring has sources that were not read. They are in unread.
+	moreProperties bool
+	unread         []string
+}
+
+const leaderRead = "go to Leader read"
+
+const (
+	maxProperties = inputfile.MiB
+	maxRaftLog    = 16 * inputfile.GiB
+	maxLogLine    = 16 * inputfile.MiB
+)
+
+// ReadHome reads the directory of a node. It needs only conf/application.properties.
+func ReadHome(dir string) (*Home, error) {
+	home := &Home{Properties: map[string]string{}}
+	if err := spring.Properties(home.Properties).Load(filepath.Join(dir, "conf", "application.properties")); err != nil {
+		return nil, fmt.Errorf("expected the directory of a Nacos server: %w", err)
+	}
+	find := func(pattern string) []string {
+		names, _ := fs.Glob(os.DirFS(dir), pattern) // the patterns are valid
+		return names
+	}
+	others := slices.Concat(find("conf/application-*.properties"), find("conf/application*.y*ml"))
+	profiles, _ := home.lookup("spring.profiles.active")
+	for profile := range strings.SplitSeq(profiles, ",") {
+		if i := slices.Index(others, "conf/application-"+strings.TrimSpace(profile)+".properties"); i >= 0 {
+			if err := spring.Properties(home.Properties).Load(filepath.Join(dir, others[i])); err != nil {
+				return nil, err
+			}
+			others = slices.Delete(others, i, i+1)
+		}
+	}
+	for _, name := range []string{"spring.config.import", "spring.config.activate.on-profile"} {
+		if _, found := home.lookup(name); found {
+			home.moreProperties, others = true, append(others, "the effect of "+name)
+		}
+	}
+	home.unread = others
+	if len(find("data/*")) == 0 {
+		home.unread = append(home.unread, "the files of Derby and Raft: --home has nothing readable in data")
+	}
+	home.derby = len(find("data/derby-data")) > 0
+	home.clustered = len(find("conf/cluster.conf"))+len(find("data/protocol/raft/nacos_config")) > 0
+	home.raftTables = len(find("data/protocol/raft/*/log/*.sst"))
+	state, _ := inputfile.Read(filepath.Join(dir, "data", "upgrade.state"), maxProperties) // most nodes have none
+	home.Upgraded = bytes.Contains(state, []byte("upgraded=true"))
+	if log, err := inputfile.Open(filepath.Join(dir, "logs", "protocol-raft.log"), maxRaftLog); err == nil {
+		defer log.Close()
+		lines := bufio.NewScanner(log)
+		for lines.Buffer(nil, maxLogLine); lines.Scan(); {
+			home.LeaderReads += bytes.Count(lines.Bytes(), []byte(leaderRead))
+		}
+		home.HasRaftLog = lines.Err() == nil
+	}
+	return home, nil
+}

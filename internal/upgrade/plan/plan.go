@@ -1,0 +1,147 @@
+// Package plan describes the upgrade of a deployment from one version of Nacos to another, and lists what is known to break. It only
+// reads. What it knows about versions is in rules.yaml.
+package plan
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/reports/finding"
+)
+
+// Deployment is what is known about the servers. Rules whose facts are missing ask the operator to look.
+type Deployment struct {
+	Nodes []Node
+	// Home is nil unless the files of a node were read.
+	Home *Home
+	// Schema has the definition of each table of the database. It is nil unless it was read.
+	Schema map[string]string
+}
+
+// Plan is the way from one release to another.
+type Plan struct {
+	// Steps has more than one entry if the upgrade needs stops.
+	Steps    []Step
+	Findings []Finding
+	// NotExamined is never empty.
+	NotExamined []string
+}
+
+// Step takes all nodes to the next release.
+type Step struct {
+	From Release `json:"from"`
+	To   Release `json:"to"`
+	// Rehearsed is whether real servers took this step, in a setup that fits what is known of the deployment. It may have gone badly.
+	Rehearsed bool `json:"rehearsed"`
+	// Rehearsals describes all runs of real servers between the two release lines.
+	Rehearsals []string `json:"rehearsals"`
+	// Before, During and After say what to do, besides acting on the findings.
+	Before []string `json:"before"`
+	During []string `json:"during"`
+	After  []string `json:"after"`
+}
+
+// Finding is a problem, which will break this deployment, or a note, which is to be checked by hand.
+type Finding struct {
+	finding.Finding
+	// Step counts from 1. It is 0 for the reason of a stop.
+	Step   int    `json:"step"`
+	Source string `json:"source"`
+}
+
+// Check returns the findings of the plan between the newest releases of two lines.
+func Check(d Deployment, from, to Version) []finding.Finding {
+	findings := []finding.Finding{}
+	for _, f := range NewPlan(d, from.newest(), to.newest()).Findings {
+		findings = append(findings, f.Finding)
+	}
+	return findings
+}
+
+// NewPlan examines an upgrade or a downgrade.
+func NewPlan(d Deployment, from, to Release) Plan {
+	p := Plan{Findings: []Finding{}}
+	u := upgrade{Deployment: d, from: from, to: to, first: true, variables: map[string]bool{}}
+	for _, stop := range known().Stops {
+		if stop.applies(u) != no {
+			p.addFinding(stop, u, 0)
+			u.to = stop.Via
+			p.addStep(u)
+			u.from, u.to, u.first = stop.Via, to, false
+		}
+	}
+	p.addStep(u)
+	p.NotExamined = u.notExamined()
+	return p
+}
+
+// HasProblems reports whether any finding is a problem.
+func (p *Plan) HasProblems() bool {
+	return slices.ContainsFunc(p.Findings, func(f Finding) bool { return f.Level == finding.Problem })
+}
+
+// upgrade is the step that is being examined.
+type upgrade struct {
+	Deployment
+	from, to Release
+	// first is whether the step starts from the present state of the nodes.
+	first bool
+	// variables collects the names in placeholders that rules needed and that the files do not define.
+	variables map[string]bool
+}
+
+func (p *Plan) addFinding(r rule, u upgrade, step int) {
+	if f, found := r.examine(u); found {
+		p.Findings = append(p.Findings, Finding{Finding: f, Step: step, Source: r.Source})
+	}
+}
+
+func (p *Plan) addStep(u upgrade) {
+	k := known()
+	s := Step{From: u.from, To: u.to, Rehearsals: []string{}, Before: u.todo(k.Before), During: u.todo(k.During), After: u.todo(k.After)}
+	for _, r := range k.Rehearsals {
+		if r.From.line() == u.from.line() && r.To.line() == u.to.line() {
+			s.Rehearsals = append(s.Rehearsals, fmt.Sprintf("%s to %s (%s): %s", r.From, r.To, strings.Join(r.Setup, ", "), r.Result))
+			s.Rehearsed = s.Rehearsed || r.From == u.from && r.To == u.to && u.meets(r.Setup) != no
+		}
+	}
+	p.Steps = append(p.Steps, s)
+	for _, r := range k.Rules {
+		p.addFinding(r, u, len(p.Steps))
+	}
+}
+
+func (u upgrade) todo(actions []rule) (texts []string) {
+	for _, a := range actions {
+		if a.applies(u) != no {
+			texts = append(texts, a.Next)
+		}
+	}
+	return texts
+}
+
+func (u upgrade) notExamined() (list []string) {
+	add := func(missing bool, format string, args ...any) {
+		if missing {
+			list = append(list, fmt.Sprintf(format, args...))
+		}
+	}
+	add(len(u.Nodes) == 0, "the health, mode, data and clients of the servers: name them with --target")
+	add(u.single() == maybe, "whether this is a cluster: the plan assumes one")
+	add(u.members() > len(u.Nodes), "%d of %d members: name all with --target", u.members()-len(u.Nodes), u.members())
+	for _, n := range u.Nodes {
+		add(len(n.unread) > 0, "what %s did not show: %s", n.Address, strings.Join(n.unread, ", "))
+	}
+	add(u.Home == nil, "properties, data files and logs: name the directory of a node with --home")
+	if u.Home != nil {
+		list = append(list, u.Home.unread...)
+		add(u.single() != yes, "the files of the other nodes: repeat the check with each as --home")
+	}
+	add(u.Schema == nil && u.embedded() != yes, "the tables of an external database: name the output of mysqldump --no-data with --schema")
+	add(len(u.variables) > 0, "the values of %s", strings.Join(slices.Sorted(maps.Keys(u.variables)), ", "))
+	add(known().Newest.before(u.to), "what has changed after Nacos %s", known().Newest)
+	return append(list, "the environment and the command line of the servers, which override their properties",
+		"plugins, the Java version, firewalls, and the rows of the database")
+}

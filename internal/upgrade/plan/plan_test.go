@@ -1,0 +1,182 @@
+package plan
+
+import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/reports/finding"
+)
+
+const (
+	key      = "MDEyMzQ1Njc4OTAxMjM0NTY3ODkwMTIzNDU2Nzg5MDE=" // 32 bytes
+	secretIs = "nacos.core.auth.plugin.nacos.token.secret.key="
+	identity = "nacos.core.auth.server.identity.key=a\nnacos.core.auth.server.identity.value=b\n"
+	login    = "nacos.core.auth.enabled=true\n"
+	ready    = identity + secretIs + key + "\n"
+	derby    = "data/derby-data/service.properties"
+	sst      = "data/protocol/raft/naming_persistent_service/log/000009.sst"
+)
+
+func withHome(t *testing.T, properties string, files ...string) Deployment {
+	h, err := ReadHome(directory(t, append([]string{"conf/application.properties", properties}, files...)...))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return Deployment{Home: h}
+}
+
+// expectPlan compares the ids of the problems, and looks for phrases in the text. Those that begin with ! must not be there.
+func expectPlan(t *testing.T, d Deployment, from, to, problems string, phrases ...string) {
+	t.Helper()
+	old, _ := ParseRelease(from)
+	next, _ := ParseRelease(to)
+	p := NewPlan(d, old, next)
+	var ids []string
+	for _, f := range p.Findings {
+		if f.Level == finding.Problem {
+			ids = append(ids, f.ID)
+		}
+	}
+	if strings.Join(ids, " ") != problems {
+		t.Errorf("%s to %s: expected the problems %q, found %q", from, to, problems, ids)
+	}
+	text := strings.Join(strings.Fields(p.Text()), " ")
+	for _, phrase := range append(phrases, "Not examined", "!"+key[:20]) {
+		if words, absent := strings.CutPrefix(phrase, "!"); strings.Contains(text, words) == absent {
+			t.Errorf("expected %q, found %s", phrase, p.Text())
+		}
+	}
+}
+
+func TestRulesAreComplete(t *testing.T) {
+	k := known()
+	for _, r := range slices.Concat(k.Stops, k.Rules) {
+		if slices.Contains([]string{r.ID, r.Title, r.Next, r.Source}, "") || r.Probe != "" && probes[r.Probe] == nil {
+			t.Errorf("expected all texts and a known probe, found %+v", r)
+		}
+	}
+	for _, r := range slices.Concat(k.Stops, k.Rules, k.Before, k.During, k.After) {
+		upgrade{}.meets(r.If) // panics for an unknown condition
+	}
+	for _, r := range k.Rehearsals {
+		upgrade{}.meets(r.Setup)
+	}
+}
+
+func TestStopsAndRehearsals(t *testing.T) {
+	const untried = "This step was not rehearsed"
+	var d Deployment
+	expectPlan(t, d, "1.4.8", "3.0.3", "path", "1.4.8 through 2.0.4 through 2.5.1 to 3.0.3", "Close double write", "!"+untried)
+	expectPlan(t, d, "1.1.4", "3.3", "path path namespace-migration", "Step 5 of 5: 3.0.3 to 3.3 "+untried)
+	expectPlan(t, d, "1.4.8", "2.1.2", "", untried, "A single server loses", "Derby", "Unknown Footer")
+	expectPlan(t, d, "2.5.0", "3.0.3", "", untried, "tried 2.5.1 to 3.0.3")
+	expectPlan(t, withHome(t, ready, derby, ""), "2.5.1", "3.0.3", "", untried)
+	expectPlan(t, d, "3.2.3", "3.2.4", "", "Raft demands")
+	expectPlan(t, d, "3.2.4", "3.2.3", "", "Raft refuses")
+	expectPlan(t, d, "3.2.2", "3.2.3", "", "!identity")
+	expectPlan(t, d, "3.2.4", "3.4.0", "", "a2a.compatibility.mode=AUTO", "changed after Nacos 3.3")
+}
+
+func TestProperties(t *testing.T) {
+	const oldSecret = identity + "nacos.core.auth.default.token.secret.key=" + key
+	const newSecretIs = "nacos.plugin.auth.nacos.token.secret.key="
+	for _, c := range [][]string{ // from, to, properties, problems, phrases
+		{"2.0.4", "2.1.0", "server.tomcat.basedir=", ""},
+		{"2.1.0", "2.1.1", "server.tomcat.basedir=", "tomcat-basedir"},
+		{"1.4.3", "1.4.4", "server.tomcat.base-dir=", "tomcat-basedir"},
+		{"2.0.4", "2.5.1", "server.tomcat.basedir=", "tomcat-basedir"},
+		{"2.0.4", "2.5.1", login + oldSecret, "token-secret"},
+		{"2.0.4", "2.5.1", "x=ON \nnacos.core.auth.enabled=${x}\n" + oldSecret, "token-secret"},
+		{"2.0.4", "2.5.1", "nacos.core.auth.enabled=${AUTH:false}\n" + oldSecret, "", "applies: authentication", "values of AUTH"},
+		{"2.0.4", "2.2.0", login + oldSecret, "", "key that is public"},
+		{"2.2.0", "2.2.0.1", oldSecret, "token-secret"},
+		{"2.2.0", "2.2.2", oldSecret, ""},
+		{"2.2.0", "2.2.1", login + secretIs + key, "server-identity"},
+		{"2.2.3", "2.5.1", login, "", "settings elsewhere"},
+		{"2.5.1", "3.0.3", identity + secretIs + key[:40], "token-secret"},
+		{"2.5.1", "3.0.3", identity + secretIs + key[:9] + "\\\r\n  " + key[9:], ""},
+		{"2.5.1", "3.0.3", identity + "nacos.core.auth.console.enabled=FALSE", ""},
+		{"2.5.1", "3.0.3", identity + secretIs + "${NACOS_AUTH_TOKEN:}", "", "depends on the variable NACOS_AUTH_TOKEN"},
+		{"2.5.1", "3.0.3", identity + secretIs + "${a}\na=${a}${a}", "token-secret"},
+		{"2.5.1", "3.0.3", "spring.config.import=file:secrets.properties", "", "the effect of spring.config.import"},
+		{"2.5.1", "3.0.3", ready + "server.port=${A:${B:8848}}\nserver.servlet.contextPath=${C:/nacos}", "", "values of A, B, C"},
+		{"2.5.1", "3.0.3", ready + "server.servlet.contextPath=/x", "renamed-property"},
+		{"2.5.1", "3.0.3", ready + "server.port=8848", "renamed-property"},
+		{"3.2.4", "3.3.0", identity + newSecretIs + key, ""},
+		{"3.2.4", "3.3.0", ready + newSecretIs, "token-secret"},
+		{"3.2.4", "3.3.0", ready + "spring.datasource.platform=mysql", "datasource-platform"},
+		{"3.2.4", "3.3.0", ready + "spring.datasource.platform=mysql\nspring.sql.init.platform=mysql", ""},
+		{"3.2.1", "3.2.2", ready + "spring.sql.init.platform=postgresql", "", "tenant_id may be null"},
+	} {
+		expectPlan(t, withHome(t, c[2]), c[0], c[1], c[3], c[4:]...)
+	}
+	const profile = "conf/application-prod.properties"
+	expectPlan(t, withHome(t, "spring.profiles.active=a, prod", profile, ready), "2.5.1", "3.0.3", "", "!"+profile)
+	expectPlan(t, withHome(t, identity, profile, ready), "2.5.1", "3.0.3", "token-secret", profile)
+}
+
+func TestStorage(t *testing.T) {
+	expectPlan(t, withHome(t, "", derby, ""), "2.0.4", "2.2.3", "derby", "!external database")
+	expectPlan(t, withHome(t, "", derby, ""), "1.4.8", "2.5.1", "derby", "!through")
+	expectPlan(t, withHome(t, "", derby, ""), "2.1.0", "2.5.1", "")
+	expectPlan(t, withHome(t, "spring.datasource.platform=mysql", derby, ""), "2.0.4", "2.5.1", "")
+	expectPlan(t, withHome(t, "", sst, ""), "1.4.4", "2.0.4", "raft-format")
+	expectPlan(t, withHome(t, "", sst, ""), "1.4.3", "2.0.4", "")
+	reads := withHome(t, "nacos.core.support.upgrade.from.1x=true", "logs/protocol-raft.log", leaderRead)
+	expectPlan(t, reads, "1.4.1", "2.1.2", "raft-log")
+	expectPlan(t, reads, "1.4.8", "2.1.2", "")
+
+	const table = "(encrypted_data_key text not null)"
+	d := Deployment{Schema: map[string]string{"config_info": table, "his_config_info": table}}
+	expectPlan(t, d, "2.0.4", "2.1.0", "database-default", "varchar(1024) NOT NULL DEFAULT ''")
+	expectPlan(t, d, "3.1.0", "3.2.0", "database", "lacks pipeline_execution, ai_resource, ai_resource_version")
+	d.Schema["pipeline_execution"], d.Schema["ai_resource"], d.Schema["ai_resource_version"] = table, table, table
+	expectPlan(t, d, "3.1.0", "3.2.0", "")
+	expectPlan(t, d, "3.0.3", "3.3.0", "database", "ai_resource_task", "permissions.resource")
+}
+
+func withNode(t *testing.T, address, version string) Deployment {
+	return Deployment{Nodes: []Node{ReadNode(t.Context(), &fixtures.Target{HTTP: address, ContextPath: "/nacos", Version: version})}}
+}
+
+func TestSingleServerOf1x(t *testing.T) {
+	address := refserver.RunT(t, refserver.WithLine("1.4")).Addr()
+	register := func(query string) Deployment {
+		http.Post("http://"+address+"/nacos/v1/ns/instance?ip=127.0.0.1&port="+strings.Split(address, ":")[1]+"&"+query, "", nil)
+		return withNode(t, address, "1.4.8")
+	}
+	expectPlan(t, register("serviceName=a"), "1.4.8", "2.0.4", "", "!A single server loses")
+	expectPlan(t, register("serviceName=a&namespaceId=unlisted"), "1.4.8", "2.0.4", "", "not all services")
+	d := register("serviceName=b&groupName=g&clusterName=hz&ephemeral=false&enabled=false")
+	expectPlan(t, d, "1.4.8", "2.0.4", "path", "persistent instances: 1,", "register the instances again")
+	expectPlan(t, d, "1.4.8", "2.5.1", "path", "!through")
+}
+
+func TestHalfUpgradedCluster(t *testing.T) {
+	routes := http.NewServeMux()
+	routes.HandleFunc("/nacos/v1/ns/upgrade/ops/metrics", func(w http.ResponseWriter, _ *http.Request) {
+		fmt.Fprint(w, `{"upgraded":false,"service.V1.not.in.V2":"public##g@@a\npublic##g@@b"}`)
+	})
+	routes.HandleFunc("/nacos/v1/core/cluster/nodes", func(w http.ResponseWriter, _ *http.Request) {
+		trace := "java.lang.NullPointerException" + strings.Repeat(" at com.alibaba.Frame.run(Frame.java:1)", 80)
+		fmt.Fprintf(w, `{"data":[{"state":"UP"},{"state":"UP","extendInfo":{"raftMetaData":{"metaDataMap":{"g":{"errMsg":%q}}}}}]}`, trace)
+	})
+	server := httptest.NewServer(routes)
+	defer server.Close()
+	expectPlan(t, withNode(t, server.Listener.Addr().String(), "2.0.4"), "2.0.4", "2.1.2", "health upgrade-mode",
+		"public##g@@a, public##g@@b", "NullPointerException", "!Frame", "1 of 2 members", "its switches")
+}
+
+func TestDoubleWriteOf21NeedsItsProperty(t *testing.T) {
+	for properties, problems := range map[string]string{"": "", "nacos.core.support.upgrade.from.1x=true": "double-write"} {
+		d := withHome(t, properties)
+		d.Nodes = []Node{{DoubleWrite: true}, {DoubleWrite: true}}
+		expectPlan(t, d, "2.1.2", "2.5.1", problems)
+	}
+}

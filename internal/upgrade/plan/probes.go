@@ -1,0 +1,206 @@
+package plan
+
+import (
+	"encoding/base64"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+)
+
+const noHome = "not examined: --home names the directory of a node"
+
+// probe reports whether the deployment has what a rule warns of, and gives the evidence. It gets the names of the rule.
+type probe func(u upgrade, names []string) (truth, string)
+
+var probes = map[string]probe{
+	"unhealthy": unhealthy, "naming data": namingData, "HTTP clients": httpClients,
+	"no member list": atNodes(func(n Node) (bool, string) { return len(n.Members) == 0, "no member list" }),
+	"double write":   atNodes(func(n Node) (bool, string) { return n.DoubleWrite, "doubleWriteEnabled is true" }),
+	"1.X mode":       atNodes(func(n Node) (bool, string) { return n.notUpgraded != "", n.notUpgraded }),
+	"empty services": atNodes(func(n Node) (bool, string) { return len(n.EmptyServices) > 0, some(n.EmptyServices, ", ") }),
+
+	"leader reads": leaderReads, "RocksDB tables": rocksDBTables,
+	"upgrade.state": func(u upgrade, _ []string) (truth, string) {
+		return truthOf(u.Home != nil && u.Home.Upgraded), "data/upgrade.state says upgraded=true"
+	},
+
+	"missing property": missingProperty, "weak secret": weakSecret, "renamed property": renamedProperty, "old platform": oldPlatform,
+	"empty property": func(u upgrade, names []string) (truth, string) {
+		v := u.property(names...)
+		return v.judge(v.isSet && v.text == "", "is empty")
+	},
+	"property is set": func(u upgrade, names []string) (truth, string) {
+		v := u.property(names...)
+		return v.judge(v.isSet, "is set")
+	},
+	"property is on": func(u upgrade, names []string) (truth, string) {
+		v := u.property(names...)
+		return v.judge(v.isOn(false) == yes, "is true")
+	},
+	"property is off": func(u upgrade, names []string) (truth, string) {
+		v := u.property(names...)
+		return v.judge(v.isOn(false) != yes, "is not true")
+	},
+
+	"missing in schema": missingInSchema, "no default": noDefault,
+}
+
+// some keeps the evidence short, whatever servers send.
+func some(items []string, separator string) string {
+	const most = 3
+	var shown []string
+	for _, item := range items[:min(len(items), most)] {
+		line, _, _ := strings.Cut(item, "\n")
+		shown = append(shown, plaintext.Cut(strings.TrimSpace(line), 240))
+	}
+	if len(items) > most {
+		shown = append(shown, fmt.Sprintf("and %d more", len(items)-most))
+	}
+	return strings.Join(shown, separator)
+}
+
+func atNodes(test func(Node) (bool, string)) probe {
+	return func(u upgrade, _ []string) (truth, string) {
+		var seen []string
+		for _, n := range u.Nodes {
+			if found, evidence := test(n); found {
+				seen = append(seen, n.Address+": "+evidence)
+			}
+		}
+		return truthOf(len(seen) > 0), some(seen, "; ")
+	}
+}
+
+// stackFrames matches a Java stack trace that has no line breaks.
+var stackFrames = regexp.MustCompile(`(?s)(\bat )?[\w.$/<>]+\(\w+\.java:\d+\).*`)
+
+func unhealthy(u upgrade, _ []string) (truth, string) {
+	var trouble []string
+	for _, n := range u.Nodes {
+		for _, m := range n.Members {
+			if m.State != "UP" {
+				trouble = append(trouble, fmt.Sprintf("%s sees %s as %s", n.Address, m.Address, m.State))
+			}
+			for name, g := range m.ExtendInfo.RaftMetaData.MetaDataMap {
+				if g.ErrMsg != "" {
+					cause := stackFrames.ReplaceAllString(g.ErrMsg, "")
+					trouble = append(trouble, fmt.Sprintf("the Raft group %s has stopped at %s: %s", name, m.Address, cause))
+				} else if g.Leader == "" {
+					trouble = append(trouble, fmt.Sprintf("the Raft group %s has no leader at %s", name, m.Address))
+				}
+			}
+		}
+		if first := u.Nodes[0]; n.Version != first.Version {
+			trouble = append(trouble, fmt.Sprintf("%s has version %s, %s has %s", first.Address, first.Version, n.Address, n.Version))
+		}
+	}
+	slices.Sort(trouble)
+	return truthOf(len(trouble) > 0), some(slices.Compact(trouble), "; ")
+}
+
+func namingData(u upgrade, _ []string) (truth, string) {
+	if len(u.Nodes) == 0 {
+		return maybe, "the services were not examined"
+	}
+	n := u.Nodes[0]
+	evidence := fmt.Sprintf("persistent instances: %d, services with metadata or a threshold: %d", n.persistent, n.customized)
+	found := truthOf(n.persistent+n.customized > 0)
+	if !n.counted {
+		return max(found, maybe), evidence + ", but not all services could be read"
+	}
+	return found, evidence
+}
+
+func httpClients(u upgrade, _ []string) (truth, string) {
+	for _, n := range u.Nodes {
+		if n.HTTPClients > 0 {
+			return yes, fmt.Sprintf("clients that register or subscribe over HTTP: %d at %s", n.HTTPClients, n.Address)
+		}
+	}
+	return maybe, "none was seen, but those that only read do not show"
+}
+
+func leaderReads(u upgrade, _ []string) (truth, string) {
+	if u.Home == nil || !u.Home.HasRaftLog {
+		return maybe, "logs/protocol-raft.log " + noHome
+	}
+	return truthOf(u.Home.LeaderReads > 0), fmt.Sprintf("logs/protocol-raft.log has %q %d times", leaderRead, u.Home.LeaderReads)
+}
+
+func rocksDBTables(u upgrade, _ []string) (truth, string) {
+	switch {
+	case u.Home == nil:
+		return maybe, "data/protocol " + noHome
+	case u.Home.raftTables == 0:
+		return maybe, "no *.sst file in data/protocol of this node yet; look at each node again after it has stopped"
+	}
+	return yes, fmt.Sprintf("*.sst files in data/protocol: %d", u.Home.raftTables)
+}
+
+func missingProperty(u upgrade, names []string) (truth, string) {
+	worst, all := no, []string{}
+	for _, name := range names {
+		v := u.property(name)
+		if missing, evidence := v.judge(v.text == "", "is not set"); missing != no {
+			worst, all = max(worst, missing), append(all, evidence)
+		}
+	}
+	return worst, strings.Join(all, "; ")
+}
+
+// weakSecret only looks at the length, because Nacos accepts keys that are not proper Base64.
+func weakSecret(u upgrade, names []string) (truth, string) {
+	v := u.property(names...)
+	if v.text == "" {
+		return v.judge(true, "is not set")
+	}
+	return v.judge(base64.RawStdEncoding.DecodedLen(len(strings.TrimRight(v.text, "="))) < 32, "has fewer than 32 bytes")
+}
+
+// renamedProperty takes the old name, the new name and their default.
+func renamedProperty(u upgrade, names []string) (truth, string) {
+	old := u.property(names[0])
+	if !old.isSet || u.property(names[1]).isSet {
+		return no, ""
+	}
+	return old.judge(old.text != names[2], fmt.Sprintf("is %.80q, and %s is not set", old.text, names[1]))
+}
+
+func oldPlatform(u upgrade, _ []string) (truth, string) {
+	if v := u.property(platforms[:2]...); v.text != "" || v.isSet && v.doubt != "" {
+		return no, ""
+	}
+	old := u.property(platforms[2])
+	return old.judge(isExternal(old.text) || old.doubt != "", "is the only property that names the database")
+}
+
+// definition returns that of "table" or "table.column", or "".
+func (u upgrade) definition(name string) string {
+	table, column, isColumn := strings.Cut(name, ".")
+	if !isColumn {
+		return u.Schema[table]
+	}
+	return regexp.MustCompile(`[(,]\s*` + column + `\s(?:[^,()]|\([^)]*\))*`).FindString(u.Schema[table])
+}
+
+func missingInSchema(u upgrade, names []string) (truth, string) {
+	if u.Schema == nil {
+		return maybe, strings.Join(names, ", ") + " not examined: --schema names the output of mysqldump --no-data"
+	}
+	missing := slices.DeleteFunc(slices.Clone(names), func(name string) bool {
+		const optional = "config_info_beta" // newer schemas do not have it
+		return u.definition(name) != "" || strings.HasPrefix(name, optional) && u.Schema[optional] == ""
+	})
+	return truthOf(len(missing) > 0), "the schema lacks " + strings.Join(missing, ", ")
+}
+
+func noDefault(u upgrade, names []string) (truth, string) {
+	found := slices.DeleteFunc(slices.Clone(names), func(name string) bool {
+		column := u.definition(name)
+		return !strings.Contains(column, "not null") || strings.Contains(column, "default")
+	})
+	return truthOf(len(found) > 0), strings.Join(found, ", ")
+}

@@ -1,0 +1,65 @@
+package plan
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/spring"
+)
+
+// value is a property with its placeholders replaced. Variables that the files do not define have their defaults.
+type value struct {
+	name, text string
+	isSet      bool
+	// doubt says why the server may see another text.
+	doubt string
+}
+
+// property returns the first of the names that is set, even to nothing.
+func (u upgrade) property(names ...string) value {
+	if u.Home == nil {
+		return value{name: names[0], doubt: noHome}
+	}
+	v := value{name: names[0]}
+	if u.Home.moreProperties {
+		v.doubt = "may be set in properties that were not examined"
+	}
+	for _, name := range names {
+		if text, found := u.Home.lookup(name); found {
+			resolved, undefined := spring.Properties(u.Home.Properties).Resolve(text)
+			v.name, v.text, v.isSet = name, strings.TrimSpace(resolved), true
+			for _, variable := range undefined {
+				u.variables[variable], v.doubt = true, "depends on the variable "+variable
+			}
+			break
+		}
+	}
+	return v
+}
+
+func (v value) is(texts ...string) truth {
+	if v.doubt != "" {
+		return maybe
+	}
+	return truthOf(slices.Contains(texts, strings.ToLower(v.text)))
+}
+
+// isOn follows StringToBooleanConverter of Spring.
+func (v value) isOn(byDefault bool) truth {
+	if v.text == "" && v.doubt == "" {
+		return truthOf(byDefault)
+	}
+	return v.is("true", "on", "yes", "1")
+}
+
+// judge is the result of a probe. It does not show the text, which can be a secret.
+func (v value) judge(wrong bool, complaint string) (truth, string) {
+	if v.doubt == noHome || wrong && v.doubt != "" {
+		return maybe, v.name + " " + v.doubt
+	}
+	return truthOf(wrong), v.name + " " + complaint
+}
+
+func (h *Home) lookup(name string) (string, bool) {
+	return spring.Properties(h.Properties).Lookup(name)
+}

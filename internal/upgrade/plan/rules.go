@@ -1,0 +1,187 @@
+package plan
+
+import (
+	"cmp"
+	_ "embed"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/goccy/go-yaml"
+
+	"github.com/nacos-tck/nacos-tck/reports/finding"
+)
+
+//go:embed rules.yaml
+var rulesYAML []byte
+
+// knowledge is the content of rules.yaml, which explains the fields.
+type knowledge struct {
+	Newest                              Release
+	Stops, Rules, Before, During, After []rule
+	Rehearsals                          []struct {
+		From, To Release
+		Setup    []string
+		Result   string
+	}
+}
+
+type rule struct {
+	ID, Probe           string
+	From, To            versionRange
+	New                 *versionRange
+	If, Names           []string
+	Via                 Release
+	Level               finding.Level
+	Title, Next, Source string
+}
+
+var known = sync.OnceValue(func() (k knowledge) {
+	// The library takes a key that overrides a merged one for a duplicate.
+	if err := yaml.UnmarshalWithOptions(rulesYAML, &k, yaml.Strict(), yaml.AllowDuplicateMapKey()); err != nil {
+		panic(err) // the file is part of the program
+	}
+	return k
+})
+
+// truth is ordered so that min is "and" and max is "or".
+type truth int
+
+const (
+	no truth = iota
+	maybe
+	yes
+)
+
+func (t truth) not() truth { return yes - t }
+
+func truthOf(b bool) truth {
+	if b {
+		return yes
+	}
+	return no
+}
+
+func (r rule) applies(u upgrade) truth {
+	if !r.From.has(u.from) || !r.To.has(u.to) || r.New != nil && !r.New.has(u.to) {
+		return no
+	}
+	return u.meets(r.If)
+}
+
+// examine makes a note of whatever is not certain.
+func (r rule) examine(u upgrade) (f finding.Finding, found bool) {
+	applies := r.applies(u)
+	if applies == no {
+		return f, false
+	}
+	broken, evidence := yes, fmt.Sprintf("a change from %s to %s", u.from, u.to)
+	if r.Probe != "" {
+		broken, evidence = probes[r.Probe](u, r.Names)
+	}
+	if r.New != nil && r.New.has(u.from) {
+		if r.Probe == "" || broken != yes {
+			return f, false
+		}
+		broken, evidence = maybe, evidence+"; the same rule holds for the old version, which may get its settings elsewhere"
+	}
+	for _, name := range r.If {
+		if conditions[name](u) == maybe {
+			evidence += "; not known whether this applies: " + name
+		}
+	}
+	f = finding.Finding{ID: r.ID, Level: finding.Note, Title: r.Title, Evidence: evidence, Next: r.Next}
+	if min(applies, broken) == yes {
+		f.Level = cmp.Or(r.Level, finding.Problem)
+	}
+	return f, broken != no
+}
+
+var conditions = map[string]func(upgrade) truth{
+	"first step":        func(u upgrade) truth { return truthOf(u.first) },
+	"downgrade":         func(u upgrade) truth { return truthOf(u.to.before(u.from)) },
+	"single server":     upgrade.single,
+	"cluster":           upgrade.cluster,
+	"no cluster":        func(u upgrade) truth { return u.cluster().not() },
+	"embedded storage":  upgrade.embedded,
+	"external database": func(u upgrade) truth { return max(u.embedded().not(), truthOf(u.Schema != nil)) },
+	"PostgreSQL":        func(u upgrade) truth { return u.property(platforms...).is("postgresql") },
+	"support for 1.x":   func(u upgrade) truth { return u.property("nacos.core.support.upgrade.from.1x").isOn(false) },
+	"authentication":    upgrade.authentication,
+	"login of clients or console": func(u upgrade) truth {
+		return max(u.authentication(), u.property("nacos.core.auth.console.enabled").isOn(true))
+	},
+	"cluster or login": func(u upgrade) truth {
+		return max(u.cluster(), u.authentication(), u.property("nacos.core.auth.admin.enabled").isOn(true))
+	},
+}
+
+func (u upgrade) meets(names []string) truth {
+	all := yes
+	for _, name := range names {
+		all = min(all, conditions[name](u))
+	}
+	return all
+}
+
+// members returns the length of the longest member list.
+func (u upgrade) members() (count int) {
+	for _, n := range u.Nodes {
+		count = max(count, len(n.Members))
+	}
+	return count
+}
+
+func (u upgrade) single() truth {
+	switch {
+	case len(u.Nodes) > 1 || u.members() > 1:
+		return no
+	case len(u.Nodes) == 1 && u.Nodes[0].mode != "":
+		return truthOf(u.Nodes[0].mode == "standalone")
+	case u.members() == 1:
+		return yes
+	case u.Home != nil && u.Home.clustered:
+		return no
+	case u.Home != nil && u.Home.derby:
+		return yes
+	}
+	return maybe
+}
+
+// cluster is assumed in case of doubt.
+func (u upgrade) cluster() truth { return truthOf(u.single() != yes) }
+
+// platforms are the properties that name the kind of database, the newest first.
+var platforms = []string{"nacos.plugin.datasource-dialect.type", "spring.sql.init.platform", "spring.datasource.platform"}
+
+func isExternal(platform string) bool {
+	return !slices.Contains([]string{"", `""`, "derby"}, strings.ToLower(platform)) // old images have the quotes
+}
+
+// embedded trusts the directory of Derby least, because it stays behind after a move to an external database.
+func (u upgrade) embedded() truth {
+	for _, n := range u.Nodes {
+		for _, m := range n.Members {
+			if groups := m.ExtendInfo.RaftMetaData.MetaDataMap; len(groups) > 0 && len(n.Members) > 1 {
+				_, replicated := groups["nacos_config"]
+				return truthOf(replicated)
+			}
+		}
+	}
+	switch {
+	case slices.ContainsFunc(platforms, func(name string) bool { v := u.property(name); return v.doubt == "" && isExternal(v.text) }):
+		return no
+	case u.Home != nil && u.Home.derby:
+		return yes
+	case u.Schema != nil:
+		return no
+	}
+	return maybe
+}
+
+func (u upgrade) authentication() truth {
+	const defaultSince Version = 303
+	now := slices.ContainsFunc(u.Nodes, func(n Node) bool { return n.authentication })
+	return u.property("nacos.core.auth.enabled").isOn(now || u.to.line() >= defaultSince)
+}

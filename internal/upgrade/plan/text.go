@@ -1,0 +1,68 @@
+package plan
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/reports/finding"
+)
+
+// Text returns a plan of NewPlan for a terminal.
+func (p *Plan) Text() string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "Upgrade from Nacos %s", p.Steps[0].From)
+	for _, s := range p.Steps[1:] {
+		fmt.Fprintf(&b, " through %s", s.From)
+	}
+	fmt.Fprintf(&b, " to %s\n", p.Steps[len(p.Steps)-1].To)
+	p.writeFindings(&b, 0)
+	for i, s := range p.Steps {
+		fmt.Fprintf(&b, "\nStep %d of %d: %s to %s\n", i+1, len(p.Steps), s.From, s.To)
+		if !s.Rehearsed {
+			b.WriteString("  This step was not rehearsed on real servers with these versions and this setup.\n")
+		}
+		writeItems(&b, "  tried", s.Rehearsals...)
+		p.writeFindings(&b, i+1)
+		b.WriteString("\n")
+		writeItems(&b, "before", s.Before...)
+		writeItems(&b, "during", s.During...)
+		writeItems(&b, "after", s.After...)
+	}
+	fmt.Fprintf(&b, "\nWhat changes for clients: nacos-tck list changes %s %s\n", p.Steps[0].From, p.Steps[len(p.Steps)-1].To)
+	b.WriteString("\nNot examined\n")
+	writeItems(&b, "       -", p.NotExamined...)
+	if p.HasProblems() {
+		return b.String() + "\nSolve the problems before the upgrade.\n"
+	}
+	return b.String() + "\nNo problem was found in what was examined. Check the notes and the rest by hand, and rehearse the upgrade.\n"
+}
+
+func (p *Plan) writeFindings(b *strings.Builder, step int) {
+	for _, level := range []finding.Level{finding.Problem, finding.Note} {
+		for _, f := range p.Findings {
+			if f.Step == step && f.Level == level {
+				b.WriteString("\n")
+				writeItems(b, string(level), f.Title)
+				writeItems(b, "  found", f.Evidence)
+				writeItems(b, "  next", f.Next)
+				writeItems(b, "  source", f.Source)
+			}
+		}
+	}
+}
+
+func writeItems(b *strings.Builder, label string, items ...string) {
+	const indent, width = 8, 140
+	for _, item := range items {
+		line := fmt.Sprintf("%-*s", indent, label)
+		for word := range strings.FieldsSeq(plaintext.Line(item)) {
+			if len(line) > indent && len(line)+len(word) >= width {
+				fmt.Fprintln(b, line)
+				line = strings.Repeat(" ", indent)
+			}
+			line += " " + word
+		}
+		fmt.Fprintln(b, line)
+	}
+}

@@ -1,0 +1,136 @@
+package replay
+
+import (
+	"errors"
+	"flag"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"testing/synctest"
+
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+)
+
+// Flags choose what is replayed: "make golden" passes them.
+var (
+	lines = flag.String("lines", "", "replay these `lines` of Nacos, such as 2.0,2.5 (default all)")
+	areas = flag.String("areas", "", "replay the scenarios of these `areas`, such as naming,config (default all)")
+	only  = flag.String("only", "", "replay scenarios whose names match this `pattern`")
+)
+
+// atOnce is how many scenarios run at a time on one server.
+const atOnce = 24
+
+// TestRecordings replays what real servers were recorded to do against the reference server, in virtual time. It fails on
+// every difference that docs/divergences.yaml does not declare, and on declarations that nothing needs. With -server it
+// replays against that server instead, or records it.
+func TestRecordings(t *testing.T) {
+	library, selection := open(t)
+	if *address != "" {
+		useRunningServer(t, library, selection)
+		return
+	}
+	declared := readDeclared(t)
+	var summary summary
+	t.Run("replay", func(t *testing.T) {
+		for _, version := range library.Versions() {
+			b, err := behaviour.ForRelease(version)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if selected(*lines, lineOf(version)) {
+				replay(t, &summary, library, declared, version, version, b, library.Recorded(version, selection))
+			}
+		}
+		if selected(*lines, string(behaviour.Line32)) {
+			b, err := behaviour.ForLine(behaviour.Line32)
+			if err != nil {
+				t.Fatal(err)
+			}
+			replay(t, &summary, library, declared, newest, string(behaviour.Line32), b, library.Lasting(newest, selection))
+		}
+	})
+	for _, text := range declared.Stale(summary.has, func(line, scenario string) bool {
+		if line == string(behaviour.Line32) {
+			return library.Recording(newest, scenario) != nil
+		}
+		return slices.ContainsFunc(library.Versions(), func(version string) bool {
+			return covers([]string{line}, version) && library.Recording(version, scenario) != nil
+		})
+	}) {
+		t.Errorf("docs/divergences.yaml: %s: remove it", text)
+	}
+	summary.print(t)
+}
+
+// newest is the version whose recordings are replayed for line 3.2 too, as far as they use neither v1 nor v2: no newer server was
+// recorded.
+const newest = "3.1.0"
+
+// replay compares a line with the recordings of a version.
+func replay(t *testing.T, all *summary, library *Library, declared *Declared, version, line string, b behaviour.Behaviour, scenarios []*Scenario) {
+	for _, group := range Groups(version, scenarios) {
+		t.Run(line+strings.TrimPrefix(group.String(), version), func(t *testing.T) {
+			t.Parallel()
+			all.compare(t, library, declared, version, line, replayEmbedded(t, b, group))
+		})
+	}
+}
+
+// replayEmbedded runs the scenarios of a group on a reference server of their own, in virtual time.
+func replayEmbedded(t *testing.T, b behaviour.Behaviour, group Group) (results []Result) {
+	synctest.Test(t, func(t *testing.T) {
+		target, server := embedded(t, b, group.Profile)
+		defer server.Close()
+		results = RunAll(t.Context(), target, group.Scenarios, group.Version, atOnce)
+	})
+	return results
+}
+
+// lineOf is the line of a version: 2.5 for 2.5.1.
+func lineOf(version string) string { return version[:strings.LastIndexByte(version, '.')] }
+
+var openOnce = sync.OnceValues(func() (*Library, error) { return Open("testdata") })
+
+// open reads testdata and the flags.
+func open(t *testing.T) (*Library, Selection) {
+	t.Helper()
+	library, err := openOnce()
+	if err != nil {
+		t.Fatal(err)
+	}
+	selection := Selection{Areas: names(*areas), Only: *only}
+	if err := library.Check(selection); err != nil {
+		t.Fatal(err)
+	}
+	var recorded []string
+	for _, version := range library.Versions() {
+		recorded = append(recorded, lineOf(version))
+	}
+	recorded = append(recorded, string(behaviour.Line32))
+	for _, line := range names(*lines) {
+		if !slices.Contains(recorded, line) {
+			t.Fatalf("line %q: expected one of %s", line, strings.Join(recorded, ", "))
+		}
+	}
+	return library, selection
+}
+
+func readDeclared(t *testing.T) *Declared {
+	t.Helper()
+	const file = "../../../docs/divergences.yaml"
+	content, err := os.ReadFile(file)
+	declared, problems := ParseDeclared(content)
+	if err := errors.Join(err, problems); err != nil {
+		t.Fatalf("%s: %v", file, err)
+	}
+	return declared
+}
+
+func names(list string) []string {
+	return strings.FieldsFunc(list, func(r rune) bool { return r == ',' || r == ' ' })
+}
+
+func selected(list, name string) bool { return list == "" || slices.Contains(names(list), name) }
