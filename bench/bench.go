@@ -114,13 +114,17 @@ func measure(ctx context.Context, o Options) (*result.Run, error) {
 		case <-ctx.Done():
 		}
 	}
-	reopened, pushes, unanswered := session.Reopened(), session.Pushes(), session.Unanswered()
+	reopened := session.Reopened()
+	pushes := session.Pushes()
+	unanswered := session.Unanswered()
 	readBack := session.StartReadBack(ctx)
 	run, err := t.run(ctx)
 	if err != nil {
 		return nil, err
 	}
-	run.Steps, run.Reconnections, run.Pushes = steps, session.Reopened()-reopened, session.Pushes()-pushes
+	run.Steps = steps
+	run.Reconnections = session.Reopened() - reopened
+	run.Pushes = session.Pushes() - pushes
 	run.Unanswered = session.Unanswered() - unanswered
 	if run.Stop == nil {
 		run.ReadBack = readBack.Finish()

@@ -16,7 +16,9 @@ const stepLength = 5 * time.Second
 // begins with the rate of the scenario, and ends early when the load generator is the limit.
 func findLimit(ctx context.Context, o *Options, operations []operation.Operation) ([]result.Step, error) {
 	s := *o.Scenario
-	s.Length, s.RampTo, s.Workers = stepLength, 0, 0
+	s.Length = stepLength
+	s.RampTo = 0
+	s.Workers = 0
 	tried := *o
 	tried.Scenario = &s
 	var steps []result.Step
@@ -34,7 +36,9 @@ func findLimit(ctx context.Context, o *Options, operations []operation.Operation
 		}
 	}
 	best := *o.Scenario
-	best.Rate, best.RampTo, best.Workers = cmp.Or(search.good, s.Rate), 0, 0
+	best.Rate = cmp.Or(search.good, s.Rate)
+	best.RampTo = 0
+	best.Workers = 0
 	o.Scenario = &best
 	return steps, nil
 }

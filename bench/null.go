@@ -19,7 +19,8 @@ func (t *test) tryNullTarget(ctx context.Context) error {
 	if !t.isPlanned() {
 		return nil
 	}
-	length, rate := min(time.Second, t.Scenario.Length/10), max(t.Scenario.Rate, t.Scenario.RampTo)
+	length := min(time.Second, t.Scenario.Length/10)
+	rate := max(t.Scenario.Rate, t.Scenario.RampTo)
 	p, err := plan.New(plan.Options{Duration: length, Shares: []int{1}, Rate: vegeta.Rate{Freq: rate, Per: time.Second}, Part: t.Part})
 	if err != nil {
 		return err

@@ -45,7 +45,10 @@ func Pair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (comp
 	sides := [2]*side{{Options: o}, {Options: o}}
 	for i, source := range []fixtures.Source{a, b} {
 		s := sides[i]
-		s.Source, s.Out, s.Scenario, s.Meter = source, "", &turn, cmp.Or(o.PairMeters[i], meterOf(source))
+		s.Source = source
+		s.Out = ""
+		s.Scenario = &turn
+		s.Meter = cmp.Or(o.PairMeters[i], meterOf(source))
 		var err error
 		s.session, s.operations, err = open(ctx, &s.Options, o.Scenario.Length)
 		if s.session != nil {
@@ -72,8 +75,10 @@ func runTurns(ctx context.Context, sides [2]*side, turns int, untilClear bool) e
 		runTurn = oneAfterTheOther
 	}
 	for _, s := range sides {
-		s.readBack, s.unanswered = s.session.StartReadBack(ctx), s.session.Unanswered()
-		s.total, s.earlier = record.New(namesOf(s.operations)...), map[string]int64{}
+		s.readBack = s.session.StartReadBack(ctx)
+		s.unanswered = s.session.Unanswered()
+		s.total = record.New(namesOf(s.operations)...)
+		s.earlier = map[string]int64{}
 	}
 	for turn := range turns {
 		first := turn % 2 // each server equally often
@@ -158,7 +163,8 @@ func (s *side) runTurn(ctx context.Context, t *test) error {
 	if t.isPlanned() {
 		run.Generator.CPU = 0 // it is that for both servers
 	}
-	run.ReadBack, run.Unanswered = s.readBack.Take(), s.session.Unanswered()-s.unanswered
+	run.ReadBack = s.readBack.Take()
+	run.Unanswered = s.session.Unanswered() - s.unanswered
 	s.unanswered += run.Unanswered
 	s.runs = append(s.runs, run)
 	s.Seed++ // other requests in the next turn

@@ -38,7 +38,8 @@ func (t *test) result(stats load.Stats, cause error) *result.Run {
 	}
 	if !t.inMemory() { // these are real times, and would be those of the server too
 		others := meter.MachineTime() - t.machine - generator
-		run.Generator.CPUShare, run.Generator.OthersShare = share(generator, length), max(0, share(others, length))
+		run.Generator.CPUShare = share(generator, length)
+		run.Generator.OthersShare = max(0, share(others, length))
 		run.Generator.Pause = float64(longestPause(t.start)) / float64(time.Millisecond)
 		run.Generator.Scheduling = used.schedulingSince(t.before)
 	}
@@ -91,7 +92,8 @@ var errRestarted = errors.New("its CPU time went back, as after a restart")
 func addMemoryPerConnection(s *result.Server, idle usage, connections int64) {
 	const enough = 500
 	if s != nil && idle.server != nil && connections >= enough {
-		s.Connections, s.MemoryPerConnection = connections, max(0, s.Memory-idle.server.Memory)/connections
+		s.Connections = connections
+		s.MemoryPerConnection = max(0, s.Memory-idle.server.Memory) / connections
 	}
 }
 
@@ -107,7 +109,8 @@ func (t *test) describeLoad() result.Load {
 	l.Nodes = len(t.Source.Target().Nodes)
 	l.OneNode = s.OneNode && l.Nodes > 1
 	if t.isPlanned() {
-		l.Rate, l.RampTo = float64(s.Rate), float64(s.RampTo)
+		l.Rate = float64(s.Rate)
+		l.RampTo = float64(s.RampTo)
 	}
 	return l
 }

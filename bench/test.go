@@ -70,7 +70,8 @@ func (t *test) run(ctx context.Context) (*result.Run, error) {
 		t.machine = meter.MachineTime()
 	}
 	t.before = usageNow(ctx, t.Meter, t.Timeout)
-	t.start, t.last = cmp.Or(t.start, time.Now()), t.before
+	t.start = cmp.Or(t.start, time.Now())
+	t.last = t.before
 	t.recorder.Start(t.start)
 	ended := make(chan struct{})
 	var watching sync.WaitGroup
@@ -131,7 +132,8 @@ func (t *test) watch(ctx context.Context, ended <-chan struct{}, stop context.Ca
 	ticker := time.NewTicker(10 * time.Millisecond)
 	defer ticker.Stop()
 	interval := record.IntervalLength(t.Scenario.Length)
-	next, answered := time.Second, time.Duration(0)
+	next := time.Second
+	answered := time.Duration(0)
 	for {
 		select {
 		case <-ended:
@@ -170,7 +172,8 @@ func (t *test) endInterval(ctx context.Context) result.Second {
 	var used record.Usage
 	select {
 	case now := <-t.reading:
-		used, t.reading = t.usedWithin(time.Since(t.start)-t.ended, now), nil
+		used = t.usedWithin(time.Since(t.start)-t.ended, now)
+		t.reading = nil
 	case <-time.After(patience):
 	}
 	t.ended = time.Since(t.start)

@@ -59,8 +59,11 @@ func usageNow(ctx context.Context, server *meter.Meter, timeout time.Duration) (
 		{Name: "/sched/latencies:seconds"},
 	}
 	metrics.Read(own)
-	u.allocations, u.memory, u.scheduling = own[0].Value.Uint64(), own[1].Value.Uint64()-own[2].Value.Uint64(), own[3].Value.Float64Histogram()
-	u.at, u.generator = time.Now(), meter.OwnTime()
+	u.allocations = own[0].Value.Uint64()
+	u.memory = own[1].Value.Uint64() - own[2].Value.Uint64()
+	u.scheduling = own[3].Value.Float64Histogram()
+	u.at = time.Now()
+	u.generator = meter.OwnTime()
 	return u
 }
 

@@ -90,7 +90,8 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 	if err != nil {
 		return nil, err
 	}
-	o.Header.Line, o.Header.Start = o.line(), time.Now()
+	o.Header.Line = o.line()
+	o.Header.Start = time.Now()
 	o.Header.Target.Notes = slices.Concat(o.Header.Target.Notes, o.skipped(plan.Record()))
 	var cleanUp func() *reports.Cleanup
 	if o.Cluster != nil {
@@ -113,7 +114,8 @@ func (o Options) skipped(plan reports.Plan) []string {
 	for _, s := range o.Scenarios {
 		selected := slices.ContainsFunc(plan.Checks, func(c reports.PlannedCheck) bool { return c.Area == s.Name && c.NotRun == "" })
 		if err := o.CanRunScenario(s); selected && err != nil {
-			names, first = append(names, s.Name), cmp.Or(first, err)
+			names = append(names, s.Name)
+			first = cmp.Or(first, err)
 		}
 	}
 	if first == nil {

@@ -63,7 +63,8 @@ func Judge(recording *reports.Recording) (_ *reports.Run, err error) {
 		if c.Area == upgradeScenario && slices.ContainsFunc(log.Plan.Checks, isOfUpgrade) { // older recordings lack their data
 			checks = append(checks, upgradeChecks(obstacle)...)
 		}
-		timelines, checks = append(timelines, timelineOf(c.Area)), append(checks, checksOf(c.Area, log.Header.Line, obstacle)...)
+		timelines = append(timelines, timelineOf(c.Area))
+		checks = append(checks, checksOf(c.Area, log.Header.Line, obstacle)...)
 	}
 	if log.Events, err = recording.Events(timelines...); err != nil {
 		return nil, err

@@ -123,7 +123,8 @@ func (r *runner) step(ctx context.Context, s scenario.Step, f cluster.Fault) (er
 		return nil
 	}
 	r.notify(f.String())
-	recorded, start := history.Fault{Fault: f}, time.Now()
+	recorded := history.Fault{Fault: f}
+	start := time.Now()
 	undo, problem := r.inject(ctx, f)
 	if problem == nil {
 		recorded.Injected = time.Since(start)

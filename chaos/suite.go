@@ -38,7 +38,9 @@ func (o Options) suite(s scenario.Scenario) engine.Suite[cluster.Cluster] {
 		ID: timelineOf(s.Name), Description: s.Description, Class: engine.Shared, Duration: o.Length(s), Waiting: forNodesAndPeople,
 		Run: func(ctx context.Context, c cluster.Cluster, rec *engine.Recorder) error {
 			r := runner{Options: o, scenario: s, rec: rec, upgraded: map[int]string{}}
-			r.Cluster, r.Wait, r.Period = c, cmp.Or(o.Wait, DefaultWait), cmp.Or(o.Period, DefaultPeriod)
+			r.Cluster = c
+			r.Wait = cmp.Or(o.Wait, DefaultWait)
+			r.Period = cmp.Or(o.Period, DefaultPeriod)
 			return r.run(ctx)
 		},
 	}

@@ -77,7 +77,8 @@ func (u *upgradeRunner) run(ctx context.Context) error {
 
 // take takes all nodes to the next version, watches them, and compares their data with that at the start.
 func (u *upgradeRunner) take(ctx context.Context, index int) (canGoOn bool, err error) {
-	step, next := u.stepAt(index), u.stepAt(index+1)
+	step := u.stepAt(index)
+	next := u.stepAt(index + 1)
 	u.prepare(ctx, step)
 	if err := u.steps(ctx, u.scenario.Steps[index:index+1]); err != nil || ctx.Err() != nil {
 		return false, err
@@ -101,7 +102,8 @@ func (u *upgradeRunner) take(ctx context.Context, index int) (canGoOn bool, err 
 	if ctx.Err() != nil {
 		return false, nil
 	}
-	stop.To, stop.Rollback = step.Version, step.Rollback
+	stop.To = step.Version
+	stop.Rollback = step.Rollback
 	u.rec.Fact(upgrade.EventStop, stop)
 	u.instruct("Compare the data: nacos-tck snapshot diff before.yaml NODES")
 	return settled || next.Rollback && !u.lost, nil

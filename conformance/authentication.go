@@ -30,7 +30,8 @@ func excludeAuthentication(all []Suite) {
 	for _, suite := range all {
 		for i := range suite.Checks {
 			if rule := &suite.Checks[i].Rule; suite.Area == auth.Area && rule.Applies {
-				rule.Applies, rule.NotApplicableReason = false, noLogin
+				rule.Applies = false
+				rule.NotApplicableReason = noLogin
 			}
 		}
 	}

@@ -24,7 +24,8 @@ func excludeCluster(all []Suite) {
 	for _, suite := range all {
 		for i := range suite.Checks {
 			if rule := &suite.Checks[i].Rule; suite.Area == cluster.Area && rule.Applies {
-				rule.Applies, rule.NotApplicableReason = false, "the check compares the nodes of a cluster: name them with --target a,b,c"
+				rule.Applies = false
+				rule.NotApplicableReason = "the check compares the nodes of a cluster: name them with --target a,b,c"
 			}
 		}
 	}
@@ -86,6 +87,7 @@ func (e environment) warmUpNodes(ctx context.Context) {
 func dropDoubt(target *reports.Target, plan reports.Plan) {
 	other := func(t reports.PlannedTimeline) bool { return !cluster.HasScenario(t.ID) }
 	if doubt := target.Doubt; doubt != "" && !slices.ContainsFunc(plan.Timelines, other) {
-		target.Doubt, target.Notes = "", slices.DeleteFunc(target.Notes, func(note string) bool { return strings.Contains(note, doubt) })
+		target.Doubt = ""
+		target.Notes = slices.DeleteFunc(target.Notes, func(note string) bool { return strings.Contains(note, doubt) })
 	}
 }

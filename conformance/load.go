@@ -66,7 +66,9 @@ func mostRequests(log *reports.Log) int {
 		server string
 		second time.Duration
 	}
-	most, counts, servers := 0, map[slot]int{}, serversOf(log)
+	most := 0
+	counts := map[slot]int{}
+	servers := serversOf(log)
 	for _, e := range log.Events {
 		if e.Kind == reports.KindRequest || e.Kind == reports.KindSample {
 			at := slot{server: servers[e.Timeline], second: e.Sent.Truncate(time.Second)}
@@ -80,7 +82,9 @@ func mostRequests(log *reports.Log) int {
 // serversOf returns the hosts of the scenarios that did not use the shared server, which is the one with the most scenarios. The host
 // is that of the first HTTP request, so a scenario with only gRPC counts for the shared server.
 func serversOf(log *reports.Log) map[string]string {
-	servers, scenarios, shared := map[string]string{}, map[string]int{}, ""
+	servers := map[string]string{}
+	scenarios := map[string]int{}
+	shared := ""
 	for _, e := range log.Events {
 		var request struct{ URL string }
 		if servers[e.Timeline] != "" || json.Unmarshal(e.Data, &request) != nil {

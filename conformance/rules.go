@@ -86,7 +86,9 @@ func missingFeature(tested release.Release, features map[string][]string, check 
 
 // rule returns the rule of a requirement for one line or release and one of its checks.
 func rule(r requirements.Requirement, name, check, missingFeature string) engine.Rule {
-	value, reason, notExamined := r.On(name), "", false
+	value := r.On(name)
+	reason := ""
+	notExamined := false
 	subject := "Nacos " + name
 	if slices.Contains(release.Lines(), name) {
 		subject = "line " + name
@@ -95,7 +97,8 @@ func rule(r requirements.Requirement, name, check, missingFeature string) engine
 	case value.NotApplicable != "":
 		reason = fmt.Sprintf("the requirement does not apply to %s: %s", subject, value.NotApplicable)
 	case value.NotTested != "":
-		reason, notExamined = fmt.Sprintf("the requirement is not tested on %s: %s", subject, value.NotTested), true
+		reason = fmt.Sprintf("the requirement is not tested on %s: %s", subject, value.NotTested)
+		notExamined = true
 	case slices.Contains(value.ExceptChecks, check):
 		reason = fmt.Sprintf("the check does not apply to %s: %s", subject, value.Expected)
 	case missingFeature != "":

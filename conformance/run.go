@@ -68,7 +68,8 @@ func excludeSDK(all []Suite) {
 	for _, suite := range all {
 		for i := range suite.Checks {
 			if rule := &suite.Checks[i].Rule; rule.Applies && slices.Contains(suite.Checks[i].Labels, suites.LabelSDK) {
-				rule.Applies, rule.NotApplicableReason = false, "the check needs a client library, which this program does not have"
+				rule.Applies = false
+				rule.NotApplicableReason = "the check needs a client library, which this program does not have"
 			}
 		}
 	}
@@ -142,7 +143,8 @@ func (e environment) Lease(ctx context.Context, scenario string, class engine.Cl
 // withAPI returns the target with the version of the API and the client library that the run uses.
 func (e environment) withAPI(target *fixtures.Target) *fixtures.Target {
 	with := *target
-	with.API, with.SDK = e.api(), e.sdk
+	with.API = e.api()
+	with.SDK = e.sdk
 	return &with
 }
 

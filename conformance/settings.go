@@ -61,7 +61,8 @@ func exclude(all []Suite, reasons map[string]string) {
 	for _, suite := range all {
 		for i := range suite.Checks {
 			if check := &suite.Checks[i]; check.Rule.Applies && reasons[check.ID] != "" {
-				check.Rule.Applies, check.Rule.NotApplicableReason = false, reasons[check.ID]
+				check.Rule.Applies = false
+				check.Rule.NotApplicableReason = reasons[check.ID]
 			}
 		}
 	}

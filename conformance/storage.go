@@ -33,7 +33,8 @@ func excludeStorage(all []Suite) {
 	for _, suite := range all {
 		for i := range suite.Checks {
 			if rule := &suite.Checks[i].Rule; rule.Applies && slices.ContainsFunc(suite.Checks[i].Scenarios, needsStorage) {
-				rule.Applies, rule.NotApplicableReason = false, "the check restarts a server that stores data: use --process with {data}"
+				rule.Applies = false
+				rule.NotApplicableReason = "the check restarts a server that stores data: use --process with {data}"
 			}
 		}
 	}

@@ -76,7 +76,9 @@ func warmUp(ctx context.Context, target *fixtures.Target, source fixtures.Source
 		steadyRounds++
 		w.steady = steadyRounds == 2
 	}
-	w.answer, w.lasted, w.requests = median(times.all()), time.Since(start), len(times)
+	w.answer = median(times.all())
+	w.lasted = time.Since(start)
+	w.requests = len(times)
 	return w
 }
 

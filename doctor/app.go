@@ -137,8 +137,10 @@ func (a *application) connection(e *spring.Environment, prefix string) (client, 
 		a.add(Note, "app-settings", "The application has a user without a password.", prefix+"password is empty.", "Set it, or remove the user.")
 	}
 	if address.User == "" || address.Password == "" {
-		address.User, address.Password = "", ""
-		address.AccessKey, address.SecretKey = a.or(address.AccessKey, e, prefix+"access-key"), a.or(address.SecretKey, e, prefix+"secret-key")
+		address.User = ""
+		address.Password = ""
+		address.AccessKey = a.or(address.AccessKey, e, prefix+"access-key")
+		address.SecretKey = a.or(address.SecretKey, e, prefix+"secret-key")
 	}
 	c := client{
 		address: address, clientVersion: a.clientVersion,
@@ -185,7 +187,8 @@ func (a *application) discoveryClient() []client {
 		return nil
 	}
 	c, connects := a.connection(e, discoveryPrefix)
-	wanted.Namespace, wanted.Group = a.or(wanted.Namespace, e, discoveryPrefix+"namespace"), a.or(wanted.Group, e, discoveryPrefix+"group")
+	wanted.Namespace = a.or(wanted.Namespace, e, discoveryPrefix+"namespace")
+	wanted.Group = a.or(wanted.Group, e, discoveryPrefix+"group")
 	c.namespace = wanted.Namespace
 	own := withDefaults(api.Service{
 		Namespace: wanted.Namespace, Group: wanted.Group, Name: a.get(e, discoveryPrefix+"service", "spring.application.name"),

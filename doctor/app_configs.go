@@ -31,7 +31,8 @@ func (a *application) configClient() []client {
 	if base.Namespace == api.DefaultNamespace && a.options.Config.Namespace == "" {
 		base.Namespace = a.publicNamespace()
 	}
-	c.namespace, c.configs = base.Namespace, a.wantedConfigs(e, base)
+	c.namespace = base.Namespace
+	c.configs = a.wantedConfigs(e, base)
 	verb := "reads"
 	if len(a.imports()) == 0 && !a.HasBootstrap && !a.certainlyBootstraps() {
 		verb = "would read"

@@ -73,9 +73,11 @@ func clientsOf(o Options, report *Report) ([]client, error) {
 // withDefaults completes a service, whose name may be group@@name.
 func withDefaults(s api.Service) api.Service {
 	if group, name, grouped := strings.Cut(s.Name, "@@"); grouped {
-		s.Group, s.Name = cmp.Or(s.Group, group), name
+		s.Group = cmp.Or(s.Group, group)
+		s.Name = name
 	}
-	s.Group, s.Namespace = cmp.Or(s.Group, api.DefaultGroup), cmp.Or(s.Namespace, api.DefaultNamespace)
+	s.Group = cmp.Or(s.Group, api.DefaultGroup)
+	s.Namespace = cmp.Or(s.Namespace, api.DefaultNamespace)
 	return s
 }
 

@@ -106,7 +106,8 @@ func (x *examination) upgradeMode(ctx context.Context, node wire.HTTPOptions) {
 	}
 	level := Note
 	if at := slices.IndexFunc(x.Findings, func(f Finding) bool { return f.ID == "upgrade-mode" }); at >= 0 {
-		level, evidence = x.Findings[at].Level, x.Findings[at].Evidence+" "+evidence
+		level = x.Findings[at].Level
+		evidence = x.Findings[at].Evidence + " " + evidence
 		x.Findings = slices.Delete(x.Findings, at, at+1)
 	}
 	x.add(level, "upgrade-mode", oldModeTitle, evidence, oldModeAdvice)

@@ -13,7 +13,8 @@ import (
 // missingConfigs explains why the client does not find configurations. One that the application can do without is a problem only if
 // it gets none at all.
 func (x *examination) missingConfigs(ctx context.Context, missing []wantedConfig) {
-	hasOthers, isExplained := len(x.served) > 0, false
+	hasOthers := len(x.served) > 0
+	isExplained := false
 	var tried []config
 	for _, wanted := range missing {
 		level := Problem
@@ -58,7 +59,8 @@ func (x *examination) explainMissing(ctx context.Context, level Level, wanted wa
 	similar := filter(others, func(c config) bool { return isSimilarID(c.DataID, own.DataID) && c.DataID != own.DataID })
 	if wanted.need == implicit && len(x.served) > 0 { // other namespaces have the same configurations for other stages
 		isNear := func(c config) bool { return c.Namespace == own.Namespace }
-		elsewhere, similar = filter(elsewhere, isNear), filter(similar, isNear)
+		elsewhere = filter(elsewhere, isNear)
+		similar = filter(similar, isNear)
 	}
 	switch {
 	case len(elsewhere) > 0:
@@ -95,7 +97,8 @@ func stem(dataID string) string {
 
 // isSimilarID is true for another spelling or extension, and for the same name with or without a profile.
 func isSimilarID(a, b string) bool {
-	a, b = stem(a), stem(b)
+	a = stem(a)
+	b = stem(b)
 	return isSimilar(a, b) || strings.HasPrefix(a, b+"-") || strings.HasPrefix(b, a+"-")
 }
 
@@ -108,7 +111,8 @@ func (x *examination) otherConfigs(ctx context.Context, wanted config) []config 
 		if len(found) == 0 { // not all servers have wildcards
 			found = x.guessConfigs(ctx, wanted, namespace)
 		}
-		others, searched = appendNew(others, found...), searched && readable
+		others = appendNew(others, found...)
+		searched = searched && readable
 	}
 	if !searched || len(x.namespaces) == 0 {
 		x.skipped("configurations in other namespaces and groups, which only an administrator may list")

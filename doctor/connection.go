@@ -22,7 +22,8 @@ const forwardTCP = "Forward the port as TCP (in nginx with a stream block, in En
 // chooseAPI connects as the client does. If gRPC does not work, the examination goes on over HTTP.
 func (x *examination) chooseAPI(ctx context.Context) {
 	x.examined("versions")
-	client, server := generation(x.clientVersion), generation(x.Version)
+	client := generation(x.clientVersion)
+	server := generation(x.Version)
 	x.api = api.V1
 	if client == 1 {
 		x.skipped("the gRPC port, which clients of 1.x do not use")
@@ -148,7 +149,8 @@ func (x *examination) longConnections(ctx context.Context) {
 // holdConnection keeps the gRPC connection open as the Java client does, with a health check every 5 s.
 func (x *examination) holdConnection(ctx context.Context) {
 	x.examined("gRPC connection for " + x.hold.String())
-	begin, end := time.Now(), time.After(x.hold)
+	begin := time.Now()
+	end := time.After(x.hold)
 	checks := time.NewTicker(5 * time.Second)
 	defer checks.Stop()
 	ended := func(how string) {

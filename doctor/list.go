@@ -46,7 +46,8 @@ func (r *Report) compareMembers(ctx context.Context, all []*examination) {
 	}
 	known := filter(all, func(x *examination) bool { return len(x.members) > 0 })
 	for _, x := range known {
-		first, own := addressesOf(known[0].members), addressesOf(x.members)
+		first := addressesOf(known[0].members)
+		own := addressesOf(x.members)
 		if !slices.ContainsFunc(own, func(address string) bool { return slices.Contains(first, address) }) {
 			r.add(Problem, "server-list", "The servers of the list are not one cluster, so clients see different data.",
 				fmt.Sprintf("%s has the members %s, and %s has %s.", known[0].target.HTTP, enumerate(first), x.target.HTTP, enumerate(own)),

@@ -21,7 +21,8 @@ func (x *examination) mainPort(ctx context.Context) bool {
 	switch {
 	case err == nil:
 		x.Target = x.target.Name
-		x.Version, x.Line = x.target.Version, x.target.Line
+		x.Version = x.target.Version
+		x.Line = x.target.Line
 		for _, assumption := range x.target.Assumptions {
 			x.add(Note, "assumption", assumption, "The server was reached at "+x.target.Name+".",
 				"Check that the settings of clients agree with this. Their context path is /nacos unless they set another.")
@@ -64,7 +65,8 @@ func (x *examination) unusableMainPort(ctx context.Context, err error) bool {
 		found = dialError.Error()
 		title, next = explainDial("main port", x.target.HTTP, dialError)
 	case x.isGRPCPort(ctx):
-		title, found = "The address names a gRPC port, not the main port.", "Nacos answers over gRPC at "+x.target.HTTP+"."
+		title = "The address names a gRPC port, not the main port."
+		found = "Nacos answers over gRPC at " + x.target.HTTP + "."
 		next = fmt.Sprintf("Give clients the main port, by default 8848. They add %d to it themselves.", wire.GRPCOffset)
 	case strings.Contains(found, "found the console"):
 		title = "The address names the console, not the main port."
@@ -174,7 +176,9 @@ func sentence(text string) string { return strings.ToUpper(text[:1]) + text[1:] 
 // or semicolon outside of quotes and parentheses.
 func splitAdvice(err error) (found, next string) {
 	text := err.Error()
-	at, quoted, depth := -1, false, 0
+	at := -1
+	quoted := false
+	depth := 0
 	for i := 0; i+2 < len(text); i++ {
 		switch c := text[i]; {
 		case c == '\\':

@@ -67,7 +67,8 @@ var withoutSeparators = strings.NewReplacer("-", "", "_", "", " ", "")
 
 // isSimilar reports whether one of two names could be written for the other.
 func isSimilar(a, b string) bool {
-	a, b = strings.ToLower(withoutSeparators.Replace(a)), strings.ToLower(withoutSeparators.Replace(b))
+	a = strings.ToLower(withoutSeparators.Replace(a))
+	b = strings.ToLower(withoutSeparators.Replace(b))
 	const shortest = 5 // shorter names are all similar
 	return a == b || min(len(a), len(b)) >= shortest && suggest.Distance(a, b) <= 2
 }

@@ -20,8 +20,10 @@ func (r *Report) add(level Level, id, title, evidence, next string) {
 
 // merge adds the report of another server.
 func (r *Report) merge(other *Report) {
-	r.Target, r.GRPC = joinNew(r.Target, other.Target), joinNew(r.GRPC, other.GRPC)
-	r.Version, r.Line = cmp.Or(r.Version, other.Version), cmp.Or(r.Line, other.Line)
+	r.Target = joinNew(r.Target, other.Target)
+	r.GRPC = joinNew(r.GRPC, other.GRPC)
+	r.Version = cmp.Or(r.Version, other.Version)
+	r.Line = cmp.Or(r.Line, other.Line)
 	r.Examined = appendNew(r.Examined, other.Examined...)
 	r.NotExamined = appendNew(r.NotExamined, other.NotExamined...)
 	r.Findings = appendNew(r.Findings, other.Findings...)

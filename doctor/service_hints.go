@@ -61,7 +61,8 @@ func (x *examination) summary(ctx context.Context, s api.Service) (serviceSummar
 
 // missingService explains why the client gets no instances.
 func (x *examination) missingService(ctx context.Context, wanted wantedService) {
-	level, evidence := Problem, "Clients look for "+describeService(wanted.Service)+", and get no instances."
+	level := Problem
+	evidence := "Clients look for " + describeService(wanted.Service) + ", and get no instances."
 	if wanted.own {
 		level = Note
 	}
@@ -102,7 +103,8 @@ func (x *examination) otherServices(ctx context.Context, wanted api.Service) (ot
 	others, searched = x.summarize(ctx, wanted.Namespace, "")
 	for _, namespace := range appendNew(x.namespaceIDs(wanted.Namespace), x.namespacesWith(ctx, wanted.Name)...) {
 		found, readable := x.summarize(ctx, namespace, wanted.Name)
-		others, searched = append(others, found...), searched && readable
+		others = append(others, found...)
+		searched = searched && readable
 	}
 	if !searched {
 		others = append(others, x.guessServices(ctx, wanted)...)

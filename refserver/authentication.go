@@ -48,7 +48,9 @@ func (a *Authentication) resolve(line *behaviour.Behaviour) {
 		a.Open = line.Server.GuardsClients
 	}
 	if a.Hardened {
-		a.Open, a.Admin, a.Console = true, true, true
+		a.Open = true
+		a.Admin = true
+		a.Console = true
 		*b = b.Hardened()
 	}
 }

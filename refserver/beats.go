@@ -173,7 +173,8 @@ func (b *beatSender) pause() {
 func (b *beatSender) resume(c *clock.Clock, d domains.Domains) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.clock, b.domains = c, d
+	b.clock = c
+	b.domains = d
 	for _, r := range slices.SortedFunc(maps.Values(b.all), func(a, b *registration) int { return cmp.Compare(a.number, b.number) }) {
 		b.send(r)
 	}

@@ -64,7 +64,8 @@ func (o *options) becomeMember(i int) error {
 	if o.console != nil && *o.console != 0 {
 		o.console = new(*o.console + i*PortStep)
 	}
-	o.moves, o.seeded = true, i > 0
+	o.moves = true
+	o.seeded = i > 0
 	if i > 0 && o.data != "" {
 		o.data = filepath.Join(o.data, "node"+strconv.Itoa(i+1))
 	}
@@ -115,7 +116,8 @@ func (c *Cluster) Start(ctx context.Context, nodes ...int) error {
 		if err := s.open(ctx); err != nil {
 			return errors.Join(err, c.Close())
 		}
-		s.peers, s.founds = c.network.Join(s.Addr(), s.clock), true
+		s.peers = c.network.Join(s.Addr(), s.clock)
+		s.founds = true
 	}
 	if err := c.found(ctx); err != nil {
 		return errors.Join(err, c.Close())
@@ -321,7 +323,8 @@ func (c *Cluster) difference() error {
 		}
 		revisions := state.registry.Revisions(false)
 		if first == nil {
-			first, applied = revisions, state.replica.Applied()
+			first = revisions
+			applied = state.replica.Applied()
 		}
 		if state.replica.Applied() != applied {
 			return fmt.Errorf("%s and %s have applied different durable writes", addresses[0], s.Addr())

@@ -37,7 +37,8 @@ const externalBeatInterval = 5 * time.Second
 
 // instanceForm returns the parameters of an instance.
 func instanceForm(service, ip string, port int, opts []InstanceOption) url.Values {
-	s, in := seed.Service{Name: service}, seed.Instance{IP: ip, Port: port}
+	s := seed.Service{Name: service}
+	in := seed.Instance{IP: ip, Port: port}
 	for _, opt := range opts {
 		opt(&s, &in)
 	}
@@ -61,7 +62,8 @@ func instanceForm(service, ip string, port int, opts []InstanceOption) url.Value
 func (e *externalClient) send(ctx context.Context, method string, form url.Values, beat bool) error {
 	v1Method, v1Path := method, instancesV1
 	if beat {
-		v1Method, v1Path = http.MethodPut, instancesV1+"/beat"
+		v1Method = http.MethodPut
+		v1Path = instancesV1 + "/beat"
 	}
 	status, err := e.request(ctx, v1Method, v1Path, form)
 	if status != http.StatusNotFound && status != http.StatusGone && status != http.StatusNotImplemented {

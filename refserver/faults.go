@@ -96,7 +96,12 @@ func (s *Server) DelayPushes(d time.Duration) { s.changeFaults(func(f *faults) {
 // ClearFaults ends all faults except those of single connections.
 func (s *Server) ClearFaults() {
 	s.Resume()
-	s.changeFaults(func(f *faults) { f.failures, f.beats, f.delay, f.reject = nil, false, 0, nil })
+	s.changeFaults(func(f *faults) {
+		f.failures = nil
+		f.beats = false
+		f.delay = 0
+		f.reject = nil
+	})
 }
 
 // CloseConnection closes the TCP connection of a gRPC connection. It reports whether the id exists.

@@ -26,7 +26,10 @@ func (s *Server) interceptHTTP(p *process, next http.Handler) http.Handler {
 		}
 		begin := time.Now()
 		defer func() {
-			s.requests.update(func() { request.body, request.Status = x.kept, x.status })
+			s.requests.update(func() {
+				request.body = x.kept
+				request.Status = x.status
+			})
 		}()
 
 		if !s.faults.waitWhilePaused(r.Context().Done, p.over) || s.faults.dropsBeat(seen) {
@@ -67,7 +70,9 @@ type exchange struct {
 
 // ServedBy is called by the HTTP API with the route, and the Java exception that a real server throws.
 func (x *exchange) ServedBy(path, exception string) {
-	x.route, x.exception, x.unknown = path, exception, path == ""
+	x.route = path
+	x.exception = exception
+	x.unknown = path == ""
 }
 
 func (x *exchange) Read(b []byte) (int, error) {

@@ -173,7 +173,10 @@ func WithRequestLogSize(n int) Option { return func(o *options) { o.requests = n
 // testing/synctest bubble. The server closes them. Pushes over UDP then need WithPacketListener, and health checks of
 // persistent instances need WithDialer.
 func WithListeners(http, grpc net.Listener) Option {
-	return func(o *options) { o.listeners.http, o.listeners.grpc = http, grpc }
+	return func(o *options) {
+		o.listeners.http = http
+		o.listeners.grpc = grpc
+	}
 }
 
 // WithClusterListener adds the listener for gRPC of other servers to those of WithListeners.

@@ -109,7 +109,8 @@ func (p *process) newHTTP(s *Server, h http.Handler) *http.Server {
 		h = connector.MarkTLS(h)
 	}
 	server := s.options.http.Server(h)
-	server.ConnState, server.ErrorLog = p.trackConn, slog.NewLogLogger(s.log.Handler(), slog.LevelDebug)
+	server.ConnState = p.trackConn
+	server.ErrorLog = slog.NewLogLogger(s.log.Handler(), slog.LevelDebug)
 	return server
 }
 

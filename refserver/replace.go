@@ -34,12 +34,14 @@ func (s *Server) successor(opts []Option) (*Server, error) {
 		return nil, errors.New("expected it to be stopped: call Stop or Kill first")
 	}
 	o := s.given
-	o.line, o.behaviour = "", nil
+	o.line = ""
+	o.behaviour = nil
 	for _, opt := range opts {
 		opt(&o)
 	}
 	if o.line == "" && o.behaviour == nil {
-		o.line, o.behaviour = s.given.line, s.given.behaviour
+		o.line = s.given.line
+		o.behaviour = s.given.behaviour
 	}
 	if s.given.data != "" || o.data != "" {
 		return nil, errors.New("expected a server without a data directory, because an upgrade can lose data: remove WithDataDir")
@@ -48,13 +50,21 @@ func (s *Server) successor(opts []Option) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	next.clock, next.peers, next.disk, next.history, next.founders = s.clock, s.peers, s.disk, s.history, s.founders
+	next.clock = s.clock
+	next.peers = s.peers
+	next.disk = s.disk
+	next.history = s.history
+	next.founders = s.founders
 	// The default administrator is a row of the database, which stays.
 	next.b.Auth.SeedsAdministrator = next.b.Auth.SeedsAdministrator || s.b.Auth.SeedsAdministrator
-	next.http, next.console = s.http, s.console
+	next.http = s.http
+	next.console = s.console
 	if next.b.Server.GRPC {
-		next.grpc, next.cluster = s.http.Above(wire.GRPCOffset), s.http.Above(wire.ClusterOffset)
+		next.grpc = s.http.Above(wire.GRPCOffset)
+		next.cluster = s.http.Above(wire.ClusterOffset)
 	}
-	next.process, next.halted, s.ended = s.process, true, true
+	next.process = s.process
+	next.halted = true
+	s.ended = true
 	return next, nil
 }

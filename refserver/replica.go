@@ -38,7 +38,8 @@ func (s *Server) openData() (err error) {
 func (s *Server) closeData() error {
 	var problems error
 	if s.store != nil {
-		problems, s.store = s.store.Close(), nil
+		problems = s.store.Close()
+		s.store = nil
 	}
 	if s.disk != nil {
 		problems = errors.Join(problems, s.disk.Close())
@@ -94,7 +95,8 @@ func (s *Server) joinCluster(ctx context.Context, st *state) (err error) {
 	namingLog := st.replica.Log(raftlog.Limits{Write: s.b.Raft.NamingTimeout})
 	servicesLog := namingLog
 	if st.upgrade != nil {
-		services, servicesLog = st.upgrade, st.upgrade.Writes(namingLog)
+		services = st.upgrade
+		servicesLog = st.upgrade.Writes(namingLog)
 	}
 	var locks durable.Domain = st.locks
 	if st.ownedLocks != nil {

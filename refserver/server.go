@@ -149,7 +149,10 @@ func (s *Server) open(ctx context.Context) error {
 		s.remote, p.cluster = cluster.NewRemote(s.options.members[0], s.options.members[1:], p.cluster, s.clock, s.options.network())
 		s.peers = s.remote
 	}
-	s.http, s.grpc, s.cluster, s.console = listener.Share(p.http), listener.Share(p.grpc), listener.Share(p.cluster), listener.Share(p.console)
+	s.http = listener.Share(p.http)
+	s.grpc = listener.Share(p.grpc)
+	s.cluster = listener.Share(p.cluster)
+	s.console = listener.Share(p.console)
 	return nil
 }
 

@@ -52,7 +52,8 @@ func LoadTLS(certFile, keyFile, clientCAFile string) (*tls.Config, error) {
 	if err != nil {
 		return nil, fmt.Errorf("expected the certificate authorities of clients as PEM: %w", err)
 	}
-	config.ClientCAs, config.ClientAuth = x509.NewCertPool(), tls.RequireAndVerifyClientCert
+	config.ClientCAs = x509.NewCertPool()
+	config.ClientAuth = tls.RequireAndVerifyClientCert
 	if !config.ClientCAs.AppendCertsFromPEM(pem) {
 		return nil, errors.New("expected the certificate authorities of clients as PEM in " + clientCAFile + ", found no certificate there")
 	}

@@ -193,8 +193,11 @@ func timelineResults(log *Log) []TimelineResult {
 			timelines = append(timelines, result)
 		}
 		for _, e := range ends[t.ID] {
-			result.ID, result.Started, result.Seconds = e.Timeline, seconds(e.Started), seconds(e.Ended-e.Started)
-			result.Outcome, result.Reason = e.Outcome, e.Reason
+			result.ID = e.Timeline
+result.Started = seconds(e.Started)
+result.Seconds = seconds(e.Ended-e.Started)
+			result.Outcome = e.Outcome
+			result.Reason = e.Reason
 			timelines = append(timelines, result)
 		}
 	}

@@ -12,13 +12,15 @@ import (
 // WriteBadge writes an image for a README: the release line, and how many checks passed.
 func WriteBadge(w io.Writer, run *Run) error {
 	label := "Nacos " + plaintext.Cut(plaintext.Line(run.Line), 20)
-	text, color := fmt.Sprintf("%d of %d", run.Summary.Verdicts[Pass], run.Summary.Ran()), "#cf222e"
+	text := fmt.Sprintf("%d of %d", run.Summary.Verdicts[Pass], run.Summary.Ran())
+	color := "#cf222e"
 	switch run.Exit {
 	case ExitExpected:
 		color = "#1a7f37"
 	case ExitFailed:
 	default:
-		text, color = run.Conclusion(), "#9a6700"
+		text = run.Conclusion()
+		color = "#9a6700"
 	}
 	const character, margin = 7, 6
 	left := character*utf8.RuneCountInString(label) + 2*margin

@@ -48,7 +48,9 @@ func (s share) Hue() int {
 
 // facts returns the release line, the date and the verdict of the servers.
 func (c *Comparison) facts() []row {
-	lines, dates, verdicts := row{Name: "release line"}, row{Name: "date"}, row{Name: "verdict"}
+	lines := row{Name: "release line"}
+	dates := row{Name: "date"}
+	verdicts := row{Name: "verdict"}
 	for _, s := range c.Servers {
 		lines.Cells = append(lines.Cells, share{Text: s.Line})
 		dates.Cells = append(dates.Cells, share{Text: s.Start.UTC().Format(time.DateOnly)})
@@ -182,7 +184,8 @@ type comparedFailure struct {
 
 // areas groups the requirements by area, without the checks that have run on no server.
 func (c *Comparison) areas() []comparedArea {
-	requirements, checks := map[string]*comparedRequirement{}, map[string]*comparedCheck{}
+	requirements := map[string]*comparedRequirement{}
+	checks := map[string]*comparedCheck{}
 	for _, r := range c.shares(func(c CheckResult) string { return c.Requirement }) {
 		requirements[r.Name] = &comparedRequirement{ID: r.Name, Cells: r.Cells}
 	}
@@ -201,7 +204,8 @@ func (c *Comparison) areas() []comparedArea {
 			}
 			r := requirements[result.Requirement]
 			if len(r.Checks) == 0 {
-				r.Sentence, r.Level = result.Sentence, result.Level
+				r.Sentence = result.Sentence
+				r.Level = result.Level
 				areas[at].Requirements = append(areas[at].Requirements, r)
 			}
 			check := checks[result.ID]

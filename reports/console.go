@@ -143,7 +143,8 @@ var conclusionColors = map[int]Verdict{
 
 // areas prints a table of the areas in which checks ran, with a bar for each, and the sum.
 func (c *console) areas() {
-	rows, total := c.run.tallies(), c.run.total()
+	rows := c.run.tallies()
+	total := c.run.total()
 	if len(rows) > 1 {
 		longest := 0
 		for _, row := range append(rows, total) {

@@ -126,7 +126,8 @@ func relevant(value json.RawMessage, reason string) (text string, rank int) {
 			add(fmt.Sprintf("%q:", key), member, mentions(reason, key))
 		}
 	case trimmed[0] == '[' && json.Unmarshal(trimmed, &elements) == nil:
-		open, closing = "[", "]"
+		open = "["
+		closing = "]"
 		for _, element := range elements {
 			add("", element, false)
 		}

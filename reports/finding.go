@@ -33,7 +33,8 @@ func (c *console) headlines(problems []Problem) {
 func (c *console) headline(at int, p Problem) {
 	check := p.Checks[0]
 	word := outcomeWord(check)
-	before, after := fmt.Sprintf("%2d  ", at), "  "+plaintext.Line(string(check.Level))+"  "
+	before := fmt.Sprintf("%2d  ", at)
+	after := "  " + plaintext.Line(string(check.Level)) + "  "
 	c.out.WriteString(before + c.paint(word, outcomeColor(check)) + after)
 	title := p.Title
 	if len(p.Checks) > 1 {

@@ -62,7 +62,8 @@ func parseDemand(text string) (demand, bool) {
 	}
 	d := demand{condition: parts[1], subject: parts[2], forbids: parts[3] != "", verb: parts[4], rest: parts[5]}
 	if object, isNeither := strings.CutPrefix(d.rest, " neither "); isNeither && !d.forbids {
-		d.forbids, d.rest = true, " "+strings.Replace(object, " nor ", " or ", 1)
+		d.forbids = true
+		d.rest = " " + strings.Replace(object, " nor ", " or ", 1)
 	}
 	unclear := slices.ContainsFunc([]string{d.condition, d.subject, d.rest, " " + d.verb}, hardToNegate.MatchString)
 	if d.forbids {
@@ -93,7 +94,9 @@ func (d demand) firstPart() demand {
 func (d demand) negated() string {
 	second := ""
 	if at := d.secondDemand(); at != nil {
-		isForbidden, verb, rest := at[2] >= 0, d.rest[at[4]:at[5]], d.rest[at[1]:]
+		isForbidden := at[2] >= 0
+		verb := d.rest[at[4]:at[5]]
+		rest := d.rest[at[1]:]
 		switch object, isNothing := strings.CutPrefix(rest, " nothing"); {
 		case isForbidden:
 			second = ", or " + d.conjugate(verb) + rest
@@ -119,7 +122,8 @@ var furtherDemand = regexp.MustCompile(`,? and (not )?(accept|apply|be|change|cl
 // nouns, as in "weight and name".
 func (d demand) secondDemand() []int {
 	for _, at := range furtherDemand.FindAllStringSubmatchIndex(d.rest, -1) {
-		hasComma, hasNot := d.rest[at[0]] == ',', at[2] >= 0
+		hasComma := d.rest[at[0]] == ','
+		hasNot := at[2] >= 0
 		if hasComma || hasNot || strings.HasPrefix(d.rest[at[1]:], " nothing") {
 			return at
 		}

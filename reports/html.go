@@ -138,7 +138,8 @@ func (r *Run) sections() []section {
 	for _, area := range r.tallies() {
 		tested[area.Name] = true
 	}
-	areas, requirements := map[string]int{}, map[string]*requirement{}
+	areas := map[string]int{}
+	requirements := map[string]*requirement{}
 	var sections []section
 	for _, c := range r.Checks {
 		if c.isUnselected() || r.Kind != "" && !tested[c.Area] {
@@ -183,7 +184,8 @@ func (q *requirement) add(r *Run, c CheckResult, timelines map[string]TimelineRe
 		return
 	}
 	d.Again = runAgain(r, c)
-	d.Charts, d.Exchanges = chartsOf(c, timelines), exchangesOf(c)
+	d.Charts = chartsOf(c, timelines)
+	d.Exchanges = exchangesOf(c)
 	q.Details = append(q.Details, d)
 }
 

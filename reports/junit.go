@@ -94,7 +94,8 @@ func testcase(run *Run, c CheckResult) junit.Testcase {
 	result := &junit.Result{Message: plaintext.Escape(message(c)), Type: plaintext.Line(c.Code)}
 	switch {
 	case c.Expectation.Status == Stale:
-		result.Type, result.Data = string(Stale), details(run, c)
+		result.Type = string(Stale)
+		result.Data = details(run, c)
 		tc.Failure = result
 	case c.Verdict == Pass:
 	case c.Verdict == HarnessError, c.Verdict == Inconclusive:

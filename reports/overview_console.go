@@ -48,7 +48,8 @@ func (c *console) lanes(o *Overview) {
 		c.line("  %-*s %s", label, plaintext.Cut(name, label), strings.TrimRight(text, " "))
 	}
 	for _, l := range o.lanes() {
-		signs, spans := bytes.Repeat([]byte{'.'}, columns), p.visible(l.Spans)
+		signs := bytes.Repeat([]byte{'.'}, columns)
+		spans := p.visible(l.Spans)
 		for _, s := range spans {
 			for i := column(s.From); i <= column(s.To); i++ {
 				signs[i] = severities()[s.Severity.rank()].sign

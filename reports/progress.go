@@ -39,7 +39,8 @@ func (p *Progress) WarmingUp() {
 func (p *Progress) RunStarted(plan Plan) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.plan, p.start = plan, time.Now()
+	p.plan = plan
+	p.start = time.Now()
 	chosen := 0
 	for _, c := range plan.Checks {
 		if c.Applies && c.NotRun == "" {
@@ -57,7 +58,8 @@ func (p *Progress) notInBudget() {
 	count, why := 0, ""
 	for _, c := range p.plan.Checks {
 		if c.NotRun == "budget" {
-			count, why = count+1, c.Why
+			count = count + 1
+			why = c.Why
 		}
 	}
 	if count > 0 {
@@ -92,9 +94,13 @@ func (p *Progress) RunEnded() {
 }
 
 func (p *Progress) show() {
-	every, before, after := 10*time.Second, "", "\n"
+	every := 10 * time.Second
+	before := ""
+	after := "\n"
 	if p.terminal {
-		every, before, after = 250*time.Millisecond, "\r", "\x1b[K"
+		every = 250 * time.Millisecond
+		before = "\r"
+		after = "\x1b[K"
 	}
 	ticker := time.NewTicker(every)
 	defer ticker.Stop()

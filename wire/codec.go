@@ -64,7 +64,8 @@ func Raw(payloadType string, body []byte, clientIP string, headers map[string]st
 		metadata: grpcpb.Metadata{Type: payloadType, Headers: headers, ClientIp: clientIP},
 		body:     anypb.Any{Value: body},
 	}
-	whole.payload.Metadata, whole.payload.Body = &whole.metadata, &whole.body
+	whole.payload.Metadata = &whole.metadata
+	whole.payload.Body = &whole.body
 	return &whole.payload
 }
 

@@ -27,7 +27,8 @@ func ReadDatagram(payload []byte) Datagram {
 	d := Datagram{Size: len(payload)}
 	if reader, err := gzip.NewReader(bytes.NewReader(payload)); err == nil {
 		if text, err := io.ReadAll(io.LimitReader(reader, maxBody)); err == nil {
-			payload, d.Compressed = text, true
+			payload = text
+			d.Compressed = true
 		}
 	}
 	var push struct {
@@ -35,7 +36,8 @@ func ReadDatagram(payload []byte) Datagram {
 		LastRefTime json.Number
 	}
 	_ = json.Unmarshal(payload, &push) // callers read the body
-	d.Type, d.Body = push.Type, string(payload)
+	d.Type = push.Type
+	d.Body = string(payload)
 	if push.LastRefTime != "" {
 		d.Ack = fmt.Appendf(nil, `{"type":"push-ack","lastRefTime":"%s","data":""}`, push.LastRefTime)
 	}

@@ -218,7 +218,8 @@ func (d *decoder) structure(v reflect.Value) error {
 		from, depth := d.at, d.depth
 		err := d.value(v.FieldByIndex(index))
 		if err != nil && v.Type().FieldByIndex(index).Tag.Get("wire") == "derived" {
-			d.at, d.depth = from, depth
+			d.at = from
+			d.depth = depth
 			return d.skip()
 		}
 		if err != nil {

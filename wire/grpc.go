@@ -92,7 +92,8 @@ func DialGRPC(ctx context.Context, o GRPCOptions) (*GRPCConn, error) {
 	if err != nil {
 		return nil, fmt.Errorf("gRPC client for %s: %w", o.Address, err)
 	}
-	c.client, c.unary = client, grpcpb.NewRequestClient(client)
+	c.client = client
+	c.unary = grpcpb.NewRequestClient(client)
 	client.Connect()
 	for state := client.GetState(); state != connectivity.Ready; state = client.GetState() {
 		lost := state == connectivity.Idle && c.dialled() && client.GetState() == state // it was ready and is closed
@@ -155,10 +156,13 @@ func (c *GRPCConn) call(ctx context.Context, payloadType string, body []byte, he
 	x.Received = time.Now()
 	if err != nil {
 		s := status.Convert(err)
-		x.Code, x.Err = s.Code().String(), s.Message()
+		x.Code = s.Code().String()
+		x.Err = s.Message()
 		return x
 	}
-	x.ResponseType, x.Body, x.Envelope = answer.GetMetadata().GetType(), string(answer.GetBody().GetValue()), envelopeOf(answer)
+	x.ResponseType = answer.GetMetadata().GetType()
+	x.Body = string(answer.GetBody().GetValue())
+	x.Envelope = envelopeOf(answer)
 	return x
 }
 
@@ -205,7 +209,9 @@ func (c *GRPCConn) read(stream grpc.BidiStreamingClient[grpcpb.Payload, grpcpb.P
 			s := status.Convert(err)
 			m.End = s.Code().String() + ": " + s.Message()
 		default:
-			m.Type, m.Body, m.Envelope = p.GetMetadata().GetType(), string(p.GetBody().GetValue()), envelopeOf(p)
+			m.Type = p.GetMetadata().GetType()
+			m.Body = string(p.GetBody().GetValue())
+			m.Envelope = envelopeOf(p)
 		}
 		if c.options.Received != nil {
 			c.options.Received(m)

@@ -152,7 +152,8 @@ func (c *HTTPClient) send(ctx context.Context, x *HTTPExchange) {
 	}
 	b, err := io.ReadAll(io.LimitReader(resp.Body, maxBody+1))
 	if err == nil && len(b) > maxBody {
-		b, err = b[:shownOfTooLong], fmt.Errorf("it is longer than %d MiB", maxBody>>20)
+		b = b[:shownOfTooLong]
+		err = fmt.Errorf("it is longer than %d MiB", maxBody>>20)
 	}
 	x.Body = string(b)
 	if err != nil {

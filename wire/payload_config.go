@@ -79,7 +79,8 @@ type ConfigBatchListenRequest struct {
 func (r *ConfigBatchListenRequest) UnmarshalJSON(b []byte) error { return Unmarshal(b, r) }
 
 func (r *ConfigBatchListenRequest) setDefaults() {
-	r.Listen, r.ConfigListenContexts = true, []ConfigListenContext{}
+	r.Listen = true
+	r.ConfigListenContexts = []ConfigListenContext{}
 }
 
 // ConfigListenContext is a configuration that a client listens to, with the md5 of its content.

@@ -158,12 +158,17 @@ func target(f Facts) (reasons []string) {
 func queue(f Facts) []string {
 	// Short tests have too few requests for the higher percentiles, which are then 0. Only long waits count in such tests, because
 	// isLate needs the 99th percentile to notice a late load generator.
-	which, least, figure := "the average", maxLateness, func(l result.Latency) float64 { return l.Mean }
+	which := "the average"
+	least := maxLateness
+	figure := func(l result.Latency) float64 { return l.Mean }
 	switch {
 	case f.Total.Response.P99 > 0:
-		which, least, figure = "every hundredth", smallLateness, func(l result.Latency) float64 { return l.P99 }
+		which = "every hundredth"
+		least = smallLateness
+		figure = func(l result.Latency) float64 { return l.P99 }
 	case f.Total.Response.P90 > 0:
-		which, figure = "every tenth", func(l result.Latency) float64 { return l.P90 }
+		which = "every tenth"
+		figure = func(l result.Latency) float64 { return l.P90 }
 	}
 	service := figure(f.Total.Service)
 	if queued := figure(f.Total.Response) - service - figure(f.Generator.Lateness); queued > service && queued > least {
@@ -183,7 +188,8 @@ func changes(f Facts) []string {
 	if n < enough {
 		return nil
 	}
-	first, second := medianOf(f.Seconds[:n/2]), medianOf(f.Seconds[n/2:])
+	first := medianOf(f.Seconds[:n/2])
+	second := medianOf(f.Seconds[n/2:])
 	if low, high := min(first, second), max(first, second); high > most*low && high-low > ignored {
 		return []string{fmt.Sprintf("half of the requests took up to %s ms in the first half of the run, and %s ms in the second",
 			result.Milliseconds(first), result.Milliseconds(second))}

@@ -23,7 +23,8 @@ import (
 
 // EncodeHTTP returns the bytes of a request, signed and with the context path.
 func EncodeHTTP(o wire.HTTPOptions, r wire.HTTPRequest) ([]byte, error) {
-	target, body := o.Origin()+o.ContextPath+r.Path, r.Body
+	target := o.Origin() + o.ContextPath + r.Path
+	body := r.Body
 	if len(r.Query) > 0 {
 		target += "?" + r.Query.Encode()
 	}
@@ -74,7 +75,8 @@ func NewHTTP(o wire.HTTPOptions, timeout time.Duration) *HTTP {
 
 // Do sends an encoded request and returns the status and the body of the response. The body is valid until the next call.
 func (c *HTTP) Do(ctx context.Context, request []byte) (status int, body []byte, err error) {
-	reused, idle := c.answers > 0, time.Since(c.answered)
+	reused := c.answers > 0
+	idle := time.Since(c.answered)
 	status, err = c.exchange(ctx, request)
 	switch {
 	case !reused:
@@ -143,7 +145,8 @@ func (c *HTTP) watchOf(ctx context.Context) *watch {
 		}
 		c.watch.stop()
 	}
-	w, conn := &watch{done: ctx.Done()}, c.conn
+	w := &watch{done: ctx.Done()}
+	conn := c.conn
 	w.stop = context.AfterFunc(ctx, func() {
 		if w.waiting.Load() {
 			conn.Close()
@@ -170,7 +173,9 @@ func (c *HTTP) connect(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	c.conn, c.answers, c.deadline = conn, 0, time.Time{}
+	c.conn = conn
+	c.answers = 0
+	c.deadline = time.Time{}
 	c.reader.Reset(conn)
 	return nil
 }
@@ -180,7 +185,8 @@ func (c *HTTP) Close() {
 	if c.conn != nil {
 		c.watch.stop()
 		c.conn.Close()
-		c.conn, c.watch = nil, nil
+		c.conn = nil
+		c.watch = nil
 	}
 }
 

@@ -52,7 +52,8 @@ type Figure struct {
 // changedBy sets the new value and the confidence interval from the logarithm of a change.
 func (f Figure) changedBy(change estimate) Figure {
 	f.New = f.Old * math.Exp(change.mean)
-	f.Low, f.High = math.Expm1(change.mean-change.margin()), math.Expm1(change.mean+change.margin())
+	f.Low = math.Expm1(change.mean - change.margin())
+	f.High = math.Expm1(change.mean + change.margin())
 	return f
 }
 
@@ -123,7 +124,10 @@ var ages = [2]string{"old", "new"}
 func differences(before, after *result.Run) (all []string) {
 	add := func(format string, args ...any) { all = append(all, fmt.Sprintf(format, args...)) }
 	x, y := before.Load, after.Load
-	x.Seed, y.Seed, x.Duration, y.Duration = 0, 0, 0, 0
+	x.Seed = 0
+	y.Seed = 0
+	x.Duration = 0
+	y.Duration = 0
 	switch difference := identity.Difference(before, after); {
 	case difference != "":
 		add("the scenarios differ: %s", difference)

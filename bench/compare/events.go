@@ -19,11 +19,15 @@ func (t trial) failures(d definition) Figure {
 		}
 		return sum
 	}
-	before, after := count(t.before), count(t.after)
+	before := count(t.before)
+	after := count(t.after)
 	if before.Due() == 0 && d.serious { // an older version did not look for these events
 		before.OK = after.Due()
 	}
-	a, n, b, m := float64(before.Failed), float64(before.Due()), float64(after.Failed), float64(after.Due())
+	a := float64(before.Failed)
+	n := float64(before.Due())
+	b := float64(after.Failed)
+	m := float64(after.Due())
 	if a+b == 0 || n == 0 || m == 0 {
 		return Figure{}
 	}
@@ -60,7 +64,8 @@ func (t trial) stalls(d definition) Figure {
 		short, long   = 10, 500 // ms
 		several, many = 3, 8    // seconds or turns
 	)
-	x, y := t.values(d, t.before), t.values(d, t.after)
+	x := t.values(d, t.before)
+	y := t.values(d, t.after)
 	if len(x) == 0 || len(y) == 0 {
 		return Figure{}
 	}
@@ -68,7 +73,8 @@ func (t trial) stalls(d definition) Figure {
 	var longestWaits, usualWaits []float64
 	for _, r := range slices.Concat(t.before, t.after) {
 		late := r.Generator.Lateness
-		longestWaits, usualWaits = append(longestWaits, late.Max, r.Generator.Pause), append(usualWaits, cmp.Or(late.P999, late.Max))
+		longestWaits = append(longestWaits, late.Max, r.Generator.Pause)
+		usualWaits = append(usualWaits, cmp.Or(late.P999, late.Max))
 	}
 	isLong := slices.Max(y) > max(factor*slices.Max(x), waits*slices.Max(longestWaits))+long
 
@@ -88,7 +94,8 @@ func (t trial) hiddenStalls(d definition) Figure {
 	if t.design == repeated {
 		return Figure{}
 	}
-	own, all := t.values(d, t.before), t.values(longestStall, t.before)
+	own := t.values(d, t.before)
+	all := t.values(longestStall, t.before)
 	if len(own) == 0 || len(all) == 0 || upperDecile(all) < upperDecile(own)+hidden {
 		return Figure{}
 	}
@@ -119,11 +126,13 @@ func (t trial) memory(d definition) Figure {
 		leakFactor    = 1.2     // for a server whose memory keeps growing
 		leakGrowth    = 16      // MiB from the second quarter of a test to the last
 	)
-	x, y := t.values(d, t.before), t.values(d, t.after)
+	x := t.values(d, t.before)
+	y := t.values(d, t.after)
 	if len(x) == 0 || len(y) == 0 {
 		return Figure{}
 	}
-	peak, kept := slices.Max(x), slices.Min(y[len(y)*3/4:])
+	peak := slices.Max(x)
+	kept := slices.Min(y[len(y)*3/4:])
 	limit := max(factor, 1+t.most)*peak + spare
 	growth, steady := growthOf(y)
 	usualGrowth, _ := growthOf(x)
@@ -146,14 +155,17 @@ func growthOf(values []float64) (growth float64, steady bool) {
 	if n < 2*fewestParts {
 		return 0, false
 	}
-	second, third, last := slices.Min(values[n/4:n/2]), slices.Min(values[n/2:n*3/4]), slices.Min(values[n*3/4:])
+	second := slices.Min(values[n/4 : n/2])
+	third := slices.Min(values[n/2 : n*3/4])
+	last := slices.Min(values[n*3/4:])
 	return max(0, last-second), last > second && min(third-second, last-third) > (last-second)/4
 }
 
 func single(before, after float64, worse bool) Figure {
 	f := Figure{Old: before, New: after, P: 1, Low: -1, High: math.Inf(1), Verdict: Unresolved}
 	if worse {
-		f.P, f.Verdict = 0, Worse
+		f.P = 0
+		f.Verdict = Worse
 	}
 	return f
 }

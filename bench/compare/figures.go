@@ -133,7 +133,8 @@ func staleReads(name string) []definition {
 	lost := share(name+": lost writes or stale reads in %", func(r *result.Run) (bad, all int64) { return of(r).Lost, of(r).Checked() })
 	late := share(fmt.Sprintf("%s: writes that are not visible within %g s in %%", name, result.LateAfter.Seconds()),
 		func(r *result.Run) (bad, all int64) { return of(r).Late + of(r).Lost, of(r).Checked() })
-	lost.tooMany, lost.serious = audit.TooManyLost, true
+	lost.tooMany = audit.TooManyLost
+	lost.serious = true
 	late.tooMany = nil
 	return []definition{lost, late}
 }
@@ -158,7 +159,8 @@ func whole(r *result.Run, operation string) interval {
 		run:         r,
 	}
 	if r.Server != nil {
-		i.ServerCPU, i.ServerMemory = r.Server.CPU, r.Server.Memory
+		i.ServerCPU = r.Server.CPU
+		i.ServerMemory = r.Server.Memory
 	}
 	return i
 }
@@ -189,7 +191,9 @@ func (d definition) mean(part []interval) float64 {
 	var sum, logs, weights float64
 	for _, i := range part {
 		if v, weight := d.value(i), float64(max(1, i.OK)); v > 0 {
-			sum, logs, weights = sum+weight*v, logs+weight*math.Log(v), weights+weight
+			sum = sum + weight*v
+			logs = logs + weight*math.Log(v)
+			weights = weights + weight
 		}
 	}
 	if d.kind == median && weights > 0 {
@@ -210,7 +214,8 @@ type Value struct {
 func OfRun(r *result.Run) []Value {
 	var known []Value
 	for _, d := range definitions(r) {
-		value, events := d.value(whole(r, d.operation)), int64(0)
+		value := d.value(whole(r, d.operation))
+		events := int64(0)
 		if d.count != nil {
 			_, events = d.count(r)
 		}

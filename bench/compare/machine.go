@@ -48,10 +48,13 @@ func (t trial) onEqualMachine(d definition) (change estimate, known bool) {
 	if t.design != separate || !hasLocalCost(t.before[0]) || !hasLocalCost(t.after[0]) {
 		return estimate{}, false
 	}
-	machine, farthest := sendDelay, math.Inf(1) // the largest distance between the tests that is allowed for
+	// the largest distance between the tests that is allowed for
+	machine := sendDelay
+	farthest := math.Inf(1)
 	switch d.kind {
 	case relativeCPU:
-		d, machine = serverCPU, generatorCPU
+		d = serverCPU
+		machine = generatorCPU
 	case control: // the CPU time of the load generator
 	case median:
 		// Requests are also delayed while a slow server keeps all workers busy. The lateness does not include that.
@@ -81,7 +84,8 @@ type points struct{ x, y []float64 }
 func newPoints(x, y []float64) (p points) {
 	for i := range x {
 		if isFinite(x[i]) && isFinite(y[i]) {
-			p.x, p.y = append(p.x, x[i]), append(p.y, y[i])
+			p.x = append(p.x, x[i])
+			p.y = append(p.y, y[i])
 		}
 	}
 	return p
@@ -104,10 +108,13 @@ func commonSlope(tests ...points) (slope estimate, known bool) {
 		if len(p.x) < 2*fewestParts {
 			return estimate{}, false
 		}
-		meanX, meanY := stats.Mean(p.x), stats.Mean(p.y)
+		meanX := stats.Mean(p.x)
+		meanY := stats.Mean(p.y)
 		for i := range p.x {
 			x, y := p.x[i]-meanX, p.y[i]-meanY
-			xx, xy, yy = xx+x*x, xy+x*y, yy+y*y
+			xx = xx + x*x
+			xy = xy + x*y
+			yy = yy + y*y
 		}
 		freedom += float64(len(p.x) - 1)
 	}

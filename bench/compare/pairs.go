@@ -115,7 +115,8 @@ func incomplete(server string, turns []*result.Run) []string {
 	var sum result.Run
 	for _, r := range turns {
 		sum.Total.Add(r.Total.Counts)
-		sum.Unanswered, sum.ReadBack = sum.Unanswered+r.Unanswered, result.AddReadBack(sum.ReadBack, r.ReadBack...)
+		sum.Unanswered = sum.Unanswered + r.Unanswered
+		sum.ReadBack = result.AddReadBack(sum.ReadBack, r.ReadBack...)
 	}
 	var doubts []string
 	for _, reason := range audit.WrongAnswers(&sum) {

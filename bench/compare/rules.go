@@ -74,7 +74,8 @@ func (t trial) figure(d definition) (f Figure, known bool) {
 	known = f.Verdict != ""
 	f.Name, f.kind, f.ofOperation, f.Control = d.name, d.kind, d.operation != "", d.kind == control
 	if f.Control || d.kind == traffic {
-		f.Verdict, f.suspect = "", false
+		f.Verdict = ""
+		f.suspect = false
 	}
 	return f, known
 }
@@ -115,12 +116,15 @@ func isFinite(v float64) bool { return !math.IsInf(v, 0) && !math.IsNaN(v) }
 
 // means is the rule for figures that every part of a test has.
 func (t trial) means(d definition) Figure {
-	x, y := t.parts(d, t.before), t.parts(d, t.after)
+	x := t.parts(d, t.before)
+	y := t.parts(d, t.after)
 	var differences []float64
 	for i := range min(len(x), len(y)) {
 		differences = append(differences, y[i]-x[i])
 	}
-	x, y, differences = finite(x), finite(y), finite(differences)
+	x = finite(x)
+	y = finite(y)
+	differences = finite(differences)
 	if len(x) == 0 || len(y) == 0 {
 		return Figure{}
 	}
@@ -143,7 +147,8 @@ func (t trial) means(d definition) Figure {
 	if adjusted, known := t.onEqualMachine(d); known {
 		change, f.adjusted, judged = adjusted, &adjusted, t.tested(f, adjusted, explained)
 		if judged.Verdict != f.Verdict { // the estimate of the machine can be wrong too, so worse and better need both
-			f.Verdict, f.P = Same, max(f.P, judged.P)
+			f.Verdict = Same
+			f.P = max(f.P, judged.P)
 		}
 	}
 	if f.Verdict == Same && judged.High > f.allowed {

@@ -12,12 +12,14 @@ type Scaling struct {
 
 // Clusters returns nil unless both results are of workers, who find the highest rate, and have different numbers of nodes.
 func Clusters(first, second *result.Run) *Scaling {
-	a, b := max(first.Load.Nodes, 1), max(second.Load.Nodes, 1)
+	a := max(first.Load.Nodes, 1)
+	b := max(second.Load.Nodes, 1)
 	if a == b || first.Load.Rate > 0 || second.Load.Rate > 0 || first.Total.Rate == 0 {
 		return nil
 	}
 	equalSize := *second
-	equalSize.Load.Nodes, equalSize.Load.OneNode = first.Load.Nodes, first.Load.OneNode
+	equalSize.Load.Nodes = first.Load.Nodes
+	equalSize.Load.OneNode = first.Load.OneNode
 	doubts := append(differences(first, &equalSize), flaws(first, second)...)
 	return &Scaling{Efficiency: second.Total.Rate / float64(b) / (first.Total.Rate / float64(a)), Doubts: doubts}
 }

@@ -19,7 +19,8 @@ type estimate struct{ mean, variance, freedom float64 }
 
 // trimmed leaves out the lowest and the highest fifth, so that a few disturbed values change little (Tukey and McLaughlin).
 func trimmed(values []float64) estimate {
-	sorted, cut := slices.Sorted(slices.Values(values)), len(values)/5
+	sorted := slices.Sorted(slices.Values(values))
+	cut := len(values) / 5
 	kept := sorted[cut : len(sorted)-cut]
 	if len(values) < fewestParts {
 		return estimate{mean: stats.Mean(kept)}
@@ -28,7 +29,8 @@ func trimmed(values []float64) estimate {
 		sorted[i] = min(max(v, kept[0]), kept[len(kept)-1])
 	}
 	const rounding = 1e-12 // keeps equal values from dividing by 0
-	n, k := float64(len(sorted)), float64(len(kept))
+	n := float64(len(sorted))
+	k := float64(len(kept))
 	return estimate{stats.Mean(kept), stats.Variance(sorted)*(n-1)/(k*(k-1)) + rounding, k - 1}
 }
 

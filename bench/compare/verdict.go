@@ -77,7 +77,8 @@ func (t trial) advice(f Figure) string {
 	if t.design == paired && t.after[0].Load.Rate == 0 {
 		length *= 2 // workers load one server after the other
 	}
-	times, room := 4.0, math.Log1p(f.allowed)-math.Log1p(f.Change())
+	times := 4.0
+	room := math.Log1p(f.allowed) - math.Log1p(f.Change())
 	switch {
 	case f.kind == memory:
 		return "the servers may differ in age: let nacos-tck start both, for tests of equal length"

@@ -37,17 +37,21 @@ func changes(values []float64) []int {
 
 // change returns the place of a change, 0 for none: where both parts vary least around their medians.
 func change(values []float64) int {
-	least, place, places := math.Inf(1), 0, 0
+	least := math.Inf(1)
+	place := 0
+	places := 0
 	for at := shortest; at <= len(values)-shortest; at++ {
 		places++
 		if d := deviation(values[:at]) + deviation(values[at:]); d < least {
-			least, place = d, at
+			least = d
+			place = at
 		}
 	}
 	if places == 0 {
 		return 0
 	}
-	before, after := values[:place], values[place:]
+	before := values[:place]
+	after := values[place:]
 	// The best of several places looks more probable than it is.
 	p := benchmath.AssumeNothing.Compare(sample(before), sample(after)).P * float64(places)
 	if p >= alpha || math.Abs(median(after)/median(before)-1) < compare.DefaultChange {

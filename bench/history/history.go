@@ -29,7 +29,8 @@ const maxFile = 512 * inputfile.MiB
 // known. Figures of single seconds are left out.
 func Add(directory string, run *result.Run, commit string) (string, error) {
 	short := *run
-	short.Seconds, short.Commit = nil, commit
+	short.Seconds = nil
+	short.Commit = commit
 	name := strings.Map(func(c rune) rune {
 		if strings.ContainsRune(`/\:`, c) {
 			return '-'
@@ -120,9 +121,11 @@ type key struct {
 
 func keyOf(r *result.Run) key {
 	k := key{load: r.Load, kind: r.Target.Kind(), line: r.Target.Line, environment: r.Environment}
-	k.load.Seed, k.load.Duration = 0, 0
+	k.load.Seed = 0
+	k.load.Duration = 0
 	// Updates are named where they may explain a change. With a new series for each, no history would be long enough.
-	k.environment.Kernel, k.environment.Go = "", ""
+	k.environment.Kernel = ""
+	k.environment.Go = ""
 	return k
 }
 
@@ -132,7 +135,8 @@ func Group(runs []*result.Run) []*Series {
 	for _, r := range runs {
 		at := slices.IndexFunc(all, func(s *Series) bool { return keyOf(s.last) == keyOf(r) && identity.Difference(s.last, r) == "" })
 		if at < 0 {
-			at, all = len(all), append(all, &Series{})
+			at = len(all)
+			all = append(all, &Series{})
 		}
 		s := all[at]
 		s.last = r
@@ -143,7 +147,8 @@ func Group(runs []*result.Run) []*Series {
 			s.Doubtful++
 			continue
 		}
-		s.Runs, s.failing = append(s.Runs, r), nil
+		s.Runs = append(s.Runs, r)
+		s.failing = nil
 	}
 	all = slices.DeleteFunc(all, func(s *Series) bool { return len(s.Runs) == 0 })
 	slices.SortStableFunc(all, func(a, b *Series) int { return cmp.Compare(a.Runs[0].Scenario.Name, b.Runs[0].Scenario.Name) })

@@ -128,7 +128,8 @@ func (s *Series) Summary(acceptedUntil time.Time) Summary {
 	for _, t := range s.Trends() {
 		figure := Figure{Name: t.Name, Control: t.Control, First: median(t.Values), Now: median(t.Values), Values: t.Values}
 		if n := len(t.Changes); n > 0 {
-			figure.First, figure.Now = t.Changes[0].Old, t.Changes[n-1].New
+			figure.First = t.Changes[0].Old
+			figure.Now = t.Changes[n-1].New
 		}
 		sum.Figures = append(sum.Figures, figure)
 		for _, c := range t.Changes {

@@ -36,7 +36,9 @@ func WriteSummaries(w io.Writer, all []Summary) error {
 }
 
 func (s Summary) write(b *strings.Builder) {
-	first, last, e := s.Results[0], s.Results[len(s.Results)-1], s.Environment
+	first := s.Results[0]
+	last := s.Results[len(s.Results)-1]
+	e := s.Environment
 	fmt.Fprintf(b, "%s: %s\n", s.Scenario, s.Load)
 	fmt.Fprintf(b, "Server:  Nacos %s\n", s.Target.Version)
 	fmt.Fprintf(b, "Machine: %d × %s, %s/%s\n", e.CPUs, e.CPU, e.OS, e.Arch)
@@ -94,7 +96,8 @@ func curve(values []float64) string {
 	const most = 40
 	levels := []rune("▁▂▃▄▅▆▇█")
 	values = values[max(0, len(values)-most):]
-	low, high := slices.Min(values), slices.Max(values)
+	low := slices.Min(values)
+	high := slices.Max(values)
 	var b strings.Builder
 	for _, v := range values {
 		level := 0

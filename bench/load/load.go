@@ -146,7 +146,8 @@ func (g *generator) waitUntil(ctx context.Context, at time.Duration) bool {
 // nextOfWorker returns the next request without a plan in time.
 func (g *generator) nextOfWorker(ctx context.Context) (plan.Arrival, bool) {
 	g.mu.Lock() // so that the times are in the order of the indexes, as vegeta plot expects
-	now, index := time.Since(g.Start), g.index
+	now := time.Since(g.Start)
+	index := g.index
 	g.index++
 	g.mu.Unlock()
 	if now >= g.Duration || ctx.Err() != nil {

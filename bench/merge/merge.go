@@ -27,8 +27,16 @@ func Results(parts []Part, histograms string) (*result.Run, error) {
 	slices.SortFunc(parts, func(a, b Part) int { return a.Run.Load.Part.Index - b.Run.Load.Part.Index })
 	merged := *parts[0].Run
 	merged.Command = "" // no single command repeats all parts
-	merged.Load.Part, merged.Generator, merged.Server, merged.Problems, merged.Stop = result.Part{}, result.Generator{}, nil, nil, nil
-	merged.Reconnections, merged.Pushes, merged.Drift, merged.Unanswered, merged.ReadBack = 0, 0, nil, 0, nil
+	merged.Load.Part = result.Part{}
+	merged.Generator = result.Generator{}
+	merged.Server = nil
+	merged.Problems = nil
+	merged.Stop = nil
+	merged.Reconnections = 0
+	merged.Pushes = 0
+	merged.Drift = nil
+	merged.Unanswered = 0
+	merged.ReadBack = nil
 	if merged.Load.Rate == 0 {
 		merged.Load.Workers *= len(parts)
 	}
@@ -102,7 +110,8 @@ func server(parts []Part, all result.Counts) *result.Server {
 		if r := p.Run; r.Server != nil && !r.Target.Own {
 			s := *r.Server
 			s.CPU *= float64(r.Total.OK+r.Total.Failed) / float64(max(1, all.OK+all.Failed))
-			s.Connections, s.MemoryPerConnection = s.Connections*int64(len(parts)), s.MemoryPerConnection/int64(len(parts))
+			s.Connections = s.Connections * int64(len(parts))
+			s.MemoryPerConnection = s.MemoryPerConnection / int64(len(parts))
 			return &s
 		}
 	}
@@ -166,9 +175,11 @@ func join(into, from *result.Run) {
 	g := &into.Generator
 	g.CPU += from.Generator.CPU / float64(from.Load.Part.Of)
 	g.Allocations += from.Generator.Allocations / float64(from.Load.Part.Of)
-	g.CPUShare, g.OthersShare = max(g.CPUShare, from.Generator.CPUShare), max(g.OthersShare, from.Generator.OthersShare)
+	g.CPUShare = max(g.CPUShare, from.Generator.CPUShare)
+	g.OthersShare = max(g.OthersShare, from.Generator.OthersShare)
 	g.Scheduling = max(g.Scheduling, from.Generator.Scheduling)
-	g.Pause, g.Waiting = max(g.Pause, from.Generator.Pause), g.Waiting+from.Generator.Waiting
+	g.Pause = max(g.Pause, from.Generator.Pause)
+	g.Waiting = g.Waiting + from.Generator.Waiting
 	if from.Generator.Lateness.P99 >= g.Lateness.P99 {
 		g.Lateness = from.Generator.Lateness
 	}
@@ -179,7 +190,9 @@ func join(into, from *result.Run) {
 		into.Start = from.Start
 	}
 	into.Verdict = worse(into.Verdict, from.Verdict)
-	into.Reconnections, into.Pushes = into.Reconnections+from.Reconnections, into.Pushes+from.Pushes
-	into.Unanswered, into.ReadBack = into.Unanswered+from.Unanswered, result.AddReadBack(into.ReadBack, from.ReadBack...)
+	into.Reconnections = into.Reconnections + from.Reconnections
+	into.Pushes = into.Pushes + from.Pushes
+	into.Unanswered = into.Unanswered + from.Unanswered
+	into.ReadBack = result.AddReadBack(into.ReadBack, from.ReadBack...)
 	into.Problems = append(into.Problems, from.Problems...)
 }

@@ -81,7 +81,8 @@ func skipToResult(log *bufio.Reader, path string) (lines int, err error) {
 		} else if !found {
 			other = other[:len(other)-len(start)] // the start may lie in two blocks
 		}
-		lines, skipped = lines+bytes.Count(other, []byte("\n")), skipped+len(other)
+		lines = lines + bytes.Count(other, []byte("\n"))
+		skipped = skipped + len(other)
 		if _, err := log.Discard(len(other)); found || err != nil {
 			return lines, err
 		}

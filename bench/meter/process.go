@@ -76,11 +76,13 @@ func Below(supervisors ...int) *Meter { return below(func(map[int][]int) []int {
 
 func below(supervisors func(children map[int][]int) []int) *Meter {
 	return &Meter{Source: "process", Read: func(context.Context) (u Usage, _ error) {
-		all, children := map[int][]string{}, map[int][]int{}
+		all := map[int][]string{}
+		children := map[int][]int{}
 		for _, id := range allProcesses() {
 			if fields := statistics(id); len(fields) > pages {
 				parent, _ := strconv.Atoi(fields[parentField])
-				all[id], children[parent] = fields, append(children[parent], id)
+				all[id] = fields
+				children[parent] = append(children[parent], id)
 			}
 		}
 		var below []int

@@ -163,7 +163,8 @@ func (s *Session) readFrom(connection route) (Operation, error) {
 
 // hasContent is the check for an answer with a configuration of the load.
 func (s *Session) hasContent(v *api.Version) check {
-	length, accepted := s.population.ConfigLength, []byte(`"code":0`)
+	length := s.population.ConfigLength
+	accepted := []byte(`"code":0`)
 	if v == api.GRPC {
 		accepted = success
 	}

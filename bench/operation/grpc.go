@@ -101,7 +101,8 @@ type route func(a plan.Arrival, number int) *connection
 
 // owner returns the connection that an instance belongs to. Those of a service belong to different ones.
 func (s *Session) owner(_ plan.Arrival, number int) *connection {
-	service, instance := number%s.population.Services, number/s.population.Services
+	service := number % s.population.Services
+	instance := number / s.population.Services
 	return s.grpc[(service*s.population.Instances+instance)%len(s.grpc)]
 }
 

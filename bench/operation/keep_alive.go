@@ -27,7 +27,8 @@ func (s *Session) keepAlive() {
 
 // beatAll sends one heartbeat for each instance, spread over a round.
 func (s *Session) beatAll(sender *client.HTTP) {
-	due, pause := time.Now(), keepAliveRound/time.Duration(s.size())
+	due := time.Now()
+	pause := keepAliveRound / time.Duration(s.size())
 	for number := 0; number < s.size() && s.open.Err() == nil; number++ {
 		_, _ = s.askHTTP(s.open, sender, s.api.Beat(s.instance("http", number))) // the load notices an instance that is gone
 		due = due.Add(pause)

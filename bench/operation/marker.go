@@ -107,7 +107,9 @@ func (s *Session) markerInstance(kind string, number int, version int64) api.Ins
 
 // httpMarker writes at one node and reads at the next.
 func (s *Session) httpMarker(_ context.Context, kind string, number int) (marker, error) {
-	writer, reader, i := s.extraHTTP(number), s.extraHTTP(number+1), s.markerInstance(kind, number, removed)
+	writer := s.extraHTTP(number)
+	reader := s.extraHTTP(number + 1)
+	i := s.markerInstance(kind, number, removed)
 	return marker{
 		removable: true,
 		write: func(ctx context.Context, version int64) error {
@@ -202,7 +204,8 @@ func (s *Session) grayMarker(_ context.Context, kind string, number int) (marker
 }
 
 func (s *Session) configMarker(number int, publish func(content string) api.Request, get api.Request) marker {
-	writer, reader := s.extraHTTP(number), s.extraHTTP(number+1)
+	writer := s.extraHTTP(number)
+	reader := s.extraHTTP(number + 1)
 	return marker{
 		write: func(ctx context.Context, version int64) error {
 			return s.countHistory(acknowledged(s.admin)(s.askHTTP(ctx, writer, publish(s.content(version)))))
@@ -218,7 +221,9 @@ func (s *Session) configMarker(number int, publish func(content string) api.Requ
 }
 
 func (s *Session) grpcConfigMarker(_ context.Context, kind string, number int) (marker, error) {
-	c, writer, reader := s.config(kind, number), s.grpc[number%len(s.grpc)], s.grpc[(number+1)%len(s.grpc)]
+	c := s.config(kind, number)
+	writer := s.grpc[number%len(s.grpc)]
+	reader := s.grpc[(number+1)%len(s.grpc)]
 	return marker{
 		write: func(ctx context.Context, version int64) error {
 			return s.countHistory(acknowledged(api.GRPC)(s.askGRPC(ctx, writer, publication(c, s.content(version)))))

@@ -72,7 +72,8 @@ func (r *ReadBack) keepChecking(ctx context.Context, m marker, offset time.Durat
 		if ctx.Err() != nil {
 			return
 		}
-		exists, offset = version != removed && counts.Visible+counts.Late > 0, 0
+		exists = version != removed && counts.Visible+counts.Late > 0
+		offset = 0
 		r.mu.Lock()
 		r.counts = result.AddReadBack(r.counts, counts)
 		r.mu.Unlock()

@@ -102,7 +102,8 @@ func (s *Session) probeGRPC(ctx context.Context) (Operation, error) {
 	all, err := s.payloads(s.population.Services, func(number int) any { return api.GRPC.ListInstances(s.service(releasing, number)).Payload })
 	return Operation{Send: func(ctx context.Context, worker int, a plan.Arrival) (load.Traffic, error) {
 		r := &s.releases[anyOf(a, len(s.releases))]
-		before, sent := r.state.Load(), time.Now()
+		before := r.state.Load()
+		sent := time.Now()
 		probe := s.overGRPC(all, anyOf, s.anyConnection, check{
 			isRight: func([]byte) bool { return false },
 			explain: func(answer api.Answer) error {

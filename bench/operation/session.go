@@ -77,7 +77,8 @@ func Open(
 		needsInstances: slices.ContainsFunc(names, func(name string) bool { return !slices.Contains(withOwnInstances, name) }),
 	}
 	s.cluster, _ = source.(Cluster)
-	s.nodes, s.boots = s.target.Nodes, newTurns()
+	s.nodes = s.target.Nodes
+	s.boots = newTurns()
 	if p.OneNode || len(s.nodes) == 0 {
 		s.nodes = []*fixtures.Target{s.target}
 	}

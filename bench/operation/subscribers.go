@@ -49,7 +49,8 @@ func (s *subscribers) deliver(ctx context.Context, key string, send func(change 
 	}
 	s.mu.Lock()
 	of.newest++
-	change, d := of.newest, &delivery{missing: of.subscribers, done: make(chan struct{})}
+	change := of.newest
+	d := &delivery{missing: of.subscribers, done: make(chan struct{})}
 	of.pending[change] = d
 	s.mu.Unlock()
 
@@ -79,7 +80,8 @@ func (s *subscribers) told(key string, subscriber int, change int64) {
 	if of == nil {
 		return
 	}
-	before, change := of.seen[subscriber], min(change, of.newest)
+	before := of.seen[subscriber]
+	change = min(change, of.newest)
 	for number, d := range of.pending {
 		if before < number && number <= change {
 			if d.missing--; d.missing == 0 {

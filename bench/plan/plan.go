@@ -107,7 +107,8 @@ func (p *Plan) inWhole(index int64) int64 {
 
 // schedule adds up the rate with Simpson's rule, which is exact for constant and linear rates.
 func (p *Plan) schedule(rate vegeta.Pacer, d time.Duration) {
-	p.step, p.end = max(d/maxSteps, time.Millisecond), d
+	p.step = max(d/maxSteps, time.Millisecond)
+	p.end = d
 	p.expect = []float64{0}
 	sum := 0.0
 	for t := time.Duration(0); t < d; t += p.step {

@@ -127,7 +127,8 @@ func (r *Recorder) requestOf(s Sample) *vegeta.Result {
 		BytesOut: uint64(s.BytesOut), BytesIn: uint64(s.BytesIn),
 	}
 	if s.Err != nil {
-		v.Code, v.Error = 0, s.Err.Error()
+		v.Code = 0
+		v.Error = s.Err.Error()
 	}
 	return v
 }

@@ -65,7 +65,8 @@ func AddPercentiles(run *result.Run, histograms string) {
 		return
 	}
 	defer file.Close()
-	replay, r := NewReplay(file, run), New(make([]string, len(run.Operations))...)
+	replay := NewReplay(file, run)
+	r := New(make([]string, len(run.Operations))...)
 	for _, s := range run.Seconds {
 		if _, err := replay.AddNext(r); err != nil || r.EndInterval(0, Usage{}).Service.Max != s.Service.Max {
 			return

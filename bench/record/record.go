@@ -75,7 +75,9 @@ func newInterval() *interval { return &interval{response: newHistogram(), servic
 func (i *interval) reset() {
 	i.response.Reset()
 	i.service.Reset()
-	i.counts, i.sent, i.received = result.Counts{}, 0, 0
+	i.counts = result.Counts{}
+	i.sent = 0
+	i.received = 0
 }
 
 // New returns a recorder for the operations.
@@ -154,7 +156,8 @@ func (r *Recorder) EndInterval(now time.Duration, used Usage) result.Second {
 	defer r.ending.Unlock()
 	s := result.Second{Start: r.begin.Seconds(), End: now.Seconds(), GeneratorMemory: used.GeneratorMemory, ServerMemory: used.ServerMemory}
 	r.begin = now
-	all, ended := r.all, make([]*interval, len(r.operations))
+	all := r.all
+	ended := make([]*interval, len(r.operations))
 	for i, o := range r.operations {
 		o.mu.Lock()
 		ended[i] = o.current
@@ -165,8 +168,11 @@ func (r *Recorder) EndInterval(now time.Duration, used Usage) result.Second {
 		s.Operations = append(s.Operations, ended[i].counts)
 		s.Percentiles = append(s.Percentiles, percentilesOf(ended[i].service))
 	}
-	s.Counts, s.Response, s.Service = all.counts, LatencyOf(all.response), LatencyOf(all.service)
-	s.GeneratorCPU, s.ServerCPU = PerRequest(used.GeneratorCPU, s.OK+s.Failed), PerRequest(used.ServerCPU, s.OK+s.Failed)
+	s.Counts = all.counts
+	s.Response = LatencyOf(all.response)
+	s.Service = LatencyOf(all.service)
+	s.GeneratorCPU = PerRequest(used.GeneratorCPU, s.OK+s.Failed)
+	s.ServerCPU = PerRequest(used.ServerCPU, s.OK+s.Failed)
 	r.seconds = append(r.seconds, s)
 	if f := r.histograms; f != nil {
 		f.try(func() error { return f.write(r, &s, ended) })
@@ -197,7 +203,8 @@ func (r *Recorder) Seconds() []result.Second {
 func (r *Recorder) Totals() (all result.Operation, each []result.Operation) {
 	r.ending.Lock()
 	defer r.ending.Unlock()
-	sum, errorCounts := newInterval(), map[string]int64{}
+	sum := newInterval()
+	errorCounts := map[string]int64{}
 	for _, o := range r.operations {
 		r.merge(sum, o.total)
 		o.mu.Lock()
@@ -237,7 +244,8 @@ func figures(name string, i *interval, errorCounts map[string]int64, d time.Dura
 		Response: LatencyOf(i.response), Service: LatencyOf(i.service),
 	}
 	if ok := float64(i.counts.OK); ok > 0 {
-		o.Sent, o.Received = math.Round(float64(i.sent)/ok), math.Round(float64(i.received)/ok)
+		o.Sent = math.Round(float64(i.sent) / ok)
+		o.Received = math.Round(float64(i.received) / ok)
 	}
 	if d > 0 {
 		o.Rate = float64(i.counts.OK) / d.Seconds()

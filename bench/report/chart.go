@@ -139,7 +139,8 @@ func roundValues(high float64) []float64 {
 
 // decades returns a logarithmic scale between powers of ten, for values above 0.
 func decades(low, high float64) (func(float64) float64, []float64) {
-	first, last := math.Floor(math.Log10(low)), math.Ceil(math.Log10(high))
+	first := math.Floor(math.Log10(low))
+	last := math.Ceil(math.Log10(high))
 	last = max(last, first+1)
 	var ticks []float64
 	for exponent := first; exponent <= last; exponent++ {

@@ -40,7 +40,8 @@ func percentiles(results []*Result, operation string) (chart, bool) {
 				add(t.At)
 			}
 			if len(s.values) > 0 {
-				all, most = append(all, s), max(most, end)
+				all = append(all, s)
+				most = max(most, end)
 			}
 		}
 	}
@@ -102,9 +103,12 @@ func spans(seconds []result.Second, size float64) []span {
 		at.end = max(at.end, s.End)
 		at.Add(s.Counts)
 		requests := float64(s.OK + s.Failed)
-		at.server, at.generator = at.server+s.ServerCPU*requests, at.generator+s.GeneratorCPU*requests
-		at.serverMemory, at.generatorMemory = max(at.serverMemory, s.ServerMemory), max(at.generatorMemory, s.GeneratorMemory)
-		at.half, at.longest = max(at.half, s.Response.P50), max(at.longest, s.Response.Max)
+		at.server = at.server + s.ServerCPU*requests
+		at.generator = at.generator + s.GeneratorCPU*requests
+		at.serverMemory = max(at.serverMemory, s.ServerMemory)
+		at.generatorMemory = max(at.generatorMemory, s.GeneratorMemory)
+		at.half = max(at.half, s.Response.P50)
+		at.longest = max(at.longest, s.Response.Max)
 	}
 	return all
 }

@@ -87,7 +87,8 @@ func changePoints(findings []history.Finding) (all []changePoint) {
 }
 
 func newTrendChart(s history.Summary, f history.Figure) trendChart {
-	c, n := trendChart{Figure: f}, len(f.Values)
+	c := trendChart{Figure: f}
+	n := len(f.Values)
 	x := func(index float64) float64 { return left + (right-left)*(index+0.5)/float64(n) }
 	y, ticks := around(slices.Min(f.Values), slices.Max(f.Values))
 	for _, v := range ticks {
@@ -142,12 +143,14 @@ func shortName(p history.Point) string {
 func around(low, high float64) (func(float64) float64, []float64) {
 	span := max(high-low, high/5)
 	middle := (low + high) / 2
-	low, high = max(0, middle-0.6*span), middle+0.8*span
+	low = max(0, middle-0.6*span)
+	high = middle + 0.8*span
 	step := 2 * roundValues(high - low)[1]
 	ticks := []float64{math.Floor(low/step) * step}
 	for len(ticks) < 2 || ticks[len(ticks)-1] < high {
 		ticks = append(ticks, ticks[0]+float64(len(ticks))*step)
 	}
-	first, last := ticks[0], ticks[len(ticks)-1]
+	first := ticks[0]
+	last := ticks[len(ticks)-1]
 	return func(v float64) float64 { return bottom - (bottom-top)*(v-first)/(last-first) }, ticks
 }

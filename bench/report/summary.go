@@ -56,7 +56,8 @@ func (s Summary) WriteJUnit(w io.Writer) error {
 	var cases []junit.Testcase
 	if len(s.Results) > 0 {
 		r := s.Results[len(s.Results)-1]
-		suite.Name, suite.Time = plaintext.Line("bench "+r.Scenario.Name), fmt.Sprintf("%.3f", r.Load.Duration)
+		suite.Name = plaintext.Line("bench " + r.Scenario.Name)
+		suite.Time = fmt.Sprintf("%.3f", r.Load.Duration)
 		suite.SetTimestamp(r.Start)
 		suite.AddProperty("target", plaintext.Line(r.Target.Name+" "+r.Target.Version))
 		suite.AddProperty("load", plaintext.Line(r.Load.String()))
@@ -73,7 +74,9 @@ func (s Summary) WriteJUnit(w io.Writer) error {
 		cases = append(cases, junit.Testcase{Name: "clean-up", Failure: junitResult("clean-up", left...)})
 	}
 	for _, c := range cases {
-		c.Classname, c.Name, c.Time = suite.Name, plaintext.Line(c.Name), cmp.Or(c.Time, "0.000")
+		c.Classname = suite.Name
+		c.Name = plaintext.Line(c.Name)
+		c.Time = cmp.Or(c.Time, "0.000")
 		suite.AddTestcase(c)
 	}
 	suites := junit.Testsuites{Name: "nacos-tck", Time: suite.Time}
@@ -89,7 +92,8 @@ func junitResult(kind string, lines ...string) *junit.Result {
 }
 
 func verdictCase(r *result.Run, length string) junit.Testcase {
-	c, v := junit.Testcase{Name: "the figures describe the server", Time: length}, r.Verdict.Value
+	c := junit.Testcase{Name: "the figures describe the server", Time: length}
+	v := r.Verdict.Value
 	problem := junitResult(string(v), append([]string{v.Meaning()}, r.Verdict.Reasons...)...)
 	switch {
 	case r.Stop != nil:
@@ -126,7 +130,8 @@ func comparisonCases(comparison compare.Comparison) []junit.Testcase {
 	}
 	cases := []junit.Testcase{whole}
 	for _, f := range comparison.Figures {
-		c, change := junit.Testcase{Name: f.Name}, junitResult(string(f.Verdict), f.Name+": "+f.Difference())
+		c := junit.Testcase{Name: f.Name}
+		change := junitResult(string(f.Verdict), f.Name+": "+f.Difference())
 		switch f.Verdict {
 		case "":
 			continue

@@ -64,7 +64,8 @@ func (h *History) versionsOf(writes []Entry) versions {
 		v := version{from: start, until: Never}
 		for i, next := range writes {
 			if until := next.Done + next.Delay; next.Value != value && next.Start > done && until < v.until {
-				v.until, v.replacedBy = until, &writes[i]
+				v.until = until
+				v.replacedBy = &writes[i]
 			}
 		}
 		all[value] = append(all[value], v)
@@ -80,7 +81,8 @@ func (h *History) versionsOf(writes []Entry) versions {
 func (all versions) latest(value string, t time.Duration) (latest version, found bool) {
 	for _, v := range all[value] {
 		if v.from <= t && (!found || v.until > latest.until) {
-			latest, found = v, true
+			latest = v
+			found = true
 		}
 	}
 	return latest, found
@@ -91,7 +93,8 @@ func (all versions) examine(r Entry, value string, had bool) (Symptom, Wrong) {
 	symptom := Stale
 	switch {
 	case value == Unhealthy: // as useless to consumers as an absent instance, and allowed at the same times
-		symptom, value = NotHealthy, Absent
+		symptom = NotHealthy
+		value = Absent
 	case value == Absent && had:
 		symptom = Missing
 	}
@@ -204,10 +207,12 @@ func (p *periods) add(key string, symptom Symptom, o Wrong) {
 	if n := len(*p); n > 0 && (*p)[n-1].Lasting {
 		open := &(*p)[n-1]
 		if open.Symptom == symptom {
-			open.Operations, open.Until = append(open.Operations, o), o.End
+			open.Operations = append(open.Operations, o)
+			open.Until = o.End
 			return
 		}
-		open.Lasting, open.Until = false, o.Start
+		open.Lasting = false
+		open.Until = o.Start
 	}
 	if symptom != "" {
 		*p = append(*p, Anomaly{Symptom: symptom, Key: key, Operations: []Wrong{o}, Lasting: true, Until: o.End})

@@ -56,7 +56,8 @@ func (h *History) Evidence(f Fault) string {
 		return ""
 	}
 	const noticeable = 100 * time.Millisecond
-	before, during := h.slowestWrite(h.Ready, h.Faults[0].Start), h.slowestWrite(f.Start, f.End)
+	before := h.slowestWrite(h.Ready, h.Faults[0].Start)
+	during := h.slowestWrite(f.Start, f.End)
 	if during < before+noticeable {
 		return ""
 	}
@@ -89,13 +90,15 @@ func (h *History) slowestWrite(from, to time.Duration) (slowest time.Duration) {
 
 // Phase describes a time by the last fault that began before it: "after the kill of node 1".
 func (h *History) Phase(t time.Duration) string {
-	phase, ended := "without a fault", time.Duration(0)
+	phase := "without a fault"
+	ended := time.Duration(0)
 	for _, f := range slices.Backward(h.Faults) {
 		switch {
 		case f.Start <= t && t < f.End:
 			return "during the " + f.String()
 		case f.Start <= t && f.End > ended:
-			phase, ended = "after the "+f.String(), f.End
+			phase = "after the " + f.String()
+			ended = f.End
 		}
 	}
 	return phase

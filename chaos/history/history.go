@@ -89,7 +89,8 @@ func (h *History) add(entry Entry, lastRead map[series]Entry) (err error) {
 		entry.Operation = &Operation{}
 		err = json.Unmarshal(e.Data, entry.Operation)
 		if before, found := lastRead[entry.series()]; found && entry.Same {
-			entry.Operation, entry.Answer = before.Operation, before.Answer
+			entry.Operation = before.Operation
+			entry.Answer = before.Answer
 		}
 		lastRead[entry.series()] = entry
 		h.Reads = append(h.Reads, entry)

@@ -55,7 +55,8 @@ func (e examination) first(chosen filter, forbidden func(history.Anomaly) (histo
 			continue
 		}
 		if o, found := forbidden(a); found && chosen(e, a) {
-			result, subjects = cmp.Or(result, e.describe(a, o)), append(subjects, o.Name)
+			result = cmp.Or(result, e.describe(a, o))
+			subjects = append(subjects, o.Name)
 		}
 	}
 	if len(subjects) > 1 {
@@ -82,7 +83,8 @@ func (e examination) describe(a history.Anomaly, o history.Wrong) *Result {
 	default:
 		what = fmt.Sprintf("%s had the value %q, which nobody has written,", a.Key, value)
 	}
-	code, until := string(a.Symptom), "for "+reports.Duration(a.Length())
+	code := string(a.Symptom)
+	until := "for " + reports.Duration(a.Length())
 	if a.Lasting {
 		until = "to the end"
 	}

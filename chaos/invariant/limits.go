@@ -24,7 +24,8 @@ type Limits struct {
 func LimitsOf(line string) Limits {
 	l := Limits{Replication: 15 * time.Second, Recovery: 30 * time.Second, Detection: 25 * time.Second, CopyExpiry: 190 * time.Second}
 	if line == "1.4" {
-		l.Recovery, l.CopyExpiry = 45*time.Second, 60*time.Second
+		l.Recovery = 45 * time.Second
+		l.CopyExpiry = 60 * time.Second
 	}
 	return l
 }
@@ -53,7 +54,8 @@ func (l Limits) stableSince(h *history.History, o history.Entry) time.Duration {
 		case f.End <= o.Start:
 			since = max(since, f.End+Backoff(f.Kind, f.Undone))
 		case f.StopsNodes() && f.Covers(o) && !f.Has(o.Node):
-			since, down = max(since, f.Start+f.Injected+l.Detection), down+len(f.Nodes)
+			since = max(since, f.Start+f.Injected+l.Detection)
+			down = down + len(f.Nodes)
 		default:
 			return history.Never
 		}

@@ -62,7 +62,8 @@ func notLinearizable(e examination) *Result {
 		}
 		evidence = append(evidence, rival.Event)
 		if read, found := e.FirstRead(rival, e.concerns); found && rival.Outcome != history.OK {
-			evidence, remark = append(evidence, read.Answer), "; a node served the content of one that had failed"
+			evidence = append(evidence, read.Answer)
+			remark = "; a node served the content of one that had failed"
 		}
 	}
 	slices.SortStableFunc(evidence, func(a, b *reports.Event) int { return cmp.Compare(a.Sent, b.Sent) })

@@ -27,7 +27,8 @@ func wrongLock(e examination) *Result {
 				return violation("two-holders", []*reports.Event{grant.Event, r.Event}, "%s got the lock at %s (%s), while %s had it",
 					r.Client, reports.Duration(r.Start), e.Phase(r.End), grant.Client)
 			}
-			grant, held = &r, max(held, r.End)
+			grant = &r
+			held = max(held, r.End)
 		case r.Outcome != history.OK:
 			held = max(held, r.End)
 		case r.Start > max(held, e.stableSince(e.History, r))+history.LockExpiry+e.Replication:

@@ -100,7 +100,8 @@ func writeWithoutMajority(e examination) *Result {
 func (e examination) wasAlone(w history.Entry) bool {
 	down := 0
 	for _, a := range e.Anomalies {
-		first, last := a.First(), a.Operations[len(a.Operations)-1]
+		first := a.First()
+		last := a.Operations[len(a.Operations)-1]
 		if first.Kind == history.Members && a.Symptom == history.Missing && first.Node == w.Node && first.End <= w.Start && w.End <= last.Start {
 			down++
 		}

@@ -53,7 +53,8 @@ func randomStep(random *rand.Rand, kind cluster.Kind, size int) Step {
 	case cluster.Delay:
 		s.By = Duration(fmt.Sprint(200+100*random.IntN(20), "ms"))
 	case cluster.Reset, cluster.HalfOpen:
-		s.Nodes, s.For = "all", seconds(10)
+		s.Nodes = "all"
+		s.For = seconds(10)
 	}
 	return s
 }

@@ -105,7 +105,8 @@ func Plan(steps []Step, size int) (all []cluster.Fault, length time.Duration, er
 			return nil, 0, err
 		}
 		for _, f := range faults {
-			all, length = slices.Concat(all, []cluster.Fault{f}, inner), length+s.For.Value()+during+s.Then.Value()
+			all = slices.Concat(all, []cluster.Fault{f}, inner)
+			length = length + s.For.Value() + during + s.Then.Value()
 		}
 	}
 	return all, length, nil
@@ -123,7 +124,9 @@ func Upgrade(rolling bool) Scenario {
 		Steps: []Step{{Fault: cluster.Upgrade, Nodes: "all"}},
 	}
 	if rolling {
-		s.Description, s.Steps[0].Nodes, s.Steps[0].Then = "One node after the other is upgraded.", "each", "15s"
+		s.Description = "One node after the other is upgraded."
+s.Steps[0].Nodes = "each"
+s.Steps[0].Then = "15s"
 	}
 	return s
 }

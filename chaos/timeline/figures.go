@@ -77,7 +77,8 @@ func subscribers(h *history.History) reports.Table {
 			ended[w.Key] = w.Start
 		}
 	}
-	failed, reads := map[string]float64{}, map[string]float64{}
+	failed := map[string]float64{}
+	reads := map[string]float64{}
 	for _, r := range h.Reads {
 		isSubscriber := r.Client != "" && (r.Kind == history.HTTPInstances || r.Kind == history.GRPCInstances)
 		if !isSubscriber || reads[r.Client] == 0 && len(r.Items) == 0 {

@@ -65,9 +65,11 @@ func newFinding(h *history.History, a history.Anomaly) *finding {
 
 func (f *finding) add(a history.Anomaly) {
 	if first := a.First(); first.Client == "" {
-		f.nodes[first.Node], f.atNodes = true, max(f.atNodes, a.Length())
+		f.nodes[first.Node] = true
+		f.atNodes = max(f.atNodes, a.Length())
 	} else {
-		f.clients[first.Client], f.atClients = true, max(f.atClients, a.Length())
+		f.clients[first.Client] = true
+		f.atClients = max(f.atClients, a.Length())
 	}
 }
 

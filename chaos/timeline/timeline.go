@@ -45,7 +45,8 @@ func summary(h *history.History, limits invariant.Limits) string {
 		switch o := a.First(); {
 		case !affectsClients(a):
 		case o.Client == "" && (a.Symptom == history.Missing || a.Symptom == history.NotHealthy):
-			missing, lasting = max(missing, a.Length()), lasting || a.Lasting
+			missing = max(missing, a.Length())
+			lasting = lasting || a.Lasting
 		case o.Event.Kind == reports.KindRequest:
 			failing = max(failing, a.Length())
 		case o.Outcome == history.OK:
@@ -86,11 +87,13 @@ func lanes(h *history.History, limits invariant.Limits) (all []reports.Lane) {
 		case history.Stale, history.NotRemoved:
 			s.Severity = reports.SpanOutdated
 		case history.Unavailable, history.Closed:
-			s.Severity, s.Text = reports.SpanUnavailable, words[a.Symptom]
+			s.Severity = reports.SpanUnavailable
+			s.Text = words[a.Symptom]
 		}
 		spans[o.Actor()] = join(spans[o.Actor()], s)
 		if late, exceeded := limits.Exceeded(h, a); exceeded {
-			s.From, s.Severity = seconds(late.Start), reports.SpanViolation
+			s.From = seconds(late.Start)
+			s.Severity = reports.SpanViolation
 			spans[o.Actor()] = join(spans[o.Actor()], s)
 		}
 	}

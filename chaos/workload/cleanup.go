@@ -19,7 +19,8 @@ func (w *Workload) removeAtEnd(what string, request variants, life lifetime) *un
 	entry, err := w.Nodes[0].Undo.Record(change)
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.changes, w.journalErr = append(w.changes, entry), cmp.Or(w.journalErr, err)
+	w.changes = append(w.changes, entry)
+	w.journalErr = cmp.Or(w.journalErr, err)
 	return entry
 }
 

@@ -121,7 +121,8 @@ const longPoll = 30 * time.Second
 // listenOverHTTP starts a listener of Nacos 1.x.
 func (w *Workload) listenOverHTTP(ctx context.Context, s history.Subject, c config) {
 	listener := history.Operation{Subject: s, Client: "v1 listener"}
-	learn, read := w.cache(ctx, listener), c.reader()
+	learn := w.cache(ctx, listener)
+	read := c.reader()
 	w.running.Go(func() {
 		content := history.Absent
 		for node, more := 0, true; more; more = Sleep(ctx, reconnectDelay) {

@@ -51,7 +51,8 @@ func (w *Workload) stayConnected(ctx context.Context, module string, node int, u
 func (w *Workload) connect(ctx context.Context, module string, n *node) (c *connection, err error) {
 	c = &connection{node: n.index, pushes: make(chan wire.StreamMessage, 16)}
 	o := n.GRPCOptions()
-	o.Address, o.Received = n.grpcAddress(), c.receive
+	o.Address = n.grpcAddress()
+	o.Received = c.receive
 	if c.Conn, err = session.Open(ctx, o, session.Setup("nacos-tck", module), requestTime); err != nil {
 		return nil, err
 	}

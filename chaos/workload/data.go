@@ -83,7 +83,8 @@ func mentioned(kind history.Kind, name string, request variants, key string, tex
 
 // serviceSettings belong to a service with instances, because servers delete empty ones.
 func (w *Workload) serviceSettings() item {
-	s, settings := w.service("persistent"), map[string]string{"protectThreshold": "0.25", "metadata": `{"team":"payments"}`, "ephemeral": "false"}
+	s := w.service("persistent")
+	settings := map[string]string{"protectThreshold": "0.25", "metadata": `{"team":"payments"}`, "ephemeral": "false"}
 	read := inV1AndV3(func(v *api.Version) api.Request { return v.GetService(s) })
 	it := mentioned(history.Metadata, "service metadata and threshold", read, s.Name, "0.25", "payments")
 	it.write = []variants{inV1AndV3(func(v *api.Version) api.Request { return v.UpdateService(s, settings) })}
@@ -106,7 +107,8 @@ func overrideItem(name string, i api.Instance) item {
 func (w *Workload) instanceSettings() item {
 	i := w.newPersistent(w.service("operated"), 0)
 	it := overrideItem("operator's metadata of a persistent instance", i)
-	it.write, it.remove = append([]variants{register(i)}, it.write...), []variants{deleteService(i.Service), deregister(i)}
+	it.write = append([]variants{register(i)}, it.write...)
+	it.remove = []variants{deleteService(i.Service), deregister(i)}
 	return it
 }
 

@@ -88,12 +88,14 @@ func (w *Workload) registerMany(ctx context.Context) error {
 	metadata := `{"text":"` + strings.Repeat("长", 1000) + `"}`
 	registered := make(chan struct{}, clients)
 	for client := range clients {
-		s, batch := w.service(fmt.Sprint("many-", client)), make([]api.Instance, instances)
+		s := w.service(fmt.Sprint("many-", client))
+		batch := make([]api.Instance, instances)
 		for i := range batch {
 			batch[i] = w.newInstance(s, i).With("metadata", metadata)
 		}
 		w.removeAtEnd("a service", deleteService(s), expires)
-		request, first := api.RegisterBatch(s, batch...).Payload, true
+		request := api.RegisterBatch(s, batch...).Payload
+		first := true
 		w.running.Go(func() {
 			w.stayConnected(ctx, wire.ModuleNaming, client, func(c *connection) {
 				if c.call(ctx, request).outcome != history.OK {

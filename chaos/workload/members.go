@@ -78,7 +78,8 @@ func (w *Workload) Answers(ctx context.Context, node int) bool {
 
 // readAPIs returns the APIs that a node has.
 func (w *Workload) readAPIs(ctx context.Context, n *node) (items, answer) {
-	s, open := w.service("persistent"), items{}
+	s := w.service("persistent")
+	open := items{}
 	requests := map[string]wire.HTTPRequest{
 		"v1 for clients": api.V1.ListInstances(s, "none").HTTPRequest, "v1 for administrators": api.V1.GetService(s).HTTPRequest,
 		"v1 of the console": api.V1.GetLiveness().HTTPRequest, "v2": api.V2.ListInstances(s, "none").HTTPRequest,

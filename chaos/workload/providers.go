@@ -32,7 +32,8 @@ type provider struct {
 
 // removal returns the write that removes the instance after a delay.
 func (p provider) removal(delay time.Duration) history.Operation {
-	p.Value, p.Delay = history.Absent, delay
+	p.Value = history.Absent
+	p.Delay = delay
 	return p.Operation
 }
 
@@ -75,7 +76,8 @@ func (w *Workload) startProviders(ctx context.Context) {
 func (w *Workload) startGeneration(ctx context.Context, g generation) {
 	w.watchService(ctx, g)
 	for node := range w.nodes {
-		lasting, doomed := w.newProvider(g, "provider", node), w.newProvider(g, "crashing provider", node)
+		lasting := w.newProvider(g, "provider", node)
+		doomed := w.newProvider(g, "crashing provider", node)
 		w.running.Go(func() { g.provide(ctx, lasting) })
 		w.running.Go(func() { g.provide(w.doomed, doomed) })
 	}
@@ -116,7 +118,9 @@ func (w *Workload) overGRPC(ctx context.Context, p provider) {
 			end = c.call(context.WithoutCancel(ctx), api.GRPC.Deregister(p.instance).Payload)
 		}
 	})
-	end.outcome, end.received = history.OK, time.Now() // the end of the connection removes the instance in any case
+	// The end of the connection removes the instance in any case.
+	end.outcome = history.OK
+	end.received = time.Now()
 	w.write(p.removal(0), end)
 }
 
@@ -143,7 +147,8 @@ func (w *Workload) withFailover(p *provider, send func(*node) answer) (a answer)
 
 // toAllNodes is for v3, whose requests Nacos does not forward to the node that owns the instance.
 func (w *Workload) toAllNodes(_ *provider, send func(*node) answer) (best answer) {
-	start, answers := time.Now(), make(chan answer)
+	start := time.Now()
+	answers := make(chan answer)
 	for _, n := range w.nodes {
 		go func() { answers <- send(n) }()
 	}

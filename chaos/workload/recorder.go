@@ -33,9 +33,11 @@ type recorder struct{ rec *engine.Recorder }
 const longestBody = 1000
 
 func (r recorder) record(kind reports.Kind, o history.Operation, a answer) {
-	o.Node, o.Outcome = a.node, a.outcome
+	o.Node = a.node
+	o.Outcome = a.outcome
 	a.Body = redact.OtherTenants(a.URL, a.Body, "tck-chaos-")
-	a.RequestBody, a.Body = cut(a.RequestBody, longestBody), cut(a.Body, longestBody)
+	a.RequestBody = cut(a.RequestBody, longestBody)
+	a.Body = cut(a.Body, longestBody)
 	if o.Kind == history.Accounts { // requests have a password, and lists the hashes of all passwords
 		a.RequestBody = ""
 		if a.outcome == history.OK {
@@ -90,7 +92,8 @@ func (w *Workload) poll(ctx context.Context, o history.Operation, period time.Du
 				a.exchange = exchange{}
 				w.record(reports.KindSample, history.Operation{Subject: history.Subject{Name: o.Name}, Client: o.Client, Same: true}, a)
 			default:
-				o.Items, last = found, &a
+				o.Items = found
+				last = &a
 				w.record(reports.KindSample, o, a)
 			}
 		}

@@ -61,7 +61,8 @@ func (w *Workload) watchGRPC(ctx context.Context) {
 				failed := answer{node: n.index, outcome: history.Failed, sent: time.Now()}
 				var err error
 				if c, err = w.connect(ctx, wire.ModuleNaming, n); err != nil {
-					failed.Err, failed.received = fmt.Sprintf("connect to the gRPC port %s: %v", n.grpcAddress(), err), time.Now()
+					failed.Err = fmt.Sprintf("connect to the gRPC port %s: %v", n.grpcAddress(), err)
+					failed.received = time.Now()
 					return nil, failed
 				}
 			}

@@ -51,7 +51,8 @@ func (w *Workload) runSDK(ctx context.Context, p provider, subscribed generation
 	a := noRequest()
 	err = client.Register(p.instance)
 	if a.received = noRequest().received; err != nil {
-		a.outcome, a.Err = history.Failed, err.Error()
+		a.outcome = history.Failed
+		a.Err = err.Error()
 	}
 	w.write(p.Operation, a) // the library repeats what has failed
 	learn := w.cache(ctx, history.Operation{Subject: subscribed.subject(), Client: "sdk subscriber"})

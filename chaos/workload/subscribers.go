@@ -58,7 +58,8 @@ func (s *subscriber) receive(body string, pushed bool) {
 			s.pushes.Repeated++
 		}
 	}
-	s.known, s.time = found, at
+	s.known = found
+	s.time = at
 	s.learn(found, body)
 }
 

@@ -97,13 +97,15 @@ func (w *Workload) writeInstances(ctx context.Context, n *node) {
 			if write(stored[0], history.Absent, deregister(stored[0])) {
 				removals[0].Sent()
 			}
-			stored, removals = nil, nil
+			stored = nil
+			removals = nil
 			continue
 		}
 		i := w.newPersistent(w.service("persistent"), owner)
 		removal := w.removeAtEnd("a persistent instance", deregister(i), stays)
 		if write(i, valueOf(i), register(i)) {
-			stored, removals = append(stored, i), append(removals, removal)
+			stored = append(stored, i)
+			removals = append(removals, removal)
 		}
 	}
 }
@@ -126,7 +128,8 @@ func (w *Workload) contend(ctx context.Context) {
 		var clients sync.WaitGroup
 		for client := range 3 {
 			clients.Go(func() {
-				n, name := w.node(round+client), fmt.Sprint("compare-and-set ", client)
+				n := w.node(round + client)
+				name := fmt.Sprint("compare-and-set ", client)
 				found, a := read(ctx, n)
 				w.record(reports.KindSample, history.Operation{Subject: contended, Client: name, Items: found}, a)
 				if found[c.id] == history.Absent {

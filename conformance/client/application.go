@@ -33,7 +33,8 @@ func (s *Session) StartApplication(name string) *Application {
 	s.Require(s.target.SDK != nil, "a client library is needed")
 	behind := *s.target
 	behind.Dial = nil // the proxies use it
-	behind.HTTP, behind.GRPC = a.proxy(behind.HTTP, s.target.Dial), a.proxy(behind.GRPC, s.target.Dial)
+	behind.HTTP = a.proxy(behind.HTTP, s.target.Dial)
+	behind.GRPC = a.proxy(behind.GRPC, s.target.Dial)
 	sdk, err := s.target.SDK.Connect(&behind)
 	s.Require(err == nil, "a connected client library is needed: %v", err)
 	a.client = sdk

@@ -153,7 +153,8 @@ func (c *Configs) AwaitRead(series string, r api.Request, content string) {
 
 // AwaitUntil is AwaitRead with a condition.
 func (c *Configs) AwaitUntil(series string, r api.Request, holds func(api.ServedConfig) bool) {
-	wait, seen := c.session.ConfigPatience(), false
+	wait := c.session.ConfigPatience()
+	seen := false
 	if c.gaveUp {
 		wait = VisibleWithin()
 	}

@@ -32,7 +32,8 @@ func (s *Session) StartConfigApplication(name string) *ConfigApplication {
 	s.Assume(hasConfigs, "the client library of this program has no configurations")
 	behind := *s.target
 	behind.Dial = nil // the proxies use it
-	behind.HTTP, behind.GRPC = a.application.proxy(behind.HTTP, s.target.Dial), a.application.proxy(behind.GRPC, s.target.Dial)
+	behind.HTTP = a.application.proxy(behind.HTTP, s.target.Dial)
+	behind.GRPC = a.application.proxy(behind.GRPC, s.target.Dial)
 	client, err := sdk.ConnectConfigs(&behind, ConfigNamespace)
 	s.Require(err == nil, "a connected client library is needed: %v", err)
 	a.client = client

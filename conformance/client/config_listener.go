@@ -55,7 +55,8 @@ func (c *Configs) Poll(step string, r api.Request) {
 
 // AwaitChange runs cause, and then waits until the listener has been notified.
 func (c *Configs) AwaitChange(cause func()) {
-	s, d := c.session, c.session.ConfigPatience()
+	s := c.session
+	d := c.session.ConfigPatience()
 	if c.Connection != nil {
 		c.Connection.AwaitNext(ConfigChange, d, cause)
 		return

@@ -33,7 +33,9 @@ func (s *Session) Dial(name string) *Connection {
 		return c
 	}
 	o := s.target.GRPCOptions()
-	o.Acks, o.Received, o.Sent = wire.AckAll, c.onReceived, c.onSent
+	o.Acks = wire.AckAll
+	o.Received = c.onReceived
+	o.Sent = c.onSent
 	ctx, cancel := context.WithTimeout(s.ctx, RequestTimeout)
 	defer cancel()
 	conn, err := session.Dial(ctx, o)

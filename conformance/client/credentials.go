@@ -16,8 +16,10 @@ func (s *Session) As(credentials wire.Credentials) *Session {
 		return s
 	}
 	target, other := *s.target, *s
-	target.Credentials, target.Token = credentials, "" //nolint:staticcheck // the deprecated field would still authenticate
-	other.target, other.http = &target, wire.NewHTTPClient(target.HTTPOptions())
+	target.Credentials = credentials
+	target.Token = "" //nolint:staticcheck // the deprecated field would still authenticate
+	other.target = &target
+	other.http = wire.NewHTTPClient(target.HTTPOptions())
 	s.Cleanup(func(context.Context) { other.http.Close() })
 	return &other
 }

@@ -92,7 +92,9 @@ func (m *marker) end(lag time.Duration, isVisible bool) {
 	if isVisible {
 		m.shown = m.pending
 	}
-	m.pending, m.lag, m.isBroken = time.Time{}, lag, m.shown.IsZero()
+	m.pending = time.Time{}
+	m.lag = lag
+	m.isBroken = m.shown.IsZero()
 }
 
 func (m *marker) want(since time.Time) {

@@ -21,9 +21,12 @@ func (s *Session) Nodes() []*Session {
 	} else {
 		for _, target := range s.target.Nodes {
 			own := *target
-			own.Dial, own.Undo = s.target.Dial, s.target.Undo
+			own.Dial = s.target.Dial
+			own.Undo = s.target.Undo
 			node := *s
-			node.target, node.http, node.isNode = &own, wire.NewHTTPClient(own.HTTPOptions()), true
+			node.target = &own
+			node.http = wire.NewHTTPClient(own.HTTPOptions())
+			node.isNode = true
 			s.Cleanup(func(context.Context) { node.http.Close() })
 			nodes = append(nodes, &node)
 		}

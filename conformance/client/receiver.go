@@ -39,7 +39,8 @@ func (s *Session) Receive(name string) *Receiver {
 	s.udp.once.Do(s.findUDPAddress)
 	conn, err := s.target.ListenPacket(netip.AddrPortFrom(s.udp.ip, 0))
 	s.Require(err == nil, "a UDP port is needed: %v", err)
-	r.conn, r.address = conn, netip.MustParseAddrPort(conn.LocalAddr().String())
+	r.conn = conn
+	r.address = netip.MustParseAddrPort(conn.LocalAddr().String())
 	r.reader.Go(r.read)
 	s.Cleanup(func(context.Context) {
 		conn.Close()

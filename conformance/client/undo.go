@@ -97,10 +97,12 @@ const undoTime = 2 * time.Second
 func (s *Session) finishUndo(ctx context.Context) {
 	waiting, cancel := context.WithTimeout(ctx, undoTime)
 	defer cancel()
-	byNode, senders := map[*wire.HTTPClient][]*undo.Entry{}, map[*wire.HTTPClient]undo.Send{}
+	byNode := map[*wire.HTTPClient][]*undo.Entry{}
+	senders := map[*wire.HTTPClient]undo.Send{}
 	for _, c := range s.changes {
 		node := c.session.http
-		byNode[node], senders[node] = append(byNode[node], c.Entry), c.session.cleanupSender(ctx)
+		byNode[node] = append(byNode[node], c.Entry)
+		senders[node] = c.session.cleanupSender(ctx)
 	}
 	var nodes sync.WaitGroup
 	for node, entries := range byNode {

@@ -55,7 +55,8 @@ func (b *evaluation) overloaded(c Check, scenario string) bool {
 	var total, worst time.Duration
 	for _, late := range b.log.Lateness {
 		if overlap := min(late.To, end.Ended) - max(late.From, end.Started); overlap > 0 {
-			total, worst = total+overlap, max(worst, late.Worst)
+			total = total + overlap
+			worst = max(worst, late.Worst)
 		}
 	}
 	return !c.WithFaults && worst > b.trust.bound() && total.Seconds() >= overloadedShare*(end.Ended-end.Started).Seconds()

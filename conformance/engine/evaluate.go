@@ -34,7 +34,10 @@ func withResults(checks []Check, log *reports.Log, results []reports.Result, tru
 		i := slices.IndexFunc(log.Plan.Checks, func(p reports.PlannedCheck) bool { return p.ID == c.ID })
 		if i >= 0 {
 			was := log.Plan.Checks[i]
-			planned.area, planned.labels, planned.notRun, planned.why = was.Area, was.Labels, was.NotRun, was.Why
+			planned.area = was.Area
+			planned.labels = was.Labels
+			planned.notRun = was.NotRun
+			planned.why = was.Why
 		}
 		again.Plan.Checks = append(again.Plan.Checks, planned.record())
 	}

@@ -118,7 +118,8 @@ func (p *Plan[E]) choose(timelines map[string]Scenario[E]) error {
 // skip keeps the first reason.
 func (c *plannedCheck) skip(code, why string) {
 	if c.notRun == "" {
-		c.notRun, c.why = code, why
+		c.notRun = code
+		c.why = why
 	}
 }
 

@@ -66,7 +66,9 @@ func (r *run[E]) scenariosToRepeat() (shared, alone []Scenario[E]) {
 // doubtfulScenarios returns those of inconclusive checks, and of checks that failed unexpectedly while something was slow.
 func (r *run[E]) doubtfulScenarios() map[string]bool {
 	r.mu.Lock()
-	log, stalls, delayed := r.log, slices.Clone(r.stalls), maps.Clone(r.delayed)
+	log := r.log
+	stalls := slices.Clone(r.stalls)
+	delayed := maps.Clone(r.delayed)
 	r.mu.Unlock()
 	for _, late := range log.Lateness {
 		stalls = append(stalls, stall{from: late.From, to: late.To, worst: late.Worst})
@@ -74,7 +76,8 @@ func (r *run[E]) doubtfulScenarios() map[string]bool {
 	if log.Header.Target.Doubt != "" || len(stalls) == 0 && len(delayed) == 0 && !hasSlowAnswer(log.Events, r.Plan.options.bound()) {
 		return nil
 	}
-	b, doubtful := newEvaluation(&log, r.Plan.options.LatenessPolicy), map[string]bool{}
+	b := newEvaluation(&log, r.Plan.options.LatenessPolicy)
+	doubtful := map[string]bool{}
 	for _, c := range r.Plan.Checks() {
 		result := b.evaluate(c)
 		failed := (result.Verdict == reports.Fail || result.Verdict == reports.Untestable) && !isExpected(log.Expectations, c, result)
@@ -112,7 +115,8 @@ func (b *evaluation) stalled(scenario string, stalls []stall, code string) bool 
 }
 
 func repetitionNote[E any](scenarios []Scenario[E], lanes int) reports.Statement {
-	count, how := fmt.Sprintf("%d scenarios were", len(scenarios)), "alone"
+	count := fmt.Sprintf("%d scenarios were", len(scenarios))
+	how := "alone"
 	if len(scenarios) == 1 {
 		count = "1 scenario was"
 	}

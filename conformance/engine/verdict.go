@@ -28,7 +28,8 @@ func decide(c Check, h History) (result reports.Result) {
 		default:
 			result = defect("panic", panicked(p).Error())
 		}
-		result.Evidence, result.Allowed = slices.Clone(h.cited.refs), h.cited.allowed
+		result.Evidence = slices.Clone(h.cited.refs)
+		result.Allowed = h.cited.allowed
 	}()
 	c.Verify(j, h)
 	if j.assertions == 0 {
@@ -63,7 +64,8 @@ var reasonCodePattern = regexp.MustCompile(`^([a-z]+(?:-[a-z]+)*): `)
 func (j *recordingGomega) fail(message string, _ ...int) {
 	code := Mismatch
 	if found := reasonCodePattern.FindStringSubmatch(message); found != nil {
-		code, message = found[1], message[len(found[0]):]
+		code = found[1]
+		message = message[len(found[0]):]
 	}
 	panic(decided{Verdict: reports.Fail, Code: code, Reason: j.description + strings.TrimSpace(message)})
 }
@@ -136,6 +138,7 @@ func (a *assertion) made(description []any, holds func() bool) bool {
 		}
 	}
 	held := holds()
-	a.j.cited.refs, a.j.cited.allowed = a.j.cited.refs[:0], nil
+	a.j.cited.refs = a.j.cited.refs[:0]
+	a.j.cited.allowed = nil
 	return held
 }

@@ -41,11 +41,13 @@ func (s *latePeriod) tick(due, now time.Duration) (ended *reports.Lateness) {
 	late := now - due
 	switch {
 	case late <= lateTick:
-		ended, s.open = s.open, nil
+		ended = s.open
+		s.open = nil
 	case s.open == nil:
 		s.open = &reports.Lateness{From: due, To: now, Worst: late}
 	default:
-		s.open.To, s.open.Worst = now, max(s.open.Worst, late)
+		s.open.To = now
+		s.open.Worst = max(s.open.Worst, late)
 	}
 	return ended
 }
@@ -66,7 +68,9 @@ func (e *targetLost) Unwrap() error { return e.err }
 // watchTarget ends the run when several probes of the target fail in a row. It also probes after the recording, so that the
 // last scenarios are not evaluated if the target has stopped.
 func (r *run[E]) watchTarget(ctx, recording context.Context) {
-	misses, refusals, trusted := 0, 0, time.Duration(0)
+	misses := 0
+	refusals := 0
+	trusted := time.Duration(0)
 	for {
 		over := !pause(recording, probeEvery)
 		if over && misses > 0 {
@@ -82,7 +86,9 @@ func (r *run[E]) watchTarget(ctx, recording context.Context) {
 		case ctx.Err() != nil || err == nil && over:
 			return
 		case err == nil, answered-sent >= probeWithin && r.hasAnswerSince(sent): // the target is only busy
-			misses, refusals, trusted = 0, 0, sent
+			misses = 0
+			refusals = 0
+			trusted = sent
 			continue
 		}
 		if misses++; answered-sent < probeWithin {

@@ -62,7 +62,8 @@ func Read(e reports.Event) Answer {
 	}
 	switch {
 	case data.ResponseType != nil:
-		a.API, a.Type = api.GRPC, *data.ResponseType
+		a.API = api.GRPC
+		a.Type = *data.ResponseType
 	case data.RequestBody == nil: // a message on the stream has no request
 		a.Type = data.Type
 	}

@@ -41,7 +41,8 @@ func describeContent(content string) string {
 func ListNamespace(series, id string, listed bool) *ResponseMatcher {
 	text, want := "a list without "+id, 0
 	if listed {
-		text, want = "a list that has "+id+" once", 1
+		text = "a list that has " + id + " once"
+		want = 1
 	}
 	return HaveLastResponse(series).Satisfying(text, func(a Answer) bool {
 		all := a.Namespaces()

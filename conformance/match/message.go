@@ -37,7 +37,8 @@ func (a *MessageMatcher) Within(w engine.Window) *MessageMatcher { a.window = w;
 
 // Where ignores messages that fail the test. The text describes the expected ones.
 func (a *MessageMatcher) Where(text string, test func(Answer) bool) *MessageMatcher {
-	a.text, a.test = " "+text, test
+	a.text = " " + text
+	a.test = test
 	return a
 }
 
@@ -56,7 +57,8 @@ func (a *MessageMatcher) decide(h engine.History) verdict {
 			continue
 		}
 		h.AddEvidence(e)
-		latest, earliest := e.Received-from.Sent, e.Received-from.Received
+		latest := e.Received - from.Sent
+		earliest := e.Received - from.Received
 		switch {
 		case tooEarly(h, latest, window):
 			return wrong(TooEarly, "%q%s came %s after %q, expected after %s at the earliest",
@@ -149,7 +151,8 @@ func ReceiveInOrder(name, what string, value func(Answer) (n int, found bool)) t
 				h.AddEvidence(before, e)
 				return wrong(Unexpected, "%q came with %s %d after %d", name, what, n, values[len(values)-1])
 			}
-			before, values = e, append(values, n)
+			before = e
+			values = append(values, n)
 		}
 		if len(values) == 0 || values[0] == values[len(values)-1] {
 			return wrong(Missing, "%q came %d times with one %s, expected several", name, len(values), what)

@@ -301,7 +301,8 @@ func (a *ResponseMatcher) Showing(h engine.History, fact, text string, test func
 
 // ShowingOnly requires a list of exactly these instances, or an empty list if there are none.
 func (a *ResponseMatcher) ShowingOnly(h engine.History, facts ...string) *ResponseMatcher {
-	want, addresses := map[string]int{}, []string{}
+	want := map[string]int{}
+	addresses := []string{}
 	for _, f := range facts {
 		want[Fact(h, f)]++
 		addresses = append(addresses, Fact(h, f))

@@ -64,11 +64,17 @@ func (l *StateMatcher) Since(step string) *StateMatcher { l.since = step; return
 func (l *StateMatcher) In(series string) *StateMatcher { l.series = series; return l }
 
 // From starts the period d after the step, so that delayed reads do not count.
-func (l *StateMatcher) From(d time.Duration) *StateMatcher { l.from, l.bounded = d, true; return l }
+func (l *StateMatcher) From(d time.Duration) *StateMatcher {
+	l.from = d
+	l.bounded = true
+	return l
+}
 
 // Until ends the period d after the step.
 func (l *StateMatcher) Until(d time.Duration) *StateMatcher {
-	l.until, l.whole, l.bounded = d, false, true
+	l.until = d
+	l.whole = false
+	l.bounded = true
 	return l
 }
 
@@ -91,7 +97,8 @@ func (l *StateMatcher) decide(h engine.History) verdict {
 	h.Allow(from, l.period(samples, from))
 	checked := 0
 	for i, s := range samples {
-		earliest, latest := s.event.Sent-from.Received, s.event.Received-from.Sent
+		earliest := s.event.Sent - from.Received
+		latest := s.event.Received - from.Sent
 		if earliest < l.from || !l.whole && latest > l.until {
 			continue
 		}
@@ -132,7 +139,8 @@ func (l *StateMatcher) passing(h engine.History, samples []sample) bool {
 func (l *StateMatcher) uncertain(samples []sample, from reports.Event) bool {
 	checked := 0
 	for _, s := range samples {
-		earliest, latest := s.event.Sent-from.Received, s.event.Received-from.Sent
+		earliest := s.event.Sent - from.Received
+		latest := s.event.Received - from.Sent
 		if latest < l.from || !l.whole && earliest > l.until {
 			continue
 		}

@@ -76,14 +76,17 @@ func (t *TransitionMatcher) Reporting(text string) *TransitionMatcher { t.measur
 
 // Following requires from least to most messages of the name between the step and the change.
 func (t *TransitionMatcher) Following(name string, least, most int) *TransitionMatcher {
-	t.cause, t.least, t.most = name, least, most
+	t.cause = name
+	t.least = least
+	t.most = most
 	return t
 }
 
 // DependingOn names another step that decides the time of the change. The scenario sends it less than d after the step from
 // which time is measured. If slow answers delay it further, the recording proves nothing.
 func (t *TransitionMatcher) DependingOn(step string, d time.Duration) *TransitionMatcher {
-	t.other, t.otherWithin = step, d
+	t.other = step
+	t.otherWithin = d
 	return t
 }
 
@@ -148,7 +151,8 @@ func samplesOf(h engine.History, series, who string) []sample {
 
 func (t *TransitionMatcher) evaluate(h engine.History, who string, from reports.Event, samples []sample) verdict {
 	// earliest and latest bound the time from the stimulus to the change.
-	earliest, seen := time.Duration(0), t.needs == nil || t.seenBefore(h, who, from)
+	earliest := time.Duration(0)
+	seen := t.needs == nil || t.seenBefore(h, who, from)
 	window := cmp.Or(t.window, h.Window())
 	until := window.Until + Grace
 	for i, s := range samples {

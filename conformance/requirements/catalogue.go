@@ -130,7 +130,8 @@ func load(from fs.FS) (catalogue, error) {
 			continue
 		}
 		area, err := readArea(from, name)
-		c.areas, problems = append(c.areas, area), append(problems, err)
+		c.areas = append(c.areas, area)
+		problems = append(problems, err)
 	}
 	problems = append(problems, checkDefectIDs(c.areas))
 	err = errors.Join(problems...)

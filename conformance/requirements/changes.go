@@ -24,7 +24,8 @@ func Changes(from, to string) ([]Change, error) {
 	var changes []Change
 	for _, area := range areas {
 		for _, r := range area.Requirements {
-			before, after := r.On(from).behaviour(), r.On(to).behaviour()
+			before := r.On(from).behaviour()
+			after := r.On(to).behaviour()
 			if before != "" && after != "" && before != after {
 				changes = append(changes, Change{Requirement: r, Before: before, After: after, Since: r.changedIn(from, to)})
 			}

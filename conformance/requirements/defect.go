@@ -31,7 +31,8 @@ type Defect struct {
 // defect converts the entry of a requirement.
 func (e defectEntry) defect(r Requirement, variants []string, p *problems) Defect {
 	d := Defect{ID: e.ID, Versions: e.Versions, Effect: e.Effect, Sources: r.Sources, AlsoFails: e.AlsoFails}
-	d.FixUnknown, d.SimulatedIn = e.FixUnknown, e.SimulatedIn
+	d.FixUnknown = e.FixUnknown
+	d.SimulatedIn = e.SimulatedIn
 	if d.SimulatedIn == nil {
 		d.SimulatedIn = slices.DeleteFunc(release.Lines(), func(line string) bool {
 			return !slices.ContainsFunc(d.ranges(), func(r release.Range) bool { return r.ContainsLine(line) })
@@ -114,7 +115,8 @@ func Defects(areas []Area) []Defect {
 // checkDefectIDs reports ids that two defects have, and ids of checks that do not exist.
 func checkDefectIDs(areas []Area) error {
 	var problems []error
-	seen, checks := map[string]bool{}, map[string]bool{}
+	seen := map[string]bool{}
+	checks := map[string]bool{}
 	for _, area := range areas {
 		for _, r := range area.Requirements {
 			for _, check := range r.Checks {

@@ -175,7 +175,8 @@ func (e entry) requirement(named windows, p *problems) Requirement {
 			r.Checks = append(r.Checks, id)
 		}
 	}
-	r.Releases, r.Lines = e.values(variants, named, p), map[string]Value{}
+	r.Releases = e.values(variants, named, p)
+	r.Lines = map[string]Value{}
 	for _, line := range release.Lines() {
 		r.Lines[line] = r.On(line)
 	}

@@ -51,7 +51,8 @@ func (r Requirement) markdown(b *strings.Builder) {
 	}
 	fmt.Fprintf(b, "\n### %s\n\n**%s.** %s\n\n", r.ID, importance, r.Description)
 	for from := 0; from < len(releases); {
-		value, until := r.Releases[releases[from].Version], from
+		value := r.Releases[releases[from].Version]
+		until := from
 		for until+1 < len(releases) && reflect.DeepEqual(r.Releases[releases[until+1].Version], value) {
 			until++
 		}

@@ -49,13 +49,18 @@ func Link(source string) (text, url string) {
 	if parts == nil {
 		return source, ""
 	}
-	version, file, line, section := parts[1], parts[2], parts[3], parts[4]
-	name, url := path.Base(file), blob(version, file)
+	version := parts[1]
+	file := parts[2]
+	line := parts[3]
+	section := parts[4]
+	name := path.Base(file)
+	url = blob(version, file)
 	switch {
 	case section != "":
 		return fmt.Sprintf("%s §%s", name, section), url
 	case line != "":
-		name, url = name+":"+line, url+"#L"+line
+		name = name + ":" + line
+		url = url + "#L" + line
 	}
 	return fmt.Sprintf("%s in %s", name, version), url
 }

@@ -18,7 +18,9 @@ real servers behave in another way, the requirement says so.
 
 // SpecificationMarkdown returns the page about the official specification for readers.
 func SpecificationMarkdown(pages []Page) string {
-	tested, excluded, noSuite := "", "", map[string]string{}
+	tested := ""
+	excluded := ""
+	noSuite := map[string]string{}
 	for _, page := range pages {
 		for _, section := range page.sections() {
 			rule := fmt.Sprintf("%s ([%s §%s](%s))", page.Rules[section], page.Name, section, blob(page.Commit, page.File))

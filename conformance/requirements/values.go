@@ -27,9 +27,12 @@ func (e entry) values(variants []string, named windows, p *problems) map[string]
 		return nil
 	}
 	checkLines(e.Lines, "lines", p)
-	all, unchecked, reported := map[string]Value{}, found, false
+	all := map[string]Value{}
+	unchecked := found
+	reported := false
 	for _, r := range releases {
-		missing, name := missingAPI(variants, r), nameOf(r)
+		missing := missingAPI(variants, r)
+		name := nameOf(r)
 		if entry, given := beginningAt(e.Lines, r); given {
 			if missing != "" {
 				p.add("line %s: expected no value, because %s is not served by default, found one", name, missing)
@@ -37,7 +40,9 @@ func (e entry) values(variants []string, named windows, p *problems) map[string]
 			if reflect.DeepEqual(entry, current) {
 				p.add("line %s: expected a value only where it differs from the line before, found the same", name)
 			}
-			current, found, unchecked = entry, true, true
+			current = entry
+			found = true
+			unchecked = true
 		}
 		switch {
 		case missing != "":

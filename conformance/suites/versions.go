@@ -14,7 +14,8 @@ import (
 func Over(versions []*api.Version, of func(*api.Version) Scenario) (all []Scenario) {
 	for _, version := range versions {
 		s := of(version)
-		s.ID, s.APIs = s.ID+"."+version.Name, []*api.Version{version}
+		s.ID = s.ID + "." + version.Name
+		s.APIs = []*api.Version{version}
 		all = append(all, s)
 	}
 	return all

@@ -60,14 +60,16 @@ func Limit(from io.Reader, path string, limit int64) *Reader {
 	r.setLimit(limit, Exceeded("at most %s", Size(limit)))
 	if file, ok := from.(fs.File); ok {
 		if info, err := file.Stat(); err == nil && info.Mode().IsRegular() {
-			r.regular, r.size = true, info.Size()
+			r.regular = true
+			r.size = info.Size()
 		}
 	}
 	return r
 }
 
 func (r *Reader) setLimit(limit int64, err error) {
-	r.limit, r.tooLarge = limit, &fs.PathError{Op: "read", Path: r.path, Err: err}
+	r.limit = limit
+	r.tooLarge = &fs.PathError{Op: "read", Path: r.path, Err: err}
 }
 
 func (r *Reader) Read(p []byte) (int, error) {

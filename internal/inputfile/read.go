@@ -78,7 +78,8 @@ func (r *Reader) readAll(check Check) ([]byte, error) {
 		case err != nil:
 			return nil, err
 		case len(block) == cap(block):
-			blocks, block = append(blocks, block), make([]byte, 0, min(len(block), MiB))
+			blocks = append(blocks, block)
+			block = make([]byte, 0, min(len(block), MiB))
 		}
 	}
 }

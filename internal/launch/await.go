@@ -32,7 +32,8 @@ const minLateness = 20 * time.Second
 // In a new Nacos cluster with embedded storage, followers can wait forever for their first read from Raft. So nodes that take twice
 // as long as the first are restarted once. They take turns, to keep the leader.
 func Await[N Node](ctx context.Context, nodes []N, o Options) ([]*fixtures.Target, error) {
-	began, turn := time.Now(), make(chan struct{}, 1)
+	began := time.Now()
+	turn := make(chan struct{}, 1)
 	firstAnswers := sync.OnceFunc(func() { time.AfterFunc(max(minLateness, time.Since(began)), func() { turn <- struct{}{} }) })
 	targets := make([]*fixtures.Target, len(nodes))
 	group, starting := errgroup.WithContext(ctx)

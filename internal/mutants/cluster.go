@@ -12,14 +12,20 @@ func clusterMutants() []Mutant {
 	const forwarding = "writes-at-any-node beats-at-any-node"
 	return []Mutant{
 		mutant("cluster.members-down", "Members never report to each other, and stay DOWN.",
-			func(b *behaviour.Behaviour) { b.Cluster.StartsUp, b.Cluster.ReportInitial = false, time.Hour }).
+			func(b *behaviour.Behaviour) {
+				b.Cluster.StartsUp = false
+				b.Cluster.ReportInitial = time.Hour
+			}).
 			mustFail("wrong-body", "same-members.list").
 			mayFail("registration-replicated", copies, forwarding),
 		mutant("cluster.all-lead", "Each member shows itself as the leader.",
 			func(b *behaviour.Behaviour) { b.Cluster.ShowsLeader = false }).
 			mustFail("wrong-body", "one-leader.list"),
 		mutant("cluster.no-sync", "Ephemeral instances reach the other members only after an hour.",
-			func(b *behaviour.Behaviour) { b.Cluster.SyncDelay, b.Cluster.VerifyPeriod = time.Hour, time.Hour }).
+			func(b *behaviour.Behaviour) {
+				b.Cluster.SyncDelay = time.Hour
+				b.Cluster.VerifyPeriod = time.Hour
+			}).
 			mustFail("never", "registration-replicated.{v1,v2,v3,grpc} unhealthy-replicated.statuses").
 			mayFail(copies, forwarding),
 		mutant("cluster.removals-not-synced", "Members keep their copies of instances that were removed.",

@@ -55,7 +55,10 @@ func healthMutants() []Mutant {
 			mustFail("unexpected", "none-not-checked.instance").
 			mayFail("restart-keeps-health"),
 		mutant("health.set-while-checked", "The health of an instance can be set although it is checked.",
-			func(b *behaviour.Behaviour) { b.Services.ProbedHealth, b.Services.PersistentHealth = true, true }).
+			func(b *behaviour.Behaviour) {
+				b.Services.ProbedHealth = true
+				b.Services.PersistentHealth = true
+			}).
 			mustFail("wrong-status", "set-only-if-unchecked.{v1,v2,v3} set-only-if-unchecked-text.{v1,v2,v3}"),
 		mutant("health.not-settable", "The health of persistent instances cannot be set, as in line 3.0.",
 			func(b *behaviour.Behaviour) { b.Services.PersistentHealth = false }).
@@ -81,7 +84,10 @@ func healthMutants() []Mutant {
 			func(b *behaviour.Behaviour) { b.Deregister.Removes = false }).
 			mustFail("unexpected", "deregistered-not-checked.open"),
 		mutant("health.silent-recovery", "Subscribers get no push when a persistent instance recovers.",
-			func(b *behaviour.Behaviour) { b.HealthChecks.StoresHealth, b.Push.OnRecovery = false, false }).
+			func(b *behaviour.Behaviour) {
+				b.HealthChecks.StoresHealth = false
+				b.Push.OnRecovery = false
+			}).
 			mustFail("never", "recovery-pushed.grpc"),
 		mutant("health.late-first-check", "The first health check comes after 16 s.",
 			func(b *behaviour.Behaviour) { b.HealthChecks.FirstDelay = 16 * time.Second }).

@@ -25,7 +25,9 @@ func metadataMutants() []Mutant {
 			mayFail("return-keeps-update update-survives"),
 		mutant("metadata.lost-with-instance", "What operators have changed is lost when the instance deregisters.",
 			func(b *behaviour.Behaviour) {
-				b.Cleaning.MetadataInitial, b.Cleaning.MetadataPeriod, b.Cleaning.MetadataExpiry = time.Second, time.Second, 0
+				b.Cleaning.MetadataInitial = time.Second
+				b.Cleaning.MetadataPeriod = time.Second
+				b.Cleaning.MetadataExpiry = 0
 			}).
 			mustFail("wrong-body", "restart-keeps-update.{v1,v2,v3,grpc} return-keeps-update.{grpc-reconnected,expired,persistent}"),
 		mutant("metadata.update-merges", "An update keeps metadata of earlier updates.",

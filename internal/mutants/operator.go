@@ -39,7 +39,10 @@ func operatorMutants() []Mutant {
 			func(b *behaviour.Behaviour) { b.V1.ClientMapper = false }).
 			mustFail("wrong-status", "responsible-server.v1"),
 		mutant("operator.lists-cached", "Lists change only with pushes, as in line 2.0.",
-			func(b *behaviour.Behaviour) { b.View.Cached, b.Push.StopsWithSwitch = true, true }).
+			func(b *behaviour.Behaviour) {
+				b.View.Cached = true
+				b.Push.StopsWithSwitch = true
+			}).
 			ofLine(behaviour.Line14).mustFail("missing", "lists-without-pushes.v1"),
 	}
 }

@@ -41,7 +41,10 @@ func pushMutants() []Mutant {
 			mustFail("too-late", "steady-changes-pushed.{grpc,udp}").
 			mayFail("newest-last"),
 		mutant("push.separate", "Every change is pushed at once.",
-			func(b *behaviour.Behaviour) { b.Push.Delay, b.Push.Tick = 0, time.Nanosecond }).
+			func(b *behaviour.Behaviour) {
+				b.Push.Delay = 0
+				b.Push.Tick = time.Nanosecond
+			}).
 			mustFail("unexpected", "changes-merged.{grpc,udp}").
 			mayFail("acknowledged-not-repeated"),
 		mutant("push.twice", "Every push is sent again after a second.",
@@ -52,7 +55,10 @@ func pushMutants() []Mutant {
 			func(b *behaviour.Behaviour) { b.View.TellsTime = false }).
 			mustFail("missing", "times-increase.{grpc,udp}"),
 		mutant("push.once", "Pushes are never repeated.",
-			func(b *behaviour.Behaviour) { b.Push.Retries, b.Datagrams.Sends = false, 1 }).
+			func(b *behaviour.Behaviour) {
+				b.Push.Retries = false
+				b.Datagrams.Sends = 1
+			}).
 			mustFail("never", "unacknowledged-repeated.grpc rejected-repeated.grpc datagram-repeated.udp"),
 		mutant("push.all-clusters", "Pushes and lists contain the instances of all clusters.",
 			func(b *behaviour.Behaviour) { b.View.ClusterFilter = false }).

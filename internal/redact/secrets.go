@@ -66,7 +66,8 @@ func maskPlaces(command string) (masked string, values []string) {
 	for _, place := range secretPlaces {
 		for _, at := range slices.Backward(place.FindAllStringSubmatchIndex(command, -1)) {
 			if value := command[at[2]:at[3]]; value != Mask && !reference.MatchString(value) {
-				command, values = command[:at[2]]+Mask+command[at[3]:], append(values, value)
+				command = command[:at[2]] + Mask + command[at[3]:]
+				values = append(values, value)
 			}
 		}
 	}
@@ -102,7 +103,8 @@ var word = regexp.MustCompile(`\w+`)
 // Copy copies the output of a program without the secrets.
 func (s Secrets) Copy(to io.Writer, from io.Reader) error {
 	const longestLine = 1 << 20 // longer ones are copied in parts
-	in, out := bufio.NewReaderSize(from, longestLine), bufio.NewWriter(to)
+	in := bufio.NewReaderSize(from, longestLine)
+	out := bufio.NewWriter(to)
 	for {
 		line, err := in.ReadSlice('\n')
 		_, _ = out.WriteString(s.Hide(string(line))) // Flush returns the error

@@ -40,7 +40,8 @@ func MustRange(text string) Range {
 
 // span returns the positions of the first and the last release of a name, -1 if it has none. The empty name has all.
 func span(name string) (first, last int) {
-	first, last = -1, -1
+	first = -1
+	last = -1
 	for i, r := range table {
 		if name == "" || r.Version == name || r.Line == name {
 			if first < 0 {

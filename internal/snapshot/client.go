@@ -179,7 +179,8 @@ func list[T any, K comparable](ctx context.Context, c *client, r api.Request, id
 	for size, round := pageSize, 1; ; {
 		steady, total, err := readPages(ctx, c, r, size, func(entry T) {
 			if id := identify(entry); !seen[id] {
-				seen[id], all = true, append(all, entry)
+				seen[id] = true
+				all = append(all, entry)
 			}
 		})
 		switch a := answerIn(err); {

@@ -22,7 +22,8 @@ const mostSubscribed = 500
 
 // readSubscribers asks only the first node, which collects those of the others.
 func (r *reader) readSubscribers(ctx context.Context) {
-	services, seen := r.state.Services, map[subscriber]bool{}
+	services := r.state.Services
+	seen := map[subscriber]bool{}
 	asked := min(len(services), mostSubscribed)
 	for i := range asked {
 		s := services[i*len(services)/asked]

@@ -89,7 +89,10 @@ func (r *reader) readConfig(ctx context.Context, id api.Config) ([]seed.Config, 
 	}
 	c := r.config(id, found)
 	c.Type = unlessEmpty(omitDefault(found.Type, "text"))
-	c.Desc, c.Use, c.Effect, c.Schema = unlessEmpty(found.Desc), unlessEmpty(found.Use), unlessEmpty(found.Effect), unlessEmpty(found.Schema)
+	c.Desc = unlessEmpty(found.Desc)
+	c.Use = unlessEmpty(found.Use)
+	c.Effect = unlessEmpty(found.Effect)
+	c.Schema = unlessEmpty(found.Schema)
 	c.Tags = strings.FieldsFunc(found.ConfigTags, func(r rune) bool { return r == ',' })
 	r.shared.Lock()
 	r.state.modified[configKey(c)] = found.ModifyTime

@@ -68,7 +68,8 @@ func Compare(before, after Snapshot) Diff {
 		Changes: []Change{}, Compared: map[Kind]int{}, UnreadBefore: before.Unread(), UnreadAfter: after.Unread(),
 		DisagreedBefore: a.Disagreements, DisagreedAfter: b.Disagreements,
 	}
-	old, now := before.items(), after.items()
+	old := before.items()
+	now := after.items()
 	for key, was := range old {
 		is, found := now[key]
 		if !found && (key.Kind == Access || !wasRead(b, key)) {
@@ -104,11 +105,13 @@ func compareItem(key Key, was, is item) (c Change, differs bool) {
 	c = Change{Key: key, How: Changed, Count: 1, expires: was.expires}
 	switch {
 	case key.Kind == Ephemeral:
-		c.Detail, c.Count = fmt.Sprintf("%d before, %d now", was.count, is.count), was.count-is.count
+		c.Detail = fmt.Sprintf("%d before, %d now", was.count, is.count)
+		c.Count = was.count - is.count
 		if is.count == 0 {
 			c.How = Missing
 		} else if c.Count < 0 {
-			c.How, c.Count = New, -c.Count
+			c.How = New
+			c.Count = -c.Count
 		}
 		return c, c.Count != 0
 	case is.count == 0:
@@ -119,7 +122,8 @@ func compareItem(key Key, was, is item) (c Change, differs bool) {
 		}
 		return c, true
 	}
-	c.Detail, c.expires = differences(was.attributes, is.attributes), false
+	c.Detail = differences(was.attributes, is.attributes)
+	c.expires = false
 	return c, c.Detail != ""
 }
 
@@ -128,7 +132,8 @@ func newItem(key Key, is item) Change {
 	c := Change{Key: key, How: New, Count: is.count, expires: is.expires}
 	switch key.Kind {
 	case Switch:
-		c.How, c.Detail = Changed, "the default before, now "+is.attributes["value"]
+		c.How = Changed
+		c.Detail = "the default before, now " + is.attributes["value"]
 	case Ephemeral:
 		c.Detail = fmt.Sprintf("0 before, %d now", is.count)
 	}

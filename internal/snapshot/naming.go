@@ -129,7 +129,8 @@ func (r *reader) readService(ctx context.Context, id api.Service) ([]seed.Servic
 		return nil, err
 	}
 	settings := cmp.Or(found.Service, &found.settingsJSON)
-	s.ProtectThreshold, s.Metadata = settings.ProtectThreshold, nilIfEmpty(settings.Metadata)
+	s.ProtectThreshold = settings.ProtectThreshold
+	s.Metadata = nilIfEmpty(settings.Metadata)
 	if selector := settings.Selector; selector.Expression != "" {
 		s.Selector = &seed.Selector{Type: selector.Type, Expression: selector.Expression}
 	}
@@ -156,9 +157,11 @@ func (r *reader) readService(ctx context.Context, id api.Service) ([]seed.Servic
 		}
 	}
 	if len(persistent) > 0 {
-		s.Instances, s.EphemeralInstances = persistent, countHealthy(ephemeral)
+		s.Instances = persistent
+		s.EphemeralInstances = countHealthy(ephemeral)
 	} else {
-		s.Instances, s.Ephemeral = ephemeral, found.Ephemeral == nil || *found.Ephemeral
+		s.Instances = ephemeral
+		s.Ephemeral = found.Ephemeral == nil || *found.Ephemeral
 	}
 	return []seed.Service{s}, nil
 }

@@ -165,7 +165,8 @@ func (p *planner) config(c seed.Config) {
 	}
 	check := p.details(id)
 	if c.Beta != "" {
-		write.Header, check = map[string]string{"betaIps": c.Beta}, p.version.GetBeta(id)
+		write.Header = map[string]string{"betaIps": c.Beta}
+		check = p.version.GetBeta(id)
 	}
 	step := p.add(configKey(c), write)
 	step.check = check

@@ -86,7 +86,8 @@ func (r *reader) unread(u seed.Unread, err error) {
 	if err == nil {
 		return
 	}
-	u.Cause, u.Answer = answerIn(err).cause(), err.Error()
+	u.Cause = answerIn(err).cause()
+	u.Answer = err.Error()
 	r.shared.Lock()
 	defer r.shared.Unlock()
 	if !slices.ContainsFunc(r.about.Unread, func(other seed.Unread) bool { return covers(other, u.Part, u.Namespace, u.Name) }) {
@@ -151,7 +152,9 @@ func readEach[T any](ctx context.Context, r *reader, in Key, listEntries func() 
 	})
 	slices.SortFunc(entries, compareEntries)
 
-	results, problems, failures := make([][]T, len(entries)), map[entry]error{}, 0
+	results := make([][]T, len(entries))
+	problems := map[entry]error{}
+	failures := 0
 	group, reading := errgroup.WithContext(ctx)
 	group.SetLimit(workers)
 	for i := 0; i < len(entries) && reading.Err() == nil; i++ {

@@ -130,9 +130,11 @@ func confirm(ctx context.Context, nodes []*fixtures.Target, o Options, suspected
 		if len(suspected) == 0 {
 			return true
 		}
-		wanted, known := map[Key]bool{}, map[seed.Disagreement]bool{}
+		wanted := map[Key]bool{}
+		known := map[seed.Disagreement]bool{}
 		for _, d := range suspected {
-			wanted[keyOf(d).owner()], known[d] = true, true
+			wanted[keyOf(d).owner()] = true
+			known[d] = true
 		}
 		again := disagreements(readAll(ctx, nodes, o, wanted), nodes)
 		suspected = slices.DeleteFunc(again, func(d seed.Disagreement) bool { return !known[d] })

@@ -43,7 +43,8 @@ func (t *table) add(label, text string) { fmt.Fprintf(t, "%-10s %s\n", label, pl
 // Text summarizes a snapshot for a terminal.
 func (s Snapshot) Text() string {
 	var t table
-	about, counts := s.about(), map[Kind]int{}
+	about := s.about()
+	counts := map[Kind]int{}
 	for key, it := range s.items() {
 		counts[key.Kind] += it.count
 	}

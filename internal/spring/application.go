@@ -53,7 +53,8 @@ func Load(path string, profiles []string, variables func(string) (string, bool))
 		resources := filepath.Join(path, "src", "main", "resources")
 		a.dirs = []string{resources, filepath.Join(resources, "config"), path, filepath.Join(path, "config")}
 	case name == nil:
-		alone, a.IsPartial = []string{path}, true
+		alone = []string{path}
+		a.IsPartial = true
 	default:
 		a.dirs = []string{filepath.Dir(path), filepath.Join(filepath.Dir(path), "config")}
 		if name[1] != "" && len(profiles) == 0 {

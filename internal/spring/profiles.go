@@ -27,7 +27,8 @@ func activeProfiles(e *Environment, chosen []string) ([]string, error) {
 		if err != nil {
 			return nil, err
 		}
-		profiles, names = append(profiles, name), append(group, names...)
+		profiles = append(profiles, name)
+		names = append(group, names...)
 	}
 	return profiles, nil
 }

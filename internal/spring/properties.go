@@ -98,7 +98,8 @@ func (r *resolver) resolve(text string) string {
 	name = r.resolve(name)
 	replacement, found := r.lookup(name)
 	if !found {
-		replacement, r.undefined = fallback, append(r.undefined, plaintext.Cut(name, 80))
+		replacement = fallback
+		r.undefined = append(r.undefined, plaintext.Cut(name, 80))
 	}
 	if !found && !hasDefault {
 		r.missing = append(r.missing, plaintext.Cut(name, 80))

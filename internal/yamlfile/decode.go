@@ -153,7 +153,8 @@ func (d *decoder) keys(n ast.Node, path string) ([]string, map[string]*ast.Mappi
 		case seen[name] != nil:
 			d.addError(pair.Key, path, "expected the key %q once, found it again after line %d: remove one", name, lineOf(seen[name].Key))
 		default:
-			names, seen[name] = append(names, name), pair
+			names = append(names, name)
+			seen[name] = pair
 		}
 	}
 	return names, seen

@@ -76,18 +76,26 @@ func complete(tokens token.Tokens) token.Tokens {
 
 // checkRepeats limits the three patterns for which the scanner needs quadratic time.
 func (d *decoder) checkRepeats() error {
-	line, emptyLines, tabs, angles := 1, 0, 0, 0
+	line := 1
+	emptyLines := 0
+	tabs := 0
+	angles := 0
 	for i := range len(d.text) {
 		switch c := d.text[i]; {
 		case c == ' ', c == '\r' && strings.HasPrefix(d.text[i:], "\r\n"):
 		case c == '\n', c == '\r':
-			line, emptyLines, tabs, angles = line+1, emptyLines+1, 0, 0
+			line = line + 1
+			emptyLines = emptyLines + 1
+			tabs = 0
+			angles = 0
 		case c == '\t':
 			tabs++
 		case c == '<':
-			emptyLines, angles = 0, angles+1
+			emptyLines = 0
+			angles = angles + 1
 		default:
-			emptyLines, angles = 0, 0
+			emptyLines = 0
+			angles = 0
 		}
 		if max(emptyLines-1, tabs, angles) > maxRepeats {
 			return d.errorAt(line, "%w", inputfile.Exceeded("at most %d empty lines in a row, < in a row, or tabs in a line", maxRepeats))

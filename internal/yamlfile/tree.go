@@ -46,7 +46,8 @@ func (b *builder) next() *parser.Token {
 
 func (b *builder) fail(at *parser.Token, message string) {
 	if b.err == nil {
-		b.err, b.rest = b.file.syntaxError(at.Line(), message), nil
+		b.err = b.file.syntaxError(at.Line(), message)
+		b.rest = nil
 	}
 }
 
@@ -60,7 +61,8 @@ func (b *builder) node() ast.Node {
 	defer func() { b.depth-- }()
 	switch {
 	case b.depth > maxDepth:
-		b.err, b.rest = b.file.errorAt(t.Line(), "%w", inputfile.Exceeded("at most %d levels of nesting", maxDepth)), nil
+		b.err = b.file.errorAt(t.Line(), "%w", inputfile.Exceeded("at most %d levels of nesting", maxDepth))
+		b.rest = nil
 		return nil
 	case isKey(t):
 		return b.blockMapping()

@@ -54,7 +54,9 @@ func (a API) Opening(kinds ...string) (API, error) {
 	if a.OpensInner {
 		return a, errors.New("expected a release line that can disable deprecated routes, found one that always serves them")
 	}
-	a.OpensClient, a.OpensAdmin, a.OpensConsole = false, false, false
+	a.OpensClient = false
+	a.OpensAdmin = false
+	a.OpensConsole = false
 	for _, kind := range kinds {
 		switch kind {
 		case "client":

@@ -152,10 +152,15 @@ const (
 
 // Hardened returns the same decisions, except that all routes require permissions and no error looks like a success.
 func (a Auth) Hardened() Auth {
-	a.GuardsAll, a.GuardsOperations, a.SwallowsFailures = true, true, false
+	a.GuardsAll = true
+	a.GuardsOperations = true
+	a.SwallowsFailures = false
 	a.FailurePrefix = "Server failed, "
-	a.NeedsIdentity, a.NeedsSecret = true, true
-	a.ShippedSecret, a.ShippedIdentity = "", "" // they are public
+	a.NeedsIdentity = true
+	a.NeedsSecret = true
+	// The shipped values are public.
+	a.ShippedSecret = ""
+	a.ShippedIdentity = ""
 	if a.Passwords == PasswordsByOwner || a.Passwords == PasswordsDespiteRefusal {
 		a.Passwords = PasswordsByAdministrator
 	}
@@ -174,30 +179,53 @@ func auth25() Auth {
 
 func auth20() Auth {
 	a := auth25()
-	a.SeedsAdministrator, a.NeedsSecret = true, false
-	a.ShippedSecret, a.ShippedIdentity = "SecretKey012345678901234567890123456789012345678901234567890123456789", "serverIdentity:security"
-	a.OwnTokens, a.TellsRemainingLife, a.HeaderCredentials = false, false, false
-	a.UnknownUserText, a.UnknownUserFails, a.FailurePrefix = "unknown user!", false, "Server failed,"
-	a.ClassicResources, a.GuardsOperations, a.GuardBeginsSessions = true, false, true
+	a.SeedsAdministrator = true
+	a.NeedsSecret = false
+	a.ShippedSecret = "SecretKey012345678901234567890123456789012345678901234567890123456789"
+	a.ShippedIdentity = "serverIdentity:security"
+	a.OwnTokens = false
+	a.TellsRemainingLife = false
+	a.HeaderCredentials = false
+	a.UnknownUserText = "unknown user!"
+	a.UnknownUserFails = false
+	a.FailurePrefix = "Server failed,"
+	a.ClassicResources = true
+	a.GuardsOperations = false
+	a.GuardBeginsSessions = true
 	a.ClassicOverGRPC = true
-	a.Passwords, a.ReservesAdministrator, a.RefusesBoundRole = PasswordsDespiteRefusal, false, false
-	a.SearchNeedsKind, a.EscapesPatterns = false, false
+	a.Passwords = PasswordsDespiteRefusal
+	a.ReservesAdministrator = false
+	a.RefusesBoundRole = false
+	a.SearchNeedsKind = false
+	a.EscapesPatterns = false
 	return a
 }
 
 func auth14() Auth {
 	a := auth20()
-	a.NeedsIdentity, a.ShippedIdentity = true, ""
-	a.GuardsHealthUpdates, a.ReadsThrough, a.GuardBeginsSessions, a.ClassicOverGRPC = false, false, false, false
-	a.Passwords, a.ReportsAsData, a.KeepsSessions = PasswordsBySession, false, true
+	a.NeedsIdentity = true
+	a.ShippedIdentity = ""
+	a.GuardsHealthUpdates = false
+	a.ReadsThrough = false
+	a.GuardBeginsSessions = false
+	a.ClassicOverGRPC = false
+	a.Passwords = PasswordsBySession
+	a.ReportsAsData = false
+	a.KeepsSessions = true
 	return a
 }
 
 func auth30() Auth {
 	a := auth25()
-	a.SeparateSwitches, a.NeedsIdentity = true, true
+	a.SeparateSwitches = true
+	a.NeedsIdentity = true
 	a.UnknownUserText = "User not found! Please check user exist or password is right!"
-	a.WrapsRefusals, a.SwallowsFailures, a.NamesDefaultNamespace = true, true, true
-	a.Passwords, a.RefusesBlank, a.RefusesLongPasswords, a.ReservesAdministrator = PasswordsByOwner, true, true, false
+	a.WrapsRefusals = true
+	a.SwallowsFailures = true
+	a.NamesDefaultNamespace = true
+	a.Passwords = PasswordsByOwner
+	a.RefusesBlank = true
+	a.RefusesLongPasswords = true
+	a.ReservesAdministrator = false
 	return a
 }

@@ -128,9 +128,16 @@ func cluster25() Cluster {
 
 func cluster14() Cluster {
 	c := cluster25()
-	c.SharesServices, c.SyncDelay, c.SyncRetryDelay, c.SyncNeedsUp = true, 2*time.Second, 7*time.Second, false
+	c.SharesServices = true
+	c.SyncDelay = 2 * time.Second
+	c.SyncRetryDelay = 7 * time.Second
+	c.SyncNeedsUp = false
 	c.ResetText = "java.net.SocketException: Connection reset"
-	c.DownReportPeriod, c.ConnectTimeout, c.TimeoutFails, c.RefusedIsDown, c.StartsUp = 0, 5*time.Second, true, true, false
+	c.DownReportPeriod = 0
+	c.ConnectTimeout = 5 * time.Second
+	c.TimeoutFails = true
+	c.RefusedIsDown = true
+	c.StartsUp = false
 	return c
 }
 

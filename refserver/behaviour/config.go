@@ -187,30 +187,59 @@ func config25() Config {
 
 func config20() Config {
 	c := config25()
-	c.NormalizesV1Publish, c.NormalizesV1Query, c.NormalizesRequests = false, true, false
+	c.NormalizesV1Publish = false
+	c.NormalizesV1Query = true
+	c.NormalizesRequests = false
 	c.Types = []string{"properties", "xml", "json", "text", "html", "yaml", "unset"}
-	c.PlainChecks, c.NamesTenants, c.AnyTypeOverGRPC = true, false, true
+	c.PlainChecks = true
+	c.NamesTenants = false
+	c.AnyTypeOverGRPC = true
 	c.CASConflict = ""
-	c.GrayCASWrites, c.MaxGrays, c.RemovesTags, c.StopsAnyBeta, c.GrayHistory = true, 0, true, true, false
-	c.ImportsOverConflicts, c.ChecksImports, c.GuessesTypes, c.CountsAborted = false, true, true, false
-	c.ReadsStored, c.RenewsTimestamps, c.WakesBetaAlone, c.FixedPolling, c.MinHoldSwitch = true, false, true, true, false
-	c.Aggregates, c.LimitsCapacity = true, false
-	c.LabelsChoose, c.EchoesTag, c.ChecksListeners, c.CatchesQueries = false, false, false, false
-	c.TellsMatching, c.BetaKeepsAddresses = true, true
+	c.GrayCASWrites = true
+	c.MaxGrays = 0
+	c.RemovesTags = true
+	c.StopsAnyBeta = true
+	c.GrayHistory = false
+	c.ImportsOverConflicts = false
+	c.ChecksImports = true
+	c.GuessesTypes = true
+	c.CountsAborted = false
+	c.ReadsStored = true
+	c.RenewsTimestamps = false
+	c.WakesBetaAlone = true
+	c.FixedPolling = true
+	c.MinHoldSwitch = false
+	c.Aggregates = true
+	c.LimitsCapacity = false
+	c.LabelsChoose = false
+	c.EchoesTag = false
+	c.ChecksListeners = false
+	c.CatchesQueries = false
+	c.TellsMatching = true
+	c.BetaKeepsAddresses = true
 	return c
 }
 
 func config14() Config {
 	c := config20()
-	c.CAS, c.BetaKeepsAddresses = false, false
+	c.CAS = false
+	c.BetaKeepsAddresses = false
 	return c
 }
 
 func config30() Config {
 	c := config25()
-	c.DefaultNamespace, c.NamespaceAliases = "public", nil
-	c.NormalizesV1Query, c.NormalizesV1Removal, c.NormalizesV1Others, c.NormalizesListening = true, true, true, true
-	c.Watched, c.WatchBatch, c.WatchMaxPatterns, c.WatchMaxMatches, c.WatchTrimPeriod = true, 20, 20, 500, 30*time.Second
+	c.DefaultNamespace = "public"
+	c.NamespaceAliases = nil
+	c.NormalizesV1Query = true
+	c.NormalizesV1Removal = true
+	c.NormalizesV1Others = true
+	c.NormalizesListening = true
+	c.Watched = true
+	c.WatchBatch = 20
+	c.WatchMaxPatterns = 20
+	c.WatchMaxMatches = 500
+	c.WatchTrimPeriod = 30 * time.Second
 	c.BlursTags = true
 	return c
 }

@@ -116,12 +116,18 @@ func configHTTP20() ConfigHTTP {
 
 func configHTTP14() ConfigHTTP {
 	c := configHTTP20()
-	c.ShowsMetrics, c.ListsBesideTenant, c.ListsNamespaces, c.HealthNeedsAddressServer = false, false, false, false
+	c.ShowsMetrics = false
+	c.ListsBesideTenant = false
+	c.ListsNamespaces = false
+	c.HealthNeedsAddressServer = false
 	return c
 }
 
 func configHTTP30() ConfigHTTP {
 	c := configHTTP25()
-	c.LabelsTextAsJSON, c.PublishesFalse, c.SearchTellsMD5, c.NewCapacityNames = true, true, true, true
+	c.LabelsTextAsJSON = true
+	c.PublishesFalse = true
+	c.SearchTellsMD5 = true
+	c.NewCapacityNames = true
 	return c
 }

@@ -175,13 +175,27 @@ func connections25() Connections {
 func connections20() Connections {
 	c := connections25()
 	c.DetectionTimeout = time.Second
-	c.BlockedLimit, c.Backlog = math.MaxInt64, math.MaxInt // its queue is unlimited
-	c.AcksSetup, c.NegotiatesAbilities, c.AbilityTables, c.Abilities = false, false, false, nil
-	c.RefusesStrangers, c.ForbidsClusterTypes, c.ChecksParameters = false, false, false
+	// The queue of pushes is unlimited.
+	c.BlockedLimit = math.MaxInt64
+	c.Backlog = math.MaxInt
+	c.AcksSetup = false
+	c.NegotiatesAbilities = false
+	c.AbilityTables = false
+	c.Abilities = nil
+	c.RefusesStrangers = false
+	c.ForbidsClusterTypes = false
+	c.ChecksParameters = false
 	c.RuntimeErrorsKeepCodes = false
-	c.ThrownCodeIsResult, c.EchoesVerb, c.FillsInstanceID = false, false, false
-	c.ResetNamesConnection, c.ShedsFirst, c.ShedsFromAll = false, true, false
-	c.LimitsClients, c.LimitCountsServers, c.RefusalResets, c.TLS = true, false, true, false
+	c.ThrownCodeIsResult = false
+	c.EchoesVerb = false
+	c.FillsInstanceID = false
+	c.ResetNamesConnection = false
+	c.ShedsFirst = true
+	c.ShedsFromAll = false
+	c.LimitsClients = true
+	c.LimitCountsServers = false
+	c.RefusalResets = true
+	c.TLS = false
 	return c
 }
 

@@ -7,7 +7,8 @@ func line14() Behaviour {
 	b := line20()
 	b.Server.Version = "1.4.8"
 	b.Registration.ObeysGenerator = true
-	b.Framework.WrapsUploadErrors, b.Framework.JSONSource = false, streamUtils
+	b.Framework.WrapsUploadErrors = false
+	b.Framework.JSONSource = streamUtils
 	b.Server.GRPC = false
 	b.beats14()
 	b.instances14()
@@ -15,13 +16,15 @@ func line14() Behaviour {
 	b.http14()
 	b.pushes14()
 	b.checks14()
-	b.Durable.Model, b.Upgrade = oldModel, Upgrade{}
+	b.Durable.Model = oldModel
+	b.Upgrade = Upgrade{}
 	b.Raft = Raft{
 		ClusterGroups: "naming_persistent_service",
 		InstanceGroup: "naming_persistent_service", ServiceGroup: "naming_persistent_service", MetadataGroup: "naming_persistent_service",
 		ConfigTimeout: 5 * time.Second, NamingTimeout: 10 * time.Second, StaleLeader: 7 * time.Second,
 	}
-	b.Config, b.ConfigHTTP = config14(), configHTTP14()
+	b.Config = config14()
+	b.ConfigHTTP = configHTTP14()
 	b.Metrics = metrics14()
 	b.Operations = Operations{
 		RemovesMembers: true, RemovesQuietly: true, QueriesDerby: true, BecomesReady: true, ObeysSwitches: true, ChecksSwitches: true,
@@ -33,54 +36,94 @@ func line14() Behaviour {
 
 func (b *Behaviour) checks14() {
 	c := &b.HealthChecks
-	c.TaskPerCluster, c.CountsSurvive, c.AnnouncesFirstPass = true, true, true
-	c.AcceptsGzip, c.StoresHealth = true, false
+	c.TaskPerCluster = true
+	c.CountsSurvive = true
+	c.AnnouncesFirstPass = true
+	c.AcceptsGzip = true
+	c.StoresHealth = false
 }
 
 func (b *Behaviour) beats14() {
 	h := &b.Heartbeat
-	h.ChecksServices, h.ExpiryNeedsAddress = true, true
-	h.KnowsPersistent, h.ComparesCluster = true, true
-	h.FullBeatUsesOwnService, h.FullBeatNeedsAddress, h.FullBeatNullMetadata = false, true, true
-	h.OperationalTimeouts, h.InvalidTimeoutIsZero = false, false
-	h.OperationalInterval, h.InvalidIntervalIsZero = false, false
-	h.SkipKey, h.ServiceExempts = "", false
+	h.ChecksServices = true
+	h.ExpiryNeedsAddress = true
+	h.KnowsPersistent = true
+	h.ComparesCluster = true
+	h.FullBeatUsesOwnService = false
+	h.FullBeatNeedsAddress = true
+	h.FullBeatNullMetadata = true
+	h.OperationalTimeouts = false
+	h.InvalidTimeoutIsZero = false
+	h.OperationalInterval = false
+	h.InvalidIntervalIsZero = false
+	h.SkipKey = ""
+	h.ServiceExempts = false
 	h.LightBeatFlagOnUnknown = false
-	h.ChecksParameters, h.NullBeatFails = false, false
+	h.ChecksParameters = false
+	h.NullBeatFails = false
 }
 
 func (b *Behaviour) instances14() {
 	r := &b.Registration
-	r.ReplacesAcrossClusters, r.ExclusiveKinds = false, false
-	r.SharesBeats, r.KeepsHealth, r.KeepsID, r.SmallIDs, r.Apps = true, true, true, true, true
-	r.LeastWeight, r.MostWeight = 0.01, 10000
-	b.Deregister.ComparesCluster, b.Deregister.VainChanges = true, true
+	r.ReplacesAcrossClusters = false
+	r.ExclusiveKinds = false
+	r.SharesBeats = true
+	r.KeepsHealth = true
+	r.KeepsID = true
+	r.SmallIDs = true
+	r.Apps = true
+	r.LeastWeight = 0.01
+	r.MostWeight = 10000
+	b.Deregister.ComparesCluster = true
+	b.Deregister.VainChanges = true
 	m := &b.Metadata
-	m.Operational, m.Overlays, m.OutlivesService = false, false, false
+	m.Operational = false
+	m.Overlays = false
+	m.OutlivesService = false
 
 	v := &b.View
-	v.Cached, v.KindOfInstance, v.DetailOfCluster, v.AssumesEphemeral = false, true, true, false
-	v.ProtectionNeedsMetadata, v.NegativeThresholdIsZero = false, false
-	v.HealthyOnlyBeforeProtection, v.CountsDisabled = false, true
+	v.Cached = false
+	v.KindOfInstance = true
+	v.DetailOfCluster = true
+	v.AssumesEphemeral = false
+	v.ProtectionNeedsMetadata = false
+	v.NegativeThresholdIsZero = false
+	v.HealthyOnlyBeforeProtection = false
+	v.CountsDisabled = true
 }
 
 func (b *Behaviour) services14() {
 	s := &b.Services
-	s.V1CreatesPersistent, s.KindOutlivesInstances = false, false
-	s.DeleteNeedsEmpty, s.DeleteWithdraws, s.RefusesAsArgument = false, true, true
-	s.NameSyntax, s.ClusterSyntax = `[0-9a-zA-Z@.:_-]+`, `[0-9a-zA-Z-]+`
-	s.KeepsClusters, s.ManualHealth, s.ListsGroupless = true, true, true
+	s.V1CreatesPersistent = false
+	s.KindOutlivesInstances = false
+	s.DeleteNeedsEmpty = false
+	s.DeleteWithdraws = true
+	s.RefusesAsArgument = true
+	s.NameSyntax = `[0-9a-zA-Z@.:_-]+`
+	s.ClusterSyntax = `[0-9a-zA-Z-]+`
+	s.KeepsClusters = true
+	s.ManualHealth = true
+	s.ListsGroupless = true
 
 	c := &b.Cleaning
 	c.ClientExpiry = 0
-	c.EmptyServiceInitial, c.EmptyServicePeriod = 50*time.Second, 30*time.Second
-	c.EmptyServiceExpiry, c.EmptyServicePasses = 0, 5
+	c.EmptyServiceInitial = 50 * time.Second
+	c.EmptyServicePeriod = 30 * time.Second
+	c.EmptyServiceExpiry = 0
+	c.EmptyServicePasses = 5
 }
 
 func (b *Behaviour) http14() {
 	h := &b.HTTP
-	h.ReadsPostForms, h.ServesEarlyV2, h.ServesLoader, h.AcceptsDom = false, false, false, true
-	h.NamesMethodParameters, h.TellsCharset, h.SecuresAnswers, h.ExplainsUnacceptable, h.UnreadableAccept = true, false, true, false, 0
+	h.ReadsPostForms = false
+	h.ServesEarlyV2 = false
+	h.ServesLoader = false
+	h.AcceptsDom = true
+	h.NamesMethodParameters = true
+	h.TellsCharset = false
+	h.SecuresAnswers = true
+	h.ExplainsUnacceptable = false
+	h.UnreadableAccept = 0
 
 	b.V1 = V1{
 		ClassicLists: true, ClassicWrites: true, StatusesNeedService: true, BatchNeedsTargets: true,
@@ -102,10 +145,15 @@ func (b *Behaviour) http14() {
 
 func (b *Behaviour) pushes14() {
 	p := &b.Push
-	p.Delay, p.Tick = time.Second, time.Millisecond
-	p.OnFirstSubscribe, p.Retries, p.StopsWithSwitch, p.SubscriberClusters = false, false, false, true
+	p.Delay = time.Second
+	p.Tick = time.Millisecond
+	p.OnFirstSubscribe = false
+	p.Retries = false
+	p.StopsWithSwitch = false
+	p.SubscriberClusters = true
 	d := &b.Datagrams
 	d.NeedsAddress = true
-	d.Pollers, d.PollerPeriod = true, 20*time.Second
+	d.Pollers = true
+	d.PollerPeriod = 20 * time.Second
 	b.View.ReadersCacheLess = true
 }

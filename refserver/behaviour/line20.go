@@ -5,10 +5,13 @@ func line20() Behaviour {
 	b := line25()
 	b.Server.Version = "2.0.4"
 	b.http20()
-	b.Connections, b.Requests = connections20(), requests20()
-	b.Push.SubscriberClusters, b.Datagrams.NeedsMinorVersion = false, true
+	b.Connections = connections20()
+	b.Requests = requests20()
+	b.Push.SubscriberClusters = false
+	b.Datagrams.NeedsMinorVersion = true
 	b.namespaces20()
-	b.Config, b.ConfigHTTP = config20(), configHTTP20()
+	b.Config = config20()
+	b.ConfigHTTP = configHTTP20()
 	b.Metrics = metrics20()
 	b.Cluster.SyncDelay *= 2
 	b.Raft.ClusterGroups = "nacos_config,naming_persistent_service"
@@ -23,29 +26,50 @@ func line20() Behaviour {
 
 func (b *Behaviour) http20() {
 	h := &b.HTTP
-	h.ChecksParameters, h.ChecksGroupedNames = false, false
-	h.FailureStatus, h.MissingStatus, h.WrapsErrors = 500, 500, true
-	h.NamesMethodParameters, h.TellsCharset, h.SecuresAnswers = false, true, false
-	h.ExplainsUnacceptable, h.UnreadableAccept = true, 406
-	b.Metadata.MaxLength, b.Metadata.PersistentExpires = 0, false
+	h.ChecksParameters = false
+	h.ChecksGroupedNames = false
+	h.FailureStatus = 500
+	h.MissingStatus = 500
+	h.WrapsErrors = true
+	h.NamesMethodParameters = false
+	h.TellsCharset = true
+	h.SecuresAnswers = false
+	h.ExplainsUnacceptable = true
+	h.UnreadableAccept = 406
+	b.Metadata.MaxLength = 0
+	b.Metadata.PersistentExpires = false
 	b.View.AssumesEphemeral = true
 	b.Heartbeat.NullBeatFails = true
-	b.Registration.ChecksIntervals, b.Registration.ChecksCluster, b.Registration.ObeysGenerator = false, false, false
+	b.Registration.ChecksIntervals = false
+	b.Registration.ChecksCluster = false
+	b.Registration.ObeysGenerator = false
 	b.Server.FullState = false
-	b.Framework.WrapsUploadErrors, b.Framework.JSONSource = true, "PushbackInputStream"
+	b.Framework.WrapsUploadErrors = true
+	b.Framework.JSONSource = "PushbackInputStream"
 
-	h.ServesV2, h.ServesEarlyV2, h.EscapesErrors = false, true, false
+	h.ServesV2 = false
+	h.ServesEarlyV2 = true
+	h.EscapesErrors = false
 
 	v := &b.V1
-	v.ProbeSwitches, v.BatchSwitch, v.CSharpSwitch = false, true, false
+	v.ProbeSwitches = false
+	v.BatchSwitch = true
+	v.CSharpSwitch = false
 	v.NamesMember = "services"
-	v.PeerRoutes, v.PeerAbilities, v.UpgradeRoutes = true, true, true
-	v.MetricsOfServices, v.DoubleWriteSwitch = true, true
+	v.PeerRoutes = true
+	v.PeerAbilities = true
+	v.UpgradeRoutes = true
+	v.MetricsOfServices = true
+	v.DoubleWriteSwitch = true
 }
 
 func (b *Behaviour) namespaces20() {
 	n := &b.Namespaces
-	n.DefaultName, n.DefaultDescription, n.ListsDescriptions = "Public", "Public Namespace", false
-	n.ChecksNames, n.EscapesErrors, n.RuntimeFailures = false, false, false
+	n.DefaultName = "Public"
+	n.DefaultDescription = "Public Namespace"
+	n.ListsDescriptions = false
+	n.ChecksNames = false
+	n.EscapesErrors = false
+	n.RuntimeFailures = false
 	n.UnknownText = `Cannot invoke "com.alibaba.nacos.config.server.model.TenantInfo.getTenantName()" because "tenantInfo" is null`
 }

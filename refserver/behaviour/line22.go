@@ -6,9 +6,14 @@ func line22() Behaviour {
 	b, later := line20(), line25()
 	b.Server.Version = "2.2.3"
 	b.Upgrade = Upgrade{}
-	b.V1, b.Framework, b.Raft, b.Cluster = later.V1, later.Framework, later.Raft, later.Cluster
-	b.Registration.ChecksIntervals, b.Registration.ChecksCluster = true, true
-	b.Push.SubscriberClusters, b.View.AssumesEphemeral = true, false
+	b.V1 = later.V1
+	b.Framework = later.Framework
+	b.Raft = later.Raft
+	b.Cluster = later.Cluster
+	b.Registration.ChecksIntervals = true
+	b.Registration.ChecksCluster = true
+	b.Push.SubscriberClusters = true
+	b.View.AssumesEphemeral = false
 	b.http22()
 	b.grpc22()
 	b.configs22()
@@ -16,39 +21,60 @@ func line22() Behaviour {
 
 	b.Operations = later.Operations
 	o := &b.Operations
-	o.GrayIDs, o.QueriesDerby, o.RaftGroups = false, true, line20().Operations.RaftGroups
-	b.Namespaces.ListsDescriptions, b.Namespaces.UnknownText = true, later.Namespaces.UnknownText
+	o.GrayIDs = false
+	o.QueriesDerby = true
+	o.RaftGroups = line20().Operations.RaftGroups
+	b.Namespaces.ListsDescriptions = true
+	b.Namespaces.UnknownText = later.Namespaces.UnknownText
 	return b
 }
 
 func (b *Behaviour) http22() {
 	h := &b.HTTP
-	h.ServesV2, h.ServesEarlyV2 = true, false
-	h.ChecksGroupedNames, h.NamesMethodParameters, h.TellsCharset = true, true, false
-	h.SecuresAnswers, h.ExplainsUnacceptable, h.UnreadableAccept = true, false, 0
-	b.V1.ProbeSwitches, b.V1.BatchSwitch, b.V1.CSharpSwitch = false, true, false
+	h.ServesV2 = true
+	h.ServesEarlyV2 = false
+	h.ChecksGroupedNames = true
+	h.NamesMethodParameters = true
+	h.TellsCharset = false
+	h.SecuresAnswers = true
+	h.ExplainsUnacceptable = false
+	h.UnreadableAccept = 0
+	b.V1.ProbeSwitches = false
+	b.V1.BatchSwitch = true
+	b.V1.CSharpSwitch = false
 }
 
 func (b *Behaviour) grpc22() {
 	c, r := &b.Connections, &b.Requests
-	c.EchoesVerb, c.TLS = true, true
+	c.EchoesVerb = true
+	c.TLS = true
 	c.DetectionPeriod = 0
 	c.RuntimeErrorsKeepCodes = true
-	r.Batches, r.ChecksInstances = true, true
-	r.NamesClass, r.SubscribingListsDisabled, r.ReportsLimits = false, false, false
+	r.Batches = true
+	r.ChecksInstances = true
+	r.NamesClass = false
+	r.SubscribingListsDisabled = false
+	r.ReportsLimits = false
 	r.BetweenServers = requests25().BetweenServers
 }
 
 func (b *Behaviour) configs22() {
 	c, h := &b.Config, &b.ConfigHTTP
-	c.PlainChecks, c.NamesTenants, c.BetaKeepsAddresses = false, true, false
+	c.PlainChecks = false
+	c.NamesTenants = true
+	c.BetaKeepsAddresses = false
 	c.ReadsStored = false
-	h.TellsEncryption, h.ReadsUser, h.BetaFound, h.HearsMembers = true, true, configHTTP25().BetaFound, false
+	h.TellsEncryption = true
+	h.ReadsUser = true
+	h.BetaFound = configHTTP25().BetaFound
+	h.HearsMembers = false
 }
 
 func (b *Behaviour) accounts22() {
 	b.Auth = auth25()
 	a := &b.Auth
-	a.SeedsAdministrator, a.ReservesAdministrator, a.RefusesBoundRole = true, false, false
+	a.SeedsAdministrator = true
+	a.ReservesAdministrator = false
+	a.RefusesBoundRole = false
 	a.GuardsOperations = false
 }

@@ -8,7 +8,10 @@ func line30() Behaviour {
 	b.Server.Version = "3.0.3"
 	b.Server.AccessLogUnit = time.Microsecond
 	b.Datagrams.SnapshotsAreOlder = true
-	b.Connections, b.Requests, b.Watch, b.Locks = connections30(), requests30(), watch30(), locks30()
+	b.Connections = connections30()
+	b.Requests = requests30()
+	b.Watch = watch30()
+	b.Locks = locks30()
 	b.View.CamelAllIPs = true
 	b.API = API{
 		V3: true, OwnConsole: true, OpensClient: true,
@@ -23,13 +26,18 @@ func line30() Behaviour {
 	b.Services.NamesGroupApart = true
 	b.HTTP.SecuresAnswers = false
 	b.HTTP.RenamesVersions = true
-	b.HealthChecks.Repeats, b.HealthChecks.FollowsRedirects = true, true
-	b.HealthChecks.ResetContentCounts, b.HealthChecks.DeafAtOnce = false, false
+	b.HealthChecks.Repeats = true
+	b.HealthChecks.FollowsRedirects = true
+	b.HealthChecks.ResetContentCounts = false
+	b.HealthChecks.DeafAtOnce = false
 	b.HealthChecks.ConnectionHeader = "keep-alive"
 	n := &b.Namespaces
-	n.DefaultID, n.CustomType, n.ReservesDefault = "public", 1, true
+	n.DefaultID = "public"
+	n.CustomType = 1
+	n.ReservesDefault = true
 	n.ReservedText = "namespaceId [%s] is default namespace id and already exist."
-	b.Config, b.ConfigHTTP = config30(), configHTTP30()
+	b.Config = config30()
+	b.ConfigHTTP = configHTTP30()
 	b.Metrics = metrics30()
 	b.Operations.RaftGroups += ",lock_acquire_service_v2"
 	b.Auth = auth30()

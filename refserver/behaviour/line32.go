@@ -4,7 +4,8 @@ package behaviour
 func line32() Behaviour {
 	b := line31()
 	b.Server.Version = "3.2.4"
-	b.API.OpensClient, b.API.RemovesDeprecated = false, true
+	b.API.OpensClient = false
+	b.API.RemovesDeprecated = true
 	b.Datagrams.Pushes = false
 	b.Cluster.ForwardsV2 = true
 	b.Connections.Abilities = append(b.Connections.Abilities, "agentCardV1")
@@ -14,8 +15,11 @@ func line32() Behaviour {
 		ServesGrays: true, KeepsNamespaces: true, TellsCompleteMetrics: true, ChecksOperations: true,
 	}
 	b.ConfigHTTP.TagSearchTellsMD5 = true
-	b.Config.GrayCASWrites, b.Config.KeepsDescription = true, true
-	b.Auth.EnvelopesRefusals, b.Auth.UnknownUserFails, b.Auth.SwallowsFailures = true, false, false
+	b.Config.GrayCASWrites = true
+	b.Config.KeepsDescription = true
+	b.Auth.EnvelopesRefusals = true
+	b.Auth.UnknownUserFails = false
+	b.Auth.SwallowsFailures = false
 	b.Auth.GuardsAccounts = true
 	return b
 }

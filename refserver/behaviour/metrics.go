@@ -54,6 +54,9 @@ func metrics20() Metrics {
 
 func metrics30() Metrics {
 	m := metrics25()
-	m.Raft, m.LabelsErrors, m.UnknownPath, m.OtherPath = "nacos_monitor_summary", true, "NOT_FOUND", "UNKNOWN"
+	m.Raft = "nacos_monitor_summary"
+	m.LabelsErrors = true
+	m.UnknownPath = "NOT_FOUND"
+	m.OtherPath = "UNKNOWN"
 	return m
 }

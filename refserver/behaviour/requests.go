@@ -88,6 +88,7 @@ func requests25() Requests {
 func requests30() Requests {
 	r := requests25()
 	r.MCP = true
-	r.AsksIdentity, r.HeaderApps = true, []string{"", noApp}
+	r.AsksIdentity = true
+	r.HeaderApps = []string{"", noApp}
 	return r
 }

@@ -66,7 +66,8 @@ var noPassword = "$2a$04$" + strings.Repeat(".", 53)
 // Configurations that have only a hash are left out, and users get a hash that no password has.
 func (s Seed) Applicable() (applicable Seed, lacks []string) {
 	applicable = s
-	applicable.Configs, applicable.configPaths = nil, map[string]string{}
+	applicable.Configs = nil
+	applicable.configPaths = map[string]string{}
 	for i, c := range s.Configs {
 		if c.ContentHash == "" {
 			applicable.configPaths[fmt.Sprintf("configs[%d]", len(applicable.Configs))] = fmt.Sprintf("configs[%d]", i)

@@ -34,7 +34,8 @@ func (p Page) Write(w io.Writer) error {
 	if err := p.Content.Execute(&content, p.Data); err != nil {
 		return err
 	}
-	policy, script := "default-src 'none'; style-src 'unsafe-inline'; img-src data:", ""
+	policy := "default-src 'none'; style-src 'unsafe-inline'; img-src data:"
+	script := ""
 	if p.Script != "" {
 		hash := sha256.Sum256([]byte(p.Script))
 		policy += "; script-src 'sha256-" + base64.StdEncoding.EncodeToString(hash[:]) + "'"

@@ -66,7 +66,8 @@ func (v *Version) ImportConfigs(namespace, archive, policy string) Request {
 	_ = form.Close()
 	q := url.Values{"namespace": {namespace}, "namespaceId": {namespace}, "policy": {policy}}
 	r := v.configOperation(http.MethodPost, "import=true", "/import", q)
-	r.Body, r.Header = body.String(), map[string]string{"Content-Type": form.FormDataContentType()}
+	r.Body = body.String()
+	r.Header = map[string]string{"Content-Type": form.FormDataContentType()}
 	return r
 }
 
@@ -78,7 +79,8 @@ func (v *Version) CloneConfig(id string, to Config) Request {
 	}
 	body, _ := json.Marshal([]any{item}) // texts always encode
 	r := v.configOperation(http.MethodPost, "clone=true", "/clone", url.Values{v.routes.configNamespace: {to.Namespace}, "policy": {"ABORT"}})
-	r.Body, r.Header = string(body), map[string]string{"Content-Type": "application/json"}
+	r.Body = string(body)
+	r.Header = map[string]string{"Content-Type": "application/json"}
 	return r
 }
 

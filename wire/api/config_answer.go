@@ -58,9 +58,12 @@ func (v *Version) ServedConfig(a Answer, header map[string]string) ServedConfig 
 		_ = json.Unmarshal(body.Data, &found)
 	case v == V2:
 		_ = json.Unmarshal(body.Data, &found.Content)
-		found.MD5, found.ContentType = header["Content-Md5"], header["Config-Type"]
+		found.MD5 = header["Content-Md5"]
+		found.ContentType = header["Config-Type"]
 	default:
-		found.Content, found.MD5, found.ContentType = a.Body, header["Content-Md5"], header["Config-Type"]
+		found.Content = a.Body
+		found.MD5 = header["Content-Md5"]
+		found.ContentType = header["Config-Type"]
 	}
 	return ServedConfig{Content: found.Content, MD5: found.MD5, Type: found.ContentType}
 }

@@ -83,7 +83,8 @@ func (i Instance) Payload() wire.Instance {
 	if cluster, ok := i.Params["clusterName"]; ok {
 		p.ClusterName = new(wire.Text(cluster))
 	}
-	p.Healthy, p.Enabled = i.Params["healthy"] != "false", i.Params["enabled"] != "false"
+	p.Healthy = i.Params["healthy"] != "false"
+	p.Enabled = i.Params["enabled"] != "false"
 	if text, ok := i.Params["weight"]; ok {
 		weight, err := strconv.ParseFloat(text, 64)
 		if err != nil {

@@ -25,7 +25,10 @@ var V2 = func() *Version {
 	v.ListAllInstances = func(s Service) Request {
 		return v.admin(http.MethodGet, "/v2/ns/instance/statuses/"+url.PathEscape(statusKey(s)), nil)
 	}
-	v.ListCluster, v.SummarizeServices, v.ListSelectorTypes, v.UpdateCluster = nil, nil, nil, nil
+	v.ListCluster = nil
+	v.SummarizeServices = nil
+	v.ListSelectorTypes = nil
+	v.UpdateCluster = nil
 	v.PartialUpdate = nil // it needs all parameters
 	v.answerInEnvelopes()
 	return v
@@ -105,7 +108,9 @@ func versionBefore3(name, client, admin string) *Version {
 
 // answerInEnvelopes configures a version whose answers are objects with code, message and data.
 func (v *Version) answerInEnvelopes() {
-	v.HasCodes, v.Success, v.readResult = true, Result{Message: "success", Text: "ok"}, resultInEnvelope
+	v.HasCodes = true
+	v.Success = Result{Message: "success", Text: "ok"}
+	v.readResult = resultInEnvelope
 }
 
 // administer sets the operations of administrators whose paths differ only in the root.

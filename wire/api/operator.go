@@ -61,6 +61,7 @@ func (a Answer) ServicesByNamespace() map[string][]string {
 func (v *Version) WriteRaftSnapshot(m Member) Request {
 	command, _ := json.Marshal(map[string]string{"command": "doSnapshot", "value": m.RaftAddress}) // strings always encode
 	r := v.admin(http.MethodPost, v.routes.raft, nil)
-	r.Body, r.Header = string(command), map[string]string{"Content-Type": "application/json"}
+	r.Body = string(command)
+	r.Header = map[string]string{"Content-Type": "application/json"}
 	return r
 }

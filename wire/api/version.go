@@ -110,7 +110,8 @@ func IsEphemeral(r Request) bool {
 
 // InForm returns the request with its parameters in the body.
 func (r Request) InForm() Request {
-	r.Form, r.Query = r.Query, nil
+	r.Form = r.Query
+	r.Query = nil
 	return r
 }
 
@@ -135,7 +136,8 @@ func Of(address string) *Version {
 	last := -1
 	for _, v := range []*Version{V1, V2, V3} {
 		if at := strings.LastIndex(path, "/"+v.Name+"/"); at > last { // the context path comes first
-			found, last = v, at
+			found = v
+			last = at
 		}
 	}
 	return found

@@ -30,7 +30,8 @@ func Content(s *scenario.Scenario) string {
 
 // Difference returns how the scenarios of two results differ, "" if they do not.
 func Difference(a, b *result.Run) string {
-	x, y := a.Scenario.Content, b.Scenario.Content
+	x := a.Scenario.Content
+	y := b.Scenario.Content
 	if x == "" || y == "" { // from an older version
 		if x, y = filepath.Base(a.Scenario.Name), filepath.Base(b.Scenario.Name); x == y && !sameMix(a, b) {
 			return x + " had other operations or shares"
@@ -44,9 +45,11 @@ func Difference(a, b *result.Run) string {
 
 // sameMix allows for tests that end within a cycle of their operations.
 func sameMix(a, b *result.Run) bool {
-	n, m := float64(max(1, a.Total.Planned)), float64(max(1, b.Total.Planned))
+	n := float64(max(1, a.Total.Planned))
+	m := float64(max(1, b.Total.Planned))
 	return slices.EqualFunc(a.Operations, b.Operations, func(x, y result.Operation) bool {
-		p, q := float64(x.Planned)/n, float64(y.Planned)/m
+		p := float64(x.Planned) / n
+		q := float64(y.Planned) / m
 		return x.Name == y.Name && math.Abs(p-q) <= 3*math.Sqrt((p+q)/min(n, m))
 	})
 }

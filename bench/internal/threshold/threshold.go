@@ -31,21 +31,27 @@ func parse(text string) (rule, error) {
 	if m == nil {
 		return rule{}, fmt.Errorf("expected a threshold such as query:p99<20ms, failed<0.1%% or rate>500, found %q", text)
 	}
-	r, below, unit := rule{operation: m[1], figure: synonyms.Replace(m[2]), orEqual: m[4] != ""}, m[3] == "<", m[6]
+	r := rule{operation: m[1], figure: synonyms.Replace(m[2]), orEqual: m[4] != ""}
+	below := m[3] == "<"
+	unit := m[6]
 	r.limit, _ = strconv.ParseFloat(m[5], 64) // the patterns allow only numbers
 	if p := percentile.FindStringSubmatch(r.figure); p != nil {
 		r.percentile, _ = strconv.ParseFloat(p[1]+p[2], 64)
 	}
-	valid, expected := false, "a percentile such as p99, or mean, max, failed or rate"
+	valid := false
+	expected := "a percentile such as p99, or mean, max, failed or rate"
 	switch {
 	case r.figure == "failed":
-		valid, expected = below && unit == "%" && r.limit <= 100, "an upper limit in percent, such as failed<0.1%"
+		valid = below && unit == "%" && r.limit <= 100
+		expected = "an upper limit in percent, such as failed<0.1%"
 	case r.figure == "rate":
-		valid, expected = !below && (unit == "" || unit == "/s"), "a lower limit in requests per second, such as rate>500"
+		valid = !below && (unit == "" || unit == "/s")
+		expected = "a lower limit in requests per second, such as rate>500"
 	case r.figure == "mean" || r.figure == "max" || r.percentile > 0:
 		limit, err := time.ParseDuration(m[5] + unit)
 		r.limit = float64(limit) / float64(time.Millisecond)
-		valid, expected = below && err == nil, "an upper limit with a unit, such as "+m[2]+"<20ms"
+		valid = below && err == nil
+		expected = "an upper limit with a unit, such as " + m[2] + "<20ms"
 	}
 	if !valid {
 		return r, fmt.Errorf("expected %s, found %q", expected, text)
@@ -94,20 +100,26 @@ func (r rule) judge(o result.Operation, run *result.Run, recorder *record.Record
 	requests, needed := o.OK, int64(1)
 	switch r.figure {
 	case "failed":
-		t.Value, t.Unit, requests = float64(100*(o.Failed+o.Dropped))/float64(max(1, o.Due())), "%", o.Due()
+		t.Value = float64(100*(o.Failed+o.Dropped)) / float64(max(1, o.Due()))
+		t.Unit = "%"
+		requests = o.Due()
 	case "rate":
-		t.Value, t.Unit, requests = o.Rate*float64(max(1, run.Load.Part.Of)), "requests/s", o.Due()
+		t.Value = o.Rate * float64(max(1, run.Load.Part.Of))
+		t.Unit = "requests/s"
+		requests = o.Due()
 	case "mean":
 		t.Value = o.Response.Mean
 	case "max":
 		t.Value = o.Response.Max
 	default:
-		t.Value, needed = recorder.Percentile(o.Name, r.percentile), int64(100/(100-r.percentile)+0.5)
+		t.Value = recorder.Percentile(o.Name, r.percentile)
+		needed = int64(100/(100-r.percentile) + 0.5)
 	}
 	t.Met = r.allows(t.Value)
 	switch {
 	case requests == 0 || t.Met && requests < needed:
-		t.Met, t.Doubt = false, fmt.Sprintf("it needs %d answers, found %d: raise --rate or --duration", needed, requests)
+		t.Met = false
+		t.Doubt = fmt.Sprintf("it needs %d answers, found %d: raise --rate or --duration", needed, requests)
 	case !t.Met && run.Verdict.Value == result.GeneratorLimit && r.excuses(t.Value, o, run.Generator):
 		t.Doubt = "the load generator may be the cause"
 	}

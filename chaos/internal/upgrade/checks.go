@@ -87,7 +87,9 @@ func examineMode(r *Record, s Stop) invariant.Result {
 		}
 		shown = true
 		if !n.Mode.Upgraded {
-			waiting, onlyV1, onlyV2 = append(waiting, n.Name), append(onlyV1, n.Mode.OnlyV1...), append(onlyV2, n.Mode.OnlyV2...)
+			waiting = append(waiting, n.Name)
+			onlyV1 = append(onlyV1, n.Mode.OnlyV1...)
+			onlyV2 = append(onlyV2, n.Mode.OnlyV2...)
 		}
 	}
 	switch {
@@ -176,7 +178,8 @@ func describeLosses(d snapshot.Diff) (failure invariant.Result, found bool) {
 		code = cmp.Or(code, "changed")
 	}
 	for _, each := range d.DisagreedAfter {
-		lines, code = append(lines, snapshot.DescribeDisagreement(each)), cmp.Or(code, "disagree")
+		lines = append(lines, snapshot.DescribeDisagreement(each))
+		code = cmp.Or(code, "disagree")
 	}
 	return result(reports.Fail, code, "%s", strings.Join(first(lines), "\n")), len(lines) > 0
 }

@@ -55,7 +55,8 @@ func (o *Observer) Nodes(ctx context.Context) (nodes []Node) {
 	for i, t := range o.nodes {
 		n := Node{Name: history.NodeName(i), Version: members.Version(ctx, t.HTTPOptions()), Mode: members.ModeOf(ctx, t.HTTPOptions())}
 		if n.Mode != nil && n.Mode.Upgraded && !n.Mode.DoubleWrite { // the old model is gone, so the node names all services
-			n.Mode.OnlyV1, n.Mode.OnlyV2 = nil, nil
+			n.Mode.OnlyV1 = nil
+			n.Mode.OnlyV2 = nil
 		}
 		n.Down = n.Version == "" && isDown(ctx, t)
 		nodes = append(nodes, n)

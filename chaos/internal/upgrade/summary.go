@@ -85,7 +85,8 @@ func (r *Record) summary() string {
 	if len(last.Nodes) == 1 {
 		sentences[0] = strings.Replace(sentences[0], "nodes.", "node.", 1)
 	}
-	naming, configs := r.outage("Naming", isNaming), r.outage("Reading configurations", isConfig)
+	naming := r.outage("Naming", isNaming)
+	configs := r.outage("Reading configurations", isConfig)
 	if naming.lasting {
 		sentences = append(sentences, naming.String())
 	}
@@ -229,7 +230,8 @@ func (r *Record) outage(what string, chosen func(history.Subject) bool) outage {
 		}
 		previous = read.Start
 		if read.Outcome == history.OK {
-			working[series{read.Node, read.Name}], lastSuccess = true, read.Start
+			working[series{read.Node, read.Name}] = true
+			lastSuccess = read.Start
 		} else {
 			delete(working, series{read.Node, read.Name})
 		}

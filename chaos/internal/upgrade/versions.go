@@ -16,7 +16,8 @@ func examineVersions(r *Record, s Stop) invariant.Result {
 	for _, n := range s.Nodes {
 		each = append(each, n.Name+": "+r.versionBefore(n)+" → "+n.label())
 	}
-	found, isRehearsal := strings.Join(each, ", "), r.Start.Steps > 0
+	found := strings.Join(each, ", ")
+	isRehearsal := r.Start.Steps > 0
 	switch upgraded := r.upgradedNodes(s); {
 	case r.failure() != "":
 		return result(reports.Inconclusive, "not-exercised", "the upgrade did not work: %s (%s)", r.failure(), found)
@@ -61,7 +62,8 @@ func (r *Record) newVersion(s Stop) (version string, changed bool) {
 	for _, n := range s.Nodes {
 		before := r.versionBefore(n)
 		if n.Version != "" && before != unknown && before != n.label() && (!changed || release.Compare(n.Version, version) > 0) {
-			version, changed = n.Version, true
+			version = n.Version
+			changed = true
 		}
 	}
 	if !changed && len(s.Nodes) > 0 {

@@ -79,7 +79,9 @@ func verifyProtected(g gomega.Gomega, h engine.History, caller string) {
 func runAccounts(s *client.Session) {
 	on := findScopes(s)
 	assumeAdministrator(s)
-	victim, other, changing := newUser(s, "victim"), newUser(s, "other"), newUser(s, "changing")
+	victim := newUser(s, "victim")
+	other := newUser(s, "other")
+	changing := newUser(s, "changing")
 	for _, u := range []user{victim, other, changing} {
 		u.create(s)
 	}
@@ -92,7 +94,8 @@ func runAccounts(s *client.Session) {
 	}
 	ordinary := awaitPermission(s, readers[len(readers)-1], on, s.Now().Add(cacheTime))
 
-	read, wrong := on.protectedRead(s), user{name: readers[0].name, password: "wrong"}
+	read := on.protectedRead(s)
+	wrong := user{name: readers[0].name, password: "wrong"}
 	wrong.logIn(s, "wrong-password")
 	s.As(wrong).Send("wrong-password-in-request", read)
 	s.As(readers[0]).Send("password-in-request", read)
@@ -103,7 +106,8 @@ func runAccounts(s *client.Session) {
 		deleteAtEnd(s, api.Role, administratorRole) // not before: a server that ignores the user would remove all administrators
 	}
 
-	second, changed := user{name: victim.name, password: rand.Text()}, user{name: changing.name, password: rand.Text()}
+	second := user{name: victim.name, password: rand.Text()}
+	changed := user{name: changing.name, password: rand.Text()}
 	s.SendHiding("create-again", s.API.CreateAccount(api.User, second.id(), second.password), hideSecrets)
 	s.As(ordinary).SendHiding("change-other", s.API.SetPassword(other.name, rand.Text()), hideSecrets)
 	isChanged := s.As(changing.logIn(s, "login").AccessToken).
@@ -121,8 +125,10 @@ func runAccounts(s *client.Session) {
 // overstep tries what only administrators may do. If the server lets it happen, it concerns only accounts of the scenario.
 func overstep(s *client.Session, caller string, credentials wire.Credentials, withRole user) {
 	as, v := s.As(credentials), s.API
-	u, id := newUser(s, caller+"-made"), s.Name(caller)
-	role, permission := url.Values{"username": {withRole.name}, "role": {id}}, withRole.permission(id+":*:*", "r")
+	u := newUser(s, caller+"-made")
+	id := s.Name(caller)
+	role := url.Values{"username": {withRole.name}, "role": {id}}
+	permission := withRole.permission(id+":*:*", "r")
 	deleteAtEnd(s, api.Role, role)
 	deleteAtEnd(s, api.Permission, permission)
 	s.DeleteNamespaceAtEnd(id)

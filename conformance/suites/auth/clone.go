@@ -31,7 +31,8 @@ func cloning(v *api.Version) scenario {
 			assumeAdministrator(s)
 			config := api.Config{Namespace: s.NewNamespace("clone"), Group: group, DataID: s.Name("config")}
 			s.CreateNamespace("create", config.Namespace)
-			reader, writer := newUser(s, "reader"), newUser(s, "writer")
+			reader := newUser(s, "reader")
+			writer := newUser(s, "writer")
 			for _, u := range []user{reader, writer} {
 				s.Assume(!u.create(s).LacksRoute(), "the check creates accounts, for which the server has no API")
 			}

@@ -37,7 +37,8 @@ func login(v *api.Version) scenario {
 		Description: "The user of the run and an unknown one log in. Requests present credentials in each way, and ask for the health without.",
 		Run: func(s *client.Session) {
 			on := findScopes(s)
-			own, read := sendLogin(s, "login", request(userOfRun(s))).AccessToken, on.protectedRead(s)
+			own := sendLogin(s, "login", request(userOfRun(s))).AccessToken
+			read := on.protectedRead(s)
 			sendLogin(s, "unknown-user", request(user{name: s.Name("unknown"), password: "unknown"}))
 			s.As(own).Send("parameter", read)
 			s.As(wire.Token(own)).Send("header", read)
@@ -82,9 +83,12 @@ func simultaneousLogins(v *api.Version) scenario {
 		ID:          "auth.simultaneous-logins",
 		Description: "Four clients log in as one user at the same time, and each uses its token at once.",
 		Run: func(s *client.Session) {
-			read, u := findScopes(s).protectedRead(s), userOfRun(s)
+			read := findScopes(s).protectedRead(s)
+			u := userOfRun(s)
 			r := v.Login(u.name, u.password)
-			r.Body, r.Form = r.Form.Encode(), nil // logins in a form take turns
+			// Logins in a form are sent one after the other, so this one has a plain body.
+			r.Body = r.Form.Encode()
+			r.Form = nil
 			r.Header = map[string]string{"Content-Type": "application/x-www-form-urlencoded"}
 			var starts []func()
 			for _, name := range clients {
@@ -112,7 +116,8 @@ func tokenExpiry() scenario {
 			result := userOfRun(s).logIn(s, "login")
 			life := cmp.Or(time.Duration(result.TokenTTL)*time.Second, shortTokenLife)
 			s.Assume(life <= 2*shortTokenLife, "tokens live for %s, which is too long to wait", life)
-			as, read := s.As(result.AccessToken), on.protectedRead(s)
+			as := s.As(result.AccessToken)
+			read := on.protectedRead(s)
 			as.Send("fresh", read)
 			s.Sleep(life)
 			s.AwaitVisible(func() bool { return as.Sample("expired", read).IsRefused() })

@@ -40,7 +40,8 @@ const original, overwritten = "owner=administrator", "owner=caller"
 
 // operations returns the table for a version of the API. The writes are in an order in which all can succeed.
 func operations(v *api.Version, d data) []operation {
-	service, outdated := d.instance.Service, api.KnownConfig{Config: d.config, MD5: api.MD5("outdated")}
+	service := d.instance.Service
+	outdated := api.KnownConfig{Config: d.config, MD5: api.MD5("outdated")}
 	all := []operation{
 		{module: configModule, name: "get", request: v.GetConfig(d.config)},
 		{module: namingModule, name: "list", request: v.ListInstances(service)},
@@ -96,7 +97,8 @@ func newTable(s *client.Session, v *api.Version, on scopes) table {
 	t := table{s: s, version: v, on: on, configs: s.Configs("admin", s.API)}
 	t.config = api.Config{Namespace: namespace, Group: group, DataID: s.Name("config")}
 	service := s.CleanUpAfter(api.Service{Namespace: namespace, Group: group, Name: s.Name("service")})
-	t.instance, t.intruder = s.NewInstance(service), s.NewInstanceAs("intruder", service)
+	t.instance = s.NewInstance(service)
+	t.intruder = s.NewInstanceAs("intruder", service)
 	t.configs.Put("publish", t.config, original)
 	s.Register("register", t.instance)
 	_ = s.UndoAtEnd("deregister an instance of a test", s.API.Deregister(t.intruder)) // it would expire

@@ -22,7 +22,9 @@ const (
 // or says so in its state. Otherwise a server that fails to check some requests would look like one without authentication.
 func findScopes(s *client.Session) scopes {
 	anonymous := s.Administration().As(nil)
-	v, config, service := anonymous.API, api.Config{Namespace: namespace, Group: group, DataID: s.Name("probe")}, api.Service{Name: s.Name("probe")}
+	v := anonymous.API
+	config := api.Config{Namespace: namespace, Group: group, DataID: s.Name("probe")}
+	service := api.Service{Name: s.Name("probe")}
 	refuses := func(r api.Request) bool { return anonymous.Send("probe", r).IsRefused() }
 	state := s.Send("state", v.GetState())
 	s.Require(!state.IsMissing(), "the state of the server is needed: %s", state.Err)

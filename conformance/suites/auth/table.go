@@ -40,7 +40,8 @@ func credentials(v *api.Version) scenario {
 		Run: func(s *client.Session) {
 			on := findScopes(s)
 			own := userOfRun(s).logIn(s, "login").AccessToken
-			parts, t := append(strings.SplitN(string(own), ".", 3), "", ""), newTable(s, v, on)
+			parts := append(strings.SplitN(string(own), ".", 3), "", "")
+			t := newTable(s, v, on)
 			for _, stranger := range strangers {
 				t.send(stranger.caller, stranger.from(parts[0], parts[1], parts[2]))
 			}
@@ -108,7 +109,8 @@ func permissions(v *api.Version) scenario {
 
 // awaitPermission waits until a new user can log in and read in the namespace, and returns its token.
 func awaitPermission(s *client.Session, u user, on scopes, deadline time.Time) token {
-	own, read := u.awaitLogin(s, "new-login", deadline), on.protectedRead(s)
+	own := u.awaitLogin(s, "new-login", deadline)
+	read := on.protectedRead(s)
 	as := s.As(own)
 	awaitUntil(s, deadline, func() bool { return !as.Sample("new-permission", read).IsRefused() })
 	return own

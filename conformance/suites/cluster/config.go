@@ -111,7 +111,8 @@ func configOrder() scenario {
 		Class:       engine.Destructive,
 		Repeatable:  true,
 		Run: func(s *client.Session) {
-			all, c := nodes(s.Nodes()), newConfig(s, "config")
+			all := nodes(s.Nodes())
+			c := newConfig(s, "config")
 			all.writeVersions(c.read(), func(s *client.Session, version string) { s.Send("publish", c.publish(version)) })
 		},
 		Checks: []suites.Check{
@@ -171,7 +172,8 @@ func compareAndSet() scenario {
 		Class:       engine.Destructive,
 		Repeatable:  true,
 		Run: func(s *client.Session) {
-			all, c := nodes(s.Nodes()), newConfig(s, "config")
+			all := nodes(s.Nodes())
+			c := newConfig(s, "config")
 			conns := all.connect()
 			all[0].Send("publish", c.publish(old))
 			all.await("before", c.read(), patience, hasContent(old))

@@ -15,7 +15,8 @@ import (
 
 // registerOverGRPC registers an instance on a connection to each node, and waits until all nodes list them.
 func (all nodes) registerOverGRPC(service api.Service) ([]*client.Connection, []api.Instance) {
-	conns, instances := all.connect(), all.newInstances(service)
+	conns := all.connect()
+	instances := all.newInstances(service)
 	all.each(func(n int, _ *client.Session) { conns[n].Register("register", instances[n]) })
 	all.awaitHosts(service, len(all))
 	return conns, instances
@@ -27,7 +28,8 @@ func connected() scenario {
 		Description: "At each node, an instance registers and deregisters over gRPC.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
-			all, service := nodes(s.Nodes()), s.NewService("connected")
+			all := nodes(s.Nodes())
+			service := s.NewService("connected")
 			conns, instances := all.registerOverGRPC(service)
 			all.readCopies(service)
 			all.each(func(n int, _ *client.Session) { conns[n].Deregister("deregister", instances[n]) })
@@ -47,7 +49,8 @@ func connectionEnd() scenario {
 		Description: "At each node, a client with an instance closes its connection.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
-			all, service := nodes(s.Nodes()), s.NewService("closed")
+			all := nodes(s.Nodes())
+			service := s.NewService("closed")
 			conns, _ := all.registerOverGRPC(service)
 			all.each(func(n int, _ *client.Session) { conns[n].Close() })
 			all.awaitHosts(service, 0)

@@ -53,7 +53,8 @@ func forwarding() scenario {
 		ID:          "cluster.forwarding",
 		Description: "At each node, an instance for which another node is responsible registers, sends heartbeats and deregisters.",
 		Run: func(s *client.Session) {
-			all, service := nodes(s.Nodes()), s.NewService("forwarded")
+			all := nodes(s.Nodes())
+			service := s.NewService("forwarded")
 			instances := slices.Concat(all[1:], all[:1]).newInstances(service)
 			all.each(func(n int, s *client.Session) {
 				s.Register(at("register", n), instances[n].With("metadata", shortLived))
@@ -111,7 +112,8 @@ func expiry() scenario {
 		Description: "At each node, an instance with short timeouts registers and sends no heartbeat.",
 		APIs:        suites.AnyHTTP,
 		Run: func(s *client.Session) {
-			all, service := nodes(s.Nodes()), s.NewService("expiring")
+			all := nodes(s.Nodes())
+			service := s.NewService("expiring")
 			instances := all.newInstances(service)
 			all.each(func(n int, s *client.Session) {
 				if s.API == api.V3 {

@@ -59,7 +59,8 @@ func unusualValues() (all []scenario) {
 }
 
 func writeAndRead(writer, reader *api.Version) scenario {
-	variant, over := writer.Name+"-to-"+reader.Name, writer
+	variant := writer.Name + "-to-" + reader.Name
+	over := writer
 	if writer == api.GRPC {
 		over = reader
 	}
@@ -78,7 +79,8 @@ func writeAndRead(writer, reader *api.Version) scenario {
 				service := s.CleanUpAfter(api.Service{Namespace: "public", Group: s.Name(usualPunctuation), Name: s.Name(text)})
 				return s.NewInstanceAs(fact, service).With("clusterName", unusualCluster)
 			}
-			usual, reserved := named("usual", usualPunctuation).With("metadata", unusualMetadataJSON), named("reserved", reservedPunctuation)
+			usual := named("usual", usualPunctuation).With("metadata", unusualMetadataJSON)
+			reserved := named("reserved", reservedPunctuation)
 			s.RecordValue("reserved-name", reserved.Service.Name)
 			var registrar client.Registrar = s.Over(writer)
 			if writer == api.GRPC {
@@ -122,7 +124,8 @@ func administeredValues() scenario {
 		APIs:        suites.HTTP,
 		Run: func(s *client.Session) {
 			service := s.NewServiceIn("", "values")
-			updated, batched := s.NewInstanceAs("updated", service), s.NewInstanceAs("batched", service)
+			updated := s.NewInstanceAs("updated", service)
+			batched := s.NewInstanceAs("batched", service)
 			s.Register("register", updated)
 			s.Register("register", batched)
 			s.AwaitVisible()

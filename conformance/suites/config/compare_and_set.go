@@ -20,7 +20,8 @@ func compareAndSet(v *api.Version) scenario {
 		ID:          "config.compare-and-set",
 		Description: "Publications name the MD5 that they replace: the current one, an old one, and the same one from several writers.",
 		Run: func(s *client.Session) {
-			c, config := s.Configs(name, v), s.NewConfig("config")
+			c := s.Configs(name, v)
+			config := s.NewConfig("config")
 			replace := func(step, old, content string) {
 				c.PublishWith(step, config, api.Publication{Content: content, CASMD5: api.MD5(old)})
 			}

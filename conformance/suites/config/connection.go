@@ -19,7 +19,8 @@ import (
 
 // listenOverGRPC publishes a configuration and listens to it.
 func listenOverGRPC(s *client.Session) (*client.Configs, api.KnownConfig) {
-	c, known := s.Configs(name, api.GRPC), api.KnownConfig{Config: s.NewConfig("config"), MD5: api.MD5(first)}
+	c := s.Configs(name, api.GRPC)
+	known := api.KnownConfig{Config: s.NewConfig("config"), MD5: api.MD5(first)}
 	c.Put("publish", known.Config, first)
 	c.Listen("listen", known)
 	return c, known
@@ -92,7 +93,8 @@ func reconnection() scenario {
 		Description: "A configuration changes while its listener is disconnected, and again after it has listened on a new connection.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
-			c, known := s.Configs(name, api.GRPC), api.KnownConfig{Config: s.NewConfig("config"), MD5: api.MD5(first)}
+			c := s.Configs(name, api.GRPC)
+			known := api.KnownConfig{Config: s.NewConfig("config"), MD5: api.MD5(first)}
 			awaitListed := func(series string, listed bool) {
 				s.AwaitVisible(func() bool {
 					a := s.Sample(series, s.API.ListListeners(known.Config))
@@ -135,7 +137,8 @@ func fuzzyWatch() scenario {
 		Run: func(s *client.Session) {
 			c := s.Configs(name, api.GRPC)
 			s.Assume(c.Connection.Announces("fuzzyWatch"), "the server does not announce the ability fuzzyWatch")
-			existing, other := s.NewConfig("existing"), s.NewConfig("other")
+			existing := s.NewConfig("existing")
+			other := s.NewConfig("other")
 			added := existing
 			added.DataID += "-added"
 			s.RecordValue("added", added.DataID)
@@ -171,7 +174,8 @@ func application() scenario {
 		Description: "An application with a client library publishes, reads and listens. It loses its connection during one change.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
-			config, c := s.NewConfig("config"), s.Configs(name, api.GRPC)
+			config := s.NewConfig("config")
+			c := s.Configs(name, api.GRPC)
 			app := s.StartConfigApplication("app")
 			app.Publish("publish", config, difficultText)
 			c.Await("published", config, difficultText)

@@ -33,7 +33,9 @@ func beta(v *api.Version) scenario {
 		ID:          "config.beta",
 		Description: "Two configurations get beta releases, for this client and for another. The first is then stopped.",
 		Run: func(s *client.Session) {
-			c, own, other := s.Configs(name, v), s.NewConfig("own"), s.NewConfig("other")
+			c := s.Configs(name, v)
+			own := s.NewConfig("own")
+			other := s.NewConfig("other")
 			c.Put("publish", own, first)
 			c.Put("publish", other, first)
 			publishBeta(s, "beta", other, otherAddress)
@@ -58,7 +60,8 @@ func tags(v *api.Version) scenario {
 		Description: "A configuration gets a release for a tag, then a beta release. The release for the tag is then deleted.",
 		Class:       engine.Destructive, // some releases cannot delete it
 		Run: func(s *client.Session) {
-			c, config := s.Configs(name, v), s.NewConfig("config")
+			c := s.Configs(name, v)
+			config := s.NewConfig("config")
 			c.Put("publish", config, first)
 			c.PublishWith("tag", config, api.Publication{Content: tagContent, GrayTag: tag})
 			tagged := fromOwnAddress(v.GetTaggedConfig(config, tag))

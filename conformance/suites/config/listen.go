@@ -71,7 +71,8 @@ func (k listenerCase) scenario(v *api.Version) scenario {
 		ID:          "config." + k.requirement + "-" + k.variant,
 		Description: "A client listens to two configurations, of which one differs or changes: " + k.variant + ".",
 		Run: func(s *client.Session) {
-			c, config := s.Configs(name, v), k.place(s.NewConfig("config"))
+			c := s.Configs(name, v)
+			config := k.place(s.NewConfig("config"))
 			if k.stored != none {
 				c.Put("publish", config, k.stored)
 			}
@@ -102,7 +103,8 @@ func (k listenerCase) place(config api.Config) api.Config {
 }
 
 func (k listenerCase) verify(g gomega.Gomega, h engine.History, v *api.Version) {
-	config, message := k.place(configOf(h)), notification(v)
+	config := k.place(configOf(h))
+	message := notification(v)
 	switch {
 	case k.change == nil && v == api.GRPC:
 		g.Expect(h).To(naming(config, step("listen")).Since(step("listen")))
@@ -149,7 +151,9 @@ func hold() scenario {
 		ID:          "config.hold",
 		Description: "Two long polls name the current MD5 of a configuration. One asks not to be held.",
 		Run: func(s *client.Session) {
-			c, hasty, config := s.Configs(name, api.V1), s.Configs("hasty", api.V1), s.NewConfig("config")
+			c := s.Configs(name, api.V1)
+			hasty := s.Configs("hasty", api.V1)
+			config := s.NewConfig("config")
 			c.Put("publish", config, first)
 			poll := func() api.Request { return api.LongPoll(timeout, api.KnownConfig{Config: config, MD5: api.MD5(first)}) }
 			atOnce := poll()
@@ -172,7 +176,8 @@ func speed(v *api.Version) scenario {
 		Description: "A configuration is published, while a client listens to it if the API can.",
 		Class:       engine.Quiet,
 		Run: func(s *client.Session) {
-			c, config := s.Configs(name, v), s.NewConfig("config")
+			c := s.Configs(name, v)
+			config := s.NewConfig("config")
 			if !slices.Contains(listening, v) {
 				c.Put("publish", config, first)
 				return

@@ -34,7 +34,8 @@ func history(v *api.Version) scenario {
 		ID:          "config.history",
 		Description: "The history of a configuration is read after it was created, replaced and removed.",
 		Run: func(s *client.Session) {
-			c, config := s.Configs(name, v), s.NewConfig("config")
+			c := s.Configs(name, v)
+			config := s.NewConfig("config")
 			c.PublishWith("publish", config, api.Publication{Content: first, Type: "properties"})
 			c.Await("published", config, first)
 			c.Put("replace", config, second)
@@ -91,7 +92,8 @@ func search(v *api.Version) scenario {
 		ID:          "config.search",
 		Description: "Configurations are searched by name, pattern and tag, and in pages. One is read in detail and deleted by its id.",
 		Run: func(s *client.Session) {
-			c, stem := s.Configs(name, v), s.NewConfig("config")
+			c := s.Configs(name, v)
+			stem := s.NewConfig("config")
 			with := func(suffix string) api.Config {
 				return api.Config{Namespace: stem.Namespace, Group: stem.Group, DataID: stem.DataID + suffix}
 			}
@@ -148,7 +150,9 @@ func transfer(v *api.Version) scenario {
 		ID:          "config.transfer",
 		Description: "A configuration is exported, cloned, removed, and imported with different policies.",
 		Run: func(s *client.Session) {
-			c, config, clone := s.Configs(name, v), s.NewConfig("config"), s.NewConfig("copy")
+			c := s.Configs(name, v)
+			config := s.NewConfig("config")
+			clone := s.NewConfig("copy")
 			config.Namespace = s.NewNamespace("transfer")
 			clone.Namespace = config.Namespace
 			s.CreateNamespace("create", config.Namespace)

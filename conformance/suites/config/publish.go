@@ -20,7 +20,8 @@ func lifecycle(v *api.Version) scenario {
 		ID:          "config.lifecycle",
 		Description: "A configuration is published, replaced several times without a pause, removed twice and published again.",
 		Run: func(s *client.Session) {
-			c, config := s.Configs(name, v), s.NewConfig("config")
+			c := s.Configs(name, v)
+			config := s.NewConfig("config")
 			c.Send("unknown", v.GetConfig(config))
 			c.Put("publish", config, first)
 			c.Publish("replace", config, second)
@@ -59,7 +60,8 @@ func identity(v *api.Version) scenario {
 		ID:          "config.identity",
 		Description: "Beside a configuration, three that differ in namespace, group or data id are published and removed.",
 		Run: func(s *client.Session) {
-			c, config := s.Configs(name, v), s.NewConfig("config")
+			c := s.Configs(name, v)
+			config := s.NewConfig("config")
 			c.Put("publish", config, first)
 			for _, n := range neighbours {
 				other := config
@@ -90,7 +92,8 @@ func across(from, to *api.Version) scenario {
 		Description: "Configurations in the default and in another namespace are written over one API and read over another.",
 		APIs:        []*api.Version{from},
 		Run: func(s *client.Session) {
-			writer, reader := s.Configs("writer", from), s.Configs(name, to)
+			writer := s.Configs("writer", from)
+			reader := s.Configs(name, to)
 			named := s.NewConfig("config")
 			unnamed := api.Config{Group: named.Group, DataID: named.DataID}
 			writer.Publish("publish", named, difficultText)
@@ -134,7 +137,10 @@ func contents(v *api.Version) scenario {
 		Description: "Configurations are published with difficult text, with a type, with an unknown type and with a long data id.",
 		Run: func(s *client.Session) {
 			const longestDataID = 255
-			c, typed, untyped, long := s.Configs(name, v), s.NewConfig("typed"), s.NewConfig("untyped"), s.NewConfig("long")
+			c := s.Configs(name, v)
+			typed := s.NewConfig("typed")
+			untyped := s.NewConfig("untyped")
+			long := s.NewConfig("long")
 			long.DataID += "_.:" + strings.Repeat("X", longestDataID-len(long.DataID)-len("_.:"))
 			c.PublishWith("publish", typed, api.Publication{Content: text, Type: "yaml"})
 			c.PublishWith("publish", untyped, api.Publication{Content: first, Type: unknownType})
@@ -191,7 +197,8 @@ func invalid(v *api.Version) scenario {
 		ID:          "config.invalid",
 		Description: "Configurations are published with invalid names, blank content and fields that are too long.",
 		Run: func(s *client.Session) {
-			c, config := s.Configs(name, v), s.NewConfig("config")
+			c := s.Configs(name, v)
+			config := s.NewConfig("config")
 			c.Put("publish", config, first)
 			for _, k := range cases {
 				p := publication{config, api.Publication{Content: second}}
@@ -210,7 +217,8 @@ func oversized(v *api.Version) scenario {
 		ID:          "config.oversized",
 		Description: "A configuration is published with a longer application name than Nacos can store.",
 		Run: func(s *client.Session) {
-			c, config := s.Configs(name, v), s.NewConfig("config")
+			c := s.Configs(name, v)
+			config := s.NewConfig("config")
 			c.Put("publish", config, first)
 			c.Remove("remove", config)
 			if c.PublishWith("oversized", config, api.Publication{Content: second, App: strings.Repeat("a", tooLong)}).Acknowledged() {
@@ -248,7 +256,9 @@ func storedData() scenario {
 		APIs:        suites.AnyHTTP,
 		Class:       engine.Exclusive,
 		Run: func(s *client.Session) {
-			c, kept, removed := s.Configs(name, s.API), s.NewConfig("kept"), s.NewConfig("removed")
+			c := s.Configs(name, s.API)
+			kept := s.NewConfig("kept")
+			removed := s.NewConfig("removed")
 			s.CreateNamespace("create", s.NewNamespace("namespace"))
 			c.Publish("publish", kept, first)
 			c.Publish("publish", removed, first)

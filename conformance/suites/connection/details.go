@@ -47,7 +47,8 @@ func nullHeaders() scenario {
 		Description: "A client whose application has an empty name sends a health check whose headers are null.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
-			c, setup := s.Dial("a"), client.NamingSetup()
+			c := s.Dial("a")
+			setup := client.NamingSetup()
 			setup.Labels["AppName"] = ""
 			c.SetUp(setup)
 			c.Call("request", "HealthCheckRequest", `{"headers":null}`)

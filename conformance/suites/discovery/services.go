@@ -61,7 +61,8 @@ func servicesOverGRPC() scenario {
 				list.PageNo = wire.Int(n + 1)
 				c.Request(step, list)
 			}
-			list.PageNo, list.PageSize = 1, 10
+			list.PageNo = 1
+			list.PageSize = 10
 			list.Selector = new(wire.Text(`{"type":"label","expression":"INSTANCE.metadata.zone = 'none'"}`))
 			c.Request("selected", list)
 		},

@@ -44,7 +44,8 @@ func subscriptions() scenario {
 				g.Expect(h).To(match.ReceiveMessage("a.push").Since("register-second").Where("with the two instances of the cluster", match.Only(h, "first", "second")))
 			}),
 			check("enabled-state-pushed", func(g gomega.Gomega, h engine.History) {
-				with, without := has(h, "second", true), has(h, "second", false)
+				with := has(h, "second", true)
+				without := has(h, "second", false)
 				g.Expect(h).To(match.HaveResponse("disable").Succeeding())
 				g.Expect(h).To(match.ReceiveMessage("a.push").Since("disable").Where("without the disabled instance", without))
 				g.Expect(h).To(match.ReceiveMessage("a.push").Since("enable").Where("with the enabled instance", with))

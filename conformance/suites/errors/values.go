@@ -20,13 +20,15 @@ func routes() scenario {
 		APIs:        suites.HTTP,
 		Run: func(s *client.Session) {
 			service := s.NewServiceIn("", "routes")
-			patch, unknown := s.API.GetService(service), s.API.GetService(service)
+			patch := s.API.GetService(service)
+			unknown := s.API.GetService(service)
 			patch.Method = http.MethodPatch
 			s.Send("wrong-method", patch)
 			unknown.Path += "/nothing"
 			s.Send("unknown-path", unknown)
 			body := s.API.CreateService(service, nil)
-			body.Query, body.Body = nil, `{"serviceName":"`+service.Name+`","groupName":"`+service.Group+`"}`
+			body.Query = nil
+			body.Body = `{"serviceName":"` + service.Name + `","groupName":"` + service.Group + `"}`
 			body.Header = map[string]string{"Content-Type": "application/json"}
 			s.Send("json", body)
 			s.AwaitVisible()

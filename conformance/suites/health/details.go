@@ -32,7 +32,9 @@ func httpChecks() scenario {
 			service := s.NewServiceIn("", "http-checks")
 			s.CreateService(exact.Prepare, service, nil)
 			s.Send(exact.Prepare, s.API.UpdateCluster(service, api.DefaultCluster, api.HealthChecks{Checker: `{"type":"HTTP","path":"/"}`}))
-			ok, empty, limited := s.NewEndpoint("ok"), s.NewEndpoint("empty"), s.NewEndpoint("limited")
+			ok := s.NewEndpoint("ok")
+			empty := s.NewEndpoint("empty")
+			limited := s.NewEndpoint("limited")
 			ok.Open(nil)
 			empty.Open(alternating(http.StatusResetContent))
 			limited.Open(alternating(http.StatusTooManyRequests, http.StatusOK))
@@ -92,7 +94,8 @@ func firstSuccess() scenario {
 		ID:          "details.first-success",
 		Description: "A client subscribes a service over UDP, whose healthy persistent instance passes its checks.",
 		Run: func(s *client.Session) {
-			e, r := s.NewEndpoint("instance"), s.Receive("usual")
+			e := s.NewEndpoint("instance")
+			r := s.Receive("usual")
 			e.Open(nil)
 			i := e.Instance(s.NewServiceIn("", "first-success"))
 			r.Subscribe("subscribe", i.Service)

@@ -36,7 +36,8 @@ func flapping() scenario {
 			service := s.NewServiceIn("", "flapping")
 			s.CreateService("create", service, nil)
 			configure(s, "settings", service, api.HealthChecks{Checker: `{"type":"HTTP","path":"/health"}`})
-			healthy, unhealthy := s.NewEndpoint("healthy"), s.NewEndpoint("unhealthy")
+			healthy := s.NewEndpoint("healthy")
+			unhealthy := s.NewEndpoint("unhealthy")
 			healthy.Open(alternating(http.StatusServiceUnavailable, http.StatusOK, http.StatusOK)) // one late answer does no harm
 			unhealthy.Open(alternating(http.StatusOK, http.StatusNotFound))
 			s.Register("register-healthy", healthy.Instance(service))

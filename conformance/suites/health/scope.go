@@ -20,7 +20,8 @@ func scope() scenario {
 		APIs:        suites.AnyHTTP,
 		Run: func(s *client.Session) {
 			service := s.NewServiceIn("", "scope")
-			open, closed := s.NewEndpoint("open"), s.NewEndpoint("closed")
+			open := s.NewEndpoint("open")
+			closed := s.NewEndpoint("closed")
 			open.Open(nil)
 			s.CreateService("create", service, nil)
 			s.Send("settings", s.API.UpdateCluster(service, "other", api.HealthChecks{Checker: checkNothing}))

@@ -25,7 +25,8 @@ func settings() scenario {
 		APIs:        suites.AnyHTTP,
 		Run: func(s *client.Session) {
 			service := s.NewServiceIn("", "settings")
-			instance, other := s.NewEndpoint("instance"), s.NewEndpoint("other")
+			instance := s.NewEndpoint("instance")
+			other := s.NewEndpoint("other")
 			instance.Open(nil)
 			other.Open(nil)
 			s.CreateService("create", service, nil)
@@ -63,7 +64,8 @@ func byHand() scenario {
 		Description: "An administrator sets two persistent instances to unhealthy, one with health checks and one without.",
 		APIs:        suites.HTTP,
 		Run: func(s *client.Session) {
-			checked, unchecked := s.NewServiceIn("", "checked"), s.NewServiceIn("", "unchecked")
+			checked := s.NewServiceIn("", "checked")
+			unchecked := s.NewServiceIn("", "unchecked")
 			s.RecordValue("grouped", checked.Grouped())
 			s.CreateService("create", unchecked, nil)
 			configure(s, "none", unchecked, api.HealthChecks{Checker: checkNothing})
@@ -107,7 +109,9 @@ func switches() scenario {
 		Class: engine.Exclusive,
 		Run: func(s *client.Session) {
 			service := s.NewServiceIn("", "switches")
-			open, closed, started := s.NewEndpoint("open"), s.NewEndpoint("closed"), s.NewEndpoint("started")
+			open := s.NewEndpoint("open")
+			closed := s.NewEndpoint("closed")
+			started := s.NewEndpoint("started")
 			open.Open(nil)
 			started.Open(nil)
 			s.SetSwitch("off", client.HealthCheck, "false")

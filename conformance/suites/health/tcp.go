@@ -22,7 +22,10 @@ func tcp() scenario {
 		APIs: suites.AnyHTTP,
 		Run: func(s *client.Session) {
 			service := s.NewServiceIn("", "tcp")
-			open, closed, late, started := s.NewEndpoint("open"), s.NewEndpoint("closed"), s.NewEndpoint("late"), s.NewEndpoint("started")
+			open := s.NewEndpoint("open")
+			closed := s.NewEndpoint("closed")
+			late := s.NewEndpoint("late")
+			started := s.NewEndpoint("started")
 			open.Open(nil)
 			started.Open(nil)
 			s.Register("register", open.Instance(service))
@@ -84,7 +87,8 @@ func ephemeral() scenario {
 		Description: "An ephemeral and a persistent instance have open ports.",
 		APIs:        suites.AnyHTTP,
 		Run: func(s *client.Session) {
-			open, persistent := s.NewEndpoint("open"), s.NewEndpoint("persistent")
+			open := s.NewEndpoint("open")
+			persistent := s.NewEndpoint("persistent")
 			open.Open(nil)
 			persistent.Open(nil)
 			i := open.Instance(s.NewService("ephemeral")).With("ephemeral", "true")

@@ -97,7 +97,8 @@ func database() scenario {
 		APIs:        suites.AnyHTTP,
 		Run: func(s *client.Session) {
 			service := s.NewServiceIn("", "mysql")
-			instance, other := s.NewEndpoint("instance"), s.NewEndpoint("other")
+			instance := s.NewEndpoint("instance")
+			other := s.NewEndpoint("other")
 			instance.Open(nil)
 			other.Open(nil)
 			s.CreateService("create", service, nil)

@@ -63,7 +63,8 @@ func fullBeatOfKnown() scenario {
 		APIs:        suites.Legacy,
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewService("full"))
-			light, disabled := s.NewInstanceAs("light", i.Service), s.NewInstanceAs("disabled", i.Service)
+			light := s.NewInstanceAs("light", i.Service)
+			disabled := s.NewInstanceAs("disabled", i.Service)
 			s.Register("register", i.With("weight", "2").With("metadata", `{"a":"1"}`))
 			s.Register("register", light.With("weight", "2").With("metadata", `{"a":"1"}`).With("clusterName", "c2"))
 			s.Register("register", disabled.With("enabled", "false"))

@@ -61,7 +61,8 @@ func untilUnhealthy(s *client.Session, instances ...api.Instance) {
 			beaten = s.Now()
 			s.Beat("beat-companion", companion)
 		}
-		answer, all = s.SampleList(instances[0].Service), true
+		answer = s.SampleList(instances[0].Service)
+		all = true
 		for _, i := range instances {
 			all = all && answer.State(i.Address()) == api.Unhealthy
 		}

@@ -21,7 +21,8 @@ func sameNames() scenario {
 		APIs:        suites.HTTP,
 		Run: func(s *client.Session) {
 			base := s.NewService("same-name")
-			group, namespace := s.Name("group"), s.Name("ns")
+			group := s.Name("group")
+			namespace := s.Name("ns")
 			all := []api.Service{
 				base,
 				s.CleanUpAfter(api.Service{Group: group, Name: base.Name}),

@@ -164,7 +164,8 @@ func instanceMetadata() scenario {
 		APIs:        []*api.Version{api.V1, api.V3},
 		Run: func(s *client.Session) {
 			v := s.NewService("operational")
-			soon, late := s.NewInstanceAs("soon", v), s.NewInstanceAs("late", v)
+			soon := s.NewInstanceAs("soon", v)
+			late := s.NewInstanceAs("late", v)
 			s.Register("register", soon)
 			s.Register("register", late)
 			s.AwaitVisible()

@@ -116,7 +116,9 @@ func batch() scenario {
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
 			service := s.NewServiceIn("public", "batch")
-			one, two, three := s.NewInstanceAs("one", service), s.NewInstanceAs("two", service), s.NewInstanceAs("three", service)
+			one := s.NewInstanceAs("one", service)
+			two := s.NewInstanceAs("two", service)
+			three := s.NewInstanceAs("three", service)
 			c := s.Connect("a")
 			c.Register("register-before", three)
 			s.AwaitVisible()

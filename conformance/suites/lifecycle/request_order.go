@@ -35,7 +35,8 @@ func requestOrderOverGRPC() scenario {
 }
 
 func sendQuickly(s *client.Session, first, second api.Service, r client.Registrar) {
-	stopped, restarted := s.NewInstanceAs("stopped", first), s.NewInstance(second)
+	stopped := s.NewInstanceAs("stopped", first)
+	restarted := s.NewInstance(second)
 	for _, i := range []api.Instance{stopped, restarted} {
 		r.Register("register", i)
 		r.Deregister("deregister", i)

@@ -25,7 +25,8 @@ func oneAddress() scenario {
 		APIs:        suites.HTTP,
 		Run: func(s *client.Session) {
 			first := s.NewServiceIn(s.Name("ns"), "places")
-			group, namespace := s.Name("other-group"), s.Name("other-ns")
+			group := s.Name("other-group")
+			namespace := s.Name("other-ns")
 			all := []api.Service{
 				first,
 				s.CleanUpAfter(api.Service{Namespace: first.Namespace, Group: group, Name: first.Name}),

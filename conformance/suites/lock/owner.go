@@ -23,7 +23,8 @@ func (h holder) as(name, lockType string) owner {
 
 func (o owner) instance(lease time.Duration) *wire.LockInstance {
 	instance := o.holder.instance("lock", lease)
-	instance.Owner, instance.LockType = new(wire.Text(o.name)), new(wire.Text(o.lockType))
+	instance.Owner = new(wire.Text(o.name))
+	instance.LockType = new(wire.Text(o.lockType))
 	return instance
 }
 
@@ -34,7 +35,8 @@ func (o owner) release(step string) { o.send(step, wire.LockRelease, o.instance(
 // wait joins the queue of the lock. A client in the queue sets retry when it asks again after a notification.
 func (o owner) wait(step string, retry bool) {
 	instance := o.instance(lease)
-	instance.WaitTime, instance.WaiterRetry = wire.Int(lease.Milliseconds()), wire.Bool(retry)
+	instance.WaitTime = wire.Int(lease.Milliseconds())
+	instance.WaiterRetry = wire.Bool(retry)
 	o.send(step, wire.LockAcquire, instance)
 }
 
@@ -51,7 +53,9 @@ func ownership(variant, lockType string) scenario {
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
 			shared := connect(s, "a")
-			first, thread, other := shared.as("first", lockType), shared.as("thread", lockType), connect(s, "b").as("other", lockType)
+			first := shared.as("first", lockType)
+			thread := shared.as("thread", lockType)
+			other := connect(s, "b").as("other", lockType)
 			first.acquire("acquire")
 			for _, o := range []owner{thread, other} {
 				o.release("foreign-release")
@@ -81,7 +85,8 @@ func renewal() scenario {
 		Description: "The owner of a lock and another client renew it, and the other asks for it after the end of the first lease.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
-			a, b := connect(s, "a").as("first", wire.LockReentrant), connect(s, "b").as("other", wire.LockReentrant)
+			a := connect(s, "a").as("first", wire.LockReentrant)
+			b := connect(s, "b").as("other", wire.LockReentrant)
 			start := s.Now()
 			a.send("acquire", wire.LockAcquire, a.instance(short))
 			acquired := s.Now()
@@ -140,7 +145,8 @@ func disconnection() scenario {
 		Description: "A client closes its connection while it holds a lock, and another asks for the lock until it gets it.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
-			a, b := connect(s, "a").as("first", wire.LockReentrant), connect(s, "b").as("other", wire.LockReentrant)
+			a := connect(s, "a").as("first", wire.LockReentrant)
+			b := connect(s, "b").as("other", wire.LockReentrant)
 			a.acquire("acquire")
 			b.acquire("held")
 			a.Close()

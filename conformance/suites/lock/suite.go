@@ -45,7 +45,8 @@ type holder struct {
 
 // connect ends the scenario if the server has no locks.
 func connect(s *client.Session, name string) holder {
-	c, setup := s.Dial(name), client.NamingSetup()
+	c := s.Dial(name)
+	setup := client.NamingSetup()
 	setup.Labels["module"] = "lock"
 	c.SetUp(setup)
 	s.Assume(c.Announces("lock"), "the server does not announce the ability lock")

@@ -21,7 +21,8 @@ func batch() scenario {
 		APIs:        suites.HTTP,
 		Run: func(s *client.Session) {
 			service := s.NewService("batch")
-			named, other := s.NewInstanceAs("named", service), s.NewInstanceAs("other", service)
+			named := s.NewInstanceAs("named", service)
+			other := s.NewInstanceAs("other", service)
 			s.Register("register", named.With("metadata", "a=1"))
 			s.Register("register", other.With("metadata", "a=1"))
 			untilListed(s, named, other)

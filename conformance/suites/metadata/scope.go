@@ -24,7 +24,8 @@ func scope() scenario {
 		APIs:        suites.HTTP,
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewService("scope")).With("metadata", `{"a":"1"}`)
-			neighbour, elsewhere := s.NewNeighbour("neighbour", i), i
+			neighbour := s.NewNeighbour("neighbour", i)
+			elsewhere := i
 			elsewhere.Service = s.NewServiceIn("", "scope")
 			s.Register("register", i.With("healthy", "false"))
 			s.Register("register", neighbour)

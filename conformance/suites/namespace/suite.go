@@ -53,7 +53,8 @@ func lifecycle() scenario {
 		Description: "Two namespaces are created, and one with an invalid id. The first is renamed and deleted twice.",
 		APIs:        suites.HTTP,
 		Run: func(s *client.Session) {
-			id, other := s.NewNamespace("first"), s.NewNamespace("other")
+			id := s.NewNamespace("first")
+			other := s.NewNamespace("other")
 			s.CreateNamespace("create", other)
 			s.CreateNamespace("create", id)
 			s.CreateNamespace("invalid", id+"/a b")
@@ -71,7 +72,8 @@ func lifecycle() scenario {
 				g.Expect(h).To(match.ListNamespace("created", match.Fact(h, "first"), true))
 			}),
 			check("renamed", func(g gomega.Gomega, h engine.History) {
-				id, other := match.Fact(h, "first"), match.Fact(h, "other")
+				id := match.Fact(h, "first")
+				other := match.Fact(h, "other")
 				g.Expect(h).To(match.HaveLastResponse("renamed").Satisfying("the new name only for "+id, func(a match.Answer) bool {
 					return find(a.Answer, id).Name == newName && find(a.Answer, other).Name == other
 				}))
@@ -94,13 +96,17 @@ func isolation(v *api.Version) scenario {
 		ID:          "namespace.isolation",
 		Description: "Two new namespaces get a service and a configuration of the same names. The second is then deleted.",
 		Run: func(s *client.Session) {
-			admin, configs, config := s.Administration(), s.Configs("client", v), s.NewConfig("config")
-			register, list := s.Register, func(step string, service api.Service) api.Answer {
+			admin := s.Administration()
+			configs := s.Configs("client", v)
+			config := s.NewConfig("config")
+			register := s.Register
+			list := func(step string, service api.Service) api.Answer {
 				return s.Send("a."+step, s.API.ListInstances(service))
 			}
 			if v == api.GRPC {
 				c := s.Connect("a")
-				register, list = c.Register, func(step string, service api.Service) api.Answer { return c.Query(step, service) }
+				register = c.Register
+				list = func(step string, service api.Service) api.Answer { return c.Query(step, service) }
 			}
 			instances := map[string]api.Instance{}
 			for _, name := range namespaces {
@@ -147,7 +153,8 @@ func public(v *api.Version) scenario {
 		ID:          "namespace.public",
 		Description: "A configuration is published without a namespace, and read in the namespace public.",
 		Run: func(s *client.Session) {
-			c, config := s.Configs("client", v), s.NewConfig("config")
+			c := s.Configs("client", v)
+			config := s.NewConfig("config")
 			config.Namespace = ""
 			c.Put("publish", config, content)
 			config.Namespace = api.DefaultNamespace

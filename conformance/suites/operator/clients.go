@@ -30,14 +30,16 @@ func clients() scenario {
 			s.RecordValue("connection", registered)
 
 			inspect := s.API.InspectClients
-			ofInstance, ofConnection := [2]string{"clientId", i.Address() + "#true"}, [2]string{"clientId", registered}
+			ofInstance := [2]string{"clientId", i.Address() + "#true"}
+			ofConnection := [2]string{"clientId", registered}
 			all := read(s, "all", inspect("/list")) // it has no pages
 			s.Require(all.IsMissing() || all.Err == "", "a list of all clients that can be read is needed: %s", all.Err)
 			read(s, "of-instance", inspect(""), ofInstance)
 			read(s, "of-connection", inspect(""), ofConnection)
 			read(s, "registered", inspect("/publish/list"), ofInstance)
 			read(s, "subscribed", inspect("/subscribe/list"), ofConnection)
-			group, name := [2]string{"groupName", i.Service.Group}, [2]string{"serviceName", i.Service.Name}
+			group := [2]string{"groupName", i.Service.Group}
+			name := [2]string{"serviceName", i.Service.Name}
 			read(s, "publishers", inspect("/service/publisher/list"), group, name, [2]string{"ip", i.IP}, [2]string{"port", strconv.Itoa(i.Port)})
 			read(s, "all-publishers", inspect("/service/publisher/list"), group, name)
 			read(s, "subscribers", inspect("/service/subscriber/list"), group, name)
@@ -87,7 +89,8 @@ func responsibleServer() scenario {
 		APIs:        []*api.Version{api.V1, api.V3},
 		Run: func(s *client.Session) {
 			const port = 8080
-			ip, request := [2]string{"ip", s.IP(port)}, s.API.GetResponsible()
+			ip := [2]string{"ip", s.IP(port)}
+			request := s.API.GetResponsible()
 			for _, step := range []string{"first", "second"} {
 				read(s, step, request, ip, [2]string{"port", strconv.Itoa(port)})
 			}

@@ -23,7 +23,9 @@ func limits() scenario {
 		APIs:        suites.GRPC,
 		Class:       engine.Exclusive,
 		Run: func(s *client.Session) {
-			a, b, blocked := s.Connect("a"), s.Connect("b"), s.Name("blocked")
+			a := s.Connect("a")
+			b := s.Connect("b")
+			blocked := s.Name("blocked")
 			setLimits(s, "total", `{"countLimit":1}`, `"countLimit":1,`)
 			tryToConnect(s, "surplus", s.Name("app"))
 			awaitReset(s, a, b)
@@ -56,7 +58,8 @@ func setLimits(s *client.Session, step, rule, part string) {
 // tryToConnect sets up a connection for an application, and sends health checks until the server serves or rejects it.
 func tryToConnect(s *client.Session, name, application string) {
 	const patience = 5 * time.Second
-	c, setup := s.Dial(name), client.NamingSetup()
+	c := s.Dial(name)
+	setup := client.NamingSetup()
 	setup.Labels["AppName"] = wire.Text(application)
 	c.Request("server-check", wire.ServerCheckRequest{Request: wire.NewRequest(wire.ModuleInternal)})
 	c.OpenStream()

@@ -24,7 +24,8 @@ func changes(t transport) scenario {
 		APIs:        t.apis,
 		Run: func(s *client.Session) {
 			first := s.NewInstanceAs("first", s.NewServiceIn("public", "changing"))
-			second, third := s.NewInstance(first.Service), s.NewInstanceAs("third", first.Service)
+			second := s.NewInstance(first.Service)
+			third := s.NewInstanceAs("third", first.Service)
 			s.Register("register", first)
 			repeat := t.subscribe(s, "a", first.Service)
 			s.AwaitVisible()

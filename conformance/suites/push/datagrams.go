@@ -23,7 +23,9 @@ func datagrams() scenario {
 			second := s.NewInstanceAs("second", service).With("clusterName", "two")
 			s.Register("register", first)
 			s.AwaitVisible()
-			a, one, unknown := s.Receive("a"), s.Receive("one"), s.Receive("unknown")
+			a := s.Receive("a")
+			one := s.Receive("one")
+			unknown := s.Receive("unknown")
 			unknown.Agent = "curl/8.5.0"
 			subscribe := func() {
 				a.Subscribe("subscribe", service)

@@ -15,8 +15,10 @@ func details() []scenario {
 			i := s.NewInstance(s.NewService("pushes"))
 			s.Register(exact.Prepare, i)
 			s.Receive("usual").Subscribe("subscribe", i.Service)
-			major, snapshot := s.Receive("major"), s.Receive("snapshot")
-			major.Agent, snapshot.Agent = "Nacos-Java-Client:v2", "Nacos-Java-Client:v0.1.0.1"
+			major := s.Receive("major")
+			snapshot := s.Receive("snapshot")
+			major.Agent = "Nacos-Java-Client:v2"
+			snapshot.Agent = "Nacos-Java-Client:v0.1.0.1"
 			major.Subscribe("subscribe", i.Service)
 			snapshot.Subscribe("subscribe", i.Service)
 			s.AwaitVisible()

@@ -23,7 +23,8 @@ func health() scenario {
 		Description: "Two clients subscribe a service each over UDP. An instance of one service becomes unhealthy after 3 s without heartbeats and is removed after 9 s; one of the other service becomes unhealthy and sends a heartbeat.",
 		APIs:        suites.AnyHTTP,
 		Run: func(s *client.Session) {
-			silent, revived := s.NewInstanceAs("silent", s.NewService("silent")), s.NewInstanceAs("revived", s.NewService("revived"))
+			silent := s.NewInstanceAs("silent", s.NewService("silent"))
+			revived := s.NewInstanceAs("revived", s.NewService("revived"))
 			a, b := s.Receive("a"), s.Receive("b")
 			for _, i := range []api.Instance{silent, revived} { // if no instance is healthy, lists show all as healthy
 				s.Register("register-healthy", s.NewInstanceAs("healthy", i.Service).With("metadata", lasting))

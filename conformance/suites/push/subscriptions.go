@@ -24,7 +24,8 @@ func polling() scenario {
 		APIs:        suites.AnyHTTP,
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewService("polled"))
-			polling, silent := s.Receive("polling"), s.Receive("silent")
+			polling := s.Receive("polling")
+			silent := s.Receive("silent")
 			start := s.Now()
 			silent.Subscribe("subscribe", i.Service)
 			s.Repeat(interval, 3*interval, func() { polling.Subscribe("subscribe", i.Service) })

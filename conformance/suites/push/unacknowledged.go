@@ -23,8 +23,11 @@ func unacknowledged() scenario {
 		Description: "Two gRPC connections subscribe a service, whose instance registers twice, the second time with other metadata. One of them acknowledges the pushes, the other does not respond. A third connection rejects a push for another service.",
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
-			i, other := s.NewInstance(s.NewServiceIn("public", "unacknowledged")), s.NewInstanceAs("other", s.NewServiceIn("public", "rejected"))
-			responding, silent, rejecting := s.Connect("responding"), s.Connect("silent"), s.Connect("rejecting")
+			i := s.NewInstance(s.NewServiceIn("public", "unacknowledged"))
+			other := s.NewInstanceAs("other", s.NewServiceIn("public", "rejected"))
+			responding := s.Connect("responding")
+			silent := s.Connect("silent")
+			rejecting := s.Connect("rejecting")
 			responding.Subscribe("subscribe", i.Service, true)
 			silent.Subscribe("subscribe", i.Service, true)
 			rejecting.Subscribe("subscribe", other.Service, true)
@@ -70,7 +73,9 @@ func unacknowledgedDatagram() scenario {
 		Run: func(s *client.Session) {
 			i := s.NewInstanceAs("once", s.NewService("once")).With("metadata", lasting)
 			changing := s.NewInstance(s.NewService("changing"))
-			responding, silent, forgetful := s.Receive("responding"), s.Receive("silent"), s.Receive("forgetful")
+			responding := s.Receive("responding")
+			silent := s.Receive("silent")
+			forgetful := s.Receive("forgetful")
 			responding.Subscribe("subscribe", i.Service)
 			silent.Subscribe("subscribe", i.Service)
 			forgetful.Subscribe("subscribe", changing.Service)

@@ -59,7 +59,8 @@ func restartWithData(s *client.Session) {
 		return i
 	}
 	register("kept", service, "false")
-	removed, persistent := register("removed", service, "false"), register("persistent", service, "false")
+	removed := register("removed", service, "false")
+	persistent := register("persistent", service, "false")
 	ephemeral := register("ephemeral", s.NewService("updated"), "true")
 	s.AwaitVisible()
 	s.Update("update-persistent", persistent.With("weight", "2").With("metadata", `{"a":"2"}`))

@@ -37,7 +37,8 @@ func readSimilarNames(s *client.Session, read reader) {
 	for _, cluster := range []string{"east", "east-2", "EAST"} {
 		s.Register("register", s.NewInstanceAs(cluster, zoned).With("clusterName", cluster))
 	}
-	lower, upper := s.NewService("orders"), s.NewService("ORDERS")
+	lower := s.NewService("orders")
+	upper := s.NewService("ORDERS")
 	s.Register("register", s.NewInstanceAs("lower", lower))
 	s.Register("register", s.NewInstanceAs("upper", upper))
 	s.AwaitVisible()

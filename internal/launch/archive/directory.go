@@ -49,7 +49,8 @@ func clean(name string) string { return path.Clean(strings.ReplaceAll(name, `\`,
 
 func (d *directory) write(e entry) error {
 	isDir := e.mode.IsDir() || strings.HasSuffix(e.name, `\`)
-	e.name, e.target = clean(e.name), clean(e.target)
+	e.name = clean(e.name)
+	e.target = clean(e.target)
 	switch {
 	case max(len(e.name), len(e.target)) > maxName || strings.Count(e.name, "/") >= maxDepth:
 		return inputfile.Exceeded("a path of at most %d levels and %s", maxDepth, inputfile.Size(maxName))

@@ -136,12 +136,14 @@ func (c *Cluster) reachDatabase(ctx context.Context) error {
 		return nil
 	}
 	gateway, isLocal := c.engine.Gateway(ctx)
-	listenAt, reachedAs := gateway.String(), gateway.String()
+	listenAt := gateway.String()
+	reachedAs := gateway.String()
 	switch {
 	case c.engine.Host != "127.0.0.1":
 		return fmt.Errorf("--mysql: expected a Docker engine on this machine, found one at %s: name a database with --env", c.engine.Host)
 	case !isLocal: // an engine in a virtual machine, such as Docker Desktop
-		listenAt, reachedAs = "127.0.0.1", "host.docker.internal"
+		listenAt = "127.0.0.1"
+		reachedAs = "host.docker.internal"
 	}
 	l, err := net.Listen("tcp4", listenAt+":0")
 	if err != nil {

@@ -75,7 +75,8 @@ func (d *Distribution) readVersion() error {
 	defer jar.Close()
 	for _, file := range jar.File {
 		if found := configLibrary.FindStringSubmatch(file.Name); found != nil {
-			d.configLibrary, d.Version = file.Name, found[1]
+			d.configLibrary = file.Name
+			d.Version = found[1]
 			return nil
 		}
 	}

@@ -85,9 +85,13 @@ func (d *Distribution) properties(p process.Place, s Settings) map[string]string
 			all[name] = value
 		}
 	}
-	port, contextPath, headerSize := "server.port", "server.servlet.contextPath", "server.max-http-header-size"
+	port := "server.port"
+	contextPath := "server.servlet.contextPath"
+	headerSize := "server.max-http-header-size"
 	if d.Since(3) {
-		port, contextPath, headerSize = "nacos.server.main.port", "nacos.server.contextPath", "server.max-http-request-header-size"
+		port = "nacos.server.main.port"
+		contextPath = "nacos.server.contextPath"
+		headerSize = "server.max-http-request-header-size"
 	}
 	set(strconv.Itoa(int(p.Address.Port())), port)
 	set(s.ContextPath, contextPath)

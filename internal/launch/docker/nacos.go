@@ -80,13 +80,18 @@ func (n Nacos) Variables() map[string]string {
 	}
 	maps.Copy(env, Authentication(n.Password != ""))
 	if db := n.Database; db.Name != "" {
-		env["SPRING_DATASOURCE_PLATFORM"], env["MYSQL_DATABASE_NUM"] = "mysql", "1"
+		env["SPRING_DATASOURCE_PLATFORM"] = "mysql"
+		env["MYSQL_DATABASE_NUM"] = "1"
 		env["MYSQL_SERVICE_HOST"], env["MYSQL_SERVICE_PORT"], _ = net.SplitHostPort(db.Address)
-		env["MYSQL_SERVICE_DB_NAME"], env["MYSQL_SERVICE_DB_PARAM"] = db.Name, db.Parameters
-		env["MYSQL_SERVICE_USER"], env["MYSQL_SERVICE_PASSWORD"] = db.User, db.Password
+		env["MYSQL_SERVICE_DB_NAME"] = db.Name
+		env["MYSQL_SERVICE_DB_PARAM"] = db.Parameters
+		env["MYSQL_SERVICE_USER"] = db.User
+		env["MYSQL_SERVICE_PASSWORD"] = db.Password
 	}
 	if len(n.Members) > 1 {
-		env["MODE"], env["PREFER_HOST_MODE"], env["NACOS_SERVERS"] = "cluster", "hostname", strings.Join(n.Members, " ")
+		env["MODE"] = "cluster"
+		env["PREFER_HOST_MODE"] = "hostname"
+		env["NACOS_SERVERS"] = strings.Join(n.Members, " ")
 		if n.Database.Name == "" && n.Env["SPRING_DATASOURCE_PLATFORM"] == "" {
 			env["EMBEDDED_STORAGE"] = "embedded"
 			env["NACOS_NAMESPACE_MIGRATE_RETRY_TIMES"] = "60" // by default, Nacos 3 ends if the first election takes more than 4 s

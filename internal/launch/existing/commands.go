@@ -32,7 +32,8 @@ func parseCommands(values []string, size int) (map[cluster.Kind]command, error) 
 	if err != nil {
 		return nil, err
 	}
-	commands, unused := map[cluster.Kind]command{}, maps.Clone(given)
+	commands := map[cluster.Kind]command{}
+	unused := maps.Clone(given)
 	for _, kind := range slices.Sorted(maps.Keys(undoNames)) {
 		name := string(kind)
 		c := command{inject: given[name]}

@@ -69,7 +69,8 @@ func (c *Cluster) calls(f cluster.Fault) (calls []map[string]string) {
 	for _, link := range f.Links(len(c.nodes)) {
 		values := c.values(f, link.From)
 		host, port := c.address(link.To)
-		values["{peer}"], values["{peer-host}"] = strconv.Itoa(link.To), host
+		values["{peer}"] = strconv.Itoa(link.To)
+		values["{peer-host}"] = host
 		if !command.perPort() {
 			calls = append(calls, values)
 			continue

@@ -37,7 +37,8 @@ var ErrOfClients = errors.New("clients cause this fault, not the cluster")
 // OnEach injects the parts of a fault at the same time, for example one for each node. If one fails, it undoes all for which inject
 // has returned an Undo. The result undoes each part until that succeeds once, and joins their effects.
 func OnEach[T any](ctx context.Context, parts []T, inject func(T) (cluster.Undo, error)) (cluster.Undo, error) {
-	undos, effects := make([]cluster.Undo, len(parts)), make([]cluster.Effect, len(parts))
+	undos := make([]cluster.Undo, len(parts))
+	effects := make([]cluster.Effect, len(parts))
 	var mu sync.Mutex
 	undo := func(ctx context.Context) (cluster.Effect, error) {
 		mu.Lock()

@@ -30,7 +30,8 @@ func ParseDSN(dsn string) (*driver.Config, error) {
 		return nil, errors.New("expected start, or a server with a user such as root:password@tcp(127.0.0.1:3306)/")
 	}
 	c.Passwd = cmp.Or(c.Passwd, os.Getenv("MYSQL_PWD"))
-	c.DBName, c.MultiStatements = "", false
+	c.DBName = ""
+	c.MultiStatements = false
 	return c, nil
 }
 
@@ -46,9 +47,12 @@ func parseURL(text string) (*driver.Config, error) {
 		return nil, errors.New("no URL of a MySQL server")
 	}
 	password, _ := u.User.Password()
-	c, query := driver.NewConfig(), u.Query()
-	c.Net, c.Addr = "tcp", net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), "3306"))
-	c.User, c.Passwd = cmp.Or(u.User.Username(), query.Get("user")), cmp.Or(password, query.Get("password"))
+	c := driver.NewConfig()
+	query := u.Query()
+	c.Net = "tcp"
+	c.Addr = net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), "3306"))
+	c.User = cmp.Or(u.User.Username(), query.Get("user"))
+	c.Passwd = cmp.Or(password, query.Get("password"))
 	c.TLSConfig = cmp.Or(query.Get("tls"), query.Get("useSSL"))
 	return c, nil
 }
@@ -56,7 +60,10 @@ func parseURL(text string) (*driver.Config, error) {
 // connect returns a pool of connections that use a schema, or none.
 func connect(server *driver.Config, schema string) (*sql.DB, error) {
 	c := server.Clone()
-	c.DBName, c.Logger, c.Timeout, c.ReadTimeout = schema, &driver.NopLogger{}, 10*time.Second, time.Minute
+	c.DBName = schema
+	c.Logger = &driver.NopLogger{}
+	c.Timeout = 10 * time.Second
+	c.ReadTimeout = time.Minute
 	connector, err := driver.NewConnector(c)
 	if err != nil {
 		return nil, err

@@ -55,7 +55,8 @@ func Create(ctx context.Context, server *driver.Config, stays bool, script Scrip
 				changes = append(changes, statement)
 			}
 		}
-		s.changes, earlier = append(s.changes, changes), slices.Concat(earlier, next)
+		s.changes = append(s.changes, changes)
+		earlier = slices.Concat(earlier, next)
 	}
 	if err := execute(ctx, server, "DO 1"); err != nil {
 		return nil, fmt.Errorf("expected a MySQL server at %s that accepts the user %s: %w", server.Addr, server.User, err)

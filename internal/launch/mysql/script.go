@@ -62,13 +62,16 @@ func split(text, separator string) (parts []string) {
 		isBlank := strings.TrimSpace(t) == "" || strings.HasPrefix(t, "/*") || strings.HasPrefix(t, "--") || t[0] == '#'
 		switch {
 		case t == separator && depth == 0:
-			parts, part = append(parts, string(bytes.TrimSpace(part))), nil
+			parts = append(parts, string(bytes.TrimSpace(part)))
+			part = nil
 		case t == ")" && depth == 0:
 			text = ""
 		case t == "(":
-			part, depth = append(part, t...), depth+1
+			part = append(part, t...)
+			depth = depth + 1
 		case t == ")":
-			part, depth = append(part, t...), depth-1
+			part = append(part, t...)
+			depth = depth - 1
 		case isBlank:
 			part = append(bytes.TrimSuffix(part, []byte(" ")), ' ')
 		default:

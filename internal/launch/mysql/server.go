@@ -51,7 +51,8 @@ func Installed() string {
 // Start runs the program with its files in dir, or without a program a container. The server has a random password.
 func Start(ctx context.Context, program, dir string) (*Server, error) {
 	s := &Server{Config: driver.NewConfig()}
-	s.Config.Net, s.Config.Passwd = "tcp", rand.Text()
+	s.Config.Net = "tcp"
+	s.Config.Passwd = rand.Text()
 	var err error
 	if program != "" {
 		err = s.startProcess(ctx, program, dir)
@@ -94,8 +95,10 @@ func (s *Server) startProcess(ctx context.Context, program, dir string) error {
 	if err != nil {
 		return err
 	}
-	s.Config.User, s.Config.Addr = "nacos", address.String()
-	place, accounts := process.Place{Home: dir}, filepath.Join(dir, "accounts.sql")
+	s.Config.User = "nacos"
+	s.Config.Addr = address.String()
+	place := process.Place{Home: dir}
+	accounts := filepath.Join(dir, "accounts.sql")
 	sql := fmt.Sprintf("CREATE USER 'nacos'@'127.0.0.1' IDENTIFIED BY '%s';\nGRANT ALL ON `%s%%`.* TO 'nacos'@'127.0.0.1';\n",
 		s.Config.Passwd, namePrefix)
 	if err := os.WriteFile(accounts, []byte(sql), 0o600); err != nil {
@@ -115,7 +118,8 @@ func (s *Server) startProcess(ctx context.Context, program, dir string) error {
 	if err != nil {
 		return err
 	}
-	s.Closer, s.ended = server, func(context.Context) string { return describeEnd(server.Status(), server.Tail) }
+	s.Closer = server
+	s.ended = func(context.Context) string { return describeEnd(server.Status(), server.Tail) }
 	if err := server.Start(); err != nil {
 		return err
 	}
@@ -155,7 +159,8 @@ func (s *Server) startContainer(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	s.Closer, s.Config.User = engine, "root"
+	s.Closer = engine
+	s.Config.User = "root"
 	if err := engine.Pull(ctx, Image); err != nil {
 		return err
 	}

@@ -88,7 +88,8 @@ func (c *Capture) rotate() (err error) {
 // WriteCapture writes the packets of a period that are still kept, in the pcap format. The switch goes on meanwhile.
 func (c *Capture) WriteCapture(w io.Writer, from, to time.Time) error {
 	c.mu.Lock()
-	segments, err := slices.Clone(c.segments), errors.Join(c.err, c.buffer.Flush())
+	segments := slices.Clone(c.segments)
+	err := errors.Join(c.err, c.buffer.Flush())
 	c.mu.Unlock()
 	if err != nil {
 		return fmt.Errorf("capture packets: %w", err)

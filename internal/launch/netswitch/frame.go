@@ -26,7 +26,9 @@ func (f frame) destination() netip.Addr {
 // hasPort reports whether an IPv4 packet is from or to a port of TCP or UDP.
 func (f frame) hasPort(port int) bool {
 	ip := f[ethernetHeader:]
-	header, fragmentOffset, protocol := 4*int(ip[0]&0x0f), binary.BigEndian.Uint16(ip[6:])&0x1fff, ip[9]
+	header := 4 * int(ip[0]&0x0f)
+	fragmentOffset := binary.BigEndian.Uint16(ip[6:]) & 0x1fff
+	protocol := ip[9]
 	if protocol != protocolTCP && protocol != protocolUDP || fragmentOffset != 0 || len(ip) < header+4 {
 		return false
 	}

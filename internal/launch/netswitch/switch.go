@@ -40,7 +40,8 @@ func New(hosts []Host, seed uint64, capture *Capture) *Switch {
 			if from.Captured && to.Captured {
 				l.capture = capture
 			}
-			s.links[i], routes[to.Address] = append(s.links[i], l), l
+			s.links[i] = append(s.links[i], l)
+			routes[to.Address] = l
 		}
 		s.readers.Go(func() { forward(from.Device, routes) })
 	}

@@ -82,7 +82,8 @@ func Start(ctx context.Context, o Options) (cluster.Cluster, error) {
 func (c *processes) probe() {
 	if !c.options.ForFaults {
 		c.noNamespaces = errors.New("the nodes were not started for faults")
-		c.noNetwork, c.noClock = c.noNamespaces, c.noNamespaces
+		c.noNetwork = c.noNamespaces
+		c.noClock = c.noNamespaces
 		return
 	}
 	s, err := supervisor.Start(supervisor.Config{Namespaces: true, Disks: []string{c.dir.Path}})
@@ -119,7 +120,9 @@ func (c *processes) launch() error {
 		place.Members = append(place.Members, address.String())
 	}
 	for i, address := range addresses {
-		place.Node, place.Address, place.Home = i, address, filepath.Join(c.dir.Path, fmt.Sprint("node-", i))
+		place.Node = i
+		place.Address = address
+		place.Home = filepath.Join(c.dir.Path, fmt.Sprint("node-", i))
 		if err := c.addNode(place); err != nil {
 			return fmt.Errorf("node %d: %w", i, err)
 		}
@@ -157,9 +160,11 @@ func (c *processes) reachDatabase() (process.Database, error) {
 	if direct, possible := db.Direct(); possible && !c.options.ForFaults {
 		return direct, nil
 	}
-	host, config := "127.0.0.1", net.ListenConfig{}
+	host := "127.0.0.1"
+	config := net.ListenConfig{}
 	if c.network != nil {
-		host, config.Control = clientHost.String(), c.network.clients.Control
+		host = clientHost.String()
+		config.Control = c.network.clients.Control
 	}
 	l, err := config.Listen(context.Background(), "tcp4", host+":0")
 	if err != nil {
@@ -170,7 +175,8 @@ func (c *processes) reachDatabase() (process.Database, error) {
 
 // addNode makes all that a node needs before it starts.
 func (c *processes) addNode(place process.Place) (err error) {
-	n, o := &node{}, process.Options{Place: place, Program: c.options.Program}
+	n := &node{}
+	o := process.Options{Place: place, Program: c.options.Program}
 	if o.Log, err = c.options.LogFile(cmp.Or(c.options.LogDir, c.dir.Path), place.Node); err != nil {
 		return err
 	}
@@ -178,11 +184,13 @@ func (c *processes) addNode(place process.Place) (err error) {
 		o.Config.Grace = process.StopTime
 	}
 	if c.noNamespaces == nil {
-		o.Config.Namespaces, o.Config.Disks = true, []string{place.Data()}
+		o.Config.Namespaces = true
+		o.Config.Disks = []string{place.Data()}
 	}
 	if c.noClock == nil {
 		n.clock = clock(place.Home + ".clock")
-		o.Env, o.Config.Disks = n.clock.env(c.libfaketime), append(o.Config.Disks, sharedMemory)
+		o.Env = n.clock.env(c.libfaketime)
+		o.Config.Disks = append(o.Config.Disks, sharedMemory)
 		if err := n.clock.set(0); err != nil {
 			return err
 		}

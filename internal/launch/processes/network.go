@@ -44,7 +44,8 @@ func newNetwork(dir string) (*network, error) {
 
 // next completes the configuration of the next node's supervisor, which the caller then passes to add.
 func (n *network) next(config supervisor.Config) supervisor.Config {
-	config.Namespaces, config.Address = true, netip.PrefixFrom(nodeHost(len(n.nodes)), subnetBits)
+	config.Namespaces = true
+	config.Address = netip.PrefixFrom(nodeHost(len(n.nodes)), subnetBits)
 	return config
 }
 
@@ -73,7 +74,8 @@ func (n *network) inject(f cluster.Fault) cluster.Undo {
 	}
 	var rules []netswitch.Rule
 	for _, link := range f.Links(len(n.nodes)) {
-		rule.From, rule.To = link.From, link.To
+		rule.From = link.From
+		rule.To = link.To
 		rules = append(rules, rule)
 	}
 	remove := n.links.Add(rules...)

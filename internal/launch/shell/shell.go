@@ -49,7 +49,9 @@ func Run(ctx context.Context, command, dir string, env []string) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, timeLimit, fmt.Errorf("no end after %v", timeLimit))
 	defer cancel()
 	cmd := newCommand(ctx, command)
-	cmd.Dir, cmd.Stdout, cmd.Stderr = dir, output, output
+	cmd.Dir = dir
+	cmd.Stdout = output
+	cmd.Stderr = output
 	cmd.Env = append(cmd.Environ(), env...)
 	if err = cmd.Run(); err == nil {
 		return nil

@@ -48,7 +48,8 @@ func New(t testing.TB) *Authority {
 	a := &Authority{t: t, Pool: x509.NewCertPool()}
 	name := pkix.Name{CommonName: "Test authority " + rand.Text()}
 	own := a.sign(&x509.Certificate{Subject: name, IsCA: true, KeyUsage: x509.KeyUsageCertSign}, Options{})
-	a.File, a.signer = own.CertFile, own.TLS
+	a.File = own.CertFile
+	a.signer = own.TLS
 	a.Pool.AddCert(own.TLS.Leaf)
 	return a
 }
@@ -73,7 +74,8 @@ func (a *Authority) ClientConfig(own ...Certificate) *tls.Config {
 func (c Certificate) ServerConfig(clients *Authority) *tls.Config {
 	config := &tls.Config{Certificates: []tls.Certificate{c.TLS}}
 	if clients != nil {
-		config.ClientCAs, config.ClientAuth = clients.Pool, tls.RequireAndVerifyClientCert
+		config.ClientCAs = clients.Pool
+		config.ClientAuth = tls.RequireAndVerifyClientCert
 	}
 	return config
 }
@@ -101,9 +103,11 @@ func (a *Authority) sign(template *x509.Certificate, o Options) Certificate {
 	template.NotAfter = cmp.Or(o.NotAfter, time.Date(2100, 1, 1, 0, 0, 0, 0, time.UTC))
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	a.check(err)
-	parent, parentKey := a.signer.Leaf, a.signer.PrivateKey
+	parent := a.signer.Leaf
+	parentKey := a.signer.PrivateKey
 	if template.IsCA {
-		parent, parentKey = template, key
+		parent = template
+		parentKey = key
 	}
 	certDER, err := x509.CreateCertificate(rand.Reader, template, parent, key.Public(), parentKey)
 	a.check(err)

@@ -60,7 +60,8 @@ func ReadHome(dir string) (*Home, error) {
 	}
 	for _, name := range []string{"spring.config.import", "spring.config.activate.on-profile"} {
 		if _, found := home.lookup(name); found {
-			home.moreProperties, others = true, append(others, "the effect of "+name)
+			home.moreProperties = true
+			others = append(others, "the effect of "+name)
 		}
 	}
 	home.unread = others

@@ -74,7 +74,8 @@ func ReadNode(ctx context.Context, t *fixtures.Target) Node {
 	n.expect("its members", len(n.Members) > 0)
 	var state map[string]string
 	get(&state, api.V1.GetState()) // Nacos 3 does not have it
-	n.mode, n.authentication = cmp.Or(state["startup_mode"], state["standalone_mode"]), state["auth_enabled"] == "true"
+	n.mode = cmp.Or(state["startup_mode"], state["standalone_mode"])
+	n.authentication = state["auth_enabled"] == "true"
 	var metrics struct{ ServiceCount, InstanceCount, EphemeralIPPortClientCount int }
 	n.expect("its clients of HTTP v1", get(&metrics, api.V1.GetMetrics().With("onlyStatus", "false")))
 	n.HTTPClients = metrics.EphemeralIPPortClientCount

@@ -69,7 +69,9 @@ func NewPlan(d Deployment, from, to Release) Plan {
 			p.addFinding(stop, u, 0)
 			u.to = stop.Via
 			p.addStep(u)
-			u.from, u.to, u.first = stop.Via, to, false
+			u.from = stop.Via
+			u.to = to
+			u.first = false
 		}
 	}
 	p.addStep(u)

@@ -145,7 +145,8 @@ func missingProperty(u upgrade, names []string) (truth, string) {
 	for _, name := range names {
 		v := u.property(name)
 		if missing, evidence := v.judge(v.text == "", "is not set"); missing != no {
-			worst, all = max(worst, missing), append(all, evidence)
+			worst = max(worst, missing)
+			all = append(all, evidence)
 		}
 	}
 	return worst, strings.Join(all, "; ")

@@ -27,9 +27,12 @@ func (u upgrade) property(names ...string) value {
 	for _, name := range names {
 		if text, found := u.Home.lookup(name); found {
 			resolved, undefined := spring.Properties(u.Home.Properties).Resolve(text)
-			v.name, v.text, v.isSet = name, strings.TrimSpace(resolved), true
+			v.name = name
+			v.text = strings.TrimSpace(resolved)
+			v.isSet = true
 			for _, variable := range undefined {
-				u.variables[variable], v.doubt = true, "depends on the variable "+variable
+				u.variables[variable] = true
+				v.doubt = "depends on the variable " + variable
 			}
 			break
 		}

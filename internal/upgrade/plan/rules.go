@@ -76,7 +76,8 @@ func (r rule) examine(u upgrade) (f finding.Finding, found bool) {
 	if applies == no {
 		return f, false
 	}
-	broken, evidence := yes, fmt.Sprintf("a change from %s to %s", u.from, u.to)
+	broken := yes
+	evidence := fmt.Sprintf("a change from %s to %s", u.from, u.to)
 	if r.Probe != "" {
 		broken, evidence = probes[r.Probe](u, r.Names)
 	}
@@ -84,7 +85,8 @@ func (r rule) examine(u upgrade) (f finding.Finding, found bool) {
 		if r.Probe == "" || broken != yes {
 			return f, false
 		}
-		broken, evidence = maybe, evidence+"; the same rule holds for the old version, which may get its settings elsewhere"
+		broken = maybe
+		evidence = evidence + "; the same rule holds for the old version, which may get its settings elsewhere"
 	}
 	for _, name := range r.If {
 		if conditions[name](u) == maybe {

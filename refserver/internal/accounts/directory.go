@@ -94,7 +94,8 @@ func New(b behaviour.Auth, s Settings, c *clock.Clock) (*Directory, error) {
 	s = s.withShipped(b)
 	d := &Directory{b: b, clock: c, settings: s, tokens: newTokens(b, s, c), hashing: make(chan struct{}, maxConcurrentHashes)}
 	d.writes = durable.NewWriter(&d.mu, c.Now, d.apply)
-	d.rows.places, d.rows.stored = map[string]int{}, map[Permission]bool{}
+	d.rows.places = map[string]int{}
+	d.rows.stored = map[Permission]bool{}
 	if b.SeedsAdministrator {
 		d.rows.addUser(defaultAdministrator)
 		d.rows.roles = []Role{{AdministratorRole, Administrator}}

@@ -47,13 +47,15 @@ func (d *Directory) RolePage(user, role string, number, size int) (table.Page[Ro
 
 // FindRoles is RolePage with patterns, in which * matches any text.
 func (d *Directory) FindRoles(user, role string, number, size int) (table.Page[Role], error) {
-	userMatches, roleMatches := wildcard(user), wildcard(role)
+	userMatches := wildcard(user)
+	roleMatches := wildcard(role)
 	return page(d.Roles(), func(r Role) bool { return userMatches(r.User) && roleMatches(r.Name) }, number, size)
 }
 
 // RoleNames returns the names of roles that contain a text, once for each user with the role.
 func (d *Directory) RoleNames(part string) []string {
-	names, matches := []string{}, d.containing(part)
+	names := []string{}
+	matches := d.containing(part)
 	for _, r := range d.Roles() {
 		if matches(r.Name) {
 			names = append(names, r.Name)

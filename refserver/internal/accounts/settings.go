@@ -42,7 +42,9 @@ func (s Settings) On() bool { return s.Open || s.Admin || s.Console }
 
 // LineDefaults returns the settings with the default switches of a line.
 func (s Settings) LineDefaults(b behaviour.Auth) Settings {
-	s.Open, s.Admin, s.Console = false, b.SeparateSwitches, b.SeparateSwitches
+	s.Open = false
+	s.Admin = b.SeparateSwitches
+	s.Console = b.SeparateSwitches
 	return s
 }
 

@@ -153,7 +153,8 @@ func (d *Directory) FindUsers(pattern string, number, size int) (table.Page[User
 
 // UserNames returns the sorted names of users that contain a text, in which % and _ are wildcards.
 func (d *Directory) UserNames(part string) []string {
-	names, matches := []string{}, d.containing(part)
+	names := []string{}
+	matches := d.containing(part)
 	for _, u := range d.Users() {
 		if matches(u.Name) {
 			names = append(names, u.Name)

@@ -128,7 +128,8 @@ func Advance(d time.Duration, clocks ...*Clock) {
 		next, wait := clocks[0], left+1
 		for _, c := range clocks {
 			if w := c.untilNext(); w < wait {
-				next, wait = c, w
+				next = c
+				wait = w
 			}
 		}
 		due := wait <= left

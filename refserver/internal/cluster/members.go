@@ -216,7 +216,9 @@ func (m *Members) reportDown() {
 
 func (m *Members) report(to string) {
 	m.mu.Lock()
-	own, timeout, lost := m.own, m.b.ReportTimeout, false
+	own := m.own
+	timeout := m.b.ReportTimeout
+	lost := false
 	if o := m.others[to]; o != nil {
 		lost = !m.b.TimeoutFails && o.silent >= reportsUntilLost
 		if o.State != Up && m.b.ConnectTimeout > 0 {
@@ -248,7 +250,8 @@ func (m *Members) report(to string) {
 
 func (m *Members) succeeded(address string, r Report) {
 	if o := m.others[address]; o != nil {
-		o.Member, o.silent = Member{Address: address, State: Up, Refreshed: m.clock.Now(), Report: r}, 0
+		o.Member = Member{Address: address, State: Up, Refreshed: m.clock.Now(), Report: r}
+		o.silent = 0
 		m.distribute()
 	}
 }

@@ -245,7 +245,10 @@ func (r *Remote) Forward(to string, request *http.Request, timeout time.Duration
 	ctx, cancel := context.WithTimeout(request.Context(), timeout)
 	defer cancel()
 	out := request.Clone(ctx)
-	out.RequestURI, out.URL.Scheme, out.URL.Host, out.Host = "", "http", to, to
+	out.RequestURI = ""
+	out.URL.Scheme = "http"
+	out.URL.Host = to
+	out.Host = to
 	answer, err := r.http.Do(out)
 	var dial *net.OpError
 	switch {

@@ -104,7 +104,8 @@ func (n *Node) Forward(to string, r *http.Request, timeout time.Duration) (*Resp
 	}
 	r = r.WithContext(context.WithValue(ctx, http.LocalAddrContextKey, address(to)))
 	r.RemoteAddr = n.address
-	there, back := n.network.links.transit(route{n.address, to}), n.network.links.transit(route{to, n.address})
+	there := n.network.links.transit(route{n.address, to})
+	back := n.network.links.transit(route{to, n.address})
 	answered := make(chan *Response, 1)
 	go func() {
 		defer service.requests.Done()

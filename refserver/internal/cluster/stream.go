@@ -57,7 +57,8 @@ func (s *stream) send(data []byte) {
 
 func (s *stream) write(b []byte) (int, error) {
 	s.mu.Lock()
-	over, deadline := s.over, s.writeDeadline
+	over := s.over
+	deadline := s.writeDeadline
 	s.mu.Unlock()
 	switch {
 	case over:
@@ -131,7 +132,8 @@ type conn struct {
 
 // newConn returns both ends of a connection.
 func newConn(l *links, from, to string) (near, far *conn) {
-	there, back := newStream(l, route{from, to}), newStream(l, route{to, from})
+	there := newStream(l, route{from, to})
+	back := newStream(l, route{to, from})
 	return &conn{back, there, address(from), address(to), new(sync.Once)}, &conn{there, back, address(to), address(from), new(sync.Once)}
 }
 

@@ -106,12 +106,15 @@ func (c *Store) newCapacity(key CapacityKey) Capacity {
 }
 
 func (c *Store) withDefaults(capacity Capacity) Capacity {
-	quota, usage := c.settings.TenantQuota, c.inTenant[capacity.Tenant]
+	quota := c.settings.TenantQuota
+	usage := c.inTenant[capacity.Tenant]
 	switch {
 	case capacity.CapacityKey == CapacityKey{}:
-		quota, usage = c.settings.ClusterQuota, len(c.rows)
+		quota = c.settings.ClusterQuota
+		usage = len(c.rows)
 	case capacity.Tenant == "":
-		quota, usage = c.settings.GroupQuota, c.inGroup[capacity.Group]
+		quota = c.settings.GroupQuota
+		usage = c.inGroup[capacity.Group]
 	}
 	capacity.Usage = usage
 	capacity.Quota = cmp.Or(capacity.Quota, quota)

@@ -52,7 +52,10 @@ type GrayPut struct{ Gray Gray }
 
 func (ch GrayPut) apply(c *Store) {
 	g := ch.Gray
-	g.Key, g.Content, g.IP, g.User = g.Key.compact(), strings.Clone(g.Content), intern(g.IP), intern(g.User)
+	g.Key = g.Key.compact()
+	g.Content = strings.Clone(g.Content)
+	g.IP = intern(g.IP)
+	g.User = intern(g.User)
 	e := c.entry(g.Key)
 	c.lastID = max(c.lastID, g.ID)
 	i, there := e.find(g.Name)
@@ -88,9 +91,14 @@ func (ch HistoryAdded) apply(c *Store) {
 	row := ch.Row
 	e := c.entry(row.Key)
 	row.Key = e.key
-	row.App, row.ExtInfo, row.IP, row.User = intern(row.App), intern(row.ExtInfo), intern(row.IP), intern(row.User)
+	row.App = intern(row.App)
+	row.ExtInfo = intern(row.ExtInfo)
+	row.IP = intern(row.IP)
+	row.User = intern(row.User)
 	if e.row != nil && e.row.MD5 == row.MD5 && e.row.Content == row.Content {
-		row.Content, row.MD5 = e.row.Content, e.row.MD5 // share the memory
+		// share the memory
+		row.Content = e.row.Content
+		row.MD5 = e.row.MD5
 	}
 	byNID := func(a, b *History) int { return cmp.Compare(a.NID, b.NID) }
 	c.history = insert(c.history, &row, byNID)
@@ -168,8 +176,12 @@ func insert[T any](list []T, v T, compare func(a, b T) int) []T {
 // compact returns a copy that keeps no memory of the request and shares that of equal names.
 func compact(row Config) Config {
 	row.Key = row.Key.compact()
-	row.Content, row.MD5 = strings.Clone(row.Content), strings.Clone(row.MD5)
-	row.Type, row.App, row.IP, row.User = intern(row.Type), intern(row.App), intern(row.IP), intern(row.User)
+	row.Content = strings.Clone(row.Content)
+	row.MD5 = strings.Clone(row.MD5)
+	row.Type = intern(row.Type)
+	row.App = intern(row.App)
+	row.IP = intern(row.IP)
+	row.User = intern(row.User)
 	return row
 }
 

@@ -209,14 +209,17 @@ func (c *Store) dumpGray(e *entry, name string) (changed bool, about event) {
 	}
 	e.item = &next
 	if g == nil {
-		about.beta, about.ips = name == Beta, old.ips
+		about.beta = name == Beta
+		about.ips = old.ips
 		return true, about
 	}
 	gray := newServedGray(*g)
 	if name == Beta && old.md5 == gray.md5 && c.b.BetaKeepsAddresses {
-		gray.rule, gray.ips = old.rule, old.ips
+		gray.rule = old.rule
+		gray.ips = old.ips
 	}
-	about.beta, about.ips = name == Beta, gray.ips
+	about.beta = name == Beta
+	about.ips = gray.ips
 	changed = old.md5 != gray.md5 || old.rule.Expr != gray.rule.Expr && !maps.Equal(old.ips, gray.ips)
 	if !changed && !c.b.RenewsTimestamps {
 		gray.modified = old.modified

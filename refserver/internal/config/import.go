@@ -67,7 +67,8 @@ func (c *Store) importAll(all []Publication, policy Policy, rules importRules) (
 		case !conflict || policy == Overwrite || rules.succeedsOverConflicts:
 			done.Succeeded++
 		case policy == Skip:
-			done.Skipped, done.SkipCount = append(done.Skipped, p.Key), done.SkipCount+1
+			done.Skipped = append(done.Skipped, p.Key)
+			done.SkipCount = done.SkipCount + 1
 		default:
 			done.Failed = []Key{p.Key}
 			for _, rest := range all[i+1:] {
@@ -121,7 +122,8 @@ func (w *importWriter) flush() error {
 		end()
 	}
 	clear(w.keys)
-	w.ends, w.changes = nil, nil
+	w.ends = nil
+	w.changes = nil
 	return err
 }
 

@@ -103,7 +103,9 @@ func (c *Store) newRow(p Publication, old *Config) Config {
 	if old == nil {
 		row.ID = c.nextID()
 	} else {
-		row.ID, row.App, row.Tags = old.ID, old.App, old.Tags
+		row.ID = old.ID
+		row.App = old.App
+		row.Tags = old.Tags
 		if p.Desc == nil && c.b.KeepsDescription {
 			row.Desc = old.Desc
 		}

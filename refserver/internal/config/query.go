@@ -108,17 +108,23 @@ func (e *entry) readStored(q Query) (Answer, error) {
 	case !java.IsBlank(q.Tag):
 		a.Tag, name = q.Tag, TagPrefix+q.Tag
 	case isAuto && !java.IsBlank(q.AutoTag):
-		a.Tag, a.AutoTag, name = q.AutoTag, true, TagPrefix+q.AutoTag
+		a.Tag = q.AutoTag
+a.AutoTag = true
+name = TagPrefix+q.AutoTag
 	case e.row == nil:
 		return Answer{Status: NotFound, Type: a.Type}, nil
 	default:
-		a.Content, a.MD5, a.Modified = e.row.Content, e.item.formal.md5, e.item.formal.modified
+		a.Content = e.row.Content
+		a.MD5 = e.item.formal.md5
+		a.Modified = e.item.formal.modified
 		return a, nil
 	}
 	served, _ := e.item.gray(name)
 	switch g := e.gray(name); {
 	case g != nil:
-		a.Content, a.MD5, a.Modified = g.Content, served.md5, served.modified
+		a.Content = g.Content
+		a.MD5 = served.md5
+		a.Modified = served.modified
 		return a, nil
 	case a.Beta || a.AutoTag:
 		return Answer{}, failure.NewUnexpected("")

@@ -173,7 +173,8 @@ type Export struct {
 
 // Export returns the selected configurations by id.
 func (c *Store) Export(e Export) []Config {
-	dataID, namespace := wildcard(e.DataID), c.stored(Key{Namespace: e.Namespace}).Namespace
+	dataID := wildcard(e.DataID)
+	namespace := c.stored(Key{Namespace: e.Namespace}).Namespace
 	c.mu.RLock()
 	defer c.mu.RUnlock()
 	all := []Config{}

@@ -11,7 +11,8 @@ import (
 func (d Domains) cluster(path string, key naming.ServiceKey, c seed.Cluster) applyStep {
 	wanted := naming.DefaultCluster()
 	wanted.Checker = checker(c.Checker)
-	wanted.CheckPort, wanted.UseInstancePort = or(c.CheckPort, wanted.CheckPort), or(c.UseInstancePort, wanted.UseInstancePort)
+	wanted.CheckPort = or(c.CheckPort, wanted.CheckPort)
+	wanted.UseInstancePort = or(c.UseInstancePort, wanted.UseInstancePort)
 	maps.Copy(wanted.Metadata, c.Metadata)
 	return applyStep{path, func() bool {
 		k, _ := d.Registry.PersistedService(key)
@@ -23,7 +24,8 @@ func (d Domains) cluster(path string, key naming.ServiceKey, c seed.Cluster) app
 			maps.Equal(found.Metadata, wanted.Metadata) && sameChecker(found.Checker, wanted.Checker)
 	}, func() error {
 		p := params(key)
-		p.Cluster, p.Metadata = c.Name, paramcheck.Length(c.Metadata)
+		p.Cluster = c.Name
+		p.Metadata = paramcheck.Length(c.Metadata)
 		if err := d.check(p); err != nil {
 			return err
 		}

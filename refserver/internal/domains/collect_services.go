@@ -29,7 +29,8 @@ func (d Domains) collectService(k naming.PersistedService) seed.Service {
 		s.Group = ""
 	}
 	if m := k.Metadata; m != nil {
-		s.ProtectThreshold, s.Metadata = m.ProtectThreshold, m.Metadata
+		s.ProtectThreshold = m.ProtectThreshold
+		s.Metadata = m.Metadata
 		if s.Metadata == nil {
 			s.Metadata = map[string]string{}
 		}
@@ -56,9 +57,13 @@ func collectCluster(name string, c naming.Cluster) seed.Cluster {
 	}
 	switch c.Checker.Type {
 	case "HTTP":
-		to.Checker.Path, to.Checker.Headers, to.Checker.ExpectedCode = c.Checker.Path, c.Checker.Headers, &c.Checker.ExpectedCode
+		to.Checker.Path = c.Checker.Path
+		to.Checker.Headers = c.Checker.Headers
+		to.Checker.ExpectedCode = &c.Checker.ExpectedCode
 	case "MYSQL":
-		to.Checker.User, to.Checker.Password, to.Checker.Command = c.Checker.User, c.Checker.Password, c.Checker.Command
+		to.Checker.User = c.Checker.User
+		to.Checker.Password = c.Checker.Password
+		to.Checker.Command = c.Checker.Command
 	}
 	return to
 }
@@ -95,7 +100,8 @@ func (d Domains) collectOverlay(id string, o naming.InstanceMetadata) seed.Insta
 	var to seed.InstanceMetadata
 	address, cluster := cutLast(id)
 	ip, port := cutLast(address)
-	to.IP, to.Cluster = ip, cluster
+	to.IP = ip
+	to.Cluster = cluster
 	to.Port, _ = strconv.Atoi(port) // always a number
 	if to.Cluster == d.Registry.Behaviour().Registration.DefaultCluster {
 		to.Cluster = ""

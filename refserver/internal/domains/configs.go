@@ -76,8 +76,14 @@ func (d Domains) collectConfigs(s *seed.Seed) {
 	}
 	for _, row := range d.Configs.Configs(nil) {
 		c := named(row.Key)
-		c.Tags, c.AppName, c.Desc, c.Use, c.Effect, c.Schema = row.Tags, row.App, row.Desc, row.Use, row.Effect, row.Schema
-		c.EncryptedDataKey, c.Content = row.EncryptedDataKey, row.Content
+		c.Tags = row.Tags
+		c.AppName = row.App
+		c.Desc = row.Desc
+		c.Use = row.Use
+		c.Effect = row.Effect
+		c.Schema = row.Schema
+		c.EncryptedDataKey = row.EncryptedDataKey
+		c.Content = row.Content
 		if row.Type != "text" {
 			c.Type = &row.Type
 		}
@@ -85,7 +91,8 @@ func (d Domains) collectConfigs(s *seed.Seed) {
 	}
 	for _, g := range d.Configs.Grays() {
 		c := named(g.Key)
-		c.AppName, c.Content = g.App, g.Content
+		c.AppName = g.App
+		c.Content = g.Content
 		if g.Rule.Type == config.RuleBeta {
 			c.Beta = g.Rule.Expr
 		} else {

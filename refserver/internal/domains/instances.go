@@ -60,7 +60,10 @@ func (d Domains) generatedID(key naming.ServiceKey, in naming.Instance) (string,
 // register registers an instance as a client does over HTTP.
 func (d Domains) register(key naming.ServiceKey, ephemeral bool, in naming.Instance) error {
 	p := params(key)
-	p.Cluster, p.IP, p.Port, p.Metadata = in.Cluster, in.IP, new(int64(in.Port)), paramcheck.Length(in.Metadata)
+	p.Cluster = in.Cluster
+	p.IP = in.IP
+	p.Port = new(int64(in.Port))
+	p.Metadata = paramcheck.Length(in.Metadata)
 	if err := d.check(p); err != nil {
 		return err
 	}

@@ -43,7 +43,8 @@ func (d Domains) service(path string, s seed.Service) (steps []applyStep) {
 // check checks names and addresses, on lines that do so.
 func (d Domains) check(p paramcheck.Params) error {
 	b := d.Registry.Behaviour()
-	p.MaxPort, p.MaxMetadata = b.Registration.MaxPort, b.Metadata.MaxLength
+	p.MaxPort = b.Registration.MaxPort
+	p.MaxMetadata = b.Metadata.MaxLength
 	if text := paramcheck.Check(p); text != "" && b.HTTP.ChecksParameters {
 		return failure.NewArgument("%s", text)
 	}

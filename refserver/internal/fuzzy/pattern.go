@@ -33,7 +33,8 @@ func (p Pattern) Matches(n Name) bool {
 // covers treats stars as wildcards only at the beginning and at the end of a part.
 func covers(part, name string) bool {
 	plain := strings.ReplaceAll(part, "*", "")
-	begins, ends := strings.HasPrefix(part, "*"), strings.HasSuffix(part, "*")
+	begins := strings.HasPrefix(part, "*")
+	ends := strings.HasSuffix(part, "*")
 	switch {
 	case plain == part:
 		return part == name

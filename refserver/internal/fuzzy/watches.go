@@ -47,7 +47,8 @@ func (w *Watches[K]) Add(client, text string) (matches map[K]bool, full bool, er
 			return nil, false, err
 		}
 	}
-	p.clients[client], p.abandoned = true, false
+	p.clients[client] = true
+	p.abandoned = false
 	return p.matches, w.isFull(p), nil
 }
 
@@ -114,7 +115,8 @@ func (w *Watches[K]) RemoveClient(client string) {
 // Change records that an item was added or removed. It returns the sorted clients of all patterns that match, or none if
 // the matches of no pattern change.
 func (w *Watches[K]) Change(key K, name Name, exists bool) []string {
-	changed, clients := false, map[string]bool{}
+	changed := false
+	clients := map[string]bool{}
 	for _, p := range w.patterns {
 		if !p.Matches(name) {
 			continue
@@ -122,7 +124,8 @@ func (w *Watches[K]) Change(key K, name Name, exists bool) []string {
 		full := w.isFull(p)
 		switch {
 		case exists && !full && !p.matches[key]:
-			p.matches[key], changed = true, true
+			p.matches[key] = true
+			changed = true
 		case !exists && p.matches[key]:
 			delete(p.matches, key)
 			changed = true

@@ -182,7 +182,8 @@ func (s *Server) v1Resource(r accounts.Resource) accounts.Resource {
 	}
 	group, name, grouped := strings.Cut(r.Name, "@@")
 	if !grouped {
-		group, name = s.naming.Behaviour().Registration.DefaultGroup, r.Name
+		group = s.naming.Behaviour().Registration.DefaultGroup
+		name = r.Name
 	}
 	if r.Name = name; java.IsBlank(r.Group) {
 		r.Group = group

@@ -75,7 +75,8 @@ func (s *Server) distroData(call, *wire.DistroDataRequest) (any, *errorResponse)
 		ResultCode: wire.CodeFail, ErrorCode: wire.CodeFail, Message: new(wire.Text("handle distro request with exception")),
 	}}
 	if s.line.Requests.DistroFailureSucceeds {
-		answer.ResultCode, answer.Success = wire.CodeSuccess, true
+		answer.ResultCode = wire.CodeSuccess
+		answer.Success = true
 	}
 	return answer, nil
 }

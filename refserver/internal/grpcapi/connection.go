@@ -145,7 +145,12 @@ func (s *Server) register(c *connection, m Meta, on *stream) bool {
 		return true
 	}
 	now := time.Now()
-	c.registered, c.meta, c.stream, c.created, c.active, c.blocked = true, m, on, now, now, time.Time{}
+	c.registered = true
+	c.meta = m
+	c.stream = on
+	c.created = now
+	c.active = now
+	c.blocked = time.Time{}
 	if slices.Contains(s.b.NamingModules, m.Labels["module"]) {
 		s.naming.Connect(c.id, naming.Attributes{
 			ConnectType: "GRPC", App: m.App, Version: m.Version, IP: m.ClientIP, Port: int(c.remote.Port()),
@@ -161,8 +166,12 @@ func (s *Server) register(c *connection, m Meta, on *stream) bool {
 // stream.
 func (s *Server) unregister(c *connection, why string) {
 	c.mu.Lock()
-	was, on, pending := c.registered, c.stream, c.pending
-	c.registered, c.stream, c.pending = false, nil, nil
+	was := c.registered
+	on := c.stream
+	pending := c.pending
+	c.registered = false
+	c.stream = nil
+	c.pending = nil
 	c.mu.Unlock()
 	for _, q := range pending {
 		s.deadlines.drop(q)

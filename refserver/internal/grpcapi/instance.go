@@ -182,7 +182,9 @@ func (s *Server) instanceOf(in *wire.Instance, key naming.ServiceKey) (naming.In
 	}
 	out.Nulls = in.Nulls
 	if !s.line.Registration.ConnectionsCarryData {
-		out.Weight, out.Cluster, out.Metadata = s.line.Registration.DefaultWeight, "", nil
+		out.Weight = s.line.Registration.DefaultWeight
+		out.Cluster = ""
+		out.Metadata = nil
 	}
 	if s.line.Requests.IgnoresInstanceID {
 		out.ID = ""

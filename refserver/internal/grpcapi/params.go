@@ -9,7 +9,8 @@ import (
 
 // check returns the error of paramcheck.Check with the limits of the line.
 func (s *Server) check(p paramcheck.Params) string {
-	p.MaxMetadata, p.MaxPort = s.line.Metadata.MaxLength, s.line.Registration.MaxPort
+	p.MaxMetadata = s.line.Metadata.MaxLength
+	p.MaxPort = s.line.Registration.MaxPort
 	return paramcheck.Check(p)
 }
 
@@ -19,7 +20,9 @@ func namesOf(r wire.ServiceRef) paramcheck.Params {
 
 func withInstance(p paramcheck.Params, in *wire.Instance) paramcheck.Params {
 	if in != nil {
-		p.IP, p.Port, p.Cluster = text(in.IP), (*int64)(&in.Port), text(in.ClusterName)
+		p.IP = text(in.IP)
+		p.Port = (*int64)(&in.Port)
+		p.Cluster = text(in.ClusterName)
 		p.Metadata = paramcheck.Length(in.Metadata)
 	}
 	return p
@@ -45,7 +48,8 @@ func (s *Server) checkParams(r any) string {
 	case *wire.ConfigQueryRequest, *wire.ConfigPublishRequest, *wire.ConfigRemoveRequest:
 		return s.checkConfig(configOf(r))
 	case *mcpRequest:
-		p.Namespace, p.MCP = string(r.Namespace), string(r.Name)
+		p.Namespace = string(r.Namespace)
+		p.MCP = string(r.Name)
 	case *agentRequest:
 		p.Namespace = string(r.Namespace)
 	case *mcpReleaseRequest:

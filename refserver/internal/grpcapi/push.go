@@ -53,7 +53,8 @@ func (s *Server) Reset(id, redirect string, done func(error)) {
 	}
 	r := wire.ConnectResetRequest{Request: wire.NewRequest(wire.ModuleInternal)}
 	if host, port, ok := strings.Cut(redirect, ":"); ok {
-		r.ServerIP, r.ServerPort = new(wire.Text(host)), new(wire.Text(port))
+		r.ServerIP = new(wire.Text(host))
+		r.ServerPort = new(wire.Text(port))
 		if s.b.ResetNamesConnection {
 			r.ConnectionID = new(wire.Text(id))
 		}

@@ -151,7 +151,8 @@ func New(o Options) *Server {
 	if s.log == nil {
 		s.log = slog.New(slog.DiscardHandler)
 	}
-	s.locks, s.ownedLocks = o.Locks, o.OwnedLocks
+	s.locks = o.Locks
+	s.ownedLocks = o.OwnedLocks
 	if s.ownedLocks != nil {
 		s.ownedLocks.SetNotifier(s.notifyWaiter)
 	}

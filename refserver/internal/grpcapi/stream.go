@@ -161,7 +161,8 @@ func (st *stream) drain() {
 		}
 		if err := st.grpc.SendMsg(e); err != nil {
 			st.mu.Lock()
-			st.ended, st.queue = true, nil
+			st.ended = true
+			st.queue = nil
 			st.mu.Unlock()
 		}
 		st.mu.Lock()
@@ -174,7 +175,8 @@ func (st *stream) next() *encodedPayload {
 	st.mu.Lock()
 	defer st.mu.Unlock()
 	if len(st.queue) == 0 {
-		st.queue, st.sending = nil, false
+		st.queue = nil
+		st.sending = false
 		return nil
 	}
 	e := st.queue[0]

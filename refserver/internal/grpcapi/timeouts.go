@@ -36,7 +36,8 @@ func (d *responseTimeouts) set(q *pendingRequest, timeout time.Duration) {
 		in = &queue{}
 		d.queues[timeout] = in
 	}
-	q.due, q.in = d.clock.Now().Add(timeout), in
+	q.due = d.clock.Now().Add(timeout)
+	q.in = in
 	q.place = in.PushBack(q)
 	if !in.scheduled {
 		in.scheduled = true

@@ -68,7 +68,8 @@ type Handler struct {
 
 // New returns a handler.
 func New(o Options) *Handler {
-	b, starting := o.Registry.Behaviour(), o.Starting
+	b := o.Registry.Behaviour()
+	starting := o.Starting
 	if starting == nil {
 		starting = func() bool { return false }
 	}
@@ -98,7 +99,8 @@ func New(o Options) *Handler {
 			Starting: starting, Metrics: o.Metrics,
 		}),
 	}
-	h.main, h.console = mainPort(b, areas), consolePort(areas)
+	h.main = mainPort(b, areas)
+	h.console = consolePort(areas)
 	if b.API.RemovesDeprecated {
 		for _, port := range h.ports() {
 			port.Routes.Remove(func(r *web.Route) bool { return h.compat.removed(b.API, r) })

@@ -42,7 +42,8 @@ func Parameter(text string, bits int) (n int64, ok bool) {
 	text = WithoutSpace(text)
 	sign, digits := "", text
 	if strings.HasPrefix(text, "-") {
-		sign, digits = "-", text[1:]
+		sign = "-"
+		digits = text[1:]
 	}
 	for _, prefix := range []string{"0x", "0X", "#"} {
 		if hex, found := strings.CutPrefix(digits, prefix); found {

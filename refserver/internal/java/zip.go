@@ -109,7 +109,9 @@ func (z *zipStream) next() (e zipEntry, err error) {
 	if err != nil || string(h[:4]) != zipMark {
 		return e, errEnd
 	}
-	e.flags, e.method, e.zipSums = binary.LittleEndian.Uint16(h[6:]), binary.LittleEndian.Uint16(h[8:]), readSums(h[14:])
+	e.flags = binary.LittleEndian.Uint16(h[6:])
+	e.method = binary.LittleEndian.Uint16(h[8:])
+	e.zipSums = readSums(h[14:])
 	name, err := z.take(int(binary.LittleEndian.Uint16(h[26:])))
 	if err != nil {
 		return e, err
@@ -133,12 +135,14 @@ func (z *zipStream) next() (e zipEntry, err error) {
 // readZip64 reads the 64-bit sizes of a file, if it has them.
 func (e *zipEntry) readZip64(extra []byte) {
 	for len(extra) > 4 {
-		tag, size := binary.LittleEndian.Uint16(extra), int(binary.LittleEndian.Uint16(extra[2:]))
+		tag := binary.LittleEndian.Uint16(extra)
+		size := int(binary.LittleEndian.Uint16(extra[2:]))
 		if extra = extra[4:]; size > len(extra) {
 			return
 		}
 		if tag == 1 && size >= 16 {
-			e.size, e.packed = binary.LittleEndian.Uint64(extra), binary.LittleEndian.Uint64(extra[8:])
+			e.size = binary.LittleEndian.Uint64(extra)
+			e.packed = binary.LittleEndian.Uint64(extra[8:])
 		}
 		extra = extra[size:]
 	}

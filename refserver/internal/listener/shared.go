@@ -37,7 +37,8 @@ func Share(l net.Listener) *Shared {
 // Reopen accepts connections again after Close, from a new listener at the same address.
 func (s *Shared) Reopen(l net.Listener) {
 	closed := make(chan struct{})
-	s.port, s.closed = l, closed
+	s.port = l
+	s.closed = closed
 	s.pump.Go(func() { s.accept(l, closed) })
 }
 

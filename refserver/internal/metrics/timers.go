@@ -34,7 +34,8 @@ func newTimers(now func() time.Time, labels ...string) *timers {
 
 func (t *timers) observe(took time.Duration, values ...string) {
 	var room [256]byte // so that known values allocate nothing
-	key, now := appendKey(room[:0], values), t.now()
+	key := appendKey(room[:0], values)
+	now := t.now()
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	one := t.all[string(key)]
@@ -60,9 +61,13 @@ func appendKey(key []byte, values []string) []byte {
 func (t *timer) rotate(now time.Time) {
 	switch age := now.Sub(t.rotated); {
 	case age >= 2*window:
-		t.recent, t.earlier, t.rotated = 0, 0, now
+		t.recent = 0
+		t.earlier = 0
+		t.rotated = now
 	case age >= window:
-		t.recent, t.earlier, t.rotated = 0, t.recent, t.rotated.Add(window)
+		t.earlier = t.recent
+t.recent = 0
+t.rotated = t.rotated.Add(window)
 	}
 }
 

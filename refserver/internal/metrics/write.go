@@ -99,7 +99,8 @@ func (m *Collector) modules(now map[string]int) []string {
 // one thread for each call in progress.
 func (m *Collector) executor(s State) *dto.MetricFamily {
 	f := family("grpc_server_executor", dto.MetricType_GAUGE)
-	done, busy := float64(m.calls.total()), float64(s.Serving)
+	done := float64(m.calls.total())
+	busy := float64(s.Serving)
 	for _, g := range []struct {
 		name  string
 		value float64
@@ -128,7 +129,8 @@ func raft(prefix string) (all []*dto.MetricFamily) {
 			for _, name := range []string{counted.first, counted.second} {
 				metric := gauge(0, "module", "core", "name", name)
 				if kind == dto.MetricType_UNTYPED {
-					metric.Gauge, metric.Untyped = nil, &dto.Untyped{Value: new(0.0)}
+					metric.Gauge = nil
+					metric.Untyped = &dto.Untyped{Value: new(0.0)}
 				}
 				f.Metric = append(f.Metric, metric)
 			}
@@ -148,7 +150,8 @@ func byProtocol(name string, n [2]int) *dto.MetricFamily {
 // summary returns the families of timers and of their maxima. If names is not nil, only timers whose last label is one of them
 // are included.
 func summary(name string, t *timers, names []string) []*dto.MetricFamily {
-	sums, most := family(name, dto.MetricType_SUMMARY), family(name+"_max", dto.MetricType_GAUGE)
+	sums := family(name, dto.MetricType_SUMMARY)
+	most := family(name+"_max", dto.MetricType_GAUGE)
 	for _, one := range t.snapshot() {
 		if names != nil && !slices.Contains(names, one.values[len(one.values)-1]) {
 			continue

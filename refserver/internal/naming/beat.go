@@ -153,14 +153,16 @@ func (r *Registry) renewInstance(c *client, s *service, in *published, full *Ful
 		r.changed(s, true)
 	}
 	if full == nil && r.b.Heartbeat.LightBeatResets {
-		in.weight, in.metadata = r.b.Registration.DefaultWeight, nil
+		in.weight = r.b.Registration.DefaultWeight
+		in.metadata = nil
 		r.changed(s, false)
 	}
 	if r.b.Heartbeat.BeatRefreshes && (in.healthy || r.b.Heartbeat.RecoveryRefreshes) {
 		in.beat = r.uptime()
 	}
 	if full != nil && r.b.Heartbeat.BeatChangesMetadata {
-		in.weight, in.metadata = full.Instance.Weight, newPairs(full.Instance.Metadata)
+		in.weight = full.Instance.Weight
+		in.metadata = newPairs(full.Instance.Metadata)
 		r.touched(c)
 		r.changed(s, true)
 	}

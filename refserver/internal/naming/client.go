@@ -137,7 +137,8 @@ func (r *Registry) disconnect(c *client) {
 		}
 		r.changed(p.service, r.b.Push.OnDisconnect)
 	}
-	c.publications, c.subscriptions = nil, nil
+	c.publications = nil
+	c.subscriptions = nil
 }
 
 func (c *client) stopCheck() {

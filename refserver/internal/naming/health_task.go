@@ -174,7 +174,10 @@ func (r *Registry) check(t *checkTask, c *client, p *publication, in *published)
 		return
 	}
 	in.check.running = true
-	s, ip, port, name := p.service, in.ip, int(in.port), in.cluster
+	s := p.service
+	ip := in.ip
+	port := int(in.port)
+	name := in.cluster
 	r.probes.Submit(r.target(p.service, in, cluster), func(result probe.Result) {
 		r.applyProbeResult(t, probedInstance{c, s, ip, port, name, kind}, result)
 	})

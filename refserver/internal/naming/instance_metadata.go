@@ -116,7 +116,8 @@ func (r *Registry) withMetadata(s *service, in record) record {
 
 // over returns an instance with the operational metadata applied.
 func (o *InstanceMetadata) over(in record) record {
-	in.weight, in.enabled = o.Weight, o.Enabled
+	in.weight = o.Weight
+	in.enabled = o.Enabled
 	if len(o.Metadata) > 0 {
 		in.metadata = in.metadata.merged(o.Metadata)
 	}
@@ -136,11 +137,13 @@ func (r *Registry) Update(key ServiceKey, in Instance, ephemeral bool) error {
 			"service not found, namespace: %s, service: Service{namespace='%s', group='%s', name='%s', ephemeral=%t, revision=0}",
 			key.Namespace, key.Namespace, key.Group, key.Name, ephemeral)
 	}
-	id, o := MetadataID(in.IP, in.Port, in.Cluster), newInstanceMetadata()
+	id := MetadataID(in.IP, in.Port, in.Cluster)
+	o := newInstanceMetadata()
 	if !r.b.Metadata.UpdateReplaces {
 		o = r.existing(key).overlayCopy(id)
 	}
-	o.Weight, o.Enabled = in.Weight, in.Enabled
+	o.Weight = in.Weight
+	o.Enabled = in.Enabled
 	maps.Copy(o.Metadata, in.Metadata)
 	if err := r.commitMetadata(InstanceMetadataPut{key, id, *o}); err != nil {
 		return err

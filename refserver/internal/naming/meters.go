@@ -22,7 +22,8 @@ type Metrics struct {
 
 // Metrics measures the registry now.
 func (r *Registry) Metrics() Metrics {
-	totals, pushes := r.Totals(), r.Pushes(false)
+	totals := r.Totals()
+	pushes := r.Pushes(false)
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	m := Metrics{

@@ -84,7 +84,8 @@ func (r *Registry) put(c *client, s *service, p *publication) {
 		s.publishers = map[*client]*publication{}
 	}
 	c.replace(old, p)
-	s.publishers[c], s.onlyOld = p, false
+	s.publishers[c] = p
+	s.onlyOld = false
 	s.countClusters(c, p)
 	if c.kind == Persistent || c.kind == Ephemeral && r.b.HealthChecks.ProbesEphemeral {
 		r.watch(c, old, p)

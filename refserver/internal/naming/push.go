@@ -269,9 +269,11 @@ func (r *Registry) Pushes(reset bool) PushCounts {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	counts := r.pushes
-	counts.AverageCost, counts.MostCost = r.costs.average, r.costs.most
+	counts.AverageCost = r.costs.average
+	counts.MostCost = r.costs.most
 	if reset {
-		r.pushes, r.costs = PushCounts{}, noCosts()
+		r.pushes = PushCounts{}
+		r.costs = noCosts()
 	}
 	return counts
 }

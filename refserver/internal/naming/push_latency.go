@@ -21,7 +21,9 @@ const (
 func noCosts() pushLatency { return pushLatency{most: -1, average: -1} }
 
 func (c *pushLatency) add(d time.Duration) {
-	c.sum, c.count, c.most = c.sum+d, c.count+1, max(c.most, d)
+	c.sum = c.sum + d
+	c.count = c.count + 1
+	c.most = max(c.most, d)
 }
 
 // countCosts makes the averages from now on.
@@ -38,7 +40,9 @@ func (r *Registry) countCosts() (stops []func()) {
 	restart := func() {
 		r.mu.Lock()
 		defer r.mu.Unlock()
-		r.costs.sum, r.costs.count, r.costs.most = 0, 0, -1
+		r.costs.sum = 0
+		r.costs.count = 0
+		r.costs.most = -1
 	}
 	return []func(){r.clock.Every(untilFull, averagePeriod, average), r.clock.Every(costInitial, costPeriod, restart)}
 }

@@ -74,7 +74,10 @@ func (r *Registry) create(key ServiceKey, ephemeral bool) *service {
 func (r *Registry) createAt(key ServiceKey, ephemeral bool, at time.Time) *service {
 	s := r.record(key)
 	if !s.exists {
-		s.exists, s.ephemeral, s.created, s.updated = true, ephemeral, at, at
+		s.exists = true
+		s.ephemeral = ephemeral
+		s.created = at
+		s.updated = at
 		delete(r.marks, expiredMetadata{service: s})
 		r.namespaces[s.key.Namespace] = true
 		if r.b.Heartbeat.ChecksServices {
@@ -121,7 +124,10 @@ func (r *Registry) existing(key ServiceKey) *service {
 
 // remove deletes a service. Its metadata, overlays, subscribers and publishers stay.
 func (r *Registry) remove(s *service) {
-	s.exists, s.cache, s.clusters, s.emptyPasses = false, nil, nil, 0
+	s.exists = false
+	s.cache = nil
+	s.clusters = nil
+	s.emptyPasses = 0
 	s.onlyOld = false
 	s.stopCheck()
 	s.stopChecks()

@@ -99,11 +99,13 @@ func (r *Registry) announce(s *service) {
 func (r *Registry) Keep(key ServiceKey, ip string, port int) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	c, s := r.clients[AddressID(ip, port, true)], r.existing(key)
+	c := r.clients[AddressID(ip, port, true)]
+	s := r.existing(key)
 	if r.sharing == nil || c == nil || s == nil {
 		return
 	}
-	c.kept, s.kept = true, true
+	c.kept = true
+	s.kept = true
 	r.touched(c)
 	r.announce(s)
 }
@@ -131,7 +133,8 @@ func (r *Registry) share(id string, ofService bool) Share {
 		return share
 	}
 	info := c.info()
-	share.Kind, share.Attributes = c.kind, info.Attributes
+	share.Kind = c.kind
+	share.Attributes = info.Attributes
 	for _, p := range c.publications {
 		share.Publications = append(share.Publications, p.snapshot(c))
 	}
@@ -337,7 +340,8 @@ func (r *Registry) acceptPublication(c *client, p Publication) {
 	changed := old == nil || len(old.instances) != len(next.instances)
 	for i, in := range p.Instances {
 		if !r.b.Cluster.SyncsAttributes {
-			in.Weight, in.Metadata = 1, nil
+			in.Weight = 1
+			in.Metadata = nil
 		}
 		next.instances[i] = published{record: newRecord(in), beat: r.uptime()}
 		next.instances[i].ephemeral = r.b.View.KindOfInstance

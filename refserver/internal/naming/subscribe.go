@@ -16,9 +16,11 @@ func (r *Registry) Subscribe(clientID string, key ServiceKey, sub Subscriber) er
 func (r *Registry) SubscribeAddress(key ServiceKey, sub Subscriber, a Attributes) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	id, kind := AddressID(sub.IP, sub.Port, true), Ephemeral
+	id := AddressID(sub.IP, sub.Port, true)
+	kind := Ephemeral
 	if r.b.Datagrams.Pollers {
-		id, kind = pollerID(key, sub), Poller
+		id = pollerID(key, sub)
+		kind = Poller
 	}
 	r.subscribe(r.connect(id, kind, a), key, sub)
 }

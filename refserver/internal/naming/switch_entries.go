@@ -18,7 +18,8 @@ type SwitchWrite struct{ Entry, Value string }
 func (r *Registry) SwitchWrites() []SwitchWrite {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	start, now := defaultSwitches(r.b).writes(), r.switches.writes()
+	start := defaultSwitches(r.b).writes()
+	now := r.switches.writes()
 	known := r.switchEntries()
 	var writes []SwitchWrite
 	for i, w := range now {

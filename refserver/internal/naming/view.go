@@ -23,7 +23,8 @@ func (r *Registry) selectView(key ServiceKey, snap *snapshot, sel Selection) wir
 		info.Hosts = nil
 	}
 	if !r.b.View.NamesService {
-		info.Name, info.GroupName = nil, nil
+		info.Name = nil
+		info.GroupName = nil
 	}
 	info.ReachProtectionThreshold = wire.Bool(s != nil && r.protects(s, count))
 	if len(chosen) == 0 {

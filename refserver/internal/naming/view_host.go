@@ -52,7 +52,8 @@ func (r *Registry) host(in *record, service *wire.Text, ephemeral bool, text fun
 		}
 	}
 	if !r.b.View.ShowsFlags {
-		host.Enabled, host.Ephemeral = false, false
+		host.Enabled = false
+		host.Ephemeral = false
 	}
 	if !r.b.View.ShowsEmptyMetadata && len(host.Metadata) == 0 {
 		host.Metadata = nil

@@ -64,7 +64,9 @@ func (l *Lock) acquire(r Request, now time.Time) Result {
 	}
 	// Not even the holder passes the queue.
 	if (r.Retry || len(l.Queue) == 0) && (l.Count == 0 || r.Reentrant && l.Holder.Owner == r.Owner) {
-		l.Holder, l.Count, l.Until = r.Client, l.Count+1, now.Add(r.Expiry).UnixNano()
+		l.Holder = r.Client
+		l.Count = l.Count + 1
+		l.Until = now.Add(r.Expiry).UnixNano()
 		l.leave(func(w Waiter) bool { return w.Client == r.Client })
 		return Result{OK: true, Count: l.Count}
 	}
@@ -76,7 +78,8 @@ func (l *Lock) acquire(r Request, now time.Time) Result {
 	}
 	at := slices.IndexFunc(l.Queue, func(w Waiter) bool { return w.Client == r.Client })
 	if at < 0 {
-		at, l.Queue = len(l.Queue), append(l.Queue, Waiter{Client: r.Client})
+		at = len(l.Queue)
+		l.Queue = append(l.Queue, Waiter{Client: r.Client})
 	}
 	l.Queue[at].Until = now.Add(r.Wait).UnixNano()
 	return Result{Waits: true, Position: at}
@@ -121,7 +124,11 @@ func (l *Lock) leave(match func(Waiter) bool) {
 	l.Queue = slices.DeleteFunc(slices.Clone(l.Queue), match)
 }
 
-func (l *Lock) free() { l.Holder, l.Count, l.Until = Client{}, 0, 0 }
+func (l *Lock) free() {
+	l.Holder = Client{}
+	l.Count = 0
+	l.Until = 0
+}
 
 func (l *Lock) isUnused() bool { return l.Count == 0 && len(l.Queue) == 0 }
 

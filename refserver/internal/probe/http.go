@@ -86,12 +86,14 @@ func (p *Prober) statusResult(a answer, t Target) Result {
 	result := Result{Outcome: FailedAtOnce, Response: Longest, Reason: "http:" + strconv.Itoa(a.status)}
 	switch {
 	case a.status == expected:
-		result.Outcome, result.Response = Passed, Measured
+		result.Outcome = Passed
+		result.Response = Measured
 	case a.redirects() && !p.b.FollowsRedirects, a.hasNoBody(), a.status == http.StatusResetContent && p.b.ResetContentCounts:
 		// The HTTP library of the real server fails on these, so the server does not see the status.
 		result.Outcome = Failed
 	case p.b.BusyCounts && (a.status == http.StatusServiceUnavailable || a.status == http.StatusFound):
-		result.Outcome, result.Response = Failed, Doubled
+		result.Outcome = Failed
+		result.Response = Doubled
 	}
 	return result
 }
@@ -249,7 +251,8 @@ func (h *headers) parse(text string) {
 		if !ok || value == "" || strings.Contains(value, ":") {
 			continue
 		}
-		name, value = strings.TrimSpace(name), strings.TrimSpace(value)
+		name = strings.TrimSpace(name)
+		value = strings.TrimSpace(value)
 		if name == "" {
 			continue
 		}

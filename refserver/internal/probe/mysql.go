@@ -61,9 +61,15 @@ func (p *Prober) session(ctx context.Context, t Target) (session, error) {
 		return s, nil
 	}
 	cfg := mysql.NewConfig()
-	cfg.User, cfg.Passwd, cfg.Net, cfg.Addr = text(t.User), text(t.Password), "tcp", t.address()
-	cfg.Timeout, cfg.ReadTimeout, cfg.WriteTimeout = p.b.Timeout, p.b.Timeout, p.b.Timeout
-	cfg.DialFunc, cfg.Logger = p.dial, &mysql.NopLogger{}
+	cfg.User = text(t.User)
+	cfg.Passwd = text(t.Password)
+	cfg.Net = "tcp"
+	cfg.Addr = t.address()
+	cfg.Timeout = p.b.Timeout
+cfg.ReadTimeout = p.b.Timeout
+cfg.WriteTimeout = p.b.Timeout
+	cfg.DialFunc = p.dial
+	cfg.Logger = &mysql.NopLogger{}
 	cfg.TLSConfig = "preferred" // the default of Connector/J, which Nacos uses: encrypted where the database offers it
 	connector, err := mysql.NewConnector(cfg)
 	if err != nil {

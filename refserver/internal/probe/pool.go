@@ -102,7 +102,8 @@ func (p *Pool) take() (j job, wait time.Duration, ok bool) {
 // Close cancels all probes without calling done, and waits until none runs. It must not be called from done.
 func (p *Pool) Close() {
 	p.mu.Lock()
-	p.closed, p.waiting = true, nil
+	p.closed = true
+	p.waiting = nil
 	p.mu.Unlock()
 	p.cancel()
 	p.work.Wait()

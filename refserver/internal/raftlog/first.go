@@ -75,7 +75,8 @@ func (n *Node) CheckMembers() error {
 func (n *Node) greetOthers() map[string]Greeting {
 	ctx, cancel := context.WithTimeout(context.Background(), greetingTimeout)
 	defer cancel()
-	answers, others := make(chan func(map[string]Greeting)), map[string]Greeting{}
+	answers := make(chan func(map[string]Greeting))
+	others := map[string]Greeting{}
 	members := n.peers.Members()
 	for _, address := range members {
 		go func() {

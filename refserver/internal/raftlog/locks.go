@@ -38,7 +38,8 @@ func (l *locks) acquire(ctx context.Context, key string) (id uint64, err error) 
 		if other == nil {
 			l.last++
 			next := &lock{id: l.last, key: key, released: make(chan struct{})}
-			l.held[key], l.byID[next.id] = next, next
+			l.held[key] = next
+			l.byID[next.id] = next
 			l.mu.Unlock()
 			return next.id, nil
 		}

@@ -119,7 +119,8 @@ func (l domainLog) propose(e durable.Entry, first bool) error {
 	if err != nil {
 		return err
 	}
-	outcome, answer := l.machine.expect(next.Number), make(chan error, 1)
+	outcome := l.machine.expect(next.Number)
+	answer := make(chan error, 1)
 	defer l.machine.forget(next.Number)
 	go func() { answer <- leader.propose(next.encode(), ids) }()
 	for {
@@ -149,7 +150,9 @@ func (l domainLog) leaderOf(ctx context.Context, locks []durable.Lock, term *uin
 		case from != nil && from != h.leader:
 			return nil, nil, ErrLeaderChanged
 		}
-		from, *term, ids = h.leader, h.Complete.Term, append(ids, h.ID)
+		from = h.leader
+		*term = h.Complete.Term
+		ids = append(ids, h.ID)
 	}
 	if from == nil {
 		from, err = l.leader(ctx)

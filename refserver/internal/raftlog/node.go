@@ -93,11 +93,18 @@ func Open(c Config) (*Node, error) {
 func (n *Node) open(c Config) error {
 	elected := make(chan bool, 16)
 	conf := raft.DefaultConfig()
-	conf.LocalID, conf.NotifyCh = raft.ServerID(n.self), elected
-	conf.HeartbeatTimeout, conf.ElectionTimeout, conf.LeaderLeaseTimeout = c.Election, c.Election, c.Election
-	conf.MaxAppendEntries, conf.BatchApplyCh = 512, true
-	conf.TrailingLogs, conf.SnapshotThreshold, conf.SnapshotInterval = 1024, 4096, 15*time.Second
-	conf.ShutdownOnRemove, conf.NoLegacyTelemetry = false, true
+	conf.LocalID = raft.ServerID(n.self)
+	conf.NotifyCh = elected
+	conf.HeartbeatTimeout = c.Election
+	conf.ElectionTimeout = c.Election
+	conf.LeaderLeaseTimeout = c.Election
+	conf.MaxAppendEntries = 512
+	conf.BatchApplyCh = true
+	conf.TrailingLogs = 1024
+	conf.SnapshotThreshold = 4096
+	conf.SnapshotInterval = 15 * time.Second
+	conf.ShutdownOnRemove = false
+	conf.NoLegacyTelemetry = true
 	conf.Logger = hclog.FromStandardLogger(slog.NewLogLogger(n.log.Handler(), slog.LevelDebug), &hclog.LoggerOptions{Level: hclog.Info})
 
 	sessions, err := n.listen(purposeWrites)

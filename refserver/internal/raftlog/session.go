@@ -42,7 +42,8 @@ func (n *Node) serveSessions(on net.Listener) {
 }
 
 func (n *Node) serveSession(conn net.Conn) {
-	s, server := &session{node: n, held: map[uint64]*leadership{}, told: make(chan uint64, 1)}, rpc.NewServer()
+	s := &session{node: n, held: map[uint64]*leadership{}, told: make(chan uint64, 1)}
+	server := rpc.NewServer()
 	s.told <- 0
 	if err := server.RegisterName(service, s); err != nil {
 		panic(err) // the methods have the wrong types
@@ -144,7 +145,9 @@ func (s *session) tell(member string, l *leadership, index uint64) {
 	if index <= told {
 		return
 	}
-	n, at, to := s.node, s.node.machine.last(), server(member)
+	n := s.node
+	at := s.node.machine.last()
+	to := server(member)
 	request := raft.AppendEntriesRequest{
 		RPCHeader: n.header(), Term: l.locks.term, PrevLogEntry: at.Index, PrevLogTerm: at.Term, LeaderCommitIndex: at.Index,
 	}

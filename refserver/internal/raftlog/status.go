@@ -29,7 +29,8 @@ func (n *Node) Status() Status {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if f := n.former; f.term != 0 && s.Leader != n.self && (f.replaced.IsZero() || time.Since(f.replaced) < n.stale) {
-		s.Leader, s.Term = n.self, f.term
+		s.Leader = n.self
+		s.Term = f.term
 	}
 	s.Term-- // the list of members is the first term
 	return s

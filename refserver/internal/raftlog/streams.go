@@ -80,7 +80,8 @@ func (t *trackedConn) Close() error {
 func (c *conns) closeAll() {
 	c.mu.Lock()
 	open := c.open
-	c.open, c.closed = nil, true
+	c.open = nil
+	c.closed = true
 	c.mu.Unlock()
 	for t := range open {
 		t.Conn.Close()

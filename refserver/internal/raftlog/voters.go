@@ -29,7 +29,8 @@ func (n *Node) followMembers() {
 
 // changeVoters does not wait for the outcome: a change that fails is made again.
 func (n *Node) changeVoters() {
-	listed, voters := n.peers.Members(), addressesOf(n.raft.GetConfiguration().Configuration())
+	listed := n.peers.Members()
+	voters := addressesOf(n.raft.GetConfiguration().Configuration())
 	for _, address := range listed {
 		if !slices.Contains(voters, address) {
 			n.raft.AddVoter(raft.ServerID(address), raft.ServerAddress(address), 0, votersPeriod)

@@ -86,7 +86,9 @@ func parseRequest(original *http.Request, text string) (*http.Request, error) {
 	if err != nil {
 		return nil, err
 	}
-	r.Body, r.ContentLength, r.RemoteAddr = io.NopCloser(strings.NewReader(body)), int64(len(body)), original.RemoteAddr
+	r.Body = io.NopCloser(strings.NewReader(body))
+	r.ContentLength = int64(len(body))
+	r.RemoteAddr = original.RemoteAddr
 	return r.WithContext(original.Context()), nil
 }
 

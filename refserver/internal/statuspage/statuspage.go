@@ -60,7 +60,8 @@ func (p Page) serve(w http.ResponseWriter, r *http.Request) {
 			return
 		}
 		if !p.Accounts.IsAdministrator(user) {
-			v.user, v.accounts = user, p.Accounts
+			v.user = user
+			v.accounts = p.Accounts
 		}
 	}
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")

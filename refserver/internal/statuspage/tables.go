@@ -109,7 +109,8 @@ func (p Page) collect(v visitor) *status {
 // addService adds the instances that the search finds, and their service if it finds that or one of them.
 func (s *status) addService(v visitor, state naming.ServiceState, instances []naming.InstanceStatus) {
 	key := state.Key
-	row, found := service{ServiceKey: key, Instances: len(instances), Subscribers: state.Subscribers}, v.finds(key.Namespace, key.Grouped())
+	row := service{ServiceKey: key, Instances: len(instances), Subscribers: state.Subscribers}
+	found := v.finds(key.Namespace, key.Grouped())
 	for _, in := range instances {
 		if in.Healthy {
 			row.Healthy++

@@ -104,7 +104,8 @@ func checkPages(path string) error {
 		return fmt.Errorf("expected at least %d bytes, found %d: the file is truncated", expected, len(data))
 	}
 	p := &pages{data: data, used: make([]bool, now.pages)}
-	p.used[0], p.used[1] = true, true
+	p.used[0] = true
+	p.used[1] = true
 	return p.check(now)
 }
 
@@ -154,10 +155,12 @@ func (p *pages) checkFree(id uint64) error {
 	if err != nil {
 		return err
 	}
-	flags, count := order.Uint16(page[8:]), uint64(order.Uint16(page[10:]))
+	flags := order.Uint16(page[8:])
+	count := uint64(order.Uint16(page[10:]))
 	list := page[pageHeader:]
 	if count == 0xFFFF { // too many for the header
-		count, list = order.Uint64(list), list[8:]
+		count = order.Uint64(list)
+		list = list[8:]
 	}
 	if flags != flagFreelist || count > uint64(len(list)/8) {
 		return fmt.Errorf("page %d: expected a list of free pages, found flags %#x and %d entries", id, flags, count)
@@ -230,7 +233,8 @@ type element struct {
 }
 
 func readElements(page []byte) ([]element, error) {
-	flags, count := order.Uint16(page[8:]), int(order.Uint16(page[10:]))
+	flags := order.Uint16(page[8:])
+	count := int(order.Uint16(page[10:]))
 	if flags != flagBranch && flags != flagLeaf || pageHeader+count*elementSize > len(page) {
 		return nil, fmt.Errorf("expected a branch or a leaf, found flags %#x and %d entries", flags, count)
 	}
@@ -243,15 +247,20 @@ func readElements(page []byte) ([]element, error) {
 		e := &elements[i]
 		var pos, keySize, valueSize uint64
 		if flags == flagBranch {
-			pos, keySize, e.child = uint64(order.Uint32(from)), uint64(order.Uint32(from[4:])), order.Uint64(from[8:])
+			pos = uint64(order.Uint32(from))
+			keySize = uint64(order.Uint32(from[4:]))
+			e.child = order.Uint64(from[8:])
 		} else {
 			e.isBucket = order.Uint32(from)&leafIsBucket != 0
-			pos, keySize, valueSize = uint64(order.Uint32(from[4:])), uint64(order.Uint32(from[8:])), uint64(order.Uint32(from[12:]))
+			pos = uint64(order.Uint32(from[4:]))
+			keySize = uint64(order.Uint32(from[8:]))
+			valueSize = uint64(order.Uint32(from[12:]))
 		}
 		if pos+keySize+valueSize > uint64(len(from)) || flags == flagBranch && e.child < 2 {
 			return nil, fmt.Errorf("entry %d points outside its page", i)
 		}
-		e.key, e.value = from[pos:pos+keySize], from[pos+keySize:pos+keySize+valueSize]
+		e.key = from[pos : pos+keySize]
+		e.value = from[pos+keySize : pos+keySize+valueSize]
 	}
 	return elements, nil
 }

@@ -36,7 +36,8 @@ func (d *StartupLog) Commit(now time.Time) error {
 			return err
 		}
 	}
-	d.changes, d.committed = nil, true
+	d.changes = nil
+	d.committed = true
 	return nil
 }
 

@@ -46,7 +46,8 @@ func (s *Store) gather(first *proposal) []*proposal {
 			if !open {
 				return batch
 			}
-			batch, yielded = append(batch, p), false
+			batch = append(batch, p)
+			yielded = false
 		default:
 			if yielded {
 				return batch

@@ -13,7 +13,8 @@ func Like(pattern string, escapes bool) func(text string) bool {
 	if escapes || strings.ContainsAny(inner, "%_") {
 		return func(text string) bool { return isLike(text, pattern, escapes) }
 	}
-	begins, ends := strings.HasPrefix(pattern, "%"), strings.HasSuffix(pattern, "%")
+	begins := strings.HasPrefix(pattern, "%")
+	ends := strings.HasSuffix(pattern, "%")
 	switch {
 	case begins && ends:
 		return func(text string) bool { return strings.Contains(text, inner) }
@@ -33,17 +34,22 @@ func isLike(text, pattern string, escapes bool) bool {
 		escaped := escapes && p+1 < len(pattern) && pattern[p] == '\\'
 		switch {
 		case escaped && pattern[p+1] == text[t]:
-			p, t = p+2, t+1
+			p = p + 2
+			t = t + 1
 		case !escaped && p < len(pattern) && pattern[p] == '%':
-			percent, resume = p, t
+			percent = p
+			resume = t
 			p++
 		case !escaped && p < len(pattern) && pattern[p] == '_':
-			p, t = p+1, next(text, t)
+			p = p + 1
+			t = next(text, t)
 		case !escaped && p < len(pattern) && pattern[p] == text[t]:
-			p, t = p+1, t+1
+			p = p + 1
+			t = t + 1
 		case percent >= 0:
 			resume = next(text, resume)
-			p, t = percent+1, resume
+			p = percent + 1
+			t = resume
 		default:
 			return false
 		}

@@ -33,7 +33,8 @@ func ProgressOf(n *Node, r *naming.Registry) Progress {
 		p.Old = p.New
 	default:
 		waiting, _ := n.uncopied() // the check reports the error
-		p.Waiting, p.Old = len(waiting), instanceCounts(r)
+		p.Waiting = len(waiting)
+		p.Old = instanceCounts(r)
 		d := r.Difference()
 		for _, service := range d.OnlyOld {
 			delete(p.New, service)

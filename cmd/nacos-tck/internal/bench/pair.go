@@ -54,7 +54,8 @@ Exit codes: 0 if the second server is not worse, 1 if it is or misses a threshol
 				return exit.Usage("--turns: expected at least %d, found %d", minTurns, turns)
 			}
 			if !c.Flags().Changed("duration") && !c.Flags().Changed("turns") {
-				f.Duration, turns = bench.LongestPair, 0
+				f.Duration = bench.LongestPair
+				turns = 0
 			}
 			f.Duration = cmp.Or(f.Duration, 2*time.Minute)
 			return f.pair(c, scenarioName(args), f.target.Pair(a, b), turns)
@@ -84,7 +85,8 @@ const (
 )
 
 func (f *benchFlags) pair(c *cobra.Command, name string, servers [2]target.Spec, turns int) error {
-	a, b := cli.TargetFlags{Spec: servers[0]}, cli.TargetFlags{Spec: servers[1]}
+	a := cli.TargetFlags{Spec: servers[0]}
+	b := cli.TargetFlags{Spec: servers[1]}
 	if err := cmp.Or(a.Complete(), b.Complete()); err != nil {
 		return err
 	}

@@ -28,7 +28,9 @@ import (
 // New returns the command "chaos".
 func New() *cobra.Command {
 	c := newRun()
-	c.Use, c.Short, c.Args = "chaos", "Test whether a cluster stays correct when things break", help.OnlyCommands
+	c.Use = "chaos"
+	c.Short = "Test whether a cluster stays correct when things break"
+	c.Args = help.OnlyCommands
 	c.AddCommand(newRun(), newList(), newExplore(), newUndo())
 	return c
 }
@@ -62,7 +64,8 @@ names, and removes its data.
 
 // runScenarios runs the named scenarios, or else all that the cluster can have.
 func (f *Flags) runScenarios(c *cobra.Command, names []string) error {
-	all, command := scenario.Shipped(), "nacos-tck chaos run"
+	all := scenario.Shipped()
+	command := "nacos-tck chaos run"
 	var named []scenario.Scenario
 	var labels []string
 	for _, name := range names {
@@ -73,7 +76,8 @@ func (f *Flags) runScenarios(c *cobra.Command, names []string) error {
 		for _, s := range found {
 			s.Optional = false
 			all = append(slices.DeleteFunc(all, func(other scenario.Scenario) bool { return other.Name == s.Name }), s)
-			named, labels = append(named, s), append(labels, "area:"+s.Name)
+			named = append(named, s)
+			labels = append(labels, "area:"+s.Name)
 		}
 		command += " " + plaintext.ShellWord(name)
 	}

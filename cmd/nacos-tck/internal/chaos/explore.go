@@ -56,7 +56,8 @@ The built-in cluster runs in virtual time, so a sequence takes about a second. O
 }
 
 func (f *Flags) explore(c *cobra.Command, o chaos.Options, seeds int) error {
-	start, exits := time.Now(), map[int]int{}
+	start := time.Now()
+	exits := map[int]int{}
 	var last *reports.Run
 	e := chaos.Exploration{
 		Seeds: seeds, FirstSeed: o.Seed, Parallel: 1,
@@ -96,7 +97,9 @@ func runOne(ctx context.Context, o chaos.Options, s scenario.Scenario) (run *rep
 	if o.StartNew == nil {
 		return chaos.Run(ctx, o)
 	}
-	o.SDK, o.Period, o.Header.Mode = nil, chaos.ExplorePeriod, "virtual-time"
+	o.SDK = nil
+	o.Period = chaos.ExplorePeriod
+	o.Header.Mode = "virtual-time"
 	inprocess.InVirtualTime(func() { run, err = chaos.Run(context.WithoutCancel(ctx), o) })
 	return run, err
 }

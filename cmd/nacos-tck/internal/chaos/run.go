@@ -108,12 +108,14 @@ func (f *Flags) WithServers(c *cobra.Command, o chaos.Options, purpose target.Us
 	if err := f.CheckFiles(); err != nil {
 		return err
 	}
-	o.Expectations, o.Unsupported = f.known.Reports(), f.known.DeclaresUnsupported()
+	o.Expectations = f.known.Reports()
+	o.Unsupported = f.known.DeclaresUnsupported()
 	needs := target.Options{
 		Use: purpose, Unsupported: o.Unsupported, LogDir: f.Out, Seed: o.Seed, ClockJumps: hasClockJump(o.Scenarios, plan.Record()),
 	}
 	return f.Target.Use(c, needs, func(servers *target.Servers) error {
-		o.Cluster, o.Header.Target = servers.Cluster, describeCluster(servers.Source.Target())
+		o.Cluster = servers.Cluster
+		o.Header.Target = describeCluster(servers.Source.Target())
 		o.Header.Command = fmt.Sprintf("%s --seed=%d", f.Target.Command(o.Header.Command), o.Seed)
 		return use(o, servers)
 	})
@@ -153,7 +155,8 @@ func (f *Flags) Run(c *cobra.Command, o chaos.Options) (err error) {
 		if err != nil {
 			return exit.Usage("%w", err)
 		}
-		o.Sink, closeLog = sink, sink.Close
+		o.Sink = sink
+		closeLog = sink.Close
 	}
 	run, err := chaos.Run(c.Context(), o)
 	if err := errors.Join(err, closeLog()); err != nil {
@@ -176,7 +179,8 @@ func (f *Flags) saveCaptures(run *reports.Run, servers cluster.Cluster) error {
 		if !kept || f.Out == "" || t.Overview == nil || t.Overview.Violation == 0 {
 			continue
 		}
-		name, at := t.Area+".pcap", run.Start.Add(time.Duration((t.Started+t.Overview.Violation)*float64(time.Second)))
+		name := t.Area + ".pcap"
+		at := run.Start.Add(time.Duration((t.Started + t.Overview.Violation) * float64(time.Second)))
 		write := func(w io.Writer) error { return packets.WriteCapture(w, at.Add(-before), at.Add(after)) }
 		if err := atomicfile.Write(filepath.Join(f.Out, name), 0o600, write); err != nil {
 			return fmt.Errorf("write the packet capture: %w", err)

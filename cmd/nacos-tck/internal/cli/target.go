@@ -111,8 +111,10 @@ func (f *TargetFlags) RegisterFaults(c *cobra.Command) {
 // Complete reads the login from the environment, and returns an error for wrong usage.
 func (f *TargetFlags) Complete() error {
 	if !f.IsReference() {
-		f.User, f.Password = cmp.Or(f.User, os.Getenv(userVariable)), cmp.Or(f.Password, os.Getenv(passwordVariable))
-		f.AccessKey, f.SecretKey = cmp.Or(f.AccessKey, os.Getenv(accessKeyVariable)), cmp.Or(f.SecretKey, os.Getenv(secretKeyVariable))
+		f.User = cmp.Or(f.User, os.Getenv(userVariable))
+		f.Password = cmp.Or(f.Password, os.Getenv(passwordVariable))
+		f.AccessKey = cmp.Or(f.AccessKey, os.Getenv(accessKeyVariable))
+		f.SecretKey = cmp.Or(f.SecretKey, os.Getenv(secretKeyVariable))
 	}
 	return exit.Default(reports.ExitUsage, f.Check())
 }

@@ -67,8 +67,10 @@ func (f *doctorFlags) run(c *cobra.Command, args []string) error {
 	if err := f.check(); err != nil {
 		return err
 	}
-	f.Address, f.Wait = f.target.Address, f.target.Wait
-	f.Config.Namespace, f.Config.Group = f.Service.Namespace, f.Service.Group
+	f.Address = f.target.Address
+	f.Wait = f.target.Wait
+	f.Config.Namespace = f.Service.Namespace
+	f.Config.Group = f.Service.Group
 	if f.target.URL != "" || f.target.IsReference() { // what would keep it from being opened is what the user wants to know
 		return f.examine(c)
 	}

@@ -29,7 +29,8 @@ func Plan(o Options, selection engine.Options, out io.Writer) error {
 	if o.JSON {
 		return cli.WriteJSON(out, plan)
 	}
-	runs, leftOut := map[string]int{}, map[string]int{}
+	runs := map[string]int{}
+	leftOut := map[string]int{}
 	for _, c := range plan.Checks {
 		switch {
 		case !c.Applies:

@@ -15,7 +15,8 @@ func Read(args []string) ([]reports.Named, error) {
 	for _, arg := range args {
 		name, path, named := strings.Cut(arg, "=")
 		if _, err := os.Stat(arg); err == nil || !named {
-			name, path = "", arg
+			name = ""
+			path = arg
 		}
 		run, err := reports.ReadRun(path)
 		if err != nil {

@@ -18,7 +18,9 @@ func (o *Auth) options() ([]refserver.Option, error) {
 	var ok bool
 	switch o.Mode {
 	case "on":
-		a.Open, a.Admin, a.Console = true, true, true
+		a.Open = true
+		a.Admin = true
+		a.Console = true
 	case "shipped":
 		a.Shipped = true
 	case "off":
@@ -28,7 +30,9 @@ func (o *Auth) options() ([]refserver.Option, error) {
 	default:
 		return nil, exit.Usage("--auth: expected on, shipped or off, found %q", o.Mode)
 	}
-	a.Secret, a.Uncached, a.Hardened = o.Secret, !o.Cache, o.Hardened
+	a.Secret = o.Secret
+	a.Uncached = !o.Cache
+	a.Hardened = o.Hardened
 	if a.IdentityKey, a.IdentityValue, ok = strings.Cut(o.Identity, ":"); o.Identity != "" && !ok {
 		return nil, exit.Usage("--auth-identity: expected header:value, found %q", o.Identity)
 	}

@@ -19,7 +19,8 @@ const DefaultPort = 8848
 const maxNodes = 50
 
 func (o *Options) checkCluster() error {
-	nodes, last := o.Nodes, (o.Nodes-1)*refserver.PortStep
+	nodes := o.Nodes
+	last := (o.Nodes - 1) * refserver.PortStep
 	switch {
 	case nodes < 1 || nodes > maxNodes:
 		return exit.Usage("--nodes: expected 1 to %d servers, found %d", maxNodes, nodes)

@@ -45,7 +45,9 @@ Logs: the server logs to standard error (--log-level). --access-log writes a lin
   nacos-tck serve --nodes 3 --data dir              # run a cluster`,
 		Args: help.NoArguments("set the port with --port, and the state with --data or --seed"),
 		RunE: func(c *cobra.Command, _ []string) error {
-			o.ConsoleGiven, o.Stdout, o.Stderr = c.Flags().Changed("console-port"), c.OutOrStdout(), c.ErrOrStderr()
+			o.ConsoleGiven = c.Flags().Changed("console-port")
+			o.Stdout = c.OutOrStdout()
+			o.Stderr = c.ErrOrStderr()
 			return Run(c.Context(), o)
 		},
 	}

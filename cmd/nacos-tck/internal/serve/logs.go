@@ -36,7 +36,8 @@ func (o *Logs) options(stdout, stderr io.Writer) (options []refserver.Option, cl
 		if err != nil {
 			return nil, nil, exit.Usage("--access-log: expected a file that can be appended to: %w: choose another, or - for standard output", err)
 		}
-		out, closeLogs = file, file.Close
+		out = file
+		closeLogs = file.Close
 	}
 	return append(options, refserver.WithAccessLog(out)), closeLogs, nil
 }

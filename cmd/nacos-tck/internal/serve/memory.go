@@ -33,7 +33,8 @@ func tuneCollector() (restore func()) {
 	if os.Getenv("GOGC") != "" || os.Getenv("GOMEMLIMIT") != "" {
 		return func() {}
 	}
-	t, before := &collectorTuner{}, debug.SetGCPercent(leastPercent)
+	t := &collectorTuner{}
+	before := debug.SetGCPercent(leastPercent)
 	t.adjust()
 	return func() {
 		t.mu.Lock()

@@ -28,8 +28,12 @@ func (o *Options) start(ctx context.Context, e embedded.Options) (*served, error
 		fmt.Fprintf(o.Stderr, "Waiting until a majority of the members %s runs.\n", strings.Join(o.Members, ", "))
 	}
 	server, err := o.startServers(ctx, e)
-	problem, data, taken := (*refserver.ConsoleError)(nil), (*refserver.DataError)(nil), (*refserver.PortError)(nil)
-	refused, guard, members := (*refserver.SeedError)(nil), (*accounts.SettingError)(nil), (*refserver.MembersError)(nil)
+	problem := (*refserver.ConsoleError)(nil)
+	data := (*refserver.DataError)(nil)
+	taken := (*refserver.PortError)(nil)
+	refused := (*refserver.SeedError)(nil)
+	guard := (*accounts.SettingError)(nil)
+	members := (*refserver.MembersError)(nil)
 	switch {
 	case err == nil:
 		return server, nil

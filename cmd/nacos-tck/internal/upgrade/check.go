@@ -65,7 +65,8 @@ func (f *checkFlags) run(c *cobra.Command) error {
 	if err != nil {
 		return exit.Usage("the old version: %w; name it with --from", err)
 	}
-	p, code := plan.NewPlan(d, from, to), reports.ExitExpected
+	p := plan.NewPlan(d, from, to)
+	code := reports.ExitExpected
 	if p.HasProblems() {
 		code = reports.ExitFailed
 	}

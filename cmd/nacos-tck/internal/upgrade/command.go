@@ -73,7 +73,10 @@ The exit code is 0 if all nodes are upgraded and have kept all, 1 if not, and 2 
 
 func (f *upgradeFlags) upgrade(c *cobra.Command, command []string) error {
 	r := f.request
-	r.Command, r.Stdin, r.Output, r.Notify = command, c.InOrStdin(), os.Stderr, cli.Notifier(c)
+	r.Command = command
+	r.Stdin = c.InOrStdin()
+	r.Output = os.Stderr
+	r.Notify = cli.Notifier(c)
 	run, err := r.Plan(f.Target.Spec)
 	if err != nil {
 		return err

@@ -59,7 +59,8 @@ func (d *Data) replaceAddresses() {
 		ip   string
 		port int
 	}
-	replacements, next := map[address]string{}, netip.MustParseAddr("127.32.0.0")
+	replacements := map[address]string{}
+	next := netip.MustParseAddr("127.32.0.0")
 	for _, s := range d.snapshot.Services {
 		for i := range s.Instances {
 			in := &s.Instances[i]
@@ -71,7 +72,8 @@ func (d *Data) replaceAddresses() {
 				next = next.Next()
 				replacements[old] = next.String()
 			}
-			in.IP, in.Port = replacements[old], discardPort
+			in.IP = replacements[old]
+			in.Port = discardPort
 		}
 	}
 	d.note(len(replacements), "Addresses of instances were replaced by loopback addresses (%d), so that no health check reaches them.")

@@ -16,11 +16,13 @@ import (
 // ByCommand runs the command of the user. It gets the files of this process, not pipes, because servers that it starts outlive both.
 func ByCommand(ctx context.Context, stdin io.Reader, output *os.File, words []string) error {
 	command := exec.CommandContext(ctx, words[0], words[1:]...)
-	command.Stdout, command.Stderr = output, output
+	command.Stdout = output
+	command.Stderr = output
 	if in, isFile := stdin.(*os.File); isFile {
 		command.Stdin = in
 	}
-	command.Cancel, command.WaitDelay = func() error { return command.Process.Signal(syscall.SIGTERM) }, 30*time.Second
+	command.Cancel = func() error { return command.Process.Signal(syscall.SIGTERM) }
+	command.WaitDelay = 30 * time.Second
 	if err := command.Run(); err != nil {
 		return fmt.Errorf("the command %s failed: %w", words[0], err)
 	}

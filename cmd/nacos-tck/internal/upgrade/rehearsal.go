@@ -42,7 +42,8 @@ func rehearsal(s target.Spec, versions []string) (target.Spec, error) {
 		names = append(names, name)
 	}
 	s = all[0]
-	s.Via, s.Upgrade = names[1:len(names)-1], names[len(names)-1]
+	s.Via = names[1 : len(names)-1]
+	s.Upgrade = names[len(names)-1]
 	return s, nil
 }
 

@@ -100,7 +100,8 @@ func (r *Run) Prepare(ctx context.Context, o *chaos.Options, servers *target.Ser
 	o.PersistentWrites = r.PersistentWrites
 	if r.Spec.URL == "" {
 		err := r.data.Prepare(ctx, o.Cluster, r.Spec.Wait, r.Notify)
-		o.Path, o.Header.Target.Notes = servers.Path, append(o.Header.Target.Notes, r.data.Notes...)
+		o.Path = servers.Path
+		o.Header.Target.Notes = append(o.Header.Target.Notes, r.data.Notes...)
 		return err
 	}
 	if r.ReadOnly {
@@ -110,7 +111,9 @@ func (r *Run) Prepare(ctx context.Context, o *chaos.Options, servers *target.Ser
 	if nodes[0].GRPC == "" { // a server of 1.x opens that port later
 		nodes[0].GRPC = r.Spec.GRPC
 	}
-	o.To, o.ReadOnly, o.Rate = r.To, r.ReadOnly, r.Rate
+	o.To = r.To
+	o.ReadOnly = r.ReadOnly
+	o.Rate = r.Rate
 	o.Header.CommandEnd = r.commandEnd()
 	o.Upgrade = func(ctx context.Context, answers func(int) bool) error {
 		if len(r.Command) > 0 {

@@ -46,7 +46,8 @@ func start(c Config, program string, attributes *syscall.SysProcAttr) (*Supervis
 	}
 	s := &Supervisor{conn: conn, cmd: &exec.Cmd{Path: program, Args: []string{programName}, ExtraFiles: []*os.File{theirs}, SysProcAttr: attributes}}
 	if c.Output != nil {
-		s.cmd.Stdout, s.cmd.Stderr = c.Output, c.Output
+		s.cmd.Stdout = c.Output
+		s.cmd.Stderr = c.Output
 	}
 	err = s.cmd.Start()
 	theirs.Close()

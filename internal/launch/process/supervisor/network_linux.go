@@ -21,7 +21,8 @@ import (
 // All supervisors have the same hardware address and no ARP, so the frames of one are right for any other.
 func setUpNetwork(address netip.Prefix) (*os.File, error) {
 	attributes := netlink.NewLinkAttrs()
-	attributes.Name, attributes.HardwareAddr = "eth0", net.HardwareAddr{2, 0, 0, 0, 0, 1}
+	attributes.Name = "eth0"
+	attributes.HardwareAddr = net.HardwareAddr{2, 0, 0, 0, 0, 1}
 	inner := netlink.NewVeth(attributes)
 	inner.PeerName = "switch"
 	if err := netlink.LinkAdd(inner); err != nil {

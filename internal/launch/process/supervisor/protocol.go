@@ -77,7 +77,8 @@ func writeResponse(conn *net.UnixConn, file *os.File, failure error) error {
 
 func readResponse(conn *net.UnixConn) (file *os.File, err error) {
 	var text []byte
-	part, rights := make([]byte, 256), make([]byte, syscall.CmsgSpace(4))
+	part := make([]byte, 256)
+	rights := make([]byte, syscall.CmsgSpace(4))
 	for !bytes.HasSuffix(text, []byte{0}) {
 		n, rightsSize, flags, _, err := conn.ReadMsgUnix(part, rights)
 		if err != nil {

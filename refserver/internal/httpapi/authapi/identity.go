@@ -50,7 +50,9 @@ func (c call) resource(kind string) accounts.Resource {
 	classic := c.B.Auth.ClassicResources
 	switch kind {
 	case "config":
-		r.Namespace, r.Group, r.Name = c.Params["tenant"], c.Params["group"], c.Params["dataId"]
+		r.Namespace = c.Params["tenant"]
+		r.Group = c.Params["group"]
+		r.Name = c.Params["dataId"]
 		if namespace := c.Params["namespaceId"]; !classic && !web.Blank(namespace) {
 			r.Namespace = namespace
 		}
@@ -58,7 +60,9 @@ func (c call) resource(kind string) accounts.Resource {
 			r.Group = group
 		}
 	case "naming":
-		r.Namespace, r.Group, r.Name = c.Params["namespaceId"], c.Params["groupName"], c.Params["serviceName"]
+		r.Namespace = c.Params["namespaceId"]
+		r.Group = c.Params["groupName"]
+		r.Name = c.Params["serviceName"]
 		group, name, grouped := strings.Cut(r.Name, "@@")
 		switch {
 		case grouped:
@@ -72,7 +76,9 @@ func (c call) resource(kind string) accounts.Resource {
 			r.Group = group
 		}
 	case "ai":
-		r.Namespace, r.Group, r.Name = c.Params["namespaceId"], c.B.Registration.DefaultGroup, c.Params["mcpName"]
+		r.Namespace = c.Params["namespaceId"]
+		r.Group = c.B.Registration.DefaultGroup
+		r.Name = c.Params["mcpName"]
 	default:
 		return accounts.Resource{Name: kind}
 	}

@@ -25,7 +25,9 @@ func (a *API) UnprotectedRoutes(ports ...*web.Port) (gaps []UnprotectedRoute) {
 			gaps = append(gaps, UnprotectedRoute{what, where})
 		}
 	}
-	b, s, open := a.b.Auth, a.accounts.Settings(), a.OpenRoutes(ports...)
+	b := a.b.Auth
+	s := a.accounts.Settings()
+	open := a.OpenRoutes(ports...)
 	add(len(open) > 0, "these routes need no login", open...)
 	add(true, "HEAD requests need no login, except over /v1/ns; responses contain only headers", "HEAD")
 	add(b.SwallowsFailures && (s.Open || s.Admin), "errors of protected routes look like successes: status 200 without a body", "main port")

@@ -59,7 +59,8 @@ func (c call) namespaceConfigs(namespace string) []configWrapper {
 	all := []configWrapper{}
 	for _, row := range c.configs.Configs(&namespace) {
 		view := configWrapper{c.listed(row), row.Modified}
-		view.ID, view.Content = "0", nil
+		view.ID = "0"
+		view.Content = nil
 		all = append(all, view)
 	}
 	return all

@@ -29,7 +29,8 @@ var errPoll = errors.New("invalid probeModify")
 // twice, the last entry counts. namespace returns the stored id of a namespace.
 // Source: nacos 1.4.8 config/src/main/java/com/alibaba/nacos/config/server/utils/MD5Util.java:118-162.
 func parsePoll(text string, namespace func(string) string) ([]config.ListenContext, error) {
-	keys, places := make([]config.ListenContext, 0, strings.Count(text, pollLine)), map[config.Key]int{}
+	keys := make([]config.ListenContext, 0, strings.Count(text, pollLine))
+	places := map[config.Key]int{}
 	for {
 		entry, rest, whole := strings.Cut(text, pollLine)
 		words := strings.Split(entry, pollWord)

@@ -110,7 +110,8 @@ func v1Listening(c call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	tenant, status := c.Params["tenant"], map[string]string{}
+	tenant := c.Params["tenant"]
+	status := map[string]string{}
 	for key, md5 := range c.configs.ListenedBy(ip) {
 		name := key.GroupKey()
 		inTenant := !web.Blank(tenant) && strings.Contains(name, tenant)

@@ -132,7 +132,8 @@ func v1Import(c call) (any, error) {
 		items[i].Namespace, items[i].Author = namespace, c.importAuthor()
 	}
 	report, err := reportImport(c.configs.Import(items, policy))
-	report.Unrecognized, report.Strange = len(strange), strange
+	report.Unrecognized = len(strange)
+	report.Strange = strange
 	return c.RestOf(http.StatusOK, c.B.ConfigHTTP.ImportDone, report), err
 }
 
@@ -195,10 +196,12 @@ func (c call) clones() ([]*clone, error) {
 
 // cloned returns the copies. Like real servers, it copies all configurations of the default namespace if no id is given.
 func (c call) cloned(beans []*clone, namespace string) (items []config.Publication, err error) {
-	byID, ids := map[int64]clone{}, map[int64]bool{}
+	byID := map[int64]clone{}
+	ids := map[int64]bool{}
 	for _, bean := range beans {
 		if bean != nil && !ids[int64(bean.ID)] {
-			byID[int64(bean.ID)], ids[int64(bean.ID)] = *bean, true
+			byID[int64(bean.ID)] = *bean
+			ids[int64(bean.ID)] = true
 		}
 	}
 	by := c.importAuthor()

@@ -11,7 +11,8 @@ import (
 // v1Capacity returns the limits of a namespace or a group.
 // Source: nacos 2.5.1 config/src/main/java/com/alibaba/nacos/config/server/controller/CapacityController.java:59-156; measured.
 func v1Capacity(c call) (any, error) {
-	group, tenant := c.Params.OptionalText("group"), c.Params.OptionalText("tenant")
+	group := c.Params.OptionalText("group")
+	tenant := c.Params.OptionalText("tenant")
 	refuse := func(text string) (any, error) {
 		c.JSON(http.StatusBadRequest, c.RestOf(http.StatusBadRequest, text, nil))
 		return web.AlreadyWritten{}, nil
@@ -35,9 +36,11 @@ func v1Capacity(c call) (any, error) {
 
 // sqlError is the error of a database that does not support a statement.
 func sqlError(tenant *string) string {
-	column, table := "group_id", "group_capacity"
+	column := "group_id"
+	table := "group_capacity"
 	if tenant != nil && !web.Blank(*tenant) {
-		column, table = "tenant_id", "tenant_capacity"
+		column = "tenant_id"
+		table = "tenant_capacity"
 	}
 	return "PreparedStatementCallback; bad SQL grammar [SELECT id, quota, `usage`, `max_size`, max_aggr_count, max_aggr_size, " +
 		column + " FROM " + table + " WHERE " + column + "=?]; nested exception is java.sql.SQLSyntaxErrorException: " +
@@ -84,16 +87,19 @@ func v1SetCapacity(c call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	group, tenant := c.Params["group"], c.Params.OptionalText("tenant")
+	group := c.Params["group"]
+	tenant := c.Params.OptionalText("tenant")
 	refuse := func(status int, text string) (any, error) {
 		c.JSON(status, c.RestOf(status, text, false))
 		return web.AlreadyWritten{}, nil
 	}
 	name, value := "group", group
 	if tenant != nil {
-		name, value = "tenant", *tenant
+		name = "tenant"
+		value = *tenant
 	}
-	unnamed, fails := web.Blank(group) && web.Blank(c.Params["tenant"]), c.B.ConfigHTTP.CapacityFails
+	unnamed := web.Blank(group) && web.Blank(c.Params["tenant"])
+	fails := c.B.ConfigHTTP.CapacityFails
 	switch {
 	case unnamed && fails && len(c.configs.Configs(nil)) > 0:
 		return nil, sqlInsertError()
@@ -134,7 +140,8 @@ func (c call) capacityLimits() (limits config.CapacityLimits, given bool, err er
 		if err != nil {
 			return limits, true, err
 		}
-		*limit.to, given = &n, true
+		*limit.to = &n
+		given = true
 	}
 	return limits, given, nil
 }

@@ -14,7 +14,8 @@ func v1DataChange(c call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	key.DataID, key.Group = strings.TrimSpace(key.DataID), strings.TrimSpace(key.Group)
+	key.DataID = strings.TrimSpace(key.DataID)
+	key.Group = strings.TrimSpace(key.Group)
 	variant := ""
 	switch tag := c.Params["tag"]; {
 	case c.Header.Get("isBeta") == "true":

@@ -90,7 +90,8 @@ func v2HistoryPair(c call) (any, error) {
 	if err != nil || found == nil {
 		return nil, err
 	}
-	row, listed := *found, c.historyRow(*found)
+	row := *found
+	listed := c.historyRow(*found)
 	pair := historyDiff{
 		ID: row.NID, LastID: listed.LastID, DataID: row.DataID, Group: row.Group, Tenant: row.Namespace, Op: row.Op,
 		PublishType: row.PublishType, GrayName: row.GrayName, App: row.App, IP: row.IP, User: listed.User,

@@ -44,7 +44,8 @@ type v3ConfigDetail struct {
 
 func v3Detailed(row config.Config) v3ConfigDetail {
 	basic := v3Listed(row)
-	basic.Created, basic.Modified = row.Modified, row.Modified
+	basic.Created = row.Modified
+	basic.Modified = row.Modified
 	return v3ConfigDetail{
 		basic, row.Content, row.Desc, &row.EncryptedDataKey, web.OrNull(row.User), web.OrNull(row.IP), web.OrNull(strings.Join(row.Tags, ",")),
 	}
@@ -185,8 +186,10 @@ func (c call) searchConfigs(blur bool, content string) (any, error) {
 		return nil, err
 	}
 	return configPage(found, func(row config.Config) v3BasicConfig {
-		view, read := v3Listed(row), c.found(row, search)
-		view.MD5, view.Type = read.MD5, read.Type
+		view := v3Listed(row)
+		read := c.found(row, search)
+		view.MD5 = read.MD5
+		view.Type = read.Type
 		return view
 	}), nil
 }

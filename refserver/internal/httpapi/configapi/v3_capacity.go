@@ -49,7 +49,8 @@ func v3SetCapacity(c call) (any, error) {
 			return nil, err
 		}
 		if c.Params[field.name] != "" {
-			*field.to, given = &n, true
+			*field.to = &n
+			given = true
 		}
 	}
 	key, err := c.capacityKey()

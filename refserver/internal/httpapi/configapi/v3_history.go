@@ -111,7 +111,9 @@ func consoleNamespaceConfigs(c call) (any, error) {
 	all := []v3BasicConfig{}
 	for _, row := range c.configs.Configs(new(c.configs.Namespace(name))) {
 		view := v3Listed(row)
-		view.ID, view.MD5, view.Modified = 0, nil, row.Modified
+		view.ID = 0
+		view.MD5 = nil
+		view.Modified = row.Modified
 		all = append(all, view)
 	}
 	return all, nil

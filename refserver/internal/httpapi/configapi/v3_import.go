@@ -104,7 +104,8 @@ func (c call) importV3(userName string, words unrecognizedTexts) (any, error) {
 		found[i].Namespace, found[i].Author = namespace, c.configAuthor(userName)
 	}
 	report, err := reportImport(c.configs.ImportV3(found, policy))
-	report.Unrecognized, report.Strange = len(strange), strange
+	report.Unrecognized = len(strange)
+	report.Strange = strange
 	return report, err
 }
 
@@ -227,13 +228,15 @@ func cloneConfigs[T any](c call, sourceName, namespaceName, userName string, rea
 	if !c.knownNamespace(namespace) || c.B.V3.KeepsNamespaces && !c.knownNamespace(source) {
 		return failedImport(naming.CodeNamespaceUnknown), nil
 	}
-	infos, ids := map[int64]cloneInfo{}, map[int64]bool{}
+	infos := map[int64]cloneInfo{}
+	ids := map[int64]bool{}
 	for _, w := range wanted {
 		if w == nil {
 			continue
 		}
 		if info := read(*w); info.ID != nil && !ids[int64(*info.ID)] {
-			infos[int64(*info.ID)], ids[int64(*info.ID)] = info, true
+			infos[int64(*info.ID)] = info
+			ids[int64(*info.ID)] = true
 		}
 	}
 	rows := c.configs.Export(config.Export{IDs: ids, Namespace: source, Within: c.B.V3.KeepsNamespaces})

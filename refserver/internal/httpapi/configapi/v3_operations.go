@@ -29,7 +29,8 @@ func v3ClientMetrics(c call) (any, error) {
 		return nil, err
 	}
 	key := config.Key{Namespace: all.Namespace(p["namespaceId"]), Group: p["groupName"], DataID: p["dataId"]}
-	name, copies := wire.Text(key.GroupKey()), map[string]any{}
+	name := wire.Text(key.GroupKey())
+	copies := map[string]any{}
 	for _, metrics := range c.configMetrics(ip, []wire.MetricsKey{{Type: wire.MetricsCache, Key: name}, {Type: wire.MetricsSnapshot, Key: name}}) {
 		maps.Copy(copies, metrics)
 	}

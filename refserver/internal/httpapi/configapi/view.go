@@ -113,7 +113,8 @@ func (c call) listed(row config.Config) configInfo {
 // detailed is listed with the md5 and the encryption key.
 func (c call) detailed(row config.Config) configInfo {
 	view := c.listed(row)
-	view.MD5, view.EncryptedDataKey = &row.MD5, c.encryption(&row.EncryptedDataKey)
+	view.MD5 = &row.MD5
+	view.EncryptedDataKey = c.encryption(&row.EncryptedDataKey)
 	return view
 }
 
@@ -157,7 +158,9 @@ func historyTime(millis int64) string {
 // historyDetail returns a row of the history with its content.
 func (c call) historyDetail(row config.History) configHistory {
 	view := c.historyRow(row)
-	view.MD5, view.Content, view.EncryptedDataKey = &row.MD5, &row.Content, c.encryption(&row.EncryptedDataKey)
+	view.MD5 = &row.MD5
+	view.Content = &row.Content
+	view.EncryptedDataKey = c.encryption(&row.EncryptedDataKey)
 	return view
 }
 

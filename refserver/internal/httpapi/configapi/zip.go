@@ -35,7 +35,8 @@ func unzip(data []byte) (all archive, err error) {
 	for _, f := range files {
 		text := java.UTF8(string(f.Content))
 		if all.description == nil && (f.Name == oldDescription || f.Name == newDescription) {
-			all.description, all.older = &text, f.Name == oldDescription
+			all.description = &text
+			all.older = f.Name == oldDescription
 			continue
 		}
 		all.files = append(all.files, archiveFile{f.Name, text})

@@ -116,9 +116,12 @@ func (c call) load() (load, []cluster.Load) {
 	}
 	sum := load{Min: members[0].SDK, MemberCount: len(c.allMembers()), Metrics: len(members)}
 	for _, m := range members {
-		sum.Total, sum.Min, sum.Max = sum.Total+m.SDK, min(sum.Min, m.SDK), max(sum.Max, m.SDK)
+		sum.Total = sum.Total + m.SDK
+		sum.Min = min(sum.Min, m.SDK)
+		sum.Max = max(sum.Max, m.SDK)
 	}
-	sum.Avg, sum.Completed = sum.Total/len(members), sum.Metrics == sum.MemberCount
+	sum.Avg = sum.Total / len(members)
+	sum.Completed = sum.Metrics == sum.MemberCount
 	sum.Threshold = wire.Double(float64(sum.Avg) * 1.1)
 	return sum, members
 }

@@ -106,7 +106,9 @@ func (c call) member(known cluster.Member) member {
 	if !known.Refreshed.IsZero() {
 		m.Extended.Refreshed = known.Refreshed.UnixMilli()
 	}
-	m.Abilities.Remote.Connection, m.Abilities.Remote.Reports, m.Abilities.Naming.Raft = true, true, true
+	m.Abilities.Remote.Connection = true
+	m.Abilities.Remote.Reports = true
+	m.Abilities.Naming.Raft = true
 	return m
 }
 

@@ -79,7 +79,8 @@ func (c call) chooseLookup(kind string) any {
 }
 
 func v1Leave(c call) (any, error) {
-	b, parameters := c.B.Operations, "java.util.Collection<java.lang.String>"
+	b := c.B.Operations
+	parameters := "java.util.Collection<java.lang.String>"
 	if b.RemovesQuietly {
 		parameters += ",java.lang.Boolean"
 	}

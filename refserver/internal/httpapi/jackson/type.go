@@ -123,18 +123,24 @@ func (t Type) mismatch(value []byte) string {
 }
 
 func unexpectedToken(class string, value []byte) string {
-	kind, token := "Integer", "VALUE_NUMBER_INT"
+	kind := "Integer"
+	token := "VALUE_NUMBER_INT"
 	switch {
 	case value[0] == '{':
-		kind, token = "Object", "START_OBJECT"
+		kind = "Object"
+		token = "START_OBJECT"
 	case value[0] == '[':
-		kind, token = "Array", "START_ARRAY"
+		kind = "Array"
+		token = "START_ARRAY"
 	case value[0] == '"':
-		kind, token = "String", "VALUE_STRING"
+		kind = "String"
+		token = "VALUE_STRING"
 	case value[0] == 't', value[0] == 'f':
-		kind, token = "Boolean", "VALUE_"+strings.ToUpper(string(value))
+		kind = "Boolean"
+		token = "VALUE_" + strings.ToUpper(string(value))
 	case bytes.ContainsAny(value, ".eE"):
-		kind, token = "Floating-point", "VALUE_NUMBER_FLOAT"
+		kind = "Floating-point"
+		token = "VALUE_NUMBER_FLOAT"
 	}
 	return "Cannot deserialize value of type `" + class + "` from " + kind + " value (token `JsonToken." + token + "`)"
 }

@@ -75,7 +75,8 @@ func (c call) readBeat(cluster, ip string) (beatRequest, error) {
 	if !web.Blank(full.cluster()) && c.B.Heartbeat.FullBeatClusterWins {
 		b.cluster = full.cluster()
 	}
-	b.ip, b.port = full.ip(), int(full.Port)
+	b.ip = full.ip()
+	b.port = int(full.Port)
 	return b, nil
 }
 

@@ -42,7 +42,8 @@ func checkBeat(c call) ([]paramcheck.Params, error) {
 		return nil, nil
 	}
 	p := names(c)
-	p.IP, p.Port = c.Params["ip"], port(c.Params["port"])
+	p.IP = c.Params["ip"]
+	p.Port = port(c.Params["port"])
 	all := []paramcheck.Params{p}
 	if text := c.Params["beat"]; !web.Blank(text) {
 		b, err := parseBeat(text)
@@ -128,6 +129,7 @@ func port(text string) *int64 {
 
 func splitGroup(p *paramcheck.Params) {
 	if group, name, ok := strings.Cut(p.Service, "@@"); ok && !web.Blank(p.Service) {
-		p.Group, p.Service = group, name
+		p.Group = group
+		p.Service = name
 	}
 }

@@ -64,14 +64,16 @@ func (a *API) ownerTag(c *web.Call) string {
 	if a.registry.SharesServices() {
 		return c.Params["serviceName"]
 	}
-	ip, port := c.Params["ip"], c.Params["port"]
+	ip := c.Params["ip"]
+	port := c.Params["port"]
 	if web.Blank(ip) {
 		var beat struct {
 			IP   *wire.Text `json:"ip"`
 			Port wire.Int   `json:"port"`
 		}
 		if json.Unmarshal([]byte(c.Params["beat"]), &beat) == nil && beat.IP != nil {
-			ip, port = string(*beat.IP), string(web.Encode(beat.Port))
+			ip = string(*beat.IP)
+			port = string(web.Encode(beat.Port))
 		}
 	}
 	return strings.TrimSpace(ip) + ":" + cmp.Or(strings.TrimSpace(port), "0")

@@ -100,7 +100,8 @@ func (c call) addDatum(all map[string]datum, k naming.ServiceKey) {
 
 // v1AllNames returns the service names by namespace. Old DNS clients get a list of those in the default namespace.
 func v1AllNames(c call) (any, error) {
-	all, count := c.registry.NamesByNamespace(), 0
+	all := c.registry.NamesByNamespace()
+	count := 0
 	if rest, ok := strings.CutPrefix(c.Agent(), "Nacos-DNS:v"); ok && compareVersions(rest, "1.0.1") <= 0 {
 		names := append([]string{}, all[c.B.Registration.DefaultNamespace]...)
 		return map[string]any{"count": len(names), "doms": names}, nil

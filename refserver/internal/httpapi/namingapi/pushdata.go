@@ -12,7 +12,8 @@ func (a *API) PushData(to naming.Subscription, view wire.ServiceInfo) []byte {
 	if a.b.V1.ClassicLists {
 		return web.Encode(a.classic(to.Service, view, to.Subscriber.Agent, ""))
 	}
-	view.Name, view.GroupName = new(wire.Text(to.Service.Grouped())), nil
+	view.Name = new(wire.Text(to.Service.Grouped()))
+	view.GroupName = nil
 	view.ReachProtectionThreshold = false
 	return web.Encode(showNulls(view))
 }

@@ -76,7 +76,8 @@ func parseSelector(text string) (naming.Selector, error) {
 		return naming.Selector{}, &web.Unreadable{Status: http.StatusSwitchingProtocols, Reason: err.Error()}
 	}
 	object, _ := node.(map[string]any)
-	kind, expression := memberText(object, "type"), memberText(object, "expression")
+	kind := memberText(object, "type")
+	expression := memberText(object, "expression")
 	switch kind {
 	case "none":
 		return naming.Selector{Type: kind}, nil
@@ -131,12 +132,14 @@ func showSelectorV2(s naming.Selector) json.RawMessage {
 
 // selectorJSON returns the JSON of a selector. If a class is given, it is a first property named type.
 func selectorJSON(s naming.Selector, class string) json.RawMessage {
-	members, context := []string{`"type":` + string(web.Encode(s.Type))}, "NONE"
+	members := []string{`"type":` + string(web.Encode(s.Type))}
+	context := "NONE"
 	if s.Type == "label" {
 		if s.Expression != "" {
 			members = append(members, `"expression":`+string(web.Encode(s.Expression)))
 		}
-		members, context = append(members, `"labels":`+string(web.Encode(s.Labels))), "CMDB"
+		members = append(members, `"labels":`+string(web.Encode(s.Labels)))
+		context = "CMDB"
 	}
 	if class != "" {
 		members = slices.Concat([]string{`"type":"` + class + `"`}, members[1:], members[:1])

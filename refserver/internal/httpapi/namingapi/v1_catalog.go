@@ -187,7 +187,8 @@ var plainText = regexp.MustCompile(`^[\w-]*$`)
 
 // matchingServices returns the services of a namespace whose names contain the fragments in the request.
 func (c call) matchingServices(namespace string) ([]naming.ServiceKey, error) {
-	name, group := c.Params["serviceNameParam"], c.Params["groupNameParam"]
+	name := c.Params["serviceNameParam"]
+	group := c.Params["groupNameParam"]
 	text := ""
 	if plainText.MatchString(name + group) {
 		text = group

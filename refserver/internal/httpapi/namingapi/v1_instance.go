@@ -41,7 +41,8 @@ func (c call) v1Instance(grouped string) (in naming.Instance, ephemeral bool, er
 	if err != nil {
 		return in, ephemeral, err
 	}
-	in.Metadata, in.NoMetadata = m.values, m.absent && !c.B.Metadata.Operational
+	in.Metadata = m.values
+	in.NoMetadata = m.absent && !c.B.Metadata.Operational
 	if !c.B.V1.ClassicLists { // which never show null values
 		in.Nulls = m.nulls
 	}
@@ -57,10 +58,12 @@ func (c call) v1Address() (in naming.Instance, ephemeral bool, err error) {
 	ip, ipErr := p.Required("ip")
 	portText, missingPort := p.Required("port")
 	if missingPort != nil && !r.NeedsPort {
-		portText, missingPort = "0", nil
+		portText = "0"
+		missingPort = nil
 	}
 	port, portErr := web.Number(portText)
-	weight, weightErr := r.DefaultWeight, error(nil)
+	weight := r.DefaultWeight
+	weightErr := error(nil)
 	if text := p.Optional("weight", ""); text != "" {
 		weight, weightErr = web.Decimal(text)
 	}
@@ -263,7 +266,8 @@ func v1Statuses(c call) (any, error) {
 // statuses returns the addresses of a service with their health. The text is a grouped name, or a namespace, ## and a
 // grouped name.
 func (c call) statuses(text string) (any, error) {
-	namespace, grouped := c.B.Registration.DefaultNamespace, text
+	namespace := c.B.Registration.DefaultNamespace
+	grouped := text
 	if strings.Contains(text, "##") {
 		parts := strings.Split(strings.TrimRight(text, "#"), "##")
 		switch {
@@ -272,7 +276,8 @@ func (c call) statuses(text string) (any, error) {
 		case len(parts) == 1:
 			return nil, web.Unexpected("Index 1 out of bounds for length 1")
 		}
-		namespace, grouped = parts[0], parts[1]
+		namespace = parts[0]
+		grouped = parts[1]
 	}
 	if err := checkGrouped(grouped); err != nil {
 		return nil, err

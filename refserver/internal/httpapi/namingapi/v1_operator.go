@@ -126,10 +126,12 @@ func v1Metrics(c call) (any, error) {
 	m := c.metrics()
 	m.Responsible = &m.owned.OwnedInstances
 	if c.B.V1.MetricsOfServices {
-		m.RaftTasks, m.ResponsibleServices = new(0), &m.owned.OwnedServices
+		m.RaftTasks = new(0)
+		m.ResponsibleServices = &m.owned.OwnedServices
 	}
 	if c.B.V1.PeerRoutes && !c.B.V1.PeersSeeServices {
-		m.ResponsibleServices, m.Responsible = new(0), new(0)
+		m.ResponsibleServices = new(0)
+		m.Responsible = new(0)
 	}
 	return m, nil
 }

@@ -46,7 +46,8 @@ func upgradeMetrics(c call) (any, error) {
 
 func (c call) upgradeMetrics() []upgradeMetric {
 	c.registry.RebuildViews()
-	p, t := upgrade.ProgressOf(c.upgrade, c.registry), c.registry.Totals()
+	p := upgrade.ProgressOf(c.upgrade, c.registry)
+	t := c.registry.Totals()
 	persistent := map[naming.ServiceKey]int{}
 	for _, s := range c.registry.ServiceStates() {
 		if instances, known := p.New[s.Key]; known && !s.Ephemeral {

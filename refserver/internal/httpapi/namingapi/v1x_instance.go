@@ -41,13 +41,15 @@ func (c call) classicPatch(k naming.ServiceKey, cluster, ip string, port int) (a
 		if err != nil {
 			return nil, err
 		}
-		p.Metadata, p.NoMetadata = m.values, m.absent
+		p.Metadata = m.values
+		p.NoMetadata = m.absent
 	}
 	p.App = c.Params.Optional("app", "")
 	if text := c.Params.Optional("weight", ""); text != "" {
 		weight, err := web.Decimal(text)
 		if p.Weight = &weight; err != nil {
-			p.Weight, p.Refusal = nil, err
+			p.Weight = nil
+			p.Refusal = err
 			return nil, c.registry.Patch(k, cluster, ip, port, p)
 		}
 	}

@@ -49,7 +49,8 @@ type v1xView struct {
 
 // classic returns a view in the format of 1.x for a client with the given agent. Unhealthy hosts come first.
 func (a *API) classic(k naming.ServiceKey, view wire.ServiceInfo, agent, env string) any {
-	clusters, hosts := textOf(view.Clusters), []classicHost{}
+	clusters := textOf(view.Clusters)
+	hosts := []classicHost{}
 	d, ok := a.registry.Service(k)
 	if !ok {
 		return classicUnknown{k.Grouped(), clusters, view.CacheMillis, hosts}

@@ -15,7 +15,8 @@ import (
 // classicServiceNames returns the sorted names of the services in a group, or in all groups for *. A selector keeps services
 // that have a metadata entry, either themselves or in one of their instances.
 func (c call) classicServiceNames(namespace, group string) ([]string, error) {
-	names, keys := []string{}, c.registry.Services(namespace)
+	names := []string{}
+	keys := c.registry.Services(namespace)
 	if len(keys) == 0 {
 		return names, nil // even if the selector is invalid
 	}

@@ -56,7 +56,8 @@ func earlyPatch(c call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	patch.Weight, patch.Enabled = &weight, &enabled
+	patch.Weight = &weight
+	patch.Enabled = &enabled
 	return c.OK(), c.registry.Patch(k, c.Params.Or("cluster", c.B.Registration.DefaultCluster), c.Params["ip"], port, patch)
 }
 

@@ -27,7 +27,8 @@ func v2CatalogInstances(c call) (any, error) {
 		}
 	}
 	first := naming.PageStart(no, size)
-	start, end := min(first, len(hosts)), min(int(int32(first)+int32(size)), len(hosts))
+	start := min(first, len(hosts))
+	end := min(int(int32(first)+int32(size)), len(hosts))
 	kept := slices.DeleteFunc(hosts, func(host wire.Instance) bool {
 		return c.Params["healthyOnly"] != "" && bool(host.Healthy) != healthy || c.Params["enabledOnly"] != "" && bool(host.Enabled) != enabled
 	})

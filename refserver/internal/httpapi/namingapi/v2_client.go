@@ -68,7 +68,8 @@ func v2Client(c call) (any, error) {
 	}
 	address := client.ID[:strings.LastIndexByte(client.ID, '#')]
 	i := strings.LastIndexByte(address, ':')
-	view.IP, view.Port = address[:i], address[i+1:]
+	view.IP = address[:i]
+	view.Port = address[i+1:]
 	return view, nil
 }
 

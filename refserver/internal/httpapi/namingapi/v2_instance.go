@@ -60,7 +60,8 @@ func (c call) instanceForm(byDefault bool) (name string, in naming.Instance, eph
 func (c call) v2Instance() (k naming.ServiceKey, in naming.Instance, ephemeral bool, err error) {
 	name, in, ephemeral, formErr := c.instanceForm(c.registry.Switches().DefaultEphemeral)
 	m, metadataErr := c.parseMetadata(c.Params["metadata"])
-	in.Metadata, in.Nulls = m.values, m.nulls
+	in.Metadata = m.values
+	in.Nulls = m.nulls
 	k, keyErr := normalize(c.formKey(name))
 	err = cmp.Or(formErr, c.registry.CheckWeight(in.Weight), metadataErr, keyErr)
 	if err == nil && c.B.Registration.IDOverV2 {
@@ -138,7 +139,8 @@ func v2Patch(c call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	patch.Weight, patch.Enabled = &weight, &enabled
+	patch.Weight = &weight
+	patch.Enabled = &enabled
 	k := key(c.boundNamespace(), p["serviceName"])
 	err = c.registry.Patch(k, p.Or("cluster", c.B.Registration.DefaultCluster), p["ip"], port, patch)
 	return web.NoEnvelope{Value: c.OK()}, err

@@ -30,8 +30,12 @@ func v3Client(c call) (any, error) {
 	view := v3ClientView{ID: client.ID, Ephemeral: client.Ephemeral(), Updated: client.Updated.UnixMilli(), Type: "ipPort"}
 	if client.Kind == naming.Connection {
 		a := client.Attributes
-		view.Type, view.Port = "connection", a.Port
-		view.ConnectType, view.App, view.Version, view.IP = web.OrNull(a.ConnectType), web.OrNull(a.App), web.OrNull(a.Version), web.OrNull(a.IP)
+		view.Type = "connection"
+		view.Port = a.Port
+		view.ConnectType = web.OrNull(a.ConnectType)
+		view.App = web.OrNull(a.App)
+		view.Version = web.OrNull(a.Version)
+		view.IP = web.OrNull(a.IP)
 	}
 	return view, nil
 }

@@ -39,7 +39,8 @@ func (c call) consoleInstance() (naming.ServiceKey, naming.Instance, bool, error
 func (c call) v3InstanceOf(byDefault bool) (naming.ServiceKey, naming.Instance, bool, error) {
 	name, in, ephemeral, err := c.instanceForm(byDefault)
 	m, metadataErr := c.parseMetadata(c.Params["metadata"])
-	in.Metadata, in.Nulls = m.values, m.nulls
+	in.Metadata = m.values
+	in.Nulls = m.nulls
 	return c.formKey(name), in, ephemeral, cmp.Or(err, c.registry.CheckWeight(in.Weight), metadataErr)
 }
 

@@ -108,7 +108,8 @@ func (c call) withHosts(k naming.ServiceKey) v3ServiceDetail {
 	for _, host := range c.registry.Hosts(k) {
 		cluster, ok := view.Clusters[textOf(host.ClusterName)]
 		if !ok {
-			cluster.CheckPort, cluster.UseInstancePort = naming.DefaultCluster().CheckPort, naming.DefaultCluster().UseInstancePort
+			cluster.CheckPort = naming.DefaultCluster().CheckPort
+			cluster.UseInstancePort = naming.DefaultCluster().UseInstancePort
 		}
 		cluster.Hosts = append(cluster.Hosts, showHost(host))
 		view.Clusters[textOf(host.ClusterName)] = cluster

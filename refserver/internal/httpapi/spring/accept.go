@@ -39,7 +39,8 @@ func ParseAccept(headers []string) (types Accept, ok bool) {
 				if field == "*" {
 					field = "*/*"
 				}
-				m.kind, m.full = strings.ToLower(field), field
+				m.kind = strings.ToLower(field)
+				m.full = field
 			case name == "q":
 				var err error
 				if m.quality, err = strconv.ParseFloat(value, 64); err != nil {

@@ -99,7 +99,8 @@ func (c *Call) Resolve() bool {
 	http := c.B.HTTP
 	var err error
 	c.form, err = tomcat.ReadForm(c.Request, http.ReadsForms, http.ReadsPostForms || !strings.HasPrefix(c.Path+"/", "/v1/ns/"))
-	c.Params, c.File = c.form.First, c.form.File
+	c.Params = c.form.First
+	c.File = c.form.File
 	if err != nil {
 		c.rejectForm(err)
 		return false

@@ -38,7 +38,8 @@ var (
 
 // crossOrigin sets the CORS and content security headers.
 func (c *Call) crossOrigin() {
-	header, origin := c.Writer.Header(), c.Header.Get("Origin")
+	header := c.Writer.Header()
+	origin := c.Header.Get("Origin")
 	secures := c.B.HTTP.SecuresAnswers || c.Port.Console
 	if secures || origin != "" {
 		header["Vary"] = varyOrigin

@@ -26,7 +26,8 @@ func PageOf[T any](all []T, no, size int) (PageView[T], error) {
 	if size == 0 {
 		return page, Unexpected("/ by zero")
 	}
-	page.Total, page.Available = len(all), int(int32(len(all))/int32(size))+1
+	page.Total = len(all)
+	page.Available = int(int32(len(all))/int32(size)) + 1
 	start := naming.PageStart(no, size)
 	end := int(int32(start) + int32(size))
 	if start >= len(all) {

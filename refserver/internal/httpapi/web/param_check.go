@@ -24,7 +24,8 @@ func (c *Call) PassParameterCheck() bool {
 		return false
 	}
 	for _, p := range all {
-		p.MaxMetadata, p.MaxPort = c.B.Metadata.MaxLength, c.B.Registration.MaxPort
+		p.MaxMetadata = c.B.Metadata.MaxLength
+		p.MaxPort = c.B.Registration.MaxPort
 		if text := paramcheck.Check(p); text != "" {
 			c.ForbidCaching()
 			if c.B.V3.EnvelopesChecks {

@@ -58,7 +58,8 @@ func (r Routes[C]) Add(prefix string, like Route, check Check[C], all Handlers[C
 		if strings.HasPrefix(method, "/") {
 			method, path = "", method
 		}
-		route.Method, route.Path = method, prefix+path
+		route.Method = method
+		route.Path = prefix + path
 		route.Serve = func(c *Call) (any, error) { return serve(r.As(c)) }
 		r.Table.add(route)
 	}

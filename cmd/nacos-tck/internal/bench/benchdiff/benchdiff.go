@@ -34,10 +34,12 @@ func Compare(w io.Writer, before, after string, most float64) error {
 	}
 	var doubts []string
 	if scaling := compare.Clusters(x, y); scaling != nil {
-		doubts, err = scaling.Doubts, writeScaling(w, scaling, x, y)
+		doubts = scaling.Doubts
+		err = writeScaling(w, scaling, x, y)
 	} else {
 		comparison := compare.ResultsWithin(x, y, most)
-		doubts, err = comparison.Doubts, write(w, comparison)
+		doubts = comparison.Doubts
+		err = write(w, comparison)
 	}
 	if err == nil && len(doubts) > 0 {
 		return exit.With(reports.ExitInconclusive, nil)
@@ -109,10 +111,12 @@ func Judge(w io.Writer, c compare.Comparison, thresholds ...benchresult.Threshol
 	if err := write(w, c); err != nil {
 		return exit.Defect(err)
 	}
-	failed, open := c.Outcome() == compare.Worse, c.Outcome() == compare.Unresolved
+	failed := c.Outcome() == compare.Worse
+	open := c.Outcome() == compare.Unresolved
 	for _, t := range thresholds {
 		fmt.Fprintln(w, "Threshold", plaintext.Line(t.String()))
-		failed, open = failed || t.Failed(), open || !t.Met
+		failed = failed || t.Failed()
+		open = open || !t.Met
 	}
 	switch {
 	case failed:

@@ -63,7 +63,8 @@ func History(w io.Writer, directory string, o HistoryOptions) error {
 	if err != nil {
 		return err
 	}
-	all, summaries := history.Group(runs), []history.Summary{}
+	all := history.Group(runs)
+	summaries := []history.Summary{}
 	var current []history.Summary
 	for _, s := range all {
 		summary := s.Summary(acceptedUntil)

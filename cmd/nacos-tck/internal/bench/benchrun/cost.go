@@ -19,7 +19,8 @@ type Cost struct {
 func (c Cost) Meter(ctx context.Context, t target.Spec) (m *meter.Meter, err error) {
 	var given []string
 	if c.PID != 0 {
-		given, m = append(given, "--server-pid"), meter.Process(c.PID)
+		given = append(given, "--server-pid")
+		m = meter.Process(c.PID)
 	}
 	if c.Container != "" {
 		given = append(given, "--server-container")

@@ -32,7 +32,9 @@ type Footprint struct {
 // FootprintOf estimates what all parts of a load create together.
 func FootprintOf(s *scenario.Scenario, findsLimit bool) Footprint {
 	var f Footprint
-	services, configs, shares := map[string]bool{}, map[string]bool{}, 0
+	services := map[string]bool{}
+	configs := map[string]bool{}
+	shares := 0
 	for _, o := range s.Operations {
 		shares += o.Share
 	}

@@ -42,18 +42,27 @@ func (l *Load) Scenario(name string, t target.Spec) (*scenario.Scenario, error) 
 	}
 	switch {
 	case l.Workers > 0:
-		s.Workers, s.Rate, s.RampTo = l.Workers, 0, 0
+		s.Workers = l.Workers
+		s.Rate = 0
+		s.RampTo = 0
 	case l.Rate > 0:
-		s.Rate, s.RampTo, s.Workers = l.Rate, l.RampTo, 0
+		s.Rate = l.Rate
+		s.RampTo = l.RampTo
+		s.Workers = 0
 	case l.RampTo > 0:
-		s.Rate, s.RampTo, s.Workers = max(1, l.RampTo/10), l.RampTo, 0
+		s.Rate = max(1, l.RampTo/10)
+		s.RampTo = l.RampTo
+		s.Workers = 0
 	case l.FindLimit && t.URL != "":
 		s.Rate = min(max(s.Rate, 1), cautiousRate)
 	case l.FindLimit && s.Rate == 0:
 		return nil, exit.Usage("--find-limit: expected a rate to begin with, which %s does not have: add --rate", s.Name)
 	}
-	s.Length, s.InFlight, s.API = cmp.Or(l.Duration, s.Length), cmp.Or(l.InFlight, s.InFlight), cmp.Or(l.API, s.API)
-	s.Nodes, s.OneNode = cmp.Or(t.Nodes, s.Nodes), l.OneNode || s.OneNode
+	s.Length = cmp.Or(l.Duration, s.Length)
+	s.InFlight = cmp.Or(l.InFlight, s.InFlight)
+	s.API = cmp.Or(l.API, s.API)
+	s.Nodes = cmp.Or(t.Nodes, s.Nodes)
+	s.OneNode = l.OneNode || s.OneNode
 	if err := operation.CheckAPI(s.API); err != nil {
 		return nil, exit.Usage("--api: %w", err)
 	}
@@ -160,12 +169,16 @@ func (l *Load) Command(s *scenario.Scenario, seed uint64) []string {
 
 // Repeat sets the values that give a load again.
 func (l *Load) Repeat(old benchresult.Load) {
-	l.Seed, l.API, l.Duration = old.Seed, old.API, time.Duration(old.Duration*float64(time.Second))
+	l.Seed = old.Seed
+	l.API = old.API
+	l.Duration = time.Duration(old.Duration * float64(time.Second))
 	l.OneNode = old.OneNode
 	if old.Rate == 0 {
 		l.Workers = old.Workers
 	} else {
-		l.Rate, l.RampTo, l.InFlight = int(old.Rate), int(old.RampTo), old.Workers
+		l.Rate = int(old.Rate)
+		l.RampTo = int(old.RampTo)
+		l.InFlight = old.Workers
 	}
 }
 

@@ -60,7 +60,8 @@ func (o *Options) Scenario() (*scenario.Scenario, error) {
 		// A client waits a second between its two requests, and has one instance away at a time.
 		s.Rate = 2 * min(max(1, o.Rate/2), o.Clients)
 	case "configPub", "configGet":
-		s.Services, s.Instances = o.Configs, 1
+		s.Services = o.Configs
+		s.Instances = 1
 	}
 	if err := s.CheckSize(); err != nil {
 		return nil, exit.Usage("%w", err)

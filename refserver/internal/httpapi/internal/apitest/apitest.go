@@ -48,7 +48,8 @@ func With(t testing.TB, set func(*httpapi.Options), changes ...func(*behaviour.B
 	}
 	c := clock.New(nil)
 	t.Cleanup(c.Close)
-	registry, configs := naming.New(b, c), config.New(b.Config, config.DefaultSettings(), c)
+	registry := naming.New(b, c)
+	configs := config.New(b.Config, config.DefaultSettings(), c)
 	t.Cleanup(registry.Close)
 	t.Cleanup(configs.Close)
 	o := httpapi.Options{Registry: registry, Configs: configs}
