@@ -127,7 +127,7 @@ func (s *Session) FullBeatInForm(name string, i api.Instance) api.Answer {
 	s.deregisterAtEnd(i)
 	beat := s.API.FullBeat(i, nil)
 	form := url.Values{"beat": beat.Query["beat"]}
-	beat = beat.With("beat")
+	beat = beat.Without("beat")
 	beat.Form = form
 	return s.Send(name, beat)
 }

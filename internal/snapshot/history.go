@@ -114,7 +114,7 @@ func (h *historyReader) replacement(ctx context.Context, key Key) (revision, boo
 		if r.SrcUser == "nacos_namespace_migrate" && h.isV3() {
 			h.migrated[key] = true
 		}
-		details := listing.With("search").With("pageNo").With("pageSize").With("nid", string(r.ID))
+		details := listing.Without("search", "pageNo", "pageSize").With("nid", string(r.ID))
 		details.Path = strings.TrimSuffix(details.Path, "/list")
 		if strings.TrimSpace(r.OpType) != "I" && h.get(ctx, details, &r) == nil && hash(r.Content) == hashOf(old) {
 			return r, true

@@ -64,7 +64,7 @@ func (r *reader) refreshViews(ctx context.Context) {
 func (r *reader) readServices(ctx context.Context, namespace string) {
 	listEntries := func() (entries []entry, err error) {
 		type view struct{ GroupName, Name string }
-		views, err := list(ctx, r.client, r.version.SummarizeServices(api.Service{Namespace: namespace}).With("groupNameParam"), itself[view])
+		views, err := list(ctx, r.client, r.version.SummarizeServices(api.Service{Namespace: namespace}).Without("groupNameParam"), itself[view])
 		for _, v := range views {
 			entries = append(entries, entry{group: v.GroupName, name: v.Name})
 		}

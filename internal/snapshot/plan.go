@@ -81,7 +81,7 @@ func (p *planner) service(s seed.Service) {
 		}
 		write := p.version.UpdateCluster(id, c.Name, checks).With("metadata", metadataJSON(c.Metadata, nil))
 		if !p.isV3() {
-			write = write.With("serviceName", id.Grouped()).With("groupName") // this route has no parameter for the group
+			write = write.With("serviceName", id.Grouped()).Without("groupName") // this route has no parameter for the group
 		}
 		p.add(serviceKey(Cluster, s, c.Name), write)
 	}

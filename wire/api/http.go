@@ -198,7 +198,7 @@ func (v *Version) resetClient(method, root string) func(id, address string) Requ
 }
 
 func groupedName(r Request, s Service) Request {
-	return r.With("serviceName", s.Grouped()).With("groupName")
+	return r.With("serviceName", s.Grouped()).Without("groupName")
 }
 
 func statusKey(s Service) string { return s.withDefaults().Namespace + "##" + s.Grouped() }

@@ -115,12 +115,21 @@ func (r Request) InForm() Request {
 	return r
 }
 
-// With returns the request with the parameter set, or removed if there is no value.
+// With returns the request with a parameter of the query set. For programs of earlier releases, a call without a value is Without.
 func (r Request) With(name string, value ...string) Request {
+	r = r.Without(name)
+	if len(value) > 0 {
+		r.Query[name] = value
+	}
+	return r
+}
+
+// Without returns the request without some parameters of the query.
+func (r Request) Without(names ...string) Request {
 	query := url.Values{}
 	maps.Copy(query, r.Query)
-	if query[name] = value; len(value) == 0 {
-		delete(query, name)
+	for _, name := range names {
+		query.Del(name)
 	}
 	r.Query = query
 	return r

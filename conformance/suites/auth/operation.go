@@ -64,7 +64,7 @@ func operations(v *api.Version, d data) []operation {
 	}
 	if v == api.V1 || v == api.V3 {
 		// All releases have the export without metadata.
-		export := v.ExportConfigs(namespace).With("dataId", d.config.DataID).With("exportV2").With("export", "true")
+		export := v.ExportConfigs(namespace).With("dataId", d.config.DataID).Without("exportV2").With("export", "true")
 		all = append(all,
 			operation{module: managementModule, name: "details", request: v.GetConfigDetails(d.config)},
 			operation{module: managementModule, name: "search", request: v.SearchConfigs(d.config, "")},

@@ -13,11 +13,11 @@ func details() []scenario {
 	return []scenario{
 		exact.OverV1("missing-parameter", "A service is read without a name.",
 			func(s *client.Session, i api.Instance) api.Request {
-				return s.API.GetService(i.Service).With("serviceName")
+				return s.API.GetService(i.Service).Without("serviceName")
 			}),
 		exact.OverV1("parameter-dom", "A list names its service in the parameter dom, as the oldest clients do.",
 			func(s *client.Session, i api.Instance) api.Request {
-				return s.API.ListInstances(i.Service).With("serviceName").With("dom", i.Service.Name)
+				return s.API.ListInstances(i.Service).Without("serviceName").With("dom", i.Service.Name)
 			}),
 		exact.OverHTTP([]*api.Version{api.V2}, "escaped-error", "A request has a method that its path does not have.",
 			func(s *client.Session, i api.Instance) api.Request {

@@ -62,7 +62,7 @@ func shorten(value string) string {
 }
 
 func (r invalid) request(v *api.Version, i api.Instance, other api.Service) api.Request {
-	request := operations[r.operation](v, i, other).With(r.parameter)
+	request := operations[r.operation](v, i, other).Without(r.parameter)
 	if r.value != "" {
 		request = request.With(r.parameter, r.value)
 	}

@@ -28,7 +28,7 @@ func lightBeats() scenario {
 			s.AwaitVisible()
 			s.Beat("known", i)
 			s.Beat("unknown-address", unknown)
-			s.Send("no-address", s.API.Beat(unknown).With("ip").With("port"))
+			s.Send("no-address", s.API.Beat(unknown).Without("ip", "port"))
 			s.AwaitVisible()
 			s.List("after-unknown-address", unknown.Service)
 		},

@@ -28,7 +28,7 @@ func recovery() scenario {
 			s.Register("register", light)
 			s.Register("register", full)
 			untilUnhealthy(s, light, full)
-			s.Send("by-default", s.API.ListInstances(light.Service).With("healthyOnly"))
+			s.Send("by-default", s.API.ListInstances(light.Service).Without("healthyOnly"))
 			s.Send("healthy-only", s.API.ListInstances(light.Service).With("healthyOnly", "true"))
 			s.Beat("beat-light", light)
 			s.FullBeat("beat-full", full, nil)

@@ -19,10 +19,10 @@ func malformedBeats() scenario {
 			i := s.NewInstance(s.NewService("malformed"))
 			beat := s.API.Beat(i)
 			s.Send("port", beat.With("port", "abc"))
-			s.Send("no-service", beat.With("serviceName"))
+			s.Send("no-service", beat.Without("serviceName"))
 			s.Send("plain-name", beat.With("serviceName", i.Service.Name))
 			if s.API.FullBeat != nil {
-				beat = beat.With("ip").With("port")
+				beat = beat.Without("ip", "port")
 				s.Send("text", beat.With("beat", "{bad"))
 				s.Send("array", beat.With("beat", "[]"))
 			}

@@ -26,7 +26,7 @@ func missingParameters() scenario {
 				if step == "list" {
 					request = s.API.ListInstances(i.Service)
 				}
-				s.Send(step, request.With(param))
+				s.Send(step, request.Without(param))
 			}
 		},
 		Checks: []suites.Check{

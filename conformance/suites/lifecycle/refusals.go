@@ -129,7 +129,7 @@ func refusals() scenario {
 				for _, b := range r.list {
 					wrong := api.Instance{Service: i.Service, IP: s.IP(8080), Port: 8080}
 					s.RecordValue("address of "+b.step, wrong.IP)
-					request := s.API.Register(wrong).With(b.param)
+					request := s.API.Register(wrong).Without(b.param)
 					if b.value != "" {
 						request = request.With(b.param, b.value)
 					}

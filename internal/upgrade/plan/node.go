@@ -119,7 +119,7 @@ func (n *Node) readServices(get getter) (count int, complete bool) {
 		return 0, false
 	}
 	for _, namespace := range namespaces.Data {
-		request := api.V1.SummarizeServices(api.Service{Namespace: namespace.ID}).With("groupNameParam")
+		request := api.V1.SummarizeServices(api.Service{Namespace: namespace.ID}).Without("groupNameParam")
 		for page, more := 1, true; more; page++ {
 			var list struct {
 				Count       int
