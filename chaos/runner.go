@@ -16,7 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
-	"github.com/nacos-tck/nacos-tck/internal/members"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -35,37 +35,34 @@ type runner struct {
 	resumed time.Time
 	// lost is set when a node has not come back. Further faults would only do more damage.
 	lost bool
-	// in1x is true in an upgrade until the nodes have left Nacos 1.x for good.
-	in1x bool
 	// upgraded has the version of each node after its last upgrade.
 	upgraded map[int]string
 }
 
 func (r *runner) run(ctx context.Context) error {
-	r.in1x = r.leaves1x()
 	if isUpgrade(r.scenario) {
-		return (&upgradeRunner{runner: r}).run(ctx)
+		return r.runUpgrade(ctx)
 	}
-	return r.withWorkload(ctx, func() error {
+	return r.WithWorkload(ctx, r.leaves1x(), func(*workload.Workload) error {
 		if err := r.steps(ctx, r.scenario.Steps); err != nil || ctx.Err() != nil {
 			return err
 		}
 		r.workload.Resume()
-		r.observe(ctx)
+		r.AwaitRecovery(ctx)
 		return nil
 	})
 }
 
-// withWorkload calls faults while the clients run, and removes their data afterwards.
-func (r *runner) withWorkload(ctx context.Context, faults func() error) (err error) {
+// WithWorkload calls faults while the clients run, and removes their data afterwards.
+func (r *runner) WithWorkload(ctx context.Context, leaves1x bool, faults func(*workload.Workload) error) (err error) {
 	if r.ReadOnly {
-		r.notify("starting clients that only read")
+		r.ShowProgress("starting clients that only read")
 	} else {
-		r.notify("writing data and starting clients")
+		r.ShowProgress("writing data and starting clients")
 	}
 	r.workload, err = workload.Start(ctx, workload.Options{
 		Nodes: r.Cluster.Nodes(), Unsupported: r.Unsupported, Extras: r.scenario.Workload, SDK: r.SDK, Period: r.Period,
-		Leaves1x: r.in1x && !r.PersistentWrites, ReadOnly: r.ReadOnly,
+		Leaves1x: leaves1x && !r.PersistentWrites, ReadOnly: r.ReadOnly,
 		Seed: r.Seed ^ uint64(crc32.ChecksumIEEE([]byte(r.scenario.Name+r.scenario.Description))),
 	}, r.rec)
 	if err != nil {
@@ -75,23 +72,24 @@ func (r *runner) withWorkload(ctx context.Context, faults func() error) (err err
 	workload.Sleep(ctx, baseline)
 	r.measure(ctx)
 	defer r.measure(ctx)
-	return faults()
+	return faults(r.workload)
 }
 
-// observe lets the clients run until the cluster must have recovered, and a little longer.
-func (r *runner) observe(ctx context.Context) {
+// AwaitRecovery lets the clients run until the cluster must have recovered, and a little longer.
+func (r *runner) AwaitRecovery(ctx context.Context) {
 	observation := max(time.Until(r.resumed), 0) + invariant.LimitsOf(r.line()).Observation()
-	r.notify("watching for " + reports.Duration(observation))
+	r.ShowProgress("watching for " + reports.Duration(observation))
 	workload.Sleep(ctx, observation)
 }
 
 // leaves1x reports whether the scenario upgrades a node of 1.x.
 func (r *runner) leaves1x() bool {
-	isOld := func(t *fixtures.Target) bool { return members.Is1x(t.Line) || members.Is1x(t.Version) }
+	isOld := func(t *fixtures.Target) bool { return release.Is1x(t.Line) || release.Is1x(t.Version) }
 	return scenario.Has(r.scenario.Steps, cluster.Upgrade) && slices.ContainsFunc(r.Cluster.Nodes(), isOld)
 }
 
-func (r *runner) notify(text string) {
+// ShowProgress implements upgrade.Scenario.
+func (r *runner) ShowProgress(text string) {
 	if r.Notify != nil {
 		r.Notify(r.scenario.Name + ": " + text)
 	}
@@ -122,7 +120,7 @@ func (r *runner) step(ctx context.Context, s scenario.Step, f cluster.Fault) (er
 	if ctx.Err() != nil {
 		return nil
 	}
-	r.notify(f.String())
+	r.ShowProgress(f.String())
 	recorded := history.Fault{Fault: f}
 	start := time.Now()
 	undo, problem := r.inject(ctx, f)
@@ -180,7 +178,7 @@ func (r *runner) awaitNodes(ctx context.Context) {
 	for node := range r.size() {
 		for tries := 0; !r.workload.Answers(ctx, node) && workload.Sleep(ctx, DefaultPeriod); tries++ {
 			if tries == 4 {
-				r.notify(fmt.Sprintf("waiting up to %s for %s", reports.Duration(r.Wait), history.NodeName(node)))
+				r.ShowProgress(fmt.Sprintf("waiting up to %s for %s", reports.Duration(r.Wait), history.NodeName(node)))
 			}
 			why := r.ended(ctx, node)
 			if why != "" || time.Now().After(deadline) {

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"path"
-	"strconv"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -85,10 +85,9 @@ func formatOf(dataID string) string { return strings.TrimPrefix(path.Ext(dataID)
 
 // generation returns the major version, 0 if the text is no version.
 func generation(version string) int {
-	major, _, _ := strings.Cut(strings.TrimPrefix(version, "v"), ".")
-	n, err := strconv.Atoi(major)
-	if err != nil || n < 1 || n > 9 {
+	numbers := release.Numbers(version)
+	if len(numbers) == 0 || numbers[0] > 9 {
 		return 0
 	}
-	return n
+	return numbers[0]
 }

@@ -4,21 +4,15 @@ import (
 	"context"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // isAtLeast compares a version of a client library, which can have four numbers, with some numbers.
 func isAtLeast(version string, least ...int) bool {
-	var numbers []int
-	for part := range strings.SplitSeq(strings.TrimPrefix(version, "v"), ".") {
-		n, _ := strconv.Atoi(part) // RELEASE counts as 0
-		numbers = append(numbers, n)
-	}
-	return slices.Compare(numbers, least) >= 0
+	return slices.Compare(release.Numbers(version), least) >= 0
 }
 
 // knownLoginDefects are those of old Java clients, which the login of the doctor does not have. Sources: SecurityProxy of these releases,
@@ -86,9 +80,6 @@ func (x *examination) clientDefects(ctx context.Context) {
 func (x *examination) needsLogin(ctx context.Context) bool {
 	options := x.target.HTTPOptions()
 	options.Credentials = nil
-	anonymous := wire.NewHTTPClient(options)
-	defer anonymous.Close()
-	ctx, cancel := context.WithTimeout(ctx, timeout)
-	defer cancel()
-	return api.HTTPAnswer(anonymous.Do(ctx, api.V1.ListInstances(api.Service{Name: probe}).HTTPRequest)).IsForbidden()
+	list := api.V1.ListInstances(api.Service{Name: probe})
+	return api.HTTPAnswer(options.Send(ctx, list.HTTPRequest, timeout)).IsForbidden()
 }

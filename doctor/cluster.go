@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/members"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -93,7 +94,7 @@ func (x *examination) raftGroups(ctx context.Context, node wire.HTTPOptions) {
 
 // upgradeMode explains a node of 2.0 or 2.1 that has not left the mode of 1.x.
 func (x *examination) upgradeMode(ctx context.Context, node wire.HTTPOptions) {
-	mode := members.ModeOf(ctx, node)
+	mode := upgrade.ModeOf(ctx, node)
 	if mode == nil || mode.Upgraded {
 		return
 	}

@@ -160,3 +160,13 @@ func (c *HTTPClient) send(ctx context.Context, x *HTTPExchange) {
 		x.Err = fmt.Sprintf("read the body: %v", err)
 	}
 }
+
+// Send sends one request on a connection of its own, so that a load balancer can choose another node each time. It waits for the
+// response no longer than limit.
+func (o HTTPOptions) Send(ctx context.Context, r HTTPRequest, limit time.Duration) HTTPExchange {
+	ctx, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	client := NewHTTPClient(o)
+	defer client.Close()
+	return client.Do(ctx, r)
+}

@@ -5,6 +5,7 @@ package cluster
 
 import (
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 )
 
 // The types have moved, and are the same.
@@ -24,7 +25,7 @@ type (
 
 // The constants have moved, and are the same.
 const (
-	OptionsToLeave1x = cluster.OptionsToLeave1x
+	OptionsToLeave1x = upgrade.OptionsToLeave1x
 	Kill             = cluster.Kill
 	Stop             = cluster.Stop
 	Erase            = cluster.Erase

@@ -9,7 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
-	"github.com/nacos-tck/nacos-tck/internal/members"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -23,7 +23,7 @@ const (
 
 // writeData writes the durable data and begins to watch it.
 func (w *Workload) writeData(ctx context.Context) error {
-	if w.Leaves1x && w.stage(ctx) == members.Leaving1x {
+	if w.Leaves1x && w.stage(ctx) == upgrade.Leaving1x {
 		return errors.New("expected a cluster that is not halfway from Nacos 1.x, where persistent writes can stop Raft: finish that upgrade first")
 	}
 	data := w.data()

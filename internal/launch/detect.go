@@ -58,7 +58,7 @@ func (o Options) createAdministrator(ctx context.Context, address fixtures.Addre
 	}
 	target.Dial = o.Dial
 	for _, v := range []*api.Version{api.V3, api.V1} {
-		switch a := send(ctx, target, v.CreateAdministrator(address.Password)); {
+		switch a := ask(ctx, target, v.CreateAdministrator(address.Password)); {
 		case a.IsMissing():
 			return errors.New("no administrator could be created")
 		case !a.LacksRoute(): // the login shows whether it has worked, here or at another node

@@ -16,11 +16,17 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-const readyPause = 200 * time.Millisecond
+const (
+	readyPause = 200 * time.Millisecond
+	// answerTime is the time limit of a request to a server that has just started.
+	answerTime = 15 * time.Second
+)
 
 // awaitWrites waits until what is written at any node can be read at every node. Servers say that they are ready long before: the
 // first persistent instances of a new cluster of 1.4 are acknowledged, and never reach some nodes.
@@ -65,10 +71,10 @@ func checkMembers(ctx context.Context, nodes []*fixtures.Target) error {
 		}
 		all = append(all, t.HTTPOptions())
 	}
-	if members.StageOf(ctx, all) == members.Leaving1x {
+	if upgrade.StageOf(ctx, all) == upgrade.Leaving1x {
 		return errors.New("not all nodes have left the mode of Nacos 1.x")
 	}
-	if members.Is1x(nodes[0].Version) { // a write without a leader can leave an entry in the Raft log that 2.0 cannot read
+	if release.Is1x(nodes[0].Version) { // a write without a leader can leave an entry in the Raft log that 2.0 cannot read
 		for group, state := range members.StoppedGroups(ctx, all) {
 			return fmt.Errorf("the Raft group %s %s", group, state)
 		}
@@ -111,7 +117,7 @@ func tryWrites(ctx context.Context, v *api.Version, nodes []*fixtures.Target) er
 // run succeeds at once for data that the server does not have, or does not let this user write.
 func (t trial) run(ctx context.Context, at int, nodes []*fixtures.Target) error {
 	const replicationTime = 5 * time.Second
-	switch a := send(ctx, nodes[at], t.write); {
+	switch a := ask(ctx, nodes[at], t.write); {
 	case a.LacksRoute() || a.IsForbidden():
 		return nil
 	case !a.Acknowledged():
@@ -123,17 +129,16 @@ func (t trial) run(ctx context.Context, at int, nodes []*fixtures.Target) error 
 	}
 	defer fixtures.Revert(entries, nodes[at])
 	for i, node := range nodes {
-		if !poll.Until(ctx, replicationTime, readyPause, func() bool { return strings.Contains(send(ctx, node, t.read).Body, t.text) }) {
+		isShown := func() bool {
+			return strings.Contains(ask(ctx, node, t.read).Body, t.text)
+		}
+		if !poll.Until(ctx, replicationTime, readyPause, isShown) {
 			return fmt.Errorf("node %d does not show %s that node %d has accepted", i, t.what, at)
 		}
 	}
 	return nil
 }
 
-func send(ctx context.Context, node *fixtures.Target, r api.Request) api.Answer {
-	ctx, cancel := context.WithTimeout(ctx, 15*time.Second)
-	defer cancel()
-	client := wire.NewHTTPClient(node.HTTPOptions())
-	defer client.Close()
-	return api.HTTPAnswer(client.Do(ctx, r.HTTPRequest))
+func ask(ctx context.Context, node *fixtures.Target, r api.Request) api.Answer {
+	return api.HTTPAnswer(node.HTTPOptions().Send(ctx, r.HTTPRequest, answerTime))
 }

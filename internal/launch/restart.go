@@ -47,7 +47,7 @@ func (o Options) awaitReturn(ctx context.Context, c cluster.Cluster, node int) (
 func checkAnswers(ctx context.Context, node *fixtures.Target) error {
 	var a api.Answer
 	for _, v := range []*api.Version{api.V1, api.V3} {
-		a = send(ctx, node, v.ListInstances(api.Service{Namespace: api.DefaultNamespace, Group: api.DefaultGroup, Name: "nacos-tck-ready"}))
+		a = ask(ctx, node, v.ListInstances(api.Service{Namespace: api.DefaultNamespace, Group: api.DefaultGroup, Name: "nacos-tck-ready"}))
 		if _, isList := a.Hosts(); isList || a.IsNotFound() {
 			return nil
 		}

@@ -16,19 +16,15 @@ const answerTime = 5 * time.Second
 
 var versions = []*api.Version{api.V3, api.V2, api.V1}
 
-// ask uses a new connection, so that a load balancer can choose another node each time.
-func ask(ctx context.Context, node wire.HTTPOptions, r api.Request) api.Answer {
-	ctx, cancel := context.WithTimeout(ctx, answerTime)
-	defer cancel()
-	client := wire.NewHTTPClient(node)
-	defer client.Close()
-	return api.HTTPAnswer(client.Do(ctx, r.HTTPRequest))
+// Ask sends a request to a node, on a new connection.
+func Ask(ctx context.Context, node wire.HTTPOptions, r api.Request) api.Answer {
+	return api.HTTPAnswer(node.Send(ctx, r.HTTPRequest, answerTime))
 }
 
 // List returns the members that a node knows, nil if it does not say.
 func List(ctx context.Context, node wire.HTTPOptions) []api.Member {
 	for _, v := range versions {
-		a := ask(ctx, node, v.ListMembers())
+		a := Ask(ctx, node, v.ListMembers())
 		if all := a.Members(); len(all) > 0 || a.IsMissing() {
 			return all
 		}
@@ -49,7 +45,7 @@ func Healthy(ctx context.Context, node wire.HTTPOptions) (addresses []string) {
 // Self returns the member that answers, and the version of the API in which it does. That is nil if the node does not say.
 func Self(ctx context.Context, node wire.HTTPOptions) (api.Member, *api.Version) {
 	for _, v := range versions {
-		a := ask(ctx, node, v.GetSelf())
+		a := Ask(ctx, node, v.GetSelf())
 		if m := a.Self(); m.Address != "" {
 			return m, v
 		}
@@ -65,7 +61,7 @@ func Only(ctx context.Context, node wire.HTTPOptions) string {
 	const repeats = 7
 	first, v := Self(ctx, node)
 	for range repeats {
-		if v == nil || ask(ctx, node, v.GetSelf()).Self().Address != first.Address {
+		if v == nil || Ask(ctx, node, v.GetSelf()).Self().Address != first.Address {
 			return ""
 		}
 	}
@@ -94,7 +90,7 @@ func StoppedGroups(ctx context.Context, nodes []wire.HTTPOptions) map[string]str
 // Version returns the version that a node reports now, "" if it does not.
 func Version(ctx context.Context, node wire.HTTPOptions) string {
 	for _, r := range []api.Request{api.V1.GetState(), api.V3.GetState()} {
-		a := ask(ctx, node, r)
+		a := Ask(ctx, node, r)
 		if version, _ := a.Content()["version"].(string); version != "" || a.IsMissing() {
 			return version
 		}

@@ -1,6 +1,7 @@
 package release
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -80,6 +81,29 @@ func TestFindKeepsTheOrder(t *testing.T) {
 		second, foundB := Find(b)
 		if foundA && foundB && Compare(a, b) <= 0 && Compare(first.Version, second.Version) > 0 {
 			t.Fatalf("%s is %s, but %s is %s", a, first.Version, b, second.Version)
+		}
+	}
+}
+
+func TestNumbersOfAnyProduct(t *testing.T) {
+	for text, want := range map[string][]int{
+		"2.5.1": {2, 5, 1}, "v2.2.0.1": {2, 2, 0, 1}, "V3.0": {3, 0}, "1": {1}, "1.x": {1}, "2.2.6.RELEASE": {2, 2, 6},
+		"2.4.3-beta": {2, 4, 3}, "2021.0.5.0": {2021, 0, 5, 0}, "": nil, "unknown": nil, "2x": nil, "${nacos.version}": nil,
+	} {
+		if found := Numbers(text); !slices.Equal(found, want) {
+			t.Errorf("%q: expected the numbers %v, found %v", text, want, found)
+		}
+	}
+}
+
+func TestParseKeepsWhatFollowsThreeNumbers(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	suffixes := []string{"", ".1", ".0.1", "-BETA", ".1-bugfix", "-SNAPSHOT", ".RELEASE", "_oem", "+build.7"}
+	for range 1000 {
+		want := Version{Major: random.IntN(5), Minor: random.IntN(20), Patch: random.IntN(20), Suffix: suffixes[random.IntN(len(suffixes))]}
+		text := fmt.Sprintf("%d.%d.%d%s", want.Major, want.Minor, want.Patch, want.Suffix)
+		if found, valid := Parse(text); !valid || found != want {
+			t.Fatalf("%q: expected %+v, found %+v", text, want, found)
 		}
 	}
 }

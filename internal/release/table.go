@@ -78,8 +78,3 @@ func Lines() []string {
 func (r Release) BeginsLine() bool {
 	return table[slices.IndexFunc(table, func(other Release) bool { return other.Line == r.Line })] == r
 }
-
-// OfLine returns the releases of a line, oldest first, and none for another name.
-func OfLine(line string) []Release {
-	return slices.DeleteFunc(All(), func(r Release) bool { return r.Line != line })
-}

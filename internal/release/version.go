@@ -15,19 +15,66 @@ type Version struct {
 	Suffix string
 }
 
-var versionPattern = regexp.MustCompile(`^v?(\d{1,6})\.(\d{1,6})(?:\.(\d{1,6}))?([-+._].*)?$`)
+// versionPattern has the numbers at the start of a version, and the rest.
+var versionPattern = regexp.MustCompile(`^[vV]?(\d{1,6}(?:\.\d{1,6})*)([-+._].*)?$`)
 
-// Parse reads a version. A missing third number is 0.
-func Parse(text string) (v Version, valid bool) {
+// Numbers returns the numbers with which the version of any product begins: 2, 2 and 6 for "2.2.6.RELEASE". It returns nil for a
+// text that is no version.
+func Numbers(text string) (numbers []int) {
+	numbers, _ = split(text)
+	return numbers
+}
+
+// split is the one parser of versions.
+func split(text string) (numbers []int, rest string) {
 	parts := versionPattern.FindStringSubmatch(text)
 	if parts == nil {
+		return nil, ""
+	}
+	for digits := range strings.SplitSeq(parts[1], ".") {
+		number, _ := strconv.Atoi(digits) // the pattern allows only a few digits
+		numbers = append(numbers, number)
+	}
+	return numbers, parts[2]
+}
+
+// Parse reads a version of Nacos, which has at least two numbers. A missing third number is 0.
+func Parse(text string) (v Version, valid bool) {
+	numbers, rest := split(text)
+	if len(numbers) < 2 {
 		return Version{}, false
 	}
-	number := func(digits string) int {
-		n, _ := strconv.Atoi(digits) // the pattern allows only a few digits, or none
-		return n
+	v = Version{Major: numbers[0], Minor: numbers[1]}
+	if len(numbers) > 2 {
+		v.Patch = numbers[2]
+		for _, number := range numbers[3:] {
+			v.Suffix += "." + strconv.Itoa(number)
+		}
 	}
-	return Version{Major: number(parts[1]), Minor: number(parts[2]), Patch: number(parts[3]), Suffix: parts[4]}, true
+	v.Suffix += rest
+	return v, true
+}
+
+// Is1x reports whether a version or a release line is one of Nacos 1.x.
+func Is1x(version string) bool { return reported(version).Major == 1 }
+
+// Name returns the name under which a version was released: without a leading "v", and 2.0.4 for what that release reports.
+func Name(version string) string {
+	if i := slices.IndexFunc(table, func(r Release) bool { return r.Reports != "" && r.Reports == version }); i >= 0 {
+		return table[i].Version
+	}
+	return strings.TrimPrefix(version, "v")
+}
+
+// Matches reports whether a version is the wanted one, or begins with it: 2.5.1 is 2.5, and 2.3.2-OEM is 2.3.2.
+func Matches(version, wanted string) bool {
+	rest, begins := strings.CutPrefix(Name(version), Name(wanted))
+	return begins && (rest == "" || strings.ContainsRune(".-+_", rune(rest[0])))
+}
+
+// Between reports whether a version is the release since or a later one, and older than the release before.
+func Between(version, since, before string) bool {
+	return Compare(version, since) >= 0 && Compare(version, before) < 0
 }
 
 // Compare returns -1 if v is older than other, 1 if it is newer, and 0 if their three numbers are the same.
@@ -46,10 +93,7 @@ func Compare(a, b string) int { return reported(a).Compare(reported(b)) }
 
 // reported is Parse that knows the releases which report another version than their own.
 func reported(text string) Version {
-	if i := slices.IndexFunc(table, func(r Release) bool { return r.Reports != "" && r.Reports == text }); i >= 0 {
-		text = table[i].Version
-	}
-	v, _ := Parse(text)
+	v, _ := Parse(Name(text))
 	return v
 }
 

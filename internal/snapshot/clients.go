@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/members"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -46,7 +46,7 @@ func (r *reader) readClients(ctx context.Context) {
 	if r.isFirst && !r.isV3() {
 		r.readSubscribers(ctx)
 	}
-	if members.Is1x(r.about.Nodes[0].Version) {
+	if release.Is1x(r.about.Nodes[0].Version) {
 		return
 	}
 	path := "/v2/core/loader/current"

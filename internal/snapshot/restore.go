@@ -10,8 +10,9 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
-	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -40,7 +41,7 @@ func PlanRestoration(ctx context.Context, wanted Snapshot, nodes []*fixtures.Tar
 	if err := p.chooseVersion(ctx); err != nil {
 		return nil, fmt.Errorf("expected an answer of %s: %w", nodes[0].Name, err)
 	}
-	p.is1x = members.Is1x(found.about().Nodes[0].Version)
+	p.is1x = release.Is1x(found.about().Nodes[0].Version)
 	p.hasV2 = p.send(ctx, api.V2.ListNamespaces()).Namespaces() != nil
 	for _, c := range r.Diff.Changes {
 		p.missing[c.Key] = c.How == Missing && c.IsLoss()
@@ -98,7 +99,7 @@ func (r *Restoration) Apply(ctx context.Context) error {
 	for _, node := range r.nodes {
 		nodes = append(nodes, node.HTTPOptions())
 	}
-	if members.StageOf(ctx, nodes) == members.Leaving1x {
+	if upgrade.StageOf(ctx, nodes) == upgrade.Leaving1x {
 		return errors.New("expected a cluster that is not halfway from Nacos 1.x, where persistent writes can stop Raft: finish that upgrade first")
 	}
 	// A cluster of 1.x can lose an acknowledged write to the next one for the same service, if that arrives before it is replicated.

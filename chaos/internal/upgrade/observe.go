@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	facts "github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -53,7 +54,7 @@ func (o *Observer) Addresses() (all []wire.HTTPOptions) {
 // Nodes asks each node. If the cluster has more members than were named, the member list of the first node stands for all.
 func (o *Observer) Nodes(ctx context.Context) (nodes []Node) {
 	for i, t := range o.nodes {
-		n := Node{Name: history.NodeName(i), Version: members.Version(ctx, t.HTTPOptions()), Mode: members.ModeOf(ctx, t.HTTPOptions())}
+		n := Node{Name: history.NodeName(i), Version: members.Version(ctx, t.HTTPOptions()), Mode: facts.ModeOf(ctx, t.HTTPOptions())}
 		if n.Mode != nil && n.Mode.Upgraded && !n.Mode.DoubleWrite { // the old model is gone, so the node names all services
 			n.Mode.OnlyV1 = nil
 			n.Mode.OnlyV2 = nil
@@ -65,7 +66,7 @@ func (o *Observer) Nodes(ctx context.Context) (nodes []Node) {
 	if len(listed) <= len(nodes) || slices.ContainsFunc(listed, func(m api.Member) bool { return m.Version == "" && m.State == "UP" }) {
 		return nodes
 	}
-	modes := map[string]*members.Mode{}
+	modes := map[string]*facts.Mode{}
 	for i, t := range o.nodes {
 		self, _ := members.Self(ctx, t.HTTPOptions())
 		modes[self.Address] = nodes[i].Mode

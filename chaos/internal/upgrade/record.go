@@ -1,5 +1,5 @@
-// Package upgrade has what a run records of an upgrade besides the history of its clients: the versions, modes and Raft groups of the
-// nodes, and what has become of the data of the user. Its checks and its summary are pure functions of that.
+// Package upgrade runs an upgrade as a chaos scenario. Besides the history of the clients, it records the versions, modes and Raft
+// groups of the nodes, and what has become of the data of the user. Its checks and its summary are pure functions of that.
 package upgrade
 
 import (
@@ -8,8 +8,9 @@ import (
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
-	"github.com/nacos-tck/nacos-tck/internal/members"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	facts "github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -41,16 +42,16 @@ type State struct {
 type Node struct {
 	Name string `json:"name"`
 	// Version is empty if the node does not report one.
-	Version string        `json:"version,omitempty"`
-	Down    bool          `json:"down,omitempty"`
-	Mode    *members.Mode `json:"mode,omitempty"`
+	Version string      `json:"version,omitempty"`
+	Down    bool        `json:"down,omitempty"`
+	Mode    *facts.Mode `json:"mode,omitempty"`
 }
 
 func (n Node) isIn1xMode() bool { return n.Mode != nil && !n.Mode.Upgraded }
 
 // In1x reports whether a node runs Nacos 1.x, or is in its mode.
 func (s State) In1x() bool {
-	return slices.ContainsFunc(s.Nodes, func(n Node) bool { return members.Is1x(n.Version) || n.isIn1xMode() })
+	return slices.ContainsFunc(s.Nodes, func(n Node) bool { return release.Is1x(n.Version) || n.isIn1xMode() })
 }
 
 // Groups is the state of Raft.

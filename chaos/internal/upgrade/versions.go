@@ -50,7 +50,7 @@ func (r *Record) upgradedNodes(s Stop) (count int) {
 		}
 	}
 	for _, n := range s.Nodes {
-		if !n.Down && matches(n.Version, to) {
+		if !n.Down && release.Matches(n.Version, to) {
 			count++
 		}
 	}
@@ -80,27 +80,13 @@ func (r *Record) versionBefore(n Node) string {
 	return versionsOf(r.Start.Nodes)
 }
 
-// matches reports whether a version is the wanted one, or begins with it: 2.5.1 is 2.5, and 2.3.2-OEM is 2.3.2.
-func matches(version, wanted string) bool {
-	rest, begins := strings.CutPrefix(ReleaseName(version), ReleaseName(wanted))
-	return begins && (rest == "" || strings.ContainsRune(".-+_", rune(rest[0])))
-}
-
-// ReleaseName returns the name under which a version was released. 2.0.4 reports another.
-func ReleaseName(version string) string {
-	if r, found := release.Find(version); found && r.Reports == version {
-		return r.Version
-	}
-	return strings.TrimPrefix(version, "v")
-}
-
 const unknown = "unknown"
 
 func (n Node) label() string {
 	if n.Down {
 		return "down"
 	}
-	return cmp.Or(ReleaseName(n.Version), unknown)
+	return cmp.Or(release.Name(n.Version), unknown)
 }
 
 // down names the nodes that do not answer.
@@ -118,7 +104,7 @@ func (s Stop) missedVersion() string {
 	if len(s.down()) == 0 {
 		return ""
 	}
-	return ReleaseName(s.To)
+	return release.Name(s.To)
 }
 
 func (s Stop) label() string { return cmp.Or(s.missedVersion(), versionsOf(s.Nodes)) }

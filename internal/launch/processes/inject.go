@@ -10,7 +10,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/launch/faults"
-	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -103,12 +102,8 @@ func (c *processes) injectInto(ctx context.Context, n *node, f cluster.Fault) (h
 
 // answers reports whether a node answers on two new connections. A thread that waits for one has reserved its file already.
 func answers(ctx context.Context, node *fixtures.Target) bool {
-	ctx, cancel := context.WithTimeout(ctx, time.Second)
-	defer cancel()
 	once := func() bool {
-		client := wire.NewHTTPClient(node.HTTPOptions())
-		defer client.Close()
-		return client.Do(ctx, api.V1.GetMetrics().HTTPRequest).Err == ""
+		return node.HTTPOptions().Send(ctx, api.V1.GetMetrics().HTTPRequest, time.Second).Err == ""
 	}
 	once()
 	return once()

@@ -10,6 +10,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/members"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -82,7 +83,7 @@ func ReadNode(ctx context.Context, t *fixtures.Target) Node {
 	switch line, err := ParseVersion(t.Version); {
 	case err != nil:
 		n.expect("its version", false)
-		n.readMode(get, members.ModeOf(ctx, t.HTTPOptions()))
+		n.readMode(get, upgrade.ModeOf(ctx, t.HTTPOptions()))
 	case line < 200:
 		n.HTTPClients = metrics.InstanceCount
 		count, complete := n.readServices(get)
@@ -90,7 +91,7 @@ func ReadNode(ctx context.Context, t *fixtures.Target) Node {
 		n.expect("all its services", complete)
 		n.counted = complete && n.mode == "standalone"
 	case line < 202:
-		n.readMode(get, members.ModeOf(ctx, t.HTTPOptions()))
+		n.readMode(get, upgrade.ModeOf(ctx, t.HTTPOptions()))
 	}
 	return n
 }
@@ -101,7 +102,7 @@ func (n *Node) expect(what string, shown bool) {
 	}
 }
 
-func (n *Node) readMode(get getter, mode *members.Mode) {
+func (n *Node) readMode(get getter, mode *upgrade.Mode) {
 	var switches struct{ DoubleWriteEnabled bool }
 	n.expect("its switches", get(&switches, api.V1.GetSwitches()))
 	n.DoubleWrite = switches.DoubleWriteEnabled

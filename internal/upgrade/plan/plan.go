@@ -63,7 +63,7 @@ func Check(d Deployment, from, to Version) []finding.Finding {
 // NewPlan examines an upgrade or a downgrade.
 func NewPlan(d Deployment, from, to Release) Plan {
 	p := Plan{Findings: []Finding{}}
-	u := upgrade{Deployment: d, from: from, to: to, first: true, variables: map[string]bool{}}
+	u := transition{Deployment: d, from: from, to: to, first: true, variables: map[string]bool{}}
 	for _, stop := range known().Stops {
 		if stop.applies(u) != no {
 			p.addFinding(stop, u, 0)
@@ -84,8 +84,8 @@ func (p *Plan) HasProblems() bool {
 	return slices.ContainsFunc(p.Findings, func(f Finding) bool { return f.Level == finding.Problem })
 }
 
-// upgrade is the step that is being examined.
-type upgrade struct {
+// transition is the step that is being examined.
+type transition struct {
 	Deployment
 	from, to Release
 	// first is whether the step starts from the present state of the nodes.
@@ -94,13 +94,13 @@ type upgrade struct {
 	variables map[string]bool
 }
 
-func (p *Plan) addFinding(r rule, u upgrade, step int) {
+func (p *Plan) addFinding(r rule, u transition, step int) {
 	if f, found := r.examine(u); found {
 		p.Findings = append(p.Findings, Finding{Finding: f, Step: step, Source: r.Source})
 	}
 }
 
-func (p *Plan) addStep(u upgrade) {
+func (p *Plan) addStep(u transition) {
 	k := known()
 	s := Step{From: u.from, To: u.to, Rehearsals: []string{}, Before: u.todo(k.Before), During: u.todo(k.During), After: u.todo(k.After)}
 	for _, r := range k.Rehearsals {
@@ -115,7 +115,7 @@ func (p *Plan) addStep(u upgrade) {
 	}
 }
 
-func (u upgrade) todo(actions []rule) (texts []string) {
+func (u transition) todo(actions []rule) (texts []string) {
 	for _, a := range actions {
 		if a.applies(u) != no {
 			texts = append(texts, a.Next)
@@ -124,7 +124,7 @@ func (u upgrade) todo(actions []rule) (texts []string) {
 	return texts
 }
 
-func (u upgrade) notExamined() (list []string) {
+func (u transition) notExamined() (list []string) {
 	add := func(missing bool, format string, args ...any) {
 		if missing {
 			list = append(list, fmt.Sprintf(format, args...))

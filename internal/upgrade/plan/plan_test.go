@@ -62,10 +62,10 @@ func TestRulesAreComplete(t *testing.T) {
 		}
 	}
 	for _, r := range slices.Concat(k.Stops, k.Rules, k.Before, k.During, k.After) {
-		upgrade{}.meets(r.If) // panics for an unknown condition
+		transition{}.meets(r.If) // panics for an unknown condition
 	}
 	for _, r := range k.Rehearsals {
-		upgrade{}.meets(r.Setup)
+		transition{}.meets(r.Setup)
 	}
 }
 

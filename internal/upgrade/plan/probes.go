@@ -13,7 +13,7 @@ import (
 const noHome = "not examined: --home names the directory of a node"
 
 // probe reports whether the deployment has what a rule warns of, and gives the evidence. It gets the names of the rule.
-type probe func(u upgrade, names []string) (truth, string)
+type probe func(u transition, names []string) (truth, string)
 
 var probes = map[string]probe{
 	"unhealthy": unhealthy, "naming data": namingData, "HTTP clients": httpClients,
@@ -23,24 +23,24 @@ var probes = map[string]probe{
 	"empty services": atNodes(func(n Node) (bool, string) { return len(n.EmptyServices) > 0, some(n.EmptyServices, ", ") }),
 
 	"leader reads": leaderReads, "RocksDB tables": rocksDBTables,
-	"upgrade.state": func(u upgrade, _ []string) (truth, string) {
+	"upgrade.state": func(u transition, _ []string) (truth, string) {
 		return truthOf(u.Home != nil && u.Home.Upgraded), "data/upgrade.state says upgraded=true"
 	},
 
 	"missing property": missingProperty, "weak secret": weakSecret, "renamed property": renamedProperty, "old platform": oldPlatform,
-	"empty property": func(u upgrade, names []string) (truth, string) {
+	"empty property": func(u transition, names []string) (truth, string) {
 		v := u.property(names...)
 		return v.judge(v.isSet && v.text == "", "is empty")
 	},
-	"property is set": func(u upgrade, names []string) (truth, string) {
+	"property is set": func(u transition, names []string) (truth, string) {
 		v := u.property(names...)
 		return v.judge(v.isSet, "is set")
 	},
-	"property is on": func(u upgrade, names []string) (truth, string) {
+	"property is on": func(u transition, names []string) (truth, string) {
 		v := u.property(names...)
 		return v.judge(v.isOn(false) == yes, "is true")
 	},
-	"property is off": func(u upgrade, names []string) (truth, string) {
+	"property is off": func(u transition, names []string) (truth, string) {
 		v := u.property(names...)
 		return v.judge(v.isOn(false) != yes, "is not true")
 	},
@@ -63,7 +63,7 @@ func some(items []string, separator string) string {
 }
 
 func atNodes(test func(Node) (bool, string)) probe {
-	return func(u upgrade, _ []string) (truth, string) {
+	return func(u transition, _ []string) (truth, string) {
 		var seen []string
 		for _, n := range u.Nodes {
 			if found, evidence := test(n); found {
@@ -77,7 +77,7 @@ func atNodes(test func(Node) (bool, string)) probe {
 // stackFrames matches a Java stack trace that has no line breaks.
 var stackFrames = regexp.MustCompile(`(?s)(\bat )?[\w.$/<>]+\(\w+\.java:\d+\).*`)
 
-func unhealthy(u upgrade, _ []string) (truth, string) {
+func unhealthy(u transition, _ []string) (truth, string) {
 	var trouble []string
 	for _, n := range u.Nodes {
 		for _, m := range n.Members {
@@ -101,7 +101,7 @@ func unhealthy(u upgrade, _ []string) (truth, string) {
 	return truthOf(len(trouble) > 0), some(slices.Compact(trouble), "; ")
 }
 
-func namingData(u upgrade, _ []string) (truth, string) {
+func namingData(u transition, _ []string) (truth, string) {
 	if len(u.Nodes) == 0 {
 		return maybe, "the services were not examined"
 	}
@@ -114,7 +114,7 @@ func namingData(u upgrade, _ []string) (truth, string) {
 	return found, evidence
 }
 
-func httpClients(u upgrade, _ []string) (truth, string) {
+func httpClients(u transition, _ []string) (truth, string) {
 	for _, n := range u.Nodes {
 		if n.HTTPClients > 0 {
 			return yes, fmt.Sprintf("clients that register or subscribe over HTTP: %d at %s", n.HTTPClients, n.Address)
@@ -123,14 +123,14 @@ func httpClients(u upgrade, _ []string) (truth, string) {
 	return maybe, "none was seen, but those that only read do not show"
 }
 
-func leaderReads(u upgrade, _ []string) (truth, string) {
+func leaderReads(u transition, _ []string) (truth, string) {
 	if u.Home == nil || !u.Home.HasRaftLog {
 		return maybe, "logs/protocol-raft.log " + noHome
 	}
 	return truthOf(u.Home.LeaderReads > 0), fmt.Sprintf("logs/protocol-raft.log has %q %d times", leaderRead, u.Home.LeaderReads)
 }
 
-func rocksDBTables(u upgrade, _ []string) (truth, string) {
+func rocksDBTables(u transition, _ []string) (truth, string) {
 	switch {
 	case u.Home == nil:
 		return maybe, "data/protocol " + noHome
@@ -140,7 +140,7 @@ func rocksDBTables(u upgrade, _ []string) (truth, string) {
 	return yes, fmt.Sprintf("*.sst files in data/protocol: %d", u.Home.raftTables)
 }
 
-func missingProperty(u upgrade, names []string) (truth, string) {
+func missingProperty(u transition, names []string) (truth, string) {
 	worst, all := no, []string{}
 	for _, name := range names {
 		v := u.property(name)
@@ -153,7 +153,7 @@ func missingProperty(u upgrade, names []string) (truth, string) {
 }
 
 // weakSecret only looks at the length, because Nacos accepts keys that are not proper Base64.
-func weakSecret(u upgrade, names []string) (truth, string) {
+func weakSecret(u transition, names []string) (truth, string) {
 	v := u.property(names...)
 	if v.text == "" {
 		return v.judge(true, "is not set")
@@ -162,7 +162,7 @@ func weakSecret(u upgrade, names []string) (truth, string) {
 }
 
 // renamedProperty takes the old name, the new name and their default.
-func renamedProperty(u upgrade, names []string) (truth, string) {
+func renamedProperty(u transition, names []string) (truth, string) {
 	old := u.property(names[0])
 	if !old.isSet || u.property(names[1]).isSet {
 		return no, ""
@@ -170,7 +170,7 @@ func renamedProperty(u upgrade, names []string) (truth, string) {
 	return old.judge(old.text != names[2], fmt.Sprintf("is %.80q, and %s is not set", old.text, names[1]))
 }
 
-func oldPlatform(u upgrade, _ []string) (truth, string) {
+func oldPlatform(u transition, _ []string) (truth, string) {
 	if v := u.property(platforms[:2]...); v.text != "" || v.isSet && v.doubt != "" {
 		return no, ""
 	}
@@ -179,7 +179,7 @@ func oldPlatform(u upgrade, _ []string) (truth, string) {
 }
 
 // definition returns that of "table" or "table.column", or "".
-func (u upgrade) definition(name string) string {
+func (u transition) definition(name string) string {
 	table, column, isColumn := strings.Cut(name, ".")
 	if !isColumn {
 		return u.Schema[table]
@@ -187,7 +187,7 @@ func (u upgrade) definition(name string) string {
 	return regexp.MustCompile(`[(,]\s*` + column + `\s(?:[^,()]|\([^)]*\))*`).FindString(u.Schema[table])
 }
 
-func missingInSchema(u upgrade, names []string) (truth, string) {
+func missingInSchema(u transition, names []string) (truth, string) {
 	if u.Schema == nil {
 		return maybe, strings.Join(names, ", ") + " not examined: --schema names the output of mysqldump --no-data"
 	}
@@ -198,7 +198,7 @@ func missingInSchema(u upgrade, names []string) (truth, string) {
 	return truthOf(len(missing) > 0), "the schema lacks " + strings.Join(missing, ", ")
 }
 
-func noDefault(u upgrade, names []string) (truth, string) {
+func noDefault(u transition, names []string) (truth, string) {
 	found := slices.DeleteFunc(slices.Clone(names), func(name string) bool {
 		column := u.definition(name)
 		return !strings.Contains(column, "not null") || strings.Contains(column, "default")

@@ -16,7 +16,7 @@ type value struct {
 }
 
 // property returns the first of the names that is set, even to nothing.
-func (u upgrade) property(names ...string) value {
+func (u transition) property(names ...string) value {
 	if u.Home == nil {
 		return value{name: names[0], doubt: noHome}
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/reports/finding"
 )
 
@@ -63,7 +64,7 @@ func truthOf(b bool) truth {
 	return no
 }
 
-func (r rule) applies(u upgrade) truth {
+func (r rule) applies(u transition) truth {
 	if !r.From.has(u.from) || !r.To.has(u.to) || r.New != nil && !r.New.has(u.to) {
 		return no
 	}
@@ -71,7 +72,7 @@ func (r rule) applies(u upgrade) truth {
 }
 
 // examine makes a note of whatever is not certain.
-func (r rule) examine(u upgrade) (f finding.Finding, found bool) {
+func (r rule) examine(u transition) (f finding.Finding, found bool) {
 	applies := r.applies(u)
 	if applies == no {
 		return f, false
@@ -100,26 +101,26 @@ func (r rule) examine(u upgrade) (f finding.Finding, found bool) {
 	return f, broken != no
 }
 
-var conditions = map[string]func(upgrade) truth{
-	"first step":        func(u upgrade) truth { return truthOf(u.first) },
-	"downgrade":         func(u upgrade) truth { return truthOf(u.to.before(u.from)) },
-	"single server":     upgrade.single,
-	"cluster":           upgrade.cluster,
-	"no cluster":        func(u upgrade) truth { return u.cluster().not() },
-	"embedded storage":  upgrade.embedded,
-	"external database": func(u upgrade) truth { return max(u.embedded().not(), truthOf(u.Schema != nil)) },
-	"PostgreSQL":        func(u upgrade) truth { return u.property(platforms...).is("postgresql") },
-	"support for 1.x":   func(u upgrade) truth { return u.property("nacos.core.support.upgrade.from.1x").isOn(false) },
-	"authentication":    upgrade.authentication,
-	"login of clients or console": func(u upgrade) truth {
+var conditions = map[string]func(transition) truth{
+	"first step":        func(u transition) truth { return truthOf(u.first) },
+	"downgrade":         func(u transition) truth { return truthOf(u.to.before(u.from)) },
+	"single server":     transition.single,
+	"cluster":           transition.cluster,
+	"no cluster":        func(u transition) truth { return u.cluster().not() },
+	"embedded storage":  transition.embedded,
+	"external database": func(u transition) truth { return max(u.embedded().not(), truthOf(u.Schema != nil)) },
+	"PostgreSQL":        func(u transition) truth { return u.property(platforms...).is("postgresql") },
+	"support for 1.x":   func(u transition) truth { return u.property(upgrade.From1xProperty).isOn(false) },
+	"authentication":    transition.authentication,
+	"login of clients or console": func(u transition) truth {
 		return max(u.authentication(), u.property("nacos.core.auth.console.enabled").isOn(true))
 	},
-	"cluster or login": func(u upgrade) truth {
+	"cluster or login": func(u transition) truth {
 		return max(u.cluster(), u.authentication(), u.property("nacos.core.auth.admin.enabled").isOn(true))
 	},
 }
 
-func (u upgrade) meets(names []string) truth {
+func (u transition) meets(names []string) truth {
 	all := yes
 	for _, name := range names {
 		all = min(all, conditions[name](u))
@@ -128,14 +129,14 @@ func (u upgrade) meets(names []string) truth {
 }
 
 // members returns the length of the longest member list.
-func (u upgrade) members() (count int) {
+func (u transition) members() (count int) {
 	for _, n := range u.Nodes {
 		count = max(count, len(n.Members))
 	}
 	return count
 }
 
-func (u upgrade) single() truth {
+func (u transition) single() truth {
 	switch {
 	case len(u.Nodes) > 1 || u.members() > 1:
 		return no
@@ -152,7 +153,7 @@ func (u upgrade) single() truth {
 }
 
 // cluster is assumed in case of doubt.
-func (u upgrade) cluster() truth { return truthOf(u.single() != yes) }
+func (u transition) cluster() truth { return truthOf(u.single() != yes) }
 
 // platforms are the properties that name the kind of database, the newest first.
 var platforms = []string{"nacos.plugin.datasource-dialect.type", "spring.sql.init.platform", "spring.datasource.platform"}
@@ -162,7 +163,7 @@ func isExternal(platform string) bool {
 }
 
 // embedded trusts the directory of Derby least, because it stays behind after a move to an external database.
-func (u upgrade) embedded() truth {
+func (u transition) embedded() truth {
 	for _, n := range u.Nodes {
 		for _, m := range n.Members {
 			if groups := m.ExtendInfo.RaftMetaData.MetaDataMap; len(groups) > 0 && len(n.Members) > 1 {
@@ -182,7 +183,7 @@ func (u upgrade) embedded() truth {
 	return maybe
 }
 
-func (u upgrade) authentication() truth {
+func (u transition) authentication() truth {
 	const defaultSince Version = 303
 	now := slices.ContainsFunc(u.Nodes, func(n Node) bool { return n.authentication })
 	return u.property("nacos.core.auth.enabled").isOn(now || u.to.line() >= defaultSince)

@@ -33,9 +33,9 @@ func (p *Plan) Text() string {
 	b.WriteString("\nNot examined\n")
 	writeItems(&b, "       -", p.NotExamined...)
 	if p.HasProblems() {
-		return b.String() + "\nSolve the problems before the upgrade.\n"
+		return b.String() + "\nSolve the problems before the transition.\n"
 	}
-	return b.String() + "\nNo problem was found in what was examined. Check the notes and the rest by hand, and rehearse the upgrade.\n"
+	return b.String() + "\nNo problem was found in what was examined. Check the notes and the rest by hand, and rehearse the transition.\n"
 }
 
 func (p *Plan) writeFindings(b *strings.Builder, step int) {

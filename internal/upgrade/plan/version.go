@@ -2,9 +2,7 @@ package plan
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/release"
@@ -23,26 +21,22 @@ func (v Version) String() string { return fmt.Sprintf("%d.%d", v/100, v%100) }
 
 func (v Version) newest() Release { return Release{[4]int{int(v) / 100, int(v) % 100, newestPatch}} }
 
-// Release is a version of Nacos with up to four numbers: 2.2.0.1. Rules need the fourth, which package release leaves out.
+// Release is a version of Nacos with up to four numbers: 2.2.0.1. Rules need the fourth, which release.Version ignores.
 type Release struct{ numbers [4]int }
 
 const newestPatch = 1000
 
-var releasePattern = regexp.MustCompile(`^[vV]?([0-3])\.(\d\d?)(?:\.(\d{1,3})(?:\.(\d{1,3}))?)?(?:[.-].*)?$`)
+// newestMajor is the last generation of Nacos that the rules know.
+const newestMajor = 3
 
 // ParseRelease reads "v2.5.1", "2.2.0.1" or "2.3.2-OEM". "2.5" stands for the newest release of that line.
 func ParseRelease(text string) (r Release, err error) {
-	if known, found := release.Find(text); found && known.Reports == text {
-		text = known.Version
-	}
-	parts := releasePattern.FindStringSubmatch(text)
-	if parts == nil {
+	numbers := release.Numbers(release.Name(text))
+	if len(numbers) < 2 || numbers[0] > newestMajor || numbers[1] >= 100 || slices.Max(numbers) >= newestPatch {
 		return r, fmt.Errorf("expected a version of Nacos up to 3.x, such as 3.0.3, found %q", text)
 	}
-	for i := range r.numbers {
-		r.numbers[i], _ = strconv.Atoi(parts[i+1]) // digits, or empty for 0
-	}
-	if parts[3] == "" {
+	copy(r.numbers[:], numbers)
+	if len(numbers) == 2 {
 		r.numbers[2] = newestPatch
 	}
 	return r, nil

@@ -1,9 +1,10 @@
-package members
+package upgrade
 
 import (
 	"context"
 	"net/http"
 
+	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -20,23 +21,17 @@ const (
 	Beyond1x
 )
 
-// Is1x reports whether a version or a release line is one of Nacos 1.x.
-func Is1x(version string) bool {
-	v, _ := release.Parse(version)
-	return v.Major == 1
-}
-
 // StageOf asks all nodes.
 func StageOf(ctx context.Context, nodes []wire.HTTPOptions) Stage {
 	var old, newer, silent bool
 	for _, node := range nodes {
-		metrics := ask(ctx, node, api.GetUpgradeMetrics())
+		metrics := members.Ask(ctx, node, api.GetUpgradeMetrics())
 		if mode := modeIn(metrics); mode != nil && !mode.Upgraded {
 			return Leaving1x
 		}
 		silent = silent || metrics.IsMissing() || metrics.Status == http.StatusServiceUnavailable
-		for _, m := range List(ctx, node) {
-			if Is1x(m.Version) {
+		for _, m := range members.List(ctx, node) {
+			if release.Is1x(m.Version) {
 				old = true
 			} else if m.Version != "" {
 				newer = true

@@ -1,4 +1,4 @@
-package members
+package upgrade
 
 import (
 	"context"
@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -26,7 +27,7 @@ type Mode struct {
 
 // ModeOf returns the mode of a node, nil if it does not say. Only the releases from 2.0.2 to 2.1.2 do.
 func ModeOf(ctx context.Context, node wire.HTTPOptions) *Mode {
-	return modeIn(ask(ctx, node, api.GetUpgradeMetrics()))
+	return modeIn(members.Ask(ctx, node, api.GetUpgradeMetrics()))
 }
 
 func modeIn(a api.Answer) *Mode {

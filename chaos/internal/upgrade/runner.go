@@ -1,0 +1,191 @@
+package upgrade
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/workload"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/release"
+	facts "github.com/nacos-tck/nacos-tck/internal/upgrade"
+)
+
+// Scenario is the chaos scenario whose faults are the steps of the upgrade.
+type Scenario interface {
+	// WithWorkload calls run while the clients run, and removes their data afterwards.
+	WithWorkload(ctx context.Context, leaves1x bool, run func(*workload.Workload) error) error
+	// ReplaceNodes takes all nodes through the step with this index, and reports whether all have come back.
+	ReplaceNodes(ctx context.Context, index int) (allCameBack bool, err error)
+	// AwaitRecovery lets the clients run until the cluster must have recovered.
+	AwaitRecovery(ctx context.Context)
+	// ShowProgress prints a line for the user.
+	ShowProgress(text string)
+}
+
+// Options describe an upgrade. The fields without a comment are those of chaos.Options.
+type Options struct {
+	Nodes []*fixtures.Target
+	// Steps has an entry for each step, which is empty if nothing is known about that step.
+	Steps []cluster.UpgradeStep
+	// IsRehearsal is false if the user upgrades. The run then only watches. In a rehearsal, it does what the runbook says.
+	IsRehearsal bool
+	// BeginsIn1x is true if a node was detected as Nacos 1.x.
+	BeginsIn1x bool
+
+	To                         string
+	ReadOnly, PersistentWrites bool
+	Rate                       int
+	Wait                       time.Duration
+}
+
+// runner records one upgrade.
+type runner struct {
+	Options
+	scenario Scenario
+	rec      *engine.Recorder
+	observer *Observer
+	workload *workload.Workload
+	// in1x is true until the nodes have left Nacos 1.x for good.
+	in1x bool
+}
+
+// Run records an upgrade: the state before it, and the state and the data after each step.
+func Run(ctx context.Context, scenario Scenario, o Options, rec *engine.Recorder) error {
+	scenario.ShowProgress("reading the data of the servers")
+	observer, before := Observe(ctx, o.Nodes, o.Rate, scenario.ShowProgress)
+	start := Start{State: before, To: o.To, ReadOnly: o.ReadOnly}
+	if o.IsRehearsal {
+		start.Steps = len(o.Steps)
+	}
+	r := &runner{Options: o, scenario: scenario, rec: rec, observer: observer, in1x: o.BeginsIn1x || before.In1x()}
+	err := scenario.WithWorkload(ctx, r.in1x, func(clients *workload.Workload) error {
+		r.workload = clients
+		rec.Fact(EventStart, start)
+		r.addToRunbook(facts.BackUp)
+		return r.takeSteps(ctx)
+	})
+	// The clean-up writes too, and so can stop a Raft group.
+	if err == nil && ctx.Err() == nil && !o.ReadOnly {
+		rec.Fact(EventCleaned, observer.Groups(ctx))
+	}
+	return err
+}
+
+// outcome is the state of the cluster when all nodes have taken a step.
+type outcome int
+
+const (
+	ready         outcome = iota // the cluster can take any further step
+	nodeLost                     // a node has not come back
+	stuckIn1xMode                // all nodes run 2.x, but not all have switched to its data model
+)
+
+// allows reports whether the next step can follow.
+func (o outcome) allows(next cluster.UpgradeStep) bool {
+	switch o {
+	case nodeLost: // another restart would only do more damage
+		return false
+	case stuckIn1xMode: // the nodes still have the data of 1.x, so only the way back is open
+		return next.Rollback
+	}
+	return true
+}
+
+func (r *runner) takeSteps(ctx context.Context) error {
+	for index, step := range r.Steps {
+		var next cluster.UpgradeStep
+		if index+1 < len(r.Steps) {
+			next = r.Steps[index+1]
+		}
+		r.prepare(ctx, step)
+		allCameBack, err := r.scenario.ReplaceNodes(ctx, index)
+		if err != nil || ctx.Err() != nil {
+			return err
+		}
+		state := nodeLost
+		if allCameBack {
+			state = r.finish(ctx, next)
+		}
+		// The checks need the data also after a step that went wrong.
+		r.recordStop(ctx, step)
+		if ctx.Err() != nil || !state.allows(next) {
+			return nil
+		}
+	}
+	return nil
+}
+
+// prepare does what must come before the first node is replaced. The cluster itself changes the schema.
+func (r *runner) prepare(ctx context.Context, step cluster.UpgradeStep) {
+	if r.IsRehearsal && facts.LacksDoubleWrite(step.Version) {
+		r.closeDoubleWrite(ctx)
+	}
+	for _, statement := range step.Schema {
+		r.addToRunbook(facts.ChangeDatabase(statement))
+	}
+	leaves1x := r.in1x && !step.Rollback
+	if leaves1x && !r.PersistentWrites {
+		r.addToRunbook(facts.StopPersistentWrites)
+	}
+	returnsTo1x := r.in1x && step.Rollback || release.Is1x(r.To)
+	if returnsTo1x && !r.PersistentWrites && !r.ReadOnly {
+		// A node that comes back as 1.x can lack the writes that were made while it was down.
+		r.addToRunbook(facts.PrepareWayBack)
+		r.workload.StopPersistentWrites(ctx)
+	}
+	if r.in1x && facts.NeedsFrom1xProperty(step.Version) {
+		r.addToRunbook(facts.SetFrom1xProperty)
+	}
+	if leaves1x && len(r.Nodes) > 1 {
+		r.addToRunbook(facts.SetJavaOptions)
+	}
+	r.addToRunbook(facts.ReplaceNodes(release.Name(step.Version), step.Rollback))
+}
+
+// finish does what must come after the last node has been replaced. Only an upgrade from 1.x needs anything.
+func (r *runner) finish(ctx context.Context, next cluster.UpgradeStep) outcome {
+	if !r.in1x {
+		return ready
+	}
+	runs1x := func(n Node) bool { return release.Is1x(n.Version) }
+	if slices.ContainsFunc(r.observer.Nodes(ctx), runs1x) {
+		// No switch is due: the step went to another release of 1.x, went back, or has left some nodes out.
+		if !r.isHalfway(ctx) {
+			r.workload.Resume() // all nodes run 1.x, so persistent writes are safe
+		}
+		return ready
+	}
+	if !r.awaitSwitch(ctx) {
+		return stuckIn1xMode
+	}
+	// Closing double write would end the way back.
+	if returnsTo1x := next.Rollback || release.Is1x(next.Version); !returnsTo1x {
+		r.leave1x(ctx)
+	}
+	return ready
+}
+
+// recordStop watches the clients after a step, and then compares the data with that at the start.
+func (r *runner) recordStop(ctx context.Context, step cluster.UpgradeStep) {
+	r.workload.Disturbed()
+	r.scenario.AwaitRecovery(ctx)
+	r.scenario.ShowProgress("comparing the data")
+	stop := r.observer.Stop(ctx)
+	if ctx.Err() != nil {
+		return // data that was not read would look lost
+	}
+	stop.To = step.Version
+	stop.Rollback = step.Rollback
+	r.rec.Fact(EventStop, stop)
+	r.addToRunbook(facts.CompareData)
+}
+
+// addToRunbook records a step of a rehearsal.
+func (r *runner) addToRunbook(step string) {
+	if r.IsRehearsal {
+		r.rec.Fact(EventRunbook, step)
+	}
+}
