@@ -56,7 +56,7 @@ func warmUp(ctx context.Context, target *fixtures.Target, source fixtures.Source
 	use := func(s *client.Session) { useAll(s, service, has) }
 	if has(fixtures.HTTP) {
 		// Without a journal, the server removes the empty service of a killed run.
-		entry, _ := target.Undo.Record(undo.Change{Description: "delete a service of a test", Undo: target.API.DeleteService(service).HTTPRequest})
+		entry, _ := target.Undo.Record(undo.NewChange("delete a service of a test", target.API.DeleteService(service)))
 		defer func() {
 			if target.Undo == nil { // otherwise the end of the run does it
 				fixtures.Revert([]*undo.Entry{entry}, target)

@@ -228,13 +228,12 @@ const (
 
 // undoLater records what a request creates on a server that stays, before it is sent.
 func (s *Session) undoLater(description string, r api.Request) error {
-	return s.record(undo.Change{Description: description, Undo: r.HTTPRequest})
-}
-
-func (s *Session) record(c undo.Change) error {
 	if s.target.Undo == nil {
 		return nil
 	}
+	c := undo.NewChange(description, r)
+	// The instances of a service have entries of their own, unless they end with their connections.
+	c.Expires = c.Item == api.ServiceItem
 	entry, err := s.target.Undo.Record(c)
 	if err != nil {
 		return err
@@ -262,8 +261,7 @@ func (s *Session) deleteServiceLater(service api.Service) error {
 	if s.target.HTTP == "" { // only the server can remove it
 		return nil
 	}
-	// Its instances have entries of their own, unless they end with their connections.
-	return s.record(undo.Change{Description: "delete a service of a load test", Undo: s.admin.DeleteService(service).HTTPRequest, Expires: true})
+	return s.undoLater("delete a service of a load test", s.admin.DeleteService(service))
 }
 
 // Close removes what the load test has created, and closes the connections. What it cannot remove stays in the log of the target,

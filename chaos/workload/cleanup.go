@@ -13,9 +13,8 @@ const stays, expires lifetime = true, false
 
 // removeAtEnd is called before the data is made. what is its kind: "an instance".
 func (w *Workload) removeAtEnd(what string, request variants, life lifetime) *undo.Entry {
-	change := undo.Change{
-		Description: "delete " + what + " of the run " + w.prefix, Undo: request[0], Alternatives: request[1:], Expires: life == expires,
-	}
+	change := undo.NewChange("delete "+what+" of the run "+w.prefix, request[0], request[1:]...)
+	change.Expires = life == expires
 	entry, err := w.Nodes[0].Undo.Record(change)
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -127,7 +127,7 @@ func (w *Workload) listenOverHTTP(ctx context.Context, s history.Subject, c conf
 		content := history.Absent
 		for node, more := 0, true; more; more = Sleep(ctx, reconnectDelay) {
 			poll := api.LongPoll(longPoll, api.KnownConfig{Config: c.key(), MD5: checksum(content)})
-			a := w.node(node).send(ctx, longPoll+requestTime, variants{poll.HTTPRequest})
+			a := w.node(node).send(ctx, longPoll+requestTime, variants{poll})
 			if content != history.Absent {
 				w.recordListening(listener, a)
 			}

@@ -62,7 +62,7 @@ func instancesIn(body string) items {
 
 // inV1AndV3 returns the variants of a request.
 func inV1AndV3(request func(*api.Version) api.Request) variants {
-	return variants{request(api.V1).HTTPRequest, request(api.V3).HTTPRequest}
+	return variants{request(api.V1), request(api.V3)}
 }
 
 func register(i api.Instance) variants {

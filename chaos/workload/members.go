@@ -88,7 +88,7 @@ func (w *Workload) readAPIs(ctx context.Context, n *node) (items, answer) {
 	all := noRequest()
 	all.node = n.index
 	for name, r := range requests {
-		a := n.send(ctx, requestTime, variants{r})
+		a := n.send(ctx, requestTime, variants{{HTTPRequest: r}})
 		if a.Status == 0 || a.Status > http.StatusNotImplemented { // 2.0 answers 500 for routes that it lacks
 			return nil, a
 		}

@@ -39,7 +39,7 @@ type route struct {
 }
 
 // variants are the same request in several versions of the API. An upgrade can close one and open another.
-type variants []wire.HTTPRequest
+type variants []api.Request
 
 // send sends the variants until the node accepts one.
 func (n *node) send(ctx context.Context, limit time.Duration, all variants) answer {
@@ -51,8 +51,8 @@ func (n *node) send(ctx context.Context, limit time.Duration, all variants) answ
 	var refusal answer
 	for i := range all {
 		at := (first + i) % len(all)
-		x := n.http.Do(ctx, all[at])
-		n.log.Wrote(all[at], api.HTTPAnswer(x))
+		x := n.http.Do(ctx, all[at].HTTPRequest)
+		n.log.Wrote(all[at].HTTPRequest, api.HTTPAnswer(x))
 		a := httpAnswer(x)
 		if a.node = n.index; a.outcome != history.Refused {
 			n.accepted.Store(route, at)

@@ -166,7 +166,7 @@ func (w *Workload) overHTTP(v *api.Version, route routing) func(context.Context,
 	return func(ctx context.Context, p provider) {
 		send := func(n *node, request func(api.Instance) api.Request) answer {
 			// A request that is cancelled could arrive after the deregistration.
-			return n.send(context.WithoutCancel(ctx), requestTime, variants{request(p.instance).HTTPRequest})
+			return n.send(context.WithoutCancel(ctx), requestTime, variants{request(p.instance)})
 		}
 		registered, failed := false, false
 		for more := true; more; more = Sleep(ctx, beatPeriod) {

@@ -99,7 +99,7 @@ func (w *Workload) subscribeOverUDP(ctx context.Context, g generation) {
 		context.AfterFunc(ctx, func() { port.Close() })
 		w.running.Go(func() { s.receivePushes(port) })
 	}
-	read := reading(variants{list.HTTPRequest}, instancesIn)
+	read := reading(variants{list}, instancesIn)
 	w.running.Go(func() {
 		for node := 0; ctx.Err() == nil; {
 			if _, a := read(ctx, w.node(node)); a.outcome == history.OK {

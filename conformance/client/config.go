@@ -43,11 +43,7 @@ func (s *Session) DeleteConfigAtEnd(c api.Config) {
 }
 
 // LeavesHistory counts a write of a configuration that the clean-up does not see in the HTTP requests.
-func (s *Session) LeavesHistory() {
-	if s.rehearsal == nil {
-		s.target.Undo.Leaves(undo.ConfigHistory)
-	}
-}
+func (s *Session) LeavesHistory() { s.Leaves(undo.ConfigHistory) }
 
 // Configs is a client that publishes, reads and listens over one version of the API. Its name is the prefix of the events that it
 // records: "client.publish".

@@ -3,7 +3,6 @@ package client
 import (
 	"context"
 	"net/http"
-	"strings"
 	"sync"
 	"time"
 
@@ -41,9 +40,10 @@ func (s *Session) recordUndo(description string, r api.Request) (*undo.Entry, er
 		}
 		return nil, nil
 	}
+	c := undo.NewChange(description, s.withDefaults(r))
 	// Instances without entries of their own are ephemeral: those of gRPC connections, and those that a server creates for a beat.
-	expires := strings.HasSuffix(r.Path, "/ns/service")
-	entry, err := s.target.Undo.Record(undo.Change{Description: description, Undo: s.withDefaults(r).HTTPRequest, Expires: expires})
+	c.Expires = c.Item == api.ServiceItem
+	entry, err := s.target.Undo.Record(c)
 	s.mu.Lock()
 	s.changes = append(s.changes, change{entry, s})
 	s.mu.Unlock()
@@ -83,6 +83,12 @@ func (s *Session) noteWrite(r api.Request, a api.Answer) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.accepted[r.Path] = s.accepted[r.Path] || !a.IsForbidden()
+	if a.Acknowledged() {
+		sent := s.withDefaults(r).HTTPRequest
+		for _, c := range s.changes {
+			c.NoteWrite(sent)
+		}
+	}
 }
 
 func (s *Session) cleanupSender(ctx context.Context) undo.Send {
@@ -112,4 +118,11 @@ func (s *Session) finishUndo(ctx context.Context) {
 		})
 	}
 	nodes.Wait()
+}
+
+// Leaves counts an item that the scenario cannot remove, so that the report names it.
+func (s *Session) Leaves(kind undo.Expiring) {
+	if s.rehearsal == nil {
+		s.target.Undo.Leaves(kind)
+	}
 }

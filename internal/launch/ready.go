@@ -125,7 +125,7 @@ func (t trial) run(ctx context.Context, at int, nodes []*fixtures.Target) error 
 	}
 	var entries []*undo.Entry
 	for _, r := range t.removals {
-		entries = append(entries, &undo.Entry{Change: undo.Change{Undo: r.HTTPRequest}})
+		entries = append(entries, &undo.Entry{Change: undo.NewChange("delete "+t.what, r)})
 	}
 	defer fixtures.Revert(entries, nodes[at])
 	for i, node := range nodes {

@@ -26,7 +26,7 @@ func (v *Version) CreateAccount(kind AccountKind, id url.Values, password string
 
 // DeleteAccount deletes a user, a role or a permission.
 func (v *Version) DeleteAccount(kind AccountKind, id url.Values) Request {
-	return v.admin(http.MethodDelete, fmt.Sprintf(v.routes.account, kind), id)
+	return v.admin(http.MethodDelete, fmt.Sprintf(v.routes.account, kind), id).of(Item(kind))
 }
 
 // FindAccount reads the first page of a search for the user and role in id. Older servers ignore them, and list all.

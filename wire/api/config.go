@@ -118,7 +118,7 @@ func (v *Version) DeleteConfig(c Config) Request {
 	if v == GRPC {
 		return payload(wire.ConfigRemoveRequest{Request: wire.NewRequest(wire.ModuleConfig), ConfigRef: c.Ref()})
 	}
-	return v.writeConfig(http.MethodDelete, c)
+	return v.writeConfig(http.MethodDelete, c).of(ConfigItem)
 }
 
 // GetBeta reads the beta release of a configuration, in v1 and v3.
@@ -128,7 +128,7 @@ func (v *Version) GetBeta(c Config) Request {
 
 // DeleteBeta ends the beta release of a configuration, in v1 and v3.
 func (v *Version) DeleteBeta(c Config) Request {
-	return v.admin(http.MethodDelete, v.routes.beta, v.configQuery(c)).With("beta", "true")
+	return v.admin(http.MethodDelete, v.routes.beta, v.configQuery(c)).With("beta", "true").of(BetaItem)
 }
 
 // ListHistory reads the first page of the changes of a configuration.

@@ -39,8 +39,8 @@ var V3 = func() *Version {
 	const client, admin = "/v3/client/ns", "/v3/admin/ns"
 	v := &Version{Name: "v3", Client: "http.v3", Admin: "http.v3.admin", BeatAccepted: 0, BeatUnknown: 21003, routes: routesV3}
 	v.answerInEnvelopes()
-	v.Register = v.instances(v.client, http.MethodPost, client+"/instance")
-	v.Deregister = v.instances(v.client, http.MethodDelete, client+"/instance")
+	v.Register = v.registration(http.MethodPost, client+"/instance")
+	v.Deregister = v.registration(http.MethodDelete, client+"/instance")
 	v.Beat = func(i Instance) Request { return v.Register(i).With("heartBeat", "true") }
 	v.ListInstances = func(s Service, clusters ...string) Request {
 		return v.listInstances(client, "clusterName", s, clusters)
@@ -78,8 +78,8 @@ func versionBefore3(name, client, admin string) *Version {
 	root := "/" + name + "/ns"
 	v := &Version{Name: name, Client: client, Admin: admin, BeatAccepted: 10200, BeatUnknown: 20404, Success: Result{Text: "ok"}, readResult: resultInStatus}
 	v.routes = routesV1
-	v.Register = v.instances(v.client, http.MethodPost, root+"/instance")
-	v.Deregister = v.instances(v.client, http.MethodDelete, root+"/instance")
+	v.Register = v.registration(http.MethodPost, root+"/instance")
+	v.Deregister = v.registration(http.MethodDelete, root+"/instance")
 	v.Beat = v.instances(v.client, http.MethodPut, root+"/instance/beat")
 	v.FullBeat = func(i Instance, change map[string]any) Request { return v.Beat(i).With("beat", i.description(change)) }
 	v.ListInstances = func(s Service, clusters ...string) Request { return v.listInstances(root, "clusters", s, clusters) }
@@ -124,12 +124,12 @@ func (v *Version) administer(root string) {
 			for k, value := range settings {
 				q.Set(k, value)
 			}
-			return v.admin(method, root+"/service", q)
+			return v.admin(method, root+"/service", q).of(ServiceItem)
 		}
 	}
 	v.CreateService, v.UpdateService = settings(http.MethodPost), settings(http.MethodPut)
 	v.GetService = func(s Service) Request { return v.admin(http.MethodGet, root+"/service", s.Query()) }
-	v.DeleteService = func(s Service) Request { return v.admin(http.MethodDelete, root+"/service", s.Query()) }
+	v.DeleteService = func(s Service) Request { return v.admin(http.MethodDelete, root+"/service", s.Query()).of(ServiceItem) }
 	v.ListSelectorTypes = func() Request { return v.admin(http.MethodGet, root+"/service/selector/types", nil) }
 	v.ListSubscribers = func(s Service) Request { // 2.0.0 has no defaults for the page
 		return v.admin(http.MethodGet, root+"/service/subscribers", s.Query()).With("pageNo", "1").With("pageSize", "1000")

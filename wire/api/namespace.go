@@ -34,7 +34,7 @@ func (v *Version) GetNamespace(id string) Request {
 
 // DeleteNamespace deletes a namespace, but not the data in it.
 func (v *Version) DeleteNamespace(id string) Request {
-	return v.admin(http.MethodDelete, v.routes.namespace, url.Values{"namespaceId": {id}})
+	return v.admin(http.MethodDelete, v.routes.namespace, url.Values{"namespaceId": {id}}).of(NamespaceItem)
 }
 
 // ListNamespaces reads all namespaces.

@@ -92,6 +92,8 @@ type Request struct {
 	Payload any
 	// Feature is the feature that a server needs for the request.
 	Feature string
+	// Item is the kind of data that the request deletes. It is also set if the request creates an instance or a service.
+	Item Item
 }
 
 // IsEphemeral reports whether a request registers, renews or removes ephemeral instances. Clusters keep all other data with Raft.
