@@ -23,7 +23,7 @@ const anyTransport = "transport:http"
 // clientStatements says how many of the requirements that each kind of client depends on are met. A run of some areas or labels has
 // no such statement, because its numbers would look like those of the whole.
 func clientStatements(r *Run) []Statement {
-	if r.Kind != "" || r.Stop != nil || len(r.Selection.Select) > 0 || r.Selection.Labels != "" {
+	if !r.Kind.info().ratesClients || r.Stop != nil || len(r.Selection.Select) > 0 || r.Selection.Labels != "" {
 		return nil
 	}
 	var parts []string

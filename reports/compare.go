@@ -45,6 +45,9 @@ func ReadRun(path string) (*Run, error) {
 	if run.Schema != ReportSchema || run.Tool.Name == "" {
 		return nil, fmt.Errorf("%s: expected a report of schema %d, found schema %d of %q: use the version of nacos-tck that wrote it", path, ReportSchema, run.Schema, run.Tool.Name)
 	}
+	if err := run.Kind.Check(); err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
 	run.Summary = summarize(run.Checks, time.Duration(run.Summary.Seconds*float64(time.Second)))
 	return &run, nil
 }

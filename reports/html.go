@@ -142,7 +142,7 @@ func (r *Run) sections() []section {
 	requirements := map[string]*requirement{}
 	var sections []section
 	for _, c := range r.Checks {
-		if c.isUnselected() || r.Kind != "" && !tested[c.Area] {
+		if c.isUnselected() || !r.Kind.info().showsUntestedAreas && !tested[c.Area] {
 			continue
 		}
 		at, found := areas[c.Area]

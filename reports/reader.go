@@ -92,7 +92,7 @@ func fits(record Record, line int) error {
 		return fmt.Errorf("expected an event log of schema %d, found schema %d written by %s %s; use that version of the tool",
 			LogSchema, header.Schema, header.Tool.Name, header.Tool.Version)
 	}
-	return nil
+	return header.Kind.Check()
 }
 
 func decode(line []byte) (Record, error) {

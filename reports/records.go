@@ -1,7 +1,6 @@
 package reports
 
 import (
-	"cmp"
 	"runtime"
 	"time"
 )
@@ -33,27 +32,6 @@ type Header struct {
 	Seed        uint64      `json:"seed"`
 	// Statements are those that are known before the run. Later ones are records of their own.
 	Statements []Statement `json:"statements,omitempty"`
-}
-
-// RunKind is the command that made a run.
-type RunKind string
-
-const (
-	ChaosRun   RunKind = "chaos"
-	UpgradeRun RunKind = "upgrade"
-)
-
-// title begins the heading of a report.
-func (k RunKind) title() string {
-	return cmp.Or(map[RunKind]string{ChaosRun: "Chaos run", UpgradeRun: "Upgrade"}[k], "Conformance")
-}
-
-// areaName is what the areas of a run are.
-func (k RunKind) areaName() string {
-	if k == "" {
-		return "area"
-	}
-	return "scenario"
 }
 
 // Tool is the program that made the recording.

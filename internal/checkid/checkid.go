@@ -2,25 +2,36 @@
 package checkid
 
 import (
-	"slices"
 	"strings"
+	"sync"
 )
 
-const naming = "naming"
+// naming begins the ids of the areas into which the naming module is divided.
+const naming = "naming."
 
-// modules are the areas that are not part of naming. Their ids begin with their own name.
-var modules = []string{"config", "auth", "namespace", "ops", "lock"}
-
-// Prefix returns the start of all ids of an area: "naming.heartbeat." or "config.".
-func Prefix(area string) string {
-	if slices.Contains(modules, area) {
-		return area + "."
+// prefixes has those of the ids in the catalogue: "naming.heartbeat." and "config.".
+var prefixes = sync.OnceValue(func() map[string]bool {
+	found := map[string]bool{}
+	for _, id := range ordered() {
+		found[prefixOf(id)] = true
 	}
-	return naming + "." + area + "."
+	return found
+})
+
+// prefixOf returns "" for an id without a dot.
+func prefixOf(id string) string {
+	rest := strings.TrimPrefix(id, naming)
+	return id[:len(id)-len(rest)+strings.Index(rest, ".")+1]
 }
 
-// IsFull reports whether an id has the prefix of an area.
-func IsFull(id string) bool {
-	first, _, found := strings.Cut(id, ".")
-	return found && (first == naming || slices.Contains(modules, first))
+// Prefix returns the start of all ids of an area. That is its own name, as in "config.", unless the catalogue has the area below
+// naming, as in "naming.heartbeat.".
+func Prefix(area string) string {
+	if prefix := naming + area + "."; prefixes()[prefix] {
+		return prefix
+	}
+	return area + "."
 }
+
+// IsFull reports whether an id has the prefix of an area of the catalogue.
+func IsFull(id string) bool { return prefixes()[prefixOf(id)] }

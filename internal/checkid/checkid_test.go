@@ -8,6 +8,9 @@ func TestPrefix(t *testing.T) {
 			t.Errorf("%s: expected the prefix %q of a full id, found %q", area, want, got)
 		}
 	}
+	if got := Prefix("ai"); got != "ai." {
+		t.Errorf("expected a new area to begin its ids with its own name, found %q", got)
+	}
 	for _, id := range []string{"config", "config-replicated.v1", "heartbeat.default-interval"} {
 		if IsFull(id) {
 			t.Errorf("%s: expected an id without a prefix", id)

@@ -243,8 +243,8 @@ func (f *benchFlags) use(c *cobra.Command, t cli.TargetFlags, s *scenario.Scenar
 	if t.Spec, err = benchrun.Fit(t.Spec, s); err != nil {
 		return err
 	}
-	if items := benchrun.FootprintOf(s, f.FindLimit); t.URL != "" && items.IsLarge() {
-		cli.Notifier(c)(fmt.Sprintf("On %s, %s creates up to %s.", t.Hide(t.URL), s.Name, items))
+	if items := benchrun.FootprintOf(s, f.FindLimit); !t.IsOwned() && items.IsLarge() {
+		cli.Notifier(c)(fmt.Sprintf("On %s, %s creates up to %s.", t.Hide(t.Server()), s.Name, items))
 		if !f.yes && cli.IsTerminal(c.InOrStdin()) && cli.IsTerminal(c.ErrOrStderr()) {
 			if err := benchrun.Confirm(c.Context(), c.InOrStdin(), c.ErrOrStderr()); err != nil {
 				return err

@@ -54,7 +54,7 @@ Exit codes: 0 if a regression above --max is ruled out for the main figures, 1 i
 				return err
 			}
 			f.Repeat(old.Load)
-			if f.target.URL == "" {
+			if f.target.IsOwned() {
 				f.target.Nodes = cmp.Or(f.target.Nodes, old.Load.Nodes)
 			}
 			return f.runAndRead(c, old.Scenario.Name, judge)

@@ -93,8 +93,15 @@ func (f *benchFlags) pair(c *cobra.Command, name string, servers [2]target.Spec,
 	if a.GRPC != "" && b.GRPC != "" {
 		return exit.Usage("--grpc: it would be the port of both servers: let each have gRPC at its main port + 1000")
 	}
-	f.target.URL = cmp.Or(a.URL, b.URL) // so that it needs a rate
-	s, err := f.Scenario(name, f.target.Spec)
+	// One server of the user is enough to make the load need a rate.
+	guarded := f.target.Spec
+	for _, server := range servers {
+		if !server.IsOwned() {
+			guarded = server
+			guarded.Nodes = f.target.Nodes
+		}
+	}
+	s, err := f.Scenario(name, guarded)
 	if err != nil {
 		return err
 	}

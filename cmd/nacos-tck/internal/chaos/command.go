@@ -137,7 +137,7 @@ With --target, also remove the data that such runs have left on these servers.`,
 		Args:    help.NoArguments("name servers with --target"),
 		RunE: func(c *cobra.Command, _ []string) error {
 			report, err := teardown.Recover(c.Context(), docker.Actions())
-			if f.URL != "" {
+			if !f.IsOwned() {
 				if len(report.Done) > 0 { // nodes may be starting
 					f.Wait = cmp.Or(f.Wait, chaos.DefaultWait)
 				}

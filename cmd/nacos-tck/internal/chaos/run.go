@@ -69,14 +69,14 @@ func (f *Flags) Register(c *cobra.Command) {
 
 // Options checks the flags and returns the options of a run without its cluster.
 func (f *Flags) Options(kind reports.RunKind, command string, scenarios []scenario.Scenario) (chaos.Options, error) {
-	if f.Target.URL != "" {
-		f.Target.Nodes = 0
-	} else if f.Target.Nodes == 0 {
-		return chaos.Options{}, exit.Usage("--nodes: expected at least 1, found 0")
-	}
 	wait := f.Target.Wait
-	if f.Target.URL == "" { // a node may take as long to restart as it did to start
-		wait = cmp.Or(wait, target.DefaultWait)
+	if f.Target.IsOwned() {
+		if f.Target.Nodes == 0 {
+			return chaos.Options{}, exit.Usage("--nodes: expected at least 1, found 0")
+		}
+		wait = cmp.Or(wait, target.DefaultWait) // a node may take as long to restart as it did to start
+	} else {
+		f.Target.Nodes = 0 // the default is for nodes to start
 	}
 	selection, err := f.selection.Options()
 	selection.Seed = cmp.Or(uint64(f.seed), selection.Seed)

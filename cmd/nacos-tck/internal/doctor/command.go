@@ -71,7 +71,8 @@ func (f *doctorFlags) run(c *cobra.Command, args []string) error {
 	f.Wait = f.target.Wait
 	f.Config.Namespace = f.Service.Namespace
 	f.Config.Group = f.Service.Group
-	if f.target.URL != "" || f.target.IsReference() { // what would keep it from being opened is what the user wants to know
+	// The address may also come from the application. What keeps nacos-tck from opening that target is what the user wants to know.
+	if f.target.Kind() == target.Running || f.target.IsReference() {
 		return f.examine(c)
 	}
 	return f.target.Use(c, target.Options{Use: target.Reading}, func(servers *target.Servers) error {

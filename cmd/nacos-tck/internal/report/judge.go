@@ -15,6 +15,13 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
+// evaluators has the checks for each kind of run.
+var evaluators = map[reports.RunKind]func(*reports.Recording) (*reports.Run, error){
+	reports.ConformanceRun: judgeConformance,
+	reports.ChaosRun:       chaos.Judge,
+	reports.UpgradeRun:     chaos.Judge,
+}
+
 // Judge evaluates the recording in a directory or file again, and calls use with the result while the recording is open. An
 // incomplete recording is evaluated as far as it goes, with a line to warnings.
 func Judge(path string, warnings io.Writer, use func(*reports.Run) error) error {
@@ -33,9 +40,10 @@ func Judge(path string, warnings io.Writer, use func(*reports.Run) error) error 
 	if err := fixtures.CheckLine(line); err != nil {
 		return exit.Usage("%s: %w", path, err)
 	}
-	evaluate := judgeConformance
-	if recording.Log.Header.Kind != "" {
-		evaluate = chaos.Judge
+	kind := recording.Log.Header.Kind
+	evaluate, isKnown := evaluators[kind]
+	if !isKnown {
+		return exit.Usage("%s: a run of the kind %q cannot be evaluated again", path, kind)
 	}
 	run, err := evaluate(recording)
 	if err != nil {

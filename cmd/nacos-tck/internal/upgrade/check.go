@@ -51,7 +51,7 @@ func (f *checkFlags) run(c *cobra.Command) error {
 	if err != nil {
 		return exit.Usage("--to: %w", err)
 	}
-	if f.from == "" && f.target.URL == "" {
+	if f.from == "" && f.target.IsReference() {
 		return exit.Usage("expected the servers (--target) or their version (--from), found neither")
 	}
 	d, err := f.read(c)
@@ -91,7 +91,7 @@ func (f *checkFlags) read(c *cobra.Command) (d plan.Deployment, err error) {
 			return d, exit.Usage("--schema: %w", err)
 		}
 	}
-	if f.target.URL == "" {
+	if f.target.IsReference() {
 		return d, nil
 	}
 	if err := f.target.Complete(); err != nil {

@@ -22,7 +22,7 @@ func rehearsal(s target.Spec, versions []string) (target.Spec, error) {
 	for _, version := range versions {
 		all = append(all, toStart(s, version))
 	}
-	withCommands := slices.ContainsFunc(all, func(each target.Spec) bool { return each.Process != "" })
+	withCommands := slices.ContainsFunc(all, func(each target.Spec) bool { return each.Kind() == target.Command })
 	var names []string
 	for i, each := range all {
 		if each.IsReference() {
@@ -34,29 +34,16 @@ func rehearsal(s target.Spec, versions []string) (target.Spec, error) {
 			all[i] = s
 			all[i].Process = serveCommand(each.Line)
 		}
-		kind, name := describe(all[i])
-		if first, _ := describe(all[0]); kind != first {
+		if all[i].Kind() != all[0].Kind() {
 			return s, exit.Usage("--from, --via and --to: expected versions of one kind, found %s (%q) and %s (%q)",
-				first, s.Hide(versions[0]), kind, s.Hide(versions[i]))
+				all[0].Noun(), s.Hide(versions[0]), all[i].Noun(), s.Hide(versions[i]))
 		}
-		names = append(names, name)
+		names = append(names, all[i].Server())
 	}
 	s = all[0]
 	s.Via = names[1 : len(names)-1]
 	s.Upgrade = names[len(names)-1]
 	return s, nil
-}
-
-func describe(s target.Spec) (kind, name string) {
-	switch {
-	case s.Process != "":
-		return "a command", s.Process
-	case s.Dist != "":
-		return "a distribution", s.Dist
-	case s.Image != "":
-		return "an image", s.Image
-	}
-	return "a line of the reference server", s.Line
 }
 
 // versionLike also matches mistyped versions, such as 2,0 and v2.x, which are no names of images.
@@ -70,7 +57,7 @@ func toStart(s target.Spec, server string) target.Spec {
 	switch {
 	case missing != nil && strings.Contains(server, " "):
 		s.Process = server
-	case named.URL == "":
+	case named.IsOwned():
 		return named
 	case noJar == nil:
 		s.Dist = server

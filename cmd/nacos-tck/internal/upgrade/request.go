@@ -41,12 +41,12 @@ type Run struct {
 	data Data
 }
 
-// Plan returns the run for a target with a URL, or else a rehearsal. Its errors are those of usage.
+// Plan returns the run for the servers of the user, or else a rehearsal. Its errors are those of usage.
 func (r Request) Plan(s target.Spec) (*Run, error) {
 	switch {
 	case r.Rate < 0:
 		return nil, exit.Usage("--rate: expected a number of requests per second, or 0 for no limit, found %d", r.Rate)
-	case s.URL != "":
+	case !s.IsOwned():
 		run := &Run{Request: r, Spec: s, Use: target.Faults, Scenario: scenario.Upgrade(false)}
 		if r.ReadOnly {
 			run.Use = target.Reading
@@ -98,7 +98,7 @@ func (r Request) planRehearsal(s target.Spec) (*Run, error) {
 // Prepare completes the options once the servers are open. In a rehearsal it gives them their data.
 func (r *Run) Prepare(ctx context.Context, o *chaos.Options, servers *target.Servers) error {
 	o.PersistentWrites = r.PersistentWrites
-	if r.Spec.URL == "" {
+	if r.Spec.IsOwned() {
 		err := r.data.Prepare(ctx, o.Cluster, r.Spec.Wait, r.Notify)
 		o.Path = servers.Path
 		o.Header.Target.Notes = append(o.Header.Target.Notes, r.data.Notes...)

@@ -37,7 +37,7 @@ func (c Cost) Meter(ctx context.Context, t target.Spec) (m *meter.Meter, err err
 		return nil, exit.Usage("expected one of %s and %s, found both", given[0], given[1])
 	case t.IsReference():
 		return nil, exit.Usage("%s: expected a server that it belongs to, found none: name it with --target", given[0])
-	case err == nil && t.URL != "" && t.Wait == 0: // other servers may not run yet
+	case err == nil && !t.IsOwned() && t.Wait == 0: // other servers may not run yet
 		ctx, cancel := context.WithTimeout(ctx, bench.DefaultTimeout)
 		defer cancel()
 		_, err = m.Read(ctx)

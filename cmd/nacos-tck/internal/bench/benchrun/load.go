@@ -53,7 +53,7 @@ func (l *Load) Scenario(name string, t target.Spec) (*scenario.Scenario, error) 
 		s.Rate = max(1, l.RampTo/10)
 		s.RampTo = l.RampTo
 		s.Workers = 0
-	case l.FindLimit && t.URL != "":
+	case l.FindLimit && !t.IsOwned():
 		s.Rate = min(max(s.Rate, 1), cautiousRate)
 	case l.FindLimit && s.Rate == 0:
 		return nil, exit.Usage("--find-limit: expected a rate to begin with, which %s does not have: add --rate", s.Name)
@@ -128,7 +128,7 @@ func (l *Load) check(t target.Spec) error {
 		return exit.Usage("expected one of --ramp and --workers, found both")
 	case !l.Start.IsZero() && time.Since(l.Start) > lateStart:
 		return exit.Usage("--start: expected a time after %s, found %s", time.Now().UTC().Format(time.RFC3339), l.Start.Format(time.RFC3339))
-	case l.Rate == 0 && l.Workers == 0 && l.RampTo == 0 && !l.FindLimit && t.URL != "":
+	case l.Rate == 0 && l.Workers == 0 && l.RampTo == 0 && !l.FindLimit && !t.IsOwned():
 		return exit.Usage("--rate: expected the number of requests per second with --target, " +
 			"because they slow the server down for its other users: begin with few, such as --rate 100")
 	}
@@ -184,7 +184,7 @@ func (l *Load) Repeat(old benchresult.Load) {
 
 // CheckKind returns an error if a test of the target would not be comparable with the baseline.
 func CheckKind(t target.Spec, baseline benchresult.Target) error {
-	next := benchresult.Target{Own: t.URL == ""}
+	next := benchresult.Target{Own: t.IsOwned()}
 	if t.IsReference() {
 		next.Name = "reference server"
 	}
@@ -197,7 +197,7 @@ func CheckKind(t target.Spec, baseline benchresult.Target) error {
 
 // Fit returns the target with the nodes that a scenario needs, or an error if it cannot be the server of that scenario.
 func Fit(t target.Spec, s *scenario.Scenario) (target.Spec, error) {
-	if t.URL == "" {
+	if t.IsOwned() {
 		t.Nodes = s.Nodes
 	}
 	switch {
@@ -208,7 +208,7 @@ func Fit(t target.Spec, s *scenario.Scenario) (target.Spec, error) {
 	case !s.KillsNode():
 	case t.Nodes < 3:
 		return t, exit.Usage("%s: %w: use --nodes with --dist or --process", s.Name, operation.ErrNoCluster)
-	case t.Process != "" && !shell.Uses(t.Process, "{data}"):
+	case t.Kind() == target.Command && !shell.Uses(t.Process, "{data}"):
 		return t, exit.Usage("--process: expected {data} where the data directory belongs, because %s empties it", s.Name)
 	}
 	return t, exit.Default(reports.ExitUsage, t.Check())
