@@ -1,6 +1,7 @@
 package conformance
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"sync"
@@ -36,8 +37,12 @@ type Options struct {
 	Observer engine.Observer
 }
 
-// Plan returns what Run will do. It fails if the selection matches nothing.
+// Plan returns what Run will do. It fails if the selection matches nothing. It reads from the server which writes would harm it.
 func Plan(o Options) (*engine.Plan[*fixtures.Target], error) {
+	return planFor(o, risksOf(context.Background(), o.Source))
+}
+
+func planFor(o Options, risks risks) (*engine.Plan[*fixtures.Target], error) {
 	suites, err := suitesFor(o.Source.Target())
 	if err != nil {
 		return nil, err
@@ -58,6 +63,7 @@ func Plan(o Options) (*engine.Plan[*fixtures.Target], error) {
 		excludeAdministration(suites, o.Source)
 	}
 	o.OneTargetEach = o.Source.CanStartNew()
+	o.Forbidden = risks.forbidden(o)
 	o.Destructive = o.Destructive || o.Source.IsDisposable()
 	o.LatenessPolicy = Trust()
 	return engine.NewPlan(suites, o.Options)
@@ -79,10 +85,11 @@ func excludeSDK(all []Suite) {
 func Trust() engine.LatenessPolicy { return engine.LatenessPolicy{TimedReasons: match.TimedReasons()} }
 
 // Run warms the server up, runs the scenarios and evaluates the checks. The log is complete even if ctx ends or the server stops responding. Errors
-// come from the selection and the sink.
+// come from the selection and the sink, or say that the run would harm the server.
 func Run(ctx context.Context, o Options) (*reports.Log, error) {
-	plan, err := Plan(o)
-	if err != nil {
+	risks := risksOf(ctx, o.Source)
+	plan, err := planFor(o, risks)
+	if err := cmp.Or(err, risks.refusal(o)); err != nil {
 		return nil, err
 	}
 	defects, err := knownDefects(o)
@@ -101,6 +108,7 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 		return cleaner.Finish()
 	}
 	o.Header = describe(o, warm)
+	o.Header.Statements = append(o.Header.Statements, risks.statements(plan)...)
 	dropDoubt(&o.Header.Target, plan.Record())
 	return engine.Run(client.WithQueues(ctx), engine.Session[*fixtures.Target]{
 		Plan: plan, Environment: env, Header: o.Header,

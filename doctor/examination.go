@@ -76,6 +76,7 @@ func (x *examination) run(ctx context.Context) {
 	x.longConnections(ctx)
 	x.status(ctx)
 	x.cluster(ctx)
+	x.grayReleases(ctx)
 	x.clock(ctx)
 	x.certificates(ctx)
 	x.knownDefects()

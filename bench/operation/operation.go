@@ -61,7 +61,7 @@ var kinds = map[string]struct {
 	"reregister/grpc":     {"register an instance that was deregistered", rotating("grpc", (*rotation).reregister)},
 	"publish-config/http": {"publish a configuration with new content", (*Session).publishHTTP},
 	"get-config/http":     {"read a configuration", (*Session).readHTTP},
-	"publish-gray/http":   {"publish new content of a configuration for some clients", (*Session).publishGray},
+	publishGray:           {"publish new content of a configuration for some clients", (*Session).publishGray},
 
 	"deregister/" + NacosBench:     {"deregister an instance of a client", rotating(NacosBench, (*rotation).deregister)},
 	"reregister/" + NacosBench:     {"register it again a second later", rotating(NacosBench, (*rotation).reregister)},

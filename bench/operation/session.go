@@ -89,6 +89,9 @@ func Open(
 			return s, nil, fmt.Errorf("expected a server with the HTTP API %s, found Nacos %s without it", p.API, s.target.Version)
 		}
 	}
+	if risk := s.risk(ctx); risk != nil {
+		return s, nil, risk
+	}
 	for len(s.http) < workers {
 		for _, node := range s.nodes {
 			s.http = append(s.http, client.NewHTTP(node.HTTPOptions(), timeout))

@@ -57,14 +57,6 @@ func (w *Workload) Leader(ctx context.Context) (int, bool) {
 	return 0, false
 }
 
-// mayReplicateDatabase reports whether the nodes are a cluster with embedded storage, or one that does not say.
-func (w *Workload) mayReplicateDatabase(ctx context.Context) bool {
-	m, _ := w.nodes[0].self(ctx)
-	groups := m.RaftGroups
-	_, embedded := groups["nacos_config"]
-	return embedded || len(groups) == 0 && len(w.nodes) > 1
-}
-
 // Version returns the version of a node, "" if it does not say.
 func (w *Workload) Version(ctx context.Context, node int) string {
 	return members.Version(ctx, w.nodes[node].HTTPOptions())

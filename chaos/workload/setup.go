@@ -9,7 +9,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -23,14 +24,17 @@ const (
 
 // writeData writes the durable data and begins to watch it.
 func (w *Workload) writeData(ctx context.Context) error {
-	if w.Leaves1x && w.stage(ctx) == upgrade.Leaving1x {
-		return errors.New("expected a cluster that is not halfway from Nacos 1.x, where persistent writes can stop Raft: finish that upgrade first")
+	deployment, err := w.awaitSafeWrites(ctx)
+	if err != nil {
+		return err
 	}
 	data := w.data()
-	if w.with(Beta) || w.with(AllData) && !w.mayReplicateDatabase(ctx) {
+	// An upgrade may bring a release that the beta harms.
+	switch risk := deployment.WithAnyRelease().RiskOf(harm.GrayRelease); {
+	case w.with(Beta) || w.with(AllData) && risk == nil:
 		data = append(data, w.betaConfig())
-	} else if w.with(AllData) {
-		w.note("The data has no beta configuration: it can keep the nodes of a cluster with embedded storage from starting.")
+	case w.with(AllData):
+		w.note("The data has no beta configuration: %s.", risk.Effect)
 	}
 	if w.with(Overridden) && w.has(fixtures.GRPC) {
 		data = append(data, w.overriddenProvider(ctx))
@@ -59,6 +63,20 @@ func (w *Workload) writeData(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// awaitSafeWrites returns an error if instances would harm the cluster. One that has just had faults gets time to recover.
+func (w *Workload) awaitSafeWrites(ctx context.Context) (deployment harm.Deployment, err error) {
+	var risk *harm.Risk
+	isSafe := poll.Until(ctx, requiredTime, time.Second, func() bool {
+		deployment = harm.Examine(ctx, fixtures.HTTPOptionsOf(w.Nodes))
+		risk = deployment.RiskOf(harm.PersistentNaming, harm.EphemeralNaming)
+		return risk == nil || w.PersistentWrites
+	})
+	if !isSafe && risk != nil {
+		return deployment, risk
+	}
+	return deployment, ctx.Err()
 }
 
 var errRefused = errors.New("the server does not have this API, or does not allow it without another --user")

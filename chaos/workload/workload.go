@@ -31,6 +31,8 @@ type Options struct {
 	// Leaves1x stops the writes of persistent instances after the set-up, until all nodes have left the mode of Nacos 1.x. Until
 	// Resume, no ephemeral instance comes or goes either: a node switches only while both its models have the same numbers.
 	Leaves1x bool
+	// PersistentWrites starts the clients even where their writes can stop Raft.
+	PersistentWrites bool
 	// ReadOnly writes nothing. The history then shows only whether the nodes answer, and what they say about themselves.
 	ReadOnly bool
 	// Period is the time between two reads of ephemeral instances. Other data is read less often.

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/reports"
-	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -53,7 +53,7 @@ func (w *Workload) awaitSwitch(ctx context.Context) bool {
 	w.note("Persistent instances were only read until all nodes had left the mode of Nacos 1.x, because a write can stop Raft then. " +
 		"Stop such writes of your applications too; --persistent-writes tests them.")
 	for Sleep(ctx, writePeriod) {
-		if w.stage(ctx) == upgrade.Beyond1x {
+		if upgrade.StageOf(ctx, fixtures.HTTPOptionsOf(w.Nodes)) == upgrade.Beyond1x {
 			return true
 		}
 	}
@@ -64,14 +64,6 @@ func (w *Workload) awaitSwitch(ctx context.Context) bool {
 func (w *Workload) StopPersistentWrites(ctx context.Context) {
 	w.persistentStopped.Store(true)
 	Sleep(ctx, durableTime+writePeriod)
-}
-
-func (w *Workload) stage(ctx context.Context) upgrade.Stage {
-	var nodes []wire.HTTPOptions
-	for _, n := range w.nodes {
-		nodes = append(nodes, n.HTTPOptions())
-	}
-	return upgrade.StageOf(ctx, nodes)
 }
 
 func (w *Workload) newPersistent(s api.Service, owner int) api.Instance {
@@ -87,7 +79,7 @@ func (w *Workload) writeInstances(ctx context.Context, n *node) {
 	var stored []api.Instance
 	var removals []*undo.Entry
 	for owner := n.index; w.pace(ctx); owner++ {
-		if w.Leaves1x && w.stage(ctx) != upgrade.Beyond1x { // a rollback has begun
+		if w.Leaves1x && upgrade.StageOf(ctx, fixtures.HTTPOptionsOf(w.Nodes)) != upgrade.Beyond1x { // a rollback has begun
 			continue
 		}
 		if w.persistentStopped.Load() {

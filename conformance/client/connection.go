@@ -124,6 +124,7 @@ func (c *Connection) Call(name, payloadType, body string) api.Answer {
 func (c *Connection) exchange(kind reports.Kind, name string, r api.Request) api.Answer {
 	if c.session.rehearsal != nil {
 		c.session.rehearsal.require(r.Feature)
+		c.session.rehearsal.send(r)
 	}
 	return c.record(kind, name, wire.TypeOf(r.Payload), func(ctx context.Context) wire.GRPCExchange { return c.conn.Request(ctx, r.Payload) })
 }

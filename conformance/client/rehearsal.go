@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -18,6 +19,8 @@ type Plan struct {
 	Features []string
 	// Optional contains further features by the step that needs them. Only the checks that read the step need the feature.
 	Optional map[string]string
+	// Writes are the kinds of its writes that harm some deployments.
+	Writes []string
 	// UsesSDK reports whether the scenario needs a client library.
 	UsesSDK bool
 	// Events are the events that the scenario records, without responses.
@@ -64,6 +67,13 @@ func (r *rehearsal) need(step, feature string) {
 func (r *rehearsal) require(feature string) {
 	if feature != "" && !slices.Contains(r.plan.Features, feature) {
 		r.plan.Features = append(r.plan.Features, feature)
+	}
+}
+
+// send adds the kind of a request to the plan.
+func (r *rehearsal) send(request api.Request) {
+	if write := string(harm.WriteOf(request)); write != "" && !slices.Contains(r.plan.Writes, write) {
+		r.plan.Writes = append(r.plan.Writes, write)
 	}
 }
 

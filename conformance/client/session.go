@@ -248,6 +248,7 @@ func (s *Session) do(ctx context.Context, name string, r api.Request) wire.HTTPE
 	switch {
 	case s.rehearsal != nil:
 		s.rehearsal.need(name, r.Feature)
+		s.rehearsal.send(r)
 	case !s.isUnresponsive():
 		x = s.http.Do(ctx, s.withDefaults(r).HTTPRequest)
 		s.note(x.Status != 0)

@@ -24,6 +24,8 @@ type Options struct {
 	All bool
 	// Destructive allows scenarios that change the whole target, see Class.ChangesWholeTarget.
 	Destructive bool
+	// Forbidden has the kinds of writes that would harm the target, each with the reason. Scenarios that make one do not run.
+	Forbidden map[string]string
 	// Defects also runs the checks with the label reports.LabelDefect.
 	Defects bool
 	// NamedDefects runs only those of them that Select names, or all if Labels mentions the label.

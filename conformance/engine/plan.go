@@ -15,6 +15,7 @@ const (
 	NotInTier      = "tier"        // its tier was not selected
 	NotSlow        = "slow"        // it needs a slow group, and those were not selected
 	NotDestructive = "destructive" // it changes the whole target, and that was not allowed
+	NotHarmless    = "harm"        // it makes a write that would harm this target
 	NotDefects     = "defects"     // it shows a known defect, and those were not asked for
 	NotInBudget    = "budget"      // its scenarios do not fit into the time given
 )
@@ -26,6 +27,8 @@ type Plan[E any] struct {
 	phases  [][]Scenario[E] // scenarios of one phase run in parallel, phases in sequence
 	areas   map[string]string
 	lasts   time.Duration
+	// spared has the forbidden writes for which checks were skipped.
+	spared []string
 }
 
 type plannedCheck struct {
@@ -110,6 +113,12 @@ func (p *Plan[E]) choose(timelines map[string]Scenario[E]) error {
 			if t.Class.ChangesWholeTarget() && !p.options.Destructive {
 				c.skip(NotDestructive, "changes the whole server; run it with --destructive, or on a server that the tool starts")
 			}
+			for _, write := range t.Writes {
+				if reason, isForbidden := p.options.Forbidden[write]; isForbidden && c.runs() {
+					c.skip(NotHarmless, reason)
+					p.spared = append(p.spared, write)
+				}
+			}
 		}
 	}
 	return nil
@@ -156,6 +165,14 @@ func (p *Plan[E]) featuresOfChecks(scenario string) []string {
 	}
 	slices.Sort(features)
 	return slices.Compact(features)
+}
+
+// Writes returns the kinds of writes that the run makes, and the forbidden ones for which it skips checks. Both can have repetitions.
+func (p *Plan[E]) Writes() (made, leftOut []string) {
+	for _, scenario := range slices.Concat(p.phases...) {
+		made = append(made, scenario.Writes...)
+	}
+	return made, p.spared
 }
 
 // Checks returns all checks, including skipped ones.

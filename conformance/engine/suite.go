@@ -59,6 +59,8 @@ type Scenario[E any] struct {
 	Repeatable bool
 	// Features are the features that the target must have: "http.v2", "grpc".
 	Features []string
+	// Writes names the kinds of writes that the scenario makes, for Options.Forbidden.
+	Writes []string
 	// Run acts on the target. It must return soon after ctx ends. An error made by Untestable means that a
 	// prerequisite was missing; any other error is a defect of the scenario, and its checks are harness-error.
 	Run func(ctx context.Context, env E, rec *Recorder) error

@@ -72,7 +72,9 @@ func report(r reports.Result) {
 // isSkipped reports whether the check does not apply or was left out by the plan. If it did not run because the server stopped
 // responding, it is not skipped, so that the specs fail.
 func isSkipped(r reports.Result) bool {
-	leftOut := []string{engine.NotSelected, engine.NotInTier, engine.NotSlow, engine.NotDestructive, engine.NotDefects, engine.NotInBudget}
+	leftOut := []string{
+		engine.NotSelected, engine.NotInTier, engine.NotSlow, engine.NotDestructive, engine.NotHarmless, engine.NotDefects, engine.NotInBudget,
+	}
 	return r.Verdict == reports.Inapplicable || r.Verdict == reports.Unsupported ||
 		r.Verdict == reports.NotRun && slices.Contains(leftOut, r.Code)
 }

@@ -88,7 +88,7 @@ func (s Scenario) over(version *api.Version) (engine.Scenario[*fixtures.Target],
 	plan := client.Rehearse(version, s.Run)
 	return engine.Scenario[*fixtures.Target]{
 		ID: id, Description: s.Description, Class: s.Class, Group: s.Group, Duration: plan.Duration, Features: plan.Features,
-		FormerArea: s.FormerArea, Repeatable: s.Class != engine.Destructive || s.Repeatable,
+		Writes: plan.Writes, FormerArea: s.FormerArea, Repeatable: s.Class != engine.Destructive || s.Repeatable,
 		Run: func(ctx context.Context, target *fixtures.Target, rec *engine.Recorder) error {
 			if s.Class.ChangesWholeTarget() {
 				ctx = client.WithoutVisibility(ctx)

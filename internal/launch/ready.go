@@ -14,11 +14,9 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
-	"github.com/nacos-tck/nacos-tck/internal/release"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade"
-	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -59,25 +57,19 @@ func (o Options) awaitWrites(ctx context.Context, nodes []*fixtures.Target) erro
 	return nil
 }
 
-// checkMembers returns an error until all nodes know each other. Before that they disagree on who owns an instance.
+// checkMembers returns an error until all nodes know each other, and writes are safe. Before that they disagree on who owns an
+// instance.
 func checkMembers(ctx context.Context, nodes []*fixtures.Target) error {
 	if len(nodes) == 1 {
 		return nil
 	}
-	var all []wire.HTTPOptions
 	for i, t := range nodes {
 		if known := len(members.Healthy(ctx, t.HTTPOptions())); known > 0 && known < len(nodes) {
 			return fmt.Errorf("node %d lists %d of %d nodes as healthy members", i, known, len(nodes))
 		}
-		all = append(all, t.HTTPOptions())
 	}
-	if upgrade.StageOf(ctx, all) == upgrade.Leaving1x {
-		return errors.New("not all nodes have left the mode of Nacos 1.x")
-	}
-	if release.Is1x(nodes[0].Version) { // a write without a leader can leave an entry in the Raft log that 2.0 cannot read
-		for group, state := range members.StoppedGroups(ctx, all) {
-			return fmt.Errorf("the Raft group %s %s", group, state)
-		}
+	if risk := harm.Examine(ctx, fixtures.HTTPOptionsOf(nodes)).RiskOf(harm.PersistentNaming); risk.IsCertain() {
+		return errors.New(risk.Reason())
 	}
 	return nil
 }

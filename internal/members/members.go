@@ -87,13 +87,30 @@ func StoppedGroups(ctx context.Context, nodes []wire.HTTPOptions) map[string]str
 	return stopped
 }
 
+// State returns what a node says about its version and its settings, nil if it does not.
+func State(ctx context.Context, node wire.HTTPOptions) map[string]any {
+	state, _ := readState(ctx, node)
+	return state
+}
+
+func readState(ctx context.Context, node wire.HTTPOptions) (state map[string]any, answers bool) {
+	for _, v := range []*api.Version{api.V1, api.V3} {
+		a := Ask(ctx, node, v.GetState())
+		if a.IsMissing() {
+			return nil, false
+		}
+		if version, _ := a.Content()["version"].(string); version != "" {
+			return a.Content(), true
+		}
+	}
+	return nil, true
+}
+
 // Version returns the version that a node reports now, "" if it does not.
 func Version(ctx context.Context, node wire.HTTPOptions) string {
-	for _, r := range []api.Request{api.V1.GetState(), api.V3.GetState()} {
-		a := Ask(ctx, node, r)
-		if version, _ := a.Content()["version"].(string); version != "" || a.IsMissing() {
-			return version
-		}
+	state, answers := readState(ctx, node)
+	if version, shown := state["version"].(string); shown || !answers {
+		return version
 	}
 	self, _ := Self(ctx, node)
 	return self.Version

@@ -44,12 +44,7 @@ func Observe(ctx context.Context, nodes []*fixtures.Target, rate int, notify fun
 }
 
 // Addresses returns the options of a client for each node.
-func (o *Observer) Addresses() (all []wire.HTTPOptions) {
-	for _, t := range o.nodes {
-		all = append(all, t.HTTPOptions())
-	}
-	return all
-}
+func (o *Observer) Addresses() []wire.HTTPOptions { return fixtures.HTTPOptionsOf(o.nodes) }
 
 // Nodes asks each node. If the cluster has more members than were named, the member list of the first node stands for all.
 func (o *Observer) Nodes(ctx context.Context) (nodes []Node) {

@@ -1,10 +1,13 @@
 package config
 
 import (
+	"context"
+
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -63,7 +66,12 @@ func tags(v *api.Version) scenario {
 			c := s.Configs(name, v)
 			config := s.NewConfig("config")
 			c.Put("publish", config, first)
-			c.PublishWith("tag", config, api.Publication{Content: tagContent, GrayTag: tag})
+			stays := c.PublishWith("tag", config, api.Publication{Content: tagContent, GrayTag: tag}).Acknowledged()
+			s.Cleanup(func(context.Context) {
+				if stays {
+					s.Leaves(undo.TagReleases)
+				}
+			})
 			tagged := fromOwnAddress(v.GetTaggedConfig(config, tag))
 			c.AwaitRead("tagged", tagged, tagContent)
 			c.Send("untagged", v.GetConfig(config))
@@ -74,7 +82,10 @@ func tags(v *api.Version) scenario {
 			admin.Send("stop", admin.API.DeleteBeta(config))
 			isRemoved := admin.Send("remove", admin.API.DeleteConfig(config).With("tag", tag)).Acknowledged()
 			if isRemoved {
-				c.AwaitRead("removed", tagged, none)
+				c.AwaitUntil("removed", tagged, func(served api.ServedConfig) bool {
+					stays = served.Is(tagContent)
+					return served.Is(none)
+				})
 				c.Await("formal", config, first)
 			}
 		},

@@ -18,6 +18,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/nacossdk"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -41,7 +42,8 @@ takes as long as its longest test: about 45 s. Tests over one minute are skipped
 
 A run uses unique names and removes what it creates. Only the history of its configurations stays; --label '!leaves:history'
 leaves those tests out. Authentication is tested if --user names an administrator. Tests that change settings of the
-whole server, or leave something else there, run only with --destructive or on a server that nacos-tck started.
+whole server, or leave something else there, run only with --destructive or on a server that nacos-tck started. Tests that would
+damage this deployment, such as betas on some clusters with embedded storage, run only with --destructive.
 
 ` + help.Verdicts() + "\n\n" + help.ExitCodes(),
 		Example: `  # test the built-in reference server, then your own
@@ -127,6 +129,9 @@ func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *
 	}
 	load := conformance.MeasureLoad(target)
 	log, err := conformance.Run(c.Context(), o)
+	if _, isHarmful := errors.AsType[*harm.Risk](err); isHarmful {
+		return 0, exit.With(reports.ExitTarget, err)
+	}
 	if err != nil {
 		return 0, err
 	}

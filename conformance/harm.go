@@ -1,0 +1,72 @@
+package conformance
+
+import (
+	"context"
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// risks are the reasons against the kinds of writes that may harm a target.
+type risks map[harm.Write]*harm.Risk
+
+func risksOf(ctx context.Context, source fixtures.Source) risks {
+	target := source.Target()
+	if target.HTTP == "" && target.GRPC == "" { // a plan for a release, without a server
+		return nil
+	}
+	deployment := harm.Examine(ctx, fixtures.HTTPOptionsOf(target.All()))
+	found := risks{}
+	for _, write := range harm.Writes() {
+		// Nothing is lost with a server that ends with the run. A certain risk counts there too, because other checks need
+		// nodes that restart.
+		if risk := deployment.RiskOf(write); risk.IsCertain() || risk != nil && !source.IsDisposable() {
+			found[write] = risk
+		}
+	}
+	return found
+}
+
+// forbidden returns the writes to leave out, each with the reason for its checks. Only the user can allow them.
+func (r risks) forbidden(o Options) map[string]string {
+	if o.Destructive {
+		return nil
+	}
+	reasons := map[string]string{}
+	for write, risk := range r {
+		reasons[string(write)] = risk.Reason() + "; --destructive runs it"
+	}
+	return reasons
+}
+
+// refusal returns an error if no run is safe: the warm-up and nearly all scenarios register instances.
+func (r risks) refusal(o Options) error {
+	if risk := r[harm.EphemeralNaming]; risk != nil && !o.Destructive {
+		return risk
+	}
+	return nil
+}
+
+// statements say which harmful writes a plan leaves out, or makes on the user's request.
+func (r risks) statements(plan *engine.Plan[*fixtures.Target]) (statements []reports.Statement) {
+	made, leftOut := plan.Writes()
+	for _, write := range harm.Writes() {
+		switch risk := r[write]; {
+		case risk == nil:
+		case slices.Contains(made, string(write)) && risk.IsCertain():
+			statements = append(statements, reports.Statement{
+				Topic: "harm", Kind: reports.StatementWarning,
+				Text: "This run may have damaged the server, as --destructive allows: " + risk.Reason() + ".",
+			})
+		case slices.Contains(leftOut, string(write)):
+			statements = append(statements, reports.Statement{
+				Topic: "harm", Kind: reports.StatementNote,
+				Text: "Some checks were left out to protect the server: " + risk.Reason() + ".",
+			})
+		}
+	}
+	return statements
+}

@@ -1,0 +1,62 @@
+package harm
+
+import (
+	"net/http"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// Write is a kind of write that harms some deployments.
+type Write string
+
+const (
+	GrayRelease      Write = "gray-release"      // of a configuration: a beta, or one for a tag
+	PersistentNaming Write = "persistent-naming" // persistent instances, services, metadata and switches, which a cluster keeps with Raft
+	EphemeralNaming  Write = "ephemeral-naming"  // ephemeral instances, which also create their services
+)
+
+// Writes returns all kinds.
+func Writes() []Write { return []Write{GrayRelease, PersistentNaming, EphemeralNaming} }
+
+// WriteOf returns the kind of a request, "" if it harms no deployment. It goes by what is sent, because tests also build requests by hand.
+func WriteOf(r api.Request) Write {
+	if r.Payload != nil {
+		return writeOfPayload(r.Payload)
+	}
+	switch {
+	case r.Method == http.MethodGet:
+		return ""
+	case strings.Contains(r.Path, "/ns/") && api.IsEphemeral(r):
+		return EphemeralNaming
+	case strings.Contains(r.Path, "/ns/"):
+		return PersistentNaming
+	case strings.Contains(r.Path, "/cs/") && r.Method == http.MethodPost:
+		isGray := namesGrayRelease(func(name string) bool { return r.Header[name]+r.Query.Get(name)+r.Form.Get(name) != "" })
+		if isGray {
+			return GrayRelease
+		}
+	}
+	return ""
+}
+
+func writeOfPayload(payload any) Write {
+	if publication, is := payload.(wire.ConfigPublishRequest); is {
+		if namesGrayRelease(func(name string) bool { return publication.AdditionMap[name] != "" }) {
+			return GrayRelease
+		}
+	}
+	switch wire.TypeOf(payload) {
+	case "PersistentInstanceRequest":
+		return PersistentNaming
+	case "InstanceRequest", "BatchInstanceRequest":
+		return EphemeralNaming
+	}
+	return ""
+}
+
+// namesGrayRelease reports whether a publication has one of the settings that make it a gray release.
+func namesGrayRelease(has func(setting string) bool) bool {
+	return has("betaIps") || has("tag") || has("grayName")
+}
