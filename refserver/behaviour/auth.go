@@ -67,10 +67,14 @@ type Auth struct {
 	// Source: nacos 1.4.8 naming/src/main/java/com/alibaba/nacos/naming/web/NamingResourceParser.java:44-72.
 	ClassicResources bool
 	// gRPC requests may spell the names of credentials in any case, and their resources are built as for v1:
-	// permissions distinguish the namespace public from the empty one, and the group may precede the service name.
+	// the group may precede the service name.
 	// Source: nacos 2.0.4 api/src/main/java/com/alibaba/nacos/api/remote/request/Request.java:30,
 	// naming/src/main/java/com/alibaba/nacos/naming/web/NamingResourceParser.java:44-72; measured 2.0.4, 2.5.1.
 	ClassicOverGRPC bool
+	// For gRPC requests, permissions distinguish the namespace public from the empty one.
+	// Source: nacos 2.2.3 auth/src/main/java/com/alibaba/nacos/auth/parser/grpc/NamingGrpcResourceParser.java; 2.3.0
+	// AP/roles/NacosRoleServiceImpl.java (joinResource); measured 2.0.4, 2.5.1.
+	LiteralNamespaceOverGRPC bool
 	// The v1 routes of cluster and operations require permissions. Source: measured 1.4.8 (open), 2.5.1.
 	GuardsOperations bool
 	// Setting the health of an instance over v1 requires a permission for the service. Otherwise it is always denied,
@@ -193,6 +197,7 @@ func auth20() Auth {
 	a.GuardsOperations = false
 	a.GuardBeginsSessions = true
 	a.ClassicOverGRPC = true
+	a.LiteralNamespaceOverGRPC = true
 	a.Passwords = PasswordsDespiteRefusal
 	a.ReservesAdministrator = false
 	a.RefusesBoundRole = false
@@ -209,6 +214,7 @@ func auth14() Auth {
 	a.ReadsThrough = false
 	a.GuardBeginsSessions = false
 	a.ClassicOverGRPC = false
+	a.LiteralNamespaceOverGRPC = false
 	a.Passwords = PasswordsBySession
 	a.ReportsAsData = false
 	a.KeepsSessions = true

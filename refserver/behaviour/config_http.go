@@ -31,6 +31,9 @@ type ConfigHTTP struct {
 	ReadsNamespaceID bool
 	// Responses contain the encrypted data key. Source: measured 1.4.8, 2.5.1.
 	TellsEncryption bool
+	// A publication can have the data key of a content that the client has encrypted. Otherwise only one over gRPC can.
+	// Source: nacos 2.2.3 and 2.3.0 CFG/controller/ConfigController.java (publishConfig); measured 1.4.8, 2.5.1, 3.0.3.
+	TakesDataKey bool
 	// A publication can name its author.
 	// Source: nacos 1.4.8 CFG/utils/RequestUtil.java:87-91, nacos 2.5.1 CFG/controller/ConfigController.java:199;
 	// measured.
@@ -99,7 +102,7 @@ type ConfigHTTP struct {
 func configHTTP25() ConfigHTTP {
 	return ConfigHTTP{
 		RefusesCauses: true, ReadsCAS: true,
-		TellsTag: true, ReadsNamespaceID: true, TellsEncryption: true, ReadsUser: true,
+		TellsTag: true, ReadsNamespaceID: true, TellsEncryption: true, TakesDataKey: true, ReadsUser: true,
 		BlurTellsTypes: true, BetaTellsMD5: true, BetaFound: "query beta ok", RemovesSingly: true, ListsBesideTenant: true,
 		TellsPublishType: true, ComparesNamespace: true, HistoryRefusal: "Please check dataId, group or namespaceId.",
 		ImportDone: "import success", ListsNamespaces: true, ShowsMetrics: true,

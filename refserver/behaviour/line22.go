@@ -77,4 +77,5 @@ func (b *Behaviour) accounts22() {
 	a.ReservesAdministrator = false
 	a.RefusesBoundRole = false
 	a.GuardsOperations = false
+	a.LiteralNamespaceOverGRPC = true
 }

@@ -89,6 +89,7 @@ func (s *Server) authorize(p *grpcpb.Payload, r any, inBody map[string]string) *
 		return s.deniedResponse(err)
 	}
 	for _, resource := range s.resourcesOf(needed.kind, r) {
+		resource.Literal = s.line.Auth.LiteralNamespaceOverGRPC
 		if s.line.Auth.ClassicOverGRPC {
 			resource = s.v1Resource(resource)
 		}
@@ -176,7 +177,6 @@ func (s *Server) resourcesOf(kind string, r any) []accounts.Resource {
 
 // v1Resource returns the resource as older servers read it: the service name can start with the group.
 func (s *Server) v1Resource(r accounts.Resource) accounts.Resource {
-	r.Literal = true
 	if r.Kind != "naming" || java.IsBlank(r.Name) {
 		return r
 	}

@@ -21,7 +21,7 @@ func (c call) publication(key config.Key, userName, tagsName string) config.Publ
 
 // encryptedDataKey returns the key with which the client encrypted the content, empty for none.
 func (c call) encryptedDataKey() string {
-	if key := c.Params["encryptedDataKey"]; !web.Blank(key) {
+	if key := c.Params["encryptedDataKey"]; !web.Blank(key) && c.B.ConfigHTTP.TakesDataKey {
 		return key
 	}
 	return ""
