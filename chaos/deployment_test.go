@@ -50,6 +50,8 @@ type upgradeCase struct {
 	login bool
 	// clients is the number of ephemeral instances of the service web.
 	clients int
+	// data is a seed that the servers have beside ownData.
+	data    string
 	servers []refserver.Option
 	// writes runs all clients, which costs more time than those of a read-only run.
 	writes bool
@@ -125,6 +127,9 @@ func (s *site) start(c upgradeCase) bool {
 	}
 	s.nodes = s.Cluster.Nodes()
 	s.apply(ownData)
+	if c.data != "" {
+		s.apply(c.data)
+	}
 	if c.login {
 		for _, node := range s.nodes {
 			remote, err := fixtures.Await(s.ctx, time.Minute, fixtures.Address{URL: node.HTTP, User: "nacos", Password: adminPassword}, node.Dial)

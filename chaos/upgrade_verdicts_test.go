@@ -26,7 +26,14 @@ func upgradeAnd(requests ...string) func(*site) {
 const (
 	ordersInstance = "/v1/ns/instance?serviceName=orders&ephemeral=false&port=9&ip="
 	appConfig      = "/v1/cs/configs?dataId=app.yaml&group=DEFAULT_GROUP"
+
+	encryptedConfig  = "configs: [{dataId: cipher-aes-db, content: Q0lQSEVS, encryptedDataKey: KEY123}]"
+	publishEncrypted = "POST /v1/cs/configs?dataId=cipher-aes-db&group=DEFAULT_GROUP"
 )
+
+func permissionOn(resource string) string {
+	return `permissions: [{role: dev, resource: "` + resource + `", action: r}]`
+}
 
 func TestBadUpgradesFail(t *testing.T) {
 	for _, c := range []upgradeCase{
@@ -104,6 +111,24 @@ func TestBadUpgradesFail(t *testing.T) {
 			invariant: "own-data", code: "lost", says: "permission r on prod:*:* of dev",
 		},
 		{
+			name: "a permission that granted nothing grants the default namespace", from: "2.5", data: permissionOn("public:*:*"),
+			script:    func(s *site) { s.upgrade("3.0") },
+			invariant: "own-data", code: "changed", says: "permission r on public:*:* of dev: it grants more on 3.0.3 than on 2.5.1",
+		},
+		{
+			name: "a permission no longer grants the default namespace", data: permissionOn("public:*:*"), script: upgradeAnd(),
+			invariant: "own-data", code: "changed", says: "it grants less on 2.5.1 than on 2.0.4: services of the default namespace",
+		},
+		{
+			name: "a script publishes a cipher text without its data key", from: "2.2", data: encryptedConfig,
+			script:    upgradeAnd(publishEncrypted + "&content=Q0lQSEVS"),
+			invariant: "own-data", code: "changed", says: "cipher-aes-db: its data key is missing",
+		},
+		{
+			name: "a downgrade to a release without data keys", from: "2.5", data: encryptedConfig, script: func(s *site) { s.upgrade("2.0") },
+			invariant: "own-data", code: "changed", says: "cipher-aes-db: its data key is missing",
+		},
+		{
 			name: "a third of the clients stay away", clients: 3, script: func(s *site) { s.upgrade("2.5"); s.setClients(1, 2) },
 			invariant: "own-data", code: "changed", says: "Lost: 1 of 3 ephemeral instances.",
 		},
@@ -175,6 +200,18 @@ func TestHarmlessUpgradesPass(t *testing.T) {
 		{
 			name: "to 3.0, which spells the default namespace", writes: true, from: "2.5",
 			script: func(s *site) { s.upgrade("3.0") }, says: "2.5.1 → 3.0.3",
+		},
+		{
+			name: "a permission for the default namespace", from: "2.5", data: permissionOn(":*:*"),
+			script: func(s *site) { s.upgrade("3.0") }, says: "2 permissions",
+		},
+		{
+			name: "an encrypted configuration", from: "2.5", data: encryptedConfig,
+			script: func(s *site) { s.upgrade("3.0") }, says: "3 configurations",
+		},
+		{
+			name: "a client encrypts another content", from: "2.2", data: encryptedConfig,
+			script: upgradeAnd(publishEncrypted + "&content=TkVX&encryptedDataKey=KEY456"), says: "has published it meanwhile",
 		},
 		{name: "within 3.x", from: "3.0", script: func(s *site) { s.upgrade("3.2") }, says: "3.0.3 → 3.2"},
 		{name: "the line of --to", to: "2.5", script: upgradeAnd(), says: "1 of 1 node."},

@@ -40,14 +40,6 @@ func (r *reader) readAccounts(ctx context.Context) {
 	}
 }
 
-// resourceOf returns the resource of a permission with the default namespace spelled out.
-func resourceOf(p seed.Permission) string {
-	if strings.HasPrefix(p.Resource, ":") {
-		return api.DefaultNamespace + p.Resource
-	}
-	return p.Resource
-}
-
 // What a request without a login gets.
 const allowed, refused = "allowed", "refused"
 

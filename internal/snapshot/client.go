@@ -34,11 +34,14 @@ const (
 	Failed      = "failed"
 	// unexplained is only in comparisons: an item differs, and its history is not known.
 	unexplained = "unexplained"
+	// unsaved is only in comparisons: the file has a format without this part.
+	unsaved = "unsaved"
 )
 
 // client sends requests to one node at a limited rate.
 type client struct {
 	http *wire.HTTPClient
+	grpc wire.GRPCOptions
 	// version is that of the API for administrators.
 	version *api.Version
 
@@ -48,7 +51,7 @@ type client struct {
 }
 
 func newClient(node *fixtures.Target, rate int) *client {
-	c := &client{http: wire.NewHTTPClient(node.HTTPOptions()), version: api.V1}
+	c := &client{http: wire.NewHTTPClient(node.HTTPOptions()), grpc: node.GRPCOptions(), version: api.V1}
 	if rate > 0 {
 		c.interval = time.Second / time.Duration(rate)
 	}
@@ -80,6 +83,9 @@ func (c *client) send(ctx context.Context, r api.Request) api.Answer {
 	c.awaitTurn(ctx)
 	ctx, cancel := context.WithTimeout(ctx, answerTime)
 	defer cancel()
+	if r.Payload != nil {
+		return c.sendOverGRPC(ctx, r)
+	}
 	return api.HTTPAnswer(c.http.Do(ctx, r.HTTPRequest))
 }
 
@@ -101,6 +107,8 @@ func (e answerError) Error() string {
 	switch {
 	case e.Err != "":
 		return plaintext.Line(e.Err)
+	case e.Type != "":
+		return "over gRPC: " + plaintext.Cut(plaintext.Line(api.GRPC.Result(e.Answer).Text), 200)
 	case e.Status == http.StatusOK && strings.ContainsAny(e.Body, "{["): // it can have contents
 		return "status 200 with unexpected JSON"
 	}

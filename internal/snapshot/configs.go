@@ -64,6 +64,7 @@ type configJSON struct {
 	Content                   *string
 	Type, AppName, ConfigTags string
 	Desc, Use, Effect, Schema string
+	MD5, EncryptedDataKey     string
 	ModifyTime                int64
 	BetaIPs, GrayRule         string
 }
@@ -124,6 +125,7 @@ func (r *reader) config(id api.Config, found configJSON) seed.Config {
 	} else {
 		c.ContentHash = hash(*found.Content)
 	}
+	r.keepDataKey(&c, found)
 	return c
 }
 

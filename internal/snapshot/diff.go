@@ -24,7 +24,7 @@ const (
 type Change struct {
 	Key
 	How How `json:"how"`
-	// Detail names the attributes that differ. It has no contents and no values of metadata, which can be secrets.
+	// Detail names the attributes that differ. It has no contents, data keys or values of metadata, which can be secrets.
 	Detail string `json:"detail,omitempty"`
 	// Count is 1, or the number by which the ephemeral instances of a service differ.
 	Count int `json:"count"`
@@ -33,6 +33,8 @@ type Change struct {
 
 	// expires is true if the item comes and goes by itself.
 	expires bool
+	// losesKey is true if a configuration or beta has the same content, but no longer the data key that belongs to it.
+	losesKey bool
 }
 
 // IsLoss reports whether something of the first snapshot is missing or changed without an excuse.
@@ -70,6 +72,11 @@ func Compare(before, after Snapshot) Diff {
 	}
 	old := before.items()
 	now := after.items()
+	d.omitUnsavedDataKeys(before, after, old, now)
+	d.comparePermissions(before, after)
+	isPermission := func(key Key, _ item) bool { return key.Kind == Permission }
+	maps.DeleteFunc(old, isPermission)
+	maps.DeleteFunc(now, isPermission)
 	for key, was := range old {
 		is, found := now[key]
 		if !found && (key.Kind == Access || !wasRead(b, key)) {
@@ -124,6 +131,8 @@ func compareItem(key Key, was, is item) (c Change, differs bool) {
 	}
 	c.Detail = differences(was.attributes, is.attributes)
 	c.expires = false
+	oldKey := was.attributes[dataKey]
+	c.losesKey = oldKey != "" && oldKey != is.attributes[dataKey] && was.attributes["content"] == is.attributes["content"]
 	return c, c.Detail != ""
 }
 
@@ -150,6 +159,8 @@ func differences(was, is attributes) string {
 		switch {
 		case was[name] == is[name]:
 		case name == "description" && (was[name] == "" || is[name] == ""): // the list of namespaces lacks it before 2.2
+		case name == dataKey:
+			all = append(all, describeDataKey(was[name], is[name]))
 		case name == "content" || name == "headers" || strings.HasPrefix(name, "metadata "):
 			all = append(all, name+" differs")
 		default:

@@ -37,6 +37,7 @@ func CompareInUse(ctx context.Context, before, after Snapshot, node *fixtures.Ta
 	for i := range d.Changes {
 		switch change := &d.Changes[i]; {
 		case !change.IsLoss():
+		case change.losesKey: // a script that copies the content leaves a publication too, but no client can decrypt it
 		case change.Kind == Config:
 			h.explain(ctx, change)
 			published[change.Key] = change.Excuse != ""

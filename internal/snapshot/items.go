@@ -221,10 +221,6 @@ func configKey(c seed.Config) Key {
 
 func roleKey(r seed.Role) Key { return Key{Kind: Role, Name: r.User, Member: r.Role} }
 
-func permissionKey(p seed.Permission) Key {
-	return Key{Kind: Permission, Name: p.Role, Member: p.Action + " on " + resourceOf(p)}
-}
-
 func settingsAttributes(s seed.Service) (a attributes) {
 	a.set("protectThreshold", fmt.Sprint(s.ProtectThreshold), "0")
 	a.set("selector", or(s.Selector, seed.Selector{}).Expression, "")
@@ -248,6 +244,7 @@ func clusterAttributes(c seed.Cluster) (a attributes) {
 
 func configAttributes(c seed.Config) (a attributes) {
 	a.set("content", hashOf(c), "")
+	a.set(dataKey, dataKeyOf(c), "")
 	a.set("addresses", c.Beta, "")
 	if c.Beta != "" {
 		return a

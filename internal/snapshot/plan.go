@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"net/url"
 	"strconv"
 	"strings"
@@ -30,8 +31,12 @@ type planner struct {
 	// In 1.x a service can have instances of both kinds. v2 can create one of either kind.
 	is1x, hasV2 bool
 	missing     map[Key]bool
-	present     items
-	steps       []Step
+	// found is the state of the server, and present has its items.
+	found   Snapshot
+	present items
+	steps   []Step
+	// omitted describes what is left out although nothing is lost with it.
+	omitted []string
 }
 
 // add plans a write if the item is missing, and returns its step for further details.
@@ -155,24 +160,34 @@ func (p *planner) config(c seed.Config) {
 	if p.isV3() {
 		tags = "configTags"
 	}
-	for name, value := range map[string]string{
-		"type": or(c.Type, ""), "appName": c.AppName, tags: strings.Join(c.Tags, ","),
-		"desc": or(c.Desc, ""), "use": or(c.Use, ""), "effect": or(c.Effect, ""), "schema": or(c.Schema, ""),
-	} {
-		if value != "" {
-			write.Form.Set(name, value)
-		}
+	for name, value := range configSettings(c, tags) {
+		write.Form.Set(name, value)
 	}
 	check := p.details(id)
 	if c.Beta != "" {
 		write.Header = map[string]string{"betaIps": c.Beta}
 		check = p.version.GetBeta(id)
 	}
+	if !p.missing[configKey(c)] {
+		p.lostDataKey(c)
+		return
+	}
 	step := p.add(configKey(c), write)
 	step.check = check
+	p.dataKey(step, c, id)
 	if c.ContentHash != "" {
 		step.Obstacle = "the snapshot has only the hash of its content: take it with --contents"
 	}
+}
+
+// configSettings returns the parameters of a publication that are not empty. tags is the name of the one for the tags.
+func configSettings(c seed.Config, tags string) map[string]string {
+	settings := map[string]string{
+		"type": or(c.Type, ""), "appName": c.AppName, tags: strings.Join(c.Tags, ","),
+		"desc": or(c.Desc, ""), "use": or(c.Use, ""), "effect": or(c.Effect, ""), "schema": or(c.Schema, ""),
+	}
+	maps.DeleteFunc(settings, func(_, value string) bool { return value == "" })
+	return settings
 }
 
 func (p *planner) accounts(s Snapshot) {
@@ -188,12 +203,5 @@ func (p *planner) accounts(s Snapshot) {
 			step.Obstacle = "no API gives this role: add the row to the table roles"
 		}
 	}
-	for _, each := range s.Permissions {
-		resource := resourceOf(each)
-		if rest, inDefault := strings.CutPrefix(resource, api.DefaultNamespace+":"); inDefault {
-			resource = p.tenant("") + ":" + rest
-		}
-		id := url.Values{"role": {each.Role}, "resource": {resource}, "action": {each.Action}}
-		p.add(permissionKey(each), p.version.CreateAccount(api.Permission, id, ""))
-	}
+	p.permissions(s)
 }

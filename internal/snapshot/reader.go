@@ -25,6 +25,7 @@ const (
 	partServices    = "services"
 	partConfigs     = "configs"
 	partBetas       = "betas"
+	partDataKeys    = "dataKeys"
 	partUsers       = "users"
 	partRoles       = "roles"
 	partPermissions = "permissions"
@@ -52,6 +53,7 @@ type reader struct {
 
 func (r *reader) read(ctx context.Context) Snapshot {
 	r.state = Snapshot{Seed: seed.Seed{Snapshot: &r.about}, modified: map[Key]int64{}}
+	r.about.DataKeys = true
 	r.reported = time.Now()
 	if err := r.chooseVersion(ctx); err != nil {
 		r.about.Nodes = []seed.Node{{Address: r.node.HTTP}}

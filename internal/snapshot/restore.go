@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -23,6 +24,7 @@ type Restoration struct {
 	// Diff goes from the snapshot to the server.
 	Diff Diff
 
+	omitted []string
 	wanted  Snapshot
 	nodes   []*fixtures.Target
 	options Options
@@ -36,7 +38,7 @@ func PlanRestoration(ctx context.Context, wanted Snapshot, nodes []*fixtures.Tar
 		return nil, err
 	}
 	r := &Restoration{Diff: Compare(wanted, found), wanted: wanted, nodes: nodes, options: o}
-	p := planner{client: newClient(nodes[0], o.Rate), missing: map[Key]bool{}, present: found.items()}
+	p := planner{client: newClient(nodes[0], o.Rate), missing: map[Key]bool{}, found: found, present: found.items()}
 	defer p.close()
 	if err := p.chooseVersion(ctx); err != nil {
 		return nil, fmt.Errorf("expected an answer of %s: %w", nodes[0].Name, err)
@@ -51,6 +53,7 @@ func PlanRestoration(ctx context.Context, wanted Snapshot, nodes []*fixtures.Tar
 	}
 	p.plan(wanted)
 	r.Steps = p.steps
+	r.omitted = p.omitted
 	return r, nil
 }
 
@@ -62,6 +65,15 @@ func (r *Restoration) Writes() (count int) {
 		}
 	}
 	return count
+}
+
+// IsComplete reports whether the plan rests on all data: the server has shown its own, and the snapshot lacks no data key.
+func (r *Restoration) IsComplete() bool {
+	return !slices.ContainsFunc(r.Diff.UnreadAfter, Hides) && len(r.unsaved()) == 0
+}
+
+func (r *Restoration) unsaved() []seed.Unread {
+	return slices.DeleteFunc(slices.Clone(r.Diff.UnreadBefore), func(u seed.Unread) bool { return u.Cause != unsaved })
 }
 
 // Text lists the plan for a terminal.
@@ -77,6 +89,9 @@ func (r *Restoration) Text() string {
 			t.add("create", s.String())
 		}
 	}
+	for _, text := range r.omitted {
+		t.add("leave out", text)
+	}
 	for _, c := range r.Diff.Changes {
 		if c.How == Changed && c.IsLoss() && c.Kind != Ephemeral && c.Kind != Access {
 			t.add("keep", c.String())
@@ -87,7 +102,7 @@ func (r *Restoration) Text() string {
 	for _, d := range r.Diff.DisagreedAfter {
 		t.add("keep", DescribeDisagreement(d))
 	}
-	for _, u := range r.Diff.UnreadAfter {
+	for _, u := range slices.Concat(r.unsaved(), r.Diff.UnreadAfter) {
 		t.add("not read", DescribeUnread(u))
 	}
 	return t.String()
@@ -105,18 +120,22 @@ func (r *Restoration) Apply(ctx context.Context) error {
 	// A cluster of 1.x can lose an acknowledged write to the next one for the same service, if that arrives before it is replicated.
 	const rounds = 3
 	failed, left := map[Key]error{}, r
-	for round := 0; round < rounds && left.Writes() > len(failed); round++ {
+	for round := 0; round < rounds && left.hasOpenWrite(failed); round++ {
 		err := left.write(ctx, failed)
 		if err != nil {
 			return err
 		}
 		poll.Until(ctx, 3*replicationTime, time.Second, func() bool {
 			left, err = PlanRestoration(ctx, r.wanted, r.nodes, r.options)
-			return err != nil || left.Writes() <= len(failed)
+			return err != nil || !left.hasOpenWrite(failed)
 		})
 		if err != nil {
 			return err
 		}
+	}
+	written := map[Key]bool{}
+	for _, s := range r.Steps {
+		written[s.Key] = s.Obstacle == ""
 	}
 	var problems []error
 	for _, s := range left.Steps {
@@ -124,9 +143,16 @@ func (r *Restoration) Apply(ctx context.Context) error {
 			problems = append(problems, fmt.Errorf("%s was not created: %w", s, cause))
 		} else if s.Obstacle == "" {
 			problems = append(problems, fmt.Errorf("%s was written, but the server does not show it", s))
+		} else if written[s.Key] {
+			problems = append(problems, fmt.Errorf("%s was written, but %s", s, s.Obstacle))
 		}
 	}
 	return inputfile.Join(problems)
+}
+
+// hasOpenWrite reports whether a step is left that can be taken and has not failed.
+func (r *Restoration) hasOpenWrite(failed map[Key]error) bool {
+	return slices.ContainsFunc(r.Steps, func(s Step) bool { return s.Obstacle == "" && failed[s.Key] == nil })
 }
 
 // write leaves out the steps that have failed before, and adds those that fail now. It stops if many failures follow each other.

@@ -21,7 +21,7 @@ const DefaultRate = 200
 type Options struct {
 	// Rate limits the requests per second to each node. 0 is no limit.
 	Rate int
-	// Contents keeps the contents of configurations, the hashes of passwords, and the passwords of health checks.
+	// Contents keeps the contents and data keys of configurations, the hashes of passwords, and the passwords of health checks.
 	Contents bool
 	// Clients counts the clients by their versions.
 	Clients bool
@@ -42,6 +42,14 @@ type Snapshot struct {
 
 // about returns the description of the snapshot, which is empty for a seed that someone wrote.
 func (s Snapshot) about() seed.Snapshot { return *cmp.Or(s.Seed.Snapshot, &seed.Snapshot{}) }
+
+// version returns that of the server whose items the snapshot has, "" if it is not known.
+func (s Snapshot) version() string {
+	if nodes := s.about().Nodes; len(nodes) > 0 {
+		return nodes[0].Version
+	}
+	return ""
+}
 
 // NamespaceIDs returns all namespaces that have services or configurations.
 func (s Snapshot) NamespaceIDs() (ids []string) {

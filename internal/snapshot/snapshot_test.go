@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -181,6 +182,26 @@ func TestRestoreRepeatsAWriteThatIsLost(t *testing.T) {
 	}
 }
 
+// A server can refuse a write and show the item all the same, as MySQL does for a duplicate.
+func TestRestoreRepeatsALostWriteAfterAnotherWasRefused(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		var switches atomic.Int32
+		nodes := start(t, "2.5", Snapshot{}, refserver.WithRequestFilter(func(r refserver.IncomingRequest) *refserver.Failure {
+			if r.Operation == "PUT /nacos/v1/ns/operator/switches" && switches.Add(1) == 1 {
+				return &refserver.Failure{Status: http.StatusOK, Message: "ok"}
+			}
+			return nil
+		}))
+		plan, err := PlanRestoration(t.Context(), parse(t, data), nodes, Options{})
+		g.Expect(err).To(Succeed())
+		user := slices.IndexFunc(plan.Steps, func(s Step) bool { return s.Kind == User })
+		plan.Steps = slices.Insert(plan.Steps, user, plan.Steps[user])
+		g.Expect(plan.Apply(t.Context())).To(Succeed())
+		g.Expect(switches.Load()).To(BeEquivalentTo(2))
+	})
+}
+
 func failing(status int, text string) func(string) int {
 	return func(request string) int {
 		if strings.Contains(request, text) {
@@ -217,7 +238,6 @@ func TestDiff(t *testing.T) {
 		{old: "hunter2", now: "hunter3", says: "configuration app.yaml: content differs"},
 		{old: "cluster: west", now: "cluster: north", says: "Missing: 1 of 3 persistent instances."},
 		{old: `"20000"`, now: `"10000"`, says: "20000 before, now the default 10000"},
-		{old: `":*:*"`, now: `"public:*:*"`, says: "Nothing is missing or changed"},
 		{old: "dataId: app.yaml,", now: "dataId: app.yaml, namespace: public, group: DEFAULT_GROUP,", says: "Nothing is missing or changed"},
 		{old: "port: 9}]}", now: "port: 9, healthy: false}]}", says: "Nothing is missing or changed"},
 	} {

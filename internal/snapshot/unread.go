@@ -42,7 +42,7 @@ func (d Diff) NotCompared() []seed.Unread {
 
 // DescribeUnread says what was not read, and what to do about it.
 func DescribeUnread(u seed.Unread) string {
-	what := map[string]string{partAll: "all data", partConfigs: "configurations"}[u.Part]
+	what := map[string]string{partAll: "all data", partConfigs: "configurations", partDataKeys: "data key of"}[u.Part]
 	if what == "" {
 		what = u.Part
 	}

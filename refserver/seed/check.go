@@ -148,6 +148,9 @@ func (c *checker) port(key string, port int) {
 
 func (c *checker) config(cf Config) {
 	c.named("dataId", cf.DataID).requireUnique("configuration", cf.Namespace, cmp.Or(cf.Group, defaultGroup), cf.DataID, cf.Beta, cf.Tag)
+	if cf.EncryptedDataKeyHash != "" && cf.ContentHash == "" {
+		c.addError("expected encryptedDataKey beside a content, found encryptedDataKeyHash: write the key")
+	}
 	if cf.Beta != "" && cf.Tag != "" {
 		c.addError("expected beta or tag, found both: split the entry")
 	}
@@ -167,10 +170,10 @@ func (c *checker) config(cf Config) {
 		given bool
 	}{
 		{"type", cf.Type != nil}, {"tags", len(cf.Tags) > 0}, {"desc", cf.Desc != nil}, {"use", cf.Use != nil},
-		{"effect", cf.Effect != nil}, {"schema", cf.Schema != nil}, {"encryptedDataKey", cf.EncryptedDataKey != ""},
+		{"effect", cf.Effect != nil}, {"schema", cf.Schema != nil},
 	} {
 		if f.given {
-			c.addError("expected only content and appName in a beta or tag variant, found %s: remove it", f.key)
+			c.addError("expected only content, encryptedDataKey and appName in a beta or tag variant, found %s: remove it", f.key)
 		}
 	}
 }

@@ -41,7 +41,7 @@ func TestMistakesAreNamed(t *testing.T) {
 		{"configs:\n  - dataId: a\n    file: /etc/passwd\n", `found "/etc/passwd"`},
 		{"configs:\n  - dataId: a\n    file: none.yaml\n", "data.yaml:2: configs[0]: read the content: open none.yaml: file does not exist"},
 		{config("    beta: 10.0.0.1\n    tag: blue\n"), "expected beta or tag, found both: split the entry"},
-		{config("    tag: blue\n    type: yaml\n"), "expected only content and appName in a beta or tag variant, found type"},
+		{config("    tag: blue\n    type: yaml\n"), "expected only content, encryptedDataKey and appName in a beta or tag variant, found type"},
 		{config("    tags: ['a,b']\n"), `expected tags without commas, none of them empty at the end, found "a,b"`},
 		{service("    instances:\n      - ip: 10.0.0.1\n        port: '80'\n"), `data.yaml:5: services[0].instances[0].port: expected a whole number, found the text "80"`},
 		{service("    instances:\n      - ip: 10.0.0.1\n        port: 80.5\n"), "expected a whole number, found the number 80.5"},

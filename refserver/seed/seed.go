@@ -128,7 +128,7 @@ type InstanceMetadata struct {
 	Metadata map[string]string `yaml:"metadata,omitempty"`
 }
 
-// Config is a configuration or, with Beta or Tag, a variant of one. A variant has only Content and AppName.
+// Config is a configuration or, with Beta or Tag, a variant of one. A variant has only a content, a data key and AppName.
 type Config struct {
 	// Namespace and Group default to those of the line.
 	Namespace string `yaml:"namespace,omitempty"`
@@ -138,15 +138,20 @@ type Config struct {
 	Beta string `yaml:"beta,omitempty"`
 	Tag  string `yaml:"tag,omitempty"`
 	// Type is a configuration type of the line, by default text. Imported configurations can have an empty type.
-	Type             *string  `yaml:"type,omitempty"`
-	Tags             []string `yaml:"tags,omitempty"`
-	AppName          string   `yaml:"appName,omitempty"`
-	Desc             *string  `yaml:"desc,omitempty"`
-	Use              *string  `yaml:"use,omitempty"`
-	Effect           *string  `yaml:"effect,omitempty"`
-	Schema           *string  `yaml:"schema,omitempty"`
-	EncryptedDataKey string   `yaml:"encryptedDataKey,omitempty"`
-	Content          string   `yaml:"content"`
+	Type    *string  `yaml:"type,omitempty"`
+	Tags    []string `yaml:"tags,omitempty"`
+	AppName string   `yaml:"appName,omitempty"`
+	Desc    *string  `yaml:"desc,omitempty"`
+	Use     *string  `yaml:"use,omitempty"`
+	Effect  *string  `yaml:"effect,omitempty"`
+	Schema  *string  `yaml:"schema,omitempty"`
+	// EncryptedDataKey is what clients need to decrypt Content. The reference server drops that of a variant, as embedded storage does.
+	EncryptedDataKey string `yaml:"encryptedDataKey,omitempty"`
+	// EncryptedDataKeyHash replaces EncryptedDataKey in a snapshot without contents, in the form of ContentHash.
+	EncryptedDataKeyHash string `yaml:"encryptedDataKeyHash,omitempty"`
+	// Decrypted is true in a snapshot if the server stores the content encrypted, and has shown its plain text. It is not applied.
+	Decrypted bool   `yaml:"decrypted,omitempty"`
+	Content   string `yaml:"content"`
 	// ContentHash replaces Content in a snapshot without contents: "sha256:" and the hexadecimal digits.
 	ContentHash string `yaml:"contentHash,omitempty"`
 }
@@ -168,8 +173,8 @@ type Role struct {
 // Permission allows a role to act on resources.
 type Permission struct {
 	Role string `yaml:"role"`
-	// Resource is a pattern such as dev:*:*, Action is r, w or rw. The pattern for the default namespace is :*:* or, on line
-	// 3.0, public:*:*.
+	// Resource is a pattern such as dev:*:*, Action is r, w or rw. The pattern for the default namespace is :*:* or, since
+	// 3.0, also public:*:*.
 	Resource string `yaml:"resource"`
 	Action   string `yaml:"action"`
 }

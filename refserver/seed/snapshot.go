@@ -12,6 +12,8 @@ type Snapshot struct {
 	Time string `yaml:"time"`
 	// Nodes were all read. The items of the seed are those of the first.
 	Nodes []Node `yaml:"nodes,omitempty"`
+	// DataKeys is true if the data keys of encrypted configurations were read. Without it, a configuration may have had one.
+	DataKeys bool `yaml:"dataKeys,omitempty"`
 	// OnlyNamespaces are the namespaces that were read, if there may be others.
 	OnlyNamespaces []string `yaml:"onlyNamespaces,omitempty"`
 	// Anonymous says for some reads whether a request without a login is "allowed" or "refused".
@@ -76,6 +78,9 @@ func (s Seed) Applicable() (applicable Seed, lacks []string) {
 	}
 	if left := len(s.Configs) - len(applicable.Configs); left > 0 {
 		lacks = append(lacks, fmt.Sprintf("Configurations that have only a hash are left out (%d): take the snapshot with --contents.", left))
+	}
+	if slices.ContainsFunc(applicable.Configs, func(c Config) bool { return c.Beta+c.Tag != "" && c.EncryptedDataKey != "" }) {
+		lacks = append(lacks, "Betas and tag variants lose their data keys, as on servers with embedded storage.")
 	}
 	locked := 0
 	applicable.Users = slices.Clone(s.Users)

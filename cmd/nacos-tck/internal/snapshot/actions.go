@@ -152,7 +152,7 @@ func (c Command) carryOut(ctx context.Context, plan *snapshot.Restoration, apply
 	switch {
 	case apply && writes < len(plan.Steps):
 		return exit.With(reports.ExitFailed, fmt.Errorf("items that cannot be created are still missing: %d", len(plan.Steps)-writes))
-	case slices.ContainsFunc(plan.Diff.UnreadAfter, snapshot.Hides):
+	case !plan.IsComplete():
 		return exit.With(reports.ExitInconclusive, nil)
 	}
 	return nil

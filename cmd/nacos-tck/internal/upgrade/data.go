@@ -81,10 +81,19 @@ func (d *Data) replaceAddresses() {
 
 func (d *Data) replaceHashes() {
 	count := 0
-	for i, c := range d.snapshot.Configs {
+	for i := range d.snapshot.Configs {
+		c := &d.snapshot.Configs[i]
 		if c.ContentHash != "" {
-			d.snapshot.Configs[i].Content, d.snapshot.Configs[i].ContentHash = c.ContentHash, ""
+			c.Content = c.ContentHash
+			c.ContentHash = ""
+			c.EncryptedDataKey = c.EncryptedDataKeyHash
+			c.EncryptedDataKeyHash = ""
 			count++
+		}
+		// The servers of a rehearsal may have no encryption plugin, or embedded storage, which drops the data key of a beta.
+		c.Decrypted = false
+		if c.Beta != "" {
+			c.EncryptedDataKey = ""
 		}
 	}
 	d.note(count, "Configurations have their hashes as contents (%d), because the snapshot was taken without --contents.")
