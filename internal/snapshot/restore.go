@@ -2,19 +2,17 @@ package snapshot
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"net/http"
 	"slices"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/release"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
-	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -54,7 +52,26 @@ func PlanRestoration(ctx context.Context, wanted Snapshot, nodes []*fixtures.Tar
 	p.plan(wanted)
 	r.Steps = p.steps
 	r.omitted = p.omitted
+	r.blockHarmfulBetas(ctx)
 	return r, nil
+}
+
+// blockHarmfulBetas keeps betas from a cluster that they would damage.
+func (r *Restoration) blockHarmfulBetas(ctx context.Context) {
+	writesBeta := func(s Step) bool { return s.Kind == Beta && s.Obstacle == "" }
+	if r.options.IsSimulated || !slices.ContainsFunc(r.Steps, writesBeta) {
+		return
+	}
+	risk := r.riskOf(ctx, harm.GrayRelease)
+	for i, s := range r.Steps {
+		if risk != nil && writesBeta(s) {
+			r.Steps[i].Obstacle = risk.Reason()
+		}
+	}
+}
+
+func (r *Restoration) riskOf(ctx context.Context, write harm.Write) *harm.Risk {
+	return harm.Examine(ctx, fixtures.HTTPOptionsOf(r.nodes)).RiskOf(write)
 }
 
 // Writes counts the steps without an obstacle.
@@ -110,12 +127,8 @@ func (r *Restoration) Text() string {
 
 // Apply makes the writes, and reads the server again. Its error names each item that is not there afterwards.
 func (r *Restoration) Apply(ctx context.Context) error {
-	var nodes []wire.HTTPOptions
-	for _, node := range r.nodes {
-		nodes = append(nodes, node.HTTPOptions())
-	}
-	if upgrade.StageOf(ctx, nodes) == upgrade.Leaving1x {
-		return errors.New("expected a cluster that is not halfway from Nacos 1.x, where persistent writes can stop Raft: finish that upgrade first")
+	if risk := r.riskOf(ctx, harm.PersistentNaming); risk != nil {
+		return risk
 	}
 	// A cluster of 1.x can lose an acknowledged write to the next one for the same service, if that arrives before it is replicated.
 	const rounds = 3

@@ -23,6 +23,8 @@ type Options struct {
 	Rate int
 	// Contents keeps the contents and data keys of configurations, the hashes of passwords, and the passwords of health checks.
 	Contents bool
+	// IsSimulated says that the nodes are reference servers. They report the releases of Nacos, but a restored beta does not harm them.
+	IsSimulated bool
 	// Clients counts the clients by their versions.
 	Clients bool
 	// Only limits services and configurations to these namespaces. Also adds namespaces that the server may not list.

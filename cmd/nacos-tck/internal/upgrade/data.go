@@ -4,6 +4,7 @@ import (
 	"context"
 	_ "embed"
 	"fmt"
+	"maps"
 	"net/netip"
 	"slices"
 	"time"
@@ -21,6 +22,8 @@ var sample []byte
 type Data struct {
 	snapshot snapshot.Snapshot
 	isSample bool
+	// isSimulated is true for reference servers.
+	isSimulated bool
 	// Notes say how it differs from the snapshot.
 	Notes []string
 }
@@ -115,13 +118,26 @@ func (d *Data) Prepare(ctx context.Context, c cluster.Cluster, wait time.Duratio
 }
 
 func (d *Data) write(ctx context.Context, c cluster.Cluster, notify func(string)) error {
-	plan, err := snapshot.PlanRestoration(ctx, d.snapshot, c.Nodes(), snapshot.Options{Progress: notify})
+	plan, err := snapshot.PlanRestoration(ctx, d.snapshot, c.Nodes(), snapshot.Options{Progress: notify, IsSimulated: d.isSimulated})
 	if err != nil {
 		return err
 	}
 	for _, u := range plan.Diff.UnreadAfter {
 		d.Notes = append(d.Notes, "Not written: "+snapshot.DescribeUnread(u)+".")
 	}
-	d.note(len(plan.Steps)-plan.Writes(), "Items that no API of the old version creates were left out (%d).")
+	d.noteObstacles(plan.Steps)
 	return plan.Apply(ctx)
+}
+
+// noteObstacles counts the items that cannot be written, for each reason.
+func (d *Data) noteObstacles(steps []snapshot.Step) {
+	counts := map[string]int{}
+	for _, s := range steps {
+		if s.Obstacle != "" {
+			counts[s.Obstacle]++
+		}
+	}
+	for _, obstacle := range slices.Sorted(maps.Keys(counts)) {
+		d.Notes = append(d.Notes, fmt.Sprintf("Items were left out (%d): %s.", counts[obstacle], obstacle))
+	}
 }

@@ -92,6 +92,7 @@ func (r Request) planRehearsal(s target.Spec) (*Run, error) {
 	if err != nil {
 		return nil, exit.Usage("--snapshot: %w", err)
 	}
+	data.isSimulated = s.IsReference()
 	return &Run{Request: r, Spec: s, Use: target.Faults, Scenario: chaos.Rehearsal(steps), data: data}, nil
 }
 

@@ -1,0 +1,114 @@
+//go:build unix
+
+package main
+
+import (
+	"io"
+	"net/http"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// fragile is a reference server behind a proxy that makes it look like a deployment of the table of harm.
+type fragile struct {
+	flags []string
+	// writes counts the requests that change something, betas those that publish one.
+	writes, betas atomic.Int64
+}
+
+// startFragile replaces the answers to the reads whose URL has one of some texts.
+func startFragile(t *testing.T, answers map[string]string) *fragile {
+	f, server := &fragile{}, refserver.RunT(t)
+	address := inFront(t, server, func(w http.ResponseWriter, r *http.Request) bool {
+		if r.Method != http.MethodGet {
+			f.writes.Add(1)
+		}
+		if r.Header.Get("betaIps") != "" {
+			f.betas.Add(1)
+		}
+		for part, answer := range answers {
+			if r.Method == http.MethodGet && strings.Contains(r.URL.String(), part) {
+				io.WriteString(w, answer)
+				return true
+			}
+		}
+		return false
+	})
+	f.flags = []string{"--target", address, "--grpc", server.GRPCAddr()}
+	return f
+}
+
+func (f *fragile) run(t *testing.T, args ...string) result {
+	t.Helper()
+	return run(t, append(args, f.flags...)...)
+}
+
+// withRaftGroup returns the member list of a cluster of one node.
+func withRaftGroup(name string) map[string]string {
+	return map[string]string{"/cluster/node/list": `{"code":0,"data":[{"address":"nacos-0:8848","state":"UP","extendInfo":` +
+		`{"version":"2.5.1","raftMetaData":{"metaDataMap":{"` + name + `":{"leader":"nacos-0:7848"}}}}}]}`}
+}
+
+func TestNoCommandPublishesABetaOnEmbeddedStorage(t *testing.T) {
+	t.Parallel()
+	const reason = "its nodes do not start while one exists"
+	seed := writeFile(t, "configs: [{dataId: a, content: formal}, {dataId: a, content: beta, beta: 192.0.2.1}]")
+	for name, c := range map[string]struct {
+		args []string
+		code int
+	}{
+		"conformance": {[]string{"conformance", "--select", "config.beta-stopped.v1,config.published.v1"}, reports.ExitExpected},
+		"bench":       {[]string{"bench", "run", smallScenario(t, "publish-gray/http"), "--rate", "20"}, reports.ExitTarget},
+		"restore":     {[]string{"snapshot", "restore", seed, "--apply"}, reports.ExitFailed},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			g, embedded, external := NewWithT(t), startFragile(t, withRaftGroup("nacos_config")), startFragile(t, withRaftGroup("naming"))
+			r := embedded.run(t, c.args...)
+			g.Expect(r.code).To(Equal(c.code), r.stdout+r.stderr)
+			g.Expect(strings.Join(strings.Fields(r.stdout+r.stderr), " ")).To(ContainSubstring(reason))
+			g.Expect(embedded.betas.Load()).To(BeZero())
+
+			r = external.run(t, c.args...)
+			g.Expect(external.betas.Load()).NotTo(BeZero(), r.stdout+r.stderr)
+		})
+	}
+}
+
+func TestDestructiveRunsPublishBetasAndSaySo(t *testing.T) {
+	t.Parallel()
+	g, server := NewWithT(t), startFragile(t, withRaftGroup("nacos_config"))
+	r := server.run(t, "conformance", "--select", "config.beta-stopped.v1", "--destructive")
+	g.Expect(server.betas.Load()).NotTo(BeZero())
+	g.Expect(r.stdout).To(ContainSubstring("This run may have damaged the server"))
+}
+
+func TestNoCommandWritesHalfwayFrom1x(t *testing.T) {
+	t.Parallel()
+	seed := writeFile(t, "configs: [{dataId: a, content: formal}]")
+	for _, args := range [][]string{{"conformance"}, {"bench", "--rate", "20"}, {"snapshot", "restore", seed, "--apply"}} {
+		g, server := NewWithT(t), startFragile(t, map[string]string{"/upgrade/ops/metrics": `{"upgraded":false}`})
+		r := server.run(t, args...)
+		g.Expect(r.code).NotTo(Equal(reports.ExitExpected))
+		g.Expect(r.stderr).To(ContainSubstring("finish that upgrade first"), "%s", args[0])
+		g.Expect(server.writes.Load()).To(BeZero(), "%s", args[0])
+	}
+}
+
+func TestDoctorWarnsOnlyIfTheServerCannotReadBetas(t *testing.T) {
+	t.Parallel()
+	g, answers := NewWithT(t), withRaftGroup("nacos_config")
+	g.Expect(startFragile(t, answers).run(t, "doctor", "--json").stdout).NotTo(ContainSubstring("gray-releases"))
+
+	answers = withRaftGroup("nacos_config")
+	answers["/v1/cs/configs?beta=true"] = `{"code":500,"message":"query beta data error","data":null}`
+	r := startFragile(t, answers).run(t, "doctor", "--json")
+	g.Expect(r.code).To(Equal(reports.ExitExpected))
+	g.Expect(r.stdout).To(And(ContainSubstring(`"gray-releases"`), ContainSubstring("2.5.2")))
+}
