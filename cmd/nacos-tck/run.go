@@ -66,7 +66,7 @@ func newRoot() *cobra.Command {
 		Short: "Test servers that implement the Nacos protocol",
 		Long: `Test servers that implement the Nacos protocol: Nacos 1.4 to 3.x, forks, re-implementations and hosted products.
 
-A reference server is built in, so every command also runs without a server of your own.`,
+A reference server is built in, so conformance, bench, chaos and upgrade also run without a server of your own.`,
 		Example: `  nacos-tck conformance                                  # test the built-in reference server
   nacos-tck conformance --target http://127.0.0.1:8848   # test your own server
   nacos-tck bench                                        # measure how fast a server is
