@@ -2,6 +2,8 @@
 //
 // Each argument is COMMIT or COMMIT=FILE. The file lists the accepted differences as the command prints them, one per line; lines
 // that start with # are comments. The current directory must be the root of the module and of its git repository.
+//
+// A type may move to another package of the module if an alias remains. It is then compared like a type that has stayed.
 package main
 
 import (
@@ -14,8 +16,6 @@ import (
 	"strings"
 	"sync"
 
-	"golang.org/x/exp/apidiff"
-
 	"github.com/nacos-tck/nacos-tck/tools/host"
 )
 
@@ -26,7 +26,7 @@ func run(ctx context.Context, args []string, out io.Writer) int {
 		fmt.Fprintln(out, "checkapi: expected arguments of the form COMMIT or COMMIT=FILE, found none")
 		return 64
 	}
-	current := sync.OnceValues(func() (*apidiff.Module, error) { return load(ctx, ".") })
+	current := sync.OnceValues(func() (*api, error) { return load(ctx, ".") })
 	code := 0
 	for _, arg := range args {
 		commit, file, _ := strings.Cut(arg, "=")
@@ -44,7 +44,7 @@ func run(ctx context.Context, args []string, out io.Writer) int {
 }
 
 // check returns an error unless the incompatible changes since a commit are exactly those in the file.
-func check(ctx context.Context, commit, file string, current func() (*apidiff.Module, error)) error {
+func check(ctx context.Context, commit, file string, current func() (*api, error)) error {
 	accepted, err := readAccepted(file)
 	if err != nil {
 		return err
