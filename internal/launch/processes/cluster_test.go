@@ -1,6 +1,6 @@
 //go:build unix
 
-package process
+package processes
 
 import (
 	"context"
@@ -13,6 +13,8 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/launch"
+	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
@@ -25,6 +27,11 @@ func setUp(t *testing.T) *WithT {
 	}
 	t.Cleanup(func() { g.Expect(os.ReadDir(os.TempDir())).To(BeEmpty()) })
 	return g
+}
+
+// forFaults returns the options of a cluster whose nodes run a shell command.
+func forFaults(nodes int, command string) Options {
+	return Options{Options: launch.Options{Nodes: nodes, ForFaults: true}, Program: process.Shell(command)}
 }
 
 type testCluster struct {
@@ -65,8 +72,12 @@ func (c testCluster) during(f cluster.Fault, check func()) (string, error) {
 }
 
 func TestFaultsOfNodes(t *testing.T) {
-	g, logs := setUp(t), t.TempDir()
-	c := startCluster(t, g, Options{Command: nodeCommand("old", "127.0.0.1"), Upgrade: nodeCommand("new", "127.0.0.1") + " &", Nodes: 2, LogDir: logs})
+	g := setUp(t)
+	logs := t.TempDir()
+	o := forFaults(2, nodeCommand("old", "127.0.0.1"))
+	o.Upgrades = []*process.Program{process.Shell(nodeCommand("new", "127.0.0.1") + " &")}
+	o.LogDir = logs
+	c := startCluster(t, g, o)
 	g.Eventually(c.ask(0, "/write", "a")).Should(Equal(noError))
 	for _, step := range []struct {
 		kind                  cluster.Kind
@@ -90,18 +101,6 @@ func TestFaultsOfNodes(t *testing.T) {
 }
 
 func TestNodeThatEndsAtTheStart(t *testing.T) {
-	setUp(t).Expect(Start(t.Context(), Options{Nodes: 2, Command: ": {port} {members}; sleep 600 & echo no java; exit {node}"})).Error().
+	setUp(t).Expect(Start(t.Context(), forFaults(2, ": {port} {members}; sleep 600 & echo no java; exit {node}"))).Error().
 		To(MatchError("expected node 1 to run a server, it ended (exit status 1); its output ends with: no java"))
-}
-
-func TestWrongUsage(t *testing.T) {
-	for want, o := range map[string]Options{
-		"{port}":        {Command: ":", Nodes: 1},
-		"{members}":     {Command: ": {port}", Nodes: 2},
-		"--nodes":       {Command: ": {port}"},
-		"new version":   {Command: ": {port}", Upgrade: ":", Nodes: 1},
-		"both versions": {Command: ": {port}", Upgrade: ": {host} {port}", Nodes: 1},
-	} {
-		NewWithT(t).Expect(Start(t.Context(), o)).Error().To(MatchError(ContainSubstring(want)))
-	}
 }

@@ -1,4 +1,4 @@
-package process
+package processes
 
 import (
 	"bufio"
@@ -26,8 +26,12 @@ func allowsNamespaces() bool {
 }
 
 func TestFaultsThatNeedNamespaces(t *testing.T) {
-	g, began, reason := setUp(t), time.Now(), ""
-	c := startCluster(t, g, Options{Command: nodeCommand("old", "{host}"), Nodes: 3, Notify: func(m string) { reason = m }})
+	g := setUp(t)
+	began := time.Now()
+	var reason string
+	o := forFaults(3, nodeCommand("old", "{host}"))
+	o.Notify = func(message string) { reason = message }
+	c := startCluster(t, g, o)
 	push, err := c.Nodes()[0].ListenPacket(netip.MustParseAddrPort("127.0.0.1:0"))
 	g.Expect(err).To(Succeed())
 	defer push.Close()
@@ -37,14 +41,20 @@ func TestFaultsThatNeedNamespaces(t *testing.T) {
 	g.Expect(size, err).To(Equal(len("hello")))
 	if reason != "" {
 		g.Expect(allowsNamespaces()).To(BeFalse(), reason)
-		g.Expect(c.CanInject(cluster.Fault{Kind: cluster.Partition, Nodes: []int{0}})).To(MatchError(ContainSubstring("user namespaces")))
+		g.Expect(c.CanInject(cluster.Fault{Kind: cluster.Partition, Nodes: []int{0}})).
+			To(MatchError(ContainSubstring("user namespaces")))
 		testenv.Missing(t, "root or user namespaces")
 	}
 
 	connects := func(from, to int) AsyncAssertion { return g.Eventually(c.ask(from, "/tcp", c.Nodes()[to].HTTP)) }
-	g.Expect(c.during(cluster.Fault{Kind: cluster.Partition, Port: cluster.RaftPort}, func() { connects(0, 1).Should(Equal(noError)) })).To(BeEmpty())
+	g.Expect(c.during(cluster.Fault{Kind: cluster.Partition, Port: cluster.RaftPort}, func() {
+		connects(0, 1).Should(Equal(noError))
+	})).To(BeEmpty())
 	for _, f := range []cluster.Fault{
-		{Kind: cluster.Partition}, {Kind: cluster.Loss, Share: 1, Port: cluster.HTTPPort}, {Kind: cluster.Delay, By: time.Second}, {Kind: cluster.Throttle, Rate: 50},
+		{Kind: cluster.Partition},
+		{Kind: cluster.Loss, Share: 1, Port: cluster.HTTPPort},
+		{Kind: cluster.Delay, By: time.Second},
+		{Kind: cluster.Throttle, Rate: 50},
 	} {
 		g.Expect(c.during(f, func() {
 			connects(0, 1).Should(HavePrefix("dial tcp " + c.Nodes()[1].HTTP))
@@ -79,14 +89,17 @@ func TestKilledToolLeavesNothing(t *testing.T) {
 			}
 			g := setUp(t)
 			self, _ := os.Executable()
-			tool := exec.Command("sh", "-c", m.wrapper, "sh", self, "tool", `(trap '' TERM HUP; setsid sleep 600 &); `+nodeCommand("old", "{host}"))
-			tool.Stderr, tool.SysProcAttr = os.Stderr, &syscall.SysProcAttr{Setpgid: true}
+			command := `(trap '' TERM HUP; setsid sleep 600 &); ` + nodeCommand("old", "{host}")
+			tool := exec.Command("sh", "-c", m.wrapper, "sh", self, "tool", command)
+			tool.Stderr = os.Stderr
+			tool.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 			input, _ := tool.StdinPipe()
 			defer input.Close()
 			output, _ := tool.StdoutPipe()
 			g.Expect(tool.Start()).To(Succeed())
 			g.Expect(bufio.NewReader(output).ReadString('\n')).To(ContainSubstring(m.networkFaults))
-			g.Eventually(func() []procfs.ProcStat { return process.Descendants(tool.Process.Pid) }).Should(ContainElements(HaveField("Comm", "sleep"), HaveField("State", "T")))
+			g.Eventually(func() []procfs.ProcStat { return process.Descendants(tool.Process.Pid) }).
+				Should(ContainElements(HaveField("Comm", "sleep"), HaveField("State", "T")))
 			started := process.Descendants(tool.Process.Pid)
 			g.Expect(os.ReadFile("/proc/self/mounts")).NotTo(ContainSubstring(os.TempDir()))
 			g.Expect(teardown.Recover(t.Context())).To(Equal(teardown.Report{Running: 1}))
@@ -101,7 +114,7 @@ func TestKilledToolLeavesNothing(t *testing.T) {
 
 func TestMonitor(t *testing.T) {
 	g := setUp(t)
-	c := startCluster(t, g, Options{Command: nodeCommand("old", "{host}"), Nodes: 1})
+	c := startCluster(t, g, forFaults(1, nodeCommand("old", "{host}")))
 	monitor := c.Cluster.(cluster.Monitor)
 	g.Eventually(c.ask(0, "/write", "a")).Should(Equal(noError))
 	used := monitor.Usage(t.Context(), 0)
@@ -124,7 +137,7 @@ func hasEnded(before procfs.ProcStat) bool {
 
 func TestFileLimit(t *testing.T) {
 	g := setUp(t)
-	c := startCluster(t, g, Options{Command: nodeCommand("old", "{host}"), Nodes: 1})
+	c := startCluster(t, g, forFaults(1, nodeCommand("old", "{host}")))
 	g.Expect(c.during(cluster.Fault{Kind: cluster.FileLimit}, func() {
 		g.Expect(c.ask(0, "/write", "a")()).NotTo(Equal(noError))
 	})).To(ContainSubstring("no new connection"))

@@ -1,6 +1,6 @@
 //go:build unix
 
-package process
+package processes
 
 import (
 	"context"
@@ -68,7 +68,7 @@ func runNode(version, address, data string) {
 
 // runTool pauses one of two nodes, prints why it has no faults of the network, and waits.
 func runTool(command string) {
-	c, err := Start(context.Background(), Options{Command: command, Nodes: 2})
+	c, err := Start(context.Background(), forFaults(2, command))
 	if err == nil {
 		_, err = c.Inject(context.Background(), cluster.Fault{Kind: cluster.Pause, Nodes: []int{0}})
 	}
