@@ -102,11 +102,11 @@ CLIENTS ?=
 AUTH ?=
 .PHONY: clients
 clients: ## Run a scenario with real clients and applications: CLIENTS, LINES, AUTH, or your own SERVER (10 minutes)
-	@$(GO) run -C tools ./clients -clients '$(CLIENTS)' $(if $(LINES),-lines '$(LINES)') -auth '$(AUTH)' -server '$(SERVER)'
+	@$(GO) run ./fixtures/clients/runner -clients '$(CLIENTS)' $(if $(LINES),-lines '$(LINES)') -auth '$(AUTH)' -server '$(SERVER)'
 
 .PHONY: types
 types: ## Check the types of the Python and Node programs; needs python3, node and npm (2 minutes once)
-	@$(GO) run -C tools ./clients -types
+	@$(GO) run ./fixtures/clients/runner -types
 
 .PHONY: bench-refserver
 bench-refserver: ## Measure the reference server next to bare servers, and to r-nacos when RNACOS names its program

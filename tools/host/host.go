@@ -1,4 +1,4 @@
-// Package host has the common code of the commands in tools: signals, ports and processes.
+// Package host runs the commands in tools.
 package host
 
 import (
@@ -6,7 +6,6 @@ import (
 	"io"
 	"os"
 	"os/signal"
-	"strings"
 	"syscall"
 )
 
@@ -15,9 +14,4 @@ func Main(run func(ctx context.Context, args []string, out io.Writer) int) {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	os.Exit(run(ctx, os.Args[1:], os.Stdout))
-}
-
-// Names splits a list of names at commas and spaces.
-func Names(list string) []string {
-	return strings.FieldsFunc(list, func(r rune) bool { return r == ',' || r == ' ' })
 }

@@ -16,7 +16,7 @@ func TestOnlyCommandsAndReportsPrint(t *testing.T) {
 		"log": {"Print", "Printf", "Println", "Fatal", "Fatalf", "Fatalln"},
 	}
 	eachFile(t, func(file string, source *ast.File) {
-		if isIn(file, "cmd", "reports") || strings.HasSuffix(file, "_test.go") {
+		if isIn(file, "cmd", "reports") || source.Name.Name == "main" || strings.HasSuffix(file, "_test.go") {
 			return
 		}
 		ast.Inspect(source, func(n ast.Node) bool {
