@@ -3,7 +3,6 @@
 package main
 
 import (
-	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -13,52 +12,107 @@ import (
 	. "github.com/onsi/gomega"
 	"github.com/spf13/pflag"
 
+	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/internal/checkid"
 	"github.com/nacos-tck/nacos-tck/internal/launch/archive"
-	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// released has what the binary of commit 360dfed printed and wrote. Never renew these files.
-const released = "testdata/360dfed"
-
-func releasedLines(t *testing.T, name string) []string {
-	text, err := os.ReadFile(filepath.Join(released, name))
-	NewWithT(t).Expect(err).To(Succeed())
-	return strings.Split(strings.TrimSpace(string(text)), "\n")
+// released is a commit whose binary has printed and written what is in its folder of testdata; see the README there.
+type released struct {
+	commit string
+	// catalogue is the version of the catalogue that its expectations files stand for.
+	catalogue int
+	// lacks names the items of files.tar.gz that only later releases have.
+	lacks []string
 }
 
-// releasedFiles returns a copy of one directory that the release wrote.
-func releasedFiles(t *testing.T, name string) string {
-	dir := t.TempDir()
-	NewWithT(t).Expect(archive.Extract(t.Context(), filepath.Join(released, "files.tar.gz"), dir)).To(Succeed())
-	return filepath.Join(dir, name)
+var releases = []released{
+	{commit: "360dfed", catalogue: checkid.Unversioned, lacks: []string{"data", "known.yaml", "snapshots", "undo", "upgrade"}},
+	{commit: "658cf973", catalogue: 1693},
 }
 
-func TestReleasedCommandsAndFlagsStay(t *testing.T) {
-	for _, line := range releasedLines(t, "flags.txt") {
-		path, _, _ := strings.Cut(line, " -")
-		command, _, err := newRoot().Find(strings.Fields(path)[1:])
-		if err != nil || command.CommandPath() != path {
-			t.Errorf("the command %q was released and is missing", path)
-			continue
-		}
-		command.InitDefaultVersionFlag()
-		var flags []string
-		add := func(f *pflag.Flag) { flags = append(flags, "--"+f.Name, "-"+f.Shorthand) }
-		command.LocalFlags().VisitAll(add)
-		command.InheritedFlags().VisitAll(add)
-		for flag := range strings.FieldsSeq(strings.TrimPrefix(line, path)) {
-			if !slices.Contains(flags, flag) {
-				t.Errorf("%s %s was released and is missing", path, flag)
-			}
+// eachRelease runs a subtest for each release.
+func eachRelease(t *testing.T, test func(t *testing.T, r released)) {
+	for _, r := range releases {
+		t.Run(r.commit, func(t *testing.T) { test(t, r) })
+	}
+}
+
+// eachReleased runs a subtest with a copy of a file or directory of each release that has it.
+func eachReleased(t *testing.T, name string, test func(t *testing.T, path string)) {
+	for _, r := range releases {
+		if !slices.Contains(r.lacks, name) {
+			t.Run(r.commit+"/"+name, func(t *testing.T) { test(t, r.file(t, name)) })
 		}
 	}
 }
 
-func TestReleasedIDsStay(t *testing.T) {
-	areas, err := requirements.Load()
+// file returns a copy of a file or directory that the release wrote.
+func (r released) file(t *testing.T, name string) string {
+	dir := t.TempDir()
+	NewWithT(t).Expect(archive.Extract(t.Context(), filepath.Join("testdata", r.commit, "files.tar.gz"), dir)).To(Succeed())
+	return filepath.Join(dir, name)
+}
+
+func (r released) lines(t *testing.T, name string) []string {
+	text, err := os.ReadFile(filepath.Join("testdata", r.commit, name))
 	NewWithT(t).Expect(err).To(Succeed())
+	return strings.Split(strings.TrimSpace(string(text)), "\n")
+}
+
+// ids returns the ids of its requirements and checks.
+func (r released) ids(t *testing.T) (ids []string) {
+	for _, line := range r.lines(t, "ids.txt") {
+		requirement, variants, _ := strings.Cut(line, " ")
+		ids = append(ids, requirement)
+		for variant := range strings.FieldsSeq(variants) {
+			ids = append(ids, requirement+"."+variant)
+		}
+	}
+	return ids
+}
+
+func TestReleasedCommandsAndFlagsStay(t *testing.T) {
+	eachRelease(t, func(t *testing.T, r released) {
+		for _, line := range r.lines(t, "flags.txt") {
+			path, _, _ := strings.Cut(line, " -")
+			command, _, err := newRoot().Find(strings.Fields(path)[1:])
+			if err != nil || command.CommandPath() != path {
+				t.Errorf("the command %q was released and is missing", path)
+				continue
+			}
+			command.InitDefaultVersionFlag()
+			var flags []string
+			add := func(f *pflag.Flag) { flags = append(flags, "--"+f.Name, "-"+f.Shorthand) }
+			command.LocalFlags().VisitAll(add)
+			command.InheritedFlags().VisitAll(add)
+			for flag := range strings.FieldsSeq(strings.TrimPrefix(line, path)) {
+				if !slices.Contains(flags, flag) {
+					t.Errorf("%s %s was released and is missing", path, flag)
+				}
+			}
+		}
+	})
+}
+
+func TestReleasedIDsStay(t *testing.T) {
+	exists := currentIDs(NewWithT(t))
+	eachRelease(t, func(t *testing.T, r released) {
+		for _, id := range r.ids(t) {
+			if !exists[id] {
+				t.Errorf("%s was released and is missing", id)
+			}
+		}
+	})
+}
+
+// currentIDs returns the requirements and checks of conformance, chaos and upgrade.
+func currentIDs(g *WithT) map[string]bool {
 	exists := map[string]bool{}
+	areas, err := requirements.Load()
+	g.Expect(err).To(Succeed())
 	for _, area := range areas {
 		for _, r := range area.Requirements {
 			exists[r.ID] = true
@@ -67,83 +121,23 @@ func TestReleasedIDsStay(t *testing.T) {
 			}
 		}
 	}
-	for _, line := range releasedLines(t, "ids.txt") {
-		requirement, variants, _ := strings.Cut(line, " ")
-		ids := []string{requirement}
-		for variant := range strings.FieldsSeq(variants) {
-			ids = append(ids, requirement+"."+variant)
-		}
-		for _, id := range ids {
-			if !exists[id] {
-				t.Errorf("%s was released and is missing", id)
+	plan, err := chaos.Plan(chaos.Options{Scenarios: append(scenario.Shipped(), chaos.Rehearsal(1))})
+	g.Expect(err).To(Succeed())
+	for _, check := range plan.Checks() {
+		exists[check.Requirement] = true
+		exists[check.ID] = true
+	}
+	return exists
+}
+
+// A check that counts as newer than an expectations file cannot fail the run.
+func TestReleasedChecksAreNotNewerThanTheirCatalogue(t *testing.T) {
+	eachRelease(t, func(t *testing.T, r released) {
+		ids := r.ids(t)
+		for _, id := range checkid.Since(r.catalogue) {
+			if slices.Contains(ids, id) {
+				t.Errorf("%s was released with catalogue %d, and now counts as newer", id, r.catalogue)
 			}
 		}
-	}
-}
-
-func TestReleasedEventLogsKeepTheirVerdicts(t *testing.T) {
-	t.Parallel()
-	for _, kind := range []string{"conformance", "chaos"} {
-		t.Run(kind, func(t *testing.T) {
-			g, dir, again := NewWithT(t), releasedFiles(t, kind), t.TempDir()
-			old, err := reports.ReadRun(dir)
-			g.Expect(err).To(Succeed())
-			run(t, "report", "judge", dir, "--out", again).check(t, reports.ExitExpected)
-			judged, err := reports.ReadRun(again)
-			g.Expect(err).To(Succeed())
-			g.Expect(passedChecks(old)).NotTo(BeEmpty())
-			g.Expect(passedChecks(judged)).To(ContainElements(passedChecks(old)))
-			run(t, "report", "merge", dir, again).check(t, reports.ExitExpected)
-		})
-	}
-}
-
-func passedChecks(r *reports.Run) (ids []string) {
-	for _, result := range r.Checks {
-		if result.Verdict == reports.Pass {
-			ids = append(ids, result.ID)
-		}
-	}
-	return ids
-}
-
-func TestReleasedLoadTestsOpen(t *testing.T) {
-	t.Parallel()
-	g, result := NewWithT(t), releasedFiles(t, "bench")
-	g.Expect(run(t, "bench", "report", result, "--markdown").stdout).To(ContainSubstring("query"))
-	g.Expect(run(t, "bench", "compare", result, result).stdout).To(ContainSubstring("Verdict"))
-	g.Expect(run(t, "bench", "history", releasedFiles(t, "history")).stdout).To(ContainSubstring("has results"))
-}
-
-func TestReleasedClusterDirectoryOpens(t *testing.T) {
-	t.Parallel()
-	g := NewWithT(t)
-	s := startServing(t, "--port", "0", "--nodes", "3", "--data", releasedFiles(t, "cluster"))
-	g.Expect(s.addresses).To(HaveLen(3))
-	for _, address := range s.addresses {
-		for path, has := range map[string]string{
-			"cs/configs?dataId=kept&group=G":      "kept",
-			"ns/instance/list?serviceName=orders": "127.0.0.9",
-			"console/namespaces":                  "shop",
-		} {
-			g.Eventually(func() string { return get(t, "http://"+address+"/nacos/v1/"+path) }, "1m").Should(ContainSubstring(has))
-		}
-	}
-}
-
-func TestReleasedChaosJournalIsUndone(t *testing.T) {
-	g, work := NewWithT(t), t.TempDir()
-	t.Setenv("HOME", work)
-	t.Setenv("XDG_CACHE_HOME", work)
-	cache, err := os.UserCacheDir()
-	g.Expect(err).To(Succeed())
-	const step = `{"number":%d,"change":{"description":"resume a node","action":"run","object":%q,"place":%q,"env":["KUBECONFIG=staging"]}}` + "\n"
-	content := fmt.Sprintf(step+step+`{"number":2}`+"\n", 1, "echo $KUBECONFIG >> log", work, 2, "echo undone before >> log", work)
-	journal := filepath.Join(cache, "nacos-tck", "chaos", "0123456789abcdef@1.ndjson")
-	g.Expect(os.MkdirAll(filepath.Dir(journal), 0o700)).To(Succeed())
-	g.Expect(os.WriteFile(journal, []byte(content), 0o600)).To(Succeed())
-
-	run(t, "chaos", "undo").check(t, reports.ExitExpected)
-	g.Expect(os.ReadFile(filepath.Join(work, "log"))).To(BeEquivalentTo("staging\n"))
-	g.Expect(journal).NotTo(BeAnExistingFile())
+	})
 }

@@ -1,0 +1,74 @@
+//go:build unix
+
+package main
+
+import (
+	"net/url"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// ownJournals gives the test an empty cache, and returns the directory for its journals of a kind.
+func ownJournals(t *testing.T, kind string) string {
+	g := NewWithT(t)
+	t.Setenv("HOME", t.TempDir())
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	cache, err := os.UserCacheDir()
+	g.Expect(err).To(Succeed())
+	dir := filepath.Join(cache, "nacos-tck", kind)
+	g.Expect(os.MkdirAll(dir, 0o700)).To(Succeed())
+	return dir
+}
+
+func TestReleasedChaosJournalIsUndone(t *testing.T) {
+	eachRelease(t, func(t *testing.T, r released) {
+		g := NewWithT(t)
+		work := t.TempDir()
+		content := strings.ReplaceAll(strings.Join(r.lines(t, "chaos-journal.ndjson"), "\n"), "{directory}", work)
+		journal := filepath.Join(ownJournals(t, "chaos"), "0123456789abcdef@1.ndjson")
+		g.Expect(os.WriteFile(journal, []byte(content+"\n"), 0o600)).To(Succeed())
+
+		run(t, "chaos", "undo").check(t, reports.ExitExpected)
+		// Of the two steps, the journal marks one as taken. The other needs its directory and its environment.
+		g.Expect(os.ReadFile(filepath.Join(work, "log"))).To(BeEquivalentTo("staging\n"))
+		g.Expect(journal).NotTo(BeAnExistingFile())
+	})
+}
+
+func TestReleasedJournalsOfDataChangesAreUndone(t *testing.T) {
+	eachReleased(t, "undo", func(t *testing.T, dir string) {
+		g := NewWithT(t)
+		journals := ownJournals(t, "undo")
+		address := startServing(t, "--port", "0", "--seed", filepath.Join(dir, "leftovers.yaml")).addresses[0]
+		copyJournals(g, filepath.Join(dir, "journals"), journals, address)
+		before := filepath.Join(dir, "before.yaml")
+		g.Expect(run(t, "snapshot", "diff", address, before).code).To(Equal(reports.ExitFailed))
+
+		run(t, "chaos", "undo", "--target", address).check(t, reports.ExitExpected)
+		// A new item is no failure, so the comparison goes both ways.
+		for _, pair := range [][]string{{before, address}, {address, before}} {
+			compared := run(t, "snapshot", "diff", pair[0], pair[1])
+			g.Expect(compared.code).To(Equal(reports.ExitExpected), compared.stdout)
+		}
+		g.Expect(filepath.Glob(filepath.Join(journals, "*.ndjson"))).To(BeEmpty())
+	})
+}
+
+// copyJournals gives the copies the names that the release would have chosen for a server at the address.
+func copyJournals(g *WithT, from, to, address string) {
+	files, err := os.ReadDir(from)
+	g.Expect(err).To(Succeed())
+	for _, file := range files {
+		content, err := os.ReadFile(filepath.Join(from, file.Name()))
+		g.Expect(err).To(Succeed())
+		_, suffix, _ := strings.Cut(file.Name(), "@")
+		name := url.QueryEscape("http://"+address+"/nacos") + "@" + suffix
+		g.Expect(os.WriteFile(filepath.Join(to, name), content, 0o600)).To(Succeed())
+	}
+}
