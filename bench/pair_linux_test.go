@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
-	"path/filepath"
 	"runtime"
 	"testing"
 	"time"
@@ -18,6 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/refserver"
 )
@@ -101,10 +101,12 @@ func comparePair(b *testing.B, waste float64) compare.Pairs {
 	var servers [2]fixtures.Source
 	for i, waste := range []float64{0, waste} {
 		command := fmt.Sprintf("exec %s -serve {port} -waste %g", plaintext.ShellWord(os.Args[0]), waste)
-		if servers[i], err = fixtures.Start(b.Context(), fixtures.Command{Shell: command, Output: filepath.Join(b.TempDir(), "log")}); err != nil {
+		started, err := target.Open(b.Context(), target.Spec{Process: command}, target.Options{Use: target.Load})
+		if err != nil {
 			b.Fatal(err)
 		}
-		defer servers[i].Close()
+		defer started.Close()
+		servers[i] = started.Source
 	}
 	p, err := bench.Pair(b.Context(), bench.Options{Scenario: s, Seed: rand.Uint64()}, servers[0], servers[1], *pairTurns)
 	if err != nil {

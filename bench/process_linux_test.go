@@ -16,7 +16,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/bench/operation"
-	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
@@ -170,13 +170,13 @@ func outcomeOf(verdict string) string {
 
 // BenchmarkReadBack measures the CPU time that reading back needs in each second, whatever the rate of the load.
 func BenchmarkReadBack(b *testing.B) {
-	server, err := fixtures.Start(b.Context(), fixtures.Command{Shell: serverCommand(b, ""), Output: filepath.Join(b.TempDir(), "log")})
+	server, err := target.Open(b.Context(), target.Spec{Process: serverCommand(b, "")}, target.Options{Use: target.Load})
 	if err != nil {
 		b.Fatal(err)
 	}
 	defer server.Close()
 	population := operation.Population{Services: 4, Instances: 10, Lifetime: time.Hour}
-	session, _, err := operation.Open(b.Context(), server, []string{"query/http", "query/grpc"}, population, 1, time.Minute)
+	session, _, err := operation.Open(b.Context(), server.Source, []string{"query/http", "query/grpc"}, population, 1, time.Minute)
 	if err != nil {
 		b.Fatal(err)
 	}

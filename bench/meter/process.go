@@ -67,6 +67,8 @@ func processes(leader int, ids []int) *Meter {
 
 // Supervised measures all processes below the children of a process, which are their supervisors. The CPU time of those that have
 // ended still counts. It needs Linux.
+//
+// Deprecated: use Below with the ids of the supervisors.
 func Supervised(root int) *Meter {
 	return below(func(children map[int][]int) []int { return children[root] })
 }

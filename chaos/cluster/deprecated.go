@@ -5,10 +5,11 @@ package cluster
 
 import (
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 )
 
-// The types have moved, and are the same.
+// Aliases of the types in fixtures/cluster, which documents them.
 type (
 	Cluster     = cluster.Cluster
 	Undo        = cluster.Undo
@@ -23,7 +24,7 @@ type (
 	Link        = cluster.Link
 )
 
-// The constants have moved, and are the same.
+// The constants of fixtures/cluster.
 const (
 	OptionsToLeave1x = upgrade.OptionsToLeave1x
 	Kill             = cluster.Kill

@@ -9,20 +9,24 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/launch/teardown"
 )
 
-// The types have moved, and are the same.
-type (
-	Journal = teardown.Journal
-	Report  = teardown.Report
-	Step    = teardown.Step
-	Actions = teardown.Actions
-)
+// Journal has the steps that a run has yet to take. Its methods are safe for concurrent use.
+type Journal = teardown.Journal
 
-// New returns the journal of a new run.
+// Report is what Recover did.
+type Report = teardown.Report
+
+// Step undoes something. It may be taken twice, or although the run was killed before it did that thing.
+type Step = teardown.Step
+
+// Actions take steps, by Step.Action.
+type Actions = teardown.Actions
+
+// New returns the journal of a new run. deployment is the name for RecoverOf. Steps need actions unless Command made them.
 func New(deployment string, actions ...Actions) *Journal {
 	return teardown.New(deployment, actions...)
 }
 
-// Recover takes the remaining steps of the user's runs that have ended.
+// Recover takes the remaining steps of the user's runs that have ended. Its error lists the steps that failed.
 func Recover(ctx context.Context, actions ...Actions) (Report, error) {
 	return teardown.Recover(ctx, actions...)
 }
@@ -32,7 +36,8 @@ func RecoverOf(ctx context.Context, deployment string, actions ...Actions) (Repo
 	return teardown.RecoverOf(ctx, deployment, actions...)
 }
 
-// Command returns a step that runs a shell command in the present directory.
+// Command returns a step that runs a shell command in the present directory. It keeps the environment variables that select a
+// deployment, but no others, which may be secret.
 func Command(description, command string) Step {
 	return teardown.Command(description, command)
 }

@@ -11,20 +11,34 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports/finding"
 )
 
-// The types have moved, and are the same.
-type (
-	Home       = plan.Home
-	Node       = plan.Node
-	Member     = plan.Member
-	Deployment = plan.Deployment
-	Plan       = plan.Plan
-	Step       = plan.Step
-	Finding    = plan.Finding
-	Version    = plan.Version
-	Release    = plan.Release
-)
+// Home is what the directory of a node says.
+type Home = plan.Home
 
-// ReadHome reads the directory of a node.
+// Node is what a running server says.
+type Node = plan.Node
+
+// Member is an entry of the member list.
+type Member = plan.Member
+
+// Deployment is what is known about the servers.
+type Deployment = plan.Deployment
+
+// Plan is the way from one release to another.
+type Plan = plan.Plan
+
+// Step takes all nodes to the next release.
+type Step = plan.Step
+
+// Finding is a problem, which will break this deployment, or a note, which is to be checked by hand.
+type Finding = plan.Finding
+
+// Version is the major and minor number of a version as major*100 + minor.
+type Version = plan.Version
+
+// Release is a version of Nacos with up to four numbers: 2.2.0.1.
+type Release = plan.Release
+
+// ReadHome reads the directory of a node. It needs only conf/application.properties.
 func ReadHome(dir string) (*Home, error) {
 	return plan.ReadHome(dir)
 }
@@ -54,7 +68,7 @@ func ParseVersion(text string) (Version, error) {
 	return plan.ParseVersion(text)
 }
 
-// ParseRelease reads "v2.5.1", "2.2.0.1" or "2.3.2-OEM".
-func ParseRelease(text string) (r Release, err error) {
+// ParseRelease reads "v2.5.1", "2.2.0.1" or "2.3.2-OEM". "2.5" stands for the newest release of that line.
+func ParseRelease(text string) (Release, error) {
 	return plan.ParseRelease(text)
 }

@@ -59,5 +59,5 @@ func Start(ctx context.Context, o Options) (*Cluster, error) {
 	return &Cluster{started}, nil
 }
 
-// Actions lets teardown.Recover remove what a killed run has left in the engine.
+// Actions lets journal.Recover remove what a killed run has left in the engine.
 func Actions() teardown.Actions { return docker.Actions() }
