@@ -73,7 +73,7 @@ func Supervised(root int) *Meter {
 	return below(func(children map[int][]int) []int { return children[root] })
 }
 
-// Below is Supervised for some supervisors.
+// Below measures all processes below some supervisors. The CPU time of those that have ended still counts. It needs Linux.
 func Below(supervisors ...int) *Meter { return below(func(map[int][]int) []int { return supervisors }) }
 
 func below(supervisors func(children map[int][]int) []int) *Meter {

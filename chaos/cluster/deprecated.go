@@ -9,20 +9,38 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 )
 
-// Aliases of the types in fixtures/cluster, which documents them.
-type (
-	Cluster     = cluster.Cluster
-	Undo        = cluster.Undo
-	Effect      = cluster.Effect
-	UpgradeStep = cluster.UpgradeStep
-	Capturer    = cluster.Capturer
-	Monitor     = cluster.Monitor
-	Usage       = cluster.Usage
-	Kind        = cluster.Kind
-	Fault       = cluster.Fault
-	Port        = cluster.Port
-	Link        = cluster.Link
-)
+// Cluster is a number of running Nacos servers.
+type Cluster = cluster.Cluster
+
+// Undo ends a fault.
+type Undo = cluster.Undo
+
+// Effect is what a cluster has measured of a fault.
+type Effect = cluster.Effect
+
+// UpgradeStep describes what the fault Upgrade does to a node.
+type UpgradeStep = cluster.UpgradeStep
+
+// Capturer is a cluster that keeps the packets between its nodes.
+type Capturer = cluster.Capturer
+
+// Monitor is a cluster that sees the processes of its nodes.
+type Monitor = cluster.Monitor
+
+// Usage is what a node uses.
+type Usage = cluster.Usage
+
+// Kind is a kind of fault.
+type Kind = cluster.Kind
+
+// Fault is something that goes wrong until it is undone.
+type Fault = cluster.Fault
+
+// Port names a port at which nodes reach each other.
+type Port = cluster.Port
+
+// Link is the direction from one node to another.
+type Link = cluster.Link
 
 // The constants of fixtures/cluster.
 const (
