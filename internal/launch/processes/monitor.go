@@ -26,9 +26,9 @@ func (c *processes) Usage(_ context.Context, node int) (u cluster.Usage) {
 	for _, stat := range process.Descendants(pid) {
 		p, _ := procfs.NewProc(stat.PID)
 		files, _ := p.FileDescriptorsLen()
-		u.Memory = u.Memory + int64(stat.ResidentMemory())
-		u.Threads = u.Threads + int64(stat.NumThreads)
-		u.Files = u.Files + int64(files)
+		u.Memory += int64(stat.ResidentMemory())
+		u.Threads += int64(stat.NumThreads)
+		u.Files += int64(files)
 	}
 	_ = filepath.Walk(fmt.Sprintf("/proc/%d/root%s", pid, c.nodes[node].Place.Data()), func(_ string, file fs.FileInfo, err error) error {
 		if err == nil && !file.IsDir() {
