@@ -112,6 +112,17 @@ func TestRestoreNamesADataKeyThatTheServerLacks(t *testing.T) {
 	})
 }
 
+func TestABetaIsNotRestoredWithoutItsConfiguration(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		wanted := parse(t, strings.TrimSuffix(encrypted, "]")+", {dataId: cipher-aes-db, beta: 127.9.9.9, content: y}]")
+		plan, err := PlanRestoration(t.Context(), wanted, start(t, "1.4", Snapshot{}), Options{})
+		g.Expect(err).To(Succeed())
+		g.Expect(plan.Writes()).To(BeZero())
+		g.Expect(plan.Text()).To(ContainSubstring("beta cipher-aes-db: its configuration cannot be created"))
+	})
+}
+
 // answering replaces the answer to some reads, as the reference server has neither MySQL nor an encryption plugin.
 func answering(query, body string) refserver.Option {
 	return refserver.WithRequestFilter(func(r refserver.IncomingRequest) *refserver.Failure {

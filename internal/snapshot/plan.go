@@ -35,6 +35,8 @@ type planner struct {
 	found   Snapshot
 	present items
 	steps   []Step
+	// refused has the configurations that cannot be created.
+	refused map[Key]bool
 	// omitted describes what is left out although nothing is lost with it.
 	omitted []string
 }
@@ -49,6 +51,7 @@ func (p *planner) add(key Key, write api.Request) *Step {
 }
 
 func (p *planner) plan(s Snapshot) {
+	p.refused = map[Key]bool{}
 	for _, n := range s.Namespaces {
 		p.add(Key{Kind: Namespace, Name: n.ID}, p.version.CreateNamespace(n.ID).
 			With("namespaceName", n.Name).With("namespaceDesc", or(n.Description, "")))
@@ -177,6 +180,11 @@ func (p *planner) config(c seed.Config) {
 	p.dataKey(step, c, id)
 	if c.ContentHash != "" {
 		step.Obstacle = "the snapshot has only the hash of its content: take it with --contents"
+	}
+	if c.Beta == "" {
+		p.refused[step.Key] = step.Obstacle != ""
+	} else if step.Obstacle == "" && p.refused[step.owner()] { // no list of the server would show such a beta
+		step.Obstacle = "its configuration cannot be created"
 	}
 }
 
