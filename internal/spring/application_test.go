@@ -134,9 +134,11 @@ func TestMistakes(t *testing.T) {
 	for text, want := range (texts{
 		"a:\n\tpassword: secret":                    "application.yml:2: expected YAML",
 		"password: secret\n b: 1":                   "expected YAML",
+		"a: secret\nb: 1\na: 2":                     "application.yml:3: expected the key \"a\" once",
+		"a: &a [secret, *a]":                        "application.yml:1: expected an anchor before the alias",
 		"password: *secret":                         "application.yml:1: expected an anchor",
 		"spring.profiles.active: ${stage}":          "set the environment variable STAGE",
-		"a: " + strings.Repeat("[", 5000):           "levels of nesting",
+		"a: " + strings.Repeat("[", 20_000):         "levels of nesting",
 		strings.Repeat("# x\n", 64*inputfile.KiB+1): "of YAML",
 		aliases: "with those of aliases",
 	}) {

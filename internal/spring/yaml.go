@@ -8,8 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/goccy/go-yaml/ast"
-	"github.com/goccy/go-yaml/token"
+	"go.yaml.in/yaml/v3"
 
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
@@ -30,7 +29,7 @@ func ParseYAML(name, text string) ([]Properties, error) {
 		return nil, err
 	}
 	var documents []Properties
-	f := flattener{file: name, anchors: map[string]Properties{}}
+	f := flattener{file: name, anchors: map[*yaml.Node]Properties{}}
 	for _, root := range roots {
 		document := Properties{}
 		for key, value := range f.flatten(root) {
@@ -44,54 +43,68 @@ func ParseYAML(name, text string) ([]Properties, error) {
 // flattener turns trees into properties. Their names are relative to the node: "" for a scalar, ".key" or "[0]".
 type flattener struct {
 	file    string
-	anchors map[string]Properties
+	anchors map[*yaml.Node]Properties
 	nodes   int
 	err     error
 }
 
-func (f *flattener) flatten(node ast.Node) Properties {
+func (f *flattener) flatten(n *yaml.Node) Properties {
 	flat := Properties{}
-	switch n := node.(type) {
-	case *ast.MappingNode:
-		own := Properties{}
-		for _, pair := range n.Values {
-			if pair.Key.IsMergeKey() {
-				f.merge(flat, pair.Value)
-			} else {
-				f.add(own, "."+pair.Key.GetToken().Value, pair.Value)
-			}
-		}
-		maps.Copy(flat, own)
-	case *ast.SequenceNode:
-		for i, item := range n.Values {
+	switch n.Kind {
+	case yaml.MappingNode:
+		flat = f.mapping(n)
+	case yaml.SequenceNode:
+		for i, item := range n.Content {
 			f.add(flat, fmt.Sprintf("[%d]", i), item)
 		}
-	case *ast.AnchorNode:
-		flat = f.flatten(n.Value)
-		f.anchors[n.Name.GetToken().Value] = flat
-	case *ast.AliasNode:
-		anchored, known := f.anchors[n.Value.GetToken().Value]
-		if !known && f.err == nil {
-			f.err = fmt.Errorf("%s:%d: expected an anchor for the alias, found none: put a text that begins with * in quotes",
-				f.file, n.GetToken().Position.Line)
+	case yaml.AliasNode:
+		anchored, complete := f.anchors[n.Alias]
+		if !complete {
+			f.fail(n, "expected an anchor before the alias, found the alias inside its value: remove it")
 		}
 		return anchored
-	case *ast.TagNode:
-		if scalar, is := n.Value.(ast.ScalarNode); is && n.Start.Value == "!!str" {
-			return Properties{"": scalar.GetToken().Value}
-		}
-		return f.flatten(n.Value)
-	case *ast.LiteralNode:
-		flat[""] = n.Value.Value
-	case *ast.NullNode, nil:
-		flat[""] = ""
 	default:
-		flat[""] = scalarText(n.GetToken())
+		flat[""] = scalarText(n)
+	}
+	if n.Anchor != "" {
+		f.anchors[n] = flat
 	}
 	return flat
 }
 
-func (f *flattener) add(to Properties, prefix string, node ast.Node) {
+// mapping refuses a key that is there twice, as Spring does.
+func (f *flattener) mapping(n *yaml.Node) Properties {
+	merged := Properties{}
+	own := Properties{}
+	lines := map[string]int{}
+	for pair := range slices.Chunk(n.Content, 2) {
+		key := pair[0]
+		value := pair[1]
+		if key.Tag == "!!merge" {
+			f.merge(merged, value)
+			continue
+		}
+		name := f.flatten(key)[""]
+		if key.Kind == yaml.ScalarNode {
+			name = key.Value
+		}
+		if line, seen := lines[name]; seen {
+			f.fail(key, fmt.Sprintf("expected the key %q once, found it again after line %d: remove one", name, line))
+		}
+		lines[name] = key.Line
+		f.add(own, "."+name, value)
+	}
+	maps.Copy(merged, own)
+	return merged
+}
+
+func (f *flattener) fail(at *yaml.Node, message string) {
+	if f.err == nil {
+		f.err = fmt.Errorf("%s:%d: %s", f.file, at.Line, message)
+	}
+}
+
+func (f *flattener) add(to Properties, prefix string, node *yaml.Node) {
 	for name, value := range f.flatten(node) {
 		if f.nodes++; f.nodes > maxNodes {
 			f.err = fmt.Errorf("%s: %w", f.file, inputfile.Exceeded("at most %d values, with those of aliases", maxNodes))
@@ -102,13 +115,12 @@ func (f *flattener) add(to Properties, prefix string, node ast.Node) {
 }
 
 // merge adds the mappings after the key "<<". Of several, the first one wins.
-func (f *flattener) merge(to Properties, node ast.Node) {
-	list, isList := node.(*ast.SequenceNode)
-	if !isList {
+func (f *flattener) merge(to Properties, node *yaml.Node) {
+	if node.Kind != yaml.SequenceNode {
 		f.add(to, "", node)
 		return
 	}
-	for _, mapping := range slices.Backward(list.Values) {
+	for _, mapping := range slices.Backward(node.Content) {
 		f.add(to, "", mapping)
 	}
 }
@@ -121,19 +133,23 @@ var (
 
 // scalarText returns what an application gets for a scalar. Spring reads YAML 1.1, so that without quotes the namespace 007 is
 // "7", and the password 1.10 is "1.1".
-func scalarText(t *token.Token) string {
-	if t.Type == token.SingleQuoteType || t.Type == token.DoubleQuoteType {
-		return t.Value
+func scalarText(n *yaml.Node) string {
+	isText := n.Style != 0 && n.Tag == "!!str" // in quotes, in a block, or with that tag
+	if isText {
+		return n.Value
 	}
-	if truth, is := truthValues[strings.ToLower(t.Value)]; is {
+	if n.Tag == "!!null" {
+		return ""
+	}
+	if truth, is := truthValues[strings.ToLower(n.Value)]; is {
 		return truth
 	}
-	if n, err := strconv.ParseInt(t.Value, 0, 64); err == nil && wholeNumber.MatchString(t.Value) {
-		return strconv.FormatInt(n, 10)
+	if number, err := strconv.ParseInt(n.Value, 0, 64); err == nil && wholeNumber.MatchString(n.Value) {
+		return strconv.FormatInt(number, 10)
 	}
-	if fraction.MatchString(t.Value) {
-		whole, decimals, _ := strings.Cut(t.Value, ".")
+	if fraction.MatchString(n.Value) {
+		whole, decimals, _ := strings.Cut(n.Value, ".")
 		return whole + "." + decimals[:max(1, len(strings.TrimRight(decimals, "0")))]
 	}
-	return t.Value
+	return n.Value
 }

@@ -8,23 +8,24 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/goccy/go-yaml/ast"
+	"go.yaml.in/yaml/v3"
 
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
 
 // decoder fills structs from nodes and collects the mistakes.
 type decoder struct {
+	*source
 	positions Positions
-	text      string
-	prefix    bool     // whether text is only the start of the file
-	lines     []string // of text, from the first mistake on
+	prefix    bool // whether the text is only the start of the file
 	fields    map[reflect.Type]map[string]field
 	mistakes  []mistake
 }
 
 func newDecoder(name, text string) *decoder {
-	return &decoder{positions: Positions{file: name, lines: map[string]int{}}, text: text, fields: map[reflect.Type]map[string]field{}}
+	return &decoder{
+		source: newSource(name, text), positions: Positions{file: name, lines: map[string]int{}}, fields: map[reflect.Type]map[string]field{},
+	}
 }
 
 type mistake struct {
@@ -33,29 +34,19 @@ type mistake struct {
 }
 
 // addError adds a mistake at a node. The path is empty for the whole document.
-func (d *decoder) addError(at ast.Node, path, format string, args ...any) {
+func (d *decoder) addError(at *yaml.Node, path, format string, args ...any) {
 	if len(d.mistakes) > inputfile.MaxMistakes {
 		return
 	}
 	if path != "" {
 		path += ": "
 	}
-	d.mistakes = append(d.mistakes, mistake{lineOf(at), path + fmt.Sprintf(format, args...)})
-}
-
-func lineOf(n ast.Node) int {
-	if t := n.GetToken(); t != nil && t.Position != nil {
-		return t.Position.Line
-	}
-	return 1
+	d.mistakes = append(d.mistakes, mistake{at.Line, path + fmt.Sprintf(format, args...)})
 }
 
 // decode sets v from a node.
-func (d *decoder) decode(n ast.Node, path string, v reflect.Value) {
-	switch n.(type) {
-	case cutOff:
-		return
-	case *ast.AnchorNode, *ast.AliasNode:
+func (d *decoder) decode(n *yaml.Node, path string, v reflect.Value) {
+	if n.Anchor != "" || n.Kind == yaml.AliasNode {
 		d.addError(n, path, "expected a value, found an anchor or a reference to one: write the value out")
 		return
 	}
@@ -74,21 +65,20 @@ func (d *decoder) decode(n ast.Node, path string, v reflect.Value) {
 	}
 }
 
-func (d *decoder) list(n ast.Node, path string, v reflect.Value) {
-	sequence, ok := n.(*ast.SequenceNode)
-	if !ok {
+func (d *decoder) list(n *yaml.Node, path string, v reflect.Value) {
+	if n.Kind != yaml.SequenceNode || isTagged(n) {
 		d.addError(n, path, "expected a list, found %s: begin each item with -", describe(n))
 		return
 	}
-	v.Set(reflect.MakeSlice(v.Type(), len(sequence.Values), len(sequence.Values)))
-	for i, item := range sequence.Values {
+	v.Set(reflect.MakeSlice(v.Type(), len(n.Content), len(n.Content)))
+	for i, item := range n.Content {
 		at := path + "[" + strconv.Itoa(i) + "]"
-		d.positions.lines[at] = lineOf(item)
+		d.positions.lines[at] = item.Line
 		d.decode(item, at, v.Index(i))
 	}
 }
 
-func (d *decoder) structure(n ast.Node, path string, v reflect.Value) {
+func (d *decoder) structure(n *yaml.Node, path string, v reflect.Value) {
 	names, pairs := d.keys(n, path)
 	if pairs == nil {
 		return
@@ -99,65 +89,60 @@ func (d *decoder) structure(n ast.Node, path string, v reflect.Value) {
 		d.fields[v.Type()] = fields
 	}
 	for _, name := range names {
-		pair := pairs[name]
 		f, known := fields[name]
 		if !known {
 			keys := strings.Join(namesOf(fields), ", ")
-			d.addError(pair.Key, path, "expected one of the keys %s, found %q: correct or remove it", keys, shorten(name))
+			d.addError(pairs[name].key, path, "expected one of the keys %s, found %q: correct or remove it", keys, shorten(name))
 			continue
 		}
-		d.decode(pair.Value, join(path, name), v.FieldByIndex(f.index))
+		d.decode(pairs[name].value, join(path, name), v.FieldByIndex(f.index))
 	}
 	for _, name := range namesOf(fields) {
-		if pairs[name] == nil && !fields[name].optional && !d.prefix {
+		if _, given := pairs[name]; !given && !fields[name].optional && !d.prefix {
 			d.addError(n, path, "expected the key %q, found none: add it", name)
 		}
 	}
 }
 
-func (d *decoder) stringMap(n ast.Node, path string, v reflect.Value) {
+func (d *decoder) stringMap(n *yaml.Node, path string, v reflect.Value) {
 	names, pairs := d.keys(n, path)
 	if pairs == nil {
 		return
 	}
 	v.Set(reflect.MakeMap(v.Type()))
 	for _, name := range names {
-		pair := pairs[name]
 		value := reflect.New(v.Type().Elem()).Elem()
-		d.decode(pair.Value, join(path, name), value)
+		d.decode(pairs[name].value, join(path, name), value)
 		v.SetMapIndex(reflect.ValueOf(name), value)
 	}
 }
 
+type pair struct{ key, value *yaml.Node }
+
 // keys returns the keys of a mapping in their order, and its pairs by key. Keys must be unique strings. It returns nil for other nodes.
-func (d *decoder) keys(n ast.Node, path string) ([]string, map[string]*ast.MappingValueNode) {
-	var pairs []*ast.MappingValueNode
-	switch n := n.(type) {
-	case *ast.MappingNode:
-		pairs = n.Values
-	case *ast.MappingValueNode:
-		pairs = []*ast.MappingValueNode{n}
-	default:
+func (d *decoder) keys(n *yaml.Node, path string) ([]string, map[string]pair) {
+	if n.Kind != yaml.MappingNode || isTagged(n) {
 		d.addError(n, path, "expected keys with values, found %s", describe(n))
 		return nil, nil
 	}
 	var names []string
-	seen := map[string]*ast.MappingValueNode{}
-	for _, pair := range pairs {
-		name, err := text(pair.Key)
-		switch {
-		case pair.Key.Type() == ast.MergeKeyType:
-			d.addError(pair.Key, path, "expected a key, found << to merge others: write the keys out here")
+	pairs := make(map[string]pair, len(n.Content)/2)
+	for nodes := range slices.Chunk(n.Content, 2) {
+		key := nodes[0]
+		name, err := text(key)
+		switch first, seen := pairs[name]; {
+		case key.Tag == mergeTag:
+			d.addError(key, path, "expected a key, found << to merge others: write the keys out here")
 		case err != nil:
-			d.addError(pair.Key, path, "expected a text as key, found %s: %v", describe(pair.Key), err)
-		case seen[name] != nil:
-			d.addError(pair.Key, path, "expected the key %q once, found it again after line %d: remove one", name, lineOf(seen[name].Key))
+			d.addError(key, path, "expected a text as key, found %s: %v", describe(key), err)
+		case seen:
+			d.addError(key, path, "expected the key %q once, found it again after line %d: remove one", name, first.key.Line)
 		default:
 			names = append(names, name)
-			seen[name] = pair
+			pairs[name] = pair{key: key, value: nodes[1]}
 		}
 	}
-	return names, seen
+	return names, pairs
 }
 
 // field is a struct field with a yaml tag.

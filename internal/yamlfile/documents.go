@@ -2,62 +2,118 @@ package yamlfile
 
 import (
 	"errors"
-	"slices"
+	"io"
+	"strings"
 
-	"github.com/goccy/go-yaml"
-	"github.com/goccy/go-yaml/ast"
-	"github.com/goccy/go-yaml/parser"
-	"github.com/goccy/go-yaml/token"
+	"go.yaml.in/yaml/v3"
 )
 
 // Documents returns the trees of a file that belongs to another program, and so can have several documents, anchors and any keys.
-// It needs quadratic time for the keys of a mapping: the caller limits the size. Errors have no values of the file.
-func Documents(name, text string) ([]ast.Node, error) {
-	d := newDecoder(name, text)
-	tokens, err := d.tokens()
-	if err != nil {
-		return nil, err
+// It leaves out empty documents. Errors have no values of the file.
+func Documents(name, text string) ([]*yaml.Node, error) {
+	documents, err := newSource(name, text).documents(len(text) + 1)
+	var roots []*yaml.Node
+	for _, document := range documents {
+		roots = append(roots, document.Content[0])
 	}
-	var roots []ast.Node
-	for _, document := range splitDocuments(tokens) {
-		root, err := d.parse(document)
-		if y, hasPlace := errors.AsType[yaml.Error](err); hasPlace && y.GetToken() != nil {
-			return nil, d.syntaxError(y.GetToken().Position.Line, y.GetMessage())
+	return roots, err
+}
+
+// source is the text of a file.
+type source struct {
+	name, text string
+	lines      []string // of text, from the first mistake on
+
+	// masked is what the library reads. It has the same lines as text.
+	masked string
+	masks  masks
+}
+
+func newSource(name, text string) *source {
+	s := &source{name: name, text: text}
+	s.masked = s.masks.hide(text)
+	return s
+}
+
+// documents returns the first documents that are not empty.
+func (s *source) documents(most int) ([]*yaml.Node, error) {
+	result := s.parseWithTabs(most)
+	if result.err != nil {
+		return nil, s.syntaxError(result, most)
+	}
+	return result.documents, s.finish(result.documents, 0)
+}
+
+// finish restores what was masked in some trees, and limits their depth.
+func (s *source) finish(nodes []*yaml.Node, depth int) error {
+	for _, n := range nodes {
+		if depth > maxDepth {
+			return s.errorAt(n.Line, "%w", errTooDeep)
+		}
+		n.Value = s.masks.reveal(n.Value, n.Style&yaml.DoubleQuotedStyle != 0)
+		if err := s.finish(n.Content, depth+1); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// parsed is the result of the library.
+type parsed struct {
+	documents []*yaml.Node
+	err       error
+	// read is the number of bytes that the library has asked for. If sawEnd is false, no further text would change the result.
+	read   int
+	sawEnd bool
+}
+
+func parse(text string, most int) parsed {
+	var result parsed
+	// The errors of the library name the line where a construct begins, unless that is the first line. An empty line comes first so
+	// that they are the same for a text and for its prefixes.
+	input := &lineReader{rest: text}
+	decoder := yaml.NewDecoder(io.MultiReader(strings.NewReader("\n"), input))
+	for len(result.documents) < most {
+		document := &yaml.Node{}
+		if err := decoder.Decode(document); errors.Is(err, io.EOF) {
+			break
 		} else if err != nil {
-			return nil, err
+			result.err = err
+			break
 		}
-		roots = append(roots, root)
+		if root := document.Content[0]; root.Tag != nullTag || root.Value != "" {
+			moveUp(document)
+			result.documents = append(result.documents, document)
+		}
 	}
-	return roots, nil
+	result.read = len(text) - len(input.rest)
+	result.sawEnd = input.sawEnd
+	return result
 }
 
-// splitDocuments returns the tokens of the documents that are not empty.
-func splitDocuments(tokens token.Tokens) []token.Tokens {
-	documents := []token.Tokens{nil}
-	for _, t := range tokens {
-		if t.Type == token.DocumentHeaderType || t.Type == token.DocumentEndType {
-			documents = append(documents, nil)
-		} else {
-			documents[len(documents)-1] = append(documents[len(documents)-1], t)
-		}
+// moveUp takes the empty first line out of the line numbers of a tree.
+func moveUp(n *yaml.Node) {
+	n.Line--
+	for _, child := range n.Content {
+		moveUp(child)
 	}
-	return slices.DeleteFunc(documents, func(d token.Tokens) bool { return len(d) == 0 || d[0].Type == token.DirectiveType })
 }
 
-// parse builds the tree twice: first with the limit of depth, then with the library, which keeps anchors.
-func (d *decoder) parse(document token.Tokens) (ast.Node, error) {
-	grouped, err := parser.CreateGroupedTokens(document)
-	if err != nil {
-		return nil, err
+// lineReader returns at most one line at a time, which shows how far the library has come.
+type lineReader struct {
+	rest   string
+	sawEnd bool
+}
+
+func (r *lineReader) Read(p []byte) (int, error) {
+	if r.rest == "" {
+		r.sawEnd = true
+		return 0, io.EOF
 	}
-	for _, group := range grouped {
-		if _, err := d.tree(group.Group.Tokens); err != nil {
-			return nil, err
-		}
+	part := r.rest[:min(len(p), len(r.rest))]
+	if end := strings.IndexByte(part, '\n'); end >= 0 {
+		part = part[:end+1]
 	}
-	file, err := parser.Parse(document, 0)
-	if err != nil {
-		return nil, err
-	}
-	return file.Docs[0].Body, nil
+	r.rest = r.rest[len(part):]
+	return copy(p, part), nil
 }

@@ -18,12 +18,12 @@ func numbered(format string, n int) string {
 }
 
 func TestLimits(t *testing.T) {
-	files := []string{"", "t: |\n a" + strings.Repeat("\n", 2*maxRepeats)}
+	files := []string{"", "s: " + strings.Repeat("[", maxDepth+1) + strings.Repeat("]", maxDepth+1)}
 	for i := range maxDepth + 1 {
 		files[0] += strings.Repeat(" ", i) + "s:\n"
 	}
-	for _, part := range []string{"[", "{s: ", "[{s: ", "[s: ", "- ", "!!x ", "&a\n ", "<", "a\t", "\n---\na"} {
-		files = append(files, "s:\n "+strings.Repeat(part, 2*maxRepeats)+"x")
+	for _, part := range []string{"[", "{s: ", "[{s: ", "[s: ", "- "} {
+		files = append(files, "s:\n "+strings.Repeat(part, 20_000)+"x")
 	}
 	for _, file := range files {
 		if _, err := Decode("f", []byte(file), &nested{}); !errors.Is(err, inputfile.ErrLimit) {
@@ -47,6 +47,13 @@ func TestOtherFilesAreRefusedByTheirStart(t *testing.T) {
 		if err == nil || strings.Count(err.Error(), "\n") > inputfile.MaxMistakes {
 			t.Errorf("%q: expected a limited list of mistakes, found %.200v", line, err)
 		}
+	}
+}
+
+func TestOtherJSONIsRefusedByItsStart(t *testing.T) {
+	err := CheckPrefix("f", []byte(`{"checks":[`+numbered(`{"id":"a, %d"},`, 2000)+`{"id":"a, b`), &nested{})
+	if err == nil || !strings.Contains(err.Error(), `found "checks"`) {
+		t.Errorf("found %v", err)
 	}
 }
 

@@ -4,7 +4,6 @@ package yamlfile
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"reflect"
 	"regexp"
@@ -12,10 +11,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/goccy/go-yaml"
-	"github.com/goccy/go-yaml/ast"
-	"github.com/goccy/go-yaml/parser"
-	"github.com/goccy/go-yaml/token"
+	"go.yaml.in/yaml/v3"
 
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
@@ -24,8 +20,9 @@ import (
 const MaxSize = 4 * inputfile.MiB
 
 const (
-	maxDepth   = 100
-	maxRepeats = 10_000
+	maxDepth = 100
+	// mostDocuments is one more than a file may have.
+	mostDocuments = 2
 )
 
 // Positions has the line numbers of list items.
@@ -49,7 +46,7 @@ func (p Positions) Of(path string) string {
 // The error has a line for each mistake, in the order of the file. The tree of a file needs many times its size, so a large file is
 // refused as soon as one of its prefixes has mistakes.
 func Decode(name string, b []byte, into any) (Positions, error) {
-	for _, n := range prefixes(b) {
+	for n := range inputfile.Prefixes(len(b)) {
 		if err := CheckPrefix(name, b[:n], into); err != nil {
 			return Positions{}, err
 		}
@@ -59,56 +56,22 @@ func Decode(name string, b []byte, into any) (Positions, error) {
 		return Positions{}, err
 	}
 	d := newDecoder(name, text)
-	return d.positions, d.decodeFile(reflect.ValueOf(into).Elem())
-}
-
-// prefixes adds the first place that looks like deep nesting to the usual prefixes: there, every byte would be a token. It is only
-// a guess, because it knows nothing of quotes.
-func prefixes(b []byte) []int {
-	lengths := slices.Collect(inputfile.Prefixes(len(b)))
-	brackets, dashes := 0, 0
-	for i, c := range b {
-		switch c {
-		case '[', '{':
-			brackets++
-		case ']', '}':
-			brackets = max(0, brackets-1)
-		case '-':
-			dashes++
-		case ' ':
-		default:
-			dashes = 0
-		}
-		if brackets+dashes > maxRepeats {
-			lengths = append(lengths, i)
-			break
-		}
-	}
-	slices.Sort(lengths)
-	return lengths
-}
-
-// CheckPrefix returns the mistakes that every file with this prefix has. It uses only the type of into.
-func CheckPrefix(name string, prefix []byte, into any) error {
-	text, err := prefixText(name, prefix)
+	documents, err := d.documents(mostDocuments)
 	if err != nil {
-		return err
+		return Positions{}, err
 	}
-	d := newDecoder(name, text)
-	d.prefix = true
-	return d.decodeFile(reflect.New(reflect.TypeOf(into).Elem()).Elem())
+	return d.positions, d.decodeDocuments(documents, reflect.ValueOf(into).Elem())
 }
 
-func (d *decoder) decodeFile(v reflect.Value) error {
-	root, err := d.document()
-	if err != nil || root == nil && d.prefix {
-		return err
-	}
-	if root == nil {
+func (d *decoder) decodeDocuments(documents []*yaml.Node, v reflect.Value) error {
+	switch {
+	case len(documents) == 0:
 		keys := strings.Join(namesOf(fieldsOf(v.Type())), ", ")
 		return d.errorAt(1, "expected some of the keys %s, found an empty file: add one, or write {} for none", keys)
+	case len(documents) > 1:
+		return d.errorAt(documents[1].Line, "expected one document, found a second one after ---: put it into another file")
 	}
-	d.decode(root, "", v)
+	d.decode(documents[0].Content[0], "", v)
 	slices.SortStableFunc(d.mistakes, func(a, b mistake) int {
 		return cmp.Or(cmp.Compare(a.line, b.line), cmp.Compare(a.text, b.text))
 	})
@@ -119,48 +82,8 @@ func (d *decoder) decodeFile(v reflect.Value) error {
 	return inputfile.Join(all)
 }
 
-// document returns the only document, or nil for an empty file.
-func (d *decoder) document() (root ast.Node, err error) {
-	tokens, err := d.tokens()
-	if err != nil {
-		return nil, err
-	}
-	documents, err := parser.CreateGroupedTokens(tokens)
-	if y, ok := errors.AsType[yaml.Error](err); ok && y.GetToken() != nil {
-		return nil, d.syntaxError(y.GetToken().Position.Line, y.GetMessage())
-	} else if err != nil {
-		return nil, d.syntaxError(1, strings.Join(strings.Fields(err.Error()), " "))
-	}
-	for _, document := range documents {
-		line := document.Line()
-		body := slices.DeleteFunc(document.Group.Tokens, func(t *parser.Token) bool {
-			return t.Type() == token.DocumentHeaderType || t.Type() == token.DocumentEndType
-		})
-		if len(body) == 0 {
-			continue
-		}
-		if body[0].Type() == token.DirectiveType {
-			if !isValidDirective(tokens[slices.Index(tokens, body[0].RawToken()):]) {
-				return nil, d.syntaxError(line, "the line is not a directive such as %YAML 1.2")
-			}
-			continue
-		}
-		if root != nil {
-			return nil, d.errorAt(line, "expected one document, found a second one after ---: put it into another file")
-		}
-		if root, err = d.tree(body); err != nil {
-			return nil, err
-		}
-	}
-	return root, nil
-}
-
-func (d *decoder) syntaxError(line int, message string) error {
-	return d.errorAt(line, "expected YAML, found a mistake: %.200s", message)
-}
-
-func (d *decoder) errorAt(line int, format string, args ...any) error {
-	return fmt.Errorf("%s:%d: %w%s", d.positions.file, line, fmt.Errorf(format, args...), d.hint(line))
+func (s *source) errorAt(line int, format string, args ...any) error {
+	return fmt.Errorf("%s:%d: %w%s", s.name, line, fmt.Errorf(format, args...), s.hint(line))
 }
 
 // lookalike matches the start of a line up to the value. It includes spaces and colons that only look like those of YAML,
@@ -168,14 +91,14 @@ func (d *decoder) errorAt(line int, format string, args ...any) error {
 var lookalike = regexp.MustCompile(`^[\s\p{Zs}]*(?:-[\s\p{Zs}]+)*(?:["']?[\w.-]+["']?(?::\p{Zs}|：))?`)
 
 // hint explains a mistake that is caused by invisible differences between characters.
-func (d *decoder) hint(line int) string {
-	if d.lines == nil {
-		d.lines = strings.Split(d.text, "\n")
+func (s *source) hint(line int) string {
+	if s.lines == nil {
+		s.lines = strings.Split(s.text, "\n")
 	}
-	if line < 1 || line > len(d.lines) {
+	if line < 1 || line > len(s.lines) {
 		return ""
 	}
-	start := lookalike.FindString(fmt.Sprintf("%.1000s", d.lines[line-1]))
+	start := lookalike.FindString(fmt.Sprintf("%.1000s", s.lines[line-1]))
 	indent := start[:len(start)-len(strings.TrimLeft(start, " \t"))]
 	for _, r := range start {
 		switch {

@@ -69,13 +69,13 @@ func TestMistakes(t *testing.T) {
 		{"name: a\ntext:\n  server:\n    port: 1\n", "f:3: text: expected a text, found keys with values: write | after the key, so that the indented lines below it are the text"},
 		{"name: a\ntext: [b]\n", "f:2: text: expected a text, found a list: put it in quotes"},
 		{"name: a\ntext:\n", `f:2: text: expected a text, found nothing: write it, or "" for an empty one`},
-		{"name: a\ntexts:\n  <<: *b\n", "f:3: texts: expected a key, found << to merge others: write the keys out here"},
+		{"name: a\ntexts:\n  <<: {a: b}\n", "f:3: texts: expected a key, found << to merge others: write the keys out here"},
 		{"name: &a b\n", "f:1: name: expected a value, found an anchor or a reference to one: write the value out"},
 		{"name:\u00a0a\ncount: 1\n", "(the line has U+00A0 in place of a space, which looks like one: type a space)"},
 		{"name: a\nitems:\n  - id:\u3000a\n", "(the line has U+3000 in place of a space"},
-		{"name: a\nitems:\n\u00a0 - id: a\n    ix: b\n", "f:3: expected YAML, found a mistake: mapping value is not allowed in this context (the line has U+00A0"},
+		{"name: a\nitems:\n\u00a0 - id: a\n    ix: b\n", "f:3: expected YAML, found a mistake: the line is indented too far"},
 		{"name：a\ncount: 1\n", "(the colon after the key is the full-width one, U+FF1A: type an ASCII colon and a space)"},
-		{"name: a\nitems:\n\t- id: a\n", "f:3: expected YAML, found a mistake: found character '\t' that cannot start any token (the line is indented by a tab: use spaces)"},
+		{"name: a\nitems:\n\t- id: a\n", "f:3: expected YAML, found a mistake: a value cannot begin with a tab, @, ` or %: put it in quotes (the line is indented by a tab: use spaces)"},
 		{"count: x\ntitle: a\n", "f:1: count: expected a whole number, found the text \"x\"\nf:1: expected the key \"name\", found none: add it\nf:2: expected one of the keys"},
 	} {
 		var s sample
