@@ -2,123 +2,102 @@ package compare
 
 import (
 	"math"
-	"slices"
-
-	"github.com/aclements/go-moremath/stats"
 
 	"github.com/nacos-tck/nacos-tck/bench/result"
 )
 
-// A virtual machine is faster in some seconds than in others, and so in some tests. The load generator shows that: its CPU time
-// follows the speed of the processors, and the delay of its requests the time that a sleeping thread needs to wake up. How much a
-// figure of the server depends on these is estimated within the tests, and then taken out of their difference (analysis of covariance).
+// A virtual machine is faster in some seconds than in others, and so in some tests than in others. The load generator shows that,
+// because its work is always the same. Its CPU time follows the speed of the processors, and the delay of its requests follows
+// the time that a sleeping thread needs to wake up. These two are the indicators of the machine.
+//
+// The slices within each test show how strongly a figure of the server follows an indicator. That effect is then taken out of the
+// difference between the tests. This method is known as analysis of covariance.
 
-var sendDelay = definition{kind: median, value: func(i interval) float64 { return i.Response.Mean - i.Service.Mean }}
+// sendDelay is the indicator for latencies, and for the CPU time of the load generator.
+var sendDelay = definition{kind: median, value: interval.sendDelayMs}
 
-// leastExplained is the part of the variance within the tests that the machine must explain. With less, the slope is too low.
-const leastExplained = 0.6
-
-// maxGeneratorChange is by how much the CPU time of the load generator may differ, unless its delays show that the machine is the cause.
+// maxGeneratorChange is the fraction by which the CPU time of the load generator may differ, unless its delays show that the
+// machine is the cause.
 const maxGeneratorChange = 0.15
 
-// generatorDoubt returns why the CPU time of the load generator allows no verdict, empty if it does.
-func (t trial) generatorDoubt() string {
-	f, known := t.figure(generatorCPU)
-	if !known {
+// doubtAboutMachine returns why the CPU time of the load generator allows no verdict, or "" if it allows one.
+func (t trial) doubtAboutMachine() string {
+	generator, known := t.compareFigure(generatorCPU)
+	if !known || !t.generatorChangedTooMuch(generator) {
 		return ""
 	}
-	tooLarge := math.Abs(f.judged().Change()) > maxGeneratorChange
-	if math.Abs(f.Change()) > maxGeneratorChange {
-		_, effectKnown := t.onEqualMachine(definition{kind: relativeCPU})
-		tooLarge = tooLarge || !effectKnown || math.Abs(math.Log1p(f.Change())) > math.Log(noise[cpu][separate])
-	}
-	if !tooLarge {
-		return ""
-	}
-	doubt := "the load generator itself needed " + percent(f.Change()) + " CPU time per request"
-	if f.adjusted != nil {
-		doubt += " (" + percent(f.judged().Change()) + " after allowing for its delays)"
+	doubt := "the load generator itself needed " + formatChange(generator.Change()) + " CPU time per request"
+	if generator.logChangeOnEqualMachine != nil {
+		doubt += " (" + formatChange(generator.onEqualMachine().Change()) + " after allowing for its delays)"
 	}
 	return doubt + ": the machine was not equally fast, or the answers differ"
 }
 
-// onEqualMachine returns the change of a figure as if the machine had been equally fast in two separate tests, and whether that is known.
-func (t trial) onEqualMachine(d definition) (change estimate, known bool) {
-	// A server can slow the load generator down by taking its processors. That must not excuse it, so its CPU time has to be judged too.
-	if t.design != separate || !hasLocalCost(t.before[0]) || !hasLocalCost(t.after[0]) {
+func (t trial) generatorChangedTooMuch(generator Figure) bool {
+	unexplainedChange := generator.onEqualMachine().Change()
+	if math.Abs(unexplainedChange) > maxGeneratorChange {
+		return true
+	}
+	if math.Abs(generator.Change()) > maxGeneratorChange {
+		// The machine explains the change. That helps only if its effect on the server is known too, and only as far as the speed
+		// of a machine usually varies.
+		_, effectOnServerIsKnown := t.logChangeOnEqualMachine(relativeServerCPU)
+		usualFactor := tolerances[separate].noiseFactors[cpu]
+		unusuallyLarge := math.Abs(math.Log1p(generator.Change())) > math.Log(usualFactor)
+		return !effectOnServerIsKnown || unusuallyLarge
+	}
+	return false
+}
+
+// logChangeOnEqualMachine estimates log(new/old) of a figure as if the machine had been equally fast in two separate tests.
+func (t trial) logChangeOnEqualMachine(d definition) (logChange estimate, known bool) {
+	if t.design != separate {
 		return estimate{}, false
 	}
-	// the largest distance between the tests that is allowed for
-	machine := sendDelay
-	farthest := math.Inf(1)
+	// A server can slow the load generator down by taking its processors. That must not excuse the server, so the machine is
+	// allowed for only where the CPU time of the server is judged too.
+	if !hasLocalCPUTime(t.before[0]) || !hasLocalCPUTime(t.after[0]) {
+		return estimate{}, false
+	}
+	unlimited := math.Inf(1)
 	switch d.kind {
 	case relativeCPU:
-		d = serverCPU
-		machine = generatorCPU
-	case control: // the CPU time of the load generator
+		// The plain ratio assumes that both CPU times follow the machine equally. The fitted slope replaces that assumption.
+		return t.logChangeAtEqualIndicator(serverCPU, generatorCPU, unlimited)
+	case control:
+		return t.logChangeAtEqualIndicator(d, sendDelay, unlimited)
 	case median:
-		// Requests are also delayed while a slow server keeps all workers busy. The lateness does not include that.
-		farthest = math.Log(max(1, divide(t.after[0].Generator.Lateness.Mean, t.before[0].Generator.Lateness.Mean)))
+		// Requests are also delayed while a slow server keeps all workers busy. The lateness of the load generator does not
+		// include that wait, so the machine is blamed for no more than the lateness has grown.
+		latenessFactor := divideOrZero(t.after[0].Generator.Lateness.Mean, t.before[0].Generator.Lateness.Mean)
+		return t.logChangeAtEqualIndicator(d, sendDelay, math.Log(max(1, latenessFactor)))
 	default:
 		return estimate{}, false
 	}
-	before := newPoints(t.parts(machine, t.before), t.parts(d, t.before))
-	after := newPoints(t.parts(machine, t.after), t.parts(d, t.after))
+}
+
+// hasLocalCPUTime reports whether the server was measured, and shared its processors with the load generator.
+func hasLocalCPUTime(run *result.Run) bool {
+	return run.Server != nil && !run.Server.Remote && run.Server.CPU > 0
+}
+
+// logChangeAtEqualIndicator estimates log(new/old) of a figure without the effect of an indicator of the machine. Of a rise of
+// the indicator's logarithm, at most maxExcusedRise is put down to the machine.
+func (t trial) logChangeAtEqualIndicator(figure, indicator definition, maxExcusedRise float64) (logChange estimate, known bool) {
+	before := newScatter(t.logsOfSlices(indicator, t.before), t.logsOfSlices(figure, t.before))
+	after := newScatter(t.logsOfSlices(indicator, t.after), t.logsOfSlices(figure, t.after))
 	slope, known := commonSlope(before, after)
 	if !known {
 		return estimate{}, false
 	}
-	distance := stats.Mean(after.x) - stats.Mean(before.x)
-	change = trimmed(after.without(slope.mean)).minus(trimmed(before.without(slope.mean)))
-	change.mean += slope.mean * max(0, distance-farthest)
-	change.variance += slope.variance * distance * distance
-	return change, true
-}
+	oldMean := trimmedMean(before.withoutEffectOfX(slope.mean))
+	newMean := trimmedMean(after.withoutEffectOfX(slope.mean))
+	logChange = newMean.minus(oldMean)
 
-func hasLocalCost(r *result.Run) bool { return r.Server != nil && !r.Server.Remote && r.Server.CPU > 0 }
-
-// points have the logarithms of a figure of the machine (x) and of the server (y) in the parts of a test.
-type points struct{ x, y []float64 }
-
-// newPoints leaves out the parts that lack one of the figures.
-func newPoints(x, y []float64) (p points) {
-	for i := range x {
-		if isFinite(x[i]) && isFinite(y[i]) {
-			p.x = append(p.x, x[i])
-			p.y = append(p.y, y[i])
-		}
-	}
-	return p
-}
-
-// without returns y without the share of x.
-func (p points) without(slope float64) []float64 {
-	rest := slices.Clone(p.y)
-	for i, x := range p.x {
-		rest[i] -= slope * x
-	}
-	return rest
-}
-
-// commonSlope fits parallel lines to the tests, and reports whether they explain enough. No figure grows faster than the machine slows down.
-func commonSlope(tests ...points) (slope estimate, known bool) {
-	var xx, xy, yy float64
-	freedom := -1.0
-	for _, p := range tests {
-		if len(p.x) < 2*fewestParts {
-			return estimate{}, false
-		}
-		meanX := stats.Mean(p.x)
-		meanY := stats.Mean(p.y)
-		for i := range p.x {
-			x, y := p.x[i]-meanX, p.y[i]-meanY
-			xx = xx + x*x
-			xy = xy + x*y
-			yy = yy + y*y
-		}
-		freedom += float64(len(p.x) - 1)
-	}
-	explained := xy * xy / xx
-	slope = estimate{mean: min(xy/xx, 1), variance: max(0, yy-explained) / freedom / xx, freedom: freedom}
-	return slope, xy > 0 && explained > leastExplained*yy
+	// That has taken out the effect of the whole rise. Put back what the machine does not excuse.
+	rise := after.meanX() - before.meanX()
+	logChange.mean += slope.mean * max(0, rise-maxExcusedRise)
+	// An error of the slope matters more, the further the indicator has moved.
+	logChange.variance += slope.variance * rise * rise
+	return logChange, true
 }

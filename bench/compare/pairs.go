@@ -2,12 +2,14 @@ package compare
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
-	"github.com/nacos-tck/nacos-tck/bench/audit"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 )
+
+// minPairedChange is the smallest difference between two servers that counts, as a fraction. Smaller ones can come from the
+// layout of their memory.
+const minPairedChange = 0.02
 
 // Pairs compares two servers that were tested in turns.
 type Pairs struct {
@@ -22,105 +24,111 @@ type Pairs struct {
 	Thresholds []result.Threshold
 }
 
-// Ratio is the relation of a figure of the second server to that of the first one. Smaller is better.
+// Ratio is a figure of the second server divided by that of the first one. Smaller is better.
 type Ratio struct {
 	Name string
 	// Median is the typical ratio of all turns. Low and High are its 95 % confidence interval.
 	Median, Low, High float64
 	Control           bool
 
+	// outcome is empty for a Ratio that another package has made.
 	outcome Outcome
 }
-
-// least is the smallest difference between two servers that counts: smaller ones can come from the order of their memory.
-const least = 0.02
 
 // Outcome is the result of comparing the second server with the first one.
 func (r Ratio) Outcome() Outcome {
 	switch {
 	case r.outcome != "":
 		return r.outcome
-	case r.Low > 1 && r.Median > 1+least:
+	case r.Low > 1 && r.Median > 1+minPairedChange:
 		return Worse
-	case r.High < 1 && r.Median < 1-least:
+	case r.High < 1 && r.Median < 1-minPairedChange:
 		return Better
+	default:
+		return Same
 	}
-	return Same
 }
 
 // InTurns compares the results of two servers, with one pair of results for each turn.
-func InTurns(a, b []*result.Run) Pairs { return InTurnsWithin(a, b, 0) }
+func InTurns(first, second []*result.Run) Pairs { return InTurnsWithin(first, second, 0) }
 
-// InTurnsWithin is InTurns for a second server that may be worse by a part of the first one's values. With 0, it is worse from 2 %,
-// and DefaultMax must be ruled out.
-func InTurnsWithin(a, b []*result.Run, most float64) Pairs {
-	n := min(len(a), len(b))
-	doubts := incomplete("first", a)
-	skipped, fits := warmUp(a[:n])
-	if !fits {
+// InTurnsWithin is InTurns for a second server that may be worse by maxRegression, a fraction of the first one's values. With 0,
+// it is worse from 2 %, and DefaultMax must be ruled out.
+func InTurnsWithin(first, second []*result.Run, maxRegression float64) Pairs {
+	turns := min(len(first), len(second))
+	doubts := doubtsAboutTurns("first", first)
+	warmUpTurns, warmedUp := countWarmUpTurns(first[:turns])
+	if !warmedUp {
 		doubts = append(doubts, crowdedDoubt)
 	}
 	t := trial{
-		design: paired, before: a[skipped:n], after: b[skipped:n], least: cmp.Or(most, least), most: cmp.Or(most, DefaultMax),
-		disturbed: len(doubts) > 0, compiles: skipped > 0,
+		design:        paired,
+		before:        first[warmUpTurns:turns],
+		after:         second[warmUpTurns:turns],
+		minChange:     cmp.Or(maxRegression, minPairedChange),
+		maxRegression: cmp.Or(maxRegression, DefaultMax),
+		disturbed:     len(doubts) > 0,
+		warmUpLeftOut: warmUpTurns > 0,
 	}
-	c := t.compare(append(doubts, incomplete("second", b)...))
-	c.skippedTurns = skipped
-	p := Pairs{Turns: n, Doubts: c.Doubts, Comparison: c}
-	for _, f := range c.Figures {
-		p.Ratios = append(p.Ratios, Ratio{
-			Name: f.Name, Median: 1 + f.Change(), Low: 1 + f.Low, High: 1 + f.High, Control: f.Control, outcome: f.Outcome(t.least),
+	// These doubts do not count as a disturbance, because the failures of the second server must not excuse it.
+	doubts = append(doubts, doubtsAboutTurns("second", second)...)
+	comparison := t.compare(doubts)
+	comparison.warmUpTurns = warmUpTurns
+
+	pairs := Pairs{Turns: turns, Doubts: comparison.Doubts, Comparison: comparison}
+	for _, f := range comparison.Figures {
+		pairs.Ratios = append(pairs.Ratios, Ratio{
+			Name:    f.Name,
+			Median:  1 + f.Change(),
+			Low:     1 + f.Low,
+			High:    1 + f.High,
+			Control: f.Control,
+			outcome: f.Outcome(t.minChange),
 		})
 	}
-	return p
+	return pairs
 }
+
+// Each look at a running test gives chance another try. So the looks are rare, and ending early needs a clearer result than the
+// final verdict does.
+const (
+	minTurns          = 40
+	turnsBetweenLooks = 20
+	// earlySignificanceLevel is for ending with Worse.
+	earlySignificanceLevel = significanceLevel / 10
+	// earlyFractionOfAllowedChange is for ending with Same: the confidence interval must lie within this fraction.
+	earlyFractionOfAllowedChange = 0.7
+)
 
 // Enough reports whether a test without a fixed length can end after these turns.
-func Enough(a, b []*result.Run) bool { return EnoughWithin(a, b, 0) }
+func Enough(first, second []*result.Run) bool { return EnoughWithin(first, second, 0) }
 
 // EnoughWithin is Enough for InTurnsWithin.
-func EnoughWithin(a, b []*result.Run, most float64) bool {
-	const fewest, step = 40, 20
-	if len(a)%step != 0 {
+func EnoughWithin(first, second []*result.Run, maxRegression float64) bool {
+	if len(first)%turnsBetweenLooks != 0 {
 		return false
 	}
-	if skipped, fits := warmUp(a); !fits || len(a)-skipped < fewest {
+	warmUpTurns, warmedUp := countWarmUpTurns(first)
+	if !warmedUp || len(first)-warmUpTurns < minTurns {
 		return false
 	}
-	// Asking again and again gives chance more than one try, so ending early needs a margin.
-	c := InTurnsWithin(a, b, most).Comparison
-	if c.Outcome() == Worse {
-		return slices.ContainsFunc(c.Figures, func(f Figure) bool { return f.Verdict == Worse && f.P < alpha/10 })
+	comparison := InTurnsWithin(first, second, maxRegression).Comparison
+	if comparison.Outcome() == Worse {
+		return slices.ContainsFunc(comparison.Figures, Figure.isWorseWithMargin)
 	}
-	return !slices.ContainsFunc(c.Figures, func(f Figure) bool {
-		return f.isOpen() || f.growing || f.main && f.Verdict == Same && max(f.High, -f.Low) > 0.7*f.allowed
-	})
+	return !slices.ContainsFunc(comparison.Figures, Figure.needsMoreTurns)
 }
 
-// incomplete returns a doubt about a server that did not do the work: errors are often cheaper than answers.
-func incomplete(server string, turns []*result.Run) []string {
-	if len(turns) == 0 {
-		return nil
+func (f Figure) isWorseWithMargin() bool { return f.Verdict == Worse && f.P < earlySignificanceLevel }
+
+func (f Figure) needsMoreTurns() bool {
+	if f.preventsPass() || f.stillGrowing {
+		return true
 	}
-	for _, o := range append([]result.Operation{{}}, turns[0].Operations...) {
-		var all result.Counts
-		for _, r := range turns {
-			all.Add(whole(r, o.Name).Counts)
-		}
-		if missing := all.Due() - all.OK; audit.TooManyFailed(result.Counts{OK: all.OK, Failed: missing}) {
-			return []string{fmt.Sprintf("%d of %d requests to the %s server failed or were dropped (%s)",
-				missing, all.Due(), server, cmp.Or(o.Name, "all operations"))}
-		}
+	if f.main && f.Verdict == Same {
+		// The lower end counts too, so that the test does not end just before it would show an improvement.
+		largestPossibleChange := max(f.High, -f.Low)
+		return largestPossibleChange > earlyFractionOfAllowedChange*f.allowedChange
 	}
-	var sum result.Run
-	for _, r := range turns {
-		sum.Total.Add(r.Total.Counts)
-		sum.Unanswered = sum.Unanswered + r.Unanswered
-		sum.ReadBack = result.AddReadBack(sum.ReadBack, r.ReadBack...)
-	}
-	var doubts []string
-	for _, reason := range audit.WrongAnswers(&sum) {
-		doubts = append(doubts, fmt.Sprintf("the %s server: %s", server, reason))
-	}
-	return doubts
+	return false
 }
