@@ -30,7 +30,9 @@ const LongestPair = 5 * time.Minute
 // With 0 turns, the test ends as soon as the result is clear, which takes longer on a noisy machine.
 func Pair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (compare.Pairs, error) {
 	o.Timeout = cmp.Or(o.Timeout, o.Scenario.RequestTimeout, DefaultTimeout)
-	for _, o.Source = range []fixtures.Source{a, b} {
+	// Both servers get only the operations that both have.
+	for _, source := range []fixtures.Source{a, b} {
+		o.Source = source
 		o.leaveOut()
 	}
 	turn := *o.Scenario
@@ -58,12 +60,16 @@ func Pair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (comp
 			return compare.Pairs{}, fmt.Errorf("%s: %w", source.Target().Name, err)
 		}
 	}
-	first, second := sides[0], sides[1]
+	first := sides[0]
+	second := sides[1]
 	err := runTurns(ctx, sides, turns, untilClear)
 	pairs := compare.InTurnsWithin(first.runs, second.runs, o.Max)
-	// A second server that stops answering is worse. Nothing else can be said after an early end.
-	if err != nil && (ctx.Err() != nil || first.silent || !second.silent || pairs.Comparison.Outcome() != compare.Worse) {
-		return compare.Pairs{}, err
+	if err != nil {
+		// A second server that stops answering is worse. Nothing else can be said after an early end.
+		onlySecondFellSilent := ctx.Err() == nil && second.silent && !first.silent
+		if !onlySecondFellSilent || pairs.Comparison.Outcome() != compare.Worse {
+			return compare.Pairs{}, err
+		}
 	}
 	pairs.Thresholds = second.thresholds()
 	return pairs, nil

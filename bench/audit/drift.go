@@ -5,8 +5,11 @@ import "github.com/nacos-tck/nacos-tck/bench/result"
 // Drift returns how the figures of a long run change per hour, nil for one of less than ten minutes. The first fifth is left out,
 // in which heaps and caches fill.
 func Drift(seconds []result.Second) *result.Drift {
-	const enoughIntervals, enoughSeconds = 10, 599 // the last request is due shortly before the end
-	if n := len(seconds); n < enoughIntervals || seconds[n-1].End < enoughSeconds {
+	const (
+		minIntervals = 10
+		minSeconds   = 599 // the last request is due shortly before the end
+	)
+	if len(seconds) < minIntervals || seconds[len(seconds)-1].End < minSeconds {
 		return nil
 	}
 	seconds = seconds[len(seconds)/5:]
@@ -19,13 +22,16 @@ func Drift(seconds []result.Second) *result.Drift {
 
 // perHour returns the median of the slopes between pairs of known values (Theil and Sen), which garbage collections change little.
 func perHour(seconds []result.Second, value func(result.Second) float64) float64 {
-	const points = 300
+	const maxPoints = 300 // roughly; the number of pairs grows with its square
 	var slopes []float64
-	step := max(1, len(seconds)/points)
+	step := max(1, len(seconds)/maxPoints)
 	for i := 0; i < len(seconds); i += step {
 		for j := i + step; j < len(seconds); j += step {
-			if a, b := seconds[i], seconds[j]; value(a) > 0 && value(b) > 0 && b.End > a.End {
-				slopes = append(slopes, (value(b)-value(a))/(b.End-a.End))
+			earlier := seconds[i]
+			later := seconds[j]
+			bothKnown := value(earlier) > 0 && value(later) > 0
+			if bothKnown && later.End > earlier.End {
+				slopes = append(slopes, (value(later)-value(earlier))/(later.End-earlier.End))
 			}
 		}
 	}

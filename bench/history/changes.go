@@ -10,59 +10,67 @@ import (
 )
 
 const (
-	// alpha is the largest probability that values of an unchanged server look like a change.
-	alpha = 0.005
-	// shortest is the smallest number of values on each side of a change, so that a single bad result is none.
-	shortest = 3
-	// longest is the number of earlier values that are considered.
-	longest = 40
+	// significanceLevel is the largest probability that values of an unchanged server look like a change.
+	significanceLevel = 0.005
+	// minValuesPerSide is the number of values that must lie on each side of a change, so that a single bad result is none.
+	minValuesPerSide = 3
+	// maxEarlierValues is the number of earlier values that are considered.
+	maxEarlierValues = 40
 	// Enough is the number of results from which on a change can be found.
 	Enough = 15
 )
 
-// changes returns the places of the first values after a change. Like a reader who looks at the history after each new result, it
-// searches among the values since the last change: so it also finds one that was undone later.
-func changes(values []float64) []int {
-	var found []int
+// changePoints returns the index of the first value after each change. Like a reader who looks at the history after each new
+// result, it searches among the values since the last change. So it also finds a change that was undone later.
+func changePoints(values []float64) []int {
+	var points []int
 	start := 0
 	for end := range len(values) + 1 {
-		start = max(start, end-longest)
-		if at := change(values[start:end]); at > 0 {
-			start += at
-			found = append(found, start)
+		start = max(start, end-maxEarlierValues)
+		if offset, found := changePoint(values[start:end]); found {
+			start += offset
+			points = append(points, start)
 		}
 	}
-	return found
+	return points
 }
 
-// change returns the place of a change, 0 for none: where both parts vary least around their medians.
-func change(values []float64) int {
-	least := math.Inf(1)
-	place := 0
-	places := 0
-	for at := shortest; at <= len(values)-shortest; at++ {
-		places++
-		if d := deviation(values[:at]) + deviation(values[at:]); d < least {
-			least = d
-			place = at
+// changePoint returns the index of the first value after a change, if the values have one that is significant and large enough.
+func changePoint(values []float64) (index int, found bool) {
+	candidates := len(values) - 2*minValuesPerSide + 1
+	if candidates < 1 {
+		return 0, false
+	}
+	index = bestSplit(values)
+	before := values[:index]
+	after := values[index:]
+	// The best of several candidates looks more significant than it is, so its p-value gets Bonferroni's correction.
+	p := benchmath.AssumeNothing.Compare(sample(before), sample(after)).P * float64(candidates)
+	change := median(after)/median(before) - 1
+	if p >= significanceLevel || math.Abs(change) < compare.DefaultChange {
+		return 0, false
+	}
+	return index, true
+}
+
+// bestSplit returns the index that splits the values so that both sides vary least around their medians.
+func bestSplit(values []float64) int {
+	best := minValuesPerSide
+	lowestDeviation := math.Inf(1)
+	for index := minValuesPerSide; index <= len(values)-minValuesPerSide; index++ {
+		total := deviation(values[:index]) + deviation(values[index:])
+		if total < lowestDeviation {
+			best = index
+			lowestDeviation = total
 		}
 	}
-	if places == 0 {
-		return 0
-	}
-	before := values[:place]
-	after := values[place:]
-	// The best of several places looks more probable than it is.
-	p := benchmath.AssumeNothing.Compare(sample(before), sample(after)).P * float64(places)
-	if p >= alpha || math.Abs(median(after)/median(before)-1) < compare.DefaultChange {
-		return 0
-	}
-	return place
+	return best
 }
 
 // deviation returns the sum of the distances from the median.
 func deviation(values []float64) (sum float64) {
 	sorted := slices.Sorted(slices.Values(values))
+	// The median lies between the i-th lowest and the i-th highest value, so their two distances add up to their difference.
 	for i := range len(sorted) / 2 {
 		sum += sorted[len(sorted)-1-i] - sorted[i]
 	}

@@ -22,7 +22,7 @@ func TestNoAlarmWithoutChange(t *testing.T) {
 	const rounds = 100
 	random, alarms := rand.New(rand.NewPCG(1, 2)), 0
 	for range rounds {
-		alarms += len(changes(noise(random, 40, 1)))
+		alarms += len(changePoints(noise(random, 40, 1)))
 	}
 	if alarms > 1 {
 		t.Errorf("found %d changes in %d histories without one", alarms, rounds)
@@ -34,7 +34,7 @@ func TestSensitivity(t *testing.T) {
 	const rounds = 50
 	random, found := rand.New(rand.NewPCG(1, 2)), 0
 	for range rounds {
-		if len(changes(append(noise(random, 30, 1), noise(random, 8, 1.1)...))) == 1 {
+		if len(changePoints(append(noise(random, 30, 1), noise(random, 8, 1.1)...))) == 1 {
 			found++
 		}
 	}
@@ -61,7 +61,7 @@ func TestChanges(t *testing.T) {
 				values = append(values, level*(1+0.005*random.NormFloat64()))
 			}
 		}
-		if got := changes(values); !slices.Equal(got, c.want) {
+		if got := changePoints(values); !slices.Equal(got, c.want) {
 			t.Errorf("%v: expected changes at %v, found %v", c.levels, c.want, got)
 		}
 	}
@@ -77,7 +77,7 @@ func TestEnough(t *testing.T) {
 				values[i]++
 			}
 		}
-		if got := changes(values); len(got) != c.found {
+		if got := changePoints(values); len(got) != c.found {
 			t.Errorf("%d results: expected %d changes, found %v", c.count, c.found, got)
 		}
 	}

@@ -84,9 +84,11 @@ func readLines(path string) (runs []*result.Run, err error) {
 	}
 	defer file.Close()
 	lines := inputfile.NewTextReader(file)
-	for number, last := 1, false; !last; number++ {
+	atEnd := false
+	for number := 1; !atEnd; number++ {
 		line, err := inputfile.ReadLine(lines, maxFile, inputfile.CheckJSON)
-		if last = errors.Is(err, io.EOF); err != nil && !last {
+		atEnd = errors.Is(err, io.EOF) // the last line may lack its line break
+		if err != nil && !atEnd {
 			return nil, fmt.Errorf("%s:%d: cannot read the result of a load test: %w", path, number, err)
 		}
 		if len(bytes.TrimSpace(line)) == 0 {

@@ -148,12 +148,11 @@ func (s *Series) findingOf(c Change, figure Figure, acceptedUntil time.Time) Fin
 		Outcome: c.Outcome, Figure: figure.Name, Before: pointOf(c.Before), Since: pointOf(c.After), Index: slices.Index(s.Runs, c.After),
 		Old: c.Old, New: c.New, Doubts: c.Doubts,
 	}
-	switch c.Outcome {
-	case compare.Worse:
+	if c.Outcome == compare.Worse {
 		f.Undone = figure.Now <= c.Old*(1+compare.DefaultChange)
 		f.Accepted = !acceptedUntil.IsZero() && !c.After.Start.After(acceptedUntil)
-	case compare.Better:
-	default:
+	} else if c.Outcome != compare.Better {
+		// The values have shifted, but not beyond the noise, or the figure is only shown.
 		f.Outcome = Changed
 	}
 	return f
@@ -166,25 +165,44 @@ func (s *Series) failure() Finding {
 		Outcome: compare.Unresolved, Reason: strings.Join(first.Verdict.Reasons, "; "),
 		Before: pointOf(s.Runs[len(s.Runs)-1]), Since: pointOf(first), Index: len(s.Runs),
 	}
-	if compare.Series(s.Runs[max(0, len(s.Runs)-longest):], s.failing).Outcome() == compare.Worse {
+	latestValid := s.Runs[max(0, len(s.Runs)-maxEarlierValues):]
+	if compare.Series(latestValid, s.failing).Outcome() == compare.Worse {
 		f.Outcome = compare.Worse
 	}
 	return f
 }
 
+// judge sets the outcome. A regression counts even if there are doubts.
 func (s *Summary) judge() {
-	s.Outcome = compare.Unresolved
-	switch {
-	case slices.ContainsFunc(s.Findings, func(f Finding) bool { return f.Outcome == compare.Worse && !f.Undone && !f.Accepted }):
+	if slices.ContainsFunc(s.Findings, Finding.isOpenRegression) {
 		s.Outcome = compare.Worse
-	case slices.ContainsFunc(s.Findings, func(f Finding) bool { return f.Outcome == compare.Unresolved }):
-		s.Doubt = "the latest results are not valid"
-	case !slices.ContainsFunc(s.Figures, func(f Figure) bool { return !f.Control }):
-		s.Doubt = "the results have no figures of the server"
+		return
+	}
+	s.Doubt = s.findDoubt()
+	if s.Doubt != "" {
+		s.Outcome = compare.Unresolved
+		return
+	}
+	s.Outcome = compare.Same
+}
+
+func (f Finding) isOpenRegression() bool {
+	return f.Outcome == compare.Worse && !f.Undone && !f.Accepted
+}
+
+// findDoubt returns why a series without a regression does not show that the server is as fast as before, or "".
+func (s *Summary) findDoubt() string {
+	endsWithFailures := slices.ContainsFunc(s.Findings, func(f Finding) bool { return f.Outcome == compare.Unresolved })
+	hasFiguresOfServer := slices.ContainsFunc(s.Figures, func(f Figure) bool { return !f.Control })
+	switch {
+	case endsWithFailures:
+		return "the latest results are not valid"
+	case !hasFiguresOfServer:
+		return "the results have no figures of the server"
 	case len(s.Results) < Enough:
-		s.Doubt = fmt.Sprintf("%d results are needed to tell a change from chance", Enough)
+		return fmt.Sprintf("%d results are needed to tell a change from chance", Enough)
 	default:
-		s.Outcome = compare.Same
+		return ""
 	}
 }
 

@@ -81,11 +81,10 @@ func (s Summary) Lines() (lines []string) {
 			}
 		}
 	}
-	switch {
-	case len(lines) > 0:
-	case s.Doubt != "":
-		return []string{"Verdict: unknown: " + s.Doubt + "."}
-	default:
+	if len(lines) == 0 {
+		if s.Doubt != "" {
+			return []string{"Verdict: unknown: " + s.Doubt + "."}
+		}
 		lines = []string{"Verdict: no change that is clearly better or worse."}
 	}
 	return append(lines, others...)
@@ -93,9 +92,9 @@ func (s Summary) Lines() (lines []string) {
 
 // curve draws the last values with a character for each.
 func curve(values []float64) string {
-	const most = 40
+	const maxCharacters = 40
 	levels := []rune("▁▂▃▄▅▆▇█")
-	values = values[max(0, len(values)-most):]
+	values = values[max(0, len(values)-maxCharacters):]
 	low := slices.Min(values)
 	high := slices.Max(values)
 	var b strings.Builder

@@ -30,52 +30,60 @@ type Change struct {
 	Outcome compare.Outcome
 }
 
-// Ratio returns the change as a part of the old value: 0.1 for 10 % more.
+// Ratio returns the change as a fraction of the old value: 0.1 for 10 % more.
 func (c Change) Ratio() float64 { return c.New/c.Old - 1 }
 
 // Trends returns the figures that all results have.
 func (s *Series) Trends() []Trend {
-	var all []Trend
-	var figures [][]compare.Value
-	for _, r := range s.Runs {
-		figures = append(figures, compare.OfRun(r))
-	}
-	for _, first := range figures[0] {
-		t := Trend{Name: first.Name, Control: first.Control}
-		for _, values := range figures {
-			for _, v := range values {
-				if v.Name == t.Name {
-					t.Values = append(t.Values, v.Value)
-				}
-			}
-		}
-		if len(t.Values) == len(s.Runs) && slices.Max(t.Values) > 0 {
-			all = append(all, t)
+	trends := s.commonFigures()
+	for i, trend := range trends {
+		// The change points cut the results into periods in which the figure stayed the same.
+		bounds := slices.Concat([]int{0}, changePoints(trend.Values), []int{len(s.Runs)})
+		for next := 2; next < len(bounds); next++ {
+			around := periods{start: bounds[next-2], change: bounds[next-1], end: bounds[next]}
+			trends[i].Changes = append(trends[i].Changes, s.describeChange(trend, around, trends))
 		}
 	}
-	for i := range all {
-		places := changes(all[i].Values)
-		for p, at := range places {
-			start, end := 0, len(s.Runs)
-			if p > 0 {
-				start = places[p-1]
-			}
-			if p+1 < len(places) {
-				end = places[p+1]
-			}
-			c := Change{
-				Before: s.Runs[at-1], After: s.Runs[at], Old: median(all[i].Values[start:at]), New: median(all[i].Values[at:end]),
-			}
-			for _, f := range compare.Series(s.Runs[start:at], s.Runs[at:end]).Figures {
-				if f.Name == all[i].Name {
-					c.Outcome = f.Verdict
-				}
-			}
-			c.Doubts = append(updates(c.Before, c.After), machine(all, start, at, end)...)
-			all[i].Changes = append(all[i].Changes, c)
+	return trends
+}
+
+// commonFigures returns the trends without their changes. It leaves out figures that some result lacks, or that are always 0.
+func (s *Series) commonFigures() []Trend {
+	valuesByName := map[string][]float64{}
+	for _, run := range s.Runs {
+		for _, figure := range compare.OfRun(run) {
+			valuesByName[figure.Name] = append(valuesByName[figure.Name], figure.Value)
 		}
 	}
-	return all
+	var trends []Trend
+	for _, figure := range compare.OfRun(s.Runs[0]) {
+		values := valuesByName[figure.Name]
+		if len(values) == len(s.Runs) && slices.Max(values) > 0 {
+			trends = append(trends, Trend{Name: figure.Name, Control: figure.Control, Values: values})
+		}
+	}
+	return trends
+}
+
+// periods are the results on both sides of a change, as indexes: from start to change, and from change to end.
+type periods struct{ start, change, end int }
+
+func (p periods) medians(values []float64) (before, after float64) {
+	return median(values[p.start:p.change]), median(values[p.change:p.end])
+}
+
+// describeChange compares the periods around a change of one trend. The other trends tell whether the machine has changed.
+func (s *Series) describeChange(trend Trend, around periods, all []Trend) Change {
+	c := Change{Before: s.Runs[around.change-1], After: s.Runs[around.change]}
+	c.Old, c.New = around.medians(trend.Values)
+	comparison := compare.Series(s.Runs[around.start:around.change], s.Runs[around.change:around.end])
+	for _, figure := range comparison.Figures {
+		if figure.Name == trend.Name {
+			c.Outcome = figure.Verdict
+		}
+	}
+	c.Doubts = append(updates(c.Before, c.After), doubtsAboutMachine(all, around)...)
+	return c
 }
 
 // updates names what else was changed between two results.
@@ -95,16 +103,20 @@ func updates(before, after *result.Run) (found []string) {
 	return found
 }
 
-// machine compares the load generator before and after a change. Its work is the same, so only the machine can make it slower.
-func machine(all []Trend, start, at, end int) (found []string) {
-	const most = 0.15
-	for _, t := range all {
-		if t.Control {
-			if ratio := median(t.Values[at:end])/median(t.Values[start:at]) - 1; math.Abs(ratio) > most {
-				found = append(found,
-					fmt.Sprintf("the load generator itself needed %+.0f %% CPU time per request: the machine was not equally fast", 100*ratio))
-			}
+// doubtsAboutMachine compares the load generator before and after a change. Its work is the same, so only the machine can make it
+// slower.
+func doubtsAboutMachine(trends []Trend, around periods) (doubts []string) {
+	const maxGeneratorChange = 0.15
+	for _, trend := range trends {
+		if !trend.Control {
+			continue
+		}
+		before, after := around.medians(trend.Values)
+		change := after/before - 1
+		if math.Abs(change) > maxGeneratorChange {
+			doubts = append(doubts,
+				fmt.Sprintf("the load generator itself needed %+.0f %% CPU time per request: the machine was not equally fast", 100*change))
 		}
 	}
-	return found
+	return doubts
 }

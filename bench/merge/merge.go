@@ -25,30 +25,13 @@ func Results(parts []Part, histograms string) (*result.Run, error) {
 		return nil, err
 	}
 	slices.SortFunc(parts, func(a, b Part) int { return a.Run.Load.Part.Index - b.Run.Load.Part.Index })
-	merged := *parts[0].Run
-	merged.Command = "" // no single command repeats all parts
-	merged.Load.Part = result.Part{}
-	merged.Generator = result.Generator{}
-	merged.Server = nil
-	merged.Problems = nil
-	merged.Stop = nil
-	merged.Reconnections = 0
-	merged.Pushes = 0
-	merged.Drift = nil
-	merged.Unanswered = 0
-	merged.ReadBack = nil
-	if merged.Load.Rate == 0 {
-		merged.Load.Workers *= len(parts)
+	merged := withoutOwnFigures(*parts[0].Run)
+	if usesWorkers := merged.Load.Rate == 0; usesWorkers {
+		merged.Load.Workers *= len(parts) // the parts divide a rate among them, but each has all workers
 	}
-	var names []string
-	for _, o := range merged.Operations {
-		names = append(names, o.Name)
-	}
-	recorder := record.New(names...)
-	var replays []*record.Replay
+	recorder := record.New(operationNames(merged)...)
 	for _, p := range parts {
-		replays = append(replays, record.NewReplay(strings.NewReader(p.Histograms), p.Run))
-		join(&merged, p.Run)
+		join(merged, p.Run)
 		recorder.AddErrors(p.Run.Operations)
 	}
 	if histograms != "" {
@@ -57,38 +40,87 @@ func Results(parts []Part, histograms string) (*result.Run, error) {
 		}
 	}
 	recorder.Start(merged.Start)
-	for {
-		end := 0.0
-		for i, replay := range replays {
-			ended, err := replay.AddNext(recorder)
-			if err != nil {
-				return nil, errors.Join(fmt.Errorf("part %d: %w", i, err), recorder.Close())
-			}
-			end = max(end, ended)
-		}
-		if end == 0 {
-			break
-		}
-		recorder.EndInterval(time.Duration(end*float64(time.Second)), record.Usage{})
+	if err := replayHistograms(parts, recorder); err != nil {
+		return nil, errors.Join(err, recorder.Close())
 	}
 	merged.Total, merged.Operations = recorder.Totals()
 	merged.Seconds = recorder.Seconds()
 	merged.Server = server(parts, merged.Total.Counts)
 	merged.Cleanup = cleanup(parts)
-	checkStarts(&merged, parts)
-	var servers, rules []string
+	checkStarts(merged, parts)
+	checkTargets(merged, parts)
+	merged.Thresholds = threshold.Judge(thresholdRules(parts), merged, recorder)
+	return merged, recorder.Close()
+}
+
+// withoutOwnFigures returns the result of a part as the start of the merged one. It keeps the description of the test, and clears
+// what belongs to this part alone or what join adds up.
+func withoutOwnFigures(run result.Run) *result.Run {
+	run.Command = "" // no single command repeats all parts
+	run.Load.Part = result.Part{}
+	run.Server = nil
+	run.Drift = nil
+
+	run.Generator = result.Generator{}
+	run.Stop = nil
+	run.Reconnections = 0
+	run.Pushes = 0
+	run.Unanswered = 0
+	run.ReadBack = nil
+	run.Problems = nil
+	return &run
+}
+
+func operationNames(run *result.Run) (names []string) {
+	for _, o := range run.Operations {
+		names = append(names, o.Name)
+	}
+	return names
+}
+
+func thresholdRules(parts []Part) (rules []string) {
 	for _, p := range parts {
-		servers = append(servers, p.Run.Target.Name)
 		for _, t := range p.Run.Thresholds {
 			rules = append(rules, t.Rule)
 		}
 	}
-	if servers = slices.Compact(slices.Sorted(slices.Values(servers))); len(servers) > 1 {
-		merged.Target.Name = strings.Join(servers, ", ")
+	return rules
+}
+
+// replayHistograms records the first interval of all parts as one interval, then the second one, and so on.
+func replayHistograms(parts []Part, recorder *record.Recorder) error {
+	var replays []*record.Replay
+	for _, p := range parts {
+		replays = append(replays, record.NewReplay(strings.NewReader(p.Histograms), p.Run))
+	}
+	for {
+		latestEnd := 0.0 // in seconds
+		for i, replay := range replays {
+			end, err := replay.AddNext(recorder)
+			if err != nil {
+				return fmt.Errorf("part %d: %w", i, err)
+			}
+			latestEnd = max(latestEnd, end)
+		}
+		if latestEnd == 0 {
+			return nil // no part has another interval
+		}
+		recorder.EndInterval(time.Duration(latestEnd*float64(time.Second)), record.Usage{})
+	}
+}
+
+// checkTargets names all targets, and adds a problem if the parts did not have the same one.
+func checkTargets(merged *result.Run, parts []Part) {
+	var names []string
+	for _, p := range parts {
+		names = append(names, p.Run.Target.Name)
+	}
+	slices.Sort(names)
+	names = slices.Compact(names)
+	if len(names) > 1 {
+		merged.Target.Name = strings.Join(names, ", ")
 		merged.Problems = append(merged.Problems, "the parts had different targets: their figures add up only for nodes of one cluster")
 	}
-	merged.Thresholds = threshold.Judge(rules, &merged, recorder)
-	return &merged, recorder.Close()
 }
 
 // cleanup returns what all parts have left on the server.
@@ -110,8 +142,8 @@ func server(parts []Part, all result.Counts) *result.Server {
 		if r := p.Run; r.Server != nil && !r.Target.Own {
 			s := *r.Server
 			s.CPU *= float64(r.Total.OK+r.Total.Failed) / float64(max(1, all.OK+all.Failed))
-			s.Connections = s.Connections * int64(len(parts))
-			s.MemoryPerConnection = s.MemoryPerConnection / int64(len(parts))
+			s.Connections *= int64(len(parts))
+			s.MemoryPerConnection /= int64(len(parts))
 			return &s
 		}
 	}
@@ -120,12 +152,15 @@ func server(parts []Part, all result.Counts) *result.Server {
 
 // checkStarts changes the verdict if the parts did not run together: their rates then do not add up.
 func checkStarts(merged *result.Run, parts []Part) {
-	const most = 0.05 // of the duration, and at least a second
+	const maxDelayFraction = 0.05 // of the duration
+	maxDelaySeconds := max(1, maxDelayFraction*merged.Load.Duration)
 	last := slices.MaxFunc(parts, func(a, b Part) int { return a.Run.Start.Compare(b.Run.Start) }).Run
-	if late := last.Start.Sub(merged.Start).Seconds(); late > max(1, most*merged.Load.Duration) {
+	delaySeconds := last.Start.Sub(merged.Start).Seconds()
+	if delaySeconds > maxDelaySeconds {
 		merged.Verdict = worse(merged.Verdict, result.Verdict{Value: result.GeneratorLimit})
 		merged.Verdict.Reasons = append(slices.Clone(merged.Verdict.Reasons), fmt.Sprintf(
-			"part %d began %.1f s after the first one: give all parts the same --start, with enough time to prepare", last.Load.Part.Index, late))
+			"part %d began %.1f s after the first one: give all parts the same --start, with enough time to prepare",
+			last.Load.Part.Index, delaySeconds))
 	}
 }
 
@@ -155,7 +190,8 @@ func check(parts []Part) error {
 		case found[part.Index]:
 			return fmt.Errorf("expected one result for each part, found several for part %d/%d", part.Index, part.Of)
 		case p.Run.Load.String() != first.Load.String():
-			return fmt.Errorf("expected equal loads, found %s with %s, and %s with %s", first.Scenario.Name, first.Load, p.Run.Scenario.Name, p.Run.Load)
+			return fmt.Errorf("expected equal loads, found %s with %s, and %s with %s",
+				first.Scenario.Name, first.Load, p.Run.Scenario.Name, p.Run.Load)
 		case p.Run.Load.Seed != first.Load.Seed:
 			return fmt.Errorf("expected parts of one plan, found the seeds %d and %d", first.Load.Seed, p.Run.Load.Seed)
 		case !slices.EqualFunc(p.Run.Operations, first.Operations, func(a, b result.Operation) bool { return a.Name == b.Name }):
@@ -179,7 +215,7 @@ func join(into, from *result.Run) {
 	g.OthersShare = max(g.OthersShare, from.Generator.OthersShare)
 	g.Scheduling = max(g.Scheduling, from.Generator.Scheduling)
 	g.Pause = max(g.Pause, from.Generator.Pause)
-	g.Waiting = g.Waiting + from.Generator.Waiting
+	g.Waiting += from.Generator.Waiting
 	if from.Generator.Lateness.P99 >= g.Lateness.P99 {
 		g.Lateness = from.Generator.Lateness
 	}
@@ -190,9 +226,9 @@ func join(into, from *result.Run) {
 		into.Start = from.Start
 	}
 	into.Verdict = worse(into.Verdict, from.Verdict)
-	into.Reconnections = into.Reconnections + from.Reconnections
-	into.Pushes = into.Pushes + from.Pushes
-	into.Unanswered = into.Unanswered + from.Unanswered
+	into.Reconnections += from.Reconnections
+	into.Pushes += from.Pushes
+	into.Unanswered += from.Unanswered
 	into.ReadBack = result.AddReadBack(into.ReadBack, from.ReadBack...)
 	into.Problems = append(into.Problems, from.Problems...)
 }

@@ -76,13 +76,14 @@ func skipToResult(log *bufio.Reader, path string) (lines int, err error) {
 	for skipped := 0; skipped <= maxOtherText; {
 		block, err := log.Peek(log.Size())
 		other, _, found := bytes.Cut(block, []byte(start))
-		if !found && err != nil {
-			return 0, err
-		} else if !found {
+		if !found {
+			if err != nil {
+				return 0, err
+			}
 			other = other[:len(other)-len(start)] // the start may lie in two blocks
 		}
-		lines = lines + bytes.Count(other, []byte("\n"))
-		skipped = skipped + len(other)
+		lines += bytes.Count(other, []byte("\n"))
+		skipped += len(other)
 		if _, err := log.Discard(len(other)); found || err != nil {
 			return lines, err
 		}

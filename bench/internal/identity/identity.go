@@ -32,8 +32,11 @@ func Content(s *scenario.Scenario) string {
 func Difference(a, b *result.Run) string {
 	x := a.Scenario.Content
 	y := b.Scenario.Content
-	if x == "" || y == "" { // from an older version
-		if x, y = filepath.Base(a.Scenario.Name), filepath.Base(b.Scenario.Name); x == y && !sameMix(a, b) {
+	if x == "" || y == "" {
+		// A result of an older version has only the name of its scenario, and the requests that were sent.
+		x = filepath.Base(a.Scenario.Name)
+		y = filepath.Base(b.Scenario.Name)
+		if x == y && !sameMix(a, b) {
 			return x + " had other operations or shares"
 		}
 	}
@@ -43,13 +46,15 @@ func Difference(a, b *result.Run) string {
 	return x + ", and " + y
 }
 
-// sameMix allows for tests that end within a cycle of their operations.
+// sameMix reports whether two tests had the same operations with about the same shares. The shares are not exactly equal, because
+// a test can end within a cycle of its operations.
 func sameMix(a, b *result.Run) bool {
-	n := float64(max(1, a.Total.Planned))
-	m := float64(max(1, b.Total.Planned))
-	return slices.EqualFunc(a.Operations, b.Operations, func(x, y result.Operation) bool {
-		p := float64(x.Planned) / n
-		q := float64(y.Planned) / m
-		return x.Name == y.Name && math.Abs(p-q) <= 3*math.Sqrt((p+q)/min(n, m))
+	totalA := float64(max(1, a.Total.Planned))
+	totalB := float64(max(1, b.Total.Planned))
+	return slices.EqualFunc(a.Operations, b.Operations, func(ofA, ofB result.Operation) bool {
+		shareA := float64(ofA.Planned) / totalA
+		shareB := float64(ofB.Planned) / totalB
+		standardError := math.Sqrt((shareA + shareB) / min(totalA, totalB))
+		return ofA.Name == ofB.Name && math.Abs(shareA-shareB) <= 3*standardError
 	})
 }
