@@ -51,30 +51,36 @@ const usualDelay = 3 * time.Second
 // version is a value of a key, with the time in which reads may show it.
 type version struct {
 	from, until time.Duration
-	replacedBy  *Entry
+	// replacedBy is the write that ends the version. It is nil if until is Never.
+	replacedBy *Entry
 }
 
 // versions are those of one key, by value.
 type versions map[string][]version
 
-// versionsOf returns the versions that the writes of a key make. Each lasts until a write that began after it has taken effect.
-func (h *History) versionsOf(writes []Entry) versions {
-	all := versions{}
-	add := func(value string, start, done time.Duration) {
-		v := version{from: start, until: Never}
-		for i, next := range writes {
-			if until := next.Done + next.Delay; next.Value != value && next.Start > done && until < v.until {
-				v.until = until
-				v.replacedBy = &writes[i]
-			}
-		}
-		all[value] = append(all[value], v)
-	}
-	add(Absent, -1, -1)
+// versionsOf returns the versions that the writes of a key make.
+func versionsOf(writes []Entry) versions {
+	const beforeHistory = -1 // at first, each key is absent
+	all := versions{Absent: {newVersion(Absent, beforeHistory, beforeHistory, writes)}}
 	for _, w := range writes {
-		add(w.Value, w.Start, w.Done)
+		all[w.Value] = append(all[w.Value], newVersion(w.Value, w.Start, w.Done, writes))
 	}
 	return all
+}
+
+// newVersion returns the version of a write that began at start and had taken effect by done. It lasts until the first write of
+// another value has taken effect that is certainly later. Writes that overlap can take effect in either order.
+func newVersion(value string, start, done time.Duration, writes []Entry) version {
+	v := version{from: start, until: Never}
+	for i, next := range writes {
+		replaces := next.Value != value && next.Start > done
+		effectiveAt := next.Done + next.Delay
+		if replaces && effectiveAt < v.until {
+			v.until = effectiveAt
+			v.replacedBy = &writes[i]
+		}
+	}
+	return v
 }
 
 // latest returns the version with the value that lasts longest, of those that were written before t.
@@ -88,35 +94,51 @@ func (all versions) latest(value string, t time.Duration) (latest version, found
 	return latest, found
 }
 
-// examine returns the symptom of a read of a key, or none. had is whether the reader has seen the key before.
-func (all versions) examine(r Entry, value string, had bool) (Symptom, Wrong) {
-	symptom := Stale
-	switch {
-	case value == Unhealthy: // as useless to consumers as an absent instance, and allowed at the same times
-		symptom = NotHealthy
-		value = Absent
-	case value == Absent && had:
-		symptom = Missing
-	}
-	v, written := all.latest(value, r.End)
-	if symptom == NotHealthy && v.until == Never {
-		v = all.lastPresent(r.End)
-	}
-	switch {
-	case !written:
+// examine returns the symptom of a read that shows a value for a key, or "" if the read is right. seenBefore is whether the
+// reader has had the key before.
+func (all versions) examine(r Entry, value string, seenBefore bool) (Symptom, Wrong) {
+	shown, wasWritten := all.shownAs(value, r.End)
+	if !wasWritten {
 		return Changed, Wrong{Entry: r, Since: r.Start}
-	case r.Start <= v.until+r.Delay+usualDelay:
-		return "", Wrong{}
-	case v.replacedBy.Value == Absent:
-		symptom = NotRemoved
 	}
-	return symptom, Wrong{Entry: r, Since: v.until + r.Delay, Write: v.replacedBy}
+	outdatedSince := shown.until + r.Delay
+	if r.Start <= outdatedSince+usualDelay {
+		return "", Wrong{Entry: r}
+	}
+	wrong := Wrong{Entry: r, Since: outdatedSince, Write: shown.replacedBy}
+	switch {
+	case shown.replacedBy.Value == Absent:
+		return NotRemoved, wrong
+	case value == Unhealthy:
+		return NotHealthy, wrong
+	case value == Absent && seenBefore:
+		return Missing, wrong
+	default:
+		return Stale, wrong
+	}
+}
+
+// shownAs returns the version that best explains a value that was read at t.
+func (all versions) shownAs(value string, t time.Duration) (v version, wasWritten bool) {
+	if value != Unhealthy {
+		return all.latest(value, t)
+	}
+	// An unhealthy instance is as useless to consumers as an absent one, and is allowed at the same times.
+	v, wasWritten = all.latest(Absent, t)
+	if v.until == Never {
+		// The instance was removed for good. Then it must not stay in the list, not even as unhealthy.
+		v = all.lastPresent(t)
+	}
+	return v, wasWritten
 }
 
 // lastPresent is latest for any value but Absent.
 func (all versions) lastPresent(t time.Duration) (last version) {
 	for value := range all {
-		if v, _ := all.latest(value, t); value != Absent && v.until > last.until {
+		if value == Absent {
+			continue
+		}
+		if v, _ := all.latest(value, t); v.until > last.until {
 			last = v
 		}
 	}
@@ -129,11 +151,12 @@ func (h *History) keys() map[string]map[string]versions {
 	writes := map[name][]Entry{}
 	for _, r := range h.Reads {
 		for key := range r.Items {
-			writes[name{r.Name, key}] = nil
+			writes[name{r.Name, key}] = nil // so that a key that nobody has written is examined too
 		}
 	}
 	for _, w := range h.Writes {
-		if n := (name{w.Name, w.Key}); w.Outcome != Refused {
+		if w.Outcome != Refused { // a refused write has no effect, but a failed one may
+			n := name{w.Name, w.Key}
 			writes[n] = append(writes[n], w)
 		}
 	}
@@ -142,7 +165,7 @@ func (h *History) keys() map[string]map[string]versions {
 		if keys[n.subject] == nil {
 			keys[n.subject] = map[string]versions{}
 		}
-		keys[n.subject][n.key] = h.versionsOf(list)
+		keys[n.subject][n.key] = versionsOf(list)
 	}
 	return keys
 }
@@ -151,25 +174,33 @@ func (h *History) keys() map[string]map[string]versions {
 func (h *History) wrongReads() (all []Anomaly) {
 	keys := h.keys()
 	for s, reads := range bySeries(h.Reads) {
+		// No client writes the leaders, and a compare-and-set may lose. Both have invariants of their own.
 		if kind := reads[0].Kind; kind == Leaders || kind == CompareAndSet {
 			continue
 		}
 		for key, versions := range keys[s.subject] {
-			var found periods
-			had := false
-			for _, r := range reads {
-				if r.Outcome != OK {
-					continue
-				}
-				symptom, wrong := versions.examine(r, r.Items[key], had)
-				wrong.Entry = r
-				found.add(key, symptom, wrong)
-				had = had || r.Items[key] != Absent
-			}
-			all = append(all, found...)
+			all = append(all, wrongReadsOfKey(reads, key, versions)...)
 		}
 	}
 	return all
+}
+
+// wrongReadsOfKey examines one key in the reads of one actor.
+func wrongReadsOfKey(reads []Entry, key string, written versions) []Anomaly {
+	var found periods
+	seenBefore := false
+	for _, r := range reads {
+		if r.Outcome != OK {
+			continue
+		}
+		value := r.Items[key]
+		symptom, wrong := written.examine(r, value, seenBefore)
+		found.add(key, symptom, wrong)
+		if value != Absent {
+			seenBefore = true
+		}
+	}
+	return found
 }
 
 // failures returns the periods in which operations did not succeed. A compare-and-set is meant to fail at times.
@@ -180,12 +211,14 @@ func failures(operations []Entry) (all []Anomaly) {
 			continue
 		}
 		var found periods
-		since := Never
+		failingSince := Never
 		for _, o := range list {
-			if since = min(since, o.Start); o.Outcome == OK {
-				since = Never
+			if o.Outcome == OK {
+				failingSince = Never
+			} else {
+				failingSince = min(failingSince, o.Start)
 			}
-			found.add("", symptoms[o.Outcome], Wrong{Entry: o, Since: since})
+			found.add("", symptoms[o.Outcome], Wrong{Entry: o, Since: failingSince})
 		}
 		all = append(all, found...)
 	}
@@ -203,16 +236,17 @@ func bySeries(operations []Entry) map[series][]Entry {
 // periods joins consecutive operations with the same symptom.
 type periods []Anomaly
 
+// add continues or ends the current period, and begins a new one if needed. The symptom is "" for an operation that was right.
 func (p *periods) add(key string, symptom Symptom, o Wrong) {
 	if n := len(*p); n > 0 && (*p)[n-1].Lasting {
-		open := &(*p)[n-1]
-		if open.Symptom == symptom {
-			open.Operations = append(open.Operations, o)
-			open.Until = o.End
+		current := &(*p)[n-1]
+		if current.Symptom == symptom {
+			current.Operations = append(current.Operations, o)
+			current.Until = o.End
 			return
 		}
-		open.Lasting = false
-		open.Until = o.Start
+		current.Lasting = false
+		current.Until = o.Start
 	}
 	if symptom != "" {
 		*p = append(*p, Anomaly{Symptom: symptom, Key: key, Operations: []Wrong{o}, Lasting: true, Until: o.End})

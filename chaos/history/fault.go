@@ -45,16 +45,24 @@ func (h *History) Evidence(f Fault) string {
 	case f.StopsNodes():
 		return h.evidenceOfStop(f)
 	case f.Kind.OfClients():
-		return ""
+		return "" // such a fault reports its own effect if a connection broke
 	}
 	for _, a := range h.Anomalies {
-		if o := a.First(); f.Start <= o.End && o.Start <= f.End {
+		if o := a.First(); f.overlaps(o.Entry) {
 			return fmt.Sprintf("%s: %s at %s", o.Name, a.Symptom, o.Actor())
 		}
 	}
 	if f.Kind == cluster.Partition {
-		return ""
+		return "" // a partition that only slows writes down has not cut the nodes off
 	}
+	return h.evidenceOfSlowWrites(f)
+}
+
+// overlaps reports whether some of the operation lies between the start and the end of the fault.
+func (f Fault) overlaps(o Entry) bool { return f.Start <= o.End && o.Start <= f.End }
+
+// evidenceOfSlowWrites needs a write during the fault that took noticeably longer than all writes before the first fault.
+func (h *History) evidenceOfSlowWrites(f Fault) string {
 	const noticeable = 100 * time.Millisecond
 	before := h.slowestWrite(h.Ready, h.Faults[0].Start)
 	during := h.slowestWrite(f.Start, f.End)
@@ -66,14 +74,17 @@ func (h *History) Evidence(f Fault) string {
 
 // evidenceOfStop needs a failed operation at each node of the fault.
 func (h *History) evidenceOfStop(f Fault) string {
-	failed, count := map[int]bool{}, 0
+	nodesWithFailure := map[int]bool{}
+	count := 0
 	for _, o := range slices.Concat(h.Reads, h.Writes, h.Disconnects) {
-		if o.Outcome == Failed && o.Kind != CompareAndSet && f.Has(o.Node) && f.Start <= o.End && o.Start <= f.End {
-			failed[o.Node] = true
+		// A compare-and-set also fails at a healthy node.
+		failed := o.Outcome == Failed && o.Kind != CompareAndSet
+		if failed && f.Has(o.Node) && f.overlaps(o) {
+			nodesWithFailure[o.Node] = true
 			count++
 		}
 	}
-	if len(failed) < len(f.Nodes) {
+	if len(nodesWithFailure) < len(f.Nodes) {
 		return ""
 	}
 	return fmt.Sprintf("%d requests and connections failed there", count)

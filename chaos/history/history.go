@@ -74,7 +74,11 @@ func Decode(events []reports.Event) (*History, error) {
 	}
 	h.Anomalies = slices.Concat(h.wrongReads(), failures(h.Reads), failures(h.Writes))
 	slices.SortStableFunc(h.Anomalies, func(a, b Anomaly) int {
-		return cmp.Or(cmp.Compare(a.First().Start, b.First().Start), cmp.Compare(a.First().Event.Seq, b.First().Event.Seq), cmp.Compare(a.Key, b.Key))
+		return cmp.Or(
+			cmp.Compare(a.First().Start, b.First().Start),
+			cmp.Compare(a.First().Event.Seq, b.First().Event.Seq),
+			cmp.Compare(a.Key, b.Key),
+		)
 	})
 	return h, nil
 }
@@ -121,13 +125,16 @@ func (h *History) add(entry Entry, lastRead map[series]Entry) (err error) {
 
 // findDone computes Entry.Done.
 func (h *History) findDone(w Entry) time.Duration {
-	switch {
-	case w.Outcome == Failed && w.Value != Absent:
-		if r, found := h.FirstRead(w, func(Entry) bool { return true }); found {
+	if w.Outcome == OK && !h.mayBeIgnored(w) {
+		return w.End
+	}
+	// A read that shows the value proves that a failed write has taken effect. That does not hold for a removal, because a key can
+	// be absent for other reasons.
+	if w.Outcome == Failed && w.Value != Absent {
+		anyRead := func(Entry) bool { return true }
+		if r, found := h.FirstRead(w, anyRead); found {
 			return r.End
 		}
-	case w.Outcome == OK && !h.mayBeIgnored(w):
-		return w.End
 	}
 	return Never
 }
@@ -138,16 +145,21 @@ func (h *History) mayBeIgnored(w Entry) bool {
 	if w.Kind != PersistentInstances || w.Value != Absent {
 		return false
 	}
-	shown := map[int]bool{}
+	// Look at the last read of each node before the write.
+	nodesWithInstance := map[int]bool{}
 	for _, r := range slices.Backward(h.Reads[:h.readsBefore(w.Start)]) {
-		if r.Name != w.Name || shown[r.Node] {
+		if r.Name != w.Name || nodesWithInstance[r.Node] {
 			continue
 		}
-		if shown[r.Node] = true; r.Items[w.Key] == Absent || len(shown) == h.Nodes {
-			return r.Items[w.Key] == Absent
+		if r.Items[w.Key] == Absent {
+			return true
+		}
+		nodesWithInstance[r.Node] = true
+		if len(nodesWithInstance) == h.Nodes {
+			return false
 		}
 	}
-	return true
+	return true // some node has not been read yet
 }
 
 // readsBefore counts the reads that began before a time.

@@ -13,9 +13,13 @@ import (
 // filter chooses the anomalies that count for an invariant.
 type filter func(examination, history.Anomaly) bool
 
+// isOfNode reports whether a read shows what a node has, and not what a subscriber or listener knows.
+func isOfNode(read history.Entry) bool { return read.Client == "" }
+
+// atNodes chooses the anomalies with one of the symptoms that nodes show.
 func atNodes(symptoms ...history.Symptom) filter {
 	return func(_ examination, a history.Anomaly) bool {
-		return a.First().Client == "" && slices.Contains(symptoms, a.Symptom)
+		return isOfNode(a.First().Entry) && slices.Contains(symptoms, a.Symptom)
 	}
 }
 
@@ -23,11 +27,16 @@ func failing(_ examination, a history.Anomaly) bool { return a.First().Outcome !
 
 // onlyAtClient chooses what a client has wrong although the nodes have had it right for long enough to tell it.
 func onlyAtClient(e examination, a history.Anomaly) bool {
-	o := a.First()
-	return o.Client != "" && o.Outcome == history.OK && !slices.ContainsFunc(e.Anomalies, func(other history.Anomaly) bool {
-		n := other.First()
-		return n.Client == "" && n.Name == o.Name && other.Key == a.Key && n.Start <= a.Until && a.Until <= other.Until+e.Replication
+	if isOfNode(a.First().Entry) || failing(e, a) {
+		return false
+	}
+	nodeExplainsIt := slices.ContainsFunc(e.Anomalies, func(other history.Anomaly) bool {
+		sameKey := other.First().Name == a.First().Name && other.Key == a.Key
+		// The client had it right again at most one replication after the node.
+		endsWithOther := other.First().Start <= a.Until && a.Until <= other.Until+e.Replication
+		return isOfNode(other.First().Entry) && sameKey && endsWithOther
 	})
+	return !nodeExplainsIt
 }
 
 // missingMember chooses members that are not UP at the end. Earlier, they may really be down.
@@ -67,34 +76,39 @@ func (e examination) first(chosen filter, forbidden func(history.Anomaly) (histo
 
 // describe returns the violation that an operation of an anomaly proves.
 func (e examination) describe(a history.Anomaly, o history.Wrong) *Result {
-	what := "requests failed"
-	switch value := o.Items[a.Key]; {
-	case o.Outcome == history.Refused:
-		what = "requests were refused"
-	case o.Outcome == history.Failed:
-	case value == history.Absent:
-		what = a.Key + " was missing"
-	case a.Symptom == history.NotRemoved:
-		what = a.Key + " was still listed"
-	case a.Symptom == history.NotHealthy:
-		what = a.Key + " was unhealthy"
-	case a.Symptom == history.Stale:
-		what = fmt.Sprintf("%s had the old value %q", a.Key, value)
-	default:
-		what = fmt.Sprintf("%s had the value %q, which nobody has written,", a.Key, value)
-	}
 	code := string(a.Symptom)
-	until := "for " + reports.Duration(a.Length())
-	if a.Lasting {
-		until = "to the end"
-	}
 	if a.Lasting && a.Symptom == history.Missing {
 		code = "lost"
+	}
+	howLong := "for " + reports.Duration(a.Length())
+	if a.Lasting {
+		howLong = "to the end"
 	}
 	evidence := []*reports.Event{o.Answer, o.Event}
 	if o.Write != nil {
 		evidence = slices.Insert(evidence, 0, o.Write.Event)
 	}
 	first := a.First()
-	return violation(code, evidence, "%s: %s at %s from %s (%s) %s", o.Name, what, o.Actor(), reports.Duration(first.Start), e.Phase(first.End), until)
+	return violation(code, evidence, "%s: %s at %s from %s (%s) %s",
+		o.Name, whatWasWrong(a, o), o.Actor(), reports.Duration(first.Start), e.Phase(first.End), howLong)
+}
+
+func whatWasWrong(a history.Anomaly, o history.Wrong) string {
+	value := o.Items[a.Key]
+	switch {
+	case o.Outcome == history.Refused:
+		return "requests were refused"
+	case o.Outcome == history.Failed:
+		return "requests failed"
+	case value == history.Absent:
+		return a.Key + " was missing"
+	case a.Symptom == history.NotRemoved:
+		return a.Key + " was still listed"
+	case a.Symptom == history.NotHealthy:
+		return a.Key + " was unhealthy"
+	case a.Symptom == history.Stale:
+		return fmt.Sprintf("%s had the old value %q", a.Key, value)
+	default:
+		return fmt.Sprintf("%s had the value %q, which nobody has written,", a.Key, value)
+	}
 }

@@ -1,7 +1,6 @@
 package invariant
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -32,7 +31,17 @@ func (i Invariant) Check(h *history.History, l Limits) Result {
 	if !slices.ContainsFunc(h.Reads, e.concerns) {
 		return Result{Verdict: reports.Inapplicable, Code: "no-data", Reason: "the scenario has no such data on this server"}
 	}
-	return *cmp.Or(i.find(e), e.faultWithoutEffect(), e.unread(), &Result{Verdict: reports.Pass})
+	// A violation counts even if a fault did not work, or if some data could not be read.
+	if result := i.find(e); result != nil {
+		return *result
+	}
+	if result := e.faultWithoutEffect(); result != nil {
+		return *result
+	}
+	if result := e.unread(); result != nil {
+		return *result
+	}
+	return Result{Verdict: reports.Pass}
 }
 
 func violation(code string, evidence []*reports.Event, format string, args ...any) *Result {
@@ -41,13 +50,14 @@ func violation(code string, evidence []*reports.Event, format string, args ...an
 
 func (e examination) faultWithoutEffect() *Result {
 	for _, f := range e.Faults {
+		if e.Evidence(f) != "" {
+			continue
+		}
 		reason := fmt.Sprintf("nothing shows that the %s had an effect", f)
 		if f.Err != "" {
 			reason = fmt.Sprintf("the %s did not work: %s", f, f.Err)
 		}
-		if e.Evidence(f) == "" {
-			return &Result{Verdict: reports.Inconclusive, Code: "not-exercised", Reason: reason}
-		}
+		return &Result{Verdict: reports.Inconclusive, Code: "not-exercised", Reason: reason}
 	}
 	return nil
 }
@@ -55,15 +65,20 @@ func (e examination) faultWithoutEffect() *Result {
 // unread finds data that a node has not shown since it should have recovered.
 func (e examination) unread() *Result {
 	for _, a := range e.Anomalies {
-		if o := a.First(); a.Lasting && o.Client == "" && o.Outcome != history.OK && e.concerns(o.Entry) {
-			if late, exceeded := e.Exceeded(e.History, a); exceeded {
-				reason := o.Actor() + " gives no answer at the end, so it is not known what it has"
-				if o.Outcome == history.Refused {
-					reason = o.Actor() + " refuses to show the data at the end: its API is closed, or needs a login (--user)"
-				}
-				return &Result{Verdict: reports.Inconclusive, Code: "unread", Reason: reason, Evidence: []*reports.Event{late.Answer}}
-			}
+		first := a.First()
+		nodeFailsToTheEnd := isOfNode(first.Entry) && failing(e, a) && a.Lasting
+		if !nodeFailsToTheEnd || !e.concerns(first.Entry) {
+			continue
 		}
+		late, exceeded := e.Exceeded(e.History, a)
+		if !exceeded {
+			continue
+		}
+		reason := first.Actor() + " gives no answer at the end, so it is not known what it has"
+		if first.Outcome == history.Refused {
+			reason = first.Actor() + " refuses to show the data at the end: its API is closed, or needs a login (--user)"
+		}
+		return &Result{Verdict: reports.Inconclusive, Code: "unread", Reason: reason, Evidence: []*reports.Event{late.Answer}}
 	}
 	return nil
 }

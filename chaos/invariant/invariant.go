@@ -47,117 +47,116 @@ func only(kind history.Kind) []history.Kind { return []history.Kind{kind} }
 
 // All returns the invariants.
 func All() []Invariant {
-	const must, should = reports.Must, reports.Should
 	absent := atNodes(history.Missing, history.NotHealthy, history.Stale)
 	wrong := atNodes(history.Missing, history.Stale, history.NotRemoved)
 	return []Invariant{
 		{
-			Name: "live-instances", Level: must, Tier: "core",
+			Name: "live-instances", Level: reports.Must, Tier: "core",
 			Description: "Every node lists each live instance as healthy.",
 			Kinds:       ephemeral, rule: beyondLimits(absent),
 		},
 		{
-			Name: "dead-instances", Level: must, Tier: "core",
+			Name: "dead-instances", Level: reports.Must, Tier: "core",
 			Description: "No node keeps an instance whose client has deregistered it or has died.",
 			Kinds:       ephemeral, rule: beyondLimits(atNodes(history.NotRemoved)),
 		},
 		{
-			Name: "no-empty-list", Level: should, Tier: "complete",
+			Name: "no-empty-list", Level: reports.Should, Tier: "complete",
 			Description: "A fault of a minority never empties a service whose gRPC clients are connected to all nodes.",
 			Kinds:       only(history.GRPCInstances), rule: always(emptyList),
 		},
 		{
-			Name: "unchanged", Level: must, Tier: "core",
+			Name: "unchanged", Level: reports.Must, Tier: "core",
 			Description: "No weight, metadata or content ever has a value that nobody has written.",
 			Kinds:       slices.Concat(ofClients, only(history.Metadata)), rule: never(atNodes(history.Changed)),
 		},
 		{
-			Name: "subscribers", Level: must, Tier: "core",
+			Name: "subscribers", Level: reports.Must, Tier: "core",
 			Description: "Subscribers know the instances that the nodes list.",
 			Kinds:       ephemeral, rule: beyondLimits(onlyAtClient),
 		},
 		{
-			Name: "listeners", Level: must, Tier: "core",
+			Name: "listeners", Level: reports.Must, Tier: "core",
 			Description: "Listeners know the configuration that the nodes serve.",
 			Kinds:       only(history.Configurations), rule: beyondLimits(onlyAtClient),
 		},
 		{
-			Name: "persistent-instances", Level: must, Tier: "core",
+			Name: "persistent-instances", Level: reports.Must, Tier: "core",
 			Description: "Every node has all acknowledged writes of persistent instances.",
 			Kinds:       only(history.PersistentInstances), rule: beyondLimits(wrong),
 		},
 		{
-			Name: "configurations", Level: must, Tier: "core",
+			Name: "configurations", Level: reports.Must, Tier: "core",
 			Description: "Every node has all acknowledged writes of configurations.",
 			Kinds:       only(history.Configurations), rule: beyondLimits(wrong),
 		},
 		{
-			Name: "metadata", Level: must, Tier: "core",
+			Name: "metadata", Level: reports.Must, Tier: "core",
 			Description: "Every node keeps what operators have set for services and instances.",
 			Kinds:       only(history.Metadata), rule: beyondLimits(wrong),
 		},
 		{
-			Name: "namespaces", Level: must, Tier: "core",
+			Name: "namespaces", Level: reports.Must, Tier: "core",
 			Description: "Every node keeps the namespaces.",
 			Kinds:       only(history.Namespaces), rule: beyondLimits(wrong),
 		},
 		{
-			Name: "accounts", Level: must, Tier: "core",
+			Name: "accounts", Level: reports.Must, Tier: "core",
 			Description: "Every node keeps the users, roles and permissions.",
 			Kinds:       only(history.Accounts), rule: beyondLimits(wrong),
 		},
 		{
-			Name: "no-rollback", Level: should, Tier: "complete",
+			Name: "no-rollback", Level: reports.Should, Tier: "complete",
 			Description: "A running node never serves an older configuration after a newer one.",
 			Kinds:       only(history.Configurations), rule: always(rollback),
 		},
 		{
-			Name: "compare-and-set", Level: must, Tier: "core",
+			Name: "compare-and-set", Level: reports.Must, Tier: "core",
 			Description: "Successful compare-and-set writes of a configuration are linearizable.",
 			Kinds:       only(history.CompareAndSet), rule: always(notLinearizable),
 		},
 		{
-			Name: "locks", Level: must, Tier: "core",
+			Name: "locks", Level: reports.Must, Tier: "core",
 			Description: "No lock has two holders at a time, or stays taken after it has expired.",
 			Kinds:       only(history.Locks), rule: always(wrongLock),
 		},
 		{
-			Name: "no-notification-loop", Level: must, Tier: "complete",
+			Name: "no-notification-loop", Level: reports.Must, Tier: "complete",
 			Description: "Listeners of an unchanged configuration are not notified again and again.",
 			Kinds:       only(history.Notifications), rule: always(notificationLoop),
 		},
 		{
-			Name: "majority", Level: must, Tier: "core",
+			Name: "majority", Level: reports.Must, Tier: "core",
 			Description: "A node that cannot reach a majority acknowledges no registration of a persistent instance.",
 			Kinds:       only(history.PersistentInstances), rule: always(writeWithoutMajority),
 		},
 		{
-			Name: "one-leader", Level: must, Tier: "complete",
+			Name: "one-leader", Level: reports.Must, Tier: "complete",
 			Description: "A Raft group has at most one leader in a term.",
 			Kinds:       only(history.Leaders), rule: always(secondLeader),
 		},
 		{
-			Name: "members", Level: must, Tier: "complete",
+			Name: "members", Level: reports.Must, Tier: "complete",
 			Description: "Every node sees the others as UP once all run.",
 			Kinds:       only(history.Members), rule: beyondLimits(missingMember),
 		},
 		{
-			Name: "availability", Level: must, Tier: "core",
+			Name: "availability", Level: reports.Must, Tier: "core",
 			Description: "Reads and writes of clients succeed at every running node.",
 			Kinds:       slices.Concat(ofClients, only(history.Locks), only(history.Requests)), rule: beyondLimits(failing),
 		},
 		{
-			Name: "no-gaps", Level: should, Tier: "strict",
+			Name: "no-gaps", Level: reports.Should, Tier: "strict",
 			Description: "A live instance is never missing or unhealthy, not even for a moment.",
 			Kinds:       ephemeral, rule: never(atNodes(history.Missing, history.NotHealthy)),
 		},
 		{
-			Name: "any-node", Level: should, Tier: "strict",
+			Name: "any-node", Level: reports.Should, Tier: "strict",
 			Description: "Every node gets an instance that any node has accepted over v2 or v3.",
 			Kinds:       only(history.AnyNodeInstances), rule: beyondLimits(absent),
 		},
 		{
-			Name: "open-apis", Level: should, Tier: "strict",
+			Name: "open-apis", Level: reports.Should, Tier: "strict",
 			Description: "Every API that was open stays open, also those for administrators.",
 			Kinds:       only(history.APIs), rule: beyondLimits(wrong),
 		},

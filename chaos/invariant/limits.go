@@ -45,26 +45,34 @@ func Backoff(kind cluster.Kind, length time.Duration) time.Duration {
 // stableSince returns since when nothing has disturbed the cluster at the time of an operation, or Never. A cluster that lacks a
 // minority of its nodes is stable once it has noticed that.
 func (l Limits) stableSince(h *history.History, o history.Entry) time.Duration {
-	since, down := h.Ready, 0
+	since := h.Ready
+	nodesDown := 0
 	for _, f := range h.Faults {
+		if o.End < f.Start {
+			continue // the fault came later
+		}
+		isOver := f.End <= o.Start
+		stopsOnlyOtherNodes := f.StopsNodes() && f.Covers(o) && !f.Has(o.Node)
 		switch {
-		case o.End < f.Start:
-		case f.End <= o.Start && slices.Contains(ephemeral, o.Kind):
+		case isOver && slices.Contains(ephemeral, o.Kind):
 			since = max(since, f.End)
-		case f.End <= o.Start:
+		case isOver:
+			// Durable data also waits for the connections of Raft.
 			since = max(since, f.End+Backoff(f.Kind, f.Undone))
-		case f.StopsNodes() && f.Covers(o) && !f.Has(o.Node):
+		case stopsOnlyOtherNodes:
 			since = max(since, f.Start+f.Injected+l.Detection)
-			down = down + len(f.Nodes)
+			nodesDown += len(f.Nodes)
 		default:
-			return history.Never
+			return history.Never // the fault is going on, and can affect the operation
 		}
 	}
-	if 2*down >= h.Nodes {
+	if !isMajority(h.Nodes-nodesDown, h.Nodes) {
 		return history.Never
 	}
 	return since
 }
+
+func isMajority(nodes, clusterSize int) bool { return 2*nodes > clusterSize }
 
 // Exceeded returns the first operation of an anomaly that neither a fault nor the time for replication explains.
 func (l Limits) Exceeded(h *history.History, a history.Anomaly) (history.Wrong, bool) {
@@ -73,7 +81,9 @@ func (l Limits) Exceeded(h *history.History, a history.Anomaly) (history.Wrong, 
 		recovery = l.CopyExpiry
 	}
 	for _, o := range a.Operations {
-		if o.Start > max(o.Since+l.Replication, l.stableSince(h, o.Entry)+recovery+o.Delay) {
+		replicatedBy := o.Since + l.Replication
+		recoveredBy := l.stableSince(h, o.Entry) + recovery + o.Delay
+		if o.Start > max(replicatedBy, recoveredBy) {
 			return o, true
 		}
 	}
@@ -87,9 +97,11 @@ func (l Limits) leftAsCopy(h *history.History, a history.Anomaly) bool {
 	if a.Symptom != history.NotRemoved || !slices.Contains(ephemeral, o.Kind) || h.Nodes == 1 {
 		return false
 	}
-	registered := h.Writes[slices.IndexFunc(h.Writes, func(w history.Entry) bool { return w.Name == o.Name && w.Key == a.Key })].Start
-	noticed := o.Since + l.Detection + l.Replication // its connection may have been half-open
+	firstWrite := slices.IndexFunc(h.Writes, func(w history.Entry) bool { return w.Name == o.Name && w.Key == a.Key })
+	registeredAt := h.Writes[firstWrite].Start
+	removedEverywhereBy := o.Since + l.Detection + l.Replication // its connection may have been half-open
 	return slices.ContainsFunc(h.Faults, func(f history.Fault) bool {
-		return !f.Kind.OfClients() && f.Start < noticed && registered < f.End+l.Recovery
+		overlapsItsLife := f.Start < removedEverywhereBy && registeredAt < f.End+l.Recovery
+		return overlapsItsLife && !f.Kind.OfClients()
 	})
 }

@@ -37,23 +37,36 @@ func notLinearizable(e examination) *Result {
 		operations = append(operations, porcupine.Operation{Input: w, Call: int64(w.Start), Return: int64(w.Done)})
 	}
 	verdict, info := porcupine.CheckOperationsVerbose(register, operations, time.Minute)
-	if verdict == porcupine.Ok {
+	switch verdict {
+	case porcupine.Ok:
 		return nil
-	}
-	if verdict == porcupine.Unknown {
+	case porcupine.Unknown:
 		return &Result{Verdict: reports.Inconclusive, Code: "undecided", Reason: "the search for an order of the writes took too long"}
+	default:
+		return e.describeConflict(writes[firstUnexplained(info)], writes)
 	}
+}
+
+// firstUnexplained returns the index of the first write that the longest valid order leaves out.
+func firstUnexplained(info porcupine.LinearizationInfo) int {
 	var longest []int
 	for _, order := range info.PartialLinearizations()[0] {
-		if len(order) > len(longest) || len(order) == len(longest) && slices.Compare(order, longest) < 0 {
+		// The orders come in no fixed sequence. A rule for ties makes the same history give the same report.
+		winsTie := len(order) == len(longest) && slices.Compare(order, longest) < 0
+		if len(order) > len(longest) || winsTie {
 			longest = order
 		}
 	}
-	left := 0
-	for slices.Contains(longest, left) {
-		left++
+	index := 0
+	for slices.Contains(longest, index) {
+		index++
 	}
-	w := writes[left]
+	return index
+}
+
+// describeConflict returns the violation for a write that no order explains. Its evidence are all writes that replaced the same
+// value.
+func (e examination) describeConflict(w history.Entry, writes []history.Entry) *Result {
 	var evidence []*reports.Event
 	remark := ""
 	for _, rival := range writes {
@@ -61,7 +74,11 @@ func notLinearizable(e examination) *Result {
 			continue
 		}
 		evidence = append(evidence, rival.Event)
-		if read, found := e.FirstRead(rival, e.concerns); found && rival.Outcome != history.OK {
+		if rival.Outcome == history.OK {
+			continue
+		}
+		// Only a read shows that a failed write has taken effect.
+		if read, found := e.FirstRead(rival, e.concerns); found {
 			evidence = append(evidence, read.Answer)
 			remark = "; a node served the content of one that had failed"
 		}

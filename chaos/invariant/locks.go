@@ -17,27 +17,41 @@ func wrongLock(e examination) *Result {
 	if slices.ContainsFunc(e.Faults, func(f history.Fault) bool { return f.Kind == cluster.ClockJump }) {
 		return &Result{Verdict: reports.Inapplicable, Code: "no-data", Reason: "locks expire by the clocks of the nodes"}
 	}
-	var grant *history.Entry
-	held := e.Ready // the last time at which a client may have got the lock
-	for _, r := range e.Reads {
+	var lastGrant *history.Entry
+	mayBeTakenAt := e.Ready // the last time at which a client may have got the lock
+	for _, attempt := range e.Reads {
+		if !e.concerns(attempt) {
+			continue
+		}
 		switch {
-		case !e.concerns(r):
-		case r.Value == history.Present:
-			if grant != nil && max(r.End, grant.End)-grant.Start < history.LockExpiry-clockTolerance {
-				return violation("two-holders", []*reports.Event{grant.Event, r.Event}, "%s got the lock at %s (%s), while %s had it",
-					r.Client, reports.Duration(r.Start), e.Phase(r.End), grant.Client)
+		case attempt.Value == history.Present:
+			if lastGrant != nil && grantedBeforeExpiry(*lastGrant, attempt) {
+				return violation("two-holders", []*reports.Event{lastGrant.Event, attempt.Event}, "%s got the lock at %s (%s), while %s had it",
+					attempt.Client, reports.Duration(attempt.Start), e.Phase(attempt.End), lastGrant.Client)
 			}
-			grant = &r
-			held = max(held, r.End)
-		case r.Outcome != history.OK:
-			held = max(held, r.End)
-		case r.Start > max(held, e.stableSince(e.History, r))+history.LockExpiry+e.Replication:
-			return violation("not-expired", []*reports.Event{r.Event}, "%s did not get the lock at %s, although no client had acquired it since %s",
-				r.Client, reports.Duration(r.Start), reports.Duration(held))
+			lastGrant = &attempt
+			mayBeTakenAt = max(mayBeTakenAt, attempt.End)
+		case attempt.Outcome != history.OK:
+			// The server may have granted the lock, although the client did not learn of it.
+			mayBeTakenAt = max(mayBeTakenAt, attempt.End)
+		default:
+			// The server has said that the lock is taken.
+			mustBeFreeBy := max(mayBeTakenAt, e.stableSince(e.History, attempt)) + history.LockExpiry + e.Replication
+			if attempt.Start > mustBeFreeBy {
+				return violation("not-expired", []*reports.Event{attempt.Event},
+					"%s did not get the lock at %s, although no client had acquired it since %s",
+					attempt.Client, reports.Duration(attempt.Start), reports.Duration(mayBeTakenAt))
+			}
 		}
 	}
-	if grant == nil {
+	if lastGrant == nil {
 		return &Result{Verdict: reports.Inconclusive, Code: "not-exercised", Reason: "no client has got the lock"}
 	}
 	return nil
+}
+
+// grantedBeforeExpiry reports whether two grants are too close, wherever within its request the server made each one.
+func grantedBeforeExpiry(first, second history.Entry) bool {
+	longestDistance := max(first.End, second.End) - first.Start
+	return longestDistance < history.LockExpiry-clockTolerance
 }

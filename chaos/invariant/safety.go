@@ -12,17 +12,23 @@ import (
 
 // The invariants in this file hold at all times, also during faults.
 
-// emptyList looks only until the second fault, because the first one can move all clients to the same node.
+// emptyList finds a node that lists no instance of a service. It looks only until the second fault, because the first one can move
+// all clients to the same node.
 func emptyList(e examination) *Result {
 	until := history.Never
 	for i, f := range e.Faults {
-		if i > 0 || 2*len(f.Nodes) >= e.Nodes {
+		leavesMajority := isMajority(e.Nodes-len(f.Nodes), e.Nodes)
+		if i > 0 || !leavesMajority {
 			until = min(until, f.Start)
 		}
 	}
 	for _, a := range e.Anomalies {
+		if a.Symptom != history.Missing {
+			continue
+		}
 		for _, o := range a.Operations {
-			if a.Symptom == history.Missing && o.Client == "" && e.concerns(o.Entry) && len(o.Items) == 0 && o.End < until {
+			isEmptyList := e.concerns(o.Entry) && isOfNode(o.Entry) && len(o.Items) == 0
+			if isEmptyList && o.End < until {
 				return violation("empty", []*reports.Event{o.Write.Event, o.Answer}, "%s: the list of %s was empty at %s (%s)",
 					o.Name, o.Actor(), reports.Duration(o.Start), e.Phase(o.End))
 			}
@@ -31,34 +37,52 @@ func emptyList(e examination) *Result {
 	return nil
 }
 
+// actorOnSubject identifies the reads of one subject by one node or client.
+type actorOnSubject struct{ actor, subject string }
+
+// writtenValue is a value of a key of a subject.
+type writtenValue struct{ subject, key, value string }
+
+// writePeriod lasts from the start of the first write of a value until its last write has taken effect.
+type writePeriod struct{ start, done time.Duration }
+
+func writePeriods(writes []history.Entry) map[writtenValue]writePeriod {
+	periods := map[writtenValue]writePeriod{}
+	for _, w := range writes {
+		value := writtenValue{w.Name, w.Key, w.Value}
+		period, repeated := periods[value]
+		if !repeated {
+			period.start = w.Start
+		}
+		period.done = max(period.done, w.Done)
+		periods[value] = period
+	}
+	return periods
+}
+
 // rollback finds a read whose value was written before the value of the read before it.
 func rollback(e examination) *Result {
-	type value struct{ subject, key, value string }
-	type period struct{ start, done time.Duration }
-	written := map[value]period{}
-	for _, w := range e.Writes {
-		v := value{w.Name, w.Key, w.Value}
-		p, repeated := written[v]
-		if !repeated {
-			p.start = w.Start
-		}
-		written[v] = period{p.start, max(p.done, w.Done)}
-	}
-	last := map[[2]string]history.Entry{}
+	periods := writePeriods(e.Writes)
+	lastRead := map[actorOnSubject]history.Entry{}
 	for _, r := range e.Reads {
-		if !e.concerns(r) || r.Client != "" || r.Outcome != history.OK {
+		if !e.concerns(r) || !isOfNode(r) || r.Outcome != history.OK {
 			continue
 		}
-		reader := [2]string{r.Actor(), r.Name}
-		before, found := last[reader]
-		last[reader] = r
-		if !found || e.restarted(r.Node, before.Start, r.End) {
+		reader := actorOnSubject{r.Actor(), r.Name}
+		previous, found := lastRead[reader]
+		lastRead[reader] = r
+		// A node that replays its log goes through old values again.
+		if !found || e.restarted(r.Node, previous.Start, r.End) {
 			continue
 		}
-		for key, now := range r.Items {
-			if p, known := written[value{r.Name, key, now}]; known && p.done < written[value{r.Name, key, before.Items[key]}].start {
-				return violation("rollback", []*reports.Event{before.Answer, r.Event}, "%s: %s went back from %q to %q at %s (%s)",
-					r.Name, r.Actor(), before.Items[key], now, reports.Duration(r.Start), e.Phase(r.End))
+		for key, value := range r.Items {
+			previousValue := previous.Items[key]
+			period, wasWritten := periods[writtenValue{r.Name, key, value}]
+			previousPeriod := periods[writtenValue{r.Name, key, previousValue}]
+			// If the periods overlap, the writes can have taken effect in either order.
+			if wasWritten && period.done < previousPeriod.start {
+				return violation("rollback", []*reports.Event{previous.Answer, r.Event}, "%s: %s went back from %q to %q at %s (%s)",
+					r.Name, r.Actor(), previousValue, value, reports.Duration(r.Start), e.Phase(r.End))
 			}
 		}
 	}
@@ -75,73 +99,99 @@ func (e examination) restarted(node int, from, to time.Duration) bool {
 // writeWithoutMajority does not look at configurations, because a database that the nodes share needs no majority. The member list
 // must confirm the fault, because the command of a user may act late, and a supervisor may start nodes early.
 func writeWithoutMajority(e examination) *Result {
-	result := &Result{Verdict: reports.Inapplicable, Code: "no-data", Reason: "no node was seen without a majority"}
+	exercised := false
 	for _, f := range e.Faults {
-		cuts := f.Kind == cluster.Partition && f.Port == "" && !f.OneWay
 		for _, w := range e.Writes {
-			reachable := e.Nodes - len(f.Nodes)
-			if f.Has(w.Node) {
-				reachable = len(f.Nodes)
-			}
-			separated := cuts || f.StopsNodes() && !f.Has(w.Node)
-			if !separated || 2*reachable > e.Nodes || !e.concerns(w) || w.Value == history.Absent || !f.Covers(w) || !e.wasAlone(w) {
+			// A node acknowledges the removal of an instance that it does not have, without asking the others.
+			isRegistration := e.concerns(w) && w.Value != history.Absent
+			if !isRegistration || !f.Covers(w) {
 				continue
 			}
-			if result = nil; w.Outcome == history.OK {
+			if !e.separatesFromMajority(f, w.Node) || !e.wasAlone(w) {
+				continue
+			}
+			exercised = true
+			if w.Outcome == history.OK {
 				return violation("no-majority", []*reports.Event{w.Event}, "%s acknowledged a write at %s, during the %s",
 					history.NodeName(w.Node), reports.Duration(w.Start), f)
 			}
 		}
 	}
-	return result
+	if !exercised {
+		return &Result{Verdict: reports.Inapplicable, Code: "no-data", Reason: "no node was seen without a majority"}
+	}
+	return nil
+}
+
+// separatesFromMajority reports whether a fault leaves a node running, but without a majority that it can reach.
+func (e examination) separatesFromMajority(f history.Fault, node int) bool {
+	isFullPartition := f.Kind == cluster.Partition && f.Port == "" && !f.OneWay
+	stopsOtherNodes := f.StopsNodes() && !f.Has(node)
+	if !isFullPartition && !stopsOtherNodes {
+		return false
+	}
+	nodesOnItsSide := e.Nodes - len(f.Nodes)
+	if f.Has(node) {
+		nodesOnItsSide = len(f.Nodes)
+	}
+	return !isMajority(nodesOnItsSide, e.Nodes)
 }
 
 // wasAlone reports whether the node of a write itself saw no majority of the members as UP, before and after the write.
 func (e examination) wasAlone(w history.Entry) bool {
-	down := 0
+	membersDown := 0
 	for _, a := range e.Anomalies {
 		first := a.First()
 		last := a.Operations[len(a.Operations)-1]
-		if first.Kind == history.Members && a.Symptom == history.Missing && first.Node == w.Node && first.End <= w.Start && w.End <= last.Start {
-			down++
+		missesMember := first.Kind == history.Members && a.Symptom == history.Missing && first.Node == w.Node
+		coversWrite := first.End <= w.Start && w.End <= last.Start
+		if missesMember && coversWrite {
+			membersDown++
 		}
 	}
-	return 2*down >= e.Nodes
+	return !isMajority(e.Nodes-membersDown, e.Nodes)
 }
 
-// secondLeader looks only until a node loses its data, because it then forgets its votes.
+// secondLeader finds two reads that name different leaders for a term. It looks only until a node loses its data, because the node
+// then forgets its votes.
 func secondLeader(e examination) *Result {
-	first := map[string]history.Entry{}
+	firstReadOfTerm := map[string]history.Entry{}
 	for _, r := range e.Reads {
-		if !e.concerns(r) || slices.ContainsFunc(e.Faults, func(f history.Fault) bool { return f.Kind == cluster.Erase && f.Start <= r.End }) {
+		if !e.concerns(r) || e.dataWasErasedBy(r.End) {
 			continue
 		}
 		for _, term := range slices.Sorted(maps.Keys(r.Items)) {
-			if other, known := first[term]; !known {
-				first[term] = r
-			} else if other.Items[term] != r.Items[term] {
-				return violation("two-leaders", []*reports.Event{other.Answer, r.Answer}, "%s: %s names the leader %s, %s names %s",
-					term, other.Actor(), other.Items[term], r.Actor(), r.Items[term])
+			first, known := firstReadOfTerm[term]
+			if !known {
+				firstReadOfTerm[term] = r
+			} else if first.Items[term] != r.Items[term] {
+				return violation("two-leaders", []*reports.Event{first.Answer, r.Answer}, "%s: %s names the leader %s, %s names %s",
+					term, first.Actor(), first.Items[term], r.Actor(), r.Items[term])
 			}
 		}
 	}
 	return nil
 }
 
+func (e examination) dataWasErasedBy(t time.Duration) bool {
+	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool { return f.Kind == cluster.Erase && f.Start <= t })
+}
+
 // notificationLoop finds a listener that has to listen again more than once a second, although its configuration never changes.
 func notificationLoop(e examination) *Result {
 	const rounds = 15
-	earlier := map[[2]string][]time.Duration{}
+	startsByListener := map[actorOnSubject][]time.Duration{}
 	for _, r := range e.Reads {
 		if !e.concerns(r) {
 			continue
 		}
-		listener := [2]string{r.Client, r.Name}
-		if times := earlier[listener]; len(times) >= rounds && r.Start-times[len(times)-rounds] < rounds*time.Second {
+		listener := actorOnSubject{r.Client, r.Name}
+		starts := startsByListener[listener]
+		if len(starts) >= rounds && r.Start-starts[len(starts)-rounds] < rounds*time.Second {
 			return violation("loop", []*reports.Event{r.Event}, "%s: %s was told of a change %d times in a row until %s (%s), but there was none",
 				r.Name, r.Client, rounds, reports.Duration(r.Start), e.Phase(r.End))
 		}
-		earlier[listener] = append(earlier[listener], r.Start)
+		startsByListener[listener] = append(starts, r.Start)
 	}
 	return nil
 }
