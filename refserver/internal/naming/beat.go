@@ -225,7 +225,7 @@ func lenientMillis(text string) int64 {
 func (r *Registry) checkBeats(c *client) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if c.check == nil {
+	if c.beatCheck == nil {
 		return
 	}
 	if (r.switches.HealthCheckEnabled || !r.b.Heartbeat.ObeysCheckSwitch) && (r.InOldMode() || r.ownsClient(c)) {
@@ -242,7 +242,7 @@ func (r *Registry) checkBeats(c *client) {
 			r.withdrawAll(c)
 		}
 	}
-	c.check = r.clock.After(r.b.Heartbeat.CheckPeriod, func() { r.checkBeats(c) })
+	c.beatCheck = r.clock.After(r.b.Heartbeat.CheckPeriod, func() { r.checkBeats(c) })
 }
 
 func (r *Registry) checkPublication(c *client, p *publication) {

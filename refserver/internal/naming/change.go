@@ -116,7 +116,7 @@ func (c InstanceMetadataPut) apply(r *Registry, at time.Time) {
 	}
 	s.overlays[c.ID] = c.Overlay.clone()
 	r.changed(s, r.b.Push.OnMetadata)
-	s.assumed = r.b.View.AssumesEphemeral
+	s.assumesEphemeral = r.b.View.AssumesEphemeral
 }
 
 // InstanceMetadataRemoved deletes the operational metadata of an instance.

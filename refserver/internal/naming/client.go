@@ -15,16 +15,16 @@ type client struct {
 	kind Kind
 	// copied is true if another server has the connection.
 	copied bool
-	// kept is true if this server sends the beats itself, and so is responsible whatever the hash says.
-	kept          bool
+	// ownedHere is true if this server sends the beats itself, and so is responsible whatever the hash says.
+	ownedHere     bool
 	attributes    *Attributes // nil if unknown
 	updated       time.Time
 	publications  []*publication
 	subscriptions map[*service]Subscriber
-	// check is the pending beat check of an ephemeral HTTP client.
-	check *clock.Task
-	// health is the health check of a persistent client, where each client has its own.
-	health *checkTask
+	// beatCheck is the pending beat check of an ephemeral HTTP client.
+	beatCheck *clock.Task
+	// healthCheck is the health check of a persistent client, where each client has its own.
+	healthCheck *checkTask
 }
 
 // publication is what a client publishes for a service: one instance, or a batch of any number.
@@ -98,7 +98,7 @@ func (r *Registry) connect(id string, kind Kind, a Attributes) *client {
 	}
 	r.clients[c.id] = c
 	if !r.b.Heartbeat.ChecksServices && kind == Ephemeral || kind == Connection && r.b.Heartbeat.ChecksConnections {
-		c.check = r.clock.After(r.b.Heartbeat.CheckInitial, func() { r.checkBeats(c) })
+		c.beatCheck = r.clock.After(r.b.Heartbeat.CheckInitial, func() { r.checkBeats(c) })
 	}
 	return c
 }
@@ -115,8 +115,8 @@ func (r *Registry) Disconnect(id string) {
 
 func (r *Registry) disconnect(c *client) {
 	delete(r.clients, c.id)
-	c.stopCheck()
-	c.health.stop()
+	c.stopBeatCheck()
+	c.healthCheck.stop()
 	for s := range c.subscriptions {
 		delete(s.subscribers, c)
 		r.release(s)
@@ -141,10 +141,10 @@ func (r *Registry) disconnect(c *client) {
 	c.subscriptions = nil
 }
 
-func (c *client) stopCheck() {
-	if c.check != nil {
-		c.check.Stop()
-		c.check = nil
+func (c *client) stopBeatCheck() {
+	if c.beatCheck != nil {
+		c.beatCheck.Stop()
+		c.beatCheck = nil
 	}
 }
 

@@ -63,23 +63,23 @@ func (r *Registry) watch(c *client, old, p *publication) {
 			r.watchCluster(p.service, in.cluster)
 		}
 	}
-	if c.health == nil && !r.b.HealthChecks.TaskPerCluster {
-		c.health = &checkTask{client: c, interval: r.firstDelay(), best: math.MaxInt64}
-		r.scheduleCheck(c.health, millis(c.health.interval))
+	if c.healthCheck == nil && !r.b.HealthChecks.TaskPerCluster {
+		c.healthCheck = &checkTask{client: c, interval: r.firstDelay(), best: math.MaxInt64}
+		r.scheduleCheck(c.healthCheck, millis(c.healthCheck.interval))
 	}
 }
 
 // nameTask makes the task of a cluster, which exists from the moment when the cluster does, but runs only once there is
 // something to probe. It goes on until the service ends.
 func (r *Registry) nameTask(s *service, cluster string) *checkTask {
-	if t := s.health[cluster]; t != nil {
+	if t := s.healthChecks[cluster]; t != nil {
 		return t
 	}
-	if s.health == nil {
-		s.health = map[string]*checkTask{}
+	if s.healthChecks == nil {
+		s.healthChecks = map[string]*checkTask{}
 	}
 	t := &checkTask{service: s, cluster: cluster, made: r.uptime(), interval: r.firstDelay(), best: math.MaxInt64}
-	s.health[cluster] = t
+	s.healthChecks[cluster] = t
 	return t
 }
 
@@ -112,12 +112,12 @@ func (t *checkTask) stop() {
 	}
 }
 
-// stopChecks ends the tasks of a service's clusters.
-func (s *service) stopChecks() {
-	for _, t := range s.health {
+// stopHealthChecks ends the probes of the persistent instances in a service's clusters.
+func (s *service) stopHealthChecks() {
+	for _, t := range s.healthChecks {
 		t.stop()
 	}
-	s.health = nil
+	s.healthChecks = nil
 }
 
 // runChecks starts a probe of each instance of a task, and schedules the next run with the current interval: the responses

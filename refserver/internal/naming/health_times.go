@@ -20,7 +20,7 @@ func (r *Registry) ResponseTimes(key ServiceKey) []ResponseTimes {
 	}
 	var all []ResponseTimes
 	for _, name := range s.clusters {
-		if t := s.health[name]; t != nil {
+		if t := s.healthChecks[name]; t != nil {
 			all = append(all, ResponseTimes{name, t.best, t.worst, t.interval})
 		}
 	}

@@ -17,7 +17,7 @@ func (r *Registry) mergeClusterBeats(s *service) {
 	if s == nil || !r.b.Registration.SharesBeats {
 		return
 	}
-	for c := range s.spread {
+	for c := range s.multiClusterPublishers {
 		instances := s.publishers[c].instances
 		last := 0
 		for i := range instances {
@@ -34,10 +34,10 @@ func (r *Registry) mergeClusterBeats(s *service) {
 // countClusters records whether a client's address is in several clusters.
 func (s *service) countClusters(c *client, p *publication) {
 	if len(p.instances) > 1 && c.kind == Ephemeral {
-		if s.spread == nil {
-			s.spread = map[*client]bool{}
+		if s.multiClusterPublishers == nil {
+			s.multiClusterPublishers = map[*client]bool{}
 		}
-		s.spread[c] = true
+		s.multiClusterPublishers[c] = true
 	}
 }
 

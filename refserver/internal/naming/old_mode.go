@@ -41,7 +41,7 @@ func (r *Registry) LeaveOldMode() {
 	r.mu.Lock()
 	r.oldMode.Store(false)
 	for _, s := range r.services {
-		if s.onlyOld {
+		if s.onlyInOldMode {
 			r.expireServiceMetadata(s)
 			r.remove(s)
 		}
@@ -107,7 +107,7 @@ func (r *Registry) Difference() Difference {
 	defer r.mu.Unlock()
 	d := Difference{OnlyNew: map[ServiceKey]int{}}
 	for key, s := range r.services {
-		if s.onlyOld {
+		if s.onlyInOldMode {
 			d.OnlyOld = append(d.OnlyOld, key)
 		}
 	}

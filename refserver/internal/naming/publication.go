@@ -85,7 +85,7 @@ func (r *Registry) put(c *client, s *service, p *publication) {
 	}
 	c.replace(old, p)
 	s.publishers[c] = p
-	s.onlyOld = false
+	s.onlyInOldMode = false
 	s.countClusters(c, p)
 	if c.kind == Persistent || c.kind == Ephemeral && r.b.HealthChecks.ProbesEphemeral {
 		r.watch(c, old, p)

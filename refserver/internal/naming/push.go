@@ -28,7 +28,7 @@ type pushTask struct {
 // changed schedules a new view of a service and, if pushes is true, its push to all subscribers.
 func (r *Registry) changed(s *service, pushes bool) {
 	s.updated = r.clock.Now()
-	s.assumed = false
+	s.assumesEphemeral = false
 	r.announce(s)
 	r.invalidateView(s)
 	if pushes && (!r.accepting || r.b.Cluster.PushesRemoteChanges) {

@@ -126,20 +126,20 @@ func (r *Registry) stopTasks() {
 	defer r.mu.Unlock()
 	r.writes.Close()
 	for _, c := range r.clients {
-		c.stopCheck()
-		c.health.stop()
+		c.stopBeatCheck()
+		c.healthCheck.stop()
 	}
 	for _, m := range r.watches.messages {
 		m.task.Stop()
 	}
 	clear(r.watches.messages)
 	for _, s := range r.services {
-		s.stopChecks()
+		s.stopHealthChecks()
 		if s.push != nil {
 			s.push.task.Stop()
 			s.push = nil
 		}
-		s.stopCheck()
+		s.stopBeatCheck()
 	}
 }
 

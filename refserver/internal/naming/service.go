@@ -10,41 +10,45 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/clock"
 )
 
-// service holds all data of one service key: the service itself while it exists, and subscribers and metadata, which may
-// exist without it. It is dropped when it is empty.
+// service holds all data of one service key. Subscribers and metadata can exist before the service is created and after it is
+// removed, so the record outlives the service. It is dropped when it holds nothing.
 type service struct {
 	key ServiceKey
 
-	exists bool
-	// kept is true if one of the publishers is.
-	kept      bool
+	exists    bool
 	ephemeral bool
-	// onlyOld is true in 1.x mode for an empty service that 2.0 mode would have removed.
-	onlyOld bool
+	// ownedHere is true once this server has sent the beats of one of the instances itself. In a cluster, it is then responsible for
+	// the service, whichever member the hash of the name selects.
+	ownedHere bool
+	// onlyInOldMode is true in 1.x mode for an empty service that 2.0 mode would have removed.
+	onlyInOldMode bool
 	// created is when the service was created, updated when it was created or last changed.
 	created, updated time.Time
 
 	publishers  map[*client]*publication
 	subscribers map[*client]bool
+	// multiClusterPublishers are the ephemeral publishers whose address is or was in several clusters of the service.
+	multiClusterPublishers map[*client]bool
+	// clusters are the names of its clusters in the order of their creation, on the lines that remember them.
+	clusters []string
+
 	// metadata is nil until it is written, which differs from empty metadata.
 	metadata *ServiceMetadata
-	// overlays is operational metadata by overlay id.
+	// overlays is the metadata that operators have set for instances, by overlay id.
 	overlays map[string]*InstanceMetadata
+
 	// cache is the view that readers get, nil until the first read or push task.
 	cache *snapshot
 	push  *pushTask
-	// assumed makes the next view report all hosts as ephemeral.
-	assumed bool
-	// clusters are the names that clusters of the service were made with, where they are kept, in order.
-	clusters []string
-	// spread are the ephemeral publishers that hold or held several clusters.
-	spread map[*client]bool
-	// check is the pending beat check, where services check the beats of their instances.
-	check *clock.Task
+	// assumesEphemeral makes the next view report all hosts as ephemeral.
+	assumesEphemeral bool
+
+	// beatCheck is the next check for ephemeral instances without a beat, on the lines that check them by service.
+	beatCheck *clock.Task
+	// healthChecks probe the persistent instances, on the lines that have one such task for each cluster. The key is its name.
+	healthChecks map[string]*checkTask
 	// emptyPasses is how often in a row the cleaner found the service empty.
 	emptyPasses int
-	// health are the health checks of clusters by name, where each cluster has its own.
-	health map[string]*checkTask
 }
 
 // record returns the record of a key. It creates a missing one.
@@ -61,7 +65,10 @@ func (r *Registry) record(key ServiceKey) *service {
 
 // release deletes a record if it is empty.
 func (r *Registry) release(s *service) {
-	if !s.exists && len(s.publishers) == 0 && len(s.subscribers) == 0 && s.metadata == nil && len(s.overlays) == 0 && s.push == nil {
+	hasClients := len(s.publishers) > 0 || len(s.subscribers) > 0
+	hasMetadata := s.metadata != nil || len(s.overlays) > 0
+	isInUse := s.exists || hasClients || hasMetadata || s.push != nil
+	if !isInUse {
 		delete(r.services, s.key)
 	}
 }
@@ -81,23 +88,24 @@ func (r *Registry) createAt(key ServiceKey, ephemeral bool, at time.Time) *servi
 		delete(r.marks, expiredMetadata{service: s})
 		r.namespaces[s.key.Namespace] = true
 		if r.b.Heartbeat.ChecksServices {
-			s.check = r.clock.After(r.b.Heartbeat.CheckInitial, func() { r.checkService(s) })
+			s.beatCheck = r.clock.After(r.b.Heartbeat.CheckInitial, func() { r.checkService(s) })
 		}
 	}
 	return s
 }
 
-func (s *service) stopCheck() {
-	if s.check != nil {
-		s.check.Stop()
-		s.check = nil
+// stopBeatCheck cancels the next check for ephemeral instances without a beat.
+func (s *service) stopBeatCheck() {
+	if s.beatCheck != nil {
+		s.beatCheck.Stop()
+		s.beatCheck = nil
 	}
 }
 
 // dropPublisher removes what a client publishes for a service.
 func (r *Registry) dropPublisher(s *service, c *client) {
 	delete(s.publishers, c)
-	delete(s.spread, c)
+	delete(s.multiClusterPublishers, c)
 	if len(s.publishers) == 0 {
 		r.notifyWatchers(s, false)
 	}
@@ -128,9 +136,9 @@ func (r *Registry) remove(s *service) {
 	s.cache = nil
 	s.clusters = nil
 	s.emptyPasses = 0
-	s.onlyOld = false
-	s.stopCheck()
-	s.stopChecks()
+	s.onlyInOldMode = false
+	s.stopBeatCheck()
+	s.stopHealthChecks()
 	r.release(s)
 }
 
@@ -150,14 +158,17 @@ func (r *Registry) dropEmptyServices() {
 			s.emptyPasses = 0
 			continue
 		}
-		if s.emptyPasses++; s.emptyPasses < r.b.Cleaning.EmptyServicePasses || now.Sub(s.updated) < r.b.Cleaning.EmptyServiceExpiry {
+		s.emptyPasses++
+		emptyOftenEnough := s.emptyPasses >= r.b.Cleaning.EmptyServicePasses
+		unchangedLongEnough := now.Sub(s.updated) >= r.b.Cleaning.EmptyServiceExpiry
+		if !emptyOftenEnough || !unchangedLongEnough {
 			continue
 		}
 		if r.b.Cleaning.SparesSubscribed && len(s.subscribers) > 0 {
 			continue
 		}
 		if r.InOldMode() {
-			s.onlyOld = true
+			s.onlyInOldMode = true
 			continue
 		}
 		r.expireServiceMetadata(s)

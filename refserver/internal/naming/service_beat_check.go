@@ -10,7 +10,7 @@ import (
 func (r *Registry) checkService(s *service) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if s.check == nil {
+	if s.beatCheck == nil {
 		return
 	}
 	if (r.switches.HealthCheckEnabled || !r.b.Heartbeat.ObeysCheckSwitch) && r.ownsService(s) {
@@ -25,7 +25,7 @@ func (r *Registry) checkService(s *service) {
 			}
 		}
 	}
-	s.check = r.clock.After(r.b.Heartbeat.CheckPeriod, func() { r.checkService(s) })
+	s.beatCheck = r.clock.After(r.b.Heartbeat.CheckPeriod, func() { r.checkService(s) })
 }
 
 func (r *Registry) markSilent(s *service, p *publication) {

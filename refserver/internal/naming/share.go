@@ -60,7 +60,7 @@ func (r *Registry) ownsClient(c *client) bool {
 		return true
 	case c.kind == Connection:
 		return !c.copied
-	case c.kept:
+	case c.ownedHere:
 		return true
 	}
 	return r.owns(OwnerTag(c.id))
@@ -77,7 +77,7 @@ func (r *Registry) Owns(tag string) bool {
 }
 
 func (r *Registry) ownsService(s *service) bool {
-	return r.sharing == nil || s.kept || r.owns(s.key.Grouped())
+	return r.sharing == nil || s.ownedHere || r.owns(s.key.Grouped())
 }
 
 // touched tells the other members that a client has changed what it publishes.
@@ -104,8 +104,8 @@ func (r *Registry) Keep(key ServiceKey, ip string, port int) {
 	if r.sharing == nil || c == nil || s == nil {
 		return
 	}
-	c.kept = true
-	s.kept = true
+	c.ownedHere = true
+	s.ownedHere = true
 	r.touched(c)
 	r.announce(s)
 }

@@ -33,7 +33,7 @@ func (r *Registry) rebuild(s *service) *snapshot {
 	if !s.exists {
 		return &snapshot{ephemeral: true}
 	}
-	snap := &snapshot{ephemeral: s.ephemeral || s.assumed}
+	snap := &snapshot{ephemeral: s.ephemeral || s.assumesEphemeral}
 	entries, n := s.ordered(), 0
 	for _, e := range entries {
 		n += len(e.publication.instances)
@@ -68,7 +68,7 @@ func (r *Registry) RebuildViews() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, s := range r.services {
-		s.assumed = false
+		s.assumesEphemeral = false
 		r.rebuild(s)
 	}
 }
