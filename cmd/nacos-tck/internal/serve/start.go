@@ -28,43 +28,50 @@ func (o *Options) start(ctx context.Context, e embedded.Options) (*served, error
 		fmt.Fprintf(o.Stderr, "Waiting until a majority of the members %s runs.\n", strings.Join(o.Members, ", "))
 	}
 	server, err := o.startServers(ctx, e)
-	problem := (*refserver.ConsoleError)(nil)
-	data := (*refserver.DataError)(nil)
-	taken := (*refserver.PortError)(nil)
-	refused := (*refserver.SeedError)(nil)
-	guard := (*accounts.SettingError)(nil)
-	members := (*refserver.MembersError)(nil)
+	if console, isTaken := errors.AsType[*refserver.ConsoleError](err); isTaken && !o.ConsoleGiven {
+		// The user has not asked for this port, so it must not keep the server from starting.
+		fmt.Fprintf(o.Stderr, "No console: could not open its port %d (%v). "+
+			"Choose another with --console-port, or leave it out with --console-port -1.\n", console.Port, console.Err)
+		e.Console = nil
+		server, err = o.startServers(ctx, e)
+	}
 	switch {
 	case err == nil:
 		return server, nil
 	case ctx.Err() != nil:
 		return nil, exit.With(reports.ExitInterrupted, errors.New("stopped while it waited for the other members"))
-	case errors.As(err, &members):
-		return nil, exit.Usage("--members: %w", members)
-	case errors.As(err, &data):
-		return nil, exit.Usage("--data: %w", data)
-	case errors.As(err, &refused):
-		return nil, exit.Usage("%w", refused)
-	case errors.As(err, &guard):
-		return nil, exit.Usage("--auth-%s: %w", guard.Setting, guard)
-	case errors.Is(err, syscall.EADDRNOTAVAIL):
-		return nil, exit.Usage("--host: expected an address of this machine, or 0.0.0.0 for all of them; found %s: %w", o.Host, err)
-	case errors.As(err, &taken):
-		return nil, exit.Usage("--port: expected %s, could not open the %s %d (%w): choose another, or 0 for any",
-			o.ports(), taken.What, taken.Port, taken.Err)
-	case !errors.As(err, &problem):
-		return nil, exit.Usage("--line or --tls-cert: %w", err)
-	case o.ConsoleGiven:
-		return nil, exit.Usage("--console-port: expected a free port, could not open %d (%w): "+
-			"choose another, 0 for any, or -1 for no console", problem.Port, problem.Err)
+	default:
+		return nil, o.explainFailedStart(err)
 	}
-	fmt.Fprintf(o.Stderr, "No console: could not open its port %d (%v). "+
-		"Choose another with --console-port, or leave it out with --console-port -1.\n", problem.Port, problem.Err)
-	e.Console = nil
-	if server, err = o.startServers(ctx, e); err != nil {
-		return nil, exit.Usage("--port, --line or --tls-cert: %w", err)
+}
+
+// explainFailedStart names the flag that has caused an error, if the error shows which one it is.
+func (o *Options) explainFailedStart(err error) error {
+	if members, found := errors.AsType[*refserver.MembersError](err); found {
+		return exit.Usage("--members: %w", members)
 	}
-	return server, nil
+	if data, found := errors.AsType[*refserver.DataError](err); found {
+		return exit.Usage("--data: %w", data)
+	}
+	if seed, found := errors.AsType[*refserver.SeedError](err); found {
+		return exit.Usage("%w", seed)
+	}
+	if auth, found := errors.AsType[*accounts.SettingError](err); found {
+		return exit.Usage("--auth-%s: %w", auth.Setting, auth)
+	}
+	// A wrong host also makes a port fail to open, so this comes before the errors of ports.
+	if errors.Is(err, syscall.EADDRNOTAVAIL) {
+		return exit.Usage("--host: expected an address of this machine, or 0.0.0.0 for all of them; found %s: %w", o.Host, err)
+	}
+	if port, found := errors.AsType[*refserver.PortError](err); found {
+		return exit.Usage("--port: expected %s, could not open the %s %d (%w): choose another, or 0 for any",
+			o.ports(), port.What, port.Port, port.Err)
+	}
+	if console, found := errors.AsType[*refserver.ConsoleError](err); found {
+		return exit.Usage("--console-port: expected a free port, could not open %d (%w): "+
+			"choose another, 0 for any, or -1 for no console", console.Port, console.Err)
+	}
+	return exit.Usage("the server could not start: %w", err)
 }
 
 // ports describes the ports that --port requires.

@@ -21,7 +21,8 @@ func (o *Options) suggestions(t *fixtures.Target, line behaviour.Behaviour) stri
 		return b.String()
 	}
 	b.WriteString("Try:\n")
-	credentials, flags := "", o.curlFlags()
+	credentials := ""
+	flags := o.curlFlags()
 	if o.Auth.Mode == "on" && o.Auth.Admin != "" {
 		// The output often ends up in logs, so it must not contain the password.
 		b.WriteString("  # first set NACOS_TCK_PASSWORD to the password of --auth-admin\n")

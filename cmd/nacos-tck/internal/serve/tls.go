@@ -33,6 +33,9 @@ func (o *Options) tlsOptions() ([]refserver.Option, error) {
 	}
 	grpc := refserver.WithTLS(refserver.TLS{Config: config, Only: t.Only})
 	switch {
+	case !t.HTTPS && !line.Connections.TLS:
+		return nil, exit.Usage("--tls-cert: expected a line with TLS for gRPC, found %s: this line does not support TLS there; "+
+			"choose a later --line, or add --https for TLS on the HTTP port", o.Line)
 	case !t.HTTPS:
 		return []refserver.Option{grpc}, nil
 	case line.Connections.TLS:
