@@ -18,24 +18,28 @@ const Mismatch = "mismatch"
 // decide runs a check on its history. The first failed assertion ends the check. A panic, an asynchronous assertion and a check
 // without assertions are defects of the check.
 func decide(c Check, h History) (result reports.Result) {
-	j := &recordingGomega{cited: h.cited}
-	j.Gomega = gomega.NewGomega(j.fail)
+	g := &recordingGomega{cited: h.cited}
+	g.Gomega = gomega.NewGomega(g.fail)
 	defer func() {
-		switch p := recover().(type) {
-		case nil:
-		case decided:
-			result = reports.Result(p)
-		default:
-			result = defect("panic", panicked(p).Error())
+		if value := recover(); value != nil {
+			result = resultOfPanic(value)
 		}
 		result.Evidence = slices.Clone(h.cited.refs)
 		result.Allowed = h.cited.allowed
 	}()
-	c.Verify(j, h)
-	if j.assertions == 0 {
+	c.Verify(g, h)
+	if g.assertions == 0 {
 		return defect("asserted-nothing", fmt.Sprintf("check %s asserted nothing on this history", c.ID))
 	}
 	return reports.Result{Verdict: reports.Pass, Reason: h.cited.measured}
+}
+
+// resultOfPanic tells a check that has ended with its verdict from one that has crashed.
+func resultOfPanic(value any) reports.Result {
+	if verdict, isVerdict := value.(decided); isVerdict {
+		return reports.Result(verdict)
+	}
+	return defect("panic", panicked(value).Error())
 }
 
 // Decide ends a check that finds its verdict without assertions.
@@ -53,7 +57,8 @@ func defect(code, reason string) reports.Result {
 // recordingGomega is the Gomega of one check. It counts assertions and keeps their evidence.
 type recordingGomega struct {
 	gomega.Gomega
-	assertions  int
+	assertions int
+	// description is that of the running assertion.
 	description string
 	cited       *citedEvents
 }
@@ -61,52 +66,52 @@ type recordingGomega struct {
 // reasonCodePattern matches the reason code at the start of a failure message: "too-late: unhealthy after 21.3 s".
 var reasonCodePattern = regexp.MustCompile(`^([a-z]+(?:-[a-z]+)*): `)
 
-func (j *recordingGomega) fail(message string, _ ...int) {
+func (g *recordingGomega) fail(message string, _ ...int) {
 	code := Mismatch
 	if found := reasonCodePattern.FindStringSubmatch(message); found != nil {
 		code = found[1]
 		message = message[len(found[0]):]
 	}
-	panic(decided{Verdict: reports.Fail, Code: code, Reason: j.description + strings.TrimSpace(message)})
+	panic(decided{Verdict: reports.Fail, Code: code, Reason: g.description + strings.TrimSpace(message)})
 }
 
-func (j *recordingGomega) Ω(actual any, extra ...any) types.Assertion {
-	return j.Expect(actual, extra...)
+func (g *recordingGomega) Ω(actual any, extra ...any) types.Assertion {
+	return g.Expect(actual, extra...)
 }
 
-func (j *recordingGomega) Expect(actual any, extra ...any) types.Assertion {
-	return &assertion{j.Gomega.Expect(actual, extra...), j}
+func (g *recordingGomega) Expect(actual any, extra ...any) types.Assertion {
+	return &assertion{g.Gomega.Expect(actual, extra...), g}
 }
 
-func (j *recordingGomega) ExpectWithOffset(_ int, actual any, extra ...any) types.Assertion {
-	return j.Expect(actual, extra...)
+func (g *recordingGomega) ExpectWithOffset(_ int, actual any, extra ...any) types.Assertion {
+	return g.Expect(actual, extra...)
 }
 
-func (j *recordingGomega) Eventually(any, ...any) types.AsyncAssertion { return j.live() }
-func (j *recordingGomega) EventuallyWithOffset(int, any, ...any) types.AsyncAssertion {
-	return j.live()
+func (g *recordingGomega) Eventually(any, ...any) types.AsyncAssertion { return g.rejectAsync() }
+func (g *recordingGomega) EventuallyWithOffset(int, any, ...any) types.AsyncAssertion {
+	return g.rejectAsync()
 }
-func (j *recordingGomega) Consistently(any, ...any) types.AsyncAssertion { return j.live() }
-func (j *recordingGomega) ConsistentlyWithOffset(int, any, ...any) types.AsyncAssertion {
-	return j.live()
+func (g *recordingGomega) Consistently(any, ...any) types.AsyncAssertion { return g.rejectAsync() }
+func (g *recordingGomega) ConsistentlyWithOffset(int, any, ...any) types.AsyncAssertion {
+	return g.rejectAsync()
 }
 
-func (j *recordingGomega) live() types.AsyncAssertion {
+func (g *recordingGomega) rejectAsync() types.AsyncAssertion {
 	panic(decided(defect("not-pure", "the check used Eventually or Consistently: a recorded history does not change")))
 }
 
 // assertion is counted when it is made. It keeps its description out of the failure message, which must begin with a code.
 type assertion struct {
 	types.Assertion
-	j *recordingGomega
+	check *recordingGomega
 }
 
 func (a *assertion) To(m types.GomegaMatcher, description ...any) bool {
-	return a.made(description, func() bool { return a.Assertion.To(m) })
+	return a.run(description, func() bool { return a.Assertion.To(m) })
 }
 
 func (a *assertion) NotTo(m types.GomegaMatcher, description ...any) bool {
-	return a.made(description, func() bool { return a.Assertion.NotTo(m) })
+	return a.run(description, func() bool { return a.Assertion.NotTo(m) })
 }
 
 func (a *assertion) ToNot(m types.GomegaMatcher, description ...any) bool {
@@ -123,22 +128,30 @@ func (a *assertion) ShouldNot(m types.GomegaMatcher, description ...any) bool {
 
 func (a *assertion) WithOffset(int) types.Assertion { return a }
 
-func (a *assertion) Error() types.Assertion { return &assertion{a.Assertion.Error(), a.j} }
+func (a *assertion) Error() types.Assertion { return &assertion{a.Assertion.Error(), a.check} }
 
-// made runs an assertion. If it succeeds, its evidence is dropped.
-func (a *assertion) made(description []any, holds func() bool) bool {
-	a.j.assertions++
-	a.j.description = ""
-	switch first := append(description, "")[0].(type) {
-	case func() string:
-		a.j.description = first() + ": "
-	case string:
-		if first != "" {
-			a.j.description = fmt.Sprintf(first, description[1:]...) + ": "
-		}
-	}
-	held := holds()
-	a.j.cited.refs = a.j.cited.refs[:0]
-	a.j.cited.allowed = nil
+// run counts an assertion and runs it.
+func (a *assertion) run(description []any, assert func() bool) bool {
+	a.check.assertions++
+	a.check.description = prefixFor(description)
+	held := assert()
+	// A failed assertion has ended the check by now. So this one has held, and its events are no evidence for a later failure.
+	a.check.cited.refs = a.check.cited.refs[:0]
+	a.check.cited.allowed = nil
 	return held
+}
+
+// prefixFor returns the text that goes before a failure message. As in Gomega, a description is a function, or a format with its
+// arguments.
+func prefixFor(description []any) string {
+	if len(description) == 0 {
+		return ""
+	}
+	if describe, isFunction := description[0].(func() string); isFunction {
+		return describe() + ": "
+	}
+	if format, isText := description[0].(string); isText && format != "" {
+		return fmt.Sprintf(format, description[1:]...) + ": "
+	}
+	return ""
 }
