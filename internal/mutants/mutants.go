@@ -1,5 +1,7 @@
 // Package mutants lists the mutants of the reference server. A mutant is a release line with one decision changed, so that
-// the server has one known bug. Together they prove that every check can fail.
+// the server has one known bug. Each mutant proves that the checks which it names can fail.
+//
+// Not every check has a mutant. docs/reference/kill-matrix.md lists the mutants, and counts the checks that they cover.
 package mutants
 
 import (
@@ -42,7 +44,8 @@ func (m Mutant) ofLine(line behaviour.Line) Mutant {
 
 // mustFail sets the checks that the mutant kills, and their reason code.
 func (m Mutant) mustFail(reason string, checks ...string) Mutant {
-	m.Reason, m.Kills = reason, m.expand(checks)
+	m.Reason = reason
+	m.Kills = m.expand(checks)
 	return m
 }
 
