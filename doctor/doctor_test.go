@@ -19,6 +19,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/doctor"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -168,7 +169,13 @@ func open(stream grpc.BidiStreamingServer[grpcpb.Payload, grpcpb.Payload]) error
 func TestLongConnections(t *testing.T) {
 	t.Parallel()
 	healthy := wire.HealthCheckResponse{Response: wire.Response{ResultCode: wire.CodeSuccess, Success: true}}
-	unregistered := wire.ErrorResponse{Response: wire.Response{ResultCode: wire.CodeFail, ErrorCode: wire.CodeUnregistered, Message: new(wire.Text("Connection is unregistered."))}}
+	closedWhenIdle := func(grpc.BidiStreamingServer[grpcpb.Payload, grpcpb.Payload]) error {
+		time.Sleep(3 * time.Second) // the time limit of the proxy
+		return nil
+	}
+	unregistered := wire.ErrorResponse{Response: wire.Response{
+		ResultCode: wire.CodeFail, ErrorCode: wire.CodeUnregistered, Message: new(wire.Text("Connection is unregistered.")),
+	}}
 	var count atomic.Int32
 	next := func() string { return string('a' + count.Add(1)) }
 	server := refserver.RunT(t)
@@ -180,12 +187,12 @@ func TestLongConnections(t *testing.T) {
 	}{
 		// The stream can end before or after the set-up is sent, so the error differs.
 		{"a proxy forwards only single requests", &port{id: next, health: unregistered}, "long-connection", "stream"},
-		{"a proxy sends all clients over one connection", &port{id: func() string { return "1" }, health: healthy, stream: open}, "shared-connection", "same id"},
+		{
+			"a proxy sends all clients over one connection", &port{id: func() string { return "1" }, health: healthy, stream: open},
+			"shared-connection", "same id",
+		},
 		{"requests reach different servers", &port{id: next, health: unregistered, stream: open}, "unregistered", "Connection is unregistered"},
-		{"an idle connection is closed", &port{id: next, health: healthy, stream: func(grpc.BidiStreamingServer[grpcpb.Payload, grpcpb.Payload]) error {
-			time.Sleep(3 * time.Second) // the time limit of the proxy
-			return nil
-		}}, "long-connection", "ended after"},
+		{"an idle connection is closed", &port{id: next, health: healthy, stream: closedWhenIdle}, "long-connection", "ended after"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
@@ -302,14 +309,16 @@ func registerOverGRPC(t *testing.T, server *refserver.Server, namespace wire.Tex
 		ServiceRef: wire.ServiceRef{Namespace: &namespace, ServiceName: new(wire.Text("orders")), GroupName: new(wire.Text("DEFAULT_GROUP"))},
 		Type:       new(wire.Text(wire.VerbRegister)), Instance: new(api.Instance{IP: "10.0.0.1", Port: 80}.Payload()),
 	}
-	for {
+	// The server registers a connection a moment after its set-up, and refuses requests until then.
+	accepted := poll.Until(t.Context(), time.Minute, time.Millisecond, func() bool {
 		x := conn.Request(t.Context(), register)
 		var answer wire.Response
 		if err := json.Unmarshal([]byte(x.Body), &answer); err != nil {
 			t.Fatalf("register: %+v", x)
 		}
-		if answer.ErrorCode != wire.CodeUnregistered { // the server has registered the connection
-			return
-		}
+		return answer.ErrorCode != wire.CodeUnregistered
+	})
+	if !accepted {
+		t.Fatal("expected the server to register the connection within a minute")
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -90,8 +91,14 @@ func TestPushOverUDP(t *testing.T) {
 				}
 			}
 			state := wire.HTTPRequest{Method: "GET", Path: "/v1/ns/operator/push/state"}
-			for x := h.Do(t.Context(), state); x.Status == 200 && !strings.Contains(x.Body, `"ratio":1.0`); x = h.Do(t.Context(), state) {
-				time.Sleep(time.Millisecond) // until the acknowledgement has come
+			var last wire.HTTPExchange
+			acknowledged := poll.Until(t.Context(), time.Minute, time.Millisecond, func() bool {
+				last = h.Do(t.Context(), state)
+				lacksRoute := last.Status != 0 && last.Status != 200
+				return lacksRoute || strings.Contains(last.Body, `"ratio":1.0`)
+			})
+			if !acknowledged {
+				t.Fatalf("expected the server to count the acknowledgement of each push, found %+v", last)
 			}
 			s.Advance(time.Minute)
 			if len(s.Subscribers()) != 0 {
