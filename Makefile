@@ -5,7 +5,7 @@ GO ?= go
 BIN := $(CURDIR)/.bin
 export PATH := $(BIN):$(PATH)
 
-# These run many servers in virtual time: too heavy for the race detector, which sees the same code in other tests.
+# These run many servers in virtual time: too heavy for the race detector, which sees the same code in other tests, such as REAL_TIME.
 VIRTUAL := ./bench ./chaos ./conformance/selftest ./conformance/specs ./conformance/suites/... ./internal/test/compat/... ./refserver/internal/replay
 # These start no goroutines.
 SEQUENTIAL := ./bench/compare ./bench/history ./bench/merge ./bench/report ./bench/result ./bench/scenario ./chaos/invariant \
@@ -22,7 +22,10 @@ except = $(filter-out $(shell $(GO) list $(1)),$(shell $(GO) list ./...))
 PURE := golang.org/x/crypto/blowfish github.com/HdrHistogram/hdrhistogram-go compress/flate
 # The race detector crashes when two threads fire timers of one virtual clock: https://go.dev/issue/78156. It finds races with one
 # thread too, because it looks for accesses without synchronization, not for simultaneous ones.
-RACE := -race -cpu 1 $(PURE:%=-gcflags=%=-race=false)
+RACE := -race $(PURE:%=-gcflags=%=-race=false)
+ONE_THREAD := -cpu 1 -skip ^TestInRealTime
+# These run the workloads of bench and chaos briefly without a virtual clock, so they can have several threads. They mostly wait.
+REAL_TIME := -cpu 4 -parallel 16 -p 3 -run ^TestInRealTime ./bench ./chaos ./chaos/workload
 
 .PHONY: help
 help: ## Show what can be made
@@ -61,7 +64,8 @@ test: $(BIN)/verify ## Run all tests, the longest ones with fewer cases; needs o
 .PHONY: check
 check: $(BIN)/verify $(BIN)/.built ## Run the race detector, all cases of long tests and the linters, and check generated files and the Go API; needs a C compiler
 	@verify \
-		'race detector=$(GO) $(TEST) $(PARALLEL) $(RACE) $(call except,$(PLAIN))' \
+		'race detector=$(GO) $(TEST) $(PARALLEL) $(RACE) $(ONE_THREAD) $(call except,$(PLAIN))' \
+		'race detector in real time=$(GO) $(TEST) $(RACE) $(REAL_TIME)' \
 		'all cases of long tests=$(GO) $(TEST) $(PARALLEL) $(SHORTENED)' \
 		'vet, lint and format=make --no-print-directory lint' \
 		'generated files=make --no-print-directory check-generated' \
