@@ -44,7 +44,8 @@ operations:
 // polls has what needs routes of Nacos 1.x, and storms what disturbs other requests.
 const (
 	polls  = "description: x\nrate: 10\nduration: 20s\nservices: 5\ninstances: 3\noperations:\n- {send: change-config, over: http}\n"
-	storms = "description: x\nrate: 1\nduration: 5s\nservices: 5\ninstances: 3\nconnections: 20\noperations:\n- {send: reconnect, over: grpc}\n"
+	storms = "description: x\nrate: 1\nduration: 5s\nservices: 5\ninstances: 3\nconnections: 20\n" +
+		"operations:\n- {send: reconnect, over: grpc}\n"
 )
 
 // run loads a reference server in virtual time, where answers take no time. After five seconds it calls disturb. Goroutines that
@@ -63,7 +64,9 @@ func parse(t *testing.T, content string) *scenario.Scenario {
 	return s
 }
 
-func runScenario(t *testing.T, line string, s *scenario.Scenario, disturb func(*refserver.Server, func()), options ...refserver.Option) *result.Run {
+func runScenario(
+	t *testing.T, line string, s *scenario.Scenario, disturb func(*refserver.Server, func()), options ...refserver.Option,
+) *result.Run {
 	t.Helper()
 	var r *result.Run
 	synctest.Test(t, func(t *testing.T) {
@@ -206,8 +209,13 @@ func TestBuiltInScenarios(t *testing.T) {
 		if s.Operations[0].Over == "sdk" || s.KillsNode() { // see the tests of the command, and TestBoot
 			continue
 		}
-		s.Rate, s.Workers, s.InFlight, s.Length = 10, 0, 0, time.Second
-		s.Services, s.Instances, s.Connections = 7, 2, 4
+		s.Rate = 10
+		s.Workers = 0
+		s.InFlight = 0
+		s.Length = time.Second
+		s.Services = 7
+		s.Instances = 2
+		s.Connections = 4
 		t.Run(name, func(t *testing.T) {
 			if r := runScenario(t, "2.5", s, nothing); r.Total.OK != 10 || r.Generator.Null.OK != 1 {
 				t.Errorf("expected 10 answers after one of the null target, found %+v %+v", r.Total, r.Generator.Null)
@@ -221,7 +229,9 @@ func TestBuiltInScenarios(t *testing.T) {
 func TestHTTPVersions(t *testing.T) {
 	overHTTP, _, _ := strings.Cut(strings.Replace(mix, "20s", "6s", 1), "- {send: beat, over: grpc}")
 	for _, c := range []struct{ line, api, query string }{
-		{"2.5", "v2", "GET /nacos/v2/ns/instance/list"}, {"3.0", "v1", "GET /nacos/v1/ns/instance/list"}, {"3.0", "v3", "GET /nacos/v3/client/ns/instance/list"},
+		{"2.5", "v2", "GET /nacos/v2/ns/instance/list"},
+		{"3.0", "v1", "GET /nacos/v1/ns/instance/list"},
+		{"3.0", "v3", "GET /nacos/v3/client/ns/instance/list"},
 	} {
 		queries := 0
 		r := run(t, c.line, overHTTP+"api: "+c.api, func(s *refserver.Server, _ func()) { queries = s.RequestCount(c.query) })
@@ -241,10 +251,11 @@ func TestSlowMeter(t *testing.T) {
 		}
 		defer source.Close()
 		start := time.Now()
-		r, err := bench.Run(t.Context(), bench.Options{Scenario: s, Source: source, Meter: &meter.Meter{Read: func(context.Context) (meter.Usage, error) {
+		slow := &meter.Meter{Read: func(context.Context) (meter.Usage, error) {
 			time.Sleep(900 * time.Millisecond)
 			return meter.Usage{CPU: time.Since(start) / 1000}, nil
-		}}})
+		}}
+		r, err := bench.Run(t.Context(), bench.Options{Scenario: s, Source: source, Meter: slow})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -256,7 +267,8 @@ func TestSlowMeter(t *testing.T) {
 
 // TestLongRun: the result has longer intervals instead of more.
 func TestLongRun(t *testing.T) {
-	r := run(t, "2.5", "description: x\nrate: 1\nduration: 602s\nservices: 1\ninstances: 1\noperations: [{send: nothing, over: none}]", nothing)
+	const content = "description: x\nrate: 1\nduration: 602s\nservices: 1\ninstances: 1\noperations: [{send: nothing, over: none}]"
+	r := run(t, "2.5", content, nothing)
 	if len(r.Seconds) != 301 || r.Total.OK != 602 || r.Drift == nil {
 		t.Errorf("expected 602 requests in intervals of 2 s, and a drift, found %d in %d intervals, and %v", r.Total.OK, len(r.Seconds), r.Drift)
 	}

@@ -160,7 +160,9 @@ func measure(t *testing.T, fault func(*call)) (results [2]*result.Run) {
 		plain.Server, plain.Seconds = nil, slices.Clone(r.Seconds)
 		for i := range r.Seconds {
 			r.Seconds[i].GeneratorCPU = 0 // it is real time
-			plain.Seconds[i].GeneratorCPU, plain.Seconds[i].ServerCPU, plain.Seconds[i].ServerMemory = 0, 0, 0
+			plain.Seconds[i].GeneratorCPU = 0
+			plain.Seconds[i].ServerCPU = 0
+			plain.Seconds[i].ServerMemory = 0
 		}
 		results = [2]*result.Run{r, &plain}
 	})
@@ -276,7 +278,8 @@ func TestRampNamesTheHighestRate(t *testing.T) {
 		}
 		named := regexp.MustCompile(`the best second had (7\d|80) successful requests`)
 		if r.Verdict.Value != result.TargetLimit || r.Total.Rate > 65 || !slices.ContainsFunc(r.Problems, named.MatchString) {
-			t.Errorf("expected a target-limited result that names its highest rate, found %v at %.0f per second: %q", r.Verdict, r.Total.Rate, r.Problems)
+			t.Errorf("expected a target-limited result that names its highest rate, found %v at %.0f per second: %q",
+				r.Verdict, r.Total.Rate, r.Problems)
 		}
 	})
 }

@@ -26,7 +26,8 @@ type cluster struct {
 func startCluster(t *testing.T) *cluster {
 	t.Helper()
 	network := &memnet.Network{}
-	servers, err := embedded.StartCluster(t.Context(), 3, embedded.Options{Line: "2.5", Options: []refserver.Option{refserver.WithMemoryNetwork(network)}})
+	options := embedded.Options{Line: "2.5", Options: []refserver.Option{refserver.WithMemoryNetwork(network)}}
+	servers, err := embedded.StartCluster(t.Context(), 3, options)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,7 +56,8 @@ func (c *cluster) run(t *testing.T, s *scenario.Scenario) *result.Run {
 
 // TestClientsOfCluster: the load begins when all nodes have the data, and goes to all of them or to the first.
 func TestClientsOfCluster(t *testing.T) {
-	s := parse(t, "description: x\nrate: 100\nduration: 1s\nservices: 4\ninstances: 1\noperations:\n- {send: query, over: http}\n- {send: query, over: grpc}\n")
+	s := parse(t, "description: x\nrate: 100\nduration: 1s\nservices: 4\ninstances: 1\n"+
+		"operations:\n- {send: query, over: http}\n- {send: query, over: grpc}\n")
 	for _, s.OneNode = range []bool{false, true} {
 		synctest.Test(t, func(t *testing.T) {
 			c := startCluster(t)
@@ -78,7 +80,8 @@ func TestBoot(t *testing.T) {
 		operation, refused string
 		waits              bool
 	}{{"boot", "ServiceQueryRequest", true}, {"boot", "ConfigQueryRequest", false}, {"boot-and-sync", "ConfigQueryRequest", true}} {
-		s := parse(t, "description: x\nrate: 1\nduration: 1s\ntimeout: 2m\nservices: 1\ninstances: 2\noperations:\n- {over: grpc, send: "+c.operation+"}")
+		s := parse(t, "description: x\nrate: 1\nduration: 1s\ntimeout: 2m\nservices: 1\ninstances: 2\n"+
+			"operations:\n- {over: grpc, send: "+c.operation+"}")
 		synctest.Test(t, func(t *testing.T) {
 			servers := startCluster(t)
 			var ready time.Time
@@ -98,7 +101,8 @@ func TestPreparationRepeatsRefusedConfigurations(t *testing.T) {
 	s := parse(t, "description: x\nrate: 5\nduration: 1s\nservices: 4\ninstances: 1\noperations: [{send: get-config, over: grpc}]")
 	synctest.Test(t, func(t *testing.T) {
 		c := startCluster(t)
-		c.servers.Node(0).FailNext(2, func(r refserver.Request) bool { return r.Operation == "ConfigPublishRequest" }, refserver.Failure{Status: 500})
+		isPublication := func(r refserver.Request) bool { return r.Operation == "ConfigPublishRequest" }
+		c.servers.Node(0).FailNext(2, isPublication, refserver.Failure{Status: 500})
 		if r := c.run(t, s); r.Total.OK != 5 {
 			t.Errorf("expected 5 configurations, found %+v", r.Total)
 		}

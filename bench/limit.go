@@ -29,7 +29,9 @@ func findLimit(ctx context.Context, o *Options, operations []operation.Operation
 		if err != nil {
 			return nil, err
 		}
-		steps = append(steps, result.Step{Rate: run.Load.Rate, Achieved: run.Total.Rate, Verdict: run.Verdict.Value, Response: run.Total.Response})
+		steps = append(steps, result.Step{
+			Rate: run.Load.Rate, Achieved: run.Total.Rate, Verdict: run.Verdict.Value, Response: run.Total.Response,
+		})
 		search.add(run.Verdict.Value == result.Valid)
 		if run.Verdict.Value == result.GeneratorLimit || run.Stop != nil {
 			break

@@ -24,7 +24,7 @@ import (
 
 var (
 	servePort  = flag.Int("serve", 0, "run a server on this port instead of the tests")
-	serveWaste = flag.Float64("waste", 0, "CPU time that this server wastes, as a part of what it needs")
+	serveWaste = flag.Float64("waste", 0, "CPU time that this server wastes, as a fraction of what it needs")
 	serveFault = flag.String("fault", "", "name of that server in the catalogue")
 	pairLength = flag.Duration("pair-duration", bench.LongestPair, "length of a comparison in BenchmarkPair")
 	pairTurns  = flag.Int("pair-turns", 0, "its turns; by default it ends when the result is clear")

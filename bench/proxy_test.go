@@ -217,7 +217,10 @@ func (c *call) fromCache(life time.Duration) {
 // source returns the proxy as a server that the tool has started.
 func (p *proxy) source(dial func(context.Context, string) (net.Conn, error), address string) fixtures.Source {
 	target := *p.backend.Target()
-	target.HTTP, target.GRPC, target.Dial, target.Undo = address, address, dial, nil
+	target.HTTP = address
+	target.GRPC = address
+	target.Dial = dial
+	target.Undo = nil
 	return disposable{fixtures.NewRemote(&target)}
 }
 

@@ -89,7 +89,7 @@ func (u usage) schedulingSince(before usage) float64 {
 	return 0
 }
 
-// share returns the part of all processors that were used for a time.
+// share returns the fraction of all processors that were used for a time.
 func share(cpu, length time.Duration) float64 {
 	return min(1, cpu.Seconds()/length.Seconds()/float64(runtime.NumCPU())) // both are not read at the same moment
 }

@@ -58,7 +58,7 @@ func (p *Progress) notInBudget() {
 	count, why := 0, ""
 	for _, c := range p.plan.Checks {
 		if c.NotRun == "budget" {
-			count = count + 1
+			count++
 			why = c.Why
 		}
 	}

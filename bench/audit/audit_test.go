@@ -38,24 +38,38 @@ func TestVerdicts(t *testing.T) {
 		{"many errors", func(f *audit.Facts) { f.Total.Failed = 1000 }, result.NotExercised, "4.76 % of the requests failed"},
 		{"few errors", func(f *audit.Facts) { f.Total.Failed = 10 }, result.Valid, ""},
 		{"busy generator", func(f *audit.Facts) { f.Generator.CPUShare = 0.8 }, result.GeneratorLimit, "80 % of all processors"},
-		{"late generator", func(f *audit.Facts) { f.Generator.Lateness.P99, f.Total.Response.P99 = 40, 45 }, result.GeneratorLimit, "40 ms too late"},
+		{"late generator", func(f *audit.Facts) {
+			f.Generator.Lateness.P99 = 40
+			f.Total.Response.P99 = 45
+		}, result.GeneratorLimit, "40 ms too late"},
 		{"late because of the server", func(f *audit.Facts) {
 			f.Generator.Lateness.P99, f.Server = 40, &result.Server{CPUShare: 0.91}
 		}, result.TargetLimit, "the server used 91 % of all processors"},
 		{"busy server that keeps up", func(f *audit.Facts) { f.Server = &result.Server{CPUShare: 0.91} }, result.Valid, ""},
-		{"disturbed", func(f *audit.Facts) { f.Generator.OthersShare, f.Server = 0.5, &result.Server{} }, result.GeneratorLimit, "other programs used 50 %"},
+		{"disturbed", func(f *audit.Facts) {
+			f.Generator.OthersShare = 0.5
+			f.Server = &result.Server{}
+		}, result.GeneratorLimit, "other programs used 50 %"},
 		{"server of the user on the same machine", func(f *audit.Facts) { f.Generator.OthersShare = 0.5 }, result.Valid, ""},
 		{"late, but small beside a slow server", func(f *audit.Facts) {
-			f.Generator.Lateness.P99, f.Total.Response.P99, f.Total.Service.P99 = 10, 100, 95
+			f.Generator.Lateness.P99 = 10
+			f.Total.Response.P99 = 100
+			f.Total.Service.P99 = 95
 		}, result.Valid, ""},
-		{"measured server on an unknown machine", func(f *audit.Facts) { f.Generator.OthersShare, f.Server = 0.5, &result.Server{Remote: true} }, result.Valid, ""},
+		{"measured server on an unknown machine", func(f *audit.Facts) {
+			f.Generator.OthersShare = 0.5
+			f.Server = &result.Server{Remote: true}
+		}, result.Valid, ""},
 		{"waits for a processor", func(f *audit.Facts) { f.Generator.Scheduling = 30 }, result.GeneratorLimit, "30 ms for a processor"},
 		{"garbage collection", func(f *audit.Facts) { f.Generator.Pause = 50 }, result.GeneratorLimit, "paused for 50 ms"},
 		{"dropped without a server too", func(f *audit.Facts) {
 			f.Total.Dropped, f.Generator.Null = 200, &result.Null{Counts: result.Counts{Dropped: 10}}
 		}, result.GeneratorLimit, "even for a null target"},
 		{"samples in step with the rate", func(f *audit.Facts) { f.Generator.Waiting = 1.3 }, result.Valid, ""},
-		{"short waits beside a few slow requests", func(f *audit.Facts) { f.Generator.Scheduling, f.Total.Response = 30, result.Latency{Max: 900} }, result.Valid, ""},
+		{"short waits beside a few slow requests", func(f *audit.Facts) {
+			f.Generator.Scheduling = 30
+			f.Total.Response = result.Latency{Max: 900}
+		}, result.Valid, ""},
 		{"contradiction", func(f *audit.Facts) { f.Busy /= 2 }, result.GeneratorLimit, "contradict each other"},
 		{"dropped", func(f *audit.Facts) { f.Total.Dropped = 200 }, result.TargetLimit, "1 % of the planned requests were not sent"},
 		{"queue", func(f *audit.Facts) { f.Total.Response.P99 = 500 }, result.TargetLimit, "494 ms until one of the workers was free"},
@@ -69,7 +83,9 @@ func TestVerdicts(t *testing.T) {
 			f.Total.Response, f.Total.Service = result.Latency{Mean: 501}, result.Latency{Mean: 500}
 		}, result.Valid, ""},
 		{"a few requests that were released late", func(f *audit.Facts) {
-			f.Total.Response, f.Total.Service, f.Generator.Lateness = result.Latency{Mean: 31}, result.Latency{Mean: 1}, result.Latency{Mean: 29}
+			f.Total.Response = result.Latency{Mean: 31}
+			f.Total.Service = result.Latency{Mean: 1}
+			f.Generator.Lateness = result.Latency{Mean: 29}
 		}, result.Valid, ""},
 		{"queue of workers without a plan", func(f *audit.Facts) { f.Total.Response.P99, f.Planned = 500, false }, result.Valid, ""},
 		{"slower and slower", func(f *audit.Facts) {

@@ -92,9 +92,10 @@ func (encoded) Unmarshal(data mem.BufferSlice, v any) error {
 
 // Numbers of the fields in the messages Payload, Metadata and Any.
 const (
-	payloadMetadata, payloadBody = 2, 3
-	metadataType                 = 3
-	anyValue                     = 2
+	payloadMetadata = 2
+	payloadBody     = 3
+	metadataType    = 3
+	anyValue        = 2
 )
 
 func decodePayload(b []byte) (payloadType, body []byte, err error) {

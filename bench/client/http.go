@@ -206,7 +206,8 @@ func (c *HTTP) read() (status int, last bool, err error) {
 	if status, err = strconv.Atoi(string(line[9:12])); err != nil {
 		return 0, false, fmt.Errorf("expected an HTTP status, found %q", line)
 	}
-	length, chunked := -1, false
+	length := -1
+	chunked := false
 	for {
 		if line, err = c.line(); err != nil {
 			return 0, false, err

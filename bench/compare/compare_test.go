@@ -172,7 +172,9 @@ func TestEnough(t *testing.T) {
 func TestClusters(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	one, three := sample(random, 60, 1), sample(random, 60, 1)
-	one.Total.Rate, three.Total.Rate, three.Load.Nodes = 1000, 1500, 3
+	one.Total.Rate = 1000
+	three.Total.Rate = 1500
+	three.Load.Nodes = 3
 	if s := compare.Clusters(one, three); s.Efficiency != 0.5 || len(s.Doubts) > 0 {
 		t.Errorf("expected half the rate per node, found %+v", s)
 	}

@@ -95,7 +95,9 @@ func TestWorkersWithoutPlan(t *testing.T) {
 // TestHangingServer: the run ends two timeouts after its plan, and requests without a worker are dropped.
 func TestHangingServer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		all, stats := run(t.Context(), t, load.Options{Planned: true, Duration: 10 * second, Workers: 4, Timeout: 5 * second, Send: takes(time.Hour)})
+		all, stats := run(t.Context(), t, load.Options{
+			Planned: true, Duration: 10 * second, Workers: 4, Timeout: 5 * second, Send: takes(time.Hour),
+		})
 		if all.OK != 0 || all.Failed != 4 || all.Dropped != 996 || stats.Length > 20*second {
 			t.Errorf("expected 4 failed and 996 dropped requests within 20 s, found %+v in %v", all.Counts, stats.Length)
 		}
@@ -108,7 +110,9 @@ func TestInterrupted(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			ctx, cancel := context.WithCancel(t.Context())
 			time.AfterFunc(2*second+time.Millisecond, cancel)
-			all, stats := run(ctx, t, load.Options{Planned: planned, Duration: time.Hour, Workers: 1, Timeout: second, Send: takes(10 * time.Millisecond)})
+			all, stats := run(ctx, t, load.Options{
+				Planned: planned, Duration: time.Hour, Workers: 1, Timeout: second, Send: takes(10 * time.Millisecond),
+			})
 			if all.OK < 199 || all.OK > 201 || all.Failed+all.Dropped > 0 || stats.Length > 2*second+time.Millisecond {
 				t.Errorf("expected 200 answers in 2 s, found %+v in %v", all.Counts, stats.Length)
 			}
@@ -136,7 +140,9 @@ func TestErrorsAreCounted(t *testing.T) {
 // TestSlowServer: requests that the server answers in time are no errors, also at the end.
 func TestSlowServer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		all, _ := run(t.Context(), t, load.Options{Planned: true, Duration: 10 * second, Workers: 4, Timeout: 5 * second, Send: takes(4 * second)})
+		all, _ := run(t.Context(), t, load.Options{
+			Planned: true, Duration: 10 * second, Workers: 4, Timeout: 5 * second, Send: takes(4 * second),
+		})
 		if all.OK != 16 || all.Failed != 0 || all.Dropped != 984 {
 			t.Errorf("expected 16 answers and 984 dropped requests, found %+v", all.Counts)
 		}

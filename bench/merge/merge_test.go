@@ -64,7 +64,9 @@ func TestNothingIsLost(t *testing.T) {
 	}
 	for second := range 3 {
 		for i := range 10_000 {
-			s := record.Sample{Operation: random.IntN(2), Done: time.Duration(random.ExpFloat64() * float64(time.Millisecond)), BytesIn: 100, BytesOut: 50}
+			s := record.Sample{
+				Operation: random.IntN(2), Done: time.Duration(random.ExpFloat64() * float64(time.Millisecond)), BytesIn: 100, BytesOut: 50,
+			}
 			if i == 0 {
 				s.Err = record.ErrDropped
 			}
@@ -84,7 +86,8 @@ func TestNothingIsLost(t *testing.T) {
 		t.Fatal(err)
 	}
 	total, each := whole.Totals()
-	if !reflect.DeepEqual(merged.Total, total) || !reflect.DeepEqual(merged.Operations, each) || !reflect.DeepEqual(merged.Seconds, whole.Seconds()) {
+	if !reflect.DeepEqual(merged.Total, total) || !reflect.DeepEqual(merged.Operations, each) ||
+		!reflect.DeepEqual(merged.Seconds, whole.Seconds()) {
 		t.Errorf("expected %+v, found %+v", total, merged.Total)
 	}
 

@@ -12,9 +12,13 @@ import (
 
 // Indexes into the result of statistics.
 const (
-	parentField, groupField              = 1, 2
-	user, system, childUser, childSystem = 11, 12, 13, 14
-	pages                                = 21
+	parentField = 1
+	groupField  = 2
+	user        = 11
+	system      = 12
+	childUser   = 13
+	childSystem = 14
+	pages       = 21
 )
 
 // MachineTime returns the CPU time of all visible processes and their ended children, 0 on systems without /proc. The totals in

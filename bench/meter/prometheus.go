@@ -33,7 +33,8 @@ func Prometheus(address string) (*Meter, error) {
 	if err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" {
 		return nil, fmt.Errorf("expected a URL such as http://127.0.0.1:8848/nacos/actuator/prometheus, found %q", address)
 	}
-	seconds, last := 0.0, time.Now()
+	seconds := 0.0
+	last := time.Now()
 	return &Meter{Source: "metrics", Remote: true, Read: func(ctx context.Context) (Usage, error) {
 		values, err := scrape(ctx, u)
 		if err != nil {

@@ -33,7 +33,9 @@ func TestConstantRate(t *testing.T) {
 
 // TestRisingRate: the time of a request is where the integral of the rate reaches its index.
 func TestRisingRate(t *testing.T) {
-	p := create(t, plan.Options{Rate: vegeta.LinearPacer{StartAt: vegeta.Rate{Freq: 100, Per: time.Second}, Slope: 100}, Duration: 10 * time.Second, Shares: []int{1}})
+	p := create(t, plan.Options{
+		Rate: vegeta.LinearPacer{StartAt: vegeta.Rate{Freq: 100, Per: time.Second}, Slope: 100}, Duration: 10 * time.Second, Shares: []int{1},
+	})
 	if p.Len() != 6000 {
 		t.Errorf("expected 6000 requests, found %d", p.Len())
 	}
@@ -79,11 +81,16 @@ func TestOperations(t *testing.T) {
 
 // TestParts: the parts of a plan have each of its requests once, and each part has all operations.
 func TestParts(t *testing.T) {
-	o := plan.Options{Seed: 3, Rate: vegeta.LinearPacer{StartAt: vegeta.Rate{Freq: 100, Per: time.Second}, Slope: 100}, Duration: time.Second, Shares: []int{1, 3}}
+	o := plan.Options{
+		Seed: 3, Rate: vegeta.LinearPacer{StartAt: vegeta.Rate{Freq: 100, Per: time.Second}, Slope: 100},
+		Duration: time.Second, Shares: []int{1, 3},
+	}
 	request := func(a plan.Arrival) plan.Arrival {
 		return plan.Arrival{At: a.At, Operation: a.Operation, Random: a.Random}
 	}
-	whole, left, things := create(t, o), map[plan.Arrival]bool{}, 0
+	whole := create(t, o)
+	left := map[plan.Arrival]bool{}
+	things := 0
 	for i := range whole.Len() {
 		left[request(whole.At(i))] = true
 	}

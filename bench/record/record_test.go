@@ -98,7 +98,9 @@ func TestFiles(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer csv.Close()
-	read, metrics, chart := vegeta.DecoderFor(csv), vegeta.Metrics{}, plot.New()
+	read := vegeta.DecoderFor(csv)
+	metrics := vegeta.Metrics{}
+	chart := plot.New()
 	for {
 		var v vegeta.Result
 		if read(&v) != nil {

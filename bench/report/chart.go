@@ -47,13 +47,19 @@ type series struct {
 }
 
 // The drawing area within the SVG element, which is 480 wide and 240 high.
-const left, right, top, bottom = 52.0, 458.0, 10.0, 212.0
+const (
+	left   = 52.0
+	right  = 458.0
+	top    = 10.0
+	bottom = 212.0
+)
 
 // newChart draws series. The ticks of the horizontal axis and the rows of the table are places on it.
 func newChart(title, xName string, all []series, xTicks, rows []tick, logarithmic bool) chart {
 	c := chart{Title: title, XName: xName}
 	width := xTicks[len(xTicks)-1].At
-	low, high := math.Inf(1), 0.0
+	low := math.Inf(1)
+	high := 0.0
 	for _, s := range all {
 		for x, y := range s.values {
 			width = max(width, x)

@@ -103,8 +103,8 @@ func spans(seconds []result.Second, size float64) []span {
 		at.end = max(at.end, s.End)
 		at.Add(s.Counts)
 		requests := float64(s.OK + s.Failed)
-		at.server = at.server + s.ServerCPU*requests
-		at.generator = at.generator + s.GeneratorCPU*requests
+		at.server += s.ServerCPU * requests
+		at.generator += s.GeneratorCPU * requests
 		at.serverMemory = max(at.serverMemory, s.ServerMemory)
 		at.generatorMemory = max(at.generatorMemory, s.GeneratorMemory)
 		at.half = max(at.half, s.Response.P50)

@@ -15,7 +15,8 @@ type event struct {
 // events returns the first error, pauses without a successful request, and an early end.
 func events(run *result.Run) []event {
 	var all []event
-	failed, silent := false, -1.0
+	failed := false
+	silent := -1.0
 	for _, s := range run.Seconds {
 		if !failed && s.Failed+s.Dropped > 0 {
 			failed = true

@@ -118,7 +118,10 @@ func newTrendChart(s history.Summary, f history.Figure) trendChart {
 
 // newChangeMark puts the labels of successive changes below each other.
 func newChangeMark(f history.Finding, x float64, earlier int) changeMark {
-	const lineHeight, lines = 15, 3
+	const (
+		lineHeight = 15
+		lines      = 3
+	)
 	m := changeMark{
 		Finding: f, X: x, LabelY: top + lineHeight*float64(1+earlier%lines), Label: shortName(f.Since) + ": " + f.Difference(), Anchor: "start",
 	}

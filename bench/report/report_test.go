@@ -41,9 +41,15 @@ const hostile = "<script>alert(1)</script> `x` | @someone \x1b[31m\u202e"
 
 func TestTextsStayText(t *testing.T) {
 	r := sample(t)
-	r.Scenario.Description, r.Scenario.Name, r.Target.Name, r.Target.Version = hostile, hostile, hostile, hostile
+	r.Scenario.Description = hostile
+	r.Scenario.Name = hostile
+	r.Target.Name = hostile
+	r.Target.Version = hostile
 	r.Total.Errors = map[string]int64{hostile: 1}
-	r.Stop, r.Verdict.Reasons, r.Problems, r.Operations[0].Name = &result.Stop{Message: hostile}, []string{hostile}, []string{hostile}, hostile
+	r.Stop = &result.Stop{Message: hostile}
+	r.Verdict.Reasons = []string{hostile}
+	r.Problems = []string{hostile}
+	r.Operations[0].Name = hostile
 	r.Steps = []result.Step{{Rate: 100, Verdict: result.Valid}}
 	page := render(t, report.WriteHTML, r)
 	if strings.Contains(page, "<script") || strings.ContainsAny(page, "\x1b\u202e") || !strings.Contains(page, "&lt;script&gt;alert(1)") {
@@ -60,7 +66,8 @@ func TestTextsStayText(t *testing.T) {
 	}
 	summary := render(t, report.WriteMarkdown, r)
 	for line := range strings.SplitSeq(summary, "\n") {
-		if outside := regexp.MustCompile("`[^`]*`").ReplaceAllString(line, ""); strings.Contains(outside, "script") || strings.Contains(outside, "@") {
+		outside := regexp.MustCompile("`[^`]*`").ReplaceAllString(line, "")
+		if strings.Contains(outside, "script") || strings.Contains(outside, "@") {
 			t.Errorf("expected texts within code, found %s", line)
 		}
 	}
@@ -83,7 +90,8 @@ func TestAFailedThresholdIsInTheHeading(t *testing.T) {
 		r.Verdict.Value, r.Thresholds = result.Valid, []result.Threshold{{Rule: "p99<1ms", Met: met}}
 		page, summary := render(t, report.WriteHTML, r), render(t, report.WriteMarkdown, r)
 		const heading = ": valid, and a threshold failed"
-		if strings.Contains(page, heading) == met || strings.Contains(summary, heading) == met || strings.Contains(page, `"verdict valid"`) != met {
+		if strings.Contains(page, heading) == met || strings.Contains(summary, heading) == met ||
+			strings.Contains(page, `"verdict valid"`) != met {
 			t.Errorf("met=%t: expected a green page only if the threshold is met, and otherwise %q", met, heading)
 		}
 	}
@@ -160,7 +168,9 @@ addEventListener("load", () => {
 	if (document.documentElement.scrollWidth > innerWidth) problems.push("wider than the window");
 	for (const element of document.querySelectorAll(".chart .line, .chart text")) {
 		const box = element.getBBox();
-		if (!(box.width > 0) || box.x < 0 || box.y < 0 || box.x + box.width > 480 || box.y + box.height > 240) problems.push("line or text outside of its chart");
+		if (!(box.width > 0) || box.x < 0 || box.y < 0 || box.x + box.width > 480 || box.y + box.height > 240) {
+			problems.push("line or text outside of its chart");
+		}
 	}
 	const cells = [...document.querySelectorAll("table")].filter(t => t.checkVisibility()).flatMap(t => [...t.querySelectorAll("td")]);
 	if (cells.some(c => c.textContent.trim() === "")) problems.push("empty cell");

@@ -220,9 +220,9 @@ type Latency struct {
 type Generator struct {
 	// CPU is the CPU time per request in microseconds.
 	CPU float64 `json:"cpu"`
-	// CPUShare is the part of all processors that it used, from 0 to 1.
+	// CPUShare is the fraction of all processors that it used, from 0 to 1.
 	CPUShare float64 `json:"cpuShare"`
-	// OthersShare is the part that other programs of its machine used, including a server there that is not measured.
+	// OthersShare is the fraction that other programs of its machine used, including a server there that is not measured.
 	OthersShare float64 `json:"othersShare"`
 	// Lateness is how late requests were released for reasons within the generator.
 	Lateness Latency `json:"lateness"`
@@ -252,7 +252,7 @@ type Server struct {
 	Remote bool `json:"remote,omitempty"`
 	// CPU is the CPU time per request in microseconds.
 	CPU float64 `json:"cpu"`
-	// CPUShare is the part of all processors that it used, from 0 to 1. It is 0 for a remote server.
+	// CPUShare is the fraction of all processors that it used, from 0 to 1. It is 0 for a remote server.
 	CPUShare float64 `json:"cpuShare"`
 	// Memory is its memory at the end, in bytes.
 	Memory int64 `json:"memory"`

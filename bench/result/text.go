@@ -114,7 +114,8 @@ func (r *Run) writeTable(b *strings.Builder) {
 	table := tabwriter.NewWriter(b, 0, 0, 2, ' ', tabwriter.AlignRight)
 	fmt.Fprintln(table, "requests\tfailed\tdropped\tper second\tmean\t50 %\t99 %\t99.9 %\tlongest\t  operation\t")
 	for _, o := range rows {
-		fmt.Fprintf(table, "%d\t%d\t%d\t%.0f\t%s\t%s\t%s\t%s\t%s\t  %s\t\n", o.Planned, o.Failed, o.Dropped, o.Rate, Milliseconds(o.Response.Mean),
+		fmt.Fprintf(table, "%d\t%d\t%d\t%.0f\t%s\t%s\t%s\t%s\t%s\t  %s\t\n",
+			o.Planned, o.Failed, o.Dropped, o.Rate, Milliseconds(o.Response.Mean),
 			Milliseconds(o.Response.P50), Milliseconds(o.Response.P99), Milliseconds(o.Response.P999), Milliseconds(o.Response.Max), o.Name)
 	}
 	table.Flush()
@@ -131,7 +132,8 @@ func (r *Run) writeSteps(b *strings.Builder) {
 	table := tabwriter.NewWriter(b, 0, 0, 2, ' ', tabwriter.AlignRight)
 	fmt.Fprintln(table, "planned/s\tdone/s\t50 %\t99 %\t  verdict\t")
 	for _, s := range r.Steps {
-		fmt.Fprintf(table, "%.0f\t%.0f\t%s\t%s\t  %s\t\n", s.Rate, s.Achieved, Milliseconds(s.Response.P50), Milliseconds(s.Response.P99), s.Verdict)
+		fmt.Fprintf(table, "%.0f\t%.0f\t%s\t%s\t  %s\t\n",
+			s.Rate, s.Achieved, Milliseconds(s.Response.P50), Milliseconds(s.Response.P99), s.Verdict)
 	}
 	table.Flush()
 }

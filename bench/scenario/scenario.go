@@ -109,7 +109,10 @@ const Default = "everyday"
 //go:embed scenarios
 var files embed.FS
 
-const folder, ending = "scenarios", ".yaml"
+const (
+	folder = "scenarios"
+	ending = ".yaml"
+)
 
 // Names returns the built-in scenarios in alphabetical order.
 func Names() []string {

@@ -25,7 +25,10 @@ func record(lines string) (events []reports.Event) {
 		o, kind := history.Operation{Subject: history.Subject{Kind: history.Configurations, Name: "subject"}}, reports.KindSample
 		switch verb {
 		case "write", "fail":
-			o.Client, o.Key, o.Value, kind = "writer", "key", value, reports.KindRequest
+			o.Client = "writer"
+			o.Key = "key"
+			o.Value = value
+			kind = reports.KindRequest
 		case "read":
 			o.Items = map[string]string{"key": value}
 		case "same":

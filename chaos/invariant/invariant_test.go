@@ -25,7 +25,9 @@ func (s script) add(kind reports.Kind, name string, from, to int, data any) {
 }
 
 func (s script) write(at int, o Operation) {
-	o.Subject, o.Client, o.Key = Subject{Kind: s.kind, Name: "data"}, "writer", "key"
+	o.Subject = Subject{Kind: s.kind, Name: "data"}
+	o.Client = "writer"
+	o.Key = "key"
 	s.add(reports.KindRequest, "", at, at, o)
 }
 
@@ -44,7 +46,9 @@ func (s script) shows(node, from, to int, value string) {
 }
 
 func (s script) fault(kind cluster.Kind, from, to int, effect cluster.Effect, nodes ...int) {
-	s.add(reports.KindMark, EventFault, from, to, Fault{Fault: cluster.Fault{Kind: kind, Nodes: nodes}, Undone: time.Duration(to-from) * time.Second, Effect: effect})
+	s.add(reports.KindMark, EventFault, from, to, Fault{
+		Fault: cluster.Fault{Kind: kind, Nodes: nodes}, Undone: time.Duration(to-from) * time.Second, Effect: effect,
+	})
 }
 
 func named(name string) invariant.Invariant {

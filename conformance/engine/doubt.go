@@ -55,7 +55,7 @@ func (b *evaluation) overloaded(c Check, scenario string) bool {
 	var total, worst time.Duration
 	for _, late := range b.log.Lateness {
 		if overlap := min(late.To, end.Ended) - max(late.From, end.Started); overlap > 0 {
-			total = total + overlap
+			total += overlap
 			worst = max(worst, late.Worst)
 		}
 	}

@@ -68,10 +68,10 @@ func split(text, separator string) (parts []string) {
 			text = ""
 		case t == "(":
 			part = append(part, t...)
-			depth = depth + 1
+			depth++
 		case t == ")":
 			part = append(part, t...)
-			depth = depth - 1
+			depth--
 		case isBlank:
 			part = append(bytes.TrimSuffix(part, []byte(" ")), ' ')
 		default:

@@ -2,6 +2,7 @@ package architecture
 
 import (
 	"go/ast"
+	"go/types"
 	"regexp"
 	"slices"
 	"strings"
@@ -69,4 +70,19 @@ func isTest(file string) bool {
 func isServer(x ast.Expr) bool {
 	s, ok := x.(*ast.SelectorExpr)
 	return ok && s.Sel.Name == "Server"
+}
+
+// TestAssignmentsAreShort: in a long parallel assignment, a reader must count to find the value of a variable.
+func TestAssignmentsAreShort(t *testing.T) {
+	eachFile(t, func(file string, source *ast.File) {
+		if isTest(file) {
+			return
+		}
+		ast.Inspect(source, func(n ast.Node) bool {
+			if a, ok := n.(*ast.AssignStmt); ok && len(a.Rhs) > 2 {
+				t.Errorf("%s assigns %d values at once, the first to %s: write one a line", file, len(a.Rhs), types.ExprString(a.Lhs[0]))
+			}
+			return true
+		})
+	})
 }

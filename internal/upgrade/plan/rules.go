@@ -87,7 +87,7 @@ func (r rule) examine(u transition) (f finding.Finding, found bool) {
 			return f, false
 		}
 		broken = maybe
-		evidence = evidence + "; the same rule holds for the old version, which may get its settings elsewhere"
+		evidence += "; the same rule holds for the old version, which may get its settings elsewhere"
 	}
 	for _, name := range r.If {
 		if conditions[name](u) == maybe {

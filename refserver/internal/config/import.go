@@ -68,7 +68,7 @@ func (c *Store) importAll(all []Publication, policy Policy, rules importRules) (
 			done.Succeeded++
 		case policy == Skip:
 			done.Skipped = append(done.Skipped, p.Key)
-			done.SkipCount = done.SkipCount + 1
+			done.SkipCount++
 		default:
 			done.Failed = []Key{p.Key}
 			for _, rest := range all[i+1:] {

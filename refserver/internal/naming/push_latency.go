@@ -21,8 +21,8 @@ const (
 func noCosts() pushLatency { return pushLatency{most: -1, average: -1} }
 
 func (c *pushLatency) add(d time.Duration) {
-	c.sum = c.sum + d
-	c.count = c.count + 1
+	c.sum += d
+	c.count++
 	c.most = max(c.most, d)
 }
 

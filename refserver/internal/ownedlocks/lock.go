@@ -65,7 +65,7 @@ func (l *Lock) acquire(r Request, now time.Time) Result {
 	// Not even the holder passes the queue.
 	if (r.Retry || len(l.Queue) == 0) && (l.Count == 0 || r.Reentrant && l.Holder.Owner == r.Owner) {
 		l.Holder = r.Client
-		l.Count = l.Count + 1
+		l.Count++
 		l.Until = now.Add(r.Expiry).UnixNano()
 		l.leave(func(w Waiter) bool { return w.Client == r.Client })
 		return Result{OK: true, Count: l.Count}

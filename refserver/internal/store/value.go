@@ -56,12 +56,12 @@ type ledger struct {
 var errNoLedger = errors.New("the ledger is missing or damaged")
 
 func (l *ledger) add(v value) {
-	l.count = l.count + 1
-	l.digest = l.digest + v.sum
+	l.count++
+	l.digest += v.sum
 }
 func (l *ledger) remove(v value) {
-	l.count = l.count - 1
-	l.digest = l.digest - v.sum
+	l.count--
+	l.digest -= v.sum
 }
 
 func readLedger(tx *bolt.Tx) (*ledger, error) {

@@ -34,18 +34,18 @@ func isLike(text, pattern string, escapes bool) bool {
 		escaped := escapes && p+1 < len(pattern) && pattern[p] == '\\'
 		switch {
 		case escaped && pattern[p+1] == text[t]:
-			p = p + 2
-			t = t + 1
+			p += 2
+			t++
 		case !escaped && p < len(pattern) && pattern[p] == '%':
 			percent = p
 			resume = t
 			p++
 		case !escaped && p < len(pattern) && pattern[p] == '_':
-			p = p + 1
+			p++
 			t = next(text, t)
 		case !escaped && p < len(pattern) && pattern[p] == text[t]:
-			p = p + 1
-			t = t + 1
+			p++
+			t++
 		case percent >= 0:
 			resume = next(text, resume)
 			p = percent + 1

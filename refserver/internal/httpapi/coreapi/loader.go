@@ -116,7 +116,7 @@ func (c call) load() (load, []cluster.Load) {
 	}
 	sum := load{Min: members[0].SDK, MemberCount: len(c.allMembers()), Metrics: len(members)}
 	for _, m := range members {
-		sum.Total = sum.Total + m.SDK
+		sum.Total += m.SDK
 		sum.Min = min(sum.Min, m.SDK)
 		sum.Max = max(sum.Max, m.SDK)
 	}
