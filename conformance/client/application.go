@@ -20,6 +20,7 @@ type Application struct {
 	name    string
 	proxies []*wire.Proxy
 	client  fixtures.SDKClient // nil in a rehearsal
+	pushes  pushLog
 }
 
 // StartApplication starts an application. Its name is the prefix of the events that it records.
@@ -108,6 +109,7 @@ func (a *Application) onChanged(instances []api.Instance) {
 	body, _ := json.Marshal(map[string]any{"hosts": hosts}) // texts and numbers can be encoded
 	now := time.Now()
 	a.session.rec.Record(reports.KindPush, a.name+".changed", now, now, wire.StreamMessage{Type: "Instances", Body: string(body), At: now})
+	a.pushes.add(api.Answer{Type: "Instances", Body: string(body)})
 }
 
 // Interrupt makes the server unreachable for the application for d. It records the moments as "interrupted" and "reachable".

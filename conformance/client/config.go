@@ -178,6 +178,6 @@ func (c *Configs) Put(step string, config api.Config, content string) {
 
 // ReadLater reads a configuration when earlier writes would show, to find that they had no effect on it.
 func (c *Configs) ReadLater(step string, config api.Config) {
-	c.session.AwaitVisible()
+	c.session.WaitOutVisibilityLimit()
 	c.Send(step, c.API.GetConfig(config))
 }

@@ -28,8 +28,8 @@ type marker struct {
 
 type markerKey struct{}
 
-// WatchVisibility lets AwaitVisible wait longer while the server is slow to show writes, in scenarios that run with the returned
-// context. Stop removes the instance that is used for that. The target must have an HTTP API.
+// WatchVisibility lets WaitOutVisibilityLimit wait longer while the server is slow to show writes, in scenarios that run with the
+// returned context. Stop removes the instance that is used for that. The target must have an HTTP API.
 func WatchVisibility(ctx context.Context, target *fixtures.Target) (_ context.Context, stop func()) {
 	m := &marker{server: target.HTTP}
 	watching, cancel := context.WithCancel(ctx)

@@ -26,6 +26,7 @@ type Receiver struct {
 	address netip.AddrPort
 	silent  atomic.Bool // does not acknowledge pushes
 	arrived chan struct{}
+	pushes  pushLog
 	reader  sync.WaitGroup
 }
 
@@ -92,6 +93,7 @@ func (r *Receiver) read() {
 		d := wire.ReadDatagram(buffer[:n])
 		r.session.rec.Record(reports.KindPush, r.name+".push", now, now, d)
 		r.session.udp.reachable.Store(true)
+		r.pushes.add(api.Answer{Type: d.Type, Body: d.Body})
 		if d.Ack != nil && !r.silent.Load() {
 			_, _ = r.conn.WriteTo(d.Ack, from) // it may get lost in any case
 		}

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
@@ -57,6 +58,8 @@ type state struct {
 	port       int             // the last one of nextPort
 	unanswered int             // requests in a row
 	unmet      error           // the prerequisite that ended the scenario
+
+	waitedInVain atomic.Bool // see AwaitVisible
 }
 
 // Run runs a scenario over a version of the HTTP API and then undoes its changes on the server. For api.AnyHTTP the target

@@ -32,33 +32,62 @@ var visibilityLimit = sync.OnceValue(func() (limit time.Duration) {
 // patience is how long a scenario waits for a slow server.
 const patience = 10 * time.Second
 
-// AwaitVisible waits until the writes of the scenario are visible. It evaluates nothing: if they never are, it returns after a
-// while, and the checks report what the next reads show.
+// WaitExpired is the name of the event that AwaitVisible records when it gives up on a condition.
+const WaitExpired = "wait-expired"
+
+// AwaitVisible reads until the conditions are true, one after the other. It evaluates nothing: if a condition stays false, it
+// gives up after a while, and the checks report what the next reads show.
 //
-// A scenario that knows what a read will show passes conditions, which read with Sample. It then waits until all are true. Without
-// conditions it waits for VisibleWithin, and on a slow server until a later write is visible too. That is right before a read whose
-// result is open or must show no change, and for pushes.
+// Without conditions it is WaitOutVisibilityLimit, which new scenarios call by that name.
 func (s *Session) AwaitVisible(conditions ...func() bool) {
 	if len(conditions) == 0 {
-		s.awaitMarker()
-	}
-	limit := patience
-	if s.rehearsal != nil {
-		limit = VisibleWithin() // plans have the usual time
+		s.WaitOutVisibilityLimit()
 	}
 	for _, holds := range conditions {
-		start, held := s.Now(), false
-		s.Watch(limit, func() bool { held = holds(); return held })
-		if held && s.Now().Sub(start) > VisibleWithin() {
-			s.rec.Delayed()
-		}
+		s.await(holds)
 	}
 }
 
-func (s *Session) awaitMarker() {
+func (s *Session) await(holds func() bool) {
+	start := s.Now()
+	held := false
+	s.Watch(s.conditionLimit(), func() bool {
+		held = holds()
+		return held
+	})
+	if held {
+		if s.Now().Sub(start) > VisibleWithin() {
+			s.rec.Delayed()
+		}
+		return
+	}
+	s.Mark(WaitExpired)
+	if m := s.marker(); m != nil {
+		if behind, _ := m.isBehind(start, s.Now()); behind {
+			s.rec.Delayed() // the server is slow for all scenarios, so it may still show the write
+			return
+		}
+	}
+	s.waitedInVain.Store(true)
+}
+
+// conditionLimit returns how long a scenario waits for a condition.
+func (s *Session) conditionLimit() time.Duration {
+	switch {
+	case s.rehearsal != nil: // plans have the usual time
+		return VisibleWithin()
+	case s.waitedInVain.Load(): // the server is wrong; more long waits would let instances expire, and fail unrelated checks
+		return VisibleWithin()
+	}
+	return patience
+}
+
+// WaitOutVisibilityLimit sleeps for VisibleWithin, and on a slow server until a later write is visible too. It is for waits that
+// no condition can end: nothing must change, the result differs between servers, or earlier pushes must not disturb a measurement.
+func (s *Session) WaitOutVisibilityLimit() {
 	since := s.Now()
-	m, _ := s.ctx.Value(markerKey{}).(*marker)
-	if m == nil || m.server != s.target.HTTP {
+	m := s.marker()
+	if m == nil {
 		s.Sleep(VisibleWithin())
 		return
 	}
@@ -71,4 +100,13 @@ func (s *Session) awaitMarker() {
 		}
 		return !behind || !waitingHelps
 	})
+}
+
+// marker returns the marker of the server of the session, nil if there is none.
+func (s *Session) marker() *marker {
+	m, _ := s.ctx.Value(markerKey{}).(*marker)
+	if m == nil || m.server != s.target.HTTP {
+		return nil
+	}
+	return m
 }
