@@ -12,6 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -41,35 +42,36 @@ func (f form) scenario(requirement string) scenario {
 			i := s.NewInstance(s.NewServiceIn("public", "client"))
 			fill := strings.NewReplacer("{service}", i.Service.Name, "{group}", i.Service.Group, "{ip}", i.IP, "{port}", strconv.Itoa(i.Port))
 			send := f.sender(s, i)
+			list := func(step string, _ api.Service, _ ...string) api.Answer { return send(step, fill.Replace(f.list)) }
 			send("register", fill.Replace(f.register))
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(list, i))
 			if f.beat != "" {
 				send("beat", fill.Replace(f.beat))
 			}
-			send("listed", fill.Replace(f.list))
+			list("listed", i.Service)
 			send("deregister", fill.Replace(f.deregister))
-			s.AwaitVisible()
-			send("gone", fill.Replace(f.list))
+			s.AwaitVisible(until.Gone(list, i))
+			list("gone", i.Service)
 		},
 		Checks: []suites.Check{check(requirement+"."+f.client, f.verify)},
 	}
 }
 
 // sender returns a function that sends a request of the form as it is written.
-func (f form) sender(s *client.Session, i api.Instance) func(step, request string) {
+func (f form) sender(s *client.Session, i api.Instance) func(step, request string) api.Answer {
 	if f.version() == api.GRPC {
 		c := s.Connect("a")
-		return func(step, request string) {
+		return func(step, request string) api.Answer {
 			payloadType, body, _ := strings.Cut(request, " ")
-			c.Call(step, payloadType, body)
+			return c.Call(step, payloadType, body)
 		}
 	}
 	_ = s.UndoAtEnd("deregister an instance of a test", s.API.Deregister(i)) // the server removes an instance that does not beat
-	return func(step, request string) {
+	return func(step, request string) api.Answer {
 		method, rest, _ := strings.Cut(request, " ")
 		target, body, _ := strings.Cut(rest, " ")
 		r := wire.HTTPRequest{Method: method, Path: target, Body: body, Header: f.headers}
-		s.WithoutDefaults().Send(step, api.Request{HTTPRequest: r, Feature: s.API.Client})
+		return s.WithoutDefaults().Send(step, api.Request{HTTPRequest: r, Feature: s.API.Client})
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -87,12 +88,12 @@ func writeAndRead(writer, reader *api.Version) scenario {
 				registrar = s.Connect("writer")
 			}
 			registrar.Register("register", usual)
-			registrar.Register("register-reserved", reserved)
-			s.AwaitVisible()
+			reservedWrite := registrar.Register("register-reserved", reserved)
 			list := s.Over(reader).List
 			if reader == api.GRPC {
 				list = s.Connect("reader").Query
 			}
+			s.AwaitVisible(until.Listed(list, usual), until.RefusedOr(reservedWrite, until.Listed(list, reserved)))
 			list("list-usual", usual.Service, unusualCluster)
 			list("list-reserved", reserved.Service, unusualCluster)
 		},
@@ -128,13 +129,15 @@ func administeredValues() scenario {
 			batched := s.NewInstanceAs("batched", service)
 			s.Register("register", updated)
 			s.Register("register", batched)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, updated, batched))
 			s.Send("update-service", s.API.UpdateService(service, map[string]string{"protectThreshold": "0", "metadata": unusualMetadataJSON}))
 			s.Update("update", updated.With("metadata", unusualMetadataJSON))
 			s.Send("update-batch", s.API.UpdateMetadata(service, unusualMetadataJSON, batched))
-			s.AwaitVisible()
+			hasMetadata := func(x api.Host) bool { return len(x.Metadata) > 0 }
+			s.AwaitVisible(until.ListedWith(s.List, updated, hasMetadata), until.ListedWith(s.List, batched, hasMetadata))
 			s.List("list", service)
 			s.Send("detail", s.API.GetInstance(updated))
+			s.AwaitVisible(until.Answered(s, s.API.GetService(service), hasServiceMetadata))
 			s.Send("settings", s.API.GetService(service))
 		},
 		Checks: []suites.Check{
@@ -146,4 +149,9 @@ func administeredValues() scenario {
 			}),
 		},
 	}
+}
+
+func hasServiceMetadata(settings api.Answer) bool {
+	metadata, _ := settings.Content()["metadata"].(map[string]any)
+	return len(metadata) > 0
 }

@@ -41,10 +41,10 @@ func unlisten() scenario {
 				c.Listen("listen-again", known)
 			}
 			c.Send("unlisten", api.Listen(false, known))
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // no read shows on all releases that the client has stopped listening
 			c.Publish("change", known.Config, first)
 			c.Await("after", known.Config, first)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // no notification may come
 			s.Mark("end")
 		},
 		Checks: []suites.Check{

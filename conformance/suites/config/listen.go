@@ -85,7 +85,7 @@ func (k listenerCase) scenario(v *api.Version) scenario {
 				s.Sleep(arrivalTime)
 				if k.harmless != nil {
 					k.harmless(c, config)
-					s.AwaitVisible()
+					s.WaitOutVisibilityLimit() // no notification may come
 				}
 				c.AwaitChange(func() { k.change(c, config) })
 				c.Send("after", v.GetConfig(config))

@@ -8,6 +8,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/exact"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -87,18 +88,20 @@ func manyWatched() scenario {
 		Run: func(s *client.Session) {
 			c := s.Connect("a")
 			var service api.Service
+			var all []api.Instance
 			for n := range count {
 				service = s.NewServiceIn("public", fmt.Sprint("watched-", n))
-				c.Register("register", s.NewInstance(service))
+				all = append(all, s.NewInstance(service))
+				c.Register("register", all[n])
 			}
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(c.Query, all...))
 			c.Request("watch", wire.NamingFuzzyWatchRequest{
 				Request: wire.NewRequest(wire.ModuleNaming), Namespace: new(wire.Text("public")), ReceivedGroupKeys: []*wire.Text{},
 				GroupKeyPattern: new(wire.Text("public>>" + service.Group + ">>*")), WatchType: new(wire.Text(wire.WatchServices)), Initializing: true,
 			})
 			c.AwaitCount(message, 3, 2*client.VisibleWithin())
 			c.Close()
-			s.AwaitVisible() // until the services are empty and can be deleted
+			s.AwaitVisible(until.Gone(s.Connect("b").Query, all...)) // so that the services can be deleted
 		},
 		Checks: []suites.Check{
 			suites.Expect("watch-batches", match.ReceiveMessage("a."+message).Since("a.watch").Where("as one of two batches", func(a match.Answer) bool {

@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -31,9 +32,9 @@ func rejectedSetUp() scenario {
 			c.HealthCheck("rejected")
 			c.OpenStream()
 			_ = c.Send(client.NamingSetup()) // the next requests show the effect
-			s.AwaitVisible()
+			s.AwaitVisible(func() bool { return c.HealthCheck(until.Step).Type == "HealthCheckResponse" })
 			c.Register("register", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(c.Query, i))
 			c.Query("registered", i.Service)
 		},
 		Checks: []suites.Check{
@@ -57,7 +58,7 @@ func newerClient() scenario {
 			c := s.Connect("a")
 			body, _ := wire.Marshal(api.GRPC.Register(i).Payload) // requests can be encoded
 			c.Call("register", "InstanceRequest", `{"newProperty":{"values":[1,null]},`+string(body[1:]))
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(c.Query, i))
 			c.Query("registered", i.Service)
 			c.SendRaw("NewRequest", `{"requestId":"1"}`)
 			c.SendRaw("NewResponse", `{"requestId":"1","resultCode":200}`)
@@ -91,7 +92,7 @@ func identity() scenario {
 			c.SetUp(setup)
 			c.Client("connected")
 			c.Close()
-			s.AwaitVisible()
+			s.AwaitVisible(until.Disconnected(c))
 			c.Client("closed")
 		},
 		Checks: []suites.Check{

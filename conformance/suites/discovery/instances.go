@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -23,11 +24,11 @@ func register(s *client.Session, service api.Service) (disabled api.Instance) {
 		s.Register("register", i.With("metadata", `{"zone":"x"}`))
 		return i
 	}
-	add("weightless", "one", "weight", "0")
-	add("unhealthy", "one", "healthy", "false")
+	weightless := add("weightless", "one", "weight", "0")
+	unhealthy := add("unhealthy", "one", "healthy", "false")
 	disabled = add("disabled", "one", "enabled", "false")
-	add("elsewhere", "two", "weight", "1")
-	s.AwaitVisible()
+	elsewhere := add("elsewhere", "two", "weight", "1")
+	s.AwaitVisible(until.Registered(s, disabled), until.Listed(s.List, weightless, unhealthy, elsewhere))
 	return disabled
 }
 
@@ -56,7 +57,7 @@ func instances() scenario {
 			s.Send("select", s.API.UpdateService(service, map[string]string{
 				"protectThreshold": "0", "selector": `{"type":"label","expression":"CONSUMER.label.zone = PROVIDER.label.zone"}`,
 			}))
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the selector must remove no instance
 			s.Send("selected", s.API.ListInstances(service, "one", "two").With("clientIP", "127.0.0.1"))
 		},
 		Checks: []suites.Check{

@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -16,15 +17,17 @@ import (
 // registerThree registers an instance in each of three services of a new group, and returns one of the services.
 func registerThree(s *client.Session) api.Service {
 	service := s.NewServiceIn("public", "first")
+	var all []api.Service
 	for _, name := range []string{"first", "second", "third"} {
 		other := service
 		if other.Name = s.Name(name); other != service {
 			s.CleanUpAfter(other)
 		}
+		all = append(all, other)
 		s.RecordValue(name, other.Name)
 		s.Register("register", s.NewInstanceAs(name+"-instance", other))
 	}
-	s.AwaitVisible()
+	s.AwaitVisible(until.ServicesListed(s, all...))
 	return service
 }
 

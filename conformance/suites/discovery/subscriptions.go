@@ -7,6 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
@@ -25,7 +26,7 @@ func subscriptions() scenario {
 			second := s.NewInstanceAs("second", service).With("clusterName", "one")
 			s.Register("register", first)
 			s.Register("register", elsewhere)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // a push for the registrations would be counted below
 			c := s.Connect("a")
 			c.Subscribe("subscribe", service, true, "one")
 			c.AwaitCount(push, 1, client.VisibleWithin())
@@ -78,12 +79,12 @@ func subscribers() scenario {
 			b.SetUp(setup)
 			a.Subscribe("subscribe", service, true)
 			b.Subscribe("subscribe", service, true)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Subscribers(s, service, 2))
 			list := s.API.ListSubscribers(service)
 			s.Send("both", list)
 			s.Send("page", list.With("pageNo", "2").With("pageSize", "1"))
 			b.Subscribe("unsubscribe", service, false)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Subscribers(s, service, 1))
 			s.Send("one", list)
 		},
 		Checks: []suites.Check{

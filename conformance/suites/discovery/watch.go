@@ -24,7 +24,7 @@ func watch() scenario {
 			second.Service.Name = s.Name("added")
 			s.RecordValue("second", s.CleanUpAfter(second.Service).Name)
 			s.Register("register", first)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // a notification for the registration would be counted below
 			c := s.Connect("a")
 			c.Request("watch", wire.NamingFuzzyWatchRequest{
 				Request: wire.NewRequest(wire.ModuleNaming), Namespace: new(wire.Text("public")), ReceivedGroupKeys: []*wire.Text{},

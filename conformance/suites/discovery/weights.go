@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -23,7 +24,7 @@ func weights() scenario {
 			s.Register("register", s.NewInstanceAs("valid", service))
 			s.Register("register-text", s.NewInstanceAs("text", service).With("weight", "abc"))
 			s.Register("register-nan", s.NewInstanceAs("nan", service).With("weight", "NaN"))
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // a refused instance must not appear
 			s.List("list", service)
 		},
 		Checks: []suites.Check{
@@ -53,7 +54,7 @@ func weightsOverGRPC() scenario {
 			i := s.NewInstance(s.NewServiceIn("public", "heavy")).With("weight", "20000")
 			c := s.Connect("a")
 			c.Register("register", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(c.Query, i))
 			c.Query("list", i.Service)
 		},
 		Checks: []suites.Check{

@@ -11,6 +11,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -58,7 +59,7 @@ func invalidRequests() scenario {
 					}
 				}
 			}
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the requests must have no effect
 			s.ServiceNames("services", service)
 			s.List("instances", service)
 		},
@@ -103,7 +104,7 @@ func limits() scenario {
 			}
 			service := s.CleanUpAfter(api.Service{Namespace: longest("n", 64), Group: longest("g", 128), Name: longest("s", 512)})
 			s.CreateService("create", service, map[string]string{"metadata": "k=" + strings.Repeat("v", 1023)})
-			s.AwaitVisible()
+			s.AwaitVisible(until.ServicesListed(s, service))
 			s.ServiceNames("services", service)
 		},
 		Checks: []suites.Check{

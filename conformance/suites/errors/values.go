@@ -31,7 +31,7 @@ func routes() scenario {
 			body.Body = `{"serviceName":"` + service.Name + `","groupName":"` + service.Group + `"}`
 			body.Header = map[string]string{"Content-Type": "application/json"}
 			s.Send("json", body)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // no service may appear
 			s.ServiceNames("services", service)
 		},
 		Checks: []suites.Check{
@@ -60,7 +60,7 @@ func values() scenario {
 			s.Register("register", s.NewInstance(service))
 			s.Register("register-1", s.NewInstanceAs("one", service).With("enabled", "1"))
 			s.Register("register-maybe", s.NewInstanceAs("maybe", service).With("enabled", "maybe"))
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // which instances are enabled depends on the API
 			s.List("instances", service)
 			s.Send("page-0", s.API.ListServices(service).With("pageNo", "0"))
 			s.Send("unknown-instance", s.API.GetInstance(s.NewInstanceAs("unknown", service)))

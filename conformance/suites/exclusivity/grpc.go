@@ -7,6 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 )
 
 // persistentOverGRPC registers a persistent instance on a connection, closes it, and deregisters the instance on another one.
@@ -19,14 +20,14 @@ func persistentOverGRPC() scenario {
 			i := s.NewInstance(s.NewServiceIn("public", "persistent"))
 			a := s.Connect("a")
 			a.RegisterPersistent("register", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.ListedWith(a.Query, i, until.Persistent))
 			a.Query("list", i.Service)
 			a.Close()
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the instance must stay
 			b := s.Connect("b")
 			b.Query("after-close", i.Service)
 			b.DeregisterPersistent("deregister", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Gone(b.Query, i))
 			b.Query("after-deregistration", i.Service)
 			b.DeregisterPersistent("deregister-again", i)
 		},
@@ -59,9 +60,9 @@ func persistentInEphemeral() scenario {
 			s.RecordValue("grouped", i.Service.Grouped())
 			c := s.Connect("a")
 			c.Register("register", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(c.Query, i))
 			c.RegisterPersistent("persistent", s.NewInstanceAs("other", i.Service))
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the refused instance must not appear
 			c.Query("list", i.Service)
 		},
 		Checks: []suites.Check{
@@ -86,10 +87,10 @@ func batchInPersistent() scenario {
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewServiceIn("public", "batch")).With("ephemeral", "false")
 			s.Register("register", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, i))
 			c := s.Connect("a")
 			c.RegisterBatch("batch", i.Service, s.NewInstanceAs("other", i.Service))
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the refused instance must not appear
 			c.Query("list", i.Service)
 		},
 		Checks: []suites.Check{

@@ -7,6 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 )
 
 // otherType treats a persistent instance as an ephemeral one. Then it deletes the service and creates it again with the other type.
@@ -20,16 +21,16 @@ func otherType() scenario {
 			ephemeral := s.NewInstance(s.NewServiceIn("", "type"))
 			persistent := s.NewInstanceAs("persistent", ephemeral.Service).With("ephemeral", "false")
 			s.Register("register", persistent)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, persistent))
 			asEphemeral := persistent.With("ephemeral", "true")
 			s.Deregister("deregister-as-ephemeral", asEphemeral)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the instance must stay
 			s.List("after", ephemeral.Service)
 			s.Deregister("deregister", persistent)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Gone(s.List, persistent))
 			s.DeleteService("delete", ephemeral.Service, client.VisibleWithin())
-			s.Register("register-ephemeral", ephemeral)
-			s.AwaitVisible()
+			registration := s.Register("register-ephemeral", ephemeral)
+			s.AwaitVisible(until.RefusedOr(registration, until.Listed(s.List, ephemeral)))
 			s.List("list", ephemeral.Service)
 		},
 		Checks: []suites.Check{

@@ -30,7 +30,7 @@ func scope() scenario {
 			s.RequireContact(watch(s, firstCheck+time.Second, service, open), open)
 			s.List("checked", service)
 			s.Deregister("deregister", open.Instance(service))
-			s.AwaitVisible() // a check may still be under way
+			s.WaitOutVisibilityLimit() // a check may still be under way
 			s.Mark("deregistered")
 			s.Sleep(firstCheck)
 			s.List("after", service)

@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -73,10 +74,10 @@ func byHand() scenario {
 			two := s.NewInstanceAs("unchecked", unchecked).With("ephemeral", "false")
 			s.Register("register", one)
 			s.Register("register", two)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, one, two))
 			s.Send("set-checked", s.API.SetHealth(one, false))
 			s.Send("set-unchecked", s.API.SetHealth(two, false))
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // some releases ignore the request
 			s.Send("after", s.API.GetInstance(two))
 		},
 		Checks: []suites.Check{

@@ -62,11 +62,11 @@ func oneAddressTwoServices() scenario {
 			}
 			untilUnhealthyIn(s, first, first.Service, second.Service)
 			s.Beat("light-beat", first)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the second service must not change
 			s.List("first-after-light-beat", first.Service)
 			s.List("second-after-light-beat", second.Service)
 			s.FullBeat("full-beat", first, map[string]any{"serviceName": second.Service.Grouped()})
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // releases differ in which service is renewed
 			s.List("second-after-full-beat", second.Service)
 		},
 		Checks: []suites.Check{
@@ -94,7 +94,7 @@ func twoPorts() scenario {
 			s.Register("register", neighbour.With("healthy", "false"))
 			untilUnhealthy(s, i, neighbour)
 			s.Beat("beat", i)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the neighbour must not change
 			s.List("after", i.Service)
 		},
 		Checks: []suites.Check{

@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 )
 
 // lightBeats sends light beats for unknown instances and for a registered one.
@@ -21,15 +22,15 @@ func lightBeats() scenario {
 		Run: func(s *client.Session) {
 			unknown := s.NewInstanceAs("unknown", s.NewService("beats"))
 			s.Beat("unknown-service", unknown)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // no instance may appear
 			s.List("after-unknown-service", unknown.Service)
 			i := s.NewInstance(unknown.Service)
 			s.Register("register", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, i))
 			s.Beat("known", i)
 			s.Beat("unknown-address", unknown)
 			s.Send("no-address", s.API.Beat(unknown).Without("ip", "port"))
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // no instance may appear
 			s.List("after-unknown-address", unknown.Service)
 		},
 		Checks: []suites.Check{

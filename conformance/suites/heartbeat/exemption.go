@@ -6,6 +6,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -23,7 +24,7 @@ func exempt() scenario {
 			updated := s.NewInstanceAs("updated", registered.Service)
 			s.Register("register-registered", registered.With("metadata", exemption))
 			s.Register("register-updated", updated)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, registered, updated))
 			s.Update("update", updated.With("metadata", exemption))
 			watch(s, registered.Service, time.Second, removalSeen)
 		},

@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 )
 
 // fullBeatsOfUnknown sends full beats for instances that never registered.
@@ -32,7 +33,7 @@ func fullBeatsOfUnknown() scenario {
 			s.FullBeat("beat-weightless", weightless, map[string]any{"weight": nil})
 			s.FullBeat("beat-clustered", clustered.With("clusterName", "c3"), map[string]any{"cluster": "c4"})
 			s.FullBeatInForm("beat-formed", formed)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, described, weightless, clustered, formed))
 			s.List("after", described.Service)
 		},
 		Checks: []suites.Check{
@@ -68,11 +69,11 @@ func fullBeatOfKnown() scenario {
 			s.Register("register", i.With("weight", "2").With("metadata", `{"a":"1"}`))
 			s.Register("register", light.With("weight", "2").With("metadata", `{"a":"1"}`).With("clusterName", "c2"))
 			s.Register("register", disabled.With("enabled", "false"))
-			s.AwaitVisible()
+			s.AwaitVisible(until.Registered(s, disabled), until.Listed(s.List, i, light))
 			s.FullBeat("beat", i, map[string]any{"weight": 9, "metadata": map[string]string{"q": "1"}, "cluster": "c3"})
 			s.Beat("beat-light", light)
 			s.Beat("beat-light", disabled)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the data must not change
 			s.List("after", i.Service)
 		},
 		Checks: []suites.Check{

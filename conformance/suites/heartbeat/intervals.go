@@ -6,6 +6,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 )
 
 // customTimeouts registers instances with timeouts in their metadata.
@@ -121,12 +122,12 @@ func customInterval() scenario {
 			plain := s.NewInstanceAs("plain", i.Service)
 			s.Register("register", i.With("metadata", timeouts("2000", "", "")))
 			s.Register("register", plain)
-			s.AwaitVisible() // a server may know the instances only a moment after its responses
+			s.AwaitVisible(until.Listed(s.List, i, plain))
 			s.Beat("beat", i)
 			s.FullBeat("beat-full", i, nil)
 			s.Beat("beat-plain", plain)
-			s.Update("update", i.With("metadata", timeouts("3000", "", "")))
-			s.AwaitVisible()
+			update := s.Update("update", i.With("metadata", timeouts("3000", "", "")))
+			s.AwaitVisible(until.RefusedOr(update, until.ListedWith(s.List, i, until.Metadata("preserved.heart.beat.interval", "3000"))))
 			s.Beat("beat-updated", i)
 		},
 		Checks: []suites.Check{

@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 )
 
 // silencePushed subscribes to a service with a silent instance.
@@ -22,7 +23,7 @@ func silencePushed() scenario {
 			s.Register("register", i)
 			c := s.Connect("a")
 			withHealthyPeer(s, i.Service, client.VisibleWithin()+removalSeen, func() {
-				s.AwaitVisible() // a push from before the registration must not look like a removal
+				s.AwaitVisible(until.Listed(c.Query, i)) // a push from before the registration must not look like a removal
 				c.Subscribe("subscribe", i.Service, true)
 				s.WatchEvery(pace, removalSeen, func() bool { c.SampleQuery(i.Service); return false })
 			})
@@ -63,7 +64,7 @@ func recoveryPushed() scenario {
 			c.Subscribe("subscribe", i.Service, true)
 			s.Sleep(client.VisibleWithin() / 2) // the push for the subscription has come
 			s.Beat("beat", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.PushedWith(c, i, until.Healthy))
 		},
 		Checks: []suites.Check{
 			check("recovery-is-pushed", func(g gomega.Gomega, h engine.History) {
@@ -88,8 +89,8 @@ func renewalsNotPushed() scenario {
 			s.Register("register", i)
 			c := s.Connect("a")
 			c.Subscribe("subscribe", i.Service, true)
-			s.AwaitVisible()
-			s.AwaitVisible() // the pushes for registration and subscription have come
+			s.WaitOutVisibilityLimit()
+			s.WaitOutVisibilityLimit() // the pushes for registration and subscription have come
 			s.Mark("settled")
 			s.Repeat(time.Second, length, func() {
 				s.Beat("beat-light", i)

@@ -87,7 +87,7 @@ func afterRemoval() scenario {
 			s.Register("register", i.With("metadata", timeouts("500", "1000", "2000")))
 			untilRemoved(s, i)
 			s.Beat("light-beat", i)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the instance must not return
 			s.List("after-light-beat", i.Service)
 			s.FullBeat("full-beat", i, nil)
 			watch(s, i.Service, fine, client.VisibleWithin())

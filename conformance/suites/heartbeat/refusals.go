@@ -7,6 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 )
 
 // malformedBeats sends beats that are not valid.
@@ -62,7 +63,7 @@ func persistentService() scenario {
 			s.CreateService("create", i.Service, nil)
 			s.Beat("light-beat", i)
 			s.FullBeat("full-beat", i, nil)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // no instance may appear
 			s.List("after", i.Service)
 		},
 		Checks: []suites.Check{
@@ -91,7 +92,7 @@ func persistentInstance() scenario {
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewService("persistent"))
 			s.Register("register", i.With("ephemeral", "false"))
-			s.AwaitVisible()
+			s.AwaitVisible(until.ListedWith(s.List, i, until.Persistent))
 			s.Beat("light-beat", i)
 			s.List("after", i.Service)
 		},

@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 )
 
 // registeredUnhealthy registers an instance with healthy=false.
@@ -63,11 +64,11 @@ func deregistered() scenario {
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewService("deregistered"))
 			s.Register("register", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, i))
 			s.Deregister("deregister", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Gone(s.List, i))
 			s.Beat("beat", i)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the instance must not return
 			s.List("after", i.Service)
 		},
 		Checks: []suites.Check{

@@ -38,7 +38,7 @@ func sameNames() scenario {
 			s.Beat("beat", i)
 			i.Service = api.Service{Namespace: s.Name("other-ns"), Group: group, Name: base.Name}
 			s.Beat("beat-nowhere", i)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the other services must not change
 			for n, place := range all {
 				s.List(fmt.Sprint("after-", n), place)
 			}

@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 )
 
 // oneServiceSilent lets an address expire in one of its two services.
@@ -50,7 +51,7 @@ func dataOfSilent() scenario {
 			untilUnhealthy(s, i)
 			s.List("changed", i.Service)
 			s.Beat("beat", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.ListedWith(s.List, i, until.Healthy))
 			s.List("changed", i.Service)
 		},
 		Checks: []suites.Check{

@@ -33,7 +33,7 @@ func timeoutOrder() scenario {
 			s.Register("equal", i.With("metadata", timeouts("", "5000", "")))
 			s.Register("all-equal", i.With("metadata", timeouts("30000", "30000", "30000")))
 			s.Register("register", i)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the refused instances must not appear
 			s.Update("update-below", i.With("metadata", timeouts("", "3000", "")))
 			s.List("after", service)
 			s.List("after-accepted", i.Service)

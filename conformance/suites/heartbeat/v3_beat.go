@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -21,9 +22,9 @@ func v3Beat() scenario {
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewService("v3-beat"))
 			s.Register("register", i.With("weight", "2").With("metadata", `{"a":"1"}`))
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, i))
 			s.Beat("beat", i.With("weight", "9").With("metadata", `{"b":"2"}`))
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the data must not change
 			s.List("after", i.Service)
 		},
 		Checks: []suites.Check{

@@ -7,6 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -18,14 +19,15 @@ func otherAddresses() scenario {
 		APIs:        suites.GRPC,
 		Run: func(s *client.Session) {
 			service := s.NewService("addresses")
-			register := func(name, host string) {
+			register := func(name, host string) api.Instance {
 				i := api.Instance{Service: service, IP: host, Port: 8080}
 				s.RecordValue(name, i.Address())
 				s.Connect(name).Register("register", i)
+				return i
 			}
-			register("ipv6", "::1")
-			register("named", "localhost")
-			s.AwaitVisible()
+			ipv6 := register("ipv6", "::1")
+			named := register("named", "localhost")
+			s.AwaitVisible(until.Listed(s.List, ipv6, named))
 			s.List("list", service)
 		},
 		Checks: []suites.Check{
@@ -48,10 +50,10 @@ func addressOfBothAPIs() scenario {
 			c := s.Connect("a")
 			c.Register("register", i.With("metadata", `{"api":"grpc"}`))
 			s.Register("register", i.With("metadata", `{"api":"http"}`))
-			s.AwaitVisible()
+			s.AwaitVisible(until.ListedOnly(s.List, i.Service, i, i))
 			s.List("both", i.Service)
 			c.Close()
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the other instance must stay
 			s.List("closed", i.Service)
 		},
 		Checks: []suites.Check{
@@ -73,7 +75,7 @@ func addressInTwoClusters() scenario {
 			i := s.NewInstance(s.NewService("clusters"))
 			c := s.Connect("a")
 			c.RegisterBatch("register", i.Service, i.With("clusterName", "one"), i.With("clusterName", "two"))
-			s.AwaitVisible()
+			s.AwaitVisible(until.ListedOnly(c.Query, i.Service, i, i))
 			c.Query("all", i.Service)
 		},
 		Checks: []suites.Check{

@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -28,7 +29,7 @@ func slowScenario(s scenario) scenario {
 
 // untilCleaned reads the service names of the group until the service is gone.
 func untilCleaned(s *client.Session, v api.Service) {
-	s.AwaitVisible()
+	s.AwaitVisible(until.ServicesListed(s, v))
 	s.WatchEvery(time.Second, cleanedAtLast, func() bool {
 		return s.SampleServiceNames(v).State(v.Name) == api.Absent
 	})
@@ -81,7 +82,7 @@ func neverUsedButSubscribed() scenario {
 			c := s.Connect("a")
 			s.CreateService("create", v, nil)
 			c.Subscribe("subscribe", v, true)
-			s.AwaitVisible()
+			s.AwaitVisible(until.ServicesListed(s, v))
 			s.WatchEvery(3500*time.Millisecond, cleaned, func() bool {
 				c.HealthCheck("health-check")
 				return s.SampleServiceNames(v).State(v.Name) == api.Absent
@@ -107,7 +108,7 @@ func recreatedService() scenario {
 			i := createdAndCleaned(s, "revived")
 			s.Sleep(20 * time.Second)
 			s.Register("register", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, i))
 			s.Send("revived", s.API.GetService(i.Service))
 		},
 		Checks: []suites.Check{
@@ -132,7 +133,7 @@ func expiredMetadata() scenario {
 			i := createdAndCleaned(s, "forgotten")
 			s.Sleep(metadataLife)
 			s.Register("register", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, i))
 			s.Send("forgotten", s.API.GetService(i.Service))
 		},
 		Checks: []suites.Check{
@@ -168,21 +169,22 @@ func instanceMetadata() scenario {
 			late := s.NewInstanceAs("late", v)
 			s.Register("register", soon)
 			s.Register("register", late)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, soon, late))
 			s.Update("update", soon.With("metadata", `{"by":"operator"}`))
 			s.Update("update", late.With("metadata", `{"by":"operator"}`))
-			s.AwaitVisible()
+			byOperator := until.Metadata("by", "operator")
+			s.AwaitVisible(until.ListedWith(s.List, soon, byOperator), until.ListedWith(s.List, late, byOperator))
 			s.List("updated", v)
 			start := s.Now()
 			s.Deregister("deregister", soon)
 			s.Deregister("deregister", late)
 			s.SleepUntil(start, 50*time.Second)
 			s.Register("register-soon", soon)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, soon))
 			s.List("back-soon", v)
 			s.SleepUntil(start, metadataLife)
 			s.Register("register-late", late)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, late))
 			s.List("back-late", v)
 		},
 		Checks: []suites.Check{
@@ -213,14 +215,14 @@ func persistentMetadata() scenario {
 			i := s.NewInstance(s.NewService("operational")).With("ephemeral", "false")
 			s.Register("register", s.NewNeighbour("staying", i))
 			s.Register("register", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, i))
 			s.Update("update", i.With("weight", "2"))
-			s.AwaitVisible()
+			s.AwaitVisible(until.ListedWith(s.List, i, until.Weight(2)))
 			s.List("updated", i.Service)
 			s.Deregister("deregister", i)
 			s.Sleep(metadataLife)
 			s.Register("register", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, i))
 			s.List("back", i.Service)
 		},
 		Checks: []suites.Check{

@@ -25,7 +25,7 @@ func connectionClosed() scenario {
 			b.Subscribe("subscribe", i.Service, true)
 			s.AwaitVisible(func() bool { return b.SampleQuery(i.Service).State(i.Address()).IsPresent() })
 			s.SampleSubscribers(watched)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // an earlier push must not count as that for the removal
 			s.SampleList(i.Service)
 			a.Close()
 			s.Parallel(

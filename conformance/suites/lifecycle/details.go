@@ -3,6 +3,7 @@ package lifecycle
 import (
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/exact"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -20,7 +21,7 @@ func details() []scenario {
 		exact.OverV1("invalid-interval", "An instance whose heartbeat interval is not a number sends a heartbeat.",
 			func(s *client.Session, i api.Instance) api.Request {
 				s.Register(exact.Prepare, i.With("metadata", `{"preserved.heart.beat.interval":"soon"}`))
-				s.AwaitVisible()
+				s.WaitOutVisibilityLimit() // releases differ in what they accept
 				return s.API.Beat(i)
 			}),
 		exact.OverV1("beat-without-metadata", "A full heartbeat without metadata registers an instance.",
@@ -37,14 +38,14 @@ func details() []scenario {
 			func(s *client.Session, i api.Instance) api.Request {
 				other := s.NewNeighbour("other", i)
 				s.Register(exact.Prepare, other.With("metadata", snowflake))
-				s.AwaitVisible()
+				s.AwaitVisible(until.Listed(s.List, other))
 				s.Register(exact.Prepare, other)
 				return listLater(s, i)
 			}),
 		exact.OverV1("application", "An instance registers with the name of its application.",
 			func(s *client.Session, i api.Instance) api.Request {
 				s.Register(exact.Prepare, i.With("app", "tck-shop"))
-				s.AwaitVisible()
+				s.WaitOutVisibilityLimit() // releases differ in whether they keep the name
 				return s.API.ListCluster(i.Service, api.DefaultCluster)
 			}),
 		exact.OverV1("type-of-instance", "A persistent instance registers beside an ephemeral one.",
@@ -56,9 +57,9 @@ func details() []scenario {
 			func(s *client.Session, i api.Instance) api.Request {
 				other := s.NewNeighbour("other", i)
 				s.RegisterAs(exact.Prepare, s.API.Register(other.With("clusterName", "a").With("healthy", "false")))
-				s.AwaitVisible()
+				s.AwaitVisible(until.Listed(s.List, other.With("clusterName", "a")))
 				s.RegisterAs(exact.Prepare, s.API.Register(other.With("clusterName", "b")))
-				s.AwaitVisible()
+				s.AwaitVisible(until.Listed(s.List, other.With("clusterName", "b")))
 				s.Register(exact.Prepare, i)
 				return listLater(s, i)
 			}),
@@ -97,6 +98,6 @@ const snowflake = `{"preserved.instance.id.generator":"snowflake"}`
 
 // listLater waits until lists show the changes so far, and returns the request for the list with the instance.
 func listLater(s *client.Session, i api.Instance) api.Request {
-	s.AwaitVisible()
+	s.WaitOutVisibilityLimit() // releases differ in what the list shows
 	return s.API.ListInstances(i.Service)
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -81,7 +82,7 @@ func cleaningBesideNameless() scenario {
 				service.Name = s.Name(fmt.Sprint("beside-", n))
 				s.CreateService("create", s.CleanUpAfter(service), nil)
 			}
-			s.AwaitVisible()
+			s.AwaitVisible(until.ServicesListed(s, service))
 			s.WatchEvery(time.Second, cleaned, func() bool {
 				names, isList := s.SampleServiceNames(service).ServiceNames()
 				return isList && len(names) == 0

@@ -30,7 +30,7 @@ func ephemeralKind() scenario {
 			s.Register("register", i)
 			untilListed(s, i)
 			s.Register("persistent", lasting)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // only some releases accept the instance
 			s.List("after", i.Service)
 			s.Deregister("deregister", i)
 			untilGone(s, i)
@@ -67,7 +67,7 @@ func persistentKind() scenario {
 			s.RecordValue("grouped", i.Service.Grouped())
 			s.CreateService("create", i.Service, nil)
 			s.Register("ephemeral", i)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the refused instance must not appear
 			s.List("after", i.Service)
 			s.ServiceNames("names", i.Service)
 		},
@@ -106,7 +106,7 @@ func kindsOverGRPC() scenario {
 			c := s.Connect("a")
 			c.Register("register", i)
 			c.RegisterBatch("batch", i.Service, i)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the refused instance must not appear
 			c.Query("after", i.Service)
 			c.ServiceNames("names", i.Service)
 		},
@@ -134,7 +134,7 @@ func kindOfService() scenario {
 			i := s.NewInstance(s.NewServiceIn("", "kind"))
 			s.CreateService("create", i.Service, map[string]string{"ephemeral": "true"})
 			s.Send("update", s.API.UpdateService(i.Service, map[string]string{"ephemeral": "false"}))
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the type must not change
 			s.Send("updated", s.API.GetService(i.Service))
 			s.Register("register", i)
 			untilListed(s, i)

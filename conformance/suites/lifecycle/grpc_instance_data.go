@@ -11,6 +11,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -32,11 +33,11 @@ func dataOverGRPC() scenario {
 			b := s.Connect("b")
 			a.Register("register", i.With("weight", "2.5").With("clusterName", "c2").With("metadata", specialCharactersJSON))
 			b.Register("register", disabled.With("enabled", "false"))
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the disabled instance must not appear
 			a.Query("registered", i.Service)
 			s.Send("statuses", s.API.ListAllInstances(i.Service))
 			a.Register("register-again", i.With("weight", "3").With("metadata", `{"k":"2"}`))
-			s.AwaitVisible()
+			s.AwaitVisible(until.ListedWith(a.Query, i, until.Weight(3)))
 			a.Query("again", i.Service)
 		},
 		Checks: []suites.Check{
@@ -141,13 +142,13 @@ func closedWithAll() scenario {
 			c.Register("register", one)
 			c.Register("register", two)
 			c.RegisterBatch("register-batch", three.Service, three, four)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, one, two, three, four))
 			all := []api.Service{one.Service, two.Service, three.Service}
 			for n, v := range all {
 				s.List(fmt.Sprint("before-", n), v)
 			}
 			c.Close()
-			s.AwaitVisible()
+			s.AwaitVisible(until.Gone(s.List, one, two, three, four))
 			for n, v := range all {
 				s.List(fmt.Sprint("after-", n), v)
 			}

@@ -31,7 +31,7 @@ func identity() scenario {
 				s.RecordValue(fmt.Sprint("instance-", n), i.Address())
 				s.Register("register", i)
 			}
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // no instance may appear in another service
 			for n, place := range places {
 				s.List(fmt.Sprint("list-", n), place)
 			}
@@ -90,7 +90,7 @@ func namespaceOverGRPC() scenario {
 				Request: wire.NewRequest(wire.ModuleNaming), ServiceRef: nowhere,
 				Type: new(wire.Text(wire.VerbRegister)), Instance: new(i.Payload()),
 			})
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the instance must not appear in the default namespace
 			c.Request("literal", wire.ServiceQueryRequest{Request: wire.NewRequest(wire.ModuleNaming), ServiceRef: nowhere})
 			c.Query("public", i.Service)
 			s.List("http", i.Service)

@@ -136,7 +136,7 @@ func refusals() scenario {
 					s.RegisterAs(b.step, request)
 				}
 			}
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the refused instances must not appear
 			s.List("after", i.Service)
 		},
 		Checks: checks,
@@ -195,7 +195,7 @@ func bounds() scenario {
 			add("elsewhere", 8080, "clusterName", "c2")
 			add("numbered", 8080, "metadata", `{"preserved.instance.id.generator":"snowflake"}`)
 			s.RegisterAs("register-formed", s.API.Register(s.NewInstanceAs("formed", service).With("weight", "2")).InForm())
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the disabled instance must not appear
 			s.List("after", service)
 			s.Send("statuses", s.API.ListAllInstances(service))
 		},
@@ -271,7 +271,7 @@ func refusalOverGRPC() scenario {
 			send("metadata-long", func(r *wire.InstanceRequest) {
 				r.Instance.Metadata = map[string]wire.Text{"k": wire.Text(strings.Repeat("v", 1024))}
 			})
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the requests must have no effect
 			c.Query("after", i.Service)
 		},
 		Checks: []suites.Check{

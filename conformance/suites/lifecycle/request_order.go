@@ -42,8 +42,8 @@ func sendQuickly(s *client.Session, first, second api.Service, r client.Registra
 		r.Deregister("deregister", i)
 	}
 	r.Register("register-again", restarted)
-	s.AwaitVisible()
-	s.AwaitVisible() // also for a request that the server applies late
+	s.WaitOutVisibilityLimit() // an earlier request must not undo the last one
+	s.WaitOutVisibilityLimit() // even if the server applies it late
 	s.List("after-restart", restarted.Service)
 	s.List("after-stop", stopped.Service)
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -32,7 +33,7 @@ func reregistration() scenario {
 			s.Watch(client.VisibleWithin(), func() bool { return isChanged(s.SampleList(i.Service)) })
 			s.List("changed", i.Service)
 			s.Register("register-bare", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.ListedWith(s.List, i, until.Weight(1)))
 			s.List("bare", i.Service)
 			s.Register("register-elsewhere", changed.With("clusterName", "elsewhere"))
 			s.Watch(client.VisibleWithin(), func() bool { s.SampleList(i.Service); return false })
@@ -74,8 +75,8 @@ func listedInstance() scenario {
 			c.Request("register", wire.InstanceRequest{
 				Request: wire.NewRequest(wire.ModuleNaming), ServiceRef: i.Service.Ref(), Type: new(wire.Text(wire.VerbRegister)), Instance: &data,
 			})
-			s.AwaitVisible()
-			s.AwaitVisible() // also for the other nodes of a cluster
+			s.WaitOutVisibilityLimit() // the instance must stay in this service
+			s.WaitOutVisibilityLimit() // also when it has reached the other nodes of a cluster
 			c.Query("query", i.Service)
 		},
 		Checks: []suites.Check{

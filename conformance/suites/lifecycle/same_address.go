@@ -47,7 +47,7 @@ func oneAddress() scenario {
 				s.RecordValue(fact, neighbour.Name)
 				s.Register("register", s.NewInstanceAs("neighbour", neighbour))
 			}
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // nothing may appear in another service
 			for n, place := range all {
 				i.Service = place
 				s.List(fmt.Sprint("list-", n), place)
@@ -61,7 +61,7 @@ func oneAddress() scenario {
 			s.ServiceNames("names", first)
 			i.Service = first
 			s.Deregister("deregister", i)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the other instances must stay
 			for n, place := range all {
 				s.List(fmt.Sprint("after-", n), place)
 			}

@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -39,15 +40,15 @@ func serviceSettings() scenario {
 			s.Send("update-unknown", s.API.UpdateService(x, map[string]string{"protectThreshold": "0.1"}))
 			s.Send("delete-unknown", s.API.DeleteService(x))
 			s.CreateService("create", x, map[string]string{"protectThreshold": "0.5", "metadata": `{"stage":"1","first":"yes"}`})
-			s.AwaitVisible()
+			s.AwaitVisible(until.Threshold(s, x, 0.5), until.ServicesListed(s, x))
 			s.Send("created", s.API.GetService(x))
 			s.ServiceNames("names-created", x)
 			s.CreateService("create-again", x, map[string]string{"protectThreshold": "0.7"})
 			s.Send("update", s.API.UpdateService(x, map[string]string{"protectThreshold": "0.25", "metadata": `{"stage":"2"}`}))
-			s.AwaitVisible()
+			s.AwaitVisible(until.Threshold(s, x, 0.25))
 			s.Send("updated", s.API.GetService(x))
 			s.Send("delete", s.API.DeleteService(x))
-			s.AwaitVisible() // Nacos 1 deletes a service after its response
+			s.AwaitVisible(until.ServiceDeleted(s, x)) // Nacos 1 deletes a service after its response
 			s.Send("deleted", s.API.GetService(x))
 			s.ServiceNames("names-deleted", x)
 		},
@@ -108,14 +109,14 @@ func serviceWithInstance() scenario {
 			s.RecordValue("emptied", leaves.Service.Name)
 			s.Register("register", i)
 			s.Register("register", leaves)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, i, leaves), until.ServicesListed(s, i.Service, leaves.Service))
 			s.ServiceNames("names-occupied", i.Service)
 			s.Send("delete-occupied", s.API.DeleteService(i.Service))
 			s.Watch(client.VisibleWithin(), func() bool { s.SampleList(i.Service); return false })
 			s.Deregister("deregister", leaves)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Gone(s.List, leaves))
 			s.Send("delete-empty", s.API.DeleteService(leaves.Service))
-			s.AwaitVisible() // Nacos 1 deletes a service after its response
+			s.AwaitVisible(until.ServiceDeleted(s, leaves.Service)) // Nacos 1 deletes a service after its response
 			s.ServiceNames("names-deleted", i.Service)
 		},
 		Checks: []suites.Check{

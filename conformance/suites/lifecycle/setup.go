@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
@@ -40,7 +41,7 @@ func setUp() scenario {
 			c.Request("health", health)
 			c.Request("check", hello)
 			c.Register("register", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(c.Query, i))
 			c.Query("published", i.Service)
 			c.Call("unknown", "NoSuchRequest", "{}")
 			c.Call("unreadable", "HealthCheckRequest", "{")
@@ -54,7 +55,7 @@ func setUp() scenario {
 			s.Sleep(time.Second)
 			c.Query("kept", i.Service)
 			c.Register("register-again", i)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the instance must stay
 			c.Query("after", i.Service)
 		},
 		Checks: []suites.Check{
@@ -113,7 +114,7 @@ func plainSetUp() scenario {
 			setup.AbilityTable = nil
 			s.Mark("set-up")
 			c.SetUp(setup)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // no acknowledgement may come
 			c.HealthCheck("health")
 		},
 		Checks: []suites.Check{
@@ -138,7 +139,7 @@ func unlabelledSetUp() scenario {
 			c.SetUp(setup)
 			c.Register("register", i)
 			c.Subscribe("subscribe", i.Service, true)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the instance must not appear
 			c.Query("query", i.Service)
 		},
 		Checks: []suites.Check{

@@ -7,6 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -26,14 +27,15 @@ func severalServices() scenario {
 				a.Subscribe("subscribe", i.Service, true)
 			}
 			b.Subscribe("subscribe", first.Service, true)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(a.Query, first, second))
 			a.Deregister("deregister", first)
 			a.Subscribe("unsubscribe", second.Service, false)
 			b.Close()
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the second instance must stay
 			a.Query("second", second.Service)
-			s.Register("register-later", s.NewInstanceAs("later", first.Service))
-			s.AwaitVisible()
+			later := s.NewInstanceAs("later", first.Service)
+			s.Register("register-later", later)
+			s.AwaitVisible(until.Pushed(a, later))
 		},
 		Checks: []suites.Check{
 			check("deregistration-of-one-service", func(g gomega.Gomega, h engine.History) {

@@ -7,6 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -31,15 +32,15 @@ func manySubscriptions() scenario {
 			s.Register("register-neighbour", neighbour)
 			c.Subscribe("subscribe", api.Service{Namespace: "public", Group: neighbour.Service.Group, Name: i.Service.Name}, true)
 			c.Subscribe("subscribe", api.Service{Namespace: s.Name("other-ns"), Group: i.Service.Group, Name: i.Service.Name}, true)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the pushes for the subscriptions must not count as later ones
 			s.Register("register", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Pushed(a, i), until.Pushed(b, i))
 			s.Register("register-other", other)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Pushed(a, other))
 			c.ServiceNames("names", i.Service)
 			b.Subscribe("unsubscribe", i.Service, false)
 			s.Deregister("deregister", i)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // no push may reach b and c
 		},
 		Checks: []suites.Check{
 			check("every-subscriber-pushed", func(g gomega.Gomega, h engine.History) {

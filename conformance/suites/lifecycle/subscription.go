@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 )
 
 // subscription subscribes to an unknown service before its first instance registers.
@@ -29,12 +30,12 @@ func subscription() scenario {
 			c.AwaitCount("NotifySubscriberRequest", 2, client.VisibleWithin())
 			s.Sleep(time.Second)
 			c.Subscribe("subscribe-again", i.Service, true)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // no push may come
 			s.Mark("left-alone")
 			s.Deregister("deregister", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.RemovalPushed(c, i))
 			c.Subscribe("unsubscribe", i.Service, false)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // a push that is under way must not count as a later one
 			s.Register("register-unwatched", i)
 			s.Sleep(quiet)
 			c.Query("after", i.Service)

@@ -11,6 +11,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 )
 
 // batch changes metadata of one of two instances, then of both, and removes keys.
@@ -25,13 +26,16 @@ func batch() scenario {
 			other := s.NewInstanceAs("other", service)
 			s.Register("register", named.With("metadata", "a=1"))
 			s.Register("register", other.With("metadata", "a=1"))
-			untilListed(s, named, other)
+			s.AwaitVisible(until.Listed(s.List, named, other))
 			s.Send("set", s.API.UpdateMetadata(service, "x=1,y=1", named))
-			listAfterChange(s, "set-for-one", service)
+			s.WaitOutVisibilityLimit() // the other instance must not change
+			s.List("set-for-one", service)
 			s.Send("set-all", s.API.UpdateMetadata(service, "z=1"))
-			listAfterChange(s, "set-for-all", service)
+			s.WaitOutVisibilityLimit() // some releases change nothing
+			s.List("set-for-all", service)
 			s.Send("delete", s.API.DeleteMetadata(service, `{"a":"","x":""}`, named))
-			listAfterChange(s, "deleted", service)
+			s.AwaitVisible(until.ListedWith(s.List, named, until.Metadata("x", "")))
+			s.List("deleted", service)
 		},
 		Checks: []suites.Check{
 			check("batch-changes-named-instances", func(g gomega.Gomega, h engine.History) {

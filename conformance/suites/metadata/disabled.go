@@ -7,6 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 )
 
 // disabled disables an instance, which then registers again as enabled.
@@ -18,14 +19,17 @@ func disabled() scenario {
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewService("disabled")).With("enabled", "true")
 			s.Register("register", i)
-			untilListed(s, i)
+			s.AwaitVisible(until.Listed(s.List, i))
 			s.List("before", i.Service)
 			s.Update("disable", i.With("enabled", "false"))
-			listAfterChange(s, "disabled", i.Service)
+			s.AwaitVisible(until.Gone(s.List, i))
+			s.List("disabled", i.Service)
 			s.Register("register-again", i)
-			listAfterChange(s, "registered-again", i.Service)
+			s.WaitOutVisibilityLimit() // the instance must stay disabled
+			s.List("registered-again", i.Service)
 			s.Update("enable", i)
-			listAfterChange(s, "enabled", i.Service)
+			s.AwaitVisible(until.Listed(s.List, i))
+			s.List("enabled", i.Service)
 		},
 		Checks: []suites.Check{
 			check("update-disables", func(g gomega.Gomega, h engine.History) {

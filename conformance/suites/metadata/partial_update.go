@@ -7,6 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -19,13 +20,16 @@ func partialUpdate() scenario {
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewService("partial"))
 			s.Register("register", i.With("metadata", `{"a":"1","b":"1"}`).With("weight", "5"))
-			untilListed(s, i)
+			s.AwaitVisible(until.Listed(s.List, i))
 			s.Send("metadata-first", s.API.PartialUpdate(i.With("metadata", `{"b":"2","c":"3"}`)))
-			listAfterChange(s, "first", i.Service)
+			s.AwaitVisible(until.ListedWith(s.List, i, until.Metadata("c", "3")))
+			s.List("first", i.Service)
 			s.Send("weight", s.API.PartialUpdate(i.With("weight", "7")))
-			listAfterChange(s, "weighed", i.Service)
+			s.AwaitVisible(until.ListedWith(s.List, i, until.Weight(7)))
+			s.List("weighed", i.Service)
 			s.Send("metadata", s.API.PartialUpdate(i.With("metadata", `{"c":"4"}`)))
-			listAfterChange(s, "changed", i.Service)
+			s.AwaitVisible(until.ListedWith(s.List, i, until.Metadata("c", "4")))
+			s.List("changed", i.Service)
 		},
 		Checks: []suites.Check{
 			check("partial-update-keeps-metadata", func(g gomega.Gomega, h engine.History) {

@@ -7,6 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 )
 
 // refusedUpdates sends updates that the server must not accept.
@@ -18,9 +19,10 @@ func refusedUpdates() scenario {
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewService("heavy")).With("weight", "5")
 			s.Register("register", i)
-			untilListed(s, i)
+			s.AwaitVisible(until.Listed(s.List, i))
 			s.Update("update-heavy", i.With("weight", "10000.1"))
-			listAfterChange(s, "after", i.Service)
+			s.WaitOutVisibilityLimit() // the requests must have no effect
+			s.List("after", i.Service)
 			unknown := i
 			unknown.Service = s.NewService("unknown")
 			s.RecordValue("unknown", unknown.Service.Name)

@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -60,12 +61,14 @@ func returning(variant string, apis []*api.Version, description string, depart d
 		APIs:        apis,
 		Run: func(s *client.Session) {
 			r, i := depart(s, s.NewInstance(s.NewService("returning")).With("metadata", `{"a":"1"}`), func(i api.Instance) {
-				untilListed(s, i)
+				s.AwaitVisible(until.Listed(s.List, i))
 				s.Update("update", override(i))
 			})
-			listAfterChange(s, "gone", i.Service)
+			s.AwaitVisible(until.Gone(s.List, i))
+			s.List("gone", i.Service)
 			r.Register("return", i)
-			listAfterChange(s, "returned", i.Service)
+			s.AwaitVisible(until.Listed(s.List, i))
+			s.List("returned", i.Service)
 		},
 		Checks: []suites.Check{
 			check("return-keeps-update."+variant, func(g gomega.Gomega, h engine.History) {

@@ -7,6 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -29,19 +30,22 @@ func scope() scenario {
 			elsewhere.Service = s.NewServiceIn("", "scope")
 			s.Register("register", i.With("healthy", "false"))
 			s.Register("register", neighbour)
-			untilListed(s, i, neighbour)
+			s.AwaitVisible(until.Listed(s.List, i, neighbour))
 			s.Update("update", override(i))
 			s.Update("update-unknown", s.NewInstanceAs("unknown", i.Service))
 			s.Register("register", elsewhere) // after the update, so that no cached list hides its effect
-			listAfterChange(s, "updated", i.Service)
+			s.WaitOutVisibilityLimit()        // the other instances must not change
+			s.List("updated", i.Service)
 			s.List("elsewhere", elsewhere.Service)
 			s.Send("detail", s.API.GetInstance(i))
 			s.Send("neighbour-detail", s.API.GetInstance(neighbour))
 			s.Beat("beat", i)
 			s.FullBeat("beat", i, map[string]any{"metadata": map[string]string{"a": "1"}})
-			listAfterChange(s, "renewed", i.Service)
-			s.Register("move", i.With("clusterName", "other"))
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the data must not change
+			s.List("renewed", i.Service)
+			moved := i.With("clusterName", "other")
+			s.Register("move", moved)
+			s.AwaitVisible(until.Listed(s.List, moved))
 			s.List("moved", i.Service, "other")
 		},
 		Checks: []suites.Check{

@@ -7,28 +7,33 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// overriddenInstance registers an instance, lets an operator update it, registers it again, and restarts it.
-func overriddenInstance(s *client.Session, r client.Registrar, i api.Instance, read func(name string)) {
+// registerAndUpdate registers an instance and lets an operator update it.
+func registerAndUpdate(s *client.Session, r client.Registrar, i api.Instance, read until.Reader) {
 	r.Register("register", i.With("metadata", `{"a":"1","b":"1"}`).With("weight", "5"))
-	s.AwaitVisible() // the push for the registration has come
+	s.WaitOutVisibilityLimit() // the push for the registration must not be merged with the next one
 	s.Update("update", i.With("metadata", `{"b":"2","c":"3"}`).With("weight", "2"))
-	s.AwaitVisible()
-	read("updated")
-	r.Register("register-again", i.With("metadata", `{"b":"9","d":"4"}`).With("weight", "6"))
-	s.AwaitVisible()
-	read("registered-again")
-	r.Deregister("deregister", i)
-	s.AwaitVisible()
-	read("gone")
-	r.Register("return", i.With("metadata", `{"e":"5"}`).With("weight", "7"))
-	s.AwaitVisible()
-	read("returned")
+	s.AwaitVisible(until.ListedWith(read, i, until.Weight(2)))
+	read("updated", i.Service)
 }
 
-// overrideChecks returns the checks of overriddenInstance. The prefix is that of the steps of a gRPC connection.
+// registerAgainAndRestart registers the updated instance again with other data, and then restarts it.
+func registerAgainAndRestart(s *client.Session, r client.Registrar, i api.Instance, read until.Reader) {
+	r.Register("register-again", i.With("metadata", `{"b":"9","d":"4"}`).With("weight", "6"))
+	s.AwaitVisible(until.ListedWith(read, i, until.Metadata("d", "4")))
+	read("registered-again", i.Service)
+	r.Deregister("deregister", i)
+	s.AwaitVisible(until.Gone(read, i))
+	read("gone", i.Service)
+	r.Register("return", i.With("metadata", `{"e":"5"}`).With("weight", "7"))
+	s.AwaitVisible(until.Listed(read, i))
+	read("returned", i.Service)
+}
+
+// overrideChecks returns the checks of the two functions above. The prefix is that of the steps of a gRPC connection.
 func overrideChecks(prefix string) []suites.Check {
 	return []suites.Check{
 		check("update-overrides-metadata", func(g gomega.Gomega, h engine.History) {
@@ -64,9 +69,11 @@ func update() scenario {
 		APIs:        suites.HTTP,
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewService("updated"))
-			overriddenInstance(s, s, i, func(name string) { s.List(name, i.Service) })
+			registerAndUpdate(s, s, i, s.List)
+			registerAgainAndRestart(s, s, i, s.List)
 			s.Update("update-again", i.With("weight", "3"))
-			listAfterChange(s, "updated-again", i.Service)
+			s.AwaitVisible(until.ListedWith(s.List, i, until.Weight(3)))
+			s.List("updated-again", i.Service)
 		},
 		Checks: append(overrideChecks(""),
 			check("last-writer-wins", func(g gomega.Gomega, h engine.History) {
@@ -94,9 +101,12 @@ func updateOverGRPC() scenario {
 			i := s.NewInstance(s.NewService("updated"))
 			c := s.Connect("a")
 			c.Subscribe("subscribe", i.Service, true)
-			overriddenInstance(s, c, i, func(name string) { c.Query(name, i.Service) })
+			registerAndUpdate(s, c, i, c.Query)
+			s.AwaitVisible(until.PushedWith(c, i, until.Weight(2)))
+			registerAgainAndRestart(s, c, i, c.Query)
+			s.AwaitVisible(until.PushedWith(c, i, until.Metadata("e", "5")))
 			s.Update("disable", i.With("enabled", "false"))
-			s.AwaitVisible()
+			s.AwaitVisible(until.RemovalPushed(c, i))
 		},
 		Checks: append(overrideChecks("a."),
 			check("update-pushed", func(g gomega.Gomega, h engine.History) {

@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -25,7 +26,7 @@ func clients() scenario {
 			s.Register("register", i)
 			c := s.Connect("a")
 			c.Subscribe("subscribe", i.Service, true)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, i), until.Subscribers(s, i.Service, 1))
 			registered, _ := c.Request("id", wire.ServerCheckRequest{Request: wire.NewRequest(wire.ModuleInternal)}).JSON()["connectionId"].(string)
 			s.RecordValue("connection", registered)
 
@@ -44,7 +45,7 @@ func clients() scenario {
 			read(s, "all-publishers", inspect("/service/publisher/list"), group, name)
 			read(s, "subscribers", inspect("/service/subscriber/list"), group, name)
 			c.Close()
-			s.AwaitVisible()
+			s.AwaitVisible(until.Disconnected(c))
 			read(s, "all-after", inspect("/list"))
 			read(s, "of-connection-after", inspect(""), ofConnection)
 		},

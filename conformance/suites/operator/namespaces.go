@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 )
 
 // namespaces creates a namespace, registers an instance in it, and deletes it.
@@ -32,7 +33,7 @@ func namespaces() scenario {
 			s.Send("create-again", create)
 			read(s, "created", list)
 			s.Register("register", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, i))
 			s.Send("delete", remove)
 			read(s, "deleted", list)
 			s.List("instances", i.Service)

@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -20,8 +21,9 @@ func status() scenario {
 		Description: "The liveness, readiness, version and metrics of a server with an instance are read.",
 		APIs:        suites.HTTP,
 		Run: func(s *client.Session) {
-			s.Register("register", s.NewInstance(s.NewService("counted")))
-			s.AwaitVisible()
+			i := s.NewInstance(s.NewService("counted"))
+			s.Register("register", i)
+			s.AwaitVisible(until.Listed(s.List, i))
 			read(s, "liveness", s.API.GetLiveness())
 			read(s, "readiness", s.API.GetReadiness())
 			readMetrics(s)

@@ -7,6 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -54,15 +55,17 @@ func pushesOff() scenario {
 		Class:       engine.Exclusive,
 		Run: func(s *client.Session) {
 			service := s.NewService("frozen")
-			s.Register("register", s.NewInstanceAs("first", service))
-			s.AwaitVisible()
+			first := s.NewInstanceAs("first", service)
+			second := s.NewInstanceAs("second", service)
+			s.Register("register", first)
+			s.AwaitVisible(until.Listed(s.List, first))
 			s.List("before", service)
 			s.SetSwitch("off", client.PushEnabled, "false")
-			s.Register("register", s.NewInstanceAs("second", service))
-			s.AwaitVisible()
+			s.Register("register", second)
+			s.WaitOutVisibilityLimit() // some releases do not update lists now
 			s.List("while-off", service)
 			s.SetSwitch("on", client.PushEnabled, "true")
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, first, second))
 			s.List("while-on", service)
 		},
 		Checks: []suites.Check{
@@ -84,17 +87,19 @@ func pushesOffOverGRPC() scenario {
 		Class:       engine.Exclusive,
 		Run: func(s *client.Session) {
 			service := s.NewServiceIn("public", "silent")
+			first := s.NewInstanceAs("first", service)
+			second := s.NewInstanceAs("second", service)
 			c := s.Connect("a")
 			c.Subscribe("subscribe", service, true)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the push for the subscription must not count as a later one
 			s.SetSwitch("off", client.PushEnabled, "false")
-			s.Register("register", s.NewInstanceAs("first", service))
-			s.AwaitVisible()
+			s.Register("register", first)
+			s.WaitOutVisibilityLimit() // no push may come
 			s.Mark("still-off")
 			s.Sleep(client.PollInterval)
 			s.SetSwitch("on", client.PushEnabled, "true")
-			s.Register("register-again", s.NewInstanceAs("second", service))
-			s.AwaitVisible()
+			s.Register("register-again", second)
+			s.AwaitVisible(until.Pushed(c, first, second))
 		},
 		Checks: []suites.Check{
 			check("push-switch", func(g gomega.Gomega, h engine.History) {

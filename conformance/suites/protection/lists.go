@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -27,18 +28,21 @@ func register(s *client.Session, service api.Service) (unhealthy api.Instance) {
 		all = append(all, func() { s.Register("register", i) })
 		return i
 	}
-	add("healthy", "half", "healthy", "true")
 	unhealthy = add("unhealthy", "half", "healthy", "false")
-	add("first", "all", "healthy", "true")
-	add("second", "all", "healthy", "true")
-	add("third", "none", "healthy", "false")
-	add("fourth", "none", "healthy", "false")
-	add("enabled", "mixed", "healthy", "true")
-	add("enabled-unhealthy", "mixed", "healthy", "false")
-	add("disabled-1", "mixed", "enabled", "false")
-	add("disabled-2", "mixed", "enabled", "false")
+	enabled := []api.Instance{
+		unhealthy,
+		add("healthy", "half", "healthy", "true"),
+		add("first", "all", "healthy", "true"),
+		add("second", "all", "healthy", "true"),
+		add("third", "none", "healthy", "false"),
+		add("fourth", "none", "healthy", "false"),
+		add("enabled", "mixed", "healthy", "true"),
+		add("enabled-unhealthy", "mixed", "healthy", "false"),
+	}
+	disabled1 := add("disabled-1", "mixed", "enabled", "false")
+	disabled2 := add("disabled-2", "mixed", "enabled", "false")
 	s.Parallel(all...)
-	s.AwaitVisible()
+	s.AwaitVisible(until.Listed(s.List, enabled...), until.Registered(s, disabled1), until.Registered(s, disabled2))
 	return unhealthy
 }
 

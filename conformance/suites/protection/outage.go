@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -28,7 +29,7 @@ func outage() scenario {
 			s.Parallel(
 				func() { s.Repeat(5*time.Second, removed, func() { s.Beat("beat", renewed) }) },
 				func() {
-					s.AwaitVisible()
+					s.AwaitVisible(until.Listed(s.List, renewed))
 					protect(s, service, "0.6")
 					s.SleepUntil(start, unhealthy)
 					s.Send("statuses", s.API.ListAllInstances(service))
@@ -60,16 +61,17 @@ func persistent() scenario {
 			service := s.NewService("persistent")
 			s.CreateService("create", service, map[string]string{"protectThreshold": "0.6"})
 			s.Send("unchecked", s.API.UpdateCluster(service, api.DefaultCluster, api.HealthChecks{Checker: `{"type":"NONE"}`}))
-			s.Register("register", s.NewInstanceAs("healthy", service).With("ephemeral", "false"))
+			healthy := s.NewInstanceAs("healthy", service).With("ephemeral", "false")
+			s.Register("register", healthy)
 			unhealthy := s.NewInstanceAs("unhealthy", service).With("ephemeral", "false")
 			s.Register("register", unhealthy.With("healthy", "false"))
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, healthy, unhealthy))
 			s.List("protected", service)
 			protect(s, service, "0.1")
 			s.List("unprotected", service)
 			s.Send("settings", s.API.GetService(service))
 			s.Register("register-healthy", unhealthy)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // some releases keep the first health
 			s.List("registered-again", service)
 		},
 		Checks: []suites.Check{

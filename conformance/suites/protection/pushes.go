@@ -7,6 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -22,11 +23,11 @@ func pushes() scenario {
 			s.Register("register", healthy)
 			c := s.Connect("a")
 			c.Subscribe("subscribe", healthy.Service, true)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the push for the subscription must not count as a later one
 			protect(s, healthy.Service, "0.5")
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // no push may come
 			s.Register("register-unhealthy", unhealthy)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Pushed(c, unhealthy), until.Listed(c.Query, unhealthy))
 			c.Subscribe("subscribe-again", healthy.Service, true)
 		},
 		Checks: []suites.Check{
@@ -53,12 +54,13 @@ func datagrams() scenario {
 		Run: func(s *client.Session) {
 			service := s.NewService("datagrams")
 			s.Register("register", s.NewInstanceAs("healthy", service))
-			s.Receive("a").Subscribe("subscribe", service)
-			s.AwaitVisible()
+			a := s.Receive("a")
+			a.Subscribe("subscribe", service)
+			s.WaitOutVisibilityLimit() // the push for the registration must not be merged with the next one
 			protect(s, service, "0.6")
-			s.Register("register-unhealthy", s.NewInstanceAs("unhealthy", service).With("healthy", "false"))
-			s.AwaitVisible()
-			s.AwaitVisible() // Nacos 1.4 pushes later
+			unhealthy := s.NewInstanceAs("unhealthy", service).With("healthy", "false")
+			s.Register("register-unhealthy", unhealthy)
+			s.AwaitVisible(until.Pushed(a, unhealthy))
 		},
 		Checks: []suites.Check{
 			check("protection-in-datagrams.udp", func(g gomega.Gomega, h engine.History) {

@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -34,18 +35,18 @@ func ratio() scenario {
 				all = append(all, lasting(s.NewInstanceAs(fmt.Sprint("instance-", n), service)))
 				s.Register("register", all[n].With("healthy", strconv.FormatBool(n < healthy)))
 			}
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, all...))
 			protect(s, service, "0.69")
 			s.List("above", service)
 			protect(s, service, "0.7")
 			s.List("equal", service)
 			s.Beat("recover", all[healthy])
-			s.AwaitVisible()
+			s.AwaitVisible(until.ListedWith(s.List, all[total-1], until.Unhealthy))
 			s.List("recovered", service)
 			for _, i := range all[:weightless] {
 				s.Register("drain", i.With("weight", "0"))
 			}
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the protection must not begin again
 			s.List("drained", service)
 		},
 		Checks: []suites.Check{

@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 )
 
 // changes changes a service several times at once, then again and again.
@@ -27,15 +28,15 @@ func changes(t transport) scenario {
 			second := s.NewInstance(first.Service)
 			third := s.NewInstanceAs("third", first.Service)
 			s.Register("register", first)
-			repeat := t.subscribe(s, "a", first.Service)
-			s.AwaitVisible()
+			_, repeat := t.subscribe(s, "a", first.Service)
+			s.WaitOutVisibilityLimit() // the push for the subscription would be counted below
 			s.Mark("changes")
 			s.Parallel(
 				func() { s.Register("change", second) },
 				func() { s.Register("change", third) },
 				func() { s.Deregister("change", first) },
 			)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // only one push may come
 			repeat()
 			s.Mark("steady")
 			n := 0
@@ -43,11 +44,11 @@ func changes(t transport) scenario {
 				n++
 				s.Register("version", second.With("metadata", versioned(n)))
 			})
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the pushes for these changes must not be merged with the next one
 			repeat()
 			s.Register("version", second.With("metadata", versioned(last-1)))
 			s.Register("last-version", second.With("metadata", versioned(last)))
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // no older version may follow the last one
 		},
 		Checks: []suites.Check{
 			check("changes-merged."+t.name, func(g gomega.Gomega, h engine.History) {
@@ -84,12 +85,12 @@ func persistent(t transport) scenario {
 		APIs:        t.apis,
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewServiceIn("public", "persistent")).With("ephemeral", "false")
-			t.subscribe(s, "a", i.Service)
-			s.AwaitVisible()
+			a, _ := t.subscribe(s, "a", i.Service)
+			s.WaitOutVisibilityLimit() // the push for the subscription must not be merged with the next one
 			s.Register("register", i)
 			s.Sleep(1500 * time.Millisecond) // the first health check comes after 2 s, and may cause a push
 			s.Deregister("deregister", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.RemovalPushed(a, i))
 		},
 		Checks: []suites.Check{
 			check("change-pushed.persistent-"+t.name, func(g gomega.Gomega, h engine.History) {

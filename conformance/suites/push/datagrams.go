@@ -22,7 +22,7 @@ func datagrams() scenario {
 			first := s.NewInstanceAs("first", service).With("clusterName", "one").With("metadata", lasting)
 			second := s.NewInstanceAs("second", service).With("clusterName", "two")
 			s.Register("register", first)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the push for the registration must not reach the subscribers
 			a := s.Receive("a")
 			one := s.Receive("one")
 			unknown := s.Receive("unknown")
@@ -33,16 +33,17 @@ func datagrams() scenario {
 				unknown.Subscribe("subscribe", service)
 			}
 			subscribe()
-			s.AwaitVisible()
+			// Each push is timed alone. The next change must not follow it at once: Nacos 1.4 pushes no change that comes while it sends.
+			s.WaitOutVisibilityLimit()
 			s.Register("register-second", second)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit()
 			subscribe() // clients repeat it every 10 s
 			s.Update("update", second.With("weight", "5"))
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit()
 			s.Deregister("deregister-first", first)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit()
 			s.Deregister("deregister-second", second)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // no push may reach the unknown client
 		},
 		Checks: []suites.Check{
 			check("change-pushed.registration-udp", func(g gomega.Gomega, h engine.History) {
@@ -91,7 +92,7 @@ func longLists() scenario {
 			service := s.NewService("long")
 			a := s.Receive("a")
 			a.Subscribe("subscribe", service)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // a push for the subscription must not end the next wait
 			s.Register("register", s.NewInstance(service))
 			a.Await(client.VisibleWithin())
 			for range 8 {

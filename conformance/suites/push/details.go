@@ -21,7 +21,7 @@ func details() []scenario {
 			snapshot.Agent = "Nacos-Java-Client:v0.1.0.1"
 			major.Subscribe("subscribe", i.Service)
 			snapshot.Subscribe("subscribe", i.Service)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // earlier pushes would be counted below
 			s.Register("register", i.With("weight", "2"))
 			s.Sleep(exact.PushTime)
 			s.Deregister("deregister", s.NewNeighbour("unknown", i))

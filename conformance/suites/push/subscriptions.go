@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -58,18 +59,19 @@ func clusters() scenario {
 			a := s.Connect("a")
 			a.Subscribe("subscribe-one", service, true, "one")
 			a.Subscribe("subscribe-two", service, true, "two")
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the pushes for the subscriptions must not count as later ones
 			s.Register("register-one", s.NewInstanceAs("one", service).With("clusterName", "one"))
 			s.Register("register-two", second)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // a late push for these registrations would look like the next one
 			s.Register("register-same", second)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // a server need not push what has not changed
 			a.Subscribe("unsubscribe", service, false)
 			a.Subscribe("unsubscribe-again", service, false)
 			a.Subscribe("subscribe-again", service, true, "two")
-			s.AwaitVisible()
-			a.Register("register-own", s.NewInstanceAs("own", service).With("clusterName", "two"))
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the push for the subscription must not be merged with the next one
+			own := s.NewInstanceAs("own", service).With("clusterName", "two")
+			a.Register("register-own", own)
+			s.AwaitVisible(until.Pushed(a, own))
 		},
 		Checks: []suites.Check{
 			check("clusters-replaced.grpc", func(g gomega.Gomega, h engine.History) {

@@ -6,6 +6,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/exact"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -28,18 +29,19 @@ type transport struct {
 	name string
 	apis []*api.Version
 	// subscribe subscribes a new client to the service. Clients of Nacos 1.x repeat the subscription every 10 s.
-	subscribe func(s *client.Session, name string, service api.Service) (repeat func())
+	subscribe func(s *client.Session, name string, service api.Service) (_ until.Subscriber, repeat func())
 }
 
 var transports = []transport{
-	{"grpc", suites.GRPC, func(s *client.Session, name string, service api.Service) func() {
-		s.Connect(name).Subscribe("subscribe", service, true)
-		return func() {}
+	{"grpc", suites.GRPC, func(s *client.Session, name string, service api.Service) (until.Subscriber, func()) {
+		c := s.Connect(name)
+		c.Subscribe("subscribe", service, true)
+		return c, func() {}
 	}},
-	{"udp", suites.AnyHTTP, func(s *client.Session, name string, service api.Service) func() {
+	{"udp", suites.AnyHTTP, func(s *client.Session, name string, service api.Service) (until.Subscriber, func()) {
 		receiver := s.Receive(name)
 		subscribe := func() { receiver.Subscribe("subscribe", service) }
 		subscribe()
-		return subscribe
+		return receiver, subscribe
 	}},
 }

@@ -31,7 +31,7 @@ func unacknowledged() scenario {
 			responding.Subscribe("subscribe", i.Service, true)
 			silent.Subscribe("subscribe", i.Service, true)
 			rejecting.Subscribe("subscribe", other.Service, true)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the pushes for the subscriptions must be acknowledged, and not counted
 			silent.SetAcks(wire.AckNone)
 			rejecting.SetAcks(wire.AckFail)
 			silent.AwaitNext(message, client.VisibleWithin(), func() { s.Register("register", i.With("metadata", versioned(1))) })
@@ -79,7 +79,7 @@ func unacknowledgedDatagram() scenario {
 			responding.Subscribe("subscribe", i.Service)
 			silent.Subscribe("subscribe", i.Service)
 			forgetful.Subscribe("subscribe", changing.Service)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the pushes for the subscriptions must be acknowledged, and not counted
 			silent.Acknowledge(false)
 			forgetful.Acknowledge(false)
 			s.Register("register-first", changing.With("metadata", versioned(1)))

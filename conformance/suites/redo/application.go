@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -33,10 +34,10 @@ func application(way string, class engine.Class, description string, disturb fun
 			s.AwaitVisible(func() bool { return s.SampleList(i.Service).State(i.Address()).IsPresent() })
 			disturb(s, a, i)
 			s.Watch(redoTime, func() bool { return s.SampleList(i.Service).State(i.Address()).IsPresent() })
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the instance must stay when the old connection is removed
 			s.List("after", i.Service)
 			s.Register("register-other", other)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Pushed(a, other))
 		},
 		Checks: []suites.Check{
 			check("application-restores.*-"+way, func(g gomega.Gomega, h engine.History) {

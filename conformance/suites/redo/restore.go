@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -70,9 +71,9 @@ func batch() scenario {
 			two := s.NewInstanceAs("two", one.Service)
 			old := s.Connect("old")
 			old.RegisterBatch("register", one.Service, one, two)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, one, two))
 			old.Close()
-			s.AwaitVisible() // until the server has removed the batch
+			s.AwaitVisible(until.Gone(s.List, one, two))
 			c := s.Connect("new")
 			c.RegisterBatch("register", one.Service, one, two)
 			s.Repeat(client.PollInterval, client.VisibleWithin(), func() { s.SampleList(one.Service) })
@@ -101,7 +102,7 @@ func restore(way string, class engine.Class, description string, reconnect recon
 			old := s.Connect("old")
 			old.Register("register", i)
 			old.Subscribe("subscribe", other.Service, true)
-			s.AwaitVisible() // until the server has pushed the registration
+			s.WaitOutVisibilityLimit() // the push for the registration must not be merged with the next one
 			s.SampleList(i.Service)
 			c := reconnect(s, old, i.Service)
 			s.SampleList(i.Service)

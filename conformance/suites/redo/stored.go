@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -58,15 +59,15 @@ func restartWithData(s *client.Session) {
 		s.Register("register-"+name, i.With("healthy", strconv.FormatBool(name != "persistent")))
 		return i
 	}
-	register("kept", service, "false")
+	kept := register("kept", service, "false")
 	removed := register("removed", service, "false")
 	persistent := register("persistent", service, "false")
 	ephemeral := register("ephemeral", s.NewService("updated"), "true")
-	s.AwaitVisible()
+	s.AwaitVisible(until.Listed(s.List, kept, removed, persistent, ephemeral))
 	s.Update("update-persistent", persistent.With("weight", "2").With("metadata", `{"a":"2"}`))
 	s.Update("update-ephemeral", ephemeral.With("weight", "2").With("metadata", `{"a":"2"}`))
 	s.Deregister("deregister", removed)
-	s.AwaitVisible()
+	s.WaitOutVisibilityLimit() // no read shows when the server has stored the changes
 	s.List("persistent-before", service)
 	s.List("ephemeral-before", ephemeral.Service)
 

@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -35,7 +36,7 @@ func longList() scenario {
 			c := s.Connect("a")
 			c.Subscribe("subscribe", service, true)
 			c.RegisterBatch("register", service, batch...)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(c.Query, batch...), until.Listed(s.List, batch...), until.Pushed(c, batch...))
 			c.Query("query", service)
 			s.List("list", service)
 		},
@@ -54,10 +55,13 @@ func pages() scenario {
 		Description: "An administrator reads three instances in pages of two.",
 		Run: func(s *client.Session) {
 			service := s.NewService("paged")
+			var all []api.Instance
 			for _, name := range []string{"first", "second", "third"} {
-				s.Register("register", s.NewInstanceAs(name, service))
+				i := s.NewInstanceAs(name, service)
+				s.Register("register", i)
+				all = append(all, i)
 			}
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, all...))
 			list := s.API.ListCluster(service, api.DefaultCluster).With("pageSize", "2")
 			s.Send("page-1", list)
 			s.Send("page-2", list.With("pageNo", "2"))

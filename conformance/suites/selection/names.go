@@ -41,7 +41,7 @@ func readSimilarNames(s *client.Session, read reader) {
 	upper := s.NewService("ORDERS")
 	s.Register("register", s.NewInstanceAs("lower", lower))
 	s.Register("register", s.NewInstanceAs("upper", upper))
-	s.AwaitVisible()
+	s.WaitOutVisibilityLimit() // no instance may appear under a similar name
 	read("short-cluster", zoned, "east")
 	read("long-cluster", zoned, "east-2")
 	read("partly-unknown", zoned, "west", "EAST")

@@ -7,6 +7,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -22,17 +23,23 @@ func subscribers() scenario {
 				return s.NewInstanceAs(name, service).With("clusterName", cluster)
 			}
 			a, b := s.Connect("a"), s.Connect("b")
-			s.Register("register", in("one", "healthy"))
-			s.Register("register", in("one", "unhealthy").With("healthy", "false"))
-			s.Register("register", in("one", "disabled").With("enabled", "false"))
-			s.AwaitVisible()
+			disabled := in("one", "disabled").With("enabled", "false")
+			healthy := in("one", "healthy")
+			unhealthy := in("one", "unhealthy").With("healthy", "false")
+			s.Register("register", disabled)
+			s.Register("register", healthy)
+			s.Register("register", unhealthy)
+			s.AwaitVisible(until.Registered(s, disabled), until.Listed(a.Query, healthy, unhealthy))
 			a.Subscribe("subscribe", service, true, "one")
 			b.Subscribe("subscribe", service, true, "two", "three")
-			s.AwaitVisible()
-			s.Register("register-first", in("one", "first").With("weight", "3").With("metadata", `{"zone":"x"}`))
-			s.Register("register-second", in("two", "second"))
-			s.Register("register-third", in("three", "third"))
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the pushes for the subscriptions must not be merged with the next ones
+			first := in("one", "first")
+			second := in("two", "second")
+			third := in("three", "third")
+			s.Register("register-first", first.With("weight", "3").With("metadata", `{"zone":"x"}`))
+			s.Register("register-second", second)
+			s.Register("register-third", third)
+			s.AwaitVisible(until.Pushed(a, first), until.Pushed(b, second, third))
 		},
 		Checks: []suites.Check{
 			check("subscription-has-unhealthy", func(g gomega.Gomega, h engine.History) {

@@ -4,8 +4,8 @@ package selection
 import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/fixtures"
-	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 type scenario = suites.Scenario
@@ -20,4 +20,4 @@ func Suite() engine.Suite[*fixtures.Target] {
 }
 
 // reader reads the instances of a service, over HTTP or on a gRPC connection.
-type reader func(step string, service api.Service, clusters ...string) api.Answer
+type reader = until.Reader

@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -33,7 +34,7 @@ func trafficOverGRPC() scenario {
 			service := s.NewService("traffic")
 			c := s.Connect("a")
 			c.Subscribe("subscribe", service, true)
-			changeTraffic(s, c, c.Query, service)
+			changeTraffic(s, c, c.Query, service, c)
 		},
 		Checks: append(trafficChecks("a."),
 			check("weight-pushed.grpc-registered", func(g gomega.Gomega, h engine.History) {
@@ -48,20 +49,29 @@ func trafficOverGRPC() scenario {
 }
 
 // changeTraffic changes one value at a time. Some are the zero value or the default, which a server may mistake for no value.
-func changeTraffic(s *client.Session, r client.Registrar, read reader, service api.Service) {
+func changeTraffic(s *client.Session, r client.Registrar, read reader, service api.Service, subscribers ...until.Subscriber) {
 	i := s.NewInstance(service)
-	change := func(send func(string, api.Instance) api.Answer, step, parameter, value string) {
-		send(step, i.With(parameter, value))
-		s.AwaitVisible()
+	setWeight := func(send func(string, api.Instance) api.Answer, step string, weight float64) {
+		write := send(step, i.With("weight", fmt.Sprint(weight)))
+		s.AwaitVisible(until.RefusedOr(write, until.ListedWith(read, i, until.Weight(weight))))
+		for _, subscriber := range subscribers { // or the next change could be merged into this push
+			s.AwaitVisible(until.RefusedOr(write, until.PushedWith(subscriber, i, until.Weight(weight))))
+		}
 		read("after-"+step, service)
 	}
-	change(r.Register, "register-0", "weight", "0")
-	change(r.Register, "register-2.25", "weight", "2.25")
-	change(r.Register, "register-1", "weight", "1")
-	change(r.Register, "disable", "enabled", "false")
-	change(r.Register, "enable", "enabled", "true")
-	change(s.Update, "update-0", "weight", "0")
-	change(s.Update, "update-1", "weight", "1")
+	setWeight(r.Register, "register-0", 0)
+	setWeight(r.Register, "register-2.25", 2.25)
+	setWeight(r.Register, "register-1", 1)
+
+	r.Register("disable", i.With("enabled", "false"))
+	s.AwaitVisible(until.Gone(read, i))
+	read("after-disable", service)
+	r.Register("enable", i.With("enabled", "true"))
+	s.AwaitVisible(until.Listed(read, i))
+	read("after-enable", service)
+
+	setWeight(s.Update, "update-0", 0)
+	setWeight(s.Update, "update-1", 1)
 }
 
 // trafficChecks returns the checks of changeTraffic. The prefix is that of the steps of a gRPC connection.
@@ -99,7 +109,7 @@ func formerParameter() scenario {
 			service := s.NewService("enable")
 			s.Register("register", s.NewInstanceAs("enabled", service).With("enable", "true"))
 			s.Register("register", s.NewInstanceAs("disabled", service).With("enable", "false"))
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the disabled instance must not appear
 			s.List("list", service)
 		},
 		Checks: []suites.Check{

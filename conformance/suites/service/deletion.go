@@ -11,6 +11,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -23,11 +24,11 @@ func recreated() scenario {
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewServiceIn("", "recreated"))
 			s.CreateService("create", i.Service, map[string]string{"protectThreshold": "0.5", "metadata": `{"a":"1"}`})
-			s.AwaitVisible()
+			s.AwaitVisible(until.Threshold(s, i.Service, 0.5))
 			s.Send("created", s.API.GetService(i.Service))
 			s.DeleteService("delete", i.Service, client.VisibleWithin())
 			s.Register("register", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, i))
 			s.Send("recreated", s.API.GetService(i.Service))
 		},
 		Checks: []suites.Check{
@@ -52,11 +53,11 @@ func subscribed() scenario {
 			s.CreateService("create", i.Service, nil)
 			c := s.Connect("a")
 			c.Subscribe("subscribe", i.Service, true)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the push for the subscription must come before the deletion
 			s.Send("delete", s.API.DeleteService(i.Service))
-			s.AwaitVisible()
+			s.AwaitVisible(until.ServiceDeleted(s, i.Service))
 			s.Register("register", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Pushed(c, i))
 		},
 		Checks: []suites.Check{
 			check("subscription-kept", func(g gomega.Gomega, h engine.History) {
@@ -81,11 +82,11 @@ func clusters() scenario {
 			leaves := s.NewInstanceAs("leaves", service).With("clusterName", "two")
 			s.Register("register", stays)
 			s.Register("register", leaves)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, stays, leaves))
 			s.List("list", service) // some servers show only clusters that were read
 			s.Send("both", s.API.GetService(service))
 			s.Deregister("deregister", leaves)
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // some releases keep the empty cluster
 			s.Send("one", s.API.GetService(service))
 		},
 		Checks: []suites.Check{
@@ -141,12 +142,12 @@ func disabledInstance() scenario {
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewServiceIn("", "disabled")).With("enabled", "false")
 			s.Register("register", i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Registered(s, i))
 			s.Send("delete", s.API.DeleteService(i.Service))
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // some releases delete the service
 			s.ServiceNames("names", i.Service)
 			s.Register("register-other", s.NewNeighbour("other", i))
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the instance of a deleted service must not return
 			s.Send("again", s.API.ListAllInstances(i.Service))
 		},
 		Checks: []suites.Check{

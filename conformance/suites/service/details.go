@@ -69,5 +69,5 @@ func subscribe(s *client.Session, i api.Instance, clusters ...string) {
 		r.Subscribe("subscribe", i.Service, cluster)
 	}
 	s.Register(exact.Prepare, i.With("weight", "2"))
-	s.AwaitVisible()
+	s.WaitOutVisibilityLimit() // releases differ in which subscription gets the push
 }

@@ -12,14 +12,17 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // threeServices creates three services in a new namespace, and returns the first one with its instance. The others have none.
 func threeServices(s *client.Session) (api.Service, api.Instance) {
 	service := api.Service{Namespace: s.Name("namespace"), Group: s.Name("group")}
+	var all []api.Service
 	next := func(name string) api.Service {
 		service.Name = s.Name(name)
+		all = append(all, service)
 		s.RecordValue(name, service.Name)
 		return s.CleanUpAfter(service)
 	}
@@ -29,7 +32,7 @@ func threeServices(s *client.Session) (api.Service, api.Instance) {
 	i := s.NewInstance(next("orders-new"))
 	s.RecordValue("ip", i.IP)
 	s.Register("register", i)
-	s.AwaitVisible()
+	s.AwaitVisible(until.Listed(s.List, i), until.ServicesListed(s, all...))
 	return i.Service, i
 }
 

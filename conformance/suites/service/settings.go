@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -26,13 +27,13 @@ func settings() scenario {
 		Run: func(s *client.Session) {
 			service := s.NewServiceIn("", "settings")
 			s.CreateService("create", service, map[string]string{"protectThreshold": "0.5", "metadata": `{"a":"1"}`, "selector": labelSelector})
-			s.AwaitVisible()
+			s.AwaitVisible(until.Threshold(s, service, 0.5))
 			s.Send("created", s.API.GetService(service))
 			s.Send("update-threshold", s.API.UpdateService(service, map[string]string{"protectThreshold": "0.25"}))
-			s.AwaitVisible()
+			s.AwaitVisible(until.Threshold(s, service, 0.25))
 			s.Send("threshold-updated", s.API.GetService(service))
 			s.Send("update-metadata", s.API.UpdateService(service, map[string]string{"metadata": `{"b":"2"}`}))
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // only some versions of the API accept the update
 			s.Send("metadata-updated", s.API.GetService(service))
 		},
 		Checks: []suites.Check{
@@ -83,7 +84,7 @@ func selectors() scenario {
 			service := s.NewServiceIn("", "unselected")
 			s.CreateService("create-unknown-type", service, map[string]string{"selector": `{"type":"zone"}`})
 			s.CreateService("create-without-meaning", service, map[string]string{"selector": `{"type":"label","expression":"near"}`})
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // no service may appear
 			s.ServiceNames("names", service)
 			if s.API != api.V2 { // which has no such list
 				s.Send("types", s.API.ListSelectorTypes())
@@ -127,7 +128,7 @@ func sameNames() scenario {
 			s.CreateService("create", namespace, map[string]string{"protectThreshold": "0.3"})
 			s.Send("update", s.API.UpdateService(one, map[string]string{"protectThreshold": "0.4"}))
 			s.Send("delete", s.API.DeleteService(group))
-			s.AwaitVisible()
+			s.WaitOutVisibilityLimit() // the service in the other namespace must not change
 			s.Send("updated", s.API.GetService(one))
 			s.Send("deleted", s.API.GetService(group))
 			s.Send("unchanged", s.API.GetService(namespace))

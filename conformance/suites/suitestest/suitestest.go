@@ -8,6 +8,7 @@ import (
 	"testing/synctest"
 
 	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/checkid"
@@ -17,7 +18,7 @@ import (
 )
 
 // Run runs an area against a server without defects, in virtual time. All checks that apply must pass, no scenario may take
-// longer than planned, and no service may be left in the default group if scenarios can delete services.
+// longer than planned or wait in vain, and no service may be left in the default group if scenarios can delete services.
 func Run(t *testing.T, area string, start func() (fixtures.Source, error)) {
 	synctest.Test(t, func(t *testing.T) {
 		source, err := start()
@@ -42,12 +43,13 @@ func run(t *testing.T, area string, source fixtures.Source) {
 		}
 	}
 	checkDurations(t, log)
+	checkWaits(t, log)
 	if !slices.Contains(fixtures.LinesWith(fixtures.HTTPv1Admin), source.Target().Line) {
 		return // scenarios over v1 cannot delete their services there; the server does so a minute later
 	}
-	client := wire.NewHTTPClient(source.Target().HTTPOptions())
-	defer client.Close()
-	list := api.HTTPAnswer(client.Do(t.Context(), api.V1.ListServices(api.Service{}).HTTPRequest))
+	http := wire.NewHTTPClient(source.Target().HTTPOptions())
+	defer http.Close()
+	list := api.HTTPAnswer(http.Do(t.Context(), api.V1.ListServices(api.Service{}).HTTPRequest))
 	if names, isList := list.ServiceNames(); !isList || len(names) > 0 {
 		t.Errorf("expected no service to be left, found %q", list.Body)
 	}
@@ -61,6 +63,15 @@ func checkDurations(t *testing.T, log *reports.Log) {
 	for _, end := range log.Ends {
 		if took, plan := end.Ended-end.Started, planned[end.Timeline].Lasts; took > plan {
 			t.Errorf("%s: expected %s at most, found %s", end.Timeline, plan, took)
+		}
+	}
+}
+
+// checkWaits finds conditions that never become true on a right server. They would cost time in every run.
+func checkWaits(t *testing.T, log *reports.Log) {
+	for _, e := range log.Events {
+		if e.Name == client.WaitExpired {
+			t.Errorf("%s: expected every condition to become true, but a wait expired at event %d", e.Timeline, e.Seq)
 		}
 	}
 }

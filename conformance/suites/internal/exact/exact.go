@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -41,7 +42,7 @@ func OverHTTP(apis []*api.Version, name, description string, request func(s *cli
 			i := s.NewInstance(s.NewServiceIn("", name))
 			s.RecordValue("group", i.Service.Group)
 			s.Register(Prepare, i)
-			s.AwaitVisible()
+			s.AwaitVisible(until.Listed(s.List, i))
 			s.Send("request", request(s, i))
 		},
 		Checks: []suites.Check{suites.NewCheck(name, func(g gomega.Gomega, h engine.History) {
