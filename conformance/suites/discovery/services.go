@@ -17,17 +17,20 @@ import (
 // registerThree registers an instance in each of three services of a new group, and returns one of the services.
 func registerThree(s *client.Session) api.Service {
 	service := s.NewServiceIn("public", "first")
-	var all []api.Service
+	var services []api.Service
+	var instances []api.Instance
 	for _, name := range []string{"first", "second", "third"} {
 		other := service
 		if other.Name = s.Name(name); other != service {
 			s.CleanUpAfter(other)
 		}
-		all = append(all, other)
+		services = append(services, other)
 		s.RecordValue(name, other.Name)
-		s.Register("register", s.NewInstanceAs(name+"-instance", other))
+		i := s.NewInstanceAs(name+"-instance", other)
+		s.Register("register", i)
+		instances = append(instances, i)
 	}
-	s.AwaitVisible(until.ServicesListed(s, all...))
+	s.AwaitVisible(until.Listed(s.List, instances...), until.ServicesListed(s, services...))
 	return service
 }
 

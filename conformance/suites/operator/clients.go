@@ -26,13 +26,15 @@ func clients() scenario {
 			s.Register("register", i)
 			c := s.Connect("a")
 			c.Subscribe("subscribe", i.Service, true)
-			s.AwaitVisible(until.Listed(s.List, i), until.Subscribers(s, i.Service, 1))
+			s.AwaitVisible(until.Listed(s.List, i))
 			registered, _ := c.Request("id", wire.ServerCheckRequest{Request: wire.NewRequest(wire.ModuleInternal)}).JSON()["connectionId"].(string)
 			s.RecordValue("connection", registered)
 
 			inspect := s.API.InspectClients
 			ofInstance := [2]string{"clientId", i.Address() + "#true"}
 			ofConnection := [2]string{"clientId", registered}
+			subscribers := inspect("/service/subscriber/list").With("groupName", i.Service.Group).With("serviceName", i.Service.Name)
+			s.AwaitVisible(until.Answered(s, subscribers, func(a api.Answer) bool { return a.Mentions(registered) }))
 			all := read(s, "all", inspect("/list")) // it has no pages
 			s.Require(all.IsMissing() || all.Err == "", "a list of all clients that can be read is needed: %s", all.Err)
 			read(s, "of-instance", inspect(""), ofInstance)
@@ -43,7 +45,7 @@ func clients() scenario {
 			name := [2]string{"serviceName", i.Service.Name}
 			read(s, "publishers", inspect("/service/publisher/list"), group, name, [2]string{"ip", i.IP}, [2]string{"port", strconv.Itoa(i.Port)})
 			read(s, "all-publishers", inspect("/service/publisher/list"), group, name)
-			read(s, "subscribers", inspect("/service/subscriber/list"), group, name)
+			read(s, "subscribers", subscribers)
 			c.Close()
 			s.AwaitVisible(until.Disconnected(c))
 			read(s, "all-after", inspect("/list"))

@@ -33,7 +33,7 @@ func Threshold(s *client.Session, service api.Service, threshold float64) Condit
 	return Answered(s, s.API.GetService(service), func(a api.Answer) bool { return a.Content()["protectThreshold"] == threshold })
 }
 
-// Subscribers is true when the service has this number of subscribers.
+// Subscribers is true when the service has this number of subscribers. The API v2 cannot list them.
 func Subscribers(s *client.Session, service api.Service, count int) Condition {
 	return Answered(s, s.API.ListSubscribers(service), func(a api.Answer) bool {
 		found, isList := a.Subscribers()
