@@ -43,8 +43,8 @@ func (f form) scenario(requirement string) scenario {
 			fill := strings.NewReplacer("{service}", i.Service.Name, "{group}", i.Service.Group, "{ip}", i.IP, "{port}", strconv.Itoa(i.Port))
 			send := f.sender(s, i)
 			list := func(step string, _ api.Service, _ ...string) api.Answer { return send(step, fill.Replace(f.list)) }
-			send("register", fill.Replace(f.register))
-			s.AwaitVisible(until.Listed(list, i))
+			registration := send("register", fill.Replace(f.register))
+			s.AwaitVisible(until.RefusedOr(registration, until.Listed(list, i)))
 			if f.beat != "" {
 				send("beat", fill.Replace(f.beat))
 			}

@@ -6,7 +6,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
-	"github.com/nacos-tck/nacos-tck/conformance/suites/internal/until"
 )
 
 // renewedEvery5s renews two instances at the default interval, one with light beats and one with full beats.
@@ -24,7 +23,7 @@ func renewedEvery5s() scenario {
 			s.Parallel(
 				func() { watch(s, light.Service, pace, length) },
 				func() {
-					s.AwaitVisible(until.Listed(s.List, light, full))
+					s.WaitOutVisibilityLimit() // a beat right after each check of the server would hide a short time of bad health
 					s.Repeat(5*time.Second, length-client.VisibleWithin(), func() {
 						s.Beat("beat-light", light)
 						s.FullBeat("beat-full", full, nil)

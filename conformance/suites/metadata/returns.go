@@ -64,7 +64,7 @@ func returning(variant string, apis []*api.Version, description string, depart d
 				s.AwaitVisible(until.Listed(s.List, i))
 				s.Update("update", override(i))
 			})
-			s.AwaitVisible(until.Gone(s.List, i))
+			s.WaitOutVisibilityLimit() // the server must keep the update while the instance is away
 			s.List("gone", i.Service)
 			r.Register("return", i)
 			s.AwaitVisible(until.Listed(s.List, i))

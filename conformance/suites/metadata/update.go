@@ -26,7 +26,7 @@ func registerAgainAndRestart(s *client.Session, r client.Registrar, i api.Instan
 	s.AwaitVisible(until.ListedWith(read, i, until.Metadata("d", "4")))
 	read("registered-again", i.Service)
 	r.Deregister("deregister", i)
-	s.AwaitVisible(until.Gone(read, i))
+	s.WaitOutVisibilityLimit() // the server must keep the update while the instance is away
 	read("gone", i.Service)
 	r.Register("return", i.With("metadata", `{"e":"5"}`).With("weight", "7"))
 	s.AwaitVisible(until.Listed(read, i))
