@@ -11,7 +11,10 @@ import (
 // Evaluate returns the results of the checks on a log. The same checks and the same log always give the same results. The log
 // may be incomplete or older than the checks.
 func Evaluate(checks []Check, log *reports.Log, trust LatenessPolicy) []reports.Result {
-	b := newEvaluation(log, trust)
+	return newEvaluation(log, trust).results(checks)
+}
+
+func (b *evaluation) results(checks []Check) []reports.Result {
 	results := make([]reports.Result, 0, len(checks))
 	for _, c := range checks {
 		result := b.evaluateLast(c)

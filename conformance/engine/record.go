@@ -17,6 +17,9 @@ type run[E any] struct {
 	start time.Time
 	stop  context.CancelCauseFunc
 
+	// decoded is shared by the evaluation that chooses scenarios to repeat and the final one. Decoding takes most of their time.
+	decoded decodeCache
+
 	observing sync.Mutex // separate from mu, so that a slow terminal does not delay the recording
 
 	mu      sync.Mutex

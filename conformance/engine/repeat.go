@@ -76,7 +76,7 @@ func (r *run[E]) doubtfulScenarios() map[string]bool {
 	if log.Header.Target.Doubt != "" || len(stalls) == 0 && len(delayed) == 0 && !hasSlowAnswer(log.Events, r.Plan.options.bound()) {
 		return nil
 	}
-	b := newEvaluation(&log, r.Plan.options.LatenessPolicy)
+	b := r.evaluationOf(&log)
 	doubtful := map[string]bool{}
 	for _, c := range r.Plan.Checks() {
 		result := b.evaluate(c)

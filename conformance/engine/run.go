@@ -42,7 +42,7 @@ type Observer interface {
 func Run[E any](ctx context.Context, s Session[E]) (*reports.Log, error) {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	r := &run[E]{Session: s, start: time.Now(), stop: stop, delayed: map[string]bool{}}
+	r := &run[E]{Session: s, start: time.Now(), stop: stop, decoded: decodeCache{}, delayed: map[string]bool{}}
 	r.open()
 	r.observe(func(o Observer) { o.RunStarted(r.log.Plan) })
 	r.record(ctx)
@@ -97,9 +97,15 @@ func (r *run[E]) stopRecord(cause error) reports.Stop {
 		Reason: fmt.Sprintf("the run was interrupted after %s", reports.Duration(at))}
 }
 
+func (r *run[E]) evaluationOf(log *reports.Log) *evaluation {
+	b := newEvaluation(log, r.Plan.options.LatenessPolicy)
+	b.read = r.decoded
+	return b
+}
+
 // evaluate writes the results.
 func (r *run[E]) evaluate() {
-	for _, result := range Evaluate(r.Plan.Checks(), &r.log, r.Plan.options.LatenessPolicy) {
+	for _, result := range r.evaluationOf(&r.log).results(r.Plan.Checks()) {
 		r.write(result)
 	}
 	for _, canary := range Canaries(r.Plan.options.LatenessPolicy) {
