@@ -199,7 +199,7 @@ requirements:
     description: An instance that was removed for missing heartbeats should stay absent until it registers or sends a heartbeat.
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
-      2.2.0: {expected: "absent {window} after the registration", window: "(37s, 43s]"}
+      2.2.0: {expected: "absent {window} after the registration", window: "(37s, 40s]"}
     variants: [http]
     sources:
       - nacos 2.5.1 naming/healthcheck/heartbeat/ExpiredInstanceChecker.java:76
@@ -290,7 +290,7 @@ requirements:
     description: An instance must stay healthy when each of its heartbeats arrives just before the timeout.
     tier: core
     expected: with a heartbeat every 14 s, healthy in every read {window} after the registration
-    window: "(1.6s, 43s]"
+    window: "(1.6s, 40s]"
     sources:
       - nacos 2.5.1 naming/healthcheck/heartbeat/UnhealthyInstanceChecker.java:49
       - nacos 1.4.8 naming/healthcheck/ClientBeatCheckTask.java:91

@@ -1456,7 +1456,7 @@ requirements:
   - id: naming.lifecycle.health-checks-keep
     description: The server must keep the instances of a gRPC client that sends health checks.
     tier: core
-    expected: listed for 44 s
+    expected: listed for 39 s
     variants: [grpc]
     sources:
       - spec remote-connection §2b
@@ -1467,7 +1467,7 @@ requirements:
   - id: naming.lifecycle.active-client-not-questioned
     description: The server must not send a detection request to a gRPC client that sends a request at least every 20 s.
     tier: core
-    expected: no ClientDetectionRequest in 44 s
+    expected: no ClientDetectionRequest in 39 s
     variants: [grpc]
     sources:
       - spec remote-connection §2b

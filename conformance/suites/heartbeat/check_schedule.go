@@ -14,7 +14,7 @@ import (
 // little too short shows. The last beat of the other comes half a second before a check, so the right timeout has just passed
 // at the fourth check. Each client first registers in another service.
 func lastBeatsOffTheGrid() scenario {
-	const earlyAt, lateAt, length = 900 * time.Millisecond, 4500 * time.Millisecond, 44 * time.Second
+	const earlyAt, lateAt, length = 900 * time.Millisecond, 4500 * time.Millisecond, lastRead
 	return scenario{
 		ID:          "heartbeat.last-beats-off-the-grid",
 		Description: "Two addresses register in two services; one beats in the second service 0.9 s later, the other one 4.5 s later, and they then send nothing; a third one beats every 5 s.",
@@ -27,6 +27,7 @@ func lastBeatsOffTheGrid() scenario {
 			s.Register("register-client-late", api.Instance{Service: first, IP: late.IP, Port: late.Port})
 			s.Register("register-client-early", api.Instance{Service: first, IP: early.IP, Port: early.Port})
 			s.Register("register-early", early)
+			registered := s.Now()
 			s.Register("register-late", late)
 			withHealthyPeer(s, early.Service, length, func() {
 				s.SleepUntil(start, earlyAt)
@@ -34,6 +35,9 @@ func lastBeatsOffTheGrid() scenario {
 				s.SleepUntil(start, lateAt)
 				s.Beat("beat-late", late)
 				pollDensely(s, early.Service, length-lateAt, interval{10 * time.Second, 12 * time.Second}, interval{25 * time.Second, 27 * time.Second})
+				s.SleepUntil(registered, lastRead)
+				// A server that has missed the removal gets its next check, so that the report can say how late it is.
+				s.WatchEvery(pace, 2*time.Second, func() bool { return s.SampleList(early.Service).State(late.Address()) == api.Absent })
 			})
 		},
 		Checks: []suites.Check{

@@ -11,7 +11,7 @@ import (
 
 // neverBeating registers instances over gRPC, which need no beats. A connection can have one instance in a service.
 func neverBeating() scenario {
-	const length = 41 * time.Second
+	const length = lastRead
 	return scenario{
 		ID:          "heartbeat.never-beating",
 		Description: "Three connections register an instance each: a plain one, one with timeouts of 1 s, an unhealthy one. A light beat is sent for the first.",

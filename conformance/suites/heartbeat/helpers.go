@@ -13,6 +13,8 @@ const (
 	pace = 500 * time.Millisecond
 	// fine is how often scenarios read that wait for the effect of a request.
 	fine = 100 * time.Millisecond
+	// lastRead is the time of the last read that counts for a window of 40 s: the next one would be answered after its end.
+	lastRead = 40*time.Second - pace
 )
 
 // watch reads the list of instances at the pace, for d.

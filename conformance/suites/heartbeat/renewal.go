@@ -10,7 +10,7 @@ import (
 
 // renewedEvery5s renews two instances at the default interval, one with light beats and one with full beats.
 func renewedEvery5s() scenario {
-	const length = 41 * time.Second
+	const length = lastRead
 	return scenario{
 		ID:          "heartbeat.renewed-every-5s",
 		Description: "Two instances register; one sends a light beat every 5 s, the other one a full beat.",
@@ -40,9 +40,10 @@ func renewedEvery5s() scenario {
 	}
 }
 
-// renewedEvery14s renews just before the timeout of 15 s.
+// renewedEvery14s renews just before the timeout of 15 s. Nacos checks every 5 s from the registration on. With the first beat
+// after 3 s, two of these checks come 12 and 13 s after a beat, where a timeout that is too short shows.
 func renewedEvery14s() scenario {
-	const interval, length = 14 * time.Second, 43500 * time.Millisecond
+	const firstBeat, interval, length = 3 * time.Second, 14 * time.Second, lastRead
 	return scenario{
 		ID:          "heartbeat.renewed-every-14s",
 		Description: "An instance registers and sends a light beat every 14 s.",
@@ -54,7 +55,7 @@ func renewedEvery14s() scenario {
 				func() { watch(s, i.Service, pace, length) },
 				func() {
 					start := s.Now()
-					for next := interval; next < length; next += interval {
+					for next := firstBeat; next < length; next += interval {
 						s.SleepUntil(start, next)
 						s.Beat("beat", i)
 					}

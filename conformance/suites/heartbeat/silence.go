@@ -6,6 +6,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // removalSeen is how long a scenario must watch to see whether the server removes an instance after the default delete timeout.
@@ -48,7 +49,7 @@ const checkInterval = 5 * time.Second
 // renewedOnce sends one beat, 3.9 s after the registration. The server checks every 5 s from the registration on, so its first
 // check after the timeout of 15 s comes 20 s after the registration.
 func renewedOnce() scenario {
-	const beatAt = 3900 * time.Millisecond
+	const beatAt, removalDue = 3900 * time.Millisecond, 33 * time.Second
 	return scenario{
 		ID:          "heartbeat.renewed-once",
 		Description: "An instance registers, sends one light beat 3.9 s later and then sends nothing; another instance of the service sends a beat every 5 s.",
@@ -56,10 +57,11 @@ func renewedOnce() scenario {
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewService("once"))
 			s.Register("register", i)
-			withHealthyPeer(s, i.Service, beatAt+removalSeen, func() {
+			withHealthyPeer(s, i.Service, beatAt+removalDue, func() {
 				s.Sleep(beatAt)
 				s.Beat("beat", i)
-				pollDensely(s, i.Service, removalSeen, interval{14 * time.Second, 18 * time.Second}, interval{30 * time.Second, 33 * time.Second})
+				pollDensely(s, i.Service, removalDue, interval{14 * time.Second, 18 * time.Second}, interval{30 * time.Second, removalDue})
+				s.WatchEvery(pace, removalSeen-removalDue, func() bool { return s.SampleList(i.Service).State(i.Address()) == api.Absent })
 			})
 		},
 		Checks: []suites.Check{

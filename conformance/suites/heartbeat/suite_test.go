@@ -12,7 +12,7 @@ import (
 
 // TestDefaultRunIsShort limits how long a run without options takes.
 func TestDefaultRunIsShort(t *testing.T) {
-	const longest, exclusive = 46 * time.Second, 25 * time.Second
+	const longest, exclusive = 43 * time.Second, 25 * time.Second
 	for _, line := range fixtures.Lines() {
 		lacks := func(feature string) bool { return slices.Contains(fixtures.UnsupportedFeatures(line), feature) }
 		var alone time.Duration

@@ -10,7 +10,7 @@ import (
 
 // keptAlive sends health checks as the SDKs do, and no beats.
 func keptAlive() scenario {
-	const watched = 44 * time.Second
+	const watched = 39 * time.Second
 	return scenario{
 		ID:          "lifecycle.connection.kept-alive",
 		Description: "A gRPC client sends a health check every five seconds and no beat; its instance has short beat timeouts.",
