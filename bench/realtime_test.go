@@ -55,7 +55,9 @@ func briefScenarios(t *testing.T) []scenario.Scenario {
 			all = append(all, s)
 		}
 	}
-	ofNacosBench := func(send string) scenario.Operation { return scenario.Operation{Send: send, Over: operation.NacosBench} }
+	ofNacosBench := func(send string) scenario.Operation {
+		return scenario.Operation{Send: send, Over: operation.NacosBench}
+	}
 	return append(all,
 		briefScenario("subscribe", scenario.Operation{Send: "subscribe", Over: "grpc"}),
 		briefScenario("nacos-bench-deregister", ofNacosBench("deregister"), ofNacosBench("reregister")),

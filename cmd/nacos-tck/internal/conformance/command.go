@@ -38,7 +38,7 @@ func New() *cobra.Command {
 		Long: `Test whether a server behaves like Nacos.
 
 Without --target, --dist, --image and --process, the built-in reference server is tested. Tests run in parallel, so a run
-takes as long as its longest test: about 45 s. Tests over one minute are skipped unless --all is given.
+takes as long as its longest test: about 42 s. Tests over one minute are skipped unless --all is given.
 
 A run uses unique names and removes what it creates. Only the history of its configurations stays; --label '!leaves:history'
 leaves those tests out. Authentication is tested if --user names an administrator. Tests that change settings of the
