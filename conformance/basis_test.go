@@ -11,7 +11,7 @@ import (
 
 // TestReleasesWithRecordingsAreMarked compares the table of releases with the recordings in the repository.
 func TestReleasesWithRecordingsAreMarked(t *testing.T) {
-	files, err := os.ReadDir(filepath.Join("..", "internal", "replay", "testdata", "recordings"))
+	files, err := os.ReadDir(filepath.Join("..", "refserver", "internal", "replay", "testdata", "recordings"))
 	if err != nil {
 		t.Fatal(err)
 	}

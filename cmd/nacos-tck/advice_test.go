@@ -36,7 +36,7 @@ func flagsOf(t *testing.T, command string) map[string]bool {
 		t.Fatal(err)
 	}
 	flags := map[string]bool{"help": true}
-	eachCommand(found, func(c *cobra.Command) { c.Flags().VisitAll(func(f *pflag.Flag) { flags[f.Name] = true }) })
+	eachCommand(found, func(c *cobra.Command) { c.LocalFlags().VisitAll(func(f *pflag.Flag) { flags[f.Name] = true }) })
 	return flags
 }
 

@@ -72,7 +72,7 @@ variants: [legacy]
 windows:
   soon: {"1.4": "(0s, 0.2s]", "2.5": "(0s, 0.6s]"}
 requirements:
-  - id: naming.x.one
+  - id: x.one
     description: It must do so.
     sources: [nacos 2.5.1 naming/misc/SwitchDomain.java:47, measured]
 ` + requirement
@@ -123,7 +123,7 @@ func TestValuesOfLines(t *testing.T) {
 		}},
 		{"excepted checks", `    lines: {"1.4": {expected: a}, "3.0": {expected: b, exceptChecks: [legacy]}}`, map[string]Value{
 			"1.4": {Expected: "a"}, "2.0": {Expected: "a"}, "2.5": {Expected: "a"},
-			"3.0": {Expected: "b", ExceptChecks: []string{"naming.x.one.v1", "naming.x.one.v2"}},
+			"3.0": {Expected: "b", ExceptChecks: []string{"x.one.v1", "x.one.v2"}},
 		}},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -164,7 +164,7 @@ func TestShortNames(t *testing.T) {
 		r := c.areas[0].Requirements[0]
 		var want []string
 		for _, variant := range test.checks {
-			want = append(want, "naming.x.one."+variant)
+			want = append(want, "x.one."+variant)
 		}
 		if !slices.Equal(r.Checks, want) {
 			t.Errorf("%q: expected the checks %q, found %q", test.variants, want, r.Checks)
@@ -181,7 +181,7 @@ func TestTierAndDefects(t *testing.T) {
     defects:
       - {id: lost, versions: ["2.5", 3.0.3], effect: It is lost., checks: [legacy]}
       - {id: late, versions: [2.0.4], effect: It is late., sources: ["nacos 2.0.4 core/A.java:1"]}
-  - {id: naming.x.two, description: It may, sources: [s], expected: e}
+  - {id: x.two, description: It may, sources: [s], expected: e}
 `))
 	if err != nil {
 		t.Fatal(err)
@@ -191,7 +191,7 @@ func TestTierAndDefects(t *testing.T) {
 		t.Errorf("expected the tiers core and complete, found %q and %q", one.Tier, two.Tier)
 	}
 	want := []Defect{
-		{ID: "lost", SimulatedIn: []string{"2.5"}, Versions: []string{"2.5", "3.0.3"}, Effect: "It is lost.", Sources: one.Sources, Checks: []string{"naming.x.one.v1", "naming.x.one.v2"}},
+		{ID: "lost", SimulatedIn: []string{"2.5"}, Versions: []string{"2.5", "3.0.3"}, Effect: "It is lost.", Sources: one.Sources, Checks: []string{"x.one.v1", "x.one.v2"}},
 		{ID: "late", SimulatedIn: []string{}, Versions: []string{"2.0.4"}, Effect: "It is late.", Sources: []string{"nacos 2.0.4 core/src/main/java/com/alibaba/nacos/core/A.java:1"}},
 	}
 	if diff := cmp.Diff(want, one.Defects); diff != "" {
@@ -204,8 +204,8 @@ func TestLoadReportsMistakes(t *testing.T) {
 	for _, test := range []struct{ name, from, to, want string }{
 		{"unknown key", "sources:", "colour: red\n    sources:", `x.yaml: [9:5] unknown field "colour"`},
 		{"area", "area: x", "area: y", `x.yaml: area: expected "x", the name of the file, found "y"`},
-		{"id", "naming.x.one", "naming.y.one", `x.yaml: naming.y.one: id: expected one that starts with "naming.x.", found "naming.y.one"`},
-		{"id twice", "requirements:", "requirements:\n  - {id: naming.x.one, description: It may, sources: [s], expected: e}", "x.yaml: naming.x.one: id: expected a new one, found it twice"},
+		{"id", "x.one", "y.one", `x.yaml: y.one: id: expected one that starts with "x.", found "y.one"`},
+		{"id twice", "requirements:", "requirements:\n  - {id: x.one, description: It may, sources: [s], expected: e}", "x.yaml: x.one: id: expected a new one, found it twice"},
 		{"no description", "It must do so.", `""`, `description: expected a sentence with either must, should or may, found ""`},
 		{"no level", "must do", "does", `description: expected a sentence with either must, should or may, found "It does so."`},
 		{"two levels", "must do", "must and should do", `found "It must and should do so."`},
@@ -242,7 +242,7 @@ func TestLoadReportsMistakes(t *testing.T) {
 		{"excepted check of another requirement", `"1.4": {expected: a, exceptChecks: [grpc]}`, `line 1.4: exceptChecks: expected some of v1, v2, found "grpc"`},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			expectMistake(t, file(fmt.Sprintf("    lines: {%s}\n", test.lines)), valid, "x.yaml: naming.x.one: "+test.want)
+			expectMistake(t, file(fmt.Sprintf("    lines: {%s}\n", test.lines)), valid, "x.yaml: x.one: "+test.want)
 		})
 	}
 	t.Run("value before the API", func(t *testing.T) {

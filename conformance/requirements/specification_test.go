@@ -26,14 +26,14 @@ func TestEveryOfficialRuleHasOneAnswer(t *testing.T) {
 	if got, want := c.areas[0].Requirements[0].Sources[0], "nacos 0b883019 specs/en/naming.md §1a"; got != want {
 		t.Errorf("expected the source %q, found %q", want, got)
 	}
-	if got := c.pages[0].Requirements["1a"]; len(got) != 1 || got[0].ID != "naming.x.one" {
-		t.Errorf("expected naming.x.one for §1a, found %v", got)
+	if got := c.pages[0].Requirements["1a"]; len(got) != 1 || got[0].ID != "x.one" {
+		t.Errorf("expected x.one for §1a, found %v", got)
 	}
 
 	for _, test := range []struct{ name, from, to, want string }{
-		{"unknown page", "spec naming §", "spec config §", `x.yaml: naming.x.one: sources: expected a rule of specification.yaml, found "spec config §1a"`},
-		{"unknown rule", "spec naming §1a", "spec naming §3", `x.yaml: naming.x.one: sources: expected a rule of specification.yaml, found "spec naming §3"`},
-		{"no section", "spec naming §1a", "spec naming", `x.yaml: naming.x.one: sources: expected a rule of specification.yaml, found "spec naming"`},
+		{"unknown page", "spec naming §", "spec config §", `x.yaml: x.one: sources: expected a rule of specification.yaml, found "spec config §1a"`},
+		{"unknown rule", "spec naming §1a", "spec naming §3", `x.yaml: x.one: sources: expected a rule of specification.yaml, found "spec naming §3"`},
+		{"no section", "spec naming §1a", "spec naming", `x.yaml: x.one: sources: expected a rule of specification.yaml, found "spec naming"`},
 		{"no answer", "spec naming §1a, ", "", "specification.yaml: naming: §1a: expected exactly one of: requirements that cite it, noSuite, excluded; found 0"},
 		{"two answers", "[1b]", "[1b, 1a]", "specification.yaml: naming: §1a: expected exactly one of: requirements that cite it, noSuite, excluded; found 2"},
 		{"answer without rule", "[1b]", "[1b, 4]", "specification.yaml: naming: expected only sections of its rules, found §4"},

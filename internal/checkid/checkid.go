@@ -33,5 +33,5 @@ func Prefix(area string) string {
 	return area + "."
 }
 
-// IsFull reports whether an id has the prefix of an area of the catalogue.
-func IsFull(id string) bool { return prefixes()[prefixOf(id)] }
+// IsFull reports whether an id, or the start of some ids, begins as those of the catalogue do.
+func IsFull(id string) bool { return strings.HasPrefix(id, naming) || prefixes()[prefixOf(id)] }

@@ -8,6 +8,9 @@ func TestPrefix(t *testing.T) {
 			t.Errorf("%s: expected the prefix %q of a full id, found %q", area, want, got)
 		}
 	}
+	if !IsFull("naming.heartbeat") {
+		t.Error("expected the start of all ids of an area to be full")
+	}
 	if got := Prefix("ai"); got != "ai." {
 		t.Errorf("expected a new area to begin its ids with its own name, found %q", got)
 	}

@@ -69,13 +69,15 @@ func Examine(ctx context.Context, nodes []wire.HTTPOptions) Deployment {
 		StoppedRaft:     No,
 		HalfwayFrom1x:   No,
 	}
+	var listed []api.Member
 	for _, s := range all {
 		d.Versions = append(d.Versions, s.versions()...)
+		listed = append(listed, s.members...)
 	}
-	if len(members.StoppedGroups(ctx, nodes)) > 0 {
+	if len(members.StoppedGroupsIn(listed)) > 0 {
 		d.StoppedRaft = Yes
 	}
-	if upgrade.StageOf(ctx, nodes) == upgrade.Leaving1x {
+	if upgrade.StageWith(ctx, nodes, listed) == upgrade.Leaving1x {
 		d.HalfwayFrom1x = Yes
 	} else if slices.ContainsFunc(all, shown.mayHideStage) {
 		d.HalfwayFrom1x = Unknown

@@ -70,17 +70,25 @@ func Only(ctx context.Context, node wire.HTTPOptions) string {
 
 // StoppedGroups returns the Raft groups that have an error or no leader at a member that is up, each with a description.
 func StoppedGroups(ctx context.Context, nodes []wire.HTTPOptions) map[string]string {
-	stopped := map[string]string{}
+	var listed []api.Member
 	for _, node := range nodes {
-		for _, m := range List(ctx, node) {
-			for name, group := range m.RaftGroups {
-				switch {
-				case m.State != "UP":
-				case group.ErrMsg != "":
-					stopped[name] = fmt.Sprintf("has stopped at %s: %s", m.Address, plaintext.Cut(group.ErrMsg, 200))
-				case group.Leader == "" && stopped[name] == "":
-					stopped[name] = "has no leader at " + m.Address
-				}
+		listed = append(listed, List(ctx, node)...)
+	}
+	return StoppedGroupsIn(listed)
+}
+
+// StoppedGroupsIn is StoppedGroups for member lists that have been read.
+func StoppedGroupsIn(listed []api.Member) map[string]string {
+	stopped := map[string]string{}
+	for _, m := range listed {
+		if m.State != "UP" { // what it last reported is out of date
+			continue
+		}
+		for name, group := range m.RaftGroups {
+			if group.ErrMsg != "" {
+				stopped[name] = fmt.Sprintf("has stopped at %s: %s", m.Address, plaintext.Cut(group.ErrMsg, 200))
+			} else if group.Leader == "" && stopped[name] == "" {
+				stopped[name] = "has no leader at " + m.Address
 			}
 		}
 	}

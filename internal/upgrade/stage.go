@@ -3,6 +3,7 @@ package upgrade
 import (
 	"context"
 	"net/http"
+	"slices"
 
 	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/release"
@@ -23,25 +24,31 @@ const (
 
 // StageOf asks all nodes.
 func StageOf(ctx context.Context, nodes []wire.HTTPOptions) Stage {
-	var old, newer, silent bool
+	var listed []api.Member
+	for _, node := range nodes {
+		listed = append(listed, members.List(ctx, node)...)
+	}
+	return StageWith(ctx, nodes, listed)
+}
+
+// StageWith is StageOf for a caller that has read the member lists.
+func StageWith(ctx context.Context, nodes []wire.HTTPOptions, listed []api.Member) Stage {
+	has1x := slices.ContainsFunc(listed, func(m api.Member) bool { return release.Is1x(m.Version) })
+	hasNewer := slices.ContainsFunc(listed, func(m api.Member) bool { return m.Version != "" && !release.Is1x(m.Version) })
+	if has1x && hasNewer {
+		return Leaving1x
+	}
+	allAnswer := true
 	for _, node := range nodes {
 		metrics := members.Ask(ctx, node, api.GetUpgradeMetrics())
 		if mode := modeIn(metrics); mode != nil && !mode.Upgraded {
 			return Leaving1x
 		}
-		silent = silent || metrics.IsMissing() || metrics.Status == http.StatusServiceUnavailable
-		for _, m := range members.List(ctx, node) {
-			if release.Is1x(m.Version) {
-				old = true
-			} else if m.Version != "" {
-				newer = true
-			}
+		if metrics.IsMissing() || metrics.Status == http.StatusServiceUnavailable {
+			allAnswer = false // that node may still be in the mode of 1.x
 		}
 	}
-	switch {
-	case old && newer:
-		return Leaving1x
-	case newer && !silent:
+	if hasNewer && allAnswer {
 		return Beyond1x
 	}
 	return Unknown

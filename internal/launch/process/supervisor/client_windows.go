@@ -51,7 +51,10 @@ func (s *Supervisor) Pid() int { return os.Getpid() }
 // Run starts a command. The job before it must be done.
 func (s *Supervisor) Run(c Command) (*Job, error) {
 	cmd := exec.Command(c.Args[0], c.Args[1:]...)
-	cmd.Dir, cmd.Env, cmd.Stdout, cmd.Stderr = c.Dir, append(os.Environ(), c.Env...), s.output, s.output
+	cmd.Dir = c.Dir
+	cmd.Env = append(os.Environ(), c.Env...)
+	cmd.Stdout = s.output
+	cmd.Stderr = s.output
 	cmd.SysProcAttr = &syscall.SysProcAttr{CreationFlags: syscall.CREATE_NEW_PROCESS_GROUP} // Ctrl-C is for this program alone
 	if err := cmd.Start(); err != nil {
 		return nil, err
