@@ -194,8 +194,8 @@ func timelineResults(log *Log) []TimelineResult {
 		}
 		for _, e := range ends[t.ID] {
 			result.ID = e.Timeline
-result.Started = seconds(e.Started)
-result.Seconds = seconds(e.Ended-e.Started)
+			result.Started = seconds(e.Started)
+			result.Seconds = seconds(e.Ended - e.Started)
 			result.Outcome = e.Outcome
 			result.Reason = e.Reason
 			timelines = append(timelines, result)

@@ -125,8 +125,8 @@ func Upgrade(rolling bool) Scenario {
 	}
 	if rolling {
 		s.Description = "One node after the other is upgraded."
-s.Steps[0].Nodes = "each"
-s.Steps[0].Then = "15s"
+		s.Steps[0].Nodes = "each"
+		s.Steps[0].Then = "15s"
 	}
 	return s
 }

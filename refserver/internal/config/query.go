@@ -109,8 +109,8 @@ func (e *entry) readStored(q Query) (Answer, error) {
 		a.Tag, name = q.Tag, TagPrefix+q.Tag
 	case isAuto && !java.IsBlank(q.AutoTag):
 		a.Tag = q.AutoTag
-a.AutoTag = true
-name = TagPrefix+q.AutoTag
+		a.AutoTag = true
+		name = TagPrefix + q.AutoTag
 	case e.row == nil:
 		return Answer{Status: NotFound, Type: a.Type}, nil
 	default:

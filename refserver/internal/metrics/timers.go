@@ -66,8 +66,8 @@ func (t *timer) rotate(now time.Time) {
 		t.rotated = now
 	case age >= window:
 		t.earlier = t.recent
-t.recent = 0
-t.rotated = t.rotated.Add(window)
+		t.recent = 0
+		t.rotated = t.rotated.Add(window)
 	}
 }
 

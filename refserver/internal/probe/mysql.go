@@ -66,8 +66,8 @@ func (p *Prober) session(ctx context.Context, t Target) (session, error) {
 	cfg.Net = "tcp"
 	cfg.Addr = t.address()
 	cfg.Timeout = p.b.Timeout
-cfg.ReadTimeout = p.b.Timeout
-cfg.WriteTimeout = p.b.Timeout
+	cfg.ReadTimeout = p.b.Timeout
+	cfg.WriteTimeout = p.b.Timeout
 	cfg.DialFunc = p.dial
 	cfg.Logger = &mysql.NopLogger{}
 	cfg.TLSConfig = "preferred" // the default of Connector/J, which Nacos uses: encrypted where the database offers it
