@@ -130,7 +130,7 @@ fuzz: ## Run every fuzz target for FUZZTIME (30s) each
 	done
 
 # Packages whose tests compare generated files, and write them when NACOS_TCK_UPDATE is set.
-PAGES = $(sort $(dir $(shell grep -rl --include='*_test.go' 'nacos-tck/internal/golden"' .)))
+PAGES = $(sort $(dir $(shell grep -rl --include='*_test.go' 'nacos-tck/internal/test/golden"' .)))
 
 protogen = cd wire && protogen protoc-gen-go nacos_tck.proto $(1) && protogen protoc-gen-go-grpc services.proto $(1)
 
