@@ -12,7 +12,7 @@ var verdictMeanings = map[Verdict]string{
 	Inapplicable: "the requirement does not apply to this release line of Nacos",
 	Inconclusive: "the server or the test machine was too slow to prove a failure",
 	HarnessError: "internal error of nacos-tck",
-	NotRun:       "left out by the selection or the budget, or the run ended before",
+	NotRun:       "left out by the selection, by the budget or to protect the server, or the run ended before",
 }
 
 // ExitCodes returns the exit codes of a run in ascending order.
