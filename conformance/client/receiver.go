@@ -26,14 +26,14 @@ type Receiver struct {
 	address netip.AddrPort
 	silent  atomic.Bool // does not acknowledge pushes
 	arrived chan struct{}
-	pushes  pushLog
+	pushes  *pushLog // a pointer, because programs of earlier releases can compare receivers
 	reader  sync.WaitGroup
 }
 
 // Receive opens a UDP port to which the server can push until the scenario has ended. If no datagram reaches any port of the
 // scenario, and there may be a firewall or address translation, the scenario is untestable.
 func (s *Session) Receive(name string) *Receiver {
-	r := &Receiver{Agent: "Nacos-Java-Client:v1.4.8", session: s, name: name, arrived: make(chan struct{}, 1)}
+	r := &Receiver{Agent: "Nacos-Java-Client:v1.4.8", session: s, name: name, arrived: make(chan struct{}, 1), pushes: &pushLog{}}
 	if s.rehearsal != nil {
 		return r
 	}
