@@ -35,8 +35,7 @@ func throughVPN(time.Time) time.Duration { return 150 * time.Millisecond }
 func TestSlowNetworkChangesNoVerdict(t *testing.T) {
 	log := recordSlow(t, "", engine.Options{}, throughVPN)
 	checkAllPass(t, log)
-	// The plan has no time for the warm-up of servers that single scenarios get, or for sending 1 MB.
-	if most := log.Plan.Lasts + 8*time.Second; log.End.Lasted > most {
+	if most := log.Plan.Lasts + 5*time.Second; log.End.Lasted > most {
 		t.Errorf("expected a run of at most %v, it took %v", most, log.End.Lasted)
 	}
 }
