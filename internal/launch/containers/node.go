@@ -82,8 +82,7 @@ func (n *node) startOnFreePorts(ctx context.Context) error {
 
 func (n *node) start(ctx context.Context) (err error) {
 	c, nacos := n.cluster, n.cluster.nacos
-	images := c.options.images()
-	nacos.Image = images[min(int(n.upgrades.Load()), len(images)-1)]
+	nacos.Image = n.image()
 	n.container, err = c.engine.RunContainer(ctx, nacos.Image,
 		testcontainers.WithNoStart(), testcontainers.WithName(n.name()),
 		testcontainers.WithCmd(nacos.Args()...), testcontainers.WithEnv(nacos.Variables()),
@@ -104,10 +103,18 @@ func (n *node) start(ctx context.Context) (err error) {
 	return nil
 }
 
+// image returns the image that the node runs after its upgrades so far.
+func (n *node) image() string {
+	images := n.cluster.options.images()
+	return images[min(int(n.upgrades.Load()), len(images)-1)]
+}
+
 func (n *node) configure(config *container.HostConfig) {
 	e := n.cluster.engine
 	config.PortBindings = e.Publish(n.port)
-	config.Mounts = []mount.Mount{{Type: mount.TypeVolume, Source: n.name(), Target: docker.DataDir, VolumeOptions: &mount.VolumeOptions{Labels: e.Labels()}}}
+	// A node starts without data. Other images may need the owner that their directory has, which only a copy keeps.
+	volume := &mount.VolumeOptions{Labels: e.Labels(), NoCopy: docker.BundlesData(n.image())}
+	config.Mounts = []mount.Mount{{Type: mount.TypeVolume, Source: n.name(), Target: docker.DataDir, VolumeOptions: volume}}
 	self := "127.0.1.1" // or a node might reach itself over a link that is cut
 	if n.cluster.options.BindsRaftToName {
 		self = "0.0.0.0" // each peer knows the node by another address

@@ -24,8 +24,6 @@ type Distribution struct {
 	Version string
 
 	dir string
-	// configLibrary is the path of a jar inside that of the server.
-	configLibrary string
 }
 
 const serverJar = "target/nacos-server.jar"
@@ -65,6 +63,11 @@ func Open(ctx context.Context, path, temp string) (*Distribution, error) {
 
 func (d *Distribution) jar() string { return filepath.Join(d.dir, serverJar) }
 
+// library returns the path of a jar inside that of the server.
+func (d *Distribution) library(name string) string {
+	return "BOOT-INF/lib/" + name + "-" + d.Version + ".jar"
+}
+
 var configLibrary = regexp.MustCompile(`^BOOT-INF/lib/nacos-config-(\d+\.\d+.*)\.jar$`)
 
 func (d *Distribution) readVersion() error {
@@ -75,7 +78,6 @@ func (d *Distribution) readVersion() error {
 	defer jar.Close()
 	for _, file := range jar.File {
 		if found := configLibrary.FindStringSubmatch(file.Name); found != nil {
-			d.configLibrary = file.Name
 			d.Version = found[1]
 			return nil
 		}
@@ -118,7 +120,11 @@ func (d *Distribution) packedSchema() ([]byte, error) {
 		return nil, err
 	}
 	defer jar.Close()
-	packed, err := readEntry(&jar.Reader, d.configLibrary)
+	// Since 3.2, each database has a library of its own.
+	packed, err := readEntry(&jar.Reader, d.library("nacos-datasource-plugin-mysql"))
+	if errors.Is(err, fs.ErrNotExist) {
+		packed, err = readEntry(&jar.Reader, d.library("nacos-config"))
+	}
 	if err != nil {
 		return nil, err
 	}

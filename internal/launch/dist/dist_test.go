@@ -37,12 +37,16 @@ func write(t *testing.T, path, content string) string {
 // newRelease opens an archive with the files of a server that is in use.
 func newRelease(t *testing.T, version string) *Distribution {
 	library := zipped(map[string]string{"META-INF/nacos-db.sql": "packed"})
+	libraries := map[string]string{"BOOT-INF/lib/nacos-config-plugin-9.9.jar": "", "BOOT-INF/lib/nacos-config-" + version + ".jar": library}
+	if strings.HasPrefix(version, "3.2") {
+		libraries["BOOT-INF/lib/nacos-datasource-plugin-mysql-"+version+".jar"] = zipped(map[string]string{"META-INF/mysql-schema.sql": "plugin"})
+	}
 	archive := write(t, t.TempDir()+"/release.zip", zipped(map[string]string{
-		"nacos/" + serverJar: zipped(map[string]string{
-			"BOOT-INF/lib/nacos-config-plugin-9.9.jar": "", "BOOT-INF/lib/nacos-config-" + version + ".jar": library,
-		}),
+		"nacos/" + serverJar:      zipped(libraries),
 		"nacos/conf/cluster.conf": "production:8848",
 		"nacos/conf/application.properties": "\ufeffdb.url.0=jdbc:mysql://production/nacos\r\nnacos.member.list=production\r\n" +
+			"nacos.ai.mcp.registry.enabled=true\r\nnacos.ai.skill.registry.enabled=true\r\nnacos.plugin.auth.type=ldap\r\n" +
+			"nacos.core.config.plugin.webhook.url=http://production\r\n" +
 			"spring.datasource.platform=production\r\nkept=${VALUE:1}\r\nserver.port=8848\r\nserver.address=production\r\nchanged=1",
 	}))
 	d, err := Open(t.Context(), archive, t.TempDir())
@@ -65,10 +69,10 @@ func TestNodesTouchNothingOfAnInstallation(t *testing.T) {
 	place := process.Place{Address: netip.MustParseAddrPort("127.0.0.1:12345"), Members: []string{"127.0.0.1:12345"}, Home: t.TempDir()}
 	command, err := program.Command(place)
 	g.Expect(strings.Join(command.Args, " "), err).To(And(
-		ContainSubstring("-Dnacos.standalone=true"), ContainSubstring("--add-opens"), Not(ContainSubstring("s3cret"))))
+		ContainSubstring("-Dnacos.standalone=true"), ContainSubstring("--add-opens=java.base/java.io="), Not(ContainSubstring("s3cret"))))
 	g.Expect(os.ReadFile(place.Home + "/conf/application.properties")).To(And(
 		ContainSubstring("kept = ${VALUE:1}"), ContainSubstring(`changed = \u540d`), ContainSubstring("nacos.server.main.port = 12345"),
-		ContainSubstring("worker-id = 1"), ContainSubstring("s3cret"), Not(MatchRegexp(`production|8848`))))
+		ContainSubstring("worker-id = 1"), ContainSubstring("s3cret"), Not(MatchRegexp(`production|8848|registry|ldap`))))
 	g.Expect(place.Home + "/conf/cluster.conf").NotTo(BeAnExistingFile())
 
 	g.Expect(program.Failure(place)).To(BeEmpty())
@@ -104,6 +108,7 @@ func TestDatabaseOfReleases(t *testing.T) {
 	for version, needs := range map[string]bool{"1.4.1": false, "1.4.8": true, "2.1.0-SNAPSHOT": false, "2.2.3": true, "2.5.1": false} {
 		g.Expect(newRelease(t, version).ClusterNeedsDatabase()).To(Equal(needs), version)
 	}
+	g.Expect(newRelease(t, "3.2.2").Schema()).To(BeEquivalentTo("plugin"))
 	d := newRelease(t, "1.4.8")
 	g.Expect(d.Schema()).To(BeEquivalentTo("packed"))
 	write(t, d.dir+"/conf/nacos-mysql.sql", "shipped")

@@ -22,9 +22,10 @@ import (
 )
 
 // ofInstallation matches the properties that tie an installed server to its database, cluster, addresses and directories. A folder
-// may be that of a server in use, and the nodes of a test must touch nothing of that.
+// may be that of a server in use, and the nodes of a test must touch nothing of that. The AI registries would open one more port.
 var ofInstallation = regexp.MustCompile(`^(db\.(num|url|user|password|pool\.config\.(driver|jdbc))|spring\.(datasource|sql|config|profiles)|` +
 	`nacos\.(plugin\.datasource|member|core\.member|inetutils|home|logs|istio|k8s|server\.ip)|address\.server|` +
+	`nacos\.(ai\.\w+\.registry\.enabled|core\.config\.plugin\.webhook)|` +
 	`server\.(port|address|ssl|servlet\.context|tomcat\.accesslog\.dir)|management\.(server|.*\.export)|logging\.file)`)
 
 // writeHome writes the folder conf of a node, and removes the log of its last start.
@@ -109,7 +110,7 @@ func (d *Distribution) properties(p process.Place, s Settings) map[string]string
 
 	const auth = "nacos.core.auth."
 	set(strconv.FormatBool(s.Authentication), auth+"enabled", auth+"admin.enabled", auth+"console.enabled")
-	set("nacos", auth+"system.type")
+	set("nacos", auth+"system.type", "nacos.plugin.auth.type")
 	set(launch.IdentityKey, auth+"server.identity.key")
 	set(s.Keys.Identity, auth+"server.identity.value")
 	set(s.Keys.Secret, auth+"default.token.secret.key", auth+"plugin.nacos.token.secret.key", "nacos.plugin.auth.nacos.token.secret.key")

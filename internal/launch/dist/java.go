@@ -80,8 +80,8 @@ func (j java) options(underLoad bool) []string {
 	if underLoad {
 		options = []string{"-Xms512m", "-Xmx2g"}
 	}
-	if j.version > 8 { // Hessian and JRaft use reflection on these
-		for _, name := range []string{"java.lang", "java.lang.reflect", "java.util", "java.nio", "java.math", "sun.nio.ch"} {
+	if j.version > 8 { // Hessian, JRaft and Tomcat use reflection on these
+		for _, name := range []string{"java.lang", "java.lang.reflect", "java.util", "java.io", "java.nio", "java.math", "sun.nio.ch"} {
 			options = append(options, "--add-opens=java.base/"+name+"=ALL-UNNAMED")
 		}
 	}

@@ -36,6 +36,14 @@ func IsReference(image string) bool {
 	return err == nil && path.Base(name.Name()) == "nacos-tck"
 }
 
+// BundlesData reports whether the image is an official one, in any registry. Since v3.2.0, these have archives of skills in DataDir,
+// which the server imports after its start. Turning the AI module off is no way around that: 3.1.1 then fails to start
+// (alibaba/nacos#13964).
+func BundlesData(image string) bool {
+	name, err := reference.ParseNormalizedNamed(image)
+	return err == nil && strings.HasSuffix(name.Name(), "/nacos/nacos-server")
+}
+
 // Nacos describes a server in a container of an official image, or of that of nacos-tck.
 type Nacos struct {
 	Image string

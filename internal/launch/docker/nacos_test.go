@@ -23,3 +23,11 @@ func TestSettings(t *testing.T) {
 	n.Env, n.Database = nil, process.Database{Address: "db:3307", Name: "own"}
 	g.Expect(n.Variables()).To(And(HaveKeyWithValue("MYSQL_SERVICE_PORT", "3307"), Not(HaveKey("EMBEDDED_STORAGE"))))
 }
+
+func TestOnlyOfficialImagesBundleData(t *testing.T) {
+	for image, bundles := range map[string]bool{
+		"nacos/nacos-server:v3.2.2": true, "localhost:5000/mirror/nacos/nacos-server": true, "team/nacos-server:1": false, "nacos-tck": false,
+	} {
+		NewWithT(t).Expect(BundlesData(image)).To(Equal(bundles), image)
+	}
+}
