@@ -111,6 +111,7 @@ func rule(r requirements.Requirement, name, check, missingFeature string) engine
 	}
 	return engine.Rule{
 		Description:         r.Description,
+		Violation:           r.Violation,
 		Level:               reports.Level(r.Level),
 		Tier:                string(r.Tier),
 		Sources:             sources,

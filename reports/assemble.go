@@ -83,7 +83,8 @@ func checkResults(log *Log) []CheckResult {
 			r = Result{Verdict: NotRun, Code: string(CauseLogCut), Reason: "the log has no result for it"}
 		}
 		checks = append(checks, CheckResult{
-			ID: c.ID, Area: c.Area, Requirement: c.Requirement, Level: c.Level, Sentence: c.Sentence, Expected: c.Expected,
+			ID: c.ID, Area: c.Area, Requirement: c.Requirement, Level: c.Level,
+			Sentence: c.Sentence, Violation: c.Violation, Expected: c.Expected,
 			Verdict: r.Verdict, Code: r.Code, Reason: r.Reason, Evidence: evidence.of(r.Evidence),
 			Allowed:   evidence.allowed(r.Allowed),
 			Timelines: append([]string{}, c.Reads...), Labels: append([]string{}, c.Labels...),

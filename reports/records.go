@@ -99,6 +99,7 @@ type PlannedCheck struct {
 	Requirement string   `json:"requirement"`
 	Level       Level    `json:"level"`
 	Sentence    string   `json:"sentence"`
+	Violation   string   `json:"violation,omitempty"`
 	Expected    string   `json:"expected,omitempty"`
 	Window      Window   `json:"window,omitzero"`
 	Reads       []string `json:"reads"`

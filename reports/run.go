@@ -79,6 +79,8 @@ type CheckResult struct {
 	Verdict     Verdict `json:"verdict"`
 	// Sentence is the requirement in words.
 	Sentence string `json:"sentence"`
+	// Violation says what is wrong with a server that fails the check. Logs of earlier releases lack it.
+	Violation string `json:"violation,omitempty"`
 	// Expected is what the requirement asks of this release line.
 	Expected string `json:"expected"`
 	// Code is the reason for programs, Reason the one for people; both are empty for a pass.

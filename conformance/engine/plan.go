@@ -219,7 +219,7 @@ func requirementsOf(checks []Check) []reports.Requirement {
 func (c *plannedCheck) record() reports.PlannedCheck {
 	return reports.PlannedCheck{
 		ID: c.ID, Area: c.area, Requirement: c.Requirement, Level: c.Rule.Level, Sentence: c.Rule.Description,
-		Expected: c.Rule.Expected, Window: c.Rule.Window, Reads: c.Scenarios, Labels: c.labels,
+		Violation: c.Rule.Violation, Expected: c.Rule.Expected, Window: c.Rule.Window, Reads: c.Scenarios, Labels: c.labels,
 		Applies: c.Rule.Applies, NotRun: c.notRun, Why: c.why,
 	}
 }

@@ -89,7 +89,9 @@ type Check struct {
 // Rule is a requirement for one line.
 type Rule struct {
 	Description string
-	Level       reports.Level
+	// Violation says what is wrong with a server that fails: "Anybody can create users".
+	Violation string
+	Level     reports.Level
 	// Tier and Sources are those of the requirement.
 	Tier    string
 	Sources []reports.Source

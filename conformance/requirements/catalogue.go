@@ -38,6 +38,8 @@ type Requirement struct {
 	Section     string
 	ID          string
 	Description string
+	// Violation says what is wrong with a server that does not meet the requirement.
+	Violation string
 	// Level is MUST, SHOULD or MAY.
 	Level string
 	Tier  Tier

@@ -16,6 +16,8 @@ type Defect struct {
 	Versions []string
 	// FixUnknown is true if the releases after the last one were not examined for the defect.
 	FixUnknown bool
+	// Only are the conditions that a deployment with the defect meets, none if any deployment has it.
+	Only []Condition
 	// SimulatedIn are the lines whose reference server has the defect.
 	SimulatedIn []string
 	// Effect is a sentence about what users notice.
@@ -32,6 +34,8 @@ type Defect struct {
 func (e defectEntry) defect(r Requirement, variants []string, p *problems) Defect {
 	d := Defect{ID: e.ID, Versions: e.Versions, Effect: e.Effect, Sources: r.Sources, AlsoFails: e.AlsoFails}
 	d.FixUnknown = e.FixUnknown
+	d.Only = e.Only
+	checkConditions(e.Only, "defect "+e.ID+": only", p)
 	d.SimulatedIn = e.SimulatedIn
 	if d.SimulatedIn == nil {
 		d.SimulatedIn = slices.DeleteFunc(release.Lines(), func(line string) bool {

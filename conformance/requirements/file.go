@@ -36,10 +36,12 @@ type entry struct {
 	Section string `yaml:"section"`
 	ID      string `yaml:"id"`
 	// Description is a sentence with must, should or may, which is the level of the requirement.
-	Description string            `yaml:"description"`
-	Expected    string            `yaml:"expected"`
-	Window      string            `yaml:"window"`
-	Values      map[string]string `yaml:"values"`
+	Description string `yaml:"description"`
+	// Violation is the headline of a failure: "Anybody can create users".
+	Violation string            `yaml:"violation"`
+	Expected  string            `yaml:"expected"`
+	Window    string            `yaml:"window"`
+	Values    map[string]string `yaml:"values"`
 
 	Lines map[string]lineEntry `yaml:"lines"`
 	// Variants end the ids of the checks: "v1" stands for the check naming.heartbeat.default-interval.v1.
@@ -80,6 +82,8 @@ type defectEntry struct {
 	Versions []string `yaml:"versions"`
 	// FixUnknown is true if the releases after the last one were not examined for the defect.
 	FixUnknown bool `yaml:"fixUnknown"`
+	// Only are the conditions that a deployment with the defect meets: cluster, single, embedded-storage, mysql.
+	Only []Condition `yaml:"only"`
 	// SimulatedIn are the lines whose reference server has the defect. By default these are the lines that have it to their end.
 	SimulatedIn []string `yaml:"simulatedIn"`
 	// Effect is a sentence about what users notice.
@@ -154,6 +158,7 @@ func (f areaFile) windows(p *problems) windows {
 
 func (e entry) requirement(named windows, p *problems) Requirement {
 	r := Requirement{Section: e.Section, ID: e.ID, Description: e.Description, Level: levelOf(e.Description), NotTested: e.NotTested}
+	r.Violation = e.Violation
 	if r.Level == "" {
 		p.add("description: expected a sentence with either must, should or may, found %q", e.Description)
 	}
