@@ -293,7 +293,7 @@ requirements:
     variants: [anonymous, user]
     defects:
       - id: accounts-open-by-default
-        versions: [3.0.0..3.1.0]
+        versions: [3.0.0..3.2.3, 3.3.0-SNAPSHOT]
         simulatedIn: []
         effect: Unless nacos.core.auth.enabled is true, anybody can list and create users, roles and permissions on the main port.
         checks: [anonymous, user]
@@ -320,8 +320,7 @@ requirements:
     variants: [login]
     defects:
       - id: password-change-needs-client-switch
-        versions: [3.0.0..3.1.0]
-        fixUnknown: true
+        versions: [3.0.0..]
         simulatedIn: []
         effect: Unless nacos.core.auth.enabled is true, a change of a password on the main port is answered "session expired!".
         checks: [login]

@@ -97,7 +97,7 @@ requirements:
     variants: [v3]
     defects:
       - id: list-without-cluster-incomplete
-        versions: ["3.0"]
+        versions: [3.0..3.2.0]
         effect: An instance list over v3 that names no cluster omits the instances of all clusters but DEFAULT.
         checks: [v3]
     sources:

@@ -11,7 +11,7 @@ import (
 func TestTableIsInOrderAndEachLineHasOneRelease(t *testing.T) {
 	var lines []string
 	for i, r := range table {
-		if i > 0 && Compare(table[i-1].Version, r.Version) >= 0 {
+		if i > 0 && !table[i-1].Preview && Compare(table[i-1].Version, r.Version) >= 0 {
 			t.Errorf("expected %s before %s", r.Version, table[i-1].Version)
 		}
 		lines = append(lines, r.Line)
@@ -24,11 +24,22 @@ func TestTableIsInOrderAndEachLineHasOneRelease(t *testing.T) {
 func TestFind(t *testing.T) {
 	for name, want := range map[string]string{
 		"2.5": "2.5.1", "2.0": "2.0.4", "2.2.3": "2.2.3", "2.1.0-SNAPSHOT": "2.0.4", "2.1.0": "2.1.0", "2.4.0.1": "2.4.0", "v2.3.2-OEM": "2.3.2",
-		"1.3.2": "1.4.1", "1.5.0": "1.4.8", "2.5.5": "2.5.1", "2.10.0": "2.5.1", "3.1.1": "3.1.0", "3.2.4": "3.2.0", "4.0.0": "3.3.0",
+		"1.3.2": "1.4.1", "1.5.0": "1.4.8", "2.5.5": "2.5.5", "2.10.0": "2.5.5", "3.1.2": "3.1.1", "3.2": "3.2.2", "3.2.9": "3.2.4",
+		"3.3.0-SNAPSHOT": "3.3.0-SNAPSHOT", "3.3": "3.3.0", "3.3.0": "3.3.0", "3.3.0-BETA": "3.3.0", "4.0.0": "3.3.1",
 		"0.8.5": "", "unknown": "", "": "", "2": "", "99999999999999999999.0.0": "",
 	} {
 		if r, found := Find(name); r.Version != want || found != (want != "") {
 			t.Errorf("%q: expected %q, found %q", name, want, r.Version)
+		}
+	}
+}
+
+func TestLastRecorded(t *testing.T) {
+	for name, want := range map[string]string{
+		"1.4.1": "1.4.1", "2.5.5": "2.5.2", "3.2.2": "3.2.2", "3.2.4": "3.2.2", "3.3.0": "3.3.0-SNAPSHOT", "3.4.0": "3.3.0-SNAPSHOT",
+	} {
+		if r, _ := Find(name); r.LastRecorded().Version != want {
+			t.Errorf("%s: expected %s, found %s", name, want, r.LastRecorded().Version)
 		}
 	}
 }
@@ -54,7 +65,7 @@ func TestOnlySuffixesOfNacosAreOfficial(t *testing.T) {
 
 func TestRanges(t *testing.T) {
 	for text, want := range map[string]string{
-		"2.5": "2.3.0 to 2.5.1", "2.5.1": "2.5.1", "..2.0.3": "1.4.1 to 2.0.3", "2.4.0..": "2.4.0 and later", "2.0..3.0": "2.0.0 to 3.1.0",
+		"2.5": "2.3.0 to 2.5.5", "2.5.1": "2.5.1", "..2.0.3": "1.4.1 to 2.0.3", "2.4.0..": "2.4.0 and later", "2.0..3.0": "2.0.0 to 3.1.1",
 		"": "", "..": "", "2.4": "", "2.5.1..2.3.0": "", "2.2.9": "", "2.0..x": "",
 	} {
 		if r, err := ParseRange(text); (err != nil) != (want == "") || err == nil && r.String() != want {

@@ -15,6 +15,11 @@ type Release struct {
 	StandsForLine bool
 	// Recorded is true if the catalogue was confirmed by a run against this release.
 	Recorded bool
+	// FromFork is true if the server of that run was built from the last commit with this version in a public fork of Nacos. It can
+	// differ slightly from the release.
+	FromFork bool
+	// Preview is true for a build that precedes a release, and that was recorded in its place.
+	Preview bool
 	// Reports is the version that the server reports, if that is not Version.
 	Reports string
 }
@@ -51,13 +56,25 @@ var table = []Release{
 	{Version: "2.4.3", Line: "2.5", Recorded: true},
 	{Version: "2.5.0", Line: "2.5", Recorded: true},
 	{Version: "2.5.1", Line: "2.5", StandsForLine: true, Recorded: true},
+	{Version: "2.5.2", Line: "2.5", Recorded: true, FromFork: true},
+	{Version: "2.5.3", Line: "2.5"},
+	{Version: "2.5.4", Line: "2.5"},
+	{Version: "2.5.5", Line: "2.5"},
 	{Version: "3.0.0", Line: "3.0", Recorded: true},
 	{Version: "3.0.1", Line: "3.0", Recorded: true},
 	{Version: "3.0.2", Line: "3.0", Recorded: true},
 	{Version: "3.0.3", Line: "3.0", StandsForLine: true, Recorded: true},
 	{Version: "3.1.0", Line: "3.0", Recorded: true},
-	{Version: "3.2.0", Line: "3.2", StandsForLine: true},
+	{Version: "3.1.1", Line: "3.0", Recorded: true, FromFork: true},
+	{Version: "3.2.0", Line: "3.2", Recorded: true, FromFork: true},
+	{Version: "3.2.1", Line: "3.2", Recorded: true, FromFork: true},
+	{Version: "3.2.2", Line: "3.2", StandsForLine: true, Recorded: true, FromFork: true},
+	{Version: "3.2.3", Line: "3.2"},
+	{Version: "3.2.4", Line: "3.2"},
+	// This build is three months older than 3.3.0. It is also older than 3.2.4, and lacks the fixes of that release.
+	{Version: "3.3.0-SNAPSHOT", Line: "3.3", Recorded: true, FromFork: true, Preview: true},
 	{Version: "3.3.0", Line: "3.3", StandsForLine: true},
+	{Version: "3.3.1", Line: "3.3"},
 }
 
 // All returns the known releases, oldest first.
@@ -77,4 +94,15 @@ func Lines() []string {
 // BeginsLine reports whether the release is the first of its line.
 func (r Release) BeginsLine() bool {
 	return table[slices.IndexFunc(table, func(other Release) bool { return other.Line == r.Line })] == r
+}
+
+// LastRecorded returns the release itself if it was recorded, and otherwise the last recorded one before it. No run has confirmed
+// anything in which the two differ.
+func (r Release) LastRecorded() Release {
+	for _, earlier := range slices.Backward(table[:slices.Index(table, r)+1]) {
+		if earlier.Recorded {
+			return earlier
+		}
+	}
+	return r
 }

@@ -101,8 +101,11 @@ func reported(text string) Version {
 // is not in the table it returns the nearest release: the last one before it with the same major version, or else the next one.
 // It returns false for texts that are no version, and for versions below 1, which belong to other implementations.
 func Find(name string) (r Release, found bool) {
-	if i := slices.IndexFunc(table, func(r Release) bool { return r.StandsForLine && r.Line == name }); i >= 0 {
-		return table[i], true
+	for _, r := range table {
+		// A preview has the numbers of its release, so only its whole name finds it.
+		if r.StandsForLine && r.Line == name || r.Preview && r.Version == Name(name) {
+			return r, true
+		}
 	}
 	v := reported(name)
 	if v.Major == 0 {
