@@ -16,6 +16,7 @@ type Network struct {
 	mu        sync.Mutex
 	listeners map[netip.AddrPort]*listener
 	packets   map[netip.AddrPort]*packetConn
+	hosts     map[string]netip.Addr
 	dialled   uint16 // connections
 	opened    uint16 // ports for datagrams that the network chose
 }
@@ -35,11 +36,12 @@ func (n *Network) Listen(addr netip.AddrPort) (net.Listener, error) {
 	return l, nil
 }
 
-// Dial connects to the listener at addr, given as host:port with a literal address. Each connection has its own client port.
+// Dial connects to the listener at addr, given as host:port with a literal address or a name of AddHost. Each
+// connection has its own client port.
 func (n *Network) Dial(ctx context.Context, addr string) (net.Conn, error) {
-	to, err := netip.ParseAddrPort(addr)
+	to, err := n.resolve(addr)
 	if err != nil {
-		return nil, fmt.Errorf("memnet: dial %q: expected a literal address and a port: %w", addr, err)
+		return nil, fmt.Errorf("memnet: dial %q: expected a literal address or a known name, and a port: %w", addr, err)
 	}
 	n.mu.Lock()
 	l := n.listeners[to]

@@ -13,9 +13,15 @@ import (
 	"net"
 	"os"
 	"path/filepath"
-	"testing"
 	"time"
 )
+
+// T is the part of testing.TB that an authority needs.
+type T interface {
+	Helper()
+	TempDir() string
+	Fatalf(format string, args ...any)
+}
 
 // Authority signs certificates.
 type Authority struct {
@@ -23,7 +29,7 @@ type Authority struct {
 	File string
 	Pool *x509.CertPool
 
-	t      testing.TB
+	t      T
 	signer tls.Certificate
 }
 
@@ -43,7 +49,7 @@ type Certificate struct {
 }
 
 // New returns an authority that is unrelated to all others.
-func New(t testing.TB) *Authority {
+func New(t T) *Authority {
 	t.Helper()
 	a := &Authority{t: t, Pool: x509.NewCertPool()}
 	name := pkix.Name{CommonName: "Test authority " + rand.Text()}
