@@ -11,12 +11,14 @@ requirements:
   - section: Who may do what
     id: auth.no-token
     description: The server must refuse requests without a token, or with a blank one.
+    violation: A request without a token, or with a blank one, is not refused
     assumes: [nacos.functionMode]
     tier: core
     expected: a refusal of each operation
     defects:
       - id: history-needs-no-login
         versions: [1.4.1..1.4.3, 2.0.0..2.0.2]
+        only: [authentication]
         simulatedIn: []
         effect: Anybody can list the history of a configuration.
         checks: [management-v1]
@@ -30,6 +32,7 @@ requirements:
 
   - id: auth.wrong-token
     description: The server must refuse requests with a token that it has not signed.
+    violation: A request with a token that the server has not signed is not refused
     assumes: [nacos.functionMode]
     tier: core
     expected: a refusal of each operation
@@ -37,6 +40,7 @@ requirements:
 
   - id: auth.no-permission
     description: The server must refuse the requests of a user without a role.
+    violation: A request of a user without a role is not refused
     assumes: [nacos.functionMode]
     tier: core
     expected: a refusal of each operation
@@ -44,6 +48,7 @@ requirements:
 
   - id: auth.other-namespace
     description: The server must refuse the requests of a user whose permission is for another namespace.
+    violation: A user's permission for one namespace also gives access to another
     assumes: [nacos.functionMode]
     tier: core
     expected: a refusal of each operation
@@ -51,18 +56,21 @@ requirements:
 
   - id: auth.other-resource
     description: The server must refuse the requests of a user whose permission is for another group or name.
+    violation: A user's permission for one group or name also gives access to another
     assumes: [nacos.functionMode]
     expected: a refusal of each operation
     sources: [spec default-auth-plugin §Permission-Resource-Format-a, *all]
 
   - id: auth.read-only
     description: The server must serve the reads of a user with the action r, and refuse the writes.
+    violation: A user with read-only permission cannot read, or is allowed to write
     assumes: [nacos.functionMode]
     tier: core
     expected: success for reads, a refusal of writes
     defects:
       - id: v2-reader-refused
         versions: [2.2.0..2.3.2]
+        only: [authentication]
         simulatedIn: []
         effect: Over v2, a permission to read the configurations of a namespace has no effect.
         checks: [config-v2, management-v2]
@@ -71,18 +79,21 @@ requirements:
 
   - id: auth.permitted
     description: The server must serve a user with the actions rw for all of a namespace.
+    violation: A user with read and write permission for a namespace cannot use an operation in it
     assumes: [nacos.functionMode]
     tier: core
     expected: success for each operation
     defects:
       - id: v2-permission-of-default-namespace
         versions: [2.2.0..2.3.2]
+        only: [authentication]
         simulatedIn: []
         effect: For configurations over v2, the server checks the permission for the default namespace, whichever the request names.
         checks: [config-v2, management-v2]
         sources: ["https://github.com/alibaba/nacos/issues/12333"]
       - id: admin-api-ignores-namespace-permissions
         versions: [3.0.0..3.0.1]
+        only: [authentication]
         effect: A permission for a namespace has no effect on the API for administrators, which asks for one on its route.
         checks: [config-v3, naming-v3, management-v3]
         alsoFails:
@@ -99,6 +110,7 @@ requirements:
 
   - id: auth.administrator
     description: The server must serve an administrator.
+    violation: A request of an administrator is refused or ends in an error
     assumes: [nacos.functionMode]
     tier: core
     expected: success for each operation
@@ -106,6 +118,7 @@ requirements:
 
   - id: auth.refused-without-effect
     description: The server must not apply a write that it has to refuse.
+    violation: A write without permission changes a configuration or the instances of a service
     assumes: [nacos.functionMode]
     tier: core
     expected: the same content and instances as before
@@ -114,24 +127,28 @@ requirements:
 
   - id: auth.clone-permitted
     description: The server should let a user clone a configuration within a namespace for which it has the actions rw.
+    violation: A user with read and write permission cannot clone a configuration
     assumes: [nacos.functionMode]
     expected: success, and the copy
     variants: [v1, v3]
     defects:
       - id: clone-needs-administrator
         versions: [3.0.0..3.0.1]
+        only: [authentication]
         effect: A permission for a namespace does not let a user clone its configurations. On the console port that lasts until 3.0.2.
         checks: [v3]
     sources: ["https://github.com/alibaba/nacos/issues/13600", &six "measured on 1.4.1, 2.0.3, 2.2.3, 2.4.3, 2.5.1 and 3.0.3"]
 
   - id: auth.clone-protected
     description: The server must refuse to clone a configuration for a caller without the permission to write the copy.
+    violation: A caller without write permission is allowed to clone a configuration
     assumes: [nacos.functionMode]
     expected: a refusal without a token, and for a user with the action r
     variants: [v1, v3]
     defects:
       - id: clone-open-by-default
         versions: [3.0.3..]
+        only: [authentication]
         simulatedIn: []
         effect: Unless nacos.core.auth.enabled is true, anybody can copy configurations into any namespace over the main port.
         checks: [v3]
@@ -140,6 +157,7 @@ requirements:
 
   - id: auth.refusal-format
     description: A refusal over v3 should have status 403 and the code 10001.
+    violation: A refusal of access over v3 has the wrong status or code
     assumes: [nacos.functionMode]
     tier: strict
     lines:
@@ -150,29 +168,34 @@ requirements:
 
   - id: auth.health-open
     description: The server should answer checks of liveness and readiness without a login.
+    violation: Liveness or readiness checks do not succeed without a login
     expected: success
     variants: &login [v1, v3]
     sources: [spec http-authorization §4, *all]
 
   - id: auth.status-open
     description: The server should tell its status over v1 without a permission, because clients report it as their own health.
+    violation: The status of the server cannot be read over v1 without a login
     expected: success for /v1/ns/operator/metrics
     variants: [v1]
     sources: ["https://github.com/alibaba/nacos/issues/2866", *all]
 
   - id: auth.user-agent-ignored
     description: The server should not take the header User-Agent for the proof that a request comes from another node.
+    violation: A request without a token is not refused if its User-Agent is that of a Nacos node
     expected: a refusal
     variants: *login
     defects:
       - id: user-agent-skips-login
         versions: [1.4.1..1.4.4, 2.0.0]
+        only: [authentication]
         effect: While nacos.core.auth.enable.userAgentAuthWhite is true, as shipped, the User-Agent Nacos-Server needs no login.
         checks: [v1]
     sources: ["https://github.com/alibaba/nacos/issues/4701", *all]
 
   - id: auth.default-namespace
     description: The server should honour a permission for the default namespace, whose resource begins with a colon.
+    violation: A permission for the default namespace gives no access to it
     assumes: [nacos.functionMode]
     expected: success
     variants: [request]
@@ -188,18 +211,22 @@ requirements:
     defects:
       - id: node-routes-open
         versions: ["1.4"]
+        only: [authentication]
         effect: Anybody can write instances through /v1/ns/raft and /v1/ns/distro, and change the members below /v1/core/cluster.
       - id: capacity-and-log-levels-open
         versions: [..2.5]
+        only: [authentication]
         effect: Anybody can set quotas with POST /v1/cs/capacity, and log levels with PUT /v1/ns/operator/log.
       - id: console-instances-open
         versions: [3.0.3]
+        only: [authentication]
         effect: On the console port, POST /v3/console/ns/instance/list needs no login.
     sources: [*all]
 
   - section: Logins and tokens
     id: auth.login
     description: The server must answer a login with a token and its lifetime.
+    violation: The response to a valid login lacks the token or its lifetime
     tier: core
     expected: accessToken and a positive tokenTtl, outside of any envelope
     variants: *login
@@ -207,6 +234,7 @@ requirements:
 
   - id: auth.unknown-user
     description: The server must not give a token to an unknown user.
+    violation: An unknown user gets a token
     tier: core
     expected: no token
     variants: *login
@@ -214,6 +242,7 @@ requirements:
 
   - id: auth.unknown-user-status
     description: The server should answer the login of an unknown user with status 403, so that it does not reveal which users exist.
+    violation: The login of an unknown user gets another status than 403
     tier: strict
     lines:
       "1.4": {expected: status 403}
@@ -224,6 +253,7 @@ requirements:
 
   - id: auth.wrong-password
     description: The server must not accept a wrong password, in a login or in a request.
+    violation: A login or request with a wrong password is not refused
     tier: core
     expected: no token, and a refusal
     variants: [login, request]
@@ -231,6 +261,7 @@ requirements:
 
   - id: auth.token-accepted
     description: The server must accept a token in the parameter accessToken and in the header Authorization.
+    violation: A valid token in the parameter accessToken or the header Authorization does not work
     tier: core
     expected: success
     variants: [parameter-v1, parameter-v3, header-v1, header-v3]
@@ -238,6 +269,7 @@ requirements:
 
   - id: auth.several-tokens
     description: The server should accept the tokens of several logins of one user, because the instances of an application share it.
+    violation: When a user logs in several times, not every login gives a working token
     tier: core
     expected: success with each, at once
     variants: [v1, v3, simultaneous-v1, simultaneous-v3]
@@ -245,6 +277,7 @@ requirements:
 
   - id: auth.password-accepted
     description: The server should accept the parameters username and password in place of a token.
+    violation: A valid username and password do not work in place of a token
     tier: strict
     expected: success
     variants: [request]
@@ -258,6 +291,7 @@ requirements:
 
   - id: auth.token-expires
     description: The server must refuse a token after its lifetime.
+    violation: A token is not refused after its lifetime
     expected: a refusal; tested if tokens live for at most 20 s, not for the default of 5 hours
     variants: [request]
     sources: [spec default-auth-plugin §Managed-Plugin-Configuration, *all]
@@ -265,35 +299,41 @@ requirements:
   - section: Users, roles and permissions
     id: auth.accounts-created
     description: The server should let a new user log in and use its permission within 20 s.
+    violation: A new user cannot log in or use its permission in time
     expected: a token, and success
     variants: [request]
     sources: [spec default-auth-plugin §Permission-Resource-Format-a, "measured on 1.4.8, 2.5.1 and 3.0.3: accounts are reloaded every 15 s"]
 
   - id: auth.existing-user
     description: The server should keep the password of a user that is created again.
+    violation: Creating an existing user again changes which password works
     expected: only the first password works
     variants: [login]
     sources: [*all]
 
   - id: auth.blank-password
     description: The server should not create a user with an empty password.
+    violation: A user can be created with an empty password
     expected: an error
     variants: [request]
     defects:
       - id: blank-accounts-created
         versions: [..3.0.2]
+        only: [authentication]
         effect: The server creates users with an empty name or password.
         checks: [request]
     sources: ["https://github.com/alibaba/nacos/issues/13625", *six]
 
   - id: auth.accounts-protected
     description: The server must let only administrators list users and create users, roles and permissions.
+    violation: Listing users or creating users, roles or permissions is open to non-administrators
     tier: core
     expected: a refusal of each
     variants: [anonymous, user]
     defects:
       - id: accounts-open-by-default
         versions: [3.0.0..3.2.3, 3.3.0-SNAPSHOT]
+        only: [authentication]
         simulatedIn: []
         effect: Unless nacos.core.auth.enabled is true, anybody can list and create users, roles and permissions on the main port.
         checks: [anonymous, user]
@@ -301,12 +341,14 @@ requirements:
 
   - id: auth.namespaces-protected
     description: The server must let only administrators create, change and delete namespaces.
+    violation: Creating, changing or deleting namespaces is open to non-administrators
     expected: a refusal
     variants: [request]
     sources: [spec http-authorization §3.1, *all]
 
   - id: auth.administrator-role-reserved
     description: The server should not grant ROLE_ADMIN through the API for roles.
+    violation: ROLE_ADMIN can be granted through the API for roles
     tier: strict
     expected: an error
     variants: [request]
@@ -314,6 +356,7 @@ requirements:
 
   - id: auth.password-changed
     description: The server should let a user change its own password.
+    violation: A user cannot replace its own password with a new one
     lines:
       "1.4": {notApplicable: the request needs the session cookie of the console}
       "2.5": {expected: only the new password works}
@@ -321,6 +364,7 @@ requirements:
     defects:
       - id: password-change-needs-client-switch
         versions: [3.0.0..]
+        only: [authentication]
         simulatedIn: []
         effect: Unless nacos.core.auth.enabled is true, a change of a password on the main port is answered "session expired!".
         checks: [login]
@@ -328,12 +372,14 @@ requirements:
 
   - id: auth.password-protected
     description: The server must not let a user change the password of another.
+    violation: A user can change the password of another user
     tier: core
     expected: the old password still works
     variants: [login]
     defects:
       - id: refused-password-change-applied
         versions: [1.4.1..1.4.4, 2.0.0..2.0.4]
+        only: [authentication]
         simulatedIn: ["2.0"]
         effect: Any user can change any password, although the response is an error.
         checks: [login]
@@ -341,17 +387,20 @@ requirements:
 
   - id: auth.revoked
     description: The server must stop honouring a permission, role or user within 20 s of its deletion.
+    violation: A deleted permission, role or user stays in effect for too long
     expected: a refusal of the read, and no token for the deleted user
     variants: [permission, role, user]
     sources: [spec default-auth-plugin §Permission-Resource-Format-b, *all]
 
   - id: auth.token-ends-with-user
     description: The server should refuse the token of a deleted user.
+    violation: The token of a deleted user is not refused
     expected: a refusal
     variants: [request]
     defects:
       - id: deleted-user-keeps-access
         versions: [1.4..]
+        only: [authentication]
         effect: A deleted user keeps its roles, and its token works until it expires. Delete the roles first.
         checks: [request]
     sources: [*all]

@@ -13,6 +13,7 @@ requirements:
   - section: Members
     id: naming.cluster.same-members
     description: All nodes must list the same members, and show them as UP.
+    violation: The nodes list different members, or a member that is not UP
     expected: the same addresses at each node, all UP
     variants: [list]
     sources:
@@ -22,6 +23,7 @@ requirements:
 
   - id: naming.cluster.one-leader
     description: The member lists of all nodes should name one leader for each Raft group and term.
+    violation: The member lists do not name exactly one leader for a Raft group and term
     expected: one leader in raftMetaData
     variants: [list]
     sources:
@@ -30,6 +32,7 @@ requirements:
   - section: Ephemeral instances
     id: naming.cluster.registration-replicated
     description: All nodes must list an instance that has registered at the node that is responsible for it.
+    violation: A registered instance is not listed on every node in time
     tier: core
     expected: "listed {window} after the registration"
     window: synced
@@ -41,6 +44,7 @@ requirements:
 
   - id: naming.cluster.same-data
     description: All nodes must show the same weight, metadata and state of an instance.
+    violation: A node shows the wrong weight, metadata or state of an instance
     tier: core
     expected: the data of the registration
     variants: [http, grpc, persistent]
@@ -49,6 +53,7 @@ requirements:
 
   - id: naming.cluster.deregistration-replicated
     description: All nodes must remove an instance that has deregistered.
+    violation: A deregistered instance stays listed on a node for too long
     tier: core
     expected: "absent {window} after the deregistration"
     window: synced
@@ -59,6 +64,7 @@ requirements:
 
   - id: naming.cluster.connection-end-replicated
     description: All nodes must remove the instances of a client that has closed its connection.
+    violation: The instances of a closed connection stay listed on a node for too long
     tier: core
     expected: "absent {window} after the end of the connection"
     window: synced
@@ -68,6 +74,7 @@ requirements:
 
   - id: naming.cluster.unhealthy-replicated
     description: All nodes must show an instance without heartbeats as unhealthy.
+    violation: A node does not show an instance without heartbeats as unhealthy on time
     tier: core
     lines:
       "1.4": {notTested: this line compares the health of instances in a separate task whose times were not measured}
@@ -79,6 +86,7 @@ requirements:
 
   - id: naming.cluster.expiry-replicated
     description: All nodes must remove an instance without heartbeats.
+    violation: A node does not remove an instance without heartbeats on time
     tier: core
     expected: "with a delete timeout of 14 s, absent {window} after the registration"
     window: "(14s, 21.7s]"
@@ -89,6 +97,7 @@ requirements:
 
   - id: naming.cluster.remote-change-pushed
     description: A node must notify its subscribers of an instance that has registered at another node.
+    violation: A subscriber is not notified in time of an instance that registers at another node
     tier: core
     expected: "pushed {window} after the registration"
     window: synced
@@ -98,6 +107,7 @@ requirements:
   - section: Ownership
     id: naming.cluster.writes-at-any-node
     description: A write over v1 must reach all nodes, also from a node that is not responsible for the instance.
+    violation: A v1 write at a node not responsible for the instance does not reach all nodes in time
     tier: core
     expected: "shown {window} after the request"
     window: synced
@@ -105,6 +115,7 @@ requirements:
     defects:
       - id: only-v1-forwarded
         versions: [2.2.0..3.0]
+        only: [cluster]
         effect: An instance that registers over v2 or v3 at a node that is not responsible for it never reaches the other nodes.
     sources:
       - nacos 2.5.1 naming/web/NamingConfig.java:31
@@ -112,6 +123,7 @@ requirements:
 
   - id: naming.cluster.beats-at-any-node
     description: Heartbeats over v1 must keep an instance healthy on all nodes, whichever node receives them.
+    violation: An instance that sends v1 heartbeats to any node does not stay healthy on all nodes
     tier: core
     expected: healthy for longer than its timeout
     variants: [v1]
@@ -121,6 +133,7 @@ requirements:
 
   - id: naming.cluster.one-owner
     description: Only one node should be responsible for an instance, and the others reject a write that was forwarded to them.
+    violation: More than one node accepts a forwarded write of an instance, or one gives the wrong error
     expected: status 400 at all nodes but one
     variants: [v1]
     sources:
@@ -140,6 +153,7 @@ requirements:
   - section: Durable data
     id: naming.cluster.persistent-replicated
     description: Each node must accept writes of persistent instances and services, and show those of the others.
+    violation: A write of a persistent instance or service does not reach every node in time
     tier: core
     expected: "shown {window} after the request"
     window: applied
@@ -150,6 +164,7 @@ requirements:
 
   - id: naming.cluster.writes-in-order
     description: A node must not show an older version of a persistent instance or a configuration after a newer one.
+    violation: A node shows an older persistent instance or configuration after a newer one
     tier: core
     expected: versions that never decrease
     variants: [persistent, config]
@@ -159,6 +174,7 @@ requirements:
 
   - id: naming.cluster.config-replicated
     description: Each node must accept the publication and removal of a configuration, and serve those of the others.
+    violation: The publication or removal of a configuration does not reach every node in time
     assumes: [nacos.functionMode]
     tier: core
     expected: "served {window} after the request"
@@ -169,6 +185,7 @@ requirements:
 
   - id: naming.cluster.remote-config-notified
     description: A node must notify its listeners of a configuration that was published at another node.
+    violation: A listener is not notified in time of a configuration published at another node
     assumes: [nacos.functionMode]
     tier: core
     expected: "notified {window} after the publication"
@@ -178,6 +195,7 @@ requirements:
 
   - id: naming.cluster.one-compare-and-set
     description: Of several publications with the same casMd5 at different nodes, exactly one must succeed.
+    violation: Publications with the same casMd5 at different nodes do not have exactly one winner
     assumes: [nacos.functionMode]
     tier: core
     lines:
@@ -186,6 +204,7 @@ requirements:
     defects:
       - id: cas-loser-served
         versions: ["2.5"]
+        only: [cluster, embedded-storage]
         fixUnknown: true
         simulatedIn: []
         effect: In a cluster with embedded storage, nodes can serve the content of a compare-and-set that has failed.

@@ -8,6 +8,7 @@ requirements:
   - section: Operations of Nacos 1
     id: naming.compat.operations
     description: The server should have the operations over v1 that the documentation of Nacos 2 calls compatible with Nacos 1.
+    violation: A v1 operation that Nacos 2 documents as compatible with Nacos 1 is missing
     expected: a successful response to each
     variants:
       - register
@@ -51,6 +52,7 @@ requirements:
   - section: Operations that Nacos 3 disables
     id: naming.compat.closed-operations
     description: The server should reject the operations for administrators and for the console that v3 replaces.
+    violation: An old admin or console operation that v3 replaces is not rejected with status 410
     lines:
       "1.4": {notApplicable: the operations are part of the API}
       "3.0": {expected: "status 410, unless the configuration enables them"}
@@ -62,6 +64,7 @@ requirements:
 
   - id: naming.compat.successors-named
     description: The response to a disabled operation should name the operation that replaces it, and the setting that enables it.
+    violation: The response to a disabled operation omits its successor or the setting that enables it
     lines:
       "1.4": {notApplicable: the operations are part of the API}
       "3.0": {expected: "the method and path of the new operation, if there is one"}
@@ -100,6 +103,7 @@ requirements:
   - section: Requests as clients send them
     id: naming.compat.official-clients
     description: The server must understand requests in the form in which each official client sends them.
+    violation: A request in the form that an official client sends is not understood
     tier: core
     expected: the instance is registered, renewed, listed and deregistered
     variants: [java-v1, node-v1, python-v1, go-v1, java-grpc, go-grpc]
@@ -115,6 +119,7 @@ requirements:
 
   - id: naming.compat.other-clients
     description: The server should treat empty optional parameters as missing and ignore unknown ones, because clients of other projects send both.
+    violation: A request with empty optional parameters or unknown ones is not understood
     expected: the instance is registered, renewed, listed and deregistered
     variants: [use-nacos-v1, apisix-v1, empty-http]
     sources:
@@ -125,6 +130,7 @@ requirements:
   - section: Unusual values
     id: naming.compat.values-kept
     description: Every API must show metadata exactly as it was registered over any other, also with the characters that URLs and JSON reserve.
+    violation: Unusual metadata or names of an instance are not listed exactly as registered
     tier: core
     expected: 'the same keys and values, whether Chinese, long, empty, or like a number; names may contain ":._-"'
     variants: &pairs [v1-to-v1, v1-to-v2, v1-to-v3, v1-to-grpc, v2-to-v1, v2-to-v2, v2-to-grpc, v3-to-v1, v3-to-v3, v3-to-grpc,
@@ -134,6 +140,7 @@ requirements:
 
   - id: naming.compat.reserved-characters-in-names
     description: Every API should keep the characters that URLs and JSON reserve in the names of services.
+    violation: A service name with characters that URLs and JSON reserve is not kept as sent
     lines:
       "1.4": {notApplicable: such names are rejected}
       "2.0": {expected: the instance is listed under the same name}
@@ -143,6 +150,7 @@ requirements:
 
   - id: naming.compat.administered-values-kept
     description: The server should keep metadata that administrators give to services and instances exactly as it was sent.
+    violation: Metadata that an administrator gives to a service or instance is not kept as sent
     expected: the same keys and values in the service, the instance and the list
     variants: [http]
     sources:

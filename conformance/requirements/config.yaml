@@ -14,41 +14,48 @@ requirements:
   - section: Publishing and reading
     id: config.published
     description: The server must acknowledge a publication, and then serve its content.
+    violation: A published configuration is not acknowledged, or not served afterwards
     tier: core
     expected: the published content
     sources: [spec config-consistency-dump-visibility §4, &all "measured on 1.4.8, 2.5.1 and 3.0.3"]
 
   - id: config.visible-in-time
     description: The server should serve a publication within seconds.
+    violation: A published configuration is not served in time
     expected: the content {window} after the publication
     window: soon
     sources: [spec config-consistency-dump-visibility §4, "measured on 1.4.8, 2.5.1 and 3.0.3: about 0.1 s"]
 
   - id: config.not-found
     description: The server must tell a client that a configuration does not exist, in another way than it reports errors.
+    violation: Reading a configuration that does not exist does not give the not-found response
     tier: core
     expected: status 404 over v1, code 20004 over v2 and v3, error code 300 over gRPC
     sources: [the Java client deletes its snapshot only after these responses, *all]
 
   - id: config.replaced
     description: The server must serve the last of several publications that follow each other without a pause.
+    violation: After several quick publications, a configuration does not have the last content
     tier: core
     expected: the last content
     sources: [spec config-spec §4, *all]
 
   - id: config.removed
     description: The server must stop serving a removed configuration, and serve it when it is published again.
+    violation: A removed configuration is still served, or is not served when published again
     tier: core
     expected: not found, and then the content
     sources: [*all]
 
   - id: config.removal-of-nothing
     description: The server should acknowledge the removal of a configuration that does not exist.
+    violation: Removing a configuration that does not exist is an error
     expected: success
     sources: [spec config-publish-query §2, *all]
 
   - id: config.identity
     description: The server must keep configurations apart that differ in namespace, group or data id.
+    violation: Configurations that differ in namespace, group or data id affect each other
     tier: core
     expected: each has its own content, and is removed alone
     variants: [namespace-http, namespace-grpc, group-http, group-grpc, data-id-http, data-id-grpc]
@@ -76,6 +83,7 @@ requirements:
 
   - id: config.across-apis
     description: The server must serve over each API what was written over another.
+    violation: A publication or removal of a configuration over one API is not visible over another
     tier: core
     expected: the same content and removal, in the default and in another namespace
     variants: [v1-to-v2, v2-to-v1, v1-to-v3, v3-to-v1, v1-to-grpc, grpc-to-v1, v2-to-grpc, grpc-to-v2, v3-to-grpc, grpc-to-v3]
@@ -83,6 +91,7 @@ requirements:
 
   - id: config.stored
     description: A server with a data directory must keep publications and removals when it restarts.
+    violation: A restart loses the publication or removal of a configuration
     tier: core
     expected: the last content, and not found for the removed configuration
     variants: [restart]
@@ -90,6 +99,7 @@ requirements:
 
   - id: config.sdk
     description: An application with nacos-sdk-go should publish, read and get changes, also one made while it was disconnected.
+    violation: An application with nacos-sdk-go cannot publish, read or follow a configuration in time
     tier: core
     expected: each content {window} after its publication
     window: eventually
@@ -99,23 +109,27 @@ requirements:
   - section: Content and names
     id: config.content-kept
     description: The server must not change the content of a configuration.
+    violation: A configuration is not served with exactly the content that was published
     tier: core
     expected: the same white space, line ends, markup, percent signs and characters beyond ASCII; an emoji may be refused, as on MySQL
     sources: [spec config-spec §4, *all]
 
   - id: config.md5
     description: The server should send the MD5 of the content with a configuration.
+    violation: A configuration is served with a wrong or missing MD5
     tier: core
     expected: the MD5 of the UTF-8 bytes in lower case; over v1 and v2 in the header Content-MD5
     sources: [spec config-spec §4, *all]
 
   - id: config.type
     description: The server should send the type with which a configuration was published.
+    violation: A configuration is not served with the type that it was published with
     expected: yaml; over v1 and v2 in the header Config-Type
     sources: [*all]
 
   - id: config.unknown-type
     description: The server should store an unknown type as text.
+    violation: A configuration published with an unknown type does not get the type text
     tier: strict
     lines:
       "1.4": {expected: text}
@@ -125,6 +139,7 @@ requirements:
 
   - id: config.content-type
     description: The server should serve a YAML configuration over v1 as plain text.
+    violation: A YAML configuration is not served as plain text over v1
     tier: strict
     expected: text/plain, which 2.5.1 and 3.0.3 also send for JSON and XML
     variants: [v1]
@@ -132,37 +147,44 @@ requirements:
 
   - id: config.large-content
     description: The server should store and serve a configuration of 1 MB.
+    violation: A configuration of 1 MB is rejected or not served intact
     expected: the published content
     variants: [v1, grpc]
     sources: [*all]
 
   - id: config.valid-names
     description: The server should accept a data id of 255 letters, digits and the characters "_-.:".
+    violation: A configuration with a valid data id of 255 characters is rejected or not served
     expected: the published content
     sources: [spec config-resource §4a, *all]
 
   - id: config.invalid-names
     description: The server must reject a data id or group with a slash and a space.
+    violation: A configuration with a slash and a space in its data id or group is accepted
     expected: an error
     sources: [spec config-resource §4a, *all]
 
   - id: config.blank-content
     description: The server should reject blank content, which clients cannot tell from none.
+    violation: A configuration with blank content is accepted
     expected: an error
     sources: [*all]
 
   - id: config.field-lengths
     description: The server should reject a description of more than 128 characters, and more than five tags.
+    violation: A configuration with too long a description or too many tags is accepted
     tier: strict
     expected: an error
     sources: [spec config-resource §4b, *all]
 
   - id: config.acknowledged-is-stored
     description: The server should not acknowledge a publication that does not fit into its storage.
+    violation: A publication too big for the storage is acknowledged, but its content is not served
     expected: an error, or the published content
     defects:
       - id: oversized-publication-lost
         versions: [..3.0.3]
+        only: [embedded-storage]
         simulatedIn: ["1.4", "2.0", "2.2", "2.5", "3.0"]
         effect: With embedded storage, a publication with an application name or data id that is too long is acknowledged and lost.
         checks: [http, grpc]
@@ -177,6 +199,7 @@ requirements:
   - section: Compare and set
     id: config.cas-replaces
     description: The server must accept a publication that names the MD5 of the current content.
+    violation: A publication with the current MD5 as casMd5 does not replace the content
     tier: core
     lines:
       "1.4": &no-cas {notApplicable: casMd5 is ignored}
@@ -194,6 +217,7 @@ requirements:
 
   - id: config.cas-conflict
     description: The server must keep the content if a publication names another MD5.
+    violation: A publication with an outdated casMd5 changes the configuration
     tier: core
     lines:
       "1.4": *no-cas
@@ -203,6 +227,7 @@ requirements:
 
   - id: config.cas-conflict-reported
     description: The server must reject a publication that names another MD5.
+    violation: A publication with an outdated casMd5 is reported as a success
     tier: core
     lines:
       "1.4": *no-cas
@@ -211,12 +236,14 @@ requirements:
     defects:
       - id: cas-conflict-acknowledged
         versions: [2.0..2.3.1]
+        only: [embedded-storage]
         effect: With embedded storage, a publication that loses a compare-and-set is acknowledged, although it has no effect.
         checks: [grpc]
     sources: [spec config-publish-query §1, *grpc]
 
   - id: config.cas-one-winner
     description: The server must acknowledge exactly one of several simultaneous publications that name the same MD5.
+    violation: Simultaneous publications with the same casMd5 do not have exactly one winner
     tier: core
     lines:
       "1.4": *no-cas
@@ -225,12 +252,14 @@ requirements:
     defects:
       - id: cas-losers-acknowledged
         versions: [2.0..2.3.1]
+        only: [embedded-storage]
         effect: With embedded storage, all writers of a compare-and-set believe that they have won.
         checks: [grpc]
     sources: [spec config-publish-query §1, *grpc]
 
   - id: config.cas-conflict-silent
     description: The server must not notify listeners of a publication that names another MD5.
+    violation: A listener is notified of a publication with an outdated casMd5, or misses a real change
     lines:
       "1.4": *no-cas
       "2.0": {expected: "no notification, and one {window} after a real change; casMd5 is ignored over HTTP", window: eventually, exceptChecks: [listener-v1]}
@@ -240,6 +269,7 @@ requirements:
 
   - id: config.cas-creates
     description: The server should create a configuration that does not exist, whatever MD5 the publication names.
+    violation: A publication with a casMd5 does not create a configuration that does not exist yet
     tier: strict
     lines:
       "1.4": *no-cas
@@ -249,6 +279,7 @@ requirements:
   - section: Listening
     id: config.outdated-listener
     description: The server must tell a listener at once which configurations differ from what it has.
+    violation: A listener is not told at once exactly which of its configurations are outdated
     tier: core
     expected: only the differing configuration, {window} after the request
     window: eventually
@@ -257,6 +288,7 @@ requirements:
 
   - id: config.notified
     description: The server must notify a listener when its configuration is created, changed or removed.
+    violation: A listener gets a wrong, late or no notification when its configuration changes
     tier: core
     expected: only this configuration, named as the listener did, {window} after the change; a read then has the new content
     window: eventually
@@ -266,6 +298,7 @@ requirements:
 
   - id: config.notified-in-time
     description: The server should notify a listener within seconds.
+    violation: A listener is not notified of a published configuration in time
     expected: a notification {window} after the publication
     window: soon
     variants: [v1, grpc]
@@ -273,6 +306,7 @@ requirements:
 
   - id: config.not-notified
     description: The server should not notify a listener of the same content, or of a change in another namespace.
+    violation: A listener is notified although its configuration is unchanged, or misses a real change
     expected: no notification, and one {window} after a real change
     window: eventually
     variants: [same-content-v1, same-content-grpc, other-namespace-v1, other-namespace-grpc]
@@ -286,6 +320,7 @@ requirements:
 
   - id: config.poll-held
     description: The server must hold a long poll while nothing changes, and end it before the client gives up.
+    violation: A long poll without changes ends too early, too late or with a non-empty response
     tier: core
     expected: an empty response {window} after a request with a timeout of 12 s
     window: "(9s, 17s]"
@@ -294,6 +329,7 @@ requirements:
 
   - id: config.poll-not-held
     description: The server should respond at once to a long poll with the header Long-Pulling-Timeout-No-Hangup.
+    violation: A long poll with Long-Pulling-Timeout-No-Hangup is held, or its response is not empty
     expected: an empty response {window} after the request
     window: "(0s, 8s]"
     variants: [v1]
@@ -301,12 +337,14 @@ requirements:
 
   - id: config.push-without-content
     description: A notification over gRPC should name the configuration without its content.
+    violation: A gRPC notification contains the content of the configuration, or does not name it
     expected: only namespace, group and data id
     variants: [grpc]
     sources: [spec config-listener-watch §2, spec runtime-push-reconnect §2b, *grpc]
 
   - id: config.push-repeated
     description: The server should repeat a notification that the client does not acknowledge.
+    violation: An unacknowledged notification of a configuration is not repeated on time
     expected: again {window} after the first
     window: eventually
     variants: [grpc]
@@ -314,12 +352,14 @@ requirements:
 
   - id: config.unlisten
     description: The server should not notify a client that has stopped listening.
+    violation: A client is notified of a configuration after it has stopped listening
     expected: no notification
     variants: [grpc]
     sources: [*grpc]
 
   - id: config.listener-restored
     description: The server must tell a client that listens again on a new connection what it has missed, and notify it from then on.
+    violation: A listener on a new connection is not told of a missed or later change in time
     tier: core
     expected: the configuration in the response, and a notification {window} after the next change
     window: eventually
@@ -328,12 +368,14 @@ requirements:
 
   - id: config.listeners-listed
     description: The server should list a listener for administrators until its connection ends.
+    violation: The list of listeners omits a connected listener, or keeps a disconnected one
     expected: its MD5, and then nothing
     variants: [grpc]
     sources: [spec config-listener-watch §2, *grpc]
 
   - id: config.fuzzy-watch
     description: A server with the ability fuzzyWatch must report the configurations that match a pattern, and then those that come and go.
+    violation: A fuzzy watch misses a matching configuration or its change, or reports another one
     lines:
       "2.0": {notApplicable: the ability does not exist}
       "3.0": {expected: "each match {window} after the request or change, and no other configuration", window: eventually}
@@ -349,11 +391,13 @@ requirements:
   - section: Gray releases
     id: config.beta
     description: The server should serve a beta release to the addresses that it names, and the formal content to others.
+    violation: A beta release is not served to exactly the addresses that it names
     expected: the beta content only for a listed address
     sources: [spec config-publish-query §3a, *all]
 
   - id: config.beta-stopped
     description: The server should serve the formal content again when a beta release is stopped.
+    violation: The formal content is not served again after a beta release is stopped
     expected: the formal content
     defects:
       - id: beta-stop-needs-old-table
@@ -365,24 +409,28 @@ requirements:
 
   - id: config.tag
     description: The server should serve the release for a tag only to clients that ask for the tag.
+    violation: The release for a tag is not served to exactly the clients that ask for the tag
     expected: the tagged content with the tag, the formal content without
     variants: [v1, grpc]
     sources: [spec config-publish-query §3a, *all]
 
   - id: config.unknown-tag
     description: The server should not serve the formal content to a client that asks for a tag without a release.
+    violation: A read with a tag that has no release does not report the configuration as not found
     expected: not found
     variants: [v1, grpc]
     sources: [spec config-publish-query §3a, *all]
 
   - id: config.beta-before-tag
     description: The server should prefer a beta release to the release for a tag.
+    violation: A beta release does not take precedence over the release for a tag
     expected: the beta content
     variants: [v1, grpc]
     sources: [spec config-gray-release §3, *all]
 
   - id: config.tag-removed
     description: The server should remove the release for a tag, and keep the formal content.
+    violation: The release for a tag cannot be removed, or its removal affects the formal content
     expected: not found with the tag, the formal content without
     variants: [v1, grpc]
     defects:
@@ -401,18 +449,21 @@ requirements:
   - section: History, search and transfer
     id: config.history
     description: The server must record who created, changed and removed a configuration, and when.
+    violation: The history of a configuration has missing, incomplete or wrong rows
     expected: three rows, the newest first, and none in another namespace
     variants: [http]
     sources: [spec config-persistence-history §5, *all]
 
   - id: config.history-content
     description: The row of the history for a change should have the content before it, to which the console rolls back.
+    violation: The history row of a change lacks the former content of the configuration
     expected: the former content
     variants: [http]
     sources: [spec config-persistence-history §5, *all]
 
   - id: config.history-type
     description: The row of the history for a change should have the type before it, so that a rollback keeps the type.
+    violation: The history row of a change lacks the former type of the configuration
     expected: the former type in extInfo
     variants: [http]
     defects:
@@ -424,12 +475,14 @@ requirements:
 
   - id: config.details
     description: The server should show administrators the type, description, tags and application of a configuration.
+    violation: The details of a configuration differ from what was published
     expected: as published
     variants: &management [v1, v3]
     sources: [*all]
 
   - id: config.id-is-text
     description: The server should send the id of a configuration as a text, because JavaScript rounds large numbers.
+    violation: The id of a configuration is not sent as a string of digits
     tier: strict
     expected: digits in quotes
     variants: *management
@@ -437,18 +490,21 @@ requirements:
 
   - id: config.search
     description: The server should find configurations by data id and by a pattern, within one namespace.
+    violation: A configuration search by data id or pattern returns the wrong matches or count
     expected: exactly the matches, and their number
     variants: *management
     sources: [*all]
 
   - id: config.search-pages
     description: The pages of a search should together have each match once.
+    violation: The pages of a configuration search omit or repeat matches, or have the wrong count
     expected: three matches on two pages, and their number
     variants: *management
     sources: [*all]
 
   - id: config.search-tags
     description: The server should find a configuration only by the tags that it has.
+    violation: A configuration search by tag returns the wrong matches or count
     expected: one match for its tag, none for another
     variants: *management
     defects:
@@ -461,12 +517,14 @@ requirements:
 
   - id: config.removed-by-id
     description: The server should remove a configuration by its id, and no other.
+    violation: Removing a configuration by its id leaves it in place, or removes another
     expected: not found, and the content of the other
     variants: *management
     sources: [*all]
 
   - id: config.id-within-namespace
     description: The server should not remove a configuration by its id if the request names another namespace.
+    violation: A request for one namespace can remove a configuration of another by its id
     expected: the configuration stays
     variants: *management
     defects:
@@ -478,12 +536,14 @@ requirements:
 
   - id: config.cloned
     description: The server should copy a configuration to another data id.
+    violation: Cloning a configuration does not produce a copy with the same content
     expected: the same content
     variants: *management
     sources: [*all]
 
   - id: config.imported
     description: The server should restore a removed configuration from the archive that it has exported.
+    violation: Importing an exported archive does not restore a removed configuration
     lines:
       "1.4": &no-metadata {notApplicable: the export with metadata does not exist}
       1.4.2: {expected: "the same content"}
@@ -494,6 +554,7 @@ requirements:
 
   - id: config.transfer-keeps-details
     description: A cloned or imported configuration should keep its type and description.
+    violation: A cloned or imported configuration loses its type or description
     lines:
       "1.4": *no-metadata
       1.4.2: {expected: as published}
@@ -504,6 +565,7 @@ requirements:
 
   - id: config.export-keeps-tags
     description: A configuration that is exported and imported again should keep its tags.
+    violation: A configuration loses its tags when it is exported and imported again
     lines:
       "1.4": *no-metadata
       1.4.2: {expected: as published}
@@ -519,6 +581,7 @@ requirements:
 
   - id: config.import-policy
     description: An import should replace an existing configuration only with the policy OVERWRITE.
+    violation: An import replaces a configuration despite SKIP or ABORT, or keeps it despite OVERWRITE
     lines:
       "1.4": *no-metadata
       1.4.2: {expected: "unchanged after SKIP and ABORT, replaced after OVERWRITE"}
@@ -529,6 +592,7 @@ requirements:
 
   - id: config.import-conflict-reported
     description: An import should not count a configuration that it has left unchanged as a success.
+    violation: An import that leaves a configuration unchanged does not report zero successes
     lines:
       "1.4": *no-metadata
       1.4.2: {expected: "succCount 0"}
@@ -538,6 +602,7 @@ requirements:
     defects:
       - id: skipped-import-counted
         versions: ["2.5"]
+        only: [embedded-storage]
         effect: With embedded storage, an import with SKIP or ABORT reports success for configurations that it did not replace.
         checks: [v1]
     sources: [*all]
@@ -545,11 +610,13 @@ requirements:
   - section: Capacity and storage
     id: config.capacity
     description: The server should show the limits of a namespace, and reject a request that names none.
+    violation: The capacity of a namespace lacks its limits, or a request without namespace is accepted
     expected: a positive quota and maxSize, by default 200 and 102400
     variants: *management
     defects:
       - id: capacity-fails-on-derby
         versions: [..2.5.0]
+        only: [embedded-storage]
         effect: With embedded storage, the capacity of a group or namespace can be neither read nor set.
         checks: [v1]
     sources: [spec config-capacity-ops §1, spec config-capacity-ops §5, *all]
@@ -562,6 +629,7 @@ requirements:
 
   - id: config.database-closed
     description: The server should not run SQL statements from requests unless its settings allow it.
+    violation: The server runs SQL statements from requests although its settings do not allow it
     lines:
       "1.4": {notApplicable: there is no such setting}
       2.4.0: {expected: an error}

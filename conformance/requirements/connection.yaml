@@ -9,6 +9,7 @@ requirements:
   - section: Setup
     id: naming.connection.rejected-set-up
     description: A setup request that is rejected must leave nothing behind.
+    violation: A rejected setup request leaves the connection set up, or breaks a later valid setup
     expected: after a request whose labels are null, errorCode 301; after a valid one on the same connection, success
     sources:
       - spec remote-connection §4
@@ -28,6 +29,7 @@ requirements:
 
   - id: naming.connection.unknown-properties
     description: The server must ignore properties of requests that it does not know, so that later clients can use it.
+    violation: A gRPC registration with an unknown property is rejected or has no effect
     expected: a registration with an unknown property succeeds
     tier: core
     sources:
@@ -36,6 +38,7 @@ requirements:
 
   - id: naming.connection.unknown-messages
     description: The server should ignore messages on the stream that it does not understand.
+    violation: Pushes stop after a client sends an unknown message on its stream
     expected: pushes still arrive
     sources:
       - nacos 2.5.1 core/remote/grpc/GrpcBiStreamRequestAcceptor.java:97
@@ -73,6 +76,7 @@ requirements:
 
   - id: naming.connection.client-data
     description: Administrators should see the version, the application and the address that a client has sent, until its connection closes.
+    violation: The details of a gRPC client are wrong, or still shown after its connection closes
     lines:
       "2.0": {notApplicable: this line cannot show a client}
       2.2.0: {expected: "version, appName and clientIp as sent; after the close status 404"}
@@ -82,6 +86,7 @@ requirements:
 
   - id: naming.connection.announced-abilities
     description: The server should announce its abilities when a connection is set up, because clients use only what it announces.
+    violation: The server does not announce all abilities of its release at connection setup
     lines:
       "2.0": {notApplicable: this line announces no abilities}
       "2.5": {expected: "persistent instances over gRPC", values: {abilities: supportPersistentInstanceByGrpc}}
@@ -104,6 +109,7 @@ requirements:
   - section: Clients that do not respond
     id: naming.connection.removed-client-notices
     description: A client that the server has removed must notice it, because only then does it reconnect.
+    violation: The stream of a removed gRPC client stays open, or its requests still succeed
     expected: the stream ends, and requests fail with errorCode 301 or because the connection is closed
     tier: core
     sources:
@@ -113,6 +119,7 @@ requirements:
 
   - id: naming.connection.acknowledgements-count
     description: The server must count responses to pushes as activity of a client.
+    violation: A gRPC client that acknowledges pushes is treated as idle
     expected: "no detection request in 29 s, and a push {window} after the last change"
     window: "(0s, 0.65s]"
     variants: [grpc]
@@ -170,6 +177,7 @@ requirements:
   - section: Reset
     id: naming.connection.reset-request
     description: A client should receive a reset request with the new address when an administrator asks it to reconnect.
+    violation: A client that an administrator asks to reconnect gets no reset request with the address
     expected: ConnectResetRequest with serverIp and serverPort
     sources:
       - spec remote-connection §8b

@@ -10,6 +10,7 @@ requirements:
   - section: Instances
     id: naming.details.list-format
     description: An instance list should have the properties of its release line.
+    violation: An instance list over v1 has other properties than in this release of Nacos
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `"dom":`', values: {status: "200", with: '"dom":'}}
@@ -19,6 +20,7 @@ requirements:
 
   - id: naming.details.null-beat
     description: A heartbeat whose JSON is null should count as a light heartbeat.
+    violation: A heartbeat whose JSON is null is not accepted as a light heartbeat
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `"code":10200`', values: {status: "200", with: '"code":10200'}}
@@ -27,6 +29,7 @@ requirements:
 
   - id: naming.details.invalid-interval
     description: The response to a heartbeat should have a fixed interval if that of the instance is not a number.
+    violation: An instance whose heartbeat interval is not a number is told the wrong interval
     assumes: [clientBeatInterval]
     tier: strict
     lines:
@@ -36,6 +39,7 @@ requirements:
 
   - id: naming.details.beat-without-metadata
     description: An instance that a full heartbeat registers without metadata should have empty metadata, in Nacos 1 null.
+    violation: An instance registered by a full heartbeat without metadata is listed with wrong metadata
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `"metadata":null,"port"`', values: {status: "200", with: '"metadata":null,"port"'}}
@@ -44,6 +48,7 @@ requirements:
 
   - id: naming.details.generated-id
     description: The id generator snowflake should count the instances of a service from 0.
+    violation: The id generator snowflake does not number the instances of a service from 0
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `"instanceId":"0"`', values: {status: "200", with: '"instanceId":"0"'}}
@@ -52,6 +57,7 @@ requirements:
 
   - id: naming.details.kept-id
     description: An instance that registers again should keep its id.
+    violation: An instance loses its id when it registers again
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `"instanceId":"0"`', values: {status: "200", with: '"instanceId":"0"'}}
@@ -60,6 +66,7 @@ requirements:
 
   - id: naming.details.application
     description: The instance list for administrators should contain the application of an instance.
+    violation: The instance list for administrators omits the application of an instance
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `"app":"tck-shop"`', values: {status: "200", with: '"app":"tck-shop"'}}
@@ -68,6 +75,7 @@ requirements:
 
   - id: naming.details.type-of-instance
     description: A persistent instance beside ephemeral ones should be listed as persistent.
+    violation: A persistent instance beside ephemeral ones is not listed as persistent
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `"ephemeral":false`', values: {status: "200", with: '"ephemeral":false'}}
@@ -76,6 +84,7 @@ requirements:
 
   - id: naming.details.health-of-clusters
     description: An address in several clusters may have the same health in all of them after the next change of its service.
+    violation: An address in several clusters does not get the same health in all, unlike in Nacos
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `"clusterName":"a"`, without `"healthy":false`', values: {status: "200", with: '"clusterName":"a"', without: '"healthy":false'}}
@@ -84,6 +93,7 @@ requirements:
 
   - id: naming.details.instance-of-unknown-cluster
     description: The error for an instance in an unknown cluster should have the same status and text as in Nacos.
+    violation: The error for reading an instance in an unknown cluster has the wrong status or text
     tier: strict
     lines:
       "1.4": {expected: 'status 500, with `no ips found for cluster nowhere`', values: {status: "500", with: 'no ips found for cluster nowhere'}}
@@ -93,6 +103,7 @@ requirements:
 
   - id: naming.details.instance-of-unknown-service
     description: The error for an instance of an unknown service should have the same status and text as in Nacos.
+    violation: The error for reading an instance of an unknown service has the wrong status or text
     tier: strict
     lines:
       "1.4": {expected: 'status 500, with `no service {group}@@{service}-unknown found!`', values: {status: "500", with: 'no service {group}@@{service}-unknown found!'}}
@@ -102,6 +113,7 @@ requirements:
 
   - id: naming.details.patch-of-unknown-instance
     description: The error for a partial update of an unknown instance should have the same status and text as in Nacos.
+    violation: The error for a partial update of an unknown instance has the wrong status or text
     tier: strict
     lines:
       "1.4": {expected: 'status 400, with `instance not found`', values: {status: "400", with: 'instance not found'}}
@@ -111,6 +123,7 @@ requirements:
 
   - id: naming.details.order-of-errors
     description: A registration with an invalid weight and invalid metadata should get the same one of both errors as in Nacos.
+    violation: A registration with both an invalid weight and invalid metadata gets the wrong error
     tier: strict
     lines:
       "1.4": {expected: 'status 500, with `metadata format incorrect`', values: {status: "500", with: 'metadata format incorrect'}}
@@ -120,6 +133,7 @@ requirements:
 
   - id: naming.details.null-in-metadata
     description: The server should accept an update with a metadata value that is null.
+    violation: An instance update with null as a metadata value is rejected
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `ok`', values: {status: "200", with: 'ok'}}
@@ -133,6 +147,7 @@ requirements:
 
   - id: naming.details.batch-without-instances
     description: A metadata update that names neither instances nor their type should change all instances, in Nacos 1 none.
+    violation: A metadata update that names neither instances nor their type reports the wrong instances
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `"updated":[]`', values: {status: "200", with: '"updated":[]'}}
@@ -141,6 +156,7 @@ requirements:
 
   - id: naming.details.invalid-cluster
     description: The error for a cluster name with an underscore should have the same status and text as in Nacos.
+    violation: The error for a cluster name with an underscore has the wrong status or text
     tier: strict
     lines:
       "1.4": {expected: 'status 400, with `cluster name can only have these characters`', values: {status: "400", with: 'cluster name can only have these characters'}}
@@ -152,6 +168,7 @@ requirements:
   - section: Services
     id: naming.details.unknown-service
     description: The error for reading an unknown service should have the same status and text as in Nacos.
+    violation: The v1 error for reading an unknown service differs from that of this Nacos release
     tier: strict
     lines:
       "1.4": {expected: 'status 500, with `service {group}@@{service}-unknown is not found!`', values: {status: "500", with: 'service {group}@@{service}-unknown is not found!'}}
@@ -162,6 +179,7 @@ requirements:
 
   - id: naming.details.invalid-service
     description: The error for a service name with a slash should have the same status and text as in Nacos.
+    violation: The error for a service name with a slash has the wrong status or text
     tier: strict
     lines:
       "1.4": {expected: 'status 400, with `dom name can only have these characters`', values: {status: "400", with: 'dom name can only have these characters'}}
@@ -170,6 +188,7 @@ requirements:
 
   - id: naming.details.cluster-of-unknown-service
     description: The error for changing a cluster of an unknown service should have the same status and text as in Nacos.
+    violation: The error for changing a cluster of an unknown service has the wrong status or text
     tier: strict
     lines:
       "1.4": {expected: 'status 500, with `service not found:{group}@@{service}-unknown`', values: {status: "500", with: 'service not found:{group}@@{service}-unknown'}}
@@ -180,6 +199,7 @@ requirements:
 
   - id: naming.details.empty-group
     description: The error for reading a service with an empty group should have the same status and text as in Nacos.
+    violation: The error for reading a service with an empty group has the wrong status or text
     tier: strict
     lines:
       "1.4": {expected: 'status 500, with `not found`', values: {status: "500", with: 'not found'}}
@@ -190,6 +210,7 @@ requirements:
 
   - id: naming.details.second-separator
     description: A grouped name with a second @@ should be read as in Nacos.
+    violation: A grouped service name with a second @@ is read differently than in Nacos
     assumes: [nacos.core.param.check.enabled]
     tier: strict
     lines:
@@ -200,6 +221,7 @@ requirements:
 
   - id: naming.details.selector-format
     description: A service without selector should have the selector of the type none.
+    violation: A service without selector does not show the selector of the type none as Nacos does
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `"selector":{"type":"none"}`', values: {status: "200", with: '"selector":{"type":"none"}'}}
@@ -208,6 +230,7 @@ requirements:
 
   - id: naming.details.grouped-names
     description: The names of the services of a namespace should contain their group, except in Nacos 1.
+    violation: The list of service names includes or omits the group contrary to this Nacos release
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `["{service}"]`', values: {status: "200", with: '["{service}"]'}}
@@ -216,6 +239,7 @@ requirements:
 
   - id: naming.details.names-of-unknown-namespace
     description: A namespace without services should have an empty list of names.
+    violation: A namespace without services does not give an empty list of service names
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `:[]`', values: {status: "200", with: ':[]'}}
@@ -228,6 +252,7 @@ requirements:
 
   - id: naming.details.subscriber-format
     description: A list of subscribers should contain their clusters, except in Nacos 1.
+    violation: A list of subscribers has other properties than in this release of Nacos
     tier: strict
     lines:
       "1.4": {notApplicable: the list needs a page number}
@@ -238,6 +263,7 @@ requirements:
 
   - id: naming.details.subscriber-identity
     description: A UDP port that subscribes two clusters one after the other should be one subscriber, in Nacos 1 two.
+    violation: A UDP port that subscribes to two clusters in turn gives the wrong subscriber count
     tier: strict
     lines:
       "1.4": {notApplicable: the list needs a page number}
@@ -248,6 +274,7 @@ requirements:
 
   - id: naming.details.subscribers-by-prefix
     description: A list of subscribers should not contain those of other namespaces.
+    violation: A list of subscribers counts subscribers of another namespace
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `"count":0`', values: {status: "200", with: '"count":0'}}
@@ -261,6 +288,7 @@ requirements:
   - section: Parameters, headers and error pages
     id: naming.details.missing-parameter
     description: The error for reading a service without a name should have the same status and text as in Nacos.
+    violation: The error for reading a service without a name has the wrong status or text
     tier: strict
     lines:
       "1.4": {expected: 'status 500, with `Required String parameter ''serviceName'' is not present`', values: {status: "500", with: 'Required String parameter ''serviceName'' is not present'}}
@@ -272,6 +300,7 @@ requirements:
 
   - id: naming.details.parameter-dom
     description: The parameter dom should stand for serviceName only in Nacos 1.
+    violation: The parameter dom of an instance list is treated differently than in this Nacos release
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `"dom":"{service}"`', values: {status: "200", with: '"dom":"{service}"'}}
@@ -280,6 +309,7 @@ requirements:
 
   - id: naming.details.escaped-error
     description: The error for an unsupported method should be escaped for HTML.
+    violation: The error for an unsupported method is not escaped for HTML, or has the wrong status
     tier: strict
     lines:
       2.2.0: {notApplicable: errors are not escaped}
@@ -289,6 +319,7 @@ requirements:
 
   - id: naming.details.charset
     description: The content type of an instance list should have a charset only in the releases with Spring Boot 2.1.
+    violation: The content type of an instance list, or its charset, differs from that of Nacos
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `Content-Type: application/json;charset=UTF-8`', values: {status: "200", with: 'Content-Type: application/json;charset=UTF-8'}}
@@ -299,6 +330,7 @@ requirements:
 
   - id: naming.details.vary
     description: Responses should say that they depend on the header Origin, even if the request has none.
+    violation: 'An HTTP response lacks the header Vary: Origin'
     tier: strict
     lines:
       "1.4": {notApplicable: 'they do not'}
@@ -310,6 +342,7 @@ requirements:
 
   - id: naming.details.invalid-accept
     description: The server may reject a request with an invalid header Accept.
+    violation: A request with an invalid header Accept gets another status than in Nacos
     tier: strict
     lines:
       "1.4": {expected: 'status 406', values: {status: "406"}}
@@ -320,6 +353,7 @@ requirements:
 
   - id: naming.details.unacceptable-error
     description: A client that accepts neither JSON nor HTML should get the same error for an unknown path as in Nacos.
+    violation: A client that accepts neither JSON nor HTML gets the wrong error for an unknown path
     tier: strict
     lines:
       "1.4": {expected: 'status 500, with `Could not find acceptable representation`', values: {status: "500", with: 'Could not find acceptable representation'}}
@@ -331,6 +365,7 @@ requirements:
   - section: Operators
     id: naming.details.metrics-format
     description: The metrics should count the services that the node is responsible for only up to Nacos 2.0.
+    violation: The metrics have other properties for services than in this release of Nacos
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `"responsibleServiceCount":`', values: {status: "200", with: '"responsibleServiceCount":'}}
@@ -339,6 +374,7 @@ requirements:
 
   - id: naming.details.push-state
     description: The details of pushes should contain their latency, in Nacos 1 the pushes that are not acknowledged.
+    violation: The details of pushes have other properties than in this release of Nacos
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `"data":[`', values: {status: "200", with: '"data":['}}
@@ -347,6 +383,7 @@ requirements:
 
   - id: naming.details.server-health
     description: The health of the server should have the same text as in Nacos.
+    violation: The health report of the server has another text than in Nacos
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `healthy! total services: raft`', values: {status: "200", with: 'healthy! total services: raft'}}
@@ -355,6 +392,7 @@ requirements:
 
   - id: naming.details.checkers
     description: The server should list the types of health checks with their default settings.
+    violation: The types of health checks are not listed with their default settings
     tier: strict
     lines:
       "1.4": {notApplicable: 'there is no such list'}
@@ -363,6 +401,7 @@ requirements:
 
   - id: naming.details.version-switches
     description: The switches should contain the oldest clients that get pushes over UDP.
+    violation: The switches omit the oldest client versions that get pushes over UDP
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `"pushGoVersion":`', values: {status: "200", with: '"pushGoVersion":'}}
@@ -370,6 +409,7 @@ requirements:
 
   - id: naming.details.double-write-switch
     description: The switches should say whether changes are also written for Nacos 1.
+    violation: The switches omit doubleWriteEnabled
     tier: strict
     lines:
       "1.4": {notApplicable: 'there is no such switch'}
@@ -379,6 +419,7 @@ requirements:
 
   - id: naming.details.server-list
     description: The list of servers should contain their abilities, except in Nacos 1.
+    violation: The list of servers has other properties than in this release of Nacos
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `"servers":`, without `"abilities":`', values: {status: "200", with: '"servers":', without: '"abilities":'}}
@@ -388,6 +429,7 @@ requirements:
 
   - id: naming.details.distro-status
     description: The server should report the status of Distro.
+    violation: The server does not report the status of Distro
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `"status":`', values: {status: "200", with: '"status":'}}
@@ -396,6 +438,7 @@ requirements:
 
   - id: naming.details.upgrade-metrics
     description: The server should report the progress of an upgrade from Nacos 1.
+    violation: The server does not report the progress of an upgrade from Nacos 1
     tier: strict
     lines:
       "1.4": {notApplicable: 'there is no such operation'}
@@ -405,6 +448,7 @@ requirements:
 
   - id: naming.details.oldest-list
     description: The server should list instances at the path of the oldest clients.
+    violation: Instances are not listed at /v1/ns/api/srvIPXT, the path of the oldest clients
     tier: strict
     lines:
       "1.4": {expected: 'status 200, with `"hosts":`', values: {status: "200", with: '"hosts":'}}
@@ -413,6 +457,7 @@ requirements:
 
   - id: naming.details.probe-switch
     description: The server should reject too short intervals in the switch tcpHealthParams.
+    violation: Too short intervals in the switch tcpHealthParams are not rejected as in Nacos
     tier: strict
     lines:
       "1.4": {notApplicable: 'the switch cannot be set'}
@@ -421,6 +466,7 @@ requirements:
 
   - id: naming.details.batch-switch
     description: The server should reject too short intervals in a change of all switches.
+    violation: Too short health check intervals in a change of all switches are not rejected as in Nacos
     tier: strict
     lines:
       "1.4": {expected: 'status 400, with `min check time for http or tcp is too small`', values: {status: "400", with: 'min check time for http or tcp is too small'}}
@@ -429,6 +475,7 @@ requirements:
 
   - id: naming.details.csharp-switch
     description: The switch pushVersion should accept clients in C#.
+    violation: The switch pushVersion rejects a version for C# clients
     tier: strict
     lines:
       "1.4": {notApplicable: 'it does not know them'}
@@ -438,6 +485,7 @@ requirements:
   - section: gRPC
     id: naming.details.query-format
     description: The response to a query should have the properties of its release line.
+    violation: The response to a gRPC service query has other properties than in this Nacos release
     tier: strict
     lines:
       "2.0": {expected: 'with `"allIPs":false`', values: {with: '"allIPs":false'}}
@@ -447,6 +495,7 @@ requirements:
 
   - id: naming.details.unparsable-request
     description: The error for a request that is not JSON should have the same text as in Nacos.
+    violation: The error for a gRPC request that is not JSON has the wrong text
     tier: strict
     lines:
       "2.0": {expected: 'with `Nacos deserialize for class`', values: {with: 'Nacos deserialize for class'}}
@@ -456,6 +505,7 @@ requirements:
 
   - id: naming.details.long-request
     description: The server should accept a request of 64 KiB. Nacos accepts 10 MiB.
+    violation: A gRPC request of 64 KiB is rejected
     tier: strict
     lines:
       "2.0": {expected: 'with `"resultCode":200`', values: {with: '"resultCode":200'}}
@@ -464,6 +514,7 @@ requirements:
 
   - id: naming.details.missing-instance
     description: The error for a registration without instance should have the same text as in Nacos.
+    violation: The error for a gRPC registration without an instance has the wrong text
     tier: strict
     lines:
       "2.0": {notApplicable: 'it causes an internal error'}
@@ -473,6 +524,7 @@ requirements:
 
   - id: naming.details.null-headers
     description: The server should accept a request whose headers are null.
+    violation: A gRPC request whose headers are null is rejected
     tier: strict
     lines:
       "2.0": {expected: 'with `"resultCode":200`', values: {with: '"resultCode":200'}}
@@ -486,6 +538,7 @@ requirements:
 
   - id: naming.details.reset-format
     description: A request to reconnect to a certain server should contain the id of the connection, except in Nacos 2.0.
+    violation: A reset request to a client has other properties than in this release of Nacos
     tier: strict
     lines:
       "2.0": {expected: 'with `"serverIp":`, without `"connectionId":`', values: {with: '"serverIp":', without: '"connectionId":'}}
@@ -495,6 +548,7 @@ requirements:
 
   - id: naming.details.reset-wait
     description: The server should wait 3 s for a client that it has asked to reconnect.
+    violation: The server waits too briefly or too long for a client that it has asked to reconnect
     tier: strict
     lines:
       "2.0": {expected: "the administrator gets a response {window} after the request", window: "(2.9s, 3.5s]"}
@@ -503,6 +557,7 @@ requirements:
 
   - id: naming.details.watch-batches
     description: The server should send the services that match a pattern in batches of 10.
+    violation: The services that match a fuzzy watch are not sent in time in batches of 10
     tier: strict
     lines:
       "2.0": {notApplicable: 'patterns cannot be watched'}
@@ -513,6 +568,7 @@ requirements:
   - section: Pushes over UDP
     id: naming.details.major-version
     description: A client whose version has only a major number should get pushes, except up to Nacos 2.0.
+    violation: A client with only a major version gets or misses UDP pushes, unlike in this Nacos release
     tier: strict
     lines:
       "1.4": {expected: no push, values: {pushes: "0"}}
@@ -522,6 +578,7 @@ requirements:
 
   - id: naming.details.snapshot-version
     description: A client whose version is the oldest for pushes, with a fourth part, should get pushes before Nacos 3.
+    violation: A client with a four-part version gets or misses UDP pushes, unlike in this Nacos release
     tier: strict
     lines:
       "1.4": {expected: a push, values: {pushes: "1"}}
@@ -531,6 +588,7 @@ requirements:
 
   - id: naming.details.unknown-deregistration
     description: The deregistration of an unknown instance should cause a push only in Nacos 1.
+    violation: Deregistering an unknown instance causes the wrong number of UDP pushes
     tier: strict
     lines:
       "1.4": {expected: a push, values: {pushes: "1"}}
@@ -540,6 +598,7 @@ requirements:
 
   - id: naming.details.first-success
     description: The first successful checks of a healthy instance should cause a push only in Nacos 1.
+    violation: The first health checks of a healthy instance cause the wrong number of UDP pushes
     assumes: [checkTimes]
     tier: strict
     lines:
@@ -551,6 +610,7 @@ requirements:
   - section: Health checks
     id: naming.details.check-encoding
     description: Health checks over HTTP should accept gzip only in Nacos 1.
+    violation: HTTP health checks send other Accept-Encoding or User-Agent headers than in Nacos
     assumes: [tcpHealthParams]
     tier: strict
     lines:
@@ -561,6 +621,7 @@ requirements:
 
   - id: naming.details.check-connection
     description: Health checks over HTTP should ask to keep their connection.
+    violation: HTTP health checks do not send the keep-alive header that Nacos sends
     assumes: [tcpHealthParams]
     tier: strict
     lines:
@@ -571,6 +632,7 @@ requirements:
 
   - id: naming.details.check-without-content
     description: An instance that answers with status 205 should become unhealthy after three checks, since Nacos 3 after one.
+    violation: An instance that answers health checks with status 205 does not become unhealthy on time
     assumes: [checkTimes, tcpHealthParams, httpHealthParams]
     tier: strict
     lines:
@@ -581,6 +643,7 @@ requirements:
 
   - id: naming.details.check-repeated
     description: A health check that gets status 429 should be repeated since Nacos 3.
+    violation: An instance that answers every second health check with status 429 has the wrong health
     assumes: [checkTimes, tcpHealthParams, httpHealthParams]
     tier: strict
     lines:
@@ -591,6 +654,7 @@ requirements:
 
   - id: naming.details.counted-checks
     description: An instance that registers again as unhealthy should need three new successful checks.
+    violation: An instance registered again as unhealthy recovers too early, too late or never
     tier: strict
     lines:
       "1.4": {notApplicable: 'earlier checks count'}

@@ -12,6 +12,7 @@ requirements:
   - section: Instances
     id: naming.discovery.clusters-selected
     description: An instance list for some clusters must contain the instances of exactly these clusters.
+    violation: An instance list for some clusters does not contain exactly their instances
     tier: core
     expected: the instances of one cluster, those of two, and none for an unknown cluster
     variants: [http, grpc]
@@ -22,6 +23,7 @@ requirements:
 
   - id: naming.discovery.healthy-only
     description: An instance list with healthyOnly=true must contain only healthy instances.
+    violation: An instance list with healthyOnly=true does not contain exactly the healthy instances
     tier: core
     expected: no unhealthy instance; over v3 only the list for administrators has the filter
     variants: [http, grpc]
@@ -32,6 +34,7 @@ requirements:
 
   - id: naming.discovery.label-selector
     description: A service with a selector of labels should list all instances if the server does not know the labels of the client.
+    violation: A label selector hides instances from a client whose labels are unknown
     expected: all instances on a server without the plugin that has the labels
     sources:
       - nacos 2.5.1 naming/selector/LabelSelector.java:62
@@ -39,6 +42,7 @@ requirements:
 
   - id: naming.discovery.instance-data
     description: An instance list must contain the weight, health, state, type, cluster, service and metadata of each instance.
+    violation: An instance list has wrong or missing data of an instance, such as weight or metadata
     tier: core
     lines:
       "1.4": {expected: "as registered, with weight 0 as a number; only Java clients get the name of the service with its group", values: {name: service}}
@@ -51,6 +55,7 @@ requirements:
 
   - id: naming.discovery.own-instance-id
     description: An instance that registers over gRPC with an id should be listed with this id.
+    violation: An instance that registers over gRPC with its own id is not listed with that id
     lines:
       "2.0": {notTested: not verified against a real server of this line yet}
       2.2.0: {expected: instanceId as registered}
@@ -61,6 +66,7 @@ requirements:
 
   - id: naming.discovery.text-weight-refused
     description: The server should reject a registration over HTTP whose weight is text, and register nothing.
+    violation: An HTTP registration whose weight is text is accepted, or registers the instance
     expected: status 400 over v1, status 500 over v2 and v3
     sources:
       - nacos 2.5.1 naming/pojo/instance/HttpRequestInstanceBuilder.java:105
@@ -68,6 +74,7 @@ requirements:
 
   - id: naming.discovery.nan-weight
     description: A registration with the weight NaN should not lead to lists with a weight that is not a number.
+    violation: A registration with the weight NaN leads to lists with a weight that is not a number
     lines:
       "1.4": {expected: "the instance is rejected, or listed with a number"}
       "3.0": {notTested: "it is only known that 3.1.0 lists the weight 1"}
@@ -82,6 +89,7 @@ requirements:
 
   - id: naming.discovery.any-weight-over-grpc
     description: The server may accept weights above 10000 over gRPC.
+    violation: An instance registered over gRPC does not keep a weight above 10000, unlike in Nacos
     expected: a weight of 20000 is listed
     variants: [grpc]
     sources:
@@ -90,6 +98,7 @@ requirements:
 
   - id: naming.discovery.list-time
     description: An instance list must contain its time in milliseconds, because clients ignore older lists, and the cache duration.
+    violation: An instance list has a wrong or missing lastRefTime or cacheMillis
     tier: core
     expected: lastRefTime in milliseconds and a positive cacheMillis
     variants: [legacy, grpc]
@@ -119,6 +128,7 @@ requirements:
 
   - id: naming.discovery.disabled-for-administrators
     description: The instance list for administrators should contain disabled and unhealthy instances with their state.
+    violation: Administrators do not see a disabled or unhealthy instance with its state
     expected: every instance of the cluster, and the disabled one when it is read by its address
     variants: [v1, v3]
     sources:
@@ -128,6 +138,7 @@ requirements:
   - section: Services
     id: naming.discovery.service-count
     description: Every page of a service list must contain the number of all services, because readers stop when they have so many.
+    violation: A page of a service list has the wrong total number of services
     tier: core
     expected: the number of all services, on pages after the last one too
     variants: [http, grpc]
@@ -145,6 +156,7 @@ requirements:
 
   - id: naming.discovery.service-pages
     description: The pages of a service list must contain every service once.
+    violation: The pages of a service list omit or repeat services
     tier: core
     expected: three services on pages of two, one and none
     variants: [http, grpc]
@@ -175,6 +187,7 @@ requirements:
 
   - id: naming.discovery.service-selector
     description: A service list over gRPC should omit the services that its selector excludes.
+    violation: A service list over gRPC contains services that its selector excludes
     expected: no service for a selector that matches none
     variants: [grpc]
     defects:
@@ -189,6 +202,7 @@ requirements:
 
   - id: naming.discovery.service-summary
     description: The service list for administrators should contain the numbers of clusters, instances and healthy instances of each service.
+    violation: The service list for administrators has wrong counts of clusters or instances
     expected: clusterCount, ipCount with disabled instances, and healthyInstanceCount
     variants: [v1, v3]
     sources:
@@ -198,6 +212,7 @@ requirements:
   - section: Subscriptions
     id: naming.discovery.subscription-clusters
     description: The response to a subscription of some clusters must contain the instances of exactly these clusters.
+    violation: The response to a subscription does not contain exactly the instances of its clusters
     tier: core
     expected: the instances of the cluster
     variants: [grpc]
@@ -207,6 +222,7 @@ requirements:
 
   - id: naming.discovery.pushed-clusters
     description: Pushes must contain only the instances of the subscribed clusters.
+    violation: A gRPC push is late or missing, or does not match the subscribed clusters
     tier: core
     expected: "the instances of the cluster {window} after a registration in it"
     window: visible
@@ -223,6 +239,7 @@ requirements:
 
   - id: naming.discovery.enabled-state-pushed
     description: Subscribers must be notified when an instance is disabled or enabled again.
+    violation: Subscribers are not notified in time when an instance is disabled or enabled
     tier: core
     expected: "a push without the instance, and later one with it, each {window} after the request"
     window: visible
@@ -233,6 +250,7 @@ requirements:
 
   - id: naming.discovery.subscribers-listed
     description: The server should list the subscribers of a service for administrators until their subscriptions end.
+    violation: The list of subscribers omits a subscriber, or keeps one whose subscription has ended
     expected: both subscribers, then one; clients with the same address and version are listed as one
     variants: [grpc]
     sources:
@@ -251,6 +269,7 @@ requirements:
 
   - id: naming.discovery.subscriber-pages
     description: Every page of a list of subscribers should contain the number of all subscribers.
+    violation: A page of a list of subscribers has the wrong entries or the wrong total
     expected: one subscriber on the second page of two, and the number 2
     variants: [grpc]
     sources:
@@ -260,6 +279,7 @@ requirements:
   - section: Patterns of services
     id: naming.discovery.watched-services
     description: The server must send a client the services that match a pattern, and later each one that is added or removed.
+    violation: A fuzzy watch does not report an existing, added or removed service in time
     variants: [grpc]
     lines:
       "2.0": {notApplicable: the server has no such requests}
@@ -270,6 +290,7 @@ requirements:
 
   - id: naming.discovery.watch-finished
     description: The server must tell a client when it has sent all existing services of a pattern, because the client waits for that.
+    violation: A fuzzy watch does not report in time that all existing services have been sent
     tier: core
     lines:
       "2.0": {notApplicable: "the server has no such requests"}

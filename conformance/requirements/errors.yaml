@@ -9,6 +9,7 @@ requirements:
   - section: Parameters
     id: naming.errors.missing-parameter
     description: The server must reject a request without a required parameter, and change nothing.
+    violation: A request without a required parameter is accepted, or changes something
     expected: an error
     tier: core
     sources:
@@ -19,6 +20,7 @@ requirements:
 
   - id: naming.errors.missing-parameter-text
     description: The error for a missing parameter should name it.
+    violation: The error for a missing parameter does not name the parameter
     expected: "the name in quotation marks: 'serviceName'"
     tier: strict
     sources:
@@ -27,6 +29,7 @@ requirements:
 
   - id: naming.errors.characters
     description: The server must reject a request with invalid characters in a name or address, and change nothing.
+    violation: A request with invalid characters in a name or address is accepted, or changes something
     assumes: [nacos.core.param.check.enabled]
     lines:
       "1.4": {notApplicable: "only the name and group of a new service are checked"}
@@ -50,6 +53,7 @@ requirements:
 
   - id: naming.errors.characters-text
     description: The error for invalid characters should have the same text as in Nacos.
+    violation: The error for a request with invalid characters has the wrong text
     assumes: [nacos.core.param.check.enabled]
     lines:
       "1.4": {notApplicable: "only the name and group of a new service are checked"}
@@ -62,6 +66,7 @@ requirements:
 
   - id: naming.errors.other-characters
     description: A service name may contain other characters than letters, digits and "-._:".
+    violation: A service name with a slash is accepted or rejected contrary to this release of Nacos
     lines:
       "1.4": {expected: a name with a slash is rejected, values: {names: some}}
       "2.0": {expected: a name with a slash is accepted, values: {names: any}}
@@ -72,6 +77,7 @@ requirements:
 
   - id: naming.errors.lengths
     description: The server should reject a request with a name, address or metadata that is too long, and change nothing.
+    violation: A request with an overlong name, address or metadata is accepted, or changes something
     assumes: [nacos.core.param.check.enabled]
     lines:
       "1.4": {notApplicable: lengths are not checked}
@@ -82,6 +88,7 @@ requirements:
 
   - id: naming.errors.lengths-text
     description: The error for a value that is too long should have the same text as in Nacos.
+    violation: The error for a request with an overlong value has the wrong text
     assumes: [nacos.core.param.check.enabled]
     lines:
       "1.4": {notApplicable: lengths are not checked}
@@ -93,6 +100,7 @@ requirements:
 
   - id: naming.errors.greatest-lengths
     description: The server should accept names and metadata of the greatest length.
+    violation: A service with names and metadata of the greatest valid length cannot be created
     expected: "a service whose namespace has 64 characters, its group 128, its name 512, and its metadata 1024"
     defects:
       - id: long-service-lost
@@ -106,6 +114,7 @@ requirements:
 
   - id: naming.errors.ports
     description: The server must reject a request whose port is not a number from 0 to 65535, and change nothing.
+    violation: A request with an invalid port is accepted, or changes something
     assumes: [nacos.core.param.check.enabled]
     lines:
       "1.4": {notApplicable: "only the form of the number is checked"}
@@ -117,6 +126,7 @@ requirements:
 
   - id: naming.errors.ports-text
     description: The error for an invalid port should have the same text as in Nacos.
+    violation: The error for a request with an invalid port has the wrong text
     assumes: [nacos.core.param.check.enabled]
     lines:
       "1.4": {notApplicable: "only the form of the number is checked"}
@@ -128,6 +138,7 @@ requirements:
 
   - id: naming.errors.metadata
     description: The server should reject a request whose metadata is neither a flat JSON object nor a list of key=value pairs, and change nothing.
+    violation: A request with malformed metadata is accepted, or changes something
     expected: an error
     sources:
       - nacos 2.5.1 naming/misc/UtilsAndCommons.java:158
@@ -135,6 +146,7 @@ requirements:
 
   - id: naming.errors.metadata-text
     description: The error for metadata of another format should have the same text as in Nacos.
+    violation: The error for a request with malformed metadata has the wrong text
     expected: "metadata format incorrect, and the metadata"
     tier: strict
     sources:
@@ -143,6 +155,7 @@ requirements:
 
   - id: naming.errors.numbers
     description: The server should reject a request with a text in place of a protection threshold or weight, and change nothing.
+    violation: A request with text as protection threshold or weight is accepted, or changes something
     expected: an error
     sources:
       - spec http-response-error §3a
@@ -151,6 +164,7 @@ requirements:
 
   - id: naming.errors.numbers-text
     description: The error for a text in place of a number should contain the text.
+    violation: The error for text in place of a number does not quote the text
     expected: the text
     tier: strict
     sources:
@@ -159,6 +173,7 @@ requirements:
 
   - id: naming.errors.blank-address
     description: The server must reject the registration of an instance with a blank address over v2 and v3.
+    violation: An instance with a blank address is accepted over v2 or v3
     expected: an error
     variants: [v2, v3]
     defects:
@@ -173,6 +188,7 @@ requirements:
 
   - id: naming.errors.enabled-words
     description: An instance that registers with enabled=1 should be disabled over v1, and enabled over v2 and v3. Other words than true and false are disabled or rejected.
+    violation: A registration with a value such as enabled=1 is treated differently than in Nacos
     expected: "over v1 only true, on, yes, y and t mean true; over v2 and v3 other words are rejected"
     sources:
       - nacos 2.5.1 common/utils/ConvertUtils.java:159
@@ -189,6 +205,7 @@ requirements:
   - section: Paths, methods and content types
     id: naming.errors.wrong-method
     description: The server should reject a request with a method that the path does not have.
+    violation: A request with a method that its path does not have gets the wrong status
     tier: strict
     lines:
       2.2.0: {expected: status 500, values: {status: "500"}}
@@ -199,6 +216,7 @@ requirements:
 
   - id: naming.errors.unknown-path
     description: The server should respond to a request for an unknown path with status 404.
+    violation: A request for an unknown path gets another status than 404
     expected: status 404
     variants: [v2, v3]
     sources:
@@ -222,6 +240,7 @@ requirements:
 
   - id: naming.errors.json-body
     description: The server should not read parameters from a JSON body.
+    violation: A request with its parameters in a JSON body is accepted, or creates a service
     expected: "an error, and no new service"
     sources:
       - measured on 1.4.8, 2.5.1 and 3.0.3
@@ -229,6 +248,7 @@ requirements:
   - section: What does not exist
     id: naming.errors.unknown-instance
     description: The server should respond with an error to a request for an instance that does not exist.
+    violation: A request for an instance that does not exist gets no error
     expected: an error
     sources:
       - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:210
@@ -236,6 +256,7 @@ requirements:
 
   - id: naming.errors.unknown-service-statuses
     description: The statuses of an unknown service may be an error or an empty list.
+    violation: The instance statuses of an unknown service get another response than in Nacos
     lines:
       "1.4": {expected: an error, values: {answer: error}}
       "2.0": {expected: an empty list, values: {answer: empty}}
@@ -246,6 +267,7 @@ requirements:
 
   - id: naming.errors.unknown-cluster
     description: The instance list for administrators should be an error for an unknown service and for a cluster without instances.
+    violation: The admin instance list of an unknown service or an empty cluster gives no error
     expected: an error
     variants: [v1, v3]
     sources:
@@ -254,6 +276,7 @@ requirements:
 
   - id: naming.errors.page-0
     description: A service list should treat page 0 as the first page over v1 and v2, and reject it over v3.
+    violation: Page 0 of a service list is not the first page (v1, v2), or not rejected as invalid (v3)
     expected: the first page, or code 20002
     sources:
       - nacos 2.5.1 naming/utils/ServiceUtil.java:53

@@ -9,6 +9,7 @@ requirements:
   - section: Persistent instances over gRPC
     id: naming.exclusivity.persistent-over-grpc
     description: The server must accept persistent instances over gRPC.
+    violation: A persistent instance sent over gRPC is rejected, or not listed as persistent
     tier: core
     lines:
       "2.0": {notApplicable: the server has no such request}
@@ -30,6 +31,7 @@ requirements:
 
   - id: naming.exclusivity.persistent-without-connection
     description: A persistent instance must stay registered when the connection closes over which it registered.
+    violation: A persistent instance disappears when the connection that registered it closes
     tier: core
     lines:
       "2.0": {notApplicable: the server has no such request}
@@ -40,6 +42,7 @@ requirements:
 
   - id: naming.exclusivity.persistent-deregistration
     description: A client must be able to deregister a persistent instance over any connection.
+    violation: A persistent instance cannot be deregistered over another connection
     lines:
       "2.0": {notApplicable: the server has no such request}
       "2.5": {expected: not listed any more}
@@ -49,6 +52,7 @@ requirements:
 
   - id: naming.exclusivity.repeated-deregistration
     description: Deregistering a persistent instance over gRPC must also succeed if it is not registered, because clients repeat requests.
+    violation: Deregistering an unregistered persistent instance over gRPC is an error
     tier: core
     lines:
       "2.0": {notApplicable: the server has no such request}
@@ -60,6 +64,7 @@ requirements:
 
   - id: naming.exclusivity.persistent-refused-over-grpc
     description: The server must reject a persistent instance over gRPC if the service is ephemeral.
+    violation: An ephemeral service accepts a persistent instance over gRPC, or is changed by it
     lines:
       "2.0": {notApplicable: the server has no such request}
       "2.5": {expected: "an error; the ephemeral instance is still listed"}
@@ -70,6 +75,7 @@ requirements:
 
   - id: naming.exclusivity.persistent-refused-over-grpc-text
     description: The error for a persistent instance of an ephemeral service over gRPC should have the same text as in Nacos.
+    violation: The gRPC error for a persistent instance of an ephemeral service has a wrong code or text
     tier: strict
     lines:
       "2.0": {notApplicable: the server has no such request}
@@ -82,6 +88,7 @@ requirements:
 
   - id: naming.exclusivity.batch-refused
     description: The server should reject a batch if the service is persistent.
+    violation: A persistent service accepts a batch registration, or is changed by it
     lines:
       "2.0": {notApplicable: this line has no batches}
       2.1.1: {expected: "an error, and only the persistent instance is listed"}
@@ -93,6 +100,7 @@ requirements:
   - section: The other type
     id: naming.exclusivity.persistent-only-as-such
     description: Deregistering a persistent instance as an ephemeral one must succeed and not remove it.
+    violation: Deregistering a persistent instance as an ephemeral one removes it, or is an error
     expected: success, and still listed
     variants: [http]
     sources:
@@ -101,6 +109,7 @@ requirements:
 
   - id: naming.exclusivity.deletion-frees-name
     description: After a service was deleted, the server must accept instances of the other type under its name.
+    violation: The name of a deleted service cannot be used for instances of the other type
     expected: accepted and listed
     variants: [http]
     sources:

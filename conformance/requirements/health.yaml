@@ -11,6 +11,7 @@ requirements:
   - section: TCP
     id: naming.health.checked-by-default
     description: Unless the settings of the cluster say otherwise, the server must check a persistent instance by connecting to its port.
+    violation: By default, the server does not connect to the port of a persistent instance in time
     assumes: [tcpHealthParams]
     tier: core
     expected: a connection {window} after the registration
@@ -23,6 +24,7 @@ requirements:
 
   - id: naming.health.open-port-healthy
     description: A persistent instance must stay healthy while its port accepts connections.
+    violation: A persistent instance does not stay healthy although its port accepts connections
     tier: core
     expected: healthy for 25 s
     variants: [open]
@@ -32,6 +34,7 @@ requirements:
 
   - id: naming.health.closed-port-unhealthy
     description: A persistent instance whose port refuses connections must become unhealthy.
+    violation: A persistent instance whose port is closed does not become unhealthy in time
     assumes: [tcpHealthParams]
     tier: core
     expected: unhealthy {window} after the registration
@@ -43,6 +46,7 @@ requirements:
 
   - id: naming.health.refusal-unhealthy
     description: One refused connection should make a persistent instance unhealthy.
+    violation: A persistent instance does not become unhealthy after one refused connection
     assumes: [tcpHealthParams]
     lines:
       "1.4": {expected: "unhealthy {window} after its port closed, because checks of healthy instances are 1 s apart", window: "(0s, 1.3s]"}
@@ -54,6 +58,7 @@ requirements:
 
   - id: naming.health.three-successes
     description: An unhealthy persistent instance must become healthy after three successful checks in a row.
+    violation: An unhealthy persistent instance recovers before its third successful check, late or never
     assumes: [checkTimes, tcpHealthParams]
     tier: core
     expected: "healthy after three connections, which takes {window}"
@@ -68,6 +73,7 @@ requirements:
 
   - id: naming.health.unhealthy-stays-registered
     description: A persistent instance must stay registered however long it is unhealthy.
+    violation: A persistent instance is removed while it is unhealthy
     tier: core
     expected: listed as unhealthy after 37 s
     variants: [closed]
@@ -77,6 +83,7 @@ requirements:
 
   - id: naming.health.change-pushed
     description: The server must push a changed health of a persistent instance to subscribers.
+    violation: Subscribers are not notified in time when a persistent instance becomes unhealthy
     assumes: [tcpHealthParams]
     tier: core
     expected: "pushed as unhealthy {window} after the registration"
@@ -87,6 +94,7 @@ requirements:
 
   - id: naming.health.recovery-pushed
     description: The server must notify subscribers when a persistent instance becomes healthy.
+    violation: Subscribers are not notified on time when a persistent instance becomes healthy
     assumes: [checkTimes, tcpHealthParams]
     tier: core
     expected: "a push {window} after it has registered as unhealthy"
@@ -97,6 +105,7 @@ requirements:
 
   - id: naming.health.change-keeps-data
     description: A persistent instance must keep its weight and metadata when its health changes.
+    violation: A persistent instance loses its weight or metadata when its health changes
     assumes: [tcpHealthParams]
     tier: core
     expected: as registered
@@ -106,6 +115,7 @@ requirements:
 
   - id: naming.health.ephemeral-not-checked
     description: The server must not connect to ephemeral instances.
+    violation: The server connects to an ephemeral instance to check its health
     expected: no connection in 10 s
     variants: [open]
     sources:
@@ -115,6 +125,7 @@ requirements:
 
   - id: naming.health.deregistered-not-checked
     description: The server should neither check nor list a persistent instance after its deregistration.
+    violation: A deregistered persistent instance is still checked or listed
     expected: no connection for 9 s
     variants: [open]
     sources:
@@ -138,6 +149,7 @@ requirements:
   - section: HTTP
     id: naming.health.http-request
     description: A health check over HTTP must request the path that the settings of the cluster name, with their headers.
+    violation: An HTTP health check is missing or late, or lacks the configured path or headers
     assumes: [tcpHealthParams]
     tier: core
     expected: a GET request {window} after the registration
@@ -150,6 +162,7 @@ requirements:
 
   - id: naming.health.http-success
     description: A persistent instance must stay healthy while it answers health checks with status 200.
+    violation: A persistent instance does not stay healthy although it answers checks with status 200
     tier: core
     expected: healthy for 23 s
     variants: [ok]
@@ -159,6 +172,7 @@ requirements:
 
   - id: naming.health.http-error
     description: One health check that is answered with status 404 should make a persistent instance unhealthy.
+    violation: A persistent instance does not become unhealthy after one check with status 404
     assumes: [tcpHealthParams]
     expected: unhealthy after one request, {window} after the registration
     window: first-check
@@ -169,6 +183,7 @@ requirements:
 
   - id: naming.health.http-three-failures
     description: Status 503 and missing answers should make a persistent instance unhealthy only after three health checks in a row.
+    violation: Status 503 or no answer makes a persistent instance unhealthy too early, too late or never
     assumes: [checkTimes, tcpHealthParams, httpHealthParams]
     lines:
       "1.4": {expected: "unhealthy after three requests, {window} after the registration", window: "(0s, 20.6s]"}
@@ -180,6 +195,7 @@ requirements:
 
   - id: naming.health.results-in-a-row
     description: Only equal results in a row should count towards a change of health.
+    violation: The health of a persistent instance changes while failed and successful checks alternate
     assumes: [checkTimes, tcpHealthParams, httpHealthParams]
     expected: no change while failures and successes alternate
     variants: [healthy, unhealthy]
@@ -188,6 +204,7 @@ requirements:
 
   - id: naming.health.http-expected-status
     description: The server may ignore the expected status in the settings of the cluster.
+    violation: An instance with the expected status 204 does not become unhealthy, unlike in Nacos
     assumes: [checkTimes, tcpHealthParams, httpHealthParams]
     expected: an instance that answers with the expected status 204 becomes unhealthy {window} after the registration
     window: "(0s, 20.6s]"
@@ -203,6 +220,7 @@ requirements:
 
   - id: naming.health.http-redirect
     description: The server may follow redirects in health checks.
+    violation: An instance that answers health checks with a redirect has the wrong health
     assumes: [tcpHealthParams]
     lines:
       "1.4": {expected: an instance that answers with a redirect becomes unhealthy, values: {state: unhealthy}}
@@ -215,6 +233,7 @@ requirements:
   - section: MySQL
     id: naming.health.mysql-port
     description: A health check with a MySQL command must connect to the port of the instance, whatever port the settings of the cluster name.
+    violation: A MySQL health check skips the port of the instance, or uses the check port of its cluster
     assumes: [tcpHealthParams]
     expected: a connection to the instance {window} after the registration, and none to the other port
     window: first-check
@@ -226,6 +245,7 @@ requirements:
 
   - id: naming.health.mysql-failure
     description: A persistent instance that is no database should become unhealthy if it is checked with a MySQL command.
+    violation: An instance that is no database does not become unhealthy in time under a MySQL check
     assumes: [tcpHealthParams, mysqlHealthParams]
     expected: unhealthy {window} after the registration
     window: "(0s, 8.9s]"
@@ -244,6 +264,7 @@ requirements:
   - section: Settings
     id: naming.health.check-port
     description: If the settings of a cluster name a port, the server must connect to that port instead of the port of each instance.
+    violation: Health checks skip the check port of the cluster, or use the port of the instance
     assumes: [tcpHealthParams]
     expected: a connection {window} after the registration, and none to the port of the instance
     window: first-check
@@ -255,6 +276,7 @@ requirements:
 
   - id: naming.health.settings-take-effect
     description: Changed settings of a cluster must apply to registered instances from the next health check.
+    violation: Changed health check settings of a cluster do not apply to its instances in time
     assumes: [tcpHealthParams]
     expected: unhealthy {window} after the settings name its own port, which is closed
     window: first-check
@@ -266,6 +288,7 @@ requirements:
 
   - id: naming.health.settings-of-one-cluster
     description: The settings of a cluster must not apply to other clusters of the service.
+    violation: The health check settings of one cluster affect another cluster of the service
     assumes: [tcpHealthParams]
     expected: "an instance with a closed port is unhealthy {window} after its registration"
     window: first-check
@@ -276,6 +299,7 @@ requirements:
 
   - id: naming.health.none-not-checked
     description: With the checker NONE, the server must not connect to instances, and their health must stay as it is.
+    violation: An instance is checked, or its health changes, although its cluster has the checker NONE
     assumes: [tcpHealthParams]
     expected: "still unhealthy after 9 s, although its port is open"
     variants: [instance]
@@ -286,6 +310,7 @@ requirements:
 
   - id: naming.health.registration-sets-health
     description: A persistent instance that is not checked should have the health of its last registration.
+    violation: An unchecked persistent instance does not have the health of its last registration
     lines:
       "1.4": {notApplicable: "it keeps its first health"}
       "2.0": {expected: "unhealthy, then healthy"}
@@ -295,6 +320,7 @@ requirements:
 
   - id: naming.health.settings-returned
     description: The data of a service should contain the settings of its clusters for health checks.
+    violation: The data of a service lacks the health check settings of its clusters
     expected: the path of the HTTP checker
     variants: [path]
     sources:
@@ -313,6 +339,7 @@ requirements:
   - section: Setting the health by request
     id: naming.health.set-only-if-unchecked
     description: The server must reject a request that sets the health of an instance if its cluster has another checker than NONE.
+    violation: A request to set the health of an instance is accepted although the server checks it
     expected: an error
     variants: [http]
     imprecise:
@@ -325,6 +352,7 @@ requirements:
 
   - id: naming.health.set-only-if-unchecked-text
     description: The error for setting the health of an instance that is checked should have the same text as in Nacos.
+    violation: The error for setting the health of a checked instance has the wrong status or text
     tier: strict
     lines:
       "1.4":
@@ -344,6 +372,7 @@ requirements:
 
   - id: naming.health.set-by-hand
     description: The server should accept a request that sets the health of an instance if its cluster has the checker NONE.
+    violation: The health of an instance cannot be set although its cluster has the checker NONE
     expected: unhealthy after the request
     variants: [http]
     defects:
@@ -369,6 +398,7 @@ requirements:
   - section: Switches
     id: naming.health.switched-off
     description: While health checks are switched off, the server must not connect to persistent instances, and their health must stay as it is.
+    violation: A persistent instance is checked, or its health changes, while checks are switched off
     expected: healthy for 9 s although the port is closed
     variants: [closed]
     sources:
@@ -377,6 +407,7 @@ requirements:
 
   - id: naming.health.switched-on
     description: When health checks are switched on again, the server should check all persistent instances again.
+    violation: Health checks of persistent instances do not resume in time when switched on again
     assumes: [tcpHealthParams]
     expected: the instance with the closed port is unhealthy {window} later
     window: first-check
@@ -386,6 +417,7 @@ requirements:
 
   - id: naming.health.number-of-results
     description: The switch healthCheckTimes should set how many equal results in a row change the health of a persistent instance.
+    violation: The switch healthCheckTimes does not set how many checks change the health of an instance
     assumes: [tcpHealthParams]
     expected: with 1, healthy after the first successful check, {window} after checks are switched on
     window: first-check
@@ -405,6 +437,7 @@ requirements:
 
   - id: naming.health.restart-keeps-health
     description: After a restart, persistent instances must have the health that they had before until they are checked with the settings of their cluster.
+    violation: A restart of the server changes the health of a persistent instance
     expected: as before the restart
     variants: [restart]
     defects:

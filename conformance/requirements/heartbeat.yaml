@@ -19,6 +19,7 @@ requirements:
   - section: Missing heartbeats
     id: naming.heartbeat.unhealthy-after-timeout
     description: An instance must become unhealthy when the server has received no heartbeat for longer than its heartbeat timeout (15 s by default).
+    violation: An instance without heartbeats does not become unhealthy on time
     tier: core
     expected: unhealthy {window} after the last heartbeat
     window: unhealthy
@@ -33,6 +34,7 @@ requirements:
 
   - id: naming.heartbeat.health-in-statuses
     description: The instance statuses of a service should show the same health as the instance list.
+    violation: The instance statuses do not show an instance without heartbeats as unhealthy on time
     expected: health changes from true to false {window} after the last heartbeat
     window: unhealthy
     sources:
@@ -42,6 +44,7 @@ requirements:
 
   - id: naming.heartbeat.health-in-detail
     description: The details of an instance should show the same health as the instance list.
+    violation: The details of an instance without heartbeats do not show it as unhealthy on time
     expected: healthy changes from true to false {window} after the last heartbeat
     window: unhealthy
     sources:
@@ -51,6 +54,7 @@ requirements:
 
   - id: naming.heartbeat.health-in-query
     description: A service query over gRPC must show the same health of instances registered over HTTP as the instance list.
+    violation: A gRPC query does not show an HTTP instance without heartbeats as unhealthy on time
     tier: core
     expected: healthy changes from true to false {window} after the last heartbeat
     window: unhealthy
@@ -62,6 +66,7 @@ requirements:
 
   - id: naming.heartbeat.healthy-until-timeout
     description: An instance must stay healthy until its heartbeat timeout has passed.
+    violation: An instance stops being listed as healthy before its heartbeat timeout has passed
     tier: core
     expected: healthy in every read {window} after the registration
     window: "(1.6s, 15s]"
@@ -72,6 +77,7 @@ requirements:
 
   - id: naming.heartbeat.listed-while-unhealthy
     description: An unhealthy instance must stay listed until its delete timeout has passed.
+    violation: An instance is not listed as unhealthy between its heartbeat timeout and delete timeout
     tier: core
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
@@ -83,6 +89,7 @@ requirements:
 
   - id: naming.heartbeat.unhealthy-listed-by-default
     description: An instance list over HTTP must include unhealthy instances unless the request has healthyOnly=true.
+    violation: An HTTP instance list omits unhealthy instances by default, or has them with healthyOnly
     tier: core
     expected: listed as unhealthy when the request has no healthyOnly
     sources:
@@ -92,6 +99,7 @@ requirements:
 
   - id: naming.heartbeat.healthy-only-ignored
     description: The server may ignore the parameter healthyOnly of an instance list over v3.
+    violation: A v3 instance list with healthyOnly=true omits unhealthy instances, unlike in Nacos
     expected: unhealthy instances are listed with healthyOnly=true
     variants: [v3]
     defects:
@@ -105,6 +113,7 @@ requirements:
 
   - id: naming.heartbeat.listed-until-delete-timeout
     description: The server must not remove an instance before its delete timeout has passed.
+    violation: An instance is removed before its delete timeout has passed
     tier: core
     expected: listed in every read {window} after the registration
     window: "(1.6s, 30s]"
@@ -115,6 +124,7 @@ requirements:
 
   - id: naming.heartbeat.removed-after-delete-timeout
     description: The server must remove an instance when it has received no heartbeat for longer than the delete timeout (30 s by default).
+    violation: An instance without heartbeats is not removed on time
     tier: core
     expected: removed {window} after the last heartbeat
     window: removed
@@ -126,6 +136,7 @@ requirements:
 
   - id: naming.heartbeat.silence-concerns-one-instance
     description: The missing heartbeats of one instance must not change the other instances of the service.
+    violation: An instance with heartbeats does not stay healthy while another in its service expires
     tier: core
     expected: an instance with a heartbeat every 5 s is healthy in every read {window} after its registration, while another one is removed
     window: "(1.6s, 37s]"
@@ -135,6 +146,7 @@ requirements:
 
   - id: naming.heartbeat.removal-from-one-service
     description: The server must remove an address only from the services for which its heartbeats are missing.
+    violation: An address is not removed from exactly the services for which its heartbeats are missing
     tier: core
     expected: removed from one service, listed in the other
     variants: [list]
@@ -143,6 +155,7 @@ requirements:
 
   - id: naming.heartbeat.health-change-keeps-data
     description: An instance must keep its weight and metadata when it becomes unhealthy and healthy again.
+    violation: An instance loses its weight or metadata when it becomes unhealthy or healthy again
     tier: core
     expected: as registered
     variants: [list]
@@ -151,6 +164,7 @@ requirements:
 
   - id: naming.heartbeat.silence-counts-from-last-beat
     description: The heartbeat timeout must count from the last heartbeat, not from the registration.
+    violation: An instance does not become unhealthy on time, counted from its last heartbeat
     tier: core
     expected: unhealthy {window} after the heartbeat
     window: unhealthy
@@ -163,6 +177,7 @@ requirements:
 
   - id: naming.heartbeat.removal-counts-from-last-beat
     description: The delete timeout must count from the last heartbeat, not from the registration.
+    violation: An instance is not removed on time, counted from its last heartbeat
     tier: core
     expected: removed {window} after the heartbeat
     window: removed
@@ -175,6 +190,7 @@ requirements:
 
   - id: naming.heartbeat.checked-every-5s
     description: The server should check for missing heartbeats every 5 s, counted from the creation of the client.
+    violation: An instance does not become unhealthy at the heartbeat check that is due every 5 s
     lines:
       "1.4": {expected: "with the last heartbeat 3.9 s after the registration, unhealthy {window} after the registration", window: "(19.9s, 20.2s]"}
       "2.0": {expected: "with the last heartbeat 3.9 s after the registration, unhealthy {window} after the registration", window: "(20s, 20.6s]"}
@@ -186,6 +202,7 @@ requirements:
 
   - id: naming.heartbeat.removal-checked-every-5s
     description: The server should remove instances at the same checks, every 5 s.
+    violation: An expired instance is not removed at the heartbeat check that is due every 5 s
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
       2.2.0: {expected: "with the last heartbeat 4.5 s after the registration, removed {window} after the registration", window: "(35s, 35.6s]"}
@@ -197,6 +214,7 @@ requirements:
 
   - id: naming.heartbeat.removal-is-final
     description: An instance that was removed for missing heartbeats should stay absent until it registers or sends a heartbeat.
+    violation: An instance without heartbeats is removed far too early, or is listed after its expiry
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
       2.2.0: {expected: "absent {window} after the registration", window: "(37s, 40s]"}
@@ -215,6 +233,7 @@ requirements:
 
   - id: naming.heartbeat.disabled-instances-expire
     description: The server should also remove a disabled instance when its delete timeout has passed.
+    violation: A disabled instance without heartbeats is not removed on time
     expected: removed {window} after the registration
     window: removed
     sources:
@@ -232,6 +251,7 @@ requirements:
 
   - id: naming.heartbeat.silent-client-expires
     description: The server should remove a client with all its instances after 180 s without a heartbeat, even if their delete timeout is longer or they are exempt from the heartbeat check.
+    violation: The instances of a client without heartbeats are removed before 180 s, too late or never
     lines:
       "1.4": {notApplicable: "only the timeouts of each instance count"}
       "2.0": {expected: "removed {window} after the registration", window: "(180s, 185.6s]"}
@@ -243,6 +263,7 @@ requirements:
 
   - id: naming.heartbeat.beats-keep-client
     description: The server must keep a client whose instance sends heartbeats.
+    violation: An instance does not stay healthy for minutes although it keeps sending heartbeats
     tier: core
     expected: healthy in every read {window} after the registration
     window: "(1.6s, 187s]"
@@ -276,6 +297,7 @@ requirements:
   - section: Received heartbeats
     id: naming.heartbeat.beats-keep-healthy
     description: An instance that sends a light or full heartbeat every 5 s must stay healthy.
+    violation: An instance does not stay healthy although it sends a heartbeat every 5 s
     tier: core
     expected: healthy in every read {window} after the registration
     window: "(1.6s, 40s]"
@@ -288,6 +310,7 @@ requirements:
 
   - id: naming.heartbeat.late-beats-keep-healthy
     description: An instance must stay healthy when each of its heartbeats arrives just before the timeout.
+    violation: An instance does not stay healthy when its heartbeats arrive just before the timeout
     tier: core
     expected: with a heartbeat every 14 s, healthy in every read {window} after the registration
     window: "(1.6s, 40s]"
@@ -298,6 +321,7 @@ requirements:
 
   - id: naming.heartbeat.known-instance-answer
     description: The server must respond to a heartbeat of a registered instance with status 200 and code 10200, or code 0 over v3.
+    violation: A heartbeat of a registered instance gets the wrong status or code
     tier: core
     expected: "status 200, code 10200; over v3 code 0"
     variants: [light-http, full-legacy]
@@ -310,6 +334,7 @@ requirements:
 
   - id: naming.heartbeat.beat-renews-one-service
     description: A heartbeat must renew the instance in the service that it names, and not in other services that have the same address.
+    violation: A heartbeat renews its address in another service, or not in the service that it names
     tier: core
     expected: the instance of the other service is unchanged
     variants: [v1, places-http]
@@ -319,6 +344,7 @@ requirements:
 
   - id: naming.heartbeat.beat-renews-one-port
     description: A heartbeat must not renew instances at other ports of its IP address.
+    violation: A heartbeat renews an instance at another port of its IP address, or not its own
     tier: core
     expected: the other instance stays unhealthy
     variants: [http]
@@ -328,6 +354,7 @@ requirements:
 
   - id: naming.heartbeat.update-does-not-renew
     description: Updating an instance should not count as a heartbeat.
+    violation: An instance that gets updates but no heartbeats does not become unhealthy on time
     lines:
       "1.4": {notApplicable: an update counts as a heartbeat}
       "2.0": {expected: "with an update every 4 s and no heartbeat, unhealthy {window} after the registration", window: unhealthy}
@@ -337,6 +364,7 @@ requirements:
 
   - id: naming.heartbeat.registration-renews
     description: Registering an instance again must count as a heartbeat.
+    violation: Registering an instance again does not count as a heartbeat
     tier: core
     expected: with a registration every 3.5 s and no heartbeat, healthy in every read {window} after the first one
     window: "(1.6s, 22s]"
@@ -346,6 +374,7 @@ requirements:
 
   - id: naming.heartbeat.beat-restores-health
     description: An unhealthy instance must become healthy when it sends a light or full heartbeat.
+    violation: An unhealthy instance does not become healthy in time after a heartbeat
     tier: core
     expected: healthy {window} after the heartbeat
     window: at-once
@@ -357,6 +386,7 @@ requirements:
 
   - id: naming.heartbeat.recovery-restarts-silence
     description: A heartbeat that makes an instance healthy must restart its heartbeat timeout.
+    violation: An instance that a heartbeat has made healthy does not stay so for its heartbeat timeout
     tier: core
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
@@ -368,6 +398,7 @@ requirements:
 
   - id: naming.heartbeat.registration-resets-health
     description: An unhealthy instance should become healthy when it registers again.
+    violation: An unhealthy instance does not become healthy in time when it registers again
     lines:
       "1.4": {notApplicable: the instance stays unhealthy until its next heartbeat}
       "2.0": {expected: "healthy {window} after the registration", window: at-once}
@@ -377,6 +408,7 @@ requirements:
 
   - id: naming.heartbeat.registration-sets-health
     description: A healthy instance should become unhealthy when it registers again with healthy=false.
+    violation: An instance does not become unhealthy in time when it registers again with healthy=false
     lines:
       "1.4": {notApplicable: the instance stays healthy}
       "2.0": {expected: "unhealthy {window} after the registration", window: at-once}
@@ -386,6 +418,7 @@ requirements:
 
   - id: naming.heartbeat.initial-health
     description: A new instance should have the health given in its registration until its first heartbeat.
+    violation: An instance registered with healthy=false is not listed as unhealthy before any heartbeat
     expected: with healthy=false, unhealthy in every read {window} after the registration
     window: "(1.6s, 3s]"
     sources:
@@ -395,6 +428,7 @@ requirements:
 
   - id: naming.heartbeat.first-beat-makes-healthy
     description: An instance registered with healthy=false should become healthy with its first heartbeat.
+    violation: An instance registered with healthy=false is not healthy in time after its first heartbeat
     expected: healthy {window} after the heartbeat
     window: at-once
     sources:
@@ -405,6 +439,7 @@ requirements:
   - section: Timeouts and intervals
     id: naming.heartbeat.custom-timeout
     description: The metadata preserved.heart.beat.timeout must set the heartbeat timeout of an instance, in milliseconds.
+    violation: An instance does not become unhealthy at the time that preserved.heart.beat.timeout sets
     tier: core
     expected: with 3000, unhealthy {window} after the registration
     window: unhealthy-after-3s
@@ -419,6 +454,7 @@ requirements:
 
   - id: naming.heartbeat.custom-delete-timeout
     description: The metadata preserved.ip.delete.timeout must set the delete timeout of an instance, in milliseconds.
+    violation: An instance is not removed at the time that preserved.ip.delete.timeout sets
     tier: core
     expected: with 9000, removed {window} after the registration
     window: removed-after-9s
@@ -430,6 +466,7 @@ requirements:
 
   - id: naming.heartbeat.registration-replaces-timeouts
     description: Registering an instance again without timeouts should restore the default timeouts.
+    violation: An instance that registers again without timeouts does not get the default timeouts back
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
       2.2.0: {expected: "healthy {window} after the second registration", window: "(2s, 14s]"}
@@ -441,6 +478,7 @@ requirements:
 
   - id: naming.heartbeat.both-limits-in-one-check
     description: An instance that has exceeded both timeouts at the same check should be removed without being shown as unhealthy.
+    violation: An instance past both timeouts is first shown as unhealthy, or is not removed on time
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
       "2.0": {expected: "with timeouts of 1 s, removed {window} after the registration, and never unhealthy", window: "(1s, 6.6s]"}
@@ -451,6 +489,7 @@ requirements:
 
   - id: naming.heartbeat.invalid-timeout-is-zero
     description: An instance whose heartbeat timeout is negative or not a number should become unhealthy at the first check.
+    violation: An instance with an invalid heartbeat timeout does not become unhealthy at the first check
     lines:
       "1.4": {notApplicable: the default timeout applies}
       "2.0": {expected: "unhealthy {window} after the registration", window: next-check}
@@ -462,6 +501,7 @@ requirements:
 
   - id: naming.heartbeat.invalid-delete-timeout-is-zero
     description: An instance whose delete timeout is negative or not a number should be removed at the first check.
+    violation: An instance with an invalid delete timeout is not removed at the first check
     lines:
       "1.4": {notApplicable: the default timeout applies}
       "2.0": {expected: "removed {window} after the registration", window: next-check}
@@ -473,6 +513,7 @@ requirements:
 
   - id: naming.heartbeat.invalid-timeout-is-ignored
     description: An instance whose heartbeat timeout is not a number should have the default timeout.
+    violation: An instance whose heartbeat timeout is not a number does not get the default timeout
     lines:
       "1.4": {expected: "unhealthy {window} after the registration", window: unhealthy}
       "2.0": {notApplicable: a timeout that is not a number counts as 0}
@@ -483,6 +524,7 @@ requirements:
 
   - id: naming.heartbeat.updated-timeout
     description: A heartbeat timeout that is changed by an instance update should apply from the next check.
+    violation: A heartbeat timeout that an instance update has changed does not apply on time
     lines:
       "1.4": {expected: "with 3000 after 6 s without a heartbeat, unhealthy {window} after the update", window: unhealthy-after-3s}
       "2.0": {expected: "with 3000 after 6 s without a heartbeat, unhealthy {window} after the update", window: next-check}
@@ -492,6 +534,7 @@ requirements:
 
   - id: naming.heartbeat.updated-delete-timeout
     description: A delete timeout that is changed by an instance update should replace the previous one.
+    violation: An instance is not removed at the delete timeout that an update has set
     lines:
       "1.4": {notApplicable: "the update counts as a heartbeat, so the new timeout starts at the update"}
       "2.0": {expected: "with 16000, removed {window} after the registration", window: "(16s, 21.6s]"}
@@ -501,6 +544,7 @@ requirements:
 
   - id: naming.heartbeat.timeout-below-interval-refused
     description: The server should reject a registration or update whose heartbeat timeout or delete timeout is shorter than the heartbeat interval.
+    violation: An instance with a timeout shorter than its heartbeat interval is accepted
     lines:
       "1.4": {notApplicable: accepted}
       2.1.1: {expected: "an error; batches are accepted"}
@@ -514,6 +558,7 @@ requirements:
 
   - id: naming.heartbeat.timeout-below-interval-refused-text
     description: The error for a timeout below the heartbeat interval should have the same status and text as in Nacos.
+    violation: The error for a timeout below the heartbeat interval has the wrong status or text
     tier: strict
     lines:
       "1.4": {notApplicable: "accepted, or since 2.1.1 rejected with status 500 over v1"}
@@ -527,6 +572,7 @@ requirements:
 
   - id: naming.heartbeat.unreadable-interval-is-default
     description: The server should compare timeouts with 5000 ms when the heartbeat interval is not a number.
+    violation: A timeout below 5000 ms is accepted when the heartbeat interval is not a number
     lines:
       "1.4": {notApplicable: timeouts are not compared with the interval}
       2.1.1: {expected: interval abc with timeout 4000 is rejected}
@@ -536,6 +582,7 @@ requirements:
 
   - id: naming.heartbeat.refused-registration-creates-nothing
     description: A registration that is rejected for its timeouts should not create an instance.
+    violation: A registration with a timeout below the heartbeat interval is accepted or takes effect
     lines:
       "1.4": {notApplicable: no registration is rejected for its timeouts}
       2.1.1: {expected: an empty list}
@@ -545,6 +592,7 @@ requirements:
 
   - id: naming.heartbeat.timeout-equal-to-interval-accepted
     description: The server must accept timeouts that are equal to the heartbeat interval.
+    violation: An instance whose timeouts equal its heartbeat interval is rejected or not listed
     expected: the registration succeeds and the instance is listed
     sources:
       - spec naming-resource §7d
@@ -553,6 +601,7 @@ requirements:
 
   - id: naming.heartbeat.default-interval
     description: The response to a heartbeat must contain the heartbeat interval, 5000 ms by default.
+    violation: The response to a heartbeat does not contain the default interval of 5000 ms
     assumes: [clientBeatInterval]
     tier: core
     expected: clientBeatInterval is 5000
@@ -565,6 +614,7 @@ requirements:
 
   - id: naming.heartbeat.light-beats-announced
     description: The response to a heartbeat should say whether the client can send light heartbeats.
+    violation: The response to a heartbeat lacks the boolean field lightBeatEnabled
     expected: the property lightBeatEnabled
     variants: [legacy]
     sources:
@@ -572,6 +622,7 @@ requirements:
 
   - id: naming.heartbeat.custom-interval
     description: The metadata preserved.heart.beat.interval must set the interval in the responses to the heartbeats of an instance.
+    violation: The response to a heartbeat lacks the interval that preserved.heart.beat.interval sets
     tier: core
     expected: with 2000, clientBeatInterval is 2000
     variants: [legacy, full-legacy]
@@ -583,6 +634,7 @@ requirements:
 
   - id: naming.heartbeat.updated-interval
     description: A heartbeat interval that is changed by an instance update should be in the responses to the next heartbeats.
+    violation: The response to a heartbeat lacks the interval that an instance update has set
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
       "2.0": {expected: "with 3000 in place of 2000, clientBeatInterval is 3000"}
@@ -593,6 +645,7 @@ requirements:
 
   - id: naming.heartbeat.exempt-from-check
     description: An instance with the metadata enableClientBeat=true, set by registration or update, should be exempt from the heartbeat check.
+    violation: An instance with enableClientBeat=true does not stay healthy without heartbeats
     lines:
       "1.4": {notApplicable: the metadata key has no effect}
       "2.0": {expected: "healthy in every read {window} after the registration or update, without a heartbeat", window: "(1.6s, 37s]"}
@@ -604,6 +657,7 @@ requirements:
 
   - id: naming.heartbeat.exempt-service
     description: All instances of a service with the metadata enableClientBeat=true should be exempt from the heartbeat check.
+    violation: Instances of a service with enableClientBeat=true do not stay healthy without heartbeats
     expected: healthy in every read {window} after the registration, without a heartbeat
     window: "(1.6s, 37s]"
     variants: [v2, v3]
@@ -614,6 +668,7 @@ requirements:
   - section: Responses
     id: naming.heartbeat.answer-fields
     description: The response to a heartbeat should be a JSON object with exactly the fields clientBeatInterval, code and lightBeatEnabled.
+    violation: The response to a heartbeat has wrong, missing or additional fields
     assumes: [lightBeatEnabled]
     tier: strict
     expected: three fields; lightBeatEnabled is true
@@ -625,6 +680,7 @@ requirements:
 
   - id: naming.heartbeat.unknown-answer-fields
     description: The response to a heartbeat of an unknown instance should have the same fields as that of a registered one.
+    violation: The response to a heartbeat of an unknown instance has wrong, missing or additional fields
     assumes: [clientBeatInterval]
     tier: strict
     lines:
@@ -637,6 +693,7 @@ requirements:
 
   - id: naming.heartbeat.light-beat-unknown-instance
     description: The server must respond to a light heartbeat of an unknown instance with status 200 and code 20404, or code 21003 over v3.
+    violation: A light heartbeat of an unknown instance gets the wrong status or code
     tier: core
     expected: "status 200, code 20404 (21003 over v3) for an unknown service, an unknown address, and a removed or deregistered instance"
     variants: [service-http, address-http, removed-http, deregistered-http, place-http]
@@ -649,6 +706,7 @@ requirements:
 
   - id: naming.heartbeat.light-beat-creates-nothing
     description: A light heartbeat must not register an unknown instance.
+    violation: A light heartbeat registers an unknown instance
     tier: core
     expected: not listed 2 s later
     variants: [service-http, address-http, removed-http, deregistered-http]
@@ -659,6 +717,7 @@ requirements:
 
   - id: naming.heartbeat.light-beat-without-address
     description: The server should respond to a light heartbeat without ip and port as to one of an unknown instance.
+    violation: A light heartbeat without ip and port does not get the code for an unknown instance
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
       "2.0": {expected: "status 200, code 20404"}
@@ -669,6 +728,7 @@ requirements:
 
   - id: naming.heartbeat.light-beat-ignores-cluster
     description: A light heartbeat should renew the instance at its address even if it names another cluster.
+    violation: A light heartbeat that names another cluster does not renew the instance at its address
     lines:
       "1.4": {notApplicable: code 20404 for another cluster}
       "2.0": {expected: "code 10200 (0 over v3); an unhealthy instance is healthy {window} after the heartbeat", window: at-once}
@@ -678,6 +738,7 @@ requirements:
 
   - id: naming.heartbeat.light-beat-names-its-cluster
     description: The server should respond with code 20404 to a light heartbeat that names another cluster than that of the instance.
+    violation: A light heartbeat that names another cluster does not get the code for an unknown instance
     lines:
       "1.4": {expected: code 20404}
       "2.0": {notApplicable: the cluster is ignored}
@@ -688,6 +749,7 @@ requirements:
 
   - id: naming.heartbeat.light-beat-persistent-service
     description: The server should respond to a light heartbeat for a persistent service as to one of an unknown instance.
+    violation: A light heartbeat for a persistent service does not get the code for an unknown instance
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
       "2.0": {expected: "status 200, code 20404 (21003 over v3)"}
@@ -697,6 +759,7 @@ requirements:
 
   - id: naming.heartbeat.light-beat-persistent-instance
     description: The server should respond to a light heartbeat of a persistent instance as to one of an unknown instance.
+    violation: A light heartbeat of a persistent instance gets the wrong code, or changes the instance
     lines:
       "1.4": {notApplicable: "code 10200, without effect"}
       "2.0": {expected: "status 200, code 20404 (21003 over v3); the instance is unchanged"}
@@ -706,6 +769,7 @@ requirements:
 
   - id: naming.heartbeat.beat-needs-service-name
     description: The server should reject a heartbeat without serviceName.
+    violation: A heartbeat without serviceName is accepted
     expected: an error
     variants: [http]
     sources:
@@ -715,6 +779,7 @@ requirements:
 
   - id: naming.heartbeat.beat-needs-service-name-text
     description: The error for a heartbeat without serviceName should have the same status and text as in Nacos.
+    violation: The error for a heartbeat without serviceName has the wrong status or text
     tier: strict
     lines:
       "1.4": {notApplicable: "the text is: caused: Param 'serviceName' is required.;"}
@@ -727,6 +792,7 @@ requirements:
 
   - id: naming.heartbeat.beat-needs-grouped-name
     description: The server should reject a heartbeat over v2 whose serviceName has no group.
+    violation: A v2 heartbeat whose serviceName has no group is accepted, or gets the wrong error
     tier: strict
     expected: status 400, code 20002
     variants: [v2]
@@ -737,6 +803,7 @@ requirements:
 
   - id: naming.heartbeat.beat-port-out-of-range
     description: The server should reject a heartbeat whose port is not a number from 0 to 65535.
+    violation: A heartbeat with an invalid port is accepted
     expected: an error
     variants: [http]
     sources:
@@ -745,6 +812,7 @@ requirements:
 
   - id: naming.heartbeat.beat-port-out-of-range-text
     description: The error for a heartbeat with an invalid port should have the same status and text as in Nacos.
+    violation: The error for a heartbeat with an invalid port has the wrong status or text
     assumes: [nacos.core.param.check.enabled]
     tier: strict
     lines:
@@ -758,6 +826,7 @@ requirements:
 
   - id: naming.heartbeat.malformed-beat
     description: The server should reject a heartbeat whose JSON is invalid.
+    violation: A heartbeat with invalid JSON is accepted, or gets the wrong error
     tier: strict
     lines:
       "1.4": {notApplicable: status 500 with a text instead of the error page}
@@ -770,6 +839,7 @@ requirements:
   - section: Full heartbeats
     id: naming.heartbeat.full-beat-registers
     description: A full heartbeat of an unknown instance must register it and return code 10200.
+    violation: A full heartbeat gets the wrong code, or does not register an unknown instance as healthy
     tier: core
     expected: healthy, enabled and ephemeral {window} after the heartbeat
     window: at-once
@@ -785,6 +855,7 @@ requirements:
 
   - id: naming.heartbeat.full-beat-registers-its-data
     description: A full heartbeat must register an unknown instance with the weight, metadata and cluster in its JSON.
+    violation: A full heartbeat registers an instance with the wrong weight, metadata or cluster
     tier: core
     expected: weight 3, metadata q=1, cluster c2
     variants: [legacy]
@@ -795,6 +866,7 @@ requirements:
 
   - id: naming.heartbeat.full-beat-without-weight
     description: A full heartbeat without a weight may register an unknown instance with weight 0.
+    violation: A full heartbeat without a weight does not register its instance with weight 0
     expected: weight 0
     variants: [legacy]
     defects:
@@ -807,6 +879,7 @@ requirements:
 
   - id: naming.heartbeat.full-beat-cluster-wins
     description: The cluster in the JSON of a full heartbeat should override the parameter clusterName.
+    violation: The cluster in the JSON of a full heartbeat does not override the parameter clusterName
     expected: the cluster of the JSON
     variants: [legacy]
     sources:
@@ -816,6 +889,7 @@ requirements:
 
   - id: naming.heartbeat.full-beat-in-form
     description: The server must accept the parameters of a full heartbeat in the request body.
+    violation: A full heartbeat with its parameters in the request body is not understood
     tier: core
     expected: code 10200; the instance is registered
     variants: [legacy]
@@ -825,6 +899,7 @@ requirements:
 
   - id: naming.heartbeat.full-beat-changes-no-data
     description: A full heartbeat must not change the weight or metadata of a registered instance.
+    violation: A full heartbeat overwrites the weight or metadata of its instance
     tier: core
     expected: weight and metadata as registered
     variants: [legacy]
@@ -835,6 +910,7 @@ requirements:
 
   - id: naming.heartbeat.light-beat-changes-no-data
     description: A light heartbeat must not change the weight, metadata, cluster or enabled state of an instance.
+    violation: A light heartbeat changes the weight, metadata, cluster or enabled state of its instance
     tier: core
     lines:
       "1.4": {notTested: "the heartbeat in the scenario names no cluster, so this line does not find the instance in cluster c2"}
@@ -847,6 +923,7 @@ requirements:
 
   - id: naming.heartbeat.full-beat-with-plain-service-name
     description: A full heartbeat whose JSON names the service without a group should renew the instance in the default group.
+    violation: A full heartbeat whose JSON names the service without a group does not renew the instance
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
       "2.0": {expected: "code 10200; an unhealthy instance is healthy {window} after the heartbeat", window: at-once}
@@ -857,6 +934,7 @@ requirements:
 
   - id: naming.heartbeat.full-beat-without-service-name
     description: The server may accept a full heartbeat whose JSON names no service without renewing the instance. This is a defect of Nacos.
+    violation: A full heartbeat whose JSON names no service is rejected or takes effect, unlike in Nacos
     lines:
       "1.4": {notApplicable: the heartbeat renews the instance}
       "2.0": {expected: "code 10200; an unhealthy instance is still unhealthy {window} after the heartbeat", window: "(1.6s, 3.6s]"}
@@ -871,6 +949,7 @@ requirements:
 
   - id: naming.heartbeat.full-beat-renews-the-service-it-names
     description: A full heartbeat may renew the instance of the service in its JSON, not of the service in the request.
+    violation: A full heartbeat does not renew the instance of the service in its JSON, unlike in Nacos
     lines:
       "1.4": {notApplicable: the heartbeat renews the instance of the service in the request}
       "2.0": {expected: the instance of the service in the JSON is healthy}
@@ -885,6 +964,7 @@ requirements:
 
   - id: naming.heartbeat.full-beat-persistent-service
     description: The server should reject a full heartbeat for a persistent service, because it would register an ephemeral instance.
+    violation: A full heartbeat for a persistent service is accepted, or registers an instance
     lines:
       "1.4": {notApplicable: "accepted, because a service may have instances of both types"}
       2.0.4: {expected: "an error, and nothing listed"}
@@ -896,6 +976,7 @@ requirements:
 
   - id: naming.heartbeat.full-beat-persistent-service-text
     description: The error for a full heartbeat for a persistent service should have the same status and text as in Nacos.
+    violation: The error for a full heartbeat for a persistent service has the wrong status or text
     tier: strict
     lines:
       "1.4": {notApplicable: "accepted, because a service may have instances of both types"}
@@ -926,6 +1007,7 @@ requirements:
   - section: Switches
     id: naming.heartbeat.check-switch-stops
     description: The server should neither make instances unhealthy nor remove them while the switch "check" is off.
+    violation: An instance becomes unhealthy or is removed while the switch "check" is off
     expected: with timeouts of 1 s, healthy in every read {window} after the registration
     window: "(1.6s, 10s]"
     variants: [v1, v3]
@@ -936,6 +1018,7 @@ requirements:
 
   - id: naming.heartbeat.check-switch-resumes
     description: When the switch "check" is on again, the next check should find the instances whose timeout has passed in the meantime.
+    violation: An expired instance is not removed in time when the switch "check" is on again
     expected: removed {window} after the change of the switch
     window: next-check
     variants: [v1, v3]
@@ -945,6 +1028,7 @@ requirements:
 
   - id: naming.heartbeat.interval-switch
     description: The switch clientBeatInterval should set the interval in heartbeat responses for instances that do not set one.
+    violation: The switch clientBeatInterval does not set the interval in heartbeat responses
     expected: with 7000, clientBeatInterval is 7000
     variants: [v1]
     sources:
@@ -954,6 +1038,7 @@ requirements:
 
   - id: naming.heartbeat.light-beat-switch
     description: The switch lightBeatEnabled should set the field lightBeatEnabled in heartbeat responses.
+    violation: The switch lightBeatEnabled does not set that field in heartbeat responses
     expected: with false, lightBeatEnabled is false
     variants: [v1]
     sources:
@@ -964,6 +1049,7 @@ requirements:
   - section: Notification of subscribers
     id: naming.heartbeat.unhealthy-is-pushed
     description: The server must notify subscribers when an instance becomes unhealthy for missing heartbeats.
+    violation: gRPC subscribers are not notified on time that an instance without heartbeats is unhealthy
     tier: core
     expected: pushed {window} after the last heartbeat
     window: unhealthy
@@ -975,6 +1061,7 @@ requirements:
 
   - id: naming.heartbeat.removal-is-pushed
     description: The server must notify subscribers when it removes an instance for missing heartbeats.
+    violation: gRPC subscribers are not notified on time that an instance without heartbeats is removed
     tier: core
     expected: pushed {window} after the last heartbeat
     window: removed
@@ -987,6 +1074,7 @@ requirements:
 
   - id: naming.heartbeat.recovery-is-pushed
     description: The server must notify subscribers when a heartbeat makes an instance healthy.
+    violation: Subscribers are not notified in time when a heartbeat makes an instance healthy
     tier: core
     expected: pushed {window} after the heartbeat
     window: at-once
@@ -998,6 +1086,7 @@ requirements:
 
   - id: naming.heartbeat.renewal-is-not-pushed
     description: The server should not notify subscribers of heartbeats that change nothing.
+    violation: A heartbeat that changes nothing causes a push
     expected: no push during 10 s of heartbeats
     variants: [grpc]
     sources:
@@ -1007,6 +1096,7 @@ requirements:
   - section: Instances over gRPC
     id: naming.heartbeat.grpc-needs-no-beat
     description: An instance registered over gRPC must stay healthy without heartbeats while its connection is open.
+    violation: An instance registered over gRPC does not stay healthy without heartbeats
     tier: core
     expected: healthy in every read {window} after the registration
     window: "(1.6s, 40s]"
@@ -1018,6 +1108,7 @@ requirements:
 
   - id: naming.heartbeat.grpc-ignores-timeouts
     description: Heartbeat timeouts and delete timeouts must not affect an instance registered over gRPC.
+    violation: Heartbeat or delete timeouts make an instance registered over gRPC unhealthy or remove it
     tier: core
     expected: with timeouts of 1 s and 2 s, healthy in every read {window} after the registration
     window: "(1.6s, 40s]"
@@ -1028,6 +1119,7 @@ requirements:
 
   - id: naming.heartbeat.grpc-keeps-registered-health
     description: An instance registered over gRPC with healthy=false should stay unhealthy.
+    violation: An instance registered over gRPC with healthy=false does not stay unhealthy
     expected: unhealthy in every read {window} after the registration
     window: "(1.6s, 40s]"
     variants: [grpc]
@@ -1037,6 +1129,7 @@ requirements:
 
   - id: naming.heartbeat.light-beat-for-grpc-instance
     description: The server should respond to a light heartbeat of an instance registered over gRPC as to one of an unknown instance.
+    violation: A light heartbeat for a gRPC instance does not get the code for an unknown instance
     expected: status 200, code 20404
     variants: [grpc]
     sources:
@@ -1071,6 +1164,7 @@ requirements:
 
   - id: naming.heartbeat.v3-beat-changes-no-data
     description: A registration over v3 with heartBeat=true must not change the weight, metadata, enabled state or cluster.
+    violation: A v3 registration with heartBeat=true overwrites the data of its instance
     tier: core
     expected: weight and metadata as registered
     variants: [v3]

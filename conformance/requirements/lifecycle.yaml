@@ -13,6 +13,7 @@ requirements:
   - section: Registration
     id: naming.lifecycle.registration-visible
     description: Every read of a service must show an instance at most 0.65 s after its registration.
+    violation: A registered instance is not listed in time
     tier: core
     expected: listed {window} after the response
     window: visible
@@ -24,6 +25,7 @@ requirements:
 
   - id: naming.lifecycle.registration-creates-service
     description: Registering an instance must create its service if it does not exist.
+    violation: The service of a newly registered instance is not in the service list in time
     tier: core
     expected: in the service list {window} after the response
     window: "(0s, 0.2s]"
@@ -36,6 +38,7 @@ requirements:
 
   - id: naming.lifecycle.registration-answer
     description: The server must respond to an accepted registration with the success response of the API.
+    violation: A valid registration does not get the exact success response, or has no effect
     tier: core
     expected: 'v1 "ok"; over v2 and v3 code 0, message "success", data "ok"; gRPC InstanceResponse with resultCode 200'
     variants: [http, grpc]
@@ -51,6 +54,7 @@ requirements:
 
   - id: naming.lifecycle.answer-type
     description: The server should respond to writes over v1 with text, and to reads over v1 and all requests over v2 and v3 with JSON.
+    violation: An HTTP response has the wrong content type
     tier: strict
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
@@ -62,6 +66,7 @@ requirements:
 
   - id: naming.lifecycle.view-names-service
     description: An instance list must contain the service name, with the group as prefix over HTTP, the group name, the cluster filter, the cache duration, its time, and whether the protection threshold is reached.
+    violation: An instance list has a wrong or missing service name, group or other list property
     lines:
       "1.4": {notApplicable: the list has no groupName}
       "2.0": {expected: "name is group@@service, groupName the group; over v3 the list contains only instances"}
@@ -74,6 +79,7 @@ requirements:
 
   - id: naming.lifecycle.reading-creates-nothing
     description: Reading a service that does not exist should not create it.
+    violation: Reading the instances of an unknown service creates the service, or is an error
     expected: not in the service list
     variants: [http, grpc]
     sources:
@@ -82,6 +88,7 @@ requirements:
 
   - id: naming.lifecycle.unknown-service-empty
     description: The instance list of a service that does not exist must be empty, not an error.
+    violation: The instance list of an unknown service is an error, or is not empty
     tier: core
     expected: success with no hosts
     variants: [http, grpc]
@@ -93,6 +100,7 @@ requirements:
 
   - id: naming.lifecycle.list-without-cluster
     description: An instance list over v3 that names no cluster should contain the instances of all clusters.
+    violation: A v3 instance list that names no cluster omits the instances of some clusters
     expected: instances of all clusters
     variants: [v3]
     defects:
@@ -106,6 +114,7 @@ requirements:
 
   - id: naming.lifecycle.read-after-write
     description: Every read must show the changed data of an instance at most 0.65 s after it registered again.
+    violation: Reads do not show the new data of an instance in time after it registers again
     tier: core
     expected: the new values {window} after the response
     window: visible
@@ -117,6 +126,7 @@ requirements:
   - section: Instance ids
     id: naming.lifecycle.instance-id
     description: An instance registered over v1 or gRPC should have an id that consists of its address, cluster and grouped service name.
+    violation: The id of an instance does not consist of its address, cluster and grouped service name
     tier: strict
     lines:
       "1.4": {expected: ip#port#cluster#group@@service}
@@ -129,6 +139,7 @@ requirements:
 
   - id: naming.lifecycle.distinct-ids
     description: Instances registered over v1 or gRPC should have different ids, because load balancers use them as keys.
+    violation: Instances of a service have the same id, or none
     lines:
       "1.4": {expected: "an id for each instance over v1, and none over gRPC", exceptChecks: [grpc]}
       "2.5": {expected: an id for each instance}
@@ -138,6 +149,7 @@ requirements:
 
   - id: naming.lifecycle.instance-id-absent
     description: An instance registered over v2 or v3 may have no id.
+    violation: An instance registered over v2 or v3 is listed with an id, unlike in Nacos
     tier: strict
     expected: no instanceId in lists
     variants: [v2, v3]
@@ -147,6 +159,7 @@ requirements:
 
   - id: naming.lifecycle.instance-id-generator
     description: The metadata preserved.instance.id.generator may select how the id of an instance registered over v1 is generated.
+    violation: The metadata preserved.instance.id.generator gives another instance id than in Nacos
     lines:
       "1.4": {expected: snowflake gives the smallest free number}
       "2.0": {notApplicable: the metadata key has no effect}
@@ -161,6 +174,7 @@ requirements:
   - section: Defaults
     id: naming.lifecycle.default-namespace-and-group
     description: An HTTP registration or list without namespace and group must use the namespace public and the group DEFAULT_GROUP.
+    violation: An HTTP request without namespace and group does not use public and DEFAULT_GROUP
     tier: core
     expected: found under namespaceId=public and groupName=DEFAULT_GROUP
     sources:
@@ -171,6 +185,7 @@ requirements:
 
   - id: naming.lifecycle.default-cluster
     description: A registration without cluster must use the cluster DEFAULT.
+    violation: An instance registered without a cluster is not in the cluster DEFAULT
     tier: core
     expected: clusterName DEFAULT
     sources:
@@ -181,6 +196,7 @@ requirements:
 
   - id: naming.lifecycle.default-ephemeral
     description: A registration without type must create an ephemeral instance.
+    violation: An instance registered without a type is not ephemeral
     tier: core
     expected: ephemeral true
     sources:
@@ -191,6 +207,7 @@ requirements:
 
   - id: naming.lifecycle.default-weight
     description: A registration without weight must create an instance with weight 1.
+    violation: An instance registered without a weight does not have weight 1
     tier: core
     expected: weight 1.0
     sources:
@@ -200,6 +217,7 @@ requirements:
 
   - id: naming.lifecycle.default-enabled
     description: A registration without enabled state must create an enabled instance.
+    violation: An instance registered without an enabled state is not enabled
     tier: core
     expected: enabled true
     sources:
@@ -209,6 +227,7 @@ requirements:
 
   - id: naming.lifecycle.default-metadata
     description: A registration without metadata must create an instance with empty metadata.
+    violation: An instance registered without metadata is not listed with an empty metadata object
     tier: core
     expected: an empty object
     sources:
@@ -217,6 +236,7 @@ requirements:
 
   - id: naming.lifecycle.default-ephemeral-switch
     description: The switch defaultInstanceEphemeral may set the type of instances that are registered without one.
+    violation: The switch defaultInstanceEphemeral does not set the default type of instances
     lines:
       "1.4": {expected: false makes persistent instances}
       "2.0": {notTested: lists of this line show persistent instances as ephemeral at first}
@@ -231,6 +251,7 @@ requirements:
   - section: Registered data
     id: naming.lifecycle.registration-keeps-data
     description: An instance registered over gRPC must have the weight, cluster and metadata of its registration.
+    violation: An instance registered over gRPC is listed with the wrong weight, cluster or metadata
     tier: core
     lines:
       "2.0": {notTested: not verified against a real server of this line yet}
@@ -242,6 +263,7 @@ requirements:
 
   - id: naming.lifecycle.any-address
     description: The server must accept IPv6 addresses and host names as addresses of instances.
+    violation: An instance with an IPv6 address or a host name is not listed as registered
     tier: core
     expected: listed as registered
     variants: [grpc]
@@ -250,6 +272,7 @@ requirements:
 
   - id: naming.lifecycle.service-of-request
     description: A gRPC registration must use the service that the request names, not the service name in the data of the instance.
+    violation: An instance registered over gRPC is not listed in the service that the request names
     tier: core
     expected: listed in the service of the request
     variants: [grpc]
@@ -258,6 +281,7 @@ requirements:
 
   - id: naming.lifecycle.registration-in-form
     description: The server must accept the parameters of an HTTP registration in the request body.
+    violation: An HTTP registration with its parameters in the request body is not understood
     tier: core
     expected: registered with the weight in the body
     defects:
@@ -272,6 +296,7 @@ requirements:
 
   - id: naming.lifecycle.metadata-text-kept
     description: The server must preserve Unicode text in metadata keys and values.
+    violation: Unicode text in the metadata of an instance is not listed as registered
     tier: core
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
@@ -282,6 +307,7 @@ requirements:
 
   - id: naming.lifecycle.disabled-not-listed
     description: Instance lists must omit disabled instances, and instance statuses must include them.
+    violation: A disabled instance is in the instance list, or missing from the instance statuses
     tier: core
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
@@ -294,6 +320,7 @@ requirements:
 
   - id: naming.lifecycle.reads-of-one-service
     description: Instance lists, details and statuses must not show instances that have the same address in other groups or namespaces.
+    violation: Reads of a service mix up instances with the same address in other groups or namespaces
     tier: core
     expected: each service shows only its own instance and metadata
     sources:
@@ -303,6 +330,7 @@ requirements:
 
   - id: naming.lifecycle.unknown-instance-status
     description: The error for reading an instance that is not registered should have status 404.
+    violation: Reading an instance that is not registered gives another status than 404
     tier: strict
     lines:
       "1.4": {notApplicable: the status is 500 over v1}
@@ -313,6 +341,7 @@ requirements:
 
   - id: naming.lifecycle.services-of-one-group
     description: A service list must contain only services of the requested group and namespace.
+    violation: A service list contains services of another group or namespace, or omits its own
     tier: core
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
@@ -325,6 +354,7 @@ requirements:
   - section: Names, groups and namespaces
     id: naming.lifecycle.service-identity
     description: Services that differ in namespace, group or name must be independent of each other.
+    violation: Services that differ in namespace, group or name do not keep their instances apart
     tier: core
     expected: each list shows only its own instance
     sources:
@@ -334,6 +364,7 @@ requirements:
 
   - id: naming.lifecycle.namespace-unchecked
     description: The server should accept registrations in a namespace that was never created.
+    violation: An instance cannot be registered in a namespace that was never created
     expected: accepted and listed
     sources:
       - nacos 2.5.1 naming/controllers/InstanceController.java:109
@@ -341,6 +372,7 @@ requirements:
 
   - id: naming.lifecycle.grouped-name
     description: The server must accept group@@name as service name over v1, and then ignore the parameter groupName.
+    violation: The service name group@@name over v1 does not select that service in that group
     tier: core
     expected: both notations show the same service
     variants: [v1]
@@ -350,6 +382,7 @@ requirements:
 
   - id: naming.lifecycle.namespace-literal
     description: An empty namespace over gRPC must not be the namespace public.
+    violation: The empty namespace over gRPC is not kept apart from the namespace public
     expected: listed under the empty namespace and not under public
     variants: [grpc]
     sources:
@@ -380,6 +413,7 @@ requirements:
   - section: Repeated registration
     id: naming.lifecycle.reregistration-replaces
     description: Registering an address again must replace the weight and metadata of the instance.
+    violation: Registering an address again does not replace the weight and metadata of its instance
     tier: core
     expected: one host with only the new weight and metadata
     variants: [http, grpc]
@@ -389,6 +423,7 @@ requirements:
 
   - id: naming.lifecycle.cluster-move-replaces
     description: Registering an address again with another cluster should move the instance to that cluster, although the specification calls it another instance.
+    violation: Registering an address again with another cluster does not move its instance there
     lines:
       "1.4": {notApplicable: "two hosts, one in each cluster"}
       "2.0": {expected: "one host, in the new cluster"}
@@ -401,6 +436,7 @@ requirements:
   - section: Deregistration
     id: naming.lifecycle.deregistration-visible
     description: Every read must omit an instance at most 0.65 s after its deregistration.
+    violation: A deregistered instance stays listed for too long
     tier: core
     expected: absent {window} after the response
     window: visible
@@ -411,6 +447,7 @@ requirements:
 
   - id: naming.lifecycle.deregistration-final
     description: A deregistered instance must stay absent until it registers again.
+    violation: A deregistered instance does not stay absent
     tier: core
     expected: absent for 10 s
     variants: [http, grpc]
@@ -420,6 +457,7 @@ requirements:
 
   - id: naming.lifecycle.requests-in-order
     description: The server must apply registrations and deregistrations of an instance in their order, however quickly they follow each other.
+    violation: Quick registrations and deregistrations of an instance are not applied in their order
     tier: core
     expected: the result of the last request
     variants: [http, grpc]
@@ -428,6 +466,7 @@ requirements:
 
   - id: naming.lifecycle.deregistration-spares-others
     description: Deregistering an instance must not remove other instances of the service.
+    violation: Deregistering an instance removes other instances of the service
     tier: core
     expected: still listed
     variants: [http, grpc]
@@ -437,6 +476,7 @@ requirements:
 
   - id: naming.lifecycle.deregistration-of-one-instance
     description: An HTTP deregistration must not remove instances at other ports, in other groups or in other namespaces.
+    violation: An HTTP deregistration affects other ports, groups or namespaces, or leaves its instance
     tier: core
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
@@ -447,6 +487,7 @@ requirements:
 
   - id: naming.lifecycle.deregistration-of-others
     description: A gRPC deregistration must not remove instances that were registered over other connections or over HTTP.
+    violation: A gRPC deregistration of an instance of another client removes it, or is an error
     tier: core
     lines:
       "2.0": {notTested: not verified against a real server of this line yet}
@@ -459,6 +500,7 @@ requirements:
 
   - id: naming.lifecycle.deregistration-of-one-service
     description: A gRPC deregistration must not remove what the connection has registered in other services.
+    violation: A gRPC deregistration removes the instance of the connection in another service
     tier: core
     expected: listed in the other service
     variants: [grpc]
@@ -467,6 +509,7 @@ requirements:
 
   - id: naming.lifecycle.deregistration-answer
     description: The server must respond to a deregistration with the success response of the API.
+    violation: A deregistration does not get the exact success response of its API
     tier: core
     expected: 'v1 "ok"; over v2 and v3 code 0, message "success", data "ok"; gRPC InstanceResponse with resultCode 200'
     variants: [http, grpc]
@@ -479,6 +522,7 @@ requirements:
 
   - id: naming.lifecycle.answer-names-type
     description: The response to a registration or deregistration over gRPC should repeat the type of the request.
+    violation: The response to a gRPC registration or deregistration does not repeat the request type
     tier: strict
     lines:
       "2.0": {notApplicable: responses have no type}
@@ -490,6 +534,7 @@ requirements:
 
   - id: naming.lifecycle.deregistration-of-nothing
     description: Deregistering an unknown instance must succeed and change nothing.
+    violation: Deregistering an unknown instance is an error, or removes other instances
     tier: core
     expected: success, other instances still listed
     variants: [http, grpc]
@@ -504,6 +549,7 @@ requirements:
 
   - id: naming.lifecycle.deregistration-of-unknown-service
     description: Deregistering an instance of an unknown service must succeed and change nothing.
+    violation: Deregistering an instance of an unknown service is an error, or changes other services
     tier: core
     expected: success, other services unchanged
     sources:
@@ -513,6 +559,7 @@ requirements:
 
   - id: naming.lifecycle.deregistration-of-other-kind
     description: Deregistering an ephemeral instance as a persistent one should succeed and not remove it.
+    violation: Deregistering an ephemeral instance as a persistent one removes it, or is an error
     expected: success, still listed
     sources:
       - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:113
@@ -520,6 +567,7 @@ requirements:
 
   - id: naming.lifecycle.deregistration-ignores-cluster
     description: An HTTP deregistration should remove the instance at its address even if it names another cluster.
+    violation: An HTTP deregistration that names another cluster does not remove the instance in time
     lines:
       "1.4": {notApplicable: "success, but nothing is removed, because the cluster must match"}
       "2.0": {expected: "absent {window} after the response", window: visible}
@@ -531,6 +579,7 @@ requirements:
   - section: Validation
     id: naming.lifecycle.missing-parameter-refused
     description: The server must reject a registration without service name, address or port, and register nothing.
+    violation: A registration without service name, address or port is accepted or takes effect
     lines:
       "1.4": {expected: status 400 or above; nothing listed}
       "2.0": {notTested: not verified against a real server of this line yet}
@@ -545,6 +594,7 @@ requirements:
 
   - id: naming.lifecycle.missing-parameter-text
     description: The error for a missing service name, address or port should have the same text as in Nacos.
+    violation: A registration without service name, address or port gets the wrong error status or text
     tier: strict
     lines:
       "1.4": {expected: "status 400: caused: Param 'X' is required.;", values: {status: "400", text: "caused: Param '{param}' is required.;"}}
@@ -568,6 +618,7 @@ requirements:
 
   - id: naming.lifecycle.missing-parameter-named
     description: The server should reject a deregistration without service name, address or port, and an instance list without service name, and name the missing parameter.
+    violation: A deregistration or instance list that lacks a parameter is accepted or gets a wrong error
     expected: status 400 and the name of the parameter; over v2 and v3 with code 10000
     sources:
       - spec InstanceListOpenApiITCase §missing
@@ -577,6 +628,7 @@ requirements:
 
   - id: naming.lifecycle.weight-bounds-refused
     description: The server should reject an HTTP registration with a weight below 0 or above 10000, and register nothing.
+    violation: An HTTP registration with a weight below 0 or above 10000 is accepted or takes effect
     lines:
       "1.4": {expected: status 400 or above; nothing listed}
       "2.0": {notTested: not verified against a real server of this line yet}
@@ -588,6 +640,7 @@ requirements:
 
   - id: naming.lifecycle.weight-bounds-text
     description: The error for a weight below 0 or above 10000 should have the same text as in Nacos.
+    violation: The error for a registration with a weight out of range has the wrong status or text
     tier: strict
     lines:
       "1.4": {expected: "status 500: caused: instance format invalid: The weights range from 0.0 to 10000.0;", values: {status: "500", text: "caused: instance format invalid: The weights range from 0.0 to 10000.0;"}}
@@ -602,6 +655,7 @@ requirements:
 
   - id: naming.lifecycle.port-bounds-refused
     description: The server must reject a registration whose port is not a number from 0 to 65535, and register nothing.
+    violation: A registration with an invalid port is accepted or takes effect
     assumes: [nacos.core.param.check.enabled]
     lines:
       "1.4": {notApplicable: a negative port is accepted}
@@ -614,6 +668,7 @@ requirements:
 
   - id: naming.lifecycle.port-bounds-text
     description: The error for a port that is not a number from 0 to 65535 should have the same text as in Nacos.
+    violation: The error for a registration with an invalid port has the wrong status or text
     assumes: [nacos.core.param.check.enabled]
     tier: strict
     lines:
@@ -629,6 +684,7 @@ requirements:
 
   - id: naming.lifecycle.cluster-characters-refused
     description: The server must reject a registration whose cluster contains other characters than letters, digits and hyphens, and register nothing.
+    violation: A registration with invalid characters in its cluster is accepted or takes effect
     lines:
       "1.4": {expected: status 400 or above; nothing listed}
       "2.0": {notApplicable: accepted}
@@ -641,6 +697,7 @@ requirements:
 
   - id: naming.lifecycle.cluster-characters-text
     description: The error for invalid characters in a cluster should have the same text as in Nacos.
+    violation: The error for a registration with an invalid cluster name has the wrong status or text
     tier: strict
     lines:
       "1.4": {expected: "status 400: caused: cluster name can only have these characters: 0-9a-zA-Z-, current: X;", values: {status: "400", text: "caused: cluster name can only have these characters: 0-9a-zA-Z-, current: {value};"}}
@@ -655,6 +712,7 @@ requirements:
 
   - id: naming.lifecycle.name-characters-refused
     description: The server should reject a registration with spaces or other invalid characters in a name or address, and register nothing.
+    violation: A registration with invalid characters in a name or address is accepted or takes effect
     assumes: [nacos.core.param.check.enabled]
     lines:
       "1.4": {notApplicable: a dot in a namespace is accepted}
@@ -667,6 +725,7 @@ requirements:
 
   - id: naming.lifecycle.name-characters-text
     description: The error for invalid characters in a name or address should have the same text as in Nacos.
+    violation: The error for a registration with an invalid name or address has the wrong status or text
     assumes: [nacos.core.param.check.enabled]
     tier: strict
     lines:
@@ -684,6 +743,7 @@ requirements:
 
   - id: naming.lifecycle.name-lengths-refused
     description: The server should reject a registration with a name that is too long, and register nothing.
+    violation: A registration with an overlong name is accepted or takes effect
     assumes: [nacos.core.param.check.enabled]
     lines:
       "1.4": {notApplicable: accepted}
@@ -695,6 +755,7 @@ requirements:
 
   - id: naming.lifecycle.name-lengths-text
     description: The error for a name that is too long should have the same text as in Nacos.
+    violation: The error for a registration with an overlong name has the wrong status or text
     assumes: [nacos.core.param.check.enabled]
     tier: strict
     lines:
@@ -708,6 +769,7 @@ requirements:
 
   - id: naming.lifecycle.metadata-length-refused
     description: The server should reject a registration whose metadata keys and values have more than 1024 characters, and register nothing.
+    violation: A registration with more than 1024 characters of metadata is accepted or takes effect
     assumes: [nacos.core.param.check.enabled]
     lines:
       "1.4": {notApplicable: accepted}
@@ -718,6 +780,7 @@ requirements:
 
   - id: naming.lifecycle.metadata-length-text
     description: The error for metadata of more than 1024 characters should have the same text as in Nacos.
+    violation: The error for a registration with overlong metadata has the wrong status or text
     assumes: [nacos.core.param.check.enabled]
     tier: strict
     lines:
@@ -731,6 +794,7 @@ requirements:
 
   - id: naming.lifecycle.metadata-syntax-refused
     description: The server should reject a registration whose metadata is neither a flat JSON object nor a list of key=value pairs, and register nothing.
+    violation: A registration with malformed metadata is accepted or takes effect
     lines:
       "1.4": {expected: status 400 or above; nothing listed}
       "2.0": {notTested: not verified against a real server of this line yet}
@@ -744,6 +808,7 @@ requirements:
 
   - id: naming.lifecycle.metadata-syntax-text
     description: The error for metadata of another format should have the same text as in Nacos. Its status is 500, although the specification asks for 400.
+    violation: The error for a registration with malformed metadata has the wrong status or text
     tier: strict
     lines:
       "1.4": {expected: "status 500: caused: metadata format incorrect:X;"}
@@ -764,6 +829,7 @@ requirements:
 
   - id: naming.lifecycle.weight-bounds-inclusive
     description: The server must accept the weights 0 and 10000.
+    violation: An instance with the weight 0 or 10000 is rejected, or listed with another weight
     expected: listed with their weight
     sources:
       - spec naming-health-protection §4b
@@ -772,6 +838,7 @@ requirements:
 
   - id: naming.lifecycle.weight-kept
     description: The server should not change small weights.
+    violation: An instance with a small weight is not listed with exactly that weight
     expected: 0.001 is listed as 0.001
     defects:
       - id: small-weight-raised
@@ -785,6 +852,7 @@ requirements:
 
   - id: naming.lifecycle.port-bounds-inclusive
     description: The server must accept the port 65535.
+    violation: An instance with the port 65535 is rejected or not listed
     expected: listed
     sources:
       - spec naming-resource §7b
@@ -793,6 +861,7 @@ requirements:
 
   - id: naming.lifecycle.metadata-notations
     description: The server should accept metadata as a JSON object and as key=value pairs separated by commas, and list the values as strings.
+    violation: Metadata sent as a JSON object or as key=value pairs is not listed as the same strings
     expected: both formats give the same metadata
     sources:
       - nacos 2.5.1 naming/misc/UtilsAndCommons.java:158
@@ -800,6 +869,7 @@ requirements:
 
   - id: naming.lifecycle.metadata-length-inclusive
     description: The server should accept metadata whose keys and values have 1024 characters.
+    violation: An instance with exactly 1024 characters of metadata is rejected or not listed
     expected: listed
     sources:
       - nacos 2.5.1 common/paramcheck/DefaultParamChecker.java:408
@@ -807,6 +877,7 @@ requirements:
 
   - id: naming.lifecycle.refused-without-effect
     description: A rejected request should not change the instances that its connection has registered.
+    violation: An invalid gRPC request is accepted, or changes the instances of its connection
     assumes: [nacos.core.param.check.enabled]
     lines:
       "2.0": {notApplicable: "invalid ports, clusters and metadata are accepted"}
@@ -818,6 +889,7 @@ requirements:
 
   - id: naming.lifecycle.unknown-verb
     description: The server should reject a gRPC instance request of an unknown type with code 400, and name the type. This includes batches for deregistration, which the specification mentions.
+    violation: A gRPC instance request of an unknown type is accepted, or gets the wrong error
     tier: strict
     lines:
       "2.0": {expected: ErrorResponse with resultCode 500 and errorCode 400, values: {result: "500"}, exceptChecks: [grpc-batch]}
@@ -831,6 +903,7 @@ requirements:
 
   - id: naming.lifecycle.missing-instance
     description: The server should reject a gRPC instance request without an instance with code 400.
+    violation: A gRPC instance request without an instance is not rejected with code 400
     lines:
       "2.0": {notApplicable: ErrorResponse with code 500}
       "2.5": {expected: ErrorResponse with errorCode 400}
@@ -842,6 +915,7 @@ requirements:
 
   - id: naming.lifecycle.unknown-route
     description: The server should respond to an unknown path or method of v1 with status 501 and a message that names them.
+    violation: An unknown path or method of v1 does not get status 501 with a message that names it
     tier: strict
     expected: "status 501 with a message that starts with no such api:METHOD:"
     variants: [v1]
@@ -852,6 +926,7 @@ requirements:
   - section: Services
     id: naming.lifecycle.service-create
     description: A service must be listed after its creation, and have the settings that it was created with.
+    violation: A created service is not listed, or lacks the settings that it was created with
     expected: listed with its threshold and metadata
     sources:
       - spec http-api §2.3
@@ -860,6 +935,7 @@ requirements:
 
   - id: naming.lifecycle.service-create-existing
     description: The server should reject the creation of a service that exists.
+    violation: Creating a service that already exists succeeds
     expected: an error
     sources:
       - nacos 2.5.1 naming/core/ServiceOperatorV2Impl.java:80
@@ -867,6 +943,7 @@ requirements:
 
   - id: naming.lifecycle.service-create-existing-text
     description: The error for creating a service that exists should have the same status and text as in Nacos.
+    violation: The error for creating a service that exists has the wrong status or text
     tier: strict
     lines:
       "1.4": {expected: "status 400: caused: specified service already exists, serviceName : G@@S;", values: {status: "400", text: "caused: specified service already exists, serviceName : {grouped};"}}
@@ -878,6 +955,7 @@ requirements:
 
   - id: naming.lifecycle.service-update
     description: Updating a service must replace its protection threshold and metadata.
+    violation: Updating a service does not replace its protection threshold and metadata
     expected: only the new threshold and metadata
     sources:
       - spec http-api §2.3
@@ -886,6 +964,7 @@ requirements:
 
   - id: naming.lifecycle.service-delete
     description: A deleted service must be neither listed nor readable.
+    violation: A service cannot be deleted, or is still listed or readable afterwards
     expected: not listed; reading its settings is an error
     sources:
       - spec http-api §2.3
@@ -894,6 +973,7 @@ requirements:
 
   - id: naming.lifecycle.service-get-unknown
     description: Reading the settings of an unknown service should fail.
+    violation: Reading the settings of an unknown service succeeds
     expected: an error
     defects:
       - id: unknown-service-found
@@ -908,6 +988,7 @@ requirements:
 
   - id: naming.lifecycle.service-get-unknown-text
     description: The error for reading an unknown service should have the same status and text as in Nacos.
+    violation: The error for reading an unknown service has the wrong status or text
     tier: strict
     lines:
       "1.4": {expected: "status 500: caused: service G@@S is not found!;", values: {status: "500", text: "caused: service {grouped} is not found!;"}}
@@ -920,6 +1001,7 @@ requirements:
 
   - id: naming.lifecycle.service-update-unknown
     description: Updating an unknown service should fail.
+    violation: Updating an unknown service succeeds
     expected: an error
     sources:
       - nacos 2.5.1 naming/core/ServiceOperatorV2Impl.java:89
@@ -927,6 +1009,7 @@ requirements:
 
   - id: naming.lifecycle.service-update-unknown-text
     description: The error for updating an unknown service should have the same status and text as in Nacos.
+    violation: The error for updating an unknown service has the wrong status or text
     tier: strict
     lines:
       "1.4": {expected: "status 500: caused: service G@@S not found!;", values: {status: "500", text: "caused: service {grouped} not found!;"}, exceptChecks: [v2]}
@@ -937,6 +1020,7 @@ requirements:
 
   - id: naming.lifecycle.service-delete-unknown
     description: Deleting an unknown service should fail.
+    violation: Deleting an unknown service succeeds
     expected: an error
     sources:
       - nacos 2.5.1 naming/core/ServiceOperatorV2Impl.java:109
@@ -944,6 +1028,7 @@ requirements:
 
   - id: naming.lifecycle.service-delete-unknown-text
     description: The error for deleting an unknown service should have the same status and text as in Nacos.
+    violation: The error for deleting an unknown service has the wrong status or text
     tier: strict
     lines:
       "1.4": {expected: "status 400: caused: specified service not exist, serviceName : G@@S;", values: {status: "400", text: "caused: specified service not exist, serviceName : {grouped};"}}
@@ -956,6 +1041,7 @@ requirements:
 
   - id: naming.lifecycle.service-delete-occupied
     description: Deleting a service that has an instance must fail.
+    violation: Deleting a service that has an instance succeeds, or removes the instance
     lines:
       "1.4": {notApplicable: deleted with its instances}
       "2.0": {expected: an error; the instance is still listed}
@@ -966,6 +1052,7 @@ requirements:
 
   - id: naming.lifecycle.service-delete-occupied-text
     description: The error for deleting a service that has an instance should state this reason.
+    violation: The error for deleting a service that has an instance has the wrong status or text
     tier: strict
     lines:
       "1.4": {notApplicable: the service is deleted with its instances}
@@ -977,6 +1064,7 @@ requirements:
 
   - id: naming.lifecycle.service-delete-emptied
     description: Deleting a service should succeed after its last instance was removed.
+    violation: A service cannot be deleted after its last instance was removed
     expected: deleted
     sources:
       - nacos 2.5.1 naming/core/ServiceOperatorV2Impl.java:109
@@ -985,6 +1073,7 @@ requirements:
   - section: Ephemeral and persistent instances
     id: naming.lifecycle.one-kind-per-service
     description: The server must reject persistent instances of an ephemeral service, and ephemeral instances of a persistent one.
+    violation: A service accepts an instance of the other type, ephemeral or persistent
     tier: core
     lines:
       "1.4": {notApplicable: both types are accepted}
@@ -1007,6 +1096,7 @@ requirements:
 
   - id: naming.lifecycle.one-kind-per-service-text
     description: The error for an instance of the wrong type should name the service and both types.
+    violation: The error for an instance of the wrong type for its service has the wrong status or text
     tier: strict
     lines:
       "1.4": {notApplicable: both types are accepted}
@@ -1024,6 +1114,7 @@ requirements:
 
   - id: naming.lifecycle.kind-outlives-instances
     description: A service should keep its type after its last instance was removed.
+    violation: A service accepts instances of the other type once its last instance is removed
     lines:
       "1.4": {notApplicable: services have no type}
       2.0.4: {expected: an error for the other type}
@@ -1034,6 +1125,7 @@ requirements:
 
   - id: naming.lifecycle.kind-chosen-at-creation
     description: A service that was created as ephemeral must accept ephemeral instances. Without a type it is persistent.
+    violation: A service that was created as ephemeral does not accept an ephemeral instance
     expected: accepted and listed
     variants: [v2, v3]
     sources:
@@ -1044,6 +1136,7 @@ requirements:
 
   - id: naming.lifecycle.kind-fixed
     description: Updating a service should not change its type.
+    violation: Updating a service changes whether it is ephemeral
     expected: ephemeral stays true
     variants: [v2, v3]
     sources:
@@ -1054,6 +1147,7 @@ requirements:
   - section: gRPC connections
     id: naming.lifecycle.server-check-before-set-up
     description: The server must respond to a server check before the connection is set up, and return the connection id.
+    violation: A server check before the connection setup does not return a connection id
     tier: core
     expected: ServerCheckResponse with resultCode 200 and a connectionId
     variants: [grpc]
@@ -1064,6 +1158,7 @@ requirements:
 
   - id: naming.lifecycle.connection-id-stable
     description: A connection id should consist of time, address and port, and should not change while the connection is open.
+    violation: A connection id has the wrong form, or changes while the connection is open
     tier: strict
     expected: milliseconds_address_port, the same before and after the setup
     variants: [grpc]
@@ -1073,6 +1168,7 @@ requirements:
 
   - id: naming.lifecycle.request-before-set-up
     description: The server must reject a request with error code 301 before the connection is set up.
+    violation: A gRPC request before the connection setup does not get the error 301 of Nacos
     tier: core
     expected: ErrorResponse with errorCode 301 and Connection is unregistered.
     variants: [grpc]
@@ -1084,6 +1180,7 @@ requirements:
 
   - id: naming.lifecycle.open-stream-is-no-set-up
     description: Opening the stream alone must not set up the connection.
+    violation: A gRPC request after opening the stream, but before the setup, does not get error 301
     expected: still errorCode 301
     variants: [grpc]
     sources:
@@ -1093,6 +1190,7 @@ requirements:
 
   - id: naming.lifecycle.unknown-request-type
     description: The server must reject a request of an unknown type with error code 302, before and after the connection is set up.
+    violation: A gRPC request of an unknown type does not get the error 302 of Nacos
     tier: core
     expected: ErrorResponse with errorCode 302 and RequestHandler Not Found
     variants: [grpc-before-set-up, grpc]
@@ -1104,6 +1202,7 @@ requirements:
 
   - id: naming.lifecycle.unreadable-request
     description: The server must reject a request whose body is not valid JSON with error code 502.
+    violation: A gRPC request whose body is not valid JSON does not get error code 502
     expected: ErrorResponse with errorCode 502
     variants: [grpc]
     sources:
@@ -1113,6 +1212,7 @@ requirements:
 
   - id: naming.lifecycle.node-request-refused
     description: The server should reject requests that only nodes of a cluster send with error code 502.
+    violation: A client that sends a request meant for cluster nodes does not get the error 502 of Nacos
     lines:
       "2.0": {notApplicable: clients may send them}
       2.4.3: {expected: ErrorResponse with errorCode 502 and invoke X from sdk is forbidden}
@@ -1135,6 +1235,7 @@ requirements:
 
   - id: naming.lifecycle.set-up
     description: The server must accept requests after the connection setup request.
+    violation: gRPC requests do not succeed after the connection setup
     tier: core
     expected: health checks succeed and its instances are listed
     variants: [grpc]
@@ -1145,6 +1246,7 @@ requirements:
 
   - id: naming.lifecycle.set-up-acknowledged
     description: The server must acknowledge a connection setup request that contains abilities, and return its own abilities.
+    violation: A setup request with abilities is not acknowledged in time with those of the server
     tier: core
     lines:
       "2.0": {notApplicable: this line does not send abilities}
@@ -1157,6 +1259,7 @@ requirements:
 
   - id: naming.lifecycle.no-abilities-no-acknowledgement
     description: The server should not acknowledge a connection setup request without abilities.
+    violation: A setup request without abilities is acknowledged, or its connection is not served
     lines:
       "2.0": {expected: "no SetupAckRequest, and the connection is served"}
       2.3.0: {notApplicable: every setup request is acknowledged}
@@ -1169,6 +1272,7 @@ requirements:
 
   - id: naming.lifecycle.set-up-twice
     description: The server should also acknowledge a second setup request on the same connection.
+    violation: A second setup request on a connection is not acknowledged in time
     lines:
       "2.0": {notApplicable: setup requests are not acknowledged}
       "2.5": {expected: "a second SetupAckRequest {window} after the request", window: "(0s, 1s]"}
@@ -1179,6 +1283,7 @@ requirements:
 
   - id: naming.lifecycle.set-up-stays
     description: A second setup request should change neither the module of the connection nor its instances.
+    violation: A second setup request changes the module of its connection or removes its instances
     expected: still a naming client, its instance still listed
     variants: [grpc]
     sources:
@@ -1187,6 +1292,7 @@ requirements:
 
   - id: naming.lifecycle.naming-label-needed
     description: A connection without the label module=naming should neither register instances nor subscribe.
+    violation: A connection without module=naming can register or subscribe, or gets the wrong response
     lines:
       "2.0": {expected: an ErrorResponse, values: {answer: "error"}}
       2.0.3: {expected: "success, but nothing changes", values: {answer: "success"}}
@@ -1199,6 +1305,7 @@ requirements:
 
   - id: naming.lifecycle.reads-need-no-label
     description: A connection without the label module=naming should be able to query services.
+    violation: A connection without the label module=naming cannot query services
     expected: QueryServiceResponse with resultCode 200
     variants: [grpc]
     sources:
@@ -1208,6 +1315,7 @@ requirements:
   - section: Instances over gRPC
     id: naming.lifecycle.one-publication-per-connection
     description: A second registration in a service must replace the first one of the same connection.
+    violation: A second registration of a connection in a service does not replace its first
     tier: core
     expected: one host, the second
     variants: [grpc]
@@ -1217,6 +1325,7 @@ requirements:
 
   - id: naming.lifecycle.publications-per-service
     description: A registration must not change the instances that the same connection has registered in other services.
+    violation: A gRPC registration changes the instance of the connection in another service
     tier: core
     expected: still listed
     variants: [grpc]
@@ -1226,6 +1335,7 @@ requirements:
 
   - id: naming.lifecycle.deregistration-ignores-address
     description: A gRPC deregistration should remove what the connection has registered in the service, whatever address it names.
+    violation: A gRPC deregistration that names another address leaves the instance of its connection
     expected: absent {window} after the response
     window: visible
     variants: [grpc]
@@ -1235,6 +1345,7 @@ requirements:
 
   - id: naming.lifecycle.http-cannot-deregister-grpc
     description: An HTTP deregistration of an instance registered over gRPC must succeed and not remove it.
+    violation: An HTTP deregistration of an instance registered over gRPC removes it, or is an error
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
       "2.0": {expected: "success; still listed after 5 s"}
@@ -1245,6 +1356,7 @@ requirements:
 
   - id: naming.lifecycle.publishers-stand-apart
     description: An address that two connections register with different metadata should be listed twice.
+    violation: An address that two connections register with different metadata is not listed twice
     tier: core
     expected: two hosts of one address
     variants: [grpc]
@@ -1254,6 +1366,7 @@ requirements:
 
   - id: naming.lifecycle.apis-stand-apart
     description: An address that registers over gRPC and with other metadata over HTTP should be two instances.
+    violation: An address registered over both gRPC and HTTP is not kept as two separate instances
     expected: listed twice, and once after the connection has closed
     variants: [grpc]
     sources:
@@ -1261,6 +1374,7 @@ requirements:
 
   - id: naming.lifecycle.connection-close-spares-others
     description: An address that two connections have registered must stay listed when one of them closes.
+    violation: An address registered by two connections vanishes or has wrong data when one closes
     tier: core
     expected: always listed, in the end with the metadata of the other connection
     variants: [grpc]
@@ -1271,6 +1385,7 @@ requirements:
   - section: Batch registration
     id: naming.lifecycle.batch-visible
     description: All instances of a batch must be listed at most 0.65 s after their registration.
+    violation: The instances of a batch registration are not all listed in time
     tier: core
     lines:
       "2.0": {notApplicable: this line has no batch registration}
@@ -1282,6 +1397,7 @@ requirements:
 
   - id: naming.lifecycle.batch-answer
     description: The server must respond to a batch registration with success and the type of the request.
+    violation: A batch registration does not get a success response with its type, or has no effect
     tier: core
     lines:
       "2.0": {notApplicable: this line has no batch registration}
@@ -1301,6 +1417,7 @@ requirements:
 
   - id: naming.lifecycle.batch-keeps-data
     description: Each instance of a batch must have the weight, cluster and metadata of its registration.
+    violation: An instance of a batch is listed with the wrong weight, cluster or metadata
     tier: core
     lines:
       "2.0": {notApplicable: this line has no batch registration}
@@ -1333,6 +1450,7 @@ requirements:
 
   - id: naming.lifecycle.clusters-stand-apart
     description: An address that a batch registers in two clusters should be two instances.
+    violation: An address that a batch registers in two clusters is not listed twice
     lines:
       "2.0": {notApplicable: "the server has no batches"}
       2.1.1: {expected: "listed twice"}
@@ -1343,6 +1461,7 @@ requirements:
 
   - id: naming.lifecycle.batch-replaces
     description: A batch must replace everything that the connection has registered in the service.
+    violation: A batch does not replace what its connection has registered in the service
     tier: core
     lines:
       "2.0": {notApplicable: this line has no batch registration}
@@ -1355,6 +1474,7 @@ requirements:
 
   - id: naming.lifecycle.single-replaces-batch
     description: A single registration must replace the batch that the connection has registered in the service.
+    violation: A single registration does not replace the batch of its connection in the service
     tier: core
     lines:
       "2.0": {notApplicable: this line has no batch registration}
@@ -1366,6 +1486,7 @@ requirements:
 
   - id: naming.lifecycle.empty-batch-withdraws
     description: An empty batch should remove everything that the connection has registered in the service.
+    violation: An empty batch is rejected, or leaves instances of its connection in the service
     lines:
       "2.0": {notApplicable: this line has no batch registration}
       2.1.1: {expected: success and no hosts}
@@ -1376,6 +1497,7 @@ requirements:
 
   - id: naming.lifecycle.deregistration-ends-batch
     description: A deregistration must remove the whole batch that the connection has registered in the service.
+    violation: A deregistration leaves instances of the batch of its connection in the service
     tier: core
     lines:
       "2.0": {notApplicable: this line has no batch registration}
@@ -1388,6 +1510,7 @@ requirements:
   - section: Closed and idle connections
     id: naming.lifecycle.connection-close-removes
     description: The server must remove the instances of a gRPC client when its TCP connection closes.
+    violation: An instance stays listed for too long after its gRPC connection closes
     tier: core
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
@@ -1403,6 +1526,7 @@ requirements:
 
   - id: naming.lifecycle.connection-close-removes-all
     description: The server must remove the instances of a closed connection from all services, including batches.
+    violation: A closed connection leaves instances in some of the services where it registered
     tier: core
     lines:
       "2.0": {notTested: "the check registers a batch, which this line does not support"}
@@ -1415,6 +1539,7 @@ requirements:
 
   - id: naming.lifecycle.connection-close-pushed
     description: The server must notify the subscribers of a service when the connection of an instance closes.
+    violation: Subscribers are not notified in time when the connection of an instance closes
     tier: core
     expected: pushed {window} after the close
     window: visible
@@ -1426,6 +1551,7 @@ requirements:
 
   - id: naming.lifecycle.connection-close-unsubscribes
     description: The server must remove the subscriptions of a gRPC client when its TCP connection closes.
+    violation: A subscriber stays listed for too long after its gRPC connection closes
     tier: core
     expected: not in the subscriber list {window} after the close
     window: "(0s, 1s]"
@@ -1439,6 +1565,7 @@ requirements:
 
   - id: naming.lifecycle.half-closed-stream-keeps
     description: The server should keep the instances of a client that half-closes its stream and continues to send requests.
+    violation: An active gRPC client loses its instances when it half-closes its stream
     expected: listed for 8 s with health checks
     variants: [grpc]
     sources:
@@ -1447,6 +1574,7 @@ requirements:
 
   - id: naming.lifecycle.half-closed-stream-serves
     description: The server should respond to requests on a connection whose stream is half-closed.
+    violation: Requests do not succeed on a connection whose stream is half-closed
     expected: health checks succeed
     variants: [grpc]
     sources:
@@ -1455,6 +1583,7 @@ requirements:
 
   - id: naming.lifecycle.health-checks-keep
     description: The server must keep the instances of a gRPC client that sends health checks.
+    violation: A gRPC client loses its instances although it sends health checks
     tier: core
     expected: listed for 39 s
     variants: [grpc]
@@ -1466,6 +1595,7 @@ requirements:
 
   - id: naming.lifecycle.active-client-not-questioned
     description: The server must not send a detection request to a gRPC client that sends a request at least every 20 s.
+    violation: An active gRPC client gets a detection request
     tier: core
     expected: no ClientDetectionRequest in 39 s
     variants: [grpc]
@@ -1477,6 +1607,7 @@ requirements:
 
   - id: naming.lifecycle.idle-client-questioned
     description: The server must send a detection request to a gRPC client that has sent nothing for 20 s.
+    violation: An idle gRPC client does not get a detection request on time
     lines:
       "2.0": {notTested: not verified against a real server of this line yet}
       "2.5": {expected: "a ClientDetectionRequest {window} after the last request", window: "(20s, 28.5s]"}
@@ -1488,6 +1619,7 @@ requirements:
 
   - id: naming.lifecycle.silent-client-removed
     description: The server must remove a gRPC client that does not respond to the detection request.
+    violation: A gRPC client that ignores the detection request is not removed on time
     tier: core
     lines:
       "2.0": {expected: "absent {window} after the last request", window: "(21s, 26s]"}
@@ -1529,6 +1661,7 @@ requirements:
   - section: Subscriptions
     id: naming.lifecycle.subscribing-creates-nothing
     description: Subscribing to a service that does not exist should not create it.
+    violation: Subscribing to an unknown service creates the service, or is an error
     expected: not in the service list
     variants: [grpc]
     sources:
@@ -1537,6 +1670,7 @@ requirements:
 
   - id: naming.lifecycle.subscription-answer
     description: The response to a subscription must contain the current instances of the service.
+    violation: The response to a subscription does not contain exactly the current instances
     tier: core
     expected: SubscribeServiceResponse with the current hosts
     variants: [grpc]
@@ -1547,6 +1681,7 @@ requirements:
 
   - id: naming.lifecycle.first-subscription-pushed
     description: The first subscription of a connection to a service should cause a push, even if the service does not exist.
+    violation: The first subscription of a connection to a service causes no push in time
     tier: core
     expected: pushed {window} after the response
     window: visible
@@ -1557,6 +1692,7 @@ requirements:
 
   - id: naming.lifecycle.second-subscription-not-pushed
     description: A repeated subscription of a connection to a service should not cause a push.
+    violation: A repeated subscription to a service causes a push
     expected: no push
     variants: [grpc]
     defects:
@@ -1571,6 +1707,7 @@ requirements:
 
   - id: naming.lifecycle.registration-pushed
     description: The server must push a new instance to subscribers of the service, even if they subscribed before the service existed.
+    violation: A new instance is not pushed to a subscriber in time
     tier: core
     expected: pushed {window} after the response
     window: visible
@@ -1584,6 +1721,7 @@ requirements:
 
   - id: naming.lifecycle.every-subscriber-pushed
     description: The server must push a change to all subscribers of the service.
+    violation: A change of a service is not pushed to all its subscribers in time
     tier: core
     lines:
       "2.0": {notTested: not verified against a real server of this line yet}
@@ -1595,6 +1733,7 @@ requirements:
 
   - id: naming.lifecycle.push-names-service
     description: A push must contain the service name without the group, and the group name.
+    violation: A push has a wrong service name or group name, or does not arrive in time
     tier: core
     lines:
       "2.0": {notTested: not verified against a real server of this line yet}
@@ -1608,6 +1747,7 @@ requirements:
 
   - id: naming.lifecycle.push-concerns-one-service
     description: The server must not push changes of services that have the same name in other groups or namespaces.
+    violation: A subscriber gets pushes for a service of the same name in another group or namespace
     tier: core
     lines:
       "2.0": {notTested: not verified against a real server of this line yet}
@@ -1619,6 +1759,7 @@ requirements:
 
   - id: naming.lifecycle.subscriptions-add-up
     description: A connection must be able to subscribe to several services.
+    violation: A connection that subscribes to several services does not get pushes for each in time
     tier: core
     lines:
       "2.0": {notTested: not verified against a real server of this line yet}
@@ -1630,6 +1771,7 @@ requirements:
 
   - id: naming.lifecycle.unsubscription-of-one-client
     description: Unsubscribing must not end the subscriptions of other connections.
+    violation: Unsubscribing stops the pushes to another connection, or not those to its own
     tier: core
     lines:
       "2.0": {notTested: not verified against a real server of this line yet}
@@ -1641,6 +1783,7 @@ requirements:
 
   - id: naming.lifecycle.subscription-stays
     description: A subscription must stay when its connection deregisters an instance or unsubscribes another service, and when another subscriber disconnects.
+    violation: A subscription ends with an unrelated deregistration, unsubscription or disconnection
     tier: core
     expected: "a push {window} after the next registration"
     window: "(0s, 0.65s]"
@@ -1651,6 +1794,7 @@ requirements:
 
   - id: naming.lifecycle.registration-push-delayed
     description: The server should push a change after 0.5 s, so that several changes cause one push.
+    violation: A new instance is pushed before the delay of 0.5 s has passed, too late or never
     expected: pushed {window} after the response
     window: "(0.49s, 0.65s]"
     variants: [grpc]
@@ -1661,6 +1805,7 @@ requirements:
 
   - id: naming.lifecycle.deregistration-pushed
     description: The server must push the remaining instances to subscribers when an instance deregisters, even if none remains.
+    violation: The remaining instances are not pushed to subscribers in time after a deregistration
     tier: core
     expected: pushed {window} after the response
     window: visible
@@ -1672,6 +1817,7 @@ requirements:
 
   - id: naming.lifecycle.unsubscription-silences
     description: The server must not push changes to a client after it has unsubscribed.
+    violation: A client cannot unsubscribe, or still gets pushes afterwards
     tier: core
     expected: no push
     variants: [grpc]
@@ -1683,6 +1829,7 @@ requirements:
   - section: Removal of empty services
     id: naming.lifecycle.empty-service-cleaned
     description: The server must remove a service that has had no instances for at least 60 s.
+    violation: A service without instances is not removed on time
     lines:
       "1.4": {expected: "removed {window} after it became empty", window: "(120s, 170s]", exceptChecks: [staggered]}
       "2.0": {expected: "removed {window} after it became empty", window: cleaned}
@@ -1695,6 +1842,7 @@ requirements:
 
   - id: naming.lifecycle.occupied-service-stays
     description: The server must not remove a service that has an instance, even if the instance is disabled or unhealthy.
+    violation: A service is removed although it has an instance
     tier: core
     lines:
       "1.4": {notTested: not verified against a real server of this line yet}
@@ -1706,6 +1854,7 @@ requirements:
 
   - id: naming.lifecycle.subscribed-service-cleaned
     description: The server should also remove an empty service that has subscribers, and keep their subscriptions.
+    violation: An empty service with subscribers is not removed on time, or loses its subscriptions
     expected: removed {window} after its creation
     window: cleaned
     variants: [grpc]
@@ -1715,6 +1864,7 @@ requirements:
 
   - id: naming.lifecycle.service-metadata-outlives
     description: A removed service should have its settings again when an instance registers within a minute.
+    violation: A removed empty service has lost its settings when an instance registers soon after
     expected: the threshold and type of its creation
     variants: [v2, v3]
     sources:
@@ -1724,6 +1874,7 @@ requirements:
 
   - id: naming.lifecycle.service-metadata-expires
     description: A removed service should lose its settings when no instance registers within a minute.
+    violation: The settings of a removed empty service do not expire in time
     expected: threshold 0
     variants: [v2, v3]
     sources:
@@ -1733,6 +1884,7 @@ requirements:
 
   - id: naming.lifecycle.instance-metadata-outlives
     description: A deregistered instance should have its operational metadata again when it registers within a minute.
+    violation: An instance that returns within a minute loses the metadata that an operator has set
     lines:
       "1.4": {notApplicable: lost with the instance}
       "2.0": {expected: present after 50 s}
@@ -1743,6 +1895,7 @@ requirements:
 
   - id: naming.lifecycle.instance-metadata-expires
     description: A deregistered instance should lose its operational metadata when it does not register within a minute.
+    violation: Metadata that an operator has set does not expire in time after its instance deregisters
     lines:
       "1.4": {expected: lost with the instance}
       "2.0": {expected: lost after 66 s}
@@ -1754,6 +1907,7 @@ requirements:
 
   - id: naming.lifecycle.persistent-metadata-expires
     description: What operators have changed on a persistent instance should expire after its deregistration.
+    violation: The changes of an operator do not expire in time after a persistent instance deregisters
     expected: the registered weight when it registers again after 66 s
     variants: [v1, v3]
     defects:
@@ -1780,6 +1934,7 @@ requirements:
 
   - id: naming.lifecycle.nameless-service-breaks-no-list
     description: A request with an empty service name or group should not break the service lists.
+    violation: A request with an empty service name or group breaks the service lists
     lines:
       "1.4": {notTested: "the check lists the services of an unused namespace, which fails on this line"}
       "2.0": {notTested: not verified against a real server of this line yet}
@@ -1798,6 +1953,7 @@ requirements:
 
   - id: naming.lifecycle.nameless-service-stops-no-cleaning
     description: A request with an empty group should not prevent the removal of other empty services.
+    violation: After a request with an empty group, empty services are not removed on time
     lines:
       "1.4": {notTested: "the check waits for 120 s, and this line needs up to 170 s to remove an empty service"}
       "2.0": {notTested: not verified against a real server of this line yet}
@@ -1815,6 +1971,7 @@ requirements:
   - section: Requirements without checks
     id: naming.lifecycle.both-kinds-in-one-service
     description: A service may have ephemeral and persistent instances at the same time.
+    violation: A service cannot have ephemeral and persistent instances at once, unlike in Nacos 1
     lines:
       "1.4": {expected: both are listed}
       "2.0": {notApplicable: a service has instances of one type}
@@ -1855,6 +2012,7 @@ requirements:
 
   - id: naming.lifecycle.persistent-survives
     description: Persistent instances must stay registered when their client stops and when the server restarts.
+    violation: A restart loses a persistent instance or its data, or brings back a deregistered one
     tier: core
     expected: listed with its data at most 10 s after the restart; a deregistered one stays absent
     variants: [restart]
@@ -1873,6 +2031,7 @@ requirements:
 
   - id: naming.lifecycle.ephemeral-forgotten-at-restart
     description: A standalone server should have no ephemeral instances after a restart until their clients register again.
+    violation: A standalone server still lists ephemeral instances after a restart
     expected: no hosts
     variants: [grpc]
     sources:
@@ -1925,6 +2084,7 @@ requirements:
 
   - id: naming.lifecycle.reset-keeps-client
     description: The server should keep the instances of a client that it has asked to reconnect until the connection closes.
+    violation: A client that is asked to reconnect loses its instances before its connection closes
     expected: listed until the close
     variants: [grpc]
     sources:

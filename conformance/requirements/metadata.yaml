@@ -12,6 +12,7 @@ requirements:
   - section: Updates
     id: naming.metadata.update-overrides-metadata
     description: Metadata that an operator sets must override registered metadata with the same key.
+    violation: An instance has the wrong metadata after an operator updates it
     tier: core
     lines:
       "1.4": {expected: the update replaces all registered metadata, values: {metadata: "b=2,c=3"}}
@@ -24,6 +25,7 @@ requirements:
 
   - id: naming.metadata.update-overrides-weight
     description: A weight that an operator sets must replace the registered one.
+    violation: The weight that an operator sets does not replace the registered weight of an instance
     tier: core
     expected: the weight of the operator
     variants: [http, grpc]
@@ -36,6 +38,7 @@ requirements:
 
   - id: naming.metadata.update-disables
     description: An instance that an operator disables must disappear from instance lists until the operator enables it.
+    violation: An instance stays listed when an operator disables it, or stays hidden when enabled again
     tier: core
     expected: not listed, then listed again
     sources:
@@ -44,6 +47,7 @@ requirements:
 
   - id: naming.metadata.update-of-one-instance
     description: An update must not change instances at other ports, or at the same address in other clusters or services.
+    violation: An instance update changes instances at other ports or in other clusters or services
     tier: core
     expected: the others as they have registered
     variants: [http]
@@ -53,6 +57,7 @@ requirements:
 
   - id: naming.metadata.update-in-detail
     description: The details of an instance should show the weight and metadata that an operator has set.
+    violation: The details of an instance lack the weight or metadata that an operator has set
     expected: as in the instance list
     variants: [http]
     sources:
@@ -60,6 +65,7 @@ requirements:
 
   - id: naming.metadata.update-keeps-health
     description: An update should not make an unhealthy instance healthy.
+    violation: An update makes an unhealthy instance healthy
     expected: unhealthy until its next heartbeat
     variants: [http]
     sources:
@@ -67,6 +73,7 @@ requirements:
 
   - id: naming.metadata.update-registers-nothing
     description: An update of an unknown instance should not register it.
+    violation: An update of an unknown instance registers it
     lines:
       "1.4": {notApplicable: "it registers the instance, unless a Java client sends it"}
       "2.0": {expected: "not listed"}
@@ -76,6 +83,7 @@ requirements:
 
   - id: naming.metadata.update-replaces-update
     description: An update must replace all that an earlier update has set.
+    violation: A second update of an instance does not replace all that the first has set
     lines:
       "1.4": {expected: no metadata after an update without metadata, values: {metadata: ""}}
       "2.0": {expected: only the registered metadata after an update without metadata, values: {metadata: "e=5"}}
@@ -86,6 +94,7 @@ requirements:
 
   - id: naming.metadata.update-checks-weight
     description: The server must reject an update with a weight above 10000, and change nothing.
+    violation: An instance update with a weight above 10000 is accepted, or changes the weight
     expected: an error, and the former weight
     sources:
       - spec naming-instance-lifecycle §5a
@@ -94,6 +103,7 @@ requirements:
 
   - id: naming.metadata.update-checks-weight-text
     description: The error for an update with a weight above 10000 should have the same status and text as in Nacos.
+    violation: The error for an update with a weight above 10000 has the wrong status or text
     tier: strict
     lines:
       "1.4": {expected: "status 500: caused: instance format invalid: The weights range from 0.0 to 10000.0;", values: {status: "500", text: "caused: instance format invalid: The weights range from 0.0 to 10000.0;"}, exceptChecks: [v2]}
@@ -104,6 +114,7 @@ requirements:
 
   - id: naming.metadata.update-needs-service
     description: The server should reject an update of an instance whose service does not exist.
+    violation: An update of an instance of an unknown service is accepted
     lines:
       "1.4": {notApplicable: the update registers the instance}
       "2.0": {expected: an error}
@@ -113,6 +124,7 @@ requirements:
 
   - id: naming.metadata.update-needs-service-text
     description: The error for an update in an unknown service should have the same status and text as in Nacos.
+    violation: The error for an instance update in an unknown service has the wrong status or text
     tier: strict
     lines:
       "1.4": {notApplicable: the update registers the instance}
@@ -133,6 +145,7 @@ requirements:
 
   - id: naming.metadata.update-pushed
     description: The server should push the change of an operator to subscribers.
+    violation: The change of an instance by an operator is not pushed to subscribers in time
     expected: pushed {window} after the response
     window: visible
     variants: [grpc, grpc-disabled]
@@ -172,6 +185,7 @@ requirements:
   - section: Registrations after an update
     id: naming.metadata.registration-keeps-metadata
     description: Metadata that an operator has set must stay when the instance registers again with other values.
+    violation: An instance that registers again loses the metadata of an operator, or its own other keys
     tier: core
     lines:
       "1.4": {notApplicable: the registration replaces it}
@@ -184,6 +198,7 @@ requirements:
 
   - id: naming.metadata.registration-keeps-weight
     description: The weight that an operator has set must stay when the instance registers again with another one.
+    violation: An instance that registers again loses the weight that an operator has set
     tier: core
     lines:
       "1.4": {notApplicable: the registration replaces it}
@@ -195,6 +210,7 @@ requirements:
 
   - id: naming.metadata.registration-keeps-disabled
     description: An instance that an operator has disabled must stay disabled when it registers again as enabled.
+    violation: An instance that an operator has disabled is listed again when it registers again
     tier: core
     lines:
       "1.4": {notApplicable: the registration enables it}
@@ -205,6 +221,7 @@ requirements:
 
   - id: naming.metadata.restart-keeps-update
     description: Weight and metadata that an operator has set should apply again when an instance deregisters and returns after seconds.
+    violation: An instance that deregisters and soon returns loses the changes of an operator
     lines:
       "1.4": {notApplicable: lost with the instance}
       "2.0": {expected: "the weight and metadata of the operator, and the other registered keys"}
@@ -215,6 +232,7 @@ requirements:
 
   - id: naming.metadata.return-keeps-update
     description: Weight and metadata that an operator has set must apply again when an instance returns after a lost connection, after missing heartbeats, or as a persistent one.
+    violation: An expired, disconnected or persistent instance returns without the changes of an operator
     tier: core
     lines:
       "1.4": {notApplicable: "they are removed with the instance"}
@@ -226,6 +244,7 @@ requirements:
 
   - id: naming.metadata.update-survives
     description: Weight and metadata that an operator has set should stay when the server restarts.
+    violation: A restart of the server loses the weight or metadata that an operator has set
     lines:
       "1.4": {notApplicable: changes of operators are not stored apart from the instance}
       "2.0": {notTested: not verified against a real server of this line yet}
@@ -237,6 +256,7 @@ requirements:
 
   - id: naming.metadata.beat-keeps-update
     description: Weight and metadata that an operator has set must stay when the instance sends heartbeats.
+    violation: A heartbeat overwrites the weight or metadata that an operator has set
     tier: core
     expected: the values of the operator after a light and a full heartbeat
     variants: [http]
@@ -246,6 +266,7 @@ requirements:
 
   - id: naming.metadata.last-writer-wins
     description: A registration should replace what operators have changed if the server does not store their changes apart.
+    violation: A registration does not replace the changes of an operator, unlike in Nacos 1
     lines:
       "1.4": {expected: only the registered weight and metadata}
       "2.0": {notApplicable: the changes of operators win}
@@ -287,6 +308,7 @@ requirements:
   - section: Partial updates
     id: naming.metadata.partial-update-keeps-metadata
     description: A partial update of the weight must not change metadata.
+    violation: A partial update of the weight changes the metadata, or does not set the weight
     lines:
       "1.4": {expected: as before, values: {metadata: "b=2,c=3"}}
       "2.0": {expected: as before, values: {metadata: "a=1,b=2,c=3"}}
@@ -298,6 +320,7 @@ requirements:
 
   - id: naming.metadata.partial-update-keeps-weight
     description: A partial update of the metadata must replace all metadata that operators have set, and not change their weight.
+    violation: A partial update of the metadata gives the wrong metadata, or changes the weight
     lines:
       "1.4": {expected: the new metadata alone and the former weight, values: {metadata: "c=4"}}
       "2.0": {expected: "the new metadata, registered metadata, and the former weight", values: {metadata: "a=1,b=1,c=4"}}
@@ -315,6 +338,7 @@ requirements:
 
   - id: naming.metadata.first-partial-update-keeps-weight
     description: The first partial update of the metadata should not change the registered weight.
+    violation: The first partial update of the metadata changes the registered weight of an instance
     expected: the registered weight
     variants: [v1, v3]
     defects:
@@ -337,6 +361,7 @@ requirements:
   - section: Updates of several instances
     id: naming.metadata.batch-changes-named-instances
     description: A metadata update that names instances should add its keys to these instances only.
+    violation: A batch metadata update does not add its keys to exactly the instances that it names
     expected: "the new keys beside the others, and no change of other instances"
     sources:
       - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:277
@@ -344,6 +369,7 @@ requirements:
 
   - id: naming.metadata.batch-answer
     description: The response to a metadata update of several instances should list those that were changed.
+    violation: The response to a batch metadata update does not list exactly the changed instances
     tier: strict
     expected: "updated: ip:port:unknown:cluster:ephemeral"
     sources:
@@ -352,6 +378,7 @@ requirements:
 
   - id: naming.metadata.batch-without-instances
     description: A metadata update that names no instances should change all instances of the service.
+    violation: A metadata update that names no instances does not change all instances of the service
     lines:
       "1.4": {notApplicable: it changes nothing}
       "2.0": {expected: all instances have the new key}
@@ -361,6 +388,7 @@ requirements:
 
   - id: naming.metadata.batch-removes-keys
     description: Operators should be able to remove metadata keys that they have set.
+    violation: An instance has the wrong metadata after an operator removes keys
     lines:
       "1.4": {expected: "removed, and so are registered keys", values: {metadata: "y=1"}}
       "2.0": {expected: "removed; registered keys stay", values: {metadata: "a=1,y=1,z=1"}}

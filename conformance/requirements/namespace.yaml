@@ -9,11 +9,13 @@ requirements:
   - section: The list of namespaces
     id: namespace.created
     description: The server must list a namespace that was created.
+    violation: A namespace cannot be created, or is not listed exactly once afterwards
     expected: listed once
     sources: [the maintainer client of Nacos 3 manages namespaces with these requests, &all "measured on 1.4.8, 2.5.1 and 3.0.3"]
     defects:
       - id: namespaces-unreadable-on-derby
         versions: [2.4.2]
+        only: [embedded-storage]
         simulatedIn: []
         effect: With embedded storage, reading namespaces fails with an SQL error. The repair 2.4.2.1 does not have this defect.
         checks: [v1, v2]
@@ -32,27 +34,32 @@ requirements:
 
   - id: namespace.renamed
     description: The server should change the name of a namespace, and of no other.
+    violation: Renaming a namespace has no effect, or renames another
     expected: the new name in the list
     sources: [*all]
 
   - id: namespace.details
     description: The server should show the name and the description of a namespace.
+    violation: A namespace is shown with the wrong name or description
     expected: as they were set
     sources: [*all]
 
   - id: namespace.deleted
     description: The server must stop listing a deleted namespace, and keep the others.
+    violation: A deleted namespace stays listed, or another one disappears with it
     expected: only the deleted one is gone
     sources: [spec core-operations §2, *all]
 
   - id: namespace.deletion-of-nothing
     description: The server should acknowledge the deletion of a namespace that does not exist.
+    violation: Deleting a namespace that does not exist is an error
     tier: strict
     expected: success
     sources: [*all]
 
   - id: namespace.invalid-id
     description: The server should reject a namespace whose id has a slash and a space.
+    violation: A namespace whose id has a slash and a space is accepted
     expected: an error
     sources: [*all]
 
@@ -64,6 +71,7 @@ requirements:
 
   - id: namespace.configs-counted
     description: The list of namespaces should have the number of configurations in each.
+    violation: The list of namespaces has the wrong number of configurations
     assumes: [nacos.functionMode]
     tier: strict
     expected: configCount 1
@@ -72,6 +80,7 @@ requirements:
 
   - id: namespace.stored
     description: A server with a data directory must keep its namespaces when it restarts.
+    violation: A restart of the server loses a namespace
     assumes: [nacos.functionMode]
     expected: listed
     variants: [restart]
@@ -80,6 +89,7 @@ requirements:
   - section: What namespaces keep apart
     id: namespace.isolation
     description: The server must keep services and configurations of the same name in two namespaces apart, also when one is deleted.
+    violation: Services or configurations of the same name in two namespaces affect each other
     assumes: [nacos.functionMode]
     tier: core
     expected: each has its own instance and content
@@ -88,6 +98,7 @@ requirements:
 
   - id: namespace.public
     description: The server should serve a configuration without a namespace to a client that names the namespace public.
+    violation: A configuration published without a namespace is not served under the namespace public
     assumes: [nacos.functionMode]
     lines:
       "1.4": {expected: the content}
@@ -103,6 +114,7 @@ requirements:
 
   - id: namespace.public-listener
     description: The server should not report a current configuration as changed to a listener that names the namespace public.
+    violation: A listener that names the namespace public is told that a current configuration changed
     assumes: [nacos.functionMode]
     expected: no changed configuration
     variants: [grpc]

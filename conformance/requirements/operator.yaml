@@ -9,6 +9,7 @@ requirements:
   - section: Status
     id: naming.operator.ready
     description: The server must respond to checks of its liveness and readiness with success while it works normally.
+    violation: A working server does not report itself as alive, ready and UP
     lines:
       "1.4": {expected: OK over v1, exceptChecks: [v2]}
       "2.5": {expected: "OK over v1, code 0 over v2 and v3"}
@@ -20,6 +21,7 @@ requirements:
 
   - id: naming.operator.status-reported
     description: The metrics of the server should contain its status.
+    violation: The metrics of the server do not contain the status UP
     expected: UP
     sources:
       - nacos 2.5.1 naming/controllers/OperatorController.java:150
@@ -33,6 +35,7 @@ requirements:
 
   - id: naming.operator.instances-counted
     description: The metrics of the server should contain the number of its instances.
+    violation: The metrics of the server do not count a registered instance
     expected: at least 1 after a registration
     sources:
       - nacos 2.5.1 naming/controllers/OperatorController.java:180
@@ -57,6 +60,7 @@ requirements:
 
   - id: naming.operator.metrics-by-default
     description: The metrics may contain only the status unless the request has onlyStatus=false.
+    violation: A metrics request without onlyStatus returns other metrics than in this Nacos release
     lines:
       "1.4": {expected: all metrics, values: {metrics: all}}
       "2.0": {expected: the status, values: {metrics: status}}
@@ -66,6 +70,7 @@ requirements:
 
   - id: naming.operator.pushes-counted
     description: The server should count all pushes and the successful ones.
+    violation: The server does not report the numbers of all pushes and of the successful ones
     expected: the numbers total and succeed
     variants: [v1]
     sources:
@@ -89,6 +94,7 @@ requirements:
 
   - id: naming.operator.version-reported
     description: The state of the server should contain its version.
+    violation: The state of the server does not contain its version
     expected: a version
     variants: [v1, v3]
     sources:
@@ -96,6 +102,7 @@ requirements:
 
   - id: naming.operator.responsible-server
     description: The server should name the node that is responsible for the client at an address, always the same one.
+    violation: The server names no responsible node for a client, or not always the same one
     lines:
       "1.4": {notApplicable: "nodes are responsible for services, not for clients"}
       "2.0": {expected: the address of a node}
@@ -107,6 +114,7 @@ requirements:
   - section: A status set by an operator
     id: naming.operator.down-rejects
     description: A server whose status was set to DOWN should reject requests over v1 with status 503, until its status is reset.
+    violation: A server set to DOWN does not reject v1 requests with status 503, or does not recover
     expected: status 503 within 5 s, then normal responses within 5 s
     variants: [v1]
     sources:
@@ -126,6 +134,7 @@ requirements:
 
   - id: naming.operator.read-only
     description: A server whose status was set to READ_ONLY should reject changes over v1 with status 503, and respond normally to reads.
+    violation: A server set to READ_ONLY rejects v1 reads, or does not reject writes with status 503
     expected: an instance list, and status 503 for a registration
     variants: [v1]
     sources:
@@ -134,6 +143,7 @@ requirements:
 
   - id: naming.operator.write-only
     description: A server whose status was set to WRITE_ONLY should reject reads over v1 with status 503, and respond normally to changes.
+    violation: A server set to WRITE_ONLY rejects v1 writes, or does not reject reads with status 503
     expected: status 503 for an instance list, and a registration
     variants: [v1]
     sources:
@@ -142,6 +152,7 @@ requirements:
 
   - id: naming.operator.down-text
     description: The error of a server that is DOWN should have the same text as in Nacos.
+    violation: The error of a server that is DOWN has the wrong status or text
     expected: "server is DOWNnow, please try again later!"
     variants: [v1]
     tier: strict
@@ -151,6 +162,7 @@ requirements:
 
   - id: naming.operator.down-serves
     description: A server whose status was set to DOWN may respond normally to requests over v3.
+    violation: A server set to DOWN rejects requests over v3, unlike in Nacos
     expected: instances are listed and registered
     variants: [v3]
     sources:
@@ -159,6 +171,7 @@ requirements:
 
   - id: naming.operator.down-not-ready
     description: A server whose status was set to DOWN must be alive but not ready.
+    violation: Liveness or readiness is wrong while the server is set to DOWN, or after the reset
     lines:
       "1.4": {notApplicable: readiness does not depend on the status}
       "2.5": {expected: "status 500 over v1, code 30000 over v3"}
@@ -172,6 +185,7 @@ requirements:
   - section: Switches
     id: naming.operator.switch-set
     description: The server should show the new value of a switch after an operator has changed it.
+    violation: A switch cannot be changed, or does not show its new value
     expected: the new value
     sources:
       - nacos 2.5.1 naming/misc/SwitchManager.java:107
@@ -179,6 +193,7 @@ requirements:
 
   - id: naming.operator.switch-checked
     description: The server should reject an invalid value of a switch, and keep the former one.
+    violation: An invalid value of a switch is accepted, or replaces the former value
     assumes: [defaultPushCacheMillis]
     expected: an error for a number that is too low and for a text that is no number
     sources:
@@ -187,6 +202,7 @@ requirements:
 
   - id: naming.operator.switch-text
     description: The error for an invalid value of a switch should have the same text as in Nacos. Its status over v2 and v3 is 500, although the specification asks for 400.
+    violation: The error for an invalid value of a switch has the wrong code or text
     lines:
       "1.4": {expected: "caused: min cache time for http or tcp is too small(<10000);", values: {text: "caused: min cache time for http or tcp is too small(<10000);"}, exceptChecks: [v2]}
       2.4.2: {expected: "min cache time for http or tcp is too small(<10000); code 30000 over v2 and v3", values: {text: min cache time for http or tcp is too small(<10000)}}
@@ -198,6 +214,7 @@ requirements:
 
   - id: naming.operator.switch-unknown
     description: The server may respond with success to a change of a switch that does not exist.
+    violation: Changing a switch that does not exist is an error, unlike in Nacos
     expected: success, and no effect
     sources:
       - nacos 2.5.1 naming/misc/SwitchManager.java:107
@@ -205,6 +222,7 @@ requirements:
 
   - id: naming.operator.push-switch
     description: The server should push nothing while the switch pushEnabled is false, and push changes again afterwards.
+    violation: Pushes continue while the switch pushEnabled is false, or do not resume afterwards
     expected: pushed {window} after a registration that follows the change of the switch
     window: "(0s, 0.65s]"
     variants: [grpc]
@@ -214,6 +232,7 @@ requirements:
 
   - id: naming.operator.lists-without-pushes
     description: Instance lists should show changes while the switch pushEnabled is false.
+    violation: Instance lists miss a change made while the switch pushEnabled is false
     expected: the new instance is listed
     variants: [v1, v3]
     defects:
@@ -246,6 +265,7 @@ requirements:
   - section: Clients
     id: naming.operator.clients-listed
     description: The server should list its clients, with their kind, by address or by connection.
+    violation: The list of clients omits a client, or a client is shown with the wrong type
     expected: "ip:port#true for an instance registered over HTTP, and the id of the connection"
     variants: [v2, v3]
     sources:
@@ -254,6 +274,7 @@ requirements:
 
   - id: naming.operator.services-of-client
     description: The server should list the services that a client has registered and subscribed.
+    violation: A service that a client has registered or subscribed to is not listed for that client
     expected: the service in both lists
     variants: [v2, v3]
     sources:
@@ -262,6 +283,7 @@ requirements:
 
   - id: naming.operator.clients-of-service
     description: The server should list the clients that have registered and subscribed a service.
+    violation: A client that has registered or subscribed to a service is not listed for that service
     expected: the client of the instance, and the connection
     variants: [v2, v3]
     defects:
@@ -279,6 +301,7 @@ requirements:
 
   - id: naming.operator.all-publishers
     description: The server should list all clients that have registered a service if the request names no address.
+    violation: The publishers of a service are not listed when the request names no address
     expected: the client of the instance
     variants: [v2, v3]
     defects:
@@ -292,6 +315,7 @@ requirements:
 
   - id: naming.operator.closed-client-gone
     description: The server must no longer list a client whose connection has closed.
+    violation: A client whose connection has closed is still listed, or reading it gives no status 404
     expected: not listed; reading it returns status 404
     variants: [v2, v3]
     sources:
@@ -302,6 +326,7 @@ requirements:
   - section: Namespaces
     id: naming.operator.default-namespace
     description: The list of namespaces should contain the default namespace.
+    violation: The list of namespaces omits the default namespace
     expected: the namespace public
     sources:
       - spec core-operations §2
@@ -309,6 +334,7 @@ requirements:
 
   - id: naming.operator.existing-namespace
     description: The server should reject the creation of a namespace that exists.
+    violation: Creating a namespace that already exists succeeds
     expected: "false over v1, an error over v2 and v3"
     sources:
       - nacos 3.0.3 core/service/NamespaceOperationService.java:160
@@ -316,6 +342,7 @@ requirements:
 
   - id: naming.operator.deleted-namespace
     description: A deleted namespace may keep its instances.
+    violation: A deleted namespace stays listed, or loses its instances, unlike in Nacos
     expected: the namespace is not listed, its instance is
     sources:
       - spec core-operations §2

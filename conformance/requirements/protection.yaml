@@ -9,6 +9,7 @@ requirements:
   - section: The ratio
     id: naming.protection.threshold-reached
     description: If the ratio of healthy instances is the protection threshold or less, lists must show all instances as healthy.
+    violation: A list does not show all instances as healthy when the protection threshold is reached
     tier: core
     expected: with the threshold 0.5, all are shown as healthy if one of two or one of four is
     sources:
@@ -19,6 +20,7 @@ requirements:
 
   - id: naming.protection.threshold-not-reached
     description: If the ratio of healthy instances in the requested clusters is above the protection threshold, lists must show the health of each instance.
+    violation: A list shows the wrong health although the protection threshold is not reached
     tier: core
     expected: three of four healthy instances and the threshold 0.5 give one unhealthy instance, although half of the service is unhealthy
     sources:
@@ -28,6 +30,7 @@ requirements:
 
   - id: naming.protection.exact-ratio
     description: The server must compare the ratio and the protection threshold with the same precision, and round neither.
+    violation: The protection threshold is applied wrongly when the healthy ratio is at or just above it
     expected: seven of ten healthy instances reach 0.7, but not 0.69
     variants: [above, equal]
     sources:
@@ -36,6 +39,7 @@ requirements:
 
   - id: naming.protection.ends-with-recovery
     description: Lists must show the health of each instance again when enough instances have recovered.
+    violation: A list does not show the real health again once enough instances have recovered
     tier: core
     expected: unhealthy instances are shown as such after the eighth of ten is healthy, at the threshold 0.7
     variants: [list]
@@ -45,6 +49,7 @@ requirements:
 
   - id: naming.protection.any-cause
     description: The protection threshold must also apply to instances that miss their heartbeats, and to persistent instances.
+    violation: The protection threshold is applied wrongly to persistent instances or missed heartbeats
     tier: core
     expected: one of two healthy instances and the threshold 0.6 give two healthy instances
     variants: [heartbeats, persistent]
@@ -54,6 +59,7 @@ requirements:
 
   - id: naming.protection.disabled-not-counted
     description: Disabled instances must not count in the ratio.
+    violation: Disabled instances count in the ratio for the protection threshold
     expected: one of two healthy instances, beside two disabled ones, reaches the threshold 0.5
     defects:
       - id: disabled-instances-counted
@@ -67,6 +73,7 @@ requirements:
 
   - id: naming.protection.weights-not-counted
     description: Instances should count in the ratio whatever their weight is.
+    violation: The weights of instances affect whether the protection threshold is reached
     expected: healthy instances with the weight 0 count as healthy
     variants: [list]
     sources:
@@ -74,6 +81,7 @@ requirements:
 
   - id: naming.protection.healthy-only-first
     description: A list with healthyOnly=true must not contain unhealthy instances when the threshold is reached.
+    violation: A healthyOnly list has the wrong instances when the protection threshold is reached
     tier: core
     expected: only the healthy instance
     variants: [legacy, grpc]
@@ -89,6 +97,7 @@ requirements:
 
   - id: naming.protection.threshold-zero
     description: A service with the protection threshold 0 may show all instances as healthy when none is.
+    violation: With protection threshold 0 and no healthy instance, a list does not show all as healthy
     expected: two unhealthy instances are shown as healthy
     sources:
       - nacos 2.5.1 naming/utils/ServiceUtil.java:213
@@ -96,6 +105,7 @@ requirements:
 
   - id: naming.protection.threshold-negative
     description: A negative protection threshold may mean 0, or before Nacos 2.0 that it is never reached.
+    violation: A negative protection threshold has another effect than in this release of Nacos
     lines:
       "1.4": {expected: two unhealthy instances are shown as unhealthy, values: {state: unhealthy}}
       "2.0": {expected: two unhealthy instances are shown as healthy, values: {state: healthy}}
@@ -105,6 +115,7 @@ requirements:
 
   - id: naming.protection.settings-needed
     description: The protection threshold may be ignored until the service is created or updated by a request.
+    violation: A service without settings does not list its instances as unhealthy when all of them are
     lines:
       "1.4": {notApplicable: "every service has the threshold 0, so that none healthy means all are shown as healthy"}
       "2.0": {expected: two unhealthy instances are shown as unhealthy}
@@ -123,6 +134,7 @@ requirements:
   - section: What clients see
     id: naming.protection.threshold-reported
     description: Lists must report whether the protection threshold is reached.
+    violation: An instance list has a wrong or missing reachProtectionThreshold
     tier: core
     lines:
       "1.4": {notApplicable: lists do not report it}
@@ -135,6 +147,7 @@ requirements:
 
   - id: naming.protection.health-kept
     description: The protection threshold must not change the health of instances.
+    violation: The protection threshold changes the stored health of an instance
     expected: unhealthy when the instance is read by its address, in the statuses, and in lists after the threshold is lowered to 0.4
     sources:
       - spec naming-health-protection §5c
@@ -143,6 +156,7 @@ requirements:
 
   - id: naming.protection.removal-continues
     description: The protection threshold must not keep instances beyond their delete timeout.
+    violation: The protection threshold keeps an instance beyond its delete timeout
     tier: core
     expected: removed as without a threshold
     variants: [list]
@@ -152,6 +166,7 @@ requirements:
 
   - id: naming.protection.protection-pushed
     description: Pushes and responses to subscriptions must show all instances as healthy when the threshold is reached.
+    violation: A gRPC subscriber does not see in time that the protection threshold makes all healthy
     tier: core
     expected: "two healthy instances and reachProtectionThreshold {window} after the second one registers as unhealthy"
     window: "(0s, 0.65s]"
@@ -169,6 +184,7 @@ requirements:
 
   - id: naming.protection.protection-in-datagrams
     description: Pushes over UDP must show all instances as healthy when the threshold is reached.
+    violation: A UDP subscriber does not see in time that the protection threshold makes all healthy
     tier: core
     expected: "a healthy instance {window} after it registers as unhealthy"
     window: "(0s, 1.1s]"
@@ -178,6 +194,7 @@ requirements:
 
   - id: naming.protection.threshold-not-pushed
     description: The server may leave subscribers without a push when only the threshold changes.
+    violation: A change of only the protection threshold causes a push, unlike in Nacos
     expected: no push until the next change of an instance
     variants: [grpc]
     sources:

@@ -12,6 +12,7 @@ requirements:
   - section: Changes
     id: naming.push.change-pushed
     description: The server must notify subscribers when an instance registers, is updated, becomes healthy or deregisters.
+    violation: A registration, update, recovery or deregistration is not pushed to subscribers in time
     tier: core
     expected: "the current instances {window} after the request, and an empty list after the last deregistration"
     window: pushed
@@ -24,6 +25,7 @@ requirements:
 
   - id: naming.push.unhealthy-pushed
     description: The server must notify subscribers over UDP when an instance becomes unhealthy for missing heartbeats.
+    violation: UDP subscribers are not notified on time that an instance without heartbeats is unhealthy
     tier: core
     lines:
       "1.4": {expected: "with a heartbeat timeout of 3 s, pushed {window} after the last heartbeat", window: "(3s, 9.1s]"}
@@ -35,6 +37,7 @@ requirements:
 
   - id: naming.push.removal-pushed
     description: The server must notify subscribers over UDP when it removes an instance for missing heartbeats.
+    violation: UDP subscribers are not notified on time that an instance without heartbeats is removed
     tier: core
     lines:
       "1.4": {expected: "with a delete timeout of 9 s, pushed {window} after the last heartbeat", window: "(9s, 15.2s]"}
@@ -46,6 +49,7 @@ requirements:
 
   - id: naming.push.changes-merged
     description: The server should send one push for several changes at once.
+    violation: Several changes of a service at once do not lead to exactly one push in time
     expected: "one push with the result of three changes, {window} after the last one"
     window: pushed
     variants: [grpc, udp]
@@ -56,6 +60,7 @@ requirements:
 
   - id: naming.push.steady-changes-pushed
     description: The server must push changes of a service that changes again and again.
+    violation: Subscribers get no push in time while a service keeps changing
     tier: core
     expected: "pushed {window} after the first of 15 changes in 3 s"
     window: pushed
@@ -67,6 +72,7 @@ requirements:
 
   - id: naming.push.last-change-pushed
     description: After several changes in a row, subscribers must get the result of the last one.
+    violation: The last of several changes in a row is not pushed to subscribers in time
     tier: core
     expected: "the last metadata {window} after its registration"
     window: pushed
@@ -77,6 +83,7 @@ requirements:
 
   - id: naming.push.newest-last
     description: The server must not push an older list after a newer one.
+    violation: An older instance list is pushed after a newer one
     tier: core
     expected: the metadata of an instance that registers again and again never returns to an earlier version
     variants: [grpc, udp, repeated-grpc]
@@ -87,6 +94,7 @@ requirements:
 
   - id: naming.push.times-increase
     description: The time of a pushed list must not be earlier than that of the list before, because clients ignore such a list.
+    violation: The lastRefTime of a push is missing, or earlier than that of the push before
     tier: core
     expected: lastRefTime never decreases
     variants: [grpc, udp]
@@ -96,6 +104,7 @@ requirements:
 
   - id: naming.push.own-changes-pushed
     description: The server must also notify the connection that has changed the service.
+    violation: A subscriber is not notified in time of an instance that it has registered itself
     tier: core
     expected: "its own instance {window} after the registration"
     window: pushed
@@ -106,6 +115,7 @@ requirements:
 
   - id: naming.push.unchanged-pushed
     description: The server may send a push when an instance registers again without a change.
+    violation: Registering an instance again without a change causes no push in time, unlike in Nacos
     expected: "pushed {window} after the registration"
     window: pushed
     variants: [grpc]
@@ -132,6 +142,7 @@ requirements:
   - section: Acknowledgements
     id: naming.push.unacknowledged-repeated
     description: The server should repeat a push over gRPC that is not acknowledged, with the current instances.
+    violation: An unacknowledged gRPC push is not repeated on time with the current instances
     lines:
       "2.0":
         expected: "pushed again {window} after the last push: the server waits 3 s for the acknowledgement, and 1 s more"
@@ -154,6 +165,7 @@ requirements:
 
   - id: naming.push.rejected-repeated
     description: The server should repeat a push over gRPC that the client rejects.
+    violation: A gRPC push that the client rejects is not repeated on time
     expected: "pushed again {window} after the last push"
     window: "(0.7s, 1.2s]"
     variants: [grpc]
@@ -178,6 +190,7 @@ requirements:
 
   - id: naming.push.datagram-repeated
     description: The server should repeat a push over UDP once if it is not acknowledged.
+    violation: An unacknowledged UDP push is not repeated exactly once and on time
     expected: "pushed again {window} after the first time, and then no more"
     window: "(9.7s, 10.2s]"
     sources:
@@ -187,6 +200,7 @@ requirements:
 
   - id: naming.push.outdated-not-repeated
     description: The server should not repeat a push over UDP after it has sent a newer list.
+    violation: An outdated UDP push is repeated after a newer list, or the newer list is not pushed
     expected: no old list after a second change whose push was acknowledged
     defects:
       - id: outdated-datagram-repeated
@@ -202,6 +216,7 @@ requirements:
 
   - id: naming.push.acknowledged-not-repeated
     description: The server should not repeat a push that is acknowledged, even if other subscribers do not acknowledge it.
+    violation: A subscriber that acknowledges its pushes does not get exactly one for each change
     expected: one push for each change
     variants: [grpc, udp]
     sources:
@@ -212,6 +227,7 @@ requirements:
   - section: Subscriptions
     id: naming.push.clusters-replaced
     description: A new subscription of a connection should replace the clusters of its earlier one.
+    violation: A new subscription of a connection does not replace the clusters of its earlier one
     lines:
       "2.0": {notApplicable: pushes contain the instances of all clusters}
       2.1.2: {expected: "the instance of the new cluster {window} after the registration", window: pushed}
@@ -222,6 +238,7 @@ requirements:
 
   - id: naming.push.new-subscription-pushed
     description: The first subscription after an unsubscription should cause a push.
+    violation: Subscribing again after an unsubscription causes no push in time
     expected: "pushed {window} after the response"
     window: pushed
     variants: [grpc]
@@ -240,6 +257,7 @@ requirements:
 
   - id: naming.push.repeated-unsubscription
     description: Unsubscribing must also succeed without a subscription, because clients repeat requests.
+    violation: Unsubscribing without a subscription is an error
     tier: core
     expected: success
     variants: [grpc]
@@ -249,6 +267,7 @@ requirements:
 
   - id: naming.push.subscribed-clusters
     description: Pushes over UDP must contain only the instances of the subscribed clusters.
+    violation: A UDP push is late or missing, or does not match the subscribed clusters
     tier: core
     expected: "the instance of the cluster {window} after a registration in another one"
     window: pushed
@@ -269,6 +288,7 @@ requirements:
 
   - id: naming.push.polling-keeps-subscription
     description: A client that repeats its subscription over UDP every 10 s must be notified of changes.
+    violation: A UDP subscriber is not notified in time although it keeps repeating its subscription
     tier: core
     expected: "pushed {window} after a change that comes 37 s after the first subscription"
     window: pushed
@@ -279,6 +299,7 @@ requirements:
 
   - id: naming.push.subscription-expires
     description: The server should not push over UDP to a client that no longer repeats its subscription.
+    violation: A UDP subscriber still gets pushes long after it has stopped repeating its subscription
     expected: no push 37 s after the subscription; servers remember it for 10 s (1.4) or 30 to 35 s
     sources:
       - nacos 1.4.8 naming/push/PushService.java:479
@@ -288,6 +309,7 @@ requirements:
   - section: Datagrams
     id: naming.push.datagram-content
     description: A push over UDP must contain the type dom, the instance list as text, and a number for the acknowledgement.
+    violation: A UDP push has a wrong type, data or lastRefTime, or does not arrive in time
     tier: core
     expected: "JSON with type, data and lastRefTime {window} after a registration"
     window: pushed
@@ -298,6 +320,7 @@ requirements:
 
   - id: naming.push.long-datagram-compressed
     description: The server should compress pushes over UDP of at least 1024 bytes with gzip.
+    violation: A long UDP push is uncompressed, a short one is compressed, or either is late or missing
     tier: strict
     expected: "one instance uncompressed and nine compressed, {window} after the registrations"
     window: pushed
@@ -308,6 +331,7 @@ requirements:
 
   - id: naming.push.unknown-agent
     description: The server may leave clients with an unknown User-Agent without pushes over UDP.
+    violation: A client with an unknown User-Agent gets pushes over UDP, unlike in Nacos
     lines:
       "1.4": {expected: no push to curl}
       "2.0": {notApplicable: every client with a UDP port gets pushes}
@@ -319,6 +343,7 @@ requirements:
 
   - id: naming.push.poll-interval
     description: An instance list should tell clients to read it again after 10 s, or sooner if they get no pushes.
+    violation: An instance list tells a client the wrong polling interval in cacheMillis
     assumes: [defaultPushCacheMillis, defaultCacheMillis]
     lines:
       "1.4": {expected: "cacheMillis is 10000, and 3000 for clients without pushes", values: {milliseconds: "3000"}}

@@ -9,6 +9,7 @@ requirements:
   - section: Old and new connection
     id: naming.redo.old-connection-removed
     description: An instance that a client has registered again on a new connection must stay listed when the server removes the old one.
+    violation: An instance registered again is lost or listed twice when its old connection is removed
     expected: always listed, and at the end once
     tier: core
     sources:
@@ -17,6 +18,7 @@ requirements:
 
   - id: naming.redo.uninterrupted
     description: An instance that a client registers on a new connection right after it has closed the old one should stay listed.
+    violation: An instance briefly disappears when its client reconnects and registers again at once
     expected: "always listed, although the new registration comes 0.2 s after the close"
     sources:
       - nacos 2.5.1 naming/push/v2/PushConstants.java:24
@@ -25,6 +27,7 @@ requirements:
   - section: Restored data
     id: naming.redo.registration-restored
     description: A client must be able to register its instance again after it has lost its connection, after a restart of the server, and after a reset.
+    violation: An instance that registers again after a reconnection is not listed exactly once in time
     expected: "listed once, {window} after the registration"
     window: (0s, 0.65s]
     tier: core
@@ -36,6 +39,7 @@ requirements:
 
   - id: naming.redo.batch-restored
     description: A client must be able to register its batch again after it has lost its connection.
+    violation: A batch that registers again after a reconnection is not listed exactly once in time
     lines:
       "2.0": {notApplicable: this line has no batches}
       2.1.1: {expected: "both instances listed once, {window} after the registration", window: "(0s, 0.65s]"}
@@ -46,6 +50,7 @@ requirements:
 
   - id: naming.redo.subscription-restored
     description: A client must be able to subscribe again after it has lost its connection, after a restart of the server, and after a reset.
+    violation: A client that subscribes again after a reconnection gets no push in time
     expected: "pushes {window} after a change"
     window: (0s, 0.65s]
     tier: core
@@ -58,6 +63,7 @@ requirements:
   - section: Client libraries
     id: naming.redo.application-restores
     description: An application with nacos-sdk-go should have its instance and its subscription back after it has lost its connection, after a restart of the server, and after a reset.
+    violation: After a lost connection, nacos-sdk-go does not regain its instance or subscription in time
     lines:
       "2.0": {expected: "back {window} after the server can be reached; the reset is not tested, because the server cannot show the connection of an application", window: "(0s, 10s]", exceptChecks: [grpc-reset]}
       2.2.0: {expected: "back {window} after the server can be reached, or after the reset", window: "(0s, 10s]"}
