@@ -22,7 +22,7 @@ func suitesFor(target *fixtures.Target) ([]Suite, error) {
 func describe(o Options, warm warmth) reports.Header {
 	h, target := o.Header, o.Source.Target()
 	h.Target.Release = target.Release
-	h.Statements = slices.Concat(h.Statements, loginStatements(target), settingStatements(target.Settings), defectStatements(target))
+	h.Statements = slices.Concat(h.Statements, loginStatements(target), settingStatements(target.Settings))
 	h.Target.Notes = slices.Concat(h.Target.Notes, []string{basisOf(target.TestedAs())}, warm.notes())
 	return h
 }

@@ -1,7 +1,6 @@
 package conformance
 
 import (
-	"context"
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
@@ -13,12 +12,7 @@ import (
 // risks are the reasons against the kinds of writes that may harm a target.
 type risks map[harm.Write]*harm.Risk
 
-func risksOf(ctx context.Context, source fixtures.Source) risks {
-	target := source.Target()
-	if target.HTTP == "" && target.GRPC == "" { // a plan for a release, without a server
-		return nil
-	}
-	deployment := harm.Examine(ctx, fixtures.HTTPOptionsOf(target.All()))
+func risksOf(deployment harm.Deployment, source fixtures.Source) risks {
 	found := risks{}
 	for _, write := range harm.Writes() {
 		// Nothing is lost with a server that ends with the run. A certain risk counts there too, because other checks need

@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
+	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/auth"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/cluster"
@@ -39,10 +40,10 @@ type Options struct {
 
 // Plan returns what Run will do. It fails if the selection matches nothing. It reads from the server which writes would harm it.
 func Plan(o Options) (*engine.Plan[*fixtures.Target], error) {
-	return planFor(o, risksOf(context.Background(), o.Source))
+	return planFor(o, deploymentOf(context.Background(), o.Source))
 }
 
-func planFor(o Options, risks risks) (*engine.Plan[*fixtures.Target], error) {
+func planFor(o Options, d deployment) (*engine.Plan[*fixtures.Target], error) {
 	suites, err := suitesFor(o.Source.Target())
 	if err != nil {
 		return nil, err
@@ -63,7 +64,7 @@ func planFor(o Options, risks risks) (*engine.Plan[*fixtures.Target], error) {
 		excludeAdministration(suites, o.Source)
 	}
 	o.OneTargetEach = o.Source.CanStartNew()
-	o.Forbidden = risks.forbidden(o)
+	o.Forbidden = d.risks.forbidden(o)
 	o.Destructive = o.Destructive || o.Source.IsDisposable()
 	o.LatenessPolicy = Trust()
 	return engine.NewPlan(suites, o.Options)
@@ -87,12 +88,12 @@ func Trust() engine.LatenessPolicy { return engine.LatenessPolicy{TimedReasons: 
 // Run warms the server up, runs the scenarios and evaluates the checks. The log is complete even if ctx ends or the server stops responding. Errors
 // come from the selection and the sink, or say that the run would harm the server.
 func Run(ctx context.Context, o Options) (*reports.Log, error) {
-	risks := risksOf(ctx, o.Source)
-	plan, err := planFor(o, risks)
-	if err := cmp.Or(err, risks.refusal(o)); err != nil {
+	d := deploymentOf(ctx, o.Source)
+	plan, err := planFor(o, d)
+	if err := cmp.Or(err, d.risks.refusal(o)); err != nil {
 		return nil, err
 	}
-	defects, err := knownDefects(o)
+	defects, err := requirements.DefectsOf(o.Source.Target(), d.conditions)
 	if err != nil {
 		return nil, err
 	}
@@ -108,11 +109,12 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 		return cleaner.Finish()
 	}
 	o.Header = describe(o, warm)
-	o.Header.Statements = append(o.Header.Statements, risks.statements(plan)...)
+	named := requirements.DefectStatements(o.Source.Target().Version, defectsToName(o, defects, plan.Record()))
+	o.Header.Statements = slices.Concat(o.Header.Statements, named, d.risks.statements(plan))
 	dropDoubt(&o.Header.Target, plan.Record())
 	return engine.Run(client.WithQueues(ctx), engine.Session[*fixtures.Target]{
 		Plan: plan, Environment: env, Header: o.Header,
-		Expectations: slices.Concat(o.Expectations, defects, newChecks(o, plan.Record())), Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp,
+		Expectations: slices.Concat(o.Expectations, excuses(o, defects), newChecks(o, plan.Record())), Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp,
 	})
 }
 

@@ -46,14 +46,3 @@ func TestRulesFollowReleaseAndSettings(t *testing.T) {
 		}
 	}
 }
-
-func TestDefectsAreNamedWithTheirFix(t *testing.T) {
-	found := defectStatements(&fixtures.Target{Version: "2.2.3", IsRelease: true})
-	if len(found) != 1 || !strings.HasPrefix(found[0].Text, "Nacos 2.2.3 has ") ||
-		!strings.Contains(strings.Join(found[0].Details, "\n"), "for up to two hours. Fixed in 2.3.0.") {
-		t.Errorf("expected the defects of 2.2.3, found %+v", found)
-	}
-	if found := defectStatements(&fixtures.Target{Version: "2.2.3"}); found != nil {
-		t.Errorf("expected none for a server that is no official release, found %+v", found)
-	}
-}

@@ -1,6 +1,12 @@
 package requirements
 
-import "slices"
+import (
+	"context"
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
+)
 
 // Condition is a fact about a deployment on which a defect or a value depends.
 type Condition string
@@ -11,12 +17,34 @@ const (
 	Cluster         Condition = "cluster"          // the server is a node of a cluster
 	EmbeddedStorage Condition = "embedded-storage" // the configurations are in Derby
 	MySQL           Condition = "mysql"            // the configurations are in MySQL or MariaDB
+	Authentication  Condition = "authentication"   // at least one API asks for a login
 )
 
-var conditions = []Condition{Single, Cluster, EmbeddedStorage, MySQL}
+var conditions = []Condition{Single, Cluster, EmbeddedStorage, MySQL, Authentication}
 
 // Deployment says for each condition whether a server meets it. It lacks the conditions that the server does not show.
 type Deployment map[Condition]bool
+
+// DeploymentOf asks the nodes of a target. It only reads.
+func DeploymentOf(ctx context.Context, target *fixtures.Target) Deployment {
+	return DeploymentWith(target, harm.Examine(ctx, fixtures.HTTPOptionsOf(target.All())))
+}
+
+// DeploymentWith is DeploymentOf for a caller that has asked the nodes.
+func DeploymentWith(target *fixtures.Target, shown harm.Deployment) Deployment {
+	d := Deployment{Authentication: target.Credentials != nil || target.Settings.NeedsLogin}
+	if shown.Cluster != harm.Unknown {
+		d[Cluster] = shown.Cluster == harm.Yes
+		d[Single] = shown.Cluster == harm.No
+	}
+	if shown.EmbeddedStorage != harm.Unknown {
+		d[EmbeddedStorage] = shown.EmbeddedStorage == harm.Yes
+	}
+	if shown.MySQL != harm.Unknown {
+		d[MySQL] = shown.MySQL == harm.Yes
+	}
+	return d
+}
 
 // MayMeet reports whether the deployment meets all conditions, as far as it shows them.
 func (d Deployment) MayMeet(required []Condition) bool {

@@ -82,7 +82,7 @@ type defectEntry struct {
 	Versions []string `yaml:"versions"`
 	// FixUnknown is true if the releases after the last one were not examined for the defect.
 	FixUnknown bool `yaml:"fixUnknown"`
-	// Only are the conditions that a deployment with the defect meets: cluster, single, embedded-storage, mysql.
+	// Only are the conditions that a deployment with the defect meets: cluster, single, embedded-storage, mysql, authentication.
 	Only []Condition `yaml:"only"`
 	// SimulatedIn are the lines whose reference server has the defect. By default these are the lines that have it to their end.
 	SimulatedIn []string `yaml:"simulatedIn"`

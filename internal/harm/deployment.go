@@ -37,6 +37,8 @@ type Deployment struct {
 	// Cluster is Yes also for one node that was started as a cluster.
 	Cluster         Fact
 	EmbeddedStorage Fact
+	// MySQL is Yes for MariaDB too.
+	MySQL Fact
 	// HalfwayFrom1x is the stage upgrade.Leaving1x.
 	HalfwayFrom1x Fact
 	// StoppedRaft is whether a node shows a Raft group with an error or without a leader.
@@ -66,6 +68,7 @@ func Examine(ctx context.Context, nodes []wire.HTTPOptions) Deployment {
 	d := Deployment{
 		Cluster:         ofAny(all, shown.isCluster),
 		EmbeddedStorage: ofAny(all, shown.hasEmbeddedStorage),
+		MySQL:           ofAny(all, shown.hasMySQL),
 		StoppedRaft:     No,
 		HalfwayFrom1x:   No,
 	}
@@ -96,7 +99,9 @@ func ofAny(all []shown, fact func(shown) Fact) (strongest Fact) {
 // shown is what one node says about itself. Parts that it does not show are empty.
 type shown struct {
 	version, mode, platform string
-	members                 []api.Member
+	// showsPlatform is true since Nacos 2.2, whose state has an empty platform if none is set.
+	showsPlatform bool
+	members       []api.Member
 }
 
 func ask(ctx context.Context, node wire.HTTPOptions) shown {
@@ -105,11 +110,13 @@ func ask(ctx context.Context, node wire.HTTPOptions) shown {
 		value, _ := state[name].(string)
 		return value
 	}
+	_, showsPlatform := state["datasource_platform"]
 	return shown{
-		version:  text("version"),
-		mode:     cmp.Or(text("startup_mode"), text("standalone_mode")),
-		platform: text("datasource_platform"),
-		members:  members.List(ctx, node),
+		version:       text("version"),
+		mode:          cmp.Or(text("startup_mode"), text("standalone_mode")),
+		platform:      text("datasource_platform"),
+		showsPlatform: showsPlatform,
+		members:       members.List(ctx, node),
 	}
 }
 
@@ -131,16 +138,28 @@ func (s shown) isCluster() Fact {
 	return Unknown
 }
 
-// hasEmbeddedStorage is only meant for clusters: a single server uses its embedded database without Raft.
 func (s shown) hasEmbeddedStorage() Fact {
 	showsGroups := slices.ContainsFunc(s.members, func(m api.Member) bool { return len(m.RaftGroups) > 0 })
+	namesDatabase := s.platform != "" && !strings.EqualFold(s.platform, "derby")
 	switch {
-	case showsGroups:
+	case s.isCluster() == Yes && showsGroups: // a single server uses its embedded database without Raft
 		return factOf(s.hasGroup(configGroup))
-	case s.platform != "" && !strings.EqualFold(s.platform, "derby"):
+	case namesDatabase:
 		return No
+	case s.isCluster() == No && s.showsPlatform:
+		return Yes
 	}
 	return Unknown // without a platform, a cluster can have either storage
+}
+
+func (s shown) hasMySQL() Fact {
+	switch {
+	case s.hasEmbeddedStorage() == Yes:
+		return No
+	case s.platform != "":
+		return factOf(strings.EqualFold(s.platform, "mysql"))
+	}
+	return Unknown
 }
 
 func (s shown) hasGroup(name string) bool {

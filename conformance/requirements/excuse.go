@@ -1,0 +1,47 @@
+package requirements
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// DefectsOf returns the known defects that can concern a deployment of an official release, and none for other servers.
+func DefectsOf(target *fixtures.Target, d Deployment) ([]KnownDefect, error) {
+	if version, _ := release.Parse(target.Version); !target.IsRelease || !version.IsOfficial() {
+		return nil, nil
+	}
+	known, err := KnownDefects(target.Version)
+	return slices.DeleteFunc(known, func(defect KnownDefect) bool { return !d.MayMeet(defect.Only) }), err
+}
+
+// Excuse returns the expectation that a check may fail for this defect on the server that reports the version.
+func (d KnownDefect) Excuse(version, check string) reports.Expectation {
+	reason := fmt.Sprintf("Nacos %s has the known defect %s, which fails only with --defects: %s", version, d.ID, d.Effect)
+	return reports.Expectation{Check: check, Verdict: reports.Fail, Reason: reason, MayPass: true}
+}
+
+// DefectStatements returns the statement that names the defects of the server that reports the version, none without defects.
+func DefectStatements(version string, defects []KnownDefect) []reports.Statement {
+	if len(defects) == 0 {
+		return nil
+	}
+	count := fmt.Sprintf("%d known defects", len(defects))
+	if len(defects) == 1 {
+		count = "1 known defect"
+	}
+	tested, _ := release.Find(version)
+	subject := "Nacos " + tested.Version
+	if !tested.Is(version) {
+		subject += ", the nearest known release to " + version + ","
+	}
+	s := reports.Statement{Topic: reports.TopicKnownDefects, Kind: reports.StatementWarning}
+	s.Text = fmt.Sprintf("%s has %s. They fail a run only with --defects.", subject, count)
+	for _, d := range defects {
+		s.Details = append(s.Details, d.Effect+" "+d.Remedy())
+	}
+	return []reports.Statement{s}
+}
