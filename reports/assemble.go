@@ -28,7 +28,7 @@ func Assemble(log *Log) *Run {
 	if log.End != nil {
 		run.Cleanup = log.End.Cleanup
 	}
-	run.Statements = slices.Concat(run.Statements, run.NewChecks(), clientStatements(run))
+	run.Statements = slices.Concat(run.Statements, run.NewChecks(), run.unconfirmed(log.Expectations), clientStatements(run))
 	run.Exit = run.exit()
 	return run
 }

@@ -44,7 +44,7 @@ func Apply(expectations []Expectation, checks []CheckResult) (unmatched []string
 // expectationStatus uses the first expectation that covers the check.
 func expectationStatus(expectations []Expectation, c CheckResult) Standing {
 	for _, e := range expectations {
-		if e.Covers(c.ID) && (!e.MayPass || c.Verdict == e.Verdict) {
+		if e.Covers(c.ID) && (!e.MayPass || e.describes(c)) {
 			return Standing{Status: e.status(c.Verdict), Reason: e.Reason, Link: e.Link, KnownDefect: e.MayPass}
 		}
 	}
@@ -52,6 +52,11 @@ func expectationStatus(expectations []Expectation, c CheckResult) Standing {
 		return Standing{Status: Unexpected}
 	}
 	return Standing{Status: Expected}
+}
+
+// describes reports whether the check has the verdict of the expectation, and its reason code if it has one.
+func (e Expectation) describes(c CheckResult) bool {
+	return c.Verdict == e.Verdict && (e.Code == "" || e.Code == c.Code)
 }
 
 // failed reports whether a verdict counts as a failure of the server.

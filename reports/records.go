@@ -232,6 +232,10 @@ type Expectation struct {
 	// MayPass is true for a known defect of a release, which need not show in every run, and for a check that is newer than the
 	// expectations file.
 	MayPass bool `json:"mayPass,omitempty"`
+	// Code limits an expectation with MayPass to the failures with this reason code.
+	Code string `json:"code,omitempty"`
+	// Unconfirmed is true if the check demands a value or a fix that was announced, and that no run has confirmed.
+	Unconfirmed bool `json:"unconfirmed,omitempty"`
 }
 
 // End is the last record of a complete log.
