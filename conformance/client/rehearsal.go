@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -15,6 +16,8 @@ import (
 type Plan struct {
 	// Duration is the longest time that the scenario takes.
 	Duration time.Duration
+	// RestartsAfter is the longest time until it restarts the server, 0 if it does not.
+	RestartsAfter time.Duration
 	// Features are the features that a server needs for the scenario.
 	Features []string
 	// Optional contains further features by the step that needs them. Only the checks that read the step need the feature.
@@ -33,7 +36,7 @@ const requestTime = time.Second
 // Rehearse returns the plan of a scenario. It runs the scenario without a server: it sends no request, and no time passes.
 func Rehearse(version *api.Version, scenario func(*Session)) Plan {
 	start := time.Now()
-	r := &rehearsal{now: start, plan: Plan{Optional: map[string]string{}}}
+	r := &rehearsal{start: start, now: start, plan: Plan{Optional: map[string]string{}}}
 	rec := engine.NewRecorder("", start, func(e reports.Event) { r.plan.Events = append(r.plan.Events, e) })
 	scenario(&Session{state: &state{ctx: context.Background(), rec: rec, unique: "plan", rehearsal: r, cleaned: map[string]bool{}}, API: version})
 	r.plan.Duration = r.now.Sub(start) + requestTime + r.cleanup
@@ -50,6 +53,7 @@ func (s *Session) NeedAdministrator() {
 
 // rehearsal is the simulated clock and the plan of a scenario without a server.
 type rehearsal struct {
+	start   time.Time
 	now     time.Time
 	plan    Plan
 	cleanup time.Duration // how long undoing takes
@@ -75,6 +79,12 @@ func (r *rehearsal) send(request api.Request) {
 	if write := string(harm.WriteOf(request)); write != "" && !slices.Contains(r.plan.Writes, write) {
 		r.plan.Writes = append(r.plan.Writes, write)
 	}
+}
+
+// restart plans a restart of the server.
+func (r *rehearsal) restart() {
+	r.plan.RestartsAfter = cmp.Or(r.plan.RestartsAfter, r.now.Sub(r.start)+requestTime)
+	r.now = r.now.Add(restartTime)
 }
 
 func (r *rehearsal) advance(to time.Time) {

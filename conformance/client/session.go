@@ -169,14 +169,14 @@ func (s *Session) Mark(name string) {
 const restartTime = 30 * time.Second
 
 // RestartServer restarts the server and records the moments as "stopping" and "restarted". Only scenarios of the class Exclusive
-// may do that.
+// may do that, and they may change no setting of the server: on one server, all of them wait here for each other and share the restart.
 func (s *Session) RestartServer() {
 	s.Mark("stopping")
 	if s.rehearsal != nil {
-		s.Sleep(restartTime)
+		s.rehearsal.restart()
 	} else {
 		s.Require(s.target.Restart != nil, "a server that nacos-tck can restart is needed: use --dist, --process or the embedded server")
-		err := s.target.Restart(s.ctx)
+		err := engine.Restart(s.ctx, s.target.Restart)
 		s.Require(err == nil, "a server that can be restarted is needed: %v", err)
 		s.http.Close() // a write on a connection to the old server would fail, and not be repeated
 	}

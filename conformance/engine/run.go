@@ -78,7 +78,11 @@ func (r *run[E]) record(ctx context.Context) {
 	monitors.Go(func() { r.watchTime(recording) })
 	monitors.Go(func() { r.watchTarget(ctx, recording) })
 	for _, phase := range r.Plan.phases {
-		r.runPhase(ctx, phase, r.Plan.options.maxLive())
+		if sharesRestart(phase[0], r.Plan.options) {
+			r.runSharingRestart(ctx, phase)
+		} else {
+			r.runPhase(ctx, phase, r.Plan.options.maxLive())
+		}
 	}
 	r.repeat(ctx)
 	done()

@@ -9,31 +9,54 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// phases schedules scenarios: first the shared ones in parallel, then the quiet ones in parallel, then each exclusive and each
-// destructive one alone. With Options.OneTargetEach, the last two run together with the shared ones. Within a phase, the
-// longest starts first.
-func phases[E any](timelines []Scenario[E], o Options) [][]Scenario[E] {
-	var together, quiet []Scenario[E]
-	var alone [][]Scenario[E]
+// phases schedules scenarios: first the shared ones in parallel, then the quiet ones in parallel, then each exclusive one alone, then
+// those that restart the target in parallel, then each destructive one alone. So no exclusive scenario meets a target that has just
+// started, and no restart meets one that is damaged. With Options.OneTargetEach, the last three run together with the shared ones.
+// Within a phase, the longest starts first.
+func phases[E any](scenarios []Scenario[E], o Options) [][]Scenario[E] {
+	var together, quiet, restarting []Scenario[E]
+	var exclusive, destructive [][]Scenario[E]
 	for _, class := range []Class{Shared, Quiet, Exclusive, Destructive} {
-		for _, t := range timelines {
+		for _, t := range scenarios {
 			switch {
 			case t.Class != class:
 			case class == Quiet:
 				quiet = append(quiet, t)
 			case class == Shared || o.OneTargetEach:
 				together = append(together, t)
+			case sharesRestart(t, o):
+				restarting = append(restarting, t)
+			case class == Exclusive:
+				exclusive = append(exclusive, []Scenario[E]{t})
 			default:
-				alone = append(alone, []Scenario[E]{t})
+				destructive = append(destructive, []Scenario[E]{t})
 			}
 		}
 	}
 	var all [][]Scenario[E]
-	for _, phase := range slices.Concat([][]Scenario[E]{together, quiet}, alone) {
+	for _, phase := range slices.Concat([][]Scenario[E]{together, quiet}, exclusive, restartPhases(restarting, o.maxLive()), destructive) {
 		if len(phase) > 0 {
 			slices.SortStableFunc(phase, func(a, b Scenario[E]) int { return cmp.Compare(b.Duration, a.Duration) })
 			all = append(all, phase)
 		}
+	}
+	return all
+}
+
+// sharesRestart reports whether a scenario runs in a phase of scenarios that restart the same target.
+func sharesRestart[E any](t Scenario[E], o Options) bool {
+	return t.Class == Exclusive && t.RestartsAfter > 0 && !o.OneTargetEach
+}
+
+// restartPhases returns as few phases as possible whose scenarios can all run at once. Each scenario lasts longer by the time for
+// which it waits until the others are ready for the restart.
+func restartPhases[E any](scenarios []Scenario[E], maxLive int) (all [][]Scenario[E]) {
+	for phase := range slices.Chunk(scenarios, maxLive) {
+		last := slices.MaxFunc(phase, func(a, b Scenario[E]) int { return cmp.Compare(a.RestartsAfter, b.RestartsAfter) })
+		for i := range phase {
+			phase[i].Duration += last.RestartsAfter - phase[i].RestartsAfter
+		}
+		all = append(all, phase)
 	}
 	return all
 }

@@ -27,7 +27,8 @@ const (
 	Shared Class = "shared"
 	// Quiet scenarios need a target with little load: they start when the shared ones have ended.
 	Quiet Class = "quiet"
-	// Exclusive scenarios change the whole target (a switch, a restart) and undo it: each runs alone, or on its own target.
+	// Exclusive scenarios change the whole target (a switch, a restart) and undo it: each runs alone, or on its own target. Those
+	// that only restart it share a restart.
 	Exclusive Class = "exclusive"
 	// Destructive scenarios change the whole target and may leave damage behind.
 	Destructive Class = "destructive"
@@ -55,6 +56,9 @@ type Scenario[E any] struct {
 	Duration time.Duration
 	// Waiting is how much longer it may wait for something whose length cannot be planned, such as the start of a server.
 	Waiting time.Duration
+	// RestartsAfter is the planned time until an exclusive scenario calls Restart, 0 if it does not. It must change nothing else of the
+	// whole target: all such scenarios run in parallel, and share one restart.
+	RestartsAfter time.Duration
 	// Repeatable allows a second recording if the target or the test machine was too slow for the first.
 	Repeatable bool
 	// Features are the features that the target must have: "http.v2", "grpc".

@@ -89,6 +89,7 @@ func (s Scenario) over(version *api.Version) (engine.Scenario[*fixtures.Target],
 	return engine.Scenario[*fixtures.Target]{
 		ID: id, Description: s.Description, Class: s.Class, Group: s.Group, Duration: plan.Duration, Features: plan.Features,
 		Writes: plan.Writes, FormerArea: s.FormerArea, Repeatable: s.Class != engine.Destructive || s.Repeatable,
+		RestartsAfter: plan.RestartsAfter,
 		Run: func(ctx context.Context, target *fixtures.Target, rec *engine.Recorder) error {
 			if s.Class.ChangesWholeTarget() {
 				ctx = client.WithoutVisibility(ctx)

@@ -24,7 +24,7 @@ func checkSwitch() scenario {
 			s.Register("register", i.With("metadata", timeouts("500", "1000", "1000")))
 			watch(s, i.Service, pace, off)
 			s.SetSwitch("on", client.HealthCheck, "true")
-			watch(s, i.Service, pace, on)
+			s.WatchEvery(pace, on, func() bool { return s.SampleList(i.Service).State(i.Address()) == api.Absent })
 		},
 		Checks: []suites.Check{
 			expect("check-switch-stops", match.StayHealthy().Since("register").In("list")),

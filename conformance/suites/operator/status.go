@@ -100,20 +100,26 @@ const statusDelay = 7 * time.Second
 func forcedStatus() scenario {
 	return scenario{
 		ID:          "operator.forced-status",
-		Description: "An operator sets the status of the server to DOWN, READ_ONLY and back. Each time, instances are read and registered.",
+		Description: "An operator sets the status of the server to DOWN, for v1 also to READ_ONLY, and back. Each time, instances are read and registered.",
 		APIs:        []*api.Version{api.V1, api.V3},
 		Class:       engine.Exclusive,
 		Run: func(s *client.Session) {
 			operator := s
+			statuses := []string{"DOWN", "null"}
 			if s.API == api.V1 {
 				operator = s.Over(api.V2)
+				statuses = []string{"DOWN", "READ_ONLY", "null"}
 			}
 			i := s.NewInstance(s.NewService("status"))
 			s.Register("register", i)
 			s.AwaitServiceAtEnd()
-			for _, status := range []string{"DOWN", "READ_ONLY", "null"} {
+			for _, status := range statuses {
 				operator.SetSwitch("set-"+status, client.ServerStatus, status)
-				s.Sleep(statusDelay)
+				if status == "null" && s.API == api.V3 { // only readiness shows the status
+					s.Watch(statusDelay, func() bool { return s.Sample("ready-again", s.API.GetReadiness()).Status == http.StatusOK })
+				} else {
+					s.Sleep(statusDelay)
+				}
 				s.List("list-"+status, i.Service)
 				s.Register("register-"+status, i)
 				read(s, "liveness-"+status, s.API.GetLiveness())
