@@ -3,6 +3,7 @@ package doctor
 import (
 	"cmp"
 	"context"
+	"crypto/tls"
 	"fmt"
 	"net"
 	"net/http"
@@ -152,11 +153,16 @@ func (x *examination) administer(ctx context.Context, request func(*api.Version)
 func (x *examination) dial(ctx context.Context, address string) error {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	conn, err := wire.TCP(ctx, address)
+	conn, err := x.connect(ctx, address, nil)
 	if err != nil {
 		return err
 	}
 	return conn.Close()
+}
+
+// connect opens a connection on the network of the client. It has TLS if there are settings for that.
+func (x *examination) connect(ctx context.Context, address string, settings *tls.Config) (net.Conn, error) {
+	return wire.HTTPOptions{Dial: x.target.Dial, TLS: settings}.Dialer()(ctx, address)
 }
 
 func portOf(address string) string {

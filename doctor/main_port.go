@@ -99,7 +99,7 @@ func (x *examination) silentTLSError(ctx context.Context) error {
 	defer cancel()
 	var speaksTLS, asksForCertificate bool
 	host, _, _ := net.SplitHostPort(x.target.HTTP)
-	dialer := tls.Dialer{Config: &tls.Config{
+	settings := &tls.Config{
 		ServerName:         cmp.Or(x.address.TLS.ServerName, host),
 		InsecureSkipVerify: true, // only the handshake is of interest, and nothing is sent
 		VerifyConnection:   func(tls.ConnectionState) error { speaksTLS = true; return nil },
@@ -107,8 +107,8 @@ func (x *examination) silentTLSError(ctx context.Context) error {
 			asksForCertificate = true
 			return &tls.Certificate{}, nil
 		},
-	}}
-	if conn, err := dialer.DialContext(ctx, "tcp", x.target.HTTP); err == nil {
+	}
+	if conn, err := x.connect(ctx, x.target.HTTP, settings); err == nil {
 		conn.Close()
 	}
 	switch {

@@ -65,7 +65,7 @@ func (x *examination) certificate(ctx context.Context, address string, settings 
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	conn, err := (&tls.Dialer{Config: settings}).DialContext(ctx, "tcp", address)
+	conn, err := x.connect(ctx, address, settings)
 	if err != nil {
 		return
 	}
