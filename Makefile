@@ -108,6 +108,18 @@ AUTH ?=
 clients: ## Run a scenario with real clients and applications: CLIENTS, LINES, AUTH, or your own SERVER (10 minutes)
 	@$(GO) run ./fixtures/clients/runner -clients '$(CLIENTS)' $(if $(LINES),-lines '$(LINES)') -auth '$(AUTH)' -server '$(SERVER)'
 
+DISTS ?=
+CELLS ?=
+JOBS ?= 1
+REPEAT ?=
+OUT ?= results/matrix
+.PHONY: matrix
+matrix: build ## Run the matrix of deployments on the distributions in the folder DISTS: CELLS, JOBS, REPEAT, OUT; needs Linux (an hour)
+	@$(GO) build -o bin/matrix ./internal/test/matrix/runner
+	@bin/matrix -dists '$(DISTS)' -cells '$(value CELLS)' -jobs '$(JOBS)' -out '$(OUT)' -page docs/results/matrix.md \
+		-commit "$$(git describe --always --exclude '*')$$(git diff --quiet HEAD -- . ':!docs' || echo -dirty)" \
+		$(if $(REPEAT),-repeat) $(if $(DESTRUCTIVE),-destructive)
+
 .PHONY: types
 types: ## Check the types of the Python and Node programs; needs python3, node and npm (2 minutes once)
 	@$(GO) run ./fixtures/clients/runner -types

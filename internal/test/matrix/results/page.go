@@ -1,0 +1,112 @@
+package results
+
+import (
+	_ "embed"
+	"fmt"
+	"io"
+	"strings"
+	"text/template"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
+	"github.com/nacos-tck/nacos-tck/internal/test/matrix"
+	"github.com/nacos-tck/nacos-tck/internal/test/matrix/plan"
+)
+
+//go:embed page.md.tmpl
+var pageText string
+
+var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{"join": strings.Join}).Parse(pageText))
+
+// page is the data of pageTemplate.
+type page struct {
+	Rules []plan.Rule
+	Rows  []row
+	// Ran counts the cells with a result. RightAtFirst and Right count those whose first and latest result is right.
+	Ran, RightAtFirst, Right int
+}
+
+// row is a cell in the table.
+type row struct {
+	plan.Cell
+	First, Latest string
+	// Reasons has a line for each step of these two results that is not simply right.
+	Reasons []string
+}
+
+// WritePage writes the page with all cells of a matrix, also those that were not run.
+func (s Store) WritePage(file string, m plan.Matrix) error {
+	p := page{Rules: m.Rules}
+	for _, cell := range m.Cells() {
+		history, err := s.History(cell)
+		if err != nil {
+			return err
+		}
+		p.add(cell, history)
+	}
+	return atomicfile.Write(file, 0o644, func(w io.Writer) error { return pageTemplate.Execute(w, p) })
+}
+
+func (p *page) add(cell plan.Cell, history History) {
+	if len(history) == 0 {
+		p.Rows = append(p.Rows, row{Cell: cell, First: "not run", Latest: "not run"})
+		return
+	}
+	p.Ran++
+	if history[:1].IsRight() {
+		p.RightAtFirst++
+	}
+	if history.IsRight() {
+		p.Right++
+	}
+	r := row{Cell: cell, First: summary(history[0]), Latest: "the same run", Reasons: reasons("first run", history[0])}
+	if len(history) > 1 {
+		label := fmt.Sprintf("run %d", len(history))
+		r.Latest = label + ": " + summary(history.latest())
+		r.Reasons = append(r.Reasons, reasons(label, history.latest())...)
+	}
+	p.Rows = append(p.Rows, r)
+}
+
+// summary names the steps of each grade other than right: "**wrong**: doctor; explained: snapshot, upgrade (2026-12-26, 658cf973)".
+func summary(a Attempt) string {
+	var parts []string
+	switch {
+	case a.Error != "":
+		parts = append(parts, "**not started**")
+	case len(a.Problems()) == 0:
+		parts = append(parts, "right")
+	}
+	for _, grade := range []matrix.Grade{matrix.Harm, matrix.Wrong, matrix.Inconclusive} {
+		if names := stepsWith(a, grade); names != "" {
+			parts = append(parts, fmt.Sprintf("**%s**: %s", grade, names))
+		}
+	}
+	if names := stepsWith(a, matrix.Explained); names != "" {
+		parts = append(parts, "explained: "+names)
+	}
+	return fmt.Sprintf("%s (%s, %s)", strings.Join(parts, "; "), a.Start.Format(time.DateOnly), a.Commit)
+}
+
+func stepsWith(a Attempt, grade matrix.Grade) string {
+	var names []string
+	for _, step := range a.Steps() {
+		if step.Grade == grade {
+			names = append(names, step.Name)
+		}
+	}
+	return strings.Join(names, ", ")
+}
+
+func reasons(label string, a Attempt) (lines []string) {
+	texts := a.Problems()
+	for _, step := range a.Steps() {
+		if step.Grade == matrix.Explained {
+			texts = append(texts, step.Name+": "+step.String())
+		}
+	}
+	for _, text := range texts {
+		lines = append(lines, label+", "+strings.Join(strings.Fields(text), " "))
+	}
+	return lines
+}

@@ -1,0 +1,136 @@
+package matrix
+
+import (
+	"fmt"
+	"slices"
+
+	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/doctor"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/test/matrix/plan"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// judge decides whether the commands are right about a healthy deployment.
+type judge struct {
+	cell plan.Cell
+	// userData is what the nodes showed to an administrator before the first command.
+	userData snapshot.Snapshot
+}
+
+func (j judge) outcome(o Output) Outcome {
+	outcome := j.ofReport(o)
+	if o.Exit != nil && outcome.Grade != Wrong && *o.Exit != exitCodes[outcome.Grade] {
+		return outcomeOf(Wrong, fmt.Sprintf("the exit code is %d, but the report is %s", *o.Exit, outcome))
+	}
+	return outcome
+}
+
+var exitCodes = map[Grade]int{Right: reports.ExitExpected, Explained: reports.ExitInconclusive, Inconclusive: reports.ExitInconclusive}
+
+func (j judge) ofReport(o Output) Outcome {
+	switch {
+	case o.Err != nil:
+		return outcomeOf(Wrong, o.Err.Error())
+	case o.cleanup().Failed():
+		return outcomeOf(Wrong, o.cleanup().Failures()...)
+	case o.Report != nil:
+		return j.ofChecks(o.Report)
+	case o.Load != nil:
+		return ofLoad(o.Load)
+	case o.Doctor != nil:
+		return ofDoctor(o.Doctor)
+	case o.Snapshot != nil:
+		return j.ofSnapshot(*o.Snapshot)
+	}
+	return outcomeOf(Wrong, "there is no report")
+}
+
+// explanations has the reason codes of inconclusive checks that a deployment can explain.
+var explanations = map[string]struct {
+	holds func(plan.Cell) bool
+	text  string
+}{
+	"unreachable": {func(c plan.Cell) bool { return c.Access == plan.Tunnel }, "the server cannot reach nacos-tck through the tunnel"},
+	"unread":      {lacksAdministrator, onlyForAdministrators},
+}
+
+const onlyForAdministrators = "the release shows its data only to an administrator"
+
+func lacksAdministrator(c plan.Cell) bool { return c.Authentication == plan.Shipped }
+
+func (j judge) ofChecks(run *reports.Run) Outcome {
+	reasons := map[Grade][]string{}
+	for _, check := range run.Checks {
+		description := fmt.Sprintf("%s (%s): %s", check.ID, check.Verdict, check.Reason)
+		explanation, isKnown := explanations[check.Code]
+		switch {
+		case check.Verdict == reports.Inconclusive && isKnown && explanation.holds(j.cell):
+			reasons[Explained] = append(reasons[Explained], explanation.text)
+		case check.Verdict == reports.Inconclusive:
+			reasons[Inconclusive] = append(reasons[Inconclusive], description)
+		case check.Expectation.Status != reports.Expected:
+			reasons[Wrong] = append(reasons[Wrong], description)
+		}
+	}
+	switch {
+	case run.Exit == reports.ExitExpected:
+		return Outcome{Grade: Right}
+	case run.Stop != nil:
+		return outcomeOf(Wrong, "the run has stopped: "+run.Stop.Reason)
+	case run.Exit == reports.ExitInconclusive && len(reasons[Inconclusive]) > 0:
+		return outcomeOf(Inconclusive, reasons[Inconclusive]...)
+	case run.Exit == reports.ExitInconclusive && len(reasons[Explained]) > 0:
+		return outcomeOf(Explained, slices.Compact(reasons[Explained])...)
+	case len(reasons[Wrong]) > 0:
+		return outcomeOf(Wrong, reasons[Wrong]...)
+	}
+	return outcomeOf(Wrong, fmt.Sprintf("the exit code is %d", run.Exit))
+}
+
+func ofLoad(run *benchresult.Run) Outcome {
+	reasons := append([]string{string(run.Verdict.Value)}, run.Verdict.Reasons...)
+	switch value := run.Verdict.Value; {
+	case run.Stop != nil:
+		return outcomeOf(Wrong, run.Stop.Message)
+	case value == benchresult.NotExercised:
+		return outcomeOf(Wrong, reasons...)
+	case value == benchresult.Valid || value == benchresult.TargetLimit:
+		return Outcome{Grade: Right}
+	}
+	return outcomeOf(Inconclusive, reasons...)
+}
+
+func ofDoctor(report *doctor.Report) Outcome {
+	var problems []string
+	for _, finding := range report.Findings {
+		if finding.Level == doctor.Problem {
+			problems = append(problems, finding.ID+": "+finding.Title)
+		}
+	}
+	return outcomeOf(Wrong, problems...)
+}
+
+// ofSnapshot also compares the snapshot with the user's data: what the snapshot lacks, it must name as not read.
+func (j judge) ofSnapshot(taken snapshot.Snapshot) Outcome {
+	if lacking := differences(j.userData, taken); len(lacking) > 0 {
+		return outcomeOf(Wrong, lacking...)
+	}
+	unread := hidden(taken)
+	var unexplained []string
+	for _, u := range unread {
+		if u.Cause != snapshot.Forbidden || !lacksAdministrator(j.cell) {
+			unexplained = append(unexplained, snapshot.DescribeUnread(u))
+		}
+	}
+	if len(unread) > 0 && len(unexplained) == 0 {
+		return outcomeOf(Explained, onlyForAdministrators)
+	}
+	return outcomeOf(Inconclusive, unexplained...)
+}
+
+// hidden returns the parts that a snapshot lacks, and that may have data.
+func hidden(s snapshot.Snapshot) []seed.Unread {
+	return slices.DeleteFunc(s.Unread(), func(u seed.Unread) bool { return !snapshot.Hides(u) })
+}
