@@ -31,7 +31,7 @@ func (x *examination) cluster(ctx context.Context) {
 	x.memberStates()
 	x.raftGroups(ctx, node)
 	x.upgradeMode(ctx, node)
-	if _, answers := members.Self(ctx, node); answers == nil || members.Only(ctx, node) != "" {
+	if !x.reachesSeveralMembers(ctx) {
 		return
 	}
 	if len(x.members) == 1 {
@@ -42,6 +42,22 @@ func (x *examination) cluster(ctx context.Context) {
 	}
 	x.add(Note, "load-balancer", "Requests reach several nodes of a cluster.", "The nodes are "+enumerate(addressesOf(x.members))+".",
 		"Forward the gRPC port as TCP. Better give clients the addresses of all nodes, and name those here.")
+}
+
+// reachesSeveralMembers reports whether different servers answer at the address. A request without an answer proves nothing.
+func (x *examination) reachesSeveralMembers(ctx context.Context) bool {
+	const repeats = 7
+	node := x.target.HTTPOptions()
+	first, v := members.Self(ctx, node)
+	if v == nil {
+		return false
+	}
+	for range repeats {
+		if next := members.Ask(ctx, node, v.GetSelf()).Self().Address; next != "" && next != first.Address {
+			return true
+		}
+	}
+	return false
 }
 
 func addressesOf(all []api.Member) []string {

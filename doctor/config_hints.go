@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -54,7 +55,7 @@ func (x *examination) explainMissing(ctx context.Context, level Level, wanted wa
 				"If it stays so, look at config-dump.log and at the free space of the disk.")
 		return true
 	}
-	others = filter(others, func(c config) bool { return !x.isWanted(c) })
+	others = filter(others, func(c config) bool { return !x.isWanted(c) && !c.isOfTests() })
 	elsewhere := filter(others, func(c config) bool { return c.DataID == own.DataID })
 	similar := filter(others, func(c config) bool { return isSimilarID(c.DataID, own.DataID) && c.DataID != own.DataID })
 	if wanted.need == implicit && len(x.served) > 0 { // other namespaces have the same configurations for other stages
@@ -81,6 +82,10 @@ func (x *examination) isWanted(c config) bool {
 	return slices.ContainsFunc(x.configs, func(w wantedConfig) bool {
 		return w.DataID == c.DataID && w.Group == c.Group && cmp.Or(w.Namespace, api.DefaultNamespace) == c.Namespace
 	})
+}
+
+func (c config) isOfTests() bool {
+	return slices.ContainsFunc([]string{c.Namespace, c.Group, c.DataID}, redact.IsOfTests)
 }
 
 // usualExtensions are those of data ids.

@@ -1,14 +1,17 @@
 package doctor
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"slices"
 	"strconv"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -93,17 +96,38 @@ func (x *examination) grpcPort(ctx context.Context) *session.Conn {
 	return first
 }
 
-// grpcPortAdvice names the ports on both sides of a proxy or container, if the server says which one it has.
+// grpcPortAdvice names the ports on both sides of a tunnel, proxy or container.
 func (x *examination) grpcPortAdvice(ctx context.Context) string {
-	advice := "Open the port in firewalls, and publish it when the server runs in a container."
-	state, _ := x.administer(ctx, (*api.Version).GetState)
-	own, _ := state.Content()["server_port"].(string)
-	if port, err := strconv.Atoi(own); err == nil && own != portOf(x.target.HTTP) {
-		advice = fmt.Sprintf("The port %s leads to the port %d of the server, so forward %s to its port %d as TCP.",
-			portOf(x.target.HTTP), port, portOf(x.target.GRPC), port+wire.GRPCOffset)
-	}
-	return advice + " Clients add 1000 to the main port. If another port leads there, name it here with --grpc, and set " +
+	const offset = " Clients add 1000 to the main port. If another port leads there, name it here with --grpc, and set " +
 		"nacos.server.grpc.port.offset in Java clients."
+	host, mainHere, _ := net.SplitHostPort(x.target.HTTP)
+	grpcHere := portOf(x.target.GRPC)
+	mainThere := cmp.Or(x.portOfServer(ctx), mainHere)
+	number, _ := strconv.Atoi(mainThere) // both sources are ports
+	grpcThere := strconv.Itoa(number + wire.GRPCOffset)
+	switch {
+	case isLoopback(host): // no firewall is in between
+		return fmt.Sprintf("If a port-forward, an SSH tunnel or a container brings the port %s of the server here, forward its port %s too: "+
+			"add %s:%[2]s to kubectl port-forward, or -p %[3]s:%[2]s to docker run.", mainThere, grpcThere, grpcHere) + offset
+	case mainThere != mainHere:
+		return fmt.Sprintf("The port %s leads to the port %s of the server, so forward %s to its port %s as TCP.",
+			mainHere, mainThere, grpcHere, grpcThere) + offset
+	}
+	return "Open the port " + grpcHere + " in firewalls, and add it to the load balancer, Service or container before the server." + offset
+}
+
+// portOfServer returns the main port on which the server itself listens, "" if it does not say.
+func (x *examination) portOfServer(ctx context.Context) string {
+	state, _ := x.administer(ctx, (*api.Version).GetState)
+	port, _ := state.Content()["server_port"].(string)
+	if port == "" {
+		self, _ := members.Self(ctx, x.target.HTTPOptions())
+		port = portOf(self.Address)
+	}
+	if _, err := strconv.ParseUint(port, 10, 16); err != nil {
+		return ""
+	}
+	return port
 }
 
 // open sets up a connection as a client does. If that fails, it adds the reason and returns nil.

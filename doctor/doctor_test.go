@@ -291,6 +291,11 @@ func TestRepeatedAddress(t *testing.T) {
 // registerOverGRPC registers the instance 10.0.0.1:80 of the service orders until the end of the test.
 func registerOverGRPC(t *testing.T, server *refserver.Server, namespace wire.Text) {
 	t.Helper()
+	registerServiceOverGRPC(t, server, namespace, "orders")
+}
+
+func registerServiceOverGRPC(t *testing.T, server *refserver.Server, namespace, name wire.Text) {
+	t.Helper()
 	conn, err := wire.DialGRPC(t.Context(), wire.GRPCOptions{Address: server.GRPCAddr()})
 	if err != nil {
 		t.Fatal(err)
@@ -306,7 +311,7 @@ func registerOverGRPC(t *testing.T, server *refserver.Server, namespace wire.Tex
 	}
 	register := wire.InstanceRequest{
 		Request:    wire.NewRequest(wire.ModuleNaming),
-		ServiceRef: wire.ServiceRef{Namespace: &namespace, ServiceName: new(wire.Text("orders")), GroupName: new(wire.Text("DEFAULT_GROUP"))},
+		ServiceRef: wire.ServiceRef{Namespace: &namespace, ServiceName: &name, GroupName: new(wire.Text("DEFAULT_GROUP"))},
 		Type:       new(wire.Text(wire.VerbRegister)), Instance: new(api.Instance{IP: "10.0.0.1", Port: 80}.Payload()),
 	}
 	// The server registers a connection a moment after its set-up, and refuses requests until then.

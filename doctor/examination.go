@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -77,10 +78,11 @@ func (x *examination) run(ctx context.Context) {
 	x.longConnections(ctx)
 	x.status(ctx)
 	x.cluster(ctx)
-	x.grayReleases(ctx)
+	deployment := harm.Examine(ctx, []wire.HTTPOptions{x.target.HTTPOptions()})
+	x.grayReleases(ctx, deployment)
 	x.clock(ctx)
 	x.certificates(ctx)
-	x.knownDefects()
+	x.knownDefects(deployment)
 }
 
 // read asks for what the client wants.

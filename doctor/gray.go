@@ -5,14 +5,13 @@ import (
 	"net/http"
 
 	"github.com/nacos-tck/nacos-tck/internal/harm"
-	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // grayReleases warns of a cluster whose nodes do not start while it has a gray release. No API of such a cluster lists them, so
 // this is a note: the server shows only that it has the defect.
-func (x *examination) grayReleases(ctx context.Context) {
-	risk := harm.Examine(ctx, []wire.HTTPOptions{x.target.HTTPOptions()}).RiskOf(harm.GrayRelease)
+func (x *examination) grayReleases(ctx context.Context, deployment harm.Deployment) {
+	risk := deployment.RiskOf(harm.GrayRelease)
 	if risk == nil {
 		return
 	}

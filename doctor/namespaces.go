@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/internal/suggest"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -27,7 +28,9 @@ func (x *examination) listNamespaces(ctx context.Context) []api.Namespace {
 func (x *examination) namespaceIDs(own string) []string {
 	ids := appendNew([]string{cmp.Or(own, api.DefaultNamespace)}, api.DefaultNamespace)
 	for _, n := range x.namespaces {
-		ids = appendNew(ids, n.ID)
+		if !redact.IsOfTests(n.ID) {
+			ids = appendNew(ids, n.ID)
+		}
 	}
 	if len(ids) > mostNamespaces {
 		x.skipped(fmt.Sprintf("hints from more than %d namespaces", mostNamespaces))

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -79,12 +80,11 @@ func (x *examination) certificate(ctx context.Context, address string, settings 
 	}
 }
 
-// knownDefects names those of the release that the server reports.
-func (x *examination) knownDefects() {
-	if !x.target.IsRelease {
-		return
-	}
-	defects, err := requirements.KnownDefects(x.target.Version)
+// knownDefects names those of the release that the server reports, if they can concern its deployment.
+func (x *examination) knownDefects(deployment harm.Deployment) {
+	conditions := requirements.DeploymentWith(x.target, deployment)
+	delete(conditions, requirements.Authentication) // a client without an account cannot tell that no API has a login
+	defects, err := requirements.DefectsOf(x.target, conditions)
 	if err != nil {
 		x.skipped("known defects: " + err.Error())
 	}

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -26,6 +27,10 @@ func (s serviceSummary) service() api.Service {
 }
 
 func (s serviceSummary) String() string { return describeService(s.service()) }
+
+func (s serviceSummary) isOfTests() bool {
+	return slices.ContainsFunc([]string{s.Namespace, s.GroupName, s.Name}, redact.IsOfTests)
+}
 
 func (s serviceSummary) isProtected() bool { return fmt.Sprint(s.ProtectionReported) == "true" }
 
@@ -112,7 +117,7 @@ func (x *examination) otherServices(ctx context.Context, wanted api.Service) (ot
 	var distinct []serviceSummary
 	for _, s := range others {
 		isNew := !slices.ContainsFunc(distinct, func(other serviceSummary) bool { return other.service() == s.service() })
-		if s.IPCount > 0 && s.service() != wanted && isNew {
+		if s.IPCount > 0 && s.service() != wanted && isNew && !s.isOfTests() {
 			distinct = append(distinct, s)
 		}
 	}
@@ -124,7 +129,7 @@ func (x *examination) otherServices(ctx context.Context, wanted api.Service) (ot
 func (x *examination) namespacesWith(ctx context.Context, text string) []string {
 	var ids []string
 	for id, services := range x.send(ctx, api.ListServicesByNamespace().With("expr", regexp.QuoteMeta(text))).ServicesByNamespace() {
-		if len(services) > 0 {
+		if len(services) > 0 && !redact.IsOfTests(id) {
 			ids = append(ids, id)
 		}
 	}
@@ -164,7 +169,7 @@ func (x *examination) allServices(ctx context.Context) {
 		all = append(all, found...)
 	}
 	var protected, unhealthy []serviceSummary
-	for _, s := range filter(all, func(s serviceSummary) bool { return s.IPCount > s.HealthyCount }) {
+	for _, s := range filter(all, func(s serviceSummary) bool { return s.IPCount > s.HealthyCount && !s.isOfTests() }) {
 		if s.isProtected() && len(protected) <= mostNamed && x.getsUnhealthyAsHealthy(ctx, s) {
 			protected = append(protected, s)
 		} else {

@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -155,7 +156,10 @@ func (x *examination) emptyNamespace(ctx context.Context) {
 	public, readable := list(api.DefaultNamespace)
 	empty, _ := list("")
 	apart := filter(empty, func(name string) bool {
-		isWanted := len(x.services) == 0 || slices.ContainsFunc(x.services, func(s wantedService) bool { return s.Name == name })
+		isWanted := slices.ContainsFunc(x.services, func(s wantedService) bool { return s.Name == name })
+		if len(x.services) == 0 {
+			isWanted = !redact.IsOfTests(name)
+		}
 		return isWanted && !slices.Contains(public, name)
 	})
 	if readable && len(apart) > 0 {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
@@ -12,6 +11,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	facts "github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -29,10 +29,7 @@ type Observer struct {
 
 // Observe reads the state before an upgrade. rate is that of snapshot.Options.
 func Observe(ctx context.Context, nodes []*fixtures.Target, rate int, notify func(string)) (*Observer, State) {
-	isOfTests := func(name string) bool {
-		return strings.HasPrefix(name, "tck-chaos-") || strings.HasPrefix(name, "nacos-tck-ready-")
-	}
-	o := &Observer{nodes: nodes, options: snapshot.Options{Rate: rate, Skip: isOfTests, Progress: notify}}
+	o := &Observer{nodes: nodes, options: snapshot.Options{Rate: rate, Skip: redact.IsOfTests, Progress: notify}}
 	o.before, _ = snapshot.Take(ctx, nodes, o.options) // the run notices that ctx has ended
 	o.options.Also = o.before.NamespaceIDs()
 	for _, u := range o.before.Unread() {
