@@ -26,6 +26,9 @@ type Options struct {
 	// SDK is the client library for the scenarios that need one. Without it, their checks do not apply. Package
 	// fixtures/nacossdk has the official Go client.
 	SDK fixtures.SDK
+	// OneWay leaves out the checks for which the server must reach this machine: those of health checks and of pushes over UDP. Run
+	// does so by itself if the server is certainly behind a tunnel.
+	OneWay bool
 	// Header is the first record of the log.
 	Header reports.Header
 	// Expectations list the known failures of the server.
@@ -40,10 +43,10 @@ type Options struct {
 
 // Plan returns what Run will do. It fails if the selection matches nothing. It reads from the server which writes would harm it.
 func Plan(o Options) (*engine.Plan[*fixtures.Target], error) {
-	return planFor(o, deploymentOf(context.Background(), o.Source))
+	return planFor(o, deploymentOf(context.Background(), o.Source), reach{isOneWay: o.OneWay})
 }
 
-func planFor(o Options, d deployment) (*engine.Plan[*fixtures.Target], error) {
+func planFor(o Options, d deployment, reach reach) (*engine.Plan[*fixtures.Target], error) {
 	suites, err := suitesFor(o.Source.Target())
 	if err != nil {
 		return nil, err
@@ -63,6 +66,7 @@ func planFor(o Options, d deployment) (*engine.Plan[*fixtures.Target], error) {
 	if lacksAdministrator(o.Source.Target()) {
 		excludeAdministration(suites, o.Source)
 	}
+	reach.adapt(suites)
 	o.OneTargetEach = o.Source.CanStartNew()
 	o.Forbidden = d.risks.forbidden(o)
 	o.Destructive = o.Destructive || o.Source.IsDisposable()
@@ -89,7 +93,7 @@ func Trust() engine.LatenessPolicy { return engine.LatenessPolicy{TimedReasons: 
 // come from the selection and the sink, or say that the run would harm the server.
 func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	d := deploymentOf(ctx, o.Source)
-	plan, err := planFor(o, d)
+	plan, err := planFor(o, d, reach{})
 	if err := cmp.Or(err, d.risks.refusal(o)); err != nil {
 		return nil, err
 	}
@@ -102,7 +106,15 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	announced := announceWarmUp(o.Observer)
 	warm := warmUp(ctx, env.withAPI(o.Source.Target()), o.Source)
 	env.warmUpNodes(ctx)
+	reach := findReach(ctx, env, o, d.risks, plan.Record())
 	announced.Stop()
+	ctx = reach.inform(ctx)
+	if reach.affected > 0 {
+		if plan, err = planFor(o, d, reach); err != nil {
+			cleaner.Finish()
+			return nil, err
+		}
+	}
 	ctx, stopWatching := watchVisibility(ctx, env)
 	cleanUp := func() *reports.Cleanup {
 		stopWatching()
@@ -110,7 +122,7 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	}
 	o.Header = describe(o, warm)
 	named := requirements.DefectStatements(o.Source.Target().Version, defectsToName(o, defects, plan.Record()))
-	o.Header.Statements = slices.Concat(o.Header.Statements, named, d.risks.statements(plan))
+	o.Header.Statements = slices.Concat(reach.statements(), o.Header.Statements, named, d.risks.statements(plan))
 	dropDoubt(&o.Header.Target, plan.Record())
 	return engine.Run(client.WithQueues(ctx), engine.Session[*fixtures.Target]{
 		Plan: plan, Environment: env, Header: o.Header,

@@ -55,6 +55,7 @@ func excludeAsRecorded(all []Suite, log *reports.Log) {
 		}
 	}
 	exclude(all, reasons)
+	recordedReach(log).adapt(all)
 }
 
 func exclude(all []Suite, reasons map[string]string) {

@@ -3,7 +3,7 @@ package client
 import (
 	"context"
 	"encoding/json"
-	"errors"
+	"fmt"
 	"io"
 	"log"
 	"net"
@@ -28,12 +28,17 @@ type Endpoint struct {
 	reached atomic.Bool  // by a connection
 }
 
-// NewEndpoint returns an endpoint and records its address under the name.
+// NewEndpoint returns an endpoint and records its address under the name. It ends the scenario with an UnreachableError unless it is
+// certain that the server can connect to this machine.
 func (s *Session) NewEndpoint(name string) *Endpoint {
 	e := &Endpoint{session: s, name: name, address: netip.MustParseAddrPort("127.0.0.1:1")}
-	if s.rehearsal == nil {
+	if s.rehearsal != nil {
+		s.rehearsal.plan.NeedsConnections = true
+	} else {
+		reach := s.reach()
+		s.requireReach(reach.Connections, reach.NoConnections())
 		var err error
-		e.address, err = s.freeAddress()
+		e.address, err = s.freeAddress(reach.Address)
 		s.Require(err == nil, "an address of this machine that the server can connect to is needed: %v", err)
 	}
 	s.RecordValue(name, e.address.String())
@@ -41,43 +46,39 @@ func (s *Session) NewEndpoint(name string) *Endpoint {
 }
 
 // freeAddress returns an address of this machine at which nothing listens. Its host is the same for the whole scenario.
-func (s *Session) freeAddress() (netip.AddrPort, error) {
+func (s *Session) freeAddress(machine netip.Addr) (netip.AddrPort, error) {
 	if !s.host.IsValid() {
-		host, err := s.findHost()
-		if err != nil {
-			return netip.AddrPort{}, err
-		}
-		s.host = host
+		s.host = s.endpointHost(machine)
 	}
 	var err error
 	for range 10 {
-		address := netip.AddrPortFrom(s.host, uint16(s.nextPort()))
+		port := s.nextPort()
+		// The responsible node makes the health checks, and only the tested node is known to reach this machine.
+		for !s.target.Owns(s.host.String(), port) {
+			port = s.nextPort()
+		}
+		address := netip.AddrPortFrom(s.host, uint16(port))
 		var l net.Listener
-		if l, err = s.listen(address); err == nil {
+		if l, err = s.target.Listen(address); err == nil {
 			return address, l.Close()
 		}
 	}
 	return netip.AddrPort{}, err
 }
 
-// findHost returns the address from which this machine connects to the server. If that is a loopback address, it returns another
-// one, which no other scenario uses, provided that the system has more than one.
-func (s *Session) findHost() (netip.Addr, error) {
-	host, _, err := s.connectionAddresses()
-	if host.IsLoopback() {
-		own := netip.MustParseAddr(s.IP(firstPort))
-		if l, err := s.listen(netip.AddrPortFrom(own, 0)); err == nil {
-			return own, l.Close()
-		}
+// endpointHost returns the address of this machine. If that is a loopback address, it returns another one, which no other scenario
+// uses, provided that the system has more than one.
+func (s *Session) endpointHost(machine netip.Addr) netip.Addr {
+	if !machine.IsLoopback() {
+		return machine
 	}
-	return host, err
-}
-
-func (s *Session) listen(address netip.AddrPort) (net.Listener, error) {
-	if s.target.Listen == nil {
-		return nil, errors.New("the server is reached over a network of its own")
+	own := netip.MustParseAddr(s.IP(firstPort))
+	l, err := s.target.Listen(netip.AddrPortFrom(own, 0))
+	if err != nil {
+		return machine
 	}
-	return s.target.Listen(address)
+	l.Close()
+	return own
 }
 
 // Address returns ip:port.
@@ -99,7 +100,7 @@ func (e *Endpoint) Open(answer http.HandlerFunc) {
 	if s.rehearsal != nil {
 		return
 	}
-	l, err := s.listen(e.address)
+	l, err := s.target.Listen(e.address)
 	s.Require(err == nil, "an open port is needed: %v", err)
 	e.server = &http.Server{
 		ErrorLog:          log.New(io.Discard, "", 0),
@@ -135,10 +136,13 @@ func (e *Endpoint) Close() {
 	}
 }
 
-// RequireContact ends the scenario if the server cannot connect to this machine: it shows an instance as unhealthy, but has connected
-// to none of the endpoints, which were open.
+// RequireContact ends the scenario if the server shows an instance as unhealthy, but has connected to none of the endpoints, which
+// were open. That is the fault of a server on this machine. For any other, a firewall may block these ports.
 func (s *Session) RequireContact(shown api.State, endpoints ...*Endpoint) {
-	reached := slices.ContainsFunc(endpoints, func(e *Endpoint) bool { return e.reached.Load() })
-	s.Require(reached || shown != api.Unhealthy,
-		"a server that can connect to this machine is needed: it shows an instance at %s as unhealthy, but no connection has arrived", s.host)
+	if shown != api.Unhealthy || slices.ContainsFunc(endpoints, func(e *Endpoint) bool { return e.reached.Load() }) {
+		return
+	}
+	problem := fmt.Sprintf("the server shows an instance at %s as unhealthy, but no connection has arrived", s.host)
+	s.requireReach(s.reach().IsLocal, problem)
+	s.Require(false, "a health check is needed: %s", problem)
 }

@@ -25,20 +25,23 @@ type Receiver struct {
 	conn    net.PacketConn // nil in a rehearsal
 	address netip.AddrPort
 	silent  atomic.Bool // does not acknowledge pushes
+	reached atomic.Bool // by a datagram
 	arrived chan struct{}
 	pushes  *pushLog // a pointer, because programs of earlier releases can compare receivers
 	reader  sync.WaitGroup
 }
 
-// Receive opens a UDP port to which the server can push until the scenario has ended. If no datagram reaches any port of the
-// scenario, and there may be a firewall or address translation, the scenario is untestable.
+// Receive opens a UDP port to which the server can push until the scenario has ended. It ends the scenario with an
+// UnreachableError unless it is certain that datagrams can arrive.
 func (s *Session) Receive(name string) *Receiver {
 	r := &Receiver{Agent: "Nacos-Java-Client:v1.4.8", session: s, name: name, arrived: make(chan struct{}, 1), pushes: &pushLog{}}
 	if s.rehearsal != nil {
+		s.rehearsal.plan.NeedsDatagrams = true
 		return r
 	}
-	s.udp.once.Do(s.findUDPAddress)
-	conn, err := s.target.ListenPacket(netip.AddrPortFrom(s.udp.ip, 0))
+	reach := s.reach()
+	s.requireReach(reach.Datagrams, reach.NoDatagrams())
+	conn, err := s.target.ListenPacket(netip.AddrPortFrom(reach.Address, 0))
 	s.Require(err == nil, "a UDP port is needed: %v", err)
 	r.conn = conn
 	r.address = netip.MustParseAddrPort(conn.LocalAddr().String())
@@ -92,7 +95,7 @@ func (r *Receiver) read() {
 		now := time.Now()
 		d := wire.ReadDatagram(buffer[:n])
 		r.session.rec.Record(reports.KindPush, r.name+".push", now, now, d)
-		r.session.udp.reachable.Store(true)
+		r.reached.Store(true)
 		r.pushes.add(api.Answer{Type: d.Type, Body: d.Body})
 		if d.Ack != nil && !r.silent.Load() {
 			_, _ = r.conn.WriteTo(d.Ack, from) // it may get lost in any case

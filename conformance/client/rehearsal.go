@@ -26,6 +26,8 @@ type Plan struct {
 	Writes []string
 	// UsesSDK reports whether the scenario needs a client library.
 	UsesSDK bool
+	// NeedsConnections and NeedsDatagrams report whether the server must be able to reach this machine in that way.
+	NeedsConnections, NeedsDatagrams bool
 	// Events are the events that the scenario records, without responses.
 	Events []reports.Event
 }

@@ -47,7 +47,8 @@ type state struct {
 	unique    string
 	rehearsal *rehearsal // nil when there is a server
 	host      netip.Addr // of endpoints; see NewEndpoint
-	udp       udp
+	// findReach is FindReach for a scenario that is not part of a run.
+	findReach func() Reach
 
 	mu         sync.Mutex // parts of a scenario run side by side
 	cleanup    []func(ctx context.Context)
@@ -74,11 +75,9 @@ func Run(ctx context.Context, target *fixtures.Target, rec *engine.Recorder, ver
 		state: &state{ctx: ctx, rec: rec, unique: unique(), cleaned: map[string]bool{}, accepted: map[string]bool{}},
 		API:   version, target: &own, http: wire.NewHTTPClient(target.HTTPOptions()),
 	}
+	s.findReach = sync.OnceValue(func() Reach { return FindReach(ctx, target, ReachOptions{Connections: true}) })
 	defer s.close()
-	s.try(func() {
-		scenario(s)
-		s.requireDatagrams()
-	})
+	s.try(func() { scenario(s) })
 	return s.unmet
 }
 

@@ -67,6 +67,7 @@ func NewSuite(area string, scenarios []Scenario) engine.Suite[*fixtures.Target] 
 				if plan.UsesSDK {
 					checks[i].Labels = append(checks[i].Labels, LabelSDK)
 				}
+				checks[i] = needingReach(checks[i], plan)
 			}
 			planned.Features = append(planned.Features, neededByAll(checks)...)
 			suite.Scenarios = append(suite.Scenarios, planned)
@@ -94,7 +95,7 @@ func (s Scenario) over(version *api.Version) (engine.Scenario[*fixtures.Target],
 			if s.Class.ChangesWholeTarget() {
 				ctx = client.WithoutVisibility(ctx)
 			}
-			return client.Run(ctx, target, rec, version, s.Run)
+			return recordUnreachable(rec, client.Run(ctx, target, rec, version, s.Run))
 		},
 	}, plan
 }

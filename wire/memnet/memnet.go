@@ -8,6 +8,7 @@ import (
 	"net"
 	"net/netip"
 	"sync"
+	"sync/atomic"
 	"syscall"
 )
 
@@ -17,16 +18,20 @@ type Network struct {
 	listeners map[netip.AddrPort]*listener
 	packets   map[netip.AddrPort]*packetConn
 	hosts     map[string]netip.Addr
-	dialled   uint16 // connections
-	opened    uint16 // ports for datagrams that the network chose
+	clients   map[netip.AddrPort]bool // the local addresses of open connections
+	dialled   uint16                  // connections
+	opened    uint16                  // ports for datagrams that the network chose
 }
 
-// Listen opens addr, which must be free on this network.
+// networks counts the networks that have had a connection.
+var networks atomic.Uint32
+
+// Listen opens addr, which must be free on this network. The client port of an open connection is not.
 func (n *Network) Listen(addr netip.AddrPort) (net.Listener, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if _, taken := n.listeners[addr]; taken {
-		return nil, fmt.Errorf("memnet: listen %s: address already in use", addr)
+	if _, taken := n.listeners[addr]; taken || n.clients[addr] {
+		return nil, fmt.Errorf("memnet: listen %s: %w", addr, syscall.EADDRINUSE)
 	}
 	if n.listeners == nil {
 		n.listeners = map[netip.AddrPort]*listener{}
@@ -45,21 +50,42 @@ func (n *Network) Dial(ctx context.Context, addr string) (net.Conn, error) {
 	}
 	n.mu.Lock()
 	l := n.listeners[to]
-	n.dialled++
-	from := netip.AddrPortFrom(to.Addr(), 1<<15|n.dialled)
 	n.mu.Unlock()
 	if l == nil {
 		return nil, fmt.Errorf("memnet: dial %s: %w", addr, syscall.ECONNREFUSED)
 	}
+	from, release := n.clientAddress(to.Addr())
 	near, far := net.Pipe()
 	select {
 	case l.incoming <- conn{far, to, from}:
-		return conn{near, from, to}, nil
+		return &clientConn{conn{near, from, to}, release}, nil
 	case <-l.closed:
-		return nil, fmt.Errorf("memnet: dial %s: %w", addr, syscall.ECONNREFUSED)
+		err = syscall.ECONNREFUSED
 	case <-ctx.Done():
-		return nil, fmt.Errorf("memnet: dial %s: %w", addr, ctx.Err())
+		err = ctx.Err()
 	}
+	release()
+	return nil, fmt.Errorf("memnet: dial %s: %w", addr, err)
+}
+
+// clientAddress takes the next client port, until release is called.
+func (n *Network) clientAddress(host netip.Addr) (_ netip.AddrPort, release func()) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if n.clients == nil {
+		n.clients = map[netip.AddrPort]bool{}
+		// Like two machines, two networks use different ports. Otherwise a relay between them would seem to keep the client's port.
+		const distance = 4099
+		n.dialled = uint16(networks.Add(1) * distance)
+	}
+	n.dialled++
+	address := netip.AddrPortFrom(host, 1<<15|n.dialled)
+	n.clients[address] = true
+	return address, sync.OnceFunc(func() {
+		n.mu.Lock()
+		defer n.mu.Unlock()
+		delete(n.clients, address)
+	})
 }
 
 type listener struct {
@@ -98,3 +124,14 @@ type conn struct {
 
 func (c conn) LocalAddr() net.Addr  { return net.TCPAddrFromAddrPort(c.local) }
 func (c conn) RemoteAddr() net.Addr { return net.TCPAddrFromAddrPort(c.remote) }
+
+// clientConn is the end of a connection that has dialled.
+type clientConn struct {
+	conn
+	releasePort func()
+}
+
+func (c *clientConn) Close() error {
+	c.releasePort()
+	return c.conn.Close()
+}

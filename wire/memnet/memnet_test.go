@@ -6,6 +6,7 @@ import (
 	"net"
 	"net/netip"
 	"strings"
+	"syscall"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -74,4 +75,33 @@ func TestAListenerThatDoesNotAcceptLetsTheDialerWait(t *testing.T) {
 			t.Errorf("expected the address to be free again, found %v", err)
 		}
 	})
+}
+
+func TestAClientPortIsInUseUntilItsConnectionCloses(t *testing.T) {
+	var network, other memnet.Network
+	dial := func(n *memnet.Network) net.Conn {
+		l, err := n.Listen(address)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer l.Close()
+		go l.Accept()
+		conn, err := n.Dial(t.Context(), address.String())
+		if err != nil {
+			t.Fatal(err)
+		}
+		return conn
+	}
+	conn := dial(&network)
+	client := netip.MustParseAddrPort(conn.LocalAddr().String())
+	if _, err := network.Listen(client); !errors.Is(err, syscall.EADDRINUSE) {
+		t.Errorf("expected the port to be in use, found %v", err)
+	}
+	if found := dial(&other).LocalAddr().String(); found == client.String() {
+		t.Errorf("expected another port on another network, found %s on both", found)
+	}
+	conn.Close()
+	if _, err := network.Listen(client); err != nil {
+		t.Errorf("expected the port to be free again, found %v", err)
+	}
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
@@ -26,6 +27,7 @@ import (
 type conformanceFlags struct {
 	target    cli.TargetFlags
 	selection cli.SelectionFlags
+	oneWay    bool
 	cli.ResultFlags
 }
 
@@ -53,6 +55,9 @@ damage this deployment, such as betas on some clusters with embedded storage, ru
   # log in; the password is better kept in the environment variable NACOS_TCK_PASSWORD
   nacos-tck conformance --target http://127.0.0.1:8848 --user nacos --password nacos
 
+  # test a server that cannot reach this machine
+  nacos-tck conformance --target http://nacos.example:8848 --one-way
+
   # run a part of the tests
   nacos-tck conformance --select heartbeat --level must
 
@@ -70,7 +75,11 @@ damage this deployment, such as betas on some clusters with embedded storage, ru
 		RunE: func(c *cobra.Command, _ []string) error { return f.run(c) },
 	}
 	f.target.Register(c)
-	help.AddFlags(c, "Tests", f.selection.Register)
+	help.AddFlags(c, "Tests", func(flags *pflag.FlagSet) {
+		f.selection.Register(flags)
+		flags.BoolVar(&f.oneWay, "one-way", false,
+			"the server cannot reach this machine, as behind a tunnel or firewall: leave out the tests of health checks and of pushes over UDP")
+	})
 	help.AddFlags(c, "Results", f.ResultFlags.Register)
 	return c
 }
@@ -91,6 +100,7 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 	return f.target.Use(c, target.Options{Unsupported: known.DeclaresUnsupported(), LogDir: f.Out}, func(servers *target.Servers) error {
 		code, err := f.test(c, conformance.Options{
 			Options: options, Source: servers.Source, SDK: nacossdk.SDK{}, Expectations: known.Reports(), Catalogue: known.Catalogue,
+			OneWay: f.oneWay,
 		}, known)
 		return cmp.Or(err, exit.With(code, nil))
 	})
