@@ -37,6 +37,15 @@ requirements:
     expected: "listed {window} after the registration"
     window: synced
     variants: [http, grpc]
+    defects:
+      - id: large-snapshot-not-loaded
+        versions: [2.5.1]
+        only: [cluster]
+        fixUnknown: true
+        simulatedIn: []
+        effect: In a cluster with more than 10 MiB of instances, a node that starts serves empty lists for some seconds.
+        chaos: [{invariant: no-empty-list, scenario: large-snapshot, code: empty-after-start}]
+        sources: [measured on 2.5.1]
     sources:
       - spec naming-ephemeral-distro-consistency §8
       - nacos 2.5.1 core/distributed/distro/DistroConstants.java:24
@@ -117,6 +126,7 @@ requirements:
         versions: [2.2.0..3.0]
         only: [cluster]
         effect: An instance that registers over v2 or v3 at a node that is not responsible for it never reaches the other nodes.
+        chaos: [{invariant: any-node, code: not-forwarded}]
     sources:
       - nacos 2.5.1 naming/web/NamingConfig.java:31
       - measured on 1.4.8, 2.5.1 and 3.0.3
@@ -127,6 +137,14 @@ requirements:
     tier: core
     expected: healthy for longer than its timeout
     variants: [v1]
+    defects:
+      - id: gaps-at-handover
+        versions: [2.3.2..3.1.0]
+        only: [cluster]
+        fixUnknown: true
+        effect: Instances with heartbeats can be unhealthy or missing for some seconds when a node leaves or joins, or a partition ends.
+        chaos: [{invariant: no-gaps, code: handover-gap}]
+        sources: ["measured on 2.3.2, 3.0.3 and 3.1.0"]
     sources:
       - nacos 1.4.8 naming/web/DistroFilter.java:119
       - measured on 1.4.8 and 2.5.1
@@ -180,6 +198,14 @@ requirements:
     expected: "served {window} after the request"
     window: applied
     variants: [publish-remove]
+    defects:
+      - id: gray-release-stops-nodes
+        versions: [2.5.0..2.5.1, 3.0.0..3.0.3]
+        only: [cluster, embedded-storage]
+        simulatedIn: []
+        effect: A cluster with embedded storage cannot read a beta or another gray release, and its nodes do not start while one exists.
+        chaos: [{scenario: beta-restart}]
+        sources: [measured on 2.5.1 and 2.5.2]
     sources:
       - measured on 1.4.8, 2.5.1 and 3.0.3
 
@@ -203,12 +229,13 @@ requirements:
       "2.5": {expected: "one success, whose content all nodes serve {window} later", window: "(0s, 1.1s]"}
     defects:
       - id: cas-loser-served
-        versions: ["2.5"]
+        versions: [2.3.2..2.5]
         only: [cluster, embedded-storage]
         fixUnknown: true
         simulatedIn: []
         effect: In a cluster with embedded storage, nodes can serve the content of a compare-and-set that has failed.
         checks: [grpc]
+        chaos: [{invariant: compare-and-set, code: loser-served}]
         sources: [measured on 2.3.2 and 2.5.1]
     sources:
       - measured on 3.1.0

@@ -28,12 +28,30 @@ type Defect struct {
 	Checks []string
 	// AlsoFails are the checks of other requirements that fail with them.
 	AlsoFails []string
+	// Chaos says how the defect shows in chaos runs.
+	Chaos []Symptom
+}
+
+// Symptom is a violation of an invariant in chaos runs. With only a scenario, it stands for a cluster that does not recover from that
+// scenario, which then runs only on request.
+type Symptom struct {
+	Invariant string `yaml:"invariant"`
+	// Code is the reason code of the violation. Violations with other codes are not excused.
+	Code string `yaml:"code"`
+	// Scenario is empty for all.
+	Scenario string `yaml:"scenario"`
 }
 
 // defect converts the entry of a requirement.
 func (e defectEntry) defect(r Requirement, variants []string, p *problems) Defect {
 	d := Defect{ID: e.ID, Versions: e.Versions, Effect: e.Effect, Sources: r.Sources, AlsoFails: e.AlsoFails}
 	d.FixUnknown = e.FixUnknown
+	d.Chaos = e.Chaos
+	for _, s := range e.Chaos {
+		if (s.Invariant == "") != (s.Code == "") || s == (Symptom{}) {
+			p.add("defect %s: chaos: expected an invariant with a code, or only a scenario, found %+v", e.ID, s)
+		}
+	}
 	d.Only = e.Only
 	checkConditions(e.Only, "defect "+e.ID+": only", p)
 	d.SimulatedIn = e.SimulatedIn

@@ -84,6 +84,8 @@ type defectEntry struct {
 	FixUnknown bool `yaml:"fixUnknown"`
 	// Only are the conditions that a deployment with the defect meets: cluster, single, embedded-storage, mysql, authentication.
 	Only []Condition `yaml:"only"`
+	// Chaos says how the defect shows in chaos runs.
+	Chaos []Symptom `yaml:"chaos"`
 	// SimulatedIn are the lines whose reference server has the defect. By default these are the lines that have it to their end.
 	SimulatedIn []string `yaml:"simulatedIn"`
 	// Effect is a sentence about what users notice.
