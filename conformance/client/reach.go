@@ -25,10 +25,17 @@ type Reach struct {
 	IsLocal, IsTunnel bool
 	// Evidence is a clause about what is between the server and this machine. It is empty if nothing was seen.
 	Evidence string
+
+	isAddressInDoubt bool
 }
 
 // NoConnections returns why checks that need a connection from the server prove nothing.
-func (r Reach) NoConnections() string { return r.nothingArrives("connection") }
+func (r Reach) NoConnections() string {
+	if r.isAddressInDoubt && !r.IsTunnel {
+		return fmt.Sprintf("no health check was tried, because %s may be another machine for the server", r.Address)
+	}
+	return r.nothingArrives("connection")
+}
 
 // NoDatagrams returns why checks that need a datagram from the server prove nothing.
 func (r Reach) NoDatagrams() string { return r.nothingArrives("datagram") }
@@ -103,6 +110,7 @@ func FindReach(ctx context.Context, target *fixtures.Target, o ReachOptions) Rea
 			return p.local()
 		}
 	case !r.Datagrams && at.Kind != location.Routed:
+		r.isAddressInDoubt = true
 		r.IsTunnel = at.Kind == location.ProbablyTunnel
 	case o.Connections:
 		// Behind a firewall the instance turns unhealthy. If it does not, although datagrams arrive, the server checks nothing.
