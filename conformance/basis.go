@@ -13,8 +13,13 @@ func basisOf(name string) string {
 	if name == tested.Line {
 		subject = "line " + name
 	}
-	if tested.Recorded {
-		return fmt.Sprintf("The expectations for %s were confirmed on a real server of Nacos %s.", subject, tested.Version)
+	switch {
+	case !tested.Recorded:
+		return fmt.Sprintf("No run has confirmed the expectations for %s: they are those for Nacos %s, with the changes announced since.",
+			subject, tested.LastRecorded().Version)
+	case tested.FromFork:
+		return fmt.Sprintf("The expectations for %s were confirmed on Nacos %s as built from a public fork, which can differ slightly "+
+			"from official builds.", subject, tested.Version)
 	}
-	return fmt.Sprintf("The expectations for %s come from the documents and the source code of Nacos, not from a real server of that release.", subject)
+	return fmt.Sprintf("The expectations for %s were confirmed on a real server of Nacos %s.", subject, tested.Version)
 }

@@ -27,7 +27,9 @@ func TestBasis(t *testing.T) {
 	for name, want := range map[string]string{
 		"3.0":   "The expectations for line 3.0 were confirmed on a real server of Nacos 3.0.3.",
 		"2.2.3": "The expectations for Nacos 2.2.3 were confirmed on a real server of Nacos 2.2.3.",
-		"3.3":   "The expectations for line 3.3 come from the documents and the source code of Nacos, not from a real server of that release.",
+		"3.3":   "No run has confirmed the expectations for line 3.3: they are those for Nacos 3.3.0-SNAPSHOT, with the changes announced since.",
+		"3.2": "The expectations for line 3.2 were confirmed on Nacos 3.2.2 as built from a public fork, which can differ slightly from " +
+			"official builds.",
 	} {
 		if got := basisOf(name); got != want {
 			t.Errorf("expected %q, found %q", want, got)

@@ -8,11 +8,12 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// excuses returns expectations for the checks that known defects make fail. A server is not excused if the user has asked for
-// defects or for the check.
-func excuses(o Options, defects []requirements.KnownDefect) (known []reports.Expectation) {
+// excuses returns expectations for the checks whose values are unconfirmed, and for those that known defects make fail. A defect is
+// not excused if the user has asked for defects or for the check.
+func excuses(o Options, defects []requirements.KnownDefect) []reports.Expectation {
+	known := unconfirmedValues(o.Source.Target().TestedAs())
 	if o.Defects {
-		return nil
+		return known
 	}
 	for _, d := range defects {
 		for _, check := range slices.Concat(d.Checks, d.AlsoFails) {

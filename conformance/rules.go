@@ -95,7 +95,7 @@ func rule(r requirements.Requirement, name, check, missingFeature string) engine
 	}
 	switch {
 	case value.NotApplicable != "":
-		reason = fmt.Sprintf("the requirement does not apply to %s: %s", subject, value.NotApplicable)
+		reason = fmt.Sprintf("the requirement does not apply to %s: %s", subject, value.Qualified(value.NotApplicable))
 	case value.NotTested != "":
 		reason = fmt.Sprintf("the requirement is not tested on %s: %s", subject, value.NotTested)
 		notExamined = true
@@ -115,7 +115,7 @@ func rule(r requirements.Requirement, name, check, missingFeature string) engine
 		Level:               reports.Level(r.Level),
 		Tier:                string(r.Tier),
 		Sources:             sources,
-		Expected:            value.Expected,
+		Expected:            value.Qualified(value.Expected),
 		Window:              engine.Window(value.Window),
 		Values:              value.Values,
 		Applies:             reason == "",

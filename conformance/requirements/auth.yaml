@@ -246,10 +246,12 @@ requirements:
     tier: strict
     lines:
       "1.4": {expected: status 403}
-      2.2.1: {notApplicable: "the status is 500 or 403, and differs from that for a wrong password"}
-      "3.2": {expected: status 403}
+      2.2.1: &revealing {notApplicable: "the status is 500 or 403, and differs from that for a wrong password"}
+      3.2.4: {expected: status 403}
+      3.3.0-SNAPSHOT: *revealing
+      3.3.0: {expected: status 403}
     variants: *login
-    sources: [spec default-auth-plugin §Login, *all]
+    sources: [spec default-auth-plugin §Login, *all, "https://github.com/alibaba/nacos/pull/15722"]
 
   - id: auth.wrong-password
     description: The server must not accept a wrong password, in a login or in a request.
@@ -333,10 +335,12 @@ requirements:
     defects:
       - id: accounts-open-by-default
         versions: [3.0.0..3.2.3, 3.3.0-SNAPSHOT]
+        fixSource: The manual says
         only: [authentication]
         simulatedIn: []
         effect: Unless nacos.core.auth.enabled is true, anybody can list and create users, roles and permissions on the main port.
         checks: [anonymous, user]
+        sources: [UserControllerV3 is guarded by the switch for clients, "measured on 3.0.3, 3.1.1, 3.2.0 to 3.2.2 and 3.3.0-SNAPSHOT"]
     sources: [spec default-auth-plugin §Permission-Resource-Format-b, *all]
 
   - id: auth.namespaces-protected

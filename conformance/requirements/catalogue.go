@@ -82,6 +82,8 @@ type Value struct {
 	NotApplicable string
 	// NotTested is the reason why the requirement is not tested on the line.
 	NotTested string
+	// Unconfirmed is true if only documents give the value: no recorded release has it.
+	Unconfirmed bool
 }
 
 // catalogue is the whole embedded catalogue.

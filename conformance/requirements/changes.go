@@ -15,6 +15,8 @@ type Change struct {
 	Before, After string
 	// Since is the last release up to the newer one that changed the value.
 	Since string
+	// Unconfirmed is true if no run has confirmed one of the two values.
+	Unconfirmed bool
 }
 
 // Changes returns what two lines or versions do differently, the most important first. It leaves out requirements that are not
@@ -24,11 +26,15 @@ func Changes(from, to string) ([]Change, error) {
 	var changes []Change
 	for _, area := range areas {
 		for _, r := range area.Requirements {
-			before := r.On(from).behaviour()
-			after := r.On(to).behaviour()
-			if before != "" && after != "" && before != after {
-				changes = append(changes, Change{Requirement: r, Before: before, After: after, Since: r.changedIn(from, to)})
+			before := r.On(from)
+			after := r.On(to)
+			if before.behaviour() == "" || after.behaviour() == "" || before.behaviour() == after.behaviour() {
+				continue
 			}
+			changes = append(changes, Change{
+				Requirement: r, Before: before.Qualified(before.behaviour()), After: after.Qualified(after.behaviour()),
+				Since: r.changedIn(from, to), Unconfirmed: before.Unconfirmed || after.Unconfirmed,
+			})
 		}
 	}
 	slices.SortStableFunc(changes, func(a, b Change) int {

@@ -81,6 +81,24 @@ requirements:
         sources: [measured on 2.5.0, alibaba/nacos#13090]
     sources: [spec config-resource §1a, *all]
 
+  - id: config.case-sensitive
+    description: The server should store configurations apart whose namespaces, groups or data ids differ only in the case of letters.
+    violation: A configuration replaces another one whose name differs only in the case of letters
+    expected: each is stored with its own content
+    variants: [namespace-v1, namespace-v3, group-v1, group-v3, data-id-v1, data-id-v3]
+    defects:
+      - id: mysql-schema-ignores-case
+        versions: [3.2.0..3.2.3, 3.3.0-SNAPSHOT]
+        fixSource: For new databases, a merged pull request suggests
+        only: [mysql]
+        simulatedIn: []
+        effect: >-
+          In a MySQL database with the schema of this release, App.yml replaces app.yml: the collation utf8mb4_unicode_ci ignores
+          the case of namespaces, groups and data ids. Convert the tables to utf8mb4_bin.
+        checks: [namespace-v3, group-v3, data-id-v3]
+        sources: ["https://github.com/alibaba/nacos/issues/15543", "https://github.com/alibaba/nacos/pull/15544", measured on 3.2.2 with MariaDB]
+    sources: [mysql-schema.sql has the collation utf8_bin from 1.4.1 to 3.1.1, "measured on 2.5.2, 3.1.1 and 3.2.2"]
+
   - id: config.across-apis
     description: The server must serve over each API what was written over another.
     violation: A publication or removal of a configuration over one API is not visible over another
@@ -529,9 +547,12 @@ requirements:
     variants: *management
     defects:
       - id: ids-cross-namespaces
-        versions: [..3.0]
+        versions: [..2.5.2, 3.0.0..3.2.2, 3.3.0-SNAPSHOT]
+        fixSource: Merged pull requests suggest
+        simulatedIn: ["1.4", "2.0", "2.2", "2.5", "3.0"]
         effect: A user who may write in one namespace can delete the configurations of all others by their ids.
         checks: [v1, v3]
+        sources: ["https://github.com/alibaba/nacos/pull/15497", "https://github.com/alibaba/nacos/pull/15498", measured up to 3.3.0-SNAPSHOT]
     sources: [spec config-resource §1b, *all]
 
   - id: config.cloned

@@ -16,6 +16,8 @@ type Defect struct {
 	Versions []string
 	// FixUnknown is true if the releases after the last one were not examined for the defect.
 	FixUnknown bool
+	// FixSource says where a fix that no run has confirmed is known from: "The manual says".
+	FixSource string
 	// Only are the conditions that a deployment with the defect meets, none if any deployment has it.
 	Only []Condition
 	// SimulatedIn are the lines whose reference server has the defect.
@@ -52,6 +54,8 @@ func (e defectEntry) defect(r Requirement, variants []string, p *problems) Defec
 			p.add("defect %s: chaos: expected an invariant with a code, or only a scenario, found %+v", e.ID, s)
 		}
 	}
+	d.FixSource = e.FixSource
+	d.checkFixSource(p)
 	d.Only = e.Only
 	checkConditions(e.Only, "defect "+e.ID+": only", p)
 	d.SimulatedIn = e.SimulatedIn

@@ -140,7 +140,8 @@ requirements:
     variants: [v1, v3]
     defects:
       - id: null-in-metadata-is-server-error
-        versions: [2.0..2.5]
+        versions: [2.0..2.5.1]
+        simulatedIn: ["2.0", "2.2", "2.5"]
         effect: An update of an instance with a metadata value that is null returns status 500 without a reason.
         checks: [v1]
     sources: [decision Metadata.SkipsNulls]

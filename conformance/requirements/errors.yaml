@@ -217,10 +217,13 @@ requirements:
   - id: naming.errors.unknown-path
     description: The server should respond to a request for an unknown path with status 404.
     violation: A request for an unknown path gets another status than 404
-    expected: status 404
+    lines:
+      2.2.0: {expected: status 404, values: {status: "404"}}
+      3.2.2: {expected: "status 404, or 501 as over v1", values: {status: "501"}}
     variants: [v2, v3]
     sources:
-      - measured on 2.5.1 and 3.0.3
+      - "since 3.2.2 the filter that forwards requests in a cluster also sees those over v3, and answers 501: alibaba/nacos#15262"
+      - measured on 2.5.1, 3.0.3, 3.2.1 and 3.2.2
 
   - id: naming.errors.trailing-slash
     description: The server may accept a slash at the end of a path.

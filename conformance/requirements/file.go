@@ -82,6 +82,8 @@ type defectEntry struct {
 	Versions []string `yaml:"versions"`
 	// FixUnknown is true if the releases after the last one were not examined for the defect.
 	FixUnknown bool `yaml:"fixUnknown"`
+	// FixSource begins the sentence "… that 3.2.4 fixes it", as in "The manual says". A fix in a release that was not recorded needs it.
+	FixSource string `yaml:"fixSource"`
 	// Only are the conditions that a deployment with the defect meets: cluster, single, embedded-storage, mysql, authentication.
 	Only []Condition `yaml:"only"`
 	// Chaos says how the defect shows in chaos runs.

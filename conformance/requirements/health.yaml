@@ -211,8 +211,7 @@ requirements:
     variants: [empty]
     defects:
       - id: expected-status-ignored
-        versions: [1.4..3.0]
-        fixUnknown: true
+        versions: [1.4..]
         effect: Instances that answer health checks with another status than 200 are unhealthy, even if the settings of the cluster expect that status.
     sources:
       - nacos 2.5.1 api/naming/pojo/healthcheck/impl/Http.java:50
@@ -442,12 +441,13 @@ requirements:
     variants: [restart]
     defects:
       - id: unhealthy-after-restart
-        versions: [2.0..3.2]
+        versions: [2.0..3.3.0-SNAPSHOT]
+        fixSource: The release notes say
         simulatedIn: []
         effect: If the first health check after a restart precedes the loading of the settings, persistent instances whose cluster has other health checks than TCP are listed as unhealthy for about 10 s.
         checks: [restart]
         sources:
-          - fixed in 3.3.0, alibaba/nacos#15477
+          - alibaba/nacos#15477
           - measured on 2.5.1 and 3.0.3
     sources:
       - spec naming-health-protection §3.1c

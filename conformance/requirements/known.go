@@ -18,6 +18,10 @@ type KnownDefect struct {
 	Fixed string
 	// Removed is true if that release no longer serves the API that the defect is in.
 	Removed bool
+	// FixUnconfirmed is true if no run has shown that this release is without the defect.
+	FixUnconfirmed bool
+	// PresumedFixed is true if the release is Fixed or a later one, and has the defect only if that unconfirmed fix is missing.
+	PresumedFixed bool
 }
 
 // Remedy is a sentence about the release that ends the defect.
@@ -29,6 +33,8 @@ func (d KnownDefect) Remedy() string {
 		return "It ends with " + d.Fixed + ", which no longer serves this API."
 	case d.FixUnknown:
 		return "Whether " + d.Fixed + " and later releases have it is not known."
+	case d.FixUnconfirmed:
+		return d.FixSource + " that " + d.Fixed + " fixes it; no run has confirmed that."
 	}
 	return "Fixed in " + d.Fixed + "."
 }
@@ -54,6 +60,11 @@ func KnownDefects(version string) ([]KnownDefect, error) {
 	return known, nil
 }
 
+// Remedy is a sentence about the release that ends a defect of the requirement for the oldest release that has it.
+func (r Requirement) Remedy(d Defect) string {
+	return r.known(d, d.ranges()[0].First().Version).Remedy()
+}
+
 func (r Requirement) known(d Defect, version string) KnownDefect {
 	fixed := d.FixedIn(version)
 	checks := d.Checks
@@ -65,8 +76,13 @@ func (r Requirement) known(d Defect, version string) KnownDefect {
 		variants = append(variants, strings.TrimPrefix(check, r.ID+"."))
 	}
 	successor, isFixed := release.Find(fixed)
-	removed := isFixed && missingAPI(variants, successor) != ""
-	return KnownDefect{Defect: d, Requirement: r.ID, Level: r.Level, Tier: r.Tier, Fixed: fixed, Removed: removed}
+	last, _ := d.lastAffected(successor)
+	// A defect that outlasts the APIs of the checks is in another API too.
+	removed := isFixed && missingAPI(variants, successor) != "" && missingAPI(variants, last) == ""
+	return KnownDefect{
+		Defect: d, Requirement: r.ID, Level: r.Level, Tier: r.Tier,
+		Fixed: fixed, Removed: removed, FixUnconfirmed: !removed && d.MayRemainIn(fixed),
+	}
 }
 
 // rank is smaller for what is more important.

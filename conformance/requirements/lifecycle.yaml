@@ -289,6 +289,17 @@ requirements:
         versions: [1.4.4..1.4]
         effect: A registration with its parameters in the request body is rejected, because the server does not read them.
         checks: [v1]
+      - id: form-lost-in-distro-filter
+        versions: [3.2.2..]
+        simulatedIn: []
+        effect: >-
+          Unless nacos.core.auth.enabled is true, a registration over v3 with its parameters in the request body is rejected with
+          "parameter missing". Put them into the query.
+        checks: [v3]
+        sources:
+          - "https://github.com/alibaba/nacos/pull/15262"
+          - nacos 3.2.2 core/utils/ReuseHttpServletRequest.java:59
+          - measured on 3.2.2 and 3.3.0-SNAPSHOT
     sources:
       - nacos 2.5.1 naming/controllers/InstanceController.java:109
       - nacos 2.5.1 naming/controllers/v2/InstanceControllerV2.java:109
@@ -818,8 +829,7 @@ requirements:
       "3.0": {expected: "status 500 with a message about the metadata format, over v3 with authentication also status 200 without a body"}
     defects:
       - id: malformed-metadata-is-server-error
-        versions: [1.4..3.0]
-        fixUnknown: true
+        versions: [1.4..]
         effect: A registration with malformed metadata returns status 500, so that clients repeat it on other servers.
     sources:
       - spec api-integration-test §3.3
@@ -1650,8 +1660,7 @@ requirements:
     notTested: A race condition in Nacos removes about half of the clients that respond, so both results are valid.
     defects:
       - id: responding-clients-removed
-        versions: [2.5..3.0]
-        fixUnknown: true
+        versions: [2.5..]
         effect: A client that is idle for 20 s and responds to the detection request can lose its connection and its instances.
     sources:
       - spec remote-connection §8a

@@ -1,7 +1,7 @@
 area: lock
 about: >-
   The distributed locks of Nacos 3, over gRPC. The checks apply if the server announces the ability lock. Nacos 3.3 adds owners,
-  renewal and a queue. Their requirements follow its source, and were not confirmed on a running 3.3.
+  renewal and a queue. Their requirements were confirmed on a snapshot of 3.3.
 variants: [grpc]
 
 requirements:

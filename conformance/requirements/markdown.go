@@ -21,6 +21,7 @@ func (a Area) Markdown() string {
 	fmt.Fprintf(&b, "There are %d requirements, and checks for %d of them. Each requirement lists the expected behaviour of the\n"+
 		"releases of Nacos. The id of a check consists of the id of its requirement and a variant, for example\n`%s`.\n\n",
 		len(a.Requirements), tested, a.exampleCheck())
+	b.WriteString(unrecordedReleases())
 	for _, r := range a.Requirements {
 		if r.Section != "" {
 			fmt.Fprintf(&b, "- [%s](#%s)\n", r.Section, anchor(r.Section))
@@ -60,7 +61,7 @@ func (r Requirement) markdown(b *strings.Builder) {
 		if until > from {
 			span += " to " + releases[until].Version
 		}
-		fmt.Fprintf(b, "- %s: %s\n", span, value.markdown())
+		fmt.Fprintf(b, "- %s: %s\n", span, value.Qualified(value.markdown()))
 		from = until + 1
 	}
 	if len(r.Assumes) > 0 {
@@ -84,6 +85,7 @@ func (r Requirement) markdown(b *strings.Builder) {
 	fmt.Fprintf(b, "\nSources: %s\n", linkSources(r.Sources))
 	for _, d := range r.Defects {
 		fmt.Fprintf(b, "\nDefect of Nacos %s: %s\n", d.Releases(), d.Effect)
+		fmt.Fprintln(b, r.Remedy(d))
 		if len(d.Checks) > 0 {
 			fmt.Fprintf(b, "Checks that fail there: `%s`.\n", strings.Join(d.Checks, "`, `"))
 		}

@@ -157,8 +157,8 @@ requirements:
   - id: naming.metadata.reserved-for-agents
     description: The server must reject requests of users that set metadata keys beginning with "__nacos.agent.endpoint.".
     lines:
-      "1.4": {notApplicable: Nacos does not know these keys}
-      "3.2": {expected: rejected}
+      "1.4": {notApplicable: Nacos does not reserve these keys}
+      3.3.0: {expected: rejected}
     notTested: Not verified against a real server yet.
     sources:
       - spec naming-metadata-selector §2b
@@ -169,15 +169,14 @@ requirements:
     notTested: Nacos then fails to build the list every second, for as long as the instance is registered.
     defects:
       - id: internal-key-breaks-lists
-        versions: [2.5.1..3.0]
-        fixUnknown: true
+        versions: [2.5.1..]
         effect: One instance with the metadata key publishInstanceWeight makes every list of its service return status 500.
     sources:
       - nacos 2.5.1 naming/utils/InstanceUtil.java:53
 
   - id: naming.metadata.null-values
     description: The server may reject an update with null as a metadata value, or omit the key.
-    expected: status 500 up to Nacos 2.5, omitted since 3.0
+    expected: status 500 up to Nacos 2.5.1, omitted since 2.5.2
     notTested: Both results are valid.
     sources:
       - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:139
@@ -280,8 +279,8 @@ requirements:
     lines:
       "1.4": {notApplicable: lost with the instance}
       "2.0": {notApplicable: "lost after a minute, against the official specification"}
-      "3.2": {expected: "kept since 3.3.0; 3.2 loses them after a minute"}
-    notTested: Line 3.2 contains releases that keep the changes and releases that lose them.
+      3.3.0: {expected: kept}
+    notTested: No release that keeps the changes was run.
     sources:
       - spec naming-metadata-selector §5b
       - https://github.com/alibaba/nacos/issues/11890

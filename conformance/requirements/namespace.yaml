@@ -107,7 +107,8 @@ requirements:
     variants: [http, grpc]
     defects:
       - id: public-is-another-namespace
-        versions: [2.5.0..2.5]
+        versions: [2.5.0..2.5.1]
+        simulatedIn: ["2.5"]
         effect: Over HTTP, a configuration of the default namespace is not found under the name public, not even if it was published so.
         checks: [legacy]
     sources: [spec config-resource §1a, *all]

@@ -28,8 +28,7 @@ requirements:
       - measured on 1.4.8, 2.5.1 and 3.0.3
     defects:
       - id: metrics-fail-while-clients-leave
-        versions: [2.0..3.0]
-        fixUnknown: true
+        versions: [2.0..]
         effect: Reading all metrics can return status 500 if a client disconnects at the same moment.
         sources: ["nacos 2.5.1 naming/controllers/OperatorController.java", measured on 2.2.0]
 

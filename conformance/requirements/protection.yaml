@@ -121,8 +121,7 @@ requirements:
       "2.0": {expected: two unhealthy instances are shown as unhealthy}
     defects:
       - id: threshold-ignored-without-service
-        versions: [2.0..3.0]
-        fixUnknown: true
+        versions: [2.0..]
         effect: A protection threshold is ignored until the service is created or updated by a request, so that registering instances is not enough.
     imprecise:
       statement: The protection applies when the ratio is the threshold or less.

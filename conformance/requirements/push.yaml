@@ -153,8 +153,7 @@ requirements:
     variants: [grpc]
     defects:
       - id: unacknowledged-pushes-multiply
-        versions: [2.0..3.0]
-        fixUnknown: true
+        versions: [2.0..]
         effect: >-
           Each push that is not acknowledged is repeated on its own, so a client that does not respond gets more pushes with every
           change.
@@ -171,8 +170,7 @@ requirements:
     variants: [grpc]
     defects:
       - id: rejected-push-repeated-twice
-        versions: [2.0..3.0]
-        fixUnknown: true
+        versions: [2.0..]
         effect: A push that a client rejects is repeated twice, 1 s and 6 s later.
     sources:
       - nacos 2.5.1 naming/push/v2/task/PushExecuteTask.java:148

@@ -245,19 +245,17 @@ requirements:
   - id: naming.service.page-count
     description: A page of the service list for administrators should contain the number of pages.
     violation: The service list for administrators has the wrong number of pages
-    lines:
-      "3.0": {expected: "for 3 services, 2 pages of 2 and 3 pages of 1"}
-      "3.2": {notTested: The line contains releases with and without the defect.}
+    expected: for 3 services, 2 pages of 2 and 3 pages of 1
     variants: [v3]
     defects:
       - id: one-page-too-many
-        versions: ["3.0"]
+        versions: [3.0..]
         effect: If the last page of a list is full, the server counts one page more, which is empty.
         checks: [v3]
     sources:
       - nacos 3.0.3 core/utils/PageUtil.java:52
       - https://github.com/alibaba/nacos/issues/15446
-      - measured on 3.0.3
+      - measured on 3.0.3, 3.2.2 and 3.3.0-SNAPSHOT
 
   - section: Names over v1
     id: naming.service.names-of-namespace

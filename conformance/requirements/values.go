@@ -57,6 +57,7 @@ func (e entry) values(variants []string, named windows, p *problems) map[string]
 		}
 		all[r.Version] = current.on(r, e.ID, named)
 	}
+	markUnconfirmed(all)
 	return all
 }
 

@@ -34,6 +34,9 @@ func configMutants() []Mutant {
 		mutant("config.extension-ignored", "The extension of a data id is not part of it.", rewriting(inRequest(anyRequest, `\.yaml`, ""))).
 			mustFail("wrong-body", "identity.data-id-"+overAll).
 			mayFail("identity"),
+		mutant("config.case-ignored", "Names that differ only in the case of letters are the same, as in the MySQL schema of 3.2.0.",
+			rewriting(inRequest(anyRequest, `tck-CONFIG`, "tck-config"))).
+			mustFail("wrong-body", "case-sensitive.{namespace,group,data-id}-v1 case-sensitive.{namespace,group,data-id}-v3"),
 		mutant("config.content-trimmed", "Content loses its indentation.", rewriting(inResponse(configReads, `  name:`, "name:"))).
 			mustFail("wrong-body", "content-kept."+overAll),
 		mutant("config.names-cleaned", "Invalid characters in names are dropped.", rewriting(inRequest(configPublications, `%2Fa\+b|/a b`, ""))).

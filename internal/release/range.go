@@ -71,12 +71,23 @@ func (r Range) First() Release { return table[r.first] }
 // Last returns the newest known release of the range.
 func (r Range) Last() Release { return table[r.last] }
 
-// String writes the range for readers: "2.2.0 to 2.3.2", "2.4.0 and later".
+// String writes the range for readers: "2.2.0 to 2.3.2", "2.4.0 and later", "2.0.0 to 2.5.2 and presumably up to 2.5.5".
 func (r Range) String() string {
+	recorded := r
+	recorded.last = slices.Index(table, r.Last().LastRecorded())
 	switch {
 	case r.last == len(table)-1 && !r.endsWithRelease:
 		return r.First().Version + " and later"
-	case r.first == r.last:
+	case recorded.last < r.first:
+		return "presumably " + r.ends()
+	case recorded.last < r.last:
+		return recorded.ends() + " and presumably up to " + r.Last().Version
+	}
+	return r.ends()
+}
+
+func (r Range) ends() string {
+	if r.first == r.last {
 		return r.First().Version
 	}
 	return r.First().Version + " to " + r.Last().Version

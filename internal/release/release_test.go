@@ -65,7 +65,8 @@ func TestOnlySuffixesOfNacosAreOfficial(t *testing.T) {
 
 func TestRanges(t *testing.T) {
 	for text, want := range map[string]string{
-		"2.5": "2.3.0 to 2.5.5", "2.5.1": "2.5.1", "..2.0.3": "1.4.1 to 2.0.3", "2.4.0..": "2.4.0 and later", "2.0..3.0": "2.0.0 to 3.1.1",
+		"2.5": "2.3.0 to 2.5.2 and presumably up to 2.5.5", "3.2.3..3.2": "presumably 3.2.3 to 3.2.4",
+		"2.5.1": "2.5.1", "..2.0.3": "1.4.1 to 2.0.3", "2.4.0..": "2.4.0 and later", "2.0..3.0": "2.0.0 to 3.1.1",
 		"": "", "..": "", "2.4": "", "2.5.1..2.3.0": "", "2.2.9": "", "2.0..x": "",
 	} {
 		if r, err := ParseRange(text); (err != nil) != (want == "") || err == nil && r.String() != want {

@@ -34,7 +34,7 @@ func Suite() engine.Suite[*fixtures.Target] {
 		suites.Over(all, lifecycle), suites.Over(all, identity), suites.Over(all, contents), suites.Over(all, invalid), acrossAPIs(),
 		suites.Over(all, compareAndSet), suites.Over(all, beta), suites.Over(listening, tags), suites.Over(listening, largeContent),
 		listeners(), suites.Over(suites.HTTP, history), suites.Over(management, search), suites.Over(management, transfer),
-		suites.Over(management, limits), suites.Over(all, oversized), suites.Over(all, speed),
+		suites.Over(management, limits), suites.Over(management, letterCase), suites.Over(all, oversized), suites.Over(all, speed),
 		[]scenario{storedData(), hold(), unlisten(), unacknowledged(), reconnection(), fuzzyWatch(), application()},
 	)
 	return suites.WritingConfigs(suites.NewSuite("config", scenarios), "config.")

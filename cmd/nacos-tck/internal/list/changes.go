@@ -33,6 +33,8 @@ type change struct {
 	Before      string `json:"before"`
 	After       string `json:"after"`
 	ChangedIn   string `json:"changedIn"`
+	// Unconfirmed is true if the change was announced, and no run has confirmed it.
+	Unconfirmed bool `json:"unconfirmed,omitempty"`
 }
 
 type changeDefect struct {
@@ -41,6 +43,9 @@ type changeDefect struct {
 	Releases string `json:"releases"`
 	// FixUnknown is true if the later release was not examined for the defect.
 	FixUnknown bool `json:"fixUnknown,omitempty"`
+	// FixUnconfirmed is true if no run has shown that the later release is without the defect. Remedy then says what is known.
+	FixUnconfirmed bool   `json:"fixUnconfirmed,omitempty"`
+	Remedy         string `json:"remedy,omitempty"`
 }
 
 // Changes lists what two lines or releases do differently, the most important first. Both must be valid for release.Find.
@@ -74,7 +79,7 @@ func compare(from, to string) (c changes, err error) {
 		r := found.Requirement
 		c.Behaviour = append(c.Behaviour, change{
 			Requirement: r.ID, Level: r.Level, Tier: string(r.Tier), Sentence: r.Description,
-			Before: found.Before, After: found.After, ChangedIn: found.Since,
+			Before: found.Before, After: found.After, ChangedIn: found.Since, Unconfirmed: found.Unconfirmed,
 		})
 	}
 	return c, err
@@ -85,7 +90,8 @@ func doubts(name string, r release.Release) (notes []string) {
 		notes = append(notes, fmt.Sprintf("Nacos %s is not known; %s is the nearest known release.", name, r.Version))
 	}
 	if !r.Recorded {
-		notes = append(notes, fmt.Sprintf("What %s does was read from documents and source code, not recorded from a server.", r.Version))
+		notes = append(notes, fmt.Sprintf("No run has examined %s. It is presumed to behave as %s, with the changes announced since.",
+			r.Version, r.LastRecorded().Version))
 	}
 	return notes
 }
@@ -98,18 +104,26 @@ func defectsOnlyIn(with, without release.Release) ([]changeDefect, error) {
 	known, err := requirements.KnownDefects(with.Version)
 	only := []changeDefect{}
 	for _, d := range known {
-		if !d.Affects(without.Version) {
-			unknown := d.FixUnknown && release.Compare(without.Version, with.Version) > 0
-			only = append(only, changeDefect{ID: d.ID, Effect: d.Effect, Releases: d.Releases(), FixUnknown: unknown})
+		if d.Affects(without.Version) {
+			continue
 		}
+		entry := changeDefect{ID: d.ID, Effect: d.Effect, Releases: d.Releases()}
+		if d.MayRemainIn(without.Version) && !d.Removed {
+			entry.FixUnknown = d.FixUnknown
+			entry.FixUnconfirmed = true
+			entry.Remedy = d.Remedy()
+		}
+		only = append(only, entry)
 	}
 	return only, err
 }
 
 func (c changes) text() string {
 	var b strings.Builder
+	fixed := slices.DeleteFunc(slices.Clone(c.DefectsFixed), func(d changeDefect) bool { return d.FixUnconfirmed })
+	unconfirmed := slices.DeleteFunc(slices.Clone(c.DefectsFixed), func(d changeDefect) bool { return !d.FixUnconfirmed })
 	fmt.Fprintf(&b, "From Nacos %s to %s. Changed requirements: %d. Defects gained: %d. Defects fixed: %d.\n",
-		c.From, c.To, len(c.Behaviour), len(c.DefectsGained), len(c.DefectsFixed))
+		c.From, c.To, len(c.Behaviour), len(c.DefectsGained), len(fixed))
 	for _, note := range c.Notes {
 		fmt.Fprintln(&b, note)
 	}
@@ -121,7 +135,8 @@ func (c changes) text() string {
 	section("No longer served by default", c.FeaturesLost)
 	section("Changes that clients depend on", c.entries(requirements.Core))
 	section("Defects gained", defectEntries(c.DefectsGained))
-	section("Defects fixed, or gone with their API", defectEntries(c.DefectsFixed))
+	section("Defects fixed, or gone with their API", defectEntries(fixed))
+	section("Defects whose fix no run has confirmed", defectEntries(unconfirmed))
 	section("Newly served", c.FeaturesAdded)
 	section("Other changes", c.entries(requirements.Complete))
 	section("Exact statuses, texts and formats", c.entries(requirements.Strict))
@@ -141,10 +156,10 @@ func (c changes) entries(tier requirements.Tier) (lines []string) {
 
 func defectEntries(defects []changeDefect) (lines []string) {
 	for _, d := range defects {
-		if d.FixUnknown {
-			d.Releases += "; later releases were not examined"
-		}
 		lines = append(lines, fmt.Sprintf("%s (%s)", d.Effect, d.Releases))
+		if d.Remedy != "" {
+			lines = append(lines, "  "+d.Remedy)
+		}
 	}
 	return lines
 }

@@ -69,6 +69,7 @@ There are lists of:
 				if err := f.Check(); err != nil {
 					return err
 				}
+				f.NamesLine = c.Flags().Changed("line")
 				return exit.Defect(list.write(f, c.OutOrStdout()))
 			},
 		})

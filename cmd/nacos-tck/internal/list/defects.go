@@ -21,6 +21,8 @@ type defect struct {
 	Releases    string `json:"releases"`
 	Effect      string `json:"effect"`
 	Requirement string `json:"requirement"`
+	// Remedy is a sentence about the release that ends the defect.
+	Remedy string `json:"remedy"`
 	// Fails are the checks that fail on these versions.
 	Fails   []string `json:"fails,omitempty"`
 	Sources []string `json:"sources"`
@@ -29,7 +31,7 @@ type defect struct {
 	Untested string `json:"untested,omitempty"`
 }
 
-// Defects lists the defects of all lines.
+// Defects lists the defects of all releases, or of the line or release that the user has named.
 func Defects(o Options, out io.Writer) error {
 	areas, err := requirements.Load()
 	if err != nil {
@@ -47,8 +49,12 @@ func Defects(o Options, out io.Writer) error {
 	for _, area := range areas {
 		for _, r := range area.Requirements {
 			for _, d := range r.Defects {
+				if o.NamesLine && !d.Affects(o.Line) {
+					continue
+				}
 				entry := defect{
 					ID: d.ID, Versions: d.Versions, Releases: d.Releases(), Effect: d.Effect, Requirement: r.ID, Fails: d.Checks, Sources: d.Sources,
+					Remedy: r.Remedy(d),
 				}
 				entry.Command, entry.Untested = reproduction(r, d, checks)
 				all = append(all, entry)
@@ -59,7 +65,7 @@ func Defects(o Options, out io.Writer) error {
 		return cli.WriteJSON(out, all)
 	}
 	for _, d := range all {
-		fmt.Fprintf(out, "%s (Nacos %s)\n  %s\n  Source: %s\n", d.ID, d.Releases, d.Effect, strings.Join(d.Sources, "; "))
+		fmt.Fprintf(out, "%s (Nacos %s)\n  %s\n  %s\n  Source: %s\n", d.ID, d.Releases, d.Effect, d.Remedy, strings.Join(d.Sources, "; "))
 		switch {
 		case len(d.Fails) > 0:
 			fmt.Fprintf(out, "  Fails: %s\n\n", d.Command)
@@ -84,7 +90,7 @@ func reproduction(r requirements.Requirement, d requirements.Defect, checks map[
 	if len(shown) == 0 {
 		return "", r.NotTested
 	}
-	own := release.MustRange(d.Versions[0]).Last()
+	own := release.MustRange(d.Versions[0]).Last().LastRecorded()
 	words := []string{"nacos-tck conformance --target http://127.0.0.1:8848 --select", selection}
 	if r.On(own.Version).Expected == "" {
 		if !own.Has(fixtures.GRPC) {

@@ -15,7 +15,9 @@ import (
 type Options struct {
 	// Line is the release line or the release of Nacos to list.
 	Line string
-	JSON bool
+	// NamesLine is false if Line is the default.
+	NamesLine bool
+	JSON      bool
 }
 
 // Check returns a usage error for an unknown line.

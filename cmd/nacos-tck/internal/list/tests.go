@@ -37,7 +37,8 @@ func Requirements(o Options, out io.Writer) error {
 	for _, area := range areas {
 		for _, r := range area.Requirements {
 			if value := r.On(o.Line); value.Expected != "" {
-				all = append(all, requirement{r.ID, r.Level, string(r.Tier), r.Description, value.Expected, r.Sources, r.Checks, r.NotTested})
+				expected := value.Qualified(value.Expected)
+				all = append(all, requirement{r.ID, r.Level, string(r.Tier), r.Description, expected, r.Sources, r.Checks, r.NotTested})
 			}
 		}
 	}

@@ -1,0 +1,27 @@
+package conformance
+
+import (
+	"fmt"
+
+	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// unconfirmedValues returns expectations for the checks whose values on a line or a release no run has confirmed. They excuse any
+// server with any flags, because the value itself may be wrong.
+func unconfirmedValues(testedAs string) (excused []reports.Expectation) {
+	areas, _ := requirements.Load() // the plan has returned the error
+	for _, area := range areas {
+		for _, r := range area.Requirements {
+			value := r.On(testedAs)
+			if !value.Unconfirmed {
+				continue
+			}
+			reason := fmt.Sprintf("%s. %s expects %s.", r.Violation, r.ID, value.Qualified(value.Expected))
+			for _, check := range r.Checks {
+				excused = append(excused, reports.Expectation{Check: check, Verdict: reports.Fail, Reason: reason, MayPass: true, Unconfirmed: true})
+			}
+		}
+	}
+	return excused
+}
