@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -54,6 +55,9 @@ type Options struct {
 	Sink     engine.Sink
 	Observer engine.Observer
 	Notify   func(string)
+
+	// defects are set by Run.
+	defects []releaseDefects
 }
 
 const (
@@ -79,17 +83,26 @@ func Plan(o Options) (*engine.Plan[cluster.Cluster], error) {
 func trust() engine.LatenessPolicy {
 	return engine.LatenessPolicy{
 		TrustedLateness: 5 * time.Second,
-		TimedReasons:    []string{string(history.Missing), string(history.NotHealthy), string(history.Stale), string(history.Unavailable)},
+		TimedReasons: []string{
+			string(history.Missing), string(history.NotHealthy), string(history.Stale), string(history.Unavailable),
+			invariant.HandoverGap, invariant.NotForwarded,
+		},
 	}
 }
 
 // Run runs the scenarios and evaluates the invariants. The result is complete even if ctx ends. Errors come from the selection and
-// the sink.
+// the sink. The known defects of an official release are named, and count as failures only with Options.Defects.
 func Run(ctx context.Context, o Options) (*reports.Run, error) {
+	var err error
+	if o.defects, err = o.knownDefects(ctx); err != nil {
+		return nil, err
+	}
 	plan, err := Plan(o)
 	if err != nil {
 		return nil, err
 	}
+	excuses, statements := o.excuses(plan.Record())
+	o.Header.Statements = slices.Concat(o.Header.Statements, statements)
 	o.Header.Line = o.line()
 	o.Header.Start = time.Now()
 	o.Header.Target.Notes = slices.Concat(o.Header.Target.Notes, o.skipped(plan.Record()))
@@ -98,8 +111,8 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 		cleanUp = fixtures.NewCleaner(ctx, cmp.Or(o.Wait, fixtures.StartTime), o.Cluster.Nodes()...).Finish
 	}
 	log, err := engine.Run(ctx, engine.Session[cluster.Cluster]{
-		Plan: plan, Environment: environment{o}, Header: o.Header, Expectations: o.Expectations, Sink: o.Sink, Observer: o.Observer,
-		CleanUp: cleanUp,
+		Plan: plan, Environment: environment{o}, Header: o.Header, Expectations: slices.Concat(o.Expectations, excuses),
+		Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp,
 	})
 	if err != nil {
 		return nil, err

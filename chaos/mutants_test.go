@@ -37,7 +37,7 @@ func TestEveryMutantFailsItsInvariant(t *testing.T) {
 		{"writes are lost in a restart", "kill-all", "configurations", "lost", func(b *B) { b.Cluster.KeepsLog = false }},
 		{"missed writes are never applied", "partition-leader", "persistent-instances", "stale not-removed", func(b *B) { b.Cluster.AppliesMissedWrites = false }},
 		{"compare-and-set is local", "steady", "compare-and-set", "not-linearizable", func(b *B) { b.Cluster.SharedCAS = false }},
-		{"no snapshot", "restart", "no-empty-list", "empty", func(b *B) { b.Cluster.LoadsSnapshot = false }},
+		{"no snapshot", "restart", "no-empty-list", "empty-after-start", func(b *B) { b.Cluster.LoadsSnapshot = false }},
 		{"no verification after a missing snapshot", "restart", "live-instances", "lost", func(b *B) { b.Cluster.Verifies, b.Cluster.LoadsSnapshot = false, false }},
 		{"removals are not sent", "steady", "dead-instances", "not-removed", func(b *B) { b.Cluster.SyncsRemovals = false }},
 		{"copies never expire", "long-outage", "dead-instances", "not-removed", func(b *B) { b.Cluster.CopiesExpire = false }},
@@ -71,8 +71,8 @@ func strictly(o *chaos.Options) { o.Tiers, o.Period = nil, time.Second }
 
 func TestStrictInvariantsFindTheWeaknessesOfNacos(t *testing.T) {
 	t.Parallel()
-	expectVerdict(t, simulate(t, threeNodes, shipped(t, "partition"), strictly), "no-gaps", reports.Fail, "unhealthy missing")
-	expectVerdict(t, simulate(t, threeNodes, shipped(t, "any-node"), strictly), "any-node", reports.Fail, "stale")
+	expectVerdict(t, simulate(t, threeNodes, shipped(t, "partition"), strictly), "no-gaps", reports.Fail, "handover-gap")
+	expectVerdict(t, simulate(t, threeNodes, shipped(t, "any-node"), strictly), "any-node", reports.Fail, "not-forwarded")
 
 	better := threeNodes
 	better.Defect = func(b *behaviour.Behaviour) { b.Cluster.ForwardsV2 = true }

@@ -55,6 +55,11 @@ func (o Options) suite(s scenario.Scenario) engine.Suite[cluster.Cluster] {
 	if isUpgrade(s) {
 		checks = append(upgradeChecks(obstacle), checks...)
 	}
+	if o.onlyShowsDefect(s) {
+		for i := range checks {
+			checks[i].Labels = append(checks[i].Labels, reports.LabelDefect)
+		}
+	}
 	return engine.Suite[cluster.Cluster]{Area: s.Name, Scenarios: []engine.Scenario[cluster.Cluster]{recorded}, Checks: checks}
 }
 
@@ -69,8 +74,8 @@ func checksOf(scenario, line, obstacle string) (checks []engine.Check) {
 			ID: requirement + "." + scenario, Requirement: requirement, Scenarios: []string{timelineOf(scenario)}, WithFaults: true,
 			Rule: engine.Rule{
 				Description: i.Description, Level: i.Level, Tier: i.Tier, Applies: obstacle == "", NotApplicableReason: obstacle,
-				Expected: i.Expected(limits),
-				Sources:  []reports.Source{{Text: "clusters of three nodes of Nacos 1.4.8, 2.5.1 and 3.0.3, measured"}},
+				Violation: i.Violation, Expected: i.Expected(limits),
+				Sources: []reports.Source{{Text: "clusters of three nodes of Nacos 1.4.8, 2.5.1 and 3.0.3, measured"}},
 			},
 			Verify: func(_ gomega.Gomega, recording engine.History) {
 				decide(recording, i.Check(decodeOnce(recording), limits))
@@ -88,7 +93,8 @@ func upgradeChecks(obstacle string) (checks []engine.Check) {
 			ID: requirement + "." + upgradeScenario, Requirement: requirement, Scenarios: []string{timelineOf(upgradeScenario)}, WithFaults: true,
 			Rule: engine.Rule{
 				Description: c.Description, Level: reports.Must, Tier: "core", Applies: obstacle == "", NotApplicableReason: obstacle,
-				Expected: "after each step of the upgrade", Sources: []reports.Source{{Text: "upgrades of Nacos 1.4.8 to 3.0.3, measured"}},
+				Violation: c.Violation, Expected: "after each step of the upgrade",
+				Sources: []reports.Source{{Text: "upgrades of Nacos 1.4.8 to 3.0.3, measured"}},
 			},
 			Verify: func(_ gomega.Gomega, recording engine.History) {
 				record, err := upgrade.Decode(decodeOnce(recording), recording.Events())

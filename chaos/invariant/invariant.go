@@ -13,7 +13,9 @@ import (
 type Invariant struct {
 	Name        string
 	Description string
-	Level       reports.Level
+	// Violation is the headline of a failure.
+	Violation string
+	Level     reports.Level
 	// Tier is strict for invariants that released versions of Nacos do not keep.
 	Tier string
 	// Kinds are the kinds of data of which a history needs one.
@@ -53,111 +55,133 @@ func All() []Invariant {
 		{
 			Name: "live-instances", Level: reports.Must, Tier: "core",
 			Description: "Every node lists each live instance as healthy.",
+			Violation:   "A node does not list a live instance as healthy",
 			Kinds:       ephemeral, rule: beyondLimits(absent),
 		},
 		{
 			Name: "dead-instances", Level: reports.Must, Tier: "core",
 			Description: "No node keeps an instance whose client has deregistered it or has died.",
+			Violation:   "A node keeps an instance whose client has deregistered it or has died",
 			Kinds:       ephemeral, rule: beyondLimits(atNodes(history.NotRemoved)),
 		},
 		{
 			Name: "no-empty-list", Level: reports.Should, Tier: "complete",
 			Description: "A fault of a minority never empties a service whose gRPC clients are connected to all nodes.",
+			Violation:   "A fault of a minority empties a service",
 			Kinds:       only(history.GRPCInstances), rule: always(emptyList),
 		},
 		{
 			Name: "unchanged", Level: reports.Must, Tier: "core",
 			Description: "No weight, metadata or content ever has a value that nobody has written.",
+			Violation:   "A node serves a value that nobody has written",
 			Kinds:       slices.Concat(ofClients, only(history.Metadata)), rule: never(atNodes(history.Changed)),
 		},
 		{
 			Name: "subscribers", Level: reports.Must, Tier: "core",
 			Description: "Subscribers know the instances that the nodes list.",
+			Violation:   "Subscribers have other instances than the nodes list",
 			Kinds:       ephemeral, rule: beyondLimits(onlyAtClient),
 		},
 		{
 			Name: "listeners", Level: reports.Must, Tier: "core",
 			Description: "Listeners know the configuration that the nodes serve.",
+			Violation:   "Listeners have another configuration than the nodes serve",
 			Kinds:       only(history.Configurations), rule: beyondLimits(onlyAtClient),
 		},
 		{
 			Name: "persistent-instances", Level: reports.Must, Tier: "core",
 			Description: "Every node has all acknowledged writes of persistent instances.",
+			Violation:   "A node lacks an acknowledged write of a persistent instance",
 			Kinds:       only(history.PersistentInstances), rule: beyondLimits(wrong),
 		},
 		{
 			Name: "configurations", Level: reports.Must, Tier: "core",
 			Description: "Every node has all acknowledged writes of configurations.",
+			Violation:   "A node lacks an acknowledged write of a configuration",
 			Kinds:       only(history.Configurations), rule: beyondLimits(wrong),
 		},
 		{
 			Name: "metadata", Level: reports.Must, Tier: "core",
 			Description: "Every node keeps what operators have set for services and instances.",
+			Violation:   "A node loses what operators have set for services or instances",
 			Kinds:       only(history.Metadata), rule: beyondLimits(wrong),
 		},
 		{
 			Name: "namespaces", Level: reports.Must, Tier: "core",
 			Description: "Every node keeps the namespaces.",
+			Violation:   "A node loses namespaces",
 			Kinds:       only(history.Namespaces), rule: beyondLimits(wrong),
 		},
 		{
 			Name: "accounts", Level: reports.Must, Tier: "core",
 			Description: "Every node keeps the users, roles and permissions.",
+			Violation:   "A node loses users, roles or permissions",
 			Kinds:       only(history.Accounts), rule: beyondLimits(wrong),
 		},
 		{
 			Name: "no-rollback", Level: reports.Should, Tier: "complete",
 			Description: "A running node never serves an older configuration after a newer one.",
+			Violation:   "A node serves an older configuration after a newer one",
 			Kinds:       only(history.Configurations), rule: always(rollback),
 		},
 		{
 			Name: "compare-and-set", Level: reports.Must, Tier: "core",
 			Description: "Successful compare-and-set writes of a configuration are linearizable.",
+			Violation:   "Conflicting compare-and-set writes of a configuration take effect",
 			Kinds:       only(history.CompareAndSet), rule: always(notLinearizable),
 		},
 		{
 			Name: "locks", Level: reports.Must, Tier: "core",
 			Description: "No lock has two holders at a time, or stays taken after it has expired.",
+			Violation:   "A lock has two holders, or stays taken after it has expired",
 			Kinds:       only(history.Locks), rule: always(wrongLock),
 		},
 		{
 			Name: "no-notification-loop", Level: reports.Must, Tier: "complete",
 			Description: "Listeners of an unchanged configuration are not notified again and again.",
+			Violation:   "Listeners of an unchanged configuration are notified again and again",
 			Kinds:       only(history.Notifications), rule: always(notificationLoop),
 		},
 		{
 			Name: "majority", Level: reports.Must, Tier: "core",
 			Description: "A node that cannot reach a majority acknowledges no registration of a persistent instance.",
+			Violation:   "A node without a majority acknowledges a persistent instance",
 			Kinds:       only(history.PersistentInstances), rule: always(writeWithoutMajority),
 		},
 		{
 			Name: "one-leader", Level: reports.Must, Tier: "complete",
 			Description: "A Raft group has at most one leader in a term.",
+			Violation:   "A Raft group has two leaders in one term",
 			Kinds:       only(history.Leaders), rule: always(secondLeader),
 		},
 		{
 			Name: "members", Level: reports.Must, Tier: "complete",
 			Description: "Every node sees the others as UP once all run.",
+			Violation:   "A node does not see a running node as UP",
 			Kinds:       only(history.Members), rule: beyondLimits(missingMember),
 		},
 		{
 			Name: "availability", Level: reports.Must, Tier: "core",
 			Description: "Reads and writes of clients succeed at every running node.",
+			Violation:   "Requests of clients fail at a running node",
 			Kinds:       slices.Concat(ofClients, only(history.Locks), only(history.Requests)), rule: beyondLimits(failing),
 		},
 		{
 			Name: "no-gaps", Level: reports.Should, Tier: "strict",
 			Description: "A live instance is never missing or unhealthy, not even for a moment.",
-			Kinds:       ephemeral, rule: never(atNodes(history.Missing, history.NotHealthy)),
+			Violation:   "A live instance is missing or unhealthy for a moment",
+			Kinds:       ephemeral, rule: withCause(never, atNodes(history.Missing, history.NotHealthy), HandoverGap, isHandoverGap),
 		},
 		{
 			Name: "any-node", Level: reports.Should, Tier: "strict",
 			Description: "Every node gets an instance that any node has accepted over v2 or v3.",
-			Kinds:       only(history.AnyNodeInstances), rule: beyondLimits(absent),
+			Violation:   "An instance that was registered over v2 or v3 does not reach every node",
+			Kinds:       only(history.AnyNodeInstances), rule: withCause(beyondLimits, absent, NotForwarded, isNotForwarded),
 		},
 		{
 			Name: "open-apis", Level: reports.Should, Tier: "strict",
 			Description: "Every API that was open stays open, also those for administrators.",
+			Violation:   "An API that was open is closed",
 			Kinds:       only(history.APIs), rule: beyondLimits(wrong),
 		},
 	}

@@ -131,7 +131,7 @@ func TestBoundaries(t *testing.T) {
 			s.shows(0, 2, 100, []string{Absent, "a"}[bad])
 			s.reads(2, 100, Operation{Client: "subscriber", Node: NoNode})
 		}},
-		{"two winners", "compare-and-set", CompareAndSet, "not-linearizable", func(s script, bad int) {
+		{"a loser is served", "compare-and-set", CompareAndSet, "loser-served", func(s script, bad int) {
 			s.set(1, "a")
 			s.write(2, Operation{Old: "a", Value: "b"})
 			s.write(2, Operation{Old: "a", Value: "c", Outcome: Failed})
@@ -189,8 +189,8 @@ func TestRivalWritesAreShownInOrder(t *testing.T) {
 
 func TestEveryInvariantHasAHeadline(t *testing.T) {
 	for _, i := range invariant.All() {
-		if headline := (reports.CheckResult{Sentence: i.Description}).Headline(); strings.HasPrefix(headline, "Not met") {
-			t.Errorf("%s: expected a headline that says what is broken, found %q", i.Name, headline)
+		if i.Violation == "" || strings.HasSuffix(i.Violation, ".") {
+			t.Errorf("%s: expected a headline that says what is broken, found %q", i.Name, i.Violation)
 		}
 	}
 }

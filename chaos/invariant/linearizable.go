@@ -32,6 +32,33 @@ func notLinearizable(e examination) *Result {
 	if !slices.ContainsFunc(writes, func(w history.Entry) bool { return w.Old != history.Absent }) {
 		return &Result{Verdict: reports.Inconclusive, Code: "not-exercised", Reason: "no compare-and-set has succeeded"}
 	}
+	if result := e.conflictIn(withoutLosers(writes)); result != nil {
+		return result
+	}
+	result := e.conflictIn(writes)
+	if result != nil && result.Verdict == reports.Fail {
+		result.Code = LoserServed
+	}
+	return result
+}
+
+// withoutLosers returns the writes that have certainly changed what the servers store: the acknowledged ones, and the failed ones whose
+// value one of these writes has replaced. The other failed ones were only read.
+func withoutLosers(writes []history.Entry) []history.Entry {
+	replaced := map[string]bool{}
+	var kept []history.Entry
+	for _, w := range slices.Backward(writes) { // a write comes after the one whose value it replaces
+		if w.Outcome == history.OK || replaced[w.Value] {
+			replaced[w.Old] = true
+			kept = append(kept, w)
+		}
+	}
+	slices.Reverse(kept)
+	return kept
+}
+
+// conflictIn returns nil if the writes are linearizable.
+func (e examination) conflictIn(writes []history.Entry) *Result {
 	var operations []porcupine.Operation
 	for _, w := range writes {
 		operations = append(operations, porcupine.Operation{Input: w, Call: int64(w.Start), Return: int64(w.Done)})

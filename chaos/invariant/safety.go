@@ -1,6 +1,7 @@
 package invariant
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -13,8 +14,8 @@ import (
 // The invariants in this file hold at all times, also during faults.
 
 // emptyList finds a node that lists no instance of a service. It looks only until the second fault, because the first one can move
-// all clients to the same node.
-func emptyList(e examination) *Result {
+// all clients to the same node. The lists of nodes that have just started come last.
+func emptyList(e examination) (afterStart *Result) {
 	until := history.Never
 	for i, f := range e.Faults {
 		leavesMajority := isMajority(e.Nodes-len(f.Nodes), e.Nodes)
@@ -28,13 +29,19 @@ func emptyList(e examination) *Result {
 		}
 		for _, o := range a.Operations {
 			isEmptyList := e.concerns(o.Entry) && isOfNode(o.Entry) && len(o.Items) == 0
-			if isEmptyList && o.End < until {
-				return violation("empty", []*reports.Event{o.Write.Event, o.Answer}, "%s: the list of %s was empty at %s (%s)",
-					o.Name, o.Actor(), reports.Duration(o.Start), e.Phase(o.End))
+			if !isEmptyList || o.End >= until {
+				continue
 			}
+			result := violation("empty", []*reports.Event{o.Write.Event, o.Answer}, "%s: the list of %s was empty at %s (%s)",
+				o.Name, o.Actor(), reports.Duration(o.Start), e.Phase(o.End))
+			if !e.restarted(o.Node, o.Start, o.End) {
+				return result
+			}
+			result.Code = EmptyAfterStart
+			afterStart = cmp.Or(afterStart, result)
 		}
 	}
-	return nil
+	return afterStart
 }
 
 // actorOnSubject identifies the reads of one subject by one node or client.

@@ -14,6 +14,8 @@ import (
 // Check is a requirement for an upgrade.
 type Check struct {
 	Name, Description string
+	// Violation is the headline of a failure.
+	Violation string
 	// examine returns the result for one step.
 	examine func(*Record, Stop) invariant.Result
 }
@@ -23,12 +25,36 @@ func Checks() []Check {
 	isData := func(k snapshot.Kind) bool { return k != snapshot.Switch && k != snapshot.Access }
 	isSwitch := func(k snapshot.Kind) bool { return k == snapshot.Switch }
 	return []Check{
-		{Name: "upgraded", Description: "Every node must run the new version.", examine: examineVersions},
-		{Name: "upgrade-mode", Description: "Every node must leave the mode of Nacos 1.x with all its data.", examine: examineMode},
-		{Name: "raft-groups", Description: "Every Raft group must have a leader and no error, also after the clean-up.", examine: examineGroups},
-		{Name: "own-data", Description: "Every node must keep the data that the servers had before.", examine: keeps(isData)},
-		{Name: "switches", Description: "The switches must keep their values.", examine: keeps(isSwitch)},
-		{Name: "authentication", Description: "Requests without a login must get the same access as before.", examine: examineAccess},
+		{
+			Name: "upgraded", examine: examineVersions,
+			Description: "Every node must run the new version.",
+			Violation:   "A node does not run the new version",
+		},
+		{
+			Name: "upgrade-mode", examine: examineMode,
+			Description: "Every node must leave the mode of Nacos 1.x with all its data.",
+			Violation:   "A node stays in the mode of Nacos 1.x, or leaves it without all its data",
+		},
+		{
+			Name: "raft-groups", examine: examineGroups,
+			Description: "Every Raft group must have a leader and no error, also after the clean-up.",
+			Violation:   "A Raft group has no leader, or an error",
+		},
+		{
+			Name: "own-data", examine: keeps(isData),
+			Description: "Every node must keep the data that the servers had before.",
+			Violation:   "A node has lost or changed data that the servers had before",
+		},
+		{
+			Name: "switches", examine: keeps(isSwitch),
+			Description: "The switches must keep their values.",
+			Violation:   "A switch has lost its value",
+		},
+		{
+			Name: "authentication", examine: examineAccess,
+			Description: "Requests without a login must get the same access as before.",
+			Violation:   "Requests without a login get other access than before",
+		},
 	}
 }
 

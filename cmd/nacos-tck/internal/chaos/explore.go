@@ -87,7 +87,17 @@ func (f *Flags) explore(c *cobra.Command, o chaos.Options, seeds int) error {
 		return exit.With(last.Exit, cli.PrintRun(c, last, f.Print))
 	default:
 		fmt.Fprintf(c.OutOrStdout(), "%d of %d sequences of faults passed in %s; %d were inconclusive, none failed.\n", passed, seeds, reports.Duration(time.Since(start)), seeds-passed)
+		printKnownDefects(c, last)
 		return nil
+	}
+}
+
+// printKnownDefects names the defects for which no sequence has failed.
+func printKnownDefects(c *cobra.Command, run *reports.Run) {
+	for _, s := range run.Statements {
+		if s.Topic == reports.TopicKnownDefects {
+			fmt.Fprintln(c.OutOrStdout(), strings.Join(append([]string{s.Text}, s.Details...), "\n  "))
+		}
 	}
 }
 

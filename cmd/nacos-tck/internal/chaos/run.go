@@ -58,6 +58,7 @@ func (f *Flags) Register(c *cobra.Command) {
 			"check only invariants of these `tiers`: core, complete, strict (what released versions of Nacos do not keep); "+
 				"default: core,complete, and all of what --select or --label chooses")
 		flags.StringVar(&s.Labels, "label", "", "run only checks whose labels match an `expression` of Ginkgo, such as '!area:pause'")
+		flags.BoolVar(&s.Defects, "defects", false, "also fail for the known defects of an official release; see: nacos-tck list defects")
 		flags.Uint32Var(&f.seed, "seed", 0, "`number` that chooses lost packets and random faults; default: a random one")
 		if c.Name() == "run" {
 			flags.BoolVar(&s.All, "all", false, "also run the optional scenarios")

@@ -1,0 +1,115 @@
+package chaos
+
+import (
+	"context"
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// releaseDefects are the known defects of one release that show in chaos runs.
+type releaseDefects struct {
+	version string
+	defects []requirements.KnownDefect
+}
+
+// knownDefects returns the defects of the releases that the nodes have, or get in an upgrade. Each is returned once. A cluster has none
+// unless all its nodes are official releases.
+func (o Options) knownDefects(ctx context.Context) ([]releaseDefects, error) {
+	if o.Cluster == nil {
+		return nil, nil
+	}
+	nodes := o.Cluster.Nodes()
+	if slices.ContainsFunc(nodes, func(node *fixtures.Target) bool { return !node.IsRelease }) {
+		return nil, nil
+	}
+	deployment := requirements.DeploymentOf(ctx, nodes[0])
+	seen := map[string]bool{}
+	var all []releaseDefects
+	for _, version := range o.versions() {
+		defects, err := requirements.DefectsOf(&fixtures.Target{IsRelease: true, Version: version}, deployment)
+		if err != nil {
+			return nil, err
+		}
+		release := releaseDefects{version: version}
+		for _, d := range defects {
+			if len(d.Chaos) > 0 && !seen[d.ID] {
+				seen[d.ID] = true
+				release.defects = append(release.defects, d)
+			}
+		}
+		all = append(all, release)
+	}
+	return all, nil
+}
+
+// versions returns those that the nodes have now and later. Some may be empty.
+func (o Options) versions() (all []string) {
+	for _, node := range o.Cluster.Nodes() {
+		all = append(all, node.Version)
+	}
+	for _, step := range o.Path {
+		all = append(all, step.Version)
+	}
+	return append(all, o.To)
+}
+
+// onlyShowsDefect reports whether the cluster is known not to recover from a scenario that the user has not named.
+func (o Options) onlyShowsDefect(s scenario.Scenario) bool {
+	for _, release := range o.defects {
+		for _, d := range release.defects {
+			if s.Optional && slices.Contains(d.Chaos, requirements.Symptom{Scenario: s.Name}) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// excuses returns expectations for the violations that known defects explain, and the statements that name the defects of the selected
+// checks. A cluster is not excused if the user has asked for defects or for the check.
+func (o Options) excuses(plan reports.Plan) (known []reports.Expectation, statements []reports.Statement) {
+	for _, release := range o.defects {
+		var named []requirements.KnownDefect
+		for _, d := range release.defects {
+			checks := checksShowing(d, plan)
+			if len(checks) > 0 {
+				named = append(named, d)
+			}
+			for _, c := range checks {
+				isAskedFor := o.Defects || o.NamedDefects && o.Names(c.id)
+				if c.code != "" && !isAskedFor {
+					excuse := d.Excuse(release.version, c.id)
+					excuse.Code = c.code
+					known = append(known, excuse)
+				}
+			}
+		}
+		statements = append(statements, requirements.DefectStatements(release.version, named)...)
+	}
+	return known, statements
+}
+
+// failure is a check with the reason code of its failure. That is empty if it can be any.
+type failure struct{ id, code string }
+
+// checksShowing returns the checks of a plan that can fail for a defect, or that are left out because of it.
+func checksShowing(d requirements.KnownDefect, plan reports.Plan) (all []failure) {
+	for _, c := range plan.Checks {
+		if !c.Applies || c.NotRun != "" && c.NotRun != engine.NotDefects {
+			continue
+		}
+		for _, s := range d.Chaos {
+			inScenario := s.Scenario == "" || s.Scenario == c.Area
+			ofInvariant := s.Invariant == "" || "chaos."+s.Invariant == c.Requirement
+			if inScenario && ofInvariant {
+				all = append(all, failure{c.ID, s.Code})
+			}
+		}
+	}
+	return all
+}

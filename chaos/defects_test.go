@@ -1,0 +1,111 @@
+package chaos_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// official is a cluster whose nodes were detected as a release.
+type official struct {
+	cluster.Cluster
+	version string
+}
+
+func (c official) Nodes() (all []*fixtures.Target) {
+	for _, node := range c.Cluster.Nodes() {
+		detected := *node
+		detected.IsRelease = true
+		detected.Version = c.version
+		all = append(all, &detected)
+	}
+	return all
+}
+
+func asRelease(version string) func(*chaos.Options) {
+	return func(o *chaos.Options) { o.Cluster = official{o.Cluster, version} }
+}
+
+// TestOnlyTheKnownDefectsOfAReleaseAreExcused uses a defect that the reference server simulates.
+func TestOnlyTheKnownDefectsOfAReleaseAreExcused(t *testing.T) {
+	const effect = "never reaches the other nodes"
+	unchanged := func(*chaos.Options) {}
+	for name, c := range map[string]struct {
+		release, change func(*chaos.Options)
+		exit            int
+		isNamed         bool
+	}{
+		"the release":              {asRelease("2.5.1"), unchanged, reports.ExitExpected, true},
+		"with --defects":           {asRelease("2.5.1"), func(o *chaos.Options) { o.Defects = true }, reports.ExitFailed, true},
+		"the invariant is named":   {asRelease("2.5.1"), func(o *chaos.Options) { o.Select = []string{"chaos.any-node"} }, reports.ExitFailed, true},
+		"a release with the fix":   {asRelease("3.2.2"), unchanged, reports.ExitFailed, false},
+		"another server":           {unchanged, unchanged, reports.ExitFailed, false},
+		"the check does not run":   {asRelease("2.5.1"), func(o *chaos.Options) { o.Tiers = []string{"core"} }, reports.ExitExpected, false},
+		"an upgrade to the defect": {asRelease("2.0.4"), func(o *chaos.Options) { o.To = "2.5.1" }, reports.ExitExpected, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			run := simulate(t, threeNodes, shipped(t, "any-node"), c.release, func(o *chaos.Options) {
+				o.Tiers = nil
+				o.NamedDefects = true
+			}, c.change)
+			isNamed := slices.ContainsFunc(run.Statements, func(s reports.Statement) bool {
+				return s.Topic == reports.TopicKnownDefects && strings.Contains(strings.Join(s.Details, " "), effect)
+			})
+			if run.Exit != c.exit || isNamed != c.isNamed {
+				t.Errorf("expected the exit code %d, and %t for naming the defect; found %d:\n%s", c.exit, c.isNamed, run.Exit, console(run))
+			}
+		})
+	}
+}
+
+func TestAReleaseFailsForAnotherViolationOfAnExcusedInvariant(t *testing.T) {
+	t.Parallel()
+	servers := threeNodes
+	servers.Defect = func(b *behaviour.Behaviour) { b.Cluster.SharedCAS = false }
+	run := simulate(t, servers, shipped(t, "steady"), asRelease("2.5.1"))
+	g := NewWithT(t)
+	g.Expect(run.Statements).To(ContainElement(HaveField("Details", ContainElement(ContainSubstring("compare-and-set that has failed")))))
+	g.Expect(run.Exit).To(Equal(reports.ExitFailed))
+	expectVerdict(t, run, "compare-and-set", reports.Fail, "not-linearizable")
+}
+
+func TestAScenarioThatBreaksAReleaseRunsOnlyOnRequest(t *testing.T) {
+	t.Parallel()
+	g := NewWithT(t)
+	optional := shipped(t, "beta-restart")
+	named := optional
+	named.Optional = false
+	g.Expect(simulate(t, threeNodes, optional, asRelease("2.5.1")).Timelines).To(BeEmpty())
+	g.Expect(simulate(t, threeNodes, named, asRelease("2.5.1")).Timelines).To(HaveLen(1))
+	g.Expect(simulate(t, threeNodes, optional, asRelease("2.5.2")).Timelines).To(HaveLen(1))
+}
+
+func TestTheCatalogueNamesOnlyWhatExists(t *testing.T) {
+	g := NewWithT(t)
+	areas, err := requirements.Load()
+	g.Expect(err).To(Succeed())
+	causes := []string{invariant.LoserServed, invariant.NotForwarded, invariant.HandoverGap, invariant.EmptyAfterStart}
+	for _, d := range requirements.Defects(areas) {
+		for _, s := range d.Chaos {
+			if s.Invariant != "" {
+				g.Expect(invariant.All()).To(ContainElement(HaveField("Name", s.Invariant)), d.ID)
+				g.Expect(causes).To(ContainElement(s.Code), "%s: another code could hide a violation", d.ID)
+			}
+			if s.Scenario != "" {
+				g.Expect(scenario.Shipped()).To(ContainElement(HaveField("Name", s.Scenario)), d.ID)
+			}
+		}
+	}
+}

@@ -1,0 +1,58 @@
+package invariant
+
+import (
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+)
+
+// The reason codes of violations whose cause the history shows. An invariant has one of them only if it has no other violation, so
+// that excusing the code hides nothing else.
+const (
+	// LoserServed means that nodes have served the content of a compare-and-set that had failed. The other writes are linearizable.
+	LoserServed = "loser-served"
+	// NotForwarded means that an instance has never reached a node other than the one that accepted it.
+	NotForwarded = "not-forwarded"
+	// HandoverGap means that an instance with beats was missing or unhealthy for a while when nodes lost or regained each other.
+	HandoverGap = "handover-gap"
+	// EmptyAfterStart means that a node has served an empty list while it recovered from its start.
+	EmptyAfterStart = "empty-after-start"
+)
+
+// withCause returns the rule for the chosen anomalies, in which those that a cause explains come last and have its reason code.
+func withCause(newRule func(filter) rule, chosen filter, code string, explains filter) rule {
+	unexplained := newRule(func(e examination, a history.Anomaly) bool { return chosen(e, a) && !explains(e, a) })
+	all := newRule(chosen)
+	return rule{limited: all.limited, find: func(e examination) *Result {
+		if result := unexplained.find(e); result != nil {
+			return result
+		}
+		result := all.find(e)
+		if result != nil {
+			result.Code = code
+		}
+		return result
+	}}
+}
+
+// isNotForwarded reports whether a node lacks an instance that it has never had, and that was only written at other nodes.
+func isNotForwarded(e examination, a history.Anomaly) bool {
+	read := a.First()
+	wasWrittenHere := slices.ContainsFunc(e.Writes, func(w history.Entry) bool {
+		return w.Name == read.Name && w.Key == a.Key && w.Node == read.Node
+	})
+	return a.Symptom == history.Stale && read.Items[a.Key] == history.Absent && !wasWrittenHere
+}
+
+// isHandoverGap reports whether an instance with beats was back within the limits, after a fault that changes which node checks them.
+func isHandoverGap(e examination, a history.Anomaly) bool {
+	read := a.First()
+	if _, exceeded := e.Exceeded(e.History, a); exceeded || a.Lasting || read.Kind != history.HTTPInstances {
+		return false
+	}
+	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool {
+		changesMembers := f.StopsNodes() || f.Kind == cluster.Partition
+		return changesMembers && f.Start <= read.End && read.Start <= f.End+e.Recovery
+	})
+}

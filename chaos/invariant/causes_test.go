@@ -1,0 +1,94 @@
+package invariant_test
+
+import (
+	"testing"
+
+	. "github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+func servedLoser(s script) {
+	s.set(1, "a")
+	s.write(2, Operation{Old: "a", Value: "winner"})
+	s.write(2, Operation{Old: "a", Value: "loser", Outcome: Failed})
+	s.shows(0, 3, 3, "loser")
+}
+
+func gapAfterPartition(s script) {
+	s.set(1, "a")
+	s.fault(cluster.Partition, 10, 50, "cut", 2)
+	s.shows(0, 2, 52, "a")
+	s.shows(0, 53, 60, Absent)
+	s.shows(0, 61, 61, "a")
+}
+
+func instanceOfOneNode(s script) {
+	s.write(1, Operation{Node: 0, Value: "a"})
+	s.shows(0, 2, 50, "a")
+	s.shows(1, 2, 100, Absent)
+}
+
+func emptyAfterRestart(s script) {
+	s.set(1, "a")
+	s.fault(cluster.Stop, 10, 20, "stopped", 2)
+	s.shows(1, 2, 9, "a")
+	s.shows(2, 2, 9, "a")
+	s.showsNothing(2, 21)
+}
+
+func (s script) showsNothing(node, at int) {
+	s.add(reports.KindSample, "", at, at, Operation{Subject: Subject{Kind: s.kind, Name: "data"}, Node: node})
+}
+
+// TestACauseHidesNoOtherViolation has histories with a known cause, to which a later violation without that cause is added.
+func TestACauseHidesNoOtherViolation(t *testing.T) {
+	for name, c := range map[string]struct {
+		invariant      string
+		kind           Kind
+		known, further func(script)
+		cause, other   string
+	}{
+		"two winners": {"compare-and-set", CompareAndSet, servedLoser, func(s script) {
+			s.write(10, Operation{Old: "winner", Value: "b"})
+			s.write(11, Operation{Old: "winner", Value: "c"})
+		}, invariant.LoserServed, "not-linearizable"},
+		"the winner is lost": {"compare-and-set", CompareAndSet, servedLoser, func(s script) {
+			s.write(10, Operation{Old: "loser", Value: "b"})
+		}, invariant.LoserServed, "not-linearizable"},
+		"a gap long after the fault": {"no-gaps", HTTPInstances, gapAfterPartition, func(s script) {
+			s.shows(0, 81, 81, Absent)
+			s.shows(0, 82, 82, "a")
+		}, invariant.HandoverGap, "missing"},
+		"an instance that does not come back": {"no-gaps", HTTPInstances, gapAfterPartition, func(s script) {
+			s.shows(0, 62, 63, Absent)
+		}, invariant.HandoverGap, "lost"},
+		"the node that has accepted the instance loses it": {"any-node", AnyNodeInstances, instanceOfOneNode, func(s script) {
+			s.shows(0, 51, 100, Absent)
+		}, invariant.NotForwarded, "lost"},
+		"an empty list at a node that kept running": {"no-empty-list", GRPCInstances, emptyAfterRestart, func(s script) {
+			s.showsNothing(1, 25)
+		}, invariant.EmptyAfterStart, "empty"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			codeOf := func(write func(script)) string {
+				return named(c.invariant).Check(historyOf(t, c.kind, write), invariant.LimitsOf("2.5")).Code
+			}
+			alone := codeOf(c.known)
+			both := codeOf(func(s script) {
+				c.known(s)
+				c.further(s)
+			})
+			if alone != c.cause || both != c.other {
+				t.Errorf("expected the codes %q and %q, found %q and %q", c.cause, c.other, alone, both)
+			}
+		})
+	}
+}
+
+func TestAGapOfAConnectedInstanceIsNoHandover(t *testing.T) {
+	if result := named("no-gaps").Check(historyOf(t, GRPCInstances, gapAfterPartition), invariant.LimitsOf("2.5")); result.Code != "missing" {
+		t.Errorf("expected the code missing, found %+v", result)
+	}
+}
