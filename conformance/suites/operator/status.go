@@ -116,7 +116,7 @@ func forcedStatus() scenario {
 			for _, status := range statuses {
 				operator.SetSwitch("set-"+status, client.ServerStatus, status)
 				if status == "null" && s.API == api.V3 { // only readiness shows the status
-					s.Watch(statusDelay, func() bool { return s.Sample("ready-again", s.API.GetReadiness()).Status == http.StatusOK })
+					s.Watch(statusDelay, func() bool { return s.Sample("ready-again", s.API.GetReadiness()).Acknowledged() })
 				} else {
 					s.Sleep(statusDelay)
 				}
