@@ -128,10 +128,19 @@ func (r *Registry) runChecks(t *checkTask) {
 	if t.next == nil {
 		return
 	}
-	if r.checksHealth() && r.probes != nil {
+	if r.checksHealth() && r.probes != nil && r.ownsTask(t) {
 		t.each(func(c *client, p *publication, in *published) { r.check(t, c, p, in) })
 	}
 	r.scheduleCheck(t, millis(t.interval))
+}
+
+// ownsTask reports whether this member of a cluster probes the instances of a task.
+// Source: nacos 2.5.1 naming/healthcheck/interceptor/HealthCheckResponsibleInterceptor.java
+func (r *Registry) ownsTask(t *checkTask) bool {
+	if t.client == nil {
+		return r.ownsService(t.service)
+	}
+	return r.sharing == nil || r.owns(OwnerTag(t.client.id))
 }
 
 // checksHealth reports whether probes run and their results have an effect.

@@ -20,6 +20,8 @@ type Share struct {
 	Kind         Kind
 	Attributes   Attributes
 	Publications []Publication
+	// Health is that of the persistent instances of a service, which only its responsible member probes.
+	Health map[string]bool
 }
 
 // Sharing connects a registry to those of the other members of a cluster.
@@ -126,6 +128,7 @@ func (r *Registry) share(id string, ofService bool) Share {
 				share.Publications = append(share.Publications, e.publication.snapshot(e.client))
 			}
 		}
+		share.Health = r.sharedService(id).persistentHealth()
 		return share
 	}
 	c := r.clients[id]
@@ -238,7 +241,7 @@ func (r *Registry) revision(id string) (sum uint64) {
 				add(c, p)
 			}
 		}
-		return sum
+		return sum + hashOfHealth(r.sharedService(id).persistentHealth())
 	}
 	if c := r.clients[id]; c != nil {
 		for _, p := range c.publications {
@@ -292,6 +295,7 @@ func (r *Registry) Accept(s Share) {
 func (r *Registry) acceptService(s Share) {
 	service := r.sharedService(s.ID)
 	old := service.ordered()
+	r.acceptHealth(service, s.Health)
 	for _, p := range s.Publications {
 		r.acceptPublication(r.connect(p.Client, Ephemeral, Attributes{}), p)
 	}
