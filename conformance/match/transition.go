@@ -152,6 +152,7 @@ func samplesOf(h engine.History, series, who string) []sample {
 func (t *TransitionMatcher) evaluate(h engine.History, who string, from reports.Event, samples []sample) verdict {
 	// earliest and latest bound the time from the stimulus to the change.
 	earliest := time.Duration(0)
+	unchanged := from // the last event before the change
 	seen := t.needs == nil || t.seenBefore(h, who, from)
 	window := cmp.Or(t.window, h.Window())
 	until := window.Until + Grace
@@ -159,6 +160,7 @@ func (t *TransitionMatcher) evaluate(h engine.History, who string, from reports.
 		if !seen || !t.is(s.state) {
 			seen = seen || t.needs(s.state)
 			earliest = s.event.Sent - from.Received
+			unchanged = s.event
 			continue
 		}
 		h.AddEvidence(s.event)
@@ -174,7 +176,7 @@ func (t *TransitionMatcher) evaluate(h engine.History, who string, from reports.
 		if t.measured != "" {
 			h.ReportMeasured(fmt.Sprintf("%s after %s", t.measured, seconds(latest)))
 		}
-		return t.decideCause(h, who, from, s.event)
+		return t.decideCause(h, who, from, unchanged, s.event)
 	}
 	last := samples[len(samples)-1]
 	if !last.state.IsPresent() { // the last presence is better evidence than the absence
@@ -196,22 +198,25 @@ func (t *TransitionMatcher) evaluate(h engine.History, who string, from reports.
 	return unobserved(h, "the recording ends %s after %q, before the end of the window at %s", seconds(earliest), t.since, seconds(until))
 }
 
-// decideCause counts the messages before the change.
-func (t *TransitionMatcher) decideCause(h engine.History, who string, from, change reports.Event) verdict {
+// decideCause counts the messages before the change, which happened between the reads unchanged and changed.
+func (t *TransitionMatcher) decideCause(h engine.History, who string, from, unchanged, changed reports.Event) verdict {
 	if t.cause == "" {
 		return ok()
 	}
-	count := 0
+	certain, possible := 0, 0
 	for _, e := range h.Named(t.cause).Events() {
-		if e.Received >= from.Sent && e.Received <= change.Received {
-			count++
+		if e.Received >= from.Sent && e.Received <= unchanged.Sent {
+			certain++
+		}
+		if e.Received >= from.Sent && e.Received <= changed.Received {
+			possible++
 		}
 	}
 	switch {
-	case count < t.least:
-		return wrong(TooEarly, "%s %s after %d %q, expected at least %d", who, t.to, count, t.cause, t.least)
-	case count > t.most && h.Tolerance() == 0:
-		return wrong(TooLate, "%s %s after %d %q, expected at most %d", who, t.to, count, t.cause, t.most)
+	case possible < t.least:
+		return wrong(TooEarly, "%s %s after %d %q, expected at least %d", who, t.to, possible, t.cause, t.least)
+	case certain > t.most && h.Tolerance() == 0:
+		return wrong(TooLate, "%s %s after %d %q, expected at most %d", who, t.to, certain, t.cause, t.most)
 	}
 	return ok()
 }
