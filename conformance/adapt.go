@@ -15,6 +15,9 @@ func suitesFor(target *fixtures.Target) ([]Suite, error) {
 	if err != nil {
 		return nil, err
 	}
+	if target.Cluster != nil {
+		useValuesOfClusters(all, target.TestedAs())
+	}
 	return all, excludeBySettings(all, target.Settings)
 }
 
@@ -22,6 +25,7 @@ func suitesFor(target *fixtures.Target) ([]Suite, error) {
 func describe(o Options, warm warmth) reports.Header {
 	h, target := o.Header, o.Source.Target()
 	h.Target.Release = target.Release
+	h.Target.InCluster = target.Cluster != nil
 	h.Statements = slices.Concat(h.Statements, loginStatements(target), settingStatements(target.Settings))
 	h.Target.Notes = slices.Concat(h.Target.Notes, []string{basisOf(target.TestedAs())}, warm.notes())
 	return h

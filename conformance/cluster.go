@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -31,9 +32,34 @@ func excludeCluster(all []Suite) {
 	}
 }
 
+// useValuesOfClusters gives the checks the values that their requirements have on a node of a cluster.
+func useValuesOfClusters(all []Suite, testedAs string) {
+	areas, _ := requirements.Load() // the suites were made from them
+	values := map[string]*requirements.Value{}
+	for _, area := range areas {
+		for _, r := range area.Requirements {
+			values[r.ID] = r.On(testedAs).InCluster
+		}
+	}
+	for _, suite := range all {
+		for i := range suite.Checks {
+			if check := &suite.Checks[i]; values[check.Requirement] != nil {
+				value := values[check.Requirement]
+				check.Rule.Expected = value.Expected
+				check.Rule.Window = engine.Window(value.Window)
+				check.Rule.Values = value.Values
+			}
+		}
+	}
+}
+
 // SuitesOf returns the suites with the rules for the server of a recorded run.
 func SuitesOf(log *reports.Log) ([]Suite, error) {
-	all, err := Suites(cmp.Or(log.Header.Target.Release, log.Header.Line))
+	testedAs := cmp.Or(log.Header.Target.Release, log.Header.Line)
+	all, err := Suites(testedAs)
+	if log.Header.Target.InCluster {
+		useValuesOfClusters(all, testedAs)
+	}
 	excludeAsRecorded(all, log)
 	applied := func(c reports.PlannedCheck) bool {
 		return c.Area == cluster.Area && slices.ContainsFunc(log.Results, func(r reports.Result) bool {

@@ -53,6 +53,8 @@ type Target struct {
 	Addresses map[string]string `json:"addresses,omitempty"`
 	// Notes are sentences about how the server is tested, such as why a release line was chosen.
 	Notes []string `json:"notes,omitempty"`
+	// InCluster is true if the server was tested as a node of a cluster.
+	InCluster bool `json:"inCluster,omitempty"`
 	// Doubt says why a failure on this server proves nothing. It is empty as a rule.
 	Doubt string `json:"doubt,omitempty"`
 }

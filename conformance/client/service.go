@@ -2,6 +2,7 @@ package client
 
 import (
 	"net/http"
+	"strconv"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -9,13 +10,23 @@ import (
 
 // NewService returns a service with a unique name, and records the name as "service".
 func (s *Session) NewService(stem string) api.Service {
-	return s.CleanUpAfter(api.Service{Name: s.Name(stem)})
+	return s.CleanUpAfter(s.ServiceBeside(api.Service{}, stem))
 }
 
 // NewServiceIn returns a service in the namespace and a new group, so that only this scenario affects the service list of the
 // group.
 func (s *Session) NewServiceIn(namespace, stem string) api.Service {
-	return s.CleanUpAfter(api.Service{Namespace: namespace, Group: s.Name("group"), Name: s.Name(stem)})
+	return s.CleanUpAfter(s.ServiceBeside(api.Service{Namespace: namespace, Group: s.Name("group")}, stem))
+}
+
+// ServiceBeside returns a service with a unique name in the namespace and group of another one. It records and deletes nothing.
+// In a cluster, the tested node is responsible for it.
+func (s *Session) ServiceBeside(service api.Service, stem string) api.Service {
+	service.Name = s.Name(stem)
+	for n := 0; s.target != nil && !s.target.OwnsService(service.Grouped()); n++ {
+		service.Name = s.Name(stem + "-" + strconv.Itoa(n))
+	}
+	return service
 }
 
 // CleanUpAfter deletes the service when the scenario has ended and its instances are deregistered. It records the name of the

@@ -187,11 +187,14 @@ func (s *Session) Send(name string, r api.Request) api.Answer {
 	if r.Method == http.MethodGet {
 		return api.HTTPAnswer(s.exchange(s.ctx, reports.KindRequest, name, r))
 	}
+	s.awaitOwner(r)
 	ctx, cancel := s.writeContext()
 	defer cancel()
 	x := s.exchange(ctx, reports.KindRequest, name, r)
 	s.noteWrite(r, api.HTTPAnswer(x))
-	s.awaitReplication(r)
+	if x.Status == http.StatusOK {
+		s.awaitReplication(r)
+	}
 	return api.HTTPAnswer(x)
 }
 
@@ -209,13 +212,6 @@ func (s *Session) writeContext() (context.Context, context.CancelFunc) {
 	return ctx, func() {
 		stop()
 		cancel()
-	}
-}
-
-// awaitReplication waits after a change until the tested nodes of a cluster have it.
-func (s *Session) awaitReplication(r api.Request) {
-	if s.target != nil && !s.isNode {
-		s.Sleep(s.target.ReplicationDelay(api.IsEphemeral(r)))
 	}
 }
 

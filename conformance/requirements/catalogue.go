@@ -84,6 +84,8 @@ type Value struct {
 	NotTested string
 	// Unconfirmed is true if only documents give the value: no recorded release has it.
 	Unconfirmed bool
+	// InCluster is the value on a node of a cluster, nil if that is the same.
+	InCluster *Value
 }
 
 // catalogue is the whole embedded catalogue.

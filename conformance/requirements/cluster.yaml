@@ -235,6 +235,9 @@ requirements:
         simulatedIn: []
         effect: In a cluster with embedded storage, nodes can serve the content of a compare-and-set that has failed.
         checks: [grpc]
+        alsoFails:
+          [config.cas-conflict.v1, config.cas-conflict.v2, config.cas-conflict.grpc, config.cas-one-winner.v1, config.cas-one-winner.v2,
+           config.cas-one-winner.grpc, config.cas-conflict-silent.listener-v1, config.cas-conflict-silent.listener-grpc]
         chaos: [{invariant: compare-and-set, code: loser-served}]
         sources: [measured on 2.3.2 and 2.5.1]
     sources:

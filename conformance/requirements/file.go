@@ -44,6 +44,9 @@ type entry struct {
 	Values    map[string]string `yaml:"values"`
 
 	Lines map[string]lineEntry `yaml:"lines"`
+	// InCluster has the values that differ on a node of a cluster, in the format of Lines. Each has an expected text; it keeps the
+	// window and the values of the single server unless it has its own.
+	InCluster map[string]lineEntry `yaml:"inCluster"`
 	// Variants end the ids of the checks: "v1" stands for the check naming.heartbeat.default-interval.v1.
 	Variants []string `yaml:"variants"`
 	// NotTested is the reason for having no checks.

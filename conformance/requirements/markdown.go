@@ -62,6 +62,9 @@ func (r Requirement) markdown(b *strings.Builder) {
 			span += " to " + releases[until].Version
 		}
 		fmt.Fprintf(b, "- %s: %s\n", span, value.Qualified(value.markdown()))
+		if value.InCluster != nil {
+			fmt.Fprintf(b, "  - in a cluster: %s\n", value.InCluster.Expected)
+		}
 		from = until + 1
 	}
 	if len(r.Assumes) > 0 {

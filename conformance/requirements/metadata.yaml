@@ -362,6 +362,9 @@ requirements:
     description: A metadata update that names instances should add its keys to these instances only.
     violation: A batch metadata update does not add its keys to exactly the instances that it names
     expected: "the new keys beside the others, and no change of other instances"
+    inCluster: # the request has no address, so one fixed node serves it
+      "2.0": {expected: "a change of the named instances once all nodes have them, {window} after their registration", window: "(0s, 3.2s]"}
+      "2.5": {expected: "a change of the named instances once all nodes have them, {window} after their registration", window: "(0s, 2.2s]"}
     sources:
       - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:277
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
@@ -381,6 +384,8 @@ requirements:
     lines:
       "1.4": {notApplicable: it changes nothing}
       "2.0": {expected: all instances have the new key}
+    inCluster:
+      "2.0": {expected: all instances that have reached all nodes have the new key}
     sources:
       - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:315
       - measured on 2.0.4, 2.5.1, 3.0.3 and 3.1.0

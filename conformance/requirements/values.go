@@ -27,6 +27,7 @@ func (e entry) values(variants []string, named windows, p *problems) map[string]
 		return nil
 	}
 	checkLines(e.Lines, "lines", p)
+	e.checkInCluster(variants, named, p)
 	all := map[string]Value{}
 	unchecked := found
 	reported := false
@@ -55,7 +56,9 @@ func (e entry) values(variants []string, named windows, p *problems) map[string]
 			current.check(r, variants, named, p)
 			unchecked = false
 		}
-		all[r.Version] = current.on(r, e.ID, named)
+		value := current.on(r, e.ID, named)
+		value.InCluster = e.valueInCluster(r, value, named)
+		all[r.Version] = value
 	}
 	markUnconfirmed(all)
 	return all

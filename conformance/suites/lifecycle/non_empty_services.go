@@ -27,7 +27,7 @@ func occupiedServices() scenario {
 		Run: func(s *client.Session) {
 			first := s.NewServiceIn("", "disabled")
 			in := func(fact string) api.Service {
-				v := s.CleanUpAfter(api.Service{Group: first.Group, Name: s.Name(fact)})
+				v := s.CleanUpAfter(s.ServiceBeside(first, fact))
 				s.RecordValue(fact, v.Name)
 				return v
 			}

@@ -105,7 +105,7 @@ func serviceWithInstance() scenario {
 		Run: func(s *client.Session) {
 			i := s.NewInstance(s.NewServiceIn("", "occupied"))
 			s.RecordValue("grouped", i.Service.Grouped())
-			leaves := api.Instance{Service: s.CleanUpAfter(api.Service{Group: i.Service.Group, Name: s.Name("emptied")}), IP: s.IP(i.Port), Port: i.Port}
+			leaves := api.Instance{Service: s.CleanUpAfter(s.ServiceBeside(i.Service, "emptied")), IP: s.IP(i.Port), Port: i.Port}
 			s.RecordValue("emptied", leaves.Service.Name)
 			s.Register("register", i)
 			s.Register("register", leaves)
