@@ -39,6 +39,7 @@ func (s *Session) Nodes() []*Session {
 // RequireOwner makes the scenario untestable if it is unknown for which instances the node of the session is responsible.
 func (s *Session) RequireOwner() {
 	if s.rehearsal == nil {
-		s.Require(s.target.Cluster != nil, "the members of the cluster are needed: %s lists no others that are UP", s.target.HTTP)
+		c := s.target.Cluster
+		s.Require(c != nil && len(c.Members) > 0, "the members of the cluster are needed: %s lists no others that are UP", s.target.HTTP)
 	}
 }

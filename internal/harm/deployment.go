@@ -1,7 +1,6 @@
 package harm
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -50,9 +49,6 @@ func (d Deployment) WithAnyRelease() Deployment {
 	d.Versions = nil
 	return d
 }
-
-// The values of the start mode in the state of a server.
-const standaloneMode, clusterMode = "standalone", "cluster"
 
 // configGroup is the Raft group that replicates the embedded database.
 const configGroup = "nacos_config"
@@ -113,7 +109,7 @@ func ask(ctx context.Context, node wire.HTTPOptions) shown {
 	_, showsPlatform := state["datasource_platform"]
 	return shown{
 		version:       text("version"),
-		mode:          cmp.Or(text("startup_mode"), text("standalone_mode")),
+		mode:          members.StartMode(state),
 		platform:      text("datasource_platform"),
 		showsPlatform: showsPlatform,
 		members:       members.List(ctx, node),
@@ -130,9 +126,9 @@ func (s shown) versions() []string {
 
 func (s shown) isCluster() Fact {
 	switch {
-	case len(s.members) > 1 || s.mode == clusterMode || s.hasGroup(configGroup):
+	case len(s.members) > 1 || s.mode == members.ClusterMode || s.hasGroup(configGroup):
 		return Yes
-	case len(s.members) == 1 || s.mode == standaloneMode:
+	case len(s.members) == 1 || s.mode == members.StandaloneMode:
 		return No
 	}
 	return Unknown
@@ -173,5 +169,5 @@ func (s shown) hasGroup(name string) bool {
 // version and their start mode to anybody, so a server without a state is none of them.
 func (s shown) mayHideStage() bool {
 	hasModelOf1x := release.Between(s.version, "1.0.0", "3.0.0") && !upgrade.LacksDoubleWrite(s.version)
-	return hasModelOf1x && s.mode == clusterMode && len(s.members) == 0
+	return hasModelOf1x && s.mode == members.ClusterMode && len(s.members) == 0
 }

@@ -2,6 +2,7 @@
 package members
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -33,13 +34,21 @@ func List(ctx context.Context, node wire.HTTPOptions) []api.Member {
 }
 
 // Healthy returns the sorted addresses of the members over which a node distributes instances.
-func Healthy(ctx context.Context, node wire.HTTPOptions) (addresses []string) {
-	for _, m := range List(ctx, node) {
+func Healthy(ctx context.Context, node wire.HTTPOptions) []string {
+	healthy, _ := ByHealth(List(ctx, node))
+	return healthy
+}
+
+// ByHealth divides a member list into the addresses of Healthy and the others.
+func ByHealth(listed []api.Member) (healthy, others []string) {
+	for _, m := range listed {
 		if m.State == "UP" || m.State == "SUSPICIOUS" {
-			addresses = append(addresses, m.Address)
+			healthy = append(healthy, m.Address)
+		} else {
+			others = append(others, m.Address)
 		}
 	}
-	return addresses
+	return healthy, others
 }
 
 // Self returns the member that answers, and the version of the API in which it does. That is nil if the node does not say.
@@ -100,6 +109,16 @@ func State(ctx context.Context, node wire.HTTPOptions) map[string]any {
 	state, _ := readState(ctx, node)
 	return state
 }
+
+// StartMode returns "standalone" or "cluster" for the State of a node, and "" if that does not say.
+func StartMode(state map[string]any) string {
+	mode, _ := state["startup_mode"].(string)
+	formerMode, _ := state["standalone_mode"].(string)
+	return cmp.Or(mode, formerMode)
+}
+
+// The values of StartMode.
+const StandaloneMode, ClusterMode = "standalone", "cluster"
 
 func readState(ctx context.Context, node wire.HTTPOptions) (state map[string]any, answers bool) {
 	for _, v := range []*api.Version{api.V1, api.V3} {
