@@ -61,6 +61,7 @@ type state struct {
 	unmet      error           // the prerequisite that ended the scenario
 
 	waitedInVain atomic.Bool // see AwaitVisible
+	missedAnswer atomic.Bool // of any request, which the server may still carry out
 }
 
 // Run runs a scenario over a version of the HTTP API and then undoes its changes on the server. For api.AnyHTTP the target
@@ -268,6 +269,9 @@ func (s *Session) isUnresponsive() bool {
 
 // note counts requests without an answer, except those that the end of the run interrupted.
 func (s *Session) note(answered bool) {
+	if !answered {
+		s.missedAnswer.Store(true)
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch {

@@ -118,6 +118,11 @@ func (s *Session) finishUndo(ctx context.Context) {
 		})
 	}
 	nodes.Wait()
+	if s.missedAnswer.Load() {
+		for _, c := range s.changes {
+			c.LookAgain()
+		}
+	}
 }
 
 // Leaves counts an item that the scenario cannot remove, so that the report names it.

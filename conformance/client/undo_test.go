@@ -1,0 +1,53 @@
+package client
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+	"github.com/nacos-tck/nacos-tck/wire/memnet"
+)
+
+func TestAWriteThatTakesEffectAfterItsScenarioIsUndoneAtTheEndOfTheRun(t *testing.T) {
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		noAnswer := refserver.WithRequestFilter(func(r refserver.IncomingRequest) *refserver.Failure {
+			if r.Operation == "ConfigPublishRequest" {
+				time.Sleep(RequestTimeout + time.Second)
+				return &refserver.Failure{}
+			}
+			return nil
+		})
+		var network memnet.Network
+		server := refserver.RunT(t, refserver.WithMemoryNetwork(&network), noAnswer)
+		source, err := fixtures.Await(t.Context(), 0, fixtures.Address{URL: server.Addr()}, network.Dial)
+		g.Expect(err).To(Succeed())
+		target := source.Target()
+		target.API = api.V1
+		target.Undo = undo.NewLog("server")
+		cleaner := fixtures.NewCleaner(t.Context(), 0, target)
+
+		rec := engine.NewRecorder("late", time.Now(), func(reports.Event) {})
+		var config api.Config
+		err = Run(t.Context(), target, rec, api.V1, func(s *Session) {
+			config = s.NewConfig("config")
+			s.Configs("client", api.GRPC).Publish("publish", config, "late")
+		})
+		g.Expect(err).To(MatchError(ContainSubstring("a response")))
+		lateWrite := seed.Config{Namespace: config.Namespace, Group: config.Group, DataID: config.DataID, Content: "late"}
+		g.Expect(server.Apply(seed.Seed{Configs: []seed.Config{lateWrite}})).To(Succeed())
+
+		g.Expect(cleaner.Finish().Failed()).To(BeFalse())
+		g.Expect(server.Configs()).To(BeEmpty())
+	})
+}
