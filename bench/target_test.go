@@ -59,9 +59,31 @@ func TestShortTokensAndWhatStays(t *testing.T) {
 			g.Expect(err).To(Succeed())
 			g.Expect(r.Total.OK).To(BeEquivalentTo(600), "%v", r.Total.Errors)
 			rows := 200 + 2*2 + int(r.ReadBack[0].Checked()) + 1 // the load, creation and deletion, and what was read back
-			g.Expect(r.Cleanup).To(Equal(&reports.Cleanup{Expiring: []reports.Leftover{{Description: string(undo.ConfigHistory), Count: rows}}}))
+			g.Expect(r.Cleanup).To(Equal(&reports.Cleanup{Expiring: []reports.Leftover{
+				{Description: string(undo.QuotaRows), Count: 1}, {Description: string(undo.ConfigHistory), Count: rows},
+			}}))
 		})
 	}
+}
+
+func TestNoConfigurationIsPublishedThatCannotBeDeleted(t *testing.T) {
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	s := parse(t, "description: x\nrate: 5\nduration: 2s\nservices: 2\ninstances: 1\noperations: [{send: publish-config, over: grpc}]")
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		shipped := refserver.PasswordAuthentication("right")
+		shipped.Shipped = true
+		server, err := embedded.StartInMemory(embedded.Options{Line: "3.0", Options: []refserver.Option{refserver.WithAuthentication(shipped)}})
+		g.Expect(err).To(Succeed())
+		defer server.Close()
+		source, err := fixtures.Await(t.Context(), 0, fixtures.Address{URL: server.Target().HTTP}, server.Target().Dial)
+		g.Expect(err).To(Succeed())
+		source.Target().Undo = undo.NewLog("server")
+
+		_, err = bench.Run(t.Context(), bench.Options{Scenario: s, Source: source})
+		g.Expect(err).To(MatchError(ContainSubstring("--user")))
+		g.Expect(source.Close()).To(Succeed())
+	})
 }
 
 func TestPreparationSlowsDownWithTheServer(t *testing.T) {

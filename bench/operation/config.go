@@ -3,6 +3,7 @@ package operation
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"math"
 	"net/http"
@@ -90,12 +91,29 @@ func (s *Session) deleteGrayLater(c api.Config) error {
 	return s.undoLater("delete a gray release of a load test", s.admin.DeleteBeta(c))
 }
 
+// checkDeletion returns an error if the clean-up could not delete a configuration, which does not exist yet. Nacos 3 by default lets
+// anonymous clients publish over gRPC, but not delete over HTTP.
+func (s *Session) checkDeletion(ctx context.Context, c api.Config) error {
+	if s.target.Undo == nil || s.target.HTTP == "" { // the server ends with the run, or cannot be asked
+		return nil
+	}
+	a, _ := s.askHTTP(ctx, s.http[0], s.admin.DeleteConfig(c)) // the publications show whether the server answers
+	if a.IsForbidden() {
+		return errors.New("expected the permission to delete the configurations of the load test, the server refuses that: " +
+			"name an administrator with --user")
+	}
+	return nil
+}
+
 // prepareConfigs publishes all configurations of a kind once.
 func (s *Session) prepareConfigs(ctx context.Context, kind string, send publish) error {
 	if s.prepared[kind] {
 		return nil
 	}
 	s.prepared[kind] = true
+	if err := s.checkDeletion(ctx, s.config(kind, 0)); err != nil {
+		return err
+	}
 	return s.create(ctx, s.population.Services, func(worker, number int) error {
 		if err := s.deleteConfigLater(s.config(kind, number)); err != nil {
 			return err
