@@ -1,4 +1,4 @@
-description: A short and light load that reads and writes instances and configurations
+description: A short and light load that reads and writes
 rate: 40
 duration: 5s
 services: 4
@@ -11,5 +11,3 @@ operations:
 - {send: churn-persistent, over: http}
 - {send: query, over: grpc}
 - {send: register, over: grpc}
-- {send: publish-config, over: grpc}
-- {send: get-config, over: grpc}

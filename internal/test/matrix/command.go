@@ -6,6 +6,7 @@ import (
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/doctor"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/test/matrix/plan"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -23,10 +24,16 @@ const (
 // Commands returns the commands in the order in which a cell runs them. Those that only read see what the others have left.
 func Commands() []Command { return []Command{Conformance, Bench, Doctor, Snapshot, Upgrade} }
 
-// BenchScenario is the YAML of the load test.
-//
 //go:embed bench.yaml
-var BenchScenario []byte
+var namingLoad string
+
+// BenchScenario returns the YAML of the load test. Without an administrator it has no configurations, which bench could not delete.
+func BenchScenario(cell plan.Cell) []byte {
+	if cell.Authentication == plan.Shipped {
+		return []byte(namingLoad)
+	}
+	return []byte(namingLoad + "- {send: publish-config, over: grpc}\n- {send: get-config, over: grpc}\n")
+}
 
 // BenchRate is the number of requests per second, which a load test of a running server must name.
 const BenchRate = 40

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
@@ -20,16 +21,20 @@ var namesOfKinds = map[string][]undo.Expiring{
 	"config_info":              {undo.InvalidItems},
 	"config_info_gray":         {undo.TagReleases},
 	"config_info_tag":          {undo.TagReleases},
+	"group_capacity":           {undo.QuotaRows},
+	"tenant_capacity":          {undo.QuotaRows},
 	"his_config_info":          {undo.ConfigHistory},
 }
 
 // unnamedLeftovers returns a sentence for each kind of which the second state has more new items than the reports name.
 func unnamedLeftovers(before, after state, cleanups []*reports.Cleanup) (sentences []string) {
+	const mostExamples = 5
 	leftovers := newItems(before, after)
 	for _, kind := range slices.Sorted(maps.Keys(leftovers)) {
 		items := leftovers[kind]
 		if named := countNamed(cleanups, namesOfKinds[kind]); len(items) > named {
-			sentences = append(sentences, fmt.Sprintf("%d left and %d named, such as the %s", len(items), named, items[0]))
+			examples := items[:min(len(items), mostExamples)]
+			sentences = append(sentences, fmt.Sprintf("%d left and %d named: %s", len(items), named, strings.Join(examples, ", ")))
 		}
 	}
 	return sentences

@@ -57,7 +57,9 @@ func Run(ctx context.Context, cell plan.Cell, d Deployment, notify func(string))
 
 // awaitUserData returns the state as soon as all nodes show the same data, which includes the instance of the application.
 func awaitUserData(ctx context.Context, d Deployment) (s state, err error) {
-	isApplication := func(service seed.Service) bool { return service.Name == userInstance.Service.Name && len(service.Instances) > 0 }
+	isApplication := func(service seed.Service) bool {
+		return service.Name == userInstance.Service.Name && len(service.Instances) > 0
+	}
 	err = retry(ctx, 3*replicationTime, func() error {
 		if s, err = readState(ctx, d); err != nil {
 			return err

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/conformance/suites"
 	"github.com/nacos-tck/nacos-tck/doctor"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix/plan"
@@ -52,8 +53,8 @@ var explanations = map[string]struct {
 	holds func(plan.Cell) bool
 	text  string
 }{
-	"unreachable": {func(c plan.Cell) bool { return c.Access == plan.Tunnel }, "the server cannot reach nacos-tck through the tunnel"},
-	"unread":      {lacksAdministrator, onlyForAdministrators},
+	suites.CodeUnreachable: {func(c plan.Cell) bool { return c.Access == plan.Tunnel }, "the server cannot reach nacos-tck through the tunnel"},
+	"unread":               {lacksAdministrator, onlyForAdministrators},
 }
 
 const onlyForAdministrators = "the release shows its data only to an administrator"

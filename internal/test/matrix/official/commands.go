@@ -71,7 +71,7 @@ func (d *deployment) prepare(command matrix.Command, dir string) ([]string, erro
 	case matrix.Bench:
 		scenario := filepath.Join(dir, "scenario.yaml")
 		args := []string{"bench", "run", scenario, "--rate", fmt.Sprint(matrix.BenchRate), "--out", dir}
-		return slices.Concat(args, target), os.WriteFile(scenario, matrix.BenchScenario, 0o644)
+		return slices.Concat(args, target), os.WriteFile(scenario, matrix.BenchScenario(d.Cell), 0o644)
 	case matrix.Doctor:
 		return slices.Concat([]string{"doctor", "--json"}, target), nil
 	case matrix.Snapshot:

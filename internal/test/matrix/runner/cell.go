@@ -46,6 +46,8 @@ func runCell(encoded string) error {
 	if err := json.Unmarshal([]byte(encoded), &o); err != nil {
 		return err
 	}
-	o.Notify = func(text string) { fmt.Fprintf(os.Stderr, "%s %s: %s\n", time.Now().Format(time.TimeOnly), o.Cell.Name(), text) }
+	o.Notify = func(text string) {
+		fmt.Fprintf(os.Stderr, "%s %s: %s\n", time.Now().Format(time.TimeOnly), o.Cell.Name(), text)
+	}
 	return json.NewEncoder(os.Stdout).Encode(official.Run(context.Background(), o))
 }
