@@ -20,8 +20,11 @@ func Assemble(log *Log) *Run {
 		Canaries:     append([]Canary{}, log.Canaries...),
 	}
 	run.Unmatched = Apply(log.Expectations, run.Checks)
+	markBlocked(run.Checks)
 	addSteps(run, log)
 	run.Summary = summarize(run.Checks, lasted(log))
+	run.Summary.Outcomes = run.total().outcomes()
+	run.Findings = findingsOf(run.Problems())
 	for _, late := range log.Lateness {
 		run.WorstLateness = max(run.WorstLateness, seconds(late.Worst))
 	}
@@ -86,7 +89,7 @@ func checkResults(log *Log) []CheckResult {
 			ID: c.ID, Area: c.Area, Requirement: c.Requirement, Level: c.Level,
 			Sentence: c.Sentence, Violation: c.Violation, Expected: c.Expected,
 			Verdict: r.Verdict, Code: r.Code, Reason: r.Reason, Evidence: evidence.of(r.Evidence),
-			Allowed:   evidence.allowed(r.Allowed),
+			Deviation: r.Deviation, Allowed: evidence.allowed(r.Allowed),
 			Timelines: append([]string{}, c.Reads...), Labels: append([]string{}, c.Labels...),
 			Unselected: c.NotRun == notSelected, Select: selectOnly(c),
 		})
@@ -203,6 +206,23 @@ func timelineResults(log *Log) []TimelineResult {
 		}
 	}
 	return timelines
+}
+
+func findingsOf(problems []Problem) []Finding {
+	var findings []Finding
+	for _, p := range problems {
+		own, blocked := p.split()
+		findings = append(findings, Finding{Title: p.Title, Items: p.items(), Checks: idsOf(own), Blocks: idsOf(blocked)})
+	}
+	return findings
+}
+
+func idsOf(checks []CheckResult) []string {
+	var ids []string
+	for _, c := range checks {
+		ids = append(ids, c.ID)
+	}
+	return ids
 }
 
 func summarize(checks []CheckResult, lasted time.Duration) Summary {

@@ -18,6 +18,8 @@ const (
 
 	mostProblems  = 10 // listed on the first screen
 	mostExplained = 3  // of them with details
+	mostItems     = 12 // routes or violations in the details of one
+	mostIDs       = 3  // checks in the details of one
 )
 
 // ConsoleOptions are the options of WriteConsole.
@@ -39,6 +41,7 @@ func WriteConsole(w io.Writer, run *Run, o ConsoleOptions) error {
 	c.overviews()
 	c.areas()
 	c.details(problems)
+	c.knownDefects()
 	c.section("Known failures, as expected:", c.knownFailures())
 	if o.Verbose {
 		c.section("Not tested:", c.notTested())
@@ -124,14 +127,26 @@ func (c *console) conclusion() {
 func (c *console) statements(all []Statement) {
 	for _, s := range all {
 		c.wrapped(s.Text, 0)
-		details := s.Details
+		details := s.attached()
 		if more := len(s.MoreDetails()); more > 0 && !c.Verbose {
 			details = slices.Concat(s.FirstDetails(), []string{fmt.Sprintf("and %d more, which --verbose and %s list", more, HTMLFile)})
 		}
-		for _, detail := range details {
-			c.out.WriteString("  - ")
-			c.wrappedUpTo(mostLinesOfItem, detail, len("  - "))
-		}
+		c.bullets(details)
+	}
+}
+
+func (c *console) bullets(items []string) {
+	for _, item := range items {
+		c.out.WriteString("  - ")
+		c.wrappedUpTo(mostLinesOfItem, item, len("  - "))
+	}
+}
+
+func (c *console) knownDefects() {
+	if defects := c.run.knownDefects(); len(defects) > 0 {
+		c.line("%s:", knownDefectsTitle)
+		c.bullets(defects)
+		c.line("")
 	}
 }
 

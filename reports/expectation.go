@@ -45,7 +45,7 @@ func Apply(expectations []Expectation, checks []CheckResult) (unmatched []string
 func expectationStatus(expectations []Expectation, c CheckResult) Standing {
 	for _, e := range expectations {
 		if e.Covers(c.ID) && (!e.MayPass || e.describes(c)) {
-			return Standing{Status: e.status(c.Verdict), Reason: e.Reason, Link: e.Link, KnownDefect: e.MayPass}
+			return Standing{Status: e.status(c), Reason: e.Reason, Link: e.Link, KnownDefect: e.MayPass}
 		}
 	}
 	if failed(c.Verdict) || c.Verdict == Inconclusive || c.Verdict == HarnessError {
@@ -62,9 +62,11 @@ func (e Expectation) describes(c CheckResult) bool {
 // failed reports whether a verdict counts as a failure of the server.
 func failed(v Verdict) bool { return v == Fail || v == Undeclared || v == Untestable }
 
-func (e Expectation) status(v Verdict) Status {
-	switch {
+func (e Expectation) status(c CheckResult) Status {
+	switch v := c.Verdict; {
 	case v == e.Verdict, e.Verdict == "" && failed(v), v == NotRun, v == Inapplicable:
+		return Expected
+	case v == Pass && c.Deviation != nil: // earlier releases failed the check for the step that it now tolerates
 		return Expected
 	case v == Pass, v == Unsupported:
 		return Stale

@@ -32,12 +32,12 @@ func (c *console) headlines(problems []Problem) {
 
 func (c *console) headline(at int, p Problem) {
 	check := p.Checks[0]
-	word := outcomeWord(check)
+	word := findingWord(check)
 	before := fmt.Sprintf("%2d  ", at)
 	after := "  " + plaintext.Line(string(check.Level)) + "  "
 	c.out.WriteString(before + c.paint(word, outcomeColor(check)) + after)
 	title := p.Title
-	if len(p.Checks) > 1 {
+	if len(p.Checks) > 1 || check.Blocked {
 		title += " (" + p.extent() + ")"
 	}
 	c.wrapped(title, utf8.RuneCountInString(before+word+after))
@@ -57,7 +57,8 @@ func (c *console) details(problems []Problem) {
 // explain prints the details of the first check of a problem.
 func (c *console) explain(p Problem) {
 	check := p.Checks[0]
-	if len(check.Evidence) > 0 { // otherwise the cause is not what the requirement is about
+	c.items(p)
+	if len(check.Evidence) > 0 && !check.Blocked { // otherwise the cause is not what the requirement is about
 		c.field("requires", check.Sentence)
 		if check.Expected != "" {
 			c.field("expected", check.Expected)
@@ -74,20 +75,29 @@ func (c *console) explain(p Problem) {
 		c.line("  %-*s%s", indent-2, label, line)
 		label = ""
 	}
-	c.checks(p.Checks)
+	own, blocked := p.split()
+	c.list("checks", idsOf(own), mostIDs)
+	c.list("blocks", idsOf(blocked), mostIDs)
 	fmt.Fprintf(&c.out, "  %-*s%s\n\n", indent-2, "again", runAgain(c.run, check))
 }
 
-// checks prints the ids of the checks, unless verbose only the first ones.
-func (c *console) checks(checks []CheckResult) {
-	const most = 3
-	label := "checks"
-	for i, check := range checks {
-		if i == most && len(checks) > most+1 && !c.Verbose {
-			c.line("  %-*sand %d more", indent-2, "", len(checks)-most)
+// items prints what the title of a problem sums up.
+func (c *console) items(p Problem) {
+	label := "includes"
+	if first := p.Checks[0]; first.deviates() && first.Deviation.Kind.IsCause() {
+		label = "routes"
+	}
+	c.list(label, p.items(), mostItems)
+}
+
+// list prints one item a line, unless verbose only the first ones.
+func (c *console) list(label string, items []string, most int) {
+	for i, item := range items {
+		if i == most && len(items) > most+1 && !c.Verbose {
+			c.line("  %-*sand %d more", indent-2, "", len(items)-most)
 			return
 		}
-		c.line("  %-*s%s", indent-2, label, check.ID)
+		c.line("  %-*s%s", indent-2, label, item)
 		label = ""
 	}
 }
@@ -97,7 +107,18 @@ func runAgain(run *Run, check CheckResult) string {
 	return plaintext.Line(strings.TrimSpace(run.Command + " " + check.Select + " " + run.CommandEnd))
 }
 
+// findingWord is the outcome of a problem with this first check. What blocks checks is a failure of the server.
+func findingWord(check CheckResult) string {
+	if check.Blocked {
+		return "FAIL"
+	}
+	return outcomeWord(check)
+}
+
 func outcomeWord(check CheckResult) string {
+	if check.Blocked {
+		return "BLOCKED"
+	}
 	if check.Expectation.Status == Stale {
 		return "STALE"
 	}
@@ -123,30 +144,41 @@ func expectationReason(check CheckResult) string {
 	return strings.TrimSpace(check.Expectation.Reason + " " + check.Expectation.Link)
 }
 
-// evidence returns the last events of the evidence. The last response with a value that the reason mentions is shown in several
-// lines. If no response has one, the last response is.
+// evidence returns the first and the last events of the evidence. The decisive response is shown in several lines.
 func evidence(check CheckResult, width int) []string {
 	const most = 6
 	events := check.Evidence
-	decisive := len(events) - 1
-	for i, event := range slices.Backward(events) {
-		if namesValue(event, check.Reason) {
-			decisive = i
-			break
-		}
-	}
+	decisive := decisiveEvent(check)
 	var lines []string
-	left := len(events) - most
-	if left > 0 {
-		lines = append(lines, fmt.Sprintf("(%d earlier events are in the JSON report)", left))
-	}
+	left := 0
 	for i, event := range events {
-		switch {
-		case i == decisive:
+		if i > 0 && i != decisive && i <= len(events)-most {
+			left++
+			continue
+		}
+		if left > 0 {
+			lines = append(lines, fmt.Sprintf("(%s in the JSON report)", number(left, "more event")))
+			left = 0
+		}
+		if i == decisive {
 			lines = append(lines, describe(event, check.Reason, width, 4)...)
-		case i >= left:
+		} else {
 			lines = append(lines, describe(event, check.Reason, width, 1)...)
 		}
 	}
 	return lines
+}
+
+// decisiveEvent returns the index of the step that has caused the failure. If that is not known, it is the last response with a value
+// that the reason mentions, or else the last response.
+func decisiveEvent(check CheckResult) int {
+	if check.deviates() && check.Deviation.Kind.IsCause() {
+		return 0
+	}
+	for i, event := range slices.Backward(check.Evidence) {
+		if namesValue(event, check.Reason) {
+			return i
+		}
+	}
+	return len(check.Evidence) - 1
 }

@@ -21,7 +21,9 @@ var (
 
 	reportContent = template.Must(template.New("report").Funcs(template.FuncMap{
 		"outcome": func(c CheckResult) string { return strings.ToLower(outcomeWord(c)) },
-		"found":   actualText, "known": expectationReason,
+		"finding": func(c CheckResult) string { return strings.ToLower(findingWord(c)) },
+		"items":   Problem.items, "headline": CheckResult.title,
+		"found": actualText, "known": expectationReason,
 		"drawings": drawingsOf, "severities": severities, "quietLanes": (*Overview).quietLanes,
 		"groups": tally.groups, "shown": tally.shown, "extent": Problem.extent,
 		"firstLine": CheckResult.found, "capitalize": capitalize,
@@ -32,7 +34,7 @@ var (
 type reportPage struct {
 	*Run
 	Counts, LeftOut, AreaName string
-	Doubts                    []string
+	Doubts, KnownDefects      []string
 	Summaries, Warnings       []Statement
 	// Worst are the problems of the first screen, More the others.
 	Worst, More []Problem
@@ -55,7 +57,7 @@ func WriteHTML(w io.Writer, run *Run) error {
 		Content: reportContent, Script: reportScript,
 		Data: reportPage{
 			Run: run, Counts: run.counts(), LeftOut: run.leftOut(), AreaName: run.Kind.areaName(), Doubts: run.doubts(),
-			Summaries: run.statements(StatementSummary), Warnings: run.statements(StatementWarning),
+			KnownDefects: run.knownDefects(), Summaries: run.statements(StatementSummary), Warnings: run.statements(StatementWarning),
 			Worst: problems[:worst], More: problems[worst:], Tallies: run.tallies(), Total: run.total(),
 			Overviews: run.overviews(), Areas: run.sections(), Occurring: run.occurring(), Facts: run.facts(),
 		},
@@ -120,7 +122,9 @@ type requirement struct {
 
 type count struct {
 	Verdict
-	Number int
+	// Blocked checks are counted apart from the others with their verdict.
+	Blocked bool
+	Number  int
 }
 
 // sections groups the checks by area and requirement. It leaves out what the user has not selected, and scenarios with faults
@@ -172,10 +176,10 @@ func severity(v Verdict) int {
 }
 
 func (q *requirement) add(r *Run, c CheckResult, timelines map[string]TimelineResult) {
-	at := slices.IndexFunc(q.Counts, func(k count) bool { return k.Verdict == c.Verdict })
+	at := slices.IndexFunc(q.Counts, func(k count) bool { return k.Verdict == c.Verdict && k.Blocked == c.Blocked })
 	if at < 0 {
 		at = len(q.Counts)
-		q.Counts = append(q.Counts, count{Verdict: c.Verdict})
+		q.Counts = append(q.Counts, count{Verdict: c.Verdict, Blocked: c.Blocked})
 	}
 	q.Counts[at].Number++
 	d := detail{CheckResult: c, Name: strings.TrimPrefix(c.ID, c.Requirement+".")}

@@ -24,11 +24,14 @@ func WriteJUnit(w io.Writer, run *Run) error {
 		suite.SetTimestamp(run.Start)
 		suite.AddProperty("target", plaintext.Line(strings.TrimSpace(run.Target.Name+" "+run.Target.Version)))
 		suite.AddProperty("line", plaintext.Line(run.Line))
-		length, notExamined := 0, 0
+		length, notExamined, blocked := 0, 0, 0
 		for i, c := range run.Checks {
 			if c.Area == area {
 				if c.Code == NotExamined {
 					notExamined++
+				}
+				if c.Blocked {
+					blocked++
 				}
 				tc := testcase(run, c)
 				tc.Time = junitTime(times[i])
@@ -37,6 +40,7 @@ func WriteJUnit(w io.Writer, run *Run) error {
 			}
 		}
 		suite.AddProperty("notExamined", strconv.Itoa(notExamined))
+		suite.AddProperty("blocked", strconv.Itoa(blocked))
 		suite.Time = junitTime(length)
 		total += length
 		suites.AddSuite(suite)
@@ -117,6 +121,8 @@ func message(c CheckResult) string {
 		return actualText(c)
 	case c.Expectation.Reason != "":
 		return fmt.Sprintf("%s: %s (known: %s)", c.label(), c.Reason, expectationReason(c))
+	case c.Blocked:
+		return fmt.Sprintf("%s: %s", c.label(), c.title())
 	}
 	return fmt.Sprintf("%s: %s", c.label(), c.Reason)
 }

@@ -23,7 +23,7 @@ func WriteMarkdown(w io.Writer, run *Run) error {
 		fmt.Fprintf(&b, "%s\n\n", plaintext.Code(doubt))
 	}
 	b.WriteString(statementsMarkdown(run.statements(StatementWarning)))
-	ending := areasMarkdown(run) + statementsMarkdown(run.statements(StatementNote))
+	ending := areasMarkdown(run) + defectsMarkdown(run) + statementsMarkdown(run.statements(StatementNote))
 	for i, p := range problems {
 		text := problemMarkdown(run, p)
 		if i == mostProblems && len(problems) > mostProblems+1 || b.Len()+len(text)+len(ending) > mostMarkdown {
@@ -43,12 +43,25 @@ func statementsMarkdown(all []Statement) string {
 	var b strings.Builder
 	for _, s := range all {
 		fmt.Fprintf(&b, "%s\n", plaintext.Code(s.Text))
-		for _, detail := range s.Details {
+		for _, detail := range s.attached() {
 			fmt.Fprintf(&b, "- %s\n", plaintext.Code(detail))
 		}
 		b.WriteString("\n")
 	}
 	return b.String()
+}
+
+func defectsMarkdown(run *Run) string {
+	defects := run.knownDefects()
+	if len(defects) == 0 {
+		return ""
+	}
+	var b strings.Builder
+	b.WriteString("<details><summary>" + knownDefectsTitle + "</summary>\n\n")
+	for _, defect := range defects {
+		fmt.Fprintf(&b, "- %s\n", plaintext.Code(defect))
+	}
+	return b.String() + "</details>\n\n"
 }
 
 func areasMarkdown(run *Run) string {
@@ -76,20 +89,34 @@ func areasMarkdown(run *Run) string {
 func cell(text string) string { return strings.ReplaceAll(plaintext.Code(text), "|", `\|`) }
 
 func problemMarkdown(run *Run, p Problem) string {
-	const mostChecks = 20
 	var b strings.Builder
 	first := p.Checks[0]
 	const longest = 500
-	fmt.Fprintf(&b, "1. %s %s (%s, %s)\n", plaintext.Code(outcomeWord(first)), plaintext.Code(plaintext.Cut(p.Title, longest)),
+	fmt.Fprintf(&b, "1. %s %s (%s, %s)\n", plaintext.Code(findingWord(first)), plaintext.Code(plaintext.Cut(p.Title, longest)),
 		plaintext.Code(string(first.Level)), p.extent())
 	b.WriteString("   <details><summary>Details</summary>\n\n")
 	fmt.Fprintf(&b, "   Found: %s\n\n", plaintext.Code(plaintext.Cut(first.found(), longest)))
-	for _, c := range p.Checks[:min(mostChecks, len(p.Checks))] {
-		fmt.Fprintf(&b, "   - %s\n", plaintext.Code(c.ID))
+	own, blocked := p.split()
+	b.WriteString(listMarkdown("Includes", p.items()))
+	b.WriteString(listMarkdown("Checks", idsOf(own)))
+	b.WriteString(listMarkdown("Blocks", idsOf(blocked)))
+	fmt.Fprintf(&b, "   To repeat the first: %s\n   </details>\n", plaintext.Code(runAgain(run, first)))
+	return b.String()
+}
+
+// listMarkdown returns the first items of a list in a finding, and nothing if it has none.
+func listMarkdown(title string, items []string) string {
+	const most, longest = 20, 200
+	if len(items) == 0 {
+		return ""
 	}
-	if others := len(p.Checks) - mostChecks; others > 0 {
+	var b strings.Builder
+	fmt.Fprintf(&b, "   %s:\n", title)
+	for _, item := range items[:min(most, len(items))] {
+		fmt.Fprintf(&b, "   - %s\n", plaintext.Code(plaintext.Cut(item, longest)))
+	}
+	if others := len(items) - most; others > 0 {
 		fmt.Fprintf(&b, "   - and %d more\n", others)
 	}
-	fmt.Fprintf(&b, "\n   To repeat the first: %s\n   </details>\n", plaintext.Code(runAgain(run, first)))
-	return b.String()
+	return b.String() + "\n"
 }

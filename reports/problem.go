@@ -9,9 +9,9 @@ import (
 
 // Problem is a group of checks with unexpected results: the failures of one requirement, or checks that probably have one cause.
 type Problem struct {
-	// Title says what is wrong. For failures it is the headline of the first check.
+	// Title says what is wrong.
 	Title string
-	// Checks begin with the most important one.
+	// Checks begin with the most important one that is not blocked.
 	Checks []CheckResult
 }
 
@@ -19,110 +19,97 @@ type Problem struct {
 type cause struct {
 	status  Status
 	verdict Verdict
+	kind    DeviationKind
 	text    string
 }
 
-func (c CheckResult) cause() cause {
-	key := cause{status: c.Expectation.Status, verdict: c.Verdict}
-	switch _, _, swapped := c.otherErrorStatus(); {
-	case c.Verdict != Fail:
-		key.text = c.Code + " " + c.commonReason()
-	case swapped:
-		key.text = c.Headline()
-	default:
-		key.text = c.Requirement
+func (d Deviation) cause() cause {
+	if d.Kind == MissingRoute { // all are one list
+		return cause{kind: d.Kind}
 	}
-	return key
+	return cause{kind: d.Kind, text: d.Text}
 }
 
-var answerAndAdvice = regexp.MustCompile(`( \(|; ).*`)
-
-// title says what is wrong with a check whose result is not the expected one.
-func (c CheckResult) title() string {
+// leastSharing returns how many requirements must share a deviation to be one finding. Fewer keep their own, more exact headlines.
+func (k DeviationKind) leastSharing() int {
 	switch {
-	case c.Expectation.Status == Stale:
-		return "A known failure has gone: remove its expectation"
-	case c.Verdict == Fail:
-		return c.Headline()
-	case c.Verdict == Undeclared: // the answer and the advice come below
-		return answerAndAdvice.ReplaceAllString(c.found(), "")
-	case c.Verdict == Inconclusive:
-		return "Not decided: " + strings.TrimSuffix(c.Sentence, ".")
+	case k.IsCause():
+		return 1
+	case k == WrongError: // says little about any of the requirements
+		return 2
 	}
-	return c.found()
+	return 3
 }
 
-// title is that of the first check. What keeps several requirements from being decided says more than one of them.
-func (p Problem) title() string {
-	first := p.Checks[0]
-	if first.Verdict == Inconclusive && len(p.requirements()) > 1 {
-		return first.found()
-	}
-	return first.title()
-}
-
-// requirements returns the first check of each requirement.
-func (p Problem) requirements() []CheckResult {
-	var first []CheckResult
-	for _, c := range p.Checks {
-		if !slices.ContainsFunc(first, func(other CheckResult) bool { return other.Requirement == c.Requirement }) {
-			first = append(first, c)
+// causes returns the cause of each check.
+func causes(checks []CheckResult) []cause {
+	concerned := map[cause]map[string]bool{}
+	for _, c := range checks {
+		if c.deviates() {
+			addRequirement(concerned, c.Deviation.cause(), c)
 		}
 	}
-	return first
-}
-
-// extent says how much a problem concerns: "23 checks of 14 requirements".
-func (p Problem) extent() string {
-	text := number(len(p.Checks), "check")
-	if count := len(p.requirements()); count > 1 {
-		text += " of " + number(count, "requirement")
+	all := make([]cause, len(checks))
+	for i, c := range checks {
+		switch {
+		case c.deviates() && len(concerned[c.Deviation.cause()]) >= c.Deviation.Kind.leastSharing():
+			all[i] = c.Deviation.cause()
+		case c.Verdict == Fail:
+			all[i] = cause{status: c.Expectation.Status, verdict: Fail, text: c.Requirement}
+		default:
+			all[i] = cause{status: c.Expectation.Status, verdict: c.Verdict, text: c.Code + " " + c.commonReason()}
+		}
 	}
-	return text
+	return all
 }
 
-// Problems groups the checks with unexpected results. The most important problems come first: failures before results that are
-// outdated or inconclusive, then by the level and tier of the requirements, then by the number of checks.
+// Problems groups the checks with unexpected results. Failures come before results that are outdated or inconclusive. Then the
+// problem comes first whose repair would gain the most checks, and of two equal ones that with the more important requirement.
 func (r *Run) Problems() []Problem {
+	checks := slices.DeleteFunc(slices.Clone(r.Checks), func(c CheckResult) bool { return c.Expectation.Status == Expected })
 	index := map[cause]int{}
 	var problems []Problem
-	for _, c := range r.Checks {
-		if c.Expectation.Status == Expected {
-			continue
-		}
-		key := c.cause()
+	for i, key := range causes(checks) {
 		if _, known := index[key]; !known {
 			index[key] = len(problems)
 			problems = append(problems, Problem{})
 		}
-		problems[index[key]].Checks = append(problems[index[key]].Checks, c)
+		problems[index[key]].Checks = append(problems[index[key]].Checks, checks[i])
 	}
 	importance := r.importance()
 	for i, p := range problems {
-		slices.SortStableFunc(p.Checks, func(a, b CheckResult) int { return cmp.Compare(importance(a), importance(b)) })
+		slices.SortStableFunc(p.Checks, func(a, b CheckResult) int {
+			return cmp.Or(falseFirst(a.Blocked, b.Blocked), cmp.Compare(importance(a), importance(b)))
+		})
 		problems[i].Title = p.title()
 	}
 	slices.SortStableFunc(problems, func(a, b Problem) int {
-		return cmp.Or(cmp.Compare(importance(a.Checks[0]), importance(b.Checks[0])), cmp.Compare(len(b.Checks), len(a.Checks)))
+		return cmp.Or(
+			falseFirst(!failed(a.Checks[0].Verdict), !failed(b.Checks[0].Verdict)),
+			cmp.Compare(len(b.Checks), len(a.Checks)),
+			cmp.Compare(importance(a.Checks[0]), importance(b.Checks[0])))
 	})
 	return problems
 }
 
-// importance returns a function that ranks checks, the most important first.
+func falseFirst(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case b:
+		return -1
+	}
+	return 1
+}
+
+// importance returns a function that ranks checks by the level and tier of their requirements, the most important first.
 func (r *Run) importance() func(CheckResult) int {
 	tiers := map[string]int{}
 	for _, requirement := range r.Requirements {
 		tiers[requirement.ID] = slices.Index([]string{"core", "complete", "strict"}, requirement.Tier)
 	}
 	return func(c CheckResult) int {
-		rank := 3*slices.Index([]Level{Must, Should, May}, c.Level) + tiers[c.Requirement]
-		if _, _, swapped := c.otherErrorStatus(); swapped { // the server does what matters in the requirement
-			rank = max(rank, 2)
-		}
-		if !failed(c.Verdict) {
-			rank += 10
-		}
-		return rank
+		return 3*slices.Index([]Level{Must, Should, May}, c.Level) + tiers[c.Requirement]
 	}
 }
 

@@ -207,6 +207,8 @@ type Result struct {
 	Evidence []EventRef `json:"evidence,omitempty"`
 	// Allowed is the time of the requirement. It is nil for verdicts that do not depend on time.
 	Allowed *Allowed `json:"allowed,omitempty"`
+	// Deviation is the step that went wrong, nil if that is not known. A check that has passed has one if it has tolerated the step.
+	Deviation *Deviation `json:"deviation,omitempty"`
 }
 
 // Allowed is the time in which a change may come, or in which a state must last. It counts from an event.

@@ -117,7 +117,7 @@ func TestChecksThatNobodyExaminedAreCountedApart(t *testing.T) {
 		ContainSubstring(`<skipped message="not examined: no server was at hand" type="not-examined">`)))
 }
 
-func TestConsoleShowsTheLastOfManyEvents(t *testing.T) {
+func TestConsoleShowsTheFirstAndLastOfManyEvents(t *testing.T) {
 	g := NewWithT(t)
 	log := sample()
 	log.Results[1].Evidence = nil
@@ -126,7 +126,7 @@ func TestConsoleShowsTheLastOfManyEvents(t *testing.T) {
 		log.Results[1].Evidence = append(log.Results[1].Evidence, reports.EventRef{Timeline: "heartbeat.silent", Seq: seq + 10})
 	}
 	text := rendered(t, "console.txt", log)
-	g.Expect(text).To(ContainSubstring("(14 earlier events are in the JSON report)"))
+	g.Expect(text).To(ContainSubstring("(14 more events in the JSON report)"))
 	g.Expect(strings.Count(text, "many /x")).To(Equal(6))
 }
 
@@ -141,29 +141,32 @@ func TestConsoleKeepsCommandsAndAddressesWhole(t *testing.T) {
 	g.Expect(text).To(ContainSubstring(" " + url + "\n"))
 }
 
-// TestConsoleGroupsFailures: the checks of a requirement stand together, and so do errors with the wrong status. The most
-// important finding comes first.
+// TestConsoleGroupsFailures: the checks of a requirement stand together, and so do errors with the wrong status. Larger and more
+// important findings come first.
 func TestConsoleGroupsFailures(t *testing.T) {
 	g := NewWithT(t)
 	log := &reports.Log{End: &reports.End{}}
-	fail := func(level reports.Level, check, sentence, reason string) {
+	fail := func(level reports.Level, check, violation, reason string) {
 		add(log, "a", level, reports.Result{Check: check, Verdict: reports.Fail, Reason: reason})
-		log.Plan.Checks[len(log.Plan.Checks)-1].Sentence = sentence
+		log.Plan.Checks[len(log.Plan.Checks)-1].Violation = violation
+		if strings.Contains(reason, "HTTP 500") {
+			log.Results[len(log.Results)-1].Deviation = &reports.Deviation{Kind: reports.WrongError, Text: "Errors have HTTP status 500 instead of 400"}
+		}
 	}
-	fail(reports.Should, "a.text.v1", "An error should name the port.", "other text")
-	fail(reports.Must, "a.create.v1", "Creating a service twice must fail.", `"create" got HTTP 500 "a", expected status 400`)
-	fail(reports.Must, "a.delete.v1", "Deleting a service twice must fail.", `"delete" got HTTP 500 "b \"c\"", expected status 400`)
-	fail(reports.Must, "a.stays.v1", "Instances must stay.", "absent")
-	fail(reports.Must, "a.stays.v2", "Instances must stay.", "not listed")
+	fail(reports.Should, "a.text.v1", "An error does not name the port.", "other text")
+	fail(reports.Must, "a.create.v1", "A service can be created twice.", `"create" got HTTP 500 "a", expected status 400`)
+	fail(reports.Must, "a.delete.v1", "A service can be deleted twice.", `"delete" got HTTP 500 "b \"c\"", expected status 400`)
+	fail(reports.Must, "a.stays.v1", "Instances do not stay.", "absent")
+	fail(reports.Must, "a.stays.v2", "Instances do not stay.", "not listed")
 	for i := range 9 {
-		fail(reports.May, fmt.Sprintf("a.may%d.v1", i), "It may.", "it does not")
+		fail(reports.May, fmt.Sprintf("a.may%d.v1", i), "It does not.", "it does not")
 	}
 	text := rendered(t, "console.txt", log)
 	g.Expect(text).To(ContainSubstring(`FAILED
 0 of 14 checks passed, 14 failed
 
- 1  FAIL  MUST  Instances do not stay (2 checks)
- 2  FAIL  MUST  Errors have HTTP status 500 instead of 400 (2 checks of 2 requirements)
+ 1  FAIL  MUST  Errors have HTTP status 500 instead of 400 (2 checks of 2 requirements)
+ 2  FAIL  MUST  Instances do not stay (2 checks)
  3  FAIL  SHOULD  An error does not name the port
 `))
 	g.Expect(text).To(ContainSubstring("  checks    a.stays.v1\n            a.stays.v2\n"))
@@ -175,8 +178,8 @@ func TestConsoleGroupsFailures(t *testing.T) {
 // TestNumbersAddUp: the rows of the table add up to the one total, and with what was left out to all checks.
 func TestNumbersAddUp(t *testing.T) {
 	NewWithT(t).Expect(rendered(t, "summary.md", sample())).To(And(
-		ContainSubstring("2 of 8 checks passed, 3 failed, 1 failed as expected, 1 inconclusive, 1 not evaluated"),
-		ContainSubstring("| `heartbeat` | 6 | 2 | 1 | 1 | 1 | 1 |\n| `lifecycle` | 2 |  | 2 |  |  |  |\n| `total` | 8 | 2 | 3 | 1 | 1 | 1 |\n"),
+		ContainSubstring("2 of 8 checks passed, 1 failed, 2 not examined, 1 failed as expected, 1 inconclusive, 1 not evaluated"),
+		ContainSubstring("| `heartbeat` | 6 | 2 | 1 |  | 1 | 1 | 1 |\n| `lifecycle` | 2 |  |  | 2 |  |  |  |\n| `total` | 8 | 2 | 1 | 2 | 1 | 1 | 1 |\n"),
 		ContainSubstring("Checks left out: 2 without --all, 1 declared as unsupported, 1 not applicable.")))
 }
 

@@ -33,10 +33,12 @@ type Run struct {
 	// Stop says why the recording is incomplete. It is absent from complete ones.
 	Stop *RunStop `json:"stop,omitempty"`
 	// Statements are what readers must know besides the verdicts.
-	Statements []Statement      `json:"statements,omitempty"`
-	Summary    Summary          `json:"summary"`
-	Checks     []CheckResult    `json:"checks"`
-	Timelines  []TimelineResult `json:"timelines"`
+	Statements []Statement `json:"statements,omitempty"`
+	Summary    Summary     `json:"summary"`
+	// Findings group the checks with unexpected results by their cause. Older reports lack them.
+	Findings  []Finding        `json:"findings,omitempty"`
+	Checks    []CheckResult    `json:"checks"`
+	Timelines []TimelineResult `json:"timelines"`
 	// Requirements are those of the checks. Older reports lack them.
 	Requirements []Requirement `json:"requirements,omitempty"`
 	// Canaries are the self-checks of nacos-tck.
@@ -68,6 +70,35 @@ type Summary struct {
 	NotExamined int `json:"notExamined,omitempty"`
 	// Expectations has the three statuses as keys.
 	Expectations map[Status]int `json:"expectations"`
+	// Outcomes are the numbers of the first screen. Older reports lack them.
+	Outcomes Outcomes `json:"outcomes,omitzero"`
+}
+
+// Outcomes divide the checks that were selected and apply to the server.
+type Outcomes struct {
+	Passed int `json:"passed"`
+	// Failed counts unexpected violations of requirements.
+	Failed int `json:"failed"`
+	// Blocked counts the checks that a step has kept from examining their requirement.
+	Blocked int `json:"blocked"`
+	// NotExamined counts the checks for which the server lacks a feature or another prerequisite.
+	NotExamined int `json:"notExamined"`
+	// FailedAsExpected counts the checks of these three kinds that the expectations list.
+	FailedAsExpected int `json:"failedAsExpected"`
+	Inconclusive     int `json:"inconclusive"`
+	// NotEvaluated counts internal errors.
+	NotEvaluated int `json:"notEvaluated"`
+}
+
+// Finding is one thing to repair. Those that concern the most checks come first.
+type Finding struct {
+	Title string `json:"title"`
+	// Items are what the title sums up: routes, or the violations of several requirements.
+	Items []string `json:"items,omitempty"`
+	// Checks are the ids of its checks, without the blocked ones.
+	Checks []string `json:"checks,omitempty"`
+	// Blocks are the ids of the checks that it blocks.
+	Blocks []string `json:"blocks,omitempty"`
 }
 
 // CheckResult is a check with its requirement and its verdict.
@@ -88,6 +119,10 @@ type CheckResult struct {
 	Reason      string     `json:"reason"`
 	Expectation Standing   `json:"expectation"`
 	Evidence    []Evidence `json:"evidence"`
+	// Deviation is the step that went wrong, if that is known. A check that has passed has one if it has tolerated the step.
+	Deviation *Deviation `json:"deviation,omitempty"`
+	// Blocked is true if that step has kept the check from examining its requirement. The verdict is then fail or untestable.
+	Blocked bool `json:"blocked,omitempty"`
 	// Allowed is the time of the requirement. It is absent from verdicts that do not depend on time.
 	Allowed   *AllowedTime `json:"allowed,omitempty"`
 	Timelines []string     `json:"timelines"`
@@ -160,9 +195,12 @@ func (s Summary) Ran() int {
 	return s.Verdicts[Pass] + s.Verdicts[Fail] + s.Verdicts[Undeclared] + s.Verdicts[Untestable] + s.Verdicts[Inconclusive]
 }
 
-// label is the verdict, or "not examined" for inapplicable checks with that reason.
+// label is the verdict, "blocked", or "not examined" for inapplicable checks with that reason.
 func (c CheckResult) label() string {
-	if c.Code == NotExamined {
+	switch {
+	case c.Blocked:
+		return "blocked"
+	case c.Code == NotExamined:
 		return "not examined"
 	}
 	return string(c.Verdict)

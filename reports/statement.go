@@ -26,14 +26,36 @@ const (
 // FirstDetails returns the details that fit on the first screen, and MoreDetails the others. Notes are below it, and have all.
 func (s Statement) FirstDetails() []string {
 	const most = 5
-	if s.Kind == StatementNote || len(s.Details) <= most+1 {
-		return s.Details
+	details := s.attached()
+	if s.Kind == StatementNote || len(details) <= most+1 {
+		return details
 	}
-	return s.Details[:most]
+	return details[:most]
 }
 
 // MoreDetails returns those after FirstDetails.
-func (s Statement) MoreDetails() []string { return s.Details[len(s.FirstDetails()):] }
+func (s Statement) MoreDetails() []string { return s.attached()[len(s.FirstDetails()):] }
+
+// attached returns the details that stand directly below the text. Known defects would push the findings down, so they follow them.
+func (s Statement) attached() []string {
+	if s.Topic == TopicKnownDefects {
+		return nil
+	}
+	return s.Details
+}
+
+const knownDefectsTitle = "Known defects of this release"
+
+// knownDefects returns the details of the statements about known defects.
+func (r *Run) knownDefects() []string {
+	var defects []string
+	for _, s := range r.Statements {
+		if s.Topic == TopicKnownDefects {
+			defects = append(defects, s.Details...)
+		}
+	}
+	return defects
+}
 
 // statements returns those of some kinds, in the order of the kinds.
 func (r *Run) statements(kinds ...StatementKind) []Statement {

@@ -11,6 +11,8 @@ type group string
 const (
 	passed        group = "passed"
 	failing       group = "failed"
+	blocked       group = "blocked"
+	notExamined   group = "not examined"
 	knownFailure  group = "failed as expected"
 	undecided     group = "inconclusive"
 	internalError group = "not evaluated"
@@ -24,6 +26,8 @@ var looks = map[group]struct {
 }{
 	passed:        {sign: "=", color: Pass, class: "passed"},
 	failing:       {sign: "X", color: Fail, class: "failed"},
+	blocked:       {sign: "b", color: Fail, class: "blocked"},
+	notExamined:   {sign: "-", color: NotRun, class: "unexamined"},
 	knownFailure:  {sign: "x", color: NotRun, class: "known"},
 	undecided:     {sign: "?", color: Inconclusive, class: "undecided"},
 	internalError: {sign: "!", color: HarnessError, class: "error"},
@@ -39,8 +43,12 @@ func groupOf(c CheckResult) group {
 		return passed
 	case failed(c.Verdict) && c.Expectation.Status == Expected:
 		return knownFailure
-	case failed(c.Verdict):
+	case c.Blocked:
+		return blocked
+	case c.Verdict == Fail:
 		return failing
+	case failed(c.Verdict):
+		return notExamined
 	case c.Verdict == Inconclusive:
 		return undecided
 	case c.Verdict == HarnessError:
@@ -67,8 +75,15 @@ func (t *tally) add(c CheckResult) {
 
 // groups returns those that have a check.
 func (t tally) groups() []group {
-	all := []group{passed, failing, knownFailure, undecided, internalError}
+	all := []group{passed, failing, blocked, notExamined, knownFailure, undecided, internalError}
 	return slices.DeleteFunc(all, func(g group) bool { return t.Counts[g] == 0 })
+}
+
+func (t tally) outcomes() Outcomes {
+	return Outcomes{
+		Passed: t.Counts[passed], Failed: t.Counts[failing], Blocked: t.Counts[blocked], NotExamined: t.Counts[notExamined],
+		FailedAsExpected: t.Counts[knownFailure], Inconclusive: t.Counts[undecided], NotEvaluated: t.Counts[internalError],
+	}
 }
 
 // shown returns the number of a group for tables, in which zeros would hide the other numbers.

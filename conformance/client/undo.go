@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -93,7 +94,7 @@ func (s *Session) noteWrite(r api.Request, a api.Answer) {
 
 func (s *Session) cleanupSender(ctx context.Context) undo.Send {
 	return func(r wire.HTTPRequest) wire.HTTPExchange {
-		return s.exchange(ctx, reports.KindRequest, "cleanup", api.Request{HTTPRequest: r})
+		return s.exchange(ctx, reports.KindRequest, match.CleanupStep, api.Request{HTTPRequest: r})
 	}
 }
 

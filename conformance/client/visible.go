@@ -33,7 +33,7 @@ var visibilityLimit = sync.OnceValue(func() (limit time.Duration) {
 const patience = 10 * time.Second
 
 // WaitExpired is the name of the event that AwaitVisible records when it gives up on a condition.
-const WaitExpired = "wait-expired"
+const WaitExpired = match.WaitExpired
 
 // AwaitVisible reads until the conditions are true, one after the other. It evaluates nothing: if a condition stays false, it
 // gives up after a while, and the checks report what the next reads show.

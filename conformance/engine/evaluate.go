@@ -15,6 +15,7 @@ func Evaluate(checks []Check, log *reports.Log, trust LatenessPolicy) []reports.
 }
 
 func (b *evaluation) results(checks []Check) []reports.Result {
+	b.checks = checks
 	results := make([]reports.Result, 0, len(checks))
 	for _, c := range checks {
 		result := b.evaluateLast(c)
@@ -67,6 +68,11 @@ type evaluation struct {
 	ends    map[string]reports.TimelineEnd
 	events  map[string][]reports.Event
 	read    decodeCache
+	// checks are all that are being evaluated.
+	checks []Check
+	// asserted has the results of neighbours.
+	asserted map[string][]Asserted
+	survey *survey
 }
 
 func newEvaluation(log *reports.Log, trust LatenessPolicy) *evaluation {
@@ -76,6 +82,8 @@ func newEvaluation(log *reports.Log, trust LatenessPolicy) *evaluation {
 		ends:    map[string]reports.TimelineEnd{},
 		events:  map[string][]reports.Event{},
 		read:    decodeCache{},
+		asserted: map[string][]Asserted{},
+		survey:  &survey{events: slices.Values(log.Events)},
 	}
 	for _, c := range log.Plan.Checks {
 		b.planned[c.ID] = c
@@ -102,7 +110,7 @@ func (b *evaluation) evaluate(c Check) reports.Result {
 	}
 	for _, id := range c.Scenarios {
 		if result, decided := b.incompleteResult(c, id); decided {
-			return result
+			return b.diagnose(c, result)
 		}
 		for _, missing := range b.ends[id].Missing {
 			if slices.Contains(c.Features, missing.Feature) {
@@ -112,7 +120,7 @@ func (b *evaluation) evaluate(c Check) reports.Result {
 	}
 	result := decide(c, b.history(c))
 	if result.Verdict == reports.Fail {
-		result = b.doubt(c, result)
+		result = b.diagnose(c, b.doubt(c, result))
 	}
 	if result.Verdict == reports.Fail && !c.WithFaults {
 		result = b.mentionLostRequest(c, result)

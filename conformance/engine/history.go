@@ -16,9 +16,11 @@ type History struct {
 	events []reports.Event
 	window Window
 	values map[string]string
-	cited  *citedEvents
-	read   decodeCache
-	names  map[string]bool // the names that a check looks for; only set by Reads
+	// requirement is the id of the requirement of the check.
+	requirement string
+	cited       *citedEvents
+	read        decodeCache
+	names       map[string]bool // the names that a check looks for; only set by Reads
 	// tolerance is set when a failed check runs again; see Tolerance.
 	tolerance time.Duration
 }
@@ -32,6 +34,8 @@ type citedEvents struct {
 	allowed *reports.Allowed
 	// measured is what the check has measured; see History.ReportMeasured.
 	measured string
+	// tolerated is set by History.Tolerate.
+	tolerated *reports.Deviation
 }
 
 // NewHistory makes a history from recorded, replayed or hand-written events.
@@ -43,6 +47,7 @@ func NewHistory(window Window, events ...reports.Event) History {
 func (c Check) History(events ...reports.Event) History {
 	h := NewHistory(c.Rule.Window, events...)
 	h.values = c.Rule.Values
+	h.requirement = c.Requirement
 	return h
 }
 
@@ -71,6 +76,9 @@ func (h History) Events() []reports.Event { return h.events }
 
 // Window is the interval that the requirement gives for the line under test.
 func (h History) Window() Window { return h.window }
+
+// Requirement is the id of the requirement that is being checked, empty for a history that no check has made.
+func (h History) Requirement() string { return h.requirement }
 
 // Tolerance is how much earlier or later than allowed a change may come, because the server answered slowly. It is 0 at first.
 // If a check fails and answers were slow, it runs again with the time of the slowest answer.
@@ -118,6 +126,13 @@ func (h History) Allow(since reports.Event, w Window) {
 func (h History) ReportMeasured(sentence string) {
 	if h.cited != nil {
 		h.cited.measured = sentence
+	}
+}
+
+// Tolerate notes a step that differs from Nacos without harm to this check, because another check is about the difference.
+func (h History) Tolerate(d reports.Deviation) {
+	if h.cited != nil {
+		h.cited.tolerated = &d
 	}
 }
 

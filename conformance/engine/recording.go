@@ -2,6 +2,7 @@ package engine
 
 import (
 	"cmp"
+	"iter"
 	"maps"
 	"slices"
 	"strings"
@@ -22,6 +23,8 @@ func EvaluateRecording(checks []Check, recording *reports.Recording, trust Laten
 		groups[key] = append(groups[key], c)
 	}
 	var results []reports.Result
+	var readErr error
+	ofRun := &survey{events: allEvents(recording, &readErr)}
 	shown := map[reports.EventRef]reports.Event{}
 	for _, key := range order {
 		part := *recording.Log
@@ -33,16 +36,39 @@ func EvaluateRecording(checks []Check, recording *reports.Recording, trust Laten
 		if part.Events, err = recording.Events(scenarios...); err != nil {
 			return nil, err
 		}
-		for _, result := range Evaluate(groups[key], &part, trust) {
+		b := newEvaluation(&part, trust)
+		b.survey = ofRun
+		for _, result := range b.results(groups[key]) {
 			results = append(results, result)
 			addShown(shown, result, part.Events)
 		}
+	}
+	if readErr != nil {
+		return nil, readErr
 	}
 	whole := *recording.Log
 	whole.Events = slices.SortedFunc(maps.Values(shown), func(a, b reports.Event) int {
 		return cmp.Or(cmp.Compare(a.Received, b.Received), cmp.Compare(a.Timeline, b.Timeline), cmp.Compare(a.Seq, b.Seq))
 	})
 	return withResults(checks, &whole, results, trust), nil
+}
+
+// allEvents yields the events of a recording, one scenario after the other. If it cannot read them, it ends and sets failure.
+func allEvents(recording *reports.Recording, failure *error) iter.Seq[reports.Event] {
+	return func(yield func(reports.Event) bool) {
+		for _, end := range recording.Log.Ends {
+			events, err := recording.Events(end.Timeline)
+			if err != nil {
+				*failure = err
+				return
+			}
+			for _, e := range events {
+				if !yield(e) {
+					return
+				}
+			}
+		}
+	}
 }
 
 // addShown adds the evidence of a result and, for a failure, the other events of its scenarios without their data.

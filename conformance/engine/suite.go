@@ -88,6 +88,8 @@ type Check struct {
 	WithFaults bool
 	// Verify states its expectations on h through g. The same history must always give the same verdict.
 	Verify func(g gomega.Gomega, h History)
+	// Diagnose finds the step that went wrong when the check has failed or is untestable. It may be nil.
+	Diagnose func(Failure) (Diagnosis, bool)
 }
 
 // Rule is a requirement for one line.

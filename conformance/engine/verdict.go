@@ -28,10 +28,10 @@ func decide(c Check, h History) (result reports.Result) {
 		result.Allowed = h.cited.allowed
 	}()
 	c.Verify(g, h)
-	if g.assertions == 0 {
+	if len(g.assertions) == 0 {
 		return defect("asserted-nothing", fmt.Sprintf("check %s asserted nothing on this history", c.ID))
 	}
-	return reports.Result{Verdict: reports.Pass, Reason: h.cited.measured}
+	return reports.Result{Verdict: reports.Pass, Reason: h.cited.measured, Deviation: h.cited.tolerated}
 }
 
 // resultOfPanic tells a check that has ended with its verdict from one that has crashed.
@@ -54,10 +54,10 @@ func defect(code, reason string) reports.Result {
 	return reports.Result{Verdict: reports.HarnessError, Code: code, Reason: reason}
 }
 
-// recordingGomega is the Gomega of one check. It counts assertions and keeps their evidence.
+// recordingGomega is the Gomega of one check. It keeps the assertions and their evidence.
 type recordingGomega struct {
 	gomega.Gomega
-	assertions int
+	assertions []Asserted
 	// description is that of the running assertion.
 	description string
 	cited       *citedEvents
@@ -80,7 +80,7 @@ func (g *recordingGomega) Ω(actual any, extra ...any) types.Assertion {
 }
 
 func (g *recordingGomega) Expect(actual any, extra ...any) types.Assertion {
-	return &assertion{g.Gomega.Expect(actual, extra...), g}
+	return &assertion{g.Gomega.Expect(actual, extra...), g, actual}
 }
 
 func (g *recordingGomega) ExpectWithOffset(_ int, actual any, extra ...any) types.Assertion {
@@ -100,18 +100,19 @@ func (g *recordingGomega) rejectAsync() types.AsyncAssertion {
 	panic(decided(defect("not-pure", "the check used Eventually or Consistently: a recorded history does not change")))
 }
 
-// assertion is counted when it is made. It keeps its description out of the failure message, which must begin with a code.
+// assertion is noted when it is made. It keeps its description out of the failure message, which must begin with a code.
 type assertion struct {
 	types.Assertion
-	check *recordingGomega
+	check  *recordingGomega
+	actual any
 }
 
 func (a *assertion) To(m types.GomegaMatcher, description ...any) bool {
-	return a.run(description, func() bool { return a.Assertion.To(m) })
+	return a.run(m, description, func() bool { return a.Assertion.To(m) })
 }
 
 func (a *assertion) NotTo(m types.GomegaMatcher, description ...any) bool {
-	return a.run(description, func() bool { return a.Assertion.NotTo(m) })
+	return a.run(m, description, func() bool { return a.Assertion.NotTo(m) })
 }
 
 func (a *assertion) ToNot(m types.GomegaMatcher, description ...any) bool {
@@ -128,11 +129,13 @@ func (a *assertion) ShouldNot(m types.GomegaMatcher, description ...any) bool {
 
 func (a *assertion) WithOffset(int) types.Assertion { return a }
 
-func (a *assertion) Error() types.Assertion { return &assertion{a.Assertion.Error(), a.check} }
+func (a *assertion) Error() types.Assertion {
+	return &assertion{a.Assertion.Error(), a.check, a.actual}
+}
 
-// run counts an assertion and runs it.
-func (a *assertion) run(description []any, assert func() bool) bool {
-	a.check.assertions++
+// run notes an assertion and runs it.
+func (a *assertion) run(m types.GomegaMatcher, description []any, assert func() bool) bool {
+	a.check.assertions = append(a.check.assertions, Asserted{Actual: a.actual, Matcher: m})
 	a.check.description = prefixFor(description)
 	held := assert()
 	// A failed assertion has ended the check by now. So this one has held, and its events are no evidence for a later failure.

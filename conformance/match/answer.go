@@ -25,6 +25,8 @@ type Answer struct {
 	Header map[string]string
 	// Compressed is whether a datagram was compressed.
 	Compressed bool
+
+	request request
 }
 
 // Host is an instance in an answer.
@@ -42,6 +44,7 @@ func read(h engine.History, e reports.Event) Answer {
 // Read reads the answer of an event.
 func Read(e reports.Event) Answer {
 	var data struct {
+		Method         string            `json:"method"`
 		URL            string            `json:"url"`
 		Status         int               `json:"status"`
 		ResponseHeader map[string]string `json:"responseHeader"`
@@ -58,7 +61,11 @@ func Read(e reports.Event) Answer {
 	}
 	a := Answer{
 		Event: e, API: api.Of(data.URL), Code: data.Code, Header: data.ResponseHeader, Compressed: data.Compressed,
-		Answer: api.Answer{Status: data.Status, Body: data.Body, Err: data.Err},
+		Answer:  api.Answer{Status: data.Status, Body: data.Body, Err: data.Err},
+		request: request{method: data.Method, url: data.URL, payloadType: data.Type},
+	}
+	if data.RequestBody != nil {
+		a.request.body = *data.RequestBody
 	}
 	switch {
 	case data.ResponseType != nil:

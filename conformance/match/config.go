@@ -10,9 +10,12 @@ import (
 // Config returns what the response to a read of a configuration says.
 func (a Answer) Config() api.ServedConfig { return a.API.ServedConfig(a.Answer, a.Header) }
 
+// acknowledgement is what Acknowledge expects.
+const acknowledgement = "success"
+
 // Acknowledge matches if the server says that it has applied the write.
 func Acknowledge(step string) *ResponseMatcher {
-	return HaveResponse(step).Satisfying("success", func(a Answer) bool { return a.Acknowledged() })
+	return HaveResponse(step).wanting(success).Satisfying(acknowledgement, func(a Answer) bool { return a.Acknowledged() })
 }
 
 // NotAcknowledge matches if the server responds to the write with anything but success.

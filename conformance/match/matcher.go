@@ -6,6 +6,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // Reason codes. They begin every failure message of this package.
@@ -31,12 +32,28 @@ func TimedReasons() []string { return []string{TooEarly, TooLate, Never, Gone} }
 const Grace = time.Second
 
 // verdict is the outcome of a match: an empty code is success.
-type verdict struct{ code, text string }
+type verdict struct {
+	code, text string
+	// expected says in words what the answer should have shown, and property which property of it.
+	expected, property string
+	// state is the wrong state that a read has shown.
+	state api.State
+	// message is the name of an event that did not come.
+	message string
+}
+
+func (v verdict) expecting(text string) verdict { v.expected = text; return v }
+
+func (v verdict) about(property string) verdict { v.property = property; return v }
+
+func (v verdict) awaiting(message string) verdict { v.message = message; return v }
+
+func (v verdict) showing(state api.State) verdict { v.state = state; return v }
 
 func ok() verdict { return verdict{} }
 
 func wrong(code, format string, args ...any) verdict {
-	return verdict{code, fmt.Sprintf(format, args...)}
+	return verdict{code: code, text: fmt.Sprintf(format, args...)}
 }
 
 // unobserved is for recordings that end too early. It is no failure if slow answers could be the reason.
@@ -52,6 +69,8 @@ type matcherBase struct {
 	what   string
 	decide func(h engine.History) verdict
 }
+
+func (j *matcherBase) verdictOn(h engine.History) verdict { return j.decide(h) }
 
 func (j *matcherBase) Match(actual any) (bool, error) {
 	h, is := actual.(engine.History)

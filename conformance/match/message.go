@@ -3,6 +3,7 @@ package match
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"github.com/onsi/gomega/types"
 
@@ -62,7 +63,7 @@ func (a *MessageMatcher) decide(h engine.History) verdict {
 		switch {
 		case tooEarly(h, latest, window):
 			return wrong(TooEarly, "%q%s came %s after %q, expected after %s at the earliest",
-				a.name, a.text, seconds(latest), a.since, seconds(window.After))
+				a.name, a.text, seconds(latest), a.since, seconds(window.After)).expecting(a.text)
 		case tooLate(h, earliest, window):
 			return wrong(TooLate, "%q%s came %s after %q, expected within %s",
 				a.name, a.text, seconds(earliest), a.since, seconds(window.Until+Grace))
@@ -75,7 +76,35 @@ func (a *MessageMatcher) decide(h engine.History) verdict {
 	if events := h.Events(); !tooLate(h, events[len(events)-1].Received-from.Sent, window) && h.Tolerance() > 0 {
 		return ok() // the message may come after the end of the recording
 	}
-	return wrong(Never, "%q%s did not come after %q, expected within %s", a.name, a.text, a.since, seconds(window.Until+Grace))
+	h.AddEvidence(a.cameInstead(h, from)...)
+	return wrong(Never, "%q%s did not come after %q, expected within %s", a.name, a.text, a.since, seconds(window.Until+Grace)).
+		expecting(a.text).awaiting(a.name)
+}
+
+// mostShown is the number of messages in the evidence for one that did not come.
+const mostShown = 4
+
+// cameInstead returns the last messages of the name since the step. If there are none, it returns the other messages that the same
+// client has received since, or else the last one of the name before the step.
+func (a *MessageMatcher) cameInstead(h engine.History, from reports.Event) []reports.Event {
+	client, _, _ := strings.Cut(a.name, ".")
+	var named, others, earlier []reports.Event
+	for _, e := range h.Events() {
+		switch {
+		case e.Name == a.name && e.Received < from.Sent:
+			earlier = []reports.Event{e}
+		case e.Name == a.name:
+			named = append(named, e)
+		case e.Kind == reports.KindPush && e.Received >= from.Sent && strings.HasPrefix(e.Name, client+"."):
+			others = append(others, e)
+		}
+	}
+	for _, came := range [][]reports.Event{named, others, earlier} {
+		if len(came) > 0 {
+			return came[max(0, len(came)-mostShown):]
+		}
+	}
+	return nil
 }
 
 // ReceiveNoMessage matches a history in which no event of the name was received after the step since, or between it and the step
@@ -130,7 +159,7 @@ func ReceiveMessages(name string, count int, since, until string) types.GomegaMa
 		case found == count || h.Tolerance() > 0: // slow answers may have separated what causes the messages
 			return ok()
 		case found < count:
-			return wrong(Missing, "%d %q came between %q and %q, expected %d", found, name, since, until, count)
+			return wrong(Missing, "%d %q came between %q and %q, expected %d", found, name, since, until, count).awaiting(name)
 		}
 		return wrong(Unexpected, "%d %q came between %q and %q, expected %d", found, name, since, until, count)
 	}}
@@ -155,7 +184,9 @@ func ReceiveInOrder(name, what string, value func(Answer) (n int, found bool)) t
 			values = append(values, n)
 		}
 		if len(values) == 0 || values[0] == values[len(values)-1] {
-			return wrong(Missing, "%q came %d times with one %s, expected several", name, len(values), what)
+			came := h.Named(name).Events()
+			h.AddEvidence(came[max(0, len(came)-mostShown):]...)
+			return wrong(Missing, "%q came %d times with one %s, expected several", name, len(values), what).expecting(what).awaiting(name)
 		}
 		return ok()
 	}}

@@ -7,6 +7,7 @@ import (
 	"html"
 	"net/http"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -14,6 +15,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -21,8 +23,20 @@ import (
 type ResponseMatcher struct {
 	matcherBase
 	step  string
-	tests []func(Answer) verdict
+	tests []func(engine.History, Answer) verdict
+	// wants is the outcome that the tests require, and status the HTTP status or 0.
+	wants  outcome
+	status int
 }
+
+// outcome is what a matcher requires of a request.
+type outcome int
+
+const (
+	anyOutcome outcome = iota
+	success
+	failure
+)
 
 var _ types.GomegaMatcher = (*ResponseMatcher)(nil)
 
@@ -36,7 +50,7 @@ func HaveResponse(step string) *ResponseMatcher {
 func (a *ResponseMatcher) decide(h engine.History) verdict {
 	events := h.Named(a.step).Events()
 	if len(events) == 0 {
-		return wrong(Missing, "the scenario has no step %q", a.step)
+		return wrong(Missing, "the scenario has no step %q", a.step).awaiting(a.step)
 	}
 	for _, e := range events {
 		answer := read(h, e)
@@ -48,7 +62,7 @@ func (a *ResponseMatcher) decide(h engine.History) verdict {
 			return wrong(NoAnswer, "%q got %s", a.step, answer.summary())
 		}
 		for _, test := range a.tests {
-			if v := test(answer); v.code != "" {
+			if v := test(h, answer); v.code != "" {
 				h.AddEvidence(e)
 				return v
 			}
@@ -65,7 +79,7 @@ func NotSucceed(step string) types.GomegaMatcher {
 			return wrong(Missing, "the scenario has no step %q", step)
 		}
 		answer := read(h, e)
-		if !answer.IsMissing() && answer.Type != "ErrorResponse" {
+		if !answer.IsMissing() && answer.Type != errorResponse {
 			h.AddEvidence(e)
 			return wrong(Unexpected, "%q got %s, expected an error", step, answer.summary())
 		}
@@ -81,12 +95,22 @@ func answersSlowly(h engine.History, unanswered reports.Event) bool {
 }
 
 func (a *ResponseMatcher) require(test func(Answer) verdict) *ResponseMatcher {
-	a.tests = append(a.tests, test)
+	a.tests = append(a.tests, func(_ engine.History, x Answer) verdict { return test(x) })
+	return a
+}
+
+func (a *ResponseMatcher) wanting(o outcome) *ResponseMatcher {
+	a.wants = o
 	return a
 }
 
 // WithStatus requires the HTTP status.
 func (a *ResponseMatcher) WithStatus(status int) *ResponseMatcher {
+	a.status = status
+	a.wants = failure
+	if status == http.StatusOK {
+		a.wants = success
+	}
 	return a.require(func(x Answer) verdict {
 		if x.Status == status {
 			return ok()
@@ -117,17 +141,26 @@ func (a *ResponseMatcher) Containing(text string) *ResponseMatcher {
 
 // WithType requires the payload type of a gRPC answer.
 func (a *ResponseMatcher) WithType(payloadType string) *ResponseMatcher {
+	if payloadType == errorResponse {
+		a.wants = failure
+	}
 	return a.require(func(x Answer) verdict {
 		if x.Type == payloadType {
 			return ok()
 		}
-		return wrong(WrongType, "%q got %s, expected the type %s", a.step, x.summary(), payloadType)
+		return wrong(WrongType, "%q got %s, expected the type %s", a.step, x.summary(), payloadType).expecting(payloadType)
 	})
 }
 
 // WithProperty requires a property of the JSON body, or of the data of its envelope when the name starts with "data.".
 // Numbers compare by value; a nil value requires the property to be absent or null.
 func (a *ResponseMatcher) WithProperty(name string, value any) *ResponseMatcher {
+	switch {
+	case name == "resultCode" && value == wire.CodeSuccess:
+		a.wants = success
+	case name == "resultCode", name == "errorCode" && value != 0:
+		a.wants = failure
+	}
 	return a.require(func(x Answer) verdict {
 		object := x.JSON()
 		key, inner := strings.CutPrefix(name, "data.")
@@ -139,10 +172,18 @@ func (a *ResponseMatcher) WithProperty(name string, value any) *ResponseMatcher 
 			if strings.HasSuffix(strings.ToLower(key), "code") {
 				code = WrongCode
 			}
-			return wrong(code, "%q got %s, expected the property %s = %s, found %s", a.step, x.summary(), name, property(value), property(found))
+			return a.wrongProperty(code, x, name, value, found)
 		}
 		return ok()
 	})
+}
+
+func (a *ResponseMatcher) wrongProperty(code string, x Answer, name string, want, found any) verdict {
+	v := wrong(code, "%q got %s, expected the property %s = %s, found %s", a.step, x.summary(), name, property(want), property(found))
+	if found == nil {
+		return v.about(strings.TrimPrefix(name, "data."))
+	}
+	return v
 }
 
 // property returns a value from JSON for messages.
@@ -181,32 +222,7 @@ func (a *ResponseMatcher) WithCode(code int) *ResponseMatcher {
 func (a *ResponseMatcher) WithContent(name string, value any) *ResponseMatcher {
 	return a.require(func(x Answer) verdict {
 		if found := x.Content()[name]; !sameJSON(found, value) {
-			return wrong(WrongBody, "%q got %s, expected the property %s = %s, found %s", a.step, x.summary(), name, property(value), property(found))
-		}
-		return ok()
-	})
-}
-
-// Succeeding requires a response that says that a write has succeeded.
-func (a *ResponseMatcher) Succeeding() *ResponseMatcher {
-	return a.WithStatus(http.StatusOK).require(func(x Answer) verdict {
-		if x.API.Accepts(x.Answer) {
-			return ok()
-		}
-		code := WrongBody
-		if x.API.Result(x.Answer).Code != x.API.Success.Code {
-			code = WrongCode
-		}
-		return wrong(code, "%q got %s, expected the success of %s", a.step, x.summary(), x.API.Name)
-	})
-}
-
-// SucceedingExactly is Succeeding with the message and the data of Nacos. It is for requirements about the response itself, so that
-// another text does not fail every check that writes.
-func (a *ResponseMatcher) SucceedingExactly() *ResponseMatcher {
-	return a.Succeeding().require(func(x Answer) verdict {
-		if want := x.API.Success; x.API.Result(x.Answer) != want {
-			return wrong(WrongBody, "%q got %s, expected the message %q and the data %q", a.step, x.summary(), want.Message, want.Text)
+			return a.wrongProperty(WrongBody, x, name, value, found)
 		}
 		return ok()
 	})
@@ -214,7 +230,7 @@ func (a *ResponseMatcher) SucceedingExactly() *ResponseMatcher {
 
 // Rejecting requires an error, whatever its status and text are.
 func (a *ResponseMatcher) Rejecting() *ResponseMatcher {
-	return a.require(func(x Answer) verdict {
+	return a.wanting(failure).require(func(x Answer) verdict {
 		hidden := x.API.HasCodes && x.Body == "" // with authentication, v3 replaces some errors by an empty success
 		if hidden || x.API.Result(x.Answer).Code != 0 {
 			return ok()
@@ -236,7 +252,7 @@ func (a *ResponseMatcher) ForUnknownInstance() *ResponseMatcher {
 func (a *ResponseMatcher) beatCode(of func(*api.Version) int) *ResponseMatcher {
 	return a.WithStatus(http.StatusOK).require(func(x Answer) verdict {
 		if want, found := of(x.API), x.JSON()["code"]; !sameJSON(found, want) {
-			return wrong(WrongCode, "%q got %s, expected the property code = %d, found %s", a.step, x.summary(), want, property(found))
+			return a.wrongProperty(WrongCode, x, "code", want, found)
 		}
 		return ok()
 	})
@@ -253,7 +269,7 @@ type Refusal struct {
 
 // RefusedAs requires an error with the code and the text.
 func (a *ResponseMatcher) RefusedAs(r Refusal) *ResponseMatcher {
-	return a.require(func(x Answer) verdict {
+	return a.wanting(failure).require(func(x Answer) verdict {
 		found := x.API.Result(x.Answer)
 		if !x.API.HasCodes || r.Code == 0 {
 			text := cmp.Or(r.PlainText, r.Text)
@@ -277,7 +293,8 @@ func (a *ResponseMatcher) ShowingAs(h engine.History, name string, state api.Sta
 	who := Fact(h, name)
 	return a.require(func(x Answer) verdict {
 		if found := x.State(who); found != state {
-			return wrong(WrongBody, "%q got %s, expected %s to be %s, found %s", a.step, x.summary(), who, state, found)
+			return wrong(WrongBody, "%q got %s, expected %s to be %s, found %s", a.step, x.summary(), who, state, found).
+				expecting(string(state)).showing(found)
 		}
 		return ok()
 	})
@@ -290,10 +307,10 @@ func (a *ResponseMatcher) Showing(h engine.History, fact, text string, test func
 		host, found := x.Host(address)
 		switch {
 		case !found:
-			return wrong(Missing, "%q got %s, expected %s in it", a.step, x.summary(), address)
+			return wrong(Missing, "%q got %s, expected %s in it", a.step, x.summary(), address).showing(api.Absent)
 		case !test(host):
 			shown, _ := json.Marshal(host.Raw) // a value from JSON can be encoded again
-			return wrong(WrongBody, "%q shows %s, expected %s", a.step, shown, text)
+			return wrong(WrongBody, "%q shows %s, expected %s", a.step, shown, text).expecting(text)
 		}
 		return ok()
 	})
@@ -317,11 +334,11 @@ func (a *ResponseMatcher) ShowingOnly(h engine.History, facts ...string) *Respon
 			got[host.Address]++
 		}
 		if !reflect.DeepEqual(got, want) {
-			code := Unexpected
+			code, state := Unexpected, api.Listed
 			if len(hosts) < len(facts) {
-				code = Missing
+				code, state = Missing, api.Absent
 			}
-			return wrong(code, "%q shows %s, expected %s", a.step, instances(x.Addresses()), instances(addresses))
+			return wrong(code, "%q shows %s, expected %s", a.step, instances(x.Addresses()), instances(addresses)).showing(state)
 		}
 		return ok()
 	})
@@ -350,23 +367,29 @@ func (a *ResponseMatcher) names(service string, want bool) *ResponseMatcher {
 		case !isList:
 			return wrong(WrongBody, "%q got %s, expected a list of service names", a.step, x.summary())
 		case named && !want:
-			return wrong(Unexpected, "%q got %s, expected %s not to be in it", a.step, x.summary(), service)
+			return wrong(Unexpected, "%q got %s, expected %s not to be in it", a.step, x.summary(), service).showing(api.Listed)
 		case !named && want:
-			return wrong(Missing, "%q got %s, expected %s in it", a.step, x.summary(), service)
+			return wrong(Missing, "%q got %s, expected %s in it", a.step, x.summary(), service).showing(api.Absent)
 		}
 		return ok()
 	})
 }
 
-// Satisfying requires the response to pass the test. The text describes what is expected.
+// Satisfying requires the response to pass the test. The text describes what is expected. If that is an error, the text must
+// say so, for Diagnose.
 func (a *ResponseMatcher) Satisfying(text string, test func(Answer) bool) *ResponseMatcher {
+	if describesError.MatchString(text) {
+		a.wants = failure
+	}
 	return a.require(func(x Answer) verdict {
 		if test(x) {
 			return ok()
 		}
-		return wrong(WrongBody, "%q got %s, expected %s", a.step, x.summary(), text)
+		return wrong(WrongBody, "%q got %s, expected %s", a.step, x.summary(), text).expecting(text)
 	})
 }
+
+var describesError = regexp.MustCompile(`(?i)\berror|\brefusal|\bstatus [45]`)
 
 // List joins names for a message. It returns "none" for no names.
 func List(names []string) string { return cmp.Or(strings.Join(names, ", "), "none") }

@@ -105,10 +105,12 @@ func (l *StateMatcher) decide(h engine.History) verdict {
 		checked++
 		if !l.is(s.state) && !l.passing(h, samples[i:]) {
 			h.AddEvidence(s.event)
-			return wrong(Gone, "%s was %s after %q, expected %s %s", who, observed(samples[:i+1], from), l.since, l.name, l.interval())
+			return wrong(Gone, "%s was %s after %q, expected %s %s", who, observed(samples[:i+1], from), l.since, l.name, l.interval()).
+				expecting(l.name).showing(s.state)
 		}
 	}
 	if checked == 0 && h.Tolerance() <= Grace && !l.uncertain(samples, from) {
+		citeLastRead(h, l.series)
 		return wrong(NoAnswer, "no read %s shows %s", l.interval(), who)
 	}
 	if last := samples[len(samples)-1].event.Received - from.Sent; !l.whole && last < l.until-pollTolerance {

@@ -107,6 +107,7 @@ func (t *TransitionMatcher) decide(h engine.History) verdict {
 	h.Allow(from, cmp.Or(t.window, h.Window()))
 	samples := known(h, t.series, who, from)
 	if len(samples) == 0 {
+		citeLastRead(h, t.series)
 		return wrong(NoAnswer, "no read after %q shows %s", t.since, who)
 	}
 	return t.evaluate(h, who, from, samples)
@@ -123,6 +124,21 @@ func (t *TransitionMatcher) seenBefore(h engine.History, who string, from report
 	return seen
 }
 
+// citeLastRead adds the last read of a series to the evidence, for failures in which no read shows a state.
+func citeLastRead(h engine.History, series string) {
+	if reads := readsOf(h, series); len(reads) > 0 {
+		h.AddEvidence(reads[len(reads)-1])
+	}
+}
+
+func readsOf(h engine.History, series string) []reports.Event {
+	h = h.Kind(reports.KindSample)
+	if series != "" {
+		h = h.Named(series)
+	}
+	return h.Events()
+}
+
 // sample is a read that shows the state of an instance or service.
 type sample struct {
 	event reports.Event
@@ -136,12 +152,8 @@ func known(h engine.History, series, who string, from reports.Event) []sample {
 
 // samplesOf returns the samples of a series that show the state of the subject.
 func samplesOf(h engine.History, series, who string) []sample {
-	h = h.Kind(reports.KindSample)
-	if series != "" {
-		h = h.Named(series)
-	}
 	var all []sample
-	for _, e := range h.Events() {
+	for _, e := range readsOf(h, series) {
 		if s := read(h, e).State(who); s != api.Unknown {
 			all = append(all, sample{e, s})
 		}
@@ -168,7 +180,7 @@ func (t *TransitionMatcher) evaluate(h engine.History, who string, from reports.
 		switch {
 		case tooEarly(h, latest, window):
 			return wrong(TooEarly, "%s was %s after %q, expected that it %s after %s at the earliest",
-				who, observed(samples[:i+1], from), t.since, t.to, seconds(window.After))
+				who, observed(samples[:i+1], from), t.since, t.to, seconds(window.After)).expecting(t.to)
 		case tooLate(h, earliest, window):
 			return wrong(TooLate, "%s was %s after %q, expected that it %s within %s",
 				who, observed(samples[:i+1], from), t.since, t.to, seconds(until))
@@ -190,10 +202,10 @@ func (t *TransitionMatcher) evaluate(h engine.History, who string, from reports.
 	h.AddEvidence(last.event)
 	switch {
 	case !seen:
-		return wrong(Missing, "%s was never seen listed after %q, so it cannot disappear", who, t.since)
+		return wrong(Missing, "%s was never seen listed after %q, so it cannot disappear", who, t.since).showing(api.Absent)
 	case tooLate(h, earliest, window):
 		return wrong(Never, "%s was %s after %q, expected that it %s within %s",
-			who, observed(samples, from), t.since, t.to, seconds(until))
+			who, observed(samples, from), t.since, t.to, seconds(until)).expecting(t.to).showing(last.state)
 	}
 	return unobserved(h, "the recording ends %s after %q, before the end of the window at %s", seconds(earliest), t.since, seconds(until))
 }
@@ -214,7 +226,7 @@ func (t *TransitionMatcher) decideCause(h engine.History, who string, from, unch
 	}
 	switch {
 	case possible < t.least:
-		return wrong(TooEarly, "%s %s after %d %q, expected at least %d", who, t.to, possible, t.cause, t.least)
+		return wrong(TooEarly, "%s %s after %d %q, expected at least %d", who, t.to, possible, t.cause, t.least).expecting(t.to)
 	case certain > t.most && h.Tolerance() == 0:
 		return wrong(TooLate, "%s %s after %d %q, expected at most %d", who, t.to, certain, t.cause, t.most)
 	}

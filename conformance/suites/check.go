@@ -67,7 +67,7 @@ func (c Check) over(version *api.Version, area string, several bool) (check engi
 		return check, false
 	}
 	requirement := checkid.Prefix(cmp.Or(c.area, area)) + c.requirement
-	return engine.Check{ID: requirement + "." + variant, Requirement: requirement, Verify: c.verify}, true
+	return engine.Check{ID: requirement + "." + variant, Requirement: requirement, Verify: c.verify, Diagnose: match.Diagnose}, true
 }
 
 // DoneOverGRPC matches the answer of a gRPC request that succeeded.

@@ -4,10 +4,11 @@
 			<property name="target" value="nacos 2.5.1"></property>
 			<property name="line" value="2.5"></property>
 			<property name="notExamined" value="0"></property>
+			<property name="blocked" value="0"></property>
 		</properties>
 		<testcase name="heartbeat.alive.v1" classname="heartbeat.alive" time="4.582"></testcase>
 		<testcase name="heartbeat.unhealthy.v1" classname="heartbeat.unhealthy" time="4.581">
-			<failure message="fail: still healthy 20.40 s after the last beat, which is later than 20.00 s" type="too-late"><![CDATA[Not met: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat
+			<failure message="fail: still healthy 20.40 s after the last beat, which is later than 20.00 s" type="too-late"><![CDATA[Too late: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat
 requires: An ephemeral instance that was registered over HTTP and is not renewed turns unhealthy once the heartbeat timeout has passed since its last beat.
 expected: unhealthy in (15 s, 20 s] after the last beat
 found: still healthy 20.40 s after the last beat, which is later than 20.00 s
@@ -53,6 +54,7 @@ again: nacos-tck conformance --target http://127.0.0.1:8848/nacos --select heart
 			<property name="target" value="nacos 2.5.1"></property>
 			<property name="line" value="2.5"></property>
 			<property name="notExamined" value="0"></property>
+			<property name="blocked" value="0"></property>
 		</properties>
 		<testcase name="lifecycle.claimed.v2" classname="lifecycle.claimed" time="4.581">
 			<failure message="undeclared: v2 is claimed and does not answer" type="silent"><![CDATA[v2 is claimed and does not answer

@@ -1,0 +1,114 @@
+package match
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// symptom describes a failure without a known cause in words that other checks can share.
+func (d diagnosis) symptom() (reports.Deviation, bool) {
+	kind, text := d.describe()
+	// What somebody can do without the right to it is too important to be summed up.
+	isAboutAccess := strings.HasPrefix(d.History.Requirement(), "auth.") && kind != reports.WrongError
+	if text == "" || isAboutAccess {
+		return reports.Deviation{}, false
+	}
+	found := deviation(kind, d.examined, "", text)
+	found.Blocks = kind == reports.MissingEntry && d.isPrecondition()
+	return found, true
+}
+
+func (d diagnosis) describe() (reports.DeviationKind, string) {
+	x := d.examined
+	v := d.verdict
+	requests := x.request.operation().name
+	switch {
+	case v.code == TooEarly:
+		return reports.WrongTime, "Changes come too early"
+	case v.code == TooLate:
+		return reports.WrongTime, "Changes come too late"
+	case d.awaitsMessage() && !d.readsSeries():
+		return reports.MissingMessage, missingMessages(d.verdict.message)
+	case x.request.route() == "" || v.code == "":
+		return "", ""
+	case d.isProvoked(x):
+		return d.describeError()
+	case v.state == api.Absent:
+		return reports.MissingEntry, requests + " do not show what was registered or created"
+	case v.state == api.Listed && v.expected == "":
+		return reports.WrongContent, requests + " show entries that should not be there"
+	case v.state != "":
+		return reports.WrongContent, wrongState(v)
+	case !x.isExchange():
+		return reports.WrongContent, "Messages of the server differ from those of Nacos"
+	}
+	if name := onlyProperty(x, v.expected); name != "" {
+		return reports.WrongContent, "Instances are listed with a wrong value of " + quote(name)
+	}
+	return reports.WrongContent, requests + " get other data than from Nacos"
+}
+
+// onlyProperty returns the property of the listed instances that an expectation is about, or "" if it is about none or several.
+func onlyProperty(x Answer, expected string) string {
+	var names []string
+	for _, p := range instanceProperties {
+		if p.words.MatchString(expected) {
+			names = append(names, p.name)
+		}
+	}
+	if hosts, _ := x.Hosts(); len(hosts) == 0 || len(names) != 1 {
+		return ""
+	}
+	return names[0]
+}
+
+// readsSeries reports whether the awaited event is the answer to a read.
+func (d diagnosis) readsSeries() bool {
+	return d.examined.isExchange() && d.examined.Event.Name == d.verdict.message
+}
+
+func (d diagnosis) describeError() (reports.DeviationKind, string) {
+	x := d.examined
+	switch want := d.response.status; {
+	case x.IsMissing():
+		return "", ""
+	case !x.isError():
+		return reports.Accepted, "Requests are accepted that Nacos rejects"
+	case want != 0 && want != x.Status:
+		return reports.WrongError, fmt.Sprintf("Errors have HTTP status %d instead of %d", x.Status, want)
+	}
+	return reports.WrongError, "Errors have other texts or codes than those of Nacos"
+}
+
+// missingMessages describes that messages of a name did not come, whichever client has waited for them.
+func missingMessages(name string) string {
+	kind := name[strings.LastIndex(name, ".")+1:]
+	switch kind {
+	case "push":
+		return "Subscribers do not get the pushes that they should"
+	case "poll-answer", "ConfigChangeNotifyRequest":
+		return "Listeners do not get the notifications that they should"
+	case "request", "connection":
+		return "Health checks do not reach instances"
+	}
+	return fmt.Sprintf("The message %q does not come", kind)
+}
+
+// wrongState describes the state of an instance or service over time.
+func wrongState(v verdict) string {
+	want := strings.TrimPrefix(v.expected, "turns ")
+	if want == "disappears" || want == string(api.Absent) {
+		return "Instances or services stay listed when they should disappear"
+	}
+	return fmt.Sprintf("Instances are %s when they should be %s", v.state, want)
+}
+
+// isPrecondition reports whether the failed assertion is about the state before a write, and the check goes on after it.
+func (d diagnosis) isPrecondition() bool {
+	isLaterWrite := func(step Answer) bool { return step.Event.Seq > d.examined.Event.Seq && step.isWrite() }
+	return !d.Assertion.IsLast && d.response.step != "" && slices.ContainsFunc(d.steps, isLaterWrite)
+}

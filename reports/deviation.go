@@ -1,0 +1,83 @@
+package reports
+
+import "slices"
+
+// Deviation says at which step the server differed from Nacos, and how. Checks with the same kind and text have one finding.
+type Deviation struct {
+	Kind DeviationKind `json:"kind"`
+	// Step is the name of the event.
+	Step string `json:"step"`
+	// Route is the method and path of its request, or the payload type.
+	Route string `json:"route,omitempty"`
+	// Subject names the requests in the plural, such as Registrations. It is empty if the text is a whole sentence.
+	Subject string `json:"subject,omitempty"`
+	// Text says what happened, without names and times.
+	Text string `json:"text"`
+	// Blocks is true if the step only prepares or observes what the check is about.
+	Blocks bool `json:"blocks,omitempty"`
+}
+
+// DeviationKind is the way in which a step differs from Nacos.
+type DeviationKind string
+
+// These kinds are causes: each can keep any number of checks from being examined.
+const (
+	MissingRoute    DeviationKind = "missing-route"    // the server has no such path, method or payload type
+	MissingProperty DeviationKind = "missing-property" // an answer lacks a property
+	Refused         DeviationKind = "refused"          // a valid request got an error, or no answer
+	WrongSuccess    DeviationKind = "wrong-success"    // a success has another text or type
+)
+
+// These kinds are symptoms: checks that share one probably have one cause, but that is not certain.
+const (
+	WrongError     DeviationKind = "wrong-error"     // an error has another status, code or text
+	Accepted       DeviationKind = "accepted"        // an invalid request got no error
+	MissingMessage DeviationKind = "missing-message" // an awaited message did not come
+	MissingEntry   DeviationKind = "missing-entry"   // a read does not show what was written
+	WrongContent   DeviationKind = "wrong-content"   // a read shows another state or other data
+	WrongTime      DeviationKind = "wrong-time"      // a change came too early or too late
+)
+
+// IsCause reports whether the kind explains a failure, and does not only describe it.
+func (k DeviationKind) IsCause() bool {
+	return slices.Contains([]DeviationKind{MissingRoute, MissingProperty, Refused, WrongSuccess}, k)
+}
+
+// sentence says what happened at this one step.
+func (d Deviation) sentence() string {
+	switch {
+	case d.Kind == MissingRoute:
+		return "The server lacks " + d.Route
+	case d.Subject == "":
+		return d.Text
+	}
+	return d.Subject + " " + d.Text
+}
+
+// markBlocked sets CheckResult.Blocked. A refusal or a missing property that concerns a single requirement is its violation: a
+// server that takes no parameters from a form refuses only the registration that has them there.
+func markBlocked(checks []CheckResult) {
+	concerned := map[cause]map[string]bool{}
+	for _, c := range checks {
+		if c.deviates() {
+			addRequirement(concerned, c.Deviation.cause(), c)
+		}
+	}
+	for i, c := range checks {
+		if c.deviates() && c.Deviation.Blocks {
+			isAboutAnswer := c.Deviation.Kind == Refused || c.Deviation.Kind == MissingProperty
+			isOwn := c.Verdict == Fail && isAboutAnswer && len(concerned[c.Deviation.cause()]) == 1
+			checks[i].Blocked = !isOwn
+		}
+	}
+}
+
+// deviates reports whether the check has failed at a known step.
+func (c CheckResult) deviates() bool { return c.Deviation != nil && failed(c.Verdict) }
+
+func addRequirement(concerned map[cause]map[string]bool, key cause, c CheckResult) {
+	if concerned[key] == nil {
+		concerned[key] = map[string]bool{}
+	}
+	concerned[key][c.Requirement] = true
+}

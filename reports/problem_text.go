@@ -1,0 +1,155 @@
+package reports
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+)
+
+var answerAndAdvice = regexp.MustCompile(`( \(|; ).*`)
+
+// title says what is wrong with a check whose result is not the expected one.
+func (c CheckResult) title() string {
+	switch {
+	case c.Expectation.Status == Stale:
+		return "A known failure has gone: remove its expectation"
+	case c.Verdict == Fail, c.deviates():
+		return c.Headline()
+	case c.Verdict == Undeclared: // the answer and the advice come below
+		return answerAndAdvice.ReplaceAllString(c.found(), "")
+	case c.Verdict == Inconclusive:
+		return "Not decided: " + strings.TrimSuffix(c.Sentence, ".")
+	}
+	return c.found()
+}
+
+// title is that of the first check. What several requirements have in common says more than one of them.
+func (p Problem) title() string {
+	first := p.Checks[0]
+	isShared := len(p.requirements()) > 1
+	switch {
+	case first.Verdict == Inconclusive && isShared:
+		return first.found()
+	case !first.deviates():
+		return first.title()
+	case first.Deviation.Kind == MissingRoute:
+		return "The server lacks " + listOr(p.routes(), "routes")
+	case isShared:
+		common := *first.Deviation
+		common.Subject = p.subject()
+		return common.sentence()
+	}
+	return first.title()
+}
+
+// subject names the requests of all checks: "Registrations and deregistrations". It is empty if their deviation has no subject.
+func (p Problem) subject() string {
+	subjects := p.byFrequency(func(d Deviation) string { return withFirst(d.Subject, unicode.ToLower) })
+	if len(subjects) > mostNamed {
+		subjects = append(subjects[:mostNamed-1], fmt.Sprintf("%d other kinds", len(subjects)-mostNamed+1))
+	}
+	return capitalize(joinWithAnd(subjects))
+}
+
+// mostNamed is the number of routes or kinds of requests that a title names.
+const mostNamed = 3
+
+// listOr returns a few names, or else their number.
+func listOr(names []string, things string) string {
+	if len(names) > mostNamed {
+		return fmt.Sprintf("%d %s", len(names), things)
+	}
+	return joinWithAnd(names)
+}
+
+func joinWithAnd(names []string) string {
+	if len(names) < 2 {
+		return strings.Join(names, "")
+	}
+	last := len(names) - 1
+	return strings.Join(names[:last], ", ") + " and " + names[last]
+}
+
+func (p Problem) routes() []string {
+	return p.byFrequency(func(d Deviation) string { return d.Route })
+}
+
+// byFrequency returns the values that a part of the deviations has, that of the most checks first.
+func (p Problem) byFrequency(part func(Deviation) string) []string {
+	counts := p.count(part)
+	values := sortedKeys(counts)
+	slices.SortStableFunc(values, func(a, b string) int { return counts[b] - counts[a] })
+	return values
+}
+
+func (p Problem) count(part func(Deviation) string) map[string]int {
+	counts := map[string]int{}
+	for _, c := range p.Checks {
+		if c.deviates() && part(*c.Deviation) != "" {
+			counts[part(*c.Deviation)]++
+		}
+	}
+	return counts
+}
+
+// items lists what a title sums up: the routes of a cause with their numbers of checks, or the violations that share a symptom.
+func (p Problem) items() []string {
+	first := p.Checks[0]
+	if !first.deviates() || len(p.requirements()) == 1 && len(p.routes()) == 1 {
+		return nil
+	}
+	var items []string
+	switch {
+	case first.Deviation.Kind.IsCause():
+		counts := p.count(func(d Deviation) string { return d.Route })
+		for _, route := range p.routes() {
+			items = append(items, fmt.Sprintf("%s (%s)", route, number(counts[route], "check")))
+		}
+	case len(p.requirements()) > 1:
+		for _, c := range p.requirements() {
+			items = append(items, c.title())
+		}
+	}
+	return items
+}
+
+// requirements returns the first check of each requirement.
+func (p Problem) requirements() []CheckResult {
+	var first []CheckResult
+	for _, c := range p.Checks {
+		if !slices.ContainsFunc(first, func(other CheckResult) bool { return other.Requirement == c.Requirement }) {
+			first = append(first, c)
+		}
+	}
+	return first
+}
+
+// split returns the checks that are not blocked, and those that are.
+func (p Problem) split() (own, blocked []CheckResult) {
+	for _, c := range p.Checks {
+		if c.Blocked {
+			blocked = append(blocked, c)
+		} else {
+			own = append(own, c)
+		}
+	}
+	return own, blocked
+}
+
+// extent says how much a problem concerns: "23 checks of 14 requirements", "2 checks, blocks 45 more".
+func (p Problem) extent() string {
+	own, blocked := p.split()
+	if len(own) == 0 {
+		return "blocks " + number(len(blocked), "check")
+	}
+	text := number(len(own), "check")
+	if count := len(Problem{Checks: own}.requirements()); count > 1 {
+		text += " of " + number(count, "requirement")
+	}
+	if len(blocked) > 0 {
+		text += fmt.Sprintf(", blocks %d more", len(blocked))
+	}
+	return text
+}
