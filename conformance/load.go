@@ -53,6 +53,9 @@ func (c *countedConn) Close() error {
 	return c.Conn.Close()
 }
 
+// NetConn returns the socket, as that of tls.Conn does. Locating the server needs it.
+func (c *countedConn) NetConn() net.Conn { return c.Conn }
+
 // Peak describes the highest load during a run with this log.
 func (l *Load) Peak(log *reports.Log) string {
 	l.mu.Lock()

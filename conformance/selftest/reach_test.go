@@ -68,6 +68,8 @@ func TestOnlyAServerThatCanReachUsFailsForNotDoingSo(t *testing.T) {
 		"local proxy":                   {deployment{way: localProxy}, pass, pass, 0, ""},
 		"local proxy, 1.4":              {deployment{way: localProxy, line: "1.4"}, pass, pass, 0, ""},
 		"local proxy, nothing arrives":  {deployment{way: localProxy, lacksChecks: true, lacksUDP: true}, fail, fail, 1, ""},
+		"published port":                {deployment{way: localProxy, host: far}, pass, pass, 0, ""},
+		"published port, firewall":      {deployment{way: localProxy, host: far, blocksTCP: true, blocksUDP: true}, unsure, unsure, 2, "--one-way"},
 		"tunnel":                        {deployment{way: tunnel}, leftOut, leftOut, 0, "--one-way is implied, which leaves out 2 checks"},
 		"tunnel to a private address":   {deployment{way: tunnel, host: far}, leftOut, leftOut, 0, "sees nacos-tck at 10.0.0.1"},
 		"tunnel, 1.4":                   {deployment{way: tunnel, line: "1.4"}, unsure, unsure, 2, "makes 2 checks inconclusive"},
@@ -106,6 +108,19 @@ func TestOnlyAServerThatCanReachUsFailsForNotDoingSo(t *testing.T) {
 			})
 		})
 	}
+}
+
+// TestCountingConnectionsHidesNoSocket: the command counts connections, and the table of sockets must still apply to them.
+func TestCountingConnectionsHidesNoSocket(t *testing.T) {
+	g := NewWithT(t)
+	target := &fixtures.Target{HTTP: refserver.RunT(t).Addr()}
+	conformance.MeasureLoad(target)
+	conn, err := target.Dial(t.Context(), target.HTTP)
+	g.Expect(err).NotTo(HaveOccurred())
+	defer conn.Close()
+	wrapper, wraps := conn.(interface{ NetConn() net.Conn })
+	g.Expect(wraps).To(BeTrue())
+	g.Expect(wrapper.NetConn()).To(BeAssignableToTypeOf(&net.TCPConn{}))
 }
 
 func TestChecksAreLabelledByTheContactThatTheyNeed(t *testing.T) {

@@ -61,8 +61,11 @@ func plain(address netip.AddrPort) netip.AddrPort {
 	return netip.AddrPortFrom(address.Addr().Unmap().WithZone(""), address.Port())
 }
 
-// isSystem reports whether the connection is a socket of the operating system.
+// isSystem reports whether the connection is a socket of the operating system, or wraps one.
 func isSystem(conn net.Conn) bool {
+	if wrapper, wraps := conn.(interface{ NetConn() net.Conn }); wraps {
+		return isSystem(wrapper.NetConn())
+	}
 	_, is := conn.(syscall.Conn)
 	return is
 }

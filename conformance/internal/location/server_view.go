@@ -73,7 +73,9 @@ func askOnce(ctx context.Context, t *fixtures.Target) (_ serverView, isKnown boo
 // identify finds out whose socket the server sees. The connection must still be open.
 func identify(t *fixtures.Target, conn net.Conn, seen netip.AddrPort) (_ serverView, isKnown bool) {
 	ends := endsOf(conn)
-	v := serverView{client: ends.local, seen: seen, endsHere: ends.local.Addr() == ends.remote.Addr()}
+	v := serverView{client: ends.local, seen: seen}
+	// This holds unless the table of sockets knows better. A server that sees a third address is behind a proxy, and may be anywhere.
+	v.endsHere = ends.remote.Addr() == ends.local.Addr() && seen.Addr() == ends.local.Addr()
 	if !isSystem(conn) {
 		v.isOwn = isInUse(t, seen)
 		return v, ends.local.IsValid()
