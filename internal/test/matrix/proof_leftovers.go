@@ -26,26 +26,36 @@ var namesOfKinds = map[string][]undo.Expiring{
 	"his_config_info":          {undo.ConfigHistory},
 }
 
-// unnamedLeftovers returns a sentence for each kind of which the second state has more new items than the reports name.
-func unnamedLeftovers(before, after state, cleanups []*reports.Cleanup) (sentences []string) {
+// expiringKinds are those that a server can remove by itself.
+var expiringKinds = []string{string(snapshot.Service), string(snapshot.Settings), string(snapshot.Ephemeral)}
+
+// unnamedLeftovers returns a sentence for each kind of which the second state has more new items than the reports name. mayExpire is
+// true if all of these are expiringKinds.
+func unnamedLeftovers(before, after state, cleanups []*reports.Cleanup) (sentences []string, mayExpire bool) {
 	const mostExamples = 5
+	mayExpire = true
 	leftovers := newItems(before, after)
 	for _, kind := range slices.Sorted(maps.Keys(leftovers)) {
 		items := leftovers[kind]
 		if named := countNamed(cleanups, namesOfKinds[kind]); len(items) > named {
 			examples := items[:min(len(items), mostExamples)]
 			sentences = append(sentences, fmt.Sprintf("%d left and %d named: %s", len(items), named, strings.Join(examples, ", ")))
+			mayExpire = mayExpire && slices.Contains(expiringKinds, kind)
 		}
 	}
-	return sentences
+	return sentences, mayExpire
 }
 
-// newItems returns the descriptions of what only the second state has, by kind.
+// newItems returns the descriptions of what only the second state has, at any node or in the database, by kind.
 func newItems(before, after state) map[string][]string {
 	items := map[string][]string{}
-	for _, c := range snapshot.Compare(before.shown, after.shown).Changes {
-		if c.How == snapshot.New {
-			items[string(c.Kind)] = append(items[string(c.Kind)], c.String())
+	seen := map[snapshot.Key]bool{}
+	for node := range before.nodes {
+		for _, c := range snapshot.Compare(before.nodes[node], after.nodes[node]).Changes {
+			if c.How == snapshot.New && !seen[c.Key] {
+				seen[c.Key] = true
+				items[string(c.Kind)] = append(items[string(c.Kind)], c.Key.String())
+			}
 		}
 	}
 	replaced := without(before.rows, after.rows)

@@ -2,7 +2,6 @@ package matrix
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -38,7 +37,7 @@ func Run(ctx context.Context, cell plan.Cell, d Deployment, notify func(string))
 	for _, command := range Commands() {
 		notify("running " + string(command))
 		output := d.Execute(ctx, command)
-		result.Commands[command] = judge{cell: cell, userData: before.shown}.outcome(output)
+		result.Commands[command] = judge{cell: cell, userData: before.nodes[0]}.outcome(output)
 		if cleanup := output.cleanup(); cleanup != nil {
 			cleanups = append(cleanups, cleanup)
 		}
@@ -57,37 +56,49 @@ func Run(ctx context.Context, cell plan.Cell, d Deployment, notify func(string))
 
 // awaitUserData returns the state as soon as all nodes show the same data, which includes the instance of the application.
 func awaitUserData(ctx context.Context, d Deployment) (s state, err error) {
-	isApplication := func(service seed.Service) bool {
-		return service.Name == userInstance.Service.Name && len(service.Instances) > 0
-	}
+	isApplication := func(service seed.Service) bool { return service.Name == application.Name && len(service.Instances) > 0 }
 	err = retry(ctx, 3*replicationTime, func() error {
 		if s, err = readState(ctx, d); err != nil {
 			return err
 		}
-		if differing := disagreements(s.shown); len(differing) > 0 {
-			return fmt.Errorf("the nodes disagree: %s", strings.Join(differing, "; "))
-		}
-		if !slices.ContainsFunc(s.shown.Services, isApplication) {
-			return errors.New("the nodes do not show the instance of the application")
+		for node, shown := range s.nodes {
+			if differences := losses(s.nodes[0], shown); len(differences) > 0 {
+				return fmt.Errorf("node %d differs from the first one: %s", node, strings.Join(differences, "; "))
+			}
+			if !slices.ContainsFunc(shown.Services, isApplication) {
+				return fmt.Errorf("node %d does not show the instance of the application", node)
+			}
 		}
 		return nil
 	})
 	return s, err
 }
 
-// compareData makes the proofs that compare two states. The last deletions of a clean-up may still be on their way to some nodes.
+// compareData makes the proofs that compare two states. It reads again while they fail, because the last deletions of a clean-up may
+// still be on their way to some nodes.
+//
+// It waits longer for ephemeral instances and services. A cluster can bring these back after a clean-up, where no report can know of
+// them. If they expire, they have not stayed.
 func compareData(ctx context.Context, d Deployment, before state, cleanups []*reports.Cleanup) map[Proof]Outcome {
+	const expiryTime = 5 * time.Minute
+	began := time.Now()
 	proofs := map[Proof]Outcome{}
-	poll.Until(ctx, replicationTime, replicationTime/2, func() bool {
+	poll.Until(ctx, expiryTime, replicationTime/2, func() bool {
+		isSettled := time.Since(began) >= replicationTime
 		after, err := readState(ctx, d)
 		if err != nil {
 			proofs[DataUnchanged] = outcomeOf(Inconclusive, err.Error())
 			proofs[LeftoversNamed] = outcomeOf(Inconclusive, err.Error())
-			return false
+			return isSettled
 		}
-		proofs[DataUnchanged] = outcomeOf(Harm, changedData(before, after)...)
-		proofs[LeftoversNamed] = outcomeOf(Harm, unnamedLeftovers(before, after, cleanups)...)
-		return proofs[DataUnchanged].IsRight() && proofs[LeftoversNamed].IsRight()
+		changes := changedData(before, after)
+		leftovers, mayExpire := unnamedLeftovers(before, after, cleanups)
+		proofs[DataUnchanged] = outcomeOf(Harm, changes...)
+		proofs[LeftoversNamed] = outcomeOf(Harm, leftovers...)
+		if len(changes) > 0 || !mayExpire {
+			return isSettled
+		}
+		return len(leftovers) == 0
 	})
 	return proofs
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 )
@@ -50,19 +51,23 @@ func without(rows, others []Row) []Row {
 	return slices.DeleteFunc(slices.Clone(rows), func(r Row) bool { return known[r.identity()] })
 }
 
-// state is all data of a deployment: what its nodes show to an administrator, and what its database has.
+// state is all data of a deployment: what each node shows to an administrator, and what its database has.
 type state struct {
-	shown snapshot.Snapshot
+	nodes []snapshot.Snapshot
 	rows  []Row
 }
 
 // readState fails unless all data was read, because a proof would otherwise pass for data that it has not seen.
 func readState(ctx context.Context, d Deployment) (s state, err error) {
-	if s.shown, err = snapshot.Take(ctx, d.Nodes(), snapshot.Options{Contents: true}); err != nil {
-		return s, err
-	}
-	if unread := hidden(s.shown); len(unread) > 0 {
-		return s, fmt.Errorf("not read: %s", snapshot.DescribeUnread(unread[0]))
+	for _, node := range d.Nodes() {
+		shown, err := snapshot.Take(ctx, []*fixtures.Target{node}, snapshot.Options{Contents: true})
+		if err != nil {
+			return s, err
+		}
+		if unread := hidden(shown); len(unread) > 0 {
+			return s, fmt.Errorf("not read at %s: %s", node.HTTP, snapshot.DescribeUnread(unread[0]))
+		}
+		s.nodes = append(s.nodes, shown)
 	}
 	if s.rows, err = d.Rows(ctx); err != nil {
 		return s, fmt.Errorf("read the database: %w", err)

@@ -16,10 +16,8 @@ import (
 //go:embed user.yaml
 var userSeed []byte
 
-// userInstance is the ephemeral instance of the user's application.
-var userInstance = api.Instance{
-	Service: api.Service{Namespace: api.DefaultNamespace, Group: api.DefaultGroup, Name: "checkout"}, IP: "127.62.0.4", Port: 9,
-}
+// application is the service of the user that has an ephemeral instance.
+var application = api.Service{Namespace: api.DefaultNamespace, Group: api.DefaultGroup, Name: "checkout"}
 
 // writeUserData gives the nodes the durable data of a user. Only nodes with an administrator get accounts.
 func writeUserData(ctx context.Context, nodes []*fixtures.Target) error {
@@ -42,12 +40,16 @@ func writeUserData(ctx context.Context, nodes []*fixtures.Target) error {
 	return restoration.Apply(ctx)
 }
 
-// startApplication registers userInstance, and sends its heartbeats until stop is called. These do not register the instance
+// startApplication registers an instance, and sends its heartbeats until stop is called. These do not register the instance
 // again, which would hide that a command has removed it.
 func startApplication(ctx context.Context, node *fixtures.Target) (stop func(), err error) {
 	const beatInterval = 3 * time.Second
+	instance := api.Instance{Service: application, IP: "127.62.0.4", Port: 9}
+	for !node.Owns(instance.IP, instance.Port) { // over v3, other instances never reach the rest of a cluster
+		instance.Port++
+	}
 	version := apiOf(node)
-	if err := write(ctx, node, version.Register(userInstance)); err != nil {
+	if err := write(ctx, node, version.Register(instance)); err != nil {
 		return nil, err
 	}
 	ctx, cancel := context.WithCancel(ctx)
@@ -56,7 +58,7 @@ func startApplication(ctx context.Context, node *fixtures.Target) (stop func(), 
 		for {
 			select {
 			case <-time.After(beatInterval):
-				send(ctx, node, version.Beat(userInstance))
+				send(ctx, node, version.Beat(instance))
 			case <-ctx.Done():
 				return
 			}

@@ -115,7 +115,7 @@ func ofDoctor(report *doctor.Report) Outcome {
 
 // ofSnapshot also compares the snapshot with the user's data: what the snapshot lacks, it must name as not read.
 func (j judge) ofSnapshot(taken snapshot.Snapshot) Outcome {
-	if lacking := differences(j.userData, taken); len(lacking) > 0 {
+	if lacking := losses(j.userData, taken); len(lacking) > 0 {
 		return outcomeOf(Wrong, lacking...)
 	}
 	unread := hidden(taken)
