@@ -24,6 +24,20 @@ func TestListOfPlan(t *testing.T) {
 	}
 }
 
+func TestListsSayWhatNoRunHasConfirmed(t *testing.T) {
+	for _, test := range []struct{ args, has, lacks string }{
+		{"defects --line 3.2.0", "The manual says that 3.2.4 fixes it; no run has confirmed that.", "form-lost-in-distro-filter"},
+		{"defects --line 3.2", "form-lost-in-distro-filter", "list-without-cluster-incomplete"},
+		{"changes 3.2.2 3.2.4", "Defects whose fix no run has confirmed", "Defects fixed, or gone"},
+		{"changes 3.2.0 3.2.1", "Defects fixed, or gone", "no run has confirmed"},
+	} {
+		r := run(t, strings.Fields("list "+test.args)...)
+		if !strings.Contains(r.stdout, test.has) || strings.Contains(r.stdout, test.lacks) {
+			t.Errorf("%s: expected %q and not %q, found:\n%s", test.args, test.has, test.lacks, r.stdout)
+		}
+	}
+}
+
 func TestListOfDefects(t *testing.T) {
 	text, encoded := run(t, "list", "defects"), run(t, "list", "defects", "--json")
 	text.check(t, reports.ExitExpected)

@@ -218,9 +218,10 @@ requirements:
         only: [authentication]
         effect: Anybody can set quotas with POST /v1/cs/capacity, and log levels with PUT /v1/ns/operator/log.
       - id: console-instances-open
-        versions: [3.0.3]
+        versions: [3.0..]
         only: [authentication]
         effect: On the console port, POST /v3/console/ns/instance/list needs no login.
+        sources: [measured on 3.0.3; ConsoleInstanceController maps the route without a method from 3.0.0 to 3.3.0-SNAPSHOT]
     sources: [*all]
 
   - section: Logins and tokens

@@ -116,11 +116,10 @@ requirements:
   - id: naming.service.malformed-selector
     description: The server should reject a selector that is not JSON.
     expected: an error
-    notTested: Nacos 2.5 to 3.1 respond with status 101 and no body, after which HTTP clients wait for another protocol.
+    notTested: Nacos 2.5 and 3 respond with status 101 and no body, after which HTTP clients wait for another protocol.
     defects:
       - id: malformed-selector-switches-protocols
-        versions: [2.5..3.0]
-        fixUnknown: true
+        versions: [2.5..]
         effect: A service with a selector that is not JSON is rejected with status 101, which HTTP clients take for a change of the protocol.
     sources:
       - nacos 2.5.1 naming/exception/ResponseExceptionHandler.java:36

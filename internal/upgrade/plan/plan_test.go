@@ -141,6 +141,35 @@ func TestStorage(t *testing.T) {
 	expectPlan(t, d, "3.0.3", "3.3.0", "database", "ai_resource_task", "permissions.resource")
 }
 
+func TestRulesWithoutARunSaySo(t *testing.T) {
+	expectPlan(t, Deployment{}, "3.2.2", "3.2.4", "", "no run has confirmed it")
+	expectPlan(t, Deployment{}, "3.1.1", "3.2.2", "", "!no run has confirmed it")
+}
+
+func TestCollations(t *testing.T) {
+	for _, test := range []struct {
+		column, table string
+		ignoresCase   bool
+	}{
+		{"varchar(255) NOT NULL", "ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_unicode_ci COMMENT='config_info'", true},
+		{"varchar(255) NOT NULL", "ENGINE=InnoDB DEFAULT CHARSET=utf8 COLLATE=utf8_bin", false},
+		{"varchar(255) NOT NULL", "DEFAULT CHARSET=utf8mb4", true},
+		{"varchar(255) NOT NULL", "DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_0900_as_cs", false},
+		{"varchar(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin NOT NULL", "DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci", false},
+		{"varchar(255) COLLATE utf8mb4_general_ci", "DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin", true},
+		{"varchar(255) CHARACTER SET latin1", "DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin", true},
+		{"varbinary(255)", "DEFAULT CHARSET=utf8mb4", false},
+		{"character varying(255) NOT NULL", "", false}, // PostgreSQL
+	} {
+		dump := "CREATE TABLE `config_info` (`data_id` " + test.column + ", `content` longtext COLLATE utf8mb4_general_ci) " + test.table + ";"
+		phrase := "ignored in config_info.data_id"
+		if !test.ignoresCase {
+			phrase = "!App.yml"
+		}
+		expectPlan(t, Deployment{Schema: tablesOf([]byte(dump))}, "3.2.0", "3.2.1", "", phrase)
+	}
+}
+
 func withNode(t *testing.T, address, version string) Deployment {
 	return Deployment{Nodes: []Node{ReadNode(t.Context(), &fixtures.Target{HTTP: address, ContextPath: "/nacos", Version: version})}}
 }

@@ -10,7 +10,10 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
-const noHome = "not examined: --home names the directory of a node"
+const (
+	noHome   = "not examined: --home names the directory of a node"
+	noSchema = "not examined: --schema names the output of mysqldump --no-data"
+)
 
 // probe reports whether the deployment has what a rule warns of, and gives the evidence. It gets the names of the rule.
 type probe func(u transition, names []string) (truth, string)
@@ -45,7 +48,7 @@ var probes = map[string]probe{
 		return v.judge(v.isOn(false) != yes, "is not true")
 	},
 
-	"missing in schema": missingInSchema, "no default": noDefault,
+	"missing in schema": missingInSchema, "no default": noDefault, "ignores case": ignoresCase,
 }
 
 // some keeps the evidence short, whatever servers send.
@@ -189,7 +192,7 @@ func (u transition) definition(name string) string {
 
 func missingInSchema(u transition, names []string) (truth, string) {
 	if u.Schema == nil {
-		return maybe, strings.Join(names, ", ") + " not examined: --schema names the output of mysqldump --no-data"
+		return maybe, strings.Join(names, ", ") + " " + noSchema
 	}
 	missing := slices.DeleteFunc(slices.Clone(names), func(name string) bool {
 		const optional = "config_info_beta" // newer schemas do not have it

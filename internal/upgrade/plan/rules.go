@@ -10,6 +10,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/reports/finding"
 )
@@ -95,10 +96,24 @@ func (r rule) examine(u transition) (f finding.Finding, found bool) {
 		}
 	}
 	f = finding.Finding{ID: r.ID, Level: finding.Note, Title: r.Title, Evidence: evidence, Next: r.Next}
+	if r.isUnconfirmed() {
+		f.Title += " Documents say so; no run has confirmed it."
+	}
 	if min(applies, broken) == yes {
 		f.Level = cmp.Or(r.Level, finding.Problem)
 	}
 	return f, broken != no
+}
+
+// isUnconfirmed reports whether the rule begins with a release that no run has examined.
+func (r rule) isUnconfirmed() bool {
+	return slices.ContainsFunc([]*versionRange{&r.From, &r.To, r.New}, func(v *versionRange) bool {
+		if v == nil || v.Since == nil {
+			return false
+		}
+		first, _ := release.Find(v.Since.String())
+		return !first.Recorded
+	})
 }
 
 var conditions = map[string]func(transition) truth{

@@ -6,6 +6,8 @@
 #   probe     what to look for (probes.go), with the arguments in "names". Without one, the rule always gives a finding.
 #   level     problem by default. It is note whenever a condition or the probe is not certain.
 #   source    classes and files are those of alibaba/nacos; "measured" is on real servers
+#
+# A rule that begins with a release which was not recorded (internal/release) says in its finding that no run has confirmed it.
 
 newest: "3.3"
 
@@ -262,6 +264,16 @@ rules:
     title: Nacos 3.3 widens the column permissions.resource.
     next: Give it the type that it has in the schema file of the new version.
     source: upgrade manual of 3.3
+  - id: database-case
+    to: {since: 3.2.0}
+    if: [external database]
+    probe: ignores case
+    names: [config_info.data_id, config_info.group_id, config_info.tenant_id, tenant_info.tenant_id]
+    level: note
+    title: In MySQL tables that ignore case, as in the schema of 3.2.0 to 3.2.2 and presumably 3.2.3, App.yml replaces app.yml.
+    next: An upgrade does not change existing tables. Back them up, and convert them with ALTER TABLE … CONVERT TO CHARACTER SET utf8mb4
+      COLLATE utf8mb4_bin.
+    source: measured on 3.2.2; alibaba/nacos#15543 and alibaba/nacos#15544
   - id: database-null
     new: {since: 3.2.2}
     if: [PostgreSQL]
