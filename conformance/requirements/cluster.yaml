@@ -121,15 +121,27 @@ requirements:
     expected: "shown {window} after the request"
     window: synced
     variants: [register-v1, deregister-v1]
-    defects:
-      - id: only-v1-forwarded
-        versions: [2.2.0..3.0]
-        only: [cluster]
-        effect: An instance that registers over v2 or v3 at a node that is not responsible for it never reaches the other nodes.
-        chaos: [{invariant: any-node, code: not-forwarded}]
     sources:
       - nacos 2.5.1 naming/web/NamingConfig.java:31
       - measured on 1.4.8, 2.5.1 and 3.0.3
+
+  - id: naming.cluster.newer-writes-at-any-node
+    description: A registration over v2 or v3 should reach all nodes, also from a node that is not responsible for the instance.
+    violation: An instance that registers over v2 or v3 at another node than its owner stays at that node
+    expected: "shown {window} after the request"
+    window: synced
+    variants: [v2, v3]
+    defects:
+      - id: only-v1-forwarded
+        versions: [2.2.0..3.2.1]
+        only: [cluster]
+        effect: An instance that registers over v2 or v3 at a node that is not responsible for it never reaches the other nodes.
+        checks: [v2, v3]
+        chaos: [{invariant: any-node, code: not-forwarded}]
+    sources:
+      - nacos 2.5.1 naming/web/NamingConfig.java:31
+      - alibaba/nacos#15262
+      - measured on 2.5.1, 3.0.3 and 3.2.2
 
   - id: naming.cluster.beats-at-any-node
     description: Heartbeats over v1 must keep an instance healthy on all nodes, whichever node receives them.
@@ -144,7 +156,7 @@ requirements:
         fixUnknown: true
         effect: Instances with heartbeats can be unhealthy or missing for some seconds when a node leaves or joins, or a partition ends.
         chaos: [{invariant: no-gaps, code: handover-gap}]
-        sources: ["measured on 2.3.2, 3.0.3 and 3.1.0"]
+        sources: ["measured on 2.3.2, 2.5.1, 3.0.3 and 3.1.0"]
     sources:
       - nacos 1.4.8 naming/web/DistroFilter.java:119
       - measured on 1.4.8 and 2.5.1
@@ -229,16 +241,17 @@ requirements:
       "2.5": {expected: "one success, whose content all nodes serve {window} later", window: "(0s, 1.1s]"}
     defects:
       - id: cas-loser-served
-        versions: [2.3.2..2.5]
+        versions: [2.0..]
         only: [cluster, embedded-storage]
-        fixUnknown: true
         simulatedIn: []
-        effect: In a cluster with embedded storage, nodes can serve the content of a compare-and-set that has failed.
+        effect: In a cluster with embedded storage, nodes serve the content of a compare-and-set that has failed, and notify listeners of it.
         checks: [grpc]
-        alsoFails:
-          [config.cas-conflict.v1, config.cas-conflict.v2, config.cas-conflict.grpc, config.cas-one-winner.v1, config.cas-one-winner.v2,
-           config.cas-one-winner.grpc, config.cas-conflict-silent.listener-v1, config.cas-conflict-silent.listener-grpc]
+        alsoFails: [config.cas-conflict.v1, config.cas-conflict.v2, config.cas-conflict.v3, config.cas-conflict.grpc,
+          config.cas-one-winner.v1, config.cas-one-winner.v2, config.cas-one-winner.v3, config.cas-one-winner.grpc,
+          config.cas-conflict-silent.listener-v1, config.cas-conflict-silent.listener-grpc]
         chaos: [{invariant: compare-and-set, code: loser-served}]
-        sources: [measured on 2.3.2 and 2.5.1]
+        sources:
+          - nacos 2.5.1 core/persistence/DistributedDatabaseOperateImpl.java:539
+          - measured on 2.0.4, 2.3.2, 2.5.1, 2.5.2, 3.0.3 and 3.2.2
     sources:
       - measured on 3.1.0

@@ -609,6 +609,14 @@ requirements:
       "2.0": *no-metadata
       2.0.1: {expected: "unchanged after SKIP and ABORT, replaced after OVERWRITE"}
     variants: *management
+    defects:
+      - id: skipped-import-served
+        versions: ["2.5"]
+        only: [cluster, embedded-storage]
+        simulatedIn: []
+        effect: In a cluster with embedded storage, nodes serve the content of an archive although the policy SKIP or ABORT has kept the stored one.
+        checks: [v1]
+        sources: [measured on 2.5.1 and 2.5.2]
     sources: [*all]
 
   - id: config.import-conflict-reported

@@ -45,6 +45,10 @@ func clusterMutants() []Mutant {
 			func(b *behaviour.Behaviour) { b.Cluster.ForwardsV1 = false }).
 			mustFail("wrong-status", "one-owner.v1").
 			mayFail(forwarding),
+		mutant("cluster.no-forwarding-of-v3", "Writes over v3 stay at the member that receives them.",
+			func(b *behaviour.Behaviour) { b.Cluster.ForwardsV2 = false }).
+			ofLine(behaviour.Line32).
+			mustFail("never", "newer-writes-at-any-node.v3"),
 		mutant("cluster.owners-differ", "Members disagree about who is responsible for an instance.",
 			func(b *behaviour.Behaviour) { b.Cluster.SortsOwners = false }).
 			mustFail("wrong-body", "writes-at-any-node.register-v1 beats-at-any-node.v1").

@@ -81,6 +81,25 @@ func forwarding() scenario {
 	}
 }
 
+func newerForwarding() scenario {
+	return scenario{
+		ID:          "cluster.newer-forwarding",
+		Description: "At each node, an instance for which another node is responsible registers over v2 or v3.",
+		APIs:        []*api.Version{api.V2, api.V3},
+		Run: func(s *client.Session) {
+			all := nodes(s.Nodes())
+			all[0].RequireOwner()
+			service := s.NewService("forwarded")
+			instances := slices.Concat(all[1:], all[:1]).newInstances(service)
+			all.each(func(n int, s *client.Session) { s.Register(at("register", n), instances[n]) })
+			all.awaitHosts(service, len(all))
+			// A node that has kept an instance for itself never lets it expire.
+			all.each(func(n int, s *client.Session) { s.Deregister(at("deregister", n), instances[n]) })
+		},
+		Checks: []suites.Check{replicated("newer-writes-at-any-node", at, "register", match.Appear)},
+	}
+}
+
 func ownership() scenario {
 	return scenario{
 		ID:          "cluster.ownership",

@@ -19,7 +19,7 @@ type scenario = suites.Scenario
 func Suite() engine.Suite[*fixtures.Target] {
 	return suites.NewSuite(Area, []scenario{
 		members(),
-		ephemeral(), forwarding(), ownership(), expiry(),
+		ephemeral(), forwarding(), newerForwarding(), ownership(), expiry(),
 		connected(), connectionEnd(), subscribers(),
 		persistent(), persistentOrder(), serviceSettings(),
 		configs(), configOrder(), listeners(), compareAndSet(),

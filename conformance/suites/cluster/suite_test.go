@@ -9,7 +9,7 @@ import (
 )
 
 func TestReferenceServerPasses(t *testing.T) {
-	for _, line := range []string{"1.4", "2.5", "3.0"} {
+	for _, line := range []string{"1.4", "2.5", "3.0", "3.2"} {
 		t.Run(line, func(t *testing.T) {
 			suitestest.Run(t, "cluster", func() (fixtures.Source, error) { return embedded.StartInMemory(embedded.Options{Line: line}) })
 		})
