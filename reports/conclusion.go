@@ -84,8 +84,7 @@ func (r *Run) leftOut() string {
 			counts[reason]++
 		}
 	}
-	reasons := sortedKeys(counts)
-	slices.SortStableFunc(reasons, func(a, b string) int { return counts[b] - counts[a] })
+	reasons := byFrequency(counts)
 	for i, reason := range reasons {
 		reasons[i] = fmt.Sprintf("%d %s", counts[reason], reason)
 	}

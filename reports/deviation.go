@@ -1,6 +1,12 @@
 package reports
 
-import "slices"
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+)
 
 // Deviation says at which step the server differed from Nacos, and how. Checks with the same kind and text have one finding.
 type Deviation struct {
@@ -9,6 +15,8 @@ type Deviation struct {
 	Step string `json:"step"`
 	// Route is the method and path of its request, or the payload type.
 	Route string `json:"route,omitempty"`
+	// FurtherRoutes are other missing routes that the check needs.
+	FurtherRoutes []string `json:"furtherRoutes,omitempty"`
 	// Subject names the requests in the plural, such as Registrations. It is empty if the text is a whole sentence.
 	Subject string `json:"subject,omitempty"`
 	// Text says what happened, without names and times.
@@ -52,6 +60,17 @@ func (d Deviation) sentence() string {
 		return d.Text
 	}
 	return d.Subject + " " + d.Text
+}
+
+// proof returns one line that shows what is wrong. The reason of a check that a step has spoilt names only the consequence.
+func (c CheckResult) proof() string {
+	const longest = 200
+	var x exchange
+	isConsequence := c.deviates() && c.Deviation.Kind.IsCause() && c.Deviation.Blocks
+	if !isConsequence || len(c.Evidence) == 0 || json.Unmarshal(c.Evidence[0].Data, &x) != nil {
+		return c.found()
+	}
+	return fmt.Sprintf("%q (%s) got %s", c.Deviation.Step, c.Deviation.Route, plaintext.Cut(x.response(""), longest))
 }
 
 // markBlocked sets CheckResult.Blocked. A refusal or a missing property that concerns a single requirement is its violation: a

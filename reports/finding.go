@@ -64,7 +64,11 @@ func (c *console) explain(p Problem) {
 			c.field("expected", check.Expected)
 		}
 	}
-	if p.Title != actualText(check) {
+	switch proof := check.proof(); {
+	case proof != check.found():
+		c.field("found", proof)
+		c.field("then", actualText(check))
+	case p.Title != actualText(check):
 		c.field("found", actualText(check))
 	}
 	if check.Expectation.Reason != "" {

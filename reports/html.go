@@ -26,7 +26,7 @@ var (
 		"found": actualText, "known": expectationReason,
 		"drawings": drawingsOf, "severities": severities, "quietLanes": (*Overview).quietLanes,
 		"groups": tally.groups, "shown": tally.shown, "extent": Problem.extent,
-		"firstLine": CheckResult.found, "capitalize": capitalize,
+		"firstLine": CheckResult.proof, "capitalize": capitalize,
 	}).Parse(reportTemplate))
 )
 

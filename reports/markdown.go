@@ -95,7 +95,7 @@ func problemMarkdown(run *Run, p Problem) string {
 	fmt.Fprintf(&b, "1. %s %s (%s, %s)\n", plaintext.Code(findingWord(first)), plaintext.Code(plaintext.Cut(p.Title, longest)),
 		plaintext.Code(string(first.Level)), p.extent())
 	b.WriteString("   <details><summary>Details</summary>\n\n")
-	fmt.Fprintf(&b, "   Found: %s\n\n", plaintext.Code(plaintext.Cut(first.found(), longest)))
+	fmt.Fprintf(&b, "   Found: %s\n\n", plaintext.Code(plaintext.Cut(first.proof(), longest)))
 	own, blocked := p.split()
 	b.WriteString(listMarkdown("Includes", p.items()))
 	b.WriteString(listMarkdown("Checks", idsOf(own)))

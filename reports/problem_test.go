@@ -28,7 +28,7 @@ func blockedLog() *reports.Log {
 	for i, route := range []string{"GET /b", "GET /a", "GET /b"} {
 		fail(fmt.Sprintf("area.route%d.v1", i), reports.Fail, &reports.Deviation{Kind: reports.MissingRoute, Route: route, Blocks: true})
 	}
-	fail("area.ended.v1", reports.Untestable, &reports.Deviation{Kind: reports.MissingRoute, Route: "GET /b", Blocks: true})
+	fail("area.ended.v1", reports.Untestable, &reports.Deviation{Kind: reports.MissingRoute, Route: "GET /b", FurtherRoutes: []string{"GET /a"}, Blocks: true})
 	fail("area.feature.v2", reports.Undeclared, nil)
 	return log
 }
@@ -39,7 +39,7 @@ func TestBlockedChecksAreCountedBelowTheirCause(t *testing.T) {
 	g.Expect(run.Summary.Outcomes).To(Equal(reports.Outcomes{Failed: 2, Blocked: 6, NotExamined: 1}))
 	g.Expect(run.Findings).To(HaveLen(4))
 	g.Expect(run.Findings[0].Title).To(Equal("The server lacks GET /b and GET /a"))
-	g.Expect(run.Findings[0].Items).To(Equal([]string{"GET /b (3 checks)", "GET /a (1 check)"}))
+	g.Expect(run.Findings[0].Items).To(Equal([]string{"GET /b (3 checks)", "GET /a (2 checks)"}))
 	g.Expect(run.Findings[1].Checks).To(Equal([]string{"area.answer.v1"}))
 	g.Expect(run.Findings[1].Blocks).To(Equal([]string{"area.first.v1", "area.second.v1"}))
 	g.Expect(validate(t, rendered(t, "report.json", blockedLog()))).To(Succeed())

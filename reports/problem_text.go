@@ -46,9 +46,9 @@ func (p Problem) title() string {
 
 // subject names the requests of all checks: "Registrations and deregistrations". It is empty if their deviation has no subject.
 func (p Problem) subject() string {
-	subjects := p.byFrequency(func(d Deviation) string { return withFirst(d.Subject, unicode.ToLower) })
+	subjects := byFrequency(p.count(func(d Deviation) []string { return []string{withFirst(d.Subject, unicode.ToLower)} }))
 	if len(subjects) > mostNamed {
-		subjects = append(subjects[:mostNamed-1], fmt.Sprintf("%d other kinds", len(subjects)-mostNamed+1))
+		subjects = append(subjects[:mostNamed-1], fmt.Sprintf("%d other kinds of requests", len(subjects)-mostNamed+1))
 	}
 	return capitalize(joinWithAnd(subjects))
 }
@@ -72,26 +72,30 @@ func joinWithAnd(names []string) string {
 	return strings.Join(names[:last], ", ") + " and " + names[last]
 }
 
-func (p Problem) routes() []string {
-	return p.byFrequency(func(d Deviation) string { return d.Route })
+func (p Problem) routes() []string { return byFrequency(p.count(Deviation.routes)) }
+
+func (d Deviation) routes() []string { return append([]string{d.Route}, d.FurtherRoutes...) }
+
+// count returns the number of checks for each value that a part of their deviations has.
+func (p Problem) count(part func(Deviation) []string) map[string]int {
+	counts := map[string]int{}
+	for _, c := range p.Checks {
+		if !c.deviates() {
+			continue
+		}
+		for _, value := range part(*c.Deviation) {
+			counts[value]++
+		}
+	}
+	delete(counts, "")
+	return counts
 }
 
-// byFrequency returns the values that a part of the deviations has, that of the most checks first.
-func (p Problem) byFrequency(part func(Deviation) string) []string {
-	counts := p.count(part)
+// byFrequency returns the counted values, the most frequent first.
+func byFrequency(counts map[string]int) []string {
 	values := sortedKeys(counts)
 	slices.SortStableFunc(values, func(a, b string) int { return counts[b] - counts[a] })
 	return values
-}
-
-func (p Problem) count(part func(Deviation) string) map[string]int {
-	counts := map[string]int{}
-	for _, c := range p.Checks {
-		if c.deviates() && part(*c.Deviation) != "" {
-			counts[part(*c.Deviation)]++
-		}
-	}
-	return counts
 }
 
 // items lists what a title sums up: the routes of a cause with their numbers of checks, or the violations that share a symptom.
@@ -103,7 +107,7 @@ func (p Problem) items() []string {
 	var items []string
 	switch {
 	case first.Deviation.Kind.IsCause():
-		counts := p.count(func(d Deviation) string { return d.Route })
+		counts := p.count(Deviation.routes)
 		for _, route := range p.routes() {
 			items = append(items, fmt.Sprintf("%s (%s)", route, number(counts[route], "check")))
 		}

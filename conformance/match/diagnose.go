@@ -3,8 +3,8 @@ package match
 import (
 	"cmp"
 	"net/http"
-	"strconv"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
@@ -107,12 +107,12 @@ func (d diagnosis) stepsUpToFailure() []Answer {
 
 // missingIn returns a route or a property that the check needs, and that a step lacks.
 func (d diagnosis) missingIn(step Answer) (reports.Deviation, bool) {
-	isRead := d.isExamined(step) || slices.Contains(d.Reads, step.Event.Name)
-	if !isRead && !d.prepares(step) {
+	if !d.needs(step) {
 		return reports.Deviation{}, false
 	}
-	if d.lacksRoute(step) && !d.mayBeUnknownToNacos(step) {
+	if d.lacksRoute(step) {
 		found := missingRoute(step)
+		found.FurtherRoutes = d.missingRoutesBeside(found.Route)
 		found.Blocks = true
 		return found, true
 	}

@@ -23,7 +23,23 @@ func saysNoRoute(x Answer) bool {
 
 // lacksRoute reports whether the server has answered so to every request of the run on this route. Otherwise a 404 means that it
 // lacks the data.
-func (d diagnosis) lacksRoute(x Answer) bool { return saysNoRoute(x) && !d.usesOf(x).served }
+func (d diagnosis) lacksRoute(x Answer) bool {
+	return saysNoRoute(x) && !d.usesOf(x).served && !d.mayBeUnknownToNacos(x)
+}
+
+// missingRoutesBeside returns the other routes that the check needs and the server lacks.
+func (d diagnosis) missingRoutesBeside(first string) []string {
+	var routes []string
+	for _, step := range d.steps {
+		if !d.lacksRoute(step) || !d.needs(step) {
+			continue
+		}
+		if route := step.request.route(); route != first && !slices.Contains(routes, route) {
+			routes = append(routes, route)
+		}
+	}
+	return routes
+}
 
 // routeUse is what a whole run shows about a route.
 type routeUse struct {

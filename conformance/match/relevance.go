@@ -18,6 +18,11 @@ func (d diagnosis) isExamined(step Answer) bool { return step.Event.Ref() == d.e
 // awaitsMessage reports whether the check has failed for a message that did not come.
 func (d diagnosis) awaitsMessage() bool { return d.verdict.message != "" }
 
+// needs reports whether the check reads the step, or the step prepares what it reads.
+func (d diagnosis) needs(step Answer) bool {
+	return d.isExamined(step) || slices.Contains(d.Reads, step.Event.Name) || d.prepares(step)
+}
+
 // prepares reports whether the step is a write to the examined data, or the last read of a wait that has expired.
 func (d diagnosis) prepares(step Answer) bool {
 	next := slices.IndexFunc(d.steps, func(s Answer) bool { return s.Event.Seq > step.Event.Seq })
@@ -89,4 +94,3 @@ func (d diagnosis) isForOtherInstance(step Answer) bool {
 	}
 	return asksForOthers
 }
-
