@@ -5,9 +5,6 @@
 #   lines      the lines of the reference server that differ; 3.1 stands for the releases 3.1 of line 3.0
 #   differs    for each step (* for any step), what `make golden` prints for it; * stands for any text
 #   why        the reason for not doing what the real server does
-#
-# No server of line 3.2 was recorded. It is compared with the recordings of 3.1.0 that use neither v1 nor v2, so its entries are
-# what Nacos has changed since.
 divergences:
   - scenario: blank-service-name
     lines: ["2.5"]
@@ -58,7 +55,7 @@ divergences:
     why: >-
       A real 1.4.8 runs any query on its embedded database. The reference server has no such database and returns no rows.
   - scenario: health-state
-    lines: ["1.4", "2.5", "3.0"]
+    lines: ["1.4", "2.5", "3.0", "3.2", "3.3"]
     differs:
       "actuator-prom":
         - ".status: 404 ≠ 200"
@@ -95,14 +92,14 @@ divergences:
       "nodes-user-password-query": *recorded25
     why: *itself
   - scenario: plain-sweep-v3
-    lines: ["3.0"]
+    lines: ["3.0", "3.2"]
     differs:
       "post_v3_auth_user_admin":
         - ".body[1]: 409 ≠ 0"
     why: >-
       The recorded server already had an administrator. The replay starts a new server, where this request creates one.
   - scenario: persistent
-    lines: ["3.1", "3.2"]
+    lines: ["3.1"]
     differs:
       "16": [".body.serviceInfo.hosts[0].healthy: false ≠ true"]
     why: >-
@@ -118,177 +115,129 @@ divergences:
         - '.body: *'
     why: >-
       The recorded server is a build of the community, with its own version and without Spring's actuator.
+  - scenario: idle-but-answering
+    lines: ["3.2", "3.3"]
+    differs:
+      "5": ['.rpcError: "Unavailable" ≠ absent', '.details: *', '.type: absent ≠ "ErrorResponse"', '.body: absent ≠ {"errorCode":301,*',
+        '.clientIp: absent ≠ *', '.headers: absent ≠ *', '.typeUrl: absent ≠ *']
+    why: >-
+      The real server closes the TCP connection of an ejected client as soon as the client confirms the end of HTTP/2. The gRPC
+      library of the reference server cannot end one connection in this way, so the connection stays open for 30 s, and its
+      requests are refused as unregistered. A client reconnects in both cases.
+  - scenario: body-errors
+    lines: ["3.3"]
+    differs: &parser
+      "*": ['.body.message: "errCode: 101, errMsg: Nacos deserialize for class * ≠ "errCode: 101, errMsg: Nacos deserialize for class *']
+    why: &jackson >-
+      The real server appends the diagnosis of its JSON parser, Jackson 3, to the name of the class. The reference server has
+      another parser, and gives the same codes and the name of the class alone.
+  - scenario: cfg-grpc-errors
+    lines: ["3.3"]
+    differs: *parser
+    why: *jackson
+  - scenario: lock
+    lines: ["3.3"]
+    differs: *parser
+    why: *jackson
+  - scenario: health-state
+    lines: ["3.3"]
+    differs:
+      "actuator-health": ['.status: 503 ≠ 200', '.body.status: "DOWN" ≠ "UP"', '.body.groups: * ≠ absent']
+    why: >-
+      Spring's actuator called the recorded snapshot DOWN while the server was ready and served all requests. The cause is not
+      known and may lie in the machine, so the reference server does not copy the answer.
+  # The snapshot of 3.3 is three months older than the release 3.3.0. Line 3.3 follows the release in what its documents say.
+  - scenario: health-state
+    lines: ["3.3"]
+    differs:
+      "*": ['*.version: "3.3.0-SNAPSHOT" ≠ "3.3.0"']
+    why: The line reports the version of the release.
   - scenario: cluster-port
-    lines: ["3.2"]
-    differs:
+    lines: ["3.3"]
+    differs: &abilities
       "*":
-        - 'seen[0].body.abilityTable.agentCardV1: absent ≠ true'
-    why: The server announces the ability agentCardV1 too.
+        - 'seen[0].body.abilityTable.mcpDraftRelease: absent ≠ true'
+        - 'seen[0].body.abilityTable.rad*V1: absent ≠ true'
+    why: &announced The Java client 3.3.0 lists three more abilities of its server.
   - scenario: fuzzy-watch
-    lines: ["3.2"]
-    differs:
-      "*":
-        - 'seen[0].body.abilityTable.agentCardV1: absent ≠ true'
-    why: The server announces the ability agentCardV1 too.
+    lines: ["3.3"]
+    differs: *abilities
+    why: *announced
   - scenario: setup-abilities
-    lines: ["3.2"]
-    differs:
-      "*":
-        - 'seen[0].body.abilityTable.agentCardV1: absent ≠ true'
-    why: The server announces the ability agentCardV1 too.
+    lines: ["3.3"]
+    differs: *abilities
+    why: *announced
   - scenario: setup-broken
-    lines: ["3.2"]
-    differs:
-      "*":
-        - 'seen[0].body.abilityTable.agentCardV1: absent ≠ true'
-    why: The server announces the ability agentCardV1 too.
+    lines: ["3.3"]
+    differs: *abilities
+    why: *announced
   - scenario: setup-twice
-    lines: ["3.2"]
-    differs:
-      "*":
-        - 'seen[0].body.abilityTable.agentCardV1: absent ≠ true'
-    why: The server announces the ability agentCardV1 too.
+    lines: ["3.3"]
+    differs: *abilities
+    why: *announced
   - scenario: subscribe-push
-    lines: ["3.2"]
-    differs:
-      "*":
-        - 'seen[0].body.abilityTable.agentCardV1: absent ≠ true'
-    why: The server announces the ability agentCardV1 too.
-  - scenario: namespaces-v3
-    lines: ["3.2"]
-    differs:
-      "console-bad":
-        - '.body: "Param *" ≠ {"code":20002,*'
-        - '.contentType: null ≠ "application/json;charset=UTF-8"'
-    why: Illegal parameters are answered in the envelope, not with text.
-  - scenario: v3-heartbeat
-    lines: ["3.2"]
-    differs:
-      "8":
-        - '.body: "Param *" ≠ {"code":20002,*'
-        - '.contentType: null ≠ "application/json;charset=UTF-8"'
-    why: Illegal parameters are answered in the envelope, not with text.
-  - scenario: v3-register-invalid
-    lines: ["3.2"]
-    differs:
-      "*":
-        - '.body: "Param *" ≠ {"code":20002,*'
-        - '.contentType: null ≠ "application/json;charset=UTF-8"'
-      "7":
-        - '.body: 2 items ≠ 3 items'
-    why: Illegal parameters are answered in the envelope, not with text.
-  - scenario: cfg-v3-client-get
-    lines: ["3.2"]
-    differs:
-      "bad-dataId":
-        - '.body: "Param *" ≠ {"code":20002,*'
-        - '.contentType: null ≠ "application/json;charset=UTF-8"'
-        - '.hdr.Content-Type: null ≠ "application/json;charset=UTF-8"'
-    why: Illegal parameters are answered in the envelope, not with text.
-  - scenario: cfg-v3-admin-errors
-    lines: ["3.2"]
-    differs:
-      "*":
-        - '.body: "Param *" ≠ {"code":20002,*'
-        - '.contentType: null ≠ "application/json;charset=UTF-8"'
-    why: Illegal parameters are answered in the envelope, not with text.
-  - scenario: v3-instance-basic
-    lines: ["3.2"]
-    differs:
-      "11":
-        - '.status: 404 ≠ 200'
-        - '.body.code: 30000 ≠ 0'
-        - '.body.data: "cluster DEFAULT is not found!" ≠ []'
-        - '.body.message: "server error" ≠ "success"'
-    why: Lists that name no cluster contain all clusters.
-  - scenario: v3-list
-    lines: ["3.2"]
-    differs:
-      "*":
-        - '.body*: 2 items ≠ 3 items'
-      "11":
-        - '.body[1]: 3 items ≠ 4 items'
-    why: Lists that name no cluster contain all clusters.
-  - scenario: v3-custom-timeouts
-    lines: ["3.2"]
-    differs:
-      "1":
-        - 'values: 4 items ≠ 3 items'
-    why: Lists that name no cluster contain all clusters.
-  - scenario: v3-renewal
-    lines: ["3.2"]
-    differs:
-      "1.1.0":
-        - 'values: 4 items ≠ 3 items'
-    why: Lists that name no cluster contain all clusters.
-  - scenario: core-ops
-    lines: ["3.2"]
-    differs:
-      "v3-raft-empty":
-        - '.status: 200 ≠ 400'
-        - '.body.code: 0 ≠ 10000'
-        - '.body.data: null ≠ "Raft command is required."'
-        - '.body.message: "success" ≠ "parameter missing"'
-      "v3-log-empty":
-        - '.status: 500 ≠ 400'
-        - '.body.code: 30000 ≠ 10000'
-        - '.body.data: null ≠ "Log name is required."'
-    why: Commands for Raft groups and changes of log levels need all their parameters.
-  - scenario: v3-cluster-health
-    lines: ["3.2"]
-    differs:
-      "12":
-        - '.status: 400 ≠ 200'
-        - '.body.code: 30000 ≠ 0'
-        - '.body.data: "errCode: 400, errMsg: Current service *'
-        - '.body.message: "server error" ≠ "success"'
-    why: The health of persistent instances that are not probed can be set.
-  - scenario: cfg-v3-admin-list
-    lines: ["3.2"]
-    differs:
-      "tags":
-        - '.body.data.pageItems[0].md5: null ≠ *'
-    why: Searches by tag return the md5 too.
-  - scenario: auth-sweep-v3
-    lines: ["3.2"]
-    differs:
-      "*":
-        - '.body[1]: "Code: 401, *" ≠ 10001'
-        - '.contentType: "application/json" ≠ "application/json;charset=UTF-8"'
-      "post_v3_auth_user_login": ["*"]
-    why: Refusals have code 10001 in the envelope, a failed login a text, and accounts belong to the API of administrators.
-  - scenario: auth-sweep-v3-shipped
-    lines: ["3.2"]
-    differs:
-      "*":
-        - '.body[1]: * ≠ 10001'
-        - '.status: 400 ≠ 403'
-        - '.body[0]: 400 ≠ 403'
-        - '.contentType: "application/json" ≠ "application/json;charset=UTF-8"'
-      "post_v3_auth_user_login": ["*"]
-    why: Refusals have code 10001 in the envelope, a failed login a text, and accounts belong to the API of administrators.
-  - scenario: auth-users-v3
-    lines: ["3.2"]
-    differs:
-      "*":
-        - '.status: 200 ≠ 500'
-        - '.contentType: null ≠ "application/json"'
-        - '.body: "" ≠ {"error":"Internal Server Error",*'
-      "user-create-unauthenticated":
-        - '.status: 200 ≠ 403'
-        - '.contentType: null ≠ "application/json;charset=UTF-8"'
-        - '.body: "" ≠ {"code":10001,*'
-      "login-deleted": ["*"]
-      "login-after-reload": ["*"]
-    why: The filter for authentication no longer turns errors into empty responses.
+    lines: ["3.3"]
+    differs: *abilities
+    why: *announced
+  - scenario: v3-service
+    lines: ["3.3"]
+    differs: {"18": [".body.data.pagesAvailable: 2 ≠ 1"]}
+    why: The release notes of 3.3.0 say that a full last page is no longer followed by an empty one.
+  - scenario: cfg-v3-admin-ids-and-namespaces
+    lines: ["3.3"]
+    differs: {"export": [".body*"], "clone": [".body*"], "cloned": ["*"], "removed": ["*"]}
+    why: &namespaces >-
+      The specification of 3.3.0 lets export, clone and deletion by id reach only the namespace that the request names. An export
+      then needs no ids, and a clone takes its source from sourceNamespaceId, by default the target itself.
   - scenario: cfg-v3-admin-export-import-clone
-    lines: ["3.2"]
-    differs: {"export-no-ids": ["*"], "clone": ["*"], "cloned": ["*"], "clone-conflict": ["*"]}
-    why: An export needs no ids, and configurations are cloned from the namespace in sourceNamespaceId, by default the target itself.
+    lines: ["3.3"]
+    differs: {"export-no-ids": ["*"], "clone": [".body*"], "cloned": [".body*"], "clone-conflict": [".body*"]}
+    why: *namespaces
   - scenario: plain-sweep-v3
-    lines: ["3.2"]
-    differs: {"get_v3_admin_cs_config_export": ["*"], "con_get_v3_console_cs_config_export2": ["*"], "post_v3_auth_user_login": ["*"]}
-    why: An export needs no ids, and a failed login returns 403 with a text.
+    lines: ["3.3"]
+    differs: {"get_v3_admin_cs_config_export": ["*"]}
+    why: *namespaces
+  - scenario: plain-sweep-v3
+    lines: ["3.3"]
+    differs: {"post_v3_auth_user_login": ["*"]}
+    why: &logins >-
+      The specification of 3.3.0 answers every wrong login with status 403 and the same text, so that nobody learns which users exist.
+  - scenario: auth-bootstrap
+    lines: ["3.3"]
+    differs: {"*": ['.body: * ≠ "User not found! *', '.contentType: * ≠ "text/plain;charset=UTF-8"', '.status: 500 ≠ 403']}
+    why: *logins
+  - scenario: auth-sweep-v3
+    lines: ["3.3"]
+    differs: {"post_v3_auth_user_login": ["*"]}
+    why: *logins
+  - scenario: auth-sweep-v3-shipped
+    lines: ["3.3"]
+    differs: {"post_v3_auth_user_login": ["*"]}
+    why: *logins
+  - scenario: auth-users-v3
+    lines: ["3.3"]
+    differs: {"user-create-unauthenticated": ["*"], "login-old-password": ["*"], "login-deleted": ["*"]}
+    why: *logins
+  - scenario: auth-sweep-v3-shipped
+    lines: ["3.3"]
+    differs:
+      "*": ['.status: 400 ≠ 403', '.body[0]: 400 ≠ 403', '.body[1]: * ≠ 10001', '.contentType: * ≠ "application/json;charset=UTF-8"']
+    why: &accounts >-
+      Since 3.2.4, users, roles and permissions belong to the API of administrators, and so does cloning in 3.3.0. With the shipped
+      switches, the snapshot lets anybody use these routes.
+  - scenario: auth-shipped-switches
+    lines: ["3.3"]
+    differs:
+      "user-create-open": ["*"]
+      "user-create-query-open": ["*"]
+      "user-search-open": ["*"]
+      "user-list-open": ["*"]
+      "password-open": ["*"]
+      "user-create-dup": ["*"]
+      "delete-open": ["*"]
+      "delete-open-v": ["*"]
+      "clone-open": ["*"]
+    why: *accounts
   # Line 2.2 is put together from the decisions of 2.0 and 2.5. These details of 2.2.3 are like neither, or concern no client.
   - scenario: capacity
     lines: ["2.2"]

@@ -549,7 +549,7 @@ requirements:
       - id: ids-cross-namespaces
         versions: [..2.5.2, 3.0.0..3.2.2, 3.3.0-SNAPSHOT]
         fixSource: Merged pull requests suggest
-        simulatedIn: ["1.4", "2.0", "2.2", "2.5", "3.0"]
+        simulatedIn: ["1.4", "2.0", "2.2", "2.5", "3.0", "3.2"]
         effect: A user who may write in one namespace can delete the configurations of all others by their ids.
         checks: [v1, v3]
         sources: ["https://github.com/alibaba/nacos/pull/15497", "https://github.com/alibaba/nacos/pull/15498", measured up to 3.3.0-SNAPSHOT]

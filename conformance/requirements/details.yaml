@@ -501,6 +501,7 @@ requirements:
     lines:
       "2.0": {expected: 'with `Nacos deserialize for class`', values: {with: 'Nacos deserialize for class'}}
       2.1.1: {expected: 'with `Nacos deserialize failed.`', values: {with: 'Nacos deserialize failed.'}}
+      3.3.0-SNAPSHOT: {expected: 'with `Nacos deserialize for class`', values: {with: 'Nacos deserialize for class'}}
     variants: [grpc]
     sources: [decision Requests.NamesClass]
 
@@ -643,13 +644,14 @@ requirements:
     sources: [decision HealthChecks.ResetContentCounts]
 
   - id: naming.details.check-repeated
-    description: A health check that gets status 429 should be repeated since Nacos 3.
+    description: A health check that gets status 429 should be repeated from Nacos 3.0 to 3.2.0.
     violation: An instance that answers every second health check with status 429 has the wrong health
     assumes: [checkTimes, tcpHealthParams, httpHealthParams]
     tier: strict
     lines:
       "1.4": {expected: an instance that answers every second request so is unhealthy, values: {state: unhealthy}}
       "3.0": {expected: it is healthy, values: {state: healthy}}
+      3.2.1: {expected: it is unhealthy, values: {state: unhealthy}}
     variants: [limited]
     sources: [decision HealthChecks.Repeats]
 

@@ -147,8 +147,10 @@ requirements:
   - id: naming.errors.metadata-text
     description: The error for metadata of another format should have the same text as in Nacos.
     violation: The error for a request with malformed metadata has the wrong text
-    expected: "metadata format incorrect, and the metadata"
     tier: strict
+    lines:
+      "1.4": {expected: "metadata format incorrect, and the metadata"}
+      3.3.0-SNAPSHOT: {notApplicable: the error page of Spring has no message}
     sources:
       - nacos 2.5.1 naming/misc/UtilsAndCommons.java:158
       - measured on 1.4.8, 2.5.1 and 3.0.3
@@ -210,9 +212,10 @@ requirements:
     lines:
       2.2.0: {expected: status 500, values: {status: "500"}}
       "3.0": {expected: status 405, values: {status: "405"}}
+      3.2.2: {expected: status 501, values: {status: "501"}}
     variants: [v2, v3]
     sources:
-      - measured on 2.5.1 and 3.0.3
+      - measured on 2.5.1, 3.0.3, 3.2.2 and 3.3.0-SNAPSHOT
 
   - id: naming.errors.unknown-path
     description: The server should respond to a request for an unknown path with status 404.

@@ -291,7 +291,6 @@ requirements:
         checks: [v1]
       - id: form-lost-in-distro-filter
         versions: [3.2.2..]
-        simulatedIn: []
         effect: >-
           Unless nacos.core.auth.enabled is true, a registration over v3 with its parameters in the request body is rejected with
           "parameter missing". Put them into the query.
@@ -827,6 +826,7 @@ requirements:
       2.2.0: {expected: status 500 with a message about the metadata format, exceptChecks: [v2]}
       "2.5": {expected: status 500 with a message about the metadata format}
       "3.0": {expected: "status 500 with a message about the metadata format, over v3 with authentication also status 200 without a body"}
+      3.3.0-SNAPSHOT: {notApplicable: the error page of Spring has no message}
     defects:
       - id: malformed-metadata-is-server-error
         versions: [1.4..]

@@ -248,7 +248,8 @@ requirements:
     variants: [v3]
     defects:
       - id: one-page-too-many
-        versions: [3.0..]
+        versions: [3.0..3.3.0-SNAPSHOT]
+        fixSource: The release notes say
         effect: If the last page of a list is full, the server counts one page more, which is empty.
         checks: [v3]
     sources:

@@ -21,7 +21,7 @@ type API struct {
 	// The v1 and v2 routes that are not enabled do not exist, except for the login and the status of naming, which is always
 	// UP. Unknown paths of naming over v1 keep their own status. The plugin nacos-api-legacy-adapter brings the routes back.
 	// Source: nacos 3.2.0 N/controllers/OperatorMetricsV1Controller.java, N/web/NamingConfig.java:64-72,
-	// specs/en/design/compatibility-deprecation-spec.md; not measured.
+	// specs/en/design/compatibility-deprecation-spec.md; measured 3.2.2, without the plugin.
 	RemovesDeprecated bool
 	// The v1 routes that servers formerly used among themselves are served.
 	// Source: nacos 3.0.3

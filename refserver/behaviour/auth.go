@@ -48,13 +48,22 @@ type Auth struct {
 	// An exception in the auth filter becomes an empty response with status 200. Otherwise it becomes an error page.
 	// Source: nacos 3.0.3 core/src/main/java/com/alibaba/nacos/core/auth/AbstractWebAuthFilter.java:137-139; measured.
 	SwallowsFailures bool
-	// A denied request returns 403 with code 10001 in the envelope, and a failed login 403 with a text. Otherwise they return error
-	// pages.
-	// Source: nacos 3.2.0 core/src/main/java/com/alibaba/nacos/core/auth/AbstractWebAuthFilter.java:158-196; not measured.
+	// A denied request returns 403 with code 10001 in the envelope, and the auth filter leaves other exceptions to the framework.
+	// Otherwise both return error pages of the filter.
+	// Source: nacos 3.2.2 core/src/main/java/com/alibaba/nacos/core/auth/AbstractWebAuthFilter.java; measured.
 	EnvelopesRefusals bool
+	// A failed login returns 403 with a text on every port. Otherwise the main port of Nacos 3 returns an error page.
+	// Source: the release notes of nacos 3.2.4, and the specification of 3.3.0; measured 3.2.2 (an error page).
+	RefusesLoginsWithText bool
+	// The message of the error page with which Spring Security answers an exception about an unknown user.
+	// Source: measured 3.0.3, 3.2.2.
+	UnknownUserPageText string
+	// Reading one instance over v3 needs the permission to read. Otherwise it needs the permission to write.
+	// Source: nacos 3.2.2 N/controllers/v3/InstanceControllerV3.java; measured 3.1.0 (to write), 3.2.2.
+	ReadersGetInstance bool
 	// The routes for users, roles and permissions, and the one that clones configurations, belong to the admin API. Otherwise they
 	// belong to the API of clients, whose authentication is off by default.
-	// Source: the release notes of nacos 3.2.4; measured 3.0.3, 3.1.0 (to that of clients).
+	// Source: the release notes of nacos 3.2.4; measured 3.0.3, 3.1.0, 3.2.2 (to that of clients).
 	GuardsAccounts bool
 	// The first words of the error page for an exception in the auth filter.
 	// Source: nacos 1.4.8 and 2.5.1 core/src/main/java/com/alibaba/nacos/core/auth/AuthFilter.java.
@@ -226,6 +235,7 @@ func auth30() Auth {
 	a.SeparateSwitches = true
 	a.NeedsIdentity = true
 	a.UnknownUserText = "User not found! Please check user exist or password is right!"
+	a.UnknownUserPageText = "Access Denied"
 	a.WrapsRefusals = true
 	a.SwallowsFailures = true
 	a.NamesDefaultNamespace = true

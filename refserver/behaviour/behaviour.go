@@ -58,6 +58,8 @@ type Server struct {
 	GRPC bool
 	// The server state contains settings, not only the version and the modes. Source: measured 1.4.8, 2.5.1.
 	FullState bool
+	// The server state names the default pages of the console, and says that the AI modules are on. Source: measured 3.2.2.
+	StateHasModules bool
 	// The default settings require authentication of clients. Source: alibaba/nacos#15357 and #15824; not measured.
 	GuardsClients bool
 }

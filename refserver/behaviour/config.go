@@ -62,6 +62,10 @@ type Config struct {
 	// acknowledged.
 	// Source: measured 2.0.4, 2.5.1, 3.0.3 with embedded storage; nacos 3.2.0 CFG/service/ConfigOperationService.java:239-242.
 	GrayCASWrites bool
+	// Removing a variant for labels from the default namespace fails after the variant is gone. This is a defect: the server also
+	// removes a copy in the namespace without an id, which was never written.
+	// Source: nacos 3.2.2 config/src/main/java/com/alibaba/nacos/config/server/service/ConfigMigrateService.java:1157-1169; measured.
+	LabelRemovalFails bool
 	// The maximum number of gray variants of a configuration, 0 for no limit.
 	// Source: nacos 2.5.1 CFG/service/ConfigOperationService.java:226-249; measured.
 	MaxGrays int

@@ -116,6 +116,9 @@ type Connections struct {
 	// The error code of a request without service name or group.
 	// Source: nacos 2.5.1 A/naming/utils/NamingUtils.java:50-58; measured.
 	BlankNameCode int
+	// The same for a subscription, 0 if it has no code of its own.
+	// Source: nacos 3.2.2 N/remote/rpc/handler/SubscribeServiceRequestHandler.java; measured.
+	BlankSubscriptionCode int
 	// Responses to instance requests repeat the request's type. Source: measured 2.5.1; since 2.1.2.
 	EchoesVerb bool
 	// Instances without id get one. Source: nacos 2.5.1 N/utils/InstanceUtil.java:114-121; since 2.3.0.

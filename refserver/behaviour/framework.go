@@ -48,6 +48,16 @@ type Framework struct {
 	// and a message.
 	// Source: measured 3.0.3; 1.4.8 and 2.5.1 do the latter.
 	RefusesUploads bool
+	// Error pages have no message. This is a defect: the shipped configuration asks for messages with a property that Spring Boot 4
+	// no longer reads. Source: measured 3.2.2 (they have one), 3.3.0-SNAPSHOT.
+	OmitsMessages bool
+	// The message about an unknown path of the console names the path twice. Source: measured 3.2.2 (once), 3.3.0-SNAPSHOT.
+	NamesRequests bool
+	// The name of status 413 in error pages, empty for the name that Go has. Source: measured 3.2.2, 3.3.0-SNAPSHOT.
+	TooLargeText string
+	// A form of more than 2 MiB returns 413. Otherwise that of a POST is ignored.
+	// Source: nacos 3.2.2 core/src/main/java/com/alibaba/nacos/core/web/FormSizeFilter.java; measured 3.1.0 (ignored), 3.2.2.
+	RefusesLargeForms bool
 	// The message about an invalid upload is that of the outer exception. Source: measured 2.0.4; 1.4.8 and 2.5.1 do not.
 	WrapsUploadErrors bool
 	// A client that does not accept JSON gets 406 and the supported types.

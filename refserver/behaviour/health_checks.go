@@ -70,7 +70,7 @@ type HealthChecks struct {
 	DeafAtOnce bool
 	// A failed GET is repeated once, and only the second result counts: at once after a connection reset, and after 1 s
 	// or the time of Retry-After after 429 and 503.
-	// Source: measured 3.0.3, whose HTTP library does so; older ones do not.
+	// Source: measured 3.0.3, whose HTTP library does so; older ones do not, nor does that of 3.2.2 after 429.
 	Repeats bool
 	// HTTP probes accept gzip. Source: measured 1.4.8; later ones do not.
 	AcceptsGzip bool

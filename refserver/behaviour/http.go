@@ -59,8 +59,11 @@ type HTTP struct {
 	// The message about a missing parameter says "method parameter".
 	// Source: measured 1.4.8, 2.5.1; 2.0.4, on an older framework, names only the type and the parameter.
 	NamesMethodParameters bool
-	// JSON responses have the charset UTF-8 in their content type. Source: measured 2.0.4; 1.4.8 and 2.5.1 do not.
+	// JSON responses have the charset UTF-8 in their content type. Source: measured 2.0.4, 3.2.2; 1.4.8, 2.5.1, 3.1.0 and
+	// 3.3.0-SNAPSHOT do not.
 	TellsCharset bool
+	// The switches of naming lack the property checksum, which is always null. Source: measured 3.2.2 (they have it), 3.3.0-SNAPSHOT.
+	OmitsSwitchChecksum bool
 	// Responses have the cross-origin headers, including Vary for clients that send no origin.
 	// Source: measured 1.4.8, 2.5.1; 2.0.4 does not.
 	SecuresAnswers bool

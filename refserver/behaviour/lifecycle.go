@@ -9,6 +9,9 @@ import "time"
 type Registration struct {
 	// The initial value of the switch defaultInstanceEphemeral. Source: nacos 2.5.1 N/misc/SwitchDomain.java:107.
 	DefaultEphemeral bool
+	// An instance without an address is refused over gRPC too.
+	// Source: nacos 3.3.0-SNAPSHOT A/naming/utils/NamingUtils.java (checkInstanceIsLegal); measured 3.2.2 (it is not), 3.3.0-SNAPSHOT.
+	RefusesBlankIP bool
 	// The names that replace blank ones in HTTP requests. Source: nacos 2.5.1 A/common/Constants.java; measured.
 	DefaultNamespace, DefaultGroup, DefaultCluster string
 	// The weight of a registration without one.

@@ -50,8 +50,10 @@ func ForLine(line Line) (Behaviour, error) {
 // ForRelease returns the behaviour of a release, such as 3.1.0. Releases of a line behave alike, except for 3.1, which belongs to
 // line 3.0.
 func ForRelease(version string) (Behaviour, error) {
-	if version == "3.1.0" {
-		return line31(), nil
+	if strings.HasPrefix(version, "3.1.") {
+		b := line31()
+		b.Server.Version = version
+		return b, nil
 	}
 	return ForLine(Line(version[:max(0, strings.LastIndexByte(version, '.'))]))
 }

@@ -62,8 +62,8 @@ func (r labelRule) matches(labels map[string]string) bool {
 
 // Error codes of rules for variants.
 const (
-	codeRuleFormat  = 20011
-	codeRuleVersion = 20012
+	CodeRuleFormat  = 20011
+	CodeRuleVersion = 20012
 )
 
 // checkRule rejects a rule that no client could match.
@@ -71,10 +71,10 @@ func checkRule(rule Rule) error {
 	known := rule.Version == ruleVersion && (rule.Type == RuleBeta || rule.Type == RuleTag || rule.Type == RuleLabels) ||
 		rule.Type == RuleLabels && rule.Version == "1.1.0"
 	if !known {
-		return failure.NewChecked(http.StatusBadRequest, codeRuleVersion, "config gray rule version invalid")
+		return failure.NewChecked(http.StatusBadRequest, CodeRuleVersion, "config gray rule version invalid")
 	}
 	if _, ok := parseLabels(rule); rule.Type == RuleLabels && !ok {
-		return failure.NewChecked(http.StatusBadRequest, codeRuleFormat, "config gray rule format invalid")
+		return failure.NewChecked(http.StatusBadRequest, CodeRuleFormat, "config gray rule format invalid")
 	}
 	return nil
 }
@@ -100,5 +100,12 @@ func (c *Store) RemoveGray(key Key, name string, by Author) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	defer c.lock(key)()
-	return c.removeGray(key, name, by, false)
+	old := c.entries[key].gray(name)
+	if err := c.removeGray(key, name, by, false); err != nil {
+		return err
+	}
+	if c.b.LabelRemovalFails && old.Rule.Type == RuleLabels && key.Namespace == c.Namespace("") {
+		return failure.NewUnexpected("%s", textVariantIsMissing)
+	}
+	return nil
 }

@@ -1,9 +1,14 @@
 package config
 
-import "github.com/nacos-tck/nacos-tck/refserver/internal/java"
+import (
+	"net/http"
 
-// UpdateMetadata changes the tags and the description of a formal configuration; nil keeps them. A missing configuration stays
-// missing. Clients are not notified, because the content is the same.
+	"github.com/nacos-tck/nacos-tck/refserver/internal/failure"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/java"
+)
+
+// UpdateMetadata changes the tags and the description of a formal configuration; nil keeps them. It fails for a missing
+// configuration. Clients are not notified, because the content is the same.
 // Source: nacos 3.1.0 config/src/main/java/com/alibaba/nacos/config/server/controller/v3/ConfigControllerV3.java; measured.
 func (c *Store) UpdateMetadata(key Key, tags, desc *string) error {
 	key = c.stored(key)
@@ -15,7 +20,7 @@ func (c *Store) UpdateMetadata(key Key, tags, desc *string) error {
 	defer c.lock(key)()
 	old := c.row(key)
 	if old == nil {
-		return nil
+		return failure.NewChecked(http.StatusNotFound, failure.CodeServerError, "config is not found for dataId=%s, group=%s", key.DataID, key.Group)
 	}
 	row := *old
 	row.setTags(tags)

@@ -40,6 +40,8 @@ type Answer struct {
 	MD5 string
 	// Type is that of the formal configuration, "text" if it has none; empty if nothing is served.
 	Type string
+	// VariantOnly is true for a variant without a formal configuration, whose Type is only the default.
+	VariantOnly bool
 	// EncryptedDataKey is nil for variants.
 	EncryptedDataKey *string
 	// Modified is when the content was first served or last stored, in milliseconds since 1970; 0 if unknown.
@@ -78,6 +80,7 @@ func (i *cacheItem) read(q Query) Answer {
 	for _, g := range i.grays {
 		if g.matches(q.IP, tag, q.Labels) {
 			a := Answer{Content: g.content, MD5: g.md5, Type: i.typeName(), Modified: g.modified, Beta: g.rule.Type == RuleBeta}
+			a.VariantOnly = i.formal.md5 == ""
 			if g.rule.Type == RuleTag {
 				a.Tag, a.AutoTag = g.rule.Expr, java.IsBlank(q.Tag)
 			}

@@ -209,13 +209,13 @@ func (s *Server) requireNames(r wire.ServiceRef) *errorResponse {
 	if !s.line.Requests.ChecksNames {
 		return nil
 	}
-	return s.refuseBlankNames(r)
+	return refuseBlankNames(r, s.b.BlankNameCode)
 }
 
-func (s *Server) refuseBlankNames(r wire.ServiceRef) *errorResponse {
+func refuseBlankNames(r wire.ServiceRef, code int) *errorResponse {
 	for _, n := range [...]struct{ name, value string }{{"serviceName", text(r.ServiceName)}, {"groupName", text(r.GroupName)}} {
 		if java.IsBlank(n.value) {
-			return thrownResponse(s.b.BlankNameCode, fmt.Sprintf("Param '%s' is illegal, %s is blank", n.name, n.name))
+			return thrownResponse(code, fmt.Sprintf("Param '%s' is illegal, %s is blank", n.name, n.name))
 		}
 	}
 	return nil

@@ -10,12 +10,16 @@ import (
 )
 
 // ownedLock serves the lock requests of lines whose locks have owners. Without one in the request, the connection is the owner.
-// Source: nacos 3.3.0 lock/src/main/java/com/alibaba/nacos/lock/remote/rpc/handler/LockRequestHandler.java; not measured.
+// Source: nacos 3.3.0 lock/src/main/java/com/alibaba/nacos/lock/remote/rpc/handler/LockRequestHandler.java;
+// measured 3.3.0-SNAPSHOT, without queues.
 func (s *Server) ownedLock(c call, r *wire.LockOperationRequest) (any, *errorResponse) {
 	in := r.LockInstance
 	operation, _ := s.lockOperation(wire.Text(text(r.LockOperationEnum)))
 	if refusal := checkOwnedLock(in, operation); refusal != "" {
 		return lockRefusal(wire.Text(refusal)), nil
+	}
+	if needsExpiry(operation) && in.ExpiredTime == nil {
+		return nil, nullPointer("the expired time")
 	}
 	key := ownedlocks.Key{Type: text(in.LockType), Name: text(in.Key)}
 	client := ownedlocks.Client{Owner: cmp.Or(text(in.Owner), c.id), Connection: c.id}
@@ -55,10 +59,14 @@ func checkOwnedLock(in *wire.LockInstance, operation string) string {
 		return "Lock key cannot be null or empty"
 	case !slices.Contains([]string{wire.LockMutex, wire.LockReentrant, wire.LockNonReentrant}, text(in.LockType)):
 		return "Invalid lock type: " + cmp.Or(text(in.LockType), "null") + ", expected REENTRANT, NON_REENTRANT or NACOS_LOCK"
-	case (operation == wire.LockAcquire || operation == wire.LockRenew) && (in.ExpiredTime == nil || *in.ExpiredTime == 0):
+	case needsExpiry(operation) && in.ExpiredTime != nil && *in.ExpiredTime == 0:
 		return "Lock expiredTime must be non-zero for " + operation
 	}
 	return ""
+}
+
+func needsExpiry(operation string) bool {
+	return operation == wire.LockAcquire || operation == wire.LockRenew
 }
 
 func ownedLockResult(r ownedlocks.Result, err error, failure wire.Text) wire.LockOperationResponse {

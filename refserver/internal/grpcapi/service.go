@@ -1,6 +1,7 @@
 package grpcapi
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
@@ -34,7 +35,7 @@ func (s *Server) list(_ call, r *wire.ServiceListRequest) (any, *errorResponse) 
 
 // subscribe adds or removes the subscription of a connection, and returns the current view.
 func (s *Server) subscribe(c call, r *wire.SubscribeServiceRequest) (any, *errorResponse) {
-	if no := s.refuseBlankNames(r.ServiceRef); no != nil {
+	if no := refuseBlankNames(r.ServiceRef, cmp.Or(s.b.BlankSubscriptionCode, s.b.BlankNameCode)); no != nil {
 		return nil, no
 	}
 	if no := s.readable(r.ServiceRef); no != nil {

@@ -30,6 +30,8 @@ func javaClass(payloadType string) string {
 		module = "naming."
 	case strings.HasPrefix(payloadType, "Config"):
 		module = "config."
+	case strings.HasPrefix(payloadType, "Lock"):
+		module = "lock."
 	}
 	return "com.alibaba.nacos.api." + module + "remote.request." + payloadType
 }

@@ -54,9 +54,11 @@ func newCompatRoutes(b behaviour.API) compatRoutes {
 
 // remains has the routes that lines without the deprecated API still serve.
 // Source: nacos 3.2.0 N/controllers/OperatorMetricsV1Controller.java and
-// plugin-default-impl/nacos-default-auth-plugin/src/main/java/com/alibaba/nacos/plugin/auth/impl/controller/UserController.java.
+// plugin-default-impl/nacos-default-auth-plugin/src/main/java/com/alibaba/nacos/plugin/auth/impl/controller/UserController.java;
+// measured 3.2.2.
 var remains = map[string]bool{
 	"POST /v1/auth/login": true, "POST /v1/auth/users/login": true, "GET /v1/ns/operator/metrics": true, "GET /v1/ns/ops/metrics": true,
+	"GET /v1/cmdb/ops/label": true,
 }
 
 // removed reports whether a line without the deprecated API lacks a route. Routes that cannot be disabled come with any kind that
@@ -65,7 +67,11 @@ func (all compatRoutes) removed(b behaviour.API, r *web.Route) bool {
 	if !strings.HasPrefix(r.Path, "/v1/") && !strings.HasPrefix(r.Path, "/v2/") {
 		return false
 	}
-	variants := all[cmp.Or(r.Method, http.MethodGet)+" "+r.Path]
+	key := cmp.Or(r.Method, http.MethodGet) + " " + r.Path
+	if remains[key] {
+		return false
+	}
+	variants := all[key]
 	if len(variants) == 0 {
 		return !b.OpensClient && !b.OpensAdmin && !b.OpensConsole
 	}

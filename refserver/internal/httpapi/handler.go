@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/accounts"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/config"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/distro"
@@ -102,14 +103,25 @@ func New(o Options) *Handler {
 	h.main = mainPort(b, areas)
 	h.console = consolePort(areas)
 	if b.API.RemovesDeprecated {
-		for _, port := range h.ports() {
-			port.Routes.Remove(func(r *web.Route) bool { return h.compat.removed(b.API, r) })
-		}
+		h.removeDeprecated(b.API)
 	}
 	addDefects(h.main, b)
 	addDefects(h.console, b)
 	h.mainEntry, h.consoleEntry = h.serving(h.main, o.Intercept), h.serving(h.console, o.Intercept)
 	return h
+}
+
+// removeDeprecated removes the routes of v1 and v2 that are not enabled, and their permissions.
+func (h *Handler) removeDeprecated(b behaviour.API) {
+	for _, port := range h.ports() {
+		port.Routes.Remove(func(r *web.Route) bool {
+			removed := h.compat.removed(b, r)
+			if removed {
+				h.auth.Forget(r)
+			}
+			return removed
+		})
+	}
 }
 
 // serving returns the handler of a port.
@@ -142,7 +154,10 @@ func (h *Handler) serve(port *web.Port, w http.ResponseWriter, r *http.Request) 
 		return
 	}
 	v1 := strings.HasPrefix(c.Path+"/", "/v1/ns/") && !port.Console
-	if v1 && !h.naming.PassTraffic(c) || !h.compat.pass(c) || !h.auth.Authorize(c) || v1 && !h.naming.PassNames(c) || !h.naming.PassOwner(c) {
+	if v1 && !h.naming.PassTraffic(c) || !h.compat.pass(c) || !h.auth.Authorize(c) {
+		return
+	}
+	if v1 && !h.naming.PassNames(c) || c.InNamingV3() && !h.naming.PassV3(c) || !h.naming.PassOwner(c) {
 		return
 	}
 	if c.PassParameterCheck() {

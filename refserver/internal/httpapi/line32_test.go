@@ -10,7 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/internal/apitest"
 )
 
-// TestLine32 has the answers that the integration tests of Nacos 3.3 expect and older releases do not give.
+// TestLine32 has the answers of Nacos 3.2.2 that older releases do not give.
 func TestLine32(t *testing.T) {
 	const (
 		admin   = "/nacos/v3/admin"
@@ -55,7 +55,7 @@ func TestLine32(t *testing.T) {
 			{"POST " + gray + "&content=c&grayName=v&grayRuleExp=region%3Dhz&grayVersion=1.0.0", "", 200, `"data":true`},
 			{"GET " + gray + "&grayName=v", "", 200, `\"type\":\"tagv2\"`},
 			{"GET " + gray + "&grayName=w", "", 404, `"code":20004`},
-			{"DELETE " + gray + "&grayName=v", "", 200, `"data":true`},
+			{"DELETE " + gray + "&grayName=v", "", 500, `"code":30000`}, // the variant is removed all the same
 			{"GET " + gray + "&grayName=v", "", 404, `"code":20004`},
 
 			{"POST " + config + "?dataId=d&groupName=g&content=c&desc=old&configTags=a", "", 200, "true"},
@@ -67,7 +67,7 @@ func TestLine32(t *testing.T) {
 			{"GET " + config + "?dataId=d&groupName=g", "", 200, `"desc":"old"`},
 			{"POST " + config + "?dataId=" + strings.Repeat("d", 256) + "&groupName=g&content=c", "", 410, `"code":30000`},
 
-			{"GET " + admin + "/cs/metrics/cluster?ip=127.0.0.1&dataId=d&groupName=g", "", 200, `"data":{"complete":true}`},
+			{"GET " + admin + "/cs/metrics/cluster?ip=127.0.0.1&dataId=d&groupName=g", "", 200, `"data":{},"complete":true}`},
 			{"POST " + admin + "/core/ops/raft", `{"command":"doSnapshot"}`, 400, `"code":10000`},
 			{"PUT " + admin + "/core/ops/log", `{"logName":"core"}`, 400, `"code":10000`},
 			{"PUT " + admin + "/core/ops/log", `{"logName":"core","logLevel":"INFO"}`, 200, `"code":0`},

@@ -51,6 +51,9 @@ const (
 
 // CheckLegal refuses instances whose timeouts contradict their interval and clusters with odd characters.
 func (r *Registry) CheckLegal(in Instance) error {
+	if r.b.Registration.RefusesBlankIP && java.IsBlank(in.IP) {
+		return checked(http.StatusBadRequest, CodeParameterMissing, "Required parameter 'ip' type String is not present")
+	}
 	for _, key := range [...]string{KeyBeatTimeout, KeyBeatInterval, KeyDeleteTimeout} {
 		if text := in.Metadata[key]; r.b.Registration.ChecksIntervals && strings.Trim(text, "0123456789") == "" && digits(text, -1) < 0 && text != "" {
 			return InvalidArgument("%s", java.NotANumber(text))

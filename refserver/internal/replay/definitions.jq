@@ -3,6 +3,9 @@
 # What Spring answers about an error has a timestamp.
 def is_error: type == "object" and has("timestamp");
 
+# The instances of a list of v1, or of its successor in v3.
+def hosts: .hosts // .data;
+
 # The keys of an object, other values as they are.
 def keys_or_value: if type == "object" then keys else . end;
 

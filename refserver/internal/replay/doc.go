@@ -18,6 +18,9 @@
 // is x 300 times, and ${md5:text} the MD5 sum of text. A scenario that changes the whole server says exclusive: true and
 // runs alone; one that needs other settings than the usual ones names a profile (profile_test.go).
 //
+// Nacos 3.2 has no v1. A scenario that says successors: true runs there too: its requests of v1 go to the routes of v3 that
+// replace them (successor_test.go).
+//
 // A step is an object with one of these keys. Its other keys are the fields of the type in parentheses.
 //
 //	http      sends a request and records the answer (httpStep, Request)
@@ -49,6 +52,9 @@
 // run, then lines for its steps. To record a new scenario, or another version, start a server that nothing else uses and run
 //
 //	make record SERVER=http://127.0.0.1:8848 VERSION=2.5.1 ONLY=instance-with-weight
+//
+// The reference server follows one release of each minor version. testdata/releases.md says where each other recorded release
+// differs from its neighbours.
 //
 // The comparison leaves out values that differ between two runs, such as times and ids. It compares the times of steps that have
 // a tolerance (tol) or say timed: true.

@@ -38,7 +38,8 @@ var profiles = map[string]func(*behaviour.Behaviour, *refserver.Authentication) 
 // authenticated sets authentication up with the secret and the identity of the recorded servers: tokens in the scenarios
 // are signed with that secret.
 func authenticated(password string, shipped bool) func(*behaviour.Behaviour, *refserver.Authentication) error {
-	return func(_ *behaviour.Behaviour, a *refserver.Authentication) error {
+	return func(b *behaviour.Behaviour, a *refserver.Authentication) error {
+		b.Server.GuardsClients = false // every recorded server was shipped so, the snapshot of 3.3 too
 		a.Open, a.Admin, a.Console, a.Shipped, a.Password = true, true, true, shipped, password
 		a.Secret, a.IdentityKey, a.IdentityValue = "VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg=", "serverIdentity", "tck"
 		return nil

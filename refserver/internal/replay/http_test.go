@@ -135,6 +135,10 @@ func parseJSON(b []byte) (v any, err error) {
 
 // send sends a request and returns what is recorded of both sides.
 func (r *runner) send(q *Request) (sentRequest, response, error) {
+	if r.overV3 {
+		successor := overV3(*q, r.variables)
+		q = &successor
+	}
 	method, target, ok := strings.Cut(r.variables.text(q.HTTP), " ")
 	if !ok {
 		return sentRequest{}, response{}, fmt.Errorf("expected a method and a path, found %q", q.HTTP)

@@ -153,10 +153,3 @@ func (l *Library) For(version string, selection Selection) []*Scenario {
 func (l *Library) Recorded(version string, selection Selection) []*Scenario {
 	return slices.DeleteFunc(l.For(version, selection), func(s *Scenario) bool { return l.Recording(version, s.Name) == nil })
 }
-
-// Lasting returns the recorded scenarios that use neither v1 nor v2.
-func (l *Library) Lasting(version string, selection Selection) []*Scenario {
-	return slices.DeleteFunc(l.Recorded(version, selection), func(s *Scenario) bool {
-		return l.Recording(version, s.Name).usesDeprecated()
-	})
-}

@@ -7,8 +7,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"slices"
-	"strings"
 )
 
 // Recording has the answers of a server to a scenario: a line of JSON about the run, then lines for the steps.
@@ -128,13 +126,4 @@ func (r *Recording) records() ([]recorded, error) {
 		all = append(all, record)
 	}
 	return all, nil
-}
-
-// usesDeprecated reports whether a step sends a request to v1 or v2.
-func (r *Recording) usesDeprecated() bool {
-	steps, err := r.records()
-	return err != nil || slices.ContainsFunc(steps, func(step recorded) bool {
-		path := step.HTTP + step.Watch + step.Beat
-		return strings.Contains(path, "/v1/") || strings.Contains(path, "/v2/")
-	})
 }

@@ -20,6 +20,10 @@ var (
 	only  = flag.String("only", "", "replay scenarios whose names match this `pattern`")
 )
 
+// followed are the recorded versions that the reference server behaves like. The others are compared with their neighbours
+// (releases_test.go).
+var followed = []string{"1.4.8", "2.0.4", "2.2.3", "2.5.1", "3.0.3", "3.1.0", "3.2.2", "3.3.0-SNAPSHOT"}
+
 // atOnce is how many scenarios run at a time on one server.
 const atOnce = 24
 
@@ -35,28 +39,18 @@ func TestRecordings(t *testing.T) {
 	declared := readDeclared(t)
 	var summary summary
 	t.Run("replay", func(t *testing.T) {
-		for _, version := range library.Versions() {
+		for _, version := range followed {
 			b, err := behaviour.ForRelease(version)
 			if err != nil {
 				t.Fatal(err)
 			}
 			if selected(*lines, lineOf(version)) {
-				replay(t, &summary, library, declared, version, version, b, library.Recorded(version, selection))
+				replay(t, &summary, library, declared, version, b, library.Recorded(version, selection))
 			}
-		}
-		if selected(*lines, string(behaviour.Line32)) {
-			b, err := behaviour.ForLine(behaviour.Line32)
-			if err != nil {
-				t.Fatal(err)
-			}
-			replay(t, &summary, library, declared, newest, string(behaviour.Line32), b, library.Lasting(newest, selection))
 		}
 	})
 	for _, text := range declared.Stale(summary.has, func(line, scenario string) bool {
-		if line == string(behaviour.Line32) {
-			return library.Recording(newest, scenario) != nil
-		}
-		return slices.ContainsFunc(library.Versions(), func(version string) bool {
+		return slices.ContainsFunc(followed, func(version string) bool {
 			return covers([]string{line}, version) && library.Recording(version, scenario) != nil
 		})
 	}) {
@@ -65,16 +59,12 @@ func TestRecordings(t *testing.T) {
 	summary.print(t)
 }
 
-// newest is the version whose recordings are replayed for line 3.2 too, as far as they use neither v1 nor v2: no newer server was
-// recorded.
-const newest = "3.1.0"
-
-// replay compares a line with the recordings of a version.
-func replay(t *testing.T, all *summary, library *Library, declared *Declared, version, line string, b behaviour.Behaviour, scenarios []*Scenario) {
+// replay compares the reference server with the recordings of a version.
+func replay(t *testing.T, all *summary, library *Library, declared *Declared, version string, b behaviour.Behaviour, scenarios []*Scenario) {
 	for _, group := range Groups(version, scenarios) {
-		t.Run(line+strings.TrimPrefix(group.String(), version), func(t *testing.T) {
+		t.Run(group.String(), func(t *testing.T) {
 			t.Parallel()
-			all.compare(t, library, declared, version, line, replayEmbedded(t, b, group))
+			all.compare(t, library, declared, version, replayEmbedded(t, b, group))
 		})
 	}
 }
@@ -106,10 +96,9 @@ func open(t *testing.T) (*Library, Selection) {
 		t.Fatal(err)
 	}
 	var recorded []string
-	for _, version := range library.Versions() {
+	for _, version := range followed {
 		recorded = append(recorded, lineOf(version))
 	}
-	recorded = append(recorded, string(behaviour.Line32))
 	for _, line := range names(*lines) {
 		if !slices.Contains(recorded, line) {
 			t.Fatalf("line %q: expected one of %s", line, strings.Join(recorded, ", "))

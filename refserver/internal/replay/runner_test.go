@@ -33,6 +33,8 @@ type runner struct {
 	uid       string
 	start     time.Time
 	variables *variables
+	// overV3 replaces requests of v1 by their successors.
+	overV3 bool
 
 	mu        sync.Mutex
 	records   []any
@@ -47,6 +49,7 @@ func Run(ctx context.Context, target *Target, s *Scenario, version string) (*Rec
 	r := &runner{
 		ctx: ctx, target: target, version: version, uid: target.uid(s), start: time.Now(), variables: newVariables(),
 		conns: map[string]*connection{}, sockets: map[string]net.PacketConn{}, endpoints: map[string]*endpoint{},
+		overV3: s.Successors && !covers(withV1, version),
 	}
 	for _, m := range s.Variables {
 		r.variables.set(m.key, fmt.Sprint(m.value))

@@ -48,15 +48,24 @@ func useRunningServer(t *testing.T, library *Library, selection Selection) {
 	if b, err := behaviour.ForLine(behaviour.Line(server.Line)); err == nil && b.API.OwnConsole && *console == "" {
 		t.Fatalf("line %s has a port for its console: name it too, as in CONSOLE=127.0.0.1:8080", server.Line)
 	}
-	i := slices.IndexFunc(library.Versions(), func(version string) bool { return lineOf(version) == server.Line })
+	version := recordedLike(t, library, server)
+	var summary summary
+	results := RunAll(t.Context(), reach(t, server), usable(library.Recorded(version, selection)), version, atOnce)
+	summary.compare(t, library, &Declared{}, version, results)
+	summary.print(t)
+}
+
+// recordedLike returns the version that a server is compared with: its own, if that was recorded and LINES names no line, or else
+// the one that its line follows.
+func recordedLike(t *testing.T, library *Library, server *fixtures.Target) string {
+	if *lines == "" && slices.Contains(library.Versions(), server.Version) {
+		return server.Version
+	}
+	i := slices.IndexFunc(followed, func(version string) bool { return lineOf(version) == server.Line })
 	if i < 0 {
 		t.Fatalf("line %s was not recorded: choose another with LINES", server.Line)
 	}
-	version := library.Versions()[i]
-	var summary summary
-	results := RunAll(t.Context(), reach(t, server), usable(library.Recorded(version, selection)), version, atOnce)
-	summary.compare(t, library, &Declared{}, version, version, results)
-	summary.print(t)
+	return followed[i]
 }
 
 // save adds what was recorded to testdata.

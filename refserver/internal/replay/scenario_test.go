@@ -25,6 +25,8 @@ type Scenario struct {
 	Profile string `yaml:"profile"`
 	// Exclusive scenarios change the whole server and run after all others, one at a time.
 	Exclusive bool `yaml:"exclusive"`
+	// Successors sends the requests of v1 to their successors in v3 (successor_test.go), for versions that lack v1.
+	Successors bool `yaml:"successors"`
 	// Keep are keys of answers that Compare compares here although they differ between most runs.
 	Keep []string `yaml:"keep"`
 	// Variables are set before the first step.

@@ -32,14 +32,14 @@ type replayed struct {
 	outcome                 outcome
 }
 
-// compare compares results with the recordings of a version, each in a separate test. Differences are declared for the line.
-func (all *summary) compare(t *testing.T, library *Library, declared *Declared, version, line string, results []Result) {
+// compare compares results with the recordings of a version, each in a separate test.
+func (all *summary) compare(t *testing.T, library *Library, declared *Declared, version string, results []Result) {
 	for _, r := range results {
 		t.Run(r.Scenario.Name, func(t *testing.T) {
-			o := compareWith(t, library.Recording(version, r.Scenario.Name), declared, line, r)
+			o := compareWith(t, library.Recording(version, r.Scenario.Name), declared, version, r)
 			all.mu.Lock()
 			defer all.mu.Unlock()
-			all.rows = append(all.rows, replayed{line, r.Scenario.Area, r.Scenario.Name, o})
+			all.rows = append(all.rows, replayed{version, r.Scenario.Area, r.Scenario.Name, o})
 		})
 	}
 }

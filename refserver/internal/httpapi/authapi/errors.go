@@ -28,7 +28,7 @@ func failAccount(c *web.Call, err error) {
 	switch {
 	case errors.As(err, &p):
 		c.ErrorPage(p.status, p.message)
-	case errors.As(err, &refusal) && c.B.Auth.EnvelopesRefusals:
+	case errors.As(err, &refusal) && c.B.Auth.RefusesLoginsWithText:
 		c.Text(http.StatusForbidden, refusal.Reason)
 	case unhandled:
 		failUnhandled(c, err)
@@ -54,7 +54,7 @@ func failUnhandled(c *web.Call, err error) {
 	case errors.As(err, &refusal):
 		c.ErrorPage(http.StatusInternalServerError, c.PublicMessage(web.NoMessageText))
 	case errors.As(err, &unknown) && c.PublicMessage("") == "":
-		c.ErrorPage(http.StatusForbidden, "Access Denied") // the framework treats it as its own login failure
+		c.ErrorPage(http.StatusForbidden, c.B.Auth.UnknownUserPageText) // the framework treats it as its own login failure
 	default:
 		web.FailPage(c, err)
 	}

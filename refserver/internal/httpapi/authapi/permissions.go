@@ -1,6 +1,7 @@
 package authapi
 
 import (
+	"cmp"
 	_ "embed"
 	"errors"
 	"fmt"
@@ -42,6 +43,7 @@ func newPermissionRules(b behaviour.Behaviour) permissionRules {
 		"operations": b.Auth.GuardsOperations, "listed": !b.Auth.SearchNeedsKind, "searched": b.Auth.SearchNeedsKind,
 		"upgrade": b.V1.UpgradeRoutes, "doms": b.V1.DomRoutes,
 		"metadata": b.V3.UpdatesMetadata, "grays": b.V3.ServesGrays, "deregisters": b.V3.ConsoleDeregisters,
+		"readers": b.Auth.ReadersGetInstance, "writers": b.API.V3 && !b.Auth.ReadersGetInstance,
 	}
 	all := permissionRules{}
 	for line := range strings.Lines(permissionList) {
@@ -60,6 +62,11 @@ func newPermissionRules(b behaviour.Behaviour) permissionRules {
 		}
 	}
 	return all
+}
+
+// Forget removes the rules of a route that the line lacks, so that a request for it is not found, with or without a permission.
+func (a *API) Forget(r *web.Route) {
+	delete(a.rules, cmp.Or(r.Method, http.MethodGet)+" "+r.Path)
 }
 
 // authorize rejects requests without permission. It returns false when it has responded.
@@ -200,6 +207,8 @@ func (c call) deny(err error) {
 		c.Refuse(http.StatusForbidden, web.CodeAccessDenied, refusalText(refusal))
 	case errors.As(err, &e) && e.Flavour == naming.Argument && envelopes:
 		c.Refuse(http.StatusBadRequest, failure.CodeParameterInvalid, web.Causes(e.Error()))
+	case envelopes:
+		failUnhandled(c.Call, err)
 	case errors.As(err, &refusal) && refusal.Reason == noIdentity:
 		c.deniedPage(http.StatusForbidden, noIdentity)
 	case errors.As(err, &refusal) && c.B.Auth.WrapsRefusals:

@@ -32,10 +32,11 @@ func v3Export(c call) (any, error) {
 func (c call) export(namespaceName, groupName, descriptionName string, describe func([]config.Config) string) (any, error) {
 	list, err := c.idList()
 	within := c.B.V3.KeepsNamespaces && c.Route.Enveloped
+	needsIDs := !within && !(c.Port.Console && c.B.V3.ConsoleExportsWithoutIDs)
 	switch {
 	case err != nil:
 		return nil, err
-	case list == nil && !within:
+	case list == nil && needsIDs:
 		return nil, web.Unexpected(`Cannot invoke "java.util.List.removeAll(java.util.Collection)" because "ids" is null`)
 	}
 	ids, p := map[int64]bool{}, c.Params

@@ -22,6 +22,21 @@ type v3BasicConfig struct {
 	App       string  `json:"appName"`
 	Created   int64   `json:"createTime"`
 	Modified  int64   `json:"modifyTime"`
+	*v3Description
+}
+
+// v3Description is the part of a listed configuration that only some lines have.
+type v3Description struct {
+	Desc *string `json:"desc"`
+	Tags *string `json:"configTags"`
+}
+
+// listedDescription returns a description and tags for a list, nil on lines whose lists lack both.
+func (c call) listedDescription(desc *string, tags []string) *v3Description {
+	if !c.B.V3.ListsDescriptions {
+		return nil
+	}
+	return &v3Description{desc, web.OrNull(strings.Join(tags, ","))}
 }
 
 // v3Listed returns a configuration for lists, without its times.
@@ -190,6 +205,7 @@ func (c call) searchConfigs(blur bool, content string) (any, error) {
 		read := c.found(row, search)
 		view.MD5 = read.MD5
 		view.Type = read.Type
+		view.v3Description = c.listedDescription(row.Desc, row.Tags)
 		return view
 	}), nil
 }

@@ -17,7 +17,7 @@ type v3QueryView struct {
 	RequestID        *string `json:"requestId"`
 	Content          string  `json:"content"`
 	EncryptedDataKey *string `json:"encryptedDataKey"`
-	Type             string  `json:"contentType"`
+	Type             *string `json:"contentType"`
 	MD5              string  `json:"md5"`
 	Modified         int64   `json:"lastModified"`
 	Tag              *string `json:"tag"`
@@ -39,8 +39,11 @@ func v3ClientConfig(c call) (any, error) {
 		return unsuccessful(failure.CodeResourceNotFound, web.CodeText(failure.CodeResourceNotFound), nil), nil
 	}
 	view := v3QueryView{
-		ResultCode: http.StatusOK, Content: a.Content, EncryptedDataKey: a.EncryptedDataKey, Type: a.Type, MD5: a.MD5, Modified: a.Modified,
+		ResultCode: http.StatusOK, Content: a.Content, EncryptedDataKey: a.EncryptedDataKey, MD5: a.MD5, Modified: a.Modified,
 		Beta: a.Beta, Success: true,
+	}
+	if !a.VariantOnly {
+		view.Type = &a.Type
 	}
 	if a.Tag != "" {
 		view.Tag = new(url.QueryEscape(a.Tag))

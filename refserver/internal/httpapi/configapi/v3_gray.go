@@ -10,7 +10,7 @@ import (
 )
 
 // Variants of configurations over v3, each with a name and a rule.
-// Source: nacos 3.2.2 config/src/main/java/com/alibaba/nacos/config/server/controller/v3/ConfigControllerV3.java; not measured.
+// Source: nacos 3.2.2 config/src/main/java/com/alibaba/nacos/config/server/controller/v3/ConfigControllerV3.java; measured.
 
 // grayKey reads the name of a variant and its configuration.
 func (c call) grayKey() (key config.Key, name string, err error) {

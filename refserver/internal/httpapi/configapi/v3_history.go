@@ -28,11 +28,11 @@ type v3BasicHistory struct {
 // opColumn pads an operation to the fixed width of its column.
 func opColumn(op string) string { return fmt.Sprintf("%-10s", op) }
 
-func v3ListedHistory(row config.History) v3BasicHistory {
+func (c call) v3ListedHistory(row config.History) v3BasicHistory {
 	return v3BasicHistory{
 		v3BasicConfig{
 			ID: row.NID, Namespace: row.Namespace, Group: row.Group, DataID: row.DataID, App: row.App, Created: historyCreatedMillis,
-			Modified: row.Modified,
+			Modified: row.Modified, v3Description: c.listedDescription(nil, nil),
 		}, row.IP, web.OrNull(row.User), opColumn(row.Op), row.PublishType,
 	}
 }
@@ -61,7 +61,7 @@ func v3HistoryList(c call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return configPage(page, v3ListedHistory), nil
+	return configPage(page, c.v3ListedHistory), nil
 }
 
 func v3History(c call) (any, error) { return c.v3HistoryRow("nid", c.configs.HistoryRow) }
@@ -85,7 +85,7 @@ func (c call) v3HistoryRow(number string, find func(int64) (config.History, bool
 	case row.Key != key:
 		return nil, wrongHistory()
 	}
-	view := v3HistoryDetail{v3ListedHistory(row), row.Content, row.EncryptedDataKey, row.GrayName, row.ExtInfo}
+	view := v3HistoryDetail{c.v3ListedHistory(row), row.Content, row.EncryptedDataKey, row.GrayName, row.ExtInfo}
 	view.MD5 = &row.MD5
 	return view, nil
 }
@@ -114,6 +114,7 @@ func consoleNamespaceConfigs(c call) (any, error) {
 		view.ID = 0
 		view.MD5 = nil
 		view.Modified = row.Modified
+		view.v3Description = c.listedDescription(nil, nil)
 		all = append(all, view)
 	}
 	return all, nil

@@ -37,14 +37,15 @@ func v3ClientMetrics(c call) (any, error) {
 	return copies, nil
 }
 
-// v3ClusterMetrics returns the same for all servers of the cluster. On some lines, the data is the whole envelope of
-// v3ClientMetrics.
+// v3ClusterMetrics returns the same for all servers of the cluster. Its data is the whole envelope of v3ClientMetrics.
 // Source: nacos 3.0.3 config/src/main/java/com/alibaba/nacos/config/server/controller/v3/MetricsControllerV3.java:94-180.
 func v3ClusterMetrics(c call) (any, error) {
 	metrics, err := v3ClientMetrics(c)
-	if all, ok := metrics.(map[string]any); ok && c.B.V3.TellsCompleteMetrics {
-		all["complete"] = true
-		return all, err
+	if !c.B.V3.TellsCompleteMetrics {
+		return web.Success(metrics), err
 	}
-	return web.Success(metrics), err
+	return struct {
+		web.Envelope
+		Complete bool `json:"complete"`
+	}{web.Success(metrics), true}, err
 }

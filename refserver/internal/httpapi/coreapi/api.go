@@ -105,7 +105,10 @@ func (a *API) AddMain(table *web.Table, b behaviour.Behaviour) {
 func (a *API) AddConsole(table *web.Table) {
 	t := a.routes(table)
 	addOlderConsole(t, true)
-	addLanding(t, landing)
+	addLanding(t, consoleLanding)
+	if a.Registry.Behaviour().V3.ConsoleRedirects {
+		t.Add("/next", web.Route{Slash: true}, nil, handlers{"GET": landing})
+	}
 	addAnnouncements(t)
 	addV3Console(t)
 }

@@ -1,6 +1,7 @@
 package coreapi
 
 import (
+	"net/http"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/web"
@@ -18,6 +19,16 @@ const landingPage = `<!DOCTYPE html>
 
 func landing(call) (any, error) {
 	return web.TypedBody{Kind: "text/html;charset=UTF-8", Body: []byte(landingPage)}, nil
+}
+
+// consoleLanding is the start page of a separate console.
+func consoleLanding(c call) (any, error) {
+	if !c.B.V3.ConsoleRedirects || c.Path != "/" {
+		return landing(c)
+	}
+	c.Writer.Header().Set("Location", c.Origin()+"/next/")
+	c.StatusOnly(http.StatusFound)
+	return web.AlreadyWritten{}, nil
 }
 
 // actuatorType is the type of responses of Spring's actuator, unless the client accepts plain JSON.

@@ -2,7 +2,6 @@ package coreapi
 
 import (
 	"cmp"
-	"strings"
 
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/web"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -21,10 +20,10 @@ func (c call) logBody(controller string) error {
 		Name  *wire.Text `json:"logName"`
 		Level wire.Text  `json:"logLevel"`
 	}
-	if err := c.ReadBody(controller+"("+logShape.Class+")", logShape, &body); err != nil {
+	if err := c.ReadBody(c.signature(controller, logShape), logShape, &body); err != nil {
 		return err
 	}
-	if err := cmp.Or(c.needs("Log name", orEmpty(body.Name)), c.needs("Log level", body.Level)); err != nil && strings.HasPrefix(c.Path, "/v3/") {
+	if err := cmp.Or(c.needs("Log name", orEmpty(body.Name)), c.needs("Log level", body.Level)); err != nil {
 		return err
 	}
 	if body.Name == nil {

@@ -36,7 +36,7 @@ func serverState(c call) (any, error) {
 		return map[string]any{"version": c.B.Server.Version, "standalone_mode": mode, "function_mode": nil}, nil
 	}
 	s := c.Configs.Settings()
-	return map[string]any{
+	state := map[string]any{
 		"version": c.B.Server.Version, "startup_mode": mode, "function_mode": nil,
 		"server_port": strconv.Itoa(c.MainPort()), "console_ui_enabled": "true", "login_page_enabled": strconv.FormatBool(c.Auth.LoginPageEnabled()),
 		"auth_enabled": strconv.FormatBool(c.Auth.AuthEnabled()), "auth_system_type": "nacos", "auth_admin_request": strconv.FormatBool(c.Auth.NeedsAdministrator()),
@@ -46,5 +46,11 @@ func serverState(c call) (any, error) {
 		"defaultClusterQuota": strconv.Itoa(s.ClusterQuota), "maxContent": strconv.Itoa(s.MaxContent),
 		"maxHealthCheckFailCount": "12", "isHealthCheck": "true", "isManageCapacity": "true",
 		"isCapacityLimitCheck": strconv.FormatBool(s.LimitCheck), "notifyConnectTimeout": "100", "notifySocketTimeout": "200",
-	}, nil
+	}
+	if c.B.Server.StateHasModules {
+		state["console_ui_default"] = "next"
+		state["ai_enabled"] = "true"
+		state["copilot_enabled"] = "true"
+	}
+	return state, nil
 }

@@ -3,8 +3,10 @@ package coreapi
 import (
 	"cmp"
 	"net/http"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/refserver/internal/failure"
+	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/jackson"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/web"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -20,13 +22,28 @@ func v3Raft(c call) (any, error) {
 		Command wire.Text `json:"command"`
 		Value   wire.Text `json:"value"`
 	}
-	err := c.ReadBody("com.alibaba.nacos.api.model.v2.Result<java.lang.String> com.alibaba.nacos.core.controller.v3.CoreOpsControllerV3.raftOps("+raftShape.Class+")", raftShape, &body)
+	const method = "com.alibaba.nacos.api.model.v2.Result<java.lang.String> com.alibaba.nacos.core.controller.v3.CoreOpsControllerV3.raftOps"
+	err := c.ReadBody(c.signature(method, raftShape), raftShape, &body)
 	return nil, cmp.Or(err, c.needs("Raft command", body.Command), c.needs("Raft command value", body.Value))
+}
+
+// checksOperations reports whether the route checks the fields of its body.
+func (c call) checksOperations() bool {
+	return c.B.V3.ChecksOperations && strings.HasPrefix(c.Path, "/v3/")
+}
+
+// signature returns the Java method of an operation as error messages have it. A method that checks its body declares an exception.
+func (c call) signature(method string, body jackson.Type) string {
+	text := method + "(" + body.Class + ")"
+	if c.checksOperations() {
+		text += " throws com.alibaba.nacos.api.exception.api.NacosApiException"
+	}
+	return text
 }
 
 // needs returns the error for a blank field of a body, on lines that check this.
 func (c call) needs(name string, value wire.Text) error {
-	if !c.B.V3.ChecksOperations || !web.Blank(string(value)) {
+	if !c.checksOperations() || !web.Blank(string(value)) {
 		return nil
 	}
 	return failure.NewChecked(http.StatusBadRequest, failure.CodeParameterMissing, "%s is required.", name)

@@ -42,9 +42,13 @@ func (a *API) PassNames(c *web.Call) bool {
 		return false
 	}
 	if c.Route == nil {
-		c.ErrorPage(c.B.HTTP.UnknownRouteStatus, "no such api:"+c.Method+":"+c.URI)
+		refuseUnknownRoute(c)
 	}
 	return c.Route != nil
+}
+
+func refuseUnknownRoute(c *web.Call) {
+	c.ErrorPage(c.B.HTTP.UnknownRouteStatus, "no such api:"+c.Method+":"+c.URI)
 }
 
 // passServiceName adds the group to the service name, and rejects names with an empty part. On lines that accept services

@@ -2,6 +2,7 @@ package namingapi
 
 import (
 	"cmp"
+	"encoding/json"
 	"runtime"
 	"strconv"
 	"strings"
@@ -42,22 +43,27 @@ func v1Switches(c call) (any, error) {
 	if !c.B.HTTP.RenamesVersions {
 		return s, nil
 	}
+	checksum := json.RawMessage("null")
+	if c.B.HTTP.OmitsSwitchChecksum {
+		checksum = nil
+	}
 	type no = *struct{}
 	return struct {
 		naming.Switches
-		NoGo     no     `json:"pushGoVersion,omitempty"`
-		NoJava   no     `json:"pushJavaVersion,omitempty"`
-		NoPython no     `json:"pushPythonVersion,omitempty"`
-		NoC      no     `json:"pushCVersion,omitempty"`
-		NoCSharp no     `json:"pushCSharpVersion,omitempty"`
-		Go       string `json:"pushVersionOfGo"`
-		Java     string `json:"pushVersionOfJava"`
-		Python   string `json:"pushVersionOfPython"`
-		C        string `json:"pushVersionOfC"`
-		CSharp   string `json:"pushVersionOfCsharp"`
+		NoGo     no              `json:"pushGoVersion,omitempty"`
+		NoJava   no              `json:"pushJavaVersion,omitempty"`
+		NoPython no              `json:"pushPythonVersion,omitempty"`
+		NoC      no              `json:"pushCVersion,omitempty"`
+		NoCSharp no              `json:"pushCSharpVersion,omitempty"`
+		Go       string          `json:"pushVersionOfGo"`
+		Java     string          `json:"pushVersionOfJava"`
+		Python   string          `json:"pushVersionOfPython"`
+		C        string          `json:"pushVersionOfC"`
+		CSharp   string          `json:"pushVersionOfCsharp"`
+		Checksum json.RawMessage `json:"checksum,omitempty"`
 	}{
 		Switches: s, Go: s.PushGoVersion, Java: s.PushJavaVersion, Python: s.PushPythonVersion, C: s.PushCVersion,
-		CSharp: s.PushCSharpVersion,
+		CSharp: s.PushCSharpVersion, Checksum: checksum,
 	}, nil
 }
 

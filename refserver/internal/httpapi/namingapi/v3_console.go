@@ -42,7 +42,7 @@ func consoleInstances(c call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return web.PageOf(hostViews(hosts), no, size)
+	return web.PageOf(c.B.V3, hostViews(hosts), no, size)
 }
 
 // consoleDeregister deregisters a persistent instance.

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/spring"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/web"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/java"
@@ -77,20 +76,21 @@ func v3ServiceList(c call) (any, error) {
 		return nil, err
 	}
 	if withInstances {
-		return servicePage(c.B.Services, keys, no, size, c.withHosts)
+		return servicePage(c, keys, no, size, c.withHosts)
 	}
 	if hideEmpty {
 		keys = slices.DeleteFunc(keys, func(k naming.ServiceKey) bool { return len(c.registry.Hosts(k)) == 0 })
 	}
-	return servicePage(c.B.Services, keys, no, size, c.summary)
+	return servicePage(c, keys, no, size, c.summary)
 }
 
 // servicePage returns a page of services, converted by show.
-func servicePage[T any](b behaviour.Services, keys []naming.ServiceKey, no, size int, show func(naming.ServiceKey) T) (any, error) {
+func servicePage[T any](c call, keys []naming.ServiceKey, no, size int, show func(naming.ServiceKey) T) (any, error) {
+	b := c.B.Services
 	if !b.Pages {
 		no = 1
 	}
-	page, err := web.PageOf(keys, no, size)
+	page, err := web.PageOf(c.B.V3, keys, no, size)
 	if !b.CountsAll {
 		page.Total = len(page.Items)
 	}
@@ -147,7 +147,7 @@ func v3Subscribers(c call) (any, error) {
 			all = append(all, view)
 		}
 	}
-	page, err := web.PageOf(all, no, size)
+	page, err := web.PageOf(c.B.V3, all, no, size)
 	if err != nil {
 		return web.PageView[v3SubscriberView]{Items: []v3SubscriberView{}}, nil // an invalid page is empty
 	}

@@ -17,14 +17,14 @@ func WhitelabelPage(status int, message string, now time.Time) []byte {
 
 // ErrorAttributes is the error page as JSON.
 type ErrorAttributes struct {
-	Timestamp string `json:"timestamp"`
-	Status    int    `json:"status"`
-	Error     string `json:"error"`
-	Message   string `json:"message"`
-	Path      string `json:"path"`
+	Timestamp string  `json:"timestamp"`
+	Status    int     `json:"status"`
+	Error     string  `json:"error"`
+	Message   *string `json:"message,omitempty"`
+	Path      string  `json:"path"`
 }
 
 // NewErrorAttributes returns the JSON error page for a request to a path.
 func NewErrorAttributes(status int, message, path string, now time.Time) ErrorAttributes {
-	return ErrorAttributes{now.Format("2006-01-02T15:04:05.000+00:00"), status, http.StatusText(status), message, path}
+	return ErrorAttributes{now.Format("2006-01-02T15:04:05.000+00:00"), status, http.StatusText(status), &message, path}
 }

@@ -45,11 +45,17 @@ type Form struct {
 // ErrChunks rejects a body with invalid chunks, or one that does not arrive.
 var ErrChunks = errors.New("Invalid chunk header") // Tomcat's message
 
+// ReadQuery reads the parameters in the query of a request.
+func ReadQuery(r *http.Request) Form {
+	f := Form{First: map[string]string{}, left: maxParams}
+	f.add(r.URL.RawQuery)
+	return f
+}
+
 // ReadForm reads the parameters of a request. It ignores all bodies if bodies is false, and those of POST requests if posts is
 // false. It fails with ErrChunks, and for malformed escapes in the form of a PUT, PATCH or DELETE.
 func ReadForm(r *http.Request, bodies, posts bool) (f Form, err error) {
-	f = Form{First: map[string]string{}, left: maxParams}
-	f.add(r.URL.RawQuery)
+	f = ReadQuery(r)
 	if r.Body == nil || r.Body == http.NoBody || !bodies {
 		return f, nil
 	}

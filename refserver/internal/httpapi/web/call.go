@@ -96,6 +96,9 @@ func (c *Call) Resolve() bool {
 	}
 	c.Path = Unescape(path)
 	c.setSecurityHeaders()
+	if !c.passFormSize() {
+		return false
+	}
 	http := c.B.HTTP
 	var err error
 	c.form, err = tomcat.ReadForm(c.Request, http.ReadsForms, http.ReadsPostForms || !strings.HasPrefix(c.Path+"/", "/v1/ns/"))
@@ -107,6 +110,23 @@ func (c *Call) Resolve() bool {
 	}
 	c.Route, c.Variable = c.Port.Routes.Find(c.Method, c.Path)
 	return true
+}
+
+// IgnoreBody keeps only the parameters of the query.
+func (c *Call) IgnoreBody() {
+	c.form = tomcat.ReadQuery(c.Request)
+	c.Params = c.form.First
+}
+
+// InNamingV3 reports whether a request belongs to naming over v3, for clients or administrators.
+func (c *Call) InNamingV3() bool {
+	return !c.Port.Console && (isBelow(c.Path, "/v3/client/ns") || isBelow(c.Path, "/v3/admin/ns"))
+}
+
+// isBelow reports whether a path is that of a folder, or lies in the folder.
+func isBelow(path, folder string) bool {
+	rest, found := strings.CutPrefix(path, folder)
+	return found && (rest == "" || rest[0] == '/')
 }
 
 // Agent returns the name and version of the client.

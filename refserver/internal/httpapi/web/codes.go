@@ -23,6 +23,8 @@ var codeTexts = map[int]string{
 	failure.CodeResourceNotFound: "resource not found",
 	failure.CodeResourceConflict: "resource conflict",
 	config.CodeGrayOverLimit:     "config gray version version over max count",
+	config.CodeRuleFormat:        "config gray rule format invalid",
+	config.CodeRuleVersion:       "config gray rule version invalid",
 	naming.CodeWeight:            "weight error",
 	naming.CodeInstanceMetadata:  "instance metadata error",
 	naming.CodeInstanceNotFound:  "instance not found",

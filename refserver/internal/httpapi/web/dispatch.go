@@ -122,12 +122,26 @@ func (c *Call) noRoute() {
 func (c *Call) NoPath() {
 	switch {
 	case c.Port.Console:
-		c.Text(http.StatusInternalServerError, htmlEscapes.Replace("caused: No static resource "+strings.Trim(c.Path, "/")+".;"))
+		c.noConsolePath()
 	case c.B.Framework.NamesEndpoints:
 		c.ErrorPage(http.StatusNotFound, "No endpoint "+c.Method+" "+c.URI+".")
 	default:
 		c.ErrorPage(http.StatusNotFound, NoMessageText)
 	}
+}
+
+// noConsolePath responds with text or, over v2, with the older envelope.
+func (c *Call) noConsolePath() {
+	resource := strings.Trim(c.Path, "/")
+	if c.B.Framework.NamesRequests {
+		resource += " for request '" + c.URI + "'"
+	}
+	text := htmlEscapes.Replace("caused: No static resource " + resource + ".;")
+	if strings.Contains(c.Path, "/v2") {
+		c.JSON(http.StatusInternalServerError, c.RestOf(http.StatusInternalServerError, text, nil))
+		return
+	}
+	c.Text(http.StatusInternalServerError, text)
 }
 
 func (c *Call) noMethod() {

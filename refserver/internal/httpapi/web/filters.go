@@ -2,7 +2,9 @@ package web
 
 import (
 	"errors"
+	"io"
 	"net/http"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/spring"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/tomcat"
@@ -77,6 +79,19 @@ func (c *Call) setSecurityHeaders() {
 	header["Pragma"] = []string{"no-cache"}
 	header["Expires"] = []string{"0"}
 	header["X-Frame-Options"] = []string{"DENY"}
+}
+
+// passFormSize rejects a large form on lines that do this. It returns false when it has responded. Like the filter of Nacos, it
+// overlooks a form without a length, and one whose media type has a parameter.
+func (c *Call) passFormSize() bool {
+	large := c.ContentLength > tomcat.MaxForm && strings.EqualFold(c.Header.Get("Content-Type"), "application/x-www-form-urlencoded")
+	if !large || !c.B.Framework.RefusesLargeForms {
+		return true
+	}
+	// Tomcat reads the rest too, so that a client that is still sending gets the response.
+	_, _ = io.CopyN(io.Discard, c.Body, tomcat.MaxUpload)
+	c.ErrorPage(http.StatusRequestEntityTooLarge, "Payload Too Large")
+	return false
 }
 
 // rejectForm responds to a form with a malformed escape or an unreadable body. For an unreadable body, 2.5.1 and 3.0.3 respond

@@ -3,6 +3,7 @@ package web
 import (
 	"cmp"
 
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/failure"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/spring"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
@@ -16,9 +17,9 @@ type PageView[T any] struct {
 	Items     []T `json:"pageItems"`
 }
 
-// PageOf returns page no, counted from 1, of a list. If the last page is full, it counts one page too many, as Nacos does.
+// PageOf returns page no, counted from 1, of a list. If the last page is full, most lines count one page too many.
 // Source: nacos 3.0.3 core/src/main/java/com/alibaba/nacos/core/utils/PageUtil.java:52-103; measured.
-func PageOf[T any](all []T, no, size int) (PageView[T], error) {
+func PageOf[T any](b behaviour.V3, all []T, no, size int) (PageView[T], error) {
 	page := PageView[T]{Number: no, Items: []T{}}
 	if len(all) == 0 {
 		return page, nil
@@ -28,6 +29,9 @@ func PageOf[T any](all []T, no, size int) (PageView[T], error) {
 	}
 	page.Total = len(all)
 	page.Available = int(int32(len(all))/int32(size)) + 1
+	if b.CountsPagesExactly && len(all)%size == 0 {
+		page.Available--
+	}
 	start := naming.PageStart(no, size)
 	end := int(int32(start) + int32(size))
 	if start >= len(all) {

@@ -52,7 +52,7 @@ func (c *Call) checkFailure(err error) string {
 	switch {
 	case !errors.As(err, &e):
 		return err.Error()
-	case strings.HasPrefix(c.Path, "/v1/ns/"):
+	case strings.HasPrefix(c.Path, "/v1/ns/"), c.InNamingV3() && c.B.V3.NamingListsCauses:
 		return "Server failed, " + Causes(append([]string{e.Message}, e.Causes...)...)
 	case c.Access.Checked:
 		return c.B.Auth.FailurePrefix + e.Message

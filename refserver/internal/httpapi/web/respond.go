@@ -1,8 +1,10 @@
 package web
 
 import (
+	"cmp"
 	"net/http"
 	"strings"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/spring"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/tomcat"
@@ -179,12 +181,24 @@ func (c *Call) ErrorPage(status int, message string) {
 	}
 	switch kind := c.Negotiate(false); {
 	case kind != "":
-		c.Send(status, kind, Encode(spring.NewErrorAttributes(status, message, c.URI, now)))
+		c.Send(status, kind, Encode(c.errorAttributes(status, message, now)))
 	case c.B.HTTP.ExplainsUnacceptable:
 		c.Text(http.StatusInternalServerError, "caused: Could not find acceptable representation;")
 	default:
 		c.StatusOnly(status)
 	}
+}
+
+// errorAttributes returns the error page as JSON, with the properties and names that the line has.
+func (c *Call) errorAttributes(status int, message string, now time.Time) spring.ErrorAttributes {
+	page := spring.NewErrorAttributes(status, message, c.URI, now)
+	if status == http.StatusRequestEntityTooLarge {
+		page.Error = cmp.Or(c.B.Framework.TooLargeText, page.Error)
+	}
+	if c.B.Framework.OmitsMessages {
+		page.Message = nil
+	}
+	return page
 }
 
 // tomcatPage responds as Tomcat does to requests that do not reach Spring.
@@ -247,8 +261,11 @@ func (c *Call) ForbidCaching() {
 	header.Set("Cache-Control", "no-cache,no-store")
 }
 
-// inConfigs reports whether a request belongs to configuration management over v1.
-func (c *Call) inConfigs() bool { return strings.HasPrefix(c.Path, "/v1/cs/") }
+// inConfigs reports whether a request belongs to configuration management over v1. A line that has removed v1 has its filter only
+// for the routes that were brought back.
+func (c *Call) inConfigs() bool {
+	return strings.HasPrefix(c.Path, "/v1/cs/") && (c.Route != nil || !c.B.API.RemovesDeprecated)
+}
 
 // OrNull returns nil for empty text.
 func OrNull(text string) *string {

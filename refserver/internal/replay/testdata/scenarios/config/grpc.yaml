@@ -1,5 +1,6 @@
 name: cfg-grpc-publish-query-remove
 versions: [2, 3]
+successors: true
 steps:
 - {conn: c, setup: {labels: {source: sdk, module: config}}}
 - {id: absent, grpc: ConfigQueryRequest, conn: c, body: {dataId: "${uid}-a", group: G, tenant: "", module: config}}
@@ -76,6 +77,7 @@ steps:
 ---
 name: cfg-grpc-listen-and-notify
 versions: [2, 3]
+successors: true
 steps:
 - {http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-a", group: G, content: v1}}
 - {http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-b", group: G, content: v1}}
@@ -115,6 +117,7 @@ steps:
 ---
 name: cfg-grpc-listen-public-tenant
 versions: [2, 3]
+successors: true
 steps:
 - {http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-a", group: G, content: v1}}
 - wait: 1.5
@@ -132,6 +135,7 @@ steps:
 ---
 name: cfg-grpc-module-labels
 versions: [2, 3]
+successors: true
 steps:
 - {http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-a", group: G, content: v1}}
 - wait: 1.5
@@ -154,6 +158,7 @@ steps:
 ---
 name: cfg-grpc-unacknowledged-push
 versions: [2, 3]
+successors: true
 steps:
 - {http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-a", group: G, content: v1}}
 - wait: 1.5
@@ -164,10 +169,11 @@ steps:
 ---
 name: cfg-grpc-size
 versions: [2, 3]
+successors: true
 steps:
 - {conn: c, setup: {labels: {source: sdk, module: config}}}
 - {id: m2, grpc: ConfigPublishRequest, conn: c, body: {dataId: "${uid}-m2", group: S, content: "${rep:0123456789abcdef:131072}"}}
 - wait: 6
-- {id: m2-read, http: GET /nacos/v1/cs/configs, query: {dataId: "${uid}-m2", group: S}, brief: true, hdr: [Content-MD5]}
+- {id: m2-read, versions: [2, '3.0', '3.1'], http: GET /nacos/v1/cs/configs, query: {dataId: "${uid}-m2", group: S}, brief: true, hdr: [Content-MD5]}
 - {id: m11, grpc: ConfigPublishRequest, conn: c, body: {dataId: "${uid}-m11", group: S, content: "${rep:0123456789abcdef:700000}"}}
 - {id: m2-remove, grpc: ConfigRemoveRequest, conn: c, body: {dataId: "${uid}-m2", group: S}}

@@ -1,5 +1,5 @@
 name: cfg-v1-publish-get-delete
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 variables: {H: x}
 steps:
 - {id: absent, http: GET /nacos/v1/cs/configs, query: {dataId: "${uid}-a", group: G1}, hdr: [Content-Type, Content-MD5, Config-Type, Last-Modified, Cache-Control, Pragma, Expires]}
@@ -20,6 +20,7 @@ steps:
 ---
 name: cfg-v1-types
 versions: [1, 2, 3]
+successors: true
 steps:
 - {http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-properties", group: T, content: x, type: properties}}
 - {http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-xml", group: T, content: x, type: xml}}
@@ -53,6 +54,7 @@ steps:
 ---
 name: cfg-v1-bytes
 versions: [1, 2, 3]
+successors: true
 steps:
 - {http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-u", group: B, content: "键=值 é 😀\r\nline2\n\n"}}
 - {http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-sp", group: B, content: "  lead & tail=%41+b  "}}
@@ -68,18 +70,21 @@ steps:
 ---
 name: cfg-v1-size
 versions: [1, 2, 3]
+successors: true
 steps:
 - {id: m1, http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-m1", group: S, content: "${rep:0123456789abcdef:65536}"}}
 - wait: 5
-- {id: m1-read, http: GET /nacos/v1/cs/configs, query: {dataId: "${uid}-m1", group: S}, brief: true, hdr: [Content-MD5]}
+- {id: m1-read, versions: [1, 2, '3.0', '3.1'], http: GET /nacos/v1/cs/configs, query: {dataId: "${uid}-m1", group: S}, brief: true, hdr: [Content-MD5]}
 - {id: m3-form, http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-m3", group: S, content: "${rep:0123456789abcdef:196608}"}}
 - wait: 1.5
-- {id: m3-read, http: GET /nacos/v1/cs/configs, query: {dataId: "${uid}-m3", group: S}, brief: true}
+- {id: m3-read, versions: [1, 2, '3.0', '3.1'], http: GET /nacos/v1/cs/configs, query: {dataId: "${uid}-m3", group: S}, brief: true}
+- {id: m3-code, versions: ['3.2', '3.3'], http: GET /nacos/v1/cs/configs, query: {dataId: "${uid}-m3", group: S}, pick: .code}
 - {id: m1-delete, http: DELETE /nacos/v1/cs/configs, query: {dataId: "${uid}-m1", group: S}}
 - {id: m3-delete, http: DELETE /nacos/v1/cs/configs, query: {dataId: "${uid}-m3", group: S}}
 ---
 name: cfg-v1-overlong-values-lost
 versions: [1, 2, 3]
+successors: true
 # embedded storage: a value longer than its column is answered true and never stored
 steps:
 - {id: dataId255, http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}${rep:d:247}", group: O, content: x}}

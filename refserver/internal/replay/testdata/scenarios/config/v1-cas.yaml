@@ -1,5 +1,6 @@
 name: cfg-v1-casmd5
 versions: [1, 2, 3]
+successors: true
 steps:
 - {id: absent-inserts, http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-c", group: C, content: v1}, headers: {casMd5: "${md5:nothing}"}, hdr: [Content-Type]}
 - wait: 1.5

@@ -1,5 +1,6 @@
 name: cfg-v1-publish-errors
 versions: [1, 2, 3]
+successors: true
 steps:
 - {"id": "no-dataId", "http": "POST /nacos/v1/cs/configs", "form": {"group": "E", "content": "x"}, "hdr": ["Content-Type"]}
 - {"id": "no-group", "http": "POST /nacos/v1/cs/configs", "form": {"dataId": "${uid}-e", "content": "x"}, "hdr": ["Content-Type"]}
@@ -38,7 +39,7 @@ steps:
 - {"id": "appName129", "http": "POST /nacos/v1/cs/configs", "form": {"dataId": "${uid}-an", "group": "E", "content": "x", "appName": "${rep:a:129}"}, "hdr": ["Content-Type"]}
 ---
 name: cfg-v1-read-delete-errors
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 steps:
 - {"id": "none", "http": "GET /nacos/v1/cs/configs", "query": {}, "hdr": ["Content-Type"]}
 - {"id": "no-group", "http": "GET /nacos/v1/cs/configs", "query": {"dataId": "x"}, "hdr": ["Content-Type"]}

@@ -1,5 +1,6 @@
 name: cfg-v1-beta
 versions: [1, 2, 3]
+successors: true
 steps:
 - {http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-b", group: B, content: formal}}
 - {id: query-beta-none, http: GET /nacos/v1/cs/configs, query: {beta: "true", dataId: "${uid}-b", group: B}, versions: [1, 2]}
@@ -24,6 +25,7 @@ steps:
 ---
 name: cfg-v1-beta-without-formal-and-cas
 versions: [1, 2, 3]
+successors: true
 steps:
 - {id: beta-only, http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-o", group: B, content: betaonly}, headers: {betaIps: "10.9.8.7"}}
 - wait: 1.5
@@ -41,6 +43,7 @@ steps:
 ---
 name: cfg-v1-tag
 versions: [1, 2, 3]
+successors: true
 steps:
 - {http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-t", group: B, content: formal}}
 - wait: 1.5

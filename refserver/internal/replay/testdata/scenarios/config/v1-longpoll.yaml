@@ -1,5 +1,5 @@
 name: cfg-lp-immediate
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 steps:
 - {http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-a", group: L, content: v1}}
 - {http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-b", group: L, content: v1}}
@@ -18,7 +18,7 @@ steps:
 - {id: duplicate-key-last-wins, http: POST /nacos/v1/cs/configs/listener, form: {Listening-Configs: "${uid}-a\x02L\x02${md5:old}\x01${uid}-a\x02L\x02${md5:v1}\x01"}, headers: {Long-Pulling-Timeout: 10000, Long-Pulling-Timeout-No-Hangup: "true"}, timed: true}
 ---
 name: cfg-lp-short-poll
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 steps:
 - {http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-a", group: L, content: v1}}
 - wait: 1.5
@@ -30,7 +30,7 @@ steps:
 - {id: client-named, http: POST /nacos/v1/cs/configs/listener, form: {Listening-Configs: "${uid}-a\x02L\x02${md5:old}\x01"}, headers: {Client-Version: "Nacos-Java-Client:v2.5.1"}, hdr: [Probe-Modify-Response, Probe-Modify-Response-New]}
 ---
 name: cfg-lp-malformed
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 steps:
 - {id: blank, http: POST /nacos/v1/cs/configs/listener, form: {Listening-Configs: ""}, headers: {Long-Pulling-Timeout: 10000}, hdr: [Content-Type]}
 - {id: absent, http: POST /nacos/v1/cs/configs/listener, form: {x: y}, headers: {Long-Pulling-Timeout: 10000}, hdr: [Content-Type]}
@@ -45,7 +45,7 @@ steps:
 - {id: get-method, http: GET /nacos/v1/cs/configs/listener, query: {Listening-Configs: "${uid}\x02g\x02m\x01"}, headers: {Long-Pulling-Timeout: 10000}, hdr: [Content-Type]}
 ---
 name: cfg-lp-hold-times
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 steps:
 - {http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-a", group: L, content: v1}}
 - wait: 1.5
@@ -59,7 +59,7 @@ steps:
   - [{id: hold-absent-blank-md5, http: POST /nacos/v1/cs/configs/listener, form: {Listening-Configs: "${uid}-none\x02L\x02\x01"}, headers: {Long-Pulling-Timeout: 10000}, timed: true, timeout: 60}]
 ---
 name: cfg-lp-wakeups
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 steps:
 - {http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-chg", group: L, content: v1}}
 - {http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-del", group: L, content: v1}}

@@ -1,5 +1,6 @@
 name: cfg-v1-namespace-and-group-independence
 versions: [1, 2, 3]
+successors: true
 steps:
 - {http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-n", group: A, content: "default-A"}}
 - {http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-n", group: B, content: "default-B"}}
@@ -25,6 +26,7 @@ steps:
 ---
 name: cfg-v1-tenant-public
 versions: [1, 2, 3]
+successors: true
 steps:
 - {http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-pub", group: P, content: "p1", tenant: public}}
 - {http: POST /nacos/v1/cs/configs, form: {dataId: "${uid}-PUB", group: P, content: "p2", tenant: PUBLIC}}

@@ -24,6 +24,7 @@ steps:
 ---
 name: cfg-v3-admin-publish-get-delete
 versions: [3]
+successors: true
 keep: [appName, createUser, createIp]
 steps:
 - {id: absent, http: GET /nacos/v3/admin/cs/config, query: {dataId: "${uid}-a", groupName: G}, hdr: [Content-Type]}
@@ -122,6 +123,7 @@ steps:
 ---
 name: cfg-v3-admin-beta
 versions: [3]
+successors: true
 steps:
 - {http: POST /nacos/v3/admin/cs/config, form: {dataId: "${uid}-b", groupName: G, content: formal}}
 - {id: publish-beta, http: POST /nacos/v3/admin/cs/config, form: {dataId: "${uid}-b", groupName: G, content: beta1}, headers: {betaIps: "10.9.8.7,10.9.8.6"}}

@@ -8,8 +8,8 @@ steps:
   - {wait: 1}
   - {http: POST /nacos/v1/ns/instance, form: {serviceName: 's${uid}', ip: 127.0.0.2, port: 2}, versions: [2]}
   - {http: POST /nacos/v1/ns/instance, form: {serviceName: 's${uid}', ip: 127.0.0.1, port: 1, metadata: '{"by":"http"}'}, versions: [2]}
-  - {http: POST /nacos/v3/client/ns/instance, form: {serviceName: 's${uid}', ip: 127.0.0.2, port: 2}, versions: [3]}
-  - {http: POST /nacos/v3/client/ns/instance, form: {serviceName: 's${uid}', ip: 127.0.0.1, port: 1, metadata: '{"by":"http"}'}, versions: [3]}
+  - {http: POST /nacos/v3/client/ns/instance, query: {serviceName: 's${uid}', ip: 127.0.0.2, port: 2}, versions: [3]}
+  - {http: POST /nacos/v3/client/ns/instance, query: {serviceName: 's${uid}', ip: 127.0.0.1, port: 1, metadata: '{"by":"http"}'}, versions: [3]}
   - {wait: 1}
   - {grpc: ServiceQueryRequest, conn: a, body: &q {namespace: public, serviceName: 's${uid}', groupName: DEFAULT_GROUP}}
   - {http: DELETE /nacos/v1/ns/instance, query: {serviceName: 's${uid}', ip: 127.0.0.1, port: 1}, versions: [2]}

@@ -5,7 +5,7 @@ keep: [port, instanceId]
 steps:
   - {conn: a}
   - {http: POST /nacos/v2/ns/service, form: {serviceName: 's${uid}', protectThreshold: '0.6', ephemeral: 'true'}, versions: [2]}
-  - {http: POST /nacos/v3/admin/ns/service, form: {serviceName: 's${uid}', protectThreshold: '0.6', ephemeral: 'true'}, versions: [3]}
+  - {http: POST /nacos/v3/admin/ns/service, query: {serviceName: 's${uid}', protectThreshold: '0.6', ephemeral: 'true'}, versions: [3]}
   - {wait: 1}
   - {grpc: SubscribeServiceRequest, conn: a, body: {namespace: public, serviceName: 's${uid}', groupName: DEFAULT_GROUP, subscribe: true, clusters: ''}}
   - {grpc: BatchInstanceRequest, conn: a, body: &r {namespace: public, serviceName: 's${uid}', groupName: DEFAULT_GROUP, type: batchRegisterInstance, instances: [{ip: 127.0.0.1, port: 1}, {ip: 127.0.0.2, port: 2, healthy: false}, {ip: 127.0.0.3, port: 3, healthy: false}]}}

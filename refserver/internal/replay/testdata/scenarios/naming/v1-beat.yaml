@@ -1,6 +1,6 @@
 name: v1-beat
 about: 'beat answers: light and full, known and unknown, interval echo, cluster mismatch, malformed'
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 keep: [instanceId, port, clientId]
 steps:
   - {http: PUT /nacos/v1/ns/instance/beat, query: {serviceName: 's-${uid}', ip: '${ip}', port: 8080}}

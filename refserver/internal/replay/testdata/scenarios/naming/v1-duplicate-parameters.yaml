@@ -1,6 +1,6 @@
 name: v1-duplicate-parameters
 about: a parameter given twice
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 keep: [instanceId, port, clientId]
 steps:
   - {http: 'POST /nacos/v1/ns/instance?serviceName=s-${uid}&ip=${ip}&port=8080&port=8080'}

@@ -1,6 +1,6 @@
 name: v1-instance-basic
 about: register, list, detail, statuses, deregister with defaults; exact bodies and content types
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 keep: [instanceId, port, clientId]
 steps:
   - {http: GET /nacos/v1/ns/instance/list, query: {serviceName: 's-${uid}'}}

@@ -1,6 +1,6 @@
 name: v1-list-errors
 about: 'list: unknown service, bad udpPort, grouped name and groupName, healthyOnly values, unknown namespace'
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 keep: [instanceId, port, clientId]
 steps:
   - {http: GET /nacos/v1/ns/instance/list, query: {serviceName: 'nope-${uid}'}}

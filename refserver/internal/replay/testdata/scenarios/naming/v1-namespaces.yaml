@@ -1,6 +1,6 @@
 name: v1-namespaces
 about: namespaces that were never created, isolation of namespaces and groups
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 keep: [instanceId, port, clientId]
 steps:
   - {http: POST /nacos/v1/ns/instance, query: {serviceName: 's-${uid}', ip: '${ip}', port: 8080, namespaceId: 'nsx-${uid}'}}

@@ -1,6 +1,6 @@
 name: v1-register-invalid-30
 about: the same invalid registrations on the 3.x line
-versions: [3]
+versions: ['3.0', '3.1']
 keep: [instanceId, port, clientId]
 steps:
   - {http: POST /nacos/v1/ns/instance, query: {serviceName: 's-${uid}', ip: '${ip}', port: abc}}

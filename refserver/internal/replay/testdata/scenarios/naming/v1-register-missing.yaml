@@ -1,6 +1,6 @@
 name: v1-register-missing
 about: missing and blank required parameters of every instance operation
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 keep: [instanceId, port, clientId]
 steps:
   - {http: POST /nacos/v1/ns/instance}

@@ -1,6 +1,6 @@
 name: v1-service-list
 about: 'service list: paging, groups, wildcard, errors, names with filter'
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 keep: [instanceId, port, clientId]
 steps:
   - {http: POST /nacos/v1/ns/instance, query: {serviceName: 'l0-${uid}', ip: '${ip}', port: 8000, groupName: 'g-${uid}'}}

@@ -1,6 +1,6 @@
 name: v1-weight
 about: weights 0, small, 10000 as listed
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 keep: [instanceId, port, clientId]
 steps:
   - {http: POST /nacos/v1/ns/instance, query: {serviceName: 's-${uid}', ip: '${ip}', port: 9000, weight: '0'}}

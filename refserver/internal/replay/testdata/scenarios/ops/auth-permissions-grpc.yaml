@@ -2,6 +2,7 @@
 name: auth-permissions-grpc
 profile: auth
 versions: [2, 3]
+successors: true
 variables: {adm: "eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiJuYWNvcyIsImV4cCI6NDEwMjQ0NDgwMH0.f1zl3RiDjLY_Pq5GTM-GPv7l2h_TXxGBVBfrDtSPrkg", exp: "eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiJuYWNvcyIsImV4cCI6MTUwMDAwMDAwMH0.edsP___0z0rc4lkh5qjgyKqfYKvc-Ofu0pl9Xm7a2hU", bad: "eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiJuYWNvcyIsImV4cCI6NDEwMjQ0NDgwMH0.fEt7-HczESCsk2mIR6g589XZUlej6bFQZa0sgqnyO8I"}
 steps:
 - {id: user, versions: [2], http: "POST /nacos/v1/auth/users?accessToken=${adm}", form: {username: "u-${uid}", password: "p"}}

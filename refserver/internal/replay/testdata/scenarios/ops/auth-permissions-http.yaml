@@ -2,6 +2,7 @@
 name: auth-permissions-http
 profile: auth
 versions: [1, 2, 3]
+successors: true
 variables: {a: "?accessToken=eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiJuYWNvcyIsImV4cCI6NDEwMjQ0NDgwMH0.f1zl3RiDjLY_Pq5GTM-GPv7l2h_TXxGBVBfrDtSPrkg", U: "/nacos/v1/auth/users", R: "/nacos/v1/auth/roles", P: "/nacos/v1/auth/permissions"}
 steps:
 - {id: u1, versions: [1, 2], http: "POST /nacos/v1/auth/users${a}", form: {username: "u-${uid}", password: "p"}}
@@ -42,13 +43,14 @@ steps:
 - wait: 1
 - {id: all-r, http: "GET /nacos/v1/cs/configs?dataId=any&group=whatever&tenant=all-${uid}&accessToken=${t}"}
 - {id: all-ns-w, http: "POST /nacos/v1/ns/instance?serviceName=s&namespaceId=all-${uid}&ip=10.1.1.1&port=80&accessToken=${t}"}
-- {id: sr-r, http: "GET /nacos/v1/ns/instance/list?serviceName=sr&namespaceId=ns-${uid}&accessToken=${t}", pick: '[$status, if $status == 200 then .hosts else .message end]'}
-- {id: sr-grouped-r, http: "GET /nacos/v1/ns/instance/list?serviceName=DEFAULT_GROUP@@sr&namespaceId=ns-${uid}&accessToken=${t}", pick: '[$status, if $status == 200 then .hosts else .message end]'}
+- {id: sr-r, http: "GET /nacos/v1/ns/instance/list?serviceName=sr&namespaceId=ns-${uid}&accessToken=${t}", pick: '[$status, if $status == 200 then hosts else .message end]'}
+- {id: sr-grouped-r, http: "GET /nacos/v1/ns/instance/list?serviceName=DEFAULT_GROUP@@sr&namespaceId=ns-${uid}&accessToken=${t}", pick: '[$status, if $status == 200 then hosts else .message end]'}
 - {id: sr-w, http: "POST /nacos/v1/ns/instance?serviceName=sr&namespaceId=ns-${uid}&ip=10.1.1.1&port=80&accessToken=${t}"}
 - {id: sr-beat, http: "PUT /nacos/v1/ns/instance/beat?serviceName=sr&namespaceId=ns-${uid}&ip=10.1.1.1&port=80&accessToken=${t}"}
 - {id: sw-r, http: "GET /nacos/v1/ns/instance/list?serviceName=sw&namespaceId=ns-${uid}&accessToken=${t}"}
 - {id: sw-w, http: "POST /nacos/v1/ns/instance?serviceName=sw&namespaceId=ns-${uid}&ip=10.1.1.1&port=80&accessToken=${t}"}
 - {id: sw-d, http: "DELETE /nacos/v1/ns/instance?serviceName=sw&namespaceId=ns-${uid}&ip=10.1.1.1&port=80&accessToken=${t}"}
+- {wait: 1.5, versions: ['3.2', '3.3']}
 - {id: svc-list, http: "GET /nacos/v1/ns/service/list?pageNo=1&pageSize=10&namespaceId=ns-${uid}&accessToken=${t}"}
 - {id: svc-list-all, http: "GET /nacos/v1/ns/service/list?pageNo=1&pageSize=10&namespaceId=all-${uid}&accessToken=${t}"}
 - {id: none-r, http: "GET /nacos/v1/cs/configs?dataId=read&group=g&tenant=ns-${uid}&accessToken=${n}"}

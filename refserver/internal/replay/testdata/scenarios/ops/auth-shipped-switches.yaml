@@ -2,6 +2,7 @@
 name: auth-shipped-switches
 profile: auth-shipped
 versions: [3]
+successors: true
 variables: {a: "?accessToken=eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiJuYWNvcyIsImV4cCI6NDEwMjQ0NDgwMH0.f1zl3RiDjLY_Pq5GTM-GPv7l2h_TXxGBVBfrDtSPrkg"}
 steps:
 - {id: client-list, http: "GET /nacos/v3/client/ns/instance/list?serviceName=s-${uid}"}

@@ -3,6 +3,7 @@
 name: auth-token-use
 profile: auth
 versions: [1, 2, 3]
+successors: true
 steps:
 - {id: cs-none, http: "GET /nacos/v1/cs/configs?dataId=none-${uid}&group=g"}
 - {id: cs-query, http: "GET /nacos/v1/cs/configs?dataId=none-${uid}&group=g&accessToken=eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiJuYWNvcyIsImV4cCI6NDEwMjQ0NDgwMH0.f1zl3RiDjLY_Pq5GTM-GPv7l2h_TXxGBVBfrDtSPrkg"}

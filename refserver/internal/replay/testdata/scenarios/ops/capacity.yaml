@@ -1,6 +1,7 @@
 # Capacity query and update, and the limits as they act on publishing.
 name: capacity
 versions: [1, 2, 3]
+successors: true
 variables: {big: "0123456789012345678901234567890123456789012345678901234567890123456789012345678901234567890123456789"}
 steps:
 - {id: group-unknown, versions: [1, 2], http: "GET /nacos/v1/cs/capacity?group=g-${uid}"}

@@ -1,7 +1,7 @@
 # The same old endpoints with nacos.core.api.compatibility.admin.enabled and .console.enabled set true. Profile "compat" (auth off).
 name: compat-open
 profile: compat
-versions: [3]
+versions: ['3.0', '3.1']
 steps:
 - {id: post_v1_auth_login, http: "POST /nacos/v1/auth/login", pick: refusal}
 - {id: delete_v1_auth_permissions, http: "DELETE /nacos/v1/auth/permissions", pick: refusal}

@@ -136,7 +136,8 @@ steps:
 - {id: con_get_v3_console_cs_config_searchdetail, base: console, http: "GET /v3/console/cs/config/searchDetail", pick: outcome}
 - {id: con_get_v3_console_cs_config_listener, base: console, http: "GET /v3/console/cs/config/listener", pick: outcome}
 - {id: con_get_v3_console_cs_config_listener_ip, base: console, http: "GET /v3/console/cs/config/listener/ip", pick: outcome}
-- {id: con_get_v3_console_cs_config_export2, base: console, http: "GET /v3/console/cs/config/export2", pick: outcome}
+- {id: con_get_v3_console_cs_config_export2, versions: ['3.0', '3.1'], base: console, http: "GET /v3/console/cs/config/export2", pick: outcome}
+- {id: con_export2_status, versions: ['3.2', '3.3'], base: console, http: "GET /v3/console/cs/config/export2", pick: $status}
 - {id: con_post_v3_console_cs_config_import, base: console, http: "POST /v3/console/cs/config/import", pick: outcome}
 - {id: con_post_v3_console_cs_config_clone, base: console, http: "POST /v3/console/cs/config/clone", pick: outcome}
 - {id: con_get_v3_console_cs_config_beta, base: console, http: "GET /v3/console/cs/config/beta", pick: outcome}

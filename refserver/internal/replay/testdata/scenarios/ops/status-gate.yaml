@@ -4,6 +4,7 @@ name: status-gate
 profile: own
 exclusive: true
 versions: [1, 2, 3]
+successors: true
 variables: {sw: "/nacos/v1/ns/operator/switches"}
 steps:
 - {id: before, http: "GET /nacos/v1/ns/operator/metrics", headers: {serverIdentity: tck}, pick: '[$status, if type == "string" then . else .status // .message // keys[:1] end]'}
@@ -15,7 +16,8 @@ steps:
 - {id: register, http: "POST /nacos/v1/ns/instance?serviceName=s-${uid}&ip=10.1.1.1&port=80", headers: {serverIdentity: tck}}
 - {id: register-invalid, http: "POST /nacos/v1/ns/instance", headers: {serverIdentity: tck}}
 - {id: beat, http: "PUT /nacos/v1/ns/instance/beat?serviceName=s-${uid}&ip=10.1.1.1&port=80", headers: {serverIdentity: tck}}
-- {id: services, http: "GET /nacos/v1/ns/service/list?pageNo=1&pageSize=10", headers: {serverIdentity: tck}}
+- {id: services, versions: [1, 2, '3.0', '3.1'], http: "GET /nacos/v1/ns/service/list?pageNo=1&pageSize=10", headers: {serverIdentity: tck}}
+- {id: services3, versions: ['3.2', '3.3'], http: "GET /nacos/v3/admin/ns/service/list?serviceNameParam=s-${uid}", pick: '[$status, .code]'}
 - {id: metrics, http: "GET /nacos/v1/ns/operator/metrics", headers: {serverIdentity: tck}}
 - {id: no-such, http: "GET /nacos/v1/ns/none", headers: {serverIdentity: tck}}
 - {id: metrics-agent, http: "GET /nacos/v1/ns/operator/metrics", headers: {serverIdentity: tck, User-Agent: "Nacos-Server:v2.5.1"}, pick: '[$status, if type == "string" then . else .status // .message // keys[:1] end]'}

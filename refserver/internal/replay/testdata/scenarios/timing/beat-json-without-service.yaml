@@ -1,6 +1,6 @@
 name: beat-json-without-service
 about: 'a full beat whose JSON names no service: answered as success; on 2.x+ it does not renew'
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 keep: [instanceId, port, clientId]
 steps:
   - {http: POST /nacos/v1/ns/instance, query: {serviceName: 's-${uid}', ip: '${ip}', port: 8080}}

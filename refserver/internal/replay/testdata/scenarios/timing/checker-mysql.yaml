@@ -1,6 +1,7 @@
 name: checker-mysql
 about: MYSQL checker against a TCP endpoint that is no MySQL
 versions: [1, 2, 3]
+successors: true
 keep: [instanceId, port, clientId]
 steps:
   - {serve: {as: s1, kind: tcp}}

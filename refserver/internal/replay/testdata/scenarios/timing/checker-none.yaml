@@ -1,6 +1,7 @@
 name: checker-none
 about: 'checker NONE: no probes, health as registered, manual writes'
 versions: [1, 2, 3]
+successors: true
 keep: [instanceId, port, clientId]
 steps:
   - {serve: {as: s1, kind: tcp}}

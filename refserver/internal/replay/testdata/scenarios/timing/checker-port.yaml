@@ -1,6 +1,7 @@
 name: checker-port
 about: useInstancePort4Check=false sends the probes to checkPort
 versions: [1, 2, 3]
+successors: true
 keep: [instanceId, port, clientId]
 steps:
   - {serve: {as: c1, kind: closed}}

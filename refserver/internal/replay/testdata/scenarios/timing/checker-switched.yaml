@@ -1,6 +1,7 @@
 name: checker-switched
 about: 'the checker changes from TCP on a closed port to NONE: health stays where it was'
 versions: [1, 2, 3]
+successors: true
 keep: [instanceId, port, clientId]
 steps:
   - {serve: {as: c1, kind: closed}}

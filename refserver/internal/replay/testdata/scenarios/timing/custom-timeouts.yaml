@@ -1,6 +1,6 @@
 name: custom-timeouts
 about: 'preserved keys: interval 1000, timeout 3000, delete 6000'
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 keep: [instanceId, port, clientId]
 steps:
   - {http: POST /nacos/v1/ns/instance, query: {serviceName: 's-${uid}', ip: '${ip}', port: 8080, metadata: '{"preserved.heart.beat.interval":"1000","preserved.heart.beat.timeout":"3000","preserved.ip.delete.timeout":"6000"}'}}

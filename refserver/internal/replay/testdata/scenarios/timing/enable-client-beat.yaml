@@ -1,6 +1,6 @@
 name: enable-client-beat
 about: metadata enableClientBeat=true switches the check off on 2.x+
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 keep: [instanceId, port, clientId]
 steps:
   - {http: POST /nacos/v1/ns/instance, query: {serviceName: 's-${uid}', ip: '${ip}', port: 8080, metadata: enableClientBeat=true}}

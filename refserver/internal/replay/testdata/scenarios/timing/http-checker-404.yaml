@@ -1,6 +1,7 @@
 name: http-checker-404
 about: HTTP checker against an endpoint answering 404; path and headers; expectedResponseCode 204 is ignored
 versions: [1, 2, 3]
+successors: true
 keep: [instanceId, port, clientId]
 steps:
   - {serve: {as: s1, kind: http, status: 404}}

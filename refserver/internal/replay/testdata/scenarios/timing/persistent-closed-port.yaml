@@ -1,6 +1,7 @@
 name: persistent-closed-port
 about: the default probe is TCP on the instance port; a refused connection is unhealthy at the first probe, never removed
 versions: [1, 2, 3]
+successors: true
 keep: [instanceId, port, clientId]
 steps:
   - {serve: {as: c1, kind: closed}}

@@ -1,6 +1,7 @@
 name: persistent-deaf-port
 about: 'a port that accepts no connection: connect timeouts, three in a row'
 versions: [1, 2, 3]
+successors: true
 keep: [instanceId, port, clientId]
 steps:
   - {serve: {as: s1, kind: deaf}}

@@ -1,6 +1,7 @@
 name: persistent-open-port
 about: 'an open port: probes arrive, health stays true'
 versions: [1, 2, 3]
+successors: true
 keep: [instanceId, port, clientId]
 steps:
   - {serve: {as: s1, kind: tcp}}

@@ -1,6 +1,7 @@
 name: persistent-recovers
 about: 'the port opens after an outage: three successful probes'
 versions: [1, 2, 3]
+successors: true
 keep: [instanceId, port, clientId]
 steps:
   - {serve: {as: c1, kind: closed}}

@@ -1,6 +1,7 @@
 name: reregister-after-removal
 about: a light beat after removal is 20404; a full beat brings the instance back
 versions: [1, 2, 3]
+successors: true
 keep: [instanceId, port, clientId]
 steps:
   - {http: POST /nacos/v1/ns/instance, query: {serviceName: 's-${uid}', ip: '${ip}', port: 8080, metadata: '{"preserved.heart.beat.interval":"1000","preserved.heart.beat.timeout":"1000","preserved.ip.delete.timeout":"2000","k":"v"}'}}

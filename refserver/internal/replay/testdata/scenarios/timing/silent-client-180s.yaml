@@ -1,6 +1,6 @@
 name: silent-client-180s
 about: a long delete timeout does not keep a silent 2.x client beyond 180 s; unhealthy from the beat timeout on
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 keep: [instanceId, port, clientId]
 steps:
   - {http: POST /nacos/v1/ns/instance, query: {serviceName: 's-${uid}', ip: '${ip}', port: 8080, metadata: preserved.ip.delete.timeout=600000}}

@@ -1,7 +1,7 @@
 name: switch-beat-interval
 profile: own
 about: switches clientBeatInterval and lightBeatEnabled show in beat answers
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 exclusive: true
 keep: [instanceId, port, clientId]
 steps:

@@ -1,7 +1,7 @@
 name: switch-default-ephemeral
 profile: own
 about: switch defaultInstanceEphemeral=false changes the default kind
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 exclusive: true
 keep: [instanceId, port, clientId]
 steps:

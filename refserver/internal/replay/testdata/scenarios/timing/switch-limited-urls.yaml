@@ -1,7 +1,7 @@
 name: switch-limited-urls
 profile: own
 about: limitedUrlMap answers its status with an empty body; v1 only
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 exclusive: true
 keep: [instanceId, port, clientId]
 steps:

@@ -1,7 +1,7 @@
 name: switch-status-down
 profile: own
 about: 'overriddenServerStatus DOWN and READ_ONLY: 503 on v1, other routes go on, recovery with a server agent'
-versions: [1, 2, 3]
+versions: [1, 2, '3.0', '3.1']
 exclusive: true
 keep: [instanceId, port, clientId]
 steps:

@@ -1,6 +1,7 @@
 name: timeout-below-interval
 about: 'heart beat relation: timeout or delete below the interval'
 versions: [1, 2, 3]
+successors: true
 keep: [instanceId, port, clientId]
 steps:
   - {http: POST /nacos/v1/ns/instance, query: {serviceName: 's-${uid}', ip: '${ip}', port: 8080, metadata: preserved.heart.beat.timeout=3000}}

@@ -1,6 +1,6 @@
 name: udp-on-30
 about: UDP subscription parameters on the 3.x line
-versions: [3]
+versions: ['3.0', '3.1']
 keep: [instanceId, port, clientId]
 steps:
   - {udp: {as: u1}}

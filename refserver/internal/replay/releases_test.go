@@ -1,0 +1,98 @@
+package replay
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/nacos-tck/nacos-tck/internal/test/golden"
+)
+
+// neighbours are the pairs of recorded releases that testdata/releases.md compares.
+var neighbours = [][2]string{{"3.1.0", "3.1.1"}, {"3.2.2", "3.3.0-SNAPSHOT"}}
+
+const releasesHead = `# What changed between recorded releases
+
+Generated from the recordings by ` + "`make generate`" + `. Each row is a scenario in which two real servers differ, with the first difference,
+older ≠ newer. The reference server takes no part in this comparison, and the times of events are not compared.
+
+2.5.2 and the versions from 3.1.1 on were built from the last commits with that version in public forks, and can differ slightly from the
+releases. The snapshot is three months older than 3.3.0.
+`
+
+func TestReleasesPageIsCurrent(t *testing.T) {
+	library, _ := open(t)
+	page := releasesHead
+	for _, pair := range neighbours {
+		page += releaseChanges(t, library, pair[0], pair[1])
+	}
+	golden.Check(t, filepath.Join("testdata", "releases.md"), []byte(page))
+}
+
+func TestEveryRecordedVersionIsCompared(t *testing.T) {
+	library, _ := open(t)
+	for _, version := range library.Versions() {
+		paired := slices.ContainsFunc(neighbours, func(pair [2]string) bool { return slices.Contains(pair[:], version) })
+		if !paired && !slices.Contains(followed, version) {
+			t.Errorf("nothing reads the recordings of %s: add the version to followed or to neighbours", version)
+		}
+	}
+}
+
+// releaseChanges returns the section of the page about two releases.
+func releaseChanges(t *testing.T, library *Library, older, newer string) string {
+	var rows []string
+	compared := 0
+	for _, s := range library.Recorded(older, Selection{}) {
+		later := library.Recording(newer, s.Name)
+		if later == nil {
+			continue
+		}
+		compared++
+		differences, err := Compare(library.Recording(older, s.Name), later)
+		if err != nil {
+			t.Fatal(err)
+		}
+		differences = slices.DeleteFunc(differences, isAboutRun)
+		if len(differences) > 0 {
+			rows = append(rows, changeRow(differences))
+		}
+	}
+	if compared == 0 {
+		t.Errorf("expected scenarios that were recorded for both %s and %s, found none", older, newer)
+	}
+	section := fmt.Sprintf("\n## From %s to %s\n\n%d of %d scenarios differ.\n", older, newer, len(rows), compared)
+	if len(rows) == 0 {
+		return section
+	}
+	return section + "\n| scenario | steps that differ | first step | difference |\n|---|---|---|---|\n" + strings.Join(rows, "")
+}
+
+// aboutRun has the steps whose answers depend on how a server was run or recorded, as patterns by scenario.
+var aboutRun = map[string]string{
+	"auth-token-use":     "nodes-*", // the ports of the server
+	"idle-but-answering": "5",       // whether the recording client connects again
+	"persistent":         "16",      // the addresses at which the server listens
+}
+
+// isAboutRun reports whether a difference lies between two runs, not between two releases.
+func isAboutRun(d Difference) bool {
+	timed := matches("time *", d.What) || matches("push time *", d.What) || matches("took *", d.What)
+	steps, listed := aboutRun[d.Scenario]
+	return timed || listed && matches(steps, d.Step)
+}
+
+// inCell keeps a text inside one piece of code in one cell of a table.
+var inCell = strings.NewReplacer("|", `\|`, "`", "'", "\n", " ")
+
+// changeRow describes the differences of one scenario.
+func changeRow(differences []Difference) string {
+	steps := map[string]bool{}
+	for _, d := range differences {
+		steps[d.Step] = true
+	}
+	first := differences[0]
+	return fmt.Sprintf("| %s | %d | %s | `%s` |\n", first.Scenario, len(steps), first.Step, inCell.Replace(first.What))
+}
