@@ -14,6 +14,8 @@ type Deployment interface {
 	Nodes() []*fixtures.Target
 	// Execute runs a command on the way, and with the login, that the cell prescribes.
 	Execute(context.Context, Command) Output
+	// LogsIn reports whether the commands log in as the administrator.
+	LogsIn() bool
 	// Rows reads the storage past the API of the nodes. It returns nothing if that is not possible.
 	Rows(context.Context) ([]Row, error)
 	// Restart stops all nodes and starts them with their data. It returns when all of them answer.

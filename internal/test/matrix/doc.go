@@ -4,5 +4,6 @@
 //	plan/       the dimensions, their rules, and the choice of cells
 //	reference/  cells of reference servers in virtual time, for "make test"
 //	official/   cells of official distributions, with the binary of nacos-tck
-//	runner/     the program behind "make matrix": it stores results, and generates the page in docs/results
+//	results/    stored results, and their page in docs/results
+//	runner/     the program behind "make matrix"
 package matrix

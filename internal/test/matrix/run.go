@@ -33,11 +33,12 @@ func Run(ctx context.Context, cell plan.Cell, d Deployment, notify func(string))
 	}
 
 	result := Result{Commands: map[Command]Outcome{}}
+	verdicts := judge{cell: cell, logsIn: d.LogsIn(), userData: before.nodes[0]}
 	var cleanups []*reports.Cleanup
 	for _, command := range Commands() {
 		notify("running " + string(command))
 		output := d.Execute(ctx, command)
-		result.Commands[command] = judge{cell: cell, userData: before.nodes[0]}.outcome(output)
+		result.Commands[command] = verdicts.outcome(output)
 		if cleanup := output.cleanup(); cleanup != nil {
 			cleanups = append(cleanups, cleanup)
 		}

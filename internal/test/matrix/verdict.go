@@ -3,10 +3,12 @@ package matrix
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
 	"github.com/nacos-tck/nacos-tck/doctor"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix/plan"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -16,6 +18,8 @@ import (
 // judge decides whether the commands are right about a healthy deployment.
 type judge struct {
 	cell plan.Cell
+	// logsIn is true if the commands have the login of the administrator.
+	logsIn bool
 	// userData is what the nodes showed to an administrator before the first command.
 	userData snapshot.Snapshot
 }
@@ -48,27 +52,35 @@ func (j judge) ofReport(o Output) Outcome {
 	return outcomeOf(Wrong, "there is no report")
 }
 
-// explanations has the reason codes of inconclusive checks that a deployment can explain.
-var explanations = map[string]struct {
-	holds func(plan.Cell) bool
-	text  string
-}{
-	suites.CodeUnreachable: {func(c plan.Cell) bool { return c.Access == plan.Tunnel }, "the server cannot reach nacos-tck through the tunnel"},
-	"unread":               {lacksAdministrator, onlyForAdministrators},
-}
-
 const onlyForAdministrators = "the release shows its data only to an administrator"
 
-func lacksAdministrator(c plan.Cell) bool { return c.Authentication == plan.Shipped }
+// hiddenMembers is the reason for which failures prove nothing on a cluster without a list of members.
+var hiddenMembers = (&fixtures.Target{Cluster: &fixtures.Cluster{}}).Doubt()
+
+// explain returns why the deployment makes a check inconclusive, or "" if it does not.
+func (j judge) explain(check reports.CheckResult) string {
+	switch {
+	case j.cell.Access == plan.Tunnel && check.Code == suites.CodeUnreachable:
+		return "the server cannot reach nacos-tck through the tunnel"
+	case j.lacksAdministrator() && check.Code == "unread":
+		return onlyForAdministrators
+	case j.lacksAdministrator() && j.cell.Size == plan.Cluster && strings.HasSuffix(check.Reason, hiddenMembers):
+		return "the release shows the members of a cluster only to an administrator"
+	}
+	return ""
+}
+
+// lacksAdministrator reports whether the commands do not log in, although the API for administrators needs that.
+func (j judge) lacksAdministrator() bool { return j.cell.Authentication == plan.Shipped && !j.logsIn }
 
 func (j judge) ofChecks(run *reports.Run) Outcome {
 	reasons := map[Grade][]string{}
 	for _, check := range run.Checks {
 		description := fmt.Sprintf("%s (%s): %s", check.ID, check.Verdict, check.Reason)
-		explanation, isKnown := explanations[check.Code]
+		explanation := j.explain(check)
 		switch {
-		case check.Verdict == reports.Inconclusive && isKnown && explanation.holds(j.cell):
-			reasons[Explained] = append(reasons[Explained], explanation.text)
+		case check.Verdict == reports.Inconclusive && explanation != "":
+			reasons[Explained] = append(reasons[Explained], explanation)
 		case check.Verdict == reports.Inconclusive:
 			reasons[Inconclusive] = append(reasons[Inconclusive], description)
 		case check.Expectation.Status != reports.Expected:
@@ -83,7 +95,7 @@ func (j judge) ofChecks(run *reports.Run) Outcome {
 	case run.Exit == reports.ExitInconclusive && len(reasons[Inconclusive]) > 0:
 		return outcomeOf(Inconclusive, reasons[Inconclusive]...)
 	case run.Exit == reports.ExitInconclusive && len(reasons[Explained]) > 0:
-		return outcomeOf(Explained, slices.Compact(reasons[Explained])...)
+		return outcomeOf(Explained, slices.Compact(slices.Sorted(slices.Values(reasons[Explained])))...)
 	case len(reasons[Wrong]) > 0:
 		return outcomeOf(Wrong, reasons[Wrong]...)
 	}
@@ -121,7 +133,7 @@ func (j judge) ofSnapshot(taken snapshot.Snapshot) Outcome {
 	unread := hidden(taken)
 	var unexplained []string
 	for _, u := range unread {
-		if u.Cause != snapshot.Forbidden || !lacksAdministrator(j.cell) {
+		if u.Cause != snapshot.Forbidden || !j.lacksAdministrator() {
 			unexplained = append(unexplained, snapshot.DescribeUnread(u))
 		}
 	}

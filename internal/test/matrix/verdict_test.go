@@ -38,11 +38,15 @@ func taken(configs []seed.Config, unread ...seed.Unread) Output {
 func TestVerdictsOnAHealthyDeployment(t *testing.T) {
 	tunnel := plan.Cell{Access: plan.Tunnel}
 	shipped := plan.Cell{Authentication: plan.Shipped}
+	shippedCluster := plan.Cell{Authentication: plan.Shipped, Size: plan.Cluster}
+	inDoubt := checks(2, reports.Inconclusive, "late")
+	inDoubt.Report.Checks[0].Reason = "this proves nothing, because " + hiddenMembers
 	configs := []seed.Config{{DataID: "orders.yaml", Content: "limit: 100"}}
 	forbidden := seed.Unread{Part: "configs", Cause: snapshot.Forbidden}
 	failed := seed.Unread{Part: "configs", Cause: snapshot.Failed}
 	for name, c := range map[string]struct {
 		cell   plan.Cell
+		logsIn bool
 		output Output
 		grade  Grade
 		says   string
@@ -57,6 +61,9 @@ func TestVerdictsOnAHealthyDeployment(t *testing.T) {
 		"another doubt behind a tunnel":    {cell: tunnel, output: checks(2, reports.Inconclusive, "unreachable", "late"), grade: Inconclusive},
 		"unread without an administrator":  {cell: shipped, output: checks(2, reports.Inconclusive, "unread"), grade: Explained},
 		"unread with an administrator":     {output: checks(2, reports.Inconclusive, "unread"), grade: Inconclusive},
+		"hidden members without a login":   {cell: shippedCluster, output: inDoubt, grade: Explained},
+		"hidden members with a login":      {cell: shippedCluster, logsIn: true, output: inDoubt, grade: Inconclusive},
+		"hidden members of a single node":  {cell: shipped, output: inDoubt, grade: Inconclusive},
 		"valid load":                       {output: load(benchresult.Valid, nil), grade: Right},
 		"slow load generator":              {output: load(benchresult.GeneratorLimit, nil), grade: Inconclusive},
 		"failed requests":                  {output: load(benchresult.NotExercised, nil), grade: Wrong},
@@ -71,7 +78,7 @@ func TestVerdictsOnAHealthyDeployment(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			outcome := judge{cell: c.cell, userData: *taken(configs).Snapshot}.outcome(c.output)
+			outcome := judge{cell: c.cell, logsIn: c.logsIn, userData: *taken(configs).Snapshot}.outcome(c.output)
 			g.Expect(outcome.Grade).To(Equal(c.grade), "%s", outcome)
 			g.Expect(outcome.String()).To(ContainSubstring(c.says))
 		})

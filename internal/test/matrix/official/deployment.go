@@ -102,6 +102,9 @@ func (d *deployment) listenForClients(address netip.AddrPort) (l net.Listener, e
 // Nodes implements matrix.Deployment.
 func (d *deployment) Nodes() []*fixtures.Target { return d.targets }
 
+// LogsIn implements matrix.Deployment.
+func (d *deployment) LogsIn() bool { return d.clientsLogIn }
+
 // Rows implements matrix.Deployment.
 func (d *deployment) Rows(ctx context.Context) ([]matrix.Row, error) {
 	if d.database == nil {

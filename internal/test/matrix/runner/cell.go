@@ -5,6 +5,7 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -30,9 +31,12 @@ func runIsolated(ctx context.Context, o official.Options) (result matrix.Result,
 	command.SysProcAttr = official.Isolation()
 	command.Stderr = os.Stderr
 	output, err := command.Output()
+	_, hasCrashed := errors.AsType[*exec.ExitError](err)
 	switch {
 	case ctx.Err() != nil:
 		return result, ctx.Err()
+	case hasCrashed: // the other cells can still run
+		return matrix.Result{Error: "the process of the cell has ended with " + err.Error()}, nil
 	case err != nil:
 		return result, fmt.Errorf("run it in namespaces of its own, which needs root or user namespaces: %w", err)
 	}
