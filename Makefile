@@ -6,7 +6,8 @@ BIN := $(CURDIR)/.bin
 export PATH := $(BIN):$(PATH)
 
 # These run many servers in virtual time: too heavy for the race detector, which sees the same code in other tests, such as REAL_TIME.
-VIRTUAL := ./bench ./chaos ./conformance/selftest ./conformance/specs ./conformance/suites/... ./internal/test/compat/... ./refserver/internal/replay
+VIRTUAL := ./bench ./chaos ./conformance/selftest ./conformance/specs ./conformance/suites/... ./internal/test/compat/... \
+	./internal/test/matrix/... ./refserver/internal/replay
 # These start no goroutines.
 SEQUENTIAL := ./bench/compare ./bench/history ./bench/merge ./bench/report ./bench/result ./bench/scenario ./chaos/invariant \
 	./chaos/scenario ./conformance/internal/components ./conformance/match ./conformance/requirements ./docs \
@@ -52,7 +53,7 @@ PARALLEL := -parallel 4
 PACKAGES := -p $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1)))
 GINKGO := ./conformance/specs
 # The tests that -short shortens and that the race detector does not run in full.
-SHORTENED := -run ^TestEvery(MutantIsKilled|ScenarioRemovesItsData) ./conformance/selftest
+SHORTENED := -run ^TestEvery(MutantIsKilled|ScenarioRemovesItsData|CellIsRight) ./conformance/selftest ./internal/test/matrix/reference
 
 .PHONY: test
 test: $(BIN)/verify ## Run all tests, the longest ones with fewer cases; needs only Go. The last line counts them

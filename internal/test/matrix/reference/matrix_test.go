@@ -1,0 +1,52 @@
+package reference
+
+import (
+	"fmt"
+	"os"
+	"testing"
+	"testing/synctest"
+
+	"github.com/nacos-tck/nacos-tck/internal/test/matrix"
+	"github.com/nacos-tck/nacos-tck/internal/test/matrix/plan"
+)
+
+// TestMain keeps the journals of the runs out of the cache directory of the user.
+func TestMain(m *testing.M) {
+	dir, err := os.MkdirTemp("", "nacos-tck-matrix-")
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+	defer os.RemoveAll(dir)
+	for _, variable := range []string{"XDG_CACHE_HOME", "HOME", "LocalAppData"} {
+		os.Setenv(variable, dir)
+	}
+	m.Run()
+}
+
+func TestEveryCellIsRight(t *testing.T) {
+	t.Parallel()
+	cells := plan.Reference().Cells()
+	if testing.Short() {
+		cells = plan.Sample(cells)
+	}
+	for _, cell := range cells {
+		t.Run(cell.Name(), func(t *testing.T) {
+			t.Parallel()
+			synctest.Test(t, func(t *testing.T) {
+				result := matrix.Run(t.Context(), cell, deploy(t, cell), func(string) {})
+				if result.Error != "" {
+					t.Fatal(result.Error)
+				}
+				for _, step := range result.Steps() {
+					if step.IsRight() {
+						continue
+					}
+					for _, reason := range step.Reasons {
+						t.Errorf("%s: %s: %s", step.Name, step.Grade, reason)
+					}
+				}
+			})
+		})
+	}
+}
