@@ -167,9 +167,9 @@ func TestOnlyTheCheckOfTheAnswerFails(t *testing.T) {
 
 // TestErrorWithStatus200IsNoSuccess: an unknown text is tolerated only if the write had its effect.
 func TestErrorWithStatus200IsNoSuccess(t *testing.T) {
-	const check = "naming.lifecycle.deregistration-of-nothing.v1"
+	const check = "naming.lifecycle.deregistration-of-unknown-service.v1"
 	deregistration := overHTTP(`/v1`, "DELETE /ns/instance")
-	run := runWith(t, line, check, behaviour.Rewrite{When: deregistration + `\S*port=9090`, InResponse: true, Old: `ok$`, New: "failed"})
+	run := runWith(t, line, check, behaviour.Rewrite{When: deregistration + `\S*serviceName=[^&]*unknown`, InResponse: true, Old: `ok$`, New: "failed"})
 	checkFindings(t, run, "Deregistrations answer `failed` in place of `ok`")
 }
 
