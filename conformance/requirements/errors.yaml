@@ -140,6 +140,13 @@ requirements:
     description: The server should reject a request whose metadata is neither a flat JSON object nor a list of key=value pairs, and change nothing.
     violation: A request with malformed metadata is accepted, or changes something
     expected: an error
+    defects:
+      - id: error-code-as-http-status
+        versions: [3.2.0..3.2.1]
+        effect: A request over v3 with malformed metadata gets the HTTP status 40001, which HTTP clients take for a broken connection.
+        checks: [v3]
+        alsoFails: [naming.errors.metadata-text.v3, naming.lifecycle.metadata-syntax-refused.v3, naming.lifecycle.metadata-syntax-text.v3]
+        sources: ["nacos 3.2.0 core/auth/AbstractWebAuthFilter.java:171", measured on 3.2.0 and 3.2.1]
     sources:
       - nacos 2.5.1 naming/misc/UtilsAndCommons.java:158
       - measured on 1.4.8, 2.5.1 and 3.0.3
