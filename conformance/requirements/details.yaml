@@ -521,6 +521,7 @@ requirements:
     lines:
       "2.0": {notApplicable: 'it causes an internal error'}
       "2.5": {expected: 'with `Instance can not be null.`', values: {with: 'Instance can not be null.'}}
+      3.3.0-SNAPSHOT: {expected: "with `Required parameter 'instance' is missing.`", values: {with: "Required parameter 'instance' is missing."}}
     variants: [grpc]
     sources: [decision Requests.ChecksInstances]
 

@@ -154,10 +154,15 @@ requirements:
   - id: naming.errors.metadata-text
     description: The error for metadata of another format should have the same text as in Nacos.
     violation: The error for a request with malformed metadata has the wrong text
+    expected: "metadata format incorrect, and the metadata"
     tier: strict
-    lines:
-      "1.4": {expected: "metadata format incorrect, and the metadata"}
-      3.3.0-SNAPSHOT: {notApplicable: the error page of Spring has no message}
+    defects:
+      - id: error-pages-lack-message
+        versions: [3.3..]
+        effect: Error pages have no message, because Spring Boot 4 ignores the property server.error.include-message.
+        checks: [v3]
+        alsoFails: [naming.lifecycle.metadata-syntax-text.v3]
+        sources: [measured on 3.3.0-SNAPSHOT]
     sources:
       - nacos 2.5.1 naming/misc/UtilsAndCommons.java:158
       - measured on 1.4.8, 2.5.1 and 3.0.3

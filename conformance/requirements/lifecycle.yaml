@@ -826,7 +826,6 @@ requirements:
       2.2.0: {expected: status 500 with a message about the metadata format, exceptChecks: [v2]}
       "2.5": {expected: status 500 with a message about the metadata format}
       "3.0": {expected: "status 500 with a message about the metadata format, over v3 with authentication also status 200 without a body"}
-      3.3.0-SNAPSHOT: {notApplicable: the error page of Spring has no message}
     defects:
       - id: malformed-metadata-is-server-error
         versions: [1.4..]

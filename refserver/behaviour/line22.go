@@ -52,6 +52,7 @@ func (b *Behaviour) grpc22() {
 	c.RuntimeErrorsKeepCodes = true
 	r.Batches = true
 	r.ChecksInstances = true
+	r.NoInstanceText = requests25().NoInstanceText
 	r.NamesClass = false
 	r.SubscribingListsDisabled = false
 	r.ReportsLimits = false

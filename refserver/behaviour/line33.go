@@ -11,6 +11,7 @@ func line33() Behaviour {
 	b.Framework.TooLargeText = "Content Too Large"
 	b.Registration.RefusesBlankIP = true
 	b.Requests.NamesClass = true
+	b.Requests.NoInstanceText = "Required parameter 'instance' is missing."
 	b.Locks.HaveOwners = true
 	b.Config.LabelRemovalFails = false
 

@@ -58,6 +58,8 @@ type Requests struct {
 	// Source: nacos 2.3.0 N/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:56-58; measured 2.0.4 (they
 	// are not).
 	ChecksInstances bool
+	// The error for a registration without an instance, on lines that check this. Source: measured 2.5.1, 3.3.0-SNAPSHOT.
+	NoInstanceText string
 	// The id that a client gives its instance is ignored.
 	// Source: nacos 2.5.1 N/core/v2/service/ClientOperationService.java:94-114 (it is kept).
 	IgnoresInstanceID bool
@@ -82,6 +84,7 @@ func requests25() Requests {
 		Batches: true, Persistent: true,
 		BetweenServers: append(requests20().BetweenServers, "MemberReportRequest"),
 		HeaderApps:     []string{""}, ChecksNames: true, ChecksInstances: true,
+		NoInstanceText: "Instance can not be null.",
 	}
 }
 

@@ -63,7 +63,7 @@ func (s *Server) instance(c call, r *wire.InstanceRequest) (any, *errorResponse)
 // registerWithoutInstance answers a registration without instance. Lines that do not check this create the service.
 func (s *Server) registerWithoutInstance(c call, key naming.ServiceKey, answer any) (any, *errorResponse) {
 	if s.line.Requests.ChecksInstances {
-		return nil, thrownResponse(http.StatusBadRequest, "Instance can not be null.")
+		return nil, thrownResponse(http.StatusBadRequest, s.line.Requests.NoInstanceText)
 	}
 	if err := s.naming.EnsureService(key); err != nil {
 		return nil, domainErrorResponse(err)
