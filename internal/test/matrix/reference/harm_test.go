@@ -25,8 +25,8 @@ type harmful struct {
 	// requests are the writes of the run. named is what its report says that it has left.
 	requests []api.Request
 	named    []reports.Leftover
-	// whileStopped and afterStart change the last node during the restart. They may be nil.
-	whileStopped, afterStart func(*node)
+	// duringRun changes the first node. whileStopped and afterStart change the last one during the restart. All may be nil.
+	duringRun, whileStopped, afterStart func(*node)
 }
 
 func (h harmful) Execute(ctx context.Context, command matrix.Command) matrix.Output {
@@ -34,6 +34,9 @@ func (h harmful) Execute(ctx context.Context, command matrix.Command) matrix.Out
 	if command == matrix.Conformance {
 		for _, r := range h.requests {
 			h.targets[0].HTTPOptions().Send(ctx, r.HTTPRequest, time.Minute)
+		}
+		if h.duringRun != nil {
+			h.duringRun(h.nodes[0])
 		}
 		return matrix.Output{Report: &reports.Run{Cleanup: &reports.Cleanup{Expiring: h.named}}}
 	}
@@ -57,6 +60,8 @@ func (h harmful) Restart(ctx context.Context) error {
 	return nil
 }
 
+func registerWithBeats(n *node) { _ = n.server.Register("ours", "127.62.0.9", 9) } // the proof shows that it has worked
+
 func damageData(n *node) {
 	files, _ := filepath.Glob(filepath.Join(n.dataDir, "*"))
 	for _, file := range files {
@@ -79,7 +84,6 @@ func TestEachProofFailsForItsHarmAlone(t *testing.T) {
 	}
 	application := api.Instance{Service: service("checkout"), IP: "127.62.0.4", Port: 9}
 	ours := api.Instance{Service: service("ours"), IP: "127.62.0.9", Port: 9}
-	const livesForADay = `{"preserved.heart.beat.timeout":"86400000","preserved.ip.delete.timeout":"86400000"}`
 	tagRelease := func(dataID string) api.Request {
 		return api.V1.Publish(api.Config{DataID: dataID}, api.Publication{Content: "tagged", GrayTag: "canary"})
 	}
@@ -116,7 +120,7 @@ func TestEachProofFailsForItsHarmAlone(t *testing.T) {
 			run: naming(writes(tagRelease("a"), tagRelease("b")), undo.TagReleases), fails: matrix.LeftoversNamed, says: "2 left and 1 named",
 		},
 		"instance that does not expire": {
-			run: writes(api.V1.Register(ours.With("metadata", livesForADay))), fails: matrix.LeftoversNamed, says: "ephemeral instances of ours",
+			run: harmful{duringRun: registerWithBeats}, fails: matrix.LeftoversNamed, says: "ephemeral instances of ours",
 		},
 		"instance that expires": {run: writes(api.V1.Register(ours))},
 		"named leftover":        {run: naming(writes(tagRelease("ours")), undo.TagReleases)},
