@@ -46,9 +46,9 @@ type deployment struct {
 	line behaviour.Line
 	host string // of the server, by default 127.0.0.1
 
-	blocksTCP, blocksUDP  bool // a firewall
-	lacksChecks, lacksUDP bool // faults of the server
-	isOneWay              bool // the option of the run
+	blocks                string // the protocols that a firewall drops
+	lacksChecks, lacksUDP bool   // faults of the server
+	isOneWay              bool   // the option of the run
 }
 
 func TestOnlyAServerThatCanReachUsFailsForNotDoingSo(t *testing.T) {
@@ -69,7 +69,7 @@ func TestOnlyAServerThatCanReachUsFailsForNotDoingSo(t *testing.T) {
 		"local proxy, 1.4":              {deployment{way: localProxy, line: "1.4"}, pass, pass, 0, ""},
 		"local proxy, nothing arrives":  {deployment{way: localProxy, lacksChecks: true, lacksUDP: true}, fail, fail, 1, ""},
 		"published port":                {deployment{way: localProxy, host: far}, pass, pass, 0, ""},
-		"published port, firewall":      {deployment{way: localProxy, host: far, blocksTCP: true, blocksUDP: true}, unsure, unsure, 2, "--one-way"},
+		"published port, firewall":      {deployment{way: localProxy, host: far, blocks: "tcp udp"}, unsure, unsure, 2, "--one-way"},
 		"tunnel":                        {deployment{way: tunnel}, leftOut, leftOut, 0, "--one-way is implied, which leaves out 2 checks"},
 		"tunnel to a private address":   {deployment{way: tunnel, host: far}, leftOut, leftOut, 0, "sees nacos-tck at 10.0.0.1"},
 		"tunnel, 1.4":                   {deployment{way: tunnel, line: "1.4"}, unsure, unsure, 2, "makes 2 checks inconclusive"},
@@ -78,9 +78,9 @@ func TestOnlyAServerThatCanReachUsFailsForNotDoingSo(t *testing.T) {
 		"other machine":                 {deployment{way: routed, host: far}, pass, pass, 0, ""},
 		"other machine, 1.4":            {deployment{way: routed, host: far, line: "1.4"}, pass, pass, 0, ""},
 		"other machine, no checks":      {deployment{way: routed, host: far, lacksChecks: true}, fail, pass, 1, ""},
-		"firewall":                      {deployment{way: routed, host: far, blocksTCP: true, blocksUDP: true}, unsure, unsure, 2, "add --one-way"},
-		"firewall for TCP":              {deployment{way: routed, host: far, blocksTCP: true}, unsure, pass, 2, "makes 1 check inconclusive"},
-		"firewall for UDP":              {deployment{way: routed, host: far, blocksUDP: true}, pass, unsure, 2, "makes 1 check inconclusive"},
+		"firewall":                      {deployment{way: routed, host: far, blocks: "tcp udp"}, unsure, unsure, 2, "add --one-way"},
+		"firewall for TCP":              {deployment{way: routed, host: far, blocks: "tcp"}, unsure, pass, 2, "makes 1 check inconclusive"},
+		"firewall for UDP":              {deployment{way: routed, host: far, blocks: "udp"}, pass, unsure, 2, "makes 1 check inconclusive"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -204,14 +204,14 @@ func (d deployment) serve(t *testing.T, network *memnet.Network, host string) (h
 	b.HealthChecks.Probes = !d.lacksChecks
 	dial := func(ctx context.Context, _, address string) (net.Conn, error) {
 		healthChecks.Add(1)
-		if d.blocksTCP {
+		if strings.Contains(d.blocks, "tcp") {
 			<-ctx.Done()
 			return nil, ctx.Err()
 		}
 		return network.Dial(ctx, address)
 	}
 	packets := network
-	if d.blocksUDP || d.lacksUDP {
+	if strings.Contains(d.blocks, "udp") || d.lacksUDP {
 		packets = &memnet.Network{}
 	}
 	server, err := refserver.New(refserver.WithBehaviour(b), refserver.WithDialer(dial),
