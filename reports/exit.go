@@ -21,7 +21,10 @@ func (r *Run) exit() int {
 	failedUnexpectedly := func(c CheckResult) bool {
 		return failed(c.Verdict) && c.Expectation.Status == Unexpected
 	}
-	inconclusive := func(c CheckResult) bool { return c.Verdict == Inconclusive && !c.isExcusedAsNew() }
+	inconclusive := func(c CheckResult) bool {
+		isKnownFailure := c.isUnreachable() && c.Expectation.Status == Expected
+		return c.Verdict == Inconclusive && !c.isExcusedAsNew() && !isKnownFailure
+	}
 	switch {
 	case v[HarnessError] > 0 || slices.ContainsFunc(r.Canaries, broken):
 		return ExitDefect

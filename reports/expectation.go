@@ -22,6 +22,13 @@ const ReasonNewCheck = "the check is newer than the expectations file"
 // isExcusedAsNew reports whether the check would change the exit code if the expectations file knew it.
 func (c CheckResult) isExcusedAsNew() bool { return c.Expectation.Reason == ReasonNewCheck }
 
+// CodeUnreachable is the reason code of a check that is inconclusive because the server may be unable to reach nacos-tck.
+const CodeUnreachable = "unreachable"
+
+func (c CheckResult) isUnreachable() bool {
+	return c.Verdict == Inconclusive && c.Code == CodeUnreachable
+}
+
 // Apply compares the checks with the expectations. It returns the patterns that match no check.
 func Apply(expectations []Expectation, checks []CheckResult) (unmatched []string) {
 	for i := range checks {
@@ -65,6 +72,8 @@ func failed(v Verdict) bool { return v == Fail || v == Undeclared || v == Untest
 func (e Expectation) status(c CheckResult) Status {
 	switch v := c.Verdict; {
 	case v == e.Verdict, e.Verdict == "" && failed(v), v == NotRun, v == Inapplicable:
+		return Expected
+	case c.isUnreachable(): // earlier releases failed the check, or called it untestable
 		return Expected
 	case v == Pass && c.Deviation != nil: // earlier releases failed the check for the step that it now tolerates
 		return Expected

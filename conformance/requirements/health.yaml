@@ -379,6 +379,14 @@ requirements:
         versions: [2.0..3.0]
         effect: Nobody can set the health of a persistent instance. The error says that an ephemeral instance cannot be registered.
         checks: [http]
+      - id: health-route-always-forbidden
+        versions: ["1.4"]
+        only: [authentication]
+        simulatedIn: []
+        effect: With authentication on, nobody can set the health of an instance. The error is "resource name invalid!".
+        checks: [v1]
+        alsoFails: [naming.compat.operations.set-health]
+        sources: ["nacos 1.4.8 naming/controllers/HealthController.java:90", measured on 1.4.8]
     sources:
       - spec naming-health-protection §3.2
       - nacos 2.5.1 naming/core/HealthOperatorV2Impl.java:62

@@ -17,9 +17,8 @@ const (
 	LabelDatagram   = "needs:datagram"
 )
 
-// CodeUnreachable is the reason code of checks that are inconclusive because the server may be unable to reach this machine. It is also
-// the name of the fact with which their scenario ends.
-const CodeUnreachable = "unreachable"
+// unreachableFact is the fact with which a scenario ends if the server may be unable to reach this machine.
+const unreachableFact = "unreachable"
 
 // recordUnreachable turns an UnreachableError into a fact. As an error, it would count against the server.
 func recordUnreachable(rec *engine.Recorder, err error) error {
@@ -27,7 +26,7 @@ func recordUnreachable(rec *engine.Recorder, err error) error {
 	if !is {
 		return err
 	}
-	rec.Fact(CodeUnreachable, unreachable.Reason)
+	rec.Fact(unreachableFact, unreachable.Reason)
 	return nil
 }
 
@@ -46,8 +45,8 @@ func needingReach(check engine.Check, plan client.Plan) engine.Check {
 	check.Verify = func(g gomega.Gomega, h engine.History) {
 		for _, e := range h.Events() {
 			var reason string
-			if e.Kind == reports.KindFact && e.Name == CodeUnreachable && json.Unmarshal(e.Data, &reason) == nil {
-				h.Decide(reports.Inconclusive, CodeUnreachable, reason+"; if the server cannot reach this machine, add --one-way")
+			if e.Kind == reports.KindFact && e.Name == unreachableFact && json.Unmarshal(e.Data, &reason) == nil {
+				h.Decide(reports.Inconclusive, reports.CodeUnreachable, reason+"; if the server cannot reach this machine, add --one-way")
 			}
 		}
 		verify(g, h)

@@ -118,7 +118,10 @@ func StartMode(state map[string]any) string {
 }
 
 // The values of StartMode.
-const StandaloneMode, ClusterMode = "standalone", "cluster"
+const (
+	StandaloneMode = "standalone"
+	ClusterMode    = "cluster"
+)
 
 func readState(ctx context.Context, node wire.HTTPOptions) (state map[string]any, answers bool) {
 	for _, v := range []*api.Version{api.V1, api.V3} {

@@ -25,6 +25,8 @@ func datagrams() scenario {
 			s.WaitOutVisibilityLimit() // the push for the registration must not reach the subscribers
 			a := s.Receive("a")
 			one := s.Receive("one")
+			// With a long defaultPushCacheMillis, Nacos 1.4 sends one datagram to all clients of a version, whatever their clusters.
+			one.Agent = "Nacos-Java-Client:v1.4.7"
 			unknown := s.Receive("unknown")
 			unknown.Agent = "curl/8.5.0"
 			subscribe := func() {

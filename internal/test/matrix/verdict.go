@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
-	"github.com/nacos-tck/nacos-tck/conformance/suites"
 	"github.com/nacos-tck/nacos-tck/doctor"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
@@ -60,7 +59,7 @@ var hiddenMembers = (&fixtures.Target{Cluster: &fixtures.Cluster{}}).Doubt()
 // explain returns why the deployment makes a check inconclusive, or "" if it does not.
 func (j judge) explain(check reports.CheckResult) string {
 	switch {
-	case j.cell.Access == plan.Tunnel && check.Code == suites.CodeUnreachable:
+	case j.cell.Access == plan.Tunnel && check.Code == reports.CodeUnreachable:
 		return "the server cannot reach nacos-tck through the tunnel"
 	case j.lacksAdministrator() && check.Code == "unread":
 		return onlyForAdministrators
