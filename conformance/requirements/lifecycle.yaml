@@ -1950,7 +1950,8 @@ requirements:
     variants: [legacy]
     defects:
       - id: nameless-service-breaks-lists
-        versions: [2.3.0..2.5.1]
+        versions: ["2.5"]
+        simulatedIn: []
         effect: After one request with an empty service name or group, every service list of the namespace returns status 400.
         checks: [legacy]
     sources:
@@ -1969,7 +1970,8 @@ requirements:
     variants: [v1]
     defects:
       - id: nameless-service-stops-cleaning
-        versions: [2.3.0..2.5.1]
+        versions: ["2.5"]
+        simulatedIn: []
         effect: After one request with an empty group, the server removes no empty service any more.
         checks: [v1]
     sources:
