@@ -11,6 +11,7 @@ import (
 	"regexp"
 
 	"github.com/nacos-tck/nacos-tck/internal/launch/dist"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
 // Distribution is an unpacked release.
@@ -55,11 +56,19 @@ func unpack(ctx context.Context, path, temp string) (Distribution, error) {
 		for _, pattern := range []string{"conf", "*/conf", "*/nacos/conf"} {
 			if folders, _ := fs.Glob(os.DirFS(root), pattern); len(folders) == 1 {
 				dir, err := filepath.Abs(filepath.Join(root, folders[0], ".."))
-				return Distribution{Version: opened.Version, Dir: dir}, err
+				return Distribution{Version: releaseOf(opened.Version), Dir: dir}, err
 			}
 		}
 	}
 	return Distribution{}, fmt.Errorf("expected the folder conf in Nacos %s", opened.Version)
+}
+
+// releaseOf returns the name of a release. Nacos 2.0.4 calls itself 2.1.0-SNAPSHOT.
+func releaseOf(version string) string {
+	if known, _ := release.Find(version); known.Reports == version {
+		return known.Version
+	}
+	return version
 }
 
 func (d Distribution) conf(name string) string { return filepath.Join(d.Dir, "conf", name) }
