@@ -74,6 +74,8 @@ func deploy(t *testing.T, cell plan.Cell) *deployment {
 	d.addNodes(t)
 	t.Cleanup(func() { g.Expect(d.stop()).To(Succeed()) })
 	g.Expect(d.start(t.Context())).To(Succeed())
+	// A member that has started before the others loads their instances only after this delay, which renews the heartbeats of its own.
+	time.Sleep(d.nodes[0].server.Behaviour().Cluster.LoadRetryDelay)
 
 	clients := d.network
 	if cell.Access == plan.Tunnel {
