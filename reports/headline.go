@@ -18,9 +18,9 @@ func (c CheckResult) Headline() string {
 		d = *c.Deviation
 	}
 	switch {
-	case d.Kind == Refused:
+	case d.Kind == Refused && d.Blocks:
 		return d.sentence() + inCheck
-	case d.Kind.IsCause():
+	case d.Kind.IsCause() && d.Kind != Refused: // the refusal of the step that a check is about is its violation
 		return d.sentence()
 	case c.Code == "too-late":
 		return "Too late: " + requirement

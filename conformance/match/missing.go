@@ -137,7 +137,7 @@ func lackedByEnvelope(x Answer) string {
 	switch {
 	case x.API == api.GRPC && x.isError() && object["errorCode"] == nil:
 		return "errorCode"
-	case !x.API.HasCodes || x.Status == 0 || hasCode == hasData:
+	case !x.API.HasCodes || x.Status == 0 || object["message"] == nil || hasCode == hasData:
 		return ""
 	case hasCode:
 		return "data"
@@ -161,8 +161,9 @@ func (d diagnosis) lackedForExpectation(x Answer) string {
 
 // lackedByInstances returns the name if the answer has instances, and none of them has that property.
 func lackedByInstances(x Answer, name string) string {
-	hosts, _ := x.Hosts()
-	if len(hosts) == 0 || slices.ContainsFunc(hosts, func(h Host) bool { return h.Raw[name] != nil }) {
+	hosts, _ := x.Hosts() // over v2 and v3, these can be the items of any list
+	isOtherList := x.Status != 0 && !strings.Contains(x.request.route(), "/instance")
+	if len(hosts) == 0 || isOtherList || slices.ContainsFunc(hosts, func(h Host) bool { return h.Raw[name] != nil }) {
 		return ""
 	}
 	return name

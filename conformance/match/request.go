@@ -130,6 +130,9 @@ func (a Answer) isError() bool {
 		return true
 	case a.Status == 0:
 		return hasCode && code != http.StatusOK
+	case !a.API.HasCodes: // some routes of v1 have the status in the body
+		status, _ := a.JSON()["code"].(float64)
+		return status >= http.StatusBadRequest && status <= http.StatusNetworkAuthenticationRequired
 	}
 	return a.API.HasCodes && a.API.Result(a.Answer).Code != 0 && !a.Acknowledged() && a.request.operation().name != heartbeats
 }

@@ -183,6 +183,13 @@ func TestRefusedStepBeginsTheEvidence(t *testing.T) {
 	}
 }
 
+// TestOtherListsLackNoInstances: the list of namespaces over v2 has the form of a list of instances over v3.
+func TestOtherListsLackNoInstances(t *testing.T) {
+	server := embedded.Options{Line: line, Mutant: "namespace.creation-lost"}
+	run := reports.Assemble(recordChecks(t, server, engine.Options{Select: []string{"namespace.created.v2"}}))
+	checkFindings(t, run, strings.TrimSuffix(checksByLine()[line]["namespace.created.v2"].Rule.Violation, "."))
+}
+
 func runWith(t *testing.T, on, selection string, rewrite behaviour.Rewrite) *reports.Run {
 	b, err := behaviour.ForLine(behaviour.Line(on))
 	if err != nil {

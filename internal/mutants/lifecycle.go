@@ -25,19 +25,18 @@ func lifecycleMutants() []Mutant {
 			mustFail("too-late", "registration-creates-service.{v1,v2,v3,grpc}"),
 		mutant("lifecycle.v1-answer", "v1 answers true to writes.",
 			func(b *behaviour.Behaviour) { b.HTTP.SuccessText = "true" }).
-			mustFail("wrong-body", "deregistration-of-one-instance.v1 registration-answer.v1 namespace-unchecked.v1 deregistration-answer.v1",
-				"deregistration-of-nothing.v1 deregistration-of-unknown-service.v1 deregistration-of-other-kind.v1",
-				"deregistration-ignores-cluster.v1 service-create.v1 service-update.v1 service-delete.v1 service-delete-emptied.v1",
-				"kind-outlives-instances.v1 http-cannot-deregister-grpc.v1 one-kind-per-service.v1-ephemeral one-kind-per-service.grpc").
-			mayFail("naming.heartbeat.timeout-equal-to-interval-accepted"),
+			mustFail("wrong-body", "registration-answer.v1 deregistration-answer.v1"),
 		mutant("lifecycle.v2-answer", "v2 answers successes with code 200.",
 			func(b *behaviour.Behaviour) { b.HTTP.SuccessCode = 200 }).
-			mustFail("wrong-code", "deregistration-of-one-instance.{v2,v3} registration-answer.{v2,v3} namespace-unchecked.{v2,v3} deregistration-answer.{v2,v3}",
-				"deregistration-of-nothing.{v2,v3} deregistration-of-unknown-service.{v2,v3} deregistration-of-other-kind.{v2,v3}",
-				"deregistration-ignores-cluster.{v2,v3} service-create.{v2,v3} service-update.{v2,v3} service-delete.{v2,v3}",
-				"service-delete-emptied.{v2,v3} kind-outlives-instances.{v2,v3} kind-chosen-at-creation.{v2,v3} kind-fixed.{v2,v3}",
-				"http-cannot-deregister-grpc.{v2,v3} one-kind-per-service.{v2,v3}-ephemeral").
-			mayFail("naming.heartbeat.timeout-equal-to-interval-accepted"),
+			mustFail("wrong-code", "registration-answer.{v2,v3} deregistration-answer.{v2,v3}"),
+		mutant("lifecycle.writes-answered-as-errors", "Writes of instances and services have their effect, but get the status 500.",
+			rewriting(inResponse(`^(POST|PUT|DELETE) \S*/ns/(instance|service)[ ?]`, `^HTTP/1.1 200`, "HTTP/1.1 500"))).
+			mustFail("wrong-status", "deregistration-of-one-instance.{v1,v2,v3} namespace-unchecked.{v1,v2,v3}",
+				"deregistration-of-nothing.{v1,v2,v3} deregistration-of-unknown-service.{v1,v2,v3} deregistration-of-other-kind.{v1,v2,v3}",
+				"deregistration-ignores-cluster.{v1,v2,v3} service-create.{v1,v2,v3} service-update.{v1,v2,v3} service-delete.{v1,v2,v3}",
+				"service-delete-emptied.{v1,v2,v3} kind-outlives-instances.{v1,v2,v3} kind-chosen-at-creation.{v2,v3} kind-fixed.{v2,v3}",
+				"http-cannot-deregister-grpc.{v1,v2,v3} one-kind-per-service.{v1,v2,v3}-ephemeral one-kind-per-service.grpc").
+			mayFail("registration-answer deregistration-answer"),
 		mutant("lifecycle.reading-creates", "Reading a service creates it.",
 			func(b *behaviour.Behaviour) { b.Services.ReadingCreates = true }).
 			mustFail("unexpected", "reading-creates-nothing.{v1,v2,v3,grpc} subscribing-creates-nothing.grpc"),
