@@ -72,18 +72,18 @@ type evaluation struct {
 	checks []Check
 	// asserted has the results of neighbours.
 	asserted map[string][]Asserted
-	survey *survey
+	survey   *survey
 }
 
 func newEvaluation(log *reports.Log, trust LatenessPolicy) *evaluation {
 	b := &evaluation{
 		log: log, trust: trust,
-		planned: make(map[string]reports.PlannedCheck, len(log.Plan.Checks)),
-		ends:    map[string]reports.TimelineEnd{},
-		events:  map[string][]reports.Event{},
-		read:    decodeCache{},
+		planned:  make(map[string]reports.PlannedCheck, len(log.Plan.Checks)),
+		ends:     map[string]reports.TimelineEnd{},
+		events:   map[string][]reports.Event{},
+		read:     decodeCache{},
 		asserted: map[string][]Asserted{},
-		survey:  &survey{events: slices.Values(log.Events)},
+		survey:   &survey{events: slices.Values(log.Events)},
 	}
 	for _, c := range log.Plan.Checks {
 		b.planned[c.ID] = c
