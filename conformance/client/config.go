@@ -117,10 +117,10 @@ func (c *Configs) write(step string, r api.Request) api.Answer {
 		defer c.session.awaitTurn(firstWrites)()
 	}
 	a := c.Send(step, r)
-	c.session.Require(!a.IsMissing(), "a response to %q is needed: %s", c.name+"."+step, a.Err)
-	if c.Connection != nil && a.Acknowledged() {
+	if c.Connection != nil && (a.Acknowledged() || a.IsMissing()) {
 		c.session.LeavesHistory()
 	}
+	c.session.Require(!a.IsMissing(), "a response to %q is needed: %s", c.name+"."+step, a.Err)
 	return a
 }
 

@@ -47,7 +47,10 @@ func TestAWriteThatTakesEffectAfterItsScenarioIsUndoneAtTheEndOfTheRun(t *testin
 		lateWrite := seed.Config{Namespace: config.Namespace, Group: config.Group, DataID: config.DataID, Content: "late"}
 		g.Expect(server.Apply(seed.Seed{Configs: []seed.Config{lateWrite}})).To(Succeed())
 
-		g.Expect(cleaner.Finish().Failed()).To(BeFalse())
+		cleanup := cleaner.Finish()
+		g.Expect(cleanup.Failed()).To(BeFalse())
+		history := reports.Leftover{Description: string(undo.ConfigHistory), Count: 3} // the publication and both deletions
+		g.Expect(cleanup.Expiring).To(ContainElement(history))
 		g.Expect(server.Configs()).To(BeEmpty())
 	})
 }
