@@ -206,6 +206,10 @@ divergences:
     lines: ["3.3"]
     differs: {"*": ['.body: * ≠ "User not found! *', '.contentType: * ≠ "text/plain;charset=UTF-8"', '.status: 500 ≠ 403']}
     why: *logins
+  - scenario: auth-login
+    lines: ["3.3"]
+    differs: {"*": ['.body: * ≠ "User not found! *', '.contentType: * ≠ "text/plain;charset=UTF-8"', '.status: 500 ≠ 403']}
+    why: *logins
   - scenario: auth-sweep-v3
     lines: ["3.3"]
     differs: {"post_v3_auth_user_login": ["*"]}
@@ -213,6 +217,10 @@ divergences:
   - scenario: auth-sweep-v3-shipped
     lines: ["3.3"]
     differs: {"post_v3_auth_user_login": ["*"]}
+    why: *logins
+  - scenario: auth-token-use
+    lines: ["3.3"]
+    differs: {"cs-unknown-user": ["*"], "v3c-unknown-user": ["*"], "v3a-unknown-user": ["*"], "v3con-unknown-user": ["*"]}
     why: *logins
   - scenario: auth-users-v3
     lines: ["3.3"]

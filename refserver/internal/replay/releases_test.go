@@ -11,7 +11,7 @@ import (
 )
 
 // neighbours are the pairs of recorded releases that testdata/releases.md compares.
-var neighbours = [][2]string{{"3.1.0", "3.1.1"}, {"3.2.2", "3.3.0-SNAPSHOT"}}
+var neighbours = [][2]string{{"2.5.1", "2.5.2"}, {"3.1.0", "3.1.1"}, {"3.2.0", "3.2.1"}, {"3.2.1", "3.2.2"}, {"3.2.2", "3.3.0-SNAPSHOT"}}
 
 const releasesHead = `# What changed between recorded releases
 
@@ -20,6 +20,9 @@ older ≠ newer. The reference server takes no part in this comparison, and the 
 
 2.5.2 and the versions from 3.1.1 on were built from the last commits with that version in public forks, and can differ slightly from the
 releases. The snapshot is three months older than 3.3.0.
+
+One change is left out, because it concerns almost every response: 3.2.1 and 3.2.2 add charset=UTF-8 to content types, and 3.2.0 and the
+snapshot do not. A release is not compared in scenarios that have no recording of it, such as those with authentication for 3.2.1.
 `
 
 func TestReleasesPageIsCurrent(t *testing.T) {
@@ -56,6 +59,7 @@ func releaseChanges(t *testing.T, library *Library, older, newer string) string 
 			t.Fatal(err)
 		}
 		differences = slices.DeleteFunc(differences, isAboutRun)
+		differences = slices.DeleteFunc(differences, isAboutCharset)
 		if len(differences) > 0 {
 			rows = append(rows, changeRow(differences))
 		}
@@ -72,9 +76,11 @@ func releaseChanges(t *testing.T, library *Library, older, newer string) string 
 
 // aboutRun has the steps whose answers depend on how a server was run or recorded, as patterns by scenario.
 var aboutRun = map[string]string{
-	"auth-token-use":     "nodes-*", // the ports of the server
-	"idle-but-answering": "5",       // whether the recording client connects again
-	"persistent":         "16",      // the addresses at which the server listens
+	"auth-token-use":              "nodes-*",                 // the ports of the server
+	"idle-but-answering":          "5",                       // whether the recording client connects again
+	"namespace-delete-keeps-data": "list",                    // whether the first health check has run
+	"plain-sweep-v3":              "post_v3_auth_user_admin", // whether an earlier run has created the administrator
+	"persistent":                  "16",                      // the addresses at which the server listens
 }
 
 // isAboutRun reports whether a difference lies between two runs, not between two releases.
@@ -82,6 +88,13 @@ func isAboutRun(d Difference) bool {
 	timed := matches("time *", d.What) || matches("push time *", d.What) || matches("took *", d.What)
 	steps, listed := aboutRun[d.Scenario]
 	return timed || listed && matches(steps, d.Step)
+}
+
+// isAboutCharset reports whether two content types differ only in the charset, which would put almost every scenario on the page.
+func isAboutCharset(d Difference) bool {
+	_, values, _ := strings.Cut(strings.ReplaceAll(d.What, ";charset=UTF-8", ""), ": ")
+	older, newer, _ := strings.Cut(values, " ≠ ")
+	return strings.Contains(d.What, ";charset=UTF-8") && older == newer
 }
 
 // inCell keeps a text inside one piece of code in one cell of a table.
