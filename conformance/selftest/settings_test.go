@@ -67,7 +67,7 @@ func TestNewAreasFollowTheSettings(t *testing.T) {
 		{name: "no login", line: "2.5", settings: withSwitches(false, false), isLeft: table},
 		{name: "no administrator", line: "2.5", user: "developer", settings: withSwitches(true, true), passes: table, isLeft: account},
 		{
-			name: "clients are open", line: "3.2", user: "nacos", settings: withSwitches(false, true),
+			name: "clients are open", line: "3.3", user: "nacos", settings: withSwitches(false, true),
 			passes: "auth.read-only.management-v3", isLeft: "auth.no-token.config-grpc",
 		},
 	} {

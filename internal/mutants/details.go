@@ -134,6 +134,8 @@ func detailMutants() []Mutant {
 			func(b *behaviour.Behaviour) { b.Connections.MaxMessage = 32 << 10 }),
 		detail(behaviour.Line25, "Requests.ChecksInstances", "wrong-body", "missing-instance.grpc",
 			func(b *behaviour.Behaviour) { b.Requests.ChecksInstances = false }),
+		detail(behaviour.Line25, "Requests.NoInstanceText", "wrong-body", "missing-instance.grpc",
+			func(b *behaviour.Behaviour) { b.Requests.NoInstanceText = "No instance." }),
 		detail(behaviour.Line20, "Requests.HeaderApps", "wrong-body", "null-headers.grpc",
 			func(b *behaviour.Behaviour) { b.Requests.HeaderApps = []string{""} }),
 		detail(behaviour.Line25, "Connections.ResetNamesConnection", "wrong-body", "reset-format.grpc",

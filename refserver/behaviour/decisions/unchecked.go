@@ -26,6 +26,9 @@ var unchecked = map[string][]string{
 	"only other servers see it": {
 		"Requests.BetweenServers", "Requests.AsksIdentity", "Requests.DistroFailureSucceeds",
 	},
+	"it changed within Nacos 3, and only the recordings of real servers show it": {
+		"Registration.RefusesBlankIP", "Connections.BlankSubscriptionCode", "HTTP.OmitsSwitchChecksum",
+	},
 	"it is not part of naming": {"Requests.MCP", "Requests.Agents", "Requests.ConditionalQueries"},
 }
 

@@ -166,8 +166,11 @@ func TestHTTPStatuses(t *testing.T) {
 						answerWith("HTTP/1.1 " + c.head + "\r\nContent-Length: 0\r\nConnection: close\r\n\r\n")(conn)
 					})
 					want, expected := c.old, c.requests
-					if checks(t, line).Repeats {
+					if checks(t, line).FollowsRedirects {
 						want, expected = c.since30, c.requests30
+					}
+					if isRedirect := strings.HasPrefix(c.head, "3"); !isRedirect && !checks(t, line).Repeats {
+						expected = c.requests
 					}
 					s.expect(s.probe(Target{Kind: HTTP, Path: "/health"}), want.Outcome, want.Response)
 					if requests != expected {
