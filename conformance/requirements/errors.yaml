@@ -157,6 +157,13 @@ requirements:
     expected: "metadata format incorrect, and the metadata"
     tier: strict
     defects:
+      - id: authentication-swallows-errors
+        versions: ["3.0"]
+        only: [authentication]
+        simulatedIn: []
+        effect: Where v3 asks for a login, a request with malformed metadata has no effect, but gets status 200 without a body.
+        checks: [v3]
+        sources: ["nacos 3.0.3 core/auth/AbstractWebAuthFilter.java:137", measured on 3.1.1]
       - id: error-pages-lack-message
         versions: [3.3..]
         effect: Error pages have no message, because Spring Boot 4 ignores the property server.error.include-message.
