@@ -341,7 +341,7 @@ requirements:
         simulatedIn: []
         effect: Unless nacos.core.auth.enabled is true, anybody can list and create users, roles and permissions on the main port.
         checks: [anonymous, user]
-        sources: [UserControllerV3 is guarded by the switch for clients, "measured on 3.0.3, 3.1.1, 3.2.0 to 3.2.2 and 3.3.0-SNAPSHOT"]
+        sources: [UserControllerV3 is guarded by the switch for clients, "measured on 3.0.3, 3.2.0, 3.2.2 and 3.3.0-SNAPSHOT"]
     sources: [spec default-auth-plugin §Permission-Resource-Format-b, *all]
 
   - id: auth.namespaces-protected

@@ -97,7 +97,7 @@ requirements:
           the case of namespaces, groups and data ids. Convert the tables to utf8mb4_bin.
         checks: [namespace-v3, group-v3, data-id-v3]
         sources: ["https://github.com/alibaba/nacos/issues/15543", "https://github.com/alibaba/nacos/pull/15544", measured on 3.2.2 with MariaDB]
-    sources: [mysql-schema.sql has the collation utf8_bin from 1.4.1 to 3.1.1, "measured on 2.5.2, 3.1.1 and 3.2.2"]
+    sources: [mysql-schema.sql has the collation utf8_bin from 1.4.1 to 3.1.1, measured on 3.1.1 and 3.2.2]
 
   - id: config.across-apis
     description: The server must serve over each API what was written over another.

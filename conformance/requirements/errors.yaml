@@ -146,7 +146,7 @@ requirements:
         effect: A request over v3 with malformed metadata gets the HTTP status 40001, which HTTP clients take for a broken connection.
         checks: [v3]
         alsoFails: [naming.errors.metadata-text.v3, naming.lifecycle.metadata-syntax-refused.v3, naming.lifecycle.metadata-syntax-text.v3]
-        sources: ["nacos 3.2.0 core/auth/AbstractWebAuthFilter.java:171", measured on 3.2.0 and 3.2.1]
+        sources: ["nacos 3.2.0 core/auth/AbstractWebAuthFilter.java:171", measured on 3.2.0; the source of 3.2.1 is the same]
     sources:
       - nacos 2.5.1 naming/misc/UtilsAndCommons.java:158
       - measured on 1.4.8, 2.5.1 and 3.0.3
@@ -245,7 +245,7 @@ requirements:
     variants: [v2, v3]
     sources:
       - "since 3.2.2 the filter that forwards requests in a cluster also sees those over v3, and answers 501: alibaba/nacos#15262"
-      - measured on 2.5.1, 3.0.3, 3.2.1 and 3.2.2
+      - measured on 2.5.1, 3.0.3, 3.2.0 and 3.2.2
 
   - id: naming.errors.trailing-slash
     description: The server may accept a slash at the end of a path.
