@@ -63,7 +63,7 @@ func namedDefects(t *testing.T, version string, d requirements.Deployment, selec
 
 func TestOnlyDefectsThatCanConcernTheRunAreNamed(t *testing.T) {
 	const (
-		ofClusters = "can serve the content of a compare-and-set that has failed"
+		ofClusters = "serve the content of a compare-and-set that has failed"
 		ofDerby    = "is acknowledged and lost. Fixed in 3.1.0."
 		ofLogins   = "A deleted user keeps its roles"
 		ofHealth   = "Nobody can set the health"

@@ -3,6 +3,7 @@ package requirements
 import (
 	"cmp"
 	"maps"
+	"reflect"
 
 	"github.com/nacos-tck/nacos-tck/internal/release"
 )
@@ -21,6 +22,9 @@ func (e entry) valueInCluster(r release.Release, single Value, named windows) *V
 		value.Values = map[string]string{}
 		maps.Copy(value.Values, single.Values)
 		maps.Copy(value.Values, own.Values)
+	}
+	if reflect.DeepEqual(value, single) { // the entry ends an earlier one
+		return nil
 	}
 	return &value
 }

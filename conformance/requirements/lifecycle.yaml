@@ -629,7 +629,11 @@ requirements:
   - id: naming.lifecycle.missing-parameter-named
     description: The server should reject a deregistration without service name, address or port, and an instance list without service name, and name the missing parameter.
     violation: A deregistration or instance list that lacks a parameter is accepted or gets a wrong error
-    expected: status 400 and the name of the parameter; over v2 and v3 with code 10000
+    expected: &named-parameter status 400 and the name of the parameter; over v2 and v3 with code 10000
+    values: {namelessWrite: named}
+    inCluster: # Nacos 1.x looks for the owner of the service before it checks the parameters
+      "1.4": {expected: "status 400 and the name of the parameter, but status 500 for a deregistration without service name", values: {namelessWrite: server-error}}
+      "2.0": {expected: *named-parameter}
     sources:
       - spec InstanceListOpenApiITCase §missing
       - spec InstanceDeregisterOpenApiITCase §missing

@@ -45,11 +45,16 @@ func invalidRequests() scenario {
 		APIs:        suites.HTTP,
 		Run: func(s *client.Session) {
 			service := s.NewServiceIn("", "valid")
+			var registered []api.Instance
 			for _, rows := range table {
+				for _, earlier := range registered { // in a cluster, the waits for replication could let them expire
+					s.Beat("beat", earlier)
+				}
 				i := s.NewInstanceAs(rows.requirement, service)
+				registered = append(registered, i)
 				s.Register("register", i)
 				for n, r := range rows.requests {
-					other := api.Service{Group: service.Group, Name: s.Name(fmt.Sprintf("%s-%d", rows.requirement, n))}
+					other := s.ServiceBeside(service, fmt.Sprintf("%s-%d", rows.requirement, n))
 					request := r.request(s.API, i, other)
 					if request.Method == http.MethodPost {
 						s.RecordValue("service of "+r.step(), request.Query.Get("serviceName"))

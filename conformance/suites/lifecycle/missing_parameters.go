@@ -32,6 +32,10 @@ func missingParameters() scenario {
 		Checks: []suites.Check{
 			check("missing-parameter-named", func(g gomega.Gomega, h engine.History) {
 				for step, param := range steps {
+					if step == "deregister-no-name" && h.Value("namelessWrite") == "server-error" {
+						g.Expect(h).To(match.HaveResponse(step).WithStatus(http.StatusInternalServerError))
+						continue
+					}
 					g.Expect(h).To(match.HaveResponse(step).WithStatus(http.StatusBadRequest).WithCode(10000).Containing("'" + param + "'"))
 				}
 			}),

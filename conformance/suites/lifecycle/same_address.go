@@ -41,8 +41,8 @@ func oneAddress() scenario {
 			s.RecordValue("second", second.Address())
 			s.Register("register", second)
 			for fact, neighbour := range map[string]api.Service{
-				"in-other-group":     s.CleanUpAfter(api.Service{Namespace: first.Namespace, Group: group, Name: s.Name("in-other-group")}),
-				"in-other-namespace": s.CleanUpAfter(api.Service{Namespace: namespace, Group: first.Group, Name: s.Name("in-other-namespace")}),
+				"in-other-group":     s.CleanUpAfter(s.ServiceBeside(api.Service{Namespace: first.Namespace, Group: group}, "in-other-group")),
+				"in-other-namespace": s.CleanUpAfter(s.ServiceBeside(api.Service{Namespace: namespace, Group: first.Group}, "in-other-namespace")),
 			} {
 				s.RecordValue(fact, neighbour.Name)
 				s.Register("register", s.NewInstanceAs("neighbour", neighbour))

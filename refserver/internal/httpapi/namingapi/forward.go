@@ -25,6 +25,10 @@ func (a *API) PassOwner(c *web.Call) bool {
 		return true
 	}
 	tag := a.ownerTag(c)
+	if tag == "" { // only a service name can be empty; measured on 1.4.8
+		c.ErrorPage(http.StatusInternalServerError, `Server failed,caused: Cannot invoke "String.hashCode()" because "serviceName" is null;`)
+		return false
+	}
 	if a.registry.Owns(tag) {
 		return true
 	}
