@@ -18,7 +18,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// The reference server of line 3.0 fails each of these checks wherever they apply, so it can stand for a later release that lacks a change.
+// The server of recordAs fails each of these checks wherever they apply, so it can stand for a later release that lacks a change.
 const (
 	announcedValue = "auth.unknown-user-status.v3"   // since 3.2.4
 	announcedFix   = "config.id-within-namespace.v3" // since 3.2.3
@@ -63,13 +63,15 @@ func TestOnlyUnconfirmedChangesAreExcused(t *testing.T) {
 	}
 }
 
-// recordAs runs checks against the reference server of line 3.0, which is taken for another version.
+// recordAs runs checks against a mutant of line 3.0, which is taken for another version.
 func recordAs(t *testing.T, version string, isRelease bool, o engine.Options) (log *reports.Log) {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	synctest.Test(t, func(t *testing.T) {
 		g := gomega.NewWithT(t)
 		login := refserver.WithAuthentication(withSwitches(true, true))
-		server, err := embedded.StartInMemory(embedded.Options{Line: string(behaviour.Line30), Options: []refserver.Option{login}})
+		server, err := embedded.StartInMemory(embedded.Options{
+			Line: string(behaviour.Line30), Mutant: "auth.unknown-is-administrator", Options: []refserver.Option{login},
+		})
 		g.Expect(err).To(gomega.Succeed())
 		defer server.Close()
 		target := *server.Target()
