@@ -1,4 +1,4 @@
-package client
+package selftest
 
 import (
 	"testing"
@@ -7,6 +7,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
@@ -23,7 +24,7 @@ func TestAWriteThatTakesEffectAfterItsScenarioIsUndoneAtTheEndOfTheRun(t *testin
 		g := NewWithT(t)
 		noAnswer := refserver.WithRequestFilter(func(r refserver.IncomingRequest) *refserver.Failure {
 			if r.Operation == "ConfigPublishRequest" {
-				time.Sleep(RequestTimeout + time.Second)
+				time.Sleep(client.RequestTimeout + time.Second)
 				return &refserver.Failure{}
 			}
 			return nil
@@ -39,7 +40,7 @@ func TestAWriteThatTakesEffectAfterItsScenarioIsUndoneAtTheEndOfTheRun(t *testin
 
 		rec := engine.NewRecorder("late", time.Now(), func(reports.Event) {})
 		var config api.Config
-		err = Run(t.Context(), target, rec, api.V1, func(s *Session) {
+		err = client.Run(t.Context(), target, rec, api.V1, func(s *client.Session) {
 			config = s.NewConfig("config")
 			s.Configs("client", api.GRPC).Publish("publish", config, "late")
 		})
