@@ -28,7 +28,8 @@ func blockedLog() *reports.Log {
 	for i, route := range []string{"GET /b", "GET /a", "GET /b"} {
 		fail(fmt.Sprintf("area.route%d.v1", i), reports.Fail, &reports.Deviation{Kind: reports.MissingRoute, Route: route, Blocks: true})
 	}
-	fail("area.ended.v1", reports.Untestable, &reports.Deviation{Kind: reports.MissingRoute, Route: "GET /b", FurtherRoutes: []string{"GET /a"}, Blocks: true})
+	fail("area.ended.v1", reports.Untestable,
+		&reports.Deviation{Kind: reports.MissingRoute, Route: "GET /b", FurtherRoutes: []string{"GET /a"}, Blocks: true})
 	fail("area.feature.v2", reports.Undeclared, nil)
 	return log
 }

@@ -14,7 +14,8 @@ import (
 )
 
 // noHandler matches the ways in which servers say that they do not know a payload type.
-var noHandler = regexp.MustCompile(`(?i)handler not found|no handler|unsupported|not supported|unimplemented|not implemented|unknown (request|type)`)
+var noHandler = regexp.MustCompile(`(?i)handler not found|no handler|unsupported|not supported|` +
+	`unimplemented|not implemented|unknown (request|type)`)
 
 // saysNoRoute reports whether the answer looks like that for a route which the server does not have.
 func saysNoRoute(x Answer) bool {

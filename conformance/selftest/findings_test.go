@@ -55,7 +55,8 @@ func wrongTexts() (all []oneCause) {
 	}
 	return append(all,
 		oneCause{name: "v1 errors", line: line, when: `/v1`, old: `(?i)(param|service) `, replacement: `${1}: `},
-		oneCause{name: "v1 publications", line: line, when: overHTTP(`/v1`, "POST /cs/configs"), old: `^true$`, replacement: "done", title: "`done`"},
+		oneCause{name: "v1 publications", line: line, when: overHTTP(`/v1`, "POST /cs/configs"), old: `^true$`,
+			replacement: "done", title: "`done`"},
 		oneCause{name: "v1 beats", line: line, when: `/v1/ns/instance/beat`, old: `10200`, replacement: `200`},
 		oneCause{name: "default cluster", line: line, when: `.`, old: `"clusterName":"DEFAULT"`, replacement: `"clusterName":"default"`},
 		oneCause{name: "grpc errors", line: line, when: `^\w+Request`, old: `"message":"`, replacement: `"message":"Sorry: `},
@@ -98,7 +99,8 @@ func missingReads() (all []oneCause) {
 		all = append(all, oneCause{name: name, line: on, when: when, lacksRoute: true, title: "The server lacks"})
 	}
 	for _, v := range versions {
-		for _, read := range []string{"GET /ns/instance/list", "GET /ns/instance", "GET /ns/service", "GET /ns/service/list", "GET /cs/configs?"} {
+		for _, read := range []string{"GET /ns/instance/list", "GET /ns/instance", "GET /ns/service", "GET /ns/service/list",
+			"GET /cs/configs?"} {
 			lacking(v.name+" "+read, v.line, overHTTP(v.root, read))
 		}
 	}
@@ -159,7 +161,8 @@ func TestMissingWriteIsFewFindings(t *testing.T) {
 func TestOnlyTheCheckOfTheAnswerFails(t *testing.T) {
 	c := oneCause{line: line, when: overHTTP(`/v1`, "POST /ns/instance"), old: `^ok$`, replacement: "true"}
 	run := c.evaluate(t, recordLine(t, line))
-	want := []reports.Finding{{Title: "Registrations answer `true` in place of `ok`", Checks: []string{"naming.lifecycle.registration-answer.v1"}}}
+	want := []reports.Finding{{Title: "Registrations answer `true` in place of `ok`",
+		Checks: []string{"naming.lifecycle.registration-answer.v1"}}}
 	if fmt.Sprint(run.Findings) != fmt.Sprint(want) {
 		t.Errorf("expected the findings %v, found %v", want, run.Findings)
 	}
@@ -169,7 +172,8 @@ func TestOnlyTheCheckOfTheAnswerFails(t *testing.T) {
 func TestErrorWithStatus200IsNoSuccess(t *testing.T) {
 	const check = "naming.lifecycle.deregistration-of-unknown-service.v1"
 	deregistration := overHTTP(`/v1`, "DELETE /ns/instance")
-	run := runWith(t, line, check, behaviour.Rewrite{When: deregistration + `\S*serviceName=[^&]*unknown`, InResponse: true, Old: `ok$`, New: "failed"})
+	run := runWith(t, line, check, behaviour.Rewrite{When: deregistration + `\S*serviceName=[^&]*unknown`,
+		InResponse: true, Old: `ok$`, New: "failed"})
 	checkFindings(t, run, "Deregistrations answer `failed` in place of `ok`")
 }
 
