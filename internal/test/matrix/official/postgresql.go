@@ -89,7 +89,7 @@ func (p *postgreSQL) rows(ctx context.Context) (all []matrix.Row, err error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, table := range strings.Fields(tables) {
+	for table := range strings.FieldsSeq(tables) {
 		const columnsAsText = `SELECT (SELECT json_object_agg(key, value) FROM json_each_text(row_to_json(t))) FROM %q t`
 		lines, err := p.psql(ctx, "--command", fmt.Sprintf(columnsAsText, table))
 		if err != nil {
