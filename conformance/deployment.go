@@ -12,6 +12,8 @@ import (
 type deployment struct {
 	conditions requirements.Deployment
 	risks      risks
+	// overload is the certain risk of a run for a cluster that is slow, nil if there is none.
+	overload *harm.Risk
 }
 
 func deploymentOf(ctx context.Context, source fixtures.Source) deployment {
@@ -20,5 +22,29 @@ func deploymentOf(ctx context.Context, source fixtures.Source) deployment {
 		return deployment{}
 	}
 	shown := harm.Examine(ctx, fixtures.HTTPOptionsOf(target.All()))
-	return deployment{conditions: requirements.DeploymentWith(target, shown), risks: risksOf(shown, source)}
+	d := deployment{conditions: requirements.DeploymentWith(target, shown), risks: risksOf(shown, source)}
+	if risk := shown.RiskOf(harm.ManyServices); risk.IsCertain() {
+		d.overload = risk
+	}
+	return d
+}
+
+// carefulMaxLive is how many scenarios run at once on a cluster that an overload can damage.
+const carefulMaxLive = 64
+
+// maxLive returns the value for engine.Options.MaxLive.
+func (d deployment) maxLive(o Options) int {
+	if d.overload != nil && o.MaxLive == 0 {
+		return carefulMaxLive
+	}
+	return o.MaxLive
+}
+
+// refusalAfter returns an error if the warm-up has shown a cluster to be so slow that the scenarios could damage it.
+func (d deployment) refusalAfter(warm warmth, o Options) error {
+	isSlow := !warm.steady || warm.answer > steadyAnswer
+	if d.overload != nil && isSlow && !o.Destructive && !o.Source.IsDisposable() {
+		return d.overload
+	}
+	return nil
 }

@@ -68,6 +68,7 @@ func planFor(o Options, d deployment, reach reach) (*engine.Plan[*fixtures.Targe
 	}
 	reach.adapt(suites)
 	o.OneTargetEach = o.Source.CanStartNew()
+	o.MaxLive = d.maxLive(o)
 	o.Forbidden = d.risks.forbidden(o)
 	o.Destructive = o.Destructive || o.Source.IsDisposable()
 	o.LatenessPolicy = Trust()
@@ -105,6 +106,11 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	cleaner := fixtures.NewCleaner(ctx, 0, o.Source.Target().All()...)
 	announced := announceWarmUp(o.Observer)
 	warm := warmUp(ctx, env.withAPI(o.Source.Target()), o.Source)
+	if err := d.refusalAfter(warm, o); err != nil && ctx.Err() == nil {
+		announced.Stop()
+		cleaner.Finish()
+		return nil, err
+	}
 	env.warmUpNodes(ctx)
 	reach := findReach(ctx, env, o, d.risks, plan.Record())
 	announced.Stop()

@@ -1,38 +1,72 @@
 package selftest
 
 import (
+	"errors"
 	"slices"
 	"testing"
 	"testing/synctest"
+	"time"
+
+	"github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/mutants"
+	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// recordNode runs some checks against the first node of a cluster of three.
-func recordNode(t *testing.T, server embedded.Options, checks []string) (log *reports.Log) {
+// runOnNode runs some checks against the first node of a cluster of three.
+func runOnNode(t *testing.T, server embedded.Options, selection engine.Options) (log *reports.Log, err error) {
 	synctest.Test(t, func(t *testing.T) {
-		source, err := embedded.StartInMemory(server)
-		if err != nil {
-			t.Fatal(err)
-		}
+		g := gomega.NewWithT(t)
+		source, startErr := embedded.StartInMemory(server)
+		g.Expect(startErr).To(gomega.Succeed())
 		defer source.Close()
-		node, release, err := source.LeaseCluster(t.Context())
-		if err != nil {
-			t.Fatal(err)
-		}
+		node, release, startErr := source.LeaseCluster(t.Context())
+		g.Expect(startErr).To(gomega.Succeed())
 		defer release()
 		node.Nodes = nil
-		o := conformance.Options{Source: fixtures.NewRemote(node)}
-		o.Select = checks
+		o := conformance.Options{Source: fixtures.NewRemote(node), Options: selection}
 		o.Header.Line = server.Line
 		o.Header.Target.Doubt = node.Doubt()
-		log = record(t, o)
+		log, err = conformance.Run(t.Context(), o)
 	})
+	return log, err
+}
+
+func recordNode(t *testing.T, server embedded.Options, checks []string) *reports.Log {
+	log, err := runOnNode(t, server, engine.Options{Select: checks})
+	if err != nil {
+		t.Fatal(err)
+	}
 	return log
+}
+
+func TestASlowClusterIsRefusedIfAnOverloadCanStopItsRaft(t *testing.T) {
+	for name, c := range map[string]struct {
+		line                   string
+		delay                  time.Duration
+		destructive, isRefused bool
+	}{
+		"slow":            {line: "2.0", delay: time.Second, isRefused: true},
+		"quick":           {line: "2.0"},
+		"--destructive":   {line: "2.0", delay: time.Second, destructive: true},
+		"a fixed release": {line: "2.2", delay: time.Second},
+	} {
+		slowly := refserver.WithRequestFilter(func(refserver.IncomingRequest) *refserver.Failure {
+			time.Sleep(c.delay)
+			return nil
+		})
+		server := embedded.Options{Line: c.line, Options: []refserver.Option{slowly}}
+		_, err := runOnNode(t, server, engine.Options{Select: []string{"naming.lifecycle.registration-answer.v1"}, Destructive: c.destructive})
+		if _, isRefused := errors.AsType[*harm.Risk](err); isRefused != c.isRefused || err != nil && !isRefused {
+			t.Errorf("%s: expected a refusal: %t, found %v", name, c.isRefused, err)
+		}
+	}
 }
 
 // The matrix of deployments shows that healthy clusters pass. This test shows that the waits for replication hide no fault.

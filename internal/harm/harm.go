@@ -63,6 +63,15 @@ var table = []rule{
 		effect:     "a Raft group of Nacos 1.x does not work, and a persistent write can then leave a log entry that Nacos 2.0 cannot read",
 		remedy:     "wait until all Raft groups have a leader",
 	},
+	{
+		// Each new service causes a read through Raft. One that times out goes into the log, where followers take it for a write and
+		// throw. Source: ProtoMessageUtil.parse, which tells them apart since 1.4.4 and 2.1.0; measured on 2.0.4.
+		write:      ManyServices,
+		releases:   []releases{{"1.4.0", "1.4.4"}, {"2.0.0", "2.1.0"}},
+		conditions: []condition{isCluster},
+		effect:     "many new services can stop Raft for good on a cluster of Nacos 1.4.0 to 1.4.3 or 2.0 that answers as slowly as this one",
+		remedy:     "try again when it is less busy, or use Nacos 1.4.4, 2.1.0 or later",
+	},
 }
 
 // condition is a fact about a deployment, with its name for the user.

@@ -17,7 +17,10 @@ const (
 	EphemeralNaming  Write = "ephemeral-naming"  // ephemeral instances, which also create their services
 )
 
-// Writes returns all kinds.
+// ManyServices is no single request: it stands for hundreds of new services within seconds.
+const ManyServices Write = "many-services"
+
+// Writes returns all kinds of WriteOf.
 func Writes() []Write { return []Write{GrayRelease, PersistentNaming, EphemeralNaming} }
 
 // WriteOf returns the kind of a request, "" if it harms no deployment. It goes by what is sent, because tests also build requests by hand.
