@@ -43,6 +43,16 @@ func (s *Session) awaitOwner(r api.Request) {
 	}
 }
 
+// RenewInCluster sends heartbeats for instances that the waits for replication could let expire. On a single server it does nothing.
+func (s *Session) RenewInCluster(instances ...api.Instance) {
+	if !s.testsOneNodeOfCluster() {
+		return
+	}
+	for _, i := range instances {
+		s.Beat("renew", i)
+	}
+}
+
 // valueOf returns the value of a requirement for the tested release.
 func (s *Session) valueOf(id string) requirements.Value {
 	r, err := requirements.Find(id)

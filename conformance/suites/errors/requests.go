@@ -47,9 +47,7 @@ func invalidRequests() scenario {
 			service := s.NewServiceIn("", "valid")
 			var registered []api.Instance
 			for _, rows := range table {
-				for _, earlier := range registered { // in a cluster, the waits for replication could let them expire
-					s.Beat("beat", earlier)
-				}
+				s.RenewInCluster(registered...)
 				i := s.NewInstanceAs(rows.requirement, service)
 				registered = append(registered, i)
 				s.Register("register", i)
