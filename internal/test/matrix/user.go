@@ -30,6 +30,9 @@ func writeUserData(ctx context.Context, nodes []*fixtures.Target) error {
 		data.Roles = nil
 		data.Permissions = nil
 	}
+	if nodes[0].Line == "2.2" { // Nacos 2.2.3 acknowledges a switch for all nodes, but does not apply it
+		data.Switches = nil
+	}
 	restoration, err := snapshot.PlanRestoration(ctx, snapshot.Snapshot{Seed: data}, nodes, snapshot.Options{})
 	if err != nil {
 		return err
