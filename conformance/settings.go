@@ -38,6 +38,10 @@ func excludingSetting(r requirements.Requirement, settings fixtures.Settings) st
 			return fmt.Sprintf("%s%s=%s", bySetting, fixtures.FunctionMode, mode)
 		}
 	}
+	// A list repeats the value of this switch, which only an administrator can read to compare it.
+	if settings.NeedsLogin && slices.Contains(r.Assumes, "defaultPushCacheMillis") {
+		return noAdministrator
+	}
 	for _, name := range r.Assumes {
 		if value, changed := settings.Changed[name]; changed {
 			return fmt.Sprintf("%s%s=%s", bySetting, name, value)
