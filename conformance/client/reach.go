@@ -15,7 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// Reach says whether the server can reach this machine.
+// Reach describes whether the server can reach this machine.
 type Reach struct {
 	// Address is that of this machine for the server.
 	Address netip.Addr

@@ -65,7 +65,7 @@ var table = []rule{
 	},
 	{
 		// Each new service causes a read through Raft. One that times out goes into the log, where followers take it for a write and
-		// throw. Source: ProtoMessageUtil.parse, which tells them apart since 1.4.4 and 2.1.0; measured on 2.0.4.
+		// throw. Source: ProtoMessageUtil.parse, which distinguishes reads from writes since 1.4.4 and 2.1.0; measured on 2.0.4.
 		write:      ManyServices,
 		releases:   []releases{{"1.4.0", "1.4.4"}, {"2.0.0", "2.1.0"}},
 		conditions: []condition{isCluster},

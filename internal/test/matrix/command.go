@@ -38,7 +38,7 @@ func BenchScenario(cell plan.Cell) []byte {
 // BenchRate is the number of requests per second, which a load test of a running server must name.
 const BenchRate = 40
 
-// Output is what a command has reported. It has Err, or the field of its command.
+// Output is the report of one command. Either Err is set, or the field for that command.
 type Output struct {
 	// Err says why there is no report.
 	Err error

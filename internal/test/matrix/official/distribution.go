@@ -23,7 +23,7 @@ type Distribution struct {
 
 var archiveName = regexp.MustCompile(`(?i)\.(zip|tar\.gz|tgz)$`)
 
-// Find returns the distributions in a folder by their versions. It unpacks archives below temp. notify is told what is left out.
+// Find returns the distributions in a folder by their versions. It unpacks archives below temp. notify receives a line for each entry that is left out.
 func Find(ctx context.Context, folder, temp string, notify func(string)) (map[string]Distribution, error) {
 	entries, err := os.ReadDir(folder)
 	if err != nil {
