@@ -49,6 +49,12 @@ func start(c Config, program string, attributes *syscall.SysProcAttr) (*Supervis
 		s.cmd.Stdout = c.Output
 		s.cmd.Stderr = c.Output
 	}
+	if c.Stdin != nil {
+		s.cmd.Stdin = c.Stdin
+	}
+	if c.Stdout != nil {
+		s.cmd.Stdout = c.Stdout
+	}
 	err = s.cmd.Start()
 	theirs.Close()
 	if err != nil {

@@ -1,6 +1,7 @@
 package supervisor
 
 import (
+	"cmp"
 	"errors"
 	"os"
 	"os/exec"
@@ -17,7 +18,7 @@ type Supervisor struct {
 	// Device is nil, because there are no namespaces.
 	Device *os.File
 
-	output *os.File
+	config Config
 	object windows.Handle
 	job    atomic.Pointer[Job]
 }
@@ -40,7 +41,7 @@ func Start(c Config) (*Supervisor, error) {
 	if _, err := windows.SetInformationJobObject(object, windows.JobObjectExtendedLimitInformation, address, size); err != nil {
 		return nil, errors.Join(err, windows.CloseHandle(object))
 	}
-	return &Supervisor{output: c.Output, object: object}, nil
+	return &Supervisor{config: c, object: object}, nil
 }
 
 var errNotLinux = errors.New("only Linux has namespaces")
@@ -53,8 +54,11 @@ func (s *Supervisor) Run(c Command) (*Job, error) {
 	cmd := exec.Command(c.Args[0], c.Args[1:]...)
 	cmd.Dir = c.Dir
 	cmd.Env = append(os.Environ(), c.Env...)
-	cmd.Stdout = s.output
-	cmd.Stderr = s.output
+	cmd.Stdout = cmp.Or(s.config.Stdout, s.config.Output)
+	cmd.Stderr = s.config.Output
+	if s.config.Stdin != nil {
+		cmd.Stdin = s.config.Stdin
+	}
 	cmd.SysProcAttr = &syscall.SysProcAttr{CreationFlags: syscall.CREATE_NEW_PROCESS_GROUP} // Ctrl-C is for this program alone
 	if err := cmd.Start(); err != nil {
 		return nil, err

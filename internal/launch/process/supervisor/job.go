@@ -22,6 +22,8 @@ type Command struct {
 type Config struct {
 	// Output, if set, receives the output of commands.
 	Output *os.File `json:"-"`
+	// Stdin, if set, is the standard input of commands. Stdout, if set, receives their standard output in place of Output.
+	Stdin, Stdout *os.File `json:"-"`
 	// Grace is how long the job may take to shut down when the supervisor ends. Without it, the job is killed at once.
 	Grace time.Duration
 	// Namespaces gives it its own process ids and mounts.
