@@ -80,6 +80,7 @@ const (
 	OpConfigFailover Op = "configFailover"
 	OpFuzzyWatch     Op = "fuzzyWatch"
 	OpCPUTime        Op = "cpuTime"
+	OpPing           Op = "ping"
 )
 
 // Behaviour is what a listener does after it has written its event.
