@@ -96,6 +96,10 @@ func (s *Server) PutUser(name, password string, roles ...string) error {
 	return nil
 }
 
+// RevokeTokens makes the server refuse all tokens so far as expired, until Restart. New logins work. Unlike Advance, it ends nothing
+// else. In a cluster, call it for each server.
+func (s *Server) RevokeTokens() { s.current().accounts.RevokeTokens() }
+
 // PutPermission allows a role to act on resources. It takes effect at once.
 //
 //	server.PutPermission(accounts.Permission{Role: "reader", Resource: "public:*:*", Action: "r"})

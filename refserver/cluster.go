@@ -33,7 +33,7 @@ const PortStep = 10
 
 // NewCluster returns a cluster of n servers that are not started yet. All have the same options. With WithPort, their HTTP ports
 // are 10 apart. With WithDataDir, the first one uses the directory itself and each other one a folder in it. On a network in
-// memory, each has its own host, from that of WithHost on.
+// memory or with WithHostPerNode, each has its own host, from that of WithHost on.
 func NewCluster(n int, opts ...Option) (*Cluster, error) {
 	if n < 1 {
 		return nil, fmt.Errorf("refserver: NewCluster: expected at least one server, found %d", n)
@@ -69,10 +69,10 @@ func (o *options) becomeMember(i int) error {
 	if i > 0 && o.data != "" {
 		o.data = filepath.Join(o.data, "node"+strconv.Itoa(i+1))
 	}
-	if o.memory != nil {
+	if o.memory != nil || o.hostPerNode {
 		host, err := netip.ParseAddr(o.host)
 		if err != nil {
-			return fmt.Errorf("WithHost: expected an address for a network in memory: %w", err)
+			return fmt.Errorf("WithHost: expected an IP address, because each server gets its own: %w", err)
 		}
 		for range i {
 			host = host.Next()

@@ -21,7 +21,7 @@
 // These methods return the state: [Server.Instances], [Server.Services], [Server.Clients], [Server.Subscribers],
 // [Server.Connections], [Server.Configs], [Server.GrayConfigs], [Server.ConfigListeners], [Server.Namespaces],
 // [Server.Users], [Server.Roles] and [Server.Permissions]. [Server.Requests] and [Server.RequestCount] return the requests of
-// clients.
+// clients. A [Record] has all their traffic, and a test can wait on it.
 //
 // # Time
 //
@@ -30,19 +30,23 @@
 //
 // # Faults
 //
-//   - Requests: [Server.FailNext], [Server.RejectGRPC], [Server.DropBeats], [Server.Pause]
-//   - Pushes: [Server.DelayPushes]
-//   - gRPC connections: [Server.CloseConnection], [Server.BlackHole], [Server.ResetConnection]
+//   - Requests: [Server.FailNext], [Server.ChangeNext], [Server.RejectGRPC], [Server.Pause], [Server.RevokeTokens]
+//   - Beats: [Server.DropBeats], [Server.SetBeatInterval]
+//   - Pushes: [Server.DelayPushes], [Server.DropPushes], [Server.ChangePushes], [Server.Push], [Server.PushUDP]
+//   - gRPC connections: [Server.CloseConnection], [Server.BlackHole], [Server.ResetConnection], [Server.EndStream],
+//     [Server.ForgetConnection]
+//   - All connections: [Server.CloseConnections], [Server.RefuseConnections]
 //   - The server: [Server.Restart], [Server.RestartKeepingState], [WithStartupDelay]
+//   - The list of servers: [StartAddressServer]
 //
 // # Options
 //
 //   - Behaviour: [WithLine], [WithBehaviour], [WithConfigSettings]
-//   - Ports: [WithHost], [WithPort], [WithConsolePort], [WithHTTPS], [WithTLS], [WithClusterTLS]
+//   - Ports: [WithHost], [WithHostPerNode], [WithPort], [WithConsolePort], [WithHTTPS], [WithTLS], [WithClusterTLS]
 //   - State: [WithSeed], [WithDataDir]
 //   - Access: [WithAuthentication], [WithRequestFilter]
 //   - Limits: [WithHTTPLimits], [WithConnectionLimits]
-//   - Logs: [WithLogger], [WithAccessLog], [WithRequestLogSize]
+//   - Logs: [WithLogger], [WithAccessLog], [WithRequestLogSize], [WithRecord]
 //   - Network and time of the test: [WithListeners], [WithClusterListener], [WithConsoleListener], [WithPacketListener],
 //     [WithDialer], [WithClock]
 //

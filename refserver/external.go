@@ -79,7 +79,7 @@ func (o options) checkExternal() (names []string) {
 		{"WithDialer", o.dial != nil}, {"WithClock", o.now != nil}, {"WithRequestFilter", o.filter != nil},
 		{"WithAuthentication", o.authentication != Authentication{}},
 		{"WithAccessLog", o.access != nil}, {"WithTLS", o.tls != TLS{}}, {"WithClusterTLS", o.clusterTLS != TLS{}},
-		{"WithHTTPS", o.https != nil},
+		{"WithHTTPS", o.https != nil}, {"WithRecord", o.record != nil},
 		{"WithStartupDelay", o.starting != 0}, {"WithMembers", o.members != nil}, {"WithMemoryNetwork", o.memory != nil}, {"WithConfigSettings", o.configs != DefaultConfigSettings()}, {"WithConnectionLimits", !reflect.ValueOf(o.limits).IsZero()},
 	} {
 		if option.given {

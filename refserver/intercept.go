@@ -35,14 +35,23 @@ func (s *Server) interceptHTTP(p *process, next http.Handler) http.Handler {
 		if !s.faults.waitWhilePaused(r.Context().Done, p.over) || s.faults.dropsBeat(seen) {
 			panic(http.ErrAbortHandler)
 		}
-		failure := s.faults.next(func() Request { return seen })
+		failure, change := s.faults.next(func() Request { return seen })
 		if failure == nil {
 			failure = s.filter(func() IncomingRequest { return incomingHTTP(seen, r) })
 		}
-		if failure != nil {
+		switch {
+		case failure != nil:
+			markInjected(r)
 			x.WriteHeader(cmp.Or(failure.Status, http.StatusInternalServerError))
 			_, _ = io.WriteString(x, failure.Message) // fails if the client has gone
-		} else {
+		case change != nil:
+			markInjected(r)
+			response := newHeldResponse(w)
+			x.ResponseWriter = response
+			next.ServeHTTP(x, r)
+			response.change(change)
+			response.release()
+		default:
 			next.ServeHTTP(x, r)
 		}
 		took := time.Since(begin)
@@ -103,22 +112,66 @@ func (x *exchange) Write(b []byte) (int, error) {
 func (x *exchange) Unwrap() http.ResponseWriter { return x.ResponseWriter }
 
 // interceptGRPC logs every unary gRPC request and injects the faults before it is served.
-func (s *Server) interceptGRPC(p *process, c grpcapi.Call) *grpcapi.Rejection {
+func (s *Server) interceptGRPC(p *process, c grpcapi.Call) grpcapi.Decision {
 	request := &loggedRequest{Request: Request{Time: s.clock.Now(), Protocol: GRPC, Operation: c.Type, Client: c.Connection}, body: c.Body}
 	if len(c.Body) > maxBody {
 		request.body = bytes.Clone(c.Body[:maxBody]) // frees the rest
 	}
 	s.requests.add(request)
+	conn, ofClient := c.Tap.(*clientConn)
+	if s.options.record == nil || !ofClient {
+		return s.injectGRPC(p, c, request)
+	}
+
+	seq := conn.record(grpcEvent(EventRequest, Message{Operation: c.Type, Headers: c.Headers, Body: string(c.Body)}))
+	fault := s.injectGRPC(p, c, request)
+	return grpcapi.Decision{
+		Rejection: fault.Rejection,
+		Respond: func(m grpcapi.Message) grpcapi.Message {
+			if fault.Respond != nil {
+				m = fault.Respond(m)
+			}
+			response := grpcEvent(EventResponse, Message(m))
+			response.ReplyTo = seq
+			response.Injected = fault.Rejection != nil || fault.Respond != nil
+			conn.record(response)
+			return m
+		},
+		Unanswered: func() { conn.record(Event{Kind: EventUnanswered, Message: Message{Operation: c.Type}, ReplyTo: seq}) },
+	}
+}
+
+// injectGRPC returns what the faults do to a unary gRPC request.
+func (s *Server) injectGRPC(p *process, c grpcapi.Call, request *loggedRequest) grpcapi.Decision {
 	if !s.faults.waitWhilePaused(func() <-chan struct{} { return c.Done }, p.over) {
 		<-c.Done // if the process has ended, it is about to cut the connection
-		return &grpcapi.Rejection{Code: http.StatusInternalServerError, Message: "the server ended while the call waited"}
+		return Failure{Message: "the server ended while the call waited"}.decision(c.Type)
 	}
-	failure := s.faults.next(request.text)
+	failure, change := s.faults.next(request.text)
 	if failure == nil {
 		failure = s.filter(func() IncomingRequest { return incomingGRPC(request.text(), c) })
 	}
 	if failure != nil {
-		return &grpcapi.Rejection{Code: cmp.Or(failure.Code, http.StatusInternalServerError), Message: failure.Message}
+		return failure.decision(c.Type)
 	}
-	return s.faults.rejection(c.Type)
+	decision := grpcapi.Decision{Rejection: s.faults.rejection(c.Type)}
+	if change != nil {
+		decision.Respond = func(m grpcapi.Message) grpcapi.Message {
+			m.Body = change(m.Body)
+			return m
+		}
+	}
+	return decision
+}
+
+// decision answers a gRPC request with the failure.
+func (f Failure) decision(requestType string) grpcapi.Decision {
+	decision := grpcapi.Decision{Rejection: &grpcapi.Rejection{Code: cmp.Or(f.Code, http.StatusInternalServerError), Message: f.Message}}
+	if f.Typed {
+		decision.Respond = func(m grpcapi.Message) grpcapi.Message {
+			m.Operation = grpcapi.ResponseType(requestType)
+			return m
+		}
+	}
+	return decision
 }

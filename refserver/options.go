@@ -25,6 +25,7 @@ type options struct {
 	configs   ConfigSettings
 
 	host            string
+	hostPerNode     bool
 	port            int
 	console         *int
 	tls, clusterTLS TLS
@@ -51,6 +52,7 @@ type options struct {
 	log        *slog.Logger
 	access     io.Writer
 	requests   int
+	record     *Record
 	statusPage bool
 
 	listeners ports
@@ -89,6 +91,10 @@ func WithConfigSettings(s ConfigSettings) Option { return func(o *options) { o.c
 
 // WithHost sets the address to listen on. The default is 127.0.0.1.
 func WithHost(host string) Option { return func(o *options) { o.host = host } }
+
+// WithHostPerNode gives each server of a cluster its own IP address, from that of WithHost on: 127.0.0.1, 127.0.0.2 and so on. Some
+// clients tell servers apart by their IP address only. On macOS, these loopback addresses must be added first.
+func WithHostPerNode() Option { return func(o *options) { o.hostPerNode = true } }
 
 // WithPort sets the HTTP port, at most MaxPort. The gRPC ports are 1000 above it for clients and 1001 above it for other
 // servers. The default, 0, picks free ports with these distances.

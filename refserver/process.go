@@ -54,6 +54,7 @@ func (s *Server) startProcess(st state) *process {
 	open := s.options.openPackets()
 	p.udp = udppush.New(udppush.Options{
 		Behaviour: s.b.Datagrams, Clock: s.clock, Open: open, Delay: s.faults.pushDelay, Log: s.log,
+		Sending: s.sendingDatagram, Received: s.receivedDatagram,
 		Encode: func(to naming.Subscription, view wire.ServiceInfo) []byte { return p.handler.PushData(to, view) },
 	})
 	p.handler = httpapi.New(httpapi.Options{
@@ -67,12 +68,12 @@ func (s *Server) startProcess(st state) *process {
 			return s.interceptHTTP(p, s.withStatusPage(st, rewrite.HTTP(s.b.Mutation, next)))
 		},
 	})
-	p.http = p.newHTTP(s, p.handler)
+	p.http = p.newHTTP(s, s.options.record.recordHTTP(s.Addr(), p.handler))
 	p.grpc = grpcapi.New(grpcapi.Options{
 		Behaviour: s.b, Naming: p.registry, Configs: p.configs, Accounts: p.accounts, Locks: p.locks, OwnedLocks: p.ownedLocks,
 		Limits: s.options.limits, Log: s.log,
 		TLS: s.options.tls, ClusterTLS: s.options.clusterTLS,
-		Gate:      func(c grpcapi.Call) *grpcapi.Rejection { return s.interceptGRPC(p, c) },
+		Gate:      func(c grpcapi.Call) grpcapi.Decision { return s.interceptGRPC(p, c) },
 		PushDelay: s.faults.pushDelay, Observe: s.meters.GRPC, Starting: s.starting,
 	})
 	if open != nil && s.b.Datagrams.Pushes {
@@ -82,9 +83,9 @@ func (s *Server) startProcess(st state) *process {
 	if p.member != nil {
 		p.leave = s.peers.Serve(cluster.Service{Receive: p.receive, HTTP: p.handler})
 	}
-	p.serve(s, "HTTP", s.httpListener(s.http.Open()), p.http.Serve)
+	p.serve(s, "HTTP", s.httpListener(clientListener{s.http.Open(), s, HTTP}), p.http.Serve)
 	if s.grpc != nil {
-		p.serve(s, "gRPC", s.grpc.Open(), p.grpc.Serve)
+		p.serve(s, "gRPC", clientListener{s.grpc.Open(), s, GRPC}, p.grpc.Serve)
 	}
 	if s.cluster != nil && s.grpc != nil {
 		p.serve(s, "cluster", s.cluster.Open(), p.grpc.ServeCluster)

@@ -5,10 +5,11 @@ import (
 	"time"
 )
 
-// Protocols of a Request.
+// Protocols of a Request or an Event.
 const (
 	HTTP = "http"
 	GRPC = "grpc"
+	UDP  = "udp"
 )
 
 // Request is a request that reached the server, over HTTP or unary gRPC.
@@ -73,7 +74,7 @@ func (l *requestLog) update(change func()) {
 	change()
 }
 
-// Requests returns the last requests, oldest first; see WithRequestLogSize.
+// Requests returns the last requests, oldest first; see WithRequestLogSize. WithRecord gives all of them, and their responses.
 func (s *Server) Requests() []Request {
 	l := s.embedded().requests
 	l.mu.Lock()

@@ -32,6 +32,7 @@ type Server struct {
 	log            *slog.Logger
 	clock          *clock.Clock
 	faults         faults
+	conns          clientConns
 	requests       *requestLog
 	access         *connector.AccessLog // nil without WithAccessLog
 	meters         *metrics.Collector

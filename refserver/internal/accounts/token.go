@@ -3,6 +3,7 @@ package accounts
 import (
 	"cmp"
 	"fmt"
+	"sync/atomic"
 	"time"
 
 	"github.com/golang-jwt/jwt/v5"
@@ -22,6 +23,8 @@ type tokens struct {
 	clock  *clock.Clock
 	// library parses tokens like the library of older lines.
 	library *jwt.Parser
+	// revoked is the time, in seconds since 1970, up to which the expiry of a token means that it is revoked.
+	revoked atomic.Int64
 }
 
 func newTokens(b behaviour.Auth, s Settings, c *clock.Clock) *tokens {
@@ -53,7 +56,7 @@ func (t *tokens) create(user string) (string, error) {
 	} else if t.own && len(t.secret) >= 48 {
 		method = jwt.SigningMethodHS384
 	}
-	token := jwt.NewWithClaims(method, jwt.RegisteredClaims{Subject: user, ExpiresAt: jwt.NewNumericDate(t.clock.Now().Add(t.life))})
+	token := jwt.NewWithClaims(method, jwt.RegisteredClaims{Subject: user, ExpiresAt: jwt.NewNumericDate(t.nextExpiry())})
 	delete(token.Header, "typ") // Nacos only writes and reads the algorithm
 	signed, err := token.SignedString(t.secret)
 	if err != nil {
@@ -70,10 +73,24 @@ func (t *tokens) verify(token string) (user string, left int64, err error) {
 	}
 	now := t.clock.Now()
 	if t.own {
-		return parseBuiltIn(token, t.secret, now.Unix())
+		user, left, err = parseBuiltIn(token, t.secret, now.Unix())
+	} else {
+		user, left, err = t.parseWithJJWT(token, now)
 	}
-	return t.parseWithJJWT(token, now)
+	if err == nil && left <= t.revoked.Load()-now.Unix() {
+		return "", 0, refuse(tokenExpired)
+	}
+	return user, left, err
 }
+
+// nextExpiry returns the expiry of a new token. A token has only a user and an expiry in seconds, so one from the second of a
+// revocation lives a second longer, to differ from the revoked ones.
+func (t *tokens) nextExpiry() time.Time {
+	return time.Unix(max(t.clock.Now().Add(t.life).Unix(), t.revoked.Load()+1), 0)
+}
+
+// RevokeTokens makes all tokens so far count as expired.
+func (d *Directory) RevokeTokens() { d.tokens.revoked.Store(d.tokens.nextExpiry().Unix()) }
 
 // Reasons to reject a token.
 const (

@@ -19,6 +19,7 @@ import (
 type connection struct {
 	net.Conn
 	server    *Server
+	tap       Tap
 	cluster   bool // uses the port for servers
 	id        string
 	remote    netip.AddrPort
@@ -75,8 +76,8 @@ type Connection struct {
 }
 
 var (
-	// errGone means that the connection ended before the client answered.
-	errGone = errors.New("the connection is gone")
+	// ErrGone means that the connection ended before the client answered.
+	ErrGone = errors.New("the connection is gone")
 	// errBusy means that the client does not read earlier messages, or has ended its stream.
 	errBusy = errors.New("too much bytes on sending queue of this stream.")
 )
@@ -129,6 +130,42 @@ func (s *Server) BlackHole(id string) bool {
 		c.blackHole.Store(true)
 	}
 	return c != nil
+}
+
+// CloseConnections closes all TCP connections of clients.
+func (s *Server) CloseConnections() {
+	for _, c := range s.all() {
+		if !c.cluster {
+			c.Close()
+		}
+	}
+}
+
+// EndStream ends the stream of a connection with status OK, and leaves its TCP connection open. It reports whether the
+// connection is set up.
+func (s *Server) EndStream(id string) bool {
+	c := s.find(id)
+	if c == nil {
+		return false
+	}
+	on := c.currentStream()
+	if on != nil {
+		on.complete()
+	}
+	return on != nil
+}
+
+// Forget unregisters a connection, and leaves its stream and its TCP connection open. It reports whether the id exists.
+func (s *Server) Forget(id string) bool {
+	c := s.find(id)
+	if c == nil {
+		return false
+	}
+	c.mu.Lock()
+	c.stream = nil // unregister would end it
+	c.mu.Unlock()
+	s.unregister(c, "forgotten on purpose")
+	return true
 }
 
 // register registers a connection as a client. It reports false if a limit is exceeded. On some lines a second set-up changes
@@ -207,6 +244,13 @@ func (s *Server) closed(c *connection) {
 	}
 	s.mu.Unlock()
 	s.unregister(c, "transport closed")
+}
+
+// currentStream returns the stream of the set-up, nil if the connection is not registered.
+func (c *connection) currentStream() *stream {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.stream
 }
 
 func (c *connection) isRegistered() bool {

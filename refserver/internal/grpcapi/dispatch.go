@@ -23,27 +23,44 @@ func (s *Server) serveCall(_ any, ss grpc.ServerStream) error {
 	if m.err != nil {
 		return m.err
 	}
-	body := s.observed(ss.Context(), &m.payload)
-	if err := ss.Context().Err(); err != nil {
-		return status.FromContextError(err).Err() // the client has given up
-	}
+	ctx := ss.Context()
+	body, decision := s.observed(ctx, &m.payload)
 	answer, err := s.encode(body)
+	if ctx.Err() != nil {
+		err = status.FromContextError(ctx.Err()).Err() // the client has given up
+	}
 	if err != nil {
+		if decision.Unanswered != nil {
+			decision.Unanswered()
+		}
 		return err
+	}
+	if decision.Respond != nil {
+		response, err := answer.message()
+		if err != nil {
+			return err
+		}
+		if answer, err = decision.Respond(response).encode(""); err != nil {
+			return err
+		}
 	}
 	return ss.SendMsg(answer)
 }
 
-func (s *Server) answer(ctx context.Context, p *grpcpb.Payload) (any, *errorResponse) {
-	c := connectionOf(ctx)
-	if s.gate != nil {
-		call := Call{
-			Connection: c.id, Type: p.GetMetadata().GetType(), Headers: p.GetMetadata().GetHeaders(), Body: p.GetBody().GetValue(),
-			Done: ctx.Done(),
-		}
-		if r := s.gate(call); r != nil {
-			return nil, newErrorResponse(r.Code, r.Message)
-		}
+// decide asks Options.Gate.
+func (s *Server) decide(ctx context.Context, c *connection, p *grpcpb.Payload) Decision {
+	if s.gate == nil {
+		return Decision{}
+	}
+	return s.gate(Call{
+		Connection: c.id, Type: p.GetMetadata().GetType(), Headers: p.GetMetadata().GetHeaders(), Body: p.GetBody().GetValue(),
+		Done: ctx.Done(), Tap: c.tap,
+	})
+}
+
+func (s *Server) answer(c *connection, p *grpcpb.Payload, r *Rejection) (any, *errorResponse) {
+	if r != nil {
+		return nil, newErrorResponse(r.Code, r.Message)
 	}
 	if s.starting() {
 		return nil, newErrorResponse(wire.CodeStarting, "Server is starting,please try later.")

@@ -81,7 +81,7 @@ func (s *Server) rejectOverLimit(c *connection, on *stream) {
 		return
 	}
 	r := wire.ConnectResetRequest{Request: wire.NewRequest(wire.ModuleInternal)}
-	r.RequestID = new(wire.Text(s.nextID()))
+	r.RequestID = new(wire.Text(s.NextID()))
 	e, err := encodeMessage(r, c.localIP)
 	if err == nil {
 		err = on.send(e)

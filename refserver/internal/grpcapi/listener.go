@@ -3,6 +3,7 @@ package grpcapi
 import (
 	"context"
 	"fmt"
+	"io"
 	"net"
 	"net/netip"
 	"strconv"
@@ -34,12 +35,17 @@ func (s *Server) accepted(tcp net.Conn, cluster bool) *connection {
 		Conn: tcp, server: s, cluster: cluster, remote: remote, localIP: hostOf(tcp.LocalAddr()),
 		closed: make(chan struct{}),
 	}
+	c.tap = noTap{}
+	if tap, ok := tcp.(Tap); ok {
+		c.tap = tap
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for at := time.Now().UnixMilli(); c.id == "" || s.connections[c.id] != nil; at++ {
 		c.id = fmt.Sprintf("%d_%s_%d", at, javaAddress(remote.Addr()), remote.Port())
 	}
 	s.connections[c.id] = c
+	c.tap.Opened(c.id)
 	return c
 }
 
@@ -80,6 +86,7 @@ func connectionOf(ctx context.Context) *connection {
 func (c *connection) Read(b []byte) (int, error) {
 	n, err := c.Conn.Read(b)
 	if c.blackHole.Load() {
+		_, _ = io.Copy(io.Discard, c.Conn) // so that the tap sees when the client closes the connection
 		<-c.closed
 		return 0, net.ErrClosed
 	}

@@ -12,11 +12,13 @@ import (
 )
 
 // observed answers a call and reports it to Options.Observe.
-func (s *Server) observed(ctx context.Context, p *grpcpb.Payload) any {
+func (s *Server) observed(ctx context.Context, p *grpcpb.Payload) (any, Decision) {
 	s.serving.Add(1)
 	defer s.serving.Add(-1)
 	begin := time.Now()
-	answer, r := s.answer(ctx, p)
+	c := connectionOf(ctx)
+	decision := s.decide(ctx, c, p)
+	answer, r := s.answer(c, p, decision.Rejection)
 	if r != nil {
 		answer = r.body(s.b)
 	}
@@ -31,7 +33,7 @@ func (s *Server) observed(ctx context.Context, p *grpcpb.Payload) any {
 		}
 		s.observe(o)
 	}
-	return answer
+	return answer, decision
 }
 
 // Serving returns the number of unary calls in progress.

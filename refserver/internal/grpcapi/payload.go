@@ -12,6 +12,8 @@ type encodedPayload struct {
 	parts mem.BufferSlice
 	// size is the length of the body.
 	size int
+	// injected is set for the payloads of Server.Send.
+	injected bool
 	// head is the first part, and room has the space for parts, so that a payload is one allocation besides its bytes.
 	head mem.SliceBuffer
 	room [3]mem.Buffer

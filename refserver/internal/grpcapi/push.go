@@ -24,7 +24,7 @@ func (s *Server) deliver(client string, view *naming.PushedView, done func(error
 		done(nil)
 		return
 	}
-	q := &pendingRequest{connection: c, id: s.nextID(), done: done, ignoresClose: true}
+	q := &pendingRequest{connection: c, id: s.NextID(), done: done, ignoresClose: true}
 	e, err := notification(view, q.id, c.localIP)
 	if err != nil {
 		done(err)

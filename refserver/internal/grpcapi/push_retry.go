@@ -50,7 +50,7 @@ func (s *Server) attempt(client string, t *pushTask) {
 		switch {
 		case err == nil && t.acknowledged != nil:
 			t.acknowledged()
-		case err == nil || errors.Is(err, errGone):
+		case err == nil || errors.Is(err, ErrGone):
 		case over:
 			s.unregister(c, "does not acknowledge")
 		default:

@@ -40,6 +40,18 @@ type Call struct {
 	Body    []byte
 	// Done is closed when the client cancels the call.
 	Done <-chan struct{}
+	// Tap is that of the connection.
+	Tap Tap
+}
+
+// Decision is what Options.Gate wants done with a call. The zero value serves it.
+type Decision struct {
+	// Rejection is the response, unless it is nil.
+	Rejection *Rejection
+	// Respond, unless it is nil, gets the response and returns the one to send.
+	Respond func(Message) Message
+	// Unanswered, unless it is nil, is called in place of Respond if no response can be sent.
+	Unanswered func()
 }
 
 // Rejection is an error response to a call that is not served.
@@ -64,8 +76,8 @@ type Options struct {
 	TLS, ClusterTLS TLS
 	// Log can be nil, like the functions below.
 	Log *slog.Logger
-	// Gate is called before each unary call. It can block. If it returns a rejection, that is the response.
-	Gate func(Call) *Rejection
+	// Gate is called before each unary call. It can block.
+	Gate func(Call) Decision
 	// Starting reports whether the server is still starting.
 	Starting func() bool
 	// Observe is called after each unary call.
@@ -82,7 +94,7 @@ type Server struct {
 	configs  *config.Store
 	accounts *accounts.Directory
 	log      *slog.Logger
-	gate     func(Call) *Rejection
+	gate     func(Call) Decision
 	observe  func(metrics.Call)
 	starting func() bool
 	// serving is the number of unary calls in progress.
@@ -221,10 +233,7 @@ func (s *Server) Close() {
 	s.stop.Do(func() {
 		s.clock.Close()
 		for _, c := range s.all() {
-			c.mu.Lock()
-			on := c.stream
-			c.mu.Unlock()
-			if on != nil {
+			if on := c.currentStream(); on != nil {
 				on.finish(errStopping)
 			}
 		}

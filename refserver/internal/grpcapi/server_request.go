@@ -37,7 +37,7 @@ func (q *pendingRequest) cancel() {
 		q.done(nil)
 		return
 	}
-	q.done(errGone)
+	q.done(ErrGone)
 }
 
 // sendRequest sends a request with a new id and calls done with nil after a successful response, otherwise with an error. It does
@@ -49,7 +49,7 @@ func (s *Server) sendRequest(c *connection, r outbound, timeout time.Duration, d
 
 // sendRequestForResponse is sendRequest for callers that read the response.
 func (s *Server) sendRequestForResponse(c *connection, r outbound, timeout time.Duration, read func(*grpcpb.Payload), done func(error)) {
-	q := &pendingRequest{connection: c, id: s.nextID(), read: read, done: done}
+	q := &pendingRequest{connection: c, id: s.NextID(), read: read, done: done}
 	r.Common().RequestID = new(wire.Text(q.id))
 	e, err := encodeMessage(r, c.localIP)
 	if err != nil {
@@ -75,6 +75,11 @@ func (s *Server) sendEncoded(q *pendingRequest, e *encodedPayload, timeout time.
 	err := c.send(on, rewriteServerRequest(s.rewrites, e))
 	switch {
 	case err == nil:
+	case errors.Is(err, errDropped):
+		if c.take(q.id) != nil {
+			s.deadlines.drop(q)
+			q.done(nil) // as if the client had acknowledged it
+		}
 	case s.b.SendErrorKeepsTimer && c.isPending(q.id):
 		q.done(err)
 	case c.take(q.id) != nil:
@@ -83,8 +88,8 @@ func (s *Server) sendEncoded(q *pendingRequest, e *encodedPayload, timeout time.
 	}
 }
 
-// nextID returns a new id for a request to a client.
-func (s *Server) nextID() string { return strconv.FormatInt(s.requestID.Add(1), 10) }
+// NextID returns a new id for a request to a client.
+func (s *Server) NextID() string { return strconv.FormatInt(s.requestID.Add(1), 10) }
 
 // send sends a message on a stream and records since when that fails.
 func (c *connection) send(on *stream, e *encodedPayload) error {
@@ -92,7 +97,7 @@ func (c *connection) send(on *stream, e *encodedPayload) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	switch {
-	case err == nil:
+	case err == nil || errors.Is(err, errDropped):
 		c.blocked = time.Time{}
 	case c.blocked.IsZero():
 		c.blocked = time.Now()

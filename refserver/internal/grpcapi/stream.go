@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
@@ -16,10 +17,11 @@ import (
 // stream is the server's side of a bi-directional stream. One goroutine receives. Another sends the queue while it is not empty,
 // so that send does not wait for the client.
 type stream struct {
-	grpc  grpc.ServerStream
-	limit int
-	// finish ends the stream with a status, even while its goroutines receive or send.
-	finish func(*status.Status)
+	grpc       grpc.ServerStream
+	connection *connection
+	limit      int
+	// finished is set once the server has ended the stream.
+	finished atomic.Bool
 
 	mu      sync.Mutex
 	queue   []*encodedPayload
@@ -29,24 +31,28 @@ type stream struct {
 	sender  sync.WaitGroup
 }
 
-// newStream wraps a stream of a connection. Only its transport can end a stream while the handler waits for the client. If the
-// transport does not support that, finish closes the connection.
-func newStream(c *connection, ss grpc.ServerStream, limit int) *stream {
-	finish := func(*status.Status) { c.Close() }
-	if t, ok := grpc.ServerTransportStreamFromContext(ss.Context()).(interface{ WriteStatus(*status.Status) error }); ok {
-		finish = func(st *status.Status) { _ = t.WriteStatus(st) } // fails only if the stream has ended
+// finish ends the stream with a status, even while its goroutines receive or send. Only its transport can do that. If the
+// transport does not support it, finish closes the connection.
+func (st *stream) finish(with *status.Status) {
+	st.finished.Store(true)
+	transport, ok := grpc.ServerTransportStreamFromContext(st.grpc.Context()).(interface{ WriteStatus(*status.Status) error })
+	if !ok {
+		st.connection.Close()
+		return
 	}
-	return &stream{grpc: ss, limit: limit, finish: finish}
+	_ = transport.WriteStatus(with) // fails only if the stream has ended
 }
 
 // serveStream receives until the client ends its half, the server completes the stream, or the transport ends.
 func (s *Server) serveStream(_ any, ss grpc.ServerStream) error {
 	c := connectionOf(ss.Context())
-	st := newStream(c, ss, s.b.Backlog)
+	st := &stream{grpc: ss, connection: c, limit: s.b.Backlog}
+	c.tap.StreamOpened()
 	if s.b.OpeningRegisters {
 		s.register(c, Meta{App: "-", Labels: map[string]string{"module": "naming"}}, st)
 	}
 	err := s.receiveAll(c, st)
+	c.tap.StreamEnded(err != nil || st.finished.Load())
 	st.end(err)
 	if s.b.EndsOnStreamEnd {
 		s.unregister(c, "stream ended")
@@ -63,6 +69,9 @@ func (s *Server) receiveAll(c *connection, on *stream) error {
 		}
 		if m.err != nil {
 			return m.err
+		}
+		if c.tap.Inspects() {
+			c.tap.Received(messageOf(&m.payload))
 		}
 		if err := s.receive(c, on, &m.payload); err != nil {
 			return err
@@ -134,12 +143,16 @@ func (s *Server) readSetup(p *grpcpb.Payload) (*wire.ConnectionSetupRequest, err
 	return &wire.ConnectionSetupRequest{ClientIdentity: r.ClientIdentity}, err
 }
 
-// send queues a message. It does not block. It fails if the stream has ended or the queue is full.
+// send queues a message. It does not block. It fails if the stream has ended, the queue is full, or the tap drops it.
 func (st *stream) send(e *encodedPayload) error {
 	st.mu.Lock()
 	defer st.mu.Unlock()
 	if st.ended || st.bytes > st.limit {
 		return errBusy
+	}
+	e, err := st.connection.inspect(e)
+	if err != nil {
+		return err
 	}
 	st.queue = append(st.queue, e)
 	st.bytes += e.size

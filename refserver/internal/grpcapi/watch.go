@@ -45,7 +45,7 @@ func (s *Server) message(client string, request interface{ Common() *wire.Reques
 		return
 	}
 	s.sendRequest(c, request, s.line.Push.AckTimeout, func(err error) {
-		if errors.Is(err, errGone) {
+		if errors.Is(err, ErrGone) {
 			err = nil
 		}
 		done(err)

@@ -31,6 +31,9 @@ func (s *Server) read(conn net.PacketConn) {
 				return
 			}
 		}
+		if s.o.Received != nil {
+			s.o.Received(from.String(), buffer[:n])
+		}
 		s.receive(from, buffer[:n])
 	}
 }

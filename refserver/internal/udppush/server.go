@@ -29,7 +29,12 @@ type Options struct {
 	Encode func(to naming.Subscription, view wire.ServiceInfo) []byte
 	// Delay returns how long to delay a push; nil for no delay.
 	Delay func() time.Duration
-	Log   *slog.Logger
+	// Sending, unless it is nil, is called before each datagram is sent. Injected is set for those of Send. If it returns false, the
+	// datagram is not sent and counts as acknowledged.
+	Sending func(to netip.AddrPort, payload []byte, injected bool) bool
+	// Received, unless it is nil, is called for each datagram of a client.
+	Received func(from string, payload []byte)
+	Log      *slog.Logger
 }
 
 // Server sends datagrams and receives their acknowledgements. Its methods are safe for concurrent use.
@@ -57,10 +62,11 @@ type ackKey struct {
 // datagram is a datagram that waits for its acknowledgement.
 type datagram struct {
 	ackKey
-	payload []byte
-	sends   int
-	overdue *clock.Task
-	done    func(error)
+	payload  []byte
+	injected bool
+	sends    int
+	overdue  *clock.Task
+	done     func(error)
 }
 
 // New returns a server without a socket.
@@ -77,7 +83,7 @@ func (s *Server) Push(to naming.Subscription, view *naming.PushedView, done func
 		return
 	}
 	deliver := func() {
-		if err := s.post(address, s.o.Encode(to, view.ServiceInfo), done); err != nil {
+		if err := s.post(address, s.o.Encode(to, view.ServiceInfo), false, done); err != nil {
 			s.o.Log.Warn("push failed", "client", to.Client, "service", to.Service, "error", err)
 			done(err)
 		}
@@ -91,8 +97,13 @@ func (s *Server) Push(to naming.Subscription, view *naming.PushedView, done func
 	deliver()
 }
 
+// Send pushes any JSON to any address now. If it returns an error, done is not called.
+func (s *Server) Send(address netip.AddrPort, data []byte, done func(error)) error {
+	return s.post(address, data, true, done)
+}
+
 // post sends data as a new datagram. If it returns an error, done is not called.
-func (s *Server) post(address netip.AddrPort, data []byte, done func(error)) error {
+func (s *Server) post(address netip.AddrPort, data []byte, injected bool, done func(error)) error {
 	s.mu.Lock()
 	conn, err := s.open()
 	if err != nil {
@@ -100,7 +111,7 @@ func (s *Server) post(address netip.AddrPort, data []byte, done func(error)) err
 		return err
 	}
 	s.last = max(s.last+1, s.o.Clock.Now().Sub(s.started).Nanoseconds())
-	d := &datagram{ackKey: ackKey{address, s.last}, done: done}
+	d := &datagram{ackKey: ackKey{address, s.last}, injected: injected, done: done}
 	d.payload = pack(data, d.sequence, s.o.Behaviour)
 	s.addPending(d)
 	s.mu.Unlock()
@@ -132,6 +143,12 @@ func (s *Server) addPending(d *datagram) {
 
 // send sends a pending datagram. If that fails, the datagram is no longer pending.
 func (s *Server) send(conn net.PacketConn, d *datagram) error {
+	if s.o.Sending != nil && !s.o.Sending(d.address, d.payload, d.injected) {
+		if s.take(d.ackKey) != nil {
+			d.done(nil)
+		}
+		return nil
+	}
 	_, err := conn.WriteTo(d.payload, net.UDPAddrFromAddrPort(d.address))
 	if err != nil && s.take(d.ackKey) == nil {
 		return nil // another goroutine has called done
