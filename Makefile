@@ -111,7 +111,7 @@ CLIENTS ?=
 AUTH ?=
 .PHONY: clients
 clients: ## Run a scenario with real clients and applications: CLIENTS, LINES, AUTH, or your own SERVER (10 minutes)
-	@$(GO) run ./fixtures/clients/runner -clients '$(CLIENTS)' $(if $(LINES),-lines '$(LINES)') -auth '$(AUTH)' -server '$(SERVER)'
+	@$(GO) run ./clients/adapters/runner -clients '$(CLIENTS)' $(if $(LINES),-lines '$(LINES)') -auth '$(AUTH)' -server '$(SERVER)'
 
 DISTS ?=
 CELLS ?=
@@ -126,8 +126,8 @@ matrix: build ## Run the matrix of deployments on the distributions in the folde
 		$(if $(REPEAT),-repeat) $(if $(DESTRUCTIVE),-destructive)
 
 .PHONY: types
-types: ## Check the types of the Python and Node programs; needs python3, node and npm (2 minutes once)
-	@$(GO) run ./fixtures/clients/runner -types
+types: ## Check the types of the adapters for Python and Node; needs python3, node and npm (2 minutes once)
+	@$(GO) run ./clients/adapters/runner -types
 
 .PHONY: bench-refserver
 bench-refserver: ## Measure the reference server next to bare servers, and to r-nacos when RNACOS names its program

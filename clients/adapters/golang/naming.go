@@ -1,0 +1,118 @@
+package golang
+
+import (
+	"errors"
+	"fmt"
+	"sync"
+
+	"github.com/nacos-group/nacos-sdk-go/v2/clients"
+	"github.com/nacos-group/nacos-sdk-go/v2/clients/naming_client"
+	"github.com/nacos-group/nacos-sdk-go/v2/model"
+	"github.com/nacos-group/nacos-sdk-go/v2/vo"
+
+	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
+)
+
+type namingClient struct {
+	session *session
+	sdk     naming_client.INamingClient
+	// subscriptions has the *vo.SubscribeParam of each listener: the SDK knows a listener by the address of its callback.
+	subscriptions sync.Map
+}
+
+func newNamingClient(s *session, param vo.NacosClientParam) (client, error) {
+	sdk, err := clients.NewNamingClient(param)
+	return &namingClient{session: s, sdk: sdk}, err
+}
+
+func (n *namingClient) do(c adapter.Command) (adapter.Message, error) {
+	switch c.Op {
+	case adapter.OpRegister:
+		return written(n.sdk.RegisterInstance(registration(c, *c.Instance)))
+	case adapter.OpBatchRegister:
+		batch := vo.BatchRegisterInstanceParam{ServiceName: c.Service, GroupName: c.Group}
+		for _, i := range c.Instances {
+			batch.Instances = append(batch.Instances, registration(c, i))
+		}
+		return written(n.sdk.BatchRegisterInstance(batch))
+	case adapter.OpDeregister:
+		i := c.Instance
+		return written(n.sdk.DeregisterInstance(vo.DeregisterInstanceParam{
+			ServiceName: c.Service, GroupName: c.Group, Ip: i.IP, Port: uint64(i.Port), Cluster: i.Cluster, Ephemeral: i.Ephemeral,
+		}))
+	case adapter.OpSubscribe:
+		return adapter.Message{}, n.subscribe(c)
+	case adapter.OpUnsubscribe:
+		return adapter.Message{}, n.unsubscribe(c)
+	case adapter.OpInstances:
+		return n.instances(c)
+	case adapter.OpSelect:
+		param := vo.SelectInstancesParam{ServiceName: c.Service, GroupName: c.Group, Clusters: c.Clusters, HealthyOnly: true}
+		selected, err := n.sdk.SelectInstances(param)
+		return list(selected), err
+	case adapter.OpPick:
+		return n.pick(c)
+	case adapter.OpClose:
+		n.sdk.CloseClient()
+		return adapter.Message{}, nil
+	}
+	return adapter.Message{}, errors.ErrUnsupported
+}
+
+func (n *namingClient) subscribe(c adapter.Command) error {
+	param := &vo.SubscribeParam{ServiceName: c.Service, GroupName: c.Group, Clusters: c.Clusters}
+	param.SubscribeCallback = func(instances []model.Instance, _ error) {
+		n.session.notify(c, list(instances), func() (adapter.Message, error) { return n.instances(c) })
+	}
+	n.subscriptions.Store(c.Listener, param)
+	return n.sdk.Subscribe(param)
+}
+
+func (n *namingClient) unsubscribe(c adapter.Command) error {
+	param, ok := n.subscriptions.Load(c.Listener)
+	if !ok {
+		return fmt.Errorf("there is no listener %q", c.Listener)
+	}
+	return n.sdk.Unsubscribe(param.(*vo.SubscribeParam))
+}
+
+// instances always subscribes: the SDK has no other way to read.
+func (n *namingClient) instances(c adapter.Command) (adapter.Message, error) {
+	all, err := n.sdk.SelectAllInstances(vo.SelectAllInstancesParam{ServiceName: c.Service, GroupName: c.Group, Clusters: c.Clusters})
+	return list(all), err
+}
+
+func (n *namingClient) pick(c adapter.Command) (adapter.Message, error) {
+	param := vo.SelectOneHealthInstanceParam{ServiceName: c.Service, GroupName: c.Group, Clusters: c.Clusters}
+	counts := map[string]int{}
+	for range c.Count {
+		picked, err := n.sdk.SelectOneHealthyInstance(param)
+		if err != nil {
+			return adapter.Message{}, err
+		}
+		counts[instance(*picked).Address()]++
+	}
+	return adapter.Message{Counts: counts}, nil
+}
+
+func registration(c adapter.Command, i adapter.Instance) vo.RegisterInstanceParam {
+	return vo.RegisterInstanceParam{
+		ServiceName: c.Service, GroupName: c.Group, Ip: i.IP, Port: uint64(i.Port), ClusterName: i.Cluster,
+		Weight: i.Weight, Healthy: i.Healthy, Enable: i.Enabled, Ephemeral: i.Ephemeral, Metadata: i.Metadata,
+	}
+}
+
+func instance(i model.Instance) adapter.Instance {
+	return adapter.Instance{
+		IP: i.Ip, Port: int(i.Port), Cluster: i.ClusterName,
+		Weight: i.Weight, Healthy: i.Healthy, Enabled: i.Enable, Ephemeral: i.Ephemeral, Metadata: i.Metadata,
+	}
+}
+
+func list(instances []model.Instance) adapter.Message {
+	var m adapter.Message
+	for _, i := range instances {
+		m.Instances = append(m.Instances, instance(i))
+	}
+	return m
+}
