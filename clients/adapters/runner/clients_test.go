@@ -59,7 +59,7 @@ func TestApplications(t *testing.T) {
 			"a program that ends early", "echo completed naming; " + ask("register-neighbour"), "",
 			"expected the client to complete [naming config], it completed [naming]",
 		},
-		{"a program without output", "", "", "it completed []"},
+		{"a program without output", "true", "", "it completed []"},
 		{"a reason on standard error", ask("register-neighbour") + "echo the sky fell >&2; exit 3", "", "the sky fell (exit status 3)"},
 		{"unknown request", ask("dance"), "", `unknown request "dance"`},
 	}
