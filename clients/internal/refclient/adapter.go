@@ -1,0 +1,254 @@
+package refclient
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"sync"
+
+	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// Adapter makes clients and calls them as the commands of nacos-tck say.
+type Adapter struct {
+	Network Network
+	// HTTP chooses heartbeats, pushes over UDP and long polls in place of gRPC.
+	HTTP    bool
+	Defects Defects
+}
+
+// errUnsupported is the error for an operation that a client does not have.
+var errUnsupported = errors.New("unsupported")
+
+// process is one run of an adapter.
+type process struct {
+	Adapter
+	ctx   context.Context
+	tasks sync.WaitGroup
+	// output takes the messages. It is a channel, because writing can wait.
+	output chan adapter.Message
+
+	mu      sync.Mutex
+	clients map[string]*client
+}
+
+// client is a naming client or a configuration client.
+type client struct {
+	*core
+	naming *naming
+	config *config
+}
+
+// Serve speaks the protocol of adapters until in or ctx ends. It returns when all clients have stopped.
+func (a Adapter) Serve(ctx context.Context, _ adapter.Environment, in io.Reader, out io.Writer) error {
+	ctx, cancel := context.WithCancel(ctx)
+	p := &process{Adapter: a, ctx: ctx, output: make(chan adapter.Message), clients: map[string]*client{}}
+	defer p.tasks.Wait()
+	defer cancel()
+	p.tasks.Go(func() { p.writeMessages(out) })
+	p.write(adapter.Message{Type: adapter.TypeHello, Hello: a.Hello()})
+
+	commands := json.NewDecoder(in)
+	for {
+		var command adapter.Command
+		switch err := commands.Decode(&command); {
+		case errors.Is(err, io.EOF):
+			return nil
+		case err != nil:
+			return fmt.Errorf("read a command: %w", err)
+		}
+		p.tasks.Go(func() { p.answer(command) })
+	}
+}
+
+// Hello describes the client. It shares its process with the test, so it cannot report its processor time.
+func (a Adapter) Hello() adapter.Hello {
+	capabilities := []adapter.Capability{
+		adapter.Naming, adapter.Config, adapter.Persistent, adapter.Clusters, adapter.Selection, adapter.Picking, adapter.EmptyProtection,
+		adapter.DiskCache, adapter.NamingFailover, adapter.CompareAndSwap, adapter.Snapshot, adapter.ConfigFailover, adapter.AddressServer,
+		adapter.Login, adapter.ThrowingListener,
+	}
+	if a.HTTP {
+		capabilities = append(capabilities, adapter.HTTP, adapter.UDP)
+	} else {
+		capabilities = append(capabilities, adapter.GRPC, adapter.Batch, adapter.FuzzyWatching)
+	}
+	return adapter.Hello{Protocol: adapter.Version, SDK: "refclient", Version: "1", Capabilities: capabilities}
+}
+
+func (p *process) write(m adapter.Message) {
+	select {
+	case p.output <- m:
+	case <-p.ctx.Done():
+	}
+}
+
+func (p *process) writeMessages(out io.Writer) {
+	for {
+		select {
+		case m := <-p.output:
+			line, _ := json.Marshal(m) // texts and numbers always encode
+			fmt.Fprintf(out, "%s%s\n", adapter.Marker, line)
+		case <-p.ctx.Done():
+			return
+		}
+	}
+}
+
+func (p *process) answer(command adapter.Command) {
+	m, err := p.execute(command)
+	m.Type = adapter.TypeAnswer
+	m.ID = command.ID
+	switch {
+	case errors.Is(err, errUnsupported):
+		m.Unsupported = true
+	case err != nil:
+		m.Error = err.Error()
+		m.Code = codeOf(err)
+	}
+	p.write(m)
+}
+
+func (p *process) execute(command adapter.Command) (adapter.Message, error) {
+	p.mu.Lock()
+	c := p.clients[command.Client]
+	p.mu.Unlock()
+	switch {
+	case command.Op == adapter.OpCreate:
+		return adapter.Message{}, p.create(command)
+	case c == nil:
+		return adapter.Message{}, errUnsupported
+	case command.Op == adapter.OpClose:
+		return adapter.Message{}, c.close()
+	case c.naming != nil:
+		return p.executeNaming(c.naming, command)
+	}
+	return p.executeConfig(c.config, command)
+}
+
+func (p *process) create(command adapter.Command) (err error) {
+	c := &client{core: &core{settings: command, network: p.Network, defects: p.Defects, tasks: &p.tasks}}
+	c.ctx, c.cancel = context.WithCancel(p.ctx)
+	c.start()
+	if command.Kind == adapter.Config {
+		c.config = newConfig(c.core, p.HTTP)
+	} else if c.naming, err = newNaming(c.core, p.HTTP); err != nil {
+		return err
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.clients[command.Client] = c
+	return nil
+}
+
+// close ends the tasks of the client, which close their connections.
+func (c *client) close() error {
+	switch {
+	case c.defects.IgnoresClose:
+		return nil
+	case c.defects.FailsSecondClose && c.ctx.Err() != nil:
+		return errors.New("the client is closed already")
+	case c.defects.DeletesFilesOnClose:
+		_ = os.RemoveAll(c.settings.CacheDir)
+	}
+	c.cancel()
+	return nil
+}
+
+func (p *process) executeNaming(n *naming, command adapter.Command) (m adapter.Message, err error) {
+	s := n.service(command.Group, command.Service)
+	grpc, overGRPC := n.transport.(*grpcNaming)
+	switch op := command.Op; {
+	case op == adapter.OpRegister:
+		err = n.transport.register(s, *command.Instance)
+	case op == adapter.OpBatchRegister && overGRPC:
+		err = grpc.registerBatch(s, command.Instances)
+	case op == adapter.OpDeregister:
+		err = n.transport.deregister(s, *command.Instance)
+	case op == adapter.OpSubscribe:
+		err = n.subscribe(s, command.Clusters, command.Listener, func(instances []adapter.Instance) {
+			p.callback(command, adapter.Message{Instances: instances}, adapter.OpInstances)
+		})
+	case op == adapter.OpUnsubscribe:
+		err = n.unsubscribe(s, command.Listener)
+	case op == adapter.OpInstances && command.Subscribe != nil && !*command.Subscribe:
+		m.Instances, err = n.query(s, command.Clusters)
+	case op == adapter.OpInstances:
+		m.Instances, err = n.instances(s, command.Clusters)
+	case op == adapter.OpSelect:
+		m.Instances, err = n.usable(s, command.Clusters)
+	case op == adapter.OpPick:
+		m.Counts, err = countPicks(n, s, command)
+	case op == adapter.OpNamingFailover:
+		n.writeList(listFailoverFile, s, command.Instances)
+	case op == adapter.OpFuzzyWatch && overGRPC:
+		err = p.fuzzyWatch(grpc.fuzzy, command)
+	default:
+		err = errUnsupported
+	}
+	return m, err
+}
+
+func countPicks(n *naming, s api.Service, command adapter.Command) (map[string]int, error) {
+	counts := map[string]int{}
+	for range command.Count {
+		instance, err := n.pick(s, command.Clusters)
+		if err != nil {
+			return nil, err
+		}
+		counts[instance.Address()]++
+	}
+	return counts, nil
+}
+
+func (p *process) executeConfig(c *config, command adapter.Command) (m adapter.Message, err error) {
+	key := c.key(command.Group, command.DataID)
+	grpc, overGRPC := c.transport.(*grpcConfig)
+	switch op := command.Op; {
+	case op == adapter.OpGet:
+		m.Content, err = c.get(key)
+	case op == adapter.OpPublish:
+		err = c.publish(key, api.Publication{Content: command.Content, Type: command.Type, CASMD5: command.CasMD5})
+	case op == adapter.OpRemove:
+		err = c.remove(key)
+	case op == adapter.OpListen:
+		c.listen(key, command.Listener, func(content string) { p.callback(command, adapter.Message{Content: content}, adapter.OpGet) })
+	case op == adapter.OpUnlisten:
+		c.unlisten(key, command.Listener)
+	case op == adapter.OpConfigFailover:
+		c.failover(key).write(command.Content)
+	case op == adapter.OpFuzzyWatch && overGRPC:
+		err = p.fuzzyWatch(grpc.fuzzy, command)
+	default:
+		err = errUnsupported
+	}
+	return m, err
+}
+
+func (p *process) fuzzyWatch(watches *fuzzyWatches, command adapter.Command) error {
+	return watches.add(command.Group, command.Pattern, func(name string, deleted bool) {
+		p.write(adapter.Message{Type: adapter.TypeEvent, Listener: command.Listener, Name: name, Deleted: deleted})
+	})
+}
+
+// callback is the listener that a command has added. read is the operation of a listener that calls the client.
+func (p *process) callback(command adapter.Command, event adapter.Message, read adapter.Op) {
+	event.Type = adapter.TypeEvent
+	event.Listener = command.Listener
+	p.write(event)
+	switch command.Behaviour {
+	case adapter.Throws:
+		panic("the listener fails on purpose")
+	case adapter.Calls:
+		returned := adapter.Message{Type: adapter.TypeReturned, Listener: command.Listener}
+		command.Op = read
+		if _, err := p.execute(command); err != nil {
+			returned.Error = err.Error()
+		}
+		p.write(returned)
+	}
+}

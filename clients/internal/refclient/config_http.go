@@ -1,0 +1,57 @@
+package refclient
+
+import (
+	"context"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// pollHold is how long the server is asked to hold a long poll. The client waits half as long again.
+const pollHold = 30 * time.Second
+
+// httpConfig listens with long polls.
+type httpConfig struct{ *config }
+
+func (h httpConfig) version() *api.Version { return api.V1 }
+
+func (h httpConfig) send(r api.Request) (api.Answer, error) {
+	return h.sendHTTP(h.ctx, r, requestTimeout)
+}
+
+func (h httpConfig) awaitChanges(known []api.KnownConfig) ([]api.Config, error) {
+	if len(known) == 0 {
+		h.changed.wait(h.ctx, pollHold)
+		return nil, nil
+	}
+	limit := pollHold + pollHold/2
+	if h.defects.AbortsLongPoll {
+		limit = pollHold / 2
+	}
+
+	// Other listeners need another poll.
+	ctx, cancel := context.WithCancel(h.ctx)
+	ended := make(chan struct{})
+	go func() {
+		defer close(ended)
+		defer cancel()
+		h.changed.wait(ctx, never)
+	}()
+	answer, err := h.sendHTTP(ctx, api.LongPoll(pollHold, known...), limit)
+	interrupted := ctx.Err() != nil
+	cancel()
+	<-ended
+
+	switch {
+	case interrupted:
+		return nil, nil
+	case err != nil:
+		return nil, err
+	case h.defects.IgnoresNotification && len(answer.ChangedConfigs()) > 0 && known[0].MD5 != "":
+		<-h.ctx.Done()
+	}
+	return answer.ChangedConfigs(), nil
+}
+
+// forget begins a poll without the configuration.
+func (h httpConfig) forget(api.Config) { h.changed.raise() }

@@ -1,0 +1,156 @@
+package refclient
+
+import (
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// Defects make the client wrong. The zero value is the correct client, and a mutant sets one field. To read the correct client, take
+// each field as false.
+type Defects struct {
+	// Setting up a connection.
+	SkipsServerCheck     bool
+	DoesWithoutAbilities bool // keeps a connection on which the announced abilities never come
+	AssumesAbilities     bool // registers persistent instances over gRPC with any server
+	IgnoresAbilities     bool // registers persistent instances over HTTP with any server
+
+	// Requests of the server.
+	IgnoresDetection      bool
+	AcknowledgesWithoutID bool
+	StopsAtUnknownPush    bool
+	DoesNotAnswerReset    bool
+	StaysAfterReset       bool
+	IgnoresRedirect       bool
+	InsistsOnRedirect     bool // tries only the server that a reset has named
+
+	// Noticing that a connection is lost.
+	NeverChecksHealth          bool
+	NeverReconnects            bool
+	StaysAfterEndOfStream      bool // reconnects only if the stream ends with an error
+	StaysOnSilentConnection    bool
+	StaysOnForgottenConnection bool // takes error 301 as a successful health check
+	StaysOnDroppedServer       bool // stays on a server that the address server no longer lists
+
+	// Outages.
+	KnowsOneServer            bool
+	GivesUpConnecting         bool
+	ReconnectsWithoutPause    bool
+	LeavesOldConnectionOpen   bool
+	WaitsForConnectionForever bool
+	HidesFailedWrite          bool
+
+	// Redo.
+	DoesNotRegisterAgain         bool
+	DoesNotRedoBatch             bool
+	DoesNotSubscribeAgain        bool
+	DoesNotListenAgain           bool
+	DoesNotWatchAgain            bool
+	RedoesWithoutMetadata        bool
+	RedoesWithoutPause           bool
+	RedoesDeregistered           bool
+	RedoesPersistent             bool
+	ForgetsFailedWithdrawal      bool // restores what the application has withdrawn during an outage
+	AbandonsRedoAfterError       bool // after an ErrorResponse
+	AbandonsRedoAfterFailedReply bool // after a failure in the response type of the request
+	DeregistersWholeBatch        bool
+
+	// HTTP and UDP.
+	NeverBeats             bool
+	BeatsRarely            bool
+	BeatsForPersistent     bool
+	IgnoresBeatInterval    bool
+	IgnoresUnknownInstance bool // sends light beats, and does not register after code 20404
+	StopsBeatsAfterError   bool
+	DoesNotAcknowledgeUDP  bool
+	CannotReadGzip         bool
+	NeverPolls             bool
+	AbortsLongPoll         bool
+
+	// Listeners of either kind.
+	CallsRemovedListener          bool
+	UnsubscribesWithFirstListener bool
+	NeverUnsubscribes             bool
+	StopsAfterPanic               bool
+
+	// Lists of instances.
+	KeepsListFromLateListener  bool // does not give the present list to the second listener of a service
+	ComparesOnlyAddresses      bool
+	RepeatsUnchangedList       bool
+	DeliversOlderList          bool
+	ReadsOlderList             bool // takes an older list for reads, without calling listeners
+	IgnoresEmptyLists          bool
+	DeliversEmptyLists         bool
+	IgnoresClustersOfListeners bool
+	SelectsUnhealthy           bool
+	SelectsDisabled            bool
+	SelectsWeightless          bool
+	PicksEvenly                bool
+	ReadsWithoutCache          bool
+	TrustsListFromDisk         bool
+	KeepsFailoverList          bool // after the switch is turned off
+	SendsEmptyNamespace        bool
+
+	// Configurations.
+	IgnoresNotification            bool
+	NormalizesLineEnds             bool // before it computes a checksum
+	KeepsOneListener               bool
+	HidesDeletion                  bool
+	GivesUpFailedRead              bool
+	RetriesWithoutPause            bool
+	NeverResyncs                   bool
+	IgnoresSnapshot                bool
+	PrefersSnapshot                bool
+	KeepsSnapshotOfDeleted         bool
+	IgnoresFailoverFile            bool
+	HidesFailoverFileFromListeners bool
+	SharesFiles                    bool // with clients of other servers and namespaces
+
+	// Authentication.
+	ListensWithoutToken   bool
+	DropsTokenDuringLogin bool
+	NeverRenewsToken      bool
+	KeepsRefusedToken     bool
+	HidesRefusal          bool // answers a read with its snapshot after error 403
+	GivesUpLogin          bool
+	LogsInAtOneServer     bool
+
+	// Closing.
+	IgnoresClose        bool
+	FailsSecondClose    bool
+	DeletesFilesOnClose bool
+}
+
+// abandonsRedo reports whether a redo with this answer is not repeated.
+func (d Defects) abandonsRedo(a api.Answer) bool {
+	if a.Type == "ErrorResponse" {
+		return d.AbandonsRedoAfterError
+	}
+	return d.AbandonsRedoAfterFailedReply && !a.IsMissing()
+}
+
+// isListen reports whether a request listens to configurations.
+func isListen(r api.Request) bool {
+	_, overGRPC := r.Payload.(wire.ConfigBatchListenRequest)
+	return overGRPC || strings.HasSuffix(r.Path, "/listener")
+}
+
+// withoutMetadata removes the metadata from a registration over gRPC.
+func withoutMetadata(r api.Request) api.Request {
+	if payload, isRegistration := r.Payload.(wire.InstanceRequest); isRegistration {
+		instance := *payload.Instance
+		instance.Metadata = map[string]wire.Text{}
+		payload.Instance = &instance
+		r.Payload = payload
+	}
+	return r
+}
+
+// withEmptyNamespace removes the name of the namespace from a registration over gRPC.
+func withEmptyNamespace(r api.Request) api.Request {
+	payload := r.Payload.(wire.InstanceRequest)
+	payload.Namespace = new(wire.Text(""))
+	r.Payload = payload
+	return r
+}
