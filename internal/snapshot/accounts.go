@@ -23,12 +23,16 @@ func (r *reader) readAccounts(ctx context.Context) {
 		slices.SortFunc(rows, func(a, b accountJSON) int {
 			return slices.Compare([]string{a.Role, a.Username, a.Resource, a.Action}, []string{b.Role, b.Username, b.Resource, b.Action})
 		})
-		return slices.DeleteFunc(rows, func(a accountJSON) bool { return r.skips(a.Username) || r.skips(a.Role) })
+		return slices.DeleteFunc(rows, func(a accountJSON) bool { return r.leavesOut(a.Username, a.Role) })
 	}
 	for _, a := range read(partUsers, api.User) {
 		user := seed.User{Name: a.Username}
-		if r.options.Contents && strings.HasPrefix(a.Password, "$2") { // newer servers hide it
+		switch {
+		case !strings.HasPrefix(a.Password, "$2"): // the server hides the hash
+		case r.options.Contents:
 			user.PasswordHash = a.Password
+		default: // without the salt, which is part of the hash, nobody can try passwords on it
+			user.PasswordFingerprint = Hash(a.Password)
 		}
 		r.state.Users = append(r.state.Users, user)
 	}

@@ -34,6 +34,9 @@ func (c *client) search(kind, namespace string) api.Request {
 
 // tenant returns a namespace as the routes for configurations spell it.
 func (c *client) tenant(namespace string) string {
+	if namespace == TenantPublic {
+		return api.DefaultNamespace
+	}
 	if c.isV3() {
 		return namespaceID(namespace)
 	}
@@ -53,6 +56,9 @@ func (r *reader) readConfigs(ctx context.Context, namespace string) {
 	listEntries := func() (entries []entry, err error) {
 		rows, err := list(ctx, r.client, r.search("accurate", namespace), itself[configRow])
 		for _, row := range rows {
+			if namespace == TenantPublic && row.Tenant != api.DefaultNamespace { // the server has answered for the default namespace
+				continue
+			}
 			entries = append(entries, entry{group: cmp.Or(row.Group, row.GroupName), name: row.DataID})
 		}
 		return entries, err
@@ -105,7 +111,7 @@ func (r *reader) readConfig(ctx context.Context, id api.Config) ([]seed.Config, 
 	var gray configJSON
 	err := r.getData(ctx, r.version.GetBeta(id), &gray)
 	if a := answerIn(err); err != nil && (a.Status != http.StatusNotFound || !a.IsNotFound()) {
-		r.unread(seed.Unread{Part: partBetas, Namespace: namespaceID(id.Namespace)}, err)
+		r.unread(seed.Unread{Part: partBetas, Namespace: configKey(c).Namespace}, err)
 	}
 	if gray.Content == nil {
 		return []seed.Config{c}, nil
@@ -138,24 +144,26 @@ func (r *reader) explainUnreadBetas(ctx context.Context) {
 func (r *reader) config(id api.Config, found configJSON) seed.Config {
 	c := seed.Config{
 		Namespace: omitDefault(id.Namespace, api.DefaultNamespace), Group: omitDefault(id.Group, api.DefaultGroup), DataID: id.DataID,
-		AppName: found.AppName,
+		TenantPublic: id.Namespace == api.DefaultNamespace && !r.isV3(), AppName: found.AppName,
 	}
 	if r.options.Contents {
 		c.Content = *found.Content
 	} else {
-		c.ContentHash = hash(*found.Content)
+		c.ContentHash = Hash(*found.Content)
 	}
 	r.keepDataKey(&c, found)
 	return c
 }
 
-func hash(content string) string { return fmt.Sprintf("sha256:%x", sha256.Sum256([]byte(content))) }
+// Hash returns a hash as snapshots have it.
+func Hash(content string) string { return fmt.Sprintf("sha256:%x", sha256.Sum256([]byte(content))) }
 
-func hashOf(c seed.Config) string {
+// ContentHash returns the hash of a content, whether or not the snapshot has the content itself.
+func ContentHash(c seed.Config) string {
 	if c.ContentHash != "" {
 		return c.ContentHash
 	}
-	return hash(c.Content)
+	return Hash(c.Content)
 }
 
 func unlessEmpty(text string) *string {

@@ -47,7 +47,7 @@ func (r *reader) keepDataKey(c *seed.Config, found configJSON) {
 	case r.options.Contents:
 		c.EncryptedDataKey = found.EncryptedDataKey
 	default:
-		c.EncryptedDataKeyHash = hash(found.EncryptedDataKey)
+		c.EncryptedDataKeyHash = Hash(found.EncryptedDataKey)
 	}
 }
 
@@ -57,7 +57,7 @@ func dataKeyOf(c seed.Config) string {
 	case c.Decrypted:
 		return keyOfServer
 	case c.EncryptedDataKey != "":
-		return hash(c.EncryptedDataKey)
+		return Hash(c.EncryptedDataKey)
 	}
 	return c.EncryptedDataKeyHash
 }
@@ -140,7 +140,7 @@ func (p *planner) dataKey(step *Step, c seed.Config, id api.Config) {
 func (p *planner) lostDataKey(c seed.Config) {
 	key := configKey(c)
 	is, exists := p.present[key]
-	if !exists || dataKeyOf(c) == "" || is.attributes[dataKey] != "" || is.attributes["content"] != hashOf(c) {
+	if !exists || dataKeyOf(c) == "" || is.attributes[dataKey] != "" || is.attributes["content"] != ContentHash(c) {
 		return
 	}
 	obstacle := "the server has it without its data key, so clients cannot decrypt it: delete it, and restore it again"

@@ -30,11 +30,19 @@ type Change struct {
 	Count int `json:"count"`
 	// Excuse says why the change is no loss.
 	Excuse string `json:"excuse,omitempty"`
+	// Republished is true if the excuse is that a client has published the configuration meanwhile.
+	Republished bool `json:"republished,omitempty"`
 
 	// expires is true if the item comes and goes by itself.
 	expires bool
 	// losesKey is true if a configuration or beta has the same content, but no longer the data key that belongs to it.
 	losesKey bool
+	// isOfUse is true if the excuse is that clients have gone on working.
+	isOfUse bool
+	// isReplaced is true for a missing role or permission whose users have kept their rights.
+	isReplaced bool
+	// isOfHealthCheck is true if only the result of a health check differs. isUnhealthy is the new result.
+	isOfHealthCheck, isUnhealthy bool
 }
 
 // IsLoss reports whether something of the first snapshot is missing or changed without an excuse.
@@ -61,18 +69,23 @@ type Diff struct {
 	// DisagreedBefore and DisagreedAfter are the differences between the nodes of each snapshot.
 	DisagreedBefore []seed.Disagreement `json:"disagreedBefore,omitempty"`
 	DisagreedAfter  []seed.Disagreement `json:"disagreedAfter,omitempty"`
+	Omissions
 }
 
 // Compare returns what is missing, changed or new in the second snapshot.
 func Compare(before, after Snapshot) Diff {
+	before = before.withoutAIRegistry(nil)
+	old := before.items()
+	after = after.withoutAIRegistry(old)
+	now := after.items()
 	a, b := before.about(), after.about()
 	d := Diff{
 		Changes: []Change{}, Compared: map[Kind]int{}, UnreadBefore: before.Unread(), UnreadAfter: after.Unread(),
 		DisagreedBefore: a.Disagreements, DisagreedAfter: b.Disagreements,
 	}
-	old := before.items()
-	now := after.items()
+	d.omitHidden(before, after, old, now)
 	d.omitUnsavedDataKeys(before, after, old, now)
+	followMoves(old, now)
 	d.comparePermissions(before, after)
 	isPermission := func(key Key, _ item) bool { return key.Kind == Permission }
 	maps.DeleteFunc(old, isPermission)
@@ -84,7 +97,7 @@ func Compare(before, after Snapshot) Diff {
 		}
 		d.Compared[key.Kind] += was.count
 		if c, differs := compareItem(key, was, is); differs {
-			c.Excuse = excuse(c, after)
+			c.Excuse = cmp.Or(c.Excuse, excuse(c, after))
 			d.Changes = append(d.Changes, c)
 		}
 	}
@@ -93,18 +106,32 @@ func Compare(before, after Snapshot) Diff {
 			d.Changes = append(d.Changes, newItem(key, is))
 		}
 	}
+	d.compareEphemeral(before, after)
+	d.compareUsers(before, after)
 	slices.SortFunc(d.Changes, func(a, b Change) int { return compareKeys(a.Key, b.Key) })
 	return d
 }
 
 // wasRead reports whether a snapshot would have the item if the server had it.
 func wasRead(about seed.Snapshot, key Key) bool {
-	if key.Namespace != "" && about.OnlyNamespaces != nil && !slices.Contains(about.OnlyNamespaces, key.Namespace) {
+	if key.Namespace != "" && about.OnlyNamespaces != nil && !slices.Contains(about.OnlyNamespaces, realNamespace(key.Namespace)) {
+		return false
+	}
+	if len(about.Nodes) > 0 && about.Format < currentFormat && isNewInFormat(key) {
 		return false
 	}
 	return !slices.ContainsFunc(about.Unread, func(u seed.Unread) bool {
 		return u.Node == "" && covers(u, key.Kind.part(), key.Namespace, key.Name)
 	})
+}
+
+// isNewInFormat reports whether snapshots of the first format lack an item.
+func isNewInFormat(key Key) bool {
+	if key.Kind == Switch {
+		known, _ := findSwitch(key)
+		return known.isNew
+	}
+	return key.Namespace == TenantPublic
 }
 
 // compareItem gets the zero value for an item that is missing.
@@ -124,13 +151,19 @@ func compareItem(key Key, was, is item) (c Change, differs bool) {
 	case is.count == 0:
 		c.How = Missing
 		if key.Kind == Switch {
-			byDefault, _ := defaultOf(key.Name)
-			c.Detail = fmt.Sprintf("%s before, now the default %s", was.attributes["value"], byDefault)
+			known, _ := findSwitch(key)
+			c.Detail = strings.TrimSpace(fmt.Sprintf("%s before, now the default %s", was.attributes["value"], known.byDefault))
 		}
 		return c, true
 	}
 	c.Detail = differences(was.attributes, is.attributes)
 	c.expires = false
+	if c.Detail == "" && was.isUnhealthy != is.isUnhealthy {
+		c.Detail = fmt.Sprintf("healthy was %t, is %t", !was.isUnhealthy, !is.isUnhealthy)
+		c.Excuse = "its health check decides that"
+		c.isOfHealthCheck = true
+		c.isUnhealthy = is.isUnhealthy
+	}
 	oldKey := was.attributes[dataKey]
 	c.losesKey = oldKey != "" && oldKey != is.attributes[dataKey] && was.attributes["content"] == is.attributes["content"]
 	return c, c.Detail != ""
@@ -158,10 +191,9 @@ func differences(was, is attributes) string {
 	for _, name := range sortedSet(slices.AppendSeq(slices.Collect(maps.Keys(was)), maps.Keys(is))) {
 		switch {
 		case was[name] == is[name]:
-		case name == "description" && (was[name] == "" || is[name] == ""): // the list of namespaces lacks it before 2.2
 		case name == dataKey:
 			all = append(all, describeDataKey(was[name], is[name]))
-		case name == "content" || name == "headers" || strings.HasPrefix(name, "metadata "):
+		case name == "content" || name == "headers" || name == checkPassword || strings.HasPrefix(name, metadataPrefix):
 			all = append(all, name+" differs")
 		default:
 			all = append(all, fmt.Sprintf("%s was %s, is %s", name, show(was[name]), show(is[name])))
@@ -201,6 +233,7 @@ func (d Diff) Of(chosen func(Kind) bool) Diff {
 		UnreadAfter:     slices.DeleteFunc(slices.Clone(d.UnreadAfter), otherPart),
 		DisagreedBefore: slices.DeleteFunc(slices.Clone(d.DisagreedBefore), otherKind),
 		DisagreedAfter:  slices.DeleteFunc(slices.Clone(d.DisagreedAfter), otherKind),
+		Omissions:       d.Omissions,
 	}
 	maps.DeleteFunc(part.Compared, func(k Kind, _ int) bool { return !chosen(k) })
 	return part
@@ -246,11 +279,27 @@ func (d Diff) Losses(how How) string {
 	if counts[Instance] > 0 { // a service is lost with its instances
 		delete(counts, Service)
 	}
+	return d.shares(counts)
+}
+
+// Kept counts the items that were compared, and that are neither missing nor changed, with or without an excuse.
+func (d Diff) Kept() map[Kind]int {
+	kept := maps.Clone(d.Compared)
+	for _, c := range d.Changes {
+		if c.How != New && kept[c.Kind] > 0 {
+			kept[c.Kind] = max(kept[c.Kind]-c.Count, 0)
+		}
+	}
+	return kept
+}
+
+// shares relates numbers of items to those that were compared.
+func (d Diff) shares(counts map[Kind]int) string {
 	var parts []string
 	for _, kind := range Kinds() {
 		switch count := counts[kind]; {
 		case count == 0:
-		case kind == Switch || kind == Access:
+		case kind == Switch || kind == Access || count > d.Compared[kind]: // the first snapshot had only defaults
 			parts = append(parts, kind.Count(count))
 		default:
 			parts = append(parts, fmt.Sprint(count, " of ", kind.Count(d.Compared[kind])))

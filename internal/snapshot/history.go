@@ -4,67 +4,14 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
-
-// CompareInUse is Compare for two snapshots of the same server, whose clients went on between them. It excuses what they have
-// published, and the instances and services that come and go. A deletion stays a loss, because a script can cause it as well as a
-// client; the change says who made it. Of the disagreements between nodes, it keeps those that are new.
-func CompareInUse(ctx context.Context, before, after Snapshot, node *fixtures.Target, rate int) Diff {
-	d := Compare(before, after)
-	c := newClient(node, rate)
-	defer c.close()
-	h := historyReader{client: c, before: before, after: after, old: map[Key]seed.Config{}, migrated: map[Key]bool{}}
-	for _, config := range before.Configs {
-		h.old[configKey(config)] = config
-	}
-	_ = c.chooseVersion(ctx) // without an answer, no history is found
-
-	fewer, published := 0, map[Key]bool{}
-	for _, change := range d.Changes {
-		if change.Kind == Ephemeral && change.How == New {
-			fewer -= change.Count
-		} else if change.Kind == Ephemeral {
-			fewer += change.Count
-		}
-	}
-	for i := range d.Changes {
-		switch change := &d.Changes[i]; {
-		case !change.IsLoss():
-		case change.losesKey: // a script that copies the content leaves a publication too, but no client can decrypt it
-		case change.Kind == Config:
-			h.explain(ctx, change)
-			published[change.Key] = change.Excuse != ""
-		case change.Kind == Beta && published[change.owner()]: // configurations come first
-			change.Excuse = "a client has published the configuration meanwhile"
-		case change.Kind == Ephemeral && change.How == Changed && fewer*10 <= d.Compared[Ephemeral]:
-			change.Excuse = "clients come and go, and the server has at least nine tenths of the earlier number"
-		case change.expires:
-			change.Excuse = "gone, but it had no instances, and servers remove empty services"
-		}
-	}
-	d.Changes = slices.DeleteFunc(d.Changes, func(c Change) bool {
-		if h.migrated[c.Key] && c.How == Changed && c.IsLoss() {
-			d.UnreadAfter = append(d.UnreadAfter, seed.Unread{
-				Part: partConfigs, Namespace: c.Namespace, Name: c.Name, Cause: unexplained,
-				Answer: c.Detail + ", and Nacos 3 does not show whether a client has published it before the move to public",
-			})
-			return true
-		}
-		return false
-	})
-	d.DisagreedAfter = slices.DeleteFunc(slices.Clone(d.DisagreedAfter), func(now seed.Disagreement) bool {
-		isCopy := Kind(now.Kind) == Ephemeral && How(now.How) != Missing // nodes keep copies of dead instances for minutes
-		return isCopy || slices.ContainsFunc(d.DisagreedBefore, func(was seed.Disagreement) bool { return keyOf(was) == keyOf(now) })
-	})
-	return d
-}
 
 // historyReader finds the change that has replaced a content.
 type historyReader struct {
@@ -97,16 +44,57 @@ func (h *historyReader) explain(ctx context.Context, c *Change) {
 			c.Detail = "the configuration history says that it was deleted by " + r.author()
 		}
 	case c.How == Changed && h.after.modified[c.Key] > h.before.modified[c.Key]:
-		if r, found := h.replacement(ctx, c.Key); found {
-			c.Excuse = fmt.Sprintf("%s has published it meanwhile", r.author())
+		r, found := h.replacement(ctx, c.Key)
+		if !found {
+			return
 		}
+		var current configJSON
+		if h.get(ctx, h.details(h.idOf(c.Key)), &current) != nil || current.Content == nil {
+			return
+		}
+		if damage := describeDamage(r.Content, *current.Content); damage != "" {
+			c.Detail += fmt.Sprintf("; %s has published it again %s", r.author(), damage)
+			return
+		}
+		c.Excuse = fmt.Sprintf("%s has published it meanwhile", r.author())
+		c.Republished = true
+		c.isOfUse = true
 	}
+}
+
+// describeDamage recognizes the publications of an export and import, which nobody means as an edit. It returns "" for others.
+func describeDamage(old, now string) string {
+	if old == now {
+		return "with the same content"
+	}
+	without := func(text string, chosen func(rune) bool) string {
+		return strings.Join(strings.FieldsFunc(text, chosen), "")
+	}
+	isLineEnd := func(r rune) bool { return r == '\r' || r == '\n' }
+	lines := func(text string) string { return strings.TrimRight(strings.ReplaceAll(text, "\r", ""), "\n") }
+	if lines(old) == lines(now) {
+		return "with other line endings"
+	}
+	// A wrong encoding turns characters into question marks, replacement characters or those of Latin-1, and leaves ASCII alone.
+	isDebris := func(r rune) bool {
+		return r == '?' || r == utf8.RuneError || r >= utf8.RuneSelf && r <= unicode.MaxLatin1
+	}
+	mayDiffer := func(r rune) bool { return r == '?' || r >= utf8.RuneSelf || isLineEnd(r) }
+	debris := func(text string) int { return len(text) - len(without(text, isDebris)) }
+	if debris(now) > debris(old) && without(old, mayDiffer) == without(now, mayDiffer) {
+		return "in a wrong encoding"
+	}
+	return ""
+}
+
+func (h *historyReader) idOf(key Key) api.Config {
+	return api.Config{Namespace: h.tenant(key.Namespace), Group: h.old[key].Group, DataID: h.old[key].DataID}
 }
 
 // replacement returns the newest revision that has replaced the earlier content.
 func (h *historyReader) replacement(ctx context.Context, key Key) (revision, bool) {
 	old := h.old[key]
-	listing := h.version.ListHistory(api.Config{Namespace: h.tenant(key.Namespace), Group: old.Group, DataID: old.DataID})
+	listing := h.version.ListHistory(h.idOf(key))
 	var revisions page[revision]
 	if h.get(ctx, listing, &revisions) != nil {
 		return revision{}, false
@@ -117,7 +105,7 @@ func (h *historyReader) replacement(ctx context.Context, key Key) (revision, boo
 		}
 		details := listing.Without("search", "pageNo", "pageSize").With("nid", string(r.ID))
 		details.Path = strings.TrimSuffix(details.Path, "/list")
-		if strings.TrimSpace(r.OpType) != "I" && h.get(ctx, details, &r) == nil && hash(r.Content) == hashOf(old) {
+		if strings.TrimSpace(r.OpType) != "I" && h.get(ctx, details, &r) == nil && Hash(r.Content) == ContentHash(old) {
 			return r, true
 		}
 	}

@@ -29,11 +29,14 @@ const (
 	Permission Kind = "permission"
 	Switch     Kind = "switch"
 	Access     Kind = "anonymous request"
+
+	// EphemeralSettings are the weight and metadata of an ephemeral instance, and whether it is enabled.
+	EphemeralSettings Kind = "ephemeral instance setting"
 )
 
 // Kinds returns all kinds, the most important first.
 func Kinds() []Kind {
-	return []Kind{Instance, Config, Beta, Namespace, Settings, Cluster, Ephemeral, Service, User, Role, Permission, Switch, Access}
+	return []Kind{Instance, Config, Beta, Namespace, Settings, Cluster, Ephemeral, EphemeralSettings, Service, User, Role, Permission, Switch, Access}
 }
 
 // Count returns "1 switch" or "2 switches".
@@ -50,7 +53,7 @@ func (k Kind) Count(n int) string {
 // part returns the part of a snapshot that has the items of the kind.
 func (k Kind) part() string {
 	switch k {
-	case Service, Settings, Cluster, Instance, Ephemeral:
+	case Service, Settings, Cluster, Instance, Ephemeral, EphemeralSettings:
 		return partServices
 	case Config:
 		return partConfigs
@@ -99,16 +102,24 @@ func compareKeys(a, b Key) int {
 	return cmp.Or(strings.Compare(a.Namespace, b.Namespace), strings.Compare(a.Name, b.Name), strings.Compare(a.Member, b.Member))
 }
 
-// item is what is compared. It leaves out health, generated ids, and all that has its default.
+// item is what is compared. It leaves out generated ids, and all that has its default.
 type item struct {
 	attributes attributes
 	// count is 1, or the number of ephemeral instances.
 	count int
 	// expires is true for a service without instances, which servers remove by themselves.
 	expires bool
+	// isUnhealthy is for a persistent instance whose health a check decides. A health that is set by hand is an attribute.
+	isUnhealthy bool
 }
 
 type attributes map[string]string
+
+// The attributes, or beginnings of attributes, whose values can be secrets.
+const (
+	metadataPrefix = "metadata "
+	checkPassword  = "password"
+)
 
 // set adds an attribute unless it has its default.
 func (a *attributes) set(name, value, byDefault string) {
@@ -123,7 +134,7 @@ func (a *attributes) set(name, value, byDefault string) {
 
 func (a *attributes) setMetadata(metadata map[string]string) {
 	for name, value := range metadata {
-		a.set("metadata "+name, "="+value, "")
+		a.set(metadataPrefix+name, "="+value, "")
 	}
 }
 
@@ -134,10 +145,17 @@ func (all items) add(key Key, a attributes) { all[key] = item{attributes: a, cou
 func (s Snapshot) items() items {
 	all := items{}
 	for _, n := range s.Namespaces {
-		all.add(Key{Kind: Namespace, Name: n.ID}, attributes{"name": n.Name, "description": or(n.Description, "")})
+		a := attributes{"name": n.Name}
+		a.set("description", or(n.Description, ""), "")
+		all.add(Key{Kind: Namespace, Name: n.ID}, a)
 	}
 	for _, service := range s.Services {
 		all.addService(service)
+	}
+	for key, password := range s.checkPasswords {
+		if cluster, isCompared := all[key]; isCompared {
+			cluster.attributes[checkPassword] = password
+		}
 	}
 	for _, c := range s.Configs {
 		if c.Tag == "" { // no API lists these
@@ -145,7 +163,7 @@ func (s Snapshot) items() items {
 		}
 	}
 	for _, u := range s.Users {
-		all.add(Key{Kind: User, Name: u.Name}, nil) // the same password has many hashes
+		all.add(Key{Kind: User, Name: u.Name}, nil) // see compareUsers
 	}
 	for _, r := range s.Roles {
 		all.add(roleKey(r), nil)
@@ -154,8 +172,8 @@ func (s Snapshot) items() items {
 		all.add(permissionKey(p), nil)
 	}
 	for _, w := range s.Switches {
-		if byDefault, known := defaultOf(w.Entry); known && canonical(w.Value) != byDefault {
-			all.add(Key{Kind: Switch, Name: w.Entry}, attributes{"value": canonical(w.Value)})
+		if known, found := findSwitch(switchKey(w)); found && canonical(w.Value) != known.byDefault {
+			all.add(switchKey(w), attributes{"value": canonical(w.Value)})
 		}
 	}
 	for name, result := range s.about().Anonymous {
@@ -181,17 +199,26 @@ func (all items) addService(s seed.Service) {
 		return
 	}
 	for _, i := range s.Instances {
-		var a attributes
-		a.set("weight", fmt.Sprint(float32(or(i.Weight, 1))), "1") // 2.x keeps some weights with this precision
-		a.set("enabled", fmt.Sprint(or(i.Enabled, true)), "true")
-		a.setMetadata(i.Metadata)
-		all.add(instanceKey(s, i), a)
+		it := item{attributes: instanceAttributes(i), count: 1}
+		if isChecked(s, i) {
+			it.isUnhealthy = !or(i.Healthy, true)
+		} else {
+			it.attributes.set("healthy", fmt.Sprint(or(i.Healthy, true)), "true")
+		}
+		all[instanceKey(s, i)] = it
 	}
 	for _, c := range s.Clusters {
 		if a := clusterAttributes(c); len(a) > 0 && hasInstances(s, c) {
 			all.add(serviceKey(Cluster, s, c.Name), a)
 		}
 	}
+}
+
+// isChecked reports whether a health check decides the health of a persistent instance.
+func isChecked(s seed.Service, i seed.Instance) bool {
+	return !slices.ContainsFunc(s.Clusters, func(c seed.Cluster) bool {
+		return c.Name == cmp.Or(i.Cluster, api.DefaultCluster) && c.Checker.Type == "NONE"
+	})
 }
 
 // hasInstances reports whether a cluster has any. Since 2.0, servers do not show the others.
@@ -203,12 +230,16 @@ func serviceKey(kind Kind, s seed.Service, member string) Key {
 	return Key{Kind: kind, Namespace: namespaceID(s.Namespace), Name: cmp.Or(s.Group, api.DefaultGroup) + "@@" + s.Name, Member: member}
 }
 
-func instanceKey(s seed.Service, i seed.Instance) Key {
-	member := net.JoinHostPort(i.IP, strconv.Itoa(i.Port))
+func instanceKey(s seed.Service, i seed.Instance) Key { return serviceKey(Instance, s, memberOf(i)) }
+
+func addressOf(i seed.Instance) string { return net.JoinHostPort(i.IP, strconv.Itoa(i.Port)) }
+
+// memberOf identifies an instance in its service.
+func memberOf(i seed.Instance) string {
 	if cluster := omitDefault(i.Cluster, api.DefaultCluster); cluster != "" {
-		member += " (" + cluster + ")"
+		return addressOf(i) + " (" + cluster + ")"
 	}
-	return serviceKey(Instance, s, member)
+	return addressOf(i)
 }
 
 func configKey(c seed.Config) Key {
@@ -216,10 +247,20 @@ func configKey(c seed.Config) Key {
 	if c.Beta != "" {
 		key.Kind = Beta
 	}
+	if c.TenantPublic {
+		key.Namespace = TenantPublic
+	}
 	return key
 }
 
 func roleKey(r seed.Role) Key { return Key{Kind: Role, Name: r.User, Member: r.Role} }
+
+func instanceAttributes(i seed.Instance) (a attributes) {
+	a.set("weight", fmt.Sprint(float32(or(i.Weight, 1))), "1") // 2.x keeps some weights with this precision
+	a.set("enabled", fmt.Sprint(or(i.Enabled, true)), "true")
+	a.setMetadata(i.Metadata)
+	return a
+}
 
 func settingsAttributes(s seed.Service) (a attributes) {
 	a.set("protectThreshold", fmt.Sprint(s.ProtectThreshold), "0")
@@ -234,6 +275,7 @@ func clusterAttributes(c seed.Cluster) (a attributes) {
 	a.set("headers", c.Checker.Headers, "")
 	a.set("expectedCode", fmt.Sprint(or(c.Checker.ExpectedCode, 200)), "200")
 	a.set("user", or(c.Checker.User, ""), "")
+	a.set(checkPassword, Hash(or(c.Checker.Password, "")), Hash(""))
 	a.set("command", or(c.Checker.Command, ""), "")
 	if !or(c.UseInstancePort, true) {
 		a.set("checkPort", fmt.Sprint(or(c.CheckPort, 80)), "")
@@ -243,15 +285,18 @@ func clusterAttributes(c seed.Cluster) (a attributes) {
 }
 
 func configAttributes(c seed.Config) (a attributes) {
-	a.set("content", hashOf(c), "")
+	a.set("content", ContentHash(c), "")
 	a.set(dataKey, dataKeyOf(c), "")
 	a.set("addresses", c.Beta, "")
+	a.set("appName", c.AppName, "")
 	if c.Beta != "" {
 		return a
 	}
 	a.set("type", cmp.Or(or(c.Type, ""), "text"), "text")
-	a.set("appName", c.AppName, "")
 	a.set("desc", or(c.Desc, ""), "")
+	a.set("use", or(c.Use, ""), "")
+	a.set("effect", or(c.Effect, ""), "")
+	a.set("schema", or(c.Schema, ""), "")
 	a.set("tags", strings.Join(slices.Sorted(slices.Values(c.Tags)), ","), "")
 	return a
 }

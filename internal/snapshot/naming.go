@@ -159,6 +159,11 @@ func (r *reader) readService(ctx context.Context, id api.Service) ([]seed.Servic
 		if cluster := c.cluster(r.options.Contents); len(clusterAttributes(cluster)) > 0 {
 			s.Clusters = append(s.Clusters, cluster)
 		}
+		if password := or(c.HealthChecker.Pwd, ""); password != "" {
+			r.shared.Lock()
+			r.state.checkPasswords[serviceKey(Cluster, s, c.Name)] = Hash(password)
+			r.shared.Unlock()
+		}
 		instances, err := r.readInstances(ctx, id, c.Name)
 		if err != nil {
 			return nil, err
@@ -174,6 +179,7 @@ func (r *reader) readService(ctx context.Context, id api.Service) ([]seed.Servic
 	if len(persistent) > 0 {
 		s.Instances = persistent
 		s.EphemeralInstances = countHealthy(ephemeral)
+		s.EphemeralBeside = ephemeral
 	} else {
 		s.Instances = ephemeral
 		s.Ephemeral = found.Ephemeral == nil || *found.Ephemeral

@@ -56,10 +56,15 @@ func (m move) translate(resource string) (translated string, found bool) {
 
 // permissionKey is the same for both spellings of the default namespace. What they grant is compared apart from it.
 func permissionKey(p seed.Permission) Key {
-	if rest, inDefault := cutDefaultNamespace(p.Resource); inDefault {
-		p.Resource = publicPrefix + rest
-	}
+	p.Resource = spelledWithPublic(p.Resource)
 	return literalKey(p)
+}
+
+func spelledWithPublic(resource string) string {
+	if rest, inDefault := cutDefaultNamespace(resource); inDefault {
+		return publicPrefix + rest
+	}
+	return resource
 }
 
 func literalKey(p seed.Permission) Key {

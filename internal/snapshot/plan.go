@@ -68,7 +68,7 @@ func (p *planner) plan(s Snapshot) {
 	}
 	p.accounts(s)
 	for _, w := range s.Switches {
-		step := p.add(Key{Kind: Switch, Name: w.Entry}, p.version.SetSwitch(w.Entry, w.Value).With("debug", "false"))
+		step := p.add(switchKey(w), p.version.SetSwitch(w.Entry, w.Value).With("debug", "false"))
 		step.Remark = w.Value + ", for the whole server"
 	}
 }

@@ -52,7 +52,9 @@ type reader struct {
 }
 
 func (r *reader) read(ctx context.Context) Snapshot {
-	r.state = Snapshot{Seed: seed.Seed{Snapshot: &r.about}, modified: map[Key]int64{}}
+	r.state = Snapshot{Seed: seed.Seed{Snapshot: &r.about}, modified: map[Key]int64{}, checkPasswords: map[Key]string{}}
+	r.about.Format = currentFormat
+	r.about.Contents = r.options.Contents
 	r.about.DataKeys = true
 	r.reported = time.Now()
 	if err := r.chooseVersion(ctx); err != nil {
@@ -69,6 +71,9 @@ func (r *reader) read(ctx context.Context) Snapshot {
 	for _, namespace := range namespaces {
 		r.readServices(ctx, namespace)
 		r.readConfigs(ctx, namespace)
+		if namespace == api.DefaultNamespace && isBefore(r.state.version(), "3.0.0") {
+			r.readConfigs(ctx, TenantPublic)
+		}
 	}
 	if r.isV3() && r.about.OnlyNamespaces == nil && r.wanted == nil {
 		for _, namespace := range r.namespacesOfClients(ctx, namespaces) {
@@ -82,7 +87,18 @@ func (r *reader) read(ctx context.Context) Snapshot {
 	return r.state
 }
 
-func (r *reader) skips(name string) bool { return r.options.Skip != nil && r.options.Skip(name) }
+func (r *reader) skips(names ...string) bool {
+	return r.options.Skip != nil && slices.ContainsFunc(names, r.options.Skip)
+}
+
+// leavesOut is skips for an item, and counts it.
+func (r *reader) leavesOut(names ...string) bool {
+	if !r.skips(names...) {
+		return false
+	}
+	r.state.Skipped++
+	return true
+}
 
 // unread records that a part could not be read, unless err is nil.
 func (r *reader) unread(u seed.Unread, err error) {
@@ -114,8 +130,10 @@ func (r *reader) readNamespaces(ctx context.Context) []string {
 	r.unread(seed.Unread{Part: partNamespaces}, err)
 	ids := append([]string{""}, r.options.Also...)
 	for _, n := range listed {
-		if namespaceID(n.Namespace) != api.DefaultNamespace && !r.skips(n.Namespace) {
-			r.state.Namespaces = append(r.state.Namespaces, seed.Namespace{ID: n.Namespace, Name: n.NamespaceShowName, Description: n.NamespaceDesc})
+		if namespaceID(n.Namespace) != api.DefaultNamespace && !r.leavesOut(n.Namespace) {
+			namespace := seed.Namespace{ID: n.Namespace, Name: n.NamespaceShowName, Description: n.NamespaceDesc}
+			r.readDescription(ctx, &namespace)
+			r.state.Namespaces = append(r.state.Namespaces, namespace)
 			ids = append(ids, n.Namespace)
 		}
 	}
@@ -124,7 +142,7 @@ func (r *reader) readNamespaces(ctx context.Context) []string {
 		ids = slices.Clone(r.options.Only)
 	case r.wanted != nil:
 		for key := range r.wanted {
-			ids = append(ids, key.Namespace)
+			ids = append(ids, realNamespace(key.Namespace))
 		}
 	default:
 		ids = slices.Concat(ids, r.namespacesOfServices(ctx), r.namespacesOfConfigs(ctx))
@@ -132,11 +150,23 @@ func (r *reader) readNamespaces(ctx context.Context) []string {
 	for i, id := range ids {
 		ids[i] = namespaceID(id)
 	}
-	ids = slices.DeleteFunc(sortedSet(ids), r.skips)
+	ids = slices.DeleteFunc(sortedSet(ids), func(id string) bool { return r.skips(id) })
 	if err != nil || len(r.options.Only) > 0 {
 		r.about.OnlyNamespaces = ids
 	}
 	return ids
+}
+
+// firstListingDescriptions is the first release whose list of namespaces has their descriptions.
+const firstListingDescriptions = "2.2.0"
+
+func (r *reader) readDescription(ctx context.Context, n *seed.Namespace) {
+	if n.Description != nil || !isBefore(r.state.version(), firstListingDescriptions) {
+		return
+	}
+	var details struct{ NamespaceDesc *string }
+	r.unread(seed.Unread{Part: partNamespaces, Name: n.ID}, r.get(ctx, r.version.GetNamespace(n.ID), &details))
+	n.Description = details.NamespaceDesc
 }
 
 // entry is a service or a configuration in the list of a namespace.
@@ -151,7 +181,7 @@ func readEach[T any](ctx context.Context, r *reader, in Key, listEntries func() 
 	entries, err := listEntries()
 	r.unread(whole, err)
 	entries = slices.DeleteFunc(entries, func(e entry) bool {
-		return r.skips(e.name) || r.wanted != nil && !r.wanted[Key{Kind: in.Kind, Namespace: in.Namespace, Name: e.String()}]
+		return r.leavesOut(e.group, e.name) || r.wanted != nil && !r.wanted[Key{Kind: in.Kind, Namespace: in.Namespace, Name: e.String()}]
 	})
 	slices.SortFunc(entries, compareEntries)
 

@@ -46,7 +46,7 @@ func PlanRestoration(ctx context.Context, wanted Snapshot, nodes []*fixtures.Tar
 	p.is1x = release.Is1x(found.about().Nodes[0].Version)
 	p.hasV2 = p.send(ctx, api.V2.ListNamespaces()).Namespaces() != nil
 	for _, c := range r.Diff.Changes {
-		p.missing[c.Key] = c.How == Missing && c.IsLoss()
+		p.missing[c.Key] = c.How == Missing && (c.IsLoss() || c.isReplaced)
 	}
 	for _, d := range r.Diff.DisagreedAfter {
 		delete(p.missing, keyOf(d))

@@ -40,6 +40,10 @@ type Snapshot struct {
 	seed.Seed
 	// modified has the time of each configuration, in milliseconds on the clock of the server. Files do not have it.
 	modified map[Key]int64
+	// checkPasswords has the hashes of the passwords of health checks. Files do not have them, because a short password can be guessed.
+	checkPasswords map[Key]string
+	// Skipped counts the items that Options.Skip has left out.
+	Skipped int
 }
 
 // about returns the description of the snapshot, which is empty for a seed that someone wrote.
@@ -119,7 +123,7 @@ func readAll(ctx context.Context, nodes []*fixtures.Target, o Options, wanted ma
 func disagreements(all []Snapshot, nodes []*fixtures.Target) (found []seed.Disagreement) {
 	for i, other := range all[1:] {
 		for _, c := range Compare(all[0], other).Changes {
-			if !c.expires {
+			if !c.expires && !c.isOfHealthCheck {
 				found = append(found, seed.Disagreement{
 					Kind: string(c.Kind), Namespace: c.Namespace, Name: c.Name, Member: c.Member,
 					Node: nodes[i+1].HTTP, How: string(c.How), Detail: c.Detail,

@@ -1,8 +1,11 @@
 package snapshot
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
+	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -13,8 +16,12 @@ import (
 type namingSwitch struct {
 	// entry is the name by which it is set, property that by which it is read.
 	entry, property string
-	// byDefault is the value in all releases from 1.4 to 3.1.
+	// byDefault is the value in all releases from 1.4 to 3.2.
 	byDefault string
+	// client is the type of client for pushVersion, which has a value for each. renamed is its property in Nacos 3.
+	client, renamed string
+	// isNew is true if snapshots of the first format lack the switch.
+	isNew bool
 }
 
 // switches leaves out those that describe a moment, such as overriddenServerStatus, and doubleWriteEnabled, which upgrades change.
@@ -39,6 +46,52 @@ var switches = []namingSwitch{
 	{entry: "httpHealthParams", property: "httpHealthParams", byDefault: `{"factor":0.85,"max":5000,"min":500}`},
 	{entry: "tcpHealthParams", property: "tcpHealthParams", byDefault: `{"factor":0.75,"max":5000,"min":1000}`},
 	{entry: "mysqlHealthParams", property: "mysqlHealthParams", byDefault: `{"factor":0.65,"max":3000,"min":2000}`},
+	{entry: "masters", property: "masters", isNew: true},
+	{entry: "limitedUrlMap", property: "limitedUrlMap", isNew: true},
+	pushVersion("java", "Java", "Java", "0.1.0"),
+	pushVersion("go", "Go", "Go", "0.1.0"),
+	pushVersion("python", "Python", "Python", "0.4.3"),
+	pushVersion("c", "C", "C", "1.0.12"),
+	pushVersion("csharp", "CSharp", "Csharp", "0.9.0"),
+}
+
+const pushVersionEntry = "pushVersion"
+
+func pushVersion(client, oldName, newName, byDefault string) namingSwitch {
+	return namingSwitch{
+		entry: pushVersionEntry, client: client, property: "push" + oldName + "Version", renamed: "pushVersionOf" + newName,
+		byDefault: client + ":" + byDefault, isNew: true,
+	}
+}
+
+func switchKey(w seed.Switch) Key {
+	key := Key{Kind: Switch, Name: w.Entry}
+	if w.Entry == pushVersionEntry {
+		key.Member, _, _ = strings.Cut(w.Value, ":")
+	}
+	return key
+}
+
+// valueIn returns the value of the switch in the form in which it is set, "" if the server does not show one.
+func (s namingSwitch) valueIn(found map[string]json.RawMessage) string {
+	shown := cmp.Or(string(found[s.property]), string(found[s.renamed]), "null")
+	var text string
+	var list []string
+	var statuses map[string]int
+	switch {
+	case shown == "null":
+		return ""
+	case s.client != "" && json.Unmarshal([]byte(shown), &text) == nil:
+		return s.client + ":" + text
+	case json.Unmarshal([]byte(shown), &list) == nil:
+		return strings.Join(list, ",")
+	case s.entry == "limitedUrlMap" && json.Unmarshal([]byte(shown), &statuses) == nil:
+		for _, path := range slices.Sorted(maps.Keys(statuses)) {
+			list = append(list, fmt.Sprint(path, ":", statuses[path]))
+		}
+		return strings.Join(list, ",")
+	}
+	return canonical(shown)
 }
 
 // readSwitches keeps those that someone has changed, as a dump of the reference server does.
@@ -46,7 +99,7 @@ func (r *reader) readSwitches(ctx context.Context) {
 	var found map[string]json.RawMessage
 	r.unread(seed.Unread{Part: partSwitches}, r.get(ctx, r.version.GetSwitches(), &found))
 	for _, s := range switches {
-		if value := canonical(string(found[s.property])); value != "" && value != "null" && value != s.byDefault {
+		if value := s.valueIn(found); value != "" && value != s.byDefault {
 			r.state.Switches = append(r.state.Switches, seed.Switch{Entry: s.entry, Value: value})
 		}
 	}
@@ -62,11 +115,11 @@ func canonical(text string) string {
 	return string(spelled)
 }
 
-// defaultOf returns the default of a switch, false for one that snapshots do not have.
-func defaultOf(entry string) (string, bool) {
-	i := slices.IndexFunc(switches, func(s namingSwitch) bool { return s.entry == entry })
+// findSwitch returns false for a switch that snapshots do not have.
+func findSwitch(key Key) (namingSwitch, bool) {
+	i := slices.IndexFunc(switches, func(s namingSwitch) bool { return s.entry == key.Name && s.client == key.Member })
 	if i < 0 {
-		return "", false
+		return namingSwitch{}, false
 	}
-	return switches[i].byDefault, true
+	return switches[i], true
 }

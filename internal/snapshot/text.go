@@ -43,6 +43,7 @@ func (t *table) add(label, text string) { fmt.Fprintf(t, "%-10s %s\n", label, pl
 // Text summarizes a snapshot for a terminal.
 func (s Snapshot) Text() string {
 	var t table
+	s = s.withoutAIRegistry(nil)
 	about := s.about()
 	counts := map[Kind]int{}
 	for key, it := range s.items() {
@@ -52,6 +53,13 @@ func (s Snapshot) Text() string {
 		t.add("node", n.Address+" "+n.Version)
 	}
 	t.add("data", Counts(counts))
+	for _, c := range s.Configs {
+		if c.TenantPublic {
+			t.add("note", configKey(c).String()+": it is not in the default namespace until Nacos 3 merges the two")
+		} else if c.Decrypted && c.Content != "" {
+			t.add("note", configKey(c).String()+": the server stores it encrypted, but the file has its plain text")
+		}
+	}
 	for _, name := range slices.Sorted(maps.Keys(about.Anonymous)) {
 		t.add("anonymous", name+": "+about.Anonymous[name])
 	}
@@ -67,7 +75,7 @@ func (s Snapshot) Text() string {
 	for _, u := range about.Unread {
 		t.add("not read", DescribeUnread(u))
 	}
-	return t.String()
+	return t.String() + "\n" + s.Omissions().lines("Not saved")
 }
 
 // Text lists the differences for a terminal.
@@ -107,10 +115,10 @@ func (d Diff) Text() string {
 		fmt.Fprintf(&t, "Changed: %s.\n", changed)
 	}
 	if !d.HasLoss() {
-		fmt.Fprintf(&t, "Nothing is missing or changed of what was compared: %s.\n", Counts(d.Compared))
+		fmt.Fprintf(&t, "Nothing is missing or changed of what was compared: %s.\n", Counts(d.Kept()))
 	}
 	if len(d.DisagreedAfter) > 0 {
 		t.WriteString("The nodes of the second do not agree.\n")
 	}
-	return t.String()
+	return t.String() + d.lines("Not compared")
 }

@@ -147,7 +147,14 @@ func (c *checker) port(key string, port int) {
 }
 
 func (c *checker) config(cf Config) {
-	c.named("dataId", cf.DataID).requireUnique("configuration", cf.Namespace, cmp.Or(cf.Group, defaultGroup), cf.DataID, cf.Beta, cf.Tag)
+	namespace := cf.Namespace
+	if cf.TenantPublic {
+		namespace = "public"
+	}
+	if cf.TenantPublic && cf.Namespace != "" {
+		c.addError("expected namespace or tenantPublic, found both: remove one")
+	}
+	c.named("dataId", cf.DataID).requireUnique("configuration", namespace, cmp.Or(cf.Group, defaultGroup), cf.DataID, cf.Beta, cf.Tag)
 	if cf.EncryptedDataKeyHash != "" && cf.ContentHash == "" {
 		c.addError("expected encryptedDataKey beside a content, found encryptedDataKeyHash: write the key")
 	}

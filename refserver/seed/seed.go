@@ -67,6 +67,8 @@ type Service struct {
 	InstanceMetadata []InstanceMetadata `yaml:"instanceMetadata,omitempty"`
 	// EphemeralInstances counts, in a snapshot, the healthy ones that a service of 1.x has beside persistent ones. It is not applied.
 	EphemeralInstances int `yaml:"ephemeralInstances,omitempty"`
+	// EphemeralBeside has these instances. They are not applied either.
+	EphemeralBeside []Instance `yaml:"ephemeralBeside,omitempty"`
 }
 
 // Selector selects instances by labels.
@@ -134,6 +136,8 @@ type Config struct {
 	Namespace string `yaml:"namespace,omitempty"`
 	Group     string `yaml:"group,omitempty"`
 	DataID    string `yaml:"dataId"`
+	// TenantPublic is true for a row with the tenant "public", which releases before 3.0 keep apart from the default namespace.
+	TenantPublic bool `yaml:"tenantPublic,omitempty"`
 	// Beta has the addresses of the clients that read this variant, separated by commas. Tag is the tag of these clients.
 	Beta string `yaml:"beta,omitempty"`
 	Tag  string `yaml:"tag,omitempty"`
@@ -162,6 +166,8 @@ type User struct {
 	// Set either Password, in clear text, or PasswordHash, its bcrypt hash. A snapshot can lack both.
 	Password     string `yaml:"password,omitempty"`
 	PasswordHash string `yaml:"passwordHash,omitempty"`
+	// PasswordFingerprint replaces PasswordHash in a snapshot without contents, in the form of Config.ContentHash. It is not applied.
+	PasswordFingerprint string `yaml:"passwordFingerprint,omitempty"`
 }
 
 // Role assigns a role to a user.

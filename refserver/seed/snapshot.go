@@ -10,6 +10,12 @@ import (
 type Snapshot struct {
 	// Time is when the reading began, as in RFC 3339.
 	Time string `yaml:"time"`
+	// Format is 2. A file without it lacks the fingerprints of passwords, rows with the tenant "public", and three switches.
+	Format int `yaml:"format,omitempty"`
+	// Contents is true if the file has contents, hashes of passwords, and the passwords of health checks.
+	Contents bool `yaml:"contents,omitempty"`
+	// AIRegistry counts the configurations and services of the AI registry, which were left out.
+	AIRegistry int `yaml:"aiRegistry,omitempty"`
 	// Nodes were all read. The items of the seed are those of the first.
 	Nodes []Node `yaml:"nodes,omitempty"`
 	// DataKeys is true if the data keys of encrypted configurations were read. Without it, a configuration may have had one.

@@ -12,6 +12,9 @@ import (
 // defaultGroup is the default group of configurations on all lines.
 const defaultGroup = "DEFAULT_GROUP"
 
+// publicTenant is the default namespace since 3.0, and a namespace of its own before.
+const publicTenant = "public"
+
 // localhost is the client address for the items of a seed.
 const localhost = "127.0.0.1"
 
@@ -53,6 +56,9 @@ func (d Domains) publication(c seed.Config) config.Publication {
 	if c.Namespace == "" || b.NormalizesV1Publish {
 		p.Namespace = d.Configs.Namespace(c.Namespace)
 	}
+	if c.TenantPublic {
+		p.Namespace = publicTenant
+	}
 	return p
 }
 
@@ -68,6 +74,10 @@ func (d Domains) collectConfigs(s *seed.Seed) {
 		c := seed.Config{Namespace: key.Namespace, Group: key.Group, DataID: key.DataID}
 		if c.Namespace == d.Configs.Behaviour().DefaultNamespace {
 			c.Namespace = ""
+		}
+		if c.Namespace == publicTenant {
+			c.Namespace = ""
+			c.TenantPublic = true
 		}
 		if c.Group == defaultGroup {
 			c.Group = ""
