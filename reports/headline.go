@@ -8,6 +8,9 @@ import (
 	"unicode/utf8"
 )
 
+// ClientCrashed is the reason code of a check whose client has ended or stopped answering.
+const ClientCrashed = "client-crashed"
+
 // Headline says what is wrong with a server that has failed the check. That is the violation of the requirement, unless something
 // else has happened: a step before it went wrong, or the server does what is required, but at another time or with another error.
 func (c CheckResult) Headline() string {
@@ -22,6 +25,8 @@ func (c CheckResult) Headline() string {
 		return d.sentence() + inCheck
 	case d.Kind.IsCause() && d.Kind != Refused: // the refusal of the step that a check is about is its violation
 		return d.sentence()
+	case c.Code == ClientCrashed:
+		return "The client crashes or hangs" + inCheck
 	case c.Code == "too-late":
 		return "Too late: " + requirement
 	case c.Code == "too-early":

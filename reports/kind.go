@@ -13,6 +13,7 @@ const (
 	ChaosRun       RunKind = "chaos"
 	UpgradeRun     RunKind = "upgrade"
 	ExploreRun     RunKind = "explore"
+	ClientRun      RunKind = "client"
 )
 
 // kindInfo is how reports show the runs of one kind.
@@ -28,6 +29,8 @@ type kindInfo struct {
 	showsUntestedAreas bool
 	// ratesClients is true if the checks show which kinds of clients can use the server.
 	ratesClients bool
+	// testsClient is true if the target is a client and not a server.
+	testsClient bool
 }
 
 var runKinds = []kindInfo{
@@ -35,6 +38,7 @@ var runKinds = []kindInfo{
 	{kind: ChaosRun, command: "chaos", title: "Chaos run", areaName: "scenario"},
 	{kind: UpgradeRun, command: "upgrade", title: "Upgrade", areaName: "scenario"},
 	{kind: ExploreRun, command: "conformance explore", title: "Exploration", areaName: "area"},
+	{kind: ClientRun, command: "client", title: "Conformance", areaName: "area", testsClient: true},
 }
 
 // RunKinds returns all kinds.

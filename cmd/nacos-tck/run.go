@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/chaos"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/client"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/conformance"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/doctor"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
@@ -69,6 +70,7 @@ func newRoot() *cobra.Command {
 A reference server is built in, so conformance, bench, chaos and upgrade also run without a server of your own.`,
 		Example: `  nacos-tck conformance                                  # test the built-in reference server
   nacos-tck conformance --target http://127.0.0.1:8848   # test your own server
+  nacos-tck client                                       # test a client library
   nacos-tck bench                                        # measure how fast a server is
   nacos-tck chaos                                        # test a cluster under faults
   nacos-tck upgrade --from 2.5 --to 3.0                  # find out what an upgrade loses
@@ -87,6 +89,7 @@ A reference server is built in, so conformance, bench, chaos and upgrade also ru
 	help.Use(root)
 	root.AddCommand(
 		conformance.New(),
+		client.New(),
 		bench.New(),
 		chaos.New(),
 		upgrade.New(),

@@ -9,6 +9,9 @@
 // The variants of a requirement name its checks. The variant http stands for one check over each of v1, v2 and v3, legacy
 // for v1 and v2 alone.
 //
+// The folder client has the requirements for client libraries, in the same format. They are the same for all releases, and their
+// variants are plain names.
+//
 // The file specification.yaml lists the rules of the official specification of Nacos, which the requirements cite.
 package requirements
 
@@ -17,10 +20,11 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"slices"
 	"sync"
 )
 
-//go:embed *.yaml
+//go:embed *.yaml client/*.yaml
 var files embed.FS
 
 // Area is a group of requirements.
@@ -30,6 +34,8 @@ type Area struct {
 	// About introduces the area to readers.
 	About        string
 	Requirements []Requirement
+
+	ofClients bool
 }
 
 // Requirement is one rule. Ids are never reused or renumbered.
@@ -90,19 +96,25 @@ type Value struct {
 
 // catalogue is the whole embedded catalogue.
 type catalogue struct {
-	areas []Area
-	pages []Page
+	areas, clientAreas []Area
+	pages              []Page
 }
 
 var embedded = sync.OnceValues(func() (catalogue, error) { return load(files) })
 
-// Load reads the embedded catalogue once. The result must not be changed.
+// Load returns the requirements for servers. It reads the embedded catalogue once. The result must not be changed.
 func Load() ([]Area, error) {
 	c, err := embedded()
 	return c.areas, err
 }
 
-// Find returns the requirement with an id.
+// LoadForClients returns the requirements for client libraries. The result must not be changed.
+func LoadForClients() ([]Area, error) {
+	c, err := embedded()
+	return c.clientAreas, err
+}
+
+// Find returns the requirement for servers with an id.
 func Find(id string) (Requirement, error) {
 	areas, err := Load()
 	if err != nil {
@@ -126,7 +138,8 @@ func LoadSpecification() ([]Page, error) {
 
 func load(from fs.FS) (catalogue, error) {
 	names, err := fs.Glob(from, "*.yaml")
-	if err != nil {
+	clientNames, clientErr := fs.Glob(from, clientFolder+"/*.yaml")
+	if err := errors.Join(err, clientErr); err != nil {
 		return catalogue{}, fmt.Errorf("list the catalogue: %w", err)
 	}
 	var c catalogue
@@ -139,10 +152,15 @@ func load(from fs.FS) (catalogue, error) {
 		c.areas = append(c.areas, area)
 		problems = append(problems, err)
 	}
+	for _, name := range clientNames {
+		area, err := readArea(from, name)
+		c.clientAreas = append(c.clientAreas, area)
+		problems = append(problems, err)
+	}
 	problems = append(problems, checkDefectIDs(c.areas))
 	err = errors.Join(problems...)
 	if err == nil {
-		c.pages, err = readSpecification(from, c.areas)
+		c.pages, err = readSpecification(from, slices.Concat(c.areas, c.clientAreas))
 	}
 	if err != nil {
 		return catalogue{}, fmt.Errorf("the catalogue of requirements is not valid:\n%w", err)

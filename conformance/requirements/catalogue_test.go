@@ -23,8 +23,12 @@ func TestCatalogueIsValidAndItsPagesAreCurrent(t *testing.T) {
 	if len(areas) == 0 {
 		t.Fatal("the catalogue is empty")
 	}
-	for _, area := range areas {
-		golden.Check(t, filepath.Join("..", "..", "docs", "reference", "requirements", area.Name+".md"), []byte(area.Markdown()))
+	clientAreas, err := LoadForClients()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, area := range slices.Concat(areas, clientAreas) {
+		golden.Check(t, filepath.Join("..", "..", "docs", "reference", "requirements", area.page()), []byte(area.Markdown()))
 	}
 	pages, err := LoadSpecification()
 	if err != nil {

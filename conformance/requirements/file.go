@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -124,15 +125,19 @@ func readArea(from fs.FS, name string) (Area, error) {
 		return Area{}, fmt.Errorf("%s: %w", name, err)
 	}
 	p := &problems{where: name}
-	if want := strings.TrimSuffix(name, ".yaml"); f.Area != want {
+	if want := strings.TrimSuffix(path.Base(name), ".yaml"); f.Area != want {
 		p.add("area: expected %q, the name of the file, found %q", want, f.Area)
 	}
 	named := f.windows(p)
-	area := Area{Name: f.Area, About: strings.TrimSpace(f.About)}
+	area := Area{Name: f.Area, About: strings.TrimSpace(f.About), ofClients: path.Dir(name) == clientFolder}
+	prefix := checkid.Prefix(f.Area)
+	if area.ofClients {
+		prefix = ClientPrefix + f.Area + "."
+	}
 	seen := map[string]bool{}
 	for _, e := range f.Requirements {
 		p.where = name + ": " + e.ID
-		if prefix := checkid.Prefix(f.Area); !strings.HasPrefix(e.ID, prefix) {
+		if !strings.HasPrefix(e.ID, prefix) {
 			p.add("id: expected one that starts with %q, found %q", prefix, e.ID)
 		}
 		if seen[e.ID] {
@@ -180,6 +185,11 @@ func (e entry) requirement(named windows, p *problems) Requirement {
 		p.add("expected variants or notTested, found both")
 	}
 	variants := expand(e.Variants)
+	apiVariants := variants
+	if r.isForClients() {
+		variants = e.Variants
+		apiVariants = nil
+	}
 	for _, variant := range variants {
 		if id := e.ID + "." + variant; slices.Contains(r.Checks, id) {
 			p.add("variants: expected each once, found %s twice", variant)
@@ -187,7 +197,7 @@ func (e entry) requirement(named windows, p *problems) Requirement {
 			r.Checks = append(r.Checks, id)
 		}
 	}
-	r.Releases = e.values(variants, named, p)
+	r.Releases = e.values(apiVariants, named, p)
 	r.Lines = map[string]Value{}
 	for _, line := range release.Lines() {
 		r.Lines[line] = r.On(line)

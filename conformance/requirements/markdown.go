@@ -10,7 +10,10 @@ import (
 // Markdown returns the page of the area for readers.
 func (a Area) Markdown() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "<!-- Generated from conformance/requirements/%s.yaml. Change that file, then run: make generate -->\n\n", a.Name)
+	fmt.Fprintf(&b, "<!-- Generated from conformance/requirements/%s. Change that file, then run: make generate -->\n\n", a.file())
+	if a.ofClients {
+		return b.String() + a.clientMarkdown()
+	}
 	fmt.Fprintf(&b, "# Requirements: %s\n\n%s\n\n", a.Name, a.About)
 	tested := 0
 	for _, r := range a.Requirements {
@@ -76,16 +79,7 @@ func (r Requirement) markdown(b *strings.Builder) {
 	if r.Imprecise != nil {
 		fmt.Fprintf(b, "\nTexts about Nacos say: %s\n\nWhat servers do: %s\n", r.Imprecise.Statement, r.Imprecise.Servers)
 	}
-	if r.NotTested != "" {
-		fmt.Fprintf(b, "\nNot tested: %s\n", r.NotTested)
-	} else {
-		var variants []string
-		for _, check := range r.Checks {
-			variants = append(variants, "`"+strings.TrimPrefix(check, r.ID+".")+"`")
-		}
-		fmt.Fprintf(b, "\nChecks: %s\n", strings.Join(variants, ", "))
-	}
-	fmt.Fprintf(b, "\nSources: %s\n", linkSources(r.Sources))
+	r.checksAndSources(b)
 	for _, d := range r.Defects {
 		fmt.Fprintf(b, "\nDefect of Nacos %s: %s\n", d.Releases(), d.Effect)
 		fmt.Fprintln(b, r.Remedy(d))
@@ -96,6 +90,19 @@ func (r Requirement) markdown(b *strings.Builder) {
 			fmt.Fprintf(b, "Sources: %s\n", linkSources(d.Sources))
 		}
 	}
+}
+
+func (r Requirement) checksAndSources(b *strings.Builder) {
+	if r.NotTested != "" {
+		fmt.Fprintf(b, "\nNot tested: %s\n", r.NotTested)
+	} else {
+		var variants []string
+		for _, check := range r.Checks {
+			variants = append(variants, "`"+strings.TrimPrefix(check, r.ID+".")+"`")
+		}
+		fmt.Fprintf(b, "\nChecks: %s\n", strings.Join(variants, ", "))
+	}
+	fmt.Fprintf(b, "\nSources: %s\n", linkSources(r.Sources))
 }
 
 func linkSources(sources []string) string {

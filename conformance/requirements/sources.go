@@ -12,6 +12,7 @@ import (
 // packages are short names of folders in the source code of Nacos.
 var packages = map[string]string{
 	"api":    "api/src/main/java/com/alibaba/nacos/api",
+	"client": "client/src/main/java/com/alibaba/nacos/client",
 	"common": "common/src/main/java/com/alibaba/nacos/common",
 	"core":   "core/src/main/java/com/alibaba/nacos/core",
 	"naming": "naming/src/main/java/com/alibaba/nacos/naming",

@@ -48,7 +48,7 @@ func readSpecification(from fs.FS, areas []Area) ([]Page, error) {
 	}
 	for _, area := range areas {
 		for _, r := range area.Requirements {
-			p.where = area.Name + ".yaml: " + r.ID
+			p.where = area.file() + ": " + r.ID
 			for i, source := range r.Sources {
 				r.Sources[i] = r.cite(source, pages, p)
 			}

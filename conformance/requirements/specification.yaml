@@ -219,7 +219,6 @@
     3a: A client that does not receive the announced abilities in time must close the connection.
     3b: An unknown ability must count as unsupported, and clients must ask for abilities again after each reconnection.
     5: Clients should register persistent instances over gRPC only if the server has this ability, otherwise over HTTP.
-  excluded: {3a: *ofClients, 3b: *ofClients, 5: *ofClients}
 
 - page: client-local-cache-redo
   file: specs/en/client/client-local-cache-redo-spec.md
@@ -238,9 +237,13 @@
   commit: 0154ff29
   rules:
     2: A client leaves a server that is no longer in its address list.
+    3a: A client that starts without a server may connect later, but its calls must show that it has no connection.
+    3b: A client reconnects when its stream fails or ends, a health check fails, or the server asks for it.
+    3c: A client may try the server that a reset names. If that fails, it goes through its list.
+    4: A client checks a connection that is idle, and reconnects if the check fails.
     5.1: Each HTTP request must have a new UUID in the header Nacos-Request-Id.
     7: Cached data must not hide that a request was rejected for its permissions.
-  excluded: {2: *ofClients, 5.1: *ofClients, 7: *ofClients}
+  excluded: {7: *ofClients}
 
 - page: config-spec
   file: specs/en/config/config-spec.md

@@ -62,6 +62,9 @@ func links(all []Requirement) string {
 	for _, r := range all {
 		name := strings.TrimPrefix(r.ID, "naming.")
 		area, _, _ := strings.Cut(name, ".")
+		if r.isForClients() {
+			area = strings.Join(strings.Split(r.ID, ".")[:2], "-")
+		}
 		link := fmt.Sprintf("[%s](%s.md#%s)", name, area, anchor(r.ID))
 		if r.NotTested != "" {
 			link += " (not tested)"

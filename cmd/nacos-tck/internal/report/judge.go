@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 
 	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/clients"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
@@ -21,6 +22,7 @@ var evaluators = map[reports.RunKind]func(*reports.Recording) (*reports.Run, err
 	reports.ExploreRun:     conformance.JudgeExploration,
 	reports.ChaosRun:       chaos.Judge,
 	reports.UpgradeRun:     chaos.Judge,
+	reports.ClientRun:      clients.Judge,
 }
 
 // Judge evaluates the recording in a directory or file again, and calls use with the result while the recording is open. An

@@ -1,0 +1,135 @@
+// Package clients tests whether a client library does its part of the Nacos protocol. The library runs in an adapter, a small program
+// that docs/adapters.md specifies. Reference servers inject faults, and record what the library does.
+//
+//	log, err := clients.Run(ctx, clients.Options{Adapter: clients.Command("python adapter.py")})
+package clients
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
+	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
+	"github.com/nacos-tck/nacos-tck/clients/internal/suite"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// Adapter starts the processes of an adapter.
+type Adapter = adapter.Starter
+
+// Command returns the adapter that a command of the shell starts.
+func Command(command string) Adapter { return adapter.Shell(command) }
+
+// Program returns the adapter that is a program with arguments.
+func Program(path string, args ...string) Adapter { return adapter.Program(path, args...) }
+
+// Options say what to test.
+type Options struct {
+	// Options select the checks. MaxLive limits how many scenarios run at once; each has an adapter process.
+	engine.Options
+	Adapter Adapter
+	// Line is the release line of the servers. The default is 2.5, and 1.4 for a client without gRPC.
+	Line string
+	// Header is the first record of the log. Run fills in its kind, target and line.
+	Header reports.Header
+	// Expectations list the known failures of the client.
+	Expectations []reports.Expectation
+	// Sink stores the log during the run, Observer shows the progress. Both may be nil.
+	Sink     engine.Sink
+	Observer engine.Observer
+	// InMemory puts the servers on a network in memory. It is for the tests of nacos-tck, whose client runs in their process.
+	InMemory bool
+}
+
+// LineError says that a client cannot use the servers of the chosen line.
+type LineError struct{ error }
+
+// Plan returns what Run will do. It fails if the selection matches nothing.
+func Plan(o engine.Options) (reports.Plan, error) {
+	plan, err := planFor(o)
+	if err != nil {
+		return reports.Plan{}, err
+	}
+	return plan.Record(), nil
+}
+
+func planFor(o engine.Options) (*engine.Plan[harness.Lease], error) {
+	suites, err := suite.Load()
+	if err != nil {
+		return nil, err
+	}
+	o.LatenessPolicy = suite.Trust()
+	return engine.NewPlan(suites, o)
+}
+
+// Checks returns all checks.
+func Checks() ([]engine.Check, error) {
+	suites, err := suite.Load()
+	var checks []engine.Check
+	for _, s := range suites {
+		checks = append(checks, s.Checks...)
+	}
+	return checks, err
+}
+
+// Run runs the scenarios and evaluates the checks. An adapter that fails is a result, and the log is complete even if ctx ends. Errors
+// come from the selection and the sink, or are a LineError.
+func Run(ctx context.Context, o Options) (*reports.Log, error) {
+	plan, err := planFor(o.Options)
+	if err != nil {
+		return nil, err
+	}
+	env := newEnvironment(ctx, o)
+	hello := env.lease.Hello
+	if env.lease.Line, err = lineFor(hello, o.Line); err != nil {
+		return nil, err
+	}
+	header := o.Header
+	header.Kind = reports.ClientRun
+	header.Line = env.lease.Line
+	header.Target = reports.Target{Name: cmp.Or(hello.SDK, "the adapter"), Version: hello.Version, Notes: notesOn(hello)}
+	return engine.Run(ctx, engine.Session[harness.Lease]{
+		Plan: plan, Environment: env, Header: header, Expectations: o.Expectations, Sink: o.Sink, Observer: o.Observer,
+	})
+}
+
+func lineFor(hello adapter.Hello, chosen string) (string, error) {
+	lines := release.LinesWith("grpc")
+	fallback := "2.5"
+	if hello.Has(adapter.HTTP) {
+		lines = release.LinesWith("http.v1")
+		fallback = "1.4"
+	}
+	line := cmp.Or(chosen, fallback)
+	if hello.SDK != "" && !slices.Contains(lines, line) {
+		return "", LineError{fmt.Errorf("expected a line with the API that %s uses (%s), found %q", hello.SDK, strings.Join(lines, ", "), line)}
+	}
+	return line, nil
+}
+
+func notesOn(hello adapter.Hello) (notes []string) {
+	for _, capability := range hello.Capabilities {
+		if !slices.Contains(adapter.Capabilities, capability) {
+			notes = append(notes, fmt.Sprintf("The adapter declares the capability %q, which this version of nacos-tck does not know.", capability))
+		}
+	}
+	return notes
+}
+
+// Judge evaluates the recording of an earlier run again.
+func Judge(recording *reports.Recording) (*reports.Run, error) {
+	checks, err := Checks()
+	if err != nil {
+		return nil, err
+	}
+	log, err := engine.EvaluateRecording(checks, recording, suite.Trust())
+	if err != nil {
+		return nil, err
+	}
+	return reports.Assemble(log), nil
+}

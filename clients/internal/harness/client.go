@@ -1,0 +1,206 @@
+package harness
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"path/filepath"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
+	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+const (
+	// CallTime is how long a scenario waits for a call.
+	CallTime = 30 * time.Second
+	// startingTime is how long after its hello an adapter keeps others from starting, if its set-up takes so long.
+	startingTime = 5 * time.Second
+
+	pingInterval = 2 * time.Second
+	// latePing is the time of an answer that puts measured times in doubt.
+	latePing = 2 * time.Second
+	// PingTime is how long an adapter may answer nothing.
+	PingTime = 30 * time.Second
+)
+
+// Process is an adapter of a scenario.
+type Process struct {
+	env  *Env
+	conn *adapter.Conn
+	stop context.CancelFunc
+}
+
+// Process returns the first adapter, which it starts at the first call.
+func (e *Env) Process() *Process {
+	if e.process == nil {
+		e.process = e.NewProcess()
+		timer := time.AfterFunc(startingTime, e.Started)
+		e.closers = append(e.closers, func() { timer.Stop() })
+	}
+	return e.process
+}
+
+// NewProcess starts a further adapter, with the same folder.
+func (e *Env) NewProcess() *Process {
+	if e.adapterEnv.Port == 0 && !e.InMemory {
+		port, err := FreePort()
+		e.Check(err)
+		e.adapterEnv.Port = port
+	}
+	conn, err := adapter.Open(e.ctx, e.Start, e.adapterEnv, func(m adapter.Message) {
+		e.update(func(t *trace.Trace) {
+			t.Callbacks = append(t.Callbacks, &trace.Callback{Entry: trace.Entry{At: t.End}, Message: m})
+		})
+	})
+	if errors.Is(err, adapter.ErrSilent) { // it has started in time before the run, so the machine is slow
+		e.Check(err)
+	}
+	if err != nil {
+		e.fail(err)
+		panic(ended{})
+	}
+	ctx, stop := context.WithCancel(e.ctx)
+	p := &Process{env: e, conn: conn, stop: stop}
+	e.closers = append(e.closers, p.Stop)
+	e.workers.Go(func() { p.watch(ctx) })
+	return p
+}
+
+// FreePort returns a TCP port that nobody has at the moment.
+func FreePort() (int, error) {
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		return 0, err
+	}
+	defer listener.Close()
+	return listener.Addr().(*net.TCPAddr).Port, nil
+}
+
+// Stop ends the adapter, without closing its clients.
+func (p *Process) Stop() {
+	p.stop()
+	p.conn.Close()
+}
+
+// watch ends the scenario when the adapter fails, and notes when it is late.
+func (p *Process) watch(ctx context.Context) {
+	ticker := time.NewTicker(pingInterval)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-ticker.C:
+		case <-p.conn.Done():
+		case <-ctx.Done():
+		}
+		// Loading classes or modules makes an adapter late at first, which no measured time includes.
+		counts := p.env.Holds(func(t *trace.Trace) bool { return t.Mark(SetUpDone) != nil })
+		took, err := p.conn.Ping(ctx, PingTime)
+		switch {
+		case ctx.Err() != nil:
+			return
+		case err != nil:
+			p.env.fail(err)
+			return
+		case counts && took > latePing:
+			p.env.mark(AdapterLate, "the adapter took "+reports.Duration(took)+" to answer a ping")
+		}
+	}
+}
+
+// Call runs a command, and records it under a name. It returns after CallTime at the latest.
+func (p *Process) Call(name string, command adapter.Command) *trace.Call {
+	call := p.call(name, command, CallTime)
+	p.env.endIfOver()
+	return call
+}
+
+func (p *Process) call(name string, command adapter.Command, limit time.Duration) *trace.Call {
+	call := &trace.Call{Name: name, Command: command}
+	p.env.update(func(t *trace.Trace) {
+		call.At = t.End
+		t.Calls = append(t.Calls, call)
+	})
+	ctx, cancel := context.WithTimeout(p.env.ctx, limit)
+	defer cancel()
+	answer, err := p.conn.Call(ctx, command)
+	if err != nil && ctx.Err() == nil {
+		p.env.fail(err)
+	}
+	p.env.update(func(t *trace.Trace) {
+		call.Answer = answer
+		call.Took = t.End - call.At
+	})
+	return call
+}
+
+// Client is a naming client or a configuration client.
+type Client struct {
+	Process *Process
+	name    string
+}
+
+// Naming creates a naming client for some servers in the first adapter.
+func (e *Env) Naming(servers ...*refserver.Server) *Client {
+	return e.Process().Create(adapter.Command{Kind: adapter.Naming, Servers: Addresses(servers...)})
+}
+
+// Config creates a configuration client for some servers in the first adapter.
+func (e *Env) Config(servers ...*refserver.Server) *Client {
+	return e.Process().Create(adapter.Command{Kind: adapter.Config, Servers: Addresses(servers...)})
+}
+
+// CacheDir returns the folder that clients get for their files.
+func (e *Env) CacheDir() string { return filepath.Join(e.adapterEnv.Home, "cache") }
+
+// Create creates a client with the settings of a command, as a step of the set-up.
+func (p *Process) Create(settings adapter.Command) *Client {
+	client, call := p.TryCreate("create", settings)
+	p.env.must(call)
+	return client
+}
+
+// TryCreate is Create for a call that may fail.
+func (p *Process) TryCreate(name string, settings adapter.Command) (*Client, *trace.Call) {
+	p.env.clients++
+	client := &Client{Process: p, name: fmt.Sprintf("%s-%d", settings.Kind, p.env.clients)}
+	settings.Op = adapter.OpCreate
+	if settings.CacheDir == "" {
+		settings.CacheDir = p.env.CacheDir()
+	}
+	return client, client.Call(name, settings)
+}
+
+// Call is Process.Call for this client. A command for a service or a configuration gets the default group if it has none.
+func (c *Client) Call(name string, command adapter.Command) *trace.Call {
+	return c.Process.Call(name, c.complete(command))
+}
+
+// Must is Call for a step of the set-up, which aborts the scenario if it fails. The call has the name of its operation.
+func (c *Client) Must(command adapter.Command) *trace.Call {
+	call := c.Call(string(command.Op), command)
+	c.Process.env.must(call)
+	return call
+}
+
+// Start begins a call and does not wait for it. The trace has its answer if that comes within the limit.
+func (c *Client) Start(name string, command adapter.Command, limit time.Duration) {
+	c.Process.env.Go(func() { c.Process.call(name, c.complete(command), limit) })
+}
+
+func (c *Client) complete(command adapter.Command) adapter.Command {
+	command.Client = c.name
+	if command.Group == "" && command.Service+command.DataID+command.Pattern != "" {
+		command.Group = trace.DefaultGroup
+	}
+	return command
+}
+
+func (e *Env) must(call *trace.Call) {
+	if !call.Succeeded() {
+		e.Abort("the call %s %s", call.Command.Op, call.Problem())
+	}
+}

@@ -1,0 +1,107 @@
+package harness
+
+import (
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
+	"github.com/nacos-tck/nacos-tck/refserver"
+)
+
+// Unreachable closes all connections of the servers and refuses new ones while a function runs. The fault says how checks see that.
+func (e *Env) Unreachable(fault trace.Fault, meanwhile func(), servers ...*refserver.Server) {
+	e.Fault(fault, func() {
+		for _, server := range servers {
+			server.RefuseConnections(true)
+		}
+		for _, server := range servers {
+			server.CloseConnections()
+		}
+		meanwhile()
+		for _, server := range servers {
+			server.RefuseConnections(false)
+		}
+	})
+}
+
+// Cut makes the servers unreachable for a short time.
+func (e *Env) Cut(length time.Duration, servers ...*refserver.Server) {
+	e.Unreachable(trace.Fault{Kind: trace.Cut}, func() { e.Sleep(length) }, servers...)
+}
+
+// Stop makes a server unreachable until its faults are cleared.
+func (e *Env) Stop(server *refserver.Server) {
+	e.Fault(trace.Fault{Kind: trace.Stop, Server: server.Addr()}, func() {
+		server.RefuseConnections(true)
+		server.CloseConnections()
+	})
+}
+
+// EndStreams ends the streams of all gRPC connections with the status OK.
+func (e *Env) EndStreams(servers ...*refserver.Server) {
+	e.Fault(trace.Fault{Kind: trace.StreamEnd}, func() {
+		EachConnection(servers, func(server *refserver.Server, id string) { server.EndStream(id) })
+	})
+}
+
+// Silence drops all data of the present gRPC connections.
+func (e *Env) Silence(servers ...*refserver.Server) {
+	e.Fault(trace.Fault{Kind: trace.Silence}, func() {
+		EachConnection(servers, func(server *refserver.Server, id string) { server.BlackHole(id) })
+	})
+}
+
+// Forget makes the servers forget the present gRPC connections, which stay open.
+func (e *Env) Forget(servers ...*refserver.Server) {
+	e.Fault(trace.Fault{Kind: trace.Forgotten}, func() {
+		EachConnection(servers, func(server *refserver.Server, id string) { server.ForgetConnection(id) })
+	})
+}
+
+// Reset asks the clients of all gRPC connections to reconnect.
+func (e *Env) Reset(servers ...*refserver.Server) {
+	e.Fault(trace.Fault{Kind: trace.Reset}, func() { e.SendResets("", servers...) })
+}
+
+// SendResets is Reset with an optional target, for a fault that the caller records. It does not wait for the answers.
+func (e *Env) SendResets(target string, servers ...*refserver.Server) {
+	EachConnection(servers, func(server *refserver.Server, id string) {
+		e.Go(func() { _ = server.ResetConnection(id, target) }) // the trace has the answer
+	})
+}
+
+// Evict removes the instances that clients keep alive with heartbeats.
+func (e *Env) Evict(servers ...*refserver.Server) {
+	var held []*trace.Holding
+	e.Holds(func(t *trace.Trace) bool {
+		held = t.Held(t.End)
+		return true
+	})
+	e.Fault(trace.Fault{Kind: trace.Eviction}, func() {
+		for _, h := range held {
+			if h.Instance == nil || h.Last.Protocol != refserver.HTTP {
+				continue
+			}
+			options := []refserver.InstanceOption{
+				refserver.InNamespace(h.Item.Namespace), refserver.InGroup(h.Item.Group), refserver.InCluster(h.Instance.Cluster),
+			}
+			for _, server := range servers {
+				e.Check(server.Deregister(h.Item.Name, h.Instance.IP, h.Instance.Port, options...))
+			}
+		}
+	})
+}
+
+// EachConnection calls a function for the gRPC connections that the servers have now, and not for those that it causes.
+func EachConnection(servers []*refserver.Server, use func(server *refserver.Server, id string)) {
+	ids := make([][]string, len(servers))
+	for i, server := range servers {
+		for _, c := range server.Connections() {
+			ids[i] = append(ids[i], c.ID)
+		}
+	}
+	for i, server := range servers {
+		for _, id := range ids[i] {
+			use(server, id)
+		}
+	}
+}

@@ -1,0 +1,296 @@
+// Package harness gives a scenario of clients its servers, adapters and folder, and records what they do.
+package harness
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
+	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/wire/memnet"
+)
+
+// Lease is what a scenario gets from its run.
+type Lease struct {
+	Start adapter.Starter
+	Hello adapter.Hello
+	// Line is the release line of the servers.
+	Line string
+	// InMemory puts the servers on a network in memory, which only an adapter in this process can reach.
+	InMemory bool
+	// Started lets the next scenario start its adapter. It can be called several times.
+	Started func()
+}
+
+// Marks with which the harness tells checks that a trace is not what its scenario has planned. Their values say why.
+const (
+	// SetUpFailed says that the scenario did not get to the situation that it is about.
+	SetUpFailed = "set-up failed"
+	// AdapterFailed says that an adapter has crashed, hung or broken the protocol.
+	AdapterFailed = "adapter failed"
+	// AdapterLate says that an adapter was short of processor time.
+	AdapterLate = "adapter late"
+	// SetUpDone is the moment of the first fault or mark.
+	SetUpDone = "set-up done"
+)
+
+// maxEvents ends the observation of a client in a busy loop, whose trace would otherwise fill the memory.
+const maxEvents = 20000
+
+// Env is the environment of one scenario. A method that cannot go on ends the scenario, as FailNow ends a test, so only the goroutine
+// of the scenario may call them.
+type Env struct {
+	Lease
+	ctx    context.Context
+	cancel context.CancelFunc
+	start  time.Time
+	record *refserver.Record
+
+	adapterEnv adapter.Environment
+	process    *Process
+	hosts      int
+	clients    int
+	closers    []func()
+	workers    sync.WaitGroup
+
+	mu      sync.Mutex
+	trace   trace.Trace
+	builder trace.Builder
+	// read is the number of events of the record that the builder has.
+	read int
+	// lasting is the fault that is being injected, if any.
+	lasting *trace.Fault
+	isOver  bool
+	changed chan struct{}
+}
+
+// ended is the panic value that ends a scenario.
+type ended struct{}
+
+// Run runs a scenario, records its trace, and removes all that it has started.
+func Run(ctx context.Context, lease Lease, rec *engine.Recorder, scenario func(*Env)) (err error) {
+	home, err := os.MkdirTemp("", "nacos-tck-client-")
+	if err != nil {
+		return fmt.Errorf("make a folder for the client: %w", err)
+	}
+	defer os.RemoveAll(home)
+	e := &Env{Lease: lease, start: time.Now(), record: new(refserver.Record), changed: make(chan struct{}, 1)}
+	e.ctx, e.cancel = context.WithCancel(ctx)
+	e.builder.Start = e.start
+	e.adapterEnv.Home = home
+	if lease.InMemory {
+		e.adapterEnv.Network = new(memnet.Network)
+	}
+	e.workers.Go(e.follow)
+	defer func() {
+		e.finish()
+		if e.trace.Mark(AdapterLate) != nil {
+			rec.Delayed()
+		}
+		e.trace.Record(rec, e.start)
+		if value := recover(); value != nil && value != (ended{}) {
+			panic(value)
+		}
+	}()
+	scenario(e)
+	return nil
+}
+
+// finish ends the observation, and then the adapters and servers.
+func (e *Env) finish() {
+	e.update(func(*trace.Trace) { e.isOver = true })
+	e.cancel()
+	for _, closer := range slices.Backward(e.closers) {
+		closer()
+	}
+	e.workers.Wait()
+}
+
+// follow wakes Await when the servers have seen something.
+func (e *Env) follow() {
+	for seen := 0; e.ctx.Err() == nil; {
+		_, _ = e.record.Wait(e.ctx, seen, anyEvent) // the loop ends with the context
+		seen = e.record.Len()
+		e.update(func(*trace.Trace) {})
+	}
+}
+
+func anyEvent(refserver.Event) bool { return true }
+
+// update brings the trace up to the present and lets a function change it, unless the observation is over.
+func (e *Env) update(change func(*trace.Trace)) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	if e.isOver {
+		return
+	}
+	e.catchUp()
+	change(&e.trace)
+	if e.record.Lost() > 0 || len(e.trace.Wire) > maxEvents || len(e.trace.Callbacks) > maxEvents {
+		e.isOver = true
+		e.cancel()
+	}
+	select {
+	case e.changed <- struct{}{}:
+	default:
+	}
+}
+
+func (e *Env) catchUp() {
+	for count := e.record.Len(); e.read < count; e.read++ {
+		event, _ := e.record.Wait(context.Background(), e.read, anyEvent) // it is there already
+		e.builder.Add(event)
+	}
+	e.trace.Wire = e.builder.Wire
+	e.trace.End = time.Since(e.start)
+	if e.lasting != nil {
+		e.lasting.Lasts = e.trace.End - e.lasting.At
+	}
+}
+
+// Context ends with the scenario.
+func (e *Env) Context() context.Context { return e.ctx }
+
+// Has reports whether the adapter has declared a capability.
+func (e *Env) Has(c adapter.Capability) bool { return e.Hello.Has(c) }
+
+// Now returns the present as a time of the trace.
+func (e *Env) Now() time.Duration { return time.Since(e.start) }
+
+// Go runs a function that blocks beside the scenario. It must return when Context ends, and call no method that ends the scenario.
+func (e *Env) Go(f func()) { e.workers.Go(f) }
+
+// Mark names the present moment, for checks. Call it before the step that it names. The first mark or fault ends the set-up.
+func (e *Env) Mark(name string, value ...string) {
+	e.endSetUp()
+	e.mark(name, strings.Join(value, " "))
+}
+
+func (e *Env) mark(name, value string) {
+	e.update(func(t *trace.Trace) {
+		t.Marks = append(t.Marks, &trace.Mark{Entry: trace.Entry{At: t.End}, Name: name, Value: value})
+	})
+}
+
+func (e *Env) endSetUp() {
+	e.Started()
+	if !e.Holds(func(t *trace.Trace) bool { return t.Mark(SetUpDone) != nil }) {
+		e.mark(SetUpDone, "")
+	}
+}
+
+// Fault records a fault, which lasts as long as inject runs.
+func (e *Env) Fault(fault trace.Fault, inject func()) {
+	e.endSetUp()
+	// In virtual time, nothing else would tell the events before the fault from its effects.
+	e.Sleep(time.Millisecond)
+	e.update(func(t *trace.Trace) {
+		fault.At = t.End
+		t.Faults = append(t.Faults, &fault)
+		e.lasting = &fault
+	})
+	inject()
+	e.update(func(*trace.Trace) { e.lasting = nil })
+}
+
+// Abort ends a scenario whose set-up has failed. Its checks are inconclusive.
+func (e *Env) Abort(format string, args ...any) {
+	e.mark(SetUpFailed, fmt.Sprintf(format, args...))
+	panic(ended{})
+}
+
+// Check aborts the scenario if a step on a server has failed.
+func (e *Env) Check(err error) {
+	e.endIfOver()
+	if err != nil {
+		e.Abort("%v", err)
+	}
+}
+
+func (e *Env) endIfOver() {
+	if e.ctx.Err() != nil {
+		panic(ended{})
+	}
+}
+
+// Sleep lets time pass.
+func (e *Env) Sleep(d time.Duration) {
+	timer := time.NewTimer(d)
+	defer timer.Stop()
+	select {
+	case <-timer.C:
+	case <-e.ctx.Done():
+		panic(ended{})
+	}
+}
+
+// Holds evaluates a condition on the trace so far. The condition must call no method of Env, and keep nothing that can change.
+func (e *Env) Holds(condition func(*trace.Trace) bool) bool {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	if !e.isOver {
+		e.catchUp()
+	}
+	return condition(&e.trace)
+}
+
+// Await waits until a condition Holds, and reports whether it did within the limit.
+func (e *Env) Await(limit time.Duration, condition func(*trace.Trace) bool) bool {
+	// The pause saves processor time beside a busy client. After the limit, it makes the observation longer than that.
+	const pause = 50 * time.Millisecond
+	timeout := time.NewTimer(limit)
+	defer timeout.Stop()
+	for isLast := false; !e.Holds(condition); e.Sleep(pause) {
+		if isLast {
+			return false
+		}
+		select {
+		case <-e.changed:
+		case <-timeout.C:
+			isLast = true
+		case <-e.ctx.Done():
+		}
+	}
+	return true
+}
+
+// AwaitPass waits until all checks pass on the trace so far. They have no limit then, so they pass once the awaited thing is there.
+func (e *Env) AwaitPass(limit time.Duration, checks ...func(*trace.Trace) trace.Result) bool {
+	return e.Await(limit, func(t *trace.Trace) bool {
+		return !slices.ContainsFunc(checks, func(check func(*trace.Trace) trace.Result) bool { return !check(t).Passed() })
+	})
+}
+
+// SetUpTime is how long a step of a set-up may take.
+const SetUpTime = 30 * time.Second
+
+// Require is Await for a step of the set-up, which aborts the scenario if it does not happen. What is a clause such as "the server had
+// no listener".
+func (e *Env) Require(what string, condition func(*trace.Trace) bool) {
+	if !e.Await(SetUpTime, condition) {
+		e.Abort("%s after %v", what, SetUpTime)
+	}
+}
+
+// fail ends the scenario because of its adapter. Any goroutine may call it.
+func (e *Env) fail(err error) {
+	name := SetUpFailed
+	isFault := errors.Is(err, adapter.ErrEnded) || errors.Is(err, adapter.ErrProtocol) || errors.Is(err, adapter.ErrSilent)
+	// The system kills processes when it is out of memory.
+	if isFault && !strings.Contains(err.Error(), "(signal: killed)") && !strings.Contains(err.Error(), "(exit status 137)") {
+		name = AdapterFailed
+	}
+	if e.ctx.Err() == nil {
+		e.mark(name, err.Error())
+	}
+	e.update(func(*trace.Trace) { e.isOver = true })
+	e.cancel()
+}

@@ -1,0 +1,356 @@
+package suite
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
+	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
+	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+func redoScenarios() []Scenario {
+	naming := needs{adapter.Naming}
+	config := needs{adapter.Config}
+	return []Scenario{
+		{
+			ID: "redo.cut", Description: "The connections are cut for 2 s. The data changes during the cut and after it.",
+			Duration: 15 * time.Second, Run: cutOnce,
+			Checks: []Check{
+				{ID: "connection.reconnects.cut", Needs: needs{adapter.GRPC}, Verify: reconnects(trace.Cut)},
+				{ID: "redo.instances.cut", Needs: naming, Verify: restores(trace.Cut, trace.Instance)},
+				{ID: "redo.prompt.cut", Needs: naming, Verify: restores(trace.Cut, trace.Instance)},
+				{ID: "redo.subscriptions.cut", Needs: naming, Verify: restores(trace.Cut, trace.Subscription)},
+				{ID: "redo.listeners.cut", Needs: config, Verify: relistens(trace.Cut)},
+				{ID: "redo.missed-changes.naming", Needs: naming, Verify: hears(changeInCut, serviceListener)},
+				{ID: "redo.missed-changes.config", Needs: config, Verify: hears(changeInCut, configListener)},
+				{ID: "redo.later-changes.naming", Needs: naming, Verify: hearsLater(serviceListener)},
+				{ID: "redo.later-changes.config", Needs: config, Verify: hearsLater(configListener)},
+			},
+		},
+		{
+			ID: "redo.withdrawn", Description: "An application changes and withdraws items before an outage and during it.",
+			Duration: 25 * time.Second, Needs: naming, Run: withdrawAroundOutage,
+			Checks: []Check{
+				{ID: "redo.last-intent.outage", Verify: provided(restoresAny(trace.Outage, trace.Instance), restores(trace.Outage, trace.Instance))},
+				{ID: "redo.nothing-withdrawn.instance", Verify: staysAway(withdrawnInstance)},
+				{ID: "redo.nothing-withdrawn.instance-in-outage", Verify: staysAway(withdrawnInOutage)},
+				{ID: "redo.nothing-withdrawn.subscription", Needs: needs{adapter.GRPC}, Verify: staysAway(withdrawnSubscription)},
+				{ID: "redo.nothing-withdrawn.listener", Needs: needs{adapter.GRPC, adapter.Config}, Verify: staysAway(withdrawnListener)},
+			},
+		},
+		{
+			ID: "redo.stored", Description: "An application registers a persistent instance and publishes. Then the connections are cut.",
+			Duration: 15 * time.Second, Run: storeAndCut,
+			Checks: []Check{
+				{ID: "redo.nothing-stored.persistent", Needs: needs{adapter.Naming, adapter.Persistent}, Verify: isNotRepeated(storedInstance, trace.Add)},
+				{ID: "redo.nothing-stored.publication", Needs: config, Verify: isNotRepeated(storedConfig, trace.Publish)},
+			},
+		},
+		{
+			ID: "redo.batch", Description: "An application registers two batches and deregisters one instance. Then the connection is cut.",
+			Duration: 10 * time.Second, Needs: needs{adapter.GRPC, adapter.Naming, adapter.Batch}, Since: "2.5", Run: cutBatches,
+			Checks: []Check{
+				{ID: "redo.batch.cut", Verify: restores(trace.Cut, trace.Instance)},
+				{ID: "redo.batch-member.deregistered", Verify: keepsRestOfBatch},
+			},
+		},
+		{
+			ID: "redo.fuzzy-watches", Description: "An application watches patterns. Then the connections are cut.", Duration: 10 * time.Second,
+			Needs: needs{adapter.GRPC, adapter.FuzzyWatching}, Since: "3.0", Run: cutFuzzyWatches,
+			Checks: []Check{{ID: "redo.fuzzy-watches.cut", Verify: restores(trace.Cut, trace.FuzzyWatch)}},
+		},
+		{
+			ID: "redo.error-response", Description: "A server restarts, and answers the first redo with errors.", Duration: 15 * time.Second,
+			Run:    rejectFirstRedo(refserver.Failure{}),
+			Checks: []Check{{ID: "redo.repeated.error-response", Verify: afterEach(trace.Refusal, repeatsRejected)}},
+		},
+		{
+			ID: "redo.typed-error", Description: "A server restarts, and answers the first redo with errors in the usual types of responses.",
+			Duration: 15 * time.Second, Needs: needs{adapter.GRPC}, Run: rejectFirstRedo(refserver.Failure{Typed: true}),
+			Checks: []Check{{ID: "redo.repeated.typed-error", Verify: afterEach(trace.Refusal, repeatsRejected)}},
+		},
+		{
+			ID: "redo.rejected", Description: "A server restarts, and rejects all registrations.", Duration: 22 * time.Second, Needs: naming,
+			Run:    rejectForGood,
+			Checks: []Check{{ID: "redo.pauses.error-response", Verify: pausesBetweenRejections}},
+		},
+	}
+}
+
+const laterChange = "change after the cut"
+
+func cutOnce(e *harness.Env) {
+	w := newWorkload(e, ownNamespace, e.Server()).start(adapter.Naming, adapter.Config)
+	w.cutAndChange(2 * time.Second)
+	if w.awaitAll(trace.Cut, hearsBoth(changeInCut)) {
+		w.change(laterChange)
+		e.AwaitPass(25*time.Second, hearsBoth(laterChange))
+	}
+}
+
+func hearsLater(listener string) Verify {
+	return func(t *trace.Trace) trace.Result {
+		if t.Mark(laterChange+" of the "+listener) == nil {
+			return trace.NotApplicable("the client had not recovered from the cut")
+		}
+		return hears(laterChange, listener)(t)
+	}
+}
+
+// restoresAny returns a check that the redo of a kind of items works at all.
+func restoresAny(kind trace.FaultKind, item trace.ItemKind) Verify {
+	return afterEach(kind, func(t *trace.Trace, f *trace.Fault) []trace.Result {
+		if trace.First(t.Regained(f), func(h *trace.Holding) bool { return h.Item.Kind == item }) == nil {
+			return []trace.Result{trace.NotExercised("the client has restored no %s", item)}
+		}
+		return []trace.Result{trace.Pass("the redo works")}
+	})
+}
+
+// The names of the calls that withdraw an item.
+const (
+	withdrawnInstance     = "deregister before the outage"
+	withdrawnInOutage     = "deregister in the outage"
+	withdrawnSubscription = "unsubscribe before the outage"
+	withdrawnListener     = "unlisten before the outage"
+)
+
+// strayTime is how long a scenario waits for a redo that must not come, after the other items are back. It is longer than the
+// intervals of redo tasks and heartbeats.
+const strayTime = 7 * time.Second
+
+func withdrawAroundOutage(e *harness.Env) {
+	w := startWorkload(e)
+	addAndWithdraw := func(client *harness.Client, name string, command adapter.Command, withdrawal adapter.Op) {
+		client.Must(command)
+		w.require(w.itemOf(command))
+		command.Op = withdrawal
+		client.Call(name, command)
+	}
+	register := func(service string, number int) adapter.Command {
+		return adapter.Command{Op: adapter.OpRegister, Service: service, Instance: ephemeral(number)}
+	}
+	addAndWithdraw(w.naming, withdrawnInstance, register("billing", 3), adapter.OpDeregister)
+	if e.Has(adapter.GRPC) {
+		addAndWithdraw(w.naming, withdrawnSubscription, adapter.Command{Op: adapter.OpSubscribe, Service: "prices", Listener: "prices"}, adapter.OpUnsubscribe)
+	}
+	if e.Has(adapter.GRPC) && w.config != nil {
+		addAndWithdraw(w.config, withdrawnListener, adapter.Command{Op: adapter.OpListen, DataID: "old.yaml", Listener: "old"}, adapter.OpUnlisten)
+	}
+
+	// One instance returns after its deregistration, and one changes its weight.
+	addAndWithdraw(w.naming, "deregister for a moment", register("returns", 4), adapter.OpDeregister)
+	w.naming.Must(register("returns", 4))
+	w.naming.Must(register("reviews", 5))
+	heavier := register("reviews", 5)
+	heavier.Instance.Weight = 7
+	w.naming.Must(heavier)
+
+	leaving := register("shipping", 6)
+	w.naming.Must(leaving)
+	e.Sleep(settlingTime)
+	w.outage(trace.Fault{Kind: trace.Outage}, func() {
+		e.Sleep(time.Second) // so that the client has noticed
+		leaving.Op = adapter.OpDeregister
+		w.naming.Start(withdrawnInOutage, leaving, harness.CallTime)
+		e.Await(15*time.Second, func(t *trace.Trace) bool {
+			call := t.Call(withdrawnInOutage)
+			return call != nil && call.Returned()
+		})
+	})
+	e.AwaitPass(recoveryTime, restores(trace.Outage))
+	e.Sleep(strayTime)
+}
+
+// staysAway returns a check that the item of a call is not on the server at the end.
+func staysAway(withdrawal string) Verify {
+	return afterEach(trace.Outage, func(t *trace.Trace, f *trace.Fault) []trace.Result {
+		call := t.Call(withdrawal)
+		if call == nil {
+			return nil
+		}
+		item := itemOfCommand(call.Command, "")
+		if call.At < f.At && !call.Succeeded() {
+			return []trace.Result{callFailed(call)}
+		}
+		if back := trace.Find(t.Regained(f), item); back != nil {
+			return []trace.Result{trace.Fail(trace.Unexpected, "%s came back", item).With(call, f, back.First)}
+		}
+		pass := func(*trace.Trace) trace.Result { return trace.Pass("%s stayed away", item) }
+		return []trace.Result{provided(restoresAny(trace.Outage, item.Kind), pass)(t)}
+	})
+}
+
+// The names of the calls whose data the server stores.
+const (
+	storedInstance = "register a persistent instance"
+	storedConfig   = "publish"
+)
+
+func storeAndCut(e *harness.Env) {
+	w := startWorkload(e)
+	if w.naming != nil && e.Has(adapter.Persistent) {
+		w.naming.Call(storedInstance, adapter.Command{Op: adapter.OpRegister, Service: "database", Instance: persistent(3)})
+	}
+	if w.config != nil {
+		w.config.Call(storedConfig, adapter.Command{Op: adapter.OpPublish, DataID: "own.yaml", Content: "a: 1"})
+	}
+	e.Cut(time.Second, w.servers...)
+	e.AwaitPass(recoveryTime, restores(trace.Cut))
+	e.Sleep(strayTime)
+}
+
+func isNotRepeated(name string, verb trace.Verb) Verify {
+	return provided(comesBack(trace.Cut), afterEach(trace.Cut, func(t *trace.Trace, f *trace.Fault) []trace.Result {
+		call := t.Call(name)
+		if call == nil {
+			return nil
+		}
+		if !call.Succeeded() {
+			return []trace.Result{trace.NotApplicable("the call %s %s", call.Command.Op, call.Problem())}
+		}
+		if again := t.Requests(f.At, verb, itemOfCommand(call.Command, "")); len(again) > 0 {
+			return []trace.Result{trace.Fail(trace.Unexpected, "the client sent %s again", again[0].Operation).With(call, f, again[0])}
+		}
+		return []trace.Result{trace.Pass("not repeated in %s", reports.Duration(t.End-f.Until()))}
+	}))
+}
+
+const (
+	shrinkingBatch = "billing"
+	leavingMember  = "deregister one of the batch"
+)
+
+func batchOfThree() []adapter.Instance {
+	return []adapter.Instance{*ephemeral(1), *ephemeral(2), *ephemeral(3)}
+}
+
+func cutBatches(e *harness.Env) {
+	w := newWorkload(e, "", e.Server())
+	client := w.create(adapter.Naming)
+	for _, service := range []string{ownService, shrinkingBatch} {
+		client.Must(adapter.Command{Op: adapter.OpBatchRegister, Service: service, Instances: batchOfThree()})
+		for _, instance := range batchOfThree() {
+			w.require(w.itemOf(adapter.Command{Service: service, Instance: &instance}))
+		}
+	}
+	client.Call(leavingMember, adapter.Command{Op: adapter.OpDeregister, Service: shrinkingBatch, Instance: ephemeral(2)})
+	e.Started()
+	e.Sleep(settlingTime)
+	e.Cut(time.Second, w.servers...)
+	awaitRecovery(e, recoveryTime, restores(trace.Cut))
+}
+
+func keepsRestOfBatch(t *trace.Trace) trace.Result {
+	call := t.Call(leavingMember)
+	if call == nil || len(t.Faults) == 0 {
+		return worst()
+	}
+	if !call.Succeeded() {
+		return callFailed(call)
+	}
+	cut := t.Faults[0]
+	leaving := itemOfCommand(call.Command, "")
+	sent := trace.Last(trace.Filter(t.Between(call.At, cut.At), func(e *trace.Event) bool { return len(e.Actions) > 0 }))
+	for _, instance := range batchOfThree() {
+		item := itemOfCommand(adapter.Command{Service: shrinkingBatch, Instance: &instance}, "")
+		switch isHeld := trace.Find(t.Held(cut.At), item) != nil; {
+		case item == leaving && isHeld:
+			return trace.Fail(trace.Wrong, "%s is still registered", item).With(call, sent)
+		case item != leaving && !isHeld:
+			return trace.Fail(trace.Wrong, "%s is gone too", item).With(call, sent)
+		}
+	}
+	if back := trace.Find(t.Regained(cut), leaving); back != nil {
+		return trace.Fail(trace.Unexpected, "%s came back after a cut", leaving).With(call, cut, back.First)
+	}
+	return trace.Pass("the other two instances stayed")
+}
+
+func cutFuzzyWatches(e *harness.Env) {
+	w := newWorkload(e, "", e.Server())
+	watches := 0
+	for _, kind := range []adapter.Capability{adapter.Naming, adapter.Config} {
+		if e.Has(kind) {
+			w.create(kind).Must(adapter.Command{Op: adapter.OpFuzzyWatch, Pattern: string(kind) + "*", Listener: string(kind)})
+			watches++
+		}
+	}
+	e.Require("the server did not have the fuzzy watches", func(t *trace.Trace) bool { return len(t.Held(t.End)) >= watches })
+	e.Started()
+	e.Sleep(settlingTime)
+	e.Cut(time.Second, w.servers...)
+	awaitRecovery(e, recoveryTime, restores(trace.Cut))
+}
+
+// isForData tells the requests of a redo from those that keep a connection.
+func isForData(r refserver.Request) bool {
+	return r.Operation != "ServerCheckRequest" && r.Operation != "HealthCheckRequest"
+}
+
+// rejections returns the requests for an item that got an injected error.
+func rejections(t *trace.Trace, item trace.Item) []*trace.Event {
+	return trace.Filter(t.Wire, func(e *trace.Event) bool { return e.Injected && e.IsAbout(item) })
+}
+
+// rejectRedo restarts the server, and answers with errors until some time after the redo of the first item.
+func (w *workload) rejectRedo(failure refserver.Failure, length time.Duration) {
+	server := w.servers[0]
+	first := w.itemOf(w.commands(anyKind(w.Env))[1])
+	w.Fault(trace.Fault{Kind: trace.Refusal}, func() {
+		server.FailNext(refserver.Always, isForData, failure)
+		w.restart()
+		if w.Await(45*time.Second, func(t *trace.Trace) bool { return len(rejections(t, first)) > 0 }) {
+			w.Sleep(length)
+		}
+		server.ClearFaults()
+	})
+}
+
+func rejectFirstRedo(failure refserver.Failure) func(*harness.Env) {
+	return func(e *harness.Env) {
+		startWorkload(e).rejectRedo(failure, 2*time.Second)
+		e.Await(recoveryTime, func(t *trace.Trace) bool {
+			return afterEach(trace.Refusal, repeatsRejected)(t).Verdict != reports.Inconclusive
+		})
+	}
+}
+
+// repeatsRejected looks only at items whose redo has met an error.
+func repeatsRejected(t *trace.Trace, f *trace.Fault) []trace.Result {
+	rejected := trace.Filter(t.Lost(f), func(h *trace.Holding) bool { return len(rejections(t, h.Item)) > 0 })
+	if len(rejected) == 0 {
+		return []trace.Result{trace.NotApplicable("the client has not tried to restore anything")}
+	}
+	return restoration(t, f, rejected)
+}
+
+const rejectionTime = 15 * time.Second
+
+func rejectForGood(e *harness.Env) {
+	newWorkload(e, "", e.Server()).start(adapter.Naming).rejectRedo(refserver.Failure{}, rejectionTime)
+}
+
+func pausesBetweenRejections(t *trace.Trace) trace.Result {
+	const most = 50
+	return afterEach(trace.Refusal, func(t *trace.Trace, f *trace.Fault) (results []trace.Result) {
+		for _, h := range t.Lost(f, trace.Instance) {
+			all := rejections(t, h.Item)
+			if len(all) == 0 {
+				results = append(results, trace.NotApplicable("the client has not tried to restore its instances"))
+				continue
+			}
+			counted := trace.Filter(all, func(e *trace.Event) bool { return e.At < all[0].At+rejectionTime })
+			found := fmt.Sprintf("%d requests for %s in %s", len(counted), h.Item, reports.Duration(rejectionTime))
+			if len(counted) > most {
+				results = append(results, trace.Fail(trace.TooOften, "%s", found).With(f, counted[0], counted[1], trace.Last(counted)))
+			} else {
+				results = append(results, trace.Pass("%s", found))
+			}
+		}
+		return results
+	})(t)
+}

@@ -1,0 +1,168 @@
+// Package suite has the scenarios and checks for the requirements of clients.
+package suite
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
+	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
+	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// Scenario is what happens to a client, with the checks that read its trace.
+type Scenario struct {
+	// ID begins with an area: "redo.cut".
+	ID          string
+	Description string
+	// Duration is how long a correct client takes.
+	Duration time.Duration
+	// IsSlow leaves the scenario out of default runs.
+	IsSlow bool
+	Needs  needs
+	// Since is the oldest release line whose servers it can use. It gets these in a run on an older line.
+	Since  string
+	Run    func(*harness.Env)
+	Checks []Check
+}
+
+// Check is a variant of a requirement.
+type Check struct {
+	// ID lacks the prefix "client.": "redo.instances.cut".
+	ID string
+	// Needs are in addition to those of the scenario.
+	Needs  needs
+	Verify Verify
+}
+
+// Verify evaluates a trace. The same trace must always give the same result.
+type Verify = func(*trace.Trace) trace.Result
+
+// needs are capabilities of an adapter.
+type needs []adapter.Capability
+
+func (n needs) features() (names []string) {
+	for _, c := range n {
+		names = append(names, string(c))
+	}
+	return names
+}
+
+// Scenarios returns all scenarios.
+func Scenarios() []Scenario {
+	return slices.Concat(
+		connectingScenarios(),
+		pushScenarios(),
+		reconnectionScenarios(),
+		outageScenarios(),
+		redoScenarios(),
+		heartbeatScenarios(),
+	)
+}
+
+// Suite is an area for the engine.
+type Suite = engine.Suite[harness.Lease]
+
+// Load joins the scenarios and the catalogue. It fails if they do not have the same checks.
+func Load() ([]Suite, error) {
+	unused, err := Rules()
+	if err != nil {
+		return nil, err
+	}
+	var suites []Suite
+	suiteOf := func(id string) *Suite {
+		area, _, _ := strings.Cut(id, ".")
+		if i := slices.IndexFunc(suites, func(s Suite) bool { return s.Area == area }); i >= 0 {
+			return &suites[i]
+		}
+		suites = append(suites, Suite{Area: area})
+		return &suites[len(suites)-1]
+	}
+	var problems []error
+	for _, scenario := range Scenarios() {
+		own := suiteOf(scenario.ID)
+		own.Scenarios = append(own.Scenarios, scenario.ForEngine())
+		for _, check := range scenario.Checks {
+			rule, isListed := unused[check.ID]
+			if !isListed {
+				problems = append(problems, fmt.Errorf("scenario %s has the check %s, which the catalogue lacks", scenario.ID, check.ID))
+			}
+			delete(unused, check.ID)
+			own := suiteOf(check.ID)
+			own.Checks = append(own.Checks, check.ForEngine(rule, scenario))
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(unused)) {
+		problems = append(problems, fmt.Errorf("the catalogue has the check %s, which no scenario has", id))
+	}
+	if err := errors.Join(problems...); err != nil {
+		return nil, fmt.Errorf("scenarios and catalogue of clients disagree:\n%w", err)
+	}
+	return suites, nil
+}
+
+// Rules returns the requirements of the catalogue by Check.ID.
+func Rules() (map[string]engine.Rule, error) {
+	areas, err := requirements.LoadForClients()
+	rules := map[string]engine.Rule{}
+	for _, area := range areas {
+		for _, r := range area.Requirements {
+			value := r.ForClient()
+			rule := engine.Rule{
+				Description: r.Description, Violation: r.Violation, Level: reports.Level(r.Level), Tier: string(r.Tier),
+				Expected: value.Expected, Window: engine.Window(value.Window), Values: value.Values, Applies: true,
+			}
+			for _, source := range r.Sources {
+				text, url := requirements.Link(source)
+				rule.Sources = append(rule.Sources, reports.Source{Text: text, URL: url})
+			}
+			for _, check := range r.Checks {
+				rules[strings.TrimPrefix(check, requirements.ClientPrefix)] = rule
+			}
+		}
+	}
+	return rules, err
+}
+
+// longestWait is how much longer than planned a scenario may take with a client that is slow or wrong.
+const longestWait = 5 * time.Minute
+
+// ForEngine returns the scenario as the engine runs it.
+func (s Scenario) ForEngine() engine.Scenario[harness.Lease] {
+	scenario := engine.Scenario[harness.Lease]{
+		ID: s.ID, Description: s.Description, Class: engine.Shared, Duration: s.Duration, Waiting: longestWait, Repeatable: true,
+		Features: s.Needs.features(),
+		Run: func(ctx context.Context, lease harness.Lease, rec *engine.Recorder) error {
+			if lines := release.Lines(); slices.Index(lines, lease.Line) < slices.Index(lines, s.Since) {
+				lease.Line = s.Since
+			}
+			return harness.Run(ctx, lease, rec, s.Run)
+		},
+	}
+	if s.IsSlow {
+		scenario.Group = "slow"
+	}
+	return scenario
+}
+
+// ForEngine returns the check as the engine evaluates it, on the trace of a scenario.
+func (c Check) ForEngine(rule engine.Rule, scenario Scenario) engine.Check {
+	id := requirements.ClientPrefix + c.ID
+	check := engine.Check{
+		ID: id, Requirement: id[:strings.LastIndex(id, ".")], Rule: rule, Scenarios: []string{scenario.ID}, Features: c.Needs.features(),
+		WithFaults: true, Verify: decide(c.Verify),
+	}
+	for _, capability := range slices.Concat(scenario.Needs, c.Needs).features() {
+		check.Labels = append(check.Labels, "needs:"+capability)
+	}
+	return check
+}

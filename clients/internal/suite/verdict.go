@@ -1,0 +1,107 @@
+package suite
+
+import (
+	"slices"
+	"time"
+
+	"github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
+	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// Trust returns the policy for failures that depend on measured times. The limits have seconds of room, so only a long delay of the
+// test machine puts a failure in doubt.
+func Trust() engine.LatenessPolicy {
+	return engine.LatenessPolicy{TrustedLateness: 2 * time.Second, TimedReasons: trace.TimedCodes}
+}
+
+func decide(verify Verify) func(gomega.Gomega, engine.History) {
+	return func(_ gomega.Gomega, h engine.History) {
+		result := judge(trace.Of(h), verify)
+		if !result.Passed() {
+			h.AddEvidence(result.Evidence...)
+		}
+		h.Decide(result.Verdict, result.Code, result.Reason)
+	}
+}
+
+// judge gives a check only a trace whose adapter and set-up have worked.
+func judge(t *trace.Trace, verify Verify) trace.Result {
+	if failed := t.Mark(harness.AdapterFailed); failed != nil {
+		if t.Mark(harness.SetUpDone) == nil { // the requirement has no part in it
+			return trace.Result{Verdict: reports.Untestable, Code: reports.ClientCrashed, Reason: failed.Value}.With(trace.Last(t.Calls))
+		}
+		return trace.Fail(reports.ClientCrashed, "%s", failed.Value).With(trace.Last(t.Faults), trace.Last(t.Wire), failed)
+	}
+	if failed := t.Mark(harness.SetUpFailed); failed != nil {
+		result := trace.Result{Verdict: reports.Inconclusive, Code: "set-up", Reason: "the set-up failed: " + failed.Value}
+		return result.With(trace.Last(t.Calls), failed)
+	}
+	result := verify(t)
+	if late := t.Mark(harness.AdapterLate); late != nil && result.Failed() && slices.Contains(trace.TimedCodes, result.Code) {
+		result.Verdict = reports.Inconclusive
+		result.Reason += "; this proves nothing, because " + late.Value
+	}
+	return result
+}
+
+// worst returns the first failure, or else the first result that is undecided, or else the last pass, or else the last result.
+func worst(results ...trace.Result) trace.Result {
+	for _, verdict := range []reports.Verdict{reports.Fail, reports.Inconclusive} {
+		if i := slices.IndexFunc(results, func(r trace.Result) bool { return r.Verdict == verdict }); i >= 0 {
+			return results[i]
+		}
+	}
+	for _, result := range slices.Backward(results) {
+		if result.Passed() {
+			return result
+		}
+	}
+	if len(results) == 0 {
+		return trace.NotExercised("the client did nothing that the requirement is about")
+	}
+	return results[len(results)-1]
+}
+
+// allOf returns a check that has the worst result of several.
+func allOf(checks ...Verify) Verify {
+	return func(t *trace.Trace) trace.Result {
+		var results []trace.Result
+		for _, check := range checks {
+			results = append(results, check(t))
+		}
+		return worst(results...)
+	}
+}
+
+// provided returns a check that does not apply if what it builds on has failed, because another check reports that.
+func provided(basis, check Verify) Verify {
+	return func(t *trace.Trace) trace.Result {
+		unlimited := *t
+		unlimited.Limit = 0
+		if result := basis(&unlimited); !result.Passed() {
+			return trace.NotApplicable("the check builds on something that has not happened: %s", result.Reason)
+		}
+		return check(t)
+	}
+}
+
+// afterEach returns a check that judges each fault of a kind. The function has no results for a fault that has not affected the client.
+// A failure after any fault counts. Otherwise the last fault decides, because the next one may have cut the recovery from others short.
+func afterEach(kind trace.FaultKind, judge func(*trace.Trace, *trace.Fault) []trace.Result) Verify {
+	return func(t *trace.Trace) trace.Result {
+		last := trace.NotExercised("no fault of the kind %s has affected what the requirement is about", kind)
+		for _, fault := range t.FaultsOf(kind) {
+			if results := judge(t, fault); len(results) > 0 {
+				last = worst(results...)
+			}
+			if last.Failed() {
+				break
+			}
+		}
+		return last
+	}
+}

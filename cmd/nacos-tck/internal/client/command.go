@@ -1,0 +1,202 @@
+// Package client is the command "client": does a client library do its part of the protocol?
+package client
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/nacos-tck/nacos-tck/clients"
+	"github.com/nacos-tck/nacos-tck/clients/adapters/golang"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// defaultParallel lets nearly all scenarios of a small client run at once.
+const defaultParallel = 64
+
+// clientFlags are the flags as given.
+type clientFlags struct {
+	adapter, line string
+	parallel      int
+	selection     cli.SelectionFlags
+	cli.ResultFlags
+}
+
+// New returns the command "client".
+func New() *cobra.Command {
+	var f clientFlags
+	c := &cobra.Command{
+		Use:   "client",
+		Short: "Test whether a client library reconnects, restores its data and keeps its caches",
+		Long: `Test whether a client library does its part of the protocol: heartbeats, reconnection, failover, redo, caches and login.
+
+The library runs in an adapter, a small program that takes commands as lines of JSON; see docs/adapters.md. Without --adapter,
+the built-in nacos-sdk-go is tested. No server is needed: each scenario has its own reference servers on loopback addresses,
+its own process of the adapter, and its own folder. Scenarios of several minutes are skipped unless --all is given.
+
+Checks that need a capability which the adapter does not declare are unsupported. A scenario whose set-up fails is inconclusive.
+Exit codes are those of conformance runs.`,
+		Example: `  # test the built-in nacos-sdk-go, then another library
+  nacos-tck client
+  nacos-tck client --adapter 'python adapter.py' --out results
+
+  # see the checks, and run some of them
+  nacos-tck list checks --client
+  nacos-tck client --select redo --level must
+
+  # accept the failures of today, and find new ones from then on
+  nacos-tck client --adapter 'node adapter.js' --write-expectations known.yaml
+  nacos-tck client --adapter 'node adapter.js' --expectations known.yaml`,
+		Args: help.NoArguments("name the adapter with --adapter, and choose checks with --select"),
+		RunE: func(c *cobra.Command, _ []string) error { return f.run(c) },
+	}
+	help.AddFlags(c, "Client", func(flags *pflag.FlagSet) {
+		flags.StringVar(&f.adapter, "adapter", "", "shell `command` that starts the adapter of a library; default: the built-in nacos-sdk-go")
+		flags.StringVar(&f.line, "line", "",
+			"release `line` of the servers ("+strings.Join(fixtures.Lines(), ", ")+"); default: 2.5, and 1.4 for a client without gRPC")
+		flags.IntVar(&f.parallel, "parallel", defaultParallel, "run at most this `number` of scenarios at once; lower it to save memory")
+	})
+	help.AddFlags(c, "Checks", func(flags *pflag.FlagSet) {
+		s := &f.selection
+		flags.StringSliceVar(&s.IDs, "select", nil, "run only these areas, requirements or checks: `ids` or prefixes of them, separated by commas")
+		flags.StringSliceVar(&s.Levels, "level", nil, "run only requirements of these `levels`: must, should, may; separated by commas")
+		flags.StringSliceVar(&s.Tiers, "tier", nil, "run only requirements of these `tiers`: core, complete; separated by commas")
+		flags.StringVar(&s.Labels, "label", "", "run only checks whose labels match an `expression` of Ginkgo, such as '!needs:config'")
+		flags.BoolVar(&s.All, "all", false, "also run scenarios of several minutes")
+		flags.DurationVar(&s.Budget, "budget", 0, "skip scenarios that a correct client cannot finish in a `time` such as 30s")
+	})
+	help.AddFlags(c, "Results", f.ResultFlags.Register)
+	c.AddCommand(newAdapter())
+	return c
+}
+
+// adapterCommand is the hidden command with which nacos-tck starts itself as the adapter of nacos-sdk-go.
+const adapterCommand = "go-adapter"
+
+func newAdapter() *cobra.Command {
+	return &cobra.Command{
+		Use: adapterCommand, Short: "Run the adapter of the built-in nacos-sdk-go", Hidden: true, Args: cobra.NoArgs,
+		RunE: func(c *cobra.Command, _ []string) error { return exit.Defect(golang.Serve(c.InOrStdin(), c.OutOrStdout())) },
+	}
+}
+
+// run checks flags and files, then tests the client.
+func (f *clientFlags) run(c *cobra.Command) error {
+	o, err := f.options(c)
+	if err != nil {
+		return err
+	}
+	checks, err := clients.Checks()
+	if err != nil {
+		return exit.Defect(err)
+	}
+	if _, err := clients.Plan(o.Options); err != nil {
+		return exit.With(reports.ExitUsage, err)
+	}
+	return runAndReport(c, &f.ResultFlags, checks, func(out results) (*reports.Log, error) {
+		o.Header = newHeader(f.command())
+		o.Expectations = out.expectations
+		o.Sink = out.sink
+		o.Observer = reports.NewProgress(c.ErrOrStderr(), cli.IsTerminal(c.ErrOrStderr()))
+		log, err := clients.Run(c.Context(), o)
+		if _, isLine := errors.AsType[clients.LineError](err); isLine {
+			return nil, exit.Usage("--line: %w", err)
+		}
+		return log, err
+	})
+}
+
+func (f *clientFlags) options(c *cobra.Command) (clients.Options, error) {
+	selection, err := f.selection.Options()
+	o := clients.Options{Options: selection, Adapter: clients.Command(f.adapter), Line: f.line}
+	o.MaxLive = f.parallel
+	switch {
+	case err != nil:
+		return o, err
+	case f.parallel < 1:
+		return o, exit.Usage("--parallel: expected a number of at least 1, found %d", f.parallel)
+	case c.Flags().Changed("adapter") && strings.TrimSpace(f.adapter) == "": // such as the output of a build that has failed
+		return o, exit.Usage("--adapter: expected a command, found none: leave the flag out to test the built-in nacos-sdk-go")
+	}
+	if err := fixtures.CheckLine(cmp.Or(f.line, fixtures.DefaultLine)); err != nil {
+		return o, exit.Usage("--line: %w", err)
+	}
+	if f.adapter == "" {
+		self, err := os.Executable()
+		if err != nil {
+			return o, exit.Defect(fmt.Errorf("find the program of the built-in adapter: %w", err))
+		}
+		o.Adapter = clients.Program(self, "client", adapterCommand)
+	}
+	return o, nil
+}
+
+// command returns the command line that repeats the run when a selection is added to it.
+func (f *clientFlags) command() string {
+	command := "nacos-tck client"
+	if f.adapter != "" {
+		command += " --adapter " + plaintext.ShellWord(redact.Command(f.adapter))
+	}
+	if f.line != "" {
+		command += " --line " + f.line
+	}
+	return command
+}
+
+// newHeader returns the first record of the log of a run that begins now.
+func newHeader(command string) reports.Header {
+	return reports.Header{Tool: cli.ThisTool(), Mode: "real-time", Command: command, Environment: reports.ThisEnvironment(), Start: time.Now()}
+}
+
+// results are what the flags for results give to a run.
+type results struct {
+	expectations []reports.Expectation
+	// sink is nil without --out.
+	sink engine.Sink
+}
+
+// runAndReport reads the expectations for some checks, calls record, and prints and saves its log. The error has the exit code of the run.
+func runAndReport(c *cobra.Command, f *cli.ResultFlags, checks []engine.Check, record func(results) (*reports.Log, error)) error {
+	known, err := f.ReadExpectations(checks)
+	if err != nil {
+		return err
+	}
+	if err := f.CheckFiles(); err != nil {
+		return err
+	}
+	out := results{expectations: known.Reports()}
+	closeLog := func() error { return nil }
+	if f.Out != "" {
+		file, err := reports.CreateLog(f.Out)
+		if err != nil {
+			return exit.With(reports.ExitUsage, err)
+		}
+		out.sink = file
+		closeLog = file.Close
+	}
+	log, err := record(out)
+	if err := errors.Join(err, closeLog()); err != nil {
+		return exit.Defect(err)
+	}
+	run := reports.Assemble(log)
+	if err := errors.Join(f.Save(run, known), cli.PrintRun(c, run, f.Print)); err != nil {
+		return exit.Defect(err)
+	}
+	for _, step := range f.NextSteps(run) {
+		fmt.Fprintln(c.ErrOrStderr(), step)
+	}
+	return exit.With(run.Exit, nil)
+}
