@@ -103,7 +103,7 @@ func (s *server) run(c Command) (*os.File, error) {
 		return nil, err
 	}
 	pid, err := syscall.ForkExec(program, c.Args, &syscall.ProcAttr{
-		Dir: c.Dir, Env: append(os.Environ(), c.Env...), Files: []uintptr{0, 1, 2}, Sys: &syscall.SysProcAttr{Setpgid: true},
+		Dir: c.Dir, Env: environment(c.Env), Files: []uintptr{0, 1, 2}, Sys: &syscall.SysProcAttr{Setpgid: true},
 	})
 	if err != nil {
 		return nil, errors.Join(err, read.Close(), write.Close())
@@ -122,6 +122,13 @@ func (s *server) run(c Command) (*os.File, error) {
 		}
 	}()
 	return read, nil
+}
+
+// environment returns that of this process with more variables. They replace inherited ones: of two with one name, most programs
+// would take the first.
+func environment(more []string) []string {
+	command := exec.Cmd{Env: append(os.Environ(), more...)}
+	return command.Environ()
 }
 
 // wait returns the status of the first process when all have ended. A command that succeeds may leave a server in the background.
