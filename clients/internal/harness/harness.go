@@ -221,8 +221,16 @@ func (e *Env) endIfOver() {
 	}
 }
 
+// beginWaiting lets the next scenario start, because an adapter that has made its first calls needs little processor time.
+func (e *Env) beginWaiting() {
+	if e.process != nil {
+		e.Started()
+	}
+}
+
 // Sleep lets time pass.
 func (e *Env) Sleep(d time.Duration) {
+	e.beginWaiting()
 	timer := time.NewTimer(d)
 	defer timer.Stop()
 	select {
@@ -246,6 +254,7 @@ func (e *Env) Holds(condition func(*trace.Trace) bool) bool {
 func (e *Env) Await(limit time.Duration, condition func(*trace.Trace) bool) bool {
 	// The pause saves processor time beside a busy client. After the limit, it makes the observation longer than that.
 	const pause = 50 * time.Millisecond
+	e.beginWaiting()
 	timeout := time.NewTimer(limit)
 	defer timeout.Stop()
 	for isLast := false; !e.Holds(condition); e.Sleep(pause) {

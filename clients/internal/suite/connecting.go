@@ -80,7 +80,6 @@ func firstCalls(e *harness.Env) {
 			}
 		}
 	}
-	e.Started()
 	e.AwaitPass(30*time.Second, checks...)
 }
 

@@ -2,6 +2,7 @@ package suite
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
@@ -161,7 +162,12 @@ func withdrawAroundOutage(e *harness.Env) {
 			return call != nil && call.Returned()
 		})
 	})
-	e.AwaitPass(recoveryTime, restores(trace.Outage))
+	// Not all that the server had is awaited, because a client may not have told it of a withdrawal.
+	checks := []Verify{restores(trace.Outage, trace.Instance), restoresAny(trace.Outage, trace.Subscription)}
+	if w.config != nil {
+		checks = append(checks, restoresAny(trace.Outage, trace.Listener))
+	}
+	e.AwaitPass(recoveryTime, checks...)
 	e.Sleep(strayTime)
 }
 
@@ -238,7 +244,6 @@ func cutBatches(e *harness.Env) {
 		}
 	}
 	client.Call(leavingMember, adapter.Command{Op: adapter.OpDeregister, Service: shrinkingBatch, Instance: ephemeral(2)})
-	e.Started()
 	e.Sleep(settlingTime)
 	e.Cut(time.Second, w.servers...)
 	awaitRecovery(e, recoveryTime, restores(trace.Cut))
@@ -280,7 +285,6 @@ func cutFuzzyWatches(e *harness.Env) {
 		}
 	}
 	e.Require("the server did not have the fuzzy watches", func(t *trace.Trace) bool { return len(t.Held(t.End)) >= watches })
-	e.Started()
 	e.Sleep(settlingTime)
 	e.Cut(time.Second, w.servers...)
 	awaitRecovery(e, recoveryTime, restores(trace.Cut))
@@ -296,14 +300,24 @@ func rejections(t *trace.Trace, item trace.Item) []*trace.Event {
 	return trace.Filter(t.Wire, func(e *trace.Event) bool { return e.Injected && e.IsAbout(item) })
 }
 
-// rejectRedo restarts the server, and answers with errors until some time after the redo of the first item.
-func (w *workload) rejectRedo(failure refserver.Failure, length time.Duration) {
+// isRegistration also matches heartbeats, with which a client over HTTP can register.
+func isRegistration(r refserver.Request) bool {
+	return strings.HasSuffix(r.Operation, "InstanceRequest") || strings.HasSuffix(r.Operation, "/instance") || strings.HasSuffix(r.Operation, "/beat")
+}
+
+// rejectRedo restarts the server, and answers some requests with errors. That ends some time after the first error for an instance or,
+// in a client without naming, for a listener.
+func (w *workload) rejectRedo(match func(refserver.Request) bool, failure refserver.Failure, length time.Duration) {
 	server := w.servers[0]
-	first := w.itemOf(w.commands(anyKind(w.Env))[1])
+	awaited := trace.Instance
+	if w.naming == nil {
+		awaited = trace.Listener
+	}
+	isRejected := func(e *trace.Event) bool { return e.Injected && len(e.Actions) > 0 && e.Actions[0].Item.Kind == awaited }
 	w.Fault(trace.Fault{Kind: trace.Refusal}, func() {
-		server.FailNext(refserver.Always, isForData, failure)
+		server.FailNext(refserver.Always, match, failure)
 		w.restart()
-		if w.Await(45*time.Second, func(t *trace.Trace) bool { return len(rejections(t, first)) > 0 }) {
+		if w.Await(45*time.Second, func(t *trace.Trace) bool { return trace.First(t.Wire, isRejected) != nil }) {
 			w.Sleep(length)
 		}
 		server.ClearFaults()
@@ -312,7 +326,7 @@ func (w *workload) rejectRedo(failure refserver.Failure, length time.Duration) {
 
 func rejectFirstRedo(failure refserver.Failure) func(*harness.Env) {
 	return func(e *harness.Env) {
-		startWorkload(e).rejectRedo(failure, 2*time.Second)
+		startWorkload(e).rejectRedo(isForData, failure, 2*time.Second)
 		e.Await(recoveryTime, func(t *trace.Trace) bool {
 			return afterEach(trace.Refusal, repeatsRejected)(t).Verdict != reports.Inconclusive
 		})
@@ -331,7 +345,7 @@ func repeatsRejected(t *trace.Trace, f *trace.Fault) []trace.Result {
 const rejectionTime = 15 * time.Second
 
 func rejectForGood(e *harness.Env) {
-	newWorkload(e, "", e.Server()).start(adapter.Naming).rejectRedo(refserver.Failure{}, rejectionTime)
+	newWorkload(e, "", e.Server()).start(adapter.Naming).rejectRedo(isRegistration, refserver.Failure{}, rejectionTime)
 }
 
 func pausesBetweenRejections(t *trace.Trace) trace.Result {

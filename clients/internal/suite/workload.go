@@ -68,7 +68,6 @@ func (w *workload) start(kinds ...adapter.Capability) *workload {
 		}
 	}
 	w.require(items...)
-	w.Started()
 	w.Sleep(settlingTime)
 	return w
 }

@@ -73,7 +73,7 @@ func (t *Trace) Record(rec *engine.Recorder, start time.Time) {
 
 func (f *Fault) title() string {
 	title := fmt.Sprintf("fault %s on %s", f.Kind, cmp.Or(f.Server, "all servers"))
-	if f.Lasts > 0 {
+	if f.Lasts >= time.Second {
 		title += " for " + reports.Duration(f.Lasts)
 	}
 	return title
