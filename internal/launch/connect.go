@@ -45,6 +45,15 @@ func RequirePorts(node *fixtures.Target, unsupported []string) error {
 	return node.GRPCError
 }
 
+// MentionLeftovers is UndoLeftovers for commands that only read.
+func MentionLeftovers(server *fixtures.Remote, o Options) {
+	for _, node := range server.Target().All() {
+		if changes, _ := undo.LeftBehind(node.Name); len(changes) > 0 { // chaos undo reports a journal that cannot be read
+			o.Say("an earlier run has left changes on this server (%d); to undo them: nacos-tck chaos undo --target %s", len(changes), node.Name)
+		}
+	}
+}
+
 // UndoLeftovers undoes the changes of earlier runs, and says so. What it cannot undo stays in their journals.
 func UndoLeftovers(ctx context.Context, server *fixtures.Remote, o Options) {
 	changes, err := server.UndoLeftovers(ctx)

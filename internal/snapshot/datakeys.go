@@ -145,22 +145,14 @@ func (p *planner) lostDataKey(c seed.Config) {
 	}
 	obstacle := "the server has it without its data key, so clients cannot decrypt it: delete it, and restore it again"
 	switch {
+	case p.updatable[key] && c.Beta == "":
+		obstacle = "the server has it without its data key, so clients cannot decrypt it: add --update"
 	case c.Decrypted:
 		obstacle = "the server has it as plain text: install the encryption plugin, and publish it again"
 	case c.Beta != "":
 		obstacle = "the server has it without its data key, which embedded storage drops from a beta: stop the beta"
 	}
 	p.steps = append(p.steps, Step{Key: key, Obstacle: obstacle})
-}
-
-func publicationOverGRPC(c seed.Config, id api.Config) api.Request {
-	request := api.GRPC.PublishConfig(id, c.Content)
-	payload, _ := request.Payload.(wire.ConfigPublishRequest)
-	for name, value := range configSettings(c, "config_tags") {
-		payload.AdditionMap[name] = wire.Text(value)
-	}
-	payload.AdditionMap[dataKey] = wire.Text(c.EncryptedDataKey)
-	return request
 }
 
 // sendOverGRPC opens a connection for one request, because few configurations need one.

@@ -14,13 +14,13 @@ func ephemeralOf(s seed.Service) map[string]seed.Instance {
 	if s.Ephemeral {
 		instances = s.Instances
 	}
-	healthy := map[string]seed.Instance{}
+	alive := map[string]seed.Instance{}
 	for _, i := range instances {
 		if or(i.Healthy, true) {
-			healthy[memberOf(i)] = i
+			alive[memberOf(i)] = i
 		}
 	}
-	return healthy
+	return alive
 }
 
 func (s Snapshot) servicesByKey() map[Key]seed.Service {

@@ -138,6 +138,9 @@ func (a *attributes) setMetadata(metadata map[string]string) {
 	}
 }
 
+// healthy is an attribute of the instances whose health is set by hand.
+const healthy = "healthy"
+
 type items map[Key]item
 
 func (all items) add(key Key, a attributes) { all[key] = item{attributes: a, count: 1} }
@@ -203,7 +206,7 @@ func (all items) addService(s seed.Service) {
 		if isChecked(s, i) {
 			it.isUnhealthy = !or(i.Healthy, true)
 		} else {
-			it.attributes.set("healthy", fmt.Sprint(or(i.Healthy, true)), "true")
+			it.attributes.set(healthy, fmt.Sprint(or(i.Healthy, true)), "true")
 		}
 		all[instanceKey(s, i)] = it
 	}

@@ -5,24 +5,34 @@ import (
 	"crypto/rand"
 	"encoding/json"
 	"fmt"
-	"maps"
 	"net/url"
 	"strconv"
-	"strings"
 
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// Step creates an item that a server lacks.
+// Step creates an item that a server lacks, or puts back fields that it has lost.
 type Step struct {
 	Key
 	// Obstacle says why the item cannot be created. Remark is what to know about one that can.
 	Obstacle, Remark string
+	// Fields are those that an update puts back. A step without them creates the item.
+	Fields []string
 
-	write api.Request
+	// then, if it has a path, follows the write.
+	write, then api.Request
 	// check, if it has a path, reads the item again just before the write, which would replace it.
 	check api.Request
+	// content is what the check must find for an update.
+	content *string
+}
+
+func (s Step) verb() string {
+	if s.Fields != nil {
+		return "update"
+	}
+	return "create"
 }
 
 // planner finds the steps from the state of a server to that of a snapshot, each after those that it needs.
@@ -30,11 +40,21 @@ type planner struct {
 	*client
 	// In 1.x a service can have instances of both kinds. v2 can create one of either kind.
 	is1x, hasV2 bool
-	missing     map[Key]bool
-	// found is the state of the server, and present has its items.
-	found   Snapshot
-	present items
-	steps   []Step
+	mayUpdate   bool
+	// missing and changed are the losses on which all nodes agree. created has what an earlier round of this restore has written.
+	missing, changed, created map[Key]bool
+	// wanted has the items of the snapshot.
+	wanted items
+	// found is the state of the server. The other fields have its items, and the attributes that it does not show.
+	found    Snapshot
+	present  items
+	services map[Key]seed.Service
+	configs  map[Key]seed.Config
+	hidden   map[string]string
+
+	steps []Step
+	// updatable has the items for which there would be a step with mayUpdate.
+	updatable map[Key]bool
 	// refused has the configurations that cannot be created.
 	refused map[Key]bool
 	// omitted describes what is left out although nothing is lost with it.
@@ -50,22 +70,32 @@ func (p *planner) add(key Key, write api.Request) *Step {
 	return &p.steps[len(p.steps)-1]
 }
 
+// addOrUpdate is add for an item that the same request also updates.
+func (p *planner) addOrUpdate(key Key, write api.Request) *Step {
+	if step := p.update(key, p.wanted[key].attributes, p.present[key].attributes, write); step != nil {
+		return step
+	}
+	return p.add(key, write)
+}
+
 func (p *planner) plan(s Snapshot) {
+	p.wanted = s.items()
+	p.present = p.found.items()
+	p.services = p.found.servicesByKey()
+	p.configs = p.found.configsByKey()
+	p.hidden = p.found.hiddenAttributes()
 	p.refused = map[Key]bool{}
+	p.updatable = map[Key]bool{}
 	for _, n := range s.Namespaces {
-		p.add(Key{Kind: Namespace, Name: n.ID}, p.version.CreateNamespace(n.ID).
-			With("namespaceName", n.Name).With("namespaceDesc", or(n.Description, "")))
+		key := Key{Kind: Namespace, Name: n.ID}
+		description := or(n.Description, "")
+		p.add(key, p.version.CreateNamespace(n.ID).With("namespaceName", n.Name).With("namespaceDesc", description))
+		p.update(key, p.wanted[key].attributes, p.present[key].attributes, p.version.RenameNamespace(n.ID, n.Name, description))
 	}
 	for _, service := range s.Services {
 		p.service(service)
 	}
-	for _, isBeta := range []bool{false, true} {
-		for _, c := range s.Configs {
-			if c.Tag == "" && (c.Beta != "") == isBeta {
-				p.config(c)
-			}
-		}
-	}
+	p.allConfigs(s.Configs)
 	p.accounts(s)
 	for _, w := range s.Switches {
 		step := p.add(switchKey(w), p.version.SetSwitch(w.Entry, w.Value).With("debug", "false"))
@@ -79,9 +109,10 @@ func (p *planner) service(s seed.Service) {
 	p.settings(id, s)
 	for _, i := range s.Instances {
 		if !s.Ephemeral {
-			p.add(instanceKey(s, i), p.version.Register(instanceOf(id, i)))
+			p.instance(id, s, i)
 		}
 	}
+	p.ephemeralSettings(id, s)
 	for _, c := range s.Clusters {
 		checks := api.HealthChecks{Checker: checkerJSON(c.Checker)}
 		if !or(c.UseInstancePort, true) {
@@ -91,7 +122,10 @@ func (p *planner) service(s seed.Service) {
 		if !p.isV3() {
 			write = write.With("serviceName", id.Grouped()).Without("groupName") // this route has no parameter for the group
 		}
-		p.add(serviceKey(Cluster, s, c.Name), write)
+		step := p.addOrUpdate(serviceKey(Cluster, s, c.Name), write)
+		if c.Checker.Type == "MYSQL" && c.Checker.Password == nil {
+			step.Remark = "without a password for the check: only a snapshot with --contents has it"
+		}
 	}
 	if s.EphemeralInstances > 0 && !p.is1x {
 		for i := first; i < len(p.steps); i++ {
@@ -110,15 +144,20 @@ func (p *planner) settings(id api.Service, s seed.Service) {
 	if s.Selector != nil {
 		settings["selector"] = toJSON(map[string]string{"type": s.Selector.Type, "expression": s.Selector.Expression})
 	}
-	switch _, exists := p.present[key.owner()]; {
-	case exists:
-		p.add(key, p.version.UpdateService(id, settings))
+	if _, exists := p.present[key.owner()]; exists {
+		p.addOrUpdate(key, p.version.UpdateService(id, settings))
+		return
+	}
+	step := p.add(key, p.version.CreateService(id, settings))
+	switch {
 	case !s.Ephemeral || p.is1x || p.isV3():
-		p.add(key, p.version.CreateService(id, settings))
 	case p.hasV2: // v1 creates only persistent services
-		p.add(key, api.V2.CreateService(id, settings))
+		step.write = api.V2.CreateService(id, settings)
 	default:
-		p.add(key, api.Request{}).Obstacle = "this version cannot create an ephemeral service: repeat this when its clients have registered"
+		step.Obstacle = "this version cannot create an ephemeral service: repeat this when its clients have registered"
+	}
+	if s.Ephemeral || len(s.Instances) == 0 {
+		step.Remark = "servers remove a service that stays without instances, so repeat this when its clients have registered"
 	}
 }
 
@@ -156,53 +195,11 @@ func toJSON(value any) string {
 	return string(text)
 }
 
-func (p *planner) config(c seed.Config) {
-	id := api.Config{Namespace: p.tenant(c.Namespace), Group: c.Group, DataID: c.DataID}
-	write := p.version.PublishConfig(id, c.Content)
-	tags := "config_tags"
-	if p.isV3() {
-		tags = "configTags"
-	}
-	for name, value := range configSettings(c, tags) {
-		write.Form.Set(name, value)
-	}
-	check := p.details(id)
-	if c.Beta != "" {
-		write.Header = map[string]string{"betaIps": c.Beta}
-		check = p.version.GetBeta(id)
-	}
-	if !p.missing[configKey(c)] {
-		p.lostDataKey(c)
-		return
-	}
-	step := p.add(configKey(c), write)
-	step.check = check
-	p.dataKey(step, c, id)
-	if c.ContentHash != "" {
-		step.Obstacle = "the snapshot has only the hash of its content: take it with --contents"
-	}
-	if c.Beta == "" {
-		p.refused[step.Key] = step.Obstacle != ""
-	} else if step.Obstacle == "" && p.refused[step.owner()] { // no list of the server would show such a beta
-		step.Obstacle = "its configuration cannot be created"
-	}
-}
-
-// configSettings returns the parameters of a publication that are not empty. tags is the name of the one for the tags.
-func configSettings(c seed.Config, tags string) map[string]string {
-	settings := map[string]string{
-		"type": or(c.Type, ""), "appName": c.AppName, tags: strings.Join(c.Tags, ","),
-		"desc": or(c.Desc, ""), "use": or(c.Use, ""), "effect": or(c.Effect, ""), "schema": or(c.Schema, ""),
-	}
-	maps.DeleteFunc(settings, func(_, value string) bool { return value == "" })
-	return settings
-}
-
 func (p *planner) accounts(s Snapshot) {
 	for _, u := range s.Users {
 		write := p.version.CreateAccount(api.User, url.Values{"username": {u.Name}}, cmp.Or(u.Password, rand.Text()))
 		if step := p.add(Key{Kind: User, Name: u.Name}, write); u.Password == "" {
-			step.Remark = "with a random password, because no API sets a hash: give it a new one"
+			step.Remark = "with a random password, because no API sets a hash"
 		}
 	}
 	for _, r := range s.Roles {

@@ -3,42 +3,50 @@ package snapshot
 import (
 	"context"
 	"fmt"
-	"net/http"
 	"slices"
 	"strings"
 	"sync"
-	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
-	"github.com/nacos-tck/nacos-tck/internal/inputfile"
-	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// Restoration is the plan that creates the durable items of a snapshot which a server lacks. It replaces and deletes nothing.
+// Restoration is the plan that creates the durable items of a snapshot which a server lacks. It deletes nothing, and replaces
+// no value.
 type Restoration struct {
 	Steps []Step
 	// Diff goes from the snapshot to the server.
 	Diff Diff
+	// Statements are the SQL for what no API writes. They have the hashes of passwords.
+	Statements []string
 
-	omitted []string
-	wanted  Snapshot
-	nodes   []*fixtures.Target
-	options Options
+	omitted   []string
+	updatable map[Key]bool
+	wanted    Snapshot
+	nodes     []*fixtures.Target
+	options   Options
 }
 
 // PlanRestoration only reads. An item counts as missing if no node has it.
 func PlanRestoration(ctx context.Context, wanted Snapshot, nodes []*fixtures.Target, o Options) (*Restoration, error) {
+	return planRestoration(ctx, wanted, nodes, o, nil)
+}
+
+func planRestoration(ctx context.Context, wanted Snapshot, nodes []*fixtures.Target, o Options, created map[Key]bool) (*Restoration, error) {
 	o.Also = wanted.NamespaceIDs()
+	o.Contents = o.Update
 	found, err := Take(ctx, nodes, o)
 	if err != nil {
 		return nil, err
 	}
 	r := &Restoration{Diff: Compare(wanted, found), wanted: wanted, nodes: nodes, options: o}
-	p := planner{client: newClient(nodes[0], o.Rate), missing: map[Key]bool{}, found: found, present: found.items()}
+	p := planner{
+		client: newClient(nodes[0], o.Rate), found: found, mayUpdate: o.Update,
+		missing: map[Key]bool{}, changed: map[Key]bool{}, created: created,
+	}
 	defer p.close()
 	if err := p.chooseVersion(ctx); err != nil {
 		return nil, fmt.Errorf("expected an answer of %s: %w", nodes[0].Name, err)
@@ -47,13 +55,17 @@ func PlanRestoration(ctx context.Context, wanted Snapshot, nodes []*fixtures.Tar
 	p.hasV2 = p.send(ctx, api.V2.ListNamespaces()).Namespaces() != nil
 	for _, c := range r.Diff.Changes {
 		p.missing[c.Key] = c.How == Missing && (c.IsLoss() || c.isReplaced)
+		p.changed[c.Key] = c.How == Changed && c.IsLoss()
 	}
 	for _, d := range r.Diff.DisagreedAfter {
 		delete(p.missing, keyOf(d))
+		delete(p.changed, keyOf(d))
 	}
 	p.plan(wanted)
 	r.Steps = p.steps
+	r.Statements = p.statements(wanted)
 	r.omitted = p.omitted
+	r.updatable = p.updatable
 	r.blockHarmfulSteps(ctx)
 	return r, nil
 }
@@ -109,13 +121,26 @@ func (r *Restoration) unsaved() []seed.Unread {
 	return slices.DeleteFunc(slices.Clone(r.Diff.UnreadBefore), func(u seed.Unread) bool { return u.Cause != unsaved })
 }
 
+// NotRestored names what the snapshot cannot have, for a terminal.
+func (r *Restoration) NotRestored() string {
+	isUnwritten := func(c seed.Config) bool { return c.Tag != "" }
+	if r.wanted.Seed.Snapshot == nil && len(r.wanted.Capacities) == 0 && !slices.ContainsFunc(r.wanted.Configs, isUnwritten) {
+		return "" // a seed that someone wrote has no database behind it
+	}
+	return r.wanted.Omissions().lines("Not restored")
+}
+
 // Text lists the plan for a terminal.
 func (r *Restoration) Text() string {
 	var t table
+	hasStep := map[Key]bool{}
 	for _, s := range r.Steps {
+		hasStep[s.Key] = s.Obstacle == ""
 		switch {
 		case s.Obstacle != "":
 			t.add("cannot", s.String()+": "+s.Obstacle)
+		case s.Fields != nil:
+			t.add("update", s.String()+": put back "+strings.Join(s.Fields, ", "))
 		case s.Remark != "":
 			t.add("create", s.String()+": "+s.Remark)
 		default:
@@ -126,9 +151,13 @@ func (r *Restoration) Text() string {
 		t.add("leave out", text)
 	}
 	for _, c := range r.Diff.Changes {
-		if c.How == Changed && c.IsLoss() && c.Kind != Ephemeral && c.Kind != Access {
+		switch {
+		case hasStep[c.Key]:
+		case r.updatable[c.Key]:
+			t.add("keep", c.String()+"; --update puts that back")
+		case c.How == Changed && c.IsLoss() && c.Kind != Ephemeral && c.Kind != Access:
 			t.add("keep", c.String())
-		} else if c.Kind == User && c.Excuse != "" {
+		case c.Kind == User && c.Excuse != "":
 			t.add("note", c.String())
 		}
 	}
@@ -140,93 +169,3 @@ func (r *Restoration) Text() string {
 	}
 	return t.String()
 }
-
-// Apply makes the writes, and reads the server again. Its error names each item that is not there afterwards.
-func (r *Restoration) Apply(ctx context.Context) error {
-	if risk := r.riskOf(ctx, harm.PersistentNaming); risk != nil {
-		return risk
-	}
-	// A cluster of 1.x can lose an acknowledged write to the next one for the same service, if that arrives before it is replicated.
-	const rounds = 3
-	failed, left := map[Key]error{}, r
-	for round := 0; round < rounds && left.hasOpenWrite(failed); round++ {
-		err := left.write(ctx, failed)
-		if err != nil {
-			return err
-		}
-		poll.Until(ctx, 3*replicationTime, time.Second, func() bool {
-			left, err = PlanRestoration(ctx, r.wanted, r.nodes, r.options)
-			return err != nil || !left.hasOpenWrite(failed)
-		})
-		if err != nil {
-			return err
-		}
-	}
-	written := map[Key]bool{}
-	for _, s := range r.Steps {
-		written[s.Key] = s.Obstacle == ""
-	}
-	var problems []error
-	for _, s := range left.Steps {
-		if cause, refused := failed[s.Key]; refused {
-			problems = append(problems, fmt.Errorf("%s was not created: %w", s, cause))
-		} else if s.Obstacle == "" {
-			problems = append(problems, fmt.Errorf("%s was written, but the server does not show it", s))
-		} else if written[s.Key] {
-			problems = append(problems, fmt.Errorf("%s was written, but %s", s, s.Obstacle))
-		}
-	}
-	return inputfile.Join(problems)
-}
-
-// hasOpenWrite reports whether a step is left that can be taken and has not failed.
-func (r *Restoration) hasOpenWrite(failed map[Key]error) bool {
-	return slices.ContainsFunc(r.Steps, func(s Step) bool { return s.Obstacle == "" && failed[s.Key] == nil })
-}
-
-// write leaves out the steps that have failed before, and adds those that fail now. It stops if many failures follow each other.
-func (r *Restoration) write(ctx context.Context, failed map[Key]error) error {
-	const mostInARow, progressPeriod = 10, 2 * time.Second
-	c := newClient(r.nodes[0], r.options.Rate)
-	defer c.close()
-	inARow, reported := 0, time.Now()
-	steps := slices.DeleteFunc(slices.Clone(r.Steps), func(s Step) bool { return s.Obstacle != "" || failed[s.Key] != nil })
-	for i, s := range steps {
-		if r.options.Progress != nil && time.Since(reported) >= progressPeriod {
-			reported = time.Now()
-			r.options.Progress(fmt.Sprintf("writing: %d of %d", i, len(steps)))
-		}
-		err := c.create(ctx, s)
-		if err == nil {
-			inARow = 0
-			continue
-		}
-		failed[s.Key] = err
-		inARow++
-		if inARow == mostInARow || ctx.Err() != nil {
-			return fmt.Errorf("stopped after %d of %d writes, at %s: %w; it is safe to repeat this command", i, len(steps), s, err)
-		}
-	}
-	return nil
-}
-
-// create repeats a write that the server cannot do yet: in 1.x, a new service takes a moment to appear.
-func (c *client) create(ctx context.Context, s Step) (err error) {
-	poll.Until(ctx, replicationTime, retryPause, func() bool {
-		if s.check.Path != "" && hasContent(c.send(ctx, s.check)) { // a client was faster
-			err = nil
-			return true
-		}
-		a := c.send(ctx, s.write)
-		if a.Acknowledged() {
-			err = nil
-			return true
-		}
-		err = answerError{a}
-		isRefusal := a.Status >= http.StatusBadRequest && a.Status < http.StatusInternalServerError && !a.IsNotFound()
-		return isRefusal
-	})
-	return err
-}
-
-func hasContent(a api.Answer) bool { return a.Status == http.StatusOK && a.Content()["content"] != nil }

@@ -25,6 +25,8 @@ type Options struct {
 	Contents bool
 	// IsSimulated says that the nodes are reference servers. They report the releases of Nacos, but a restored beta does not harm them.
 	IsSimulated bool
+	// Update lets a restore put back the fields that an item on the server has lost.
+	Update bool
 	// Clients counts the clients by their versions.
 	Clients bool
 	// Only limits services and configurations to these namespaces. Also adds namespaces that the server may not list.
@@ -159,6 +161,29 @@ func confirm(ctx context.Context, nodes []*fixtures.Target, o Options, suspected
 
 func keyOf(d seed.Disagreement) Key {
 	return Key{Kind: Kind(d.Kind), Namespace: d.Namespace, Name: d.Name, Member: d.Member}
+}
+
+// Without returns the snapshot without the items that Options.Skip would have left out, and counts them in Skipped.
+func (s Snapshot) Without(skip func(name string) bool) Snapshot {
+	skips := func(names ...string) bool {
+		isSkipped := slices.ContainsFunc(names, skip)
+		if isSkipped {
+			s.Skipped++
+		}
+		return isSkipped
+	}
+	s.Namespaces = deleted(s.Namespaces, func(n seed.Namespace) bool { return skips(n.ID) })
+	s.Services = deleted(s.Services, func(each seed.Service) bool { return skips(each.Namespace, each.Group, each.Name) })
+	s.Configs = deleted(s.Configs, func(c seed.Config) bool { return skips(c.Namespace, c.Group, c.DataID) })
+	s.Users = deleted(s.Users, func(u seed.User) bool { return skips(u.Name) })
+	s.Roles = deleted(s.Roles, func(r seed.Role) bool { return skips(r.Role, r.User) })
+	s.Permissions = deleted(s.Permissions, func(p seed.Permission) bool { return skips(p.Role) })
+	return s
+}
+
+// deleted is slices.DeleteFunc on a copy.
+func deleted[T any](all []T, isChosen func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(all), isChosen)
 }
 
 // Within returns the snapshot with the services and configurations of some namespaces, or as it is for none.

@@ -60,9 +60,12 @@ func parse(t testing.TB, text string) Snapshot {
 func start(t *testing.T, line behaviour.Line, s Snapshot, options ...refserver.Option) []*fixtures.Target {
 	network := &memnet.Network{}
 	server := refserver.RunT(t, append(options, refserver.WithLine(line), refserver.WithMemoryNetwork(network), refserver.WithSeed(s.Seed))...)
-	time.Sleep(time.Second) // until the first push, which some lines need to list the right kind of instances
+	settle()
 	return []*fixtures.Target{{HTTP: server.Addr(), GRPC: server.GRPCAddr(), ContextPath: "/nacos", Dial: network.Dial}}
 }
+
+// settle lets virtual time pass until the first push, which some lines need to list the right kind of instances.
+func settle() { time.Sleep(time.Second) }
 
 func take(t *testing.T, nodes []*fixtures.Target, o Options) Snapshot {
 	t.Helper()

@@ -94,7 +94,7 @@ func (o Omissions) lines(beginning string) string {
 // Omissions returns what the server may have beside the items of the snapshot.
 func (s Snapshot) Omissions() (o Omissions) {
 	o.omitUnreadable(s.version())
-	if s.about().AIRegistry > 0 {
+	if s.withoutAIRegistry(nil).about().AIRegistry > 0 {
 		o.omit(aiRegistry)
 	}
 	if s.isOfFirstFormat() {

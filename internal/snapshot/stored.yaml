@@ -189,6 +189,14 @@
   fields: [enabled]
   status: meaningless
   note: Nacos writes true, and never reads it.
+- of: [app_list]
+  fields: [id, app_name, is_dynamic_collect_disabled, last_sub_info_collected_time, sub_info_lock_owner, sub_info_lock_time]
+  status: meaningless
+  note: Only Derby has this table, and no request fills it.
+- of: [app_configdata_relation_subs, app_configdata_relation_pubs]
+  fields: [id, app_name, data_id, group_id, gmt_modified]
+  status: meaningless
+  note: Only Derby has these tables, and no request fills them.
 - of: [service]
   fields: [appName, token, owners, resetWeight, enabled, ipDeleteTimeout, pushCacheMillis, lastModifiedMillis, checksum]
   status: meaningless

@@ -160,7 +160,8 @@ func undoData(c *cobra.Command, f *cli.TargetFlags, report *teardown.Report) err
 	if err := f.Complete(); err != nil {
 		return err
 	}
-	return f.Use(c, target.Options{Use: target.Reading, Unsupported: []string{fixtures.GRPC}}, func(servers *target.Servers) error {
+	options := target.Options{Use: target.Reading, UndoesLeftovers: true, Unsupported: []string{fixtures.GRPC}}
+	return f.Use(c, options, func(servers *target.Servers) error {
 		server := fixtures.NewRemote(servers.Source.Target())
 		server.RecoveryTime = cmp.Or(f.Wait, fixtures.StartTime)
 		changes, err := server.UndoLeftovers(c.Context())

@@ -1,6 +1,7 @@
 package snapshot
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -13,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -38,7 +40,7 @@ func (c Command) withNodes(ctx context.Context, urls string, use func([]*fixture
 			c.Options.Progress("to compare the nodes of this cluster, name all of them: " + strings.Join(t.Cluster.Members, ","))
 		}
 		err := use(t.All())
-		if ctx.Err() != nil {
+		if ctx.Err() != nil && exit.Code(err) != reports.ExitInterrupted {
 			return exit.With(reports.ExitInterrupted, ctx.Err())
 		}
 		return err
@@ -47,10 +49,29 @@ func (c Command) withNodes(ctx context.Context, urls string, use func([]*fixture
 
 func (c Command) take(ctx context.Context, urls string) (s snapshot.Snapshot, err error) {
 	err = c.withNodes(ctx, urls, func(nodes []*fixtures.Target) (err error) {
+		c.Options.Skip = redact.IsOfTests
 		s, err = snapshot.Take(ctx, nodes, c.Options)
 		return err
 	})
+	c.mentionTestData(s, urls)
 	return s, err
+}
+
+// read reads a file, in which an earlier nacos-tck may have saved the data of a test.
+func (c Command) read(file string) (snapshot.Snapshot, error) {
+	s, err := snapshot.Read(file)
+	if s.Seed.Snapshot != nil {
+		s = s.Without(redact.IsOfTests)
+		c.mentionTestData(s, file)
+	}
+	return s, exit.Default(reports.ExitUsage, err)
+}
+
+func (c Command) mentionTestData(s snapshot.Snapshot, source string) {
+	if s.Skipped > 0 {
+		c.Options.Progress(fmt.Sprintf("left out the test data of nacos-tck in %s (items: %d); "+
+			"if a killed run has left it on a server, nacos-tck chaos undo removes it", source, s.Skipped))
+	}
 }
 
 // Save writes the snapshot of some servers to a new file.
@@ -116,16 +137,17 @@ func (c Command) load(ctx context.Context, name string) (snapshot.Snapshot, erro
 	if (missing != nil || info.IsDir()) && !slices.Contains([]string{".yaml", ".yml"}, filepath.Ext(name)) {
 		return c.take(ctx, name)
 	}
-	s, err := snapshot.Read(name)
-	return s.Within(c.Options.Only), exit.Default(reports.ExitUsage, err)
+	s, err := c.read(name)
+	return s.Within(c.Options.Only), err
 }
 
 // Restore prints what some servers lack of a file, and with apply creates it.
 func (c Command) Restore(ctx context.Context, file, urls string, apply bool) error {
-	wanted, err := snapshot.Read(file)
+	wanted, err := c.read(file)
 	if err != nil {
-		return exit.Usage("%w", err)
+		return err
 	}
+	wanted = wanted.Within(c.Options.Only)
 	return c.withNodes(ctx, urls, func(nodes []*fixtures.Target) error {
 		plan, err := snapshot.PlanRestoration(ctx, wanted, nodes, c.Options)
 		if err != nil {
@@ -135,21 +157,36 @@ func (c Command) Restore(ctx context.Context, file, urls string, apply bool) err
 	})
 }
 
-func (c Command) carryOut(ctx context.Context, plan *snapshot.Restoration, apply bool) error {
+func (c Command) carryOut(ctx context.Context, plan *snapshot.Restoration, apply bool) (err error) {
 	writes := plan.Writes()
 	fmt.Fprint(c.Out, plan.Text())
-	switch {
-	case writes == 0:
-		fmt.Fprintln(c.Out, "Nothing to create.")
-	case !apply:
-		fmt.Fprintf(c.Out, "Nothing was written. To create these items (%d), add --apply.\n", writes)
-	default:
-		if err := plan.Apply(ctx); err != nil {
-			return exit.With(reports.ExitFailed, err)
-		}
-		fmt.Fprintf(c.Out, "Created, and read again: %d.\n", writes)
+	toDo := "create"
+	done := "Created"
+	if c.Options.Update {
+		toDo = "create or update"
+		done = "Created or updated"
 	}
 	switch {
+	case writes == 0:
+		fmt.Fprintf(c.Out, "Nothing to %s.\n", toDo)
+	case !apply:
+		fmt.Fprintf(c.Out, "Nothing was written. To %s these items (%d), add --apply.\n", toDo, writes)
+	default:
+		if err = plan.Apply(ctx); err == nil {
+			fmt.Fprintf(c.Out, "%s, and read again: %d.\n", done, writes)
+		}
+	}
+	if ctx.Err() != nil {
+		return exit.With(reports.ExitInterrupted, cmp.Or(err, ctx.Err()))
+	}
+	fmt.Fprint(c.Out, plan.NotRestored())
+	if apply && len(plan.Statements) > 0 {
+		fmt.Fprintf(c.Out, "\nNo API sets the hash of a password, or the role of administrators. To put them back, run this in the database:\n%s\n",
+			strings.Join(plan.Statements, "\n"))
+	}
+	switch {
+	case err != nil:
+		return exit.With(reports.ExitFailed, err)
 	case apply && writes < len(plan.Steps):
 		return exit.With(reports.ExitFailed, fmt.Errorf("items that cannot be created are still missing: %d", len(plan.Steps)-writes))
 	case !plan.IsComplete():

@@ -92,7 +92,8 @@ func newRestore() *cobra.Command {
 		Use:   "restore FILE",
 		Short: "Create the durable items of a snapshot that a server lacks",
 		Long: `Create the namespaces, persistent instances, settings, configurations, accounts and switches of a snapshot that a server lacks.
-It prints its plan, and writes only with --apply. It never replaces or deletes an item, so it is safe to repeat.
+It prints its plan, and writes only with --apply. It deletes nothing and replaces no value, so it is safe to repeat.
+With --update it also puts back the fields that an item has lost, such as the tags of a configuration.
 
 The exit code is 1 if an item is still missing after --apply, and 2 if the server did not show all its data.`,
 		Example: "  nacos-tck snapshot restore before.yaml --target nacos-0\n  nacos-tck snapshot restore before.yaml --target nacos-0 --apply",
@@ -103,6 +104,7 @@ The exit code is 1 if an item is still missing after --apply, and 2 if the serve
 			return f.command(c).Restore(c.Context(), args[0], f.target.URL, apply)
 		},
 	}
+	c.Flags().BoolVar(&f.options.Update, "update", false, "also put back the fields that items on the server have lost")
 	c.Flags().BoolVar(&apply, "apply", false, "make the writes of the plan")
 	f.target.RegisterURL(c)
 	f.register(c)
