@@ -37,6 +37,8 @@ type Change struct {
 	expires bool
 	// losesKey is true if a configuration or beta has the same content, but no longer the data key that belongs to it.
 	losesKey bool
+	// losesAttribute is true if an attribute that had a value has its default now.
+	losesAttribute bool
 	// isOfUse is true if the excuse is that clients have gone on working.
 	isOfUse bool
 	// isReplaced is true for a missing role or permission whose users have kept their rights.
@@ -163,6 +165,9 @@ func compareItem(key Key, was, is item) (c Change, differs bool) {
 		c.Excuse = "its health check decides that"
 		c.isOfHealthCheck = true
 		c.isUnhealthy = is.isUnhealthy
+	}
+	for name := range was.attributes {
+		c.losesAttribute = c.losesAttribute || is.attributes[name] == ""
 	}
 	oldKey := was.attributes[dataKey]
 	c.losesKey = oldKey != "" && oldKey != is.attributes[dataKey] && was.attributes["content"] == is.attributes["content"]

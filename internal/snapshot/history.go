@@ -52,7 +52,7 @@ func (h *historyReader) explain(ctx context.Context, c *Change) {
 		if h.get(ctx, h.details(h.idOf(c.Key)), &current) != nil || current.Content == nil {
 			return
 		}
-		if damage := describeDamage(r.Content, *current.Content); damage != "" {
+		if damage := describeDamage(r.Content, *current.Content, c.losesAttribute); damage != "" {
 			c.Detail += fmt.Sprintf("; %s has published it again %s", r.author(), damage)
 			return
 		}
@@ -63,9 +63,12 @@ func (h *historyReader) explain(ctx context.Context, c *Change) {
 }
 
 // describeDamage recognizes the publications of an export and import, which nobody means as an edit. It returns "" for others.
-func describeDamage(old, now string) string {
-	if old == now {
+func describeDamage(old, now string, losesAttribute bool) string {
+	if old == now && losesAttribute {
 		return "with the same content"
+	}
+	if old == now { // somebody has set the type or the description
+		return ""
 	}
 	without := func(text string, chosen func(rune) bool) string {
 		return strings.Join(strings.FieldsFunc(text, chosen), "")
