@@ -151,7 +151,7 @@ func (s *Server) CloseConnections() {
 func (s *Server) CloseConnection(id string) bool { return s.current().grpc.CloseConnection(id) }
 
 // BlackHole drops all data of a gRPC connection, while its TCP connection stays open. The server notices when the client does
-// not respond. It reports whether the id exists.
+// not respond, but the client does not see it close the connection. It reports whether the id exists.
 func (s *Server) BlackHole(id string) bool { return s.current().grpc.BlackHole(id) }
 
 // EndStream ends the stream of a gRPC connection with status OK, while its TCP connection stays open. The client gets no pushes

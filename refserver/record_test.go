@@ -210,6 +210,8 @@ func TestFaultsOfOneConnection(t *testing.T) {
 			r.BlackHole(id)
 			r.Expect(c.SendRaw("HealthCheckResponse", []byte("{}"))).To(Succeed())
 			r.await(refserver.EventDropped, "ClientDetectionRequest")
+			r.Eventually(r.Connections, "1m", "1s").Should(BeEmpty())
+			r.Consistently(r.outline, "1m", "1s").ShouldNot(ContainElement("closed"))
 			c.Close()
 			r.Expect(r.await(refserver.EventClosed, "").ByClient).To(BeTrue())
 			r.Expect(r.outline()).NotTo(ContainElement("received HealthCheckResponse"))

@@ -26,8 +26,10 @@ type connection struct {
 	localIP   string
 	blackHole atomic.Bool // see Server.BlackHole
 	secured   atomic.Bool // by TLS
-	closing   sync.Once
-	closed    chan struct{}
+	// ejected and abandoned say that the server and the client have given the connection up.
+	ejected, abandoned atomic.Bool
+	closing            sync.Once
+	closed             chan struct{}
 
 	mu         sync.Mutex
 	registered bool
@@ -230,7 +232,12 @@ func (s *Server) unregister(c *connection, why string) {
 // eject unregisters a connection, and closes its TCP connection after the client had time to read the end of the stream.
 func (s *Server) eject(c *connection, why string) {
 	s.unregister(c, why)
-	s.clock.After(s.b.Linger, func() { c.Close() })
+	s.clock.After(s.b.Linger, func() {
+		c.ejected.Store(true)
+		if !c.blackHole.Load() || c.abandoned.Load() { // the end of a black hole would reach its client
+			c.Close()
+		}
+	})
 }
 
 // closed is called when a TCP connection has ended.

@@ -87,6 +87,10 @@ func (c *connection) Read(b []byte) (int, error) {
 	n, err := c.Conn.Read(b)
 	if c.blackHole.Load() {
 		_, _ = io.Copy(io.Discard, c.Conn) // so that the tap sees when the client closes the connection
+		c.abandoned.Store(true)
+		if c.ejected.Load() {
+			c.Close()
+		}
 		<-c.closed
 		return 0, net.ErrClosed
 	}
