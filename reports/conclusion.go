@@ -110,6 +110,8 @@ func (r *Run) reasonForLeavingOut(c CheckResult) string {
 		return "not selected"
 	case c.Code == NotExamined:
 		return "not examined on line " + r.Line
+	case c.Verdict == Inapplicable && c.Code == NotExercised:
+		return "not exercised"
 	case c.Verdict == Inapplicable:
 		return "not applicable"
 	case c.Verdict == Unsupported:

@@ -14,6 +14,7 @@ const (
 	UpgradeRun     RunKind = "upgrade"
 	ExploreRun     RunKind = "explore"
 	ClientRun      RunKind = "client"
+	WatchRun       RunKind = "watch"
 )
 
 // kindInfo is how reports show the runs of one kind.
@@ -39,6 +40,7 @@ var runKinds = []kindInfo{
 	{kind: UpgradeRun, command: "upgrade", title: "Upgrade", areaName: "scenario"},
 	{kind: ExploreRun, command: "conformance explore", title: "Exploration", areaName: "area"},
 	{kind: ClientRun, command: "client", title: "Conformance", areaName: "area", testsClient: true},
+	{kind: WatchRun, command: "client watch", title: "Application", areaName: "area", testsClient: true},
 }
 
 // RunKinds returns all kinds.

@@ -26,6 +26,10 @@ const (
 // there.
 const NotExamined = "not-examined"
 
+// NotExercised is the reason code of checks whose situation has not come about, such as the redo of an application that registers
+// nothing.
+const NotExercised = "not-exercised"
+
 // Verdicts lists all verdicts in the order in which reports show them.
 func Verdicts() []Verdict {
 	return []Verdict{Pass, Fail, Undeclared, Untestable, Unsupported, Inapplicable, Inconclusive, HarnessError, NotRun}

@@ -202,6 +202,8 @@ func (c CheckResult) label() string {
 		return "blocked"
 	case c.Code == NotExamined:
 		return "not examined"
+	case c.Verdict == Inapplicable && c.Code == NotExercised:
+		return "not exercised"
 	}
 	return string(c.Verdict)
 }

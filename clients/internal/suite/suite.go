@@ -72,6 +72,12 @@ func Scenarios() []Scenario {
 // Suite is an area for the engine.
 type Suite = engine.Suite[harness.Lease]
 
+// ApplicationArea is the area of the catalogue whose checks are in package watch.
+const ApplicationArea = "application"
+
+// Idle is the mark from which checks take a client as left alone.
+const Idle = idle
+
 // Load joins the scenarios and the catalogue. It fails if they do not have the same checks.
 func Load() ([]Suite, error) {
 	unused, err := Rules()
@@ -102,7 +108,9 @@ func Load() ([]Suite, error) {
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(unused)) {
-		problems = append(problems, fmt.Errorf("the catalogue has the check %s, which no scenario has", id))
+		if !strings.HasPrefix(id, ApplicationArea+".") {
+			problems = append(problems, fmt.Errorf("the catalogue has the check %s, which no scenario has", id))
+		}
 	}
 	if err := errors.Join(problems...); err != nil {
 		return nil, fmt.Errorf("scenarios and catalogue of clients disagree:\n%w", err)

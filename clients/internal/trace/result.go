@@ -18,7 +18,7 @@ const (
 	// Wrong says that the client has sent or returned other data than it should.
 	Wrong = "wrong"
 	// Unexercised is the code of NotExercised.
-	Unexercised = "not-exercised"
+	Unexercised = reports.NotExercised
 )
 
 // TimedCodes are the reason codes that a slow machine can cause.

@@ -79,7 +79,7 @@ Exit codes are those of conformance runs.`,
 		flags.DurationVar(&s.Budget, "budget", 0, "skip scenarios that a correct client cannot finish in a `time` such as 30s")
 	})
 	help.AddFlags(c, "Results", f.ResultFlags.Register)
-	c.AddCommand(newAdapter())
+	c.AddCommand(newWatch(), newAdapter())
 	return c
 }
 
@@ -191,7 +191,7 @@ func runAndReport(c *cobra.Command, f *cli.ResultFlags, checks []engine.Check, r
 	if err := errors.Join(err, closeLog()); err != nil {
 		return exit.Defect(err)
 	}
-	run := reports.Assemble(log)
+	run := clients.Assemble(log)
 	if err := errors.Join(f.Save(run, known), cli.PrintRun(c, run, f.Print)); err != nil {
 		return exit.Defect(err)
 	}

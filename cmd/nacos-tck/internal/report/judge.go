@@ -23,6 +23,7 @@ var evaluators = map[reports.RunKind]func(*reports.Recording) (*reports.Run, err
 	reports.ChaosRun:       chaos.Judge,
 	reports.UpgradeRun:     chaos.Judge,
 	reports.ClientRun:      clients.Judge,
+	reports.WatchRun:       clients.JudgeWatch,
 }
 
 // Judge evaluates the recording in a directory or file again, and calls use with the result while the recording is open. An

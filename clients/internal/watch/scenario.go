@@ -1,0 +1,244 @@
+// Package watch runs an unchanged application against reference servers. It records what the application does, injects faults one
+// after the other, and evaluates the checks of the suite that need nothing but the traffic.
+package watch
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
+	"github.com/nacos-tck/nacos-tck/clients/internal/suite"
+	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// Config says what to watch.
+type Config struct {
+	Start Starter
+	// GetsList says that the application certainly has the addresses of all servers.
+	GetsList bool
+	// Seed is the data of the servers, and Port the HTTP port of the first one, 0 for any.
+	Seed refserver.Seed
+	Port int
+	// Settle is how long the application must do nothing new before the first fault.
+	Settle time.Duration
+	// Limit is the time for the whole run. The application has half of it for its first request.
+	Limit time.Duration
+	// Progress gets a sentence for each step.
+	Progress func(string)
+}
+
+// Marks of the trace. The name of a step or an item follows those that end with a space.
+const (
+	// stepMark is the start of a step. skippedMark has the obstacle of a step that would not affect the application.
+	stepMark    = "step "
+	skippedMark = "skipped "
+	// endedMark is the end of an application that was not asked to end, and has its status. outputMark has its last lines.
+	endedMark  = "application ended"
+	outputMark = "last output"
+	// silentMark says that the application has sent no request in time.
+	silentMark = "no request"
+	// shutdownMark is the moment of SIGTERM.
+	shutdownMark = "shutdown"
+	// createdMark names a configuration that the run has created. hintMark has what the seed says about a missing item.
+	createdMark = "created "
+	hintMark    = "hint "
+)
+
+// run is the state of the scenario.
+type run struct {
+	*harness.Env
+	Config
+	checks  *checks
+	servers []*refserver.Server
+	app     *Application
+	// deadline is the time at which the last step must have ended.
+	deadline time.Duration
+}
+
+// watch is the scenario. Its error says that the servers or the application could not be started.
+func watch(e *harness.Env, c Config, checks *checks) (err error) {
+	r := &run{Env: e, Config: c, checks: checks, deadline: c.Limit - shutdownTime - 2*time.Second}
+	e.Redact(hideSecrets)
+	if r.servers, err = startServers(e, c); err != nil {
+		return fmt.Errorf("start the servers: %w", err)
+	}
+	r.note(stepMark+startStep.name, "")
+	addresses := harness.Addresses(r.servers...)
+	c.Progress(fmt.Sprintf("Starting the application. The servers of line %s are %s.", e.Line, strings.Join(addresses, ", ")))
+	if r.app, err = c.Start(addresses, e.Network()); err != nil {
+		return fmt.Errorf("start the application: %w", err)
+	}
+	e.Defer(r.app.Stop)
+
+	if r.awaitStart() {
+		r.awaitVerdicts(startStep)
+		for _, s := range laterSteps {
+			r.take(s)
+		}
+	}
+	r.noteHints()
+	r.shutDown()
+	return nil
+}
+
+// awaitStart waits until the application has started, and reports whether it has asked the servers for anything.
+func (r *run) awaitStart() bool {
+	if !r.await(r.Limit/2, func(t *trace.Trace) bool { return lastNews(t) != nil }) {
+		r.note(silentMark, "")
+		return false
+	}
+	r.Progress(fmt.Sprintf("It has sent its first request. Waiting until it does nothing new for %s.", reports.Duration(r.Settle)))
+	var news time.Duration
+	r.await(r.Now()+4*r.Settle, func(t *trace.Trace) bool {
+		news = lastNews(t).At
+		return t.End-news >= r.Settle
+	})
+	r.Note(news, suite.Idle, "")
+	return true
+}
+
+// lastNews returns the last event in which the application did something for the first time, nil if it has done nothing.
+func lastNews(t *trace.Trace) (news *trace.Event) {
+	type deed struct {
+		verb trace.Verb
+		item trace.Item
+	}
+	done := map[deed]bool{}
+	for _, e := range t.Wire {
+		if e.IsSetUp() || news == nil && e.IsRequest() {
+			news = e
+		}
+		for _, a := range e.Actions {
+			if key := (deed{a.Verb, a.Item}); a.Verb != trace.Beat && !done[key] {
+				done[key] = true
+				news = e
+			}
+		}
+	}
+	return news
+}
+
+// take takes a step, unless it is not selected, would not affect the application, or does not fit into the time that is left.
+func (r *run) take(s *step) {
+	if !r.checks.isSelected(s) || r.hasEnded() {
+		return
+	}
+	var obstacle string
+	r.read(func(t *trace.Trace) { obstacle = s.obstacle(r, t) })
+	if obstacle != "" {
+		r.note(skippedMark+s.name, obstacle)
+		return
+	}
+	if r.Now()+s.takes > r.deadline {
+		return
+	}
+	r.Progress(s.title + ".")
+	r.Sleep(time.Millisecond) // in virtual time, the step before would otherwise end at its own start
+	r.Mark(stepMark + s.name)
+	s.inject(r, s)
+	if r.awaitVerdicts(s) && s.isFault {
+		r.awaitRest(s)
+	}
+	r.clearFaults()
+}
+
+// awaitVerdicts waits until the checks of a step are decided, and still are a moment later: a client that connects twice can lose
+// again what it has restored. It reports whether none of them has failed.
+func (r *run) awaitVerdicts(s *step) (isWell bool) {
+	const steadyTime = 1500 * time.Millisecond
+	isDecided := func(t *trace.Trace) bool {
+		results := r.checks.ofStep(t, s)
+		isWell = !slices.ContainsFunc(results, trace.Result.Failed)
+		return !slices.ContainsFunc(results, isPending)
+	}
+	if !r.await(r.deadline, isDecided) {
+		return false
+	}
+	if s.isFault && isWell {
+		r.Sleep(steadyTime)
+		return r.await(r.deadline, isDecided) && isWell
+	}
+	return isWell
+}
+
+// awaitRest waits for the items that no selected check is about, so that the next step finds the application whole.
+func (r *run) awaitRest(s *step) {
+	r.await(r.Now()+10*time.Second, func(t *trace.Trace) bool {
+		_, lost := recovery(viewOf(t, s), s)
+		return len(lost) == 0
+	})
+}
+
+// await waits until a condition holds, and reports whether it did before a time and before the end of the application.
+func (r *run) await(until time.Duration, condition func(*trace.Trace) bool) bool {
+	// Verdicts use the times in the trace, so this interval only delays the next step.
+	const interval = 250 * time.Millisecond
+	for {
+		hasEnded := r.hasEnded()
+		if r.Holds(condition) {
+			return true
+		}
+		if hasEnded || r.Now() >= min(until, r.deadline) {
+			return false
+		}
+		r.Sleep(interval)
+	}
+}
+
+func (r *run) hasEnded() bool {
+	select {
+	case <-r.app.Done:
+		return true
+	default:
+		return false
+	}
+}
+
+// shutDown ends the application while the servers still record, to see whether it deregisters.
+func (r *run) shutDown() {
+	r.Sleep(time.Millisecond)
+	if r.hasEnded() {
+		r.note(endedMark, r.app.Exit().Status)
+	} else {
+		r.Progress("Stopping the application.")
+		r.note(shutdownMark, "")
+		r.app.Stop()
+	}
+	r.note(outputMark, r.app.Exit().Output)
+}
+
+// noteHints adds what the seed says about the things that the application has not found.
+func (r *run) noteHints() {
+	var uses []*use
+	r.read(func(t *trace.Trace) { uses = usesIn(t) })
+	for _, u := range uses {
+		if place := elsewhere(r.Seed, u.item); u.isMissing && place != "" {
+			r.note(hintMark+u.item.String(), "the seed has it in "+place)
+		}
+	}
+	for _, namespace := range namespacesOf(uses) {
+		if problem := unknownNamespace(r.Seed, namespace); problem != "" {
+			r.note(hintMark+namespace, problem)
+		}
+	}
+}
+
+func (r *run) clearFaults() {
+	for _, server := range r.servers {
+		server.ClearFaults()
+	}
+}
+
+func (r *run) note(name, value string) { r.Note(r.Now(), name, value) }
+
+// read calls a function with the trace so far.
+func (r *run) read(use func(*trace.Trace)) {
+	r.Holds(func(t *trace.Trace) bool {
+		use(t)
+		return true
+	})
+}

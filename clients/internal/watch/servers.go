@@ -1,0 +1,188 @@
+package watch
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
+	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+	"github.com/nacos-tck/nacos-tck/refserver/config"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+)
+
+const clusterSize = 3
+
+// accessToken is the answer to each login.
+const accessToken = "token-of-nacos-tck"
+
+// acceptAnyLogin lets an application keep the account of its real servers. Without authentication, no request needs the token.
+func acceptAnyLogin(r refserver.IncomingRequest) *refserver.Failure {
+	if !strings.HasPrefix(r.Operation, "POST ") || !strings.HasSuffix(r.Operation, "/login") {
+		return nil
+	}
+	return &refserver.Failure{Status: http.StatusOK, Message: `{"accessToken":"` + accessToken + `","tokenTtl":18000,"globalAdmin":true}`}
+}
+
+// startServers starts a cluster with the data of the seed.
+func startServers(e *harness.Env, c Config) ([]*refserver.Server, error) {
+	line, err := behaviour.ForLine(behaviour.Line(e.Line))
+	if err != nil {
+		return nil, err
+	}
+	line.HealthChecks.Probes = false // persistent instances keep the health that the seed gives them
+	cluster, err := e.Cluster(clusterSize, refserver.WithBehaviour(line), refserver.WithPort(c.Port), refserver.WithSeed(c.Seed),
+		refserver.WithRequestFilter(acceptAnyLogin), refserver.WithFasterCluster(10))
+	if err != nil {
+		return nil, err
+	}
+	var servers []*refserver.Server
+	for i := range cluster.Size() {
+		servers = append(servers, cluster.Node(i))
+		if err := keepAlive(cluster.Node(i), c.Seed); err != nil {
+			return nil, err
+		}
+	}
+	ctx, cancel := context.WithTimeout(e.Context(), 10*time.Second)
+	defer cancel()
+	_ = cluster.WaitConverged(ctx) // each server has the seed in any case
+	return servers, nil
+}
+
+// keepAlive sends the heartbeats for the healthy ephemeral instances of a seed, which would otherwise expire during the run.
+func keepAlive(server *refserver.Server, data seed.Seed) error {
+	for _, service := range data.Services {
+		for _, instance := range service.Instances {
+			if !service.Ephemeral || instance.Healthy != nil && !*instance.Healthy {
+				continue
+			}
+			asInSeed := func(s *seed.Service, i *seed.Instance) {
+				s.Namespace = service.Namespace
+				s.Group = service.Group
+				*i = instance
+			}
+			if err := server.Register(service.Name, instance.IP, instance.Port, asInSeed); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// emptyContents are valid contents without any setting, by the extension of a data id.
+var emptyContents = map[string]string{
+	".yaml": comment, ".yml": comment, ".properties": comment, ".toml": comment, ".json": "{}\n",
+}
+
+const comment = "# written by nacos-tck\n"
+
+// changeableConfig returns a configuration that the application listens to, with a change that means nothing: a line break at its
+// end. If the servers have none of them, it creates one without settings.
+func (r *run) changeableConfig() (trace.Item, config.Publication, bool) {
+	var listened []trace.Item
+	r.read(func(t *trace.Trace) {
+		for _, h := range holdings(t, trace.Listener) {
+			isOwn := len(t.Requests(0, trace.Publish, h.Item)) > 0
+			if !isOwn && !strings.HasPrefix(h.Item.Name, "cipher-") { // a line break would damage an encrypted content
+				listened = append(listened, h.Item)
+			}
+		}
+	})
+	stored := r.servers[0].Configs()
+	find := func(item trace.Item) int {
+		return slices.IndexFunc(stored, func(c config.Config) bool { return c.Key == r.keyOf(item) })
+	}
+	for _, item := range listened {
+		if i := find(item); i >= 0 {
+			return item, config.Publication{Key: stored[i].Key, Content: stored[i].Content + "\n", Type: stored[i].Type}, true
+		}
+	}
+	for _, item := range listened {
+		if content, known := emptyContents[path.Ext(item.Name)]; known {
+			r.note(createdMark+item.String(), "")
+			return item, config.Publication{Key: r.keyOf(item), Content: content}, true
+		}
+	}
+	return trace.Item{}, config.Publication{}, false
+}
+
+func (r *run) keyOf(item trace.Item) config.Key {
+	key := r.servers[0].ConfigKey(item.Name)
+	key.Group = item.Group
+	key.Namespace = cmp.Or(item.Namespace, key.Namespace)
+	return key
+}
+
+// prepareChange returns the configurations that change publishes: one, or none.
+func (r *run) prepareChange() (changed []trace.Item, change func()) {
+	item, publication, found := r.changeableConfig()
+	if !found {
+		return nil, func() {}
+	}
+	return []trace.Item{item}, func() { r.Check(r.servers[0].PutConfig(publication)) }
+}
+
+// changeService makes the servers push a service that the application subscribes to, and reports whether there is one. The new
+// instance is disabled, so no client gets it.
+func (r *run) changeService() bool {
+	var subscribed []*trace.Holding
+	r.read(func(t *trace.Trace) { subscribed = holdings(t, trace.Subscription) })
+	return slices.ContainsFunc(subscribed, func(h *trace.Holding) bool {
+		disabled := func(s *seed.Service, i *seed.Instance) {
+			s.Namespace = h.Item.Namespace
+			s.Group = h.Item.Group
+			i.Enabled = new(false)
+		}
+		for _, server := range r.servers {
+			if server.Register(h.Item.Name, "192.0.2.1", 9, disabled) != nil {
+				return false // the service has persistent instances
+			}
+		}
+		return true
+	})
+}
+
+// elsewhere says where a seed has a service or a configuration that an application has not found, "" if nowhere.
+func elsewhere(data seed.Seed, missing trace.Item) string {
+	var places []string
+	add := func(namespace, group string) {
+		namespace = cmp.Or(namespace, "public")
+		group = cmp.Or(group, trace.DefaultGroup)
+		if namespace != cmp.Or(missing.Namespace, "public") || group != missing.Group {
+			places = append(places, fmt.Sprintf("group %s of namespace %s", group, namespace))
+		}
+	}
+	for _, c := range data.Configs {
+		if missing.Kind == trace.Listener && c.DataID == missing.Name {
+			add(c.Namespace, c.Group)
+		}
+	}
+	for _, s := range data.Services {
+		if missing.Kind == trace.Subscription && s.Name == missing.Name && len(s.Instances) > 0 {
+			add(s.Namespace, s.Group)
+		}
+	}
+	slices.Sort(places)
+	return strings.Join(slices.Compact(places), ", and in ")
+}
+
+// unknownNamespace says what is wrong with a namespace that a seed does not have, "" if it has it.
+func unknownNamespace(data seed.Seed, id string) string {
+	if id == "" || len(data.Namespaces) == 0 && data.Snapshot == nil {
+		return ""
+	}
+	if slices.ContainsFunc(data.Namespaces, func(n seed.Namespace) bool { return n.ID == id }) {
+		return ""
+	}
+	if i := slices.IndexFunc(data.Namespaces, func(n seed.Namespace) bool { return n.Name == id }); i >= 0 {
+		return fmt.Sprintf("that is the name of the namespace %s, and clients need the id", data.Namespaces[i].ID)
+	}
+	return "the seed has no such namespace"
+}

@@ -1,0 +1,211 @@
+package watch
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
+	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// step is one thing that happens to the application.
+type step struct {
+	name string
+	// title says what happens, in words for the owner of the application.
+	title string
+	// isFault is true if the application has to recover.
+	isFault bool
+	// takes is the time in which a correct client is through the step. The step does not begin with less time left.
+	takes time.Duration
+	// obstacle says why the step would not affect the application, "" if it would.
+	obstacle func(*run, *trace.Trace) string
+	inject   func(*run, *step)
+	// checks are the ids of checks of the suite.
+	checks []string
+}
+
+const (
+	cutTime    = 2 * time.Second
+	outageTime = 15 * time.Second
+)
+
+// startStep has the start of the application and the quiet time after it.
+var startStep = &step{
+	name: "start", title: "The application starts and is left alone",
+	checks: []string{"connection.handshake.grpc", "connection.health-check.grpc", beatIntervalID},
+}
+
+// laterSteps are in the order of how often operators see them, because an application that does not recover uses up the time.
+var laterSteps = []*step{
+	{
+		name: "long-poll", title: "A server holds a long poll to its end", takes: 20 * time.Second,
+		obstacle: withoutHolding("polls no configuration", refserver.HTTP, trace.Listener), inject: holdLongPoll,
+		checks: []string{"heartbeat.long-poll.http"},
+	},
+	{
+		name: "changes", title: "A configuration and a service change", takes: 5 * time.Second,
+		obstacle: withoutClient, inject: pushChanges,
+		checks: []string{
+			"connection.detection-answered.grpc", "connection.pushes-acknowledged.naming", "connection.pushes-acknowledged.config",
+			"heartbeat.udp-acknowledged.plain",
+		},
+	},
+	{
+		name: "cut", title: "The network fails for " + reports.Duration(cutTime), isFault: true, takes: 10 * time.Second,
+		obstacle: withoutClient, inject: unreachable(trace.Cut, cutTime),
+		checks: []string{"connection.reconnects.cut", "redo.instances.cut", "redo.prompt.cut", "redo.subscriptions.cut", "redo.listeners.cut"},
+	},
+	{
+		name: "outage", title: "All servers are down for " + reports.Duration(outageTime), isFault: true, takes: 25 * time.Second,
+		obstacle: withoutClient, inject: unreachable(trace.Outage, outageTime),
+		checks: []string{
+			"connection.pauses-between-attempts.outage", "connection.never-gives-up.outage",
+			"redo.instances.outage", "redo.subscriptions.outage", "redo.listeners.outage",
+		},
+	},
+	{
+		name: "eviction", title: "The servers lose its instances, as in a restart", isFault: true, takes: 8 * time.Second,
+		obstacle: withoutHolding("registers no ephemeral instance over HTTP", refserver.HTTP, trace.Instance),
+		inject:   onAllServers((*harness.Env).Evict),
+		checks:   []string{"heartbeat.registers-again.http"},
+	},
+	{
+		name: "failover", title: "Its server stops, and the others keep running", isFault: true, takes: 10 * time.Second,
+		obstacle: withoutSecondServer, inject: stopItsServers,
+		checks: []string{
+			"connection.fails-over.naming", "connection.fails-over.config",
+			"redo.instances.failover", "redo.subscriptions.failover", "redo.listeners.failover",
+		},
+	},
+	{
+		name: "stream-end", title: "A proxy or the server ends its streams", isFault: true, takes: 5 * time.Second,
+		obstacle: withoutGRPC, inject: onAllServers((*harness.Env).EndStreams),
+		checks: []string{"connection.reconnects.stream-end", "redo.after-any-reconnection.stream-end"},
+	},
+	{
+		name: "silence", title: "A firewall silently drops its connections", isFault: true, takes: 20 * time.Second,
+		obstacle: withoutGRPC, inject: onAllServers((*harness.Env).Silence),
+		checks: []string{"connection.leaves-silent.grpc"},
+	},
+	{
+		name: "reset", title: "The server asks it to reconnect, to balance the load", isFault: true, takes: 5 * time.Second,
+		obstacle: withoutGRPC, inject: onAllServers((*harness.Env).Reset),
+		checks: []string{"connection.reset.without-address", "redo.after-any-reconnection.reset"},
+	},
+	{
+		name: "forgotten", title: "The server forgets its connections, as after a long pause", isFault: true, takes: 10 * time.Second,
+		obstacle: withoutGRPC, inject: onAllServers((*harness.Env).Forget),
+		checks: []string{"connection.leaves-forgotten.grpc", "redo.after-any-reconnection.forgotten"},
+	},
+}
+
+func allSteps() []*step { return append([]*step{startStep}, laterSteps...) }
+
+func hasOpenConnection(t *trace.Trace) bool {
+	return slices.ContainsFunc(t.Connections(), func(c *trace.Connection) bool { return c.IsOpenAt(t.End) })
+}
+
+func withoutGRPC(_ *run, t *trace.Trace) string {
+	if hasOpenConnection(t) {
+		return ""
+	}
+	return "the application has no gRPC connection"
+}
+
+func withoutClient(_ *run, t *trace.Trace) string {
+	if hasOpenConnection(t) || len(holdings(t)) > 0 {
+		return ""
+	}
+	return "the application keeps nothing on the servers"
+}
+
+// withoutHolding returns the obstacle of a step that needs an item of one kind and protocol. Lacks follows "the application".
+func withoutHolding(lacks, protocol string, kind trace.ItemKind) func(*run, *trace.Trace) string {
+	return func(_ *run, t *trace.Trace) string {
+		if slices.ContainsFunc(holdings(t, kind), func(h *trace.Holding) bool { return h.Last.Protocol == protocol }) {
+			return ""
+		}
+		return "the application " + lacks
+	}
+}
+
+// withoutSecondServer protects an application that has one address, such as that of a load balancer. One with a list has tried
+// another server during the outage at the latest.
+func withoutSecondServer(r *run, t *trace.Trace) string {
+	if obstacle := withoutClient(r, t); obstacle != "" {
+		return obstacle
+	}
+	if r.GetsList || slices.ContainsFunc(t.Wire, func(e *trace.Event) bool { return e.Server != r.servers[0].Addr() }) {
+		return ""
+	}
+	return "the application seems to know only one server; " + listPlaceholder + " gives it all"
+}
+
+func onAllServers(inject func(*harness.Env, ...*refserver.Server)) func(*run, *step) {
+	return func(r *run, _ *step) { inject(r.Env, r.servers...) }
+}
+
+func holdLongPoll(r *run, _ *step) {
+	// SDKs ask for 30 s, and the first poll has begun before this step.
+	r.await(r.Now()+30*time.Second, func(t *trace.Trace) bool {
+		return slices.ContainsFunc(t.Wire, func(e *trace.Event) bool { return e.Header("Long-Pulling-Timeout") != "" && e.Took > 2*time.Second })
+	})
+}
+
+func pushChanges(r *run, _ *step) {
+	const pushTime = 4 * time.Second
+	begin := r.Now()
+	harness.EachConnection(r.servers, func(server *refserver.Server, id string) {
+		r.Go(func() {
+			ctx, cancel := context.WithTimeout(r.Context(), pushTime)
+			defer cancel()
+			detection := refserver.Message{Operation: "ClientDetectionRequest", Body: `{"headers":{},"module":"internal"}`}
+			_, _ = server.Push(ctx, id, detection) // the trace has the answer
+		})
+	})
+	changed, change := r.prepareChange()
+	change()
+	hasService := r.changeService()
+	r.await(begin+pushTime, func(t *trace.Trace) bool {
+		isPushed := slices.ContainsFunc(t.Between(begin, t.End), func(e *trace.Event) bool { return e.IsPush("NotifySubscriberRequest", "dom") })
+		isRead := len(changed) == 0 || len(t.Requests(begin, trace.Read, changed[0])) > 0
+		return isRead && (isPushed || !hasService)
+	})
+}
+
+// unreachable returns a fault during which a configuration changes.
+func unreachable(kind trace.FaultKind, length time.Duration) func(*run, *step) {
+	return func(r *run, _ *step) {
+		changed, change := r.prepareChange()
+		r.Unreachable(trace.Fault{Kind: kind, Changed: changed}, func() {
+			change()
+			r.Sleep(length)
+		}, r.servers...)
+	}
+}
+
+// stopItsServers stops the server of the naming client, and then that of the configuration client if it is another one.
+func stopItsServers(r *run, s *step) {
+	hit := map[trace.ItemKind]bool{}
+	for _, kind := range []trace.ItemKind{trace.Instance, trace.Subscription, trace.Listener} {
+		var held []*trace.Holding
+		r.read(func(t *trace.Trace) { held = holdings(t) })
+		chosen := trace.First(held, func(h *trace.Holding) bool { return h.Item.Kind == kind })
+		if chosen == nil || hit[kind] {
+			continue
+		}
+		for _, h := range held {
+			hit[h.Item.Kind] = hit[h.Item.Kind] || h.Last.Server == chosen.Last.Server
+		}
+		_, change := r.prepareChange()
+		r.clearFaults()
+		r.Stop(r.servers[slices.Index(harness.Addresses(r.servers...), chosen.Last.Server)])
+		change() // ends the long polls at the other servers, so that the next one shows at once where the client is
+		if !r.awaitVerdicts(s) {
+			return
+		}
+	}
+}

@@ -1,0 +1,111 @@
+package watch
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
+	"github.com/nacos-tck/nacos-tck/refserver"
+)
+
+// viewOf returns the trace as the checks of a step read it: up to the end of that step, and with only what the application means
+// to keep. It returns nil if the step has not begun.
+//
+// The checks were written for a client that keeps what it is told. An application may change its mind, which is no defect.
+func viewOf(t *trace.Trace, s *step) *trace.Trace {
+	start := t.Mark(stepMark + s.name)
+	if start == nil {
+		return nil
+	}
+	end := t.End
+	for _, m := range t.Marks {
+		if m.At > start.At && (strings.HasPrefix(m.Name, stepMark) || m.Name == shutdownMark || m.Name == endedMark) {
+			end = min(end, m.At)
+		}
+	}
+	return &trace.Trace{
+		Wire:   intended(t.Between(0, end)),
+		Faults: trace.Filter(t.Faults, func(f *trace.Fault) bool { return f.At < end }),
+		Marks:  t.Marks,
+		End:    end,
+		Limit:  t.Limit,
+	}
+}
+
+// holdings returns what the application has on the servers now, of some kinds or of all.
+func holdings(t *trace.Trace, kinds ...trace.ItemKind) []*trace.Holding {
+	view := trace.Trace{Wire: intended(t.Wire), End: t.End}
+	return view.Lost(&trace.Fault{Entry: trace.Entry{At: t.End}}, kinds...)
+}
+
+// intended returns the events without the actions on items that the application does not keep, and with steady metadata.
+func intended(wire []*trace.Event) []*trace.Event {
+	dropped := notKept(wire)
+	first := firstMetadata{}
+	events := slices.Clone(wire)
+	for i, e := range events {
+		if len(e.Actions) == 0 {
+			continue
+		}
+		changed := *e
+		changed.Actions = nil
+		for _, a := range e.Actions {
+			if !dropped[a.Item] {
+				changed.Actions = append(changed.Actions, first.steady(a))
+			}
+		}
+		events[i] = &changed
+	}
+	return events
+}
+
+// pollingSpan is how long a service must be listed again and again to count as polled. Applications often list one twice as they start.
+const pollingSpan = 5 * time.Second
+
+// notKept returns the items that the application has withdrawn, and the services that it has listed over HTTP without polling them.
+func notKept(wire []*trace.Event) map[trace.Item]bool {
+	dropped := map[trace.Item]bool{}
+	firstSeen := map[trace.Item]time.Duration{}
+	for _, e := range wire {
+		for _, a := range e.Actions {
+			first, isKnown := firstSeen[a.Item]
+			if !isKnown {
+				firstSeen[a.Item] = e.At
+			}
+			isList := a.Verb == trace.Read && a.Item.Kind == trace.Subscription && e.Protocol == refserver.HTTP
+			switch {
+			case a.Verb == trace.Withdraw, isList && !isKnown:
+				dropped[a.Item] = true
+			case a.Verb == trace.Add, isList && e.At-first >= pollingSpan:
+				dropped[a.Item] = false
+			}
+		}
+	}
+	return dropped
+}
+
+// firstMetadata has the first value of each key of each instance.
+type firstMetadata map[trace.Item]map[string]string
+
+// steady gives each key of the metadata its first value. Frameworks update timestamps and revisions, so only a lost key is a defect.
+func (all firstMetadata) steady(a trace.Action) trace.Action {
+	if a.Instance == nil || len(a.Instance.Metadata) == 0 {
+		return a
+	}
+	if all[a.Item] == nil {
+		all[a.Item] = map[string]string{}
+	}
+	first := all[a.Item]
+	instance := *a.Instance
+	instance.Metadata = maps.Clone(instance.Metadata)
+	for key, value := range instance.Metadata {
+		if _, isKnown := first[key]; !isKnown {
+			first[key] = value
+		}
+		instance.Metadata[key] = first[key]
+	}
+	a.Instance = &instance
+	return a
+}
