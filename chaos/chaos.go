@@ -107,12 +107,14 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 	o.Header.Start = time.Now()
 	o.Header.Target.Notes = slices.Concat(o.Header.Target.Notes, o.skipped(plan.Record()))
 	var cleanUp func() *reports.Cleanup
+	var doubt func() string
 	if o.Cluster != nil {
+		doubt = o.Cluster.Nodes()[0].Interruption
 		cleanUp = fixtures.NewCleaner(ctx, cmp.Or(o.Wait, fixtures.StartTime), o.Cluster.Nodes()...).Finish
 	}
 	log, err := engine.Run(ctx, engine.Session[cluster.Cluster]{
 		Plan: plan, Environment: environment{o}, Header: o.Header, Expectations: slices.Concat(o.Expectations, excuses),
-		Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp,
+		Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp, Doubt: doubt,
 	})
 	if err != nil {
 		return nil, err

@@ -36,12 +36,13 @@ func Assemble(log *Log) *Run {
 	return run
 }
 
-// Complete returns the record that ends a log with all results. If the log has an end already, it keeps its clean-up.
+// Complete returns the record that ends a log with all results. If the log has an end already, it keeps its clean-up and its doubt.
 func Complete(log *Log, lasted time.Duration) End {
 	closed := *log
 	closed.End = &End{Lasted: lasted}
 	if log.End != nil {
 		closed.End.Cleanup = log.End.Cleanup
+		closed.End.Doubt = log.End.Doubt
 	}
 	closed.End.Exit = Assemble(&closed).Exit
 	return *closed.End

@@ -252,6 +252,8 @@ type End struct {
 	Exit int `json:"exit"`
 	// Cleanup is absent if the run has left nothing on the server.
 	Cleanup *Cleanup `json:"cleanup,omitempty"`
+	// Doubt is Target.Doubt for a cause that arose during the run.
+	Doubt string `json:"doubt,omitempty"`
 }
 
 func (Header) kind() string      { return "header" }

@@ -13,7 +13,7 @@ import (
 // doubt makes a failure inconclusive if it can have another cause than a wrong server: several servers behind one address, settings
 // that the server hides, a slow test machine or slow answers.
 func (b *evaluation) doubt(c Check, failed reports.Result) reports.Result {
-	if doubt := cmp.Or(b.log.Header.Target.Doubt, c.Rule.Doubt); doubt != "" {
+	if doubt := cmp.Or(b.doubtOfTarget(), c.Rule.Doubt); doubt != "" {
 		return inconclusive(failed, "%s", doubt)
 	}
 	if b.trust.timed(failed.Code) {
@@ -118,13 +118,21 @@ func (b *evaluation) slowest(scenarios []string) (slowest reports.Event) {
 	return slowest
 }
 
+// doubtOfTarget returns why no failure of the run proves anything, or "".
+func (b *evaluation) doubtOfTarget() string {
+	if b.log.End == nil {
+		return b.log.Header.Target.Doubt
+	}
+	return cmp.Or(b.log.Header.Target.Doubt, b.log.End.Doubt)
+}
+
 // answersTooSlowly is how long an answer may take before a missing prerequisite can be the effect of a slow server.
 const answersTooSlowly = time.Second
 
 // doubtUntestable makes the result of an untestable scenario inconclusive if the target is doubtful or answered slowly, or if the
 // test machine was overloaded.
 func (b *evaluation) doubtUntestable(c Check, timeline string, untestable reports.Result) reports.Result {
-	if doubt := b.log.Header.Target.Doubt; doubt != "" {
+	if doubt := b.doubtOfTarget(); doubt != "" {
 		return inconclusive(untestable, "%s", doubt)
 	}
 	slow := b.slowest([]string{timeline})

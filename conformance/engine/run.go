@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -24,6 +25,8 @@ type Session[E any] struct {
 	Observer Observer
 	// CleanUp is called after the last scenario, and returns what is left on the target. Both may be nil.
 	CleanUp func() *reports.Cleanup
+	// Doubt is called after that, and returns why the failures of this run prove nothing, or "". It may be nil.
+	Doubt func() string
 }
 
 // Sink keeps the records of a run. An error ends the run.
@@ -49,6 +52,10 @@ func Run[E any](ctx context.Context, s Session[E]) (*reports.Log, error) {
 	r.observe(Observer.RunEnded)
 	if s.CleanUp != nil {
 		r.log.End = &reports.End{Cleanup: s.CleanUp()}
+	}
+	if r.Doubt != nil {
+		r.log.End = cmp.Or(r.log.End, &reports.End{})
+		r.log.End.Doubt = r.Doubt()
 	}
 	r.evaluate()
 	if r.sinkErr != nil {
