@@ -37,6 +37,8 @@ type Options struct {
 	Part plan.Part
 	// Start is when the first request is due, so that all parts begin together. By default that is right after the preparation.
 	Start time.Time
+	// AwaitStart, if not nil, is called after the preparation and returns Start.
+	AwaitStart func(context.Context) time.Time
 	// Meter measures the server. By default, only the processes of a server that the source started are measured.
 	Meter *meter.Meter
 	// PairMeters are Meter for the two servers of Pair.
@@ -107,6 +109,9 @@ func measure(ctx context.Context, o Options) (*result.Run, error) {
 	}
 	if err := t.createFiles(); err != nil {
 		return nil, err
+	}
+	if o.AwaitStart != nil {
+		o.Start = o.AwaitStart(ctx)
 	}
 	for time.Now().Before(o.Start) && ctx.Err() == nil { // again if the clock was corrected meanwhile
 		select {
