@@ -18,6 +18,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/doctor"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/kube"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/list"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/report"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/serve"
@@ -96,6 +97,7 @@ A reference server is built in, so conformance, bench, chaos and upgrade also ru
 		snapshot.New(),
 		serve.New(),
 		doctor.New(),
+		kube.New(),
 		list.New(),
 		report.New(),
 		version.New(),

@@ -13,6 +13,12 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/launch/teardown"
 )
 
+// HasCommand reports whether the user has given one for a kind of fault.
+func (c *Cluster) HasCommand(kind cluster.Kind) bool {
+	_, given := c.commands[kind]
+	return given
+}
+
 // CanInject implements cluster.Cluster.
 func (c *Cluster) CanInject(f cluster.Fault) error {
 	if err := faults.Check(f, len(c.nodes)); err != nil || f.Kind.OfClients() {

@@ -39,6 +39,7 @@ type benchFlags struct {
 	cost   benchrun.Cost
 	out    string
 	yes    bool
+	pods   podFlags
 	most   float64 // --max of bench pair
 	pids   []int   // --server-pid of bench pair
 
@@ -80,6 +81,7 @@ if one failed, 2 if one is undecided.`,
 		RunE: func(c *cobra.Command, _ []string) error { return f.run(c, scenario.Default) },
 	}
 	f.register(c)
+	f.registerPods(c)
 	c.AddCommand(newRun(), newList(), newWorker(), newMerge(), newNacos(),
 		newPair(), newCompare(), newGate(), newReport(), newHistory())
 	return c
@@ -104,6 +106,7 @@ See "nacos-tck bench --help" for what a load test does to a server.`,
 		RunE: func(c *cobra.Command, args []string) error { return f.run(c, args[0]) },
 	}
 	f.register(c)
+	f.registerPods(c)
 	return c
 }
 
@@ -181,7 +184,7 @@ func (f *benchFlags) registerCommon(flags *pflag.FlagSet) {
 }
 
 func (f *benchFlags) run(c *cobra.Command, name string) error {
-	if err := f.target.Complete(); err != nil {
+	if err := cmp.Or(f.target.Complete(), f.checkPods(c)); err != nil {
 		return err
 	}
 	if c.Flags().Changed("in-flight") && f.InFlight < 1 {
@@ -190,6 +193,9 @@ func (f *benchFlags) run(c *cobra.Command, name string) error {
 	s, err := f.Scenario(name, f.target.Spec)
 	if err != nil {
 		return err
+	}
+	if f.target.Kube != "" && f.pods.count > 0 {
+		return f.runInPods(c, name, s)
 	}
 	return f.runScenario(c, s)
 }
@@ -235,7 +241,7 @@ func (f *benchFlags) runAndRead(c *cobra.Command, name string, read func(directo
 	return cmp.Or(err, read(f.out))
 }
 
-// use opens a target for a scenario. It first says if that creates much on a server that stays, and asks on a terminal.
+// use opens a target for a scenario.
 func (f *benchFlags) use(c *cobra.Command, t cli.TargetFlags, s *scenario.Scenario, run func(fixtures.Source) error) (err error) {
 	if f.Timeout < 0 || f.Timeout > time.Hour {
 		return exit.Usage("--timeout: expected a time such as 30s, at most 1h, found %s", f.Timeout)
@@ -243,16 +249,22 @@ func (f *benchFlags) use(c *cobra.Command, t cli.TargetFlags, s *scenario.Scenar
 	if t.Spec, err = benchrun.Fit(t.Spec, s); err != nil {
 		return err
 	}
-	if items := benchrun.FootprintOf(s, f.FindLimit); !t.IsOwned() && items.IsLarge() {
-		cli.Notifier(c)(fmt.Sprintf("On %s, %s creates up to %s.", t.Hide(t.Server()), s.Name, items))
-		if !f.yes && cli.IsTerminal(c.InOrStdin()) && cli.IsTerminal(c.ErrOrStderr()) {
-			if err := benchrun.Confirm(c.Context(), c.InOrStdin(), c.ErrOrStderr()); err != nil {
-				return err
-			}
-		}
+	if err := f.confirm(c, t, s); err != nil {
+		return err
 	}
 	o := target.Options{Use: target.Load, LogDir: f.out, Authentication: s.Authentication}
 	return t.Use(c, o, func(servers *target.Servers) error { return run(servers.Source) })
+}
+
+// confirm says if a scenario creates much on a server that stays, and asks on a terminal.
+func (f *benchFlags) confirm(c *cobra.Command, t cli.TargetFlags, s *scenario.Scenario) error {
+	if items := benchrun.FootprintOf(s, f.FindLimit); !t.IsOwned() && items.IsLarge() {
+		cli.Notifier(c)(fmt.Sprintf("On %s, %s creates up to %s.", t.Hide(t.Server()), s.Name, items))
+		if !f.yes && cli.IsTerminal(c.InOrStdin()) && cli.IsTerminal(c.ErrOrStderr()) {
+			return benchrun.Confirm(c.Context(), c.InOrStdin(), c.ErrOrStderr())
+		}
+	}
+	return nil
 }
 
 func (f *benchFlags) test(c *cobra.Command, source fixtures.Source, s *scenario.Scenario, part plan.Part) (run *benchresult.Run, err error) {
@@ -267,7 +279,7 @@ func (f *benchFlags) test(c *cobra.Command, source fixtures.Source, s *scenario.
 	run, err = bench.Run(c.Context(), bench.Options{
 		Scenario: s, Source: source, Tool: cli.ThisTool(), Command: cmp.Or(f.again, f.target.Command(f.Command(s, seed)...)),
 		Seed: seed, Out: f.out, FindLimit: f.FindLimit, Part: part,
-		Start: f.Start, Timeout: f.Timeout, Meter: f.meters[0], Progress: benchrun.Progress(c.ErrOrStderr()),
+		Start: f.Start, AwaitStart: f.awaitStart(c), Timeout: f.Timeout, Meter: f.meters[0], Progress: benchrun.Progress(c.ErrOrStderr()),
 	})
 	if _, unprepared := errors.AsType[*bench.PreparationError](err); unprepared {
 		return nil, cli.Explain(c.Context(), err)

@@ -46,6 +46,7 @@ The exit code is 0 if the part was sent to its end, whatever the verdict: bench 
 		},
 	}
 	f.register(c)
+	f.registerTold(c)
 	return c
 }
 

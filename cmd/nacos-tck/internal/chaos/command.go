@@ -20,6 +20,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/launch/docker"
+	"github.com/nacos-tck/nacos-tck/internal/launch/kube"
 	"github.com/nacos-tck/nacos-tck/internal/launch/teardown"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -45,8 +46,8 @@ func newRun() *cobra.Command {
 Without a server of your own, each scenario gets a cluster of built-in reference servers, and the run takes under
 three minutes. On other clusters the scenarios run one after the other, for one to three minutes each.
 
-The nodes of --target get no faults but your own commands of --fault, and these only with --disposable. A run uses unique
-names, and removes its data.
+The nodes of --target get no faults but your own commands of --fault, and these only with --disposable. With --kube,
+--disposable also allows the built-in faults of pods. A run uses unique names, and removes its data.
 
 ` + help.Verdicts() + "\n\n" + help.ExitCodes(),
 		Example: `  nacos-tck chaos
@@ -54,7 +55,8 @@ names, and removes its data.
   nacos-tck chaos run kill pause --nodes 3 --process 'nacos-tck serve --host {host} --port {port} --members {members} --data {data}'
   nacos-tck chaos run kill database-outage --dist nacos-server-2.5.1.zip --mysql start
   nacos-tck chaos run kill --nodes 3 --image nacos/nacos-server:v2.5.1
-  nacos-tck chaos run kill --target nacos-0,nacos-1,nacos-2 --disposable --fault 'kill=kubectl delete pod nacos-{node}'`,
+  nacos-tck chaos run kill --target nacos-0,nacos-1,nacos-2 --disposable --fault 'restart=ssh {host} systemctl restart nacos'
+  nacos-tck chaos --kube nacos --disposable`,
 		RunE: f.runScenarios,
 	}
 	f.registerCluster(c)
@@ -132,11 +134,25 @@ func newUndo() *cobra.Command {
 		Short: "Undo the faults of runs that were killed",
 		Long: `Undo the faults of runs that were killed, and remove their containers and files. Runs that are still going on are left alone.
 
-With --target, also remove the data that such runs have left on these servers.`,
-		Example: "  nacos-tck chaos undo\n  nacos-tck chaos undo --target nacos-0,nacos-1,nacos-2",
+With --target, also remove the data that such runs have left on these servers.
+
+With --kube, do that too, and first end the pods and faults of all runs in the namespace: also those of other machines, and those
+that are still going on.`,
+		Example: "  nacos-tck chaos undo\n  nacos-tck chaos undo --target nacos-0,nacos-1,nacos-2\n  nacos-tck chaos undo --kube nacos",
 		Args:    help.NoArguments("name servers with --target"),
 		RunE: func(c *cobra.Command, _ []string) error {
 			report, err := teardown.Recover(c.Context(), docker.Actions())
+			if f.Kube != "" {
+				if err := f.Complete(); err != nil {
+					return err
+				}
+				done, left := kube.Undo(c.Context(), f.KubeOptions(cli.Notifier(c)))
+				report.Done = append(report.Done, done...)
+				if left != nil {
+					report.Unfinished++
+					err = errors.Join(err, left)
+				}
+			}
 			if !f.IsOwned() {
 				if len(report.Done) > 0 { // nodes may be starting
 					f.Wait = cmp.Or(f.Wait, chaos.DefaultWait)

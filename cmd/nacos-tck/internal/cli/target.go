@@ -22,6 +22,8 @@ import (
 // TargetFlags select the servers of any command.
 type TargetFlags struct {
 	target.Spec
+	// InCluster is true if the command runs in a pod.
+	InCluster bool
 	// flags are those that the command has.
 	flags []*pflag.Flag
 }
@@ -55,10 +57,13 @@ func (f *TargetFlags) AddGroup(c *cobra.Command, title string, define func(*pfla
 	})
 }
 
-// RegisterURL adds --target.
+// RegisterURL adds --target and --kube.
 func (f *TargetFlags) RegisterURL(c *cobra.Command) {
 	f.AddGroup(c, "Server", func(flags *pflag.FlagSet) {
 		flags.StringVar(&f.URL, "target", "", "`URL` of a running server, such as http://127.0.0.1:8848, or those of all nodes: a,b,c")
+		flags.StringVar(&f.Kube, "kube", "", "`namespace` in Kubernetes with a StatefulSet of Nacos, or NAMESPACE/STATEFULSET")
+		flags.StringVar(&f.KubeContext, "kube-context", "", "`context` of kubectl; default: the current one")
+		flags.StringVar(&f.PasswordFrom, "password-from", "", "`SECRET/KEY` in that namespace with the password; the default user is nacos")
 	})
 }
 
@@ -101,26 +106,36 @@ func (f *TargetFlags) RegisterStart(c *cobra.Command) {
 
 // RegisterFaults adds the flags for faults of a running deployment.
 func (f *TargetFlags) RegisterFaults(c *cobra.Command) {
-	f.AddGroup(c, "Faults of --target", func(flags *pflag.FlagSet) {
+	f.AddGroup(c, "Faults of --target and --kube", func(flags *pflag.FlagSet) {
 		flags.StringArrayVar(&f.Faults, "fault", nil,
 			"how to cause or end a fault at a node: `kind=command`, with {node}, {host} and {port} to be filled in; can be repeated")
-		flags.BoolVar(&f.Disposable, "disposable", false, "allow these commands: the servers and their data may be lost")
+		flags.BoolVar(&f.Disposable, "disposable", false, "allow faults: the servers and their data may be lost")
+		flags.BoolVar(&f.KubeDeleteClaims, "kube-delete-claims", false, "let the fault erase delete the PersistentVolumeClaim of a pod")
 	})
+	f.RegisterPods(c)
 }
 
 // Complete reads the login from the environment, and returns an error for wrong usage.
 func (f *TargetFlags) Complete() error {
 	if !f.IsReference() {
 		f.User = cmp.Or(f.User, os.Getenv(userVariable))
-		f.Password = cmp.Or(f.Password, os.Getenv(passwordVariable))
+		if f.PasswordFrom == "" {
+			f.Password = cmp.Or(f.Password, os.Getenv(passwordVariable))
+		}
 		f.AccessKey = cmp.Or(f.AccessKey, os.Getenv(accessKeyVariable))
 		f.SecretKey = cmp.Or(f.SecretKey, os.Getenv(secretKeyVariable))
+	}
+	if f.InCluster && f.Kube == "" {
+		return exit.Usage("--in-cluster: expected a server on Kubernetes: name it with --kube")
 	}
 	return exit.Default(reports.ExitUsage, f.Check())
 }
 
 // Command adds the flags of this target to a command that repeats a run, without secrets.
 func (f *TargetFlags) Command(words ...string) string {
+	if flags := os.Getenv(targetVariable); flags != "" {
+		return strings.Join(append(words, flags), " ")
+	}
 	for _, flag := range f.flags {
 		switch {
 		case !flag.Changed || flag.Name == "password" || flag.Name == "secret-key":

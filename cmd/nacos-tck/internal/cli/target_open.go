@@ -34,7 +34,16 @@ func (f *TargetFlags) Use(c *cobra.Command, o target.Options, run func(*target.S
 			err = exit.With(cmp.Or(exit.Code(err), reports.ExitFailed), errors.Join(errors.Unwrap(err), left))
 		}
 	}()
-	return exit.Defect(run(servers))
+	return Doubt(servers.Source.Target().Interruption, exit.Defect(run(servers)))
+}
+
+// Doubt makes the error of a run inconclusive if it blames the server, although the tunnel to it has failed. interruption may be nil.
+func Doubt(interruption func() string, err error) error {
+	blamesServer := exit.Code(err) == reports.ExitFailed || exit.Code(err) == reports.ExitTarget
+	if !blamesServer || interruption == nil || interruption() == "" {
+		return err
+	}
+	return exit.With(reports.ExitInconclusive, errors.Join(errors.Unwrap(err), fmt.Errorf("the result is inconclusive: %s", interruption())))
 }
 
 // keepLogs removes a temporary directory with the output of servers, or names it after a failure.

@@ -39,8 +39,8 @@ func New() *cobra.Command {
 		Short: "Test whether a server behaves like Nacos",
 		Long: `Test whether a server behaves like Nacos.
 
-Without --target, --dist, --image and --process, the built-in reference server is tested. Scenarios run in parallel, so a run
-takes as long as its longest scenario: about 42 s. Scenarios over one minute are skipped unless --all is given.
+Without --target, --kube, --dist, --image and --process, the built-in reference server is tested. Scenarios run in parallel,
+so a run takes as long as its longest scenario: about 42 s. Scenarios over one minute are skipped unless --all is given.
 
 A run uses unique names and removes what it creates. Only the history of its configurations stays; --label '!leaves:history'
 leaves those checks out. Authentication is tested if --user names an administrator. Checks that change settings of the
@@ -57,6 +57,9 @@ damage this deployment, such as betas on some clusters with embedded storage, ru
 
   # test a server that cannot reach this machine
   nacos-tck conformance --target http://nacos.example:8848 --one-way
+
+  # test a StatefulSet in the namespace nacos, from a pod beside it
+  nacos-tck conformance --kube nacos --in-cluster
 
   # run a part of the checks
   nacos-tck conformance --select heartbeat --level must
@@ -75,6 +78,7 @@ damage this deployment, such as betas on some clusters with embedded storage, ru
 		RunE: func(c *cobra.Command, _ []string) error { return f.run(c) },
 	}
 	f.target.Register(c)
+	f.target.RegisterInCluster(c)
 	help.AddFlags(c, "Checks", func(flags *pflag.FlagSet) {
 		f.selection.Register(flags)
 		flags.BoolVar(&f.oneWay, "one-way", false,
@@ -97,6 +101,9 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 	}
 	if err := f.CheckFiles(); err != nil {
 		return err
+	}
+	if f.target.InCluster {
+		return f.RunInPod(c, &f.target, "conformance")
 	}
 	return f.target.Use(c, target.Options{Unsupported: known.DeclaresUnsupported(), LogDir: f.Out}, func(servers *target.Servers) error {
 		code, err := f.test(c, conformance.Options{

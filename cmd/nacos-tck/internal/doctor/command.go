@@ -36,7 +36,8 @@ The exit code is 1 if it finds a problem, otherwise 0. It lists what it has not 
   nacos-tck doctor http://127.0.0.1:8848 --service orders --client 2.3.0
   nacos-tck doctor http://127.0.0.1:8848 --data-id orders.yaml --namespace dev
   nacos-tck doctor --app src/main/resources/application.yml --profile dev
-  nacos-tck doctor http://127.0.0.1:8848 --hold 2m       # does a proxy end long connections?`,
+  nacos-tck doctor http://127.0.0.1:8848 --hold 2m       # does a proxy end long connections?
+  nacos-tck doctor --kube nacos                          # the StatefulSet in that namespace, with its Services`,
 		Args: func(_ *cobra.Command, args []string) error {
 			hasServer := !f.target.IsReference()
 			if len(args) > 1 || len(args) == 1 && hasServer || len(args) == 0 && !hasServer && f.App == "" {
@@ -58,6 +59,7 @@ The exit code is 1 if it finds a problem, otherwise 0. It lists what it has not 
 	flags.DurationVar(&f.Hold, "hold", 0, "`time` to keep a connection and a long poll open, to find out whether a proxy ends them")
 	flags.BoolVar(&f.json, "json", false, "print JSON")
 	f.target.Register(c)
+	f.target.RegisterInCluster(c)
 	return c
 }
 
@@ -72,6 +74,9 @@ func (f *doctorFlags) run(c *cobra.Command, args []string) error {
 	f.Wait = f.target.Wait
 	f.Config.Namespace = f.Service.Namespace
 	f.Config.Group = f.Service.Group
+	if f.target.Kind() == target.Kubernetes {
+		return f.examineKube(c)
+	}
 	// The address may also come from the application. What keeps nacos-tck from opening that target is what the user wants to know.
 	if f.target.Kind() == target.Running || f.target.IsReference() {
 		return f.examine(c)
@@ -94,6 +99,8 @@ func (f *doctorFlags) check() error {
 		return exit.Usage("expected the name of what belongs to --group: add --service or --data-id")
 	case f.Profiles != "" && f.App == "":
 		return exit.Usage("expected the application that --profile belongs to: add --app")
+	case f.target.InCluster && f.App != "":
+		return exit.Usage("expected one of --app and --in-cluster, found both: a pod does not have the files of the application")
 	case f.target.IsReference() && f.App == "":
 		return exit.Usage("expected the URL of a server, found an empty text")
 	case f.target.IsReference(): // the application has the address
@@ -107,6 +114,11 @@ func (f *doctorFlags) examine(c *cobra.Command) error {
 	if err != nil {
 		return exit.Usage("%w", err)
 	}
+	return f.print(c, report)
+}
+
+// print returns the exit code of the report as its error.
+func (f *doctorFlags) print(c *cobra.Command, report *doctor.Report) error {
 	if c.Context().Err() != nil {
 		return exit.With(reports.ExitInterrupted, c.Context().Err())
 	}
