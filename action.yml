@@ -1,14 +1,17 @@
 name: Nacos conformance
-description: Test whether a server behaves like Nacos, or whether it has become slower
+description: Test whether a server behaves like Nacos, whether it has become slower, or whether a client library conforms
 inputs:
   command:
-    description: conformance or bench
+    description: conformance, bench or client
     default: conformance
   target:
     description: Address of the server, such as http://127.0.0.1:8848. Without it, the built-in reference server is tested.
     default: ""
   process:
     description: Command that starts the server, such as ./server --port {port}. It is used instead of target.
+    default: ""
+  adapter:
+    description: For client, the command that starts the adapter, such as python adapter.py. Without it, nacos-sdk-go is tested.
     default: ""
   flags:
     description: Other flags of the command, such as --expectations known.yaml or --threshold 'p99<20ms'
@@ -58,6 +61,7 @@ runs:
         COMMAND: ${{ inputs.command }}
         TARGET: ${{ inputs.target }}
         PROCESS: ${{ inputs.process }}
+        ADAPTER: ${{ inputs.adapter }}
         FLAGS: ${{ inputs.flags }}
         RESULTS: ${{ inputs.results }}
         INCONCLUSIVE: ${{ inputs.inconclusive }}
@@ -68,9 +72,11 @@ runs:
       run: |
         tck() { "$RUNNER_TEMP/nacos-tck" "$@"; }
         refuse() { echo "::error::$1"; exit 64; }
-        case ${COMMAND:=conformance} in conformance | bench) ;; *) refuse "command: expected conformance or bench" ;; esac
+        case ${COMMAND:=conformance} in conformance | bench | client) ;; *) refuse "command: expected conformance, bench or client" ;; esac
         case ${INCONCLUSIVE:=fail} in fail | warn) ;; *) refuse "inconclusive: expected fail or warn" ;; esac
         if [ -n "$BASE$BASELINE" ] && [ "$COMMAND" != bench ]; then refuse "base and baseline need command: bench"; fi
+        if [ -n "$ADAPTER" ] && [ "$COMMAND" != client ]; then refuse "adapter needs command: client"; fi
+        if [ -n "$TARGET$PROCESS" ] && [ "$COMMAND" = client ]; then refuse "command client has its own servers: remove target and process"; fi
         if [ -n "$BASE" ] && [ -n "$BASELINE" ]; then refuse "expected base or baseline, found both"; fi
 
         # xargs honours quotes, and runs nothing that the flags contain.
@@ -87,6 +93,8 @@ runs:
         notice=
         if [ "$COMMAND" = conformance ]; then
           tck conformance "${server[@]}" --out "$RESULTS" "${flags[@]}" || code=$?
+        elif [ "$COMMAND" = client ]; then
+          tck client ${ADAPTER:+--adapter "$ADAPTER"} --out "$RESULTS" "${flags[@]}" || code=$?
         elif [ -n "$BASE" ]; then
           tck bench pair "$SCENARIO" --a "$BASE" --b "${PROCESS:-$TARGET}" ${TARGET:+--wait 2m} ${MAX:+--max "$MAX"} \
             --out "$RESULTS" "${flags[@]}" || code=$?

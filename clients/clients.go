@@ -33,7 +33,7 @@ type Options struct {
 	// Options select the checks. MaxLive limits how many scenarios run at once; each has an adapter process.
 	engine.Options
 	Adapter Adapter
-	// Line is the release line of the servers. The default is 2.5, and 1.4 for a client without gRPC.
+	// Line is the release line of the servers. The default is 3.0, and 1.4 for a client without gRPC.
 	Line string
 	// Header is the first record of the log. Run fills in its kind, target and line.
 	Header reports.Header
@@ -100,7 +100,8 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 
 func lineFor(hello adapter.Hello, chosen string) (string, error) {
 	lines := release.LinesWith("grpc")
-	fallback := "2.5"
+	// Clients of 3.x call the default namespace of configurations "public", older ones "". Only servers of 3.x take both in listeners.
+	fallback := "3.0"
 	if hello.Has(adapter.HTTP) {
 		lines = release.LinesWith("http.v1")
 		fallback = "1.4"

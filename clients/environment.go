@@ -14,8 +14,6 @@ import (
 // environment gives scenarios their adapter.
 type environment struct {
 	lease harness.Lease
-	// broken says why the adapter cannot be used at all, nil if it can.
-	broken error
 	// starting has a token for each scenario whose adapter is starting. Many JVMs that start at once make all others late.
 	starting chan struct{}
 }
@@ -23,7 +21,7 @@ type environment struct {
 // newEnvironment starts the adapter once, to learn its capabilities.
 func newEnvironment(ctx context.Context, o Options) *environment {
 	e := &environment{lease: harness.Lease{Start: o.Adapter, InMemory: o.InMemory}, starting: make(chan struct{}, runtime.GOMAXPROCS(0))}
-	e.lease.Hello, e.broken = greet(ctx, o.Adapter)
+	e.lease.Hello, e.lease.Broken = greet(ctx, o.Adapter)
 	return e
 }
 
@@ -47,9 +45,6 @@ func greet(ctx context.Context, start Adapter) (adapter.Hello, error) {
 }
 
 func (e *environment) Lease(ctx context.Context, _ string, _ engine.Class) (harness.Lease, func(), error) {
-	if e.broken != nil {
-		return harness.Lease{}, nil, engine.Untestable("%w", e.broken)
-	}
 	select {
 	case e.starting <- struct{}{}:
 	case <-ctx.Done():
@@ -61,7 +56,7 @@ func (e *environment) Lease(ctx context.Context, _ string, _ engine.Class) (harn
 }
 
 func (e *environment) Feature(name string) engine.Support {
-	if e.broken != nil || e.lease.Hello.Has(adapter.Capability(name)) {
+	if e.lease.Broken != nil || e.lease.Hello.Has(adapter.Capability(name)) {
 		return engine.Answered
 	}
 	return engine.DeclaredUnsupported

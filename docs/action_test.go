@@ -127,8 +127,16 @@ func TestActionShowsTheResults(t *testing.T) {
 	if summary := j.file("summary"); summary != "### conformance --target\n" {
 		t.Errorf("expected the summary of the job, found %q", summary)
 	}
-	j.expect(map[string]any{"command": "chaos"}, "", 64, "expected conformance or bench")
+	j.expect(map[string]any{"command": "chaos"}, "", 64, "expected conformance, bench or client")
 	j.expect(map[string]any{"baseline": "old"}, "", 64, "need command: bench")
+}
+
+func TestActionTestsAClient(t *testing.T) {
+	j := newJob(t)
+	inputs := map[string]any{"command": "client", "adapter": "python adapter.py"}
+	j.expect(inputs, "EXIT_adapter=1", 1, "ran client|--adapter|python adapter.py|--out|nacos-tck-results\n")
+	j.expect(map[string]any{"adapter": "./adapter"}, "", 64, "needs command: client")
+	j.expect(map[string]any{"command": "client", "target": "127.0.0.1:8848"}, "", 64, "has its own servers")
 }
 
 func TestActionWithBaseline(t *testing.T) {

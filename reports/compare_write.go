@@ -46,6 +46,14 @@ func (s share) Hue() int {
 	return yellow * s.Passed / s.Ran
 }
 
+// kind returns that of the first run, which chooses the words of the comparison.
+func (c *Comparison) kind() RunKind {
+	if len(c.Servers) == 0 {
+		return ConformanceRun
+	}
+	return c.Servers[0].Kind
+}
+
 // facts returns the release line, the date and the verdict of the servers.
 func (c *Comparison) facts() []row {
 	lines := row{Name: "release line"}
@@ -116,7 +124,7 @@ func (c *Comparison) WriteMarkdown(w io.Writer) error {
 		return !slices.ContainsFunc(r.Cells, func(s share) bool { return s.Passed < s.Ran })
 	})
 	if len(unmet) > 0 {
-		fmt.Fprintf(&b, "\n<details><summary>%s that a server does not meet</summary>\n\n", number(len(unmet), "requirement"))
+		fmt.Fprintf(&b, "\n<details><summary>%s that a %s does not meet</summary>\n\n", number(len(unmet), "requirement"), c.kind().subject())
 		c.writeTable(&b, "requirement", unmet, mostMarkdown)
 		b.WriteString("\n</details>\n")
 	}
@@ -226,13 +234,15 @@ func (c *Comparison) areas() []comparedArea {
 // WriteHTML writes the comparison as a page that needs no other files.
 func (c *Comparison) WriteHTML(w io.Writer) error {
 	return page.Page{
-		Title: "Conformance of " + number(len(c.Servers), "server"), Content: reportContent.Lookup("comparison"), Script: reportScript,
+		Title:   "Conformance of " + number(len(c.Servers), c.kind().subject()),
+		Content: reportContent.Lookup("comparison"), Script: reportScript,
 		Data: struct {
+			Kind        RunKind
 			Servers     []Server
 			Rows, Total []row
 			Areas       []comparedArea
 			Occurring   []Verdict
-		}{Servers: c.Servers, Rows: c.byArea(), Total: c.total(), Areas: c.areas(), Occurring: []Verdict{Pass, Fail}},
+		}{Kind: c.kind(), Servers: c.Servers, Rows: c.byArea(), Total: c.total(), Areas: c.areas(), Occurring: []Verdict{Pass, Fail}},
 	}.Write(w)
 }
 

@@ -231,7 +231,7 @@ func (c *console) notTested() []string {
 // legend explains the verdicts that occur.
 func (c *console) legend() {
 	for _, v := range c.run.occurring() {
-		c.line("%-13s %s", v, v.Meaning())
+		c.line("%-13s %s", v, c.run.Kind.Meaning(v))
 	}
 	c.line("")
 }

@@ -79,7 +79,7 @@ func (t Target) title() string {
 type fact struct{ Label, Text string }
 
 func (r *Run) facts() []fact {
-	facts := []fact{{"Server", r.Target.title()}}
+	facts := []fact{{capitalize(r.Kind.subject()), r.Target.title()}}
 	for _, port := range sortedKeys(r.Target.Addresses) {
 		facts = append(facts, fact{"Address for " + port, r.Target.Addresses[port]})
 	}

@@ -73,5 +73,13 @@ func (k RunKind) info() kindInfo {
 	return kindInfo{kind: k, title: "Run", areaName: "area"}
 }
 
+// subject is what runs of the kind test.
+func (k RunKind) subject() string {
+	if k.info().testsClient {
+		return "client"
+	}
+	return "server"
+}
+
 func (k RunKind) title() string    { return k.info().title }
 func (k RunKind) areaName() string { return k.info().areaName }

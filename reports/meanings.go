@@ -15,6 +15,24 @@ var verdictMeanings = map[Verdict]string{
 	NotRun:       "left out by the selection, by the budget or to protect the server, or the run ended before",
 }
 
+// Meaning explains a verdict in a run of the kind.
+func (k RunKind) Meaning(v Verdict) string {
+	if meaning, differs := clientMeanings[v]; differs && k.info().testsClient {
+		return meaning
+	}
+	return v.Meaning()
+}
+
+var clientMeanings = map[Verdict]string{
+	Pass:         "the client meets the requirement",
+	Fail:         "the client violates the requirement",
+	Untestable:   "the adapter ended, hung or broke the protocol before the check could begin",
+	Unsupported:  "the adapter does not declare a capability that the check needs",
+	Inapplicable: "the client has made a permitted choice, or fails another check that this one builds on",
+	Inconclusive: "the set-up of the scenario failed, or the test machine was too slow to prove a failure",
+	NotRun:       "left out by the selection or the budget, not exercised by the application, or the run ended before",
+}
+
 // ExitCodes returns the exit codes of a run in ascending order.
 func ExitCodes() []int { return sortedKeys(exitMeanings) }
 

@@ -13,7 +13,7 @@ const ReportSchema = 1
 type Run struct {
 	// Schema is the version of this format.
 	Schema int `json:"schema"`
-	// Kind is chaos, upgrade or explore. It is absent from conformance runs.
+	// Kind is chaos, upgrade, explore or client. It is absent from conformance runs.
 	Kind   RunKind `json:"kind,omitempty"`
 	Tool   Tool    `json:"tool"`
 	Target Target  `json:"target"`

@@ -22,6 +22,8 @@ import (
 type Lease struct {
 	Start adapter.Starter
 	Hello adapter.Hello
+	// Broken says why the adapter cannot be used at all, nil if it can.
+	Broken error
 	// Line is the release line of the servers.
 	Line string
 	// InMemory puts the servers on a network in memory, which only an adapter in this process can reach.
@@ -77,6 +79,9 @@ type ended struct{}
 
 // Run runs a scenario, records its trace, and removes all that it has started.
 func Run(ctx context.Context, lease Lease, rec *engine.Recorder, scenario func(*Env)) (err error) {
+	if lease.Broken != nil {
+		return engine.Untestable("%w", lease.Broken)
+	}
 	home, err := os.MkdirTemp("", "nacos-tck-client-")
 	if err != nil {
 		return fmt.Errorf("make a folder for the client: %w", err)

@@ -18,7 +18,7 @@ func heartbeatScenarios() []Scenario {
 	return []Scenario{
 		{
 			ID: "heartbeat.idle", Description: "A client with ephemeral, persistent and deregistered instances is left alone.",
-			Duration: idleTime + 2*time.Second, Needs: naming, Run: beatUndisturbed,
+			Duration: 28 * time.Second, Needs: naming, Run: beatUndisturbed,
 			Checks: []Check{
 				{ID: "heartbeat.interval.http", Verify: beatsRegularly},
 				{ID: "heartbeat.only-registered.persistent", Needs: needs{adapter.Persistent}, Verify: sendsNoBeats(storedInstance)},
@@ -26,11 +26,11 @@ func heartbeatScenarios() []Scenario {
 			},
 		},
 		{
-			ID: "heartbeat.other-interval", Description: "A server asks for a heartbeat every 2 s.", Duration: 18 * time.Second, Needs: naming,
+			ID: "heartbeat.other-interval", Description: "A server asks for a heartbeat every 2 s.", Duration: 28 * time.Second, Needs: naming,
 			Run: func(e *harness.Env) {
 				startNaming(e).servers[0].SetBeatInterval(2 * time.Second)
 				e.Mark("the server asks for 2 s")
-				e.Sleep(16 * time.Second)
+				e.Sleep(25 * time.Second)
 			},
 			Checks: []Check{{ID: "heartbeat.follows-server.http", Verify: followsBeatInterval}},
 		},
@@ -38,7 +38,10 @@ func heartbeatScenarios() []Scenario {
 			ID: "heartbeat.eviction", Description: "A server removes the instances of a client.", Duration: 15 * time.Second, Needs: naming,
 			Run: func(e *harness.Env) {
 				w := startNaming(e)
-				e.Sleep(6 * time.Second) // the first heartbeat is a full one, which would restore the instance in any client
+				// The first heartbeat is a full one, which would restore the instance in any client.
+				e.Await(15*time.Second, func(t *trace.Trace) bool {
+					return trace.First(beating(t), func(h *trace.Holding) bool { return h.Last == h.First }) == nil
+				})
 				e.Evict(w.servers...)
 				awaitRecovery(e, beatRecoveryTime, restores(trace.Eviction, trace.Instance))
 			},
@@ -89,7 +92,7 @@ func beatUndisturbed(e *harness.Env) {
 	w.naming.Must(adapter.Command{Op: adapter.OpRegister, Service: "billing", Instance: ephemeral(4)})
 	w.naming.Must(adapter.Command{Op: adapter.OpDeregister, Service: "billing", Instance: ephemeral(4)})
 	e.Mark(idle)
-	e.Sleep(idleTime)
+	e.Sleep(25 * time.Second)
 }
 
 // beating returns the ephemeral instances that the client has registered over HTTP and not deregistered, before any fault.
@@ -105,25 +108,36 @@ func beatsOf(t *trace.Trace, item trace.Item, from time.Duration) []*trace.Event
 }
 
 func beatsRegularly(t *trace.Trace) trace.Result {
-	const shortestMean = 3 * time.Second
 	var results []trace.Result
 	for _, h := range beating(t) {
-		from := h.First.At
-		if mark := t.Mark(idle); mark != nil {
-			from = mark.At
-		}
-		observed := calm(t) - from
-		beats := beatsOf(t, h.Item, from)
-		results = append(results, regular(t, beats, from, calm(t), fmt.Sprintf("heartbeats for %s", h.Item)))
-		if unknown := trace.First(beats, func(e *trace.Event) bool { return e.Answered && (!e.OK() || e.BeatCode() == trace.InstanceNotFound) }); unknown != nil {
-			results = append(results, trace.Fail(trace.Wrong, "the server did not accept a heartbeat for %s", h.Item).With(h.First, unknown))
-		}
-		if len(beats) > int(observed/shortestMean)+1 {
-			result := trace.Fail(trace.TooOften, "%d heartbeats for %s in %s", len(beats), h.Item, reports.Duration(observed))
-			results = append(results, result.With(beats[0], beats[1]))
-		}
+		results = append(results, beatsFor(t, h))
 	}
 	return worst(results...)
+}
+
+func beatsFor(t *trace.Trace, h *trace.Holding) trace.Result {
+	const (
+		shortestMean = 3 * time.Second
+		// firstLimit is longer, because a client learns the interval from the first answer. Servers wait for 15 s.
+		firstLimit = 13 * time.Second
+	)
+	beats := beatsOf(t, h.Item, h.First.At)
+	deadline := trace.Deadline{From: h.First.At, Since: "its registration", Observed: calm(t), Limit: firstLimit}
+	if len(beats) == 0 {
+		return deadline.Missed(fmt.Sprintf("%s had no heartbeat", h.Item)).With(h.First)
+	}
+	first := beats[0]
+	if result := deadline.Met(first.At, fmt.Sprintf("%s had its first heartbeat", h.Item)); result.Failed() {
+		return result.With(h.First, first)
+	}
+	isRejected := func(e *trace.Event) bool { return e.Answered && (!e.OK() || e.BeatCode() == trace.InstanceNotFound) }
+	if rejected := trace.First(beats, isRejected); rejected != nil {
+		return trace.Fail(trace.Wrong, "the server did not accept a heartbeat for %s", h.Item).With(h.First, rejected)
+	}
+	if observed := calm(t) - first.At; len(beats) > int(observed/shortestMean)+2 {
+		return trace.Fail(trace.TooOften, "%d heartbeats for %s in %s", len(beats), h.Item, reports.Duration(observed)).With(first, beats[1])
+	}
+	return regular(t, beats, first.At, calm(t), fmt.Sprintf("heartbeats for %s", h.Item))
 }
 
 // sendsNoBeats returns a check that the instance of a call gets no heartbeats after it.

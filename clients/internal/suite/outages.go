@@ -43,7 +43,8 @@ func outageScenarios() []Scenario {
 			Needs: needs{adapter.AddressServer}, Run: replaceListedServer,
 			Checks: []Check{
 				{ID: "connection.follows-address-server.naming", Needs: naming, Verify: namingMoves},
-				{ID: "connection.follows-address-server.config", Needs: config, Verify: configMoves},
+				// A client over HTTP moves only between two long polls, which would take another 30 s.
+				{ID: "connection.follows-address-server.config", Needs: needs{adapter.Config, adapter.GRPC}, Verify: configMoves},
 			},
 		},
 		{
@@ -117,7 +118,11 @@ func replaceListedServer(e *harness.Env) {
 	list := e.AddressServer(old)
 	w := newWorkload(e, "", old, next)
 	w.settings = adapter.Command{AddressServer: list.Addr()}
-	w.start(adapter.Naming, adapter.Config)
+	if e.Has(adapter.GRPC) {
+		w.start(adapter.Naming, adapter.Config)
+	} else {
+		w.start(adapter.Naming)
+	}
 	e.Fault(trace.Fault{Kind: trace.Unlisted, Server: old.Addr(), Target: next.Addr()}, func() { list.SetServers(next.Addr()) })
 	e.Await(recoveryTime, func(t *trace.Trace) bool {
 		return (w.naming == nil || namingMoves(t).Passed()) && (w.config == nil || configMoves(t).Passed())

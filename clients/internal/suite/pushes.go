@@ -89,6 +89,9 @@ func acknowledges(pushType string) Verify {
 				results = append(results, acknowledged(t, push, calm(t)))
 			}
 		}
+		if len(results) == 0 {
+			return trace.NotExercised("the server had no reason to send a %s", pushType)
+		}
 		return worst(results...)
 	}
 }

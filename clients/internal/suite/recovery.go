@@ -128,9 +128,9 @@ func relistens(kind trace.FaultKind) Verify {
 			read := trace.First(t.Requests(f.At, trace.Read, item), func(e *trace.Event) bool { return e.OK() && e.At <= t.Horizon(f) })
 			if read == nil {
 				listen := trace.Last(t.Requests(f.At, trace.Add, item))
-				results = append(results, t.AfterFault(f).Missed("the client had not read the change of "+item.Name).With(f, listen))
+				results = append(results, t.AfterFault(f).Missed("the client had not read the change of "+item.Subject()).With(f, listen))
 			} else {
-				results = append(results, t.AfterFault(f).Met(read.At, "the client read the change of "+item.Name).With(f, read))
+				results = append(results, t.AfterFault(f).Met(read.At, "the client read the change of "+item.Subject()).With(f, read))
 			}
 		}
 		// A lost listener comes first, as the cause of a missing read.

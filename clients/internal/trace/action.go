@@ -40,7 +40,8 @@ type Item struct {
 	Detail string `json:"detail,omitempty"`
 }
 
-func (i Item) String() string {
+// Subject names the service or configuration: "orders in group shop".
+func (i Item) Subject() string {
 	name := i.Name
 	if i.Group != "" && i.Group != DefaultGroup {
 		name += " in group " + i.Group
@@ -48,6 +49,11 @@ func (i Item) String() string {
 	if i.Namespace != "" {
 		name += " in namespace " + i.Namespace
 	}
+	return name
+}
+
+func (i Item) String() string {
+	name := i.Subject()
 	switch {
 	case i.Kind == Instance:
 		return fmt.Sprintf("the instance %s of %s", i.Detail, name)

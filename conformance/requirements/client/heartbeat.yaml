@@ -10,7 +10,7 @@ requirements:
     id: client.heartbeat.interval
     description: A client must send a heartbeat for each ephemeral instance every 5 seconds.
     violation: Heartbeats are late, too frequent, or not for the instance that was registered
-    expected: pauses of {window}, and of at least 3 s on average
+    expected: the first within 13 s; then pauses of {window}, and of at least 3 s on average
     window: (0s, 8s]
     tier: core
     sources:

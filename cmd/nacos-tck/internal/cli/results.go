@@ -29,7 +29,7 @@ type ResultFlags struct {
 // Register adds the flags.
 func (f *ResultFlags) Register(flags *pflag.FlagSet) {
 	flags.StringVar(&f.Out, "out", "", "write "+reports.HTMLFile+", files for CI and all requests and responses to a `directory`")
-	flags.StringVar(&f.expectations, "expectations", "", "expectations `file`, which lists the known failures of the server")
+	flags.StringVar(&f.expectations, "expectations", "", "expectations `file`, which lists the known failures")
 	flags.StringVar(&f.writeExpectations, "write-expectations", "", "write an expectations `file` from the failures of this run")
 	f.Print.Register(flags)
 }

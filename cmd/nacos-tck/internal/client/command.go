@@ -66,7 +66,7 @@ Exit codes are those of conformance runs.`,
 	help.AddFlags(c, "Client", func(flags *pflag.FlagSet) {
 		flags.StringVar(&f.adapter, "adapter", "", "shell `command` that starts the adapter of a library; default: the built-in nacos-sdk-go")
 		flags.StringVar(&f.line, "line", "",
-			"release `line` of the servers ("+strings.Join(fixtures.Lines(), ", ")+"); default: 2.5, and 1.4 for a client without gRPC")
+			"release `line` of the servers ("+strings.Join(fixtures.Lines(), ", ")+"); default: 3.0, and 1.4 for a client without gRPC")
 		flags.IntVar(&f.parallel, "parallel", defaultParallel, "run at most this `number` of scenarios at once; lower it to save memory")
 	})
 	help.AddFlags(c, "Checks", func(flags *pflag.FlagSet) {
@@ -89,7 +89,9 @@ const adapterCommand = "go-adapter"
 func newAdapter() *cobra.Command {
 	return &cobra.Command{
 		Use: adapterCommand, Short: "Run the adapter of the built-in nacos-sdk-go", Hidden: true, Args: cobra.NoArgs,
-		RunE: func(c *cobra.Command, _ []string) error { return exit.Defect(golang.Serve(c.InOrStdin(), c.OutOrStdout())) },
+		RunE: func(c *cobra.Command, _ []string) error {
+			return exit.Defect(golang.Serve(c.InOrStdin(), c.OutOrStdout()))
+		},
 	}
 }
 

@@ -35,6 +35,7 @@ There are lists of:
 		Example: `  nacos-tck list --all --line 3.0
   nacos-tck list checks
   nacos-tck list requirements --json
+  nacos-tck list requirements --client
   nacos-tck list changes 2.2.3 2.5.1
   nacos-tck list lines --diff 1.4 2.5`,
 		Args: help.OnlyCommands,
@@ -50,20 +51,22 @@ There are lists of:
 		},
 	}
 	help.AddFlags(c, "Checks", selection.Register)
+	f.addClientFlag(c)
 	c.PersistentFlags().StringVar(&f.Line, "line", fixtures.DefaultLine,
 		"`line` of Nacos to list ("+strings.Join(fixtures.Lines(), ", ")+"), or a release such as 2.2.3")
 	c.PersistentFlags().BoolVar(&f.JSON, "json", false, "print JSON")
 	for _, list := range []struct {
 		name, about string
 		write       func(Options, io.Writer) error
+		hasClients  bool
 	}{
-		{"requirements", "what a server must do", Requirements},
-		{"checks", "the tests for the requirements", Checks},
-		{"timelines", "the scenarios that a run records", Timelines},
-		{"defects", "what released versions of Nacos do wrong", Defects},
-		{"mutants", "deliberately broken servers", Mutants},
+		{"requirements", "what a server must do", Requirements, true},
+		{"checks", "the tests for the requirements", Checks, true},
+		{"timelines", "the scenarios that a run records", Timelines, true},
+		{"defects", "what released versions of Nacos do wrong", Defects, false},
+		{"mutants", "deliberately broken servers", Mutants, false},
 	} {
-		c.AddCommand(&cobra.Command{
+		command := &cobra.Command{
 			Use: list.name, Short: "List " + list.about, Args: help.NoArguments("choose the release line with --line"),
 			RunE: func(c *cobra.Command, _ []string) error {
 				if err := f.Check(); err != nil {
@@ -72,10 +75,18 @@ There are lists of:
 				f.NamesLine = c.Flags().Changed("line")
 				return exit.Defect(list.write(f, c.OutOrStdout()))
 			},
-		})
+		}
+		if list.hasClients {
+			f.addClientFlag(command)
+		}
+		c.AddCommand(command)
 	}
 	c.AddCommand(newLines(&f), newChanges(&f))
 	return c
+}
+
+func (o *Options) addClientFlag(c *cobra.Command) {
+	c.Flags().BoolVar(&o.Client, "client", false, "list what the command client tests of client libraries")
 }
 
 func newLines(f *Options) *cobra.Command {

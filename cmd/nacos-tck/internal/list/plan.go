@@ -8,6 +8,7 @@ import (
 	"slices"
 	"text/tabwriter"
 
+	"github.com/nacos-tck/nacos-tck/clients"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/conformance"
@@ -19,13 +20,10 @@ import (
 
 // Plan prints what a run would test and how long it would take, and why it leaves out the rest.
 func Plan(o Options, selection engine.Options, out io.Writer) error {
-	made, err := conformance.Plan(conformance.Options{
-		Options: selection, Source: fixtures.NewRemote(&fixtures.Target{Line: o.Line}), SDK: nacossdk.SDK{},
-	})
+	plan, subject, err := o.planOf(selection)
 	if err != nil {
 		return exit.Usage("%w", err)
 	}
-	plan := made.Record()
 	if o.JSON {
 		return cli.WriteJSON(out, plan)
 	}
@@ -41,7 +39,7 @@ func Plan(o Options, selection engine.Options, out io.Writer) error {
 			runs[c.Area]++
 		}
 	}
-	fmt.Fprintf(out, "A run against a server of line %s takes about %s.\n\nChecks that run:\n", o.Line, reports.Duration(plan.Lasts))
+	fmt.Fprintf(out, "A run against %s takes about %s.\n\nChecks that run:\n", subject, reports.Duration(plan.Lasts))
 	printCounts(out, runs)
 	if len(leftOut) > 0 {
 		fmt.Fprintln(out, "\nChecks that do not run, and why:")
@@ -49,6 +47,21 @@ func Plan(o Options, selection engine.Options, out io.Writer) error {
 	}
 	fmt.Fprintln(out, "\nFor details: nacos-tck list --help")
 	return nil
+}
+
+// planOf returns the plan for a selection, and what such a run tests.
+func (o Options) planOf(selection engine.Options) (plan reports.Plan, subject string, err error) {
+	if o.Client {
+		plan, err = clients.Plan(selection)
+		return plan, "a correct client", err
+	}
+	made, err := conformance.Plan(conformance.Options{
+		Options: selection, Source: fixtures.NewRemote(&fixtures.Target{Line: o.Line}), SDK: nacossdk.SDK{},
+	})
+	if err != nil {
+		return reports.Plan{}, "", err
+	}
+	return made.Record(), "a server of line " + o.Line, nil
 }
 
 // printCounts prints names with their numbers, the largest first.

@@ -18,6 +18,8 @@ type Options struct {
 	// NamesLine is false if Line is the default.
 	NamesLine bool
 	JSON      bool
+	// Client lists what is tested of client libraries, which is the same on all lines.
+	Client bool
 }
 
 // Check returns a usage error for an unknown line.

@@ -5,6 +5,7 @@ import (
 	"io"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/clients"
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
@@ -27,16 +28,23 @@ type requirement struct {
 	Unchecked string `json:"unchecked,omitempty"`
 }
 
-// Requirements lists what a server of the line must do.
+// Requirements lists what a server of the line, or a client, must do.
 func Requirements(o Options, out io.Writer) error {
 	areas, err := requirements.Load()
+	if o.Client {
+		areas, err = requirements.LoadForClients()
+	}
 	if err != nil {
 		return err
 	}
 	var all []requirement
 	for _, area := range areas {
 		for _, r := range area.Requirements {
-			if value := r.On(o.Line); value.Expected != "" {
+			value := r.On(o.Line)
+			if o.Client {
+				value = r.ForClient()
+			}
+			if value.Expected != "" {
 				expected := value.Qualified(value.Expected)
 				all = append(all, requirement{r.ID, r.Level, string(r.Tier), r.Description, expected, r.Sources, r.Checks, r.NotTested})
 			}
@@ -69,6 +77,9 @@ func Timelines(o Options, out io.Writer) error {
 
 // plan returns the plan of a run with all checks.
 func (o Options) plan() (reports.Plan, error) {
+	if o.Client {
+		return clients.Plan(engine.Options{All: true})
+	}
 	plan, err := conformance.Plan(conformance.Options{
 		Options: engine.Options{All: true, Destructive: true, Defects: true},
 		Source:  fixtures.NewRemote(&fixtures.Target{Line: o.Line, Nodes: []*fixtures.Target{{}, {}}}),

@@ -1,0 +1,145 @@
+package trace
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"net/url"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// script writes a record by hand, one exchange a second.
+type script struct {
+	Builder
+	seq int
+}
+
+func (s *script) add(e refserver.Event) int {
+	s.seq++
+	e.Seq = s.seq
+	e.Time = s.Start.Add(time.Duration(len(s.Wire)+1) * time.Second)
+	s.Add(e)
+	return s.seq
+}
+
+func (s *script) grpc(connection, payloadType, body string, status int) {
+	e := refserver.Event{Kind: refserver.EventRequest, Protocol: refserver.GRPC, Connection: connection}
+	e.Operation = payloadType
+	e.Body = body
+	s.add(refserver.Event{Kind: refserver.EventResponse, ReplyTo: s.add(e), Status: status})
+}
+
+func (s *script) http(operation string, params url.Values, answer string) {
+	e := refserver.Event{Kind: refserver.EventRequest, Protocol: refserver.HTTP, Query: params.Encode()}
+	e.Operation = operation
+	s.add(refserver.Event{Kind: refserver.EventResponse, ReplyTo: s.add(e), Status: 200, Message: refserver.Message{Body: answer}})
+}
+
+// held returns the items at the end, after the trace has been through the event log.
+func (s *script) held() (items []string) {
+	end := time.Duration(len(s.Wire)+2) * time.Second
+	var events []reports.Event
+	rec := engine.NewRecorder("test", s.Start, func(e reports.Event) { events = append(events, e) })
+	(&Trace{Wire: s.Wire, End: end}).Record(rec, s.Start)
+	t := Of(engine.NewHistory(engine.Window{}, events...))
+	for _, h := range t.Held(t.End) {
+		items = append(items, h.Item.String())
+	}
+	return items
+}
+
+func TestHeldFollowsTheServer(t *testing.T) {
+	const (
+		register = `{"type":"registerInstance","serviceName":"a","instance":{"ip":"192.0.2.1","port":1}}`
+		batch    = `{"serviceName":"a","instances":[{"ip":"192.0.2.1","port":1},{"ip":"192.0.2.2","port":1}]}`
+	)
+	beat := url.Values{"serviceName": {"g@@a"}, "ip": {"192.0.2.1"}, "port": {"1"}, "namespaceId": {"public"}}
+	list := url.Values{"serviceName": {"a"}, "udpPort": {"0"}}
+	for name, c := range map[string]struct {
+		write func(*script)
+		want  []string
+	}{
+		"a rejected registration": {write: func(s *script) { s.grpc("1", "InstanceRequest", register, 500) }},
+		"a persistent instance":   {write: func(s *script) { s.grpc("1", "PersistentInstanceRequest", register, 200) }},
+		"a registration replaces a batch": {
+			write: func(s *script) {
+				s.grpc("1", "BatchInstanceRequest", batch, 200)
+				s.grpc("1", "InstanceRequest", register, 200)
+			},
+			want: []string{"the instance 192.0.2.1:1 of a"},
+		},
+		"a deregistration removes a batch": {write: func(s *script) {
+			s.grpc("1", "BatchInstanceRequest", batch, 200)
+			s.grpc("1", "InstanceRequest", `{"type":"deregisterInstance","serviceName":"a","instance":{"ip":"192.0.2.1","port":1}}`, 200)
+		}},
+		"a connection takes only its own items with it": {
+			write: func(s *script) {
+				s.grpc("1", "InstanceRequest", register, 200)
+				s.grpc("2", "ConfigBatchListenRequest", `{"configListenContexts":[{"dataId":"d","group":"g","tenant":"n"}]}`, 200)
+				s.add(refserver.Event{Kind: refserver.EventClosed, Protocol: refserver.GRPC, Connection: "1"})
+			},
+			want: []string{"the listener on d in group g in namespace n"},
+		},
+		"an accepted heartbeat": {
+			write: func(s *script) { s.http("PUT /nacos/v1/ns/instance/beat", beat, `{"code":10200}`) },
+			want:  []string{"the instance 192.0.2.1:1 of a in group g"},
+		},
+		"an unknown heartbeat": {write: func(s *script) { s.http("PUT /nacos/v1/ns/instance/beat", beat, `{"code":20404}`) }},
+		"one list":             {write: func(s *script) { s.http("GET /nacos/v1/ns/instance/list", list, "") }},
+		"a polled list": {
+			write: func(s *script) {
+				s.http("GET /nacos/v1/ns/instance/list", list, "")
+				s.http("GET /nacos/v1/ns/instance/list", list, "")
+			},
+			want: []string{"the subscription to a"},
+		},
+	} {
+		var s script
+		c.write(&s)
+		if found := s.held(); !slices.Equal(found, c.want) {
+			t.Errorf("%s: expected %q, found %q", name, c.want, found)
+		}
+	}
+}
+
+// TestLongPollsAreReadOrIgnored: whole lines give their items, and a request that is cut anywhere gives no others.
+func TestLongPollsAreReadOrIgnored(t *testing.T) {
+	for seed := range uint64(100) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		var text string
+		var want []Action
+		for i := range 1 + random.IntN(4) {
+			item := Item{Kind: Listener, Group: "g", Name: fmt.Sprintf("%d@@%c", i, 0x20+random.IntN(0x5000))}
+			md5 := []string{"", "0cc175b9"}[random.IntN(2)]
+			text += item.Name + "\x02g\x02" + md5
+			if random.IntN(2) == 0 {
+				item.Namespace = "n"
+				text += "\x02n"
+			}
+			text += "\x01"
+			want = append(want, Action{Verb: Add, Item: item, MD5: md5})
+		}
+		if found := longPollActions(text); !slices.Equal(found, want) {
+			t.Fatalf("seed %d: expected %v, found %v", seed, want, found)
+		}
+		if found := longPollActions(text[:random.IntN(len(text))]); len(found) > len(want) {
+			t.Fatalf("seed %d: expected at most %v, found %v", seed, want, found)
+		}
+	}
+}
+
+func TestAbsenceFailsOnlyAfterTheWholeLimit(t *testing.T) {
+	deadline := Deadline{From: time.Second, Observed: 10 * time.Second, Limit: 10 * time.Second}
+	if result := deadline.Missed("nothing"); result.Verdict != reports.Inconclusive {
+		t.Errorf("expected no verdict after 9 of 10 s, found %+v", result)
+	}
+	deadline.Observed += time.Second
+	if result := deadline.Missed("nothing"); result.Code != Missing {
+		t.Errorf("expected a failure after 10 s, found %+v", result)
+	}
+}
