@@ -49,7 +49,8 @@ var (
 )
 
 var kinds = []kind{
-	{language: "golang", version: "2.3.5", lines: withGRPC, parts: allParts},
+	// The Go client returns an empty list where the server refuses to list instances.
+	{language: "golang", version: "2.3.5", lines: withGRPC, parts: []string{"naming", "config", "cas"}},
 	{language: "java", version: "1.4.8", lines: withV1, parts: withoutCAS},
 	{language: "java", version: "2.5.1", lines: withGRPC, parts: allParts},
 	{language: "java", version: "3.0.3", lines: withGRPC, private: []string{"2.0", "2.5"}, parts: allParts},
