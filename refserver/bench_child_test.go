@@ -13,6 +13,7 @@ import (
 	"os"
 	"os/exec"
 	"runtime"
+	"runtime/pprof"
 	"slices"
 	"strconv"
 	"strings"
@@ -37,10 +38,12 @@ const (
 	dataVariable = "REFSERVER_BENCHMARK_DATA"
 	// sayVariable holds what bareGRPC answers to each call, in place of the payload that it got.
 	sayVariable = "REFSERVER_BENCHMARK_SAY"
-	reference   = "reference"
-	threeNodes  = "cluster of three"
-	bareGRPC    = "bare grpc-go"
-	bareHTTP    = "bare net/http"
+	// profileVariable names a file for a CPU profile of the reference server.
+	profileVariable = "REFSERVER_BENCHMARK_PROFILE"
+	reference       = "reference"
+	threeNodes      = "cluster of three"
+	bareGRPC        = "bare grpc-go"
+	bareHTTP        = "bare net/http"
 )
 
 // serveForBenchmark serves until its input ends. It prints its HTTP and its gRPC address, then for each line of input
@@ -51,6 +54,13 @@ func serveForBenchmark(kind string) int {
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
+	}
+	if path := os.Getenv(profileVariable); path != "" && kind == reference {
+		if err := startProfile(path); err != nil {
+			fmt.Fprintln(os.Stderr, err)
+			return 1
+		}
+		defer pprof.StopCPUProfile()
 	}
 	fmt.Println(http, grpc)
 	for in := bufio.NewScanner(os.Stdin); in.Scan(); {
@@ -68,6 +78,14 @@ func serveForBenchmark(kind string) int {
 		fmt.Println(usage.Utime.Nano()+usage.Stime.Nano(), m.Mallocs, m.HeapAlloc+m.StackInuse)
 	}
 	return 0
+}
+
+func startProfile(path string) error {
+	file, err := os.Create(path)
+	if err != nil {
+		return err
+	}
+	return pprof.StartCPUProfile(file)
 }
 
 // startKind serves as a kind does and tells where; a kind without HTTP or without gRPC gives "-" for it.
