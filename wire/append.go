@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -13,10 +14,10 @@ import (
 const answerSize, hostSize = 192, 384
 
 // appendViewed writes an answer that contains a service.
-func appendViewed(r *Response, view *ServiceInfo) []byte {
-	b := appendResponse(append(make([]byte, 0, answerSize), '{'), r)
+func appendViewed(b []byte, r *Response, view *ServiceInfo) []byte {
+	b = appendResponse(append(slices.Grow(b, answerSize), '{'), r)
 	if view != nil {
-		b = appendServiceInfo(property(b, "serviceInfo"), view)
+		b = appendServiceInfo(property(b, "serviceInfo"), view, nil)
 	}
 	return append(b, '}')
 }
@@ -29,13 +30,17 @@ func appendResponse(b []byte, r *Response) []byte {
 	return truth(b, "success", r.Success)
 }
 
-func appendServiceInfo(b []byte, v *ServiceInfo) []byte {
-	b = append(slices.Grow(b, answerSize+hostSize*len(v.Hosts)), '{')
+func appendServiceInfo(b []byte, v *ServiceInfo, encodedHosts []byte) []byte {
+	b = append(slices.Grow(b, answerSize+cmp.Or(len(encodedHosts), hostSize*len(v.Hosts))), '{')
 	b = optional(b, "name", v.Name)
 	b = optional(b, "groupName", v.GroupName)
 	b = optional(b, "clusters", v.Clusters)
 	b = whole(b, "cacheMillis", v.CacheMillis)
-	b = appendHosts(property(b, "hosts"), v.Hosts)
+	if encodedHosts != nil {
+		b = append(property(b, "hosts"), encodedHosts...)
+	} else {
+		b = appendHosts(property(b, "hosts"), v.Hosts)
+	}
 	b = whole(b, "lastRefTime", v.LastRefTime)
 	b = quoted(property(b, "checksum"), v.Checksum)
 	if v.AllIPs != nil {

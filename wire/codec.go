@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 
 	"google.golang.org/protobuf/types/known/anypb"
 
@@ -33,22 +34,31 @@ func Encode(v any, clientIP string, headers map[string]string) (*grpcpb.Payload,
 }
 
 // Marshal returns JSON without the escapes for browsers, which a Java server does not write.
-func Marshal(v any) ([]byte, error) {
+func Marshal(v any) ([]byte, error) { return AppendJSON(nil, v) }
+
+// AppendJSON appends what Marshal returns to a buffer.
+func AppendJSON(b []byte, v any) ([]byte, error) {
 	switch v := v.(type) {
 	case QueryServiceResponse:
-		return appendViewed(&v.Response, v.ServiceInfo), nil
+		return appendViewed(b, &v.Response, v.ServiceInfo), nil
 	case SubscribeServiceResponse:
-		return appendViewed(&v.Response, v.ServiceInfo), nil
+		return appendViewed(b, &v.Response, v.ServiceInfo), nil
 	case ServiceInfo:
-		return appendServiceInfo(nil, &v), nil
+		return appendServiceInfo(b, &v, nil), nil
+	case EncodedServiceInfo:
+		return appendServiceInfo(b, &v.ServiceInfo, v.EncodedHosts), nil
+	case []Instance:
+		return appendHosts(slices.Grow(b, hostSize*len(v)), v), nil
 	}
-	return marshal(v)
+	return appendAny(b, v)
 }
 
 // marshal is Marshal with encoding/json only.
-func marshal(v any) ([]byte, error) {
-	var b bytes.Buffer
-	e := json.NewEncoder(&b)
+func marshal(v any) ([]byte, error) { return appendAny(nil, v) }
+
+func appendAny(start []byte, v any) ([]byte, error) {
+	b := bytes.NewBuffer(start)
+	e := json.NewEncoder(b)
 	e.SetEscapeHTML(false)
 	err := e.Encode(v)
 	return bytes.TrimSuffix(b.Bytes(), []byte("\n")), err

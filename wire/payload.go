@@ -276,3 +276,10 @@ type ServiceInfo struct {
 	ReachProtectionThreshold Bool       `json:"reachProtectionThreshold"`
 	Valid                    Bool       `json:"valid"`
 }
+
+// EncodedServiceInfo has the same JSON as its ServiceInfo. With it, a server encodes a list once for many readers.
+type EncodedServiceInfo struct {
+	ServiceInfo
+	// EncodedHosts is nil, or what Marshal returns for Hosts.
+	EncodedHosts []byte `json:"-"`
+}

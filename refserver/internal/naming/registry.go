@@ -43,7 +43,8 @@ type Registry struct {
 	// created are the namespaces that operators set up, in order of creation.
 	created []Namespace
 	// sequence numbers publications, so that views keep their order.
-	sequence uint64
+	sequence  uint64
+	hostLists hostLists
 
 	// sharing connects the registry to those of a cluster, nil for a single server. accepting is set while it takes their data.
 	sharing   Sharing

@@ -11,6 +11,8 @@ type snapshot struct {
 	// ephemeral is the kind that the hosts report.
 	ephemeral bool
 	clusters  []string
+	// rendered is what the last reader got, nil before the first.
+	rendered *hostList
 }
 
 type publisherEntry struct {

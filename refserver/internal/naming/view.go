@@ -8,14 +8,41 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
-// View is what a reader sees of a service, existing or not. Name is plain: HTTP puts the group in front.
+// View is what a reader sees of a service, existing or not. Name is plain: HTTP puts the group in front. Readers share the hosts,
+// and must not change them.
 func (r *Registry) View(key ServiceKey, sel Selection) wire.ServiceInfo {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	return r.selectView(key, r.current(key), sel)
+	return r.EncodedView(key, sel).ServiceInfo
 }
 
+// EncodedView is View with the JSON of the hosts.
+func (r *Registry) EncodedView(key ServiceKey, sel Selection) wire.EncodedServiceInfo {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	snap := r.current(key)
+	info, chosen := r.viewWithoutHosts(key, snap, sel)
+	if len(chosen) == 0 {
+		return wire.EncodedServiceInfo{ServiceInfo: info}
+	}
+	query := hostQuery{key: key, selection: sel, protected: bool(info.ReachProtectionThreshold)}
+	if !snap.rendered.answers(query) {
+		snap.rendered = r.hostLists.add(query, r.renderHosts(query, chosen, snap.ephemeral))
+	}
+	info.Hosts = snap.rendered.hosts
+	return wire.EncodedServiceInfo{ServiceInfo: info, EncodedHosts: snap.rendered.encoded}
+}
+
+// selectView is View for a push, which may change the hosts.
 func (r *Registry) selectView(key ServiceKey, snap *snapshot, sel Selection) wire.ServiceInfo {
+	info, chosen := r.viewWithoutHosts(key, snap, sel)
+	if len(chosen) > 0 {
+		query := hostQuery{key: key, selection: sel, protected: bool(info.ReachProtectionThreshold)}
+		info.Hosts = r.renderHosts(query, chosen, snap.ephemeral)
+	}
+	return info
+}
+
+// viewWithoutHosts returns the other fields of a view, and the instances for renderHosts.
+func (r *Registry) viewWithoutHosts(key ServiceKey, snap *snapshot, sel Selection) (wire.ServiceInfo, []*record) {
 	info := r.emptyView(key, sel.Clusters)
 	chosen, count := r.choose(snap.hosts, sel)
 	s := r.services[r.identity(key)]
@@ -27,20 +54,21 @@ func (r *Registry) selectView(key ServiceKey, snap *snapshot, sel Selection) wir
 		info.GroupName = nil
 	}
 	info.ReachProtectionThreshold = wire.Bool(s != nil && r.protects(s, count))
-	if len(chosen) == 0 {
-		return info
-	}
-	info.Hosts = make([]wire.Instance, 0, len(chosen))
-	render := r.renderer(key, len(chosen))
+	return info, chosen
+}
+
+func (r *Registry) renderHosts(query hostQuery, chosen []*record, ephemeral bool) []wire.Instance {
+	hosts := make([]wire.Instance, 0, len(chosen))
+	render := r.renderer(query.key, len(chosen))
 	for _, in := range chosen {
-		if sel.HealthyOnly && r.b.View.HealthyOnly && !in.healthy && !bool(info.ReachProtectionThreshold) {
+		if query.selection.HealthyOnly && r.b.View.HealthyOnly && !in.healthy && !query.protected {
 			continue
 		}
-		host := render(in, snap.ephemeral)
-		host.Healthy = host.Healthy || info.ReachProtectionThreshold
-		info.Hosts = append(info.Hosts, host)
+		host := render(in, ephemeral)
+		host.Healthy = host.Healthy || wire.Bool(query.protected)
+		hosts = append(hosts, host)
 	}
-	return info
+	return hosts
 }
 
 func (r *Registry) emptyView(key ServiceKey, clusters string) wire.ServiceInfo {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+	"github.com/nacos-tck/nacos-tck/wire"
 )
 
 // fleet registers instances of which the first ones are healthy, under a threshold.
@@ -92,4 +93,33 @@ func TestSelection(t *testing.T) {
 			t.Errorf("all hosts: expected 3, found %d", found)
 		}
 	})
+}
+
+func TestReadersOfOneSnapshotGetTheirOwnSelection(t *testing.T) {
+	simulate(t, func(s *server) {
+		s.fleet(10, 8, 0)
+		for _, c := range []struct {
+			selection Selection
+			hosts     int
+		}{{Selection{}, 10}, {Selection{}, 10}, {Selection{HealthyOnly: true}, 8}, {Selection{Clusters: "other"}, 0}, {Selection{}, 10}} {
+			view := s.EncodedView(service1, c.selection)
+			cached, _ := wire.Marshal(view)
+			fresh, _ := wire.Marshal(view.ServiceInfo)
+			if len(view.Hosts) != c.hosts || string(cached) != string(fresh) {
+				t.Errorf("%+v: expected %s, found %s", c, fresh, cached)
+			}
+		}
+	})
+}
+
+func TestCachedListsStayWithinTheirLimit(t *testing.T) {
+	var lists hostLists
+	hosts := make([]wire.Instance, 1000)
+	first := lists.add(hostQuery{}, hosts)
+	for range maxHostListBytes / len(first.encoded) {
+		lists.add(hostQuery{}, hosts)
+	}
+	if first.answers(hostQuery{}) || first.hosts != nil || lists.bytes > maxHostListBytes {
+		t.Errorf("expected the oldest list to be freed, found %d bytes in %d lists", lists.bytes, len(lists.all))
+	}
 }

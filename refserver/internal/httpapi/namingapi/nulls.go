@@ -8,13 +8,17 @@ import (
 
 // showNulls adds null values to the metadata in a view. A view without any is returned unchanged.
 func showNulls(view wire.ServiceInfo) any {
-	if !slices.ContainsFunc(view.Hosts, func(host wire.Instance) bool { return len(host.Nulls) > 0 }) {
+	if !hasNulls(view.Hosts) {
 		return view
 	}
 	return struct {
 		wire.ServiceInfo
 		Hosts []any `json:"hosts"`
 	}{view, hostViews(view.Hosts)}
+}
+
+func hasNulls(hosts []wire.Instance) bool {
+	return slices.ContainsFunc(hosts, func(host wire.Instance) bool { return len(host.Nulls) > 0 })
 }
 
 // hostViews adds null values to the metadata of hosts.

@@ -242,7 +242,7 @@ func v1List(c call) (any, error) {
 func (c call) list(k naming.ServiceKey, sub naming.Subscriber, healthyOnly bool) any {
 	switches := c.registry.Switches()
 	pushed := c.subscribe(k, sub, switches)
-	view := c.registry.View(k, naming.Selection{Clusters: sub.Clusters, HealthyOnly: healthyOnly})
+	view := c.registry.EncodedView(k, naming.Selection{Clusters: sub.Clusters, HealthyOnly: healthyOnly})
 	if !pushed && c.B.View.ReadersCacheLess {
 		view.CacheMillis = wire.Int(switches.DefaultCacheMillis)
 	}
@@ -250,9 +250,12 @@ func (c call) list(k naming.ServiceKey, sub naming.Subscriber, healthyOnly bool)
 		view.Name = new(wire.Text(k.Grouped()))
 	}
 	if c.B.V1.ClassicLists {
-		return c.classicList(k, sub, view)
+		return c.classicList(k, sub, view.ServiceInfo)
 	}
-	return showNulls(view)
+	if hasNulls(view.Hosts) {
+		return showNulls(view.ServiceInfo)
+	}
+	return view
 }
 
 func v1Statuses(c call) (any, error) {

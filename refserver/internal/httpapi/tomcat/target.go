@@ -53,20 +53,23 @@ func leavesRoot(path string) bool {
 
 // isLegal reports whether Tomcat accepts all characters of a request target.
 func isLegal(target string) bool {
+	for i := range len(target) {
+		if isIllegal(target[i]) {
+			return false
+		}
+	}
 	path, query, _ := strings.Cut(target, "?")
-	return !(strings.Contains(path, "%") && illegalEscapes.MatchString(path)) &&
-		!strings.ContainsFunc(path, isIllegal) && !strings.ContainsFunc(query, isIllegalInQuery)
+	hasIllegalEscape := strings.Contains(path, "%") && illegalEscapes.MatchString(path)
+	return !hasIllegalEscape && !strings.Contains(query, "[") && !strings.Contains(query, "]")
 }
 
 // illegalEscapes matches encoded characters that Tomcat rejects in a path.
 var illegalEscapes = regexp.MustCompile(`(?i)%(2f|5c|00)`)
 
-func isIllegal(r rune) bool {
+func isIllegal(r byte) bool {
 	switch r {
 	case '"', '#', '<', '>', '\\', '^', '`', '{', '|', '}':
 		return true
 	}
 	return r <= ' ' || r >= 0x7F
 }
-
-func isIllegalInQuery(r rune) bool { return r == '[' || r == ']' || isIllegal(r) }

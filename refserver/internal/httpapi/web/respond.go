@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net/http"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/spring"
@@ -126,7 +127,9 @@ func (c *Call) JSON(status int, body any) {
 	kind := c.Negotiate(false)
 	switch {
 	case kind != "":
-		c.Send(status, kind, java.StreamedJSON(marshal(body)))
+		buffer := buffers.Get().(*[pooledBytes]byte)
+		defer buffers.Put(buffer)
+		c.Send(status, kind, java.StreamedJSON(appendJSON(buffer[:0], body)))
 	case c.B.Framework.ListsTypes:
 		c.listTypes()
 	case c.Route != nil && c.Route.V2Errors:
@@ -135,6 +138,11 @@ func (c *Call) JSON(status int, body any) {
 		c.Text(http.StatusInternalServerError, "caused: Could not find acceptable representation;")
 	}
 }
+
+// pooledBytes is enough for a list of 30 instances. Longer answers get memory of their own.
+const pooledBytes = 16 << 10
+
+var buffers = sync.Pool{New: func() any { return new([pooledBytes]byte) }}
 
 // listTypes responds to a client that does not accept JSON with the available types.
 func (c *Call) listTypes() {
@@ -208,10 +216,10 @@ func (c *Call) tomcatPage(status int) {
 }
 
 // Encode returns the JSON that Jackson writes to a string.
-func Encode(body any) []byte { return java.JSON(marshal(body)) }
+func Encode(body any) []byte { return java.JSON(appendJSON(nil, body)) }
 
-func marshal(body any) []byte {
-	text, err := wire.Marshal(body)
+func appendJSON(buffer []byte, body any) []byte {
+	text, err := wire.AppendJSON(buffer, body)
 	if err != nil {
 		return []byte("null")
 	}
@@ -256,10 +264,17 @@ func (c *Call) keepContentType() {
 // ForbidCaching tells clients not to cache the response.
 func (c *Call) ForbidCaching() {
 	header := c.Writer.Header()
-	header.Set("Pragma", "no-cache")
-	header.Set("Expires", "Thu, 01 Jan 1970 00:00:00 GMT")
-	header.Set("Cache-Control", "no-cache,no-store")
+	header["Pragma"] = noCache
+	header["Expires"] = longAgo
+	header["Cache-Control"] = noCacheNoStore
 }
+
+// Values of ForbidCaching, shared by all responses.
+var (
+	noCache        = []string{"no-cache"}
+	longAgo        = []string{"Thu, 01 Jan 1970 00:00:00 GMT"}
+	noCacheNoStore = []string{"no-cache,no-store"}
+)
 
 // inConfigs reports whether a request belongs to configuration management over v1. A line that has removed v1 has its filter only
 // for the routes that were brought back.
