@@ -3,21 +3,15 @@
 package connector
 
 import (
-	"bytes"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"net"
 	"net/http"
-	"strconv"
-	"strings"
 	"sync/atomic"
 	"time"
 
 	"golang.org/x/net/netutil"
-
-	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/tomcat"
 )
 
 // Limits of the HTTP port and the console. The limits on one request (100 headers, 10,000 parameters, forms of 2 MiB, parts
@@ -125,70 +119,4 @@ func (p *idleTimeoutBody) setDeadline(deadline time.Time) {
 	if conn, ok := p.writer.(interface{ SetReadDeadline(time.Time) error }); ok {
 		_ = conn.SetReadDeadline(deadline)
 	}
-}
-
-type tomcatListener struct {
-	net.Listener
-	silence time.Duration
-}
-
-func (c *tomcatListener) Accept() (net.Conn, error) {
-	conn, err := c.Listener.Accept()
-	if err != nil {
-		return nil, err
-	}
-	return &tomcatConn{conn, c.silence}, nil
-}
-
-// tomcatConn limits the time of each write, and replaces the responses of net/http to malformed requests.
-type tomcatConn struct {
-	net.Conn
-	silence time.Duration
-}
-
-// ownHeaders follow the status line of responses that net/http sends without calling a handler.
-var ownHeaders = []byte("\r\nContent-Type: text/plain; charset=utf-8\r\nConnection: close\r\n\r\n")
-
-func (c *tomcatConn) Write(b []byte) (int, error) {
-	_ = c.SetWriteDeadline(time.Now().Add(c.silence)) // not all connections support deadlines
-	line, _, _ := bytes.Cut(b[:min(len(b), 256)], []byte("\r\n"))
-	if !bytes.HasPrefix(b[len(line):], ownHeaders) {
-		return c.Conn.Write(b)
-	}
-	if _, err := c.Conn.Write(malformedResponse(string(line))); err != nil {
-		return 0, err
-	}
-	return len(b), nil
-}
-
-// CloseWrite is called by net/http, so that the client can read the response before the connection ends.
-func (c *tomcatConn) CloseWrite() error {
-	if half, ok := c.Conn.(interface{ CloseWrite() error }); ok {
-		return half.CloseWrite()
-	}
-	return errors.ErrUnsupported
-}
-
-// malformedResponse returns Tomcat's response to a malformed request, for the status line of net/http. Tomcat does not use 431.
-func malformedResponse(line string) []byte {
-	status := http.StatusBadRequest
-	if fields := strings.Fields(line); len(fields) > 1 {
-		if n, err := strconv.Atoi(fields[1]); err == nil && n >= http.StatusInternalServerError {
-			status = n
-		}
-	}
-	page := tomcat.ErrorPage(status)
-	return fmt.Appendf(nil, "HTTP/1.1 %d \r\nContent-Type: text/html;charset=utf-8\r\nContent-Language: en\r\nContent-Length: %d\r\nDate: %s\r\nConnection: close\r\n\r\n%s",
-		status, len(page), time.Now().UTC().Format(http.TimeFormat), page)
-}
-
-// EndsConnection reports whether Tomcat closes the connection after a response with this status.
-// Source: Tomcat 9.0.98 java/org/apache/coyote/http11/Http11Processor.java statusDropsConnection; measured 1.4.8, 2.5.1, 3.0.3.
-func EndsConnection(status int) bool {
-	switch status {
-	case http.StatusBadRequest, http.StatusRequestTimeout, http.StatusLengthRequired, http.StatusRequestEntityTooLarge,
-		http.StatusRequestURITooLong, http.StatusInternalServerError, http.StatusNotImplemented, http.StatusServiceUnavailable:
-		return true
-	}
-	return false
 }
