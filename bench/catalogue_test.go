@@ -1,6 +1,7 @@
 package bench_test
 
 import (
+	"bytes"
 	"context"
 	"math/rand/v2"
 	"net/http"
@@ -49,6 +50,8 @@ var slowServers = []changedServer{
 	{name: "lost-writes-grpc", fault: of("register/grpc", pretend), cause: "instances/grpc: "},
 	{name: "lost-deregistrations", fault: of("deregister/", pretend), cause: ": lost"},
 	{name: "lost-configurations", fault: of("publish-config/", pretend), cause: "configurations/grpc: lost"},
+	{name: "lost-metadata-http", fault: of("query/http", keepOldMetadata), cause: "instances/http: lost"},
+	{name: "lost-metadata-grpc", fault: of("query/grpc", keepOldMetadata), cause: "instances/grpc: lost"},
 	{name: "frozen-lists-http", fault: of("query/http", cache(time.Hour)), cause: "instances/http: lost"},
 	{name: "stale-lists-grpc", fault: of("query/grpc", cache(time.Minute)), cause: "instances/grpc: lost"},
 	{name: "stale-configurations", fault: of("get-config/", cache(time.Minute)), cause: "configurations/grpc: lost"},
@@ -101,6 +104,14 @@ func hangUp(*call)                         { panic(http.ErrAbortHandler) }
 func closeAfterAnswer(c *call) {
 	c.answer = c.forward()
 	c.answer.Header().Set("Connection", "close")
+}
+
+var versionInMetadata = regexp.MustCompile(`("nacos-tck-version":")\d`)
+
+// keepOldMetadata shows all changes of instances but those of their metadata. The length of the answer stays the same.
+func keepOldMetadata(c *call) {
+	c.answer = c.forward()
+	c.answer.Body = bytes.NewBuffer(versionInMetadata.ReplaceAll(c.answer.Body.Bytes(), []byte("${1}0")))
 }
 
 // catalogueLoad is small, to keep the tests short. Few connections make each of them carry several requests.
@@ -236,11 +247,22 @@ func TestUnusualServersPass(t *testing.T) {
 func TestWrongServersNeedNoBaseline(t *testing.T) {
 	for reason, fault := range map[string]func(*call){
 		"they are lost, or reads are stale": of("register/http", pretend),
+		"but not its new metadata":          of("query/grpc", keepOldMetadata),
 		"without an answer":                 of("query/http", every(10, hangUp)),
 	} {
 		r := measure(t, fault)[0]
 		if r.Total.Failed > 1 || r.Verdict.Value != result.NotExercised || !strings.Contains(r.Verdict.Reasons[0], reason) {
 			t.Errorf("expected %q, found %+v and %+v", reason, r.Verdict, r.Total)
+		}
+	}
+}
+
+func TestServerWhoseWritesCannotBeReadBackDoesNotPass(t *testing.T) {
+	// The load only reads configurations.
+	s := changedServer{fault: of("publish-config/", refuse)}
+	for command, c := range comparisons(t, measure(t, healthy), s, false) {
+		if c.Outcome() != compare.Unresolved || !strings.Contains(c.Reasons()[0], "writes could be read back") {
+			t.Errorf("%s: expected a doubt about the writes, found %s: %q", command, c.Outcome(), c.Reasons())
 		}
 	}
 }

@@ -101,8 +101,12 @@ func TooManyLost(c result.Counts) bool {
 func WrongAnswers(r *result.Run) (reasons []string) {
 	for _, b := range r.ReadBack {
 		if TooManyLost(result.Counts{OK: b.Visible + b.Late, Failed: b.Lost}) {
-			reasons = append(reasons, fmt.Sprintf("%s: %d of %d acknowledged writes were not visible after %g s: they are lost, or reads are stale",
-				b.Name, b.Lost, b.Checked(), result.LostAfter.Seconds()))
+			cause := "they are lost, or reads are stale"
+			if b.LostMetadata == b.Lost {
+				cause = "the server shows the new weight of an instance, but not its new metadata"
+			}
+			reasons = append(reasons, fmt.Sprintf("%s: %d of %d acknowledged writes were not visible after %g s: %s",
+				b.Name, b.Lost, b.Checked(), result.LostAfter.Seconds(), cause))
 		}
 	}
 	sent := r.Total.OK + r.Total.Failed

@@ -74,6 +74,21 @@ func doubtsAboutResults(before, after *result.Run) []string {
 	if after.Verdict.Value != result.Valid {
 		doubts = append(doubts, "the new result is "+describeVerdict(after.Verdict))
 	}
+	return append(doubts, doubtsAboutReadBack(after)...)
+}
+
+// doubtsAboutReadBack names the kinds of data of which no write could be checked, because the server refused all writes or reads.
+func doubtsAboutReadBack(runs ...*result.Run) []string {
+	var sums []result.ReadBack
+	for _, run := range runs {
+		sums = result.AddReadBack(sums, run.ReadBack...)
+	}
+	var doubts []string
+	for _, writes := range sums {
+		if writes.Checked() == 0 && writes.Unknown > 0 {
+			doubts = append(doubts, fmt.Sprintf("%s: none of %d writes could be read back: %s", writes.Name, writes.Unknown, writes.Error))
+		}
+	}
 	return doubts
 }
 

@@ -72,6 +72,7 @@ func InTurnsWithin(first, second []*result.Run, maxRegression float64) Pairs {
 	}
 	// These doubts do not count as a disturbance, because the failures of the second server must not excuse it.
 	doubts = append(doubts, doubtsAboutTurns("second", second)...)
+	doubts = append(doubts, doubtsAboutReadBack(second...)...)
 	comparison := t.compare(doubts)
 	comparison.warmUpTurns = warmUpTurns
 

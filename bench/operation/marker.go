@@ -28,6 +28,10 @@ const (
 	removed = 0
 	// unknown is a version that was never written.
 	unknown = -1
+	// staleMetadata is the version of an instance that has a newer weight than metadata.
+	staleMetadata = -2
+	// versionKey is the key of the version in the metadata of an instance.
+	versionKey = "nacos-tck-version"
 	// markerNetwork begins the addresses of ephemeral markers, which the checks of lists leave out.
 	markerNetwork = "10.255.255."
 	// mostVersions keeps the weights of instances within the limit of Nacos.
@@ -94,15 +98,17 @@ func (s *Session) prepareMarkers(ctx context.Context, operations []string) error
 
 // markerInstance returns a marker with a version. Its service is one of the load, so that caches of the server are in use.
 //
-// Its weight is the version + 1, so it never has the default weight. The version is not in the metadata, because r-nacos ignores
-// new metadata of a known address. Conformance reports that; it does not make a server faster.
+// The version is in both the weight and the metadata, because a server can lose the updates of either. The weight is the
+// version + 1, so it is never the default.
 func (s *Session) markerInstance(kind string, number int, version int64) api.Instance {
 	i := s.instance(kind, number%s.population.Services)
 	i.IP = markerNetwork + strconv.Itoa(1+number)
 	if kind == persistent {
 		i.IP = "127.255.255." + strconv.Itoa(1+number)
 	}
-	return i.With("weight", strconv.FormatInt(version+1, 10))
+	metadata := s.metadata(kind)
+	metadata[versionKey] = strconv.FormatInt(version, 10)
+	return withMetadata(i, metadata).With("weight", strconv.FormatInt(version+1, 10))
 }
 
 // httpMarker writes at one node and reads at the next.
@@ -180,7 +186,11 @@ func versionInList(v *api.Version, answer api.Answer, i api.Instance) (int64, er
 	if host.Weight <= 1 { // the server has ignored the weight
 		return unknown, nil
 	}
-	return int64(math.Round(host.Weight)) - 1, nil
+	version := int64(math.Round(host.Weight)) - 1
+	if parseVersion(host.Metadata[versionKey]) != version {
+		return staleMetadata, nil
+	}
+	return version, nil
 }
 
 func parseVersion(text string) int64 {

@@ -103,9 +103,9 @@ func (m marker) check(ctx context.Context, version int64) result.ReadBack {
 		return result.ReadBack{Name: m.name, Unknown: 1, Error: err.Error()}
 	}
 	late := false
+	var found int64
 	for i, pause := range readPauses {
 		sleep(ctx, pause)
-		var found int64
 		switch found, err = m.read(ctx); {
 		case err != nil:
 		case found != version:
@@ -118,6 +118,9 @@ func (m marker) check(ctx context.Context, version int64) result.ReadBack {
 	}
 	if err != nil {
 		return result.ReadBack{Name: m.name, Unknown: 1, Error: err.Error()}
+	}
+	if found == staleMetadata {
+		return result.ReadBack{Name: m.name, Lost: 1, LostMetadata: 1}
 	}
 	return result.ReadBack{Name: m.name, Lost: 1}
 }

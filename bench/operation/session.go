@@ -2,6 +2,7 @@ package operation
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"net"
@@ -148,20 +149,35 @@ func (s *Session) instance(kind string, number int) api.Instance {
 		Service: s.service(kind, number%s.population.Services),
 		IP:      fmt.Sprintf("10.%d.%d.%d", number>>16&255, number>>8&255, number&255), Port: 8080,
 	}
-	if length := s.population.MetadataLength; kind == "grpc" && length > 0 {
-		i = i.With("metadata", fmt.Sprintf(`{"data":"%0*d"}`, length, 0))
-	}
 	if kind == persistent { // servers probe these, which must reach nobody else
 		_, port, _ := net.SplitHostPort(s.target.HTTP)
 		i.Port, _ = strconv.Atoi(port)
 		i.IP = fmt.Sprintf("127.%d.%d.%d", 1+number>>16, number>>8&255, number&255)
 		i = i.With("ephemeral", "false")
 	}
-	if kind == "http" || kind == leavingHTTP {
-		lifetime := s.population.Lifetime.Milliseconds()
-		i = i.With("metadata", fmt.Sprintf(`{"preserved.heart.beat.timeout":"%d","preserved.ip.delete.timeout":"%d"}`, lifetime, lifetime))
+	return withMetadata(i, s.metadata(kind))
+}
+
+// metadata returns the metadata of the instances of a kind.
+func (s *Session) metadata(kind string) map[string]string {
+	metadata := map[string]string{}
+	if length := s.population.MetadataLength; kind == "grpc" && length > 0 {
+		metadata["data"] = strings.Repeat("0", length)
 	}
-	return i
+	if kind == "http" || kind == leavingHTTP {
+		lifetime := strconv.FormatInt(s.population.Lifetime.Milliseconds(), 10)
+		metadata["preserved.heart.beat.timeout"] = lifetime
+		metadata["preserved.ip.delete.timeout"] = lifetime
+	}
+	return metadata
+}
+
+func withMetadata(i api.Instance, metadata map[string]string) api.Instance {
+	if len(metadata) == 0 {
+		return i
+	}
+	text, _ := json.Marshal(metadata) // texts can always be encoded
+	return i.With("metadata", string(text))
 }
 
 // Reopened returns how many gRPC connections were lost and are open again.

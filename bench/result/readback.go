@@ -21,6 +21,8 @@ type ReadBack struct {
 	Visible int64 `json:"visible"`
 	Late    int64 `json:"late"`
 	Lost    int64 `json:"lost"`
+	// LostMetadata counts those lost writes of instances of which the weight was shown, but not the metadata.
+	LostMetadata int64 `json:"lostMetadata,omitempty"`
 	// Unknown is the number of writes that failed or could not be read, Error the first reason.
 	Unknown int64  `json:"unknown,omitempty"`
 	Error   string `json:"error,omitempty"`
@@ -41,6 +43,7 @@ func AddReadBack(all []ReadBack, more ...ReadBack) []ReadBack {
 		sum.Visible += b.Visible
 		sum.Late += b.Late
 		sum.Lost += b.Lost
+		sum.LostMetadata += b.LostMetadata
 		sum.Unknown += b.Unknown
 		sum.Error = cmp.Or(sum.Error, b.Error)
 	}
@@ -51,6 +54,9 @@ func (b ReadBack) String() string {
 	text := fmt.Sprintf("%s: %d of %d writes were visible within %g s", b.Name, b.Visible, b.Checked(), LateAfter.Seconds())
 	if b.Lost > 0 {
 		text += fmt.Sprintf(", %d not even after %g s", b.Lost, LostAfter.Seconds())
+	}
+	if b.LostMetadata > 0 {
+		text += fmt.Sprintf(" (%d lacked only their new metadata)", b.LostMetadata)
 	}
 	if b.Unknown > 0 {
 		text += fmt.Sprintf("; %d could not be checked: %s", b.Unknown, b.Error)
