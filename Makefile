@@ -130,12 +130,15 @@ types: ## Check the types of the adapters for Python and Node; needs python3, no
 	@$(GO) run ./clients/adapters/runner -types
 
 .PHONY: bench-refserver
-bench-refserver: ## Measure the reference server next to bare servers, and to r-nacos when RNACOS names its program
-	set -o pipefail; $(GO) test -run '^$$' -bench . -benchtime 5s -timeout 30m ./refserver | $(GO) run -C tools ./benchtable
+bench-refserver: ## Measure the reference server next to bare servers, also under wrk, and to r-nacos when RNACOS names its program
+	set -o pipefail; { \
+		$(GO) test -run '^$$' -bench . -skip Wrk -benchtime 5s -timeout 30m ./refserver && \
+		$(GO) test -run '^$$' -bench Wrk -benchtime 7x ./refserver; \
+	} | $(GO) run -C tools ./benchtable
 
 .PHONY: bench-client
-bench-client: ## Measure what the load generator costs next to fortio, vegeta and a bare gRPC client
-	$(GO) test -C bench/cost -run '^$$' -bench .
+bench-client: ## Measure what the load generator costs next to wrk, fortio, vegeta and a bare gRPC client
+	set -o pipefail; $(GO) test -C bench/cost -run '^$$' -bench . -benchtime 7x | $(GO) run -C tools ./benchtable
 
 FUZZTIME ?= 30s
 .PHONY: fuzz

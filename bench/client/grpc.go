@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync/atomic"
 	"time"
 
 	"google.golang.org/grpc"
@@ -37,6 +38,7 @@ type GRPC struct {
 	timeout time.Duration
 	calls   []grpc.CallOption
 	session *session.Conn
+	limit   atomic.Pointer[timeLimit]
 }
 
 // AwaitModules waits until the server keeps what is registered on the connection, which takes up to 100 ms before Nacos 2.3.
@@ -60,13 +62,12 @@ var ErrLost = errors.New("the gRPC connection is lost")
 
 // Do sends an encoded message and returns the type and the body of the answer.
 func (c *GRPC) Do(ctx context.Context, message []byte) (payloadType, body []byte, err error) {
-	ctx, cancel := context.WithTimeout(ctx, c.timeout)
-	defer cancel()
+	limited := c.withTimeLimit(ctx)
 	var answer []byte
-	if err := c.ClientConn().Invoke(ctx, grpcpb.Request_Request_FullMethodName, message, &answer, c.calls...); err != nil {
+	if err := c.ClientConn().Invoke(limited, grpcpb.Request_Request_FullMethodName, message, &answer, c.calls...); err != nil {
 		s := status.Convert(err)
 		switch {
-		case s.Code() == codes.DeadlineExceeded:
+		case s.Code() == codes.DeadlineExceeded || errors.Is(context.Cause(limited), ErrTimeout):
 			return nil, nil, ErrTimeout
 		case s.Code() == codes.Unavailable || s.Code() == codes.Canceled && ctx.Err() == nil: // lost, or closed after the loss
 			return nil, nil, ErrLost
@@ -74,6 +75,25 @@ func (c *GRPC) Do(ctx context.Context, message []byte) (payloadType, body []byte
 		return nil, nil, fmt.Errorf("%s: %s", s.Code(), s.Message())
 	}
 	return decodePayload(answer)
+}
+
+// timeLimit is the context of the requests that begin at about the same time.
+type timeLimit struct {
+	context.Context
+	parent <-chan struct{}
+	start  time.Time
+}
+
+// withTimeLimit returns a context that ends after about the timeout. Requests share it, because a timer for each takes time. Like
+// the Java client, it sends no deadline to the server.
+func (c *GRPC) withTimeLimit(ctx context.Context) context.Context {
+	if l := c.limit.Load(); l != nil && l.parent == ctx.Done() && time.Since(l.start) < c.timeout/20 {
+		return l.Context
+	}
+	limited, cancel := context.WithCancelCause(ctx)
+	time.AfterFunc(c.timeout, func() { cancel(ErrTimeout) })
+	c.limit.Store(&timeLimit{Context: limited, parent: ctx.Done(), start: time.Now()})
+	return limited
 }
 
 // encoded passes messages that are encoded already.

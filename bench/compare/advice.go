@@ -15,6 +15,8 @@ func (t trial) advice(f Figure) string {
 	switch {
 	case f.kind == memory:
 		return "the servers may differ in age: let nacos-tck start both, for tests of equal length"
+	case f.kind == cpu && !t.hasOneGenerator():
+		return "the results are of different versions of nacos-tck, so the speed of the machine is not known: measure the old server again"
 	case certainlyGrown && t.disturbed:
 		return "a test was disturbed: repeat it on a quiet machine"
 	case certainlyGrown && t.design == separate && machineMayBeCause:

@@ -182,3 +182,21 @@ func TestClusters(t *testing.T) {
 		t.Error("expected no efficiency for a planned rate or equal sizes")
 	}
 }
+
+func TestCheaperLoadGeneratorOfAnotherVersionDoesNotMakeAServerWorse(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	ofNextVersion := func(cpu float64) *result.Run {
+		r := sample(random, cpu, 1)
+		r.Tool.Version = "next"
+		for i := range r.Seconds {
+			r.Seconds[i].GeneratorCPU *= 0.88
+		}
+		return r
+	}
+	before := sample(random, 60, 1)
+	for cpu, expected := range map[float64]compare.Outcome{60: compare.Same, 69: compare.Unresolved, 100: compare.Worse} {
+		if c := compare.Results(before, ofNextVersion(cpu)); c.Outcome() != expected {
+			t.Errorf("%g µs in place of 60: expected %s, found %s: %q", cpu, expected, c.Outcome(), c.Reasons())
+		}
+	}
+}

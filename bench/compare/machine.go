@@ -2,6 +2,7 @@ package compare
 
 import (
 	"math"
+	"slices"
 
 	"github.com/nacos-tck/nacos-tck/bench/result"
 )
@@ -20,8 +21,17 @@ var sendDelay = definition{kind: median, value: interval.sendDelayMs}
 // machine is the cause.
 const maxGeneratorChange = 0.15
 
+// hasOneGenerator reports whether the load generator did the same work in all tests. Its cost differs between versions of nacos-tck.
+func (t trial) hasOneGenerator() bool {
+	version := t.after[0].Tool.Version
+	return !slices.ContainsFunc(slices.Concat(t.before, t.after), func(run *result.Run) bool { return run.Tool.Version != version })
+}
+
 // doubtAboutMachine returns why the CPU time of the load generator allows no verdict, or "" if it allows one.
 func (t trial) doubtAboutMachine() string {
+	if !t.hasOneGenerator() {
+		return ""
+	}
 	generator, known := t.compareFigure(generatorCPU)
 	if !known || !t.generatorChangedTooMuch(generator) {
 		return ""

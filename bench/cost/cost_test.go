@@ -125,7 +125,7 @@ func (u unpaced) Pace(_ time.Duration, hits uint64) (time.Duration, bool) {
 func (u unpaced) Rate(time.Duration) float64 { return 0 }
 
 func BenchmarkHTTP(b *testing.B) {
-	web, _ := start(b)
+	web, _ := start(b, bare)
 	o := wire.HTTPOptions{Address: web}
 	request, err := client.EncodeHTTP(o, wire.HTTPRequest{Method: http.MethodGet, Path: "/x"})
 	if err != nil {
@@ -162,7 +162,7 @@ func BenchmarkHTTP(b *testing.B) {
 }
 
 func BenchmarkGRPC(b *testing.B) {
-	_, rpc := start(b)
+	_, rpc := start(b, bare)
 	o := wire.GRPCOptions{Address: rpc}
 	query := api.GRPC.ListInstances(api.Service{Name: "orders"}).Payload
 	message, err := client.EncodeGRPC(o, query)
@@ -183,15 +183,15 @@ func BenchmarkGRPC(b *testing.B) {
 		b.Fatal(err)
 	}
 	defer conn.Close()
-	bare := grpcpb.NewRequestClient(conn.ClientConn())
+	generated := grpcpb.NewRequestClient(conn.ClientConn())
 	payload := wire.Raw(wire.TypeOf(query), body, "127.0.0.1", nil)
 	compare(b,
 		contender{"ours", 0, generate(b, func(ctx context.Context, _ int) error {
 			_, _, err := ours.Do(ctx, message)
 			return err
 		})},
-		contender{"grpc-go", 1.1, inParallel(func(int) {
-			if _, err := bare.Request(b.Context(), payload); err != nil {
+		contender{"grpc-go", 1, inParallel(func(int) {
+			if _, err := generated.Request(b.Context(), payload); err != nil {
 				b.Error(err)
 			}
 		})})

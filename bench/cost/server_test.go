@@ -17,28 +17,50 @@ import (
 
 	"google.golang.org/grpc"
 
+	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/grpcpb"
 )
 
-// asServer makes this test binary a server, so that the CPU time of the server is not that of the clients.
+// asServer makes this test binary a server of a kind, so that the CPU time of the server is not that of the clients.
 const asServer = "NACOS_TCK_COST_SERVER"
 
+// Kinds of servers.
+const (
+	bare      = "bare"
+	reference = "reference"
+)
+
 func TestMain(m *testing.M) {
-	if os.Getenv(asServer) == "" {
+	serve := map[string]func() error{bare: serveBare, reference: serveReference}[os.Getenv(asServer)]
+	if serve == nil {
 		os.Exit(m.Run())
 	}
 	if err := serve(); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
+	_, _ = io.Copy(io.Discard, os.Stdin) // the server ends with its input
+}
+
+// serveReference starts the reference server, and prints both addresses.
+func serveReference() error {
+	s, err := refserver.New()
+	if err != nil {
+		return err
+	}
+	if err := s.Start(context.Background()); err != nil {
+		return err
+	}
+	fmt.Println(s.Addr(), s.GRPCAddr())
+	return nil
 }
 
 // answer is as long as a list of two instances.
 var answer = []byte(`{"resultCode":200,"x":"` + strings.Repeat("x", 600) + `"}`)
 
-// serve answers over HTTP and gRPC until its input ends, and prints both addresses.
-func serve() error {
+// serveBare starts servers that only send the answer over HTTP and gRPC, and prints both addresses.
+func serveBare() error {
 	web, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		return err
@@ -53,7 +75,6 @@ func serve() error {
 	grpcpb.RegisterBiRequestStreamServer(s, echo{})
 	go s.Serve(rpc)
 	fmt.Println(web.Addr(), rpc.Addr())
-	_, _ = io.Copy(io.Discard, os.Stdin)
 	return nil
 }
 
@@ -80,10 +101,10 @@ func (echo) RequestBiStream(s grpcpb.BiRequestStream_RequestBiStreamServer) erro
 }
 
 // start runs a server in a separate process.
-func start(b *testing.B) (web, rpc string) {
+func start(b *testing.B, kind string) (web, rpc string) {
 	b.Helper()
 	c := exec.Command(os.Args[0])
-	c.Env = append(os.Environ(), asServer+"=1")
+	c.Env = append(os.Environ(), asServer+"="+kind)
 	c.Stderr = os.Stderr
 	in, err := c.StdinPipe()
 	if err != nil {

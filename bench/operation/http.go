@@ -143,14 +143,28 @@ func (s *Session) queryHTTP(context.Context) (Operation, error) {
 	return s.overHTTP(all, anyOf, listed(s.population.Instances)), err
 }
 
-var anyAddress, markerAddress = []byte(`"ip":`), []byte(`"ip":"` + markerNetwork)
+// countInstances returns the number of properties "ip" in a list, apart from those of markers. It looks for the letter p, which is
+// several times as fast as looking for a text that begins with a quotation mark.
+func countInstances(list []byte) (count int) {
+	for {
+		at := bytes.IndexByte(list, 'p')
+		if at < 0 {
+			return count
+		}
+		before := list[:at]
+		list = list[at+1:]
+		if bytes.HasPrefix(list, []byte(`":`)) && bytes.HasSuffix(before, []byte(`"i`)) && !bytes.HasPrefix(list, markerAddress) {
+			count++
+		}
+	}
+}
+
+var markerAddress = []byte(`":"` + markerNetwork)
 
 // listed is the check for a list with a number of instances, apart from markers.
 func listed(instances int) check {
 	return check{
-		isRight: func(body []byte) bool {
-			return bytes.Count(body, anyAddress)-bytes.Count(body, markerAddress) == instances
-		},
+		isRight: func(body []byte) bool { return countInstances(body) == instances },
 		explain: func(a api.Answer) error {
 			hosts, isList := a.Hosts()
 			hosts = slices.DeleteFunc(hosts, func(h api.Host) bool { return strings.HasPrefix(h.Address, markerNetwork) })
