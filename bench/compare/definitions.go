@@ -67,7 +67,7 @@ func definitionsFor(run *result.Run) []definition {
 		serverCPU,
 		{name: "Latency of half of the requests in ms", kind: median, value: interval.medianMs},
 		{name: "Latency of 99 % of the requests in ms", kind: tail, value: interval.totalTailMs},
-		{name: "Throughput, as ms between answers", kind: throughput, value: interval.msBetweenAnswers},
+		{name: "Throughput" + timeBetweenAnswers, kind: throughput, value: interval.msBetweenAnswers},
 		failedRequests("Failed requests in %", allOperations),
 		longestStall,
 		{name: "Memory of the server in MiB", kind: memory, value: interval.serverMemoryMiB},
@@ -92,7 +92,7 @@ func definitionsForOperation(name string) []definition {
 		failedRequests(name+": failed requests in %", name),
 		{name: name + ": median latency in ms", kind: median, operation: name, value: interval.medianMs},
 		{name: name + ": tail latency in ms", kind: tail, operation: name, value: interval.operationTailMs},
-		{name: name + ": throughput, as ms between answers", kind: throughput, operation: name, value: interval.msBetweenAnswers},
+		{name: name + ": throughput" + timeBetweenAnswers, kind: throughput, operation: name, value: interval.msBetweenAnswers},
 		// A result does not have the longest request of each operation in each second. The tail comes closest.
 		{name: name + ": longest stall in ms", kind: operationStalls, operation: name, value: interval.operationTailMs},
 	}

@@ -22,6 +22,8 @@ type Figure struct {
 	Verdict Outcome
 
 	kind kind
+	// position is the place of the figure in a table.
+	position int
 	// ofOneOperation is false for a figure of all requests together.
 	ofOneOperation bool
 	// main is true if the figure must be resolved for a server to pass.
@@ -32,6 +34,8 @@ type Figure struct {
 	stillGrowing bool
 	// allowedChange is the largest change with which the figure is the same, as a fraction of Old.
 	allowedChange float64
+	// noiseFactor is the factor by which equal servers can differ. Only a figure with a confidence interval has it.
+	noiseFactor float64
 	// detectionLimit is the largest value of New that could have passed unnoticed. Only a figure without a confidence interval has it.
 	detectionLimit float64
 	// logChangeOnEqualMachine is nil if the effect of the machine is not known.
@@ -101,7 +105,7 @@ func (f Figure) Difference() string {
 // differenceOnBothMachines is Difference, followed by the difference on an equally fast machine if that is known.
 func (f Figure) differenceOnBothMachines() string {
 	if f.logChangeOnEqualMachine == nil {
-		return f.Difference()
+		return f.inUsualUnit().Difference()
 	}
 	return fmt.Sprintf("%s as measured, %s on an equally fast machine", formatChange(f.Change()), f.onEqualMachine().Difference())
 }

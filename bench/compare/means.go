@@ -25,6 +25,7 @@ func (t trial) compareMeans(d definition) (f Figure, known bool) {
 	f = Figure{Old: math.Exp(oldMean.mean), OldRange: formatRange(oldMean), NewRange: formatRange(newMean)}
 	f.allowedChange = t.allowedChange(d.kind, f.Old)
 	noiseFactor := t.noiseFactor(d.kind, f.Old, oldLogs)
+	f.noiseFactor = noiseFactor
 	f = t.testChange(f, logChange, noiseFactor)
 
 	if adjusted, isKnown := t.logChangeOnEqualMachine(d); isKnown {

@@ -24,8 +24,10 @@ func (c Comparison) Reasons() []string {
 func (c Comparison) describeFigures(verdict Outcome) []string {
 	var lines []string
 	for _, f := range c.Figures {
-		if f.Verdict == verdict {
-			lines = append(lines, f.Name+": "+f.Difference())
+		// Figures of single operations cannot make a server better, so they would only repeat the table.
+		if f.impliedOutcome() == verdict {
+			shown := f.inUsualUnit()
+			lines = append(lines, shown.Name+": "+shown.Difference())
 		}
 	}
 	return lines
@@ -40,7 +42,7 @@ func (c Comparison) describePass() []string {
 		}
 	}
 	for _, f := range c.leastCertainFigures() {
-		lines = append(lines, fmt.Sprintf("could have gone unseen: %s: %s", f.Name, describeUpperBound(f)))
+		lines = append(lines, fmt.Sprintf("could have gone unseen: %s: %s", f.inUsualUnit().Name, describeUpperBound(f)))
 	}
 	hasLatenciesOfOperations := slices.ContainsFunc(c.Figures, func(f Figure) bool { return f.ofOneOperation && f.kind == median })
 	if !hasLatenciesOfOperations {
@@ -97,6 +99,8 @@ func describeUpperBound(f Figure) string {
 	switch {
 	case f.detectionLimit > 0:
 		return "up to " + formatValue(f.detectionLimit)
+	case f.hasInterval() && f.kind == throughput:
+		return "down to " + formatChange(f.inUsualUnit().Low)
 	case f.hasInterval():
 		return "up to " + formatChange(f.High)
 	default:

@@ -66,7 +66,12 @@ func (t trial) definitions() []definition {
 	for _, run := range t.after[1:] {
 		example.ReadBack = result.AddReadBack(example.ReadBack, run.ReadBack...)
 	}
-	return definitionsFor(&example)
+	all := definitionsFor(&example)
+	if !t.hasOneGenerator() {
+		// A cheaper load generator would make the same server look worse.
+		all = slices.DeleteFunc(all, func(d definition) bool { return d.kind == relativeCPU })
+	}
+	return all
 }
 
 // countTested returns the number of figures for Bonferroni's correction. The stalls of single operations do not count, because
@@ -92,6 +97,7 @@ func (t trial) compareFigures(definitions []definition) []Figure {
 		if !known {
 			continue
 		}
+		f.position = len(figures)
 		switch d.kind {
 		case relativeCPU, cpu:
 			// The definitions begin with these two. The absolute CPU time is a main figure only if the relative one is not known.
@@ -176,7 +182,7 @@ func (t trial) doubtsAboutFigures(figures []Figure) []string {
 	}
 	for _, f := range figures {
 		if f.preventsPass() {
-			doubts = append(doubts, fmt.Sprintf("%s: %s: %s", f.Name, f.differenceOnBothMachines(), t.advice(f.onEqualMachine())))
+			doubts = append(doubts, fmt.Sprintf("%s: %s: %s", f.inUsualUnit().Name, f.differenceOnBothMachines(), t.advice(f.onEqualMachine())))
 		}
 	}
 	return doubts

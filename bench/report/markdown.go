@@ -71,10 +71,16 @@ func markdownComparison(b *strings.Builder, c compare.Comparison, thresholds []r
 	if len(c.Figures) == 0 {
 		return
 	}
+	markdownRows(b, c.MainRows())
+	b.WriteString("<details><summary>All figures</summary>\n\n")
+	markdownRows(b, c.Rows())
+	b.WriteString("</details>\n\n")
+}
+
+func markdownRows(b *strings.Builder, rows []compare.Row) {
 	b.WriteString("| figure | old | new | change | outcome |\n|---|--:|--:|--:|---|\n")
-	for _, f := range c.Figures {
-		fmt.Fprintf(b, "| %s | %s | %s | %s | %s |\n",
-			cell(f.Name), number(f.Old), number(f.New), f.Difference(), f.Verdict)
+	for _, row := range rows {
+		fmt.Fprintf(b, "| %s | %s | %s | %s | %s |\n", cell(row.Name), number(row.Old), number(row.New), row.Change, row.Outcome())
 	}
 	b.WriteString("\n")
 }

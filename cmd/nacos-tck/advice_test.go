@@ -37,6 +37,7 @@ func flagsOf(t *testing.T, command string) map[string]bool {
 	}
 	flags := map[string]bool{"help": true}
 	eachCommand(found, func(c *cobra.Command) { c.LocalFlags().VisitAll(func(f *pflag.Flag) { flags[f.Name] = true }) })
+	found.InheritedFlags().VisitAll(func(f *pflag.Flag) { flags[f.Name] = true })
 	return flags
 }
 

@@ -51,7 +51,7 @@ func TestDocumentedCommands(t *testing.T) {
 func TestDocumentedFlags(t *testing.T) {
 	known := map[string]bool{}
 	eachCommand(newRoot(), func(c *cobra.Command) {
-		c.Flags().VisitAll(func(f *pflag.Flag) { known[f.Name] = true })
+		c.LocalFlags().VisitAll(func(f *pflag.Flag) { known[f.Name] = true })
 	})
 	named := regexp.MustCompile("`--([a-z-]+)")
 	for page, text := range repository.Files(t, "../..", ".md") {

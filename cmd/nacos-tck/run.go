@@ -87,6 +87,7 @@ A reference server is built in, so conformance, bench, chaos and upgrade also ru
 	}
 	root.SetVersionTemplate(version.Text())
 	root.PersistentFlags().SortFlags = false
+	cli.RegisterPrintFlags(root)
 	help.Use(root)
 	root.AddCommand(
 		conformance.New(),

@@ -4,6 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchdiff"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 )
 
@@ -27,11 +28,15 @@ For tests with --workers of clusters with different sizes, the rates per node ar
 			if err != nil {
 				return err
 			}
-			return benchdiff.Compare(c.OutOrStdout(), args[0], args[1], limit)
+			return benchdiff.Compare(printer(c), args[0], args[1], limit)
 		},
 	}
 	c.Flags().StringVar(&most, "max", "5%", "largest `percentage` by which the server may be worse")
 	return c
+}
+
+func printer(c *cobra.Command) benchdiff.Printer {
+	return benchdiff.Printer{Writer: c.OutOrStdout(), Verbose: cli.Verbose(c)}
 }
 
 func resultArguments(count int, expected string) cobra.PositionalArgs {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchdiff"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchrun"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
 )
@@ -30,7 +31,7 @@ Exit codes: 0 if a regression above --max is ruled out for the main figures, 1 i
 		RunE: func(c *cobra.Command, args []string) error {
 			forNewTest := false
 			c.Flags().Visit(func(flag *pflag.Flag) {
-				forNewTest = forNewTest || !slices.Contains([]string{"baseline", "max", "out"}, flag.Name)
+				forNewTest = forNewTest || !slices.Contains([]string{"baseline", "max", "out", cli.VerboseFlag, cli.NoColorFlag}, flag.Name)
 			})
 			limit, err := benchdiff.ParseMax(most)
 			switch {
@@ -46,7 +47,7 @@ Exit codes: 0 if a regression above --max is ruled out for the main figures, 1 i
 				return err
 			}
 			out := f.out // a new test replaces an empty one
-			judge := func(path string) error { return benchdiff.Gate(c.OutOrStdout(), old, path, limit, out) }
+			judge := func(path string) error { return benchdiff.Gate(printer(c), old, path, limit, out) }
 			if len(args) == 1 {
 				return judge(args[0])
 			}

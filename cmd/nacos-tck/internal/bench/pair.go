@@ -147,7 +147,7 @@ func (f *benchFlags) compare(c *cobra.Command, s *scenario.Scenario, a, b fixtur
 	case err != nil:
 		return exit.With(reports.ExitTarget, err)
 	}
-	verdict := benchdiff.Judge(c.OutOrStdout(), pairs.Comparison, pairs.Thresholds...)
+	verdict := benchdiff.Judge(printer(c), pairs.Comparison, pairs.Thresholds...)
 	if len(summary.CleanupFailures) > 0 {
 		verdict = exit.With(reports.ExitFailed, nil)
 	}

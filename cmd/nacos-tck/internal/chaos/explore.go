@@ -84,7 +84,7 @@ func (f *Flags) explore(c *cobra.Command, o chaos.Options, seeds int) error {
 	case c.Context().Err() != nil:
 		return exit.With(reports.ExitInterrupted, fmt.Errorf("interrupted after %d sequences had passed", passed))
 	case passed == 0:
-		return exit.With(last.Exit, cli.PrintRun(c, last, f.Print))
+		return exit.With(last.Exit, cli.PrintRun(c, last))
 	default:
 		fmt.Fprintf(c.OutOrStdout(), "%d of %d sequences of faults passed in %s; %d were inconclusive, none failed.\n", passed, seeds, reports.Duration(time.Since(start)), seeds-passed)
 		printKnownDefects(c, last)
@@ -119,7 +119,7 @@ func (f *Flags) showCounterexample(c *cobra.Command, found *chaos.Counterexample
 	if err == nil && f.Out != "" {
 		err = os.WriteFile(filepath.Join(f.Out, counterexampleFile), file, 0o644)
 	}
-	if err := errors.Join(err, f.Save(found.Run, f.known), cli.PrintRun(c, found.Run, f.Print)); err != nil {
+	if err := errors.Join(err, f.Save(found.Run, f.known), cli.PrintRun(c, found.Run)); err != nil {
 		return err
 	}
 	fmt.Fprintf(c.OutOrStdout(), "\nThe shortest sequence that fails, as %s:\n\n%s", filepath.Join(f.Out, counterexampleFile), file)

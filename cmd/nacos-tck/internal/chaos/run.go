@@ -163,7 +163,7 @@ func (f *Flags) Run(c *cobra.Command, o chaos.Options) (err error) {
 	if err := errors.Join(err, closeLog()); err != nil {
 		return err
 	}
-	if err := errors.Join(f.saveCaptures(run, o.Cluster), f.Save(run, f.known), cli.PrintRun(c, run, f.Print)); err != nil {
+	if err := errors.Join(f.saveCaptures(run, o.Cluster), f.Save(run, f.known), cli.PrintRun(c, run)); err != nil {
 		return err
 	}
 	for _, step := range f.NextSteps(run) {

@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
@@ -23,7 +22,6 @@ type ResultFlags struct {
 	expectations      string
 	writeExpectations string
 	Out               string
-	Print             PrintFlags
 }
 
 // Register adds the flags.
@@ -31,7 +29,6 @@ func (f *ResultFlags) Register(flags *pflag.FlagSet) {
 	flags.StringVar(&f.Out, "out", "", "write "+reports.HTMLFile+", files for CI and all requests and responses to a `directory`")
 	flags.StringVar(&f.expectations, "expectations", "", "expectations `file`, which lists the known failures")
 	flags.StringVar(&f.writeExpectations, "write-expectations", "", "write an expectations `file` from the failures of this run")
-	f.Print.Register(flags)
 }
 
 // ReadExpectations fails if an expectation matches none of the checks.
@@ -73,24 +70,6 @@ func (f *ResultFlags) CheckFiles() error {
 	}
 	if err := atomicfile.Check(file); err != nil {
 		return exit.Usage("--write-expectations: expected a file that can be written: %w: name another", err)
-	}
-	return nil
-}
-
-// PrintFlags say how to print a run.
-type PrintFlags struct{ verbose, noColor bool }
-
-// Register adds the flags.
-func (f *PrintFlags) Register(flags *pflag.FlagSet) {
-	flags.BoolVar(&f.verbose, "verbose", false, "print all failures with their requests and responses, not only the most important ones")
-	flags.BoolVar(&f.noColor, "no-color", false, "print without colours, as does the environment variable NO_COLOR")
-}
-
-// PrintRun prints the report for people.
-func PrintRun(c *cobra.Command, run *reports.Run, f PrintFlags) error {
-	out := c.OutOrStdout()
-	if err := reports.WriteConsole(out, run, reports.ConsoleOptions{Color: colored(out, f.noColor), Verbose: f.verbose}); err != nil {
-		return fmt.Errorf("print the report: %w", err)
 	}
 	return nil
 }

@@ -150,7 +150,7 @@ func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *
 	}
 	run := reports.Assemble(log)
 	run.Statements = append(run.Statements, conformance.NotTested(run)...)
-	if err := errors.Join(f.Save(run, known), cli.PrintRun(c, run, f.Print)); err != nil {
+	if err := errors.Join(f.Save(run, known), cli.PrintRun(c, run)); err != nil {
 		return 0, err
 	}
 	fmt.Fprintf(c.ErrOrStderr(), "Highest load on the server: %s.\n", load.Peak(log))

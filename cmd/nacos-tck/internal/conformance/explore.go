@@ -180,7 +180,7 @@ func (f *exploreFlags) explore(c *cobra.Command, against fixtures.Source, known 
 		return err
 	}
 	run := reports.Assemble(log)
-	if err := errors.Join(f.Save(run, known), cli.PrintRun(c, run, f.Print)); err != nil {
+	if err := errors.Join(f.Save(run, known), cli.PrintRun(c, run)); err != nil {
 		return err
 	}
 	for _, step := range f.NextSteps(run) {

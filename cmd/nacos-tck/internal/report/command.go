@@ -30,7 +30,6 @@ func New() *cobra.Command {
 }
 
 func newJudge() *cobra.Command {
-	var shown cli.PrintFlags
 	var out string
 	c := &cobra.Command{
 		Use:   "judge DIRECTORY",
@@ -47,17 +46,16 @@ evaluated as far as it goes. The exit code is that of the run.`,
 			}
 			return nil
 		},
-		RunE: func(c *cobra.Command, args []string) error { return judge(c, args[0], out, shown) },
+		RunE: func(c *cobra.Command, args []string) error { return judge(c, args[0], out) },
 	}
 	c.Flags().StringVar(&out, "out", "",
 		"write "+reports.HTMLFile+" and the other files of a run to a `directory`, which can be that of the run")
-	shown.Register(c.Flags())
 	return c
 }
 
-func judge(c *cobra.Command, path, out string, shown cli.PrintFlags) error {
+func judge(c *cobra.Command, path, out string) error {
 	return Judge(path, c.ErrOrStderr(), func(run *reports.Run) error {
-		err := cli.PrintRun(c, run, shown)
+		err := cli.PrintRun(c, run)
 		if out != "" {
 			err = errors.Join(err, os.MkdirAll(out, 0o755), reports.Save(out, run))
 		}

@@ -23,7 +23,7 @@ import (
 )
 
 // Compare prints the differences of two saved results. If they cannot be compared, the error has reports.ExitInconclusive.
-func Compare(w io.Writer, before, after string, most float64) error {
+func Compare(w Printer, before, after string, most float64) error {
 	x, err := Read(before)
 	if err != nil {
 		return err
@@ -39,7 +39,7 @@ func Compare(w io.Writer, before, after string, most float64) error {
 	} else {
 		comparison := compare.ResultsWithin(x, y, most)
 		doubts = comparison.Doubts
-		err = write(w, comparison)
+		err = w.comparison(comparison)
 	}
 	if err == nil && len(doubts) > 0 {
 		return exit.With(reports.ExitInconclusive, nil)
@@ -84,7 +84,7 @@ func ParseMax(text string) (float64, error) {
 }
 
 // Gate compares a saved result with a baseline, as Judge does. With a directory, it also writes the files for CI there.
-func Gate(w io.Writer, baseline *benchresult.Run, path string, most float64, out string) error {
+func Gate(w Printer, baseline *benchresult.Run, path string, most float64, out string) error {
 	run, err := Read(path)
 	if err != nil {
 		return err
@@ -107,8 +107,8 @@ func Save(directory string, s report.Summary) error {
 }
 
 // Judge prints a comparison and thresholds. Unless the server passes, the error has the exit code.
-func Judge(w io.Writer, c compare.Comparison, thresholds ...benchresult.Threshold) error {
-	if err := write(w, c); err != nil {
+func Judge(w Printer, c compare.Comparison, thresholds ...benchresult.Threshold) error {
+	if err := w.comparison(c); err != nil {
 		return exit.Defect(err)
 	}
 	failed := c.Outcome() == compare.Worse
@@ -127,19 +127,32 @@ func Judge(w io.Writer, c compare.Comparison, thresholds ...benchresult.Threshol
 	return nil
 }
 
-func write(w io.Writer, c compare.Comparison) error {
-	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	if len(c.Figures) > 0 {
-		fmt.Fprintln(table, "old\tnew\tchange (95 % confidence)\t")
-	}
-	for _, f := range c.Figures {
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n",
-			benchresult.Milliseconds(f.Old), benchresult.Milliseconds(f.New), f.Difference(), f.Verdict, plaintext.Line(f.Name))
-	}
-	verdict := fmt.Sprintf("Verdict: %s.", c.Outcome())
+// Printer prints comparisons.
+type Printer struct {
+	io.Writer
+	// Verbose adds the figures that have not decided the verdict.
+	Verbose bool
+}
+
+func (w Printer) comparison(c compare.Comparison) error {
+	reasons := plaintext.Escape(strings.Join(c.Reasons(), "\n  "))
 	if len(c.Figures) == 0 {
-		verdict = "The results cannot be compared:"
+		_, err := fmt.Fprintf(w, "The results cannot be compared:\n  %s\n", reasons)
+		return err
 	}
-	fmt.Fprintf(table, "\n%s\n  %s\n", verdict, plaintext.Escape(strings.Join(c.Reasons(), "\n  ")))
+	rows := c.MainRows()
+	if w.Verbose {
+		rows = c.Rows()
+	}
+	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(table, "figure\told\tnew\tchange (95 % confidence)\toutcome")
+	for _, row := range rows {
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n",
+			plaintext.Line(row.Name), benchresult.Milliseconds(row.Old), benchresult.Milliseconds(row.New), row.Change, row.Outcome())
+	}
+	if len(rows) < len(c.Figures) {
+		fmt.Fprintf(table, "No other figure is clearly worse; --verbose shows all %d.\n", len(c.Figures))
+	}
+	fmt.Fprintf(table, "\nVerdict: %s.\n  %s\n", c.Outcome(), reasons)
 	return table.Flush()
 }

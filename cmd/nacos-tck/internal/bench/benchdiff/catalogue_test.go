@@ -175,7 +175,7 @@ func inAllWays(t *testing.T, name string, test func(t *testing.T, m *simulation,
 				m := simulation{Rand: rand.New(rand.NewPCG(1, uint64(seed))), metered: metered}
 				test(t, &m, func(a, b server) (int, string) {
 					var out strings.Builder
-					code := exit.Code(benchdiff.Judge(&out, run(m, a, b)))
+					code := exit.Code(benchdiff.Judge(benchdiff.Printer{Writer: &out}, run(m, a, b)))
 					_, verdict, _ := strings.Cut(out.String(), "Verdict: ")
 					return code, cmp.Or(verdict, out.String())
 				})
