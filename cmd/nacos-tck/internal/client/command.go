@@ -194,7 +194,7 @@ func runAndReport(c *cobra.Command, f *cli.ResultFlags, checks []engine.Check, r
 		return exit.Defect(err)
 	}
 	run := clients.Assemble(log)
-	if err := errors.Join(f.Save(run, known), cli.PrintRun(c, run, f.Print)); err != nil {
+	if err := errors.Join(f.Save(run, known), cli.PrintRun(c, run)); err != nil {
 		return exit.Defect(err)
 	}
 	for _, step := range f.NextSteps(run) {
