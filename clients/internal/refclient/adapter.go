@@ -11,11 +11,11 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/wire/api"
+	"github.com/nacos-tck/nacos-tck/wire/memnet"
 )
 
 // Adapter makes clients and calls them as the commands of nacos-tck say.
 type Adapter struct {
-	Network Network
 	// HTTP chooses heartbeats, pushes over UDP and long polls in place of gRPC.
 	HTTP    bool
 	Defects Defects
@@ -27,6 +27,7 @@ var errUnsupported = errors.New("unsupported")
 // process is one run of an adapter.
 type process struct {
 	Adapter
+	network *memnet.Network
 	ctx   context.Context
 	tasks sync.WaitGroup
 	// output takes the messages. It is a channel, because writing can wait.
@@ -44,9 +45,9 @@ type client struct {
 }
 
 // Serve speaks the protocol of adapters until in or ctx ends. It returns when all clients have stopped.
-func (a Adapter) Serve(ctx context.Context, _ adapter.Environment, in io.Reader, out io.Writer) error {
+func (a Adapter) Serve(ctx context.Context, env adapter.Environment, in io.Reader, out io.Writer) error {
 	ctx, cancel := context.WithCancel(ctx)
-	p := &process{Adapter: a, ctx: ctx, output: make(chan adapter.Message), clients: map[string]*client{}}
+	p := &process{Adapter: a, network: env.Network, ctx: ctx, output: make(chan adapter.Message), clients: map[string]*client{}}
 	defer p.tasks.Wait()
 	defer cancel()
 	p.tasks.Go(func() { p.writeMessages(out) })
@@ -131,7 +132,7 @@ func (p *process) execute(command adapter.Command) (adapter.Message, error) {
 }
 
 func (p *process) create(command adapter.Command) (err error) {
-	c := &client{core: &core{settings: command, network: p.Network, defects: p.Defects, tasks: &p.tasks}}
+	c := &client{core: &core{settings: command, network: p.network, defects: p.Defects, tasks: &p.tasks}}
 	c.ctx, c.cancel = context.WithCancel(p.ctx)
 	c.start()
 	if command.Kind == adapter.Config {

@@ -1,8 +1,8 @@
 // Package refclient is a small, correct Nacos client that speaks the protocol of adapters. It exists to test the checks for clients:
 // it passes all of them, and with one of its Defects it fails the check of that rule.
 //
-// It follows the Java client, over gRPC as that of Nacos 2 and 3, and over HTTP as that of Nacos 1. It uses package time and the
-// Network that it is given, and never waits while it holds a mutex, so that it runs in a testing/synctest bubble.
+// It follows the Java client, over gRPC as that of Nacos 2 and 3, and over HTTP as that of Nacos 1. It uses package time and a
+// network in memory, and never waits while it holds a mutex, so that it runs in a testing/synctest bubble.
 package refclient
 
 import (
@@ -10,15 +10,14 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"net"
 	"net/http"
-	"net/netip"
 	"sync"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
+	"github.com/nacos-tck/nacos-tck/wire/memnet"
 )
 
 const (
@@ -34,16 +33,10 @@ const (
 	never = 1000 * time.Hour
 )
 
-// Network opens connections and sockets. A memnet.Network is one.
-type Network interface {
-	Dial(ctx context.Context, address string) (net.Conn, error)
-	ListenPacket(address netip.AddrPort) (net.PacketConn, error)
-}
-
 // core is what a naming client and a configuration client have in common: settings, servers, the login, and background tasks.
 type core struct {
 	settings adapter.Command // the command that has created the client
-	network  Network
+	network  *memnet.Network
 	defects  Defects
 	servers  serverList
 	login    login
