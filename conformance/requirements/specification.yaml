@@ -60,7 +60,6 @@
     5a: If the ratio of healthy instances is not above the protection threshold, all instances are shown as healthy and the list says so.
     5b: The ratio is calculated after all filters, including the one for health.
     5c: The protection threshold changes what lists show, not the instances.
-  excluded: {4a: &ofClients It is a rule for client libraries and not for servers.}
 
 - page: naming-discovery-subscription
   file: specs/en/naming/naming-discovery-subscription-spec.md
@@ -152,6 +151,7 @@
     4b: The server may repeat a failed push for a configuration a limited number of times, and then close the connection.
     5: After a reconnection, clients must restore their ephemeral instances, batches and subscriptions.
     7: Pushes are ordered within a node, not within the cluster.
+    7b: A client must be able to recover from a push that it has missed.
 
 - page: http-api
   file: specs/en/http-api/api-spec.md
@@ -226,11 +226,12 @@
   rules:
     2a: A configuration is read from the failover file, then from the server, then from the snapshot; a missing one deletes the snapshot.
     2b: The option configSnapshotEnabled is read once for each process.
+    2c: A failover file that appears or changes must update the listeners of its configuration.
     4: Caches and failover files must change what the client sees, never the server. A client may ignore empty pushes.
     6: Data is restored only while the client is connected; a disconnection must mark everything as not registered.
     7: A client restores ephemeral instances and subscriptions, but should not restore persistent instances.
     9: A client that is closed must end its tasks and connections, and leave its files.
-  excluded: {2a: *ofClients, 2b: *ofClients, 4: *ofClients, 9: *ofClients}
+  excluded: {2b: It describes an option of the Java client that other clients do not have.}
 
 - page: client-connection-failover
   file: specs/en/client/client-connection-failover-spec.md
@@ -243,7 +244,8 @@
     4: A client checks a connection that is idle, and reconnects if the check fails.
     5.1: Each HTTP request must have a new UUID in the header Nacos-Request-Id.
     7: Cached data must not hide that a request was rejected for its permissions.
-  excluded: {7: *ofClients}
+    7b: A client must attach its identity to each request for data.
+    7c: A client whose identity is refused may log in again and repeat the request.
 
 - page: config-spec
   file: specs/en/config/config-spec.md

@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"sync"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -28,8 +29,9 @@ var errUnsupported = errors.New("unsupported")
 type process struct {
 	Adapter
 	network *memnet.Network
-	ctx   context.Context
-	tasks sync.WaitGroup
+	ctx     context.Context
+	started time.Time
+	tasks   sync.WaitGroup
 	// output takes the messages. It is a channel, because writing can wait.
 	output chan adapter.Message
 
@@ -47,7 +49,7 @@ type client struct {
 // Serve speaks the protocol of adapters until in or ctx ends. It returns when all clients have stopped.
 func (a Adapter) Serve(ctx context.Context, env adapter.Environment, in io.Reader, out io.Writer) error {
 	ctx, cancel := context.WithCancel(ctx)
-	p := &process{Adapter: a, network: env.Network, ctx: ctx, output: make(chan adapter.Message), clients: map[string]*client{}}
+	p := &process{Adapter: a, network: env.Network, ctx: ctx, started: time.Now(), output: make(chan adapter.Message), clients: map[string]*client{}}
 	defer p.tasks.Wait()
 	defer cancel()
 	p.tasks.Go(func() { p.writeMessages(out) })
@@ -66,12 +68,12 @@ func (a Adapter) Serve(ctx context.Context, env adapter.Environment, in io.Reade
 	}
 }
 
-// Hello describes the client. It shares its process with the test, so it cannot report its processor time.
+// Hello describes the client.
 func (a Adapter) Hello() adapter.Hello {
 	capabilities := []adapter.Capability{
 		adapter.Naming, adapter.Config, adapter.Persistent, adapter.Clusters, adapter.Selection, adapter.Picking, adapter.EmptyProtection,
 		adapter.DiskCache, adapter.NamingFailover, adapter.CompareAndSwap, adapter.Snapshot, adapter.ConfigFailover, adapter.AddressServer,
-		adapter.Login, adapter.ThrowingListener,
+		adapter.Login, adapter.ThrowingListener, adapter.ProcessorTime,
 	}
 	if a.HTTP {
 		capabilities = append(capabilities, adapter.HTTP, adapter.UDP)
@@ -121,6 +123,8 @@ func (p *process) execute(command adapter.Command) (adapter.Message, error) {
 	switch {
 	case command.Op == adapter.OpCreate:
 		return adapter.Message{}, p.create(command)
+	case command.Op == adapter.OpCPUTime:
+		return adapter.Message{Millis: p.processorTime()}, nil
 	case c == nil:
 		return adapter.Message{}, errUnsupported
 	case command.Op == adapter.OpClose:
@@ -129,6 +133,14 @@ func (p *process) execute(command adapter.Command) (adapter.Message, error) {
 		return p.executeNaming(c.naming, command)
 	}
 	return p.executeConfig(c.config, command)
+}
+
+// processorTime returns milliseconds. In virtual time, work takes none, and a busy loop all that has passed.
+func (p *process) processorTime() float64 {
+	if p.Defects.SpinsWhenIdle {
+		return float64(time.Since(p.started).Milliseconds())
+	}
+	return 0
 }
 
 func (p *process) create(command adapter.Command) (err error) {
@@ -142,6 +154,11 @@ func (p *process) create(command adapter.Command) (err error) {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	for _, other := range p.clients {
+		if p.Defects.SharesClient && other.settings.Kind == command.Kind {
+			c = other
+		}
+	}
 	p.clients[command.Client] = c
 	return nil
 }
@@ -245,6 +262,9 @@ func (p *process) callback(command adapter.Command, event adapter.Message, read 
 	case adapter.Throws:
 		panic("the listener fails on purpose")
 	case adapter.Calls:
+		if p.Defects.DeadlocksInListener {
+			<-p.ctx.Done()
+		}
 		returned := adapter.Message{Type: adapter.TypeReturned, Listener: command.Listener}
 		command.Op = read
 		if _, err := p.execute(command); err != nil {

@@ -82,6 +82,9 @@ func (c *config) get(key api.Config) (string, error) {
 		return content, nil
 	}
 	content, err := c.fetch(key)
+	if c.defects.TrimsContent {
+		content = strings.TrimSpace(content)
+	}
 	if err == nil || codeOf(err) == http.StatusForbidden && !c.defects.HidesRefusal {
 		return content, err
 	}
@@ -195,7 +198,7 @@ func (c *config) known() (known []api.KnownConfig) {
 // refresh reads a configuration that has changed, and tells its listeners.
 func (c *config) refresh(key api.Config) error {
 	content, err := c.fetch(key)
-	if err != nil {
+	if err != nil && !c.defects.TakesErrorAsDeletion {
 		return err
 	}
 	c.mu.Lock()
@@ -204,7 +207,7 @@ func (c *config) refresh(key api.Config) error {
 		e.content = content
 		c.notify(e)
 	}
-	return nil
+	return err
 }
 
 // notify calls the listeners that know another content. The caller holds c.mu.

@@ -29,6 +29,11 @@ func (h httpConfig) awaitChanges(known []api.KnownConfig) ([]api.Config, error) 
 		limit = pollHold / 2
 	}
 
+	request := api.LongPoll(pollHold, known...)
+	if !h.defects.PollsWithoutTenant {
+		request = request.With("tenant", h.settings.Namespace) // servers check the permission by it
+	}
+
 	// Other listeners need another poll.
 	ctx, cancel := context.WithCancel(h.ctx)
 	ended := make(chan struct{})
@@ -37,7 +42,7 @@ func (h httpConfig) awaitChanges(known []api.KnownConfig) ([]api.Config, error) 
 		defer cancel()
 		h.changed.wait(ctx, never)
 	}()
-	answer, err := h.sendHTTP(ctx, api.LongPoll(pollHold, known...), limit)
+	answer, err := h.sendHTTP(ctx, request, limit)
 	interrupted := ctx.Err() != nil
 	cancel()
 	<-ended

@@ -10,6 +10,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math/rand/v2"
 	"net/http"
 	"sync"
 	"time"
@@ -138,6 +139,9 @@ func (c *core) sendHTTP(ctx context.Context, r api.Request, limit time.Duration)
 	if token := c.token(r); token != "" {
 		r = r.With("accessToken", token)
 	}
+	if c.defects.SendsPassword {
+		r = r.With("username", c.settings.Username).With("password", c.settings.Password)
+	}
 	c.mu.Lock()
 	servers := c.servers.from(c.httpServer)
 	c.mu.Unlock()
@@ -163,10 +167,19 @@ func (c *core) sendHTTP(ctx context.Context, r api.Request, limit time.Duration)
 
 // sendTo sends an HTTP request to one server.
 func (c *core) sendTo(ctx context.Context, server string, r wire.HTTPRequest, limit time.Duration) wire.HTTPExchange {
-	header := map[string]string{"User-Agent": name, "Client-Version": name}
+	header := map[string]string{"User-Agent": name, "Client-Version": name, "Nacos-Request-Id": c.newRequestID()}
 	maps.Copy(header, r.Header)
 	r.Header = header
 	return wire.HTTPOptions{Address: server, ContextPath: "/nacos", Dial: c.network.Dial}.Send(ctx, r, limit)
+}
+
+// newRequestID returns a random UUID.
+func (c *core) newRequestID() string {
+	random := rand.Uint64N(1 << 48)
+	if c.defects.RepeatsRequestID {
+		random = 0
+	}
+	return fmt.Sprintf("00000000-0000-4000-8000-%012x", random)
 }
 
 // decode reads the body of a message into a payload. What a server leaves out or garbles stays empty.

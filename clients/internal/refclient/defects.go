@@ -72,9 +72,11 @@ type Defects struct {
 	CallsRemovedListener          bool
 	UnsubscribesWithFirstListener bool
 	NeverUnsubscribes             bool
+	DeadlocksInListener           bool // when a listener calls the client
 	StopsAfterPanic               bool
 
 	// Lists of instances.
+	KeepsListFromFirstListener bool
 	KeepsListFromLateListener  bool // does not give the present list to the second listener of a service
 	ComparesOnlyAddresses      bool
 	RepeatsUnchangedList       bool
@@ -87,6 +89,7 @@ type Defects struct {
 	SelectsDisabled            bool
 	SelectsWeightless          bool
 	PicksEvenly                bool
+	DropsPushedLists           bool // acknowledges them
 	ReadsWithoutCache          bool
 	TrustsListFromDisk         bool
 	KeepsFailoverList          bool // after the switch is turned off
@@ -94,6 +97,8 @@ type Defects struct {
 
 	// Configurations.
 	IgnoresNotification            bool
+	TrimsContent                   bool
+	TakesErrorAsDeletion           bool
 	NormalizesLineEnds             bool // before it computes a checksum
 	KeepsOneListener               bool
 	HidesDeletion                  bool
@@ -109,6 +114,10 @@ type Defects struct {
 
 	// Authentication.
 	ListensWithoutToken   bool
+	PollsWithoutTenant    bool
+	RepeatsRequestID      bool
+	SendsPassword         bool
+	LogsInForEachRequest  bool
 	DropsTokenDuringLogin bool
 	NeverRenewsToken      bool
 	KeepsRefusedToken     bool
@@ -116,7 +125,9 @@ type Defects struct {
 	GivesUpLogin          bool
 	LogsInAtOneServer     bool
 
-	// Closing.
+	// The process.
+	SharesClient        bool // gives the application the first client of a kind again, whatever the settings
+	SpinsWhenIdle       bool
 	IgnoresClose        bool
 	FailsSecondClose    bool
 	DeletesFilesOnClose bool

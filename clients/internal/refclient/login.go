@@ -45,6 +45,10 @@ func (c *core) token(r api.Request) string {
 	if c.defects.ListensWithoutToken && isListen(r) {
 		return ""
 	}
+	if c.defects.LogsInForEachRequest {
+		c.login.expire()
+		c.logInIfDue()
+	}
 	token, _ := c.login.get()
 	return token
 }

@@ -118,6 +118,11 @@ func (n *naming) update(s api.Service, info wire.ServiceInfo) {
 	case len(instances) == 0 && v.known && n.ignoresEmptyLists():
 		return
 	}
+	if !v.known && n.defects.KeepsListFromFirstListener {
+		for _, l := range v.listeners {
+			l.told = instances
+		}
+	}
 	v.instances = instances
 	v.known = true
 	v.lastRefTime = info.LastRefTime

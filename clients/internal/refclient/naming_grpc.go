@@ -41,7 +41,7 @@ func (g *grpcNaming) onPush(m wire.StreamMessage) bool {
 	if m.Type != "NotifySubscriberRequest" {
 		return g.fuzzy.onPush(m)
 	}
-	if info := decode[wire.NotifySubscriberRequest](m.Body).ServiceInfo; info != nil {
+	if info := decode[wire.NotifySubscriberRequest](m.Body).ServiceInfo; info != nil && !g.defects.DropsPushedLists {
 		g.update(g.service(text(info.GroupName), text(info.Name)), *info)
 	}
 	return true

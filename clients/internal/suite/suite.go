@@ -66,6 +66,14 @@ func Scenarios() []Scenario {
 		outageScenarios(),
 		redoScenarios(),
 		heartbeatScenarios(),
+		discoveryScenarios(),
+		selectionScenarios(),
+		configScenarios(),
+		listenerScenarios(),
+		cacheScenarios(),
+		authenticationScenarios(),
+		isolationScenarios(),
+		closingScenarios(),
 	)
 }
 

@@ -1,0 +1,121 @@
+// Package selftest proves the checks for clients both ways, in virtual time: the reference client passes them, and its mutants and
+// clients that do nothing do not.
+package selftest
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"slices"
+	"testing"
+	"testing/synctest"
+
+	"github.com/nacos-tck/nacos-tck/clients"
+	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
+	"github.com/nacos-tck/nacos-tck/clients/internal/refclient"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// serveFunc is an adapter that runs in the process of the test.
+type serveFunc = func(context.Context, adapter.Environment, io.Reader, io.Writer) error
+
+// run runs the selected checks, or all of them with the slow ones.
+func run(t *testing.T, serve serveFunc, line string, selected ...string) (results []reports.Result) {
+	t.Helper()
+	synctest.Test(t, func(t *testing.T) {
+		log, err := clients.Run(t.Context(), clients.Options{
+			Options: engine.Options{Select: selected, All: true}, Adapter: adapter.InProcess(serve), Line: line, InMemory: true,
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		results = log.Results
+	})
+	return results
+}
+
+func TestCorrectClientPassesEverything(t *testing.T) {
+	t.Parallel()
+	passed := map[string]bool{}
+	for _, overHTTP := range []bool{false, true} {
+		for _, result := range run(t, refclient.Adapter{HTTP: overHTTP}.Serve, "") {
+			switch {
+			case result.Verdict == reports.Pass:
+				passed[result.Check] = true
+			case result.Verdict == reports.Unsupported: // it is for the other transport
+			case result.Check == "client.connection.request-id.http" && !overHTTP: // the scenario causes no HTTP request
+			default:
+				t.Errorf("HTTP=%v: %s is %s: %s", overHTTP, result.Check, result.Verdict, result.Reason)
+			}
+		}
+	}
+	for _, check := range allChecks(t) {
+		if !passed[check.ID] {
+			t.Errorf("%s has passed over neither transport", check.ID)
+		}
+	}
+}
+
+func allChecks(t *testing.T) []engine.Check {
+	t.Helper()
+	checks, err := clients.Checks()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return checks
+}
+
+// stub returns an adapter that declares all capabilities of a transport, has no client, and gives each command the same answer.
+func stub(overHTTP bool, answer func(adapter.Command) (adapter.Message, bool)) serveFunc {
+	return func(_ context.Context, _ adapter.Environment, in io.Reader, out io.Writer) error {
+		write := func(m adapter.Message) {
+			line, _ := json.Marshal(m)
+			fmt.Fprintf(out, "%s%s\n", adapter.Marker, line)
+		}
+		write(adapter.Message{Type: adapter.TypeHello, Hello: refclient.Adapter{HTTP: overHTTP}.Hello()})
+		for commands := json.NewDecoder(in); ; {
+			var command adapter.Command
+			if err := commands.Decode(&command); err != nil {
+				return err
+			}
+			if m, answers := answer(command); answers {
+				m.Type = adapter.TypeAnswer
+				m.ID = command.ID
+				write(m)
+			}
+		}
+	}
+}
+
+func TestClientThatDoesNothingPassesNothing(t *testing.T) {
+	t.Parallel()
+	answers := map[string]func(adapter.Command) (adapter.Message, bool){
+		"success": func(adapter.Command) (adapter.Message, bool) { return adapter.Message{}, true },
+		"errors": func(c adapter.Command) (adapter.Message, bool) {
+			if slices.Contains([]adapter.Op{adapter.OpCreate, adapter.OpClose}, c.Op) {
+				return adapter.Message{}, true
+			}
+			return adapter.Message{Error: "not implemented"}, true
+		},
+		"unsupported": func(adapter.Command) (adapter.Message, bool) { return adapter.Message{Unsupported: true}, true },
+		"only pings":  func(c adapter.Command) (adapter.Message, bool) { return adapter.Message{}, c.Op == adapter.OpPing },
+	}
+	for name, answer := range answers {
+		for _, overHTTP := range []bool{false, true} {
+			t.Run(fmt.Sprintf("%s/HTTP=%v", name, overHTTP), func(t *testing.T) {
+				t.Parallel()
+				results := run(t, stub(overHTTP, answer), "")
+				if len(results) != len(allChecks(t)) {
+					t.Fatalf("expected a result for each of %d checks, found %d", len(allChecks(t)), len(results))
+				}
+				for _, result := range results {
+					if result.Verdict == reports.Pass || result.Verdict == reports.HarnessError {
+						t.Errorf("%s is %s: %s", result.Check, result.Verdict, result.Reason)
+					}
+				}
+			})
+		}
+	}
+}

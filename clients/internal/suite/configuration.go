@@ -1,0 +1,270 @@
+package suite
+
+import (
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
+	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
+	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
+	"github.com/nacos-tck/nacos-tck/refserver"
+)
+
+// The configurations of the scenario config.changes, named after what happens to them. Each has a listener of the same name.
+const (
+	isCreated       = "is-created"
+	isChanged       = "is-changed"
+	isDeleted       = "is-deleted"
+	changesQuickly  = "changes-quickly"
+	changesBack     = "changes-back"
+	staysMissing    = "stays-missing"
+	hasTwoListeners = "has-two-listeners"
+)
+
+// awkwardContents are those that a client can damage when it decodes, trims or escapes them.
+var awkwardContents = map[string]string{
+	"unicode":    "名称: é 🙂" + strings.Repeat("配置", 100),
+	"line-ends":  "a=1\r\nb=2\r\n",
+	"spaces":     "  indented\t \n\n",
+	"characters": `a+b=c&d%20e "f" \n <g>`,
+}
+
+// Steps and listeners of the scenarios in this file.
+const (
+	secondListener   = "second"
+	changeBack       = "change back"
+	quietBegins      = "no more changes"
+	readOfUnwatched  = "read of a configuration that has changed"
+	readOfMissing    = "read of a missing configuration"
+	refusedRead      = "read without permission"
+	readsFail        = "reads fail"
+	lostNotification = "change whose notification was lost"
+)
+
+const (
+	// quietTime is how long a scenario watches a client whose configurations do not change.
+	quietTime = 8 * time.Second
+	// resyncTime is the limit for a change whose notification was lost.
+	resyncTime = 330 * time.Second
+)
+
+func configScenarios() []Scenario {
+	awkward := slices.Sorted(maps.Keys(awkwardContents))
+	var awkwardReads []string
+	for _, name := range awkward {
+		awkwardReads = append(awkwardReads, "read of "+name)
+	}
+	return []Scenario{
+		{
+			ID: "config.changes", Description: "Configurations with listeners are created, changed and deleted, some with awkward contents.",
+			Duration: 14 * time.Second, Needs: needs{adapter.Config}, Run: changeConfigurations,
+			Checks: []Check{
+				{ID: "config.content-intact.read", Verify: returnsAtOnce(awkwardReads...)},
+				{ID: "config.content-intact.listener", Verify: provided(isTold(firstChange, isChanged), isTold(firstChange, awkward...))},
+				{ID: "config.content-intact.published", Verify: publishesIntact},
+				{ID: "config.reads-server.changed", Verify: returnsInTime(readOfUnwatched, "the change")},
+				{ID: "config.reads-server.missing", Verify: findsNothing},
+				{ID: "config.reads-after-notification.wire", Verify: readsAfterNotification},
+				{ID: "config.checksum.wire", Verify: listensWithChecksum},
+				{ID: "config.quiet.idle", Verify: isQuiet},
+				{ID: "config.changes.created", Verify: isTold(firstChange, isCreated)},
+				{ID: "config.changes.changed", Verify: isTold(firstChange, isChanged)},
+				{ID: "config.changes.deleted", Verify: isTold(firstChange, isDeleted)},
+				{ID: "config.changes.quickly", Verify: endsWithLastChange},
+				{ID: "config.changes.back", Verify: provided(isTold(firstChange, changesBack), isTold(changeBack, changesBack))},
+				{ID: "config.every-listener.two", Verify: provided(isTold(firstChange, isChanged), isTold(firstChange, hasTwoListeners, secondListener))},
+			},
+		},
+		{
+			ID: "config.read-errors", Description: "A read is refused for lack of permission. Then reads fail for 10 s after a notification.",
+			Duration: 18 * time.Second, Needs: needs{adapter.Config}, Run: failReads,
+			Checks: []Check{
+				{ID: "auth.refusal-visible.config", Verify: showsRefusal},
+				{ID: "config.failed-read-repeated.wire", Verify: repeatsFailedRead},
+				{ID: "config.failed-read-pauses.wire", Verify: pausesBetweenReads},
+				{ID: "config.failed-read-not-delivered.listener", Verify: deliversNoFailure},
+			},
+		},
+		{
+			ID: "config.lost-notification", Description: "A configuration changes, and its notification is lost.",
+			Duration: 190 * time.Second, IsSlow: true, Needs: needs{adapter.Config, adapter.GRPC}, Run: loseNotification,
+			Checks: []Check{{ID: "config.lost-notification.grpc", Verify: isTold(lostNotification, watchedName)}},
+		},
+	}
+}
+
+func changeConfigurations(e *harness.Env) {
+	const unwatched, quickChanges = "unwatched", 10
+	s := configSubject(e)
+	awkward := slices.Sorted(maps.Keys(awkwardContents))
+	existing := []string{isChanged, isDeleted, changesQuickly, changesBack, hasTwoListeners}
+	s.store(1, append(existing, unwatched)...)
+	s.client.Must(s.read(unwatched))
+	for _, name := range awkward {
+		s.putContent(name, awkwardContents[name])
+		readOnce(e, s.client, "read of "+name, shownContent(awkwardContents[name]), s.read(name))
+	}
+	s.client.Call(readOfMissing, s.read(staysMissing))
+	s.listenTo(slices.Concat(existing, awkward, []string{isCreated, staysMissing})...)
+	s.listen(hasTwoListeners, secondListener, "")
+
+	updated := []string{isCreated, isChanged, changesBack, hasTwoListeners}
+	for _, listener := range append(updated, secondListener) {
+		expectCallback(e, listener, firstChange, s.valueAt(2))
+	}
+	s.store(2, append(updated, unwatched)...)
+	expectCallback(e, isDeleted, firstChange, noData)
+	e.Check(s.server.RemoveConfig(s.configKey(isDeleted)))
+	for _, name := range awkward {
+		doubled := strings.Repeat(awkwardContents[name], 2)
+		expectCallback(e, name, firstChange, shownContent(doubled))
+		s.putContent(name, doubled)
+	}
+	expectCallback(e, changesQuickly, firstChange, s.valueAt(quickChanges))
+	for version := 2; version <= quickChanges; version++ {
+		s.store(version, changesQuickly)
+		e.Sleep(time.Duration(version) * time.Millisecond) // some changes come while the client reads an earlier one
+	}
+	e.AwaitPass(deliveryTime, isTold(firstChange, slices.Concat(existing, awkward, []string{isCreated, secondListener})...))
+
+	expectCallback(e, changesBack, changeBack, s.valueAt(1))
+	s.store(1, changesBack)
+	e.AwaitPass(deliveryTime, isTold(changeBack, changesBack))
+	keepTrying(e, deliveryTime, reading(e, s.client, readOfUnwatched, s.valueAt(2), s.read(unwatched)))
+	s.publishAwkward()
+
+	e.Sleep(time.Second)
+	e.Mark(quietBegins)
+	e.Sleep(quietTime)
+}
+
+// publication is the call that publishes all awkward contents. The mark of the same name has what the server has stored.
+const publication = "publication"
+
+func (s *subject) publishAwkward() {
+	content := strings.Join(slices.Sorted(maps.Values(awkwardContents)), "")
+	s.client.Call(publication, adapter.Command{Op: adapter.OpPublish, DataID: publication, Content: content})
+	stored := noData
+	for _, c := range s.server.Configs() {
+		if c.DataID == publication {
+			stored = shownContent(c.Content)
+		}
+	}
+	s.Mark(publication, stored)
+}
+
+func publishesIntact(t *trace.Trace) trace.Result {
+	call := t.Call(publication)
+	stored := t.Mark(publication)
+	switch {
+	case call == nil || stored == nil:
+		return notReached(publication)
+	case !call.Succeeded():
+		return callFailed(call)
+	case stored.Value != shownContent(call.Command.Content):
+		return trace.Fail(trace.Wrong, "the server has stored %.120s in place of %.120s", stored.Value, shownContent(call.Command.Content)).
+			With(call, stored)
+	}
+	return trace.Pass("the server has stored the content unchanged")
+}
+
+// findsNothing accepts an error too, which is how some libraries say "not found".
+func findsNothing(t *trace.Trace) trace.Result {
+	call := t.Call(readOfMissing)
+	switch {
+	case call == nil:
+		return notReached(readOfMissing)
+	case !call.Returned():
+		return callFailed(call)
+	case call.Answer.Content != "":
+		return trace.Fail(trace.Wrong, "the %s %s", readOfMissing, outcomeOf(call)).With(call)
+	case len(t.Requests(0, trace.Read, itemOfCommand(call.Command, ""))) == 0:
+		return trace.Fail(trace.Wrong, "the %s sent no request", readOfMissing).With(call)
+	}
+	return trace.Pass("the %s %s", readOfMissing, outcomeOf(call))
+}
+
+func endsWithLastChange(t *trace.Trace) trace.Result {
+	result := callbackFor(t, changesQuickly, firstChange)
+	if !result.Passed() {
+		return result
+	}
+	expected := t.Mark(listenerStep(changesQuickly, firstChange))
+	if last := trace.Last(t.Heard(changesQuickly, 0)); shown(last.Message) != expected.Value {
+		return trace.Fail(trace.Wrong, "the listener got %s after the newer %s", shown(last.Message), expected.Value).With(expected, last)
+	}
+	return result
+}
+
+func isConfigRead(r refserver.Request) bool {
+	return r.Operation == "ConfigQueryRequest" || strings.HasPrefix(r.Operation, http.MethodGet) && strings.Contains(r.Operation, "/cs/config")
+}
+
+func failReads(e *harness.Env) {
+	const secret, repeatTime = "secret", 30 * time.Second
+	s := configSubject(e)
+	s.store(1, secret, watchedName)
+	s.client.Must(s.read(secret))
+	s.listenTo(watchedName)
+
+	e.Mark(refusedRead)
+	forbidden := refserver.Failure{Status: http.StatusForbidden, Code: http.StatusForbidden, Message: "authorization failed!", Typed: true}
+	s.server.FailNext(refserver.Always, isConfigRead, forbidden)
+	s.client.Call(refusedRead, s.read(secret))
+	s.server.ClearFaults()
+
+	e.Mark(readsFail)
+	s.server.FailNext(refserver.Always, isConfigRead, refserver.Failure{Message: "the database does not answer", Typed: true})
+	s.store(2, watchedName)
+	e.Await(deliveryTime, func(t *trace.Trace) bool { return len(failedReads(t)) > 0 })
+	e.Sleep(readRateTime)
+	s.server.ClearFaults()
+	e.AwaitPass(repeatTime, repeatsFailedRead)
+	e.Sleep(time.Second)
+}
+
+func showsRefusal(t *trace.Trace) trace.Result {
+	call := t.Call(refusedRead)
+	if call == nil {
+		return notReached(refusedRead)
+	}
+	refusal := trace.First(t.Requests(call.At, trace.Read, itemOfCommand(call.Command, "")), isForbidden)
+	switch {
+	case refusal == nil:
+		return trace.NotApplicable("the client did not ask the server")
+	case !call.Returned():
+		return callFailed(call)
+	case call.Succeeded():
+		return trace.Fail(trace.Unexpected, "the server answered 403, but the call %s, without an error", outcomeOf(call)).With(refusal, call)
+	}
+	return trace.Pass("the server answered 403, and the call failed")
+}
+
+func deliversNoFailure(t *trace.Trace) trace.Result {
+	begin := t.Mark(readsFail)
+	failed := failedReads(t)
+	if begin == nil || len(failed) == 0 {
+		return trace.NotApplicable("the client did not read the configuration while reads failed")
+	}
+	var contents subject
+	for _, callback := range t.Heard(watchedName, begin.At) {
+		if callback.Content != contents.contentAt(1) && callback.Content != contents.contentAt(2) {
+			return trace.Fail(trace.Unexpected, "after a read had failed, the listener got %s", shown(callback.Message)).With(failed[0], callback)
+		}
+	}
+	return trace.Pass("the listener got no other content than that of the server")
+}
+
+func loseNotification(e *harness.Env) {
+	s := configSubject(e)
+	s.store(1, watchedName)
+	s.listenTo(watchedName)
+	e.Sleep(quietTime) // until the client has stopped to compare checksums after its start
+	s.server.DropPushes(1, nil)
+	expectCallback(e, watchedName, lostNotification, s.valueAt(2))
+	s.store(2, watchedName)
+	e.AwaitPass(resyncTime, isTold(lostNotification, watchedName))
+}

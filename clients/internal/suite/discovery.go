@@ -1,0 +1,308 @@
+package suite
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
+	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
+	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
+	"github.com/nacos-tck/nacos-tck/refserver"
+)
+
+// The services of the scenario discovery.changes, named after what happens to them. Each has a listener of the same name.
+const (
+	getsInstance  = "gets-instance"
+	losesInstance = "loses-instance"
+	changesWeight = "changes-weight"
+	changesLabels = "changes-metadata"
+	losesHealth   = "loses-health"
+)
+
+var changingServices = []string{getsInstance, losesInstance, changesWeight, changesLabels, losesHealth}
+
+// Steps and listeners of the scenarios in this file.
+const (
+	subscribing    = "subscription"
+	lateListener   = "added later"
+	repeatedPush   = "push of an unchanged list"
+	olderPush      = "push of an older list"
+	readAfterOlder = "read after the push of an older list"
+	readOfChanged  = "read of a changed service"
+	readOfCluster  = "read of the cluster east"
+
+	protectedListener   = "with protection"
+	unprotectedListener = "without protection"
+	lastRemoval         = "removal of the last instance"
+	readOfProtected     = "read with protection"
+)
+
+func discoveryScenarios() []Scenario {
+	changes := []Check{
+		{ID: "discovery.first-list.listener", Verify: isTold(subscribing, changingServices...)},
+		{ID: "discovery.late-listener.listener", Verify: provided(isTold(firstChange, changesWeight), isTold(subscribing, lateListener))},
+		{ID: "discovery.changes.added", Verify: isTold(firstChange, getsInstance)},
+		{ID: "discovery.changes.removed", Verify: isTold(firstChange, losesInstance)},
+		{ID: "discovery.changes.weight", Verify: isTold(firstChange, changesWeight)},
+		{ID: "discovery.changes.metadata", Verify: isTold(firstChange, changesLabels)},
+		{ID: "discovery.changes.health", Verify: isTold(firstChange, losesHealth)},
+		{ID: "discovery.reads-follow.instances", Verify: returnsInTime(readOfChanged, "the change")},
+		{ID: "discovery.default-namespace.requests", Verify: namesDefaultNamespace},
+	}
+	for _, transport := range []adapter.Capability{adapter.GRPC, adapter.UDP} {
+		unchanged := provided(isTold(firstChange, changesLabels), isNotTold(repeatedPush, changesLabels, "the "+repeatedPush))
+		notDelivered := provided(isTold(firstChange, getsInstance), isNotTold(olderPush, getsInstance, "the "+olderPush))
+		notRead := provided(returnsInTime(readOfChanged, "the change"), returnsAtOnce(readAfterOlder))
+		changes = append(changes,
+			Check{ID: "discovery.unchanged-list." + string(transport), Needs: needs{transport}, Verify: unchanged},
+			Check{ID: "discovery.older-list-not-delivered." + string(transport), Needs: needs{transport}, Verify: notDelivered},
+			Check{ID: "discovery.older-list-not-read." + string(transport), Needs: needs{transport}, Verify: notRead},
+		)
+	}
+	return []Scenario{
+		{
+			ID: "discovery.changes", Description: "Subscribed services change in all ways. Then the server pushes an unchanged and an older list.",
+			Duration: 12 * time.Second, Needs: needs{adapter.Naming}, Run: changeServices, Checks: changes,
+		},
+		{
+			ID: "discovery.clusters", Description: "A service has listeners for two clusters and for all. Each cluster gets an instance.",
+			Duration: 5 * time.Second, Needs: needs{adapter.Naming, adapter.Clusters}, Run: changeClusters,
+			Checks: []Check{
+				{ID: "discovery.clusters.listeners", Verify: allOf(getOnlyTheirCluster, isTold(firstChange, clusterListeners...))},
+				{ID: "discovery.clusters.read", Verify: returnsInTime(readOfCluster, "the change")},
+			},
+		},
+		{
+			ID: "discovery.empty", Description: "Services lose their last instance, for clients with and without protection from empty lists.",
+			Duration: 8 * time.Second, Needs: needs{adapter.Naming}, Run: emptyServices,
+			Checks: []Check{
+				{ID: "discovery.empty-list-delivered.listener", Verify: isTold(lastRemoval, unprotectedListener)},
+				{ID: "discovery.empty-list-ignored.option", Needs: needs{adapter.EmptyProtection}, Verify: ignoresEmptyList},
+			},
+		},
+	}
+}
+
+func changeServices(e *harness.Env) {
+	s := namingSubject(e)
+	s.client.Must(s.write(ownService))
+	s.store(2, changingServices...)
+	for _, service := range changingServices {
+		expectCallback(e, service, subscribing, s.valueAt(2))
+	}
+	s.listenTo(changingServices...)
+	e.AwaitPass(deliveryTime, isTold(subscribing, changingServices...))
+
+	first := *ephemeral(1)
+	heavier := *ephemeral(2)
+	heavier.Weight = 2.5
+	expectCallback(e, changesWeight, firstChange, shownList(first, heavier))
+	s.putInstances(changesWeight, heavier)
+
+	labelled := *ephemeral(2)
+	labelled.Metadata = map[string]string{"zone": "东"}
+	expectCallback(e, changesLabels, firstChange, shownList(first, labelled))
+	s.putInstances(changesLabels, labelled)
+
+	unhealthy := *ephemeral(2)
+	unhealthy.Healthy = false
+	expectCallback(e, losesHealth, firstChange, shownList(first, unhealthy))
+	s.makeUnhealthy(losesHealth, unhealthy)
+
+	expectCallback(e, losesInstance, firstChange, shownList(first))
+	s.removeInstance(losesInstance, *ephemeral(2))
+	expectCallback(e, getsInstance, firstChange, s.valueAt(3))
+	s.store(3, getsInstance)
+	e.AwaitPass(deliveryTime, isTold(firstChange, changingServices...))
+	keepTrying(e, deliveryTime, reading(e, s.client, readOfChanged, s.valueAt(3), s.read(getsInstance)))
+
+	e.Sleep(settlingTime)
+	s.pushAgain(repeatedPush, changesLabels, func(list *pushedList) {
+		list.LastRefTime++
+		slices.Reverse(list.Hosts) // servers promise no order
+	})
+	if s.pushAgain(olderPush, getsInstance, func(list *pushedList) {
+		list.LastRefTime -= 5000
+		list.Hosts = list.Hosts[:1]
+	}) {
+		e.Sleep(time.Second)
+		readOnce(e, s.client, readAfterOlder, s.valueAt(3), s.read(getsInstance))
+	}
+
+	expectCallback(e, lateListener, subscribing, shownList(first, heavier))
+	s.listen(changesWeight, lateListener, "")
+	e.Sleep(settlingTime)
+	e.AwaitPass(deliveryTime, isTold(subscribing, lateListener))
+}
+
+// pushedList is the list of a service in a push.
+type pushedList struct {
+	Name        string            `json:"name"`
+	GroupName   string            `json:"groupName,omitempty"`
+	Clusters    string            `json:"clusters"`
+	CacheMillis int               `json:"cacheMillis"`
+	Hosts       []json.RawMessage `json:"hosts"`
+	LastRefTime int64             `json:"lastRefTime"`
+	Checksum    string            `json:"checksum"`
+}
+
+// listIn reads a push over gRPC or UDP.
+func listIn(push *trace.Event) pushedList {
+	var body struct {
+		ServiceInfo pushedList
+		Data        string
+	}
+	_ = json.Unmarshal([]byte(push.RequestBody), &body)      // other pushes have no list
+	_ = json.Unmarshal([]byte(body.Data), &body.ServiceInfo) // only datagrams have data
+	return body.ServiceInfo
+}
+
+// pushAgain makes a mark and repeats the last push of a service, with a change. It reports false if the client has got no push.
+func (s *subject) pushAgain(mark, service string, change func(*pushedList)) bool {
+	var last trace.Event
+	s.Holds(func(t *trace.Trace) bool {
+		for _, e := range t.Wire {
+			if e.IsPush() && strings.HasSuffix(listIn(e).Name, service) {
+				last = *e
+			}
+		}
+		return true
+	})
+	list := listIn(&last)
+	if len(list.Hosts) == 0 {
+		return false
+	}
+	change(&list)
+	text, err := json.Marshal(list)
+	s.Check(err)
+
+	s.Mark(mark)
+	ctx, cancel := context.WithTimeout(s.Context(), answerTime)
+	defer cancel()
+	// Other checks judge the acknowledgement.
+	if last.Protocol == refserver.UDP {
+		_ = s.server.PushUDP(ctx, last.Connection, string(text))
+	} else {
+		body := `{"headers":{},"module":"naming","serviceInfo":` + string(text) + `}`
+		_, _ = s.server.Push(ctx, last.Connection, refserver.Message{Operation: servicePush, Body: body})
+	}
+	return true
+}
+
+// namesDefaultNamespace judges the naming requests that are not for another namespace. Over HTTP, servers fill in the default themselves.
+func namesDefaultNamespace(t *trace.Trace) trace.Result {
+	var count int
+	for _, e := range t.Wire {
+		if len(e.Actions) == 0 || e.Actions[0].Item.Namespace != "" {
+			continue
+		}
+		if kind := e.Actions[0].Item.Kind; kind != trace.Instance && kind != trace.Subscription {
+			continue
+		}
+		count++
+		var request struct{ Namespace string }
+		if e.Protocol == refserver.GRPC && json.Unmarshal([]byte(e.RequestBody), &request) == nil && request.Namespace == "" {
+			return trace.Fail(trace.Wrong, `%s has no namespace, so clients in "public" do not see %s`, e.Operation, e.Actions[0].Item).With(e)
+		}
+	}
+	if count == 0 {
+		return trace.NotExercised("the client sent no naming request for the default namespace")
+	}
+	return trace.Pass(`all %d naming requests were for the namespace "public"`, count)
+}
+
+const allClusters = "all clusters"
+
+// clusterListeners are named after their clusters.
+var clusterListeners = []string{"east", "west", allClusters}
+
+func changeClusters(e *harness.Env) {
+	s := namingSubject(e)
+	instances := s.instancesAt(4)
+	for i := range instances {
+		instances[i].Cluster = clusterListeners[i/2]
+	}
+	east := instances[:2]
+	west := instances[2:]
+	s.putInstances(watchedService, east[0], west[0])
+	for _, cluster := range clusterListeners[:2] {
+		s.client.Must(adapter.Command{Op: adapter.OpSubscribe, Service: watchedService, Clusters: []string{cluster}, Listener: cluster})
+	}
+	s.listen(watchedService, allClusters, "")
+	s.requireInterest(watchedService)
+	e.Sleep(settlingTime)
+
+	expectCallback(e, "east", firstChange, shownList(east...))
+	expectCallback(e, "west", firstChange, shownList(west...))
+	expectCallback(e, allClusters, firstChange, shownList(instances...))
+	s.putInstances(watchedService, east[1], west[1])
+	e.AwaitPass(deliveryTime, isTold(firstChange, clusterListeners...))
+	read := adapter.Command{Op: adapter.OpInstances, Service: watchedService, Clusters: []string{"east"}}
+	keepTrying(e, deliveryTime, reading(e, s.client, readOfCluster, shownList(east...), read))
+}
+
+func getOnlyTheirCluster(t *trace.Trace) trace.Result {
+	for _, cluster := range clusterListeners[:2] {
+		for _, callback := range t.Heard(cluster, 0) {
+			if slices.ContainsFunc(callback.Instances, func(i adapter.Instance) bool { return i.Cluster != cluster }) {
+				return trace.Fail(trace.Wrong, "the listener of the cluster %s got %s", cluster, shown(callback.Message)).With(callback)
+			}
+		}
+	}
+	return trace.Pass("no listener got an instance of another cluster")
+}
+
+// emptyServices uses two services, because the clients share their cache folder.
+func emptyServices(e *harness.Env) {
+	const protectedService, unprotectedService = "protected", "unprotected"
+	server := e.Server()
+	subscribe := func(protection *bool, service, listener string) *subject {
+		s := newSubject(e, server, adapter.Command{Kind: adapter.Naming, EmptyProtection: protection})
+		s.store(1, service)
+		s.listen(service, listener, "")
+		s.requireInterest(service)
+		return s
+	}
+	var unprotected, protected *subject
+	if e.Has(adapter.EmptyProtection) {
+		unprotected = subscribe(new(false), unprotectedService, unprotectedListener)
+		protected = subscribe(new(true), protectedService, protectedListener)
+	} else {
+		unprotected = subscribe(nil, unprotectedService, unprotectedListener)
+	}
+	e.Sleep(settlingTime)
+
+	expectCallback(e, unprotectedListener, lastRemoval, noData)
+	unprotected.removeInstance(unprotectedService, *ephemeral(1))
+	if protected != nil {
+		e.Mark(lastRemoval)
+		protected.removeInstance(protectedService, *ephemeral(1))
+		e.Await(deliveryTime, func(t *trace.Trace) bool { return emptyListFor(t, protectedService) != nil })
+		e.Sleep(settlingTime)
+		readOnce(e, protected.client, readOfProtected, protected.valueAt(1), protected.read(protectedService))
+	}
+	e.AwaitPass(deliveryTime, isTold(lastRemoval, unprotectedListener))
+}
+
+// emptyListFor returns the first push or answer that has given the client an empty list of a service, or nil.
+func emptyListFor(t *trace.Trace, service string) *trace.Event {
+	item := itemOfCommand(adapter.Command{Service: service}, "")
+	return trace.First(t.Wire, func(e *trace.Event) bool {
+		if e.IsPush() {
+			list := listIn(e)
+			return strings.TrimPrefix(list.Name, trace.DefaultGroup+"@@") == service && len(list.Hosts) == 0
+		}
+		return e.Does(trace.Read, item) && strings.Contains(e.Body, `"hosts":[]`)
+	})
+}
+
+func ignoresEmptyList(t *trace.Trace) trace.Result {
+	read := t.Call(readOfProtected)
+	if read == nil || emptyListFor(t, read.Command.Service) == nil {
+		return trace.NotExercised("the client with protection got no empty list")
+	}
+	return allOf(isNotTold(lastRemoval, protectedListener, "the "+lastRemoval), returnsAtOnce(readOfProtected))(t)
+}

@@ -1,0 +1,195 @@
+package suite
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
+	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
+	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/refserver/config"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+)
+
+// subject is one client with the server that has its data. For the rules that hold for both kinds of clients, a name stands for a
+// service or for a configuration.
+type subject struct {
+	*harness.Env
+	kind      adapter.Capability
+	server    *refserver.Server
+	namespace string
+	client    *harness.Client
+	// number makes its data differ from that of other subjects.
+	number int
+}
+
+var bothKinds = []adapter.Capability{adapter.Naming, adapter.Config}
+
+// newSubject creates a client in the first adapter. The settings need no servers.
+func newSubject(e *harness.Env, server *refserver.Server, settings adapter.Command) *subject {
+	return newSubjectIn(e, e.Process(), server, settings)
+}
+
+func newSubjectIn(e *harness.Env, process *harness.Process, server *refserver.Server, settings adapter.Command) *subject {
+	settings.Servers = harness.Addresses(server)
+	return &subject{Env: e, kind: settings.Kind, server: server, namespace: settings.Namespace, client: process.Create(settings)}
+}
+
+func namingSubject(e *harness.Env) *subject {
+	return newSubject(e, e.Server(), adapter.Command{Kind: adapter.Naming})
+}
+
+func configSubject(e *harness.Env) *subject {
+	return newSubject(e, e.Server(), adapter.Command{Kind: adapter.Config})
+}
+
+// subjectsOfEachKind creates a client of each kind that the adapter has.
+func subjectsOfEachKind(e *harness.Env, process *harness.Process, server *refserver.Server, settings adapter.Command) (all []*subject) {
+	for _, kind := range bothKinds {
+		if settings.Kind = kind; e.Has(kind) {
+			all = append(all, newSubjectIn(e, process, server, settings))
+		}
+	}
+	return all
+}
+
+// perKind returns the variants naming and config of a requirement.
+func perKind(requirement string, check func(kind adapter.Capability) Verify) (checks []Check) {
+	for _, kind := range bothKinds {
+		checks = append(checks, Check{ID: requirement + "." + string(kind), Needs: needs{kind}, Verify: check(kind)})
+	}
+	return checks
+}
+
+// awaitEachKind waits until a check passes for all subjects.
+func awaitEachKind(e *harness.Env, subjects []*subject, limit time.Duration, check func(kind adapter.Capability) Verify) {
+	var checks []Verify
+	for _, s := range subjects {
+		checks = append(checks, check(s.kind))
+	}
+	e.AwaitPass(limit, checks...)
+}
+
+// ofKind makes the name of a listener or a step unique among the kinds of clients.
+func ofKind(kind adapter.Capability, name string) string { return fmt.Sprintf("%s (%s)", name, kind) }
+
+// command returns the command with one of two operations, for the service or the configuration with a name.
+func (s *subject) command(forService, forConfig adapter.Op, name string) adapter.Command {
+	if s.kind == adapter.Naming {
+		return adapter.Command{Op: forService, Service: name}
+	}
+	return adapter.Command{Op: forConfig, DataID: name}
+}
+
+func (s *subject) read(name string) adapter.Command {
+	return s.command(adapter.OpInstances, adapter.OpGet, name)
+}
+
+// write returns a command that the client cannot do without the server.
+func (s *subject) write(name string) adapter.Command {
+	command := s.command(adapter.OpRegister, adapter.OpPublish, name)
+	if s.kind == adapter.Naming {
+		command.Instance = ephemeral(1)
+	} else {
+		command.Content = "written: true"
+	}
+	return command
+}
+
+func (s *subject) listen(name, listener string, behaviour adapter.Behaviour) {
+	command := s.command(adapter.OpSubscribe, adapter.OpListen, name)
+	command.Listener = listener
+	command.Behaviour = behaviour
+	s.client.Must(command)
+}
+
+// listenTo adds a listener for each name, with that name, and waits until the server knows.
+func (s *subject) listenTo(names ...string) {
+	for _, name := range names {
+		s.listen(name, name, "")
+	}
+	s.requireInterest(names...)
+	s.Started()
+	s.Sleep(settlingTime)
+}
+
+// requireInterest waits until the client has told the server that it listens.
+func (s *subject) requireInterest(names ...string) {
+	for _, name := range names {
+		item := itemOfCommand(s.read(name), s.namespace)
+		s.Require(fmt.Sprintf("the server did not have %s", item), func(t *trace.Trace) bool {
+			isPolled := s.kind == adapter.Naming && len(t.Requests(0, trace.Read, item)) > 0
+			return isPolled || len(t.Requests(0, trace.Add, item)) > 0
+		})
+	}
+}
+
+// instancesAt returns the list of a service at a version, which is its length.
+func (s *subject) instancesAt(version int) (instances []adapter.Instance) {
+	for i := range version {
+		instances = append(instances, *ephemeral(10*s.number + i + 1))
+	}
+	return instances
+}
+
+func (s *subject) contentAt(version int) string {
+	return fmt.Sprintf("owner: %d, version: %d", s.number, version)
+}
+
+// valueAt returns the text for the data of a version.
+func (s *subject) valueAt(version int) string {
+	if s.kind == adapter.Naming {
+		return shownList(s.instancesAt(version)...)
+	}
+	return shownContent(s.contentAt(version))
+}
+
+// store gives services or configurations on the server the data of a version. Versions begin with 1, and only grow.
+func (s *subject) store(version int, names ...string) {
+	for _, name := range names {
+		if s.kind == adapter.Naming {
+			s.putInstances(name, s.instancesAt(version)...)
+		} else {
+			s.putContent(name, s.contentAt(version))
+		}
+	}
+}
+
+// putInstances adds healthy instances to a service on the server, or replaces them.
+func (s *subject) putInstances(service string, instances ...adapter.Instance) {
+	for _, i := range instances {
+		s.Check(s.server.Register(service, i.IP, i.Port, refserver.InNamespace(s.namespace), refserver.InCluster(i.Cluster),
+			refserver.WithWeight(i.Weight), refserver.WithMetadata(i.Metadata)))
+	}
+}
+
+// makeUnhealthy changes the health of an ordinary instance at once. The server removes it after 30 s.
+func (s *subject) makeUnhealthy(service string, i adapter.Instance) {
+	s.Check(s.server.StopBeats(service, i.IP, i.Port, refserver.InNamespace(s.namespace)))
+	instances := []seed.Instance{{IP: i.IP, Port: i.Port, Healthy: new(false)}}
+	s.Check(s.server.Apply(seed.Seed{Services: []seed.Service{{Namespace: s.namespace, Name: service, Ephemeral: true, Instances: instances}}}))
+}
+
+func (s *subject) removeInstance(service string, i adapter.Instance) {
+	s.Check(s.server.Deregister(service, i.IP, i.Port, refserver.InNamespace(s.namespace), refserver.InCluster(i.Cluster)))
+}
+
+func (s *subject) configKey(dataID string) config.Key {
+	key := s.server.ConfigKey(dataID)
+	key.Namespace = cmp.Or(s.namespace, key.Namespace)
+	return key
+}
+
+func (s *subject) putContent(dataID, content string) {
+	s.Check(s.server.PutConfig(config.Publication{Key: s.configKey(dataID), Content: content}))
+}
+
+// duringOutage keeps the server unreachable while a function runs. The function begins when the client can have noticed that.
+func (s *subject) duringOutage(meanwhile func()) {
+	s.Unreachable(trace.Fault{Kind: trace.Cut}, func() {
+		s.Sleep(settlingTime)
+		meanwhile()
+	}, s.server)
+}

@@ -1,0 +1,69 @@
+area: lifecycle
+about: >-
+  Several clients can live in one process or on one host, and an application can close a client and go on.
+variants: [naming, config]
+
+requirements:
+
+  - section: Several clients
+    id: client.lifecycle.clients-apart
+    description: Clients of other servers or namespaces in one process must each see only their own data.
+    violation: A client gets the data of another client in its process
+    expected: reads return the own data, and listeners get only that, {window} after a change
+    window: (0s, 20s]
+    tier: core
+    sources:
+      - spec config-resource §1a
+      - nacos 2.5.1 client/naming/utils/CacheDirUtil.java:50
+
+  - id: client.lifecycle.processes-apart
+    description: A client must see only its own data while a client of another server and namespace runs on the same host.
+    violation: A client gets the data of another process on its host
+    expected: reads return the own data, and listeners get only that, {window} after a change
+    window: (0s, 20s]
+    tier: core
+    sources:
+      - spec config-resource §1a
+      - nacos 2.5.1 client/config/impl/LocalConfigInfoProcessor.java:206
+
+  - id: client.lifecycle.snapshots-apart
+    description: Clients of different namespaces must not share the snapshots in their cache folder.
+    violation: During an outage, a client reads the configuration of another namespace
+    expected: the content of the own namespace
+    variants: [namespaces]
+    sources:
+      - nacos 2.5.1 client/config/impl/LocalConfigInfoProcessor.java:206
+
+  - section: Closing
+    id: client.lifecycle.silent-after-close
+    description: A client that is closed must end its tasks and its gRPC connections.
+    violation: A closed client keeps sending requests, or stays connected
+    expected: from 3 s after the close, for 12 s, no request, attempt to connect or callback, also if it was closed during an outage
+    tier: core
+    variants: [connected, outage]
+    sources:
+      - spec client-local-cache-redo §9
+      - nacos 2.5.1 client/naming/NacosNamingService.java:562
+
+  - id: client.lifecycle.close-succeeds
+    description: A client should close without an error, also if it is closed already.
+    violation: Closing a client fails or hangs
+    expected: four calls return without an error
+    sources:
+      - nacos 2.5.1 client/naming/NacosNamingService.java:562
+
+  - id: client.lifecycle.files-kept
+    description: A client should leave its snapshots on disk when it is closed.
+    violation: Closing a client deletes the snapshots that its next start may need
+    expected: the files with the content of a configuration are still in the cache folder
+    variants: [snapshot]
+    sources:
+      - spec client-local-cache-redo §9
+
+  - id: client.lifecycle.processor-time
+    description: A client should use almost no processor time while it is idle or closed.
+    violation: An idle or closed client keeps a processor busy
+    expected: at most 15% of a core, in the best of three intervals of 4 s
+    variants: [idle, closed]
+    sources:
+      - nacos 2.5.1 client/config/impl/ClientWorker.java:779
