@@ -11,6 +11,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/launch"
 	"github.com/nacos-tck/nacos-tck/internal/launch/faults"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
@@ -26,6 +27,8 @@ type Options struct {
 	// Upgrade, if set, is the line of a node after the fault cluster.Upgrade. UpgradeDefect changes it, and may be nil.
 	Upgrade       string
 	UpgradeDefect func(*behaviour.Behaviour)
+	// Password, if set, turns authentication on, with an administrator whom Nodes log in as.
+	Password string
 	// Servers returns further options of the servers, such as a seed. It may be nil.
 	Servers func() []refserver.Option
 }
@@ -83,6 +86,9 @@ func Start(ctx context.Context, o Options) (*Cluster, error) {
 	options := []refserver.Option{
 		refserver.WithBehaviour(first.behaviour), refserver.WithMemoryNetwork(c.memory), refserver.WithElectionTimeout(electionTimeout),
 	}
+	if o.Password != "" {
+		options = append(options, refserver.WithAuthentication(refserver.PasswordAuthentication(o.Password)))
+	}
 	if o.Servers != nil {
 		options = append(options, o.Servers()...)
 	}
@@ -97,7 +103,28 @@ func Start(ctx context.Context, o Options) (*Cluster, error) {
 	for i := range o.Nodes {
 		c.nodes = append(c.nodes, c.Target(i))
 	}
+	if err := c.logIn(ctx, o.Password); err != nil {
+		return nil, errors.Join(err, c.Close())
+	}
 	return c, nil
+}
+
+// logIn does nothing without a password.
+func (c *Cluster) logIn(ctx context.Context, password string) error {
+	if password == "" {
+		return nil
+	}
+	for _, node := range c.nodes {
+		address := fixtures.Address{URL: node.HTTP, User: launch.Administrator, Password: password}
+		remote, err := fixtures.Await(ctx, fixtures.StartTime, address, node.Dial)
+		if err != nil {
+			return err
+		}
+		node.User = address.User
+		node.Password = password
+		node.Credentials = remote.Target().Credentials
+	}
+	return nil
 }
 
 // SetUpgrade sets the line that nodes have after later faults of the kind cluster.Upgrade. It can be an older one. The defect changes
