@@ -27,6 +27,9 @@ type Snapshot struct {
 	Clients       []Clients         `yaml:"clients,omitempty"`
 	Unread        []Unread          `yaml:"unread,omitempty"`
 	Disagreements []Disagreement    `yaml:"disagreements,omitempty"`
+	// ClientAPIs is empty unless the items were also read as clients read them. Mismatches are the result of that.
+	ClientAPIs []ClientAPI `yaml:"clientAPIs,omitempty"`
+	Mismatches []Mismatch  `yaml:"mismatches,omitempty"`
 }
 
 // Node is a server that was read.

@@ -50,8 +50,11 @@ func (c Command) withNodes(ctx context.Context, urls string, use func([]*fixture
 func (c Command) take(ctx context.Context, urls string) (s snapshot.Snapshot, err error) {
 	err = c.withNodes(ctx, urls, func(nodes []*fixtures.Target) (err error) {
 		c.Options.Skip = redact.IsOfTests
-		s, err = snapshot.Take(ctx, nodes, c.Options)
-		return err
+		if s, err = snapshot.Take(ctx, nodes, c.Options); err != nil {
+			return err
+		}
+		s.ReadAsClients(ctx, nodes, snapshot.ClientOptions{Options: c.Options})
+		return ctx.Err()
 	})
 	c.mentionTestData(s, urls)
 	return s, err
@@ -114,7 +117,7 @@ func (c Command) Diff(ctx context.Context, first, second string, asJSON bool) er
 	if err != nil {
 		return err
 	}
-	d := snapshot.Compare(before, after)
+	d := snapshot.Compare(before, after).AsClientsSeeIt(before, after)
 	if asJSON {
 		err = cli.WriteJSON(c.Out, d)
 	} else {

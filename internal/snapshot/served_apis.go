@@ -1,0 +1,155 @@
+package snapshot
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/internal/session"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// The requests in seed.ClientAPI.
+const (
+	forConfigs     = "configurations"
+	forInstances   = "instances"
+	forListeners   = "listeners"
+	forSubscribers = "subscribers"
+	forLogins      = "logins"
+)
+
+// unusedName is that of a configuration and a service that do not exist.
+const unusedName = "nacos-tck-unused"
+
+// notificationTime is the shortest time for which servers hold a poll. It is also ample for a push.
+const notificationTime = 10 * time.Second
+
+// tryAPIs finds out which kinds of requests the node answers.
+func (r *clientReader) tryAPIs(ctx context.Context, stored Snapshot, nodeVersion string) {
+	for _, v := range clientVersions {
+		if r.options.AllRequests && r.node.User != "" && v != api.GRPC { // clients of gRPC log in over HTTP too
+			r.try(ctx, v, forLogins, r.tryLogin)
+		}
+		if slices.Contains(r.options.Unsupported, v.Client) {
+			continue
+		}
+		if v == api.GRPC {
+			r.connect(ctx, nodeVersion)
+		}
+		r.try(ctx, v, forConfigs, r.tryConfig)
+		r.try(ctx, v, forInstances, r.tryInstances)
+		if !r.options.AllRequests || v == api.V3 { // v3 has neither listeners nor subscribers
+			continue
+		}
+		r.try(ctx, v, forListeners, r.tryListener)
+		// A subscription creates a service that does not exist, so it is for one of the user.
+		at := slices.IndexFunc(stored.Services, func(s seed.Service) bool { return len(s.Instances) > 0 })
+		if v == api.GRPC && at >= 0 && r.isOpen(v, forInstances) {
+			r.try(ctx, v, forSubscribers, func(ctx context.Context, _ *api.Version) (api.Answer, string) {
+				return r.trySubscriber(ctx, stored.Services[at])
+			})
+		}
+	}
+}
+
+func (r *clientReader) connect(ctx context.Context, nodeVersion string) {
+	const connectTime = 5 * time.Second
+	if release.Is1x(nodeVersion) {
+		r.noGRPC = fmt.Errorf("version %s has no gRPC", nodeVersion)
+		return
+	}
+	o := r.grpc
+	o.Address = session.Address(r.node.HTTP, r.node.GRPC)
+	o.Received = func(m wire.StreamMessage) {
+		if m.Type == "NotifySubscriberRequest" {
+			r.wasPushed.Store(true)
+		}
+	}
+	r.conn, r.noGRPC = session.Open(ctx, o, session.Setup("nacos-tck", wire.ModuleNaming), connectTime)
+}
+
+// attempt sends a request, and returns its answer and why it does not work, or "".
+type attempt func(context.Context, *api.Version) (a api.Answer, problem string)
+
+// try records the result of an attempt, which it repeats while the node is busy.
+func (r *clientReader) try(ctx context.Context, v *api.Version, request string, send attempt) {
+	found := seed.ClientAPI{Request: request, Version: v.Name, Node: r.node.HTTP}
+	poll.Until(ctx, retryTime, retryPause, func() bool {
+		if v == api.GRPC && r.noGRPC != nil {
+			found.Problem = r.noGRPC.Error()
+			return true
+		}
+		var a api.Answer
+		a, found.Problem = send(ctx, v)
+		isBusy := a.IsMissing() || a.Status == http.StatusTooManyRequests || a.Status == http.StatusServiceUnavailable
+		return !isBusy
+	})
+	r.apis = append(r.apis, found)
+}
+
+func (r *clientReader) isOpen(v *api.Version, request string) bool {
+	return slices.Contains(r.apis, seed.ClientAPI{Request: request, Version: v.Name, Node: r.node.HTTP})
+}
+
+func problemUnless(works bool, a api.Answer) (api.Answer, string) {
+	if works {
+		return a, ""
+	}
+	return a, answerError{a}.Error()
+}
+
+// tryLogin matters because the token of the run can outlast a login that no longer works.
+func (r *clientReader) tryLogin(ctx context.Context, v *api.Version) (api.Answer, string) {
+	login := v.Login(r.node.User, r.node.Password)
+	if v == api.V1 {
+		login.Path = "/v1/auth/users/login" // as in the official clients
+	}
+	a, _ := r.ask(ctx, login)
+	return problemUnless(a.Grant().AccessToken != "", a)
+}
+
+func (r *clientReader) tryConfig(ctx context.Context, v *api.Version) (api.Answer, string) {
+	a, _ := r.ask(ctx, v.GetConfig(api.Config{DataID: unusedName}))
+	return problemUnless(v.ServedConfig(a, nil).IsAbsent && !a.LacksRoute(), a)
+}
+
+func (r *clientReader) tryInstances(ctx context.Context, v *api.Version) (api.Answer, string) {
+	a, _ := r.ask(ctx, v.ListInstances(api.Service{Name: unusedName}))
+	_, isList := listedInstances(a)
+	return problemUnless(isList, a)
+}
+
+func (r *clientReader) tryListener(ctx context.Context, v *api.Version) (api.Answer, string) {
+	outdated := api.KnownConfig{Config: api.Config{DataID: unusedName}, MD5: api.MD5(unusedName)}
+	request := api.LongPoll(notificationTime, outdated)
+	if v == api.GRPC {
+		request = api.Listen(true, outdated)
+	}
+	a, _ := r.ask(ctx, request)
+	isTold := len(a.ChangedConfigs()) > 0
+	if !isTold && (a.Status == http.StatusOK || a.Acknowledged()) {
+		return a, "a listener is not told that its content is outdated"
+	}
+	return problemUnless(isTold, a)
+}
+
+// trySubscriber waits for the push with which servers follow each subscription. The subscription ends with the connection.
+func (r *clientReader) trySubscriber(ctx context.Context, s seed.Service) (api.Answer, string) {
+	r.conn.AwaitModules(ctx)
+	a, _ := r.ask(ctx, api.Subscribe(idOfService(s), true))
+	if a.Acknowledged() && !poll.Until(ctx, notificationTime, notificationTime/100, r.wasPushed.Load) {
+		return a, "a subscriber gets no push"
+	}
+	return problemUnless(a.Acknowledged(), a)
+}
+
+func idOfService(s seed.Service) api.Service {
+	return api.Service{Namespace: namespaceID(s.Namespace), Group: cmp.Or(s.Group, api.DefaultGroup), Name: s.Name}
+}

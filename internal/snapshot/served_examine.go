@@ -1,0 +1,157 @@
+package snapshot
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"net"
+	"slices"
+	"strconv"
+
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// The symptoms in seed.Mismatch. Each continues the words "clients get".
+const (
+	getsError       = "an error"
+	getsNothing     = "no content"
+	getsContent     = "another content"
+	getsBeta        = "the content of its beta"
+	getsRelease     = "the released content"
+	getsChecksum    = "a wrong checksum"
+	getsDataKey     = "another data key"
+	lacksInstance   = "a list without an instance"
+	getsInstance    = "an instance that is disabled or not registered"
+	getsAttributes  = "another weight or other metadata"
+	getsAsUnhealthy = "a healthy instance as unhealthy"
+)
+
+// examineConfig compares an answer with a stored configuration or beta. other is its counterpart, or nil.
+func examineConfig(c seed.Config, other *seed.Config, v *api.Version, a api.Answer, header map[string]string) []seed.Mismatch {
+	served := v.ServedConfig(a, header)
+	got := Hash(served.Content)
+	var m seed.Mismatch
+	switch {
+	case served.IsAbsent:
+		m.Symptom = getsNothing
+	case served.Content == "" || a.Err != "":
+		m.Symptom = getsError
+		m.Example = answerError{a}.Error()
+	case c.Decrypted: // some APIs give the plain text, and others the cipher text, which administrators cannot read
+		return nil
+	case got != ContentHash(c) && other != nil && got == ContentHash(*other):
+		m.Symptom = getsBeta
+		if c.Beta != "" {
+			m.Symptom = getsRelease
+		}
+	case got != ContentHash(c):
+		m.Symptom = getsContent
+		m.ContentHash = got
+	case served.MD5 != "" && served.MD5 != api.MD5(served.Content): // listeners would be notified again and again
+		m.Symptom = getsChecksum
+	case v == api.GRPC && servedDataKey(a) != dataKeyOf(c): // only gRPC gives it in every release that stores one
+		m.Symptom = getsDataKey
+	default:
+		return nil
+	}
+	return []seed.Mismatch{m}
+}
+
+func servedDataKey(a api.Answer) string {
+	var response struct{ EncryptedDataKey string }
+	_ = json.Unmarshal([]byte(a.Body), &response) // its content has been read
+	return dataKeyOf(seed.Config{EncryptedDataKey: response.EncryptedDataKey})
+}
+
+// listedInstance is an instance in a list for clients.
+type listedInstance struct {
+	IP, ClusterName    string
+	Port               int
+	Weight             float64
+	Healthy, Ephemeral bool
+	Enabled            *bool
+	Metadata           map[string]*string
+}
+
+// listedInstances reads a list of v1, v3 or gRPC. A service that the server does not know has no instances.
+func listedInstances(a api.Answer) (instances []listedInstance, isList bool) {
+	var list struct {
+		Hosts, Data []listedInstance
+		ServiceInfo struct{ Hosts []listedInstance }
+	}
+	if json.Unmarshal([]byte(a.Body), &list) == nil {
+		for _, found := range [][]listedInstance{list.Hosts, list.Data, list.ServiceInfo.Hosts} {
+			if found != nil {
+				return found, true
+			}
+		}
+	}
+	return nil, a.IsNotFound()
+}
+
+// endpoint identifies an instance in a service.
+type endpoint struct {
+	ip, cluster string
+	port        int
+}
+
+// examineService compares a list for clients with the stored instances.
+func examineService(s seed.Service, v *api.Version, a api.Answer) (found []seed.Mismatch) {
+	listed, isList := listedInstances(a)
+	if !isList {
+		return []seed.Mismatch{{Symptom: getsError, Example: answerError{a}.Error()}}
+	}
+	add := func(symptom string, at endpoint) {
+		found = append(found, seed.Mismatch{Symptom: symptom, Example: net.JoinHostPort(at.ip, strconv.Itoa(at.port))})
+	}
+	// A client that has moved to another node can be listed twice.
+	served := map[endpoint][]listedInstance{}
+	for _, i := range listed {
+		if or(i.Enabled, true) { // clients drop the others themselves
+			at := endpoint{ip: i.IP, port: i.Port, cluster: cmp.Or(i.ClusterName, api.DefaultCluster)}
+			served[at] = append(served[at], i)
+		}
+	}
+	for _, i := range s.Instances {
+		if !or(i.Enabled, true) {
+			continue
+		}
+		at := endpoint{ip: i.IP, port: i.Port, cluster: cmp.Or(i.Cluster, api.DefaultCluster)}
+		if symptom := symptomOf(i, served[at]); symptom != "" && (symptom != lacksInstance || mustList(s, v, i)) {
+			add(symptom, at)
+		}
+		delete(served, at)
+	}
+	for at, rows := range served {
+		// Of a service with both kinds of instances, a snapshot has only the persistent ones.
+		if s.Ephemeral || !rows[0].Ephemeral {
+			add(getsInstance, at)
+		}
+	}
+	return found
+}
+
+// mustList is false if a server may leave an enabled instance out: a selector chooses by the address of the client, clients do not
+// use an unhealthy instance, and v3 lists only the default cluster.
+func mustList(s seed.Service, v *api.Version, i seed.Instance) bool {
+	return s.Selector == nil && or(i.Healthy, true) && (v != api.V3 || i.Cluster == "")
+}
+
+// symptomOf accepts an unhealthy instance that is listed as healthy, which is the effect of a protect threshold.
+func symptomOf(stored seed.Instance, rows []listedInstance) string {
+	isHealthy := func(i listedInstance) bool { return i.Healthy }
+	isAlike := func(i listedInstance) bool {
+		in := instanceJSON{Metadata: i.Metadata}.instance("")
+		return float32(i.Weight) == float32(or(stored.Weight, 1)) && maps.Equal(in.Metadata, stored.Metadata)
+	}
+	switch {
+	case len(rows) == 0:
+		return lacksInstance
+	case !slices.ContainsFunc(rows, isAlike):
+		return getsAttributes
+	case or(stored.Healthy, true) && !slices.ContainsFunc(rows, isHealthy):
+		return getsAsUnhealthy
+	}
+	return ""
+}

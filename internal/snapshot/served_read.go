@@ -1,0 +1,150 @@
+package snapshot
+
+import (
+	"context"
+	"fmt"
+	"net/netip"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/session"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// clientVersions are the APIs of the official clients, none of which uses v2.
+var clientVersions = []*api.Version{api.V1, api.GRPC, api.V3}
+
+// clientReader reads one node as its clients do.
+type clientReader struct {
+	*client
+	node    *fixtures.Target
+	options ClientOptions
+	apis    []seed.ClientAPI
+
+	// conn is nil without gRPC, and noGRPC says why.
+	conn      *session.Conn
+	noGRPC    error
+	wasPushed atomic.Bool
+}
+
+func newClientReader(node *fixtures.Target, o ClientOptions) *clientReader {
+	return &clientReader{client: newClient(node, o.Rate), node: node, options: o}
+}
+
+func (r *clientReader) close() {
+	r.client.close()
+	if r.conn != nil {
+		r.conn.Close()
+	}
+}
+
+// ask returns an answer with its HTTP headers.
+func (r *clientReader) ask(ctx context.Context, request api.Request) (api.Answer, map[string]string) {
+	r.awaitTurn(ctx)
+	ctx, cancel := context.WithTimeout(ctx, answerTime)
+	defer cancel()
+	if request.Payload != nil {
+		return api.GRPCAnswer(r.conn.Request(ctx, request.Payload)), nil
+	}
+	x := r.http.Do(ctx, request.HTTPRequest)
+	return api.HTTPAnswer(x), x.ResponseHeader
+}
+
+// read returns the sorted mismatches between the stored items and what clients get.
+func (r *clientReader) read(ctx context.Context, stored Snapshot, showsProgress bool) (all []seed.Mismatch) {
+	const workers, progressPeriod = 8, 2 * time.Second
+	reads := r.planReads(stored)
+	var mu sync.Mutex
+	var group errgroup.Group
+	group.SetLimit(workers)
+	reported := time.Now()
+	for i := 0; i < len(reads) && ctx.Err() == nil; i++ {
+		if showsProgress && r.options.Progress != nil && time.Since(reported) >= progressPeriod {
+			reported = time.Now()
+			r.options.Progress(fmt.Sprintf("reading as a client: %d of %d", i, len(reads)))
+		}
+		group.Go(func() error {
+			read := reads[i]
+			found := read.examine(ctx)
+			mu.Lock()
+			defer mu.Unlock()
+			for _, m := range found {
+				m.Kind = string(read.key.Kind)
+				m.Namespace = read.key.Namespace
+				m.Name = read.key.Name
+				m.Node = r.node.HTTP
+				m.Version = read.version.Name
+				all = append(all, m)
+			}
+			return nil
+		})
+	}
+	_ = group.Wait() // a request that fails is a mismatch
+	slices.SortFunc(all, compareMismatches)
+	return all
+}
+
+// clientRead is one request for one item.
+type clientRead struct {
+	key     Key
+	version *api.Version
+	examine func(context.Context) []seed.Mismatch
+}
+
+func (r *clientReader) planReads(stored Snapshot) (reads []clientRead) {
+	configs := map[Key]*seed.Config{}
+	for i, c := range stored.Configs {
+		if c.Tag == "" && !c.TenantPublic {
+			configs[configKey(c)] = &stored.Configs[i]
+		}
+	}
+	for _, v := range clientVersions {
+		for key, c := range configs {
+			request, canAsk := configRequest(v, *c)
+			if !canAsk || !r.isOpen(v, forConfigs) {
+				continue
+			}
+			other := configs[counterpart(key)]
+			reads = append(reads, clientRead{key: key, version: v, examine: func(ctx context.Context) []seed.Mismatch {
+				a, header := r.ask(ctx, request)
+				return examineConfig(*c, other, v, a, header)
+			}})
+		}
+		for i := 0; i < len(stored.Services) && r.isOpen(v, forInstances); i++ {
+			s := &stored.Services[i]
+			reads = append(reads, clientRead{key: serviceKey(Service, *s, ""), version: v, examine: func(ctx context.Context) []seed.Mismatch {
+				a, _ := r.ask(ctx, v.ListInstances(idOfService(*s)))
+				return examineService(*s, v, a)
+			}})
+		}
+	}
+	return reads
+}
+
+// counterpart returns the beta of a configuration, or the configuration of a beta.
+func counterpart(key Key) Key {
+	if key.Kind == Beta {
+		return key.owner()
+	}
+	key.Kind = Beta
+	return key
+}
+
+// configRequest returns the request of a client. A beta can be read only over v1, which takes the address of a client from a proxy.
+func configRequest(v *api.Version, c seed.Config) (request api.Request, canAsk bool) {
+	request = v.GetConfig(api.Config{Namespace: omitDefault(c.Namespace, api.DefaultNamespace), Group: c.Group, DataID: c.DataID})
+	if c.Beta == "" {
+		return request, true
+	}
+	address, _, _ := strings.Cut(c.Beta, ",")
+	request.Header = map[string]string{"X-Forwarded-For": address}
+	_, err := netip.ParseAddr(address)
+	return request, v == api.V1 && err == nil
+}
