@@ -38,6 +38,10 @@ type Options struct {
 	Path []cluster.UpgradeStep
 	// ReadOnly watches an upgrade without a write.
 	ReadOnly bool
+	// Freeze says that nobody changes the data during an upgrade, so that no publication is excused.
+	Freeze bool
+	// Unwritten counts the items that the servers of a rehearsal should have had, and did not get: "2 configurations".
+	Unwritten string
 	// Rate limits the requests per second and node that read the data of the user, before and after an upgrade. 0 is no limit.
 	Rate int
 	// Wait is how long a node may take to start, 0 for DefaultWait.

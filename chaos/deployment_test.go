@@ -54,9 +54,12 @@ type upgradeCase struct {
 	data    string
 	servers []refserver.Option
 	// writes runs all clients, which costs more time than those of a read-only run.
-	writes bool
-	to     string
-	script func(*site)
+	writes      bool
+	to          string
+	freeze      bool
+	unsupported []string
+	// before runs before the run begins, and may be nil.
+	before, script func(*site)
 
 	// says is in the report. A bad upgrade also fails the invariant with the reason code.
 	says, invariant, code string
@@ -68,6 +71,8 @@ type site struct {
 	t     *testing.T
 	ctx   context.Context
 	nodes []*fixtures.Target
+	// clients end with ctx.
+	clients sync.WaitGroup
 
 	mu  sync.Mutex
 	web []int // the ports of the instances that send beats
@@ -85,12 +90,14 @@ func (c upgradeCase) run(t *testing.T) (run *reports.Run) {
 			return
 		}
 		defer s.Close()
-		var clients sync.WaitGroup
-		defer clients.Wait()
+		defer s.clients.Wait()
 		defer stop()
 		s.setClients(1, c.clients)
-		clients.Go(s.sendBeats)
+		s.clients.Go(s.sendBeats)
 		time.Sleep(6 * time.Second)
+		if c.before != nil {
+			c.before(s)
+		}
 
 		o := chaos.Options{Scenarios: []scenario.Scenario{scenario.Upgrade(false)}, Cluster: s, Period: chaos.ExplorePeriod, Wait: time.Minute}
 		o.Tiers, o.Header.Kind = []string{"core", "complete"}, reports.UpgradeRun
@@ -99,6 +106,7 @@ func (c upgradeCase) run(t *testing.T) (run *reports.Run) {
 			return nil
 		}
 		o.To, o.ReadOnly = c.to, !c.writes
+		o.Freeze, o.Unsupported = c.freeze, c.unsupported
 		var err error
 		run, err = chaos.Run(ctx, o)
 		s.check(err)
@@ -118,7 +126,7 @@ func protected() refserver.Option {
 func (s *site) start(c upgradeCase) bool {
 	o := inprocess.Options{Nodes: cmp.Or(c.nodes, 1), Line: cmp.Or(c.from, "2.0")}
 	if c.login {
-		c.servers = append(c.servers, protected())
+		o.Password = adminPassword
 	}
 	o.Servers = func() []refserver.Option { return c.servers }
 	var err error
@@ -129,14 +137,6 @@ func (s *site) start(c upgradeCase) bool {
 	s.apply(ownData)
 	if c.data != "" {
 		s.apply(c.data)
-	}
-	if c.login {
-		for _, node := range s.nodes {
-			remote, err := fixtures.Await(s.ctx, time.Minute, fixtures.Address{URL: node.HTTP, User: "nacos", Password: adminPassword}, node.Dial)
-			if s.check(err) {
-				node.Credentials = remote.Target().Credentials
-			}
-		}
 	}
 	return true
 }

@@ -45,13 +45,14 @@ func firstViolation(run *reports.Run, scenario string) (first float64) {
 	return first
 }
 
-func isOfUpgrade(c reports.PlannedCheck) bool { return c.ID == "chaos.upgraded."+upgradeScenario }
-
 // Judge evaluates the recording of an earlier run again.
 func Judge(recording *reports.Recording) (_ *reports.Run, err error) {
 	log := *recording.Log
 	var checks []engine.Check
 	var timelines []string
+	wasNotPlanned := func(c engine.Check) bool {
+		return !slices.ContainsFunc(log.Plan.Checks, func(planned reports.PlannedCheck) bool { return planned.ID == c.ID })
+	}
 	for _, c := range log.Plan.Checks {
 		if slices.Contains(timelines, timelineOf(c.Area)) {
 			continue
@@ -60,8 +61,8 @@ func Judge(recording *reports.Recording) (_ *reports.Run, err error) {
 		if !c.Applies {
 			obstacle = "the cluster could not have the faults of the scenario"
 		}
-		if c.Area == upgradeScenario && slices.ContainsFunc(log.Plan.Checks, isOfUpgrade) { // older recordings lack their data
-			checks = append(checks, upgradeChecks(obstacle)...)
+		if c.Area == upgradeScenario { // older recordings lack the data for some of these checks
+			checks = append(checks, slices.DeleteFunc(upgradeChecks(obstacle), wasNotPlanned)...)
 		}
 		timelines = append(timelines, timelineOf(c.Area))
 		checks = append(checks, checksOf(c.Area, log.Header.Line, obstacle)...)

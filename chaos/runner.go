@@ -77,6 +77,9 @@ func (r *runner) WithWorkload(ctx context.Context, leaves1x bool, faults func(*w
 
 // AwaitRecovery lets the clients run until the cluster must have recovered, and a little longer.
 func (r *runner) AwaitRecovery(ctx context.Context) {
+	if ctx.Err() != nil {
+		return
+	}
 	observation := max(time.Until(r.resumed), 0) + invariant.LimitsOf(r.line()).Observation()
 	r.ShowProgress("watching for " + reports.Duration(observation))
 	workload.Sleep(ctx, observation)

@@ -30,6 +30,7 @@ func (r *runner) runUpgrade(ctx context.Context) error {
 	return upgrade.Run(ctx, r, upgrade.Options{
 		Nodes: r.Cluster.Nodes(), Steps: steps, IsRehearsal: r.Upgrade == nil, BeginsIn1x: r.leaves1x(),
 		To: r.To, ReadOnly: r.ReadOnly, PersistentWrites: r.PersistentWrites, Rate: r.Rate, Wait: r.Wait,
+		Freeze: r.Freeze, Unwritten: r.Unwritten, Unsupported: r.Unsupported,
 	}, r.rec)
 }
 

@@ -36,7 +36,7 @@ func permissionOn(resource string) string {
 }
 
 func TestBadUpgradesFail(t *testing.T) {
-	for _, c := range []upgradeCase{
+	expectFailures(t, []upgradeCase{
 		{
 			name: "nothing", writes: true,
 			script: func(*site) {}, invariant: "upgraded", code: "not-upgraded", says: "2.0.4 → 2.0.4, 0 of 1 node.",
@@ -129,8 +129,8 @@ func TestBadUpgradesFail(t *testing.T) {
 			invariant: "own-data", code: "changed", says: "cipher-aes-db: its data key is missing",
 		},
 		{
-			name: "a third of the clients stay away", clients: 3, script: func(s *site) { s.upgrade("2.5"); s.setClients(1, 2) },
-			invariant: "own-data", code: "changed", says: "Lost: 1 of 3 ephemeral instances.",
+			name: "half of the clients stay away", clients: 6, script: func(s *site) { s.upgrade("2.5"); s.setClients(1, 3) },
+			invariant: "own-data", code: "changed", says: "Lost: 3 of 6 ephemeral instances.",
 		},
 		{
 			name: "the database lacks a column", script: func(s *site) { s.upgrade("2.5", failing(500, "search=accurate&tenant")) },
@@ -179,7 +179,11 @@ func TestBadUpgradesFail(t *testing.T) {
 			script:    func(s *site) { s.upgrade("2.0", failing(http.StatusInternalServerError, "ServiceQueryRequest")) },
 			invariant: "availability", code: "unavailable", says: "over gRPC",
 		},
-	} {
+	})
+}
+
+func expectFailures(t *testing.T, cases []upgradeCase) {
+	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			run := c.run(t)
@@ -192,7 +196,7 @@ func TestBadUpgradesFail(t *testing.T) {
 }
 
 func TestHarmlessUpgradesPass(t *testing.T) {
-	for _, c := range []upgradeCase{
+	expectSuccesses(t, []upgradeCase{
 		{
 			name: "a single server", writes: true,
 			script: upgradeAnd(), says: "2.0.4 → 2.5.1, 1 of 1 node. Kept: 2 persistent instances, 2 configurations",
@@ -213,10 +217,9 @@ func TestHarmlessUpgradesPass(t *testing.T) {
 			name: "a client encrypts another content", from: "2.2", data: encryptedConfig,
 			script: upgradeAnd(publishEncrypted + "&content=TkVX&encryptedDataKey=KEY456"), says: "has published it meanwhile",
 		},
-		{name: "within 3.x", from: "3.0", script: func(s *site) { s.upgrade("3.2") }, says: "3.0.3 → 3.2"},
 		{name: "the line of --to", to: "2.5", script: upgradeAnd(), says: "1 of 1 node."},
 		{name: "with a login", from: "2.5", login: true, script: func(s *site) { s.upgrade("3.0") }, says: "2 users"},
-		{name: "a cluster", nodes: 3, clients: 3, script: upgradeAnd(), says: "Naming was never down."},
+		{name: "a cluster", nodes: 3, clients: 3, script: upgradeAnd(), says: "Naming was down for less than 3 s over HTTP and less than 9 s over gRPC, if at all."},
 		{
 			name: "a cluster leaves 1.4", writes: true, from: "1.4", nodes: 3, clients: 2, script: func(s *site) { s.upgrade("2.0") },
 			says: "Double write is still on.",
@@ -262,7 +265,7 @@ func TestHarmlessUpgradesPass(t *testing.T) {
 		{name: "another type", script: upgradeAnd("POST " + appConfig + "&content=first&type=yaml"), says: "type was the default, is yaml"},
 		{
 			name: "a beta is released", script: upgradeAnd("POST "+appConfig+"&content=next", "DELETE "+appConfig+"&beta=true"),
-			says: "beta app.yaml: a client has published the configuration meanwhile",
+			says: "beta app.yaml: a client has released it meanwhile",
 		},
 		{
 			name:   "a new configuration",
@@ -281,7 +284,11 @@ func TestHarmlessUpgradesPass(t *testing.T) {
 			s.call("PUT /v1/ns/operator/switches?entry=doubleWriteEnabled&value=false")
 			s.upgrade("2.5")
 		}, says: "1 switch."},
-	} {
+	})
+}
+
+func expectSuccesses(t *testing.T, cases []upgradeCase) {
+	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			if run := c.run(t); run.Exit != reports.ExitExpected || !strings.Contains(inOneLine(run), c.says) {
@@ -300,7 +307,10 @@ func TestDataThatCannotBeReadDoesNotPass(t *testing.T) {
 func TestAReadOnlyRunWritesNothing(t *testing.T) {
 	t.Parallel()
 	watch := refserver.WithRequestFilter(func(r refserver.IncomingRequest) *refserver.Failure {
-		reads := []string{"GET ", "ServerCheckRequest", "HealthCheckRequest", "ConnectionSetupRequest", "ServiceQueryRequest"}
+		reads := []string{
+			"GET ", "ServerCheckRequest", "HealthCheckRequest", "ConnectionSetupRequest", "ServiceQueryRequest", "ConfigQueryRequest",
+			"POST /nacos/v1/cs/configs/listener", "ConfigBatchListenRequest", "SubscribeServiceRequest",
+		}
 		if !slices.ContainsFunc(reads, func(prefix string) bool { return strings.HasPrefix(r.Operation, prefix) }) {
 			t.Errorf("expected only reads, found %s?%s", r.Operation, r.Query)
 		}

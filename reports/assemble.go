@@ -22,7 +22,7 @@ func Assemble(log *Log) *Run {
 	run.Unmatched = Apply(log.Expectations, run.Checks)
 	markBlocked(run.Checks)
 	addSteps(run, log)
-	run.Summary = summarize(run.Checks, lasted(log))
+	run.Summary = summarize(run.Checks, h.Preparation+lasted(log))
 	run.Summary.Outcomes = run.total().outcomes()
 	run.Findings = findingsOf(run.Problems())
 	for _, late := range log.Lateness {

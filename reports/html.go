@@ -36,6 +36,8 @@ type reportPage struct {
 	Counts, LeftOut, AreaName string
 	Doubts, KnownDefects      []string
 	Summaries, Warnings       []Statement
+	// Runbook is nil unless the run is a rehearsal.
+	Runbook *runbook
 	// Worst are the problems of the first screen, More the others.
 	Worst, More []Problem
 	Tallies     []tally
@@ -59,9 +61,26 @@ func WriteHTML(w io.Writer, run *Run) error {
 			Run: run, Counts: run.counts(), LeftOut: run.leftOut(), AreaName: run.Kind.areaName(), Doubts: run.doubts(),
 			KnownDefects: run.knownDefects(), Summaries: run.statements(StatementSummary), Warnings: run.statements(StatementWarning),
 			Worst: problems[:worst], More: problems[worst:], Tallies: run.tallies(), Total: run.total(),
-			Overviews: run.overviews(), Areas: run.sections(), Occurring: run.occurring(), Facts: run.facts(),
+			Overviews: run.overviews(), Areas: run.sections(), Occurring: run.occurring(), Facts: run.facts(), Runbook: run.runbook(),
 		},
 	}.Write(w)
+}
+
+// runbook is the section with the steps of an upgrade.
+type runbook struct {
+	Statement
+	// Files are those that the text names.
+	Files []string
+}
+
+func (r *Run) runbook() *runbook {
+	at := slices.IndexFunc(r.Statements, func(s Statement) bool { return s.Topic == TopicRunbook })
+	if at < 0 {
+		return nil
+	}
+	s := r.Statements[at]
+	isUnnamed := func(file string) bool { return !strings.Contains(s.Text, file) }
+	return &runbook{Statement: s, Files: slices.DeleteFunc([]string{RunbookFile, SchemaFile}, isUnnamed)}
 }
 
 // title names the server for people.
@@ -87,6 +106,9 @@ func (r *Run) facts() []fact {
 		facts = append(facts, fact{"Note", note})
 	}
 	for _, s := range r.statements(StatementNote) {
+		if s.Topic == TopicRunbook {
+			continue
+		}
 		facts = append(facts, fact{"Note", s.Text})
 		for _, detail := range s.Details {
 			facts = append(facts, fact{Text: detail})

@@ -30,6 +30,8 @@ type Header struct {
 	Environment Environment `json:"environment"`
 	Start       time.Time   `json:"start"`
 	Seed        uint64      `json:"seed"`
+	// Preparation is how long the command has worked before Start, if that belongs to the length of the run.
+	Preparation time.Duration `json:"preparation,omitempty"`
 	// Statements are those that are known before the run. Later ones are records of their own.
 	Statements []Statement `json:"statements,omitempty"`
 }

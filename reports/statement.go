@@ -75,5 +75,14 @@ func (r *Run) hasStatement(topic string) bool {
 	return slices.ContainsFunc(r.Statements, func(s Statement) bool { return s.Topic == topic })
 }
 
+// TopicRunbook is the topic of the note whose details are the steps of an upgrade. The page shows it near the top.
+const TopicRunbook = "runbook"
+
+// The files that a rehearsal of an upgrade writes beside the page.
+const (
+	RunbookFile = "runbook.md"
+	SchemaFile  = "schema.sql"
+)
+
 // TopicKnownDefects is the topic of the statement that lists the known defects of the tested release.
 const TopicKnownDefects = "known-defects"

@@ -63,10 +63,28 @@ func summary(h *history.History, limits invariant.Limits) string {
 	if wrong {
 		text += "; data was outdated or wrong beyond the limits"
 	}
-	if failing > 0 {
-		return fmt.Sprintf("%s; writes failed for up to %s.", text, reports.Duration(failing))
+	return text + "; " + describeWrites(h, failing) + "."
+}
+
+// describeWrites is about durable data, which clients write at each node. failing is the longest time for which one client failed.
+func describeWrites(h *history.History, failing time.Duration) string {
+	if failing == 0 {
+		return "no write failed"
 	}
-	return text + "; no write failed."
+	var worst history.Outage
+	for _, kind := range []history.Kind{history.Configurations, history.PersistentInstances} {
+		o := history.OutageOf(h.Writes, func(w history.Entry) bool { return w.Kind == kind && w.Start > h.Ready })
+		worst.Longest = max(worst.Longest, o.Longest)
+		worst.Resolution = max(worst.Resolution, o.Resolution)
+	}
+	resolution := reports.Duration(worst.Resolution.Round(time.Second))
+	switch {
+	case worst.Resolution == 0:
+		return "writes failed for up to " + reports.Duration(failing)
+	case worst.Longest > 0:
+		return fmt.Sprintf("for a client that fails over, writes over HTTP failed for up to %s (±%s)", reports.Duration(worst.Longest), resolution)
+	}
+	return fmt.Sprintf("for a client that fails over, writes over HTTP failed for less than %s, if at all", resolution)
 }
 
 // lanes returns a lane for each node, and then for each client.

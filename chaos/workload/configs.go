@@ -5,7 +5,7 @@ import (
 	"crypto/md5"
 	"encoding/json"
 	"fmt"
-	"strings"
+	"slices"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
@@ -82,43 +82,63 @@ func (w *Workload) recordListening(listener history.Operation, a answer) {
 	}
 }
 
-// listenOverGRPC starts a listener at each node. It reads when it is told of a change, and then checks that it has missed none.
+// listenOverGRPC starts a listener at each node. As in the official clients, a push makes it send its checksum again, and it reads only
+// if the answer names the configuration.
 func (w *Workload) listenOverGRPC(ctx context.Context, s history.Subject, c config) {
-	ref := c.key().Ref()
-	request := wire.NewRequest(wire.ModuleConfig)
 	for node := range w.nodes {
 		listener := history.Operation{Subject: s, Client: fmt.Sprint("grpc listener ", node)}
 		learn := w.cache(ctx, listener)
+		content := history.Absent
 		session := func(conn *connection) {
 			for connected := true; connected; {
-				var known struct{ Content string }
-				a := conn.call(ctx, wire.ConfigQueryRequest{Request: request, ConfigRef: ref})
-				if a.outcome == history.OK && json.Unmarshal([]byte(a.Body), &known) == nil {
-					learn(items{c.id: known.Content}, a.Body)
-				}
-				contexts := []wire.ConfigListenContext{{ConfigRef: ref, MD5: new(wire.Text(checksum(known.Content)))}}
-				a = conn.call(ctx, wire.ConfigBatchListenRequest{Request: request, Listen: true, ConfigListenContexts: contexts})
-				if known.Content != history.Absent {
+				a := conn.call(ctx, api.Listen(true, c.known(content)).Payload)
+				if content != history.Absent {
 					w.recordListening(listener, a)
 				}
-				switch {
-				case a.outcome != history.OK:
+				if a.outcome != history.OK {
 					return
-				case strings.Contains(a.Body, c.id):
-					connected = Sleep(ctx, reconnectDelay)
-				default:
-					_, connected = conn.await(ctx, "ConfigChangeNotifyRequest")
 				}
+				if !c.isNamedIn(a.Body) {
+					connected = c.awaitPush(ctx, conn)
+					continue
+				}
+				var response struct{ Content string }
+				a = conn.call(ctx, api.GRPC.GetConfig(c.key()).Payload)
+				if a.outcome == history.OK && json.Unmarshal([]byte(a.Body), &response) == nil {
+					content = response.Content
+					learn(items{c.id: content}, a.Body)
+				}
+				connected = Sleep(ctx, reconnectDelay)
 			}
 		}
 		w.running.Go(func() { w.stayConnected(ctx, wire.ModuleConfig, node, session) })
 	}
 }
 
+// known returns what a listener with a content tells the server.
+func (c config) known(content string) api.KnownConfig {
+	return api.KnownConfig{Config: c.key(), MD5: checksum(content)}
+}
+
+// awaitPush ignores pushes about other configurations. It returns false when the connection is lost.
+func (c config) awaitPush(ctx context.Context, conn *connection) bool {
+	for {
+		push, connected := conn.await(ctx, "ConfigChangeNotifyRequest")
+		if !connected || c.isNamedIn(push) {
+			return connected
+		}
+	}
+}
+
+// isNamedIn reports whether a push, or the answer to a listener, says that the configuration has changed.
+func (c config) isNamedIn(body string) bool {
+	return slices.ContainsFunc(api.Answer{Body: body}.ChangedConfigs(), func(changed api.Config) bool { return changed.DataID == c.id })
+}
+
 // longPoll is how long a server holds the request of a listener.
 const longPoll = 30 * time.Second
 
-// listenOverHTTP starts a listener of Nacos 1.x.
+// listenOverHTTP starts a listener of Nacos 1.x. It reads only if the answer to its poll names the configuration.
 func (w *Workload) listenOverHTTP(ctx context.Context, s history.Subject, c config) {
 	listener := history.Operation{Subject: s, Client: "v1 listener"}
 	learn := w.cache(ctx, listener)
@@ -126,14 +146,19 @@ func (w *Workload) listenOverHTTP(ctx context.Context, s history.Subject, c conf
 	w.running.Go(func() {
 		content := history.Absent
 		for node, more := 0, true; more; more = Sleep(ctx, reconnectDelay) {
-			poll := api.LongPoll(longPoll, api.KnownConfig{Config: c.key(), MD5: checksum(content)})
+			poll := api.LongPoll(longPoll, c.known(content))
 			a := w.node(node).send(ctx, longPoll+requestTime, variants{poll})
 			if content != history.Absent {
 				w.recordListening(listener, a)
 			}
 			if a.outcome != history.OK {
 				node++
-			} else if found, a := read(ctx, w.node(node)); a.outcome == history.OK {
+				continue
+			}
+			if !c.isNamedIn(a.Body) {
+				continue
+			}
+			if found, a := read(ctx, w.node(node)); a.outcome == history.OK {
 				content = found[c.id]
 				learn(found, a.Body)
 			}

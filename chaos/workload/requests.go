@@ -3,13 +3,12 @@ package workload
 import (
 	"context"
 	"fmt"
-	"net"
 	"slices"
-	"strconv"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -25,8 +24,13 @@ const (
 func (w *Workload) watchRequests(ctx context.Context) {
 	w.watch(ctx, history.Subject{Kind: history.Requests, Name: NamingRequests}, w.Period, listInstances(w.service("none")))
 	w.watch(ctx, history.Subject{Kind: history.Requests, Name: ConfigRequests}, w.durablePeriod(), w.config("none").reader())
+	w.WatchGRPC()
+}
+
+// WatchGRPC asks each node for a service over gRPC from now on, if the servers have it. That shows how long its clients are not served.
+func (w *Workload) WatchGRPC() {
 	if w.has(fixtures.GRPC) {
-		w.watchGRPC(ctx)
+		w.watchGRPC(w.alive)
 	}
 }
 
@@ -77,11 +81,4 @@ func (w *Workload) watchGRPC(ctx context.Context) {
 }
 
 // grpcAddress is also known for a node of 1.x, which opens that port after its upgrade.
-func (n *node) grpcAddress() string {
-	host, port, _ := net.SplitHostPort(n.HTTP)
-	number, err := strconv.Atoi(port)
-	if n.GRPC != "" || err != nil {
-		return n.GRPC
-	}
-	return net.JoinHostPort(host, strconv.Itoa(number+wire.GRPCOffset))
-}
+func (n *node) grpcAddress() string { return session.Address(n.HTTP, n.GRPC) }

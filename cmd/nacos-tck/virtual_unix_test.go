@@ -5,6 +5,8 @@
 package main
 
 import (
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -16,16 +18,25 @@ import (
 func TestWholeRunsInVirtualTime(t *testing.T) {
 	t.Parallel()
 	data := writeFile(t, "services: [{name: mine, instances: [{ip: 192.0.2.1, port: 80}]}]\nconfigs: [{dataId: a, contentHash: 'sha256:0'}]")
+	protected := writeFile(t, `
+snapshot: {time: "2025-01-01T00:00:00Z", nodes: [{address: "db:8848", version: 1.4.8}], anonymous: {read configurations: refused}}
+configs: [{dataId: a, content: x}, {dataId: "a b", content: x}]`)
 	for _, c := range []struct {
 		args string
 		code int
 		says []string
+		// runbook is in that file.
+		runbook string
 	}{
 		{args: "chaos run restart --line 1.4", says: []string{"PASSED"}},
 		{args: "upgrade --from 1.4 --to 2.0", says: []string{"1.4.8 → 2.0.4, 3 of 3 nodes. Kept: 3 persistent instances", "Close double write"}},
 		{
 			args: "upgrade --from 1.4 --via 2.0 --to 2.5 --nodes 1 --rollback --snapshot " + data, code: reports.ExitFailed,
 			says: []string{"1.4.8 → 2.0.4 → 2.5.1 → back to 2.0.4", "Lost: 1 of 1 persistent instance.", "127.32.0.1:9 of mine"},
+		},
+		{
+			args: "upgrade --from 1.4 --to 1.4 --nodes 1 --snapshot " + protected, runbook: `--user "$ADMIN"`,
+			says: []string{"Kept: 1 configuration, 1 user", "did not get them: 1 configuration.", "Not written: configuration a b: the server answers"},
 		},
 	} {
 		t.Run(c.args, func(t *testing.T) {
@@ -34,6 +45,9 @@ func TestWholeRunsInVirtualTime(t *testing.T) {
 				expectOutput(t, run(t, append(strings.Fields(c.args), "--out", out)...), c.code, c.says...)
 			})
 			expectOutput(t, run(t, "report", "judge", out), c.code, c.says...)
+			if text, _ := os.ReadFile(filepath.Join(out, reports.RunbookFile)); !strings.Contains(string(text), c.runbook) {
+				t.Errorf("expected %q in the runbook, found:\n%s", c.runbook, text)
+			}
 		})
 	}
 }

@@ -1,7 +1,8 @@
-// Package upgrade knows how Nacos is upgraded: what a cluster needs to leave 1.x, how far it has come, and the steps of a runbook.
+// Package upgrade knows how Nacos is upgraded: what a cluster needs to leave 1.x, and how far it has come.
 //
-// Package plan, below it, lists what breaks between two releases. The run that watches an upgrade is a chaos scenario, so its
-// runner and its checks are in chaos/internal/upgrade. The command is in cmd/nacos-tck/internal/upgrade.
+// Below it, package plan lists what breaks between two releases, and package runbook writes the instructions. The run that watches an
+// upgrade is a chaos scenario, so its runner and its checks are in chaos/internal/upgrade. The command is in
+// cmd/nacos-tck/internal/upgrade.
 package upgrade
 
 import "github.com/nacos-tck/nacos-tck/internal/release"

@@ -22,7 +22,6 @@ type Check struct {
 
 // Checks returns the checks.
 func Checks() []Check {
-	isData := func(k snapshot.Kind) bool { return k != snapshot.Switch && k != snapshot.Access }
 	isSwitch := func(k snapshot.Kind) bool { return k == snapshot.Switch }
 	return []Check{
 		{
@@ -41,7 +40,7 @@ func Checks() []Check {
 			Violation:   "A Raft group has no leader, or an error",
 		},
 		{
-			Name: "own-data", examine: keeps(isData),
+			Name: "own-data", examine: examineData,
 			Description: "Every node must keep the data that the servers had before.",
 			Violation:   "A node has lost or changed data that the servers had before",
 		},
@@ -54,6 +53,11 @@ func Checks() []Check {
 			Name: "authentication", examine: examineAccess,
 			Description: "Requests without a login must get the same access as before.",
 			Violation:   "Requests without a login get other access than before",
+		},
+		{
+			Name: "client-apis", examine: examineClientAPIs,
+			Description: "Every node must still answer the reads and listeners of clients, over each API that did before.",
+			Violation:   "An API for clients no longer works",
 		},
 	}
 }
@@ -154,6 +158,44 @@ func examineGroups(r *Record, s Stop) invariant.Result {
 		return result(reports.Inconclusive, "unread", "no node shows its Raft groups any more; Nacos 3 needs an administrator for that (--user)")
 	}
 	return result(reports.Inapplicable, "no-data", "the nodes do not show Raft groups")
+}
+
+func examineData(r *Record, s Stop) invariant.Result {
+	isData := func(k snapshot.Kind) bool { return k != snapshot.Switch && k != snapshot.Access }
+	found := keeps(isData)(r, s)
+	if found.Verdict == reports.Fail || !s.ManyRepublished {
+		return found
+	}
+	// Export and import is a common way to migrate, and the history cannot tell it from the work of people.
+	lines := []string{s.Republished + " were published again with other contents or attributes, as by a script that imports them"}
+	return result(reports.Fail, "republished", "%s", strings.Join(first(append(lines, republished(s.Data)...)), "\n"))
+}
+
+func republished(d snapshot.Diff) (lines []string) {
+	for _, c := range d.Changes {
+		if c.Republished {
+			lines = append(lines, c.String())
+		}
+	}
+	return lines
+}
+
+// examineClientAPIs does not ask whether an API is in use, because clients that only read over HTTP leave no trace on a server.
+func examineClientAPIs(_ *Record, s Stop) invariant.Result {
+	closed := s.closedAPIs()
+	switch {
+	case len(s.ClientAPIs) == 0:
+		return result(reports.Inconclusive, "unread", "no request of clients was answered before the upgrade")
+	case len(s.down()) == len(s.Nodes):
+		return result(reports.Inconclusive, "unread", "no node has come back")
+	case len(closed) == 0:
+		return passed
+	}
+	var lines []string
+	for _, a := range closed {
+		lines = append(lines, fmt.Sprintf("%s at %s: %s", snapshot.DescribeClientAPI(a), a.Node, a.Problem))
+	}
+	return result(reports.Fail, "closed", "%s", strings.Join(first(lines), "\n"))
 }
 
 // keeps returns the check that items of some kinds are the same at all nodes.

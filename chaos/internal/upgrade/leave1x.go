@@ -25,10 +25,6 @@ func (r *runner) isHalfway(ctx context.Context) bool {
 
 // awaitSwitch waits until all nodes have left the mode of 1.x, and reports whether they have.
 func (r *runner) awaitSwitch(ctx context.Context) bool {
-	showsMode := func(n Node) bool { return n.Mode != nil }
-	if slices.ContainsFunc(r.observer.Nodes(ctx), showsMode) {
-		r.addToRunbook(facts.AwaitSwitch)
-	}
 	if !r.isHalfway(ctx) {
 		return true
 	}
@@ -70,7 +66,6 @@ func (r *runner) leave1x(ctx context.Context) {
 	if r.IsRehearsal {
 		r.closeDoubleWrite(ctx)
 	}
-	r.addToRunbook(facts.AllowAllClients)
 	r.workload.Resume()
 	r.workload.StartGRPC()
 }
@@ -84,7 +79,6 @@ func (r *runner) closeDoubleWrite(ctx context.Context) {
 		return
 	}
 	r.scenario.ShowProgress("closing double write")
-	r.addToRunbook(facts.CloseDoubleWrite)
 	forAllNodes := api.V1.SetSwitch("doubleWriteEnabled", "false").With("debug", "false")
 	var answer api.Answer
 	closed := poll.Until(ctx, time.Minute, 2*time.Second, func() bool {

@@ -21,23 +21,38 @@ import (
 // Observer reads the state of the nodes. It never writes.
 type Observer struct {
 	nodes   []*fixtures.Target
-	options snapshot.Options
+	options snapshot.ClientOptions
+	freeze  bool
 	before  snapshot.Snapshot
 	// stopped are the Raft groups that did not work before.
 	stopped map[string]string
 }
 
-// Observe reads the state before an upgrade. rate is that of snapshot.Options.
-func Observe(ctx context.Context, nodes []*fixtures.Target, rate int, notify func(string)) (*Observer, State) {
-	o := &Observer{nodes: nodes, options: snapshot.Options{Rate: rate, Skip: redact.IsOfTests, Progress: notify}}
-	o.before, _ = snapshot.Take(ctx, nodes, o.options) // the run notices that ctx has ended
-	o.options.Also = o.before.NamespaceIDs()
-	for _, u := range o.before.Unread() {
-		notify("cannot compare " + snapshot.DescribeUnread(u))
-	}
+// Observe reads what the nodes say about themselves before an upgrade.
+func Observe(ctx context.Context, run Options, notify func(string)) (*Observer, State) {
+	o := &Observer{nodes: run.Nodes, freeze: run.Freeze, options: snapshot.ClientOptions{
+		Options:     snapshot.Options{Rate: run.Rate, Skip: redact.IsOfTests, Progress: notify},
+		Unsupported: run.Unsupported, AllRequests: true,
+	}}
 	state := State{Nodes: o.Nodes(ctx), Groups: o.readGroups(ctx)}
 	o.stopped = state.Groups.Stopped
 	return o, state
+}
+
+// ReadData reads the data with which each stop is compared. It returns the items that clients do not get as they are stored.
+func (o *Observer) ReadData(ctx context.Context) (mismatches []string) {
+	o.before = o.take(ctx, o.nodes)
+	o.options.Also = o.before.NamespaceIDs()
+	for _, u := range o.before.Unread() {
+		o.options.Progress("cannot compare " + snapshot.DescribeUnread(u))
+	}
+	return first(o.before.Mismatches())
+}
+
+func (o *Observer) take(ctx context.Context, nodes []*fixtures.Target) snapshot.Snapshot {
+	s, _ := snapshot.Take(ctx, nodes, o.options.Options) // the run notices that ctx has ended
+	s.ReadAsClients(ctx, nodes, o.options)
+	return s
 }
 
 // Addresses returns the options of a client for each node.
@@ -98,24 +113,34 @@ func (g Groups) stoppedSince(earlier map[string]string) []string {
 // Stop reads the state after a step. It confirms losses by a second reading, because clients of the user may be on their way back.
 func (o *Observer) Stop(ctx context.Context) Stop {
 	const secondReading, mostChanges = 10 * time.Second, 100
-	d := o.compare(ctx)
-	if (d.HasLoss() || len(d.DisagreedAfter) > 0 || !d.IsComplete()) && workload.Sleep(ctx, secondReading) {
-		d = o.compare(ctx)
+	s := o.compare(ctx)
+	inDoubt := s.Data.HasLoss() || len(s.Data.DisagreedAfter) > 0 || !s.Data.IsComplete() || len(s.closedAPIs()) > 0
+	if inDoubt && workload.Sleep(ctx, secondReading) {
+		s = o.compare(ctx)
 	}
-	s := Stop{State: State{Nodes: o.Nodes(ctx), Groups: o.Groups(ctx)}, Lost: d.Losses(snapshot.Missing), Changed: d.Losses(snapshot.Changed)}
-	s.Stranded = stranded(s.Nodes, d)
-	s.Data = d.Shortened(mostChanges)
+	s.State = State{Nodes: o.Nodes(ctx), Groups: o.Groups(ctx)}
+	s.Stranded = stranded(s.Nodes, s.Data)
+	s.Data = s.Data.Shortened(mostChanges)
 	return s
 }
 
 // compare leaves out nodes that are down. They fail another check, and say nothing about the data.
-func (o *Observer) compare(ctx context.Context) snapshot.Diff {
+func (o *Observer) compare(ctx context.Context) Stop {
 	running := slices.DeleteFunc(slices.Clone(o.nodes), func(t *fixtures.Target) bool { return isDown(ctx, t) })
 	if len(running) == 0 {
 		running = o.nodes[:1]
 	}
-	after, _ := snapshot.Take(ctx, running, o.options) // the run notices that ctx has ended
-	return snapshot.CompareInUse(ctx, o.before, after, running[0], o.options.Rate)
+	after := o.take(ctx, running)
+	d := snapshot.CompareInUse(ctx, o.before, after, running[0], o.options.Rate)
+	if o.freeze {
+		d = d.Frozen()
+	}
+	d = d.AsClientsSeeIt(o.before, after)
+	return Stop{
+		Data: d, ClientAPIs: snapshot.ClientAPIs(o.before, after),
+		Lost: d.Losses(snapshot.Missing), Changed: d.Losses(snapshot.Changed), Kept: snapshot.Counts(d.Kept()),
+		Republished: d.Republished(), ManyRepublished: d.HasManyRepublished(), NoLongerShown: snapshot.NoLongerShown(o.before, after),
+	}
 }
 
 // stranded returns the services that have lost persistent instances, and that a node still has in its model of 1.x.

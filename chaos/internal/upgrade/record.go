@@ -11,15 +11,17 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	facts "github.com/nacos-tck/nacos-tck/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // Names of the events.
 const (
-	EventStart   = "before the upgrade"  // a Start
-	EventStop    = "after the upgrade"   // a Stop, for each step
-	EventCleaned = "after the clean-up"  // Groups
-	EventRunbook = "step of the runbook" // a sentence
+	EventStart   = "before the upgrade" // a Start
+	EventStop    = "after the upgrade"  // a Stop, for each step
+	EventCleaned = "after the clean-up" // Groups
+	// eventRunbook is a sentence. Only recordings of earlier releases have it.
+	eventRunbook = "step of the runbook"
 )
 
 // Start is the state before the upgrade, and what is expected of it.
@@ -30,6 +32,10 @@ type Start struct {
 	// Steps is the number of steps of a rehearsal, and 0 if the user upgrades.
 	Steps    int  `json:"steps,omitempty"`
 	ReadOnly bool `json:"readOnly,omitempty"`
+	// Mismatches describes the first items that clients did not get as they were stored.
+	Mismatches []string `json:"mismatches,omitempty"`
+	// Unwritten counts the items of a snapshot that the old servers of a rehearsal do not have.
+	Unwritten string `json:"unwritten,omitempty"`
 }
 
 // State is what the nodes say about themselves.
@@ -70,11 +76,23 @@ type Stop struct {
 	Rollback bool   `json:"rollback,omitempty"`
 	// Data compares the data of the user with that before the first step. It may have only the first of many changes.
 	Data snapshot.Diff `json:"data"`
-	// Lost and Changed count all losses; see snapshot.Diff.Losses.
-	Lost    string `json:"lost,omitempty"`
-	Changed string `json:"changed,omitempty"`
+	// Lost, Changed, Republished and NoLongerShown count all items with that fate: "1 of 3 configurations". Kept counts the others.
+	Lost          string `json:"lost,omitempty"`
+	Changed       string `json:"changed,omitempty"`
+	Republished   string `json:"republished,omitempty"`
+	NoLongerShown string `json:"noLongerShown,omitempty"`
+	Kept          string `json:"kept,omitempty"`
+	// ManyRepublished is true for more publications than the daily work of people explains.
+	ManyRepublished bool `json:"manyRepublished,omitempty"`
+	// ClientAPIs are the requests of clients that worked before the upgrade, as each running node answers them now.
+	ClientAPIs []seed.ClientAPI `json:"clientAPIs,omitempty"`
 	// Stranded are the services with persistent instances that a node has only in its model of 1.x.
 	Stranded []string `json:"stranded,omitempty"`
+}
+
+// closedAPIs returns the requests of clients that no longer work.
+func (s Stop) closedAPIs() []seed.ClientAPI {
+	return slices.DeleteFunc(slices.Clone(s.ClientAPIs), func(a seed.ClientAPI) bool { return a.Problem == "" })
 }
 
 // Record is all that is known about an upgrade.
@@ -100,7 +118,7 @@ func Decode(h *history.History, events []reports.Event) (*Record, error) {
 			into = &r.Stops[len(r.Stops)-1]
 		case EventCleaned:
 			into = &r.Cleaned
-		case EventRunbook:
+		case eventRunbook:
 			r.Runbook = append(r.Runbook, "")
 			into = &r.Runbook[len(r.Runbook)-1]
 		default:

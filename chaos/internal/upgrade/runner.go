@@ -35,10 +35,11 @@ type Options struct {
 	// BeginsIn1x is true if a node was detected as Nacos 1.x.
 	BeginsIn1x bool
 
-	To                         string
-	ReadOnly, PersistentWrites bool
-	Rate                       int
-	Wait                       time.Duration
+	To, Unwritten                      string
+	ReadOnly, PersistentWrites, Freeze bool
+	Unsupported                        []string
+	Rate                               int
+	Wait                               time.Duration
 }
 
 // runner records one upgrade.
@@ -52,19 +53,32 @@ type runner struct {
 	in1x bool
 }
 
+// healthCheckTime lets servers that have just started find out the health of their instances.
+const healthCheckTime = 15 * time.Second
+
 // Run records an upgrade: the state before it, and the state and the data after each step.
 func Run(ctx context.Context, scenario Scenario, o Options, rec *engine.Recorder) error {
-	scenario.ShowProgress("reading the data of the servers")
-	observer, before := Observe(ctx, o.Nodes, o.Rate, scenario.ShowProgress)
-	start := Start{State: before, To: o.To, ReadOnly: o.ReadOnly}
+	observer, before := Observe(ctx, o, scenario.ShowProgress)
+	start := Start{State: before, To: o.To, ReadOnly: o.ReadOnly, Unwritten: o.Unwritten}
 	if o.IsRehearsal {
 		start.Steps = len(o.Steps)
 	}
 	r := &runner{Options: o, scenario: scenario, rec: rec, observer: observer, in1x: o.BeginsIn1x || before.In1x()}
 	err := scenario.WithWorkload(ctx, r.in1x, func(clients *workload.Workload) error {
 		r.workload = clients
+		if !o.ReadOnly { // such clients watch gRPC already
+			clients.WatchGRPC()
+		}
+		if o.IsRehearsal {
+			workload.Sleep(ctx, healthCheckTime)
+		}
+		if ctx.Err() != nil {
+			return nil
+		}
+		// The data is read last, so that clients have little time to change it before the upgrade.
+		scenario.ShowProgress("reading the data of the servers")
+		start.Mismatches = observer.ReadData(ctx)
 		rec.Fact(EventStart, start)
-		r.addToRunbook(facts.BackUp)
 		return r.takeSteps(ctx)
 	})
 	// The clean-up writes too, and so can stop a Raft group.
@@ -123,26 +137,11 @@ func (r *runner) prepare(ctx context.Context, step cluster.UpgradeStep) {
 	if r.IsRehearsal && facts.LacksDoubleWrite(step.Version) {
 		r.closeDoubleWrite(ctx)
 	}
-	for _, statement := range step.Schema {
-		r.addToRunbook(facts.ChangeDatabase(statement))
-	}
-	leaves1x := r.in1x && !step.Rollback
-	if leaves1x && !r.PersistentWrites {
-		r.addToRunbook(facts.StopPersistentWrites)
-	}
 	returnsTo1x := r.in1x && step.Rollback || release.Is1x(r.To)
 	if returnsTo1x && !r.PersistentWrites && !r.ReadOnly {
 		// A node that comes back as 1.x can lack the writes that were made while it was down.
-		r.addToRunbook(facts.PrepareWayBack)
 		r.workload.StopPersistentWrites(ctx)
 	}
-	if r.in1x && facts.NeedsFrom1xProperty(step.Version) {
-		r.addToRunbook(facts.SetFrom1xProperty)
-	}
-	if leaves1x && len(r.Nodes) > 1 {
-		r.addToRunbook(facts.SetJavaOptions)
-	}
-	r.addToRunbook(facts.ReplaceNodes(release.Name(step.Version), step.Rollback))
 }
 
 // finish does what must come after the last node has been replaced. Only an upgrade from 1.x needs anything.
@@ -172,6 +171,9 @@ func (r *runner) finish(ctx context.Context, next cluster.UpgradeStep) outcome {
 func (r *runner) recordStop(ctx context.Context, step cluster.UpgradeStep) {
 	r.workload.Disturbed()
 	r.scenario.AwaitRecovery(ctx)
+	if ctx.Err() != nil {
+		return
+	}
 	r.scenario.ShowProgress("comparing the data")
 	stop := r.observer.Stop(ctx)
 	if ctx.Err() != nil {
@@ -180,12 +182,4 @@ func (r *runner) recordStop(ctx context.Context, step cluster.UpgradeStep) {
 	stop.To = step.Version
 	stop.Rollback = step.Rollback
 	r.rec.Fact(EventStop, stop)
-	r.addToRunbook(facts.CompareData)
-}
-
-// addToRunbook records a step of a rehearsal.
-func (r *runner) addToRunbook(step string) {
-	if r.IsRehearsal {
-		r.rec.Fact(EventRunbook, step)
-	}
 }

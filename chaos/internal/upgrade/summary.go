@@ -1,6 +1,7 @@
 package upgrade
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -8,7 +9,6 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
-	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -23,6 +23,21 @@ func (r *Record) Statements() (all []reports.Statement) {
 	}
 	last := r.Stops[len(r.Stops)-1]
 	add("upgrade", reports.StatementSummary, r.summary(), nil)
+	if omitted := last.Data.NotComparedLine(); omitted != "" {
+		add("upgrade-not-compared", reports.StatementSummary, omitted, nil)
+	}
+	if last.Data.CountingSQL != "" {
+		add("upgrade-sql", reports.StatementNote, "This statement counts what was not compared. Run it before and after the upgrade.",
+			[]string{last.Data.CountingSQL})
+	}
+	if lines := republished(last.Data); len(lines) > 0 && !last.ManyRepublished {
+		add("upgrade-republished", reports.StatementWarning,
+			"These items were published meanwhile. Make sure that this was intended; with --freeze, it fails the run.", first(lines))
+	}
+	if features := snapshot.ClosedFeatures(last.ClientAPIs); len(features) > 0 && len(last.down()) == 0 {
+		add("upgrade-closed", reports.StatementWarning,
+			"If none of your applications needs it, declare "+some(features)+" as unsupported in the file of --expectations.", nil)
+	}
 	if advice := r.doubleWriteAdvice(last); advice != "" {
 		add("upgrade-double-write", reports.StatementWarning, advice, inOneModel(last.Nodes))
 	}
@@ -40,7 +55,7 @@ func (r *Record) Statements() (all []reports.Statement) {
 		for i, step := range r.Runbook {
 			steps = append(steps, fmt.Sprintf("%d. %s", i+1, step))
 		}
-		add("runbook", reports.StatementNote, "Runbook: the steps that this rehearsal has taken.", steps)
+		add(reports.TopicRunbook, reports.StatementNote, "Runbook: the steps that this rehearsal has taken.", steps)
 	}
 	return all
 }
@@ -85,10 +100,10 @@ func (r *Record) summary() string {
 	if len(last.Nodes) == 1 {
 		sentences[0] = strings.Replace(sentences[0], "nodes.", "node.", 1)
 	}
-	naming := r.outage("Naming", isNaming)
-	configs := r.outage("Reading configurations", isConfig)
-	if naming.lasting {
-		sentences = append(sentences, naming.String())
+	naming := r.namingOutages()
+	configs := r.configOutages()
+	if naming.isLasting() {
+		sentences = append(sentences, naming.sentences()...)
 	}
 	if down := last.down(); len(down) > 0 {
 		sentences = append(sentences, "Not back: "+some(down)+".")
@@ -99,12 +114,22 @@ func (r *Record) summary() string {
 	if stopped := last.Groups.stoppedSince(r.Start.Groups.Stopped); len(stopped) > 0 {
 		sentences = append(sentences, "Raft has stopped for "+some(stopped)+".")
 	}
-	sentences = append(sentences, r.losses()...)
-	if !naming.lasting {
-		sentences = append(sentences, naming.String())
+	if closed := last.closedAPIs(); len(closed) > 0 && len(last.down()) < len(last.Nodes) {
+		var names []string
+		for _, a := range closed {
+			names = append(names, snapshot.DescribeClientAPI(a))
+		}
+		sentences = append(sentences, "No longer served: "+some(names)+".")
 	}
-	if configs.lasting || configs.length > naming.length+5*time.Second { // otherwise they were down together
-		sentences = append(sentences, configs.String())
+	sentences = append(sentences, r.losses()...)
+	if r.Start.Unwritten != "" {
+		sentences = append(sentences, "Not compared, because the old servers did not get them: "+r.Start.Unwritten+".")
+	}
+	if !naming.isLasting() {
+		sentences = append(sentences, naming.sentences()...)
+	}
+	if configs.isLasting() || configs.longest() > naming.longest()+5*time.Second { // otherwise they were down together
+		sentences = append(sentences, configs.sentences()...)
 	}
 	return strings.Join(sentences, " ")
 }
@@ -139,27 +164,41 @@ func (r *Record) losses() (sentences []string) {
 	return sentences
 }
 
+// losses names what was kept only if all else is explained, so that a failure is not read as a success.
 func (s Stop) losses() (sentences []string) {
-	if s.Lost != "" {
-		sentences = append(sentences, "Lost: "+s.Lost+".")
+	add := func(label, counts string) {
+		if counts != "" {
+			sentences = append(sentences, label+": "+counts+".")
+		}
 	}
-	if s.Changed != "" {
-		sentences = append(sentences, "Changed: "+s.Changed+".")
-	}
+	add("Lost", s.Lost)
+	add("Changed", s.Changed)
+	add("Republished", s.Republished)
+	add("Can no longer be read", s.NoLongerShown)
 	if len(s.Data.DisagreedAfter) > 0 {
 		sentences = append(sentences, "The nodes do not have the same data.")
 	}
-	if !s.Data.IsComplete() {
-		return append(sentences, "Not all of your data could be compared.")
+	if s.NoLongerShown == "" {
+		add("Not compared", unreadParts(s.Data))
 	}
-	switch kept := snapshot.Counts(s.Data.Compared); {
-	case len(sentences) > 0:
-		return sentences
-	case kept == snapshot.Counts(nil):
-		return []string{"The servers had no data of yours."}
-	default:
-		return []string{"Kept: " + kept + "."}
+	isExplained := !s.Data.HasLoss() && len(s.Data.DisagreedAfter) == 0 && s.Data.IsComplete() && !s.ManyRepublished
+	switch nothing := snapshot.Counts(nil); {
+	case !isExplained:
+	case snapshot.Counts(s.Data.Compared) == nothing:
+		sentences = append(sentences, "The servers had no data of yours.")
+	case s.Kept != nothing:
+		add("Kept", cmp.Or(s.Kept, snapshot.Counts(s.Data.Kept()))) // recordings of earlier releases do not have it
 	}
+	return sentences
+}
+
+func unreadParts(d snapshot.Diff) string {
+	var parts []string
+	for _, u := range d.NotCompared() {
+		part, _, _ := strings.Cut(snapshot.DescribeUnread(u), ": ")
+		parts = append(parts, part)
+	}
+	return some(parts)
 }
 
 func (r *Record) earlierProblems(last Stop) (lines []string) {
@@ -169,76 +208,20 @@ func (r *Record) earlierProblems(last Stop) (lines []string) {
 	for _, d := range last.Data.DisagreedBefore {
 		lines = append(lines, snapshot.DescribeDisagreement(d))
 	}
-	return lines
+	return append(lines, r.Start.Mismatches...)
 }
 
 // harmlessChanges begins with those that have an excuse.
 func harmlessChanges(d snapshot.Diff) []string {
 	var excused, added []string
 	for _, c := range d.Changes {
-		if c.Excuse != "" {
+		switch {
+		case c.Republished: // they have a statement of their own
+		case c.Excuse != "":
 			excused = append(excused, c.String())
-		} else if c.How == snapshot.New {
+		case c.How == snapshot.New:
 			added = append(added, "new: "+c.String())
 		}
 	}
 	return append(excused, added...)
-}
-
-// outage is the time in which no node answered some reads.
-type outage struct {
-	what    string
-	length  time.Duration
-	lasting bool
-}
-
-func (o outage) String() string {
-	switch {
-	case o.lasting:
-		return fmt.Sprintf("%s is down at all nodes, after %s.", o.what, seconds(o.length))
-	case o.length == 0:
-		return o.what + " was never down."
-	}
-	return fmt.Sprintf("%s was down for %s.", o.what, seconds(o.length))
-}
-
-func seconds(d time.Duration) string { return fmt.Sprintf("%.0f s", max(d, time.Second).Seconds()) }
-
-func isNaming(s history.Subject) bool {
-	return s.Kind == history.HTTPInstances || s.Kind == history.PersistentInstances || s.Name == workload.NamingRequests
-}
-
-func isConfig(s history.Subject) bool {
-	return s.Kind == history.Configurations || s.Name == workload.ConfigRequests
-}
-
-// outage counts a node as down while the last read of each chosen subject has failed there.
-func (r *Record) outage(what string, chosen func(history.Subject) bool) outage {
-	type series struct {
-		node    int
-		subject string
-	}
-	o := outage{what: what}
-	working := map[series]bool{}
-	var lastSuccess, previous time.Duration
-	for _, read := range r.History.Reads {
-		if read.Client != "" || !chosen(read.Subject) {
-			continue
-		}
-		if o.lasting {
-			o.length += read.Start - previous
-		}
-		previous = read.Start
-		if read.Outcome == history.OK {
-			working[series{read.Node, read.Name}] = true
-			lastSuccess = read.Start
-		} else {
-			delete(working, series{read.Node, read.Name})
-		}
-		if down := len(working) == 0; down && !o.lasting {
-			o.length += read.Start - lastSuccess // the slowest reader is the last to notice
-		}
-		o.lasting = len(working) == 0
-	}
-	return o
 }

@@ -180,4 +180,6 @@ func written(ok bool, err error) (adapter.Message, error) {
 }
 
 // describe returns a text that is not empty: the SDK repeats the server's message, which may be.
-func describe(err error) string { return cmp.Or(err.Error(), "the SDK returned an error without a text") }
+func describe(err error) string {
+	return cmp.Or(err.Error(), "the SDK returned an error without a text")
+}

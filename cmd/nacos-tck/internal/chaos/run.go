@@ -36,6 +36,11 @@ type Flags struct {
 	selection cli.SelectionFlags
 	seed      uint32
 
+	// Authentication is target.Options.Authentication.
+	Authentication bool
+	// SaveMore, if not nil, writes further files to the directory of --out.
+	SaveMore func(dir string, run *reports.Run) error
+
 	known *fixtures.Expectations
 }
 
@@ -113,6 +118,7 @@ func (f *Flags) WithServers(c *cobra.Command, o chaos.Options, purpose target.Us
 	o.Unsupported = f.known.DeclaresUnsupported()
 	needs := target.Options{
 		Use: purpose, Unsupported: o.Unsupported, LogDir: f.Out, Seed: o.Seed, ClockJumps: hasClockJump(o.Scenarios, plan.Record()),
+		Authentication: f.Authentication,
 	}
 	return f.Target.Use(c, needs, func(servers *target.Servers) error {
 		o.Cluster = servers.Cluster
@@ -163,13 +169,20 @@ func (f *Flags) Run(c *cobra.Command, o chaos.Options) (err error) {
 	if err := errors.Join(err, closeLog()); err != nil {
 		return err
 	}
-	if err := errors.Join(f.saveCaptures(run, o.Cluster), f.Save(run, f.known), cli.PrintRun(c, run)); err != nil {
+	if err := errors.Join(f.saveCaptures(run, o.Cluster), f.Save(run, f.known), f.saveMore(run), cli.PrintRun(c, run)); err != nil {
 		return err
 	}
 	for _, step := range f.NextSteps(run) {
 		fmt.Fprintln(c.ErrOrStderr(), step)
 	}
 	return exit.With(run.Exit, nil)
+}
+
+func (f *Flags) saveMore(run *reports.Run) error {
+	if f.SaveMore == nil || f.Out == "" {
+		return nil
+	}
+	return f.SaveMore(f.Out, run)
 }
 
 // saveCaptures writes the packets around the first violation of each scenario, if the cluster has kept them.

@@ -32,12 +32,12 @@ func New() *cobra.Command {
 your data before and after. It also holds clients of every generation, whose data has unique names and is removed at the end.
 
 With --target, COMMAND upgrades your deployment. Without a command, you upgrade it by hand and then press Enter. With --from
-and --to, nacos-tck rehearses the upgrade on a cluster that it starts, and prints the steps as a runbook.
+and --to, nacos-tck rehearses the upgrade on a cluster that it starts, and writes runbook.md and schema.sql to --out.
 
 The exit code is 0 if all nodes are upgraded and have kept all, 1 if not, and 2 if that is not known or the command has failed.`,
 		Example: `  nacos-tck upgrade check --target nacos-0,nacos-1,nacos-2 --to 3.0.3
   nacos-tck upgrade --from 1.4 --to 2.0   # with reference servers
-  nacos-tck upgrade --from nacos-server-1.4.8.zip --via nacos-server-2.0.4.zip --to nacos-server-2.5.1.zip --snapshot before.yaml
+  nacos-tck upgrade --from nacos-server-1.4.8.zip --via nacos-server-2.0.4.zip --to nacos-server-2.5.1.zip --snapshot before.yaml --home /opt/nacos --out rehearsal
   nacos-tck upgrade --from nacos/nacos-server:v2.5.1 --to nacos/nacos-server:v3.0.3 --rollback
   nacos-tck upgrade --target nacos-0,nacos-1,nacos-2 --to 2.5.1 --read-only --out results -- ./upgrade.sh`,
 		Args: func(c *cobra.Command, args []string) error {
@@ -58,6 +58,8 @@ The exit code is 0 if all nodes are upgraded and have kept all, 1 if not, and 2 
 		flags.StringArrayVar(&r.Via, "via", nil, "`version` to stop at on the way; can be repeated")
 		flags.BoolVar(&r.Rollback, "rollback", false, "afterwards go back by one version")
 		flags.StringVar(&r.Snapshot, "snapshot", "", "`file` of nacos-tck snapshot with the data for the old version; default: a sample")
+		flags.StringVar(&r.Home, "home", "", "`directory` of one of your nodes, whose properties and kind of database the rehearsal gets")
+		flags.BoolVar(&r.Freeze, "freeze", false, "nobody changes the data meanwhile, so fail for each change, also if it was published")
 		flags.BoolVar(&r.ReadOnly, "read-only", false, "write nothing to --target")
 		flags.IntVar(&r.Rate, "rate", snapshot.DefaultRate,
 			"most `requests` per second to each node of --target for your data; 0 for no limit")
@@ -77,6 +79,7 @@ func (f *upgradeFlags) upgrade(c *cobra.Command, command []string) error {
 	r.Stdin = c.InOrStdin()
 	r.Output = os.Stderr
 	r.Notify = cli.Notifier(c)
+	r.WritesFiles = f.Out != ""
 	run, err := r.Plan(f.Target.Spec)
 	if err != nil {
 		return err
@@ -87,6 +90,11 @@ func (f *upgradeFlags) upgrade(c *cobra.Command, command []string) error {
 		return err
 	}
 	run.Spec = f.Target.Spec // with the secrets of the environment, to hide them
+	if run.Spec.IsOwned() {
+		f.Authentication = run.original.needsLogin()
+		f.SaveMore = run.saveRunbook
+		run.sayDifferences()
+	}
 	return f.WithServers(c, o, run.Use, func(o chaos.Options, servers *target.Servers) error {
 		if err := run.Prepare(c.Context(), &o, servers); err != nil {
 			return cli.Explain(c.Context(), err)

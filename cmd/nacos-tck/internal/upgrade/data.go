@@ -3,10 +3,12 @@ package upgrade
 import (
 	"context"
 	_ "embed"
+	"errors"
 	"fmt"
 	"maps"
 	"net/netip"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
@@ -102,42 +104,85 @@ func (d *Data) replaceHashes() {
 	d.note(count, "Configurations have their hashes as contents (%d), because the snapshot was taken without --contents.")
 }
 
+// unwritten is what the old servers of a rehearsal lack.
+type unwritten struct {
+	// counts is empty if they have all items.
+	counts string
+	lines  []string
+}
+
 // Prepare writes the data to the old servers, and restarts each once: only then do they have the files that servers in use have.
-func (d *Data) Prepare(ctx context.Context, c cluster.Cluster, wait time.Duration, notify func(string)) error {
+func (d *Data) Prepare(ctx context.Context, c cluster.Cluster, wait time.Duration, notify func(string)) (unwritten, error) {
 	notify("writing the data")
-	if err := d.write(ctx, c, notify); err != nil && (!d.isSample || ctx.Err() != nil) {
-		return fmt.Errorf("expected the old servers to accept the snapshot: %w", err)
-	} else if err != nil { // another implementation may lack a kind
-		d.Notes = append(d.Notes, "The servers did not accept all of the sample.")
+	left, err := d.write(ctx, c, notify)
+	if err != nil {
+		return left, fmt.Errorf("expected the old servers to accept the snapshot: %w", err)
+	}
+	for _, line := range left.lines {
+		notify(line)
 	}
 	if c.CanInject(cluster.Fault{Kind: cluster.Stop, Nodes: []int{0}}) != nil {
-		d.Notes = append(d.Notes, "The old nodes could not be restarted first on this system.")
-		return nil
+		left.lines = append(left.lines, "The old nodes could not be restarted first on this system.")
+		return left, nil
 	}
-	return launch.Options{Wait: wait, Notify: notify}.RestartEach(ctx, c)
+	return left, launch.Options{Wait: wait, Notify: notify}.RestartEach(ctx, c)
 }
 
-func (d *Data) write(ctx context.Context, c cluster.Cluster, notify func(string)) error {
+// write goes on after an item that cannot be written, because the rehearsal still says much about the others.
+func (d *Data) write(ctx context.Context, c cluster.Cluster, notify func(string)) (left unwritten, err error) {
 	plan, err := snapshot.PlanRestoration(ctx, d.snapshot, c.Nodes(), snapshot.Options{Progress: notify, IsSimulated: d.isSimulated})
 	if err != nil {
-		return err
+		return left, err
 	}
-	for _, u := range plan.Diff.UnreadAfter {
-		d.Notes = append(d.Notes, "Not written: "+snapshot.DescribeUnread(u)+".")
-	}
-	d.noteObstacles(plan.Steps)
-	return plan.Apply(ctx)
-}
-
-// noteObstacles counts the items that cannot be written, for each reason.
-func (d *Data) noteObstacles(steps []snapshot.Step) {
-	counts := map[string]int{}
-	for _, s := range steps {
+	reasons := map[snapshot.Key]string{}
+	for _, s := range plan.Steps {
 		if s.Obstacle != "" {
-			counts[s.Obstacle]++
+			reasons[s.Key] = s.Obstacle
 		}
 	}
-	for _, obstacle := range slices.Sorted(maps.Keys(counts)) {
-		d.Notes = append(d.Notes, fmt.Sprintf("Items were left out (%d): %s.", counts[obstacle], obstacle))
+	err = plan.Apply(ctx)
+	switch unfinished, isOfItems := errors.AsType[*snapshot.Unfinished](err); {
+	case isOfItems && ctx.Err() == nil:
+		for _, p := range unfinished.Problems {
+			reasons[p.Key] = "the server does not show it after the write"
+			if p.Refusal != "" {
+				reasons[p.Key] = "the server answers " + p.Refusal
+			}
+		}
+	case err != nil && d.isSample && ctx.Err() == nil: // another implementation may lack a kind
+		left.lines = append(left.lines, "The servers did not accept all of the sample.")
+	case err != nil:
+		return left, err
+	}
+	for _, u := range plan.Diff.UnreadAfter {
+		left.lines = append(left.lines, "Not written: "+snapshot.DescribeUnread(u)+".")
+	}
+	left.add(reasons)
+	return left, nil
+}
+
+// add names the first items for each reason.
+func (u *unwritten) add(reasons map[snapshot.Key]string) {
+	const mostNames, mostReasons = 3, 20
+	counts := map[snapshot.Kind]int{}
+	names := map[string][]string{}
+	for key, reason := range reasons {
+		counts[key.Kind]++
+		names[reason] = append(names[reason], key.String())
+	}
+	for i, reason := range slices.Sorted(maps.Keys(names)) {
+		if i == mostReasons {
+			u.lines = append(u.lines, "More items were not written; nacos-tck snapshot restore into a server of that version lists all.")
+			break
+		}
+		items := slices.Sorted(slices.Values(names[reason]))
+		list := strings.Join(items[:min(len(items), mostNames)], ", ")
+		if len(items) > mostNames {
+			list += fmt.Sprintf(" and %d more", len(items)-mostNames)
+		}
+		u.lines = append(u.lines, fmt.Sprintf("Not written: %s: %s.", list, reason))
+	}
+	if len(reasons) > 0 {
+		u.counts = snapshot.Counts(counts)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
@@ -14,14 +15,19 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/runbook"
+	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // Request has the flags and arguments of the command.
 type Request struct {
-	From, To, Snapshot                   string
-	Via                                  []string
-	Rollback, ReadOnly, PersistentWrites bool
-	Rate                                 int
+	From, To, Snapshot, Home                     string
+	Via                                          []string
+	Rollback, ReadOnly, PersistentWrites, Freeze bool
+	// WritesFiles is true with --out.
+	WritesFiles bool
+	Rate        int
 	// Command upgrades the servers of the user.
 	Command []string
 
@@ -38,7 +44,12 @@ type Run struct {
 	Use      target.Use
 	Scenario scenario.Scenario
 
-	data Data
+	// These are for a rehearsal. differences say how it is unlike the original deployment.
+	data        Data
+	original    original
+	differences []string
+	runbook     runbook.Runbook
+	began       time.Time
 }
 
 // Plan returns the run for the servers of the user, or else a rehearsal. Its errors are those of usage.
@@ -48,6 +59,7 @@ func (r Request) Plan(s target.Spec) (*Run, error) {
 		return nil, exit.Usage("--rate: expected a number of requests per second, or 0 for no limit, found %d", r.Rate)
 	case !s.IsOwned():
 		run := &Run{Request: r, Spec: s, Use: target.Faults, Scenario: scenario.Upgrade(false)}
+		run.Scenario.Description = "Clients run while you upgrade the servers."
 		if r.ReadOnly {
 			run.Use = target.Reading
 		}
@@ -63,8 +75,8 @@ func (r Request) Plan(s target.Spec) (*Run, error) {
 func (r Request) checkWatching(s target.Spec) error {
 	_, isVersion := release.Parse(r.To)
 	switch {
-	case r.From != "" || len(r.Via) > 0 || r.Snapshot != "" || r.Rollback:
-		return exit.Usage("expected either --target, or a rehearsal with --from, --via, --snapshot and --rollback; found both")
+	case r.From != "" || len(r.Via) > 0 || r.Snapshot != "" || r.Home != "" || r.Rollback:
+		return exit.Usage("expected either --target, or a rehearsal with --from, --via, --snapshot, --home and --rollback; found both")
 	case r.To != "" && !isVersion:
 		return exit.Usage("--to: with --target, expected the version that the servers get, such as 2.5.1; found %q", s.Hide(r.To))
 	case r.ReadOnly && r.PersistentWrites:
@@ -93,17 +105,60 @@ func (r Request) planRehearsal(s target.Spec) (*Run, error) {
 		return nil, exit.Usage("--snapshot: %w", err)
 	}
 	data.isSimulated = s.IsReference()
-	return &Run{Request: r, Spec: s, Use: target.Faults, Scenario: chaos.Rehearsal(steps), data: data}, nil
+	var home *plan.Home
+	if r.Home != "" {
+		if home, err = plan.ReadHome(r.Home); err != nil {
+			return nil, exit.Usage("--home: %w", err)
+		}
+	}
+	like := imitate(newOriginal(data.snapshot, home), s)
+	run := &Run{
+		Request: r, Spec: like.spec, Use: target.Faults, Scenario: chaos.Rehearsal(steps),
+		data: data, original: like.original, differences: slices.Concat(like.differences, data.Notes), began: time.Now(),
+	}
+	run.Scenario.Description = "Clients run while nacos-tck replaces one node after the other."
+	return run, nil
 }
 
-// Prepare completes the options once the servers are open. In a rehearsal it gives them their data.
+// sayDifferences comes before the servers start, so that the user can end a rehearsal that would say little.
+func (r *Run) sayDifferences() {
+	for _, difference := range r.differences {
+		r.Notify("unlike your deployment: " + difference)
+	}
+}
+
+// prepareRehearsal gives the servers their data, and plans the runbook.
+func (r *Run) prepareRehearsal(ctx context.Context, o *chaos.Options, servers *target.Servers) error {
+	nodes := o.Cluster.Nodes()
+	if difference := r.original.otherVersion(nodes[0].Version); difference != "" {
+		r.Notify("unlike your deployment: " + difference)
+		r.differences = append(r.differences, difference)
+	}
+	unwritten, err := r.data.Prepare(ctx, o.Cluster, r.Spec.Wait, r.Notify)
+	if err != nil {
+		return err
+	}
+	r.differences = append(r.differences, unwritten.lines...)
+	r.runbook = r.newRunbook(ctx, nodes, servers.Path)
+	o.Path = servers.Path
+	o.Unwritten = unwritten.counts
+	o.Header.Preparation = time.Since(r.began)
+	o.Header.Statements = append(o.Header.Statements, runbookStatement(r.runbook, r.WritesFiles))
+	if len(r.differences) > 0 {
+		o.Header.Statements = append(o.Header.Statements, reports.Statement{
+			Topic: "upgrade-differences", Kind: reports.StatementWarning,
+			Text: "The rehearsal differs from your deployment.", Details: r.differences,
+		})
+	}
+	return nil
+}
+
+// Prepare completes the options once the servers are open.
 func (r *Run) Prepare(ctx context.Context, o *chaos.Options, servers *target.Servers) error {
 	o.PersistentWrites = r.PersistentWrites
+	o.Freeze = r.Freeze
 	if r.Spec.IsOwned() {
-		err := r.data.Prepare(ctx, o.Cluster, r.Spec.Wait, r.Notify)
-		o.Path = servers.Path
-		o.Header.Target.Notes = append(o.Header.Target.Notes, r.data.Notes...)
-		return err
+		return r.prepareRehearsal(ctx, o, servers)
 	}
 	if r.ReadOnly {
 		o.Cluster = watched(servers.Source.Target().All())

@@ -1,0 +1,60 @@
+package upgrade
+
+import (
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+)
+
+func TestARehearsalGetsNoPropertyThatLeadsToTheOriginal(t *testing.T) {
+	g := NewWithT(t)
+	home := &plan.Home{Properties: map[string]string{
+		"nacos.naming.expireInstance":                   "${EXPIRE:false}",
+		"nacos.core.auth.caching.enabled":               "false",
+		"server.servlet.contextPath":                    "/registry",
+		"DB.URL.0":                                      "jdbc:mysql://db.example/nacos",
+		"db.password.0":                                 "hunter2",
+		"nacos.member.list":                             "192.0.2.1:8848",
+		"nacos.core.auth.ldap.userDn":                   "cn=admin",
+		"nacos.core.auth.plugin.nacos.token.secret.key": "hunter2",
+		"nacos.core.auth.server.identity.value":         "hunter2",
+		"nacos.server.grpc.port.offset":                 "5",
+		"server.tomcat.basedir":                         "/opt/nacos/work",
+		"my.plugin.endpoint":                            "https://audit.example",
+	}}
+	like := imitate(newOriginal(snapshot.Snapshot{}, home), target.Spec{Dist: "nacos.zip", Properties: []string{"mine=1"}})
+	g.Expect(like.spec.Properties).To(Equal([]string{"nacos.core.auth.caching.enabled=false", "nacos.naming.expireInstance=false", "mine=1"}))
+	g.Expect(like.spec.ContextPath).To(Equal("/registry"))
+	g.Expect(strings.Join(like.differences, " ")).To(And(ContainSubstring("my.plugin.endpoint"), Not(ContainSubstring("hunter2"))))
+}
+
+func TestARehearsalHasTheLoginOfTheSnapshotOrSaysSo(t *testing.T) {
+	ofAll := map[string]string{"read configurations": "refused", "list users": "refused"}
+	ofAdministrators := map[string]string{"read configurations": "allowed", "list users": "refused"}
+	for name, c := range map[string]struct {
+		anonymous            map[string]string
+		spec                 target.Spec
+		user, property, says string
+	}{
+		"none":                 {anonymous: map[string]string{"list users": "allowed"}, spec: target.Spec{Image: "nacos:1"}},
+		"an image":             {anonymous: ofAll, spec: target.Spec{Image: "nacos:1"}, user: "nacos"},
+		"a command":            {anonymous: ofAll, spec: target.Spec{Process: "nacos {port}"}, says: "Authentication is off"},
+		"administrators":       {anonymous: ofAdministrators, spec: target.Spec{Dist: "a.zip"}, user: "nacos", property: "nacos.core.auth.enabled=false"},
+		"more than the origin": {anonymous: ofAdministrators, says: "only administrators do"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			s := snapshot.Snapshot{Seed: seed.Seed{Snapshot: &seed.Snapshot{Anonymous: c.anonymous}}}
+			like := imitate(newOriginal(s, nil), c.spec)
+			g.Expect(like.spec.User).To(Equal(c.user))
+			g.Expect(strings.Join(like.spec.Properties, " ")).To(Equal(c.property))
+			g.Expect(strings.Join(like.differences, " ")).To(ContainSubstring(c.says))
+		})
+	}
+}

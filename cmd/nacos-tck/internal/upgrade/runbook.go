@@ -1,0 +1,109 @@
+package upgrade
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
+	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/runbook"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// newRunbook plans each step for the old servers of the rehearsal, which have the data of the user by now.
+func (r *Run) newRunbook(ctx context.Context, nodes []*fixtures.Target, path []cluster.UpgradeStep) runbook.Runbook {
+	book := runbook.Runbook{Differences: r.differences, Deployment: runbook.Deployment{
+		ContextPath: strings.TrimSuffix(r.original.contextPath(), "/"), IsCluster: len(nodes) > 1,
+		HasDatabase: r.Spec.MySQL != "" || r.original.database() != "", NeedsLogin: r.original.needsLogin() || r.Spec.User != "",
+	}}
+	for _, n := range r.original.nodes {
+		book.Addresses = append(book.Addresses, n.Address)
+	}
+	d := plan.Deployment{Home: r.original.home}
+	for _, node := range nodes {
+		d.Nodes = append(d.Nodes, plan.ReadNode(ctx, node))
+	}
+	from := release.Name(nodes[0].Version)
+	for _, step := range path {
+		if step.Rollback {
+			book.Hops[len(book.Hops)-1].WentBack = true
+			continue
+		}
+		to := release.Name(step.Version)
+		hop := runbook.Hop{From: from, To: to, Schema: step.Schema}
+		hop.Findings = r.findings(ctx, d, from, to)
+		hop.FindingsBack = findingsBack(d, from, to)
+		book.Hops = append(book.Hops, hop)
+		book.HasDatabase = book.HasDatabase || len(step.Schema) > 0
+		from = to
+	}
+	return book
+}
+
+func parseReleases(from, to string) (older, newer plan.Release, areKnown bool) {
+	older, fromErr := plan.ParseRelease(from)
+	newer, toErr := plan.ParseRelease(to)
+	return older, newer, fromErr == nil && toErr == nil
+}
+
+func (r *Run) findings(_ context.Context, d plan.Deployment, from, to string) []plan.Finding {
+	older, newer, areKnown := parseReleases(from, to)
+	if !areKnown {
+		return nil
+	}
+	return plan.NewPlan(d, older, newer).Findings
+}
+
+// findingsBack keeps what is known about going back. The other rules are for a version that is new to the deployment.
+func findingsBack(d plan.Deployment, from, to string) []plan.Finding {
+	older, newer, areKnown := parseReleases(from, to)
+	if !areKnown {
+		return nil
+	}
+	return slices.DeleteFunc(plan.NewPlan(d, newer, older).Findings, func(f plan.Finding) bool {
+		return f.ID != "downgrade" && f.ID != "raft-identity"
+	})
+}
+
+// runbookStatement lists the steps for the report. Without files, it also has the SQL, which would otherwise be lost.
+func runbookStatement(book runbook.Runbook, writesFiles bool) reports.Statement {
+	s := reports.Statement{Topic: reports.TopicRunbook, Kind: reports.StatementNote, Details: book.Outline()}
+	if writesFiles {
+		s.Text = "Runbook: " + reports.RunbookFile + " has these steps with their commands and the way back, and " +
+			reports.SchemaFile + " the SQL."
+		return s
+	}
+	s.Text = "Runbook: with --out, the rehearsal writes these steps to a file, with their commands and the way back."
+	for _, hop := range book.Hops {
+		for _, statement := range hop.Schema {
+			s.Details = append(s.Details, "SQL for "+cmp.Or(hop.To, "the next version")+": "+statement+";")
+		}
+	}
+	return s
+}
+
+// saveRunbook begins the runbook with the result, so that nobody follows a rehearsal that has failed without knowing it.
+func (r *Run) saveRunbook(dir string, run *reports.Run) error {
+	result := "Result of the rehearsal: " + run.Conclusion() + "."
+	if at := slices.IndexFunc(run.Statements, func(s reports.Statement) bool { return s.Topic == "upgrade" }); at >= 0 {
+		result += " " + run.Statements[at].Text
+	}
+	if run.Exit != reports.ExitExpected {
+		result += " Do not take these steps before you have read " + reports.HTMLFile + ", and know how to deal with what it says."
+	}
+	write := func(name, text string) error {
+		return atomicfile.Write(filepath.Join(dir, name), 0o644, func(w io.Writer) error {
+			_, err := io.WriteString(w, text)
+			return err
+		})
+	}
+	return errors.Join(write(reports.RunbookFile, r.runbook.Markdown(result)), write(reports.SchemaFile, r.runbook.SQL()))
+}

@@ -1,0 +1,138 @@
+// Package runbook writes the instructions for an upgrade that has been rehearsed: what to type, in which order, and how to go back.
+// The commands are those for the official distributions in a POSIX shell.
+package runbook
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
+)
+
+// Deployment is what the instructions depend on.
+type Deployment struct {
+	// Addresses are those of the nodes of the operator, if they are known.
+	Addresses   []string
+	ContextPath string
+	IsCluster   bool
+	// HasDatabase is true if the nodes are known to use an external database.
+	HasDatabase bool
+	NeedsLogin  bool
+}
+
+// Hop takes all nodes to the next version.
+type Hop struct {
+	// From and To are empty if they are not known.
+	From, To string
+	// Schema has the statements that change the database.
+	Schema []string
+	// Findings concern the hop, and FindingsBack the way back.
+	Findings, FindingsBack []plan.Finding
+	// WentBack is true if the rehearsal includes the way back.
+	WentBack bool
+}
+
+// Runbook has the instructions for some hops.
+type Runbook struct {
+	Deployment
+	Hops []Hop
+	// Differences say how the rehearsal was unlike the deployment.
+	Differences []string
+}
+
+// step is a numbered instruction.
+type step struct {
+	title string
+	// blocks are paragraphs, lists and commands in Markdown.
+	blocks []string
+}
+
+func newStep(title string) *step { return &step{title: title} }
+
+func (s *step) say(format string, args ...any) *step {
+	s.blocks = append(s.blocks, fmt.Sprintf(format, args...))
+	return s
+}
+
+func (s *step) run(commands ...string) *step { return s.code("sh", commands) }
+
+func (s *step) code(language string, lines []string) *step {
+	return s.say("```%s\n%s\n```", language, strings.Join(lines, "\n"))
+}
+
+func (s *step) list(findings []plan.Finding) *step {
+	for _, f := range findings {
+		s.say("- **%s:** %s\n  Found: %s\n  To do: %s", f.Level, escape(f.Title), escape(f.Evidence), escape(f.Next))
+	}
+	return s
+}
+
+var markup = strings.NewReplacer(`\`, `\\`, "`", "\\`", "*", `\*`, "[", `\[`, "<", `\<`, "&", `\&`)
+
+// escape keeps the names in the data of a user from becoming markup.
+func escape(text string) string { return markup.Replace(plaintext.Line(text)) }
+
+func nameOf(version string) string {
+	if version == "" {
+		return "another version"
+	}
+	return plaintext.Line(version)
+}
+
+func (h Hop) title() string { return nameOf(h.From) + " → " + nameOf(h.To) }
+
+// Markdown returns the whole runbook. result is that of the rehearsal.
+func (r Runbook) Markdown(result string) string {
+	path := nameOf(r.Hops[0].From)
+	for _, h := range r.Hops {
+		path += " → " + nameOf(h.To)
+	}
+	blocks := []string{"# Runbook: Nacos " + escape(path), escape(result)}
+	if len(r.Differences) > 0 {
+		list := "The rehearsal differed from your deployment:\n"
+		for _, d := range r.Differences {
+			list += "\n- " + escape(d)
+		}
+		blocks = append(blocks, list)
+	}
+	blocks = append(blocks, "## Before you begin")
+	blocks = append(blocks, r.variables().blocks...)
+	for i, h := range r.Hops {
+		blocks = append(blocks, fmt.Sprintf("## Step %d: %s", i+1, escape(h.title())))
+		for j, s := range r.steps(i) {
+			blocks = append(blocks, fmt.Sprintf("### %d.%d %s", i+1, j+1, s.title))
+			blocks = append(blocks, s.blocks...)
+		}
+		blocks = append(blocks, fmt.Sprintf("### The way back from step %d", i+1))
+		blocks = append(blocks, r.wayBack(i).blocks...)
+	}
+	return strings.Join(blocks, "\n\n") + "\n"
+}
+
+// Outline returns a line for each hop, and for each of its instructions.
+func (r Runbook) Outline() (lines []string) {
+	for i, h := range r.Hops {
+		lines = append(lines, fmt.Sprintf("Step %d: %s", i+1, h.title()))
+		for j, s := range r.steps(i) {
+			lines = append(lines, fmt.Sprintf("%d.%d %s", i+1, j+1, s.title))
+		}
+	}
+	return lines
+}
+
+// SQL returns the changes of the database, between two comments for each hop.
+func (r Runbook) SQL() string {
+	text := "-- The changes of a MySQL database. They only add tables and columns. Apply each step before its first node is replaced.\n"
+	for i, h := range r.Hops {
+		text += fmt.Sprintf("\n-- Step %d: %s to %s\n", i+1, nameOf(h.From), nameOf(h.To))
+		for _, statement := range h.Schema {
+			text += statement + ";\n"
+		}
+		if len(h.Schema) == 0 {
+			text += "-- The rehearsal has changed no table in this step. Only a rehearsal with --mysql does.\n"
+		}
+		text += fmt.Sprintf("-- End of step %d\n", i+1)
+	}
+	return text
+}
