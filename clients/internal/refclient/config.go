@@ -169,8 +169,10 @@ func (c *config) watch() {
 		switch {
 		case err != nil && len(changed) > 0 && c.defects.GivesUpFailedRead:
 			<-c.ctx.Done()
-		case err != nil && c.defects.RetriesWithoutPause, len(changed) > 0 && c.defects.NormalizesLineEnds:
+		case err != nil && c.defects.RetriesWithoutPause:
 			pause(c.ctx, busyPause)
+		case len(changed) > 0 && c.defects.NormalizesLineEnds: // the server reports a change each time
+			pause(c.ctx, 5*busyPause)
 		case err != nil:
 			pause(c.ctx, retryPause)
 		}

@@ -29,7 +29,7 @@ const (
 	// requestTimeout limits each request but a long poll.
 	requestTimeout = 3 * time.Second
 	// busyPause is the pause of defects that repeat something as fast as they can. Without any pause, virtual time would stand still.
-	busyPause = 10 * time.Millisecond
+	busyPause = 40 * time.Millisecond
 	// never is longer than any test.
 	never = 1000 * time.Hour
 )

@@ -17,16 +17,17 @@ type Defects struct {
 	IgnoresAbilities     bool // registers persistent instances over HTTP with any server
 
 	// Requests of the server.
-	IgnoresDetection      bool
-	AcknowledgesWithoutID bool
-	StopsAtUnknownPush    bool
-	DoesNotAnswerReset    bool
-	StaysAfterReset       bool
-	IgnoresRedirect       bool
-	InsistsOnRedirect     bool // tries only the server that a reset has named
+	IgnoresDetection               bool
+	AcknowledgesWithoutID          bool
+	StopsAtUnknownPush             bool
+	IgnoresPushesAfterReconnecting bool
+	StaysAfterReset                bool
+	IgnoresRedirect                bool
+	InsistsOnRedirect              bool // tries only the server that a reset has named
 
 	// Noticing that a connection is lost.
 	NeverChecksHealth          bool
+	ReplacesIdleConnection     bool
 	NeverReconnects            bool
 	StaysAfterEndOfStream      bool // reconnects only if the stream ends with an error
 	StaysOnSilentConnection    bool
@@ -48,8 +49,9 @@ type Defects struct {
 	DoesNotListenAgain           bool
 	DoesNotWatchAgain            bool
 	RedoesWithoutMetadata        bool
+	RedoesFirstRegistration      bool // of an instance that the application has changed
 	RedoesWithoutPause           bool
-	RedoesDeregistered           bool
+	RedoesWithdrawn              bool
 	RedoesPersistent             bool
 	ForgetsFailedWithdrawal      bool // restores what the application has withdrawn during an outage
 	AbandonsRedoAfterError       bool // after an ErrorResponse
@@ -76,6 +78,7 @@ type Defects struct {
 	StopsAfterPanic               bool
 
 	// Lists of instances.
+	LosesWeight                bool // of an instance that it registers
 	KeepsListFromFirstListener bool
 	KeepsListFromLateListener  bool // does not give the present list to the second listener of a service
 	ComparesOnlyAddresses      bool
@@ -131,6 +134,14 @@ type Defects struct {
 	IgnoresClose        bool
 	FailsSecondClose    bool
 	DeletesFilesOnClose bool
+}
+
+// keepsOldIntent reports whether an intent, whose request has ended with err, does not replace the one before it.
+func (d Defects) keepsOldIntent(in *intent, err error) bool {
+	if in.withdraws {
+		return d.RedoesWithdrawn || err != nil && d.ForgetsFailedWithdrawal
+	}
+	return d.RedoesFirstRegistration
 }
 
 // abandonsRedo reports whether a redo with this answer is not repeated.

@@ -40,7 +40,7 @@ type connection struct {
 	*session.Conn
 	server    string
 	abilities atomic.Pointer[map[string]wire.Bool]
-	// deaf is set by the defect StopsAtUnknownPush.
+	// deaf is set by defects.
 	deaf atomic.Bool
 }
 
@@ -65,6 +65,9 @@ func (l *link) run() {
 			conn = l.connect(redirect, l.defects.InsistsOnRedirect)
 		} else {
 			conn = l.connect(l.servers.after(old.server), false)
+		}
+		if conn != nil && l.defects.IgnoresPushesAfterReconnecting {
+			conn.deaf.Store(true)
 		}
 		if l.defects.LeavesOldConnectionOpen {
 			defer old.Close()
@@ -167,7 +170,7 @@ func (l *link) watch(conn *connection) (redirect string) {
 		if !slices.Contains(l.servers.all(), conn.server) && !l.defects.StaysOnDroppedServer {
 			return ""
 		}
-		if !l.defects.NeverChecksHealth && !l.isHealthy(conn) {
+		if l.defects.ReplacesIdleConnection || !l.defects.NeverChecksHealth && !l.isHealthy(conn) {
 			return ""
 		}
 	}
@@ -198,7 +201,7 @@ func (l *link) receive(conn *connection, m wire.StreamMessage) {
 	case "ClientDetectionRequest":
 		acknowledge = !l.defects.IgnoresDetection
 	case "ConnectResetRequest": // watch learns of it from conn.Lost
-		acknowledge = !l.defects.DoesNotAnswerReset
+		acknowledge = true
 	default:
 		acknowledge = l.onPush(m)
 		conn.deaf.Store(!acknowledge && l.defects.StopsAtUnknownPush)

@@ -51,6 +51,9 @@ func (g *grpcNaming) register(s api.Service, instance adapter.Instance) error {
 	if !instance.Ephemeral {
 		return g.writePersistent(described(s, instance), api.RegisterPersistent, api.V1.Register)
 	}
+	if g.defects.LosesWeight {
+		instance.Weight = 1
+	}
 	g.setBatch(s, nil)
 	request := api.GRPC.Register(described(s, instance))
 	if g.defects.SendsEmptyNamespace && g.settings.Namespace == "" {
@@ -86,12 +89,7 @@ func (g *grpcNaming) deregister(s api.Service, instance adapter.Instance) error 
 	if len(rest) > 0 && !g.defects.DeregistersWholeBatch {
 		return g.registerBatch(s, rest)
 	}
-	request := api.GRPC.Deregister(described(s, instance))
-	if g.defects.RedoesDeregistered {
-		_, err := g.link.send(request)
-		return err
-	}
-	return g.redo.declare("instances "+s.Grouped(), &intent{request: request, withdraws: true})
+	return g.redo.declare("instances "+s.Grouped(), &intent{request: api.GRPC.Deregister(described(s, instance)), withdraws: true})
 }
 
 // writePersistent sends a request about a persistent instance: over gRPC if the server has that ability, otherwise over HTTP. The

@@ -73,7 +73,7 @@ func (h *httpNaming) register(s api.Service, instance adapter.Instance) error {
 }
 
 func (h *httpNaming) deregister(s api.Service, instance adapter.Instance) error {
-	if !h.defects.RedoesDeregistered {
+	if !h.defects.RedoesWithdrawn {
 		h.replaceLoop(beatsKey(s, instance), nil)
 	}
 	_, err := h.sendHTTP(h.ctx, api.V1.Deregister(described(s, instance)), requestTimeout)
@@ -92,6 +92,9 @@ func (h *httpNaming) beat(ctx context.Context, s api.Service, instance adapter.I
 	if h.defects.BeatsRarely {
 		interval *= 4
 	}
+	if h.defects.RedoesWithoutMetadata {
+		instance.Metadata = map[string]string{}
+	}
 	for pause(ctx, interval) {
 		request := api.V1.FullBeat(address, map[string]any{"cluster": cluster, "weight": instance.Weight, "metadata": instance.Metadata})
 		if last.LightBeatEnabled || h.defects.IgnoresUnknownInstance {
@@ -108,11 +111,7 @@ func (h *httpNaming) beat(ctx context.Context, s api.Service, instance adapter.I
 			interval = time.Duration(last.ClientBeatInterval) * time.Millisecond
 		}
 		if last.Code == api.V1.BeatUnknown && !h.defects.IgnoresUnknownInstance {
-			registration := api.V1.Register(described(s, instance))
-			if h.defects.RedoesWithoutMetadata {
-				registration = registration.Without("metadata")
-			}
-			_, _ = h.sendHTTP(ctx, registration, requestTimeout) // if it fails, the next beat has the same answer
+			_, _ = h.sendHTTP(ctx, api.V1.Register(described(s, instance)), requestTimeout) // if it fails, the next beat has the same answer
 		}
 	}
 }

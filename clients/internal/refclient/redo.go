@@ -52,7 +52,7 @@ func (r *redo) declare(key string, in *intent) error {
 	r.mu.Unlock()
 
 	err := r.send(key, in)
-	if err != nil && in.withdraws && old != nil && r.link.defects.ForgetsFailedWithdrawal {
+	if old != nil && r.link.defects.keepsOldIntent(in, err) {
 		r.mu.Lock()
 		r.intents[key] = old
 		r.mu.Unlock()

@@ -18,6 +18,19 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
+type transport string
+
+const (
+	overGRPC transport = "grpc"
+	overHTTP transport = "http"
+)
+
+var transports = []transport{overGRPC, overHTTP}
+
+func (over transport) client(d refclient.Defects) refclient.Adapter {
+	return refclient.Adapter{HTTP: over == overHTTP, Defects: d}
+}
+
 // serveFunc is an adapter that runs in the process of the test.
 type serveFunc = func(context.Context, adapter.Environment, io.Reader, io.Writer) error
 
@@ -39,15 +52,15 @@ func run(t *testing.T, serve serveFunc, line string, selected ...string) (result
 func TestCorrectClientPassesEverything(t *testing.T) {
 	t.Parallel()
 	passed := map[string]bool{}
-	for _, overHTTP := range []bool{false, true} {
-		for _, result := range run(t, refclient.Adapter{HTTP: overHTTP}.Serve, "") {
+	for _, over := range transports {
+		for _, result := range run(t, over.client(defects{}).Serve, "") {
 			switch {
 			case result.Verdict == reports.Pass:
 				passed[result.Check] = true
 			case result.Verdict == reports.Unsupported: // it is for the other transport
-			case result.Check == "client.connection.request-id.http" && !overHTTP: // the scenario causes no HTTP request
+			case result.Check == "client.connection.request-id.http" && over == overGRPC: // the scenario causes no HTTP request
 			default:
-				t.Errorf("HTTP=%v: %s is %s: %s", overHTTP, result.Check, result.Verdict, result.Reason)
+				t.Errorf("over %s, %s is %s: %s", over, result.Check, result.Verdict, result.Reason)
 			}
 		}
 	}
@@ -68,13 +81,13 @@ func allChecks(t *testing.T) []engine.Check {
 }
 
 // stub returns an adapter that declares all capabilities of a transport, has no client, and gives each command the same answer.
-func stub(overHTTP bool, answer func(adapter.Command) (adapter.Message, bool)) serveFunc {
+func stub(over transport, answer func(adapter.Command) (adapter.Message, bool)) serveFunc {
 	return func(_ context.Context, _ adapter.Environment, in io.Reader, out io.Writer) error {
 		write := func(m adapter.Message) {
 			line, _ := json.Marshal(m)
 			fmt.Fprintf(out, "%s%s\n", adapter.Marker, line)
 		}
-		write(adapter.Message{Type: adapter.TypeHello, Hello: refclient.Adapter{HTTP: overHTTP}.Hello()})
+		write(adapter.Message{Type: adapter.TypeHello, Hello: over.client(defects{}).Hello()})
 		for commands := json.NewDecoder(in); ; {
 			var command adapter.Command
 			if err := commands.Decode(&command); err != nil {
@@ -103,10 +116,10 @@ func TestClientThatDoesNothingPassesNothing(t *testing.T) {
 		"only pings":  func(c adapter.Command) (adapter.Message, bool) { return adapter.Message{}, c.Op == adapter.OpPing },
 	}
 	for name, answer := range answers {
-		for _, overHTTP := range []bool{false, true} {
-			t.Run(fmt.Sprintf("%s/HTTP=%v", name, overHTTP), func(t *testing.T) {
+		for _, over := range transports {
+			t.Run(name+","+string(over), func(t *testing.T) {
 				t.Parallel()
-				results := run(t, stub(overHTTP, answer), "")
+				results := run(t, stub(over, answer), "")
 				if len(results) != len(allChecks(t)) {
 					t.Fatalf("expected a result for each of %d checks, found %d", len(allChecks(t)), len(results))
 				}

@@ -213,7 +213,7 @@ func checksIdleConnections(t *trace.Trace) trace.Result {
 		signs := trace.Filter(t.Between(from, until), func(e *trace.Event) bool {
 			return c.Owns(e) && (e.IsRequest() || e.IsPush() && !e.IsPush(detection))
 		})
-		return regular(t, signs, from, until, "requests of "+clientOf(c))
+		return regular(t, signs, from, until, "requests of "+clientOf(c)).With(c.SetUp)
 	})
 }
 

@@ -1,6 +1,7 @@
 package suite
 
 import (
+	"slices"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
@@ -127,7 +128,10 @@ func chosenFirst(w *workload) (chosen, other *refserver.Server) {
 }
 
 func redirect(e *harness.Env) {
-	chosen, other := chosenFirst(newWorkload(e, "", e.Server(), e.Server()).start(anyKind(e)))
+	servers := newWorkload(e, "", e.Server(), e.Server(), e.Server()).start(anyKind(e)).servers
+	at := max(0, slices.IndexFunc(servers, func(s *refserver.Server) bool { return len(s.Connections()) > 0 }))
+	chosen := servers[at]
+	other := servers[(at+2)%len(servers)] // not the next one, to which a client would go anyway
 	e.Fault(trace.Fault{Kind: trace.Redirect, Server: chosen.Addr(), Target: other.Addr()}, func() { e.SendResets(other.Addr(), chosen) })
 	awaitRecovery(e, resetTime, obeysReset(trace.Redirect))
 }

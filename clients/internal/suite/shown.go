@@ -104,6 +104,9 @@ func callbackFor(t *trace.Trace, listener, step string) trace.Result {
 	if last := trace.Last(heard); last != nil {
 		return deadline.Missed(fmt.Sprintf("the listener %q had %s in place of %s", listener, shown(last.Message), mark.Value)).With(mark, last)
 	}
+	if mark.Value == noData {
+		return deadline.Missed(fmt.Sprintf("the listener %q had not been told that nothing is left", listener)).With(mark)
+	}
 	return deadline.Missed(fmt.Sprintf("the listener %q had not been called with %s", listener, mark.Value)).With(mark)
 }
 

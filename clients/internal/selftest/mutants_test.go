@@ -1,0 +1,80 @@
+package selftest
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/nacos-tck/nacos-tck/clients/internal/refclient"
+	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+type defects = refclient.Defects
+
+// mutant is a wrong client, and the check that must detect it.
+type mutant struct {
+	// check lacks the prefix of all checks for clients.
+	check     string
+	transport transport
+	defects   defects
+	// reason is a part of what the check must say.
+	reason string
+}
+
+// defectNames returns the fields that the mutant sets.
+func (m mutant) defectNames() (names []string) {
+	for field, value := range reflect.ValueOf(m.defects).Fields() {
+		if value.Bool() {
+			names = append(names, field.Name)
+		}
+	}
+	return names
+}
+
+func TestEachMutantFailsItsCheckForTheRightReason(t *testing.T) {
+	t.Parallel()
+	for _, m := range mutants {
+		t.Run(strings.Join(append([]string{m.check, string(m.transport)}, m.defectNames()...), ","), func(t *testing.T) {
+			t.Parallel()
+			id := requirements.ClientPrefix + m.check
+			results := run(t, m.transport.client(m.defects).Serve, "", id)
+			at := slices.IndexFunc(results, func(r reports.Result) bool { return r.Check == id })
+			if at < 0 {
+				t.Fatalf("expected a result of %s, found %v", id, results)
+			}
+			result := results[at]
+			expected := reports.Fail
+			if m.defects.IgnoresRedirect { // a client may do that
+				expected = reports.Inapplicable
+			}
+			if result.Verdict != expected || !strings.Contains(result.Reason, m.reason) {
+				t.Errorf("expected %s with %q, found %s: %s", expected, m.reason, result.Verdict, result.Reason)
+			}
+			if result.Verdict == reports.Fail && len(result.Evidence) == 0 {
+				t.Error("the failure has no evidence")
+			}
+		})
+	}
+}
+
+func TestEachRequirementHasAMutant(t *testing.T) {
+	for _, check := range allChecks(t) {
+		detects := func(m mutant) bool {
+			return strings.HasPrefix(requirements.ClientPrefix+m.check, check.Requirement+".")
+		}
+		if !slices.ContainsFunc(mutants, detects) {
+			t.Errorf("no mutant shows that %s (%s) can fail: add a field to refclient.Defects, and a row to mutants",
+				check.Requirement, check.Rule.Level)
+		}
+	}
+}
+
+func TestEachDefectIsInAMutant(t *testing.T) {
+	for field := range reflect.TypeFor[defects]().Fields() {
+		if !slices.ContainsFunc(mutants, func(m mutant) bool { return slices.Contains(m.defectNames(), field.Name) }) {
+			t.Errorf("no mutant has the defect %s", field.Name)
+		}
+	}
+}
