@@ -10,30 +10,21 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-func expectReport(t *testing.T, r result, code int, texts ...string) {
-	t.Helper()
-	for _, text := range texts {
-		if r.code != code || !strings.Contains(r.stdout, text) {
-			t.Errorf("expected exit code %d and %q, found %d and\n%s%s", code, text, r.code, r.stdout, r.stderr)
-		}
-	}
-}
-
 // TestClientFromRunToReports uses the built-in SDK, which cannot register a persistent instance on line 3.2.
 func TestClientFromRunToReports(t *testing.T) {
 	const finding = "The client cannot register a persistent instance"
 	out := filepath.Join(t.TempDir(), "results")
 	known := filepath.Join(t.TempDir(), "known.yaml")
 	selected := []string{"client", "--select", "client.connection.persistent-by-ability"}
-	expectReport(t, run(t, append(selected, "--out", out, "--write-expectations", known)...), reports.ExitFailed, finding, "1 of 2 checks passed")
-	expectReport(t, run(t, append(selected, "--expectations", known)...), reports.ExitExpected, "1 failed as expected")
-	expectReport(t, run(t, "report", "judge", "--verbose", out), reports.ExitFailed, finding, "the client meets the requirement")
-	expectReport(t, run(t, "report", "merge", out), reports.ExitExpected, "nacos-sdk-go", "1 requirement that a client does not meet")
+	expectOutput(t, run(t, append(selected, "--out", out, "--write-expectations", known)...), reports.ExitFailed, finding, "1 of 2 checks passed")
+	expectOutput(t, run(t, append(selected, "--expectations", known)...), reports.ExitExpected, "1 failed as expected")
+	expectOutput(t, run(t, "report", "judge", "--verbose", out), reports.ExitFailed, finding, "the client meets the requirement")
+	expectOutput(t, run(t, "report", "merge", out), reports.ExitExpected, "nacos-sdk-go", "1 requirement that a client does not meet")
 }
 
 func TestClientWithABrokenAdapter(t *testing.T) {
 	r := run(t, "client", "--select", "client.redo.instances", "--adapter", "echo no module nacos >&2; exit 3")
-	expectReport(t, r, reports.ExitFailed, "the adapter has ended (exit status 3); its output: no module nacos (3 checks)")
+	expectOutput(t, r, reports.ExitFailed, "the adapter has ended (exit status 3); its output: no module nacos (3 checks)")
 }
 
 func TestClientRefusesBadFlags(t *testing.T) {
@@ -45,8 +36,8 @@ func TestClientRefusesBadFlags(t *testing.T) {
 }
 
 func TestListsKeepClientsAndServersApart(t *testing.T) {
-	expectReport(t, run(t, "list", "requirements", "--client"), reports.ExitExpected, "client.redo.instances ")
-	expectReport(t, run(t, "list", "--client"), reports.ExitExpected, "a correct client", "--all runs it")
+	expectOutput(t, run(t, "list", "requirements", "--client"), reports.ExitExpected, "client.redo.instances ")
+	expectOutput(t, run(t, "list", "--client"), reports.ExitExpected, "a correct client", "--all runs it")
 	if r := run(t, "list", "requirements"); strings.Contains("\n"+r.stdout, "\nclient.") {
 		t.Errorf("expected only requirements for servers, found\n%s", r.stdout)
 	}

@@ -66,7 +66,7 @@ const ownNamespace = "staging"
 func firstCalls(e *harness.Env) {
 	w := newWorkload(e, ownNamespace, e.Server())
 	var checks []Verify
-	for _, kind := range []adapter.Capability{adapter.Naming, adapter.Config} {
+	for _, kind := range clientKinds {
 		if !e.Has(kind) {
 			continue
 		}
@@ -265,7 +265,7 @@ func withholdAbilities(e *harness.Env) {
 	e.Require("the client had not set up a connection", func(t *trace.Trace) bool { return len(t.Connections()) > 0 })
 	e.Mark("connected")
 	e.Sleep(time.Second)
-	e.Await(20*time.Second, func(t *trace.Trace) bool { return leavesWithoutAbilities(t).Verdict != reports.Inconclusive })
+	awaitVerdict(e, 20*time.Second, leavesWithoutAbilities)
 }
 
 func leavesWithoutAbilities(t *trace.Trace) trace.Result {

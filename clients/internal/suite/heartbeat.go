@@ -37,7 +37,7 @@ func heartbeatScenarios() []Scenario {
 		{
 			ID: "heartbeat.eviction", Description: "A server removes the instances of a client.", Duration: 15 * time.Second, Needs: naming,
 			Run: func(e *harness.Env) {
-				w := startNaming(e)
+				w := newWorkload(e, ownNamespace, e.Server()).start(adapter.Naming)
 				// The first heartbeat is a full one, which would restore the instance in any client.
 				e.Await(15*time.Second, func(t *trace.Trace) bool {
 					return trace.First(beating(t), func(h *trace.Holding) bool { return h.Last == h.First }) == nil
@@ -89,7 +89,12 @@ func beatUndisturbed(e *harness.Env) {
 	if e.Has(adapter.Persistent) {
 		w.naming.Call(storedInstance, adapter.Command{Op: adapter.OpRegister, Service: "database", Instance: persistent(3)})
 	}
-	w.naming.Must(adapter.Command{Op: adapter.OpRegister, Service: "billing", Instance: ephemeral(4)})
+	// Each registration of the same instance can start another timer, and one of another port can replace the timer.
+	otherPort := ephemeral(4)
+	otherPort.Port++
+	for _, instance := range []*adapter.Instance{otherPort, otherPort, otherPort, ephemeral(4)} {
+		w.naming.Must(adapter.Command{Op: adapter.OpRegister, Service: "billing", Instance: instance})
+	}
 	w.naming.Must(adapter.Command{Op: adapter.OpDeregister, Service: "billing", Instance: ephemeral(4)})
 	e.Mark(idle)
 	e.Sleep(25 * time.Second)
@@ -134,7 +139,7 @@ func beatsFor(t *trace.Trace, h *trace.Holding) trace.Result {
 	if rejected := trace.First(beats, isRejected); rejected != nil {
 		return trace.Fail(trace.Wrong, "the server did not accept a heartbeat for %s", h.Item).With(h.First, rejected)
 	}
-	if observed := calm(t) - first.At; len(beats) > int(observed/shortestMean)+2 {
+	if observed := calm(t) - first.At; len(beats) > int(observed/shortestMean)+3 {
 		return trace.Fail(trace.TooOften, "%d heartbeats for %s in %s", len(beats), h.Item, reports.Duration(observed)).With(first, beats[1])
 	}
 	return regular(t, beats, first.At, calm(t), fmt.Sprintf("heartbeats for %s", h.Item))
@@ -222,7 +227,7 @@ func holdLongPoll(e *harness.Env) {
 	w.create(adapter.Config).Must(listen)
 	w.require(w.itemOf(listen))
 	e.Mark(idle)
-	e.Await(65*time.Second, func(t *trace.Trace) bool { return waitsForLongPoll(t).Verdict != reports.Inconclusive })
+	awaitVerdict(e, 65*time.Second, waitsForLongPoll)
 }
 
 func waitsForLongPoll(t *trace.Trace) trace.Result {

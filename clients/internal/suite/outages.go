@@ -1,11 +1,13 @@
 package suite
 
 import (
+	"fmt"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
+	"github.com/nacos-tck/nacos-tck/refserver"
 )
 
 func outageScenarios() []Scenario {
@@ -13,8 +15,9 @@ func outageScenarios() []Scenario {
 	config := needs{adapter.Config}
 	return []Scenario{
 		{
-			ID: "connection.outage", Description: "The only server is down for 20 s, and loses the data of its clients.",
-			Duration: 30 * time.Second, Run: outageOf(20 * time.Second),
+			ID: "connection.outage", Description: "The only server is down for 35 s, and loses the data of its clients.",
+			// That is longer than the slowest known redo task sleeps, so each wakes at least once without a connection.
+			Duration: 45 * time.Second, Run: outageOf(35 * time.Second),
 			Checks: []Check{
 				{ID: "connection.pauses-between-attempts.outage", Verify: pausesBetweenAttempts},
 				{ID: "connection.never-gives-up.outage", Verify: comesBack(trace.Outage)},
@@ -29,13 +32,21 @@ func outageScenarios() []Scenario {
 			Checks: []Check{{ID: "connection.never-gives-up.long-outage", Verify: comesBack(trace.Outage)}},
 		},
 		{
-			ID: "connection.failover", Description: "Each of two servers stops in turn.", Duration: 30 * time.Second, Run: stopInTurn,
+			ID: "connection.failover", Description: "The servers that a client uses stop, and others go on.", Duration: 30 * time.Second, Run: stopInTurn,
 			Checks: []Check{
 				{ID: "connection.fails-over.naming", Needs: naming, Verify: comesBack(trace.Stop, trace.Instance, trace.Subscription)},
 				{ID: "connection.fails-over.config", Needs: config, Verify: comesBack(trace.Stop, trace.Listener)},
 				{ID: "redo.instances.failover", Needs: naming, Verify: restores(trace.Stop, trace.Instance)},
 				{ID: "redo.subscriptions.failover", Needs: naming, Verify: restores(trace.Stop, trace.Subscription)},
 				{ID: "redo.listeners.failover", Needs: config, Verify: relistens(trace.Stop)},
+			},
+		},
+		{
+			ID: "connection.dead-first-server", Description: "Clients are created while the first server of their list is down.",
+			Duration: 5 * time.Second, Run: createWithDeadServer,
+			Checks: []Check{
+				{ID: "connection.skips-dead-server.naming", Needs: naming, Verify: worksBesideDeadServer(adapter.Naming)},
+				{ID: "connection.skips-dead-server.config", Needs: config, Verify: worksBesideDeadServer(adapter.Config)},
 			},
 		},
 		{
@@ -55,6 +66,7 @@ func outageScenarios() []Scenario {
 				{ID: "connection.calls-fail-in-outage.instances", Needs: naming, Verify: returnsInOutage(adapter.OpInstances)},
 				{ID: "connection.calls-fail-in-outage.publish", Needs: config, Verify: returnsInOutage(adapter.OpPublish)},
 				{ID: "connection.calls-fail-in-outage.get", Needs: config, Verify: returnsInOutage(adapter.OpGet)},
+				{ID: "redo.listeners.added-in-outage", Needs: config, Verify: afterEach(trace.Outage, listensAfterOutage)},
 			},
 		},
 		{
@@ -88,21 +100,36 @@ func outageOf(length time.Duration) func(*harness.Env) {
 	}
 }
 
-// stopInTurn stops both servers, because each client chooses one at random.
+// serverThatStops starts a server for a scenario that closes its ports. Its address is one that other scenarios do not use, so
+// that none of their servers can take the ports over.
+func serverThatStops(e *harness.Env, number int) *refserver.Server {
+	return e.Server(refserver.WithHost(fmt.Sprintf("127.0.0.%d", 100+number)))
+}
+
+// stopInTurn stops servers until each kind of item has lost one, because clients choose their servers at random. The ports really
+// close: some clients fail over after a refused connection, but not after one that is reset.
 func stopInTurn(e *harness.Env) {
-	w := newWorkload(e, "", e.Server(), e.Server()).start(adapter.Naming, adapter.Config)
-	for _, server := range w.servers {
-		e.Stop(server)
-		isRestored := func(t *trace.Trace) bool {
-			stop := trace.Last(t.Faults)
-			lost := t.Lost(stop)
-			return len(lost) == 0 || worst(restoration(t, stop, lost)...).Passed()
+	kinds := []trace.ItemKind{trace.Listener, trace.Instance, trace.Subscription}
+	running := map[string]*refserver.Server{}
+	var servers []*refserver.Server
+	for i := range len(kinds) + 1 {
+		servers = append(servers, serverThatStops(e, i))
+		running[servers[i].Addr()] = servers[i]
+	}
+	newWorkload(e, "", servers...).start(adapter.Naming, adapter.Config)
+	for _, kind := range kinds {
+		var chosen *trace.Holding
+		isNeeded := e.Holds(func(t *trace.Trace) bool {
+			chosen = trace.First(t.Held(t.End), func(h *trace.Holding) bool { return h.Item.Kind == kind && running[h.Last.Server] != nil })
+			return chosen != nil && trace.First(t.Faults, func(f *trace.Fault) bool { return len(t.Lost(f, kind)) > 0 }) == nil
+		})
+		if !isNeeded {
+			continue
 		}
-		if !e.Await(recoveryTime, isRestored) {
-			return
-		}
-		e.Sleep(settlingTime)
-		server.ClearFaults()
+		address := chosen.Last.Server
+		e.Fault(trace.Fault{Kind: trace.Stop, Server: address}, func() { e.Check(running[address].Close()) })
+		delete(running, address)
+		awaitRecovery(e, recoveryTime, restores(trace.Stop))
 	}
 }
 
@@ -147,8 +174,24 @@ func callInOutage(e *harness.Env) {
 		start(w.naming, adapter.Command{Op: adapter.OpInstances, Service: "prices"})
 		start(w.config, adapter.Command{Op: adapter.OpPublish, DataID: "new.yaml", Content: "a: 1"})
 		start(w.config, adapter.Command{Op: adapter.OpGet, DataID: "other.yaml"})
+		start(w.config, adapter.Command{Op: adapter.OpListen, DataID: "added.yaml", Listener: "added"})
 		e.AwaitPass(limit, checks...)
 	}, w.servers...)
+	if w.config != nil {
+		awaitVerdict(e, recoveryTime, afterEach(trace.Outage, listensAfterOutage))
+	}
+}
+
+func listensAfterOutage(t *trace.Trace, f *trace.Fault) []trace.Result {
+	call := t.Call(inOutage(adapter.OpListen))
+	if call == nil || !call.Succeeded() {
+		return []trace.Result{trace.NotApplicable("the client does not accept a listener during an outage")}
+	}
+	item := itemOfCommand(call.Command, "")
+	if listening := trace.Find(t.Regained(f), item); listening != nil {
+		return []trace.Result{t.AfterFault(f).Met(listening.First.At, fmt.Sprintf("%s arrived", item)).With(call, listening.First)}
+	}
+	return []trace.Result{t.AfterFault(f).Missed(fmt.Sprintf("the server did not have %s", item)).With(f, call)}
 }
 
 func returned(t *trace.Trace, op adapter.Op) trace.Result {
@@ -179,31 +222,58 @@ var writes = map[adapter.Capability]adapter.Command{
 	adapter.Config: {Op: adapter.OpPublish, DataID: watchedConfig, Content: "a: 1"},
 }
 
-func createInOutage(e *harness.Env) {
-	server := e.Server()
-	process := e.Process()
+var clientKinds = []adapter.Capability{adapter.Naming, adapter.Config}
+
+// tryCreateAll creates a client of each kind that the adapter has, and returns those whose creation has succeeded.
+func tryCreateAll(e *harness.Env, servers []string) map[adapter.Capability]*harness.Client {
 	created := map[adapter.Capability]*harness.Client{}
-	kinds := []adapter.Capability{adapter.Naming, adapter.Config}
-	e.Unreachable(trace.Fault{Kind: trace.Outage}, func() {
-		for _, kind := range kinds {
-			if !e.Has(kind) {
-				continue
-			}
-			client, call := process.TryCreate("create "+string(kind), adapter.Command{Kind: kind, Servers: harness.Addresses(server)})
-			if call.Succeeded() {
-				created[kind] = client
-				client.Start(inOutage(writes[kind].Op), writes[kind], harness.CallTime) // some clients connect only for a call
-			}
+	for _, kind := range clientKinds {
+		if !e.Has(kind) {
+			continue
 		}
-		e.Sleep(5 * time.Second)
-	}, server)
-	for end := e.Now() + recoveryTime; len(created) > 0 && e.Now() <= end; e.Sleep(time.Second) {
-		for _, kind := range kinds {
-			if client := created[kind]; client != nil && client.Call("write of "+string(kind), writes[kind]).Succeeded() {
-				delete(created, kind)
+		if client, call := e.Process().TryCreate("create "+string(kind), adapter.Command{Kind: kind, Servers: servers}); call.Succeeded() {
+			created[kind] = client
+		}
+	}
+	return created
+}
+
+// writeUntilAccepted repeats a write with each client, as an application would.
+func writeUntilAccepted(e *harness.Env, waiting map[adapter.Capability]*harness.Client) {
+	for end := e.Now() + recoveryTime; len(waiting) > 0 && e.Now() <= end; e.Sleep(time.Second) {
+		for _, kind := range clientKinds {
+			if client := waiting[kind]; client != nil && client.Call("write of "+string(kind), writes[kind]).Succeeded() {
+				delete(waiting, kind)
 			}
 		}
 	}
+}
+
+// writeAccepted judges the calls of writeUntilAccepted.
+func writeAccepted(t *trace.Trace, kind adapter.Capability, deadline trace.Deadline) trace.Result {
+	last := trace.Last(trace.Filter(t.Calls, func(c *trace.Call) bool { return c.Name == "write of "+string(kind) }))
+	if last == nil {
+		return worst()
+	}
+	accepted := trace.First(t.Wire, func(e *trace.Event) bool { return e.OK() && e.IsAbout(itemOfCommand(last.Command, "")) })
+	if !last.Succeeded() || accepted == nil {
+		return deadline.Missed("no write had succeeded").With(last)
+	}
+	return deadline.Met(last.At, "a write succeeded").With(last)
+}
+
+func createInOutage(e *harness.Env) {
+	server := e.Server()
+	e.Process()
+	var created map[adapter.Capability]*harness.Client
+	e.Unreachable(trace.Fault{Kind: trace.Outage}, func() {
+		created = tryCreateAll(e, harness.Addresses(server))
+		for kind, client := range created {
+			client.Start(inOutage(writes[kind].Op), writes[kind], harness.CallTime) // some clients connect only for a call
+		}
+		e.Sleep(5 * time.Second)
+	}, server)
+	writeUntilAccepted(e, created)
 }
 
 func worksAfterOutage(kind adapter.Capability) Verify {
@@ -211,15 +281,26 @@ func worksAfterOutage(kind adapter.Capability) Verify {
 		if create := t.Call("create " + string(kind)); create != nil && !create.Succeeded() {
 			return []trace.Result{trace.NotApplicable("the client needs a server to be created: the call %s", create.Problem())}
 		}
-		calls := trace.Filter(t.Calls, func(c *trace.Call) bool { return c.Name == "write of "+string(kind) })
-		last := trace.Last(calls)
-		if last == nil {
-			return nil
-		}
-		accepted := trace.First(t.Between(f.At, t.End), func(e *trace.Event) bool { return e.OK() && e.IsAbout(itemOfCommand(last.Command, "")) })
-		if !last.Succeeded() || accepted == nil {
-			return []trace.Result{t.AfterFault(f).Missed("no write had succeeded").With(f, last)}
-		}
-		return []trace.Result{t.AfterFault(f).Met(last.At, "a write succeeded").With(f, last)}
+		return []trace.Result{writeAccepted(t, kind, t.AfterFault(f))}
 	})
+}
+
+func createWithDeadServer(e *harness.Env) {
+	dead := serverThatStops(e, 10)
+	addresses := harness.Addresses(dead, e.Server())
+	e.Check(dead.Close())
+	writeUntilAccepted(e, tryCreateAll(e, addresses))
+}
+
+func worksBesideDeadServer(kind adapter.Capability) Verify {
+	return func(t *trace.Trace) trace.Result {
+		create := t.Call("create " + string(kind))
+		if create == nil {
+			return worst()
+		}
+		if !create.Succeeded() {
+			return callFailed(create)
+		}
+		return writeAccepted(t, kind, t.After(create.At+create.Took, "the creation of the client"))
+	}
 }

@@ -91,7 +91,7 @@ func disturb(inject func(*harness.Env, ...*refserver.Server), kind trace.FaultKi
 		inject(e, startWorkload(e).servers...)
 		end := e.Now() + recoveryTime
 		if !e.AwaitPass(limit, reconnects(kind)) {
-			e.Await(closingTime, func(t *trace.Trace) bool { return replacesOnce(kind)(t).Code != trace.Unexercised })
+			awaitVerdict(e, closingTime, replacesOnce(kind))
 			return
 		}
 		awaitRecovery(e, end-e.Now(), restores(kind))

@@ -27,6 +27,11 @@ func awaitRecovery(e *harness.Env, limit time.Duration, checks ...Verify) bool {
 	return e.AwaitPass(end-e.Now(), checks...)
 }
 
+// awaitVerdict waits until a check passes or turns out not to apply.
+func awaitVerdict(e *harness.Env, limit time.Duration, check Verify) {
+	e.Await(limit, func(t *trace.Trace) bool { return check(t).Code != trace.Unexercised })
+}
+
 // replacement returns the connection that has taken the place of one that a fault has hit, or nil.
 func replacement(t *trace.Trace, f *trace.Fault, old *trace.Connection) *trace.Connection {
 	return trace.First(t.Connections(), func(c *trace.Connection) bool {

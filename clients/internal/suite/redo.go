@@ -38,8 +38,8 @@ func redoScenarios() []Scenario {
 				{ID: "redo.last-intent.outage", Verify: provided(restoresAny(trace.Outage, trace.Instance), restores(trace.Outage, trace.Instance))},
 				{ID: "redo.nothing-withdrawn.instance", Verify: staysAway(withdrawnInstance)},
 				{ID: "redo.nothing-withdrawn.instance-in-outage", Verify: staysAway(withdrawnInOutage)},
-				{ID: "redo.nothing-withdrawn.subscription", Needs: needs{adapter.GRPC}, Verify: staysAway(withdrawnSubscription)},
-				{ID: "redo.nothing-withdrawn.listener", Needs: needs{adapter.GRPC, adapter.Config}, Verify: staysAway(withdrawnListener)},
+				{ID: "redo.nothing-cancelled.subscription", Needs: needs{adapter.GRPC}, Verify: staysAway(withdrawnSubscription)},
+				{ID: "redo.nothing-cancelled.listener", Needs: needs{adapter.GRPC, adapter.Config}, Verify: staysAway(withdrawnListener)},
 			},
 		},
 		{
@@ -278,7 +278,7 @@ func keepsRestOfBatch(t *trace.Trace) trace.Result {
 func cutFuzzyWatches(e *harness.Env) {
 	w := newWorkload(e, "", e.Server())
 	watches := 0
-	for _, kind := range []adapter.Capability{adapter.Naming, adapter.Config} {
+	for _, kind := range clientKinds {
 		if e.Has(kind) {
 			w.create(kind).Must(adapter.Command{Op: adapter.OpFuzzyWatch, Pattern: string(kind) + "*", Listener: string(kind)})
 			watches++
@@ -313,7 +313,9 @@ func (w *workload) rejectRedo(match func(refserver.Request) bool, failure refser
 	if w.naming == nil {
 		awaited = trace.Listener
 	}
-	isRejected := func(e *trace.Event) bool { return e.Injected && len(e.Actions) > 0 && e.Actions[0].Item.Kind == awaited }
+	isRejected := func(e *trace.Event) bool {
+		return e.Injected && len(e.Actions) > 0 && e.Actions[0].Item.Kind == awaited
+	}
 	w.Fault(trace.Fault{Kind: trace.Refusal}, func() {
 		server.FailNext(refserver.Always, match, failure)
 		w.restart()
@@ -327,9 +329,7 @@ func (w *workload) rejectRedo(match func(refserver.Request) bool, failure refser
 func rejectFirstRedo(failure refserver.Failure) func(*harness.Env) {
 	return func(e *harness.Env) {
 		startWorkload(e).rejectRedo(isForData, failure, 2*time.Second)
-		e.Await(recoveryTime, func(t *trace.Trace) bool {
-			return afterEach(trace.Refusal, repeatsRejected)(t).Verdict != reports.Inconclusive
-		})
+		awaitVerdict(e, recoveryTime, afterEach(trace.Refusal, repeatsRejected))
 	}
 }
 

@@ -200,6 +200,16 @@ requirements:
       - spec client-connection-failover §3c
       - nacos 2.5.1 common/remote/client/RpcClient.java:473
 
+  - id: client.connection.skips-dead-server
+    description: A client must work although the first server of its list is down when it starts.
+    violation: The client does not work if the first server of its list is down
+    expected: a write succeeds {window} after the creation of the client
+    window: (0s, 60s]
+    tier: core
+    variants: [naming, config]
+    sources:
+      - nacos 2.5.1 common/remote/client/RpcClient.java:337
+
   - id: client.connection.follows-address-server
     description: A client should leave a server that its address server no longer lists.
     violation: The client stays with a server that the address server has dropped

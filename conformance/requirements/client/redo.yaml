@@ -43,7 +43,7 @@ requirements:
     expected: each configuration is listened to, and each changed one read, {window} after the fault
     window: (0s, 60s]
     tier: core
-    variants: [cut, outage, failover, repeated-cuts]
+    variants: [cut, outage, failover, repeated-cuts, added-in-outage]
     sources:
       - spec client-local-cache-redo §7
       - nacos 2.5.1 client/config/impl/ClientWorker.java:722
@@ -118,14 +118,22 @@ requirements:
       - nacos 2.5.1 client/naming/remote/gprc/redo/data/RedoData.java:127
 
   - id: client.redo.nothing-withdrawn
-    description: A client must not restore what the application has withdrawn, before or during an outage.
-    violation: Something that the application has withdrawn comes back after a reconnection
+    description: A client must not restore an instance that the application has deregistered, before or during an outage.
+    violation: A deregistered instance comes back after a reconnection
     expected: the server does not have it when the rest has been restored
     tier: core
-    variants: [instance, instance-in-outage, subscription, listener]
+    variants: [instance, instance-in-outage]
     sources:
       - spec client-local-cache-redo §6
       - nacos 2.5.1 client/naming/remote/gprc/redo/data/RedoData.java:127
+
+  - id: client.redo.nothing-cancelled
+    description: A client should not restore a subscription or a listener that the application has removed.
+    violation: A subscription or a listener that was removed comes back after a reconnection
+    expected: the server does not have it when the rest has been restored
+    variants: [subscription, listener]
+    sources:
+      - spec client-local-cache-redo §6
 
   - id: client.redo.nothing-stored
     description: A client should not repeat registrations of persistent instances, or publications, after a reconnection.
