@@ -344,8 +344,14 @@ func repeatsRejected(t *trace.Trace, f *trace.Fault) []trace.Result {
 
 const rejectionTime = 15 * time.Second
 
+// rejectForGood has a single instance, because a loop over several would make fewer requests for each.
 func rejectForGood(e *harness.Env) {
-	newWorkload(e, "", e.Server()).start(adapter.Naming).rejectRedo(isRegistration, refserver.Failure{}, rejectionTime)
+	w := newWorkload(e, "", e.Server())
+	register := adapter.Command{Op: adapter.OpRegister, Service: ownService, Instance: ephemeral(1)}
+	w.create(adapter.Naming).Must(register)
+	w.require(w.itemOf(register))
+	e.Sleep(settlingTime)
+	w.rejectRedo(isRegistration, refserver.Failure{}, rejectionTime)
 }
 
 func pausesBetweenRejections(t *trace.Trace) trace.Result {
