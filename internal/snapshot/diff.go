@@ -119,7 +119,7 @@ func wasRead(about seed.Snapshot, key Key) bool {
 	if key.Namespace != "" && about.OnlyNamespaces != nil && !slices.Contains(about.OnlyNamespaces, realNamespace(key.Namespace)) {
 		return false
 	}
-	if len(about.Nodes) > 0 && about.Format < currentFormat && isNewInFormat(key) {
+	if len(about.Nodes) > 0 && about.Format < CurrentFormat && isNewInFormat(key) {
 		return false
 	}
 	return !slices.ContainsFunc(about.Unread, func(u seed.Unread) bool {

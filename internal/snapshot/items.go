@@ -95,6 +95,14 @@ func (k Key) owner() Key {
 	return Key{Kind: Config, Namespace: k.Namespace, Name: k.Name}
 }
 
+// Whole returns the service of an instance, a cluster or a setting, and other items as they are.
+func (k Key) Whole() Key {
+	if k.Kind.part() == partServices {
+		return k.owner()
+	}
+	return k
+}
+
 func compareKeys(a, b Key) int {
 	if a.Kind != b.Kind {
 		return slices.Index(Kinds(), a.Kind) - slices.Index(Kinds(), b.Kind)
@@ -244,6 +252,9 @@ func memberOf(i seed.Instance) string {
 	}
 	return addressOf(i)
 }
+
+// KeyOf returns the key of a configuration or beta.
+func KeyOf(c seed.Config) Key { return configKey(c) }
 
 func configKey(c seed.Config) Key {
 	key := Key{Kind: Config, Namespace: namespaceID(c.Namespace), Name: cmp.Or(c.Group, api.DefaultGroup) + "@@" + c.DataID}

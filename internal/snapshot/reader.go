@@ -53,7 +53,7 @@ type reader struct {
 
 func (r *reader) read(ctx context.Context) Snapshot {
 	r.state = Snapshot{Seed: seed.Seed{Snapshot: &r.about}, modified: map[Key]int64{}, checkPasswords: map[Key]string{}}
-	r.about.Format = currentFormat
+	r.about.Format = CurrentFormat
 	r.about.Contents = r.options.Contents
 	r.about.DataKeys = true
 	r.reported = time.Now()

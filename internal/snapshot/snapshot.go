@@ -59,6 +59,9 @@ func (s Snapshot) version() string {
 	return ""
 }
 
+// Version returns that of the server whose items the snapshot has, "" if it is not known.
+func (s Snapshot) Version() string { return s.version() }
+
 // NamespaceIDs returns all namespaces that have services or configurations.
 func (s Snapshot) NamespaceIDs() (ids []string) {
 	for _, service := range s.Services {

@@ -103,14 +103,14 @@ func (s Snapshot) Omissions() (o Omissions) {
 	return o
 }
 
-// currentFormat is the value of seed.Snapshot.Format. Files of the first format have none.
-const currentFormat = 2
+// CurrentFormat is the value of seed.Snapshot.Format. Files of the first format have none.
+const CurrentFormat = 2
 
 const unsavedInFirstFormat = `what an earlier nacos-tck did not save (configurations with the tenant "public", ` +
 	"the switches masters, limitedUrlMap and pushVersion, descriptions of namespaces before 2.2)"
 
 func (s Snapshot) isOfFirstFormat() bool {
-	return len(s.about().Nodes) > 0 && s.about().Format < currentFormat
+	return len(s.about().Nodes) > 0 && s.about().Format < CurrentFormat
 }
 
 // hiddenAttributes returns the attributes that a snapshot does not have whatever the server stores, and how the output calls them.

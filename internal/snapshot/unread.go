@@ -19,6 +19,12 @@ func (s Snapshot) Unread() []seed.Unread {
 // IsComplete reports whether all data of the server was read.
 func (s Snapshot) IsComplete() bool { return !slices.ContainsFunc(s.Unread(), Hides) }
 
+// HasAllConfigs reports whether the snapshot has every configuration that the server lists, also those with the tenant "public".
+func (s Snapshot) HasAllConfigs() bool {
+	isOfConfigs := func(u seed.Unread) bool { return u.Part == partConfigs || u.Part == partAll }
+	return !s.isOfFirstFormat() && s.about().OnlyNamespaces == nil && !slices.ContainsFunc(s.Unread(), isOfConfigs)
+}
+
 // IsComplete reports whether all data of the first snapshot was compared.
 func (d Diff) IsComplete() bool { return len(d.NotCompared()) == 0 }
 

@@ -25,6 +25,8 @@ type Home struct {
 
 	derby, clustered bool
 	raftTables       int
+	// plugins are the libraries below the directory plugins.
+	plugins []string
 	// moreProperties is whether Spring has sources that were not read. They are in unread.
 	moreProperties bool
 	unread         []string
@@ -68,6 +70,7 @@ func ReadHome(dir string) (*Home, error) {
 	if len(find("data/*")) == 0 {
 		home.unread = append(home.unread, "the files of Derby and Raft: --home has nothing readable in data")
 	}
+	home.plugins = slices.Concat(find("plugins/*.jar"), find("plugins/*/*.jar"))
 	home.derby = len(find("data/derby-data")) > 0
 	home.clustered = len(find("conf/cluster.conf"))+len(find("data/protocol/raft/nacos_config")) > 0
 	home.raftTables = len(find("data/protocol/raft/*/log/*.sst"))

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/reports/finding"
 )
 
@@ -18,6 +19,8 @@ type Deployment struct {
 	Home *Home
 	// Schema has the definition of each table of the database. It is nil unless it was read.
 	Schema map[string]string
+	// Data is nil unless a snapshot was taken or read.
+	Data *snapshot.Snapshot
 }
 
 // Plan is the way from one release to another.
@@ -49,6 +52,8 @@ type Finding struct {
 	// Step counts from 1. It is 0 for the reason of a stop.
 	Step   int    `json:"step"`
 	Source string `json:"source"`
+	// Items has all items of a finding of package trial. The evidence has only the first ones.
+	Items []string `json:"items,omitempty"`
 }
 
 // Check returns the findings of the plan between the newest releases of two lines.
@@ -130,13 +135,20 @@ func (u transition) notExamined() (list []string) {
 			list = append(list, fmt.Sprintf(format, args...))
 		}
 	}
-	add(len(u.Nodes) == 0, "the health, mode, data and clients of the servers: name them with --target")
+	add(len(u.Nodes) == 0, "the health, mode and clients of the servers: name them with --target")
+	add(u.Data == nil, "what the new releases do to your data: name it with --target or --snapshot")
+	if u.Data != nil {
+		for _, unread := range u.Data.Unread() {
+			add(snapshot.Hides(unread), "%s", snapshot.DescribeUnread(unread))
+		}
+		list = append(list, "what no snapshot has: "+strings.Join(u.Data.Omissions().Omitted, "; "))
+	}
 	add(u.single() == maybe, "whether this is a cluster: the plan assumes one")
 	add(u.members() > len(u.Nodes), "%d of %d members: name all with --target", u.members()-len(u.Nodes), u.members())
 	for _, n := range u.Nodes {
 		add(len(n.unread) > 0, "what %s did not show: %s", n.Address, strings.Join(n.unread, ", "))
 	}
-	add(u.Home == nil, "properties, data files and logs: name the directory of a node with --home")
+	add(u.Home == nil, "properties, plugins, data files and logs: name the directory of a node with --home")
 	if u.Home != nil {
 		list = append(list, u.Home.unread...)
 		add(u.single() != yes, "the files of the other nodes: repeat the check with each as --home")
@@ -145,5 +157,5 @@ func (u transition) notExamined() (list []string) {
 	add(len(u.variables) > 0, "the values of %s", strings.Join(slices.Sorted(maps.Keys(u.variables)), ", "))
 	add(known().Newest.before(u.to), "what has changed after Nacos %s", known().Newest)
 	return append(list, "the environment and the command line of the servers, which override their properties",
-		"plugins, the Java version, firewalls, and the rows of the database")
+		"the Java version and firewalls")
 }

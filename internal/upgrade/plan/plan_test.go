@@ -209,3 +209,18 @@ func TestDoubleWriteOf21NeedsItsProperty(t *testing.T) {
 		expectPlan(t, d, "2.1.2", "2.5.1", problems)
 	}
 }
+
+func TestPluginsDatabasesAndLoginSystems(t *testing.T) {
+	const plugin, database, system = "A plugin that was built", "This database needs a plugin", "Logins depend on"
+	shipped := withHome(t, ready+"spring.sql.init.platform=MySQL\nnacos.core.auth.system.type=nacos", "plugins/default-auth-plugin-3.2.2.jar", "")
+	expectPlan(t, shipped, "3.1.1", "3.2.0", "", "!"+plugin, "!"+database, "!"+system, "!LDAP")
+	foreign := withHome(t, ready+"spring.sql.init.platform=kingbase", "plugins/db/kingbase-2.4.3.jar", "")
+	expectPlan(t, foreign, "2.4.3", "3.1.1", "", plugin, "plugins/db/kingbase-2.4.3.jar", database, `is "kingbase"`)
+	postgreSQL := withHome(t, ready+"spring.sql.init.platform=postgresql")
+	expectPlan(t, postgreSQL, "3.0.3", "3.1.1", "", database)
+	expectPlan(t, postgreSQL, "3.1.1", "3.2.2", "", "!"+database, "plugins of its own")
+	ldap := withHome(t, ready+"nacos.core.auth.system.type=ldap")
+	expectPlan(t, ldap, "3.1.1", "3.2.0", "", system, "spring-ldap-core")
+	expectPlan(t, ldap, "3.1.1", "3.2.2", "", system, "!spring-ldap-core")
+	expectPlan(t, Deployment{}, "2.2.3", "2.5.1", "", "nacos.core.param.check.enabled", "!"+database, "!"+system)
+}

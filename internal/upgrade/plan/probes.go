@@ -23,7 +23,12 @@ var probes = map[string]probe{
 	"no member list": atNodes(func(n Node) (bool, string) { return len(n.Members) == 0, "no member list" }),
 	"double write":   atNodes(func(n Node) (bool, string) { return n.DoubleWrite, "doubleWriteEnabled is true" }),
 	"1.X mode":       atNodes(func(n Node) (bool, string) { return n.notUpgraded != "", n.notUpgraded }),
-	"empty services": atNodes(func(n Node) (bool, string) { return len(n.EmptyServices) > 0, some(n.EmptyServices, ", ") }),
+	"empty services": emptyServices,
+
+	"conflicting tenants": inConfigs(maybe, conflictingTenants), "tenant public": inConfigs(no, configsWith(hasTenantPublic)),
+	"tags in the default namespace": inConfigs(no, configsWith(hasTagsInDefaultNamespace)), "differing in case": inConfigs(no, differingInCase),
+
+	"foreign plugins": foreignPlugins, "other database": otherDatabase, "login system": loginSystem,
 
 	"leader reads": leaderReads, "RocksDB tables": rocksDBTables,
 	"upgrade.state": func(u transition, _ []string) (truth, string) {
@@ -105,10 +110,15 @@ func unhealthy(u transition, _ []string) (truth, string) {
 }
 
 func namingData(u transition, _ []string) (truth, string) {
-	if len(u.Nodes) == 0 {
+	var n Node
+	switch {
+	case len(u.Nodes) > 0:
+		n = u.Nodes[0]
+	case u.Data != nil:
+		n = nodeInData(u.Data)
+	default:
 		return maybe, "the services were not examined"
 	}
-	n := u.Nodes[0]
 	evidence := fmt.Sprintf("persistent instances: %d, services with metadata or a threshold: %d", n.persistent, n.customized)
 	found := truthOf(n.persistent+n.customized > 0)
 	if !n.counted {

@@ -117,16 +117,19 @@ func (r rule) isUnconfirmed() bool {
 }
 
 var conditions = map[string]func(transition) truth{
-	"first step":        func(u transition) truth { return truthOf(u.first) },
-	"downgrade":         func(u transition) truth { return truthOf(u.to.before(u.from)) },
-	"single server":     transition.single,
-	"cluster":           transition.cluster,
-	"no cluster":        func(u transition) truth { return u.cluster().not() },
-	"embedded storage":  transition.embedded,
-	"external database": func(u transition) truth { return max(u.embedded().not(), truthOf(u.Schema != nil)) },
-	"PostgreSQL":        func(u transition) truth { return u.property(platforms...).is("postgresql") },
-	"support for 1.x":   func(u transition) truth { return u.property(upgrade.From1xProperty).isOn(false) },
-	"authentication":    transition.authentication,
+	"first step":           func(u transition) truth { return truthOf(u.first) },
+	"downgrade":            func(u transition) truth { return truthOf(u.to.before(u.from)) },
+	"single server":        transition.single,
+	"no data":              func(u transition) truth { return truthOf(u.Data == nil) },
+	"another line":         func(u transition) truth { return truthOf(u.from.line() != u.to.line()) },
+	"cluster":              transition.cluster,
+	"no cluster":           func(u transition) truth { return u.cluster().not() },
+	"embedded storage":     transition.embedded,
+	"external database":    func(u transition) truth { return max(u.embedded().not(), truthOf(u.Schema != nil)) },
+	"PostgreSQL":           func(u transition) truth { return u.property(platforms...).is("postgresql") },
+	"PostgreSQL or Oracle": func(u transition) truth { return truthOf(u.property(platforms...).is("postgresql", "oracle") == yes) },
+	"support for 1.x":      func(u transition) truth { return u.property(upgrade.From1xProperty).isOn(false) },
+	"authentication":       transition.authentication,
 	"login of clients or console": func(u transition) truth {
 		return max(u.authentication(), u.property("nacos.core.auth.console.enabled").isOn(true))
 	},

@@ -308,10 +308,9 @@ rules:
   - id: namespace-migration
     new: {since: 3.0.0}
     level: note
-    title: Nacos 3 copies the configurations of the namespace "" to public, without their history. It does not start if one is in both
-      with different contents.
-    next: Look for rows of config_info whose tenant_id is public.
-    source: alibaba/nacos#13554
+    title: Nacos 3 copies the configurations of the namespace "" to public, without their history and their tags.
+    next: Keep a backup of the table his_config_info if you need the history.
+    source: alibaba/nacos#13554; measured from 2.5.1 to 3.0.3
   - id: mcp-migration
     from: {since: 3.0.0, before: 3.0.1}
     to: {since: 3.0.1}
@@ -326,6 +325,88 @@ rules:
     title: Nacos 3.3 does not take over old A2A agents by default.
     next: If you have any, set nacos.ai.a2a.compatibility.mode=AUTO.
     source: upgrade manual of 3.3
+
+  # Rows that a migration or a database treats differently. Package trial finds what the release itself refuses.
+  - id: data-merged
+    from: {before: 3.0.0}
+    to: {since: 3.0.0}
+    probe: conflicting tenants
+    title: Nacos 3 does not start if a configuration is in the namespace "" and in the tenant public with different contents.
+    next: Delete one row of each pair from config_info, or from config_info_gray for a beta, or give both the same content.
+    source: measured from 2.5.1 to 3.0.3; ConfigMigrateService
+  - id: data-read-differently
+    from: {before: 2.3.0}
+    to: {since: 2.3.0}
+    probe: tenant public
+    level: note
+    title: Newer releases take the tenant public for the default namespace, so clients that name it can get another content, or none.
+    next: Publish these configurations in the default namespace, and delete their rows with the tenant_id public.
+    source: measured on 1.4.8 and 2.5.1; NamespaceUtil
+  - id: data-dropped
+    from: {before: 3.0.0}
+    to: {since: 3.0.0}
+    probe: tags in the default namespace
+    level: note
+    title: These configurations lose their tags when Nacos 3 copies them to public.
+    next: Take a snapshot before the step, and afterwards put the tags back with nacos-tck snapshot restore --update --apply.
+    source: measured from 2.5.1 to 3.0.3
+  - id: data-merged
+    from: {before: 3.2.0}
+    to: {since: 3.2.0}
+    if: [external database]
+    probe: differing in case
+    level: note
+    title: In a new MySQL database with the schema of 3.2.0 to 3.2.2, names that differ only in case are one configuration.
+    next: Keep your tables, or convert the new ones to the collation utf8mb4_bin before you move the data.
+    source: measured on 3.2.2; alibaba/nacos#15543
+  - id: names
+    new: {since: 2.3.0}
+    if: [no data]
+    level: note
+    title: Since 2.3.0, Nacos checks the characters and the length of names and metadata, and refuses some that older releases take.
+    next: Find yours with --target or --snapshot, or set nacos.core.param.check.enabled=false.
+    source: measured on 2.2.3 and 2.5.1; alibaba/nacos#14582
+
+  # Plugins
+  - id: plugins
+    if: [another line]
+    probe: foreign plugins
+    level: note
+    title: A plugin that was built for another release can keep the new one from starting.
+    next: Get each plugin for the new version, and start one server with them before the upgrade.
+    source: nacos-group/nacos-plugin#77, nacos-group/nacos-plugin#164 and nacos-group/nacos-plugin#175
+  - &database-plugin
+    id: database-plugin
+    to: {before: 3.2.0}
+    probe: other database
+    names: [mysql]
+    level: note
+    title: This database needs a plugin, and the new version does not start with one that does not fit.
+    next: Get the plugin and its schema for exactly the new version. The rules for tables here are those of MySQL.
+    source: nacos-group/nacos-plugin#77, nacos-group/nacos-plugin#164 and nacos-group/nacos-plugin#175
+  - {<<: *database-plugin, to: {since: 3.2.0}, names: [mysql, postgresql, oracle]}
+  - id: database-plugin
+    new: {since: 3.2.0}
+    if: [PostgreSQL or Oracle]
+    level: note
+    title: Nacos 3.2 has plugins of its own for PostgreSQL and Oracle.
+    next: Remove your plugin for the database, and compare your tables with the schema file of the new version.
+    source: distribution of 3.2.2
+  - id: login-system
+    if: [another line]
+    probe: login system
+    level: note
+    title: Logins depend on another system, which no snapshot has and no rehearsal tries.
+    next: Log in at one server of the new version before the upgrade, as an administrator and as an application.
+    source: the properties
+  - id: login-system
+    to: {since: 3.2.0, before: 3.2.2}
+    probe: login system
+    names: [ldap]
+    level: note
+    title: With LDAP, Nacos 3.2.0 has failed to start because it lacks the library spring-ldap-core.
+    next: Upgrade to 3.2.2 or later.
+    source: alibaba/nacos#14911
 
   # Properties
   - &basedir

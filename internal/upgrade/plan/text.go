@@ -34,9 +34,9 @@ func (p *Plan) Text() string {
 	b.WriteString("\nNot examined\n")
 	writeItems(&b, "       -", p.NotExamined...)
 	if p.HasProblems() {
-		return b.String() + "\nSolve the problems before the transition.\n"
+		return b.String() + "\nSolve the problems before the upgrade.\n"
 	}
-	return b.String() + "\nNo problem was found in what was examined. Check the notes and the rest by hand, and rehearse the transition.\n"
+	return b.String() + "\nNo problem was found in what was examined. Check the notes and the rest by hand, and rehearse the upgrade.\n"
 }
 
 func (p *Plan) writeFindings(b *strings.Builder, step int) {
@@ -45,11 +45,24 @@ func (p *Plan) writeFindings(b *strings.Builder, step int) {
 			if f.Step == step && f.Level == level {
 				b.WriteString("\n")
 				writeItems(b, string(level), f.Title)
-				writeItems(b, "  found", f.Evidence)
+				writeEvidence(b, f)
 				writeItems(b, "  next", f.Next)
 				writeItems(b, "  source", f.Source)
 			}
 		}
+	}
+}
+
+// writeEvidence gives each item a line of its own.
+func writeEvidence(b *strings.Builder, f Finding) {
+	const most = 100
+	if len(f.Items) == 0 {
+		writeItems(b, "  found", f.Evidence)
+		return
+	}
+	writeItems(b, "  found", f.Items[:min(len(f.Items), most)]...)
+	if len(f.Items) > most {
+		writeItems(b, "  found", fmt.Sprintf("and %d more, which --json lists", len(f.Items)-most))
 	}
 }
 

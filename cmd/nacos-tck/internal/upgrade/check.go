@@ -11,13 +11,18 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan/trial"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 type checkFlags struct {
 	target                 cli.TargetFlags
 	from, to, home, schema string
+	snapshot               string
+	rate                   int
 	json                   bool
 }
 
@@ -28,18 +33,23 @@ func newCheck() *cobra.Command {
 		Short: "List what is known to break between two versions",
 		Long: `Plan an upgrade: its stops, what is known to break, and what to do before and after each step. It only reads.
 
+With --target or --snapshot, it tries your data on the reference server of each stop, and names what a release refuses or reads differently.
+
 A problem will break this deployment, and makes the exit code 1. A note is something to check by hand: servers do not show their
 properties, logs and database, so name these with --home and --schema.`,
 		Example: `  nacos-tck upgrade check --target nacos-0,nacos-1,nacos-2 --to 3.0.3 --home /opt/nacos --schema schema.sql
+  nacos-tck upgrade check --snapshot before.yaml --to 3.2.2
   nacos-tck upgrade check --from 1.4.8 --to 2.5.1`,
 		Args: help.NoArguments("name the servers with --target, and the new version with --to"),
 		RunE: func(c *cobra.Command, _ []string) error { return f.run(c) },
 	}
 	flags := c.Flags()
 	flags.StringVar(&f.to, "to", "", "new `version`: 3.0.3")
-	flags.StringVar(&f.from, "from", "", "old `version`; default: that of --target")
+	flags.StringVar(&f.from, "from", "", "old `version`; default: that of --target or --snapshot")
 	flags.StringVar(&f.home, "home", "", "`directory` of a node, with the conf/application.properties that the new version will get")
 	flags.StringVar(&f.schema, "schema", "", "`file` with the tables of the database, from mysqldump --no-data")
+	flags.StringVar(&f.snapshot, "snapshot", "", "`file` of nacos-tck snapshot with the data to try; default: the data of --target")
+	flags.IntVar(&f.rate, "rate", snapshot.DefaultRate, "most `requests` per second while the data of --target is read; 0 for no limit")
 	flags.BoolVar(&f.json, "json", false, "print JSON")
 	f.target.RegisterURL(c)
 	f.target.RegisterAccess(c)
@@ -51,21 +61,29 @@ func (f *checkFlags) run(c *cobra.Command) error {
 	if err != nil {
 		return exit.Usage("--to: %w", err)
 	}
-	if f.from == "" && f.target.IsReference() {
-		return exit.Usage("expected the servers (--target) or their version (--from), found neither")
+	if f.from+f.snapshot == "" && f.target.IsReference() {
+		return exit.Usage("expected the servers (--target), their data (--snapshot) or their version (--from), found neither")
+	}
+	if f.rate < 0 {
+		return exit.Usage("--rate: expected a number of requests per second, or 0 for no limit, found %d", f.rate)
 	}
 	d, err := f.read(c)
 	if err != nil {
 		return err
 	}
-	if f.from == "" {
-		f.from = d.Nodes[0].Version
+	if len(d.Nodes) > 0 {
+		f.from = cmp.Or(f.from, d.Nodes[0].Version)
+	} else if d.Data != nil {
+		f.from = cmp.Or(f.from, d.Data.Version())
 	}
 	from, err := plan.ParseRelease(f.from)
 	if err != nil {
 		return exit.Usage("the old version: %w; name it with --from", err)
 	}
-	p := plan.NewPlan(d, from, to)
+	p, err := trial.Plan(c.Context(), d, from, to)
+	if err != nil {
+		return exit.With(reports.ExitInterrupted, err)
+	}
 	code := reports.ExitExpected
 	if p.HasProblems() {
 		code = reports.ExitFailed
@@ -91,6 +109,13 @@ func (f *checkFlags) read(c *cobra.Command) (d plan.Deployment, err error) {
 			return d, exit.Usage("--schema: %w", err)
 		}
 	}
+	if f.snapshot != "" {
+		data, err := snapshot.Read(f.snapshot)
+		if err != nil {
+			return d, exit.Usage("--snapshot: %w", err)
+		}
+		d.Data = new(data.Without(redact.IsOfTests))
+	}
 	if f.target.IsReference() {
 		return d, nil
 	}
@@ -101,7 +126,14 @@ func (f *checkFlags) read(c *cobra.Command) (d plan.Deployment, err error) {
 		for _, node := range servers.Source.Target().All() {
 			d.Nodes = append(d.Nodes, plan.ReadNode(c.Context(), node))
 		}
-		return nil
+		if d.Data != nil {
+			return nil
+		}
+		// The contents stay in memory. A release can refuse one for its size.
+		options := snapshot.Options{Rate: f.rate, Contents: true, Skip: redact.IsOfTests, Progress: cli.Notifier(c)}
+		data, err := snapshot.Take(c.Context(), servers.Source.Target().All()[:1], options)
+		d.Data = &data
+		return exit.Default(reports.ExitInterrupted, err)
 	})
 	return d, err
 }
