@@ -6,10 +6,11 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/internal/harm"
-	"github.com/nacos-tck/nacos-tck/internal/inputfile"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -27,11 +28,15 @@ type Problem struct {
 }
 
 func (u *Unfinished) Error() string {
-	var all []error
-	for _, p := range u.Problems {
-		all = append(all, p.Err)
+	const most = 100
+	var lines []string
+	for _, p := range u.Problems[:min(len(u.Problems), most)] {
+		lines = append(lines, plaintext.Line(p.Err.Error()))
 	}
-	return inputfile.Join(all).Error()
+	if len(u.Problems) > most {
+		lines = append(lines, fmt.Sprintf("and %d more, which nacos-tck snapshot diff lists", len(u.Problems)-most))
+	}
+	return strings.Join(lines, "\n")
 }
 
 // writer carries out a restoration in rounds.
@@ -136,6 +141,10 @@ func (w *writer) write(ctx context.Context, r *Restoration) error {
 		if r.options.Progress != nil && time.Since(reported) >= progressPeriod {
 			reported = time.Now()
 			r.options.Progress(fmt.Sprintf("writing: %d of %d", i, len(steps)))
+		}
+		if cause := w.failed[s.owner()]; s.Kind == Beta && cause != nil { // no list of the server would show such a beta
+			w.failed[s.Key] = cause
+			continue
 		}
 		err := c.take(ctx, s)
 		if err == nil {

@@ -16,6 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -52,6 +53,7 @@ type client struct {
 
 func newClient(node *fixtures.Target, rate int) *client {
 	c := &client{http: wire.NewHTTPClient(node.HTTPOptions()), grpc: node.GRPCOptions(), version: api.V1}
+	c.grpc.Address = session.Address(node.HTTP, node.GRPC) // commands that mostly need no gRPC do not look for its port
 	if rate > 0 {
 		c.interval = time.Second / time.Duration(rate)
 	}

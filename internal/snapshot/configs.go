@@ -103,7 +103,7 @@ func (r *reader) readConfig(ctx context.Context, id api.Config) ([]seed.Config, 
 	c.Use = unlessEmpty(found.Use)
 	c.Effect = unlessEmpty(found.Effect)
 	c.Schema = unlessEmpty(found.Schema)
-	c.Tags = strings.FieldsFunc(found.ConfigTags, func(r rune) bool { return r == ',' })
+	c.Tags = tagsIn(found.ConfigTags)
 	r.shared.Lock()
 	r.state.modified[configKey(c)] = found.ModifyTime
 	r.shared.Unlock()
@@ -121,6 +121,15 @@ func (r *reader) readConfig(ctx context.Context, id api.Config) ([]seed.Config, 
 	beta := r.config(id, gray)
 	beta.Beta = cmp.Or(gray.BetaIPs, rule.Expr, gray.GrayRule)
 	return []seed.Config{c, beta}, nil
+}
+
+// tagsIn keeps an empty tag, which "a,,b" makes, at the beginning: a server drops one at the end.
+func tagsIn(list string) []string {
+	tags := strings.FieldsFunc(list, func(r rune) bool { return r == ',' })
+	if len(tags) > 0 && slices.Contains(strings.Split(list, ","), "") {
+		return slices.Insert(tags, 0, "")
+	}
+	return tags
 }
 
 // UnreadableBetas replaces the answer in seed.Unread for a deployment on which each read of a beta fails.

@@ -311,6 +311,6 @@ func configAttributes(c seed.Config) (a attributes) {
 	a.set("use", or(c.Use, ""), "")
 	a.set("effect", or(c.Effect, ""), "")
 	a.set("schema", or(c.Schema, ""), "")
-	a.set("tags", strings.Join(slices.Sorted(slices.Values(c.Tags)), ","), "")
+	a.set("tags", strings.TrimLeft(strings.Join(slices.Sorted(slices.Values(c.Tags)), ","), ","), "") // an empty tag marks nothing
 	return a
 }

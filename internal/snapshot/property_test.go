@@ -65,7 +65,7 @@ func (g generator) items(line behaviour.Line) (all []seed.Seed) {
 		variant := c
 		variant.Content = g.text()
 		c.Type = pick(g, nil, new("yaml"), new("properties"), new("toml"))
-		c.Tags = pick(g, nil, []string{"b", "a"}, []string{"标签"})
+		c.Tags = pick(g, nil, []string{"b", "a"}, []string{"", "标签"})
 		c.AppName = pick(g, "", g.text())
 		c.Desc = g.optionalText()
 		c.Use = g.optionalText()

@@ -44,6 +44,9 @@ func (p *planner) config(c seed.Config) {
 		id.Namespace = p.tenant(api.DefaultNamespace)
 		p.moveToDefaultNamespace(step)
 	}
+	if p.isAlias(c.Namespace) {
+		step.Obstacle = "this release takes the name of its namespace for the default namespace: move it to another one"
+	}
 	step.write = p.publication(c, id)
 	step.check = p.details(id)
 	if c.Beta != "" {

@@ -1,6 +1,9 @@
 package snapshot
 
 import (
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -20,6 +23,12 @@ func realNamespace(namespace string) string {
 		return api.DefaultNamespace
 	}
 	return namespace
+}
+
+// isAlias reports whether the server would store a publication for another namespace in the default one, where it could replace one.
+func (p *planner) isAlias(namespace string) bool {
+	isSpecial := strings.EqualFold(namespace, "null") || strings.EqualFold(namespace, api.DefaultNamespace)
+	return isSpecial && namespace != api.DefaultNamespace && release.Between(p.found.version(), firstMappingPublic, "3.0.0")
 }
 
 // inDefaultNamespace returns the key that a row with the tenant "public" has after its move.

@@ -1,0 +1,136 @@
+package snapshot
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+	"testing/synctest"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+)
+
+func planOf(t *testing.T, wanted Snapshot, nodes []*fixtures.Target, o Options) *Restoration {
+	t.Helper()
+	plan, err := PlanRestoration(t.Context(), wanted, nodes, o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return plan
+}
+
+func TestUpdatePutsBackWhatWasDroppedAndReplacesNoValue(t *testing.T) {
+	// What is between < and > is dropped.
+	const state = `
+namespaces: [{id: prod, name: prod<, description: live>}]
+services:
+  - name: db
+    protectThreshold: 0.5
+    <metadata: {k: v}>
+    clusters: [{name: DEFAULT, checker: {type: NONE}<, metadata: {k: v}>}]
+    instances: [{ip: 127.0.0.9, port: 9<, weight: 2, healthy: false>}]
+  - {name: web, ephemeral: true, instances: [{ip: 127.0.0.9, port: 9, metadata: {k: v}<, enabled: false>}]}
+configs:
+  - {dataId: a, content: x, desc: d<, tags: [t], type: yaml>}
+  - {dataId: edited, content: x<y, tags: [t]>}
+`
+	for _, line := range []behaviour.Line{"1.4", "2.5", "3.2"} {
+		synctest.Test(t, func(t *testing.T) {
+			g := NewWithT(t)
+			whole := strings.NewReplacer("<", "", ">", "").Replace(state)
+			wanted := take(t, start(t, line, parse(t, whole)), Options{Skip: isBuiltIn})
+			nodes := start(t, line, parse(t, regexp.MustCompile("<.*>").ReplaceAllString(state, "")))
+
+			plan := planOf(t, wanted, nodes, Options{})
+			g.Expect(plan.Steps).To(BeEmpty())
+			g.Expect(strings.Count(plan.Text(), "--update puts that back")).To(Equal(6), plan.Text())
+
+			plan = planOf(t, wanted, nodes, Options{Update: true})
+			g.Expect(plan.Text()).To(ContainSubstring("update     configuration a: put back tags, type"))
+			g.Expect(plan.Apply(t.Context())).To(Succeed(), "line %s", line)
+			g.Expect(planOf(t, wanted, nodes, Options{}).Text()).To(Equal("keep       configuration edited: content differs; tags was t, is the default\n"))
+		})
+	}
+}
+
+func TestLargeContentsAreRestored(t *testing.T) {
+	for _, c := range []struct {
+		line    behaviour.Line
+		content string
+	}{{"1.4", strings.Repeat("名", maxForm/8)}, {"2.5", strings.Repeat("x", maxForm)}} {
+		synctest.Test(t, func(t *testing.T) {
+			wanted := Snapshot{Seed: seed.Seed{Configs: []seed.Config{{DataID: "a", Type: new("yaml"), Content: c.content}}}}
+			nodes := start(t, c.line, Snapshot{})
+			NewWithT(t).Expect(planOf(t, wanted, nodes, Options{}).Apply(t.Context())).To(Succeed())
+			NewWithT(t).Expect(Compare(wanted, take(t, nodes, Options{})).Kept()[Config]).To(Equal(1))
+		})
+	}
+}
+
+func numberedConfigs(prefix string, count int) (s Snapshot) {
+	for n := range count {
+		s.Configs = append(s.Configs, seed.Config{DataID: fmt.Sprint(prefix, n), Content: "x"})
+	}
+	return s
+}
+
+func TestRestoreGoesOnAfterManyRefusals(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		wanted := numberedConfigs("订单", 12)
+		wanted.Configs = append(wanted.Configs, seed.Config{DataID: "last", Content: "x"}, seed.Config{Namespace: "null", DataID: "last", Content: "y"})
+		nodes := start(t, "2.5", Snapshot{})
+		unfinished, _ := errors.AsType[*Unfinished](planOf(t, wanted, nodes, Options{}).Apply(t.Context()))
+		g.Expect(unfinished.Problems).To(HaveLen(12))
+		g.Expect(take(t, nodes, Options{Contents: true}).Configs).To(ConsistOf(seed.Config{DataID: "last", Content: "x", Tags: []string{}}))
+	})
+}
+
+func TestAnInterruptedRestoreSaysWhatWasWritten(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		ctx, interrupt := context.WithCancel(t.Context())
+		defer interrupt()
+		nodes := start(t, "2.5", Snapshot{}, filter(func(request string) int {
+			if strings.Contains(request, "dataId=c3") {
+				interrupt()
+			}
+			return 0
+		}))
+		NewWithT(t).Expect(planOf(t, numberedConfigs("c", 5), nodes, Options{}).Apply(ctx)).To(MatchError(
+			"interrupted: 3 of 5 items are written, in the order of the plan up to configuration c2; it is safe to repeat this command"))
+	})
+}
+
+func TestStatementsPutBackHashesAndAdministrators(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		hash := "$2a$04$" + strings.Repeat(".", 53)
+		same := seed.User{Name: "same", PasswordHash: hash}
+		wanted := Snapshot{Seed: seed.Seed{
+			Users: []seed.User{same, {Name: "o'neil", PasswordHash: hash}, {Name: `\'`, PasswordHash: hash}},
+			Roles: []seed.Role{{Role: administratorRole, User: "same"}},
+		}}
+		nodes := start(t, "2.5", Snapshot{Seed: seed.Seed{Users: []seed.User{same}}})
+		NewWithT(t).Expect(planOf(t, wanted, nodes, Options{}).Statements).To(Equal([]string{
+			"UPDATE users SET password = '" + hash + "' WHERE username = 'o''neil';",
+			"UPDATE users SET password = '" + hash + "' WHERE username = X'5c27';",
+			"INSERT INTO roles (username, role) VALUES ('same', 'ROLE_ADMIN');",
+		}))
+	})
+}
+
+func TestTestDataIsLeftOutAndCounted(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const name = "tck-chaos-0123abcd"
+		all := parse(t, "{namespaces: [{id: "+name+", name: a}], configs: [{dataId: a, content: x}, {dataId: b, group: "+name+", content: x}]}")
+		for _, s := range []Snapshot{all.Without(redact.IsOfTests), take(t, start(t, "2.5", all), Options{Skip: redact.IsOfTests})} {
+			NewWithT(t).Expect([]int{s.Skipped, len(s.Namespaces), len(s.Configs)}).To(Equal([]int{2, 0, 1}))
+		}
+	})
+}
