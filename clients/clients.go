@@ -108,7 +108,8 @@ func lineFor(hello adapter.Hello, chosen string) (string, error) {
 	}
 	line := cmp.Or(chosen, fallback)
 	if hello.SDK != "" && !slices.Contains(lines, line) {
-		return "", LineError{fmt.Errorf("expected a line with the API that %s uses (%s), found %q", hello.SDK, strings.Join(lines, ", "), line)}
+		possible := strings.Join(lines, ", ")
+		return "", LineError{fmt.Errorf("expected a line with the API that %s uses (%s), found %q", hello.SDK, possible, line)}
 	}
 	return line, nil
 }
@@ -116,7 +117,7 @@ func lineFor(hello adapter.Hello, chosen string) (string, error) {
 func notesOn(hello adapter.Hello) (notes []string) {
 	for _, capability := range hello.Capabilities {
 		if !slices.Contains(adapter.Capabilities, capability) {
-			notes = append(notes, fmt.Sprintf("The adapter declares the capability %q, which this version of nacos-tck does not know.", capability))
+			notes = append(notes, fmt.Sprintf("This version of nacos-tck does not know the capability %q of the adapter.", capability))
 		}
 	}
 	return notes

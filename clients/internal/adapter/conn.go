@@ -50,7 +50,10 @@ func Open(ctx context.Context, start Starter, env Environment, onEvent func(Mess
 	if err != nil {
 		return nil, fmt.Errorf("the adapter cannot be started: %w", err)
 	}
-	c := &Conn{process: process, onEvent: onEvent, commands: make(chan Command), greeted: make(chan struct{}), waiting: map[int]chan Message{}}
+	c := &Conn{
+		process: process, onEvent: onEvent,
+		commands: make(chan Command), greeted: make(chan struct{}), waiting: map[int]chan Message{},
+	}
 	c.life, c.end = context.WithCancelCause(context.Background())
 	c.stop = sync.OnceValue(func() string {
 		process.Stdin.Close()
@@ -68,7 +71,8 @@ func Open(ctx context.Context, start Starter, env Environment, onEvent func(Mess
 	case <-ctx.Done():
 		err = context.Cause(ctx)
 	case <-timeout.C:
-		err = fmt.Errorf("%w: expected a line that begins with %q within %v, found none; its output: %s", ErrSilent, Marker, HelloTime, &c.log)
+		err = fmt.Errorf("%w: expected a line that begins with %q within %v, found none; its output: %s",
+			ErrSilent, Marker, HelloTime, &c.log)
 	}
 	c.Close()
 	return nil, err

@@ -59,7 +59,8 @@ func Program(path string, args ...string) Starter {
 		var job *supervisor.Job
 		var parent *supervisor.Supervisor
 		if err == nil {
-			parent, job, err = supervise(supervisor.Config{Stdin: stdin.read, Stdout: stdout.write, Output: stderr.write}, supervisor.Command{
+			streams := supervisor.Config{Stdin: stdin.read, Stdout: stdout.write, Output: stderr.write}
+			parent, job, err = supervise(streams, supervisor.Command{
 				Args: append([]string{path}, args...),
 				Env:  []string{HomeVariable + "=" + env.Home, PortVariable + "=" + strconv.Itoa(env.Port)},
 			})

@@ -97,7 +97,7 @@ func Run(ctx context.Context, lease Lease, rec *engine.Recorder, scenario func(*
 	e.workers.Go(e.follow)
 	defer func() {
 		e.finish()
-		if e.trace.Mark(AdapterLate) != nil {
+		if mayHaveBeenSlow(&e.trace) {
 			rec.Delayed()
 		}
 		e.trace.Record(rec, e.start)
@@ -107,6 +107,15 @@ func Run(ctx context.Context, lease Lease, rec *engine.Recorder, scenario func(*
 	}()
 	scenario(e)
 	return nil
+}
+
+// mayHaveBeenSlow reports whether a busy machine can explain a failure, so that a second recording is worth its time. A call that
+// fails slowly before any fault has probably met a timeout of the library.
+func mayHaveBeenSlow(t *trace.Trace) bool {
+	hasTimedOut := slices.ContainsFunc(t.Calls, func(c *trace.Call) bool {
+		return c.Answer.Error != "" && c.Took > latePing && (len(t.Faults) == 0 || c.At < t.Faults[0].At)
+	})
+	return hasTimedOut || t.Mark(AdapterLate) != nil || t.Mark(SetUpFailed) != nil
 }
 
 // finish ends the observation, and then the adapters and servers.

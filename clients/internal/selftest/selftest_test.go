@@ -71,6 +71,23 @@ func TestCorrectClientPassesEverything(t *testing.T) {
 	}
 }
 
+// TestInapplicableChecksAreNoSuccess selects only a check that builds on a reconnection, for a client that never reconnects.
+func TestInapplicableChecksAreNoSuccess(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		log, err := clients.Run(t.Context(), clients.Options{
+			Options: engine.Options{Select: []string{"client.redo.after-any-reconnection.stream-end"}},
+			Adapter: adapter.InProcess(overGRPC.client(defects{NeverReconnects: true}).Serve), InMemory: true,
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if run := reports.Assemble(log); run.Exit != reports.ExitUsage {
+			t.Errorf("expected that nothing was tested, found the conclusion %q", run.Conclusion())
+		}
+	})
+}
+
 func allChecks(t *testing.T) []engine.Check {
 	t.Helper()
 	checks, err := clients.Checks()

@@ -19,9 +19,18 @@ func connectingScenarios() []Scenario {
 			ID: "connection.first-calls", Description: "A client registers, subscribes and listens in a namespace of a healthy server.",
 			Duration: 2 * time.Second, Run: firstCalls,
 			Checks: []Check{
-				{ID: "connection.calls-arrive.instance", Needs: needs{adapter.Naming}, Verify: callsArrive(adapter.Naming, adapter.OpRegister)},
-				{ID: "connection.calls-arrive.subscription", Needs: needs{adapter.Naming}, Verify: callsArrive(adapter.Naming, adapter.OpSubscribe)},
-				{ID: "connection.calls-arrive.listener", Needs: needs{adapter.Config}, Verify: callsArrive(adapter.Config, adapter.OpListen)},
+				{
+					ID: "connection.calls-arrive.instance", Needs: needs{adapter.Naming},
+					Verify: callsArrive(adapter.Naming, adapter.OpRegister),
+				},
+				{
+					ID: "connection.calls-arrive.subscription", Needs: needs{adapter.Naming},
+					Verify: callsArrive(adapter.Naming, adapter.OpSubscribe),
+				},
+				{
+					ID: "connection.calls-arrive.listener", Needs: needs{adapter.Config},
+					Verify: callsArrive(adapter.Config, adapter.OpListen),
+				},
 				{ID: "connection.handshake.grpc", Needs: needs{adapter.GRPC}, Verify: shakesHands},
 				{ID: "connection.request-id.http", Verify: hasNewRequestIDs},
 			},
@@ -39,8 +48,9 @@ func connectingScenarios() []Scenario {
 			},
 		},
 		{
-			ID: "connection.no-abilities", Description: "A server promises its abilities, and does not send them.", Duration: 8 * time.Second,
-			Needs: needs{adapter.GRPC}, Since: "2.5", Run: withholdAbilities,
+			ID: "connection.no-abilities", Description: "A server promises its abilities, and does not send them.",
+			Duration: 8 * time.Second,
+			Needs:    needs{adapter.GRPC}, Since: "2.5", Run: withholdAbilities,
 			Checks: []Check{{ID: "connection.missing-abilities.grpc", Verify: leavesWithoutAbilities}},
 		},
 		{
@@ -322,7 +332,8 @@ func registerOnTwoLines(e *harness.Env) {
 	for _, line := range []behaviour.Line{lineWithAbility, lineWithoutAbility} {
 		client := e.Naming(e.Server(refserver.WithLine(line)))
 		client.Must(adapter.Command{Op: adapter.OpRegister, Service: ownService, Instance: ephemeral(1)}) // shows that it is connected
-		client.Call("register on "+string(line), adapter.Command{Op: adapter.OpRegister, Service: "on-" + string(line), Instance: persistent(2)})
+		register := adapter.Command{Op: adapter.OpRegister, Service: "on-" + string(line), Instance: persistent(2)}
+		client.Call("register on "+string(line), register)
 	}
 }
 
@@ -338,7 +349,8 @@ func registersPersistent(line behaviour.Line) Verify {
 		case !call.Succeeded():
 			return callFailed(call).With(trace.Last(requests))
 		case accepted == nil:
-			return trace.Fail(trace.Wrong, "the call succeeded, but the server has accepted no registration").With(call, trace.Last(requests))
+			return trace.Fail(trace.Wrong, "the call succeeded, but the server has accepted no registration").
+				With(call, trace.Last(requests))
 		case accepted.Actions[0].Instance.Ephemeral:
 			return trace.Fail(trace.Wrong, "the instance was registered as ephemeral").With(call, accepted)
 		}

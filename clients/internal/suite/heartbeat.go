@@ -26,7 +26,8 @@ func heartbeatScenarios() []Scenario {
 			},
 		},
 		{
-			ID: "heartbeat.other-interval", Description: "A server asks for a heartbeat every 2 s.", Duration: 28 * time.Second, Needs: naming,
+			ID: "heartbeat.other-interval", Description: "A server asks for a heartbeat every 2 s.",
+			Duration: 28 * time.Second, Needs: naming,
 			Run: func(e *harness.Env) {
 				startNaming(e).servers[0].SetBeatInterval(2 * time.Second)
 				e.Mark("the server asks for 2 s")
@@ -48,7 +49,8 @@ func heartbeatScenarios() []Scenario {
 			Checks: []Check{{ID: "heartbeat.registers-again.http", Verify: restores(trace.Eviction, trace.Instance)}},
 		},
 		{
-			ID: "heartbeat.errors", Description: "A server answers heartbeats with errors for 12 s.", Duration: 20 * time.Second, Needs: naming,
+			ID: "heartbeat.errors", Description: "A server answers heartbeats with errors for 12 s.",
+			Duration: 20 * time.Second, Needs: naming,
 			Run:    rejectBeats,
 			Checks: []Check{{ID: "heartbeat.survives-errors.http", Verify: restores(trace.Refusal, trace.Instance)}},
 		},
@@ -61,7 +63,8 @@ func heartbeatScenarios() []Scenario {
 			},
 		},
 		{
-			ID: "heartbeat.lost-push", Description: "A service changes, and all pushes are lost.", Duration: 15 * time.Second, Needs: naming,
+			ID: "heartbeat.lost-push", Description: "A service changes, and all pushes are lost.",
+			Duration: 15 * time.Second, Needs: naming,
 			Run: func(e *harness.Env) {
 				w := startNaming(e)
 				w.servers[0].DropPushes(refserver.Always, nil)
@@ -140,7 +143,8 @@ func beatsFor(t *trace.Trace, h *trace.Holding) trace.Result {
 		return trace.Fail(trace.Wrong, "the server did not accept a heartbeat for %s", h.Item).With(h.First, rejected)
 	}
 	if observed := calm(t) - first.At; len(beats) > int(observed/shortestMean)+3 {
-		return trace.Fail(trace.TooOften, "%d heartbeats for %s in %s", len(beats), h.Item, reports.Duration(observed)).With(first, beats[1])
+		return trace.Fail(trace.TooOften, "%d heartbeats for %s in %s", len(beats), h.Item, reports.Duration(observed)).
+			With(first, beats[1])
 	}
 	return regular(t, beats, first.At, calm(t), fmt.Sprintf("heartbeats for %s", h.Item))
 }
@@ -181,7 +185,7 @@ func followsBeatInterval(t *trace.Trace) trace.Result {
 func rejectBeats(e *harness.Env) {
 	server := startNaming(e).servers[0]
 	e.Fault(trace.Fault{Kind: trace.Refusal}, func() {
-		server.FailNext(refserver.Always, func(r refserver.Request) bool { return !strings.HasSuffix(r.Operation, "/list") }, refserver.Failure{})
+		server.FailNext(refserver.Always, isRegistration, refserver.Failure{})
 		e.Sleep(12 * time.Second)
 		server.ClearFaults()
 	})
@@ -239,7 +243,8 @@ func waitsForLongPoll(t *trace.Trace) trace.Result {
 		switch {
 		case poll.Took < heldAtLeast || poll.At+poll.Took >= calm(t):
 		case poll.Abandoned && poll.Took < time.Duration(asked)*time.Millisecond-time.Second/2:
-			return trace.Fail(trace.Unexpected, "the client asked for %d ms, and gave up after %s", asked, reports.Duration(poll.Took)).With(poll)
+			return trace.Fail(trace.Unexpected, "the client asked for %d ms, and gave up after %s", asked, reports.Duration(poll.Took)).
+				With(poll)
 		case poll.Answered && strings.TrimSpace(poll.Body) == "":
 			return trace.Pass("the client waited for %s", reports.Duration(poll.Took))
 		}

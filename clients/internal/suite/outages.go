@@ -27,12 +27,14 @@ func outageScenarios() []Scenario {
 			},
 		},
 		{
-			ID: "connection.long-outage", Description: "The only server is down for four minutes.", Duration: 250 * time.Second, IsSlow: true,
+			ID: "connection.long-outage", Description: "The only server is down for four minutes.",
+			Duration: 250 * time.Second, IsSlow: true,
 			Run:    outageOf(4 * time.Minute),
 			Checks: []Check{{ID: "connection.never-gives-up.long-outage", Verify: comesBack(trace.Outage)}},
 		},
 		{
-			ID: "connection.failover", Description: "The servers that a client uses stop, and others go on.", Duration: 30 * time.Second, Run: stopInTurn,
+			ID: "connection.failover", Description: "The servers that a client uses stop, and others go on.",
+			Duration: 30 * time.Second, Run: stopInTurn,
 			Checks: []Check{
 				{ID: "connection.fails-over.naming", Needs: naming, Verify: comesBack(trace.Stop, trace.Instance, trace.Subscription)},
 				{ID: "connection.fails-over.config", Needs: config, Verify: comesBack(trace.Stop, trace.Listener)},
@@ -50,8 +52,9 @@ func outageScenarios() []Scenario {
 			},
 		},
 		{
-			ID: "connection.address-server", Description: "An address server replaces the only server of its list.", Duration: 35 * time.Second,
-			Needs: needs{adapter.AddressServer}, Run: replaceListedServer,
+			ID: "connection.address-server", Description: "An address server replaces the only server of its list.",
+			Duration: 35 * time.Second,
+			Needs:    needs{adapter.AddressServer}, Run: replaceListedServer,
 			Checks: []Check{
 				{ID: "connection.follows-address-server.naming", Needs: naming, Verify: namingMoves},
 				// A client over HTTP moves only between two long polls, which would take another 30 s.
@@ -210,7 +213,8 @@ func returnsInOutage(op adapter.Op) Verify {
 	return func(t *trace.Trace) trace.Result {
 		isWrite := op == adapter.OpRegister || op == adapter.OpPublish
 		if call := t.Call(inOutage(op)); isWrite && call != nil && call.Succeeded() {
-			return trace.Fail(trace.Wrong, "the call %s succeeded, although no server could be reached", op).With(trace.Last(t.Faults), call)
+			return trace.Fail(trace.Wrong, "the call %s succeeded, although no server could be reached", op).
+				With(trace.Last(t.Faults), call)
 		}
 		return returned(t, op)
 	}

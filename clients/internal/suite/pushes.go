@@ -29,8 +29,9 @@ const firstChange = "change"
 func pushScenarios() []Scenario {
 	return []Scenario{
 		{
-			ID: "connection.pushes", Description: "A server asks whether the client is alive, and pushes changes.", Duration: 5 * time.Second,
-			Needs: needs{adapter.GRPC}, Run: detectAndPush,
+			ID: "connection.pushes", Description: "A server asks whether the client is alive, and pushes changes.",
+			Duration: 5 * time.Second,
+			Needs:    needs{adapter.GRPC}, Run: detectAndPush,
 			Checks: []Check{
 				{ID: "connection.detection-answered.grpc", Verify: acknowledges(detection)},
 				{ID: "connection.pushes-acknowledged.naming", Needs: needs{adapter.Naming}, Verify: acknowledges(servicePush)},
@@ -101,7 +102,9 @@ func acknowledged(t *trace.Trace, push *trace.Event, observed time.Duration) tra
 	deadline.Observed = observed
 	switch {
 	case !push.Answered:
-		other := trace.First(t.Between(push.At, t.End), func(e *trace.Event) bool { return e.Kind == refserver.EventReceived && !e.IsSetUp() })
+		other := trace.First(t.Between(push.At, t.End), func(e *trace.Event) bool {
+			return e.Kind == refserver.EventReceived && !e.IsSetUp()
+		})
 		return deadline.Missed("no answer with its id had come").With(push, other)
 	case push.Protocol == refserver.GRPC && !push.OK():
 		return trace.Fail(trace.Wrong, "the answer to %s has the result code %d", push.Operation, push.Status).With(push)

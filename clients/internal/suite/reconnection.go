@@ -61,8 +61,9 @@ func reconnectionScenarios() []Scenario {
 			Checks: []Check{{ID: "connection.dead-redirect.grpc", Verify: provided(reconnects(trace.Cut), reconnects(trace.DeadRedirect))}},
 		},
 		{
-			ID: "connection.starting", Description: "A server restarts, and answers for 10 s that it is starting.", Duration: 20 * time.Second,
-			Needs: overGRPC, Run: restartSlowly,
+			ID: "connection.starting", Description: "A server restarts, and answers for 10 s that it is starting.",
+			Duration: 20 * time.Second,
+			Needs:    overGRPC, Run: restartSlowly,
 			Checks: []Check{
 				{ID: "connection.waits-for-start.grpc", Verify: reconnects(trace.Starting)},
 				{ID: "redo.after-any-reconnection.starting", Verify: restoresIfReconnected(trace.Starting)},
@@ -106,10 +107,10 @@ func restoresIfReconnected(kind trace.FaultKind) Verify {
 func obeysReset(kind trace.FaultKind) Verify {
 	isAnswered := afterEach(kind, func(t *trace.Trace, f *trace.Fault) (results []trace.Result) {
 		for _, old := range t.Hit(f) {
-			push := trace.First(t.Between(f.At, t.Horizon(f)), func(e *trace.Event) bool { return old.Owns(e) && e.IsPush(connectReset) })
+			push := trace.First(t.Following(f), func(e *trace.Event) bool { return old.Owns(e) && e.IsPush(connectReset) })
 			// A client that closes the connection at once can lose its answer, which does no harm.
 			if push != nil && (push.Answered || old.IsOpenAt(push.At+answerTime)) {
-				results = append(results, acknowledged(t, push, t.Horizon(f)))
+				results = append(results, acknowledged(t, push, t.ObservedUntil(f)))
 			} else if push != nil {
 				results = append(results, trace.Pass("the client closed the connection"))
 			}

@@ -35,7 +35,7 @@ func awaitVerdict(e *harness.Env, limit time.Duration, check Verify) {
 // replacement returns the connection that has taken the place of one that a fault has hit, or nil.
 func replacement(t *trace.Trace, f *trace.Fault, old *trace.Connection) *trace.Connection {
 	return trace.First(t.Connections(), func(c *trace.Connection) bool {
-		return c.Module == old.Module && c.SetUp.At >= f.At && c.IsOpenAt(t.Horizon(f))
+		return c.Module == old.Module && c.SetUp.At >= f.At && c.IsOpenAt(t.ObservedUntil(f))
 	})
 }
 
@@ -67,7 +67,7 @@ func reconnects(kind trace.FaultKind) Verify {
 
 // lastTry returns what the client did last after a fault: a request on the old connection, or an attempt to connect.
 func lastTry(t *trace.Trace, f *trace.Fault, old *trace.Connection) *trace.Event {
-	return trace.Last(trace.Filter(t.Between(f.At, t.Horizon(f)), func(e *trace.Event) bool { return old.Owns(e) || e.IsRefused() }))
+	return trace.Last(trace.Filter(t.Following(f), func(e *trace.Event) bool { return old.Owns(e) || e.IsRefused() }))
 }
 
 // restores returns a check that the client gets back the items that a fault has taken, of some kinds or of all.
@@ -84,12 +84,13 @@ func restoration(t *trace.Trace, f *trace.Fault, lost []*trace.Holding) (results
 	for _, before := range lost {
 		after := trace.First(regained, func(h *trace.Holding) bool { return h.Item == before.Item })
 		if after == nil {
-			attempt := trace.Last(trace.Filter(t.Between(f.At, t.Horizon(f)), func(e *trace.Event) bool { return e.IsAbout(before.Item) }))
+			attempt := trace.Last(trace.Filter(t.Following(f), func(e *trace.Event) bool { return e.IsAbout(before.Item) }))
 			results = append(results, t.AfterFault(f).Missed(fmt.Sprintf("%s was still lost", before.Item)).With(before.Last, f, attempt))
 			continue
 		}
 		if difference := differenceOf(before.Instance, after.Instance); difference != "" {
-			results = append(results, trace.Fail(trace.Wrong, "%s came back with %s", before.Item, difference).With(before.First, f, after.Last))
+			changed := trace.Fail(trace.Wrong, "%s came back with %s", before.Item, difference)
+			results = append(results, changed.With(before.First, f, after.Last))
 		}
 		if after.First.At >= slowest {
 			slowest = after.First.At
@@ -130,7 +131,7 @@ func relistens(kind trace.FaultKind) Verify {
 			if trace.Find(lost, item) == nil {
 				continue
 			}
-			read := trace.First(t.Requests(f.At, trace.Read, item), func(e *trace.Event) bool { return e.OK() && e.At <= t.Horizon(f) })
+			read := trace.First(t.Following(f), func(e *trace.Event) bool { return e.OK() && e.Does(trace.Read, item) })
 			if read == nil {
 				listen := trace.Last(t.Requests(f.At, trace.Add, item))
 				results = append(results, t.AfterFault(f).Missed("the client had not read the change of "+item.Subject()).With(f, listen))
@@ -166,7 +167,8 @@ func comesBack(kind trace.FaultKind, items ...trace.ItemKind) Verify {
 			}
 		}
 		if len(firsts) == 0 {
-			return []trace.Result{t.AfterFault(f).Missed("the client had not come to a working server").With(f, trace.Last(t.Between(f.At, t.Horizon(f))))}
+			missed := t.AfterFault(f).Missed("the client had not come to a working server")
+			return []trace.Result{missed.With(f, trace.Last(t.Following(f)))}
 		}
 		first := slices.MinFunc(firsts, func(a, b *trace.Event) int { return cmp.Compare(a.At, b.At) })
 		return []trace.Result{t.AfterFault(f).Met(first.At, "the client came to a working server").With(f, first)}
@@ -180,7 +182,7 @@ func replacesOnce(kind trace.FaultKind) Verify {
 		for _, old := range hit {
 			isAlike := func(c *trace.Connection) bool { return c.Module == old.Module }
 			opened := trace.Filter(t.Connections(), func(c *trace.Connection) bool {
-				return isAlike(c) && c.SetUp.At >= f.At && c.SetUp.At <= t.Horizon(f)
+				return isAlike(c) && c.SetUp.At >= f.At && c.SetUp.At <= t.ObservedUntil(f)
 			})
 			needed := len(trace.Filter(hit, isAlike))
 			switch {

@@ -35,7 +35,10 @@ func redoScenarios() []Scenario {
 			ID: "redo.withdrawn", Description: "An application changes and withdraws items before an outage and during it.",
 			Duration: 25 * time.Second, Needs: naming, Run: withdrawAroundOutage,
 			Checks: []Check{
-				{ID: "redo.last-intent.outage", Verify: provided(restoresAny(trace.Outage, trace.Instance), restores(trace.Outage, trace.Instance))},
+				{
+					ID:     "redo.last-intent.outage",
+					Verify: provided(restoresAny(trace.Outage, trace.Instance), restores(trace.Outage, trace.Instance)),
+				},
 				{ID: "redo.nothing-withdrawn.instance", Verify: staysAway(withdrawnInstance)},
 				{ID: "redo.nothing-withdrawn.instance-in-outage", Verify: staysAway(withdrawnInOutage)},
 				{ID: "redo.nothing-cancelled.subscription", Needs: needs{adapter.GRPC}, Verify: staysAway(withdrawnSubscription)},
@@ -46,7 +49,10 @@ func redoScenarios() []Scenario {
 			ID: "redo.stored", Description: "An application registers a persistent instance and publishes. Then the connections are cut.",
 			Duration: 15 * time.Second, Run: storeAndCut,
 			Checks: []Check{
-				{ID: "redo.nothing-stored.persistent", Needs: needs{adapter.Naming, adapter.Persistent}, Verify: isNotRepeated(storedInstance, trace.Add)},
+				{
+					ID: "redo.nothing-stored.persistent", Needs: needs{adapter.Naming, adapter.Persistent},
+					Verify: isNotRepeated(storedInstance, trace.Add),
+				},
 				{ID: "redo.nothing-stored.publication", Needs: config, Verify: isNotRepeated(storedConfig, trace.Publish)},
 			},
 		},
@@ -59,22 +65,26 @@ func redoScenarios() []Scenario {
 			},
 		},
 		{
-			ID: "redo.fuzzy-watches", Description: "An application watches patterns. Then the connections are cut.", Duration: 10 * time.Second,
-			Needs: needs{adapter.GRPC, adapter.FuzzyWatching}, Since: "3.0", Run: cutFuzzyWatches,
+			ID: "redo.fuzzy-watches", Description: "An application watches patterns. Then the connections are cut.",
+			Duration: 10 * time.Second,
+			Needs:    needs{adapter.GRPC, adapter.FuzzyWatching}, Since: "3.0", Run: cutFuzzyWatches,
 			Checks: []Check{{ID: "redo.fuzzy-watches.cut", Verify: restores(trace.Cut, trace.FuzzyWatch)}},
 		},
 		{
-			ID: "redo.error-response", Description: "A server restarts, and answers the first redo with errors.", Duration: 15 * time.Second,
-			Run:    rejectFirstRedo(refserver.Failure{}),
-			Checks: []Check{{ID: "redo.repeated.error-response", Verify: afterEach(trace.Refusal, repeatsRejected)}},
+			ID: "redo.error-response", Description: "A server restarts, and answers the first redo with errors.",
+			Duration: 15 * time.Second,
+			Run:      rejectFirstRedo(refserver.Failure{}),
+			Checks:   []Check{{ID: "redo.repeated.error-response", Verify: afterEach(trace.Refusal, repeatsRejected)}},
 		},
 		{
-			ID: "redo.typed-error", Description: "A server restarts, and answers the first redo with errors in the usual types of responses.",
-			Duration: 15 * time.Second, Needs: needs{adapter.GRPC}, Run: rejectFirstRedo(refserver.Failure{Typed: true}),
+			ID:          "redo.typed-error",
+			Description: "A server restarts, and answers the first redo with errors in the usual types of responses.",
+			Duration:    15 * time.Second, Needs: needs{adapter.GRPC}, Run: rejectFirstRedo(refserver.Failure{Typed: true}),
 			Checks: []Check{{ID: "redo.repeated.typed-error", Verify: afterEach(trace.Refusal, repeatsRejected)}},
 		},
 		{
-			ID: "redo.rejected", Description: "A server restarts, and rejects all registrations.", Duration: 22 * time.Second, Needs: naming,
+			ID: "redo.rejected", Description: "A server restarts, and rejects all registrations.",
+			Duration: 22 * time.Second, Needs: naming,
 			Run:    rejectForGood,
 			Checks: []Check{{ID: "redo.pauses.error-response", Verify: pausesBetweenRejections}},
 		},
@@ -136,10 +146,12 @@ func withdrawAroundOutage(e *harness.Env) {
 	}
 	addAndWithdraw(w.naming, withdrawnInstance, register("billing", 3), adapter.OpDeregister)
 	if e.Has(adapter.GRPC) {
-		addAndWithdraw(w.naming, withdrawnSubscription, adapter.Command{Op: adapter.OpSubscribe, Service: "prices", Listener: "prices"}, adapter.OpUnsubscribe)
+		subscribe := adapter.Command{Op: adapter.OpSubscribe, Service: "prices", Listener: "prices"}
+		addAndWithdraw(w.naming, withdrawnSubscription, subscribe, adapter.OpUnsubscribe)
 	}
 	if e.Has(adapter.GRPC) && w.config != nil {
-		addAndWithdraw(w.config, withdrawnListener, adapter.Command{Op: adapter.OpListen, DataID: "old.yaml", Listener: "old"}, adapter.OpUnlisten)
+		listen := adapter.Command{Op: adapter.OpListen, DataID: "old.yaml", Listener: "old"}
+		addAndWithdraw(w.config, withdrawnListener, listen, adapter.OpUnlisten)
 	}
 
 	// One instance returns after its deregistration, and one changes its weight.
@@ -302,7 +314,8 @@ func rejections(t *trace.Trace, item trace.Item) []*trace.Event {
 
 // isRegistration also matches heartbeats, with which a client over HTTP can register.
 func isRegistration(r refserver.Request) bool {
-	return strings.HasSuffix(r.Operation, "InstanceRequest") || strings.HasSuffix(r.Operation, "/instance") || strings.HasSuffix(r.Operation, "/beat")
+	endsWith := func(suffix string) bool { return strings.HasSuffix(r.Operation, suffix) }
+	return endsWith("InstanceRequest") || endsWith("/instance") || endsWith("/beat")
 }
 
 // rejectRedo restarts the server, and answers some requests with errors. That ends some time after the first error for an instance or,
@@ -355,7 +368,7 @@ func rejectForGood(e *harness.Env) {
 }
 
 func pausesBetweenRejections(t *trace.Trace) trace.Result {
-	const most = 50
+	const most = 35
 	return afterEach(trace.Refusal, func(t *trace.Trace, f *trace.Fault) (results []trace.Result) {
 		for _, h := range t.Lost(f, trace.Instance) {
 			all := rejections(t, h.Item)

@@ -56,6 +56,9 @@ func TestTroubleOfTheAdapterDecidesTheVerdict(t *testing.T) {
 		}
 	}
 	hang := change(func(m *adapter.Message) { m.Type = "" })
+	refuse := change(func(m *adapter.Message) { m.Error = "no" })
+	garble := change(func(m *adapter.Message) { m.Type = "?" })
+	delay := change(func(*adapter.Message) { time.Sleep(3 * time.Second) })
 	for name, c := range map[string]struct {
 		at      adapter.Op
 		does    func(*adapter.Message) error
@@ -63,14 +66,14 @@ func TestTroubleOfTheAdapterDecidesTheVerdict(t *testing.T) {
 		reason  string
 	}{
 		"none":                  {"", nil, reports.Fail, "nothing came"},
-		"error in the set-up":   {adapter.OpCreate, change(func(m *adapter.Message) { m.Error = "no" }), reports.Inconclusive, "create failed: no"},
+		"error in the set-up":   {adapter.OpCreate, refuse, reports.Inconclusive, "create failed: no"},
 		"slow set-up":           {adapter.OpCreate, hang, reports.Inconclusive, "create had not returned after 30 s"},
 		"crash in the set-up":   {adapter.OpCreate, crash("exit status 2"), reports.Untestable, "has ended (exit status 2)"},
-		"rubbish in the set-up": {adapter.OpCreate, change(func(m *adapter.Message) { m.Type = "?" }), reports.Untestable, "broken the protocol"},
+		"rubbish in the set-up": {adapter.OpCreate, garble, reports.Untestable, "broken the protocol"},
 		"later crash":           {adapter.OpPing, crash("exit status 2"), reports.Fail, "has ended (exit status 2)"},
 		"later hang":            {adapter.OpPing, hang, reports.Fail, "the adapter hangs"},
 		"out of memory":         {adapter.OpPing, crash("signal: killed"), reports.Inconclusive, "signal: killed"},
-		"busy machine":          {adapter.OpPing, change(func(*adapter.Message) { time.Sleep(3 * time.Second) }), reports.Inconclusive, "took 3 s"},
+		"busy machine":          {adapter.OpPing, delay, reports.Inconclusive, "took 3 s"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

@@ -159,7 +159,8 @@ func itemOfCommand(command adapter.Command, namespace string) trace.Item {
 // require waits until the servers have the items.
 func (w *workload) require(items ...trace.Item) {
 	for _, item := range items {
-		w.Require(fmt.Sprintf("the server did not have %s", item), func(t *trace.Trace) bool { return trace.Find(t.Held(t.End), item) != nil })
+		isHeld := func(t *trace.Trace) bool { return trace.Find(t.Held(t.End), item) != nil }
+		w.Require(fmt.Sprintf("the server did not have %s", item), isHeld)
 	}
 }
 
@@ -229,8 +230,9 @@ func listenerHears(t *trace.Trace, listener string, change *trace.Mark) trace.Re
 		deadline = t.AfterFault(fault)
 	}
 	heard := t.Heard(listener, change.At)
+	isAdded := func(i adapter.Instance) bool { return i.Address() == change.Value }
 	callback := trace.First(heard, func(c *trace.Callback) bool {
-		return c.Content == change.Value || slices.ContainsFunc(c.Instances, func(i adapter.Instance) bool { return i.Address() == change.Value })
+		return c.Content == change.Value || slices.ContainsFunc(c.Instances, isAdded)
 	})
 	if callback == nil {
 		return deadline.Missed("the listener of the "+listener+" did not have the change").With(change, trace.Last(heard))

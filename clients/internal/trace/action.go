@@ -243,7 +243,8 @@ func httpActions(operation string, p url.Values) []Action {
 		return longPollActions(p.Get("Listening-Configs"))
 	case strings.HasSuffix(path, "/cs/configs"), strings.HasSuffix(path, "/cs/config"):
 		verb := map[string]Verb{"GET": Read, "POST": Publish, "DELETE": Remove}[method]
-		config := newItem(Listener, cmp.Or(p.Get("tenant"), p.Get("namespaceId")), cmp.Or(p.Get("group"), p.Get("groupName")), p.Get("dataId"))
+		namespace := cmp.Or(p.Get("tenant"), p.Get("namespaceId"))
+		config := newItem(Listener, namespace, cmp.Or(p.Get("group"), p.Get("groupName")), p.Get("dataId"))
 		return []Action{{Verb: verb, Item: config}}
 	}
 	return nil

@@ -23,7 +23,7 @@ func (t *Trace) After(from time.Duration, since string) Deadline {
 
 // AfterFault returns the deadline that counts from the end of a fault.
 func (t *Trace) AfterFault(f *Fault) Deadline {
-	return Deadline{From: f.Until(), Since: faultEnds[f.Kind], Observed: t.Horizon(f), Limit: t.Limit}
+	return Deadline{From: f.Until(), Since: faultEnds[f.Kind], Observed: t.ObservedUntil(f), Limit: t.Limit}
 }
 
 var faultEnds = map[FaultKind]string{

@@ -120,15 +120,16 @@ func (t *Trace) Lost(f *Fault, kinds ...ItemKind) []*Holding {
 // isDeregistered reports whether the application has deregistered an instance after a time, which may not have reached a server.
 func (t *Trace) isDeregistered(item Item, from time.Duration) bool {
 	return slices.ContainsFunc(t.Calls, func(c *Call) bool {
-		return c.At >= from && c.Command.Op == adapter.OpDeregister && c.Command.Service == item.Name && c.Command.Instance.Address() == item.Detail
+		isLater := c.At >= from && c.Command.Op == adapter.OpDeregister
+		return isLater && c.Command.Service == item.Name && c.Command.Instance.Address() == item.Detail
 	})
 }
 
-// Regained returns what the client has put on the servers after a fault, and kept up to its horizon. Requests on the connections that
+// Regained returns what the client has put on the servers after a fault, and kept while it was observed. Requests on the connections that
 // the fault has hit do not count.
 func (t *Trace) Regained(f *Fault) []*Holding {
 	hit := t.Hit(f)
-	return Filter(t.Gained(f.At, t.Horizon(f)), func(h *Holding) bool {
+	return Filter(t.Gained(f.At, t.ObservedUntil(f)), func(h *Holding) bool {
 		isOld := slices.ContainsFunc(hit, func(c *Connection) bool { return c.Owns(h.Last) })
 		// Over HTTP, a request may have slipped in before the fault took effect.
 		return !isOld && (h.Last.Protocol == refserver.GRPC || h.Last.At >= f.Until())

@@ -63,7 +63,8 @@ func (t *Trace) Record(rec *engine.Recorder, start time.Time) {
 		lines = append(lines, line{e.At, kind, e.title(), stored{Source: ofServer, Event: e}})
 	}
 	for _, c := range t.Callbacks {
-		lines = append(lines, line{c.At, reports.KindSample, "listener", stored{Source: ofListener, Event: &Event{RequestBody: encode(c.Message)}}})
+		callback := &Event{RequestBody: encode(c.Message)}
+		lines = append(lines, line{c.At, reports.KindSample, "listener", stored{Source: ofListener, Event: callback}})
 	}
 	slices.SortStableFunc(lines, func(a, b line) int { return cmp.Compare(a.at, b.at) })
 	for _, l := range append(lines, line{t.End, reports.KindMark, "end of the observation", stored{Source: ofEnd}}) {

@@ -151,8 +151,8 @@ func (t *Trace) FaultsOf(kinds ...FaultKind) []*Fault {
 	return Filter(t.Faults, func(f *Fault) bool { return slices.Contains(kinds, f.Kind) })
 }
 
-// Horizon returns the time up to which the recovery from a fault was observed: the start of the next fault, or the end.
-func (t *Trace) Horizon(f *Fault) time.Duration {
+// ObservedUntil returns the time up to which the recovery from a fault was observed: the start of the next fault, or the end.
+func (t *Trace) ObservedUntil(f *Fault) time.Duration {
 	if next := First(t.Faults, func(other *Fault) bool { return other.At > f.At }); next != nil {
 		return next.At
 	}

@@ -129,7 +129,8 @@ func (b *Builder) Add(e refserver.Event) {
 	}
 	event := &Event{
 		Entry: Entry{At: at}, Kind: e.Kind, Server: e.Server, Protocol: e.Protocol, Connection: e.Connection, Operation: e.Operation,
-		Headers: e.Headers, RequestBody: e.Body, RequestID: e.RequestID, Compressed: e.Compressed, ByClient: e.ByClient, Injected: e.Injected,
+		Headers: e.Headers, RequestBody: e.Body, RequestID: e.RequestID,
+		Compressed: e.Compressed, ByClient: e.ByClient, Injected: e.Injected,
 	}
 	if e.Query != "" {
 		event.Query = "?" + e.Query
@@ -211,6 +212,9 @@ func (t *Trace) Connections() []*Connection {
 func (t *Trace) Between(from, until time.Duration) []*Event {
 	return Filter(t.Wire, func(e *Event) bool { return e.At >= from && e.At <= until })
 }
+
+// Following returns the events of the wire from the start of a fault for as long as its effects were observed.
+func (t *Trace) Following(f *Fault) []*Event { return t.Between(f.At, t.ObservedUntil(f)) }
 
 // Requests returns the requests from a time on that do something with an item.
 func (t *Trace) Requests(from time.Duration, verb Verb, item Item) []*Event {

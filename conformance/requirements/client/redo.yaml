@@ -157,7 +157,7 @@ requirements:
   - id: client.redo.pauses
     description: A client should pause before it repeats a registration that the server keeps rejecting.
     violation: The client repeats a rejected registration in a busy loop
-    expected: at most 50 requests for one instance in 15 s; the Java client sends up to 20
+    expected: at most 35 requests for one instance in 15 s; the Java client sends up to 20
     variants: [error-response]
     sources:
       - nacos 2.5.1 common/remote/client/RpcClient.java:633

@@ -19,7 +19,9 @@ type rule struct {
 }
 
 var (
-	products = []string{"bench", "chaos", "conformance", "doctor"}
+	// ofServers are the products that test servers. The product clients drives the reference server itself.
+	ofServers = []string{"bench", "chaos", "conformance", "doctor"}
+	products  = append([]string{"clients"}, ofServers...)
 	// serverData describes release lines and states of the reference server, and links none of its code.
 	serverData = []string{"refserver/behaviour", "refserver/seed"}
 	domains    = below("refserver/internal", "accounts", "config", "locks", "naming", "ownedlocks")
@@ -42,8 +44,8 @@ var rules = slices.Concat(
 			from: []string{"reports", "wire"}, never: slices.Concat(products, []string{"fixtures", "refserver"}),
 		},
 		{
-			says: "to the products, the reference server is one more target",
-			from: products, never: []string{"refserver"}, except: serverData,
+			says: "to the products that test servers, the reference server is one more target",
+			from: ofServers, never: []string{"refserver"}, except: serverData,
 		},
 		{says: "the engine knows nothing about Nacos", from: []string{"conformance/engine"}, never: []string{"fixtures", "wire"}},
 		{says: "domains know no transport", from: domains, never: transports},

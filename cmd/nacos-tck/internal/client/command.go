@@ -44,8 +44,10 @@ func New() *cobra.Command {
 		Long: `Test whether a client library does its part of the protocol: heartbeats, reconnection, failover, redo, caches and login.
 
 The library runs in an adapter, a small program that takes commands as lines of JSON; see docs/adapters.md. Without --adapter,
-the built-in nacos-sdk-go is tested. No server is needed: each scenario has its own reference servers on loopback addresses,
-its own process of the adapter, and its own folder. Scenarios of several minutes are skipped unless --all is given.
+the built-in nacos-sdk-go is tested. That run fails, because the library has defects; see docs/results/clients.md.
+
+No server is needed: each scenario has its own reference servers on loopback addresses, its own process of the adapter, and its
+own folder. Scenarios of several minutes are skipped unless --all is given.
 
 Checks that need a capability which the adapter does not declare are unsupported. A scenario whose set-up fails is inconclusive.
 Exit codes are those of conformance runs.`,
@@ -64,14 +66,16 @@ Exit codes are those of conformance runs.`,
 		RunE: func(c *cobra.Command, _ []string) error { return f.run(c) },
 	}
 	help.AddFlags(c, "Client", func(flags *pflag.FlagSet) {
-		flags.StringVar(&f.adapter, "adapter", "", "shell `command` that starts the adapter of a library; default: the built-in nacos-sdk-go")
+		flags.StringVar(&f.adapter, "adapter", "",
+			"shell `command` that starts the adapter of a library; default: the built-in nacos-sdk-go")
 		flags.StringVar(&f.line, "line", "",
 			"release `line` of the servers ("+strings.Join(fixtures.Lines(), ", ")+"); default: 3.0, and 1.4 for a client without gRPC")
 		flags.IntVar(&f.parallel, "parallel", defaultParallel, "run at most this `number` of scenarios at once; lower it to save memory")
 	})
 	help.AddFlags(c, "Checks", func(flags *pflag.FlagSet) {
 		s := &f.selection
-		flags.StringSliceVar(&s.IDs, "select", nil, "run only these areas, requirements or checks: `ids` or prefixes of them, separated by commas")
+		flags.StringSliceVar(&s.IDs, "select", nil,
+			"run only these areas, requirements or checks: `ids` or prefixes of them, separated by commas")
 		flags.StringSliceVar(&s.Levels, "level", nil, "run only requirements of these `levels`: must, should, may; separated by commas")
 		flags.StringSliceVar(&s.Tiers, "tier", nil, "run only requirements of these `tiers`: core, complete; separated by commas")
 		flags.StringVar(&s.Labels, "label", "", "run only checks whose labels match an `expression` of Ginkgo, such as '!needs:config'")
@@ -160,7 +164,9 @@ func (f *clientFlags) command() string {
 
 // newHeader returns the first record of the log of a run that begins now.
 func newHeader(command string) reports.Header {
-	return reports.Header{Tool: cli.ThisTool(), Mode: "real-time", Command: command, Environment: reports.ThisEnvironment(), Start: time.Now()}
+	return reports.Header{
+		Tool: cli.ThisTool(), Mode: "real-time", Command: command, Environment: reports.ThisEnvironment(), Start: time.Now(),
+	}
 }
 
 // results are what the flags for results give to a run.
