@@ -175,9 +175,9 @@ func TestWatchDescribesACorrectApplication(t *testing.T) {
 		overHTTP bool
 		faults   []string
 	}{
-		"gRPC":        {"2.5", false, []string{"cut", "outage", "failover", "stream-end", "silence", "reset", "forgotten"}},
-		"HTTP":        {"1.4", true, []string{"cut", "outage", "eviction", "failover"}},
-		"HTTP on 2.5": {"2.5", true, []string{"cut", "outage", "eviction", "failover"}},
+		"gRPC":        {"2.5", false, []string{"cut", "outage", "failover", "stream-end", "silence", "reset", "forgotten", "errors"}},
+		"HTTP":        {"1.4", true, []string{"cut", "outage", "eviction", "failover", "beat-errors"}},
+		"HTTP on 2.5": {"2.5", true, []string{"cut", "outage", "eviction", "failover", "beat-errors"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -194,10 +194,10 @@ func TestWatchDescribesACorrectApplication(t *testing.T) {
 			for _, fault := range c.faults {
 				g.Expect(w.says("fault-" + fault)).To(ContainSubstring(": survived. All was back"))
 			}
-			// Each check that has not passed is about the other protocol.
-			otherProtocol := MatchRegexp(`^heartbeat\.`)
+			// Each check that has not passed is about the other protocol, or about something that the application does not use.
+			otherProtocol := MatchRegexp(`^heartbeat\.|fuzzy`)
 			if c.overHTTP {
-				otherProtocol = MatchRegexp(`^connection\.|^redo.after-any-reconnection`)
+				otherProtocol = MatchRegexp(`^connection\.|after-any-reconnection|typed-error|fuzzy|udp-acknowledged.gzip`)
 			}
 			g.Expect(w.with(reports.Inapplicable)).To(HaveEach(otherProtocol))
 
@@ -230,6 +230,9 @@ func TestWatchFindsWhatAnApplicationDoesNotSurvive(t *testing.T) {
 			refclient.Adapter{Defects: refclient.Defects{StaysOnForgottenConnection: true}},
 			"connection.leaves-forgotten.grpc", "forgotten", "had not reconnected",
 		},
+		"no second attempt": {
+			refclient.Adapter{Defects: refclient.Defects{AbandonsRedoAfterFailedReply: true}}, "redo.repeated.typed-error", "errors", "still lost",
+		},
 		"ignores 20404": {
 			refclient.Adapter{HTTP: true, Defects: refclient.Defects{IgnoresUnknownInstance: true}},
 			"heartbeat.registers-again.http", "eviction", "can lose its address",
@@ -245,6 +248,19 @@ func TestWatchFindsWhatAnApplicationDoesNotSurvive(t *testing.T) {
 			g.Expect(w.says("not-found")).To(ContainSubstring("orders.yaml"), "although the run has created it")
 		})
 	}
+}
+
+func TestWatchDoesNotCallABrokenApplicationWell(t *testing.T) {
+	t.Parallel()
+	g := NewWithT(t)
+	watchWithDefects := func(defects refclient.Defects) watched {
+		return watchShop(t, shop{client: refclient.Adapter{Defects: defects}, run: orders(t)}, WatchOptions{})
+	}
+	withoutInstance := watchWithDefects(refclient.Defects{DoesNotRegisterAgain: true})
+	g.Expect(withoutInstance.says("fault-outage")).To(HaveSuffix("no further loss, but the instance 192.0.2.7:8080 of orders was still gone."))
+	disconnected := watchWithDefects(refclient.Defects{NeverReconnects: true})
+	g.Expect(disconnected.says("faults-prevented")).To(ContainSubstring("All servers are down"))
+	g.Expect(disconnected.with(reports.Pass)).NotTo(ContainElement(HavePrefix("redo.")))
 }
 
 func TestWatchPassesUnusualApplications(t *testing.T) {

@@ -62,7 +62,7 @@ type run struct {
 // watch is the scenario. Its error says that the servers or the application could not be started.
 func watch(e *harness.Env, c Config, checks *checks) (err error) {
 	r := &run{Env: e, Config: c, checks: checks, deadline: c.Limit - shutdownTime - 2*time.Second}
-	e.Redact(hideSecrets)
+	e.Redact(new(redactor).hide)
 	if r.servers, err = startServers(e, c); err != nil {
 		return fmt.Errorf("start the servers: %w", err)
 	}
@@ -122,13 +122,21 @@ func lastNews(t *trace.Trace) (news *trace.Event) {
 	return news
 }
 
+// notRecovered is the obstacle of a step that would have affected the application before the faults.
+const notRecovered = "the application had not recovered from an earlier fault"
+
 // take takes a step, unless it is not selected, would not affect the application, or does not fit into the time that is left.
 func (r *run) take(s *step) {
 	if !r.checks.isSelected(s) || r.hasEnded() {
 		return
 	}
 	var obstacle string
-	r.read(func(t *trace.Trace) { obstacle = s.obstacle(r, t) })
+	r.read(func(t *trace.Trace) {
+		obstacle = s.obstacle(r, t)
+		if obstacle != "" && len(t.Faults) > 0 && s.obstacle(r, upTo(t, t.Faults[0].At-1)) == "" {
+			obstacle = notRecovered
+		}
+	})
 	if obstacle != "" {
 		r.note(skippedMark+s.name, obstacle)
 		return

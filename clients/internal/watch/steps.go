@@ -3,6 +3,7 @@ package watch
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
@@ -30,12 +31,20 @@ type step struct {
 const (
 	cutTime    = 2 * time.Second
 	outageTime = 15 * time.Second
+	errorTime  = 2 * time.Second
+	// beatErrorTime includes a heartbeat of each instance.
+	beatErrorTime = 7 * time.Second
 )
+
+const noBeats = "registers no ephemeral instance over HTTP"
 
 // startStep has the start of the application and the quiet time after it.
 var startStep = &step{
 	name: "start", title: "The application starts and is left alone",
-	checks: []string{"connection.handshake.grpc", "connection.health-check.grpc", beatIntervalID},
+	checks: []string{
+		"connection.handshake.grpc", "connection.health-check.grpc", beatIntervalID, "discovery.default-namespace.requests",
+		"auth.identity-sent.wire", "auth.password-only-in-login.wire",
+	},
 }
 
 // laterSteps are in the order of how often operators see them, because an application that does not recover uses up the time.
@@ -50,13 +59,16 @@ var laterSteps = []*step{
 		obstacle: withoutClient, inject: pushChanges,
 		checks: []string{
 			"connection.detection-answered.grpc", "connection.pushes-acknowledged.naming", "connection.pushes-acknowledged.config",
-			"heartbeat.udp-acknowledged.plain",
+			"heartbeat.udp-acknowledged.plain", "heartbeat.udp-acknowledged.gzip", "config.reads-after-notification.wire", "config.checksum.wire",
 		},
 	},
 	{
 		name: "cut", title: "The network fails for " + reports.Duration(cutTime), isFault: true, takes: 10 * time.Second,
 		obstacle: withoutClient, inject: unreachable(trace.Cut, cutTime),
-		checks: []string{"connection.reconnects.cut", "redo.instances.cut", "redo.prompt.cut", "redo.subscriptions.cut", "redo.listeners.cut"},
+		checks: []string{
+			"connection.reconnects.cut", "redo.instances.cut", "redo.prompt.cut", "redo.subscriptions.cut", "redo.listeners.cut",
+			"redo.fuzzy-watches.cut",
+		},
 	},
 	{
 		name: "outage", title: "All servers are down for " + reports.Duration(outageTime), isFault: true, takes: 25 * time.Second,
@@ -68,7 +80,7 @@ var laterSteps = []*step{
 	},
 	{
 		name: "eviction", title: "The servers lose its instances, as in a restart", isFault: true, takes: 8 * time.Second,
-		obstacle: withoutHolding("registers no ephemeral instance over HTTP", refserver.HTTP, trace.Instance),
+		obstacle: withoutHolding(noBeats, refserver.HTTP, trace.Instance),
 		inject:   onAllServers((*harness.Env).Evict),
 		checks:   []string{"heartbeat.registers-again.http"},
 	},
@@ -79,6 +91,11 @@ var laterSteps = []*step{
 			"connection.fails-over.naming", "connection.fails-over.config",
 			"redo.instances.failover", "redo.subscriptions.failover", "redo.listeners.failover",
 		},
+	},
+	{
+		name: "beat-errors", title: "The servers answer its heartbeats with errors for " + reports.Duration(beatErrorTime), isFault: true,
+		takes: 15 * time.Second, obstacle: withoutHolding(noBeats, refserver.HTTP, trace.Instance), inject: rejectBeats,
+		checks: []string{"heartbeat.survives-errors.http"},
 	},
 	{
 		name: "stream-end", title: "A proxy or the server ends its streams", isFault: true, takes: 5 * time.Second,
@@ -100,6 +117,11 @@ var laterSteps = []*step{
 		obstacle: withoutGRPC, inject: onAllServers((*harness.Env).Forget),
 		checks: []string{"connection.leaves-forgotten.grpc", "redo.after-any-reconnection.forgotten"},
 	},
+	{
+		name: "errors", title: "The servers restart, and answer with errors for " + reports.Duration(errorTime), isFault: true,
+		takes: 10 * time.Second, obstacle: withoutGRPCItems, inject: rejectRedo,
+		checks: []string{"redo.repeated.typed-error"},
+	},
 }
 
 func allSteps() []*step { return append([]*step{startStep}, laterSteps...) }
@@ -120,6 +142,13 @@ func withoutClient(_ *run, t *trace.Trace) string {
 		return ""
 	}
 	return "the application keeps nothing on the servers"
+}
+
+func withoutGRPCItems(_ *run, t *trace.Trace) string {
+	if slices.ContainsFunc(holdings(t), func(h *trace.Holding) bool { return h.Last.Protocol == refserver.GRPC }) {
+		return ""
+	}
+	return "the application keeps nothing over gRPC"
 }
 
 // withoutHolding returns the obstacle of a step that needs an item of one kind and protocol. Lacks follows "the application".
@@ -185,6 +214,47 @@ func unreachable(kind trace.FaultKind, length time.Duration) func(*run, *step) {
 			r.Sleep(length)
 		}, r.servers...)
 	}
+}
+
+func rejectBeats(r *run, _ *step) {
+	isBeat := func(request refserver.Request) bool {
+		return strings.HasSuffix(request.Operation, "/instance/beat") || strings.HasSuffix(request.Operation, "/ns/instance")
+	}
+	r.Fault(trace.Fault{Kind: trace.Refusal}, func() {
+		for _, server := range r.servers {
+			server.FailNext(refserver.Always, isBeat, refserver.Failure{})
+		}
+		r.Sleep(beatErrorTime)
+		r.clearFaults()
+	})
+}
+
+// rejectRedo cuts the connections, and answers with errors until some time after the first attempt to restore an item.
+func rejectRedo(r *run, _ *step) {
+	isForData := func(request refserver.Request) bool {
+		return request.Protocol == refserver.GRPC && request.Operation != "ServerCheckRequest" && request.Operation != "HealthCheckRequest"
+	}
+	// Listeners come back at once, and instances seconds later. A lost instance does more harm, so the errors wait for one.
+	var awaited trace.ItemKind
+	r.read(func(t *trace.Trace) {
+		if len(holdings(t, trace.Instance)) > 0 {
+			awaited = trace.Instance
+		}
+	})
+	isRejected := func(e *trace.Event) bool {
+		return e.Injected && len(e.Actions) > 0 && (awaited == "" || e.Actions[0].Item.Kind == awaited)
+	}
+	begin := r.Now()
+	r.Fault(trace.Fault{Kind: trace.Refusal}, func() {
+		for _, server := range r.servers {
+			server.FailNext(refserver.Always, isForData, refserver.Failure{Typed: true})
+		}
+		harness.EachConnection(r.servers, func(server *refserver.Server, id string) { server.CloseConnection(id) })
+		if r.await(begin+15*time.Second, func(t *trace.Trace) bool { return slices.ContainsFunc(t.Between(begin, t.End), isRejected) }) {
+			r.Sleep(errorTime)
+		}
+		r.clearFaults()
+	})
 }
 
 // stopItsServers stops the server of the naming client, and then that of the configuration client if it is another one.

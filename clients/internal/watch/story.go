@@ -20,7 +20,7 @@ func Statements(events []reports.Event, run *reports.Run) []reports.Statement {
 	if len(t.Wire) == 0 {
 		return s
 	}
-	var untouched, untested []string
+	var untouched, untested, prevented []string
 	for _, step := range laterSteps {
 		view := viewOf(t, step)
 		results := resultsOf(run, step)
@@ -29,6 +29,8 @@ func Statements(events []reports.Event, run *reports.Run) []reports.Statement {
 		case !step.isFault:
 		case view != nil:
 			s.say(reports.StatementSummary, "fault-"+step.name, step.title+": "+outcome(view, step, results))
+		case skipped != nil && skipped.Value == notRecovered:
+			prevented = append(prevented, step.title)
 		case skipped != nil:
 			untouched = append(untouched, step.title+": "+skipped.Value)
 		case slices.ContainsFunc(results, func(r reports.CheckResult) bool { return r.Verdict != reports.NotRun }):
@@ -43,6 +45,7 @@ func Statements(events []reports.Event, run *reports.Run) []reports.Statement {
 		why = "the application had ended"
 	}
 	s.list(reports.StatementWarning, "faults-not-tested", "These faults were not tested, because "+why+":", untested)
+	s.list(reports.StatementWarning, "faults-prevented", "These faults were not tested, because "+notRecovered+":", prevented)
 	s.list(reports.StatementNote, "faults-not-exercised", "These faults would not have affected the application:", untouched)
 	return s
 }
@@ -95,7 +98,12 @@ func outcome(view *trace.Trace, s *step, results []reports.CheckResult) string {
 		return fmt.Sprintf("not decided: %s was not back when the step ended.", lost[0])
 	}
 	text := "survived. All was back " + reports.Duration(took) + " later."
-	if len(holdings(view)) == 0 {
+	now := holdings(view)
+	isGone := func(h *trace.Holding) bool { return trace.Find(now, h.Item) == nil }
+	switch gone := trace.First(heldAtFirstFault(view), isGone); {
+	case gone != nil:
+		text = fmt.Sprintf("no further loss, but %s was still gone.", gone.Item)
+	case len(now) == 0:
 		text = "survived. It had nothing to restore."
 	}
 	if flaw := first(reports.Fail); flaw != "" {
@@ -104,9 +112,16 @@ func outcome(view *trace.Trace, s *step, results []reports.CheckResult) string {
 	return text
 }
 
+func heldAtFirstFault(view *trace.Trace) []*trace.Holding {
+	if len(view.Faults) == 0 {
+		return nil
+	}
+	return view.Lost(&trace.Fault{Entry: view.Faults[0].Entry})
+}
+
 // consequences says what lost items mean for the application.
 func consequences(view *trace.Trace, lost []trace.Item) string {
-	if last := trace.Last(view.Faults); last.Kind == trace.Reset && len(holdings(view)) > 0 {
+	if last := trace.Last(view.Faults); last != nil && last.Kind == trace.Reset && len(holdings(view)) > 0 {
 		return " It keeps working, but operators cannot move it to another server."
 	}
 	var text string
@@ -131,7 +146,7 @@ func shutdown(t *trace.Trace) string {
 	if signal == nil {
 		return ""
 	}
-	instances := holdings(&trace.Trace{Wire: t.Between(0, signal.At), End: signal.At}, trace.Instance)
+	instances := holdings(upTo(t, signal.At), trace.Instance)
 	left := trace.First(instances, func(h *trace.Holding) bool { return len(t.Requests(signal.At, trace.Withdraw, h.Item)) == 0 })
 	switch {
 	case len(instances) == 0:

@@ -34,6 +34,11 @@ func viewOf(t *trace.Trace, s *step) *trace.Trace {
 	}
 }
 
+// upTo returns what the servers had seen at a time.
+func upTo(t *trace.Trace, end time.Duration) *trace.Trace {
+	return &trace.Trace{Wire: t.Between(0, end), End: end}
+}
+
 // holdings returns what the application has on the servers now, of some kinds or of all.
 func holdings(t *trace.Trace, kinds ...trace.ItemKind) []*trace.Holding {
 	view := trace.Trace{Wire: intended(t.Wire), End: t.End}
