@@ -5,7 +5,9 @@ import (
 	"context"
 	"errors"
 	"io"
+	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
@@ -91,12 +93,23 @@ func watchWith(ctx context.Context, o WatchOptions, start watch.Starter, inMemor
 	header.Kind = reports.WatchRun
 	header.Line = cmp.Or(o.Line, "2.5")
 	header.CommandEnd = "-- " + redact.Command(watch.ShellCommand(o.Command))
-	header.Target = reports.Target{Name: redact.Command(watch.ShellCommand(o.Command))}
+	header.Target = reports.Target{Name: applicationName(o.Command)}
 	env := &environment{lease: harness.Lease{Line: header.Line, InMemory: inMemory}, starting: make(chan struct{}, 1)}
 	log, err := engine.Run(ctx, engine.Session[harness.Lease]{
 		Plan: plan, Environment: env, Header: header, Expectations: o.Expectations, Sink: o.Sink,
 	})
 	return log, errors.Join(err, notStarted)
+}
+
+// applicationName returns the program of a command and the file that it runs, for titles: "java orders.jar".
+func applicationName(command []string) string {
+	name := filepath.Base(command[0])
+	for _, word := range command[1:] {
+		if !strings.HasPrefix(word, "-") && slices.Contains([]string{".jar", ".war", ".py", ".js", ".sh", ".dll"}, filepath.Ext(word)) {
+			return name + " " + filepath.Base(word)
+		}
+	}
+	return name
 }
 
 // Assemble returns the outcome of Run or Watch. That of Watch also says what the application does, and what it has survived.

@@ -19,6 +19,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/clients/internal/refclient"
 	"github.com/nacos-tck/nacos-tck/clients/internal/watch"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -32,6 +33,8 @@ type shop struct {
 	run func(*session) (status string)
 	// knowsOneServer gives it only the first address.
 	knowsOneServer bool
+	// busyFor is how long after its start it uses a processor.
+	busyFor time.Duration
 }
 
 // session makes the calls of a shop.
@@ -91,7 +94,12 @@ func (a shop) starter(t *testing.T) watch.Starter {
 			cancel()
 			<-done
 		})
-		return &watch.Application{Done: done, Stop: stop, Exit: func() watch.Exit { return watch.Exit{Status: status, Output: "bye"} }}, err
+		begin := time.Now()
+		return &watch.Application{
+			Done: done, Stop: stop,
+			Exit:          func() watch.Exit { return watch.Exit{Status: status, Output: "bye"} },
+			ProcessorTime: func() time.Duration { return min(time.Since(begin), a.busyFor) },
+		}, err
 	}
 }
 
@@ -271,6 +279,22 @@ func TestWatchPassesUnusualApplications(t *testing.T) {
 		g.Expect(w.Exit).To(Equal(reports.ExitExpected))
 		g.Expect(w.with(reports.Inapplicable)).To(ContainElement("connection.fails-over.naming"))
 	})
+	// Spring only reads before its long start, and Dubbo also listens.
+	for op, busyFor := range map[adapter.Op]time.Duration{adapter.OpGet: 0, adapter.OpListen: 50 * time.Second} {
+		t.Run("starts slowly after "+string(op), func(t *testing.T) {
+			t.Parallel()
+			app := shop{busyFor: busyFor, run: func(s *session) string {
+				s.create(adapter.Config, adapter.Command{CacheDir: t.TempDir()})
+				s.call(adapter.Config, adapter.Command{Op: op, DataID: "orders.yaml", Listener: "orders"})
+				s.sleep(50 * time.Second)
+				s.create(adapter.Naming, adapter.Command{CacheDir: t.TempDir()})
+				s.register(adapter.OpRegister, "orders", nil)
+				return ""
+			}}
+			w := watchShop(t, app, WatchOptions{Options: engine.Options{Select: []string{"client.redo.instances.cut"}}})
+			NewWithT(t).Expect(w.with(reports.Pass)).To(ConsistOf("redo.instances.cut"))
+		})
+	}
 	t.Run("changes its mind", func(t *testing.T) {
 		t.Parallel()
 		g := NewWithT(t)

@@ -9,6 +9,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 	"github.com/nacos-tck/nacos-tck/internal/launch/process/supervisor"
 	"github.com/nacos-tck/nacos-tck/internal/launch/shell"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
@@ -22,6 +23,8 @@ type Application struct {
 	Done <-chan struct{}
 	// Exit says how it has ended. Call it after Done.
 	Exit func() Exit
+	// ProcessorTime returns how much its running processes have used, 0 on systems that do not tell.
+	ProcessorTime func() time.Duration
 	// Stop asks it to end, kills it after shutdownTime, and waits for Done. It can be called several times.
 	Stop func()
 }
@@ -120,8 +123,17 @@ func Command(command []string, screen, log io.Writer) Starter {
 			<-done
 		}
 		exit := func() Exit { return Exit{Status: job.Status(), Output: shell.LastLines(string(last))} }
-		return &Application{Done: done, Exit: exit, Stop: stop}, nil
+		used := func() time.Duration { return processorTime(parent.Pid()) }
+		return &Application{Done: done, Exit: exit, ProcessorTime: used, Stop: stop}, nil
 	}
+}
+
+// processorTime returns that of all processes below one.
+func processorTime(parent int) (used time.Duration) {
+	for _, p := range process.Descendants(parent) {
+		used += time.Duration(p.CPUTime() * float64(time.Second))
+	}
+	return used
 }
 
 // tail keeps the end of an output.

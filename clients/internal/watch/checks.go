@@ -234,11 +234,14 @@ func lastOutput(t *trace.Trace) string {
 
 func keepsRunning(t *trace.Trace) trace.Result {
 	ended := t.Mark(endedMark)
+	survivedNothing := len(t.Faults) == 0 || ended != nil
 	switch {
 	case t.Mark(silentMark) != nil:
 		return notExercised("the application has sent no request")
 	case ended == nil && t.Mark(shutdownMark) == nil:
 		return inconclusive(tooShort, "the observation ended early, because the application sent too many requests")
+	case t.Mark(startingMark) != nil && survivedNothing && !isCrashAtStart(t):
+		return inconclusive("starting", "it seemed to be still starting after half of the run; see --timeout. %s", lastOutput(t))
 	case ended == nil && len(t.Faults) == 0:
 		return notExercised("no fault was injected")
 	case ended == nil:
@@ -254,6 +257,8 @@ func keepsRunning(t *trace.Trace) trace.Result {
 	}
 	return trace.Fail(trace.Unexpected, "it ended (%s) %s. %s", ended.Value, when, lastOutput(t)).With(trace.Last(t.Faults), ended)
 }
+
+func isCrashAtStart(t *trace.Trace) bool { return t.Mark(endedMark) != nil && len(t.Faults) == 0 }
 
 // lastStep returns the last step that has begun.
 func lastStep(t *trace.Trace) *step {

@@ -9,10 +9,8 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
-	"github.com/nacos-tck/nacos-tck/clients/internal/suite"
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
 	"github.com/nacos-tck/nacos-tck/refserver"
-	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // Config says what to watch.
@@ -41,6 +39,8 @@ const (
 	outputMark = "last output"
 	// silentMark says that the application has sent no request in time.
 	silentMark = "no request"
+	// startingMark says that the application was still busy, and had not registered, when the faults had to begin.
+	startingMark = "still starting"
 	// shutdownMark is the moment of SIGTERM.
 	shutdownMark = "shutdown"
 	// createdMark names a configuration that the run has created. hintMark has what the seed says about a missing item.
@@ -83,43 +83,6 @@ func watch(e *harness.Env, c Config, checks *checks) (err error) {
 	r.noteHints()
 	r.shutDown()
 	return nil
-}
-
-// awaitStart waits until the application has started, and reports whether it has asked the servers for anything.
-func (r *run) awaitStart() bool {
-	if !r.await(r.Limit/2, func(t *trace.Trace) bool { return lastNews(t) != nil }) {
-		r.note(silentMark, "")
-		return false
-	}
-	r.Progress(fmt.Sprintf("It has sent its first request. Waiting until it does nothing new for %s.", reports.Duration(r.Settle)))
-	var news time.Duration
-	r.await(r.Now()+4*r.Settle, func(t *trace.Trace) bool {
-		news = lastNews(t).At
-		return t.End-news >= r.Settle
-	})
-	r.Note(news, suite.Idle, "")
-	return true
-}
-
-// lastNews returns the last event in which the application did something for the first time, nil if it has done nothing.
-func lastNews(t *trace.Trace) (news *trace.Event) {
-	type deed struct {
-		verb trace.Verb
-		item trace.Item
-	}
-	done := map[deed]bool{}
-	for _, e := range t.Wire {
-		if e.IsSetUp() || news == nil && e.IsRequest() {
-			news = e
-		}
-		for _, a := range e.Actions {
-			if key := (deed{a.Verb, a.Item}); a.Verb != trace.Beat && !done[key] {
-				done[key] = true
-				news = e
-			}
-		}
-	}
-	return news
 }
 
 // notRecovered is the obstacle of a step that would have affected the application before the faults.

@@ -119,32 +119,21 @@ var laterSteps = []*step{
 	},
 	{
 		name: "errors", title: "The servers restart, and answer with errors for " + reports.Duration(errorTime), isFault: true,
-		takes: 10 * time.Second, obstacle: withoutGRPCItems, inject: rejectRedo,
+		takes: 10 * time.Second, obstacle: withoutGRPC, inject: rejectRedo,
 		checks: []string{"redo.repeated.typed-error"},
 	},
 }
 
 func allSteps() []*step { return append([]*step{startStep}, laterSteps...) }
 
-func hasOpenConnection(t *trace.Trace) bool {
-	return slices.ContainsFunc(t.Connections(), func(c *trace.Connection) bool { return c.IsOpenAt(t.End) })
-}
-
-func withoutGRPC(_ *run, t *trace.Trace) string {
-	if hasOpenConnection(t) {
-		return ""
-	}
-	return "the application has no gRPC connection"
-}
-
 func withoutClient(_ *run, t *trace.Trace) string {
-	if hasOpenConnection(t) || len(holdings(t)) > 0 {
+	if len(holdings(t)) > 0 {
 		return ""
 	}
 	return "the application keeps nothing on the servers"
 }
 
-func withoutGRPCItems(_ *run, t *trace.Trace) string {
+func withoutGRPC(_ *run, t *trace.Trace) string {
 	if slices.ContainsFunc(holdings(t), func(h *trace.Holding) bool { return h.Last.Protocol == refserver.GRPC }) {
 		return ""
 	}

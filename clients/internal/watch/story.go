@@ -37,6 +37,10 @@ func Statements(events []reports.Event, run *reports.Run) []reports.Statement {
 			untested = append(untested, step.title)
 		}
 	}
+	if len(t.Faults) == 0 && len(holdings(t)) == 0 && len(untouched) > 0 {
+		s.say(reports.StatementWarning, "no-faults", "No fault was injected, because the application keeps nothing on the servers: "+
+			"no ephemeral instance, subscription or listener. If it needs longer to start, raise --timeout.")
+	}
 	if text := shutdown(t); text != "" {
 		s.say(reports.StatementSummary, "shutdown", text)
 	}
@@ -100,11 +104,8 @@ func outcome(view *trace.Trace, s *step, results []reports.CheckResult) string {
 	text := "survived. All was back " + reports.Duration(took) + " later."
 	now := holdings(view)
 	isGone := func(h *trace.Holding) bool { return trace.Find(now, h.Item) == nil }
-	switch gone := trace.First(heldAtFirstFault(view), isGone); {
-	case gone != nil:
+	if gone := trace.First(heldAtFirstFault(view), isGone); gone != nil {
 		text = fmt.Sprintf("no further loss, but %s was still gone.", gone.Item)
-	case len(now) == 0:
-		text = "survived. It had nothing to restore."
 	}
 	if flaw := first(reports.Fail); flaw != "" {
 		text += " But: " + flaw + "."
