@@ -21,8 +21,10 @@ import (
 
 // The defaults of WatchOptions.
 const (
-	DefaultSettle  = 15 * time.Second
-	DefaultTimeout = 3 * time.Minute
+	// DefaultWatchLine serves the clients of all versions.
+	DefaultWatchLine = "3.0"
+	DefaultSettle    = 15 * time.Second
+	DefaultTimeout   = 3 * time.Minute
 )
 
 // WatchOptions say which application to watch.
@@ -33,7 +35,7 @@ type WatchOptions struct {
 	Command []string
 	// Screen gets the output of the application at once, Log gets it without the secrets of the command. Both may be nil.
 	Screen, Log io.Writer
-	// Line is the release line of the servers, 2.5 by default. Seed is their data. Port is the HTTP port of the first, 0 for any.
+	// Line is the release line of the servers. Seed is their data. Port is the HTTP port of the first, 0 for any.
 	Line string
 	Seed refserver.Seed
 	Port int
@@ -91,7 +93,7 @@ func watchWith(ctx context.Context, o WatchOptions, start watch.Starter, inMemor
 	}
 	header := o.Header
 	header.Kind = reports.WatchRun
-	header.Line = cmp.Or(o.Line, "2.5")
+	header.Line = cmp.Or(o.Line, DefaultWatchLine)
 	header.CommandEnd = "-- " + redact.Command(watch.ShellCommand(o.Command))
 	header.Target = reports.Target{Name: applicationName(o.Command)}
 	env := &environment{lease: harness.Lease{Line: header.Line, InMemory: inMemory}, starting: make(chan struct{}, 1)}

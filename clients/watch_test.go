@@ -78,7 +78,6 @@ func (a shop) starter(t *testing.T) watch.Starter {
 		if a.knowsOneServer {
 			servers = servers[:1]
 		}
-		a.client.Network = network
 		ctx, cancel := context.WithCancel(t.Context())
 		conn, err := adapter.Open(ctx, adapter.InProcess(a.client.Serve), adapter.Environment{Network: network}, func(adapter.Message) {})
 		done := make(chan struct{})
@@ -185,7 +184,7 @@ func TestWatchDescribesACorrectApplication(t *testing.T) {
 	}{
 		"gRPC":        {"2.5", false, []string{"cut", "outage", "failover", "stream-end", "silence", "reset", "forgotten", "errors"}},
 		"HTTP":        {"1.4", true, []string{"cut", "outage", "eviction", "failover", "beat-errors"}},
-		"HTTP on 2.5": {"2.5", true, []string{"cut", "outage", "eviction", "failover", "beat-errors"}},
+		"HTTP on 3.0": {"3.0", true, []string{"cut", "outage", "eviction", "failover", "beat-errors"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -205,7 +204,7 @@ func TestWatchDescribesACorrectApplication(t *testing.T) {
 			// Each check that has not passed is about the other protocol, or about something that the application does not use.
 			otherProtocol := MatchRegexp(`^heartbeat\.|fuzzy`)
 			if c.overHTTP {
-				otherProtocol = MatchRegexp(`^connection\.|after-any-reconnection|typed-error|fuzzy|udp-acknowledged.gzip`)
+				otherProtocol = MatchRegexp(`^connection\.|after-any-reconnection|typed-error|fuzzy|udp-acknowledged`)
 			}
 			g.Expect(w.with(reports.Inapplicable)).To(HaveEach(otherProtocol))
 

@@ -28,14 +28,6 @@ func (e *Env) Cut(length time.Duration, servers ...*refserver.Server) {
 	e.Unreachable(trace.Fault{Kind: trace.Cut}, func() { e.Sleep(length) }, servers...)
 }
 
-// Stop makes a server unreachable until its faults are cleared.
-func (e *Env) Stop(server *refserver.Server) {
-	e.Fault(trace.Fault{Kind: trace.Stop, Server: server.Addr()}, func() {
-		server.RefuseConnections(true)
-		server.CloseConnections()
-	})
-}
-
 // EndStreams ends the streams of all gRPC connections with the status OK.
 func (e *Env) EndStreams(servers ...*refserver.Server) {
 	e.Fault(trace.Fault{Kind: trace.StreamEnd}, func() {

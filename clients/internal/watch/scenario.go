@@ -34,6 +34,8 @@ const (
 	// stepMark is the start of a step. skippedMark has the obstacle of a step that would not affect the application.
 	stepMark    = "step "
 	skippedMark = "skipped "
+	// overMark ends the observation of a step before the next one begins.
+	overMark = "observation over"
 	// endedMark is the end of an application that was not asked to end, and has its status. outputMark has its last lines.
 	endedMark  = "application ended"
 	outputMark = "last output"
@@ -53,6 +55,7 @@ type run struct {
 	*harness.Env
 	Config
 	checks  *checks
+	cluster *refserver.Cluster
 	servers []*refserver.Server
 	app     *Application
 	// deadline is the time at which the last step must have ended.
@@ -63,7 +66,7 @@ type run struct {
 func watch(e *harness.Env, c Config, checks *checks) (err error) {
 	r := &run{Env: e, Config: c, checks: checks, deadline: c.Limit - shutdownTime - 2*time.Second}
 	e.Redact(new(redactor).hide)
-	if r.servers, err = startServers(e, c); err != nil {
+	if err := r.startServers(); err != nil {
 		return fmt.Errorf("start the servers: %w", err)
 	}
 	r.note(stepMark+startStep.name, "")
@@ -187,7 +190,12 @@ func (r *run) noteHints() {
 	var uses []*use
 	r.read(func(t *trace.Trace) { uses = usesIn(t) })
 	for _, u := range uses {
-		if place := elsewhere(r.Seed, u.item); u.isMissing && place != "" {
+		if !u.isMissing {
+			continue
+		}
+		if u.item.Kind == trace.Listener && u.item.Namespace == "" && r.keyOf(u.item).Namespace != r.servers[0].ConfigKey("").Namespace {
+			r.note(hintMark+u.item.String(), `it asks in "public", which servers before 3.0 keep apart from the default namespace`)
+		} else if place := elsewhere(r.Seed, u.item); place != "" {
 			r.note(hintMark+u.item.String(), "the seed has it in "+place)
 		}
 	}

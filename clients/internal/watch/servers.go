@@ -10,7 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
@@ -32,28 +31,32 @@ func acceptAnyLogin(r refserver.IncomingRequest) *refserver.Failure {
 }
 
 // startServers starts a cluster with the data of the seed.
-func startServers(e *harness.Env, c Config) ([]*refserver.Server, error) {
-	line, err := behaviour.ForLine(behaviour.Line(e.Line))
+func (r *run) startServers() error {
+	line, err := behaviour.ForLine(behaviour.Line(r.Line))
 	if err != nil {
-		return nil, err
+		return err
 	}
 	line.HealthChecks.Probes = false // persistent instances keep the health that the seed gives them
-	cluster, err := e.Cluster(clusterSize, refserver.WithBehaviour(line), refserver.WithPort(c.Port), refserver.WithSeed(c.Seed),
+	r.cluster, err = r.Cluster(clusterSize, refserver.WithBehaviour(line), refserver.WithPort(r.Port), refserver.WithSeed(r.Seed),
 		refserver.WithRequestFilter(acceptAnyLogin), refserver.WithFasterCluster(10))
 	if err != nil {
-		return nil, err
+		return err
 	}
-	var servers []*refserver.Server
-	for i := range cluster.Size() {
-		servers = append(servers, cluster.Node(i))
-		if err := keepAlive(cluster.Node(i), c.Seed); err != nil {
-			return nil, err
+	for i := range clusterSize {
+		r.servers = append(r.servers, r.cluster.Node(i))
+		if err := keepAlive(r.cluster.Node(i), r.Seed); err != nil {
+			return err
 		}
 	}
-	ctx, cancel := context.WithTimeout(e.Context(), 10*time.Second)
+	r.awaitConvergence()
+	return nil
+}
+
+// awaitConvergence gives the servers a moment to agree. They never do beside an application that keeps writing.
+func (r *run) awaitConvergence() {
+	ctx, cancel := context.WithTimeout(r.Context(), 3*time.Second)
 	defer cancel()
-	_ = cluster.WaitConverged(ctx) // each server has the seed in any case
-	return servers, nil
+	_ = r.cluster.WaitConverged(ctx)
 }
 
 // keepAlive sends the heartbeats for the healthy ephemeral instances of a seed, which would otherwise expire during the run.
@@ -113,10 +116,20 @@ func (r *run) changeableConfig() (trace.Item, config.Publication, bool) {
 	return trace.Item{}, config.Publication{}, false
 }
 
+// keyOf returns the key that the application listens to. Before line 3.0, "public" and the default namespace are two.
 func (r *run) keyOf(item trace.Item) config.Key {
 	key := r.servers[0].ConfigKey(item.Name)
 	key.Group = item.Group
 	key.Namespace = cmp.Or(item.Namespace, key.Namespace)
+	named := key
+	named.Namespace = cmp.Or(item.Namespace, "public")
+	for _, server := range r.servers {
+		for _, listener := range server.ConfigListeners() {
+			if listener.Key == named {
+				return named
+			}
+		}
+	}
 	return key
 }
 

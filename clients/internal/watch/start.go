@@ -81,4 +81,3 @@ func lastNews(t *trace.Trace) (news *trace.Event) {
 	}
 	return news
 }
-

@@ -19,6 +19,8 @@ type step struct {
 	title string
 	// isFault is true if the application has to recover.
 	isFault bool
+	// hits are the kinds of items that the fault takes, if not all.
+	hits []trace.ItemKind
 	// takes is the time in which a correct client is through the step. The step does not begin with less time left.
 	takes time.Duration
 	// obstacle says why the step would not affect the application, "" if it would.
@@ -82,7 +84,7 @@ var laterSteps = []*step{
 		name: "eviction", title: "The servers lose its instances, as in a restart", isFault: true, takes: 8 * time.Second,
 		obstacle: withoutHolding(noBeats, refserver.HTTP, trace.Instance),
 		inject:   onAllServers((*harness.Env).Evict),
-		checks:   []string{"heartbeat.registers-again.http"},
+		hits:     []trace.ItemKind{trace.Instance}, checks: []string{"heartbeat.registers-again.http"},
 	},
 	{
 		name: "failover", title: "Its server stops, and the others keep running", isFault: true, takes: 10 * time.Second,
@@ -95,7 +97,7 @@ var laterSteps = []*step{
 	{
 		name: "beat-errors", title: "The servers answer its heartbeats with errors for " + reports.Duration(beatErrorTime), isFault: true,
 		takes: 15 * time.Second, obstacle: withoutHolding(noBeats, refserver.HTTP, trace.Instance), inject: rejectBeats,
-		checks: []string{"heartbeat.survives-errors.http"},
+		hits: []trace.ItemKind{trace.Instance}, checks: []string{"heartbeat.survives-errors.http"},
 	},
 	{
 		name: "stream-end", title: "A proxy or the server ends its streams", isFault: true, takes: 5 * time.Second,
@@ -259,12 +261,28 @@ func stopItsServers(r *run, s *step) {
 		for _, h := range held {
 			hit[h.Item.Kind] = hit[h.Item.Kind] || h.Last.Server == chosen.Last.Server
 		}
-		_, change := r.prepareChange()
-		r.clearFaults()
-		r.Stop(r.servers[slices.Index(harness.Addresses(r.servers...), chosen.Last.Server)])
-		change() // ends the long polls at the other servers, so that the next one shows at once where the client is
-		if !r.awaitVerdicts(s) {
+		if !stopServer(r, s, slices.Index(harness.Addresses(r.servers...), chosen.Last.Server)) {
 			return
 		}
 	}
+}
+
+// stopServer stops a server until the checks are decided, and reports whether none has failed. Its ports are really closed, because
+// the Java client 1.x moves on after a refused connection, but not after a reset one.
+func stopServer(r *run, s *step, node int) bool {
+	_, publication, canChange := r.changeableConfig()
+	r.Fault(trace.Fault{Kind: trace.Stop, Server: r.servers[node].Addr()}, func() { r.Check(r.cluster.Kill(node)) })
+	if canChange {
+		// A change ends the long polls at the other servers, so that the next poll shows soon where the client is. It can fail while
+		// they elect a leader, which only makes the step longer.
+		_ = r.servers[(node+1)%clusterSize].PutConfig(publication)
+	}
+	isWell := r.awaitVerdicts(s)
+	if !isWell {
+		r.note(overMark, "") // coming back to this server is no failover
+		r.Sleep(time.Millisecond)
+	}
+	r.Check(r.cluster.Start(r.Context(), node))
+	r.awaitConvergence()
+	return isWell
 }

@@ -65,14 +65,11 @@ func recovery(view *trace.Trace, s *step) (took time.Duration, lost []trace.Item
 	begin := view.Mark(stepMark + s.name).At
 	for _, f := range trace.Filter(view.Faults, func(f *trace.Fault) bool { return f.At >= begin }) {
 		regained := view.Regained(f)
-		for _, before := range view.Lost(f) {
-			after := trace.First(regained, func(h *trace.Holding) bool { return h.Item == before.Item })
-			switch {
-			case f.Kind == trace.Eviction && before.Item.Kind != trace.Instance: // it takes nothing else
-			case after == nil:
-				lost = append(lost, before.Item)
-			default:
+		for _, before := range view.Lost(f, s.hits...) {
+			if after := trace.First(regained, func(h *trace.Holding) bool { return h.Item == before.Item }); after != nil {
 				took = max(took, after.First.At-f.Until())
+			} else {
+				lost = append(lost, before.Item)
 			}
 		}
 	}
@@ -96,6 +93,8 @@ func outcome(view *trace.Trace, s *step, results []reports.CheckResult) string {
 		return "NOT survived. The application ended (" + ended.Value + ")."
 	case first(reports.Fail, reports.Must) != "":
 		return "NOT survived: " + first(reports.Fail, reports.Must) + "." + consequences(view, lost)
+	case first(reports.Fail) != "" && len(lost) > 0:
+		return "NOT survived: " + first(reports.Fail) + "." + consequences(view, lost)
 	case first(reports.Inconclusive) != "":
 		return "not decided: " + first(reports.Inconclusive) + "."
 	case len(lost) > 0:

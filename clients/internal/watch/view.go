@@ -21,7 +21,8 @@ func viewOf(t *trace.Trace, s *step) *trace.Trace {
 	}
 	end := t.End
 	for _, m := range t.Marks {
-		if m.At > start.At && (strings.HasPrefix(m.Name, stepMark) || m.Name == shutdownMark || m.Name == endedMark) {
+		isEnd := strings.HasPrefix(m.Name, stepMark) || slices.Contains([]string{overMark, shutdownMark, endedMark}, m.Name)
+		if isEnd && m.At > start.At {
 			end = min(end, m.At)
 		}
 	}

@@ -64,7 +64,7 @@ The application is stopped at the end, however the run ends. Exit codes are thos
 	help.AddFlags(c, "Servers", func(flags *pflag.FlagSet) {
 		flags.StringVar(&f.seed, "seed", "", "start the servers with the data in a YAML `file`, such as a snapshot")
 		flags.StringVar(&f.line, "line", "", "release `line` of the servers ("+strings.Join(fixtures.Lines(), ", ")+
-			"); default: that of the snapshot, or "+fixtures.DefaultLine)
+			"); default: that of the snapshot, or "+clients.DefaultWatchLine)
 		flags.IntVar(&f.port, "port", 0, "HTTP `port` of the first server, for an application with a fixed address; default: a free one")
 	})
 	help.AddFlags(c, "Application", func(flags *pflag.FlagSet) {
@@ -145,7 +145,7 @@ func (f *watchFlags) options(command []string) (clients.WatchOptions, error) {
 			return o, exit.Usage("--seed: %w", err)
 		}
 	}
-	o.Line = cmp.Or(f.line, lineOfSnapshot(o.Seed), fixtures.DefaultLine)
+	o.Line = cmp.Or(f.line, lineOfSnapshot(o.Seed), clients.DefaultWatchLine)
 	if err := fixtures.CheckLine(o.Line); err != nil {
 		return o, exit.Usage("--line: %w", err)
 	}
