@@ -113,6 +113,17 @@ AUTH ?=
 clients: ## Run a scenario with real clients and applications: CLIENTS, LINES, AUTH, or your own SERVER (10 minutes)
 	@$(GO) run ./clients/adapters/runner -clients '$(CLIENTS)' $(if $(LINES),-lines '$(LINES)') -auth '$(AUTH)' -server '$(SERVER)'
 
+SDKS ?= java-3.2.1 java-1.4.8 golang-2.3.5 python-3.2.0 node-2.6.3
+# The exit codes 1 and 2 are results, which the page shows.
+.PHONY: client-results
+client-results: build ## Test the official SDKs, and write docs/results/clients.md: SDKS (15 minutes)
+	@set -e; for sdk in $(SDKS); do \
+		adapter=$$(clients/adapters/install $${sdk%%-*} $${sdk#*-}); \
+		rm -rf results/clients/$$sdk; \
+		bin/nacos-tck client --adapter "$$adapter" --out results/clients/$$sdk || test $$? -le 2; \
+	done
+	$(GO) run ./clients/adapters/results docs/results/clients.md clients/adapters/expectations $(SDKS:%=results/clients/%)
+
 DISTS ?=
 CELLS ?=
 JOBS ?= 1
