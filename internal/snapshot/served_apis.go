@@ -99,8 +99,11 @@ func (r *clientReader) isOpen(v *api.Version, request string) bool {
 }
 
 func problemUnless(works bool, a api.Answer) (api.Answer, string) {
-	if works {
+	switch {
+	case works:
 		return a, ""
+	case a.LacksRoute():
+		return a, fmt.Sprintf("the API is closed (status %d)", a.Status)
 	}
 	return a, answerError{a}.Error()
 }

@@ -140,6 +140,9 @@ func (r *Run) prepareRehearsal(ctx context.Context, o *chaos.Options, servers *t
 	}
 	r.differences = append(r.differences, unwritten.lines...)
 	r.runbook = r.newRunbook(ctx, nodes, servers.Path)
+	if r.original.needsLogin() && nodes[0].User != "" {
+		o.Header.Target.Notes = append(o.Header.Target.Notes, "Authentication was on, as in your deployment.")
+	}
 	o.Path = servers.Path
 	o.Unwritten = unwritten.counts
 	o.Header.Preparation = time.Since(r.began)
