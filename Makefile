@@ -203,6 +203,12 @@ image: ## Build the container image IMAGE (nacos-tck) and start it in a test; ne
 		docker build --tag $(IMAGE) "$$context"
 	NACOS_TCK_IMAGE=$(IMAGE) $(GO) test -count=1 -tags docker ./fixtures/container ./internal/launch/containers
 
+CONTEXT ?=
+.PHONY: kube
+kube: build ## Run all commands in a new namespace of the Kubernetes of CONTEXT, whose nodes have IMAGE (10 minutes)
+	@test -n '$(CONTEXT)' || { echo 'expected a context of kubectl, as in: make kube CONTEXT=kind-kind'; exit 64; }
+	tools/kube/run.sh bin/nacos-tck '$(CONTEXT)' '$(IMAGE)' results/kube
+
 .PHONY: screenshots
 screenshots: ## Renew the pictures in docs/images; needs Chromium and a quiet machine (4 minutes)
 	$(GO) test -count=1 -tags screenshots -run TestScreenshots -timeout 15m ./cmd/nacos-tck

@@ -67,7 +67,7 @@ func byName(values []string) (map[string]string, error) {
 	for _, value := range values {
 		name, text, _ := strings.Cut(value, "=")
 		if strings.TrimSpace(text) == "" {
-			return nil, fmt.Errorf("--fault: expected NAME=COMMAND such as 'kill=kubectl delete pod nacos-{node}', found %q", redact.Command(value))
+			return nil, fmt.Errorf("--fault: expected NAME=COMMAND such as 'restart=ssh {host} systemctl restart nacos', found %q", redact.Command(value))
 		}
 		if given[name] != "" {
 			return nil, fmt.Errorf("--fault: expected one command for %q, found two", name)

@@ -19,7 +19,7 @@ import (
 // Options describe a deployment.
 type Options struct {
 	Nodes []fixtures.Address
-	// Faults are values of --fault: "kill=kubectl delete pod nacos-{node}". See docs/chaos-targets.md.
+	// Faults are values of --fault: "restart=ssh {host} systemctl restart nacos". See docs/chaos-targets.md.
 	Faults []string
 	// Disposable allows Faults.
 	Disposable bool

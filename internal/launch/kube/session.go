@@ -26,7 +26,7 @@ const (
 // stopFile ends a container, also one that has not got its program.
 const stopFile = agent.Dir + "/" + agent.StopFile
 
-// These scripts are all that runs in a shell. They are constant, and the only argument is the size of the program.
+// These scripts are constant, and the only argument is the size of the program.
 const (
 	awaitProgram = `trap exit TERM; n=0; until [ -x ` + sentProgram + ` ]; do ` +
 		`[ $n -lt 600 ] && [ ! -e ` + stopFile + ` ] || exit 0; n=$((n+1)); sleep 1; done; exec ` + sentProgram + ` kube agent idle`
@@ -38,6 +38,7 @@ func (d *Deployment) agentContainer(name string, security kubectl.Object) kubect
 	container := kubectl.Object{
 		"name": name, "image": d.Container.Image, "imagePullPolicy": "IfNotPresent", "command": []string{"sh", "-c", awaitProgram},
 		"securityContext": security, "terminationMessagePolicy": "FallbackToLogsOnError",
+		"env": []kubectl.Object{{"name": "TMPDIR", "value": agent.Dir}},
 	}
 	if d.options.Image != "" {
 		container["image"] = d.options.Image

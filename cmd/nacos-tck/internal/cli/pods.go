@@ -184,13 +184,17 @@ func (r *Runners) Start(pod int, p PodCommand) (*PodRun, error) {
 	return run, nil
 }
 
+// leftovers is what the user must know about a pod that has not finished.
+const leftovers = "if the pod was killed, its journal is lost, so look on the server for configurations, persistent instances, " +
+	"namespaces and accounts with tck- in their names"
+
 // Finish waits for the command, and writes its files. When ctx ends, the command is interrupted and cleans up first. The error has the
 // exit code of the command.
 func (p *PodRun) Finish(ctx context.Context) error {
 	defer context.AfterFunc(ctx, p.Stop)()
 	result, err := p.Wait(context.WithoutCancel(ctx))
 	if err != nil { // this says nothing about the server
-		return exit.With(reports.ExitInconclusive, p.runners.job.Explain(ctx, p.session, err))
+		return exit.With(reports.ExitInconclusive, fmt.Errorf("%w; %s", p.runners.job.Explain(ctx, p.session, err), leftovers))
 	}
 	if p.out != "" {
 		if _, err := agent.ReceiveFiles(&p.chunks, p.out); err != nil {

@@ -90,7 +90,7 @@ func newAgent() *cobra.Command {
 		ValidArgs: []string{"idle", "session", "stop"}, Args: cobra.MatchAll(cobra.ExactArgs(1), cobra.OnlyValidArgs),
 		RunE: func(c *cobra.Command, args []string) error {
 			program, err := os.Executable()
-			server := agent.Server{Program: program, Dir: agent.Dir}
+			server := agent.Server{Program: program, Dir: os.TempDir()}
 			switch {
 			case err != nil:
 			case args[0] == "idle":

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// Dir is Server.Dir in a container.
+// Dir is Server.Dir in a container, which gets it as TMPDIR.
 const Dir = "/tmp"
 
 // The first process of a container and its session are separate processes. They talk through empty files in Server.Dir.
