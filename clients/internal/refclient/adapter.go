@@ -20,6 +20,7 @@ type Adapter struct {
 	// HTTP chooses heartbeats, pushes over UDP and long polls in place of gRPC.
 	HTTP    bool
 	Defects Defects
+	Habits  Habits
 }
 
 // errUnsupported is the error for an operation that a client does not have.
@@ -75,9 +76,12 @@ func (a Adapter) Hello() adapter.Hello {
 		adapter.DiskCache, adapter.NamingFailover, adapter.CompareAndSwap, adapter.Snapshot, adapter.ConfigFailover, adapter.AddressServer,
 		adapter.Login, adapter.ThrowingListener, adapter.ProcessorTime,
 	}
-	if a.HTTP {
+	switch {
+	case a.HTTP && a.Habits.PollsOnly:
+		capabilities = append(capabilities, adapter.HTTP)
+	case a.HTTP:
 		capabilities = append(capabilities, adapter.HTTP, adapter.UDP)
-	} else {
+	default:
 		capabilities = append(capabilities, adapter.GRPC, adapter.Batch, adapter.FuzzyWatching)
 	}
 	return adapter.Hello{Protocol: adapter.Version, SDK: "refclient", Version: "1", Capabilities: capabilities}
@@ -144,7 +148,7 @@ func (p *process) processorTime() float64 {
 }
 
 func (p *process) create(command adapter.Command) (err error) {
-	c := &client{core: &core{settings: command, network: p.network, defects: p.Defects, tasks: &p.tasks}}
+	c := &client{core: &core{settings: command, network: p.network, defects: p.Defects, habits: p.Habits, tasks: &p.tasks}}
 	c.ctx, c.cancel = context.WithCancel(p.ctx)
 	c.start()
 	if command.Kind == adapter.Config {

@@ -82,6 +82,9 @@ func (c *config) get(key api.Config) (string, error) {
 		return content, nil
 	}
 	content, err := c.fetch(key)
+	if err == nil && content == "" && c.habits.ReportsMissingAsError {
+		return "", errors.New("the configuration does not exist")
+	}
 	if c.defects.TrimsContent {
 		content = strings.TrimSpace(content)
 	}

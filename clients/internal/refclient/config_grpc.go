@@ -56,8 +56,11 @@ func (g *grpcConfig) awaitChanges(known []api.KnownConfig) ([]api.Config, error)
 		}
 	}
 	interval := resyncInterval
-	if g.defects.NeverResyncs {
+	switch {
+	case g.defects.NeverResyncs:
 		interval = never
+	case g.habits.ComparesOften:
+		interval = 5 * time.Second
 	}
 	g.changed.wait(g.ctx, interval)
 	return nil, nil

@@ -39,6 +39,7 @@ type core struct {
 	settings adapter.Command // the command that has created the client
 	network  *memnet.Network
 	defects  Defects
+	habits   Habits
 	servers  serverList
 	login    login
 
@@ -62,7 +63,7 @@ func (c *core) start() {
 		c.readAddressServer()
 		c.every(addressInterval, c.readAddressServer)
 	}
-	if c.settings.Username != "" {
+	if c.settings.Username != "" && !c.habits.LogsInWithinCall {
 		c.logInIfDue()
 		c.every(loginInterval, c.logInIfDue)
 	}

@@ -47,6 +47,8 @@ func (c *core) token(r api.Request) string {
 	}
 	if c.defects.LogsInForEachRequest {
 		c.login.expire()
+	}
+	if c.settings.Username != "" && (c.habits.LogsInWithinCall || c.defects.LogsInForEachRequest) {
 		c.logInIfDue()
 	}
 	token, _ := c.login.get()

@@ -136,6 +136,9 @@ func (h *httpNaming) unsubscribe(s api.Service) error {
 // poll reads the list of a service, and asks for pushes.
 func (h *httpNaming) poll(ctx context.Context, s api.Service) error {
 	port := strconv.Itoa(h.socket.LocalAddr().(*net.UDPAddr).Port)
+	if h.habits.PollsOnly {
+		port = "0"
+	}
 	answer, err := h.sendHTTP(ctx, api.V1.ListInstances(s).With("udpPort", port).With("clientIP", ownIP), requestTimeout)
 	if err == nil {
 		h.update(s, decode[wire.ServiceInfo](answer.Body))

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"os"
 	"slices"
 	"testing"
 	"testing/synctest"
@@ -15,6 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/clients/internal/refclient"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -86,6 +88,30 @@ func TestInapplicableChecksAreNoSuccess(t *testing.T) {
 			t.Errorf("expected that nothing was tested, found the conclusion %q", run.Conclusion())
 		}
 	})
+}
+
+// everyLineVariable makes TestUnusualClientsFailNothing use each release line, which takes about a second of processor time for each.
+const everyLineVariable = "NACOS_TCK_EVERY_LINE"
+
+func TestUnusualClientsFailNothing(t *testing.T) {
+	t.Parallel()
+	unusual := refclient.Habits{PollsOnly: true, LogsInWithinCall: true, ReportsMissingAsError: true, ComparesOften: true}
+	lines := map[transport][]string{overGRPC: {"2.0"}, overHTTP: {"2.5"}}
+	if os.Getenv(everyLineVariable) != "" {
+		lines = map[transport][]string{overGRPC: release.LinesWith("grpc"), overHTTP: release.LinesWith("http.v1")}
+	}
+	for over, ofTransport := range lines {
+		for _, line := range ofTransport {
+			t.Run(string(over)+","+line, func(t *testing.T) {
+				t.Parallel()
+				for _, result := range run(t, refclient.Adapter{HTTP: over == overHTTP, Habits: unusual}.Serve, line) {
+					if !slices.Contains([]reports.Verdict{reports.Pass, reports.Unsupported, reports.Inapplicable}, result.Verdict) {
+						t.Errorf("%s is %s: %s", result.Check, result.Verdict, result.Reason)
+					}
+				}
+			})
+		}
+	}
 }
 
 func allChecks(t *testing.T) []engine.Check {

@@ -1,0 +1,13 @@
+package refclient
+
+// Habits make the client unusual, but not wrong. With any of them, it must fail no check.
+type Habits struct {
+	// PollsOnly asks for no pushes over UDP.
+	PollsOnly bool
+	// LogsInWithinCall has no task for logins. It logs in before a request, if it has no token or that has expired.
+	LogsInWithinCall bool
+	// ReportsMissingAsError fails the read of a configuration that does not exist.
+	ReportsMissingAsError bool
+	// ComparesOften tells the server its checksums every 5 s over gRPC.
+	ComparesOften bool
+}
