@@ -88,6 +88,7 @@ type Defects struct {
 	IgnoresEmptyLists          bool
 	DeliversEmptyLists         bool
 	IgnoresClustersOfListeners bool
+	ListensToDefaultCluster    bool // for a listener that names no cluster
 	SelectsUnhealthy           bool
 	SelectsDisabled            bool
 	SelectsWeightless          bool

@@ -171,6 +171,9 @@ func (n *naming) subscribe(s api.Service, clusters []string, name string, callba
 	if n.defects.IgnoresClustersOfListeners {
 		clusters = nil
 	}
+	if n.defects.ListensToDefaultCluster && len(clusters) == 0 {
+		clusters = []string{api.DefaultCluster}
+	}
 	l := &serviceListener{clusters: clusters, callback: callback}
 	n.mu.Lock()
 	v := n.view(s)

@@ -71,7 +71,8 @@ func discoveryScenarios() []Scenario {
 			ID: "discovery.clusters", Description: "A service has listeners for two clusters and for all. Each cluster gets an instance.",
 			Duration: 5 * time.Second, Needs: needs{adapter.Naming, adapter.Clusters}, Run: changeClusters,
 			Checks: []Check{
-				{ID: "discovery.clusters.listeners", Verify: allOf(getOnlyTheirCluster, isTold(firstChange, clusterListeners...))},
+				{ID: "discovery.clusters.listeners", Verify: allOf(getOnlyTheirCluster, isTold(firstChange, "east", "west"))},
+				{ID: "discovery.all-clusters.listener", Verify: isTold(firstChange, allClusters)},
 				{ID: "discovery.clusters.read", Verify: returnsInTime(readOfCluster, "the change")},
 			},
 		},
@@ -89,9 +90,15 @@ func discoveryScenarios() []Scenario {
 func changeServices(e *harness.Env) {
 	s := namingSubject(e)
 	s.client.Must(s.write(ownService))
-	s.store(2, changingServices...)
+	// Since 2.0, a heartbeat for one service can make its address healthy in all, so one service has addresses of its own.
+	ownAddresses := []adapter.Instance{*ephemeral(11), *ephemeral(12)}
 	for _, service := range changingServices {
-		expectCallback(e, service, subscribing, s.valueAt(2))
+		instances := s.instancesAt(2)
+		if service == losesHealth {
+			instances = ownAddresses
+		}
+		expectCallback(e, service, subscribing, shownList(instances...))
+		s.putInstances(service, instances...)
 	}
 	s.listenTo(changingServices...)
 	e.AwaitPass(deliveryTime, isTold(subscribing, changingServices...))
@@ -107,9 +114,9 @@ func changeServices(e *harness.Env) {
 	expectCallback(e, changesLabels, firstChange, shownList(first, labelled))
 	s.putInstances(changesLabels, labelled)
 
-	unhealthy := *ephemeral(2)
+	unhealthy := ownAddresses[1]
 	unhealthy.Healthy = false
-	expectCallback(e, losesHealth, firstChange, shownList(first, unhealthy))
+	expectCallback(e, losesHealth, firstChange, shownList(ownAddresses[0], unhealthy))
 	s.makeUnhealthy(losesHealth, unhealthy)
 
 	expectCallback(e, losesInstance, firstChange, shownList(first))

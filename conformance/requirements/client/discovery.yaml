@@ -55,6 +55,14 @@ requirements:
     sources:
       - nacos 2.5.1 client/naming/NacosNamingService.java:333
 
+  - id: client.discovery.all-clusters
+    description: A client must give a listener that names no cluster the instances of all clusters.
+    violation: A listener without clusters misses the instances of some clusters
+    expected: the instances of two clusters that are not the default one, {window} after a change
+    window: (0s, 20s]
+    sources:
+      - nacos 2.5.1 client/naming/NacosNamingService.java:333
+
   - id: client.discovery.default-namespace
     description: A client without a namespace must name the namespace public in its naming requests over gRPC.
     violation: Without a namespace, the client uses one that other clients do not see
