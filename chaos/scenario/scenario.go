@@ -75,9 +75,6 @@ func (s Step) Faults(size, leader int) ([]cluster.Fault, error) {
 		}
 		faults = append(faults, cluster.Fault{Kind: s.Fault, Nodes: nodes, OneWay: s.OneWay, Port: s.Port, By: s.By.Value(), Share: s.Share, Rate: s.Rate})
 	}
-	if s.Fault == cluster.Remove && 2*len(groups[0]) >= size {
-		return nil, fmt.Errorf("the fault %s (nodes: %s) needs a majority that stays", s.Fault, s.Nodes)
-	}
 	if s.Fault == cluster.Erase && 2*len(groups[0]) >= size {
 		return nil, fmt.Errorf("the fault %s (nodes: %s) needs a majority that keeps its data", s.Fault, s.Nodes)
 	}
