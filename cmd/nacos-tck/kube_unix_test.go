@@ -16,6 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/doctor"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -35,6 +36,19 @@ func TestKubeReachesThePodsOfOneContext(t *testing.T) {
 			k.Expect(call).NotTo(ContainSubstring("get secrets "))
 		}
 	}
+}
+
+func TestSnapshotsTakeKube(t *testing.T) {
+	k := newStandIn(t, 1, refserver.WithSeed(refserver.Seed{Configs: []seed.Config{{DataID: "app.yaml", Content: "a: 1"}}}))
+	file := filepath.Join(t.TempDir(), "before.yaml")
+	saved := run(t, "snapshot", "--kube", "nacos", "--contents", "--out", file)
+	saved.check(t, reports.ExitExpected)
+	k.Expect(saved.stdout).To(ContainSubstring("1 configuration"))
+	run(t, "snapshot", "diff", file, "kube://nacos", "--kube-context", "test").check(t, reports.ExitExpected)
+	restored := run(t, "snapshot", "restore", file, "--kube", "nacos")
+	restored.check(t, reports.ExitExpected)
+	k.Expect(restored.stdout).To(ContainSubstring("Nothing to create"))
+	run(t, "upgrade", "check", "--kube", "nacos", "--to", "2.5.2").check(t, reports.ExitExpected)
 }
 
 func TestKubeSaysWhyItCannotBegin(t *testing.T) {

@@ -79,12 +79,12 @@ func describeDamage(old, now string, losesAttribute bool) string {
 		return "with other line endings"
 	}
 	// A wrong encoding turns characters into question marks, replacement characters or those of Latin-1, and leaves ASCII alone.
-	isDebris := func(r rune) bool {
+	isSubstitute := func(r rune) bool {
 		return r == '?' || r == utf8.RuneError || r >= utf8.RuneSelf && r <= unicode.MaxLatin1
 	}
 	mayDiffer := func(r rune) bool { return r == '?' || r >= utf8.RuneSelf || isLineEnd(r) }
-	debris := func(text string) int { return len(text) - len(without(text, isDebris)) }
-	if debris(now) > debris(old) && without(old, mayDiffer) == without(now, mayDiffer) {
+	substitutes := func(text string) int { return len(text) - len(without(text, isSubstitute)) }
+	if substitutes(now) > substitutes(old) && without(old, mayDiffer) == without(now, mayDiffer) {
 		return "in a wrong encoding"
 	}
 	return ""

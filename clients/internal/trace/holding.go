@@ -105,7 +105,7 @@ func (all *holdings) confirm(e *Event, a Action) {
 func (t *Trace) Lost(f *Fault, kinds ...ItemKind) []*Holding {
 	var lost []*Holding
 	for _, h := range t.Held(f.At) {
-		if !f.Affects(h.Last) || t.isDeregistered(h.Item, f.At) || len(kinds) > 0 && !slices.Contains(kinds, h.Item.Kind) {
+		if !f.Affects(h.Last) || t.isDeregistered(h.Item) || len(kinds) > 0 && !slices.Contains(kinds, h.Item.Kind) {
 			continue
 		}
 		if i := slices.IndexFunc(lost, func(other *Holding) bool { return other.Item == h.Item }); i >= 0 {
@@ -117,12 +117,13 @@ func (t *Trace) Lost(f *Fault, kinds ...ItemKind) []*Holding {
 	return lost
 }
 
-// isDeregistered reports whether the application has deregistered an instance after a time, which may not have reached a server.
-func (t *Trace) isDeregistered(item Item, from time.Duration) bool {
-	return slices.ContainsFunc(t.Calls, func(c *Call) bool {
-		isLater := c.At >= from && c.Command.Op == adapter.OpDeregister
-		return isLater && c.Command.Service == item.Name && c.Command.Instance.Address() == item.Detail
-	})
+// isDeregistered reports whether the application has deregistered an instance with its last call for it. That may not have reached a
+// server, or the client may have undone it by mistake, which other checks find.
+func (t *Trace) isDeregistered(item Item) bool {
+	last := Last(Filter(t.Calls, func(c *Call) bool {
+		return c.Command.Instance != nil && c.Command.Service == item.Name && c.Command.Instance.Address() == item.Detail
+	}))
+	return last != nil && last.Command.Op == adapter.OpDeregister
 }
 
 // Regained returns what the client has put on the servers after a fault, and kept while it was observed. Requests on the connections that

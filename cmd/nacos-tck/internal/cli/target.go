@@ -62,6 +62,13 @@ func (f *TargetFlags) RegisterURL(c *cobra.Command) {
 	f.AddGroup(c, "Server", func(flags *pflag.FlagSet) {
 		flags.StringVar(&f.URL, "target", "", "`URL` of a running server, such as http://127.0.0.1:8848, or those of all nodes: a,b,c")
 		flags.StringVar(&f.Kube, "kube", "", "`namespace` in Kubernetes with a StatefulSet of Nacos, or NAMESPACE/STATEFULSET")
+	})
+	f.RegisterKubeAccess(c)
+}
+
+// RegisterKubeAccess adds the flags for the context and the password of a server on Kubernetes.
+func (f *TargetFlags) RegisterKubeAccess(c *cobra.Command) {
+	f.AddGroup(c, "Server", func(flags *pflag.FlagSet) {
 		flags.StringVar(&f.KubeContext, "kube-context", "", "`context` of kubectl; default: the current one")
 		flags.StringVar(&f.PasswordFrom, "password-from", "", "`SECRET/KEY` in that namespace with the password; the default user is nacos")
 	})

@@ -30,7 +30,7 @@ type Command struct {
 
 func (c Command) withNodes(ctx context.Context, urls string, use func([]*fixtures.Target) error) error {
 	if urls == "" {
-		return exit.Usage("expected the servers: name them with --target")
+		return exit.Usage("expected the servers: name them with --target or --kube")
 	}
 	if c.Options.Rate < 0 {
 		return exit.Usage("--rate: expected a number of requests per second, or 0 for no limit, found %d", c.Options.Rate)

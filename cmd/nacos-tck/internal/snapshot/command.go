@@ -2,6 +2,8 @@
 package snapshot
 
 import (
+	"strings"
+
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
@@ -24,15 +26,29 @@ func (f *snapshotFlags) register(c *cobra.Command) {
 	f.target.RegisterAccess(c)
 }
 
+// servers returns what --target or --kube names, as one word.
+func (f *snapshotFlags) servers() string {
+	if f.target.URL == "" && f.target.Kube != "" {
+		return target.KubeScheme + f.target.Kube
+	}
+	return f.target.URL
+}
+
 func (f *snapshotFlags) command(c *cobra.Command) Command {
 	f.options.Progress = cli.Notifier(c)
 	connect := func(urls string, use func(*fixtures.Target) error) error {
-		f.target.URL = urls
-		if err := f.target.Complete(); err != nil {
+		servers := f.target
+		if namespace, isKube := strings.CutPrefix(urls, target.KubeScheme); isKube {
+			servers.URL = ""
+			servers.Kube = namespace
+		} else {
+			servers.URL = urls
+		}
+		if err := servers.Complete(); err != nil {
 			return err
 		}
 		reading := target.Options{Use: target.Reading, Unsupported: []string{fixtures.GRPC}}
-		return f.target.Use(c, reading, func(servers *target.Servers) error { return use(servers.Source.Target()) })
+		return servers.Use(c, reading, func(open *target.Servers) error { return use(open.Source.Target()) })
 	}
 	return Command{Options: f.options, Out: c.OutOrStdout(), Connect: connect}
 }
@@ -53,7 +69,7 @@ The exit code is 2 if the server did not show all its data. The file then names 
   nacos-tck snapshot diff before.yaml nacos-0,nacos-1,nacos-2
   nacos-tck snapshot restore before.yaml --target nacos-0 --apply`,
 		Args: help.OnlyCommands,
-		RunE: func(c *cobra.Command, _ []string) error { return f.command(c).Save(c.Context(), f.target.URL, out) },
+		RunE: func(c *cobra.Command, _ []string) error { return f.command(c).Save(c.Context(), f.servers(), out) },
 	}
 	c.Flags().StringVar(&out, "out", "", "`file` to write")
 	c.Flags().BoolVar(&f.options.Contents, "contents", false, "keep the contents of configurations and the hashes of passwords")
@@ -69,7 +85,8 @@ func newDiff() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "diff A B",
 		Short: "List what is missing, changed or new in B",
-		Long: `List what is missing, changed or new in B. Each of A and B is a snapshot, another seed, or the URLs of servers.
+		Long: `List what is missing, changed or new in B. Each of A and B is a snapshot, another seed, the URLs of servers, or
+kube://NAMESPACE.
 
 The exit code is 1 if something of A is missing or changed, or the nodes of B disagree, and 2 if not all data could be read.`,
 		Example: "  nacos-tck snapshot diff before.yaml after.yaml\n  nacos-tck snapshot diff before.yaml nacos-0,nacos-1,nacos-2",
@@ -81,6 +98,7 @@ The exit code is 1 if something of A is missing or changed, or the nodes of B di
 		},
 	}
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	f.target.RegisterKubeAccess(c)
 	f.register(c)
 	return c
 }
@@ -101,7 +119,7 @@ The exit code is 1 if an item is still missing after --apply, and 2 if the serve
 			if len(args) != 1 {
 				return exit.Usage("expected one file of nacos-tck snapshot, found %d", len(args))
 			}
-			return f.command(c).Restore(c.Context(), args[0], f.target.URL, apply)
+			return f.command(c).Restore(c.Context(), args[0], f.servers(), apply)
 		},
 	}
 	c.Flags().BoolVar(&f.options.Update, "update", false, "also put back the fields that items on the server have lost")

@@ -28,6 +28,9 @@ func (r *Run) newRunbook(ctx context.Context, nodes []*fixtures.Target, path []c
 		book.Addresses = append(book.Addresses, n.Address)
 	}
 	d := plan.Deployment{Home: r.original.home}
+	if !r.data.isSample {
+		d.Data = &r.data.snapshot
+	}
 	for _, node := range nodes {
 		d.Nodes = append(d.Nodes, plan.ReadNode(ctx, node))
 	}
@@ -39,7 +42,7 @@ func (r *Run) newRunbook(ctx context.Context, nodes []*fixtures.Target, path []c
 		}
 		to := release.Name(step.Version)
 		hop := runbook.Hop{From: from, To: to, Schema: step.Schema}
-		hop.Findings = r.findings(ctx, d, from, to)
+		hop.Findings = findings(d, from, to)
 		hop.FindingsBack = findingsBack(d, from, to)
 		book.Hops = append(book.Hops, hop)
 		book.HasDatabase = book.HasDatabase || len(step.Schema) > 0
@@ -54,7 +57,7 @@ func parseReleases(from, to string) (older, newer plan.Release, areKnown bool) {
 	return older, newer, fromErr == nil && toErr == nil
 }
 
-func (r *Run) findings(_ context.Context, d plan.Deployment, from, to string) []plan.Finding {
+func findings(d plan.Deployment, from, to string) []plan.Finding {
 	older, newer, areKnown := parseReleases(from, to)
 	if !areKnown {
 		return nil
