@@ -382,7 +382,7 @@ func TestClientComesBackAfterAnOutage(t *testing.T) {
 	server := refserver.RunT(t, refserver.WithRecord(record))
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	go keepRegistering(ctx, server.Addr())
+	go keepRegistering(ctx, server.Addr()) // stands for your client
 
 	server.RefuseConnections(true)
 	server.CloseConnections()

@@ -151,6 +151,7 @@ func TestInClusterBringsTheFilesBack(t *testing.T) {
 func TestPodsShareALoad(t *testing.T) {
 	k := newStandIn(t, 1)
 	k.runPodsHere()
+	k.use("job-pods.json", "two-job-pods.json")
 	out := t.TempDir()
 	small := smallScenario(t, "query/http")
 	checkBench(t, out, run(t, "bench", "run", small, "--kube=nacos", "--kube-image=nacos-tck", "--pods=2", "--rate=200", "--out", out))

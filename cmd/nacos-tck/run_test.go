@@ -557,11 +557,12 @@ func TestHelpAndVersion(t *testing.T) {
 func TestEveryCommandHasHelp(t *testing.T) {
 	var check func(c *cobra.Command)
 	check = func(c *cobra.Command) {
-		if c.Short == "" || !c.HasSubCommands() && c.Example == "" && c.Parent() != nil && c.Parent().Name() != "list" {
+		if c.Short == "" || !c.HasSubCommands() && c.Example == "" && !c.Hidden && c.Parent() != nil && c.Parent().Name() != "list" {
 			t.Errorf("%s: expected a description and an example", c.CommandPath())
 		}
 		for line := range strings.Lines(c.Example) {
 			line, _, _ = strings.Cut(strings.TrimSpace(line), " #")
+			line, _, _ = strings.Cut(line, " -- ") // the rest belongs to another command
 			words := strings.Fields(line)
 			if len(words) == 0 || words[0] != "nacos-tck" {
 				continue

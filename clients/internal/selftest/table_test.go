@@ -28,7 +28,7 @@ var mutants = []mutant{
 	{"connection.late-server.naming", overGRPC, defects{GivesUpConnecting: true}, "no write had succeeded"},
 	{"connection.never-gives-up.outage", overGRPC, defects{GivesUpConnecting: true}, "had not come to a working server"},
 	{"connection.pauses-between-attempts.outage", overGRPC, defects{ReconnectsWithoutPause: true}, "attempts to connect"},
-	{"connection.skips-dead-server.naming", overGRPC, defects{KnowsOneServer: true}, "?"},
+	{"connection.skips-dead-server.naming", overGRPC, defects{KnowsOneServer: true}, "no write had succeeded"},
 	{"connection.fails-over.naming", overGRPC, defects{KnowsOneServer: true}, "had not come to a working server"},
 	{"connection.fails-over.config", overHTTP, defects{KnowsOneServer: true}, "had not come to a working server"},
 	{"connection.follows-address-server.naming", overGRPC, defects{StaysOnDroppedServer: true}, "had not come to a working server"},

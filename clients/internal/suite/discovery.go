@@ -88,7 +88,7 @@ func discoveryScenarios() []Scenario {
 }
 
 func changeServices(e *harness.Env) {
-	s := namingSubject(e)
+	s := subjectWithoutNamespace(e)
 	s.client.Must(s.write(ownService))
 	// Since 2.0, a heartbeat for one service can make its address healthy in all, so one service has addresses of its own.
 	ownAddresses := []adapter.Instance{*ephemeral(11), *ephemeral(12)}

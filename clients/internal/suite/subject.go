@@ -11,6 +11,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/config"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // subject is one client with the server that has its data. For the rules that hold for both kinds of clients, a name stands for a
@@ -33,8 +34,19 @@ func newSubject(e *harness.Env, server *refserver.Server, settings adapter.Comma
 }
 
 func newSubjectIn(e *harness.Env, process *harness.Process, server *refserver.Server, settings adapter.Command) *subject {
+	s := &subject{Env: e, kind: settings.Kind, server: server, namespace: settings.Namespace}
 	settings.Servers = harness.Addresses(server)
-	return &subject{Env: e, kind: settings.Kind, server: server, namespace: settings.Namespace, client: process.Create(settings)}
+	if settings.Kind == adapter.Naming && settings.Namespace == "" {
+		settings.Namespace = api.DefaultNamespace // a client with a wrong default would otherwise fail every set-up
+	}
+	s.client = process.Create(settings)
+	return s
+}
+
+// subjectWithoutNamespace creates a naming client that has to choose its namespace itself.
+func subjectWithoutNamespace(e *harness.Env) *subject {
+	server := e.Server()
+	return &subject{Env: e, kind: adapter.Naming, server: server, client: e.Naming(server)}
 }
 
 func namingSubject(e *harness.Env) *subject {
