@@ -77,19 +77,17 @@ func (s *Server) Resume() {
 // FailNext answers the next n requests for which match returns true with a failure. A nil match matches all requests. Over
 // HTTP, match is called before the body is read. If FailNext was called several times, the first match counts.
 func (s *Server) FailNext(n int, match func(Request) bool, f Failure) {
-	s.addFault(&requestFault{match: match, left: n, failure: &f})
+	s.changeFaults(func(all *faults) { all.requests = append(all.requests, &requestFault{match: match, left: n, failure: &f}) })
 }
 
 // ChangeNext serves the next n requests for which match returns true, and sends what change makes of the body of each response.
 // Match is as in FailNext. Among the calls of both, the first match counts.
 func (s *Server) ChangeNext(n int, match func(Request) bool, change func(body string) string) {
-	if n > 0 {
-		s.addFault(&requestFault{match: match, left: n, change: change})
-	}
-}
-
-func (s *Server) addFault(fault *requestFault) {
-	s.changeFaults(func(f *faults) { f.requests = append(f.requests, fault) })
+	s.changeFaults(func(f *faults) {
+		if n > 0 {
+			f.requests = append(f.requests, &requestFault{match: match, left: n, change: change})
+		}
+	})
 }
 
 // RejectGRPC answers all unary gRPC requests except ServerCheckRequest with an error code: 301 makes clients reconnect, 300

@@ -34,13 +34,14 @@ func (s *Server) DropPushes(n int, match func(Message) bool) { s.ChangePushes(n,
 // ChangePushes changes the next n messages on gRPC streams for which match returns true, for example to add a header or to
 // announce other abilities in SetupAckRequest. Match is as in DropPushes. Neither function may call the server.
 func (s *Server) ChangePushes(n int, match func(Message) bool, change func(Message) Message) {
-	if n <= 0 {
-		return
-	}
 	if match == nil {
 		match = isNotification
 	}
-	s.changeFaults(func(f *faults) { f.pushes = append(f.pushes, &pushFault{match, n, change}) })
+	s.changeFaults(func(f *faults) {
+		if n > 0 {
+			f.pushes = append(f.pushes, &pushFault{match, n, change})
+		}
+	})
 }
 
 func isNotification(m Message) bool {

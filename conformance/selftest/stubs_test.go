@@ -82,14 +82,16 @@ func checkStub(t *testing.T, log *reports.Log, line string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	var checks []engine.Check // all at once, because each evaluation reads the whole log
 	for _, suite := range suites {
-		for i, r := range engine.Evaluate(suite.Checks, log, conformance.Trust()) {
-			switch {
-			case r.Verdict == reports.Pass && suite.Checks[i].Rule.Level == reports.Must:
-				t.Errorf("line %s: %s passes on a server that implements nothing", line, r.Check)
-			case r.Verdict == reports.HarnessError:
-				t.Errorf("line %s: %s: %s", line, r.Check, r.Reason)
-			}
+		checks = append(checks, suite.Checks...)
+	}
+	for i, r := range engine.Evaluate(checks, log, conformance.Trust()) {
+		switch {
+		case r.Verdict == reports.Pass && checks[i].Rule.Level == reports.Must:
+			t.Errorf("line %s: %s passes on a server that implements nothing", line, r.Check)
+		case r.Verdict == reports.HarnessError:
+			t.Errorf("line %s: %s: %s", line, r.Check, r.Reason)
 		}
 	}
 }

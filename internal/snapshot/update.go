@@ -52,7 +52,11 @@ func (p *planner) instance(id api.Service, s seed.Service, i seed.Instance) {
 	}
 	was := p.wanted[key].attributes
 	is := p.present[key].attributes
-	setHealth := p.version.SetHealth(request, or(i.Healthy, true))
+	// 1.x ignores the health in a repeated registration. From 2.0 to 3.1, the request that sets the health always fails.
+	setHealth := p.version.Register(request)
+	if p.is1x {
+		setHealth = p.version.SetHealth(request, or(i.Healthy, true))
+	}
 	if p.created[key] && p.changed[key] && was[healthy] != is[healthy] {
 		// The default check has probed the instance before its cluster got the checker NONE.
 		p.steps = append(p.steps, Step{Key: key, Fields: []string{healthy}, write: setHealth})

@@ -179,7 +179,7 @@ func (s *subject) putInstances(service string, instances ...adapter.Instance) {
 
 // makeUnhealthy changes the health of an ordinary instance at once. The server removes it after 30 s.
 func (s *subject) makeUnhealthy(service string, i adapter.Instance) {
-	s.Check(s.server.StopBeats(service, i.IP, i.Port, refserver.InNamespace(s.namespace)))
+	s.removeInstance(service, i) // Apply leaves the health of a registered instance alone. The server sends both changes in one push.
 	instances := []seed.Instance{{IP: i.IP, Port: i.Port, Healthy: new(false)}}
 	s.Check(s.server.Apply(seed.Seed{Services: []seed.Service{{Namespace: s.namespace, Name: service, Ephemeral: true, Instances: instances}}}))
 }
