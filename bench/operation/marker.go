@@ -34,6 +34,8 @@ const (
 	versionKey = "nacos-tck-version"
 	// markerNetwork begins the addresses of ephemeral markers, which the checks of lists leave out.
 	markerNetwork = "10.255.255."
+	// cycle is the number of writes with which a marker is created, updated and removed. An update has a multiple as its version.
+	cycle = 3
 	// mostVersions keeps the weights of instances within the limit of Nacos.
 	mostVersions = 999
 )
@@ -107,9 +109,13 @@ func (s *Session) markerInstance(kind string, number int, version int64) api.Ins
 		i.IP = "127.255.255." + strconv.Itoa(1+number)
 	}
 	metadata := s.metadata(kind)
-	metadata[versionKey] = strconv.FormatInt(version, 10)
+	metadata[versionKey] = strconv.FormatInt(metadataVersion(version), 10)
 	return withMetadata(i, metadata).With("weight", strconv.FormatInt(version+1, 10))
 }
+
+// metadataVersion changes only with the update in each cycle, so an instance returns with the metadata that it had. Some servers
+// remember the metadata of an address. That is a matter of conformance, and makes no load cheaper.
+func metadataVersion(version int64) int64 { return version / cycle }
 
 // httpMarker writes at one node and reads at the next.
 func (s *Session) httpMarker(_ context.Context, kind string, number int) (marker, error) {
@@ -187,7 +193,7 @@ func versionInList(v *api.Version, answer api.Answer, i api.Instance) (int64, er
 		return unknown, nil
 	}
 	version := int64(math.Round(host.Weight)) - 1
-	if parseVersion(host.Metadata[versionKey]) != version {
+	if parseVersion(host.Metadata[versionKey]) != metadataVersion(version) {
 		return staleMetadata, nil
 	}
 	return version, nil

@@ -60,7 +60,6 @@ func (r *ReadBack) Finish() []result.ReadBack {
 
 // keepChecking creates, changes and removes a marker, again and again.
 func (r *ReadBack) keepChecking(ctx context.Context, m marker, offset time.Duration) {
-	const cycle = 3
 	exists := false
 	for step := int64(1); r.pause(ctx, offset); step++ {
 		version := 1 + step%mostVersions
