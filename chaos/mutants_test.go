@@ -41,6 +41,11 @@ func TestEveryMutantFailsItsInvariant(t *testing.T) {
 		{"no verification after a missing snapshot", "restart", "live-instances", "lost", func(b *B) { b.Cluster.Verifies, b.Cluster.LoadsSnapshot = false, false }},
 		{"removals are not sent", "steady", "dead-instances", "not-removed", func(b *B) { b.Cluster.SyncsRemovals = false }},
 		{"copies never expire", "long-outage", "dead-instances", "not-removed", func(b *B) { b.Cluster.CopiesExpire = false }},
+		{"a removed member misses writes", "remove-node", "persistent-instances", "stale not-removed lost", func(b *B) { b.Cluster.AppliesMissedWrites = false }},
+		{"a new member gets no instances", "add-node", "live-instances", "lost", func(b *B) {
+			b.Cluster.Verifies = false
+			b.Cluster.LoadsSnapshot = false
+		}},
 		{"wrong owner", "steady", "availability", "unavailable", func(b *B) { b.Cluster.SortsOwners = false }},
 		{"nobody takes over", "long-pause", "availability", "unavailable", func(b *B) { b.Cluster.TakesOver = false }},
 		{"writes are not forwarded", "steady", "live-instances", "stale", func(b *B) { b.Cluster.ForwardsV1 = false }},

@@ -3,6 +3,7 @@ package chaos
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"hash/crc32"
 	"slices"
@@ -35,6 +36,8 @@ type runner struct {
 	resumed time.Time
 	// lost is set when a node has not come back. Further faults would only do more damage.
 	lost bool
+	// removed are the nodes that have not started since they were taken out of the member lists.
+	removed []int
 	// upgraded has the version of each node after its last upgrade.
 	upgraded map[int]string
 }
@@ -131,6 +134,7 @@ func (r *runner) step(ctx context.Context, s scenario.Step, f cluster.Fault) (er
 		recorded.Injected = time.Since(start)
 		r.workload.Disturbed()
 		r.active = append(r.active, f)
+		r.trackRemoved(f)
 		workload.Sleep(ctx, s.For.Value())
 		err = r.steps(ctx, s.During)
 		r.active = r.active[:len(r.active)-1]
@@ -152,7 +156,21 @@ func (r *runner) step(ctx context.Context, s scenario.Step, f cluster.Fault) (er
 		r.resumed = resumed
 	}
 	r.rec.Record(reports.KindMark, history.EventFault, start, time.Now(), recorded)
+	if f.Kind == cluster.Remove && len(r.removed) > 0 {
+		// Nacos has taken the nodes out of its Raft groups, and a node joins them only at its start. So an interrupted run restarts them too.
+		restart := cluster.Fault{Kind: cluster.Stop, Nodes: slices.Clone(r.removed)}
+		err = errors.Join(err, r.step(context.WithoutCancel(ctx), scenario.Step{}, restart))
+	}
 	return err
+}
+
+func (r *runner) trackRemoved(f cluster.Fault) {
+	switch {
+	case f.Kind == cluster.Remove:
+		r.removed = append(r.removed, f.Nodes...)
+	case f.Kind.EndsNodes():
+		r.removed = slices.DeleteFunc(r.removed, func(node int) bool { return slices.Contains(f.Nodes, node) })
+	}
 }
 
 func (r *runner) inject(ctx context.Context, f cluster.Fault) (cluster.Undo, error) {

@@ -224,6 +224,10 @@ func (c *Cluster) Remove(i int) error {
 	return err
 }
 
+// SetListed takes a server out of the member lists of the others, as an edit of their cluster.conf does, or puts it back. Unlike after
+// Remove, it keeps running with its clients and its own list.
+func (c *Cluster) SetListed(i int, listed bool) { c.network.SetListed(c.Node(i).Addr(), listed) }
+
 // Pause makes a server do nothing until Resume, as SIGSTOP does: its ports accept connections, but nobody gets an answer.
 func (c *Cluster) Pause(i int) {
 	s := c.Node(i)

@@ -52,7 +52,7 @@ func isHandoverGap(e examination, a history.Anomaly) bool {
 		return false
 	}
 	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool {
-		changesMembers := f.StopsNodes() || f.Kind == cluster.Partition
+		changesMembers := f.StopsNodes() || f.Kind == cluster.Partition || f.Kind == cluster.Remove
 		return changesMembers && f.Start <= read.End && read.Start <= f.End+e.Recovery
 	})
 }

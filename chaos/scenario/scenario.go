@@ -75,6 +75,9 @@ func (s Step) Faults(size, leader int) ([]cluster.Fault, error) {
 		}
 		faults = append(faults, cluster.Fault{Kind: s.Fault, Nodes: nodes, OneWay: s.OneWay, Port: s.Port, By: s.By.Value(), Share: s.Share, Rate: s.Rate})
 	}
+	if s.Fault == cluster.Remove && 2*len(groups[0]) >= size {
+		return nil, fmt.Errorf("the fault %s (nodes: %s) needs a majority that stays", s.Fault, s.Nodes)
+	}
 	if s.Fault == cluster.Erase && 2*len(groups[0]) >= size {
 		return nil, fmt.Errorf("the fault %s (nodes: %s) needs a majority that keeps its data", s.Fault, s.Nodes)
 	}
@@ -106,6 +109,9 @@ func Plan(steps []Step, size int) (all []cluster.Fault, length time.Duration, er
 		}
 		for _, f := range faults {
 			all = slices.Concat(all, []cluster.Fault{f}, inner)
+			if f.Kind == cluster.Remove { // a removed node must restart to come back
+				all = append(all, cluster.Fault{Kind: cluster.Stop, Nodes: f.Nodes})
+			}
 			length = length + s.For.Value() + during + s.Then.Value()
 		}
 	}

@@ -152,6 +152,20 @@ scenarios:
     steps:
       - {fault: partition, nodes: minority, during: [{fault: kill, nodes: minority, for: 5s, then: 20s}]}
 
+  - name: remove-node
+    description: One node is taken out of the member lists, keeps running with its clients, and is added again with a restart.
+    issues: [9155, 7108, 8099]
+    optional: true
+    steps:
+      - {fault: remove, nodes: follower, for: 60s}
+
+  - name: add-node
+    description: A new node starts without data, and the others learn of it only later.
+    issues: [12727, 4877]
+    optional: true
+    steps:
+      - {fault: remove, nodes: minority, during: [{fault: erase, nodes: minority, for: 20s, then: 40s}]}
+
   - name: long-outage
     description: One node stays down until the copies of its clients have expired.
     issues: [10693, 11602, 10909]

@@ -51,6 +51,13 @@ func TestKubeCallsEachFaultWhatItIs(t *testing.T) {
 	}
 }
 
+func TestKubeRefusesToRemoveAMemberThatItCannotTellFromTheOthers(t *testing.T) {
+	k := threePods(t)
+	_, err := k.open(t, disposable).Inject(t.Context(), cluster.Fault{Kind: cluster.Remove, Nodes: []int{2}})
+	k.Expect(err).To(MatchError(ContainSubstring("expected a member for each of the 2 pods that stay")))
+	k.Expect(k.read("calls")).NotTo(ContainSubstring("members 127"))
+}
+
 func TestKubeRefusesFaultsWithTheReason(t *testing.T) {
 	baseline := func(k *standIn) {
 		k.use("dry-run.err", "no-host-pid.err")

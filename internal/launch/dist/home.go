@@ -48,12 +48,23 @@ func (d *Distribution) writeHome(p process.Place, s Settings) error {
 		return fmt.Errorf("conf/application.properties: %w", err)
 	}
 	if len(p.Members) > 1 {
-		files["cluster.conf"] = []byte(strings.Join(p.Members, "\n") + "\n")
+		files["cluster.conf"] = clusterConf(p.Members)
 	}
 	for name, content := range files {
 		err = errors.Join(err, os.WriteFile(filepath.Join(conf, name), content, 0o600))
 	}
 	return err
+}
+
+func clusterConf(members []string) []byte { return []byte(strings.Join(members, "\n") + "\n") }
+
+// setMembers replaces cluster.conf, which Nacos watches. The new file is written elsewhere, so that Nacos never reads a part of it.
+func setMembers(p process.Place, members []string) error {
+	next := filepath.Join(p.Home, "members")
+	if err := os.WriteFile(next, clusterConf(members), 0o600); err != nil {
+		return err
+	}
+	return os.Rename(next, filepath.Join(p.Home, "conf", "cluster.conf"))
 }
 
 // merge returns the shipped properties with the chosen ones.

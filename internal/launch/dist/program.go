@@ -41,7 +41,7 @@ func (d *Distribution) Program(ctx context.Context, s Settings) (*process.Progra
 		return nil, "", err
 	}
 	return &process.Program{
-		UsesHost: true, UsesData: true,
+		UsesHost: true, UsesData: true, SetMembers: setMembers,
 		Failure: func(p process.Place) string { return failure(p, j) },
 		Command: func(p process.Place) (supervisor.Command, error) {
 			if err := d.writeHome(p, s); err != nil {

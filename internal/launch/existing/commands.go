@@ -23,6 +23,7 @@ var undoNames = map[cluster.Kind]string{
 	cluster.Kill: "start", cluster.Stop: "start", cluster.Erase: "start", restart: "", cluster.Upgrade: "",
 	cluster.Pause: "resume", cluster.FullDisk: "free-disk", cluster.ClockJump: "reset-clock",
 	cluster.FileLimit: "reset-file-limit", cluster.DatabaseOutage: "start-database",
+	cluster.Remove:    "add",
 	cluster.Partition: "heal", cluster.Loss: "heal", cluster.Delay: "heal", cluster.Throttle: "heal",
 }
 

@@ -22,7 +22,7 @@ func Check(f cluster.Fault, size int) error {
 	if _, known := PortOffsets[f.Port]; f.Port != "" && !known {
 		return fmt.Errorf("expected the port http, grpc or raft, found %q", f.Port)
 	}
-	if f.Kind.OfNetwork() && len(f.Nodes) == size {
+	if (f.Kind.OfNetwork() || f.Kind == cluster.Remove) && len(f.Nodes) == size {
 		return fmt.Errorf("the fault %s needs a cluster with more nodes than %d", f.Kind, size)
 	}
 	return nil

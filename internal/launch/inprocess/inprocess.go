@@ -188,6 +188,8 @@ func (c *Cluster) Inject(_ context.Context, f cluster.Fault) (cluster.Undo, erro
 		switch f.Kind {
 		case cluster.Pause:
 			c.servers.Pause(node)
+		case cluster.Remove:
+			c.servers.SetListed(node, false)
 		case cluster.Stop:
 			problems = append(problems, c.servers.Stop(node))
 		case cluster.Kill:
@@ -214,9 +216,12 @@ func (c *Cluster) replace(node int) error {
 
 func (c *Cluster) restore(f cluster.Fault) {
 	for _, node := range f.Nodes {
-		if f.Kind == cluster.Pause {
+		switch f.Kind {
+		case cluster.Pause:
 			c.servers.Resume(node)
-		} else {
+		case cluster.Remove:
+			c.servers.SetListed(node, true)
+		default:
 			c.starting.Go(func() { _ = c.servers.Start(c.open, node) }) // the clients notice if it fails
 		}
 	}

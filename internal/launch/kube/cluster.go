@@ -25,7 +25,7 @@ type Cluster struct {
 	storage      Storage
 	allowsFaults bool
 	// Why the rights or the rules of the namespace forbid a way to cause faults, or nil.
-	noDeletion, noClaimDeletion, noSignals, noFilters error
+	noDeletion, noClaimDeletion, noSignals, noFilters, noRemoval error
 
 	// starting is locked while an agent starts.
 	starting sync.Mutex
@@ -113,6 +113,9 @@ func (c *Cluster) probe(ctx context.Context) error {
 			c.noSignals = fmt.Errorf("it needs a pod with hostPID, which is refused: %w", err)
 		}
 	}
+	if c.noRemoval = lackOf(toExec, missing); c.noRemoval == nil {
+		c.noRemoval = d.canReplaceMembers(ctx)
+	}
 	c.noFilters = cmp.Or(noProgram, lackOf(toFilter, missing))
 	switch {
 	case c.noFilters != nil:
@@ -131,7 +134,7 @@ func (c *Cluster) announce() {
 	var reasons []string
 	kinds := map[string][]string{}
 	for _, kind := range []cluster.Kind{
-		cluster.Kill, cluster.Stop, cluster.Erase, cluster.Pause, cluster.Partition, cluster.Loss, cluster.Throttle,
+		cluster.Kill, cluster.Stop, cluster.Erase, cluster.Pause, cluster.Partition, cluster.Loss, cluster.Throttle, cluster.Remove,
 	} {
 		if err := c.obstacle(kind); err != nil && !c.HasCommand(kind) {
 			if kinds[err.Error()] == nil {
@@ -168,6 +171,8 @@ func (c *Cluster) obstacle(kind cluster.Kind) error {
 	switch {
 	case !c.allowsFaults:
 		return errors.New("it interrupts all clients of the deployment and can destroy its data; if that is acceptable, add --disposable")
+	case kind == cluster.Remove:
+		return c.noRemoval
 	case kind == cluster.Erase:
 		return c.obstacleToErase()
 	case (kind == cluster.Kill || kind == cluster.Stop) && c.storage.Place == InContainer:

@@ -29,6 +29,8 @@ func (c *Cluster) Inject(ctx context.Context, f cluster.Fault) (cluster.Undo, er
 		return nil, err
 	}
 	switch {
+	case f.Kind == cluster.Remove:
+		return c.remove(ctx, f, pods)
 	case f.Kind.OfNetwork():
 		return c.filter(ctx, f, pods)
 	case f.Kind == cluster.Erase || f.Kind == cluster.Stop && c.deletesToStop():

@@ -49,6 +49,8 @@ type Program struct {
 	Command func(Place) (supervisor.Command, error)
 	// Failure, if not nil, returns why a start has failed, or "". Some servers do not end then.
 	Failure func(Place) string
+	// SetMembers, if not nil, changes the member list of a server that runs.
+	SetMembers func(p Place, members []string) error
 	// UsesHost and UsesData say whether the server listens at Place.Address, and keeps its data in Place.Data.
 	UsesHost, UsesData bool
 	// Secrets are removed from its output.

@@ -5,11 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"runtime"
+	"slices"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/launch/faults"
+	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -21,6 +23,8 @@ func (c *processes) CanInject(f cluster.Fault) error {
 		return c.noNetwork
 	case (f.Kind == cluster.Erase || f.Kind == cluster.FullDisk) && !c.options.Program.UsesData:
 		return errors.New("the fault needs {data} in the command of --process, where the data directory belongs")
+	case f.Kind == cluster.Remove && c.options.Program.SetMembers == nil:
+		return errors.New("a command gets {members} only at its start; --dist has the fault remove")
 	case f.Kind == cluster.FullDisk:
 		return c.noNamespaces
 	case f.Kind == cluster.FileLimit && runtime.GOOS != "linux":
@@ -48,6 +52,8 @@ func (c *processes) Inject(ctx context.Context, f cluster.Fault) (cluster.Undo, 
 		return c.network.inject(f), nil
 	case f.Kind == cluster.DatabaseOutage:
 		return c.options.Database.Interrupt(), nil
+	case f.Kind == cluster.Remove:
+		return c.remove(ctx, f)
 	}
 	if err := c.options.Prepare(ctx, f, int(c.nodes[f.Nodes[0]].upgrades.Load())); err != nil {
 		return nil, err
@@ -64,6 +70,22 @@ func (c *processes) Inject(ctx context.Context, f cluster.Fault) (cluster.Undo, 
 			}
 			return faults.Effectf("node %d %s", i, happened), undo()
 		}, err
+	})
+}
+
+// remove changes the member lists of the nodes that stay. The effect is empty, because only their answers show that they have noticed.
+func (c *processes) remove(ctx context.Context, f cluster.Fault) (cluster.Undo, error) {
+	var staying []process.Place
+	var members []string
+	for i, n := range c.nodes {
+		if !slices.Contains(f.Nodes, i) {
+			staying = append(staying, n.Place)
+			members = append(members, n.Address())
+		}
+	}
+	setMembers := c.options.Program.SetMembers
+	return faults.OnEach(ctx, staying, func(p process.Place) (cluster.Undo, error) {
+		return func(context.Context) (cluster.Effect, error) { return "", setMembers(p, p.Members) }, setMembers(p, members)
 	})
 }
 

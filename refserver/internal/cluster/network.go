@@ -18,10 +18,14 @@ type Network struct {
 
 	mu    sync.Mutex
 	nodes map[string]*Node
+	// unlisted are the members that the others do not list.
+	unlisted map[string]bool
 }
 
 // NewNetwork returns a network without members.
-func NewNetwork() *Network { return &Network{links: newLinks(), nodes: map[string]*Node{}} }
+func NewNetwork() *Network {
+	return &Network{links: newLinks(), nodes: map[string]*Node{}, unlisted: map[string]bool{}}
+}
 
 // Join adds a member, which runs on a clock.
 func (n *Network) Join(address string, c *clock.Clock) *Node {
@@ -46,12 +50,22 @@ func (n *Network) Return(member *Node) {
 	n.nodes[member.address] = member
 }
 
-func (n *Network) members() []string {
+// SetListed takes a member out of the lists of the others, or puts it back. It can still reach them.
+func (n *Network) SetListed(address string, listed bool) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.unlisted[address] = !listed
+}
+
+// members returns the list of one member.
+func (n *Network) members(of string) []string {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	all := make([]string, 0, len(n.nodes))
 	for address := range n.nodes {
-		all = append(all, address)
+		if !n.unlisted[address] || n.unlisted[of] {
+			all = append(all, address)
+		}
 	}
 	slices.Sort(all)
 	return all
@@ -101,7 +115,7 @@ var _ Peers = (*Node)(nil)
 func (n *Node) Self() string { return n.address }
 
 // Members implements Peers.
-func (n *Node) Members() []string { return n.network.members() }
+func (n *Node) Members() []string { return n.network.members(n.address) }
 
 // SetPaused makes the member neither send nor receive, like a process that gets no processor.
 func (n *Node) SetPaused(paused bool) { n.network.links.setPaused(n.address, paused) }
