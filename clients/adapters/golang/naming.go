@@ -61,7 +61,10 @@ func (n *namingClient) do(c adapter.Command) (adapter.Message, error) {
 
 func (n *namingClient) subscribe(c adapter.Command) error {
 	param := &vo.SubscribeParam{ServiceName: c.Service, GroupName: c.Group, Clusters: c.Clusters}
-	param.SubscribeCallback = func(instances []model.Instance, _ error) {
+	param.SubscribeCallback = func(instances []model.Instance, err error) {
+		if err != nil { // an application does not use the list then
+			return
+		}
 		n.session.notify(c, list(instances), func() (adapter.Message, error) { return n.instances(c) })
 	}
 	n.subscriptions.Store(c.Listener, param)

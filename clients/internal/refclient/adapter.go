@@ -149,8 +149,7 @@ func (p *process) processorTime() float64 {
 
 func (p *process) create(command adapter.Command) (err error) {
 	c := &client{core: &core{settings: command, network: p.network, defects: p.Defects, habits: p.Habits, tasks: &p.tasks}}
-	c.ctx, c.cancel = context.WithCancel(p.ctx)
-	c.start()
+	c.start(p.ctx)
 	if command.Kind == adapter.Config {
 		c.config = newConfig(c.core, p.HTTP)
 	} else if c.naming, err = newNaming(c.core, p.HTTP); err != nil {

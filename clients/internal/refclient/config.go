@@ -186,10 +186,7 @@ func (c *config) watch() {
 func (c *config) known() (known []api.KnownConfig) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	select {
-	case <-c.changed: // the result covers it
-	default:
-	}
+	c.changed.clear() // the result covers it
 	for key, e := range c.entries {
 		content := e.content
 		if c.defects.NormalizesLineEnds {

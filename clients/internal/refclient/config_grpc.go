@@ -54,6 +54,9 @@ func (g *grpcConfig) awaitChanges(known []api.KnownConfig) ([]api.Config, error)
 		if changed := answer.ChangedConfigs(); err != nil || len(changed) > 0 {
 			return changed, err
 		}
+		if g.defects.LosesNotificationDuringListen {
+			g.changed.clear()
+		}
 	}
 	interval := resyncInterval
 	switch {

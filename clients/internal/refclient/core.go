@@ -53,15 +53,20 @@ type core struct {
 	httpServer string
 }
 
-// start reads the list of servers and logs in. Tasks repeat both, so a failure does not stop the client.
-func (c *core) start() {
+// start reads the list of servers and logs in. Tasks repeat both, so a failure does not stop the client. The client ends with the
+// context of its process at the latest.
+func (c *core) start(process context.Context) {
+	c.ctx, c.cancel = context.WithCancel(process)
 	c.servers.replace(c.settings.Servers)
 	if c.defects.KnowsOneServer && len(c.settings.Servers) > 1 {
 		c.servers.replace(c.settings.Servers[:1])
 	}
-	if c.settings.AddressServer != "" {
-		c.readAddressServer()
-		c.every(addressInterval, c.readAddressServer)
+	switch {
+	case c.settings.AddressServer == "":
+	case c.defects.KeepsReadingAddressServer:
+		c.followAddressServer(process)
+	default:
+		c.followAddressServer(c.ctx)
 	}
 	if c.settings.Username != "" && !c.habits.LogsInWithinCall {
 		c.logInIfDue()
@@ -96,6 +101,13 @@ func newSignal() signal { return make(signal, 1) }
 func (s signal) raise() {
 	select {
 	case s <- struct{}{}:
+	default:
+	}
+}
+
+func (s signal) clear() {
+	select {
+	case <-s:
 	default:
 	}
 }

@@ -69,6 +69,7 @@ type Defects struct {
 	CannotReadGzip         bool
 	NeverPolls             bool
 	AbortsLongPoll         bool
+	RepeatsRequestID       bool
 
 	// Listeners of either kind.
 	CallsRemovedListener          bool
@@ -82,6 +83,7 @@ type Defects struct {
 	KeepsListFromFirstListener bool
 	KeepsListFromLateListener  bool // does not give the present list to the second listener of a service
 	ComparesOnlyAddresses      bool
+	KeepsListAfterRead         bool // does not give the present list to the first listener of a service that was read
 	RepeatsUnchangedList       bool
 	DeliversOlderList          bool
 	ReadsOlderList             bool // takes an older list for reads, without calling listeners
@@ -97,10 +99,12 @@ type Defects struct {
 	ReadsWithoutCache          bool
 	TrustsListFromDisk         bool
 	KeepsFailoverList          bool // after the switch is turned off
+	HasOtherDefaultNamespace   bool
 	SendsEmptyNamespace        bool
 
 	// Configurations.
 	IgnoresNotification            bool
+	LosesNotificationDuringListen  bool
 	TrimsContent                   bool
 	TakesErrorAsDeletion           bool
 	NormalizesLineEnds             bool // before it computes a checksum
@@ -119,7 +123,6 @@ type Defects struct {
 	// Authentication.
 	ListensWithoutToken   bool
 	PollsWithoutTenant    bool
-	RepeatsRequestID      bool
 	SendsPassword         bool
 	LogsInForEachRequest  bool
 	DropsTokenDuringLogin bool
@@ -128,13 +131,15 @@ type Defects struct {
 	HidesRefusal          bool // answers a read with its snapshot after error 403
 	GivesUpLogin          bool
 	LogsInAtOneServer     bool
+	LogsInAtGivenServers  bool // and at none that an address server lists
 
 	// The process.
-	SharesClient        bool // gives the application the first client of a kind again, whatever the settings
-	SpinsWhenIdle       bool
-	IgnoresClose        bool
-	FailsSecondClose    bool
-	DeletesFilesOnClose bool
+	SharesClient              bool // gives the application the first client of a kind again, whatever the settings
+	SpinsWhenIdle             bool
+	IgnoresClose              bool
+	KeepsReadingAddressServer bool // after it is closed
+	FailsSecondClose          bool
+	DeletesFilesOnClose       bool
 }
 
 // keepsOldIntent reports whether an intent, whose request has ended with err, does not replace the one before it.

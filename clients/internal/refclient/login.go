@@ -64,7 +64,11 @@ func (c *core) logInIfDue() {
 	if c.defects.DropsTokenDuringLogin {
 		c.login.set("", due)
 	}
-	for _, server := range c.servers.all() {
+	servers := c.servers.all()
+	if c.defects.LogsInAtGivenServers {
+		servers = c.settings.Servers
+	}
+	for _, server := range servers {
 		if token, life := c.logInAt(server); token != "" {
 			if c.defects.NeverRenewsToken {
 				life = never

@@ -85,7 +85,11 @@ func newNaming(c *core, overHTTP bool) (*naming, error) {
 
 // service returns the service with a name in the namespace of the client.
 func (n *naming) service(group, name string) api.Service {
-	return api.Service{Namespace: cmp.Or(n.settings.Namespace, api.DefaultNamespace), Group: cmp.Or(group, api.DefaultGroup), Name: name}
+	namespace := api.DefaultNamespace
+	if n.defects.HasOtherDefaultNamespace {
+		namespace = "default"
+	}
+	return api.Service{Namespace: cmp.Or(n.settings.Namespace, namespace), Group: cmp.Or(group, api.DefaultGroup), Name: name}
 }
 
 // view returns the view of a service. The caller holds n.mu.
@@ -177,10 +181,11 @@ func (n *naming) subscribe(s api.Service, clusters []string, name string, callba
 	l := &serviceListener{clusters: clusters, callback: callback}
 	n.mu.Lock()
 	v := n.view(s)
-	v.listeners[name] = l
-	if n.defects.KeepsListFromLateListener {
+	isFirst := len(v.listeners) == 0
+	if isFirst && n.defects.KeepsListAfterRead || !isFirst && n.defects.KeepsListFromLateListener {
 		l.told = v.visible(clusters)
 	}
+	v.listeners[name] = l
 	n.notify(v)
 	n.mu.Unlock()
 	return n.ensureSubscribed(s)

@@ -1,6 +1,7 @@
 package refclient
 
 import (
+	"context"
 	"net"
 	"net/http"
 	"slices"
@@ -59,9 +60,19 @@ func (l *serverList) withHost(host string) string {
 	return ""
 }
 
+// followAddressServer reads the list of servers now, and again and again until ctx ends.
+func (c *core) followAddressServer(ctx context.Context) {
+	c.readAddressServer(ctx)
+	c.tasks.Go(func() {
+		for pause(ctx, addressInterval) {
+			c.readAddressServer(ctx)
+		}
+	})
+}
+
 // readAddressServer replaces the list of servers. It keeps the list if the address server fails or names no server.
-func (c *core) readAddressServer() {
-	x := c.sendTo(c.ctx, c.settings.AddressServer, wire.HTTPRequest{Method: http.MethodGet, Path: "/serverlist"}, requestTimeout)
+func (c *core) readAddressServer(ctx context.Context) {
+	x := c.sendTo(ctx, c.settings.AddressServer, wire.HTTPRequest{Method: http.MethodGet, Path: "/serverlist"}, requestTimeout)
 	if servers := strings.Fields(x.Body); x.Status == http.StatusOK && len(servers) > 0 {
 		c.servers.replace(servers)
 	}

@@ -74,6 +74,7 @@ var mutants = []mutant{
 	// Discovery.
 	{"discovery.first-list.listener", overGRPC, defects{KeepsListFromFirstListener: true}, "after the subscription"},
 	{"discovery.late-listener.listener", overGRPC, defects{KeepsListFromLateListener: true}, `"added later" had not been called`},
+	{"discovery.late-listener.after-read", overGRPC, defects{KeepsListAfterRead: true}, `"added after a read" had not been called`},
 	{"discovery.changes.added", overGRPC, defects{DropsPushedLists: true}, "had not been called with 192.0.2.1"},
 	{"discovery.changes.weight", overGRPC, defects{ComparesOnlyAddresses: true}, "weight 2.5"},
 	{"discovery.changes.health", overHTTP, defects{ComparesOnlyAddresses: true}, "192.0.2.12:8080 unhealthy"},
@@ -81,6 +82,7 @@ var mutants = []mutant{
 	{"discovery.clusters.listeners", overGRPC, defects{IgnoresClustersOfListeners: true}, "east got 192.0.2.1:8080 in east, 192.0.2.3:8080 in west"},
 	{"discovery.all-clusters.listener", overGRPC, defects{ListensToDefaultCluster: true}, `"all clusters" had not been called`},
 	{"discovery.default-namespace.requests", overGRPC, defects{SendsEmptyNamespace: true}, "InstanceRequest has no namespace"},
+	{"discovery.default-namespace.requests", overHTTP, defects{HasOtherDefaultNamespace: true}, `in the namespace "default"`},
 	{"discovery.unchanged-list.grpc", overGRPC, defects{RepeatsUnchangedList: true}, "after the push of an unchanged list"},
 	{"discovery.older-list-not-delivered.udp", overHTTP, defects{DeliversOlderList: true}, "was called with 192.0.2.1:8080 after"},
 	{"discovery.older-list-not-read.grpc", overGRPC, defects{ReadsOlderList: true}, "but the call returned 192.0.2.1:8080"},
@@ -103,6 +105,7 @@ var mutants = []mutant{
 	{"config.failed-read-repeated.wire", overGRPC, defects{GivesUpFailedRead: true}, "had not read watched again"},
 	{"config.failed-read-pauses.wire", overGRPC, defects{RetriesWithoutPause: true}, "times in 10s"},
 	{"config.failed-read-not-delivered.listener", overHTTP, defects{TakesErrorAsDeletion: true}, "the listener got nothing"},
+	{"config.notification-during-listen.grpc", overGRPC, defects{LosesNotificationDuringListen: true}, "had not been called"},
 	{"config.lost-notification.grpc", overGRPC, defects{NeverResyncs: true}, "had not been called"},
 
 	// Listeners.
@@ -129,6 +132,7 @@ var mutants = []mutant{
 	// Accounts.
 	{"auth.identity-sent.wire", overHTTP, defects{ListensWithoutToken: true}, "listener for watched had no token"},
 	{"auth.identity-sent.wire", overGRPC, defects{DropsTokenDuringLogin: true}, "for busy had no token"},
+	{"auth.identity-sent.address-server", overGRPC, defects{LogsInAtGivenServers: true}, "for orders had no token"},
 	{"auth.requests-permitted.namespace", overHTTP, defects{PollsWithoutTenant: true}, "refused POST /nacos/v1/cs/configs/listener"},
 	{"auth.password-only-in-login.wire", overHTTP, defects{SendsPassword: true}, "has the password"},
 	{"auth.refusal-visible.config", overGRPC, defects{HidesRefusal: true}, "without an error"},
@@ -144,6 +148,7 @@ var mutants = []mutant{
 	{"lifecycle.snapshots-apart.namespaces", overGRPC, defects{SharesFiles: true}, `returned "owner: 1`},
 	{"lifecycle.silent-after-close.connected", overHTTP, defects{IgnoresClose: true}, "the client sent"},
 	{"lifecycle.silent-after-close.outage", overGRPC, defects{IgnoresClose: true}, "the client sent"},
+	{"lifecycle.silent-after-close.address-server", overGRPC, defects{KeepsReadingAddressServer: true}, "still read the address server"},
 	{"lifecycle.close-succeeds.naming", overGRPC, defects{FailsSecondClose: true}, "close 2 of 4 failed"},
 	{"lifecycle.files-kept.snapshot", overGRPC, defects{DeletesFilesOnClose: true}, "was gone"},
 	{"lifecycle.processor-time.idle", overGRPC, defects{SpinsWhenIdle: true}, "100% of a core"},

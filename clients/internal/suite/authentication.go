@@ -20,6 +20,7 @@ var account = adapter.Command{Username: "orders", Password: "p&ss+w=rd%41", Name
 
 // Steps of the scenarios in this file.
 const (
+	writeOfListed    = "write to a server of the address server"
 	writesInARow     = "writes in a row"
 	writeAfterExpiry = "write after the end of the first token"
 	writeAfterRevoke = "write after the token was revoked"
@@ -45,6 +46,11 @@ func authenticationScenarios() []Scenario {
 				{ID: "auth.requests-permitted.namespace", Verify: provided(sendsIdentity, staysWithinPermissions)},
 				{ID: "auth.password-only-in-login.wire", Verify: keepsPasswordToLogin},
 			},
+		},
+		{
+			ID: "auth.address-server", Description: "Clients with an account get their server from an address server, and write.",
+			Duration: 2 * time.Second, Needs: needs{adapter.Login, adapter.AddressServer}, Run: writeByAddressServer,
+			Checks: []Check{{ID: "auth.identity-sent.address-server", Verify: allOf(writesArrive, sendsIdentity)}},
 		},
 		{
 			ID: "auth.expiry", Description: "Clients write, stay idle for longer than their tokens live, and write again.",
@@ -148,6 +154,26 @@ func callWithAccount(e *harness.Env) {
 		call(s, s.undoWrite(ownService))
 	}
 	e.Sleep(time.Second)
+}
+
+func writeByAddressServer(e *harness.Env) {
+	server := guardedServer(e, 0, nil)
+	settings := account
+	settings.AddressServer = e.AddressServer(server).Addr()
+	for _, s := range subjectsOfEachKind(e, e.Process(), server, settings) {
+		s.client.Call(writeOfListed, s.write(ownService))
+	}
+}
+
+// writesArrive keeps a check undecided if a client has not found its server, so that nothing shows its identity.
+func writesArrive(t *trace.Trace) trace.Result {
+	for _, call := range callsOf(t, writeOfListed) {
+		item := itemOfCommand(call.Command, account.Namespace)
+		if trace.First(t.Wire, func(e *trace.Event) bool { return e.IsAbout(item) }) == nil {
+			return trace.NotExercised("the server of the address server got no request for the call %s", call.Command.Op).With(call)
+		}
+	}
+	return trace.Pass("all writes arrived")
 }
 
 // undoWrite returns the command that removes what write has added.

@@ -186,6 +186,9 @@ func staysDeleted(t *trace.Trace) trace.Result {
 	return trace.Pass("during the outage, the read of the deleted configuration %s", outcomeOf(call))
 }
 
+// failoverDeliveryTime is longer than a long poll, because a client over HTTP looks for failover files only between two of them.
+const failoverDeliveryTime = 45 * time.Second
+
 func useFailoverFile(s *subject) {
 	e := s.Env
 	s.store(1, watchedName)
@@ -204,7 +207,7 @@ func useFailoverFile(s *subject) {
 	s.client.Must(begin)
 	keepTrying(e, deliveryTime, reading(e, s.client, readOfFailover, s.valueAt(local), s.read(watchedName)))
 	if s.kind == adapter.Config {
-		e.AwaitPass(deliveryTime, isTold(failoverWritten, watchedName))
+		e.AwaitPass(failoverDeliveryTime, isTold(failoverWritten, watchedName))
 	}
 
 	e.Sleep(time.Second) // clients see a change of the switch by the time of its file

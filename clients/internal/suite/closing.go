@@ -31,6 +31,8 @@ const (
 	finishingTime = 3 * time.Second
 	// silenceTime is how long a scenario then watches it. That is longer than the intervals of heartbeats, polls and reconnections.
 	silenceTime = 12 * time.Second
+	// refreshInterval is the longest pause of the official clients between two reads of an address server.
+	refreshInterval = 30 * time.Second
 )
 
 func closingScenarios() []Scenario {
@@ -49,6 +51,11 @@ func closingScenarios() []Scenario {
 			ID: "lifecycle.close-in-outage", Description: "Clients are closed while their server cannot be reached. Then it is back.",
 			Duration: 20 * time.Second, Run: closeInOutage,
 			Checks: []Check{{ID: "lifecycle.silent-after-close.outage", Verify: isSilentAfterClose}},
+		},
+		{
+			ID: "lifecycle.close-with-address-server", Description: "Clients that have their server from an address server are closed.",
+			Duration: 2*refreshInterval + 5*time.Second, Needs: needs{adapter.AddressServer}, Run: closeWithAddressServer,
+			Checks: []Check{{ID: "lifecycle.silent-after-close.address-server", Verify: leavesAddressServer}},
 		},
 	}
 }
@@ -94,6 +101,36 @@ func closeInOutage(e *harness.Env) {
 		e.Sleep(finishingTime)
 	}, w.servers...)
 	e.Sleep(silenceTime)
+}
+
+func closeWithAddressServer(e *harness.Env) {
+	w := newWorkload(e, "", e.Server())
+	w.settings = adapter.Command{AddressServer: e.AddressServer(w.servers...).Addr()}
+	for _, kind := range bothKinds {
+		if e.Has(kind) {
+			w.create(kind).Must(w.commands(kind)[0]) // some clients read the list only for their first call
+		}
+	}
+	w.closeClients()
+	e.Mark(clientsClosed)
+	e.Await(2*refreshInterval+finishingTime, func(t *trace.Trace) bool { return leavesAddressServer(t).Failed() })
+}
+
+// leavesAddressServer permits one more round of reads, because a task may notice the close only after its pause.
+func leavesAddressServer(t *trace.Trace) trace.Result {
+	closed := t.Mark(clientsClosed)
+	if closed == nil {
+		return notReached(clientsClosed)
+	}
+	reads := trace.Filter(t.Wire, func(e *trace.Event) bool { return e.IsRequest() && strings.HasSuffix(e.Operation, "/serverlist") })
+	if len(reads) == 0 {
+		return trace.NotExercised("the client never read the address server")
+	}
+	if last := trace.Last(reads); last.At > closed.At+refreshInterval+finishingTime {
+		return trace.Fail(trace.Unexpected, "the client still read the address server %s after the close", reports.Duration(last.At-closed.At)).
+			With(closed, last)
+	}
+	return trace.Pass("the client stopped reading the address server")
 }
 
 func closesWithoutError(kind adapter.Capability) Verify {

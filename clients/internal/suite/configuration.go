@@ -41,6 +41,7 @@ const (
 	readOfMissing    = "read of a missing configuration"
 	refusedRead      = "read without permission"
 	readsFail        = "reads fail"
+	changeInListen   = "change during a listen request"
 	lostNotification = "change whose notification was lost"
 )
 
@@ -87,6 +88,12 @@ func configScenarios() []Scenario {
 				{ID: "config.failed-read-pauses.wire", Verify: pausesBetweenReads},
 				{ID: "config.failed-read-not-delivered.listener", Verify: deliversNoFailure},
 			},
+		},
+		{
+			ID:          "config.change-during-listen",
+			Description: "A configuration changes while the client waits for the answer to the request for another listener.",
+			Duration:    6 * time.Second, Needs: needs{adapter.Config, adapter.GRPC}, Run: changeDuringListen,
+			Checks: []Check{{ID: "config.notification-during-listen.grpc", Verify: allOf(overlapsListen, isTold(changeInListen, watchedName))}},
 		},
 		{
 			ID: "config.lost-notification", Description: "A configuration changes, and its notification is lost.",
@@ -256,6 +263,42 @@ func deliversNoFailure(t *trace.Trace) trace.Result {
 		}
 	}
 	return trace.Pass("the listener got no other content than that of the server")
+}
+
+func isListenRequest(operation string) bool { return operation == "ConfigBatchListenRequest" }
+
+// changeDuringListen holds back the answer to a listen request. That was made before the change, so it does not name it.
+func changeDuringListen(e *harness.Env) {
+	const holdTime = 2 * time.Second // clients wait 3 s for an answer
+	s := configSubject(e)
+	s.store(1, watchedName)
+	s.listenTo(watchedName)
+
+	s.server.ChangeNext(1, func(r refserver.Request) bool { return isListenRequest(r.Operation) }, func(answer string) string {
+		select {
+		case <-time.After(holdTime):
+		case <-e.Context().Done():
+		}
+		return answer
+	})
+	s.listen(staysMissing, staysMissing, "")
+	s.requireInterest(staysMissing)
+	e.Sleep(holdTime / 10) // until the server has made its answer
+	expectCallback(e, watchedName, changeInListen, s.valueAt(2))
+	s.store(2, watchedName)
+	e.AwaitPass(deliveryTime, overlapsListen, isTold(changeInListen, watchedName))
+}
+
+// overlapsListen keeps a check undecided if the notification has not come while a listen request was open.
+func overlapsListen(t *trace.Trace) trace.Result {
+	push := trace.First(t.Wire, func(e *trace.Event) bool { return e.IsPush(configPush) })
+	isOpen := func(e *trace.Event) bool {
+		return isListenRequest(e.Operation) && e.At <= push.At && push.At < e.At+e.Took
+	}
+	if push == nil || trace.First(t.Wire, isOpen) == nil {
+		return trace.NotExercised("no notification came while the client waited for the answer to a listen request")
+	}
+	return trace.Pass("the notification came during a listen request")
 }
 
 func loseNotification(e *harness.Env) {

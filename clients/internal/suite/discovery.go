@@ -22,17 +22,22 @@ const (
 	losesHealth   = "loses-health"
 )
 
+// readFirst is a service that the application reads before it adds a listener.
+const readFirst = "read-first"
+
 var changingServices = []string{getsInstance, losesInstance, changesWeight, changesLabels, losesHealth}
 
 // Steps and listeners of the scenarios in this file.
 const (
-	subscribing    = "subscription"
-	lateListener   = "added later"
-	repeatedPush   = "push of an unchanged list"
-	olderPush      = "push of an older list"
-	readAfterOlder = "read after the push of an older list"
-	readOfChanged  = "read of a changed service"
-	readOfCluster  = "read of the cluster east"
+	withoutNamespace = "registration without a namespace"
+	subscribing      = "subscription"
+	lateListener     = "added later"
+	afterRead        = "added after a read"
+	repeatedPush     = "push of an unchanged list"
+	olderPush        = "push of an older list"
+	readAfterOlder   = "read after the push of an older list"
+	readOfChanged    = "read of a changed service"
+	readOfCluster    = "read of the cluster east"
 
 	protectedListener   = "with protection"
 	unprotectedListener = "without protection"
@@ -44,13 +49,14 @@ func discoveryScenarios() []Scenario {
 	changes := []Check{
 		{ID: "discovery.first-list.listener", Verify: isTold(subscribing, changingServices...)},
 		{ID: "discovery.late-listener.listener", Verify: provided(isTold(firstChange, changesWeight), isTold(subscribing, lateListener))},
+		{ID: "discovery.late-listener.after-read", Verify: provided(isTold(firstChange, changesWeight), isTold(subscribing, afterRead))},
 		{ID: "discovery.changes.added", Verify: isTold(firstChange, getsInstance)},
 		{ID: "discovery.changes.removed", Verify: isTold(firstChange, losesInstance)},
 		{ID: "discovery.changes.weight", Verify: isTold(firstChange, changesWeight)},
 		{ID: "discovery.changes.metadata", Verify: isTold(firstChange, changesLabels)},
 		{ID: "discovery.changes.health", Verify: isTold(firstChange, losesHealth)},
 		{ID: "discovery.reads-follow.instances", Verify: returnsInTime(readOfChanged, "the change")},
-		{ID: "discovery.default-namespace.requests", Verify: namesDefaultNamespace},
+		{ID: "discovery.default-namespace.requests", Verify: allOf(registersInDefaultNamespace, namesDefaultNamespace)},
 	}
 	for _, transport := range []adapter.Capability{adapter.GRPC, adapter.UDP} {
 		unchanged := provided(isTold(firstChange, changesLabels), isNotTold(repeatedPush, changesLabels, "the "+repeatedPush))
@@ -88,8 +94,8 @@ func discoveryScenarios() []Scenario {
 }
 
 func changeServices(e *harness.Env) {
-	s := subjectWithoutNamespace(e)
-	s.client.Must(s.write(ownService))
+	s := namingSubject(e)
+	e.Naming(s.server).Call(withoutNamespace, s.write(ownService))
 	// Since 2.0, a heartbeat for one service can make its address healthy in all, so one service has addresses of its own.
 	ownAddresses := []adapter.Instance{*ephemeral(11), *ephemeral(12)}
 	for _, service := range changingServices {
@@ -100,8 +106,10 @@ func changeServices(e *harness.Env) {
 		expectCallback(e, service, subscribing, shownList(instances...))
 		s.putInstances(service, instances...)
 	}
+	s.store(1, readFirst)
 	s.listenTo(changingServices...)
 	e.AwaitPass(deliveryTime, isTold(subscribing, changingServices...))
+	s.client.Call("read before the change", s.read(getsInstance)) // so that pushes also reach a subscription that reads have of their own
 
 	first := *ephemeral(1)
 	heavier := *ephemeral(2)
@@ -125,11 +133,16 @@ func changeServices(e *harness.Env) {
 	s.store(3, getsInstance)
 	e.AwaitPass(deliveryTime, isTold(firstChange, changingServices...))
 	keepTrying(e, deliveryTime, reading(e, s.client, readOfChanged, s.valueAt(3), s.read(getsInstance)))
+	s.client.Call("read before listening", s.read(readFirst))
 
 	e.Sleep(settlingTime)
 	s.pushAgain(repeatedPush, changesLabels, func(list *pushedList) {
 		list.LastRefTime++
-		slices.Reverse(list.Hosts) // servers promise no order
+		// Servers promise no order, of instances or of their properties.
+		slices.Reverse(list.Hosts)
+		for i, host := range list.Hosts {
+			list.Hosts[i] = withSortedProperties(host)
+		}
 	})
 	if s.pushAgain(olderPush, getsInstance, func(list *pushedList) {
 		list.LastRefTime -= 5000
@@ -141,8 +154,10 @@ func changeServices(e *harness.Env) {
 
 	expectCallback(e, lateListener, subscribing, shownList(first, heavier))
 	s.listen(changesWeight, lateListener, "")
+	expectCallback(e, afterRead, subscribing, s.valueAt(1))
+	s.listen(readFirst, afterRead, "")
 	e.Sleep(settlingTime)
-	e.AwaitPass(deliveryTime, isTold(subscribing, lateListener))
+	e.AwaitPass(deliveryTime, isTold(subscribing, lateListener, afterRead))
 }
 
 // pushedList is the list of a service in a push.
@@ -156,6 +171,14 @@ type pushedList struct {
 	Checksum    string            `json:"checksum"`
 }
 
+// withSortedProperties returns a JSON object in alphabetical order, which is not that of the servers.
+func withSortedProperties(object json.RawMessage) json.RawMessage {
+	var properties map[string]json.RawMessage
+	_ = json.Unmarshal(object, &properties) // a server has written it
+	sorted, _ := json.Marshal(properties)
+	return sorted
+}
+
 // listIn reads a push over gRPC or UDP.
 func listIn(push *trace.Event) pushedList {
 	var body struct {
@@ -167,36 +190,61 @@ func listIn(push *trace.Event) pushedList {
 	return body.ServiceInfo
 }
 
-// pushAgain makes a mark and repeats the last push of a service, with a change. It reports false if the client has got no push.
+// pushAgain makes a mark and repeats the last push of a service, with a change. A client can subscribe to a service several times,
+// with different clusters for listeners and reads, so each subscription gets its push. It reports false if the client has got none.
 func (s *subject) pushAgain(mark, service string, change func(*pushedList)) bool {
-	var last trace.Event
+	lastByClusters := map[string]trace.Event{}
 	s.Holds(func(t *trace.Trace) bool {
 		for _, e := range t.Wire {
-			if e.IsPush() && strings.HasSuffix(listIn(e).Name, service) {
-				last = *e
+			if list := listIn(e); e.IsPush() && strings.HasSuffix(list.Name, service) && len(list.Hosts) > 0 {
+				lastByClusters[list.Clusters] = *e
 			}
 		}
 		return true
 	})
-	list := listIn(&last)
-	if len(list.Hosts) == 0 {
+	if len(lastByClusters) == 0 {
 		return false
 	}
-	change(&list)
-	text, err := json.Marshal(list)
-	s.Check(err)
-
 	s.Mark(mark)
-	ctx, cancel := context.WithTimeout(s.Context(), answerTime)
-	defer cancel()
-	// Other checks judge the acknowledgement.
-	if last.Protocol == refserver.UDP {
-		_ = s.server.PushUDP(ctx, last.Connection, string(text))
-	} else {
-		body := `{"headers":{},"module":"naming","serviceInfo":` + string(text) + `}`
-		_, _ = s.server.Push(ctx, last.Connection, refserver.Message{Operation: servicePush, Body: body})
+	for _, push := range lastByClusters {
+		list := listIn(&push)
+		change(&list)
+		s.pushList(push.Protocol, push.Connection, list)
 	}
 	return true
+}
+
+// pushList leaves the acknowledgement to other checks.
+func (s *subject) pushList(protocol, connection string, list pushedList) {
+	text, err := json.Marshal(list)
+	s.Check(err)
+	ctx, cancel := context.WithTimeout(s.Context(), answerTime)
+	defer cancel()
+	if protocol == refserver.UDP {
+		_ = s.server.PushUDP(ctx, connection, string(text))
+		return
+	}
+	body := `{"headers":{},"module":"naming","serviceInfo":` + string(text) + `}`
+	_, _ = s.server.Push(ctx, connection, refserver.Message{Operation: servicePush, Body: body})
+}
+
+// registersInDefaultNamespace judges a client that was given no namespace. Of a watched application, that is not known.
+func registersInDefaultNamespace(t *trace.Trace) trace.Result {
+	call := t.Call(withoutNamespace)
+	if call == nil {
+		return trace.NotApplicable("the settings of the client are not known")
+	}
+	if !call.Succeeded() {
+		return callFailed(call)
+	}
+	request := trace.First(t.Wire, func(e *trace.Event) bool { return len(e.Actions) > 0 && e.Actions[0].Item.Kind == trace.Instance })
+	if request == nil {
+		return trace.NotExercised("the client without a namespace sent no registration")
+	}
+	if namespace := request.Actions[0].Item.Namespace; namespace != "" {
+		return trace.Fail(trace.Wrong, `the client registered in the namespace %q in place of "public"`, namespace).With(call, request)
+	}
+	return trace.Pass("the client registered in the default namespace")
 }
 
 // namesDefaultNamespace judges the naming requests that are not for another namespace. Over HTTP, servers fill in the default themselves.

@@ -71,7 +71,11 @@ func changeAndAwait(e *harness.Env, subjects []*subject, step string, version in
 		for _, listener := range listenersOf(s.kind, listeners...) {
 			expectCallback(e, listener, step, s.valueAt(version))
 		}
-		s.store(version, names...)
+		for _, name := range names {
+			// A client can lose a notification while it handles another one, which config.notification-during-listen is about.
+			e.Sleep(time.Second)
+			s.store(version, name)
+		}
 	}
 	awaitEachKind(e, subjects, deliveryTime, func(kind adapter.Capability) Verify { return isTold(step, listenersOf(kind, listeners...)...) })
 }

@@ -133,36 +133,60 @@ const (
 // intervals of redo tasks and heartbeats.
 const strayTime = 7 * time.Second
 
+// withdrawal is a call of an application, with the name and the operation of the call that takes it back.
+type withdrawal struct {
+	client  *harness.Client
+	command adapter.Command
+	name    string
+	op      adapter.Op
+}
+
+func registration(service string, number int) adapter.Command {
+	return adapter.Command{Op: adapter.OpRegister, Service: service, Instance: ephemeral(number)}
+}
+
+// changeAndWithdraw withdraws an item of each kind. Besides, one instance returns after its deregistration, and one changes its weight.
+func (w *workload) changeAndWithdraw() {
+	returning := registration("returns", 4)
+	changing := registration("reviews", 5)
+	withdrawals := []withdrawal{
+		{w.naming, registration("billing", 3), withdrawnInstance, adapter.OpDeregister},
+		{w.naming, returning, "deregister for a moment", adapter.OpDeregister},
+	}
+	if w.Has(adapter.GRPC) {
+		subscribe := adapter.Command{Op: adapter.OpSubscribe, Service: "prices", Listener: "prices"}
+		withdrawals = append(withdrawals, withdrawal{w.naming, subscribe, withdrawnSubscription, adapter.OpUnsubscribe})
+	}
+	if w.Has(adapter.GRPC) && w.config != nil {
+		listen := adapter.Command{Op: adapter.OpListen, DataID: "old.yaml", Listener: "old"}
+		withdrawals = append(withdrawals, withdrawal{w.config, listen, withdrawnListener, adapter.OpUnlisten})
+	}
+
+	w.naming.Must(changing)
+	for _, each := range withdrawals {
+		each.client.Must(each.command)
+		w.require(w.itemOf(each.command))
+	}
+	w.outwaitRedoTask()
+	for _, each := range withdrawals {
+		each.command.Op = each.op
+		each.client.Call(each.name, each.command)
+	}
+
+	w.naming.Must(returning)
+	changing.Instance = ephemeral(5)
+	changing.Instance.Weight = 7
+	w.naming.Must(changing)
+}
+
+// outwaitRedoTask separates two calls for the same item. The redo task of the Java client repeats a request that has no answer yet,
+// and that copy can overtake the next call. This happens by chance, so it would make verdicts differ from run to run.
+func (w *workload) outwaitRedoTask() { w.Sleep(settlingTime) }
+
 func withdrawAroundOutage(e *harness.Env) {
 	w := startWorkload(e)
-	addAndWithdraw := func(client *harness.Client, name string, command adapter.Command, withdrawal adapter.Op) {
-		client.Must(command)
-		w.require(w.itemOf(command))
-		command.Op = withdrawal
-		client.Call(name, command)
-	}
-	register := func(service string, number int) adapter.Command {
-		return adapter.Command{Op: adapter.OpRegister, Service: service, Instance: ephemeral(number)}
-	}
-	addAndWithdraw(w.naming, withdrawnInstance, register("billing", 3), adapter.OpDeregister)
-	if e.Has(adapter.GRPC) {
-		subscribe := adapter.Command{Op: adapter.OpSubscribe, Service: "prices", Listener: "prices"}
-		addAndWithdraw(w.naming, withdrawnSubscription, subscribe, adapter.OpUnsubscribe)
-	}
-	if e.Has(adapter.GRPC) && w.config != nil {
-		listen := adapter.Command{Op: adapter.OpListen, DataID: "old.yaml", Listener: "old"}
-		addAndWithdraw(w.config, withdrawnListener, listen, adapter.OpUnlisten)
-	}
-
-	// One instance returns after its deregistration, and one changes its weight.
-	addAndWithdraw(w.naming, "deregister for a moment", register("returns", 4), adapter.OpDeregister)
-	w.naming.Must(register("returns", 4))
-	w.naming.Must(register("reviews", 5))
-	heavier := register("reviews", 5)
-	heavier.Instance.Weight = 7
-	w.naming.Must(heavier)
-
-	leaving := register("shipping", 6)
+	w.changeAndWithdraw()
+	leaving := registration("shipping", 6)
 	w.naming.Must(leaving)
 	e.Sleep(settlingTime)
 	w.outage(trace.Fault{Kind: trace.Outage}, func() {
@@ -184,9 +208,9 @@ func withdrawAroundOutage(e *harness.Env) {
 }
 
 // staysAway returns a check that the item of a call is not on the server at the end.
-func staysAway(withdrawal string) Verify {
+func staysAway(name string) Verify {
 	return afterEach(trace.Outage, func(t *trace.Trace, f *trace.Fault) []trace.Result {
-		call := t.Call(withdrawal)
+		call := t.Call(name)
 		if call == nil {
 			return nil
 		}
@@ -255,6 +279,7 @@ func cutBatches(e *harness.Env) {
 			w.require(w.itemOf(adapter.Command{Service: service, Instance: &instance}))
 		}
 	}
+	w.outwaitRedoTask()
 	client.Call(leavingMember, adapter.Command{Op: adapter.OpDeregister, Service: shrinkingBatch, Instance: ephemeral(2)})
 	e.Sleep(settlingTime)
 	e.Cut(time.Second, w.servers...)
@@ -360,7 +385,7 @@ const rejectionTime = 15 * time.Second
 // rejectForGood has a single instance, because a loop over several would make fewer requests for each.
 func rejectForGood(e *harness.Env) {
 	w := newWorkload(e, "", e.Server())
-	register := adapter.Command{Op: adapter.OpRegister, Service: ownService, Instance: ephemeral(1)}
+	register := registration(ownService, 1)
 	w.create(adapter.Naming).Must(register)
 	w.require(w.itemOf(register))
 	e.Sleep(settlingTime)

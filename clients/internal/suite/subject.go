@@ -35,18 +35,14 @@ func newSubject(e *harness.Env, server *refserver.Server, settings adapter.Comma
 
 func newSubjectIn(e *harness.Env, process *harness.Process, server *refserver.Server, settings adapter.Command) *subject {
 	s := &subject{Env: e, kind: settings.Kind, server: server, namespace: settings.Namespace}
-	settings.Servers = harness.Addresses(server)
+	if settings.AddressServer == "" {
+		settings.Servers = harness.Addresses(server)
+	}
 	if settings.Kind == adapter.Naming && settings.Namespace == "" {
 		settings.Namespace = api.DefaultNamespace // a client with a wrong default would otherwise fail every set-up
 	}
 	s.client = process.Create(settings)
 	return s
-}
-
-// subjectWithoutNamespace creates a naming client that has to choose its namespace itself.
-func subjectWithoutNamespace(e *harness.Env) *subject {
-	server := e.Server()
-	return &subject{Env: e, kind: adapter.Naming, server: server, client: e.Naming(server)}
 }
 
 func namingSubject(e *harness.Env) *subject {

@@ -12,7 +12,7 @@ requirements:
     violation: Some requests lack the token
     expected: a token or another identity in each request but those that set up and check a connection, also while a login is slow
     tier: core
-    variants: [wire]
+    variants: [wire, address-server]
     sources:
       - spec client-connection-failover §7b
       - nacos 2.5.1 client/config/impl/ClientWorker.java:1210

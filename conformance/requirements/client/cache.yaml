@@ -68,8 +68,8 @@ requirements:
   - id: client.cache.failover-listener
     description: A client must tell the listeners of a configuration the content of its failover file.
     violation: A failover file does not reach the listeners of its configuration
-    expected: a callback {window} after the file was written
-    window: (0s, 20s]
+    expected: a callback {window} after the file was written, which leaves time for a long poll to end
+    window: (0s, 45s]
     variants: [config]
     sources:
       - spec client-local-cache-redo §2c

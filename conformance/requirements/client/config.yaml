@@ -106,6 +106,16 @@ requirements:
     sources:
       - nacos 2.5.1 client/config/impl/ClientWorker.java:947
 
+  - id: client.config.notification-during-listen
+    description: A client must not lose a notification that comes while it waits for the answer to a listen request.
+    violation: A change that comes during a listen request does not reach its listener
+    expected: a callback {window} after the change, although the answer to the request does not name it
+    window: (0s, 20s]
+    variants: [grpc]
+    sources:
+      - spec runtime-push-reconnect §2b
+      - nacos 2.5.1 client/config/impl/ClientWorker.java:1058
+
   - id: client.config.lost-notification
     description: A client must find a change whose notification was lost.
     violation: One lost notification leaves the client with old content for good

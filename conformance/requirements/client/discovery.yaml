@@ -19,9 +19,10 @@ requirements:
 
   - id: client.discovery.late-listener
     description: A client should give the present instances also to a listener of a service to which it has subscribed already.
-    violation: A second listener of a service hears nothing until the next change
+    violation: A listener that comes after another one or after a read hears nothing until the next change
     expected: a callback with the whole list {window} after the subscription
     window: (0s, 20s]
+    variants: [listener, after-read]
     sources:
       - nacos 2.5.1 client/naming/NacosNamingService.java:587
 
@@ -64,7 +65,7 @@ requirements:
       - nacos 2.5.1 client/naming/NacosNamingService.java:333
 
   - id: client.discovery.default-namespace
-    description: A client without a namespace must name the namespace public in its naming requests over gRPC.
+    description: A client without a namespace must use the namespace public for naming, and name it in requests over gRPC.
     violation: Without a namespace, the client uses one that other clients do not see
     expected: '"namespace":"public"; servers take an empty name as a namespace of its own. Over HTTP, they fill in the default'
     tier: core
@@ -76,7 +77,7 @@ requirements:
     id: client.discovery.unchanged-list
     description: A client should not call its listeners for a list that has not changed.
     violation: Listeners are called although nothing has changed
-    expected: no callback for the same instances in another order, with a newer lastRefTime
+    expected: no callback for the same instances and properties in another order, with a newer lastRefTime
     variants: [grpc, udp]
     sources:
       - nacos 2.5.1 client/naming/cache/ServiceInfoHolder.java:140

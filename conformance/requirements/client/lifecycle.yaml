@@ -38,9 +38,11 @@ requirements:
     id: client.lifecycle.silent-after-close
     description: A client that is closed must end its tasks and its gRPC connections.
     violation: A closed client keeps sending requests, or stays connected
-    expected: from 3 s after the close, for 12 s, no request, attempt to connect or callback, also if it was closed during an outage
+    expected: >-
+      from 3 s after the close, for 12 s, no request, attempt to connect or callback, also if it was closed during an outage; no read of
+      an address server from 33 s after the close
     tier: core
-    variants: [connected, outage]
+    variants: [connected, outage, address-server]
     sources:
       - spec client-local-cache-redo §9
       - nacos 2.5.1 client/naming/NacosNamingService.java:562
