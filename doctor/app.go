@@ -10,6 +10,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/doctor/internal/project"
 	"github.com/nacos-tck/nacos-tck/internal/spring"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // The settings of Spring Cloud Alibaba. Source: NacosDiscoveryProperties, NacosConfigProperties, NacosPropertySourceLocator,
@@ -119,10 +120,7 @@ func (a *application) clients() ([]client, error) {
 	if !a.mentionsNacos() {
 		return a.clientWithoutSettings()
 	}
-	forConfigs := a.configClient()
-	before := len(a.Findings)
-	clients := slices.Concat(combine(a.discoveryClient(), forConfigs), a.dubboClients())
-	a.overridable = slices.Clone(a.Findings[before:])
+	clients := slices.Concat(a.ownClients(), a.sentinelClients(), a.seataClients())
 	if a.err == nil && a.lacksAddress && len(clients) == 0 {
 		return nil, fmt.Errorf("expected the address of a server, found placeholders without a value: %s. %s",
 			strings.Join(a.placeholders, ", "), a.placeholderAdvice())
@@ -130,15 +128,36 @@ func (a *application) clients() ([]client, error) {
 	return clients, a.err
 }
 
+// ownClients returns the clients for the configurations and the services of the application itself.
+func (a *application) ownClients() []client {
+	if a.hasOnlyBootStarters() {
+		return slices.Concat(a.bootConfigClient(a.options.Config), a.bootDiscoveryClient(a.options.Service), a.dubboClients())
+	}
+	forConfigs := a.configClient()
+	before := len(a.Findings)
+	clients := slices.Concat(combine(a.discoveryClient(), forConfigs), a.dubboClients())
+	a.overridable = slices.Clone(a.Findings[before:])
+	return slices.Concat(clients, a.bootConfigClient(api.Config{}), a.bootDiscoveryClient(api.Service{}))
+}
+
 func (a *application) mentionsNacos() bool {
-	return a.HasProblem() || hasSettings(a.Main, commonPrefix) || a.usesConfigs() || len(a.dubboRegistries()) > 0 ||
-		a.dependsOn(discoveryStarter) || a.dependsOn(configStarter) ||
-		a.isSet(discoveryPrefix+"server-addr") || a.isSet(commonPrefix+"server-addr")
+	return a.HasProblem() || a.mentionsSpringCloud() || a.usesConfigs() || len(a.dubboRegistries()) > 0 || a.hasOnlyBootStarters()
+}
+
+// mentionsSpringCloud reports whether the files or the build have a client of Spring Cloud Alibaba.
+func (a *application) mentionsSpringCloud() bool {
+	return hasSettings(a.Main, commonPrefix) || len(a.importsOf(a.Main)) > 0 || a.dependsOn(discoveryStarter) ||
+		a.dependsOn(configStarter) || a.addressOfSpringCloud() != ""
+}
+
+// addressOfSpringCloud returns the address that one of the clients of Spring Cloud Alibaba has, or "".
+func (a *application) addressOfSpringCloud() string {
+	return peek(a.Main, slices.Concat(discoveryPrefixes.names("server-addr"), a.config.names("server-addr"))...)
 }
 
 // clientWithoutSettings examines the server that the user has named, for an application whose settings are somewhere else.
 func (a *application) clientWithoutSettings() ([]client, error) {
-	const expected = "settings below " + commonPrefix + "*, spring.nacos.* or dubbo.registry.*"
+	const expected = "settings below " + commonPrefix + "*, spring.nacos.*, nacos.config.*, nacos.discovery.* or dubbo.registry.*"
 	if a.options.Address.URL == "" {
 		next := "name the file or --profile that has them, or add the URL"
 		if others := a.OtherProfiles("nacos"); len(others) > 0 {
@@ -197,6 +216,8 @@ func (a *application) or(named string, e *spring.Environment, names ...string) s
 }
 
 func (a *application) isSet(name string) bool { return peek(a.Main, name) != "" }
+
+func (a *application) isOn(name string) bool { return strings.EqualFold(a.get(a.Main, name), "true") }
 
 func (a *application) isOff(e *spring.Environment, name string) bool {
 	return strings.EqualFold(a.get(e, name), "false")

@@ -91,6 +91,11 @@ func (a *application) servers(c *client, e *spring.Environment, p prefixes) stri
 	switch {
 	case len(spring.Placeholders(written)) > 0 || peek(e, p.own+"endpoint") != "":
 		return ""
+	case p == configPrefixes && a.release.needsOwnAddress() && peek(e, p.own+"server-addr") == "":
+		a.addLack("app-address", "The application does not start, because its client for configurations has no address.",
+			"Spring Cloud Alibaba "+string(a.release)+" has no default address, and does not read "+p.common+"server-addr.",
+			"Set "+p.own+"server-addr in bootstrap.yml.")
+		return ""
 	case strings.TrimSpace(written) == "":
 		return a.serverByDefault(c, e, p)
 	case p == discoveryPrefixes: // NacosDiscoveryProperties removes the slash
@@ -116,7 +121,7 @@ func (a *application) wrongAddress(title, evidence, next string) {
 // serverByDefault handles a client without an address. If the other client has one, that was meant, and the result is "".
 func (a *application) serverByDefault(c *client, e *spring.Environment, p prefixes) string {
 	isNamed := a.options.Address.URL != ""
-	other := peek(a.Main, append(discoveryPrefixes.names("server-addr"), a.config.names("server-addr")...)...)
+	other := a.addressOfSpringCloud()
 	if other == "" && len(a.unseen) > 0 { // whatever has the address may have the other settings, too
 		d := doubt{reason: "The files of the application name no server. " + a.unseenReason()}
 		if isNamed {

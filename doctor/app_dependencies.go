@@ -41,7 +41,7 @@ func (a *application) dependencies(clients []client) {
 	}
 	a.examined("build files")
 	a.skipped("the dependencies of libraries, the code and the command line of the application")
-	readsConfigs := slices.ContainsFunc(clients, func(c client) bool { return len(c.configs) > 0 })
+	readsConfigs := slices.ContainsFunc(clients, func(c client) bool { return len(c.configs) > 0 && c.library.name == "" })
 	if readsConfigs && !a.build.DependsOn(configLibrary) {
 		a.needs(configStarter, "The application may lack the client for configurations.")
 	}
@@ -51,7 +51,12 @@ func (a *application) dependencies(clients []client) {
 	if a.dependsOn(discoveryStarter) && !a.dependsOnAny(webServer) {
 		a.needs("spring-boot-starter-web", "The application may lack a web server, without which it does not register.")
 	}
+	if a.build.Packaging == "pom" {
+		a.addUncertain("app-dependency", "Maven does not copy the resources of this module, so the application may start without its files.",
+			"Its pom.xml has the packaging pom.", "Remove that element, unless the module is only a parent of others.")
+	}
 	a.loadBalancer()
+	a.mismatchedVersions()
 }
 
 // needs adds a note if the build does not name an artifact. Another dependency may bring it.

@@ -3,7 +3,6 @@ package doctor
 import (
 	"cmp"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -107,9 +106,7 @@ func (a *application) addDubboService(c *client, wanted api.Service) {
 
 // legacyName names a defect of one release of Dubbo. Source: apache/dubbo#5885 and #6080.
 func (a *application) legacyName(s dubboService) {
-	version := a.build.Version(func(name string) bool {
-		return slices.Contains([]string{"dubbo", "dubbo-bom", "dubbo-registry-nacos", "dubbo-spring-boot-starter"}, name)
-	})
+	version := a.versionOf("dubbo", "dubbo-bom", "dubbo-registry-nacos", "dubbo-spring-boot-starter")
 	if version == "2.7.6" && (s.group == "" || s.version == "") {
 		a.addUncertain("client-version", "Dubbo 2.7.6 can lose the providers of a service that has no version or no group.",
 			"It also subscribes to the name without the empty parts, and takes that empty list for the list of providers.",

@@ -29,6 +29,9 @@ func (r alibabaRelease) lacksLogin() bool {
 	return r.before(2, 0, 2) || r.since(2, 1) && r.before(2, 1, 2)
 }
 
+// needsOwnAddress is true for the release whose client for configurations reads only its own server-addr, and has no default for it.
+func (r alibabaRelease) needsOwnAddress() bool { return r.since(2, 1) && r.before(2, 1, 1) }
+
 // lacksImports is true for the releases that do not know nacos: in spring.config.import.
 func (r alibabaRelease) lacksImports() bool { return r.before(2021, 0, 1) }
 

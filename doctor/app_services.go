@@ -53,13 +53,19 @@ func (a *application) addServices(c *client, wanted api.Service) {
 	own = withDefaults(own)
 	if a.registers(own) && a.isResolved(own.Name) {
 		a.hiddenInstance()
+		a.registrationObstacles()
+		a.secondRegistry()
+		a.invalidCluster()
+		a.nameIsNoHost(own.Name, false)
 		a.state("registers %s at %s", describeService(own), c.server())
 		c.services = append(c.services, wantedService{Service: own, own: true, persistent: a.isOff(a.Main, discoveryPrefix+"ephemeral")})
 	}
 	if wanted.Name != "" {
 		c.services = append(c.services, wantedService{Service: withDefaults(wanted)})
+		a.nameIsNoHost(withDefaults(wanted).Name, true)
 	} else if a.options.Service.Name == "" {
-		a.skipped("the services that the application calls (--service)")
+		a.addRoutes(c, wanted)
+		a.skipped("the services that the code of the application calls (--service)")
 	}
 }
 

@@ -6,7 +6,10 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/spring"
 )
 
-const logAdvice = "The log of the application shows what its client really asks for, as do config.log and naming.log in ~/logs/nacos."
+const (
+	watchAdvice = "To see what the application really registers and asks for, run it with nacos-tck client watch -- COMMAND."
+	logAdvice   = "Run the application with nacos-tck client watch, or read its log and the files in ~/logs/nacos: they show what it asks for."
+)
 
 // unseenSources names what can give the application settings and dependencies that its files do not show.
 func (a *application) unseenSources() []string {

@@ -25,6 +25,8 @@ type client struct {
 	// accountSettings say where the user and the password are set.
 	accountSettings string
 	doubts          []doubt
+	// library is empty for the clients of Spring Cloud and of Dubbo.
+	library library
 }
 
 // wantedService has the defaults of clients.
@@ -32,6 +34,16 @@ type wantedService struct {
 	api.Service
 	// own is true for the service that the application registers. It has no instances while the application does not run.
 	own, persistent bool
+	// isOptional is true for a service that the files name, and that the user has not asked for. It need not run.
+	isOptional bool
+}
+
+// level returns that of a finding about the instances of the service.
+func (s wantedService) level() Level {
+	if s.own || s.isOptional {
+		return Note
+	}
+	return Problem
 }
 
 // wantedConfig has the namespace as the user has written it.

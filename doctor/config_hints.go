@@ -18,7 +18,7 @@ func (x *examination) missingConfigs(ctx context.Context, missing []wantedConfig
 		title = "The configuration does not exist."
 		next  = "Publish it, or correct the data id, the group and the id of the namespace."
 	)
-	hasOthers := len(x.served) > 0
+	hasOthers := len(x.served) > 0 || x.library.isAuxiliary
 	hasCause := false
 	var dispensable []config
 	for _, wanted := range missing {

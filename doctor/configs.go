@@ -53,6 +53,7 @@ func (x *examination) configurations(ctx context.Context) {
 				"Use only letters, digits and - _ . : in both.")
 			continue
 		}
+		x.failoverFile(wanted.Config)
 		switch r, served := x.readConfig(ctx, wanted.Config); {
 		case served.Content != "":
 			x.foundConfig(ctx, wanted, r, served)
@@ -84,9 +85,7 @@ func (x *examination) isOnlyOnMainPort(ctx context.Context, c api.Config) bool {
 func (x *examination) foundConfig(ctx context.Context, wanted wantedConfig, r response, served api.ServedConfig) {
 	x.served = append(x.served, api.KnownConfig{Config: wanted.Config, MD5: api.MD5(served.Content)})
 	x.checkNamespace(wanted.Namespace, true)
-	if hasServiceSettings(served.Content) {
-		x.overriding = append(x.overriding, config(wanted.Config))
-	}
+	x.settings[config(wanted.Config)] = namesOfSettings(served.Content)
 	if r.header["Isbeta"] == "true" || r.Type != "" && r.JSON()["beta"] == true {
 		x.add(Note, "config-beta", "This machine gets a beta release of the configuration.", config(wanted.Config).String()+" has one.",
 			"Stop the beta release in the console: until then, later changes do not reach its machines.")
@@ -122,6 +121,10 @@ func (x *examination) checkYAML(wanted wantedConfig, content string) {
 			config(wanted.Config).String()+" has characters outside of ASCII. Comments count, too.",
 			"With Java before 18, above all on Windows, start the application with -Dfile.encoding=UTF-8.")
 	}
+	if parts := octalValue.FindStringSubmatch(content); parts != nil {
+		x.add(Note, "config-content", "YAML reads digits after a zero as an octal number, so the application gets 269 for 000415.",
+			config(wanted.Config).String()+" has such a value for "+parts[1]+".", "Put the value in quotes if it is a text, such as a password.")
+	}
 	for _, document := range documents {
 		var odd []string
 		for _, key := range slices.Sorted(maps.Keys(document)) {
@@ -135,6 +138,9 @@ func (x *examination) checkYAML(wanted wantedConfig, content string) {
 		}
 	}
 }
+
+// octalValue matches a line of YAML with a number that begins with a zero, and has its key.
+var octalValue = regexp.MustCompile(`(?m)^[ \t]*([\w.-]+):[ \t]+0[0-7]+[ \t]*(?:#.*)?\r?$`)
 
 // nestedKey matches a key of YAML that has further keys below it.
 var nestedKey = regexp.MustCompile(`(?m)^[\w.-]+:[ \t]*\r?\n +[\w.-]+:`)

@@ -3,6 +3,7 @@ package doctor
 import (
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/spring"
 )
@@ -39,15 +40,11 @@ func (r *Report) weaken(reason string, matches func(Finding) bool) {
 	}
 }
 
-// applyDoubts weakens the findings of all examinations. The clients for services start after the configurations were read, so a
-// configuration on the server can override their settings.
+// applyDoubts weakens the findings of all examinations. The clients for services and those of libraries start after the configurations
+// were read, so a configuration on the server can override their settings.
 func (r *Report) applyDoubts(all []*examination, isApplication bool) {
-	var overriding []config
-	for _, x := range all {
-		overriding = appendNew(overriding, x.overriding...)
-	}
 	var overridden []doubt
-	if isApplication && len(overriding) > 0 {
+	if overriding := configsWith(all, serviceSetting.MatchString); isApplication && len(overriding) > 0 {
 		reason := "On the server, " + enumerate(overriding) + " has settings of the client for services, which doctor does not apply."
 		r.weaken(reason, func(f Finding) bool { return slices.Contains(r.overridable, f) })
 		r.addUncertain("app-unresolved", "A configuration can change where the application registers and looks for services.", reason, logAdvice)
@@ -55,7 +52,10 @@ func (r *Report) applyDoubts(all []*examination, isApplication bool) {
 	}
 	for _, x := range all {
 		doubts := x.doubts
-		if len(x.services) > 0 {
+		switch {
+		case x.library.isAuxiliary:
+			doubts = slices.Concat(doubts, doubtsOfLibrary(all, x.library))
+		case len(x.services) > 0:
 			doubts = slices.Concat(doubts, overridden)
 		}
 		for _, d := range doubts {
@@ -64,19 +64,46 @@ func (r *Report) applyDoubts(all []*examination, isApplication bool) {
 	}
 }
 
-// serviceSetting matches the canonical name of a setting of a client for services, at the start of a line.
-var serviceSetting = regexp.MustCompile(
-	`(?m)^\s*(spring\.cloud\.nacos\.discovery\.(serveraddr|namespace|group|username|password|service)|dubbo\.registry\.address)\b`)
+func doubtsOfLibrary(all []*examination, l library) []doubt {
+	overriding := configsWith(all, func(name string) bool { return strings.Contains(name, strings.ToLower(l.name)+".") })
+	if len(overriding) == 0 {
+		return nil
+	}
+	return []doubt{{reason: "On the server, " + enumerate(overriding) + " has settings of " + l.name + ", which doctor does not apply."}}
+}
 
-// hasServiceSettings reports whether a configuration in YAML or with properties has settings of a client for services.
-func hasServiceSettings(content string) bool {
-	documents, _ := spring.ParseYAML("", content) // it may be properties
-	for _, document := range documents {
-		for name := range document {
-			if serviceSetting.MatchString(spring.Canonical(name)) {
-				return true
+// configsWith returns the configurations that the application has got and that have a setting whose canonical name matches.
+func configsWith(all []*examination, matches func(name string) bool) []config {
+	var found []config
+	for _, x := range all {
+		for _, served := range x.served {
+			if c := config(served.Config); !x.library.isAuxiliary && slices.ContainsFunc(x.settings[c], matches) {
+				found = appendNew(found, c)
 			}
 		}
 	}
-	return serviceSetting.MatchString(spring.Canonical(content))
+	return found
+}
+
+var (
+	// serviceSetting matches the canonical name of a setting of a client for services.
+	serviceSetting = regexp.MustCompile(
+		`^(spring\.cloud\.nacos\.discovery\.(serveraddr|namespace|group|username|password|service|clustername)|dubbo\.registry\.address)\b`)
+	// propertyLine matches the start of a line in a file with properties, and has the name.
+	propertyLine = regexp.MustCompile(`(?m)^\s*([\w.-]+)`)
+)
+
+// namesOfSettings returns the canonical names in a configuration in YAML or with properties.
+func namesOfSettings(content string) []string {
+	var names []string
+	documents, _ := spring.ParseYAML("", content) // it may be properties
+	for _, document := range documents {
+		for name := range document {
+			names = append(names, spring.Canonical(name))
+		}
+	}
+	for _, parts := range propertyLine.FindAllStringSubmatch(content, -1) {
+		names = append(names, spring.Canonical(parts[1]))
+	}
+	return names
 }

@@ -39,8 +39,10 @@ type examination struct {
 	members []api.Member
 	// served has the configurations that the client has got.
 	served []api.KnownConfig
-	// overriding are those of them that have settings of a client for services.
-	overriding []config
+	// settings has the canonical names of the properties in each of them.
+	settings map[config][]string
+	// withoutInstances describes the optional services that are registered nowhere.
+	withoutInstances []string
 }
 
 // examinationsOf returns an examination for each server in the address of a client.
@@ -54,7 +56,7 @@ func examinationsOf(c client, o Options) ([]*examination, error) {
 		target, _ := address.Target() // Nodes has checked it
 		all = append(all, &examination{
 			Report: &Report{Target: target.Name, GRPC: target.GRPC},
-			client: c, hold: o.Hold, wait: o.Wait, target: target,
+			client: c, hold: o.Hold, wait: o.Wait, target: target, settings: map[config][]string{},
 		})
 	}
 	return all, nil
@@ -77,6 +79,7 @@ func (x *examination) run(ctx context.Context) {
 	x.namespaces = x.listNamespaces(ctx)
 	x.read(ctx)
 	x.loginOutcome()
+	x.nameLibrary()
 	x.longConnections(ctx)
 	x.status(ctx)
 	x.cluster(ctx)
@@ -91,6 +94,10 @@ func (x *examination) run(ctx context.Context) {
 func (x *examination) read(ctx context.Context) {
 	for _, s := range x.services {
 		x.service(ctx, s)
+	}
+	if len(x.withoutInstances) > 0 {
+		x.add(Note, "no-instances", "Services that the application calls have no instances.",
+			"Clients look for "+enumerate(x.withoutInstances)+".", "Start those that should run, or examine them with --app.")
 	}
 	x.configurations(ctx)
 	if len(x.services)+len(x.configs) == 0 {

@@ -110,6 +110,9 @@ func (r *Report) Text() string {
 	case r.Incomplete:
 		line("")
 		line("The result is incomplete: the notes say what doctor could not find out.")
+		if len(r.Application) > 0 {
+			line("%s", watchAdvice)
+		}
 	default:
 		line("")
 		line("No problem was found in what was examined.")

@@ -66,11 +66,9 @@ func (x *examination) summary(ctx context.Context, s api.Service) (serviceSummar
 
 // missingService explains why the client gets no instances.
 func (x *examination) missingService(ctx context.Context, wanted wantedService) {
-	level := Problem
+	level := wanted.level()
 	evidence := "Clients look for " + describeService(wanted.Service) + ", and get no instances."
-	if wanted.own {
-		level = Note
-	}
+	x.Incomplete = x.Incomplete || wanted.isOptional // only the user knows whether the service should run
 	if registered, _ := x.summary(ctx, wanted.Service); registered.IPCount > 0 {
 		if x.api != api.V3 { // which may leave out their cluster
 			x.noUsableInstance(level, fmt.Sprintf("%s %d are registered, but disabled.", evidence, registered.IPCount))
@@ -90,23 +88,26 @@ func (x *examination) missingService(ctx context.Context, wanted wantedService) 
 	switch {
 	case wanted.own:
 		x.add(Note, "no-instances", "The application is not registered now.", evidence,
-			"If it runs: it needs spring-cloud-starter-alibaba-nacos-discovery and a web server, such as that of spring-boot-starter-web.")
+			"If it runs: it needs spring-cloud-starter-alibaba-nacos-discovery and a web server, such as that of spring-boot-starter-web. "+
+				watchAdvice)
 	case len(elsewhere) > 0:
-		x.add(Problem, "other-place", "The service is registered in another place.", evidence+" It is registered as "+enumerate(elsewhere)+".",
+		x.add(level, "other-place", "The service is registered in another place.", evidence+" It is registered as "+enumerate(elsewhere)+".",
 			"Use the same namespace id, group and name in the application that registers and in the one that reads. "+
 				"The group is not part of the name.")
 	case len(containing) > 0 && isInterface:
-		x.add(Problem, "no-instances", "The service has no instances, but Dubbo has registered the interface under another name.",
+		x.add(level, "no-instances", "The service has no instances, but Dubbo has registered the interface under another name.",
 			evidence+" Registered: "+enumerate(containing)+".",
 			"Dubbo registers providers:INTERFACE:VERSION:GROUP. Give the consumer that version and that group, and the same namespace.")
 	case len(similar) > 0:
-		x.add(Problem, "no-instances", "The service has no instances, but one with a similar name has.",
+		x.add(level, "no-instances", "The service has no instances, but one with a similar name has.",
 			evidence+" Similar: "+enumerate(similar)+".", "Use exactly the name that is registered: upper and lower case differ.")
 	case len(containing) > 0:
-		x.add(Problem, "no-instances", "The service has no instances, but others have its name as a part of theirs.",
+		x.add(level, "no-instances", "The service has no instances, but others have its name as a part of theirs.",
 			evidence+" Registered: "+enumerate(containing)+".", "Use exactly the name that is registered.")
+	case wanted.isOptional:
+		x.withoutInstances = append(x.withoutInstances, describeService(wanted.Service))
 	default:
-		x.add(Problem, "no-instances", "The service has no instances.", evidence,
+		x.add(level, "no-instances", "The service has no instances.", evidence,
 			"Look at the log of the application that should register, or examine it with --app. Instances that are registered over "+
 				"HTTP disappear after 30 s without heartbeats.")
 	}

@@ -46,7 +46,7 @@ func (x *examination) service(ctx context.Context, wanted wantedService) {
 	if x.api == api.V3 {
 		x.skipped("instances outside of the cluster DEFAULT, which Nacos 3.0 and 3.1 do not list over HTTP")
 	}
-	x.checkNamespace(wanted.Namespace, len(hosts) > 0 || wanted.own)
+	x.checkNamespace(wanted.Namespace, len(hosts) > 0 || wanted.level() == Note)
 	if wanted.own {
 		x.mayRegister(ctx, wanted)
 		x.instanceType(wanted, hosts)
@@ -84,10 +84,7 @@ func (x *examination) instanceType(wanted wantedService, hosts []api.Host) {
 
 // usable examines the instances that the client gets.
 func (x *examination) usable(ctx context.Context, wanted wantedService, r response, hosts []api.Host) {
-	level := Problem
-	if wanted.own {
-		level = Note
-	}
+	level := wanted.level()
 	usable := filter(hosts, func(h api.Host) bool { return h.Healthy && h.Weight > 0 })
 	evidence := fmt.Sprintf("Of the instances of %s, clients get %d and use %d.", describeService(wanted.Service), len(hosts), len(usable))
 	registered, isKnown := x.summary(ctx, wanted.Service)

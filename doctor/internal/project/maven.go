@@ -37,6 +37,7 @@ func readMaven(dir string, profiles []string) Build {
 		r.index(above, indexed)
 	}
 	m := r.inherit(own)
+	r.Packaging = m.values.expand(own.Packaging)
 	r.addModule(m, nil)
 	r.addProfiles(m)
 	r.Filters = r.filters[0].isOn

@@ -21,8 +21,9 @@ const pomFile = "pom.xml"
 type pom struct {
 	Artifact
 	section
-	Title  string `xml:"name"`
-	Parent struct {
+	Title     string `xml:"name"`
+	Packaging string `xml:"packaging"`
+	Parent    struct {
 		Artifact
 		RelativePath string `xml:"relativePath"`
 	} `xml:"parent"`

@@ -31,7 +31,8 @@ func New() *cobra.Command {
 
 It does what the client does: run it on the client's machine, with the client's address and account. It changes nothing.
 A problem is something that the server has shown, or that the files prove. What it cannot find out is a note.
-The exit code is 1 if it finds a problem, otherwise 0. It lists what it has not examined.`,
+The exit code is 1 if it finds a problem, otherwise 0. It lists what it has not examined.
+Where files cannot tell, "nacos-tck client watch" shows what a running application really asks for.`,
 		Example: `  nacos-tck doctor http://127.0.0.1:8848
   nacos-tck doctor http://127.0.0.1:8848 --service orders --client 2.3.0
   nacos-tck doctor http://127.0.0.1:8848 --data-id orders.yaml --namespace dev

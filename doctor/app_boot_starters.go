@@ -1,0 +1,91 @@
+package doctor
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// The starters of nacos-spring-boot-project, for applications without Spring Cloud. Source: NacosConfigProperties,
+// NacosConfigApplicationContextInitializer and NacosDiscoveryAutoRegister of its release 0.2.12.
+var (
+	bootConfigs   = library{name: "the starter for Spring Boot", prefix: "nacos.config.", artifact: "nacos-config-spring-boot-starter"}
+	bootDiscovery = library{name: "the starter for Spring Boot", prefix: "nacos.discovery.", artifact: "nacos-discovery-spring-boot-starter"}
+)
+
+// usesBootStarter is false for an application that has such names only as properties of its own.
+func (a *application) usesBootStarter(l library) bool {
+	address := l.prefix + "server-addr"
+	return a.hasLibrary(l) || a.isSet(address) && !a.Main.IsReferredTo(address)
+}
+
+// hasOnlyBootStarters reports whether the service and the configuration that the user has named are those of these starters.
+func (a *application) hasOnlyBootStarters() bool {
+	return (a.usesBootStarter(bootConfigs) || a.usesBootStarter(bootDiscovery)) && !a.mentionsSpringCloud()
+}
+
+// bootConfigClient returns the client for configurations, or none. named is what the user has asked for.
+func (a *application) bootConfigClient(named api.Config) []client {
+	if !a.usesBootStarter(bootConfigs) {
+		return nil
+	}
+	c, connects := a.libraryClient(bootConfigs, named.Namespace)
+	if !connects {
+		return nil
+	}
+	const prefix = "nacos.config."
+	ids := a.get(a.Main, prefix+"data-id", prefix+"data-ids")
+	if ids != "" && !a.isOn(prefix+"bootstrap.enable") && !a.isOn(prefix+"bootstrap.log-enable") {
+		a.addUncertain("app-import", "The application does not read the data ids in its settings, unless its code names them.",
+			prefix+"bootstrap.enable is not true.", "Set it to true.")
+	}
+	if named.DataID != "" {
+		named.Namespace = c.namespace
+		named.Group = cmp.Or(named.Group, peek(a.Main, prefix+"group"), api.DefaultGroup)
+		c.configs = filter([]wantedConfig{{Config: named, format: formatOf(named.DataID)}},
+			func(w wantedConfig) bool { return a.isResolved(w.Group) })
+		return []client{c}
+	}
+	a.skipped("the data ids in the code of the application and in " + prefix + "ext-config (--data-id)")
+	group := cmp.Or(a.or(named.Group, a.Main, prefix+"group"), api.DefaultGroup)
+	for id := range strings.SplitSeq(ids, ",") {
+		id = strings.TrimSpace(id)
+		a.addLibraryConfig(&c, group, id, cmp.Or(strings.ToLower(peek(a.Main, prefix+"type")), formatOf(id), "properties"))
+	}
+	return []client{c}
+}
+
+// bootDiscoveryClient returns the client for services, or none. named is what the user has asked for.
+func (a *application) bootDiscoveryClient(named api.Service) []client {
+	if !a.usesBootStarter(bootDiscovery) {
+		return nil
+	}
+	c, connects := a.libraryClient(bootDiscovery, named.Namespace)
+	if !connects {
+		return nil
+	}
+	const prefix = "nacos.discovery."
+	own := withDefaults(api.Service{
+		Namespace: c.namespace,
+		Group:     a.get(a.Main, prefix+"register.group-name"),
+		Name:      a.get(a.Main, prefix+"register.service-name", "spring.application.name"),
+	})
+	switch {
+	case !a.isOn(prefix + "auto-register"):
+		a.add(Note, "app-settings", "The application does not register, unless its code does so.", prefix+"auto-register is not true.",
+			"Set it to true if the application should register.")
+	case own.Name == "":
+		a.addLack("app-settings", "The application does not start, because it has no name to register.",
+			"spring.application.name is not set.", "Set it, or "+prefix+"register.service-name.")
+	case a.isResolved(own.Group, own.Name):
+		a.registrationObstacles()
+		a.state("registers %s at %s", describeService(own), c.server())
+		c.services = append(c.services, wantedService{Service: own, own: true, persistent: a.isOff(a.Main, prefix+"register.ephemeral")})
+	}
+	if named.Name != "" && !a.asksDubbo() {
+		named.Namespace = c.namespace
+		c.services = append(c.services, wantedService{Service: withDefaults(named)})
+	}
+	return []client{c}
+}

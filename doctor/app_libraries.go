@@ -1,0 +1,143 @@
+package doctor
+
+import (
+	"cmp"
+	"regexp"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/redact"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// library creates a Nacos client from settings of its own. It does not get the address, the account or the namespace of Spring Cloud.
+type library struct {
+	name string
+	// prefix begins the names of its settings.
+	prefix string
+	// artifact is the end of the name of its dependency.
+	artifact string
+	// isAuxiliary is true if the configurations of the application itself come from another client.
+	isAuxiliary bool
+}
+
+// Sources: NacosDataSourceProperties of Spring Cloud Alibaba 2021.0.5.0; RegistryNacosProperties and ConfigNacosProperties of Seata 1.6.1.
+var (
+	seataRegistry = library{name: "Seata", prefix: "seata.registry.nacos.", artifact: "seata-spring-boot-starter", isAuxiliary: true}
+	seataConfigs  = library{name: "Seata", prefix: "seata.config.nacos.", artifact: "seata-spring-boot-starter", isAuxiliary: true}
+	// sentinelDataID matches the setting with the data id of a data source, and has its prefix.
+	sentinelDataID = regexp.MustCompile(`^(spring\.cloud\.sentinel\.datasource\.[^.]+\.nacos\.)data-?[iI]d$`)
+)
+
+const seataGroup = "SEATA_GROUP"
+
+// sentinelClients returns a client for each data source from which Sentinel reads rules.
+func (a *application) sentinelClients() []client {
+	var clients []client
+	for _, name := range a.Main.Names() {
+		parts := sentinelDataID.FindStringSubmatch(name)
+		if parts == nil || a.isOff(a.Main, "spring.cloud.sentinel.enabled") {
+			continue
+		}
+		l := library{name: "Sentinel", prefix: parts[1], artifact: "sentinel-datasource-nacos", isAuxiliary: true}
+		if c, connects := a.libraryClient(l, ""); connects {
+			a.addLibraryConfig(&c, cmp.Or(a.get(a.Main, l.prefix+"group-id"), api.DefaultGroup), a.get(a.Main, name), "")
+			clients = append(clients, c)
+		}
+	}
+	return clients
+}
+
+// seataClients returns the clients with which Seata finds its server and reads its settings.
+func (a *application) seataClients() []client {
+	if a.isOff(a.Main, "seata.enabled") {
+		return nil
+	}
+	var clients []client
+	if strings.EqualFold(peek(a.Main, "seata.registry.type"), "nacos") {
+		if c, connects := a.libraryClient(seataRegistry, ""); connects {
+			server := api.Service{
+				Namespace: c.namespace,
+				Group:     cmp.Or(a.get(a.Main, seataRegistry.prefix+"group"), seataGroup),
+				Name:      cmp.Or(a.get(a.Main, seataRegistry.prefix+"application"), "seata-server"),
+			}
+			a.addCalledService(&c, server)
+			clients = append(clients, c)
+		}
+	}
+	// Without a data id, Seata can have each of its settings in a configuration of its own.
+	if strings.EqualFold(peek(a.Main, "seata.config.type"), "nacos") && a.isSet(seataConfigs.prefix+"data-id") {
+		if c, connects := a.libraryClient(seataConfigs, ""); connects {
+			group := cmp.Or(a.get(a.Main, seataConfigs.prefix+"group"), seataGroup)
+			a.addLibraryConfig(&c, group, a.get(a.Main, seataConfigs.prefix+"data-id"), "")
+			clients = append(clients, c)
+		}
+	}
+	return clients
+}
+
+// libraryClient returns a client with the address, the account and the namespace of a library, or false if it cannot be examined.
+// A namespace that the user has named replaces that of the files.
+func (a *application) libraryClient(l library, namedNamespace string) (client, bool) {
+	c := client{address: a.options.Address, clientVersion: a.clientVersion, library: l, accountSettings: l.prefix + "username and password"}
+	if !a.hasLibrary(l) {
+		if a.build.Exists && len(a.build.Unseen) == 0 {
+			a.needs(l.artifact, "The settings below "+l.prefix+"* may have no effect.")
+			return c, false
+		}
+		c.doubts = append(c.doubts, doubt{reason: "These settings count only if the application has " + l.artifact + "."})
+	}
+	a.readAccount(&c, a.Main, prefixes{own: l.prefix, common: l.prefix})
+	c.namespace = a.or(namedNamespace, a.Main, l.prefix+"namespace")
+	if c.address.URL == "" {
+		c.address.ContextPath = cmp.Or(a.or(c.address.ContextPath, a.Main, l.prefix+"context-path"), "/nacos")
+		c.address.URL = a.libraryServers(l)
+	}
+	return c, c.address.URL != "" && a.isResolved(c.namespace, c.address.ContextPath)
+}
+
+// hasLibrary reports whether the build names a library, or the starter of Spring Cloud Alibaba that brings Seata.
+func (a *application) hasLibrary(l library) bool {
+	return a.build.DependsOn(l.artifact) || l.artifact == seataRegistry.artifact && a.build.DependsOn("alibaba-seata")
+}
+
+// libraryServers returns the servers of a library with their ports, or "" if they are unknown or wrong.
+func (a *application) libraryServers(l library) string {
+	setting := l.prefix + "server-addr"
+	written := a.get(a.Main, setting)
+	other := a.addressOfSpringCloud()
+	switch {
+	case !a.isResolved(written):
+		a.lacksAddress = true
+		return ""
+	case a.isSet(l.prefix + "endpoint"):
+		a.skipped("the client of " + l.name + ", which asks an address server")
+		return ""
+	case written != "":
+		return a.withPorts(setting, written)
+	case other == "" || isDefaultServer.MatchString(other):
+		return defaultServer
+	}
+	a.addUncertain("app-address", uncertainTitle+l.name+" does not connect to "+redact.Command(other)+".", setting+" is not set.",
+		"Set it: "+l.name+" has a client of its own, which does not get the settings of Spring Cloud.")
+	return ""
+}
+
+// addLibraryConfig adds a configuration without which the application starts.
+func (a *application) addLibraryConfig(c *client, group, dataID, format string) {
+	if dataID == "" || !a.isResolved(group, dataID) {
+		return
+	}
+	wanted := wantedConfig{Config: api.Config{Namespace: c.namespace, Group: group, DataID: dataID}, need: optional, format: format}
+	a.state("reads %s at %s, with the client of %s", config(wanted.Config), c.server(), c.library.name)
+	c.configs = append(c.configs, wanted)
+}
+
+// nameLibrary says whose findings these are. Findings about the server itself stay as they are, so that they are reported once.
+func (x *examination) nameLibrary() {
+	ofClient := doubt{ids: lookupFindings}
+	for i, f := range x.Findings {
+		if x.library.name != "" && ofClient.concerns(f) {
+			x.Findings[i].Evidence += " This is the client of " + x.library.name + ", which has its settings below " + x.library.prefix + "*."
+		}
+	}
+}

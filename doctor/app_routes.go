@@ -1,0 +1,61 @@
+package doctor
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// mostRoutes limits the requests for a large gateway.
+const mostRoutes = 30
+
+// routeTarget matches the URI of a route such as lb://orders or lb:ws://orders, and has the name of the service.
+var routeTarget = regexp.MustCompile(`^lb:(?:\w+:)?//([^/:]+)`)
+
+// routedServices returns the names of the services that the routes in the files of a gateway lead to.
+func (a *application) routedServices() []string {
+	var names []string
+	for _, name := range a.Main.Names() {
+		if !strings.HasPrefix(name, "spring.cloud.gateway.") || !strings.HasSuffix(name, ".uri") {
+			continue
+		}
+		if parts := routeTarget.FindStringSubmatch(peek(a.Main, name)); parts != nil {
+			names = appendNew(names, parts[1])
+		}
+	}
+	return names
+}
+
+// addRoutes adds the services of a gateway. Spring Cloud looks for them only in the namespace and the group of the gateway itself.
+func (a *application) addRoutes(c *client, place api.Service) {
+	names := a.routedServices()
+	if len(names) > mostRoutes {
+		a.skipped(fmt.Sprintf("the services of more than %d routes (--service)", mostRoutes))
+	}
+	for _, place.Name = range names[:min(len(names), mostRoutes)] {
+		a.addCalledService(c, place)
+		a.nameIsNoHost(place.Name, true)
+	}
+}
+
+// addCalledService adds a service that the files name. The application starts without it.
+func (a *application) addCalledService(c *client, s api.Service) {
+	if a.isResolved(s.Group, s.Name) {
+		s = withDefaults(s)
+		a.state("calls %s at %s", describeService(s), c.server())
+		c.services = append(c.services, wantedService{Service: s, isOptional: true})
+	}
+}
+
+// nameIsNoHost looks for the name of a service that java.net.URI does not take for a host. Source: spring-cloud/spring-cloud-gateway#851
+// and alibaba/spring-cloud-alibaba#1249.
+func (a *application) nameIsNoHost(name string, isCalled bool) {
+	if !strings.Contains(name, "_") || !a.isResolved(name) {
+		return
+	}
+	a.add(Note, "invalid-name", "Feign, RestTemplate and the gateway cannot call a service whose name has an underscore.",
+		"They use "+name+" as the host of a URL.", "Register the service under a name with hyphens.")
+	a.Incomplete = a.Incomplete || isCalled
+}
