@@ -120,7 +120,8 @@ func (a *application) clients() ([]client, error) {
 	if !a.mentionsNacos() {
 		return a.clientWithoutSettings()
 	}
-	clients := slices.Concat(a.ownClients(), a.sentinelClients(), a.seataClients())
+	clients := slices.Concat(a.ownClients(), a.sentinelClients(), a.seataClients(), a.dubboStores())
+	a.lostProviders()
 	if a.err == nil && a.lacksAddress && len(clients) == 0 {
 		return nil, fmt.Errorf("expected the address of a server, found placeholders without a value: %s. %s",
 			strings.Join(a.placeholders, ", "), a.placeholderAdvice())

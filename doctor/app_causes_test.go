@@ -8,6 +8,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/doctor"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire/memnet"
 )
 
 func bootParent(version string) string {
@@ -86,9 +87,34 @@ func TestRoutesOfAGateway(t *testing.T) {
 	}
 	expectAllIsWell(t, with("lb:ws://users/chat"), "service users")
 	expectAllIsWell(t, with("http://auth"), "service ord")
+	expectAllIsWell(t, with("http://users:8080"), "service ord")
+	expectIncomplete(t, with("http://users"), "app-settings", "http://users")
 	expectIncomplete(t, with("lb://auth"), "other-place", "group svc")
 	expectIncomplete(t, with("lb://stock"), "no-instances", "stock")
 	expectIncomplete(t, with("lb://order_app"), "invalid-name", "order_app")
+}
+
+func TestAddressWithoutPort(t *testing.T) {
+	t.Parallel()
+	with := func(url string) string {
+		o := at(url, "")
+		o.Address.Network = new(memnet.Network)
+		return examine(t, o).Text()
+	}
+	NewWithT(t).Expect(with("http://127.0.0.1/")).To(ContainSubstring("has no port, so the client uses 8848"))
+	NewWithT(t).Expect(with("127.0.0.1:8848")).To(And(ContainSubstring("Nothing listens"), Not(ContainSubstring("has no port"))))
+}
+
+func TestRegistriesOfDubboThatLoseProviders(t *testing.T) {
+	t.Parallel()
+	server := refserver.RunT(t)
+	with := func(version, registry string) *doctor.Report {
+		build := pomWith("2023.0.1.2", "", discoveryStarter, webStarter, "org.apache.dubbo:dubbo:"+version)
+		return examineProject(t, server, build, "application.yml", located+"dubbo.registry.address: "+registry)
+	}
+	expectIncomplete(t, with("2.7.19", "nacos://ADDRESS"), "client-version", "2.7.19")
+	expectIncomplete(t, with("2.7.8", "spring-cloud://localhost"), "client-version", "spring-cloud://")
+	expectAllIsWell(t, with("2.7.20", "nacos://ADDRESS"), "service ord")
 }
 
 func TestOctalNumberInAConfiguration(t *testing.T) {

@@ -20,6 +20,7 @@ func (a *application) connection(e *spring.Environment, p prefixes) (client, boo
 	}
 	a.readAccount(&c, e, p)
 	written := a.or(c.address.URL, e, p.names("server-addr")...)
+	c.writtenAddress = written
 	if a.release.lacksLogin() {
 		c.loginDefects = []loginDefect{{
 			effect: "Spring Cloud Alibaba " + string(a.release) + " has no settings for a user and a password, and ignores them.",

@@ -56,37 +56,69 @@ func (a *application) dubboClients() []client {
 }
 
 func (a *application) dubboClient(prefix string) (client, bool) {
-	servers, parameters := parseRegistry(peek(a.Main, prefix+"address"))
-	setting := func(named, name string) string {
-		return a.or(cmp.Or(named, parameters[name]), a.Main, prefix+name, prefix+"parameters."+name, prefix+"parameters["+name+"]")
+	c, connects := a.dubboConnection(prefix)
+	_, parameters := parseRegistry(peek(a.Main, prefix+"address"))
+	wanted := a.options.Service
+	wanted.Namespace = a.dubboSetting(prefix, wanted.Namespace, "namespace")
+	wanted.Group = a.dubboSetting(prefix, cmp.Or(wanted.Group, parameters["nacos.group"]), "group")
+	if a.isResolved(wanted.Namespace, wanted.Group) {
+		c.namespace = wanted.Namespace
+		a.addDubboService(&c, withDefaults(wanted))
 	}
+	return c, connects
+}
+
+// dubboStores returns the clients for the metadata and the configurations of Dubbo, if these have addresses of their own.
+func (a *application) dubboStores() []client {
+	var clients []client
+	for _, prefix := range []string{"dubbo.metadata-report.", "dubbo.config-center."} {
+		if !strings.HasPrefix(peek(a.Main, prefix+"address"), "nacos://") {
+			continue
+		}
+		c, connects := a.dubboConnection(prefix)
+		c.library = library{name: "Dubbo", prefix: prefix, isAuxiliary: true}
+		c.namespace = a.dubboSetting(prefix, "", "namespace")
+		if connects && a.isResolved(c.namespace) {
+			a.state("has %saddress at %s", prefix, c.server())
+			// The data ids follow from the code, so any read shows whether the client gets through.
+			c.configs = []wantedConfig{{Config: api.Config{Namespace: c.namespace, Group: api.DefaultGroup, DataID: probe}, need: implicit}}
+			clients = append(clients, c)
+		}
+	}
+	return clients
+}
+
+// dubboSetting returns what the user has named, or else a parameter of the address, or else a setting below the prefix.
+func (a *application) dubboSetting(prefix, named, name string) string {
+	_, parameters := parseRegistry(peek(a.Main, prefix+"address"))
+	return a.or(cmp.Or(named, parameters[name]), a.Main, prefix+name, prefix+"parameters."+name, prefix+"parameters["+name+"]")
+}
+
+// dubboConnection returns a client with the address and the account below a prefix, or false if it cannot be examined.
+func (a *application) dubboConnection(prefix string) (client, bool) {
+	written := peek(a.Main, prefix+"address")
+	servers, _ := parseRegistry(written)
 	c := client{address: a.options.Address, clientVersion: a.clientVersion, accountSettings: "username and password in " + prefix + "address"}
 	if c.address.AccessKey == "" {
-		c.address.User = setting(c.address.User, "username")
-		c.address.Password = setting(c.address.Password, "password")
+		c.address.User = a.dubboSetting(prefix, c.address.User, "username")
+		c.address.Password = a.dubboSetting(prefix, c.address.Password, "password")
 	}
 	if c.address.User == "" || c.address.Password == "" {
 		c.address.User = ""
 		c.address.Password = ""
-		c.address.AccessKey = setting(c.address.AccessKey, "accessKey")
-		c.address.SecretKey = setting(c.address.SecretKey, "secretKey")
+		c.address.AccessKey = a.dubboSetting(prefix, c.address.AccessKey, "accessKey")
+		c.address.SecretKey = a.dubboSetting(prefix, c.address.SecretKey, "secretKey")
 	}
 	a.dropUnknownAccount(&c)
+	c.writtenAddress = cmp.Or(c.address.URL, written)
 	c.addLoginDefects(cmp.Or(c.address.URL, servers), true)
 	if c.address.URL == "" {
-		c.address.ContextPath = cmp.Or(setting(c.address.ContextPath, "contextPath"), "/nacos")
+		c.address.ContextPath = cmp.Or(a.dubboSetting(prefix, c.address.ContextPath, "contextPath"), "/nacos")
 		if !a.isResolved(servers, c.address.ContextPath) {
 			a.lacksAddress = true
 			return c, false
 		}
 		c.address.URL = a.withPorts(prefix+"address", servers)
-	}
-	wanted := a.options.Service
-	wanted.Namespace = setting(wanted.Namespace, "namespace")
-	wanted.Group = setting(cmp.Or(wanted.Group, parameters["nacos.group"]), "group")
-	if a.isResolved(wanted.Namespace, wanted.Group) {
-		c.namespace = wanted.Namespace
-		a.addDubboService(&c, withDefaults(wanted))
 	}
 	return c, c.address.URL != ""
 }
@@ -104,10 +136,26 @@ func (a *application) addDubboService(c *client, wanted api.Service) {
 	c.services = []wantedService{{Service: wanted}}
 }
 
+func (a *application) dubboVersion() string {
+	return a.versionOf("dubbo", "dubbo-bom", "dubbo-registry-nacos", "dubbo-spring-boot-starter")
+}
+
+// lostProviders names the registries whose consumers are known to miss a provider that has restarted. Source: apache/dubbo#11238,
+// and alibaba/spring-cloud-alibaba#1697, #1936 and #3263.
+func (a *application) lostProviders() {
+	const title = "After a provider has restarted, consumers can fail with \"No provider available\" although it is registered."
+	if strings.HasPrefix(peek(a.Main, "dubbo.registry.address"), "spring-cloud://") {
+		a.addUncertain("client-version", title, "The registry of Dubbo is spring-cloud://, for which users report that.",
+			"Write nacos://HOST:PORT in dubbo.registry.address of the providers and the consumers.")
+	}
+	if a.dubboVersion() == "2.7.19" && len(a.dubboRegistries()) > 0 {
+		a.addUncertain("client-version", title, "Dubbo 2.7.19 has that defect with Nacos 1.x.", "Upgrade Dubbo to 2.7.20 or later.")
+	}
+}
+
 // legacyName names a defect of one release of Dubbo. Source: apache/dubbo#5885 and #6080.
 func (a *application) legacyName(s dubboService) {
-	version := a.versionOf("dubbo", "dubbo-bom", "dubbo-registry-nacos", "dubbo-spring-boot-starter")
-	if version == "2.7.6" && (s.group == "" || s.version == "") {
+	if a.dubboVersion() == "2.7.6" && (s.group == "" || s.version == "") {
 		a.addUncertain("client-version", "Dubbo 2.7.6 can lose the providers of a service that has no version or no group.",
 			"It also subscribes to the name without the empty parts, and takes that empty list for the list of providers.",
 			"Upgrade Dubbo, or give the service both a version and a group.")

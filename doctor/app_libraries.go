@@ -3,6 +3,7 @@ package doctor
 import (
 	"cmp"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/redact"
@@ -88,6 +89,7 @@ func (a *application) libraryClient(l library, namedNamespace string) (client, b
 	}
 	a.readAccount(&c, a.Main, prefixes{own: l.prefix, common: l.prefix})
 	c.namespace = a.or(namedNamespace, a.Main, l.prefix+"namespace")
+	c.writtenAddress = cmp.Or(c.address.URL, peek(a.Main, l.prefix+"server-addr"))
 	if c.address.URL == "" {
 		c.address.ContextPath = cmp.Or(a.or(c.address.ContextPath, a.Main, l.prefix+"context-path"), "/nacos")
 		c.address.URL = a.libraryServers(l)
@@ -134,9 +136,8 @@ func (a *application) addLibraryConfig(c *client, group, dataID, format string) 
 
 // nameLibrary says whose findings these are. Findings about the server itself stay as they are, so that they are reported once.
 func (x *examination) nameLibrary() {
-	ofClient := doubt{ids: lookupFindings}
 	for i, f := range x.Findings {
-		if x.library.name != "" && ofClient.concerns(f) {
+		if x.library.name != "" && slices.Contains(lookupFindings, f.ID) {
 			x.Findings[i].Evidence += " This is the client of " + x.library.name + ", which has its settings below " + x.library.prefix + "*."
 		}
 	}

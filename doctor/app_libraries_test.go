@@ -70,6 +70,18 @@ func TestSeataHasAClientOfItsOwn(t *testing.T) {
 	expect(t, with(configs), "other-place", doctor.Note, "seata.config.nacos.*")
 }
 
+func TestMetadataOfDubboHasAClientOfItsOwn(t *testing.T) {
+	t.Parallel()
+	server := refserver.RunT(t, refserver.WithAuthentication(refserver.PasswordAuthentication("secret")))
+	const withAccount = "nacos://ADDRESS?username=nacos&password=secret"
+	with := func(address string) *doctor.Report {
+		return examineProject(t, server, pomWith("", "", "org.apache.dubbo:dubbo:3.2.4"), "application.yml",
+			"dubbo.registry.address: "+withAccount+"\ndubbo.metadata-report.address: "+address)
+	}
+	expectAllIsWell(t, with(withAccount), "configuration")
+	expect(t, with("nacos://ADDRESS"), "login", doctor.Problem, "dubbo.metadata-report.*")
+}
+
 func TestStartersForSpringBoot(t *testing.T) {
 	t.Parallel()
 	server := shop(t)

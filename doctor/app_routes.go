@@ -11,32 +11,40 @@ import (
 // mostRoutes limits the requests for a large gateway.
 const mostRoutes = 30
 
-// routeTarget matches the URI of a route such as lb://orders or lb:ws://orders, and has the name of the service.
-var routeTarget = regexp.MustCompile(`^lb:(?:\w+:)?//([^/:]+)`)
+var (
+	// serviceRoute matches the URI of a route such as lb://orders or lb:ws://orders, and has the name of the service.
+	serviceRoute = regexp.MustCompile(`^lb:(?:\w+:)?//([^/:]+)`)
+	// hostRoute matches the URI of a route to a host without a domain and a port, and has the host.
+	hostRoute = regexp.MustCompile(`^http://([\w-]+)(?:/|$)`)
+)
 
-// routedServices returns the names of the services that the routes in the files of a gateway lead to.
-func (a *application) routedServices() []string {
+// routeTargets returns the names in those routes of a gateway whose URIs match.
+func (a *application) routeTargets(uri *regexp.Regexp) []string {
 	var names []string
 	for _, name := range a.Main.Names() {
 		if !strings.HasPrefix(name, "spring.cloud.gateway.") || !strings.HasSuffix(name, ".uri") {
 			continue
 		}
-		if parts := routeTarget.FindStringSubmatch(peek(a.Main, name)); parts != nil {
+		if parts := uri.FindStringSubmatch(peek(a.Main, name)); parts != nil {
 			names = appendNew(names, parts[1])
 		}
 	}
-	return names
+	if len(names) > mostRoutes {
+		a.skipped(fmt.Sprintf("the services of more than %d routes (--service)", mostRoutes))
+	}
+	return names[:min(len(names), mostRoutes)]
 }
 
 // addRoutes adds the services of a gateway. Spring Cloud looks for them only in the namespace and the group of the gateway itself.
 func (a *application) addRoutes(c *client, place api.Service) {
-	names := a.routedServices()
-	if len(names) > mostRoutes {
-		a.skipped(fmt.Sprintf("the services of more than %d routes (--service)", mostRoutes))
-	}
-	for _, place.Name = range names[:min(len(names), mostRoutes)] {
+	for _, name := range a.routeTargets(serviceRoute) {
+		place.Name = name
 		a.addCalledService(c, place)
-		a.nameIsNoHost(place.Name, true)
+		a.nameIsNoHost(name, true)
+	}
+	for _, name := range a.routeTargets(hostRoute) {
+		place.Name = name
+		c.services = append(c.services, wantedService{Service: withDefaults(place), isHost: true})
 	}
 }
 

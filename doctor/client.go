@@ -14,6 +14,8 @@ import (
 // client is what a Nacos client connects to and asks for. An application can have two, for services and for configurations.
 type client struct {
 	address fixtures.Address
+	// writtenAddress is that of the user, before a default port was added.
+	writtenAddress string
 	// clientVersion is that of the Java client, or empty.
 	clientVersion string
 	// namespace is the one to read in if there are no services and configurations.
@@ -36,6 +38,8 @@ type wantedService struct {
 	own, persistent bool
 	// isOptional is true for a service that the files name, and that the user has not asked for. It need not run.
 	isOptional bool
+	// isHost is true for the host of a route that does not ask Nacos. It may be meant as a service.
+	isHost bool
 }
 
 // level returns that of a finding about the instances of the service.
@@ -79,6 +83,7 @@ func clientsOf(o Options, report *Report) ([]client, error) {
 // clientOfFlags returns the client that the options describe without an application.
 func clientOfFlags(o Options) client {
 	c := client{address: o.Address, clientVersion: o.Client, namespace: o.Service.Namespace, accountSettings: "here --user and --password"}
+	c.writtenAddress = o.Address.URL
 	c.addLoginDefects(o.Address.URL, true)
 	if o.Service.Name != "" {
 		c.services = []wantedService{{Service: withDefaults(o.Service)}}

@@ -64,6 +64,10 @@ func (x *examination) unusableMainPort(ctx context.Context, err error) bool {
 	case dialError != nil:
 		found = dialError.Error()
 		title, next = explainDial("main port", x.target.HTTP, dialError)
+		if port := portOf(x.target.HTTP); x.writtenAddress != "" && !strings.Contains(x.writtenAddress, ":"+port) {
+			found += ". The address has no port, so the client uses " + port + "."
+			next = "If the server or its proxy has another port, such as 80, write that port in the address. " + next
+		}
 	case x.isGRPCPort(ctx):
 		title = "The address names a gRPC port, not the main port."
 		found = "Nacos answers over gRPC at " + x.target.HTTP + "."

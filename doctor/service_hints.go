@@ -86,6 +86,8 @@ func (x *examination) missingService(ctx context.Context, wanted wantedService) 
 	containing := filter(others, func(s serviceSummary) bool { return containsName(s.Name, wanted.Name) })
 	_, isInterface := parseDubboService(wanted.Name)
 	switch {
+	case wanted.own && x.library.name != "":
+		x.add(Note, "no-instances", "The application is not registered now.", evidence, "If it runs: it needs a web server. "+watchAdvice)
 	case wanted.own:
 		x.add(Note, "no-instances", "The application is not registered now.", evidence,
 			"If it runs: it needs spring-cloud-starter-alibaba-nacos-discovery and a web server, such as that of spring-boot-starter-web. "+

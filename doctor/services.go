@@ -30,6 +30,10 @@ func describeService(s api.Service) string {
 
 // service looks for a service as the client does.
 func (x *examination) service(ctx context.Context, wanted wantedService) {
+	if wanted.isHost {
+		x.hostOfRoute(ctx, wanted.Service)
+		return
+	}
 	x.examined("service " + wanted.Name + " over " + x.protocol())
 	r, hosts, listed := x.readService(ctx, wanted.Service)
 	if !listed {
@@ -57,6 +61,15 @@ func (x *examination) service(ctx context.Context, wanted wantedService) {
 	}
 	x.usable(ctx, wanted, r, hosts)
 	x.addresses(hosts)
+}
+
+// hostOfRoute finds out whether the host of a route is the name of a service. It can be both, as on Kubernetes.
+func (x *examination) hostOfRoute(ctx context.Context, s api.Service) {
+	if _, hosts, _ := x.readService(ctx, s); len(hosts) > 0 {
+		x.addUncertain("app-settings", "A route asks DNS for the name of a service, and not Nacos.",
+			"It leads to http://"+s.Name+", and "+describeService(s)+" has instances.",
+			"If the gateway fails with UnknownHostException, write lb://"+s.Name+".")
+	}
 }
 
 // mayRegister finds out whether the account may write. A deregistration needs the same permission as a registration. It changes
