@@ -96,6 +96,9 @@ func (c *client) awaitTurn(ctx context.Context) {
 	wait := max(time.Until(c.next), 0)
 	c.next = time.Now().Add(wait + c.interval)
 	c.mu.Unlock()
+	if wait == 0 {
+		return
+	}
 	select {
 	case <-time.After(wait):
 	case <-ctx.Done():

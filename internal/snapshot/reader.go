@@ -10,8 +10,6 @@ import (
 	"sync"
 	"time"
 
-	"golang.org/x/sync/errgroup"
-
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -46,8 +44,10 @@ type reader struct {
 	// listedServices includes those that are skipped. reported is the time of the last line of progress.
 	listedServices int
 	reported       time.Time
+	// position ends each line of progress.
+	position string
 
-	// shared guards what workers add to state and about.
+	// shared guards reported, and what workers add to state and about.
 	shared sync.Mutex
 }
 
@@ -68,13 +68,15 @@ func (r *reader) read(ctx context.Context) Snapshot {
 	r.readAccounts(ctx)
 	namespaces := r.readNamespaces(ctx)
 	r.refreshViews(ctx)
-	for _, namespace := range namespaces {
+	for i, namespace := range namespaces {
+		r.position = fmt.Sprintf(" (namespace %d of %d)", i+1, len(namespaces))
 		r.readServices(ctx, namespace)
 		r.readConfigs(ctx, namespace)
 		if namespace == api.DefaultNamespace && isBefore(r.state.version(), "3.0.0") {
 			r.readConfigs(ctx, TenantPublic)
 		}
 	}
+	r.position = ""
 	if r.isV3() && r.about.OnlyNamespaces == nil && r.wanted == nil {
 		for _, namespace := range r.namespacesOfClients(ctx, namespaces) {
 			r.readServices(ctx, namespace)
@@ -176,7 +178,7 @@ func (e entry) String() string { return e.group + "@@" + e.name }
 
 // readEach lists the services or configurations of a namespace, and reads each of them. Those that are removed meanwhile are no error.
 func readEach[T any](ctx context.Context, r *reader, in Key, listEntries func() ([]entry, error), read func(entry) ([]T, error)) []T {
-	const workers, mostFailures = 8, 10
+	const mostFailures = 10
 	whole := seed.Unread{Part: in.Kind.part(), Namespace: in.Namespace}
 	entries, err := listEntries()
 	r.unread(whole, err)
@@ -188,27 +190,23 @@ func readEach[T any](ctx context.Context, r *reader, in Key, listEntries func() 
 	results := make([][]T, len(entries))
 	problems := map[entry]error{}
 	failures := 0
-	group, reading := errgroup.WithContext(ctx)
-	group.SetLimit(workers)
-	for i := 0; i < len(entries) && reading.Err() == nil; i++ {
+	err = inParallel(ctx, len(entries), func(i int) (err error) {
 		r.progress("%s of %s: %d of %d", whole.Part, in.Namespace, i, len(entries))
-		group.Go(func() (err error) {
-			if results[i], err = read(entries[i]); err == nil {
-				return nil
-			}
-			r.shared.Lock()
-			defer r.shared.Unlock()
-			problems[entries[i]] = err
-			if a := answerIn(err); !a.IsNotFound() && a.Status != http.StatusOK {
-				failures++
-			}
-			if failures < mostFailures {
-				return nil
-			}
-			return err
-		})
-	}
-	r.unread(whole, group.Wait())
+		if results[i], err = read(entries[i]); err == nil {
+			return nil
+		}
+		r.shared.Lock()
+		defer r.shared.Unlock()
+		problems[entries[i]] = err
+		if a := answerIn(err); !a.IsNotFound() && a.Status != http.StatusOK {
+			failures++
+		}
+		if failures < mostFailures {
+			return nil
+		}
+		return err
+	})
+	r.unread(whole, err)
 	if len(problems) > 0 {
 		remaining, err := listEntries()
 		r.unread(whole, err)
@@ -226,8 +224,10 @@ func compareEntries(a, b entry) int {
 
 func (r *reader) progress(format string, args ...any) {
 	const period = 2 * time.Second
+	r.shared.Lock()
+	defer r.shared.Unlock()
 	if r.isFirst && r.options.Progress != nil && time.Since(r.reported) >= period {
 		r.reported = time.Now()
-		r.options.Progress("reading the " + fmt.Sprintf(format, args...))
+		r.options.Progress("reading the " + fmt.Sprintf(format, args...) + r.position)
 	}
 }

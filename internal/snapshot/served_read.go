@@ -10,8 +10,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"golang.org/x/sync/errgroup"
-
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -29,9 +27,10 @@ type clientReader struct {
 	apis    []seed.ClientAPI
 
 	// conn is nil without gRPC, and noGRPC says why.
-	conn      *session.Conn
-	noGRPC    error
-	wasPushed atomic.Bool
+	conn   *session.Conn
+	noGRPC error
+	// pushed is the last push, or nil.
+	pushed atomic.Pointer[api.Answer]
 }
 
 func newClientReader(node *fixtures.Target, o ClientOptions) *clientReader {
@@ -59,34 +58,29 @@ func (r *clientReader) ask(ctx context.Context, request api.Request) (api.Answer
 
 // read returns the sorted mismatches between the stored items and what clients get.
 func (r *clientReader) read(ctx context.Context, stored Snapshot, showsProgress bool) (all []seed.Mismatch) {
-	const workers, progressPeriod = 8, 2 * time.Second
+	const progressPeriod = 2 * time.Second
 	reads := r.planReads(stored)
 	var mu sync.Mutex
-	var group errgroup.Group
-	group.SetLimit(workers)
 	reported := time.Now()
-	for i := 0; i < len(reads) && ctx.Err() == nil; i++ {
+	_ = inParallel(ctx, len(reads), func(i int) error { // a request that fails is a mismatch
+		read := reads[i]
+		found := read.examine(ctx)
+		mu.Lock()
+		defer mu.Unlock()
 		if showsProgress && r.options.Progress != nil && time.Since(reported) >= progressPeriod {
 			reported = time.Now()
 			r.options.Progress(fmt.Sprintf("reading as a client: %d of %d", i, len(reads)))
 		}
-		group.Go(func() error {
-			read := reads[i]
-			found := read.examine(ctx)
-			mu.Lock()
-			defer mu.Unlock()
-			for _, m := range found {
-				m.Kind = string(read.key.Kind)
-				m.Namespace = read.key.Namespace
-				m.Name = read.key.Name
-				m.Node = r.node.HTTP
-				m.Version = read.version.Name
-				all = append(all, m)
-			}
-			return nil
-		})
-	}
-	_ = group.Wait() // a request that fails is a mismatch
+		for _, m := range found {
+			m.Kind = string(read.key.Kind)
+			m.Namespace = read.key.Namespace
+			m.Name = read.key.Name
+			m.Node = r.node.HTTP
+			m.Version = read.version.Name
+			all = append(all, m)
+		}
+		return nil
+	})
 	slices.SortFunc(all, compareMismatches)
 	return all
 }

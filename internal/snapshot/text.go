@@ -40,19 +40,34 @@ type table struct{ strings.Builder }
 
 func (t *table) add(label, text string) { fmt.Fprintf(t, "%-10s %s\n", label, plaintext.Line(text)) }
 
+// counts takes one service at a time, because the items of all instances at once would double the memory of a snapshot.
+func (s Snapshot) counts() map[Kind]int {
+	counts := map[Kind]int{}
+	count := func(some items) {
+		for key, it := range some {
+			counts[key.Kind] += it.count
+		}
+	}
+	ofService := items{}
+	for _, service := range s.Services {
+		clear(ofService)
+		ofService.addService(service)
+		count(ofService)
+	}
+	s.Services = nil
+	count(s.items())
+	return counts
+}
+
 // Text summarizes a snapshot for a terminal.
 func (s Snapshot) Text() string {
 	var t table
 	s = s.withoutAIRegistry(nil)
 	about := s.about()
-	counts := map[Kind]int{}
-	for key, it := range s.items() {
-		counts[key.Kind] += it.count
-	}
 	for _, n := range about.Nodes {
 		t.add("node", n.Address+" "+n.Version)
 	}
-	t.add("data", Counts(counts))
+	t.add("data", Counts(s.counts()))
 	for _, c := range s.Configs {
 		if c.TenantPublic {
 			t.add("note", configKey(c).String()+": it is not in the default namespace until Nacos 3 merges the two")

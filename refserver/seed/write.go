@@ -1,6 +1,7 @@
 package seed
 
 import (
+	"bufio"
 	"encoding/base64"
 	"fmt"
 	"io"
@@ -16,26 +17,55 @@ import (
 // Write writes a seed as YAML that Parse reads as the same seed. It does not use the encoder of the YAML library, which loses
 // some carriage returns, tabs and trailing spaces.
 func (s Seed) Write(out io.Writer) error {
-	w := &writer{}
+	w := &writer{Writer: bufio.NewWriter(out), keys: map[reflect.Type][]key{}}
 	if s.IsZero() && s.Snapshot == nil {
-		w.WriteString("{}\n")
+		w.print("{}\n")
 	}
 	w.fields(reflect.ValueOf(s), "", "")
-	_, err := io.WriteString(out, w.String())
-	return err
+	return w.Flush()
 }
 
-type writer struct{ strings.Builder }
+type writer struct {
+	*bufio.Writer
+	// keys has those of each struct that has been written, because a large seed would spend most of its time on reading tags.
+	keys map[reflect.Type][]key
+}
+
+// print leaves errors to Flush.
+func (w *writer) print(texts ...string) {
+	for _, text := range texts {
+		_, _ = w.WriteString(text)
+	}
+}
+
+// key is a field of a struct that has a name in YAML.
+type key struct {
+	index      int
+	name       string
+	isOptional bool
+}
+
+func (w *writer) keysOf(t reflect.Type) []key {
+	if w.keys[t] != nil {
+		return w.keys[t]
+	}
+	for f := range t.Fields() {
+		if tag, isTagged := f.Tag.Lookup("yaml"); isTagged {
+			name, isOptional := strings.CutSuffix(tag, ",omitempty")
+			w.keys[t] = append(w.keys[t], key{index: f.Index[0], name: name, isOptional: isOptional})
+		}
+	}
+	return w.keys[t]
+}
 
 // fields writes the fields of a struct. Its first line starts with first, the others with indent.
 func (w *writer) fields(v reflect.Value, first, indent string) {
-	for f, value := range v.Fields() {
-		tag, tagged := f.Tag.Lookup("yaml")
-		name, optional := strings.CutSuffix(tag, ",omitempty")
-		if !tagged || optional && omitted(value) || name == "content" && isHashed(v) {
+	for _, k := range w.keysOf(v.Type()) {
+		value := v.Field(k.index)
+		if k.isOptional && omitted(value) || k.name == "content" && isHashed(v) {
 			continue
 		}
-		w.WriteString(first + name + ":")
+		w.print(first, k.name, ":")
 		first = indent
 		w.value(value, indent)
 	}
@@ -57,16 +87,16 @@ func (w *writer) value(v reflect.Value, indent string) {
 	case reflect.Pointer:
 		w.value(v.Elem(), indent)
 	case reflect.Struct:
-		w.WriteString("\n")
+		w.print("\n")
 		w.fields(v, indent+"  ", indent+"  ")
 	case reflect.Slice:
-		w.WriteString("\n")
+		w.print("\n")
 		for _, item := range v.Seq2() {
 			if item.Kind() == reflect.Struct {
 				w.fields(item, indent+"  - ", indent+"    ")
 				continue
 			}
-			w.WriteString(indent + "  -")
+			w.print(indent, "  -")
 			w.value(item, indent+"  ")
 		}
 	case reflect.Map:
@@ -74,7 +104,7 @@ func (w *writer) value(v reflect.Value, indent string) {
 	case reflect.String:
 		w.text(v.String(), indent)
 	case reflect.Float32, reflect.Float64:
-		w.WriteString(" " + decimal(v.Float(), v.Type().Bits()) + "\n")
+		w.print(" ", decimal(v.Float(), v.Type().Bits()), "\n")
 	default: // int and bool
 		fmt.Fprintf(w, " %v\n", v)
 	}
@@ -82,14 +112,14 @@ func (w *writer) value(v reflect.Value, indent string) {
 
 func (w *writer) texts(v reflect.Value, indent string) {
 	if v.Len() == 0 {
-		w.WriteString(" {}\n")
+		w.print(" {}\n")
 		return
 	}
-	w.WriteString("\n")
+	w.print("\n")
 	names := v.MapKeys()
 	slices.SortFunc(names, func(a, b reflect.Value) int { return strings.Compare(a.String(), b.String()) })
 	for _, name := range names {
-		w.WriteString(indent + "  " + scalar(name.String()) + ":")
+		w.print(indent, "  ", scalar(name.String()), ":")
 		w.value(v.MapIndex(name), indent+"  ")
 	}
 }
@@ -97,7 +127,7 @@ func (w *writer) texts(v reflect.Value, indent string) {
 // text writes a string as a block if possible, otherwise on one line.
 func (w *writer) text(s, indent string) {
 	if !isBlock(s) {
-		w.WriteString(" " + scalar(s) + "\n")
+		w.print(" ", scalar(s), "\n")
 		return
 	}
 	style := " |-\n"
@@ -105,12 +135,12 @@ func (w *writer) text(s, indent string) {
 	if ended {
 		style = " |\n"
 	}
-	w.WriteString(style)
+	w.print(style)
 	for line := range strings.SplitSeq(lines, "\n") {
 		if line != "" {
 			line = indent + "  " + line
 		}
-		w.WriteString(line + "\n")
+		w.print(line, "\n")
 	}
 }
 
