@@ -53,6 +53,12 @@ const (
 	webInstance = "/v1/ns/instance?serviceName=web&ip=127.9.1.1&port="
 )
 
+// sickService has one healthy instance of two.
+func sickService(protectThreshold string) string {
+	return `services: [{name: sick, protectThreshold: ` + protectThreshold + `, clusters: [{name: DEFAULT, checker: {type: NONE}}],
+  instances: [{ip: 127.9.0.6, port: 9}, {ip: 127.9.0.7, port: 9, healthy: false}]}]`
+}
+
 func numberedConfigs(count int) string {
 	text := "configs:\n"
 	for i := range count {
@@ -161,6 +167,36 @@ func TestUpgradesThatHarmApplicationsFail(t *testing.T) {
 			before: func(s *site) { s.call("PUT " + webInstance + "2&weight=0") }, script: upgradeAnd("PUT " + webInstance + "2&weight=1"),
 			invariant: "own-data", code: "changed", says: "127.9.1.1:2",
 		},
+		{
+			name: "clients get another type", data: chineseConfig, script: lastNodeGets(inResponse(`ConfigQueryRequest`, `"yaml"`, `"text"`)),
+			invariant: "own-data", code: "changed", says: "shop.yaml: clients get another type over gRPC",
+		},
+		{
+			name: "an unhealthy instance gets traffic", data: sickService("0.4"),
+			script:    lastNodeGets(inResponse(v1ClientList, `"healthy":false`, `"healthy":true`)),
+			invariant: "own-data", code: "changed", says: "service sick: clients get an unhealthy instance as healthy",
+		},
+		{
+			name:      "pushes have other weights",
+			script:    lastNodeGets(behaviour.Rewrite{When: `NotifySubscriberRequest`, InServerRequest: true, Old: `"weight":2`, New: `"weight":0`}),
+			invariant: "client-apis", code: "closed", says: "a subscriber gets other instances than a query",
+		},
+		{
+			name: "a subscription begins without instances", script: lastNodeGets(inResponse(`SubscribeServiceRequest`, `"hosts":\[.*\]`, `"hosts":[]`)),
+			invariant: "client-apis", code: "closed", says: "a subscriber gets other instances than a query",
+		},
+		{
+			name: "a removed instance returns in a freeze", freeze: true,
+			before: func(s *site) { s.call("DELETE " + ordersInstance + "127.9.0.1") }, script: upgradeAnd("POST " + ordersInstance + "127.9.0.1"),
+			invariant: "own-data", code: "changed", says: "127.9.0.1:9 of orders: it is new",
+		},
+		{
+			name: "a schema file adds an administrator", script: func(s *site) {
+				s.upgrade("2.5")
+				s.apply("{users: [{name: second, password: nacos}], roles: [{role: ROLE_ADMIN, user: second}]}")
+			},
+			invariant: "own-data", code: "changed", says: "user second: it is new, and may do everything",
+		},
 	})
 }
 
@@ -194,10 +230,10 @@ func TestUpgradesThatApplicationsDoNotNoticePass(t *testing.T) {
 			script: func(s *site) { s.upgrade("3.0") }, says: "3 persistent instances",
 		},
 		{name: "no client needs v1", from: "3.0", unsupported: []string{fixtures.HTTPv1}, script: func(s *site) { s.upgrade("3.2") }, says: "Kept:"},
+		{name: "a threshold protects unhealthy instances", data: sickService("0.5"), script: upgradeAnd(), says: "4 persistent instances"},
 		{
-			name: "a threshold protects unhealthy instances", script: upgradeAnd(), says: "4 persistent instances",
-			data: `services: [{name: sick, protectThreshold: 0.9, clusters: [{name: DEFAULT, checker: {type: NONE}}],
-  instances: [{ip: 127.9.0.6, port: 9}, {ip: 127.9.0.7, port: 9, healthy: false}]}]`,
+			name: "a new user with a new role", says: "new: user bob",
+			script: upgradeAnd("POST /v1/auth/users?username=bob&password=x", "POST /v1/auth/roles?role=ops&username=bob"),
 		},
 		{name: "a freeze is kept", freeze: true, from: "2.5", clients: 2, script: func(s *site) { s.upgrade("3.0") }, says: "Kept:"},
 		{

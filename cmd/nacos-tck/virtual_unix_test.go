@@ -18,6 +18,7 @@ import (
 func TestWholeRunsInVirtualTime(t *testing.T) {
 	t.Parallel()
 	data := writeFile(t, "services: [{name: mine, instances: [{ip: 192.0.2.1, port: 80}]}]\nconfigs: [{dataId: a, contentHash: 'sha256:0'}]")
+	chinese := writeFile(t, "configs: [{dataId: 订单, content: x}]")
 	protected := writeFile(t, `
 snapshot: {time: "2025-01-01T00:00:00Z", nodes: [{address: "db:8848", version: 1.4.8}], anonymous: {read configurations: refused}}
 configs: [{dataId: a, content: x}, {dataId: "a b", content: x}]`)
@@ -33,6 +34,10 @@ configs: [{dataId: a, content: x}, {dataId: "a b", content: x}]`)
 		{
 			args: "upgrade --from 1.4 --via 2.0 --to 2.5 --nodes 1 --rollback --snapshot " + data, code: reports.ExitFailed,
 			says: []string{"1.4.8 → 2.0.4 → 2.5.1 → back to 2.0.4", "Lost: 1 of 1 persistent instance.", "127.32.0.1:9 of mine"},
+		},
+		{
+			args: "upgrade --from 1.4 --to 2.5 --nodes 1 --snapshot " + chinese, code: reports.ExitFailed,
+			runbook: "configuration 订单: Param 'dataId' is illegal",
 		},
 		{
 			args: "upgrade --from 1.4 --to 1.4 --nodes 1 --snapshot " + protected, runbook: `--user "$ADMIN"`,

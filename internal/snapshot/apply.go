@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -158,7 +159,7 @@ func (w *writer) write(ctx context.Context, r *Restoration) error {
 		switch a := answerIn(err); {
 		case a.IsMissing() || a.IsForbidden() || a.Status > http.StatusNotImplemented:
 			unanswered++
-		case a.Status == http.StatusInternalServerError:
+		case a.Status == http.StatusInternalServerError && !isRefusal(a.Answer):
 			serverErrors++
 		}
 		if unanswered == mostUnanswered || serverErrors == mostErrors || ctx.Err() != nil {
@@ -195,8 +196,18 @@ func (c *client) write(ctx context.Context, r api.Request, isOutdated func() boo
 			return true
 		}
 		err = answerError{a}
-		isRefusal := a.Status >= http.StatusBadRequest && a.Status < http.StatusInternalServerError && !a.IsNotFound()
-		return isRefusal
+		return isRefusal(a)
 	})
 	return err
+}
+
+// refusedValue matches the answers with status 500 in which Nacos 1.x or MySQL refuses a value.
+var refusedValue = regexp.MustCompile(`caused: (invalid|too long) |Data too long for column|Incorrect string value`)
+
+// isRefusal reports whether a write would get the same answer again.
+func isRefusal(a api.Answer) bool {
+	if a.Status == http.StatusInternalServerError {
+		return refusedValue.MatchString(a.Body)
+	}
+	return a.Status >= http.StatusBadRequest && a.Status < http.StatusInternalServerError && !a.IsNotFound()
 }

@@ -41,6 +41,8 @@ type Change struct {
 	losesAttribute bool
 	// isOfUse is true if the excuse is that clients have gone on working.
 	isOfUse bool
+	// isUnwanted is true for a new item that counts as a change.
+	isUnwanted bool
 	// isReplaced is true for a missing role or permission whose users have kept their rights.
 	isReplaced bool
 	// isOfHealthCheck is true if only the result of a health check differs. isUnhealthy is the new result.
@@ -291,7 +293,7 @@ func (d Diff) Losses(how How) string {
 func (d Diff) Kept() map[Kind]int {
 	kept := maps.Clone(d.Compared)
 	for _, c := range d.Changes {
-		if c.How != New && kept[c.Kind] > 0 {
+		if c.How != New && !c.isUnwanted && kept[c.Kind] > 0 {
 			kept[c.Kind] = max(kept[c.Kind]-c.Count, 0)
 		}
 	}

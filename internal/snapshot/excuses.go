@@ -20,6 +20,7 @@ func CompareInUse(ctx context.Context, before, after Snapshot, node *fixtures.Ta
 	d.excusePublications(ctx, historyReader{client: c, before: before, after: after, old: before.configsByKey(), migrated: map[Key]bool{}})
 	d.excuseDepartures(before, after)
 	d.countFailedChecks(after)
+	d.countNewAdministrators(before, after)
 	for i, change := range d.Changes {
 		if change.Kind == User && change.How == Changed { // it is the same deployment, even if its nodes have new addresses
 			d.Changes[i].Excuse = ""
@@ -142,11 +143,35 @@ func (d *Diff) countFailedChecks(after Snapshot) {
 	}
 }
 
+// countNewAdministrators makes a loss of a new user with their role, if there was one before. No API makes a second administrator, but the
+// schema files before 2.4 do, with a password that everybody knows.
+func (d *Diff) countNewAdministrators(before, after Snapshot) {
+	if !slices.ContainsFunc(before.Roles, func(r seed.Role) bool { return r.Role == administratorRole }) {
+		return
+	}
+	for i, c := range d.Changes {
+		if c.Kind == User && c.How == New && slices.Contains(after.Roles, seed.Role{Role: administratorRole, User: c.Name}) {
+			d.Changes[i].countAsChanged("it is new, and may do everything, as " + administratorRole)
+		}
+	}
+}
+
+func (c *Change) countAsChanged(detail string) {
+	c.How = Changed
+	c.Detail = detail
+	c.isUnwanted = true
+}
+
 // Frozen returns the comparison for a time in which nobody was to change anything: what clients have done is a loss too.
 func (d Diff) Frozen() Diff {
 	d.Changes = slices.Clone(d.Changes)
 	for i := range d.Changes {
-		if c := &d.Changes[i]; c.isOfUse {
+		c := &d.Changes[i]
+		// An old backup or the files of one node can bring back what had been deleted. Clients make none of these kinds by running.
+		if c.How == New && slices.Contains([]Kind{Instance, Config, Beta, Namespace, User}, c.Kind) {
+			c.countAsChanged("it is new, although nobody was to change anything")
+		}
+		if c.isOfUse {
 			if c.Republished {
 				c.Detail += "; " + c.Excuse
 			}

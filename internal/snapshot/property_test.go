@@ -134,7 +134,10 @@ func (s testServer) truth(t *testing.T) truth {
 	if err := s.Dump(&dump); err != nil {
 		t.Fatal(err)
 	}
-	state := parse(t, "snapshot: {time: now}\n"+strings.TrimPrefix(dump.String(), "{}"))
+	return truthOf(parse(t, "snapshot: {time: now}\n"+strings.TrimPrefix(dump.String(), "{}")).Seed)
+}
+
+func truthOf(state seed.Seed) truth {
 	all := truth{}
 	for _, n := range state.Namespaces {
 		all.add(Key{Kind: Namespace, Name: n.ID}, n, "name", "description")
@@ -221,17 +224,27 @@ func TestAnyStateSurvivesOrItsLossIsNamed(t *testing.T) {
 
 			about := fmt.Sprintf("%s%v\n%s", plan.Text(), err, d.Text())
 			g.Expect(d.HasLoss() && d.IsComplete()).To(Equal(d.IsComplete() && (isUnfinished || plan.Writes() < len(plan.Steps))), about)
-			for key, was := range had {
-				is, stays := has[key]
-				if !stays {
-					is = has[key.inDefaultNamespace()]
-				}
-				g.Expect(unexplainedFields(d, before, key, was, is)).To(BeEmpty(), "%s\nwas %q\nis %q\n%s", key, was, is, about)
-				isLost := slices.ContainsFunc(d.Changes, func(c Change) bool { return c.Key == key && c.IsLoss() })
-				g.Expect(isLost && maps.Equal(was, is)).To(BeFalse(), "%s is called lost\n%s", key, about)
-			}
+			g.Expect(untruths(d, before, had, has)).To(BeEmpty(), about)
 		}
 	})
+}
+
+// untruths describes the items that differ although the output does not say so, and those that it calls lost although they are the same.
+func untruths(d Diff, before Snapshot, had, has truth) (all []string) {
+	for key, was := range had {
+		is, stays := has[key]
+		if !stays {
+			is = has[key.inDefaultNamespace()]
+		}
+		if fields := unexplainedFields(d, before, key, was, is); len(fields) > 0 {
+			all = append(all, fmt.Sprintf("%s differs in %s: was %q, is %q", key, fields, was, is))
+		}
+		isLost := slices.ContainsFunc(d.Changes, func(c Change) bool { return c.Key == key && c.IsLoss() })
+		if isLost && maps.Equal(was, is) {
+			all = append(all, key.String()+" is called lost")
+		}
+	}
+	return all
 }
 
 // unexplainedFields returns the fields of an item that differ although the output does not say so.

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	. "github.com/onsi/gomega"
 
@@ -132,5 +133,19 @@ func TestTestDataIsLeftOutAndCounted(t *testing.T) {
 		for _, s := range []Snapshot{all.Without(redact.IsOfTests), take(t, start(t, "2.5", all), Options{Skip: redact.IsOfTests})} {
 			NewWithT(t).Expect([]int{s.Skipped, len(s.Namespaces), len(s.Configs)}).To(Equal([]int{2, 0, 1}))
 		}
+	})
+}
+
+func TestARefusalWithStatus500IsNotRepeated(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		wanted := numberedConfigs("a b", 120)
+		plan := planOf(t, wanted, start(t, "1.4", Snapshot{}), Options{})
+		began := time.Now()
+		unfinished, isUnfinished := errors.AsType[*Unfinished](plan.Apply(t.Context()))
+		g.Expect(isUnfinished).To(BeTrue())
+		g.Expect(unfinished.Problems).To(HaveLen(120))
+		g.Expect(unfinished.Problems[0].Refusal).To(ContainSubstring("status 500 caused: invalid dataId"))
+		g.Expect(time.Since(began)).To(BeNumerically("<", replicationTime))
 	})
 }

@@ -69,7 +69,7 @@ func (r *clientReader) connect(ctx context.Context, nodeVersion string) {
 	o.Address = session.Address(r.node.HTTP, r.node.GRPC)
 	o.Received = func(m wire.StreamMessage) {
 		if m.Type == "NotifySubscriberRequest" {
-			r.wasPushed.Store(true)
+			r.pushed.Store(&api.Answer{Type: m.Type, Body: m.Body})
 		}
 	}
 	r.conn, r.noGRPC = session.Open(ctx, o, session.Setup("nacos-tck", wire.ModuleNaming), connectTime)
@@ -146,11 +146,23 @@ func (r *clientReader) tryListener(ctx context.Context, v *api.Version) (api.Ans
 // trySubscriber waits for the push with which servers follow each subscription. The subscription ends with the connection.
 func (r *clientReader) trySubscriber(ctx context.Context, s seed.Service) (api.Answer, string) {
 	r.conn.AwaitModules(ctx)
+	query := func() []string {
+		listed, _ := r.ask(ctx, api.GRPC.ListInstances(idOfService(s)))
+		return usableIn(listed)
+	}
+	listed := query()
 	a, _ := r.ask(ctx, api.Subscribe(idOfService(s), true))
-	if a.Acknowledged() && !poll.Until(ctx, notificationTime, notificationTime/100, r.wasPushed.Load) {
+	if !a.Acknowledged() {
+		return problemUnless(false, a)
+	}
+	if !poll.Until(ctx, notificationTime, notificationTime/100, func() bool { return r.pushed.Load() != nil }) {
 		return a, "a subscriber gets no push"
 	}
-	return problemUnless(a.Acknowledged(), a)
+	agrees := slices.Equal(usableIn(a), listed) && slices.Equal(usableIn(*r.pushed.Load()), listed)
+	if !agrees && slices.Equal(query(), listed) { // otherwise the service has changed meanwhile
+		return a, "a subscriber gets other instances than a query"
+	}
+	return a, ""
 }
 
 func idOfService(s seed.Service) api.Service {

@@ -7,6 +7,7 @@ import (
 	"net"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -20,11 +21,13 @@ const (
 	getsBeta        = "the content of its beta"
 	getsRelease     = "the released content"
 	getsChecksum    = "a wrong checksum"
+	getsType        = "another type"
 	getsDataKey     = "another data key"
 	lacksInstance   = "a list without an instance"
 	getsInstance    = "an instance that is disabled or not registered"
 	getsAttributes  = "another weight or other metadata"
 	getsAsUnhealthy = "a healthy instance as unhealthy"
+	getsAsHealthy   = "an unhealthy instance as healthy"
 )
 
 // examineConfig compares an answer with a stored configuration or beta. other is its counterpart, or nil.
@@ -52,6 +55,8 @@ func examineConfig(c seed.Config, other *seed.Config, v *api.Version, a api.Answ
 		m.Symptom = getsChecksum
 	case v == api.GRPC && servedDataKey(a) != dataKeyOf(c): // only gRPC gives it in every release that stores one
 		m.Symptom = getsDataKey
+	case c.Beta == "" && served.Type != "" && !strings.EqualFold(served.Type, cmp.Or(or(c.Type, ""), "text")): // it chooses the parser
+		m.Symptom = getsType
 	default:
 		return nil
 	}
@@ -90,6 +95,17 @@ func listedInstances(a api.Answer) (instances []listedInstance, isList bool) {
 	return nil, a.IsNotFound()
 }
 
+// usableIn returns what a client takes from a list of instances, in one spelling.
+func usableIn(a api.Answer) (all []string) {
+	listed, _ := listedInstances(a)
+	for _, i := range listed {
+		if or(i.Enabled, true) {
+			all = append(all, toJSON([]any{i.IP, i.Port, i.ClusterName, float32(i.Weight), i.Healthy, i.Metadata}))
+		}
+	}
+	return sortedSet(all)
+}
+
 // endpoint identifies an instance in a service.
 type endpoint struct {
 	ip, cluster string
@@ -118,7 +134,7 @@ func examineService(s seed.Service, v *api.Version, a api.Answer) (found []seed.
 			continue
 		}
 		at := endpoint{ip: i.IP, port: i.Port, cluster: cmp.Or(i.Cluster, api.DefaultCluster)}
-		if symptom := symptomOf(i, served[at]); symptom != "" && (symptom != lacksInstance || mustList(s, v, i)) {
+		if symptom := symptomOf(s, i, served[at]); symptom != "" && (symptom != lacksInstance || mustList(s, v, i)) {
 			add(symptom, at)
 		}
 		delete(served, at)
@@ -138,12 +154,24 @@ func mustList(s seed.Service, v *api.Version, i seed.Instance) bool {
 	return s.Selector == nil && or(i.Healthy, true) && (v != api.V3 || i.Cluster == "")
 }
 
-// symptomOf accepts an unhealthy instance that is listed as healthy, which is the effect of a protect threshold.
-func symptomOf(stored seed.Instance, rows []listedInstance) string {
+// mayBeProtected is false if no list with an instance can reach the protect threshold, at which a server calls all instances healthy.
+// Releases count disabled instances and other clusters differently, so it takes the lowest share of healthy instances.
+func mayBeProtected(s seed.Service, i seed.Instance) bool {
+	usable := 0
+	for _, other := range s.Instances {
+		if other.Cluster == i.Cluster && or(other.Enabled, true) && or(other.Healthy, true) {
+			usable++
+		}
+	}
+	return s.Selector != nil || float32(usable)/float32(len(s.Instances)+len(s.EphemeralBeside)) <= s.ProtectThreshold
+}
+
+func symptomOf(s seed.Service, stored seed.Instance, rows []listedInstance) string {
 	isHealthy := func(i listedInstance) bool { return i.Healthy }
 	isAlike := func(i listedInstance) bool {
-		in := instanceJSON{Metadata: i.Metadata}.instance("")
-		return float32(i.Weight) == float32(or(stored.Weight, 1)) && maps.Equal(in.Metadata, stored.Metadata)
+		maps.DeleteFunc(i.Metadata, func(_ string, value *string) bool { return value == nil })
+		hasMetadata := maps.EqualFunc(i.Metadata, stored.Metadata, func(listed *string, value string) bool { return *listed == value })
+		return hasMetadata && float32(i.Weight) == float32(or(stored.Weight, 1))
 	}
 	switch {
 	case len(rows) == 0:
@@ -152,6 +180,8 @@ func symptomOf(stored seed.Instance, rows []listedInstance) string {
 		return getsAttributes
 	case or(stored.Healthy, true) && !slices.ContainsFunc(rows, isHealthy):
 		return getsAsUnhealthy
+	case !or(stored.Healthy, true) && len(rows) == 1 && rows[0].Healthy && !mayBeProtected(s, stored):
+		return getsAsHealthy
 	}
 	return ""
 }

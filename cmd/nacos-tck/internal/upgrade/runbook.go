@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan/trial"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/runbook"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -42,7 +43,7 @@ func (r *Run) newRunbook(ctx context.Context, nodes []*fixtures.Target, path []c
 		}
 		to := release.Name(step.Version)
 		hop := runbook.Hop{From: from, To: to, Schema: step.Schema}
-		hop.Findings = findings(d, from, to)
+		hop.Findings = findings(ctx, d, from, to)
 		hop.FindingsBack = findingsBack(d, from, to)
 		book.Hops = append(book.Hops, hop)
 		book.HasDatabase = book.HasDatabase || len(step.Schema) > 0
@@ -57,12 +58,13 @@ func parseReleases(from, to string) (older, newer plan.Release, areKnown bool) {
 	return older, newer, fromErr == nil && toErr == nil
 }
 
-func findings(d plan.Deployment, from, to string) []plan.Finding {
+func findings(ctx context.Context, d plan.Deployment, from, to string) []plan.Finding {
 	older, newer, areKnown := parseReleases(from, to)
 	if !areKnown {
 		return nil
 	}
-	return plan.NewPlan(d, older, newer).Findings
+	p, _ := trial.Plan(ctx, d, older, newer) // an interrupted run writes no runbook to follow
+	return p.Findings
 }
 
 // findingsBack keeps what is known about going back. The other rules are for a version that is new to the deployment.
