@@ -1,6 +1,6 @@
 version: "2"
 run:
-  build-tags: [docker, screenshots]
+  build-tags: [docker, realservers, screenshots]
 linters:
   default: standard
   enable:

@@ -77,7 +77,9 @@ func (s *Server) Resume() {
 // FailNext answers the next n requests for which match returns true with a failure. A nil match matches all requests. Over
 // HTTP, match is called before the body is read. If FailNext was called several times, the first match counts.
 func (s *Server) FailNext(n int, match func(Request) bool, f Failure) {
-	s.changeFaults(func(all *faults) { all.requests = append(all.requests, &requestFault{match: match, left: n, failure: &f}) })
+	s.changeFaults(func(all *faults) {
+		all.requests = append(all.requests, &requestFault{match: match, left: n, failure: &f})
+	})
 }
 
 // ChangeNext serves the next n requests for which match returns true, and sends what change makes of the body of each response.

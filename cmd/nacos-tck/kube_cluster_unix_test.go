@@ -36,7 +36,7 @@ type standIn struct {
 // newStandIn starts a server for each replica.
 func newStandIn(t *testing.T, replicas int, options ...refserver.Option) *standIn {
 	t.Helper()
-	dir, err := os.MkdirTemp("", "kube") // the path of a socket must be short
+	dir, err := os.MkdirTemp("", "kube") //nolint:usetesting // the path of a socket must be short
 	k := &standIn{WithT: NewWithT(t), dir: dir}
 	k.Expect(err).To(Succeed())
 	t.Cleanup(func() { os.RemoveAll(dir) })
@@ -79,7 +79,9 @@ func (k *standIn) edit(name, old, text string) {
 }
 
 // use makes one of the other recordings the answer.
-func (k *standIn) use(name, recording string) { k.write(name, k.read(filepath.Join("other", recording))) }
+func (k *standIn) use(name, recording string) {
+	k.write(name, k.read(filepath.Join("other", recording)))
+}
 
 // deny takes away the rights whose attributes match a pattern.
 func (k *standIn) deny(pattern string) {

@@ -1,3 +1,5 @@
+//go:build realservers
+
 package snapshot
 
 import (
@@ -24,13 +26,14 @@ import (
 // namespaces, configurations and betas. The first server gets the states, and each further one a restore from the server before it.
 // The test removes nothing and turns health checks off, so name only servers that you can lose:
 //
-//	NACOS_TCK_STATES=200 NACOS_TCK_RESTORE_PATH='127.0.0.1:8848=root@tcp(127.0.0.1:3306)/old 127.0.0.1:8858=root@tcp(127.0.0.1:3306)/new'
+//	NACOS_TCK_STATES=200 NACOS_TCK_RESTORE_PATH='127.0.0.1:8848=root@tcp(127.0.0.1:3306)/old 127.0.0.1:8858=root@tcp(127.0.0.1:3306)/new' \
+//		go test -tags realservers -run OnRealServers ./internal/snapshot
 //
 // With authentication, also set NACOS_TCK_USER and NACOS_TCK_PASSWORD.
 func TestAnyStateSurvivesOnRealServers(t *testing.T) {
 	path := strings.Fields(os.Getenv("NACOS_TCK_RESTORE_PATH"))
 	if len(path) < 2 {
-		t.Skip("NACOS_TCK_RESTORE_PATH does not name two servers")
+		t.Fatal("expected at least two servers in NACOS_TCK_RESTORE_PATH")
 	}
 	old := connectReal(t, path[0])
 	old.restore(t, mergedStates(t, behaviour.Line(old.nodes[0].Line)))

@@ -10,4 +10,6 @@ type Habits struct {
 	ReportsMissingAsError bool
 	// ComparesOften tells the server its checksums every 5 s over gRPC.
 	ComparesOften bool
+	// ChecksHealthFirst sends a health check on a new connection before the server check.
+	ChecksHealthFirst bool
 }

@@ -134,6 +134,9 @@ func (l *link) setUp(conn *connection) error {
 		defer cancel()
 		return conn.Request(ctx, payload)
 	}
+	if l.habits.ChecksHealthFirst {
+		call(ctx, wire.HealthCheckRequest{})
+	}
 	if err := conn.SetUp(ctx, session.Setup("refclient", l.module), call); err != nil {
 		return err
 	}

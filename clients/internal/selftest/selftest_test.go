@@ -95,7 +95,7 @@ const everyLineVariable = "NACOS_TCK_EVERY_LINE"
 
 func TestUnusualClientsFailNothing(t *testing.T) {
 	t.Parallel()
-	unusual := refclient.Habits{PollsOnly: true, LogsInWithinCall: true, ReportsMissingAsError: true, ComparesOften: true}
+	unusual := refclient.Habits{PollsOnly: true, LogsInWithinCall: true, ReportsMissingAsError: true, ComparesOften: true, ChecksHealthFirst: true}
 	lines := map[transport][]string{overGRPC: {"2.0"}, overHTTP: {"2.5"}}
 	if os.Getenv(everyLineVariable) != "" {
 		lines = map[transport][]string{overGRPC: release.LinesWith("grpc"), overHTTP: release.LinesWith("http.v1")}

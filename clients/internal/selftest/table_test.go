@@ -4,7 +4,7 @@ package selftest
 var mutants = []mutant{
 	// Connections.
 	{"connection.calls-arrive.instance", overGRPC, defects{LosesWeight: true}, "weight 1 in place of 2.5"},
-	{"connection.handshake.grpc", overGRPC, defects{SkipsServerCheck: true}, "first request on a connection was HealthCheckRequest"},
+	{"connection.handshake.grpc", overGRPC, defects{SkipsServerCheck: true}, "on a connection without a server check"},
 	{"connection.request-id.http", overHTTP, defects{RepeatsRequestID: true}, "two requests have the id"},
 	{"connection.health-check.grpc", overGRPC, defects{NeverChecksHealth: true}, "no requests of the naming client"},
 	{"connection.kept.grpc", overGRPC, defects{ReplacesIdleConnection: true}, "ended its connection"},

@@ -61,7 +61,7 @@ func configScenarios() []Scenario {
 	return []Scenario{
 		{
 			ID: "config.changes", Description: "Configurations with listeners are created, changed and deleted, some with awkward contents.",
-			Duration: 14 * time.Second, Needs: needs{adapter.Config}, Run: changeConfigurations,
+			Duration: 25 * time.Second, Needs: needs{adapter.Config}, Run: changeConfigurations,
 			Checks: []Check{
 				{ID: "config.content-intact.read", Verify: returnsAtOnce(awkwardReads...)},
 				{ID: "config.content-intact.listener", Verify: provided(isTold(firstChange, isChanged), isTold(firstChange, awkward...))},
@@ -103,6 +103,10 @@ func configScenarios() []Scenario {
 	}
 }
 
+// separateChanges lets a client finish with one notification before the next comes. A client that loses such a notification then fails
+// config.notification-during-listen, and no other check by chance.
+func separateChanges(e *harness.Env) { e.Sleep(time.Second) }
+
 func changeConfigurations(e *harness.Env) {
 	const unwatched, quickChanges = "unwatched", 10
 	s := configSubject(e)
@@ -116,20 +120,22 @@ func changeConfigurations(e *harness.Env) {
 	}
 	s.client.Call(readOfMissing, s.read(staysMissing))
 	s.listenTo(slices.Concat(existing, awkward, []string{isCreated, staysMissing})...)
-	s.listen(hasTwoListeners, secondListener, "")
+	s.listen(hasTwoListeners, secondListener)
 
-	updated := []string{isCreated, isChanged, changesBack, hasTwoListeners}
-	for _, listener := range append(updated, secondListener) {
-		expectCallback(e, listener, firstChange, s.valueAt(2))
+	s.store(2, unwatched)
+	for _, name := range []string{isCreated, isChanged, changesBack, hasTwoListeners} {
+		s.change(firstChange, 2, name)
 	}
-	s.store(2, append(updated, unwatched)...)
+	separateChanges(e)
 	expectCallback(e, isDeleted, firstChange, noData)
 	e.Check(s.server.RemoveConfig(s.configKey(isDeleted)))
 	for _, name := range awkward {
+		separateChanges(e)
 		doubled := strings.Repeat(awkwardContents[name], 2)
 		expectCallback(e, name, firstChange, shownContent(doubled))
 		s.putContent(name, doubled)
 	}
+	separateChanges(e)
 	expectCallback(e, changesQuickly, firstChange, s.valueAt(quickChanges))
 	for version := 2; version <= quickChanges; version++ {
 		s.store(version, changesQuickly)
@@ -137,8 +143,7 @@ func changeConfigurations(e *harness.Env) {
 	}
 	e.AwaitPass(deliveryTime, isTold(firstChange, slices.Concat(existing, awkward, []string{isCreated, secondListener})...))
 
-	expectCallback(e, changesBack, changeBack, s.valueAt(1))
-	s.store(1, changesBack)
+	s.change(changeBack, 1, changesBack)
 	e.AwaitPass(deliveryTime, isTold(changeBack, changesBack))
 	keepTrying(e, deliveryTime, reading(e, s.client, readOfUnwatched, s.valueAt(2), s.read(unwatched)))
 	s.publishAwkward()
@@ -281,7 +286,7 @@ func changeDuringListen(e *harness.Env) {
 		}
 		return answer
 	})
-	s.listen(staysMissing, staysMissing, "")
+	s.listen(staysMissing, staysMissing)
 	s.requireInterest(staysMissing)
 	e.Sleep(holdTime / 10) // until the server has made its answer
 	expectCallback(e, watchedName, changeInListen, s.valueAt(2))

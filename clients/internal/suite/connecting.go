@@ -140,19 +140,19 @@ func shakesHands(t *trace.Trace) trace.Result {
 	const overtaking = time.Second
 	var results []trace.Result
 	connections := t.Connections()
-	firsts := map[[2]string]*trace.Event{}
+	isChecked := map[[2]string]bool{}
 	for _, e := range trace.Filter(t.Wire, func(e *trace.Event) bool { return e.IsRequest() && e.Protocol == refserver.GRPC }) {
 		key := [2]string{e.Server, e.Connection}
-		if firsts[key] == nil {
-			firsts[key] = e
+		if e.Operation == "ServerCheckRequest" {
+			isChecked[key] = true
 		}
-		if len(e.Actions) == 0 {
+		if len(e.Actions) == 0 { // servers take checks in any order
 			continue
 		}
 		own := trace.First(connections, func(c *trace.Connection) bool { return c.Owns(e) })
 		switch {
-		case firsts[key].Operation != "ServerCheckRequest":
-			return trace.Fail(trace.Unexpected, "the first request on a connection was %s", firsts[key].Operation).With(firsts[key])
+		case !isChecked[key]:
+			return trace.Fail(trace.Unexpected, "the client sent %s on a connection without a server check", e.Operation).With(e)
 		case own == nil:
 			return trace.Fail(trace.Unexpected, "the client sent %s on a connection without a set-up", e.Operation).With(e)
 		case own.SetUp.At > e.At+overtaking:

@@ -153,9 +153,9 @@ func changeServices(e *harness.Env) {
 	}
 
 	expectCallback(e, lateListener, subscribing, shownList(first, heavier))
-	s.listen(changesWeight, lateListener, "")
+	s.listen(changesWeight, lateListener)
 	expectCallback(e, afterRead, subscribing, s.valueAt(1))
-	s.listen(readFirst, afterRead, "")
+	s.listen(readFirst, afterRead)
 	e.Sleep(settlingTime)
 	e.AwaitPass(deliveryTime, isTold(subscribing, lateListener, afterRead))
 }
@@ -286,7 +286,7 @@ func changeClusters(e *harness.Env) {
 	for _, cluster := range clusterListeners[:2] {
 		s.client.Must(adapter.Command{Op: adapter.OpSubscribe, Service: watchedService, Clusters: []string{cluster}, Listener: cluster})
 	}
-	s.listen(watchedService, allClusters, "")
+	s.listen(watchedService, allClusters)
 	s.requireInterest(watchedService)
 	e.Sleep(settlingTime)
 
@@ -317,7 +317,7 @@ func emptyServices(e *harness.Env) {
 	subscribe := func(protection *bool, service, listener string) *subject {
 		s := newSubject(e, server, adapter.Command{Kind: adapter.Naming, EmptyProtection: protection})
 		s.store(1, service)
-		s.listen(service, listener, "")
+		s.listen(service, listener)
 		s.requireInterest(service)
 		return s
 	}

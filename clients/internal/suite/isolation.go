@@ -59,7 +59,7 @@ func useSameNames(e *harness.Env) {
 	each(func(s *subject, _ string) { s.store(1, watchedName, stored) })
 	each(func(s *subject, name string) {
 		readOnce(e, s.client, "read of "+name, s.valueAt(1), s.read(watchedName))
-		s.listen(watchedName, name, "")
+		s.listen(watchedName, name)
 	})
 	e.Sleep(settlingTime)
 	var listeners []string

@@ -65,16 +65,11 @@ func listenersOf(kind adapter.Capability, listeners ...string) (names []string) 
 	return names
 }
 
-// changeAndAwait gives each subject a new version of some names, and waits until its listeners have that.
+// changeAndAwait gives each subject a new version of some names, and waits until some of their listeners have that.
 func changeAndAwait(e *harness.Env, subjects []*subject, step string, version int, names []string, listeners ...string) {
 	for _, s := range subjects {
-		for _, listener := range listenersOf(s.kind, listeners...) {
-			expectCallback(e, listener, step, s.valueAt(version))
-		}
 		for _, name := range names {
-			// A client can lose a notification while it handles another one, which config.notification-during-listen is about.
-			e.Sleep(time.Second)
-			s.store(version, name)
+			s.change(step, version, name)
 		}
 	}
 	awaitEachKind(e, subjects, deliveryTime, func(kind adapter.Capability) Verify { return isTold(step, listenersOf(kind, listeners...)...) })
@@ -88,7 +83,7 @@ func removeListeners(e *harness.Env) {
 	for _, s := range subjects {
 		s.store(1, names...)
 		for _, listener := range listeners {
-			s.listen(nameOf[listener], ofKind(s.kind, listener), "")
+			s.listen(nameOf[listener], ofKind(s.kind, listener))
 		}
 		s.requireInterest(names...)
 	}
@@ -166,14 +161,13 @@ func misbehave(e *harness.Env, behaviour adapter.Behaviour) {
 	subjects := subjectsOfEachKind(e, e.Process(), e.Server(), adapter.Command{})
 	for _, s := range subjects {
 		s.store(1, names...)
-		s.listen(undisturbed, ofKind(s.kind, undisturbed), "")
+		s.listen(undisturbed, ofKind(s.kind, undisturbed))
 		s.requireInterest(undisturbed)
 	}
 	// A client can call a listener while it adds it, and then hang or crash. That is no failure of the set-up.
 	e.Mark("listeners that " + string(behaviour))
 	for _, s := range subjects {
-		command := s.command(adapter.OpSubscribe, adapter.OpListen, misbehaving)
-		command.Listener = ofKind(s.kind, misbehaving)
+		command := s.newListener(misbehaving, ofKind(s.kind, misbehaving))
 		command.Behaviour = behaviour
 		s.client.Start(command.Listener, command, deliveryTime)
 	}

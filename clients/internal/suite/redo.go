@@ -37,7 +37,7 @@ func redoScenarios() []Scenario {
 			Checks: []Check{
 				{
 					ID:     "redo.last-intent.outage",
-					Verify: provided(restoresAny(trace.Outage, trace.Instance), restores(trace.Outage, trace.Instance)),
+					Verify: provided(restoresAny(trace.Instance), restores(trace.Outage, trace.Instance)),
 				},
 				{ID: "redo.nothing-withdrawn.instance", Verify: staysAway(withdrawnInstance)},
 				{ID: "redo.nothing-withdrawn.instance-in-outage", Verify: staysAway(withdrawnInOutage)},
@@ -111,9 +111,9 @@ func hearsLater(listener string) Verify {
 	}
 }
 
-// restoresAny returns a check that the redo of a kind of items works at all.
-func restoresAny(kind trace.FaultKind, item trace.ItemKind) Verify {
-	return afterEach(kind, func(t *trace.Trace, f *trace.Fault) []trace.Result {
+// restoresAny returns a check that the redo of a kind of items works at all after an outage.
+func restoresAny(item trace.ItemKind) Verify {
+	return afterEach(trace.Outage, func(t *trace.Trace, f *trace.Fault) []trace.Result {
 		if trace.First(t.Regained(f), func(h *trace.Holding) bool { return h.Item.Kind == item }) == nil {
 			return []trace.Result{trace.NotExercised("the client has restored no %s", item)}
 		}
@@ -199,9 +199,9 @@ func withdrawAroundOutage(e *harness.Env) {
 		})
 	})
 	// Not all that the server had is awaited, because a client may not have told it of a withdrawal.
-	checks := []Verify{restores(trace.Outage, trace.Instance), restoresAny(trace.Outage, trace.Subscription)}
+	checks := []Verify{restores(trace.Outage, trace.Instance), restoresAny(trace.Subscription)}
 	if w.config != nil {
-		checks = append(checks, restoresAny(trace.Outage, trace.Listener))
+		checks = append(checks, restoresAny(trace.Listener))
 	}
 	e.AwaitPass(recoveryTime, checks...)
 	e.Sleep(strayTime)
@@ -222,7 +222,7 @@ func staysAway(name string) Verify {
 			return []trace.Result{trace.Fail(trace.Unexpected, "%s came back", item).With(call, f, back.First)}
 		}
 		pass := func(*trace.Trace) trace.Result { return trace.Pass("%s stayed away", item) }
-		return []trace.Result{provided(restoresAny(trace.Outage, item.Kind), pass)(t)}
+		return []trace.Result{provided(restoresAny(item.Kind), pass)(t)}
 	})
 }
 

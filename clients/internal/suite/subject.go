@@ -24,6 +24,8 @@ type subject struct {
 	client    *harness.Client
 	// number makes its data differ from that of other subjects.
 	number int
+	// listeners has the names of the listeners of each service or configuration.
+	listeners map[string][]string
 }
 
 var bothKinds = []adapter.Capability{adapter.Naming, adapter.Config}
@@ -34,7 +36,7 @@ func newSubject(e *harness.Env, server *refserver.Server, settings adapter.Comma
 }
 
 func newSubjectIn(e *harness.Env, process *harness.Process, server *refserver.Server, settings adapter.Command) *subject {
-	s := &subject{Env: e, kind: settings.Kind, server: server, namespace: settings.Namespace}
+	s := &subject{Env: e, kind: settings.Kind, server: server, namespace: settings.Namespace, listeners: map[string][]string{}}
 	if settings.AddressServer == "" {
 		settings.Servers = harness.Addresses(server)
 	}
@@ -106,17 +108,29 @@ func (s *subject) write(name string) adapter.Command {
 	return command
 }
 
-func (s *subject) listen(name, listener string, behaviour adapter.Behaviour) {
+func (s *subject) listen(name, listener string) { s.client.Must(s.newListener(name, listener)) }
+
+// newListener notes a listener, and returns the command that adds it.
+func (s *subject) newListener(name, listener string) adapter.Command {
+	s.listeners[name] = append(s.listeners[name], listener)
 	command := s.command(adapter.OpSubscribe, adapter.OpListen, name)
 	command.Listener = listener
-	command.Behaviour = behaviour
-	s.client.Must(command)
+	return command
+}
+
+// change gives a name a new version, which all its listeners are to get.
+func (s *subject) change(step string, version int, name string) {
+	separateChanges(s.Env)
+	for _, listener := range s.listeners[name] {
+		expectCallback(s.Env, listener, step, s.valueAt(version))
+	}
+	s.store(version, name)
 }
 
 // listenTo adds a listener for each name, with that name, and waits until the server knows.
 func (s *subject) listenTo(names ...string) {
 	for _, name := range names {
-		s.listen(name, name, "")
+		s.listen(name, name)
 	}
 	s.requireInterest(names...)
 	s.Started()

@@ -20,7 +20,7 @@ requirements:
   - id: client.connection.handshake
     description: A client must send a server check and the set-up on each connection before it asks for data.
     violation: The client asks for data on a connection that it has not set up
-    expected: ServerCheckRequest first, then ConnectionSetupRequest
+    expected: ServerCheckRequest and ConnectionSetupRequest, in either order, before the first request for data
     tier: core
     sources:
       - nacos 2.5.1 common/remote/client/grpc/GrpcClient.java:347
@@ -55,7 +55,7 @@ requirements:
 
   - id: client.connection.abilities-renewed
     description: After a reconnection, a client must not use an ability that the server has not announced again.
-    violation: The client uses an ability of its previous connection
+    violation: The client uses an ability that its new connection lacks
     expected: no PersistentInstanceRequest on a connection without that ability
     sources:
       - spec client-ability-negotiation §3b

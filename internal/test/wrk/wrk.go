@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"testing"
 	"time"
+
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
 // Connections is the number of requests that wait for an answer.
@@ -26,9 +28,7 @@ type Result struct {
 // Require skips a benchmark if wrk is not installed.
 func Require(b *testing.B) {
 	b.Helper()
-	if _, err := exec.LookPath("wrk"); err != nil {
-		b.Skip("needs the program wrk, such as that of Debian's package wrk")
-	}
+	testenv.Program(b, "wrk")
 }
 
 var (

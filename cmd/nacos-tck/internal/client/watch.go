@@ -58,7 +58,7 @@ The application is stopped at the end, however the run ends. Exit codes are thos
   # with the data of your servers
   nacos-tck snapshot --target http://10.0.0.5:8848 --contents --out data.yaml
   nacos-tck client watch --seed data.yaml --out results -- java -jar orders.jar`,
-		RunE: func(c *cobra.Command, args []string) error { return f.run(c, args) },
+		RunE: f.run,
 	}
 	c.Flags().SetInterspersed(false) // the flags after the program are its own
 	help.AddFlags(c, "Servers", func(flags *pflag.FlagSet) {

@@ -111,8 +111,8 @@ type unwritten struct {
 	lines  []string
 }
 
-// Prepare writes the data to the old servers, and restarts each once: only then do they have the files that servers in use have.
-func (d *Data) Prepare(ctx context.Context, c cluster.Cluster, wait time.Duration, notify func(string)) (unwritten, error) {
+// prepare writes the data to the old servers, and restarts each once: only then do they have the files that servers in use have.
+func (d *Data) prepare(ctx context.Context, c cluster.Cluster, wait time.Duration, notify func(string)) (unwritten, error) {
 	notify("writing the data")
 	left, err := d.write(ctx, c, notify)
 	if err != nil {

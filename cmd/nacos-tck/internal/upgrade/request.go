@@ -134,7 +134,7 @@ func (r *Run) prepareRehearsal(ctx context.Context, o *chaos.Options, servers *t
 		r.Notify("unlike your deployment: " + difference)
 		r.differences = append(r.differences, difference)
 	}
-	unwritten, err := r.data.Prepare(ctx, o.Cluster, r.Spec.Wait, r.Notify)
+	unwritten, err := r.data.prepare(ctx, o.Cluster, r.Spec.Wait, r.Notify)
 	if err != nil {
 		return err
 	}
