@@ -159,6 +159,7 @@ func isSilentAfterClose(t *trace.Trace) trace.Result {
 	since := func(at time.Duration) string { return reports.Duration(at-closed.At) + " after the close" }
 	for _, e := range t.Between(from, t.End) {
 		switch {
+		case finishesLongPoll(t, e, closed.At):
 		case e.IsRequest():
 			return trace.Fail(trace.Unexpected, "the client sent %s %s", e.Operation, since(e.At)).With(closed, e)
 		case e.Kind == refserver.EventRefused, e.IsSetUp():
@@ -172,6 +173,20 @@ func isSilentAfterClose(t *trace.Trace) trace.Result {
 		return trace.Fail(trace.Unexpected, "a gRPC connection was still open %s", since(t.End)).With(closed, open.SetUp)
 	}
 	return trace.Pass("the client was silent and had no gRPC connection until %s", since(t.End))
+}
+
+// finishesLongPoll reports whether a request is the read that follows the answer to a long poll from before the close. The Java
+// client cannot interrupt that poll.
+func finishesLongPoll(t *trace.Trace, read *trace.Event, closed time.Duration) bool {
+	if len(read.Actions) == 0 || read.Actions[0].Verb != trace.Read || read.Actions[0].Item.Kind != trace.Listener {
+		return false
+	}
+	return slices.ContainsFunc(t.Wire, func(poll *trace.Event) bool {
+		answered := poll.At + poll.Took
+		isAnsweredLate := poll.At < closed && poll.Answered && answered > closed
+		return poll.Protocol == refserver.HTTP && isAnsweredLate && poll.Does(trace.Add, read.Actions[0].Item) &&
+			answered <= read.At && read.At < answered+finishingTime
+	})
 }
 
 // filesWith returns the files below a folder that contain a text, without logs. Spaces in their names are escaped.

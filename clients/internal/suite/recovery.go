@@ -218,6 +218,9 @@ func pausesBetweenAttempts(t *trace.Trace) trace.Result {
 		// The recording of a busy loop can end early.
 		length := max(f.Lasts, 10*time.Second)
 		found := fmt.Sprintf("%d attempts to connect in %s", len(attempts), reports.Duration(f.Lasts))
+		if len(attempts) > trace.AllRefusals {
+			found = "at least " + found
+		}
 		if float64(len(attempts)) > mostPerSecond*float64(max(2, len(t.Hit(f))))*length.Seconds() {
 			return []trace.Result{trace.Fail(trace.TooOften, "%s", found).With(f, attempts[0], attempts[1], trace.Last(attempts))}
 		}

@@ -143,3 +143,13 @@ func TestAbsenceFailsOnlyAfterTheWholeLimit(t *testing.T) {
 		t.Errorf("expected a failure after 10 s, found %+v", result)
 	}
 }
+
+func TestABusyLoopOfConnectionsLeavesRoomInTheTrace(t *testing.T) {
+	var s script
+	for range AllRefusals + 50*refusalStep {
+		s.add(refserver.Event{Kind: refserver.EventRefused})
+	}
+	if kept := len(s.Wire); kept != AllRefusals+50 {
+		t.Errorf("expected %d refused connections, found %d", AllRefusals+50, kept)
+	}
+}

@@ -98,7 +98,15 @@ type Builder struct {
 
 	requests map[int]*Event
 	pushes   map[pushKey]*Event
+	refused  int
 }
+
+// A client that reconnects in a busy loop would fill the trace before its server is back. So beyond AllRefusals refused
+// connections, only every hundredth is kept.
+const (
+	AllRefusals = 5000
+	refusalStep = 100
+)
 
 // pushKey connects an acknowledgement with its push.
 type pushKey struct{ server, connection, id string }
@@ -115,6 +123,12 @@ func (b *Builder) Add(e refserver.Event) {
 	if b.requests == nil {
 		b.requests = map[int]*Event{}
 		b.pushes = map[pushKey]*Event{}
+	}
+	if e.Kind == refserver.EventRefused {
+		b.refused++
+		if b.refused > AllRefusals && b.refused%refusalStep != 0 {
+			return
+		}
 	}
 	at := e.Time.Sub(b.Start)
 	if request := b.requests[e.ReplyTo]; request != nil {

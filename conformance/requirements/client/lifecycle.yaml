@@ -40,7 +40,7 @@ requirements:
     violation: A closed client keeps sending requests, or stays connected
     expected: >-
       from 3 s after the close, for 12 s, no request, attempt to connect or callback, also if it was closed during an outage; no read of
-      an address server from 33 s after the close
+      an address server from 33 s after the close. The client may read what a long poll from before the close has named
     tier: core
     variants: [connected, outage, address-server]
     sources:
