@@ -6,8 +6,8 @@ BIN := $(CURDIR)/.bin
 export PATH := $(BIN):$(PATH)
 
 # These run many servers in virtual time: too heavy for the race detector, which sees the same code in other tests, such as REAL_TIME.
-VIRTUAL := ./bench ./chaos ./conformance/selftest ./conformance/specs ./conformance/suites/... ./internal/test/compat/... \
-	./internal/test/matrix/... ./refserver/internal/replay
+VIRTUAL := ./bench ./chaos ./clients/internal/selftest ./conformance/selftest ./conformance/specs ./conformance/suites/... \
+	./internal/test/compat/... ./internal/test/matrix/... ./refserver/internal/replay
 # These start no goroutines.
 SEQUENTIAL := ./bench/compare ./bench/history ./bench/merge ./bench/report ./bench/result ./bench/scenario ./chaos/invariant \
 	./chaos/scenario ./conformance/internal/components ./conformance/match ./conformance/requirements ./docs \
@@ -113,7 +113,7 @@ AUTH ?=
 clients: ## Run a scenario with real clients and applications: CLIENTS, LINES, AUTH, or your own SERVER (10 minutes)
 	@$(GO) run ./clients/adapters/runner -clients '$(CLIENTS)' $(if $(LINES),-lines '$(LINES)') -auth '$(AUTH)' -server '$(SERVER)'
 
-SDKS ?= java-3.2.1 java-1.4.8 golang-2.3.5 python-3.2.0 node-2.6.3
+SDKS ?= java-3.2.1 java-1.4.8 golang-2.3.5 python-3.2.0 node-2.6.3 rust-0.8.3
 # The exit codes 1 and 2 are results, which the page shows.
 .PHONY: client-results
 client-results: build ## Test the official SDKs, and write docs/results/clients.md: SDKS (15 minutes)
