@@ -12,6 +12,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
@@ -21,8 +22,8 @@ import (
 
 // try writes the data to one server of a release, as clients will after the upgrade. It reads the data from another one that has it in
 // its storage, as an upgraded server does.
-func try(ctx context.Context, data snapshot.Snapshot, release string, checksNames bool) (observed []observation, err error) {
-	b, err := behaviour.ForRelease(release)
+func try(ctx context.Context, data snapshot.Snapshot, version string, checksNames bool) (observed []observation, err error) {
+	b, err := behaviourOf(version)
 	if err != nil {
 		return nil, err
 	}
@@ -42,6 +43,18 @@ func try(ctx context.Context, data snapshot.Snapshot, release string, checksName
 		err = errors.Join(err, onServer(ctx, b, experiment))
 	}
 	return onePerItem(slices.Concat(written, read)), err
+}
+
+// behaviourOf returns the behaviour that is nearest to a release. A version such as 2.3 stands for the last release of that name.
+func behaviourOf(version string) (behaviour.Behaviour, error) {
+	if len(release.Numbers(version)) == 2 {
+		version += ".99"
+	}
+	nearest, _ := release.Find(version) // otherwise its line is empty, which is an error below
+	if b, err := behaviour.ForRelease(nearest.Version); err == nil {
+		return b, nil
+	}
+	return behaviour.ForLine(behaviour.Line(nearest.Line))
 }
 
 // onePerItem keeps the worst observation of each item, and leaves out those of the parts of a service that is refused as a whole.

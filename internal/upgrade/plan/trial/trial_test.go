@@ -8,6 +8,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -96,6 +97,20 @@ func TestNamesAreNoProblemIfTheirCheckIsOff(t *testing.T) {
 	g.Expect(planFor(t.Context(), t, "2.2.3", "2.5.1", data, nil)).To(ContainSubstring("service 订单"))
 	off := &plan.Home{Properties: map[string]string{"nacos.core.param.check.enabled": "false"}}
 	g.Expect(planFor(t.Context(), t, "2.2.3", "2.5.1", data, off)).To(BeEmpty())
+}
+
+func TestEveryVersionHasAServerForTheTrial(t *testing.T) {
+	g := NewWithT(t)
+	// Nacos checks names since 2.3.0.
+	checksNames := map[string]bool{"1.4": false, "2.1": false, "2.2": false, "2.3": true, "2.5": true, "3.1": true, "3.9.0": true}
+	for _, r := range release.All() {
+		checksNames[r.Version] = release.Compare(r.Version, "2.3.0") >= 0
+	}
+	for version, checks := range checksNames {
+		b, err := behaviourOf(version)
+		g.Expect(err).To(Succeed(), version)
+		g.Expect(b.HTTP.ChecksParameters).To(Equal(checks), version)
+	}
 }
 
 func TestAnInterruptedTrialGivesNoPlan(t *testing.T) {
