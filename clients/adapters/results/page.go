@@ -21,8 +21,9 @@ var pageTemplate string
 type sdk struct {
 	*reports.Run
 	Language, Version string
-	Failures          int
-	Defects           []*defect
+	// The counts are of checks.
+	Passes, Failures, Undecided int
+	Defects                     []*defect
 }
 
 // defect has the failed checks of one cause.
@@ -39,6 +40,12 @@ func newSDK(name string, run *reports.Run, known []reports.Expectation) sdk {
 	s.Language, s.Version, _ = strings.Cut(name, "-")
 	reports.Apply(known, run.Checks)
 	for _, check := range run.Checks {
+		if check.Verdict == reports.Pass {
+			s.Passes++
+		}
+		if undecided(check) {
+			s.Undecided++
+		}
 		if !failed(check) {
 			continue
 		}
@@ -59,6 +66,10 @@ func failed(check reports.CheckResult) bool {
 	return check.Verdict == reports.Fail || check.Verdict == reports.Untestable
 }
 
+func undecided(check reports.CheckResult) bool {
+	return check.Verdict == reports.Inconclusive || check.Verdict == reports.HarnessError
+}
+
 func steps(run *reports.Run, check reports.CheckResult) string {
 	var all []string
 	for _, scenario := range run.Timelines {
@@ -72,20 +83,20 @@ func steps(run *reports.Run, check reports.CheckResult) string {
 // Cell sums up the checks of a requirement. A failure outranks an undecided check, and that a pass.
 func (s sdk) Cell(requirement string) string {
 	var passed []reports.CheckResult
-	undecided := false
+	isUndecided := false
 	for _, check := range s.Checks {
 		switch {
 		case check.Requirement != requirement:
 		case failed(check):
 			i := slices.IndexFunc(s.Defects, func(d *defect) bool { return slices.Contains(d.Checks, check.ID) })
 			return fmt.Sprintf("[**fail**](#%s)", s.Defects[i].Anchor)
-		case check.Verdict == reports.Inconclusive, check.Verdict == reports.HarnessError:
-			undecided = true
+		case undecided(check):
+			isUndecided = true
 		case check.Verdict == reports.Pass:
 			passed = append(passed, check)
 		}
 	}
-	if undecided {
+	if isUndecided {
 		return "inconclusive"
 	}
 	if len(passed) == 0 {

@@ -34,6 +34,7 @@ func TestPageHasTheWorstVerdictOfEachRequirementAndOneSectionForEachCause(t *tes
 		t.Fatal(err)
 	}
 	for _, want := range []string{
+		"| 5 | 3 | 1 | 2 |",
 		"redotimed) | MUST | 2.0 s |",
 		"redountimed) | MUST | pass |",
 		"redoundecided) | MUST | inconclusive |",

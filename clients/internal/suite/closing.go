@@ -89,7 +89,8 @@ func closeRepeatedly(e *harness.Env) {
 	for range closeRepeating - 1 {
 		w.closeClients()
 	}
-	e.Mark(filesAfter, filesWith(e.CacheDir(), snapshot)...)
+	// A long poll from before the close can have brought the new content.
+	e.Mark(filesAfter, slices.Concat(filesWith(e.CacheDir(), snapshot), filesWith(e.CacheDir(), w.content()))...)
 }
 
 func closeInOutage(e *harness.Env) {
