@@ -10,7 +10,7 @@ var verdictMeanings = map[Verdict]string{
 	Untestable:   "a step that the check depends on did not work on the server",
 	Unsupported:  "the expectations file says that the server lacks the feature",
 	Inapplicable: "the requirement does not apply to this release line of Nacos",
-	Inconclusive: "the server or the test machine was too slow to prove a failure",
+	Inconclusive: "the server or the test machine was too slow to prove a failure, or one could not reach the other",
 	HarnessError: "internal error of nacos-tck",
 	NotRun:       "left out by the selection, by the budget or to protect the server, or the run ended before",
 }
