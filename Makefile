@@ -18,13 +18,15 @@ RACY := ./fixtures/nacossdk
 PLAIN := $(VIRTUAL) $(SEQUENTIAL) $(RACY)
 except = $(filter-out $(shell $(GO) list $(1)),$(shell $(GO) list ./...))
 
-# These share no memory, and the race detector makes them 20 times slower. Add no package that uses sync.Map or atomic
+# These share no memory, and the race detector makes them up to 20 times slower. Add no package that uses sync.Map or atomic
 # values: its copies of their generic code can replace the instrumented ones, which gives false reports everywhere.
-PURE := golang.org/x/crypto/blowfish github.com/HdrHistogram/hdrhistogram-go compress/flate
+PURE := golang.org/x/crypto/blowfish github.com/HdrHistogram/hdrhistogram-go compress/flate go.yaml.in/yaml/v3
 # The race detector crashes when two threads fire timers of one virtual clock: https://go.dev/issue/78156. It finds races with one
 # thread too, because it looks for accesses without synchronization, not for simultaneous ones.
 RACE := -race $(PURE:%=-gcflags=%=-race=false)
-ONE_THREAD := -cpu 1 -skip ^TestInRealTime
+# These repeat their steps for each line, or whole runs. The race detector sees the same code in other tests of their packages.
+REPEATING := .*BetweenAllLines|AnyStateSurvives|RestartKeepsWhatIsDurable|DumpAndSeedAgain|WholeRuns|Tutorials|ReleasedEventLogs|ChaosExplore
+ONE_THREAD := -cpu 1 -skip ^Test(InRealTime|$(REPEATING))
 # These run the workloads of bench and chaos briefly without a virtual clock, so they can have several threads. They mostly wait.
 REAL_TIME := -cpu 4 -parallel 16 -p 3 -run ^TestInRealTime ./bench ./chaos ./chaos/workload
 
@@ -69,7 +71,7 @@ test: $(BIN)/verify ## Run all tests, the longest ones with fewer cases; needs o
 .PHONY: check
 check: $(BIN)/verify $(BIN)/.built ## Run the race detector, all cases of long tests and the linters, and check generated files and the Go API; needs a C compiler
 	@verify \
-		'race detector=$(GO) $(TEST) $(PARALLEL) $(RACE) $(ONE_THREAD) $(call except,$(PLAIN))' \
+		'race detector=$(GO) $(TEST) $(PACKAGES) $(PARALLEL) $(RACE) $(ONE_THREAD) $(call except,$(PLAIN))' \
 		'race detector in real time=$(GO) $(TEST) $(RACE) $(REAL_TIME)' \
 		'all cases of long tests=$(GO) $(TEST) $(PARALLEL) $(SHORTENED)' \
 		'vet, lint and format=make --no-print-directory lint' \

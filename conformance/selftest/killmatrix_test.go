@@ -53,9 +53,12 @@ func recordChecks(t *testing.T, e embedded.Options, chosen engine.Options) (log 
 
 // TestEveryMutantIsKilled runs the areas of the checks that a mutant names against it. These checks must fail for the
 // reason that it names. No other MUST check of the areas may fail, except those in MayAlsoFail.
-// With -short, only the named checks run.
+// With -short, only the named checks run, and only against every fourth mutant.
 func TestEveryMutantIsKilled(t *testing.T) {
-	for _, mutant := range mutants.All() {
+	for i, mutant := range mutants.All() {
+		if testing.Short() && i%4 != 0 {
+			continue
+		}
 		t.Run(mutant.ID, func(t *testing.T) {
 			t.Parallel()
 			checkMutant(t, mutant)

@@ -52,8 +52,8 @@ type Finding struct {
 	// Step counts from 1. It is 0 for the reason of a stop.
 	Step   int    `json:"step"`
 	Source string `json:"source"`
-	// Items has all items of a finding of package trial. The evidence has only the first ones.
-	Items []string `json:"items,omitempty"`
+	// Items has all items of a finding of package trial. The evidence has only the first ones. The pointer keeps findings comparable.
+	Items *[]string `json:"items,omitempty"`
 }
 
 // Check returns the findings of the plan between the newest releases of two lines.

@@ -56,13 +56,14 @@ func (p *Plan) writeFindings(b *strings.Builder, step int) {
 // writeEvidence gives each item a line of its own.
 func writeEvidence(b *strings.Builder, f Finding) {
 	const most = 100
-	if len(f.Items) == 0 {
+	if f.Items == nil {
 		writeItems(b, "  found", f.Evidence)
 		return
 	}
-	writeItems(b, "  found", f.Items[:min(len(f.Items), most)]...)
-	if len(f.Items) > most {
-		writeItems(b, "  found", fmt.Sprintf("and %d more, which --json lists", len(f.Items)-most))
+	items := *f.Items
+	writeItems(b, "  found", items[:min(len(items), most)]...)
+	if len(items) > most {
+		writeItems(b, "  found", fmt.Sprintf("and %d more, which --json lists", len(items)-most))
 	}
 }
 
