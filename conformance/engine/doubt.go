@@ -26,6 +26,9 @@ func (b *evaluation) doubt(c Check, failed reports.Result) reports.Result {
 			return inconclusive(failed, "the test machine was overloaded, and %s took %s longer than planned", id, reports.Duration(overrun))
 		}
 	}
+	if slow, isTimeout := b.timedOutOnSlowServer(c); isTimeout {
+		return slowServer(failed, slow)
+	}
 	return b.checkSlowness(c, failed)
 }
 
@@ -98,6 +101,25 @@ func (b *evaluation) checkSlowness(c Check, failed reports.Result) reports.Resul
 	return slowServer(failed, slow)
 }
 
+// timedOutOnSlowServer reports whether a request of the scenarios timed out while the server answered another one of them only after
+// seconds, and returns that one. The missing answer may just have been later still. A server that answers quickly or never gets no doubt.
+func (b *evaluation) timedOutOnSlowServer(c Check) (slowest reports.Event, isTimeout bool) {
+	const slowAnswer = 2 * time.Second
+	for _, id := range c.Scenarios {
+		for _, e := range b.events[id] {
+			took := e.Received - e.Sent
+			switch {
+			case !isExchange(e) || took < slowAnswer:
+			case isLost(e):
+				isTimeout = true
+			case took > slowest.Received-slowest.Sent:
+				slowest = e
+			}
+		}
+	}
+	return slowest, isTimeout && slowest.Received > 0 && !c.WithFaults
+}
+
 func slowServer(failed reports.Result, slow reports.Event) reports.Result {
 	if !slices.Contains(failed.Evidence, slow.Ref()) {
 		failed.Evidence = append([]reports.EventRef{slow.Ref()}, failed.Evidence...)
@@ -109,13 +131,16 @@ func slowServer(failed reports.Result, slow reports.Event) reports.Result {
 func (b *evaluation) slowest(scenarios []string) (slowest reports.Event) {
 	for _, id := range scenarios {
 		for _, e := range b.events[id] {
-			isExchange := e.Kind == reports.KindRequest || e.Kind == reports.KindSample
-			if isExchange && e.Received-e.Sent > slowest.Received-slowest.Sent {
+			if isExchange(e) && e.Received-e.Sent > slowest.Received-slowest.Sent {
 				slowest = e
 			}
 		}
 	}
 	return slowest
+}
+
+func isExchange(e reports.Event) bool {
+	return e.Kind == reports.KindRequest || e.Kind == reports.KindSample
 }
 
 // doubtOfTarget returns why no failure of the run proves anything, or "".

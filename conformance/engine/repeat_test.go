@@ -135,3 +135,27 @@ func TestSlowAnswersExplainAScenarioThatDoesNotEnd(t *testing.T) {
 		NewWithT(t).Expect(verdicts(log)).To(HaveKeyWithValue("rule.a.one.v1", reports.Inconclusive))
 	})
 }
+
+func TestATimeoutProvesNothingIfOtherAnswersTookSeconds(t *testing.T) {
+	timeout := map[string]string{"err": "context deadline exceeded"}
+	for name, c := range map[string]struct {
+		other   time.Duration
+		answer  any
+		verdict reports.Verdict
+	}{
+		"timeout of a slow server":  {3 * time.Second, timeout, reports.Inconclusive},
+		"timeout of a quick server": {50 * time.Millisecond, timeout, reports.Fail},
+		"wrong and slow answers":    {3 * time.Second, nil, reports.Fail},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			scenario := scenarioOf("a.one", func(_ context.Context, _ string, rec *engine.Recorder) error {
+				now := time.Now()
+				rec.Record(reports.KindSample, "read", now, now.Add(c.other), nil)
+				rec.Record(reports.KindRequest, "write", now, now.Add(10*time.Second), c.answer)
+				return nil
+			})
+			log := run(t, t.Context(), &world{}, engine.Options{}, alone(scenario))
+			NewWithT(t).Expect(verdicts(log)).To(HaveKeyWithValue("rule.a.one.v1", c.verdict), name)
+		})
+	}
+}
