@@ -58,6 +58,14 @@ func TestKubeRefusesToRemoveAMemberThatItCannotTellFromTheOthers(t *testing.T) {
 	k.Expect(k.read("calls")).NotTo(ContainSubstring("members 127"))
 }
 
+func TestKubeWithoutAContextAsksNoServer(t *testing.T) {
+	k := threePods(t)
+	k.write("no-context", "")
+	t.Setenv("KUBERNETES_SERVICE_HOST", "")
+	run(t, "conformance", "--kube", "nacos").check(t, reports.ExitTarget, "expected a current context of kubectl")
+	k.Expect(k.read("calls")).NotTo(ContainSubstring("create"))
+}
+
 func TestKubeRefusesFaultsWithTheReason(t *testing.T) {
 	baseline := func(k *standIn) {
 		k.use("dry-run.err", "no-host-pid.err")

@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"os"
 	"os/exec"
 	"slices"
 	"strings"
@@ -37,12 +38,15 @@ func New(ctx context.Context, kubeContext, namespace string) (*Client, error) {
 	if kubeContext != "" {
 		return c, nil
 	}
-	// In a pod there is no context, and kubectl uses the service account.
 	current, err := c.Run(ctx, nil, "config", "view", "--output=jsonpath={.current-context}")
 	if err != nil {
 		return nil, err
 	}
 	c.Context = strings.TrimSpace(string(current))
+	// In a pod there is no context, and kubectl uses the service account. Elsewhere it would try port 8080 of this machine.
+	if c.Context == "" && os.Getenv("KUBERNETES_SERVICE_HOST") == "" {
+		return nil, errors.New("--kube: expected a current context of kubectl, found none: set KUBECONFIG, or name one with --kube-context")
+	}
 	return c, nil
 }
 
