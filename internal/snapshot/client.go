@@ -117,7 +117,7 @@ func (e answerError) Error() string {
 	case e.Status == http.StatusOK && strings.ContainsAny(e.Body, "{["): // it can have contents
 		return "status 200 with unexpected JSON"
 	}
-	return fmt.Sprintf("status %d %s", e.Status, plaintext.Cut(plaintext.Line(e.Body), 200))
+	return fmt.Sprintf("status %d %s", e.Status, plaintext.Cut(plaintext.Line(strings.TrimSpace(e.Body)), 200))
 }
 
 func (e answerError) cause() string {

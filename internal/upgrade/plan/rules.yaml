@@ -553,6 +553,7 @@ rehearsals:
   - {from: 2.0.4, to: 1.4.8, setup: *mysql, result: gRPC clients lost; persistent instances kept only while double write was on.}
   - {from: 2.0.4, to: 2.5.1, setup: *mysql, result: all data kept after closing double write and changing the schema.}
   - {from: 2.5.1, to: 3.0.3, setup: *mysql, result: all data kept but the tags of configurations in the default namespace.}
+  - {from: 2.5.1, to: 3.2.2, setup: *mysql, result: all data kept but the tags of configurations in the default namespace. HTTP v1 is gone.}
   - {from: 2.5.1, to: 3.0.3, setup: [cluster, embedded storage], result: all data kept with all nodes stopped at once.}
   - {from: 2.3.2, to: 3.1.0, setup: [cluster, embedded storage], result: failed at the second node.}
   - {from: 1.4.8, to: 2.0.4, setup: &derby [single server, embedded storage], result: "naming data lost, configurations kept; snapshot restore brought all back."}
