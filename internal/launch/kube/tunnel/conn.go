@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -74,17 +75,24 @@ func (c *conn) receive() ([]byte, error) {
 	return nil, &net.OpError{Op: "read", Net: "tcp", Err: fmt.Errorf("pod %s: %w", c.pod, cause)}
 }
 
-func (c *conn) Write(p []byte) (int, error) {
+// frameSize is the write buffer of a socket, and so the longest message that is sent as one frame. Kubernetes takes each frame for a
+// message that begins with a channel, and would drop the further frames of a longer one.
+const frameSize = 16 << 10
+
+func (c *conn) Write(p []byte) (written int, err error) {
 	c.writing.Lock()
 	defer c.writing.Unlock()
-	err := c.socket.WriteMessage(websocket.BinaryMessage, append([]byte{dataChannel}, p...))
-	switch {
-	case errors.Is(err, websocket.ErrCloseSent): // the pod has closed the connection
-		return 0, &net.OpError{Op: "write", Net: "tcp", Err: syscall.EPIPE}
-	case err != nil:
-		return 0, err
+	for part := range slices.Chunk(p, frameSize-1) {
+		err := c.socket.WriteMessage(websocket.BinaryMessage, append([]byte{dataChannel}, part...))
+		switch {
+		case errors.Is(err, websocket.ErrCloseSent): // the pod has closed the connection
+			return written, &net.OpError{Op: "write", Net: "tcp", Err: syscall.EPIPE}
+		case err != nil:
+			return written, err
+		}
+		written += len(part)
 	}
-	return len(p), nil
+	return written, nil
 }
 
 func (c *conn) Close() error {

@@ -118,8 +118,9 @@ func (t *Tunnel) open(ctx context.Context, path string) (*websocket.Conn, *http.
 	}
 	defer context.AfterFunc(ctx, func() { toProxy.Close() })() // the handshake heeds only a deadline
 	dialer := websocket.Dialer{
-		Subprotocols:   []string{channelProtocol},
-		NetDialContext: func(context.Context, string, string) (net.Conn, error) { return toProxy, nil },
+		Subprotocols:    []string{channelProtocol},
+		WriteBufferSize: frameSize,
+		NetDialContext:  func(context.Context, string, string) (net.Conn, error) { return toProxy, nil },
 	}
 	return dialer.DialContext(ctx, "ws://localhost"+path, nil)
 }
