@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"iter"
 	"slices"
 	"time"
 
@@ -89,7 +90,7 @@ func (b *evaluation) worstLateness(c Check) (worst reports.Lateness) {
 // its limits are wider by that time.
 func (b *evaluation) checkSlowness(c Check, failed reports.Result) reports.Result {
 	slow := b.slowest(c.Scenarios)
-	took := slow.Received - slow.Sent
+	took := waited(slow)
 	if c.WithFaults || took <= b.trust.bound() {
 		return failed
 	}
@@ -101,47 +102,54 @@ func (b *evaluation) checkSlowness(c Check, failed reports.Result) reports.Resul
 	return slowServer(failed, slow)
 }
 
-// timedOutOnSlowServer reports whether a request of the scenarios timed out while the server answered another one of them only after
-// seconds, and returns that one. The missing answer may just have been later still. A server that answers quickly or never gets no doubt.
-func (b *evaluation) timedOutOnSlowServer(c Check) (slowest reports.Event, isTimeout bool) {
+// timedOutOnSlowServer reports whether one request of the scenarios timed out and another was answered only after seconds. The missing
+// answer may then be late too. It also returns the slow exchange. It is false for a server whose other answers are quick or missing.
+func (b *evaluation) timedOutOnSlowServer(c Check) (answered reports.Event, isTimeout bool) {
 	const slowAnswer = 2 * time.Second
-	for _, id := range c.Scenarios {
-		for _, e := range b.events[id] {
-			took := e.Received - e.Sent
-			switch {
-			case !isExchange(e) || took < slowAnswer:
-			case isLost(e):
-				isTimeout = true
-			case took > slowest.Received-slowest.Sent:
-				slowest = e
-			}
+	for e := range b.exchanges(c.Scenarios) {
+		switch {
+		case waited(e) < slowAnswer:
+		case isLost(e):
+			isTimeout = true
+		case waited(e) > waited(answered):
+			answered = e
 		}
 	}
-	return slowest, isTimeout && slowest.Received > 0 && !c.WithFaults
+	return answered, isTimeout && waited(answered) > 0 && !c.WithFaults
 }
 
 func slowServer(failed reports.Result, slow reports.Event) reports.Result {
 	if !slices.Contains(failed.Evidence, slow.Ref()) {
 		failed.Evidence = append([]reports.EventRef{slow.Ref()}, failed.Evidence...)
 	}
-	return inconclusive(failed, "the server took %s to answer %q", reports.Duration(slow.Received-slow.Sent), slow.Name)
+	return inconclusive(failed, "the server took %s to answer %q", reports.Duration(waited(slow)), slow.Name)
 }
 
-// slowest returns the request or read of the scenarios that waited longest for its answer.
+// slowest returns the exchange of the scenarios that waited longest for its answer.
 func (b *evaluation) slowest(scenarios []string) (slowest reports.Event) {
-	for _, id := range scenarios {
-		for _, e := range b.events[id] {
-			if isExchange(e) && e.Received-e.Sent > slowest.Received-slowest.Sent {
-				slowest = e
-			}
+	for e := range b.exchanges(scenarios) {
+		if waited(e) > waited(slowest) {
+			slowest = e
 		}
 	}
 	return slowest
 }
 
-func isExchange(e reports.Event) bool {
-	return e.Kind == reports.KindRequest || e.Kind == reports.KindSample
+// exchanges yields the requests and reads of the scenarios.
+func (b *evaluation) exchanges(scenarios []string) iter.Seq[reports.Event] {
+	return func(yield func(reports.Event) bool) {
+		for _, id := range scenarios {
+			for _, e := range b.events[id] {
+				isExchange := e.Kind == reports.KindRequest || e.Kind == reports.KindSample
+				if isExchange && !yield(e) {
+					return
+				}
+			}
+		}
+	}
 }
+
+func waited(e reports.Event) time.Duration { return e.Received - e.Sent }
 
 // doubtOfTarget returns why no failure of the run proves anything, or "".
 func (b *evaluation) doubtOfTarget() string {
@@ -161,7 +169,7 @@ func (b *evaluation) doubtUntestable(c Check, timeline string, untestable report
 		return inconclusive(untestable, "%s", doubt)
 	}
 	slow := b.slowest([]string{timeline})
-	if slow.Received-slow.Sent > answersTooSlowly {
+	if waited(slow) > answersTooSlowly {
 		return slowServer(untestable, slow)
 	}
 	if b.overloaded(c, timeline) {
