@@ -14,7 +14,7 @@ var (
 	bootDiscovery = library{name: "the starter for Spring Boot", prefix: "nacos.discovery.", artifact: "nacos-discovery-spring-boot-starter"}
 )
 
-// usesBootStarter is false for an application that has such names only as properties of its own.
+// usesBootStarter is false for an application that defines nacos.config.server-addr, for example, only to use it in a placeholder.
 func (a *application) usesBootStarter(l library) bool {
 	address := l.prefix + "server-addr"
 	return a.hasLibrary(l) || a.isSet(address) && !a.Main.IsReferredTo(address)
@@ -25,16 +25,21 @@ func (a *application) hasOnlyBootStarters() bool {
 	return (a.usesBootStarter(bootConfigs) || a.usesBootStarter(bootDiscovery)) && !a.mentionsSpringCloud()
 }
 
+// bootClient returns the client of a starter, or false if the application does not use the starter or the client cannot be examined.
+func (a *application) bootClient(l library, namedNamespace string) (client, bool) {
+	if !a.usesBootStarter(l) {
+		return client{}, false
+	}
+	return a.libraryClient(l, namedNamespace)
+}
+
 // bootConfigClient returns the client for configurations, or none. named is what the user has asked for.
 func (a *application) bootConfigClient(named api.Config) []client {
-	if !a.usesBootStarter(bootConfigs) {
-		return nil
-	}
-	c, connects := a.libraryClient(bootConfigs, named.Namespace)
+	c, connects := a.bootClient(bootConfigs, named.Namespace)
 	if !connects {
 		return nil
 	}
-	const prefix = "nacos.config."
+	prefix := bootConfigs.prefix
 	ids := a.get(a.Main, prefix+"data-id", prefix+"data-ids")
 	if ids != "" && !a.isOn(prefix+"bootstrap.enable") && !a.isOn(prefix+"bootstrap.log-enable") {
 		a.addUncertain("app-import", "The application does not read the data ids in its settings, unless its code names them.",
@@ -58,14 +63,11 @@ func (a *application) bootConfigClient(named api.Config) []client {
 
 // bootDiscoveryClient returns the client for services, or none. named is what the user has asked for.
 func (a *application) bootDiscoveryClient(named api.Service) []client {
-	if !a.usesBootStarter(bootDiscovery) {
-		return nil
-	}
-	c, connects := a.libraryClient(bootDiscovery, named.Namespace)
+	c, connects := a.bootClient(bootDiscovery, named.Namespace)
 	if !connects {
 		return nil
 	}
-	const prefix = "nacos.discovery."
+	prefix := bootDiscovery.prefix
 	own := withDefaults(api.Service{
 		Namespace: c.namespace,
 		Group:     a.get(a.Main, prefix+"register.group-name"),
