@@ -10,7 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// library creates a Nacos client from settings of its own. It does not get the address, the account or the namespace of Spring Cloud.
+// library creates a Nacos client from its own settings. It does not get the address, the account or the namespace of Spring Cloud.
 type library struct {
 	name string
 	// prefix begins the names of its settings.
@@ -65,7 +65,7 @@ func (a *application) seataClients() []client {
 			clients = append(clients, c)
 		}
 	}
-	// Without a data id, Seata can have each of its settings in a configuration of its own.
+	// Without a data id, Seata can have each of its settings in a separate configuration.
 	if strings.EqualFold(peek(a.Main, "seata.config.type"), "nacos") && a.isSet(seataConfigs.prefix+"data-id") {
 		if c, connects := a.libraryClient(seataConfigs, ""); connects {
 			group := cmp.Or(a.get(a.Main, seataConfigs.prefix+"group"), seataGroup)
@@ -120,7 +120,7 @@ func (a *application) libraryServers(l library) string {
 		return defaultServer
 	}
 	a.addUncertain("app-address", uncertainTitle+l.name+" does not connect to "+redact.Command(other)+".", setting+" is not set.",
-		"Set it: "+l.name+" has a client of its own, which does not get the settings of Spring Cloud.")
+		"Set it: "+l.name+" has its own client, which does not get the settings of Spring Cloud.")
 	return ""
 }
 

@@ -143,8 +143,8 @@ func (d *Diff) countFailedChecks(after Snapshot) {
 	}
 }
 
-// countNewAdministrators makes a loss of a new user with their role, if there was one before. No API makes a second administrator, but the
-// schema files before 2.4 do, with a password that everybody knows.
+// countNewAdministrators counts a new administrator as a change, if the servers had an administrator before. No API creates a second one,
+// but the schema files before 2.4 do, with a well-known password.
 func (d *Diff) countNewAdministrators(before, after Snapshot) {
 	if !slices.ContainsFunc(before.Roles, func(r seed.Role) bool { return r.Role == administratorRole }) {
 		return
@@ -169,7 +169,7 @@ func (d Diff) Frozen() Diff {
 		c := &d.Changes[i]
 		// An old backup or the files of one node can bring back what had been deleted. Clients make none of these kinds by running.
 		if c.How == New && slices.Contains([]Kind{Instance, Config, Beta, Namespace, User}, c.Kind) {
-			c.countAsChanged("it is new, although nobody was to change anything")
+			c.countAsChanged("it is new, although changes were frozen")
 		}
 		if c.isOfUse {
 			if c.Republished {

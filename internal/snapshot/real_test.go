@@ -52,7 +52,7 @@ func TestAnyStateSurvivesOnRealServers(t *testing.T) {
 	}
 }
 
-// mergedStates gives each state namespaces of its own, and names of its own in the default namespace. It leaves out the switches, which
+// mergedStates gives each state separate namespaces, and separate names in the default namespace. It leaves out the switches, which
 // a server has only once.
 func mergedStates(t *testing.T, line behaviour.Line) (all Snapshot) {
 	for n, generate := range generators(t) {
@@ -98,7 +98,7 @@ func connectReal(t *testing.T, server string) realServer {
 	g.Expect(err).To(Succeed())
 	t.Cleanup(func() { g.Expect(database.Close()).To(Succeed()) })
 	s := realServer{nodes: remote.Target().All(), database: database}
-	// The generated addresses belong to nobody, so no health check may reach them.
+	// The generated addresses are not ours, so no health check may reach them.
 	c := newClient(s.nodes[0], 0)
 	defer c.close()
 	g.Expect(c.chooseVersion(t.Context())).To(Succeed())

@@ -154,8 +154,8 @@ func mustList(s seed.Service, v *api.Version, i seed.Instance) bool {
 	return s.Selector == nil && or(i.Healthy, true) && (v != api.V3 || i.Cluster == "")
 }
 
-// mayBeProtected is false if no list with an instance can reach the protect threshold, at which a server calls all instances healthy.
-// Releases count disabled instances and other clusters differently, so it takes the lowest share of healthy instances.
+// mayBeProtected reports whether the share of healthy instances can be at or below the protect threshold, so that the server lists i
+// as healthy. Releases count disabled instances and other clusters differently, so it assumes the lowest possible share.
 func mayBeProtected(s seed.Service, i seed.Instance) bool {
 	usable := 0
 	for _, other := range s.Instances {

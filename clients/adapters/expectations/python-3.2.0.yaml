@@ -48,7 +48,7 @@ known:
   - checks: [client.config.failed-read-pauses.wire]
     verdict: fail
     reason: >-
-      After a failed read, the task listens again at once, and is told of the same change
+      After a failed read, the task listens again at once, and gets the same change again
       (`config/remote/config_grpc_client_proxy.py:245`).
   - checks: [client.auth.login-after-refusal.naming, client.auth.login-after-refusal.config]
     verdict: fail

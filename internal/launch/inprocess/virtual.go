@@ -9,7 +9,7 @@ import (
 // InVirtualTime runs f in a testing/synctest bubble, also outside of tests. f must end all goroutines that it starts, and must not
 // wait for channels or contexts from outside.
 func InVirtualTime(f func()) {
-	// Bubbles cannot be nested. The clock of each begins in this year.
+	// A test may be in a bubble already, and bubbles cannot be nested. Only the clock shows that: in a bubble, it begins in the year 2000.
 	const yearOfBubbles = 2000
 	if time.Now().UTC().Year() == yearOfBubbles {
 		f()

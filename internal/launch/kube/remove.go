@@ -40,7 +40,7 @@ func (d *Deployment) canReplaceMembers(ctx context.Context) error {
 	return nil
 }
 
-// remove changes the member lists of the nodes that stay. The effect is empty, because only their answers show that they have noticed.
+// remove changes the member lists of the nodes that stay. It reports no effect: a changed file does not prove that a node has read it.
 func (c *Cluster) remove(ctx context.Context, f cluster.Fault, pods []kubectl.Pod) (cluster.Undo, error) {
 	var staying []int
 	for node := range pods {

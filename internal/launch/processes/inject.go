@@ -73,7 +73,7 @@ func (c *processes) Inject(ctx context.Context, f cluster.Fault) (cluster.Undo, 
 	})
 }
 
-// remove changes the member lists of the nodes that stay. The effect is empty, because only their answers show that they have noticed.
+// remove changes the member lists of the nodes that stay. It reports no effect: a changed file does not prove that a node has read it.
 func (c *processes) remove(ctx context.Context, f cluster.Fault) (cluster.Undo, error) {
 	var staying []process.Place
 	var members []string

@@ -53,7 +53,7 @@ fn main() -> io::Result<()> {
         let command: Command = serde_json::from_str(&line?)?;
         runtime.spawn(async move {
             let id = command.id;
-            // In a task of its own, a panic of the SDK becomes an error.
+            // In a separate task, a panic of the SDK becomes an error.
             let joined = tokio::spawn(run(command)).await;
             protocol::answer(id, joined.unwrap_or_else(|panic| Err(panic.into())));
         });
