@@ -159,10 +159,13 @@ func (r *runner) step(ctx context.Context, s scenario.Step, f cluster.Fault) (er
 	if f.Kind == cluster.Remove && len(r.removed) > 0 {
 		// Nacos has taken the nodes out of its Raft groups, and a node joins them only at its start. So an interrupted run restarts them too.
 		restart := cluster.Fault{Kind: cluster.Stop, Nodes: slices.Clone(r.removed)}
-		err = errors.Join(err, r.step(context.WithoutCancel(ctx), scenario.Step{}, restart))
+		err = errors.Join(err, r.step(context.WithoutCancel(ctx), scenario.Step{For: restartPause}, restart))
 	}
 	return err
 }
+
+// restartPause is how long a removed node stays down. Clients must notice the stop, or nothing shows that it has happened.
+const restartPause scenario.Duration = "5s"
 
 func (r *runner) trackRemoved(f cluster.Fault) {
 	switch {
