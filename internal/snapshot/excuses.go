@@ -162,7 +162,7 @@ func (c *Change) countAsChanged(detail string) {
 	c.isUnwanted = true
 }
 
-// Frozen returns the comparison for a time in which nobody was to change anything: what clients have done is a loss too.
+// Frozen returns the comparison for a time in which changes were frozen: what clients have done is a loss too.
 func (d Diff) Frozen() Diff {
 	d.Changes = slices.Clone(d.Changes)
 	for i := range d.Changes {
