@@ -1,6 +1,7 @@
 package chaos_test
 
 import (
+	"cmp"
 	"context"
 	"os"
 	"path/filepath"
@@ -11,6 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -68,7 +70,9 @@ func TestAHealthyClusterPassesEveryScenario(t *testing.T) {
 }
 
 func TestEveryLineAndSize(t *testing.T) {
-	for _, servers := range []inprocess.Options{{Nodes: 3, Line: "1.4"}, {Nodes: 5, Line: "2.0"}, {Nodes: 1, Line: "2.5"}, {Nodes: 3, Line: "3.0"}, {Nodes: 3, Line: "3.2"}} {
+	sizes := map[string]int{"2.0": 5, "2.5": 1}
+	for _, line := range release.Lines() {
+		servers := inprocess.Options{Nodes: cmp.Or(sizes[line], 3), Line: line}
 		t.Run(servers.Line, func(t *testing.T) {
 			t.Parallel()
 			run := simulate(t, servers, shipped(t, "kill-all"))

@@ -10,7 +10,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
-	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
 // interrupting ends the run as soon as a fault is injected, and notes all faults.
@@ -48,13 +47,9 @@ func TestAnInterruptedRunRestartsARemovedNode(t *testing.T) {
 }
 
 // Line 1.4 has no gRPC connections, whose end would show even the shortest restart.
-func TestHealthyClustersOfAllLinesPassARemoval(t *testing.T) {
-	for _, line := range release.Lines() {
-		t.Run(line, func(t *testing.T) {
-			t.Parallel()
-			if run := simulate(t, inprocess.Options{Nodes: 3, Line: line}, shipped(t, "remove-node")); run.Exit != 0 {
-				t.Error(console(run))
-			}
-		})
+func TestAHealthyClusterWithoutGRPCPassesARemoval(t *testing.T) {
+	t.Parallel()
+	if run := simulate(t, inprocess.Options{Nodes: 3, Line: "1.4"}, shipped(t, "remove-node")); run.Exit != 0 {
+		t.Error(console(run))
 	}
 }

@@ -3,13 +3,13 @@ package workload
 import (
 	"context"
 	"fmt"
-	"slices"
 	"sync"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -25,7 +25,7 @@ var (
 // hasCompareAndSet reports whether the server has it over HTTP. Older ones ignore the condition. Workloads that look
 // for lost data go without it, because 2.3 fails it before any fault.
 func (w *Workload) hasCompareAndSet() bool {
-	return !w.with(AllData) && !slices.Contains([]string{"1.4", "2.0"}, w.Nodes[0].Line)
+	return !w.with(AllData) && !release.MustRange("1.4..2.2").ContainsLine(w.Nodes[0].Line)
 }
 
 // startWriters starts the clients that change durable data. Each stays with its node. Their requests are not cancelled, because
