@@ -8,6 +8,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	"github.com/onsi/gomega/types"
 
 	"github.com/nacos-tck/nacos-tck/bench"
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -98,4 +99,24 @@ func TestPreparationSlowsDownWithTheServer(t *testing.T) {
 		g.Expect(r.Start.Sub(began)).To(BeNumerically(">", 3*requestsOfAWorker*delay))
 		g.Expect(r.Cleanup).To(BeNil())
 	})
+}
+
+func TestPreparationRepeatsWhatABusyServerRefuses(t *testing.T) {
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	s := parse(t, "description: x\nrate: 5\nduration: 2s\nservices: 4\ninstances: 1\n"+
+		"operations: [{send: query, over: http}, {send: query, over: grpc}]")
+	for refusals, outcome := range map[int]types.GomegaMatcher{3: Succeed(), 1_000_000: MatchError(ContainSubstring("no connection"))} {
+		for _, operation := range []string{"POST /nacos/v1/ns/instance", "InstanceRequest"} {
+			synctest.Test(t, func(t *testing.T) {
+				g := NewWithT(t)
+				source, err := embedded.StartInMemory(embedded.Options{Line: "2.5"})
+				g.Expect(err).To(Succeed())
+				defer source.Close()
+				isRegistration := func(r refserver.Request) bool { return r.Operation == operation }
+				source.Server().FailNext(refusals, isRegistration, refserver.Failure{Status: 500, Message: "no connection"})
+				_, err = bench.Run(t.Context(), bench.Options{Scenario: s, Source: source})
+				g.Expect(err).To(outcome, operation)
+			})
+		}
+	}
 }

@@ -2,6 +2,7 @@ package operation
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/plan"
@@ -20,6 +21,15 @@ func (s *Session) awaitAnswers(ctx context.Context, o Operation, err error) erro
 		})
 	}
 	return err
+}
+
+// insist sends a request of the preparation, and repeats it for some seconds after a failure. A healthy server refuses some of many
+// concurrent writes: Derby gets no lock, and a cold node gets no connection to the node that is responsible.
+func (s *Session) insist(ctx context.Context, send func() error) error {
+	if err := send(); err == nil || errors.Is(err, errForbidden) {
+		return err
+	}
+	return retry(ctx, time.Now().Add(min(s.timeout, 5*time.Second)), send)
 }
 
 // retry calls try until it succeeds, and returns its last error after the limit.

@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/client"
 	"github.com/nacos-tck/nacos-tck/bench/load"
@@ -118,8 +117,7 @@ func (s *Session) prepareConfigs(ctx context.Context, kind string, send publish)
 		if err := s.deleteConfigLater(s.config(kind, number)); err != nil {
 			return err
 		}
-		// Nacos with Derby refuses some of many concurrent inserts: "A lock could not be obtained".
-		return retry(ctx, time.Now().Add(min(s.timeout, 5*time.Second)), func() error {
+		return s.insist(ctx, func() error {
 			_, err := send(ctx, worker, number, 0)
 			return err
 		})

@@ -64,7 +64,7 @@ func (s *Session) populate(ctx context.Context, kind string) (*requests, error) 
 		return nil, err
 	}
 	return all, s.create(ctx, s.size(), func(_, number int) error {
-		return s.owner(plan.Arrival{}, number).establish(ctx, request{all, number})
+		return s.insist(ctx, func() error { return s.owner(plan.Arrival{}, number).establish(ctx, request{all, number}) })
 	})
 }
 

@@ -41,10 +41,13 @@ func (s *Session) populateHTTP(ctx context.Context, kind string) error {
 			return err
 		}
 		request, err := client.EncodeHTTP(s.target.HTTPOptions(), s.api.Register(i).HTTPRequest)
-		if err == nil {
-			_, err = s.exchange(ctx, worker, request, s.accepted())
+		if err != nil {
+			return err
 		}
-		return err
+		return s.insist(ctx, func() error {
+			_, err := s.exchange(ctx, worker, request, s.accepted())
+			return err
+		})
 	})
 }
 

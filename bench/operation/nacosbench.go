@@ -111,7 +111,9 @@ func (s *Session) populateNacosBench(ctx context.Context) (services []int, err e
 		return nil, err
 	}
 	for _, all := range []*requests{s.clientRegistrations, subscribe} {
-		err := s.create(ctx, len(all.all), func(_, number int) error { return s.clientOf(number).establish(ctx, request{all, number}) })
+		err := s.create(ctx, len(all.all), func(_, number int) error {
+			return s.insist(ctx, func() error { return s.clientOf(number).establish(ctx, request{all, number}) })
+		})
 		if err != nil {
 			return nil, err
 		}

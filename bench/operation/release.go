@@ -52,7 +52,8 @@ func (s *Session) prepareReleases(ctx context.Context) error {
 	s.releases = make([]release, s.population.Services)
 	first := len(s.releases)
 	err = s.create(ctx, s.size()-first, func(_, number int) error {
-		return s.owner(plan.Arrival{}, first+number).establish(ctx, request{s.arrivals, first + number})
+		owner := s.owner(plan.Arrival{}, first+number)
+		return s.insist(ctx, func() error { return owner.establish(ctx, request{s.arrivals, first + number}) })
 	})
 	for service := range s.releases {
 		s.releases[service].steps, s.releases[service].away = newTurns(), service
