@@ -45,6 +45,8 @@ type writer struct {
 	// written has the items whose writes the server has acknowledged. failed has those for which it has not.
 	written map[Key]bool
 	failed  map[Key]error
+	// troubled has the services and other items of which a write has failed.
+	troubled map[Key]bool
 	// last is the item that was written last.
 	last Key
 }
@@ -55,7 +57,7 @@ func (r *Restoration) Apply(ctx context.Context) error {
 	if risk := r.riskOf(ctx, harm.PersistentNaming); risk != nil {
 		return risk
 	}
-	w := writer{written: map[Key]bool{}, failed: map[Key]error{}}
+	w := writer{written: map[Key]bool{}, failed: map[Key]error{}, troubled: map[Key]bool{}}
 	left, err := w.writeInRounds(ctx, r)
 	if err != nil {
 		return w.stopped(ctx, r, err)
@@ -147,7 +149,7 @@ func (w *writer) write(ctx context.Context, r *Restoration) error {
 			w.failed[s.Key] = cause
 			continue
 		}
-		err := c.take(ctx, s)
+		err := c.take(ctx, s, w.patienceFor(s))
 		if err == nil {
 			w.written[s.Key] = true
 			w.last = s.Key
@@ -156,6 +158,7 @@ func (w *writer) write(ctx context.Context, r *Restoration) error {
 			continue
 		}
 		w.failed[s.Key] = err
+		w.troubled[s.Whole()] = true
 		switch a := answerIn(err); {
 		case a.IsMissing() || a.IsForbidden() || a.Status > http.StatusNotImplemented:
 			unanswered++
@@ -169,13 +172,22 @@ func (w *writer) write(ctx context.Context, r *Restoration) error {
 	return nil
 }
 
+// patienceFor returns how long the writes of a step are repeated. A server answers for a service whose name it has refused as if
+// that service were only late, and would cost that time for each of its clusters.
+func (w *writer) patienceFor(s Step) time.Duration {
+	if s.Kind == Cluster && w.troubled[s.Whole()] {
+		return 0
+	}
+	return replicationTime
+}
+
 // take makes the writes of a step, unless a client has written the item since the plan was made.
-func (c *client) take(ctx context.Context, s Step) error {
+func (c *client) take(ctx context.Context, s Step, patience time.Duration) error {
 	isOutdated := func() bool { return s.check.Path != "" && s.isOutdated(c.send(ctx, s.check)) }
-	if err := c.write(ctx, s.write, isOutdated); err != nil || s.then.Path == "" {
+	if err := c.write(ctx, s.write, patience, isOutdated); err != nil || s.then.Path == "" {
 		return err
 	}
-	return c.write(ctx, s.then, isOutdated)
+	return c.write(ctx, s.then, patience, isOutdated)
 }
 
 func (s Step) isOutdated(checked api.Answer) bool {
@@ -184,8 +196,8 @@ func (s Step) isOutdated(checked api.Answer) bool {
 }
 
 // write repeats a request that the server cannot carry out yet: in 1.x, a new service takes a moment to appear.
-func (c *client) write(ctx context.Context, r api.Request, isOutdated func() bool) (err error) {
-	poll.Until(ctx, replicationTime, retryPause, func() bool {
+func (c *client) write(ctx context.Context, r api.Request, patience time.Duration, isOutdated func() bool) (err error) {
+	poll.Until(ctx, patience, retryPause, func() bool {
 		if isOutdated() {
 			err = nil
 			return true

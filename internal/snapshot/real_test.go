@@ -102,7 +102,7 @@ func connectReal(t *testing.T, server string) realServer {
 	c := newClient(s.nodes[0], 0)
 	defer c.close()
 	g.Expect(c.chooseVersion(t.Context())).To(Succeed())
-	g.Expect(c.take(t.Context(), Step{write: c.version.SetSwitch("check", "false").With("debug", "false")})).To(Succeed())
+	g.Expect(c.take(t.Context(), Step{write: c.version.SetSwitch("check", "false").With("debug", "false")}, replicationTime)).To(Succeed())
 	return s
 }
 

@@ -149,3 +149,22 @@ func TestARefusalWithStatus500IsNotRepeated(t *testing.T) {
 		g.Expect(time.Since(began)).To(BeNumerically("<", replicationTime))
 	})
 }
+
+func TestClustersOfARefusedServiceAreNotRepeated(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		var wanted Snapshot
+		for n := range 20 {
+			wanted.Services = append(wanted.Services, seed.Service{
+				Name:      fmt.Sprint("订单", n),
+				Clusters:  []seed.Cluster{{Name: "a", Checker: seed.Checker{Type: "NONE"}}},
+				Instances: []seed.Instance{{IP: "127.0.0.1", Port: 80, Cluster: "a"}},
+			})
+		}
+		plan := planOf(t, wanted, start(t, "1.4", Snapshot{}), Options{})
+		began := time.Now()
+		unfinished, _ := errors.AsType[*Unfinished](plan.Apply(t.Context()))
+		g.Expect(unfinished.Problems).To(HaveLen(40))
+		g.Expect(time.Since(began)).To(BeNumerically("<", 3*replicationTime))
+	})
+}
