@@ -157,14 +157,14 @@ func settings(c adapter.Command) (vo.NacosClientParam, error) {
 	return param, nil
 }
 
-// notify is the body of every listener. read is the call of a listener with the behaviour adapter.Calls.
-func (s *session) notify(c adapter.Command, event adapter.Message, read func() (adapter.Message, error)) {
+// notify is the body of every listener.
+func (s *session) notify(c adapter.Command, event adapter.Message) {
 	event.Type = adapter.TypeEvent
 	event.Listener = c.Listener
 	s.send(event)
 	if c.Behaviour == adapter.Calls {
 		returned := adapter.Message{Type: adapter.TypeReturned, Listener: c.Listener}
-		if _, err := read(); err != nil {
+		if _, err := s.do(*c.Call); err != nil {
 			returned.Error = describe(err)
 		}
 		s.send(returned)

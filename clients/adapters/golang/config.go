@@ -35,9 +35,7 @@ func (f *configClient) do(c adapter.Command) (adapter.Message, error) {
 	case adapter.OpRemove:
 		return written(f.sdk.DeleteConfig(param))
 	case adapter.OpListen:
-		param.OnChange = func(_, _, _, content string) {
-			f.session.notify(c, adapter.Message{Content: content}, func() (adapter.Message, error) { return f.get(c) })
-		}
+		param.OnChange = func(_, _, _, content string) { f.session.notify(c, adapter.Message{Content: content}) }
 		return adapter.Message{}, f.sdk.ListenConfig(param)
 	case adapter.OpUnlisten:
 		return adapter.Message{}, f.sdk.CancelListenConfig(param)

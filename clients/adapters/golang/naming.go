@@ -65,7 +65,7 @@ func (n *namingClient) subscribe(c adapter.Command) error {
 		if err != nil { // an application does not use the list then
 			return
 		}
-		n.session.notify(c, list(instances), func() (adapter.Message, error) { return n.instances(c) })
+		n.session.notify(c, list(instances))
 	}
 	n.subscriptions.Store(c.Listener, param)
 	return n.sdk.Subscribe(param)

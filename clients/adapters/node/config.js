@@ -2,7 +2,7 @@
 import nacos from 'nacos';
 import { given, notify } from './protocol.js';
 
-/** @import { Client, Command, Settings } from './protocol.js' */
+/** @import { Client, Settings } from './protocol.js' */
 
 /**
  * @param {Settings} settings
@@ -16,13 +16,11 @@ export async function createConfigClient({ servers, addressServer, namespace, us
   /** @type {Record<string, (content: string | null) => void>} */
   const listeners = {};
 
-  /** @param {Command} c */
-  async function get(c) {
-    return { content: await sdk.getConfig(c.dataId, c.group) };
-  }
-
-  return {
-    get,
+  /** @type {Client} */
+  const client = {
+    async get(c) {
+      return { content: await sdk.getConfig(c.dataId, c.group) };
+    },
     async publish(c) {
       return written(await sdk.publishSingle(c.dataId, c.group, c.content, { type: c.type }));
     },
@@ -30,7 +28,7 @@ export async function createConfigClient({ servers, addressServer, namespace, us
       return written(await sdk.remove(c.dataId, c.group));
     },
     async listen(c) {
-      listeners[c.listener] = (content) => notify(c, { content }, get);
+      listeners[c.listener] = (content) => notify(c, { content }, client);
       sdk.subscribe({ dataId: c.dataId, group: c.group }, listeners[c.listener]);
     },
     async unlisten(c) {
@@ -40,6 +38,7 @@ export async function createConfigClient({ servers, addressServer, namespace, us
       await sdk.close();
     },
   };
+  return client;
 }
 
 /** @param {boolean} succeeded */

@@ -21,13 +21,11 @@ export async function createNamingClient({ servers, addressServer, namespace, us
   /** @type {Record<string, (hosts: Host[]) => void>} */
   const listeners = {};
 
-  /** @param {Command} c */
-  async function instances(c) {
-    return listing(await sdk.getAllInstances(c.service, c.group, c.clusters?.join(), c.subscribe));
-  }
-
-  return {
-    instances,
+  /** @type {Client} */
+  const client = {
+    async instances(c) {
+      return listing(await sdk.getAllInstances(c.service, c.group, c.clusters?.join(), c.subscribe));
+    },
     async select(c) {
       return listing(await sdk.selectInstances(c.service, c.group, c.clusters?.join()));
     },
@@ -38,7 +36,7 @@ export async function createNamingClient({ servers, addressServer, namespace, us
       await sdk.deregisterInstance(c.service, registration(c.instance), c.group);
     },
     async subscribe(c) {
-      listeners[c.listener] = (hosts) => notify(c, listing(hosts), instances);
+      listeners[c.listener] = (hosts) => notify(c, listing(hosts), client);
       sdk.subscribe(subscription(c), listeners[c.listener]);
     },
     async unsubscribe(c) {
@@ -49,6 +47,7 @@ export async function createNamingClient({ servers, addressServer, namespace, us
       await sdk.close();
     },
   };
+  return client;
 }
 
 /** @param {Command} c */

@@ -37,6 +37,7 @@
  * @property {string} [type]
  * @property {string} listener
  * @property {'call'} [behaviour]
+ * @property {Command} [call]
  */
 
 /** @typedef {{ id: number, op: string, client: string } & Settings & Arguments} Command */
@@ -64,13 +65,13 @@ export function failure(error) {
  * The body of every listener.
  * @param {Command} command
  * @param {object} event
- * @param {(command: Command) => Promise<object>} read what a listener with the behaviour "call" calls
+ * @param {Client} client what a listener with the behaviour "call" calls
  */
-export async function notify(command, event, read) {
-  const { listener, behaviour } = command;
+export async function notify(command, event, client) {
+  const { listener, behaviour, call } = command;
   send({ type: 'event', listener, ...event });
-  if (behaviour === 'call') {
-    const outcome = await read(command).then(() => ({}), failure);
+  if (behaviour === 'call' && call) {
+    const outcome = await client[call.op](call).then(() => ({}), failure);
     send({ type: 'returned', listener, ...outcome });
   }
 }

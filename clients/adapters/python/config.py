@@ -41,7 +41,7 @@ class ConfigClient:
 
     async def listen(self, command: Fields) -> None:
         async def listener(_namespace: str, _group: str, _data_id: str, content: str) -> None:
-            await notify(command, {"content": content}, self.get)
+            await notify(command, {"content": content}, self.do)
 
         self.listeners[command["listener"]] = listener
         await self.sdk.add_listener(command["dataId"], command["group"], listener)

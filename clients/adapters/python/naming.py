@@ -55,7 +55,7 @@ class NamingClient:
 
     async def subscribe(self, command: Fields) -> None:
         async def callback(instances: list[Instance]) -> None:
-            await notify(command, listing(instances), self.instances)
+            await notify(command, listing(instances), self.do)
 
         clusters = command.get("clusters", [])
         param = SubscribeServiceParam(**service(command), clusters=clusters, subscribe_callback=callback)

@@ -27,8 +27,8 @@ def written(succeeded: bool) -> Fields:
     return {} if succeeded else {"error": "the SDK returned False"}
 
 
-async def notify(command: Fields, event: Fields, read: Callable[[Fields], Awaitable[Fields]]) -> None:
-    """The body of every listener. A listener with the behaviour "call" calls read."""
+async def notify(command: Fields, event: Fields, do: Callable[[Fields], Awaitable[Fields]]) -> None:
+    """The body of every listener. A listener with the behaviour "call" gives its command to do."""
     listener = command["listener"]
     send({"type": "event", "listener": listener, **event})
     match command.get("behaviour"):
@@ -37,7 +37,7 @@ async def notify(command: Fields, event: Fields, read: Callable[[Fields], Awaita
         case "call":
             returned = {"type": "returned", "listener": listener}
             try:
-                await read(command)
+                await do(command["call"])
             except Exception as error:
                 returned["error"] = describe(error)
             send(returned)

@@ -90,7 +90,7 @@ type Behaviour string
 const (
 	// Throws ends the callback with an exception.
 	Throws Behaviour = "throw"
-	// Calls reads the service or configuration with the same client, and then writes a message of TypeReturned.
+	// Calls runs Command.Call, and then writes a message of TypeReturned.
 	Calls Behaviour = "call"
 )
 
@@ -126,7 +126,9 @@ type Command struct {
 
 	Listener  string    `json:"listener,omitempty"`
 	Behaviour Behaviour `json:"behaviour,omitempty"`
-	Pattern   string    `json:"pattern,omitempty"`
+	// Call is what a listener with the behaviour Calls runs.
+	Call    *Command `json:"call,omitempty"`
+	Pattern string   `json:"pattern,omitempty"`
 }
 
 // Instance is an instance of a service as the library takes and returns it.

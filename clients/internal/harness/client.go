@@ -196,6 +196,9 @@ func (c *Client) complete(command adapter.Command) adapter.Command {
 	if command.Group == "" && command.Service+command.DataID+command.Pattern != "" {
 		command.Group = trace.DefaultGroup
 	}
+	if command.Call != nil {
+		command.Call = new(c.complete(*command.Call))
+	}
 	return command
 }
 

@@ -192,7 +192,7 @@ func (p *process) executeNaming(n *naming, command adapter.Command) (m adapter.M
 		err = n.transport.deregister(s, *command.Instance)
 	case op == adapter.OpSubscribe:
 		err = n.subscribe(s, command.Clusters, command.Listener, func(instances []adapter.Instance) {
-			p.callback(command, adapter.Message{Instances: instances}, adapter.OpInstances)
+			p.callback(command, adapter.Message{Instances: instances})
 		})
 	case op == adapter.OpUnsubscribe:
 		err = n.unsubscribe(s, command.Listener)
@@ -237,7 +237,7 @@ func (p *process) executeConfig(c *config, command adapter.Command) (m adapter.M
 	case op == adapter.OpRemove:
 		err = c.remove(key)
 	case op == adapter.OpListen:
-		c.listen(key, command.Listener, func(content string) { p.callback(command, adapter.Message{Content: content}, adapter.OpGet) })
+		c.listen(key, command.Listener, func(content string) { p.callback(command, adapter.Message{Content: content}) })
 	case op == adapter.OpUnlisten:
 		c.unlisten(key, command.Listener)
 	case op == adapter.OpConfigFailover:
@@ -256,8 +256,8 @@ func (p *process) fuzzyWatch(watches *fuzzyWatches, command adapter.Command) err
 	})
 }
 
-// callback is the listener that a command has added. read is the operation of a listener that calls the client.
-func (p *process) callback(command adapter.Command, event adapter.Message, read adapter.Op) {
+// callback is the listener that a command has added.
+func (p *process) callback(command adapter.Command, event adapter.Message) {
 	event.Type = adapter.TypeEvent
 	event.Listener = command.Listener
 	p.write(event)
@@ -265,12 +265,12 @@ func (p *process) callback(command adapter.Command, event adapter.Message, read 
 	case adapter.Throws:
 		panic("the listener fails on purpose")
 	case adapter.Calls:
-		if p.Defects.DeadlocksInListener {
+		addsListener := command.Call.Listener != ""
+		if p.Defects.DeadlocksInListener || p.Defects.LocksListenersInListener && addsListener {
 			<-p.ctx.Done()
 		}
 		returned := adapter.Message{Type: adapter.TypeReturned, Listener: command.Listener}
-		command.Op = read
-		if _, err := p.execute(command); err != nil {
+		if _, err := p.execute(*command.Call); err != nil {
 			returned.Error = err.Error()
 		}
 		p.write(returned)

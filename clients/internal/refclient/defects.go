@@ -67,6 +67,7 @@ type Defects struct {
 	StopsBeatsAfterError   bool
 	DoesNotAcknowledgeUDP  bool
 	CannotReadGzip         bool
+	PollsEmptyServices     bool // once a second, if it ignores empty lists
 	NeverPolls             bool
 	AbortsLongPoll         bool
 	RepeatsRequestID       bool
@@ -76,6 +77,7 @@ type Defects struct {
 	UnsubscribesWithFirstListener bool
 	NeverUnsubscribes             bool
 	DeadlocksInListener           bool // when a listener calls the client
+	LocksListenersInListener      bool // a listener can read, but hangs when it adds a listener
 	StopsAfterPanic               bool
 
 	// Lists of instances.

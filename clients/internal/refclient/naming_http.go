@@ -119,7 +119,11 @@ func (h *httpNaming) beat(ctx context.Context, s api.Service, instance adapter.I
 func (h *httpNaming) subscribe(s api.Service) error {
 	if !h.defects.NeverPolls {
 		h.replaceLoop(s.Grouped(), func(ctx context.Context) {
-			for pause(ctx, pollInterval) {
+			interval := pollInterval
+			if h.defects.PollsEmptyServices && h.ignoresEmptyLists() {
+				interval = time.Second
+			}
+			for pause(ctx, interval) {
 				_ = h.poll(ctx, s) // the view stays as it is
 			}
 		})

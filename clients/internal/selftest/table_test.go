@@ -87,6 +87,7 @@ var mutants = []mutant{
 	{"discovery.older-list-not-delivered.udp", overHTTP, defects{DeliversOlderList: true}, "was called with 192.0.2.1:8080 after"},
 	{"discovery.older-list-not-read.grpc", overGRPC, defects{ReadsOlderList: true}, "but the call returned 192.0.2.1:8080"},
 	{"discovery.empty-list-delivered.listener", overGRPC, defects{IgnoresEmptyLists: true}, "had not been told that nothing is left"},
+	{"discovery.empty-list-pauses.wire", overHTTP, defects{PollsEmptyServices: true}, "times in 10s"},
 	{"discovery.empty-list-ignored.option", overHTTP, defects{DeliversEmptyLists: true}, "was called with nothing"},
 	{"discovery.usable-only.pick-unhealthy", overGRPC, defects{SelectsUnhealthy: true}, "chose the unhealthy instance"},
 	{"discovery.usable-only.select-disabled", overHTTP, defects{SelectsDisabled: true}, "chose the disabled instance"},
@@ -116,6 +117,7 @@ var mutants = []mutant{
 	{"listeners.unsubscribes.naming", overHTTP, defects{NeverUnsubscribes: true}, "still polled"},
 	{"listeners.unsubscribes.config", overHTTP, defects{NeverUnsubscribes: true}, "still polled"},
 	{"listeners.calling.config", overGRPC, defects{DeadlocksInListener: true}, "had not returned"},
+	{"listeners.adding.naming", overGRPC, defects{LocksListenersInListener: true}, "had not returned"},
 	{"listeners.throwing.naming", overGRPC, defects{StopsAfterPanic: true}, `"undisturbed (naming)" had not been called`},
 
 	// Caches and failover files.

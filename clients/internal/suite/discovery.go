@@ -90,6 +90,11 @@ func discoveryScenarios() []Scenario {
 				{ID: "discovery.empty-list-ignored.option", Needs: needs{adapter.EmptyProtection}, Verify: ignoresEmptyList},
 			},
 		},
+		{
+			ID: "discovery.never-filled", Description: "A client with protection from empty lists subscribes to a service without instances.",
+			Duration: readRateTime + 2*time.Second, Needs: needs{adapter.Naming, adapter.EmptyProtection}, Run: subscribeToNothing,
+			Checks: []Check{{ID: "discovery.empty-list-pauses.wire", Verify: pausesAfterEmptyList}},
+		},
 	}
 }
 
@@ -308,56 +313,4 @@ func getOnlyTheirCluster(t *trace.Trace) trace.Result {
 		}
 	}
 	return trace.Pass("no listener got an instance of another cluster")
-}
-
-// emptyServices uses two services, because the clients share their cache folder.
-func emptyServices(e *harness.Env) {
-	const protectedService, unprotectedService = "protected", "unprotected"
-	server := e.Server()
-	subscribe := func(protection *bool, service, listener string) *subject {
-		s := newSubject(e, server, adapter.Command{Kind: adapter.Naming, EmptyProtection: protection})
-		s.store(1, service)
-		s.listen(service, listener)
-		s.requireInterest(service)
-		return s
-	}
-	var unprotected, protected *subject
-	if e.Has(adapter.EmptyProtection) {
-		unprotected = subscribe(new(false), unprotectedService, unprotectedListener)
-		protected = subscribe(new(true), protectedService, protectedListener)
-	} else {
-		unprotected = subscribe(nil, unprotectedService, unprotectedListener)
-	}
-	e.Sleep(settlingTime)
-
-	expectCallback(e, unprotectedListener, lastRemoval, noData)
-	unprotected.removeInstance(unprotectedService, *ephemeral(1))
-	if protected != nil {
-		e.Mark(lastRemoval)
-		protected.removeInstance(protectedService, *ephemeral(1))
-		e.Await(deliveryTime, func(t *trace.Trace) bool { return emptyListFor(t, protectedService) != nil })
-		e.Sleep(settlingTime)
-		readOnce(e, protected.client, readOfProtected, protected.valueAt(1), protected.read(protectedService))
-	}
-	e.AwaitPass(deliveryTime, isTold(lastRemoval, unprotectedListener))
-}
-
-// emptyListFor returns the first push or answer that has given the client an empty list of a service, or nil.
-func emptyListFor(t *trace.Trace, service string) *trace.Event {
-	item := itemOfCommand(adapter.Command{Service: service}, "")
-	return trace.First(t.Wire, func(e *trace.Event) bool {
-		if e.IsPush() {
-			list := listIn(e)
-			return strings.TrimPrefix(list.Name, trace.DefaultGroup+"@@") == service && len(list.Hosts) == 0
-		}
-		return e.Does(trace.Read, item) && strings.Contains(e.Body, `"hosts":[]`)
-	})
-}
-
-func ignoresEmptyList(t *trace.Trace) trace.Result {
-	read := t.Call(readOfProtected)
-	if read == nil || emptyListFor(t, read.Command.Service) == nil {
-		return trace.NotExercised("the client with protection got no empty list")
-	}
-	return allOf(isNotTold(lastRemoval, protectedListener, "the "+lastRemoval), returnsAtOnce(readOfProtected))(t)
 }

@@ -20,13 +20,14 @@ const (
 
 // Listeners and steps of the scenarios in this file. Each kind of client has its own; see ofKind.
 const (
-	removedFirst  = "removed, first of two"
-	remaining     = "remaining"
-	removedOnly   = "removed, the only one"
-	undisturbed   = "undisturbed"
-	misbehaving   = "misbehaving"
-	listenersGone = "removal of the listeners"
-	secondChange  = "second change"
+	removedFirst    = "removed, first of two"
+	remaining       = "remaining"
+	removedOnly     = "removed, the only one"
+	undisturbed     = "undisturbed"
+	misbehaving     = "misbehaving"
+	addedByListener = "added-by-listener"
+	listenersGone   = "removal of the listeners"
+	secondChange    = "second change"
 )
 
 // unsubscribeTime is the limit for telling the server that a client no longer listens.
@@ -45,13 +46,18 @@ func listenerScenarios() []Scenario {
 		},
 		{
 			ID: "listeners.calling", Description: "Listeners call their own client.", Duration: 6 * time.Second,
-			Run:    func(e *harness.Env) { misbehave(e, adapter.Calls) },
-			Checks: perKind("listeners.calling", func(kind adapter.Capability) Verify { return allOf(callsReturn(kind), carriesOn(kind)) }),
+			Run:    func(e *harness.Env) { misbehave(e, adapter.Calls, readOwn) },
+			Checks: perKind("listeners.calling", survivesCalls),
+		},
+		{
+			ID: "listeners.adding", Description: "Listeners add listeners to their own client.", Duration: 6 * time.Second,
+			Run:    func(e *harness.Env) { misbehave(e, adapter.Calls, addAnother) },
+			Checks: perKind("listeners.adding", survivesCalls),
 		},
 		{
 			ID: "listeners.throwing", Description: "Listeners throw exceptions.", Duration: 6 * time.Second,
 			Needs:  needs{adapter.ThrowingListener},
-			Run:    func(e *harness.Env) { misbehave(e, adapter.Throws) },
+			Run:    func(e *harness.Env) { misbehave(e, adapter.Throws, nil) },
 			Checks: perKind("listeners.throwing", carriesOn),
 		},
 	}
@@ -155,8 +161,16 @@ func unsubscribes(kind adapter.Capability) Verify {
 	}
 }
 
-// misbehave has a listener with a behaviour, and an ordinary one for another service or configuration.
-func misbehave(e *harness.Env, behaviour adapter.Behaviour) {
+func readOwn(s *subject) adapter.Command { return s.read(misbehaving) }
+
+func addAnother(s *subject) adapter.Command {
+	s.store(1, addedByListener)
+	return s.newListener(addedByListener, ofKind(s.kind, addedByListener))
+}
+
+// misbehave has a listener with a behaviour, and an ordinary one for another service or configuration. call returns the command for
+// the behaviour adapter.Calls.
+func misbehave(e *harness.Env, behaviour adapter.Behaviour, call func(*subject) adapter.Command) {
 	names := []string{misbehaving, undisturbed}
 	subjects := subjectsOfEachKind(e, e.Process(), e.Server(), adapter.Command{})
 	for _, s := range subjects {
@@ -169,6 +183,9 @@ func misbehave(e *harness.Env, behaviour adapter.Behaviour) {
 	for _, s := range subjects {
 		command := s.newListener(misbehaving, ofKind(s.kind, misbehaving))
 		command.Behaviour = behaviour
+		if call != nil {
+			command.Call = new(call(s))
+		}
 		s.client.Start(command.Listener, command, deliveryTime)
 	}
 	e.Sleep(settlingTime)
@@ -178,6 +195,8 @@ func misbehave(e *harness.Env, behaviour adapter.Behaviour) {
 		awaitEachKind(e, subjects, deliveryTime, callsReturn)
 	}
 }
+
+func survivesCalls(kind adapter.Capability) Verify { return allOf(callsReturn(kind), carriesOn(kind)) }
 
 // carriesOn returns the check that all listeners get a change after one of them has misbehaved.
 func carriesOn(kind adapter.Capability) Verify {

@@ -117,6 +117,14 @@ requirements:
       - spec client-local-cache-redo §4
       - nacos 2.5.1 client/naming/cache/ServiceInfoHolder.java:154
 
+  - id: client.discovery.empty-list-pauses
+    description: A client should keep the pause between its queries of a service when it has ignored an empty list.
+    violation: With protection from empty lists, the client floods the server with queries
+    expected: at most 6 queries of a service without instances in 10 s
+    variants: [wire]
+    sources:
+      - nacos 2.5.1 client/naming/core/ServiceInfoUpdateService.java:194
+
   - section: Choice of instances
     id: client.discovery.usable-only
     description: A client must not choose an instance that is unhealthy, disabled or has the weight 0.

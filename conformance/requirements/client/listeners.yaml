@@ -43,6 +43,15 @@ requirements:
       - nacos 2.5.1 client/naming/event/InstancesChangeNotifier.java:104
       - nacos 2.5.1 client/config/impl/CacheData.java:321
 
+  - id: client.listeners.adding
+    description: A client should keep working when a listener adds another listener.
+    violation: A listener that adds a listener blocks its client
+    expected: the call returns, with a result or an error, and all listeners are called {window} after the next change
+    window: (0s, 20s]
+    sources:
+      - nacos 2.5.1 client/naming/event/InstancesChangeNotifier.java:104
+      - nacos 2.5.1 client/config/impl/CacheData.java:321
+
   - id: client.listeners.throwing
     description: A client should keep working when a listener throws an exception.
     violation: An exception in one listener stops the client

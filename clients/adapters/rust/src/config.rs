@@ -9,7 +9,7 @@ use crate::protocol::{Command, Listener, Outcome};
 
 impl ConfigChangeListener for Listener {
     fn notify(&self, config: ConfigResponse) {
-        self.report(json!({"content": config.content()}), "get");
+        self.report(json!({"content": config.content()}));
     }
 }
 

@@ -35,7 +35,7 @@ struct InstanceFields {
 
 impl NamingEventListener for Listener {
     fn event(&self, event: Arc<NamingChangeEvent>) {
-        self.report(listed(event.instances.clone().unwrap_or_default()), "instances");
+        self.report(listed(event.instances.clone().unwrap_or_default()));
     }
 }
 

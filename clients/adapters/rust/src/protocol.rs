@@ -30,6 +30,7 @@ pub struct Command {
     pub group: String,
     pub listener: String,
     pub behaviour: Option<Behaviour>,
+    pub call: Option<Box<Command>>,
 
     pub service: String,
     pub clusters: Vec<String>,
@@ -72,8 +73,8 @@ pub fn answer(id: u64, outcome: Outcome) {
 pub struct Listener(pub Command);
 
 impl Listener {
-    /// Writes the event, and then does what `behaviour` says. `read` is the operation for `call`.
-    pub fn report(&self, mut event: Value, read: &str) {
+    /// Writes the event, and then does what `behaviour` says.
+    pub fn report(&self, mut event: Value) {
         let Listener(command) = self;
         event["listener"] = command.listener.as_str().into();
         send("event", event);
@@ -81,7 +82,7 @@ impl Listener {
             None => {}
             Some(Behaviour::Throw) => panic!("the listener {} panics, as it was told to", command.listener),
             Some(Behaviour::Call) => {
-                let call = crate::run(Command { op: read.into(), ..command.clone() });
+                let call = crate::run(*command.call.clone().unwrap_or_default());
                 // The SDK calls this synchronous function on a worker of Tokio, which must be told before it is blocked.
                 let outcome = task::block_in_place(|| Handle::current().block_on(call));
                 let error = outcome.err().map(|error| error.to_string());

@@ -61,7 +61,7 @@ final class ConfigClient implements Protocol.Client {
         Listener listener = new AbstractListener() {
             @Override
             public void receiveConfigInfo(String content) {
-                Protocol.notify(c, Collections.singletonMap("content", content), () -> get(c));
+                Protocol.notify(c, Collections.singletonMap("content", content), ConfigClient.this);
             }
         };
         listeners.put(c.listener(), listener);

@@ -53,7 +53,7 @@ final class NamingClient implements Protocol.Client {
     }
 
     private void subscribe(Command c) throws NacosException {
-        EventListener listener = event -> Protocol.notify(c, listing(((NamingEvent) event).getInstances()), () -> instances(c));
+        EventListener listener = event -> Protocol.notify(c, listing(((NamingEvent) event).getInstances()), this);
         listeners.put(c.listener(), listener);
         sdk.subscribe(c.service(), c.group(), c.clusters(), listener);
     }

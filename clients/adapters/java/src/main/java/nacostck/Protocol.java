@@ -7,7 +7,6 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.Callable;
 
 /** What the naming client and the configuration client share. */
 final class Protocol {
@@ -35,8 +34,8 @@ final class Protocol {
         OUT.print("@nacos-tck " + JSON.toJson(message) + "\n");
     }
 
-    /** The body of every listener. A listener with the behaviour "call" calls read. */
-    static void notify(Command command, Map<String, ?> event, Callable<?> read) {
+    /** The body of every listener. A listener with the behaviour "call" calls the client. */
+    static void notify(Command command, Map<String, ?> event, Client client) {
         send(Map.of("type", "event", "listener", command.listener()), event);
         if ("throw".equals(command.behaviour())) {
             throw new IllegalStateException("this listener was told to throw");
@@ -44,7 +43,7 @@ final class Protocol {
         if ("call".equals(command.behaviour())) {
             Map<String, ?> outcome = DONE;
             try {
-                read.call();
+                client.perform(command.call());
             } catch (Exception e) {
                 outcome = Map.of("error", e.toString());
             }
