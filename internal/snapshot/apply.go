@@ -216,10 +216,15 @@ func (c *client) write(ctx context.Context, r api.Request, patience time.Duratio
 // refusedValue matches the answers with status 500 in which Nacos 1.x or MySQL refuses a value.
 var refusedValue = regexp.MustCompile(`caused: (invalid|too long) |Data too long for column|Incorrect string value`)
 
+// hidesFailedInsert reports whether the database has refused a new configuration. Nacos 1.x then tries an update, which finds no row.
+func hidesFailedInsert(a api.Answer) bool {
+	return a.Status == http.StatusInternalServerError && strings.Contains(a.Body, `because "oldConfigInfo" is null`)
+}
+
 // isRefusal reports whether a write would get the same answer again.
 func isRefusal(a api.Answer) bool {
 	if a.Status == http.StatusInternalServerError {
-		return refusedValue.MatchString(a.Body)
+		return refusedValue.MatchString(a.Body) || hidesFailedInsert(a)
 	}
 	return a.Status >= http.StatusBadRequest && a.Status < http.StatusInternalServerError && !a.IsNotFound()
 }

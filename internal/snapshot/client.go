@@ -116,6 +116,8 @@ func (e answerError) Error() string {
 		return "over gRPC: " + plaintext.Cut(plaintext.Line(api.GRPC.Result(e.Answer).Text), 200)
 	case e.Status == http.StatusOK && strings.ContainsAny(e.Body, "{["): // it can have contents
 		return "status 200 with unexpected JSON"
+	case hidesFailedInsert(e.Answer):
+		return "status 500, because the database has refused a value: one may be too long, or have an emoji in a table that is not utf8mb4"
 	}
 	return fmt.Sprintf("status %d %s", e.Status, plaintext.Cut(plaintext.Line(strings.TrimSpace(e.Body)), 200))
 }

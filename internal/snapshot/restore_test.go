@@ -16,6 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 func planOf(t *testing.T, wanted Snapshot, nodes []*fixtures.Target, o Options) *Restoration {
@@ -167,4 +168,13 @@ func TestClustersOfARefusedServiceAreNotRepeated(t *testing.T) {
 		g.Expect(unfinished.Problems).To(HaveLen(40))
 		g.Expect(time.Since(began)).To(BeNumerically("<", 3*replicationTime))
 	})
+}
+
+func TestAValueThatTheDatabaseOf1xRefusesIsExplained(t *testing.T) {
+	g := NewWithT(t)
+	// Nacos 1.4.8 on Java 17 with MariaDB, for a content with an emoji
+	a := api.Answer{Status: 500, Body: `caused: Cannot invoke "com.alibaba.nacos.config.server.model.ConfigInfo.getAppName()" ` +
+		`because "oldConfigInfo" is null;`}
+	g.Expect(isRefusal(a)).To(BeTrue())
+	g.Expect(answerError{a}).To(MatchError(ContainSubstring("utf8mb4")))
 }
