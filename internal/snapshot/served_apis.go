@@ -158,11 +158,18 @@ func (r *clientReader) trySubscriber(ctx context.Context, s seed.Service) (api.A
 	if !poll.Until(ctx, notificationTime, notificationTime/100, func() bool { return r.pushed.Load() != nil }) {
 		return a, "a subscriber gets no push"
 	}
-	agrees := slices.Equal(usableIn(a), listed) && slices.Equal(usableIn(*r.pushed.Load()), listed)
+	// The response of 2.0 has the disabled instances, and counts them for the protect threshold. The push then replaces it.
+	responseAgrees := slices.Equal(usableIn(a), listed) || hasDisabled(a)
+	agrees := responseAgrees && slices.Equal(usableIn(*r.pushed.Load()), listed)
 	if !agrees && slices.Equal(query(), listed) { // otherwise the service has changed meanwhile
 		return a, "a subscriber gets other instances than a query"
 	}
 	return a, ""
+}
+
+func hasDisabled(a api.Answer) bool {
+	listed, _ := listedInstances(a)
+	return slices.ContainsFunc(listed, func(i listedInstance) bool { return !or(i.Enabled, true) })
 }
 
 func idOfService(s seed.Service) api.Service {
