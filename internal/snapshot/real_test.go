@@ -154,7 +154,9 @@ func (s realServer) truth(t *testing.T) truth {
 	}
 	tags := map[string][]string{}
 	for _, row := range s.rows(t, "config_tags_relation") {
-		tags[row["id"]] = append(tags[row["id"]], row["tag_name"])
+		if row["tag_name"] != "" { // no API shows an empty tag that comes first
+			tags[row["id"]] = append(tags[row["id"]], row["tag_name"])
+		}
 	}
 	isV3 := !isBefore(s.version(), "3.0.0")
 	for _, row := range slices.Concat(s.rows(t, "config_info"), s.betas(t)) {
