@@ -54,10 +54,10 @@ known:
     verdict: fail
     reason: >-
       The client logs in only when its token is about to expire (`transport/auth_client.py:24`).
-  - checks: [client.listeners.calling.naming]
+  - checks: [client.listeners.calling.naming, client.listeners.adding.naming]
     verdict: fail
     reason: >-
-      Callbacks run under the lock of the cache, which a read needs too (`naming/cache/service_info_cache.py:100` and `:105`).
+      Callbacks run under the lock of the cache, which reads and subscriptions need too (`naming/cache/service_info_cache.py:100` and `:105`).
   - checks: [client.cache.disk-list-replaced.instances, client.cache.disk-list-replaced.select]
     verdict: fail
     reason: >-
