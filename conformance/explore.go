@@ -82,7 +82,7 @@ func (o ExploreOptions) parse() (explore.Options, error) {
 
 // How many sequences run at once: as a rule, and on a cluster that many new services can damage.
 const (
-	exploreLanes        = 80
+	exploreLanes        = 128
 	carefulExploreLanes = 8
 )
 

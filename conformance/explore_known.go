@@ -31,6 +31,7 @@ var unsimulatedDefects = []defectRow{
 	// The publication that loses also adds a row to the history, and changes the tags.
 	{"cas-conflict-acknowledged", `list-history\..*\.entries|.*\.configTags`, `publish\.grpc\([^)]*cas=`},
 	{"cas-loser-served", `(get-config|notifications)\..*`, `publish\.\w+\([^)]*cas=`},
+	{"mysql-schema-ignores-case", `.*`, `dataId=capitals`},
 	{"gray-release-stops-nodes", `get-beta\..*\.outcome`, ``},
 	{"v2-permission-of-default-namespace", `(publish|publish-beta|delete-config|get-config)\.v2\.outcome`, byOtherUser},
 	{"v2-reader-refused", `(get-config|list-history)\.v2\.outcome`, byOtherUser},

@@ -43,7 +43,7 @@ func (e *explorer) script(f finding) (text string, isPossible bool) {
 		"# Expected: " + plaintext.Line(d.Expected),
 		`: "${NACOS:?set NACOS to the URL of a server, such as http://127.0.0.1:8848/nacos, and TOKEN if it needs a login}"`,
 	}
-	for _, step := range steps {
+	for i, step := range steps {
 		r, hasRequest := sequence.Call{Step: step, Names: f.target.names}.Request()
 		needsMoreThanCurl := r.Payload != nil || r.Body != "" || step.Operation().NeedsID || step.Operation().Area == sequence.Accounts
 		if !hasRequest || needsMoreThanCurl || callerOf(step) != "" {
@@ -55,7 +55,7 @@ func (e *explorer) script(f finding) (text string, isPossible bool) {
 		}
 		lines = append(lines, command)
 		if step.Operation().IsWrite {
-			lines = append(lines, fmt.Sprintf("sleep %.0f", math.Ceil((steps.Delay()+client.VisibleWithin()).Seconds())))
+			lines = append(lines, fmt.Sprintf("sleep %.0f", math.Ceil((steps[:i+1].Delay()+client.VisibleWithin()).Seconds())))
 		}
 	}
 	lines = append(lines, "# Clean up.")

@@ -44,13 +44,13 @@ func (side *side) play(steps sequence.Sequence, wait pace, isStrict bool) *recor
 		p.session = s
 		p.chooseNames(isStrict)
 		p.undoAtEnd(steps)
-		for _, step := range steps {
+		for i, step := range steps {
 			if s.Done() {
 				return
 			}
 			p.take(sequence.Call{Step: step, Names: p.names}, formatOf(step, steps))
 			if step.Operation().IsWrite {
-				s.Sleep(steps.Delay())
+				s.Sleep(steps[:i+1].Delay())
 				wait(s)
 			}
 		}

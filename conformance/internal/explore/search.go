@@ -36,7 +36,7 @@ func (e *explorer) search(ctx context.Context, g *sequence.Generator, number *at
 			time.Sleep(shortestPause * time.Duration(lane) / time.Duration(cap(e.lanes))) // the requests of all lanes come evenly
 			for skipped := 0; skipped < mostSkipped && ctx.Err() == nil && !(e.FailFast && e.hasSuspects()); skipped++ {
 				q := g.Sequence(number.Add(1))
-				if time.Until(deadline) > time.Duration(q.Writes())*(q.Delay()+e.pause()) && e.reserveHistory(q, 1, searchShare) {
+				if time.Until(deadline) > q.TotalDelay()+time.Duration(q.Writes())*e.pause() && e.reserveHistory(q, 1, searchShare) {
 					e.note(e.try(ctx, q, e.brisk))
 					skipped = 0
 				}
@@ -87,7 +87,7 @@ func (e *explorer) note(a *attempt) {
 }
 
 func byLength(a, b sequence.Sequence) int {
-	return cmp.Or(cmp.Compare(a.Delay(), b.Delay()), cmp.Compare(len(a), len(b)))
+	return cmp.Or(cmp.Compare(a.TotalDelay(), b.TotalDelay()), cmp.Compare(len(a), len(b)))
 }
 
 func (t *tally) count(a *attempt) {

@@ -55,6 +55,8 @@ func (side *side) harmOf(step sequence.Step) string {
 	case side.Target.Cluster == nil || side.IsDisposable:
 	case isDeregistration && step.IsPersistent():
 		return "deregistering a persistent instance that does not exist can stop Raft on a cluster"
+	case step.HasSignsInService():
+		return "a node that forwards a request can decode its name twice, and the run could then not undo it"
 	case step.Do == "delete-config-by-id":
 		return "some clusters keep serving a configuration that was deleted by its id"
 	}

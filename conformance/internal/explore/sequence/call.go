@@ -64,6 +64,25 @@ func (c Call) spell(r api.Request) api.Request {
 		return r.With("serviceName", c.service().Grouped()).Without("groupName")
 	case c.With[spelling] == "form" && (r.Method == http.MethodPost || r.Method == http.MethodPut):
 		return r.InForm()
+	case c.With[spelling] == "ungrouped" && r.Query.Get("serviceName") == c.service().Grouped():
+		return r.With("serviceName", c.service().Name).With("groupName", cmp.Or(c.service().Group, api.DefaultGroup))
+	case c.With[spelling] == "beat-only" && r.Query.Has("beat"): // the JSON of the beat names the cluster too
+		return r.Without("clusterName")
+	case c.With[spelling] == "app":
+		return r.With("app", "unknown")
+	case c.With[spelling] == "capitals":
+		return withCapitalBooleans(r)
+	}
+	return r
+}
+
+// withCapitalBooleans writes True and False as the Python client does. It leaves the type of an instance alone, so that the clean-up
+// finds the instance on any server.
+func withCapitalBooleans(r api.Request) api.Request {
+	for _, name := range []string{healthy, enabled, healthyOnly} {
+		if capital := map[string]string{"true": "True", "false": "False"}[r.Query.Get(name)]; capital != "" {
+			r = r.With(name, capital)
+		}
 	}
 	return r
 }
@@ -143,21 +162,22 @@ func (q Sequence) Updated(names Names) (instances []api.Instance) {
 		i.Params = map[string]string{"clusterName": c.cluster()}
 		add(i)
 		if s.Do == registerBatch {
-			add(c.neighbour())
+			for _, neighbour := range c.neighbours() {
+				neighbour.Params = map[string]string{"clusterName": cmp.Or(neighbour.Params["clusterName"], api.DefaultCluster)}
+				add(neighbour)
+			}
 		}
 	}
 	return instances
-}
-
-// neighbour returns the second instance of a batch.
-func (c Call) neighbour() api.Instance {
-	return api.Instance{Service: c.service(), IP: c.IPs[1], Port: Ports[1]}
 }
 
 // IsPersistent reports whether the step is about a persistent instance or service.
 func (s Step) IsPersistent() bool {
 	return s.With[lifetime] == "persistent" || strings.HasSuffix(s.Do, "-persistent")
 }
+
+// HasSignsInService reports whether the name of the service has characters that need an escape sequence in a URL.
+func (s Step) HasSignsInService() bool { return s.With[service] == "signs" }
 
 // NamespaceID returns the namespace as the request names it.
 func (s Step) NamespaceID() string {
@@ -173,6 +193,8 @@ func (c Call) service() api.Service {
 		s.Name = c.name("second")
 	case "capitals":
 		s.Name = c.name("SERVICE")
+	case "signs":
+		s.Name = c.name("a+%41")
 	}
 	switch value := c.With[group]; value {
 	case "default":
@@ -207,6 +229,8 @@ func (c Call) address() api.Instance {
 		i.Port = Ports[1]
 	case "other-ip":
 		i.IP = c.IPs[1]
+	case "highest-port":
+		i.Port = 65535
 	}
 	if name := c.With[cluster]; name != "" {
 		i.Params["clusterName"] = strings.TrimPrefix(name, "empty")
@@ -234,29 +258,14 @@ func (c Call) instance() api.Instance {
 	return i
 }
 
-// timeouts returns the metadata with which an instance that needs heartbeats outlasts the sequence, or expires at once.
-func (c Call) timeouts() map[string]string {
-	const interval, unhealthy, removed = "preserved.heart.beat.interval", "preserved.heart.beat.timeout", "preserved.ip.delete.timeout"
-	switch c.With[timeout] {
-	case "unhealthy":
-		return map[string]string{interval: "500", unhealthy: "1000", removed: "120000"}
-	case "removed":
-		return map[string]string{interval: "500", unhealthy: "1000", removed: "1500"}
-	case "below-interval":
-		return map[string]string{unhealthy: "1000", removed: "120000"}
-	}
-	if c.Version() == api.GRPC || c.IsPersistent() {
-		return nil
-	}
-	return map[string]string{unhealthy: "120000", removed: "120000"}
-}
+const malformedJSON = `{"version"`
 
 // metadata returns the metadata of the step with further pairs, "" if there are none.
 func (c Call) metadata(further map[string]string) string {
 	isText := c.Version() != api.GRPC // payloads have an object
 	switch {
 	case c.With[metadata] == "malformed" && isText:
-		return `{"version"`
+		return malformedJSON
 	case c.With[metadata] == "pairs" && isText:
 		text := "version=3"
 		for name, value := range further {
@@ -283,8 +292,13 @@ func (c Call) pairs(further map[string]string) map[string]string {
 func (c Call) Config() api.Config {
 	config := api.Config{Namespace: c.NamespaceID(), DataID: c.name("config")}
 	config.Group = map[string]string{"named": client.ConfigGroup, "other": client.ConfigGroup + "-other"}[c.With[group]]
-	if c.With[dataID] == "second" {
+	switch c.With[dataID] {
+	case "second":
 		config.DataID += ".yaml"
+	case "capitals":
+		config.DataID = c.name("CONFIG")
+	case "signs":
+		config.DataID = c.name("config a+b")
 	}
 	return config
 }

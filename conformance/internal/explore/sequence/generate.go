@@ -1,6 +1,7 @@
 package sequence
 
 import (
+	"cmp"
 	"maps"
 	"math/rand/v2"
 	"slices"
@@ -10,97 +11,122 @@ import (
 type Generator struct {
 	seed    uint64
 	permits func(Step) bool
-	// areas and choices have each entry as often as its frequency says.
-	areas   []Area
-	choices map[Area][]*Operation
+	// topics has each one as often as its frequency says.
+	topics []permittedTopic
+	// plainSteps has a step without arguments for each version of the API in which an operation is permitted.
+	plainSteps map[*Operation][]Step
 }
 
-// areaFrequencies follow the number of operations, and the cost for a server.
-var areaFrequencies = map[Area]int{Naming: 70, Configs: 25, Namespaces: 2, Accounts: 2, Locks: 1}
+// permittedTopic is a topic with those of its operations that are permitted. A sequence can begin with one of openings.
+type permittedTopic struct {
+	topic
+	permitted, openings []*Operation
+}
 
 // NewGenerator returns a generator of the steps that permits accepts. It returns nil if no sequence could begin.
 func NewGenerator(seed uint64, permits func(Step) bool) *Generator {
-	g := &Generator{seed: seed, permits: permits, choices: map[Area][]*Operation{}}
+	g := &Generator{seed: seed, permits: permits, plainSteps: map[*Operation][]Step{}}
 	for _, op := range Operations() {
-		if len(g.plainSteps(op)) == 0 {
-			continue
-		}
-		g.choices[op.Area] = append(g.choices[op.Area], slices.Repeat([]*Operation{op}, op.frequency)...)
-		if op.creates && !slices.Contains(g.areas, op.Area) {
-			g.areas = append(g.areas, slices.Repeat([]Area{op.Area}, areaFrequencies[op.Area])...)
+		for _, v := range op.APIs {
+			if s := (Step{Do: op.Name, API: v.Name}); permits(s) {
+				g.plainSteps[op] = append(g.plainSteps[op], s)
+			}
 		}
 	}
-	if len(g.areas) == 0 {
+	for _, t := range topics {
+		permitted := slices.DeleteFunc(t.choices(), func(op *Operation) bool { return g.plainSteps[op] == nil })
+		openings := slices.DeleteFunc(slices.Clone(permitted), func(op *Operation) bool { return !op.creates })
+		if len(openings) > 0 {
+			g.topics = append(g.topics, slices.Repeat([]permittedTopic{{t, permitted, openings}}, t.frequency)...)
+		}
+	}
+	if len(g.topics) == 0 {
 		return nil
 	}
 	return g
 }
 
-// plainSteps returns a step without arguments for each version of the API in which the operation is permitted.
-func (g *Generator) plainSteps(op *Operation) (steps []Step) {
-	for _, v := range op.APIs {
-		if s := (Step{Do: op.Name, API: v.Name}); g.permits(s) {
-			steps = append(steps, s)
-		}
-	}
-	return steps
-}
-
-// longest is the most steps of a sequence, longestDelayed that of one with a Delay.
+// longest is the most steps of a sequence, mostDelayed the most of them that come with a Delay.
 const (
-	longest        = 8
-	longestDelayed = 3
+	longest     = 8
+	mostDelayed = 3
 )
 
 // theme is what the steps of a sequence have in common, so that they meet.
 type theme struct {
+	permittedTopic
 	// subject has a value for each argument that says what a step is about.
 	subject map[string]string
-	// varying names the argument of the subject for which each step draws a new value.
-	varying string
-	// api is the version that steps prefer.
-	api string
+	// differing names the argument of the subject for which each step draws a new value.
+	differing string
+	// preferred is the version of the API that steps prefer.
+	preferred string
 }
 
-// How often a step has the API of the theme, if the operation has it, and how often it differs in a further argument of the subject.
 const (
-	sameAPIChance   = 0.6
-	deviationChance = 0.15
+	// sameAPIChance is how often a step has the API of the theme, if the operation has it.
+	sameAPIChance = 0.7
+	// deviationChance is how often a step differs in a further argument of the subject.
+	deviationChance = 0.12
+	// watchChance is how often a client subscribes or listens before the first write.
+	watchChance = 0.5
 )
+
+// watchers are the operations after which a client is told of changes.
+var watchers = map[Area][]string{Naming: {Subscribe}, Configs: {"listen", Poll}}
 
 // Sequence returns the sequence with a number. It depends only on that number, the seed and what is permitted.
 func (g *Generator) Sequence(number uint64) Sequence {
 	random := rand.New(rand.NewPCG(g.seed, number))
-	choices := g.choices[pick(random, g.areas)]
-	first := pick(random, choices)
-	for !first.creates {
-		first = pick(random, choices)
+	t := theme{permittedTopic: pick(random, g.topics), subject: map[string]string{}}
+	first := pick(random, t.openings)
+	t.preferred = cmp.Or(t.api, pick(random, g.plainSteps[first]).API)
+	t.differing = pickSubject(random, first)
+	if t.varying != nil {
+		t.differing = pick(random, t.varying)
 	}
-	t := theme{subject: map[string]string{}, varying: pickSubject(random, first), api: pick(random, g.plainSteps(first)).API}
 	for _, name := range slices.Sorted(maps.Keys(pools)) {
 		if p := pools[name]; p.isSubject {
 			t.subject[name] = pick(random, p.values)
 		}
 	}
-	length := 2 + random.IntN(longest-1)
-	q := Sequence{g.step(random, first, t)}
-	for len(q) < length && (q.Delay() == 0 || len(q) < longestDelayed) {
-		if longer := append(slices.Clip(q), g.step(random, pick(random, choices), t)); longer.isUsable() {
+	q := append(g.watch(random, t), g.step(random, first, t))
+	length := min(len(q)+1+random.IntN(longest-2), longest)
+	for len(q) < length && q.delayedWrites() < mostDelayed {
+		if longer := append(slices.Clip(q), g.step(random, pick(random, t.permitted), t)); !longer.isAmbiguous() {
 			q = longer
+		}
+		if q.delayedWrites() > 0 && random.IntN(2) == 0 { // each further write costs a long wait
+			break
 		}
 	}
 	return q
 }
 
-func (q Sequence) isUsable() bool {
-	return !q.isAmbiguous() && (q.Delay() == 0 || len(q) <= longestDelayed)
+// watch returns nothing, or the step of a client that is told of the changes that follow.
+func (g *Generator) watch(random *rand.Rand, t theme) Sequence {
+	if watchers[t.area] == nil || random.Float64() >= watchChance {
+		return nil
+	}
+	op := byName[pick(random, watchers[t.area])]
+	if g.plainSteps[op] == nil {
+		return nil
+	}
+	t.differing = ""
+	s := g.step(random, op, t)
+	delete(s.With, clusters)
+	if op.takes(Connection) { // most other steps have the first one, and may close it
+		s.With[Connection] = "b"
+	}
+	return Sequence{s}
 }
 
 // step draws the API and the arguments of an operation. It leaves out the arguments with which the step would not be permitted.
 func (g *Generator) step(random *rand.Rand, op *Operation, t theme) Step {
-	s := Step{Do: op.Name, API: t.api}
-	if !slices.Contains(op.APIs, s.Version()) || !g.permits(s) || random.Float64() >= sameAPIChance {
-		s = pick(random, g.plainSteps(op))
+	s := pick(random, g.plainSteps[op])
+	hasPreferred := slices.ContainsFunc(g.plainSteps[op], func(plain Step) bool { return plain.API == t.preferred })
+	if hasPreferred && random.Float64() < sameAPIChance {
+		s.API = t.preferred
 	}
 	deviating := ""
 	if random.Float64() < deviationChance {
@@ -110,8 +136,8 @@ func (g *Generator) step(random *rand.Rand, op *Operation, t theme) Step {
 	for _, name := range op.arguments {
 		p := pools[name]
 		value := t.subject[name]
-		if !p.isSubject || name == t.varying || name == deviating {
-			value = pick(random, p.all())
+		if !p.isSubject || name == t.differing || name == deviating {
+			value = pick(random, t.values(name))
 		}
 		if value == "" || !p.isIn(s.Version()) {
 			continue

@@ -21,22 +21,22 @@ var operatorWrites = []string{"update", "update-partly", "update-metadata", "del
 var instanceWrites = []*Operation{
 	write("register", 30, everywhere, func(v *api.Version, c Call) api.Request {
 		return v.Register(c.instance())
-	}).creating().of(anAddress, itsData).with(lifetime, healthy, timeout, Connection),
+	}).creating().of(anAddress, itsData).with(lifetime, healthy, timeout, interval, Connection),
 	write("deregister", 10, everywhere, func(v *api.Version, c Call) api.Request {
 		return v.Deregister(c.address())
 	}).of(anAddress).with(lifetime, Connection),
 	write(registerBatch, 4, overGRPC, func(_ *api.Version, c Call) api.Request {
-		return api.RegisterBatch(c.service(), c.instance(), c.neighbour())
-	}).creating().of(anAddress, itsData).with(Connection),
+		return api.RegisterBatch(c.service(), append(c.neighbours(), c.instance())...)
+	}).creating().of(anAddress, itsData).with(others, Connection),
 	write("register-persistent", 2, overGRPC, func(_ *api.Version, c Call) api.Request {
 		return api.RegisterPersistent(c.instance())
 	}).creating().of(anAddress, itsData).with(Connection),
-	write("deregister-persistent", 1, overGRPC, func(_ *api.Version, c Call) api.Request {
+	write("deregister-persistent", 2, overGRPC, func(_ *api.Version, c Call) api.Request {
 		return api.DeregisterPersistent(c.address())
 	}).of(anAddress).with(Connection),
 	write("update", 10, overHTTP, func(v *api.Version, c Call) api.Request {
 		return v.Update(c.instance())
-	}).of(anAddress, itsData).with(lifetime, timeout),
+	}).of(anAddress, itsData).with(lifetime, timeout, interval),
 	write("update-partly", 4, v1AndV3, func(v *api.Version, c Call) api.Request {
 		return v.PartialUpdate(c.instance())
 	}).of(anAddress, itsData).with(lifetime),
@@ -54,9 +54,13 @@ var instanceWrites = []*Operation{
 		if c.With[weight] != "" {
 			data["weight"] = json.Number(c.With[weight])
 		}
-		return v.FullBeat(c.address(), data)
-	}).creating().of(anAddress).with(weight, metadata, timeout),
-	write("set-health", 1, overHTTP, func(v *api.Version, c Call) api.Request {
+		r := v.FullBeat(c.address(), data)
+		if c.With[metadata] == "malformed" {
+			return r.With("beat", malformedJSON)
+		}
+		return r
+	}).creating().of(anAddress).with(weight, metadata, timeout, interval),
+	write("set-health", 3, overHTTP, func(v *api.Version, c Call) api.Request {
 		return v.SetHealth(c.address(), c.With[healthy] == "")
 	}).of(anAddress).with(healthy),
 }
@@ -87,8 +91,11 @@ var serviceWrites = []*Operation{
 var namingReads = []*Operation{
 	read("list-instances", everywhere, func(v *api.Version, c Call) api.Request {
 		r := v.ListInstances(c.service(), c.clusters()...)
-		if c.With[healthyOnly] != "" {
+		switch c.With[healthyOnly] {
+		case "true":
 			return r.With(healthyOnly, "true")
+		case "absent":
+			return r.Without(healthyOnly)
 		}
 		return r
 	}).often(8).of(aService).with(clusters, healthyOnly),
@@ -113,6 +120,9 @@ var namingReads = []*Operation{
 	read("summarize-services", []*api.Version{api.V1}, func(v *api.Version, c Call) api.Request {
 		return v.SummarizeServices(c.ownGroup())
 	}).with(namespace),
+	read("list-selector-types", v1AndV3, func(v *api.Version, _ Call) api.Request {
+		return v.ListSelectorTypes()
+	}).onlyAfter("create-service"),
 	read("list-subscribers", v1AndV3, func(v *api.Version, c Call) api.Request {
 		return v.ListSubscribers(c.service())
 	}).of(aService).onlyAfter(Subscribe),

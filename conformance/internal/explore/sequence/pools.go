@@ -15,7 +15,6 @@ const (
 	cluster    = "cluster"
 	address    = "address"
 	lifetime   = "type"
-	timeout    = "timeout"
 	dataID     = "dataId"
 	account    = "account"
 	key        = "key"
@@ -25,6 +24,9 @@ const (
 // The other arguments.
 const (
 	weight      = "weight"
+	timeout     = "timeout"
+	others      = "others"
+	interval    = "interval"
 	metadata    = "metadata"
 	healthy     = "healthy"
 	enabled     = "enabled"
@@ -59,7 +61,7 @@ const (
 type pool struct {
 	// values are drawn with equal chances. The empty one leaves the argument out.
 	values []string
-	// invalid are further values of a subject, which only single steps get.
+	// invalid are further values, which some or all servers reject. Only single steps get them.
 	invalid []string
 	// isSubject is true if the argument says what a step is about. The steps of a sequence mostly agree in it.
 	isSubject bool
@@ -91,25 +93,27 @@ func (p pool) isIn(v *api.Version) bool { return p.only == nil || slices.Contain
 var pools = map[string]pool{
 	namespace:  subject("", "", "empty", "public", "named", "named"),
 	group:      subject("", "default", "named", "named", "other"),
-	service:    subject("", "", "", "second", "capitals"),
+	service:    subject("", "", "", "second", "second", "capitals").orInvalid("signs"),
 	cluster:    subject("", "", "", "empty", "DEFAULT", "a", "ab").orInvalid("a!b"),
-	address:    subject("", "", "other-port", "other-ip"),
+	address:    subject("", "", "other-port", "other-ip").orInvalid("highest-port"),
 	lifetime:   subject("", "", "ephemeral", "persistent").over(overHTTP),
-	timeout:    subject(option(10, "unhealthy", "removed").values...).orInvalid("below-interval"),
-	dataID:     subject("", "", "second"),
+	dataID:     subject("", "", "second", "capitals").orInvalid("signs"),
 	account:    subject("", "", "role", "permission"),
 	key:        subject("", "", "second"),
 	Connection: option(3, "b").over(overGRPC),
 
-	weight:      option(2, "2", "3", "500", "0", "0.001", "10000", "10001", "-1"),
-	metadata:    option(2, "first", "second", "other-key", "signs", "long", "pairs", "malformed"),
+	weight:      option(2, "2", "3", "500", "0", "0.001", "10000").orInvalid("10001", "-1"),
+	timeout:     option(40, "unhealthy", "unhealthy", "removed", "removed-healthy", "exempt", "no-number").orInvalid("below-interval"),
+	interval:    option(4, "short", "timeout").over(overHTTP),
+	others:      option(3, "unhealthy", "disabled", "clusters", "many"),
+	metadata:    option(2, "first", "second", "other-key", "signs", "pairs").orInvalid("long", "long", "malformed"),
 	healthy:     option(4, "false"),
 	enabled:     option(5, "false"),
 	scope:       option(2, "instance"),
-	threshold:   option(2, "0.5", "0.5", "1", "-1"),
-	selector:    option(4, "label", "unknown"),
+	threshold:   option(2, "0.5", "0.5", "0.5", "0.5", "1", "-1"),
+	selector:    option(5, "label").orInvalid("unknown"),
 	clusters:    option(2, "DEFAULT", "a", "ab", "a,DEFAULT"),
-	healthyOnly: option(2, "true").over(overHTTP),
+	healthyOnly: option(2, "true", "true", "absent").over(overHTTP),
 	page:        option(2, "2").over(overHTTP),
 	content:     option(2, "second", "signs"),
 	format:      option(4, "yaml"),
@@ -119,7 +123,7 @@ var pools = map[string]pool{
 	betaIP:      option(2, "other"),
 	policy:      option(2, "SKIP", "OVERWRITE"),
 	password:    option(2, "second"),
-	spelling:    option(5, "form", "grouped").over(overHTTP),
+	spelling:    option(5, "form", "grouped", "capitals", "app", "beat-only").orInvalid("ungrouped").over(overHTTP),
 	Caller:      option(4, Writer, Writer, Reader, Stranger, Nobody, Forger),
 }
 

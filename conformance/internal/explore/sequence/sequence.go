@@ -89,7 +89,7 @@ const (
 	accountCacheTime = 16 * time.Second
 )
 
-// Delay returns how long after each write a server may still change the data of the sequence by itself.
+// Delay returns how long after the last write a server may still change the data of the sequence by itself.
 func (q Sequence) Delay() time.Duration {
 	for _, s := range q {
 		switch {
@@ -100,6 +100,18 @@ func (q Sequence) Delay() time.Duration {
 		}
 	}
 	return 0
+}
+
+// TotalDelay returns the sum of the delays after all writes.
+func (q Sequence) TotalDelay() time.Duration { return time.Duration(q.delayedWrites()) * q.Delay() }
+
+func (q Sequence) delayedWrites() (count int) {
+	for i, s := range q {
+		if s.Operation().IsWrite && q[:i+1].Delay() > 0 {
+			count++
+		}
+	}
+	return count
 }
 
 // Writes returns the number of steps that change something.

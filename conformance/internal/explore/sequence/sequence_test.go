@@ -24,7 +24,6 @@ var notGenerated = map[string]string{
 	"it reads the state of the whole server, which differs between any two": "GetSwitches ListMembers GetSelf GetState GetLiveness " +
 		"GetReadiness GetMetrics GetResponsible InspectClients GetPushState GetConsoleState GetUpgradeMetrics CountConnections " +
 		"ListServicesByNamespace GetCapacity QueryDatabase",
-	"no write changes its answer":                        "ListSelectorTypes",
 	"it needs an id that the server has chosen":          "GetClient GetHistory",
 	"some releases cannot delete a release for a tag":    "GetTaggedConfig",
 	"it names listeners by their IP address, all alike":  "ListListeners",
@@ -184,7 +183,7 @@ func TestFilesCannotNameOtherData(t *testing.T) {
 		"steps: [{do: subscribe, api: v1}]":                                "expected an API of subscribe (grpc)",
 		"steps: [{do: beat, api: v1, ip: 1}]":                              "ip",
 		"steps: [{do: beat, api: v1, with: {dataId: second}}]":             "expected an argument of beat.v1",
-		"steps:\n- {do: delete-service, api: v1, with: {service: orders}}": `:2: steps[0]: expected a value of service (capitals, second), found "orders"`,
+		"steps:\n- {do: delete-service, api: v1, with: {service: orders}}": `:2: steps[0]: expected a value of service (capitals, second, signs), found "orders"`,
 	} {
 		file := filepath.Join(t.TempDir(), "sequence.yaml")
 		NewWithT(t).Expect(os.WriteFile(file, []byte(text), 0o600)).To(Succeed())
