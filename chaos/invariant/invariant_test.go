@@ -211,6 +211,13 @@ func TestSummaryAgreesWithTheLimits(t *testing.T) {
 	}
 }
 
+func TestSummaryOfARunThatOnlyReadsPraisesNoWrites(t *testing.T) {
+	h := historyOf(t, Configurations, func(s script) { s.shows(0, 100, 115, Absent) })
+	if found := timeline.Overview(h, invariant.LimitsOf("2.5")).Summary; !strings.HasSuffix(found, "; no write was tried.") {
+		t.Errorf("expected that no write was tried, found %q", found)
+	}
+}
+
 func TestFindingsTellNodesFromClients(t *testing.T) {
 	h := historyOf(t, HTTPInstances, func(s script) {
 		s.set(1, "a")

@@ -68,6 +68,9 @@ func summary(h *history.History, limits invariant.Limits) string {
 
 // describeWrites is about durable data, which clients write at each node. failing is the longest time for which one client failed.
 func describeWrites(h *history.History, failing time.Duration) string {
+	if !slices.ContainsFunc(h.Writes, func(w history.Entry) bool { return w.Start > h.Ready }) {
+		return "no write was tried"
+	}
 	if failing == 0 {
 		return "no write failed"
 	}

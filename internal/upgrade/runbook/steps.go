@@ -207,10 +207,12 @@ func (r Runbook) awaitMode(h Hop) *step {
 
 func (r Runbook) check(index int) *step {
 	s := newStep("Check the result")
-	s.say("Press Enter in the second shell. Its report must say PASSED. Then compare with the backup, which excuses no publication:")
+	s.say("Press Enter in the second shell. Its report must say PASSED, or have only findings that you have accepted after the rehearsal. " +
+		"Then compare with the backup, which excuses no publication:")
 	s.run(r.tck(`snapshot diff before-%d.yaml "$NODES"`, index+1))
-	s.say("If items are missing, this lists what it would create, and `--apply` writes it. For other losses, take the way back.")
-	s.run(r.tck(`snapshot restore before-%d.yaml --target "$NODES"`, index+1))
+	s.say("If items or fields such as tags are missing, this lists what it would write, and `--apply` writes it. " +
+		"For other losses, take the way back.")
+	s.run(r.tck(`snapshot restore before-%d.yaml --target "$NODES" --update`, index+1))
 	return s.say("Last, restart one of your applications, and publish a change that it must get.")
 }
 
