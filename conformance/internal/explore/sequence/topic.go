@@ -60,7 +60,11 @@ var topics = []topic{
 	},
 	{frequency: 24, area: Configs},
 	{frequency: 2, area: Namespaces},
-	{frequency: 3, area: Accounts},
+	{frequency: 2, area: Accounts},
+	{ // what ends a login
+		frequency: 3, area: Accounts, varying: []string{""},
+		operations: "create-account delete-account delete-account set-password",
+	},
 	{frequency: 1, area: Locks},
 }
 
