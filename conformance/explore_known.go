@@ -65,6 +65,10 @@ var furtherDefects = []releaseRow{
 	// Source: nacos 2.2.3 naming/controllers/v2/ClientInfoControllerV2.java
 	{"2.2", "Nacos 2.2 does not list a client as the publisher of an instance in its batch.",
 		`list-publishers\.v2\.entries`, `register-batch`},
+	// Source: nacos 3.0.3 config/server/service/ConfigMigrateService.java, publishConfigMigrate
+	{"3.0..3.2", "Nacos 3 keeps a copy of the default namespace for older nodes. An import, a clone or a deletion by id leaves that copy " +
+		"as it is, and a compare-and-set then fails on it.",
+		`publish\.\w+\.outcome`, `(import-config|clone-config|delete-config-by-id).*` + inLastStep(`cas=`)},
 }
 
 // divergences are faults of the reference server. They excuse any server.
@@ -73,6 +77,16 @@ var divergences = []releaseRow{
 		`.*\.v1\.outcome`, inLastStep(`spelling=form`)},
 	{"2.0", "Whether Nacos 2.0 shows a persistent instance as ephemeral depends on the last request for its service, " +
 		"which the reference server does not simulate.", `.*\.ephemeral`, `persistent`},
+	// Source: nacos 2.0.4 config/server/service/ConfigCacheService.java, removeBeta
+	{"2.0..2.2", "Nacos notifies listeners over gRPC when a beta that does not exist is stopped, and the reference server does not.",
+		`notifications\.grpc\.entries`, `delete-beta`},
+	// Source: nacos 2.2.3 naming/core/v2/service/impl/PersistentClientOperationServiceImpl.java, onInstanceDeregister
+	{"2.0..", "Nacos can push after the deregistration of a persistent instance that does not exist, and the reference server does not. " +
+		"That push shows the effect of a new protect threshold.",
+		`pushes\..*\.(healthy|reachProtectionThreshold)`, `-service.*deregister(-persistent|\.\w+\([^)]*type=persistent)`},
+	// Source: nacos 3.0.3 config/server/remote/RpcConfigChangeNotifier.java:99
+	{"3.0..", "Nacos 3 omits the namespace public from a notification if an earlier listener has not named it. The order is random.",
+		`notifications\.grpc\.tenant`, `listen\.grpc\([^)]*namespace=public`},
 	{"3.0..", "The reference server takes the application of a subscriber from its request, and Nacos from its connection.",
 		`list-subscribers\.v3\.appName`, ``},
 }

@@ -70,3 +70,15 @@ func TestAClientIsOneSubscriberWhicheverClustersItHasNamed(t *testing.T) {
 		g.Expect(count).To(Equal(1))
 	})
 }
+
+// The clusters a and ab have the same index in a hash table.
+func TestLine14CopiesTheHealthOfAnAddressFromItsNewerCluster(t *testing.T) {
+	onLine(t, "1.4", func(g Gomega, s site) {
+		address := api.Instance{Service: api.Service{Name: "orders"}, IP: "127.0.0.1", Port: 80}
+		older, newer := address.With("clusterName", "a"), address.With("clusterName", "ab")
+		s.send(api.V1.Register(older))
+		s.send(api.V1.Register(newer.With("healthy", "false")))
+		s.send(api.V1.Deregister(newer))
+		g.Expect(s.send(api.V1.GetInstance(older)).JSON()).To(HaveKeyWithValue("healthy", false))
+	})
+}

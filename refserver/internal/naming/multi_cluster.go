@@ -21,7 +21,7 @@ func (r *Registry) mergeClusterBeats(s *service) {
 		instances := s.publishers[c].instances
 		last := 0
 		for i := range instances {
-			if s.tableIndex(instances[i].cluster) > s.tableIndex(instances[last].cluster) {
+			if s.compareInTable(instances[i].cluster, instances[last].cluster) > 0 {
 				last = i
 			}
 		}
@@ -39,6 +39,11 @@ func (s *service) countClusters(c *client, p *publication) {
 		}
 		s.multiClusterPublishers[c] = true
 	}
+}
+
+// compareInTable orders clusters as a Java hash table does: by their index, and then by their age.
+func (s *service) compareInTable(a, b string) int {
+	return cmp.Or(cmp.Compare(s.tableIndex(a), s.tableIndex(b)), cmp.Compare(slices.Index(s.clusters, a), slices.Index(s.clusters, b)))
 }
 
 // tableIndex is the index of a cluster in a Java hash table of the service's clusters.
