@@ -72,7 +72,7 @@ func (t topic) isWholeArea() bool { return t.operations == "" }
 
 // choices returns the operations of the topic, each as often as it should be drawn.
 func (t topic) choices() (all []*Operation) {
-	for _, name := range strings.Fields(t.operations) {
+	for name := range strings.FieldsSeq(t.operations) {
 		all = append(all, byName[name])
 	}
 	for _, op := range Operations() {
