@@ -117,6 +117,30 @@ func TestSequencesHaveEachOperationOverEachAPI(t *testing.T) {
 	}
 }
 
+func TestSequencesHaveEachValueOfEachPool(t *testing.T) {
+	seen := map[[2]string]bool{}
+	for _, q := range sample(2000, anything) {
+		for _, s := range q {
+			for name, value := range s.With {
+				seen[[2]string{name, value}] = true
+			}
+		}
+	}
+	for name, p := range pools {
+		for _, value := range p.all() {
+			if value != "" && !seen[[2]string{name, value}] {
+				t.Errorf("expected a step with %s=%s, found none", name, value)
+			}
+		}
+	}
+}
+
+func TestOnlyWritesFromAShortTimeoutOnAreDelayed(t *testing.T) {
+	expiring := Step{"register", "v1", map[string]string{timeout: "removed"}}
+	q := Sequence{{Do: Subscribe, API: "grpc"}, expiring, {Do: "get-instance", API: "v1"}, {Do: "beat", API: "v1"}}
+	NewWithT(t).Expect(q.TotalDelay()).To(Equal(2 * beatCheckTime))
+}
+
 func TestOnlyPermittedStepsAreGenerated(t *testing.T) {
 	permits := func(s Step) bool { return s.API != "v2" && s.With[Caller] == "" && !s.IsPersistent() }
 	for _, q := range sample(200, permits) {
