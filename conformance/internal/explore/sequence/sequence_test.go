@@ -102,7 +102,7 @@ func TestTheSeedDecidesTheSequences(t *testing.T) {
 
 func TestSequencesHaveEachOperationOverEachAPI(t *testing.T) {
 	seen := map[string]bool{}
-	for _, q := range sample(2000, anything) {
+	for _, q := range sample(5000, anything) {
 		for _, s := range q.WithReads(anything) {
 			seen[s.ID()] = true
 			if err := s.check(); err != nil {
