@@ -96,7 +96,9 @@ func TestTheCatalogueNamesOnlyWhatExists(t *testing.T) {
 	g := NewWithT(t)
 	areas, err := requirements.Load()
 	g.Expect(err).To(Succeed())
-	causes := []string{invariant.LoserServed, invariant.NotForwarded, invariant.HandoverGap, invariant.EmptyAfterStart}
+	causes := []string{
+		invariant.LoserServed, invariant.NotForwarded, invariant.HandoverGap, invariant.EmptyAfterStart, invariant.BecameEphemeral,
+	}
 	for _, d := range requirements.Defects(areas) {
 		for _, s := range d.Chaos {
 			if s.Invariant != "" {

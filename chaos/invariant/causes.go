@@ -1,6 +1,7 @@
 package invariant
 
 import (
+	"bytes"
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
@@ -18,6 +19,8 @@ const (
 	HandoverGap = "handover-gap"
 	// EmptyAfterStart means that a node has served an empty list while it recovered from its start.
 	EmptyAfterStart = "empty-after-start"
+	// BecameEphemeral means that a node has refused persistent instances after a restart, because it took their service for ephemeral.
+	BecameEphemeral = "became-ephemeral"
 )
 
 // withCause returns the rule for the chosen anomalies, in which those that a cause explains come last and have its reason code.
@@ -55,4 +58,13 @@ func isHandoverGap(e examination, a history.Anomaly) bool {
 		changesMembers := f.StopsNodes() || f.Kind == cluster.Partition || f.Kind == cluster.Remove
 		return changesMembers && f.Start <= read.End && read.Start <= f.End+e.Recovery
 	})
+}
+
+// hasBecomeEphemeral reports whether the request that exceeds the limits was refused for the type of its service, after a restart.
+func hasBecomeEphemeral(e examination, a history.Anomaly) bool {
+	request, exceeded := e.Exceeded(e.History, a)
+	if !exceeded || request.Kind != history.PersistentInstances || !bytes.Contains(request.Event.Data, []byte("is ephemeral service")) {
+		return false
+	}
+	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool { return f.StopsNodes() && f.Start <= request.Start })
 }

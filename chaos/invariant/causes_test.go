@@ -38,6 +38,24 @@ func emptyAfterRestart(s script) {
 	s.showsNothing(2, 21)
 }
 
+func ephemeralAfterRestart(s script) {
+	s.set(1, "a")
+	s.shows(0, 2, 100, "a")
+	s.fault(cluster.Stop, 10, 20, "stopped", 2)
+	s.isRefused("writer", "errCode: 400, errMsg: Current service G@@S is ephemeral service, can't register persistent instance. ")
+}
+
+// isRefused adds writes that fail for longer than the limits allow.
+func (s script) isRefused(client, body string) {
+	o := Operation{Subject: Subject{Kind: s.kind, Name: "data"}, Client: client, Key: "key", Value: "b", Outcome: Failed}
+	for at := 21; at <= 100; at++ {
+		s.add(reports.KindRequest, "", at, at, struct {
+			Operation
+			Body string `json:"body"`
+		}{o, body})
+	}
+}
+
 func (s script) showsNothing(node, at int) {
 	s.add(reports.KindSample, "", at, at, Operation{Subject: Subject{Kind: s.kind, Name: "data"}, Node: node})
 }
@@ -67,6 +85,9 @@ func TestACauseHidesNoOtherViolation(t *testing.T) {
 		"the node that has accepted the instance loses it": {"any-node", AnyNodeInstances, instanceOfOneNode, func(s script) {
 			s.shows(0, 51, 100, Absent)
 		}, invariant.NotForwarded, "lost"},
+		"another client is refused for another reason": {"availability", PersistentInstances, ephemeralAfterRestart, func(s script) {
+			s.isRefused("other writer", "no leader")
+		}, invariant.BecameEphemeral, string(Unavailable)},
 		"an empty list at a node that kept running": {"no-empty-list", GRPCInstances, emptyAfterRestart, func(s script) {
 			s.showsNothing(1, 25)
 		}, invariant.EmptyAfterStart, "empty"},

@@ -164,7 +164,8 @@ func All() []Invariant {
 			Name: "availability", Level: reports.Must, Tier: "core",
 			Description: "Reads and writes of clients succeed at every running node.",
 			Violation:   "Requests of clients fail at a running node",
-			Kinds:       slices.Concat(ofClients, only(history.Locks), only(history.Requests)), rule: beyondLimits(failing),
+			Kinds:       slices.Concat(ofClients, only(history.Locks), only(history.Requests)),
+			rule:        withCause(beyondLimits, failing, BecameEphemeral, hasBecomeEphemeral),
 		},
 		{
 			Name: "no-gaps", Level: reports.Should, Tier: "strict",

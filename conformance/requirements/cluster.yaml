@@ -188,6 +188,17 @@ requirements:
     expected: "shown {window} after the request"
     window: applied
     variants: [register, deregister, service]
+    defects:
+      - id: persistent-service-becomes-ephemeral
+        versions: [2.2.3..3.0.3]
+        only: [cluster]
+        fixUnknown: true
+        simulatedIn: []
+        effect: >-
+          After an update of a persistent service, a node that restarts can take the service for ephemeral, and then refuses its
+          persistent instances. It depends on which of two Raft logs the node replays first.
+        chaos: [{invariant: availability, code: became-ephemeral}]
+        sources: ["nacos 2.5.1 naming/core/v2/metadata/ServiceMetadataProcessor.java:127", measured on 2.5.1]
     sources:
       - spec naming-persistent-cp-consistency §6
       - measured on 1.4.8, 2.5.1 and 3.0.3
