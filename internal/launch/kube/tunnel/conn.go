@@ -28,7 +28,8 @@ type conn struct {
 	pod    string
 	closed atomic.Bool
 
-	writing sync.Mutex
+	writing       sync.Mutex
+	wroteAfterEnd bool
 
 	reading sync.Mutex
 	began   [2]bool
@@ -84,8 +85,12 @@ func (c *conn) Write(p []byte) (written int, err error) {
 	defer c.writing.Unlock()
 	for part := range slices.Chunk(p, frameSize-1) {
 		err := c.socket.WriteMessage(websocket.BinaryMessage, append([]byte{dataChannel}, part...))
+		hasEnded := errors.Is(err, websocket.ErrCloseSent) || errors.Is(err, syscall.EPIPE)
 		switch {
-		case errors.Is(err, websocket.ErrCloseSent): // the pod has closed the connection
+		case hasEnded && !c.wroteAfterEnd: // as with TCP, the first write after the end succeeds, and a read then tells the cause
+			c.wroteAfterEnd = true
+			return len(p), nil
+		case hasEnded:
 			return written, &net.OpError{Op: "write", Net: "tcp", Err: syscall.EPIPE}
 		case err != nil:
 			return written, err
