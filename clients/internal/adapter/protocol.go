@@ -126,7 +126,7 @@ type Command struct {
 
 	Listener  string    `json:"listener,omitempty"`
 	Behaviour Behaviour `json:"behaviour,omitempty"`
-	// Call is what a listener with the behaviour Calls runs.
+	// Call is the command that a listener with the behaviour Calls runs.
 	Call    *Command `json:"call,omitempty"`
 	Pattern string   `json:"pattern,omitempty"`
 }

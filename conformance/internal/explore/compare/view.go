@@ -51,7 +51,8 @@ func (r Reader) View(version *api.Version, format Format, a api.Answer, header m
 	switch {
 	case format == Content && outcome != Unanswered && outcome != forbidden:
 		outcome = v.addContent(version.ServedConfig(a, header))
-	case outcome != Accepted && outcome != notFound || format == Ambiguous: // the answer to any beat tells the client how to go on
+	// The answer to a beat of an unknown instance has properties that clients read, so it is compared too.
+	case outcome != Accepted && outcome != notFound || format == Ambiguous:
 	case format == Archive:
 		v.addArchive(a.Body, r.Names)
 	default:

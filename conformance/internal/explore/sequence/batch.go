@@ -6,8 +6,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// neighbourParams has the parameters of the further instances of a batch, for the values of the argument others. Together with a
-// healthy first instance, they give shares of healthy ones at and around the threshold 0.5.
+// neighbourParams has the parameters of the other instances of a batch, for each value of the argument "others". With the instance of
+// the step, the share of healthy instances is at or near the protect threshold 0.5.
 var neighbourParams = map[string][]map[string]string{
 	"":          {nil},
 	"unhealthy": {{healthy: "false"}},
@@ -23,7 +23,7 @@ var neighbourParams = map[string][]map[string]string{
 	),
 }
 
-// neighbours returns the instances of a batch after the first.
+// neighbours returns the other instances of a batch.
 func (c Call) neighbours() (all []api.Instance) {
 	for n, params := range neighbourParams[c.With[others]] {
 		all = append(all, api.Instance{Service: c.service(), IP: c.IPs[1], Port: Ports[1] + n, Params: params})

@@ -72,7 +72,7 @@ const (
 	watchChance = 0.5
 )
 
-// watchers are the operations after which a client is told of changes.
+// watchers are the operations after which a client is notified of changes.
 var watchers = map[Area][]string{Naming: {Subscribe}, Configs: {"listen", Poll}}
 
 // Sequence returns the sequence with a number. It depends only on that number, the seed and what is permitted.
@@ -103,7 +103,7 @@ func (g *Generator) Sequence(number uint64) Sequence {
 	return q
 }
 
-// watch returns nothing, or the step of a client that is told of the changes that follow.
+// watch returns nothing, or the step of a client that is notified of the changes that follow.
 func (g *Generator) watch(random *rand.Rand, t theme) Sequence {
 	if watchers[t.area] == nil || random.Float64() >= watchChance {
 		return nil
