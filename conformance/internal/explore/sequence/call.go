@@ -297,8 +297,6 @@ func (c Call) Config() api.Config {
 		config.DataID += ".yaml"
 	case "capitals":
 		config.DataID = c.name("CONFIG")
-	case "signs":
-		config.DataID = c.name("config a+b")
 	}
 	return config
 }

@@ -97,7 +97,7 @@ var pools = map[string]pool{
 	cluster:    subject("", "", "", "empty", "DEFAULT", "a", "ab").orInvalid("a!b"),
 	address:    subject("", "", "other-port", "other-ip").orInvalid("highest-port"),
 	lifetime:   subject("", "", "ephemeral", "persistent").over(overHTTP),
-	dataID:     subject("", "", "second", "capitals").orInvalid("signs"),
+	dataID:     subject("", "", "second", "capitals"), // all are valid: an import stores an invalid one, which no deletion by name accepts
 	account:    subject("", "", "role", "permission"),
 	key:        subject("", "", "second"),
 	Connection: option(3, "b").over(overGRPC),
