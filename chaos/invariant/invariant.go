@@ -163,7 +163,7 @@ func All() []Invariant {
 		{
 			Name: "availability", Level: reports.Must, Tier: "core",
 			Description: "Reads and writes of clients succeed at every running node.",
-			Violation:   "Requests of clients fail at a running node",
+			Violation:   "Requests of clients fail at a node that should be running",
 			Kinds:       slices.Concat(ofClients, only(history.Locks), only(history.Requests)),
 			rule:        withCause(beyondLimits, failing, BecameEphemeral, hasBecomeEphemeral),
 		},

@@ -111,9 +111,11 @@ func (d Defect) Releases() string {
 }
 
 // Affects reports whether a line or a version has the defect. A version that is not known counts as the nearest known release.
-func (d Defect) Affects(version string) bool {
+func (d Defect) Affects(version string) bool { return anyContains(d.ranges(), version) }
+
+func anyContains(ranges []release.Range, version string) bool {
 	found, _ := release.Find(version)
-	return slices.ContainsFunc(d.ranges(), func(r release.Range) bool { return r.Contains(found) })
+	return slices.ContainsFunc(ranges, func(r release.Range) bool { return r.Contains(found) })
 }
 
 // FixedIn returns the first release after a version that does not have the defect, "" if all known ones have it.

@@ -36,9 +36,9 @@ func DefectStatements(version string, defects []KnownDefect) []reports.Statement
 	if len(defects) == 0 {
 		return nil
 	}
-	count := fmt.Sprintf("%d known defects", len(defects))
+	known := fmt.Sprintf("%d known defects. They fail", len(defects))
 	if len(defects) == 1 {
-		count = "1 known defect"
+		known = "1 known defect. It fails"
 	}
 	tested, _ := release.Find(version)
 	subject := "Nacos " + tested.Version
@@ -49,7 +49,7 @@ func DefectStatements(version string, defects []KnownDefect) []reports.Statement
 		subject += " was examined by no run, and presumably"
 	}
 	s := reports.Statement{Topic: reports.TopicKnownDefects, Kind: reports.StatementWarning}
-	s.Text = fmt.Sprintf("%s has %s. They fail a run only with --defects.", subject, count)
+	s.Text = fmt.Sprintf("%s has %s a run only with --defects.", subject, known)
 	for _, d := range defects {
 		s.Details = append(s.Details, d.Effect+" "+d.Remedy())
 	}

@@ -39,8 +39,9 @@ func (d Defect) MayRemainIn(version string) bool {
 
 // lastAffected returns the last release up to the given one that has the defect.
 func (d Defect) lastAffected(upTo release.Release) (r release.Release, found bool) {
+	ranges := d.ranges()
 	for _, earlier := range slices.Backward(releases[:slices.Index(releases, upTo)+1]) {
-		if d.Affects(earlier.Version) {
+		if anyContains(ranges, earlier.Version) {
 			return earlier, true
 		}
 	}

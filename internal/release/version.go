@@ -101,6 +101,23 @@ func reported(text string) Version {
 // is not in the table it returns the nearest release: the last one before it with the same major version, or else the next one.
 // It returns false for texts that are no version, and for versions below 1, which belong to other implementations.
 func Find(name string) (r Release, found bool) {
+	if r, found = byName[name]; found {
+		return r, true
+	}
+	return search(name)
+}
+
+// byName has the results of search for the lines and versions of the table, which callers look up in nested loops.
+var byName = func() map[string]Release {
+	all := map[string]Release{}
+	for _, r := range table {
+		all[r.Line], _ = search(r.Line)
+		all[r.Version], _ = search(r.Version)
+	}
+	return all
+}()
+
+func search(name string) (r Release, found bool) {
 	for _, r := range table {
 		// A preview has the numbers of its release, so only its whole name finds it.
 		if r.StandsForLine && r.Line == name || r.Preview && r.Version == Name(name) {

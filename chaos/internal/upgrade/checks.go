@@ -68,7 +68,13 @@ func result(verdict reports.Verdict, code, format string, args ...any) invariant
 	return invariant.Result{Verdict: verdict, Code: code, Reason: fmt.Sprintf(format, args...)}
 }
 
-// Evaluate returns the worst result of all steps. Nothing passes unless the upgrade was carried out.
+// failure has the first of the lines as its reason.
+func failure(code string, lines []string) invariant.Result {
+	return result(reports.Fail, code, "%s", strings.Join(first(lines), "\n"))
+}
+
+// Evaluate returns the worst result of all steps, and the reasons of all that failed. Nothing passes unless the upgrade was
+// carried out.
 func (c Check) Evaluate(r *Record) invariant.Result {
 	if r.Start == nil || len(r.Stops) == 0 {
 		return result(reports.Inconclusive, "not-exercised", "the run ended before the upgrade was complete")
@@ -76,19 +82,38 @@ func (c Check) Evaluate(r *Record) invariant.Result {
 	order := []reports.Verdict{reports.Fail, reports.Inconclusive, reports.Pass, reports.Inapplicable}
 	var results []invariant.Result
 	for _, s := range r.Stops {
-		found := c.examine(r, s)
-		if found.Verdict == reports.Fail && len(r.Stops) > 1 {
-			found.Reason = r.describeStep(s) + ": " + found.Reason
-		}
-		results = append(results, found)
+		results = append(results, c.examine(r, s))
 	}
 	worst := slices.MinFunc(results, func(a, b invariant.Result) int {
 		return slices.Index(order, a.Verdict) - slices.Index(order, b.Verdict)
 	})
-	if failure := r.failure(); failure != "" && worst.Verdict == reports.Pass {
-		return result(reports.Inconclusive, "not-exercised", "the upgrade did not work: %s", failure)
+	if why := r.failure(); why != "" && worst.Verdict == reports.Pass {
+		return result(reports.Inconclusive, "not-exercised", "the upgrade did not work: %s", why)
+	}
+	if worst.Verdict == reports.Fail && len(r.Stops) > 1 {
+		worst.Reason = r.describeFailures(results)
 	}
 	return worst
+}
+
+// describeFailures has each line of the failures at the first step that shows it, because data that one step loses is also missing
+// after the later ones.
+func (r *Record) describeFailures(ofStops []invariant.Result) string {
+	var steps []string
+	named := map[string]bool{}
+	for i, found := range ofStops {
+		if found.Verdict != reports.Fail {
+			continue
+		}
+		lines := slices.DeleteFunc(strings.Split(found.Reason, "\n"), func(line string) bool { return named[line] })
+		for _, line := range lines {
+			named[line] = true
+		}
+		if len(lines) > 0 {
+			steps = append(steps, r.describeStep(r.Stops[i])+": "+strings.Join(lines, "\n"))
+		}
+	}
+	return strings.Join(steps, "\n")
 }
 
 // failure returns why the command of the user, or the replacement of a node, has failed, or "".
@@ -168,7 +193,7 @@ func examineData(r *Record, s Stop) invariant.Result {
 	}
 	// Export and import is a common way to migrate, and the history cannot tell it from the work of people.
 	lines := []string{s.Republished + " were published again with other contents or attributes, as by a script that imports them"}
-	return result(reports.Fail, "republished", "%s", strings.Join(first(append(lines, republished(s.Data)...)), "\n"))
+	return failure("republished", append(lines, republished(s.Data)...))
 }
 
 func republished(d snapshot.Diff) (lines []string) {
@@ -195,20 +220,22 @@ func examineClientAPIs(_ *Record, s Stop) invariant.Result {
 	for _, a := range closed {
 		lines = append(lines, fmt.Sprintf("%s at %s: %s", snapshot.DescribeClientAPI(a), a.Node, a.Problem))
 	}
-	return result(reports.Fail, "closed", "%s", strings.Join(first(lines), "\n"))
+	return failure("closed", lines)
 }
 
 // keeps returns the check that items of some kinds are the same at all nodes.
 func keeps(chosen func(snapshot.Kind) bool) func(*Record, Stop) invariant.Result {
 	return func(_ *Record, s Stop) invariant.Result {
 		d := s.Data.Of(chosen)
-		if lost, found := describeLosses(d); found {
-			return lost
-		}
+		code, lines := describeLosses(d)
 		for _, u := range d.NewlyUnread() {
 			if u.Cause == snapshot.Failed && len(s.down()) < len(s.Nodes) {
-				return result(reports.Fail, "unreadable", "the servers no longer show %s", snapshot.DescribeUnread(u))
+				lines = append(lines, "the servers no longer show "+snapshot.DescribeUnread(u))
+				code = cmp.Or(code, "unreadable")
 			}
+		}
+		if len(lines) > 0 {
+			return failure(code, lines)
 		}
 		switch unread := d.NotCompared(); {
 		case len(unread) > 0:
@@ -222,8 +249,8 @@ func keeps(chosen func(snapshot.Kind) bool) func(*Record, Stop) invariant.Result
 
 func examineAccess(_ *Record, s Stop) invariant.Result {
 	d := s.Data.Of(func(k snapshot.Kind) bool { return k == snapshot.Access })
-	if lost, found := describeLosses(d); found {
-		return lost
+	if code, lines := describeLosses(d); len(lines) > 0 {
+		return failure(code, lines)
 	}
 	if d.Compared[snapshot.Access] == 0 {
 		return result(reports.Inconclusive, "unread", "no request without a login was answered both before and after")
@@ -231,10 +258,8 @@ func examineAccess(_ *Record, s Stop) invariant.Result {
 	return passed
 }
 
-// describeLosses returns the failure for items that are missing or changed, at all nodes or at some.
-func describeLosses(d snapshot.Diff) (failure invariant.Result, found bool) {
-	var lines []string
-	code := ""
+// describeLosses returns a line for each item that is missing or changed, at all nodes or at some, and the code of that failure.
+func describeLosses(d snapshot.Diff) (code string, lines []string) {
 	for _, c := range d.Changes {
 		if !c.IsLoss() {
 			continue
@@ -249,7 +274,7 @@ func describeLosses(d snapshot.Diff) (failure invariant.Result, found bool) {
 		lines = append(lines, snapshot.DescribeDisagreement(each))
 		code = cmp.Or(code, "disagree")
 	}
-	return result(reports.Fail, code, "%s", strings.Join(first(lines), "\n")), len(lines) > 0
+	return code, lines
 }
 
 // first shortens a list for a report.
