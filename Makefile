@@ -26,6 +26,8 @@ PURE := golang.org/x/crypto/blowfish github.com/HdrHistogram/hdrhistogram-go com
 RACE := -race $(PURE:%=-gcflags=%=-race=false)
 # These repeat their steps for each line, or whole runs. The race detector sees the same code in other tests of their packages.
 REPEATING := .*BetweenAllLines|AnyStateSurvives|RestartKeepsWhatIsDurable|DumpAndSeedAgain|WholeRuns|Tutorials|ReleasedEventLogs|ChaosExplore
+REPEATING := $(REPEATING)|EveryEndOfARunRestores|AFailedCleanup|AnUpgradeCommand|ClusterBehindABalancer|NacosBench|DataOfOthers
+REPEATING := $(REPEATING)|DocumentedCommands|HistoryNumbersAreGivenOnce|OddContentsComeBack|MalformedRequests
 ONE_THREAD := -cpu 1 -skip ^Test(InRealTime|$(REPEATING))
 # These run the workloads of bench and chaos briefly without a virtual clock, so they can have several threads. They mostly wait.
 REAL_TIME := -cpu 4 -parallel 16 -p 3 -run ^TestInRealTime ./bench ./chaos ./chaos/workload
@@ -43,12 +45,12 @@ build: ## Build bin/nacos-tck, one static binary
 	CGO_ENABLED=0 $(GO) build -trimpath -ldflags="$(STAMP)" -o bin/nacos-tck ./cmd/nacos-tck
 
 # Compiler, linters and tests spend much of their time collecting garbage, unless they may use more memory.
-test check lint types cross: export GOGC ?= 400
-test check lint types cross: export GOMEMLIMIT ?= 3GiB
+test test-all check lint types cross: export GOGC ?= 400
+test test-all check lint types cross: export GOMEMLIMIT ?= 3GiB
 # The compiler is faster without debug information. Packages from github.com are also compiled without inlining (-l), except
 # hdrhistogram, where tests spend much time. The linters have the flags too, to reuse what the tests have compiled.
 COMPILER := -gcflags=all=-dwarf=false '-gcflags=github.com/...=-dwarf=false -l' -gcflags=github.com/HdrHistogram/...=-dwarf=false
-test check lint: export GOFLAGS := $(shell $(GO) env GOFLAGS) $(COMPILER)
+test test-all check lint types cross: export GOFLAGS := $(shell $(GO) env GOFLAGS) $(COMPILER)
 # By default, each test program and each process that it starts sleeps for a second at its end.
 check: export GORACE ?= atexit_sleep_ms=0
 
@@ -61,11 +63,9 @@ PARALLEL := -parallel 4
 PACKAGES := -p $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1)))
 GINKGO := ./conformance/specs
 # The longest tests make whole runs against many servers. Only "make check" runs them.
-LONG := EveryScenarioRemovesItsData|NoMustPassesOnStubServers|DamagedHistoriesChangeVerdicts|EveryCellIsRight
+LONG := EveryMutantIsKilled|EveryScenarioRemovesItsData|NoMustPassesOnStubServers|DamagedHistoriesChangeVerdicts|EveryCellIsRight
 LONG := $(LONG)|SlowServersFail|AHealthyClusterPassesEveryScenario|EveryMutantFailsItsInvariant
-# With -short, this test has a sample of its cases.
-SHORTENED := EveryMutantIsKilled
-LONG_PACKAGES = $(sort $(dir $(shell grep -rlwE --include='*_test.go' '^func Test($(LONG)|$(SHORTENED))' .)))
+LONG_PACKAGES = $(sort $(dir $(shell grep -rlwE --include='*_test.go' '^func Test($(LONG))' .)))
 
 .PHONY: test
 test: $(BIN)/verify ## Run all tests but the longest; needs only Go. The last line counts them
@@ -74,12 +74,16 @@ test: $(BIN)/verify ## Run all tests but the longest; needs only Go. The last li
 		'Ginkgo specs=$(GO) $(TEST) $(GINKGO)' \
 		'development tools=$(GO) -C tools $(TEST) ./...'
 
+.PHONY: test-all
+test-all: $(BIN)/verify ## Run all tests with all their cases, of which "test" and "check" take samples; do this before a release
+	@verify 'tests=$(GO) $(TEST) -timeout 60m ./...'
+
 .PHONY: check
 check: $(BIN)/verify $(BIN)/.built ## Run the race detector, the longest tests and the linters, and check generated files and the Go API; needs a C compiler
 	@verify \
-		'race detector=$(GO) $(TEST) $(PACKAGES) $(PARALLEL) $(RACE) $(ONE_THREAD) $(call except,$(PLAIN))' \
+		'race detector=$(GO) $(TEST) -short $(PACKAGES) $(PARALLEL) $(RACE) $(ONE_THREAD) $(call except,$(PLAIN))' \
 		'race detector in real time=$(GO) $(TEST) $(RACE) $(REAL_TIME)' \
-		'longest tests=$(GO) $(TEST) $(PARALLEL) -run ^Test($(LONG)|$(SHORTENED))$$ $(LONG_PACKAGES)' \
+		'longest tests=$(GO) $(TEST) -short $(PARALLEL) -run ^Test($(LONG))$$ $(LONG_PACKAGES)' \
 		'vet, lint and format=make --no-print-directory lint' \
 		'generated files=make --no-print-directory check-generated' \
 		'compatibility of the Go API=make --no-print-directory check-api'
@@ -191,12 +195,10 @@ check-api: ## Show that importable packages are compatible with earlier releases
 	@$(GO) build -C tools -buildvcs=false -o $(BIN)/ ./checkapi
 	@$(BIN)/checkapi $(RELEASES)
 
-# The code is not run, and compiles faster without optimization and debug information.
-QUICK := '-gcflags=all=-N -l -dwarf=false'
 .PHONY: cross
-cross: ## Compile all packages for Windows and macOS
-	CGO_ENABLED=0 GOOS=windows GOARCH=amd64 $(GO) build $(QUICK) ./...
-	CGO_ENABLED=0 GOOS=darwin GOARCH=arm64 $(GO) build $(QUICK) ./...
+cross: ## Check the types of all packages for Windows and macOS
+	@$(GO) build -C tools -buildvcs=false -o $(BIN)/ ./cross
+	@$(BIN)/cross windows/amd64 darwin/arm64
 
 .PHONY: release
 release: ## Build archives for Linux, macOS and Windows into dist, with checksums and software bills of materials (10 minutes)

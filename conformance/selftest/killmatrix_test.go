@@ -53,15 +53,12 @@ func recordChecks(t *testing.T, e embedded.Options, chosen engine.Options) (log 
 
 // TestEveryMutantIsKilled runs the areas of the checks that a mutant names against it. These checks must fail for the
 // reason that it names. No other MUST check of the areas may fail, except those in MayAlsoFail.
-// With -short, only the named checks run, and only against every fourth mutant.
+// With -short, the other checks run only against every tenth mutant.
 func TestEveryMutantIsKilled(t *testing.T) {
 	for i, mutant := range mutants.All() {
-		if testing.Short() && i%4 != 0 {
-			continue
-		}
 		t.Run(mutant.ID, func(t *testing.T) {
 			t.Parallel()
-			checkMutant(t, mutant)
+			checkMutant(t, mutant, !testing.Short() || i%10 == 0)
 		})
 	}
 }
@@ -71,7 +68,7 @@ func TestKillMatrixIsWritten(t *testing.T) {
 	golden.Check(t, filepath.Join("..", "..", "docs", "reference", "kill-matrix.md"), []byte(killMatrix(t)))
 }
 
-func checkMutant(t *testing.T, mutant mutants.Mutant) {
+func checkMutant(t *testing.T, mutant mutants.Mutant, withOtherChecks bool) {
 	for _, on := range provingLines {
 		kills := killsOn(on, mutant)
 		if len(kills) == 0 {
@@ -79,7 +76,7 @@ func checkMutant(t *testing.T, mutant mutants.Mutant) {
 		}
 		chosen := everything
 		chosen.Select = kills
-		if on == line && !testing.Short() {
+		if on == line && withOtherChecks {
 			chosen.Select = slices.Concat(kills, mustPassBeside(kills, mutant))
 		}
 		log := recordChecks(t, embedded.Options{Line: on, Mutant: mutant.ID}, chosen)

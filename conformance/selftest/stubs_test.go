@@ -59,6 +59,10 @@ var stubs = []stub{
 // TestNoMustPassesOnStubServers proves that no MUST check passes when the server does not respond, returns nothing or
 // returns only errors.
 func TestNoMustPassesOnStubServers(t *testing.T) {
+	lines := fixtures.Lines()
+	if testing.Short() {
+		lines = []string{lineWithV3} // it has all APIs
+	}
 	for _, s := range stubs {
 		t.Run(s.name, func(t *testing.T) {
 			t.Parallel()
@@ -68,7 +72,7 @@ func TestNoMustPassesOnStubServers(t *testing.T) {
 				if !slices.ContainsFunc(log.Plan.Checks, func(c reports.PlannedCheck) bool { return c.Area == "auth" && c.Applies }) {
 					t.Error("expected the checks of authentication in the plan, found none")
 				}
-				for _, line := range fixtures.Lines() {
+				for _, line := range lines {
 					checkStub(t, log, line)
 				}
 			})

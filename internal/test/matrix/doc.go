@@ -2,7 +2,7 @@
 // harm. It has what is alike for all kinds of server:
 //
 //	plan/       the dimensions, their rules, and the choice of cells
-//	reference/  cells of reference servers in virtual time, for "make test"
+//	reference/  cells of reference servers in virtual time, for "make check" and "make test-all"
 //	official/   cells of official distributions, with the binary of nacos-tck
 //	results/    stored results, and their page in docs/results
 //	runner/     the program behind "make matrix"
