@@ -384,6 +384,14 @@ requirements:
     variants: [grpc]
     sources: [spec config-listener-watch §1, *grpc]
 
+  - id: config.listen-without-md5
+    description: The server should take a listener without an MD5 for one that has no content, because some clients send none then.
+    violation: A listener without an MD5 is refused, or is not told of the configuration or its change
+    expected: the configuration in the response, and a notification {window} after the next change
+    window: eventually
+    variants: [grpc]
+    sources: ["https://github.com/nacos-group/r-nacos/issues/284", "measured on 2.0.4, 2.2.3, 2.5.1, 3.0.3 and 3.2.2"]
+
   - id: config.listeners-listed
     description: The server should list a listener for administrators until its connection ends.
     violation: The list of listeners omits a connected listener, or keeps a disconnected one

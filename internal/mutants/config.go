@@ -65,6 +65,9 @@ func configMutants() []Mutant {
 			mustFail("wrong-body", "history-type.{v1,v2,v3}"),
 		mutant("config.beta-for-all", "A beta release replaces the formal content.", rewriting(ignoring(configPublications, "betaIps"))).
 			mustFail("wrong-body", "beta."+overAll, "beta-stopped."+overAll),
+		mutant("config.md5-required", "A listener without an MD5 is ignored.",
+			rewriting(inRequest(`^ConfigBatchListenRequest`, `\[\{("(dataId|group|tenant)":"[^"]*",?)+\}\]`, `[]`))).
+			mustFail("never", "listen-without-md5.grpc"),
 		mutant("config.listened-of-other-address", "The list of what an address listens to is that of another address.",
 			rewriting(misreading(`^GET \S*/cs/listener`, "ip"))).
 			mustFail("wrong-body", "listened-listed.grpc"),

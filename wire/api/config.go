@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/url"
 	"strconv"
+	"slices"
 	"strings"
 	"time"
 
@@ -164,4 +165,18 @@ func Listen(listen bool, known ...KnownConfig) Request {
 		r.ConfigListenContexts = append(r.ConfigListenContexts, wire.ConfigListenContext{ConfigRef: c.Ref(), MD5: new(wire.Text(c.MD5))})
 	}
 	return payload(r)
+}
+
+// WithoutChecksums leaves the MD5s out of a request of Listen, as some clients do for configurations whose content they lack.
+func (r Request) WithoutChecksums() Request {
+	payload, isListen := r.Payload.(wire.ConfigBatchListenRequest)
+	if !isListen {
+		return r
+	}
+	payload.ConfigListenContexts = slices.Clone(payload.ConfigListenContexts)
+	for i := range payload.ConfigListenContexts {
+		payload.ConfigListenContexts[i].MD5 = nil
+	}
+	r.Payload = payload
+	return r
 }

@@ -82,6 +82,27 @@ func unacknowledged() scenario {
 	}
 }
 
+func noChecksum() scenario {
+	return scenario{
+		ID:          "config.no-checksum",
+		Description: "A client that has no content yet listens without an MD5, and the configuration changes.",
+		APIs:        suites.GRPC,
+		Run: func(s *client.Session) {
+			c := s.Configs(name, api.GRPC)
+			config := s.NewConfig("config")
+			c.Put("publish", config, first)
+			c.Send("listen", api.Listen(true, api.KnownConfig{Config: config}).WithoutChecksums())
+			c.AwaitChange(func() { c.Publish("change", config, second) })
+		},
+		Checks: []suites.Check{
+			check("listen-without-md5", func(g gomega.Gomega, h engine.History) {
+				g.Expect(h).To(naming(configOf(h), step("listen")).Since(step("listen")))
+				g.Expect(h).To(naming(configOf(h), push).Since(step("change")))
+			}),
+		},
+	}
+}
+
 func reconnection() scenario {
 	lists := func(series, text string, listed bool) types.GomegaMatcher {
 		return match.HaveLastResponse(series).Satisfying(text, func(a match.Answer) bool {

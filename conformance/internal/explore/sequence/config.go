@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -76,8 +75,8 @@ var configReads = []*Operation{
 // listen can leave out the checksum: some clients send none for a configuration that does not exist.
 func (c Call) listen(starts bool) api.Request {
 	r := api.Listen(starts, c.knownConfig())
-	if request, _ := r.Payload.(wire.ConfigBatchListenRequest); c.With[known] == "absent" {
-		request.ConfigListenContexts[0].MD5 = nil // the copy shares this list with the payload
+	if c.With[known] == "absent" {
+		return r.WithoutChecksums()
 	}
 	return r
 }
