@@ -129,6 +129,21 @@ func TestOneCauseIsFewFindings(t *testing.T) {
 	}
 }
 
+// A server that ignores show=all answers with the bare content. That says nothing about the case of letters.
+func TestMissingDetailsAreNoFindingAboutLetterCase(t *testing.T) {
+	ignore := behaviour.Rewrite{When: overHTTP("", "GET /cs/configs"), Old: `show=all`, New: "ignored=all"}
+	run := runWith(t, line, "config.details,config.case-sensitive", ignore)
+	var failed []string
+	for _, finding := range run.Problems() {
+		for _, check := range finding.Checks {
+			failed = append(failed, check.ID)
+		}
+	}
+	if !slices.Equal(failed, []string{"config.details.v1"}) {
+		t.Errorf("expected only config.details.v1 to fail, found %v", failed)
+	}
+}
+
 // TestMissingWriteIsFewFindings needs runs, because the later steps depend on a write.
 func TestMissingWriteIsFewFindings(t *testing.T) {
 	for _, c := range []struct{ line, route, area string }{

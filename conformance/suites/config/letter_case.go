@@ -1,6 +1,7 @@
 package config
 
 import (
+	"net/http"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
@@ -24,8 +25,7 @@ func letterCase(v *api.Version) scenario {
 	for _, part := range parts {
 		checks = append(checks, expect("case-sensitive."+part.name+"-*",
 			published(part.name+"-small", first), acknowledged(part.name+"-capital"),
-			match.HaveResponse(part.name+"-capital-stored").WithContent("content", second),
-			match.HaveResponse(part.name+"-small-stored").WithContent("content", first)))
+			stores(part.name+"-capital-stored", second), stores(part.name+"-small-stored", first)))
 	}
 	return scenario{
 		ID:          "config.letter-case",
@@ -44,6 +44,13 @@ func letterCase(v *api.Version) scenario {
 		},
 		Checks: checks,
 	}
+}
+
+// stores also accepts the bare content. A server that ignores show=all answers so, which is the subject of config.details.
+func stores(step, content string) *match.ResponseMatcher {
+	return match.HaveResponse(step).WithStatus(http.StatusOK).Satisfying("the content "+content, func(a match.Answer) bool {
+		return a.Content()["content"] == content || a.Body == content
+	})
 }
 
 // withCapitals leaves the prefix alone by which the names of a run are recognised.
