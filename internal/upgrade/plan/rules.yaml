@@ -332,7 +332,9 @@ rules:
     to: {since: 3.0.0}
     probe: conflicting tenants
     title: Nacos 3 does not start if a configuration is in the namespace "" and in the tenant public with different contents.
-    next: Delete one row of each pair from config_info, or from config_info_gray for a beta, or give both the same content.
+    next: >-
+      Delete one row of each pair from config_info, or from config_info_gray for a beta, or give both the same content.
+      A pair does no harm if the src_user of one row is nacos_namespace_migrate, as after a way back from Nacos 3.
     source: measured from 2.5.1 to 3.0.3; ConfigMigrateService
   - id: data-read-differently
     from: {before: 2.3.0}

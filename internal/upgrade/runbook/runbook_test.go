@@ -25,12 +25,14 @@ func TestTheWayFrom1xTo3HasItsInstructionsInOrder(t *testing.T) {
 	}
 	rest := book.Markdown("passed")
 	g.Expect(strings.Count(rest, "doubleWriteEnabled")).To(Equal(1))
+	g.Expect(strings.Count(rest, "DELETE p FROM config_info p")).To(Equal(1))
 	for _, text := range []string{
 		"NODES=a:8848,b:8848", "## Step 1", "Stop all writes of persistent instances", `--out before-1.yaml --user "$ADMIN"`, "mysqldump", "+ 1001",
 		"cluster.conf", "server.identity.key=", "warmup=false", "upgraded = true", "snapshot diff before-1.yaml", "doubleWriteEnabled",
 		"The way back from step 1", "only while double write is on",
 		"## Step 2", "A name is refused.", "/^-- Step 2:/", "plugin.nacos.token.secret.key=\\1",
 		"## Step 3", "nacos.server.main.port", "/v3/admin/core/state/readiness", "/v3/auth/user/login", "The rehearsal includes this way",
+		"DELETE p FROM config_info p", "From the backups", `"$OLD/data.failed"`, "mysql $DB < before-3.sql", "startup.sh", "an empty `$NEW`",
 	} {
 		var found bool
 		_, rest, found = strings.Cut(rest, text)

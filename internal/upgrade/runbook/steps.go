@@ -220,23 +220,3 @@ func (r Runbook) closeDoubleWrite(version string) *step {
 	s := newStep("Close double write").say("This ends the way back to 1.x, and must come before any release from 2.2 on.")
 	return s.run(r.curl(version, "PUT", "/v1/ns/operator/switches?entry=doubleWriteEnabled&value=false", "")...)
 }
-
-func (r Runbook) wayBack(index int) *step {
-	h := r.Hops[index]
-	s := newStep("").list(h.FindingsBack)
-	rehearsed := "The rehearsal has not taken this way; `--rollback` does so for its last step."
-	if h.WentBack {
-		rehearsed = "The rehearsal includes this way; see its result at the top."
-	}
-	s.say("**With the current data.** %s New tables and columns can stay.", rehearsed)
-	if r.changesMode(h) {
-		s.say("It is open only while double write is on. Stop all writes of persistent instances first, and move gRPC clients to HTTP.")
-	}
-	s.say("On one replaced node after the other:")
-	s.run(append(stop("$NEW"), `mv "$OLD/data" "$OLD/data.before" && cp -a "$NEW/data" "$OLD/"`, r.start("$OLD", ""), awaitReadiness(h.From))...)
-	s.say("**From the backups,** if that fails. All changes since the backup are lost. Stop all nodes, and put `data.before` back as `data`.")
-	if r.HasDatabase {
-		s.say("Then load the dump:").run(fmt.Sprintf("mysql $DB < before-%d.sql", index+1))
-	}
-	return s.say("Start all nodes from `$OLD`. After either way, compare:").run(r.tck(`snapshot diff before-%d.yaml "$NODES"`, index+1))
-}
