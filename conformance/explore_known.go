@@ -34,6 +34,8 @@ var unsimulatedDefects = []defectRow{
 	{"mysql-schema-ignores-case", `.*`, `dataId=capitals`},
 	{"gray-release-stops-nodes", `get-beta\..*\.outcome`, ``},
 	{"v2-permission-of-default-namespace", `(publish|publish-beta|delete-config|get-config)\.v2\.outcome`, byOtherUser},
+	// An import over v1 names its namespace in the same parameter as v2.
+	{"v2-permission-of-default-namespace", `import-config\.v1\.outcome`, byOtherUser},
 	{"v2-reader-refused", `(get-config|list-history)\.v2\.outcome`, byOtherUser},
 	{"health-route-always-forbidden", `set-health\.v1\.outcome`, ``},
 	{"authentication-swallows-errors", `.*\.v3\.outcome`, inLastStep(`metadata=malformed`)},

@@ -9,6 +9,7 @@ func (r Runbook) wayBack(index int) *step {
 	r.backWithCurrentData(s, h)
 	r.backFromBackups(s, index)
 	s.say("After either way, compare:").run(r.tck(`snapshot diff before-%d.yaml "$NODES"`, index+1))
+	s.say("If it shows losses, `snapshot restore --update` lists what it can put back, as after the upgrade.")
 	return s.say("Before you try this step again, unpack the new release to an empty `$NEW`, because its Raft log would mix with the " +
 		"one that you copy there. Move `data.before` and `data.failed` out of `$OLD`.")
 }
