@@ -1,6 +1,7 @@
 package doctor
 
 import (
+	"cmp"
 	"context"
 	"regexp"
 	"slices"
@@ -65,7 +66,11 @@ func (c *client) addLoginDefects(servers string, usesServices bool) {
 
 // clientDefects names what keeps the user's client from logging in although the account is right.
 func (x *examination) clientDefects(ctx context.Context) {
-	if x.target.User == "" || len(x.loginDefects) == 0 {
+	if x.target.User == "" {
+		return
+	}
+	x.loginOfPythonSDK()
+	if len(x.loginDefects) == 0 {
 		return
 	}
 	level := Note
@@ -75,6 +80,17 @@ func (x *examination) clientDefects(ctx context.Context) {
 	for _, d := range x.loginDefects {
 		x.add(level, "client-version", "The login of this client has a known defect.", d.effect, d.next)
 	}
+}
+
+// loginOfPythonSDK is a note, because doctor does not know the language of the client. Only Java clients are named by a whole version.
+// Sources: auth_client.py of nacos-sdk-python 2.0.6 to 3.2.0, and alibaba/nacos#14583.
+func (x *examination) loginOfPythonSDK() {
+	if x.target.ContextPath == "/nacos" || strings.Contains(x.clientVersion, ".") {
+		return
+	}
+	x.add(Note, "client-version", "The Python SDK up to 3.0.4 cannot log in to this server.",
+		"That SDK always sends its login below /nacos, and the server answers below "+cmp.Or(x.target.ContextPath, "/")+".",
+		"If your client is nacos-sdk-python, use 3.2.0 or later, and set its context_path.")
 }
 
 func (x *examination) needsLogin(ctx context.Context) bool {

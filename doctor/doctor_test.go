@@ -41,6 +41,27 @@ func at(url, grpc string) doctor.Options {
 	return doctor.Options{Address: fixtures.Address{URL: url, GRPC: grpc}}
 }
 
+func TestAnotherContextPathGetsANoteAboutThePythonSDK(t *testing.T) {
+	t.Parallel()
+	server := refserver.RunT(t, refserver.WithAuthentication(refserver.PasswordAuthentication("secret")))
+	proxy := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: server.Addr(), Path: "/nacos"})
+	front := httptest.NewServer(http.StripPrefix("/registry", proxy))
+	defer front.Close()
+	isAboutPython := func(f doctor.Finding) bool { return strings.Contains(f.Title, "Python") }
+	o := optionsFor(server)
+	o.Address.User = "nacos"
+	o.Address.Password = "secret"
+	if r := examine(t, o); slices.ContainsFunc(r.Findings, isAboutPython) {
+		t.Errorf("expected no such note below /nacos, found %+v", r.Findings)
+	}
+	o.Address.URL = front.URL + "/registry"
+	expect(t, examine(t, o), "client-version", doctor.Note, "the server answers below /registry")
+	o.Client = "2.5.1"
+	if r := examine(t, o); slices.ContainsFunc(r.Findings, isAboutPython) {
+		t.Errorf("expected no such note for a Java client, found %+v", r.Findings)
+	}
+}
+
 // expect looks for one finding, and for nothing else that is a problem.
 func expect(t *testing.T, r *doctor.Report, id string, level doctor.Level, evidence string) {
 	t.Helper()

@@ -35,7 +35,8 @@ func throughVPN(time.Time) time.Duration { return 150 * time.Millisecond }
 func TestSlowNetworkChangesNoVerdict(t *testing.T) {
 	log := recordSlow(t, "", engine.Options{}, throughVPN)
 	checkAllPass(t, log)
-	if most := log.Plan.Lasts + 5*time.Second; log.End.Lasted > most {
+	t.Logf("planned: %v, lasted: %v", log.Plan.Lasts, log.End.Lasted)
+	if most := log.Plan.Lasts * 115 / 100; log.End.Lasted > most {
 		t.Errorf("expected a run of at most %v, it took %v", most, log.End.Lasted)
 	}
 }
