@@ -5,8 +5,8 @@ import (
 	"maps"
 	"net/http"
 	"net/url"
-	"strconv"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
