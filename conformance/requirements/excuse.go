@@ -36,9 +36,9 @@ func DefectStatements(version string, defects []KnownDefect) []reports.Statement
 	if len(defects) == 0 {
 		return nil
 	}
-	known := fmt.Sprintf("%d known defects. They fail", len(defects))
+	known := fmt.Sprintf("%d known defects. They fail a run only with --defects.", len(defects))
 	if len(defects) == 1 {
-		known = "1 known defect. It fails"
+		known = "1 known defect. It fails a run only with --defects."
 	}
 	tested, _ := release.Find(version)
 	subject := "Nacos " + tested.Version
@@ -49,7 +49,7 @@ func DefectStatements(version string, defects []KnownDefect) []reports.Statement
 		subject += " was examined by no run, and presumably"
 	}
 	s := reports.Statement{Topic: reports.TopicKnownDefects, Kind: reports.StatementWarning}
-	s.Text = fmt.Sprintf("%s has %s a run only with --defects.", subject, known)
+	s.Text = subject + " has " + known
 	for _, d := range defects {
 		s.Details = append(s.Details, d.Effect+" "+d.Remedy())
 	}
