@@ -32,7 +32,8 @@ func TestTheWayFrom1xTo3HasItsInstructionsInOrder(t *testing.T) {
 		"The way back from step 1", "only while double write is on",
 		"## Step 2", "A name is refused.", "/^-- Step 2:/", "plugin.nacos.token.secret.key=\\1",
 		"## Step 3", "nacos.server.main.port", "/v3/admin/core/state/readiness", "/v3/auth/user/login", "The rehearsal includes this way",
-		"DELETE p FROM config_info p", "From the backups", `"$OLD/data.failed"`, "mysql $DB < before-3.sql", "startup.sh", "an empty `$NEW`",
+		"DELETE p FROM config_info p", "'nacos_namespace_migrate' IN (p.src_user, d.src_user)",
+		"From the backups", `"$OLD/data.failed"`, "mysql $DB < before-3.sql", "startup.sh", "an empty `$NEW`",
 	} {
 		var found bool
 		_, rest, found = strings.Cut(rest, text)

@@ -10,8 +10,8 @@ func (r Runbook) wayBack(index int) *step {
 	r.backFromBackups(s, index)
 	s.say("After either way, compare:").run(r.tck(`snapshot diff before-%d.yaml "$NODES"`, index+1))
 	s.say("If it shows losses, `snapshot restore --update` lists what it can put back, as after the upgrade.")
-	return s.say("Before you try this step again, unpack the new release to an empty `$NEW`, because its Raft log would mix with the " +
-		"one that you copy there. Move `data.before` and `data.failed` out of `$OLD`.")
+	return s.say("Before you try this step again, unpack the new release to an empty `$NEW`. Otherwise the Raft logs of the two " +
+		"attempts mix. Also move `data.before` and `data.failed` out of `$OLD`.")
 }
 
 func (r Runbook) backWithCurrentData(s *step, h Hop) {
@@ -37,9 +37,10 @@ func (r Runbook) backWithCurrentData(s *step, h Hop) {
 }
 
 // deleteCopies returns the command that deletes the rows of the tenant public which equal one of the default namespace in some columns.
+// Nacos 3 marks one row of each pair with its own author. A pair without that mark is the operator's, and clients of 2.2 may read it.
 func deleteCopies(table, columns string) string {
-	return fmt.Sprintf(`mysql $DB -e "DELETE p FROM %[1]s p JOIN %[1]s d USING (%[2]s) WHERE p.tenant_id = 'public' AND d.tenant_id = ''"`,
-		table, columns)
+	const isCopy = `p.tenant_id = 'public' AND d.tenant_id = '' AND 'nacos_namespace_migrate' IN (p.src_user, d.src_user)`
+	return fmt.Sprintf(`mysql $DB -e "DELETE p FROM %[1]s p JOIN %[1]s d USING (%[2]s) WHERE %[3]s"`, table, columns, isCopy)
 }
 
 func (r Runbook) backFromBackups(s *step, index int) {
