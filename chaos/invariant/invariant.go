@@ -157,7 +157,7 @@ func All() []Invariant {
 		{
 			Name: "members", Level: reports.Must, Tier: "complete",
 			Description: "Every node sees the others as UP once all run.",
-			Violation:   "A node does not see a running node as UP",
+			Violation:   "A node that should be running is not listed as UP",
 			Kinds:       only(history.Members), rule: beyondLimits(missingMember),
 		},
 		{
