@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 )
 
 // environment gives scenarios their adapter.
@@ -31,7 +32,7 @@ func greet(ctx context.Context, start Adapter) (adapter.Hello, error) {
 		return adapter.Hello{}, err
 	}
 	defer os.RemoveAll(home)
-	port, err := harness.FreePort()
+	port, err := process.FreePorts()
 	if err != nil {
 		return adapter.Hello{}, err
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/doctor"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/test/testcert"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -95,8 +96,8 @@ func TestPortWithTLSThatOnlyCloses(t *testing.T) {
 	config := ca.Server(testcert.Options{}).ServerConfig(nil)
 	config.ClientAuth = tls.RequestClientCert
 	address := closing(t, config)
-	expect(t, examine(t, at(address, closedAddress(t))), "tls", doctor.Problem, "expects TLS")
-	o := at("https://"+address, closedAddress(t))
+	expect(t, examine(t, at(address, testenv.ClosedAddress(t))), "tls", doctor.Problem, "expects TLS")
+	o := at("https://"+address, testenv.ClosedAddress(t))
 	o.Address.TLS.CACert = ca.File
 	expect(t, examine(t, o), "tls", doctor.Problem, "client certificate")
 }
@@ -148,10 +149,10 @@ func TestWrongAddresses(t *testing.T) {
 		expect(t, r, "main-port", doctor.Problem, "")
 		NewWithT(t).Expect(r.Findings[0].Title).To(HavePrefix(title))
 	}
-	onlyGRPC := at(closedAddress(t), server.GRPCAddr())
+	onlyGRPC := at(testenv.ClosedAddress(t), server.GRPCAddr())
 	onlyGRPC.Client = "2.3.0"
 	expect(t, examine(t, onlyGRPC), "main-port", doctor.Note, "refused")
-	onlyHTTP := at(server.Addr(), closedAddress(t))
+	onlyHTTP := at(server.Addr(), testenv.ClosedAddress(t))
 	onlyHTTP.Client = "1.4.2"
 	expectNoProblem(t, examine(t, onlyHTTP))
 }

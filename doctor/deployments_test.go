@@ -13,6 +13,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/doctor"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -42,7 +43,7 @@ func TestATunnelToTheMainPortAlone(t *testing.T) {
 		server := refserver.RunT(t, refserver.WithLine(line))
 		_, port, _ := net.SplitHostPort(server.Addr())
 		own, _ := strconv.Atoi(port)
-		closed := closedAddress(t)
+		closed := testenv.ClosedAddress(t)
 		_, local, _ := net.SplitHostPort(closed)
 		r := examine(t, at(forwarded(t, server.Addr()), closed))
 		expect(t, r, "grpc-port", doctor.Problem, "refused")

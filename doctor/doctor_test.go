@@ -20,6 +20,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/doctor"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -116,7 +117,7 @@ func TestVersionsOfClients(t *testing.T) {
 
 func TestMainPort(t *testing.T) {
 	t.Parallel()
-	expect(t, examine(t, at(closedAddress(t), "")), "main-port", doctor.Problem, "connection refused")
+	expect(t, examine(t, at(testenv.ClosedAddress(t), "")), "main-port", doctor.Problem, "connection refused")
 
 	starting := refserver.RunT(t, refserver.WithStartupDelay(time.Hour))
 	r := examine(t, at(starting.Addr(), starting.GRPCAddr()))
@@ -136,16 +137,6 @@ func TestMainPort(t *testing.T) {
 	if r := examine(t, o); r.HasProblem() {
 		t.Errorf("expected no problem after a login, found %+v", r.Findings)
 	}
-}
-
-func closedAddress(t *testing.T) string {
-	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().String()
 }
 
 // port is a gRPC port behind a proxy, or of a server with a fault.
@@ -234,7 +225,7 @@ func TestLongConnections(t *testing.T) {
 			expect(t, examine(t, o), c.id, doctor.Problem, c.evidence)
 		})
 	}
-	expect(t, examine(t, at(server.Addr(), closedAddress(t))), "grpc-port", doctor.Problem, "connection refused")
+	expect(t, examine(t, at(server.Addr(), testenv.ClosedAddress(t))), "grpc-port", doctor.Problem, "connection refused")
 	expect(t, examine(t, at(server.Addr(), server.Addr())), "grpc-port", doctor.Problem, "")
 }
 

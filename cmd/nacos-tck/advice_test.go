@@ -17,6 +17,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/test/repository"
 	"github.com/nacos-tck/nacos-tck/internal/test/testcert"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 )
@@ -114,12 +115,10 @@ func TestAdviceAboutTargets(t *testing.T) {
 	guarded := refserver.RunT(t, refserver.WithAuthentication(refserver.PasswordAuthentication("secret")))
 	secure := refserver.RunT(t, refserver.WithHTTPS(testcert.New(t).Server(testcert.Options{}).ServerConfig(nil)))
 	console := refserver.RunT(t, refserver.WithLine(behaviour.Line30), refserver.WithConsolePort(0))
-	closed := httptest.NewServer(nil)
-	closed.Close()
 	targets := [][]string{
 		{other.URL + "/nacos"}, {guarded.Addr()}, {guarded.Addr(), "--user=nacos", "--password=wrong"},
 		{"https://" + secure.Addr()}, {secure.Addr() + "/nacos"}, {console.ConsoleAddr() + "/nacos"},
-		{plain.Addr(), "--grpc", closed.Listener.Addr().String()},
+		{plain.Addr(), "--grpc", testenv.ClosedAddress(t)},
 		{plain.Addr(), "--grpc", other.Listener.Addr().String()},
 		{fmt.Sprintf("%s,localhost:%d", plain.Addr(), plain.Port())},
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -46,7 +47,7 @@ func TestWrongUseOfChaosAndUpgrade(t *testing.T) {
 	if _, err := os.Stat(witness); err == nil {
 		t.Error("a fault was injected without --disposable")
 	}
-	run(t, "upgrade", "--target", closedAddress(t)).check(t, reports.ExitTarget)
+	run(t, "upgrade", "--target", testenv.ClosedAddress(t)).check(t, reports.ExitTarget)
 }
 
 func TestChaosAndUpgradeCommands(t *testing.T) {

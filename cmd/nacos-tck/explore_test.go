@@ -7,11 +7,12 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 func TestExploreRefusesWrongUsageBeforeItConnects(t *testing.T) {
-	server := "http://" + closedAddress(t)
+	server := "http://" + testenv.ClosedAddress(t)
 	for says, args := range map[string][]string{
 		"--select: expected some of the areas": {"--select", "heartbeat"},
 		"--budget: expected a time":            {"--budget", "0s"},

@@ -22,6 +22,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -170,7 +171,7 @@ func TestTargetsThatCannotBeTested(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer embedded.Close()
-	closed := closedAddress(t)
+	closed := testenv.ClosedAddress(t)
 	for name, c := range map[string]struct {
 		args []string
 		says string
@@ -227,16 +228,6 @@ func TestErrorsHiddenByAuthentication(t *testing.T) {
 	defer server.Close()
 	run(t, "conformance", "--target", server.Target().HTTP, "--user", "nacos", "--password", "secret", "--select", "naming.lifecycle.metadata-syntax-refused.v3,naming.lifecycle.metadata-syntax-text.v3").
 		check(t, reports.ExitExpected)
-}
-
-func closedAddress(t *testing.T) string {
-	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().String()
 }
 
 // withoutSDK leaves out the official Go client, which has data races when it reconnects.

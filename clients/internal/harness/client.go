@@ -4,12 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"path/filepath"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
+	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -47,7 +47,7 @@ func (e *Env) Process() *Process {
 // NewProcess starts a further adapter, with the same folder.
 func (e *Env) NewProcess() *Process {
 	if e.adapterEnv.Port == 0 && !e.InMemory {
-		port, err := FreePort()
+		port, err := process.FreePorts()
 		e.Check(err)
 		e.adapterEnv.Port = port
 	}
@@ -68,16 +68,6 @@ func (e *Env) NewProcess() *Process {
 	e.closers = append(e.closers, p.Stop)
 	e.workers.Go(func() { p.watch(ctx) })
 	return p
-}
-
-// FreePort returns a TCP port that nobody has at the moment.
-func FreePort() (int, error) {
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		return 0, err
-	}
-	defer listener.Close()
-	return listener.Addr().(*net.TCPAddr).Port, nil
 }
 
 // Stop ends the adapter, without closing its clients.
