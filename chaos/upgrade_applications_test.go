@@ -87,7 +87,7 @@ func TestUpgradesThatHarmApplicationsFail(t *testing.T) {
 			invariant: "own-data", code: "changed", says: "Changed: 1 of 3 configurations.",
 		},
 		{
-			name: "clients do not reach their namespace", script: lastNodeGets(behaviour.Rewrite{When: v1ClientRead, Old: `tenant=`, New: "other="}),
+			name: "clients do not reach their namespace", script: lastNodeGets(inRequest(v1ClientRead, `tenant=`, "other=")),
 			invariant: "own-data", code: "changed", says: "db.yaml in prod: clients get no content over HTTP v1",
 		},
 		{

@@ -309,7 +309,7 @@ func TestAReadOnlyRunWritesNothing(t *testing.T) {
 	watch := refserver.WithRequestFilter(func(r refserver.IncomingRequest) *refserver.Failure {
 		reads := []string{
 			"GET ", "ServerCheckRequest", "HealthCheckRequest", "ConnectionSetupRequest", "ServiceQueryRequest", "ConfigQueryRequest",
-			"POST /nacos/v1/cs/configs/listener", "ConfigBatchListenRequest", "SubscribeServiceRequest",
+			"POST /nacos/v1/cs/configs/listener", "ConfigBatchListenRequest", "SubscribeServiceRequest", "ServiceListRequest",
 		}
 		if !slices.ContainsFunc(reads, func(prefix string) bool { return strings.HasPrefix(r.Operation, prefix) }) {
 			t.Errorf("expected only reads, found %s?%s", r.Operation, r.Query)

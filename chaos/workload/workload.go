@@ -57,6 +57,8 @@ type Workload struct {
 	steady atomic.Bool
 	// persistentStopped is set by StopPersistentWrites.
 	persistentStopped atomic.Bool
+	// tries counts the calls of TryWrites.
+	tries atomic.Int64
 	// alive ends with Close, for the clients that start later.
 	alive context.Context
 	// doomed is the context of the clients that die in the first fault.

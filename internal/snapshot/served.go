@@ -19,7 +19,8 @@ type ClientOptions struct {
 	Options
 	// Unsupported are the features that no client uses, such as http.v1.
 	Unsupported []string
-	// AllRequests also tries a login, a listener and a subscriber. They change no data, but not all are GET requests.
+	// AllRequests also tries the other reads of the official clients, such as logins, listeners and subscribers.
+	// They change no data, but not all are GET requests.
 	AllRequests bool
 }
 

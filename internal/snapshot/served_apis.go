@@ -23,6 +23,13 @@ const (
 	forListeners   = "listeners"
 	forSubscribers = "subscribers"
 	forLogins      = "logins"
+
+	forMissingConfigs    = "reads of missing configurations"
+	forRepeatedConfigs   = "repeated reads of configurations"
+	forRepeatedInstances = "repeated reads of instances"
+	forCurrentListeners  = "waiting listeners"
+	forClusters          = "instances by cluster"
+	forServices          = "lists of services"
 )
 
 // unusedName is that of a configuration and a service that do not exist.
@@ -45,18 +52,22 @@ func (r *clientReader) tryAPIs(ctx context.Context, stored Snapshot, nodeVersion
 		}
 		r.try(ctx, v, forConfigs, r.tryConfig)
 		r.try(ctx, v, forInstances, r.tryInstances)
-		if !r.options.AllRequests || v == api.V3 { // v3 has neither listeners nor subscribers
+		if !r.options.AllRequests {
 			continue
 		}
-		r.try(ctx, v, forListeners, r.tryListener)
-		// A subscription creates a service that does not exist, so it is for one of the user.
-		at := slices.IndexFunc(stored.Services, func(s seed.Service) bool { return len(s.Instances) > 0 })
-		if v == api.GRPC && at >= 0 && r.isOpen(v, forInstances) {
-			r.try(ctx, v, forSubscribers, func(ctx context.Context, _ *api.Version) (api.Answer, string) {
-				return r.trySubscriber(ctx, stored.Services[at])
-			})
+		if v != api.V3 { // v3 has no listeners
+			r.try(ctx, v, forListeners, r.tryListener)
 		}
+		r.tryOtherCalls(ctx, v, serviceInUse(stored))
 	}
+}
+
+// serviceInUse returns a service with instances, or nil.
+func serviceInUse(stored Snapshot) *seed.Service {
+	if at := slices.IndexFunc(stored.Services, func(s seed.Service) bool { return len(s.Instances) > 0 }); at >= 0 {
+		return &stored.Services[at]
+	}
+	return nil
 }
 
 func (r *clientReader) connect(ctx context.Context, nodeVersion string) {
@@ -89,7 +100,7 @@ func (r *clientReader) try(ctx context.Context, v *api.Version, request string, 
 		var a api.Answer
 		a, found.Problem = send(ctx, v)
 		isBusy := a.IsMissing() || a.Status == http.StatusTooManyRequests || a.Status == http.StatusServiceUnavailable
-		return !isBusy
+		return !isBusy && a.Type != "ErrorResponse" // gRPC has no status that says busy
 	})
 	r.apis = append(r.apis, found)
 }
@@ -115,7 +126,11 @@ func (r *clientReader) tryLogin(ctx context.Context, v *api.Version) (api.Answer
 		login.Path = "/v1/auth/users/login" // as in the official clients
 	}
 	a, _ := r.ask(ctx, login)
-	return problemUnless(a.Grant().AccessToken != "", a)
+	grant := a.Grant()
+	if grant.AccessToken != "" && grant.TokenTTL <= 0 {
+		return a, "the token has no lifetime, so clients log in again and again"
+	}
+	return problemUnless(grant.AccessToken != "", a)
 }
 
 func (r *clientReader) tryConfig(ctx context.Context, v *api.Version) (api.Answer, string) {
@@ -144,14 +159,14 @@ func (r *clientReader) tryListener(ctx context.Context, v *api.Version) (api.Ans
 }
 
 // trySubscriber waits for the push with which servers follow each subscription. The subscription ends with the connection.
-func (r *clientReader) trySubscriber(ctx context.Context, s seed.Service) (api.Answer, string) {
+func (r *clientReader) trySubscriber(ctx context.Context, v *api.Version, s api.Service) (api.Answer, string) {
 	r.conn.AwaitModules(ctx)
 	query := func() []string {
-		listed, _ := r.ask(ctx, api.GRPC.ListInstances(idOfService(s)))
+		listed, _ := r.ask(ctx, v.ListInstances(s))
 		return usableIn(listed)
 	}
 	listed := query()
-	a, _ := r.ask(ctx, api.Subscribe(idOfService(s), true))
+	a, _ := r.ask(ctx, api.Subscribe(s, true))
 	if !a.Acknowledged() {
 		return problemUnless(false, a)
 	}

@@ -56,7 +56,7 @@ func Checks() []Check {
 		},
 		{
 			Name: "client-apis", examine: examineClientAPIs,
-			Description: "Every node must still answer the reads and listeners of clients, over each API that did before.",
+			Description: "Every node must still serve the requests of clients, over each API that did before.",
 			Violation:   "An API for clients no longer works",
 		},
 	}

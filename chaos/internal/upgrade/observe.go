@@ -110,9 +110,12 @@ func (g Groups) stoppedSince(earlier map[string]string) []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(g.Stopped)), func(name string) bool { return earlier[name] != "" })
 }
 
+// secondReading is the time after which a failure must show again.
+const secondReading = 10 * time.Second
+
 // Stop reads the state after a step. It confirms losses by a second reading, because clients of the user may be on their way back.
 func (o *Observer) Stop(ctx context.Context) Stop {
-	const secondReading, mostChanges = 10 * time.Second, 100
+	const mostChanges = 100
 	s := o.compare(ctx)
 	inDoubt := s.Data.HasLoss() || len(s.Data.DisagreedAfter) > 0 || !s.Data.IsComplete() || len(s.closedAPIs()) > 0
 	if inDoubt && workload.Sleep(ctx, secondReading) {

@@ -92,7 +92,7 @@ type Stop struct {
 
 // closedAPIs returns the requests of clients that no longer work.
 func (s Stop) closedAPIs() []seed.ClientAPI {
-	return slices.DeleteFunc(slices.Clone(s.ClientAPIs), func(a seed.ClientAPI) bool { return a.Problem == "" })
+	return slices.DeleteFunc(slices.Clone(s.ClientAPIs), func(a seed.ClientAPI) bool { return !hasProblem(a) })
 }
 
 // Record is all that is known about an upgrade.

@@ -11,6 +11,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	facts "github.com/nacos-tck/nacos-tck/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
 
 // Scenario is the chaos scenario whose faults are the steps of the upgrade.
@@ -51,6 +52,8 @@ type runner struct {
 	workload *workload.Workload
 	// in1x is true until the nodes have left Nacos 1.x for good.
 	in1x bool
+	// writesBefore is empty for an upgrade from 1.x, after which all writes must work.
+	writesBefore []seed.ClientAPI
 }
 
 // healthCheckTime lets servers that have just started find out the health of their instances.
@@ -75,6 +78,7 @@ func Run(ctx context.Context, scenario Scenario, o Options, rec *engine.Recorder
 		if ctx.Err() != nil {
 			return nil
 		}
+		r.writesBefore = r.tryWrites(ctx)
 		// The data is read last, so that clients have little time to change it before the upgrade.
 		scenario.ShowProgress("reading the data of the servers")
 		start.Mismatches = observer.ReadData(ctx)
@@ -176,6 +180,7 @@ func (r *runner) recordStop(ctx context.Context, step cluster.UpgradeStep) {
 	}
 	r.scenario.ShowProgress("comparing the data")
 	stop := r.observer.Stop(ctx)
+	stop.ClientAPIs = append(stop.ClientAPIs, r.tryWrites(ctx)...)
 	if ctx.Err() != nil {
 		return // data that was not read would look lost
 	}

@@ -1,0 +1,169 @@
+package workload
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+const (
+	// effectTime is ample for a node of a quiet cluster to show a write.
+	effectTime = 10 * time.Second
+	// beatTimeout is the time without a beat after which an instance is unhealthy.
+	beatTimeout = 15 * time.Second
+)
+
+// TryWrites takes a configuration and an instance from their creation to their removal, at each node and over each API with which the
+// official clients write. It leaves out an API over which the node answers no read. Its writes are no part of the history.
+//
+// Do not call it during an upgrade from 1.x, where instances that come and go keep the nodes in their old mode.
+func (w *Workload) TryWrites(ctx context.Context) []seed.ClientAPI {
+	name := fmt.Sprint("writes-", w.tries.Add(1))
+	service := w.service(name)
+	w.removeAtEnd("a service", deleteService(service), expires)
+
+	versions := []*api.Version{api.V1, api.GRPC}
+	found := make([][]seed.ClientAPI, len(w.nodes)*len(versions))
+	var clients sync.WaitGroup
+	for i := range found {
+		c := &writingClient{Workload: w, at: w.nodes[i/len(versions)], version: versions[i%len(versions)]}
+		if !slices.Contains(w.Unsupported, c.version.Client) {
+			clients.Go(func() { found[i] = c.try(ctx, w.config(fmt.Sprint(name, "-", i)), w.newInstance(service, c.at.index)) })
+		}
+	}
+	clients.Wait()
+	return slices.Concat(found...)
+}
+
+// writingClient uses one API at one node.
+type writingClient struct {
+	*Workload
+	at      *node
+	version *api.Version
+	// conn is nil for HTTP.
+	conn *connection
+}
+
+func (c *writingClient) try(ctx context.Context, item config, i api.Instance) (found []seed.ClientAPI) {
+	if c.version == api.GRPC {
+		var err error
+		if c.conn, err = c.connect(ctx, wire.ModuleNaming, c.at); err != nil {
+			return nil
+		}
+		defer c.disconnect(c.conn)
+	}
+	add := func(request string, err error) {
+		result := seed.ClientAPI{Request: request, Version: c.version.Name, Node: c.at.HTTP}
+		if err != nil {
+			result.Problem = err.Error()
+		}
+		found = append(found, result)
+	}
+	if c.servesContent(ctx, item, "") {
+		add("publications", c.tryConfig(ctx, item))
+	}
+	if _, isList := c.listedWeight(ctx, i); isList {
+		add("registrations", c.tryInstance(ctx, i))
+	}
+	return found
+}
+
+// send is not cancelled, because a write could then arrive after the data is removed.
+func (c *writingClient) send(ctx context.Context, r api.Request) answer {
+	ctx = context.WithoutCancel(ctx)
+	if c.conn != nil {
+		return c.conn.call(ctx, r.Payload)
+	}
+	return c.at.send(ctx, durableTime, variants{r})
+}
+
+func (c *writingClient) ask(ctx context.Context, r api.Request) api.Answer {
+	a := c.send(ctx, r)
+	return api.Answer{Status: a.Status, Type: a.Type, Body: a.Body, Err: a.Err}
+}
+
+// change sends a write, and waits for its effect. what names the write: "a deletion".
+func (c *writingClient) change(ctx context.Context, what string, r api.Request, hasEffect func() bool) error {
+	if a := c.send(ctx, r); a.outcome != history.OK {
+		return fmt.Errorf("%s fails: %s", what, a.problem())
+	}
+	if !poll.Until(ctx, effectTime, effectTime/40, hasEffect) {
+		return errors.New(what + " is accepted, but has no effect")
+	}
+	return nil
+}
+
+// servesContent takes "" for a configuration that does not exist.
+func (c *writingClient) servesContent(ctx context.Context, item config, content string) bool {
+	a := c.ask(ctx, c.version.GetConfig(item.key()))
+	return c.version.ServedConfig(a, nil).Is(content) && !a.LacksRoute()
+}
+
+func (c *writingClient) tryConfig(ctx context.Context, item config) error {
+	const content = "name: 订单\r\nshare: 5 % + 1 & more\n"
+	c.removeAtEnd("a configuration", item.remove(), stays)
+	change := func(what string, r api.Request, served string) error {
+		if c.conn != nil { // the node counts what writes over HTTP leave
+			c.at.log.Leaves(undo.ConfigHistory)
+			c.at.log.LeavesQuotaRow(item.key())
+		}
+		return c.change(ctx, what, r, func() bool { return c.servesContent(ctx, item, served) })
+	}
+	if err := change("a publication", c.version.PublishConfig(item.key(), content), content); err != nil {
+		return err
+	}
+	return change("a deletion", c.version.DeleteConfig(item.key()), "")
+}
+
+// listedWeight returns 0 for an instance that is not listed.
+func (c *writingClient) listedWeight(ctx context.Context, i api.Instance) (weight float64, isList bool) {
+	a := c.ask(ctx, c.version.ListInstances(i.Service))
+	_, isList = a.Hosts()
+	listed, _ := a.Host(i.Address())
+	return listed.Weight, isList || a.IsNotFound()
+}
+
+func (c *writingClient) tryInstance(ctx context.Context, i api.Instance) error {
+	hasWeight := func(want float64) func() bool {
+		return func() bool {
+			weight, isList := c.listedWeight(ctx, i)
+			return isList && weight == want
+		}
+	}
+	if c.conn == nil { // otherwise the instance ends with the connection
+		c.removeAtEnd("an ephemeral instance", deregister(i), expires)
+	}
+	if err := c.change(ctx, "a registration", c.version.Register(i.With("weight", "2")), hasWeight(2)); err != nil {
+		return err
+	}
+	if err := c.change(ctx, "a registration with another weight", c.version.Register(i.With("weight", "3")), hasWeight(3)); err != nil {
+		return err
+	}
+	if c.conn == nil {
+		if err := c.tryBeat(ctx, i); err != nil {
+			return err
+		}
+	}
+	return c.change(ctx, "a deregistration", c.version.Deregister(i), hasWeight(0))
+}
+
+// tryBeat reads the interval in the answer, which the official clients obey.
+func (c *writingClient) tryBeat(ctx context.Context, i api.Instance) error {
+	var response struct{ ClientBeatInterval int64 }
+	_ = json.Unmarshal([]byte(c.send(ctx, c.version.Beat(i)).Body), &response) // the providers show whether beats work
+	if interval := time.Duration(response.ClientBeatInterval) * time.Millisecond; interval >= beatTimeout {
+		return fmt.Errorf("clients are told to beat every %s, but an instance is unhealthy after %s", interval, beatTimeout)
+	}
+	return nil
+}

@@ -1,0 +1,121 @@
+package snapshot
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// tryOtherCalls tries the further reads of the official clients, as far as the basic ones work. service has instances, or is nil.
+func (r *clientReader) tryOtherCalls(ctx context.Context, v *api.Version, service *seed.Service) {
+	if r.isOpen(v, forConfigs) {
+		r.try(ctx, v, forMissingConfigs, r.tryMissingConfig)
+		r.try(ctx, v, forRepeatedConfigs, r.repeated(r.tryConfig))
+	}
+	if r.isOpen(v, forListeners) {
+		r.try(ctx, v, forCurrentListeners, r.tryCurrentListener)
+	}
+	if !r.isOpen(v, forInstances) {
+		return
+	}
+	r.try(ctx, v, forRepeatedInstances, r.repeated(r.tryInstances))
+	if service == nil {
+		return
+	}
+	about := func(send func(context.Context, *api.Version, api.Service) (api.Answer, string)) attempt {
+		return func(ctx context.Context, v *api.Version) (api.Answer, string) {
+			return send(ctx, v, idOfService(*service))
+		}
+	}
+	r.try(ctx, v, forClusters, about(r.tryCluster))
+	if v != api.V3 { // there, only administrators list services
+		r.try(ctx, v, forServices, about(r.tryServiceList))
+	}
+	if v == api.GRPC { // a subscription creates a service that does not exist, so it is for one of the user
+		r.try(ctx, v, forSubscribers, about(r.trySubscriber))
+	}
+}
+
+// tryMissingConfig matters because Spring asks for several configurations at each start, most of which do not exist.
+func (r *clientReader) tryMissingConfig(ctx context.Context, v *api.Version) (api.Answer, string) {
+	a, _ := r.ask(ctx, v.GetConfig(api.Config{DataID: unusedName}))
+	return problemUnless(v.ServedConfig(a, nil).NotFound, a)
+}
+
+// repeated sends a request several times, and so finds a rate limit or a slow node. One or two failures can be chance.
+func (r *clientReader) repeated(send attempt) attempt {
+	const (
+		times, mostFailures = 10, 2
+		clientTimeout       = 3 * time.Second
+	)
+	return func(ctx context.Context, v *api.Version) (a api.Answer, problem string) {
+		failures := 0
+		for sent := 1; sent <= times; sent++ {
+			limited, cancel := context.WithTimeout(ctx, r.interval+clientTimeout) // a request first waits for its turn
+			a, problem = send(limited, v)
+			if problem != "" && limited.Err() != nil {
+				problem = "no answer within the 3 s for which clients wait"
+			}
+			cancel()
+			if problem == "" {
+				continue
+			}
+			if failures++; failures > mostFailures {
+				return a, fmt.Sprintf("%d of %d have failed: %s", failures, sent, problem)
+			}
+		}
+		return api.Answer{Status: http.StatusOK}, ""
+	}
+}
+
+// tryCurrentListener finds a node that makes its listeners ask again and again.
+func (r *clientReader) tryCurrentListener(ctx context.Context, v *api.Version) (api.Answer, string) {
+	const told = "a listener with the current content is told that it has changed"
+	current := api.KnownConfig{Config: api.Config{DataID: unusedName}}
+	if v == api.GRPC {
+		a, _ := r.ask(ctx, api.Listen(true, current))
+		if len(a.ChangedConfigs()) > 0 {
+			return a, told
+		}
+		return problemUnless(a.Acknowledged(), a)
+	}
+	limited, cancel := context.WithTimeout(ctx, r.interval+time.Second)
+	defer cancel()
+	a, _ := r.ask(limited, api.LongPoll(notificationTime, current))
+	switch {
+	case limited.Err() != nil: // the node holds the poll
+		return api.Answer{Status: http.StatusOK}, ""
+	case len(a.ChangedConfigs()) > 0:
+		return a, told
+	case a.Status == http.StatusOK:
+		return a, "a poll is answered at once, and not held"
+	}
+	return problemUnless(false, a)
+}
+
+// tryCluster asks for a cluster that the service does not have. Clients choose their zone in this way.
+func (r *clientReader) tryCluster(ctx context.Context, v *api.Version, s api.Service) (api.Answer, string) {
+	a, _ := r.ask(ctx, v.ListInstances(s, unusedName))
+	listed, isList := listedInstances(a)
+	if len(listed) > 0 {
+		return a, "a query for one cluster gets the instances of another"
+	}
+	return problemUnless(isList, a)
+}
+
+// tryServiceList matters because gateways make their routes from this list.
+func (r *clientReader) tryServiceList(ctx context.Context, v *api.Version, s api.Service) (api.Answer, string) {
+	a, _ := r.ask(ctx, v.ListServices(s))
+	names, isList := a.ServiceNames()
+	count, _ := a.Count()
+	mayBeOnLaterPage := len(names) > 0 && count > len(names)
+	if isList && !slices.Contains(names, s.Name) && !mayBeOnLaterPage {
+		return a, "the list lacks " + s.Grouped()
+	}
+	return problemUnless(isList, a)
+}
