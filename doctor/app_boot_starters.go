@@ -45,6 +45,7 @@ func (a *application) bootConfigClient(named api.Config) []client {
 		a.addUncertain("app-import", "The application does not read the data ids in its settings, unless its code names them.",
 			prefix+"bootstrap.enable is not true.", "Set it to true.")
 	}
+	a.ignoredContextPath()
 	if named.DataID != "" {
 		named.Namespace = c.namespace
 		named.Group = cmp.Or(named.Group, peek(a.Main, prefix+"group"), api.DefaultGroup)
@@ -59,6 +60,19 @@ func (a *application) bootConfigClient(named api.Config) []client {
 		a.addLibraryConfig(&c, group, id, cmp.Or(strings.ToLower(peek(a.Main, prefix+"type")), formatOf(id), "properties"))
 	}
 	return []client{c}
+}
+
+// ignoredContextPath is a note, because the command line or the code can give the client its context path. Sources: NacosPropertiesBuilder
+// of the releases 0.2.3 to 0.3.0-RC, and alibaba/nacos#7617.
+func (a *application) ignoredContextPath() {
+	setting := bootConfigs.prefix + "context-path"
+	path := strings.Trim(peek(a.Main, setting), "/")
+	if path == "" || path == "nacos" || isAtLeast(a.versionOf(bootConfigs.artifact), 0, 3) {
+		return
+	}
+	a.addUncertain("client-version", "Before its release 0.3.0, the starter for Spring Boot ignores "+setting+".",
+		"Its client then logs in and reads below /nacos, not below /"+path+".",
+		"Use 0.3.0-RC or later, which needs Spring Boot 3, or let the server answer below /nacos.")
 }
 
 // bootDiscoveryClient returns the client for services, or none. named is what the user has asked for.

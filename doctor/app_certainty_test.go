@@ -205,8 +205,10 @@ func TestDefectOfDubbo(t *testing.T) {
 	t.Parallel()
 	server := refserver.RunT(t)
 	NewWithT(t).Expect(server.Register("providers:example.Greeter::", "10.0.0.1", 20880)).To(Succeed())
+	client := ""
 	with := func(version string) *doctor.Report {
 		o := at("", server.GRPCAddr())
+		o.Client = client
 		o.Service.Name = "example.Greeter"
 		o.App = application(t, "pom.xml", pomWith("", "", "org.apache.dubbo:dubbo:"+version),
 			"src/main/resources/application.yml", "dubbo.registry.address: nacos://"+server.Addr())
@@ -214,4 +216,7 @@ func TestDefectOfDubbo(t *testing.T) {
 	}
 	expectIncomplete(t, with("2.7.6"), "client-version", "empty parts")
 	NewWithT(t).Expect(with("2.7.8").Text()).To(ContainSubstring(allIsWell))
+	client = "1.3.3"
+	expectIncomplete(t, with("2.7.16"), "client-version", "not with 2.0.4")
+	NewWithT(t).Expect(with("2.7.5").Text()).To(ContainSubstring(allIsWell))
 }

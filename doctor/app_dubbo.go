@@ -153,12 +153,23 @@ func (a *application) lostProviders() {
 	}
 }
 
-// legacyName names a defect of one release of Dubbo. Source: apache/dubbo#5885 and #6080.
+// legacyName names defects of Dubbo since 2.7.6, which subscribes to two names. Source: apache/dubbo#5885, #6080 and #10393.
 func (a *application) legacyName(s dubboService) {
-	if a.dubboVersion() == "2.7.6" && (s.group == "" || s.version == "") {
-		a.addUncertain("client-version", "Dubbo 2.7.6 can lose the providers of a service that has no version or no group.",
+	if s.group != "" && s.version != "" {
+		return
+	}
+	version := a.dubboVersion()
+	title := "Dubbo " + version + " can lose the providers of a service that has no version or no group."
+	hasOldClient := generation(a.clientVersion) == 1 && strings.Contains(a.clientVersion, ".") && !isAtLeast(a.clientVersion, 1, 4)
+	switch {
+	case version == "2.7.6":
+		a.addUncertain("client-version", title,
 			"It also subscribes to the name without the empty parts, and takes that empty list for the list of providers.",
 			"Upgrade Dubbo, or give the service both a version and a group.")
+	case generation(version) == 2 && isAtLeast(version, 2, 7, 7) && hasOldClient:
+		a.addUncertain("client-version", title,
+			"It also subscribes to the name without the empty parts. Users report the loss with the Java client 1.3.3, and not with 2.0.4.",
+			"Upgrade the Java client, or give the service both a version and a group.")
 	}
 }
 

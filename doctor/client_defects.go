@@ -82,10 +82,10 @@ func (x *examination) clientDefects(ctx context.Context) {
 	}
 }
 
-// loginOfPythonSDK is a note, because doctor does not know the language of the client. Only Java clients are named by a whole version.
+// loginOfPythonSDK is a note, because doctor does not know the language of the client.
 // Sources: auth_client.py of nacos-sdk-python 2.0.6 to 3.2.0, and alibaba/nacos#14583.
 func (x *examination) loginOfPythonSDK() {
-	if x.target.ContextPath == "/nacos" || strings.Contains(x.clientVersion, ".") {
+	if x.target.ContextPath == "/nacos" || x.isJava {
 		return
 	}
 	x.add(Note, "client-version", "The Python SDK up to 3.0.4 cannot log in to this server.",

@@ -63,6 +63,25 @@ func TestAnotherContextPathGetsANoteAboutThePythonSDK(t *testing.T) {
 	}
 }
 
+func TestOldStartersForSpringBootIgnoreTheContextPath(t *testing.T) {
+	t.Parallel()
+	server := refserver.RunT(t, refserver.WithAuthentication(refserver.PasswordAuthentication("secret")))
+	proxy := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: server.Addr(), Path: "/nacos"})
+	front := httptest.NewServer(http.StripPrefix("/registry", proxy))
+	defer front.Close()
+	with := func(version string) *doctor.Report {
+		o := at("", server.GRPCAddr())
+		o.App = application(t, "pom.xml", pomWith("", "", "com.alibaba.boot:nacos-config-spring-boot-starter:"+version),
+			"src/main/resources/application.yml",
+			"nacos.config: {server-addr: '"+front.Listener.Addr().String()+"', context-path: /registry, username: nacos, password: secret}")
+		return examine(t, o)
+	}
+	expectIncomplete(t, with("0.2.10"), "client-version", "not below /registry")
+	if r := with("0.3.0-RC"); len(r.Findings) > 0 {
+		t.Errorf("expected no finding, also none about Python, found %+v", r.Findings)
+	}
+}
+
 // expect looks for one finding, and for nothing else that is a problem.
 func expect(t *testing.T, r *doctor.Report, id string, level doctor.Level, evidence string) {
 	t.Helper()

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net"
 	"net/http"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -25,6 +26,8 @@ type examination struct {
 	*Report
 	client
 	hold, wait time.Duration
+	// isJava is true for an application, and for a client that is named by a whole version.
+	isJava bool
 
 	target *fixtures.Target
 	http   *wire.HTTPClient
@@ -57,6 +60,7 @@ func examinationsOf(c client, o Options) ([]*examination, error) {
 		all = append(all, &examination{
 			Report: &Report{Target: target.Name, GRPC: target.GRPC},
 			client: c, hold: o.Hold, wait: o.Wait, target: target, settings: map[config][]string{},
+			isJava: o.App != "" || strings.Contains(c.clientVersion, "."),
 		})
 	}
 	return all, nil
