@@ -40,6 +40,9 @@ type Options struct {
 	ReadOnly bool
 	// Freeze says that nobody changes the data during an upgrade, so that no publication is excused.
 	Freeze bool
+	// Conformance, if not nil, runs the conformance suites with a selection. An upgrade that writes then compares their results before
+	// and after it.
+	Conformance func(context.Context, fixtures.Source, engine.Options) (*reports.Log, error)
 	// Unwritten counts the items that the servers of a rehearsal should have had, and did not get: "2 configurations".
 	Unwritten string
 	// Rate limits the requests per second and node that read the data of the user, before and after an upgrade. 0 is no limit.
@@ -60,8 +63,9 @@ type Options struct {
 	Observer engine.Observer
 	Notify   func(string)
 
-	// defects are set by Run.
-	defects []releaseDefects
+	// defects and cleanups are set by Run. cleanups gets those of the conformance runs.
+	defects  []releaseDefects
+	cleanups *[]*reports.Cleanup
 }
 
 const (
@@ -101,6 +105,7 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 	if o.defects, err = o.knownDefects(ctx); err != nil {
 		return nil, err
 	}
+	o.cleanups = new([]*reports.Cleanup)
 	plan, err := Plan(o)
 	if err != nil {
 		return nil, err
@@ -114,7 +119,8 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 	var doubt func() string
 	if o.Cluster != nil {
 		doubt = o.Cluster.Nodes()[0].Interruption
-		cleanUp = fixtures.NewCleaner(ctx, cmp.Or(o.Wait, fixtures.StartTime), o.Cluster.Nodes()...).Finish
+		cleaner := fixtures.NewCleaner(ctx, cmp.Or(o.Wait, fixtures.StartTime), o.Cluster.Nodes()...)
+		cleanUp = func() *reports.Cleanup { return joinCleanups(cleaner.Finish(), *o.cleanups) }
 	}
 	log, err := engine.Run(ctx, engine.Session[cluster.Cluster]{
 		Plan: plan, Environment: environment{o}, Header: o.Header, Expectations: slices.Concat(o.Expectations, excuses),

@@ -13,6 +13,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
+	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
 	"github.com/nacos-tck/nacos-tck/refserver"
@@ -54,7 +56,9 @@ type upgradeCase struct {
 	data    string
 	servers []refserver.Option
 	// writes runs all clients, which costs more time than those of a read-only run.
-	writes      bool
+	writes bool
+	// conformance also runs the conformance checks, which costs even more.
+	conformance bool
 	to          string
 	freeze      bool
 	unsupported []string
@@ -105,7 +109,12 @@ func (c upgradeCase) run(t *testing.T) (run *reports.Run) {
 			c.script(s)
 			return nil
 		}
-		o.To, o.ReadOnly = c.to, !c.writes
+		if c.conformance {
+			o.Conformance = func(ctx context.Context, source fixtures.Source, selection engine.Options) (*reports.Log, error) {
+				return conformance.Run(ctx, conformance.Options{Options: selection, Source: source, OneWay: true})
+			}
+		}
+		o.To, o.ReadOnly = c.to, !c.writes && !c.conformance
 		o.Freeze, o.Unsupported = c.freeze, c.unsupported
 		var err error
 		run, err = chaos.Run(ctx, o)

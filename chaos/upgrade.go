@@ -27,10 +27,14 @@ func Rehearsal(steps int) scenario.Scenario {
 func (r *runner) runUpgrade(ctx context.Context) error {
 	steps := make([]cluster.UpgradeStep, len(r.scenario.Steps))
 	copy(steps, r.Path)
+	var runChecks upgrade.RunChecks
+	if r.Conformance != nil && !r.ReadOnly {
+		runChecks = r.runChecks
+	}
 	return upgrade.Run(ctx, r, upgrade.Options{
 		Nodes: r.Cluster.Nodes(), Steps: steps, IsRehearsal: r.Upgrade == nil, BeginsIn1x: r.leaves1x(),
 		To: r.To, ReadOnly: r.ReadOnly, PersistentWrites: r.PersistentWrites, Rate: r.Rate, Wait: r.Wait,
-		Freeze: r.Freeze, Unwritten: r.Unwritten, Unsupported: r.Unsupported,
+		Freeze: r.Freeze, Unwritten: r.Unwritten, Unsupported: r.Unsupported, RunChecks: runChecks,
 	}, r.rec)
 }
 

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -26,9 +27,10 @@ const (
 
 // TryWrites takes a configuration and an instance from their creation to their removal, at each node and over each API with which the
 // official clients write. It leaves out an API over which the node answers no read. Its writes are no part of the history.
+// At the first node, the configuration has at least size bytes.
 //
 // Do not call it during an upgrade from 1.x, where instances that come and go keep the nodes in their old mode.
-func (w *Workload) TryWrites(ctx context.Context) []seed.ClientAPI {
+func (w *Workload) TryWrites(ctx context.Context, size int) []seed.ClientAPI {
 	name := fmt.Sprint("writes-", w.tries.Add(1))
 	service := w.service(name)
 	w.removeAtEnd("a service", deleteService(service), expires)
@@ -38,6 +40,9 @@ func (w *Workload) TryWrites(ctx context.Context) []seed.ClientAPI {
 	var clients sync.WaitGroup
 	for i := range found {
 		c := &writingClient{Workload: w, at: w.nodes[i/len(versions)], version: versions[i%len(versions)]}
+		if c.at.index == 0 { // each large content stays in the history of configurations
+			c.size = size
+		}
 		if !slices.Contains(w.Unsupported, c.version.Client) {
 			clients.Go(func() { found[i] = c.try(ctx, w.config(fmt.Sprint(name, "-", i)), w.newInstance(service, c.at.index)) })
 		}
@@ -51,6 +56,8 @@ type writingClient struct {
 	*Workload
 	at      *node
 	version *api.Version
+	// size is the least size of its configuration.
+	size int
 	// conn is nil for HTTP.
 	conn *connection
 }
@@ -111,7 +118,12 @@ func (c *writingClient) servesContent(ctx context.Context, item config, content 
 }
 
 func (c *writingClient) tryConfig(ctx context.Context, item config) error {
-	const content = "name: 订单\r\nshare: 5 % + 1 & more\n"
+	content := "name: 订单\r\nshare: 5 % + 1 & more\n"
+	publication := "a publication"
+	if c.size > len(content) {
+		content += strings.Repeat("x", c.size-len(content))
+		publication = fmt.Sprintf("a publication of %d bytes, the size of your largest configuration,", c.size)
+	}
 	c.removeAtEnd("a configuration", item.remove(), stays)
 	change := func(what string, r api.Request, served string) error {
 		if c.conn != nil { // the node counts what writes over HTTP leave
@@ -120,7 +132,7 @@ func (c *writingClient) tryConfig(ctx context.Context, item config) error {
 		}
 		return c.change(ctx, what, r, func() bool { return c.servesContent(ctx, item, served) })
 	}
-	if err := change("a publication", c.version.PublishConfig(item.key(), content), content); err != nil {
+	if err := change(publication, c.version.PublishConfig(item.key(), content), content); err != nil {
 		return err
 	}
 	return change("a deletion", c.version.DeleteConfig(item.key()), "")

@@ -106,6 +106,7 @@ func (r *reader) readConfig(ctx context.Context, id api.Config) ([]seed.Config, 
 	c.Tags = tagsIn(found.ConfigTags)
 	r.shared.Lock()
 	r.state.modified[configKey(c)] = found.ModifyTime
+	r.state.LargestContent = max(r.state.LargestContent, len(*found.Content))
 	r.shared.Unlock()
 
 	var gray configJSON

@@ -41,7 +41,8 @@ func (s Snapshot) ReadAsClients(ctx context.Context, nodes []*fixtures.Target, o
 		})
 	}
 	reading.Wait()
-	for _, r := range readers {
+	for i, r := range readers {
+		r.tryTokenOf(ctx, readers[(i+1)%len(readers)])
 		s.Seed.Snapshot.ClientAPIs = append(s.Seed.Snapshot.ClientAPIs, r.apis...)
 	}
 	s.Seed.Snapshot.Mismatches = slices.CompactFunc(slices.Concat(found...), func(a, b seed.Mismatch) bool {

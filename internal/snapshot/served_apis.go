@@ -24,6 +24,7 @@ const (
 	forSubscribers = "subscribers"
 	forLogins      = "logins"
 
+	forOtherTokens       = "tokens of another node"
 	forMissingConfigs    = "reads of missing configurations"
 	forRepeatedConfigs   = "repeated reads of configurations"
 	forRepeatedInstances = "repeated reads of instances"
@@ -127,6 +128,7 @@ func (r *clientReader) tryLogin(ctx context.Context, v *api.Version) (api.Answer
 	}
 	a, _ := r.ask(ctx, login)
 	grant := a.Grant()
+	r.token = cmp.Or(grant.AccessToken, r.token)
 	if grant.AccessToken != "" && grant.TokenTTL <= 0 {
 		return a, "the token has no lifetime, so clients log in again and again"
 	}

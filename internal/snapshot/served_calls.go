@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -39,6 +40,23 @@ func (r *clientReader) tryOtherCalls(ctx context.Context, v *api.Version, servic
 	if v == api.GRPC { // a subscription creates a service that does not exist, so it is for one of the user
 		r.try(ctx, v, forSubscribers, about(r.trySubscriber))
 	}
+}
+
+// tryTokenOf finds a node with another secret. Clients log in at one node, and send that token to all.
+func (r *clientReader) tryTokenOf(ctx context.Context, other *clientReader) {
+	at := slices.IndexFunc(clientVersions, func(v *api.Version) bool { return v != api.GRPC && r.isOpen(v, forInstances) })
+	if other == r || other.token == "" || at < 0 {
+		return
+	}
+	options := r.node.HTTPOptions()
+	options.Credentials = wire.Token(other.token)
+	r.try(ctx, clientVersions[at], forOtherTokens, func(ctx context.Context, v *api.Version) (api.Answer, string) {
+		a := api.HTTPAnswer(options.Send(ctx, v.ListInstances(api.Service{Name: unusedName}).HTTPRequest, answerTime))
+		if a.IsForbidden() {
+			return a, "it refuses the token of " + other.node.HTTP + "; give all nodes the same secret"
+		}
+		return a, ""
+	})
 }
 
 // tryMissingConfig matters because Spring asks for several configurations at each start, most of which do not exist.

@@ -3,10 +3,12 @@ package snapshot
 import (
 	"cmp"
 	"maps"
+	"mime"
 	"net"
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -21,6 +23,7 @@ const (
 	getsRelease     = "the released content"
 	getsChecksum    = "a wrong checksum"
 	getsType        = "another type"
+	getsCharset     = "another charset than UTF-8"
 	getsDataKey     = "another data key"
 	lacksInstance   = "a list without an instance"
 	getsInstance    = "an instance that is disabled or not registered"
@@ -52,6 +55,8 @@ func examineConfig(c seed.Config, other *seed.Config, v *api.Version, a api.Answ
 		m.ContentHash = got
 	case served.MD5 != "" && served.MD5 != api.MD5(served.Content): // listeners would be notified again and again
 		m.Symptom = getsChecksum
+	case v == api.V1 && namesOtherCharset(header["Content-Type"]) && utf8.RuneCountInString(served.Content) < len(served.Content):
+		m.Symptom = getsCharset
 	case v == api.GRPC && servedDataKey(a) != dataKeyOf(c): // only gRPC gives it in every release that stores one
 		m.Symptom = getsDataKey
 	case c.Beta == "" && served.Type != "" && !strings.EqualFold(served.Type, cmp.Or(or(c.Type, ""), "text")): // it chooses the parser
@@ -60,6 +65,12 @@ func examineConfig(c seed.Config, other *seed.Config, v *api.Version, a api.Answ
 		return nil
 	}
 	return []seed.Mismatch{m}
+}
+
+// namesOtherCharset matters for a content beyond ASCII, because the Java client decodes it as the header says.
+func namesOtherCharset(contentType string) bool {
+	_, parameters, _ := mime.ParseMediaType(contentType)
+	return !slices.Contains([]string{"", "utf-8", "utf8"}, strings.ToLower(parameters["charset"]))
 }
 
 func servedDataKey(a api.Answer) string {

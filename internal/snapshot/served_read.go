@@ -25,6 +25,8 @@ type clientReader struct {
 	node    *fixtures.Target
 	options ClientOptions
 	apis    []seed.ClientAPI
+	// token is that of the last login at this node, or empty.
+	token string
 
 	// conn is nil without gRPC, and noGRPC says why.
 	conn   *session.Conn

@@ -46,6 +46,8 @@ type Snapshot struct {
 	checkPasswords map[Key]string
 	// Skipped counts the items that Options.Skip has left out.
 	Skipped int
+	// LargestContent is the size of the largest configuration in bytes. Files do not have it.
+	LargestContent int
 }
 
 // about returns the description of the snapshot, which is empty for a seed that someone wrote.

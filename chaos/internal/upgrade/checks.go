@@ -16,8 +16,9 @@ type Check struct {
 	Name, Description string
 	// Violation is the headline of a failure.
 	Violation string
-	// examine returns the result for one step.
-	examine func(*Record, Stop) invariant.Result
+	// examine returns the result for one step. A check has either that or examineEnd, which is about the state after the last step.
+	examine    func(*Record, Stop) invariant.Result
+	examineEnd func(*Record) invariant.Result
 }
 
 // Checks returns the checks.
@@ -59,6 +60,11 @@ func Checks() []Check {
 			Description: "Every node must still serve the requests of clients, over each API that did before.",
 			Violation:   "An API for clients no longer works",
 		},
+		{
+			Name: "conformance", examineEnd: examineConformance,
+			Description: "The conformance checks of the core tier that passed before the upgrade must pass after it.",
+			Violation:   "The servers no longer behave like Nacos",
+		},
 	}
 }
 
@@ -78,6 +84,9 @@ func failure(code string, lines []string) invariant.Result {
 func (c Check) Evaluate(r *Record) invariant.Result {
 	if r.Start == nil || len(r.Stops) == 0 {
 		return result(reports.Inconclusive, "not-exercised", "the run ended before the upgrade was complete")
+	}
+	if c.examineEnd != nil {
+		return c.examineEnd(r)
 	}
 	order := []reports.Verdict{reports.Fail, reports.Inconclusive, reports.Pass, reports.Inapplicable}
 	var results []invariant.Result

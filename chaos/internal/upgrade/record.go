@@ -20,6 +20,8 @@ const (
 	EventStart   = "before the upgrade" // a Start
 	EventStop    = "after the upgrade"  // a Stop, for each step
 	EventCleaned = "after the clean-up" // Groups
+	// EventConformance is a Conformance. It is absent if those checks did not run.
+	EventConformance = "conformance after the upgrade"
 	// eventRunbook is a sentence. Only recordings of earlier releases have it.
 	eventRunbook = "step of the runbook"
 )
@@ -102,7 +104,9 @@ type Record struct {
 	Stops   []Stop
 	// Cleaned is nil if the run has not come that far.
 	Cleaned *Groups
-	Runbook []string
+	// Conformance is nil if those checks did not run.
+	Conformance *Conformance
+	Runbook     []string
 }
 
 // Decode returns the record in the events of a scenario. Its Start is nil if the scenario is no upgrade.
@@ -118,6 +122,8 @@ func Decode(h *history.History, events []reports.Event) (*Record, error) {
 			into = &r.Stops[len(r.Stops)-1]
 		case EventCleaned:
 			into = &r.Cleaned
+		case EventConformance:
+			into = &r.Conformance
 		case eventRunbook:
 			r.Runbook = append(r.Runbook, "")
 			into = &r.Runbook[len(r.Runbook)-1]

@@ -35,6 +35,8 @@ type Options struct {
 	IsRehearsal bool
 	// BeginsIn1x is true if a node was detected as Nacos 1.x.
 	BeginsIn1x bool
+	// RunChecks is nil for an upgrade without conformance checks.
+	RunChecks RunChecks
 
 	To, Unwritten                      string
 	ReadOnly, PersistentWrites, Freeze bool
@@ -67,6 +69,11 @@ func Run(ctx context.Context, scenario Scenario, o Options, rec *engine.Recorder
 		start.Steps = len(o.Steps)
 	}
 	r := &runner{Options: o, scenario: scenario, rec: rec, observer: observer, in1x: o.BeginsIn1x || before.In1x()}
+	// The conformance checks run without the workload, so that neither slows the other down.
+	passedBefore, baselineErr := r.runBaseline(ctx)
+	if ctx.Err() != nil {
+		return nil
+	}
 	err := scenario.WithWorkload(ctx, r.in1x, func(clients *workload.Workload) error {
 		r.workload = clients
 		if !o.ReadOnly { // such clients watch gRPC already
@@ -78,15 +85,16 @@ func Run(ctx context.Context, scenario Scenario, o Options, rec *engine.Recorder
 		if ctx.Err() != nil {
 			return nil
 		}
-		r.writesBefore = r.tryWrites(ctx)
 		// The data is read last, so that clients have little time to change it before the upgrade.
 		scenario.ShowProgress("reading the data of the servers")
 		start.Mismatches = observer.ReadData(ctx)
+		r.writesBefore = r.tryWrites(ctx) // they need the size of the largest content
 		rec.Fact(EventStart, start)
 		return r.takeSteps(ctx)
 	})
 	// The clean-up writes too, and so can stop a Raft group.
 	if err == nil && ctx.Err() == nil && !o.ReadOnly {
+		r.recordConformance(ctx, passedBefore, baselineErr)
 		rec.Fact(EventCleaned, observer.Groups(ctx))
 	}
 	return err

@@ -44,6 +44,10 @@ func (r *Record) Statements() (all []reports.Statement) {
 	if before := r.earlierProblems(last); len(before) > 0 {
 		add("upgrade-before", reports.StatementWarning, "The cluster had problems before the upgrade, which do not count against it.", first(before))
 	}
+	if c := r.Conformance; c != nil && c.HasBaseline && len(c.KnownDefects) > 0 {
+		add("upgrade-defects", reports.StatementWarning,
+			"The new release has known defects that the old one did not show.", first(describeViolations(c.KnownDefects)))
+	}
 	if others := harmlessChanges(last.Data); len(others) > 0 {
 		add("upgrade-changes", reports.StatementNote, "These changes of your data are no losses.", first(others))
 	}
@@ -122,6 +126,9 @@ func (r *Record) summary() string {
 		sentences = append(sentences, "No longer served: "+some(names)+".")
 	}
 	sentences = append(sentences, r.losses()...)
+	if behaviour := r.Conformance.sentence(); behaviour != "" {
+		sentences = append(sentences, behaviour)
+	}
 	if r.Start.Unwritten != "" {
 		sentences = append(sentences, "Not compared, because the old servers did not get them: "+r.Start.Unwritten+".")
 	}

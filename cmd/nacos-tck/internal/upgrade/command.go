@@ -30,6 +30,7 @@ func New() *cobra.Command {
 		Short: "Find out what an upgrade loses",
 		Long: `Find out whether every node is upgraded, what became of your data, and for how long clients were not served. The run reads
 your data before and after. It also holds clients of every generation, whose data has unique names and is removed at the end.
+The core tier of the conformance checks runs before and after too, and must not have new failures.
 
 With --target, COMMAND upgrades your deployment. Without a command, you upgrade it by hand and then press Enter. With --from
 and --to, nacos-tck rehearses the upgrade on a cluster that it starts, and writes runbook.md and schema.sql to --out.
@@ -61,6 +62,7 @@ The exit code is 0 if all nodes are upgraded and have kept all, 1 if not, and 2 
 		flags.StringVar(&r.Home, "home", "", "`directory` of one of your nodes, whose properties and kind of database the rehearsal gets")
 		flags.BoolVar(&r.Freeze, "freeze", false, "nobody changes the data meanwhile, so fail for each change, also if it was published")
 		flags.BoolVar(&r.ReadOnly, "read-only", false, "write nothing to --target")
+		flags.BoolVar(&r.NoConformance, "no-conformance", false, "do not run the conformance checks before and after, which take a minute each")
 		flags.IntVar(&r.Rate, "rate", snapshot.DefaultRate,
 			"most `requests` per second to each node of --target for your data; 0 for no limit")
 		flags.BoolVar(&r.PersistentWrites, "persistent-writes", false,

@@ -12,6 +12,9 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/release"
@@ -25,6 +28,7 @@ type Request struct {
 	From, To, Snapshot, Home                     string
 	Via                                          []string
 	Rollback, ReadOnly, PersistentWrites, Freeze bool
+	NoConformance                                bool
 	// WritesFiles is true with --out.
 	WritesFiles bool
 	Rate        int
@@ -160,6 +164,9 @@ func (r *Run) prepareRehearsal(ctx context.Context, o *chaos.Options, servers *t
 func (r *Run) Prepare(ctx context.Context, o *chaos.Options, servers *target.Servers) error {
 	o.PersistentWrites = r.PersistentWrites
 	o.Freeze = r.Freeze
+	if !r.NoConformance && !r.Spec.IsReference() { // reference servers are known to pass
+		o.Conformance = runConformance
+	}
 	if r.Spec.IsOwned() {
 		return r.prepareRehearsal(ctx, o, servers)
 	}
@@ -181,6 +188,11 @@ func (r *Run) Prepare(ctx context.Context, o *chaos.Options, servers *target.Ser
 		return ByHand(ctx, r.Stdin, r.Notify, len(nodes), answers)
 	}
 	return nil
+}
+
+// runConformance leaves out the checks for which the servers must reach this machine.
+func runConformance(ctx context.Context, source fixtures.Source, selection engine.Options) (*reports.Log, error) {
+	return conformance.Run(ctx, conformance.Options{Options: selection, Source: source, OneWay: true})
 }
 
 // commandEnd returns the end of the command that repeats a run on servers which stay.

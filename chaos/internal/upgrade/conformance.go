@@ -1,0 +1,171 @@
+package upgrade
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/chaos/workload"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// The data can be complete while the servers behave differently: they accept any password, or keep dead instances. The conformance
+// suites describe that behaviour, so an upgrade runs their core tier before its first step and after its last.
+
+// RunChecks runs the conformance checks with these ids, or the whole core tier for none.
+type RunChecks func(ctx context.Context, ids []string) ([]reports.CheckResult, error)
+
+// Conformance compares the results of the conformance checks after an upgrade with those before it.
+type Conformance struct {
+	// Problem says why the checks could not run.
+	Problem string `json:"problem,omitempty"`
+	// HasBaseline is false if the checks did not run before the upgrade. Then each failure counts.
+	HasBaseline bool `json:"hasBaseline,omitempty"`
+	// Passed and Undecided count checks.
+	Passed    int `json:"passed"`
+	Undecided int `json:"undecided,omitempty"`
+	// Failed and KnownDefects have one check for each violation that is new.
+	Failed       []Violation `json:"failed,omitempty"`
+	KnownDefects []Violation `json:"knownDefects,omitempty"`
+}
+
+// Violation is a conformance check that has failed.
+type Violation struct {
+	Check    string `json:"check"`
+	Headline string `json:"headline"`
+}
+
+func (v Violation) String() string { return v.Headline + " (" + v.Check + ")" }
+
+// baseline has the ids of the checks that have passed before the upgrade. It is nil if they did not run.
+type baseline map[string]bool
+
+// runBaseline leaves out a cluster of 1.x, which the services of the checks could keep from changing its mode.
+func (r *runner) runBaseline(ctx context.Context) (baseline, error) {
+	if r.RunChecks == nil || r.in1x {
+		return nil, nil
+	}
+	r.scenario.ShowProgress("running the conformance checks, to compare with later")
+	checks, err := r.RunChecks(ctx, nil)
+	before := baseline{}
+	for _, c := range checks {
+		before[c.ID] = c.Verdict == reports.Pass
+	}
+	return before, err
+}
+
+// recordConformance leaves out an upgrade that is not complete, which fails other checks.
+func (r *runner) recordConformance(ctx context.Context, before baseline, baselineErr error) {
+	if r.RunChecks == nil || r.in1x {
+		return
+	}
+	nodes := r.observer.Nodes(ctx)
+	if slices.ContainsFunc(nodes, func(n Node) bool { return n.Down || n.Version != nodes[0].Version }) {
+		return
+	}
+	found := Conformance{Problem: fmt.Sprint("before the upgrade: ", baselineErr)}
+	if baselineErr == nil {
+		found = r.compareConformance(ctx, before)
+	}
+	if ctx.Err() == nil {
+		r.rec.Fact(EventConformance, found)
+	}
+}
+
+func (r *runner) compareConformance(ctx context.Context, before baseline) Conformance {
+	// A server that has just started can be slow, so a check counts only if it fails each time.
+	const mostRuns = 3
+	found := Conformance{HasBaseline: before != nil}
+	r.scenario.ShowProgress("running the conformance checks")
+	var ids []string
+	for run := 1; ; run++ {
+		checks, err := r.RunChecks(ctx, ids)
+		if err != nil {
+			return Conformance{Problem: err.Error()}
+		}
+		failed := found.add(checks, before)
+		if len(failed) == 0 || run == mostRuns {
+			found.Failed = violationsIn(failed)
+			return found
+		}
+		ids = nil
+		for _, c := range failed {
+			ids = append(ids, c.ID)
+		}
+		r.scenario.ShowProgress(fmt.Sprintf("repeating the conformance checks that have failed (%d)", len(ids)))
+		workload.Sleep(ctx, secondReading)
+	}
+}
+
+// add counts the results, and returns the new failures that no known defect explains.
+func (found *Conformance) add(checks []reports.CheckResult, before baseline) (failed []reports.CheckResult) {
+	var known []reports.CheckResult
+	for _, c := range checks {
+		isComparable := before == nil || before[c.ID]
+		switch {
+		case c.Verdict == reports.Pass:
+			found.Passed++
+		case !isComparable:
+		case c.Verdict == reports.Fail && c.Expectation.KnownDefect:
+			known = append(known, c)
+		case c.Verdict == reports.Fail:
+			failed = append(failed, c)
+		case c.Expectation.Status == reports.Unexpected:
+			found.Undecided++
+		}
+	}
+	found.KnownDefects = append(found.KnownDefects, violationsIn(known)...)
+	return failed
+}
+
+// violationsIn returns the first check of each requirement. Checks that another failure has only blocked come last.
+func violationsIn(failed []reports.CheckResult) (all []Violation) {
+	named := map[string]bool{}
+	for _, blocked := range []bool{false, true} {
+		for _, c := range failed {
+			if c.Blocked == blocked && !named[c.Requirement] {
+				named[c.Requirement] = true
+				all = append(all, Violation{Check: c.ID, Headline: c.Headline()})
+			}
+		}
+	}
+	return all
+}
+
+func describeViolations(all []Violation) (lines []string) {
+	for _, v := range all {
+		lines = append(lines, v.String())
+	}
+	return lines
+}
+
+func examineConformance(r *Record) invariant.Result {
+	switch c := r.Conformance; {
+	case c == nil:
+		return result(reports.Inapplicable, "not-run", "the conformance checks did not run")
+	case c.Problem != "":
+		return result(reports.Inconclusive, "unread", "the conformance checks could not run: %s", c.Problem)
+	case len(c.Failed) > 0:
+		lines := append(first(describeViolations(c.Failed)),
+			"For the requests and answers, run nacos-tck conformance on these servers with --select "+c.Failed[0].Check)
+		return result(reports.Fail, "violated", "%s", strings.Join(lines, "\n"))
+	case c.Undecided >= c.Passed:
+		return result(reports.Inconclusive, "unread", "%d conformance checks have passed, and %d have no result", c.Passed, c.Undecided)
+	}
+	return passed
+}
+
+// sentence returns the part of the summary about the behaviour of the servers, or "".
+func (c *Conformance) sentence() string {
+	switch {
+	case c == nil || c.Problem != "":
+		return ""
+	case len(c.Failed) > 0:
+		return fmt.Sprintf("Requirements of Nacos that the servers no longer meet: %d.", len(c.Failed))
+	case c.Undecided > 0:
+		return fmt.Sprintf("%d conformance checks pass, and %d have no result.", c.Passed, c.Undecided)
+	}
+	return fmt.Sprintf("%d conformance checks pass.", c.Passed)
+}

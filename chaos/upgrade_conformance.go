@@ -1,0 +1,54 @@
+package chaos
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// runChecks implements upgrade.RunChecks. It detects the nodes each time, because the rules of the checks depend on their release.
+func (r *runner) runChecks(ctx context.Context, ids []string) ([]reports.CheckResult, error) {
+	nodes := r.Cluster.Nodes()
+	source, err := fixtures.Reconnect(ctx, nodes, r.Unsupported...)
+	if err != nil {
+		return nil, err
+	}
+	log, err := r.Conformance(ctx, source, engine.Options{Select: ids, Tiers: []string{"core"}, Seed: r.Seed})
+	if err != nil {
+		return nil, errors.Join(err, source.Close())
+	}
+	run := reports.Assemble(log)
+	if nodes[0].Undo != nil && r.cleanups != nil { // otherwise the servers end with the run
+		*r.cleanups = append(*r.cleanups, run.Cleanup)
+	}
+	if run.Stop != nil {
+		return nil, errors.New(run.Stop.Reason)
+	}
+	return run.Checks, nil
+}
+
+// joinCleanups adds what other runs have left to the clean-up of a run. Any of them is nil if nothing was left.
+func joinCleanups(all *reports.Cleanup, others []*reports.Cleanup) *reports.Cleanup {
+	for _, other := range others {
+		if other == nil {
+			continue
+		}
+		if all == nil {
+			all = &reports.Cleanup{}
+		}
+		all.Left = append(all.Left, other.Left...)
+		all.Damage = append(all.Damage, other.Damage...)
+		for _, amount := range other.Expiring {
+			if at := slices.IndexFunc(all.Expiring, func(l reports.Leftover) bool { return l.Description == amount.Description }); at >= 0 {
+				all.Expiring[at].Count += amount.Count
+			} else {
+				all.Expiring = append(all.Expiring, amount)
+			}
+		}
+	}
+	return all
+}
