@@ -65,6 +65,10 @@ GINKGO := ./conformance/specs
 # The longest tests make whole runs against many servers. Only "make check" runs them.
 LONG := EveryMutantIsKilled|EveryScenarioRemovesItsData|NoMustPassesOnStubServers|DamagedHistoriesChangeVerdicts|EveryCellIsRight
 LONG := $(LONG)|SlowServersFail|AHealthyClusterPassesEveryScenario|EveryMutantFailsItsInvariant
+LONG := $(LONG)|OneCauseIsFewFindings|FaultyServersGetVerdicts|ExplorationOf[A-Za-z]+|TwoRunsAtOnce|ManyServicesChangeNoVerdict
+LONG := $(LONG)|ServersWithoutV1GetVerdicts|UnusualServersPass|EveryLineAndSize|ExploreFindsTheFaultThatLosesWrites
+LONG := $(LONG)|OnlyTheKnownDefectsOfAReleaseAreExcused|UpgradesThat[A-Za-z]+TheBehaviour[A-Za-z]+|MalformedRequests|Tutorials
+LONG := $(LONG)|AnUpgradeCommandThatDoesNothingFails|RestartKeepsWhatIsDurable|PermissionsBetweenAllLines|Recordings
 LONG_PACKAGES = $(sort $(dir $(shell grep -rlwE --include='*_test.go' '^func Test($(LONG))' .)))
 
 .PHONY: test
@@ -83,7 +87,7 @@ check: $(BIN)/verify $(BIN)/.built ## Run the race detector, the longest tests a
 	@verify \
 		'race detector=$(GO) $(TEST) -short $(PACKAGES) $(PARALLEL) $(RACE) $(ONE_THREAD) $(call except,$(PLAIN))' \
 		'race detector in real time=$(GO) $(TEST) $(RACE) $(REAL_TIME)' \
-		'longest tests=$(GO) $(TEST) -short $(PARALLEL) -run ^Test($(LONG))$$ $(LONG_PACKAGES)' \
+		'longest tests=$(GO) $(TEST) -short $(PACKAGES) $(PARALLEL) -run ^Test($(LONG))$$ $(LONG_PACKAGES)' \
 		'vet, lint and format=make --no-print-directory lint' \
 		'generated files=make --no-print-directory check-generated' \
 		'compatibility of the Go API=make --no-print-directory check-api'

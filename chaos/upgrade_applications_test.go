@@ -31,13 +31,16 @@ func inResponse(when, old, replacement string) behaviour.Rewrite {
 }
 
 // lastNodeGets returns a script that upgrades to 2.5, in which the last node has a defect.
-func lastNodeGets(defect behaviour.Rewrite) func(*site) {
+func lastNodeGets(defect behaviour.Rewrite) func(*site) { return lastNodeHas(rewriting("2.5", defect)) }
+
+// lastNodeHas returns a script that upgrades all nodes but the last to 2.5, and gives that one the options.
+func lastNodeHas(options ...refserver.Option) func(*site) {
 	return func(s *site) {
 		last := len(s.nodes) - 1
 		for node := range last {
 			s.replace(node, time.Second, refserver.WithLine("2.5"))
 		}
-		s.replace(last, time.Second, rewriting("2.5", defect))
+		s.replace(last, time.Second, options...)
 	}
 }
 
@@ -85,6 +88,24 @@ func TestUpgradesThatHarmApplicationsFail(t *testing.T) {
 		{
 			name: "clients get question marks", data: chineseConfig, script: lastNodeGets(inResponse(v1ClientRead, `订单`, "??")),
 			invariant: "own-data", code: "changed", says: "Changed: 1 of 3 configurations.",
+		},
+		{
+			name: "a header names another charset", data: chineseConfig, script: lastNodeGets(inResponse(v1ClientRead, `UTF-8`, "ISO-8859-1")),
+			invariant: "own-data", code: "changed", says: "shop.yaml: clients get another charset than UTF-8 over HTTP v1",
+		},
+		{
+			name: "the server is in a crash loop", script: func(s *site) {
+				s.upgrade("2.5")
+				s.meanwhile(15*time.Second, func(count int) {
+					if count == 1 {
+						s.check(s.Servers().Kill(0))
+					} else if count == 2 {
+						s.check(s.Servers().Start(s.ctx, 0))
+					}
+				})
+				time.Sleep(5 * time.Second)
+			},
+			invariant: "upgraded", code: "stopped-again", says: "ran and then refused connections: node 0",
 		},
 		{
 			name: "clients do not reach their namespace", script: lastNodeGets(inRequest(v1ClientRead, `tenant=`, "other=")),

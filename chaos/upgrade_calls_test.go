@@ -1,6 +1,7 @@
 package chaos_test
 
 import (
+	"encoding/base64"
 	"net/http"
 	"strings"
 	"sync/atomic"
@@ -53,6 +54,31 @@ func TestUpgradesThatBreakACallOfClientsFail(t *testing.T) {
 		{
 			name: "tokens have no lifetime", login: true, from: "2.2",
 			script: lastNodeGets(inResponse(`/login`, `"tokenTtl":\d+`, `"tokenTtl":0`)), says: "the token has no lifetime",
+		},
+		{
+			name: "one node has another token secret", nodes: 3, login: true, from: "2.2", says: "give all nodes the same secret",
+			script: func(s *site) {
+				other := refserver.PasswordAuthentication(adminPassword)
+				other.Secret = base64.StdEncoding.EncodeToString([]byte("the-secret-of-the-staging-system"))
+				lastNodeHas(refserver.WithLine("2.5"), refserver.WithAuthentication(other))(s)
+			},
+		},
+		{
+			name: "a gateway drops the data key", from: "2.2", data: encryptedConfig, says: "cipher-aes-db comes without the header",
+			script: lastNodeGets(inResponse(v1ClientRead, `(?i)\r\nEncrypted-Data-Key:[^\r]*`, "")),
+		},
+		{
+			name: "the largest configuration can no longer be edited", writes: true, says: "a publication of 20000 bytes",
+			data: "configs: [{dataId: routes, content: " + strings.Repeat("x", 20000) + "}]",
+			script: func(s *site) {
+				settings := refserver.DefaultConfigSettings()
+				settings.MaxContent = 16 << 10
+				s.upgrade("2.5", refserver.WithConfigSettings(settings))
+			},
+		},
+		{
+			name: "one node misses publications at others", writes: true, nodes: 3, says: "a listener is not told of a publication at",
+			script: lastNodeHas(regression(func(b *behaviour.Behaviour) { b.Cluster.NotifiesRemoteChanges = false })),
 		},
 		{name: "a rate limit", script: failingEvery(3), says: "repeated reads of configurations over gRPC"},
 		{name: "slow reads", script: delayedBy(4 * time.Second), says: "no answer within the 3 s for which clients wait"},

@@ -63,7 +63,9 @@ func Decode(events []reports.Event) (*History, error) {
 		if err := h.add(entry, lastRead); err != nil {
 			return nil, fmt.Errorf("event %d of %s is damaged: %w", e.Seq, e.Timeline, err)
 		}
-		h.End = max(h.End, entry.End)
+		if e.Kind != reports.KindFact { // a fact can be recorded long after the clients have ended
+			h.End = max(h.End, entry.End)
+		}
 	}
 	byStart := func(a, b Entry) int { return cmp.Compare(a.Start, b.Start) }
 	slices.SortStableFunc(h.Reads, byStart)

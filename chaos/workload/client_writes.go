@@ -135,7 +135,29 @@ func (c *writingClient) tryConfig(ctx context.Context, item config) error {
 	if err := change(publication, c.version.PublishConfig(item.key(), content), content); err != nil {
 		return err
 	}
+	if c.conn != nil && len(c.nodes) > 1 {
+		if err := c.tryRemoteChange(ctx, item, content); err != nil {
+			return err
+		}
+	}
 	return change("a deletion", c.version.DeleteConfig(item.key()), "")
+}
+
+// tryRemoteChange listens to a configuration that another node changes. The listeners of the workload cannot show that, because each
+// node also has a publisher.
+func (c *writingClient) tryRemoteChange(ctx context.Context, item config, content string) error {
+	other := c.node(c.at.index + 1)
+	listening := c.send(ctx, api.Listen(true, item.known(content)))
+	publishing := other.send(context.WithoutCancel(ctx), durableTime, item.publish("changed at another node", nil))
+	if listening.outcome != history.OK || publishing.outcome != history.OK { // other tries report that
+		return nil
+	}
+	waiting, cancel := context.WithTimeout(ctx, effectTime)
+	defer cancel()
+	if !item.awaitPush(waiting, c.conn) {
+		return errors.New("a listener is not told of a publication at " + other.HTTP)
+	}
+	return nil
 }
 
 // listedWeight returns 0 for an instance that is not listed.

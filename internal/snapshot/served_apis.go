@@ -29,6 +29,7 @@ const (
 	forRepeatedConfigs   = "repeated reads of configurations"
 	forRepeatedInstances = "repeated reads of instances"
 	forCurrentListeners  = "waiting listeners"
+	forDataKeys          = "data keys"
 	forClusters          = "instances by cluster"
 	forServices          = "lists of services"
 )
@@ -59,16 +60,8 @@ func (r *clientReader) tryAPIs(ctx context.Context, stored Snapshot, nodeVersion
 		if v != api.V3 { // v3 has no listeners
 			r.try(ctx, v, forListeners, r.tryListener)
 		}
-		r.tryOtherCalls(ctx, v, serviceInUse(stored))
+		r.tryOtherCalls(ctx, v, stored)
 	}
-}
-
-// serviceInUse returns a service with instances, or nil.
-func serviceInUse(stored Snapshot) *seed.Service {
-	if at := slices.IndexFunc(stored.Services, func(s seed.Service) bool { return len(s.Instances) > 0 }); at >= 0 {
-		return &stored.Services[at]
-	}
-	return nil
 }
 
 func (r *clientReader) connect(ctx context.Context, nodeVersion string) {

@@ -12,11 +12,14 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// tryOtherCalls tries the further reads of the official clients, as far as the basic ones work. service has instances, or is nil.
-func (r *clientReader) tryOtherCalls(ctx context.Context, v *api.Version, service *seed.Service) {
+// tryOtherCalls tries the further reads of the official clients, as far as the basic ones work.
+func (r *clientReader) tryOtherCalls(ctx context.Context, v *api.Version, stored Snapshot) {
 	if r.isOpen(v, forConfigs) {
 		r.try(ctx, v, forMissingConfigs, r.tryMissingConfig)
 		r.try(ctx, v, forRepeatedConfigs, r.repeated(r.tryConfig))
+	}
+	if v == api.V1 && r.isOpen(v, forConfigs) && encryptedConfig(stored) != nil {
+		r.try(ctx, v, forDataKeys, r.tryDataKey(*encryptedConfig(stored)))
 	}
 	if r.isOpen(v, forListeners) {
 		r.try(ctx, v, forCurrentListeners, r.tryCurrentListener)
@@ -25,6 +28,7 @@ func (r *clientReader) tryOtherCalls(ctx context.Context, v *api.Version, servic
 		return
 	}
 	r.try(ctx, v, forRepeatedInstances, r.repeated(r.tryInstances))
+	service := serviceInUse(stored)
 	if service == nil {
 		return
 	}
@@ -39,6 +43,35 @@ func (r *clientReader) tryOtherCalls(ctx context.Context, v *api.Version, servic
 	}
 	if v == api.GRPC { // a subscription creates a service that does not exist, so it is for one of the user
 		r.try(ctx, v, forSubscribers, about(r.trySubscriber))
+	}
+}
+
+// serviceInUse returns a service with instances, or nil.
+func serviceInUse(stored Snapshot) *seed.Service {
+	if at := slices.IndexFunc(stored.Services, func(s seed.Service) bool { return len(s.Instances) > 0 }); at >= 0 {
+		return &stored.Services[at]
+	}
+	return nil
+}
+
+// encryptedConfig returns a released configuration with a data key, or nil.
+func encryptedConfig(stored Snapshot) *seed.Config {
+	hasKey := func(c seed.Config) bool { return c.Beta == "" && !c.TenantPublic && dataKeyOf(c) != "" }
+	if at := slices.IndexFunc(stored.Configs, hasKey); at >= 0 {
+		return &stored.Configs[at]
+	}
+	return nil
+}
+
+// tryDataKey looks for the header without which clients cannot decrypt a content. Not every release sends it.
+func (r *clientReader) tryDataKey(c seed.Config) attempt {
+	return func(ctx context.Context, v *api.Version) (api.Answer, string) {
+		request, _ := configRequest(v, c)
+		a, header := r.ask(ctx, request)
+		if a.Status == http.StatusOK && header["Encrypted-Data-Key"] == "" {
+			return a, c.DataID + " comes without the header Encrypted-Data-Key"
+		}
+		return problemUnless(a.Status == http.StatusOK, a)
 	}
 }
 

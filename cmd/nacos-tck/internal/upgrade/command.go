@@ -62,7 +62,7 @@ The exit code is 0 if all nodes are upgraded and have kept all, 1 if not, and 2 
 		flags.StringVar(&r.Home, "home", "", "`directory` of one of your nodes, whose properties and kind of database the rehearsal gets")
 		flags.BoolVar(&r.Freeze, "freeze", false, "nobody changes the data meanwhile, so fail for each change, also if it was published")
 		flags.BoolVar(&r.ReadOnly, "read-only", false, "write nothing to --target")
-		flags.BoolVar(&r.NoConformance, "no-conformance", false, "do not run the conformance checks before and after, which take a minute each")
+		flags.BoolVar(&r.NoConformance, "no-conformance", false, "do not run the conformance checks before and after, which take minutes")
 		flags.IntVar(&r.Rate, "rate", snapshot.DefaultRate,
 			"most `requests` per second to each node of --target for your data; 0 for no limit")
 		flags.BoolVar(&r.PersistentWrites, "persistent-writes", false,

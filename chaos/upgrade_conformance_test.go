@@ -1,0 +1,59 @@
+package chaos_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// regression returns line 2.5 with a change.
+func regression(change func(*behaviour.Behaviour)) refserver.Option {
+	b, _ := behaviour.ForLine("2.5")
+	change(&b)
+	return refserver.WithBehaviour(b)
+}
+
+func keepsDeadInstances(b *behaviour.Behaviour) {
+	b.Heartbeat.MarksUnhealthy = false
+	b.Heartbeat.Expires = false
+}
+
+func TestUpgradesThatChangeTheBehaviourFail(t *testing.T) {
+	expectFailures(t, []upgradeCase{
+		{
+			name: "dead instances stay", conformance: true, from: "2.2", script: lastNodeHas(regression(keepsDeadInstances)),
+			invariant: "conformance", code: "violated", says: "(naming.heartbeat.unhealthy-after-timeout.v1)",
+		},
+		{
+			name: "after 1.4, a crashed provider is not pushed", conformance: true, from: "1.4", nodes: 3, script: func(s *site) {
+				b, _ := behaviour.ForLine("2.0")
+				b.Push.OnDisconnect = false
+				for node := range s.nodes {
+					s.replace(node, 10*time.Second, refserver.WithBehaviour(b))
+				}
+			},
+			invariant: "conformance", code: "violated", says: "--select naming.lifecycle.connection-close-pushed",
+		},
+	})
+}
+
+func TestUpgradesThatKeepTheBehaviourPass(t *testing.T) {
+	expectSuccesses(t, []upgradeCase{
+		{
+			name: "from 1.4", conformance: true, from: "1.4", nodes: 3,
+			script: func(s *site) { s.upgrade("2.0") }, says: "conformance checks pass.",
+		},
+		{
+			name: "dead instances stayed before too", conformance: true, to: "2.5.1", says: "conformance checks pass.",
+			from: "2.5", servers: []refserver.Option{regression(keepsDeadInstances)}, script: lastNodeHas(regression(keepsDeadInstances)),
+		},
+	})
+}
+
+func TestAnUpgradeWithoutConformanceChecksDoesNotPassThem(t *testing.T) {
+	t.Parallel()
+	expectVerdict(t, upgradeCase{script: upgradeAnd()}.run(t), "conformance", reports.Inapplicable, "not-run")
+}
