@@ -111,7 +111,7 @@ func (c upgradeCase) run(t *testing.T) (run *reports.Run) {
 		}
 		if c.conformance {
 			o.Conformance = func(ctx context.Context, source fixtures.Source, selection engine.Options) (*reports.Log, error) {
-				return conformance.Run(ctx, conformance.Options{Options: selection, Source: source, OneWay: true})
+				return conformance.Run(ctx, conformance.Options{Options: selection, Source: source})
 			}
 		}
 		o.To, o.ReadOnly = c.to, !c.writes && !c.conformance

@@ -80,6 +80,14 @@ func TestUpgradesThatBreakACallOfClientsFail(t *testing.T) {
 			name: "one node misses publications at others", writes: true, nodes: 3, says: "a listener is not told of a publication at",
 			script: lastNodeHas(regression(func(b *behaviour.Behaviour) { b.Cluster.NotifiesRemoteChanges = false })),
 		},
+		{
+			name: "one node accepts any token", nodes: 3, login: true, from: "2.2", says: "a token that no node has issued is accepted",
+			script: lastNodeHas(regression(func(b *behaviour.Behaviour) { b.Auth.Omits = behaviour.ValidToken })),
+		},
+		{
+			name: "the new release limits metadata", writes: true, script: upgradeAnd(), says: "with metadata of 1807 characters",
+			data: strings.Replace(zonedService, "zone: 华东", "methods: "+strings.Repeat("x", 1800), 1),
+		},
 		{name: "a rate limit", script: failingEvery(3), says: "repeated reads of configurations over gRPC"},
 		{name: "slow reads", script: delayedBy(4 * time.Second), says: "no answer within the 3 s for which clients wait"},
 		{
@@ -127,6 +135,7 @@ func TestUpgradesThatBreakACallOfClientsFail(t *testing.T) {
 func TestUpgradesAfterWhichAllCallsWorkAsBeforePass(t *testing.T) {
 	expectSuccesses(t, []upgradeCase{
 		{name: "a rare failure", script: failingEvery(11), says: "Kept:"},
+		{name: "another text for 404", script: lastNodeGets(inResponse(v1ClientRead, `config data not exist`, "nothing here")), says: "Kept:"},
 		{name: "slower reads", script: delayedBy(2 * time.Second), says: "Kept:"},
 		{
 			name: "deregistrations were ignored before", writes: true, says: "Kept:",

@@ -28,6 +28,11 @@ func TestUpgradesThatChangeTheBehaviourFail(t *testing.T) {
 			invariant: "conformance", code: "violated", says: "(naming.heartbeat.unhealthy-after-timeout.v1)",
 		},
 		{
+			name: "batch registrations are gone", conformance: true, from: "2.2",
+			script:    lastNodeHas(regression(func(b *behaviour.Behaviour) { b.Requests.Batches = false })),
+			invariant: "conformance", code: "violated", says: "grpc.batch",
+		},
+		{
 			name: "after 1.4, a crashed provider is not pushed", conformance: true, from: "1.4", nodes: 3, script: func(s *site) {
 				b, _ := behaviour.ForLine("2.0")
 				b.Push.OnDisconnect = false

@@ -25,12 +25,18 @@ const (
 	beatTimeout = 15 * time.Second
 )
 
+// Sizes are those of the largest items of the user, which a new release or a new gateway can refuse.
+type Sizes struct {
+	// Content counts bytes, and Metadata the characters in the names and values of one instance.
+	Content, Metadata int
+}
+
 // TryWrites takes a configuration and an instance from their creation to their removal, at each node and over each API with which the
 // official clients write. It leaves out an API over which the node answers no read. Its writes are no part of the history.
-// At the first node, the configuration has at least size bytes.
+// At the first node, the items have the sizes.
 //
 // Do not call it during an upgrade from 1.x, where instances that come and go keep the nodes in their old mode.
-func (w *Workload) TryWrites(ctx context.Context, size int) []seed.ClientAPI {
+func (w *Workload) TryWrites(ctx context.Context, sizes Sizes) []seed.ClientAPI {
 	name := fmt.Sprint("writes-", w.tries.Add(1))
 	service := w.service(name)
 	w.removeAtEnd("a service", deleteService(service), expires)
@@ -41,7 +47,7 @@ func (w *Workload) TryWrites(ctx context.Context, size int) []seed.ClientAPI {
 	for i := range found {
 		c := &writingClient{Workload: w, at: w.nodes[i/len(versions)], version: versions[i%len(versions)]}
 		if c.at.index == 0 { // each large content stays in the history of configurations
-			c.size = size
+			c.sizes = sizes
 		}
 		if !slices.Contains(w.Unsupported, c.version.Client) {
 			clients.Go(func() { found[i] = c.try(ctx, w.config(fmt.Sprint(name, "-", i)), w.newInstance(service, c.at.index)) })
@@ -56,8 +62,7 @@ type writingClient struct {
 	*Workload
 	at      *node
 	version *api.Version
-	// size is the least size of its configuration.
-	size int
+	sizes   Sizes
 	// conn is nil for HTTP.
 	conn *connection
 }
@@ -120,9 +125,9 @@ func (c *writingClient) servesContent(ctx context.Context, item config, content 
 func (c *writingClient) tryConfig(ctx context.Context, item config) error {
 	content := "name: 订单\r\nshare: 5 % + 1 & more\n"
 	publication := "a publication"
-	if c.size > len(content) {
-		content += strings.Repeat("x", c.size-len(content))
-		publication = fmt.Sprintf("a publication of %d bytes, the size of your largest configuration,", c.size)
+	if c.sizes.Content > len(content) {
+		content += strings.Repeat("x", c.sizes.Content-len(content))
+		publication = fmt.Sprintf("a publication of %d bytes, the size of your largest configuration,", c.sizes.Content)
 	}
 	c.removeAtEnd("a configuration", item.remove(), stays)
 	change := func(what string, r api.Request, served string) error {
@@ -181,7 +186,13 @@ func (c *writingClient) tryInstance(ctx context.Context, i api.Instance) error {
 	if err := c.change(ctx, "a registration", c.version.Register(i.With("weight", "2")), hasWeight(2)); err != nil {
 		return err
 	}
-	if err := c.change(ctx, "a registration with another weight", c.version.Register(i.With("weight", "3")), hasWeight(3)); err != nil {
+	changed := i.With("weight", "3")
+	what := "a registration with another weight"
+	if c.sizes.Metadata > 1 {
+		changed = changed.With("metadata", `{"m":"`+strings.Repeat("x", c.sizes.Metadata-1)+`"}`)
+		what = fmt.Sprintf("a registration with metadata of %d characters, the size of your largest,", c.sizes.Metadata)
+	}
+	if err := c.change(ctx, what, c.version.Register(changed), hasWeight(3)); err != nil {
 		return err
 	}
 	if c.conn == nil {

@@ -3,6 +3,7 @@ package workload
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"slices"
 	"time"
 
@@ -23,8 +24,17 @@ const (
 // watchRequests asks each node for a service and a configuration that do not exist.
 func (w *Workload) watchRequests(ctx context.Context) {
 	w.watch(ctx, history.Subject{Kind: history.Requests, Name: NamingRequests}, w.Period, listInstances(w.service("none")))
-	w.watch(ctx, history.Subject{Kind: history.Requests, Name: ConfigRequests}, w.durablePeriod(), w.config("none").reader())
+	w.watch(ctx, history.Subject{Kind: history.Requests, Name: ConfigRequests}, w.durablePeriod(), w.readMissingConfig)
 	w.WatchGRPC()
+}
+
+// readMissingConfig takes any 404 for an answer, as clients do. An upgrade finds a missing route with a configuration that exists.
+func (w *Workload) readMissingConfig(ctx context.Context, n *node) (items, answer) {
+	found, a := w.config("none").reader()(ctx, n)
+	if a.Status == http.StatusNotFound {
+		a.outcome = history.OK
+	}
+	return found, a
 }
 
 // WatchGRPC asks each node for a service over gRPC from now on, if the servers have it. That shows how long its clients are not served.

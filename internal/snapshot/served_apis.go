@@ -24,6 +24,7 @@ const (
 	forSubscribers = "subscribers"
 	forLogins      = "logins"
 
+	forForgedTokens      = "refusals of invalid tokens"
 	forOtherTokens       = "tokens of another node"
 	forMissingConfigs    = "reads of missing configurations"
 	forRepeatedConfigs   = "repeated reads of configurations"
@@ -42,6 +43,7 @@ const notificationTime = 10 * time.Second
 
 // tryAPIs finds out which kinds of requests the node answers.
 func (r *clientReader) tryAPIs(ctx context.Context, stored Snapshot, nodeVersion string) {
+	r.sample = releasedConfig(stored, func(seed.Config) bool { return true })
 	for _, v := range clientVersions {
 		if r.options.AllRequests && r.node.User != "" && v != api.GRPC { // clients of gRPC log in over HTTP too
 			r.try(ctx, v, forLogins, r.tryLogin)
@@ -130,6 +132,13 @@ func (r *clientReader) tryLogin(ctx context.Context, v *api.Version) (api.Answer
 
 func (r *clientReader) tryConfig(ctx context.Context, v *api.Version) (api.Answer, string) {
 	a, _ := r.ask(ctx, v.GetConfig(api.Config{DataID: unusedName}))
+	if a.Status == http.StatusNotFound && a.LacksRoute() && r.sample != nil {
+		// Clients look only at the status. A configuration that exists tells an unusual text from a missing route.
+		request, _ := configRequest(v, *r.sample)
+		if stored, _ := r.ask(ctx, request); stored.Status == http.StatusOK {
+			return stored, ""
+		}
+	}
 	return problemUnless(v.ServedConfig(a, nil).IsAbsent && !a.LacksRoute(), a)
 }
 

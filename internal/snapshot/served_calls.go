@@ -18,8 +18,9 @@ func (r *clientReader) tryOtherCalls(ctx context.Context, v *api.Version, stored
 		r.try(ctx, v, forMissingConfigs, r.tryMissingConfig)
 		r.try(ctx, v, forRepeatedConfigs, r.repeated(r.tryConfig))
 	}
-	if v == api.V1 && r.isOpen(v, forConfigs) && encryptedConfig(stored) != nil {
-		r.try(ctx, v, forDataKeys, r.tryDataKey(*encryptedConfig(stored)))
+	encrypted := releasedConfig(stored, func(c seed.Config) bool { return dataKeyOf(c) != "" })
+	if v == api.V1 && r.isOpen(v, forConfigs) && encrypted != nil {
+		r.try(ctx, v, forDataKeys, r.tryDataKey(*encrypted))
 	}
 	if r.isOpen(v, forListeners) {
 		r.try(ctx, v, forCurrentListeners, r.tryCurrentListener)
@@ -28,6 +29,9 @@ func (r *clientReader) tryOtherCalls(ctx context.Context, v *api.Version, stored
 		return
 	}
 	r.try(ctx, v, forRepeatedInstances, r.repeated(r.tryInstances))
+	if v != api.GRPC && r.token != "" {
+		r.try(ctx, v, forForgedTokens, r.tryForgedToken)
+	}
 	service := serviceInUse(stored)
 	if service == nil {
 		return
@@ -54,10 +58,9 @@ func serviceInUse(stored Snapshot) *seed.Service {
 	return nil
 }
 
-// encryptedConfig returns a released configuration with a data key, or nil.
-func encryptedConfig(stored Snapshot) *seed.Config {
-	hasKey := func(c seed.Config) bool { return c.Beta == "" && !c.TenantPublic && dataKeyOf(c) != "" }
-	if at := slices.IndexFunc(stored.Configs, hasKey); at >= 0 {
+// releasedConfig returns a chosen configuration that clients can read, or nil.
+func releasedConfig(stored Snapshot, isChosen func(seed.Config) bool) *seed.Config {
+	if at := slices.IndexFunc(stored.Configs, func(c seed.Config) bool { return c.Beta == "" && !c.TenantPublic && isChosen(c) }); at >= 0 {
 		return &stored.Configs[at]
 	}
 	return nil
@@ -75,16 +78,29 @@ func (r *clientReader) tryDataKey(c seed.Config) attempt {
 	}
 }
 
+func (r *clientReader) listWithToken(ctx context.Context, v *api.Version, token string) api.Answer {
+	options := r.node.HTTPOptions()
+	options.Credentials = wire.Token(token)
+	return api.HTTPAnswer(options.Send(ctx, v.ListInstances(api.Service{Name: unusedName}).HTTPRequest, answerTime))
+}
+
+// tryForgedToken never works on a server without authentication, and so does not count there.
+func (r *clientReader) tryForgedToken(ctx context.Context, v *api.Version) (api.Answer, string) {
+	a := r.listWithToken(ctx, v, unusedName)
+	if a.Status == http.StatusOK {
+		return a, "a token that no node has issued is accepted"
+	}
+	return a, ""
+}
+
 // tryTokenOf finds a node with another secret. Clients log in at one node, and send that token to all.
 func (r *clientReader) tryTokenOf(ctx context.Context, other *clientReader) {
 	at := slices.IndexFunc(clientVersions, func(v *api.Version) bool { return v != api.GRPC && r.isOpen(v, forInstances) })
 	if other == r || other.token == "" || at < 0 {
 		return
 	}
-	options := r.node.HTTPOptions()
-	options.Credentials = wire.Token(other.token)
 	r.try(ctx, clientVersions[at], forOtherTokens, func(ctx context.Context, v *api.Version) (api.Answer, string) {
-		a := api.HTTPAnswer(options.Send(ctx, v.ListInstances(api.Service{Name: unusedName}).HTTPRequest, answerTime))
+		a := r.listWithToken(ctx, v, other.token)
 		if a.IsForbidden() {
 			return a, "it refuses the token of " + other.node.HTTP + "; give all nodes the same secret"
 		}

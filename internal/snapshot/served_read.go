@@ -25,6 +25,8 @@ type clientReader struct {
 	node    *fixtures.Target
 	options ClientOptions
 	apis    []seed.ClientAPI
+	// sample is one of the stored configurations, or nil.
+	sample *seed.Config
 	// token is that of the last login at this node, or empty.
 	token string
 

@@ -110,7 +110,7 @@ func (found *Conformance) add(checks []reports.CheckResult, before baseline) (fa
 		case !isComparable:
 		case c.Verdict == reports.Fail && c.Expectation.KnownDefect:
 			known = append(known, c)
-		case c.Verdict == reports.Fail:
+		case c.Verdict == reports.Fail, before != nil && hasLostPrerequisite(c):
 			failed = append(failed, c)
 		case c.Expectation.Status == reports.Unexpected:
 			found.Undecided++
@@ -120,14 +120,25 @@ func (found *Conformance) add(checks []reports.CheckResult, before baseline) (fa
 	return failed
 }
 
-// violationsIn returns the first check of each requirement. Checks that another failure has only blocked come last.
+// hasLostPrerequisite is true for a check that could not begin: a step before it has failed, or its API does not answer.
+func hasLostPrerequisite(c reports.CheckResult) bool {
+	return c.Expectation.Status == reports.Unexpected && (c.Verdict == reports.Untestable || c.Verdict == reports.Undeclared)
+}
+
+// violationsIn returns the first check of each requirement, and of each lost prerequisite.
+// Checks that another failure has only blocked come last.
 func violationsIn(failed []reports.CheckResult) (all []Violation) {
 	named := map[string]bool{}
 	for _, blocked := range []bool{false, true} {
 		for _, c := range failed {
-			if c.Blocked == blocked && !named[c.Requirement] {
-				named[c.Requirement] = true
-				all = append(all, Violation{Check: c.ID, Headline: c.Headline()})
+			cause, headline := c.Requirement, c.Headline()
+			if hasLostPrerequisite(c) {
+				headline, _, _ = strings.Cut(c.Reason, "\n")
+				cause = headline
+			}
+			if c.Blocked == blocked && !named[cause] {
+				named[cause] = true
+				all = append(all, Violation{Check: c.ID, Headline: headline})
 			}
 		}
 	}
@@ -163,7 +174,7 @@ func (c *Conformance) sentence() string {
 	case c == nil || c.Problem != "":
 		return ""
 	case len(c.Failed) > 0:
-		return fmt.Sprintf("Requirements of Nacos that the servers no longer meet: %d.", len(c.Failed))
+		return fmt.Sprintf("New failures of conformance checks: %d.", len(c.Failed))
 	case c.Undecided > 0:
 		return fmt.Sprintf("%d conformance checks pass, and %d have no result.", c.Passed, c.Undecided)
 	}

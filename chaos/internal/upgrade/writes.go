@@ -13,9 +13,8 @@ func (r *runner) tryWrites(ctx context.Context) []seed.ClientAPI {
 	if r.ReadOnly || r.in1x {
 		return nil
 	}
-	try := func() []seed.ClientAPI {
-		return slices.DeleteFunc(r.workload.TryWrites(ctx, r.observer.before.LargestContent), r.hasFailedBefore)
-	}
+	sizes := workload.Sizes{Content: r.observer.before.LargestContent, Metadata: r.observer.before.LargestMetadata()}
+	try := func() []seed.ClientAPI { return slices.DeleteFunc(r.workload.TryWrites(ctx, sizes), r.hasFailedBefore) }
 	found := try()
 	if slices.ContainsFunc(found, hasProblem) && workload.Sleep(ctx, secondReading) { // one failure can be chance
 		return try()

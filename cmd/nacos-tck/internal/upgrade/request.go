@@ -190,9 +190,8 @@ func (r *Run) Prepare(ctx context.Context, o *chaos.Options, servers *target.Ser
 	return nil
 }
 
-// runConformance leaves out the checks for which the servers must reach this machine.
 func runConformance(ctx context.Context, source fixtures.Source, selection engine.Options) (*reports.Log, error) {
-	return conformance.Run(ctx, conformance.Options{Options: selection, Source: source, OneWay: true})
+	return conformance.Run(ctx, conformance.Options{Options: selection, Source: source})
 }
 
 // commandEnd returns the end of the command that repeats a run on servers which stay.
