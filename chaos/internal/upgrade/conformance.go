@@ -100,23 +100,23 @@ func (r *runner) compareConformance(ctx context.Context, before baseline) Confor
 }
 
 // add counts the results, and returns the new failures that no known defect explains.
-func (found *Conformance) add(checks []reports.CheckResult, before baseline) (failed []reports.CheckResult) {
+func (c *Conformance) add(checks []reports.CheckResult, before baseline) (failed []reports.CheckResult) {
 	var known []reports.CheckResult
-	for _, c := range checks {
-		isComparable := before == nil || before[c.ID]
+	for _, check := range checks {
+		isComparable := before == nil || before[check.ID]
 		switch {
-		case c.Verdict == reports.Pass:
-			found.Passed++
+		case check.Verdict == reports.Pass:
+			c.Passed++
 		case !isComparable:
-		case c.Verdict == reports.Fail && c.Expectation.KnownDefect:
-			known = append(known, c)
-		case c.Verdict == reports.Fail, before != nil && hasLostPrerequisite(c):
-			failed = append(failed, c)
-		case c.Expectation.Status == reports.Unexpected:
-			found.Undecided++
+		case check.Verdict == reports.Fail && check.Expectation.KnownDefect:
+			known = append(known, check)
+		case check.Verdict == reports.Fail, before != nil && hasLostPrerequisite(check):
+			failed = append(failed, check)
+		case check.Expectation.Status == reports.Unexpected:
+			c.Undecided++
 		}
 	}
-	found.KnownDefects = append(found.KnownDefects, violationsIn(known)...)
+	c.KnownDefects = append(c.KnownDefects, violationsIn(known)...)
 	return failed
 }
 
