@@ -38,7 +38,7 @@ func TestChaosUndoRemovesTheDataOfAKilledRun(t *testing.T) {
 	t.Parallel()
 	g, server := NewWithT(t), refserver.RunT(t)
 	self, _ := os.Executable()
-	killed := exec.Command(self, "upgrade", "--target", server.Addr())
+	killed := exec.Command(self, "upgrade", "--target", server.Addr(), "--no-conformance")
 	g.Expect(killed.Start()).To(Succeed())
 	defer killed.Process.Kill()
 	g.Eventually(server.Permissions, time.Minute).ShouldNot(BeEmpty())
