@@ -11,18 +11,14 @@ import (
 )
 
 // runChecks implements upgrade.RunChecks. It detects the nodes each time, because the rules of the checks depend on their release.
-func (r *runner) runChecks(ctx context.Context, ids []string) ([]reports.CheckResult, error) {
+func (r *runner) runChecks(ctx context.Context, selection engine.Options) ([]reports.CheckResult, error) {
 	nodes := r.Cluster.Nodes()
 	source, err := fixtures.Reconnect(ctx, nodes, r.Unsupported...)
 	if err != nil {
 		return nil, err
 	}
-	// Servers often cannot reach this machine. Only a run from before the upgrade shows that their pushes over UDP did.
-	labels := "!needs:connection"
-	if r.leaves1x() {
-		labels += " && !needs:datagram"
-	}
-	log, err := r.Conformance(ctx, source, engine.Options{Select: ids, Tiers: []string{"core"}, Labels: labels, Seed: r.Seed})
+	selection.Seed = r.Seed
+	log, err := r.Conformance(ctx, source, selection)
 	if err != nil {
 		return nil, errors.Join(err, source.Close())
 	}

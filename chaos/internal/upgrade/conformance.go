@@ -8,14 +8,25 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // The data can be complete while the servers behave differently: they accept any password, or keep dead instances. The conformance
 // suites describe that behaviour, so an upgrade runs their core tier before its first step and after its last.
 
-// RunChecks runs the conformance checks with these ids, or the whole core tier for none.
-type RunChecks func(ctx context.Context, ids []string) ([]reports.CheckResult, error)
+// RunChecks runs the selected conformance checks.
+type RunChecks func(context.Context, engine.Options) ([]reports.CheckResult, error)
+
+// coreTier selects the checks of an upgrade. Servers often cannot reach this machine, so the checks of pushes over UDP need a
+// baseline, which shows whether they could before.
+func coreTier(hasBaseline bool) engine.Options {
+	selection := engine.Options{Tiers: []string{"core"}, Labels: "!needs:connection"}
+	if !hasBaseline {
+		selection.Labels += " && !needs:datagram"
+	}
+	return selection
+}
 
 // Conformance compares the results of the conformance checks after an upgrade with those before it.
 type Conformance struct {
@@ -48,7 +59,7 @@ func (r *runner) runBaseline(ctx context.Context) (baseline, error) {
 		return nil, nil
 	}
 	r.scenario.ShowProgress("running the conformance checks, to compare with later")
-	checks, err := r.RunChecks(ctx, nil)
+	checks, err := r.RunChecks(ctx, coreTier(true))
 	before := baseline{}
 	for _, c := range checks {
 		before[c.ID] = c.Verdict == reports.Pass
@@ -79,9 +90,9 @@ func (r *runner) compareConformance(ctx context.Context, before baseline) Confor
 	const mostRuns = 3
 	found := Conformance{HasBaseline: before != nil}
 	r.scenario.ShowProgress("running the conformance checks")
-	var ids []string
+	selection := coreTier(found.HasBaseline)
 	for run := 1; ; run++ {
-		checks, err := r.RunChecks(ctx, ids)
+		checks, err := r.RunChecks(ctx, selection)
 		if err != nil {
 			return Conformance{Problem: err.Error()}
 		}
@@ -90,11 +101,11 @@ func (r *runner) compareConformance(ctx context.Context, before baseline) Confor
 			found.Failed = violationsIn(failed)
 			return found
 		}
-		ids = nil
+		selection.Select = nil
 		for _, c := range failed {
-			ids = append(ids, c.ID)
+			selection.Select = append(selection.Select, c.ID)
 		}
-		r.scenario.ShowProgress(fmt.Sprintf("repeating the conformance checks that have failed (%d)", len(ids)))
+		r.scenario.ShowProgress(fmt.Sprintf("repeating the conformance checks that have failed (%d)", len(failed)))
 		workload.Sleep(ctx, secondReading)
 	}
 }
