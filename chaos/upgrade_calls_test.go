@@ -77,7 +77,7 @@ func TestUpgradesThatBreakACallOfClientsFail(t *testing.T) {
 			},
 		},
 		{
-			name: "one node misses publications at others", writes: true, nodes: 3, says: "a listener is not told of a publication at",
+			name: "one node misses publications at others", writes: true, nodes: 3, says: "a listener is not notified of a publication at",
 			script: lastNodeHas(regression(func(b *behaviour.Behaviour) { b.Cluster.NotifiesRemoteChanges = false })),
 		},
 		{
@@ -99,7 +99,7 @@ func TestUpgradesThatBreakACallOfClientsFail(t *testing.T) {
 			script: lastNodeGets(inRequest(`^POST \S*/listener`, `Long-Pulling-Timeout:`, "Long-Pulling-Timeout-No-Hangup: true\r\n${0}")),
 		},
 		{
-			name:   "listeners are always told of a change",
+			name:   "listeners are always notified of a change",
 			script: lastNodeGets(inRequest(`ConfigBatchListenRequest`, `"md5":"`, `"md5":"x`)), says: "waiting listeners over gRPC",
 		},
 		{name: "clusters are ignored", script: lastNodeGets(inRequest(v1ClientList, `clusters=`, "other=")), says: "the instances of another"},

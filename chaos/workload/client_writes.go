@@ -33,7 +33,7 @@ type Sizes struct {
 
 // TryWrites takes a configuration and an instance from their creation to their removal, at each node and over each API with which the
 // official clients write. It leaves out an API over which the node answers no read. Its writes are no part of the history.
-// At the first node, the items have the sizes.
+// At the first node, the content and the metadata are as large as sizes says.
 //
 // Do not call it during an upgrade from 1.x, where instances that come and go keep the nodes in their old mode.
 func (w *Workload) TryWrites(ctx context.Context, sizes Sizes) []seed.ClientAPI {
@@ -91,7 +91,7 @@ func (c *writingClient) try(ctx context.Context, item config, i api.Instance) (f
 	return found
 }
 
-// send is not cancelled, because a write could then arrive after the data is removed.
+// send ignores the end of ctx, because a cancelled write could arrive after the data is removed.
 func (c *writingClient) send(ctx context.Context, r api.Request) answer {
 	ctx = context.WithoutCancel(ctx)
 	if c.conn != nil {
@@ -131,7 +131,7 @@ func (c *writingClient) tryConfig(ctx context.Context, item config) error {
 	}
 	c.removeAtEnd("a configuration", item.remove(), stays)
 	change := func(what string, r api.Request, served string) error {
-		if c.conn != nil { // the node counts what writes over HTTP leave
+		if c.conn != nil { // node.send counts only the writes over HTTP
 			c.at.log.Leaves(undo.ConfigHistory)
 			c.at.log.LeavesQuotaRow(item.key())
 		}
@@ -160,7 +160,7 @@ func (c *writingClient) tryRemoteChange(ctx context.Context, item config, conten
 	waiting, cancel := context.WithTimeout(ctx, effectTime)
 	defer cancel()
 	if !item.awaitPush(waiting, c.conn) {
-		return errors.New("a listener is not told of a publication at " + other.HTTP)
+		return errors.New("a listener is not notified of a publication at " + other.HTTP)
 	}
 	return nil
 }
@@ -208,7 +208,7 @@ func (c *writingClient) tryBeat(ctx context.Context, i api.Instance) error {
 	var response struct{ ClientBeatInterval int64 }
 	_ = json.Unmarshal([]byte(c.send(ctx, c.version.Beat(i)).Body), &response) // the providers show whether beats work
 	if interval := time.Duration(response.ClientBeatInterval) * time.Millisecond; interval >= beatTimeout {
-		return fmt.Errorf("clients are told to beat every %s, but an instance is unhealthy after %s", interval, beatTimeout)
+		return fmt.Errorf("the server asks for a beat every %s, but an instance is unhealthy after %s", interval, beatTimeout)
 	}
 	return nil
 }

@@ -28,7 +28,7 @@ func (w *Workload) watchRequests(ctx context.Context) {
 	w.WatchGRPC()
 }
 
-// readMissingConfig takes any 404 for an answer, as clients do. An upgrade finds a missing route with a configuration that exists.
+// readMissingConfig accepts a 404 with any text, as clients do. The check client-apis reports a route that is gone.
 func (w *Workload) readMissingConfig(ctx context.Context, n *node) (items, answer) {
 	found, a := w.config("none").reader()(ctx, n)
 	if a.Status == http.StatusNotFound {

@@ -45,7 +45,7 @@ func (r *clientReader) tryOtherCalls(ctx context.Context, v *api.Version, stored
 	if v != api.V3 { // there, only administrators list services
 		r.try(ctx, v, forServices, about(r.tryServiceList))
 	}
-	if v == api.GRPC { // a subscription creates a service that does not exist, so it is for one of the user
+	if v == api.GRPC { // a subscription to an unused name would create that service
 		r.try(ctx, v, forSubscribers, about(r.trySubscriber))
 	}
 }
@@ -84,7 +84,7 @@ func (r *clientReader) listWithToken(ctx context.Context, v *api.Version, token 
 	return api.HTTPAnswer(options.Send(ctx, v.ListInstances(api.Service{Name: unusedName}).HTTPRequest, answerTime))
 }
 
-// tryForgedToken never works on a server without authentication, and so does not count there.
+// tryForgedToken also has a problem on a server without authentication. It then had one before the upgrade, and does not count.
 func (r *clientReader) tryForgedToken(ctx context.Context, v *api.Version) (api.Answer, string) {
 	a := r.listWithToken(ctx, v, unusedName)
 	if a.Status == http.StatusOK {
@@ -142,12 +142,12 @@ func (r *clientReader) repeated(send attempt) attempt {
 
 // tryCurrentListener finds a node that makes its listeners ask again and again.
 func (r *clientReader) tryCurrentListener(ctx context.Context, v *api.Version) (api.Answer, string) {
-	const told = "a listener with the current content is told that it has changed"
+	const falseChange = "a listener with the current content is notified of a change"
 	current := api.KnownConfig{Config: api.Config{DataID: unusedName}}
 	if v == api.GRPC {
 		a, _ := r.ask(ctx, api.Listen(true, current))
 		if len(a.ChangedConfigs()) > 0 {
-			return a, told
+			return a, falseChange
 		}
 		return problemUnless(a.Acknowledged(), a)
 	}
@@ -158,7 +158,7 @@ func (r *clientReader) tryCurrentListener(ctx context.Context, v *api.Version) (
 	case limited.Err() != nil: // the node holds the poll
 		return api.Answer{Status: http.StatusOK}, ""
 	case len(a.ChangedConfigs()) > 0:
-		return a, told
+		return a, falseChange
 	case a.Status == http.StatusOK:
 		return a, "a poll is answered at once, and not held"
 	}

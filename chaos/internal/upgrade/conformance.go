@@ -50,7 +50,7 @@ type Violation struct {
 
 func (v Violation) String() string { return v.Headline + " (" + v.Check + ")" }
 
-// baseline has the ids of the checks that have passed before the upgrade. It is nil if they did not run.
+// baseline says for the id of each check whether it has passed before the upgrade. It is nil if they did not run.
 type baseline map[string]bool
 
 // runBaseline leaves out a cluster of 1.x, which the services of the checks could keep from changing its mode.
@@ -76,10 +76,11 @@ func (r *runner) recordConformance(ctx context.Context, before baseline, baselin
 	if slices.ContainsFunc(nodes, func(n Node) bool { return n.Down || n.Version != nodes[0].Version }) {
 		return
 	}
-	found := Conformance{Problem: fmt.Sprint("before the upgrade: ", baselineErr)}
-	if baselineErr == nil {
-		found = r.compareConformance(ctx, before)
+	if baselineErr != nil {
+		r.rec.Fact(EventConformance, Conformance{Problem: "before the upgrade: " + baselineErr.Error()})
+		return
 	}
+	found := r.compareConformance(ctx, before)
 	if ctx.Err() == nil {
 		r.rec.Fact(EventConformance, found)
 	}

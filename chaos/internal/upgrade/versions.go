@@ -28,7 +28,8 @@ func examineVersions(r *Record, s Stop) invariant.Result {
 		return result(reports.Fail, "down", "not all nodes have come back: %s", found)
 	case !isRehearsal && len(r.stoppedAgain()) > 0:
 		return result(reports.Fail, "stopped-again", "after the end of the upgrade, these nodes ran and then refused connections: %s\n"+
-			"Look for a crash in their logs. If your command was still at work, let it wait for the last node.", some(r.stoppedAgain()))
+			"Look for a crash in their logs, or in a tunnel to them. If your command was still at work, let it wait for the last node.",
+			some(r.stoppedAgain()))
 	case isRehearsal && len(r.Stops) < r.Start.Steps && upgraded == len(s.Nodes):
 		return result(reports.Inconclusive, "not-exercised", "the rehearsal ended after %d of %d steps", len(r.Stops), r.Start.Steps)
 	case !isRehearsal && slices.ContainsFunc(s.Nodes, func(n Node) bool { return n.Version == "" }):
