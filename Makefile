@@ -44,13 +44,16 @@ STAMP = -X 'github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli.linkedComm
 build: ## Build bin/nacos-tck, one static binary
 	CGO_ENABLED=0 $(GO) build -trimpath -ldflags="$(STAMP)" -o bin/nacos-tck ./cmd/nacos-tck
 
-# Compiler, linters and tests spend much of their time collecting garbage, unless they may use more memory.
+# Linters and tests spend much of their time collecting garbage, unless they may use more memory.
 test test-all check lint types cross: export GOGC ?= 400
 test test-all check lint types cross: export GOMEMLIMIT ?= 3GiB
 # The compiler is faster without debug information. Packages from github.com are also compiled without inlining (-l), except
 # hdrhistogram, where tests spend much time. The linters have the flags too, to reuse what the tests have compiled.
 COMPILER := -gcflags=all=-dwarf=false '-gcflags=github.com/...=-dwarf=false -l' -gcflags=github.com/HdrHistogram/...=-dwarf=false
-test test-all check lint types cross: export GOFLAGS := $(shell $(GO) env GOFLAGS) $(COMPILER)
+# The compiler and the linker end soon, so they collect garbage only near a limit. Each needs one thread, because there is a
+# process for each core.
+TOOLCHAIN := '-toolexec=env GOGC=off GOMEMLIMIT=1GiB GOMAXPROCS=1'
+test test-all check lint types cross: export GOFLAGS := $(shell $(GO) env GOFLAGS) $(COMPILER) $(TOOLCHAIN)
 # By default, each test program and each process that it starts sleeps for a second at its end.
 check: export GORACE ?= atexit_sleep_ms=0
 
@@ -60,7 +63,7 @@ TEST = test -json -vet=off -ldflags=-s -timeout 20m
 # Many tests mostly wait, so more of them run at once than there are cores. Ginkgo refuses that flag.
 PARALLEL := -parallel 4
 # The same holds for packages.
-PACKAGES := -p $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1)))
+PACKAGES := -p $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 2)))
 GINKGO := ./conformance/specs
 # The longest tests make whole runs against many servers. Only "make check" runs them.
 LONG := EveryMutantIsKilled|EveryScenarioRemovesItsData|NoMustPassesOnStubServers|DamagedHistoriesChangeVerdicts|EveryCellIsRight
