@@ -111,6 +111,9 @@ func (l lineEntry) on(r release.Release, id string, named windows) Value {
 
 // at returns the value of a release, from the last entry up to it.
 func at[T any](entries map[string]T, r release.Release) (value T, found bool) {
+	if len(entries) == 0 {
+		return value, false // the usual case, in which the search is longest
+	}
 	for _, earlier := range slices.Backward(releases[:slices.Index(releases, r)+1]) {
 		if value, found = beginningAt(entries, earlier); found {
 			break
