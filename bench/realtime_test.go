@@ -84,7 +84,6 @@ func startFor(t *testing.T, s scenario.Scenario) fixtures.Source {
 	}
 	if s.Authentication {
 		authentication := refserver.PasswordAuthentication("right")
-		authentication.CheapHashes = true
 		return usersServer(t, fixtures.Address{User: "nacos", Password: "right"}, 0, refserver.WithAuthentication(authentication))
 	}
 	return startOnLoopback(t)

@@ -30,11 +30,12 @@ func WithAuthentication(a Authentication) Option { return func(o *options) { o.a
 const exampleSecret = "VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg="
 
 // PasswordAuthentication protects everything, with the administrator nacos and this password. Its secret and identity are
-// public, so use it only in tests.
+// public, so use it only in tests. It sets CheapHashes; clear that field for logins as slow as those of a real server.
 func PasswordAuthentication(password string) Authentication {
 	return Authentication{
 		Settings: accounts.Settings{
 			Open: true, Admin: true, Console: true, Secret: exampleSecret, IdentityKey: "serverIdentity", IdentityValue: "security",
+			CheapHashes: true,
 		},
 		Password: password,
 	}

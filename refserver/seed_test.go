@@ -80,7 +80,7 @@ func TestDumpAndSeedAgain(t *testing.T) {
 		t.Run(string(line), func(t *testing.T) {
 			t.Parallel()
 			for n := range uint64(5) {
-				first := RunT(t, WithLine(line), WithDialer(unreachable))
+				first := RunT(t, WithLine(line), WithDialer(unreachable), withCheapHashes())
 				random := rand.New(rand.NewPCG(n, 7))
 				for range 150 {
 					randomWrite(random, first.current().registry)
@@ -192,7 +192,7 @@ func TestSeedOverData(t *testing.T) {
 			t.Parallel()
 			dir := t.TempDir()
 			start := func(text string, more ...Option) *Server {
-				return RunT(t, append(more, WithLine(line), WithDataDir(dir), WithSeed(parsed(t, text)), WithDialer(unreachable))...)
+				return RunT(t, append(more, WithLine(line), WithDataDir(dir), WithSeed(parsed(t, text)), WithDialer(unreachable), withCheapHashes())...)
 			}
 			end := func(s *Server) string {
 				t.Helper()
@@ -321,3 +321,8 @@ func TestSeedsAreServedAtOnce(t *testing.T) {
 
 // unreachable is a network in which nobody answers.
 func unreachable(context.Context, string, string) (net.Conn, error) { return nil, syscall.EHOSTUNREACH }
+
+// withCheapHashes makes users quick to create, and leaves authentication off.
+func withCheapHashes() Option {
+	return WithAuthentication(Authentication{Settings: accounts.Settings{CheapHashes: true}})
+}

@@ -48,7 +48,7 @@ func recordWithLogin(t *testing.T, on string, a refserver.Authentication, user s
 
 func withSwitches(open, admin bool) refserver.Authentication {
 	a := refserver.PasswordAuthentication(adminPassword)
-	a.Open, a.Admin, a.Console, a.CheapHashes = open, admin, admin, true
+	a.Open, a.Admin, a.Console = open, admin, admin
 	return a
 }
 

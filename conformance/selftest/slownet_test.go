@@ -4,6 +4,7 @@ import (
 	"context"
 	"io"
 	"net"
+	"slices"
 	"sync"
 	"time"
 
@@ -97,13 +98,13 @@ func carry(to io.WriteCloser, from io.Reader, delay latency) {
 			}
 		}
 	}()
+	buffer := make([]byte, 32<<10)
 	for {
-		buffer := make([]byte, 32<<10)
 		n, err := from.Read(buffer)
 		now := time.Now()
 		mu.Lock()
 		if n > 0 {
-			parcels = append(parcels, parcel{buffer[:n], now.Add(delay(now))})
+			parcels = append(parcels, parcel{slices.Clone(buffer[:n]), now.Add(delay(now))})
 		}
 		if err != nil {
 			parcels = append(parcels, parcel{nil, now.Add(delay(now))})

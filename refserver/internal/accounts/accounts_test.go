@@ -326,3 +326,26 @@ func FuzzTokens(f *testing.F) {
 		}
 	})
 }
+
+func TestThePasswordOfTheDefaultAdministratorAgreesWithItsHash(t *testing.T) {
+	d, _ := newDirectory(t, "1.4")
+	for _, password := range []string{defaultPassword, "other", ""} {
+		want := d.matches(defaultAdministrator.Password, password)
+		if got := d.HasPassword(Administrator, password); got != want {
+			t.Errorf("%q: expected %v, found %v", password, want, got)
+		}
+	}
+	if err := d.PutUser(Administrator, "other"); err != nil {
+		t.Fatal(err)
+	}
+	if d.HasPassword(Administrator, defaultPassword) {
+		t.Error("expected the new password to replace the default one")
+	}
+}
+
+func TestHashesHaveTheCostOfRealServersByDefault(t *testing.T) {
+	d, _ := newDirectory(t, "2.5")
+	if hash, err := d.hash("secret"); err != nil || !strings.HasPrefix(hash, "$2a$10$") {
+		t.Errorf("expected a hash with the cost 10, found %q, %v", hash, err)
+	}
+}

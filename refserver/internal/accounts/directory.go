@@ -79,7 +79,10 @@ func (r *rows) permissionsOf(role string) []Permission {
 	return all
 }
 
-// defaultAdministrator is the administrator that some lines create at first start, with the password nacos.
+// defaultPassword is the password of defaultAdministrator.
+const defaultPassword = "nacos"
+
+// defaultAdministrator is the administrator that some lines create at first start.
 // Source: nacos 1.4.8 distribution/conf/nacos-mysql.sql:216.
 var defaultAdministrator = User{Administrator, "$2a$10$EuWPZHzz32dJN7jexM34MOeYirDdFAZm2kuWj7VEOJhhZkDrxfvUu"}
 
