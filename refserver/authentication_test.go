@@ -22,6 +22,7 @@ func ask(t *testing.T, method, address, token string) (int, string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	r.Close = true // a POST fails if it reuses a connection that a restart has just closed
 	if token != "" {
 		r.Header.Set("Authorization", "Bearer "+token)
 	}
