@@ -67,6 +67,8 @@ func clientsOfApplication(o Options, report *Report) ([]client, error) {
 	a.misspelledProfile()
 	a.pastedCharacters()
 	a.wrongValues()
+	a.missingScheme()
+	a.missingSeataType()
 	a.unreadSeataFiles()
 	a.assignFlags()
 	clients, err := a.clients()
@@ -175,6 +177,9 @@ func (a *application) addressOfSpringCloud() string {
 func (a *application) clientWithoutSettings() ([]client, error) {
 	const expected = "settings below " + commonPrefix + "*, spring.nacos.*, nacos.config.*, nacos.discovery.* or dubbo.registry.*"
 	if a.options.Address.URL == "" {
+		if a.registryLacksScheme() {
+			return nil, errors.New("expected the address of a Nacos server, found a registry without a scheme: " + schemeAdvice)
+		}
 		next := "name the file or --profile that has them, or add the URL"
 		if others := a.OtherProfiles("nacos"); len(others) > 0 {
 			next = "name one of the profiles " + enumerate(others) + " with --profile, or add the URL"

@@ -10,6 +10,8 @@ import (
 
 // Source of this file: UrlUtils, NacosConnectionManager and NacosNamingServiceUtils of Dubbo 3.2.
 
+const dubboConfigCenter = "dubbo.config-center."
+
 // registryAddress matches the setting with the address of a registry, and has its prefix.
 var registryAddress = regexp.MustCompile(`^(dubbo\.(?:registry|registries\.[^.]+)\.)address$`)
 
@@ -58,7 +60,13 @@ func (a *application) dubboClients() []client {
 func (a *application) dubboClient(prefix string) (client, bool) {
 	c, connects := a.dubboConnection(prefix)
 	c.loginDefects = append(c.loginDefects, a.droppedAccount(prefix)...)
-	_, parameters := parseRegistry(peek(a.Main, prefix+"address"))
+	a.dubboPassword(prefix)
+	if len(splitRegistries(peek(a.Main, prefix+"address"))) > 1 {
+		reason := "Dubbo splits " + prefix + "address into several registries at each ; and |."
+		a.addUncertain("app-unresolved", "Only the first registry of an address was examined.", reason, "To examine another, add its URL.")
+		c.doubts = append(c.doubts, doubt{reason: reason, ids: []string{"other-place", "no-instances"}})
+	}
+	_, parameters := a.dubboAddress(prefix)
 	wanted := a.options.Service
 	if wanted.Name != "" && !a.asksDubbo() {
 		wanted.Group = ""
@@ -78,7 +86,7 @@ func (a *application) dubboClient(prefix string) (client, bool) {
 // dubboStores returns the clients for the metadata and the configurations of Dubbo, if these have addresses of their own.
 func (a *application) dubboStores() []client {
 	var clients []client
-	for _, prefix := range []string{"dubbo.metadata-report.", "dubbo.config-center."} {
+	for _, prefix := range []string{"dubbo.metadata-report.", dubboConfigCenter} {
 		if !strings.HasPrefix(peek(a.Main, prefix+"address"), "nacos://") {
 			continue
 		}
@@ -97,14 +105,20 @@ func (a *application) dubboStores() []client {
 
 // dubboSetting returns what the user has named, or else a parameter of the address, or else a setting below the prefix.
 func (a *application) dubboSetting(prefix, named, name string) string {
-	_, parameters := parseRegistry(peek(a.Main, prefix+"address"))
-	return a.or(cmp.Or(named, parameters[name]), a.Main, prefix+name, prefix+"parameters."+name, prefix+"parameters["+name+"]")
+	_, parameters := a.dubboAddress(prefix)
+	var settings []string
+	if isDubboProperty(prefix, name) {
+		settings = append(settings, prefix+name)
+	}
+	settings = append(settings, prefix+"parameters."+name, prefix+"parameters["+name+"]")
+	return a.or(cmp.Or(named, parameters[name]), a.Main, settings...)
 }
 
 // dubboConnection returns a client with the address and the account below a prefix, or false if it cannot be examined.
 func (a *application) dubboConnection(prefix string) (client, bool) {
+	a.ignoredDubboSettings(prefix)
 	written := peek(a.Main, prefix+"address")
-	servers, _ := parseRegistry(written)
+	servers, _ := a.dubboAddress(prefix)
 	c := client{address: a.options.Address, clientVersion: a.clientVersion, accountSettings: "username and password in " + prefix + "address"}
 	if c.address.AccessKey == "" {
 		c.address.User = a.dubboSetting(prefix, c.address.User, "username")
@@ -141,6 +155,7 @@ func (a *application) addDubboService(c *client, wanted api.Service) {
 	if s, isInterface := parseDubboService(wanted.Name); isInterface {
 		wanted.Name = s.registeredName()
 		a.legacyName(s)
+		a.consumerSettings(s)
 	}
 	c.services = []wantedService{{Service: wanted}}
 }
@@ -182,8 +197,22 @@ func (a *application) legacyName(s dubboService) {
 	}
 }
 
+// dubboAddress returns the parts of the address below a prefix. Of several registries in one address, it takes the first.
+func (a *application) dubboAddress(prefix string) (servers string, parameters map[string]string) {
+	const defaultPort = "9090" // whatever the registry is
+	address := peek(a.Main, prefix+"address")
+	if registries := splitRegistries(address); len(registries) > 0 && registryAddress.MatchString(prefix+"address") {
+		address = registries[0]
+	}
+	return parseRegistry(address, cmp.Or(peek(a.Main, prefix+"port"), defaultPort))
+}
+
+func splitRegistries(address string) []string {
+	return strings.FieldsFunc(address, func(r rune) bool { return r == ';' || r == '|' })
+}
+
 // parseRegistry splits an address such as nacos://user:password@a:8848?namespace=dev&backup=b:8848. Dubbo does not decode its parts.
-func parseRegistry(address string) (servers string, parameters map[string]string) {
+func parseRegistry(address, defaultPort string) (servers string, parameters map[string]string) {
 	servers, query, _ := strings.Cut(strings.TrimPrefix(strings.TrimSpace(address), "nacos://"), "?")
 	parameters = map[string]string{}
 	for pair := range strings.SplitSeq(query, "&") {
@@ -198,7 +227,7 @@ func parseRegistry(address string) (servers string, parameters map[string]string
 	}
 	servers, _, _ = strings.Cut(servers, "/") // Dubbo ignores a path
 	if servers != "" && !strings.ContainsAny(servers, ":,$") {
-		servers += ":9090" // the default port of Dubbo, whatever the registry is
+		servers += ":" + defaultPort
 	}
 	return joinNew(servers, parameters["backup"]), parameters
 }

@@ -58,7 +58,7 @@ func TestSeataHasAClientOfItsOwn(t *testing.T) {
 	server := refserver.RunT(t, refserver.WithSeed(seed.Seed{Configs: []seed.Config{{DataID: "seata.properties", Content: "a=1"}}}))
 	NewWithT(t).Expect(server.Register("seata-server", "10.0.0.1", 8091)).To(Succeed())
 	with := func(settings string) *doctor.Report {
-		return examineProject(t, server, pomWith("2023.0.1.2", "", discoveryStarter, webStarter, seataStarter), "application.yml", located+settings)
+		return examineProject(t, server, pomWith("2021.0.5.0", "", discoveryStarter, webStarter, seataStarter), "application.yml", located+settings)
 	}
 	const (
 		registry = "seata.registry: {type: nacos, nacos.server-addr: 'ADDRESS'}\n"
@@ -127,7 +127,7 @@ func TestClusterOfSeata(t *testing.T) {
 	}}))
 	NewWithT(t).Expect(server.Register("seata-server", "10.0.0.1", 8091, refserver.InGroup("SEATA_GROUP"), refserver.InCluster("default"))).To(Succeed())
 	with := func(source, group string) *doctor.Report {
-		return examineProject(t, server, pomWith("2023.0.1.2", "", discoveryStarter, webStarter, seataStarter), "application.yml", located+
+		return examineProject(t, server, pomWith("2021.0.5.0", "", discoveryStarter, webStarter, seataStarter), "application.yml", located+
 			"seata.registry: {type: nacos, nacos.server-addr: 'ADDRESS'}\nseata.service.vgroupMapping: {Shop_tx: default, b: west}\n"+
 			"seata.config: {type: "+source+", nacos.server-addr: 'ADDRESS'}\nseata.tx-service-group: "+group)
 	}

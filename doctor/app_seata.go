@@ -13,6 +13,9 @@ func (a *application) seataUsesNacos(part string) bool {
 }
 
 func (a *application) seataServer() string {
+	if a.seataIsBefore(1, 2) {
+		return "serverAddr" // the name was a constant
+	}
 	return cmp.Or(strings.TrimSpace(peek(a.Main, seataRegistry.prefix+"application")), "seata-server")
 }
 
@@ -33,7 +36,13 @@ func (a *application) seataRegistryClient() []client {
 	if !connects {
 		return nil
 	}
-	group := cmp.Or(strings.TrimSpace(peek(a.Main, seataRegistry.prefix+"group")), seataGroup)
+	c.addLoginAtPort80(c.writtenAddress)
+	group, isKnown := a.seataRegistryGroup()
+	if !isKnown && named.Group == "" {
+		const reason = "The default group is SEATA_GROUP in Seata 1.3 to 1.6 and DEFAULT_GROUP in others, and the build shows no version."
+		a.addUncertain("app-unresolved", "Seata may look for its server in another group.", reason, "Set "+seataRegistry.prefix+"group.")
+		c.doubts = append(c.doubts, doubt{reason: reason, ids: []string{"other-place", "no-instances"}})
+	}
 	a.addCalledService(&c, api.Service{Namespace: c.namespace, Group: cmp.Or(named.Group, group), Name: a.seataServer()},
 		"Set "+seataRegistry.prefix+"application to the name under which the Seata server registers, if that differs. ")
 	if named.Name != "" && len(c.services) > 0 {
@@ -88,6 +97,7 @@ func (a *application) seataConfigClient() []client {
 		a.addWithoutEntry(&c, all.Group)
 	}
 	c.mapping.group = a.transactionGroup()
+	c.mapping.format = a.seataFormatOf(all.DataID)
 	return []client{c}
 }
 
@@ -99,5 +109,18 @@ func (a *application) seataFiles() []string {
 func (a *application) unreadSeataFiles() {
 	if files := a.seataFiles(); len(files) > 0 {
 		a.skipped("the settings of Seata in " + strings.Join(files, " and "))
+	}
+}
+
+// missingSeataType looks for settings of Nacos that Seata does not use, because the default type is file.
+func (a *application) missingSeataType() {
+	if a.isOff(a.Main, "seata.enabled") || len(a.seataFiles()) > 0 {
+		return
+	}
+	for _, prefix := range []string{"seata.registry.", "seata.config."} {
+		if a.isSet(prefix+"nacos.server-addr") && !a.isSet(prefix+"type") {
+			a.addUncertain("app-settings", uncertainTitle+"Seata ignores the settings below "+prefix+"nacos.*.",
+				prefix+"type is not set.", "Set it to nacos.")
+		}
 	}
 }

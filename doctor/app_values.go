@@ -34,7 +34,15 @@ func (a *application) convertedValues() {
 // valuesWithSpaces looks at the settings that clients do not trim. They do trim the namespace.
 func (a *application) valuesWithSpaces() {
 	names := []string{discoveryPrefix + "group"}
-	for _, p := range []prefixes{discoveryPrefixes, a.config} {
+	clients := []prefixes{discoveryPrefixes, a.config}
+	if a.seataUsesNacos("registry") {
+		names = append(names, seataRegistry.prefix+"group", seataRegistry.prefix+"application")
+		clients = append(clients, seataRegistry.settings())
+	}
+	if a.seataUsesNacos("config") {
+		clients = append(clients, seataConfigs.settings())
+	}
+	for _, p := range clients {
 		names = appendNew(names, p.names("username")...)
 		names = appendNew(names, p.names("password")...)
 	}
@@ -48,8 +56,8 @@ func (a *application) valuesWithSpaces() {
 	}
 }
 
-// numberWithUnit matches a duration as other settings of Spring take it.
-var numberWithUnit = regexp.MustCompile(`^\d+ ?(ms|s|m)$`)
+// mayBeNumber matches a number as Spring reads it, an empty value, and a value with a placeholder.
+var mayBeNumber = regexp.MustCompile(`^\s*[+-]?([\d\s.]*|(0[xX]|#)[[:xdigit:]]+\s*)$|\$\{`)
 
 // wrongTypes looks for values that Spring cannot bind. They are notes, because Spring binds only the settings of clients that it starts.
 func (a *application) wrongTypes() {
@@ -58,7 +66,7 @@ func (a *application) wrongTypes() {
 		a.config.own + "timeout", discoveryPrefix + "watch-delay",
 		discoveryPrefix + "heart-beat-interval", discoveryPrefix + "heart-beat-timeout", discoveryPrefix + "ip-delete-timeout",
 	} {
-		if value := peek(a.Main, name); numberWithUnit.MatchString(value) {
+		if value := peek(a.Main, name); !mayBeNumber.MatchString(value) {
 			a.addUncertain("app-settings", title, name+" is "+value+".", "Write a number of milliseconds, without a unit.")
 		}
 	}

@@ -59,8 +59,15 @@ func (c *client) addLoginDefects(servers string, usesServices bool) {
 			c.loginDefects = append(c.loginDefects, loginDefect{effect: d.effect, next: "Use client 1.4.1 or later."})
 		}
 	}
+	if usesServices {
+		c.addLoginAtPort80(servers)
+	}
+}
+
+// addLoginAtPort80 adds a defect of old clients for services.
+func (c *client) addLoginAtPort80(servers string) {
 	isJava := strings.Contains(c.clientVersion, ".")
-	if usesServices && isJava && !isAtLeast(c.clientVersion, 2, 2, 1) && hostWithoutPort.MatchString(servers) {
+	if isJava && !isAtLeast(c.clientVersion, 2, 2, 1) && hostWithoutPort.MatchString(servers) {
 		c.loginDefects = append(c.loginDefects, loginDefect{ // Source: SecurityProxy and HttpLoginProcessor
 			effect: "For services, clients before 2.2.1 send their login to port 80 if the address has no port.",
 			next:   "Write the port in the address, as in nacos:8848.",

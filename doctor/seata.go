@@ -23,6 +23,8 @@ type seataMapping struct {
 	group, cluster string
 	// whyMissing is a sentence if the group is known to have no cluster.
 	whyMissing string
+	// format is that of the configuration with all settings.
+	format seataFormat
 }
 
 // transactionGroup returns "" if the files do not show the group.
@@ -33,6 +35,8 @@ func (a *application) transactionGroup() string {
 	case len(spring.Placeholders(group)) > 0:
 		return ""
 	case version != "" && !isAtLeast(version, 1, 1): // the mapping had another name
+		return ""
+	case group == "" && hasSettings(a.Main, "seata.store."): // the application is the Seata server
 		return ""
 	case group != "" || !a.hasLibrary(seataRegistry):
 		return group
@@ -48,8 +52,11 @@ func (a *application) transactionGroup() string {
 func (a *application) mappingOfFiles() seataMapping {
 	m := seataMapping{group: a.transactionGroup()}
 	source := cmp.Or(peek(a.Main, "seata.config.type"), "file")
-	// Without any mapping in these files, Seata has a default or reads its file.conf.
-	if m.group == "" || !strings.EqualFold(source, "file") || !hasSettings(a.Main, spring.Canonical(mappingInFiles)) {
+	if m.group == "" || !strings.EqualFold(source, "file") {
+		return seataMapping{}
+	}
+	mayBeElsewhere := len(a.seataFiles()) > 0 || a.mayHaveDefaultMapping(m.group)
+	if mayBeElsewhere && !hasSettings(a.Main, spring.Canonical(mappingInFiles)) {
 		return seataMapping{}
 	}
 	m.cluster = a.get(a.Main, mappingInFiles+strings.ToLower(m.group))
@@ -57,7 +64,7 @@ func (a *application) mappingOfFiles() seataMapping {
 		return seataMapping{}
 	}
 	if m.cluster == "" {
-		m.whyMissing = "The files map other groups, but " + mappingInFiles + m.group + " is not set."
+		m.whyMissing = mappingInFiles + m.group + " is not set."
 	}
 	return m
 }
@@ -70,13 +77,17 @@ func (x *examination) readSeataMapping(ctx context.Context) {
 	all := x.asSent(x.configs[0].Config)
 	single := api.Config{Namespace: all.Namespace, Group: all.Group, DataID: mappingInNacos + x.mapping.group}
 	_, served := x.readConfig(ctx, all)
-	x.mapping.cluster = valueIn(served.Content, single.DataID)
+	x.mapping.cluster = x.mapping.format.valueIn(served.Content, single.DataID)
 	if x.mapping.cluster != "" {
 		return
 	}
+	isUnreadable := anyFormat.valueIn(served.Content, single.DataID) != ""
 	_, served = x.readConfig(ctx, single)
 	x.mapping.cluster = served.Content
-	if served.NotFound {
+	if served.NotFound && isUnreadable {
+		x.mapping.whyMissing = all.DataID + " has " + single.DataID + ", but not in a form that this Seata reads. " +
+			"Seata reads data-id since 1.4.2, as properties. Since 1.5 it reads a data id that ends in .yml or .yaml as YAML."
+	} else if served.NotFound {
 		x.mapping.whyMissing = config(single).String() + " is not found, and is no key in " + all.DataID + ". " +
 			"seata.config.type is nacos, so a mapping in the files of the application does not count."
 		wanted := wantedConfig{Config: single, need: optional}
@@ -93,17 +104,24 @@ func (x *examination) isKeyOfSeata(ctx context.Context, dataID string) bool {
 		return false
 	}
 	_, all := x.readConfig(ctx, x.asSent(x.configs[0].Config))
-	return valueIn(all.Content, dataID) != ""
+	return x.mapping.format.valueIn(all.Content, dataID) != ""
 }
 
-// valueIn returns a setting of a configuration in YAML or with properties, or "".
-func valueIn(content, name string) string {
-	documents, _ := spring.ParseYAML("", content) // it may be properties
-	if len(documents) > 0 && documents[0][name] != "" {
-		return documents[0][name]
+// valueIn returns a setting of a configuration, or "". A text that is not valid in the format has no settings.
+func (f seataFormat) valueIn(content, name string) string {
+	switch f {
+	case anyFormat:
+		return cmp.Or(asYAML.valueIn(content, name), asProperties.valueIn(content, name))
+	case asYAML:
+		if documents, _ := spring.ParseYAML("", content); len(documents) > 0 {
+			return documents[0][name]
+		}
+	case asProperties:
+		settings, _ := spring.ParseProperties("", content)
+		return settings[name]
+	case notRead:
 	}
-	settings, _ := spring.ParseProperties("", content) // a text that is not valid has no settings
-	return settings[name]
+	return ""
 }
 
 // seataCluster compares the mapping with the instances of the Seata server. Two different clients may have read them.

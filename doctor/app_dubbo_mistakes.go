@@ -1,0 +1,77 @@
+package doctor
+
+import (
+	"regexp"
+	"strings"
+)
+
+// Source of this file: applications with Dubbo 2.7.23, 3.2.16 and 3.3.6.
+
+// isDubboProperty reports whether Dubbo reads a name directly below a prefix. Other names count only as parameters.
+func isDubboProperty(prefix, name string) bool {
+	switch name {
+	case "username", "password", "group":
+		return true
+	case "namespace":
+		return prefix == dubboConfigCenter
+	}
+	return false
+}
+
+// ignoredDubboSettings looks for settings such as dubbo.registry.namespace, which Dubbo drops without a warning.
+func (a *application) ignoredDubboSettings(prefix string) {
+	for _, name := range []string{"namespace", "contextPath", "accessKey", "secretKey"} {
+		// A placeholder in the address can refer to the setting.
+		if a.isSet(prefix+name) && a.quiet().dubboSetting(prefix, "", name) == "" {
+			a.add(Note, "app-settings", "Dubbo ignores "+prefix+name+".", "It passes "+name+" to the Nacos client only as a parameter.",
+				"Write "+prefix+"parameters."+name+". Change the providers and the consumers together.")
+		}
+	}
+}
+
+// dubboPassword looks for a right password with which a registry fails.
+func (a *application) dubboPassword(prefix string) {
+	_, parameters := a.dubboAddress(prefix)
+	inAddress := parameters["password"]
+	inSetting := strings.TrimSpace(peek(a.Main, prefix+"password"))
+	major := generation(a.dubboVersion())
+	if strings.Contains(inSetting, "#") || strings.Contains(inAddress, "#") && major != 2 {
+		a.addUncertain("app-settings", "Dubbo can fail with a NumberFormatException, because the password of its registry has a #.",
+			"Dubbo puts the password into a URL, and drops the part of that URL after a #.", "Choose a password without #.")
+	}
+	if inAddress != "" && inSetting != "" && inAddress != inSetting && major != 3 {
+		a.addUncertain("app-settings", "The registry of Dubbo has two different passwords.",
+			"doctor has examined the one in the address. Dubbo 2.7 can send "+prefix+"password.", "Remove the wrong one.")
+	}
+}
+
+// consumerSettings looks for settings with which a consumer does not ask for the service that the user has named.
+func (a *application) consumerSettings(s dubboService) {
+	for _, part := range []struct{ name, asked string }{{"group", s.group}, {"version", s.version}} {
+		setting := "dubbo.consumer." + part.name
+		if value := peek(a.Main, setting); value != "" && part.asked == "" {
+			a.addUncertain("app-settings", "As a consumer, the application asks for another "+part.name+" than the examined one.",
+				setting+" is "+value+", and --service has no "+part.name+".", "Name the service as GROUP/INTERFACE:VERSION.")
+		}
+	}
+	if registries := a.dubboRegistries(); len(registries) == 1 && a.isOff(a.Main, registries[0]+"subscribe") {
+		a.addUncertain("app-settings", "Dubbo looks for no providers in this registry.", registries[0]+"subscribe is false.",
+			"If the application calls the service, remove that setting.")
+	}
+}
+
+// hostAndPortFirst matches an address that begins without a scheme.
+var hostAndPortFirst = regexp.MustCompile(`^[\w.-]+:\d+`)
+
+const schemeAdvice = "begin dubbo.registry.address with nacos:// if the registry is a Nacos server"
+
+func (a *application) registryLacksScheme() bool {
+	return hostAndPortFirst.MatchString(peek(a.Main, "dubbo.registry.address")) && !a.isSet("dubbo.registry.protocol")
+}
+
+func (a *application) missingScheme() {
+	if a.registryLacksScheme() {
+		a.addUncertain("app-address", "Dubbo does not know the kind of its registry.",
+			"The address has no scheme, and dubbo.registry.protocol is not set.", "To name the kind, "+schemeAdvice+".")
+	}
+}
