@@ -47,8 +47,8 @@ func (p *Progress) RunStarted(plan Plan) {
 			chosen++
 		}
 	}
-	fmt.Fprintf(p.out, "%d of %d checks on the recordings of %d scenarios, about %s\n",
-		chosen, len(plan.Checks), len(plan.Timelines), Duration(plan.Lasts))
+	fmt.Fprintf(p.out, "%d of %d checks on the recordings of %s, about %s\n",
+		chosen, len(plan.Checks), number(len(plan.Timelines), "scenario"), Duration(plan.Lasts))
 	p.notInBudget()
 	p.joined.Go(p.show)
 }

@@ -12,6 +12,7 @@ func TestListOfPlan(t *testing.T) {
 	for _, test := range []struct{ args, runs, leftOut string }{
 		{"list", "heartbeat\n", "its tier is strict; --tier strict runs it\n"},
 		{"list --line 3.0 --all", "takes about 4m", "does not apply to line 3.0\n"},
+		{"list --select auth", "0 ms", "needs a login"},
 		{"list --tier strict", "lifecycle\n", "its tier is core; --tier core runs it\n"},
 		{"list --select naming.lifecycle.unknown-route", "1  lifecycle\n", "not selected\n"}, // strict
 	} {

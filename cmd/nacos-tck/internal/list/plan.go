@@ -31,8 +31,10 @@ func Plan(o Options, selection engine.Options, out io.Writer) error {
 	leftOut := map[string]int{}
 	for _, c := range plan.Checks {
 		switch {
+		case c.NotRun == engine.NotSelected:
+			leftOut[c.Why]++
 		case !c.Applies:
-			leftOut["does not apply to line "+o.Line]++
+			leftOut["needs a login, a cluster or another set-up, or does not apply to line "+o.Line]++
 		case c.NotRun != "":
 			leftOut[c.Why]++
 		default:
