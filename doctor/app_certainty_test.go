@@ -215,6 +215,7 @@ func TestDefectOfDubbo(t *testing.T) {
 	}
 	expectIncomplete(t, with("2.7.6"), "client-version", "empty parts")
 	NewWithT(t).Expect(with("2.7.8").Text()).To(ContainSubstring(allIsWell))
+	expectIncomplete(t, with("2.7.15"), "client-version", "after a consumer has restarted")
 	client = "1.3.3"
 	expectIncomplete(t, with("2.7.16"), "client-version", "not with 2.0.4")
 	NewWithT(t).Expect(with("2.7.5").Text()).To(ContainSubstring(allIsWell))

@@ -177,7 +177,8 @@ func (a *application) lostProviders() {
 	}
 }
 
-// legacyName names defects of Dubbo since 2.7.6, which subscribes to two names. Source: apache/dubbo#5885, #6080 and #10393.
+// legacyName names defects of Dubbo since 2.7.6, which subscribes to two names. Source: apache/dubbo#5885, #6080, #9661, #10393
+// and #11053.
 func (a *application) legacyName(s dubboService) {
 	if s.group != "" && s.version != "" {
 		return
@@ -194,6 +195,9 @@ func (a *application) legacyName(s dubboService) {
 		a.addUncertain("client-version", title,
 			"It also subscribes to the name without the empty parts. Users report the loss with the Java client 1.3.3, and not with 2.0.4.",
 			"Upgrade the Java client, or give the service both a version and a group.")
+	case isBetween(version, "2.7.15", "2.7.18"):
+		a.addUncertain("client-version", title,
+			"Users of 2.7.15 to 2.7.18 report \"No provider available\" after a consumer has restarted.", "Upgrade Dubbo to 2.7.20 or later.")
 	}
 }
 

@@ -131,3 +131,15 @@ func TestDiscoveryOnlyForReactiveCode(t *testing.T) {
 	r := examineProject(t, refserver.RunT(t), build, "application.yml", located+"spring.cloud.discovery.blocking.enabled: false")
 	expect(t, r, "app-settings", doctor.Note, "blocking.enabled")
 }
+
+func TestModulesOfJacksonThatDoNotFit(t *testing.T) {
+	t.Parallel()
+	server := refserver.RunT(t)
+	with := func(core string) *doctor.Report {
+		const jackson = "com.fasterxml.jackson.core:jackson-"
+		build := pomWith("2021.0.5.0", "", discoveryStarter, webStarter, jackson+"databind:2.16.0", jackson+"core:"+core)
+		return examineProject(t, server, build, "application.yml", located)
+	}
+	expectIncomplete(t, with("2.13.5"), "app-dependency", "jackson-databind 2.16.0")
+	expectAllIsWell(t, with("2.16.0"), "service ord")
+}

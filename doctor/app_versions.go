@@ -49,6 +49,7 @@ func (a *application) mismatchedVersions() {
 			a.compareWithBoot(l.artifact, a.versionOf(l.artifact), bootOfStarters)
 		}
 	}
+	a.mismatchedJackson()
 	javaClient := javaClientOf(a.build)
 	for _, part := range []string{"nacos-api", "nacos-common"} {
 		version := a.versionOf(part)
@@ -75,5 +76,21 @@ func (a *application) compareWithBoot(starter, version string, ranges []bootRang
 				"Use the release of "+starter+" that is made for Spring Boot "+strings.TrimSuffix(boot, ".RELEASE")+".")
 		}
 		return
+	}
+}
+
+// mismatchedJackson looks for a jackson-databind that needs classes of jackson-core 2.15. Source: alibaba/nacos#12593.
+func (a *application) mismatchedJackson() {
+	databind := a.versionOf("jackson-databind")
+	core := a.versionOf("jackson-core", "jackson-bom")
+	boot := a.versionOf("spring-boot-starter-parent", "spring-boot-dependencies")
+	hasOldCore := boot != "" && !isAtLeast(boot, 3, 1)
+	if core != "" {
+		hasOldCore = !isAtLeast(core, 2, 15)
+	}
+	if isAtLeast(databind, 2, 15) && hasOldCore {
+		a.addUncertain("app-dependency", "The Java client may be unable to read JSON, such as the answer to its login.",
+			"The build has jackson-databind "+databind+", and it seems to have a jackson-core before 2.15.",
+			"Give all modules of Jackson one version, for example with jackson-bom.")
 	}
 }

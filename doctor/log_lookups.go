@@ -43,7 +43,7 @@ func (r *Report) loggedService(log clientLog, all []*examination) {
 	case slices.ContainsFunc(all, finds):
 		r.addFromLog("The service has instances now, but the client has found none.", parts[0],
 			"If the provider started later, try again: load balancers cache the list, and Dubbo needs check=false to start first. "+
-				"Otherwise the client has another namespace or group, selects by cluster or metadata, or has loaded an old list from ~/nacos/naming.")
+				"Other usual causes are another namespace or group, a selection by cluster or metadata, and an old list in ~/nacos/naming.")
 	}
 }
 

@@ -92,7 +92,8 @@ var knownMessages = []struct {
 	{ // Source: NettyClientChannelManager of Seata
 		pattern: regexp.MustCompile(`can not get cluster name in registry config '[\w.-]+'|no available service 'null' found`),
 		title:   "The transaction group of Seata has no cluster.",
-		next:    "Set " + mappingInNacos + "GROUP where config.type of Seata points to. Since Seata 1.1, vgroup_mapping is not read.",
+		next: "Set " + mappingInNacos + "GROUP where config.type of Seata points to. GROUP must be exactly the transaction group: " +
+			"a hyphen does not match an underscore. Since Seata 1.1, vgroup_mapping is not read.",
 	},
 	{
 		pattern: regexp.MustCompile(`(?m)UnknownHostException: (Failed to resolve ')?[\w-]+([\s:']|$)|` +

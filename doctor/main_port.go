@@ -66,8 +66,9 @@ func (x *examination) unusableMainPort(ctx context.Context, err error) bool {
 		found = dialError.Error()
 		title, next = explainDial("main port", x.target.HTTP, dialError)
 		if port := portOf(x.target.HTTP); x.writtenAddress != "" && !strings.Contains(x.writtenAddress, ":"+port) {
-			found += ". The address has no port, so the client uses " + port + "."
-			next = "If the server or its proxy has another port, such as 80, write that port in the address. " + next
+			found += ". The address has no port, so doctor has used the default of the Java client, " + port + "."
+			next = "If the server or its proxy has another port, such as 80, write that port in the address. " +
+				"A proxy for HTTP alone is not enough for clients since 2.0, which also need the gRPC port. " + next
 		}
 	case x.isGRPCPort(ctx):
 		title = grpcForMainPort
