@@ -47,7 +47,7 @@ func (a *application) dubboClients() []client {
 		if len(registries) > 1 {
 			c.doubts = append(c.doubts, doubt{
 				reason: "The application has several registries, and its code says which one has the service.",
-				ids:    []string{"other-place", "no-instances"},
+				ids:    missingServiceFindings,
 			})
 		}
 		if connects {
@@ -64,7 +64,7 @@ func (a *application) dubboClient(prefix string) (client, bool) {
 	if len(splitRegistries(peek(a.Main, prefix+"address"))) > 1 {
 		reason := "Dubbo splits " + prefix + "address into several registries at each ; and |."
 		a.addUncertain("app-unresolved", "Only the first registry of an address was examined.", reason, "To examine another, add its URL.")
-		c.doubts = append(c.doubts, doubt{reason: reason, ids: []string{"other-place", "no-instances"}})
+		c.doubts = append(c.doubts, doubt{reason: reason, ids: missingServiceFindings})
 	}
 	_, parameters := a.dubboAddress(prefix)
 	wanted := a.options.Service
@@ -203,7 +203,7 @@ func (a *application) legacyName(s dubboService) {
 
 // dubboAddress returns the parts of the address below a prefix. Of several registries in one address, it takes the first.
 func (a *application) dubboAddress(prefix string) (servers string, parameters map[string]string) {
-	const defaultPort = "9090" // whatever the registry is
+	const defaultPort = "9090" // Dubbo's default for every kind of registry
 	address := peek(a.Main, prefix+"address")
 	if registries := splitRegistries(address); len(registries) > 0 && registryAddress.MatchString(prefix+"address") {
 		address = registries[0]

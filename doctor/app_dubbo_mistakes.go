@@ -29,7 +29,7 @@ func (a *application) ignoredDubboSettings(prefix string) {
 	}
 }
 
-// dubboPassword looks for a right password with which a registry fails.
+// dubboPassword looks for a password that the server accepts, but that Dubbo does not pass on.
 func (a *application) dubboPassword(prefix string) {
 	_, parameters := a.dubboAddress(prefix)
 	inAddress := parameters["password"]

@@ -9,13 +9,12 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/doctor"
 	"github.com/nacos-tck/nacos-tck/refserver"
-	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
 
 func TestSettingsOfDubbo(t *testing.T) {
 	t.Parallel()
 	g := NewWithT(t)
-	server := refserver.RunT(t, refserver.WithSeed(seed.Seed{Namespaces: []seed.Namespace{{ID: "dev", Name: "dev"}}}))
+	server := serverWith(t)
 	g.Expect(server.Register("providers:example.Greeter::", "10.0.0.1", 20880, refserver.InNamespace("dev"))).To(Succeed())
 	with := func(settings string) doctor.Options {
 		o := at("", server.GRPCAddr())

@@ -41,7 +41,7 @@ func (a *application) seataRegistryClient() []client {
 	if !isKnown && named.Group == "" {
 		const reason = "The default group is SEATA_GROUP in Seata 1.3 to 1.6 and DEFAULT_GROUP in others, and the build shows no version."
 		a.addUncertain("app-unresolved", "Seata may look for its server in another group.", reason, "Set "+seataRegistry.prefix+"group.")
-		c.doubts = append(c.doubts, doubt{reason: reason, ids: []string{"other-place", "no-instances"}})
+		c.doubts = append(c.doubts, doubt{reason: reason, ids: missingServiceFindings})
 	}
 	a.addCalledService(&c, api.Service{Namespace: c.namespace, Group: cmp.Or(named.Group, group), Name: a.seataServer()},
 		"Set "+seataRegistry.prefix+"application to the name under which the Seata server registers, if that differs. ")

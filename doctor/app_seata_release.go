@@ -11,7 +11,8 @@ import (
 // Source of this file: applications with twelve releases of Seata from 1.2.0 to 2.5.0, and SpringBootConfigurationProvider,
 // NacosRegistryServiceImpl and ConfigProcessor of Seata.
 
-// seataVersion returns the version that the build names, or the oldest one that behaves like that of Spring Cloud Alibaba, or "".
+// seataVersion returns the version of Seata in the build, or "". A version that comes with Spring Cloud Alibaba is only as exact as
+// doctor needs it: 1.7 stands for all later ones too.
 func (a *application) seataVersion() string {
 	if version := a.versionOf(seataRegistry.artifact, "seata-all"); version != "" {
 		return version
@@ -43,7 +44,7 @@ func (a *application) seataRegistryGroup() (group string, isKnown bool) {
 		return api.DefaultGroup, true
 	case written != "":
 		return written, true
-	case isAtLeast(a.seataVersion(), 1, 7): // the default of the registry wins over the documented one of the starter
+	case isAtLeast(a.seataVersion(), 1, 7): // although RegistryNacosProperties still says SEATA_GROUP
 		return api.DefaultGroup, true
 	}
 	return seataGroup, a.seataVersion() != ""

@@ -22,7 +22,7 @@ func pomWithSeata(version string) string {
 
 func serverWithSeata(t *testing.T, group string, configs ...seed.Config) *refserver.Server {
 	t.Helper()
-	server := refserver.RunT(t, refserver.WithSeed(seed.Seed{Configs: configs}))
+	server := serverWith(t, configs...)
 	NewWithT(t).Expect(server.Register("seata-server", "10.0.0.1", 8091, refserver.InGroup(group), refserver.InCluster("default"))).To(Succeed())
 	return server
 }

@@ -39,6 +39,10 @@ func (a *application) versionOf(artifacts ...string) string {
 	return version
 }
 
+func (a *application) bootVersion() string {
+	return a.versionOf("spring-boot-starter-parent", "spring-boot-dependencies")
+}
+
 // mismatchedVersions looks for libraries that were not made for each other. Some of these pairs work, so all findings are notes.
 func (a *application) mismatchedVersions() {
 	if !a.release.isNewerThanKnown() && (a.dependsOn(configStarter) || a.dependsOn(discoveryStarter)) {
@@ -61,7 +65,7 @@ func (a *application) mismatchedVersions() {
 }
 
 func (a *application) compareWithBoot(starter, version string, ranges []bootRange) {
-	boot := a.versionOf("spring-boot-starter-parent", "spring-boot-dependencies")
+	boot := a.bootVersion()
 	if version == "" || boot == "" {
 		return
 	}
@@ -83,7 +87,7 @@ func (a *application) compareWithBoot(starter, version string, ranges []bootRang
 func (a *application) mismatchedJackson() {
 	databind := a.versionOf("jackson-databind")
 	core := a.versionOf("jackson-core", "jackson-bom")
-	boot := a.versionOf("spring-boot-starter-parent", "spring-boot-dependencies")
+	boot := a.bootVersion()
 	hasOldCore := boot != "" && !isAtLeast(boot, 3, 1)
 	if core != "" {
 		hasOldCore = !isAtLeast(core, 2, 15)

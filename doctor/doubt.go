@@ -25,6 +25,9 @@ var (
 	lookupFindings  = slices.Concat(serviceFindings, []string{"no-config", "similar-config", "public-namespace"})
 )
 
+// missingServiceFindings say that a service is not where the client looks for it.
+var missingServiceFindings = []string{"other-place", "no-instances"}
+
 func (d doubt) concerns(f Finding) bool { return d.ids == nil || slices.Contains(d.ids, f.ID) }
 
 // weaken turns the problems that match into notes, and gives the reason.

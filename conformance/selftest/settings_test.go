@@ -48,7 +48,9 @@ func recordWithLogin(t *testing.T, on string, a refserver.Authentication, user s
 
 func withSwitches(open, admin bool) refserver.Authentication {
 	a := refserver.PasswordAuthentication(adminPassword)
-	a.Open, a.Admin, a.Console = open, admin, admin
+	a.Open = open
+	a.Admin = admin
+	a.Console = admin
 	return a
 }
 
