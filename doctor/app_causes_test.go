@@ -120,7 +120,7 @@ func TestAddressWithoutPort(t *testing.T) {
 		o.Address.Network = new(memnet.Network)
 		return examine(t, o).Text()
 	}
-	NewWithT(t).Expect(with("http://127.0.0.1/")).To(ContainSubstring("the default of the Java client, 8848"))
+	NewWithT(t).Expect(with("http://127.0.0.1/")).To(ContainSubstring("has no port, so doctor has used 8848"))
 	NewWithT(t).Expect(with("127.0.0.1:8848")).To(And(ContainSubstring("Nothing listens"), Not(ContainSubstring("has no port"))))
 }
 

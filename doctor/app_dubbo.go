@@ -61,7 +61,7 @@ func (a *application) dubboClient(prefix string) (client, bool) {
 	c, connects := a.dubboConnection(prefix)
 	c.loginDefects = append(c.loginDefects, a.droppedAccount(prefix)...)
 	a.dubboPassword(prefix)
-	if len(splitRegistries(peek(a.Main, prefix+"address"))) > 1 {
+	if nextRegistry.MatchString(peek(a.Main, prefix+"address")) {
 		reason := "Dubbo splits " + prefix + "address into several registries at each ; and |."
 		a.addUncertain("app-unresolved", "Only the first registry of an address was examined.", reason, "To examine another, add its URL.")
 		c.doubts = append(c.doubts, doubt{reason: reason, ids: missingServiceFindings})
@@ -155,7 +155,7 @@ func (a *application) addDubboService(c *client, wanted api.Service) {
 	if s, isInterface := parseDubboService(wanted.Name); isInterface {
 		wanted.Name = s.registeredName()
 		a.legacyName(s)
-		a.consumerSettings(s)
+		a.consumerSettings(c, s)
 	}
 	c.services = []wantedService{{Service: wanted}}
 }
@@ -204,16 +204,13 @@ func (a *application) legacyName(s dubboService) {
 // dubboAddress returns the parts of the address below a prefix. Of several registries in one address, it takes the first.
 func (a *application) dubboAddress(prefix string) (servers string, parameters map[string]string) {
 	const defaultPort = "9090" // Dubbo's default for every kind of registry
-	address := peek(a.Main, prefix+"address")
-	if registries := splitRegistries(address); len(registries) > 0 && registryAddress.MatchString(prefix+"address") {
-		address = registries[0]
-	}
-	return parseRegistry(address, cmp.Or(peek(a.Main, prefix+"port"), defaultPort))
+	first := nextRegistry.Split(peek(a.Main, prefix+"address"), 2)[0]
+	return parseRegistry(first, cmp.Or(peek(a.Main, prefix+"port"), defaultPort))
 }
 
-func splitRegistries(address string) []string {
-	return strings.FieldsFunc(address, func(r rune) bool { return r == ';' || r == '|' })
-}
+// nextRegistry matches the start of another registry in an address. It needs the scheme: after a cut inside a password, the first
+// part of the password would be reported as a port.
+var nextRegistry = regexp.MustCompile(`[;|]+\s*[\w-]+://`)
 
 // parseRegistry splits an address such as nacos://user:password@a:8848?namespace=dev&backup=b:8848. Dubbo does not decode its parts.
 func parseRegistry(address, defaultPort string) (servers string, parameters map[string]string) {

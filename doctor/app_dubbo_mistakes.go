@@ -39,6 +39,10 @@ func (a *application) dubboPassword(prefix string) {
 		a.addUncertain("app-settings", "Dubbo can fail with a NumberFormatException, because the password of its registry has a #.",
 			"Dubbo puts the password into a URL, and drops the part of that URL after a #.", "Choose a password without #.")
 	}
+	if strings.ContainsAny(inAddress, ";|") {
+		a.addUncertain("app-settings", "Dubbo cuts the address of its registry inside the password.",
+			"The password has a ; or a |, which separate registries.", "Move the password to "+prefix+"password.")
+	}
 	if inAddress != "" && inSetting != "" && inAddress != inSetting && major != 3 {
 		a.addUncertain("app-settings", "The registry of Dubbo has two different passwords.",
 			"doctor has examined the one in the address. Dubbo 2.7 can send "+prefix+"password.", "Remove the wrong one.")
@@ -46,12 +50,14 @@ func (a *application) dubboPassword(prefix string) {
 }
 
 // consumerSettings looks for settings with which a consumer does not ask for the service that the user has named.
-func (a *application) consumerSettings(s dubboService) {
+func (a *application) consumerSettings(c *client, s dubboService) {
 	for _, part := range []struct{ name, asked string }{{"group", s.group}, {"version", s.version}} {
 		setting := "dubbo.consumer." + part.name
 		if value := peek(a.Main, setting); value != "" && part.asked == "" {
+			reason := setting + " is " + value + ", and --service has no " + part.name + "."
 			a.addUncertain("app-settings", "As a consumer, the application asks for another "+part.name+" than the examined one.",
-				setting+" is "+value+", and --service has no "+part.name+".", "Name the service as GROUP/INTERFACE:VERSION.")
+				reason, "Name the service as GROUP/INTERFACE:VERSION.")
+			c.doubts = append(c.doubts, doubt{reason: reason, ids: missingServiceFindings})
 		}
 	}
 	if registries := a.dubboRegistries(); len(registries) == 1 && a.isOff(a.Main, registries[0]+"subscribe") {

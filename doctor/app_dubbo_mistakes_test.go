@@ -48,6 +48,15 @@ func TestSettingsOfDubbo(t *testing.T) {
 	expect(t, ignored, "other-place", doctor.Problem, "dev")
 	g.Expect(ignored.Text()).To(ContainSubstring("Dubbo ignores dubbo.registry.namespace"))
 
+	cut := examine(t, with("registry.address: 'nacos://ADDRESS?namespace=dev&password=a;b'"))
+	expectIncomplete(t, cut, "app-settings", "separate registries")
+	g.Expect(examine(t, with("registry.address: 'nacos://nacos:s3cret;b@ADDRESS'")).Text()).NotTo(ContainSubstring("s3cret"))
+
+	g.Expect(server.Register("providers:example.Stock:1.0.0:", "10.0.0.1", 20880, refserver.InNamespace("dev"))).To(Succeed())
+	versioned := with(usual + "consumer.version: 1.0.0")
+	versioned.Service.Name = "example.Stock"
+	expectIncomplete(t, examine(t, versioned), "app-settings", "no version")
+
 	_, err := doctor.Examine(t.Context(), with("registry.address: 'ADDRESS'"))
 	g.Expect(err).To(MatchError(ContainSubstring("without a scheme")))
 }

@@ -22,6 +22,8 @@ func (a *application) seataVersion() string {
 		return ""
 	case r.since(2022) && r != "2022.0.0.0-RC1":
 		return "1.7"
+	case r.since(2021, 0, 5), r.since(2, 2, 10) && r.before(2020):
+		return "1.6"
 	case r.since(2021, 0, 4), r.since(2, 2, 8) && r.before(2020):
 		return "1.5"
 	case r.since(2021, 0, 1):
@@ -79,7 +81,7 @@ func (a *application) mayHaveDefaultMapping(group string) bool {
 	case "my_test_tx_group":
 		return !isAtLeast(a.seataVersion(), 1, 5)
 	case "default_tx_group":
-		return !a.seataIsBefore(1, 5) && !isAtLeast(a.seataVersion(), 1, 7)
+		return !a.seataIsBefore(1, 6) && !isAtLeast(a.seataVersion(), 1, 7)
 	}
 	return false
 }

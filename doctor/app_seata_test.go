@@ -90,6 +90,7 @@ func TestSettingsOfSeata(t *testing.T) {
 	for _, c := range []struct{ version, settings, id, evidence string }{
 		{"1.4.2", "seata.tx-service-group: my_test_tx_group", "", ""},
 		{"1.6.1", "seata.tx-service-group: my_test_tx_group", "seata-cluster", "is not set"},
+		{"1.5.2", "", "seata-cluster", "default_tx_group"},
 		{"1.6.1", "", "", ""},
 		{"2.3.0", "", "seata-cluster", "default_tx_group"},
 		{"2.3.0", "seata.store.mode: db", "", ""},

@@ -66,7 +66,7 @@ func (x *examination) unusableMainPort(ctx context.Context, err error) bool {
 		found = dialError.Error()
 		title, next = explainDial("main port", x.target.HTTP, dialError)
 		if port := portOf(x.target.HTTP); x.writtenAddress != "" && !strings.Contains(x.writtenAddress, ":"+port) {
-			found += ". The address has no port, so doctor has used the default of the Java client, " + port + "."
+			found += ". The address has no port, so doctor has used " + port + "."
 			next = "If the server or its proxy has another port, such as 80, write that port in the address. " +
 				"A proxy for HTTP alone is not enough for clients since 2.0, which also need the gRPC port. " + next
 		}
