@@ -93,9 +93,9 @@ func (f *upgradeFlags) upgrade(c *cobra.Command, command []string) error {
 	}
 	run.Spec = f.Target.Spec // with the secrets of the environment, to hide them
 	if run.Spec.IsOwned() {
-		f.Authentication = run.original.needsLogin()
-		f.SaveMore = run.saveRunbook
-		run.sayDifferences()
+		f.Authentication = run.rehearsal.NeedsLogin()
+		f.SaveMore = run.rehearsal.SaveRunbook
+		run.rehearsal.SayDifferences()
 	}
 	return f.WithServers(c, o, run.Use, func(o chaos.Options, servers *target.Servers) error {
 		if err := run.Prepare(c.Context(), &o, servers); err != nil {

@@ -7,7 +7,6 @@ import (
 	"os/exec"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
@@ -18,8 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/release"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
-	"github.com/nacos-tck/nacos-tck/internal/upgrade/runbook"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/rehearsal"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -48,12 +46,8 @@ type Run struct {
 	Use      target.Use
 	Scenario scenario.Scenario
 
-	// These are for a rehearsal. differences say how it is unlike the original deployment.
-	data        Data
-	original    original
-	differences []string
-	runbook     runbook.Runbook
-	began       time.Time
+	// rehearsal is nil for the servers of the user.
+	rehearsal *rehearsal.Rehearsal
 }
 
 // Plan returns the run for the servers of the user, or else a rehearsal. Its errors are those of usage.
@@ -95,68 +89,29 @@ func (r Request) checkWatching(s target.Spec) error {
 }
 
 func (r Request) planRehearsal(s target.Spec) (*Run, error) {
-	s, err := rehearsal(s, slices.Concat([]string{r.From}, r.Via, []string{r.To}))
+	planned, err := rehearsal.New(s, rehearsal.Options{
+		Versions: slices.Concat([]string{r.From}, r.Via, []string{r.To}), Rollback: r.Rollback,
+		Snapshot: r.Snapshot, Home: r.Home, Notify: r.Notify,
+	})
 	if err != nil {
-		return nil, err
+		return nil, exit.Usage("%w", err)
 	}
-	steps := len(r.Via) + 1
-	if r.Rollback {
-		s.Rollback = true
-		steps++
-	}
-	data, err := ReadData(r.Snapshot)
-	if err != nil {
-		return nil, exit.Usage("--snapshot: %w", err)
-	}
-	data.isSimulated = s.IsReference()
-	var home *plan.Home
-	if r.Home != "" {
-		if home, err = plan.ReadHome(r.Home); err != nil {
-			return nil, exit.Usage("--home: %w", err)
-		}
-	}
-	like := imitate(newOriginal(data.snapshot, home), s)
-	run := &Run{
-		Request: r, Spec: like.spec, Use: target.Faults, Scenario: chaos.Rehearsal(steps),
-		data: data, original: like.original, differences: slices.Concat(like.differences, data.Notes), began: time.Now(),
-	}
+
+	run := &Run{Request: r, Spec: planned.Spec, Use: target.Faults, Scenario: chaos.Rehearsal(planned.Steps), rehearsal: planned}
 	run.Scenario.Description = "Clients run while nacos-tck replaces one node after the other."
 	return run, nil
 }
 
-// sayDifferences comes before the servers start, so that the user can end a rehearsal that would say little.
-func (r *Run) sayDifferences() {
-	for _, difference := range r.differences {
-		r.Notify("unlike your deployment: " + difference)
-	}
-}
-
-// prepareRehearsal gives the servers their data, and plans the runbook.
+// prepareRehearsal gives the servers their data, and tells the run what they are like.
 func (r *Run) prepareRehearsal(ctx context.Context, o *chaos.Options, servers *target.Servers) error {
-	nodes := o.Cluster.Nodes()
-	if difference := r.original.otherVersion(nodes[0].Version); difference != "" {
-		r.Notify("unlike your deployment: " + difference)
-		r.differences = append(r.differences, difference)
-	}
-	unwritten, err := r.data.prepare(ctx, o.Cluster, r.Spec.Wait, r.Notify)
-	if err != nil {
+	r.rehearsal.Spec = r.Spec // with the login of the environment
+	if err := r.rehearsal.Prepare(ctx, servers); err != nil {
 		return err
 	}
-	r.differences = append(r.differences, unwritten.lines...)
-	r.runbook = r.newRunbook(ctx, nodes, servers.Path)
-	if r.original.needsLogin() && nodes[0].User != "" {
-		o.Header.Target.Notes = append(o.Header.Target.Notes, "Authentication was on, as in your deployment.")
-	}
+
 	o.Path = servers.Path
-	o.Unwritten = unwritten.counts
-	o.Header.Preparation = time.Since(r.began)
-	o.Header.Statements = append(o.Header.Statements, runbookStatement(r.runbook, r.WritesFiles))
-	if len(r.differences) > 0 {
-		o.Header.Statements = append(o.Header.Statements, reports.Statement{
-			Topic: "upgrade-differences", Kind: reports.StatementWarning,
-			Text: "The rehearsal differs from your deployment.", Details: r.differences,
-		})
-	}
+	o.Unwritten = r.rehearsal.Unwritten()
+	r.rehearsal.Describe(&o.Header, r.WritesFiles)
 	return nil
 }
 

@@ -1,4 +1,4 @@
-package upgrade
+package rehearsal
 
 import (
 	"cmp"
@@ -20,7 +20,7 @@ import (
 )
 
 // newRunbook plans each step for the old servers of the rehearsal, which have the data of the user by now.
-func (r *Run) newRunbook(ctx context.Context, nodes []*fixtures.Target, path []cluster.UpgradeStep) runbook.Runbook {
+func (r *Rehearsal) newRunbook(ctx context.Context, nodes []*fixtures.Target, path []cluster.UpgradeStep) runbook.Runbook {
 	book := runbook.Runbook{Differences: r.differences, Deployment: runbook.Deployment{
 		ContextPath: strings.TrimSuffix(r.original.contextPath(), "/"), IsCluster: len(nodes) > 1,
 		HasDatabase: r.Spec.MySQL != "" || r.original.database() != "", NeedsLogin: r.original.needsLogin() || r.Spec.User != "",
@@ -99,8 +99,8 @@ func runbookStatement(book runbook.Runbook, writesFiles bool) reports.Statement 
 	return s
 }
 
-// saveRunbook begins the runbook with the result, so that nobody follows a rehearsal that has failed without knowing it.
-func (r *Run) saveRunbook(dir string, run *reports.Run) error {
+// SaveRunbook begins the runbook with the result, so that nobody follows a rehearsal that has failed without knowing it.
+func (r *Rehearsal) SaveRunbook(dir string, run *reports.Run) error {
 	result := "Result of the rehearsal: " + run.Conclusion() + "."
 	if at := slices.IndexFunc(run.Statements, func(s reports.Statement) bool { return s.Topic == "upgrade" }); at >= 0 {
 		result += " " + run.Statements[at].Text

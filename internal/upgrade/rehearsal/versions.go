@@ -1,23 +1,23 @@
-package upgrade
+package rehearsal
 
 import (
 	"cmp"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
-// rehearsal returns the target that starts with the first of at least two versions, and is upgraded to the others. All are named as
+// withVersions returns the target that starts with the first of at least two versions, and is upgraded to the others. All are named as
 // for target.Spec.With, and are of one kind. Among commands, a line stands for the command of the reference server.
-func rehearsal(s target.Spec, versions []string) (target.Spec, error) {
+func withVersions(s target.Spec, versions []string) (target.Spec, error) {
 	var all []target.Spec
 	for _, version := range versions {
 		all = append(all, toStart(s, version))
@@ -27,7 +27,7 @@ func rehearsal(s target.Spec, versions []string) (target.Spec, error) {
 	for i, each := range all {
 		if each.IsReference() {
 			if _, err := release.Select(versions[i]); err != nil {
-				return s, exit.Usage("--from, --via and --to: %w", err)
+				return s, fmt.Errorf("--from, --via and --to: %w", err)
 			}
 		}
 		if each.IsReference() && withCommands {
@@ -35,7 +35,7 @@ func rehearsal(s target.Spec, versions []string) (target.Spec, error) {
 			all[i].Process = serveCommand(each.Line)
 		}
 		if all[i].Kind() != all[0].Kind() {
-			return s, exit.Usage("--from, --via and --to: expected versions of one kind, found %s (%q) and %s (%q)",
+			return s, fmt.Errorf("--from, --via and --to: expected versions of one kind, found %s (%q) and %s (%q)",
 				all[0].Noun(), s.Hide(versions[0]), all[i].Noun(), s.Hide(versions[i]))
 		}
 		names = append(names, all[i].Server())
