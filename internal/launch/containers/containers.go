@@ -26,6 +26,8 @@ type Options struct {
 	Image, Upgrade string
 	// Later are the images of further such faults. The last one stays.
 	Later []string
+	// Unreadable has for each such fault the files in the volume that the new image must not get, as a pattern of the shell, or "".
+	Unreadable []string
 	// Env adds to the environment variables of the containers, or overrides them.
 	Env map[string]string
 	// BindsRaftToName is true for Nacos 3.3 and later, whose Raft listens only at the address that the name of the node has.

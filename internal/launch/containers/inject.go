@@ -109,7 +109,7 @@ func (n *node) end(ctx context.Context, kind cluster.Kind) (undo cluster.Undo, e
 		_, err = n.cluster.engine.VolumeRemove(ctx, n.name(), client.VolumeRemoveOptions{})
 	}
 	if kind == cluster.Upgrade {
-		n.upgrades.Add(1)
+		err = errors.Join(err, n.upgrade(ctx))
 	}
 	return func(ctx context.Context) (cluster.Effect, error) { return effect, n.change(ctx, n.start) }, err
 }

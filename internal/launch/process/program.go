@@ -53,6 +53,9 @@ type Program struct {
 	SetMembers func(p Place, members []string) error
 	// UsesHost and UsesData say whether the server listens at Place.Address, and keeps its data in Place.Data.
 	UsesHost, UsesData bool
+	// Unreadable matches the files below Place.Data that this program must not get from the program that it replaces.
+	// It is a pattern of fs.Glob, or empty.
+	Unreadable string
 	// Secrets are removed from its output.
 	Secrets redact.Secrets
 }

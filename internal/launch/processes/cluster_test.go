@@ -100,6 +100,27 @@ func TestFaultsOfNodes(t *testing.T) {
 	g.Expect(c.CanInject(cluster.Fault{Kind: cluster.Delay, Nodes: []int{0}})).To(MatchError(ContainSubstring("need {host}")))
 }
 
+func TestAnUpgradeRemovesOnlyTheUnreadableFiles(t *testing.T) {
+	g := setUp(t)
+	o := forFaults(1, nodeCommand("old", "127.0.0.1"))
+	next := process.Shell(nodeCommand("new", "127.0.0.1"))
+	next.Unreadable = "*.log"
+	o.Upgrades = []*process.Program{next}
+	c := startCluster(t, g, o)
+	c.ask(0, "/write", "raft.log")()
+	c.ask(0, "/write", "snapshot")()
+
+	c.during(cluster.Fault{Kind: cluster.Upgrade}, func() {})
+	g.Eventually(c.ask(0, "/version", "")).Should(Equal("new"))
+	g.Expect(c.ask(0, "/read", "raft.log")()).To(BeEmpty())
+	g.Expect(c.ask(0, "/read", "snapshot")()).To(Equal("written"))
+
+	// A restart of the new version keeps its own files.
+	c.ask(0, "/write", "raft.log")()
+	c.during(cluster.Fault{Kind: cluster.Stop}, func() {})
+	g.Eventually(c.ask(0, "/read", "raft.log")).Should(Equal("written"))
+}
+
 func TestNodeThatEndsAtTheStart(t *testing.T) {
 	setUp(t).Expect(Start(t.Context(), forFaults(2, ": {port} {members}; sleep 600 & echo no java; exit {node}"))).Error().
 		To(MatchError("expected node 1 to run a server, it ended (exit status 1); its output ends with: no java"))

@@ -100,9 +100,8 @@ func (c *processes) injectInto(ctx context.Context, n *node, f cluster.Fault) (h
 		}
 		return "was killed and lost its data", n.Start, err
 	case cluster.Upgrade:
-		later := c.options.Upgrades
-		n.Replace(later[min(int(n.upgrades.Add(1)), len(later))-1])
-		fallthrough
+		happened, err = n.upgrade(ctx, c.options.Upgrades)
+		return happened, n.Start, err
 	case cluster.Stop:
 		happened, err = n.stop(ctx)
 		return happened, n.Start, err

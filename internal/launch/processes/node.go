@@ -27,3 +27,15 @@ func (n *node) stop(ctx context.Context) (string, error) {
 	}
 	return "shut down", err
 }
+
+// upgrade stops the node, and prepares it for the next of the later programs. It returns what has happened to the node.
+func (n *node) upgrade(ctx context.Context, later []*process.Program) (string, error) {
+	next := later[min(int(n.upgrades.Add(1)), len(later))-1]
+	n.Replace(next)
+
+	happened, err := n.stop(ctx)
+	if err != nil || next.Unreadable == "" {
+		return happened, err
+	}
+	return happened, n.Supervisor.Remove(n.Place.Data(), next.Unreadable)
+}

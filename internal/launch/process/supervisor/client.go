@@ -113,6 +113,11 @@ func (s *Supervisor) Resume() error { return s.Signal(syscall.SIGCONT) }
 // Erase removes the content of a directory, which may be one of Config.Disks.
 func (s *Supervisor) Erase(dir string) error { return s.do(request{Op: opErase, Dir: dir}) }
 
+// Remove removes the files below a directory that match a pattern of fs.Glob. The directory may be one of Config.Disks.
+func (s *Supervisor) Remove(dir, pattern string) error {
+	return s.do(request{Op: opRemove, Dir: dir, Pattern: pattern})
+}
+
 // Fill writes to one of Config.Disks until that fails for lack of space.
 func (s *Supervisor) Fill(disk string) error { return s.do(request{Op: opFill, Dir: disk}) }
 

@@ -90,6 +90,9 @@ func (s *Supervisor) Resume() error { return errors.ErrUnsupported }
 // Erase removes the content of a directory.
 func (s *Supervisor) Erase(dir string) error { return erase(dir) }
 
+// Remove removes the files below a directory that match a pattern of fs.Glob.
+func (s *Supervisor) Remove(dir, pattern string) error { return remove(dir, pattern) }
+
 // Fill needs a mount namespace.
 func (s *Supervisor) Fill(string) error { return errNotLinux }
 

@@ -3,6 +3,7 @@ package supervisor
 import (
 	"errors"
 	"net/netip"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"time"
@@ -57,6 +58,14 @@ func erase(dir string) error {
 	entries, err := os.ReadDir(dir)
 	for _, e := range entries {
 		err = errors.Join(err, os.RemoveAll(filepath.Join(dir, e.Name())))
+	}
+	return err
+}
+
+func remove(dir, pattern string) error {
+	matches, err := fs.Glob(os.DirFS(dir), pattern)
+	for _, match := range matches {
+		err = errors.Join(err, os.RemoveAll(filepath.Join(dir, match)))
 	}
 	return err
 }

@@ -18,6 +18,7 @@ const (
 	opRun
 	opSignal
 	opErase
+	opRemove
 	opFill
 	opFree
 	opSocket
@@ -29,6 +30,7 @@ type request struct {
 	Config     Config         `json:",omitzero"`
 	Command    Command        `json:",omitzero"`
 	Dir        string         `json:",omitzero"`
+	Pattern    string         `json:",omitzero"`
 	Signal     syscall.Signal `json:",omitzero"`
 	SocketType int            `json:",omitzero"`
 }

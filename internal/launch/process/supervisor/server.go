@@ -72,6 +72,8 @@ func (s *server) handle(r request) (*os.File, error) {
 		return nil, s.signal(r.Signal)
 	case opErase:
 		return nil, erase(r.Dir)
+	case opRemove:
+		return nil, remove(r.Dir, r.Pattern)
 	case opSetUp:
 		s.grace = r.Config.Grace
 	}
