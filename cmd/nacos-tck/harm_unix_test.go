@@ -12,7 +12,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -146,7 +146,7 @@ func TestSnapshotNamesTheDefectThatHidesBetas(t *testing.T) {
 		r := server.run(t, "snapshot", "--out", filepath.Join(t.TempDir(), "snapshot.yaml"))
 		g.Expect(r.code).To(Equal(reports.ExitInconclusive), r.stdout+r.stderr)
 		output := strings.Join(strings.Fields(r.stdout+r.stderr), " ")
-		g.Expect(strings.Contains(output, snapshot.UnreadableBetas)).To(Equal(namesDefect), output)
+		g.Expect(strings.Contains(output, capture.UnreadableBetas)).To(Equal(namesDefect), output)
 	}
 }
 

@@ -14,7 +14,8 @@ import (
 //
 // Source: nacos 3.2.2 ai/src/main/java/com/alibaba/nacos/ai/constant/Constants.java, SkillUtils, AgentSpecUtils, PromptUtils.
 
-const aiRegistry = "the AI registry"
+// AIRegistry is its name among the omissions.
+const AIRegistry = "the AI registry"
 
 var (
 	aiConfigGroups = regexp.MustCompile(
@@ -29,19 +30,19 @@ func isAIConfig(c seed.Config) bool {
 	return isMarked || isSkillIndex || aiConfigGroups.MatchString(c.Group)
 }
 
-// withoutAIRegistry leaves out the items of the AI registry, and counts them. It keeps those that are among the known items of a
+// WithoutAIRegistry leaves out the items of the AI registry, and counts them. It keeps those that are among the known items of a
 // user: before Nacos 3, these groups were ordinary ones.
-func (s Snapshot) withoutAIRegistry(known items) Snapshot {
-	if release.Compare(s.version(), "3.0.0") < 0 {
+func (s Snapshot) WithoutAIRegistry(known Items) Snapshot {
+	if release.Compare(s.Version(), "3.0.0") < 0 {
 		return s
 	}
-	isKnown := func(key Key) bool { return known[key].count > 0 }
+	isKnown := func(key Key) bool { return known[key].Count > 0 }
 	all := len(s.Configs) + len(s.Services)
-	s.Configs = slices.DeleteFunc(slices.Clone(s.Configs), func(c seed.Config) bool { return isAIConfig(c) && !isKnown(configKey(c)) })
+	s.Configs = slices.DeleteFunc(slices.Clone(s.Configs), func(c seed.Config) bool { return isAIConfig(c) && !isKnown(KeyOf(c)) })
 	s.Services = slices.DeleteFunc(slices.Clone(s.Services), func(each seed.Service) bool {
-		return slices.Contains(aiServiceGroups, each.Group) && !isKnown(serviceKey(Service, each, ""))
+		return slices.Contains(aiServiceGroups, each.Group) && !isKnown(ServiceKey(Service, each, ""))
 	})
-	about := s.about()
+	about := s.About()
 	about.AIRegistry += all - len(s.Configs) - len(s.Services)
 	s.Seed.Snapshot = &about
 	return s

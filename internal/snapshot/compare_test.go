@@ -1,4 +1,4 @@
-package snapshot
+package snapshot_test
 
 import (
 	"fmt"
@@ -9,19 +9,23 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // takenAt returns a seed as the snapshot of a server.
-func takenAt(t *testing.T, address, version, text string) Snapshot {
+func takenAt(t *testing.T, address, version, text string) snapshot.Snapshot {
 	about := fmt.Sprintf("snapshot: {time: now, format: 2, dataKeys: true, nodes: [{address: %s, version: %q}]}\n", address, version)
 	return parse(t, about+text)
 }
 
 func TestRightsAreComparedByWhatEachUserMayDo(t *testing.T) {
 	// Each word is user=role, or role=action=resource.
-	state := func(words string) Snapshot {
+	state := func(words string) snapshot.Snapshot {
 		s := takenAt(t, "a", "2.5.1", "users: [{name: app}, {name: bob}]")
 		for word := range strings.FieldsSeq(words) {
 			if parts := strings.Split(word, "="); len(parts) == 2 {
@@ -48,7 +52,7 @@ func TestRightsAreComparedByWhatEachUserMayDo(t *testing.T) {
 		{old: reader, now: reader + "a=rw=public:*:* unused=rw=*:*:*"},
 		{old: "app=ROLE_ADMIN", now: "app=ROLE_ADMIN " + reader},
 	} {
-		d := Compare(state(c.old), state(c.now))
+		d := compare.Snapshots(state(c.old), state(c.now))
 		if d.HasLoss() != (c.loss != "") || !strings.Contains(d.Text(), c.loss) {
 			t.Errorf("from %s to %s: expected the loss %q, found:\n%s", c.old, c.now, c.loss, d.Text())
 		}
@@ -58,13 +62,13 @@ func TestRightsAreComparedByWhatEachUserMayDo(t *testing.T) {
 func TestAnotherHashIsOnlyALossOnTheSameDeployment(t *testing.T) {
 	g := NewWithT(t)
 	before := takenAt(t, "a", "2.5.1", "users: [{name: app, passwordHash: $2a$one}]")
-	g.Expect(Compare(before, takenAt(t, "a", "3.0.3", "users: [{name: app, passwordFingerprint: '"+Hash("$2a$one")+"'}]")).Changes).To(BeEmpty())
+	g.Expect(compare.Snapshots(before, takenAt(t, "a", "3.0.3", "users: [{name: app, passwordFingerprint: '"+snapshot.Hash("$2a$one")+"'}]")).Changes).To(BeEmpty())
 
 	const other = "users: [{name: app, passwordHash: $2a$two}]"
-	g.Expect(Compare(before, takenAt(t, "a", "3.0.3", other)).Losses(Changed)).To(Equal("1 of 1 user"))
+	g.Expect(compare.Snapshots(before, takenAt(t, "a", "3.0.3", other)).Losses(snapshot.Changed)).To(Equal("1 of 1 user"))
 
-	for _, after := range []Snapshot{takenAt(t, "b", "3.0.3", other), takenAt(t, "a", "3.0.3", "users: [{name: app}]")} {
-		d := Compare(before, after)
+	for _, after := range []snapshot.Snapshot{takenAt(t, "b", "3.0.3", other), takenAt(t, "a", "3.0.3", "users: [{name: app}]")} {
+		d := compare.Snapshots(before, after)
 		g.Expect(d.HasLoss()).To(BeFalse())
 		g.Expect(d.NotComparedLine()).To(ContainSubstring("passwords"))
 	}
@@ -81,7 +85,7 @@ namespaces: [{id: prod, name: prod, description: live}]
 users: [{name: app, passwordHash: $2a$one}]
 configs: [{dataId: stray, tenantPublic: true, content: x}]
 switches: [{entry: masters, value: "a"}]`)
-	for _, d := range []Diff{Compare(old, now), Compare(now, old)} {
+	for _, d := range []compare.Diff{compare.Snapshots(old, now), compare.Snapshots(now, old)} {
 		g.Expect(d.Changes).To(BeEmpty())
 		g.Expect(d.NotComparedLine()).To(And(ContainSubstring("an earlier nacos-tck did not save"), ContainSubstring("passwords")))
 	}
@@ -96,19 +100,19 @@ func TestTheAIRegistryIsLeftOutWhole(t *testing.T) {
 - {dataId: skill_index.json, group: skill_pdf, content: x}
 - {dataId: SKILL.md, group: skill_pdf__v1, content: x}
 services: [{name: a, group: mcp-endpoints, instances: [{ip: 127.0.0.9, port: 9}]}]`
-	d := Compare(takenAt(t, "a", "3.1.1", registry), takenAt(t, "b", "3.1.1", own))
+	d := compare.Snapshots(takenAt(t, "a", "3.1.1", registry), takenAt(t, "b", "3.1.1", own))
 	g.Expect(d.Changes).To(BeEmpty())
-	g.Expect(d.Compared).To(Equal(map[Kind]int{Config: 2}))
-	g.Expect(d.Omitted).To(ContainElement(aiRegistry))
+	g.Expect(d.Compared).To(Equal(map[snapshot.Kind]int{snapshot.Config: 2}))
+	g.Expect(d.Omitted).To(ContainElement(snapshot.AIRegistry))
 
-	d = Compare(takenAt(t, "a", "2.5.1", registry), takenAt(t, "b", "3.1.1", registry))
+	d = compare.Snapshots(takenAt(t, "a", "2.5.1", registry), takenAt(t, "b", "3.1.1", registry))
 	g.Expect(d.Changes).To(BeEmpty())
-	g.Expect(d.Compared[Config]).To(Equal(6), "before Nacos 3, these are the data of a user")
+	g.Expect(d.Compared[snapshot.Config]).To(Equal(6), "before Nacos 3, these are the data of a user")
 }
 
 func TestClientsAndHealthInADeploymentInUse(t *testing.T) {
 	// Each word is a service: e or p for its kind, and the last digits of its addresses. A letter after a digit changes that instance.
-	state := func(t *testing.T, words string) Snapshot {
+	state := func(t *testing.T, words string) snapshot.Snapshot {
 		s := takenAt(t, "a", "2.5.1", "")
 		for n, word := range strings.Fields(words) {
 			service := seed.Service{Name: fmt.Sprint("s", n), Ephemeral: word[0] == 'e'}
@@ -129,7 +133,7 @@ func TestClientsAndHealthInADeploymentInUse(t *testing.T) {
 		return s
 	}
 	synctest.Test(t, func(t *testing.T) {
-		node := start(t, "2.5", Snapshot{})[0]
+		node := start(t, "2.5", snapshot.Snapshot{})[0]
 		for _, c := range []struct {
 			old, now, says string
 			isLoss         bool
@@ -149,7 +153,7 @@ func TestClientsAndHealthInADeploymentInUse(t *testing.T) {
 			{old: "p1 p23", now: "p1u p23", says: "healthy was true, is false", isLoss: true},
 			{old: "p1234", now: "p1u2u3u4", isLoss: true},
 		} {
-			d := CompareInUse(t.Context(), state(t, c.old), state(t, c.now), node, 0)
+			d := compare.InUse(t.Context(), state(t, c.old), state(t, c.now), compare.Deployment{Node: node})
 			if d.HasLoss() != c.isLoss || !strings.Contains(d.Text(), c.says) {
 				t.Errorf("from %s to %s: expected a loss: %t, and %q, found:\n%s", c.old, c.now, c.isLoss, c.says, d.Text())
 			}
@@ -169,19 +173,21 @@ func TestAPublicationIsExcusedUnlessItOnlyDamages(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			g := NewWithT(t)
-			nodes := start(t, "2.5", Snapshot{Seed: seed.Seed{Configs: []seed.Config{{DataID: "a", Type: new("yaml"), Content: content}}}})
-			before := take(t, nodes, Options{})
+			nodes := start(t, "2.5", snapshot.Snapshot{Seed: seed.Seed{Configs: []seed.Config{{DataID: "a", Type: new("yaml"), Content: content}}}})
+			before := take(t, nodes, capture.Options{})
 			time.Sleep(time.Second) // in virtual time, so that the publication is newer
-			c := newClient(nodes[0], 0)
-			defer c.close()
-			g.Expect(c.send(t.Context(), api.V1.PublishConfig(api.Config{DataID: "a"}, published)).Acknowledged()).To(BeTrue())
+			c := client.New(nodes[0], 0)
+			defer c.Close()
+			g.Expect(c.Send(t.Context(), api.V1.PublishConfig(api.Config{DataID: "a"}, published)).Acknowledged()).To(BeTrue())
 
-			d := CompareInUse(t.Context(), before, take(t, nodes, Options{}), nodes[0], 0)
+			d := compare.InUse(t.Context(), before, take(t, nodes, capture.Options{}), compare.Deployment{Node: nodes[0]})
 			g.Expect(d.HasLoss()).To(Equal(damage != ""), d.Text())
 			g.Expect(d.Republished() != "").To(Equal(damage == ""))
 			g.Expect(d.Text()).To(ContainSubstring(damage))
-			g.Expect(d.Kept()[Config]).To(BeZero())
-			g.Expect(d.Frozen().Losses(Changed)).To(Equal("1 of 1 configuration"))
+			g.Expect(d.Kept()[snapshot.Config]).To(BeZero())
+
+			frozen := compare.InUse(t.Context(), before, take(t, nodes, capture.Options{}), compare.Deployment{Node: nodes[0], IsFrozen: true})
+			g.Expect(frozen.Losses(snapshot.Changed)).To(Equal("1 of 1 configuration"))
 		})
 	}
 }

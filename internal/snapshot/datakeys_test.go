@@ -1,4 +1,4 @@
-package snapshot
+package snapshot_test
 
 import (
 	"fmt"
@@ -13,6 +13,11 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -27,26 +32,26 @@ const (
 // readAsClient returns the content and the data key that a client gets.
 func readAsClient(t *testing.T, node *fixtures.Target, line behaviour.Line) string {
 	time.Sleep(time.Second) // in virtual time, until the server has loaded the publication
-	c := newClient(node, 0)
-	defer c.close()
+	c := client.New(node, 0)
+	defer c.Close()
 	id := api.Config{DataID: "cipher-aes-db"}
 	if line == "1.4" {
-		if a := c.send(t.Context(), api.V1.GetConfig(id)); a.Status == http.StatusOK {
+		if a := c.Send(t.Context(), api.V1.GetConfig(id)); a.Status == http.StatusOK {
 			return a.Body
 		}
 		return ""
 	}
-	answer := c.send(t.Context(), api.GRPC.GetConfig(id)).JSON()
+	answer := c.Send(t.Context(), api.GRPC.GetConfig(id)).JSON()
 	content, _ := answer["content"].(string)
-	key, _ := answer[dataKey].(string)
+	key, _ := answer[snapshot.DataKeyAttribute].(string)
 	return strings.TrimSpace(content + " " + key)
 }
 
-func saved(t *testing.T, s Snapshot) (read Snapshot, text string) {
+func saved(t *testing.T, s snapshot.Snapshot) (read snapshot.Snapshot, text string) {
 	file := filepath.Join(t.TempDir(), "before.yaml")
 	g := NewWithT(t)
 	g.Expect(s.Save(file)).To(Succeed())
-	read, err := Read(file)
+	read, err := snapshot.Read(file)
 	g.Expect(err).To(Succeed())
 	content, _ := os.ReadFile(file)
 	return read, string(content)
@@ -60,19 +65,19 @@ func TestDataKeysBetweenAllLines(t *testing.T) {
 			source = withoutKey
 			expected = "Q0lQSEVS"
 		}
-		before, _ := saved(t, take(t, start(t, from, parse(t, source)), Options{Contents: true, Skip: isBuiltIn}))
+		before, _ := saved(t, take(t, start(t, from, parse(t, source)), capture.Options{Contents: true, Skip: isBuiltIn}))
 		administrator, _ := accounts(t, nil)
 		nodes := startProtected(t, to, administrator)
-		plan, err := PlanRestoration(t.Context(), before, nodes, Options{})
+		plan, err := restore.NewPlan(t.Context(), before, nodes, restore.Options{})
 		g.Expect(err).To(Succeed())
 		g.Expect(plan.Apply(t.Context())).To(Succeed())
 		g.Expect(plan.Text()).NotTo(ContainSubstring("KEY123"))
-		d := Compare(before, take(t, nodes, Options{})).Of(func(k Kind) bool { return k == Config })
+		d := compare.Snapshots(before, take(t, nodes, capture.Options{})).Of(func(k snapshot.Kind) bool { return k == snapshot.Config })
 
 		if from >= "2.2" && to < "2.2" {
 			g.Expect(plan.Text()).To(MatchRegexp("cannot +configuration cipher-aes-db: it is encrypted, and .* cannot store a data key"))
 			g.Expect(readAsClient(t, nodes[0], to)).To(BeEmpty())
-			g.Expect(d.Losses(Missing)).To(Equal("1 of 1 configuration"))
+			g.Expect(d.Losses(snapshot.Missing)).To(Equal("1 of 1 configuration"))
 			return
 		}
 		g.Expect(readAsClient(t, nodes[0], to)).To(Equal(expected))
@@ -84,14 +89,14 @@ func TestDataKeysBetweenAllLines(t *testing.T) {
 func TestADataKeyIsComparedByItsHash(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
-		before, text := saved(t, take(t, start(t, "2.5", parse(t, encrypted)), Options{}))
+		before, text := saved(t, take(t, start(t, "2.5", parse(t, encrypted)), capture.Options{}))
 		g.Expect(text).NotTo(ContainSubstring("KEY123"))
 		for state, says := range map[string]string{
 			encrypted:  "Nothing is missing or changed",
 			withoutKey: "cipher-aes-db: its data key is missing",
 			strings.Replace(encrypted, "KEY123", "KEY456", 1): "cipher-aes-db: its data key differs",
 		} {
-			text := Compare(before, take(t, start(t, "3.0", parse(t, state)), Options{Contents: true})).Text()
+			text := compare.Snapshots(before, take(t, start(t, "3.0", parse(t, state)), capture.Options{Contents: true})).Text()
 			g.Expect(text).To(ContainSubstring(says))
 			g.Expect(text).NotTo(Or(ContainSubstring("KEY"), ContainSubstring("sha256")))
 		}
@@ -101,13 +106,13 @@ func TestADataKeyIsComparedByItsHash(t *testing.T) {
 func TestRestoreNamesADataKeyThatTheServerLacks(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
-		plan, err := PlanRestoration(t.Context(), parse(t, encrypted), start(t, "2.5", parse(t, withoutKey)), Options{})
+		plan, err := restore.NewPlan(t.Context(), parse(t, encrypted), start(t, "2.5", parse(t, withoutKey)), restore.Options{})
 		g.Expect(err).To(Succeed())
 		g.Expect(plan.Text()).To(HavePrefix("cannot     configuration cipher-aes-db: the server has it without its data key"))
 
-		plan, err = PlanRestoration(t.Context(), parse(t, encryptedBeta), start(t, "2.5", Snapshot{}), Options{})
+		plan, err = restore.NewPlan(t.Context(), parse(t, encryptedBeta), start(t, "2.5", snapshot.Snapshot{}), restore.Options{})
 		g.Expect(err).To(Succeed())
-		g.Expect(plan.Steps[1].write.Form.Get(dataKey)).To(Equal("KEY123"))
+		g.Expect(plan.Steps[1].Remark).To(Equal("with its data key"))
 		g.Expect(plan.Apply(t.Context())).To(MatchError(HavePrefix("beta cipher-aes-db was written, but the server has it without its data key")))
 	})
 }
@@ -116,7 +121,7 @@ func TestABetaIsNotRestoredWithoutItsConfiguration(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		wanted := parse(t, strings.TrimSuffix(encrypted, "]")+", {dataId: cipher-aes-db, beta: 127.9.9.9, content: y}]")
-		plan, err := PlanRestoration(t.Context(), wanted, start(t, "1.4", Snapshot{}), Options{})
+		plan, err := restore.NewPlan(t.Context(), wanted, start(t, "1.4", snapshot.Snapshot{}), restore.Options{})
 		g.Expect(err).To(Succeed())
 		g.Expect(plan.Writes()).To(BeZero())
 		g.Expect(plan.Text()).To(ContainSubstring("beta cipher-aes-db: its configuration cannot be created"))
@@ -137,7 +142,7 @@ func TestTheDataKeyOfABetaIsSaved(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		wanted := parse(t, encryptedBeta)
 		mysql := answering("beta=true", `{"code":200,"data":{"content":"y","encryptedDataKey":"KEY123","betaIps":"127.9.9.9"}}`)
-		s, _ := saved(t, take(t, start(t, "2.5", wanted, mysql), Options{Contents: true}))
+		s, _ := saved(t, take(t, start(t, "2.5", wanted, mysql), capture.Options{Contents: true}))
 		NewWithT(t).Expect(s.Configs).To(Equal(wanted.Configs))
 	})
 }
@@ -149,12 +154,12 @@ func TestAPlainTextIsNotRestoredWithTheKeyOfItsCipherText(t *testing.T) {
 			body := fmt.Sprintf(`{"content":"plain","md5":"eb11e54889e0e68341d96df597e46a6c","encryptedDataKey":%q}`, key)
 			return start(t, "2.5", parse(t, encrypted), answering("show=all", body))
 		}
-		before, text := saved(t, take(t, withPlugin("KEY123"), Options{Contents: true}))
+		before, text := saved(t, take(t, withPlugin("KEY123"), capture.Options{Contents: true}))
 		g.Expect(text).NotTo(ContainSubstring("KEY123"))
-		g.Expect(Compare(before, take(t, withPlugin("KEY456"), Options{})).Changes).To(BeEmpty())
+		g.Expect(compare.Snapshots(before, take(t, withPlugin("KEY456"), capture.Options{})).Changes).To(BeEmpty())
 
-		nodes := start(t, "2.5", Snapshot{})
-		plan, err := PlanRestoration(t.Context(), before, nodes, Options{})
+		nodes := start(t, "2.5", snapshot.Snapshot{})
+		plan, err := restore.NewPlan(t.Context(), before, nodes, restore.Options{})
 		g.Expect(err).To(Succeed())
 		g.Expect(plan.Apply(t.Context())).To(MatchError(ContainSubstring("was written, but the server has it as plain text")))
 		g.Expect(readAsClient(t, nodes[0], "2.5")).To(Equal("plain"))
@@ -166,19 +171,19 @@ func TestASnapshotWithoutDataKeysSaysThatTheyAreNotCompared(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		old := parse(t, fmt.Sprintf(earlier, "2.5.1", withoutKey))
-		now := take(t, start(t, "2.5", parse(t, encrypted)), Options{})
-		for _, d := range []Diff{Compare(old, now), Compare(now, old), Compare(old, old)} {
+		now := take(t, start(t, "2.5", parse(t, encrypted)), capture.Options{})
+		for _, d := range []compare.Diff{compare.Snapshots(old, now), compare.Snapshots(now, old), compare.Snapshots(old, old)} {
 			g.Expect(d.Changes).To(BeEmpty())
 			g.Expect(d.IsComplete()).To(BeFalse())
 			g.Expect(d.Text()).To(ContainSubstring("data key of DEFAULT_GROUP@@cipher-aes-db in public: an earlier nacos-tck"))
 		}
-		plan, err := PlanRestoration(t.Context(), old, start(t, "2.5", Snapshot{}), Options{})
+		plan, err := restore.NewPlan(t.Context(), old, start(t, "2.5", snapshot.Snapshot{}), restore.Options{})
 		g.Expect(err).To(Succeed())
 		g.Expect(plan.IsComplete()).To(BeFalse())
 		g.Expect(plan.Text()).To(ContainSubstring("without data keys"))
 
 		for _, text := range []string{fmt.Sprintf(earlier, "1.4.8", withoutKey), fmt.Sprintf(earlier, "2.5.1", data)} {
-			g.Expect(Compare(parse(t, text), parse(t, text)).IsComplete()).To(BeTrue(), "no configuration can have had a key")
+			g.Expect(compare.Snapshots(parse(t, text), parse(t, text)).IsComplete()).To(BeTrue(), "no configuration can have had a key")
 		}
 	})
 }

@@ -19,6 +19,6 @@ func (s Snapshot) Save(file string) error {
 		if _, err := io.WriteString(w, "# State of a Nacos server, for nacos-tck snapshot diff, snapshot restore and serve --seed.\n"); err != nil {
 			return err
 		}
-		return s.withoutAIRegistry(nil).Write(w)
+		return s.WithoutAIRegistry(nil).Write(w)
 	})
 }

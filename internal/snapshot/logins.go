@@ -1,17 +1,53 @@
 package snapshot
 
-// Logins reports whether the server has refused the reads of clients, and those of administrators, without a login.
+import (
+	"cmp"
+
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/permission"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+)
+
+// The requests in seed.Snapshot.Anonymous. The first two are reads of clients, the others are reads of administrators.
+const (
+	ReadConfigs   = "read configurations"
+	ReadInstances = "read instances"
+	ListUsers     = "list users"
+	SearchConfigs = "search configurations"
+)
+
+// Logins reports whether the server has refused the reads of clients, and the reads of administrators, without a login.
 func (s Snapshot) Logins() (ofClients, ofAdministrators, isKnown bool) {
-	results := s.about().Anonymous
-	for _, read := range anonymousReads() {
-		if results[read.name] != refused {
-			continue
-		}
-		if read.ofClients {
-			ofClients = true
-		} else {
-			ofAdministrators = true
-		}
-	}
+	results := s.About().Anonymous
+	ofClients = results[ReadConfigs] == Refused || results[ReadInstances] == Refused
+	ofAdministrators = results[ListUsers] == Refused || results[SearchConfigs] == Refused
+
 	return ofClients, ofAdministrators, len(results) > 0
+}
+
+// The administrator that servers create by themselves before 2.4, and on request since then.
+const Administrator, AdministratorRole = "nacos", "ROLE_ADMIN"
+
+// What a request without a login gets.
+const Allowed, Refused = "allowed", "refused"
+
+// MoveBetween takes a seed that someone wrote as meant for the release of the other side, where serve --seed would store it as it is.
+func MoveBetween(before, after Snapshot) permission.Move {
+	m := permission.Move{
+		From: permission.SpellingOf(before.Version()), OldName: cmp.Or(before.Version(), "the first"),
+		To: permission.SpellingOf(after.Version()), NewName: cmp.Or(after.Version(), "the second"),
+	}
+	if before.Seed.Snapshot == nil {
+		m.From = m.To
+	} else if after.Seed.Snapshot == nil {
+		m.To = m.From
+	}
+	return m
+}
+
+// FingerprintOf returns what is compared of the hash of a password, "" if the server has not shown it.
+func FingerprintOf(u seed.User) string {
+	if u.PasswordHash != "" {
+		return Hash(u.PasswordHash)
+	}
+	return u.PasswordFingerprint
 }

@@ -1,4 +1,4 @@
-package snapshot
+package snapshot_test
 
 import (
 	"fmt"
@@ -13,6 +13,12 @@ import (
 	"golang.org/x/crypto/bcrypt"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/generic"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -34,13 +40,13 @@ func onEachPairOfLines(t *testing.T, test func(t *testing.T, g *WithT, from, to 
 }
 
 // accounts returns an administrator, and a user with a role of the same name for each list of resources.
-func accounts(t *testing.T, resources [][]string) (withoutPermissions, all Snapshot) {
+func accounts(t *testing.T, resources [][]string) (withoutPermissions, all snapshot.Snapshot) {
 	hashed, err := bcrypt.GenerateFromPassword([]byte(password), bcrypt.MinCost)
 	if err != nil {
 		t.Fatal(err)
 	}
 	all.Users = []seed.User{{Name: "boss", PasswordHash: string(hashed)}}
-	all.Roles = []seed.Role{{Role: administratorRole, User: "boss"}}
+	all.Roles = []seed.Role{{Role: snapshot.AdministratorRole, User: "boss"}}
 	for i, list := range resources {
 		name := fmt.Sprint("user", i)
 		all.Users = append(all.Users, seed.User{Name: name, PasswordHash: string(hashed)})
@@ -54,7 +60,7 @@ func accounts(t *testing.T, resources [][]string) (withoutPermissions, all Snaps
 	return withoutPermissions, all
 }
 
-func startProtected(t *testing.T, line behaviour.Line, s Snapshot) []*fixtures.Target {
+func startProtected(t *testing.T, line behaviour.Line, s snapshot.Snapshot) []*fixtures.Target {
 	authentication := refserver.PasswordAuthentication("") // the seed has the administrator, with a hash that is cheap to check
 	return []*fixtures.Target{loggedIn(t, start(t, line, s, refserver.WithAuthentication(authentication))[0], "boss")}
 }
@@ -63,10 +69,10 @@ func loggedIn(t *testing.T, node *fixtures.Target, user string) *fixtures.Target
 	t.Helper()
 	own := *node
 	own.Credentials = nil
-	c := newClient(&own, 0)
-	defer c.close()
+	c := client.New(&own, 0)
+	defer c.Close()
 	for _, login := range api.Logins(user, password) {
-		if token, _ := c.send(t.Context(), login).JSON()["accessToken"].(string); token != "" {
+		if token, _ := c.Send(t.Context(), login).JSON()["accessToken"].(string); token != "" {
 			own.Credentials = wire.Token(token)
 			return &own
 		}
@@ -77,8 +83,8 @@ func loggedIn(t *testing.T, node *fixtures.Target, user string) *fixtures.Target
 
 // reads returns what a user can read, over HTTP or gRPC.
 func reads(t *testing.T, node *fixtures.Target, line behaviour.Line, user string) (allowed []string) {
-	c := newClient(loggedIn(t, node, user), 0)
-	defer c.close()
+	c := client.New(loggedIn(t, node, user), 0)
+	defer c.Close()
 	versions := []*api.Version{api.V1, api.GRPC}
 	if line == "1.4" {
 		versions = []*api.Version{api.V1}
@@ -90,24 +96,24 @@ func reads(t *testing.T, node *fixtures.Target, line behaviour.Line, user string
 			for _, group := range []string{"G", "H"} {
 				for kind, r := range map[string]api.Request{
 					"config": v.GetConfig(api.Config{Namespace: namespace, Group: group, DataID: "a"}),
-					"naming": v.ListInstances(api.Service{Namespace: namespaceID(namespace), Group: group, Name: "a"}),
+					"naming": v.ListInstances(api.Service{Namespace: snapshot.NamespaceID(namespace), Group: group, Name: "a"}),
 				} {
-					a := c.send(t.Context(), r)
+					a := c.Send(t.Context(), r)
 					if a.IsMissing() || a.Status == http.StatusGone {
 						t.Fatalf("%s: found %+v", r.Path, a)
 					}
 					if a.Status != http.StatusForbidden && !strings.Contains(a.Body, "authorization failed") {
-						allowed = append(allowed, fmt.Sprint(namespaceID(namespace), ":", group, ":", kind))
+						allowed = append(allowed, fmt.Sprint(snapshot.NamespaceID(namespace), ":", group, ":", kind))
 					}
 				}
 			}
 		}
 	}
-	return sortedSet(allowed)
+	return generic.SortedSet(allowed)
 }
 
 // isBuiltIn chooses the administrator that only older lines create, and that newer ones refuse.
-func isBuiltIn(name string) bool { return name == administrator }
+func isBuiltIn(name string) bool { return name == snapshot.Administrator }
 
 func isSubset(part, all []string) bool {
 	return !slices.ContainsFunc(part, func(each string) bool { return !slices.Contains(all, each) })
@@ -122,11 +128,11 @@ var spellings = [][]string{
 // which it differs: after the restore, and after an upgrade that keeps the table of permissions as it is.
 func TestPermissionsBetweenAllLines(t *testing.T) {
 	empty, all := accounts(t, spellings)
-	snapshots := map[behaviour.Line]Snapshot{}
+	snapshots := map[behaviour.Line]snapshot.Snapshot{}
 	readable := map[behaviour.Line][][]string{}
 	onEachLine(t, func(t *testing.T, _ *WithT, line behaviour.Line) {
 		nodes := startProtected(t, line, all)
-		snapshots[line] = take(t, nodes, Options{Skip: isBuiltIn})
+		snapshots[line] = take(t, nodes, capture.Options{Skip: isBuiltIn})
 		for i := range spellings {
 			readable[line] = append(readable[line], reads(t, nodes[0], line, fmt.Sprint("user", i)))
 		}
@@ -134,17 +140,17 @@ func TestPermissionsBetweenAllLines(t *testing.T) {
 	onEachPairOfLines(t, func(t *testing.T, g *WithT, from, to behaviour.Line) {
 		before := snapshots[from]
 		restored := startProtected(t, to, empty)
-		plan, err := PlanRestoration(t.Context(), before, restored, Options{})
+		plan, err := restore.NewPlan(t.Context(), before, restored, restore.Options{})
 		g.Expect(err).To(Succeed())
 		g.Expect(plan.Apply(t.Context())).To(Succeed())
 		time.Sleep(time.Minute) // in virtual time, until the servers have refreshed their cached permissions
 
-		afterRestore := Compare(before, take(t, restored, Options{}))
-		afterUpgrade := Compare(before, snapshots[to])
+		afterRestore := compare.Snapshots(before, take(t, restored, capture.Options{}))
+		afterUpgrade := compare.Snapshots(before, snapshots[to])
 		for i, resources := range spellings {
 			user := fmt.Sprint("user", i)
-			isLoss := func(c Change) bool { return c.Name == user && c.IsLoss() }
-			isWider := func(c Change) bool { return isLoss(c) && strings.Contains(c.Detail, "grants more") }
+			isLoss := func(c compare.Change) bool { return c.Name == user && c.IsLoss() }
+			isWider := func(c compare.Change) bool { return isLoss(c) && strings.Contains(c.Detail, "grants more") }
 			had := readable[from][i]
 
 			has := reads(t, restored[0], to, user)
@@ -164,8 +170,8 @@ func TestPermissionsBetweenAllLines(t *testing.T) {
 }
 
 // withPermission returns a snapshot of a version with one permission, or a seed for the version "seed".
-func withPermission(version, resource string) Snapshot {
-	s := Snapshot{}
+func withPermission(version, resource string) snapshot.Snapshot {
+	s := snapshot.Snapshot{}
 	s.Users = []seed.User{{Name: "alice", Password: password}}
 	s.Roles = []seed.Role{{Role: "dev", User: "alice"}}
 	s.Permissions = []seed.Permission{{Role: "dev", Resource: resource, Action: "r"}}
@@ -196,13 +202,13 @@ func TestThePlanSaysWhatBecomesOfAPermission(t *testing.T) {
 		t.Run(fmt.Sprint(c.from, " ", c.resource, " ", c.to), func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				g := NewWithT(t)
-				nodes := start(t, behaviour.Line(c.to), Snapshot{})
-				plan, err := PlanRestoration(t.Context(), withPermission(c.from, c.resource), nodes, Options{})
+				nodes := start(t, behaviour.Line(c.to), snapshot.Snapshot{})
+				plan, err := restore.NewPlan(t.Context(), withPermission(c.from, c.resource), nodes, restore.Options{})
 				g.Expect(err).To(Succeed())
 				g.Expect(plan.Text()).To(ContainSubstring(c.says))
 				g.Expect(plan.Apply(t.Context())).To(Succeed())
 				stored := ""
-				for _, p := range take(t, nodes, Options{}).Permissions {
+				for _, p := range take(t, nodes, capture.Options{}).Permissions {
 					stored += p.Resource
 				}
 				g.Expect(stored).To(Equal(c.stored))
@@ -224,7 +230,7 @@ func TestDiffOfPermissionsThatAreSpelledOtherwise(t *testing.T) {
 		{from: "seed", old: "public:*:*", to: "2.5.1", now: ":*:*", says: "it grants more"},
 		{from: "seed", old: ":*:*", to: "seed", now: "public:*:*", says: "Changed: 1 of 1 permission."},
 	} {
-		text := Compare(withPermission(c.from, c.old), withPermission(c.to, c.now)).Text()
+		text := compare.Snapshots(withPermission(c.from, c.old), withPermission(c.to, c.now)).Text()
 		if !strings.Contains(text, c.says) {
 			t.Errorf("from %s on %s to %s on %s: expected %q, found:\n%s", c.old, c.from, c.now, c.to, c.says, text)
 		}

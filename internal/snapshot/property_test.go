@@ -1,4 +1,4 @@
-package snapshot
+package snapshot_test
 
 import (
 	"bytes"
@@ -17,6 +17,11 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/generic"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -33,7 +38,7 @@ func generators(t *testing.T) (all []generator) {
 		t.Fatal(err)
 	}
 	for n := range count {
-		all = append(all, generator{rand.New(rand.NewChaCha8([32]byte([]byte(Hash(fmt.Sprint(t.Name(), n))[7:]))))})
+		all = append(all, generator{rand.New(rand.NewChaCha8([32]byte([]byte(snapshot.Hash(fmt.Sprint(t.Name(), n))[7:]))))})
 	}
 	return all
 }
@@ -71,7 +76,7 @@ func (g generator) items(line behaviour.Line) (all []seed.Seed) {
 		c.Use = g.optionalText()
 		c.Effect = g.optionalText()
 		c.Schema = g.optionalText()
-		if !isBefore(string(line), firstWithDataKeys) {
+		if !snapshot.IsBefore(string(line), snapshot.FirstWithDataKeys) {
 			c.EncryptedDataKey = pick(g, "", "", "a+b/c=")
 		}
 		all = append(all, seed.Seed{Configs: []seed.Config{c}})
@@ -127,7 +132,7 @@ func startWith(t *testing.T, line behaviour.Line, items ...seed.Seed) testServer
 }
 
 // truth has the fields of each item that the table lists as compared. It comes from the storage of the server, not from its API.
-type truth map[Key]map[string]string
+type truth map[snapshot.Key]map[string]string
 
 func (s testServer) truth(t *testing.T) truth {
 	var dump bytes.Buffer
@@ -140,31 +145,31 @@ func (s testServer) truth(t *testing.T) truth {
 func truthOf(state seed.Seed) truth {
 	all := truth{}
 	for _, n := range state.Namespaces {
-		all.add(Key{Kind: Namespace, Name: n.ID}, n, "name", "description")
+		all.add(snapshot.Key{Kind: snapshot.Namespace, Name: n.ID}, n, "name", "description")
 	}
 	for _, c := range state.Configs {
 		if c.Tag == "" {
 			slices.Sort(c.Tags)
-			all.add(configKey(c), c, "content", "type", "tags", "appName", "desc", "use", "effect", "schema", "encryptedDataKey", "beta")
+			all.add(snapshot.KeyOf(c), c, "content", "type", "tags", "appName", "desc", "use", "effect", "schema", "encryptedDataKey", "beta")
 		}
 	}
 	for _, each := range state.Services {
-		all.add(serviceKey(Settings, each, ""), each, "protectThreshold", "metadata")
+		all.add(snapshot.ServiceKey(snapshot.Settings, each, ""), each, "protectThreshold", "metadata")
 		for _, c := range each.Clusters {
-			all.add(serviceKey(Cluster, each, c.Name), c, "metadata", "checker.type", "checker.path", "checker.headers",
+			all.add(snapshot.ServiceKey(snapshot.Cluster, each, c.Name), c, "metadata", "checker.type", "checker.path", "checker.headers",
 				"checker.expectedCode", "checker.user", "checker.password", "checker.command")
 		}
 		for _, i := range each.Instances {
-			all.add(instanceKey(each, i), i, "ip", "weight", "enabled", "healthy", "metadata")
+			all.add(snapshot.InstanceKey(each, i), i, "ip", "weight", "enabled", "healthy", "metadata")
 		}
 	}
 	for _, w := range state.Switches {
-		all.add(switchKey(w), w, "value")
+		all.add(snapshot.SwitchKey(w), w, "value")
 	}
 	return all
 }
 
-func (all truth) add(key Key, item any, paths ...string) {
+func (all truth) add(key snapshot.Key, item any, paths ...string) {
 	for _, path := range paths {
 		value := fieldAt(reflect.ValueOf(item), path)
 		if value.IsZero() || value.Kind() == reflect.Map && value.Len() == 0 {
@@ -195,7 +200,7 @@ func fieldAt(v reflect.Value, path string) reflect.Value {
 	return v
 }
 
-func throughFile(t *testing.T, s Snapshot) Snapshot {
+func throughFile(t *testing.T, s snapshot.Snapshot) snapshot.Snapshot {
 	var file strings.Builder
 	if err := s.Write(&file); err != nil {
 		t.Fatal(err)
@@ -209,16 +214,16 @@ func TestAnyStateSurvivesOrItsLossIsNamed(t *testing.T) {
 		for _, generate := range generators(t) {
 			old := startWith(t, from, generate.items(from)...)
 			had := old.truth(t)
-			before := throughFile(t, take(t, old.nodes, Options{Contents: true, Skip: isBuiltIn}))
+			before := throughFile(t, take(t, old.nodes, capture.Options{Contents: true, Skip: isBuiltIn}))
 			g.Expect(old.Close()).To(Succeed())
 
 			next := startWith(t, to)
-			plan, err := PlanRestoration(t.Context(), before, next.nodes, Options{IsSimulated: true})
+			plan, err := restore.NewPlan(t.Context(), before, next.nodes, restore.Options{IsSimulated: true})
 			g.Expect(err).To(Succeed())
 			err = plan.Apply(t.Context())
-			_, isUnfinished := errors.AsType[*Unfinished](err)
+			_, isUnfinished := errors.AsType[*restore.Unfinished](err)
 			g.Expect(err == nil || isUnfinished).To(BeTrue(), "%v", err)
-			d := Compare(before, take(t, next.nodes, Options{Also: before.NamespaceIDs()}))
+			d := compare.Snapshots(before, take(t, next.nodes, capture.Options{Also: before.NamespaceIDs()}))
 			has := next.truth(t)
 			g.Expect(next.Close()).To(Succeed())
 
@@ -230,16 +235,16 @@ func TestAnyStateSurvivesOrItsLossIsNamed(t *testing.T) {
 }
 
 // untruths describes the items that differ although the output does not say so, and those that it calls lost although they are the same.
-func untruths(d Diff, before Snapshot, had, has truth) (all []string) {
+func untruths(d compare.Diff, before snapshot.Snapshot, had, has truth) (all []string) {
 	for key, was := range had {
 		is, stays := has[key]
 		if !stays {
-			is = has[key.inDefaultNamespace()]
+			is = has[key.InDefaultNamespace()]
 		}
 		if fields := unexplainedFields(d, before, key, was, is); len(fields) > 0 {
 			all = append(all, fmt.Sprintf("%s differs in %s: was %q, is %q", key, fields, was, is))
 		}
-		isLost := slices.ContainsFunc(d.Changes, func(c Change) bool { return c.Key == key && c.IsLoss() })
+		isLost := slices.ContainsFunc(d.Changes, func(c compare.Change) bool { return c.Key == key && c.IsLoss() })
 		if isLost && maps.Equal(was, is) {
 			all = append(all, key.String()+" is called lost")
 		}
@@ -248,17 +253,17 @@ func untruths(d Diff, before Snapshot, had, has truth) (all []string) {
 }
 
 // unexplainedFields returns the fields of an item that differ although the output does not say so.
-func unexplainedFields(d Diff, before Snapshot, key Key, was, is map[string]string) (fields []string) {
-	isNamed := slices.ContainsFunc(d.Changes, func(c Change) bool { return c.Key == key && c.How != New })
-	isUnread := slices.ContainsFunc(d.NotCompared(), func(u seed.Unread) bool { return covers(u, key.Kind.part(), key.Namespace, key.Name) })
+func unexplainedFields(d compare.Diff, before snapshot.Snapshot, key snapshot.Key, was, is map[string]string) (fields []string) {
+	isNamed := slices.ContainsFunc(d.Changes, func(c compare.Change) bool { return c.Key == key && c.How != snapshot.New })
+	isUnread := slices.ContainsFunc(d.NotCompared(), func(u seed.Unread) bool { return snapshot.Covers(u, key.Kind.Part(), key.Namespace, key.Name) })
 	if isNamed || isUnread {
 		return nil
 	}
-	if _, hasRelease := before.configsByKey()[key.owner()]; key.Kind == Beta && !hasRelease {
+	if _, hasRelease := before.ConfigsByKey()[key.Owner()]; key.Kind == snapshot.Beta && !hasRelease {
 		return slices.DeleteFunc([]string{"all"}, func(string) bool { return slices.Contains(d.Omitted, "betas without a released configuration") })
 	}
-	for _, field := range sortedSet(slices.AppendSeq(slices.Collect(maps.Keys(was)), maps.Keys(is))) {
-		if was[field] != is[field] && !slices.Contains(d.Omitted, before.hiddenAttributes()[field]) {
+	for _, field := range generic.SortedSet(slices.AppendSeq(slices.Collect(maps.Keys(was)), maps.Keys(is))) {
+		if was[field] != is[field] && !slices.Contains(d.Omitted, before.HiddenAttributes()[field]) {
 			fields = append(fields, field)
 		}
 	}
@@ -331,7 +336,7 @@ func alter(v reflect.Value, path string) {
 // Each field of the table has an item of its own, so that one comparison shows whether each change is noticed.
 func TestAChangeOfAnyOneFieldIsNoticed(t *testing.T) {
 	markers := map[string]string{}
-	for _, row := range stored() {
+	for _, row := range snapshot.Stored() {
 		for _, path := range row.Seed {
 			markers[path] = "of-" + strings.ReplaceAll(path, ".", "-")[max(len(path)-30, 0):] + "-end"
 		}
@@ -339,8 +344,8 @@ func TestAChangeOfAnyOneFieldIsNoticed(t *testing.T) {
 	markers["switches.value"] = "pushCacheMillis"
 	for _, generate := range generators(t) {
 		state := generate.Uint64()
-		original := map[behaviour.Line]Snapshot{}
-		altered := map[behaviour.Line]Snapshot{}
+		original := map[behaviour.Line]snapshot.Snapshot{}
+		altered := map[behaviour.Line]snapshot.Snapshot{}
 		onEachLine(t, func(t *testing.T, _ *WithT, line behaviour.Line) {
 			items := func(change func(reflect.Value, string)) (all []seed.Seed) {
 				same := generator{rand.New(rand.NewPCG(state, 0))}
@@ -351,17 +356,17 @@ func TestAChangeOfAnyOneFieldIsNoticed(t *testing.T) {
 				}
 				return all
 			}
-			options := Options{Contents: true, Skip: isBuiltIn}
+			options := capture.Options{Contents: true, Skip: isBuiltIn}
 			original[line] = throughFile(t, take(t, startWith(t, line, items(func(reflect.Value, string) {})...).nodes, options))
 			altered[line] = take(t, startWith(t, line, items(alter)...).nodes, options)
 		})
 		for from, before := range original {
 			for to, after := range altered {
-				NewWithT(t).Expect(Compare(before, original[to]).Changes).To(BeEmpty(), "from %s to %s without a change", from, to)
-				d := Compare(before, after)
+				NewWithT(t).Expect(compare.Snapshots(before, original[to]).Changes).To(BeEmpty(), "from %s to %s without a change", from, to)
+				d := compare.Snapshots(before, after)
 				for path, marker := range markers {
-					isNoticed := slices.ContainsFunc(d.Changes, func(c Change) bool { return strings.Contains(c.Key.String(), marker) && c.IsLoss() })
-					if !isNoticed && !isBeyondRelease(path, d, after.version()) {
+					isNoticed := slices.ContainsFunc(d.Changes, func(c compare.Change) bool { return strings.Contains(c.Key.String(), marker) && c.IsLoss() })
+					if !isNoticed && !isBeyondRelease(path, d, after.Version()) {
 						t.Errorf("from %s to %s: expected a loss for %s, found none", from, to, path)
 					}
 				}
@@ -371,12 +376,12 @@ func TestAChangeOfAnyOneFieldIsNoticed(t *testing.T) {
 }
 
 // isBeyondRelease reports whether a server cannot store the change of a field, or the output says that it does not show the field.
-func isBeyondRelease(path string, d Diff, version string) bool {
+func isBeyondRelease(path string, d compare.Diff, version string) bool {
 	switch path {
 	case "configs.encryptedDataKey":
-		return isBefore(version, firstWithDataKeys)
+		return snapshot.IsBefore(version, snapshot.FirstWithDataKeys)
 	case "configs.tenantPublic":
-		return !isBefore(version, "3.0.0")
+		return !snapshot.IsBefore(version, "3.0.0")
 	case "configs.use", "configs.effect", "configs.schema":
 		return strings.Contains(d.NotComparedLine(), "use, effect and schema")
 	}

@@ -1,6 +1,6 @@
 //go:build realservers
 
-package snapshot
+package snapshot_test
 
 import (
 	"cmp"
@@ -17,6 +17,11 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -40,11 +45,11 @@ func TestAnyStateSurvivesOnRealServers(t *testing.T) {
 	for _, server := range path[1:] {
 		next := connectReal(t, server)
 		had := old.truth(t)
-		before := throughFile(t, take(t, old.nodes, Options{Contents: true}))
+		before := throughFile(t, take(t, old.nodes, capture.Options{Contents: true}))
 		next.restore(t, before)
-		d := Compare(before, take(t, next.nodes, Options{Also: before.NamespaceIDs()}))
+		d := compare.Snapshots(before, take(t, next.nodes, capture.Options{Also: before.NamespaceIDs()}))
 		has := next.truth(t)
-		t.Logf("%s to %s: %d rows. Missing: %s. Changed: %s.", old.version(), next.version(), len(had), d.Losses(Missing), d.Losses(Changed))
+		t.Logf("%s to %s: %d rows. Missing: %s. Changed: %s.", old.version(), next.version(), len(had), d.Losses(snapshot.Missing), d.Losses(snapshot.Changed))
 		for _, fault := range untruths(d, before, had, has) {
 			t.Errorf("%s to %s: %s", old.version(), next.version(), fault)
 		}
@@ -54,7 +59,7 @@ func TestAnyStateSurvivesOnRealServers(t *testing.T) {
 
 // mergedStates gives each state separate namespaces, and separate names in the default namespace. It leaves out the switches, which
 // a server has only once.
-func mergedStates(t *testing.T, line behaviour.Line) (all Snapshot) {
+func mergedStates(t *testing.T, line behaviour.Line) (all snapshot.Snapshot) {
 	for n, generate := range generators(t) {
 		suffix := fmt.Sprint("-", n)
 		setApart := func(namespace, name *string) {
@@ -99,21 +104,21 @@ func connectReal(t *testing.T, server string) realServer {
 	t.Cleanup(func() { g.Expect(database.Close()).To(Succeed()) })
 	s := realServer{nodes: remote.Target().All(), database: database}
 	// The generated addresses are not ours, so no health check may reach them.
-	c := newClient(s.nodes[0], 0)
-	defer c.close()
-	g.Expect(c.chooseVersion(t.Context())).To(Succeed())
-	g.Expect(c.take(t.Context(), Step{write: c.version.SetSwitch("check", "false").With("debug", "false")}, replicationTime)).To(Succeed())
+	c := client.New(s.nodes[0], 0)
+	defer c.Close()
+	g.Expect(c.ChooseVersion(t.Context())).To(Succeed())
+	g.Expect(c.Send(t.Context(), c.API.SetSwitch("check", "false").With("debug", "false")).Acknowledged()).To(BeTrue())
 	return s
 }
 
 func (s realServer) version() string { return s.nodes[0].Version }
 
 // restore accepts that the server refuses some items.
-func (s realServer) restore(t *testing.T, wanted Snapshot) {
-	plan, err := PlanRestoration(t.Context(), wanted, s.nodes, Options{})
+func (s realServer) restore(t *testing.T, wanted snapshot.Snapshot) {
+	plan, err := restore.NewPlan(t.Context(), wanted, s.nodes, restore.Options{})
 	NewWithT(t).Expect(err).To(Succeed())
 	err = plan.Apply(t.Context())
-	if unfinished, isUnfinished := errors.AsType[*Unfinished](err); isUnfinished {
+	if unfinished, isUnfinished := errors.AsType[*restore.Unfinished](err); isUnfinished {
 		for _, p := range unfinished.Problems {
 			t.Logf("%s: %v", s.version(), p.Err)
 		}
@@ -158,7 +163,7 @@ func (s realServer) truth(t *testing.T) truth {
 			tags[row["id"]] = append(tags[row["id"]], row["tag_name"])
 		}
 	}
-	isV3 := !isBefore(s.version(), "3.0.0")
+	isV3 := !snapshot.IsBefore(s.version(), "3.0.0")
 	for _, row := range slices.Concat(s.rows(t, "config_info"), s.betas(t)) {
 		if isV3 && row["tenant_id"] == "" { // a copy for older nodes
 			continue
@@ -166,7 +171,7 @@ func (s realServer) truth(t *testing.T) truth {
 		c := seed.Config{
 			Namespace: row["tenant_id"], TenantPublic: row["tenant_id"] == api.DefaultNamespace && !isV3, Group: row["group_id"],
 			DataID: row["data_id"], Content: row["content"], AppName: row["app_name"], EncryptedDataKey: row["encrypted_data_key"],
-			Type: new(omitDefault(row["type"], "text")), Desc: new(row["c_desc"]), Use: new(row["c_use"]), Effect: new(row["effect"]),
+			Type: new(snapshot.OmitDefault(row["type"], "text")), Desc: new(row["c_desc"]), Use: new(row["c_use"]), Effect: new(row["effect"]),
 			Schema: new(row["c_schema"]), Beta: row["beta_ips"],
 		}
 		if c.Beta == "" {
@@ -179,7 +184,7 @@ func (s realServer) truth(t *testing.T) truth {
 
 // betas returns rows as in config_info_beta, whose place config_info_gray takes in 2.5.
 func (s realServer) betas(t *testing.T) []map[string]string {
-	if isBefore(s.version(), "2.5.0") {
+	if snapshot.IsBefore(s.version(), "2.5.0") {
 		return s.rows(t, "config_info_beta")
 	}
 	rows := s.rows(t, "config_info_gray WHERE gray_name = 'beta'")

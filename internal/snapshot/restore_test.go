@@ -1,11 +1,13 @@
-package snapshot
+package snapshot_test
 
 import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"regexp"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -14,14 +16,19 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
+	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
-	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-func planOf(t *testing.T, wanted Snapshot, nodes []*fixtures.Target, o Options) *Restoration {
+func planOf(t *testing.T, wanted snapshot.Snapshot, nodes []*fixtures.Target, o restore.Options) *restore.Plan {
 	t.Helper()
-	plan, err := PlanRestoration(t.Context(), wanted, nodes, o)
+	plan, err := restore.NewPlan(t.Context(), wanted, nodes, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -47,36 +54,37 @@ configs:
 		synctest.Test(t, func(t *testing.T) {
 			g := NewWithT(t)
 			whole := strings.NewReplacer("<", "", ">", "").Replace(state)
-			wanted := take(t, start(t, line, parse(t, whole)), Options{Skip: isBuiltIn})
+			wanted := take(t, start(t, line, parse(t, whole)), capture.Options{Skip: isBuiltIn})
 			nodes := start(t, line, parse(t, regexp.MustCompile("<.*>").ReplaceAllString(state, "")))
 
-			plan := planOf(t, wanted, nodes, Options{})
+			plan := planOf(t, wanted, nodes, restore.Options{})
 			g.Expect(plan.Steps).To(BeEmpty())
 			g.Expect(strings.Count(plan.Text(), "--update puts that back")).To(Equal(6), plan.Text())
 
-			plan = planOf(t, wanted, nodes, Options{Update: true})
+			plan = planOf(t, wanted, nodes, restore.Options{Update: true})
 			g.Expect(plan.Text()).To(ContainSubstring("update     configuration a: put back tags, type"))
 			g.Expect(plan.Apply(t.Context())).To(Succeed(), "line %s", line)
-			g.Expect(planOf(t, wanted, nodes, Options{}).Text()).To(Equal("keep       configuration edited: content differs; tags was t, is the default\n"))
+			g.Expect(planOf(t, wanted, nodes, restore.Options{}).Text()).To(Equal("keep       configuration edited: content differs; tags was t, is the default\n"))
 		})
 	}
 }
 
 func TestLargeContentsAreRestored(t *testing.T) {
+	const maxForm = 2 << 20 // of Tomcat
 	for _, c := range []struct {
 		line    behaviour.Line
 		content string
 	}{{"1.4", strings.Repeat("名", maxForm/8)}, {"2.5", strings.Repeat("x", maxForm)}} {
 		synctest.Test(t, func(t *testing.T) {
-			wanted := Snapshot{Seed: seed.Seed{Configs: []seed.Config{{DataID: "a", Type: new("yaml"), Content: c.content}}}}
-			nodes := start(t, c.line, Snapshot{})
-			NewWithT(t).Expect(planOf(t, wanted, nodes, Options{}).Apply(t.Context())).To(Succeed())
-			NewWithT(t).Expect(Compare(wanted, take(t, nodes, Options{})).Kept()[Config]).To(Equal(1))
+			wanted := snapshot.Snapshot{Seed: seed.Seed{Configs: []seed.Config{{DataID: "a", Type: new("yaml"), Content: c.content}}}}
+			nodes := start(t, c.line, snapshot.Snapshot{})
+			NewWithT(t).Expect(planOf(t, wanted, nodes, restore.Options{}).Apply(t.Context())).To(Succeed())
+			NewWithT(t).Expect(compare.Snapshots(wanted, take(t, nodes, capture.Options{})).Kept()[snapshot.Config]).To(Equal(1))
 		})
 	}
 }
 
-func numberedConfigs(prefix string, count int) (s Snapshot) {
+func numberedConfigs(prefix string, count int) (s snapshot.Snapshot) {
 	for n := range count {
 		s.Configs = append(s.Configs, seed.Config{DataID: fmt.Sprint(prefix, n), Content: "x"})
 	}
@@ -88,10 +96,10 @@ func TestRestoreGoesOnAfterManyRefusals(t *testing.T) {
 		g := NewWithT(t)
 		wanted := numberedConfigs("订单", 12)
 		wanted.Configs = append(wanted.Configs, seed.Config{DataID: "last", Content: "x"}, seed.Config{Namespace: "null", DataID: "last", Content: "y"})
-		nodes := start(t, "2.5", Snapshot{})
-		unfinished, _ := errors.AsType[*Unfinished](planOf(t, wanted, nodes, Options{}).Apply(t.Context()))
+		nodes := start(t, "2.5", snapshot.Snapshot{})
+		unfinished, _ := errors.AsType[*restore.Unfinished](planOf(t, wanted, nodes, restore.Options{}).Apply(t.Context()))
 		g.Expect(unfinished.Problems).To(HaveLen(12))
-		g.Expect(take(t, nodes, Options{Contents: true}).Configs).To(ConsistOf(seed.Config{DataID: "last", Content: "x", Tags: []string{}}))
+		g.Expect(take(t, nodes, capture.Options{Contents: true}).Configs).To(ConsistOf(seed.Config{DataID: "last", Content: "x", Tags: []string{}}))
 	})
 }
 
@@ -99,13 +107,13 @@ func TestAnInterruptedRestoreSaysWhatWasWritten(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, interrupt := context.WithCancel(t.Context())
 		defer interrupt()
-		nodes := start(t, "2.5", Snapshot{}, filter(func(request string) int {
+		nodes := start(t, "2.5", snapshot.Snapshot{}, filter(func(request string) int {
 			if strings.Contains(request, "dataId=c3") {
 				interrupt()
 			}
 			return 0
 		}))
-		NewWithT(t).Expect(planOf(t, numberedConfigs("c", 5), nodes, Options{}).Apply(ctx)).To(MatchError(
+		NewWithT(t).Expect(planOf(t, numberedConfigs("c", 5), nodes, restore.Options{}).Apply(ctx)).To(MatchError(
 			"interrupted: 3 of 5 items are written, in the order of the plan up to configuration c2; it is safe to repeat this command"))
 	})
 }
@@ -114,12 +122,12 @@ func TestStatementsPutBackHashesAndAdministrators(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		hash := "$2a$04$" + strings.Repeat(".", 53)
 		same := seed.User{Name: "same", PasswordHash: hash}
-		wanted := Snapshot{Seed: seed.Seed{
+		wanted := snapshot.Snapshot{Seed: seed.Seed{
 			Users: []seed.User{same, {Name: "o'neil", PasswordHash: hash}, {Name: `\'`, PasswordHash: hash}},
-			Roles: []seed.Role{{Role: administratorRole, User: "same"}},
+			Roles: []seed.Role{{Role: snapshot.AdministratorRole, User: "same"}},
 		}}
-		nodes := start(t, "2.5", Snapshot{Seed: seed.Seed{Users: []seed.User{same}}})
-		NewWithT(t).Expect(planOf(t, wanted, nodes, Options{}).Statements).To(Equal([]string{
+		nodes := start(t, "2.5", snapshot.Snapshot{Seed: seed.Seed{Users: []seed.User{same}}})
+		NewWithT(t).Expect(planOf(t, wanted, nodes, restore.Options{}).Statements).To(Equal([]string{
 			"UPDATE users SET password = '" + hash + "' WHERE username = 'o''neil';",
 			"UPDATE users SET password = '" + hash + "' WHERE username = X'5c27';",
 			"INSERT INTO roles (username, role) VALUES ('same', 'ROLE_ADMIN');",
@@ -131,7 +139,7 @@ func TestTestDataIsLeftOutAndCounted(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const name = "tck-chaos-0123abcd"
 		all := parse(t, "{namespaces: [{id: "+name+", name: a}], configs: [{dataId: a, content: x}, {dataId: b, group: "+name+", content: x}]}")
-		for _, s := range []Snapshot{all.Without(redact.IsOfTests), take(t, start(t, "2.5", all), Options{Skip: redact.IsOfTests})} {
+		for _, s := range []snapshot.Snapshot{all.Without(redact.IsOfTests), take(t, start(t, "2.5", all), capture.Options{Skip: redact.IsOfTests})} {
 			NewWithT(t).Expect([]int{s.Skipped, len(s.Namespaces), len(s.Configs)}).To(Equal([]int{2, 0, 1}))
 		}
 	})
@@ -141,20 +149,20 @@ func TestARefusalWithStatus500IsNotRepeated(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		wanted := numberedConfigs("a b", 120)
-		plan := planOf(t, wanted, start(t, "1.4", Snapshot{}), Options{})
+		plan := planOf(t, wanted, start(t, "1.4", snapshot.Snapshot{}), restore.Options{})
 		began := time.Now()
-		unfinished, isUnfinished := errors.AsType[*Unfinished](plan.Apply(t.Context()))
+		unfinished, isUnfinished := errors.AsType[*restore.Unfinished](plan.Apply(t.Context()))
 		g.Expect(isUnfinished).To(BeTrue())
 		g.Expect(unfinished.Problems).To(HaveLen(120))
 		g.Expect(unfinished.Problems[0].Refusal).To(ContainSubstring("status 500 caused: invalid dataId"))
-		g.Expect(time.Since(began)).To(BeNumerically("<", replicationTime))
+		g.Expect(time.Since(began)).To(BeNumerically("<", client.ReplicationTime))
 	})
 }
 
 func TestClustersOfARefusedServiceAreNotRepeated(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
-		var wanted Snapshot
+		var wanted snapshot.Snapshot
 		for n := range 20 {
 			wanted.Services = append(wanted.Services, seed.Service{
 				Name:      fmt.Sprint("订单", n),
@@ -162,19 +170,29 @@ func TestClustersOfARefusedServiceAreNotRepeated(t *testing.T) {
 				Instances: []seed.Instance{{IP: "127.0.0.1", Port: 80, Cluster: "a"}},
 			})
 		}
-		plan := planOf(t, wanted, start(t, "1.4", Snapshot{}), Options{})
+		plan := planOf(t, wanted, start(t, "1.4", snapshot.Snapshot{}), restore.Options{})
 		began := time.Now()
-		unfinished, _ := errors.AsType[*Unfinished](plan.Apply(t.Context()))
+		unfinished, _ := errors.AsType[*restore.Unfinished](plan.Apply(t.Context()))
 		g.Expect(unfinished.Problems).To(HaveLen(40))
-		g.Expect(time.Since(began)).To(BeNumerically("<", 3*replicationTime))
+		g.Expect(time.Since(began)).To(BeNumerically("<", 3*client.ReplicationTime))
 	})
 }
 
 func TestAValueThatTheDatabaseOf1xRefusesIsExplained(t *testing.T) {
-	g := NewWithT(t)
 	// Nacos 1.4.8 on Java 17 with MariaDB, for a content with an emoji
-	a := api.Answer{Status: 500, Body: `caused: Cannot invoke "com.alibaba.nacos.config.server.model.ConfigInfo.getAppName()" ` +
-		`because "oldConfigInfo" is null;`}
-	g.Expect(isRefusal(a)).To(BeTrue())
-	g.Expect(answerError{a}).To(MatchError(ContainSubstring("utf8mb4")))
+	const answer = `caused: Cannot invoke "com.alibaba.nacos.config.server.model.ConfigInfo.getAppName()" because "oldConfigInfo" is null;`
+	synctest.Test(t, func(t *testing.T) {
+		var writes atomic.Int32
+		nodes := start(t, "1.4", snapshot.Snapshot{}, refserver.WithRequestFilter(func(r refserver.IncomingRequest) *refserver.Failure {
+			if r.Operation != "POST /nacos/v1/cs/configs" {
+				return nil
+			}
+			writes.Add(1)
+			return &refserver.Failure{Status: http.StatusInternalServerError, Message: answer}
+		}))
+
+		err := planOf(t, numberedConfigs("a", 1), nodes, restore.Options{}).Apply(t.Context())
+		NewWithT(t).Expect(err).To(MatchError(ContainSubstring("utf8mb4")))
+		NewWithT(t).Expect(writes.Load()).To(BeEquivalentTo(1))
+	})
 }

@@ -1,4 +1,4 @@
-package snapshot
+package snapshot_test
 
 import (
 	"testing"
@@ -6,6 +6,8 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/served"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
@@ -26,10 +28,10 @@ func TestDisabledInstancesCloseNoClientAPI(t *testing.T) {
 	for _, line := range []behaviour.Line{"2.0", "2.5"} {
 		synctest.Test(t, func(t *testing.T) {
 			nodes := start(t, line, state)
-			taken := take(t, nodes, Options{})
-			taken.ReadAsClients(t.Context(), nodes, ClientOptions{AllRequests: true})
+			taken := take(t, nodes, capture.Options{})
+			served.Read(t.Context(), taken, nodes, served.Options{AllRequests: true})
 			works := seed.ClientAPI{Request: "subscribers", Version: "grpc", Node: nodes[0].HTTP}
-			NewWithT(t).Expect(taken.about().ClientAPIs).To(ContainElement(works), string(line))
+			NewWithT(t).Expect(taken.About().ClientAPIs).To(ContainElement(works), string(line))
 		})
 	}
 }

@@ -1,4 +1,4 @@
-package snapshot
+package snapshot_test
 
 import (
 	"fmt"
@@ -17,6 +17,11 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/session"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -48,16 +53,16 @@ permissions: [{role: dev, resource: ":*:*", action: rw}]
 switches: [{entry: pushCacheMillis, value: "20000"}]
 `
 
-func parse(t testing.TB, text string) Snapshot {
+func parse(t testing.TB, text string) snapshot.Snapshot {
 	t.Helper()
 	s, err := seed.Parse("data.yaml", []byte(text), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Snapshot{Seed: s}
+	return snapshot.Snapshot{Seed: s}
 }
 
-func start(t *testing.T, line behaviour.Line, s Snapshot, options ...refserver.Option) []*fixtures.Target {
+func start(t *testing.T, line behaviour.Line, s snapshot.Snapshot, options ...refserver.Option) []*fixtures.Target {
 	network := &memnet.Network{}
 	server := refserver.RunT(t, append(options, refserver.WithLine(line), refserver.WithMemoryNetwork(network), refserver.WithSeed(s.Seed))...)
 	settle()
@@ -67,9 +72,9 @@ func start(t *testing.T, line behaviour.Line, s Snapshot, options ...refserver.O
 // settle lets virtual time pass until the first push, which some lines need to list the right kind of instances.
 func settle() { time.Sleep(time.Second) }
 
-func take(t *testing.T, nodes []*fixtures.Target, o Options) Snapshot {
+func take(t *testing.T, nodes []*fixtures.Target, o capture.Options) snapshot.Snapshot {
 	t.Helper()
-	s, err := Take(t.Context(), nodes, o)
+	s, err := capture.Take(t.Context(), nodes, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -101,34 +106,34 @@ func TestASnapshotHasAllDataAndGivesACopy(t *testing.T) {
 			g.Expect(request).To(HavePrefix("GET "))
 			return 0
 		}))
-		s := take(t, nodes, Options{Contents: true, Clients: true})
-		g.Expect(s.about().Unread).To(BeEmpty())
-		g.Expect(s.about().Anonymous).To(HaveKeyWithValue("read configurations", allowed))
-		g.Expect(Compare(wanted, s).HasLoss()).To(BeFalse(), Compare(wanted, s).Text())
+		s := take(t, nodes, capture.Options{Contents: true, Clients: true})
+		g.Expect(s.About().Unread).To(BeEmpty())
+		g.Expect(s.About().Anonymous).To(HaveKeyWithValue("read configurations", snapshot.Allowed))
+		g.Expect(compare.Snapshots(wanted, s).HasLoss()).To(BeFalse(), compare.Snapshots(wanted, s).Text())
 
 		file := filepath.Join(t.TempDir(), "before.yaml")
 		g.Expect(s.Save(file)).To(Succeed())
-		read, err := Read(file)
+		read, err := snapshot.Read(file)
 		g.Expect(err).To(Succeed())
-		copied := take(t, start(t, line, read), Options{})
-		g.Expect(Compare(s, copied).Changes).To(BeEmpty())
+		copied := take(t, start(t, line, read), capture.Options{})
+		g.Expect(compare.Snapshots(s, copied).Changes).To(BeEmpty())
 	})
 }
 
 func TestAFileWithoutContentsHasNoSecretsAndCanBeServed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g, file := NewWithT(t), filepath.Join(t.TempDir(), "before.yaml")
-		g.Expect(take(t, start(t, "2.5", parse(t, data)), Options{}).Save(file)).To(Succeed())
+		g.Expect(take(t, start(t, "2.5", parse(t, data)), capture.Options{}).Save(file)).To(Succeed())
 		text, _ := os.ReadFile(file)
 		g.Expect(string(text)).NotTo(Or(ContainSubstring("hunter2"), ContainSubstring("$2a$")))
 		if info, _ := os.Stat(file); runtime.GOOS != "windows" {
 			g.Expect(info.Mode().Perm()).To(BeEquivalentTo(0o600))
 		}
-		s, err := Read(file)
+		s, err := snapshot.Read(file)
 		g.Expect(err).To(Succeed())
-		g.Expect(Compare(s, take(t, start(t, "2.5", s), Options{})).Losses(Missing)).To(Equal("2 of 2 configurations, 1 of 1 beta"))
+		g.Expect(compare.Snapshots(s, take(t, start(t, "2.5", s), capture.Options{})).Losses(snapshot.Missing)).To(Equal("2 of 2 configurations, 1 of 1 beta"))
 
-		plan, err := PlanRestoration(t.Context(), s, start(t, "2.5", Snapshot{}), Options{})
+		plan, err := restore.NewPlan(t.Context(), s, start(t, "2.5", snapshot.Snapshot{}), restore.Options{})
 		g.Expect(err).To(Succeed())
 		g.Expect(plan.Text()).To(ContainSubstring("app.yaml: the snapshot has only the hash"))
 	})
@@ -144,23 +149,23 @@ func TestRestoreCreatesWhatIsMissingAndNothingElse(t *testing.T) {
 			}
 			return 0
 		}))
-		plan, err := PlanRestoration(t.Context(), wanted, nodes, Options{})
+		plan, err := restore.NewPlan(t.Context(), wanted, nodes, restore.Options{})
 		g.Expect(err).To(Succeed())
 		g.Expect(writes.Load()).To(BeZero())
 		g.Expect(plan.Apply(t.Context())).To(Succeed())
 
-		again, err := PlanRestoration(t.Context(), wanted, nodes, Options{})
+		again, err := restore.NewPlan(t.Context(), wanted, nodes, restore.Options{})
 		g.Expect(err).To(Succeed())
 		g.Expect(again.Steps).To(BeEmpty())
-		g.Expect(again.Diff.Losses(Missing)).To(BeEmpty())
-		g.Expect(again.Diff.Losses(Changed)).To(Equal("1 of 2 configurations"), again.Diff.Text())
+		g.Expect(again.Diff.Losses(snapshot.Missing)).To(BeEmpty())
+		g.Expect(again.Diff.Losses(snapshot.Changed)).To(Equal("1 of 2 configurations"), again.Diff.Text())
 	})
 }
 
 func TestRestoreNamesAWriteThatFails(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		nodes := start(t, "2.5", Snapshot{}, filter(failing(http.StatusForbidden, "POST /nacos/v1/console/namespaces")))
-		plan, _ := PlanRestoration(t.Context(), parse(t, data), nodes, Options{})
+		nodes := start(t, "2.5", snapshot.Snapshot{}, filter(failing(http.StatusForbidden, "POST /nacos/v1/console/namespaces")))
+		plan, _ := restore.NewPlan(t.Context(), parse(t, data), nodes, restore.Options{})
 		NewWithT(t).Expect(plan.Apply(t.Context())).To(MatchError(HavePrefix("namespace prod was not created: status 403")))
 	})
 }
@@ -172,13 +177,13 @@ func TestRestoreRepeatsAWriteThatIsLost(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			var writes atomic.Int32
-			nodes := start(t, "2.5", Snapshot{}, refserver.WithRequestFilter(func(r refserver.IncomingRequest) *refserver.Failure {
+			nodes := start(t, "2.5", snapshot.Snapshot{}, refserver.WithRequestFilter(func(r refserver.IncomingRequest) *refserver.Failure {
 				if r.Operation == "POST /nacos/v1/console/namespaces" && writes.Add(1) <= lost {
 					return &refserver.Failure{Status: http.StatusOK, Message: "true"}
 				}
 				return nil
 			}))
-			plan, _ := PlanRestoration(t.Context(), parse(t, data), nodes, Options{})
+			plan, _ := restore.NewPlan(t.Context(), parse(t, data), nodes, restore.Options{})
 			NewWithT(t).Expect(plan.Apply(t.Context())).To(outcome)
 			NewWithT(t).Expect(writes.Load()).To(BeEquivalentTo(3))
 		})
@@ -190,15 +195,15 @@ func TestRestoreRepeatsALostWriteAfterAnotherWasRefused(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		var switches atomic.Int32
-		nodes := start(t, "2.5", Snapshot{}, refserver.WithRequestFilter(func(r refserver.IncomingRequest) *refserver.Failure {
+		nodes := start(t, "2.5", snapshot.Snapshot{}, refserver.WithRequestFilter(func(r refserver.IncomingRequest) *refserver.Failure {
 			if r.Operation == "PUT /nacos/v1/ns/operator/switches" && switches.Add(1) == 1 {
 				return &refserver.Failure{Status: http.StatusOK, Message: "ok"}
 			}
 			return nil
 		}))
-		plan, err := PlanRestoration(t.Context(), parse(t, data), nodes, Options{})
+		plan, err := restore.NewPlan(t.Context(), parse(t, data), nodes, restore.Options{})
 		g.Expect(err).To(Succeed())
-		user := slices.IndexFunc(plan.Steps, func(s Step) bool { return s.Kind == User })
+		user := slices.IndexFunc(plan.Steps, func(s restore.Step) bool { return s.Kind == snapshot.User })
 		plan.Steps = slices.Insert(plan.Steps, user, plan.Steps[user])
 		g.Expect(plan.Apply(t.Context())).To(Succeed())
 		g.Expect(switches.Load()).To(BeEquivalentTo(2))
@@ -225,7 +230,7 @@ func TestWhatWasNotReadIsNeitherMissingNorRestored(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			g, wanted := NewWithT(t), parse(t, data)
-			plan, err := PlanRestoration(t.Context(), wanted, start(t, "2.5", wanted, filter(failing(http.StatusForbidden, text))), Options{})
+			plan, err := restore.NewPlan(t.Context(), wanted, start(t, "2.5", wanted, filter(failing(http.StatusForbidden, text))), restore.Options{})
 			g.Expect(err).To(Succeed())
 			g.Expect(plan.Steps).To(BeEmpty())
 			g.Expect(plan.Diff.HasLoss() || plan.Diff.IsComplete()).To(BeFalse())
@@ -247,7 +252,7 @@ func TestAListedServiceThatIsNotFoundIsOnlyLeftOutIfItIsEmpty(t *testing.T) {
 		"{name: used, instances: [{ip: 127.0.0.9, port: 9}]}": false,
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			taken := take(t, start(t, "2.2", parse(t, "services: ["+service+"]"), notFound), Options{})
+			taken := take(t, start(t, "2.2", parse(t, "services: ["+service+"]"), notFound), capture.Options{})
 			NewWithT(t).Expect(taken.IsComplete()).To(Equal(isComplete), service)
 		})
 	}
@@ -263,7 +268,7 @@ func TestDiff(t *testing.T) {
 		{old: "dataId: app.yaml,", now: "dataId: app.yaml, namespace: public, group: DEFAULT_GROUP,", says: "Nothing is missing or changed"},
 		{old: "port: 9}]}", now: "port: 9, healthy: false}]}", says: "Nothing is missing or changed"},
 	} {
-		text := Compare(parse(t, data), parse(t, strings.ReplaceAll(data, c.old, c.now))).Text()
+		text := compare.Snapshots(parse(t, data), parse(t, strings.ReplaceAll(data, c.old, c.now))).Text()
 		if !strings.Contains(text, c.says) || strings.Contains(text, "s3cret") || strings.Contains(text, "hunter") {
 			t.Errorf("from %s to %s: expected %q and no secret, found:\n%s", c.old, c.now, c.says, text)
 		}
@@ -273,13 +278,13 @@ func TestDiff(t *testing.T) {
 func TestNodesThatDisagreeAreNamed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		other := parse(t, strings.Replace(data, "127.9.0.3", "127.9.0.4", 1))
-		s := take(t, append(start(t, "2.5", parse(t, data)), start(t, "2.5", other)...), Options{})
+		s := take(t, append(start(t, "2.5", parse(t, data)), start(t, "2.5", other)...), capture.Options{})
 		NewWithT(t).Expect(s.Text()).To(ContainSubstring("persistent instance 127.9.0.3:9 of stray in unlisted: missing at"))
 	})
 }
 
 // large returns services with ten instances each, and as many configurations.
-func large(services int) (s Snapshot) {
+func large(services int) (s snapshot.Snapshot) {
 	for n := range services {
 		service := seed.Service{Name: fmt.Sprint("service-", n), Group: fmt.Sprint("G", n%7), Clusters: []seed.Cluster{
 			{Name: "DEFAULT", Checker: seed.Checker{Type: "NONE"}},
@@ -296,7 +301,7 @@ func large(services int) (s Snapshot) {
 func TestAllPagesAreReadAtTheRate(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const rate = 100
-		g, wanted := NewWithT(t), large(pageSize+1)
+		g, wanted := NewWithT(t), large(client.PageSize+1)
 		for i := range wanted.Services {
 			wanted.Services[i].Instances = wanted.Services[i].Instances[:1]
 		}
@@ -306,8 +311,8 @@ func TestAllPagesAreReadAtTheRate(t *testing.T) {
 			return 0
 		}))
 		began, progress := time.Now(), 0
-		s := take(t, nodes, Options{Rate: rate, Progress: func(string) { progress++ }})
-		g.Expect(Compare(wanted, s).Changes).To(BeEmpty())
+		s := take(t, nodes, capture.Options{Rate: rate, Progress: func(string) { progress++ }})
+		g.Expect(compare.Snapshots(wanted, s).Changes).To(BeEmpty())
 		g.Expect(float64(requests.Load()) / time.Since(began).Seconds()).To(BeNumerically("~", rate, 2))
 		g.Expect(progress).To(BeNumerically(">", 5))
 	})
@@ -320,7 +325,7 @@ func BenchmarkTake(b *testing.B) {
 			server := refserver.RunT(b, refserver.WithSeed(large(services).Seed))
 			nodes := []*fixtures.Target{{HTTP: server.Addr(), ContextPath: "/nacos"}}
 			for b.Loop() {
-				if s, _ := Take(b.Context(), nodes, Options{Clients: true}); len(s.Services) != services {
+				if s, _ := capture.Take(b.Context(), nodes, capture.Options{Clients: true}); len(s.Services) != services {
 					b.Fatal(s.Text())
 				}
 			}
@@ -335,13 +340,13 @@ func TestClientsAreCountedByVersion(t *testing.T) {
 		subscribe := api.V1.ListInstances(api.Service{Namespace: "prod", Group: "SHOP", Name: "orders"}).
 			With("udpPort", "9").With("clientIP", "127.0.0.1")
 		subscribe.Header = map[string]string{"User-Agent": "Nacos-Java-Client:v1.4.1"}
-		c := newClient(node, 0)
-		defer c.close()
-		g.Expect(c.send(t.Context(), subscribe).Status).To(Equal(http.StatusOK))
+		c := client.New(node, 0)
+		defer c.Close()
+		g.Expect(c.Send(t.Context(), subscribe).Status).To(Equal(http.StatusOK))
 		conn, err := session.Open(t.Context(), node.GRPCOptions(), session.Setup("web", wire.ModuleNaming), time.Minute)
 		g.Expect(err).To(Succeed())
 		defer conn.Close()
-		g.Expect(take(t, nodes, Options{Clients: true}).about().Clients).To(ConsistOf(
+		g.Expect(take(t, nodes, capture.Options{Clients: true}).About().Clients).To(ConsistOf(
 			seed.Clients{Version: "Nacos-Java-Client:v1.4.1", Protocol: "udp", Count: 1},
 			seed.Clients{Version: "web", Protocol: "grpc", Count: 1},
 		))

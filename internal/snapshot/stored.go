@@ -1,7 +1,6 @@
 package snapshot
 
 import (
-	"cmp"
 	_ "embed"
 	"fmt"
 	"slices"
@@ -41,8 +40,8 @@ func unreadableOn(version string) []storedFields {
 		version = assumedRelease
 	}
 	return slices.DeleteFunc(slices.Clone(stored()), func(row storedFields) bool {
-		isTooOld := row.Since != "" && isBefore(version, row.Since)
-		isTooNew := row.Before != "" && !isBefore(version, row.Before)
+		isTooOld := row.Since != "" && IsBefore(version, row.Since)
+		isTooNew := row.Before != "" && !IsBefore(version, row.Before)
 		return row.Status != statusUnreadable || isTooOld || isTooNew
 	})
 }
@@ -55,17 +54,18 @@ type Omissions struct {
 	CountingSQL string `json:"countingSql,omitempty"`
 }
 
-func (o *Omissions) omit(name string) {
+// Omit adds a name, once.
+func (o *Omissions) Omit(name string) {
 	if !slices.Contains(o.Omitted, name) {
 		o.Omitted = append(o.Omitted, name)
 	}
 }
 
-// omitUnreadable adds what no API of a release lists.
-func (o *Omissions) omitUnreadable(version string) {
+// OmitUnreadable adds what no API of a release lists.
+func (o *Omissions) OmitUnreadable(version string) {
 	var counts []string
 	for _, row := range unreadableOn(version) {
-		o.omit(row.Name)
+		o.Omit(row.Name)
 		if row.Count != "" {
 			counts = append(counts, fmt.Sprintf("SELECT '%s', COUNT(*) FROM %s", row.Name, row.Count))
 		}
@@ -83,8 +83,8 @@ func (o Omissions) sentence(beginning string) string {
 	return beginning + ": " + strings.Join(o.Omitted, "; ") + "."
 }
 
-// lines returns the sentence and the statement for a terminal.
-func (o Omissions) lines(beginning string) string {
+// Lines returns the sentence and the statement for a terminal.
+func (o Omissions) Lines(beginning string) string {
 	if len(o.Omitted) == 0 {
 		return ""
 	}
@@ -93,12 +93,12 @@ func (o Omissions) lines(beginning string) string {
 
 // Omissions returns what the server may have beside the items of the snapshot.
 func (s Snapshot) Omissions() (o Omissions) {
-	o.omitUnreadable(s.version())
-	if s.withoutAIRegistry(nil).about().AIRegistry > 0 {
-		o.omit(aiRegistry)
+	o.OmitUnreadable(s.Version())
+	if s.WithoutAIRegistry(nil).About().AIRegistry > 0 {
+		o.Omit(AIRegistry)
 	}
-	if s.isOfFirstFormat() {
-		o.omit(unsavedInFirstFormat)
+	if s.IsOfFirstFormat() {
+		o.Omit(UnsavedInFirstFormat)
 	}
 	return o
 }
@@ -106,64 +106,31 @@ func (s Snapshot) Omissions() (o Omissions) {
 // CurrentFormat is the value of seed.Snapshot.Format. Files of the first format have none.
 const CurrentFormat = 2
 
-const unsavedInFirstFormat = `what an earlier nacos-tck did not save (configurations with the tenant "public", ` +
+// UnsavedInFirstFormat is the omission of a file without a format.
+const UnsavedInFirstFormat = `what an earlier nacos-tck did not save (configurations with the tenant "public", ` +
 	"the switches masters, limitedUrlMap and pushVersion, descriptions of namespaces before 2.2)"
 
-func (s Snapshot) isOfFirstFormat() bool {
-	return len(s.about().Nodes) > 0 && s.about().Format < CurrentFormat
+// IsOfFirstFormat reports whether the snapshot is a file without a format.
+func (s Snapshot) IsOfFirstFormat() bool {
+	return len(s.About().Nodes) > 0 && s.About().Format < CurrentFormat
 }
 
-// hiddenAttributes returns the attributes that a snapshot does not have whatever the server stores, and how the output calls them.
-func (s Snapshot) hiddenAttributes() map[string]string {
+// HiddenAttributes returns the attributes that a snapshot does not have whatever the server stores, and how the output calls them.
+func (s Snapshot) HiddenAttributes() map[string]string {
 	hidden := map[string]string{}
 	if s.Seed.Snapshot == nil { // a seed that someone wrote has all that is meant
 		return hidden
 	}
-	for _, row := range unreadableOn(s.version()) {
+	for _, row := range unreadableOn(s.Version()) {
 		for _, attribute := range row.Attributes {
 			hidden[attribute] = row.Name
 		}
 	}
-	if s.isOfFirstFormat() && isBefore(s.version(), firstListingDescriptions) {
-		hidden["description"] = unsavedInFirstFormat
+	if s.IsOfFirstFormat() && IsBefore(s.Version(), FirstListingDescriptions) {
+		hidden["description"] = UnsavedInFirstFormat
 	}
-	if s.checkPasswords == nil && !s.about().Contents {
-		hidden[checkPassword] = "passwords of health checks, which need --contents"
+	if s.CheckPasswords == nil && !s.About().Contents {
+		hidden[CheckPasswordAttribute] = "passwords of health checks, which need --contents"
 	}
 	return hidden
-}
-
-// omitHidden takes the attributes that either snapshot cannot have out of the items of both.
-func (d *Diff) omitHidden(before, after Snapshot, old, now items) {
-	d.omitUnreadable(cmp.Or(before.version(), after.version()))
-	if before.about().AIRegistry > 0 {
-		d.omit(aiRegistry)
-	}
-	if before.isOfFirstFormat() || after.isOfFirstFormat() {
-		d.omit(unsavedInFirstFormat)
-	}
-	var names []string
-	for _, s := range []Snapshot{before, after} {
-		for attribute, name := range s.hiddenAttributes() {
-			hadAny := old.deleteAttribute(attribute)
-			hasAny := now.deleteAttribute(attribute)
-			if hadAny || hasAny {
-				names = append(names, name)
-			}
-		}
-	}
-	for _, name := range sortedSet(names) {
-		d.omit(name)
-	}
-}
-
-// deleteAttribute reports whether any item had the attribute.
-func (all items) deleteAttribute(name string) (found bool) {
-	for _, each := range all {
-		if _, has := each.attributes[name]; has {
-			found = true
-			delete(each.attributes, name)
-		}
-	}
-	return found
 }

@@ -9,6 +9,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/generic"
 	"github.com/nacos-tck/nacos-tck/internal/test/golden"
 )
 
@@ -42,7 +43,7 @@ func TestTheTableHasExactlyTheColumnsOfTheOfficialSchemas(t *testing.T) {
 			}
 		}
 	}
-	g.Expect(sortedSet(listed)).To(ConsistOf(official))
+	g.Expect(generic.SortedSet(listed)).To(ConsistOf(official))
 }
 
 func TestTheTableHasTheSwitchesThatAreRead(t *testing.T) {

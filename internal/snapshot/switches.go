@@ -2,7 +2,6 @@ package snapshot
 
 import (
 	"cmp"
-	"context"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -64,7 +63,8 @@ func pushVersion(client, oldName, newName, byDefault string) namingSwitch {
 	}
 }
 
-func switchKey(w seed.Switch) Key {
+// SwitchKey returns the key of a switch.
+func SwitchKey(w seed.Switch) Key {
 	key := Key{Kind: Switch, Name: w.Entry}
 	if w.Entry == pushVersionEntry {
 		key.Member, _, _ = strings.Cut(w.Value, ":")
@@ -94,15 +94,22 @@ func (s namingSwitch) valueIn(found map[string]json.RawMessage) string {
 	return canonical(shown)
 }
 
-// readSwitches keeps those that someone has changed, as a dump of the reference server does.
-func (r *reader) readSwitches(ctx context.Context) {
-	var found map[string]json.RawMessage
-	r.unread(seed.Unread{Part: partSwitches}, r.get(ctx, r.version.GetSwitches(), &found))
+// ChangedSwitches returns the switches in the answer of a server that someone has changed, as a dump of the reference server does.
+func ChangedSwitches(found map[string]json.RawMessage) (changed []seed.Switch) {
 	for _, s := range switches {
-		if value := s.valueIn(found); value != "" && value != s.byDefault {
-			r.state.Switches = append(r.state.Switches, seed.Switch{Entry: s.entry, Value: value})
+		value := s.valueIn(found)
+		if value != "" && value != s.byDefault {
+			changed = append(changed, seed.Switch{Entry: s.entry, Value: value})
 		}
 	}
+
+	return changed
+}
+
+// DefaultOfSwitch returns the value that a switch has until someone changes it.
+func DefaultOfSwitch(key Key) string {
+	known, _ := findSwitch(key)
+	return known.byDefault
 }
 
 // canonical returns JSON in one spelling, and other text as it is.

@@ -8,12 +8,12 @@ import (
 
 // Hides reports whether there may be data that was not read. A server without an API for accounts, switches or betas has none.
 func Hides(u seed.Unread) bool {
-	return u.Cause != Unsupported || slices.Contains([]string{partAll, partNamespaces, partServices, partConfigs}, u.Part)
+	return u.Cause != Unsupported || slices.Contains([]string{PartAll, PartNamespaces, PartServices, PartConfigs}, u.Part)
 }
 
 // Unread returns the data that the server did not show. That does not include the clients, which are not compared.
 func (s Snapshot) Unread() []seed.Unread {
-	return slices.DeleteFunc(slices.Clone(s.about().Unread), func(u seed.Unread) bool { return u.Part == partClients })
+	return slices.DeleteFunc(slices.Clone(s.About().Unread), func(u seed.Unread) bool { return u.Part == PartClients })
 }
 
 // IsComplete reports whether all data of the server was read.
@@ -21,34 +21,13 @@ func (s Snapshot) IsComplete() bool { return !slices.ContainsFunc(s.Unread(), Hi
 
 // HasAllConfigs reports whether the snapshot has every configuration that the server lists, also those with the tenant "public".
 func (s Snapshot) HasAllConfigs() bool {
-	isOfConfigs := func(u seed.Unread) bool { return u.Part == partConfigs || u.Part == partAll }
-	return !s.isOfFirstFormat() && s.about().OnlyNamespaces == nil && !slices.ContainsFunc(s.Unread(), isOfConfigs)
-}
-
-// IsComplete reports whether all data of the first snapshot was compared.
-func (d Diff) IsComplete() bool { return len(d.NotCompared()) == 0 }
-
-// NewlyUnread returns the parts that only the first snapshot has.
-func (d Diff) NewlyUnread() []seed.Unread {
-	return slices.DeleteFunc(slices.Clone(d.UnreadAfter), func(u seed.Unread) bool {
-		return slices.ContainsFunc(d.UnreadBefore, func(before seed.Unread) bool { return covers(before, u.Part, u.Namespace, u.Name) })
-	})
-}
-
-// NotCompared returns the parts that either snapshot lacks, and that may have data.
-func (d Diff) NotCompared() []seed.Unread {
-	parts := d.NewlyUnread()
-	for _, u := range d.UnreadBefore {
-		if Hides(u) {
-			parts = append(parts, u)
-		}
-	}
-	return parts
+	isOfConfigs := func(u seed.Unread) bool { return u.Part == PartConfigs || u.Part == PartAll }
+	return !s.IsOfFirstFormat() && s.About().OnlyNamespaces == nil && !slices.ContainsFunc(s.Unread(), isOfConfigs)
 }
 
 // DescribeUnread says what was not read, and what to do about it.
 func DescribeUnread(u seed.Unread) string {
-	what := map[string]string{partAll: "all data", partConfigs: "configurations", partDataKeys: "data key of"}[u.Part]
+	what := map[string]string{PartAll: "all data", PartConfigs: "configurations", PartDataKeys: "data key of"}[u.Part]
 	if what == "" {
 		what = u.Part
 	}
@@ -69,3 +48,65 @@ func DescribeUnread(u seed.Unread) string {
 	}
 	return what + ": " + u.Answer
 }
+
+// The causes in seed.Unread.
+const (
+	Forbidden   = "forbidden"
+	Unsupported = "unsupported"
+	Failed      = "failed"
+	// Unexplained is only in comparisons: an item differs, and its history is not known.
+	Unexplained = "unexplained"
+	// Unsaved is only in comparisons: the file has a format without this part.
+	Unsaved = "unsaved"
+)
+
+// WasRead reports whether a snapshot would have the item if the server had it.
+func WasRead(about seed.Snapshot, key Key) bool {
+	if key.Namespace != "" && about.OnlyNamespaces != nil && !slices.Contains(about.OnlyNamespaces, RealNamespace(key.Namespace)) {
+		return false
+	}
+	if len(about.Nodes) > 0 && about.Format < CurrentFormat && isNewInFormat(key) {
+		return false
+	}
+	return !slices.ContainsFunc(about.Unread, func(u seed.Unread) bool {
+		return HidesItem(u, key)
+	})
+}
+
+// isNewInFormat reports whether snapshots of the first format lack an item.
+func isNewInFormat(key Key) bool {
+	if key.Kind == Switch {
+		known, _ := findSwitch(key)
+		return known.isNew
+	}
+	return key.Namespace == TenantPublic
+}
+
+// The parts of a state, in seed.Unread.
+const (
+	PartAll         = "all"
+	PartNamespaces  = "namespaces"
+	PartServices    = "services"
+	PartConfigs     = "configs"
+	PartBetas       = "betas"
+	PartDataKeys    = "dataKeys"
+	PartUsers       = "users"
+	PartRoles       = "roles"
+	PartPermissions = "permissions"
+	PartSwitches    = "switches"
+	PartClients     = "clients"
+)
+
+// Covers reports whether an item is among those that were not read.
+func Covers(u seed.Unread, part, namespace, name string) bool {
+	inPart := u.Part == part || u.Part == PartAll || (u.Part == PartConfigs && part == PartBetas)
+	return inPart && (u.Namespace == "" || u.Namespace == namespace) && (u.Name == "" || u.Name == name)
+}
+
+// HidesItem reports whether the first node may have an item that it did not show.
+func HidesItem(u seed.Unread, key Key) bool {
+	return u.Node == "" && Covers(u, key.Kind.Part(), key.Namespace, key.Name)
+}
+
+// Concerns reports whether items of a kind were not read whole.
+func Concerns(u seed.Unread, kind Kind) bool { return Covers(u, kind.Part(), u.Namespace, u.Name) }

@@ -8,6 +8,8 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/served"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -210,7 +212,7 @@ func examineData(r *Record, s Stop) invariant.Result {
 	return failure("republished", append(lines, republished(s.Data)...))
 }
 
-func republished(d snapshot.Diff) (lines []string) {
+func republished(d compare.Diff) (lines []string) {
 	for _, c := range d.Changes {
 		if c.Republished {
 			lines = append(lines, c.String())
@@ -232,7 +234,7 @@ func examineClientAPIs(_ *Record, s Stop) invariant.Result {
 	}
 	var lines []string
 	for _, a := range closed {
-		lines = append(lines, fmt.Sprintf("%s at %s: %s", snapshot.DescribeClientAPI(a), a.Node, a.Problem))
+		lines = append(lines, fmt.Sprintf("%s at %s: %s", served.DescribeAPI(a), a.Node, a.Problem))
 	}
 	return failure("closed", lines)
 }
@@ -278,7 +280,7 @@ func examineAccess(_ *Record, s Stop) invariant.Result {
 }
 
 // describeLosses returns a line for each item that is missing or changed, at all nodes or at some, and the code of that failure.
-func describeLosses(d snapshot.Diff) (code string, lines []string) {
+func describeLosses(d compare.Diff) (code string, lines []string) {
 	for _, c := range d.Changes {
 		if !c.IsLoss() {
 			continue

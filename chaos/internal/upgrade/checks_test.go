@@ -8,6 +8,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -17,12 +18,12 @@ func TestEachItemIsNamedAtTheFirstStepThatLosesIt(t *testing.T) {
 	unreadable := func(name string) seed.Unread {
 		return seed.Unread{Part: "configs", Namespace: "dev", Name: name, Cause: snapshot.Failed, Answer: "status 400"}
 	}
-	lostUser := []snapshot.Change{{Key: snapshot.Key{Kind: snapshot.User, Name: "alice"}, How: snapshot.Missing}}
+	lostUser := []compare.Change{{Key: snapshot.Key{Kind: snapshot.User, Name: "alice"}, How: snapshot.Missing}}
 	refused := []seed.Unread{unreadable("G@@中文.yaml"), unreadable("G@@a b.yaml")}
 	record := &Record{History: &history.History{}, Start: &Start{State: on("1.4.8"), Steps: 3}, Stops: []Stop{
-		{State: on("2.0.4"), Data: snapshot.Diff{Changes: lostUser}},
-		{State: on("2.5.1"), Data: snapshot.Diff{Changes: lostUser, UnreadAfter: refused}},
-		{State: on("3.2.2"), Data: snapshot.Diff{Changes: lostUser, UnreadAfter: refused}},
+		{State: on("2.0.4"), Data: compare.Diff{Changes: lostUser}},
+		{State: on("2.5.1"), Data: compare.Diff{Changes: lostUser, UnreadAfter: refused}},
+		{State: on("3.2.2"), Data: compare.Diff{Changes: lostUser, UnreadAfter: refused}},
 	}}
 	ownData := Checks()[slices.IndexFunc(Checks(), func(c Check) bool { return c.Name == "own-data" })]
 

@@ -13,6 +13,9 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/served"
 	facts "github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -21,7 +24,7 @@ import (
 // Observer reads the state of the nodes. It never writes.
 type Observer struct {
 	nodes   []*fixtures.Target
-	options snapshot.ClientOptions
+	options served.Options
 	freeze  bool
 	// before, endpoints and settings are what ReadData has found.
 	before    snapshot.Snapshot
@@ -35,8 +38,8 @@ type Observer struct {
 
 // Observe reads what the nodes say about themselves before an upgrade.
 func Observe(ctx context.Context, run Options, notify func(string)) (*Observer, State) {
-	o := &Observer{nodes: run.Nodes, freeze: run.Freeze, options: snapshot.ClientOptions{
-		Options:     snapshot.Options{Rate: run.Rate, Skip: redact.IsOfTests, Progress: notify},
+	o := &Observer{nodes: run.Nodes, freeze: run.Freeze, options: served.Options{
+		Options:     capture.Options{Rate: run.Rate, Skip: redact.IsOfTests, Progress: notify},
 		Unsupported: run.Unsupported, AllRequests: true,
 	}}
 	state := State{Nodes: o.Nodes(ctx), Groups: o.readGroups(ctx)}
@@ -58,8 +61,8 @@ func (o *Observer) ReadData(ctx context.Context) (mismatches []string) {
 }
 
 func (o *Observer) take(ctx context.Context, nodes []*fixtures.Target) snapshot.Snapshot {
-	s, _ := snapshot.Take(ctx, nodes, o.options.Options) // the run notices that ctx has ended
-	s.ReadAsClients(ctx, nodes, o.options)
+	s, _ := capture.Take(ctx, nodes, o.options.Options) // the run notices that ctx has ended
+	served.Read(ctx, s, nodes, o.options)
 	return s
 }
 
@@ -142,23 +145,19 @@ func (o *Observer) compare(ctx context.Context) Stop {
 		running = o.nodes[:1]
 	}
 	after := o.take(ctx, running)
-	d := snapshot.CompareInUse(ctx, o.before, after, running[0], o.options.Rate)
-	if o.freeze {
-		d = d.Frozen()
-	}
-	d = d.AsClientsSeeIt(o.before, after)
+	d := compare.InUse(ctx, o.before, after, compare.Deployment{Node: running[0], Rate: o.options.Rate, IsFrozen: o.freeze})
 	endpoints := o.requiredEndpoints(ctx, running)
 	return Stop{
-		Data: d, ClientAPIs: snapshot.ClientAPIs(o.before, after),
+		Data: d, ClientAPIs: served.APIs(o.before, after),
 		Endpoints: endpoints, UnreadEndpoints: noLongerRead(o.endpoints, endpoints, running),
 		ChangedSettings: readSettings(ctx, running).changesSince(o.settings),
 		Lost:            d.Losses(snapshot.Missing), Changed: d.Losses(snapshot.Changed), Kept: snapshot.Counts(d.Kept()),
-		Republished: d.Republished(), ManyRepublished: d.HasManyRepublished(), NoLongerShown: snapshot.NoLongerShown(o.before, after),
+		Republished: d.Republished(), ManyRepublished: d.HasManyRepublished(), NoLongerShown: compare.NoLongerShown(o.before, after),
 	}
 }
 
 // stranded returns the services that have lost persistent instances, and that a node still has in its model of 1.x.
-func stranded(nodes []Node, d snapshot.Diff) (services []string) {
+func stranded(nodes []Node, d compare.Diff) (services []string) {
 	inV1 := map[string]bool{}
 	for _, n := range nodes {
 		if n.Mode != nil {

@@ -9,7 +9,8 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/internal/release"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/served"
 	facts "github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -77,7 +78,7 @@ type Stop struct {
 	To       string `json:"to,omitempty"`
 	Rollback bool   `json:"rollback,omitempty"`
 	// Data compares the data of the user with that before the first step. It may have only the first of many changes.
-	Data snapshot.Diff `json:"data"`
+	Data compare.Diff `json:"data"`
 	// Lost, Changed, Republished and NoLongerShown count all items with that fate: "1 of 3 configurations". Kept counts the others.
 	Lost          string `json:"lost,omitempty"`
 	Changed       string `json:"changed,omitempty"`
@@ -106,7 +107,7 @@ func (s Stop) closedAPIs() []seed.ClientAPI {
 // noLongerServed names the requests of clients and of monitors that no longer work.
 func (s Stop) noLongerServed() (names []string) {
 	for _, a := range s.closedAPIs() {
-		names = append(names, snapshot.DescribeClientAPI(a))
+		names = append(names, served.DescribeAPI(a))
 	}
 	for _, e := range s.brokenEndpoints() {
 		names = append(names, e.Name)

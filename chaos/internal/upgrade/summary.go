@@ -10,6 +10,8 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/served"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -34,7 +36,7 @@ func (r *Record) Statements() (all []reports.Statement) {
 		add("upgrade-republished", reports.StatementWarning,
 			"These items were published meanwhile. Make sure that this was intended; with --freeze, it fails the run.", first(lines))
 	}
-	if features := snapshot.ClosedFeatures(last.ClientAPIs); len(features) > 0 && len(last.down()) == 0 {
+	if features := served.ClosedFeatures(last.ClientAPIs); len(features) > 0 && len(last.down()) == 0 {
 		add("upgrade-closed", reports.StatementWarning,
 			"If none of your applications needs it, declare "+some(features)+" as unsupported in the file of --expectations.", nil)
 	}
@@ -204,7 +206,7 @@ func (s Stop) losses() (sentences []string) {
 	return sentences
 }
 
-func unreadParts(d snapshot.Diff) string {
+func unreadParts(d compare.Diff) string {
 	var parts []string
 	for _, u := range d.NotCompared() {
 		part, _, _ := strings.Cut(snapshot.DescribeUnread(u), ": ")
@@ -224,7 +226,7 @@ func (r *Record) earlierProblems(last Stop) (lines []string) {
 }
 
 // harmlessChanges begins with those that have an excuse.
-func harmlessChanges(d snapshot.Diff) []string {
+func harmlessChanges(d compare.Diff) []string {
 	var excused, added []string
 	for _, c := range d.Changes {
 		switch {

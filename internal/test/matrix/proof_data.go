@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 )
 
 // changedData returns what the first state has, and the second one lacks or has with other values, at any node or in the database.
@@ -20,7 +21,7 @@ func changedData(before, after state) (changes []string) {
 
 // losses returns the items of the first snapshot that the second one does not have alike.
 func losses(before, after snapshot.Snapshot) (found []string) {
-	for _, c := range snapshot.Compare(before, after).Changes {
+	for _, c := range compare.Snapshots(before, after).Changes {
 		if c.IsLoss() {
 			found = append(found, string(c.How)+": "+c.String())
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -51,7 +52,7 @@ func newItems(before, after state) map[string][]string {
 	items := map[string][]string{}
 	seen := map[snapshot.Key]bool{}
 	for node := range before.nodes {
-		for _, c := range snapshot.Compare(before.nodes[node], after.nodes[node]).Changes {
+		for _, c := range compare.Snapshots(before.nodes[node], after.nodes[node]).Changes {
 			if c.How == snapshot.New && !seen[c.Key] {
 				seen[c.Key] = true
 				items[string(c.Kind)] = append(items[string(c.Kind)], c.Key.String())

@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 )
 
 // Row is a row of a database.
@@ -61,7 +62,7 @@ type state struct {
 // request can read are the exception: nodes do not start while one exists, so the restart shows them.
 func readState(ctx context.Context, d Deployment) (s state, err error) {
 	for _, node := range d.Nodes() {
-		shown, err := snapshot.Take(ctx, []*fixtures.Target{node}, snapshot.Options{Contents: true})
+		shown, err := capture.Take(ctx, []*fixtures.Target{node}, capture.Options{Contents: true})
 		if err != nil {
 			return s, err
 		}

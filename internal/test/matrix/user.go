@@ -9,6 +9,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -33,7 +34,7 @@ func writeUserData(ctx context.Context, nodes []*fixtures.Target) error {
 	if nodes[0].Line == "2.2" { // Nacos 2.2.3 acknowledges a switch for all nodes, but does not apply it
 		data.Switches = nil
 	}
-	restoration, err := snapshot.PlanRestoration(ctx, snapshot.Snapshot{Seed: data}, nodes, snapshot.Options{})
+	restoration, err := restore.NewPlan(ctx, snapshot.Snapshot{Seed: data}, nodes, restore.Options{})
 	if err != nil {
 		return err
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/doctor"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix/plan"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -61,8 +62,8 @@ func (j judge) explain(check reports.CheckResult) string {
 	switch {
 	case j.cell.Access == plan.Tunnel && check.Code == reports.CodeUnreachable:
 		return "the server cannot reach nacos-tck through the tunnel"
-	case check.Code == "unread" && strings.Contains(check.Reason, snapshot.UnreadableBetas):
-		return snapshot.UnreadableBetas
+	case check.Code == "unread" && strings.Contains(check.Reason, capture.UnreadableBetas):
+		return capture.UnreadableBetas
 	case j.lacksAdministrator() && check.Code == "unread":
 		return onlyForAdministrators
 	case j.lacksAdministrator() && j.cell.Size == plan.Cluster && strings.HasSuffix(check.Reason, hiddenMembers):
@@ -137,7 +138,7 @@ func (j judge) ofSnapshot(taken snapshot.Snapshot) Outcome {
 		case u.Cause == snapshot.Forbidden && j.lacksAdministrator():
 			explained = append(explained, onlyForAdministrators)
 		case isUnreadableBeta(u):
-			explained = append(explained, snapshot.UnreadableBetas)
+			explained = append(explained, capture.UnreadableBetas)
 		default:
 			unexplained = append(unexplained, snapshot.DescribeUnread(u))
 		}
@@ -148,7 +149,7 @@ func (j judge) ofSnapshot(taken snapshot.Snapshot) Outcome {
 	return outcomeOf(Explained, slices.Compact(explained)...)
 }
 
-func isUnreadableBeta(u seed.Unread) bool { return u.Answer == snapshot.UnreadableBetas }
+func isUnreadableBeta(u seed.Unread) bool { return u.Answer == capture.UnreadableBetas }
 
 // hidden returns the parts that a snapshot lacks, and that may have data.
 func hidden(s snapshot.Snapshot) []seed.Unread {

@@ -9,6 +9,7 @@ import (
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/doctor"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix/plan"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -44,7 +45,7 @@ func TestVerdictsOnAHealthyDeployment(t *testing.T) {
 	configs := []seed.Config{{DataID: "orders.yaml", Content: "limit: 100"}}
 	forbidden := seed.Unread{Part: "configs", Cause: snapshot.Forbidden}
 	failed := seed.Unread{Part: "configs", Cause: snapshot.Failed}
-	betas := seed.Unread{Part: "betas", Cause: snapshot.Failed, Answer: snapshot.UnreadableBetas}
+	betas := seed.Unread{Part: "betas", Cause: snapshot.Failed, Answer: capture.UnreadableBetas}
 	for name, c := range map[string]struct {
 		cell   plan.Cell
 		logsIn bool

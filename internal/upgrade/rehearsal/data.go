@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/launch"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
 
@@ -130,7 +131,7 @@ func (d *Data) prepare(ctx context.Context, c cluster.Cluster, wait time.Duratio
 
 // write goes on after an item that cannot be written, because the rehearsal still says much about the others.
 func (d *Data) write(ctx context.Context, c cluster.Cluster, notify func(string)) (left unwritten, err error) {
-	plan, err := snapshot.PlanRestoration(ctx, d.snapshot, c.Nodes(), snapshot.Options{Progress: notify, IsSimulated: d.isSimulated})
+	plan, err := restore.NewPlan(ctx, d.snapshot, c.Nodes(), restore.Options{Progress: notify, IsSimulated: d.isSimulated})
 	if err != nil {
 		return left, err
 	}
@@ -141,7 +142,7 @@ func (d *Data) write(ctx context.Context, c cluster.Cluster, notify func(string)
 		}
 	}
 	err = plan.Apply(ctx)
-	switch unfinished, isOfItems := errors.AsType[*snapshot.Unfinished](err); {
+	switch unfinished, isOfItems := errors.AsType[*restore.Unfinished](err); {
 	case isOfItems && ctx.Err() == nil:
 		for _, p := range unfinished.Problems {
 			reasons[p.Key] = "the server does not show it after the write"

@@ -16,14 +16,20 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/served"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // Command is what the commands have in common. Their errors have exit codes.
 type Command struct {
 	// Options need a Progress.
-	Options snapshot.Options
-	Out     io.Writer
+	Options capture.Options
+	// Update is as in restore.Options.
+	Update bool
+	Out    io.Writer
 	// Connect calls use with the servers at some URLs, without any write.
 	Connect func(urls string, use func(*fixtures.Target) error) error
 }
@@ -50,10 +56,10 @@ func (c Command) withNodes(ctx context.Context, urls string, use func([]*fixture
 func (c Command) take(ctx context.Context, urls string) (s snapshot.Snapshot, err error) {
 	err = c.withNodes(ctx, urls, func(nodes []*fixtures.Target) (err error) {
 		c.Options.Skip = redact.IsOfTests
-		if s, err = snapshot.Take(ctx, nodes, c.Options); err != nil {
+		if s, err = capture.Take(ctx, nodes, c.Options); err != nil {
 			return err
 		}
-		s.ReadAsClients(ctx, nodes, snapshot.ClientOptions{Options: c.Options})
+		served.Read(ctx, s, nodes, served.Options{Options: c.Options})
 		return ctx.Err()
 	})
 	c.mentionTestData(s, urls)
@@ -117,7 +123,7 @@ func (c Command) Diff(ctx context.Context, first, second string, asJSON bool) er
 	if err != nil {
 		return err
 	}
-	d := snapshot.Compare(before, after).AsClientsSeeIt(before, after)
+	d := compare.Snapshots(before, after)
 	if asJSON {
 		err = cli.WriteJSON(c.Out, d)
 	} else {
@@ -152,7 +158,8 @@ func (c Command) Restore(ctx context.Context, file, urls string, apply bool) err
 	}
 	wanted = wanted.Within(c.Options.Only)
 	return c.withNodes(ctx, urls, func(nodes []*fixtures.Target) error {
-		plan, err := snapshot.PlanRestoration(ctx, wanted, nodes, c.Options)
+		options := restore.Options{Rate: c.Options.Rate, Only: c.Options.Only, Update: c.Update, Progress: c.Options.Progress}
+		plan, err := restore.NewPlan(ctx, wanted, nodes, options)
 		if err != nil {
 			return exit.With(reports.ExitTarget, err)
 		}
@@ -160,12 +167,12 @@ func (c Command) Restore(ctx context.Context, file, urls string, apply bool) err
 	})
 }
 
-func (c Command) carryOut(ctx context.Context, plan *snapshot.Restoration, apply bool) (err error) {
+func (c Command) carryOut(ctx context.Context, plan *restore.Plan, apply bool) (err error) {
 	writes := plan.Writes()
 	fmt.Fprint(c.Out, plan.Text())
 	toDo := "create"
 	done := "Created"
-	if c.Options.Update {
+	if c.Update {
 		toDo = "create or update"
 		done = "Created or updated"
 	}

@@ -11,17 +11,18 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 )
 
 // snapshotFlags are the flags that all commands for snapshots have.
 type snapshotFlags struct {
 	target  cli.TargetFlags
-	options snapshot.Options
+	options capture.Options
+	update  bool
 }
 
 func (f *snapshotFlags) register(c *cobra.Command) {
-	c.Flags().IntVar(&f.options.Rate, "rate", snapshot.DefaultRate, "most `requests` per second to each node; 0 for no limit")
+	c.Flags().IntVar(&f.options.Rate, "rate", capture.DefaultRate, "most `requests` per second to each node; 0 for no limit")
 	c.Flags().StringSliceVar(&f.options.Only, "namespace", nil, "only the services and configurations in these `namespaces`; default: all")
 	f.target.RegisterAccess(c)
 }
@@ -50,7 +51,7 @@ func (f *snapshotFlags) command(c *cobra.Command) Command {
 		reading := target.Options{Use: target.Reading, Unsupported: []string{fixtures.GRPC}}
 		return servers.Use(c, reading, func(open *target.Servers) error { return use(open.Source.Target()) })
 	}
-	return Command{Options: f.options, Out: c.OutOrStdout(), Connect: connect}
+	return Command{Options: f.options, Update: f.update, Out: c.OutOrStdout(), Connect: connect}
 }
 
 // New returns the command "snapshot".
@@ -122,7 +123,7 @@ The exit code is 1 if an item is still missing after --apply, and 2 if the serve
 			return f.command(c).Restore(c.Context(), args[0], f.servers(), apply)
 		},
 	}
-	c.Flags().BoolVar(&f.options.Update, "update", false, "also put back the fields that items on the server have lost")
+	c.Flags().BoolVar(&f.update, "update", false, "also put back the fields that items on the server have lost")
 	c.Flags().BoolVar(&apply, "apply", false, "make the writes of the plan")
 	f.target.RegisterURL(c)
 	f.register(c)

@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan/trial"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -49,7 +50,7 @@ properties, logs and database, so name these with --home and --schema.`,
 	flags.StringVar(&f.home, "home", "", "`directory` of a node, with the conf/application.properties that the new version will get")
 	flags.StringVar(&f.schema, "schema", "", "`file` with the tables of the database, from mysqldump --no-data")
 	flags.StringVar(&f.snapshot, "snapshot", "", "`file` of nacos-tck snapshot with the data to try; default: the data of --target")
-	flags.IntVar(&f.rate, "rate", snapshot.DefaultRate, "most `requests` per second while the data of --target is read; 0 for no limit")
+	flags.IntVar(&f.rate, "rate", capture.DefaultRate, "most `requests` per second while the data of --target is read; 0 for no limit")
 	flags.BoolVar(&f.json, "json", false, "print JSON")
 	f.target.RegisterURL(c)
 	f.target.RegisterAccess(c)
@@ -130,8 +131,8 @@ func (f *checkFlags) read(c *cobra.Command) (d plan.Deployment, err error) {
 			return nil
 		}
 		// The contents stay in memory. A release can refuse one for its size.
-		options := snapshot.Options{Rate: f.rate, Contents: true, Skip: redact.IsOfTests, Progress: cli.Notifier(c)}
-		data, err := snapshot.Take(c.Context(), servers.Source.Target().All()[:1], options)
+		options := capture.Options{Rate: f.rate, Contents: true, Skip: redact.IsOfTests, Progress: cli.Notifier(c)}
+		data, err := capture.Take(c.Context(), servers.Source.Target().All()[:1], options)
 		d.Data = &data
 		return exit.Default(reports.ExitInterrupted, err)
 	})

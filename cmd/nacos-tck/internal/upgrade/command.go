@@ -13,7 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -63,7 +63,7 @@ The exit code is 0 if all nodes are upgraded and have kept all, 1 if not, and 2 
 		flags.BoolVar(&r.Freeze, "freeze", false, "nobody changes the data meanwhile, so fail for each change, also if it was published")
 		flags.BoolVar(&r.ReadOnly, "read-only", false, "write nothing to --target")
 		flags.BoolVar(&r.NoConformance, "no-conformance", false, "do not run the conformance checks before and after, which take minutes")
-		flags.IntVar(&r.Rate, "rate", snapshot.DefaultRate,
+		flags.IntVar(&r.Rate, "rate", capture.DefaultRate,
 			"most `requests` per second to each node of --target for your data; 0 for no limit")
 		flags.BoolVar(&r.PersistentWrites, "persistent-writes", false,
 			"also write persistent instances during an upgrade from 1.x, which can stop Raft on all nodes for good")

@@ -16,7 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -71,14 +71,14 @@ func (d *deployment) runBench(ctx context.Context, source fixtures.Source) (o ma
 }
 
 func takeSnapshot(ctx context.Context, source fixtures.Source) matrix.Output {
-	taken, err := snapshot.Take(ctx, source.Target().All(), snapshot.Options{Rate: snapshot.DefaultRate, Contents: true, Clients: true})
+	taken, err := capture.Take(ctx, source.Target().All(), capture.Options{Rate: capture.DefaultRate, Contents: true, Clients: true})
 	return matrix.Output{Snapshot: &taken, Err: err}
 }
 
 func (d *deployment) watchUpgrade(ctx context.Context, source fixtures.Source) (o matrix.Output) {
 	o.Report, o.Err = chaos.Run(ctx, chaos.Options{
 		Options: defaultSelection, Scenarios: []scenario.Scenario{scenario.Upgrade(false)}, Cluster: watched(source.Target().All()),
-		Header: reports.Header{Kind: reports.UpgradeRun}, To: d.targets[0].Version, ReadOnly: true, Rate: snapshot.DefaultRate,
+		Header: reports.Header{Kind: reports.UpgradeRun}, To: d.targets[0].Version, ReadOnly: true, Rate: capture.DefaultRate,
 		Upgrade: func(context.Context, func(int) bool) error { return nil },
 	})
 	return o

@@ -14,6 +14,9 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -114,7 +117,7 @@ func (s server) write(ctx context.Context, data snapshot.Snapshot) (observed []o
 	data.Permissions = nil
 	// Rules of the plan say what becomes of these rows.
 	data.Configs = slices.DeleteFunc(slices.Clone(data.Configs), func(c seed.Config) bool { return c.TenantPublic })
-	restoration, err := snapshot.PlanRestoration(ctx, data, s.nodes, snapshot.Options{IsSimulated: true})
+	restoration, err := restore.NewPlan(ctx, data, s.nodes, restore.Options{IsSimulated: true})
 	if err != nil {
 		return nil, err
 	}
@@ -126,7 +129,7 @@ func (s server) write(ctx context.Context, data snapshot.Snapshot) (observed []o
 	// Nothing is written where nothing can be read, because the write might replace an item.
 	observed = append(observed, unreadIn(restoration.Diff)...)
 	err = restoration.Apply(ctx)
-	unfinished, isUnfinished := errors.AsType[*snapshot.Unfinished](err)
+	unfinished, isUnfinished := errors.AsType[*restore.Unfinished](err)
 	if !isUnfinished {
 		return observed, err
 	}
@@ -156,11 +159,11 @@ func (s server) read(ctx context.Context, data snapshot.Snapshot) (observed []ob
 		}
 	}
 	time.Sleep(time.Second) // until the first push, which some lines need to list the right kind of instances
-	after, err := snapshot.Take(ctx, s.nodes, snapshot.Options{Also: data.NamespaceIDs()})
+	after, err := capture.Take(ctx, s.nodes, capture.Options{Also: data.NamespaceIDs()})
 	if err != nil {
 		return nil, err
 	}
-	d := snapshot.Compare(data, after)
+	d := compare.Snapshots(data, after)
 	for _, c := range d.Changes {
 		if c.How == snapshot.Changed && c.IsLoss() && c.Kind != snapshot.Switch && c.Namespace != snapshot.TenantPublic {
 			observed = append(observed, observation{c.Key, readDifferently, c.Detail})
@@ -170,7 +173,7 @@ func (s server) read(ctx context.Context, data snapshot.Snapshot) (observed []ob
 }
 
 // unreadIn returns the items, or whole namespaces, that the server has not shown.
-func unreadIn(d snapshot.Diff) (observed []observation) {
+func unreadIn(d compare.Diff) (observed []observation) {
 	for _, u := range d.UnreadAfter {
 		key := snapshot.Key{Kind: snapshot.Config, Namespace: u.Namespace, Name: u.Name}
 		if u.Name == "" {

@@ -1,0 +1,79 @@
+package capture
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+type accountJSON struct{ Username, Password, Role, Resource, Action string }
+
+func (r *reader) readAccounts(ctx context.Context) {
+	read := func(part string, kind api.AccountKind) []accountJSON {
+		rows, err := client.List(ctx, r.Client, r.API.FindAccount(kind, nil), client.Itself[accountJSON])
+		r.unread(seed.Unread{Part: part}, err)
+		slices.SortFunc(rows, func(a, b accountJSON) int {
+			return slices.Compare([]string{a.Role, a.Username, a.Resource, a.Action}, []string{b.Role, b.Username, b.Resource, b.Action})
+		})
+		return slices.DeleteFunc(rows, func(a accountJSON) bool { return r.leavesOut(a.Username, a.Role) })
+	}
+	for _, a := range read(snapshot.PartUsers, api.User) {
+		user := seed.User{Name: a.Username}
+		switch {
+		case !strings.HasPrefix(a.Password, "$2"): // the server hides the hash
+		case r.options.Contents:
+			user.PasswordHash = a.Password
+		default: // without the salt, which is part of the hash, nobody can try passwords on it
+			user.PasswordFingerprint = snapshot.Hash(a.Password)
+		}
+		r.state.Users = append(r.state.Users, user)
+	}
+	for _, a := range read(snapshot.PartRoles, api.Role) {
+		r.state.Roles = append(r.state.Roles, seed.Role{Role: a.Role, User: a.Username})
+	}
+	for _, a := range read(snapshot.PartPermissions, api.Permission) {
+		r.state.Permissions = append(r.state.Permissions, seed.Permission{Role: a.Role, Resource: a.Resource, Action: a.Action})
+	}
+}
+
+// anonymousRead is a request that shows whether a part of the API needs a login. Writes are not tried.
+type anonymousRead struct {
+	name    string
+	request func(*api.Version) api.Request
+}
+
+func anonymousReads() []anonymousRead {
+	const unused = "nacos-tck-anonymous"
+	return []anonymousRead{
+		{name: snapshot.ReadConfigs, request: func(v *api.Version) api.Request { return v.GetConfig(api.Config{DataID: unused}) }},
+		{name: snapshot.ReadInstances, request: func(v *api.Version) api.Request { return v.ListInstances(api.Service{Name: unused}) }},
+		{name: snapshot.ListUsers, request: func(v *api.Version) api.Request { return v.FindAccount(api.User, nil).With("pageSize", "1") }},
+		{name: snapshot.SearchConfigs, request: func(v *api.Version) api.Request {
+			return (&client.Client{API: v}).Search("accurate", unused).With("pageNo", "1").With("pageSize", "1")
+		}},
+	}
+}
+
+// readAnonymous counts a read as allowed if any version of the API allows it.
+func (r *reader) readAnonymous(ctx context.Context) {
+	anonymous := client.NewAnonymous(r.node, r.options.Rate)
+	defer anonymous.Close()
+	versions := slices.Compact([]*api.Version{api.V1, r.API})
+	r.about.Anonymous = map[string]string{}
+	for _, read := range anonymousReads() {
+		for _, v := range versions {
+			switch a := anonymous.Send(ctx, read.request(v)); {
+			case a.Status == http.StatusOK || a.IsNotFound():
+				r.about.Anonymous[read.name] = snapshot.Allowed
+			case a.IsForbidden() && r.about.Anonymous[read.name] == "":
+				r.about.Anonymous[read.name] = snapshot.Refused
+			}
+		}
+	}
+}

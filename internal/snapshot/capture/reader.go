@@ -1,0 +1,219 @@
+package capture
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/members"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/generic"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// reader reads one node.
+type reader struct {
+	*client.Client
+	options Options
+	node    *fixtures.Target
+	isFirst bool
+	wanted  map[snapshot.Key]bool
+
+	state snapshot.Snapshot
+	about seed.Snapshot
+	// listedServices includes those that are skipped. reported is the time of the last line of progress.
+	listedServices int
+	reported       time.Time
+	// position ends each line of progress.
+	position string
+
+	// shared guards reported, and what workers add to state and about.
+	shared sync.Mutex
+}
+
+func (r *reader) read(ctx context.Context) snapshot.Snapshot {
+	r.state = snapshot.Snapshot{Seed: seed.Seed{Snapshot: &r.about}, Modified: map[snapshot.Key]int64{}, CheckPasswords: map[snapshot.Key]string{}}
+	r.about.Format = snapshot.CurrentFormat
+	r.about.Contents = r.options.Contents
+	r.about.DataKeys = true
+	r.reported = time.Now()
+	if err := r.ChooseVersion(ctx); err != nil {
+		r.about.Nodes = []seed.Node{{Address: r.node.HTTP}}
+		r.unread(seed.Unread{Part: snapshot.PartAll}, err)
+		return r.state
+	}
+	r.about.Nodes = []seed.Node{{Address: r.node.HTTP, Version: members.Version(ctx, r.node.HTTPOptions())}}
+	r.readAnonymous(ctx)
+	r.readSwitches(ctx)
+	r.readAccounts(ctx)
+	namespaces := r.readNamespaces(ctx)
+	r.refreshViews(ctx)
+	for i, namespace := range namespaces {
+		r.position = fmt.Sprintf(" (namespace %d of %d)", i+1, len(namespaces))
+		r.readServices(ctx, namespace)
+		r.readConfigs(ctx, namespace)
+		if namespace == api.DefaultNamespace && snapshot.IsBefore(r.state.Version(), "3.0.0") {
+			r.readConfigs(ctx, snapshot.TenantPublic)
+		}
+	}
+	r.position = ""
+	if r.IsV3() && r.about.OnlyNamespaces == nil && r.wanted == nil {
+		for _, namespace := range r.namespacesOfClients(ctx, namespaces) {
+			r.readServices(ctx, namespace)
+		}
+	}
+	r.explainUnreadBetas(ctx)
+	if r.options.Clients {
+		r.readClients(ctx)
+	}
+	return r.state
+}
+
+func (r *reader) skips(names ...string) bool {
+	return r.options.Skip != nil && slices.ContainsFunc(names, r.options.Skip)
+}
+
+// leavesOut is skips for an item, and counts it.
+func (r *reader) leavesOut(names ...string) bool {
+	if !r.skips(names...) {
+		return false
+	}
+	r.state.Skipped++
+	return true
+}
+
+// unread records that a part could not be read, unless err is nil.
+func (r *reader) unread(u seed.Unread, err error) {
+	if err == nil {
+		return
+	}
+	u.Cause = client.AnswerIn(err).Cause()
+	u.Answer = err.Error()
+	r.shared.Lock()
+	defer r.shared.Unlock()
+	if !slices.ContainsFunc(r.about.Unread, func(other seed.Unread) bool { return snapshot.Covers(other, u.Part, u.Namespace, u.Name) }) {
+		r.about.Unread = append(r.about.Unread, u)
+	}
+}
+
+// readNamespaces returns the ids of all namespaces to read. Clients can also use those that were never created.
+func (r *reader) readNamespaces(ctx context.Context) []string {
+	var listed []struct {
+		Namespace, NamespaceShowName string
+		NamespaceDesc                *string
+	}
+	err := r.GetData(ctx, r.API.ListNamespaces(), &listed)
+	r.unread(seed.Unread{Part: snapshot.PartNamespaces}, err)
+	ids := append([]string{""}, r.options.Also...)
+	for _, n := range listed {
+		if snapshot.NamespaceID(n.Namespace) != api.DefaultNamespace && !r.leavesOut(n.Namespace) {
+			namespace := seed.Namespace{ID: n.Namespace, Name: n.NamespaceShowName, Description: n.NamespaceDesc}
+			r.readDescription(ctx, &namespace)
+			r.state.Namespaces = append(r.state.Namespaces, namespace)
+			ids = append(ids, n.Namespace)
+		}
+	}
+	switch {
+	case len(r.options.Only) > 0:
+		ids = slices.Clone(r.options.Only)
+	case r.wanted != nil:
+		for key := range r.wanted {
+			ids = append(ids, snapshot.RealNamespace(key.Namespace))
+		}
+	default:
+		ids = slices.Concat(ids, r.namespacesOfServices(ctx), r.namespacesOfConfigs(ctx))
+	}
+	for i, id := range ids {
+		ids[i] = snapshot.NamespaceID(id)
+	}
+	ids = slices.DeleteFunc(generic.SortedSet(ids), func(id string) bool { return r.skips(id) })
+	if err != nil || len(r.options.Only) > 0 {
+		r.about.OnlyNamespaces = ids
+	}
+	return ids
+}
+
+func (r *reader) readDescription(ctx context.Context, n *seed.Namespace) {
+	if n.Description != nil || !snapshot.IsBefore(r.state.Version(), snapshot.FirstListingDescriptions) {
+		return
+	}
+	var details struct{ NamespaceDesc *string }
+	r.unread(seed.Unread{Part: snapshot.PartNamespaces, Name: n.ID}, r.Get(ctx, r.API.GetNamespace(n.ID), &details))
+	n.Description = details.NamespaceDesc
+}
+
+// entry is a service or a configuration in the list of a namespace.
+type entry struct{ group, name string }
+
+func (e entry) String() string { return e.group + "@@" + e.name }
+
+// readEach lists the services or configurations of a namespace, and reads each of them. Those that are removed meanwhile are no error.
+func readEach[T any](ctx context.Context, r *reader, in snapshot.Key, listEntries func() ([]entry, error), read func(entry) ([]T, error)) []T {
+	const mostFailures = 10
+	whole := seed.Unread{Part: in.Kind.Part(), Namespace: in.Namespace}
+	entries, err := listEntries()
+	r.unread(whole, err)
+	entries = slices.DeleteFunc(entries, func(e entry) bool {
+		return r.leavesOut(e.group, e.name) || r.wanted != nil && !r.wanted[snapshot.Key{Kind: in.Kind, Namespace: in.Namespace, Name: e.String()}]
+	})
+	slices.SortFunc(entries, compareEntries)
+
+	results := make([][]T, len(entries))
+	problems := map[entry]error{}
+	failures := 0
+	err = client.InParallel(ctx, len(entries), func(i int) (err error) {
+		r.progress("%s of %s: %d of %d", whole.Part, in.Namespace, i, len(entries))
+		if results[i], err = read(entries[i]); err == nil {
+			return nil
+		}
+		r.shared.Lock()
+		defer r.shared.Unlock()
+		problems[entries[i]] = err
+		if a := client.AnswerIn(err); !a.IsNotFound() && a.Status != http.StatusOK {
+			failures++
+		}
+		if failures < mostFailures {
+			return nil
+		}
+		return err
+	})
+	r.unread(whole, err)
+	if len(problems) > 0 {
+		remaining, err := listEntries()
+		r.unread(whole, err)
+		slices.SortFunc(remaining, compareEntries)
+		for _, e := range remaining {
+			r.unread(seed.Unread{Part: whole.Part, Namespace: in.Namespace, Name: e.String()}, problems[e])
+		}
+	}
+	return slices.Concat(results...)
+}
+
+func compareEntries(a, b entry) int {
+	return cmp.Or(strings.Compare(a.group, b.group), strings.Compare(a.name, b.name))
+}
+
+func (r *reader) progress(format string, args ...any) {
+	const period = 2 * time.Second
+	r.shared.Lock()
+	defer r.shared.Unlock()
+	if r.isFirst && r.options.Progress != nil && time.Since(r.reported) >= period {
+		r.reported = time.Now()
+		r.options.Progress("reading the " + fmt.Sprintf(format, args...) + r.position)
+	}
+}
+
+func (r *reader) readSwitches(ctx context.Context) {
+	var found map[string]json.RawMessage
+	r.unread(seed.Unread{Part: snapshot.PartSwitches}, r.Get(ctx, r.API.GetSwitches(), &found))
+	r.state.Switches = snapshot.ChangedSwitches(found)
+}

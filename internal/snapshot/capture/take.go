@@ -1,0 +1,98 @@
+// Package capture reads the state of any server as a snapshot, over the APIs for administrators.
+package capture
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+)
+
+// DefaultRate is the number of requests per second that a server in production hardly notices.
+const DefaultRate = 200
+
+// Options say how to read a server. All are optional.
+type Options struct {
+	// Rate limits the requests per second to each node. 0 is no limit.
+	Rate int
+	// Contents keeps the contents and data keys of configurations, the hashes of passwords, and the passwords of health checks.
+	Contents bool
+	// Clients counts the clients by their versions.
+	Clients bool
+	// Only limits services and configurations to these namespaces. Also adds namespaces that the server may not list.
+	Only, Also []string
+	// Skip chooses names of namespaces, services, configurations, users and roles to leave out.
+	Skip func(name string) bool
+	// Progress gets a line every few seconds.
+	Progress func(string)
+}
+
+// Take reads all nodes with GET requests. What a node does not show is named in the snapshot; the only error is that of ctx.
+func Take(ctx context.Context, nodes []*fixtures.Target, o Options) (snapshot.Snapshot, error) {
+	start := time.Now()
+	all := ReadAll(ctx, nodes, o, nil)
+	first := all[0]
+	about := first.Seed.Snapshot
+	about.Time = start.UTC().Format(time.RFC3339)
+	about.Disagreements = confirm(ctx, nodes, o, disagreements(all, nodes))
+	for i, other := range all[1:] {
+		about.Nodes = append(about.Nodes, other.About().Nodes...)
+		about.Clients = addClients(about.Clients, other.About().Clients...)
+		for _, unread := range other.About().Unread {
+			if !slices.ContainsFunc(about.Unread, func(u seed.Unread) bool { return u.Node == "" && u.Part == unread.Part }) {
+				unread.Node = nodes[i+1].HTTP
+				about.Unread = append(about.Unread, unread)
+			}
+		}
+	}
+	return first, ctx.Err()
+}
+
+// ReadAll reads the nodes at the same time. If wanted is not nil, it reads only these services and configurations.
+func ReadAll(ctx context.Context, nodes []*fixtures.Target, o Options, wanted map[snapshot.Key]bool) []snapshot.Snapshot {
+	all := make([]snapshot.Snapshot, len(nodes))
+	var reading sync.WaitGroup
+	for i, node := range nodes {
+		reading.Go(func() {
+			r := &reader{Client: client.New(node, o.Rate), options: o, node: node, isFirst: i == 0, wanted: wanted}
+			defer r.Close()
+			all[i] = r.read(ctx)
+		})
+	}
+	reading.Wait()
+	return all
+}
+
+func disagreements(all []snapshot.Snapshot, nodes []*fixtures.Target) (found []seed.Disagreement) {
+	for i, other := range all[1:] {
+		found = append(found, compare.Nodes(all[0], other, nodes[i+1].HTTP)...)
+	}
+	return found
+}
+
+// confirm reads the items again, and returns the disagreements that stay. The others were changes on their way.
+func confirm(ctx context.Context, nodes []*fixtures.Target, o Options, suspected []seed.Disagreement) []seed.Disagreement {
+	o.Clients = false
+	poll.Until(ctx, 2*client.ReplicationTime, client.ReplicationTime, func() bool {
+		if len(suspected) == 0 {
+			return true
+		}
+		wanted := map[snapshot.Key]bool{}
+		known := map[seed.Disagreement]bool{}
+		for _, d := range suspected {
+			wanted[snapshot.KeyOfDisagreement(d).Owner()] = true
+			known[d] = true
+		}
+		again := disagreements(ReadAll(ctx, nodes, o, wanted), nodes)
+		suspected = slices.DeleteFunc(again, func(d seed.Disagreement) bool { return !known[d] })
+		return len(suspected) == 0
+	})
+	return suspected
+}

@@ -1,0 +1,4 @@
+package snapshot
+
+// Stored returns the rows of stored.yaml.
+var Stored = stored

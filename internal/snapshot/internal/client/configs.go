@@ -1,0 +1,62 @@
+package client
+
+import (
+	"context"
+	"net/http"
+	"net/url"
+
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// Search returns the request for the configurations of a namespace, which a blurred search takes as a pattern.
+func (c *Client) Search(kind, namespace string) api.Request {
+	if c.IsV3() {
+		return Request("/v3/admin/cs/config/list", url.Values{"search": {kind}, "dataId": {""}, "groupName": {""}, "namespaceId": {namespace}})
+	}
+	return Request("/v1/cs/configs", url.Values{"search": {kind}, "dataId": {""}, "group": {""}, "tenant": {c.Tenant(namespace)}})
+}
+
+// Tenant returns a namespace as the routes for configurations spell it.
+func (c *Client) Tenant(namespace string) string {
+	if namespace == snapshot.TenantPublic {
+		return api.DefaultNamespace
+	}
+	if c.IsV3() {
+		return snapshot.NamespaceID(namespace)
+	}
+	return snapshot.OmitDefault(namespace, api.DefaultNamespace)
+}
+
+// ConfigJSON is a configuration or a beta as administrators read it.
+type ConfigJSON struct {
+	Content                   *string
+	Type, AppName, ConfigTags string
+	Desc, Use, Effect, Schema string
+	MD5, EncryptedDataKey     string
+	ModifyTime                int64
+	BetaIPs, GrayRule         string
+}
+
+// Details returns the request that reads a configuration from the database, with its attributes.
+func (c *Client) Details(id api.Config) api.Request {
+	r := c.API.GetConfig(id)
+	if c.IsV3() {
+		r.Path = "/v3/admin/cs/config"
+		return r
+	}
+	return r.With("show", "all")
+}
+
+// ReadConfig reads a configuration with its attributes. Without an error, it has a content.
+func (c *Client) ReadConfig(ctx context.Context, id api.Config) (ConfigJSON, error) {
+	var found ConfigJSON
+	if err := c.Get(ctx, c.Details(id), &found); err != nil {
+		return found, err
+	}
+	if found.Content == nil {
+		return found, AnswerError{Answer: api.Answer{Status: http.StatusOK, Body: "without a content"}}
+	}
+
+	return found, nil
+}

@@ -1,0 +1,227 @@
+package restore
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// Unfinished is the error of a restore that went through all its steps, but after which some items are not as in the snapshot.
+type Unfinished struct{ Problems []Problem }
+
+// Problem is an item that is not as in the snapshot.
+type Problem struct {
+	snapshot.Key
+	// Err is a sentence that begins with the item.
+	Err error
+	// Refusal is the answer of the server if that has refused the write, otherwise "".
+	Refusal string
+}
+
+func (u *Unfinished) Error() string {
+	const most = 100
+	var lines []string
+	for _, p := range u.Problems[:min(len(u.Problems), most)] {
+		lines = append(lines, plaintext.Line(p.Err.Error()))
+	}
+	if len(u.Problems) > most {
+		lines = append(lines, fmt.Sprintf("and %d more, which nacos-tck snapshot diff lists", len(u.Problems)-most))
+	}
+	return strings.Join(lines, "\n")
+}
+
+// writer carries out a restoration in rounds.
+type writer struct {
+	// written has the items whose writes the server has acknowledged. failed has those for which it has not.
+	written map[snapshot.Key]bool
+	failed  map[snapshot.Key]error
+	// troubled has the services and other items of which a write has failed.
+	troubled map[snapshot.Key]bool
+	// last is the item that was written last.
+	last snapshot.Key
+}
+
+// Apply makes the writes, and reads the server again. The error is an *Unfinished if only single items have failed. Every other error
+// after the first write says how far the restore has come.
+func (r *Plan) Apply(ctx context.Context) error {
+	if risk := r.riskOf(ctx, harm.PersistentNaming); risk != nil {
+		return risk
+	}
+	w := writer{written: map[snapshot.Key]bool{}, failed: map[snapshot.Key]error{}, troubled: map[snapshot.Key]bool{}}
+	left, err := w.writeInRounds(ctx, r)
+	if err != nil {
+		return w.stopped(ctx, r, err)
+	}
+	if problems := w.problems(left); len(problems) > 0 {
+		return &Unfinished{Problems: problems}
+	}
+	return nil
+}
+
+// writeInRounds returns the plan for what is left. A cluster of 1.x can lose an acknowledged write to the next one for the same service,
+// if that arrives before it is replicated.
+func (w *writer) writeInRounds(ctx context.Context, r *Plan) (left *Plan, err error) {
+	const rounds = 3
+	left = r
+	for round := 0; round < rounds && len(w.openSteps(left)) > 0; round++ {
+		if err := w.write(ctx, left); err != nil {
+			return nil, err
+		}
+		poll.Until(ctx, 3*client.ReplicationTime, time.Second, func() bool {
+			left, err = newPlan(ctx, r.wanted, r.nodes, r.options, w.written)
+			return err != nil || len(w.openSteps(left)) == 0
+		})
+		if err = cmp.Or(err, ctx.Err()); err != nil {
+			return nil, err
+		}
+	}
+	return left, nil
+}
+
+func (w *writer) stopped(ctx context.Context, r *Plan, cause error) error {
+	progress := fmt.Sprintf("%d of %d items are written", len(w.written), r.Writes())
+	if len(w.written) > 0 {
+		progress += ", in the order of the plan up to " + w.last.String()
+	}
+	if ctx.Err() != nil {
+		return fmt.Errorf("interrupted: %s; it is safe to repeat this command", progress)
+	}
+	return fmt.Errorf("stopped: %w; %s; it is safe to repeat this command", cause, progress)
+}
+
+func (w *writer) problems(left *Plan) (problems []Problem) {
+	named := map[snapshot.Key]bool{}
+	add := func(key snapshot.Key, format string, args ...any) *Problem {
+		named[key] = true
+		problems = append(problems, Problem{Key: key, Err: fmt.Errorf("%s "+format, append([]any{key}, args...)...)})
+		return &problems[len(problems)-1]
+	}
+	for _, s := range left.Steps {
+		switch cause := w.failed[s.Key]; {
+		case cause != nil:
+			add(s.Key, "was not %sd: %w", s.verb(), cause).Refusal = cause.Error()
+		case s.Obstacle == "":
+			add(s.Key, "was written, but the server does not show it")
+		case w.written[s.Key]:
+			add(s.Key, "was written, but %s", s.Obstacle)
+		}
+	}
+	for _, c := range left.Diff.Changes {
+		wasInPlan := c.Kind == snapshot.User || c.Kind == snapshot.Permission // a random password, and rights that a release cannot express
+		if w.written[c.Key] && !named[c.Key] && c.How == snapshot.Changed && c.IsLoss() && !wasInPlan {
+			add(c.Key, "was written, but the server has changed it: %s", c.Detail)
+		}
+	}
+	return problems
+}
+
+// openSteps returns the steps that can be taken and have not failed.
+func (w *writer) openSteps(r *Plan) []Step {
+	return slices.DeleteFunc(slices.Clone(r.Steps), func(s Step) bool { return s.Obstacle != "" || w.failed[s.Key] != nil })
+}
+
+// write goes on after an item that the server refuses. It stops if the server seems to take no write at all.
+func (w *writer) write(ctx context.Context, r *Plan) error {
+	const progressPeriod = 2 * time.Second
+	// Servers also answer with status 500 to a value that they do not like, so that needs more failures in a row.
+	const mostUnanswered, mostErrors = 10, 100
+	c := client.New(r.nodes[0], r.options.Rate)
+	defer c.Close()
+	var unanswered, serverErrors int
+	reported := time.Now()
+	steps := w.openSteps(r)
+	for i, s := range steps {
+		if r.options.Progress != nil && time.Since(reported) >= progressPeriod {
+			reported = time.Now()
+			r.options.Progress(fmt.Sprintf("writing: %d of %d", i, len(steps)))
+		}
+		if cause := w.failed[s.Owner()]; s.Kind == snapshot.Beta && cause != nil { // no list of the server would show such a beta
+			w.failed[s.Key] = cause
+			continue
+		}
+		err := take(ctx, c, s, w.patienceFor(s))
+		if err == nil {
+			w.written[s.Key] = true
+			w.last = s.Key
+			unanswered = 0
+			serverErrors = 0
+			continue
+		}
+		w.failed[s.Key] = err
+		w.troubled[s.Whole()] = true
+		switch a := client.AnswerIn(err); {
+		case a.IsMissing() || a.IsForbidden() || a.Status > http.StatusNotImplemented:
+			unanswered++
+		case a.Status == http.StatusInternalServerError && !isRefusal(a.Answer):
+			serverErrors++
+		}
+		if unanswered == mostUnanswered || serverErrors == mostErrors || ctx.Err() != nil {
+			return fmt.Errorf("write %s: %w", s.Key, err)
+		}
+	}
+	return nil
+}
+
+// patienceFor returns how long the writes of a step are repeated. A server answers for a service whose name it has refused as if
+// that service were only late, and would cost that time for each of its clusters.
+func (w *writer) patienceFor(s Step) time.Duration {
+	if s.Kind == snapshot.Cluster && w.troubled[s.Whole()] {
+		return 0
+	}
+	return client.ReplicationTime
+}
+
+// take makes the writes of a step, unless a client has written the item since the plan was made.
+func take(ctx context.Context, c *client.Client, s Step, patience time.Duration) error {
+	isOutdated := func() bool { return s.check.Path != "" && s.isOutdated(c.Send(ctx, s.check)) }
+	if err := write(ctx, c, s.write, patience, isOutdated); err != nil || s.then.Path == "" {
+		return err
+	}
+	return write(ctx, c, s.then, patience, isOutdated)
+}
+
+func (s Step) isOutdated(checked api.Answer) bool {
+	content, exists := checked.Content()["content"].(string)
+	return checked.Status == http.StatusOK && exists && (s.content == nil || *s.content != content)
+}
+
+// write repeats a request that the server cannot carry out yet: in 1.x, a new service takes a moment to appear.
+func write(ctx context.Context, c *client.Client, r api.Request, patience time.Duration, isOutdated func() bool) (err error) {
+	poll.Until(ctx, patience, client.RetryPause, func() bool {
+		if isOutdated() {
+			err = nil
+			return true
+		}
+		a := c.Send(ctx, r)
+		if a.Acknowledged() {
+			err = nil
+			return true
+		}
+		err = client.AnswerError{Answer: a}
+		return isRefusal(a)
+	})
+	return err
+}
+
+// refusedValue matches the answers with status 500 in which Nacos 1.x or MySQL refuses a value.
+var refusedValue = regexp.MustCompile(`caused: (invalid|too long) |Data too long for column|Incorrect string value`)
+
+// isRefusal reports whether a write would get the same answer again.
+func isRefusal(a api.Answer) bool {
+	if a.Status == http.StatusInternalServerError {
+		return refusedValue.MatchString(a.Body) || client.HidesFailedInsert(a)
+	}
+	return a.Status >= http.StatusBadRequest && a.Status < http.StatusInternalServerError && !a.IsNotFound()
+}

@@ -1,0 +1,210 @@
+package restore
+
+import (
+	"cmp"
+	"crypto/rand"
+	"fmt"
+	"net/url"
+	"strconv"
+
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/generic"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// Step creates an item that a server lacks, or puts back fields that it has lost.
+type Step struct {
+	snapshot.Key
+	// Obstacle says why the item cannot be created. Remark is what to know about one that can.
+	Obstacle, Remark string
+	// Fields are those that an update puts back. A step without them creates the item.
+	Fields []string
+
+	// then, if it has a path, follows the write.
+	write, then api.Request
+	// check, if it has a path, reads the item again just before the write, which would replace it.
+	check api.Request
+	// content is what the check must find for an update.
+	content *string
+}
+
+func (s Step) verb() string {
+	if s.Fields != nil {
+		return "update"
+	}
+	return "create"
+}
+
+// planner finds the steps from the state of a server to that of a snapshot, each after those that it needs.
+type planner struct {
+	*client.Client
+	// In 1.x a service can have instances of both kinds. v2 can create one of either kind.
+	is1x, hasV2 bool
+	mayUpdate   bool
+	// missing and changed are the losses on which all nodes agree. created has what an earlier round of this restore has written.
+	missing, changed, created map[snapshot.Key]bool
+	// wanted has the items of the snapshot.
+	wanted snapshot.Items
+	// found is the state of the server. The other fields have its items, and the attributes that it does not show.
+	found    snapshot.Snapshot
+	present  snapshot.Items
+	services map[snapshot.Key]seed.Service
+	configs  map[snapshot.Key]seed.Config
+	hidden   map[string]string
+
+	steps []Step
+	// updatable has the items for which there would be a step with mayUpdate.
+	updatable map[snapshot.Key]bool
+	// refused has the configurations that cannot be created.
+	refused map[snapshot.Key]bool
+	// omitted describes what is left out although nothing is lost with it.
+	omitted []string
+}
+
+// add plans a write if the item is missing, and returns its step for further details.
+func (p *planner) add(key snapshot.Key, write api.Request) *Step {
+	if !p.missing[key] {
+		return &Step{}
+	}
+	p.steps = append(p.steps, Step{Key: key, write: write})
+	return &p.steps[len(p.steps)-1]
+}
+
+// addOrUpdate is add for an item that the same request also updates.
+func (p *planner) addOrUpdate(key snapshot.Key, write api.Request) *Step {
+	if step := p.update(key, p.wanted[key].Attributes, p.present[key].Attributes, write); step != nil {
+		return step
+	}
+	return p.add(key, write)
+}
+
+func (p *planner) plan(s snapshot.Snapshot) {
+	p.wanted = s.Items()
+	p.present = p.found.Items()
+	p.services = p.found.ServicesByKey()
+	p.configs = p.found.ConfigsByKey()
+	p.hidden = p.found.HiddenAttributes()
+	p.refused = map[snapshot.Key]bool{}
+	p.updatable = map[snapshot.Key]bool{}
+	for _, n := range s.Namespaces {
+		key := snapshot.Key{Kind: snapshot.Namespace, Name: n.ID}
+		description := generic.Deref(n.Description, "")
+		p.add(key, p.API.CreateNamespace(n.ID).With("namespaceName", n.Name).With("namespaceDesc", description))
+		p.update(key, p.wanted[key].Attributes, p.present[key].Attributes, p.API.RenameNamespace(n.ID, n.Name, description))
+	}
+	for _, service := range s.Services {
+		p.service(service)
+	}
+	p.allConfigs(s.Configs)
+	p.accounts(s)
+	for _, w := range s.Switches {
+		step := p.add(snapshot.SwitchKey(w), p.API.SetSwitch(w.Entry, w.Value).With("debug", "false"))
+		step.Remark = w.Value + ", for the whole server"
+	}
+}
+
+func (p *planner) service(s seed.Service) {
+	id := api.Service{Namespace: snapshot.NamespaceID(s.Namespace), Group: cmp.Or(s.Group, api.DefaultGroup), Name: s.Name}
+	first := len(p.steps)
+	p.settings(id, s)
+	for _, i := range s.Instances {
+		if !s.Ephemeral {
+			p.instance(id, s, i)
+		}
+	}
+	p.ephemeralSettings(id, s)
+	for _, c := range s.Clusters {
+		checks := api.HealthChecks{Checker: checkerJSON(c.Checker)}
+		if !generic.Deref(c.UseInstancePort, true) {
+			checks.Port = generic.Deref(c.CheckPort, 80)
+		}
+		write := p.API.UpdateCluster(id, c.Name, checks).With("metadata", metadataJSON(c.Metadata, nil))
+		if !p.IsV3() {
+			write = write.With("serviceName", id.Grouped()).Without("groupName") // this route has no parameter for the group
+		}
+		step := p.addOrUpdate(snapshot.ServiceKey(snapshot.Cluster, s, c.Name), write)
+		if c.Checker.Type == "MYSQL" && c.Checker.Password == nil {
+			step.Remark = "without a password for the check: only a snapshot with --contents has it"
+		}
+	}
+	if s.EphemeralInstances > 0 && !p.is1x {
+		for i := first; i < len(p.steps); i++ {
+			p.steps[i].Obstacle = "the service also had ephemeral instances, and since 2.0 it cannot have both: move one kind to another service"
+		}
+	}
+}
+
+// settings creates a service of the right kind, because since 2.0 it refuses instances of the other.
+func (p *planner) settings(id api.Service, s seed.Service) {
+	key := snapshot.ServiceKey(snapshot.Settings, s, "")
+	settings := map[string]string{
+		"protectThreshold": fmt.Sprint(s.ProtectThreshold), "metadata": metadataJSON(s.Metadata, nil),
+		"ephemeral": strconv.FormatBool(s.Ephemeral),
+	}
+	if s.Selector != nil {
+		settings["selector"] = client.ToJSON(map[string]string{"type": s.Selector.Type, "expression": s.Selector.Expression})
+	}
+	if _, exists := p.present[key.Owner()]; exists {
+		p.addOrUpdate(key, p.API.UpdateService(id, settings))
+		return
+	}
+	step := p.add(key, p.API.CreateService(id, settings))
+	switch {
+	case !s.Ephemeral || p.is1x || p.IsV3():
+	case p.hasV2: // v1 creates only persistent services
+		step.write = api.V2.CreateService(id, settings)
+	default:
+		step.Obstacle = "this version cannot create an ephemeral service: repeat this when its clients have registered"
+	}
+	if s.Ephemeral || len(s.Instances) == 0 {
+		step.Remark = "servers remove a service that stays without instances, so repeat this when its clients have registered"
+	}
+}
+
+func instanceOf(s api.Service, i seed.Instance) api.Instance {
+	return api.Instance{Service: s, IP: i.IP, Port: i.Port, Params: map[string]string{
+		"ephemeral": "false", "clusterName": cmp.Or(i.Cluster, api.DefaultCluster), "metadata": metadataJSON(i.Metadata, i.Nulls),
+		"weight":  strconv.FormatFloat(generic.Deref(i.Weight, 1), 'f', -1, 64),
+		"enabled": strconv.FormatBool(generic.Deref(i.Enabled, true)), "healthy": strconv.FormatBool(generic.Deref(i.Healthy, true)),
+	}}
+}
+
+func checkerJSON(c seed.Checker) string {
+	switch c.Type {
+	case "HTTP":
+		code := generic.Deref(c.ExpectedCode, 200)
+		return client.ToJSON(map[string]any{"type": c.Type, "path": c.Path, "headers": c.Headers, "expectedResponseCode": code})
+	case "MYSQL":
+		return client.ToJSON(map[string]any{"type": c.Type, "user": c.User, "pwd": c.Password, "cmd": c.Command})
+	}
+	return client.ToJSON(map[string]any{"type": c.Type})
+}
+
+func metadataJSON(metadata map[string]string, nulls []string) string {
+	all := map[string]any{}
+	for name, value := range metadata {
+		all[name] = value
+	}
+	for _, name := range nulls {
+		all[name] = nil
+	}
+	return client.ToJSON(all)
+}
+
+func (p *planner) accounts(s snapshot.Snapshot) {
+	for _, u := range s.Users {
+		write := p.API.CreateAccount(api.User, url.Values{"username": {u.Name}}, cmp.Or(u.Password, rand.Text()))
+		if step := p.add(snapshot.Key{Kind: snapshot.User, Name: u.Name}, write); u.Password == "" {
+			step.Remark = "with a random password, because no API sets a hash"
+		}
+	}
+	for _, r := range s.Roles {
+		step := p.add(snapshot.RoleKey(r), p.API.CreateAccount(api.Role, url.Values{"role": {r.Role}, "username": {r.User}}, ""))
+		if r.Role == snapshot.AdministratorRole {
+			step.Obstacle = "no API gives this role: add the row to the table roles"
+		}
+	}
+	p.permissions(s)
+}

@@ -1,0 +1,188 @@
+// Package restore creates the durable items of a snapshot that a server lacks.
+package restore
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// Options say how to restore a snapshot. All are optional.
+type Options struct {
+	// Rate limits the requests per second to each node. 0 is no limit.
+	Rate int
+	// Only limits the services and configurations that are read to these namespaces.
+	Only []string
+	// Update puts back the fields that an item on the server has lost.
+	Update bool
+	// IsSimulated says that the nodes are reference servers. They report the releases of Nacos, but a restored beta does not harm them.
+	IsSimulated bool
+	// Progress gets a line every few seconds.
+	Progress func(string)
+}
+
+// Plan creates the durable items of a snapshot which a server lacks. It deletes nothing, and replaces no value.
+type Plan struct {
+	Steps []Step
+	// Diff goes from the snapshot to the server.
+	Diff compare.Diff
+	// Statements are the SQL for what no API writes. They have the hashes of passwords.
+	Statements []string
+
+	omitted   []string
+	updatable map[snapshot.Key]bool
+	wanted    snapshot.Snapshot
+	nodes     []*fixtures.Target
+	options   Options
+}
+
+// NewPlan only reads. An item counts as missing if no node has it.
+func NewPlan(ctx context.Context, wanted snapshot.Snapshot, nodes []*fixtures.Target, o Options) (*Plan, error) {
+	return newPlan(ctx, wanted, nodes, o, nil)
+}
+
+func newPlan(ctx context.Context, wanted snapshot.Snapshot, nodes []*fixtures.Target, o Options, created map[snapshot.Key]bool) (*Plan, error) {
+	reading := capture.Options{Rate: o.Rate, Contents: o.Update, Only: o.Only, Also: wanted.NamespaceIDs(), Progress: o.Progress}
+	found, err := capture.Take(ctx, nodes, reading)
+	if err != nil {
+		return nil, err
+	}
+	r := &Plan{Diff: compare.Snapshots(wanted, found), wanted: wanted, nodes: nodes, options: o}
+	p := planner{
+		Client: client.New(nodes[0], o.Rate), found: found, mayUpdate: o.Update,
+		missing: map[snapshot.Key]bool{}, changed: map[snapshot.Key]bool{}, created: created,
+	}
+	defer p.Close()
+	if err := p.ChooseVersion(ctx); err != nil {
+		return nil, fmt.Errorf("expected an answer of %s: %w", nodes[0].Name, err)
+	}
+	p.is1x = release.Is1x(found.About().Nodes[0].Version)
+	p.hasV2 = p.Send(ctx, api.V2.ListNamespaces()).Namespaces() != nil
+	for _, c := range r.Diff.Changes {
+		p.missing[c.Key] = c.How == snapshot.Missing && (c.IsLoss() || c.Reason == compare.Replaced)
+		p.changed[c.Key] = c.How == snapshot.Changed && c.IsLoss()
+	}
+	for _, d := range r.Diff.DisagreedAfter {
+		delete(p.missing, snapshot.KeyOfDisagreement(d))
+		delete(p.changed, snapshot.KeyOfDisagreement(d))
+	}
+	p.plan(wanted)
+	r.Steps = p.steps
+	r.Statements = p.statements(wanted)
+	r.omitted = p.omitted
+	r.updatable = p.updatable
+	r.blockHarmfulSteps(ctx)
+	return r, nil
+}
+
+// blockHarmfulSteps keeps betas and names with a slash from the clusters that they would damage.
+func (r *Plan) blockHarmfulSteps(ctx context.Context) {
+	if r.options.IsSimulated {
+		return
+	}
+	deployment := sync.OnceValue(func() harm.Deployment { return harm.Examine(ctx, fixtures.HTTPOptionsOf(r.nodes)) })
+	for i, s := range r.Steps {
+		write := s.harmfulWrite()
+		if write == "" || s.Obstacle != "" {
+			continue
+		}
+		if risk := deployment().RiskOf(write); risk != nil {
+			r.Steps[i].Obstacle = risk.Reason()
+		}
+	}
+}
+
+// harmfulWrite returns the kind of write for which a single step is left out, "" for most.
+func (s Step) harmfulWrite() harm.Write {
+	switch {
+	case s.Kind == snapshot.Beta:
+		return harm.GrayRelease
+	case s.Kind.Part() == snapshot.PartServices && strings.Contains(s.Namespace+s.Name, "/"):
+		return harm.SlashInName
+	}
+	return ""
+}
+
+func (r *Plan) riskOf(ctx context.Context, write harm.Write) *harm.Risk {
+	return harm.Examine(ctx, fixtures.HTTPOptionsOf(r.nodes)).RiskOf(write)
+}
+
+// Writes counts the steps without an obstacle.
+func (r *Plan) Writes() (count int) {
+	for _, s := range r.Steps {
+		if s.Obstacle == "" {
+			count++
+		}
+	}
+	return count
+}
+
+// IsComplete reports whether the plan rests on all data: the server has shown its own, and the snapshot lacks no data key.
+func (r *Plan) IsComplete() bool {
+	return !slices.ContainsFunc(r.Diff.UnreadAfter, snapshot.Hides) && len(r.unsaved()) == 0
+}
+
+func (r *Plan) unsaved() []seed.Unread {
+	return slices.DeleteFunc(slices.Clone(r.Diff.UnreadBefore), func(u seed.Unread) bool { return u.Cause != snapshot.Unsaved })
+}
+
+// NotRestored names what the snapshot cannot have, for a terminal.
+func (r *Plan) NotRestored() string {
+	isUnwritten := func(c seed.Config) bool { return c.Tag != "" }
+	if r.wanted.Seed.Snapshot == nil && len(r.wanted.Capacities) == 0 && !slices.ContainsFunc(r.wanted.Configs, isUnwritten) {
+		return "" // a seed that someone wrote has no database behind it
+	}
+	return r.wanted.Omissions().Lines("Not restored")
+}
+
+// Text lists the plan for a terminal.
+func (r *Plan) Text() string {
+	var t snapshot.Table
+	hasStep := map[snapshot.Key]bool{}
+	for _, s := range r.Steps {
+		hasStep[s.Key] = s.Obstacle == ""
+		switch {
+		case s.Obstacle != "":
+			t.Add("cannot", s.String()+": "+s.Obstacle)
+		case s.Fields != nil:
+			t.Add("update", s.String()+": put back "+strings.Join(s.Fields, ", "))
+		case s.Remark != "":
+			t.Add("create", s.String()+": "+s.Remark)
+		default:
+			t.Add("create", s.String())
+		}
+	}
+	for _, text := range r.omitted {
+		t.Add("leave out", text)
+	}
+	for _, c := range r.Diff.Changes {
+		switch {
+		case hasStep[c.Key]:
+		case r.updatable[c.Key]:
+			t.Add("keep", c.String()+"; --update puts that back")
+		case c.How == snapshot.Changed && c.IsLoss() && c.Kind != snapshot.Ephemeral && c.Kind != snapshot.Access:
+			t.Add("keep", c.String())
+		case c.Kind == snapshot.User && c.Excuse != "":
+			t.Add("note", c.String())
+		}
+	}
+	for _, d := range r.Diff.DisagreedAfter {
+		t.Add("keep", snapshot.DescribeDisagreement(d))
+	}
+	for _, u := range slices.Concat(r.unsaved(), r.Diff.UnreadAfter) {
+		t.Add("not read", snapshot.DescribeUnread(u))
+	}
+	return t.String()
+}

@@ -1,0 +1,83 @@
+package restore
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/generic"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// dropped returns the attributes of an item that the server has lost. It returns none if the server has any value that the snapshot
+// does not have: somebody may have meant that, and the write would replace it.
+func (p *planner) dropped(key snapshot.Key, was, is snapshot.Attributes) (names []string) {
+	if !p.changed[key] {
+		return nil
+	}
+	for name, value := range is {
+		if was[name] != value {
+			return nil
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(was)) {
+		isOfServer := name == snapshot.DataKeyAttribute && was[name] == snapshot.KeyOfServer // no write gives a server the encryption plugin
+		if is[name] == "" && p.hidden[name] == "" && !isOfServer {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// update plans a write that puts dropped attributes back. It returns nil if there are none, or if that was not asked for.
+func (p *planner) update(key snapshot.Key, was, is snapshot.Attributes, write api.Request) *Step {
+	fields := p.dropped(key, was, is)
+	if len(fields) == 0 {
+		return nil
+	}
+	if !p.mayUpdate {
+		p.updatable[key] = true
+		return nil
+	}
+	p.steps = append(p.steps, Step{Key: key, Fields: fields, write: write})
+	return &p.steps[len(p.steps)-1]
+}
+
+// instance plans a persistent instance.
+func (p *planner) instance(id api.Service, s seed.Service, i seed.Instance) {
+	key := snapshot.InstanceKey(s, i)
+	request := instanceOf(id, i)
+	if p.missing[key] {
+		p.add(key, p.API.Register(request))
+		return
+	}
+	was := p.wanted[key].Attributes
+	is := p.present[key].Attributes
+	// 1.x ignores the health in a repeated registration. From 2.0 to 3.1, the request that sets the health always fails.
+	setHealth := p.API.Register(request)
+	if p.is1x {
+		setHealth = p.API.SetHealth(request, generic.Deref(i.Healthy, true))
+	}
+	if p.created[key] && p.changed[key] && was[snapshot.HealthyAttribute] != is[snapshot.HealthyAttribute] {
+		// The default check has probed the instance before its cluster got the checker NONE.
+		p.steps = append(p.steps, Step{Key: key, Fields: []string{snapshot.HealthyAttribute}, write: setHealth})
+		return
+	}
+	if step := p.update(key, was, is, p.API.Update(request)); step != nil && slices.Contains(step.Fields, snapshot.HealthyAttribute) {
+		step.then = setHealth
+	}
+}
+
+// ephemeralSettings plans what operators had set for the ephemeral instances whose clients have registered again.
+func (p *planner) ephemeralSettings(id api.Service, s seed.Service) {
+	old := snapshot.EphemeralOf(s)
+	now := snapshot.EphemeralOf(p.services[snapshot.ServiceKey(snapshot.Service, s, "")])
+	for _, member := range slices.Sorted(maps.Keys(old)) {
+		if is, isBack := now[member]; isBack {
+			write := p.API.Update(instanceOf(id, old[member]).With("ephemeral", "true"))
+			key := snapshot.ServiceKey(snapshot.EphemeralSettings, s, member)
+			p.update(key, snapshot.InstanceAttributes(old[member]), snapshot.InstanceAttributes(is), write)
+		}
+	}
+}
