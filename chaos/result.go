@@ -1,7 +1,9 @@
 package chaos
 
 import (
+	"math"
 	"slices"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/internal/upgrade"
@@ -10,26 +12,74 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// assemble returns the outcome of a run, with an overview of each scenario.
+// assemble returns the outcome of a run, with an overview of each scenario, and the result of an upgrade.
 func assemble(log *reports.Log) *reports.Run {
 	run := reports.Assemble(log)
+
+	var withoutMajority []string
 	for i := range run.Timelines {
 		t := &run.Timelines[i]
-		var events []reports.Event
-		for _, e := range log.Events {
-			if e.Timeline == t.ID {
-				events = append(events, e)
-			}
+		events := eventsOf(log, t.ID)
+		h, err := history.Decode(events)
+		if err != nil { // the checks report the error
+			continue
 		}
-		if h, err := history.Decode(events); err == nil && len(h.Reads) > 0 { // the checks report the error
+
+		if len(events) > 0 {
+			startAt(run, t, events[0].Sent)
+			h.Start = run.Start.Add(events[0].Sent)
+		}
+
+		record, err := upgrade.Decode(h, events)
+		if err == nil && (record.Start != nil || run.Kind == reports.UpgradeRun) {
+			h.IsUpgrade = true
+			record.AddResult(run)
+		}
+
+		if len(h.Reads) > 0 {
 			t.Overview = timeline.Overview(h, limitsOf(t.Area, run.Line))
 			t.Overview.Violation = firstViolation(run, t.Area)
-			if record, err := upgrade.Decode(h, events); err == nil {
-				run.Statements = append(run.Statements, record.Statements()...)
+		}
+		for _, line := range timeline.WithoutMajority(h) {
+			withoutMajority = append(withoutMajority, t.Area+": "+line)
+		}
+	}
+
+	if len(withoutMajority) > 0 {
+		run.Statements = append(run.Statements, reports.Statement{
+			Topic: "no-majority", Kind: reports.StatementWarning, Details: withoutMajority,
+			Text: "The cluster lost its majority. Writes that need Raft then fail until enough nodes are back, however long that takes.",
+		})
+	}
+	return run
+}
+
+func eventsOf(log *reports.Log, timeline string) (events []reports.Event) {
+	for _, e := range log.Events {
+		if e.Timeline == timeline {
+			events = append(events, e)
+		}
+	}
+	return events
+}
+
+// startAt lets a timeline and its evidence count from its first event, as its history does. Before that event, an upgrade can
+// spend minutes on the conformance checks.
+func startAt(run *reports.Run, t *reports.TimelineResult, first time.Duration) {
+	offset := first.Seconds() - t.Started
+	earlier := func(seconds float64) float64 { return math.Round((seconds-offset)*1e6) / 1e6 }
+
+	t.Started = first.Round(time.Microsecond).Seconds()
+	t.Seconds = max(earlier(t.Seconds), 0)
+
+	for _, c := range run.Checks {
+		for i, e := range c.Evidence {
+			if e.Timeline == t.ID {
+				c.Evidence[i].Sent = earlier(e.Sent)
+				c.Evidence[i].Received = earlier(e.Received)
 			}
 		}
 	}
-	return run
 }
 
 // firstViolation returns the second in which the first check of a scenario failed, or 0.

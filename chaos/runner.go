@@ -207,7 +207,7 @@ func (r *runner) awaitNodes(ctx context.Context) {
 			why := r.ended(ctx, node)
 			if why != "" || time.Now().After(deadline) {
 				why = cmp.Or(why, "it did not answer within "+reports.Duration(r.Wait)+" (--wait).")
-				r.rec.Fact(history.EventNote, fmt.Sprintf("Node %d has not come back, so there were no further faults: %s", node, why))
+				r.rec.Fact(history.EventNote, fmt.Sprintf("Node %d has not come back, so there were no further steps: %s", node, why))
 				r.lost = true
 				return
 			}

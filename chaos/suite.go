@@ -3,6 +3,7 @@ package chaos
 import (
 	"cmp"
 	"context"
+	"strings"
 	"time"
 
 	"github.com/onsi/gomega"
@@ -65,16 +66,24 @@ func (o Options) suite(s scenario.Scenario) engine.Suite[cluster.Cluster] {
 
 func timelineOf(scenario string) string { return scenario + ".history" }
 
+// wordsOfUpgrade keep the invariants from calling a planned upgrade a fault.
+var wordsOfUpgrade = strings.NewReplacer("the end of a fault", "the end of a step", "A fault of a minority", "Replacing a minority")
+
 // checksOf returns the checks of a scenario. With an obstacle, they do not apply.
 func checksOf(scenario, line, obstacle string) (checks []engine.Check) {
+	inWords := func(text string) string { return text }
+	if scenario == upgradeScenario {
+		inWords = wordsOfUpgrade.Replace
+	}
+
 	limits := limitsOf(scenario, line)
 	for _, i := range invariant.All() {
 		requirement := "chaos." + i.Name
 		checks = append(checks, engine.Check{
 			ID: requirement + "." + scenario, Requirement: requirement, Scenarios: []string{timelineOf(scenario)}, WithFaults: true,
 			Rule: engine.Rule{
-				Description: i.Description, Level: i.Level, Tier: i.Tier, Applies: obstacle == "", NotApplicableReason: obstacle,
-				Violation: i.Violation, Expected: i.Expected(limits),
+				Description: inWords(i.Description), Level: i.Level, Tier: i.Tier, Applies: obstacle == "", NotApplicableReason: obstacle,
+				Violation: inWords(i.Violation), Expected: inWords(i.Expected(limits)),
 				Sources: []reports.Source{{Text: "clusters of three nodes of Nacos 1.4.8, 2.5.1 and 3.0.3, measured"}},
 			},
 			Verify: func(_ gomega.Gomega, recording engine.History) {

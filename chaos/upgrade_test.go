@@ -56,7 +56,7 @@ func TestUpgrade(t *testing.T) {
 		{"to 3.0", func(d *deployment, _ func()) error { return d.replace("3.0") }, 0, nil, "APIs that have closed: v1 for administrators, v1 of the console, v2."},
 		{"to 3.2", func(d *deployment, _ func()) error { return d.replace("3.2") }, 1, []string{"live-instances"}, "v1 for clients"},
 		{"without the data", func(d *deployment, _ func()) error { d.data = d.t.TempDir(); return d.replace("3.0") }, 1,
-			[]string{"persistent-instances", "configurations", "metadata", "namespaces", "accounts"}, "Data was missing at the end"},
+			[]string{"persistent-instances", "configurations", "metadata", "namespaces", "accounts"}, "Test data was missing at the end"},
 		{"the command fails", func(*deployment, func()) error { return errors.New("exit status 7") }, 2, nil, "exit status 7"},
 		{"interrupted", func(_ *deployment, interrupt func()) error { interrupt(); return context.Canceled }, 130, nil, "Time line"},
 	} {

@@ -25,6 +25,7 @@ func WriteAnnotations(w io.Writer, run *Run) error {
 		}
 		title := fmt.Sprintf("%s: %s %s", p.extent(), first.Level, strings.ToLower(findingWord(first)))
 		text := fmt.Sprintf("%s\n%s\n%s", plaintext.Cut(p.Title, 500), plaintext.Cut(first.proof(), 500), runAgain(run, first))
+		text = strings.TrimSuffix(text, "\n")
 		fmt.Fprintf(&b, "::%s title=%s::%s\n", command, annotationProperty.Replace(plaintext.Line(title)), annotationText.Replace(plaintext.Escape(text)))
 	}
 	_, err := io.WriteString(w, b.String())

@@ -58,7 +58,7 @@ func (r *Run) doubts() []string {
 	if r.Stop != nil {
 		doubts = append(doubts, "not complete: "+r.Stop.Reason)
 	}
-	if r.Summary.Ran() == 0 {
+	if r.Summary.Ran() == 0 && r.Upgrade == nil { // the summary of an upgrade says how far it came
 		doubts = append(doubts, "no check ran: nothing was tested")
 	}
 	return append(doubts, r.Cleanup.Failures()...)

@@ -36,8 +36,12 @@ func WriteConsole(w io.Writer, run *Run, o ConsoleOptions) error {
 	c := &console{run: run, ConsoleOptions: o}
 	problems := run.Problems()
 	c.heading()
-	c.conclusion()
-	c.headlines(problems)
+	if run.Upgrade != nil {
+		c.upgrade(problems)
+	} else {
+		c.conclusion()
+		c.headlines(problems)
+	}
 	c.overviews()
 	c.areas()
 	c.details(problems)
@@ -114,14 +118,25 @@ func (c *console) heading() {
 }
 
 func (c *console) conclusion() {
-	c.out.WriteString(c.paint(strings.ToUpper(c.run.Conclusion()), conclusionColors[c.run.Exit]) + "\n")
+	c.verdict()
 	c.statements(c.run.statements(StatementSummary))
-	c.wrapped(c.run.counts(), 0)
+	c.counts()
+	c.statements(c.run.statements(StatementWarning))
+	c.line("")
+}
+
+func (c *console) verdict() {
+	c.out.WriteString(c.paint(strings.ToUpper(c.run.Conclusion()), conclusionColors[c.run.Exit]) + "\n")
+}
+
+// counts prints the numbers of the checks, and what limits their worth.
+func (c *console) counts() {
+	if c.run.Upgrade == nil || c.run.Summary.Ran() > 0 {
+		c.wrapped(c.run.counts(), 0)
+	}
 	for _, doubt := range c.run.doubts() {
 		c.wrapped(doubt, 0)
 	}
-	c.statements(c.run.statements(StatementWarning))
-	c.line("")
 }
 
 func (c *console) statements(all []Statement) {
@@ -247,6 +262,9 @@ func (c *console) notes() {
 func (c *console) ending(problems []Problem) {
 	if !c.Verbose && len(problems) > mostExplained {
 		c.line("Details of all findings: --verbose, or %s in the directory of --out", HTMLFile)
+	}
+	if c.run.Upgrade != nil { // a terminal shows only the end
+		c.line("The result and what to do next are at the top of this report.")
 	}
 	c.line("%s after %.1f s, exit %d: %s", capitalize(c.run.Conclusion()), c.run.Summary.Seconds, c.run.Exit, ExitMeaning(c.run.Exit))
 }

@@ -82,7 +82,10 @@ func (c *console) explain(p Problem) {
 	own, blocked := p.split()
 	c.list("checks", idsOf(own), mostIDs)
 	c.list("blocks", idsOf(blocked), mostIDs)
-	fmt.Fprintf(&c.out, "  %-*s%s\n\n", indent-2, "again", runAgain(c.run, check))
+	if again := runAgain(c.run, check); again != "" {
+		fmt.Fprintf(&c.out, "  %-*s%s\n", indent-2, "again", again)
+	}
+	c.line("")
 }
 
 // items prints what the title of a problem sums up.
@@ -106,8 +109,11 @@ func (c *console) list(label string, items []string, most int) {
 	}
 }
 
-// runAgain returns the command that repeats the check, always on one line.
+// runAgain returns the command that repeats the check, always on one line. It is empty for a real upgrade.
 func runAgain(run *Run, check CheckResult) string {
+	if run.isRealUpgrade() {
+		return ""
+	}
 	return plaintext.Line(strings.TrimSpace(run.Command + " " + check.Select + " " + run.CommandEnd))
 }
 

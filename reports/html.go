@@ -24,9 +24,9 @@ var (
 		"finding": func(c CheckResult) string { return strings.ToLower(findingWord(c)) },
 		"items":   Problem.items, "headline": CheckResult.title,
 		"found": actualText, "known": expectationReason,
-		"drawings": drawingsOf, "severities": severities, "quietLanes": (*Overview).quietLanes,
+		"drawings": drawingsOf, "legend": (*Overview).legend, "quietLanes": (*Overview).quietLanes,
 		"groups": tally.groups, "shown": tally.shown, "extent": Problem.extent,
-		"firstLine": CheckResult.proof, "capitalize": capitalize,
+		"firstLine": CheckResult.proof, "capitalize": capitalize, "testClientsNote": func() string { return testClientsNote },
 	}).Parse(reportTemplate))
 )
 
@@ -36,6 +36,8 @@ type reportPage struct {
 	Counts, LeftOut, AreaName string
 	Doubts, KnownDefects      []string
 	Summaries, Warnings       []Statement
+	// Cover is nil unless the run is an upgrade.
+	Cover *cover
 	// Runbook is nil unless the run is a rehearsal.
 	Runbook *runbook
 	// Worst are the problems of the first screen, More the others.
@@ -55,13 +57,14 @@ func WriteHTML(w io.Writer, run *Run) error {
 	problems := run.Problems()
 	worst := min(mostOpen, len(problems))
 	return page.Page{
-		Title:   fmt.Sprintf("%s of %s: %s", run.Kind.title(), run.Target.title(), run.Conclusion()),
+		Title:   run.title(strings.TrimSpace) + ": " + run.Conclusion(),
 		Content: reportContent, Script: reportScript,
 		Data: reportPage{
 			Run: run, Counts: run.counts(), LeftOut: run.leftOut(), AreaName: run.Kind.areaName(), Doubts: run.doubts(),
 			KnownDefects: run.knownDefects(), Summaries: run.statements(StatementSummary), Warnings: run.statements(StatementWarning),
 			Worst: problems[:worst], More: problems[worst:], Tallies: run.tallies(), Total: run.total(),
 			Overviews: run.overviews(), Areas: run.sections(), Occurring: run.occurring(), Facts: run.facts(), Runbook: run.runbook(),
+			Cover: run.cover(problems),
 		},
 	}.Write(w)
 }

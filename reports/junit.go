@@ -138,7 +138,10 @@ func details(run *Run, c CheckResult) string {
 	if lines := evidence(c, width); len(lines) > 0 {
 		text += "exchanges:\n" + strings.Join(lines, "\n") + "\n"
 	}
-	return plaintext.Escape(text + "again: " + runAgain(run, c) + "\n")
+	if again := runAgain(run, c); again != "" {
+		text += "again: " + again + "\n"
+	}
+	return plaintext.Escape(text)
 }
 
 func junitTime(milliseconds int) string { return fmt.Sprintf("%.3f", float64(milliseconds)/1000) }

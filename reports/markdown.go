@@ -16,12 +16,13 @@ const mostMarkdown = 60_000
 func WriteMarkdown(w io.Writer, run *Run) error {
 	var b strings.Builder
 	problems := run.Problems()
-	fmt.Fprintf(&b, "### %s of %s: %s\n\n", run.Kind.title(), plaintext.Code(run.Target.title()), run.Conclusion())
+	fmt.Fprintf(&b, "### %s: %s\n\n", run.title(plaintext.Code), run.Conclusion())
 	b.WriteString(statementsMarkdown(run.statements(StatementSummary)))
 	fmt.Fprintf(&b, "%s, on release line %s.\n\n", run.counts(), plaintext.Code(run.Line))
 	for _, doubt := range run.doubts() {
 		fmt.Fprintf(&b, "%s\n\n", plaintext.Code(doubt))
 	}
+	b.WriteString(upgradeMarkdown(run))
 	b.WriteString(statementsMarkdown(run.statements(StatementWarning)))
 	ending := areasMarkdown(run) + defectsMarkdown(run) + statementsMarkdown(run.statements(StatementNote))
 	if tool := run.Tool.Title(); tool != "" {
@@ -52,6 +53,27 @@ func statementsMarkdown(all []Statement) string {
 		b.WriteString("\n")
 	}
 	return b.String()
+}
+
+func upgradeMarkdown(run *Run) string {
+	if run.Upgrade == nil {
+		return ""
+	}
+
+	var b strings.Builder
+	fmt.Fprintf(&b, "%s\n\n", run.occasion())
+	if shown := run.Upgrade.Shown; shown != "" {
+		fmt.Fprintf(&b, "Shown: %s\n\n", plaintext.Code(shown))
+	}
+
+	b.WriteString("What to do next:\n")
+	for _, step := range run.Upgrade.Next {
+		fmt.Fprintf(&b, "- %s\n", plaintext.Code(step.Text))
+		if step.Command != "" {
+			fmt.Fprintf(&b, "  - %s\n", plaintext.Code(step.Command))
+		}
+	}
+	return b.String() + "\n"
 }
 
 func defectsMarkdown(run *Run) string {
@@ -103,8 +125,10 @@ func problemMarkdown(run *Run, p Problem) string {
 	b.WriteString(listMarkdown("Includes", p.items()))
 	b.WriteString(listMarkdown("Checks", idsOf(own)))
 	b.WriteString(listMarkdown("Blocks", idsOf(blocked)))
-	fmt.Fprintf(&b, "   To repeat the first: %s\n   </details>\n", plaintext.Code(runAgain(run, first)))
-	return b.String()
+	if again := runAgain(run, first); again != "" {
+		fmt.Fprintf(&b, "   To repeat the first: %s\n", plaintext.Code(again))
+	}
+	return b.String() + "   </details>\n"
 }
 
 // listMarkdown returns the first items of a list in a finding, and nothing if it has none.

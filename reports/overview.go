@@ -3,13 +3,18 @@ package reports
 import (
 	"cmp"
 	"slices"
+	"time"
 )
 
 // Overview shows the faults of a timeline and their consequences. Times are seconds from its start.
 type Overview struct {
 	// Summary is one short sentence.
-	Summary string  `json:"summary"`
-	Seconds float64 `json:"seconds"`
+	Summary string `json:"summary"`
+	// Start is the time of day from which the seconds count. Older reports lack it.
+	Start   time.Time `json:"start,omitzero"`
+	Seconds float64   `json:"seconds"`
+	// Planned is true if the faults are the steps of an upgrade.
+	Planned bool `json:"planned,omitempty"`
 	// Violation is when the first check failed. It is absent if none has.
 	Violation float64 `json:"violation,omitempty"`
 	Faults    []Span  `json:"faults,omitempty"`
@@ -66,6 +71,23 @@ func severities() []legendEntry {
 	}
 }
 
+// legend explains the severities in the words for this overview.
+func (o *Overview) legend() []legendEntry {
+	entries := severities()
+	if o.Planned {
+		entries[SpanFault.rank()].Meaning = "planned step"
+	}
+	return entries
+}
+
+// clock returns the time of day in UTC for a second of the timeline, or "" if that is not known.
+func (o *Overview) clock(t float64) string {
+	if o.Start.IsZero() {
+		return ""
+	}
+	return o.Start.Add(time.Duration(t * float64(time.Second))).UTC().Format(time.TimeOnly)
+}
+
 func (s Severity) rank() int {
 	return max(0, slices.IndexFunc(severities(), func(e legendEntry) bool { return e.Severity == s }))
 }
@@ -107,7 +129,12 @@ func (p period) ticks() (times []float64) {
 
 // lanes returns a lane for the faults, and those in which something has happened.
 func (o *Overview) lanes() []Lane {
-	all := append([]Lane{{Name: "faults", Spans: o.Faults}}, o.Lanes...)
+	faults := Lane{Name: "faults", Spans: o.Faults}
+	if o.Planned {
+		faults.Name = "planned steps"
+	}
+
+	all := append([]Lane{faults}, o.Lanes...)
 	return slices.DeleteFunc(all, func(l Lane) bool { return len(l.Spans) == 0 })
 }
 

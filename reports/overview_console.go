@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"text/tabwriter"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
@@ -27,6 +28,9 @@ func (c *console) overviews() {
 
 func (c *console) overview(t TimelineResult) {
 	c.wrapped(fmt.Sprintf("Time line of %s: %s %s", t.Area, t.About, t.Overview.Summary), 0)
+	if t.Overview.Planned {
+		c.wrapped(testClientsNote, 0)
+	}
 	c.lanes(t.Overview)
 	for _, table := range t.Overview.Tables {
 		c.table(table)
@@ -62,14 +66,22 @@ func (c *console) lanes(o *Overview) {
 	if o.Violation > 0 {
 		row("first violation", strings.Repeat(" ", column(o.Violation))+"^")
 	}
-	axis, legend := "", ""
+	axis, clock, legend := "", "", ""
 	for _, t := range p.ticks() {
 		axis = fmt.Sprintf("%-*s|%g", column(t), axis, t)
+
+		hasRoom := clock == "" || len(clock) < column(t)
+		if hasRoom && column(t)+len(time.TimeOnly) < columns {
+			clock = fmt.Sprintf("%-*s|%s", column(t), clock, o.clock(t))
+		}
 	}
-	for _, e := range severities() {
+	for _, e := range o.legend() {
 		legend += fmt.Sprintf("%c %s   ", e.sign, e.Meaning)
 	}
 	row("seconds", axis)
+	if !o.Start.IsZero() {
+		row("time in UTC", clock)
+	}
 	row("", legend)
 	c.line("")
 }

@@ -12,7 +12,13 @@ type drawing struct {
 	Bands     []box
 	Lanes     []drawnLane
 	Violation float64
-	Ticks     []tick
+	Ticks     []timeTick
+}
+
+// timeTick has the seconds as its label. Clock is the same moment as a time of day, or empty.
+type timeTick struct {
+	tick
+	Clock string
 }
 
 type drawnLane struct {
@@ -49,17 +55,30 @@ func (o *Overview) draw(title string, p period) drawing {
 		return all
 	}
 	d := drawing{Title: title, Bands: boxes(o.Faults), Violation: percent(p.share(o.Violation))}
+	if !o.Start.IsZero() {
+		d.Title += ", in seconds and in UTC"
+	}
 	if o.Violation > 0 {
 		d.Title += fmt.Sprintf("; the dashed line is the first violation, at %.1f s", o.Violation)
 	}
+	if o.Violation > 0 && !o.Start.IsZero() {
+		d.Title += " (" + o.clock(o.Violation) + ")"
+	}
+
 	for _, l := range o.lanes() {
 		if drawn := boxes(l.Spans); len(drawn) > 0 {
 			d.Lanes = append(d.Lanes, drawnLane{Name: l.Name, Y: d.Height, Boxes: drawn})
 			d.Height += laneHeight
 		}
 	}
-	for _, t := range p.ticks() {
-		d.Ticks = append(d.Ticks, tick{percent(p.share(t)), fmt.Sprintf("%g s", t)})
+	const mostClocks = 5 // they are wide
+	ticks := p.ticks()
+	for i, t := range ticks {
+		each := timeTick{tick: tick{percent(p.share(t)), fmt.Sprintf("%g s", t)}}
+		if len(ticks) <= mostClocks || i%2 == 0 {
+			each.Clock = o.clock(t)
+		}
+		d.Ticks = append(d.Ticks, each)
 	}
 	return d
 }

@@ -32,6 +32,8 @@ type Run struct {
 	Seed uint64 `json:"seed"`
 	// Stop says why the recording is incomplete. It is absent from complete ones.
 	Stop *RunStop `json:"stop,omitempty"`
+	// Upgrade is absent from other runs, and from reports of earlier releases.
+	Upgrade *UpgradeResult `json:"upgrade,omitempty"`
 	// Statements are what readers must know besides the verdicts.
 	Statements []Statement `json:"statements,omitempty"`
 	Summary    Summary     `json:"summary"`

@@ -28,7 +28,13 @@ type Anomaly struct {
 	Lasting bool
 	// Until is when the next operation without the symptom began, or when the last one ended.
 	Until time.Duration
+
+	// unanswered are the periods before Until in which the node gave no answer, and so showed neither right nor wrong data.
+	unanswered []Period
 }
+
+// Period is a part of a history.
+type Period struct{ From, To time.Duration }
 
 // Wrong is an operation with a symptom.
 type Wrong struct {
@@ -42,8 +48,27 @@ type Wrong struct {
 // First returns the first operation with the symptom.
 func (a Anomaly) First() Wrong { return a.Operations[0] }
 
+// Seen returns the periods in which the symptom was seen. A period ends when the node stops answering.
+func (a Anomaly) Seen() (seen []Period) {
+	from := a.First().Start
+	for _, gap := range a.unanswered {
+		seen = append(seen, Period{From: from, To: gap.From})
+		from = gap.To
+	}
+
+	if from < a.Until || len(seen) == 0 {
+		seen = append(seen, Period{From: from, To: a.Until})
+	}
+	return seen
+}
+
 // Length returns how long the symptom was seen.
-func (a Anomaly) Length() time.Duration { return a.Until - a.First().Start }
+func (a Anomaly) Length() (length time.Duration) {
+	for _, p := range a.Seen() {
+		length += p.To - p.From
+	}
+	return length
+}
 
 // usualDelay is how long a change takes to reach all nodes of a healthy cluster: at most 2.3 s were measured.
 const usualDelay = 3 * time.Second
@@ -189,10 +214,18 @@ func (h *History) wrongReads() (all []Anomaly) {
 func wrongReadsOfKey(reads []Entry, key string, written versions) []Anomaly {
 	var found periods
 	seenBefore := false
+	failingSince := Never
 	for _, r := range reads {
 		if r.Outcome != OK {
+			failingSince = min(failingSince, r.Start)
 			continue
 		}
+
+		if failingSince != Never {
+			found.leaveOut(Period{From: failingSince, To: r.Start})
+			failingSince = Never
+		}
+
 		value := r.Items[key]
 		symptom, wrong := written.examine(r, value, seenBefore)
 		found.add(key, symptom, wrong)
@@ -235,6 +268,13 @@ func bySeries(operations []Entry) map[series][]Entry {
 
 // periods joins consecutive operations with the same symptom.
 type periods []Anomaly
+
+// leaveOut takes a time without answers out of the current period, if there is one.
+func (p periods) leaveOut(gap Period) {
+	if n := len(p); n > 0 && p[n-1].Lasting {
+		p[n-1].unanswered = append(p[n-1].unanswered, gap)
+	}
+}
 
 // add continues or ends the current period, and begins a new one if needed. The symptom is "" for an operation that was right.
 func (p *periods) add(key string, symptom Symptom, o Wrong) {

@@ -99,16 +99,51 @@ func (h *History) slowestWrite(from, to time.Duration) (slowest time.Duration) {
 	return slowest
 }
 
+func areStepsOfUpgrade(faults []Fault) bool {
+	isUpgrade := func(f Fault) bool { return f.Kind == cluster.Upgrade }
+	isUnplanned := func(f Fault) bool { return f.Kind != cluster.Upgrade && f.Kind != cluster.Stop }
+	return slices.ContainsFunc(faults, isUpgrade) && !slices.ContainsFunc(faults, isUnplanned)
+}
+
+// Describe names a fault, or a step of an upgrade: "kill of node 1", "restart of all nodes".
+func (h *History) Describe(f Fault) string {
+	switch {
+	case !h.IsUpgrade:
+		return f.String()
+	case f.Kind == cluster.Upgrade && len(f.Nodes) > 1: // a list of the nodes would read as if all were down at once
+		return "upgrade"
+	case f.Kind == cluster.Stop && len(f.Nodes) > 1:
+		return "restart of all nodes"
+	case f.Kind == cluster.Stop && len(f.Nodes) == 1:
+		return "restart of " + NodeName(f.Nodes[0])
+	}
+	return f.String()
+}
+
+// FollowsRestart reports whether the last step of an upgrade that began before a time was a restart without a new version.
+func (h *History) FollowsRestart(t time.Duration) bool {
+	for _, f := range slices.Backward(h.Faults) {
+		if f.Start <= t {
+			return h.IsUpgrade && f.Kind == cluster.Stop
+		}
+	}
+	return false
+}
+
 // Phase describes a time by the last fault that began before it: "after the kill of node 1".
 func (h *History) Phase(t time.Duration) string {
 	phase := "without a fault"
+	if h.IsUpgrade {
+		phase = "before the upgrade"
+	}
+
 	ended := time.Duration(0)
 	for _, f := range slices.Backward(h.Faults) {
 		switch {
 		case f.Start <= t && t < f.End:
-			return "during the " + f.String()
+			return "during the " + h.Describe(f)
 		case f.Start <= t && f.End > ended:
-			phase = "after the " + f.String()
+			phase = "after the " + h.Describe(f)
 			ended = f.End
 		}
 	}

@@ -39,6 +39,10 @@ type History struct {
 	Usage [][]cluster.Usage
 	// Anomalies are the periods in which reads were wrong or operations failed.
 	Anomalies []Anomaly
+	// IsUpgrade is true if the faults are the planned steps of an upgrade, with the restarts that may follow them.
+	IsUpgrade bool
+	// Start is the time of day from which all times count. The events do not have it, so Decode leaves it zero.
+	Start time.Time
 }
 
 // Pushes counts the pushes to a subscriber. Clients cope with repeated ones, and with those that are older than the one before.
@@ -71,6 +75,7 @@ func Decode(events []reports.Event) (*History, error) {
 	slices.SortStableFunc(h.Reads, byStart)
 	slices.SortStableFunc(h.Writes, byStart)
 	slices.SortStableFunc(h.Faults, func(a, b Fault) int { return cmp.Compare(a.Start, b.Start) })
+	h.IsUpgrade = areStepsOfUpgrade(h.Faults)
 	for i, w := range h.Writes {
 		h.Writes[i].Done = h.findDone(w)
 	}

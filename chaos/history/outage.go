@@ -19,18 +19,24 @@ type Outage struct {
 // since the last success, and ends with the next success. Of several subjects, only the one with the most successes is measured,
 // because errors that concern a single subject are no outage.
 func OutageOf(operations []Entry, chosen func(Entry) bool) Outage {
+	return OutageBeginning(operations, chosen, func(time.Duration) bool { return true })
+}
+
+// OutageBeginning is OutageOf for only the periods that begin at some times. counts gets the time at which the last node failed.
+func OutageBeginning(operations []Entry, chosen func(Entry) bool, counts func(time.Duration) bool) Outage {
 	operations = ofBestSubject(operations, chosen)
 	nodes := map[int]bool{}
 	for _, e := range operations {
 		nodes[e.Node] = true
 	}
 	o := Outage{Resolution: shortestPeriod(operations)}
-	var since time.Duration
+	var since Entry // the failure that has begun the period
 	failed := map[int]bool{}
+	isOutage := func() bool { return len(failed) == len(nodes) && counts(since.End) }
 	endPeriod := func(at time.Duration) {
-		if len(failed) == len(nodes) {
-			o.Total += at - since
-			o.Longest = max(o.Longest, at-since)
+		if isOutage() {
+			o.Total += at - since.Start
+			o.Longest = max(o.Longest, at-since.Start)
 		}
 		clear(failed)
 	}
@@ -40,12 +46,12 @@ func OutageOf(operations []Entry, chosen func(Entry) bool) Outage {
 			continue
 		}
 		if !failed[e.Node] {
-			since = e.Start
+			since = e
 		}
 		failed[e.Node] = true
 	}
 	if len(operations) > 0 {
-		o.Lasting = len(failed) == len(nodes)
+		o.Lasting = isOutage()
 		endPeriod(operations[len(operations)-1].End)
 	}
 	return o

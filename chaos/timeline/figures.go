@@ -12,9 +12,14 @@ import (
 
 // convergence measures for each node how long it took to show writes, and to recover.
 func convergence(h *history.History) reports.Table {
+	last := "fault"
+	if h.IsUpgrade {
+		last = "step"
+	}
+
 	t := reports.Table{
 		Title:   "Time until a node shows a write, as exact as the period of reads",
-		Columns: []string{"node", "writes", "median", "95 %", "longest", "complete after the last fault"},
+		Columns: []string{"node", "writes", "median", "95 %", "longest", "complete after the last " + last},
 	}
 	for node := range h.Nodes {
 		times := delays(h, node)
@@ -98,7 +103,7 @@ func subscribers(h *history.History) reports.Table {
 		failed[r.Client] += 1 - alive/max(healthy, 1)
 	}
 	t := reports.Table{
-		Title:   "Subscribers; half of their providers crash",
+		Title:   "Test subscribers; the run ends half of its own providers on purpose",
 		Columns: []string{"client", "calls to a dead instance or none", "pushes"},
 	}
 	for _, client := range slices.Sorted(maps.Keys(reads)) {
@@ -113,7 +118,7 @@ func subscribers(h *history.History) reports.Table {
 
 func resources(h *history.History) reports.Table {
 	t := reports.Table{
-		Title:   "Resources: before the faults / highest / at the end",
+		Title:   "Resources: at the start / highest / at the end",
 		Columns: []string{"node", "memory in MiB", "disk in MiB", "open files", "threads"},
 	}
 	measured := map[int][4][]int64{}

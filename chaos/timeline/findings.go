@@ -38,19 +38,36 @@ type cause struct {
 	subject, phase string
 	symptom        history.Symptom
 	lasting        bool
+	// node is history.NoNode if the finding joins several nodes.
+	node int
 }
 
 // causeOf returns what an anomaly shares with the others of its finding.
 func causeOf(h *history.History, a history.Anomaly) cause {
 	first := a.First()
-	c := cause{subject: first.Name, symptom: a.Symptom, lasting: a.Lasting}
+	c := cause{subject: first.Name, symptom: a.Symptom, lasting: a.Lasting, node: history.NoNode}
 	if !a.Lasting {
 		c.phase = h.Phase(first.End)
 	}
 	if first.Outcome != history.OK { // failed requests are one finding, whatever they were about
 		c.subject = requestKinds[first.Event.Kind]
 	}
+	if h.IsUpgrade && belongsToOneNode(a) {
+		c.node = first.Node
+	}
 	return c
+}
+
+// belongsToOneNode is true for what the replacement of a node causes there. A user can replace all nodes within one phase, one after
+// the other, and a single row for them would read as an outage of all.
+func belongsToOneNode(a history.Anomaly) bool {
+	first := a.First()
+	if first.Client != "" { // of the clients, only writers stay with a node
+		return first.Event.Kind == reports.KindRequest
+	}
+
+	isGap := a.Symptom == history.Missing || a.Symptom == history.NotHealthy
+	return first.Outcome != history.OK || (isGap && !a.Lasting)
 }
 
 var requestKinds = map[reports.Kind]string{reports.KindSample: "reads", reports.KindRequest: "writes"}
@@ -58,7 +75,7 @@ var requestKinds = map[reports.Kind]string{reports.KindSample: "reads", reports.
 func newFinding(h *history.History, a history.Anomaly) *finding {
 	first := a.First()
 	return &finding{
-		cause: causeOf(h, a), from: reports.Duration(first.Start) + ", " + h.Phase(first.End),
+		cause: causeOf(h, a), from: moment(h, first.Start) + ", " + h.Phase(first.End),
 		nodes: map[int]bool{}, clients: map[string]bool{},
 	}
 }
@@ -114,6 +131,9 @@ func findings(h *history.History) reports.Table {
 
 // places names the nodes, or else the clients, which follow their nodes.
 func (f *finding) places() string {
+	if f.node != history.NoNode {
+		return history.NodeName(f.node)
+	}
 	if len(f.nodes) > 0 {
 		var numbers []string
 		for _, node := range slices.Sorted(maps.Keys(f.nodes)) {
@@ -154,6 +174,6 @@ func remainingCopies(h *history.History, limits invariant.Limits) []string {
 	if !remain {
 		return nil
 	}
-	return []string{"Dead instances were still listed at the end. After a fault, Nacos may keep them for " +
+	return []string{"Dead instances were still listed at the end. When a node was away, Nacos may keep them for " +
 		reports.Duration(limits.CopyExpiry) + ", which is longer than this scenario watched."}
 }

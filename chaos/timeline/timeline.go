@@ -10,21 +10,31 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // Overview returns the picture and the tables of a history.
 func Overview(h *history.History, limits invariant.Limits) *reports.Overview {
 	o := &reports.Overview{
-		Summary: summary(h, limits), Seconds: seconds(h.End), Lanes: lanes(h, limits),
+		Summary: summary(h, limits), Start: h.Start, Seconds: seconds(h.End), Planned: h.IsUpgrade, Lanes: lanes(h, limits),
 		Notes: slices.Concat(closedAPIs(h), remainingCopies(h, limits), h.Notes),
 	}
-	faults := reports.Table{Title: "Faults", Columns: []string{"fault", "from", "for", "evidence"}}
-	for _, f := range h.Faults {
-		o.Faults = append(o.Faults, reports.Span{From: seconds(f.Start), To: seconds(f.End), Severity: reports.SpanFault, Text: f.String()})
-		evidence := cmp.Or(h.Evidence(f), f.Err, "none")
-		faults.Rows = append(faults.Rows, []string{f.String(), reports.Duration(f.Start), reports.Duration(f.End - f.Start), evidence})
+	if len(WithoutMajority(h)) > 0 {
+		o.Summary = "The cluster lost its majority. " + o.Summary
 	}
+
+	faults := reports.Table{Title: "Faults", Columns: []string{"fault", "from", "for", "evidence"}}
+	if h.IsUpgrade {
+		faults = reports.Table{Title: "Steps of the upgrade", Columns: []string{"step", "from", "for", "evidence"}}
+	}
+	for _, f := range h.Faults {
+		name := h.Describe(f)
+		o.Faults = append(o.Faults, reports.Span{From: seconds(f.Start), To: seconds(f.End), Severity: reports.SpanFault, Text: name})
+		evidence := cmp.Or(h.Evidence(f), f.Err, "none")
+		faults.Rows = append(faults.Rows, []string{name, moment(h, f.Start), reports.Duration(f.End - f.Start), evidence})
+	}
+
 	tables := []reports.Table{findings(h), faults, convergence(h), subscribers(h), resources(h)}
 	o.Tables = slices.DeleteFunc(tables, func(t reports.Table) bool { return len(t.Rows) == 0 })
 	return o
@@ -32,9 +42,19 @@ func Overview(h *history.History, limits invariant.Limits) *reports.Overview {
 
 func seconds(d time.Duration) float64 { return float64(d.Milliseconds()) / 1000 }
 
+// moment names a time of the history. For an upgrade it is the time of day, which operators compare with their monitors.
+func moment(h *history.History, t time.Duration) string {
+	if !h.IsUpgrade || h.Start.IsZero() {
+		return reports.Duration(t)
+	}
+	return h.Start.Add(t).UTC().Format(time.TimeOnly) + " UTC"
+}
+
 // affectsClients is false for what servers say about themselves.
-func affectsClients(a history.Anomaly) bool {
-	return !slices.Contains([]history.Kind{history.Members, history.Leaders, history.APIs}, a.First().Kind)
+func affectsClients(a history.Anomaly) bool { return !isAboutServers(a.First().Kind) }
+
+func isAboutServers(kind history.Kind) bool {
+	return kind == history.Members || kind == history.Leaders || kind == history.APIs
 }
 
 // summary names the longest gap in the lists of the nodes, other data that was wrong beyond the limits, and the longest time without writes.
@@ -54,16 +74,35 @@ func summary(h *history.History, limits invariant.Limits) string {
 			wrong = wrong || exceeded || a.Symptom == history.Changed
 		}
 	}
-	text := "Nothing disappeared"
-	if lasting {
-		text = "Data was missing at the end"
-	} else if missing > 0 {
-		text = "Data was missing or unhealthy for up to " + reports.Duration(missing)
+
+	data, nothing := "Data", "Nothing"
+	if h.IsUpgrade { // the data of the user has a comparison of its own
+		data, nothing = "Test data", "No test data"
 	}
+
+	text := nothing + " disappeared"
+	switch {
+	case lasting:
+		text = data + " was missing at the end"
+	case missing > 0:
+		text = data + " was missing or unhealthy for up to " + reports.Duration(missing)
+	case h.IsUpgrade && !hasTestData(h):
+		text = "The run had no test data"
+	}
+
 	if wrong {
 		text += "; data was outdated or wrong beyond the limits"
 	}
-	return text + "; " + describeWrites(h, failing) + "."
+	text += "; " + describeWrites(h, failing) + "."
+
+	if h.IsUpgrade && slices.ContainsFunc(h.Faults, func(f history.Fault) bool { return f.Kind == cluster.Stop }) {
+		text += " That includes the restarts after the upgrade."
+	}
+	return text
+}
+
+func hasTestData(h *history.History) bool {
+	return slices.ContainsFunc(h.Writes, func(w history.Entry) bool { return !isAboutServers(w.Kind) })
 }
 
 // describeWrites is about durable data, which clients write at each node. failing is the longest time for which one client failed.
@@ -103,7 +142,7 @@ func lanes(h *history.History, limits invariant.Limits) (all []reports.Lane) {
 			continue
 		}
 		o := a.First()
-		s := reports.Span{From: seconds(o.Start), To: seconds(a.Until), Severity: reports.SpanWrong, Text: o.Name + ": " + words[a.Symptom]}
+		s := reports.Span{Severity: reports.SpanWrong, Text: o.Name + ": " + words[a.Symptom]}
 		switch a.Symptom {
 		case history.Stale, history.NotRemoved:
 			s.Severity = reports.SpanOutdated
@@ -111,11 +150,17 @@ func lanes(h *history.History, limits invariant.Limits) (all []reports.Lane) {
 			s.Severity = reports.SpanUnavailable
 			s.Text = words[a.Symptom]
 		}
-		spans[o.Actor()] = join(spans[o.Actor()], s)
-		if late, exceeded := limits.Exceeded(h, a); exceeded {
-			s.From = seconds(late.Start)
-			s.Severity = reports.SpanViolation
+
+		late, exceeded := limits.Exceeded(h, a)
+		for _, p := range a.Seen() {
+			s.From = seconds(p.From)
+			s.To = seconds(p.To)
 			spans[o.Actor()] = join(spans[o.Actor()], s)
+
+			if exceeded && late.Start <= p.To {
+				violation := reports.Span{From: seconds(max(late.Start, p.From)), To: s.To, Severity: reports.SpanViolation, Text: s.Text}
+				spans[o.Actor()] = join(spans[o.Actor()], violation)
+			}
 		}
 	}
 	for node := range h.Nodes {

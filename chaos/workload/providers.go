@@ -77,7 +77,7 @@ func (w *Workload) startGeneration(ctx context.Context, g generation) {
 	w.watchService(ctx, g)
 	for node := range w.nodes {
 		lasting := w.newProvider(g, "provider", node)
-		doomed := w.newProvider(g, "crashing provider", node)
+		doomed := w.newProvider(g, "leaving test provider", node)
 		w.running.Go(func() { g.provide(ctx, lasting) })
 		w.running.Go(func() { g.provide(w.doomed, doomed) })
 	}

@@ -170,9 +170,9 @@ func TestACrashedProviderMayStayUntilItExpires(t *testing.T) {
 
 		h := r.finish()
 		for client, delay := range map[string]time.Duration{
-			"v1 crashing provider 0":   35 * time.Second,
-			"grpc crashing provider 0": 0, // the end of its connection removes the instance
-			"v1 provider 0":            0, // it deregisters at the end
+			"v1 leaving test provider 0":   35 * time.Second,
+			"grpc leaving test provider 0": 0, // the end of its connection removes the instance
+			"v1 provider 0":                0, // it deregisters at the end
 		} {
 			writes := writesOf(h, client)
 			r.Expect(writes).To(HaveExactElements(HaveField("Value", Not(Equal(history.Absent))), HaveField("Value", history.Absent)), client)

@@ -31,7 +31,7 @@ func expectOutput(t *testing.T, r result, code int, texts ...string) {
 func TestAnUpgradeCommandThatDoesNothingFails(t *testing.T) {
 	t.Parallel()
 	r := run(t, "upgrade", "--target", refserver.RunT(t).Addr(), "--read-only", "--", testenv.Program(t, "true"))
-	expectOutput(t, r, reports.ExitFailed, "2.5.1 → 2.5.1, 0 of 1 node.", "true # first restore the old version")
+	expectOutput(t, r, reports.ExitFailed, "2.5.1 → 2.5.1, 0 of 1 node.", "No node has a new version.")
 }
 
 func TestChaosUndoRemovesTheDataOfAKilledRun(t *testing.T) {

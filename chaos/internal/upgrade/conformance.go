@@ -3,6 +3,7 @@ package upgrade
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
@@ -101,6 +102,9 @@ func (c *Conformance) passes() bool { return c.result().Verdict == reports.Pass 
 
 func (c *Conformance) result() invariant.Result {
 	switch {
+	case c.dangerOfLoad() != "":
+		return result(reports.Inconclusive, "unread", "the conformance checks were skipped%s, because the cluster was busy: %s",
+			c.place(), c.dangerOfLoad())
 	case c.Problem != "":
 		return result(reports.Inconclusive, "unread", "the conformance checks could not run%s: %s", c.place(), c.Problem)
 	case len(c.Failed) > 0:
@@ -115,6 +119,16 @@ func (c *Conformance) result() invariant.Result {
 	return passed
 }
 
+var refusalOfBusyCluster = regexp.MustCompile(`cannot harm, but (.*): try again when this one answers faster`)
+
+// dangerOfLoad returns why the checks have refused to load a busy cluster, or "". It leaves out their advice to use another release.
+func (c *Conformance) dangerOfLoad() string {
+	if found := refusalOfBusyCluster.FindStringSubmatch(c.Problem); found != nil {
+		return found[1]
+	}
+	return ""
+}
+
 // place is empty for the first node.
 func (c *Conformance) place() string {
 	if c.Node == "" {
@@ -126,8 +140,12 @@ func (c *Conformance) place() string {
 // sentence returns the part of the summary about the behaviour of the servers, or "".
 func (c *Conformance) sentence() string {
 	switch {
-	case c == nil || c.Problem != "":
+	case c == nil:
 		return ""
+	case c.dangerOfLoad() != "":
+		return "The conformance checks were skipped" + c.place() + ", because the cluster was busy."
+	case c.Problem != "":
+		return "The conformance checks could not run" + c.place() + "."
 	case len(c.Failed) > 0:
 		return fmt.Sprintf("New failures of conformance checks%s: %d.", c.place(), len(c.Failed))
 	case c.Undecided > 0:

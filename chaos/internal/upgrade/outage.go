@@ -20,11 +20,20 @@ type outage struct {
 // outages are those of one activity, for each protocol that was measured.
 type outages struct {
 	activity string
+	cause    cause
 	all      []outage
 }
 
-func (r *Record) namingOutages() outages {
-	o := outages{activity: "Naming"}
+// cause is what an outage has followed.
+type cause bool
+
+const (
+	inUpgrade  cause = false
+	inRestarts cause = true // a rehearsal restarts the nodes after the upgrade, at last all at once
+)
+
+func (r *Record) namingOutages(after cause) outages {
+	o := outages{activity: "Naming", cause: after}
 	o.measure(r.History, "HTTP", func(s history.Subject) bool {
 		return s.Kind == history.HTTPInstances || s.Kind == history.PersistentInstances || s.Name == workload.NamingRequests
 	})
@@ -32,8 +41,8 @@ func (r *Record) namingOutages() outages {
 	return o
 }
 
-func (r *Record) configOutages() outages {
-	o := outages{activity: "Reading configurations"}
+func (r *Record) configOutages(after cause) outages {
+	o := outages{activity: "Reading configurations", cause: after}
 	o.measure(r.History, "HTTP", func(s history.Subject) bool {
 		return s.Kind == history.Configurations || s.Name == workload.ConfigRequests
 	})
@@ -41,10 +50,31 @@ func (r *Record) configOutages() outages {
 }
 
 func (o *outages) measure(h *history.History, protocol string, chosen func(history.Subject) bool) {
-	found := history.OutageOf(h.Reads, func(e history.Entry) bool { return e.Client == "" && chosen(e.Subject) })
+	isChosen := func(e history.Entry) bool { return e.Client == "" && chosen(e.Subject) }
+	hasCause := func(start time.Duration) bool { return cause(h.FollowsRestart(start)) == o.cause }
+
+	found := history.OutageBeginning(h.Reads, isChosen, hasCause)
 	if found.Resolution > 0 {
 		o.all = append(o.all, outage{Outage: found, protocol: protocol})
 	}
+}
+
+// restartOutages names the outages of the restarts apart, because an upgrade node by node does not have them.
+func (r *Record) restartOutages() (sentences []string) {
+	naming := r.namingOutages(inRestarts)
+	configs := r.configOutages(inRestarts)
+
+	if naming.longest() > 0 || naming.isLasting() {
+		sentences = naming.sentences()
+	}
+	if configs.isLasting() {
+		sentences = append(sentences, configs.sentences()...)
+	}
+
+	for i, sentence := range sentences {
+		sentences[i] = "In the restarts after the upgrade, " + strings.ToLower(sentence[:1]) + sentence[1:]
+	}
+	return sentences
 }
 
 func (o outages) isLasting() bool {

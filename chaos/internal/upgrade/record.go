@@ -23,6 +23,8 @@ const (
 	EventCleaned = "after the clean-up" // Groups
 	// EventConformance is a Conformance. It is absent if those checks did not run.
 	EventConformance = "conformance after the upgrade"
+	// EventInterrupted is the State of the nodes when the run was interrupted.
+	EventInterrupted = "at the interruption"
 	// eventRunbook is a sentence. Only recordings of earlier releases have it.
 	eventRunbook = "step of the runbook"
 )
@@ -124,6 +126,8 @@ type Record struct {
 	Cleaned *Groups
 	// Conformance is nil if those checks did not run.
 	Conformance *Conformance
+	// Interrupted is nil unless the run was interrupted during the upgrade.
+	Interrupted *State
 	Runbook     []string
 }
 
@@ -142,6 +146,8 @@ func Decode(h *history.History, events []reports.Event) (*Record, error) {
 			into = &r.Cleaned
 		case EventConformance:
 			into = &r.Conformance
+		case EventInterrupted:
+			into = &r.Interrupted
 		case eventRunbook:
 			r.Runbook = append(r.Runbook, "")
 			into = &r.Runbook[len(r.Runbook)-1]

@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -15,7 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// Statements answers the questions of an operator: what runs now, what is lost, and how long the service was down.
+// Statements returns what an operator must know besides the summary.
 func (r *Record) Statements() (all []reports.Statement) {
 	if r.Start == nil || len(r.Stops) == 0 {
 		return nil
@@ -24,7 +26,6 @@ func (r *Record) Statements() (all []reports.Statement) {
 		all = append(all, reports.Statement{Topic: topic, Kind: kind, Text: text, Details: details})
 	}
 	last := r.Stops[len(r.Stops)-1]
-	add("upgrade", reports.StatementSummary, r.summary(), nil)
 	if omitted := last.Data.NotComparedLine(); omitted != "" {
 		add("upgrade-not-compared", reports.StatementSummary, omitted, nil)
 	}
@@ -101,7 +102,42 @@ func (r *Record) doubleWriteAdvice(last Stop) string {
 		"PUT /v1/ns/operator/switches?entry=doubleWriteEnabled&value=false"
 }
 
-func (r *Record) summary() string {
+// summary begins with the versions. What went wrong follows at once, so that nobody reads a failure as a success.
+func (p report) summary() string {
+	if len(p.Stops) == 0 {
+		return p.unfinished()
+	}
+
+	naming := p.namingOutages(inUpgrade)
+	configs := p.configOutages(inUpgrade)
+	sentences := []string{p.pathSentence(), p.ending()}
+	if naming.isLasting() {
+		sentences = append(sentences, naming.sentences()...)
+	}
+	sentences = append(sentences, p.troubles()...)
+
+	beginsWithBadNews := join(sentences[1:]...) != "" || p.firstDescribed().hasLoss()
+	if p.run.Exit == reports.ExitFailed && !beginsWithBadNews {
+		sentences = append(sentences, p.worstFailure())
+	}
+
+	sentences = append(sentences, p.losses()...)
+	sentences = append(sentences, p.Conformance.sentence())
+	if p.Start.Unwritten != "" {
+		sentences = append(sentences, "Not compared, because the old servers did not get them: "+p.Start.Unwritten+".")
+	}
+
+	if !naming.isLasting() {
+		sentences = append(sentences, naming.sentences()...)
+	}
+	if configs.isLasting() || configs.longest() > naming.longest()+5*time.Second { // otherwise they were down together
+		sentences = append(sentences, configs.sentences()...)
+	}
+	return join(append(sentences, p.restartOutages()...)...)
+}
+
+// pathSentence returns "1.4.8 → 2.0.4, 3 of 3 nodes."
+func (r *Record) pathSentence() string {
 	last := r.Stops[len(r.Stops)-1]
 	path := versionsOf(r.Start.Nodes)
 	for _, s := range r.Stops {
@@ -111,15 +147,69 @@ func (r *Record) summary() string {
 			path += " → " + s.label()
 		}
 	}
-	sentences := []string{fmt.Sprintf("%s, %d of %d nodes.", path, r.upgradedNodes(last), len(last.Nodes))}
+
+	nodes := "nodes"
 	if len(last.Nodes) == 1 {
-		sentences[0] = strings.Replace(sentences[0], "nodes.", "node.", 1)
+		nodes = "node"
 	}
-	naming := r.namingOutages()
-	configs := r.configOutages()
-	if naming.isLasting() {
-		sentences = append(sentences, naming.sentences()...)
+	return fmt.Sprintf("%s, %d of %d %s.", path, r.upgradedNodes(last), len(last.Nodes), nodes)
+}
+
+// unfinished describes a run that has ended before its first comparison.
+func (p report) unfinished() string {
+	versions := p.oldVersion()
+	if _, to, _ := p.path(); to != "" {
+		versions += " → " + to
 	}
+
+	switch {
+	case p.Start == nil && p.isCut():
+		return versions + ". The recording ends before the upgrade."
+	case p.Start == nil:
+		return versions + ". The run ended before it began the upgrade."
+	}
+	return join(versions+", not completed.", p.ending(), "Your data was not compared.")
+}
+
+// ending says why an upgrade has not come to its end, and where that has left the nodes. It is empty for a complete one.
+func (p report) ending() string {
+	state, isKnown := p.lastState()
+	nodes := "The recording does not show which node has which version."
+	if isKnown {
+		nodes = "Now " + describeVersions(state.Nodes) + "."
+	}
+
+	switch {
+	case p.run.Stop != nil && p.Interrupted == nil && isKnown:
+		return "The run was interrupted later."
+	case p.run.Stop != nil:
+		return "The run was interrupted. " + nodes
+	case p.failure() != "":
+		reason, _, _ := strings.Cut(p.failure(), "\n")
+		return "The upgrade did not work: " + strings.TrimSuffix(reason, ".") + ". " + nodes
+	}
+	return ""
+}
+
+// describeVersions returns "node 0 runs 2.5.1, node 1 is down, node 2 runs 2.2.3".
+func describeVersions(nodes []Node) string {
+	var each []string
+	for _, n := range nodes {
+		switch {
+		case n.Down:
+			each = append(each, n.Name+" is down")
+		case n.Version == "":
+			each = append(each, n.Name+" does not show its version")
+		default:
+			each = append(each, n.Name+" runs "+n.label())
+		}
+	}
+	return strings.Join(each, ", ")
+}
+
+// troubles says what is wrong with the nodes at the end.
+func (r *Record) troubles() (sentences []string) {
+	last := r.Stops[len(r.Stops)-1]
 	if down := last.down(); len(down) > 0 {
 		sentences = append(sentences, "Not back: "+some(down)+".")
 	}
@@ -132,20 +222,16 @@ func (r *Record) summary() string {
 	if names := last.noLongerServed(); len(names) > 0 && len(last.down()) < len(last.Nodes) {
 		sentences = append(sentences, "No longer served: "+some(names)+".")
 	}
-	sentences = append(sentences, r.losses()...)
-	if behaviour := r.Conformance.sentence(); behaviour != "" {
-		sentences = append(sentences, behaviour)
+	return sentences
+}
+
+// worstFailure is for a failed run that no other sentence explains.
+func (p report) worstFailure() string {
+	problems := p.run.Problems()
+	if len(problems) == 0 || (problems[0].Checks[0].Verdict == reports.Inconclusive && p.run.Cleanup.Failed()) {
+		return "The clean-up has failed."
 	}
-	if r.Start.Unwritten != "" {
-		sentences = append(sentences, "Not compared, because the old servers did not get them: "+r.Start.Unwritten+".")
-	}
-	if !naming.isLasting() {
-		sentences = append(sentences, naming.sentences()...)
-	}
-	if configs.isLasting() || configs.longest() > naming.longest()+5*time.Second { // otherwise they were down together
-		sentences = append(sentences, configs.sentences()...)
-	}
-	return strings.Join(sentences, " ")
+	return "Failed: " + strings.TrimSuffix(problems[0].Title, ".") + "."
 }
 
 func count(nodes []Node, chosen func(Node) bool) (n int) {
@@ -157,14 +243,30 @@ func count(nodes []Node, chosen func(Node) bool) (n int) {
 	return n
 }
 
+// firstDescribed returns the stop with which losses begins.
+func (r *Record) firstDescribed() Stop {
+	last := len(r.Stops) - 1
+	if r.Stops[last].Rollback && last > 0 {
+		return r.Stops[last-1]
+	}
+	return r.Stops[last]
+}
+
 // losses describes the data of the user at the end, and also before a rollback, and then the data of the workload.
 func (r *Record) losses() (sentences []string) {
 	last := r.Stops[len(r.Stops)-1]
 	if last.Rollback && len(r.Stops) > 1 {
-		sentences = append(r.Stops[len(r.Stops)-2].losses(), "After the rollback:")
+		sentences = append(r.firstDescribed().losses(), "After the rollback:")
 	}
 	sentences = append(sentences, last.losses()...)
-	var subjects []string
+
+	if subjects := r.lostTestData(); len(subjects) > 0 && last.Lost == "" {
+		sentences = append(sentences, "Lost of the test data: "+some(subjects)+".")
+	}
+	return sentences
+}
+
+func (r *Record) lostTestData() (subjects []string) {
 	for _, a := range r.History.Anomalies {
 		o := a.First()
 		aboutServers := slices.Contains([]history.Kind{history.Members, history.Leaders, history.APIs}, o.Kind)
@@ -172,10 +274,31 @@ func (r *Record) losses() (sentences []string) {
 			subjects = append(subjects, o.Name)
 		}
 	}
-	if len(subjects) > 0 && last.Lost == "" {
-		sentences = append(sentences, "Lost of the test data: "+some(subjects)+".")
+	return subjects
+}
+
+func (s Stop) hasLoss() bool { return s.Lost != "" || s.Changed != "" }
+
+// isExplained reports whether all data was compared, and each difference has an excuse.
+func (s Stop) isExplained() bool {
+	return !s.Data.HasLoss() && len(s.Data.DisagreedAfter) == 0 && s.Data.IsComplete() && !s.ManyRepublished
+}
+
+// keptEphemeral finds their number in Stop.Kept, which counts all items. Stop.Data may lack some of the changes.
+var keptEphemeral = regexp.MustCompile(`(\d+) ephemeral instances?(,|$)`)
+
+// fewerEphemeral returns "6 of 12 ephemeral instances" if some are gone, and else "". Their clients may have left, which is no loss.
+func (s Stop) fewerEphemeral() string {
+	found := keptEphemeral.FindStringSubmatch(s.kept())
+	before := s.Data.Compared[snapshot.Ephemeral]
+	if found == nil || found[1] == strconv.Itoa(before) {
+		return ""
 	}
-	return sentences
+	return found[1] + " of " + snapshot.Ephemeral.Count(before)
+}
+
+func (s Stop) kept() string {
+	return cmp.Or(s.Kept, snapshot.Counts(s.Data.Kept())) // recordings of earlier releases do not have it
 }
 
 // losses names what was kept only if all else is explained, so that a failure is not read as a success.
@@ -195,13 +318,19 @@ func (s Stop) losses() (sentences []string) {
 	if s.NoLongerShown == "" {
 		add("Not compared", unreadParts(s.Data))
 	}
-	isExplained := !s.Data.HasLoss() && len(s.Data.DisagreedAfter) == 0 && s.Data.IsComplete() && !s.ManyRepublished
+
+	fewer := s.fewerEphemeral()
 	switch nothing := snapshot.Counts(nil); {
-	case !isExplained:
+	case !s.isExplained():
+		if !strings.Contains(s.Lost, string(snapshot.Ephemeral)) {
+			add("Still registered", fewer)
+		}
 	case snapshot.Counts(s.Data.Compared) == nothing:
 		sentences = append(sentences, "The servers had no data of yours.")
+	case fewer != "":
+		add("Kept", keptEphemeral.ReplaceAllString(s.kept(), fewer+"${2}"))
 	case s.Kept != nothing:
-		add("Kept", cmp.Or(s.Kept, snapshot.Counts(s.Data.Kept()))) // recordings of earlier releases do not have it
+		add("Kept", s.kept())
 	}
 	return sentences
 }

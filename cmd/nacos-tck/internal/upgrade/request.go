@@ -149,15 +149,14 @@ func runConformance(ctx context.Context, source fixtures.Source, selection engin
 	return conformance.Run(ctx, conformance.Options{Options: selection, Source: source})
 }
 
-// commandEnd returns the end of the command that repeats a run on servers which stay.
+// commandEnd returns the end of the command line of the run: the command of the user, without secrets.
 func (r *Run) commandEnd() string {
-	const reminder = "# first restore the old version"
 	if len(r.Command) == 0 {
-		return reminder
+		return ""
 	}
 	words := []string{"--"}
 	for _, word := range r.Command {
 		words = append(words, plaintext.ShellWord(word))
 	}
-	return r.Spec.Hide(strings.Join(words, " ")) + " " + reminder
+	return r.Spec.Hide(strings.Join(words, " "))
 }

@@ -1,0 +1,133 @@
+package reports_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// upgradeRun is a real upgrade that has failed, with a text in all places that servers and users can fill.
+func upgradeRun(text string) *reports.Run {
+	began := time.Date(2026, 3, 1, 23, 10, 0, 0, time.FixedZone("", 2*60*60))
+
+	run := chaosRun("clients")
+	run.Kind = reports.UpgradeRun
+	run.Timelines[0].Overview.Start = began
+	run.Timelines[0].Overview.Planned = true
+	run.Statements = []reports.Statement{{Topic: reports.TopicUpgrade, Kind: reports.StatementSummary, Text: text}}
+	run.Upgrade = &reports.UpgradeResult{
+		From: "1.4.8", To: "2.0.4", Began: began, Ended: began.Add(90 * time.Second),
+		Nodes: text, Data: text, NotServed: text, Shown: text, Next: []reports.NextStep{{Text: text, Command: text}},
+	}
+	return run
+}
+
+func written(t *testing.T, write func(io.Writer, *reports.Run) error, run *reports.Run) string {
+	t.Helper()
+	var text strings.Builder
+	if err := write(&text, run); err != nil {
+		t.Fatal(err)
+	}
+	return text.String()
+}
+
+func writeConsole(w io.Writer, run *reports.Run) error {
+	return reports.WriteConsole(w, run, reports.ConsoleOptions{})
+}
+
+func TestTheFirstScreenOfAnUpgrade(t *testing.T) {
+	g := NewWithT(t)
+	text := written(t, writeConsole, upgradeRun("words"))
+
+	g.Expect(text).To(ContainSubstring("\nwords\nReal upgrade, 2026-03-01 21:10:00 to 21:11:30 UTC.\nShown: words\n"))
+	g.Expect(text).To(ContainSubstring("\nWhat to do next:\n  1. words\n       words\n\n 1  "))
+	g.Expect(text).To(MatchRegexp(`time in UTC +\|21:14:10 +\|21:14:35`))
+	g.Expect(text).NotTo(MatchRegexp(`\bfaults?\b`))
+}
+
+func TestOnlyARehearsalCanBeRunAgain(t *testing.T) {
+	for _, write := range []func(io.Writer, *reports.Run) error{
+		writeConsole, reports.WriteMarkdown, reports.WriteJUnit, reports.WriteAnnotations, reports.WriteHTML,
+	} {
+		for _, isRehearsal := range []bool{false, true} {
+			run := upgradeRun("words")
+			run.Upgrade.Rehearsal = isRehearsal
+			if text := written(t, write, run); strings.Contains(text, "--select") != isRehearsal {
+				t.Errorf("expected a command that repeats a check: %t, found %s", isRehearsal, text)
+			}
+		}
+	}
+}
+
+func TestTheTitleOfAnUpgrade(t *testing.T) {
+	for expected, result := range map[string]reports.UpgradeResult{
+		"Upgrade from 2.2.3 to 2.5.1": {From: "2.2.3", To: "2.5.1"},
+		"Upgrade from 2.2.3":          {From: "2.2.3"},
+		"Upgrade rehearsal from 1.4.8 via 2.0.4 to 2.5.1 and back": {
+			Rehearsal: true, From: "1.4.8", Via: []string{"2.0.4"}, To: "2.5.1", WentBack: true,
+		},
+	} {
+		run := upgradeRun("words")
+		run.Upgrade = &result
+		NewWithT(t).Expect(written(t, reports.WriteHTML, run)).To(ContainSubstring("<h1>" + expected + ": " + run.Conclusion() + "</h1>"))
+	}
+}
+
+func TestTextsOfAnUpgradeStayText(t *testing.T) {
+	g := NewWithT(t)
+	run := upgradeRun(hostile)
+	run.Upgrade.To = hostile
+
+	g.Expect(written(t, writeConsole, run)).NotTo(MatchRegexp("(?m)^\\s*::|##\\[|\x1b"))
+	g.Expect(written(t, reports.WriteHTML, run)).NotTo(MatchRegexp("<script>alert|<img|\x1b"))
+	g.Expect(written(t, reports.WriteMarkdown, run)).NotTo(MatchRegexp("(?m)^[^`\n]*(`[^`\n]*`[^`\n]*)*<script>"))
+	g.Expect(validate(t, written(t, reports.WriteJSON, run))).To(Succeed())
+}
+
+// crowdedUpgrade has more items than the top of its page shows. Each text has the length, unless it is shorter in every run.
+func crowdedUpgrade(length int) *reports.Run {
+	text := strings.Repeat("12 of 300 configurations, ", 100)[:length]
+
+	run := upgradeRun(text)
+	run.Upgrade.Shown = ""
+	run.Upgrade.Next = slices.Repeat([]reports.NextStep{{Text: text[:min(length, 130)], Command: text[:min(length, 160)]}}, 5)
+	run.Cleanup = &reports.Cleanup{Damage: []string{text}}
+	for i := range run.Checks {
+		run.Checks[i].Reason = text
+	}
+
+	for _, topic := range append(make([]string, 20), "upgrade-restart", "upgrade-not-compared") {
+		run.Statements = append(run.Statements, reports.Statement{Topic: topic, Kind: reports.StatementWarning, Text: text})
+	}
+	return run
+}
+
+// TestTheTopOfAnUpgradeFitsOneSheet has a sheet with the width of A4 and the height of Letter, without margins of 1 cm.
+func TestTheTopOfAnUpgradeFitsOneSheet(t *testing.T) {
+	t.Parallel()
+	const width, height = 718, 980
+
+	ctx := openHTML(t, written(t, reports.WriteHTML, upgradeRun("words")), "")
+	if err := chromedp.Do(ctx, chromedp.EmulateViewport(width, height)); err != nil {
+		t.Fatal(err)
+	}
+
+	const measure = `for (const rule of document.styleSheets[0].cssRules) if (rule.conditionText === "print") rule.media.mediaText = "all";
+		document.body.innerHTML = new DOMParser().parseFromString(%s, "text/html").body.innerHTML;
+		Math.ceil(document.querySelector(".cover").getBoundingClientRect().bottom)`
+	for _, length := range []int{60, 75, 90, 105, 120, 2000} {
+		page, _ := json.Marshal(written(t, reports.WriteHTML, crowdedUpgrade(length)))
+		if found := evaluate[int](t, ctx, fmt.Sprintf(measure, page)); found > height {
+			t.Errorf("texts of %d characters: expected at most %d pixels, found %d", length, height, found)
+		}
+	}
+}
