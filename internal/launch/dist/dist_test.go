@@ -16,6 +16,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/launch"
 	"github.com/nacos-tck/nacos-tck/internal/launch/process"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 )
 
 func zipped(files map[string]string) string {
@@ -78,6 +79,22 @@ func TestNodesTouchNothingOfAnInstallation(t *testing.T) {
 	g.Expect(program.Failure(place)).To(BeEmpty())
 	write(t, mainLog(place), "ERROR Startup errors :\nCaused by: outer\n\tat x\nCaused by: No DataSource set\n\tat y\n")
 	g.Expect(program.Failure(place)).To(HaveSuffix("No DataSource set"))
+}
+
+func TestAPropertyWorksUnderItsOldName(t *testing.T) {
+	g, d := NewWithT(t), newRelease(t, "3.3.0")
+	for _, r := range upgrade.Renames("", d.Version) {
+		if r.OldNameHarms {
+			continue
+		}
+		oldName := Settings{Properties: map[string]string{r.Old: "old"}}
+		g.Expect(d.properties(process.Place{}, oldName)).To(HaveKeyWithValue(r.New, "old"))
+		bothNames := Settings{Properties: map[string]string{r.Old: "old", r.New: "new"}}
+		g.Expect(d.properties(process.Place{}, bothNames)).To(HaveKeyWithValue(r.New, "new"))
+	}
+
+	g.Expect(d.properties(process.Place{}, Settings{Keys: launch.Keys{Secret: "own"}})).To(And(
+		HaveKeyWithValue("nacos.plugin.auth.nacos.token.secret.key", "own"), HaveKeyWithValue("nacos.plugin.auth.type", "nacos")))
 }
 
 func TestEveryNodeListensOnLoopback(t *testing.T) {

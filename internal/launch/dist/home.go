@@ -89,7 +89,7 @@ func merge(shipped []byte, chosen map[string]string) ([]byte, error) {
 	return text.Bytes(), err
 }
 
-// properties returns the settings of a node. Where releases differ in a name and ignore the others, it has all.
+// properties returns the settings of a node. A renamed property has all its names up to this release.
 func (d *Distribution) properties(p process.Place, s Settings) map[string]string {
 	all := map[string]string{}
 	set := func(value string, names ...string) {
@@ -124,7 +124,7 @@ func (d *Distribution) properties(p process.Place, s Settings) map[string]string
 	set("nacos", auth+"system.type", "nacos.plugin.auth.type")
 	set(launch.IdentityKey, auth+"server.identity.key")
 	set(s.Keys.Identity, auth+"server.identity.value")
-	set(s.Keys.Secret, auth+"default.token.secret.key", auth+"plugin.nacos.token.secret.key", "nacos.plugin.auth.nacos.token.secret.key")
+	set(s.Keys.Secret, auth+"default.token.secret.key")
 
 	if db := p.Database; db.Name != "" {
 		set("mysql", "spring.datasource.platform", "spring.sql.init.platform")
@@ -135,6 +135,8 @@ func (d *Distribution) properties(p process.Place, s Settings) map[string]string
 	} else {
 		set("60000", "db.pool.config.connectionTimeout") // Derby is slow to create its files on a busy machine
 	}
-	maps.Copy(all, s.Properties)
+
+	all = d.withNewNames(all)
+	maps.Copy(all, d.withNewNames(s.Properties))
 	return all
 }
