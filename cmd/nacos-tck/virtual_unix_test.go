@@ -41,7 +41,7 @@ configs: [{dataId: a, content: x}, {dataId: "a b", content: x}]`)
 			runbook: "configuration 订单: Param 'dataId' is illegal",
 		},
 		{
-			args: "upgrade --from 1.4 --to 1.4 --nodes 1 --snapshot " + protected, runbook: `--user "$ADMIN"`,
+			args: "upgrade --from 1.4 --to 1.4 --nodes 1 --snapshot " + protected, runbook: "ADMIN=nacos",
 			says: []string{"Kept: 1 configuration, 1 user", "did not get them: 1 configuration.", "Not written: configuration a b: the server answers"},
 		},
 	} {

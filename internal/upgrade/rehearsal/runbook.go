@@ -25,8 +25,10 @@ func (r *Rehearsal) newRunbook(ctx context.Context, nodes []*fixtures.Target, pa
 		ContextPath: strings.TrimSuffix(r.original.contextPath(), "/"), IsCluster: len(nodes) > 1,
 		HasDatabase: r.Spec.MySQL != "" || r.original.database() != "", NeedsLogin: r.original.needsLogin() || r.Spec.User != "",
 	}}
+	book.RanOnMySQL = r.Spec.MySQL != ""
 	for _, n := range r.original.nodes {
 		book.Addresses = append(book.Addresses, n.Address)
+		book.Version = cmp.Or(book.Version, release.Name(n.Version))
 	}
 	d := plan.Deployment{Home: r.original.home}
 	if !r.data.isSample {

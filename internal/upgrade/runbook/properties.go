@@ -1,59 +1,70 @@
 package runbook
 
 import (
+	"cmp"
+
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 )
 
-const (
-	oldSecret = "nacos.core.auth.default.token.secret.key"
-	newSecret = "nacos.core.auth.plugin.nacos.token.secret.key"
-)
-
 // carryOver appends the old properties to the shipped ones, because the last line with a name decides.
-func (r Runbook) carryOver(h Hop) *step {
+func (h hop) carryOver() *step {
 	s := newStep("Carry over the properties and secrets")
 	s.say("On each node, unpack the new release to `$NEW`. Your old properties come last in its file, so they override the shipped ones.")
-	commands := []string{
-		`CONF="$NEW/conf/application.properties"`,
-		`{ echo; cat "$OLD/conf/application.properties"; echo; } >> "$CONF"`,
-		`sed -i -E '/^(server\.tomcat\.basedir|nacos\.core\.auth\.[^=]*)=[[:space:]]*$/d' "$CONF"  # empty values that stop a start`,
-	}
-	if h.crosses("2.1.0") {
-		commands = append(commands, `sed -n 's/^`+oldSecret+`=\(..*\)/`+newSecret+`=\1/p' "$OLD/conf/application.properties" >> "$CONF"`)
-	}
-	if h.crosses("3.0.0") {
-		commands = append(commands,
-			`sed -i -E 's/^server\.port=/nacos.server.main.port=/; s/^server\.servlet\.context-?[pP]ath=/nacos.server.contextPath=/' "$CONF"`)
-	}
-	if r.IsCluster && h.crosses("2.0.0") && upgrade.NeedsFrom1xProperty(h.To) {
-		commands = append(commands, `echo `+upgrade.From1xProperty+`=true >> "$CONF"`)
-	}
-	if r.IsCluster {
-		commands = append(commands, `cp "$OLD/conf/cluster.conf" "$NEW/conf/"`)
-	}
-	s.run(commands...)
-	if r.NeedsLogin || h.crosses("3.0.0") {
-		s.say("The new nodes need a secret for tokens and a server identity, each with the same value on every node. " +
-			"With another secret than before, the tokens of your clients stop working. Look whether all three have a value:")
-		s.run(`grep -E '^nacos\.core\.auth\.(.*secret\.key|server\.identity)' "$CONF"`)
-		s.say("Add those that are missing. `head -c 48 /dev/urandom | base64` makes a value.")
-		s.code("properties", []string{
-			secretName(h) + "=…", "nacos.core.auth.server.identity.key=…", "nacos.core.auth.server.identity.value=…",
-		})
-	}
-	if !r.NeedsLogin && h.crosses("3.0.0") {
-		s.say("Nacos 3 asks administrators to log in. The rehearsal had no login; to keep it so, add these lines. " +
-			"Otherwise, add `--user` to each later command of nacos-tck.")
-		s.code("properties", []string{"nacos.core.auth.admin.enabled=false", "nacos.core.auth.console.enabled=false"})
-	}
-	return s.say("Also carry over your changes of `bin/startup.sh`, such as the size of the heap, and put releases of your plugins " +
+
+	commands := []string{h.checkFolders(), "is_unused", "draft_properties " + h.name("properties")}
+	commands = append(commands, h.renames()...)
+	s.run(EachNode, append(commands,
+		when(h.IsCluster && h.crosses("2.0.0") && upgrade.NeedsFrom1xProperty(h.To), "set_property "+upgrade.From1xProperty+" true"),
+		"install_properties",
+		when(h.IsCluster, "copy_members"),
+		"verified_on_node "+h.name("properties"))...)
+
+	s.say("Also carry over your changes of `bin/startup.sh`, such as the size of the heap, and put releases of your plugins " +
 		"that fit the new version into `$NEW/plugins`.")
+	return h.checkSecrets(s)
 }
 
-func secretName(h Hop) string {
-	if h.To != "" && release.Compare(h.To, "2.1.0") < 0 {
-		return oldSecret
+// renames returns the commands that give values their new names.
+func (h hop) renames() (commands []string) {
+	if h.From == "" {
+		return nil
 	}
-	return newSecret
+	for _, r := range upgrade.Renames(h.From, h.To) {
+		function := "copy_property"
+		if r.OldNameHarms {
+			function = "move_property"
+		}
+		commands = append(commands, function+" "+r.Old+" "+r.New)
+	}
+	return commands
+}
+
+func (h hop) checkSecrets(s *step) *step {
+	const likelyVersion = "2.1.0" // for a version that is not known
+	secret := upgrade.TokenSecretProperty(cmp.Or(h.To, likelyVersion))
+	needsSecrets := h.NeedsLogin || release.Compare(h.To, "3.0.0") >= 0
+	if needsSecrets {
+		s.say("The new nodes need a secret for tokens and a server identity, each with the same value on every node. Add missing values " +
+			"at the end of `$NEW/conf/application.properties`. `head -c 48 /dev/urandom | base64` makes a value.")
+		s.code("properties", []string{secret + "=…", "nacos.core.auth.server.identity.key=…", "nacos.core.auth.server.identity.value=…"})
+		s.say("Older releases ship values for these three, with which anybody can act as an administrator. The next block refuses " +
+			"such values. If your old nodes use them, change them there before the upgrade: with another secret, the tokens of running " +
+			"clients stop working, and nodes with different identities refuse each other.")
+	}
+
+	startsAskingAdmins := !h.NeedsLogin && h.crosses("3.0.0")
+	if startsAskingAdmins {
+		s.say("Nacos 3 asks administrators to log in. The rehearsal had no login; to keep it so, add these lines. " +
+			"Otherwise, set `ADMIN` and export `NACOS_TCK_PASSWORD` in each shell.")
+		s.code("properties", []string{"nacos.core.auth.admin.enabled=false", "nacos.core.auth.console.enabled=false"})
+	}
+
+	return s.run(EachNode,
+		h.checkFolders(),
+		"require_on_node "+h.name("properties"),
+		when(needsSecrets, "check_secrets "+secret),
+		when(startsAskingAdmins, "check_admin_login"),
+		`can_start "$OLD" && can_start "$NEW"`,
+		"verified_on_node "+h.name("prepared"))
 }

@@ -1,9 +1,12 @@
 // Package runbook writes the instructions for an upgrade that has been rehearsed: what to type, in which order, and how to go back.
-// The commands are those for the official distributions in a POSIX shell.
+// The commands are for the official distributions on Linux, in sh or bash.
+//
+// Each block of commands is one chain of the shell functions in the folder "functions", so a failure ends the block.
 package runbook
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
@@ -13,7 +16,9 @@ import (
 // Deployment is what the instructions depend on.
 type Deployment struct {
 	// Addresses are those of the nodes of the operator, if they are known.
-	Addresses   []string
+	Addresses []string
+	// Version is the version of these nodes, if it is known. The rehearsal may have begun with another release of their line.
+	Version     string
 	ContextPath string
 	IsCluster   bool
 	// HasDatabase is true if the nodes are known to use an external database.
@@ -37,6 +42,8 @@ type Hop struct {
 type Runbook struct {
 	Deployment
 	Hops []Hop
+	// RanOnMySQL is true if the rehearsal had a database, so that a hop without statements needs none.
+	RanOnMySQL bool
 	// Differences say how the rehearsal was unlike the deployment.
 	Differences []string
 }
@@ -55,7 +62,29 @@ func (s *step) say(format string, args ...any) *step {
 	return s
 }
 
-func (s *step) run(commands ...string) *step { return s.code("sh", commands) }
+// The first line of each block of commands says where to paste it.
+const (
+	EachShell   = "# In each shell"
+	Once        = "# Once"
+	EachNode    = "# On each node"
+	SecondShell = "# Once, in a second shell"
+	AfterLoss   = "# Once, and only if the comparison has found a loss"
+	BeforeRetry = "# Once, and only before another attempt"
+)
+
+// run adds a block in which each command runs only if the command before it has succeeded. It leaves out empty commands.
+func (s *step) run(where string, commands ...string) *step {
+	commands = slices.DeleteFunc(commands, func(command string) bool { return command == "" })
+	return s.code("sh", []string{where, strings.Join(commands, " &&\n")})
+}
+
+// when returns a command if it applies, and otherwise "".
+func when(applies bool, command string) string {
+	if !applies {
+		return ""
+	}
+	return command
+}
 
 func (s *step) code(language string, lines []string) *step {
 	return s.say("```%s\n%s\n```", language, strings.Join(lines, "\n"))
@@ -96,26 +125,31 @@ func (r Runbook) Markdown(result string) string {
 		}
 		blocks = append(blocks, list)
 	}
-	blocks = append(blocks, "## Before you begin")
-	blocks = append(blocks, r.variables().blocks...)
-	for i, h := range r.Hops {
-		blocks = append(blocks, fmt.Sprintf("## Step %d: %s", i+1, escape(h.title())))
-		for j, s := range r.steps(i) {
-			blocks = append(blocks, fmt.Sprintf("### %d.%d %s", i+1, j+1, s.title))
-			blocks = append(blocks, s.blocks...)
+
+	var body []string
+	for _, h := range r.hops() {
+		body = append(body, fmt.Sprintf("## Step %d: %s", h.number, escape(h.title())))
+		for j, s := range h.steps() {
+			body = append(body, fmt.Sprintf("### %d.%d %s", h.number, j+1, s.title))
+			body = append(body, s.blocks...)
 		}
-		blocks = append(blocks, fmt.Sprintf("### The way back from step %d", i+1))
-		blocks = append(blocks, r.wayBack(i).blocks...)
+		for _, s := range h.waysBack() {
+			body = append(body, "### "+s.title)
+			body = append(body, s.blocks...)
+		}
 	}
+
+	blocks = append(blocks, "## Before you begin")
+	blocks = slices.Concat(blocks, r.introduction(body).blocks, body)
 	return strings.Join(blocks, "\n\n") + "\n"
 }
 
 // Outline returns a line for each hop, and for each of its instructions.
 func (r Runbook) Outline() (lines []string) {
-	for i, h := range r.Hops {
-		lines = append(lines, fmt.Sprintf("Step %d: %s", i+1, h.title()))
-		for j, s := range r.steps(i) {
-			lines = append(lines, fmt.Sprintf("%d.%d %s", i+1, j+1, s.title))
+	for _, h := range r.hops() {
+		lines = append(lines, fmt.Sprintf("Step %d: %s", h.number, h.title()))
+		for j, s := range h.steps() {
+			lines = append(lines, fmt.Sprintf("%d.%d %s", h.number, j+1, s.title))
 		}
 	}
 	return lines
@@ -129,7 +163,9 @@ func (r Runbook) SQL() string {
 		for _, statement := range h.Schema {
 			text += statement + ";\n"
 		}
-		if len(h.Schema) == 0 {
+		if len(h.Schema) == 0 && r.RanOnMySQL {
+			text += "-- This step needs no new table or column.\n"
+		} else if len(h.Schema) == 0 {
 			text += "-- The rehearsal has changed no table in this step. Only a rehearsal with --mysql does.\n"
 		}
 		text += fmt.Sprintf("-- End of step %d\n", i+1)

@@ -23,17 +23,16 @@ func TestTheWayFrom1xTo3HasItsInstructionsInOrder(t *testing.T) {
 			{From: "2.5.1", To: "3.0.3", WentBack: true},
 		},
 	}
-	rest := book.Markdown("passed")
-	g.Expect(strings.Count(rest, "doubleWriteEnabled")).To(Equal(1))
-	g.Expect(strings.Count(rest, "DELETE p FROM config_info p")).To(Equal(1))
+	_, rest, _ := strings.Cut(book.Markdown("passed"), "</details>")
+	g.Expect(strings.Count(rest, "close_double_write")).To(Equal(1))
+	g.Expect(strings.Count(rest, "delete_copies config_info ")).To(Equal(1))
 	for _, text := range []string{
-		"NODES=a:8848,b:8848", "## Step 1", "Stop all writes of persistent instances", `--out before-1.yaml --user "$ADMIN"`, "mysqldump", "+ 1001",
-		"cluster.conf", "server.identity.key=", "warmup=false", "upgraded = true", "snapshot diff before-1.yaml", "doubleWriteEnabled",
-		"The way back from step 1", "only while double write is on",
-		"## Step 2", "A name is refused.", "/^-- Step 2:/", "plugin.nacos.token.secret.key=\\1",
-		"## Step 3", "nacos.server.main.port", "/v3/admin/core/state/readiness", "/v3/auth/user/login", "The rehearsal includes this way",
-		"DELETE p FROM config_info p", "'nacos_namespace_migrate' IN (p.src_user, d.src_user)",
-		"From the backups", `"$OLD/data.failed"`, "mysql $DB < before-3.sql", "startup.sh", "an empty `$NEW`",
+		"## Step 1", "Stop all writes of persistent instances", "save_snapshot before-1.yaml", "dump_database", "+ 1001",
+		"server.identity.key=", "write_raft_snapshot", "warmup=false", "has_left_1x", "compare_with before-1.yaml", "close_double_write",
+		"Restart one node after the other", "compare_with before-1.yaml", "The way back from step 1", "only while double write is on",
+		"## Step 2", "A name is refused.", "apply_schema 2 1", "plugin.nacos.token.secret.key", "double_write_is_closed",
+		"## Step 3", "nacos.server.main.port", "has_programs 17", "The rehearsal includes this way", "delete_copies",
+		"from the backups", "load_dump before-3.sql", "an empty `$NEW`",
 	} {
 		var found bool
 		_, rest, found = strings.Cut(rest, text)
@@ -44,7 +43,7 @@ func TestTheWayFrom1xTo3HasItsInstructionsInOrder(t *testing.T) {
 
 func TestASingleServerGetsNoInstructionsForClusters(t *testing.T) {
 	text := runbook.Runbook{Hops: []runbook.Hop{{From: "1.4.8", To: "2.0.4"}}}.Markdown("passed")
-	NewWithT(t).Expect(text).To(And(ContainSubstring("-m standalone"), Not(MatchRegexp(`cluster\.conf|[dD]ouble write|1001|--user|\$DB`))))
+	NewWithT(t).Expect(text).To(And(ContainSubstring("-m standalone"), Not(MatchRegexp(`cluster\.conf|[dD]ouble write|\+ 1001|ADMIN=nacos|\$DB`))))
 }
 
 func TestTheTextOfUsersStaysText(t *testing.T) {
@@ -58,4 +57,16 @@ func TestTheTextOfUsersStaysText(t *testing.T) {
 	g.Expect(text).To(ContainSubstring("NODES='<img src=x>\\n```\\n$(reboot)'"))
 	g.Expect(strings.Count(text, `\<img`)).To(Equal(3))
 	g.Expect(text).NotTo(ContainSubstring("\n$(reboot)"))
+}
+
+func TestOnlyARehearsalWithoutMySQLSaysThatItHadNone(t *testing.T) {
+	g, book := NewWithT(t), runbook.Runbook{Hops: []runbook.Hop{{From: "1.4.8", To: "2.0.4"}}}
+	g.Expect(book.SQL()).To(ContainSubstring("Only a rehearsal with --mysql"))
+	book.RanOnMySQL = true
+	g.Expect(book.SQL()).To(And(ContainSubstring("needs no new table"), Not(ContainSubstring("--mysql"))))
+}
+
+func TestTheCommandsExpectTheVersionsOfTheOperator(t *testing.T) {
+	book := runbook.Runbook{Deployment: runbook.Deployment{Version: "1.4.6"}, Hops: []runbook.Hop{{From: "1.4.8"}}}
+	NewWithT(t).Expect(book.Markdown("passed")).To(And(ContainSubstring(`check_folders 1.4.6 "$VERSION_1"`), ContainSubstring("\nVERSION_1=")))
 }

@@ -2,53 +2,107 @@ package runbook
 
 import "fmt"
 
-// wayBack has two ways to the old release. The first keeps the changes since the upgrade.
-func (r Runbook) wayBack(index int) *step {
-	h := r.Hops[index]
-	s := newStep("").list(h.FindingsBack)
-	r.backWithCurrentData(s, h)
-	r.backFromBackups(s, index)
-	s.say("After either way, compare:").run(r.tck(`snapshot diff before-%d.yaml "$NODES"`, index+1))
-	s.say("If it shows losses, `snapshot restore --update` lists what it can put back, as after the upgrade.")
-	return s.say("Before you try this step again, unpack the new release to an empty `$NEW`. Otherwise the Raft logs of the two " +
-		"attempts mix. Also move `data.before` and `data.failed` out of `$OLD`.")
+// waysBack has two ways to the old release, and what follows either way. The first way keeps the changes since the upgrade.
+func (h hop) waysBack() []*step {
+	return []*step{h.backWithCurrentData(), h.backFromBackups(), h.afterWayBack()}
 }
 
-func (r Runbook) backWithCurrentData(s *step, h Hop) {
+func (h hop) backWithCurrentData() *step {
+	s := newStep(fmt.Sprintf("The way back from step %d, with the current data", h.number)).list(h.FindingsBack)
 	rehearsed := "The rehearsal has not taken this way; `--rollback` does so for its last step."
 	if h.WentBack {
 		rehearsed = "The rehearsal includes this way; see its result at the top."
 	}
-	s.say("**With the current data.** %s New tables and columns can stay.", rehearsed)
-	if r.changesMode(h) {
+	s.say("%s New tables and columns can stay.", rehearsed)
+	if h.changesMode() {
 		s.say("It is open only while double write is on. Stop all writes of persistent instances first, and move gRPC clients to HTTP.")
 	}
-	s.say("On one replaced node after the other:")
-	s.run(append(stop("$NEW"), `mv "$OLD/data" "$OLD/data.before" && cp -a "$NEW/data" "$OLD/"`, r.start("$OLD", ""), awaitReadiness(h.From))...)
-	if !h.crosses("3.0.0") {
-		return
+
+	leftOut := h.raftLogs(h.To, h.From)
+	if leftOut != "" {
+		s.say("The old version cannot read the Raft logs of the new one, so it gets the data with Raft snapshots and without the logs.")
 	}
+	if h.IsCluster {
+		s.say("Leave out the nodes that you have not stopped. %s", oneByOne)
+	}
+	s.run(EachNode,
+		h.checkFolders(),
+		"require_on_node "+h.name("prepared"),
+		when(h.changesMode(), "at_all_nodes double_write_is_open"),
+		checkPrograms(h.From)+` && can_start "$OLD" && can_return`,
+		"abandon_new",
+		when(leftOut != "", "try_raft_snapshot"),
+		`stop_node "$NEW"`,
+		"return_data"+leftOut,
+		"verified_on_node returned")
+	s.run(EachNode,
+		h.checkFolders(),
+		"require_on_node returned",
+		`start_node "$OLD"`,
+		`await_node "$OLD" `+h.oldVersion,
+		when(h.IsCluster, "wait_for "+h.checkHealth()))
+
+	if h.crosses("3.0.0") {
+		h.deleteCopies(s)
+	}
+	return s
+}
+
+func (h hop) deleteCopies(s *step) {
 	s.say("Nacos 3 has copied each configuration of the default namespace to the tenant `public`, and the old release does not " +
 		"update these copies. At the next upgrade, a copy brings back a deleted configuration, or keeps the nodes from starting.")
-	if r.HasDatabase {
-		s.say("Delete the copies when all nodes run the old release, before you allow changes again:")
-		s.run(deleteCopies("config_info", "data_id, group_id, md5"), deleteCopies("config_info_gray", "data_id, group_id, gray_name, md5"))
+	if !h.HasDatabase {
+		return
 	}
+	s.say("Delete the copies when all nodes run the old release, before you allow changes again:")
+	s.run(Once,
+		"at_all_nodes runs_version "+h.oldVersion,
+		"check_dump "+h.dumpFile(),
+		"dump_current_rows",
+		"delete_copies config_info 'data_id, group_id, md5'",
+		"delete_copies config_info_gray 'data_id, group_id, gray_name, md5'")
 }
 
-// deleteCopies returns the command that deletes the rows of the tenant public which equal one of the default namespace in some columns.
-// Nacos 3 marks one row of each pair with its own author. A pair without that mark is the operator's, and clients of 2.2 may read it.
-func deleteCopies(table, columns string) string {
-	const isCopy = `p.tenant_id = 'public' AND d.tenant_id = '' AND 'nacos_namespace_migrate' IN (p.src_user, d.src_user)`
-	return fmt.Sprintf(`mysql $DB -e "DELETE p FROM %[1]s p JOIN %[1]s d USING (%[2]s) WHERE %[3]s"`, table, columns, isCopy)
+func (h hop) backFromBackups() *step {
+	s := newStep(fmt.Sprintf("The way back from step %d, from the backups", h.number))
+	s.say("Take this way if the first one fails or is closed. All changes since the backup are lost, and clients get no answers meanwhile.")
+	s.run(Once,
+		h.requireBackups(""),
+		when(h.HasDatabase, "check_dump "+h.dumpFile()),
+		"verified "+h.name("may-go-back"))
+
+	s.say("Stop all nodes, and give each the files that it had before the upgrade:")
+	s.run(EachNode,
+		h.checkFolders(),
+		"require "+h.name("may-go-back"),
+		checkPrograms(h.From)+` && can_start "$OLD"`,
+		"abandon_new",
+		`stop_node "$NEW" && stop_node "$OLD"`,
+		"restore_data",
+		"verified_on_node restored")
+
+	if h.HasDatabase {
+		s.say("Then load the dump. The rows that it replaces are saved first.")
+		s.run(Once, "require "+h.name("may-go-back"), "at_all_nodes is_closed", "load_dump "+h.dumpFile()+" "+h.name("loaded"))
+	} else {
+		s.say("If the nodes use an external database, load its dump now.")
+		s.run(Once, "require "+h.name("may-go-back"), "at_all_nodes is_closed", "verified "+h.name("loaded"))
+	}
+
+	s.say("Then start all nodes. This block does not wait, because a node of a cluster is not ready without the others.")
+	return s.run(EachNode, h.checkFolders(), "require "+h.name("loaded"), "require_on_node restored", `start_node "$OLD"`)
 }
 
-func (r Runbook) backFromBackups(s *step, index int) {
-	s.say("**From the backups,** if that fails. All changes since the backup are lost. First stop all nodes:")
-	s.run(append(stop("($OLD|$NEW)"),
-		`[ ! -d "$OLD/data.before" ] || { mv "$OLD/data" "$OLD/data.failed" && mv "$OLD/data.before" "$OLD/data"; }`)...)
-	if r.HasDatabase {
-		s.say("Then load the dump:").run(fmt.Sprintf("mysql $DB < before-%d.sql", index+1))
-	}
-	s.say("Then start all nodes, without waiting for one to be ready:").run(r.start("$OLD", ""))
+func (h hop) afterWayBack() *step {
+	s := newStep(fmt.Sprintf("After either way back from step %d", h.number))
+	s.run(Once,
+		"withdraw "+h.name("compared")+" "+h.name("done"),
+		"wait_for at_all_nodes runs_version "+h.oldVersion,
+		"wait_for "+h.checkHealth(),
+		h.compare("back"))
+	h.offerRestore(s)
+
+	s.say("Another attempt needs new backups, so move the old ones away. Also unpack the new release to an empty `$NEW` on each node, " +
+		"and remove `$WORK/verified` on the other machines.")
+	return s.run(BeforeRetry, "require "+h.name("back"), fmt.Sprint("archive_attempt ", h.number))
 }

@@ -1,0 +1,284 @@
+package runbook_test
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/magiconair/properties"
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/internal/test/operator"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/runbook"
+)
+
+func TestAClusterGoesForwardAndBothWaysBack(t *testing.T) {
+	c := newCluster(t, "dash", clusterOfTwo, "1.4.8", "2.0.4")
+	replacement, rest := c.Blocks.Forward(1).Before("Wait until")
+	c.follow(replacement)
+	c.Expect(c.read(c.file(1, "2.0.4", raftSnapshot))).To(Equal("1.4.8"))
+	c.Expect(c.read(c.file(1, "1.4.8", raftLogFile))).To(Equal("1.4.8"))
+
+	// The mode of 1.x and a loss keep double write on, and the way back open.
+	check, closing := rest.In("Check the result")[0], rest.In("Close double write")[0]
+	c.write(c.dir+"/in 1.x mode", "")
+	c.refuses(0, check, "has not left the mode of 1.x")
+	os.Remove(c.dir + "/in 1.x mode")
+	c.follow(operator.Blocks{check})
+	c.Expect(c.Watched).To(ConsistOf(HaveField("Exit", 0)))
+	c.refuses(0, rest.In("Restart")[0], "double write is closed")
+	c.write(c.database(), "a later row\n")
+	c.stops(0, check, "To accept the differences, enter: verified 1-compared")
+	c.refuses(0, closing, "1-compared has not been verified")
+	c.write(c.database(), "a row\na later row\n")
+
+	// The first way back keeps what has happened since the upgrade.
+	c.follow(c.Blocks.BackWithCurrentData(1))
+	c.Expect(c.history(1, "1.4.8")).To(Equal("start 1.4.8, stop 1.4.8, start 2.0.4, stop 2.0.4, start 1.4.8"))
+	c.Expect(c.read(c.database())).To(ContainSubstring("a later row"))
+
+	// The second way back drops it, also after the first way.
+	c.follow(c.Blocks.BackFromBackups(1))
+	c.Expect(c.history(1, "1.4.8")).To(Equal("start 1.4.8, stop 1.4.8, start 1.4.8"))
+	c.Expect(c.read(c.database())).To(Equal("a row\n"))
+	replaced, _ := filepath.Glob(c.work("replaced-*.sql"))
+	c.Expect(c.read(replaced[0])).To(ContainSubstring("a later row"))
+}
+
+func TestAClusterTakesTwoStepsAndOneBack(t *testing.T) {
+	c := newCluster(t, "bash", clusterOfOne, "1.4.8", "2.0.4", "2.5.1")
+	c.follow(c.Blocks.Forward(1))
+	c.refuses(0, c.Blocks.BackWithCurrentData(1)[0], "Double write is closed")
+	c.refuses(0, c.Blocks.Forward(2).In("Carry over")[0], "Set OLD and NEW for this step")
+
+	c.beginStep(2)
+	replacement, _ := c.Blocks.Forward(2).Before("Restart")
+	c.follow(replacement)
+	c.follow(c.Blocks.BackWithCurrentData(2))
+	c.Expect(c.history(0, "2.0.4")).To(Equal(
+		"start 1.4.8, stop 1.4.8, start 2.0.4, stop 2.0.4, start 2.0.4, stop 2.0.4, start 2.5.1, stop 2.5.1, start 2.0.4"))
+
+	// Another attempt needs a new folder and new backups.
+	c.refuses(0, replacement.In("Replace")[0], "unpack the release to an empty folder")
+	c.refuses(0, replacement.In("Replace")[1], "may-be-replaced has not been verified")
+	c.Expect(c.PrepareRetry(c.ctx, 2)).To(Succeed())
+	c.beginStep(2)
+	c.refuses(0, replacement.In("Replace")[0], "2-snapshot has not been verified")
+	c.follow(replacement.In("Back up"))
+}
+
+func TestTheSettingsOfTheOperatorReach33(t *testing.T) {
+	c := newCluster(t, "bash", singleServer, "2.0.4", "3.3.0")
+	c.write(c.file(0, "2.0.4", "conf/application.properties"), c.read(c.file(0, "2.0.4", "conf/application.properties"))+
+		"\nnacos.core.auth.default.token.expire.seconds: 60\nnacos.core.auth.caching.enabled=false\nspring.datasource.platform=mysql")
+	c.follow(c.Blocks.Forward(1).In("Carry over"))
+
+	carried := properties.MustLoadFile(c.file(0, "3.3.0", "conf/application.properties"), properties.ISO_8859_1).Map()
+	for name, value := range map[string]string{
+		"nacos.plugin.auth.type": "ldap", "nacos.plugin.auth.nacos.token.secret.key": "own-secret",
+		"nacos.plugin.auth.nacos.token.expire.seconds": "60", "nacos.plugin.auth.nacos.caching.enabled": "false",
+		"nacos.plugin.datasource-dialect.type": "mysql", "nacos.core.auth.server.identity.value": "own-value",
+	} {
+		c.Expect(carried).To(HaveKeyWithValue(name, value))
+	}
+	c.Expect(carried).NotTo(Or(HaveKey("server.port"), HaveKey("server.tomcat.basedir")))
+}
+
+func TestBlocksThatArePastedTwiceDoNoDamage(t *testing.T) {
+	c := newCluster(t, "bash", singleServer, "2.5.1", "3.0.3")
+	twice := func(blocks operator.Blocks) {
+		for _, b := range blocks {
+			if b.Where != runbook.Once && b.Where != runbook.EachNode {
+				continue
+			}
+			c.follow(operator.Blocks{b})
+			before := c.files()
+			c.Follow(c.ctx, operator.Blocks{b}) // it may refuse
+			after := c.files()
+			for file, content := range before {
+				c.Expect(after).To(HaveKeyWithValue(file, content), b.Text)
+			}
+		}
+	}
+	twice(c.Blocks.Forward(1))
+	twice(c.Blocks.BackWithCurrentData(1))
+	twice(c.Blocks.BackFromBackups(1))
+	c.Expect(c.history(0, "2.5.1")).To(Equal("start 2.5.1, stop 2.5.1, start 2.5.1"))
+}
+
+func TestBlocksOutOfOrderOrWithoutVariablesChangeNothing(t *testing.T) {
+	c := newCluster(t, "dash", clusterOfOne, "1.4.8", "2.0.4", "2.5.1")
+	firstBlocks := operator.Blocks{c.Blocks.Forward(1).In("Back up")[0], c.Blocks.Forward(1).In("Carry over")[0]}
+	for _, b := range c.Blocks.In(`^\d|^The way back`) {
+		isFirst := slices.Contains(firstBlocks, b)
+		onlyReads := b.Where == runbook.SecondShell || b.Where == runbook.AfterLoss || strings.Contains(b.Text, "upgrade check")
+		if !isFirst && !onlyReads {
+			c.refuses(0, b, "")
+		}
+	}
+
+	for _, name := range []string{"OLD", "NEW", "URL", "WORK", "NODES"} {
+		c.enter(0, "kept=$"+name+"; unset "+name)
+		if name == "WORK" || name == "NODES" {
+			c.refuses(0, firstBlocks[0], "Set the variables")
+		} else {
+			c.refuses(0, firstBlocks[1], "Set the variables")
+		}
+		c.enter(0, name+"=$kept")
+	}
+
+	c.unpack(0, "2.5.1")
+	for folder, message := range map[string]string{
+		c.file(0, "1.4.8", ""): "the same folder", c.link(0, "1.4.8") + "/conf": "one is in the other",
+		c.link(0, "2.5.1"): "found 2.5.1", c.work(""): "with the folders bin",
+	} {
+		c.set(0, operator.Variables{"NEW": folder})
+		c.refuses(0, firstBlocks[1], message)
+	}
+}
+
+func TestNothingFollowsABadBackup(t *testing.T) {
+	c := newCluster(t, "dash", singleServer, "2.0.4", "2.5.1")
+	forward := c.Blocks.Forward(1)
+	snapshot, dump, schema := forward.In("Back up")[0], forward.In("Back up")[1], forward.In("Change the database")[0]
+	c.follow(forward.In("Carry over"))
+	c.paste(0, snapshot)
+	for failure, message := range map[string]string{"empty": "no complete dump", "cut off": "no complete dump", "no tables": "lacks the table"} {
+		c.set(0, operator.Variables{"DUMP": failure})
+		c.refuses(0, dump, message)
+	}
+	c.refuses(0, schema, "1-dump has not been verified")
+	c.refuses(0, forward.In("Replace")[0], "1-dump has not been verified")
+
+	c.set(0, operator.Variables{"DUMP": "", "SQL_ERROR": "ERROR 1142 (42000) at line 1: ALTER command denied"})
+	c.paste(0, dump)
+	c.refuses(0, schema, "ALTER command denied")
+	c.refuses(0, forward.In("Replace")[0], "1-schema has not been verified")
+
+	// No node is stopped for a dump that cannot be loaded.
+	back := c.Blocks.BackFromBackups(1)
+	c.set(0, operator.Variables{"DB": "-h 127.0.0.1 -u nacos other"})
+	c.refuses(0, back[0], "no dump of the database other")
+	c.write(c.work("before-1.sql"), "")
+	c.refuses(0, back[0], "no complete dump")
+	c.refuses(0, back[1], "has not been verified")
+}
+
+func TestPublishedSecretsAreRefused(t *testing.T) {
+	c := newCluster(t, "bash", singleServer, "1.4.8", "2.0.4")
+	carryOver := c.Blocks.Forward(1).In("Carry over")
+	c.paste(0, carryOver[0])
+	conf := c.file(0, "2.0.4", "conf/application.properties")
+	carried := c.read(conf)
+	for line, message := range map[string]string{
+		"nacos.core.auth.default.token.secret.key=":                                             "has no value",
+		"nacos.core.auth.default.token.secret.key=SecretKey01234567890123456789012345678901234": "has a published value",
+		"nacos.core.auth.default.token.secret.key=VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg=": "has a published value",
+		"nacos.core.auth.server.identity.value = security\r":                                    "has a published value",
+	} {
+		c.write(conf, carried+line+"\n")
+		c.refuses(0, carryOver[1], message)
+	}
+
+	c.write(conf, carried+"nacos.core.auth.server.identity.value=security\n")
+	c.set(0, operator.Variables{"PUBLISHED_SECRETS": "keep"})
+	c.Expect(c.Paste(c.ctx, 0, carryOver[1])).To(HaveField("Output", And(ContainSubstring("WARNING"), Not(ContainSubstring("own-secret")))))
+}
+
+// prepared returns a cluster in which the first node is about to be replaced, and the two blocks for that.
+func prepared(t *testing.T, shell string, size size) (c *cluster, stop, start operator.Block) {
+	c = newCluster(t, shell, size, "2.5.1", "3.0.3")
+	preparation, rest := c.Blocks.Forward(1).Before("Start watching")
+	c.follow(preparation)
+	return c, rest.In("Replace")[0], rest.In("Replace")[1]
+}
+
+func TestNoNodeIsStoppedInDoubt(t *testing.T) {
+	c, stop, start := prepared(t, "bash", clusterOfTwo)
+	refusesWith := func(name, value, message string) {
+		t.Helper()
+		c.enter(0, "kept=$"+name)
+		c.set(0, operator.Variables{name: value})
+		c.refuses(0, stop, message)
+		c.enter(0, name+"=$kept")
+	}
+	refusesWith("NEW", c.file(0, "3.0.3", ""), "Make a symbolic link")
+	refusesWith("JAVA_VERSION", "1.8.0_412", "Expected Java 17 or later, found 8")
+	refusesWith("URL", c.Variables[1]["URL"], "does not listen")
+	refusesWith("START", "-p embedded", "START does not fit")
+	refusesWith("NACOS_TCK_PASSWORD", "wrong", "check ADMIN")
+
+	c.Expect(os.Symlink(c.file(0, "copy", ""), c.link(0, "copy"))).To(Succeed())
+	c.Expect(os.CopyFS(c.file(0, "copy", ""), os.DirFS(c.file(0, "2.5.1", "")))).To(Succeed())
+	refusesWith("OLD", c.link(0, "copy"), "Expected one process of the node in "+c.link(0, "copy")+", found 0")
+
+	for _, file := range []string{c.file(1, "2.5.1", "state"), c.file(1, "2.5.1", "status")} {
+		c.write(file, "DOWN")
+		c.refuses(0, stop, strings.TrimSuffix(c.Variables[1]["URL"], "/"))
+		os.Remove(file)
+	}
+
+	c.write(c.dir+"/bin/df", "#!/bin/sh\necho; echo disk 1000 990 10")
+	c.enter(0, "hash -r")
+	c.refuses(0, stop, "Make room")
+	os.Remove(c.dir + "/bin/df")
+
+	// The second process has a relative path, and no link in it.
+	c.enter(0, `hash -r; (cd -P "$OLD/bin" && exec "$STAND_IN" -Didle -jar ../target/nacos-server.jar) &`)
+	c.enter(0, `has_two() { [ "$(node_processes "$OLD" | wc -l)" = 2 ]; }; wait_for has_two`)
+	c.refuses(0, stop, "found 2")
+	c.refuses(0, start, "has not been verified")
+}
+
+func TestTheDataOfARunningNodeIsNotCopied(t *testing.T) {
+	c, stop, start := prepared(t, "dash", singleServer)
+	c.write(c.file(0, "2.5.1", "hangs"), "yes")
+	c.set(0, operator.Variables{"WAIT": "0"})
+	c.stops(0, stop, "The node still runs")
+	c.refuses(0, start, "The node still runs")
+
+	// The process ends, but another one answers at its port.
+	c.set(0, operator.Variables{"WAIT": "60"})
+	c.Expect(os.Remove(c.file(0, "2.5.1", "hangs"))).To(Succeed())
+	c.paste(0, stop)
+	c.Expect(os.CopyFS(c.dir+"/other", os.DirFS(c.file(0, "2.5.1", "")))).To(Succeed())
+	c.enter(0, `bash "$CLUSTER/other/bin/startup.sh" && wait_for is_ready "$URL"`)
+	c.refuses(0, start, "Expected a closed port")
+}
+
+func TestAFailedStartCanBeRepeatedOrTakenBack(t *testing.T) {
+	c, stop, start := prepared(t, "bash", singleServer)
+
+	// The data is on another disk, which the new node must not touch.
+	c.paste(0, stop)
+	data := c.file(0, "2.5.1", "data")
+	c.Expect(os.Rename(data, c.dir+"/disk")).To(Succeed())
+	c.Expect(os.Symlink(c.dir+"/disk", data)).To(Succeed())
+
+	// A full disk cuts the copy off, with or without an error.
+	for _, exit := range []string{"1", "0"} {
+		c.write(c.dir+"/bin/cp", "#!/bin/sh\n/bin/cp \"$@\"\nfor last; do :; done\n: >\"$last/history\"\nexit "+exit)
+		c.enter(0, "hash -r")
+		c.refuses(0, start, "Could not copy")
+	}
+	os.Remove(c.dir + "/bin/cp")
+	c.enter(0, "hash -r")
+
+	c.write(c.file(0, "3.0.3", "fails"), "yes")
+	c.set(0, operator.Variables{"WAIT": "1"})
+	c.stops(0, start, "logs/start*")
+	c.Eventually(func() string { return c.read(c.file(0, "3.0.3", "logs/start.out")) }, "1m").Should(ContainSubstring("Startup errors"))
+	c.set(0, operator.Variables{"WAIT": "60"})
+	c.enter(0, "wait_for is_stopped")
+
+	os.Remove(c.file(0, "3.0.3", "fails"))
+	c.write(c.file(0, "3.0.3", "reports"), "3.0.30")
+	c.stops(0, start, "Expected Nacos 3.0.3")
+	c.refuses(0, c.Blocks.Forward(1).In("Check the result")[0], "found 3.0.30")
+	c.refuses(0, c.Blocks.Forward(1).In("Restart")[0], "has not been verified")
+	c.Expect(c.read(c.dir + "/disk/history")).To(Equal("start 2.5.1\nstop 2.5.1\n"))
+
+	c.follow(c.Blocks.BackWithCurrentData(1))
+}

@@ -1,0 +1,82 @@
+# property FILE NAME prints the value in the last line with that name, which is the line that counts.
+property() (
+  LC_ALL=C awk -v name="$2" '
+    { sub(/\r$/, ""); sub(/^[ \t]+/, "") }
+    index($0, name) == 1 {
+      rest = substr($0, length(name) + 1)
+      if (sub(/^([ \t]*[=:]|[ \t])[ \t]*/, "", rest)) value = rest
+    }
+    END { print value }' "$1"
+)
+
+# Begins a draft with the properties of OLD.
+draft_properties() (
+  [ ! -e "$NEW/verified/$1" ] || fail "The properties have been carried over to $NEW. Go on with the next block."
+  rm -f "${NEW:?}/conf/draft"
+  umask 077
+  cat "$OLD/conf/application.properties" >"$NEW/conf/draft" && printf '\n\n' >>"$NEW/conf/draft" || fail "Cannot write to $NEW/conf."
+)
+
+# set_property NAME VALUE adds a line to the draft.
+set_property() (
+  printf '%s=%s\n' "$1" "$2" >>"${NEW:?}/conf/draft" || fail "Cannot write to $NEW/conf."
+)
+
+# copy_property OLD_NAME NEW_NAME also sets a value of the draft under its new name.
+copy_property() (
+  value=$(property "$NEW/conf/draft" "$1") || exit
+  [ -z "$value" ] || set_property "$2" "$value"
+)
+
+# move_property OLD_NAME NEW_NAME also removes the old name.
+move_property() (
+  copy_property "$1" "$2" || exit
+  LC_ALL=C sed -i -E "/^[[:space:]]*$1[[:space:]=:]/d" "$NEW/conf/draft" || fail "Cannot write to $NEW/conf."
+)
+
+# Writes the shipped properties and then the draft to application.properties, without the empty values that stop a start.
+# The file gets the permissions of the old one.
+install_properties() (
+  conf=${NEW:?}/conf/application.properties
+  empty='^[[:space:]]*(server\.tomcat\.basedir|nacos\.(core|plugin)\.auth\.[^=]*)[[:space:]]*=[[:space:]]*$'
+  rm -f "$conf.part"
+  umask 077
+  { [ -e "$conf.shipped" ] || { cp -p "$conf" "$conf.part" && mv -f "$conf.part" "$conf.shipped"; }; } &&
+    LC_ALL=C sed -E "/$empty/d" "$conf.shipped" "$NEW/conf/draft" >"$conf.part" &&
+    chmod --reference="$OLD/conf/application.properties" "$conf.part" &&
+    mv -f "$conf.part" "$conf" && rm -f "$NEW/conf/draft" || fail "Cannot write to $NEW/conf. Make room, and paste the block again."
+)
+
+# Copies the list of members, if the node has one.
+copy_members() (
+  [ ! -e "$OLD/conf/cluster.conf" ] || cat "$OLD/conf/cluster.conf" >|"${NEW:?}/conf/cluster.conf" || fail "Cannot write to $NEW/conf."
+)
+
+# Demands a token secret with some name and a server identity, and refuses values that are in the files of Nacos, where anybody can
+# read them. It prints a checksum of the three values.
+check_secrets() (
+  conf=$NEW/conf/application.properties
+  values=
+  for name in "$1" nacos.core.auth.server.identity.key nacos.core.auth.server.identity.value; do
+    value=$(property "$conf" "$name")
+    [ -n "$value" ] || fail "$name has no value. Add it at the end of $conf, the same on every node, and paste the block again."
+    values=$values:$value
+
+    case $name=$value in
+      *.secret.key=SecretKey0123456789* | *.secret.key=VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg* | \
+        *.secret.key=U2VjcmV0S2V5MDEyMzQ1Njc4* | *.identity.value=security | *.identity.value=example)
+        [ "${PUBLISHED_SECRETS-}" = keep ] ||
+          fail "$name has a published value in $conf, with which anybody can act as an administrator. Set your own value as" \
+            "described above. To keep the value for now, enter PUBLISHED_SECRETS=keep. Then paste the block again."
+        echo "WARNING: $name has a published value. Change it after the upgrade."
+        ;;
+    esac
+  done
+  echo "This checksum must be the same on every node: $(printf %s "$values" | sha256sum | cut -c 1-8)"
+)
+
+# Demands that the later blocks can use the API for administrators of Nacos 3.
+check_admin_login() (
+  [ -n "${ADMIN-}" ] || [ "$(property "$NEW/conf/application.properties" nacos.core.auth.admin.enabled)" = false ] ||
+    fail "The new node will ask administrators to log in. Set ADMIN and NACOS_TCK_PASSWORD, or turn that login off as described above."
+)

@@ -1,0 +1,172 @@
+package runbook_test
+
+import (
+	"cmp"
+	"encoding/json"
+	"io"
+	"log"
+	"net/http"
+	"os"
+	"os/signal"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/magiconair/properties"
+
+	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// TestMain makes this program a node if testdata/startup.sh has started it.
+func TestMain(m *testing.M) {
+	if at := slices.Index(os.Args, "-jar"); at >= 0 {
+		runStandIn(filepath.Join(os.Args[at+1], "..", ".."))
+	}
+	os.Exit(m.Run())
+}
+
+const (
+	password = `pass "word" & more`
+	token    = "the.token"
+	// Files in the data of a node. The history has a line for each start and each stop.
+	historyFile  = "data/history"
+	raftLogFile  = "data/protocol/raft/naming/log/writer"
+	raftSnapshot = "data/protocol/raft/naming/snapshot"
+)
+
+// standIn is a node with the routes that a runbook uses. Files in its folder and in the folder of its cluster make it misbehave.
+type standIn struct {
+	home, cluster, version string
+	// raftError is set if the node has found a Raft log that it cannot read.
+	raftError string
+}
+
+func runStandIn(home string) {
+	n := &standIn{home: home, cluster: os.Getenv("CLUSTER")}
+	stop := make(chan os.Signal, 1)
+	signal.Notify(stop, syscall.SIGTERM)
+	if slices.Contains(os.Args, "-Didle") {
+		<-stop
+		os.Exit(0)
+	}
+
+	n.version = cmp.Or(n.read("reports"), n.read("version"))
+	if n.read("fails") != "" {
+		log.Fatal("Startup errors")
+	}
+	if writer := n.read(raftLogFile); writer != "" && writer != n.version && release.Name(n.version) == "2.0.4" {
+		n.raftError = "Unknown Footer version"
+	}
+	n.write(raftLogFile, n.version)
+	n.note("start")
+
+	port := "server.port"
+	if n.api() == api.V3 {
+		port = "nacos.server.main.port"
+	}
+	conf := properties.MustLoadFile(filepath.Join(home, "conf", "application.properties"), properties.ISO_8859_1)
+	server := &http.Server{Addr: conf.MustGetString("server.address") + ":" + conf.MustGetString(port), Handler: n.routes()}
+	go func() { log.Print(server.ListenAndServe()) }()
+
+	<-stop
+	for n.read("hangs") != "" {
+		<-stop
+	}
+	server.Close()
+	time.Sleep(100 * time.Millisecond) // like Nacos, it writes files after its port has closed
+	n.note("stop")
+	os.Exit(0)
+}
+
+func (n *standIn) api() *api.Version {
+	if release.Compare(n.version, "3.0.0") >= 0 {
+		return api.V3
+	}
+	return api.V1
+}
+
+func (n *standIn) read(name string) string {
+	content, _ := os.ReadFile(filepath.Join(n.home, name))
+	return string(content)
+}
+
+func (n *standIn) write(name, text string) {
+	file := filepath.Join(n.home, name)
+	os.MkdirAll(filepath.Dir(file), 0o755)
+	os.WriteFile(file, []byte(text), 0o644)
+}
+
+func (n *standIn) note(event string) {
+	n.write(historyFile, n.read(historyFile)+event+" "+release.Name(n.version)+"\n")
+}
+
+func (n *standIn) clusterHas(name string) bool {
+	_, err := os.Stat(filepath.Join(n.cluster, name))
+	return err == nil
+}
+
+func (n *standIn) routes() http.Handler {
+	type object = map[string]any
+	mux, v := http.NewServeMux(), n.api()
+	open := func(route api.Request, answer func(*http.Request) any) {
+		mux.HandleFunc(route.Method+" /nacos"+route.Path, func(w http.ResponseWriter, r *http.Request) {
+			if data := answer(r); data != nil {
+				json.NewEncoder(w).Encode(object{"code": 0, "data": data})
+			} else {
+				w.WriteHeader(http.StatusForbidden)
+			}
+		})
+	}
+	secured := func(route api.Request, answer func(*http.Request) any) {
+		open(route, func(r *http.Request) any {
+			if r.Header.Get("Authorization") != "Bearer "+token {
+				return nil
+			}
+			return answer(r)
+		})
+	}
+
+	open(v.Login("", ""), func(r *http.Request) any {
+		if r.PostFormValue("password") != password {
+			return nil
+		}
+		return object{"accessToken": token}
+	})
+	open(v.GetState(), func(*http.Request) any { return object{"version": n.version} })
+	open(v.GetReadiness(), func(*http.Request) any { return "ok" })
+	secured(v.GetMetrics(), func(*http.Request) any { return object{"status": cmp.Or(n.read("status"), "UP")} })
+	secured(v.GetSelf(), func(*http.Request) any { return object{"address": "127.0.0.1:8848"} })
+	secured(v.ListMembers(), func(*http.Request) any {
+		var members []object
+		for range strings.Lines(n.read("conf/cluster.conf")) {
+			group := object{"raftGroupMember": []string{}, "leader": "127.0.0.1:7848"}
+			if n.raftError != "" {
+				group["errMsg"] = n.raftError
+			}
+			members = append(members, object{"state": cmp.Or(n.read("state"), "UP"), "naming": group})
+		}
+		return members
+	})
+	secured(v.WriteRaftSnapshot(api.Member{}), func(r *http.Request) any {
+		if command, _ := io.ReadAll(r.Body); string(command) != `{"command":"doSnapshot","value":"127.0.0.1:7848"}` {
+			return nil
+		}
+		n.write(raftSnapshot, n.version)
+		return "ok"
+	})
+
+	switches := api.Request{}
+	switches.Path = "/v1/ns/operator/switches"
+	secured(api.GetUpgradeMetrics(), func(*http.Request) any { return object{"upgraded": !n.clusterHas("in 1.x mode")} })
+	secured(switches, func(r *http.Request) any {
+		if r.Method == http.MethodPut && r.FormValue("entry") == "doubleWriteEnabled" && r.FormValue("value") == "false" {
+			os.WriteFile(filepath.Join(n.cluster, "double write is closed"), nil, 0o644)
+		}
+		return object{"doubleWriteEnabled": !n.clusterHas("double write is closed")}
+	})
+	return mux
+}
