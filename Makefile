@@ -155,6 +155,14 @@ matrix: build ## Run the matrix of deployments on the distributions in the folde
 		-commit "$$(git describe --always --exclude '*')$$(git diff --quiet HEAD -- . ':!docs' || echo -dirty)" \
 		$(if $(REPEAT),-repeat) $(if $(DESTRUCTIVE),-destructive)
 
+VERSIONS ?= 1.4.8 2.0.4 2.5.1
+DATABASES ?= mariadbd mysqld
+BACK ?= all
+.PHONY: runbook
+runbook: build ## Follow a runbook on the distributions in the folder DISTS: VERSIONS, DATABASES, BACK, JAVA17_HOME; needs Linux (an hour)
+	@$(GO) build -o bin/runbook ./internal/test/operator/runner
+	@bin/runbook -dists '$(DISTS)' -versions '$(VERSIONS)' -databases '$(DATABASES)' -back '$(BACK)' -java17 '$(JAVA17_HOME)'
+
 .PHONY: types
 types: ## Check the types of the adapters for Python and Node; needs python3, node and npm (2 minutes once)
 	@$(GO) run ./clients/adapters/runner -types

@@ -63,7 +63,7 @@ func Run(ctx context.Context, o Options) matrix.Result {
 }
 
 func (d *deployment) start(ctx context.Context) error {
-	if err := setUpNamespaces(d.Work, d.Cell.Nodes()); err != nil {
+	if err := SetUpNamespaces(d.Work, d.Cell.Nodes()); err != nil {
 		return fmt.Errorf("set up the namespaces: %w", err)
 	}
 	release, err := dist.Open(ctx, d.Distribution.Dir, "")

@@ -35,8 +35,8 @@ func becomeUser(attributes *syscall.SysProcAttr, id int) {
 	attributes.GidMappings = []syscall.SysProcIDMap{{ContainerID: id, HostID: os.Getegid(), Size: 1}}
 }
 
-// setUpNamespaces prepares the namespaces of Isolation, and gives the nodes their names there.
-func setUpNamespaces(dir string, nodes int) error {
+// SetUpNamespaces prepares the namespaces of Isolation, and gives the nodes their names there.
+func SetUpNamespaces(dir string, nodes int) error {
 	if os.Getpid() != 1 { // the mounts would change the machine
 		return fmt.Errorf("expected to be the first process of new namespaces, found the id %d", os.Getpid())
 	}
