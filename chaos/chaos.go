@@ -63,8 +63,9 @@ type Options struct {
 	Observer engine.Observer
 	Notify   func(string)
 
-	// defects and cleanups are set by Run. cleanups gets those of the conformance runs.
+	// defects, gate and cleanups are set by Run. cleanups gets those of the conformance runs.
 	defects  []releaseDefects
+	gate     *gate
 	cleanups *[]*reports.Cleanup
 }
 
@@ -106,11 +107,13 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 		return nil, err
 	}
 	o.cleanups = new([]*reports.Cleanup)
+	o.gate = &gate{}
 	plan, err := Plan(o)
 	if err != nil {
 		return nil, err
 	}
 	excuses, statements := o.excuses(plan.Record())
+	*o.gate = gate{checks: plan.Record().Checks, expectations: slices.Concat(o.Expectations, excuses)}
 	o.Header.Statements = slices.Concat(o.Header.Statements, statements)
 	o.Header.Line = o.line()
 	o.Header.Start = time.Now()
@@ -123,7 +126,7 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 		cleanUp = func() *reports.Cleanup { return joinCleanups(cleaner.Finish(), *o.cleanups) }
 	}
 	log, err := engine.Run(ctx, engine.Session[cluster.Cluster]{
-		Plan: plan, Environment: environment{o}, Header: o.Header, Expectations: slices.Concat(o.Expectations, excuses),
+		Plan: plan, Environment: environment{o}, Header: o.Header, Expectations: o.gate.expectations,
 		Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp, Doubt: doubt,
 	})
 	if err != nil {

@@ -58,10 +58,11 @@ type upgradeCase struct {
 	// writes runs all clients, which costs more time than those of a read-only run.
 	writes bool
 	// conformance also runs the conformance checks, which costs even more.
-	conformance bool
-	to          string
-	freeze      bool
-	unsupported []string
+	conformance  bool
+	to           string
+	freeze       bool
+	unsupported  []string
+	expectations []reports.Expectation
 	// before runs before the run begins, and may be nil.
 	before, script func(*site)
 
@@ -84,7 +85,31 @@ type site struct {
 
 func (s *site) Nodes() []*fixtures.Target { return s.nodes }
 
-func (c upgradeCase) run(t *testing.T) (run *reports.Run) {
+// progress is what an operator sees before the report.
+type progress struct {
+	// scriptEnd is when the upgrade has ended.
+	scriptEnd time.Time
+	// failure is the first line that names one. failureAfter is its time since scriptEnd.
+	failure      string
+	failureAfter time.Duration
+	lines        []string
+}
+
+func (p *progress) add(line string) {
+	p.lines = append(p.lines, line)
+	if p.failure == "" && strings.Contains(line, "FAILED") {
+		p.failure = line
+		p.failureAfter = time.Since(p.scriptEnd)
+	}
+}
+
+func (c upgradeCase) run(t *testing.T) *reports.Run {
+	t.Helper()
+	run, _ := c.runWithProgress(t)
+	return run
+}
+
+func (c upgradeCase) runWithProgress(t *testing.T) (run *reports.Run, seen progress) {
 	t.Helper()
 	inprocess.InVirtualTime(func() {
 		ctx, stop := context.WithCancel(context.WithoutCancel(t.Context()))
@@ -107,8 +132,11 @@ func (c upgradeCase) run(t *testing.T) (run *reports.Run) {
 		o.Tiers, o.Header.Kind = []string{"core", "complete"}, reports.UpgradeRun
 		o.Upgrade = func(context.Context, func(int) bool) error {
 			c.script(s)
+			seen.scriptEnd = time.Now()
 			return nil
 		}
+		o.Notify = seen.add
+		o.Expectations = c.expectations
 		if c.conformance {
 			o.Conformance = func(ctx context.Context, source fixtures.Source, selection engine.Options) (*reports.Log, error) {
 				return conformance.Run(ctx, conformance.Options{Options: selection, Source: source})
@@ -123,7 +151,7 @@ func (c upgradeCase) run(t *testing.T) (run *reports.Run) {
 	if run == nil {
 		t.FailNow()
 	}
-	return run
+	return run, seen
 }
 
 const adminPassword = "secret"

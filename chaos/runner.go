@@ -83,9 +83,14 @@ func (r *runner) AwaitRecovery(ctx context.Context) {
 	if ctx.Err() != nil {
 		return
 	}
-	observation := max(time.Until(r.resumed), 0) + invariant.LimitsOf(r.line()).Observation()
+	observation := r.ObservationTime()
 	r.ShowProgress("watching for " + reports.Duration(observation))
 	workload.Sleep(ctx, observation)
+}
+
+// ObservationTime implements upgrade.Scenario.
+func (r *runner) ObservationTime() time.Duration {
+	return max(time.Until(r.resumed), 0) + invariant.LimitsOf(r.line()).Observation()
 }
 
 // leaves1x reports whether the scenario upgrades a node of 1.x.
@@ -205,9 +210,13 @@ func (r *runner) awaitNodes(ctx context.Context) {
 				r.ShowProgress(fmt.Sprintf("waiting up to %s for %s", reports.Duration(r.Wait), history.NodeName(node)))
 			}
 			why := r.ended(ctx, node)
+			if why == "" && isUpgrade(r.scenario) {
+				why = r.stoppedRaft(ctx, node)
+			}
 			if why != "" || time.Now().After(deadline) {
 				why = cmp.Or(why, "it did not answer within "+reports.Duration(r.Wait)+" (--wait).")
 				r.rec.Fact(history.EventNote, fmt.Sprintf("Node %d has not come back, so there were no further steps: %s", node, why))
+				r.ShowProgress(fmt.Sprintf("node %d has not come back: %s", node, why))
 				r.lost = true
 				return
 			}

@@ -2,11 +2,17 @@ package chaos
 
 import (
 	"context"
+	"maps"
 	"slices"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/members"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // upgradeScenario is the name of scenario.Upgrade.
@@ -31,8 +37,10 @@ func (r *runner) runUpgrade(ctx context.Context) error {
 	if r.Conformance != nil && !r.ReadOnly {
 		runChecks = r.runChecks
 	}
+	isRehearsal := r.Upgrade == nil
 	return upgrade.Run(ctx, r, upgrade.Options{
-		Nodes: r.Cluster.Nodes(), Steps: steps, IsRehearsal: r.Upgrade == nil, BeginsIn1x: r.leaves1x(),
+		Nodes: r.Cluster.Nodes(), Steps: steps, IsRehearsal: isRehearsal, BeginsIn1x: r.leaves1x(),
+		Restarts: isRehearsal && r.restartKind() != "", Limits: limitsOf(upgradeScenario, r.line()),
 		To: r.To, ReadOnly: r.ReadOnly, PersistentWrites: r.PersistentWrites, Rate: r.Rate, Wait: r.Wait,
 		Freeze: r.Freeze, Unwritten: r.Unwritten, Unsupported: r.Unsupported, RunChecks: runChecks,
 	}, r.rec)
@@ -42,4 +50,67 @@ func (r *runner) runUpgrade(ctx context.Context) error {
 func (r *runner) ReplaceNodes(ctx context.Context, index int) (allCameBack bool, err error) {
 	err = r.steps(ctx, r.scenario.Steps[index:index+1])
 	return !r.lost, err
+}
+
+// restartKind returns the gentlest fault that restarts a node, or "" if the cluster has none.
+func (r *runner) restartKind() cluster.Kind {
+	for _, kind := range []cluster.Kind{cluster.Stop, cluster.Kill} {
+		if r.Cluster.CanInject(cluster.Fault{Kind: kind, Nodes: []int{0}}) == nil {
+			return kind
+		}
+	}
+	return ""
+}
+
+// RestartNodes implements upgrade.Scenario.
+func (r *runner) RestartNodes(ctx context.Context) (allCameBack bool, err error) {
+	// Clients must notice a stop, or nothing shows that it has happened.
+	pause := scenario.Duration((2 * r.Period).String())
+
+	all := scenario.Step{Fault: r.restartKind(), Nodes: "all", For: pause}
+	each := scenario.Step{Fault: r.restartKind(), Nodes: "each", For: pause, Then: "5s"}
+	steps := []scenario.Step{each, all}
+	if r.size() == 1 {
+		steps = []scenario.Step{all}
+	}
+
+	err = r.steps(ctx, steps)
+	return !r.lost, err
+}
+
+// RecoveringSince implements upgrade.Scenario.
+func (r *runner) RecoveringSince() time.Time { return r.resumed }
+
+// FailsRun implements upgrade.Scenario.
+func (r *runner) FailsRun(name string, result invariant.Result) bool {
+	id := "chaos." + name + "." + upgradeScenario
+	isSelected := slices.ContainsFunc(r.gate.checks, func(c reports.PlannedCheck) bool { return c.ID == id && c.NotRun == "" })
+	if !isSelected || result.Verdict != reports.Fail {
+		return false
+	}
+
+	var check reports.CheckResult
+	check.ID = id
+	check.Verdict = result.Verdict
+	check.Code = result.Code
+	checks := []reports.CheckResult{check}
+	reports.Apply(r.gate.expectations, checks)
+	return checks[0].Expectation.Status == reports.Unexpected
+}
+
+// gate has what decides whether a failure changes the exit code.
+type gate struct {
+	checks       []reports.PlannedCheck
+	expectations []reports.Expectation
+}
+
+// stoppedRaft describes an error that has stopped a Raft group at a node, or returns "". Nacos does not recover from it without a restart.
+func (r *runner) stoppedRaft(ctx context.Context, node int) string {
+	self, _ := members.Self(ctx, r.Cluster.Nodes()[node].HTTPOptions())
+	for _, name := range slices.Sorted(maps.Keys(self.RaftGroups)) {
+		if problem := self.RaftGroups[name].ErrMsg; problem != "" {
+			return "its Raft group " + name + " has stopped: " + plaintext.Cut(problem, 200)
+		}
+	}
+	return ""
 }

@@ -186,8 +186,12 @@ func expectFailures(t *testing.T, cases []upgradeCase) {
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
-			run := c.run(t)
+			run, seen := c.runWithProgress(t)
 			expectVerdict(t, run, c.invariant, reports.Fail, c.code)
+			isAboutDataOrAPIs := slices.Contains([]string{"own-data", "switches", "client-apis", "tokens"}, c.invariant)
+			if isAboutDataOrAPIs && (seen.failure == "" || seen.failureAfter > time.Minute) {
+				t.Errorf("expected a line with the failure within a minute, found %q after %s", seen.failure, seen.failureAfter)
+			}
 			if run.Exit != reports.ExitFailed || !strings.Contains(inOneLine(run), c.says) {
 				t.Errorf("expected the exit code 1 and %q, found:\n%s", c.says, console(run))
 			}
@@ -291,8 +295,12 @@ func expectSuccesses(t *testing.T, cases []upgradeCase) {
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
-			if run := c.run(t); run.Exit != reports.ExitExpected || !strings.Contains(inOneLine(run), c.says) {
+			run, seen := c.runWithProgress(t)
+			if run.Exit != reports.ExitExpected || !strings.Contains(inOneLine(run), c.says) {
 				t.Errorf("expected the exit code 0 and %q, found:\n%s", c.says, console(run))
+			}
+			if seen.failure != "" {
+				t.Errorf("expected no line with a failure, found %q", seen.failure)
 			}
 		})
 	}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
@@ -23,6 +24,8 @@ type Recorder struct {
 	defect error
 	// delayed is set by Delayed.
 	delayed bool
+	// kept has the events since KeepEvents, and is nil before.
+	kept []reports.Event
 }
 
 // NewRecorder returns a recorder for a scenario. Times of events count from start. Calls of emit do not overlap.
@@ -42,10 +45,28 @@ func (r *Recorder) Record(kind reports.Kind, name string, sent, received time.Ti
 		r.defect = fmt.Errorf("event %s of scenario %s: its data is not JSON: %w", name, r.timeline, err)
 	}
 	r.seq++
-	r.emit(reports.Event{
+	event := reports.Event{
 		Timeline: r.timeline, Seq: r.seq, Kind: kind, Name: name,
 		Sent: sent.Sub(r.start), Received: received.Sub(r.start), Data: encoded,
-	})
+	}
+	if r.kept != nil {
+		r.kept = append(r.kept, event)
+	}
+	r.emit(event)
+}
+
+// KeepEvents makes the recorder remember all further events, for a long scenario that evaluates them before its end.
+func (r *Recorder) KeepEvents() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.kept = []reports.Event{}
+}
+
+// Events returns a copy of the events since KeepEvents.
+func (r *Recorder) Events() []reports.Event {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return slices.Clone(r.kept)
 }
 
 // Fact writes a name or an address that the scenario chose, so that checks can read it back.

@@ -27,3 +27,11 @@ func hasOldRocksDB(version string) bool { return release.Between(version, "2.0.0
 func IsUnreadableRaftLog(version, groupError string) bool {
 	return hasOldRocksDB(version) && strings.Contains(groupError, "ERROR_TYPE_LOG")
 }
+
+// The cause and the repair of an unreadable Raft log, in sentences for the user.
+const (
+	UnreadableRaftLogCause = "Nacos 2.0 and 2.1 cannot read the Raft log of 1.4.4 to 1.4.8, and notice that at their second start. " +
+		`The node then has "Unknown Footer version" in logs/alipay-jraft.log.`
+	UnreadableRaftLogRepair = "Stop all nodes, move only the folder data/protocol/raft/naming_persistent_service away on each, and start them. " +
+		"That keeps the persistent instances if all nodes have left the mode of 1.x. Never move nacos_config, which is the embedded storage."
+)

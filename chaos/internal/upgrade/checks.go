@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/served"
+	facts "github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -21,6 +22,8 @@ type Check struct {
 	// examine returns the result for one step. A check has either that or examineEnd, which is about the state after the last step.
 	examine    func(*Record, Stop) invariant.Result
 	examineEnd func(*Record) invariant.Result
+	// needsRecovery is true if the check may fail until the end of the observation, so that an earlier failure says nothing.
+	needsRecovery bool
 }
 
 // Checks returns the checks.
@@ -33,12 +36,12 @@ func Checks() []Check {
 			Violation:   "A node does not run the new version",
 		},
 		{
-			Name: "upgrade-mode", examine: examineMode,
+			Name: "upgrade-mode", examine: examineMode, needsRecovery: true,
 			Description: "Every node must leave the mode of Nacos 1.x with all its data.",
 			Violation:   "A node stays in the mode of Nacos 1.x, or leaves it without all its data",
 		},
 		{
-			Name: "raft-groups", examine: examineGroups,
+			Name: "raft-groups", examine: examineGroups, needsRecovery: true,
 			Description: "Every Raft group must have a leader and no error, also after the clean-up.",
 			Violation:   "A Raft group has no leader, or an error",
 		},
@@ -56,6 +59,11 @@ func Checks() []Check {
 			Name: "authentication", examine: examineAccess,
 			Description: "Requests without a login must get the same access as before.",
 			Violation:   "Requests without a login get other access than before",
+		},
+		{
+			Name: "tokens", examine: examineTokens,
+			Description: "Every node must accept the tokens that running clients got before the upgrade.",
+			Violation:   "A node refuses the tokens of running clients",
 		},
 		{
 			Name: "client-apis", examine: examineClientAPIs,
@@ -97,7 +105,7 @@ func (c Check) Evaluate(r *Record) invariant.Result {
 	}
 	order := []reports.Verdict{reports.Fail, reports.Inconclusive, reports.Pass, reports.Inapplicable}
 	var results []invariant.Result
-	for _, s := range r.Stops {
+	for _, s := range r.comparisons() {
 		results = append(results, c.examine(r, s))
 	}
 	worst := slices.MinFunc(results, func(a, b invariant.Result) int {
@@ -106,7 +114,7 @@ func (c Check) Evaluate(r *Record) invariant.Result {
 	if why := r.failure(); why != "" && worst.Verdict == reports.Pass {
 		return result(reports.Inconclusive, "not-exercised", "the upgrade did not work: %s", why)
 	}
-	if worst.Verdict == reports.Fail && len(r.Stops) > 1 {
+	if worst.Verdict == reports.Fail && len(results) > 1 {
 		worst.Reason = r.describeFailures(results)
 	}
 	return worst
@@ -117,6 +125,7 @@ func (c Check) Evaluate(r *Record) invariant.Result {
 func (r *Record) describeFailures(ofStops []invariant.Result) string {
 	var steps []string
 	named := map[string]bool{}
+	stops := r.comparisons()
 	for i, found := range ofStops {
 		if found.Verdict != reports.Fail {
 			continue
@@ -126,7 +135,7 @@ func (r *Record) describeFailures(ofStops []invariant.Result) string {
 			named[line] = true
 		}
 		if len(lines) > 0 {
-			steps = append(steps, r.describeStep(r.Stops[i])+": "+strings.Join(lines, "\n"))
+			steps = append(steps, r.describeStep(stops[i])+": "+strings.Join(lines, "\n"))
 		}
 	}
 	return strings.Join(steps, "\n")
@@ -143,7 +152,10 @@ func (r *Record) failure() string {
 }
 
 func (r *Record) describeStep(s Stop) string {
-	if s.Rollback {
+	switch {
+	case s.Restarted:
+		return "after the restarts of " + s.label()
+	case s.Rollback:
 		return "after the rollback to " + s.label()
 	}
 	return "on " + s.label()
@@ -185,7 +197,12 @@ func examineMode(r *Record, s Stop) invariant.Result {
 func examineGroups(r *Record, s Stop) invariant.Result {
 	before := r.Start.Groups.Stopped
 	if names := s.Groups.stoppedSince(before); len(names) > 0 {
-		return result(reports.Fail, "stopped", "the Raft group %s %s", names[0], s.Groups.Stopped[names[0]])
+		problem := s.Groups.Stopped[names[0]]
+		lines := []string{"the Raft group " + names[0] + " " + problem}
+		if facts.IsUnreadableRaftLog(s.label(), problem) {
+			lines = append(lines, facts.UnreadableRaftLogCause, facts.UnreadableRaftLogRepair)
+		}
+		return failure("stopped", lines)
 	}
 	if r.Cleaned != nil {
 		if names := r.Cleaned.stoppedSince(before); len(names) > 0 {

@@ -16,6 +16,8 @@ type Conformance struct {
 	Node string `json:"node,omitempty"`
 	// Problem says why the checks could not run.
 	Problem string `json:"problem,omitempty"`
+	// Skipped is true if the upgrade had already failed, so that the operator did not have to wait for the checks.
+	Skipped bool `json:"skipped,omitempty"`
 	// HasBaseline is false for an upgrade from 1.x, before which only some of the checks can run.
 	HasBaseline bool `json:"hasBaseline,omitempty"`
 	// Passed and Undecided count checks.
@@ -95,6 +97,9 @@ func examineConformance(r *Record) invariant.Result {
 	if r.Conformance == nil {
 		return result(reports.Inapplicable, "not-run", "the conformance checks did not run")
 	}
+	if r.Conformance.Skipped {
+		return result(reports.Inapplicable, "not-run", "the conformance checks did not run, because the upgrade had already failed")
+	}
 	return r.Conformance.result()
 }
 
@@ -146,6 +151,8 @@ func (c *Conformance) sentence() string {
 		return "The conformance checks were skipped" + c.place() + ", because the cluster was busy."
 	case c.Problem != "":
 		return "The conformance checks could not run" + c.place() + "."
+	case c.Skipped:
+		return "The conformance checks were left out after this failure."
 	case len(c.Failed) > 0:
 		return fmt.Sprintf("New failures of conformance checks%s: %d.", c.place(), len(c.Failed))
 	case c.Undecided > 0:

@@ -67,10 +67,19 @@ func (r *runner) recordConformance(ctx context.Context, before []baseline, basel
 	if slices.ContainsFunc(nodes, func(n Node) bool { return n.Down || n.Version != nodes[0].Version }) {
 		return
 	}
+
+	// The operator may have to go back now. The checks would take minutes, and write to servers that are being replaced.
+	if !r.IsRehearsal && r.hasFailed() {
+		r.rec.Fact(EventConformance, Conformance{Skipped: true})
+		return
+	}
+
 	if baselineErr != nil {
 		r.rec.Fact(EventConformance, Conformance{Problem: baselineErr.Error()})
 		return
 	}
+
+	r.announceInvariants()
 	found := r.compareAtAllNodes(ctx, before)
 	if ctx.Err() == nil {
 		r.rec.Fact(EventConformance, found)

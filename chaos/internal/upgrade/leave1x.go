@@ -9,6 +9,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	facts "github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -21,6 +22,23 @@ const writeTime = 15 * time.Second
 // isHalfway reports whether some nodes have left 1.x or its mode, and others have not.
 func (r *runner) isHalfway(ctx context.Context) bool {
 	return facts.StageOf(ctx, r.observer.Addresses()) == facts.Leaving1x
+}
+
+// saveRaftLogs has each node write a Raft snapshot, if the cluster will start the next version without the Raft logs.
+func (r *runner) saveRaftLogs(ctx context.Context, step cluster.UpgradeStep) {
+	for index, node := range r.observer.Addresses() {
+		self, version := members.Self(ctx, node)
+		if len(self.RaftGroups) == 0 || !facts.CannotReadRaftLog(self.Version, step.Version) {
+			continue
+		}
+
+		r.scenario.ShowProgress("writing a Raft snapshot at " + history.NodeName(index) + ", because the new version cannot read its Raft log")
+		answer := api.HTTPAnswer(node.Send(ctx, version.WriteRaftSnapshot(self).HTTPRequest, writeTime))
+		if !answer.Acknowledged() { // the node still gets its data from the leader
+			note := fmt.Sprintf("Node %d has written no Raft snapshot. It answered: %d %.200s%s", index, answer.Status, answer.Body, answer.Err)
+			r.rec.Fact(history.EventNote, note)
+		}
+	}
 }
 
 // awaitSwitch waits until all nodes have left the mode of 1.x, and reports whether they have.
@@ -36,6 +54,8 @@ func (r *runner) awaitSwitch(ctx context.Context) bool {
 			r.recordPhase(start, "all nodes left the mode of 1.x")
 			return true
 		}
+		r.previewIfDue(ctx)
+
 		// A node does not switch while only one of its data models has a service. The services of a user are not ours to delete.
 		if r.IsRehearsal {
 			r.deleteEmptyServices(ctx)
@@ -68,14 +88,16 @@ func (r *runner) leave1x(ctx context.Context) {
 	}
 	r.workload.Resume()
 	r.workload.StartGRPC()
+	r.preview.postpone()
+}
+
+func (r *runner) hasDoubleWrite(ctx context.Context) bool {
+	return slices.ContainsFunc(r.observer.Nodes(ctx), func(n Node) bool { return n.Mode != nil && n.Mode.DoubleWrite })
 }
 
 // closeDoubleWrite does nothing unless a node has double write on.
 func (r *runner) closeDoubleWrite(ctx context.Context) {
-	isOn := func() bool {
-		return slices.ContainsFunc(r.observer.Nodes(ctx), func(n Node) bool { return n.Mode != nil && n.Mode.DoubleWrite })
-	}
-	if !isOn() {
+	if !r.hasDoubleWrite(ctx) {
 		return
 	}
 	r.scenario.ShowProgress("closing double write")
@@ -85,7 +107,7 @@ func (r *runner) closeDoubleWrite(ctx context.Context) {
 		if !answer.Acknowledged() {
 			answer = api.HTTPAnswer(r.observer.Addresses()[0].Send(ctx, forAllNodes.HTTPRequest, writeTime))
 		}
-		return !isOn()
+		return !r.hasDoubleWrite(ctx)
 	})
 	if !closed {
 		note := fmt.Sprintf("Double write stayed on. The server answered: %d %.200s%s", answer.Status, answer.Body, answer.Err)

@@ -26,10 +26,13 @@ type Observer struct {
 	nodes   []*fixtures.Target
 	options served.Options
 	freeze  bool
-	// before, endpoints and settings are what ReadData has found.
+	// before, endpoints, settings and tokens are what ReadData has found.
 	before    snapshot.Snapshot
 	endpoints []Endpoint
 	settings  settings
+	tokens    map[*fixtures.Target]heldToken
+	// readingTime is how long ReadData has needed for the data.
+	readingTime time.Duration
 	// hadDefaultMetrics is true if the old release serves metrics without a property.
 	hadDefaultMetrics bool
 	// stopped are the Raft groups that did not work before.
@@ -52,11 +55,16 @@ func Observe(ctx context.Context, run Options, notify func(string)) (*Observer, 
 func (o *Observer) ReadData(ctx context.Context) (mismatches []string) {
 	o.endpoints = readEndpoints(ctx, o.nodes)
 	o.settings = readSettings(ctx, o.nodes)
+
+	began := time.Now()
 	o.before = o.take(ctx, o.nodes)
+	o.readingTime = time.Since(began)
+
 	o.options.Also = o.before.NamespaceIDs()
 	for _, u := range o.before.Unread() {
 		o.options.Progress("cannot compare " + snapshot.DescribeUnread(u))
 	}
+	o.tokens = holdTokens(ctx, o.nodes)
 	return first(o.before.Mismatches())
 }
 
@@ -128,14 +136,20 @@ const secondReading = 10 * time.Second
 func (o *Observer) Stop(ctx context.Context) Stop {
 	const mostChanges = 100
 	s := o.compare(ctx)
-	inDoubt := s.Data.HasLoss() || len(s.Data.DisagreedAfter) > 0 || !s.Data.IsComplete() || len(s.noLongerServed()) > 0
-	if inDoubt && workload.Sleep(ctx, secondReading) {
+	if s.isInDoubt() && workload.Sleep(ctx, secondReading) {
 		s = o.compare(ctx)
 	}
 	s.State = State{Nodes: o.Nodes(ctx), Groups: o.Groups(ctx)}
 	s.Stranded = stranded(s.Nodes, s.Data)
 	s.Data = s.Data.Shortened(mostChanges)
 	return s
+}
+
+// isInDoubt reports whether a comparison has found something that a check would not pass.
+func (s Stop) isInDoubt() bool {
+	isDataInDoubt := s.Data.HasLoss() || len(s.Data.DisagreedAfter) > 0 || !s.Data.IsComplete()
+	refusesTokens := s.Tokens != nil && len(s.Tokens.Refused) > 0
+	return isDataInDoubt || refusesTokens || len(s.noLongerServed()) > 0
 }
 
 // compare leaves out nodes that are down. They fail another check, and say nothing about the data.
@@ -149,6 +163,7 @@ func (o *Observer) compare(ctx context.Context) Stop {
 	endpoints := o.requiredEndpoints(ctx, running)
 	return Stop{
 		Data: d, ClientAPIs: served.APIs(o.before, after),
+		Tokens:    tryTokens(ctx, o.tokens, running),
 		Endpoints: endpoints, UnreadEndpoints: noLongerRead(o.endpoints, endpoints, running),
 		ChangedSettings: readSettings(ctx, running).changesSince(o.settings),
 		Lost:            d.Losses(snapshot.Missing), Changed: d.Losses(snapshot.Changed), Kept: snapshot.Counts(d.Kept()),

@@ -19,7 +19,7 @@ import (
 // Names of the events.
 const (
 	EventStart   = "before the upgrade" // a Start
-	EventStop    = "after the upgrade"  // a Stop, for each step
+	EventStop    = "after the upgrade"  // a Stop for each step, and another one after its restarts
 	EventCleaned = "after the clean-up" // Groups
 	// EventConformance is a Conformance. It is absent if those checks did not run.
 	EventConformance = "conformance after the upgrade"
@@ -79,6 +79,9 @@ type Stop struct {
 	// To is the version of a step in a rehearsal, if it was known beforehand.
 	To       string `json:"to,omitempty"`
 	Rollback bool   `json:"rollback,omitempty"`
+	// Restarted is true for the state after the restarts with which a rehearsal ends a step. BeforeRestarts is then the earlier state.
+	Restarted      bool  `json:"restarted,omitempty"`
+	BeforeRestarts *Stop `json:"-"`
 	// Data compares the data of the user with that before the first step. It may have only the first of many changes.
 	Data compare.Diff `json:"data"`
 	// Lost, Changed, Republished and NoLongerShown count all items with that fate: "1 of 3 configurations". Kept counts the others.
@@ -91,6 +94,8 @@ type Stop struct {
 	ManyRepublished bool `json:"manyRepublished,omitempty"`
 	// ClientAPIs are the requests of clients that worked before the upgrade, as each running node answers them now.
 	ClientAPIs []seed.ClientAPI `json:"clientAPIs,omitempty"`
+	// Tokens is nil if the run holds no token from before the upgrade.
+	Tokens *Tokens `json:"tokens,omitempty"`
 	// Endpoints are the routes for monitors that worked before the upgrade, as each running node answers them now.
 	Endpoints []Endpoint `json:"endpoints,omitempty"`
 	// UnreadEndpoints names those that the run can no longer read, although monitors may.
@@ -121,7 +126,8 @@ func (s Stop) noLongerServed() (names []string) {
 type Record struct {
 	History *history.History
 	Start   *Start
-	Stops   []Stop
+	// Stops has the last state of each step.
+	Stops []Stop
 	// Cleaned is nil if the run has not come that far.
 	Cleaned *Groups
 	// Conformance is nil if those checks did not run.
@@ -158,5 +164,31 @@ func Decode(h *history.History, events []reports.Event) (*Record, error) {
 			return nil, fmt.Errorf("event %d of %s is damaged: %w", e.Seq, e.Timeline, err)
 		}
 	}
+
+	r.Stops = joinRestarts(r.Stops)
 	return r, nil
+}
+
+// joinRestarts makes one Stop of the states before and after the restarts of a step.
+func joinRestarts(recorded []Stop) (steps []Stop) {
+	for _, s := range recorded {
+		last := len(steps) - 1
+		if s.Restarted && last >= 0 {
+			s.BeforeRestarts = new(steps[last])
+			steps = steps[:last]
+		}
+		steps = append(steps, s)
+	}
+	return steps
+}
+
+// comparisons returns all recorded states in their order, also the states before restarts.
+func (r *Record) comparisons() (all []Stop) {
+	for _, s := range r.Stops {
+		if s.BeforeRestarts != nil {
+			all = append(all, *s.BeforeRestarts)
+		}
+		all = append(all, s)
+	}
+	return all
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -20,8 +21,14 @@ type Scenario interface {
 	WithWorkload(ctx context.Context, leaves1x bool, run func(*workload.Workload) error) error
 	// ReplaceNodes takes all nodes through the step with this index, and reports whether all have come back.
 	ReplaceNodes(ctx context.Context, index int) (allCameBack bool, err error)
-	// AwaitRecovery lets the clients run until the cluster must have recovered.
-	AwaitRecovery(ctx context.Context)
+	// RestartNodes restarts one node after the other, and then all together. It reports whether all have come back.
+	RestartNodes(ctx context.Context) (allCameBack bool, err error)
+	// RecoveringSince returns when the nodes have come back for the last time.
+	RecoveringSince() time.Time
+	// ObservationTime returns for how long the clients must run from now on, until the cluster must have recovered.
+	ObservationTime() time.Duration
+	// FailsRun reports whether the result of a check or an invariant is a failure that the user has selected and does not expect.
+	FailsRun(name string, result invariant.Result) bool
 	// ShowProgress prints a line for the user.
 	ShowProgress(text string)
 }
@@ -33,6 +40,10 @@ type Options struct {
 	Steps []cluster.UpgradeStep
 	// IsRehearsal is false if the user upgrades. The run then only watches. In a rehearsal, it does what the runbook says.
 	IsRehearsal bool
+	// Restarts is true if each step ends with restarts of the nodes.
+	Restarts bool
+	// Limits are the time limits of the invariants.
+	Limits invariant.Limits
 	// BeginsIn1x is true if a node was detected as Nacos 1.x.
 	BeginsIn1x bool
 	// RunChecks is nil for an upgrade without conformance checks.
@@ -56,6 +67,9 @@ type runner struct {
 	in1x bool
 	// writesBefore is empty for an upgrade from 1.x, after which all writes must work.
 	writesBefore []seed.ClientAPI
+	preview      preview
+	// announced has the failures that the user has seen, by the name of their check.
+	announced map[string]*announcement
 }
 
 // healthCheckTime lets servers that have just started find out the health of their instances.
@@ -63,12 +77,19 @@ const healthCheckTime = 15 * time.Second
 
 // Run records an upgrade: the state before it, and the state and the data after each step.
 func Run(ctx context.Context, scenario Scenario, o Options, rec *engine.Recorder) error {
+	rec.KeepEvents()
 	observer, before := Observe(ctx, o, scenario.ShowProgress)
 	start := Start{State: before, To: o.To, ReadOnly: o.ReadOnly, Unwritten: o.Unwritten}
 	if o.IsRehearsal {
 		start.Steps = len(o.Steps)
 	}
-	r := &runner{Options: o, scenario: scenario, rec: rec, observer: observer, in1x: o.BeginsIn1x || before.In1x()}
+	r := &runner{
+		Options: o, scenario: scenario, rec: rec, observer: observer, in1x: o.BeginsIn1x || before.In1x(),
+		announced: map[string]*announcement{},
+	}
+
+	healthIsKnown := time.Now().Add(healthCheckTime)
+
 	// The conformance checks run without the workload, so that neither slows the other down.
 	baselines, baselineErr := r.runBaselines(ctx)
 	if ctx.Err() != nil {
@@ -80,7 +101,7 @@ func Run(ctx context.Context, scenario Scenario, o Options, rec *engine.Recorder
 			clients.WatchGRPC()
 		}
 		if o.IsRehearsal {
-			workload.Sleep(ctx, healthCheckTime)
+			workload.Sleep(ctx, time.Until(healthIsKnown))
 		}
 		if r.in1x && o.RunChecks != nil {
 			baselines[0].sentDatagrams = clients.AwaitDatagram(ctx)
@@ -93,8 +114,14 @@ func Run(ctx context.Context, scenario Scenario, o Options, rec *engine.Recorder
 		start.Mismatches = observer.ReadData(ctx)
 		r.writesBefore = r.tryWrites(ctx) // they need the size of the largest content
 		rec.Fact(EventStart, start)
-		return r.takeSteps(ctx)
+
+		err := r.takeSteps(ctx)
+		if ctx.Err() != nil {
+			r.recordInterruption(ctx)
+		}
+		return err
 	})
+
 	// The clean-up writes too, and so can stop a Raft group.
 	if err == nil && ctx.Err() == nil && !o.ReadOnly {
 		r.recordConformance(ctx, baselines, baselineErr)
@@ -129,22 +156,65 @@ func (r *runner) takeSteps(ctx context.Context) error {
 		if index+1 < len(r.Steps) {
 			next = r.Steps[index+1]
 		}
-		r.prepare(ctx, step)
-		allCameBack, err := r.scenario.ReplaceNodes(ctx, index)
-		if err != nil || ctx.Err() != nil {
+
+		state, err := r.takeStep(ctx, index, next)
+		if err == nil && ctx.Err() == nil && state == ready && r.Restarts {
+			state, err = r.restart(ctx, step)
+		}
+		if err != nil || ctx.Err() != nil || !state.allows(next) {
 			return err
-		}
-		state := nodeLost
-		if allCameBack {
-			state = r.finish(ctx, next)
-		}
-		// The checks need the data also after a step that went wrong.
-		r.recordStop(ctx, step)
-		if ctx.Err() != nil || !state.allows(next) {
-			return nil
 		}
 	}
 	return nil
+}
+
+// takeStep replaces all nodes, and records the result.
+func (r *runner) takeStep(ctx context.Context, index int, next cluster.UpgradeStep) (outcome, error) {
+	step := r.Steps[index]
+	r.prepare(ctx, step)
+
+	allCameBack, err := r.scenario.ReplaceNodes(ctx, index)
+	if err != nil || ctx.Err() != nil {
+		return nodeLost, err
+	}
+
+	r.beginPreview()
+	state := nodeLost
+	if allCameBack {
+		state = r.finish(ctx, next)
+	}
+
+	// The checks need the data also after a step that went wrong.
+	when := afterStep
+	if state == ready && r.Restarts {
+		when = beforeRestarts
+	}
+	r.recordStop(ctx, step, when)
+	return state, nil
+}
+
+// restart shows damage that the first start of a new version hides, such as files that it cannot read.
+func (r *runner) restart(ctx context.Context, step cluster.UpgradeStep) (outcome, error) {
+	// Nodes with double write start in the mode of 1.x again, where persistent writes are not safe.
+	if r.in1x && r.hasDoubleWrite(ctx) && !r.PersistentWrites {
+		r.workload.StopPersistentWrites(ctx)
+	}
+
+	allCameBack, err := r.scenario.RestartNodes(ctx)
+	if err != nil || ctx.Err() != nil {
+		return nodeLost, err
+	}
+
+	r.beginPreview()
+	state := ready
+	if !allCameBack {
+		state = nodeLost
+	} else if !r.awaitSwitch(ctx) {
+		state = stuckIn1xMode
+	}
+
+	r.recordStop(ctx, step, afterRestarts)
+	return state, nil
 }
 
 // prepare does what must come before the first node is replaced. The cluster itself changes the schema.
@@ -152,6 +222,10 @@ func (r *runner) prepare(ctx context.Context, step cluster.UpgradeStep) {
 	if r.IsRehearsal && facts.LacksDoubleWrite(step.Version) {
 		r.closeDoubleWrite(ctx)
 	}
+	if r.IsRehearsal {
+		r.saveRaftLogs(ctx, step)
+	}
+
 	returnsTo1x := r.in1x && step.Rollback || release.Is1x(r.To)
 	if returnsTo1x && !r.PersistentWrites && !r.ReadOnly {
 		// A node that comes back as 1.x can lack the writes that were made while it was down.
@@ -182,20 +256,36 @@ func (r *runner) finish(ctx context.Context, next cluster.UpgradeStep) outcome {
 	return ready
 }
 
-// recordStop watches the clients after a step, and then compares the data with that at the start.
-func (r *runner) recordStop(ctx context.Context, step cluster.UpgradeStep) {
+// recordStop watches the clients, and then compares the data with the data at the start.
+func (r *runner) recordStop(ctx context.Context, step cluster.UpgradeStep, when phase) {
 	r.workload.Disturbed()
-	r.scenario.AwaitRecovery(ctx)
+	r.watch(ctx, when)
 	if ctx.Err() != nil {
 		return
 	}
+
 	r.scenario.ShowProgress("comparing the data")
 	stop := r.observer.Stop(ctx)
 	stop.ClientAPIs = append(stop.ClientAPIs, r.tryWrites(ctx)...)
 	if ctx.Err() != nil {
 		return // data that was not read would look lost
 	}
+
 	stop.To = step.Version
 	stop.Rollback = step.Rollback
+	stop.Restarted = when == afterRestarts
 	r.rec.Fact(EventStop, stop)
+	r.announceStop(stop)
+}
+
+// recordInterruption tells the operator later which node has which version.
+func (r *runner) recordInterruption(ctx context.Context) {
+	const limit = 5 * time.Second
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), limit)
+	defer cancel()
+
+	nodes := r.observer.Nodes(ctx)
+	if ctx.Err() == nil { // otherwise nodes that were not asked would look down
+		r.rec.Fact(EventInterrupted, State{Nodes: nodes})
+	}
 }

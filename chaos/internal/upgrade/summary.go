@@ -63,6 +63,7 @@ func (r *Record) Statements() (all []reports.Statement) {
 	if others := harmlessChanges(last.Data); len(others) > 0 {
 		add("upgrade-changes", reports.StatementNote, "These changes of your data are no losses.", first(others))
 	}
+	all = append(all, r.restartStatements()...)
 	if r.Start.ReadOnly {
 		add("upgrade-read-only", reports.StatementNote, "The run has only read, so it does not show that the servers accept writes.", nil)
 	}

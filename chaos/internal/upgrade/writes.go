@@ -10,9 +10,6 @@ import (
 
 // tryWrites returns how the nodes take the writes of clients, except those that have failed before the upgrade too.
 func (r *runner) tryWrites(ctx context.Context) []seed.ClientAPI {
-	if r.ReadOnly || r.in1x {
-		return nil
-	}
 	found := r.tryWritesOnce(ctx)
 	if slices.ContainsFunc(found, hasProblem) && workload.Sleep(ctx, secondReading) { // one failure can be chance
 		return r.tryWritesOnce(ctx)
@@ -22,6 +19,10 @@ func (r *runner) tryWrites(ctx context.Context) []seed.ClientAPI {
 
 func (r *runner) tryWritesOnce(ctx context.Context) []seed.ClientAPI {
 	const mostQuotas = 5
+	if r.ReadOnly || r.in1x {
+		return nil
+	}
+
 	data := r.observer.before
 	found := r.workload.TryWrites(ctx, workload.Sizes{Content: data.LargestContent, DataID: data.LongestDataID(), Metadata: data.LargestMetadata()})
 	// Without quotas, the run has no reason to write in a namespace of the user.

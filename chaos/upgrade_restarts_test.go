@@ -1,0 +1,153 @@
+package chaos_test
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"slices"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// rehearsed is a cluster in which a restart can do damage.
+type rehearsed struct {
+	*inprocess.Cluster
+	// lacks are the faults that it cannot have.
+	lacks []cluster.Kind
+	// whileStopped may be nil.
+	whileStopped func(servers *refserver.Cluster, nodes []int) error
+	faults       []string
+}
+
+func (c *rehearsed) CanInject(f cluster.Fault) error {
+	if slices.Contains(c.lacks, f.Kind) {
+		return errors.New("not on this system")
+	}
+	return c.Cluster.CanInject(f)
+}
+
+func (c *rehearsed) Inject(ctx context.Context, f cluster.Fault) (cluster.Undo, error) {
+	c.faults = append(c.faults, f.String())
+	undo, err := c.Cluster.Inject(ctx, f)
+	if err == nil && f.Kind == cluster.Stop && c.whileStopped != nil {
+		err = c.whileStopped(c.Servers(), f.Nodes)
+	}
+	return undo, err
+}
+
+// rehearse returns the result, and the virtual time that the rehearsal has taken.
+func (c *rehearsed) rehearse(t *testing.T, servers inprocess.Options) (run *reports.Run, length time.Duration) {
+	data, err := seed.Parse("data.yaml", []byte(ownData), nil)
+	NewWithT(t).Expect(err).To(Succeed())
+
+	inprocess.InVirtualTime(func() {
+		ctx := context.WithoutCancel(t.Context())
+		c.Cluster, err = inprocess.Start(ctx, servers)
+		if err != nil {
+			return
+		}
+		defer c.Close()
+
+		o := chaos.Options{Cluster: c, Period: chaos.ExplorePeriod, Wait: time.Minute, Path: []cluster.UpgradeStep{{Version: servers.Upgrade}}}
+		o.Scenarios = append(o.Scenarios, chaos.Rehearsal(1))
+		o.Tiers = []string{"core", "complete"}
+		o.Header.Kind = reports.UpgradeRun
+
+		began := time.Now()
+		err = c.Servers().Node(0).Apply(data)
+		if err == nil {
+			run, err = chaos.Run(ctx, o)
+		}
+		length = time.Since(began)
+	})
+
+	NewWithT(t).Expect(err).To(Succeed())
+	return run, length
+}
+
+func TestARehearsalRestartsEachNodeAndThenAll(t *testing.T) {
+	t.Parallel()
+	g := NewWithT(t)
+	c := &rehearsed{}
+
+	run, _ := c.rehearse(t, inprocess.Options{Nodes: 3, Line: "1.4", Upgrade: "2.0"})
+
+	g.Expect(run.Exit).To(Equal(reports.ExitExpected), console(run))
+	g.Expect(c.faults[3:]).To(Equal([]string{"stop of node 0", "stop of node 1", "stop of node 2", "stop of nodes 0, 1, 2"}))
+	g.Expect(inOneLine(run)).To(ContainSubstring("1.4.8 → 2.0.4, 3 of 3 nodes."))
+	g.Expect(inOneLine(run)).To(ContainSubstring("restarted one by one and then all together"))
+}
+
+func TestRestartsAddLessThanAThirdToARehearsal(t *testing.T) {
+	t.Parallel()
+	g := NewWithT(t)
+	server := inprocess.Options{Nodes: 1, Line: "2.2", Upgrade: "2.5"}
+	killed := &rehearsed{lacks: []cluster.Kind{cluster.Stop}}
+	neverRestarted := &rehearsed{lacks: []cluster.Kind{cluster.Stop, cluster.Kill}}
+
+	_, with := killed.rehearse(t, server)
+	run, without := neverRestarted.rehearse(t, server)
+
+	g.Expect(killed.faults).To(Equal([]string{"upgrade of node 0", "kill of node 0"}))
+	g.Expect(with).To(BeNumerically("<", without*4/3))
+	g.Expect(inOneLine(run)).To(ContainSubstring("Not shown: whether the servers survive a restart."))
+}
+
+func TestDamageThatShowsOnlyAtARestartFailsARehearsal(t *testing.T) {
+	for _, c := range []struct {
+		name            string
+		nodes           int
+		whileStopped    func(servers *refserver.Cluster, nodes []int) error
+		invariant, code string
+		says            string
+	}{
+		{
+			name: "the data is kept only in memory", nodes: 1,
+			whileStopped: func(servers *refserver.Cluster, _ []int) error { return servers.Erase(0) },
+			invariant:    "own-data", code: "lost", says: "after the restarts of 2.5.1: missing",
+		},
+		{
+			name: "a node no longer serves naming", nodes: 1,
+			whileStopped: func(servers *refserver.Cluster, _ []int) error {
+				return servers.Replace(0, failing(http.StatusServiceUnavailable, "/ns/"))
+			},
+			invariant: "client-apis", code: "closed", says: "after the restarts of 2.5.1",
+		},
+		{
+			name: "only the restart of all nodes loses data", nodes: 3,
+			whileStopped: func(servers *refserver.Cluster, nodes []int) error {
+				if len(nodes) == 1 {
+					return nil
+				}
+				return errors.Join(servers.Erase(0), servers.Erase(1), servers.Erase(2))
+			},
+			invariant: "own-data", code: "lost", says: "Lost: 2 of 2 persistent instances",
+		},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			damaged := &rehearsed{whileStopped: c.whileStopped}
+
+			run, _ := damaged.rehearse(t, inprocess.Options{Nodes: c.nodes, Line: "2.2", Upgrade: "2.5"})
+
+			expectVerdict(t, run, c.invariant, reports.Fail, c.code)
+			NewWithT(t).Expect(inOneLine(run)).To(ContainSubstring(c.says))
+		})
+	}
+}
+
+func TestAWatchedUpgradeSaysThatItShowsNoRestart(t *testing.T) {
+	expectSuccesses(t, []upgradeCase{
+		{name: "any path", script: upgradeAnd(), says: "Not shown: whether the servers survive a restart. Some damage"},
+		{name: "from 1.4.8 to 2.0", from: "1.4", nodes: 3, script: func(s *site) { s.upgrade("2.0") }, says: "Unknown Footer version"},
+	})
+}
