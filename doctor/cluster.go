@@ -88,6 +88,10 @@ func (x *examination) memberStates() {
 
 // raftGroups names the groups that cannot store anything.
 func (x *examination) raftGroups(ctx context.Context, node wire.HTTPOptions) {
+	if x.hasUnreadableRaftLog() {
+		return
+	}
+
 	stopped := members.StoppedGroups(ctx, []wire.HTTPOptions{node})
 	var states []string
 	for _, name := range slices.Sorted(maps.Keys(stopped)) {
@@ -106,6 +110,30 @@ func (x *examination) raftGroups(ctx context.Context, node wire.HTTPOptions) {
 		enumerate(states)+".",
 		"Start more than half of the nodes, and let them reach each other 1000 below the main port. If addresses of nodes have "+
 			"changed, stop them and move the folder data/protocol away, which loses persistent instances.")
+}
+
+// hasUnreadableRaftLog explains nodes of 2.0 or 2.1 that have kept the Raft log of 1.4. The general advice for a stopped group would lose
+// their persistent instances.
+func (x *examination) hasUnreadableRaftLog() bool {
+	var stopped []string
+	for _, m := range x.members {
+		for _, name := range slices.Sorted(maps.Keys(m.RaftGroups)) {
+			if upgrade.IsUnreadableRaftLog(m.Version, m.RaftGroups[name].ErrMsg) {
+				stopped = append(stopped, name+" at "+m.Address)
+			}
+		}
+	}
+	if len(stopped) == 0 {
+		return false
+	}
+
+	x.add(Problem, "raft-format", "Raft cannot read its log, as after an upgrade from 1.4 to 2.0 or 2.1.",
+		"The error ERROR_TYPE_LOG has stopped "+enumerate(stopped)+". "+upgrade.UnreadableRaftLogCause,
+		"Look for those words; without them, check the disk instead. "+upgrade.UnreadableRaftLogRepair)
+
+	// That a node is not ready follows from this, and has other advice.
+	x.Findings = slices.DeleteFunc(x.Findings, func(f Finding) bool { return f.Title == notReadyTitle })
+	return true
 }
 
 // upgradeMode explains a node of 2.0 or 2.1 that has not left the mode of 1.x.

@@ -37,6 +37,8 @@ func (x *examination) mainPort(ctx context.Context) bool {
 	return false
 }
 
+const notReadyTitle = "The server is not ready."
+
 // notReady explains the status 502, 503 or 504. Nacos itself answers 503 also when Raft does not work.
 func (x *examination) notReady(ctx context.Context, err error) {
 	found, _ := splitAdvice(err)
@@ -45,7 +47,7 @@ func (x *examination) notReady(ctx context.Context, err error) {
 			"Start the server, or correct its address in the proxy.")
 		return
 	}
-	x.add(Problem, "main-port", "The server is not ready.", found,
+	x.add(Problem, "main-port", notReadyTitle, found,
 		"Wait until it has started. If it stays so, Raft has no leader or the database does not answer: look at alipay-jraft.log and "+
 			"nacos.log. In a cluster, cluster.conf must list each node with its own address. "+
 			"A single server needs -m standalone, and after a change of its IP address a new folder data/protocol.")
