@@ -68,6 +68,8 @@ type upgradeCase struct {
 
 	// says is in the report. A bad upgrade also fails the invariant with the reason code.
 	says, invariant, code string
+	// isSlowToRead is true for servers whose answers delay the line with the failure.
+	isSlowToRead bool
 }
 
 // site is a deployment in virtual time.

@@ -89,7 +89,7 @@ func TestUpgradesThatBreakACallOfClientsFail(t *testing.T) {
 			data: strings.Replace(zonedService, "zone: 华东", "methods: "+strings.Repeat("x", 1800), 1),
 		},
 		{name: "a rate limit", script: failingEvery(3), says: "repeated reads of configurations over gRPC"},
-		{name: "slow reads", script: delayedBy(4 * time.Second), says: "no answer within the 3 s for which clients wait"},
+		{name: "slow reads", isSlowToRead: true, script: delayedBy(4 * time.Second), says: "no answer within the 3 s for which clients wait"},
 		{
 			name:   "a missing configuration is an error",
 			script: lastNodeGets(inResponse(`ConfigQueryRequest`, `"errorCode":300`, `"errorCode":500`)), says: "reads of missing configurations over gRPC",

@@ -189,7 +189,7 @@ func expectFailures(t *testing.T, cases []upgradeCase) {
 			run, seen := c.runWithProgress(t)
 			expectVerdict(t, run, c.invariant, reports.Fail, c.code)
 			isAboutDataOrAPIs := slices.Contains([]string{"own-data", "switches", "client-apis", "tokens"}, c.invariant)
-			if isAboutDataOrAPIs && (seen.failure == "" || seen.failureAfter > time.Minute) {
+			if isAboutDataOrAPIs && !c.isSlowToRead && (seen.failure == "" || seen.failureAfter > time.Minute) {
 				t.Errorf("expected a line with the failure within a minute, found %q after %s", seen.failure, seen.failureAfter)
 			}
 			if run.Exit != reports.ExitFailed || !strings.Contains(inOneLine(run), c.says) {

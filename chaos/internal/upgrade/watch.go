@@ -113,7 +113,7 @@ func later(a, b time.Time) time.Time {
 
 // isDurable is false for the data that clients bring back, which can take them until the end of the observation.
 func isDurable(kind snapshot.Kind) bool {
-	return kind != snapshot.Ephemeral && kind != snapshot.EphemeralSettings && kind != snapshot.Service
+	return kind != snapshot.Ephemeral && kind != snapshot.EphemeralSettings
 }
 
 // areClientsServed reports whether the last operation of each client was right.
