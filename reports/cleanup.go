@@ -10,6 +10,8 @@ type Cleanup struct {
 	Damage []string `json:"damage,omitempty"`
 	// Expiring is data that no request removes. It does not change the exit code.
 	Expiring []Leftover `json:"expiring,omitempty"`
+	// RaftSnapshot is a sentence about the Raft snapshot that a cluster has written after the clean-up. It is empty for none.
+	RaftSnapshot string `json:"raftSnapshot,omitempty"`
 }
 
 // Leftover is a number of similar things on a server.
@@ -44,13 +46,16 @@ func (c *Cleanup) Failures() (sentences []string) {
 	return append(sentences, c.Damage...)
 }
 
-// Notes returns a sentence for each kind of data that expires.
+// Notes returns a sentence for each kind of data that expires, and for the Raft snapshot.
 func (c *Cleanup) Notes() (sentences []string) {
 	if c == nil {
 		return nil
 	}
 	for _, l := range c.Expiring {
 		sentences = append(sentences, fmt.Sprintf("Left on the server: %d %s.", l.Count, l.Description))
+	}
+	if c.RaftSnapshot != "" {
+		sentences = append(sentences, c.RaftSnapshot)
 	}
 	return sentences
 }

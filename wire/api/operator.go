@@ -59,7 +59,18 @@ func (a Answer) ServicesByNamespace() map[string][]string {
 
 // WriteRaftSnapshot makes the member write a snapshot of each Raft group.
 func (v *Version) WriteRaftSnapshot(m Member) Request {
-	command, _ := json.Marshal(map[string]string{"command": "doSnapshot", "value": m.RaftAddress}) // strings always encode
+	return v.raftCommand(map[string]string{"command": "doSnapshot", "value": m.RaftAddress})
+}
+
+// WriteRaftSnapshotOf makes the member write a snapshot of one Raft group. Any node passes the command on to that member, and answers
+// when the snapshot is complete. V3 answers with success also if the snapshot has failed.
+// Source: nacos 3.0.3 core/src/main/java/com/alibaba/nacos/core/controller/v3/CoreOpsControllerV3.java:79.
+func (v *Version) WriteRaftSnapshotOf(m Member, group string) Request {
+	return v.raftCommand(map[string]string{"command": "doSnapshot", "groupId": group, "value": m.RaftAddress})
+}
+
+func (v *Version) raftCommand(fields map[string]string) Request {
+	command, _ := json.Marshal(fields) // strings always encode
 	r := v.admin(http.MethodPost, v.routes.raft, nil)
 	r.Body = string(command)
 	r.Header = map[string]string{"Content-Type": "application/json"}

@@ -1,10 +1,15 @@
 package coreapi
 
 import (
+	"bytes"
+	"encoding/json"
+	"net"
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
+	"github.com/nacos-tck/nacos-tck/refserver/internal/cluster"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/jackson"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/web"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -56,7 +61,7 @@ func (c call) raftRefusal(command map[string]wire.Text) string {
 		case itself:
 			return ""
 		case name == "doSnapshot":
-			return "Fail to init channel to " + value
+			return c.snapshotAt(value)
 		}
 		return "Not in current configuration"
 	case "removePeer":
@@ -87,6 +92,37 @@ func (c call) snapshot() string {
 		}
 	}
 	return ""
+}
+
+// snapshotAt makes another member write a snapshot. It returns why that member has not, or "".
+func (c call) snapshotAt(peer string) string {
+	const answerTime = 5 * time.Second
+	unreachable := "Fail to init channel to " + peer
+	all := c.allMembers()
+	at := slices.IndexFunc(all, func(m cluster.Member) bool {
+		host, _, port := raftAddress(m.Address)
+		return net.JoinHostPort(host, port) == peer
+	})
+	if c.Cluster == nil || at < 0 {
+		return unreachable
+	}
+
+	command, _ := json.Marshal(map[string]string{"command": "doSnapshot", "value": peer}) // strings always encode
+	request, err := http.NewRequestWithContext(c.Context(), http.MethodPost, "http://"+all[at].Address+c.URL.RequestURI(), bytes.NewReader(command))
+	if err != nil {
+		return unreachable
+	}
+	request.RequestURI = c.RequestURI
+	request.Header = c.Request.Header.Clone() // with the login
+
+	response, err := c.Cluster.Peers().Forward(all[at].Address, request, answerTime)
+	if err != nil || response.Status != http.StatusOK {
+		return unreachable
+	}
+
+	var result struct{ Message string }
+	_ = json.Unmarshal(response.Body, &result) // a success has no message
+	return result.Message
 }
 
 // isPeerAddress reports whether a text is the address of a Raft member.

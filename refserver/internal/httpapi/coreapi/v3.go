@@ -24,7 +24,13 @@ func v3Raft(c call) (any, error) {
 	}
 	const method = "com.alibaba.nacos.api.model.v2.Result<java.lang.String> com.alibaba.nacos.core.controller.v3.CoreOpsControllerV3.raftOps"
 	err := c.ReadBody(c.signature(method, raftShape), raftShape, &body)
-	return nil, cmp.Or(err, c.needs("Raft command", body.Command), c.needs("Raft command value", body.Value))
+	err = cmp.Or(err, c.needs("Raft command", body.Command), c.needs("Raft command value", body.Value))
+	if err != nil {
+		return nil, err
+	}
+
+	_ = c.raftRefusal(map[string]wire.Text{"command": body.Command, "value": body.Value}) // this route reports no refusal
+	return nil, nil
 }
 
 // checksOperations reports whether the route checks the fields of its body.
