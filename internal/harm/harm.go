@@ -5,6 +5,8 @@
 //		// leave the write out, and show the risk
 //	}
 //
+// After its last write, a command calls Compact.
+//
 // Writes that harm every server, such as a service without a name, are not in the table: their scenarios have the class Destructive.
 package harm
 

@@ -19,6 +19,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/launch/docker"
 	"github.com/nacos-tck/nacos-tck/internal/launch/kube"
 	"github.com/nacos-tck/nacos-tck/internal/launch/teardown"
@@ -185,6 +186,13 @@ func undoData(c *cobra.Command, f *cli.TargetFlags, report *teardown.Report) err
 			report.Unfinished++
 		} else if len(changes) > 0 {
 			report.Done = append(report.Done, undo.Summary(changes))
+		}
+
+		if len(changes) > 0 { // the killed run has not come to its Raft snapshot
+			compaction := harm.Compact(c.Context(), fixtures.HTTPOptionsOf(server.Target().All()))
+			if compaction != harm.NotNeeded {
+				cli.Notifier(c)(compaction.Sentence())
+			}
 		}
 		return err
 	})

@@ -1,0 +1,119 @@
+package harm
+
+import (
+	"context"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/internal/members"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// When all nodes of a cluster with embedded storage start together, the leader replays its Raft log and then deletes the files from
+// which it serves configurations. With many changes in the log, it does not write those files again. A Raft snapshot ends that risk.
+// Source: nacos 2.5.1 EmbeddedDumpService.init and ConfigCacheService.dumpWithMd5; measured on 2.5.1.
+
+// compactable has the releases on which the matrix of deployments has shown that the snapshot is written, and does no harm.
+var compactable = []string{"2.0.4", "2.5.1", "3.0.3", "3.2.2"}
+
+// Compaction is the result of Compact.
+type Compaction int
+
+const (
+	NotNeeded    Compaction = iota // the deployment has not shown that it is a cluster with embedded storage
+	NotCompacted                   // the changes stay in the Raft log until Nacos takes its next snapshot
+	Requested                      // all members have accepted the request, over an API that reports no failure
+	Compacted                      // all members have written a snapshot
+)
+
+// Sentence is for the user. It is empty for NotNeeded.
+func (c Compaction) Sentence() string {
+	switch c {
+	case NotCompacted:
+		return "The changes stay in the Raft log of the embedded storage for up to 30 minutes. " +
+			"Until then restart only one node at a time, or a node may not serve your newest configurations."
+	case Requested:
+		return "Each node was told to write a Raft snapshot, so that a restart does not replay the changes of this run. " +
+			"Nacos 3 reports a snapshot that fails only in alipay-jraft.log: look there before you restart all nodes at once within 30 minutes."
+	case Compacted:
+		return "Each node has written a Raft snapshot, so a restart does not replay the changes of this run."
+	}
+	return ""
+}
+
+// IsCompactable reports whether Compact asks the deployment for a Raft snapshot.
+func (d Deployment) IsCompactable() bool {
+	isUntried := func(version string) bool { return !slices.Contains(compactable, release.Name(version)) }
+	hasTriedReleases := len(d.Versions) > 0 && !slices.ContainsFunc(d.Versions, isUntried)
+	return d.StoresConfigsWithRaft() && hasTriedReleases && d.HalfwayFrom1x == No && d.StoppedRaft == No
+}
+
+// Compact makes each member of a cluster with embedded storage write a Raft snapshot, as Nacos does by itself every 30 minutes.
+// It needs only one of the nodes, and an administrator.
+func Compact(ctx context.Context, nodes []wire.HTTPOptions) Compaction {
+	d := Examine(ctx, nodes)
+	if !d.StoresConfigsWithRaft() {
+		return NotNeeded
+	}
+	if !d.IsCompactable() {
+		return NotCompacted
+	}
+
+	node := nodes[0]
+	self, version := members.Self(ctx, node)
+	listed := members.List(ctx, node)
+	// V3 would report success for a member that is down.
+	isAway := func(m api.Member) bool { return m.State != "UP" || m.RaftAddress == "" }
+	if version == nil || len(listed) == 0 || slices.ContainsFunc(listed, isAway) {
+		return NotCompacted
+	}
+
+	// A node stops serving from its database while it copies it, so the members take turns.
+	for _, member := range listed {
+		for _, group := range groupsToCompact(self) {
+			isAccepted := requestSnapshot(ctx, node, version.WriteRaftSnapshotOf(member, group))
+			if !isAccepted {
+				return NotCompacted
+			}
+		}
+	}
+
+	if version == api.V3 {
+		return Requested
+	}
+	return Compacted
+}
+
+// groupsToCompact leaves the groups of naming alone, except in Nacos 2.0. Its nodes write the services of a replayed log to the files
+// of 1.x too, and can then stay in the mode of 1.x.
+func groupsToCompact(self api.Member) []string {
+	if release.Matches(self.Version, "2.0") && len(self.RaftGroups) > 0 {
+		return slices.Sorted(maps.Keys(self.RaftGroups))
+	}
+	return []string{configGroup}
+}
+
+// requestSnapshot reports whether the node has acknowledged the request. Nacos waits 5 s for the member, whose snapshot goes on after
+// that time. A later request then succeeds at once if nothing has changed.
+func requestSnapshot(ctx context.Context, node wire.HTTPOptions, r api.Request) bool {
+	const answerTime, limit, pause = 15 * time.Second, 20 * time.Second, 5 * time.Second
+	var answer api.Answer
+	poll.Until(ctx, limit, pause, func() bool {
+		answer = api.HTTPAnswer(node.Send(ctx, r.HTTPRequest, answerTime))
+		return !isStillWriting(answer)
+	})
+	return answer.Acknowledged()
+}
+
+// isStillWriting recognizes the texts of JRaft for a time-out, and for a snapshot that is in progress.
+func isStillWriting(a api.Answer) bool {
+	text := strings.ToLower(a.Body)
+	isBusy := strings.Contains(text, "timeout") || strings.Contains(text, "timed out") || strings.Contains(text, "another snapshot")
+	return a.Status == http.StatusOK && isBusy
+}
