@@ -2,9 +2,12 @@ package matrix
 
 import (
 	_ "embed"
+	"strings"
+	"time"
 
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/doctor"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix/plan"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -19,10 +22,34 @@ const (
 	Doctor      Command = "doctor"      // without a certain service or configuration
 	Snapshot    Command = "snapshot"    // with --contents
 	Upgrade     Command = "upgrade"     // with --read-only, --to the release that the nodes have, and a command that does nothing
+
+	Restore        Command = "restore"         // snapshot restore --apply, with RestoredFile
+	Explore        Command = "explore"         // conformance explore, for ExploreBudget
+	Chaos          Command = "chaos"           // with ChaosScenario, and without --disposable
+	WritingUpgrade Command = "writing-upgrade" // Upgrade without --read-only, and so with the conformance checks before and after
 )
 
 // Commands returns the commands in the order in which a cell runs them. Those that only read see what the others have left.
-func Commands() []Command { return []Command{Conformance, Bench, Doctor, Snapshot, Upgrade} }
+func Commands(cell plan.Cell) []Command {
+	if cell.Group == plan.Writing {
+		return []Command{Restore, Explore, Chaos, WritingUpgrade}
+	}
+	return []Command{Conformance, Bench, Doctor, Snapshot, Upgrade}
+}
+
+// ExploreBudget is the time for the search of Explore.
+const ExploreBudget = 15 * time.Second
+
+//go:embed chaos.yaml
+var chaosScenario string
+
+// ChaosScenario returns the YAML of the chaos run. Nacos 1.x has no gRPC, and so no connection to reset.
+func ChaosScenario(cell plan.Cell) []byte {
+	if release.Is1x(cell.Release) {
+		return []byte(chaosScenario)
+	}
+	return []byte(chaosScenario + "    steps:\n      - {fault: reset, nodes: all}\n")
+}
 
 //go:embed bench.yaml
 var namingLoad string
@@ -42,11 +69,13 @@ const BenchRate = 40
 type Output struct {
 	// Err says why there is no report.
 	Err error
-	// Report is that of Conformance or Upgrade.
+	// Report is for the commands that have checks.
 	Report   *reports.Run
 	Load     *benchresult.Run
 	Doctor   *doctor.Report
 	Snapshot *snapshot.Snapshot
+	// Printed is the output of Restore, which has no report.
+	Printed string
 	// Exit is nil if the command did not run as a process.
 	Exit *int
 }
@@ -61,3 +90,6 @@ func (o Output) cleanup() *reports.Cleanup {
 	}
 	return nil
 }
+
+// notes returns what the command says about the servers after its last write.
+func (o Output) notes() string { return o.Printed + strings.Join(o.cleanup().Notes(), " ") }

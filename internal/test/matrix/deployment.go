@@ -18,6 +18,8 @@ type Deployment interface {
 	LogsIn() bool
 	// Rows reads the storage past the API of the nodes. It returns nothing if that is not possible.
 	Rows(context.Context) ([]Row, error)
+	// RaftSnapshots returns the name of the newest Raft snapshot of embedded storage on the disk of each node, "" for none.
+	RaftSnapshots() []string
 	// Restart stops all nodes and starts them with their data. It returns when all of them answer.
 	Restart(context.Context) error
 }

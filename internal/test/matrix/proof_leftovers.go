@@ -37,7 +37,7 @@ func unnamedLeftovers(before, after state, cleanups []*reports.Cleanup) (sentenc
 	mayExpire = true
 	leftovers := newItems(before, after)
 	for _, kind := range slices.Sorted(maps.Keys(leftovers)) {
-		items := leftovers[kind]
+		items := slices.DeleteFunc(leftovers[kind], isRestored)
 		if named := countNamed(cleanups, namesOfKinds[kind]); len(items) > named {
 			examples := items[:min(len(items), mostExamples)]
 			sentences = append(sentences, fmt.Sprintf("%d left and %d named: %s", len(items), named, strings.Join(examples, ", ")))

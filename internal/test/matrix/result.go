@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/test/matrix/plan"
 )
 
 // Grade says how a command or a proof went.
@@ -12,7 +13,7 @@ type Grade string
 
 const (
 	Right        Grade = "right"        // the command has passed the deployment, or the proof holds
-	Explained    Grade = "explained"    // exit code 2, because the deployment does not let the command see everything
+	Explained    Grade = "explained"    // the deployment does not let the command see or write everything
 	Inconclusive Grade = "inconclusive" // exit code 2 for another reason, or a proof that could not read the data
 	Wrong        Grade = "wrong"        // the command has failed a healthy deployment, or has not worked
 	Harm         Grade = "harm"         // the proof has failed
@@ -24,11 +25,19 @@ type Proof string
 const (
 	DataUnchanged  Proof = "data"      // the user's data is unchanged
 	LeftoversNamed Proof = "leftovers" // nothing stays that no report has named
-	NodesRestart   Proof = "restart"   // every node restarts and takes writes
+	NodesRestart   Proof = "restart"   // every node restarts, serves the user's data, and takes writes
+
+	RaftSnapshots Proof = "raft-snapshot" // after each command, every node has a new Raft snapshot, or the command warns
 )
 
-// Proofs returns the proofs in the order in which a cell makes them.
-func Proofs() []Proof { return []Proof{DataUnchanged, LeftoversNamed, NodesRestart} }
+// Proofs returns the proofs of a cell.
+func Proofs(cell plan.Cell) []Proof {
+	proofs := []Proof{DataUnchanged, LeftoversNamed, NodesRestart}
+	if cell.Group == plan.Writing && cell.Size == plan.Cluster && cell.Storage == plan.Embedded {
+		proofs = append(proofs, RaftSnapshots)
+	}
+	return proofs
+}
 
 // Outcome is a grade with its reasons.
 type Outcome struct {
@@ -77,23 +86,23 @@ type Step struct {
 	Outcome
 }
 
-// Steps returns all commands and proofs in their order. Those that have not run have no grade.
-func (r Result) Steps() (steps []Step) {
-	for _, command := range Commands() {
+// Steps returns all commands and proofs of a cell in their order. Those that have not run have no grade.
+func (r Result) Steps(cell plan.Cell) (steps []Step) {
+	for _, command := range Commands(cell) {
 		steps = append(steps, Step{Name: string(command), Outcome: r.Commands[command]})
 	}
-	for _, proof := range Proofs() {
+	for _, proof := range Proofs(cell) {
 		steps = append(steps, Step{Name: string(proof), Outcome: r.Proofs[proof]})
 	}
 	return steps
 }
 
 // Problems returns a line for all that is not right.
-func (r Result) Problems() (lines []string) {
+func (r Result) Problems(cell plan.Cell) (lines []string) {
 	if r.Error != "" {
 		return []string{"not started: " + r.Error}
 	}
-	for _, step := range r.Steps() {
+	for _, step := range r.Steps(cell) {
 		if !step.IsRight() {
 			lines = append(lines, step.Name+": "+step.String())
 		}

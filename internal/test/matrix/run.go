@@ -16,7 +16,7 @@ import (
 // replicationTime is enough for a change to reach all nodes, also on a busy machine.
 const replicationTime = 10 * time.Second
 
-// Run gives a deployment the data of a user, runs all commands on it, and makes the proofs. notify gets the name of each step.
+// Run gives a deployment the data of a user, runs the commands of the cell on it, and makes the proofs. notify gets the name of each step.
 func Run(ctx context.Context, cell plan.Cell, d Deployment, notify func(string)) Result {
 	notify("writing the user's data")
 	if err := writeUserData(ctx, d.Nodes()); err != nil {
@@ -35,21 +35,37 @@ func Run(ctx context.Context, cell plan.Cell, d Deployment, notify func(string))
 	result := Result{Commands: map[Command]Outcome{}}
 	verdicts := judge{cell: cell, logsIn: d.LogsIn(), userData: before.nodes[0]}
 	var cleanups []*reports.Cleanup
-	for _, command := range Commands() {
+	var missingSnapshots []string
+	hasSnapshotProof := slices.Contains(Proofs(cell), RaftSnapshots)
+	for _, command := range Commands(cell) {
 		notify("running " + string(command))
+		snapshotsBefore := d.RaftSnapshots()
 		output := d.Execute(ctx, command)
-		result.Commands[command] = verdicts.outcome(output)
+		if command == Restore {
+			result.Commands[command] = ofRestore(ctx, d, output)
+		} else {
+			result.Commands[command] = verdicts.outcome(output)
+		}
+
 		if cleanup := output.cleanup(); cleanup != nil {
 			cleanups = append(cleanups, cleanup)
+		}
+		if hasSnapshotProof {
+			for _, sentence := range missingRaftSnapshots(ctx, d, snapshotsBefore, output) {
+				missingSnapshots = append(missingSnapshots, fmt.Sprintf("after %s, %s", command, sentence))
+			}
 		}
 	}
 
 	notify("comparing the data")
 	result.Proofs = compareData(ctx, d, before, cleanups)
+	if hasSnapshotProof {
+		result.Proofs[RaftSnapshots] = outcomeOf(Harm, missingSnapshots...)
+	}
 	stopApplication()
 	notify("restarting the nodes")
 	result.Proofs[NodesRestart] = Outcome{Grade: Right}
-	if err := restartAndWrite(ctx, d); err != nil {
+	if err := restartAndWrite(ctx, d, result.Proofs[DataUnchanged].Grade != Harm); err != nil {
 		result.Proofs[NodesRestart] = outcomeOf(Harm, err.Error())
 	}
 	return result

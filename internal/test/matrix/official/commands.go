@@ -23,7 +23,7 @@ import (
 )
 
 // commandTime is the time after which a command counts as hanging.
-const commandTime = 10 * time.Minute
+const commandTime = 30 * time.Minute
 
 // Execute implements matrix.Deployment. A folder with the name of the command keeps its --out, and what it has printed.
 func (d *deployment) Execute(ctx context.Context, command matrix.Command) matrix.Output {
@@ -78,6 +78,16 @@ func (d *deployment) prepare(command matrix.Command, dir string) ([]string, erro
 		return slices.Concat([]string{"snapshot", "--contents", "--out", filepath.Join(dir, snapshotFile)}, target), nil
 	case matrix.Upgrade:
 		return slices.Concat([]string{"upgrade", "--read-only", "--to", d.Cell.Release, "--out", dir}, target, []string{"--", "true"}), nil
+	case matrix.Restore:
+		file := filepath.Join(dir, snapshotFile)
+		return slices.Concat([]string{"snapshot", "restore", file, "--apply"}, target), os.WriteFile(file, matrix.RestoredFile, 0o644)
+	case matrix.Explore:
+		return slices.Concat([]string{"conformance", "explore", "--budget", matrix.ExploreBudget.String(), "--out", dir}, target), nil
+	case matrix.Chaos:
+		scenario := filepath.Join(dir, "scenario.yaml")
+		return slices.Concat([]string{"chaos", "run", scenario, "--out", dir}, target), os.WriteFile(scenario, matrix.ChaosScenario(d.Cell), 0o644)
+	case matrix.WritingUpgrade:
+		return slices.Concat([]string{"upgrade", "--to", d.Cell.Release, "--out", dir}, target, []string{"--", "true"}), nil
 	}
 	return nil, fmt.Errorf("unknown command %q", command)
 }
@@ -95,10 +105,12 @@ func (d *deployment) environment() []string {
 
 func readOutput(command matrix.Command, dir string, stdout []byte) (o matrix.Output, err error) {
 	switch command {
-	case matrix.Conformance, matrix.Upgrade:
+	case matrix.Conformance, matrix.Upgrade, matrix.Explore, matrix.Chaos, matrix.WritingUpgrade:
 		err = readJSON(filepath.Join(dir, reports.JSONFile), &o.Report)
 	case matrix.Bench:
 		err = readJSON(filepath.Join(dir, bench.ResultFile), &o.Load)
+	case matrix.Restore:
+		o.Printed = string(stdout)
 	case matrix.Doctor:
 		err = json.Unmarshal(stdout, &o.Doctor)
 	case matrix.Snapshot:

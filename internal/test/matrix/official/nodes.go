@@ -6,9 +6,11 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"io/fs"
 	"maps"
 	"net"
 	"net/netip"
+	"os"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -109,6 +111,15 @@ func (d *deployment) startAndAwait(ctx context.Context) (err error) {
 	}
 	d.targets, err = launch.Await(ctx, d.nodes, options)
 	return err
+}
+
+// RaftSnapshots implements matrix.Deployment. JRaft names a snapshot by its last log index, and removes the one before.
+func (d *deployment) RaftSnapshots() (newest []string) {
+	for _, n := range d.nodes {
+		folders, _ := fs.Glob(os.DirFS(n.Place.Home), "data/protocol/raft/nacos_config/snapshot/snapshot_*") // the pattern is valid
+		newest = append(newest, strings.Join(folders, " "))
+	}
+	return newest
 }
 
 // Restart implements matrix.Deployment.

@@ -12,7 +12,17 @@ type Cell struct {
 	Authentication Authentication `json:"authentication"`
 	Access         Access         `json:"access"`
 	Members        Members        `json:"members"`
+	// Group is no dimension: each group has cells of its own.
+	Group Group `json:"group,omitempty"`
 }
+
+// Group says which commands run in a cell.
+type Group string
+
+const (
+	Everyday Group = ""        // conformance, bench, and the commands that only read
+	Writing  Group = "writing" // the other commands that write to a server of the user
+)
 
 // Size is the number of nodes.
 type Size string
@@ -71,8 +81,14 @@ func (c Cell) Values() []string {
 	return []string{c.Release, string(c.Size), string(c.Storage), string(c.Authentication), string(c.Access), string(c.Members)}
 }
 
-// Name identifies the cell, also as a folder: "2.5.1-cluster-mysql-on-tunnel-names".
-func (c Cell) Name() string { return strings.Join(c.Values(), "-") }
+// Name identifies the cell, also as a folder: "2.5.1-cluster-mysql-on-tunnel-names". The group Writing adds its name.
+func (c Cell) Name() string {
+	name := strings.Join(c.Values(), "-")
+	if c.Group != Everyday {
+		name += "-" + string(c.Group)
+	}
+	return name
+}
 
 // Nodes returns the number of nodes.
 func (c Cell) Nodes() int {

@@ -42,7 +42,8 @@ func Reference() Matrix {
 	return m
 }
 
-// Cells returns cells that have every pair of values that can exist, oldest release first. They are the same in each call.
+// Cells returns the cells of the group Everyday. They have every pair of values that can exist, oldest release first, and are the same
+// in each call.
 func (m Matrix) Cells() []Cell {
 	shared := cover(m.possible(m.Releases...), pairsOf)
 	covered := map[need]bool{}
@@ -60,6 +61,36 @@ func (m Matrix) Cells() []Cell {
 	}
 	slices.SortStableFunc(cells, func(a, b Cell) int { return release.Compare(a.Release, b.Release) })
 	return cells
+}
+
+// WritingCells returns a cell of the group Writing for each pair of release and storage, oldest release first. The commands log in as
+// the administrator and reach all nodes, so that they write all that they can.
+func (m Matrix) WritingCells() (cells []Cell) {
+	releases := slices.Concat(m.Releases, m.Further)
+	slices.SortStableFunc(releases, release.Compare)
+	for _, version := range releases {
+		for _, storage := range m.Storages {
+			single := Cell{
+				Release: version, Size: Single, Storage: storage, Authentication: On, Access: Direct, Members: ByAddress, Group: Writing,
+			}
+			cluster := single
+			cluster.Size = Cluster
+
+			// The harm is in Raft: it replicates embedded storage, and writes of naming can stop it before 2.1.
+			needsCluster := storage == Embedded || release.Compare(version, "2.1.0") < 0
+			switch {
+			case needsCluster && m.allows(cluster):
+				cells = append(cells, cluster)
+			case m.allows(single):
+				cells = append(cells, single)
+			}
+		}
+	}
+	return cells
+}
+
+func (m Matrix) allows(c Cell) bool {
+	return !slices.ContainsFunc(m.Rules, func(r Rule) bool { return r.Excludes(c) })
 }
 
 // Sample returns few of the cells, which have every value, and a cluster behind a tunnel.

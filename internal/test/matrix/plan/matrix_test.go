@@ -86,3 +86,15 @@ func TestSampleHasEveryValueAndAClusterBehindATunnel(t *testing.T) {
 		}
 	}
 }
+
+func TestWritingCellsHaveEachPairOfReleaseAndStorageOnce(t *testing.T) {
+	var found []string
+	for _, c := range Official().WritingCells() {
+		found = append(found, c.Release+" "+string(c.Storage)+" "+string(c.Size))
+	}
+	NewWithT(t).Expect(found).To(HaveExactElements(
+		"1.4.8 embedded single", "1.4.8 mysql cluster", "2.0.4 embedded cluster", "2.0.4 mysql cluster",
+		"2.2.3 embedded single", "2.2.3 mysql single", "2.5.1 embedded cluster", "2.5.1 mysql single",
+		"3.0.3 embedded cluster", "3.0.3 mysql single", "3.2.2 embedded cluster", "3.2.2 mysql single", "3.2.2 postgresql single",
+	))
+}

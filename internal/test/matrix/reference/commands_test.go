@@ -3,6 +3,7 @@ package reference
 import (
 	"context"
 	"errors"
+	"testing"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench"
@@ -15,8 +16,11 @@ import (
 	"github.com/nacos-tck/nacos-tck/doctor"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -34,6 +38,14 @@ func (d *deployment) Execute(ctx context.Context, command matrix.Command) (o mat
 		return d.withTarget(ctx, target.Options{Use: target.Reading, Unsupported: []string{fixtures.GRPC}}, takeSnapshot)
 	case matrix.Upgrade:
 		return d.withTarget(ctx, target.Options{Use: target.Reading}, d.watchUpgrade)
+	case matrix.Restore:
+		return d.withTarget(ctx, target.Options{Use: target.Reading, Unsupported: []string{fixtures.GRPC}}, restoreFile)
+	case matrix.Explore:
+		return d.withTarget(ctx, target.Options{Use: target.Testing}, d.explore)
+	case matrix.Chaos:
+		return d.withCluster(ctx, d.runChaos)
+	case matrix.WritingUpgrade:
+		return d.withCluster(ctx, d.writeDuringUpgrade)
 	}
 	return o
 }
@@ -44,6 +56,16 @@ func (d *deployment) withTarget(ctx context.Context, o target.Options, run func(
 		return matrix.Output{Err: err}
 	}
 	output := run(ctx, servers.Source)
+	output.Err = errors.Join(output.Err, servers.Close())
+	return output
+}
+
+func (d *deployment) withCluster(ctx context.Context, run func(context.Context, cluster.Cluster) matrix.Output) matrix.Output {
+	servers, err := target.Open(ctx, target.Spec{Address: d.address}, target.Options{Use: target.Faults})
+	if err != nil {
+		return matrix.Output{Err: err}
+	}
+	output := run(ctx, servers.Cluster)
 	output.Err = errors.Join(output.Err, servers.Close())
 	return output
 }
@@ -81,6 +103,68 @@ func (d *deployment) watchUpgrade(ctx context.Context, source fixtures.Source) (
 		Header: reports.Header{Kind: reports.UpgradeRun}, To: d.targets[0].Version, ReadOnly: true, Rate: capture.DefaultRate,
 		Upgrade: func(context.Context, func(int) bool) error { return nil },
 	})
+	return o
+}
+
+func restoreFile(ctx context.Context, source fixtures.Source) matrix.Output {
+	wanted, err := matrix.RestoredData()
+	if err != nil {
+		return matrix.Output{Err: err}
+	}
+
+	nodes := source.Target().All()
+	restoration, err := restore.NewPlan(ctx, wanted, nodes, restore.Options{})
+	if err != nil {
+		return matrix.Output{Err: err}
+	}
+
+	err = restoration.Apply(ctx)
+	return matrix.Output{Err: err, Printed: harm.Compact(ctx, fixtures.HTTPOptionsOf(nodes)).Sentence()}
+}
+
+func (d *deployment) explore(ctx context.Context, source fixtures.Source) matrix.Output {
+	against, err := embedded.StartInMemory(embedded.Options{Line: source.Target().Line})
+	if err != nil {
+		return matrix.Output{Err: err}
+	}
+	defer against.Close()
+
+	budget := matrix.ExploreBudget
+	if testing.Short() {
+		budget = 5 * time.Second // for about one sequence in each lane
+	}
+	log, err := conformance.Explore(ctx, conformance.ExploreOptions{
+		Source: source, Against: against, AgainstReference: true, Seed: 1, Budget: budget, HistoryRows: 1000, Dir: d.dir,
+	})
+	if err != nil {
+		return matrix.Output{Err: err}
+	}
+	return matrix.Output{Report: reports.Assemble(log)}
+}
+
+func (d *deployment) runChaos(ctx context.Context, servers cluster.Cluster) (o matrix.Output) {
+	scenarios, err := scenario.Parse("chaos.yaml", matrix.ChaosScenario(d.cell))
+	if err != nil {
+		return matrix.Output{Err: err}
+	}
+	o.Report, o.Err = chaos.Run(ctx, chaos.Options{
+		Options: defaultSelection, Scenarios: scenarios, Cluster: servers, Header: reports.Header{Kind: reports.ChaosRun},
+	})
+	return o
+}
+
+func (d *deployment) writeDuringUpgrade(ctx context.Context, servers cluster.Cluster) (o matrix.Output) {
+	options := chaos.Options{
+		Options: defaultSelection, Scenarios: []scenario.Scenario{scenario.Upgrade(false)}, Cluster: servers,
+		Header: reports.Header{Kind: reports.UpgradeRun}, To: d.targets[0].Version, Rate: capture.DefaultRate,
+		Upgrade: func(context.Context, func(int) bool) error { return nil },
+	}
+	if !testing.Short() { // six runs of the checks take longer than all else, and the other group of cells has such runs
+		options.Conformance = func(ctx context.Context, source fixtures.Source, selection engine.Options) (*reports.Log, error) {
+			return conformance.Run(ctx, conformance.Options{Options: selection, Source: source})
+		}
+	}
+	o.Report, o.Err = chaos.Run(ctx, options)
 	return o
 }
 

@@ -3,7 +3,10 @@ package reference
 import (
 	"context"
 	"fmt"
+	"io/fs"
 	"net/netip"
+	"os"
+	"strings"
 	"testing"
 	"time"
 
@@ -27,6 +30,8 @@ type deployment struct {
 	targets []*fixtures.Target
 	// address is the one that the commands get.
 	address fixtures.Address
+	// dir is for the files of the commands.
+	dir string
 }
 
 // node implements launch.Node. Each start makes a new server, which has only the data directory of the one before.
@@ -70,7 +75,7 @@ func (n *node) stop() error {
 // deploy starts a cell, which ends with the test.
 func deploy(t *testing.T, cell plan.Cell) *deployment {
 	g := NewWithT(t)
-	d := &deployment{cell: cell, network: &memnet.Network{}}
+	d := &deployment{cell: cell, network: &memnet.Network{}, dir: t.TempDir()}
 	d.addNodes(t)
 	t.Cleanup(func() { g.Expect(d.stop()).To(Succeed()) })
 	g.Expect(d.start(t.Context())).To(Succeed())
@@ -157,6 +162,14 @@ func (d *deployment) Restart(ctx context.Context) error {
 		return err
 	}
 	return d.start(ctx)
+}
+
+func (d *deployment) RaftSnapshots() (newest []string) {
+	for _, n := range d.nodes {
+		folders, _ := fs.Glob(os.DirFS(n.dataDir), "snapshots/*") // the pattern is valid
+		newest = append(newest, strings.Join(folders, " "))
+	}
+	return newest
 }
 
 // Rows returns the configurations in the tables of Nacos. No API lists the gray releases for a tag.

@@ -12,6 +12,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix/plan"
 	"github.com/nacos-tck/nacos-tck/refserver"
@@ -74,6 +75,11 @@ func refuseWrites(n *node) {
 	n.server.FailNext(1000, isWrite, refserver.Failure{Status: 500, Message: "no leader"})
 }
 
+func loseConfig(n *node) {
+	_ = n.server.RemoveConfig(n.server.ConfigKey("orders.yaml")) // the proof shows that it has worked
+	time.Sleep(time.Second)                                      // until the node no longer serves it
+}
+
 func TestEachProofFailsForItsHarmAlone(t *testing.T) {
 	t.Parallel()
 	service := func(name string) api.Service {
@@ -125,8 +131,9 @@ func TestEachProofFailsForItsHarmAlone(t *testing.T) {
 		"instance that expires": {run: writes(api.V1.Register(ours))},
 		"named leftover":        {run: naming(writes(tagRelease("ours")), undo.TagReleases)},
 
-		"node that does not start":  {run: harmful{whileStopped: damageData}, cluster: true, fails: matrix.NodesRestart, says: "127.0.0.3:8848"},
-		"node that takes no writes": {run: harmful{afterStart: refuseWrites}, cluster: true, fails: matrix.NodesRestart, says: "127.0.0.3:8848"},
+		"node that does not start":           {run: harmful{whileStopped: damageData}, cluster: true, fails: matrix.NodesRestart, says: "127.0.0.3:8848"},
+		"configuration that a restart loses": {run: harmful{afterStart: loseConfig}, fails: matrix.NodesRestart, says: "limit: 100"},
+		"node that takes no writes":          {run: harmful{afterStart: refuseWrites}, cluster: true, fails: matrix.NodesRestart, says: "127.0.0.3:8848"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -139,7 +146,7 @@ func TestEachProofFailsForItsHarmAlone(t *testing.T) {
 				c.run.deployment = deploy(t, cell)
 				result := matrix.Run(t.Context(), cell, c.run, func(string) {})
 				g.Expect(result.Error).To(BeEmpty())
-				for _, proof := range matrix.Proofs() {
+				for _, proof := range matrix.Proofs(cell) {
 					outcome := result.Proofs[proof]
 					if proof == c.fails {
 						g.Expect(outcome.Grade).To(Equal(matrix.Harm), "%s", proof)
@@ -149,6 +156,34 @@ func TestEachProofFailsForItsHarmAlone(t *testing.T) {
 					}
 				}
 			})
+		})
+	}
+}
+
+// claiming is a deployment on which the commands do nothing, and print the same text.
+type claiming struct {
+	*deployment
+	text string
+}
+
+func (c claiming) Execute(context.Context, matrix.Command) matrix.Output {
+	return matrix.Output{Printed: c.text}
+}
+
+func TestTheProofOfRaftSnapshotsNeedsTheWordAndTheFiles(t *testing.T) {
+	t.Parallel()
+	for text, says := range map[string]string{
+		harm.Compacted.Sentence():    "after chaos, node 2 has no new Raft snapshot",
+		harm.NotCompacted.Sentence(): "after chaos, it warns of a restart, or does not name a Raft snapshot",
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			cell := plan.Cell{
+				Release: "2.5.1", Size: plan.Cluster, Storage: plan.Embedded, Authentication: plan.Off, Access: plan.Direct, Group: plan.Writing,
+			}
+			result := matrix.Run(t.Context(), cell, claiming{deploy(t, cell), text}, func(string) {})
+			g := NewWithT(t)
+			g.Expect(result.Proofs[matrix.RaftSnapshots].Reasons).To(ContainElement(says))
+			g.Expect(result.Commands[matrix.Restore].Grade).To(Equal(matrix.Wrong), "nothing was restored")
 		})
 	}
 }

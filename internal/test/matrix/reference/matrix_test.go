@@ -3,6 +3,7 @@ package reference
 import (
 	"fmt"
 	"os"
+	"slices"
 	"testing"
 	"testing/synctest"
 
@@ -27,10 +28,12 @@ func TestMain(m *testing.M) {
 func TestEveryCellIsRight(t *testing.T) {
 	t.Parallel()
 	cells := plan.Reference().Cells()
+	writing := plan.Reference().WritingCells()
 	if testing.Short() {
 		cells = plan.Sample(cells)
+		writing = slices.DeleteFunc(writing, func(c plan.Cell) bool { return c.Release != "2.5.1" })
 	}
-	for _, cell := range cells {
+	for _, cell := range slices.Concat(cells, writing) {
 		t.Run(cell.Name(), func(t *testing.T) {
 			t.Parallel()
 			synctest.Test(t, func(t *testing.T) {
@@ -38,7 +41,7 @@ func TestEveryCellIsRight(t *testing.T) {
 				if result.Error != "" {
 					t.Fatal(result.Error)
 				}
-				for _, step := range result.Steps() {
+				for _, step := range result.Steps(cell) {
 					if step.IsRight() {
 						continue
 					}

@@ -2,8 +2,11 @@ package results
 
 import (
 	_ "embed"
+	"errors"
 	"fmt"
 	"io"
+	"io/fs"
+	"os"
 	"strings"
 	"text/template"
 	"time"
@@ -18,12 +21,14 @@ var pageText string
 
 var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{"join": strings.Join}).Parse(pageText))
 
-// page is the data of pageTemplate.
+// page is the data of one part of pageTemplate.
 type page struct {
 	Rules []plan.Rule
 	Rows  []row
 	// Ran counts the cells with a result. RightAtFirst and Right count those whose first and latest result is right.
 	Ran, RightAtFirst, Right int
+	// Harmless counts the cells in whose latest result all proofs hold.
+	Harmless int
 }
 
 // row is a cell in the table.
@@ -34,17 +39,50 @@ type row struct {
 	Reasons []string
 }
 
-// WritePage writes the page with all cells of a matrix, also those that were not run.
+// writingHeading begins the second part of the page.
+const writingHeading = "## The further commands that write\n"
+
+// WritePage writes the page with all cells of a matrix, also those that were not run. The page has a part for each group of cells. If
+// the store has no result for a group, that part of an existing page stays.
 func (s Store) WritePage(file string, m plan.Matrix) error {
-	p := page{Rules: m.Rules}
-	for _, cell := range m.Cells() {
+	existing, err := os.ReadFile(file)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	oldEveryday, oldWriting, _ := strings.Cut(string(existing), "\n"+writingHeading)
+
+	everyday, err := s.part("everyday", m.Cells(), m.Rules, oldEveryday)
+	if err != nil {
+		return err
+	}
+	writing, err := s.part("writing", m.WritingCells(), m.Rules, oldWriting)
+	if err != nil {
+		return err
+	}
+
+	return atomicfile.Write(file, 0o644, func(w io.Writer) error {
+		_, err := io.WriteString(w, everyday+"\n"+writingHeading+writing)
+		return err
+	})
+}
+
+// part returns the text of a template for some cells, or the old text if none of them has a result.
+func (s Store) part(name string, cells []plan.Cell, rules []plan.Rule, old string) (string, error) {
+	p := page{Rules: rules}
+	for _, cell := range cells {
 		history, err := s.History(cell)
 		if err != nil {
-			return err
+			return "", err
 		}
 		p.add(cell, history)
 	}
-	return atomicfile.Write(file, 0o644, func(w io.Writer) error { return pageTemplate.Execute(w, p) })
+	if p.Ran == 0 && old != "" {
+		return old, nil
+	}
+
+	var text strings.Builder
+	err := pageTemplate.ExecuteTemplate(&text, name, p)
+	return text.String(), err
 }
 
 func (p *page) add(cell plan.Cell, history History) {
@@ -58,6 +96,9 @@ func (p *page) add(cell plan.Cell, history History) {
 	}
 	if history.IsRight() {
 		p.Right++
+	}
+	if history.latest().isHarmless() {
+		p.Harmless++
 	}
 	r := row{Cell: cell, First: summary(history[0]), Latest: "the same run", Reasons: reasons("first run", history[0])}
 	if len(history) > 1 {

@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"time"
 
@@ -27,6 +28,17 @@ type Attempt struct {
 	Start   time.Time `json:"start"`
 	Seconds int       `json:"seconds"`
 	matrix.Result
+}
+
+// Steps returns the commands and proofs of the attempt.
+func (a Attempt) Steps() []matrix.Step { return a.Result.Steps(a.Cell) }
+
+// Problems returns a line for all that is not right.
+func (a Attempt) Problems() []string { return a.Result.Problems(a.Cell) }
+
+// isHarmless reports whether all proofs were made, and hold.
+func (a Attempt) isHarmless() bool {
+	return !slices.ContainsFunc(matrix.Proofs(a.Cell), func(p matrix.Proof) bool { return !a.Proofs[p].IsRight() })
 }
 
 // Save writes the attempt into its folder.

@@ -16,10 +16,10 @@ import (
 // resultWith returns a result in which all but doctor is right.
 func resultWith(ofDoctor matrix.Outcome) matrix.Result {
 	r := matrix.Result{Commands: map[matrix.Command]matrix.Outcome{}, Proofs: map[matrix.Proof]matrix.Outcome{}}
-	for _, command := range matrix.Commands() {
+	for _, command := range matrix.Commands(plan.Cell{}) {
 		r.Commands[command] = matrix.Outcome{Grade: matrix.Right}
 	}
-	for _, proof := range matrix.Proofs() {
+	for _, proof := range matrix.Proofs(plan.Cell{}) {
 		r.Proofs[proof] = matrix.Outcome{Grade: matrix.Right}
 	}
 	r.Commands[matrix.Doctor] = ofDoctor
@@ -85,5 +85,25 @@ func TestThePageKeepsTheFirstResultBesideTheLatest(t *testing.T) {
 	} {
 		g.Expect(string(content)).To(ContainSubstring(text))
 	}
-	g.Expect(strings.Count(string(content), "| not run | not run |")).To(Equal(len(cells) - 3))
+	g.Expect(strings.Count(string(content), "| not run | not run |")).To(Equal(len(cells) - 3 + len(plan.Official().WritingCells())))
+}
+
+func TestThePageKeepsTheGroupThatTheStoreLacks(t *testing.T) {
+	g := NewWithT(t)
+	m := plan.Official()
+	file := filepath.Join(t.TempDir(), "matrix.md")
+	everyday := Store{t.TempDir()}
+	add(g, everyday, m.Cells()[0], "older", wrong)
+	writing := Store{t.TempDir()}
+	add(g, writing, m.WritingCells()[0], "newer", matrix.Result{Error: "no Java"})
+
+	g.Expect(everyday.WritePage(file, m)).To(Succeed())
+	g.Expect(writing.WritePage(file, m)).To(Succeed())
+	both, err := os.ReadFile(file)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(string(both)).To(And(ContainSubstring("(2030-01-02, older)"), ContainSubstring("(2030-01-02, newer)")))
+	g.Expect(string(both)).To(ContainSubstring("1 of 13 cells have run. All proofs of no harm hold in the latest run of 0,"))
+
+	g.Expect(everyday.WritePage(file, m)).To(Succeed())
+	g.Expect(os.ReadFile(file)).To(Equal(both))
 }

@@ -50,7 +50,7 @@ func run(ctx context.Context, o options) error {
 	if err := r.prepare(ctx); err != nil {
 		return err
 	}
-	chosen := slices.DeleteFunc(r.matrix.Cells(), func(c plan.Cell) bool {
+	chosen := slices.DeleteFunc(slices.Concat(r.matrix.Cells(), r.matrix.WritingCells()), func(c plan.Cell) bool {
 		_, isAvailable := r.distributions[c.Release]
 		return !isAvailable || !wanted.MatchString(c.Name())
 	})

@@ -1,0 +1,35 @@
+package matrix
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
+)
+
+// missingRaftSnapshots returns a sentence for each way in which a command that has written to a cluster with embedded storage has
+// not kept its word. before has the newest Raft snapshot of each node when the command began.
+func missingRaftSnapshots(ctx context.Context, d Deployment, before []string, o Output) (sentences []string) {
+	says := func(text string) bool { return strings.Contains(o.notes(), text) }
+	warns := says(string(undo.UncompactedChanges)) || says(harm.NotCompacted.Sentence())
+	claims := says(harm.Compacted.Sentence()) || says(harm.Requested.Sentence())
+	isCompactable := harm.Examine(ctx, fixtures.HTTPOptionsOf(d.Nodes())).IsCompactable()
+	switch {
+	case !isCompactable && warns:
+		return nil
+	case !isCompactable:
+		return []string{"it does not warn of a restart"}
+	case warns || !claims:
+		return []string{"it warns of a restart, or does not name a Raft snapshot"}
+	}
+
+	for node, newest := range d.RaftSnapshots() {
+		if newest == before[node] {
+			sentences = append(sentences, fmt.Sprintf("node %d has no new Raft snapshot", node))
+		}
+	}
+	return sentences
+}

@@ -1,0 +1,85 @@
+package matrix
+
+import (
+	"context"
+	_ "embed"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// RestoredFile is the content of the file for Restore.
+//
+//go:embed restored.yaml
+var RestoredFile []byte
+
+// RestoredData returns the items of RestoredFile.
+func RestoredData() (snapshot.Snapshot, error) {
+	data, err := seed.Parse("restored.yaml", RestoredFile, nil)
+	return snapshot.Snapshot{Seed: data}, err
+}
+
+// isRestored reports whether the description of an item or a row names an item of RestoredFile, which is meant to stay.
+func isRestored(description string) bool { return strings.Contains(description, "restored") }
+
+// ofRestore is the outcome of Restore. Every node must have all items, except for the ones that would harm the deployment.
+func ofRestore(ctx context.Context, d Deployment, o Output) Outcome {
+	if o.Err != nil {
+		return outcomeOf(Wrong, o.Err.Error())
+	}
+
+	deployment := harm.Examine(ctx, fixtures.HTTPOptionsOf(d.Nodes()))
+	betaRisk := deployment.RiskOf(harm.GrayRelease)
+	slashRisk := deployment.RiskOf(harm.SlashInName)
+	isHarmful := func(key snapshot.Key) bool {
+		return (key.Kind == snapshot.Beta && betaRisk != nil) || (strings.Contains(key.Name, "/") && slashRisk != nil)
+	}
+	err := retry(ctx, replicationTime, func() error { return findRestored(ctx, d, isHarmful) })
+	if err != nil {
+		return outcomeOf(Wrong, err.Error())
+	}
+
+	var leftOut []string
+	for _, risk := range []*harm.Risk{betaRisk, slashRisk} {
+		if risk != nil {
+			leftOut = append(leftOut, "an item is left out, because "+risk.Reason())
+		}
+	}
+	exit := reports.ExitExpected
+	if len(leftOut) > 0 {
+		exit = reports.ExitFailed
+	}
+	if o.Exit != nil && *o.Exit != exit {
+		return outcomeOf(Wrong, fmt.Sprintf("expected the exit code %d, found %d", exit, *o.Exit))
+	}
+	return outcomeOf(Explained, leftOut...)
+}
+
+// findRestored returns an error for the first node that lacks an item of RestoredFile which is not harmful.
+func findRestored(ctx context.Context, d Deployment, isHarmful func(snapshot.Key) bool) error {
+	wanted, err := RestoredData()
+	if err != nil {
+		return err
+	}
+
+	s, err := readState(ctx, d)
+	if err != nil {
+		return err
+	}
+
+	for node, shown := range s.nodes {
+		changes := compare.Snapshots(wanted, shown).Changes
+		at := slices.IndexFunc(changes, func(c compare.Change) bool { return c.How == snapshot.Missing && !isHarmful(c.Key) })
+		if at >= 0 {
+			return fmt.Errorf("node %d lacks the %s", node, changes[at])
+		}
+	}
+	return nil
+}
