@@ -8,6 +8,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -57,6 +58,9 @@ func joinCleanups(all *reports.Cleanup, others []*reports.Cleanup) *reports.Clea
 		all.Left = append(all.Left, other.Left...)
 		all.Damage = append(all.Damage, other.Damage...)
 		for _, amount := range other.Expiring {
+			if amount.Description == string(undo.UncompactedChanges) && all.RaftSnapshot != "" {
+				continue // the snapshot at the end of the run covers those changes too
+			}
 			if at := slices.IndexFunc(all.Expiring, func(l reports.Leftover) bool { return l.Description == amount.Description }); at >= 0 {
 				all.Expiring[at].Count += amount.Count
 			} else {
