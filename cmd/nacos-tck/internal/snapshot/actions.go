@@ -3,6 +3,7 @@ package snapshot
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -14,6 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
@@ -163,8 +165,22 @@ func (c Command) Restore(ctx context.Context, file, urls string, apply bool) err
 		if err != nil {
 			return exit.With(reports.ExitTarget, err)
 		}
-		return c.carryOut(ctx, plan, apply)
+
+		err = c.carryOut(ctx, plan, apply)
+		_, wasRefused := errors.AsType[*harm.Risk](err)
+		if apply && plan.Writes() > 0 && !wasRefused {
+			c.compact(context.WithoutCancel(ctx), nodes)
+		}
+		return err
 	})
+}
+
+// compact makes a cluster with embedded storage write a Raft snapshot, as the clean-up of other commands does.
+func (c Command) compact(ctx context.Context, nodes []*fixtures.Target) {
+	compaction := harm.Compact(ctx, fixtures.HTTPOptionsOf(nodes))
+	if compaction != harm.NotNeeded {
+		fmt.Fprintln(c.Out, compaction.Sentence())
+	}
 }
 
 func (c Command) carryOut(ctx context.Context, plan *restore.Plan, apply bool) (err error) {
