@@ -9,6 +9,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -29,29 +30,34 @@ func RestoredData() (snapshot.Snapshot, error) {
 // isRestored reports whether the description of an item or a row names an item of RestoredFile, which is meant to stay.
 func isRestored(description string) bool { return strings.Contains(description, "restored") }
 
-// ofRestore is the outcome of Restore. Every node must have all items, except for the ones that would harm the deployment.
+// ofRestore is the outcome of Restore. Every node must have all items, except for the ones that would harm the deployment, or
+// that it refuses.
 func ofRestore(ctx context.Context, d Deployment, o Output) Outcome {
 	if o.Err != nil {
 		return outcomeOf(Wrong, o.Err.Error())
 	}
 
 	deployment := harm.Examine(ctx, fixtures.HTTPOptionsOf(d.Nodes()))
-	betaRisk := deployment.RiskOf(harm.GrayRelease)
-	slashRisk := deployment.RiskOf(harm.SlashInName)
-	isHarmful := func(key snapshot.Key) bool {
-		return (key.Kind == snapshot.Beta && betaRisk != nil) || (strings.Contains(key.Name, "/") && slashRisk != nil)
+	var againstBeta, againstSlash string
+	if risk := deployment.RiskOf(harm.GrayRelease); risk != nil {
+		againstBeta = "the beta is left out, because " + risk.Reason()
 	}
-	err := retry(ctx, replicationTime, func() error { return findRestored(ctx, d, isHarmful) })
+	if risk := deployment.RiskOf(harm.SlashInName); risk != nil {
+		againstSlash = "a service is left out, because " + risk.Reason()
+	}
+	if release.Is1x(d.Nodes()[0].Version) {
+		againstSlash = "Nacos 1.x refuses the service with a slash in its name"
+	}
+
+	mayLack := func(key snapshot.Key) bool {
+		return (key.Kind == snapshot.Beta && againstBeta != "") || (strings.Contains(key.Name, "/") && againstSlash != "")
+	}
+	err := retry(ctx, replicationTime, func() error { return findRestored(ctx, d, mayLack) })
 	if err != nil {
 		return outcomeOf(Wrong, err.Error())
 	}
 
-	var leftOut []string
-	for _, risk := range []*harm.Risk{betaRisk, slashRisk} {
-		if risk != nil {
-			leftOut = append(leftOut, "an item is left out, because "+risk.Reason())
-		}
-	}
+	leftOut := slices.DeleteFunc([]string{againstBeta, againstSlash}, func(reason string) bool { return reason == "" })
 	exit := reports.ExitExpected
 	if len(leftOut) > 0 {
 		exit = reports.ExitFailed
@@ -62,8 +68,8 @@ func ofRestore(ctx context.Context, d Deployment, o Output) Outcome {
 	return outcomeOf(Explained, leftOut...)
 }
 
-// findRestored returns an error for the first node that lacks an item of RestoredFile which is not harmful.
-func findRestored(ctx context.Context, d Deployment, isHarmful func(snapshot.Key) bool) error {
+// findRestored returns an error for the first node that lacks an item of RestoredFile, unless it may lack that item.
+func findRestored(ctx context.Context, d Deployment, mayLack func(snapshot.Key) bool) error {
 	wanted, err := RestoredData()
 	if err != nil {
 		return err
@@ -76,7 +82,7 @@ func findRestored(ctx context.Context, d Deployment, isHarmful func(snapshot.Key
 
 	for node, shown := range s.nodes {
 		changes := compare.Snapshots(wanted, shown).Changes
-		at := slices.IndexFunc(changes, func(c compare.Change) bool { return c.How == snapshot.Missing && !isHarmful(c.Key) })
+		at := slices.IndexFunc(changes, func(c compare.Change) bool { return c.How == snapshot.Missing && !mayLack(c.Key) })
 		if at >= 0 {
 			return fmt.Errorf("node %d lacks the %s", node, changes[at])
 		}

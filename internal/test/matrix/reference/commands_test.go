@@ -119,6 +119,9 @@ func restoreFile(ctx context.Context, source fixtures.Source) matrix.Output {
 	}
 
 	err = restoration.Apply(ctx)
+	if _, isUnfinished := errors.AsType[*restore.Unfinished](err); isUnfinished {
+		err = nil // the matrix looks for the items itself
+	}
 	return matrix.Output{Err: err, Printed: harm.Compact(ctx, fixtures.HTTPOptionsOf(nodes)).Sentence()}
 }
 
