@@ -14,6 +14,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/magiconair/properties"
 	"golang.org/x/sync/errgroup"
@@ -99,13 +100,16 @@ func (d *deployment) startNodes(ctx context.Context, release *dist.Distribution)
 	return d.startAndAwait(ctx)
 }
 
+// startTime allows for a machine that runs several cells beside other work.
+const startTime = 15 * time.Minute
+
 func (d *deployment) startAndAwait(ctx context.Context) (err error) {
 	for _, n := range d.nodes {
 		if err := n.Start(); err != nil {
 			return err
 		}
 	}
-	options := launch.Options{Nodes: len(d.nodes), Official: true, Notify: d.Notify}
+	options := launch.Options{Nodes: len(d.nodes), Official: true, Wait: startTime, Notify: d.Notify}
 	if d.Cell.Authentication != plan.Off {
 		options.Address = fixtures.Address{User: launch.Administrator, Password: launch.InitialPassword}
 	}
