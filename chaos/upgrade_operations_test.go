@@ -104,7 +104,7 @@ func TestUpgradesWithHarmlessPropertiesPass(t *testing.T) {
 		},
 		{
 			name: "a test has left a service in a namespace that the new release refuses", from: "2.2", script: upgradeAnd(), says: "Kept:",
-			data: "services: [{name: tck-names-0123abcd, namespace: a.b, instances: [{ip: 127.9.0.8, port: 9}]}]",
+			data: "services: [{name: tck-names-0a1b2c3dad44, namespace: a.b, instances: [{ip: 127.9.0.8, port: 9}]}]",
 		},
 	})
 }

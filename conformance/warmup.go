@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -55,7 +56,7 @@ func (e environment) warmUp(ctx context.Context, target *fixtures.Target) warmth
 	ctx, cancel := context.WithTimeout(ctx, longestWarmUp)
 	defer cancel()
 	has := func(feature string) bool { return e.Source.Feature(feature) == fixtures.Answered }
-	service := api.Service{Name: fmt.Sprintf("tck-warm-up-%08x", rand.Uint32())}
+	service := api.Service{Name: "tck-warm-up-" + redact.TestID(rand.Uint32())}
 	use := func(s *client.Session) { useAll(s, service, has) }
 	if has(fixtures.HTTP) {
 		deletion := undo.NewChange("delete a service of a test", target.API.DeleteService(service))

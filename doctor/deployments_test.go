@@ -82,10 +82,10 @@ func TestSingleServersBehindOneAddress(t *testing.T) {
 func TestDataOfTestsIsNotThatOfTheUser(t *testing.T) {
 	t.Parallel()
 	g := NewWithT(t)
-	const ofTest = "tck-literal-0a1b2c3d"
+	const ofTest = "tck-literal-0a1b2c3dad44"
 	server := refserver.RunT(t, refserver.WithLine(behaviour.Line20))
 	registerServiceOverGRPC(t, server, "", ofTest)
-	g.Expect(server.Register("orders", "10.0.0.1", 80, refserver.InGroup("tck-group-0a1b2c3d"))).To(Succeed())
+	g.Expect(server.Register("orders", "10.0.0.1", 80, refserver.InGroup("tck-group-0a1b2c3dad44"))).To(Succeed())
 	o := optionsFor(server)
 	g.Expect(examine(t, o).Findings).To(BeEmpty())
 	o.Service.Name = "orders"

@@ -136,12 +136,12 @@ func (c CheckResult) Cause() string {
 
 var varying = regexp.MustCompile(strings.Join([]string{
 	`[[{]\\?["{].*[]}…]`,                   // JSON
-	`-[0-9a-f]{8}\b`,                       // the random part of names
+	`-[0-9a-f]{8,12}\b`,                    // the random part of names
 	`\b\d{1,3}(\.\d{1,3}){3}\b([:#]\d+)?`,  // addresses
 	`\b\d+(\.\d+)? ?(ms|s|m)\b`, `\d{10,}`, // times
 }, "|"))
 
 var (
-	differing = regexp.MustCompile(`"(\\.|[^"\\])*("|…)|[[{]\\?["{].*[]}…]|\S*-[0-9a-f]{8}\b\S*| = [^0-9].*`)
+	differing = regexp.MustCompile(`"(\\.|[^"\\])*("|…)|[[{]\\?["{].*[]}…]|\S*-[0-9a-f]{8,12}\b\S*| = [^0-9].*`)
 	repeated  = regexp.MustCompile(`…([ ,]*…)+`)
 )

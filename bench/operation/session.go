@@ -16,6 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/client"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -73,7 +74,7 @@ func Open(
 		names:          names,
 		rotations:      map[string]*rotation{},
 		prepared:       map[string]bool{},
-		prefix:         "nacos-tck-bench-" + strconv.FormatUint(uint64(rand.Uint32()), 36),
+		prefix:         "nacos-tck-bench-" + redact.TestID(rand.Uint32()),
 		subscribers:    subscribers{subjects: map[string]*subject{}},
 		needsInstances: slices.ContainsFunc(names, func(name string) bool { return !slices.Contains(withOwnInstances, name) }),
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/javahash"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -79,7 +80,7 @@ type Workload struct {
 func Start(ctx context.Context, o Options, rec *engine.Recorder) (*Workload, error) {
 	random := rand.New(rand.NewPCG(o.Seed, uint64(time.Now().UnixNano())))
 	w := &Workload{
-		Options: o, recorder: recorder{rec}, prefix: fmt.Sprintf("tck-chaos-%08x", random.Uint32()), address: random.Uint32(),
+		Options: o, recorder: recorder{rec}, prefix: "tck-chaos-" + redact.TestID(random.Uint32()), address: random.Uint32(),
 		server: fixtures.NewRemote(o.Nodes[0], o.Unsupported...), connections: map[*connection]bool{},
 	}
 	for i, t := range o.Nodes {

@@ -4,7 +4,6 @@ package client
 
 import (
 	"context"
-	"encoding/hex"
 	"fmt"
 	"math/rand/v2"
 	"net/http"
@@ -73,21 +72,13 @@ func Run(ctx context.Context, target *fixtures.Target, rec *engine.Recorder, ver
 	own := *target
 	own.UseSystemNetwork()
 	s := &Session{
-		state: &state{ctx: ctx, rec: rec, unique: unique(), cleaned: map[string]bool{}, accepted: map[string]bool{}},
+		state: &state{ctx: ctx, rec: rec, unique: redact.TestID(rand.Uint32()), cleaned: map[string]bool{}, accepted: map[string]bool{}},
 		API:   version, target: &own, http: wire.NewHTTPClient(target.HTTPOptions()),
 	}
 	s.findReach = sync.OnceValue(func() Reach { return FindReach(ctx, target, ReachOptions{Connections: true}) })
 	defer s.close()
 	s.try(func() { scenario(s) })
 	return s.unmet
-}
-
-func unique() string {
-	var id [4]byte
-	for i := range id {
-		id[i] = byte(rand.UintN(256))
-	}
-	return hex.EncodeToString(id[:])
 }
 
 // Over returns the session with another version of the API.

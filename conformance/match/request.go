@@ -52,7 +52,7 @@ func (r request) isCompareAndSet() bool {
 func (r request) address() string { return net.JoinHostPort(r.parameter("ip"), r.parameter("port")) }
 
 // uniqueName matches the names that scenarios make up.
-var uniqueName = regexp.MustCompile(`tck-[\w-]*?-[0-9a-f]{8}`)
+var uniqueName = regexp.MustCompile(`tck-[\w-]*?-[0-9a-f]{8,12}`)
 
 // names returns the services, groups, namespaces and configurations of the scenario that the request mentions.
 func (r request) names() []string { return uniqueName.FindAllString(r.url+" "+r.body, -1) }

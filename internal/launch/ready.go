@@ -3,9 +3,9 @@ package launch
 import (
 	"cmp"
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"strconv"
 	"strings"
 	"time"
@@ -17,6 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -86,7 +87,7 @@ type trial struct {
 
 // newTrials returns writes under a new name, because a service that was first used too early stays broken.
 func newTrials(v *api.Version, inCluster bool) []trial {
-	name := "nacos-tck-ready-" + strings.ToLower(rand.Text()[:8])
+	name := "nacos-tck-ready-" + redact.TestID(rand.Uint32())
 	i := api.Instance{Service: api.Service{Namespace: api.DefaultNamespace, Group: api.DefaultGroup, Name: name}, IP: "127.63.0.2", Port: 9}
 	i = i.With("ephemeral", strconv.FormatBool(!inCluster))
 	trials := []trial{{"an instance", v.Register(i), v.ListInstances(i.Service), i.IP, []api.Request{v.DeleteService(i.Service), v.Deregister(i)}}}

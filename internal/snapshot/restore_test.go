@@ -135,12 +135,21 @@ func TestStatementsPutBackHashesAndAdministrators(t *testing.T) {
 	})
 }
 
-func TestTestDataIsLeftOutAndCounted(t *testing.T) {
+func TestOnlyTestDataIsLeftOutAndNamed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		const name = "tck-chaos-0123abcd"
-		all := parse(t, "{namespaces: [{id: "+name+", name: a}], configs: [{dataId: a, content: x}, {dataId: b, group: "+name+", content: x}]}")
+		g := NewWithT(t)
+		name := "tck-chaos-" + redact.TestID(1)
+		all := parse(t, `
+namespaces: [{id: `+name+`, name: a}, {id: tck-config, name: b}]
+services: [{name: TCK-rates-20241231, instances: [{ip: 127.0.0.9, port: 9}]}]
+configs:
+  - {dataId: tck-billing-20250101.yaml, content: x}
+  - {dataId: nacos-tck-results, namespace: tck-config, content: x}
+  - {dataId: b, group: `+name+`, content: x}`)
+
 		for _, s := range []snapshot.Snapshot{all.Without(redact.IsOfTests), take(t, start(t, "2.5", all), capture.Options{Skip: redact.IsOfTests})} {
-			NewWithT(t).Expect([]int{s.Skipped, len(s.Namespaces), len(s.Configs)}).To(Equal([]int{2, 0, 1}))
+			g.Expect(s.Skipped).To(Equal([]string{name, name}))
+			g.Expect(s.Text()).To(ContainSubstring("1 persistent instance, 2 configurations, 1 namespace, 1 service"))
 		}
 	})
 }

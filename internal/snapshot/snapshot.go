@@ -25,8 +25,8 @@ type Snapshot struct {
 	Modified map[Key]int64
 	// CheckPasswords has the hashes of the passwords of health checks. Files do not have them, because a short password can be guessed.
 	CheckPasswords map[Key]string
-	// Skipped counts the items that Options.Skip has left out.
-	Skipped int
+	// Skipped has the names for which items were left out, once for each item. Files do not have them.
+	Skipped []string
 	// LargestContent is the size of the largest configuration in bytes. Files do not have it.
 	LargestContent int
 }
@@ -64,15 +64,17 @@ func OmitDefault(name, byDefault string) string {
 	return name
 }
 
-// Without returns the snapshot without the items that Options.Skip would have left out, and counts them in Skipped.
+// Without returns the snapshot without the items of which skip chooses a name, and adds these names to Skipped.
 func (s Snapshot) Without(skip func(name string) bool) Snapshot {
+	s.Skipped = slices.Clone(s.Skipped)
 	skips := func(names ...string) bool {
-		isSkipped := slices.ContainsFunc(names, skip)
-		if isSkipped {
-			s.Skipped++
+		chosen := slices.IndexFunc(names, skip)
+		if chosen >= 0 {
+			s.Skipped = append(s.Skipped, names[chosen])
 		}
-		return isSkipped
+		return chosen >= 0
 	}
+
 	s.Namespaces = deleted(s.Namespaces, func(n seed.Namespace) bool { return skips(n.ID) })
 	s.Services = deleted(s.Services, func(each seed.Service) bool { return skips(each.Namespace, each.Group, each.Name) })
 	s.Configs = deleted(s.Configs, func(c seed.Config) bool { return skips(c.Namespace, c.Group, c.DataID) })

@@ -82,12 +82,12 @@ func (r *reader) skips(names ...string) bool {
 	return r.options.Skip != nil && slices.ContainsFunc(names, r.options.Skip)
 }
 
-// leavesOut is skips for an item, and counts it.
+// leavesOut is skips for an item, and records its name.
 func (r *reader) leavesOut(names ...string) bool {
 	if !r.skips(names...) {
 		return false
 	}
-	r.state.Skipped++
+	r.state.Skipped = append(r.state.Skipped, names[slices.IndexFunc(names, r.options.Skip)])
 	return true
 }
 
@@ -163,7 +163,8 @@ func readEach[T any](ctx context.Context, r *reader, in snapshot.Key, listEntrie
 	entries, err := listEntries()
 	r.unread(whole, err)
 	entries = slices.DeleteFunc(entries, func(e entry) bool {
-		return r.leavesOut(e.group, e.name) || r.wanted != nil && !r.wanted[snapshot.Key{Kind: in.Kind, Namespace: in.Namespace, Name: e.String()}]
+		key := snapshot.Key{Kind: in.Kind, Namespace: in.Namespace, Name: e.String()}
+		return r.leavesOut(e.group, e.name) || (r.wanted != nil && !r.wanted[key])
 	})
 	slices.SortFunc(entries, compareEntries)
 

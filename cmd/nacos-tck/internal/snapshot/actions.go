@@ -16,6 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
@@ -68,21 +69,21 @@ func (c Command) take(ctx context.Context, urls string) (s snapshot.Snapshot, er
 	return s, err
 }
 
-// read reads a file, in which an earlier nacos-tck may have saved the data of a test.
-func (c Command) read(file string) (snapshot.Snapshot, error) {
-	s, err := snapshot.Read(file)
-	if s.Seed.Snapshot != nil {
-		s = s.Without(redact.IsOfTests)
-		c.mentionTestData(s, file)
-	}
-	return s, exit.Default(reports.ExitUsage, err)
-}
 
+// mentionTestData gives no advice: only the journal knows whether "chaos undo" has anything to do, and Connect has looked there.
 func (c Command) mentionTestData(s snapshot.Snapshot, source string) {
-	if s.Skipped > 0 {
-		c.Options.Progress(fmt.Sprintf("left out the test data of nacos-tck in %s (items: %d); "+
-			"if a killed run has left it on a server, nacos-tck chaos undo removes it", source, s.Skipped))
+	const mostNames = 3
+
+	names := slices.Compact(slices.Sorted(slices.Values(s.Skipped)))
+	if len(names) == 0 {
+		return
 	}
+	if len(names) > mostNames {
+		names = append(names[:mostNames], "…")
+	}
+
+	c.Options.Progress(fmt.Sprintf("left out the test data of nacos-tck in %s (items: %d): %s",
+		source, len(s.Skipped), plaintext.Line(strings.Join(names, ", "))))
 }
 
 // Save writes the snapshot of some servers to a new file.
@@ -148,15 +149,23 @@ func (c Command) load(ctx context.Context, name string) (snapshot.Snapshot, erro
 	if (missing != nil || info.IsDir()) && !slices.Contains([]string{".yaml", ".yml"}, filepath.Ext(name)) {
 		return c.take(ctx, name)
 	}
-	s, err := c.read(name)
-	return s.Within(c.Options.Only), err
+
+	s, err := snapshot.Read(name)
+	if err != nil {
+		return s, exit.With(reports.ExitUsage, err)
+	}
+
+	s = s.Within(c.Options.Only).Without(redact.IsOfTests) // as for servers: a dump of serve can have test data
+	c.mentionTestData(s, name)
+
+	return s, nil
 }
 
 // Restore prints what some servers lack of a file, and with apply creates it.
 func (c Command) Restore(ctx context.Context, file, urls string, apply bool) error {
-	wanted, err := c.read(file)
+	wanted, err := snapshot.Read(file)
 	if err != nil {
-		return err
+		return exit.With(reports.ExitUsage, err)
 	}
 	wanted = wanted.Within(c.Options.Only)
 	return c.withNodes(ctx, urls, func(nodes []*fixtures.Target) error {

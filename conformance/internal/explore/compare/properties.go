@@ -77,7 +77,7 @@ func (w walker) addMember(label, name string, value any) {
 }
 
 // createdUser matches the users that a run creates on each server, and has the part of the name that is the same on both.
-var createdUser = regexp.MustCompile(`^(tck-\w+)-[0-9a-f]{8}$`)
+var createdUser = regexp.MustCompile(`^(tck-\w+)-[0-9a-f]{8,12}$`)
 
 // nameOfAuthor returns a name that is the same on both servers if the same caller has written.
 func (w walker) nameOfAuthor(user string) string {
