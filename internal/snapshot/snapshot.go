@@ -100,9 +100,12 @@ func (s Snapshot) Within(namespaces []string) Snapshot {
 	return s
 }
 
+// IsNacos reports whether a server reports the version of a release of Nacos.
+func IsNacos(version string) bool { return release.Compare(version, "1.0.0") >= 0 }
+
 // IsBefore reports whether a server is known to be older than a release.
 func IsBefore(version, other string) bool {
-	return release.Compare(version, "1.0.0") >= 0 && release.Compare(version, other) < 0
+	return IsNacos(version) && release.Compare(version, other) < 0
 }
 
 // FirstListingDescriptions is the first release whose list of namespaces has their descriptions.

@@ -8,8 +8,6 @@ import (
 	"sync"
 
 	"github.com/goccy/go-yaml"
-
-	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
 //go:embed stored.yaml
@@ -36,7 +34,7 @@ const assumedRelease = "2.5.1"
 
 // unreadableOn returns what no API of a release lists.
 func unreadableOn(version string) []storedFields {
-	if release.Compare(version, "1.0.0") < 0 {
+	if !IsNacos(version) {
 		version = assumedRelease
 	}
 	return slices.DeleteFunc(slices.Clone(stored()), func(row storedFields) bool {
@@ -50,7 +48,7 @@ func unreadableOn(version string) []storedFields {
 type Omissions struct {
 	// Omitted has the names: "tag variants".
 	Omitted []string `json:"omitted,omitempty"`
-	// CountingSQL counts what the database of the first server has of it.
+	// CountingSQL counts what the database of the first server has of it. It is empty where nobody can run it.
 	CountingSQL string `json:"countingSql,omitempty"`
 }
 
@@ -63,14 +61,29 @@ func (o *Omissions) Omit(name string) {
 
 // OmitUnreadable adds what no API of a release lists.
 func (o *Omissions) OmitUnreadable(version string) {
-	var counts []string
 	for _, row := range unreadableOn(version) {
 		o.Omit(row.Name)
+	}
+}
+
+// The values of seed.Snapshot.Storage.
+const EmbeddedStorage, ExternalStorage = "embedded", "external"
+
+// CountingSQL returns the statement that counts what no API lists. It is empty for a server that is known to have no external database,
+// and for a server that reports no version of Nacos, whose tables are not known.
+func (s Snapshot) CountingSQL() string {
+	if s.About().Storage == EmbeddedStorage || !IsNacos(s.Version()) {
+		return ""
+	}
+
+	var counts []string
+	for _, row := range unreadableOn(s.Version()) {
 		if row.Count != "" {
 			counts = append(counts, fmt.Sprintf("SELECT '%s', COUNT(*) FROM %s", row.Name, row.Count))
 		}
 	}
-	o.CountingSQL = strings.Join(counts, " UNION ALL ") + ";"
+
+	return strings.Join(counts, " UNION ALL ") + ";"
 }
 
 // NotComparedLine names the omissions in one sentence, or is empty for none.
@@ -83,12 +96,12 @@ func (o Omissions) sentence(beginning string) string {
 	return beginning + ": " + strings.Join(o.Omitted, "; ") + "."
 }
 
-// Lines returns the sentence and the statement for a terminal.
-func (o Omissions) Lines(beginning string) string {
+// Line returns the sentence for a terminal, or is empty for no omissions.
+func (o Omissions) Line(beginning string) string {
 	if len(o.Omitted) == 0 {
 		return ""
 	}
-	return o.sentence(beginning) + "\nTo count them in the database: " + o.CountingSQL + "\n"
+	return o.sentence(beginning) + "\n"
 }
 
 // Omissions returns what the server may have beside the items of the snapshot.
@@ -128,6 +141,11 @@ func (s Snapshot) HiddenAttributes() map[string]string {
 	}
 	if s.IsOfFirstFormat() && IsBefore(s.Version(), FirstListingDescriptions) {
 		hidden["description"] = UnsavedInFirstFormat
+	}
+	for _, u := range s.About().Unread {
+		for _, attribute := range AttributesOfPart(u.Part) {
+			hidden[attribute] = partNames[u.Part]
+		}
 	}
 	if s.CheckPasswords == nil && !s.About().Contents {
 		hidden[CheckPasswordAttribute] = "passwords of health checks, which need --contents"

@@ -91,5 +91,5 @@ func (s Snapshot) Text() string {
 	for _, u := range about.Unread {
 		t.Add("not read", DescribeUnread(u))
 	}
-	return t.String() + "\n" + s.Omissions().Lines("Not saved")
+	return t.String() + "\n" + s.Omissions().Line("Not saved")
 }

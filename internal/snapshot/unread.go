@@ -1,14 +1,17 @@
 package snapshot
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
 
-// Hides reports whether there may be data that was not read. A server without an API for accounts, switches or betas has none.
+// Hides reports whether there may be data that was not read. A server without an API for accounts, switches, betas, clusters or the
+// details of configurations has none.
 func Hides(u seed.Unread) bool {
-	return u.Cause != Unsupported || slices.Contains([]string{PartAll, PartNamespaces, PartServices, PartConfigs}, u.Part)
+	ofEveryServer := []string{PartAll, PartNamespaces, PartServices, PartDisabled, PartConfigs, PartConfigTypes}
+	return u.Cause != Unsupported || slices.Contains(ofEveryServer, u.Part)
 }
 
 // Unread returns the data that the server did not show. That does not include the clients, which are not compared.
@@ -25,12 +28,19 @@ func (s Snapshot) HasAllConfigs() bool {
 	return !s.IsOfFirstFormat() && s.About().OnlyNamespaces == nil && !slices.ContainsFunc(s.Unread(), isOfConfigs)
 }
 
+var partNames = map[string]string{
+	PartAll:           "all data",
+	PartConfigs:       "configurations",
+	PartDataKeys:      "data key of",
+	PartClusters:      "settings of clusters",
+	PartDisabled:      "disabled instances of",
+	PartConfigDetails: "details of configurations, such as tags and descriptions",
+	PartConfigTypes:   "types of configurations",
+}
+
 // DescribeUnread says what was not read, and what to do about it.
 func DescribeUnread(u seed.Unread) string {
-	what := map[string]string{PartAll: "all data", PartConfigs: "configurations", PartDataKeys: "data key of"}[u.Part]
-	if what == "" {
-		what = u.Part
-	}
+	what := cmp.Or(partNames[u.Part], u.Part)
 	if u.Name != "" {
 		what += " " + u.Name
 	}
@@ -95,6 +105,12 @@ const (
 	PartPermissions = "permissions"
 	PartSwitches    = "switches"
 	PartClients     = "clients"
+
+	// Only a server that has no more than the APIs for clients lacks these parts.
+	PartClusters      = "clusters"
+	PartDisabled      = "disabledInstances"
+	PartConfigDetails = "configDetails"
+	PartConfigTypes   = "configTypes"
 )
 
 // Covers reports whether an item is among those that were not read.
@@ -105,8 +121,36 @@ func Covers(u seed.Unread, part, namespace, name string) bool {
 
 // HidesItem reports whether the first node may have an item that it did not show.
 func HidesItem(u seed.Unread, key Key) bool {
-	return u.Node == "" && Covers(u, key.Kind.Part(), key.Namespace, key.Name)
+	part := key.Kind.Part()
+	if slices.Contains(kindsOfPart[u.Part], key.Kind) {
+		part = u.Part
+	}
+
+	return u.Node == "" && Covers(u, part, key.Namespace, key.Name)
+}
+
+// kindsOfPart has the parts that are only some of the items of a service.
+var kindsOfPart = map[string][]Kind{PartClusters: {Cluster}, PartDisabled: {Instance, Ephemeral}}
+
+// AttributesOfPart returns the attributes of configurations that a part consists of. The other parts consist of whole items.
+func AttributesOfPart(part string) []string {
+	switch part {
+	case PartConfigDetails:
+		return []string{"appName", "desc", "effect", DataKeyAttribute, "schema", "tags", "use"}
+	case PartConfigTypes:
+		return []string{"type"}
+	}
+
+	return nil
 }
 
 // Concerns reports whether items of a kind were not read whole.
-func Concerns(u seed.Unread, kind Kind) bool { return Covers(u, kind.Part(), u.Namespace, u.Name) }
+func Concerns(u seed.Unread, kind Kind) bool {
+	lacksAttributes := kind == Config && AttributesOfPart(u.Part) != nil
+	return lacksAttributes || slices.Contains(kindsOfPart[u.Part], kind) || Covers(u, kind.Part(), u.Namespace, u.Name)
+}
+
+// Lacks reports whether the first node has no API for a part.
+func (s Snapshot) Lacks(part string) bool {
+	return slices.ContainsFunc(s.About().Unread, func(u seed.Unread) bool { return u.Part == part && u.Node == "" && u.Cause == Unsupported })
+}

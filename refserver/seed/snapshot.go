@@ -18,6 +18,8 @@ type Snapshot struct {
 	AIRegistry int `yaml:"aiRegistry,omitempty"`
 	// Nodes were all read. The items of the seed are those of the first.
 	Nodes []Node `yaml:"nodes,omitempty"`
+	// Storage is "embedded" or "external", or empty if the first node did not show where it keeps its configurations.
+	Storage string `yaml:"storage,omitempty"`
 	// DataKeys is true if the data keys of encrypted configurations were read. Without it, a configuration may have had one.
 	DataKeys bool `yaml:"dataKeys,omitempty"`
 	// OnlyNamespaces are the namespaces that were read, if there may be others.

@@ -59,6 +59,10 @@ func (r *reader) readConfig(ctx context.Context, id api.Config) ([]seed.Config, 
 	if err != nil {
 		return nil, err
 	}
+	if found.IsBasic {
+		found.Type = r.completeBasicConfig(ctx, id, found.Type)
+	}
+
 	c := r.config(id, found)
 	c.Type = unlessEmpty(snapshot.OmitDefault(found.Type, "text"))
 	c.Desc = unlessEmpty(found.Desc)
@@ -70,6 +74,9 @@ func (r *reader) readConfig(ctx context.Context, id api.Config) ([]seed.Config, 
 	r.state.Modified[snapshot.KeyOf(c)] = found.ModifyTime
 	r.state.LargestContent = max(r.state.LargestContent, len(*found.Content))
 	r.shared.Unlock()
+	if found.IsBasic {
+		return []seed.Config{c}, nil
+	}
 
 	var gray client.ConfigJSON
 	err = r.GetData(ctx, r.API.GetBeta(id), &gray)

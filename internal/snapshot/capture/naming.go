@@ -71,7 +71,7 @@ func (r *reader) refreshViews(ctx context.Context) {
 }
 
 func (r *reader) readServices(ctx context.Context, namespace string) {
-	isEmpty := map[entry]bool{}
+	instanceCounts := map[entry]int{}
 	listEntries := func() (entries []entry, err error) {
 		type view struct {
 			GroupName, Name string
@@ -82,22 +82,30 @@ func (r *reader) readServices(ctx context.Context, namespace string) {
 		for _, v := range views {
 			e := entry{group: v.GroupName, name: v.Name}
 			entries = append(entries, e)
-			isEmpty[e] = v.IPCount != nil && *v.IPCount == 0
+			instanceCounts[e] = generic.Deref(v.IPCount, unknownCount)
 		}
 		r.listedServices += len(entries)
 		return entries, err
 	}
 	services := readEach(ctx, r, snapshot.Key{Kind: snapshot.Service, Namespace: namespace}, listEntries, func(e entry) ([]seed.Service, error) {
-		found, err := r.readService(ctx, api.Service{Namespace: namespace, Group: e.group, Name: e.name})
+		id := api.Service{Namespace: namespace, Group: e.group, Name: e.name}
+		found, err := r.readService(ctx, id)
+		if client.AnswerIn(err).LacksRoute() && !r.IsV3() && !snapshot.IsNacos(r.state.Version()) {
+			found, err = r.readBasicService(ctx, id, instanceCounts[e])
+		}
+
 		// After a race with its deletion, Nacos 2 lists a service for a minute that it no longer has. With an unusual name, the same
 		// answer can mean that the server has misread the request.
-		if client.AnswerIn(err).IsNotFound() && isEmpty[e] && usualName.MatchString(e.group+e.name) {
+		if client.AnswerIn(err).IsNotFound() && instanceCounts[e] == 0 && usualName.MatchString(e.group+e.name) {
 			return nil, nil
 		}
 		return found, err
 	})
 	r.state.Services = append(r.state.Services, services...)
 }
+
+// unknownCount stands for the number of instances if a list of services has none.
+const unknownCount = -1
 
 var usualName = regexp.MustCompile(`^[\w.:-]+$`)
 
@@ -133,7 +141,7 @@ type clusterJSON struct {
 }
 
 type instanceJSON struct {
-	IP                          string
+	IP, ClusterName             string
 	Port                        int
 	Weight                      float64
 	Healthy, Enabled, Ephemeral bool
@@ -142,31 +150,23 @@ type instanceJSON struct {
 
 // readService reads the catalog, because the lists for clients leave out disabled instances and obey the threshold.
 func (r *reader) readService(ctx context.Context, id api.Service) ([]seed.Service, error) {
-	s := seed.Service{
-		Namespace: snapshot.OmitDefault(id.Namespace, api.DefaultNamespace),
-		Group:     snapshot.OmitDefault(id.Group, api.DefaultGroup), Name: id.Name,
-	}
+	inCatalog := id
 	details := r.API.GetService(id)
 	if !r.IsV3() {
-		id = api.Service{Namespace: id.Namespace, Name: id.Grouped()} // the catalog of 1.x has no parameter for the group
-		details = client.Request("/v1/ns/catalog/service", id.Query())
+		inCatalog = withGroupInName(id)
+		details = client.Request("/v1/ns/catalog/service", inCatalog.Query())
 	}
 	var found serviceJSON
 	if err := r.Get(ctx, details, &found); err != nil {
 		return nil, err
 	}
-	settings := cmp.Or(found.Service, &found.settingsJSON)
-	s.ProtectThreshold = settings.ProtectThreshold
-	s.Metadata = nilIfEmpty(settings.Metadata)
-	if selector := settings.Selector; selector.Expression != "" {
-		s.Selector = &seed.Selector{Type: selector.Type, Expression: selector.Expression}
-	}
+	s := cmp.Or(found.Service, &found.settingsJSON).service(id)
 	for name, c := range found.ClusterMap {
 		c.Name = name
 		found.Clusters = append(found.Clusters, c)
 	}
 	slices.SortFunc(found.Clusters, func(a, b clusterJSON) int { return strings.Compare(a.Name, b.Name) })
-	var persistent, ephemeral []seed.Instance
+	var all []instanceJSON
 	for _, c := range found.Clusters {
 		if cluster := c.cluster(r.options.Contents); len(snapshot.ClusterAttributes(cluster)) > 0 {
 			s.Clusters = append(s.Clusters, cluster)
@@ -176,27 +176,58 @@ func (r *reader) readService(ctx context.Context, id api.Service) ([]seed.Servic
 			r.state.CheckPasswords[snapshot.ServiceKey(snapshot.Cluster, s, c.Name)] = snapshot.Hash(password)
 			r.shared.Unlock()
 		}
-		instances, err := r.readInstances(ctx, id, c.Name)
+		instances, err := r.readInstances(ctx, inCatalog, c.Name)
 		if err != nil {
 			return nil, err
 		}
 		for _, i := range instances {
-			if i.Ephemeral {
-				ephemeral = append(ephemeral, i.instance(c.Name))
-			} else {
-				persistent = append(persistent, i.instance(c.Name))
-			}
+			i.ClusterName = c.Name
+			all = append(all, i)
 		}
 	}
+
+	return []seed.Service{withInstances(s, all, generic.Deref(found.Ephemeral, true))}, nil
+}
+
+// withGroupInName is for the routes without a parameter for the group, such as the catalog of 1.x.
+func withGroupInName(id api.Service) api.Service {
+	return api.Service{Namespace: id.Namespace, Name: id.Grouped()}
+}
+
+// service returns a service with these settings, and without clusters and instances.
+func (settings settingsJSON) service(id api.Service) seed.Service {
+	s := seed.Service{
+		Namespace: snapshot.OmitDefault(id.Namespace, api.DefaultNamespace), Group: snapshot.OmitDefault(id.Group, api.DefaultGroup),
+		Name: id.Name, ProtectThreshold: settings.ProtectThreshold, Metadata: nilIfEmpty(settings.Metadata),
+	}
+	if selector := settings.Selector; selector.Expression != "" {
+		s.Selector = &seed.Selector{Type: selector.Type, Expression: selector.Expression}
+	}
+
+	return s
+}
+
+// withInstances adds instances of both kinds. isEphemeral is the kind of the service if none of them is persistent.
+func withInstances(s seed.Service, instances []instanceJSON, isEphemeral bool) seed.Service {
+	var persistent, ephemeral []seed.Instance
+	for _, i := range instances {
+		if i.Ephemeral {
+			ephemeral = append(ephemeral, i.instance())
+		} else {
+			persistent = append(persistent, i.instance())
+		}
+	}
+
 	if len(persistent) > 0 {
 		s.Instances = persistent
 		s.EphemeralInstances = snapshot.CountHealthy(ephemeral)
 		s.EphemeralBeside = ephemeral
 	} else {
 		s.Instances = ephemeral
-		s.Ephemeral = found.Ephemeral == nil || *found.Ephemeral
+		s.Ephemeral = isEphemeral
 	}
-	return []seed.Service{s}, nil
+
+	return s
 }
 
 // readInstances lists each address once. A client that has moved to another node can have two rows for some minutes.
@@ -232,8 +263,8 @@ func (c clusterJSON) cluster(withPassword bool) seed.Cluster {
 	return cluster
 }
 
-func (i instanceJSON) instance(cluster string) seed.Instance {
-	in := seed.Instance{IP: i.IP, Port: i.Port, Cluster: snapshot.OmitDefault(cluster, api.DefaultCluster)}
+func (i instanceJSON) instance() seed.Instance {
+	in := seed.Instance{IP: i.IP, Port: i.Port, Cluster: snapshot.OmitDefault(i.ClusterName, api.DefaultCluster)}
 	if i.Weight != 1 {
 		in.Weight = new(i.Weight)
 	}

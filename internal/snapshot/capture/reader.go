@@ -35,6 +35,7 @@ type reader struct {
 	reported       time.Time
 	// position ends each line of progress.
 	position string
+	types    typeReader
 
 	// shared guards reported, and what workers add to state and about.
 	shared sync.Mutex

@@ -8,11 +8,13 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire"
 )
 
 // DefaultRate is the number of requests per second that a server in production hardly notices.
@@ -28,6 +30,8 @@ type Options struct {
 	Clients bool
 	// Only limits services and configurations to these namespaces. Also adds namespaces that the server may not list.
 	Only, Also []string
+	// Expected are services that the server may have. A server that lists no disabled instances is asked for each of theirs.
+	Expected []seed.Service
 	// Skip chooses names of namespaces, services, configurations, users and roles to leave out.
 	Skip func(name string) bool
 	// Progress gets a line every few seconds.
@@ -41,6 +45,9 @@ func Take(ctx context.Context, nodes []*fixtures.Target, o Options) (snapshot.Sn
 	first := all[0]
 	about := first.Seed.Snapshot
 	about.Time = start.UTC().Format(time.RFC3339)
+	if snapshot.IsNacos(first.Version()) {
+		about.Storage = storageOf(ctx, nodes[0])
+	}
 	about.Disagreements = confirm(ctx, nodes, o, disagreements(all, nodes))
 	for i, other := range all[1:] {
 		about.Nodes = append(about.Nodes, other.About().Nodes...)
@@ -55,6 +62,18 @@ func Take(ctx context.Context, nodes []*fixtures.Target, o Options) (snapshot.Sn
 	return first, ctx.Err()
 }
 
+// storageOf returns the value of seed.Snapshot.Storage.
+func storageOf(ctx context.Context, node *fixtures.Target) string {
+	switch harm.Examine(ctx, []wire.HTTPOptions{node.HTTPOptions()}).EmbeddedStorage {
+	case harm.Yes:
+		return snapshot.EmbeddedStorage
+	case harm.No:
+		return snapshot.ExternalStorage
+	}
+
+	return ""
+}
+
 // ReadAll reads the nodes at the same time. If wanted is not nil, it reads only these services and configurations.
 func ReadAll(ctx context.Context, nodes []*fixtures.Target, o Options, wanted map[snapshot.Key]bool) []snapshot.Snapshot {
 	all := make([]snapshot.Snapshot, len(nodes))
@@ -63,6 +82,7 @@ func ReadAll(ctx context.Context, nodes []*fixtures.Target, o Options, wanted ma
 		reading.Go(func() {
 			r := &reader{Client: client.New(node, o.Rate), options: o, node: node, isFirst: i == 0, wanted: wanted}
 			defer r.Close()
+			defer r.types.close()
 			all[i] = r.read(ctx)
 		})
 	}

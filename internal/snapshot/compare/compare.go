@@ -37,6 +37,11 @@ func InUse(ctx context.Context, before, after snapshot.Snapshot, deployment Depl
 	c := newComparison(before, after, true) // even if its nodes have new addresses
 	c.diff.DisagreedAfter = newDisagreements(c.diff.DisagreedBefore, c.diff.DisagreedAfter)
 
+	// The report of an upgrade prints the statement, so it must be sure that there is a database.
+	if before.About().Storage != snapshot.ExternalStorage && after.About().Storage != snapshot.ExternalStorage {
+		c.diff.CountingSQL = ""
+	}
+
 	histories := c.readHistories(ctx, deployment)
 	c.omitMigrated(histories)
 

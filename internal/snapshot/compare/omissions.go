@@ -14,6 +14,8 @@ import (
 // omitUnreadable names what no API of the first server lists, and what the files of earlier releases lack.
 func (c *comparison) omitUnreadable() {
 	c.diff.OmitUnreadable(cmp.Or(c.before.Version(), c.after.Version()))
+	c.diff.CountingSQL = c.before.CountingSQL()
+
 	if c.before.About().AIRegistry > 0 {
 		c.diff.Omit(snapshot.AIRegistry)
 	}
@@ -24,6 +26,8 @@ func (c *comparison) omitUnreadable() {
 
 // omitHiddenAttributes takes the attributes that either snapshot cannot have out of the items of both.
 func (c *comparison) omitHiddenAttributes() {
+	c.noteFieldsNotShown()
+
 	var names []string
 	for _, s := range []snapshot.Snapshot{c.before, c.after} {
 		for attribute, name := range s.HiddenAttributes() {
@@ -54,10 +58,40 @@ func deleteAttribute(all snapshot.Items, name string) (found bool) {
 // noteNotShown records an item that the second snapshot could not have, if the cause is an API that its server lacks.
 func (c *comparison) noteNotShown(key snapshot.Key) {
 	for _, u := range c.diff.UnreadAfter {
-		if u.Cause == snapshot.Unsupported && snapshot.HidesItem(u, key) {
+		lacksAPI := !snapshot.Hides(u) || u.Part == snapshot.PartDisabled
+		if lacksAPI && snapshot.HidesItem(u, key) {
 			c.diff.NotShown = append(c.diff.NotShown, NotShown{Key: key})
 			c.neededParts[u.Part] = true
 			return
+		}
+	}
+}
+
+// noteFieldsNotShown records the attributes of configurations that have a value in the first snapshot, and for which the second server
+// has no API.
+func (c *comparison) noteFieldsNotShown() {
+	partOf := map[string]string{}
+	for _, u := range c.diff.UnreadAfter {
+		for _, attribute := range snapshot.AttributesOfPart(u.Part) {
+			partOf[attribute] = u.Part
+		}
+	}
+	hidden := slices.Sorted(maps.Keys(partOf))
+
+	for key, was := range c.old {
+		if _, exists := c.now[key]; !exists || key.Kind != snapshot.Config {
+			continue
+		}
+
+		var fields []string
+		for _, attribute := range hidden {
+			if was.Attributes[attribute] != "" {
+				fields = append(fields, attribute)
+				c.neededParts[partOf[attribute]] = true
+			}
+		}
+		if len(fields) > 0 {
+			c.diff.NotShown = append(c.diff.NotShown, NotShown{Key: key, Fields: fields})
 		}
 	}
 }

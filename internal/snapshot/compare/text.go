@@ -51,5 +51,5 @@ func (d Diff) Text() string {
 	if len(d.DisagreedAfter) > 0 {
 		t.WriteString("The nodes of the second do not agree.\n")
 	}
-	return t.String() + d.Lines("Not compared")
+	return t.String() + d.Line("Not compared")
 }

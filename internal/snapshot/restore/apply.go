@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"net/http"
 	"regexp"
 	"slices"
@@ -15,6 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -51,6 +53,8 @@ type writer struct {
 	troubled map[snapshot.Key]bool
 	// last is the item that was written last.
 	last snapshot.Key
+	// rolesChanged is the time of the last write of a role. An earlier run may have written one just before the start.
+	rolesChanged time.Time
 }
 
 // Apply makes the writes, and reads the server again. The error is an *Unfinished if only single items have failed. Every other error
@@ -60,10 +64,19 @@ func (r *Plan) Apply(ctx context.Context) error {
 		return risk
 	}
 	w := writer{written: map[snapshot.Key]bool{}, failed: map[snapshot.Key]error{}, troubled: map[snapshot.Key]bool{}}
+	w.rolesChanged = time.Now()
 	left, err := w.writeInRounds(ctx, r)
 	if err != nil {
 		return w.stopped(ctx, r, err)
 	}
+
+	r.left = left
+	r.written = w.written
+	r.attempted = maps.Clone(w.written)
+	for key := range w.failed {
+		r.attempted[key] = true
+	}
+
 	if problems := w.problems(left); len(problems) > 0 {
 		return &Unfinished{Problems: problems}
 	}
@@ -81,13 +94,22 @@ func (w *writer) writeInRounds(ctx context.Context, r *Plan) (left *Plan, err er
 		}
 		poll.Until(ctx, 3*client.ReplicationTime, time.Second, func() bool {
 			left, err = newPlan(ctx, r.wanted, r.nodes, r.options, w.written)
-			return err != nil || len(w.openSteps(left)) == 0
+			return err != nil || (len(w.openSteps(left)) == 0 && !w.awaitsContent(left))
 		})
 		if err = cmp.Or(err, ctx.Err()); err != nil {
 			return nil, err
 		}
 	}
 	return left, nil
+}
+
+// awaitsContent reports whether the server lists a written configuration that it does not show yet. A server without the API for
+// details answers from its cache for clients, which can lag.
+func (w *writer) awaitsContent(left *Plan) bool {
+	return slices.ContainsFunc(left.Diff.UnreadAfter, func(u seed.Unread) bool {
+		key := snapshot.Key{Kind: snapshot.Config, Namespace: u.Namespace, Name: u.Name}
+		return u.Part == snapshot.PartConfigs && u.Cause == snapshot.Failed && w.written[key]
+	})
 }
 
 func (w *writer) stopped(ctx context.Context, r *Plan, cause error) error {
@@ -124,6 +146,11 @@ func (w *writer) problems(left *Plan) (problems []Problem) {
 			add(c.Key, "was written, but the server has changed it: %s", c.Detail)
 		}
 	}
+	for _, n := range left.fieldsNotShown() {
+		if w.written[n.Key] {
+			add(n.Key, "was written, but the server does not show its %s", strings.Join(n.Fields, ", "))
+		}
+	}
 	return problems
 }
 
@@ -151,8 +178,11 @@ func (w *writer) write(ctx context.Context, r *Plan) error {
 			w.failed[s.Key] = cause
 			continue
 		}
-		err := take(ctx, c, s, w.patienceFor(s))
+		err := w.takeOnceRoleIsKnown(ctx, c, s)
 		if err == nil {
+			if s.Kind == snapshot.Role {
+				w.rolesChanged = time.Now()
+			}
 			w.written[s.Key] = true
 			w.last = s.Key
 			unanswered = 0
@@ -174,6 +204,23 @@ func (w *writer) write(ctx context.Context, r *Plan) error {
 	return nil
 }
 
+// unknownRole matches the refusal of a permission whose role is not in the cache of the node.
+var unknownRole = regexp.MustCompile(`role .* not found`)
+
+// takeOnceRoleIsKnown repeats a permission until the node must have loaded its roles again, which Nacos does every 15 s. A load that
+// began before the write of a role drops that role from the cache, and other nodes learn of the role only by a load.
+func (w *writer) takeOnceRoleIsKnown(ctx context.Context, c *client.Client, s Step) (err error) {
+	const cacheTime = 15 * time.Second
+
+	remaining := max(time.Until(w.rolesChanged.Add(cacheTime+client.ReplicationTime)), 0)
+	poll.Until(ctx, remaining, client.RetryPause, func() bool {
+		err = take(ctx, c, s, w.patienceFor(s))
+		return s.Kind != snapshot.Permission || !unknownRole.MatchString(client.AnswerIn(err).Body)
+	})
+
+	return err
+}
+
 // patienceFor returns how long the writes of a step are repeated. A server answers for a service whose name it has refused as if
 // that service were only late, and would cost that time for each of its clusters.
 func (w *writer) patienceFor(s Step) time.Duration {
@@ -185,15 +232,20 @@ func (w *writer) patienceFor(s Step) time.Duration {
 
 // take makes the writes of a step, unless a client has written the item since the plan was made.
 func take(ctx context.Context, c *client.Client, s Step, patience time.Duration) error {
-	isOutdated := func() bool { return s.check.Path != "" && s.isOutdated(c.Send(ctx, s.check)) }
+	isOutdated := func() bool { return s.check.Path != "" && s.isOutdated(c.Ask(ctx, s.check)) }
 	if err := write(ctx, c, s.write, patience, isOutdated); err != nil || s.then.Path == "" {
 		return err
 	}
 	return write(ctx, c, s.then, patience, isOutdated)
 }
 
-func (s Step) isOutdated(checked api.Answer) bool {
+func (s Step) isOutdated(checked api.Answer, header map[string]string) bool {
 	content, exists := checked.Content()["content"].(string)
+	if client.IsBareContent(checked, header) {
+		content = checked.Body
+		exists = true
+	}
+
 	return checked.Status == http.StatusOK && exists && (s.content == nil || *s.content != content)
 }
 

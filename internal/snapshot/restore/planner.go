@@ -19,6 +19,8 @@ type Step struct {
 	snapshot.Key
 	// Obstacle says why the item cannot be created. Remark is what to know about one that can.
 	Obstacle, Remark string
+	// Without is what the created item loses, and why: "its password, because …".
+	Without string
 	// Fields are those that an update puts back. A step without them creates the item.
 	Fields []string
 
@@ -42,7 +44,11 @@ type planner struct {
 	*client.Client
 	// In 1.x a service can have instances of both kinds. v2 can create one of either kind.
 	is1x, hasV2 bool
-	mayUpdate   bool
+	// hasBasicConfigs is true if the server stores only the content, the type and perhaps the description of a configuration.
+	hasBasicConfigs bool
+	// lacksPasswords is true for a snapshot that was taken without contents.
+	lacksPasswords bool
+	mayUpdate      bool
 	// missing and changed are the losses on which all nodes agree. created has what an earlier round of this restore has written.
 	missing, changed, created map[snapshot.Key]bool
 	// wanted has the items of the snapshot.
@@ -82,6 +88,7 @@ func (p *planner) addOrUpdate(key snapshot.Key, write api.Request) *Step {
 
 func (p *planner) plan(s snapshot.Snapshot) {
 	p.wanted = s.Items()
+	p.lacksPasswords = s.Seed.Snapshot != nil && !s.About().Contents
 	p.present = p.found.Items()
 	p.services = p.found.ServicesByKey()
 	p.configs = p.found.ConfigsByKey()
@@ -125,8 +132,8 @@ func (p *planner) service(s seed.Service) {
 			write = write.With("serviceName", id.Grouped()).Without("groupName") // this route has no parameter for the group
 		}
 		step := p.addOrUpdate(snapshot.ServiceKey(snapshot.Cluster, s, c.Name), write)
-		if c.Checker.Type == "MYSQL" && c.Checker.Password == nil {
-			step.Remark = "without a password for the check: only a snapshot with --contents has it"
+		if c.Checker.Type == "MYSQL" && c.Checker.Password == nil && p.lacksPasswords {
+			step.Without = "the password of its check, which only a snapshot with --contents has"
 		}
 	}
 	if s.EphemeralInstances > 0 && !p.is1x {
@@ -197,7 +204,7 @@ func (p *planner) accounts(s snapshot.Snapshot) {
 	for _, u := range s.Users {
 		write := p.API.CreateAccount(api.User, url.Values{"username": {u.Name}}, cmp.Or(u.Password, rand.Text()))
 		if step := p.add(snapshot.Key{Kind: snapshot.User, Name: u.Name}, write); u.Password == "" {
-			step.Remark = "with a random password, because no API sets a hash"
+			step.Without = "its password, because no API sets a hash: it gets a random password"
 		}
 	}
 	for _, r := range s.Roles {

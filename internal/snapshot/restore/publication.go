@@ -57,6 +57,7 @@ func (p *planner) config(c seed.Config) {
 	}
 	p.dataKey(step, c, id)
 	p.fitSize(step, c, id)
+	p.fitBasicServer(step, c)
 	if c.ContentHash != "" {
 		step.Obstacle = "the snapshot has only the hash of its content: take it with --contents"
 	}

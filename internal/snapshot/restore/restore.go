@@ -2,6 +2,7 @@
 package restore
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -16,7 +17,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
-	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // Options say how to restore a snapshot. All are optional.
@@ -43,9 +43,17 @@ type Plan struct {
 
 	omitted   []string
 	updatable map[snapshot.Key]bool
-	wanted    snapshot.Snapshot
-	nodes     []*fixtures.Target
-	options   Options
+	// droppedFields has the attributes that the items on the server have lost.
+	droppedFields map[snapshot.Key][]string
+	// left is the plan for what Apply has not achieved. attempted has the items for which it sent a write, and written the items whose
+	// write the server has acknowledged. All three are nil before Apply.
+	left               *Plan
+	attempted, written map[snapshot.Key]bool
+
+	wanted  snapshot.Snapshot
+	items   snapshot.Items
+	nodes   []*fixtures.Target
+	options Options
 }
 
 // NewPlan only reads. An item counts as missing if no node has it.
@@ -54,7 +62,9 @@ func NewPlan(ctx context.Context, wanted snapshot.Snapshot, nodes []*fixtures.Ta
 }
 
 func newPlan(ctx context.Context, wanted snapshot.Snapshot, nodes []*fixtures.Target, o Options, created map[snapshot.Key]bool) (*Plan, error) {
-	reading := capture.Options{Rate: o.Rate, Contents: o.Update, Only: o.Only, Also: wanted.NamespaceIDs(), Progress: o.Progress}
+	reading := capture.Options{
+		Rate: o.Rate, Contents: o.Update, Only: o.Only, Also: wanted.NamespaceIDs(), Expected: wanted.Services, Progress: o.Progress,
+	}
 	found, err := capture.Take(ctx, nodes, reading)
 	if err != nil {
 		return nil, err
@@ -69,7 +79,8 @@ func newPlan(ctx context.Context, wanted snapshot.Snapshot, nodes []*fixtures.Ta
 		return nil, fmt.Errorf("expected an answer of %s: %w", nodes[0].Name, err)
 	}
 	p.is1x = release.Is1x(found.About().Nodes[0].Version)
-	p.hasV2 = p.Send(ctx, api.V2.ListNamespaces()).Namespaces() != nil
+	p.hasV2 = p.hasNamingOfV2(ctx)
+	p.hasBasicConfigs = p.ignoresDetails(ctx)
 	for _, c := range r.Diff.Changes {
 		p.missing[c.Key] = c.How == snapshot.Missing && (c.IsLoss() || c.Reason == compare.Replaced)
 		p.changed[c.Key] = c.How == snapshot.Changed && c.IsLoss()
@@ -79,10 +90,13 @@ func newPlan(ctx context.Context, wanted snapshot.Snapshot, nodes []*fixtures.Ta
 		delete(p.changed, snapshot.KeyOfDisagreement(d))
 	}
 	p.plan(wanted)
+	p.blockNotShown(r.Diff.NotShown)
+	r.items = p.wanted
 	r.Steps = p.steps
 	r.Statements = p.statements(wanted)
 	r.omitted = p.omitted
 	r.updatable = p.updatable
+	r.droppedFields = p.droppedFields(r.Diff.Changes)
 	r.blockHarmfulSteps(ctx)
 	return r, nil
 }
@@ -129,22 +143,32 @@ func (r *Plan) Writes() (count int) {
 	return count
 }
 
-// IsComplete reports whether the plan rests on all data: the server has shown its own, and the snapshot lacks no data key.
+// IsComplete reports whether the plan rests on all data: the snapshot has all that its server had, and the server has shown all that
+// it has of the snapshot.
 func (r *Plan) IsComplete() bool {
-	return !slices.ContainsFunc(r.Diff.UnreadAfter, snapshot.Hides) && len(r.unsaved()) == 0
+	latest := cmp.Or(r.left, r)
+	return !slices.ContainsFunc(latest.Diff.UnreadAfter, snapshot.Hides) && len(latest.fieldsNotShown()) == 0 && len(r.unsaved()) == 0
 }
 
+func (r *Plan) fieldsNotShown() []compare.NotShown {
+	return slices.DeleteFunc(slices.Clone(r.Diff.NotShown), func(n compare.NotShown) bool { return n.Fields == nil })
+}
+
+// unsaved returns the data that the snapshot may lack.
 func (r *Plan) unsaved() []seed.Unread {
-	return slices.DeleteFunc(slices.Clone(r.Diff.UnreadBefore), func(u seed.Unread) bool { return u.Cause != snapshot.Unsaved })
+	return slices.DeleteFunc(slices.Clone(r.Diff.UnreadBefore), func(u seed.Unread) bool { return u.Node != "" || !snapshot.Hides(u) })
 }
 
-// NotRestored names what the snapshot cannot have, for a terminal.
-func (r *Plan) NotRestored() string {
-	isUnwritten := func(c seed.Config) bool { return c.Tag != "" }
-	if r.wanted.Seed.Snapshot == nil && len(r.wanted.Capacities) == 0 && !slices.ContainsFunc(r.wanted.Configs, isUnwritten) {
-		return "" // a seed that someone wrote has no database behind it
+// NotRestored names what no snapshot can have, and what only clients can bring back, for a terminal.
+func (r *Plan) NotRestored() (text string) {
+	if lost := r.Diff.Of(func(k snapshot.Kind) bool { return k == snapshot.Ephemeral }).Losses(snapshot.Missing); lost != "" {
+		text = "Left to their clients: " + lost + ".\n"
 	}
-	return r.wanted.Omissions().Lines("Not restored")
+	if r.wanted.Seed.Snapshot == nil { // a seed that someone wrote has no database behind it
+		return text
+	}
+
+	return text + r.wanted.Omissions().Line("Not in the snapshot")
 }
 
 // Text lists the plan for a terminal.
@@ -158,11 +182,18 @@ func (r *Plan) Text() string {
 			t.Add("cannot", s.String()+": "+s.Obstacle)
 		case s.Fields != nil:
 			t.Add("update", s.String()+": put back "+strings.Join(s.Fields, ", "))
+		case s.Remark != "" && s.Without != "":
+			t.Add("create", s.String()+": "+s.Remark+"; without "+s.Without)
 		case s.Remark != "":
 			t.Add("create", s.String()+": "+s.Remark)
+		case s.Without != "":
+			t.Add("create", s.String()+": without "+s.Without)
 		default:
 			t.Add("create", s.String())
 		}
+	}
+	for _, text := range unwritable(r.wanted) {
+		t.Add("cannot", text)
 	}
 	for _, text := range r.omitted {
 		t.Add("leave out", text)
@@ -181,7 +212,13 @@ func (r *Plan) Text() string {
 	for _, d := range r.Diff.DisagreedAfter {
 		t.Add("keep", snapshot.DescribeDisagreement(d))
 	}
-	for _, u := range slices.Concat(r.unsaved(), r.Diff.UnreadAfter) {
+	for _, n := range r.fieldsNotShown() {
+		t.Add("not shown", n.String())
+	}
+	for _, u := range r.unsaved() {
+		t.Add("not read", "in the snapshot: "+snapshot.DescribeUnread(u))
+	}
+	for _, u := range r.Diff.UnreadAfter {
 		t.Add("not read", snapshot.DescribeUnread(u))
 	}
 	return t.String()

@@ -50,16 +50,17 @@ func (r *reader) close() {
 	}
 }
 
-// ask returns an answer with its HTTP headers.
+// ask is Ask over the one gRPC connection that a client keeps.
 func (r *reader) ask(ctx context.Context, request api.Request) (api.Answer, map[string]string) {
+	if request.Payload == nil {
+		return r.Ask(ctx, request)
+	}
+
 	r.AwaitTurn(ctx)
 	ctx, cancel := context.WithTimeout(ctx, client.AnswerTime)
 	defer cancel()
-	if request.Payload != nil {
-		return api.GRPCAnswer(r.conn.Request(ctx, request.Payload)), nil
-	}
-	x := r.HTTP.Do(ctx, request.HTTPRequest)
-	return api.HTTPAnswer(x), x.ResponseHeader
+
+	return api.GRPCAnswer(r.conn.Request(ctx, request.Payload)), nil
 }
 
 // read returns the sorted mismatches between the stored items and what clients get.

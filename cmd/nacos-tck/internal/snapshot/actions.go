@@ -106,6 +106,9 @@ func (c Command) Save(ctx context.Context, urls, file string) error {
 		return exit.Defect(err)
 	}
 	fmt.Fprintf(c.Out, "%s\nWritten: %s\n", s.Text(), file)
+	if s.About().Storage == snapshot.ExternalStorage {
+		fmt.Fprintln(c.Out, "Its first lines have the SQL that counts what was not saved.")
+	}
 	if !c.Options.Contents && len(s.Configs) > 0 {
 		fmt.Fprintln(c.Out, "It has only hashes of the configurations. To restore or serve them, add --contents.")
 	}
@@ -122,6 +125,7 @@ func (c Command) Diff(ctx context.Context, first, second string, asJSON bool) er
 		return err
 	}
 	c.Options.Also = before.NamespaceIDs()
+	c.Options.Expected = before.Services
 	after, err := c.load(ctx, second)
 	if err != nil {
 		return err
@@ -145,8 +149,7 @@ func (c Command) Diff(ctx context.Context, first, second string, asJSON bool) er
 
 // load reads a file, or else servers.
 func (c Command) load(ctx context.Context, name string) (snapshot.Snapshot, error) {
-	info, missing := os.Stat(name)
-	if (missing != nil || info.IsDir()) && !slices.Contains([]string{".yaml", ".yml"}, filepath.Ext(name)) {
+	if !isFile(name) {
 		return c.take(ctx, name)
 	}
 
@@ -159,6 +162,15 @@ func (c Command) load(ctx context.Context, name string) (snapshot.Snapshot, erro
 	c.mentionTestData(s, name)
 
 	return s, nil
+}
+
+// isFile reports whether an argument names a file, which may be missing, and not servers.
+func isFile(name string) bool {
+	info, err := os.Stat(name)
+	exists := err == nil && !info.IsDir()
+	isPath := filepath.IsAbs(name) || strings.HasPrefix(name, ".")
+
+	return exists || isPath || slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(name))
 }
 
 // Restore prints what some servers lack of a file, and with apply creates it.
@@ -219,13 +231,33 @@ func (c Command) carryOut(ctx context.Context, plan *restore.Plan, apply bool) (
 		fmt.Fprintf(c.Out, "\nNo API sets the hash of a password, or the role of administrators. To put them back, run this in the database:\n%s\n",
 			strings.Join(plan.Statements, "\n"))
 	}
+
+	if apply {
+		err = errors.Join(err, listLeftOut(plan.LeftOut()))
+	}
 	switch {
 	case err != nil:
 		return exit.With(reports.ExitFailed, err)
-	case apply && writes < len(plan.Steps):
-		return exit.With(reports.ExitFailed, fmt.Errorf("items that cannot be created are still missing: %d", len(plan.Steps)-writes))
 	case !plan.IsComplete():
 		return exit.With(reports.ExitInconclusive, nil)
 	}
 	return nil
+}
+
+// listLeftOut returns nil for no lines.
+func listLeftOut(lines []string) error {
+	const most = 100
+	if len(lines) == 0 {
+		return nil
+	}
+
+	text := fmt.Sprintf("left out or lost (%d):", len(lines))
+	for _, line := range lines[:min(len(lines), most)] {
+		text += "\n" + plaintext.Line(line)
+	}
+	if len(lines) > most {
+		text += fmt.Sprintf("\nand %d more, which the plan above lists", len(lines)-most)
+	}
+
+	return errors.New(text)
 }

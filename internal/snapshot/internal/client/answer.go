@@ -27,6 +27,8 @@ func (e AnswerError) Error() string {
 		return "over gRPC: " + plaintext.Cut(plaintext.Line(api.GRPC.Result(e.Answer).Text), 200)
 	case e.Status == http.StatusOK && strings.ContainsAny(e.Body, "{["): // it can have contents
 		return "status 200 with unexpected JSON"
+	case e.LacksRoute() && strings.TrimSpace(e.Body) == "":
+		return fmt.Sprintf("status %d, because the server does not have this API", e.Status)
 	case HidesFailedInsert(e.Answer):
 		return "status 500, because the database has refused a value: one may be too long, or have an emoji in a table that is not utf8mb4"
 	}

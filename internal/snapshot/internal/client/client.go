@@ -90,13 +90,23 @@ func (c *Client) IsV3() bool { return c.API == api.V3 }
 
 // Send waits for its turn, and sends one request.
 func (c *Client) Send(ctx context.Context, r api.Request) api.Answer {
+	a, _ := c.Ask(ctx, r)
+	return a
+}
+
+// Ask is Send that also returns the headers of an answer over HTTP.
+func (c *Client) Ask(ctx context.Context, r api.Request) (api.Answer, map[string]string) {
 	c.AwaitTurn(ctx)
 	ctx, cancel := context.WithTimeout(ctx, AnswerTime)
 	defer cancel()
+
 	if r.Payload != nil {
-		return c.sendOverGRPC(ctx, r)
+		return c.sendOverGRPC(ctx, r), nil
 	}
-	return api.HTTPAnswer(c.HTTP.Do(ctx, r.HTTPRequest))
+
+	x := c.HTTP.Do(ctx, r.HTTPRequest)
+
+	return api.HTTPAnswer(x), x.ResponseHeader
 }
 
 // AwaitTurn waits until the rate allows the next request.
@@ -108,27 +118,33 @@ func (c *Client) AwaitTurn(ctx context.Context) {
 
 // Get reads JSON, which v3 has in an envelope.
 func (c *Client) Get(ctx context.Context, r api.Request, into any) error {
+	return c.decode(ctx, r, func(a api.Answer, _ map[string]string) bool { return c.unmarshal(a, into) })
+}
+
+func (c *Client) unmarshal(a api.Answer, into any) bool {
 	if c.IsV3() {
-		return c.GetData(ctx, r, into)
+		return unmarshalData(a, into)
 	}
-	return c.decode(ctx, r, func(body []byte) bool { return Unmarshal(body, into) == nil })
+	return Unmarshal([]byte(a.Body), into) == nil
 }
 
 // GetData reads JSON in an envelope.
 func (c *Client) GetData(ctx context.Context, r api.Request, into any) error {
-	return c.decode(ctx, r, func(body []byte) bool {
-		envelope := struct {
-			Code int
-			Data any
-		}{Code: -1, Data: into}
-		return Unmarshal(body, &envelope) == nil && (envelope.Code == 0 || envelope.Code == http.StatusOK)
-	})
+	return c.decode(ctx, r, func(a api.Answer, _ map[string]string) bool { return unmarshalData(a, into) })
 }
 
-func (c *Client) decode(ctx context.Context, r api.Request, understood func(body []byte) bool) (err error) {
+func unmarshalData(a api.Answer, into any) bool {
+	envelope := struct {
+		Code int
+		Data any
+	}{Code: -1, Data: into}
+	return Unmarshal([]byte(a.Body), &envelope) == nil && (envelope.Code == 0 || envelope.Code == http.StatusOK)
+}
+
+func (c *Client) decode(ctx context.Context, r api.Request, understood func(api.Answer, map[string]string) bool) (err error) {
 	poll.Until(ctx, RetryTime, RetryPause, func() bool {
-		a := c.Send(ctx, r)
-		if a.Status == http.StatusOK && a.Err == "" && understood([]byte(a.Body)) {
+		a, header := c.Ask(ctx, r)
+		if a.Status == http.StatusOK && a.Err == "" && understood(a, header) {
 			err = nil
 			return true
 		}

@@ -36,6 +36,9 @@ type ConfigJSON struct {
 	MD5, EncryptedDataKey     string
 	ModifyTime                int64
 	BetaIPs, GrayRule         string
+
+	// IsBasic is true if the server has answered as it answers clients: with the content, and perhaps the type.
+	IsBasic bool `json:"-"`
 }
 
 // Details returns the request that reads a configuration from the database, with its attributes.
@@ -51,7 +54,15 @@ func (c *Client) Details(id api.Config) api.Request {
 // ReadConfig reads a configuration with its attributes. Without an error, it has a content.
 func (c *Client) ReadConfig(ctx context.Context, id api.Config) (ConfigJSON, error) {
 	var found ConfigJSON
-	if err := c.Get(ctx, c.Details(id), &found); err != nil {
+	err := c.decode(ctx, c.Details(id), func(a api.Answer, header map[string]string) bool {
+		if !IsBareContent(a, header) {
+			return c.unmarshal(a, &found)
+		}
+
+		found = ConfigJSON{Content: &a.Body, Type: header["Config-Type"], IsBasic: true}
+		return true
+	})
+	if err != nil {
 		return found, err
 	}
 	if found.Content == nil {
@@ -59,4 +70,11 @@ func (c *Client) ReadConfig(ctx context.Context, id api.Config) (ConfigJSON, err
 	}
 
 	return found, nil
+}
+
+// IsBareContent reports whether a server has ignored the parameter that asks for the details or the beta of a configuration, as r-nacos
+// does. The content can be JSON itself, so the checksum decides.
+func IsBareContent(a api.Answer, header map[string]string) bool {
+	checksum := header["Content-Md5"]
+	return a.Status == http.StatusOK && checksum != "" && checksum == api.MD5(a.Body)
 }
