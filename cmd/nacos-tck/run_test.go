@@ -105,6 +105,8 @@ func TestWrongUse(t *testing.T) {
 		{"conformance --target http://h --grpc h", "expected host:port"},
 		{"conformance --target http://u:p@h", "name it with --user and --password"},
 		{"conformance --target http://h --user u", "expected both a user and a password"},
+		{"upgrade --target http://h --password s3cret", "or NACOS_TCK_PASSWORD): add --user"},
+		{"upgrade --target http://h --secret-key s3cret", "add --access-key"},
 		{"conformance --target http://h --process x{port}", "found both"},
 		{"conformance --process server", "expected a command with {port}"},
 		{"conformance --process x{port} --grpc h:1", "gets its port as {grpc-port}"},
