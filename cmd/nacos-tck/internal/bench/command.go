@@ -261,7 +261,7 @@ func (f *benchFlags) confirm(c *cobra.Command, t cli.TargetFlags, s *scenario.Sc
 	if items := benchrun.FootprintOf(s, f.FindLimit); !t.IsOwned() && items.IsLarge() {
 		cli.Notifier(c)(fmt.Sprintf("On %s, %s creates up to %s.", t.Hide(t.Server()), s.Name, items))
 		if !f.yes && cli.IsTerminal(c.InOrStdin()) && cli.IsTerminal(c.ErrOrStderr()) {
-			return benchrun.Confirm(c.Context(), c.InOrStdin(), c.ErrOrStderr())
+			return cli.Confirm(c.Context(), c.InOrStdin(), c.ErrOrStderr())
 		}
 	}
 	return nil

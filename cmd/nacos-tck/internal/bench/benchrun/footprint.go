@@ -1,19 +1,10 @@
 package benchrun
 
 import (
-	"bufio"
-	"context"
-	"errors"
-	"fmt"
-	"io"
-	"strings"
-
 	"golang.org/x/text/language"
 	"golang.org/x/text/message"
 
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
-	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
-	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // Large is the number of items from which a user must be told before they are created on a server that stays.
@@ -101,22 +92,4 @@ func (f Footprint) String() string {
 		text += ", and more with each request"
 	}
 	return text
-}
-
-// Confirm asks whether to go on, and returns an error unless the answer is yes.
-func Confirm(ctx context.Context, in io.Reader, out io.Writer) error {
-	fmt.Fprint(out, "Go on? (--yes skips this question) [y/N] ")
-	answers := make(chan string, 1)
-	go func() {
-		line, _ := bufio.NewReader(in).ReadString('\n') // the end of the input is a no
-		answers <- strings.ToLower(strings.TrimSpace(line))
-	}()
-	select {
-	case answer := <-answers:
-		if answer == "y" || answer == "yes" {
-			return nil
-		}
-	case <-ctx.Done():
-	}
-	return exit.With(reports.ExitInterrupted, errors.New("stopped before the first write"))
 }
