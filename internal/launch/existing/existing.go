@@ -30,6 +30,8 @@ type Options struct {
 	Unsupported []string
 	// Notify, if set, receives messages for the user.
 	Notify func(string)
+	// BeforeWrites, if set, is called before Connect removes the data of killed runs. Connect returns its error.
+	BeforeWrites func(nodes []*fixtures.Target) error
 }
 
 // Check returns an error for wrong usage. It runs and sends nothing.
@@ -96,6 +98,11 @@ func Connect(ctx context.Context, o Options) (*Cluster, error) {
 			return nil, err
 		}
 		node.UseSystemNetwork()
+	}
+	if o.BeforeWrites != nil {
+		if err := o.BeforeWrites(c.Nodes()); err != nil {
+			return nil, err
+		}
 	}
 	c.remote.RecoveryTime = cmp.Or(o.Wait, fixtures.StartTime)
 	launch.UndoLeftovers(ctx, c.remote, common)
