@@ -38,6 +38,11 @@ type Flags struct {
 
 	// Authentication is target.Options.Authentication.
 	Authentication bool
+	// BeforeWrites is target.Options.BeforeWrites.
+	BeforeWrites func(nodes []*fixtures.Target) error
+	// IsUnrepeatable is true for a run that watches a real upgrade. Files that cannot be written then neither end the run, nor
+	// replace the exit code of its verdict.
+	IsUnrepeatable bool
 	// SaveMore, if not nil, writes further files to the directory of --out.
 	SaveMore func(dir string, run *reports.Run) error
 
@@ -118,7 +123,7 @@ func (f *Flags) WithServers(c *cobra.Command, o chaos.Options, purpose target.Us
 	o.Unsupported = f.known.DeclaresUnsupported()
 	needs := target.Options{
 		Use: purpose, Unsupported: o.Unsupported, LogDir: f.Out, Seed: o.Seed, ClockJumps: hasClockJump(o.Scenarios, plan.Record()),
-		Authentication: f.Authentication,
+		Authentication: f.Authentication, BeforeWrites: f.BeforeWrites,
 	}
 	return f.Target.Use(c, needs, func(servers *target.Servers) error {
 		o.Cluster = servers.Cluster
@@ -155,6 +160,9 @@ func (f *Flags) Run(c *cobra.Command, o chaos.Options) (err error) {
 		o.Observer = reports.NewProgress(c.ErrOrStderr(), cli.IsTerminal(c.ErrOrStderr()))
 	} else {
 		o.Notify = cli.Notifier(c)
+	}
+	if f.IsUnrepeatable {
+		return f.runUnrepeatable(c, o)
 	}
 	closeLog := func() error { return nil }
 	if f.Out != "" {

@@ -40,6 +40,15 @@ func (o *output) Write(p []byte) (int, error) {
 	return n, err
 }
 
+// OutliveReader lets the command go on from now on when the reader of an output is gone. Further output is still dropped.
+func OutliveReader(w io.Writer) {
+	if o, ok := w.(*output); ok {
+		o.mu.Lock()
+		defer o.mu.Unlock()
+		o.stop = func() {}
+	}
+}
+
 // IsTerminal reports whether an input or an output is a terminal.
 func IsTerminal(w any) bool {
 	if o, ok := w.(*output); ok {

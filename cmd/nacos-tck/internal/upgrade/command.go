@@ -12,6 +12,7 @@ import (
 	chaoscmd "github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/chaos"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -29,11 +30,13 @@ func New() *cobra.Command {
 		Use:   "upgrade [-- COMMAND...]",
 		Short: "Find out what an upgrade loses",
 		Long: `Find out whether every node is upgraded, what became of your data, and for how long clients were not served. The run reads
-your data before and after. It also holds clients of every generation, whose data has unique names and is removed at the end.
-The conformance checks run before and after too, and must not have new failures.
+your data before and after. It also runs clients of every generation, and the conformance checks before and after. These create
+configurations, services, namespaces, users, roles and permissions with unique names, which are removed at the end.
 
-With --target, COMMAND upgrades your deployment. Without a command, you upgrade it by hand and then press Enter. With --from
-and --to, nacos-tck rehearses the upgrade on a cluster that it starts, and writes runbook.md and schema.sql to --out.
+With --target, COMMAND upgrades your deployment. Without a command, you upgrade it by hand and then press Enter. The run first
+says what it will write, and asks on a terminal; --read-only writes nothing. Ctrl-C ends COMMAND too, but no trouble of nacos-tck does.
+
+With --from and --to, nacos-tck rehearses the upgrade on a cluster that it starts, and writes runbook.md and schema.sql to --out.
 
 The exit code is 0 if all nodes are upgraded and have kept all, 1 if not, and 2 if that is not known or the command has failed.`,
 		Example: `  nacos-tck upgrade check --target nacos-0,nacos-1,nacos-2 --to 3.0.3
@@ -50,24 +53,8 @@ The exit code is 0 if all nodes are upgraded and have kept all, 1 if not, and 2 
 		RunE: f.upgrade,
 	}
 	f.Target.Nodes = chaoscmd.DefaultNodes
+	f.registerModes(c)
 	f.Target.RegisterURL(c)
-	f.Target.AddGroup(c, "Server", func(flags *pflag.FlagSet) {
-		r := &f.request
-		flags.StringVar(&r.From, "from", "",
-			"old `version` to start: a distribution, a container image, a command as for chaos --process, or a release line of the reference server")
-		flags.StringVar(&r.To, "to", "", "new `version`, of the same kind; with --target, the one that all nodes must report at the end")
-		flags.StringArrayVar(&r.Via, "via", nil, "`version` to stop at on the way; can be repeated")
-		flags.BoolVar(&r.Rollback, "rollback", false, "afterwards go back by one version")
-		flags.StringVar(&r.Snapshot, "snapshot", "", "`file` of nacos-tck snapshot with the data for the old version; default: a sample")
-		flags.StringVar(&r.Home, "home", "", "`directory` of one of your nodes, whose properties and kind of database the rehearsal gets")
-		flags.BoolVar(&r.Freeze, "freeze", false, "nobody changes the data meanwhile, so fail for each change, also if it was published")
-		flags.BoolVar(&r.ReadOnly, "read-only", false, "write nothing to --target")
-		flags.BoolVar(&r.NoConformance, "no-conformance", false, "do not run the conformance checks before and after, which take minutes")
-		flags.IntVar(&r.Rate, "rate", capture.DefaultRate,
-			"most `requests` per second to each node of --target for your data; 0 for no limit")
-		flags.BoolVar(&r.PersistentWrites, "persistent-writes", false,
-			"also write persistent instances during an upgrade from 1.x, which can stop Raft on all nodes for good")
-	})
 	f.Target.RegisterAccess(c)
 	f.Target.RegisterStart(c)
 	f.Register(c)
@@ -75,32 +62,75 @@ The exit code is 0 if all nodes are upgraded and have kept all, 1 if not, and 2 
 	return c
 }
 
+// registerModes adds the flags of the two modes, which refuse some flags of each other.
+func (f *upgradeFlags) registerModes(c *cobra.Command) {
+	r := &f.request
+	f.Target.AddGroup(c, "Rehearsal", func(flags *pflag.FlagSet) {
+		flags.StringVar(&r.From, "from", "",
+			"old `version` to start: a distribution, a container image, a command as for chaos --process, or a release line of the reference server")
+		flags.StringArrayVar(&r.Via, "via", nil, "`version` to stop at on the way; can be repeated")
+		flags.BoolVar(&r.Rollback, "rollback", false, "afterwards go back by one version")
+		flags.StringVar(&r.Snapshot, "snapshot", "", "`file` of nacos-tck snapshot with the data for the old version; default: a sample")
+		flags.StringVar(&r.Home, "home", "", "`directory` of one of your nodes, whose properties and kind of database the rehearsal gets")
+	})
+	f.Target.AddGroup(c, "Watching your upgrade", func(flags *pflag.FlagSet) {
+		flags.BoolVar(&r.ReadOnly, "read-only", false, "write nothing to --target: no test data, no users, roles or permissions")
+		flags.BoolVar(&r.Yes, "yes", false, "do not ask on a terminal before the first write to --target")
+		flags.IntVar(&r.Rate, "rate", capture.DefaultRate,
+			"most `requests` per second to each node of --target for your data; 0 for no limit")
+	})
+	f.Target.AddGroup(c, "Rehearsing or watching", func(flags *pflag.FlagSet) {
+		flags.StringVar(&r.To, "to", "", "new `version`, of the same kind as --from; with --target, the one that all nodes must report at the end")
+		flags.BoolVar(&r.Freeze, "freeze", false, "nobody changes the data meanwhile, so fail for each change, also if it was published")
+		flags.BoolVar(&r.NoConformance, "no-conformance", false, "do not run the conformance checks before and after, which take minutes")
+		flags.BoolVar(&r.PersistentWrites, "persistent-writes", false,
+			"also write persistent instances during an upgrade from 1.x, which can stop Raft on all nodes for good")
+	})
+}
+
 func (f *upgradeFlags) upgrade(c *cobra.Command, command []string) error {
+	hasBegun := false
 	r := f.request
 	r.Command = command
 	r.Stdin = c.InOrStdin()
 	r.Output = os.Stderr
 	r.Notify = cli.Notifier(c)
 	r.WritesFiles = f.Out != ""
+	r.Begins = func() {
+		hasBegun = true
+		// Nobody repeats a real upgrade, so from here on the exit code and the files are worth having without the output.
+		cli.OutliveReader(c.OutOrStdout())
+		cli.OutliveReader(c.ErrOrStderr())
+	}
 	run, err := r.Plan(f.Target.Spec)
 	if err != nil {
 		return err
 	}
+
 	f.Target.Spec = run.Spec
 	o, err := f.Options(reports.UpgradeRun, "nacos-tck upgrade", []scenario.Scenario{run.Scenario})
 	if err != nil {
 		return err
 	}
 	run.Spec = f.Target.Spec // with the secrets of the environment, to hide them
+
 	if run.Spec.IsOwned() {
 		f.Authentication = run.rehearsal.NeedsLogin()
 		f.SaveMore = run.rehearsal.SaveRunbook
 		run.rehearsal.SayDifferences()
+	} else {
+		f.IsUnrepeatable = true
+		f.BeforeWrites = func(nodes []*fixtures.Target) error { return run.announceWrites(c, nodes) }
 	}
-	return f.WithServers(c, o, run.Use, func(o chaos.Options, servers *target.Servers) error {
+
+	err = f.WithServers(c, o, run.Use, func(o chaos.Options, servers *target.Servers) error {
 		if err := run.Prepare(c.Context(), &o, servers); err != nil {
 			return cli.Explain(c.Context(), err)
 		}
 		return f.Run(c, o)
 	})
+	if len(command) > 0 && !hasBegun && exit.Code(err) != reports.ExitUsage {
+		r.Notify("Your command was not started.")
+	}
+	return err
 }

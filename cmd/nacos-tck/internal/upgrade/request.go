@@ -26,7 +26,7 @@ type Request struct {
 	From, To, Snapshot, Home                     string
 	Via                                          []string
 	Rollback, ReadOnly, PersistentWrites, Freeze bool
-	NoConformance                                bool
+	NoConformance, Yes                           bool
 	// WritesFiles is true with --out.
 	WritesFiles bool
 	Rate        int
@@ -37,6 +37,8 @@ type Request struct {
 	Stdin  io.Reader
 	Output *os.File
 	Notify func(string)
+	// Begins is called when the operator's upgrade begins.
+	Begins func()
 }
 
 // Run is a request that has been checked.
@@ -137,8 +139,9 @@ func (r *Run) Prepare(ctx context.Context, o *chaos.Options, servers *target.Ser
 	o.Rate = r.Rate
 	o.Header.CommandEnd = r.commandEnd()
 	o.Upgrade = func(ctx context.Context, answers func(int) bool) error {
+		r.Begins()
 		if len(r.Command) > 0 {
-			return ByCommand(ctx, r.Stdin, r.Output, r.Command)
+			return script{words: r.Command, stdin: r.Stdin, output: r.Output, notify: r.Notify}.run(ctx)
 		}
 		return ByHand(ctx, r.Stdin, r.Notify, len(nodes), answers)
 	}

@@ -1,0 +1,51 @@
+package upgrade
+
+import (
+	"fmt"
+	"io"
+	"os"
+
+	"github.com/spf13/cobra"
+
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+)
+
+// announceWrites says what the run will do to the servers of the user, and asks on a terminal.
+func (r *Run) announceWrites(c *cobra.Command, nodes []*fixtures.Target) error {
+	f := footprint{nodes: len(nodes), hasChecks: !r.NoConformance}
+	for _, node := range nodes {
+		changes, _ := undo.LeftBehind(node.Name) // the removal reports a journal that cannot be read
+		f.leftovers += len(changes)
+	}
+	fmt.Fprint(c.ErrOrStderr(), f.text(plaintext.Line(nodes[0].Name)))
+
+	// A job in the background would be stopped for reading from the terminal.
+	if r.Yes || !cli.IsTerminal(r.Stdin) || isInBackground() {
+		return nil
+	}
+	switch terminal := r.Stdin.(*os.File); {
+	case cli.IsTerminal(c.ErrOrStderr()):
+		return cli.Confirm(c.Context(), terminal, c.ErrOrStderr())
+	case isPipe(r.Output):
+		return askBesidePipe(c, terminal)
+	}
+	return nil // the output goes to a file, so nobody is reading along
+}
+
+func isPipe(f *os.File) bool {
+	info, err := f.Stat()
+	return err == nil && info.Mode()&os.ModeNamedPipe != 0
+}
+
+// askBesidePipe asks on the terminal itself. The pipe often leads to tee, but it may also hold the question back.
+func askBesidePipe(c *cobra.Command, terminal *os.File) error {
+	var out io.Writer = terminal
+	_, err := fmt.Fprintln(terminal, "nacos-tck will write test data and accounts to your servers; --read-only writes nothing.")
+	if err != nil { // the terminal is open only for reading
+		out = c.ErrOrStderr()
+	}
+	return cli.Confirm(c.Context(), terminal, out)
+}
