@@ -95,7 +95,8 @@ func TestReleasedSnapshotWithContentsIsRestored(t *testing.T) {
 		g.Expect(run(t, "snapshot", "diff", contents, server.Addr()).code).To(Equal(reports.ExitFailed))
 
 		restored := run(t, "snapshot", "restore", contents, "--target", server.Addr(), "--apply")
-		restored.check(t, reports.ExitFailed, "left out or lost (1)", "user alice was created without its password")
+		restored.check(t, reports.ExitFailed, "have lost a field: 1")
+		g.Expect(restored.stdout).To(ContainSubstring("user alice was created without its password"))
 		awaitReleasedData(t, server.Addr())
 		g.Expect(server.GrayConfigs()).To(HaveExactElements(HaveField("Content", "for the beta")))
 		g.Expect(server.Permissions()).To(ContainElement(And(HaveField("Resource", "shop:*:*"), HaveField("Action", "r"))))

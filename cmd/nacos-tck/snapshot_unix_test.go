@@ -39,7 +39,7 @@ func TestARestoreThatLosesAFieldFails(t *testing.T) {
 	server := refserver.RunT(t, refserver.WithSeed(state)).Addr()
 	restore := []string{"snapshot", "restore", writeFile(t, "configs: [{dataId: a, content: x, tags: [t]}]"), "--target", server, "--apply"}
 
-	run(t, restore...).check(t, reports.ExitFailed, "without its tags")
+	expectOutput(t, run(t, restore...), reports.ExitFailed, "lost configuration a: the server has it without its tags")
 	run(t, append(restore, "--update")...).check(t, reports.ExitExpected)
 }
 

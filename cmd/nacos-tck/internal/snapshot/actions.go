@@ -233,7 +233,7 @@ func (c Command) carryOut(ctx context.Context, plan *restore.Plan, apply bool) (
 	}
 
 	if apply {
-		err = errors.Join(err, listLeftOut(plan.LeftOut()))
+		err = errors.Join(err, c.listLeftOut(plan.LeftOut()))
 	}
 	switch {
 	case err != nil:
@@ -244,20 +244,17 @@ func (c Command) carryOut(ctx context.Context, plan *restore.Plan, apply bool) (
 	return nil
 }
 
-// listLeftOut returns nil for no lines.
-func listLeftOut(lines []string) error {
-	const most = 100
+// listLeftOut prints a line for each item, and returns an error unless there is none.
+func (c Command) listLeftOut(lines []string) error {
 	if len(lines) == 0 {
 		return nil
 	}
 
-	text := fmt.Sprintf("left out or lost (%d):", len(lines))
-	for _, line := range lines[:min(len(lines), most)] {
-		text += "\n" + plaintext.Line(line)
+	var t snapshot.Table
+	for _, line := range lines {
+		t.Add("lost", line)
 	}
-	if len(lines) > most {
-		text += fmt.Sprintf("\nand %d more, which the plan above lists", len(lines)-most)
-	}
+	fmt.Fprint(c.Out, "\n", t.String())
 
-	return errors.New(text)
+	return fmt.Errorf("items that were left out or have lost a field: %d", len(lines))
 }
