@@ -101,10 +101,10 @@ const (
 	topicNotCompared = "upgrade-not-compared"
 )
 
-// about returns the statements with some topics, in the order of the topics.
+// about returns the summaries and warnings with some topics, in the order of the topics.
 func (r *Run) about(topics ...string) (found []Statement) {
 	for _, topic := range topics {
-		for _, s := range r.Statements {
+		for _, s := range r.statements(StatementSummary, StatementWarning) {
 			if s.Topic == topic {
 				found = append(found, s)
 			}

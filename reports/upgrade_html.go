@@ -19,6 +19,7 @@ const (
 	mostFindingsOnCover = 4
 	mostWarningsOnCover = 5
 	longestFact         = 400
+	longestLeftovers    = 750
 	longestItem         = 170
 )
 
@@ -91,7 +92,7 @@ func (r *Run) coverFacts() []fact {
 
 	var notShown []string
 	for _, s := range r.about(topicRestart, topicNotCompared) {
-		notShown = append(notShown, s.Text)
+		notShown = append(notShown, capitalize(strings.TrimPrefix(s.Text, "Not shown: ")))
 	}
 	if u.ReadOnly {
 		notShown = append(notShown, "The run has only read, so it does not show that writes work.")
@@ -106,10 +107,10 @@ func (r *Run) coverFacts() []fact {
 		facts = append(facts, fact{label, text})
 		label = ""
 	}
-	facts = append(facts, fact{"Left on the server", r.leftOnServer()})
 
 	for i := range facts {
-		facts[i].Text = plaintext.Cut(strings.TrimSpace(facts[i].Text), longestFact)
+		facts[i].Text = plaintext.Cut(facts[i].Text, longestFact)
 	}
+	facts = append(facts, fact{"Left on the server", plaintext.Cut(r.leftOnServer(), longestLeftovers)})
 	return slices.DeleteFunc(facts, func(f fact) bool { return f.Text == "" })
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	facts "github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -214,15 +215,22 @@ func (p report) goBack() steps {
 }
 
 // restart shows what a watched upgrade cannot show.
-func (p report) restart() steps {
+func (p report) restart() (next steps) {
+	last := p.Stops[len(p.Stops)-1]
+	isEndangered := func(n Node) bool { return facts.CannotReadRaftLog(p.versionBefore(n), n.Version) }
+	if len(last.Nodes) > 1 && slices.ContainsFunc(last.Nodes, isEndangered) {
+		next = step("If the nodes were started with the Raft logs of the old version, make the repair of the warning on restarts first.", "")
+	}
+
 	what := "Restart one node after the other"
 	if len(p.Start.Nodes) == 1 {
 		what = "Restart the server"
 	}
 
-	version := versionsOf(p.Stops[len(p.Stops)-1].Nodes)
-	return step(what+" while this command watches, and then press Enter. Keep the old version and its data until that has passed.",
-		p.watch(version))
+	return append(next, reports.NextStep{
+		Text:    what + " while this command watches, and then press Enter. Keep the old version and its data until that has passed.",
+		Command: p.watch(versionsOf(last.Nodes)),
+	})
 }
 
 func (p report) diagnose() steps {

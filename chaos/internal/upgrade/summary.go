@@ -106,7 +106,7 @@ func (r *Record) doubleWriteAdvice(last Stop) string {
 // summary begins with the versions. What went wrong follows at once, so that nobody reads a failure as a success.
 func (p report) summary() string {
 	if len(p.Stops) == 0 {
-		return p.unfinished()
+		return join(p.unfinished(), p.outagesSoFar())
 	}
 
 	naming := p.namingOutages(inUpgrade)
@@ -170,6 +170,14 @@ func (p report) unfinished() string {
 		return versions + ". The run ended before it began the upgrade."
 	}
 	return join(versions+", not completed.", p.ending(), "Your data was not compared.")
+}
+
+// outagesSoFar is empty for a run that has ended before its first step.
+func (r *Record) outagesSoFar() string {
+	if len(r.History.Faults) == 0 {
+		return ""
+	}
+	return join(r.namingOutages(inUpgrade).sentences()...)
 }
 
 // ending says why an upgrade has not come to its end, and where that has left the nodes. It is empty for a complete one.
