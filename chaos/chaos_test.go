@@ -5,6 +5,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -64,6 +65,11 @@ func TestAHealthyClusterPassesEveryScenario(t *testing.T) {
 			run := simulate(t, threeNodes, s)
 			if needsProcesses := s.Optional && len(run.Timelines) == 0; !needsProcesses && (run.Exit != 0 || run.Summary.Verdicts[reports.Pass] < 14) {
 				t.Error(console(run))
+			}
+
+			losesMajority := slices.Contains([]string{"kill-all", "kill-majority", "raft-snapshot"}, s.Name)
+			if strings.Contains(console(run), "lost its majority") != losesMajority {
+				t.Errorf("expected a lost majority: %t, found\n%s", losesMajority, console(run))
 			}
 		})
 	}

@@ -8,7 +8,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
-	facts "github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -83,11 +82,14 @@ func (p report) afterFailure() (next steps) {
 		next = p.finish()
 	}
 
-	if failed.has("own-data", "switches") {
+	if failed.has("tokens") {
 		next = append(next, reports.NextStep{
-			Text:    "Plan how to restore what is lost from your snapshot, here " + earlierSnapshot + ". The command writes only with --apply.",
-			Command: p.command.on("snapshot restore " + earlierSnapshot),
+			Text: "Give every node the old secret for tokens, whose property the findings name, and restart it. Or restart all applications.",
 		})
+	}
+
+	if failed.has("own-data", "switches") {
+		next = append(next, p.recoverData()...)
 	}
 
 	if !areNodesBroken && failed.pointToProperties() {
@@ -102,10 +104,34 @@ func (p report) afterFailure() (next steps) {
 	return append(next, p.goBack()...)
 }
 
+// recoverData returns nothing if the nodes only disagree, or fail to show data.
+func (p report) recoverData() (next steps) {
+	var hasLostDurable, hasLostEphemeral bool
+	for _, c := range p.Stops[len(p.Stops)-1].Data.Changes {
+		switch {
+		case !c.IsLoss() || c.Kind == snapshot.Access:
+		case c.Kind == snapshot.Ephemeral:
+			hasLostEphemeral = true
+		default:
+			hasLostDurable = true
+		}
+	}
+
+	if hasLostDurable {
+		next = step("Plan how to restore what is lost from your snapshot, here "+earlierSnapshot+". The command writes only with --apply.",
+			p.command.on("snapshot restore "+earlierSnapshot))
+	}
+	if hasLostEphemeral {
+		next = append(next, reports.NextStep{
+			Text: "Look in the logs of the applications whose instances are gone. Only they can register these instances again.",
+		})
+	}
+	return next
+}
+
 // pointToProperties reports whether a check has failed that a property which was not carried over can break.
 func (c checkResults) pointToProperties() bool {
-	aboutState := []string{"upgraded", "upgrade-mode", "raft-groups", "own-data", "switches"}
-	return slices.ContainsFunc(Checks(), func(check Check) bool { return c.has(check.Name) && !slices.Contains(aboutState, check.Name) })
+	return c.has("authentication", "client-apis", "monitoring", "conformance")
 }
 
 func (p report) afterInconclusive() (next steps) {
@@ -217,9 +243,8 @@ func (p report) goBack() steps {
 // restart shows what a watched upgrade cannot show.
 func (p report) restart() (next steps) {
 	last := p.Stops[len(p.Stops)-1]
-	isEndangered := func(n Node) bool { return facts.CannotReadRaftLog(p.versionBefore(n), n.Version) }
-	if len(last.Nodes) > 1 && slices.ContainsFunc(last.Nodes, isEndangered) {
-		next = step("If the nodes were started with the Raft logs of the old version, make the repair of the warning on restarts first.", "")
+	if p.mayHaveUnreadableRaftLog(last) {
+		next = step("If the nodes were started with the Raft logs of the old version, first repair that, as the warning on restarts says.", "")
 	}
 
 	what := "Restart one node after the other"

@@ -126,7 +126,7 @@ func (p report) describeNodes() string {
 	if len(p.Stops) == 0 {
 		return p.unfinished()
 	}
-	return join(p.pathSentence(), p.ending(), join(p.troubles()...))
+	return join(p.pathSentence(), p.ending(), p.harmOfRestarts(), join(p.troubles(p.Stops[len(p.Stops)-1])...))
 }
 
 func (p report) describeData() string {
@@ -157,6 +157,7 @@ var proofs = []struct{ check, proof string }{
 	{"upgraded", "every node runs the new version"},
 	{"client-apis", "the calls of clients work"},
 	{"raft-groups", "Raft works"},
+	{"tokens", "the tokens of running clients are still valid"},
 	{"authentication", "access without a login is as before"},
 	{"conformance", "the servers behave as before"},
 }

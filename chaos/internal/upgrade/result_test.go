@@ -115,6 +115,24 @@ func TestEachOutcomeHasItsSummaryAndItsCommands(t *testing.T) {
 			},
 			summary: "2.2.3 → 2.5.1, 3 of 3 nodes. Raft has stopped for naming.", commands: []string{"doctor" + servers, watchOld},
 		},
+		"Raft has stopped after the restarts": {
+			change: func(r *Record, run *reports.Run) {
+				rehearse(r, run)
+				r.Stops[0].BeforeRestarts = new(r.Stops[0])
+				r.Stops[0].Groups.Stopped = map[string]string{"naming": "has no leader"}
+				addCheck(run, "raft-groups", reports.Fail, "stopped", "no leader")
+			},
+			summary:  "2.2.3 → 2.5.1, 3 of 3 nodes. The damage showed only when the nodes restarted. Raft has stopped for naming.",
+			commands: []string{"upgrade check --target YOUR-NODES --to 2.5.1"},
+		},
+		"no snapshot restores ephemeral instances": {
+			change: func(r *Record, run *reports.Run) {
+				r.Stops[0].Lost = "6 of 12 ephemeral instances"
+				r.Stops[0].Data.Changes = []compare.Change{{Key: snapshot.Key{Kind: snapshot.Ephemeral}, How: snapshot.Changed}}
+				addCheck(run, "own-data", reports.Fail, "changed", "fewer")
+			},
+			summary: "2.2.3 → 2.5.1, 3 of 3 nodes. Lost: 6 of 12 ephemeral instances.", commands: []string{watchOld},
+		},
 		"data is left": {
 			change: func(_ *Record, run *reports.Run) {
 				run.Exit = reports.ExitFailed

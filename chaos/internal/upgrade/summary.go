@@ -111,11 +111,11 @@ func (p report) summary() string {
 
 	naming := p.namingOutages(inUpgrade)
 	configs := p.configOutages(inUpgrade)
-	sentences := []string{p.pathSentence(), p.ending()}
+	sentences := []string{p.pathSentence(), p.ending(), p.harmOfRestarts()}
 	if naming.isLasting() {
 		sentences = append(sentences, naming.sentences()...)
 	}
-	sentences = append(sentences, p.troubles()...)
+	sentences = append(sentences, p.troubles(p.Stops[len(p.Stops)-1])...)
 
 	beginsWithBadNews := join(sentences[1:]...) != "" || p.firstDescribed().hasLoss()
 	if p.run.Exit == reports.ExitFailed && !beginsWithBadNews {
@@ -216,19 +216,29 @@ func describeVersions(nodes []Node) string {
 	return strings.Join(each, ", ")
 }
 
-// troubles says what is wrong with the nodes at the end.
-func (r *Record) troubles() (sentences []string) {
+// harmOfRestarts is empty unless the last step of a rehearsal looked well until its nodes restarted.
+func (r *Record) harmOfRestarts() string {
+	isHarmed := func(s Stop) bool { return s.hasLoss() || len(r.troubles(s)) > 0 }
+
 	last := r.Stops[len(r.Stops)-1]
-	if down := last.down(); len(down) > 0 {
+	if last.BeforeRestarts == nil || isHarmed(*last.BeforeRestarts) || !isHarmed(last) {
+		return ""
+	}
+	return "The damage showed only when the nodes restarted."
+}
+
+// troubles says what is wrong with the nodes after a step.
+func (r *Record) troubles(s Stop) (sentences []string) {
+	if down := s.down(); len(down) > 0 {
 		sentences = append(sentences, "Not back: "+some(down)+".")
 	}
-	if waiting := count(last.Nodes, Node.isIn1xMode); waiting > 0 {
-		sentences = append(sentences, fmt.Sprintf("Still in 1.x mode: %d of %d.", waiting, len(last.Nodes)))
+	if waiting := count(s.Nodes, Node.isIn1xMode); waiting > 0 {
+		sentences = append(sentences, fmt.Sprintf("Still in 1.x mode: %d of %d.", waiting, len(s.Nodes)))
 	}
-	if stopped := last.Groups.stoppedSince(r.Start.Groups.Stopped); len(stopped) > 0 {
+	if stopped := s.Groups.stoppedSince(r.Start.Groups.Stopped); len(stopped) > 0 {
 		sentences = append(sentences, "Raft has stopped for "+some(stopped)+".")
 	}
-	if names := last.noLongerServed(); len(names) > 0 && len(last.down()) < len(last.Nodes) {
+	if names := s.noLongerServed(); len(names) > 0 && len(s.down()) < len(s.Nodes) {
 		sentences = append(sentences, "No longer served: "+some(names)+".")
 	}
 	return sentences
