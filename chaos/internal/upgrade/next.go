@@ -223,7 +223,7 @@ func (p report) finish() steps {
 	case !p.hasChangedNodes():
 		return step("No node has a new version. Find out why, and start the upgrade again.", p.sameCommand())
 	}
-	return step("Finish the upgrade of "+some(behind)+" while this command watches, and then press Enter.", p.watch(goal))
+	return step("Start this command, and finish the upgrade of "+some(behind)+" when it asks.", p.watch(goal))
 }
 
 // hasChangedNodes reports whether a node is down, or has another version than before.
@@ -236,7 +236,7 @@ func (p report) goBack() steps {
 	if !p.hasChangedNodes() {
 		return nil
 	}
-	return step("If you cannot repair this within your maintenance window, take the way back of your runbook while this command watches.",
+	return step("If you cannot repair this within your maintenance window, start this command, and go back by your runbook when it asks.",
 		p.watch(p.oldVersion()))
 }
 
@@ -247,13 +247,13 @@ func (p report) restart() (next steps) {
 		next = step("If the nodes were started with the Raft logs of the old version, first repair that, as the warning on restarts says.", "")
 	}
 
-	what := "Restart one node after the other"
+	what := "restart one node after the other"
 	if len(p.Start.Nodes) == 1 {
-		what = "Restart the server"
+		what = "restart the server"
 	}
 
 	return append(next, reports.NextStep{
-		Text:    what + " while this command watches, and then press Enter. Keep the old version and its data until that has passed.",
+		Text:    "Start this command, and " + what + " when it asks you to upgrade. Keep the old version and its data until that has passed.",
 		Command: p.watch(versionsOf(last.Nodes)),
 	})
 }
