@@ -26,7 +26,7 @@ const (
 	Restore        Command = "restore"         // snapshot restore --apply, with RestoredFile
 	Explore        Command = "explore"         // conformance explore, for ExploreBudget
 	Chaos          Command = "chaos"           // with ChaosScenario, and without --disposable
-	WritingUpgrade Command = "writing-upgrade" // Upgrade without --read-only, and so with the conformance checks before and after
+	WritingUpgrade Command = "writing-upgrade" // Upgrade without --read-only; see UpgradeRunsChecks
 )
 
 // Commands returns the commands in the order in which a cell runs them. Those that only read see what the others have left.
@@ -39,6 +39,10 @@ func Commands(cell plan.Cell) []Command {
 
 // ExploreBudget is the time for the search of Explore.
 const ExploreBudget = 15 * time.Second
+
+// UpgradeRunsChecks reports whether WritingUpgrade runs the conformance checks before and after. On a cluster it would do so six times,
+// which takes longer than all else. The clusters of the group Everyday get those checks.
+func UpgradeRunsChecks(cell plan.Cell) bool { return cell.Size == plan.Single }
 
 //go:embed chaos.yaml
 var chaosScenario string

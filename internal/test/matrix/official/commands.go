@@ -87,7 +87,8 @@ func (d *deployment) prepare(command matrix.Command, dir string) ([]string, erro
 		scenario := filepath.Join(dir, "scenario.yaml")
 		return slices.Concat([]string{"chaos", "run", scenario, "--out", dir}, target), os.WriteFile(scenario, matrix.ChaosScenario(d.Cell), 0o644)
 	case matrix.WritingUpgrade:
-		return slices.Concat([]string{"upgrade", "--to", d.Cell.Release, "--out", dir}, target, []string{"--", "true"}), nil
+		args := []string{"upgrade", "--to", d.Cell.Release, fmt.Sprint("--no-conformance=", !matrix.UpgradeRunsChecks(d.Cell)), "--out", dir}
+		return slices.Concat(args, target, []string{"--", "true"}), nil
 	}
 	return nil, fmt.Errorf("unknown command %q", command)
 }

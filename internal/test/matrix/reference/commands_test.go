@@ -162,7 +162,7 @@ func (d *deployment) writeDuringUpgrade(ctx context.Context, servers cluster.Clu
 		Header: reports.Header{Kind: reports.UpgradeRun}, To: d.targets[0].Version, Rate: capture.DefaultRate,
 		Upgrade: func(context.Context, func(int) bool) error { return nil },
 	}
-	if !testing.Short() { // six runs of the checks take longer than all else, and the other group of cells has such runs
+	if !testing.Short() { // in virtual time, clusters can have the checks too
 		options.Conformance = func(ctx context.Context, source fixtures.Source, selection engine.Options) (*reports.Log, error) {
 			return conformance.Run(ctx, conformance.Options{Options: selection, Source: source})
 		}
