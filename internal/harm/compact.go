@@ -19,8 +19,10 @@ import (
 // which it serves configurations. With many changes in the log, it does not write those files again. A Raft snapshot ends that risk.
 // Source: nacos 2.5.1 EmbeddedDumpService.init and ConfigCacheService.dumpWithMd5; measured on 2.5.1.
 
-// compactable has the releases on which the matrix of deployments has shown that the snapshot is written, and does no harm.
-var compactable = []string{"2.0.4", "2.5.1", "3.0.3", "3.2.2"}
+// CompactedReleases are the releases on which the matrix of deployments has shown that the snapshot is written, and does no harm. To
+// try a release, add it here and in docs/safety.md, and run its cell with "cluster-embedded" and "writing" in the name. Only tests
+// change the list.
+var CompactedReleases = []string{}
 
 // Compaction is the result of Compact.
 type Compaction int
@@ -49,7 +51,7 @@ func (c Compaction) Sentence() string {
 
 // IsCompactable reports whether Compact asks the deployment for a Raft snapshot.
 func (d Deployment) IsCompactable() bool {
-	isUntried := func(version string) bool { return !slices.Contains(compactable, release.Name(version)) }
+	isUntried := func(version string) bool { return !slices.Contains(CompactedReleases, release.Name(version)) }
 	hasTriedReleases := len(d.Versions) > 0 && !slices.ContainsFunc(d.Versions, isUntried)
 	return d.StoresConfigsWithRaft() && hasTriedReleases && d.HalfwayFrom1x == No && d.StoppedRaft == No
 }
@@ -74,7 +76,7 @@ func Compact(ctx context.Context, nodes []wire.HTTPOptions) Compaction {
 		return NotCompacted
 	}
 
-	// A node stops serving from its database while it copies it, so the members take turns.
+	// A node delays the requests to its database while it copies the database, so the members are asked in turn.
 	for _, member := range listed {
 		for _, group := range groupsToCompact(self) {
 			isAccepted := requestSnapshot(ctx, node, version.WriteRaftSnapshotOf(member, group))

@@ -7,11 +7,13 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix/plan"
 )
 
-// TestMain keeps the journals of the runs out of the cache directory of the user.
+// TestMain keeps the journals of the runs out of the cache directory of the user. It also lets the runs take a Raft snapshot on a
+// line of each version of the API; on the other lines they must warn.
 func TestMain(m *testing.M) {
 	dir, err := os.MkdirTemp("", "nacos-tck-matrix-")
 	if err != nil {
@@ -22,6 +24,7 @@ func TestMain(m *testing.M) {
 	for _, variable := range []string{"XDG_CACHE_HOME", "HOME", "LocalAppData"} {
 		os.Setenv(variable, dir)
 	}
+	harm.CompactedReleases = []string{"2.0.4", "2.5.1", "3.2.2"}
 	m.Run()
 }
 

@@ -102,7 +102,7 @@ func TestThePageKeepsTheGroupThatTheStoreLacks(t *testing.T) {
 	both, err := os.ReadFile(file)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(string(both)).To(And(ContainSubstring("(2030-01-02, older)"), ContainSubstring("(2030-01-02, newer)")))
-	g.Expect(string(both)).To(ContainSubstring("1 of 13 cells have run. All proofs of no harm hold in the latest run of 0,"))
+	g.Expect(string(both)).To(ContainSubstring("1 of 13 cells have run. In their latest run, the proofs of no harm hold in 0,"))
 
 	g.Expect(everyday.WritePage(file, m)).To(Succeed())
 	g.Expect(os.ReadFile(file)).To(Equal(both))
