@@ -30,7 +30,8 @@ func expectProblems(t *testing.T, d Deployment, from, to, expected string) {
 
 func TestPaths(t *testing.T) {
 	for _, c := range [][3]string{
-		{"1.4.8", "2.0.4", ""}, {"1.4.8", "v2.5.1", "path"}, {"1.1.4", "2.0.4", "path"}, {"2.0.4", "1.4.8", "downgrade"},
+		{"1.4.3", "2.0.4", ""}, {"1.4.8", "2.0.4", "raft-format"}, {"1.4.8", "v2.5.1", "path raft-format"},
+		{"1.1.4", "2.0.4", "path raft-format"}, {"2.0.4", "1.4.8", "downgrade"},
 		{"2.3.2-OEM", "3.2", ""}, {"2.5.1", "3.3.0", "namespace-migration"},
 	} {
 		expectProblems(t, Deployment{}, c[0], c[1], c[2])
@@ -61,11 +62,11 @@ func TestHome(t *testing.T) {
 	expectProblems(t, home("\ufeff"+complete), "2.5", "3.0", "")
 	expectProblems(t, home("# \xc5\xe4\xd6\xc3 in GBK\n"+complete+"server.port=9000"), "2.5", "3.0", "renamed-property")
 	expectProblems(t, home("#"+complete), "2.5", "3.0", "server-identity")
-	expectProblems(t, home(""), "1.4", "2.1", "upgrade-from-1x")
-	expectProblems(t, home("nacos.naming.data.warmup=true"), "1.4", "2.0", "data-warmup")
-	expectProblems(t, home("nacos.naming.data.warmup=false"), "1.4", "2.0", "")
-	expectProblems(t, home("", "logs/protocol-raft.log", "started\n"), "1.4", "2.0", "")
-	expectProblems(t, home("", "logs/protocol-raft.log", "No leader at term 5., go to Leader read.\n", "data/upgrade.state", "upgraded=true"), "1.4", "2.0", "upgrade-state raft-log")
+	expectProblems(t, home(""), "1.4", "2.1", "upgrade-from-1x raft-format")
+	expectProblems(t, home("nacos.naming.data.warmup=true"), "1.4", "2.0", "data-warmup raft-format")
+	expectProblems(t, home("nacos.naming.data.warmup=false"), "1.4", "2.0", "raft-format")
+	expectProblems(t, home("", "logs/protocol-raft.log", "started\n"), "1.4", "2.0", "raft-format")
+	expectProblems(t, home("", "logs/protocol-raft.log", "No leader at term 5., go to Leader read.\n", "data/upgrade.state", "upgraded=true"), "1.4", "2.0", "upgrade-state raft-log raft-format")
 }
 
 func TestSchema(t *testing.T) {
@@ -87,7 +88,7 @@ func TestRunningServers(t *testing.T) {
 	for _, c := range []struct{ line, to, write, before, after string }{
 		{"2.5", "3.2", "/instance?serviceName=orders&ip=127.0.0.9&port=9", "", "old-clients"},
 		{"3.0", "3.2", "/instance?serviceName=orders&ip=127.0.0.9&port=9", "", "old-clients"},
-		{"1.4", "2.0", "/service?serviceName=empty", "", "empty-services"},
+		{"1.4", "2.0", "/service?serviceName=empty", "raft-format", "empty-services raft-format"},
 		{"2.0", "2.5", "/service?serviceName=empty", "double-write", "double-write"},
 	} {
 		server := refserver.RunT(t, refserver.WithLine(behaviour.Line(c.line)))

@@ -108,11 +108,12 @@ func (p *Plan) addFinding(r rule, u transition, step int) {
 func (p *Plan) addStep(u transition) {
 	k := known()
 	s := Step{From: u.from, To: u.to, Rehearsals: []string{}, Before: u.todo(k.Before), During: u.todo(k.During), After: u.todo(k.After)}
-	for _, r := range k.Rehearsals {
-		if r.From.line() == u.from.line() && r.To.line() == u.to.line() {
-			s.Rehearsals = append(s.Rehearsals, fmt.Sprintf("%s to %s (%s): %s", r.From, r.To, strings.Join(r.Setup, ", "), r.Result))
-			s.Rehearsed = s.Rehearsed || r.From == u.from && r.To == u.to && u.meets(r.Setup) != no
+	for _, tried := range triedPaths() {
+		if tried.From.line() != u.from.line() || tried.To.line() != u.to.line() {
+			continue
 		}
+		s.Rehearsals = append(s.Rehearsals, tried.String())
+		s.Rehearsed = s.Rehearsed || (tried.From == u.from && tried.To == u.to && u.meets(tried.Setup) != no)
 	}
 	p.Steps = append(p.Steps, s)
 	for _, r := range k.Rules {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/reports/finding"
@@ -66,17 +67,14 @@ func TestRulesAreComplete(t *testing.T) {
 	for _, r := range slices.Concat(k.Stops, k.Rules, k.Before, k.During, k.After) {
 		transition{}.meets(r.If) // panics for an unknown condition
 	}
-	for _, r := range k.Rehearsals {
-		transition{}.meets(r.Setup)
-	}
 }
 
 func TestStopsAndRehearsals(t *testing.T) {
 	const untried = "This step was not rehearsed"
 	var d Deployment
-	expectPlan(t, d, "1.4.8", "3.0.3", "path", "1.4.8 through 2.0.4 through 2.5.1 to 3.0.3", "Close double write", "!"+untried)
-	expectPlan(t, d, "1.1.4", "3.3", "path path namespace-migration", "Step 5 of 5: 3.0.3 to 3.3 "+untried)
-	expectPlan(t, d, "1.4.8", "2.1.2", "", untried, "A single server loses", "Derby", "Unknown Footer")
+	expectPlan(t, d, "1.4.8", "3.0.3", "path raft-format", "1.4.8 through 2.0.4 through 2.5.1 to 3.0.3", "Close double write", "!"+untried)
+	expectPlan(t, d, "1.1.4", "3.3", "path path raft-format namespace-migration", "Step 5 of 5: 3.0.3 to 3.3 "+untried)
+	expectPlan(t, d, "1.4.8", "2.1.2", "raft-format", untried, "A single server loses", "Derby", "Unknown Footer")
 	expectPlan(t, d, "2.5.0", "3.0.3", "", untried, "tried 2.5.1 to 3.0.3")
 	expectPlan(t, withHome(t, ready, derby, ""), "2.5.1", "3.0.3", "", untried)
 	expectPlan(t, d, "3.2.3", "3.2.4", "", "Raft demands")
@@ -146,7 +144,7 @@ func TestStorage(t *testing.T) {
 	expectPlan(t, withHome(t, "", sst, ""), "1.4.3", "2.0.4", "")
 	reads := withHome(t, "nacos.core.support.upgrade.from.1x=true", "logs/protocol-raft.log", leaderRead)
 	expectPlan(t, reads, "1.4.1", "2.1.2", "raft-log")
-	expectPlan(t, reads, "1.4.8", "2.1.2", "")
+	expectPlan(t, reads, "1.4.8", "2.1.2", "raft-format")
 
 	const table = "(encrypted_data_key text not null)"
 	d := Deployment{Schema: map[string]string{"config_info": table, "his_config_info": table}}
@@ -155,6 +153,56 @@ func TestStorage(t *testing.T) {
 	d.Schema["pipeline_execution"], d.Schema["ai_resource"], d.Schema["ai_resource_version"] = table, table, table
 	expectPlan(t, d, "3.1.0", "3.2.0", "")
 	expectPlan(t, d, "3.0.3", "3.3.0", "database", "ai_resource_task", "permissions.resource")
+}
+
+func TestAnUnreadableRaftLogIsAProblemOfEveryCluster(t *testing.T) {
+	for _, d := range []Deployment{{}, withHome(t, ""), withHome(t, "", sst, "")} {
+		expectPlan(t, d, "1.4.8", "2.0.4", "raft-format", "at the next restart", "doSnapshot", "without data/"+upgrade.RaftLogs)
+	}
+	expectPlan(t, withHome(t, "", derby, ""), "1.4.8", "2.0.4", "", "!RocksDB", "!doSnapshot")
+}
+
+func TestThePlanAndTheRehearsalLeaveTheSameRaftLogsBehind(t *testing.T) {
+	versions := []string{"1.3.2", "1.4.3", "1.4.4", "1.4.8", "2.0.0", "2.0.4", "2.1.2", "2.2.0", "2.2.1", "2.5.1"}
+	rules := known().Rules
+	format := rules[slices.IndexFunc(rules, func(r rule) bool { return r.ID == "raft-format" })]
+	for _, from := range versions {
+		for _, to := range versions {
+			old, _ := ParseRelease(from)
+			next, _ := ParseRelease(to)
+			if applies := format.applies(transition{from: old, to: next}) == yes; applies != upgrade.CannotReadRaftLog(from, to) {
+				t.Errorf("%s to %s: the rule applies: %t, but CannotReadRaftLog says the opposite", from, to, applies)
+			}
+		}
+	}
+}
+
+func TestPublishedSecrets(t *testing.T) {
+	const shipped = "SecretKey012345678901234567890123456789012345678901234567890123456789"
+	for _, property := range []string{
+		"nacos.core.auth.default.token.secret.key=" + shipped, secretIs + shipped, "nacos.core.auth.server.identity.value=security",
+	} {
+		name, _, _ := strings.Cut(property, "=")
+		expectPlan(t, withHome(t, login+ready+property), "2.2.3", "2.5.1", "", "a published value is in "+name, "!"+shipped)
+		expectPlan(t, withHome(t, ready+property), "2.2.3", "2.5.1", "", "!published")
+	}
+	expectPlan(t, withHome(t, login+ready), "2.2.3", "2.5.1", "", "!published")
+}
+
+func TestTheStepTo33(t *testing.T) {
+	const ldap = ready + "nacos.core.auth.system.type=ldap\n"
+	expectPlan(t, withHome(t, ldap), "3.2.2", "3.3.0", "", "nacos.plugin.auth.type is not")
+	expectPlan(t, withHome(t, ldap+"nacos.plugin.auth.type=nacos"), "3.2.2", "3.3.0", "overridden-property")
+	expectPlan(t, withHome(t, ldap+"nacos.plugin.auth.type=ldap"), "3.2.2", "3.3.0", "", "!override the old names")
+	expectPlan(t, Deployment{}, "2.0.4", "3.3.1", "namespace-migration", "refuses Raft entries that 2.0 has written")
+
+	expectPlan(t, withHome(t, ready+"spring.sql.init.platform=mysql"), "3.2.2", "3.3.0", "", "!c_desc")
+	expectPlan(t, withHome(t, ready+"spring.sql.init.platform=oracle"), "3.2.2", "3.3.0", "", "c_desc")
+	expectPlan(t, withHome(t, ready, derby, ""), "3.2.2", "3.3.0", "", "c_desc")
+
+	withoutSearch := withHome(t, ready+"nacos.ai.resource.search.enabled=false")
+	withoutSearch.Schema = map[string]string{}
+	expectPlan(t, withoutSearch, "3.2.2", "3.3.0", "", "!ai_resource_task")
 }
 
 func TestRulesWithoutARunSaySo(t *testing.T) {

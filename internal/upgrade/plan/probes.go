@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 )
 
 const (
@@ -36,6 +37,7 @@ var probes = map[string]probe{
 	},
 
 	"missing property": missingProperty, "weak secret": weakSecret, "renamed property": renamedProperty, "old platform": oldPlatform,
+	"published value": publishedValue, "overridden property": overriddenProperty,
 	"empty property": func(u transition, names []string) (truth, string) {
 		v := u.property(names...)
 		return v.judge(v.isSet && v.text == "", "is empty")
@@ -143,12 +145,13 @@ func leaderReads(u transition, _ []string) (truth, string) {
 	return truthOf(u.Home.LeaderReads > 0), fmt.Sprintf("logs/protocol-raft.log has %q %d times", leaderRead, u.Home.LeaderReads)
 }
 
+// rocksDBTables assumes the danger, because no plan sees the files of all nodes as they will be at the upgrade.
 func rocksDBTables(u transition, _ []string) (truth, string) {
 	switch {
 	case u.Home == nil:
-		return maybe, "data/protocol " + noHome
+		return yes, "data/protocol was not examined, but every node that has ever restarted has such *.sst files"
 	case u.Home.raftTables == 0:
-		return maybe, "no *.sst file in data/protocol of this node yet; look at each node again after it has stopped"
+		return yes, "no *.sst file was seen in data/protocol of this node, but other nodes can have some, and its next restart makes them"
 	}
 	return yes, fmt.Sprintf("*.sst files in data/protocol: %d", u.Home.raftTables)
 }
@@ -181,6 +184,47 @@ func renamedProperty(u transition, names []string) (truth, string) {
 		return no, ""
 	}
 	return old.judge(old.text != names[2], fmt.Sprintf("is %.80q, and %s is not set", old.text, names[1]))
+}
+
+// published are the beginnings of the secrets that Nacos has shipped, or has shown in its manuals.
+var published = []string{"SecretKey0123456789", "U2VjcmV0S2V5MDEyMzQ1Njc4", "VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg"}
+
+// publishedIdentity is the shipped value of the server identity.
+const publishedIdentity = "security"
+
+func publishedValue(u transition, names []string) (truth, string) {
+	var found []string
+	for _, name := range names {
+		text := u.property(name).text
+		isPublished := slices.ContainsFunc(published, func(secret string) bool { return strings.HasPrefix(text, secret) })
+		if isPublished || text == publishedIdentity {
+			found = append(found, name)
+		}
+	}
+	return truthOf(len(found) > 0), "a published value is in " + strings.Join(found, " and ")
+}
+
+// overriddenProperty takes old names. If the new name is missing, it depends on the operator whether the shipped file adds it.
+func overriddenProperty(u transition, names []string) (truth, string) {
+	if u.Home == nil {
+		return maybe, "the properties were " + noHome
+	}
+
+	worst, all := no, []string{}
+	for _, rename := range upgrade.Renames(u.from.String(), u.to.String()) {
+		old := u.property(rename.Old)
+		current := u.property(rename.New)
+		switch {
+		case !slices.Contains(names, rename.Old) || old.text == "":
+		case !current.isSet:
+			worst = max(worst, maybe)
+			all = append(all, rename.Old+" is set, and "+rename.New+" is not")
+		case !strings.EqualFold(current.text, old.text):
+			worst = yes
+			all = append(all, rename.New+" has another value than "+rename.Old)
+		}
+	}
+	return worst, strings.Join(all, "; ")
 }
 
 func oldPlatform(u transition, _ []string) (truth, string) {

@@ -22,11 +22,6 @@ var rulesYAML []byte
 type knowledge struct {
 	Newest                              Release
 	Stops, Rules, Before, During, After []rule
-	Rehearsals                          []struct {
-		From, To Release
-		Setup    []string
-		Result   string
-	}
 }
 
 type rule struct {
@@ -128,8 +123,12 @@ var conditions = map[string]func(transition) truth{
 	"external database":    func(u transition) truth { return max(u.embedded().not(), truthOf(u.Schema != nil)) },
 	"PostgreSQL":           func(u transition) truth { return u.property(platforms...).is("postgresql") },
 	"PostgreSQL or Oracle": func(u transition) truth { return truthOf(u.property(platforms...).is("postgresql", "oracle") == yes) },
-	"support for 1.x":      func(u transition) truth { return u.property(upgrade.From1xProperty).isOn(false) },
-	"authentication":       transition.authentication,
+	"no MySQL":             func(u transition) truth { return u.property(platforms...).is("mysql").not() },
+	"search of AI resources": func(u transition) truth {
+		return truthOf(u.property("nacos.ai.resource.search.enabled").isOn(true) != no)
+	},
+	"support for 1.x": func(u transition) truth { return u.property(upgrade.From1xProperty).isOn(false) },
+	"authentication":  transition.authentication,
 	"login of clients or console": func(u transition) truth {
 		return max(u.authentication(), u.property("nacos.core.auth.console.enabled").isOn(true))
 	},

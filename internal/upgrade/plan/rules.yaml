@@ -180,17 +180,18 @@ rules:
     if: [cluster]
     probe: leader reads
     title: The new version cannot replay reads in the Raft log of the old one, and then answers naming requests with 503.
-    next: Wait until Raft has compacted its log (every 30 minutes), and watch the first new node for 15 s before you go on.
+    next: Have each node write a Raft snapshot (Nacos does so every 30 minutes), and watch the first new node for 15 s before you go on.
     source: measured from 1.4.8 to 2.0.4; ProtoMessageUtil tells reads from writes only since 1.4.4 and 2.1.0
   - {<<: *reads, from: {since: 1.4.0, before: 1.4.4}, to: {since: 2.1.0, before: 2.2.0}}
   - id: raft-format
-    from: {since: 1.4.4, before: 2.0.0}
-    to: {since: 2.0.0, before: 2.2.1}
+    from: &new-rocksdb {since: 1.4.4, before: 2.0.0}
+    to: &old-rocksdb {since: 2.0.0, before: 2.2.1}
     if: [cluster]
     probe: RocksDB tables
-    title: The new version has an older RocksDB. It cannot read the Raft log of a node that has restarted ("Unknown Footer version").
-    next: Save a list of the persistent instances and service settings, and try the step on copies of the data directories, or create
-      these data in a new cluster. Recovery from the other nodes was not rehearsed.
+    title: The new version has an older RocksDB, and cannot read the Raft log of the old one. The upgrade seems to work, but at the next
+      restart naming answers 503 on every node ("Unknown Footer version").
+    next: Leave the Raft logs behind, as the steps below and the runbook of a rehearsal do. For each node in turn, write a Raft snapshot,
+      stop the node, and start the new version without the folders data/protocol/raft/*/log.
     source: measured from 1.4.8 to 2.0.4; pom.xml has JRaft 1.3.9 since 1.4.4, but at most 1.3.8 from 2.0.0 to 2.2.0.1
   - id: ports
     new: {since: 2.0.0}
@@ -259,11 +260,11 @@ rules:
     source: nacos-group/nacos-group.github.io#1064
   - id: database
     new: {since: 3.3.0}
-    if: [external database]
+    if: [external database, search of AI resources]
     probe: missing in schema
     names: [ai_resource_search_document, ai_resource_search_chunk, ai_resource_task]
-    title: Nacos 3.3 needs new tables in an external database.
-    next: *add
+    title: Nacos 3.3 needs new tables in an external database for its search of AI resources.
+    next: Add them as in the schema file of the new version, before the first node is upgraded. Or set nacos.ai.resource.search.enabled=false.
     source: upgrade manual of 3.3
   - id: database-width
     new: {since: 3.3.0}
@@ -272,6 +273,13 @@ rules:
     title: Nacos 3.3 widens the column permissions.resource.
     next: Give it the type that it has in the schema file of the new version.
     source: upgrade manual of 3.3
+  - id: database-width
+    new: {since: 3.3.0}
+    if: [no MySQL]
+    level: note
+    title: In PostgreSQL, Oracle and Derby, Nacos 3.3 widens the column c_desc of ai_resource and ai_resource_version.
+    next: Give both columns the type that they have in the schema file of the new version.
+    source: upgrade manual of 3.3
   - id: database-case
     to: {since: 3.2.0}
     if: [external database]
@@ -279,15 +287,16 @@ rules:
     names: [config_info.data_id, config_info.group_id, config_info.tenant_id, tenant_info.tenant_id]
     level: note
     title: In MySQL tables that ignore case, as in the schema of 3.2.0 to 3.2.2 and presumably 3.2.3, App.yml replaces app.yml.
-    next: An upgrade does not change existing tables. Back them up, and convert them with ALTER TABLE … CONVERT TO CHARACTER SET utf8mb4
-      COLLATE utf8mb4_bin.
-    source: measured on 3.2.2; alibaba/nacos#15543 and alibaba/nacos#15544
+    next: An upgrade does not change existing tables, and the manual advises against converting all tables of a production database.
+      If you need names that differ only in case, give just these columns the collation utf8mb4_bin, first in a copy of the database.
+    source: measured on 3.2.2; alibaba/nacos#15543 and alibaba/nacos#15544; upgrade manual of 3.3
   - id: database-null
     new: {since: 3.2.2}
     if: [PostgreSQL]
     level: note
     title: With PostgreSQL, Nacos 3.2.2 and later do not start if a column tenant_id may be null.
-    next: Run pg-upgrade-null-tenant-id.sql of the new version.
+    next: Run pg-upgrade-null-tenant-id.sql of the new version. If conf lacks it, as in 3.2.2, it is in the folder META-INF of the jar
+      nacos-datasource-plugin-postgresql, inside target/nacos-server.jar.
     source: alibaba/nacos#15275
   - id: raft-storage
     from: {since: 2.0.0, before: 2.4.0}
@@ -297,6 +306,13 @@ rules:
     title: A rolling upgrade from 2.2.0 to 2.4.3 has failed on the Raft log.
     next: Back up data/protocol on every node.
     source: alibaba/nacos#14699
+  - id: raft-replay
+    new: {since: 3.3.0}
+    level: note
+    title: Nacos 3.3 refuses Raft entries that 2.0 has written, also if later releases have kept them. A node then fails to replay its log.
+    next: If the data has ever run on 2.0, as on the way from 1.x, let every node compact its Raft logs on the old version first. Nacos
+      writes a snapshot every 30 minutes if the group has changed, and the command doSnapshot of /core/ops/raft writes one now.
+    source: release notes of 3.3.0; alibaba/nacos#15854
   - id: beta-configurations
     to: {since: 2.5.0}
     from: {before: 3.1.0}
@@ -450,6 +466,24 @@ rules:
     names: [nacos.plugin.auth.nacos.token.secret.key, nacos.core.auth.plugin.nacos.token.secret.key]
     next: Set at least 32 bytes in Base64. nacos.plugin.auth.nacos.token.secret.key overrides the older name even if it is empty.
     source: upgrade manual of 3.3
+  - id: published-secret
+    if: [first step, authentication]
+    probe: published value
+    names: [nacos.core.auth.default.token.secret.key, nacos.core.auth.plugin.nacos.token.secret.key,
+      nacos.plugin.auth.nacos.token.secret.key, nacos.core.auth.server.identity.value]
+    level: note
+    title: A secret of these servers is published, so anybody who reaches them can act as an administrator.
+    next: Replace it on every node, apart from the upgrade. Another secret for tokens locks running clients out until they log in again.
+    source: the shipped properties and the manuals of Nacos 1.2 to 2.2.0
+  - id: overridden-property
+    new: {since: 3.3.0}
+    probe: overridden property
+    names: [nacos.core.auth.system.type, nacos.core.auth.caching.enabled, nacos.core.auth.plugin.nacos.token.expire.seconds,
+      nacos.core.auth.plugin.nacos.token.cache.enable]
+    title: Nacos 3.3 has new names for the settings of authentication. Its shipped file sets them, and they override the old names, so
+      LDAP or OIDC turns into built-in accounts, and the lifetime and the cache of tokens get their defaults.
+    next: Give your values to the new names, which begin with nacos.plugin.auth. The runbook of a rehearsal does that.
+    source: upgrade manual of 3.3
   - &identity
     id: server-identity
     new: {since: 2.2.1, before: 3.0.0}
@@ -539,13 +573,18 @@ rules:
     next: Upgrade them to 2.x or later first.
     source: nacos-group/nacos-group.github.io#1042
 
-# What to do in each step, after the upgrade manuals and the rehearsals below. These take from, to and if.
+# What to do in each step, after the upgrade manuals and the runs in paths.yaml. These take from, to and if.
 before:
   - next: Back up the database, and conf and data of every node. Save the data with nacos-tck snapshot --contents.
   - next: Act on the problems and notes of this step, and run this check again.
 during:
   - if: [no cluster]
     next: Stop the server and start the new version. Clients get no answers meanwhile.
+  - from: *new-rocksdb
+    to: *old-rocksdb
+    if: [cluster]
+    next: 'Before you stop a node, have it write a Raft snapshot: POST /v1/core/ops/raft with the JSON
+      {"command":"doSnapshot","value":"ITS_IP:7848"}. Give the new version its folder data without data/protocol/raft/*/log.'
   - if: [cluster]
     next: Replace one node at a time, keeping its address. Go on when all members are UP and every Raft group has a leader.
 after:
@@ -562,20 +601,4 @@ after:
     to: {since: 2.0.0, before: 2.2.0}
     if: [cluster]
     next: Close double write with PUT /v1/ns/operator/switches?entry=doubleWriteEnabled&value=false. This ends the way back to 1.x.
-
-# Runs on real servers. "setup" has conditions.
-rehearsals:
-  - from: 1.4.8
-    to: 2.0.4
-    setup: &mysql [cluster, external database]
-    result: all data kept in a quiet cluster, also after restarts. With persistent writes, gRPC clients or empty services, most runs left it broken.
-  - {from: 2.0.4, to: 1.4.8, setup: *mysql, result: gRPC clients lost; persistent instances kept only while double write was on.}
-  - {from: 2.0.4, to: 2.5.1, setup: *mysql, result: all data kept after closing double write and changing the schema.}
-  - {from: 2.5.1, to: 3.0.3, setup: *mysql, result: all data kept but the tags of configurations in the default namespace.}
-  - {from: 2.5.1, to: 3.2.2, setup: *mysql, result: all data kept but the tags of configurations in the default namespace. HTTP v1 is gone.}
-  - {from: 2.5.1, to: 3.0.3, setup: [cluster, embedded storage], result: all data kept with all nodes stopped at once.}
-  - {from: 2.3.2, to: 3.1.0, setup: [cluster, embedded storage], result: failed at the second node.}
-  - {from: 1.4.8, to: 2.0.4, setup: &derby [single server, embedded storage], result: "naming data lost, configurations kept; snapshot restore brought all back."}
-  - {from: 1.4.8, to: 2.5.1, setup: *derby, result: "naming data and switches lost, publishing failed; snapshot restore into a new server worked."}
-  - {from: 2.0.4, to: 2.2.3, setup: *derby, result: reading and publishing configurations failed.}
-  - {from: 2.0.4, to: 2.5.1, setup: *derby, result: publishing failed.}
+  - next: Restart one node after the other, and compare again. Some damage shows only at the second start of a new version.

@@ -16,6 +16,7 @@ func (p *Plan) Text() string {
 		fmt.Fprintf(&b, " through %s", s.From)
 	}
 	fmt.Fprintf(&b, " to %s\n", p.Steps[len(p.Steps)-1].To)
+	b.WriteString(p.verdict() + "\n")
 	p.writeFindings(&b, 0)
 	for i, s := range p.Steps {
 		fmt.Fprintf(&b, "\nStep %d of %d: %s to %s\n", i+1, len(p.Steps), s.From, s.To)
@@ -37,6 +38,15 @@ func (p *Plan) Text() string {
 		return b.String() + "\nSolve the problems before the upgrade.\n"
 	}
 	return b.String() + "\nNo problem was found in what was examined. Check the notes and the rest by hand, and rehearse the upgrade.\n"
+}
+
+// verdict counts the findings, for the reader of the first screen.
+func (p *Plan) verdict() string {
+	counts := map[finding.Level]int{}
+	for _, f := range p.Findings {
+		counts[f.Level]++
+	}
+	return fmt.Sprintf("Problems: %d. Notes: %d.", counts[finding.Problem], counts[finding.Note])
 }
 
 func (p *Plan) writeFindings(b *strings.Builder, step int) {
