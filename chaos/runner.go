@@ -36,6 +36,8 @@ type runner struct {
 	resumed time.Time
 	// lost is set when a node has not come back. Further faults would only do more damage.
 	lost bool
+	// nodesMayHang is set while a node that does not start gets a second start.
+	nodesMayHang bool
 	// removed are the nodes that have not started since they were taken out of the member lists.
 	removed []int
 	// upgraded has the version of each node after its last upgrade.
@@ -205,23 +207,47 @@ func hindersStart(f cluster.Fault) bool { return f.Port != cluster.HTTPPort && !
 func (r *runner) awaitNodes(ctx context.Context) {
 	deadline := time.Now().Add(r.Wait)
 	for node := range r.size() {
-		for tries := 0; !r.workload.Answers(ctx, node) && workload.Sleep(ctx, DefaultPeriod); tries++ {
-			if tries == 4 {
-				r.ShowProgress(fmt.Sprintf("waiting up to %s for %s", reports.Duration(r.Wait), history.NodeName(node)))
-			}
-			why := r.ended(ctx, node)
-			if why == "" && isUpgrade(r.scenario) {
-				why = r.stoppedRaft(ctx, node)
-			}
-			if why != "" || time.Now().After(deadline) {
-				why = cmp.Or(why, "it did not answer within "+reports.Duration(r.Wait)+" (--wait).")
-				r.rec.Fact(history.EventNote, fmt.Sprintf("Node %d has not come back, so there were no further steps: %s", node, why))
-				r.ShowProgress(fmt.Sprintf("node %d has not come back: %s", node, why))
-				r.lost = true
-				return
-			}
+		why := r.awaitNode(ctx, node, deadline)
+		if why == timedOut && r.nodesMayHang {
+			r.restartHungNode(ctx, node)
+			deadline = time.Now().Add(r.Wait)
+			why = r.awaitNode(ctx, node, deadline)
+		}
+		if why == timedOut {
+			why = "it did not answer within " + reports.Duration(r.Wait) + " (--wait)."
+		}
+
+		if why != "" {
+			r.rec.Fact(history.EventNote, fmt.Sprintf("Node %d has not come back, so there were no further steps: %s", node, why))
+			r.ShowProgress(fmt.Sprintf("node %d has not come back: %s", node, why))
+			r.lost = true
+			return
 		}
 	}
+}
+
+// timedOut is the result of awaitNode for a node that shows no cause.
+const timedOut = "timed out"
+
+// awaitNode returns why a node will not answer. It returns "" if the node answers, or if ctx ends.
+func (r *runner) awaitNode(ctx context.Context, node int, deadline time.Time) string {
+	for tries := 0; !r.workload.Answers(ctx, node) && workload.Sleep(ctx, DefaultPeriod); tries++ {
+		if tries == 4 {
+			r.ShowProgress(fmt.Sprintf("waiting up to %s for %s", reports.Duration(r.Wait), history.NodeName(node)))
+		}
+
+		why := r.ended(ctx, node)
+		if why == "" && isUpgrade(r.scenario) {
+			why = r.stoppedRaft(ctx, node)
+		}
+		if why != "" {
+			return why
+		}
+		if time.Now().After(deadline) {
+			return timedOut
+		}
+	}
+	return ""
 }
 
 // ended returns how the process of a node has ended, if the cluster knows that it has.

@@ -2,7 +2,6 @@ package chaos
 
 import (
 	"context"
-	"maps"
 	"slices"
 	"time"
 
@@ -10,8 +9,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
-	"github.com/nacos-tck/nacos-tck/internal/members"
-	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -52,32 +49,6 @@ func (r *runner) ReplaceNodes(ctx context.Context, index int) (allCameBack bool,
 	return !r.lost, err
 }
 
-// restartKind returns the gentlest fault that restarts a node, or "" if the cluster has none.
-func (r *runner) restartKind() cluster.Kind {
-	for _, kind := range []cluster.Kind{cluster.Stop, cluster.Kill} {
-		if r.Cluster.CanInject(cluster.Fault{Kind: kind, Nodes: []int{0}}) == nil {
-			return kind
-		}
-	}
-	return ""
-}
-
-// RestartNodes implements upgrade.Scenario.
-func (r *runner) RestartNodes(ctx context.Context) (allCameBack bool, err error) {
-	// Clients must notice a stop, or nothing shows that it has happened.
-	pause := scenario.Duration((2 * r.Period).String())
-
-	all := scenario.Step{Fault: r.restartKind(), Nodes: "all", For: pause}
-	each := scenario.Step{Fault: r.restartKind(), Nodes: "each", For: pause, Then: "5s"}
-	steps := []scenario.Step{each, all}
-	if r.size() == 1 {
-		steps = []scenario.Step{all}
-	}
-
-	err = r.steps(ctx, steps)
-	return !r.lost, err
-}
-
 // RecoveringSince implements upgrade.Scenario.
 func (r *runner) RecoveringSince() time.Time { return r.resumed }
 
@@ -102,15 +73,4 @@ func (r *runner) FailsRun(name string, result invariant.Result) bool {
 type gate struct {
 	checks       []reports.PlannedCheck
 	expectations []reports.Expectation
-}
-
-// stoppedRaft describes an error that has stopped a Raft group at a node, or returns "". Nacos does not recover from it without a restart.
-func (r *runner) stoppedRaft(ctx context.Context, node int) string {
-	self, _ := members.Self(ctx, r.Cluster.Nodes()[node].HTTPOptions())
-	for _, name := range slices.Sorted(maps.Keys(self.RaftGroups)) {
-		if problem := self.RaftGroups[name].ErrMsg; problem != "" {
-			return "its Raft group " + name + " has stopped: " + plaintext.Cut(problem, 200)
-		}
-	}
-	return ""
 }

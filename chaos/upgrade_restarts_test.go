@@ -145,6 +145,22 @@ func TestDamageThatShowsOnlyAtARestartFailsARehearsal(t *testing.T) {
 	}
 }
 
+func TestANodeThatHangsWithEmbeddedStorageIsStartedAgain(t *testing.T) {
+	t.Parallel()
+	g := NewWithT(t)
+	c := &rehearsed{whileStopped: func(servers *refserver.Cluster, nodes []int) error {
+		if len(nodes) > 1 {
+			return servers.Replace(1, failing(http.StatusServiceUnavailable, "/ns/"))
+		}
+		return servers.Replace(nodes[0], failing(http.StatusServiceUnavailable, "no request has this text"))
+	}}
+
+	run, _ := c.rehearse(t, inprocess.Options{Nodes: 3, Line: "2.2", Upgrade: "2.5"})
+
+	g.Expect(run.Exit).To(Equal(reports.ExitExpected), console(run))
+	g.Expect(inOneLine(run)).To(ContainSubstring("Node 1 hung when all nodes started together"))
+}
+
 func TestAWatchedUpgradeSaysThatItShowsNoRestart(t *testing.T) {
 	expectSuccesses(t, []upgradeCase{
 		{name: "any path", script: upgradeAnd(), says: "Not shown: whether the servers survive a restart. Some damage"},

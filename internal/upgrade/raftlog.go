@@ -16,8 +16,10 @@ import (
 const RaftLogs = "protocol/raft/*/log"
 
 // CannotReadRaftLog reports whether the nodes of a cluster must leave RaftLogs behind when they go from one version to the other.
+// That also holds for the way back from 2.2.1 or later.
 func CannotReadRaftLog(from, to string) bool {
-	return release.Between(from, "1.4.4", "2.0.0") && hasOldRocksDB(to)
+	hasNewRocksDB := release.Compare(from, "1.4.4") >= 0 && !hasOldRocksDB(from)
+	return hasNewRocksDB && hasOldRocksDB(to)
 }
 
 func hasOldRocksDB(version string) bool { return release.Between(version, "2.0.0", "2.2.1") }
@@ -30,7 +32,8 @@ func IsUnreadableRaftLog(version, groupError string) bool {
 
 // The cause and the repair of an unreadable Raft log, in sentences for the user.
 const (
-	UnreadableRaftLogCause = "Nacos 2.0 and 2.1 cannot read the Raft log of 1.4.4 to 1.4.8, and notice that at their second start. " +
+	UnreadableRaftLogCause = "Nacos 2.0 and 2.1 cannot read the Raft log of 1.4.4 to 1.4.8, or of 2.2.1 and later, and notice that at their " +
+		"second start. " +
 		`The node then has "Unknown Footer version" in logs/alipay-jraft.log.`
 	UnreadableRaftLogRepair = "Stop all nodes, move only the folder data/protocol/raft/naming_persistent_service away on each, and start them. " +
 		"That keeps the persistent instances if all nodes have left the mode of 1.x. Never move nacos_config, which is the embedded storage."

@@ -164,13 +164,14 @@ func TestAnUnreadableRaftLogIsAProblemOfEveryCluster(t *testing.T) {
 
 func TestThePlanAndTheRehearsalLeaveTheSameRaftLogsBehind(t *testing.T) {
 	versions := []string{"1.3.2", "1.4.3", "1.4.4", "1.4.8", "2.0.0", "2.0.4", "2.1.2", "2.2.0", "2.2.1", "2.5.1"}
-	rules := known().Rules
-	format := rules[slices.IndexFunc(rules, func(r rule) bool { return r.ID == "raft-format" })]
 	for _, from := range versions {
 		for _, to := range versions {
 			old, _ := ParseRelease(from)
 			next, _ := ParseRelease(to)
-			if applies := format.applies(transition{from: old, to: next}) == yes; applies != upgrade.CannotReadRaftLog(from, to) {
+			applies := slices.ContainsFunc(known().Rules, func(r rule) bool {
+				return r.ID == "raft-format" && r.applies(transition{from: old, to: next}) == yes
+			})
+			if applies != upgrade.CannotReadRaftLog(from, to) {
 				t.Errorf("%s to %s: the rule applies: %t, but CannotReadRaftLog says the opposite", from, to, applies)
 			}
 		}

@@ -183,16 +183,18 @@ rules:
     next: Have each node write a Raft snapshot (Nacos does so every 30 minutes), and watch the first new node for 15 s before you go on.
     source: measured from 1.4.8 to 2.0.4; ProtoMessageUtil tells reads from writes only since 1.4.4 and 2.1.0
   - {<<: *reads, from: {since: 1.4.0, before: 1.4.4}, to: {since: 2.1.0, before: 2.2.0}}
-  - id: raft-format
+  - &raft-format
+    id: raft-format
     from: &new-rocksdb {since: 1.4.4, before: 2.0.0}
     to: &old-rocksdb {since: 2.0.0, before: 2.2.1}
     if: [cluster]
     probe: RocksDB tables
     title: The new version has an older RocksDB, and cannot read the Raft log of the old one. The upgrade seems to work, but at the next
       restart naming answers 503 on every node ("Unknown Footer version").
-    next: Leave the Raft logs behind, as the steps below and the runbook of a rehearsal do. For each node in turn, write a Raft snapshot,
+    next: Leave the Raft logs behind, as the runbook of a rehearsal does. For each node in turn, write a Raft snapshot,
       stop the node, and start the new version without the folders data/protocol/raft/*/log.
     source: measured from 1.4.8 to 2.0.4; pom.xml has JRaft 1.3.9 since 1.4.4, but at most 1.3.8 from 2.0.0 to 2.2.0.1
+  - {<<: *raft-format, from: {since: 2.2.1}, source: "the same releases of JRaft, on the way back"}
   - id: ports
     new: {since: 2.0.0}
     level: note

@@ -6,8 +6,7 @@ const oneByOne = "Paste both blocks on one node, and only then go on to the next
 
 // raftLogs returns the argument with which a copy of the data leaves out the Raft logs, if the receiving release cannot read them.
 func (h hop) raftLogs(writer, reader string) string {
-	cannotRead := upgrade.CannotReadRaftLog(writer, reader) || upgrade.CannotReadNewerRaftLog(writer, reader)
-	return when(h.IsCluster && cannotRead, " "+shellWord(upgrade.RaftLogs))
+	return when(h.IsCluster && upgrade.CannotReadRaftLog(writer, reader), " "+shellWord(upgrade.RaftLogs))
 }
 
 func (h hop) replace() *step {
