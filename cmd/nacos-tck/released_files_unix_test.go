@@ -50,6 +50,15 @@ func TestReleasedExpectationsExcuseTheirFailures(t *testing.T) {
 	})
 }
 
+func TestReleasedSequencesRunAgain(t *testing.T) {
+	t.Parallel()
+	eachReleased(t, "sequences", func(t *testing.T, dir string) {
+		explored := run(t, "conformance", "explore", "--line", "2.5", "--against", "1.4", filepath.Join(dir, "get-instance.v1.weight.yaml"))
+		NewWithT(t).Expect(explored.code).To(Equal(reports.ExitFailed), explored.stderr)
+		NewWithT(t).Expect(explored.stdout).To(ContainSubstring("differs in weight"))
+	})
+}
+
 func TestReleasedLoadTestsOpen(t *testing.T) {
 	t.Parallel()
 	eachReleased(t, "bench", func(t *testing.T, result string) {

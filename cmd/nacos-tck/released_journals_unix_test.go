@@ -27,10 +27,10 @@ func ownJournals(t *testing.T, kind string) string {
 }
 
 func TestReleasedChaosJournalIsUndone(t *testing.T) {
-	eachRelease(t, func(t *testing.T, r released) {
+	eachReleaseWith(t, chaosJournal, func(t *testing.T, r released) {
 		g := NewWithT(t)
 		work := t.TempDir()
-		content := strings.ReplaceAll(strings.Join(r.lines(t, "chaos-journal.ndjson"), "\n"), "{directory}", work)
+		content := strings.ReplaceAll(strings.Join(r.lines(t, chaosJournal), "\n"), "{directory}", work)
 		journal := filepath.Join(ownJournals(t, "chaos"), "0123456789abcdef@1.ndjson")
 		g.Expect(os.WriteFile(journal, []byte(content+"\n"), 0o600)).To(Succeed())
 

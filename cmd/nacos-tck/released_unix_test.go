@@ -24,13 +24,19 @@ type released struct {
 	commit string
 	// catalogue is the version of the catalogue that its expectations files stand for.
 	catalogue int
-	// lacks names the items of files.tar.gz that only later releases have.
+	// lacks names the items that only later releases have, or that this release writes as the one before it does.
 	lacks []string
 }
 
+const chaosJournal = "chaos-journal.ndjson"
+
 var releases = []released{
-	{commit: "360dfed", catalogue: checkid.Unversioned, lacks: []string{"data", "known.yaml", "snapshots", "undo", "upgrade"}},
-	{commit: "658cf973", catalogue: 1693},
+	{commit: "360dfed", catalogue: checkid.Unversioned, lacks: []string{"data", "known.yaml", "sequences", "snapshots", "undo", "upgrade"}},
+	{commit: "658cf973", catalogue: 1693, lacks: []string{"sequences"}},
+	{
+		commit: "0a2cd529", catalogue: 1761,
+		lacks: []string{"bench", "chaos", chaosJournal, "cluster", "conformance", "data", "history", "known.yaml", "undo"},
+	},
 }
 
 // eachRelease runs a subtest for each release.
@@ -40,13 +46,18 @@ func eachRelease(t *testing.T, test func(t *testing.T, r released)) {
 	}
 }
 
-// eachReleased runs a subtest with a copy of a file or directory of each release that has it.
-func eachReleased(t *testing.T, name string, test func(t *testing.T, path string)) {
+// eachReleaseWith runs a subtest for each release that has an item.
+func eachReleaseWith(t *testing.T, name string, test func(t *testing.T, r released)) {
 	for _, r := range releases {
 		if !slices.Contains(r.lacks, name) {
-			t.Run(r.commit+"/"+name, func(t *testing.T) { test(t, r.file(t, name)) })
+			t.Run(r.commit+"/"+name, func(t *testing.T) { test(t, r) })
 		}
 	}
+}
+
+// eachReleased runs a subtest with a copy of a file or directory of each release that has it.
+func eachReleased(t *testing.T, name string, test func(t *testing.T, path string)) {
+	eachReleaseWith(t, name, func(t *testing.T, r released) { test(t, r.file(t, name)) })
 }
 
 // file returns a copy of a file or directory that the release wrote.
