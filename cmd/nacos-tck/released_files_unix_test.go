@@ -103,9 +103,7 @@ func TestReleasedSnapshotWithContentsIsRestored(t *testing.T) {
 		server := refserver.RunT(t)
 		g.Expect(run(t, "snapshot", "diff", contents, server.Addr()).code).To(Equal(reports.ExitFailed))
 
-		restored := run(t, "snapshot", "restore", contents, "--target", server.Addr(), "--apply")
-		restored.check(t, reports.ExitFailed, "have lost a field: 1")
-		g.Expect(restored.stdout).To(ContainSubstring("user alice was created without its password"))
+		run(t, "snapshot", "restore", contents, "--target", server.Addr(), "--apply").check(t, reports.ExitExpected)
 		awaitReleasedData(t, server.Addr())
 		g.Expect(server.GrayConfigs()).To(HaveExactElements(HaveField("Content", "for the beta")))
 		g.Expect(server.Permissions()).To(ContainElement(And(HaveField("Resource", "shop:*:*"), HaveField("Action", "r"))))

@@ -203,8 +203,13 @@ func metadataJSON(metadata map[string]string, nulls []string) string {
 func (p *planner) accounts(s snapshot.Snapshot) {
 	for _, u := range s.Users {
 		write := p.API.CreateAccount(api.User, url.Values{"username": {u.Name}}, cmp.Or(u.Password, rand.Text()))
-		if step := p.add(snapshot.Key{Kind: snapshot.User, Name: u.Name}, write); u.Password == "" {
-			step.Without = "its password, because no API sets a hash: it gets a random password"
+		step := p.add(snapshot.Key{Kind: snapshot.User, Name: u.Name}, write)
+		switch {
+		case u.Password != "":
+		case u.PasswordHash != "": // the password is not lost: one of the statements puts it back
+			step.Remark = "with a random password, because no API sets a hash"
+		default:
+			step.Without = "its password, which only a snapshot with --contents has: it gets a random password"
 		}
 	}
 	for _, r := range s.Roles {

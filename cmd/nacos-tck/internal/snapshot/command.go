@@ -114,7 +114,7 @@ func newRestore() *cobra.Command {
 It prints its plan, and writes only with --apply. It deletes nothing and replaces no value, so it is safe to repeat.
 With --update it also puts back the fields that an item has lost, such as the tags of a configuration.
 
-With --apply, the exit code is 1 if an item or a field was left out or lost, such as the password of a new user. It is 2 if the
+With --apply, the exit code is 1 if an item or a field was left out or lost, such as the tags of a configuration. It is 2 if the
 snapshot or the server did not show all data.`,
 		Example: "  nacos-tck snapshot restore before.yaml --target nacos-0\n  nacos-tck snapshot restore before.yaml --target nacos-0 --apply",
 		RunE: func(c *cobra.Command, args []string) error {
