@@ -118,7 +118,7 @@ func (p report) recoverData() (next steps) {
 	}
 
 	if hasLostDurable {
-		next = step("Plan how to restore what is lost from your snapshot, here "+earlierSnapshot+". The command writes only with --apply.",
+		next = step("Plan how to restore what is lost from your snapshot, here "+earlierSnapshot+". The command only prints that plan.",
 			p.command.on("snapshot restore "+earlierSnapshot))
 	}
 	if hasLostEphemeral {

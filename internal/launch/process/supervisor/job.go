@@ -2,8 +2,8 @@ package supervisor
 
 import (
 	"errors"
-	"net/netip"
 	"io/fs"
+	"net/netip"
 	"os"
 	"path/filepath"
 	"time"
