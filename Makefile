@@ -149,7 +149,7 @@ JOBS ?= 1
 REPEAT ?=
 OUT ?= results/matrix
 .PHONY: matrix
-matrix: build ## Run the matrix of deployments on the distributions in the folder DISTS: CELLS, JOBS, REPEAT, OUT; needs Linux (an hour)
+matrix: build ## Run the matrix of deployments on the distributions in the folder DISTS: CELLS, JOBS, REPEAT, OUT; needs Linux (two hours)
 	@$(GO) build -o bin/matrix ./internal/test/matrix/runner
 	@bin/matrix -dists '$(DISTS)' -cells '$(value CELLS)' -jobs '$(JOBS)' -out '$(OUT)' -page docs/results/matrix.md \
 		-commit "$$(git describe --always --exclude '*')$$(git diff --quiet HEAD -- . ':!docs' || echo -dirty)" \

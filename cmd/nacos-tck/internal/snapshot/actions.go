@@ -69,7 +69,6 @@ func (c Command) take(ctx context.Context, urls string) (s snapshot.Snapshot, er
 	return s, err
 }
 
-
 // mentionTestData gives no advice: only the journal knows whether "chaos undo" has anything to do, and Connect has looked there.
 func (c Command) mentionTestData(s snapshot.Snapshot, source string) {
 	const mostNames = 3
