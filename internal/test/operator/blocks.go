@@ -8,6 +8,8 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/runbook"
 )
 
 // Block is a block of commands.
@@ -16,6 +18,10 @@ type Block struct {
 	Section string
 	// Where is the first line of Text, such as runbook.EachNode.
 	Where, Text string
+}
+
+func (b Block) isComparison() bool {
+	return b.Where == runbook.Once && strings.Contains(b.Text, "compare_with")
 }
 
 // Blocks are in the order of the runbook.

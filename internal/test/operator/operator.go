@@ -4,6 +4,7 @@ package operator
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -28,6 +29,8 @@ type Options struct {
 	// IsAnnounced reports whether the output of a failed comparison has only losses that the runbook has announced. The operator
 	// then restores them. It may be nil.
 	IsAnnounced func(output string) bool
+	// PastesAgain reports whether Follow repeats a block that has failed so many times. It may be nil.
+	PastesAgain func(f *Failure, times int) bool
 }
 
 // Operator has a shell for each node, and a second shell for the run that watches.
@@ -36,6 +39,8 @@ type Operator struct {
 	Blocks Blocks
 	// Watched has the result of each run that has watched an upgrade.
 	Watched []Result
+	// LastComparison is the output of the latest block that has compared the nodes with a backup.
+	LastComparison string
 
 	// shells ends with the second shell.
 	shells     []*Shell
@@ -102,10 +107,24 @@ func (o *Operator) Set(ctx context.Context, node int, values Variables) error {
 func (o *Operator) Paste(ctx context.Context, node int, b Block) (Result, error) {
 	o.Log(fmt.Sprintf("\n## %s (node %d)\n%s", b.Section, node, b.Text))
 	result, err := o.shells[node].Paste(ctx, b.Text)
+	if b.isComparison() {
+		o.LastComparison = result.Output
+	}
 	if err == nil && result.Exit != 0 {
 		err = &Failure{Block: b, Node: node, Result: result}
 	}
 	return result, err
+}
+
+// pasteUntilDone is Paste for an operator who repeats a block.
+func (o *Operator) pasteUntilDone(ctx context.Context, node int, b Block) error {
+	for times := 1; ; times++ {
+		_, err := o.Paste(ctx, node, b)
+		failure, hasFailed := errors.AsType[*Failure](err)
+		if !hasFailed || o.PastesAgain == nil || !o.PastesAgain(failure, times) {
+			return err
+		}
+	}
 }
 
 // Follow pastes blocks where they belong, up to the first failure.
@@ -143,7 +162,7 @@ func countForOneNode(blocks Blocks) int {
 func (o *Operator) onEachNode(ctx context.Context, blocks Blocks) error {
 	for node := range o.Variables {
 		for _, b := range blocks {
-			if _, err := o.Paste(ctx, node, b); err != nil {
+			if err := o.pasteUntilDone(ctx, node, b); err != nil {
 				return err
 			}
 		}
@@ -152,8 +171,7 @@ func (o *Operator) onEachNode(ctx context.Context, blocks Blocks) error {
 }
 
 func (o *Operator) once(ctx context.Context, b Block, later Blocks) error {
-	isComparison := strings.Contains(b.Text, "compare_with")
-	if isComparison {
+	if b.isComparison() {
 		if err := o.stopWatching(ctx); err != nil {
 			return err
 		}
@@ -170,12 +188,17 @@ func (o *Operator) once(ctx context.Context, b Block, later Blocks) error {
 		applied.Text += " --apply"
 		return o.pasteAll(ctx, later[0], applied, b)
 	}
+
+	failure, hasFailed := errors.AsType[*Failure](err)
+	if hasFailed && o.PastesAgain != nil && o.PastesAgain(failure, 1) {
+		return o.pasteUntilDone(ctx, 0, b)
+	}
 	return err
 }
 
 func (o *Operator) pasteAll(ctx context.Context, blocks ...Block) error {
 	for _, b := range blocks {
-		if _, err := o.Paste(ctx, 0, b); err != nil {
+		if err := o.pasteUntilDone(ctx, 0, b); err != nil {
 			return err
 		}
 	}

@@ -42,20 +42,21 @@ const (
 		"nacos.core.auth.server.identity.key=own-key\nnacos.core.auth.server.identity.value=own-value\n"
 )
 
-type size struct {
-	nodes     int
-	isCluster bool
+type setup struct {
+	nodes                 int
+	isCluster, needsLogin bool
 }
 
 var (
-	singleServer = size{nodes: 1}
+	singleServer = setup{nodes: 1}
 	// clusterOfOne runs the commands for clusters at half the cost.
-	clusterOfOne = size{nodes: 1, isCluster: true}
-	clusterOfTwo = size{nodes: 2, isCluster: true}
+	clusterOfOne = setup{nodes: 1, isCluster: true}
+	clusterOfTwo = setup{nodes: 2, isCluster: true}
+	withLogin    = setup{nodes: 1, isCluster: true, needsLogin: true}
 )
 
 // newCluster starts nodes with the first version, and writes a runbook that takes them through the others.
-func newCluster(t *testing.T, shell string, size size, versions ...string) *cluster {
+func newCluster(t *testing.T, shell string, s setup, versions ...string) *cluster {
 	t.Parallel()
 	testenv.Program(t, "curl")
 	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
@@ -66,8 +67,10 @@ func newCluster(t *testing.T, shell string, size size, versions ...string) *clus
 	c.Expect(err).To(Succeed())
 	t.Cleanup(c.remove)
 
-	book := runbook.Runbook{Deployment: runbook.Deployment{ContextPath: "/nacos", IsCluster: size.isCluster, HasDatabase: true, NeedsLogin: true}}
-	for range size.nodes {
+	book := runbook.Runbook{Deployment: runbook.Deployment{
+		ContextPath: "/nacos", IsCluster: s.isCluster, HasDatabase: true, NeedsLogin: s.needsLogin,
+	}}
+	for range s.nodes {
 		book.Addresses = append(book.Addresses, freeAddress(t))
 	}
 	for i, to := range versions[1:] {
@@ -80,17 +83,27 @@ func newCluster(t *testing.T, shell string, size size, versions ...string) *clus
 	for node, address := range book.Addresses {
 		c.install(node, address, book.Addresses)
 		options.Variables = append(options.Variables, operator.Variables{
-			"URL": "http://" + address + "/nacos/", "WORK": c.work(""), "NACOS_TCK_PASSWORD": password, "WAIT": "60",
+			"URL": "http://" + address + "/nacos/", "WORK": c.work(""), "WAIT": "60",
+			"NACOS_TCK_PASSWORD": password, "NEEDS_LOGIN": fmt.Sprint(s.needsLogin),
 		})
 	}
 	c.Operator, err = operator.New(ctx, book.Markdown("passed"), options)
 	c.Expect(err).To(Succeed())
 
 	c.beginStep(1)
-	for node := range size.nodes {
-		c.enter(node, `start_node "$OLD" && await_node "$OLD" `+versions[0])
+	for node := range s.nodes {
+		c.enter(node, `start_node "$OLD"`)
+		c.Eventually(func() error { return dial(book.Addresses[node]) }, "1m").Should(Succeed())
 	}
 	return c
+}
+
+func dial(address string) error {
+	connection, err := net.Dial("tcp", address)
+	if err != nil {
+		return err
+	}
+	return connection.Close()
 }
 
 // freeAddress has a random host on the loopback network, so that no other test takes the port while a node is down.

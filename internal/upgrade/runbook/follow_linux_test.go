@@ -15,11 +15,15 @@ import (
 )
 
 func TestAClusterGoesForwardAndBothWaysBack(t *testing.T) {
-	c := newCluster(t, "dash", clusterOfTwo, "1.4.8", "2.0.4")
+	s := clusterOfTwo
+	if testing.Short() {
+		s = clusterOfOne
+	}
+	c := newCluster(t, "dash", s, "1.4.8", "2.0.4")
 	replacement, rest := c.Blocks.Forward(1).Before("Wait until")
 	c.follow(replacement)
-	c.Expect(c.read(c.file(1, "2.0.4", raftSnapshot))).To(Equal("1.4.8"))
-	c.Expect(c.read(c.file(1, "1.4.8", raftLogFile))).To(Equal("1.4.8"))
+	c.Expect(c.read(c.file(0, "2.0.4", raftSnapshot))).To(Equal("1.4.8"))
+	c.Expect(c.read(c.file(0, "1.4.8", raftLogFile))).To(Equal("1.4.8"))
 
 	// The mode of 1.x and a loss keep double write on, and the way back open.
 	check, closing := rest.In("Check the result")[0], rest.In("Close double write")[0]
@@ -36,12 +40,12 @@ func TestAClusterGoesForwardAndBothWaysBack(t *testing.T) {
 
 	// The first way back keeps what has happened since the upgrade.
 	c.follow(c.Blocks.BackWithCurrentData(1))
-	c.Expect(c.history(1, "1.4.8")).To(Equal("start 1.4.8, stop 1.4.8, start 2.0.4, stop 2.0.4, start 1.4.8"))
+	c.Expect(c.history(0, "1.4.8")).To(Equal("start 1.4.8, stop 1.4.8, start 2.0.4, stop 2.0.4, start 1.4.8"))
 	c.Expect(c.read(c.database())).To(ContainSubstring("a later row"))
 
 	// The second way back drops it, also after the first way.
 	c.follow(c.Blocks.BackFromBackups(1))
-	c.Expect(c.history(1, "1.4.8")).To(Equal("start 1.4.8, stop 1.4.8, start 1.4.8"))
+	c.Expect(c.history(0, "1.4.8")).To(Equal("start 1.4.8, stop 1.4.8, start 1.4.8"))
 	c.Expect(c.read(c.database())).To(Equal("a row\n"))
 	replaced, _ := filepath.Glob(c.work("replaced-*.sql"))
 	c.Expect(c.read(replaced[0])).To(ContainSubstring("a later row"))
@@ -69,11 +73,11 @@ func TestAClusterTakesTwoStepsAndOneBack(t *testing.T) {
 	c.follow(replacement.In("Back up"))
 }
 
-func TestTheSettingsOfTheOperatorReach33(t *testing.T) {
-	c := newCluster(t, "bash", singleServer, "2.0.4", "3.3.0")
+func TestTheLoginAndItsSettingsReach33(t *testing.T) {
+	c := newCluster(t, "bash", withLogin, "2.0.4", "3.3.0")
 	c.write(c.file(0, "2.0.4", "conf/application.properties"), c.read(c.file(0, "2.0.4", "conf/application.properties"))+
 		"\nnacos.core.auth.default.token.expire.seconds: 60\nnacos.core.auth.caching.enabled=false\nspring.datasource.platform=mysql")
-	c.follow(c.Blocks.Forward(1).In("Carry over"))
+	c.follow(c.Blocks.Forward(1).In("Back up|Change the database|Carry over"))
 
 	carried := properties.MustLoadFile(c.file(0, "3.3.0", "conf/application.properties"), properties.ISO_8859_1).Map()
 	for name, value := range map[string]string{
@@ -84,10 +88,18 @@ func TestTheSettingsOfTheOperatorReach33(t *testing.T) {
 		c.Expect(carried).To(HaveKeyWithValue(name, value))
 	}
 	c.Expect(carried).NotTo(Or(HaveKey("server.port"), HaveKey("server.tomcat.basedir")))
+
+	replace := c.Blocks.Forward(1).In("Replace")
+	c.set(0, operator.Variables{"JAVA_VERSION": "1.8.0_412", "NACOS_TCK_PASSWORD": "wrong"})
+	c.refuses(0, replace[0], "Expected Java 17 or later, found 8")
+	c.set(0, operator.Variables{"JAVA_VERSION": "17.0.1"})
+	c.refuses(0, replace[0], "check ADMIN")
+	c.set(0, operator.Variables{"NACOS_TCK_PASSWORD": password})
+	c.follow(replace)
 }
 
 func TestBlocksThatArePastedTwiceDoNoDamage(t *testing.T) {
-	c := newCluster(t, "bash", singleServer, "2.5.1", "3.0.3")
+	c := newCluster(t, "bash", singleServer, "2.4.3", "2.5.1")
 	twice := func(blocks operator.Blocks) {
 		for _, b := range blocks {
 			if b.Where != runbook.Once && b.Where != runbook.EachNode {
@@ -105,7 +117,7 @@ func TestBlocksThatArePastedTwiceDoNoDamage(t *testing.T) {
 	twice(c.Blocks.Forward(1))
 	twice(c.Blocks.BackWithCurrentData(1))
 	twice(c.Blocks.BackFromBackups(1))
-	c.Expect(c.history(0, "2.5.1")).To(Equal("start 2.5.1, stop 2.5.1, start 2.5.1"))
+	c.Expect(c.history(0, "2.4.3")).To(Equal("start 2.4.3, stop 2.4.3, start 2.4.3"))
 }
 
 func TestBlocksOutOfOrderOrWithoutVariablesChangeNothing(t *testing.T) {
@@ -167,7 +179,7 @@ func TestNothingFollowsABadBackup(t *testing.T) {
 }
 
 func TestPublishedSecretsAreRefused(t *testing.T) {
-	c := newCluster(t, "bash", singleServer, "1.4.8", "2.0.4")
+	c := newCluster(t, "bash", withLogin, "1.4.8", "2.0.4")
 	carryOver := c.Blocks.Forward(1).In("Carry over")
 	c.paste(0, carryOver[0])
 	conf := c.file(0, "2.0.4", "conf/application.properties")
@@ -188,8 +200,8 @@ func TestPublishedSecretsAreRefused(t *testing.T) {
 }
 
 // prepared returns a cluster in which the first node is about to be replaced, and the two blocks for that.
-func prepared(t *testing.T, shell string, size size) (c *cluster, stop, start operator.Block) {
-	c = newCluster(t, shell, size, "2.5.1", "3.0.3")
+func prepared(t *testing.T, shell string, s setup) (c *cluster, stop, start operator.Block) {
+	c = newCluster(t, shell, s, "2.4.3", "2.5.1")
 	preparation, rest := c.Blocks.Forward(1).Before("Start watching")
 	c.follow(preparation)
 	return c, rest.In("Replace")[0], rest.In("Replace")[1]
@@ -204,17 +216,16 @@ func TestNoNodeIsStoppedInDoubt(t *testing.T) {
 		c.refuses(0, stop, message)
 		c.enter(0, name+"=$kept")
 	}
-	refusesWith("NEW", c.file(0, "3.0.3", ""), "Make a symbolic link")
-	refusesWith("JAVA_VERSION", "1.8.0_412", "Expected Java 17 or later, found 8")
+	refusesWith("NEW", c.file(0, "2.5.1", ""), "Make a symbolic link")
+	refusesWith("JAVA_VERSION", "1.7.0_80", "Expected Java 8 or later, found 7")
 	refusesWith("URL", c.Variables[1]["URL"], "does not listen")
 	refusesWith("START", "-p embedded", "START does not fit")
-	refusesWith("NACOS_TCK_PASSWORD", "wrong", "check ADMIN")
 
 	c.Expect(os.Symlink(c.file(0, "copy", ""), c.link(0, "copy"))).To(Succeed())
-	c.Expect(os.CopyFS(c.file(0, "copy", ""), os.DirFS(c.file(0, "2.5.1", "")))).To(Succeed())
+	c.Expect(os.CopyFS(c.file(0, "copy", ""), os.DirFS(c.file(0, "2.4.3", "")))).To(Succeed())
 	refusesWith("OLD", c.link(0, "copy"), "Expected one process of the node in "+c.link(0, "copy")+", found 0")
 
-	for _, file := range []string{c.file(1, "2.5.1", "state"), c.file(1, "2.5.1", "status")} {
+	for _, file := range []string{c.file(1, "2.4.3", "state"), c.file(1, "2.4.3", "status")} {
 		c.write(file, "DOWN")
 		c.refuses(0, stop, strings.TrimSuffix(c.Variables[1]["URL"], "/"))
 		os.Remove(file)
@@ -234,16 +245,16 @@ func TestNoNodeIsStoppedInDoubt(t *testing.T) {
 
 func TestTheDataOfARunningNodeIsNotCopied(t *testing.T) {
 	c, stop, start := prepared(t, "dash", singleServer)
-	c.write(c.file(0, "2.5.1", "hangs"), "yes")
+	c.write(c.file(0, "2.4.3", "hangs"), "yes")
 	c.set(0, operator.Variables{"WAIT": "0"})
 	c.stops(0, stop, "The node still runs")
 	c.refuses(0, start, "The node still runs")
 
 	// The process ends, but another one answers at its port.
 	c.set(0, operator.Variables{"WAIT": "60"})
-	c.Expect(os.Remove(c.file(0, "2.5.1", "hangs"))).To(Succeed())
+	c.Expect(os.Remove(c.file(0, "2.4.3", "hangs"))).To(Succeed())
 	c.paste(0, stop)
-	c.Expect(os.CopyFS(c.dir+"/other", os.DirFS(c.file(0, "2.5.1", "")))).To(Succeed())
+	c.Expect(os.CopyFS(c.dir+"/other", os.DirFS(c.file(0, "2.4.3", "")))).To(Succeed())
 	c.enter(0, `bash "$CLUSTER/other/bin/startup.sh" && wait_for is_ready "$URL"`)
 	c.refuses(0, start, "Expected a closed port")
 }
@@ -253,7 +264,7 @@ func TestAFailedStartCanBeRepeatedOrTakenBack(t *testing.T) {
 
 	// The data is on another disk, which the new node must not touch.
 	c.paste(0, stop)
-	data := c.file(0, "2.5.1", "data")
+	data := c.file(0, "2.4.3", "data")
 	c.Expect(os.Rename(data, c.dir+"/disk")).To(Succeed())
 	c.Expect(os.Symlink(c.dir+"/disk", data)).To(Succeed())
 
@@ -266,19 +277,19 @@ func TestAFailedStartCanBeRepeatedOrTakenBack(t *testing.T) {
 	os.Remove(c.dir + "/bin/cp")
 	c.enter(0, "hash -r")
 
-	c.write(c.file(0, "3.0.3", "fails"), "yes")
+	c.write(c.file(0, "2.5.1", "fails"), "yes")
 	c.set(0, operator.Variables{"WAIT": "1"})
 	c.stops(0, start, "logs/start*")
-	c.Eventually(func() string { return c.read(c.file(0, "3.0.3", "logs/start.out")) }, "1m").Should(ContainSubstring("Startup errors"))
+	c.Eventually(func() string { return c.read(c.file(0, "2.5.1", "logs/start.out")) }, "1m").Should(ContainSubstring("Startup errors"))
 	c.set(0, operator.Variables{"WAIT": "60"})
 	c.enter(0, "wait_for is_stopped")
 
-	os.Remove(c.file(0, "3.0.3", "fails"))
-	c.write(c.file(0, "3.0.3", "reports"), "3.0.30")
-	c.stops(0, start, "Expected Nacos 3.0.3")
-	c.refuses(0, c.Blocks.Forward(1).In("Check the result")[0], "found 3.0.30")
+	os.Remove(c.file(0, "2.5.1", "fails"))
+	c.write(c.file(0, "2.5.1", "reports"), "2.5.10")
+	c.stops(0, start, "Expected Nacos 2.5.1")
+	c.refuses(0, c.Blocks.Forward(1).In("Check the result")[0], "found 2.5.10")
 	c.refuses(0, c.Blocks.Forward(1).In("Restart")[0], "has not been verified")
-	c.Expect(c.read(c.dir + "/disk/history")).To(Equal("start 2.5.1\nstop 2.5.1\n"))
+	c.Expect(c.read(c.dir + "/disk/history")).To(Equal("start 2.4.3\nstop 2.4.3\n"))
 
 	c.follow(c.Blocks.BackWithCurrentData(1))
 }

@@ -123,7 +123,7 @@ func (n *standIn) routes() http.Handler {
 	}
 	secured := func(route api.Request, answer func(*http.Request) any) {
 		open(route, func(r *http.Request) any {
-			if r.Header.Get("Authorization") != "Bearer "+token {
+			if os.Getenv("NEEDS_LOGIN") == "true" && r.Header.Get("Authorization") != "Bearer "+token {
 				return nil
 			}
 			return answer(r)

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/internal/launch"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
@@ -37,6 +38,7 @@ func seed() string {
 
 // write gives the cluster the data of a seed. It repeats a failed restore, because Nacos refuses a permission until it knows the role.
 func (r *round) write(ctx context.Context, file, seed string) (err error) {
+	const accountCacheTime = 15 * time.Second
 	if err := os.WriteFile(filepath.Join(r.Out, file), []byte(seed), 0o644); err != nil {
 		return err
 	}
@@ -49,7 +51,7 @@ func (r *round) write(ctx context.Context, file, seed string) (err error) {
 
 var (
 	loss    = regexp.MustCompile(`(?m)^\s*(missing|changed) .*`)
-	lostTag = regexp.MustCompile(`changed +configuration [^ ]+: tags [^,;]*$`)
+	lostTag = regexp.MustCompile(`changed +configuration [^ ]+: tags was [\w-]+, is the default$`)
 )
 
 // isAnnounced reports whether a comparison lists only lost tags in the default namespace, of which the runbook warns.

@@ -23,6 +23,8 @@ const (
 	nodesFolder = "the nodes"
 )
 
+var administrator = fixtures.Address{User: launch.Administrator, Password: launch.InitialPassword}
+
 func portOf(node int) int { return 8848 + 10*node }
 
 func addresses() (all []string) {
@@ -107,15 +109,21 @@ func (r *round) useJavaFor(ctx context.Context, index int) error {
 	return r.onAllNodes(ctx, "export JAVA_HOME="+shellWord(home))
 }
 
-// awaitWrites waits until each node takes a configuration and a persistent instance, and all nodes show these. It removes them again.
-func (r *round) awaitWrites(ctx context.Context) error {
+// awaitFirstStart waits until the new cluster keeps what it is given, and has an administrator.
+func (r *round) awaitFirstStart(ctx context.Context) error {
+	// Nacos 1.4 begins with an older Raft, whose data it then drops. The trial writes of launch.Await would leave empty services,
+	// which keep the nodes of 2.0 in the mode of 1.x.
+	if release.Is1x(r.Path[0].Version) {
+		return r.onAllNodes(ctx, `wait_for grep -q 'close old raft' "$OLD/logs/naming-raft.log"`, `wait_for is_healthy_member "$URL"`)
+	}
+
 	var nodes []startedNode
 	for _, address := range addresses() {
 		nodes = append(nodes, startedNode(address))
 	}
 	_, err := launch.Await(ctx, nodes, launch.Options{
 		Nodes: nodeCount, Official: true, Wait: 3 * launch.DefaultWait,
-		Address: fixtures.Address{User: launch.Administrator, Password: launch.InitialPassword},
+		Address: administrator,
 	})
 	return err
 }

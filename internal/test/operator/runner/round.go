@@ -23,7 +23,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-const accountCacheTime = 15 * time.Second
+// besideRunbook is the heading in the log for commands that are no blocks of the runbook.
+const besideRunbook = "Beside the runbook"
 
 var shellWord = plaintext.ShellWord
 
@@ -85,7 +86,7 @@ func (r *round) setUp(ctx context.Context) (err error) {
 	path := strings.Join([]string{filepath.Dir(r.Program), filepath.Dir(r.Database), os.Getenv("PATH")}, ":")
 	r.operator, err = operator.New(ctx, r.markdown, operator.Options{
 		Shell: "bash", Environment: append(os.Environ(), "PATH="+path, "HOME="+r.Work, "XDG_CACHE_HOME="+r.Work),
-		Variables: r.variables(), Log: func(line string) { r.log.Print(line) }, IsAnnounced: r.isAnnounced,
+		Variables: r.variables(), Log: func(line string) { r.log.Print(line) }, IsAnnounced: r.isAnnounced, PastesAgain: r.pastesAgain,
 	})
 	if err != nil {
 		return err
@@ -94,6 +95,18 @@ func (r *round) setUp(ctx context.Context) (err error) {
 	about, err := r.enter(ctx, `mysqldump --version && with_db mysql -N -e "SELECT VERSION(); SHOW VARIABLES LIKE 'gtid_mode'; SHOW GRANTS"`)
 	r.note("the database:\n%s", about)
 	return err
+}
+
+// pastesAgain gives a block a few more attempts, because a busy machine makes queries time out. The output names each repetition.
+func (r *round) pastesAgain(f *operator.Failure, times int) bool {
+	const attempts, pause = 3, 15 * time.Second
+	if times == attempts {
+		return false
+	}
+	_, reason, _ := strings.Cut(f.Output, "STOP: ")
+	r.note("REPEATING a block of %q at node %d: %s", f.Section, f.Node, plaintext.Cut(plaintext.Line(reason), 200))
+	time.Sleep(pause)
+	return true
 }
 
 // writeRunbook writes the files that a rehearsal of this path on MySQL would write.
@@ -120,18 +133,28 @@ func (r *round) writeRunbook() error {
 
 // enter runs a command that is no block of the runbook, and returns its output.
 func (r *round) enter(ctx context.Context, command string) (string, error) {
-	result, err := r.operator.Paste(ctx, 0, operator.Block{Section: "Beside the runbook", Text: command})
+	result, err := r.operator.Paste(ctx, 0, operator.Block{Section: besideRunbook, Text: command})
 	return result.Output, err
+}
+
+// once is enter for a command that may be repeated.
+func (r *round) once(ctx context.Context, command string) error {
+	return r.operator.Follow(ctx, operator.Blocks{{Section: besideRunbook, Where: runbook.Once, Text: command}})
 }
 
 // onAllNodes runs each command on all nodes before the next command.
 func (r *round) onAllNodes(ctx context.Context, commands ...string) error {
 	for _, command := range commands {
-		if err := r.operator.Follow(ctx, operator.Blocks{{Section: "Beside the runbook", Where: runbook.EachNode, Text: command}}); err != nil {
+		if err := r.operator.Follow(ctx, operator.Blocks{{Section: besideRunbook, Where: runbook.EachNode, Text: command}}); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// restartAll stops all nodes in a folder at once, and starts them again.
+func (r *round) restartAll(ctx context.Context, folder string) error {
+	return r.onAllNodes(ctx, "kill $(the_process "+folder+")", "wait_for is_stopped", "start_node "+folder, `wait_for is_healthy_member "$URL"`)
 }
 
 // beginStep unpacks the new release of a step, and sets OLD and NEW.
@@ -154,17 +177,18 @@ func (r *round) startFirstVersion(ctx context.Context) error {
 		func() error { return r.beginStep(ctx, 1) },
 		func() error { return r.useJavaFor(ctx, 0) },
 		func() error { return r.onAllNodes(ctx, `start_node "$OLD"`) },
-		func() error { return r.awaitWrites(ctx) },
+		func() error { return r.awaitFirstStart(ctx) },
 		func() error { return r.write(ctx, "seed.yaml", seed()) },
 		func() error {
-			return r.onAllNodes(ctx, `stop_node "$OLD"`, `start_node "$OLD"`, `wait_for is_healthy_member "$URL"`)
+			return r.restartAll(ctx, `"$OLD"`)
 		},
+		// These tables of RocksDB are what 2.0 cannot read.
 		func() error { return r.onAllNodes(ctx, `ls "$OLD"/data/protocol/raft/*/log/*.sst`) },
 	)
 	if err != nil {
 		return err
 	}
-	if _, err := r.enter(ctx, "save_snapshot original.yaml"); err != nil {
+	if err := r.once(ctx, "save_snapshot original.yaml"); err != nil {
 		return err
 	}
 	r.note("%s has its data, and all nodes have been restarted", r.Path[0].Version)
@@ -232,10 +256,7 @@ func (r *round) goBack(ctx context.Context, step int, blocks operator.Blocks, ke
 	if err := r.operator.Follow(ctx, blocks); err != nil {
 		return err
 	}
-	differences, err := r.enter(ctx, fmt.Sprintf(`tck snapshot diff before-%d.yaml "$NODES"`, step))
-	if err != nil {
-		return err
-	}
+	differences := r.operator.LastComparison
 	if strings.Contains(differences, laterConfig) != keepsChanges {
 		return fmt.Errorf("expected that only the way with the current data keeps %s, found after %q:\n%s", laterConfig, blocks[0].Section, differences)
 	}
@@ -248,10 +269,10 @@ func (r *round) goBack(ctx context.Context, step int, blocks operator.Blocks, ke
 
 // restartLastVersion stops all nodes at once, starts them, and compares them with the data of the first version.
 func (r *round) restartLastVersion(ctx context.Context) error {
-	if err := r.onAllNodes(ctx, `stop_node "$NEW"`, `start_node "$NEW"`, `wait_for is_healthy_member "$URL"`); err != nil {
+	if err := r.restartAll(ctx, `"$NEW"`); err != nil {
 		return err
 	}
-	if _, err := r.enter(ctx, `tck snapshot diff original.yaml "$NODES"`); err != nil {
+	if err := r.once(ctx, "compare_with original.yaml original"); err != nil {
 		return err
 	}
 	if err := r.awaitWrites(ctx); err != nil {

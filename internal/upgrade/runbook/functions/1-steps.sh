@@ -9,7 +9,7 @@ wait_for() (
   deadline=$(($(date +%s) + ${WAIT:-300}))
   until problem=$("$@" 2>&1); do
     [ "$(date +%s)" -lt "$deadline" ] || fail "Waited for ${WAIT:-300} s. ${problem#STOP: }"
-    sleep 1
+    sleep 2
   done
 )
 
