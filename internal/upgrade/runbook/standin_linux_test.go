@@ -58,6 +58,9 @@ func runStandIn(home string) {
 	if n.read("fails") != "" {
 		log.Fatal("Startup errors")
 	}
+	if os.Getenv("NACOS_TCK_PASSWORD") != "" {
+		log.Fatal("the node has inherited the password of the operator")
+	}
 	if writer := n.read(raftLogFile); writer != "" && writer != n.version && release.Name(n.version) == "2.0.4" {
 		n.raftError = "Unknown Footer version"
 	}

@@ -68,6 +68,7 @@ start_node() (
   user=$(stat -L -c %U "$NEW")
   as_user=
   [ -O "$NEW" ] || as_user="runuser -u $user --"
+  unset MYSQL_PWD NACOS_TCK_PASSWORD # the node must not inherit them
   export JAVA_OPT="${JAVA_OPT-} ${2-}"
   (cd "$1" >/dev/null && $as_user setsid timeout 60 bash "$PWD/bin/startup.sh" ${START-} </dev/null >/dev/null) ||
     fail "$1/bin/startup.sh has failed. Check JAVA_HOME and START, and paste the block again."
