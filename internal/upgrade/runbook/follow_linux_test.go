@@ -255,7 +255,7 @@ func TestTheDataOfARunningNodeIsNotCopied(t *testing.T) {
 	c.Expect(os.Remove(c.file(0, "2.4.3", "hangs"))).To(Succeed())
 	c.paste(0, stop)
 	c.Expect(os.CopyFS(c.dir+"/other", os.DirFS(c.file(0, "2.4.3", "")))).To(Succeed())
-	c.enter(0, `bash "$CLUSTER/other/bin/startup.sh" && wait_for is_ready "$URL"`)
+	c.enter(0, `NACOS_TCK_PASSWORD= bash "$CLUSTER/other/bin/startup.sh" && wait_for is_ready "$URL"`)
 	c.refuses(0, start, "Expected a closed port")
 }
 
