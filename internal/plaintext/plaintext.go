@@ -48,12 +48,12 @@ func Code(text string) string {
 	return "`" + strings.ReplaceAll(Line(text), "`", "'") + "`"
 }
 
-// ShellWord quotes a text so that a shell takes it as one word.
+// ShellWord quotes a text so that a shell takes it as one word, even if the text is empty.
 func ShellWord(text string) string {
 	plain := strings.IndexFunc(text, func(r rune) bool {
 		return !strings.ContainsRune("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789@%+=:,./_-", r)
 	}) < 0
-	if plain {
+	if plain && text != "" {
 		return text
 	}
 	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
