@@ -22,16 +22,35 @@ type exchange struct {
 	Body, Err                string
 }
 
+// UnmarshalJSON also reads the HTTP requests of clients in logs of 0.4.0. There, Type has the method and the path, and URL the query.
+func (x *exchange) UnmarshalJSON(data []byte) error {
+	type fields exchange
+	if err := json.Unmarshal(data, (*fields)(x)); err != nil {
+		return err
+	}
+
+	method, path, hasPath := strings.Cut(x.Type, " /")
+	if hasPath && x.Method == "" {
+		x.Method = method
+		x.URL = "/" + path + x.URL
+		x.Type = ""
+	}
+	return nil
+}
+
 // request returns the request on one line, without the address of the server. In JSON, the part that the reason mentions comes
 // first.
 func (x exchange) request(reason string) string {
 	path := x.URL
-	if _, rest, found := strings.Cut(x.URL, "://"); found {
+	if _, rest, found := strings.Cut(x.URL, "://"); found && x.hasServer() {
 		path = rest[max(0, strings.Index(rest, "/")):]
 	}
 	body, _ := relevant(json.RawMessage(x.RequestBody), reason)
 	return strings.Join(strings.Fields(strings.Join([]string{x.Method, path, x.Type, body}, " ")), " ")
 }
+
+// hasServer reports whether the URL names a server. A request of a client under test has only its path and its query.
+func (x exchange) hasServer() bool { return x.URL != "" && !strings.HasPrefix(x.URL, "/") }
 
 // response returns the response on one line, with JSON ordered like that of the request.
 func (x exchange) response(reason string) string {

@@ -55,9 +55,9 @@ func readable(text string) string {
 	return text
 }
 
-// curl returns the command that repeats an HTTP request, empty for others.
+// curl returns the command that repeats an HTTP request to a server, empty for others.
 func (x exchange) curl() string {
-	if x.Method == "" || x.URL == "" {
+	if x.Method == "" || !x.hasServer() {
 		return ""
 	}
 	words := []string{"curl", "-i", "-g"}

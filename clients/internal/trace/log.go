@@ -5,17 +5,44 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // stored is the data of an event in the log. Source tells the parts of a trace apart; each uses some of the other fields.
 type stored struct {
 	Source string
+	// Method is set for an HTTP request. Its path is then at the start of Event.Query, which the log calls URL.
+	Method string `json:",omitempty"`
 	*Event
 	Fault *Fault `json:",omitempty"`
+}
+
+// storedEvent gives an HTTP request the method and the URL that it has in all other event logs.
+func storedEvent(e Event) stored {
+	method, path, hasPath := strings.Cut(e.Operation, " ")
+	if e.Protocol != refserver.HTTP || !hasPath {
+		return stored{Source: ofServer, Event: &e}
+	}
+
+	e.Operation = ""
+	e.Query = path + e.Query
+	return stored{Source: ofServer, Method: method, Event: &e}
+}
+
+// restoreOperation undoes storedEvent. Logs of 0.4.0 have no method, and need no change.
+func (s stored) restoreOperation() {
+	if s.Method == "" {
+		return
+	}
+
+	path, _, _ := strings.Cut(s.Query, "?")
+	s.Operation = s.Method + " " + path
+	s.Query = strings.TrimPrefix(s.Query, path)
 }
 
 // The values of stored.Source.
@@ -60,7 +87,7 @@ func (t *Trace) Record(rec *engine.Recorder, start time.Time) {
 		} else if e.IsPush() {
 			kind = reports.KindPush
 		}
-		lines = append(lines, line{e.At, kind, e.title(), stored{Source: ofServer, Event: e}})
+		lines = append(lines, line{e.At, kind, e.title(), storedEvent(*e)})
 	}
 	for _, c := range t.Callbacks {
 		callback := &Event{RequestBody: encode(c.Message)}
@@ -126,6 +153,7 @@ func decode(logged reports.Event) any {
 	switch data.Source {
 	case ofServer:
 		data.Entry = entry
+		data.restoreOperation()
 		data.Actions = actionsOf(data.Event)
 		return data.Event
 	case ofFault:

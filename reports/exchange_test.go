@@ -1,0 +1,24 @@
+package reports
+
+import (
+	"encoding/json"
+	"testing"
+)
+
+func TestRequestsOfClientsReadAsMethodPathQuery(t *testing.T) {
+	const want = "POST /nacos/v1/ns/instance?serviceName=orders&page=http://a/b"
+	for release, data := range map[string]string{
+		"0.4.0": `{"Type":"POST /nacos/v1/ns/instance","URL":"?serviceName=orders&page=http://a/b"}`,
+		"0.5.0": `{"Method":"POST","URL":"/nacos/v1/ns/instance?serviceName=orders&page=http://a/b"}`,
+	} {
+		e := Evidence{Name: "request", Data: json.RawMessage(data)}
+		if line := describe(e, "", 200, 1)[0]; line != "+0.000s request "+want {
+			t.Errorf("%s: expected %s on the console, found %s", release, want, line)
+		}
+
+		shown := exchangesOf(CheckResult{Evidence: []Evidence{e}})[0]
+		if shown.Request != want || shown.Curl != "" {
+			t.Errorf("%s: expected %s on the page, and no command of curl; found %+v", release, want, shown)
+		}
+	}
+}
