@@ -86,7 +86,7 @@ func TestWrongUse(t *testing.T) {
 	}{
 		{"unknown", `unknown command "unknown"; see: nacos-tck --help`},
 		{"conformanc", "did you mean nacos-tck conformance?"},
-		{"--target http://x", "unknown flag: --target: it belongs to nacos-tck bench"},
+		{"--target http://x", "unknown flag: --target; see: nacos-tck --help"},
 		{"conformance --tagret http://x", "unknown flag: --tagret: did you mean --target?"},
 		{"conformance http://127.0.0.1:8848", `found "http://127.0.0.1:8848": name the server with --target`},
 		{"conformance --unknown", "unknown flag: --unknown"},

@@ -12,12 +12,12 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/suggest"
 )
 
-// flagError explains a flag that cannot be parsed. For one that does not exist, it names similar flags of the command,
-// or another command that has it.
+// flagError explains a flag that cannot be parsed. For one that does not exist, it names a similar flag of the command,
+// or one other command that has it.
 func flagError(c *cobra.Command, err error) error {
 	text := strings.Join(strings.Fields(err.Error()), " ")
 	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
-		if hint := similarFlags(c, unknown.GetSpecifiedName()); hint != "" {
+		if hint := hintForFlag(c, unknown.GetSpecifiedName()); hint != "" {
 			return exit.Usage("%s%s", text, hint)
 		}
 	}
@@ -31,27 +31,57 @@ func flagError(c *cobra.Command, err error) error {
 
 // validValues describes the values of flags by type. The errors of pflag name Go functions instead.
 var validValues = map[string]string{
-	"bool":     "true, false or no value",
-	"duration": "a time such as 60s",
-	"int":      "a whole number",
+	"bool":           "true, false or no value",
+	"duration":       "a time such as 60s",
+	"int":            "a whole number",
+	"intSlice":       "whole numbers, separated by commas",
+	"stringSlice":    "values without quotes, separated by commas",
+	"stringToString": `NAME=value; write "NAME=value" with the double quotes if the value has both a comma and an equals sign`,
+	"uint32":         "a whole number from 0 to 4294967295",
+	"uint64":         "a whole number from 0 to 18446744073709551615",
 }
 
-func similarFlags(c *cobra.Command, name string) string {
-	var owners []string
-	for _, other := range c.Root().Commands() {
-		if other != c && len(name) > 1 && other.Flags().Lookup(name) != nil {
-			owners = append(owners, other.CommandPath())
-		}
+// hintForFlag returns the end of the error for an unknown flag, or "".
+func hintForFlag(c *cobra.Command, name string) string {
+	if owner := ownerOf(c, name); owner != nil {
+		return ": it belongs to " + owner.CommandPath()
 	}
-	if len(owners) > 0 {
-		return ": it belongs to " + strings.Join(owners, " and ")
-	}
+
 	var names []string
 	c.Flags().VisitAll(func(flag *pflag.Flag) { names = append(names, flag.Name) })
 	if near := suggest.Nearest(name, names, 1); len(near) == 1 {
 		return fmt.Sprintf(": did you mean --%s?", near[0])
 	}
 	return ""
+}
+
+// ownerOf returns the command that the user has probably meant with a flag: the parent, or the only command with that flag. It
+// returns nil if there is no such command.
+func ownerOf(c *cobra.Command, flag string) *cobra.Command {
+	if c.HasParent() && c.Parent().Flags().Lookup(flag) != nil {
+		return c.Parent()
+	}
+
+	owners := commandsWith(c.Root(), flag)
+	if len(owners) != 1 {
+		return nil
+	}
+	return owners[0]
+}
+
+// commandsWith returns the visible commands below a parent that have a flag.
+func commandsWith(parent *cobra.Command, flag string) []*cobra.Command {
+	var owners []*cobra.Command
+	for _, c := range parent.Commands() {
+		if c.Hidden {
+			continue
+		}
+		if c.Flags().Lookup(flag) != nil {
+			owners = append(owners, c)
+		}
+		owners = append(owners, commandsWith(c, flag)...)
+	}
+	return owners
 }
 
 // NoArguments rejects arguments with a hint what to write instead.
