@@ -33,7 +33,7 @@ type WatchOptions struct {
 	engine.Options
 	// Command is the program with its arguments. It gets the servers in variables and placeholders; see docs/watch.md.
 	Command []string
-	// Screen gets the output of the application at once, Log gets it without the secrets of the command. Both may be nil.
+	// Screen and Log get the output of the application line by line, without secrets. Both may be nil.
 	Screen, Log io.Writer
 	// Line is the release line of the servers. Seed is their data. Port is the HTTP port of the first, 0 for any.
 	Line string

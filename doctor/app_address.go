@@ -16,10 +16,11 @@ var (
 // withPorts returns the servers in a setting without repetitions, each with the port that the client uses. It returns "" if one is wrong.
 func (a *application) withPorts(setting, written string) string {
 	var servers []string
-	for _, server := range strings.FieldsFunc(written, func(r rune) bool { return r == ',' || r == ';' }) {
+	masked := redact.Command(written) // a password can have separators, and an address with one is wrong in any case
+	for _, server := range strings.FieldsFunc(masked, func(r rune) bool { return r == ',' || r == ';' }) {
 		parts := plainAddress.FindStringSubmatch(a.withoutIgnoredPath(setting, strings.TrimSpace(server)))
 		if parts == nil {
-			a.wrongAddress("The address of the server is not of the form host:port.", setting+" has "+redact.Command(server)+".",
+			a.wrongAddress("The address of the server is not of the form host:port.", setting+" has "+server+".",
 				"Write only the host and the port, with an ASCII colon and without a path such as /nacos, which clients add themselves. "+
 					"In a .properties file, quotes and comments are part of the value.")
 			return ""
@@ -41,7 +42,7 @@ func (a *application) withoutIgnoredPath(setting, server string) string {
 		return server
 	}
 	a.addUncertain("app-address", "The address of the server has a path, with which logins and other requests over HTTP can fail.",
-		setting+" has "+redact.Command(server)+". Over gRPC, clients since 2.0.4 ignore a path after the port 8848.",
+		setting+" has "+server+". Over gRPC, clients since 2.0.4 ignore a path after the port 8848.",
 		"Write only the host and the port.")
 	return host + ":8848"
 }

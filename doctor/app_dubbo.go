@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -204,27 +205,49 @@ func (a *application) legacyName(s dubboService) {
 // dubboAddress returns the parts of the address below a prefix. Of several registries in one address, it takes the first.
 func (a *application) dubboAddress(prefix string) (servers string, parameters map[string]string) {
 	const defaultPort = "9090" // Dubbo's default for every kind of registry
-	first := nextRegistry.Split(peek(a.Main, prefix+"address"), 2)[0]
-	return parseRegistry(first, cmp.Or(peek(a.Main, prefix+"port"), defaultPort))
+	return parseRegistry(a.firstRegistry(prefix), cmp.Or(peek(a.Main, prefix+"port"), defaultPort))
+}
+
+func (a *application) firstRegistry(prefix string) string {
+	return nextRegistry.Split(peek(a.Main, prefix+"address"), 2)[0]
 }
 
 // nextRegistry matches the start of another registry in an address. It needs the scheme: after a cut inside a password, the first
 // part of the password would be reported as a port.
 var nextRegistry = regexp.MustCompile(`[;|]+\s*[\w-]+://`)
 
+var startsWithParameter = regexp.MustCompile(`^[\w.-]+=`).MatchString
+
+// cutAccount splits the address of a registry at the @ after user:password. It reads the address as the user has meant it, even if
+// the password has a ?, so that no part of a password becomes a server or a parameter.
+func cutAccount(address string) (account, rest string) {
+	address = strings.TrimPrefix(strings.TrimSpace(address), "nacos://")
+	servers, query, _ := strings.Cut(address, "?")
+	isComplete := strings.Contains(servers, "@") && startsWithParameter(query)
+	if !isComplete && redact.HasPassword(address) {
+		servers = address
+	}
+
+	at := strings.LastIndex(servers, "@")
+	if at <= 0 || strings.Contains(servers, "${@") {
+		return "", address
+	}
+	return address[:at], address[at+1:]
+}
+
 // parseRegistry splits an address such as nacos://user:password@a:8848?namespace=dev&backup=b:8848. Dubbo does not decode its parts.
 func parseRegistry(address, defaultPort string) (servers string, parameters map[string]string) {
-	servers, query, _ := strings.Cut(strings.TrimPrefix(strings.TrimSpace(address), "nacos://"), "?")
+	account, rest := cutAccount(address)
+	servers, query, _ := strings.Cut(rest, "?")
 	parameters = map[string]string{}
 	for pair := range strings.SplitSeq(query, "&") {
 		name, value, _ := strings.Cut(pair, "=")
 		parameters[name] = value
 	}
-	if at := strings.LastIndex(servers, "@"); at > 0 && !strings.Contains(servers, "${@") {
-		user, password, _ := strings.Cut(servers[:at], ":")
+	if account != "" {
+		user, password, _ := strings.Cut(account, ":")
 		parameters["username"] = user
 		parameters["password"] = password
-		servers = servers[at+1:]
 	}
 	servers, _, _ = strings.Cut(servers, "/") // Dubbo ignores a path
 	if servers != "" && !strings.ContainsAny(servers, ":,$") {

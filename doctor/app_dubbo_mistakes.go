@@ -39,6 +39,10 @@ func (a *application) dubboPassword(prefix string) {
 		a.addUncertain("app-settings", "Dubbo can fail with a NumberFormatException, because the password of its registry has a #.",
 			"Dubbo puts the password into a URL, and drops the part of that URL after a #.", "Choose a password without #.")
 	}
+	if account, _ := cutAccount(a.firstRegistry(prefix)); strings.Contains(account, "?") {
+		a.wrongAddress("Dubbo cuts the address of its registry inside the password.",
+			"The password has a ?, with which the parameters of an address begin.", "Choose a password without ?.")
+	}
 	if strings.ContainsAny(inAddress, ";|") {
 		a.addUncertain("app-settings", "Dubbo cuts the address of its registry inside the password.",
 			"The password has a ; or a |, which separate registries.", "Move the password to "+prefix+"password.")

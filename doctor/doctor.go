@@ -124,6 +124,7 @@ func Examine(ctx context.Context, o Options) (*Report, error) {
 	if o.Log != "" {
 		report.explainLog(log, all)
 	}
+	report.hideSecrets(clients)
 	slices.SortStableFunc(report.Findings, func(a, b Finding) int { return levelRank[a.Level] - levelRank[b.Level] })
 	return report, nil
 }

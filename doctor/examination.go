@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -139,18 +140,19 @@ type response struct {
 // String returns the request and the start of the answer.
 func (r response) String() string {
 	const longest = 240
+	quote := func(text string) string { return plaintext.Cut(redact.Secrets{}.Hide(text), longest) } // it can repeat a login
 	switch {
 	case r.IsMissing():
 		return fmt.Sprintf("%s got no answer: %s", r.request, r.Err)
 	case r.Type != "":
 		result := api.GRPC.Result(r.Answer)
-		return fmt.Sprintf("%s answered with the error %d: %s", r.request, result.Code, plaintext.Cut(result.Text, longest))
+		return fmt.Sprintf("%s answered with the error %d: %s", r.request, result.Code, quote(result.Text))
 	}
 	text, _ := r.JSON()["message"].(string) // error pages of Spring begin with the time
 	if r.JSON()["timestamp"] == nil {
 		text = ""
 	}
-	return fmt.Sprintf("%s answered %d %s", r.request, r.Status, plaintext.Cut(cmp.Or(text, r.Body), longest))
+	return fmt.Sprintf("%s answered %d %s", r.request, r.Status, quote(cmp.Or(text, r.Body)))
 }
 
 // send sends a request over the connection of the client, or over HTTP.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/internal/spring"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -30,7 +31,7 @@ func readLog(path string) (clientLog, error) {
 	if err != nil {
 		return "", fmt.Errorf("log of the client: %w", err)
 	}
-	return clientLog(text), nil
+	return clientLog(redact.Secrets{}.Hide(string(text))), nil // a pattern could match a part of a secret
 }
 
 // last returns the newest match and its groups, or nil.

@@ -5,16 +5,20 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"math"
 	"net/http"
 	"net/url"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/prometheus/common/expfmt"
 	"github.com/prometheus/common/model"
+
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 )
 
 // Metrics of the Prometheus client libraries, and of Micrometer, which Nacos uses.
@@ -29,14 +33,19 @@ const (
 
 // Prometheus measures a server by its metrics at a URL.
 func Prometheus(address string) (*Meter, error) {
+	shown := redact.Command(address)
 	u, err := url.Parse(address)
-	if err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" {
-		return nil, fmt.Errorf("expected a URL such as http://127.0.0.1:8848/nacos/actuator/prometheus, found %q", address)
+	if err != nil || u.Host == "" || (u.Scheme != "http" && u.Scheme != "https") {
+		return nil, fmt.Errorf("expected a URL such as http://127.0.0.1:8848/nacos/actuator/prometheus, found %q", shown)
 	}
+	if redact.HasPassword(address) && strings.Contains(u.Path+u.RawQuery+u.Fragment, "@") { // a part of the password has become the host
+		return nil, fmt.Errorf("expected %%2F, %%3F and %%23 for /, ? and # in the password of %q", shown)
+	}
+
 	seconds := 0.0
 	last := time.Now()
 	return &Meter{Source: "metrics", Remote: true, Read: func(ctx context.Context) (Usage, error) {
-		values, err := scrape(ctx, u)
+		values, err := scrape(ctx, address, shown)
 		if err != nil {
 			return Usage{}, err
 		}
@@ -50,15 +59,16 @@ func Prometheus(address string) (*Meter, error) {
 			seconds += values[cpuShare] * values[cpuCount] * time.Since(last).Seconds()
 			last = time.Now()
 		default:
-			return Usage{}, fmt.Errorf("expected the metric %s, %s or %s at %s, found none", cpuSeconds, cpuNanoseconds, cpuShare, u.Redacted())
+			return Usage{}, fmt.Errorf("expected the metric %s, %s or %s at %s, found none", cpuSeconds, cpuNanoseconds, cpuShare, shown)
 		}
 		return Usage{CPU: time.Duration(seconds * float64(time.Second)), Memory: int64(cmp.Or(values[residentMemory], values[javaMemory]))}, nil
 	}}, nil
 }
 
-func scrape(ctx context.Context, u *url.URL) (map[string]float64, error) {
+// scrape reads the metrics at an address. Its errors have the shown address, which has no secrets.
+func scrape(ctx context.Context, address, shown string) (map[string]float64, error) {
 	const longest = 64 << 20
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, u.String(), nil)
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -66,12 +76,12 @@ func scrape(ctx context.Context, u *url.URL) (map[string]float64, error) {
 	request.Header.Set("Accept", "text/plain")
 	answer, err := http.DefaultClient.Do(request)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("expected metrics at %s: %w", shown, errors.Unwrap(err))
 	}
 	defer answer.Body.Close()
 	if answer.StatusCode != http.StatusOK {
 		return nil, fmt.Errorf("expected metrics at %s, found status %d: Nacos needs management.endpoints.web.exposure.include=prometheus; "+
-			"3.0.0 and 3.2.1 have no such endpoint: use --server-pid or --server-container", u.Redacted(), answer.StatusCode)
+			"3.0.0 and 3.2.1 have no such endpoint: use --server-pid or --server-container", shown, answer.StatusCode)
 	}
 	return sums(io.LimitReader(answer.Body, longest))
 }

@@ -26,6 +26,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/version"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -56,7 +57,8 @@ func Run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.
 		text := strings.Join(strings.Fields(err.Error()), " ")
 		ours = &exit.Error{Code: reports.ExitUsage, Err: fmt.Errorf("%s; see: %s --help", text, command.CommandPath())}
 	}
-	for line := range strings.Lines(ours.Error()) {
+	message := redact.InProcess(args...).HideInMessage(ours.Error()) // many errors quote what the user has written
+	for line := range strings.Lines(message) {
 		fmt.Fprintf(stderr, "nacos-tck: %s\n", plaintext.Line(strings.TrimSpace(line)))
 	}
 	return ours.Code

@@ -51,7 +51,7 @@ func Open(ctx context.Context, start Starter, env Environment, onEvent func(Mess
 		return nil, fmt.Errorf("the adapter cannot be started: %w", err)
 	}
 	c := &Conn{
-		process: process, onEvent: onEvent,
+		process: process, onEvent: onEvent, log: tail{secrets: process.Secrets},
 		commands: make(chan Command), greeted: make(chan struct{}), waiting: map[int]chan Message{},
 	}
 	c.life, c.end = context.WithCancelCause(context.Background())
@@ -143,7 +143,7 @@ func (c *Conn) read() {
 	if c.process.Stderr != nil {
 		logging.Go(func() { _, _ = io.Copy(&c.log, c.process.Stderr) })
 	}
-	if err := readMessages(c.process.Stdout, &c.log, c.receive); err != nil {
+	if err := readMessages(c.process.Stdout, &c.log, c.process.Secrets, c.receive); err != nil {
 		c.end(fmt.Errorf("%w: %w", ErrProtocol, err))
 		_, _ = io.Copy(io.Discard, c.process.Stdout) // so that the adapter can end
 		return

@@ -75,7 +75,7 @@ func TestMessagesAreFoundInAnyNoise(t *testing.T) {
 			fmt.Fprint(&output, Marker, string(text), []string{"\n", "\r\n"}[random.IntN(2)])
 			sent = append(sent, content)
 		}
-		err := readMessages(iotest.HalfReader(strings.NewReader(output.String())), io.Discard, func(m Message) error {
+		err := readMessages(iotest.HalfReader(strings.NewReader(output.String())), io.Discard, nil, func(m Message) error {
 			found = append(found, m.Content)
 			return nil
 		})

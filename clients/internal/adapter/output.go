@@ -12,13 +12,14 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/launch/shell"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 )
 
 // maxLine is the size of the longest line of an adapter. It is above that of the largest configuration.
 const maxLine = 16 << 20
 
 // readMessages passes on the messages of an output, and writes all other text to log. It returns nil at the end of the output.
-func readMessages(output io.Reader, log io.Writer, use func(Message) error) error {
+func readMessages(output io.Reader, log io.Writer, secrets redact.Secrets, use func(Message) error) error {
 	lines := bufio.NewScanner(output)
 	lines.Buffer(nil, maxLine)
 	for lines.Scan() {
@@ -36,7 +37,7 @@ func readMessages(output io.Reader, log io.Writer, use func(Message) error) erro
 			err = use(m)
 		}
 		if err != nil {
-			return fmt.Errorf("%w, in the line: %s", err, plaintext.Line(plaintext.Cut(string(text), 200)))
+			return fmt.Errorf("%w, in the line: %s", err, plaintext.Line(plaintext.Cut(secrets.Hide(string(text)), 200)))
 		}
 	}
 	if errors.Is(lines.Err(), bufio.ErrTooLong) {
@@ -47,6 +48,8 @@ func readMessages(output io.Reader, log io.Writer, use func(Message) error) erro
 
 // tail keeps the end of what an adapter prints beside its messages.
 type tail struct {
+	secrets redact.Secrets
+
 	mu   sync.Mutex
 	text []byte
 }
@@ -70,8 +73,9 @@ var panicLine = regexp.MustCompile(`(?m)^(panic: |fatal error: |thread '.*' pani
 func (t *tail) String() string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if cause := panicLine.Find(t.text); cause != nil {
-		return shell.LastLines(string(cause))
+	text := t.secrets.Hide(string(t.text))
+	if cause := panicLine.FindString(text); cause != "" {
+		return shell.LastLines(cause)
 	}
-	return shell.LastLines(string(t.text))
+	return shell.LastLines(text)
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/launch/process/supervisor"
 	"github.com/nacos-tck/nacos-tck/internal/launch/shell"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/wire/memnet"
 )
 
@@ -30,6 +31,8 @@ type Process struct {
 	Stdin          io.WriteCloser
 	// Stop ends the adapter with all that it has started, and returns how it has ended. It is called once, after Stdin is closed.
 	Stop func() (status string)
+	// Secrets are masked where an error quotes its output.
+	Secrets redact.Secrets
 }
 
 // Starter starts an adapter. Its context only bounds the start.
@@ -51,6 +54,7 @@ const exitTime = time.Second
 
 // Program returns a starter for a program. The program ends however this process ends.
 func Program(path string, args ...string) Starter {
+	secrets := redact.InProcess(append([]string{path}, args...)...)
 	return func(_ context.Context, env Environment) (*Process, error) {
 		var stdin, stdout, stderr pipe
 		err := errors.Join(stdin.open(), stdout.open(), stderr.open())
@@ -90,7 +94,7 @@ func Program(path string, args ...string) Starter {
 			time.AfterFunc(exitTime, closeOurs)
 			return job.Status()
 		}
-		return &Process{Stdin: stdin.write, Stdout: stdout.read, Stderr: stderr.read, Stop: stop}, nil
+		return &Process{Stdin: stdin.write, Stdout: stdout.read, Stderr: stderr.read, Stop: stop, Secrets: secrets}, nil
 	}
 }
 

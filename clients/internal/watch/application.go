@@ -56,8 +56,8 @@ func ShellCommand(command []string) string {
 	return strings.Join(words, " ")
 }
 
-// Command returns a starter for a program and its arguments. Its processes end however this process ends. Screen gets its output at
-// once, and log gets it without the secrets of the command.
+// Command returns a starter for a program and its arguments. Its processes end however this process ends. Screen and log get its output
+// line by line, without secrets.
 func Command(command []string, screen, log io.Writer) Starter {
 	return func(servers Servers, _ *memnet.Network) (*Application, error) {
 		// The input stays open, because many programs run until it ends.
@@ -87,7 +87,7 @@ func Command(command []string, screen, log io.Writer) Starter {
 		copied := make(chan struct{})
 		go func() {
 			defer close(copied)
-			_ = redact.In(ShellCommand(command)).Copy(io.MultiWriter(&last, lenient{log}), io.TeeReader(output, lenient{screen}))
+			_ = redact.InProcess(command...).Copy(io.MultiWriter(&last, lenient{log}, lenient{screen}), output)
 		}()
 
 		kill := make(chan struct{}, 1)

@@ -1,9 +1,8 @@
 package watch
 
 import (
+	"encoding/json"
 	"maps"
-	"net/url"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -11,14 +10,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/wire/api"
-)
-
-// secretName matches the names of credentials, and of the content of a configuration, which often has some.
-const secretName = `(?i:content|ak|encrypted-?DataKey|cookie|authorization|[\w.-]*(?:password|secret|token|signature|accessKey)[\w.-]*)`
-
-var (
-	isSecretName   = regexp.MustCompile(`^` + secretName + `$`).MatchString
-	secretProperty = regexp.MustCompile(`("` + secretName + `"\s*:\s*")((?:[^"\\]|\\.)*)`)
 )
 
 // redactor removes the credentials of an application and the contents of its configurations from events, because reports are passed on.
@@ -56,30 +47,29 @@ func contentIn(e *trace.Event) string {
 	return version.ServedConfig(api.Answer{Status: e.Status, Type: e.ResponseType, Body: e.Body}, nil).Content
 }
 
+// hideSecrets keeps the token of the servers, which checks look for.
 func hideSecrets(e *trace.Event) {
 	e.Headers = maps.Clone(e.Headers)
 	for name, value := range e.Headers {
-		if isSecretName(name) {
-			e.Headers[name] = masked(value)
-		}
+		e.Headers[name] = redact.Header(name, value, accessToken)
 	}
-	e.Body = hideInJSON(e.Body)
+	e.Body = hideInBody(e.Body)
 	if e.Protocol == refserver.UDP && e.Kind != refserver.EventReceived {
 		e.RequestBody = masked(e.RequestBody) // its list is JSON inside a string, and no check reads it
 		return
 	}
 	if e.Protocol != refserver.HTTP {
-		e.RequestBody = hideInJSON(e.RequestBody)
+		e.RequestBody = redact.JSON(e.RequestBody, accessToken)
 		return
 	}
 	if e.Query != "" {
-		e.Query = "?" + hideInForm(e.Query[1:])
+		e.Query = "?" + redact.Form(e.Query[1:], accessToken)
 	}
 	switch contentType := strings.ToLower(e.Header("Content-Type")); {
 	case strings.Contains(contentType, "x-www-form-urlencoded"):
-		e.RequestBody = hideInForm(e.RequestBody)
+		e.RequestBody = redact.Form(e.RequestBody, accessToken)
 	case strings.Contains(contentType, "json"):
-		e.RequestBody = hideInJSON(e.RequestBody)
+		e.RequestBody = redact.JSON(e.RequestBody, accessToken)
 	default:
 		e.RequestBody = masked(e.RequestBody)
 	}
@@ -88,37 +78,18 @@ func hideSecrets(e *trace.Event) {
 	}
 }
 
-// masked keeps the token of the servers, which checks look for.
-func masked(value string) string {
-	if value == "" || strings.TrimPrefix(value, "Bearer ") == accessToken {
-		return value
+// masked hides a body whose parts have no names.
+func masked(body string) string {
+	if body == "" {
+		return ""
 	}
 	return redact.Mask
 }
 
-func hideInJSON(text string) string {
-	return secretProperty.ReplaceAllStringFunc(text, func(property string) string {
-		parts := secretProperty.FindStringSubmatch(property)
-		return parts[1] + masked(parts[2])
-	})
-}
-
-// hideInForm keeps all other parameters as the client has written them.
-func hideInForm(form string) string {
-	params := strings.Split(form, "&")
-	for i, param := range params {
-		name, encoded, _ := strings.Cut(param, "=")
-		value, err := url.QueryUnescape(encoded)
-		if err != nil {
-			value = encoded
-		}
-		hidden := hideInJSON(value) // metadata and beats are JSON
-		if isSecretName(name) {
-			hidden = masked(value)
-		}
-		if hidden != value {
-			params[i] = name + "=" + strings.ReplaceAll(url.QueryEscape(hidden), "%2A", "*")
-		}
+// hideInBody also reads the plain text of an error, which can repeat the request.
+func hideInBody(body string) string {
+	if json.Valid([]byte(body)) {
+		return redact.JSON(body, accessToken)
 	}
-	return strings.Join(params, "&")
+	return redact.Secrets{}.Hide(body)
 }

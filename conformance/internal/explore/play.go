@@ -174,11 +174,9 @@ func (p *player) sendHTTP(s *client.Session, c sequence.Call, r api.Request) api
 		return s.Send(c.Do, r)
 	}
 	return s.SendHiding(c.Do, r, func(x *wire.HTTPExchange) {
-		x.RequestBody = strings.ReplaceAll(x.RequestBody, c.Password, redact.Mask)
+		x.RequestBody = redact.Form(x.RequestBody)
 		x.ResponseHeader = nil
-		if token := api.HTTPAnswer(*x).Grant().AccessToken; token != "" {
-			x.Body = strings.ReplaceAll(x.Body, token, redact.Mask)
-		}
+		x.Body = redact.JSON(x.Body)
 	})
 }
 

@@ -6,10 +6,10 @@ import (
 	"maps"
 	"net/http"
 	"net/url"
-	"regexp"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -130,17 +130,10 @@ func assumeAdministrator(s *client.Session) {
 	s.Assume(is == nil || *is, "the check creates accounts: name an administrator with --user")
 }
 
-var (
-	passwordInForm = regexp.MustCompile(`(?i)(password=)[^&]*`)
-	tokenInBody    = regexp.MustCompile(`("accessToken"\s*:\s*")[^"]+`)
-)
-
 func hideSecrets(x *wire.HTTPExchange) {
-	x.RequestBody = passwordInForm.ReplaceAllString(x.RequestBody, "${1}***")
-	x.Body = tokenInBody.ReplaceAllString(x.Body, "${1}***")
-	for _, name := range []string{"Authorization", "Set-Cookie"} {
-		if x.ResponseHeader[name] != "" {
-			x.ResponseHeader[name] = "***"
-		}
+	x.RequestBody = redact.Form(x.RequestBody)
+	x.Body = redact.JSON(x.Body)
+	for name, value := range x.ResponseHeader {
+		x.ResponseHeader[name] = redact.Header(name, value)
 	}
 }

@@ -59,7 +59,9 @@ func Run(ctx context.Context, command, dir string, env []string) error {
 	if ctx.Err() != nil {
 		err = context.Cause(ctx)
 	}
-	return fmt.Errorf("the command %q failed (%w); its output ends with: %s", redact.Command(command), err, Tail(output, redact.In(command)))
+
+	secrets := redact.In(command, redact.InProcess()...)
+	return fmt.Errorf("the command %q failed (%w); its output ends with: %s", redact.Command(command), err, Tail(output, secrets))
 }
 
 // Tail returns the LastLines of a file, without the secrets.

@@ -16,3 +16,19 @@ func TestValuesStayText(t *testing.T) {
 		t.Error("a variable of the shell counts as a placeholder")
 	}
 }
+
+func TestAnEmptyValueStaysAnArgument(t *testing.T) {
+	command := Expand(`set -- --password {db-password} --port; test $# = 3`, map[string]string{"{db-password}": ""})
+	if err := Run(t.Context(), command, "", nil); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestAFailureHasNoSecret(t *testing.T) {
+	t.Setenv("DB_PASSWORD", "of-the-environment")
+	err := Run(t.Context(), `TOKEN='of the command' printenv TOKEN DB_PASSWORD; exit 1`, "", nil)
+	const want = `the command "TOKEN=*** printenv TOKEN DB_PASSWORD; exit 1" failed (exit status 1); its output ends with: *** ⏎ ***`
+	if err == nil || err.Error() != want {
+		t.Errorf("got %v, want %s", err, want)
+	}
+}

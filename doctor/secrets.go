@@ -1,0 +1,19 @@
+package doctor
+
+import "github.com/nacos-tck/nacos-tck/internal/redact"
+
+// hideSecrets masks the accounts of the clients in the findings, because a server or a proxy can repeat a login in its answer.
+func (r *Report) hideSecrets(clients []client) {
+	var known []string
+	for _, c := range clients {
+		known = append(known, c.address.Password, c.address.SecretKey)
+	}
+	secrets := redact.In("", known...)
+
+	for i := range r.Findings {
+		f := &r.Findings[i]
+		f.Title = secrets.HideInMessage(f.Title)
+		f.Evidence = secrets.HideInMessage(f.Evidence)
+		f.Next = secrets.HideInMessage(f.Next)
+	}
+}
