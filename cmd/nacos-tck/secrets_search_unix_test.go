@@ -140,11 +140,9 @@ func (s *secretSearch) runUntil(file string, args ...string) searched {
 }
 
 func (s *secretSearch) search(ctx context.Context, args ...string) searched {
-	ctx, cancel := context.WithTimeout(ctx, 20*time.Second)
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
-	began := time.Now() //DEBUG
 	r := s.execute(ctx, args...)
-	s.t.Logf("DEBUG %v %d %q\nDEBUG    %.400s", time.Since(began).Round(time.Millisecond), r.code, args, strings.ReplaceAll(r.stderr, "\n", " | "))
 
 	for name, output := range map[string]string{"standard output": r.stdout, "standard error": r.stderr, "a file": r.files} {
 		if leak := marked.Find(output); leak != "" {

@@ -31,6 +31,7 @@ func TestNoSecretReachesAnyOutput(t *testing.T) {
 		"arguments":        (*secretSearch).inAllArguments,
 		"logins":           (*secretSearch).inLogins,
 		"no secret":        (*secretSearch).inHarmlessName,
+		"other accounts":   (*secretSearch).inOtherAccounts,
 		"serve":            (*secretSearch).inServe,
 		"upgrade":          (*secretSearch).inWatchedUpgrade,
 		"seeds and --home": (*secretSearch).inSeedsAndHome,
@@ -42,7 +43,7 @@ func TestNoSecretReachesAnyOutput(t *testing.T) {
 }
 
 // harmlessValues are the values without secrets, by the word that the help has for them, as in "--out directory".
-var harmlessValues = strings.Fields(`address addresses areas commit context directory expression file group host:port id ids image
+var harmlessValues = strings.Fields(`address addresses areas client,admin,console commit context directory expression file group host:port id ids image
 	level levels limit line mode name namespace namespaces part path percentage prefix profiles request SECRET/KEY tier tiers version`)
 
 // secretForm is a value with a secret, and the other flags with which a command uses that value.
@@ -69,7 +70,7 @@ func (s *secretSearch) formsOf(flag *pflag.Flag) ([]secretForm, bool) {
 	case "password":
 		return []secretForm{{value: s.secret(), with: []string{"--target", s.echo, "--user", "u"}}}, true
 	case "secret":
-		return []secretForm{{value: s.secret(), with: []string{"--target", s.echo, "--access-key", "id"}}}, true
+		return []secretForm{{value: s.secret(), with: []string{"--target", s.closed, "--access-key", "id"}}}, true
 	case "base64", "name:password", "header:value":
 		return []secretForm{{value: s.secretWithout(":"), with: []string{"--auth", "on"}}}, true
 	case "command":
@@ -90,7 +91,7 @@ func (s *secretSearch) formsOf(flag *pflag.Flag) ([]secretForm, bool) {
 	case "NAME=value":
 		return []secretForm{{value: "MYSQL_PWD=" + s.secret() + `="`, with: []string{"--target", s.closed}}}, true
 	}
-	return nil, slices.Contains(harmlessValues, kind)
+	return nil, slices.Contains(harmlessValues, kind) || flag.Name == "perfMode" // its help has no such word
 }
 
 func (s *secretSearch) urls() []secretForm {
@@ -142,19 +143,19 @@ func (s *secretSearch) inAllFlags() {
 
 // argumentsFor returns a command line with a form, and with what else the command needs to get as far as that value.
 func (s *secretSearch) argumentsFor(c *cobra.Command, flag *pflag.Flag, form secretForm) []string {
-	args := append(strings.Fields(c.CommandPath())[1:], "--"+flag.Name, form.value)
+	needs := map[string][]string{
+		"nacos-tck bench":            {"--rate", "100"},
+		"nacos-tck bench pair":       {"--a", s.closed, "--b", s.closed + "/other", "--rate", "100"},
+		"nacos-tck client":           {"--select", "client.redo.batch-member"},
+		"nacos-tck serve":            {"--port", "0", "--ready-file", "missing/ready"}, // so that it ends after its start
+		"nacos-tck snapshot restore": {s.write("data.yaml", "configs: [{dataId: a, content: b}]")},
+		"nacos-tck upgrade":          {"--to", "2.5.1"},
+		"nacos-tck upgrade check":    {"--to", "2.5.1"},
+	}[c.CommandPath()]
+	args := slices.Concat(strings.Fields(c.CommandPath())[1:], needs, []string{"--" + flag.Name, form.value})
+
 	if len(form.with) > 0 && c.Flags().Lookup(strings.TrimPrefix(form.with[0], "--")) != nil {
 		args = append(args, form.with...)
-	}
-
-	needs := map[string][]string{
-		"nacos-tck upgrade check":    {"--to", "2.5.1"},
-		"nacos-tck snapshot restore": {s.write("empty.yaml", "configs: [{dataId: a, content: b}]")},
-		"nacos-tck client":           {"--select", "client.redo.batch-member"},
-		"nacos-tck serve":            {"--port", "-1"},
-	}[c.CommandPath()]
-	if !slices.Contains(needs, "--"+flag.Name) {
-		args = append(args, needs...)
 	}
 	if c.Flags().Lookup("out") != nil {
 		args = append(args, "--out", "out")
@@ -183,7 +184,7 @@ func (s *secretSearch) inLogins() {
 		s.t.Setenv("NACOS_TCK_PASSWORD", given)
 		for _, command := range [][]string{
 			{"conformance", oneCheck, "--verbose", "--out", "out"},
-			{"bench", "run", smallScenario(s.t, "query/http"), patient, "--out", "out"},
+			{"bench", "run", smallScenario(s.t, "query/http"), patient, "--rate", "200", "--out", "out"},
 			{"snapshot", "--out", "out"},
 			{"upgrade", "check", "--to", "3.0.3"},
 			{"doctor", "--json"},
@@ -194,6 +195,17 @@ func (s *secretSearch) inLogins() {
 			}
 		}
 	}
+}
+
+// inOtherAccounts uses an access key from the environment, and an account for the metrics of a server.
+func (s *secretSearch) inOtherAccounts() {
+	target := "--target=" + refserver.RunT(s.t).Addr()
+	metrics := url.URL{Scheme: "http", User: url.UserPassword("u", s.secret()), Host: s.closed, RawQuery: "token=" + marked.Mark}
+	r := s.run("bench", "run", smallScenario(s.t, "query/http"), target, "--rate", "200", "--server-metrics", metrics.String(), "--out", "out")
+	s.expect(r, "expected metrics at http://u:***@")
+
+	s.t.Setenv("NACOS_TCK_SECRET_KEY", s.secret())
+	s.expect(s.run("conformance", oneCheck, target, "--access-key", "id", "--out", "out"), "PASSED")
 }
 
 // inHarmlessName shows that the search finds a secret that is not masked.

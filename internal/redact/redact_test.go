@@ -129,6 +129,7 @@ func TestHide(t *testing.T) {
 		"Settings{password='a b', user=u, token=t, port=1}":     "Settings{password='***', user=u, token=***, port=1}",
 		`got {"user":"u","pwd":12,"credentials":{"a":["b"]}} c`: `got {"user":"u","pwd":0,"credentials":{"a":["***"]}} c`,
 		"  password: a b\nurl: redis://:pw@h":                   "  password: ***\nurl: redis://:***@h",
+		"db.pwd = a b":                                          "db.pwd = ***",
 		"abc abcd":                                              "*** abcd",
 		"Basic authentication: --password is required":          "Basic authentication: --password is required",
 	} {

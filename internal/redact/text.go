@@ -14,7 +14,7 @@ const (
 
 var (
 	firstMember = regexp.MustCompile(`"[^"\\]*"\s*:`)
-	headerLine  = regexp.MustCompile(`^[ \t>]*([\w.-]+): *(\S[^\r\n]*)`)
+	headerLine  = regexp.MustCompile(`^[ \t>]*([\w.-]+)(?::| +=) *(\S[^\r\n]*)`)
 	// The patterns below have the secret as their group.
 	authorization = regexp.MustCompile(`B(?:earer|asic) +([a-z]*[A-Z\d][\w.=+/-]{6,})`)
 	nativeDSN     = regexp.MustCompile(`:([^\s/]\S*)@(?:tcp|unix)\(`)
@@ -52,7 +52,7 @@ func inGroups(text string, pattern *regexp.Regexp) (places []place) {
 	return places
 }
 
-// inHeader finds the secret of "Name: value", which can also be a line of YAML.
+// inHeader finds the secret of "Name: value" or "name = value": a header, or a line of YAML or of properties.
 func inHeader(text string) []place {
 	at := headerLine.FindStringSubmatchIndex(text)
 	if at == nil || !IsSecretName(text[at[2]:at[3]]) {

@@ -37,6 +37,7 @@ var validValues = map[string]string{
 	"intSlice":       "whole numbers, separated by commas",
 	"stringSlice":    "values without quotes, separated by commas",
 	"stringToString": `NAME=value; write "NAME=value" with the double quotes if the value has both a comma and an equals sign`,
+	"time":           "a date and a time such as 2026-01-31T12:00:00Z",
 	"uint32":         "a whole number from 0 to 4294967295",
 	"uint64":         "a whole number from 0 to 18446744073709551615",
 }
