@@ -180,8 +180,10 @@ func (s Secrets) Copy(to io.Writer, from io.Reader) error {
 	in := bufio.NewReaderSize(from, longestLine)
 	for {
 		line, readErr := in.ReadSlice('\n')
-		if _, err := io.WriteString(to, s.Hide(string(line))); err != nil {
-			return err
+		if len(line) > 0 { // even an empty write waits for the reader of a pipe
+			if _, err := io.WriteString(to, s.Hide(string(line))); err != nil {
+				return err
+			}
 		}
 
 		switch {
