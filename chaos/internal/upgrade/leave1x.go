@@ -12,6 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	facts "github.com/nacos-tck/nacos-tck/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/prepare"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -24,20 +25,16 @@ func (r *runner) isHalfway(ctx context.Context) bool {
 	return facts.StageOf(ctx, r.observer.Addresses()) == facts.Leaving1x
 }
 
-// saveRaftLogs has each node write a Raft snapshot, if the cluster will start the next version without the Raft logs.
-func (r *runner) saveRaftLogs(ctx context.Context, step cluster.UpgradeStep) {
-	for index, node := range r.observer.Addresses() {
-		self, version := members.Self(ctx, node)
-		if len(self.RaftGroups) == 0 || !facts.CannotReadRaftLog(self.Version, step.Version) {
-			continue
-		}
+// prepareCluster does what "upgrade prepare" does, if the step needs that.
+func (r *runner) prepareCluster(ctx context.Context, step cluster.UpgradeStep) {
+	from := members.Version(ctx, r.Nodes[0].HTTPOptions())
+	if len(r.Nodes) == 1 || !prepare.IsNeeded(from, step.Version) {
+		return
+	}
 
-		r.scenario.ShowProgress("writing a Raft snapshot at " + history.NodeName(index) + ", because the new version cannot read its Raft log")
-		answer := api.HTTPAnswer(node.Send(ctx, version.WriteRaftSnapshot(self).HTTPRequest, writeTime))
-		if !answer.Acknowledged() { // the node still gets its data from the leader
-			note := fmt.Sprintf("Node %d has written no Raft snapshot. It answered: %d %.200s%s", index, answer.Status, answer.Body, answer.Err)
-			r.rec.Fact(history.EventNote, note)
-		}
+	_, err := prepare.Cluster(ctx, r.Nodes[0], r.Rate, r.scenario.ShowProgress)
+	if err != nil { // the comparison shows what that costs
+		r.rec.Fact(history.EventNote, "The cluster was not prepared for the step from 1.x: "+err.Error())
 	}
 }
 

@@ -223,7 +223,7 @@ func (r *runner) prepare(ctx context.Context, step cluster.UpgradeStep) {
 		r.closeDoubleWrite(ctx)
 	}
 	if r.IsRehearsal {
-		r.saveRaftLogs(ctx, step)
+		r.prepareCluster(ctx, step)
 	}
 
 	returnsTo1x := r.in1x && step.Rollback || release.Is1x(r.To)

@@ -144,8 +144,8 @@ func (p *planner) service(s seed.Service) {
 }
 
 // settings creates a service of the right kind, because since 2.0 it refuses instances of the other.
-func (p *planner) settings(id api.Service, s seed.Service) {
-	key := snapshot.ServiceKey(snapshot.Settings, s, "")
+// settingsOf returns the parameters that create or update a service.
+func settingsOf(s seed.Service) map[string]string {
 	settings := map[string]string{
 		"protectThreshold": fmt.Sprint(s.ProtectThreshold), "metadata": metadataJSON(s.Metadata, nil),
 		"ephemeral": strconv.FormatBool(s.Ephemeral),
@@ -153,6 +153,12 @@ func (p *planner) settings(id api.Service, s seed.Service) {
 	if s.Selector != nil {
 		settings["selector"] = client.ToJSON(map[string]string{"type": s.Selector.Type, "expression": s.Selector.Expression})
 	}
+	return settings
+}
+
+func (p *planner) settings(id api.Service, s seed.Service) {
+	key := snapshot.ServiceKey(snapshot.Settings, s, "")
+	settings := settingsOf(s)
 	if _, exists := p.present[key.Owner()]; exists {
 		p.addOrUpdate(key, p.API.UpdateService(id, settings))
 		return

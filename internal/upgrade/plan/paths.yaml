@@ -8,11 +8,17 @@
 - from: 1.4.8
   to: 2.0.4
   setup: &mysql [cluster, external database]
-  how: without the old Raft logs
+  how: after upgrade prepare, without the old Raft logs
   restarts: true
   result: All data was kept.
   recommended: true
   advice: Follow the runbook. With persistent writes, gRPC clients or empty services during the step, most runs left the cluster broken.
+- from: 1.4.8
+  to: 2.0.4
+  setup: *mysql
+  how: after a Raft snapshot, without upgrade prepare
+  result: The settings of services were lost. All other data was kept.
+  advice: Run upgrade prepare first.
 - from: 1.4.8
   to: 2.0.4
   setup: *mysql

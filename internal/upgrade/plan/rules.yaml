@@ -191,10 +191,22 @@ rules:
     probe: RocksDB tables
     title: The new version has an older RocksDB, and cannot read the Raft log of the old one. The upgrade seems to work, but at the next
       restart naming answers 503 on every node ("Unknown Footer version").
-    next: Leave the Raft logs behind, as the runbook of a rehearsal does. For each node in turn, write a Raft snapshot,
-      stop the node, and start the new version without the folders data/protocol/raft/*/log.
+    next: Do as the runbook of a rehearsal does. Run nacos-tck upgrade prepare, and then start the new version on one node after the
+      other without the folders data/protocol/raft/*/log.
     source: measured from 1.4.8 to 2.0.4; pom.xml has JRaft 1.3.9 since 1.4.4, but at most 1.3.8 from 2.0.0 to 2.2.0.1
-  - {<<: *raft-format, from: {since: 2.2.1}, source: "the same releases of JRaft, on the way back"}
+  - <<: *raft-format
+    from: {since: 2.2.1}
+    next: For each node in turn, write a Raft snapshot, and start the other version without the folders data/protocol/raft/*/log.
+    source: the same releases of JRaft, on the way back
+  - id: service-settings
+    from: &with-jraft {since: 1.4.0, before: 2.0.0}
+    to: &with-modes {since: 2.0.0, before: 2.2.0}
+    if: [cluster]
+    level: note
+    title: The new version converts the threshold, metadata and health checks of a service only if the Raft log has a recent write of that
+      service. Otherwise they are lost.
+    next: Run nacos-tck upgrade prepare right before you replace the first node.
+    source: measured from 1.4.8 to 2.0.4; Service.update of 2.0.4
   - id: ports
     new: {since: 2.0.0}
     level: note
@@ -582,11 +594,14 @@ before:
 during:
   - if: [no cluster]
     next: Stop the server and start the new version. Clients get no answers meanwhile.
+  - from: *with-jraft
+    to: *with-modes
+    if: [cluster]
+    next: Right before the first node, run nacos-tck upgrade prepare.
   - from: *new-rocksdb
     to: *old-rocksdb
     if: [cluster]
-    next: 'Before you stop a node, have it write a Raft snapshot: POST /v1/core/ops/raft with the JSON
-      {"command":"doSnapshot","value":"ITS_IP:7848"}. Give the new version its folder data without data/protocol/raft/*/log.'
+    next: Give each new node the folder data of the old one without data/protocol/raft/*/log.
   - if: [cluster]
     next: Replace one node at a time, keeping its address. Go on when all members are UP and every Raft group has a leader.
 after:

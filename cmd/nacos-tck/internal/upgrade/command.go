@@ -46,7 +46,7 @@ The exit code is 0 if all nodes are upgraded and have kept all, 1 if not, and 2 
   nacos-tck upgrade --target nacos-0,nacos-1,nacos-2 --to 2.5.1 --read-only --out results -- ./upgrade.sh`,
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) > 0 && c.ArgsLenAtDash() != 0 {
-				return exit.Usage("expected check, or -- before the command that upgrades the servers; found %q", args[0])
+				return exit.Usage("expected check, prepare, or -- before the command that upgrades the servers; found %q", args[0])
 			}
 			return nil
 		},
@@ -58,7 +58,7 @@ The exit code is 0 if all nodes are upgraded and have kept all, 1 if not, and 2 
 	f.Target.RegisterAccess(c)
 	f.Target.RegisterStart(c)
 	f.Register(c)
-	c.AddCommand(newCheck())
+	c.AddCommand(newCheck(), newPrepare())
 	return c
 }
 

@@ -1,0 +1,55 @@
+package restore
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// RewriteServices writes each service of a node of Nacos 1.x that has settings, with the values that the node shows. Such a write also
+// has the settings of the clusters of that service. It returns the number of the services that it has written.
+func RewriteServices(ctx context.Context, node *fixtures.Target, o Options) (written int, err error) {
+	found, err := capture.Take(ctx, []*fixtures.Target{node}, capture.Options{Rate: o.Rate, Progress: o.Progress})
+	if err != nil {
+		return 0, err
+	}
+	for _, u := range found.Unread() {
+		if snapshot.Concerns(u, snapshot.Settings) || snapshot.Concerns(u, snapshot.Cluster) || snapshot.Concerns(u, snapshot.Namespace) {
+			return 0, fmt.Errorf("expected %s to show all services, but could not read %s", node.HTTP, snapshot.DescribeUnread(u))
+		}
+	}
+
+	hasSettings := map[snapshot.Key]bool{}
+	for key := range found.Items() {
+		if key.Kind == snapshot.Settings || key.Kind == snapshot.Cluster {
+			hasSettings[key.Owner()] = true
+		}
+	}
+
+	c := client.New(node, o.Rate)
+	defer c.Close()
+	for _, s := range found.Services {
+		key := snapshot.ServiceKey(snapshot.Service, s, "")
+		if !hasSettings[key] {
+			continue
+		}
+
+		settings := settingsOf(s)
+		if selector, isSet := settings["selector"]; isSet { // 1.x decodes this parameter twice
+			settings["selector"] = strings.NewReplacer("%", "%25", "+", "%2B").Replace(selector)
+		}
+
+		answer := c.Send(ctx, api.V1.UpdateService(snapshot.IDOfService(s), settings))
+		if !answer.Acknowledged() {
+			return written, fmt.Errorf("expected %s to accept the settings of %s: %w", node.HTTP, key, client.AnswerError{Answer: answer})
+		}
+		written++
+	}
+	return written, nil
+}

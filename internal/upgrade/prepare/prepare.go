@@ -1,0 +1,97 @@
+// Package prepare makes a cluster of Nacos 1.4 ready for the step to 2.0 or 2.1.
+//
+// A new node converts the settings of a service (threshold, metadata, selector and health checks) only when it applies a write of that
+// service from the Raft log. Settings that are older than the last Raft snapshot are silently lost. So the members first write a Raft
+// snapshot, which also lets them leave their logs behind, and then the settings are written again.
+//
+// Source: nacos 2.0.4 Service.update is the only caller of doubleWriteMetadataToV2 for a service that stays; measured from 1.4.8 to 2.0.4.
+package prepare
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/members"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// IsNeeded reports whether a cluster must be prepared for a step. Releases before 1.4 have no log of JRaft.
+func IsNeeded(from, to string) bool {
+	return is14(from) && release.Compare(to, "2.0.0") >= 0 && !upgrade.LacksDoubleWrite(to)
+}
+
+func is14(version string) bool { return release.Between(version, "1.4.0", "2.0.0") }
+
+// ErrNotReady is the cause of the errors before the first write.
+var ErrNotReady = errors.New("nothing was written")
+
+// Cluster prepares all members of the cluster of a node, and returns the number of services that it has written. It changes no value,
+// and can be repeated. rate limits the requests per second, and is 0 for no limit.
+func Cluster(ctx context.Context, node *fixtures.Target, rate int, progress func(string)) (services int, err error) {
+	listed := members.List(ctx, node.HTTPOptions())
+	if err := checkMembers(listed); err != nil {
+		return 0, fmt.Errorf("%w; %w", err, ErrNotReady)
+	}
+
+	for _, member := range listed {
+		progress("writing a Raft snapshot at " + member.Address)
+		if err := writeRaftSnapshot(ctx, node.HTTPOptions(), member); err != nil {
+			return 0, err
+		}
+	}
+
+	progress("writing the settings of the services again, with their present values")
+	return restore.RewriteServices(ctx, node, restore.Options{Rate: rate, Progress: progress})
+}
+
+// checkMembers demands a healthy cluster, because a write in any other can leave a log entry that 2.0 cannot apply.
+func checkMembers(listed []api.Member) error {
+	switch len(listed) {
+	case 0:
+		return errors.New("expected the member list, found none: name an administrator with --user")
+	case 1:
+		return errors.New("expected a cluster, found a single server: it needs snapshot restore after the upgrade instead")
+	}
+
+	for _, m := range listed {
+		if m.State != "UP" {
+			return fmt.Errorf("expected all members to be UP, found %s %s: repair that first", m.Address, m.State)
+		}
+		if !is14(m.Version) {
+			return fmt.Errorf("expected Nacos 1.4 on all members, found %q on %s: this comes before the first node is replaced",
+				m.Version, m.Address)
+		}
+	}
+
+	stopped := members.StoppedGroupsIn(listed)
+	if names := slices.Sorted(maps.Keys(stopped)); len(names) > 0 {
+		return fmt.Errorf("expected Raft to work, but the group %s %s: repair that first", names[0], stopped[names[0]])
+	}
+	return nil
+}
+
+// writeRaftSnapshot repeats its request, because Nacos waits only 5 s for a member, whose snapshot goes on after that time.
+func writeRaftSnapshot(ctx context.Context, node wire.HTTPOptions, member api.Member) error {
+	const limit, pause, answerTime = 20 * time.Second, 5 * time.Second, 15 * time.Second
+
+	var answer api.Answer
+	isWritten := poll.Until(ctx, limit, pause, func() bool {
+		answer = api.HTTPAnswer(node.Send(ctx, api.V1.WriteRaftSnapshot(member).HTTPRequest, answerTime))
+		return answer.Acknowledged()
+	})
+	if !isWritten {
+		return fmt.Errorf("expected %s to write a Raft snapshot, found the answer %d %.200s%s: read its logs/alipay-jraft.log",
+			member.Address, answer.Status, answer.Body, answer.Err)
+	}
+	return nil
+}
