@@ -285,6 +285,10 @@ func TestClusters(t *testing.T) {
 	}
 	expectNoProblem(t, with(fmt.Sprintf(list, leader, ""), "{}"))
 	expect(t, with(fmt.Sprintf(list, "", ""), "{}"), "raft-leader", doctor.Problem, "naming_persistent_service has no leader")
+	const unreadableLog = leader + `,"errMsg":"Error [type=ERROR_TYPE_LOG, status=Status[EIO<1014>: Fail to append log entries]]"`
+	expect(t, with(fmt.Sprintf(list, unreadableLog, ""), "{}"), "raft-format", doctor.Problem, "naming_persistent_service at 10.0.0.1:8848")
+	newer := strings.Replace(fmt.Sprintf(list, unreadableLog, ""), "2.0.3", "2.2.3", 1)
+	expect(t, with(newer, "{}"), "raft-leader", doctor.Problem, "ERROR_TYPE_LOG")
 	const down = `,{"address":"10.0.0.2:8848","state":"DOWN"},{"address":"10.0.0.3:8848","state":"DOWN"}`
 	NewWithT(t).Expect(with(fmt.Sprintf(list, leader, down), "{}").Findings).To(ContainElement(HaveField("ID", "raft-leader")))
 	oneDown := strings.Replace(down, "DOWN", "UP", 1)
