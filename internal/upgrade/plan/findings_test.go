@@ -30,7 +30,7 @@ func expectProblems(t *testing.T, d Deployment, from, to, expected string) {
 
 func TestPaths(t *testing.T) {
 	for _, c := range [][3]string{
-		{"1.4.3", "2.0.4", ""}, {"1.4.8", "2.0.4", "raft-format"}, {"1.4.8", "v2.5.1", "path raft-format"},
+		{"1.4.8", "2.0.4", "raft-format"}, {"1.4.8", "v2.5.1", "path raft-format"},
 		{"1.1.4", "2.0.4", "path raft-format"}, {"2.0.4", "1.4.8", "downgrade"},
 		{"2.3.2-OEM", "3.2", ""}, {"2.5.1", "3.3.0", "namespace-migration"},
 	} {

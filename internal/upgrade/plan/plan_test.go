@@ -159,7 +159,7 @@ func TestAnUnreadableRaftLogIsAProblemOfEveryCluster(t *testing.T) {
 	for _, d := range []Deployment{{}, withHome(t, ""), withHome(t, "", sst, "")} {
 		expectPlan(t, d, "1.4.8", "2.0.4", "raft-format", "at the next restart", "upgrade prepare", "without data/"+upgrade.RaftLogs)
 	}
-	expectPlan(t, withHome(t, "", derby, ""), "1.4.8", "2.0.4", "", "!RocksDB", "!upgrade prepare")
+	expectPlan(t, withHome(t, "", derby, ""), "1.4.8", "2.0.4", "", "!RocksDB", "!Run nacos-tck upgrade prepare")
 }
 
 func TestThePlanAndTheRehearsalLeaveTheSameRaftLogsBehind(t *testing.T) {

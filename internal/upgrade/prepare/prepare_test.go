@@ -82,8 +82,9 @@ func TestTheSettingsFollowTheRaftSnapshotsAndKeepTheirValues(t *testing.T) {
 
 		g.Expect(s.prepare(t)).To(Equal(3))
 
-		g.Expect(s.writes[:3]).To(HaveEach("Raft snapshot"))
-		g.Expect(s.writes[3:]).To(ConsistOf(HaveSuffix("protected"), HaveSuffix("selected"), HaveSuffix("unchecked")))
+		const snapshots = 5 // one request for each member, of which the first node passes two on
+		g.Expect(s.writes[:snapshots]).To(HaveEach("Raft snapshot"))
+		g.Expect(s.writes[snapshots:]).To(ConsistOf(HaveSuffix("protected"), HaveSuffix("selected"), HaveSuffix("unchecked")))
 		after, _ := capture.Take(t.Context(), s.Nodes(), capture.Options{})
 		g.Expect(compare.Snapshots(before, after).Changes).To(BeEmpty())
 	})
