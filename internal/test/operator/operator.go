@@ -118,12 +118,18 @@ func (o *Operator) Paste(ctx context.Context, node int, b Block) (Result, error)
 
 // pasteUntilDone is Paste for an operator who repeats a block.
 func (o *Operator) pasteUntilDone(ctx context.Context, node int, b Block) error {
+	_, err := o.Paste(ctx, node, b)
+	return o.repeatAfter(ctx, err)
+}
+
+// repeatAfter pastes the block of a failure again, as often as the operator wants to.
+func (o *Operator) repeatAfter(ctx context.Context, err error) error {
 	for times := 1; ; times++ {
-		_, err := o.Paste(ctx, node, b)
 		failure, hasFailed := errors.AsType[*Failure](err)
 		if !hasFailed || o.PastesAgain == nil || !o.PastesAgain(failure, times) {
 			return err
 		}
+		_, err = o.Paste(ctx, failure.Node, failure.Block)
 	}
 }
 
@@ -188,12 +194,7 @@ func (o *Operator) once(ctx context.Context, b Block, later Blocks) error {
 		applied.Text += " --apply"
 		return o.pasteAll(ctx, later[0], applied, b)
 	}
-
-	failure, hasFailed := errors.AsType[*Failure](err)
-	if hasFailed && o.PastesAgain != nil && o.PastesAgain(failure, 1) {
-		return o.pasteUntilDone(ctx, 0, b)
-	}
-	return err
+	return o.repeatAfter(ctx, err)
 }
 
 func (o *Operator) pasteAll(ctx context.Context, blocks ...Block) error {

@@ -21,8 +21,16 @@ func TestAClusterGoesForwardAndBothWaysBack(t *testing.T) {
 	}
 	c := newCluster(t, "dash", s, "1.4.8", "2.0.4")
 	replacement, rest := c.Blocks.Forward(1).Before("Wait until")
+	preparation, replacement := replacement.Before("Prepare Raft")
+	c.follow(preparation)
+	c.write(c.dir+"/not ready", "")
+	c.refuses(0, replacement[0], "not prepared")
+	c.refuses(0, replacement[1], "1-raft has not been verified")
+	os.Remove(c.dir + "/not ready")
+
+	// A later Raft snapshot would hide the writes of the preparation from the new version.
 	c.follow(replacement)
-	c.Expect(c.read(c.file(0, "2.0.4", raftSnapshot))).To(Equal("1.4.8"))
+	c.Expect(c.file(0, "2.0.4", raftSnapshot)).NotTo(BeAnExistingFile())
 	c.Expect(c.read(c.file(0, "1.4.8", raftLogFile))).To(Equal("1.4.8"))
 
 	// The mode of 1.x and a loss keep double write on, and the way back open.
@@ -61,6 +69,7 @@ func TestAClusterTakesTwoStepsAndOneBack(t *testing.T) {
 	replacement, _ := c.Blocks.Forward(2).Before("Restart")
 	c.follow(replacement)
 	c.follow(c.Blocks.BackWithCurrentData(2))
+	c.Expect(c.read(c.file(0, "2.0.4", raftSnapshot))).To(Equal("2.5.1"))
 	c.Expect(c.history(0, "2.0.4")).To(Equal(
 		"start 1.4.8, stop 1.4.8, start 2.0.4, stop 2.0.4, start 2.0.4, stop 2.0.4, start 2.5.1, stop 2.5.1, start 2.0.4"))
 
@@ -77,7 +86,7 @@ func TestTheLoginAndItsSettingsReach33(t *testing.T) {
 	c := newCluster(t, "bash", withLogin, "2.0.4", "3.3.0")
 	c.write(c.file(0, "2.0.4", "conf/application.properties"), c.read(c.file(0, "2.0.4", "conf/application.properties"))+
 		"\nnacos.core.auth.default.token.expire.seconds: 60\nnacos.core.auth.caching.enabled=false\nspring.datasource.platform=mysql")
-	c.follow(c.Blocks.Forward(1).In("Back up|Change the database|Carry over"))
+	c.follow(c.Blocks.Forward(1).In("Close double write|Back up|Change the database|Carry over"))
 
 	carried := properties.MustLoadFile(c.file(0, "3.3.0", "conf/application.properties"), properties.ISO_8859_1).Map()
 	for name, value := range map[string]string{

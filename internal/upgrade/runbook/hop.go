@@ -6,6 +6,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/prepare"
 )
 
 // hop is a Hop at its place in a runbook.
@@ -71,6 +72,9 @@ func (h hop) crosses(version string) bool {
 func (h hop) changesMode() bool {
 	return h.IsCluster && h.crosses("2.0.0") && !upgrade.LacksDoubleWrite(h.To)
 }
+
+// needsPreparation reports whether the cluster would lose the settings of its services without "upgrade prepare".
+func (h hop) needsPreparation() bool { return h.IsCluster && prepare.IsNeeded(h.From, h.To) }
 
 // dropsDoubleWrite reports whether the old nodes have double write, and the new nodes do not.
 func (h hop) dropsDoubleWrite() bool {

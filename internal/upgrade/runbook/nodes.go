@@ -20,13 +20,13 @@ func (h hop) replace() *step {
 	leftOut := h.raftLogs(h.From, h.To)
 	if leftOut != "" {
 		s.say("The new version cannot read the Raft logs of the old one, and would fail only at its second start. " +
-			"So the old node writes its state to Raft snapshots, and the new node gets its data without the logs.")
+			"So the new node gets its data with the Raft snapshots and without the logs, and the latest changes from the others.")
 	}
 
 	s.say("The first block checks all that it can, and then stops the node:")
 	s.run(EachNode,
 		h.checkFolders(),
-		h.requireBackups(when(len(h.Schema) > 0, h.name("schema"))),
+		h.requireBackups(when(len(h.Schema) > 0, h.name("schema")), when(h.needsPreparation(), h.name("raft"))),
 		"require_on_node "+h.name("prepared"),
 		`is_unused && has_room "$OLD" "$NEW"`,
 		checkPrograms(h.To)+` && can_start "$OLD" && can_start "$NEW"`,
@@ -34,7 +34,7 @@ func (h hop) replace() *step {
 		h.checkHealth(),
 		when(h.dropsDoubleWrite(), "at_all_nodes double_write_is_closed"),
 		"adopt_user",
-		when(leftOut != "", "write_raft_snapshot"),
+		when(leftOut != "" && !h.needsPreparation(), "write_raft_snapshot"), // after the preparation, it would hide the new writes
 		"verified_on_node may-be-replaced",
 		`stop_node "$OLD"`)
 

@@ -28,7 +28,7 @@ func TestTheWayFrom1xTo3HasItsInstructionsInOrder(t *testing.T) {
 	g.Expect(strings.Count(rest, "delete_copies config_info ")).To(Equal(1))
 	for _, text := range []string{
 		"## Step 1", "Stop all writes of persistent instances", "save_snapshot before-1.yaml", "dump_database", "+ 1001",
-		"server.identity.key=", "write_raft_snapshot", "warmup=false", "has_left_1x", "compare_with before-1.yaml", "close_double_write",
+		"server.identity.key=", "prepare_cluster", "warmup=false", "has_left_1x", "compare_with before-1.yaml", "close_double_write",
 		"Restart one node after the other", "compare_with before-1.yaml", "The way back from step 1", "only while double write is on",
 		"## Step 2", "A name is refused.", "apply_schema 2 1", "plugin.nacos.token.secret.key", "double_write_is_closed",
 		"## Step 3", "nacos.server.main.port", "has_programs 17", "The rehearsal includes this way", "delete_copies",

@@ -3,6 +3,8 @@ package runbook
 import (
 	"fmt"
 	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
 // steps returns the instructions for a hop.
@@ -21,6 +23,7 @@ func (h hop) steps() []*step {
 	add(h.crosses("2.0.0") || h.crosses("3.0.0"), h.openPorts())
 	add(true, h.carryOver())
 	add(true, h.watch())
+	add(h.needsPreparation(), h.prepareRaft())
 	add(true, h.replace())
 	add(h.changesMode(), h.awaitMode())
 	add(true, h.check())
@@ -64,15 +67,15 @@ func (h hop) backUp() *step {
 }
 
 // requireBackups returns the command which demands the backups, and further steps.
-func (h hop) requireBackups(further string) string {
-	steps := []string{"require", h.name("snapshot"), when(h.HasDatabase, h.name("dump")), further}
+func (h hop) requireBackups(further ...string) string {
+	steps := append([]string{"require", h.name("snapshot"), when(h.HasDatabase, h.name("dump"))}, further...)
 	return strings.Join(strings.Fields(strings.Join(steps, " ")), " ")
 }
 
 func (h hop) changeDatabase() *step {
 	s := newStep("Change the database").say("The old nodes keep running. The statements are in `schema.sql`.")
 	return s.run(Once,
-		h.requireBackups(""),
+		h.requireBackups(),
 		"check_dump "+h.dumpFile(),
 		fmt.Sprintf("apply_schema %d %d", h.number, len(h.Schema)),
 		"verified "+h.name("schema"))
@@ -95,6 +98,14 @@ func (h hop) openPorts() *step {
 func (h hop) watch() *step {
 	s := newStep("Start watching").say(`Go on when this says "Upgrade the servers now". It only reads.`)
 	return s.run(SecondShell, fmt.Sprintf(`tck upgrade --target "$NODES" --to %s --read-only --out step-%d`, h.newVersion, h.number))
+}
+
+func (h hop) prepareRaft() *step {
+	s := newStep("Prepare Raft")
+	s.say("The new version converts the threshold, metadata and health checks of a service only from a recent write. So each node writes " +
+		"a Raft snapshot, and then these settings are written again with their present values. Replace the first node right afterwards; " +
+		"after a pause of minutes, paste this block again first.")
+	return s.run(Once, h.requireBackups(), "prepare_cluster", "verified "+h.name("raft"))
 }
 
 func (h hop) awaitMode() *step {
@@ -137,6 +148,10 @@ func (h hop) checkAgain() *step {
 		"at_all_nodes runs_version "+h.newVersion,
 		h.checkHealth(),
 		h.compare("done"))
+	if release.Compare(h.To, "2.0.0") >= 0 {
+		s.say("By a known defect of Nacos, a restart can make persistent instances unhealthy although their cluster has no health check. " +
+			"Register such instances again.")
+	}
 	s.say("Allow changes again. Restart one of your applications, and publish a change that it must get.")
 	return s.say("Keep the folder `$OLD` and the backups until you no longer need a way back.")
 }

@@ -67,7 +67,7 @@ func (h hop) backFromBackups() *step {
 	s := newStep(fmt.Sprintf("The way back from step %d, from the backups", h.number))
 	s.say("Take this way if the first one fails or is closed. All changes since the backup are lost, and clients get no answers meanwhile.")
 	s.run(Once,
-		h.requireBackups(""),
+		h.requireBackups(),
 		when(h.HasDatabase, "check_dump "+h.dumpFile()),
 		"verified "+h.name("may-go-back"))
 

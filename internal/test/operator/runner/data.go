@@ -5,6 +5,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"net"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -15,15 +16,17 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 )
 
-// seed returns 3 namespaces, 40 configurations, 8 persistent instances, and 3 users with a role and a permission each.
+// seed returns 3 namespaces, 40 configurations, 4 services with settings and 2 persistent instances each, and 3 users with a
+// role and a permission each.
 func seed() string {
 	var namespaces, configs, services, users, roles, permissions string
 	for i, id := range []string{"public", "dev", "test", "prod"} {
 		for n := range 10 {
 			configs += fmt.Sprintf("- {namespace: %s, dataId: app-%d.yaml, type: yaml, tags: [tag-%[2]d], content: 'name: 订单 %[2]d'}\n", id, n)
 		}
-		services += fmt.Sprintf("- {namespace: %s, name: orders, clusters: [{name: DEFAULT, checker: {type: NONE}}], instances: "+
-			"[{ip: 127.63.1.%d, port: 9, metadata: {zone: east}}, {ip: 127.63.2.%[2]d, port: 9, weight: 2}]}\n", id, i+1)
+		services += fmt.Sprintf("- {namespace: %s, name: orders, protectThreshold: 0.5, metadata: {owner: a}, "+
+			"clusters: [{name: DEFAULT, checker: {type: NONE}}], "+
+			"instances: [{ip: 127.63.1.%d, port: 9, metadata: {zone: east}}, {ip: 127.63.2.%[2]d, port: 9, weight: 2}]}\n", id, i+1)
 		if i == 0 {
 			continue
 		}
@@ -34,6 +37,25 @@ func seed() string {
 	}
 	return fmt.Sprintf("namespaces:\n%sconfigs:\n%sservices:\n%susers:\n%sroles:\n%spermissions:\n%s",
 		namespaces, configs, services, users, roles, permissions)
+}
+
+// answerHealthChecks listens at the port of the persistent instances. By the known defect unhealthy-after-restart, Nacos can probe
+// them after a restart although their cluster has no health check, and a failed probe would make them unhealthy for good.
+func answerHealthChecks() error {
+	listener, err := net.Listen("tcp", ":9") // in the network of this round
+	if err != nil {
+		return err
+	}
+	go func() {
+		for {
+			connection, err := listener.Accept()
+			if err != nil {
+				return
+			}
+			connection.Close()
+		}
+	}()
+	return nil
 }
 
 // write gives the cluster the data of a seed. It repeats a failed restore, because Nacos refuses a permission until it knows the role.

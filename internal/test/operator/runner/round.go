@@ -78,7 +78,7 @@ func (r *round) setUp(ctx context.Context) (err error) {
 	if err := r.startDatabase(ctx); err != nil {
 		return err
 	}
-	if err := cmp.Or(r.install(), r.writeRunbook()); err != nil {
+	if err := cmp.Or(r.install(), r.writeRunbook(), answerHealthChecks()); err != nil {
 		return err
 	}
 

@@ -71,6 +71,12 @@ save_snapshot() (
     fail "The snapshot is not complete. Remove the cause above, and paste the block again."
 )
 
+# Lets each node of 1.4 write a Raft snapshot, and then writes the settings of the services again.
+prepare_cluster() (
+  tck upgrade prepare --target "$NODES" ||
+    fail "The cluster is not prepared. Remove the cause above, and paste the block again, unless you have replaced a node."
+)
+
 # compare_with FILE STEP compares the nodes with a snapshot.
 compare_with() (
   withdraw "$2" || exit
