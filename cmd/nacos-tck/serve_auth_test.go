@@ -21,7 +21,7 @@ func TestWrongAuthentication(t *testing.T) {
 		"--line 1.4 --auth on":               "--auth-identity: expected a header name and a value",
 		"--line 3.0 --auth shipped":          "--auth-identity: expected a header name and a value",
 		"--auth maybe":                       `--auth: expected on, shipped or off, found "maybe"`,
-		"--auth on --auth-identity name":     `--auth-identity: expected header:value, found "name"`,
+		"--auth on --auth-identity name":     `--auth-identity: expected header:value, found "***"`,
 		"--auth on --auth-admin nacos":       "--auth-admin: expected name:password",
 		"--hardened":                         "expected --auth on or shipped beside them",
 		"--auth-secret c2hvcnQ= --line 2.0":  "expected --auth on or shipped beside them",

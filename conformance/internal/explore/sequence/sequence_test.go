@@ -20,7 +20,7 @@ import (
 
 // notGenerated has the operations of wire/api that no sequence has, by the reason.
 var notGenerated = map[string]string{
-	"it changes the whole server": "SetSwitch ResetClient ReduceConnections WriteRaftSnapshot CreateAdministrator",
+	"it changes the whole server": "SetSwitch ResetClient ReduceConnections WriteRaftSnapshot WriteRaftSnapshotOf CreateAdministrator",
 	"it reads the state of the whole server, which differs between any two": "GetSwitches ListMembers GetSelf GetState GetLiveness " +
 		"ListConnections GetReadiness GetMetrics GetResponsible InspectClients GetPushState GetConsoleState GetUpgradeMetrics CountConnections " +
 		"ListServicesByNamespace GetCapacity QueryDatabase",
