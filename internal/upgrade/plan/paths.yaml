@@ -84,10 +84,8 @@
 - from: 2.5.1
   to: 3.0.3
   setup: *mysql
-  restarts: true
   result: All data was kept, except for the tags of configurations in the default namespace. The v1 and v2 APIs for administrators closed.
-  recommended: true
-  advice: Give every node a server identity.
+  advice: Rehearse it first, and give every node a server identity.
 - from: 2.5.1
   to: 3.0.3
   setup: *embedded

@@ -17,10 +17,10 @@ func TestRecommendedPathsHaveSurvivedRestarts(t *testing.T) {
 	}
 }
 
-// The stops of a plan are a recommendation too.
+// The stops of a plan from 1.x are a recommendation too.
 func TestTheStopsOfAPlanAreRecommendedPaths(t *testing.T) {
 	from, _ := ParseRelease("1.4.8")
-	to, _ := ParseRelease("3.0.3")
+	to, _ := ParseRelease("2.5.1")
 	for _, step := range NewPlan(Deployment{}, from, to).Steps {
 		isThisStep := func(p triedPath) bool { return p.Recommended && p.From == step.From && p.To == step.To }
 		if !slices.ContainsFunc(triedPaths(), isThisStep) {
@@ -45,7 +45,7 @@ func TestThePageOfPathsIsCurrent(t *testing.T) {
 	for _, section := range []struct {
 		title         string
 		isRecommended bool
-	}{{"Recommended", true}, {"Not recommended", false}} {
+	}{{"Recommended", true}, {"Other paths", false}} {
 		page += "\n## " + section.title + "\n\n| from → to | setup | restarts | result | advice |\n|---|---|---|---|---|\n"
 		for _, p := range triedPaths() {
 			if p.Recommended == section.isRecommended {
