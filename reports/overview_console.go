@@ -66,7 +66,7 @@ func (c *console) lanes(o *Overview) {
 	if o.Violation > 0 {
 		row("first violation", strings.Repeat(" ", column(o.Violation))+"^")
 	}
-	axis, clock, legend := "", "", ""
+	var axis, clock, legend string
 	for _, t := range p.ticks() {
 		axis = fmt.Sprintf("%-*s|%g", column(t), axis, t)
 

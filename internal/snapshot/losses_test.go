@@ -30,7 +30,10 @@ func TestARestoreNamesWhatItLeavesOutOrLoses(t *testing.T) {
 		{wanted: "services: [{name: web, ephemeral: true, instances: [{ip: 127.0.0.9, port: 9}]}]"},
 		{wanted: tagged, present: "configs: [{dataId: a, content: x}]", leftOut: "configuration a: the server has it without its tags; add --update"},
 		{wanted: "users: [{name: app, passwordHash: $2a$04$" + strings.Repeat(".", 53) + "}]"},
-		{wanted: "users: [{name: app, passwordFingerprint: \"sha256:" + strings.Repeat("0", 64) + "\"}]", leftOut: "user app was created without its password"},
+		{
+			wanted:  fmt.Sprintf(about, "aiRegistry: 0") + `users: [{name: app, passwordFingerprint: "sha256:` + strings.Repeat("0", 64) + `"}]`,
+			leftOut: "user app was created without its password",
+		},
 		{wanted: "roles: [{role: ROLE_ADMIN, user: boss}]", leftOut: "role ROLE_ADMIN of boss: no API gives this role"},
 		{wanted: "configs: [{dataId: a, content: x, tag: canary}]", leftOut: "the variant with the tag canary of configuration a"},
 		{wanted: "capacities: [{namespace: dev, quota: 5}]", leftOut: "capacities (1)"},

@@ -22,6 +22,7 @@ var notInTables = map[string]string{
 	"CreateAdministrator": "a server that accepts it gets a new password",
 	"ReduceConnections":   "a server that accepts it disconnects the clients of others",
 	"WriteRaftSnapshot":   "a server that accepts it changes its storage",
+	"WriteRaftSnapshotOf": "a server that accepts it changes its storage",
 	"ResetClient":         "it changes no data",
 }
 

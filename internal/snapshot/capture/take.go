@@ -99,8 +99,11 @@ func disagreements(all []snapshot.Snapshot, nodes []*fixtures.Target) (found []s
 
 // confirm reads the items again, and returns the disagreements that stay. The others were changes on their way.
 func confirm(ctx context.Context, nodes []*fixtures.Target, o Options, suspected []seed.Disagreement) []seed.Disagreement {
+	// After a round time, each reading could meet a write of a job that publishes every second.
+	const pause = client.ReplicationTime + 310*time.Millisecond
+
 	o.Clients = false
-	poll.Until(ctx, 2*client.ReplicationTime, client.ReplicationTime, func() bool {
+	poll.Until(ctx, 2*pause, pause, func() bool {
 		if len(suspected) == 0 {
 			return true
 		}
