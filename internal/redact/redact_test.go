@@ -55,14 +55,14 @@ func TestCommandsWithoutSecretsStay(t *testing.T) {
 }
 
 func TestNamesOfSecrets(t *testing.T) {
-	for _, name := range strings.Fields(`user.password db.pwd passwd apiKey credentials PGPASSWORD MYSQL_PWD DB_PASS db.password.0
+	for name := range strings.FieldsSeq(`user.password db.pwd passwd apiKey credentials PGPASSWORD MYSQL_PWD DB_PASS db.password.0
 		accessToken Spas-AccessKey Spas-Signature ak secretKey encryptedDataKey Set-Cookie Authorization content --auth-admin
 		nacos.core.auth.server.identity.value private_key passwordHash 数据库密码`) {
 		if !IsSecretName(name) {
 			t.Errorf("expected %s to be the name of a secret", name)
 		}
 	}
-	for _, name := range strings.Fields(`username --password-from --password-file token.expire.seconds tokenTtl token.cache.enable
+	for name := range strings.FieldsSeq(`username --password-from --password-file token.expire.seconds tokenTtl token.cache.enable
 		signatureVersion Content-Type contentType key serviceKey --auth --client-key bypass mask`) {
 		if IsSecretName(name) {
 			t.Errorf("expected %s to be harmless", name)
@@ -80,7 +80,7 @@ func TestNoSecretSurvivesInACommand(t *testing.T) {
 		} {
 			secret := marked.Secret(random, marked.Special)
 			var words []string
-			for _, part := range strings.Fields(strings.Replace(word, ": ", ":\x00", 1)) {
+			for part := range strings.FieldsSeq(strings.Replace(word, ": ", ":\x00", 1)) {
 				words = append(words, plaintext.ShellWord(strings.NewReplacer("%s", secret, "\x00", " ").Replace(part)))
 			}
 			direct := "app " + strings.Join(words, " ") + " last"

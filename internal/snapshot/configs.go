@@ -32,7 +32,10 @@ const (
 
 // The first releases that store a data key, which they take only over gRPC, and that take one over HTTP.
 // Source: ConfigPublishRequestHandler and ConfigController in the tags of Nacos.
-const FirstWithDataKeys, FirstWithDataKeysOverHTTP = "2.1.0", "2.3.0"
+const (
+	FirstWithDataKeys         = "2.1.0"
+	FirstWithDataKeysOverHTTP = "2.3.0"
+)
 
 // DataKeyOf returns what is compared of a data key, "" for none.
 func DataKeyOf(c seed.Config) string {

@@ -25,10 +25,16 @@ func (s Snapshot) Logins() (ofClients, ofAdministrators, isKnown bool) {
 }
 
 // The administrator that servers create by themselves before 2.4, and on request since then.
-const Administrator, AdministratorRole = "nacos", "ROLE_ADMIN"
+const (
+	Administrator     = "nacos"
+	AdministratorRole = "ROLE_ADMIN"
+)
 
 // What a request without a login gets.
-const Allowed, Refused = "allowed", "refused"
+const (
+	Allowed = "allowed"
+	Refused = "refused"
+)
 
 // MoveBetween takes a seed that someone wrote as meant for the release of the other side, where serve --seed would store it as it is.
 func MoveBetween(before, after Snapshot) permission.Move {

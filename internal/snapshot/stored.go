@@ -67,7 +67,10 @@ func (o *Omissions) OmitUnreadable(version string) {
 }
 
 // The values of seed.Snapshot.Storage.
-const EmbeddedStorage, ExternalStorage = "embedded", "external"
+const (
+	EmbeddedStorage = "embedded"
+	ExternalStorage = "external"
+)
 
 // CountingSQL returns the statement that counts what no API lists. It is empty for a server that is known to have no external database,
 // and for a server that reports no version of Nacos, whose tables are not known.

@@ -11,6 +11,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -43,7 +44,7 @@ func startShell(program string, environment []string, log func(string)) (*Shell,
 		args = []string{"--norc", "--noediting", "-i"}
 	}
 	command := exec.Command(program, args...)
-	command.Env = append(environment[:len(environment):len(environment)], "PS1=", "PS2=", "ENV=", "HISTFILE=/dev/null")
+	command.Env = slices.Concat(environment, []string{"PS1=", "PS2=", "ENV=", "HISTFILE=/dev/null"})
 	command.SysProcAttr = &syscall.SysProcAttr{Setsid: true} // without the terminal of the developer
 
 	input, err := command.StdinPipe()

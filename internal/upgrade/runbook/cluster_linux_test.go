@@ -63,7 +63,7 @@ func newCluster(t *testing.T, shell string, s setup, versions ...string) *cluste
 	t.Cleanup(cancel)
 	c := &cluster{WithT: NewWithT(t), t: t, ctx: ctx, versions: versions}
 	var err error
-	c.dir, err = os.MkdirTemp("", "runbook") // the name of a test may have characters that startup.sh does not survive
+	c.dir, err = os.MkdirTemp("", "runbook") //nolint:usetesting // the name of a test may have characters that startup.sh does not survive
 	c.Expect(err).To(Succeed())
 	t.Cleanup(c.remove)
 

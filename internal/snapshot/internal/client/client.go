@@ -19,7 +19,7 @@ import (
 const (
 	// AnswerTime limits each request.
 	AnswerTime = 30 * time.Second
-	// A request that fails is repeated for RetryTime.
+	// RetryTime is how long a request that fails is repeated.
 	RetryTime  = 2 * time.Second
 	RetryPause = time.Second
 	// ReplicationTime is enough for a change to reach all nodes of a healthy cluster.

@@ -244,15 +244,15 @@ func (r *round) goForwardAndBack(ctx context.Context, step int) error {
 			return r.write(ctx, "later.yaml", "configs: [{namespace: dev, dataId: "+laterConfig+", content: new}]")
 		},
 		func() error { return r.useJavaFor(ctx, step-1) },
-		func() error { return r.goBack(ctx, step, r.operator.Blocks.BackWithCurrentData(step), true) },
-		func() error { return r.goBack(ctx, step, r.operator.Blocks.BackFromBackups(step), false) },
+		func() error { return r.goBack(ctx, r.operator.Blocks.BackWithCurrentData(step), true) },
+		func() error { return r.goBack(ctx, r.operator.Blocks.BackFromBackups(step), false) },
 		func() error { return r.operator.PrepareRetry(ctx, step) },
 	)
 }
 
 const laterConfig = "published-after-the-upgrade"
 
-func (r *round) goBack(ctx context.Context, step int, blocks operator.Blocks, keepsChanges bool) error {
+func (r *round) goBack(ctx context.Context, blocks operator.Blocks, keepsChanges bool) error {
 	if err := r.operator.Follow(ctx, blocks); err != nil {
 		return err
 	}
