@@ -12,7 +12,7 @@ VIRTUAL := ./bench ./chaos ./clients/internal/selftest ./conformance/selftest ./
 SEQUENTIAL := ./bench/compare ./bench/history ./bench/merge ./bench/report ./bench/result ./bench/scenario ./chaos/invariant \
 	./chaos/scenario ./conformance/internal/components ./conformance/match ./conformance/requirements ./docs \
 	./internal/test/architecture ./internal/launch/archive ./cmd/nacos-tck/internal/bench/benchdiff ./internal/mutants ./internal/spring ./internal/yamlfile \
-	./internal/upgrade/runbook ./refserver/behaviour/...
+	./internal/redact ./internal/upgrade/runbook ./refserver/behaviour/...
 # The official Go client replaces its connection without a lock.
 RACY := ./fixtures/nacossdk
 PLAIN := $(VIRTUAL) $(SEQUENTIAL) $(RACY)

@@ -61,10 +61,8 @@
 - from: 2.0.4
   to: 2.5.1
   setup: *mysql
-  restarts: true
   result: All data was kept.
-  recommended: true
-  advice: Close double write and change the schema first. The table config_info_beta needs the column encrypted_data_key too, although
+  advice: Rehearse it first. Close double write and change the schema first. The table config_info_beta needs the column encrypted_data_key too, although
     the schema file of 2.5 lacks that table; without the column, a server with a beta does not start.
 - from: 2.0.4
   to: 2.5.1

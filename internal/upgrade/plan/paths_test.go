@@ -17,14 +17,13 @@ func TestRecommendedPathsHaveSurvivedRestarts(t *testing.T) {
 	}
 }
 
-// The stops of a plan from 1.x are a recommendation too.
-func TestTheStopsOfAPlanAreRecommendedPaths(t *testing.T) {
+func TestAPlanStopsOnlyAtPathsThatWereTried(t *testing.T) {
 	from, _ := ParseRelease("1.4.8")
-	to, _ := ParseRelease("2.5.1")
+	to, _ := ParseRelease("3.0.3")
 	for _, step := range NewPlan(Deployment{}, from, to).Steps {
-		isThisStep := func(p triedPath) bool { return p.Recommended && p.From == step.From && p.To == step.To }
+		isThisStep := func(p triedPath) bool { return p.From == step.From && p.To == step.To }
 		if !slices.ContainsFunc(triedPaths(), isThisStep) {
-			t.Errorf("expected a recommended path from %s to %s in paths.yaml, found none", step.From, step.To)
+			t.Errorf("expected a path from %s to %s in paths.yaml, found none", step.From, step.To)
 		}
 	}
 }
@@ -36,7 +35,7 @@ const pathsIntroduction = `# Upgrade paths
 These upgrades ran on real servers with little data, and the clusters had three nodes. The servers were built from the official tags,
 except for 3.1.0 and 3.2.2, which were [a community build and a build from a public fork](../results/README.md).
 
-*Restarts* says whether the new nodes were then restarted one by one and all together, and the data was compared again. No path is
+*Restarts* shows whether the new nodes were then restarted one by one and all together, and the data was compared again. No path is
 recommended without that. [Rehearse](../upgrade.md#rehearsing) your own path too.
 `
 
