@@ -28,6 +28,7 @@ RACE := -race $(PURE:%=-gcflags=%=-race=false)
 REPEATING := .*BetweenAllLines|AnyStateSurvives|RestartKeepsWhatIsDurable|DumpAndSeedAgain|WholeRuns|Tutorials|ReleasedEventLogs|ChaosExplore
 REPEATING := $(REPEATING)|EveryEndOfARunRestores|AFailedCleanup|AnUpgradeCommand|ClusterBehindABalancer|NacosBench|DataOfOthers
 REPEATING := $(REPEATING)|DocumentedCommands|HistoryNumbersAreGivenOnce|OddContentsComeBack|MalformedRequests|NoSecretReaches
+REPEATING := $(REPEATING)|LogOfTheClient|BuildsAndSettings|ReleasedSnapshotWithContents
 ONE_THREAD := -cpu 1 -skip ^Test(InRealTime|$(REPEATING))
 # These run the workloads of bench and chaos briefly without a virtual clock, so they can have several threads. They mostly wait.
 REAL_TIME := -cpu 4 -parallel 16 -p 3 -run ^TestInRealTime ./bench ./chaos ./chaos/workload
