@@ -24,12 +24,7 @@ PURE := golang.org/x/crypto/blowfish github.com/HdrHistogram/hdrhistogram-go com
 # The race detector crashes when two threads fire timers of one virtual clock: https://go.dev/issue/78156. It finds races with one
 # thread too, because it looks for accesses without synchronization, not for simultaneous ones.
 RACE := -race $(PURE:%=-gcflags=%=-race=false)
-# These repeat their steps for each line, or whole runs. The race detector sees the same code in other tests of their packages.
-REPEATING := .*BetweenAllLines|AnyStateSurvives|RestartKeepsWhatIsDurable|DumpAndSeedAgain|WholeRuns|Tutorials|ReleasedEventLogs|ChaosExplore
-REPEATING := $(REPEATING)|EveryEndOfARunRestores|AFailedCleanup|AnUpgradeCommand|ClusterBehindABalancer|NacosBench|DataOfOthers
-REPEATING := $(REPEATING)|DocumentedCommands|HistoryNumbersAreGivenOnce|OddContentsComeBack|MalformedRequests|NoSecretReaches
-REPEATING := $(REPEATING)|LogOfTheClient|BuildsAndSettings|ReleasedSnapshotWithContents
-ONE_THREAD := -cpu 1 -skip ^Test(InRealTime|$(REPEATING))
+ONE_THREAD = -cpu 1 -skip ^TestInRealTime|^($(call marked,Repetitive))$$
 # These run the workloads of bench and chaos briefly without a virtual clock, so they can have several threads. They mostly wait.
 REAL_TIME := -cpu 4 -parallel 16 -p 3 -run ^TestInRealTime ./bench ./chaos ./chaos/workload
 
@@ -66,19 +61,16 @@ PARALLEL := -parallel 4
 # The same holds for packages.
 PACKAGES := -p $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 2)))
 GINKGO := ./conformance/specs
-# The longest tests make whole runs against many servers. Only "make check" runs them.
-LONG := EveryMutantIsKilled|EveryScenarioRemovesItsData|NoMustPassesOnStubServers|DamagedHistoriesChangeVerdicts|EveryCellIsRight
-LONG := $(LONG)|SlowServersFail|AHealthyClusterPassesEveryScenario|EveryMutantFailsItsInvariant
-LONG := $(LONG)|OneCauseIsFewFindings|FaultyServersGetVerdicts|ExplorationOf[A-Za-z]+|TwoRunsAtOnce|ManyServicesChangeNoVerdict
-LONG := $(LONG)|ServersWithoutV1GetVerdicts|UnusualServersPass|EveryLineAndSize|ExploreFindsTheFaultThatLosesWrites
-LONG := $(LONG)|OnlyTheKnownDefectsOfAReleaseAreExcused|UpgradesThat[A-Za-z]+TheBehaviour[A-Za-z]+|MalformedRequests|Tutorials
-LONG := $(LONG)|AnUpgradeCommandThatDoesNothingFails|RestartKeepsWhatIsDurable|PermissionsBetweenAllLines|Recordings
-LONG_PACKAGES = $(sort $(dir $(shell grep -rlwE --include='*_test.go' '^func Test($(LONG))' .)))
+# marked gives the names of the tests that call a function of testenv, as in TestA|TestB.
+marked = $(shell grep -rhoE --include='*_test.go' '^func [A-Za-z0-9_]*|testenv\.$(1)\b' . | \
+	awk '/^func/ { name = $$2; next } { print name }' | sort -u | paste -sd '|' -)
+LONG = ($(call marked,Long))
+LONG_PACKAGES = $(sort $(dir $(shell grep -rlwE --include='*_test.go' '^func $(LONG)' .)))
 
 .PHONY: test
 test: $(BIN)/verify ## Run all tests but the longest; needs only Go. The last line counts them
 	@verify \
-		'tests=$(GO) $(TEST) -short -skip ^Test($(LONG))$$ $(PACKAGES) $(PARALLEL) $(call except,$(GINKGO))' \
+		'tests=$(GO) $(TEST) -short -skip ^$(LONG)$$ $(PACKAGES) $(PARALLEL) $(call except,$(GINKGO))' \
 		'Ginkgo specs=$(GO) $(TEST) $(GINKGO)' \
 		'development tools=$(GO) -C tools $(TEST) ./...'
 
@@ -91,7 +83,7 @@ check: $(BIN)/verify $(BIN)/.built ## Run the race detector, the longest tests a
 	@verify \
 		'race detector=$(GO) $(TEST) -short $(PACKAGES) $(PARALLEL) $(RACE) $(ONE_THREAD) $(call except,$(PLAIN))' \
 		'race detector in real time=$(GO) $(TEST) $(RACE) $(REAL_TIME)' \
-		'longest tests=$(GO) $(TEST) -short $(PACKAGES) $(PARALLEL) -run ^Test($(LONG))$$ $(LONG_PACKAGES)' \
+		'longest tests=$(GO) $(TEST) -short $(PACKAGES) $(PARALLEL) -run ^$(LONG)$$ $(LONG_PACKAGES)' \
 		'vet, lint and format=make --no-print-directory lint' \
 		'generated files=make --no-print-directory check-generated' \
 		'compatibility of the Go API=make --no-print-directory check-api'

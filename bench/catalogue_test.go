@@ -19,6 +19,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/wire/memnet"
 )
 
@@ -212,6 +213,7 @@ func comparisons(t *testing.T, baseline [2]*result.Run, s changedServer, metered
 }
 
 func TestSlowServersFail(t *testing.T) {
+	testenv.Long(t)
 	baseline := measure(t, healthy)
 	for i, s := range slowServers {
 		t.Run(s.name, func(t *testing.T) {
@@ -225,6 +227,7 @@ func TestSlowServersFail(t *testing.T) {
 }
 
 func TestUnusualServersPass(t *testing.T) {
+	testenv.Long(t)
 	baseline := measure(t, healthy)
 	for _, s := range unusualServers {
 		t.Run(s.name, func(t *testing.T) {

@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
 	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -59,6 +60,7 @@ func console(run *reports.Run) string {
 }
 
 func TestAHealthyClusterPassesEveryScenario(t *testing.T) {
+	testenv.Long(t)
 	for _, s := range scenario.Shipped() {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()
@@ -76,6 +78,7 @@ func TestAHealthyClusterPassesEveryScenario(t *testing.T) {
 }
 
 func TestEveryLineAndSize(t *testing.T) {
+	testenv.Long(t)
 	sizes := map[string]int{"2.0": 5, "2.5": 1}
 	for _, line := range release.Lines() {
 		servers := inprocess.Options{Nodes: cmp.Or(sizes[line], 3), Line: line}
@@ -141,6 +144,7 @@ func explore(t *testing.T, servers inprocess.Options, seeds int) *chaos.Countere
 }
 
 func TestExploreFindsTheFaultThatLosesWrites(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	servers := threeNodes
 	servers.Defect = func(b *behaviour.Behaviour) { b.Cluster.AppliesMissedWrites = false }

@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -39,6 +40,7 @@ func asRelease(version string) func(*chaos.Options) {
 
 // TestOnlyTheKnownDefectsOfAReleaseAreExcused uses a defect that the reference server simulates.
 func TestOnlyTheKnownDefectsOfAReleaseAreExcused(t *testing.T) {
+	testenv.Long(t)
 	const effect = "never reaches the other nodes"
 	unchanged := func(*chaos.Options) {}
 	for name, c := range map[string]struct {

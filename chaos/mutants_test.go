@@ -11,6 +11,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -28,6 +29,7 @@ func expectVerdict(t *testing.T, run *reports.Run, invariant string, verdict rep
 
 // TestEveryMutantFailsItsInvariant uses only scenarios that a healthy cluster passes.
 func TestEveryMutantFailsItsInvariant(t *testing.T) {
+	testenv.Long(t)
 	type B = behaviour.Behaviour
 	for _, m := range []struct {
 		name, scenario, invariant, code string

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -42,6 +43,7 @@ func withoutUDP() refserver.Option {
 }
 
 func TestUpgradesThatChangeTheBehaviourFail(t *testing.T) {
+	testenv.Long(t)
 	expectFailures(t, []upgradeCase{
 		{
 			name: "dead instances stay", conformance: true, from: "2.2", script: lastNodeHas(regression(keepsDeadInstances)),
@@ -80,6 +82,7 @@ func TestUpgradesThatChangeTheBehaviourFail(t *testing.T) {
 }
 
 func TestUpgradesThatKeepTheBehaviourPass(t *testing.T) {
+	testenv.Long(t)
 	expectSuccesses(t, []upgradeCase{
 		{
 			name: "from 1.4", conformance: true, from: "1.4", nodes: 3,

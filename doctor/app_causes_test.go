@@ -6,6 +6,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/doctor"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire/memnet"
@@ -16,6 +17,7 @@ func bootParent(version string) string {
 }
 
 func TestBuildsAndSettingsThatCanKeepAnApplicationFromRegistering(t *testing.T) {
+	testenv.Repetitive(t)
 	t.Parallel()
 	server := refserver.RunT(t)
 	const (

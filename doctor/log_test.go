@@ -14,6 +14,7 @@ import (
 )
 
 func TestLogOfTheClient(t *testing.T) {
+	testenv.Repetitive(t)
 	t.Parallel()
 	g := NewWithT(t)
 	server := refserver.RunT(t, refserver.WithSeed(seed.Seed{Configs: []seed.Config{{DataID: "a.yml", Content: "shop:\n  name: a"}}}))

@@ -17,6 +17,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/accounts"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/config"
@@ -28,6 +29,8 @@ import (
 // TestRestartKeepsWhatIsDurable: after many random writes, a new server on the directory shows what the old one showed,
 // without what was ephemeral.
 func TestRestartKeepsWhatIsDurable(t *testing.T) {
+	testenv.Long(t)
+	testenv.Repetitive(t)
 	for _, line := range behaviour.Lines() {
 		t.Run(string(line), func(t *testing.T) {
 			t.Parallel()
@@ -217,6 +220,7 @@ func durableState(s *Server) (lines []string) {
 
 // TestHistoryNumbersAreGivenOnce: also when no row is left that tells how far they came.
 func TestHistoryNumbersAreGivenOnce(t *testing.T) {
+	testenv.Repetitive(t)
 	s := RunT(t, WithDataDir(t.TempDir()))
 	publish := func() {
 		t.Helper()

@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/accounts"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/config"
@@ -76,6 +77,7 @@ func anyState(s *Server) (lines []string) {
 // TestDumpAndSeedAgain: after many random writes on every line, a server that starts with the dump shows the same state, and
 // dumps the same.
 func TestDumpAndSeedAgain(t *testing.T) {
+	testenv.Repetitive(t)
 	for _, line := range behaviour.Lines() {
 		t.Run(string(line), func(t *testing.T) {
 			t.Parallel()
@@ -105,6 +107,7 @@ func TestDumpAndSeedAgain(t *testing.T) {
 
 // TestOddContentsComeBack: whatever characters a content has.
 func TestOddContentsComeBack(t *testing.T) {
+	testenv.Repetitive(t)
 	odd := []string{
 		"", " ", "\n", "a\r\nb\r\n", "  leading\n  both\n", "trailing \n", "tab\t\n\tx", "\x00\x01\x1b\x7f", "\u0085\u2028\ufeff", "世界 😀\n", "\xff\xfe binary",
 		"---\n...\n", "# comment", "a: &b *c\n", strings.Repeat("0123456789abcde\n", 1<<16), strings.Repeat("x\r", 1<<19), "null", "''", `""`,

@@ -16,6 +16,7 @@ import (
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/nacosbench"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -182,6 +183,7 @@ func TestBenchParts(t *testing.T) {
 
 // TestNacosBench: each kind of request of the official load generator gives a result.
 func TestNacosBench(t *testing.T) {
+	testenv.Repetitive(t)
 	t.Parallel()
 	for _, api := range nacosbench.APIs {
 		t.Run(api, func(t *testing.T) {

@@ -29,6 +29,8 @@ func expectOutput(t *testing.T, r result, code int, texts ...string) {
 }
 
 func TestAnUpgradeCommandThatDoesNothingFails(t *testing.T) {
+	testenv.Long(t)
+	testenv.Repetitive(t)
 	t.Parallel()
 	r := run(t, "upgrade", "--target", refserver.RunT(t).Addr(), "--read-only", "--", testenv.Program(t, "true"))
 	expectOutput(t, r, reports.ExitFailed, "2.5.1 → 2.5.1, 0 of 1 node.", "No node has a new version.")

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -88,6 +89,7 @@ func (c *balancedCluster) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // TestClusterBehindABalancer: all requests of a run go to one node, unless none has a private address.
 func TestClusterBehindABalancer(t *testing.T) {
+	testenv.Repetitive(t)
 	t.Parallel()
 	for name, c := range map[string]struct {
 		addresses []string // of the nodes in the member list, their real ones by default

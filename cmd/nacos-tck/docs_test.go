@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/nacos-tck/nacos-tck/internal/test/repository"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
 var (
@@ -20,6 +21,7 @@ var (
 
 // TestDocumentedCommands parses the commands of all pages and help texts, without running them.
 func TestDocumentedCommands(t *testing.T) {
+	testenv.Repetitive(t)
 	found := 0
 	check := func(where, code string, whole bool) {
 		code = strings.ReplaceAll(code, "\\\n", " ")

@@ -9,11 +9,13 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 func TestReleasedEventLogsKeepTheirVerdicts(t *testing.T) {
+	testenv.Repetitive(t)
 	t.Parallel()
 	for _, kind := range []string{"conformance", "chaos", "upgrade"} {
 		eachReleased(t, kind, func(t *testing.T, dir string) {
@@ -96,6 +98,7 @@ func awaitReleasedData(t *testing.T, address string) {
 }
 
 func TestReleasedSnapshotWithContentsIsRestored(t *testing.T) {
+	testenv.Repetitive(t)
 	t.Parallel()
 	eachReleased(t, "snapshots", func(t *testing.T, dir string) {
 		g := NewWithT(t)

@@ -20,6 +20,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/test/testcert"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -100,6 +101,7 @@ func TestAClosedGRPCPortPassesNothing(t *testing.T) {
 }
 
 func TestAFailedCleanupFailsTheRun(t *testing.T) {
+	testenv.Repetitive(t)
 	t.Parallel()
 	for _, command := range [][]string{{"conformance", oneCheck}, {"bench", "run", smallScenario(t, "query/http"), "--rate=200"}} {
 		t.Run(command[0], func(t *testing.T) {
@@ -135,6 +137,7 @@ func TestSecretsOfCommandsReachNoOutput(t *testing.T) {
 }
 
 func TestDataOfOthersReachesNoOutput(t *testing.T) {
+	testenv.Repetitive(t)
 	t.Parallel()
 	g, out := NewWithT(t), t.TempDir()
 	seed, err := refserver.ReadSeed(writeFile(t, "namespaces: [{id: payroll, name: payroll}]\n"+

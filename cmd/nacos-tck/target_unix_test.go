@@ -13,11 +13,13 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // TestEveryEndOfARunRestoresTheServer ends a run while it has the beat check of the whole server off.
 func TestEveryEndOfARunRestoresTheServer(t *testing.T) {
+	testenv.Repetitive(t)
 	signal := func(s syscall.Signal) func(*exec.Cmd, io.Closer) {
 		return func(c *exec.Cmd, _ io.Closer) { _ = c.Process.Signal(s) }
 	}

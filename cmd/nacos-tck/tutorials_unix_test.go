@@ -16,6 +16,7 @@ import (
 	"testing/synctest"
 
 	"github.com/nacos-tck/nacos-tck/internal/test/repository"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
 var (
@@ -26,6 +27,8 @@ var (
 
 // TestTutorials follows each English tutorial in an empty folder. A test in docs compares the translations with these pages.
 func TestTutorials(t *testing.T) {
+	testenv.Long(t)
+	testenv.Repetitive(t)
 	t.Parallel()
 	for page, text := range repository.Files(t, "../../docs/tutorials", ".md") {
 		if strings.HasSuffix(page, ".zh-CN.md") {

@@ -11,11 +11,13 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // TestWholeRunsInVirtualTime begins on line 1.4, whose clients do not include the SDK, which needs real time.
 func TestWholeRunsInVirtualTime(t *testing.T) {
+	testenv.Repetitive(t)
 	t.Parallel()
 	data := writeFile(t, "services: [{name: mine, instances: [{ip: 192.0.2.1, port: 80}]}]\nconfigs: [{dataId: a, contentHash: 'sha256:0'}]")
 	chinese := writeFile(t, "configs: [{dataId: 订单, content: x}]")
@@ -60,6 +62,7 @@ configs: [{dataId: a, content: x}, {dataId: "a b", content: x}]`)
 
 // TestChaosExplore is here because the command itself uses virtual time.
 func TestChaosExplore(t *testing.T) {
+	testenv.Repetitive(t)
 	t.Parallel()
 	expectOutput(t, run(t, "chaos", "explore", "--seeds", "1"), reports.ExitExpected, "1 of 1 sequences of faults passed")
 }

@@ -9,11 +9,13 @@ import (
 	. "github.com/onsi/gomega"
 	"golang.org/x/sys/unix"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // TestAnUpgradeCommandIsWatchedWithoutHarm is one test, so that all its runs wait at the same time.
 func TestAnUpgradeCommandIsWatchedWithoutHarm(t *testing.T) {
+	testenv.Repetitive(t)
 	t.Parallel()
 	cases := troubles()
 	maps.Copy(cases, endsOfTheCommand())

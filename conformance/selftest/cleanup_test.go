@@ -13,11 +13,13 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 )
 
 // Each scenario runs alone, because an instance that it forgets would expire during a longer run.
 func TestEveryScenarioRemovesItsData(t *testing.T) {
+	testenv.Long(t)
 	t.Setenv("HOME", t.TempDir())
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	lines := []string{"1.4", "2.0", "2.5", "3.0", "3.2"}

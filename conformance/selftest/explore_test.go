@@ -17,6 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -104,6 +105,7 @@ func stepsIn(t *testing.T, c reports.CheckResult) int {
 const short = 5 * time.Second
 
 func TestExplorationOfEqualServersPasses(t *testing.T) {
+	testenv.Long(t)
 	for _, line := range []string{"1.4", lineWithV3} {
 		t.Run(line, func(t *testing.T) {
 			run := exploring(line, short).run(t)
@@ -114,6 +116,7 @@ func TestExplorationOfEqualServersPasses(t *testing.T) {
 }
 
 func TestExplorationOfANodeOfAClusterPasses(t *testing.T) {
+	testenv.Long(t)
 	var release func()
 	x := exploring(line, short, "naming")
 	x.adapt = func(source *embedded.Source) fixtures.Source {
@@ -130,6 +133,7 @@ func TestExplorationOfANodeOfAClusterPasses(t *testing.T) {
 }
 
 func TestExplorationOfSlowServersFindsNothing(t *testing.T) {
+	testenv.Long(t)
 	behindVPN := exploring(line, short)
 	behindVPN.adapt = func(source *embedded.Source) fixtures.Source {
 		slowDown(source.Target(), throughVPN)
@@ -146,6 +150,7 @@ func TestExplorationOfSlowServersFindsNothing(t *testing.T) {
 }
 
 func TestExplorationOfStubsDoesNotPass(t *testing.T) {
+	testenv.Long(t)
 	for _, s := range stubs {
 		if !slices.Contains([]string{"closed port", "ok", "500", "gRPC success without content"}, s.name) {
 			continue

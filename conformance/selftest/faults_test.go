@@ -18,6 +18,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
@@ -69,6 +70,7 @@ var faults = map[string]func(t *testing.T, target fixtures.Target) dialer{
 // TestFaultyServersGetVerdicts runs the checks against a correct server with a fault. Those that the fault does not concern
 // pass. No other verdict may be a defect of the tool.
 func TestFaultyServersGetVerdicts(t *testing.T) {
+	testenv.Long(t)
 	for name, fault := range faults {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -93,6 +95,7 @@ func TestFaultyServersGetVerdicts(t *testing.T) {
 // TestManyServicesChangeNoVerdict runs the checks on a server whose lists of services have several pages. No request may
 // read more than one page of them, so that a million services cost a run no more memory than a thousand.
 func TestManyServicesChangeNoVerdict(t *testing.T) {
+	testenv.Long(t)
 	synctest.Test(t, func(t *testing.T) {
 		source := startInMemory(t, line)
 		for i := range 1200 {
@@ -161,6 +164,7 @@ func TestServerWithV1Alone(t *testing.T) {
 
 // TestTwoRunsAtOnce tests one server twice at the same time. Both runs leave nothing behind.
 func TestTwoRunsAtOnce(t *testing.T) {
+	testenv.Long(t)
 	synctest.Test(t, func(t *testing.T) {
 		source := startInMemory(t, line)
 		var runs sync.WaitGroup

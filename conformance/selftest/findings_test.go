@@ -12,6 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -118,6 +119,7 @@ func overHTTP(root, route string) string {
 
 // TestOneCauseIsFewFindings changes the responses in a recording of the reference server, which costs much less than a run.
 func TestOneCauseIsFewFindings(t *testing.T) {
+	testenv.Long(t)
 	for i, c := range slices.Concat(wrongTexts(), missingProperties(), missingReads()) {
 		if testing.Short() && i%8 != 0 {
 			continue

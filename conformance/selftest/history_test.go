@@ -8,6 +8,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -59,6 +60,7 @@ func damages(timeline, step string) []damage {
 // TestDamagedHistoriesChangeVerdicts damages a clean recording. Every check must fail for some damage to a scenario that
 // it reads, and no damage may cause an internal error.
 func TestDamagedHistoriesChangeVerdicts(t *testing.T) {
+	testenv.Long(t)
 	for _, on := range provingLines {
 		t.Run(on, func(t *testing.T) {
 			t.Parallel()

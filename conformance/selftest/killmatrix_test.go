@@ -16,6 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/internal/mutants"
 	"github.com/nacos-tck/nacos-tck/internal/test/golden"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -55,6 +56,7 @@ func recordChecks(t *testing.T, e embedded.Options, chosen engine.Options) (log 
 // reason that it names. No other MUST check of the areas may fail, except those in MayAlsoFail.
 // With -short, the other checks run only against every tenth mutant.
 func TestEveryMutantIsKilled(t *testing.T) {
+	testenv.Long(t)
 	for i, mutant := range mutants.All() {
 		t.Run(mutant.ID, func(t *testing.T) {
 			t.Parallel()

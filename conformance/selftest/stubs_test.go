@@ -17,6 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/grpcpb"
@@ -59,6 +60,7 @@ var stubs = []stub{
 // TestNoMustPassesOnStubServers proves that no MUST check passes when the server does not respond, returns nothing or
 // returns only errors.
 func TestNoMustPassesOnStubServers(t *testing.T) {
+	testenv.Long(t)
 	lines := fixtures.Lines()
 	if testing.Short() {
 		lines = []string{lineWithV3} // it has all APIs

@@ -15,6 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/memnet"
 )
@@ -22,6 +23,7 @@ import (
 // TestServersWithoutV1GetVerdicts tests two servers without v1 and v2 against line 3.2: one of this line, and one of line 3.0
 // behind a proxy that knows v3 alone. Every check that applies must get a verdict, although the second server fails some.
 func TestServersWithoutV1GetVerdicts(t *testing.T) {
+	testenv.Long(t)
 	const lineWithoutV1 = "3.2"
 	for name, start := range map[string]func(t *testing.T) fixtures.Source{
 		"line 3.2": func(t *testing.T) fixtures.Source { return startInMemory(t, lineWithoutV1) },

@@ -18,6 +18,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -58,6 +59,7 @@ func saved(t *testing.T, s snapshot.Snapshot) (read snapshot.Snapshot, text stri
 }
 
 func TestDataKeysBetweenAllLines(t *testing.T) {
+	testenv.Repetitive(t)
 	onEachPairOfLines(t, func(t *testing.T, g *WithT, from, to behaviour.Line) {
 		source := encrypted
 		expected := "Q0lQSEVS KEY123"

@@ -19,6 +19,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/generic"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -127,6 +128,8 @@ var spellings = [][]string{
 // The servers say what each user may do. A restore must add nothing to that, and a comparison must name exactly the roles for
 // which it differs: after the restore, and after an upgrade that keeps the table of permissions as it is.
 func TestPermissionsBetweenAllLines(t *testing.T) {
+	testenv.Long(t)
+	testenv.Repetitive(t)
 	empty, all := accounts(t, spellings)
 	snapshots := map[behaviour.Line]snapshot.Snapshot{}
 	readable := map[behaviour.Line][][]string{}

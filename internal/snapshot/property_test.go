@@ -22,6 +22,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/generic"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -210,6 +211,7 @@ func throughFile(t *testing.T, s snapshot.Snapshot) snapshot.Snapshot {
 
 // An item is the same after a snapshot and a restore, or the output names it. No item is called lost that is the same.
 func TestAnyStateSurvivesOrItsLossIsNamed(t *testing.T) {
+	testenv.Repetitive(t)
 	onEachPairOfLines(t, func(t *testing.T, g *WithT, from, to behaviour.Line) {
 		for _, generate := range generators(t) {
 			old := startWith(t, from, generate.items(from)...)

@@ -22,6 +22,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -36,6 +37,7 @@ import (
 //
 // With authentication, also set NACOS_TCK_USER and NACOS_TCK_PASSWORD.
 func TestAnyStateSurvivesOnRealServers(t *testing.T) {
+	testenv.Repetitive(t)
 	path := strings.Fields(os.Getenv("NACOS_TCK_RESTORE_PATH"))
 	if len(path) < 2 {
 		t.Fatal("expected at least two servers in NACOS_TCK_RESTORE_PATH")

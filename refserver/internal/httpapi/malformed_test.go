@@ -14,6 +14,7 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/internal/apitest"
@@ -117,6 +118,8 @@ var big = strings.Repeat("x=yyyyyy&", 11<<20/9)
 // TestMalformedRequests sends missing, repeated and wrong parameters and bodies to every route of every line. The server must not
 // panic or show its internals, errors must have the format of the line, and rejected requests must change nothing.
 func TestMalformedRequests(t *testing.T) {
+	testenv.Long(t)
+	testenv.Repetitive(t)
 	for _, line := range behaviour.Lines() {
 		t.Run(string(line), func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

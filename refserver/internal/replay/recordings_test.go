@@ -10,6 +10,7 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 )
 
@@ -31,6 +32,7 @@ const atOnce = 24
 // every difference that docs/divergences.yaml does not declare, and on declarations that nothing needs. With -server it
 // replays against that server instead, or records it.
 func TestRecordings(t *testing.T) {
+	testenv.Long(t)
 	library, selection := open(t)
 	if *address != "" {
 		useRunningServer(t, library, selection)

@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix/plan"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
 // TestMain keeps the journals of the runs out of the cache directory of the user. It also lets the runs take a Raft snapshot on a
@@ -29,6 +30,7 @@ func TestMain(m *testing.M) {
 }
 
 func TestEveryCellIsRight(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	cells := plan.Reference().Cells()
 	writing := plan.Reference().WritingCells()

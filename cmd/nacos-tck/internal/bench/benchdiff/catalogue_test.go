@@ -18,6 +18,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchdiff"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
 // request is what a simulated server does with a request.
@@ -185,6 +186,7 @@ func inAllWays(t *testing.T, name string, test func(t *testing.T, m *simulation,
 }
 
 func TestSlowServersFail(t *testing.T) {
+	testenv.Long(t)
 	for _, c := range catalogue {
 		inAllWays(t, c.name, func(t *testing.T, m *simulation, judge func(a, b server) (int, string)) {
 			m.workers = strings.Contains(c.cause, "throughput")
