@@ -104,6 +104,8 @@ A reference server is built in, so conformance, bench, chaos and upgrade also ru
 		list.New(),
 		report.New(),
 		version.New(),
+		cli.TargetsTopic(),
+		help.VerdictsTopic(),
 	)
 	return root
 }

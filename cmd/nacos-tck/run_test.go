@@ -88,7 +88,7 @@ func TestWrongUse(t *testing.T) {
 		{"conformanc", "did you mean nacos-tck conformance?"},
 		{"--target http://x", "unknown flag: --target; see: nacos-tck --help"},
 		{"conformance --tagret http://x", "unknown flag: --tagret: did you mean --target?"},
-		{"conformance http://127.0.0.1:8848", `found "http://127.0.0.1:8848": name the server with --target`},
+		{"conformance heartbeat", `found "heartbeat": name the server with --target`},
 		{"conformance --unknown", "unknown flag: --unknown"},
 		{"conformance --budget soon", `invalid argument "soon" for "--budget" flag: expected a time such as 60s`},
 		{"conformance --budget -1s", "expected a time such as 60s, found -1s"},
@@ -550,7 +550,8 @@ func TestHelpAndVersion(t *testing.T) {
 func TestEveryCommandHasHelp(t *testing.T) {
 	var check func(c *cobra.Command)
 	check = func(c *cobra.Command) {
-		if c.Short == "" || !c.HasSubCommands() && c.Example == "" && !c.Hidden && c.Parent() != nil && c.Parent().Name() != "list" {
+		needsExample := c.IsAvailableCommand() && !c.HasSubCommands() && c.Parent().Name() != "list"
+		if c.Short == "" || (needsExample && c.Example == "") {
 			t.Errorf("%s: expected a description and an example", c.CommandPath())
 		}
 		for line := range strings.Lines(c.Example) {

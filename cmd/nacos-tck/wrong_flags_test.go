@@ -77,7 +77,7 @@ func TestHintsForFlagsNameAtMostOneCommand(t *testing.T) {
 func TestHintsForFlags(t *testing.T) {
 	t.Parallel()
 	for args, says := range map[string]string{
-		"snapshot diff a.yaml --target x": "--target: it belongs to nacos-tck snapshot\n",
+		"snapshot diff a.yaml --contents": "--contents: it belongs to nacos-tck snapshot\n",
 		"bench --dial-instances":          "--dial-instances: it belongs to nacos-tck doctor\n",
 		"bench --settle 1s":               "--settle: it belongs to nacos-tck client watch\n",
 		"bench --json":                    "--json; see: nacos-tck bench --help\n",

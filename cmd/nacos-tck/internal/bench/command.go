@@ -56,22 +56,10 @@ func New() *cobra.Command {
 		Short: "Measure how fast a server is",
 		Long: `Measure how fast a server is.
 
-Without arguments, a reference server is started in a separate process and gets the requests that clients send all day,
-for a minute. Each result shows whether its figures can be trusted:
-
-` + outcomesHelp() + `
-
-A load test takes processor time, memory and connections from the other users of a server. So the rate must be given with
---target. The test uses its own services, whose names begin with nacos-tck-bench, and removes them at the end.
-
-Exit codes: 0 for figures that describe the server, 1 if too many requests, writes or the clean-up failed, 2 for other doubtful
-figures, 64 for wrong usage, 69 if the server stopped responding, 130 after Ctrl-C. With thresholds: 0 if all are met, 1 also
-if one failed, 2 if one is undecided.`,
-		Example: `  nacos-tck bench                                # the reference server, for a minute
-  nacos-tck bench --rate 5000 --duration 10s     # more requests, for a shorter time
-  nacos-tck bench --target http://127.0.0.1:8848 --rate 200 --out results
-  nacos-tck bench list
-  nacos-tck bench run everyday --duration 10s`,
+Without a target, a reference server gets the requests that clients send all day, for a minute. A load slows down the
+other users of a server, so --target needs --rate. "nacos-tck bench run --help" explains the verdicts and exit codes.`,
+		Example: `  nacos-tck bench --rate 5000 --duration 10s
+  nacos-tck bench --target http://127.0.0.1:8848 --rate 200 --out results`,
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) > 0 && (slices.Contains(scenario.Names(), args[0]) || strings.HasSuffix(args[0], ".yaml")) {
 				return exit.Usage("unknown command %q: did you mean %s run %s?", args[0], c.CommandPath(), args[0])
@@ -92,9 +80,14 @@ func newRun() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "run SCENARIO|FILE",
 		Short: "Run one scenario",
-		Long: `Run one of the scenarios that "nacos-tck bench list" shows, or one from a YAML file.
+		Long: `Run one of the scenarios that "nacos-tck bench list" shows, or one from a YAML file. The test uses its own services,
+whose names begin with nacos-tck-bench, and removes them at the end. The verdict says whether to trust the figures:
 
-See "nacos-tck bench --help" for what a load test does to a server.`,
+` + outcomesHelp() + `
+
+Exit codes: 0 for figures that describe the server, 1 if too many requests, writes or the clean-up failed, 2 for other
+doubtful figures, 64 for wrong usage, 69 if the server stopped responding, 130 after Ctrl-C. With thresholds: 0 if all
+are met, 1 also if one failed, 2 if one is undecided.`,
 		Example: `  nacos-tck bench run everyday --duration 10s
   nacos-tck bench run my-load.yaml --target http://127.0.0.1:8848 --rate 200`,
 		Args: func(_ *cobra.Command, args []string) error {
@@ -137,7 +130,6 @@ func outcomesHelp() string {
 
 func (f *benchFlags) register(c *cobra.Command) {
 	f.target.Register(c)
-	help.AddFlags(c, "Cost of the server", f.registerCost)
 	help.AddFlags(c, "Load", func(flags *pflag.FlagSet) {
 		flags.IntVar(&f.Rate, "rate", 0, "`requests` per second; default: that of the scenario")
 		flags.IntVar(&f.RampTo, "ramp", 0, "`requests` per second at the end; the rate changes evenly from --rate, by default from a tenth")
@@ -164,6 +156,7 @@ func (f *benchFlags) register(c *cobra.Command) {
 		f.registerThresholds(flags)
 		flags.StringVar(&f.out, "out", "", "write a page, the result, files for CI, histograms and all requests to a `directory`")
 	})
+	help.AddFlags(c, "Cost of the server", f.registerCost)
 }
 
 func (f *benchFlags) registerCost(flags *pflag.FlagSet) {

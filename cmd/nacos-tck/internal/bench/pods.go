@@ -41,8 +41,8 @@ const mostPods = 100
 
 func (f *benchFlags) registerPods(c *cobra.Command) {
 	f.target.RegisterPods(c)
-	f.target.AddGroup(c, cli.PodsGroup, func(flags *pflag.FlagSet) {
-		flags.IntVar(&f.pods.count, "pods", 1, "`number` of pods that share the load")
+	f.target.AddGroup(c, "Several machines", func(flags *pflag.FlagSet) {
+		flags.IntVar(&f.pods.count, "pods", 1, "`number` of pods that share the load, with --kube")
 	})
 }
 
@@ -51,6 +51,7 @@ func (f *benchFlags) registerTold(c *cobra.Command) {
 		flags.BoolVar(&f.pods.isTold, "start-from-input", false,
 			"after the preparation, print \""+preparedPrefix+"TIME\" to stderr, and read the time of --start from the input")
 	})
+	help.Hide(c, "start-from-input") // only --pods uses this flag
 }
 
 // preparedPrefix comes before the time of the worker's clock. The start follows from that, so the local clock may be wrong.

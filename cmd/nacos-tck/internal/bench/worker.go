@@ -7,6 +7,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchrun"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 )
 
@@ -47,6 +48,7 @@ The exit code is 0 if the part was sent to its end, whatever the verdict: bench 
 	}
 	f.register(c)
 	f.registerTold(c)
+	cli.HideStart(c) // all workers load the same running server
 	return c
 }
 

@@ -50,18 +50,17 @@ three minutes. On other clusters the scenarios run one after the other, for one 
 The nodes of --target get no faults but your own commands of --fault, and these only with --disposable. With --kube,
 --disposable also allows the built-in faults of pods. A run uses unique names, and removes its data.
 
-` + help.Verdicts() + "\n\n" + help.ExitCodes(),
+` + help.ExitCodes,
 		Example: `  nacos-tck chaos
   nacos-tck chaos run partition --tier core,complete,strict --out results
-  nacos-tck chaos run kill pause --nodes 3 --process 'nacos-tck serve --host {host} --port {port} --members {members} --data {data}'
   nacos-tck chaos run kill database-outage --dist nacos-server-2.5.1.zip --mysql start
   nacos-tck chaos run kill --nodes 3 --image nacos/nacos-server:v2.5.1
   nacos-tck chaos run kill --target nacos-0,nacos-1,nacos-2 --disposable --fault 'restart=ssh {host} systemctl restart nacos'
   nacos-tck chaos --kube nacos --disposable`,
 		RunE: f.runScenarios,
 	}
-	f.registerCluster(c)
 	f.Register(c)
+	f.registerCluster(c)
 	return c
 }
 
@@ -167,6 +166,7 @@ that are still going on.`,
 			return nil
 		},
 	}
+	cli.AcceptURLArgument(c)
 	f.RegisterURL(c)
 	f.RegisterAccess(c)
 	return c

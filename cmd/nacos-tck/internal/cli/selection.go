@@ -32,9 +32,8 @@ func (f *SelectionFlags) Register(flags *pflag.FlagSet) {
 	flags.StringVar(&f.Labels, "label", "", "run only checks whose labels match an `expression` of Ginkgo, such as 'transport:grpc && !time:slow'")
 	flags.BoolVar(&f.All, "all", false, "also run scenarios over one minute")
 	flags.BoolVar(&f.Destructive, "destructive", false,
-		"also run scenarios that change the whole server: they turn its heartbeat checks off for some seconds, change its beat interval, "+
-			"ask all clients to reconnect, and create large configurations and services without a name, which may stay; "+
-			"their betas keep the nodes of a cluster of Nacos 2.5.0, 2.5.1 or 3.0 with embedded storage from restarting")
+		"also run scenarios that change the whole server, leave data there, or can keep some clusters from restarting; "+
+			"read docs/safety.md first")
 	flags.BoolVar(&f.Defects, "defects", false, "also run checks that Nacos itself fails on the tested release line; see: nacos-tck list defects")
 	flags.DurationVar(&f.Budget, "budget", 0, "skip scenarios that do not fit into a `time` such as 60s")
 }

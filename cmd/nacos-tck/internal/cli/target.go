@@ -39,11 +39,11 @@ const (
 // Register adds all flags of a target. The other methods add the parts that a command needs.
 func (f *TargetFlags) Register(c *cobra.Command) {
 	f.RegisterURL(c)
-	f.AddGroup(c, "Server", func(flags *pflag.FlagSet) {
+	f.AddGroup(c, help.TargetTitle, func(flags *pflag.FlagSet) {
 		flags.StringVar(&f.Dist, "dist", "", "start an official release: the `path` of its folder, .zip or .tar.gz")
 		flags.StringVar(&f.Image, "image", "", "start a container `image`")
 		flags.StringVar(&f.Process, "process", "",
-			"start a shell `command`, with {port}, {grpc-port}, {data}, {node}, {host} and {members} to be filled in")
+			"start a shell `command`, with {port}, {grpc-port}, {data}, {node}, {host} and {members} filled in")
 	})
 	f.RegisterAccess(c)
 	f.RegisterStart(c)
@@ -54,21 +54,20 @@ func (f *TargetFlags) AddGroup(c *cobra.Command, title string, define func(*pfla
 	help.AddFlags(c, title, func(flags *pflag.FlagSet) {
 		define(flags)
 		flags.VisitAll(func(flag *pflag.Flag) { f.flags = append(f.flags, flag) })
+
+		if slices.Contains(sharedGroups, title) {
+			flags.VisitAll(help.MarkShared)
+		}
 	})
 }
 
-// RegisterURL adds --target and --kube.
+// RegisterURL adds --target, and --kube with its context and password.
 func (f *TargetFlags) RegisterURL(c *cobra.Command) {
-	f.AddGroup(c, "Server", func(flags *pflag.FlagSet) {
+	f.AddGroup(c, help.TargetTitle, func(flags *pflag.FlagSet) {
 		flags.StringVar(&f.URL, "target", "", "`URL` of a running server, such as http://127.0.0.1:8848, or those of all nodes: a,b,c")
 		flags.StringVar(&f.Kube, "kube", "", "`namespace` in Kubernetes with a StatefulSet of Nacos, or NAMESPACE/STATEFULSET")
 	})
-	f.RegisterKubeAccess(c)
-}
-
-// RegisterKubeAccess adds the flags for the context and the password of a server on Kubernetes.
-func (f *TargetFlags) RegisterKubeAccess(c *cobra.Command) {
-	f.AddGroup(c, "Server", func(flags *pflag.FlagSet) {
+	f.AddGroup(c, kubeGroup, func(flags *pflag.FlagSet) {
 		flags.StringVar(&f.KubeContext, "kube-context", "", "`context` of kubectl; default: the current one")
 		flags.StringVar(&f.PasswordFrom, "password-from", "", "`SECRET/KEY` in that namespace with the password; the default user is nacos")
 	})
@@ -77,10 +76,12 @@ func (f *TargetFlags) RegisterKubeAccess(c *cobra.Command) {
 // RegisterAccess adds the flags for ports, login and TLS.
 func (f *TargetFlags) RegisterAccess(c *cobra.Command) {
 	or := func(variable string) string { return " (or the environment variable " + variable + ")" }
-	f.AddGroup(c, "Server", func(flags *pflag.FlagSet) {
+	f.AddGroup(c, help.TargetTitle, func(flags *pflag.FlagSet) {
+		flags.StringVar(&f.User, "user", "", "`name` to log in with"+or(userVariable))
+	})
+	f.AddGroup(c, accessGroup, func(flags *pflag.FlagSet) {
 		flags.StringVar(&f.GRPC, "grpc", "", "`host:port` of its gRPC port; default: the main port + 1000")
 		flags.StringVar(&f.ContextPath, "context-path", "", "`prefix` of its HTTP paths; default: the path of the URL, or /nacos, or /")
-		flags.StringVar(&f.User, "user", "", "`name` to log in with"+or(userVariable))
 		flags.StringVar(&f.Password, "password", "", "`password` to log in with"+or(passwordVariable))
 		flags.StringVar(&f.AccessKey, "access-key", "", "`id` of the access key of a hosted server"+or(accessKeyVariable))
 		flags.StringVar(&f.SecretKey, "secret-key", "", "`secret` of the access key"+or(secretKeyVariable))
@@ -88,7 +89,7 @@ func (f *TargetFlags) RegisterAccess(c *cobra.Command) {
 		flags.DurationVar(&f.Wait, "wait", 0,
 			"longest `time` to wait for the server; default: 5m if nacos-tck starts it, 2m if it answers that it is starting, otherwise 0")
 	})
-	f.AddGroup(c, "TLS", func(flags *pflag.FlagSet) {
+	f.AddGroup(c, tlsGroup, func(flags *pflag.FlagSet) {
 		flags.StringVar(&f.TLS.CACert, "ca-cert", "", "`file` with the certificate authorities to trust; default: those of the system")
 		flags.StringVar(&f.TLS.ClientCert, "client-cert", "", "PEM `file` with a certificate, for a server that asks for one")
 		flags.StringVar(&f.TLS.ClientKey, "client-key", "", "PEM `file` with its key")
@@ -100,8 +101,8 @@ func (f *TargetFlags) RegisterAccess(c *cobra.Command) {
 
 // RegisterStart adds the settings of servers that nacos-tck starts.
 func (f *TargetFlags) RegisterStart(c *cobra.Command) {
-	f.AddGroup(c, "Servers that nacos-tck starts", func(flags *pflag.FlagSet) {
-		flags.IntVar(&f.Nodes, "nodes", f.Nodes, "`number` of nodes")
+	f.AddGroup(c, startGroup, func(flags *pflag.FlagSet) {
+		flags.IntVar(&f.Nodes, "nodes", f.Nodes, "`number` of nodes; default: 1, and 3 for chaos and upgrade")
 		flags.StringVar(&f.MySQL, "mysql", "", "give them a new schema on the MySQL server of a `DSN`, or with \"start\" on a new server")
 		flags.StringVar(&f.MySQLSchema, "mysql-schema", "", "SQL `file` or distribution with its tables; default: that of the server")
 		flags.StringArrayVar(&f.Properties, "property", nil, "property of a distribution: `name=value`; can be repeated")
@@ -109,6 +110,11 @@ func (f *TargetFlags) RegisterStart(c *cobra.Command) {
 		flags.StringArrayVar(&f.JVMOptions, "jvm-option", nil, "`option` for that Java, such as -Xmx4g; can be repeated")
 		flags.StringToStringVar(&f.Env, "env", nil, "environment variable of an image: `NAME=value`; can be repeated")
 	})
+}
+
+// HideStart hides the flags that start a server, in a command that accepts them only because earlier releases did.
+func HideStart(c *cobra.Command) {
+	help.Hide(c, "dist", "image", "process", "nodes", "mysql", "mysql-schema", "property", "java", "jvm-option", "env")
 }
 
 // RegisterFaults adds the flags for faults of a running deployment.
@@ -145,7 +151,7 @@ func (f *TargetFlags) Command(words ...string) string {
 	}
 	for _, flag := range f.flags {
 		switch {
-		case !flag.Changed || flag.Name == "password" || flag.Name == "secret-key":
+		case !flag.Changed || help.IsAlias(flag) || flag.Name == "password" || flag.Name == "secret-key":
 		case flag.Value.Type() == "bool":
 			words = append(words, "--"+flag.Name+"="+flag.Value.String())
 		default:

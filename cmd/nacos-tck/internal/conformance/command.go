@@ -39,45 +39,25 @@ func New() *cobra.Command {
 		Short: "Test whether a server behaves like Nacos",
 		Long: `Test whether a server behaves like Nacos.
 
-Without --target, --kube, --dist, --image and --process, the built-in reference server is tested. Scenarios run in parallel,
-so a run with --target takes under a minute. Scenarios that change the whole server add up to three minutes where they run.
-Scenarios over one minute are skipped unless --all is given.
+Without a target, the built-in reference server is tested. A run with --target takes under a minute. Authentication is
+tested if --user names an administrator.
 
-A run uses unique names and removes what it creates. Only the history of its configurations stays; --label '!leaves:history'
-leaves those checks out. Authentication is tested if --user names an administrator. Checks that change settings of the
-whole server, or leave something else there, run only with --destructive or on a server that nacos-tck started. Checks that would
-damage this deployment, such as betas on some clusters with embedded storage, run only with --destructive.
+A run writes to the server, so do not point it at production. It uses unique names and removes what it creates. Only the
+history of its configurations stays; --label '!leaves:history' leaves those checks out. Checks that change the whole
+server add up to three minutes, and run only with --destructive or on a server that nacos-tck started.
 
-` + help.Verdicts() + "\n\n" + help.ExitCodes(),
-		Example: `  # test the built-in reference server, then your own
-  nacos-tck conformance
-  nacos-tck conformance --target http://127.0.0.1:8848 --out results
-
-  # log in; the password is better kept in the environment variable NACOS_TCK_PASSWORD
-  nacos-tck conformance --target http://127.0.0.1:8848 --user nacos --password nacos
-
-  # test a server that cannot reach this machine
-  nacos-tck conformance --target http://nacos.example:8848 --one-way
-
-  # test a StatefulSet in the namespace nacos, from a pod beside it
-  nacos-tck conformance --kube nacos --in-cluster
-
-  # run a part of the checks
-  nacos-tck conformance --select heartbeat --level must
-
-  # test whether the nodes of a cluster agree
-  nacos-tck conformance --target 127.0.0.1:8848,127.0.0.1:8858,127.0.0.1:8868 --select cluster
-
-  # accept the failures of today, and find new ones from then on
-  nacos-tck conformance --target http://127.0.0.1:8848 --write-expectations known.yaml
-  nacos-tck conformance --target http://127.0.0.1:8848 --expectations known.yaml
-
-  # test a server that is started for the run
+` + help.ExitCodes,
+		Example: `  nacos-tck conformance --target http://127.0.0.1:8848 --out results
+  nacos-tck conformance --target nacos-0,nacos-1,nacos-2 --select cluster   # do the nodes agree?
+  nacos-tck conformance --target nacos-0 --write-expectations known.yaml    # accept the failures of today
+  nacos-tck conformance --target nacos-0 --expectations known.yaml          # fail only for new ones
+  nacos-tck conformance --kube nacos --in-cluster                           # from a pod beside a StatefulSet
   nacos-tck conformance --dist nacos-server-2.5.1.zip
   nacos-tck conformance --process 'nacos-tck serve --port {port} --data {data}'`,
 		Args: help.NoArguments("name the server with --target, and choose checks with --select"),
 		RunE: func(c *cobra.Command, _ []string) error { return f.run(c) },
 	}
+	cli.AcceptURLArgument(c)
 	f.target.Register(c)
 	f.target.RegisterInCluster(c)
 	help.AddFlags(c, "Checks", func(flags *pflag.FlagSet) {

@@ -50,7 +50,7 @@ then shortened and saved as a file. With such files as arguments, only their seq
 
 A run uses unique names and removes what it creates. Only the history of its configurations stays, up to --history-rows.
 
-` + help.ExitCodes(),
+` + help.ExitCodes,
 		Example: `  # compare your server with the reference server for a minute
   nacos-tck conformance explore --target http://127.0.0.1:8848 --out results
 

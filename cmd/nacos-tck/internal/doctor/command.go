@@ -65,6 +65,7 @@ Where files cannot tell, "nacos-tck client watch" shows what a running applicati
 	flags.BoolVar(&f.json, "json", false, "print JSON")
 	f.target.Register(c)
 	f.target.RegisterInCluster(c)
+	cli.HideStart(c)
 	return c
 }
 

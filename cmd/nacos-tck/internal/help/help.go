@@ -3,81 +3,94 @@ package help
 
 import (
 	"fmt"
+	"slices"
 	"strings"
-	"sync"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// groupAnnotation is the annotation of a flag with its title in the help text.
-const groupAnnotation = "group"
-
-// AddFlags adds flags to a command, in the order in which register defines them, under a title of the help text.
-func AddFlags(c *cobra.Command, title string, register func(*pflag.FlagSet)) {
-	group := pflag.NewFlagSet(title, pflag.ContinueOnError)
-	group.SortFlags = false
-	register(group)
-	group.VisitAll(func(flag *pflag.Flag) { flag.Annotations = map[string][]string{groupAnnotation: {title}} })
-	c.Flags().SortFlags = false
-	c.Flags().AddFlagSet(group)
-}
-
-// helpWidth is the longest line of the help text.
-const helpWidth = 119
-
-// flagsHelp lists the flags of a command by their titles. Flags without a title come last, under "Flags".
-func flagsHelp(c *cobra.Command) string {
-	var titles []string
-	groups := map[string]*pflag.FlagSet{}
-	flags := c.LocalFlags()
-	flags.SortFlags = false
-	flags.VisitAll(func(flag *pflag.Flag) {
-		title := "Flags"
-		if group := flag.Annotations[groupAnnotation]; len(group) == 1 {
-			title = group[0]
-		}
-		if groups[title] == nil {
-			titles = append(titles, title)
-			groups[title] = pflag.NewFlagSet(title, pflag.ContinueOnError)
-			groups[title].SortFlags = false
-		}
-		groups[title].AddFlag(flag)
-	})
-	var b strings.Builder
-	for _, title := range titles {
-		fmt.Fprintf(&b, "%s:\n%s\n", title, groups[title].FlagUsagesWrapped(helpWidth))
-	}
-	return strings.TrimSpace(b.String())
-}
-
-// addTemplateFunc runs once: the functions of templates belong to package cobra.
-var addTemplateFunc = sync.OnceFunc(func() { cobra.AddTemplateFunc("flagsHelp", flagsHelp) })
-
 // Use sets the help texts of a command and of those below it.
 func Use(root *cobra.Command) {
-	addTemplateFunc()
-	root.SetUsageTemplate(strings.Replace(root.UsageTemplate(),
-		"Flags:\n{{.LocalFlags.FlagUsages | trimTrailingWhitespaces}}", "{{flagsHelp .}}", 1))
+	root.SetUsageFunc(printUsage)
 	root.SetFlagErrorFunc(flagError)
 }
 
-// ExitCodes lists the exit codes of a run.
-func ExitCodes() string {
-	lines := []string{"Exit codes:"}
-	for _, code := range reports.ExitCodes() {
-		lines = append(lines, fmt.Sprintf("%4d  %s", code, reports.ExitMeaning(code)))
+// printUsage prints the part of a help page that follows the description.
+func printUsage(c *cobra.Command) error {
+	sections := []string{
+		section("Usage", usageLines(c)),
+		section("Examples", c.Example),
+		section("Available Commands", commandLines(c, (*cobra.Command).IsAvailableCommand)),
+		flagsOfPage(c),
+		section(`Topics for "nacos-tck help"`, commandLines(c, (*cobra.Command).IsAdditionalHelpTopicCommand)),
+		footer(c),
 	}
-	return strings.Join(lines, "\n")
+	sections = slices.DeleteFunc(sections, func(text string) bool { return text == "" })
+
+	_, err := fmt.Fprintln(c.OutOrStderr(), strings.Join(sections, "\n\n"))
+	return err
 }
 
-// Verdicts lists the verdicts of checks.
-func Verdicts() string {
+// section puts a title above some lines. It returns "" if there are no lines.
+func section(title, lines string) string {
+	if lines == "" {
+		return ""
+	}
+	return title + ":\n" + strings.TrimRight(lines, "\n")
+}
+
+func usageLines(c *cobra.Command) string {
+	lines := "  " + c.UseLine()
+	if c.HasAvailableSubCommands() {
+		lines += "\n  " + c.CommandPath() + " [command]"
+	}
+	return lines
+}
+
+func commandLines(parent *cobra.Command, isListed func(*cobra.Command) bool) string {
+	var lines strings.Builder
+	for _, c := range parent.Commands() {
+		if isListed(c) {
+			fmt.Fprintf(&lines, "  %-*s %s\n", c.NamePadding(), c.Name(), c.Short)
+		}
+	}
+	return lines.String()
+}
+
+// footer says where the flags are that the page leaves out.
+func footer(c *cobra.Command) string {
+	if !c.HasParent() {
+		return `Use "nacos-tck [command] --help" for more information about a command.`
+	}
+
+	var names []string
+	for _, flag := range visibleFlags(c.Root().PersistentFlags()) {
+		names = append(names, "--"+flag.Name)
+	}
+	text := "All commands take " + strings.Join(names, " and ") + "."
+
+	if slices.ContainsFunc(visibleFlags(c.LocalFlags()), isShared) {
+		text += " For --password, TLS and other flags of servers: nacos-tck help targets"
+	}
+	return text
+}
+
+// ExitCodes is the last paragraph in the description of a command that runs checks.
+const ExitCodes = "Exit codes: 0 if all is as expected, 1 if a check failed. For the others, see: nacos-tck help verdicts"
+
+// VerdictsTopic returns the page "help verdicts".
+func VerdictsTopic() *cobra.Command {
 	lines := []string{"Each check has one of these verdicts:"}
 	for _, verdict := range reports.Verdicts() {
 		lines = append(lines, fmt.Sprintf("  %-13s  %s", verdict, verdict.Meaning()))
 	}
-	return strings.Join(lines, "\n")
+
+	lines = append(lines, "", "Exit codes:")
+	for _, code := range reports.ExitCodes() {
+		lines = append(lines, fmt.Sprintf("%4d  %s", code, reports.ExitMeaning(code)))
+	}
+
+	return &cobra.Command{Use: "verdicts", Short: "The verdicts of checks, and the exit codes", Long: strings.Join(lines, "\n")}
 }

@@ -49,7 +49,9 @@ func hintForFlag(c *cobra.Command, name string) string {
 	}
 
 	var names []string
-	c.Flags().VisitAll(func(flag *pflag.Flag) { names = append(names, flag.Name) })
+	for _, flag := range visibleFlags(c.Flags()) {
+		names = append(names, flag.Name)
+	}
 	if near := suggest.Nearest(name, names, 1); len(near) == 1 {
 		return fmt.Sprintf(": did you mean --%s?", near[0])
 	}
@@ -59,7 +61,7 @@ func hintForFlag(c *cobra.Command, name string) string {
 // ownerOf returns the command that the user has probably meant with a flag: the parent, or the only command with that flag. It
 // returns nil if there is no such command.
 func ownerOf(c *cobra.Command, flag string) *cobra.Command {
-	if c.HasParent() && c.Parent().Flags().Lookup(flag) != nil {
+	if c.HasParent() && offers(c.Parent(), flag) {
 		return c.Parent()
 	}
 
@@ -77,12 +79,18 @@ func commandsWith(parent *cobra.Command, flag string) []*cobra.Command {
 		if c.Hidden {
 			continue
 		}
-		if c.Flags().Lookup(flag) != nil {
+		if offers(c, flag) {
 			owners = append(owners, c)
 		}
 		owners = append(owners, commandsWith(c, flag)...)
 	}
 	return owners
+}
+
+// offers reports whether a command has a flag that is not hidden.
+func offers(c *cobra.Command, name string) bool {
+	flag := c.Flags().Lookup(name)
+	return flag != nil && !flag.Hidden
 }
 
 // NoArguments rejects arguments with a hint what to write instead.

@@ -21,21 +21,11 @@ func New() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "list",
 		Short: "List what a run would test, requirements, checks, scenarios, and defects of Nacos",
-		Long: `List what a run with the same flags would test, how long it would take, and why it leaves out the rest.
-
-There are lists of:
-
-  requirements  what a server must do, one sentence each
-  checks        tests for the requirements; use their ids with --select
-  timelines     the scenarios that a run records for the checks
-  defects       what released versions of Nacos do wrong
-  changes       what two releases do differently
-  mutants       deliberately broken servers, and the checks that must detect them
-  lines         differences between Nacos versions`,
+		Long:  `List what a run with the same flags would test, how long it would take, and why it leaves out the rest.`,
 		Example: `  nacos-tck list --all --line 3.0
   nacos-tck list checks
   nacos-tck list requirements --json
-  nacos-tck list requirements --client
+  nacos-tck list requirements --clients
   nacos-tck list changes 2.2.3 2.5.1
   nacos-tck list lines --diff 1.4 2.5`,
 		Args: help.OnlyCommands,
@@ -59,15 +49,18 @@ There are lists of:
 		name, about string
 		write       func(Options, io.Writer) error
 		hasClients  bool
+		isHidden    bool
 	}{
-		{"requirements", "what a server must do", Requirements, true},
-		{"checks", "the tests for the requirements", Checks, true},
-		{"timelines", "the scenarios that a run records", Timelines, true},
-		{"defects", "what released versions of Nacos do wrong", Defects, false},
-		{"mutants", "deliberately broken servers", Mutants, false},
+		{name: "requirements", about: "what a server must do", write: Requirements, hasClients: true},
+		{name: "checks", about: "the tests for the requirements; use their ids with --select", write: Checks, hasClients: true},
+		{name: "scenarios", about: "the scenarios that a run records", write: Timelines, hasClients: true},
+		{name: "timelines", about: "the scenarios, by their old name", write: Timelines, hasClients: true, isHidden: true},
+		{name: "defects", about: "what released versions of Nacos do wrong", write: Defects},
+		{name: "mutants", about: "deliberately broken servers, for contributors", write: Mutants, isHidden: true},
 	} {
 		command := &cobra.Command{
-			Use: list.name, Short: "List " + list.about, Args: help.NoArguments("choose the release line with --line"),
+			Hidden: list.isHidden,
+			Use:    list.name, Short: "List " + list.about, Args: help.NoArguments("choose the release line with --line"),
 			RunE: func(c *cobra.Command, _ []string) error {
 				if err := f.Check(); err != nil {
 					return err
@@ -81,12 +74,19 @@ There are lists of:
 		}
 		c.AddCommand(command)
 	}
-	c.AddCommand(newLines(&f), newChanges(&f))
+
+	for _, command := range []*cobra.Command{newLines(&f), newChanges(&f)} {
+		// These commands take their lines as arguments, so the inherited flag has no effect.
+		command.Flags().String("line", "", "ignored `line`")
+		help.Hide(command, "line")
+		c.AddCommand(command)
+	}
 	return c
 }
 
 func (o *Options) addClientFlag(c *cobra.Command) {
-	c.Flags().BoolVar(&o.Client, "client", false, "list what the command client tests of client libraries")
+	c.Flags().BoolVar(&o.Client, "clients", false, "list what the command client tests of client libraries")
+	help.Alias(c.Flags(), "client", "clients")
 }
 
 func newLines(f *Options) *cobra.Command {

@@ -41,9 +41,6 @@ func (c Command) withNodes(ctx context.Context, urls string, use func([]*fixture
 	if urls == "" {
 		return exit.Usage("expected the servers: name them with --target or --kube")
 	}
-	if c.Options.Rate < 0 {
-		return exit.Usage("--rate: expected a number of requests per second, or 0 for no limit, found %d", c.Options.Rate)
-	}
 	return c.Connect(urls, func(t *fixtures.Target) error {
 		if t.Cluster != nil && len(t.Cluster.Members) > len(t.All()) {
 			c.Options.Progress("to compare the nodes of this cluster, name all of them: " + strings.Join(t.Cluster.Members, ","))

@@ -16,14 +16,27 @@ import (
 
 // snapshotFlags are the flags that all commands for snapshots have.
 type snapshotFlags struct {
-	target  cli.TargetFlags
-	options capture.Options
-	update  bool
+	target   cli.TargetFlags
+	options  capture.Options
+	update   bool
+	rateName string
 }
 
-func (f *snapshotFlags) register(c *cobra.Command) {
-	c.Flags().IntVar(&f.options.Rate, "rate", capture.DefaultRate, "most `requests` per second to each node; 0 for no limit")
+// Names of the flag that limits the requests. Only "restore" also writes at that rate.
+const (
+	readRateFlag = "read-rate"
+	rateFlag     = "rate"
+)
+
+func (f *snapshotFlags) register(c *cobra.Command, rateName string) {
+	f.rateName = rateName
+	c.Flags().IntVar(&f.options.Rate, rateName, capture.DefaultRate, "most `requests` per second to each node; 0 for no limit")
+	if rateName != rateFlag {
+		help.Alias(c.Flags(), rateFlag, rateName)
+	}
+
 	c.Flags().StringSliceVar(&f.options.Only, "namespace", nil, "only the services and configurations in these `namespaces`; default: all")
+	f.target.RegisterURL(c)
 	f.target.RegisterAccess(c)
 }
 
@@ -38,6 +51,10 @@ func (f *snapshotFlags) servers() string {
 func (f *snapshotFlags) command(c *cobra.Command) Command {
 	f.options.Progress = cli.Notifier(c)
 	connect := func(urls string, use func(*fixtures.Target) error) error {
+		if f.options.Rate < 0 {
+			return exit.Usage("--%s: expected a number of requests per second, or 0 for no limit, found %d", f.rateName, f.options.Rate)
+		}
+
 		servers := f.target
 		if namespace, isKube := strings.CutPrefix(urls, target.KubeScheme); isKube {
 			servers.URL = ""
@@ -63,7 +80,7 @@ func New() *cobra.Command {
 		Short: "Save the data of a server, compare it, or restore what is missing",
 		Long: `Read the services, instances, configurations, namespaces, accounts and switches of a server into a file. It only reads.
 
-The file is a seed, so "serve --seed" starts a copy of the server. Only its owner can read it.
+"serve --snapshot" starts a copy of the server from the file. Only its owner can read it.
 
 The exit code is 2 if the server did not show all its data. The file then names what it lacks.`,
 		Example: `  nacos-tck snapshot --target nacos-0,nacos-1,nacos-2 --contents --out before.yaml
@@ -74,8 +91,8 @@ The exit code is 2 if the server did not show all its data. The file then names 
 	}
 	c.Flags().StringVar(&out, "out", "", "`file` to write")
 	c.Flags().BoolVar(&f.options.Contents, "contents", false, "keep the contents of configurations and the hashes of passwords")
-	f.target.RegisterURL(c)
-	f.register(c)
+	f.register(c, readRateFlag)
+	cli.AcceptURLArgument(c)
 	c.AddCommand(newDiff(), newRestore())
 	return c
 }
@@ -87,11 +104,14 @@ func newDiff() *cobra.Command {
 		Use:   "diff A B",
 		Short: "List what is missing, changed or new in B",
 		Long: `List what is missing, changed or new in B. Each of A and B is a snapshot, another seed, the URLs of servers, or
-kube://NAMESPACE.
+kube://NAMESPACE. --target or --kube can name B.
 
 The exit code is 1 if something of A is missing or changed, or the nodes of B disagree, and 2 if not all data could be read.`,
 		Example: "  nacos-tck snapshot diff before.yaml after.yaml\n  nacos-tck snapshot diff before.yaml nacos-0,nacos-1,nacos-2",
 		RunE: func(c *cobra.Command, args []string) error {
+			if f.servers() != "" {
+				args = append(args, f.servers())
+			}
 			if len(args) != 2 {
 				return exit.Usage("expected two files or servers, such as: before.yaml 127.0.0.1:8848; found %d", len(args))
 			}
@@ -99,8 +119,7 @@ The exit code is 1 if something of A is missing or changed, or the nodes of B di
 		},
 	}
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
-	f.target.RegisterKubeAccess(c)
-	f.register(c)
+	f.register(c, readRateFlag)
 	return c
 }
 
@@ -126,7 +145,6 @@ snapshot or the server did not show all data.`,
 	}
 	c.Flags().BoolVar(&f.update, "update", false, "also put back the fields that items on the server have lost")
 	c.Flags().BoolVar(&apply, "apply", false, "make the writes of the plan")
-	f.target.RegisterURL(c)
-	f.register(c)
+	f.register(c, rateFlag)
 	return c
 }

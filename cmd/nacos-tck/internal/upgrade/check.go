@@ -50,8 +50,10 @@ properties, logs and database, so name these with --home and --schema.`,
 	flags.StringVar(&f.home, "home", "", "`directory` of a node, with the conf/application.properties that the new version will get")
 	flags.StringVar(&f.schema, "schema", "", "`file` with the tables of the database, from mysqldump --no-data")
 	flags.StringVar(&f.snapshot, "snapshot", "", "`file` of nacos-tck snapshot with the data to try; default: the data of --target")
-	flags.IntVar(&f.rate, "rate", capture.DefaultRate, "most `requests` per second while the data of --target is read; 0 for no limit")
+	flags.IntVar(&f.rate, "read-rate", capture.DefaultRate, "most `requests` per second while the data of --target is read; 0 for no limit")
+	help.Alias(flags, "rate", "read-rate")
 	flags.BoolVar(&f.json, "json", false, "print JSON")
+	cli.AcceptURLArgument(c)
 	f.target.RegisterURL(c)
 	f.target.RegisterAccess(c)
 	return c
@@ -66,7 +68,7 @@ func (f *checkFlags) run(c *cobra.Command) error {
 		return exit.Usage("expected the servers (--target), their data (--snapshot) or their version (--from), found neither")
 	}
 	if f.rate < 0 {
-		return exit.Usage("--rate: expected a number of requests per second, or 0 for no limit, found %d", f.rate)
+		return exit.Usage("--read-rate: expected a number of requests per second, or 0 for no limit, found %d", f.rate)
 	}
 	d, err := f.read(c)
 	if err != nil {

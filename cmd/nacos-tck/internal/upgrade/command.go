@@ -12,6 +12,7 @@ import (
 	chaoscmd "github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/chaos"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
@@ -41,8 +42,7 @@ With --from and --to, nacos-tck rehearses the upgrade on a cluster that it start
 The exit code is 0 if all nodes are upgraded and have kept all, 1 if not, and 2 if that is not known or the command has failed.`,
 		Example: `  nacos-tck upgrade check --target nacos-0,nacos-1,nacos-2 --to 3.0.3
   nacos-tck upgrade --from 1.4 --to 2.0   # with reference servers
-  nacos-tck upgrade --from nacos-server-1.4.8.zip --via nacos-server-2.0.4.zip --to nacos-server-2.5.1.zip --snapshot before.yaml --home /opt/nacos --out rehearsal
-  nacos-tck upgrade --from nacos/nacos-server:v2.5.1 --to nacos/nacos-server:v3.0.3 --rollback
+  nacos-tck upgrade --from nacos-server-2.5.1.zip --to nacos-server-3.0.3.zip --snapshot before.yaml --out rehearsal
   nacos-tck upgrade --target nacos-0,nacos-1,nacos-2 --to 2.5.1 --read-only --out results -- ./upgrade.sh`,
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) > 0 && c.ArgsLenAtDash() != 0 {
@@ -58,6 +58,7 @@ The exit code is 0 if all nodes are upgraded and have kept all, 1 if not, and 2 
 	f.Target.RegisterAccess(c)
 	f.Target.RegisterStart(c)
 	f.Register(c)
+	help.Hide(c, "seed") // an upgrade has no random faults
 	c.AddCommand(newCheck(), newPrepare())
 	return c
 }
@@ -76,8 +77,9 @@ func (f *upgradeFlags) registerModes(c *cobra.Command) {
 	f.Target.AddGroup(c, "Watching your upgrade", func(flags *pflag.FlagSet) {
 		flags.BoolVar(&r.ReadOnly, "read-only", false, "write nothing to --target: no test data, no users, roles or permissions")
 		flags.BoolVar(&r.Yes, "yes", false, "do not ask on a terminal before the first write to --target")
-		flags.IntVar(&r.Rate, "rate", capture.DefaultRate,
+		flags.IntVar(&r.Rate, "read-rate", capture.DefaultRate,
 			"most `requests` per second to each node of --target for your data; 0 for no limit")
+		help.Alias(flags, "rate", "read-rate")
 	})
 	f.Target.AddGroup(c, "Rehearsing or watching", func(flags *pflag.FlagSet) {
 		flags.StringVar(&r.To, "to", "", "new `version`, of the same kind as --from; with --target, the one that all nodes must report at the end")

@@ -74,7 +74,7 @@ func (f footprint) text(server string) string {
 	line("              for 30 days by default; up to %d rows in the tables of quotas, for good.", c.quotaRows)
 	line("  You wait    up to about %d min before the upgrade, and %d min after it. Busy machines can take three times as long,",
 		c.minutesBefore, c.minutesAfter)
-	line("              and much data takes longer to read (--rate).")
+	line("              and much data takes longer to read (--read-rate).")
 	if f.hasChecks {
 		line("Most of this is for the conformance checks, which also load the servers. --no-conformance leaves them out.")
 	}

@@ -31,6 +31,7 @@ The command changes no value, and can be repeated. The exit code is 69 if the cl
 		Args:    help.NoArguments("name the servers with --target"),
 		RunE:    func(c *cobra.Command, _ []string) error { return prepareCluster(c, &servers) },
 	}
+	cli.AcceptURLArgument(c)
 	servers.RegisterURL(c)
 	servers.RegisterAccess(c)
 	return c

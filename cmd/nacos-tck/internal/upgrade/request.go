@@ -56,7 +56,7 @@ type Run struct {
 func (r Request) Plan(s target.Spec) (*Run, error) {
 	switch {
 	case r.Rate < 0:
-		return nil, exit.Usage("--rate: expected a number of requests per second, or 0 for no limit, found %d", r.Rate)
+		return nil, exit.Usage("--read-rate: expected a number of requests per second, or 0 for no limit, found %d", r.Rate)
 	case !s.IsOwned():
 		run := &Run{Request: r, Spec: s, Use: target.Faults, Scenario: scenario.Upgrade(false)}
 		run.Scenario.Description = "Clients run while you upgrade the servers."
