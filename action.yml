@@ -45,15 +45,14 @@ runs:
       shell: bash
       run: |
         if command -v go > /dev/null; then echo "has-go=true" >> "$GITHUB_OUTPUT"; fi
-        echo >> "$RUNNER_TEMP/nacos-tck-uses"
-        uses=$(($(wc -l < "$RUNNER_TEMP/nacos-tck-uses")))
-        if [ "$uses" -gt 1 ]; then echo "suffix=-$uses" >> "$GITHUB_OUTPUT"; fi
+        # Artifacts need different names, and nothing tells two calls of a reusable workflow apart.
+        echo "suffix=-$(od -An -N4 -tx1 /dev/urandom | tr -d ' \n')" >> "$GITHUB_OUTPUT"
     # This changes the Go version of later steps, so it is only for runners without any.
     - uses: actions/setup-go@v6
       if: steps.job.outputs.has-go != 'true'
       with: { go-version: "1.26", cache: false }
     - shell: bash
-      env: { GOTOOLCHAIN: auto, GOWORK: "off", GOFLAGS: "", GOOS: "", GOARCH: "" }
+      env: { CGO_ENABLED: "0", GOTOOLCHAIN: auto, GOWORK: "off", GOFLAGS: "", GOOS: "", GOARCH: "" }
       run: go -C "$GITHUB_ACTION_PATH" build -o "$RUNNER_TEMP/nacos-tck" ./cmd/nacos-tck
     - id: test
       shell: bash
@@ -79,12 +78,20 @@ runs:
         if [ -n "$TARGET$PROCESS" ] && [ "$COMMAND" = client ]; then refuse "command client has its own servers: remove target and process"; fi
         if [ -n "$BASE" ] && [ -n "$BASELINE" ]; then refuse "expected base or baseline, found both"; fi
 
-        # xargs honours quotes, and runs nothing that the flags contain.
-        words=$(xargs -n 1 printf '%s\n' <<< "${FLAGS//\\/\\\\}")
+        # Only quotes and white space are special in the flags: nothing is run, and a path of Windows keeps its backslashes.
         flags=()
-        while IFS= read -r word; do
-          if [ -n "$word" ]; then flags+=("$word"); fi
-        done <<< "$words"
+        word= quote= in_word=
+        while IFS= read -r -d '' -n 1 character; do
+          case $quote$character in
+            \'\' | \"\") quote= ;;
+            \' | \") quote=$character in_word=true ;;
+            [[:space:]])
+              if [ -n "$in_word" ]; then flags+=("$word"); fi
+              word= in_word= ;;
+            *) word+=$character in_word=true ;;
+          esac
+        done <<< "$FLAGS"
+        if [ -n "$quote" ]; then refuse "flags: expected a closing $quote"; fi
         server=(${TARGET:+--target "$TARGET" --wait 2m} ${PROCESS:+--process "$PROCESS"})
 
         commands=$RANDOM$RANDOM$RANDOM

@@ -166,12 +166,29 @@ func TestActionWithBaseAndHead(t *testing.T) {
 	}
 }
 
-// TestActionTwiceInAJob: artifacts need different names.
-func TestActionTwiceInAJob(t *testing.T) {
+func TestActionSplitsFlagsIntoWords(t *testing.T) {
 	j := newJob(t)
-	for _, suffixes := range []int{0, 1} {
-		if code, out := j.run("job", nil); code != 0 || strings.Count(j.file("output"), "suffix=-2\n") != suffixes {
-			t.Errorf("expected a suffix only for the second use, found %q and %s", j.file("output"), out)
-		}
+	for flags, words := range map[string]string{
+		`'a\b' "c\d" e\f`:  `a\b|c\d|e\f`,
+		`a '' "" b`:        `a|||b`,
+		`--a="it's"' "中"'`: `--a=it's "中"`,
+		" a\n\tb 'c\nd'\n": "a|b|c\nd",
+	} {
+		j.expect(map[string]any{"flags": flags}, "", 0, "|nacos-tck-results|"+words+"\n")
+	}
+	j.expect(map[string]any{"flags": "'open"}, "", 64, "expected a closing '")
+}
+
+// TestActionNamesEachArtifactDifferently: two calls of a reusable workflow have equal jobs on separate runners.
+func TestActionNamesEachArtifactDifferently(t *testing.T) {
+	suffix := func() string {
+		j := newJob(t)
+		j.run("job", nil)
+		return regexp.MustCompile(`(?m)^suffix=-[0-9a-f]{8}$`).FindString(j.file("output"))
+	}
+
+	first, second := suffix(), suffix()
+	if first == "" || first == second {
+		t.Errorf("expected two different suffixes, found %q and %q", first, second)
 	}
 }
