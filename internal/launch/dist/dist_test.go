@@ -142,3 +142,12 @@ func TestWhatIsNoDistribution(t *testing.T) {
 		NewWithT(t).Expect(Open(t.Context(), path, t.TempDir())).Error().To(MatchError(ContainSubstring(says)))
 	}
 }
+
+func TestPropertiesKeepEveryCharacter(t *testing.T) {
+	text, err := merge([]byte("shipped=\xe9\\u4e2d\n"), map[string]string{"chosen": "é中😀\\"})
+
+	const want = `shipped = \u00e9\u4e2d` + "\n" + `chosen = \u00e9\u4e2d\ud83d\ude00\\` + "\n"
+	if err != nil || string(text) != want {
+		t.Errorf("expected %q, found %q and %v", want, text, err)
+	}
+}

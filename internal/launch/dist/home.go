@@ -13,6 +13,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
+	"unicode/utf16"
 
 	"github.com/magiconair/properties"
 
@@ -84,9 +86,23 @@ func merge(shipped []byte, chosen map[string]string) ([]byte, error) {
 			return nil, err
 		}
 	}
-	var text bytes.Buffer
-	_, err = all.Write(&text, properties.ISO_8859_1)
-	return text.Bytes(), err
+
+	// For ISO 8859-1, the library would write a character above U+FFFF as a question mark.
+	var text strings.Builder
+	_, err = all.Write(&text, properties.UTF8)
+	return escapeUnicode(text.String()), err
+}
+
+// escapeUnicode writes each character outside ASCII as Java does: one escape for each of its UTF-16 code units.
+func escapeUnicode(text string) (escaped []byte) {
+	for _, unit := range utf16.Encode([]rune(text)) {
+		if unit <= unicode.MaxASCII {
+			escaped = append(escaped, byte(unit))
+		} else {
+			escaped = fmt.Appendf(escaped, `\u%04x`, unit)
+		}
+	}
+	return escaped
 }
 
 // properties returns the settings of a node. A renamed property has all its names up to this release.
