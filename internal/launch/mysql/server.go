@@ -91,12 +91,7 @@ func describeEnd(status string, tail func() string) string {
 }
 
 func (s *Server) startProcess(ctx context.Context, program, dir string) error {
-	address, err := process.FreeAddress()
-	if err != nil {
-		return err
-	}
 	s.Config.User = "nacos"
-	s.Config.Addr = address.String()
 	place := process.Place{Home: dir}
 	accounts := filepath.Join(dir, "accounts.sql")
 	sql := fmt.Sprintf("CREATE USER 'nacos'@'127.0.0.1' IDENTIFIED BY '%s';\nGRANT ALL ON `%s%%`.* TO 'nacos'@'127.0.0.1';\n",
@@ -131,6 +126,13 @@ func (s *Server) startProcess(ctx context.Context, program, dir string) error {
 	if server.Status() != "exit status 0" {
 		return fmt.Errorf("%s: %s", installer, s.ended(ctx))
 	}
+
+	// The installer takes seconds, in which another program could have taken a port that was chosen earlier.
+	address, err := process.FreeAddress()
+	if err != nil {
+		return err
+	}
+	s.Config.Addr = address.String()
 	server.Replace(run([]string{program}, options, []string{
 		"--bind-address=127.0.0.1", fmt.Sprint("--port=", address.Port()), "--socket=socket", "--loose-mysqlx=OFF",
 		"--skip-name-resolve", "--max-connections=500", "--init-file=" + accounts,

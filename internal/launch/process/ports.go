@@ -16,14 +16,15 @@ func FreePorts() (int, error) {
 	const first, last, tries = 12000, 30000, 200
 	for range tries {
 		port := first + rand.IntN(last-first)
-		if allFree(port) {
+		if AllFree(port) {
 			return port, nil
 		}
 	}
 	return 0, errors.New("expected a free set of ports between 11000 and 31001 on 127.0.0.1, found none; stop the programs that use them")
 }
 
-func allFree(port int) bool {
+// AllFree reports whether all ports of a server with this main port are free on 127.0.0.1.
+func AllFree(port int) bool {
 	for _, offset := range []int{0, wire.GRPCOffset, wire.ClusterOffset, wire.RaftOffset} {
 		l, err := net.Listen("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(port+offset)))
 		if err != nil {

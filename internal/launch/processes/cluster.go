@@ -51,6 +51,20 @@ type processes struct {
 // Start runs the nodes and waits until they are ready. After an error only their output is left. A cluster with network namespaces
 // is also a cluster.Capturer, and only Target.Dial reaches its nodes.
 func Start(ctx context.Context, o Options) (cluster.Cluster, error) {
+	const attempts = 3
+	for attempt := 1; ; attempt++ {
+		c, err := start(ctx, o)
+		if !errors.Is(err, errPortTaken) || attempt == attempts || ctx.Err() != nil {
+			return c, err
+		}
+		o.Say("%v; starting again on other ports", errPortTaken)
+	}
+}
+
+// errPortTaken is possible because a server opens its ports long after they were found to be free.
+var errPortTaken = errors.New("another program has taken a port of a node")
+
+func start(ctx context.Context, o Options) (cluster.Cluster, error) {
 	dir, err := launch.NewTempDir(ctx)
 	if err != nil {
 		return nil, err
@@ -66,7 +80,11 @@ func Start(ctx context.Context, o Options) (cluster.Cluster, error) {
 		err = c.detect(ctx)
 	}
 	if err != nil {
-		return nil, errors.Join(err, c.Close())
+		err = errors.Join(err, c.Close())
+		if c.hasLostPort() {
+			return nil, fmt.Errorf("%w: %w", errPortTaken, err)
+		}
+		return nil, err
 	}
 	if c.network == nil {
 		return c, nil
@@ -75,6 +93,13 @@ func Start(ctx context.Context, o Options) (cluster.Cluster, error) {
 		*processes
 		cluster.Capturer
 	}{c, c.network.capture}, nil
+}
+
+// hasLostPort reports whether a port of a node is in use although the cluster is closed. Unlike the output of a server, that sign
+// is the same for every program and language.
+func (c *processes) hasLostPort() bool {
+	isTaken := func(n *node) bool { return !process.AllFree(int(n.Place.Address.Port())) }
+	return c.network == nil && slices.ContainsFunc(c.nodes, isTaken)
 }
 
 // probe finds out which faults this machine allows, by trying it. Without faults, the nodes get the disk and the network of the

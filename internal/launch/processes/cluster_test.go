@@ -4,6 +4,7 @@ package processes
 
 import (
 	"context"
+	"net"
 	"net/http"
 	"net/url"
 	"os"
@@ -15,6 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/launch"
 	"github.com/nacos-tck/nacos-tck/internal/launch/process"
+	"github.com/nacos-tck/nacos-tck/internal/launch/process/supervisor"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
@@ -124,4 +126,31 @@ func TestAnUpgradeRemovesOnlyTheUnreadableFiles(t *testing.T) {
 func TestNodeThatEndsAtTheStart(t *testing.T) {
 	setUp(t).Expect(Start(t.Context(), forFaults(2, ": {port} {members}; sleep 600 & echo no java; exit {node}"))).Error().
 		To(MatchError("expected node 1 to run a server, it ended (exit status 1); its output ends with: no java"))
+}
+
+func TestOnlyATakenPortStartsANodeAgain(t *testing.T) {
+	g := setUp(t)
+	starts := 0
+	counted := func(command string, takesFirstPort bool) Options {
+		starts = 0
+		program := process.Shell(command)
+		original := program.Command
+		program.Command = func(p process.Place) (supervisor.Command, error) {
+			starts++
+			if takesFirstPort && starts == 1 {
+				other, err := net.Listen("tcp", p.Address.String())
+				g.Expect(err).To(Succeed())
+				t.Cleanup(func() { other.Close() })
+			}
+			return original(p)
+		}
+		return Options{Options: launch.Options{Nodes: 1}, Program: program}
+	}
+
+	c := startCluster(t, g, counted(nodeCommand("old", "127.0.0.1"), true))
+	g.Eventually(c.ask(0, "/version", "")).Should(Equal("old"))
+	g.Expect(starts).To(Equal(2))
+
+	g.Expect(Start(t.Context(), counted("false {port}", false))).Error().To(MatchError(ContainSubstring("exit status 1")))
+	g.Expect(starts).To(Equal(1))
 }
