@@ -7,6 +7,8 @@ import (
 	"net"
 	"os"
 	"syscall"
+
+	"github.com/nacos-tck/nacos-tck/internal/session/neterror"
 )
 
 // ErrTimeout means that no answer came in time.
@@ -21,7 +23,7 @@ func describe(err error) error {
 	switch {
 	case errors.Is(err, os.ErrDeadlineExceeded) || errors.Is(err, context.DeadlineExceeded) || isNetwork && op.Timeout():
 		return ErrTimeout
-	case errors.Is(err, syscall.ECONNREFUSED):
+	case neterror.Is(err, syscall.ECONNREFUSED):
 		return ErrUnreachable
 	case errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || isReset(err):
 		return errors.New("the server closed the connection within an answer")
@@ -32,6 +34,6 @@ func describe(err error) error {
 }
 
 func isReset(err error) bool {
-	return errors.Is(err, syscall.ECONNRESET) || errors.Is(err, syscall.EPIPE) || errors.Is(err, net.ErrClosed) ||
+	return neterror.Is(err, syscall.ECONNRESET) || neterror.Is(err, syscall.EPIPE) || errors.Is(err, net.ErrClosed) ||
 		errors.Is(err, io.ErrClosedPipe) // in memory
 }

@@ -14,6 +14,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"github.com/nacos-tck/nacos-tck/internal/session/neterror"
 )
 
 // Limits for the answer of an endpoint.
@@ -62,7 +64,7 @@ func (p *Prober) retries(a answer, err error) (again bool, wait time.Duration) {
 		return false, 0
 	}
 	if err != nil {
-		return errors.Is(err, syscall.ECONNRESET), 0
+		return neterror.Is(err, syscall.ECONNRESET), 0
 	}
 	return a.status == http.StatusServiceUnavailable || a.status == http.StatusTooManyRequests, a.retryAfter()
 }

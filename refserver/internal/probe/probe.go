@@ -13,6 +13,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/session/neterror"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 )
 
@@ -117,7 +118,7 @@ func (p *Prober) Probe(ctx context.Context, t Target) Result {
 
 // unreachable reports whether nothing listens at the address, unlike other errors of a connection.
 func unreachable(err error) bool {
-	return errors.Is(err, syscall.ECONNREFUSED)
+	return neterror.Is(err, syscall.ECONNREFUSED)
 }
 
 // timedOut reports whether an error is a timeout.

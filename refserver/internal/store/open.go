@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime"
 	"time"
 
 	bolt "go.etcd.io/bbolt"
@@ -113,7 +114,12 @@ func upgrade(tx *bolt.Tx) error {
 	return putAbout(tx, keyFormat, []byte{format})
 }
 
+// syncDir makes a new name in the directory durable. Windows refuses to sync a directory; NTFS has the name in its journal.
 func syncDir(dir string) error {
+	if runtime.GOOS == "windows" {
+		return nil
+	}
+
 	d, err := os.Open(dir)
 	if err != nil {
 		return err

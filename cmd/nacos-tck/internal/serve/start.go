@@ -11,6 +11,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/internal/session/neterror"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/accounts"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -60,7 +61,7 @@ func (o *Options) explainFailedStart(err error) error {
 		return exit.Usage("--auth-%s: %w", auth.Setting, auth)
 	}
 	// A wrong host also makes a port fail to open, so this comes before the errors of ports.
-	if errors.Is(err, syscall.EADDRNOTAVAIL) {
+	if neterror.Is(err, syscall.EADDRNOTAVAIL) {
 		return exit.Usage("--host: expected an address of this machine, or 0.0.0.0 for all of them; found %s: %w", o.Host, err)
 	}
 	if port, found := errors.AsType[*refserver.PortError](err); found {

@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"github.com/gorilla/websocket"
+
+	"github.com/nacos-tck/nacos-tck/internal/session/neterror"
 )
 
 // The channels of a port-forward. The first message of each has only the number of the port.
@@ -85,7 +87,7 @@ func (c *conn) Write(p []byte) (written int, err error) {
 	defer c.writing.Unlock()
 	for part := range slices.Chunk(p, frameSize-1) {
 		err := c.socket.WriteMessage(websocket.BinaryMessage, append([]byte{dataChannel}, part...))
-		hasEnded := errors.Is(err, websocket.ErrCloseSent) || errors.Is(err, syscall.EPIPE)
+		hasEnded := errors.Is(err, websocket.ErrCloseSent) || neterror.Is(err, syscall.EPIPE)
 		switch {
 		case hasEnded && !c.wroteAfterEnd: // as with TCP, the first write after the end succeeds, and a read then tells the cause
 			c.wroteAfterEnd = true
