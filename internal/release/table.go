@@ -66,6 +66,7 @@ var table = []Release{
 	{Version: "3.0.3", Line: "3.0", StandsForLine: true, Recorded: true},
 	{Version: "3.1.0", Line: "3.0", Recorded: true},
 	{Version: "3.1.1", Line: "3.0", Recorded: true, FromFork: true},
+	{Version: "3.1.2", Line: "3.0"},
 	{Version: "3.2.0", Line: "3.2", Recorded: true, FromFork: true},
 	{Version: "3.2.1", Line: "3.2", Recorded: true, FromFork: true},
 	{Version: "3.2.2", Line: "3.2", StandsForLine: true, Recorded: true, FromFork: true},
