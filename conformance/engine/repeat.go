@@ -90,7 +90,10 @@ func (r *run[E]) doubtfulScenarios() map[string]bool {
 		result := b.evaluate(c)
 		failed := (result.Verdict == reports.Fail || result.Verdict == reports.Untestable) && !isExpected(log.Expectations, c, result)
 		hasOtherCause := func(id string) bool { return disturbed[id] || delayed[id] || b.stalled(id, stalls) }
-		if result.Verdict == reports.Inconclusive || failed && slices.ContainsFunc(c.Scenarios, hasOtherCause) {
+		// A scenario with faults can be inconclusive on a fast machine too, and would be so again.
+		isInconclusive := result.Verdict == reports.Inconclusive
+		isExplained := slices.ContainsFunc(c.Scenarios, hasOtherCause)
+		if (isInconclusive && !c.WithFaults) || ((isInconclusive || failed) && isExplained) {
 			for _, id := range c.Scenarios {
 				doubtful[id] = true
 			}

@@ -3,7 +3,6 @@ package location
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"net"
 	"net/netip"
 	"strconv"
@@ -12,6 +11,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/session/neterror"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
@@ -108,7 +108,7 @@ func isInUse(t *fixtures.Target, address netip.AddrPort) bool {
 	if err == nil {
 		l.Close()
 	}
-	return errors.Is(err, syscall.EADDRINUSE)
+	return neterror.Is(err, syscall.EADDRINUSE)
 }
 
 // clientIn returns the address of the client in a connection id: "1795256940642_127.0.0.1_60996", or "1_127.0.0.1:40792" from

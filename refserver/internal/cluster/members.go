@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/internal/javahash"
+	"github.com/nacos-tck/nacos-tck/internal/session/neterror"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/clock"
 )
@@ -243,7 +244,7 @@ func (m *Members) report(to string) {
 				o.silent++
 			}
 		case !lost:
-			m.failed(to, errors.Is(err, syscall.ECONNREFUSED))
+			m.failed(to, neterror.Is(err, syscall.ECONNREFUSED))
 		}
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/nacos-tck/nacos-tck/internal/session/neterror"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/cluster"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/web"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -106,9 +107,9 @@ func (a *API) forwardError(owner string, err error) string {
 	b := a.b.Cluster
 	text := b.ReadTimeoutText
 	switch {
-	case errors.Is(err, syscall.ECONNRESET):
+	case neterror.Is(err, syscall.ECONNRESET):
 		text = cmp.Or(b.ResetText, b.RefusedText)
-	case errors.Is(err, syscall.ECONNREFUSED):
+	case neterror.Is(err, syscall.ECONNREFUSED):
 		text = b.RefusedText
 	case errors.Is(err, cluster.ErrConnectTimeout):
 		text = b.ConnectTimeoutText
