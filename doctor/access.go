@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/libraries"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -28,7 +30,7 @@ func (x *examination) logIn(ctx context.Context) {
 // loginRoute tries the only route over which Java clients before 3.0 log in. doctor itself also uses the other routes.
 // Source: SecurityProxy and HttpLoginProcessor of 1.2.1 to 3.0.3.
 func (x *examination) loginRoute(ctx context.Context) {
-	if x.target.User == "" || x.loginError != nil || generation(x.clientVersion) > 2 {
+	if x.target.User == "" || x.loginError != nil || libraries.Major(x.ClientVersion) > 2 {
 		return
 	}
 	request := api.V1.Login(x.target.User, x.target.Password)
@@ -42,7 +44,7 @@ func (x *examination) loginRoute(ctx context.Context) {
 		title = "Java clients before 3.0 cannot log in: the server accepts the account, but not over their route."
 		next  = "Let proxies pass this route, or use a server that has it."
 	)
-	if x.isJava && x.clientVersion != "" {
+	if x.isJava && x.ClientVersion != "" {
 		x.add(Problem, "login", title, r.String(), next)
 		return
 	}
@@ -54,25 +56,22 @@ func (x *examination) loginOutcome() {
 	if x.loginError != nil && !slices.ContainsFunc(x.Findings, func(f Finding) bool { return f.ID == "login" }) {
 		found, _ := splitAdvice(x.loginError)
 		x.add(Note, "login", "The login fails, but the server answers without one.", found,
-			"Remove the account ("+x.accountSettings+"), or correct it. Java clients log the failure again and again, other clients stop.")
+			"Remove the account ("+x.AccountSettings+"), or correct it. Java clients log the failure again and again, other clients stop.")
 	}
 }
 
-// probe names a service and a configuration that do not exist.
-const probe = "nacos-tck-probe"
-
 // anyRead finds out whether the client can read at all.
 func (x *examination) anyRead(ctx context.Context) {
-	namespace := cmp.Or(x.namespace, api.DefaultNamespace)
-	instances, _, listed := x.readService(ctx, api.Service{Namespace: namespace, Group: api.DefaultGroup, Name: probe})
-	config, served := x.readConfig(ctx, api.Config{Namespace: x.namespace, DataID: probe})
-	if x.lacksPermission(instances) && config.isForbidden() && x.namespace == "" {
+	namespace := cmp.Or(x.Namespace, api.DefaultNamespace)
+	instances, _, listed := x.readService(ctx, api.Service{Namespace: namespace, Group: api.DefaultGroup, Name: model.Probe})
+	config, served := x.readConfig(ctx, api.Config{Namespace: x.Namespace, DataID: model.Probe})
+	if x.lacksPermission(instances) && config.isForbidden() && x.Namespace == "" {
 		x.skipped("reads, because the account has no rights in the namespace public (--namespace)")
 		return
 	}
 	x.examined("reads over " + x.protocol())
 	switch {
-	case !listed && instances.lacksModule() && served.NotFound && generation(x.clientVersion) != 1:
+	case !listed && instances.lacksModule() && served.NotFound && libraries.Major(x.ClientVersion) != 1:
 		x.refusal(Note, "services", namespace, instances)
 	case !listed:
 		x.serviceRefusal(ctx, namespace, instances)
@@ -135,7 +134,7 @@ func (x *examination) isOtherServerOnGRPC(ctx context.Context, r response) bool 
 	if x.api != api.GRPC || !r.isForbidden() || x.loginError != nil || !badToken.MatchString(r.Body) {
 		return false
 	}
-	if _, listed := x.send(ctx, api.V1.ListInstances(api.Service{Namespace: x.namespace, Name: probe})).Hosts(); !listed {
+	if _, listed := x.send(ctx, api.V1.ListInstances(api.Service{Namespace: x.Namespace, Name: model.Probe})).Hosts(); !listed {
 		return false
 	}
 	x.otherServerOnGRPC("The main port serves the client, but " + r.String())
@@ -155,7 +154,7 @@ func (x *examination) serviceRefusal(ctx context.Context, namespace string, r re
 		return
 	}
 	if x.lacksPermission(r) && namespace == api.DefaultNamespace && x.target.IsRelease && release.Compare(x.Version, "2.3.0") < 0 {
-		if _, served := x.readConfig(ctx, api.Config{DataID: probe}); served.NotFound {
+		if _, served := x.readConfig(ctx, api.Config{DataID: model.Probe}); served.NotFound {
 			x.add(Problem, "permission", "A permission for public that was given in the console does not count for services.",
 				"The account may read configurations there, but "+r.String(),
 				"Add the resource public:*:* to its role (POST /v1/auth/permissions), use another namespace, or upgrade to 2.3.")
@@ -172,7 +171,7 @@ func (x *examination) refusal(level Level, what, namespace string, r response) {
 		x.forbidden(level, "read "+what, namespace, r)
 	case oldMode.MatchString(r.Body):
 		x.add(level, "upgrade-mode", oldModeTitle, r.String(), oldModeAdvice)
-	case r.lacksModule() && generation(x.clientVersion) == 1 && generation(x.Version) > 2:
+	case r.lacksModule() && libraries.Major(x.ClientVersion) == 1 && libraries.Major(x.Version) > 2:
 		x.add(level, "client-version", "Clients of 1.x cannot use this server.", r.String(),
 			"Use a client of 2.x or later. Nacos 3.0 and 3.1 serve the old API with nacos.core.api.compatibility.client.enabled=true, "+
 				"later releases need the legacy adapter.")
@@ -202,14 +201,14 @@ func (x *examination) forbidden(level Level, action, namespace string, r respons
 	case x.loginError != nil:
 		found, _ := splitAdvice(x.loginError)
 		x.add(level, "login", "The server refuses the login of "+strconv.Quote(x.target.User)+".", found,
-			"Correct the user or the password ("+x.accountSettings+"). A new user works after 15 s. Since 2.4, a new server has no "+
+			"Correct the user or the password ("+x.AccountSettings+"). A new user works after 15 s. Since 2.4, a new server has no "+
 				"user until the password of the administrator is set in the console.")
-	case x.target.Credentials == nil && x.lateAccountAdvice != "" && action == "read configurations":
+	case x.target.Credentials == nil && x.LateAccountAdvice != "" && action == "read configurations":
 		x.add(level, "login", "The server needs a login, and the account comes too late for the client of configurations.",
-			"The files have a user and a password, but the client starts before Spring has read them. "+r.String(), x.lateAccountAdvice)
+			"The files have a user and a password, but the client starts before Spring has read them. "+r.String(), x.LateAccountAdvice)
 	case x.target.Credentials == nil:
 		x.add(level, "login", "The server needs a login, and the client has no account.", r.String(),
-			"Log in with a user and a password ("+x.accountSettings+").")
+			"Log in with a user and a password ("+x.AccountSettings+").")
 	case x.target.User != "" && badToken.MatchString(r.Body):
 		x.add(level, "token", "The server refuses the token of its own login.", r.String(),
 			"Give all nodes the same nacos.core.auth.plugin.nacos.token.secret.key and the same time, and let proxies pass the token.")

@@ -3,96 +3,33 @@ package doctor
 import (
 	"cmp"
 	"context"
+	"net"
 	"regexp"
-	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/libraries"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
-
-// isAtLeast compares a version of a client library, which can have four numbers, with some numbers.
-func isAtLeast(version string, least ...int) bool {
-	return slices.Compare(release.Numbers(version), least) >= 0
-}
-
-// knownLoginDefects are those of old Java clients, which the login of the doctor does not have. Sources: SecurityProxy of these releases,
-// and alibaba/nacos#2462, #2831, #3992 and #7067.
-var knownLoginDefects = []struct {
-	clients *regexp.Regexp
-	// password matches those that the defect concerns.
-	password *regexp.Regexp
-	effect   string
-}{
-	{
-		clients: regexp.MustCompile(`^1\.[01]\.`), password: regexp.MustCompile(``),
-		effect: "Clients before 1.2.0 cannot log in.",
-	},
-	{
-		clients: regexp.MustCompile(`^1\.2\.0$`), password: regexp.MustCompile(``),
-		effect: "With Spring Cloud Alibaba, client 1.2.0 sends its login without the context path, unless context-path is set.",
-	},
-	{
-		clients: regexp.MustCompile(`^1\.(2\.\d|3\.0)$`), password: regexp.MustCompile(`[&+%]`),
-		effect: "Clients up to 1.3.0 do not encode the password, and this one has one of & + %.",
-	},
-	{
-		clients: regexp.MustCompile(`^1\.3\.[1-3]$`), password: regexp.MustCompile(`[^\w.*-]`),
-		effect: "Clients 1.3.1 to 1.3.3 encode the password twice, and this one has special characters.",
-	},
-}
-
-// loginDefect is a reason why a client does not log in, and its remedy.
-type loginDefect struct {
-	effect, next string
-	// isUncertain makes it a note, and only for a server that needs a login.
-	isUncertain bool
-}
-
-// hostWithoutPort matches such an entry in a list of servers.
-var hostWithoutPort = regexp.MustCompile(`(^|[,;])\s*[\w.-]+\s*($|[,;])`)
-
-// addLoginDefects adds those of the client's version. servers is its address as the user has written it.
-func (c *client) addLoginDefects(servers string, usesServices bool) {
-	for _, d := range knownLoginDefects {
-		if d.clients.MatchString(c.clientVersion) && d.password.MatchString(c.address.Password) {
-			c.loginDefects = append(c.loginDefects, loginDefect{effect: d.effect, next: "Use client 1.4.1 or later."})
-		}
-	}
-	if usesServices {
-		c.addLoginAtPort80(servers)
-	}
-}
-
-// addLoginAtPort80 adds a defect of old clients for services.
-func (c *client) addLoginAtPort80(servers string) {
-	isJava := strings.Contains(c.clientVersion, ".")
-	if isJava && !isAtLeast(c.clientVersion, 2, 2, 1) && hostWithoutPort.MatchString(servers) {
-		c.loginDefects = append(c.loginDefects, loginDefect{ // Source: SecurityProxy and HttpLoginProcessor
-			effect: "For services, clients before 2.2.1 send their login to port 80 if the address has no port.",
-			next:   "Write the port in the address, as in nacos:8848.",
-		})
-	}
-}
 
 // clientDefects names what keeps the user's client from logging in even with the right account.
 func (x *examination) clientDefects(ctx context.Context) {
 	if x.target.User != "" {
 		x.loginOfPythonSDK()
 	}
-	if len(x.loginDefects) == 0 {
+	if len(x.LoginDefects) == 0 {
 		return
 	}
 	const title = "The login of this client has a known defect."
 	needsLogin := x.needsLogin(ctx)
-	for _, d := range x.loginDefects {
+	for _, d := range x.LoginDefects {
 		switch {
-		case needsLogin && d.isUncertain:
-			x.addUncertain("client-version", title, d.effect, d.next)
+		case needsLogin && d.IsUncertain:
+			x.addUncertain("client-version", title, d.Effect, d.Next)
 		case needsLogin:
-			x.add(Problem, "client-version", title, d.effect, d.next)
-		case !d.isUncertain && x.target.User != "":
-			x.add(Note, "client-version", title, d.effect, d.next)
+			x.add(Problem, "client-version", title, d.Effect, d.Next)
+		case !d.IsUncertain && x.target.User != "":
+			x.add(Note, "client-version", title, d.Effect, d.Next)
 		}
 	}
 }
@@ -112,11 +49,70 @@ func (x *examination) needsLogin(ctx context.Context) bool {
 	options := x.target.HTTPOptions()
 	options.Credentials = nil
 	list := func(v *api.Version) api.Answer {
-		return api.HTTPAnswer(options.Send(ctx, v.ListInstances(api.Service{Name: probe}).HTTPRequest, timeout))
+		return api.HTTPAnswer(options.Send(ctx, v.ListInstances(api.Service{Name: model.Probe}).HTTPRequest, timeout))
 	}
 	answer := list(api.V1)
-	if answer.LacksRoute() && generation(x.Version) > 2 {
+	if answer.LacksRoute() && libraries.Major(x.Version) > 2 {
 		answer = list(api.V3)
 	}
 	return answer.IsForbidden()
+}
+
+// knownClientDefects are those of Java clients apart from their login. Each has a condition, so that other users of the release get no note.
+var knownClientDefects = []struct {
+	clients             *regexp.Regexp
+	applies             func(*examination) bool
+	title, reason, next string
+}{
+	{ // Source: NamingProxy.registerService, and alibaba/nacos#930
+		clients: regexp.MustCompile(`^0\.[1-7]\.`),
+		applies: func(x *examination) bool { return x.MayUseServices() && libraries.Major(x.Version) > 0 },
+		title:   "Clients before 0.8.0 cannot register with this server.",
+		reason:  "They send PUT, with which servers since 1.0 only update an instance.",
+		next:    "Upgrade the client, or the starter that brings it.",
+	},
+	{ // Source: InitUtils.initWebRootContext
+		clients: regexp.MustCompile(`^1\.([0-3]\.|4\.0)`),
+		applies: func(x *examination) bool { return x.MayUseServices() && x.target.ContextPath != "/nacos" },
+		title:   "For services, clients before 1.4.1 ignore the context path in their settings.",
+		reason:  "The server does not answer below /nacos.",
+		next:    "Name the path with -Dnacos.naming.web.context, or use client 1.4.2 or later.",
+	},
+	{ // Source: IPUtil.splitIPPortStr, BeatReactor, and alibaba/nacos#5291
+		clients: regexp.MustCompile(`^1\.4\.1$`),
+		applies: func(x *examination) bool { return x.MayUseServices() && needsDNS(x.target.HTTP) },
+		title:   "After one failed DNS query, client 1.4.1 sends no more heartbeats, and the server removes its instances.",
+		reason:  "The address of the server is a name.",
+		next:    "Use client 1.4.2 or later.",
+	},
+	{ // Source: RpcClient.resolveServerInfo, and alibaba/spring-cloud-alibaba#3805
+		clients: regexp.MustCompile(`^2\.(0\.|1\.[01]$)`),
+		applies: func(x *examination) bool { return strings.HasPrefix(x.target.HTTP, "[") },
+		title:   "Clients 2.0.0 to 2.1.1 cannot connect to an IPv6 address.",
+		reason:  "They take its first colon for the start of the port.",
+		next:    "Use client 2.1.2 or later, or a host name.",
+	},
+}
+
+// releaseDefects adds notes, because a library can bring another version than the build names.
+func (x *examination) releaseDefects() {
+	for _, d := range knownClientDefects {
+		if d.clients.MatchString(x.ClientVersion) && d.applies(x) {
+			x.addUncertain("client-version", d.title, d.reason+" The client has version "+x.ClientVersion+".", d.next)
+		}
+	}
+}
+
+// droppedList is for a service without usable instances. Source: ServiceInfo.validate of 0.2.1-RC1 and 0.2.1, and alibaba/nacos#836.
+func (x *examination) droppedList() {
+	if x.ClientVersion == "0.2.1" || x.ClientVersion == "0.2.1-RC1" {
+		x.add(Note, "client-version", "Client 0.2.1-RC1 ignores a list without a usable instance, even in getAllInstances.",
+			"The client has version "+x.ClientVersion+". The starter 0.2.1 for Spring Boot brings 0.2.1-RC1.",
+			"Use client 0.8.0 or later: earlier ones also cannot register with servers since 1.0.")
+	}
+}
+
+func needsDNS(address string) bool {
+	host, _, _ := net.SplitHostPort(address)
+	return net.ParseIP(host) == nil && !isLoopback(host)
 }

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/libraries"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -19,8 +21,8 @@ const (
 		"has no nodes of 1.x and no data of them, end the mode with PUT /v1/ns/operator/switches?entry=doubleWriteEnabled&value=false."
 )
 
-// cluster reads what the server knows about its members.
-func (x *examination) cluster(ctx context.Context) {
+// checkCluster reads what the server knows about its members.
+func (x *examination) checkCluster(ctx context.Context) {
 	node := x.target.HTTPOptions()
 	x.members = members.List(ctx, node)
 	if len(x.members) == 0 {
@@ -40,7 +42,7 @@ func (x *examination) cluster(ctx context.Context) {
 			"Start them as a cluster (not with -m standalone), or run only one.")
 		return
 	}
-	x.add(Note, "load-balancer", "Requests reach several nodes of a cluster.", "The nodes are "+enumerate(addressesOf(x.members))+".",
+	x.add(Note, "load-balancer", "Requests reach several nodes of a cluster.", "The nodes are "+lists.Enumerate(addressesOf(x.members))+".",
 		"Forward the gRPC port as TCP. Better give clients the addresses of all nodes, and name those here.")
 }
 
@@ -77,7 +79,7 @@ func (x *examination) memberStates() {
 					"If it does not exist, correct cluster.conf; nacos.inetutils.ip-address sets the address that a node gives itself.")
 		}
 		if m.Version != "" {
-			versions = appendNew(versions, m.Version)
+			versions = lists.AppendNew(versions, m.Version)
 		}
 	}
 	if len(versions) > 1 {
@@ -98,7 +100,7 @@ func (x *examination) raftGroups(ctx context.Context, node wire.HTTPOptions) {
 		states = append(states, name+" "+stopped[name])
 	}
 	// A node that has lost the majority goes on naming the last leader.
-	down := filter(x.members, func(m api.Member) bool { return m.State == "DOWN" })
+	down := lists.Filter(x.members, func(m api.Member) bool { return m.State == "DOWN" })
 	hasRaft := slices.ContainsFunc(x.members, func(m api.Member) bool { return len(m.RaftGroups) > 0 })
 	if hasRaft && 2*len(down) >= len(x.members) {
 		states = append(states, fmt.Sprintf("%d of %d nodes are down, so there is no majority", len(down), len(x.members)))
@@ -107,7 +109,7 @@ func (x *examination) raftGroups(ctx context.Context, node wire.HTTPOptions) {
 		return
 	}
 	x.add(Problem, "raft-leader", "A Raft group has no leader, so persistent instances and changes in the console cannot be stored.",
-		enumerate(states)+".",
+		lists.Enumerate(states)+".",
 		"Start more than half of the nodes, and let them reach each other 1000 below the main port. If addresses of nodes have "+
 			"changed, stop them and move the folder data/protocol away, which loses persistent instances.")
 }
@@ -128,7 +130,7 @@ func (x *examination) hasUnreadableRaftLog() bool {
 	}
 
 	x.add(Problem, "raft-format", "Raft cannot read its log, as after an upgrade from 1.4 to 2.0 or 2.1.",
-		"The error ERROR_TYPE_LOG has stopped "+enumerate(stopped)+". "+upgrade.UnreadableRaftLogCause,
+		"The error ERROR_TYPE_LOG has stopped "+lists.Enumerate(stopped)+". "+upgrade.UnreadableRaftLogCause,
 		"Look for those words; without them, check the disk instead. "+upgrade.UnreadableRaftLogRepair)
 
 	// That a node is not ready follows from this, and has other advice.
@@ -143,11 +145,11 @@ func (x *examination) upgradeMode(ctx context.Context, node wire.HTTPOptions) {
 		return
 	}
 	evidence := "The node says that it is not upgraded."
-	if old := filter(x.members, func(m api.Member) bool { return generation(m.Version) == 1 }); len(old) > 0 {
-		evidence += " These nodes are of 1.x: " + enumerate(addressesOf(old)) + "."
+	if old := lists.Filter(x.members, func(m api.Member) bool { return libraries.Major(m.Version) == 1 }); len(old) > 0 {
+		evidence += " These nodes are of 1.x: " + lists.Enumerate(addressesOf(old)) + "."
 	}
 	if blocking := slices.Concat(mode.OnlyV1, mode.OnlyV2); len(blocking) > 0 {
-		evidence += " Only one of its two data models has " + enumerate(blocking) + "."
+		evidence += " Only one of its two data models has " + lists.Enumerate(blocking) + "."
 	}
 	level := Note
 	if at := slices.IndexFunc(x.Findings, func(f Finding) bool { return f.ID == "upgrade-mode" }); at >= 0 {

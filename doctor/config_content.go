@@ -9,14 +9,17 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/app"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/spring"
 )
 
 // checkContent finds out whether the application can parse a configuration. Spring Cloud Alibaba compares only the end of the
 // extension, in any case. Source: NacosDataParserHandler.
-func (x *examination) checkContent(wanted wantedConfig, content string) {
-	is := func(format string) bool { return strings.HasSuffix(strings.ToLower(wanted.format), format) }
+func (x *examination) checkContent(wanted model.WantedConfig, content string) {
+	is := func(format string) bool { return strings.HasSuffix(strings.ToLower(wanted.Format), format) }
 	switch {
 	case is("yaml") || is("yml"):
 		x.checkYAML(wanted, content)
@@ -24,9 +27,9 @@ func (x *examination) checkContent(wanted wantedConfig, content string) {
 		x.checkProperties(wanted, content)
 	case is("json"):
 		x.checkJSON(wanted, content)
-	case wanted.isPropertySource && !is("xml"):
+	case wanted.IsPropertySource && !is("xml"):
 		x.addUncertain("config-content", "Spring has no parser for the extension of the configuration, and ignores it without an error.",
-			config(wanted.Config).String()+" is read with the extension "+wanted.format+".",
+			model.ConfigName(wanted.Config).String()+" is read with the extension "+wanted.Format+".",
 			"Use the extension properties, yaml, yml, json or xml, unless the application has its own PropertySourceLoader.")
 	}
 }
@@ -35,7 +38,7 @@ func (x *examination) checkContent(wanted wantedConfig, content string) {
 var stringOrComment = regexp.MustCompile(`("(?:[^"\\]|\\.)*")|//.*|(?s:/\*.*?\*/)`)
 
 // checkJSON accepts comments, as newer releases of Spring Cloud Alibaba do.
-func (x *examination) checkJSON(wanted wantedConfig, content string) {
+func (x *examination) checkJSON(wanted model.WantedConfig, content string) {
 	content = stringOrComment.ReplaceAllString(strings.TrimPrefix(content, "\ufeff"), "$1")
 	var value json.RawMessage
 	if err := json.Unmarshal([]byte(content), &value); err != nil {
@@ -45,7 +48,7 @@ func (x *examination) checkJSON(wanted wantedConfig, content string) {
 
 // checkYAML reports no problem, because the parser is not that of the application. If that parser fails too, the application does not
 // start, so the result is incomplete.
-func (x *examination) checkYAML(wanted wantedConfig, content string) {
+func (x *examination) checkYAML(wanted model.WantedConfig, content string) {
 	documents, err := spring.ParseYAML(wanted.DataID, strings.TrimPrefix(content, "\ufeff"))
 	isOnlyText := func(p spring.Properties) bool { return p[""] != "" }
 	switch {
@@ -53,17 +56,17 @@ func (x *examination) checkYAML(wanted wantedConfig, content string) {
 	case err != nil:
 		x.addUncertain("config-content", "The configuration is not valid YAML.", err.Error(), "Correct it in the console.")
 	case slices.ContainsFunc(documents, isOnlyText):
-		x.addUncertain("config-content", "The configuration is read as YAML, but has no keys.", config(wanted.Config).String()+" is one text.",
+		x.addUncertain("config-content", "The configuration is read as YAML, but has no keys.", model.ConfigName(wanted.Config).String()+" is one text.",
 			"Write a colon and a space after each key, or use the extension properties.")
 	}
 	if strings.ContainsFunc(content, func(r rune) bool { return r > unicode.MaxASCII }) {
 		x.add(Note, "config-content", "Spring reads this YAML only if the default charset of Java is UTF-8.",
-			config(wanted.Config).String()+" has characters outside of ASCII. Comments count, too.",
+			model.ConfigName(wanted.Config).String()+" has characters outside of ASCII. Comments count, too.",
 			"With Java before 18, above all on Windows, start the application with -Dfile.encoding=UTF-8.")
 	}
 	if parts := octalValue.FindStringSubmatch(content); parts != nil {
 		x.add(Note, "config-content", "YAML reads digits after a zero as an octal number, so the application gets 269 for 000415.",
-			config(wanted.Config).String()+" has such a value for "+parts[1]+".", "Put the value in quotes if it is a text, such as a password.")
+			model.ConfigName(wanted.Config).String()+" has such a value for "+parts[1]+".", "Put the value in quotes if it is a text, such as a password.")
 	}
 	for _, document := range documents {
 		var odd []string
@@ -74,7 +77,7 @@ func (x *examination) checkYAML(wanted wantedConfig, content string) {
 		}
 		if len(odd) > 0 {
 			x.addUncertain("config-content", "Keys of the configuration have an equals sign, so the application does not find their values.",
-				config(wanted.Config).String()+" has "+enumerate(odd)+".", "Remove the sign: YAML has a colon after each key.")
+				model.ConfigName(wanted.Config).String()+" has "+lists.Enumerate(odd)+".", "Remove the sign: YAML has a colon after each key.")
 		}
 	}
 }
@@ -85,10 +88,10 @@ var octalValue = regexp.MustCompile(`(?m)^[ \t]*([\w.-]+):[ \t]+0[0-7]+[ \t]*(?:
 // nestedKey matches a key of YAML that has further keys below it.
 var nestedKey = regexp.MustCompile(`(?m)^[\w.-]+:[ \t]*\r?\n +[\w.-]+:`)
 
-func (x *examination) checkProperties(wanted wantedConfig, content string) {
+func (x *examination) checkProperties(wanted model.WantedConfig, content string) {
 	if nestedKey.MatchString(content) {
 		x.addUncertain("config-content", "The configuration is YAML, but is read as properties, so the application does not find its values.",
-			config(wanted.Config).String()+" has nested keys.",
-			"End the data id with .yaml, or in Spring set "+configPrefix+"file-extension: the format in the console does not count.")
+			model.ConfigName(wanted.Config).String()+" has nested keys.",
+			"End the data id with .yaml, or in Spring set "+app.ConfigPrefix+"file-extension: the format in the console does not count.")
 	}
 }

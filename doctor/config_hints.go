@@ -7,53 +7,57 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/nacos-tck/nacos-tck/internal/redact"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/libraries"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // missingConfigs explains why the client does not find configurations. One that the application can do without is a problem only if
 // the application gets none at all, and the server has one that may be meant.
-func (x *examination) missingConfigs(ctx context.Context, missing []wantedConfig) {
+func (x *examination) missingConfigs(ctx context.Context, missing []model.WantedConfig) {
 	const (
 		title = "The configuration does not exist."
 		next  = "Publish it, or correct the data id, the group and the id of the namespace."
 	)
-	hasOthers := len(x.served) > 0 || x.library.isAuxiliary
-	evidence := func(c config) string { return "Clients look for " + c.String() + "." + x.existingConfigs(ctx, c) }
+	hasOthers := len(x.served) > 0 || x.Library.IsAuxiliary
+	evidence := func(c model.ConfigName) string {
+		return "Clients look for " + c.String() + "." + x.existingConfigs(ctx, c)
+	}
 	hasCause := false
-	var dispensable []config
+	var dispensable []model.ConfigName
 	for _, wanted := range missing {
-		x.Incomplete = x.Incomplete || wanted.isAsked && wanted.need != required && len(x.served) == 0
+		x.Incomplete = x.Incomplete || wanted.IsAsked && wanted.Need != model.Required && len(x.served) == 0
 		level := Problem
-		if wanted.need != required && hasOthers {
+		if wanted.Need != model.Required && hasOthers {
 			level = Note
 		}
 		switch {
 		case x.explainMissing(ctx, level, wanted):
 			hasCause = true
-		case wanted.need == required:
+		case wanted.Need == model.Required:
 			hasCause = true
-			x.add(Problem, "no-config", title, evidence(config(wanted.Config)), next)
-		case wanted.need == optional && hasOthers:
-			x.add(Note, "no-config", title, evidence(config(wanted.Config)), next)
+			x.add(Problem, "no-config", title, evidence(model.ConfigName(wanted.Config)), next)
+		case wanted.Need == model.Optional && hasOthers:
+			x.add(Note, "no-config", title, evidence(model.ConfigName(wanted.Config)), next)
 		case !hasOthers:
-			dispensable = append(dispensable, config(wanted.Config))
+			dispensable = append(dispensable, model.ConfigName(wanted.Config))
 		}
 	}
 	for _, wanted := range missing {
 		x.checkNamespace(wanted.Namespace, hasOthers || !hasCause)
 	}
-	if len(dispensable) > 0 && !hasCause && len(missing) == len(x.configs) {
+	if len(dispensable) > 0 && !hasCause && len(missing) == len(x.Configs) {
 		x.addUncertain("no-config", "The application gets no configuration, because none of those that it asks for exists.",
-			"Clients look for "+enumerate(dispensable)+". Spring starts without them, but the code of the application may need them."+
+			"Clients look for "+lists.Enumerate(dispensable)+". Spring starts without them, but the code of the application may need them."+
 				x.existingConfigs(ctx, dispensable[0]),
 			"If the application needs one: publish it, or correct the data id, the group and the id of the namespace.")
 	}
 }
 
 // explainMissing looks for what the user may have meant, and reports whether it has found something.
-func (x *examination) explainMissing(ctx context.Context, level Level, wanted wantedConfig) bool {
-	own := config(wanted.Config)
+func (x *examination) explainMissing(ctx context.Context, level Level, wanted model.WantedConfig) bool {
+	own := model.ConfigName(wanted.Config)
 	own.Namespace = cmp.Or(own.Namespace, api.DefaultNamespace)
 	evidence := "Clients look for " + own.String() + "."
 	others := x.otherConfigs(ctx, own)
@@ -66,21 +70,21 @@ func (x *examination) explainMissing(ctx context.Context, level Level, wanted wa
 				"If it stays so, look at config-dump.log and at the free space of the disk.")
 		return true
 	}
-	others = filter(others, func(c config) bool { return !x.isWanted(c) && !c.isOfTests() })
-	elsewhere := filter(others, func(c config) bool { return c.DataID == own.DataID })
-	similar := filter(others, func(c config) bool { return isSimilarID(c.DataID, own.DataID) && c.DataID != own.DataID })
-	if wanted.need == implicit && len(x.served) > 0 { // other namespaces have the same configurations for other stages
-		isNear := func(c config) bool { return c.Namespace == own.Namespace }
-		elsewhere = filter(elsewhere, isNear)
-		similar = filter(similar, isNear)
+	others = lists.Filter(others, func(c model.ConfigName) bool { return !x.isWanted(c) && !c.IsOfTests() })
+	elsewhere := lists.Filter(others, func(c model.ConfigName) bool { return c.DataID == own.DataID })
+	similar := lists.Filter(others, func(c model.ConfigName) bool { return isSimilarID(c.DataID, own.DataID) && c.DataID != own.DataID })
+	if wanted.Need == model.Implicit && len(x.served) > 0 { // other namespaces have the same configurations for other stages
+		isNear := func(c model.ConfigName) bool { return c.Namespace == own.Namespace }
+		elsewhere = lists.Filter(elsewhere, isNear)
+		similar = lists.Filter(similar, isNear)
 	}
 	switch {
 	case len(elsewhere) > 0:
-		next := x.placeAdvice(own, wanted.groupAdvice, elsewhere)
-		x.add(level, "other-place", "The configuration is in another group or namespace.", evidence+" It exists as "+enumerate(elsewhere)+".", next)
-	case len(similar) > 0 && (wanted.need != implicit || path.Ext(own.DataID) != ""):
+		next := x.placeAdvice(own, wanted.GroupAdvice, elsewhere)
+		x.add(level, "other-place", "The configuration is in another group or namespace.", evidence+" It exists as "+lists.Enumerate(elsewhere)+".", next)
+	case len(similar) > 0 && (wanted.Need != model.Implicit || path.Ext(own.DataID) != ""):
 		x.add(level, "similar-config", "The configuration does not exist, but one with a similar data id does.",
-			evidence+" Similar: "+enumerate(similar)+".",
+			evidence+" Similar: "+lists.Enumerate(similar)+".",
 			"Use exactly the same data id: its extension, its profile, upper and lower case and spaces count.")
 	default:
 		return false
@@ -89,18 +93,18 @@ func (x *examination) explainMissing(ctx context.Context, level Level, wanted wa
 }
 
 // placeAdvice says how the client gets to a configuration that exists in other groups or namespaces.
-func (x *examination) placeAdvice(own config, groupAdvice string, elsewhere []config) string {
+func (x *examination) placeAdvice(own model.ConfigName, groupAdvice string, elsewhere []model.ConfigName) string {
 	const inSpring = " In Spring, config and discovery each have their own."
 	isIn := func(id string) bool {
-		return slices.ContainsFunc(elsewhere, func(c config) bool { return c.Namespace == id })
+		return slices.ContainsFunc(elsewhere, func(c model.ConfigName) bool { return c.Namespace == id })
 	}
 	if isIn(own.Namespace) {
 		return cmp.Or(groupAdvice, "Give the client that group."+inSpring)
 	}
 	next := "Give the client the id of that namespace." + inSpring
 	switch {
-	case !isIn(api.DefaultNamespace) || generation(x.Version) > 2:
-	case generation(x.clientVersion) > 2:
+	case !isIn(api.DefaultNamespace) || libraries.Major(x.Version) > 2:
+	case libraries.Major(x.ClientVersion) > 2:
 		next = publicAdvice
 	case len(elsewhere) == 1:
 		next = "Leave the namespace of the client empty: before 3.0, public is only the name of the default namespace." + inSpring
@@ -110,24 +114,20 @@ func (x *examination) placeAdvice(own config, groupAdvice string, elsewhere []co
 	if x.api == api.V1 {
 		next += " In an HTTP request, the namespace is the parameter tenant."
 	}
-	if slices.ContainsFunc(elsewhere, func(c config) bool { return c.Group != own.Group }) {
+	if slices.ContainsFunc(elsewhere, func(c model.ConfigName) bool { return c.Group != own.Group }) {
 		next += " " + cmp.Or(groupAdvice, "Give the client that group, too.")
 	}
 	return next
 }
 
 // isWanted reports whether the client also asks for this configuration.
-func (x *examination) isWanted(c config) bool {
-	return slices.ContainsFunc(x.configs, func(w wantedConfig) bool {
+func (x *examination) isWanted(c model.ConfigName) bool {
+	return slices.ContainsFunc(x.Configs, func(w model.WantedConfig) bool {
 		return w.DataID == c.DataID && w.Group == c.Group && cmp.Or(w.Namespace, api.DefaultNamespace) == c.Namespace
 	})
 }
 
-func (c config) isOfTests() bool {
-	return slices.ContainsFunc([]string{c.Namespace, c.Group, c.DataID}, redact.IsOfTests)
-}
-
-// usualExtensions are those of data ids.
+// usualExtensions are the extensions that data ids usually have.
 var usualExtensions = []string{"", ".yaml", ".yml", ".properties", ".json"}
 
 // stem returns a data id without its extension.
@@ -148,14 +148,14 @@ func isSimilarID(a, b string) bool {
 
 // otherConfigs returns the configurations of the namespace, and those of other namespaces that begin like the wanted one. Where the
 // account may not list them, it guesses.
-func (x *examination) otherConfigs(ctx context.Context, wanted config) []config {
+func (x *examination) otherConfigs(ctx context.Context, wanted model.ConfigName) []model.ConfigName {
 	others, searched := x.searchConfigs(ctx, wanted.Namespace, "")
 	for _, namespace := range x.namespaceIDs(wanted.Namespace) {
 		found, readable := x.searchConfigs(ctx, namespace, "*"+stem(wanted.DataID)+"*")
 		if len(found) == 0 { // not all servers have wildcards
 			found = x.guessConfigs(ctx, wanted, namespace)
 		}
-		others = appendNew(others, found...)
+		others = lists.AppendNew(others, found...)
 		searched = searched && readable
 	}
 	if !searched || len(x.namespaces) == 0 {
@@ -166,7 +166,7 @@ func (x *examination) otherConfigs(ctx context.Context, wanted config) []config 
 
 // searchConfigs returns the first 500 configurations whose data ids match a pattern, or false if the account may not list them.
 // The empty pattern matches all.
-func (x *examination) searchConfigs(ctx context.Context, namespace, pattern string) ([]config, bool) {
+func (x *examination) searchConfigs(ctx context.Context, namespace, pattern string) ([]model.ConfigName, bool) {
 	r, succeeded := x.administer(ctx, func(v *api.Version) api.Request {
 		request := v.SearchConfigs(api.Config{Namespace: storedNamespace(namespace), DataID: pattern}, "")
 		if v == api.V3 {
@@ -174,10 +174,10 @@ func (x *examination) searchConfigs(ctx context.Context, namespace, pattern stri
 		}
 		return request.With("group", "")
 	})
-	var found []config
+	var found []model.ConfigName
 	for _, item := range r.Items() {
 		text := func(name string) string { value, _ := item[name].(string); return value }
-		found = append(found, config{Namespace: namespace, Group: cmp.Or(text("group"), text("groupName")), DataID: text("dataId")})
+		found = append(found, model.ConfigName{Namespace: namespace, Group: cmp.Or(text("group"), text("groupName")), DataID: text("dataId")})
 	}
 	return found, succeeded
 }
@@ -191,17 +191,17 @@ func storedNamespace(id string) string {
 }
 
 // guessConfigs reads as a client with the usual extensions, and in the default group.
-func (x *examination) guessConfigs(ctx context.Context, wanted config, namespace string) []config {
-	guesses := []config{
+func (x *examination) guessConfigs(ctx context.Context, wanted model.ConfigName, namespace string) []model.ConfigName {
+	guesses := []model.ConfigName{
 		{Namespace: namespace, Group: wanted.Group, DataID: wanted.DataID},
 		{Namespace: namespace, Group: api.DefaultGroup, DataID: wanted.DataID},
 	}
 	if namespace == wanted.Namespace {
 		for _, extension := range usualExtensions {
-			guesses = append(guesses, config{Namespace: namespace, Group: wanted.Group, DataID: stem(wanted.DataID) + extension})
+			guesses = append(guesses, model.ConfigName{Namespace: namespace, Group: wanted.Group, DataID: stem(wanted.DataID) + extension})
 		}
 	}
-	return filter(appendNew(nil, guesses...), func(c config) bool {
+	return lists.Filter(lists.AppendNew(nil, guesses...), func(c model.ConfigName) bool {
 		return c != wanted && x.hasConfig(ctx, api.Config{Namespace: storedNamespace(namespace), Group: c.Group, DataID: c.DataID})
 	})
 }

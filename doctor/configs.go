@@ -7,6 +7,9 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/libraries"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -24,22 +27,15 @@ func (x *examination) hasConfig(ctx context.Context, c api.Config) bool {
 	return served.Content != ""
 }
 
-// config is a configuration that prints as users know it.
-type config api.Config
-
-func (c config) String() string {
-	return fmt.Sprintf("%q (group %s, namespace %s)", c.DataID, c.Group, cmp.Or(c.Namespace, api.DefaultNamespace))
-}
-
 // validName matches the data ids and groups that the Java client sends.
 var validName = regexp.MustCompile(`^[\pL\pN_.:-]+$`)
 
 // configurations reads the configurations as the client does.
 func (x *examination) configurations(ctx context.Context) {
-	var missing []wantedConfig
-	for _, wanted := range x.configs {
+	var missing []model.WantedConfig
+	for _, wanted := range x.Configs {
 		if x.isKeyOfSeata(ctx, wanted.DataID) {
-			x.examined("key " + wanted.DataID + " in " + x.configs[0].DataID)
+			x.examined("key " + wanted.DataID + " in " + x.Configs[0].DataID)
 			continue
 		}
 		x.examined("configuration " + wanted.DataID + " over " + x.protocol())
@@ -66,7 +62,7 @@ func (x *examination) configurations(ctx context.Context) {
 
 // asSent returns a configuration with the namespace that the client sends for it.
 func (x *examination) asSent(c api.Config) api.Config {
-	if c.Namespace == "" && generation(x.clientVersion) > 2 {
+	if c.Namespace == "" && libraries.Major(x.ClientVersion) > 2 {
 		c.Namespace = api.DefaultNamespace
 	}
 	return c
@@ -82,21 +78,21 @@ func (x *examination) isOnlyOnMainPort(ctx context.Context, c api.Config) bool {
 	if api.V1.ServedConfig(r.Answer, r.header).Content == "" || x.hasConfig(ctx, c) { // it may have been published in between
 		return false
 	}
-	x.otherServerOnGRPC(config(c).String() + " exists over HTTP, and not over gRPC.")
+	x.otherServerOnGRPC(model.ConfigName(c).String() + " exists over HTTP, and not over gRPC.")
 	return true
 }
 
-func (x *examination) foundConfig(ctx context.Context, wanted wantedConfig, r response, served api.ServedConfig) {
+func (x *examination) foundConfig(ctx context.Context, wanted model.WantedConfig, r response, served api.ServedConfig) {
 	x.served = append(x.served, api.KnownConfig{Config: wanted.Config, MD5: api.MD5(served.Content)})
 	x.checkNamespace(wanted.Namespace, true)
-	x.settings[config(wanted.Config)] = namesOfSettings(served.Content)
+	x.settings[model.ConfigName(wanted.Config)] = namesOfSettings(served.Content)
 	if r.header["Isbeta"] == "true" || r.Type != "" && r.JSON()["beta"] == true {
-		x.add(Note, "config-beta", "This machine gets a beta release of the configuration.", config(wanted.Config).String()+" has one.",
+		x.add(Note, "config-beta", "This machine gets a beta release of the configuration.", model.ConfigName(wanted.Config).String()+" has one.",
 			"Stop the beta release in the console: until then, later changes do not reach its machines.")
 	}
 	x.checkContent(wanted, served.Content)
 	public := api.Config{Namespace: api.DefaultNamespace, Group: wanted.Group, DataID: wanted.DataID}
-	mayBeNewer := x.clientVersion == "" && x.api == api.GRPC
+	mayBeNewer := x.ClientVersion == "" && x.api == api.GRPC
 	if wanted.Namespace == "" && mayBeNewer && !x.hasConfig(ctx, public) {
 		x.add(Note, "public-namespace", "Clients of 3.x do not find configurations of the default namespace on this server.",
 			"They ask for the namespace public, and the server has "+wanted.DataID+" only under the empty id.", publicAdvice)
@@ -107,7 +103,7 @@ const publicAdvice = "Leave the namespace empty in clients before 3.0. Clients o
 	"or move the configurations to another namespace."
 
 // onlyWithEmptyNamespace reports whether the client misses a configuration because it calls the default namespace "public".
-func (x *examination) onlyWithEmptyNamespace(ctx context.Context, level Level, wanted wantedConfig) bool {
+func (x *examination) onlyWithEmptyNamespace(ctx context.Context, level Level, wanted model.WantedConfig) bool {
 	if wanted.Namespace != api.DefaultNamespace || !x.hasConfig(ctx, api.Config{Group: wanted.Group, DataID: wanted.DataID}) {
 		return false
 	}
@@ -127,7 +123,7 @@ func (x *examination) listen(ctx context.Context) {
 		x.refusal(Problem, "changes of configurations", cmp.Or(x.served[0].Namespace, api.DefaultNamespace), r)
 		return
 	}
-	unchanged := filter(r.ChangedConfigs(), func(c api.Config) bool { // somebody may have published in between
+	unchanged := lists.Filter(r.ChangedConfigs(), func(c api.Config) bool { // somebody may have published in between
 		_, now := x.readConfig(ctx, c)
 		return slices.ContainsFunc(x.served, func(k api.KnownConfig) bool { return k.DataID == c.DataID && k.MD5 == api.MD5(now.Content) })
 	})
@@ -142,5 +138,5 @@ func (x *examination) listenerLoop(changed []api.Config) {
 		next = publicAdvice
 	}
 	x.add(Note, "config-listener", "The server reports a change that has not happened, so a listening client reads again and again.",
-		"It does so for "+config(changed[0]).String()+", with the checksum of the content that it has just sent.", next)
+		"It does so for "+model.ConfigName(changed[0]).String()+", with the checksum of the content that it has just sent.", next)
 }

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/libraries"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/session"
@@ -26,10 +28,10 @@ const forwardTCP = "Forward the port as TCP (in nginx with a stream block, in En
 // chooseAPI connects as the client does. If gRPC does not work, the examination goes on over HTTP.
 func (x *examination) chooseAPI(ctx context.Context) {
 	x.examined("versions")
-	client := generation(x.clientVersion)
-	server := generation(x.Version)
+	client := libraries.Major(x.ClientVersion)
+	server := libraries.Major(x.Version)
 	x.api = api.V1
-	if client == 1 || strings.HasPrefix(x.clientVersion, "0.") {
+	if client == 1 || strings.HasPrefix(x.ClientVersion, "0.") {
 		x.skipped("the gRPC port, which clients of 1.x do not use")
 		return
 	}
@@ -45,16 +47,16 @@ func (x *examination) chooseAPI(ctx context.Context) {
 	}
 	if server > 0 && client > server {
 		x.add(Note, "client-version", "The client is newer than the server.",
-			fmt.Sprintf("The client has version %s, the server %s.", x.clientVersion, x.Version),
+			fmt.Sprintf("The client has version %s, the server %s.", x.ClientVersion, x.Version),
 			"Upgrade the server first: newer servers support older clients.")
 	}
 	switch x.conn = x.grpcPort(ctx); {
 	case x.conn != nil:
 		x.api = api.GRPC
-		if server > 2 && x.clientVersion == "" && !x.isJava {
+		if server > 2 && x.ClientVersion == "" && !x.isJava {
 			x.skipped("clients that use the v1 API, which servers since 3.2 do not have (--client 1)")
 		}
-	case x.send(ctx, api.V1.ListInstances(api.Service{Name: probe})).lacksModule():
+	case x.send(ctx, api.V1.ListInstances(api.Service{Name: model.Probe})).lacksModule():
 		x.api = api.V3
 	}
 }
@@ -72,7 +74,7 @@ func (x *examination) grpcPort(ctx context.Context) *session.Conn {
 	}
 	if x.target.GRPCTLS != nil {
 		x.examined("TLS of the gRPC port")
-		if x.address.TLS == (fixtures.TLS{}) {
+		if x.Address.TLS == (fixtures.TLS{}) {
 			x.add(Note, "tls", "The gRPC port has TLS.", x.target.GRPC+" speaks gRPC over TLS.",
 				"Start Java clients with -Dnacos.remote.client.rpc.tls.enable=true: https:// in their address is not enough.")
 		}

@@ -4,10 +4,15 @@ package doctor
 
 import (
 	"context"
+	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/app"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/libraries"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports/finding"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -100,13 +105,13 @@ func Examine(ctx context.Context, o Options) (*Report, error) {
 	if err != nil {
 		return nil, err
 	}
-	lists := make([][]*examination, len(clients))
+	byClient := make([][]*examination, len(clients))
 	for i, c := range clients {
-		if lists[i], err = examinationsOf(c, o); err != nil {
+		if byClient[i], err = examinationsOf(c, o); err != nil {
 			return nil, err
 		}
 	}
-	all := slices.Concat(lists...)
+	all := slices.Concat(byClient...)
 	var running sync.WaitGroup
 	for _, x := range all {
 		running.Go(func() { x.run(ctx) })
@@ -116,7 +121,7 @@ func Examine(ctx context.Context, o Options) (*Report, error) {
 		x.adviseMainPort(all)
 	}
 	report.applyDoubts(all, o.App != "")
-	for _, nodes := range lists {
+	for _, nodes := range byClient {
 		report.merge(join(ctx, nodes))
 	}
 	report.seataCluster(all)
@@ -127,6 +132,28 @@ func Examine(ctx context.Context, o Options) (*Report, error) {
 	report.hideSecrets(clients)
 	slices.SortStableFunc(report.Findings, func(a, b Finding) int { return levelRank[a.Level] - levelRank[b.Level] })
 	return report, nil
+}
+
+// clientsOf returns the clients that the options describe. It adds what is wrong with an application to the report.
+func clientsOf(o Options, report *Report) ([]model.Client, error) {
+	if o.Client != "" && libraries.Major(o.Client) == 0 && !strings.HasPrefix(o.Client, "0.") {
+		return nil, fmt.Errorf("client %q: expected a version such as 2.3.0", o.Client)
+	}
+
+	flags := model.Flags{Address: o.Address, Client: o.Client, Service: o.Service, Config: o.Config}
+	if o.App == "" {
+		return []model.Client{model.ClientOfFlags(flags)}, nil
+	}
+
+	found, err := app.Examine(app.Options{Flags: flags, Path: o.App, Profiles: o.Profiles})
+	if err != nil {
+		return nil, err
+	}
+
+	report.Application = found.Facts
+	report.overridable = found.Overridable
+	report.merge(&Report{Examined: found.Examined, NotExamined: found.NotExamined, Findings: found.Findings, Incomplete: found.Incomplete})
+	return found.Clients, nil
 }
 
 var levelRank = map[Level]int{Problem: 0, Note: 1}

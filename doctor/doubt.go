@@ -5,37 +5,17 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
 	"github.com/nacos-tck/nacos-tck/internal/spring"
 )
-
-// uncertainTitle begins the title of a note that would be a problem if the files were all that the application has.
-const uncertainTitle = "If the files are complete: "
-
-// doubt is a reason why the real client may have other settings than the examined one. The problems that depend on these settings
-// become notes.
-type doubt struct {
-	reason string
-	// ids are those of the findings that depend on the settings. Without ids, all findings do.
-	ids []string
-}
-
-var (
-	accountFindings = []string{"login", "permission"}
-	serviceFindings = slices.Concat(accountFindings, []string{"namespace", "other-place", "no-instances", "instance-type"})
-	lookupFindings  = slices.Concat(serviceFindings, []string{"no-config", "similar-config", "public-namespace"})
-)
-
-// missingServiceFindings say that a service is not where the client looks for it.
-var missingServiceFindings = []string{"other-place", "no-instances"}
-
-func (d doubt) concerns(f Finding) bool { return d.ids == nil || slices.Contains(d.ids, f.ID) }
 
 // weaken turns the problems that match into notes, and gives the reason.
 func (r *Report) weaken(reason string, matches func(Finding) bool) {
 	for i, f := range r.Findings {
 		if f.Level == Problem && matches(f) {
 			f.Level = Note
-			f.Title = uncertainTitle + f.Title
+			f.Title = model.UncertainTitle + f.Title
 			f.Evidence = strings.TrimSuffix(f.Evidence, ".") + ". " + reason
 			r.Findings[i] = f
 			r.Incomplete = true
@@ -46,42 +26,42 @@ func (r *Report) weaken(reason string, matches func(Finding) bool) {
 // applyDoubts weakens the findings of all examinations. The clients for services and those of libraries start after the configurations
 // were read, so a configuration on the server can override their settings.
 func (r *Report) applyDoubts(all []*examination, isApplication bool) {
-	var overridden []doubt
+	var overridden []model.Doubt
 	if overriding := configsWith(all, serviceSetting.MatchString); isApplication && len(overriding) > 0 {
-		reason := "On the server, " + enumerate(overriding) + " has settings of the client for services, which doctor does not apply."
+		reason := "On the server, " + lists.Enumerate(overriding) + " has settings of the client for services, which doctor does not apply."
 		r.weaken(reason, func(f Finding) bool { return slices.Contains(r.overridable, f) })
-		r.addUncertain("app-unresolved", "A configuration can change where the application registers and looks for services.", reason, logAdvice)
-		overridden = []doubt{{reason: reason, ids: serviceFindings}}
+		r.addUncertain("app-unresolved", "A configuration can change where the application registers and looks for services.", reason, model.LogAdvice)
+		overridden = []model.Doubt{{Reason: reason, IDs: model.ServiceFindings}}
 	}
 	for _, x := range all {
-		doubts := x.doubts
+		doubts := x.Doubts
 		switch {
-		case x.library.isAuxiliary:
-			doubts = slices.Concat(doubts, doubtsOfLibrary(all, x.library))
-		case len(x.services) > 0:
+		case x.Library.IsAuxiliary:
+			doubts = slices.Concat(doubts, doubtsOfLibrary(all, x.Library))
+		case len(x.Services) > 0:
 			doubts = slices.Concat(doubts, overridden)
 		}
 		for _, d := range doubts {
-			x.weaken(d.reason, d.concerns)
+			x.weaken(d.Reason, d.Concerns)
 		}
 	}
 }
 
-func doubtsOfLibrary(all []*examination, l library) []doubt {
-	overriding := configsWith(all, func(name string) bool { return strings.Contains(name, strings.ToLower(l.name)+".") })
+func doubtsOfLibrary(all []*examination, l model.Library) []model.Doubt {
+	overriding := configsWith(all, func(name string) bool { return strings.Contains(name, strings.ToLower(l.Name)+".") })
 	if len(overriding) == 0 {
 		return nil
 	}
-	return []doubt{{reason: "On the server, " + enumerate(overriding) + " has settings of " + l.name + ", which doctor does not apply."}}
+	return []model.Doubt{{Reason: "On the server, " + lists.Enumerate(overriding) + " has settings of " + l.Name + ", which doctor does not apply."}}
 }
 
 // configsWith returns the configurations that the application has got and that have a setting whose canonical name matches.
-func configsWith(all []*examination, matches func(name string) bool) []config {
-	var found []config
+func configsWith(all []*examination, matches func(name string) bool) []model.ConfigName {
+	var found []model.ConfigName
 	for _, x := range all {
 		for _, served := range x.served {
-			if c := config(served.Config); !x.library.isAuxiliary && slices.ContainsFunc(x.settings[c], matches) {
-				found = appendNew(found, c)
+			if c := model.ConfigName(served.Config); !x.Library.IsAuxiliary && slices.ContainsFunc(x.settings[c], matches) {
+				found = lists.AppendNew(found, c)
 			}
 		}
 	}
@@ -109,4 +89,13 @@ func namesOfSettings(content string) []string {
 		names = append(names, spring.Canonical(parts[1]))
 	}
 	return names
+}
+
+// nameLibrary says whose findings these are. Findings about the server itself stay as they are, so that they are reported once.
+func (x *examination) nameLibrary() {
+	for i, f := range x.Findings {
+		if x.Library.Name != "" && slices.Contains(model.LookupFindings, f.ID) {
+			x.Findings[i].Evidence += " This is the client of " + x.Library.Name + ", which has its settings below " + x.Library.Prefix + "*."
+		}
+	}
 }

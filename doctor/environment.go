@@ -10,10 +10,12 @@ import (
 	"strings"
 
 	"golang.org/x/net/http/httpproxy"
+
+	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
 )
 
-// environment looks for variables that change what a client does. The client may be started with others, so all findings are notes.
-func (x *examination) environment() {
+// checkEnvironment looks for variables that change what a client does. The client may be started with others, so all findings are notes.
+func (x *examination) checkEnvironment() {
 	if x.target.Dial != nil { // the clients of such a network do not run on this machine
 		return
 	}
@@ -47,10 +49,10 @@ func (x *examination) proxyOfJava(host string, properties map[string]string) {
 	if isLoopback(host) || slices.ContainsFunc(strings.Split(properties["-Dhttp.nonProxyHosts"], "|"), matchesHost) {
 		return
 	}
-	options := filter([]string{"-Dhttp.proxyHost", "-Dhttps.proxyHost", "-DsocksProxyHost"}, func(name string) bool { return properties[name] != "" })
+	options := lists.Filter([]string{"-Dhttp.proxyHost", "-Dhttps.proxyHost", "-DsocksProxyHost"}, func(name string) bool { return properties[name] != "" })
 	if len(options) > 0 {
 		x.addUncertain("client-proxy", "Java clients connect through a proxy, which doctor has not used.",
-			"The Java options in the environment have "+enumerate(options)+".", "Add "+host+" to -Dhttp.nonProxyHosts, or remove the proxy.")
+			"The Java options in the environment have "+lists.Enumerate(options)+".", "Add "+host+" to -Dhttp.nonProxyHosts, or remove the proxy.")
 	}
 }
 
@@ -73,7 +75,7 @@ func (x *examination) replacedNamespace(properties map[string]string) {
 		{"-Dtenant.id", properties["-Dtenant.id"], "services and configurations"},
 		{"-Dnamespace", properties["-Dnamespace"], "services"},
 	} {
-		if source.value != "" && source.value != x.namespace {
+		if source.value != "" && source.value != x.Namespace {
 			x.addUncertain("namespace", "The environment replaces the namespace of Java clients for "+source.purpose+".",
 				source.name+" is "+source.value+".", "Remove it, or examine that namespace with --namespace.")
 		}

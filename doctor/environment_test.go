@@ -6,6 +6,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 )
 
@@ -38,10 +39,10 @@ func TestNotesThatDependOnTheAddress(t *testing.T) {
 				t.Setenv(name, value)
 			}
 		}
-		all, err := examinationsOf(client{address: fixtures.Address{URL: c.url}, clientVersion: c.client}, Options{})
+		all, err := examinationsOf(model.Client{Address: fixtures.Address{URL: c.url}, ClientVersion: c.client}, Options{})
 		NewWithT(t).Expect(err).NotTo(HaveOccurred())
 		x := all[0]
-		x.environment()
+		x.checkEnvironment()
 		x.releaseDefects()
 		NewWithT(t).Expect(len(x.Findings) > 0).To(Equal(c.note != ""), "%+v: %s", c, x.Text())
 		NewWithT(t).Expect(x.Text()).To(And(ContainSubstring(c.note), Not(ContainSubstring("secret"))))

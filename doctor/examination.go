@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
@@ -25,7 +27,7 @@ const timeout = 5 * time.Second
 // examination is that of one server, for one client.
 type examination struct {
 	*Report
-	client
+	model.Client
 	hold, wait time.Duration
 	// isJava is true for an application, and for a client that is named by a whole version.
 	isJava bool
@@ -46,9 +48,9 @@ type examination struct {
 	// served has the configurations that the client has got.
 	served []api.KnownConfig
 	// settings has the canonical names of the properties in each of them.
-	settings map[config][]string
+	settings map[model.ConfigName][]string
 	// withoutInstances are the optional services that are registered nowhere.
-	withoutInstances []wantedService
+	withoutInstances []model.WantedService
 	// clusters are those of the instances that the client has got.
 	clusters []string
 	// instances are those that the client would call.
@@ -56,8 +58,8 @@ type examination struct {
 }
 
 // examinationsOf returns an examination for each server in the address of a client.
-func examinationsOf(c client, o Options) ([]*examination, error) {
-	addresses, err := c.address.Nodes()
+func examinationsOf(c model.Client, o Options) ([]*examination, error) {
+	addresses, err := c.Address.Nodes()
 	if err != nil {
 		return nil, err
 	}
@@ -66,8 +68,8 @@ func examinationsOf(c client, o Options) ([]*examination, error) {
 		target, _ := address.Target() // Nodes has checked it
 		all = append(all, &examination{
 			Report: &Report{Target: target.Name, GRPC: target.GRPC},
-			client: c, hold: o.Hold, wait: o.Wait, target: target, settings: map[config][]string{},
-			isJava:  o.App != "" || strings.Contains(c.clientVersion, "."),
+			Client: c, hold: o.Hold, wait: o.Wait, target: target, settings: map[model.ConfigName][]string{},
+			isJava:  o.App != "" || strings.Contains(c.ClientVersion, "."),
 			hasName: o.Service.Name != "" || o.Config.DataID != "",
 		})
 	}
@@ -76,7 +78,7 @@ func examinationsOf(c client, o Options) ([]*examination, error) {
 
 // run follows a client from its first connection on, and then asks the server about itself.
 func (x *examination) run(ctx context.Context) {
-	x.environment()
+	x.checkEnvironment()
 	if !x.mainPort(ctx) {
 		x.skipped("all that needs the main port")
 		return
@@ -96,30 +98,30 @@ func (x *examination) run(ctx context.Context) {
 	x.loginOutcome()
 	x.nameLibrary()
 	x.longConnections(ctx)
-	x.status(ctx)
-	x.cluster(ctx)
+	x.checkStatus(ctx)
+	x.checkCluster(ctx)
 	x.sameServer(ctx)
 	deployment := harm.Examine(ctx, []wire.HTTPOptions{x.target.HTTPOptions()})
 	x.grayReleases(ctx, deployment)
-	x.clock(ctx)
-	x.certificates(ctx)
-	x.knownDefects(deployment)
+	x.checkClock(ctx)
+	x.checkCertificates(ctx)
+	x.listKnownDefects(deployment)
 }
 
 // read asks for what the client wants.
 func (x *examination) read(ctx context.Context) {
-	for _, s := range x.services {
+	for _, s := range x.Services {
 		x.service(ctx, s)
 	}
 	if len(x.withoutInstances) > 0 {
 		first := x.withoutInstances[0] // all have the same namespace, group and advice
 		x.add(Note, "no-instances", "Services that the application calls have no instances.",
-			"Clients look for "+enumerate(x.withoutInstances)+"."+x.existingServices(ctx, first.Service),
-			first.nameAdvice+"Start those that should run, or examine them with --app.")
+			"Clients look for "+lists.Enumerate(x.withoutInstances)+"."+x.existingServices(ctx, first.Service),
+			first.NameAdvice+"Start those that should run, or examine them with --app.")
 	}
 	x.configurations(ctx)
 	x.readSeataMapping(ctx)
-	if len(x.services)+len(x.configs) == 0 {
+	if len(x.Services)+len(x.Configs) == 0 {
 		x.anyRead(ctx)
 		x.allServices(ctx)
 		if !x.hasName {

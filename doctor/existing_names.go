@@ -5,6 +5,8 @@ import (
 	"context"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/internal/suggest"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -19,7 +21,7 @@ func (n groupedName) String() string { return n.name + " (group " + n.group + ")
 func (x *examination) existingServices(ctx context.Context, wanted api.Service) string {
 	all, readable := x.summarize(ctx, wanted.Namespace, "")
 	var names []groupedName
-	for _, s := range filter(all, func(s serviceSummary) bool { return s.IPCount > 0 }) {
+	for _, s := range lists.Filter(all, func(s serviceSummary) bool { return s.IPCount > 0 }) {
 		names = append(names, groupedName{s.Name, s.GroupName})
 	}
 	if len(all) == 0 { // a client may list its own group
@@ -35,14 +37,14 @@ func (x *examination) existingServices(ctx context.Context, wanted api.Service) 
 }
 
 // existingConfigs is like existingServices.
-func (x *examination) existingConfigs(ctx context.Context, wanted config) string {
+func (x *examination) existingConfigs(ctx context.Context, wanted model.ConfigName) string {
 	namespace := cmp.Or(wanted.Namespace, api.DefaultNamespace)
 	all, readable := x.searchConfigs(ctx, namespace, "")
 	if readable && len(all)+len(x.served) == 0 {
 		return " The server lists no configurations in the namespace " + namespace + "."
 	}
 	var names []groupedName
-	for _, c := range filter(all, func(c config) bool { return !x.isWanted(c) }) {
+	for _, c := range lists.Filter(all, func(c model.ConfigName) bool { return !x.isWanted(c) }) {
 		names = append(names, groupedName{c.DataID, c.Group})
 	}
 	return closestNames(namespace, groupedName{wanted.DataID, wanted.Group}, names)
@@ -50,7 +52,7 @@ func (x *examination) existingConfigs(ctx context.Context, wanted config) string
 
 // closestNames begins with those in the wanted group.
 func closestNames(namespace string, wanted groupedName, names []groupedName) string {
-	names = filter(names, func(n groupedName) bool {
+	names = lists.Filter(names, func(n groupedName) bool {
 		return n != wanted && !redact.IsOfTests(n.name) && !redact.IsOfTests(n.group)
 	})
 	if len(names) == 0 {
@@ -63,6 +65,6 @@ func closestNames(namespace string, wanted groupedName, names []groupedName) str
 	slices.SortFunc(names, func(a, b groupedName) int {
 		return cmp.Or(distances[a]-distances[b], cmp.Compare(a.name, b.name), cmp.Compare(a.group, b.group))
 	})
-	inGroup := filter(names, func(n groupedName) bool { return n.group == wanted.group })
-	return " Other names in the namespace " + namespace + ": " + enumerate(appendNew(inGroup, names...)) + "."
+	inGroup := lists.Filter(names, func(n groupedName) bool { return n.group == wanted.group })
+	return " Other names in the namespace " + namespace + ": " + lists.Enumerate(lists.AppendNew(inGroup, names...)) + "."
 }

@@ -4,6 +4,8 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -22,6 +24,6 @@ func (x *examination) failoverFile(c api.Config) {
 	files, _ := filepath.Glob(filepath.Join(home, "nacos", "config", "*_nacos", "data", namespace, c.Group, c.DataID))
 	if len(files) > 0 {
 		x.addUncertain("config-failover", "The Java client reads a failover file of this machine, if it has one, and not the server.",
-			config(c).String()+" is in "+enumerate(files)+".", "Remove the file, unless it is meant to replace the configuration.")
+			model.ConfigName(c).String()+" is in "+lists.Enumerate(files)+".", "Remove the file, unless it is meant to replace the configuration.")
 	}
 }

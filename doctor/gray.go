@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -15,9 +16,9 @@ func (x *examination) grayReleases(ctx context.Context, deployment harm.Deployme
 	if risk == nil {
 		return
 	}
-	read := x.send(ctx, api.V3.GetBeta(api.Config{DataID: probe}))
+	read := x.send(ctx, api.V3.GetBeta(api.Config{DataID: model.Probe}))
 	if read.LacksRoute() {
-		read = x.send(ctx, api.V1.GetBeta(api.Config{DataID: probe}))
+		read = x.send(ctx, api.V1.GetBeta(api.Config{DataID: model.Probe}))
 	}
 	// The defect makes the read fail for any configuration. v1 has the error only in the body.
 	code, _ := read.JSON()["code"].(float64)

@@ -5,6 +5,8 @@ import (
 	"net"
 	"net/netip"
 	"slices"
+
+	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
 )
 
 // virtualNetworks are the default ranges of networks that usually have no route from outside.
@@ -37,7 +39,7 @@ func locate(ctx context.Context, all []*examination) location {
 			l.own = append(l.own, prefix.Addr())
 		}
 	}
-	for _, x := range filter(all, func(x *examination) bool { return len(x.instances) > 0 }) {
+	for _, x := range lists.Filter(all, func(x *examination) bool { return len(x.instances) > 0 }) {
 		host, _, _ := net.SplitHostPort(x.target.HTTP)
 		found, _ := net.DefaultResolver.LookupNetIP(ctx, "ip", host)
 		for _, ip := range found {
@@ -96,14 +98,14 @@ func isPublic(ip netip.Addr) bool {
 func (r *Report) foreignAddresses(instances []instance, l location) {
 	var foreign []string
 	for _, i := range instances {
-		isCalledFromHere := !i.service.own || i.service.isAsked
+		isCalledFromHere := !i.service.Own || i.service.IsAsked
 		if why := l.whyForeign(i.ip()); why != "" && (isCalledFromHere || l.isHostAdapter(i.ip())) {
 			foreign = append(foreign, i.String()+" ("+why+")")
 			r.Incomplete = r.Incomplete || i.isAskedFor()
 		}
 	}
 	if len(foreign) > 0 {
-		r.add(Note, "instance-address", "Instances have addresses that callers may not reach.", enumerate(foreign)+".",
+		r.add(Note, "instance-address", "Instances have addresses that callers may not reach.", lists.Enumerate(foreign)+".",
 			"To find out, add --dial-instances on the machine of a caller. "+addressAdvice)
 	}
 }

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
 )
 
 func TestAddressesOfOtherNetworks(t *testing.T) {
@@ -41,7 +43,7 @@ func TestAddressesOfOtherNetworks(t *testing.T) {
 			l.own = append(l.own, netip.MustParseAddr(ip))
 		}
 		var r Report
-		r.foreignAddresses([]instance{{address: c.instance + ":80", service: wantedService{own: c.isOwn}}}, l)
+		r.foreignAddresses([]instance{{address: c.instance + ":80", service: model.WantedService{Own: c.isOwn}}}, l)
 		if c.why == "" {
 			g.Expect(r.Findings).To(BeEmpty(), "%+v", c)
 		} else {
@@ -55,7 +57,7 @@ func TestConnectionsToInstancesAreBounded(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		x := &examination{instances: []instance{
-			{address: "192.0.2.2:80", service: wantedService{own: true}},
+			{address: "192.0.2.2:80", service: model.WantedService{Own: true}},
 			{address: "169.254.0.7:80"}, {address: "0.0.0.0:80"}, {address: "224.0.0.7:80"}, {address: ":80"},
 		}}
 		for port := range 30 {

@@ -10,6 +10,8 @@ import (
 	"sync"
 	"syscall"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 )
 
@@ -23,7 +25,7 @@ const addressAdvice = "Register an address and a port that callers can reach, an
 // instance is one that clients call: it is healthy, and has a weight.
 type instance struct {
 	address string
-	service wantedService
+	service model.WantedService
 }
 
 func (i instance) String() string { return i.address + " of " + i.service.Name }
@@ -35,7 +37,7 @@ func (i instance) ip() netip.Addr {
 }
 
 // isAskedFor reports whether the user has named the service.
-func (i instance) isAskedFor() bool { return i.service.level() == Problem }
+func (i instance) isAskedFor() bool { return i.service.Level() == Problem }
 
 // mayBeDialed is true for an ordinary IP address and for a host name. refuseSpecialAddress checks a name after it is resolved.
 func (i instance) mayBeDialed() bool {
@@ -67,7 +69,7 @@ func instancesOf(all []*examination) []instance {
 		listed = append(listed, x.instances...)
 	}
 	seen := map[string]bool{}
-	for _, i := range slices.Concat(filter(listed, instance.isAskedFor), listed) {
+	for _, i := range slices.Concat(lists.Filter(listed, instance.isAskedFor), listed) {
 		if !seen[i.address] {
 			seen[i.address] = true
 			distinct = append(distinct, i)
@@ -94,7 +96,7 @@ func (r *Report) reachInstances(ctx context.Context, all []*examination, o Optio
 
 // dialInstances opens all connections at once, and closes them without sending data.
 func (r *Report) dialInstances(ctx context.Context, instances []instance, dial fixtures.DialFunc) {
-	chosen := filter(instances, instance.mayBeDialed)
+	chosen := lists.Filter(instances, instance.mayBeDialed)
 	chosen = chosen[:min(len(chosen), mostDialed)]
 	r.examined(fmt.Sprintf("TCP connections to %d of %d instances", len(chosen), len(instances)))
 	ctx, cancel := context.WithTimeout(ctx, timeout)
@@ -112,9 +114,9 @@ func (r *Report) dialInstances(ctx context.Context, instances []instance, dial f
 		})
 	}
 	running.Wait()
-	if failures = filter(failures, func(text string) bool { return text != "" }); len(failures) > 0 {
+	if failures = lists.Filter(failures, func(text string) bool { return text != "" }); len(failures) > 0 {
 		r.addUncertain("instance-address", "This machine cannot connect to instances that clients get as healthy.",
-			fmt.Sprintf("%d of %d connections failed: %s.", len(failures), len(chosen), enumerate(failures)), addressAdvice)
+			fmt.Sprintf("%d of %d connections failed: %s.", len(failures), len(chosen), lists.Enumerate(failures)), addressAdvice)
 	}
 }
 

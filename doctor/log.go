@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
@@ -107,7 +108,7 @@ func (r *Report) loggedServer(log clientLog, all []*examination) {
 
 func (r *Report) loggedNamespace(log clientLog, all []*examination) {
 	parts := log.last(registration)
-	isLogged := func(x *examination) bool { return cmp.Or(x.namespace, api.DefaultNamespace) == parts[1] }
+	isLogged := func(x *examination) bool { return cmp.Or(x.Namespace, api.DefaultNamespace) == parts[1] }
 	if parts != nil && !slices.ContainsFunc(all, isLogged) {
 		r.addFromLog("The client registers in the namespace "+parts[1]+", which doctor has not examined.", parts[0],
 			"If its settings have another one, look for the system properties namespace and tenant.id. They win, and libraries set them too.")
@@ -127,5 +128,5 @@ func (r *Report) loggedPlaceholder(log clientLog, all []*examination) {
 		return
 	}
 	r.addFromLog("The configurations exist, but none has the key "+parts[1]+".", parts[0],
-		"Add the key to "+enumerate(served)+", or correct its spelling or its indentation.")
+		"Add the key to "+lists.Enumerate(served)+", or correct its spelling or its indentation.")
 }

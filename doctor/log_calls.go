@@ -3,6 +3,8 @@ package doctor
 import (
 	"regexp"
 	"strings"
+
+	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
 )
 
 const (
@@ -37,9 +39,9 @@ func (r *Report) loggedCalls(log clientLog, instances []instance) {
 			failed[parts[1]+":"+parts[2]] = true
 		}
 	}
-	if listed := filter(instances, func(i instance) bool { return failed[i.address] }); len(listed) > 0 {
+	if listed := lists.Filter(instances, func(i instance) bool { return failed[i.address] }); len(listed) > 0 {
 		r.addUncertain("instance-address", "The client has found instances, but could not connect to their addresses.",
-			"The log has a failed connection to "+enumerate(listed)+".", addressAdvice)
+			"The log has a failed connection to "+lists.Enumerate(listed)+".", addressAdvice)
 		return
 	}
 	for _, pattern := range failedCalls {

@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -31,9 +32,9 @@ func (r *Report) loggedService(log clientLog, all []*examination) {
 		return
 	}
 	name := parts[1]
-	ofDubbo, _ := parseDubboService(name)
-	isLogged := func(s wantedService) bool { return s.Name == name || s.Name == ofDubbo.registeredName() }
-	asks := func(x *examination) bool { return slices.ContainsFunc(x.services, isLogged) }
+	ofDubbo, _ := model.ParseDubboService(name)
+	isLogged := func(s model.WantedService) bool { return s.Name == name || s.Name == ofDubbo.RegisteredName() }
+	asks := func(x *examination) bool { return slices.ContainsFunc(x.Services, isLogged) }
 	finds := func(x *examination) bool {
 		return slices.ContainsFunc(x.instances, func(i instance) bool { return isLogged(i.service) })
 	}
@@ -52,7 +53,7 @@ func (r *Report) loggedEmptyConfigs(log clientLog, all []*examination) {
 	served := configsWith(all, func(string) bool { return true })
 	for _, pattern := range emptyConfig {
 		for _, parts := range pattern.FindAllStringSubmatch(string(log), -1) {
-			if slices.ContainsFunc(served, func(c config) bool { return c.DataID == parts[1] && c.Group == parts[2] }) {
+			if slices.ContainsFunc(served, func(c model.ConfigName) bool { return c.DataID == parts[1] && c.Group == parts[2] }) {
 				r.addFromLog("The client has got nothing for a configuration that doctor can read.", parts[0],
 					"The client had another namespace or server, or its read has failed, as with a closed gRPC port. Its config.log shows which.")
 				return

@@ -1,6 +1,11 @@
 package doctor
 
-import "regexp"
+import (
+	"regexp"
+
+	"github.com/nacos-tck/nacos-tck/doctor/internal/app"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
+)
 
 // knownMessages have causes that the requests of doctor do not show. A pattern must not match free text, which can have secrets.
 var knownMessages = []struct {
@@ -40,7 +45,7 @@ var knownMessages = []struct {
 	{ // Source: ServerListManager, and alibaba/spring-cloud-alibaba#3314
 		pattern: regexp.MustCompile(`endpoint is blank`),
 		title:   "A client for configurations was created without the address of a server.",
-		next:    "Set serverAddr. In Spring, set " + configPrefix + "server-addr in bootstrap.yml or in the file with the import.",
+		next:    "Set serverAddr. In Spring, set " + app.ConfigPrefix + "server-addr in bootstrap.yml or in the file with the import.",
 	},
 	{ // Source: the Go SDK and the Python SDK
 		pattern: regexp.MustCompile(`both server ?list +and +endpoint are empty|server configs not found in properties`),
@@ -92,7 +97,7 @@ var knownMessages = []struct {
 	{ // Source: NettyClientChannelManager of Seata
 		pattern: regexp.MustCompile(`can not get cluster name in registry config '[\w.-]+'|no available service 'null' found`),
 		title:   "The transaction group of Seata has no cluster.",
-		next: "Set " + mappingInNacos + "GROUP where config.type of Seata points to. GROUP must be exactly the transaction group: " +
+		next: "Set " + model.MappingInNacos + "GROUP where config.type of Seata points to. GROUP must be exactly the transaction group: " +
 			"a hyphen does not match an underscore. Since Seata 1.1, vgroup_mapping is not read.",
 	},
 	{
@@ -100,7 +105,7 @@ var knownMessages = []struct {
 			`(No such host is known|不知道这样的主机。) \([\w-]+\)`), // on Windows
 		needsWorkingServer: true,
 		title:              "The application asks DNS for a name that may be that of a service.",
-		next:               "If it is, put @LoadBalanced on the RestTemplate or WebClient.Builder, or lb:// in the route, and add " + loadBalancerStarter + ".",
+		next:               "If it is, put @LoadBalanced on the RestTemplate or WebClient.Builder, or lb:// in the route, and add " + app.LoadBalancerStarter + ".",
 	},
 	{ // Source: alibaba/spring-cloud-alibaba#517
 		pattern: regexp.MustCompile(`(No instances available for |service not found: \w+@@)(localhost|\d+(\.\d+){3})\b`),

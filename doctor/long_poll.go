@@ -6,6 +6,8 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/libraries"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -20,17 +22,17 @@ type longPoll struct {
 
 // startLongPoll returns nil if the client sends none, or if the user has not asked for the time that it takes.
 func (x *examination) startLongPoll(ctx context.Context) <-chan longPoll {
-	usesHTTP := x.api == api.V1 && (generation(x.clientVersion) == 1 || generation(x.Version) == 1)
+	usesHTTP := x.api == api.V1 && (libraries.Major(x.ClientVersion) == 1 || libraries.Major(x.Version) == 1)
 	switch {
 	case x.hold == 0 && usesHTTP && len(x.served) == 0:
 		x.skipped("whether a proxy ends long polls (--hold 30s)")
 		return nil
-	case x.hold == 0 && !usesHTTP, generation(x.clientVersion) > 1:
+	case x.hold == 0 && !usesHTTP, libraries.Major(x.ClientVersion) > 1:
 		return nil
 	}
 	known := x.served
 	if len(known) == 0 {
-		known = []api.KnownConfig{{Config: api.Config{Namespace: x.namespace, DataID: probe}}}
+		known = []api.KnownConfig{{Config: api.Config{Namespace: x.Namespace, DataID: model.Probe}}}
 	}
 	hold := min(max(x.hold, shortestPoll), pollOfClients)
 	request := api.LongPoll(hold, known...)

@@ -10,6 +10,8 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/libraries"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
@@ -52,7 +54,7 @@ func (x *examination) notReady(ctx context.Context, err error) {
 			"nacos.log. In a cluster, cluster.conf must list each node with its own address. "+
 			"A single server needs -m standalone, and after a change of its IP address a new folder data/protocol.")
 	_ = x.target.LogIn(ctx) // the members may also answer without an account
-	x.cluster(ctx)
+	x.checkCluster(ctx)
 }
 
 // unusableMainPort explains why the main port is not that of Nacos, and reports whether the client works without it.
@@ -60,14 +62,14 @@ func (x *examination) unusableMainPort(ctx context.Context, err error) bool {
 	found, next := splitAdvice(err)
 	title := "Clients cannot use the main port."
 	switch dialError := x.dial(ctx, x.target.HTTP); {
-	case dialError != nil && generation(x.clientVersion) > 1 && x.target.User == "" && x.target.FindGRPC(ctx) == nil:
+	case dialError != nil && libraries.Major(x.ClientVersion) > 1 && x.target.User == "" && x.target.FindGRPC(ctx) == nil:
 		x.add(Note, "main-port", "Only the gRPC port answers.", dialError.Error(),
 			"Clients since 2.0 need the main port only to log in. Open it for that, and for older clients.")
 		return true
 	case dialError != nil:
 		found = dialError.Error()
 		title, next = explainDial("main port", x.target.HTTP, dialError)
-		if port := portOf(x.target.HTTP); x.writtenAddress != "" && !strings.Contains(x.writtenAddress, ":"+port) {
+		if port := portOf(x.target.HTTP); x.WrittenAddress != "" && !strings.Contains(x.WrittenAddress, ":"+port) {
 			found += ". The address has no port, so doctor has used " + port + "."
 			next = "If the server or its proxy has another port, such as 80, write that port in the address. " +
 				"A proxy for HTTP alone is not enough for clients since 2.0, which also need the gRPC port. " + next
@@ -111,13 +113,13 @@ func (x *examination) adviseMainPort(all []*examination) {
 	var found []string
 	for _, other := range all {
 		if otherHost, _, _ := net.SplitHostPort(other.target.HTTP); otherHost == host && other.Version != "" {
-			found = appendNew(found, other.target.HTTP)
+			found = lists.AppendNew(found, other.target.HTTP)
 		}
 	}
 	for i, f := range x.Findings {
 		if f.Title == grpcForMainPort && len(found) > 0 {
 			x.Findings[i].Next = fmt.Sprintf("Give clients the main port: one answers at %s. They add %d to it themselves.",
-				enumerate(found), wire.GRPCOffset)
+				lists.Enumerate(found), wire.GRPCOffset)
 		}
 	}
 }
@@ -131,7 +133,7 @@ func (x *examination) silentTLSError(ctx context.Context) error {
 	var speaksTLS, asksForCertificate bool
 	host, _, _ := net.SplitHostPort(x.target.HTTP)
 	settings := &tls.Config{
-		ServerName:         cmp.Or(x.address.TLS.ServerName, host),
+		ServerName:         cmp.Or(x.Address.TLS.ServerName, host),
 		InsecureSkipVerify: true, // only the handshake is of interest, and nothing is sent
 		VerifyConnection:   func(tls.ConnectionState) error { speaksTLS = true; return nil },
 		GetClientCertificate: func(*tls.CertificateRequestInfo) (*tls.Certificate, error) {

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/libraries"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/internal/suggest"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -26,10 +28,10 @@ func (x *examination) listNamespaces(ctx context.Context) []api.Namespace {
 
 // namespaceIDs returns the namespaces to search: that of the client, the default one, and those that the server lists.
 func (x *examination) namespaceIDs(own string) []string {
-	ids := appendNew([]string{cmp.Or(own, api.DefaultNamespace)}, api.DefaultNamespace)
+	ids := lists.AppendNew([]string{cmp.Or(own, api.DefaultNamespace)}, api.DefaultNamespace)
 	for _, n := range x.namespaces {
 		if !redact.IsOfTests(n.ID) {
-			ids = appendNew(ids, n.ID)
+			ids = lists.AppendNew(ids, n.ID)
 		}
 	}
 	if len(ids) > mostNamespaces {
@@ -60,7 +62,7 @@ func (x *examination) checkNamespace(id string, works bool) {
 		}
 		if isSimilar(n.ID, id) {
 			next = fmt.Sprintf("Give clients the id %s, if you meant the namespace %q.", n.ID, n.Name)
-			if n.ID == api.DefaultNamespace && generation(x.Version) < 3 {
+			if n.ID == api.DefaultNamespace && libraries.Major(x.Version) < 3 {
 				next = "Leave the namespace empty, if you meant the default one."
 			}
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -52,9 +53,9 @@ func (x *examination) sameServer(ctx context.Context) {
 // unlistedConnection is a problem only if the ports also have different data, because a server or a proxy can filter or cache the list.
 func (x *examination) unlistedConnection(ctx context.Context) {
 	evidence := "The server at " + x.target.HTTP + " has no other members, and does not list a connection that is open on the gRPC port."
-	for _, s := range x.services {
+	for _, s := range x.Services {
 		if x.isOnlyAtMainPort(ctx, s.Service) {
-			x.otherServerOnGRPC(evidence + " Only the main port has instances of " + describeService(s.Service) + ".")
+			x.otherServerOnGRPC(evidence + " Only the main port has instances of " + model.DescribeService(s.Service) + ".")
 			return
 		}
 	}

@@ -8,13 +8,14 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// status reads what the server says about itself.
-func (x *examination) status(ctx context.Context) {
+// checkStatus reads what the server says about itself.
+func (x *examination) checkStatus(ctx context.Context) {
 	r, _ := x.administer(ctx, (*api.Version).GetMetrics)
 	status, _ := r.Content()["status"].(string)
 	if r.Status != http.StatusOK || status == "" {
@@ -32,8 +33,8 @@ func (x *examination) status(ctx context.Context) {
 // clockDifference is what tokens, signatures and the times of instance lists tolerate.
 const clockDifference = time.Minute
 
-// clock compares the time of the server with that of this machine.
-func (x *examination) clock(ctx context.Context) {
+// checkClock compares the time of the server with that of this machine.
+func (x *examination) checkClock(ctx context.Context) {
 	r := x.send(ctx, api.Request{HTTPRequest: wire.HTTPRequest{Method: http.MethodGet, Path: "/"}})
 	server, err := http.ParseTime(r.header["Date"])
 	if err != nil {
@@ -48,8 +49,8 @@ func (x *examination) clock(ctx context.Context) {
 	}
 }
 
-// certificates looks for certificates that end soon. Those that do not work have ended the connection before.
-func (x *examination) certificates(ctx context.Context) {
+// checkCertificates looks for certificates that end soon. Those that do not work have ended the connection before.
+func (x *examination) checkCertificates(ctx context.Context) {
 	x.certificate(ctx, x.target.HTTP, x.target.HTTPTLS)
 	if x.conn != nil {
 		x.certificate(ctx, x.target.GRPC, x.target.GRPCTLS)
@@ -80,8 +81,8 @@ func (x *examination) certificate(ctx context.Context, address string, settings 
 	}
 }
 
-// knownDefects names those of the release that the server reports, if they can concern its deployment.
-func (x *examination) knownDefects(deployment harm.Deployment) {
+// listKnownDefects names those of the release that the server reports, if they can concern its deployment.
+func (x *examination) listKnownDefects(deployment harm.Deployment) {
 	conditions := requirements.DeploymentWith(x.target, deployment)
 	delete(conditions, requirements.Authentication) // a client without an account cannot tell that no API has a login
 	defects, err := requirements.DefectsOf(x.target, conditions)
@@ -89,6 +90,6 @@ func (x *examination) knownDefects(deployment harm.Deployment) {
 		x.skipped("known defects: " + err.Error())
 	}
 	for _, d := range defects {
-		x.KnownDefects = appendNew(x.KnownDefects, KnownDefect{ID: d.ID, Effect: d.Effect, Remedy: d.Remedy()})
+		x.KnownDefects = lists.AppendNew(x.KnownDefects, KnownDefect{ID: d.ID, Effect: d.Effect, Remedy: d.Remedy()})
 	}
 }

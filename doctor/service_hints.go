@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -26,7 +28,7 @@ func (s serviceSummary) service() api.Service {
 	return api.Service{Namespace: s.Namespace, Group: s.GroupName, Name: s.Name}
 }
 
-func (s serviceSummary) String() string { return describeService(s.service()) }
+func (s serviceSummary) String() string { return model.DescribeService(s.service()) }
 
 func (s serviceSummary) isOfTests() bool {
 	return slices.ContainsFunc([]string{s.Namespace, s.GroupName, s.Name}, redact.IsOfTests)
@@ -65,21 +67,21 @@ func (x *examination) summary(ctx context.Context, s api.Service) (serviceSummar
 }
 
 const overrideAdvice = "If that is this application, something overrides its files: the command line, a variable, or the system property " +
-	"namespace, which libraries set too. Otherwise it does not run, or fails to register. " + watchAdvice
+	"namespace, which libraries set too. Otherwise it does not run, or fails to register. " + model.WatchAdvice
 
-func (s wantedService) registrationAdvice() string {
-	if s.mayLack != "" {
-		return "If it runs: it needs " + s.mayLack + ". " + watchAdvice
+func registrationAdvice(s model.WantedService) string {
+	if s.MayLack != "" {
+		return "If it runs: it needs " + s.MayLack + ". " + model.WatchAdvice
 	}
 	return "If it runs and no other finding explains that, look for a failed registration in its log, or for code that disturbs the " +
-		"auto-configuration, such as a @ComponentScan that includes com.alibaba. " + watchAdvice
+		"auto-configuration, such as a @ComponentScan that includes com.alibaba. " + model.WatchAdvice
 }
 
 // missingService explains why the client gets no instances.
-func (x *examination) missingService(ctx context.Context, wanted wantedService) {
-	level := wanted.level()
-	evidence := "Clients look for " + describeService(wanted.Service) + ", and get no instances."
-	x.Incomplete = x.Incomplete || wanted.isOptional // only the user knows whether the service should run
+func (x *examination) missingService(ctx context.Context, wanted model.WantedService) {
+	level := wanted.Level()
+	evidence := "Clients look for " + model.DescribeService(wanted.Service) + ", and get no instances."
+	x.Incomplete = x.Incomplete || wanted.IsOptional // only the user knows whether the service should run
 	if registered, _ := x.summary(ctx, wanted.Service); registered.IPCount > 0 {
 		if x.api != api.V3 { // which may leave out their cluster
 			x.noUsableInstance(level, fmt.Sprintf("%s %d are registered, but disabled.", evidence, registered.IPCount))
@@ -90,40 +92,40 @@ func (x *examination) missingService(ctx context.Context, wanted wantedService) 
 	if !searched {
 		x.skipped("services in other namespaces and groups, which only an administrator may list")
 	}
-	elsewhere := filter(others, func(s serviceSummary) bool {
+	elsewhere := lists.Filter(others, func(s serviceSummary) bool {
 		return s.Name == wanted.Name || strings.HasSuffix(s.Name, "@@"+wanted.Name)
 	})
-	similar := filter(others, func(s serviceSummary) bool { return isSimilar(s.Name, wanted.Name) })
-	containing := filter(others, func(s serviceSummary) bool { return containsName(s.Name, wanted.Name) })
-	_, isInterface := parseDubboService(wanted.Name)
+	similar := lists.Filter(others, func(s serviceSummary) bool { return isSimilar(s.Name, wanted.Name) })
+	containing := lists.Filter(others, func(s serviceSummary) bool { return containsName(s.Name, wanted.Name) })
+	_, isInterface := model.ParseDubboService(wanted.Name)
 	switch {
-	case wanted.isAsked && len(elsewhere) > 0:
-		x.add(level, "other-place", "The service is registered in another place.", evidence+" It is registered as "+enumerate(elsewhere)+".",
+	case wanted.IsAsked && len(elsewhere) > 0:
+		x.add(level, "other-place", "The service is registered in another place.", evidence+" It is registered as "+lists.Enumerate(elsewhere)+".",
 			overrideAdvice)
-	case wanted.own && len(elsewhere) > 0: // often the same application in another environment
+	case wanted.Own && len(elsewhere) > 0: // often the same application in another environment
 		x.add(Note, "no-instances", "The application is not registered where its files say, but its name is registered elsewhere.",
-			evidence+" Registered: "+enumerate(elsewhere)+".", overrideAdvice)
-	case wanted.own && (!wanted.isAsked || len(similar)+len(containing) == 0):
-		x.add(level, "no-instances", "The application is not registered now.", evidence, wanted.registrationAdvice())
+			evidence+" Registered: "+lists.Enumerate(elsewhere)+".", overrideAdvice)
+	case wanted.Own && (!wanted.IsAsked || len(similar)+len(containing) == 0):
+		x.add(level, "no-instances", "The application is not registered now.", evidence, registrationAdvice(wanted))
 	case len(elsewhere) > 0:
-		x.add(level, "other-place", "The service is registered in another place.", evidence+" It is registered as "+enumerate(elsewhere)+".",
+		x.add(level, "other-place", "The service is registered in another place.", evidence+" It is registered as "+lists.Enumerate(elsewhere)+".",
 			"Use the same namespace id, group and name in the application that registers and in the one that reads. "+
 				"The group is not part of the name.")
 	case len(containing) > 0 && isInterface:
 		x.add(level, "no-instances", "The service has no instances, but Dubbo has registered the interface under another name.",
-			evidence+" Registered: "+enumerate(containing)+".",
+			evidence+" Registered: "+lists.Enumerate(containing)+".",
 			"Dubbo registers providers:INTERFACE:VERSION:GROUP. Give the consumer that version and that group, and the same namespace.")
 	case len(similar) > 0:
 		x.add(level, "no-instances", "The service has no instances, but one with a similar name has.",
-			evidence+" Similar: "+enumerate(similar)+".", wanted.nameAdvice+"Use exactly the name that is registered: upper and lower case differ.")
+			evidence+" Similar: "+lists.Enumerate(similar)+".", wanted.NameAdvice+"Use exactly the name that is registered: upper and lower case differ.")
 	case len(containing) > 0:
 		x.add(level, "no-instances", "The service has no instances, but others have its name as a part of theirs.",
-			evidence+" Registered: "+enumerate(containing)+".", wanted.nameAdvice+"Use exactly the name that is registered.")
-	case wanted.isOptional:
+			evidence+" Registered: "+lists.Enumerate(containing)+".", wanted.NameAdvice+"Use exactly the name that is registered.")
+	case wanted.IsOptional:
 		x.withoutInstances = append(x.withoutInstances, wanted)
 	default:
 		x.add(level, "no-instances", "The service has no instances.", evidence+x.existingServices(ctx, wanted.Service),
-			wanted.nameAdvice+"Look at the log of the application that should register, or examine it with --app. "+
+			wanted.NameAdvice+"Look at the log of the application that should register, or examine it with --app. "+
 				"Instances that are registered over HTTP disappear after 30 s without heartbeats.")
 	}
 }
@@ -131,7 +133,7 @@ func (x *examination) missingService(ctx context.Context, wanted wantedService) 
 // otherServices returns services with instances that the user may have meant. searched is false if it could only guess.
 func (x *examination) otherServices(ctx context.Context, wanted api.Service) (others []serviceSummary, searched bool) {
 	others, searched = x.summarize(ctx, wanted.Namespace, "")
-	for _, namespace := range appendNew(x.namespaceIDs(wanted.Namespace), x.namespacesWith(ctx, searchText(wanted.Name))...) {
+	for _, namespace := range lists.AppendNew(x.namespaceIDs(wanted.Namespace), x.namespacesWith(ctx, searchText(wanted.Name))...) {
 		found, readable := x.summarize(ctx, namespace, searchText(wanted.Name))
 		others = append(others, found...)
 		searched = searched && readable
@@ -167,13 +169,13 @@ func (x *examination) guessServices(ctx context.Context, wanted api.Service) []s
 	var guesses []api.Service
 	for _, namespace := range x.namespaceIDs(wanted.Namespace) {
 		for _, group := range []string{wanted.Group, api.DefaultGroup} {
-			guesses = appendNew(guesses, api.Service{Namespace: namespace, Group: group, Name: wanted.Name})
+			guesses = lists.AppendNew(guesses, api.Service{Namespace: namespace, Group: group, Name: wanted.Name})
 		}
 	}
 	names, _ := x.send(ctx, x.api.ListServices(wanted)).ServiceNames()
-	similar := filter(names, func(name string) bool { return isSimilar(name, wanted.Name) || containsName(name, wanted.Name) })
-	for _, name := range similar[:min(len(similar), mostNamed)] {
-		guesses = appendNew(guesses, api.Service{Namespace: wanted.Namespace, Group: wanted.Group, Name: name})
+	similar := lists.Filter(names, func(name string) bool { return isSimilar(name, wanted.Name) || containsName(name, wanted.Name) })
+	for _, name := range similar[:min(len(similar), lists.MostNamed)] {
+		guesses = lists.AppendNew(guesses, api.Service{Namespace: wanted.Namespace, Group: wanted.Group, Name: name})
 	}
 	var found []serviceSummary
 	for _, s := range guesses {
@@ -186,7 +188,7 @@ func (x *examination) guessServices(ctx context.Context, wanted api.Service) []s
 // allServices looks for services with unhealthy instances, in the first 500 of each namespace.
 func (x *examination) allServices(ctx context.Context) {
 	var all []serviceSummary
-	for _, namespace := range x.namespaceIDs(x.namespace) {
+	for _, namespace := range x.namespaceIDs(x.Namespace) {
 		found, readable := x.summarize(ctx, namespace, "")
 		if readable {
 			x.examined("list of services")
@@ -194,23 +196,23 @@ func (x *examination) allServices(ctx context.Context) {
 		all = append(all, found...)
 	}
 	var protected, unhealthy []serviceSummary
-	for _, s := range filter(all, func(s serviceSummary) bool { return s.IPCount > s.HealthyCount && !s.isOfTests() }) {
-		if s.isProtected() && len(protected) <= mostNamed && x.getsUnhealthyAsHealthy(ctx, s) {
+	for _, s := range lists.Filter(all, func(s serviceSummary) bool { return s.IPCount > s.HealthyCount && !s.isOfTests() }) {
+		if s.isProtected() && len(protected) <= lists.MostNamed && x.getsUnhealthyAsHealthy(ctx, s) {
 			protected = append(protected, s)
 		} else {
 			unhealthy = append(unhealthy, s)
 		}
 	}
 	if len(protected) > 0 {
-		x.protection(Problem, "The protection threshold is reached by "+enumerate(protected)+".")
+		x.protection(Problem, "The protection threshold is reached by "+lists.Enumerate(protected)+".")
 	}
 	if len(unhealthy) > 0 {
-		x.add(Note, "unhealthy-instances", "Some instances are unhealthy.", "These services have some: "+enumerate(unhealthy)+".",
+		x.add(Note, "unhealthy-instances", "Some instances are unhealthy.", "These services have some: "+lists.Enumerate(unhealthy)+".",
 			"Ephemeral instances without heartbeats disappear after 30 seconds. Persistent ones (ephemeral=false) stay until they are deregistered.")
 	}
 }
 
 func (x *examination) getsUnhealthyAsHealthy(ctx context.Context, s serviceSummary) bool {
 	_, hosts, _ := x.readService(ctx, s.service())
-	return len(filter(hosts, func(h api.Host) bool { return h.Healthy })) > s.HealthyCount
+	return len(lists.Filter(hosts, func(h api.Host) bool { return h.Healthy })) > s.HealthyCount
 }

@@ -8,6 +8,9 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/libraries"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -29,15 +32,9 @@ func (x *examination) readService(ctx context.Context, s api.Service) (r respons
 	return r, hosts, listed || hasHosts || noSuchService.MatchString(r.Body)
 }
 
-func describeService(s api.Service) string {
-	return fmt.Sprintf("%s (group %s, namespace %s)", s.Name, s.Group, s.Namespace)
-}
-
-func (s wantedService) String() string { return describeService(s.Service) }
-
 // service looks for a service as the client does.
-func (x *examination) service(ctx context.Context, wanted wantedService) {
-	if wanted.isHost {
+func (x *examination) service(ctx context.Context, wanted model.WantedService) {
+	if wanted.IsHost {
 		x.hostOfRoute(ctx, wanted.Service)
 		return
 	}
@@ -57,8 +54,8 @@ func (x *examination) service(ctx context.Context, wanted wantedService) {
 	if x.api == api.V3 {
 		x.skipped("instances outside of the cluster DEFAULT, which Nacos 3.0 and 3.1 do not list over HTTP")
 	}
-	x.checkNamespace(wanted.Namespace, len(hosts) > 0 || wanted.level() == Note)
-	if wanted.own {
+	x.checkNamespace(wanted.Namespace, len(hosts) > 0 || wanted.Level() == Note)
+	if wanted.Own {
 		x.mayRegister(ctx, wanted)
 		x.instanceType(wanted, hosts)
 	}
@@ -67,7 +64,7 @@ func (x *examination) service(ctx context.Context, wanted wantedService) {
 		return
 	}
 	for _, h := range hosts {
-		x.clusters = appendNew(x.clusters, h.Cluster)
+		x.clusters = lists.AppendNew(x.clusters, h.Cluster)
 	}
 	x.usable(ctx, wanted, r, hosts)
 	x.addresses(hosts)
@@ -77,14 +74,14 @@ func (x *examination) service(ctx context.Context, wanted wantedService) {
 func (x *examination) hostOfRoute(ctx context.Context, s api.Service) {
 	if _, hosts, _ := x.readService(ctx, s); len(hosts) > 0 {
 		x.addUncertain("app-settings", "A route asks DNS for the name of a service, and not Nacos.",
-			"It leads to http://"+s.Name+", and "+describeService(s)+" has instances.",
+			"It leads to http://"+s.Name+", and "+model.DescribeService(s)+" has instances.",
 			"If the gateway fails with UnknownHostException, write lb://"+s.Name+".")
 	}
 }
 
 // mayRegister finds out whether the account may write. A deregistration needs the same permission as a registration. It changes
 // nothing over a connection that has registered no instance, nor over HTTP without an address.
-func (x *examination) mayRegister(ctx context.Context, wanted wantedService) {
+func (x *examination) mayRegister(ctx context.Context, wanted model.WantedService) {
 	x.examined("permission to register")
 	instance := api.Instance{Service: wanted.Service, Port: 1}
 	if x.api == api.GRPC {
@@ -96,23 +93,23 @@ func (x *examination) mayRegister(ctx context.Context, wanted wantedService) {
 }
 
 // instanceType compares the type of the application's instance with that of the service, which has only one since 2.0.
-func (x *examination) instanceType(wanted wantedService, hosts []api.Host) {
+func (x *examination) instanceType(wanted model.WantedService, hosts []api.Host) {
 	types := map[bool]string{true: "ephemeral", false: "persistent"}
-	if generation(x.Version) > 1 && len(hosts) > 0 && hosts[0].Ephemeral == wanted.persistent {
+	if libraries.Major(x.Version) > 1 && len(hosts) > 0 && hosts[0].Ephemeral == wanted.Persistent {
 		x.add(Problem, "instance-type", "The application cannot register, because the service has instances of the other type.",
-			fmt.Sprintf("The application is %s, and %s is %s.", types[!wanted.persistent], hosts[0].Address, types[hosts[0].Ephemeral]),
+			fmt.Sprintf("The application is %s, and %s is %s.", types[!wanted.Persistent], hosts[0].Address, types[hosts[0].Ephemeral]),
 			"Change spring.cloud.nacos.discovery.ephemeral, or remove the instances and delete the service.")
 	}
 }
 
 // usable examines the instances that the client gets.
-func (x *examination) usable(ctx context.Context, wanted wantedService, r response, hosts []api.Host) {
-	level := wanted.level()
-	usable := filter(hosts, func(h api.Host) bool { return h.Healthy && h.Weight > 0 })
+func (x *examination) usable(ctx context.Context, wanted model.WantedService, r response, hosts []api.Host) {
+	level := wanted.Level()
+	usable := lists.Filter(hosts, func(h api.Host) bool { return h.Healthy && h.Weight > 0 })
 	for _, h := range usable {
 		x.instances = append(x.instances, instance{address: h.Address, service: wanted})
 	}
-	evidence := fmt.Sprintf("Of the instances of %s, clients get %d and use %d.", describeService(wanted.Service), len(hosts), len(usable))
+	evidence := fmt.Sprintf("Of the instances of %s, clients get %d and use %d.", model.DescribeService(wanted.Service), len(hosts), len(usable))
 	registered, isKnown := x.summary(ctx, wanted.Service)
 	if isKnown {
 		evidence += fmt.Sprintf(" %d are registered, %d of them healthy.", registered.IPCount, registered.HealthyCount)
@@ -134,12 +131,12 @@ func (x *examination) whyUnusable(hosts []api.Host, registered int) string {
 	var why string
 	add := func(condition string, fails func(api.Host) bool) {
 		var addresses []string
-		for _, h := range filter(hosts, fails) {
+		for _, h := range lists.Filter(hosts, fails) {
 			addresses = append(addresses, h.Address)
 		}
 		if len(addresses) > 0 {
 			slices.Sort(addresses)
-			why += " " + condition + ": " + enumerate(addresses) + "."
+			why += " " + condition + ": " + lists.Enumerate(addresses) + "."
 		}
 	}
 	add("Unhealthy", func(h api.Host) bool { return !h.Healthy })
@@ -171,13 +168,13 @@ func (x *examination) addresses(hosts []api.Host) {
 	var repeated, local []string
 	for _, h := range hosts {
 		if seen[h.Address] {
-			repeated = appendNew(repeated, h.Address)
+			repeated = lists.AppendNew(repeated, h.Address)
 		}
 		seen[h.Address] = true
 		address, _ := netip.ParseAddrPort(h.Address) // a name is none of these
 		ip := address.Addr()
 		if ip.IsLoopback() && !isLoopback(server) || ip.IsUnspecified() || ip.IsLinkLocalUnicast() || dockerBridge.Contains(ip) {
-			local = appendNew(local, h.Address)
+			local = lists.AppendNew(local, h.Address)
 		}
 	}
 	if len(repeated) > 0 {
@@ -188,7 +185,7 @@ func (x *examination) addresses(hosts []api.Host) {
 	}
 	if len(local) > 0 {
 		x.add(Note, "local-address", "Instances have addresses that other machines cannot reach.",
-			"Loopback, link-local or in the default network of Docker: "+enumerate(local)+".",
+			"Loopback, link-local or in the default network of Docker: "+lists.Enumerate(local)+".",
 			addressAdvice)
 	}
 }
@@ -196,7 +193,7 @@ func (x *examination) addresses(hosts []api.Host) {
 // emptyNamespace looks for services that clients have registered over gRPC with an empty namespace, which some releases keep
 // apart from the namespace "public".
 func (x *examination) emptyNamespace(ctx context.Context) {
-	if x.api != api.GRPC || len(x.services) == 0 && len(x.configs) > 0 {
+	if x.api != api.GRPC || len(x.Services) == 0 && len(x.Configs) > 0 {
 		return
 	}
 	list := func(namespace wire.Text) ([]string, bool) {
@@ -206,15 +203,15 @@ func (x *examination) emptyNamespace(ctx context.Context) {
 	}
 	public, readable := list(api.DefaultNamespace)
 	empty, _ := list("")
-	apart := filter(empty, func(name string) bool {
-		isWanted := slices.ContainsFunc(x.services, func(s wantedService) bool { return s.Name == name })
-		if len(x.services) == 0 {
+	apart := lists.Filter(empty, func(name string) bool {
+		isWanted := slices.ContainsFunc(x.Services, func(s model.WantedService) bool { return s.Name == name })
+		if len(x.Services) == 0 {
 			isWanted = !redact.IsOfTests(name)
 		}
 		return isWanted && !slices.Contains(public, name)
 	})
 	if readable && len(apart) > 0 {
 		x.add(Problem, "empty-namespace", "Some clients register with an empty namespace, which this server keeps apart from public.",
-			"Only there: "+enumerate(apart)+".", "Give all clients the namespace public, or none of them.")
+			"Only there: "+lists.Enumerate(apart)+".", "Give all clients the namespace public, or none of them.")
 	}
 }

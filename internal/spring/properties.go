@@ -8,22 +8,26 @@ import (
 	"strings"
 
 	"github.com/magiconair/properties"
+	"golang.org/x/text/encoding/simplifiedchinese"
 
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
 )
 
 // Properties are values by name, with their placeholders.
 type Properties map[string]string
 
-const maxFile = inputfile.MiB
+// MaxFile is the size of the largest file with properties, in bytes.
+const MaxFile = inputfile.MiB
 
 // Load adds the properties of a file, which override those so far.
 func (p Properties) Load(path string) error {
-	text, err := readText(path)
+	text, err := ReadText(path)
 	if err != nil {
 		return err
 	}
+
 	settings, err := ParseProperties(path, text)
 	maps.Copy(p, settings)
 	return err
@@ -62,6 +66,14 @@ func (p Properties) Resolve(text string) (resolved string, undefined []string) {
 	r := resolver{lookup: p.Lookup}
 	resolved = r.resolve(text)
 	return resolved, r.undefined
+}
+
+// ResolveWith replaces placeholders with the values of lookup. Placeholders without a value or a default stay in the text, and
+// missing has their names.
+func ResolveWith(lookup func(name string) (string, bool), text string) (resolved string, missing []string) {
+	r := resolver{lookup: lookup, keepsMissing: true}
+	resolved = r.resolve(text)
+	return resolved, slices.Compact(r.missing)
 }
 
 type resolver struct {
@@ -119,4 +131,41 @@ func cutOutsideBraces(text string, separator rune) (before, after string, found 
 		}
 	}
 	return text, "", false
+}
+
+// ReadText reads and decodes a file of at most MaxFile bytes.
+func ReadText(path string) (string, error) {
+	content, err := inputfile.Read(path, MaxFile)
+	if err != nil {
+		return "", err
+	}
+	return Decode(path, content)
+}
+
+// Decode returns the text of a file in Unicode, or else in GBK. The path is only for errors.
+func Decode(path string, content []byte) (string, error) {
+	text, err := yamlfile.Text(path, content)
+	if err == nil || slices.Contains(content, 0) {
+		return text, err
+	}
+	decoded, err := simplifiedchinese.GBK.NewDecoder().Bytes(content)
+	return string(decoded), err
+}
+
+// Canonical returns the form in which Spring compares names: in lower case, without hyphens and underscores.
+func Canonical(name string) string { return strings.ToLower(withoutSeparators.Replace(name)) }
+
+// Items returns the value of a property, or else the values of name[0], name[1] and so on.
+func (p Properties) Items(name string) []string {
+	if text, found := p.Lookup(name); found {
+		return []string{text}
+	}
+	var texts []string
+	for i := 0; ; i++ {
+		text, found := p.Lookup(fmt.Sprintf("%s[%d]", name, i))
+		if !found {
+			return texts
+		}
+		texts = append(texts, text)
+	}
 }

@@ -19,11 +19,11 @@ const (
 
 // ParseYAML returns the properties of each document, such as "a.b[0].c". name is that of the file in errors.
 func ParseYAML(name, text string) ([]Properties, error) {
-	return parseYAML(name, text, map[string]bool{})
+	return ParseYAMLWithConversions(name, text, map[string]bool{})
 }
 
-// parseYAML adds each value that differs from its written form to converted.
-func parseYAML(name, text string, converted map[string]bool) ([]Properties, error) {
+// ParseYAMLWithConversions is ParseYAML that adds each value that differs from its written form to converted.
+func ParseYAMLWithConversions(name, text string, converted map[string]bool) ([]Properties, error) {
 	if len(text) > maxYAML {
 		return nil, fmt.Errorf("%s: %w", name, inputfile.Exceeded("at most %s of YAML", inputfile.Size(maxYAML)))
 	}
