@@ -1,6 +1,7 @@
 package doctor_test
 
 import (
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -105,5 +106,35 @@ func TestSettingsOfSeata(t *testing.T) {
 		} else {
 			expectIncomplete(t, r, c.id, c.evidence)
 		}
+	}
+}
+
+func TestSeataWithoutAStarterReadsItsOwnFile(t *testing.T) {
+	t.Parallel()
+	g := NewWithT(t)
+	const conf = "registry {\r\n  # file, nacos\n  type = \"nacos\"\n  nacos {\n    serverAddr = \"ADDRESS\" // here\n    group = G\n  }\n}\n"
+	server := serverWithSeata(t, "G")
+	with := func(artifact, conf string) *doctor.Report {
+		build := pomWith("2.2.6", "", discoveryStarter, webStarter, "io.seata:"+artifact+":1.4.2")
+		return examineProject(t, server, build, "application.yml", located, "registry.conf", conf)
+	}
+
+	expectAllIsWell(t, with("seata-all", conf), "service seata-server")
+	expect(t, with("seata-all", strings.Replace(conf, "= G", "= H", 1)), "other-place", doctor.Note, "group G")
+
+	isUnread := ContainElement(HaveSuffix("Seata in registry.conf"))
+	g.Expect(with("seata-spring-boot-starter", conf).NotExamined).To(isUnread)
+	for _, line := range []string{"a = ${B}", `include "other"`, "}", "a {"} {
+		g.Expect(with("seata-all", conf+line).NotExamined).To(isUnread, line)
+	}
+}
+
+func TestTheDefaultTransactionGroupFollowsTheSeataOfTheStarter(t *testing.T) {
+	t.Parallel()
+	server := serverWithSeata(t, "G")
+
+	for release, group := range map[string]string{"2.2.6": "ord-seata-service-group", "2.2.8": "default_tx_group"} {
+		r := examineProject(t, server, pomWith(release, "", seataStarter), "application.yml", named+seataInGroup)
+		expectIncomplete(t, r, "seata-cluster", group)
 	}
 }

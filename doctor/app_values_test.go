@@ -142,4 +142,9 @@ func TestModulesOfJacksonThatDoNotFit(t *testing.T) {
 	}
 	expectIncomplete(t, with("2.13.5"), "app-dependency", "jackson-databind 2.16.0")
 	expectAllIsWell(t, with("2.16.0"), "service ord")
+
+	pinned := pomWith("2021.0.5.0", bootParent("2.7.18"), discoveryStarter, webStarter, "com.fasterxml.jackson.core:jackson-databind:2.16.0")
+	raised := strings.Replace(pinned, "<properties>", "<properties><jackson-bom.version>2.16.0</jackson-bom.version>", 1)
+	expectIncomplete(t, examineProject(t, server, pinned, "application.yml", located), "app-dependency", "jackson-databind 2.16.0")
+	expectAllIsWell(t, examineProject(t, server, raised, "application.yml", located), "service ord")
 }

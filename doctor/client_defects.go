@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"net"
-	"regexp"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/doctor/internal/libraries"
@@ -24,12 +23,12 @@ func (x *examination) clientDefects(ctx context.Context) {
 	needsLogin := x.needsLogin(ctx)
 	for _, d := range x.LoginDefects {
 		switch {
-		case needsLogin && d.IsUncertain:
-			x.addUncertain("client-version", title, d.Effect, d.Next)
+		case needsLogin && !d.IsCertain:
+			x.addUncertain("client-version", title, d.Evidence, d.Next)
 		case needsLogin:
-			x.add(Problem, "client-version", title, d.Effect, d.Next)
-		case !d.IsUncertain && x.target.User != "":
-			x.add(Note, "client-version", title, d.Effect, d.Next)
+			x.add(Problem, "client-version", title, d.Evidence, d.Next)
+		case d.IsCertain && x.target.User != "":
+			x.add(Note, "client-version", title, d.Evidence, d.Next)
 		}
 	}
 }
@@ -58,57 +57,28 @@ func (x *examination) needsLogin(ctx context.Context) bool {
 	return answer.IsForbidden()
 }
 
-// knownClientDefects are those of Java clients apart from their login. Each has a condition, so that other users of the release get no note.
-var knownClientDefects = []struct {
-	clients             *regexp.Regexp
-	applies             func(*examination) bool
-	title, reason, next string
-}{
-	{ // Source: NamingProxy.registerService, and alibaba/nacos#930
-		clients: regexp.MustCompile(`^0\.[1-7]\.`),
-		applies: func(x *examination) bool { return x.MayUseServices() && libraries.Major(x.Version) > 0 },
-		title:   "Clients before 0.8.0 cannot register with this server.",
-		reason:  "They send PUT, with which servers since 1.0 only update an instance.",
-		next:    "Upgrade the client, or the starter that brings it.",
-	},
-	{ // Source: InitUtils.initWebRootContext
-		clients: regexp.MustCompile(`^1\.([0-3]\.|4\.0)`),
-		applies: func(x *examination) bool { return x.MayUseServices() && x.target.ContextPath != "/nacos" },
-		title:   "For services, clients before 1.4.1 ignore the context path in their settings.",
-		reason:  "The server does not answer below /nacos.",
-		next:    "Name the path with -Dnacos.naming.web.context, or use client 1.4.2 or later.",
-	},
-	{ // Source: IPUtil.splitIPPortStr, BeatReactor, and alibaba/nacos#5291
-		clients: regexp.MustCompile(`^1\.4\.1$`),
-		applies: func(x *examination) bool { return x.MayUseServices() && needsDNS(x.target.HTTP) },
-		title:   "After one failed DNS query, client 1.4.1 sends no more heartbeats, and the server removes its instances.",
-		reason:  "The address of the server is a name.",
-		next:    "Use client 1.4.2 or later.",
-	},
-	{ // Source: RpcClient.resolveServerInfo, and alibaba/spring-cloud-alibaba#3805
-		clients: regexp.MustCompile(`^2\.(0\.|1\.[01]$)`),
-		applies: func(x *examination) bool { return strings.HasPrefix(x.target.HTTP, "[") },
-		title:   "Clients 2.0.0 to 2.1.1 cannot connect to an IPv6 address.",
-		reason:  "They take its first colon for the start of the port.",
-		next:    "Use client 2.1.2 or later, or a host name.",
-	},
-}
-
-// releaseDefects adds notes, because a library can bring another version than the build names.
+// releaseDefects names the defects of the Java client that matter with this server.
 func (x *examination) releaseDefects() {
-	for _, d := range knownClientDefects {
-		if d.clients.MatchString(x.ClientVersion) && d.applies(x) {
-			x.addUncertain("client-version", d.title, d.reason+" The client has version "+x.ClientVersion+".", d.next)
-		}
+	usesServices := x.MayUseServices()
+	if usesServices && libraries.Major(x.Version) > 0 {
+		x.addClientDefects(libraries.UsesServices)
+	}
+	if usesServices && x.target.ContextPath != "/nacos" {
+		x.addClientDefects(libraries.OtherContextPath)
+	}
+	if usesServices && needsDNS(x.target.HTTP) {
+		x.addClientDefects(libraries.ServerByName)
+	}
+	if strings.HasPrefix(x.target.HTTP, "[") {
+		x.addClientDefects(libraries.ServerByIPv6)
 	}
 }
 
-// droppedList is for a service without usable instances. Source: ServiceInfo.validate of 0.2.1-RC1 and 0.2.1, and alibaba/nacos#836.
-func (x *examination) droppedList() {
-	if x.ClientVersion == "0.2.1" || x.ClientVersion == "0.2.1-RC1" {
-		x.add(Note, "client-version", "Client 0.2.1-RC1 ignores a list without a usable instance, even in getAllInstances.",
-			"The client has version "+x.ClientVersion+". The starter 0.2.1 for Spring Boot brings 0.2.1-RC1.",
-			"Use client 0.8.0 or later: earlier ones also cannot register with servers since 1.0.")
+// addClientDefects adds notes, because a library can bring another version than the build names.
+func (x *examination) addClientDefects(when libraries.Situation) {
+	for _, d := range libraries.JavaClient.Defects(x.ClientVersion, when) {
+		x.add(Note, d.ID, d.Title, d.Evidence, d.Next)
+		x.Incomplete = x.Incomplete || !d.IsCertain
 	}
 }
 

@@ -78,6 +78,9 @@ func (x *examination) explainMissing(ctx context.Context, level Level, wanted mo
 		elsewhere = lists.Filter(elsewhere, isNear)
 		similar = lists.Filter(similar, isNear)
 	}
+	if wanted.Need != model.Required && x.hasProfileOf(own) { // the configurations of other profiles are not meant
+		similar = lists.Filter(similar, func(c model.ConfigName) bool { return !isProfileOf(c.DataID, own.DataID) })
+	}
 	switch {
 	case len(elsewhere) > 0:
 		next := x.placeAdvice(own, wanted.GroupAdvice, elsewhere)
@@ -91,6 +94,13 @@ func (x *examination) explainMissing(ctx context.Context, level Level, wanted mo
 	}
 	return true
 }
+
+// hasProfileOf reports whether the client has got a configuration such as orders-dev.yaml for orders.yaml.
+func (x *examination) hasProfileOf(base model.ConfigName) bool {
+	return slices.ContainsFunc(x.served, func(c api.KnownConfig) bool { return isProfileOf(c.DataID, base.DataID) })
+}
+
+func isProfileOf(dataID, base string) bool { return strings.HasPrefix(stem(dataID), stem(base)+"-") }
 
 // placeAdvice says how the client gets to a configuration that exists in other groups or namespaces.
 func (x *examination) placeAdvice(own model.ConfigName, groupAdvice string, elsewhere []model.ConfigName) string {
@@ -141,9 +151,7 @@ func stem(dataID string) string {
 
 // isSimilarID is true for another spelling or extension, and for the same name with or without a profile.
 func isSimilarID(a, b string) bool {
-	a = stem(a)
-	b = stem(b)
-	return isSimilar(a, b) || strings.HasPrefix(a, b+"-") || strings.HasPrefix(b, a+"-")
+	return isSimilar(stem(a), stem(b)) || isProfileOf(a, b) || isProfileOf(b, a)
 }
 
 // otherConfigs returns the configurations of the namespace, and those of other namespaces that begin like the wanted one. Where the

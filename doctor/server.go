@@ -8,8 +8,10 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/doctor/internal/libraries"
 	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -81,8 +83,14 @@ func (x *examination) certificate(ctx context.Context, address string, settings 
 	}
 }
 
-// listKnownDefects names those of the release that the server reports, if they can concern its deployment.
+// listKnownDefects names the defects of the release that the server reports, if they can concern its deployment.
 func (x *examination) listKnownDefects(deployment harm.Deployment) {
+	oldest := release.All()[0].Version
+	if libraries.Major(x.Version) > 0 && release.Compare(x.Version, oldest) < 0 {
+		x.skipped("known defects, which are recorded only since Nacos " + oldest)
+		return
+	}
+
 	conditions := requirements.DeploymentWith(x.target, deployment)
 	delete(conditions, requirements.Authentication) // a client without an account cannot tell that no API has a login
 	defects, err := requirements.DefectsOf(x.target, conditions)

@@ -7,11 +7,13 @@ import (
 	"net/netip"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/doctor/internal/libraries"
 	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
 	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -60,6 +62,7 @@ func (x *examination) service(ctx context.Context, wanted model.WantedService) {
 		x.instanceType(wanted, hosts)
 	}
 	if len(hosts) == 0 {
+		x.checkServiceName(wanted)
 		x.missingService(ctx, wanted)
 		return
 	}
@@ -92,6 +95,36 @@ func (x *examination) mayRegister(ctx context.Context, wanted model.WantedServic
 	}
 }
 
+// refusedBy1x matches a character that Nacos 1.x refuses in the name and the group of a new service. Source: Service.validate.
+var refusedBy1x = regexp.MustCompile(`[^0-9a-zA-Z@.:_-]`)
+
+// checkServiceName finds out whether a server of 1.x would create the service. Such a server checks names only in a write, whereas
+// later releases either accept all names or have already refused the read.
+func (x *examination) checkServiceName(wanted model.WantedService) {
+	refused := []rune(strings.Join(refusedBy1x.FindAllString(wanted.Group+wanted.Name, -1), ""))
+	if len(refused) == 0 || !release.Is1x(x.Version) {
+		return
+	}
+
+	var characters []string
+	for _, r := range refused {
+		characters = lists.AppendNew(characters, fmt.Sprintf("%#U", r))
+	}
+
+	const (
+		title = "Nacos 1.x refuses to register a service with these characters in its name or group."
+		next  = "Use only ASCII letters, digits and - _ . : in both. Type the name again if it was pasted from a web page."
+	)
+	evidence := wanted.String() + " has " + lists.Enumerate(characters) + "."
+
+	version, _ := release.Parse(x.Version)
+	if wanted.IsOptional || !version.IsOfficial() { // a fork may accept more
+		x.addUncertain("invalid-name", title, evidence, next)
+		return
+	}
+	x.add(Problem, "invalid-name", title, evidence, next)
+}
+
 // instanceType compares the type of the application's instance with that of the service, which has only one since 2.0.
 func (x *examination) instanceType(wanted model.WantedService, hosts []api.Host) {
 	types := map[bool]string{true: "ephemeral", false: "persistent"}
@@ -119,7 +152,7 @@ func (x *examination) usable(ctx context.Context, wanted model.WantedService, r 
 		x.protection(level, evidence+" The protection threshold is reached.")
 	case len(usable) == 0:
 		x.noUsableInstance(level, evidence+x.whyUnusable(hosts, registered.IPCount))
-		x.droppedList()
+		x.addClientDefects(libraries.NoUsableInstance)
 	case len(usable) < max(len(hosts), registered.IPCount):
 		x.add(Note, "unhealthy-instances", "Clients use only some instances of the service.", evidence+x.whyUnusable(hosts, registered.IPCount),
 			"The others are disabled, unhealthy or have the weight 0. Persistent ones (ephemeral=false) stay until they are deregistered.")

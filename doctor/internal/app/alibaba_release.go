@@ -22,20 +22,19 @@ func (r alibabaRelease) since(least ...int) bool {
 
 func (r alibabaRelease) before(least ...int) bool { return r != "" && !r.since(least...) }
 
+func (r alibabaRelease) defects(when libraries.Situation) []libraries.Defect {
+	return libraries.Alibaba.Defects(string(r), when)
+}
+
 // alwaysBootstraps is true for the releases that need no dependency to read bootstrap files.
 func (r alibabaRelease) alwaysBootstraps() bool { return r.before(2020) }
-
-// lacksLogin is true for the releases that do not pass a user and a password to the client.
-func (r alibabaRelease) lacksLogin() bool {
-	return r.before(2, 0, 2) || (r.since(2, 1) && r.before(2, 1, 2))
-}
 
 // needsOwnAddress is true for the release whose client for configurations reads only its own server-addr, and has no default for it.
 func (r alibabaRelease) needsOwnAddress() bool { return r.since(2, 1) && r.before(2, 1, 1) }
 
 // lacksGroup is true for the releases whose client for services reads neither a group nor the address that both clients have in common.
 func (r alibabaRelease) lacksGroup() bool {
-	return r.before(1, 5, 1) || (r.since(2, 0) && r.before(2, 0, 1)) || (r.since(2, 1) && r.before(2, 1, 1))
+	return libraries.IsAmong(string(r), libraries.EarlyAlibaba)
 }
 
 // needsExtension is true for the releases that do not read the name of the application as a data id without an extension. They are
@@ -53,9 +52,6 @@ func (r alibabaRelease) needsImports() bool { return r.since(2023, 0, 1, 3) }
 func (r alibabaRelease) keepsPublic() bool {
 	return r.before(2, 2, 10) || (r.since(2020) && r.before(2021, 0, 5))
 }
-
-// lacksBootstrap is true for the releases that no longer support a bootstrap phase. Source: alibaba/spring-cloud-alibaba#4259.
-func (r alibabaRelease) lacksBootstrap() bool { return r.since(2025, 1) }
 
 // javaClients has the version of nacos-client that each release brings, and with it the later releases of its branch up to the next row.
 // The newest release is last. Source: spring-cloud-alibaba-dependencies of these releases.

@@ -45,6 +45,8 @@ type application struct {
 	placeholders []string
 	// lacksAddress is true if the address of a client has such a placeholder.
 	lacksAddress bool
+	// usesSeataConf is true if the settings of Seata come from registry.conf.
+	usesSeataConf bool
 	// err is a setting that makes an examination impossible.
 	err error
 }
@@ -120,6 +122,7 @@ func loadApplication(o Options) (*application, error) {
 	}
 
 	a.readVersions()
+	a.readSeataConf()
 	a.config = a.prefixesOfConfigs()
 	a.unseen = a.unseenSources()
 	return a, nil

@@ -114,17 +114,16 @@ func (a *application) bootConfigClient(named api.Config) []model.Client {
 	return []model.Client{c}
 }
 
-// ignoredContextPath is a note, because the command line or the code can give the client its context path. Sources: NacosPropertiesBuilder
-// of the releases 0.2.3 to 0.3.0-RC, and alibaba/nacos#7617.
+// ignoredContextPath is a note, because the command line or the code can give the client its context path.
 func (a *application) ignoredContextPath() {
-	setting := model.BootConfigs.Prefix + "context-path"
-	path := strings.Trim(peek(a.Main, setting), "/")
-	if path == "" || path == "nacos" || libraries.IsAtLeast(a.versionOf(model.BootConfigs.Artifact), 0, 3) {
+	path := strings.Trim(peek(a.Main, model.BootConfigs.Prefix+"context-path"), "/")
+	if path == "" || path == "nacos" {
 		return
 	}
-	a.addUncertain("client-version", "Before its release 0.3.0, the starter for Spring Boot ignores "+setting+".",
-		"Its client then logs in and reads below /nacos, not below /"+path+".",
-		"Use 0.3.0-RC or later, which needs Spring Boot 3, or let the server answer below /nacos.")
+
+	const usualVersion = "0.2" // for a build that shows none
+	version := cmp.Or(a.versionOf(model.BootConfigs.Artifact), usualVersion)
+	a.addDefects(libraries.BootStarter.DefectsWith(version, libraries.OtherContextPath, path))
 }
 
 // bootDiscoveryClient returns the client for services, or none. named is what the user has asked for.

@@ -25,12 +25,8 @@ func (a *application) connection(e *springboot.Environment, p prefixes) (model.C
 	a.readAccount(&c, e, p)
 	written := a.namedOrGet(c.Address.URL, e, p.names("server-addr")...)
 	c.WrittenAddress = written
-	if a.release.lacksLogin() {
-		c.LoginDefects = []model.LoginDefect{{
-			Effect: "Spring Cloud Alibaba " + string(a.release) + " has no settings for a user and a password, and ignores them.",
-			Next:   "Upgrade it to 2.1.4 or 2.2.5, or later. A newer nacos-client alone does not help.",
-		}}
-	} else {
+	c.LoginDefects = a.release.defects(libraries.LogsIn)
+	if len(c.LoginDefects) == 0 { // otherwise the account does not reach the Java client
 		c.AddLoginDefects(written, p == discoveryPrefixes)
 	}
 
@@ -45,10 +41,9 @@ func (a *application) connection(e *springboot.Environment, p prefixes) (model.C
 
 	c.Address.URL = servers
 	if libraries.Major(a.clientVersion) > 1 && urlWithoutPort.MatchString(written) { // Source: HttpLoginProcessor of 2.2.0 to 3.0.3
-		c.LoginDefects = append(c.LoginDefects, model.LoginDefect{
-			Effect:      "The address is a URL without a port, so the client sends its login to port 80 or 443. doctor has used 8848.",
-			Next:        "Unless a proxy forwards that port, write the port in the address, as in nacos:8848.",
-			IsUncertain: true,
+		c.LoginDefects = append(c.LoginDefects, libraries.Defect{
+			Evidence: "The address is a URL without a port, so the client sends its login to port 80 or 443. doctor has used 8848.",
+			Next:     "Unless a proxy forwards that port, write the port in the address, as in nacos:8848.",
 		})
 	}
 

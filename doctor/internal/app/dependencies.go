@@ -21,8 +21,9 @@ const (
 )
 
 var (
-	webServer = regexp.MustCompile(`starter-(web|gateway|jersey|data-rest|netflix-zuul|dubbo)`)
-	gateway   = regexp.MustCompile(`starter-gateway`)
+	webServer   = regexp.MustCompile(`starter-(web|gateway|jersey|data-rest|netflix-zuul|dubbo)`)
+	gateway     = regexp.MustCompile(`starter-gateway`)
+	springCloud = regexp.MustCompile(`^spring-cloud-`)
 )
 
 func (a *application) dependsOnAny(names *regexp.Regexp) bool {
@@ -82,9 +83,8 @@ func (a *application) conflictingLibraries() {
 		case d.Group == "com.alibaba.nacos" && (d.Name == "nacos-config" || d.Name == "nacos-naming"):
 			a.addUncertain("app-dependency", "The application depends on a part of the Nacos server, which is no client.",
 				"The build has "+d.Group+":"+d.Name+".", "Replace it with a starter or with nacos-client.")
-		case d.Name == "spring-cloud-starter-netflix-ribbon" && a.release.since(2020):
-			a.addUncertain("app-dependency", "Ribbon gets no instances from Nacos, so calls can fail with \"No instances available\".",
-				"The build has "+d.Name+", which Spring Cloud Alibaba no longer supports since 2021.1.", "Replace it with "+LoadBalancerStarter+".")
+		case d.Name == "spring-cloud-starter-netflix-ribbon":
+			a.addDefects(a.release.defects(libraries.HasRibbon))
 		}
 	}
 }
@@ -98,12 +98,11 @@ func (a *application) needs(artifact, effect string) {
 
 // bootstrapFile finds out whether the settings in a bootstrap file count.
 func (a *application) bootstrapFile() {
+	defects := a.release.defects(libraries.HasBootstrapFile)
 	switch {
 	case !hasSettings(a.Bootstrap, commonPrefix) || a.release.alwaysBootstraps():
-	case a.release.lacksBootstrap():
-		a.addUncertain("app-import", "This release of Spring Cloud Alibaba does not support bootstrap files.",
-			"It is "+string(a.release)+". Without a bootstrap phase the file is not read, and with one, changes of configurations do not arrive.",
-			"Move the settings to application.yml, name the configurations in spring.config.import, and remove "+bootstrapStarter+".")
+	case len(defects) > 0:
+		a.addDefects(defects)
 	case a.build.Exists:
 		a.needs(bootstrapStarter, "The bootstrap file may not be read: since Spring Cloud 2020, that needs a dependency.")
 	default:
@@ -123,11 +122,13 @@ func (a *application) loadBalancer() {
 		return strings.HasPrefix(name, "spring.cloud.gateway.") && (strings.HasPrefix(value, "lb:") || isLocator)
 	})
 	isGateway := a.dependsOnAny(gateway)
+	callsService := a.options.Service.Name != "" && !a.asksDubbo() && (a.release != "" || a.dependsOnAny(springCloud))
+
 	switch {
 	case hasRoutes && isGateway && a.release != "":
 		a.addLack("app-dependency", "The gateway answers 503 for its lb:// routes, because it has no load balancer.",
 			"Its build files do not name "+LoadBalancerStarter+".", "Add it: since Spring Cloud 2020, the starter for services does not bring it.")
-	case hasRoutes || isGateway || a.build.DependsOn("starter-openfeign") || (a.options.Service.Name != "" && !a.asksDubbo()):
+	case hasRoutes || isGateway || a.build.DependsOn("starter-openfeign") || callsService:
 		a.needs(LoadBalancerStarter, "The application may lack a load balancer, without which it cannot call a service by its name.")
 	}
 }

@@ -19,18 +19,38 @@ const dubboConfigCenter = "dubbo.config-center."
 // registryAddress matches the setting with the address of a registry, and has its prefix.
 var registryAddress = regexp.MustCompile(`^(dubbo\.(?:registry|registries\.[^.]+)\.)address$`)
 
-// dubboRegistries returns the prefixes of the registries that are, or may be, Nacos servers.
-func (a *application) dubboRegistries() []string {
-	var found []string
+// dubboTarget is a registry or a store of Dubbo: one address, and the prefix of the settings that belong to it.
+type dubboTarget struct {
+	prefix, address string
+	// isInList is true if the same setting has further addresses.
+	isInList bool
+}
+
+// dubboTargets returns a target for each address in the setting below a prefix. There is at least one, whose address may be empty.
+func (a *application) dubboTargets(prefix string) []dubboTarget {
+	addresses := splitRegistries(peek(a.Main, prefix+"address"))
+
+	var targets []dubboTarget
+	for _, address := range addresses {
+		targets = append(targets, dubboTarget{prefix: prefix, address: address, isInList: len(addresses) > 1})
+	}
+	return targets
+}
+
+// dubboRegistries returns the registries that are, or may be, Nacos servers.
+func (a *application) dubboRegistries() []dubboTarget {
+	var found []dubboTarget
 	for _, name := range lists.AppendNew(a.Main.Names(), "dubbo.registry.address") { // an environment variable can have that one
 		parts := registryAddress.FindStringSubmatch(name)
 		if parts == nil {
 			continue
 		}
-		address := peek(a.Main, name)
-		hasProtocol := address != "" && !strings.Contains(address, "://") && peek(a.Main, parts[1]+"protocol") == "nacos"
-		if strings.HasPrefix(address, "nacos://") || hasProtocol {
-			found = append(found, parts[1])
+
+		for _, r := range a.dubboTargets(parts[1]) {
+			hasProtocol := r.address != "" && !strings.Contains(r.address, "://") && peek(a.Main, r.prefix+"protocol") == "nacos"
+			if strings.HasPrefix(r.address, "nacos://") || hasProtocol {
+				found = append(found, r)
+			}
 		}
 	}
 	return found
@@ -46,9 +66,9 @@ func (a *application) asksDubbo() bool {
 func (a *application) dubboClients() []model.Client {
 	var clients []model.Client
 	registries := a.dubboRegistries()
-	for _, prefix := range registries {
-		c, connects := a.dubboClient(prefix)
-		if len(registries) > 1 {
+	for _, r := range registries {
+		c, connects := a.dubboClient(r)
+		if len(registries) > 1 || r.isInList {
 			c.Doubts = append(c.Doubts, model.Doubt{
 				Reason: "The application has several registries, and its code says which one has the service.",
 				IDs:    model.MissingServiceFindings,
@@ -61,27 +81,22 @@ func (a *application) dubboClients() []model.Client {
 	return clients
 }
 
-func (a *application) dubboClient(prefix string) (model.Client, bool) {
-	c, connects := a.dubboConnection(prefix)
-	c.LoginDefects = append(c.LoginDefects, a.droppedAccount(prefix)...)
-	a.dubboPassword(prefix)
-	if nextRegistry.MatchString(peek(a.Main, prefix+"address")) {
-		reason := "Dubbo splits " + prefix + "address into several registries at each ; and |."
-		a.addUncertain("app-unresolved", "Only the first registry of an address was examined.", reason, "To examine another, add its URL.")
-		c.Doubts = append(c.Doubts, model.Doubt{Reason: reason, IDs: model.MissingServiceFindings})
-	}
+func (a *application) dubboClient(r dubboTarget) (model.Client, bool) {
+	c, connects := a.dubboConnection(r)
+	c.LoginDefects = append(c.LoginDefects, a.droppedAccount(r)...)
+	a.dubboPassword(r)
 
-	_, parameters := a.dubboAddress(prefix)
+	_, parameters := a.dubboAddress(r)
 	wanted := a.options.Service
 	if wanted.Name != "" && !a.asksDubbo() {
 		wanted.Group = ""
 	} else if wanted.Name != "" && len(a.dubboRegistries()) == 1 {
 		quiet := a.quiet()
-		a.serviceFlagsDiffer(quiet.dubboSetting(prefix, "", "namespace"), quiet.dubboSetting(prefix, parameters["nacos.group"], "group"))
+		a.serviceFlagsDiffer(quiet.dubboSetting(r, "", "namespace"), quiet.dubboSetting(r, parameters["nacos.group"], "group"))
 	}
 
-	wanted.Namespace = a.dubboSetting(prefix, wanted.Namespace, "namespace")
-	wanted.Group = a.dubboSetting(prefix, cmp.Or(wanted.Group, parameters["nacos.group"]), "group")
+	wanted.Namespace = a.dubboSetting(r, wanted.Namespace, "namespace")
+	wanted.Group = a.dubboSetting(r, cmp.Or(wanted.Group, parameters["nacos.group"]), "group")
 	if a.isResolved(wanted.Namespace, wanted.Group) {
 		c.Namespace = wanted.Namespace
 		a.addDubboService(&c, model.WithDefaults(wanted))
@@ -93,12 +108,13 @@ func (a *application) dubboClient(prefix string) (model.Client, bool) {
 func (a *application) dubboStores() []model.Client {
 	var clients []model.Client
 	for _, prefix := range []string{"dubbo.metadata-report.", dubboConfigCenter} {
-		if !strings.HasPrefix(peek(a.Main, prefix+"address"), "nacos://") {
+		store := a.dubboTargets(prefix)[0]
+		if !strings.HasPrefix(store.address, "nacos://") {
 			continue
 		}
-		c, connects := a.dubboConnection(prefix)
+		c, connects := a.dubboConnection(store)
 		c.Library = model.Library{Name: "Dubbo", Prefix: prefix, IsAuxiliary: true}
-		c.Namespace = a.dubboSetting(prefix, "", "namespace")
+		c.Namespace = a.dubboSetting(store, "", "namespace")
 		if connects && a.isResolved(c.Namespace) {
 			a.addFact("has %saddress at %s", prefix, c.Server())
 			// The data ids follow from the code, so any read shows whether the client gets through.
@@ -110,44 +126,43 @@ func (a *application) dubboStores() []model.Client {
 }
 
 // dubboSetting returns what the user has named, or else a parameter of the address, or else a setting below the prefix.
-func (a *application) dubboSetting(prefix, named, name string) string {
-	_, parameters := a.dubboAddress(prefix)
+func (a *application) dubboSetting(r dubboTarget, named, name string) string {
+	_, parameters := a.dubboAddress(r)
 	var settings []string
-	if isDubboProperty(prefix, name) {
-		settings = append(settings, prefix+name)
+	if isDubboProperty(r.prefix, name) {
+		settings = append(settings, r.prefix+name)
 	}
-	settings = append(settings, prefix+"parameters."+name, prefix+"parameters["+name+"]")
+	settings = append(settings, r.prefix+"parameters."+name, r.prefix+"parameters["+name+"]")
 	return a.namedOrGet(cmp.Or(named, parameters[name]), a.Main, settings...)
 }
 
 // dubboConnection returns a client with the address and the account below a prefix, or false if it cannot be examined.
-func (a *application) dubboConnection(prefix string) (model.Client, bool) {
-	a.ignoredDubboSettings(prefix)
-	written := peek(a.Main, prefix+"address")
-	servers, _ := a.dubboAddress(prefix)
-	c := model.Client{Address: a.options.Address, ClientVersion: a.clientVersion, AccountSettings: "username and password in " + prefix + "address"}
+func (a *application) dubboConnection(r dubboTarget) (model.Client, bool) {
+	a.ignoredDubboSettings(r)
+	servers, _ := a.dubboAddress(r)
+	c := model.Client{Address: a.options.Address, ClientVersion: a.clientVersion, AccountSettings: "username and password in " + r.prefix + "address"}
 	if c.Address.AccessKey == "" {
-		c.Address.User = a.dubboSetting(prefix, c.Address.User, "username")
-		c.Address.Password = a.dubboSetting(prefix, c.Address.Password, "password")
+		c.Address.User = a.dubboSetting(r, c.Address.User, "username")
+		c.Address.Password = a.dubboSetting(r, c.Address.Password, "password")
 	}
 
 	if c.Address.User == "" || c.Address.Password == "" {
 		c.Address.User = ""
 		c.Address.Password = ""
-		c.Address.AccessKey = a.dubboSetting(prefix, c.Address.AccessKey, "accessKey")
-		c.Address.SecretKey = a.dubboSetting(prefix, c.Address.SecretKey, "secretKey")
+		c.Address.AccessKey = a.dubboSetting(r, c.Address.AccessKey, "accessKey")
+		c.Address.SecretKey = a.dubboSetting(r, c.Address.SecretKey, "secretKey")
 	}
 
 	a.dropUnknownAccount(&c)
-	c.WrittenAddress = cmp.Or(c.Address.URL, written)
+	c.WrittenAddress = cmp.Or(c.Address.URL, r.address)
 	c.AddLoginDefects(cmp.Or(c.Address.URL, servers), true)
 	if c.Address.URL == "" {
-		c.Address.ContextPath = cmp.Or(a.dubboSetting(prefix, c.Address.ContextPath, "contextPath"), "/nacos")
+		c.Address.ContextPath = cmp.Or(a.dubboSetting(r, c.Address.ContextPath, "contextPath"), "/nacos")
 		if !a.isResolved(servers, c.Address.ContextPath) {
 			a.lacksAddress = true
 			return c, false
 		}
-		c.Address.URL = a.withPorts(prefix+"address", servers)
+		c.Address.URL = a.withPorts(r.prefix+"address", servers)
 	}
 	return c, c.Address.URL != ""
 }
@@ -173,57 +188,53 @@ func (a *application) dubboVersion() string {
 	return a.versionOf("dubbo", "dubbo-bom", "dubbo-registry-nacos", "dubbo-spring-boot-starter")
 }
 
-// lostProviders names the registries whose consumers are known to miss a provider that has restarted. Source: apache/dubbo#11238,
-// and alibaba/spring-cloud-alibaba#1697, #1936 and #3263.
+// lostProviders names the registries whose consumers are known to miss a provider that has restarted.
+// Source: alibaba/spring-cloud-alibaba#1697, #1936 and #3263.
 func (a *application) lostProviders() {
 	const title = "After a provider has restarted, consumers can fail with \"No provider available\" although it is registered."
 	if strings.HasPrefix(peek(a.Main, "dubbo.registry.address"), "spring-cloud://") {
 		a.addUncertain("client-version", title, "The registry of Dubbo is spring-cloud://, for which users report that.",
 			"Write nacos://HOST:PORT in dubbo.registry.address of the providers and the consumers.")
 	}
-	if a.dubboVersion() == "2.7.19" && len(a.dubboRegistries()) > 0 {
-		a.addUncertain("client-version", title, "Dubbo 2.7.19 has that defect with Nacos 1.x.", "Upgrade Dubbo to 2.7.20 or later.")
+	if len(a.dubboRegistries()) > 0 {
+		a.addDefects(libraries.Dubbo.Defects(a.dubboVersion(), libraries.UsesServices))
 	}
 }
 
-// legacyName names defects of Dubbo since 2.7.6, which subscribes to two names. Source: apache/dubbo#5885, #6080, #9661, #10393
-// and #11053.
+// legacyName names defects of Dubbo since 2.7.6, which subscribes to two names.
 func (a *application) legacyName(s model.DubboService) {
 	if s.Group != "" && s.Version != "" {
 		return
 	}
 
-	version := a.dubboVersion()
-	title := "Dubbo " + version + " can lose the providers of a service that has no version or no group."
-	hasOldClient := libraries.Major(a.clientVersion) == 1 && strings.Contains(a.clientVersion, ".") && !libraries.IsAtLeast(a.clientVersion, 1, 4)
-	switch {
-	case version == "2.7.6":
-		a.addUncertain("client-version", title,
-			"It also subscribes to the name without the empty parts, and takes that empty list for the list of providers.",
-			"Upgrade Dubbo, or give the service both a version and a group.")
-	case libraries.Major(version) == 2 && libraries.IsAtLeast(version, 2, 7, 7) && hasOldClient:
-		a.addUncertain("client-version", title,
-			"It also subscribes to the name without the empty parts. Users report the loss with the Java client 1.3.3, and not with 2.0.4.",
-			"Upgrade the Java client, or give the service both a version and a group.")
-	case libraries.IsBetween(version, "2.7.15", "2.7.18"):
-		a.addUncertain("client-version", title,
-			"Users of 2.7.15 to 2.7.18 report \"No provider available\" after a consumer has restarted.", "Upgrade Dubbo to 2.7.20 or later.")
+	defects := libraries.Dubbo.Defects(a.dubboVersion(), libraries.ShortNameAndOldClient)
+	if len(defects) == 0 || !libraries.IsAmong(a.clientVersion, "1.0..1.3") {
+		defects = libraries.Dubbo.Defects(a.dubboVersion(), libraries.ShortName)
 	}
+	a.addDefects(defects)
 }
 
-// dubboAddress returns the parts of the address below a prefix. Of several registries in one address, it takes the first.
-func (a *application) dubboAddress(prefix string) (servers string, parameters map[string]string) {
+// dubboAddress returns the parts of a target's address.
+func (a *application) dubboAddress(r dubboTarget) (servers string, parameters map[string]string) {
 	const defaultPort = "9090" // Dubbo's default for every kind of registry
-	return parseRegistry(a.firstRegistry(prefix), cmp.Or(peek(a.Main, prefix+"port"), defaultPort))
-}
-
-func (a *application) firstRegistry(prefix string) string {
-	return nextRegistry.Split(peek(a.Main, prefix+"address"), 2)[0]
+	return parseRegistry(r.address, cmp.Or(peek(a.Main, r.prefix+"port"), defaultPort))
 }
 
 // nextRegistry matches the start of another registry in an address. It needs the scheme: after a cut inside a password, the first
 // part of the password would be reported as a port.
-var nextRegistry = regexp.MustCompile(`[;|]+\s*[\w-]+://`)
+var nextRegistry = regexp.MustCompile(`([;|]+\s*)[\w-]+://`)
+
+// splitRegistries splits an address at each ; and |, as Dubbo does.
+func splitRegistries(text string) []string {
+	var addresses []string
+	start := 0
+	for _, match := range nextRegistry.FindAllStringSubmatchIndex(text, -1) {
+		separatorStart, separatorEnd := match[2], match[3]
+		addresses = append(addresses, text[start:separatorStart])
+		start = separatorEnd
+	}
+	return append(addresses, text[start:])
+}
 
 var startsWithParameter = regexp.MustCompile(`^[\w.-]+=`).MatchString
 

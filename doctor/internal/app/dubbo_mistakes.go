@@ -23,40 +23,40 @@ func isDubboProperty(prefix, name string) bool {
 }
 
 // ignoredDubboSettings looks for settings such as dubbo.registry.namespace, which Dubbo drops without a warning.
-func (a *application) ignoredDubboSettings(prefix string) {
+func (a *application) ignoredDubboSettings(r dubboTarget) {
 	for _, name := range []string{"namespace", "contextPath", "accessKey", "secretKey"} {
 		// A placeholder in the address can refer to the setting.
-		if a.isSet(prefix+name) && a.quiet().dubboSetting(prefix, "", name) == "" {
-			a.add(finding.Note, "app-settings", "Dubbo ignores "+prefix+name+".", "It passes "+name+" to the Nacos client only as a parameter.",
-				"Write "+prefix+"parameters."+name+". Change the providers and the consumers together.")
+		if a.isSet(r.prefix+name) && a.quiet().dubboSetting(r, "", name) == "" {
+			a.add(finding.Note, "app-settings", "Dubbo ignores "+r.prefix+name+".", "It passes "+name+" to the Nacos client only as a parameter.",
+				"Write "+r.prefix+"parameters."+name+". Change the providers and the consumers together.")
 		}
 	}
 }
 
 // dubboPassword looks for a password that the server accepts, but that Dubbo does not pass on.
-func (a *application) dubboPassword(prefix string) {
-	_, parameters := a.dubboAddress(prefix)
+func (a *application) dubboPassword(r dubboTarget) {
+	_, parameters := a.dubboAddress(r)
 	inAddress := parameters["password"]
-	inSetting := strings.TrimSpace(peek(a.Main, prefix+"password"))
+	inSetting := strings.TrimSpace(peek(a.Main, r.prefix+"password"))
 	major := libraries.Major(a.dubboVersion())
 	if strings.Contains(inSetting, "#") || (strings.Contains(inAddress, "#") && major != 2) {
 		a.addUncertain("app-settings", "Dubbo can fail with a NumberFormatException, because the password of its registry has a #.",
 			"Dubbo puts the password into a URL, and drops the part of that URL after a #.", "Choose a password without #.")
 	}
 
-	if account, _ := cutAccount(a.firstRegistry(prefix)); strings.Contains(account, "?") {
+	if account, _ := cutAccount(r.address); strings.Contains(account, "?") {
 		a.wrongAddress("Dubbo cuts the address of its registry inside the password.",
 			"The password has a ?, with which the parameters of an address begin.", "Choose a password without ?.")
 	}
 
 	if strings.ContainsAny(inAddress, ";|") {
 		a.addUncertain("app-settings", "Dubbo cuts the address of its registry inside the password.",
-			"The password has a ; or a |, which separate registries.", "Move the password to "+prefix+"password.")
+			"The password has a ; or a |, which separate registries.", "Move the password to "+r.prefix+"password.")
 	}
 
 	if inAddress != "" && inSetting != "" && inAddress != inSetting && major != 3 {
 		a.addUncertain("app-settings", "The registry of Dubbo has two different passwords.",
-			"doctor has examined the one in the address. Dubbo 2.7 can send "+prefix+"password.", "Remove the wrong one.")
+			"doctor has examined the one in the address. Dubbo 2.7 can send "+r.prefix+"password.", "Remove the wrong one.")
 	}
 }
 
@@ -72,8 +72,8 @@ func (a *application) consumerSettings(c *model.Client, s model.DubboService) {
 		}
 	}
 
-	if registries := a.dubboRegistries(); len(registries) == 1 && a.isOff(a.Main, registries[0]+"subscribe") {
-		a.addUncertain("app-settings", "Dubbo looks for no providers in this registry.", registries[0]+"subscribe is false.",
+	if registries := a.dubboRegistries(); len(registries) == 1 && a.isOff(a.Main, registries[0].prefix+"subscribe") {
+		a.addUncertain("app-settings", "Dubbo looks for no providers in this registry.", registries[0].prefix+"subscribe is false.",
 			"If the application calls the service, remove that setting.")
 	}
 }
@@ -94,27 +94,14 @@ func (a *application) checkDubboScheme() {
 	}
 }
 
-// droppedAccount returns why the Nacos client of a registry does not get the account, or nil. The code or the command line can replace
-// the address, so that is not certain. Sources: UrlUtils.parseURL and NacosNamingServiceUtils of these releases.
-func (a *application) droppedAccount(prefix string) []model.LoginDefect {
-	const parameters = "?username=USER&password=PASSWORD"
+// droppedAccount returns why the Nacos client of a registry does not get the account, or nil.
+func (a *application) droppedAccount(r dubboTarget) []libraries.Defect {
 	version := a.dubboVersion()
-	address := peek(a.Main, prefix+"address")
-	hasParameters := strings.Contains(address, "username=") && strings.Contains(address, "password=")
-	readsOnlyParameters := libraries.IsBetween(version, "2.7.8", "2.7.15") || libraries.IsBetween(version, "3.0.0", "3.0.7")
-	switch {
-	case libraries.IsBetween(version, "2.6", "2.7.7"):
-		return []model.LoginDefect{{
-			Effect:      "Dubbo " + version + " passes no user and no password to the Nacos client.",
-			Next:        "Upgrade Dubbo to 2.7.16 or later. A newer nacos-client alone does not help.",
-			IsUncertain: true,
-		}}
-	case readsOnlyParameters && !hasParameters:
-		return []model.LoginDefect{{
-			Effect:      "Dubbo " + version + " passes the account to the Nacos client only from the parameters of the address.",
-			Next:        "Add " + parameters + " to " + prefix + "address, or upgrade Dubbo to 2.7.16 or 3.0.8, or later.",
-			IsUncertain: true,
-		}}
+	defects := libraries.Dubbo.Defects(version, libraries.LogsIn)
+
+	hasParameters := strings.Contains(r.address, "username=") && strings.Contains(r.address, "password=")
+	if !hasParameters {
+		defects = append(defects, libraries.Dubbo.DefectsWith(version, libraries.AccountNotInParameters, r.prefix+"address")...)
 	}
-	return nil
+	return defects
 }

@@ -106,7 +106,9 @@ func (a *application) clientsOfEntries(entries []entry) []model.Client {
 // A namespace that the user has named replaces that of the files.
 func (a *application) libraryClient(l model.Library, namedNamespace string) (model.Client, bool) {
 	c := model.Client{Address: a.options.Address, ClientVersion: a.clientVersion, Library: l, AccountSettings: l.Prefix + "username and password"}
-	if !a.hasLibrary(l) {
+	if a.usesSeataConf && l.Artifact == model.SeataRegistry.Artifact {
+		c.Doubts = append(c.Doubts, model.Doubt{Reason: "These settings are in " + seataConf + ", which a starter for Seata would replace."})
+	} else if !a.hasLibrary(l) {
 		if a.build.Exists && len(a.build.Unseen) == 0 {
 			a.needs(l.Artifact, "The settings below "+l.Prefix+"* may have no effect.")
 			return c, false

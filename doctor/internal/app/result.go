@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/libraries"
 	"github.com/nacos-tck/nacos-tck/doctor/internal/lists"
 	"github.com/nacos-tck/nacos-tck/doctor/internal/model"
 	"github.com/nacos-tck/nacos-tck/reports/finding"
@@ -40,6 +41,14 @@ func (r *Result) add(level finding.Level, id, title, evidence, next string) {
 func (r *Result) addUncertain(id, title, evidence, next string) {
 	r.add(finding.Note, id, title, evidence, next)
 	r.Incomplete = true
+}
+
+// addDefects adds notes, because a library can bring another version than the build names.
+func (r *Result) addDefects(defects []libraries.Defect) {
+	for _, d := range defects {
+		r.add(finding.Note, d.ID, d.Title, d.Evidence, d.Next)
+		r.Incomplete = r.Incomplete || !d.IsCertain
+	}
 }
 
 func (r *Result) has(id string) bool {

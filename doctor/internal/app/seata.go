@@ -118,9 +118,12 @@ func (a *application) seataConfigClient() []model.Client {
 	return []model.Client{c}
 }
 
-// seataFiles returns the files in Seata's own format.
+// seataFiles returns the files in Seata's own format that doctor has not read.
 func (a *application) seataFiles() []string {
-	return lists.Filter([]string{"registry.conf", "file.conf"}, a.HasFile)
+	return lists.Filter([]string{seataConf, "file.conf"}, func(name string) bool {
+		wasRead := name == seataConf && a.usesSeataConf
+		return a.FindFile(name) != "" && !wasRead
+	})
 }
 
 func (a *application) unreadSeataFiles() {
@@ -131,7 +134,7 @@ func (a *application) unreadSeataFiles() {
 
 // checkSeataType looks for settings of Nacos that Seata does not use, because the default type is file.
 func (a *application) checkSeataType() {
-	if a.isOff(a.Main, "seata.enabled") || len(a.seataFiles()) > 0 {
+	if a.isOff(a.Main, "seata.enabled") || a.usesSeataConf || len(a.seataFiles()) > 0 {
 		return
 	}
 	for _, prefix := range []string{"seata.registry.", "seata.config."} {
@@ -147,7 +150,7 @@ const mappingInFiles = "seata.service.vgroup-mapping."
 // transactionGroup returns "" if the files do not show the group.
 func (a *application) transactionGroup() string {
 	group := peek(a.Main, "seata.tx-service-group", "spring.cloud.alibaba.seata.tx-service-group")
-	version := a.versionOf(model.SeataRegistry.Artifact, "seata-all")
+	version := a.seataVersion()
 	switch {
 	case len(springboot.Placeholders(group)) > 0:
 		return ""
@@ -155,9 +158,9 @@ func (a *application) transactionGroup() string {
 		return ""
 	case group == "" && hasSettings(a.Main, "seata.store."): // the application is the Seata server
 		return ""
-	case group != "" || !a.hasLibrary(model.SeataRegistry):
+	case group != "" || !a.hasLibrary(model.SeataRegistry) || a.usesSeataConf: // only the starter has a default
 		return group
-	case libraries.IsAtLeast(version, 1, 5) || (version == "" && a.release.since(2021, 0, 4)):
+	case libraries.IsAtLeast(version, 1, 5):
 		return "default_tx_group"
 	case version != "" && a.isSet("spring.application.name"):
 		return peek(a.Main, "spring.application.name") + "-seata-service-group"
@@ -173,7 +176,7 @@ func (a *application) mappingOfFiles() model.SeataMapping {
 		return model.SeataMapping{}
 	}
 
-	mayBeElsewhere := len(a.seataFiles()) > 0 || a.mayHaveDefaultMapping(m.Group)
+	mayBeElsewhere := a.usesSeataConf || len(a.seataFiles()) > 0 || a.mayHaveDefaultMapping(m.Group)
 	if mayBeElsewhere && !hasSettings(a.Main, spring.Canonical(mappingInFiles)) {
 		return model.SeataMapping{}
 	}

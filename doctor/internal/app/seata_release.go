@@ -13,6 +13,15 @@ import (
 // Source of this file: applications with twelve releases of Seata from 1.2.0 to 2.5.0, and SpringBootConfigurationProvider,
 // NacosRegistryServiceImpl and ConfigProcessor of Seata.
 
+// seataOfAlibaba has the version of Seata that the releases of Spring Cloud Alibaba bring.
+var seataOfAlibaba = []struct{ releases, seata string }{
+	{"2.2.2..2.2.7 2020 2021.1", "1.3"},
+	{"2021.0.1..2021.0.3", "1.4.2"},
+	{"2.2.8..2.2.9 2021.0.4", "1.5"},
+	{"2.2.10..2 2021.0.5..2021.0", "1.6"},
+	{"2022..", "1.7"},
+}
+
 // seataVersion returns the version of Seata in the build, or "". A version that comes with Spring Cloud Alibaba is only as exact as
 // doctor needs it: 1.7 stands for all later ones too.
 func (a *application) seataVersion() string {
@@ -20,19 +29,17 @@ func (a *application) seataVersion() string {
 		return version
 	}
 
-	switch r := a.release; {
-	case len(a.build.Unseen) > 0: // projects often replace Seata in a module of their own
+	if len(a.build.Unseen) > 0 { // projects often replace Seata in a module of their own
 		return ""
-	case r.since(2022) && r != "2022.0.0.0-RC1":
-		return "1.7"
-	case r.since(2021, 0, 5), r.since(2, 2, 10) && r.before(2020):
+	}
+	if a.release == "2022.0.0.0-RC1" { // it has the numbers of the release after it
 		return "1.6"
-	case r.since(2021, 0, 4), r.since(2, 2, 8) && r.before(2020):
-		return "1.5"
-	case r.since(2021, 0, 1):
-		return "1.4.2"
-	case r.since(2, 2, 2):
-		return "1.3"
+	}
+
+	for _, row := range seataOfAlibaba {
+		if libraries.IsAmong(string(a.release), row.releases) {
+			return row.seata
+		}
 	}
 	return ""
 }
@@ -49,6 +56,8 @@ func (a *application) seataRegistryGroup() (group string, isKnown bool) {
 		return api.DefaultGroup, true
 	case written != "":
 		return written, true
+	case a.usesSeataConf: // SEATA_GROUP is a default of the starter
+		return api.DefaultGroup, true
 	case libraries.IsAtLeast(a.seataVersion(), 1, 7): // although RegistryNacosProperties still says SEATA_GROUP
 		return api.DefaultGroup, true
 	}

@@ -52,31 +52,18 @@ func (a *application) discoveryClient() []model.Client {
 
 // discoveryDefects looks for settings that do not work with the release of the starter or of the client.
 func (a *application) discoveryDefects() {
-	const (
-		upgrade   = "Upgrade it to 1.5.1, 2.0.1 or 2.1.1, or later."
-		loadCache = discoveryPrefix + "naming-load-cache-at-start"
-	)
-	ignores := "Spring Cloud Alibaba " + string(a.release) + " ignores "
 	group := peek(a.Main, discoveryPrefix+"group")
-	if a.release.lacksGroup() && group != "" && group != api.DefaultGroup {
-		a.addUncertain("client-version", "The application registers and looks for services in "+api.DefaultGroup+", not in "+group+".",
-			ignores+discoveryPrefix+"group.", upgrade)
+	if group != "" && group != api.DefaultGroup {
+		a.addDefects(libraries.Alibaba.DefectsWith(string(a.release), libraries.OtherGroup, group))
 	}
 
-	if a.release.lacksGroup() && a.isSet(commonPrefix+"server-addr") && !a.isSet(discoveryPrefix+"server-addr") {
-		a.addUncertain("client-version", "The client for services has no address.", ignores+commonPrefix+"server-addr.", upgrade)
-	}
-	// Source: HostReactor of 1.1.4 to 1.4.6.
-	if a.isOn(loadCache) && libraries.Major(a.clientVersion) == 1 {
-		a.add(finding.Note, "client-version", "After a start, the first lookup of a service returns the old instances in the cache folder.",
-			loadCache+" is true. Clients of 1.x ask the server one second later, and a load balancer can keep the old list for longer.",
-			"If the first calls go to old addresses, remove the setting.")
+	if a.isSet(commonPrefix+"server-addr") && !a.isSet(discoveryPrefix+"server-addr") {
+		a.addDefects(a.release.defects(libraries.OnlyCommonAddress))
 	}
 
-	// Source: NacosNamingService of 2.0.3 and 2.0.4.
-	if a.isOn(loadCache) && libraries.IsAtLeast(a.clientVersion, 2, 0, 0) && !libraries.IsAtLeast(a.clientVersion, 2, 0, 4) {
-		a.addUncertain("client-version", "Clients 2.0.0 to 2.0.3 do not subscribe to a service in their cache folder, and keep its old instances.",
-			loadCache+" is true.", "Remove the setting, or use client 2.0.4 or later.")
+	const loadCache = discoveryPrefix + "naming-load-cache-at-start"
+	if a.isOn(loadCache) {
+		a.addDefects(libraries.JavaClient.DefectsWith(a.clientVersion, libraries.LoadsCacheAtStart, loadCache))
 	}
 }
 

@@ -4,6 +4,7 @@ package libraries
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/release"
 )
@@ -25,4 +26,27 @@ func IsAtLeast(version string, least ...int) bool {
 // IsBetween reports whether a version is first, last, or one between them.
 func IsBetween(version, first, last string) bool {
 	return IsAtLeast(version, release.Numbers(first)...) && IsAtLeast(last, release.Numbers(version)...)
+}
+
+// IsAmong reports whether a version is in one of some ranges, which are written as in Defect.Versions. A single number, such as
+// the 1 of any client over HTTP, is only in a range that is just this number.
+func IsAmong(version, ranges string) bool {
+	numbers := release.Numbers(version)
+	if len(numbers) < 2 {
+		return slices.Contains(strings.Fields(ranges), version)
+	}
+
+	for text := range strings.FieldsSeq(ranges) {
+		first, last, isRange := strings.Cut(text, "..")
+		if !isRange {
+			last = first
+		}
+
+		end := release.Numbers(last)
+		start := numbers[:min(len(numbers), len(end))]
+		if IsAtLeast(version, release.Numbers(first)...) && slices.Compare(start, end) <= 0 {
+			return true
+		}
+	}
+	return false
 }

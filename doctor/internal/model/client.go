@@ -4,6 +4,7 @@ package model
 import (
 	"cmp"
 
+	"github.com/nacos-tck/nacos-tck/doctor/internal/libraries"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -20,7 +21,7 @@ type Client struct {
 	Services  []WantedService
 	Configs   []WantedConfig
 	// LoginDefects say why the client cannot log in although its account is right.
-	LoginDefects []LoginDefect
+	LoginDefects []libraries.Defect
 	// AccountSettings say where the user and the password are set.
 	AccountSettings string
 	// LateAccountAdvice is set if the files have an account that Spring reads only after the client has started.

@@ -39,6 +39,9 @@ func readMaven(dir string, profiles []string) Build {
 	m := r.inherit(own)
 	r.Packaging = m.values.expand(own.Packaging)
 	r.addModule(m, nil)
+	if version := m.values["jackson-bom.version"]; version != "" { // the parent of Spring Boot imports Jackson with this property
+		r.Managed = append(r.Managed, Artifact{Name: "jackson-bom", Version: m.values.expand(version)})
+	}
 	r.addProfiles(m)
 	r.Filters = r.filters[0].isOn
 	return r.Build

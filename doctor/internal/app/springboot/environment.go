@@ -94,6 +94,11 @@ func (e *Environment) Get(name string) (string, error) {
 	return e.resolve(name, text)
 }
 
+// AddDefaults adds properties that count where no other source has a value.
+func (e *Environment) AddDefaults(defaults spring.Properties) {
+	e.sources = append(slices.Clip(e.sources), defaults)
+}
+
 // Has reports whether a property is set, even to an empty value.
 func (e *Environment) Has(name string) bool {
 	_, isSet := e.lookup(name)

@@ -47,9 +47,9 @@ func (a *Application) find(name string) []string {
 	return files
 }
 
-// HasFile reports whether a file is in one of the folders that Spring searches.
-func (a *Application) HasFile(name string) bool {
-	return firstFile(slices.Concat(a.searchPlaces()...), name) != ""
+// FindFile returns the path of a file in the folders that Spring searches, or "".
+func (a *Application) FindFile(name string) string {
+	return firstFile(slices.Concat(a.searchPlaces()...), name)
 }
 
 // profileFiles returns the files of all profiles, such as application-dev.yml.

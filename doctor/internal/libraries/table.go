@@ -1,0 +1,167 @@
+package libraries
+
+// EarlyAlibaba are the releases of Spring Cloud Alibaba that lack several settings of the later releases in their branches.
+const EarlyAlibaba = "..1.5.0 2.0.0 2.1.0"
+
+// table has the defects by library. docs/reference/library-defects.md is generated from it.
+var table = []Defect{
+	{
+		Library: JavaClient, Versions: "1.0..1.1", When: LogsIn, IsCertain: true,
+		Evidence: "Clients before 1.2.0 cannot log in.",
+		Next:     "Use client 1.4.1 or later.",
+		Source:   "SecurityProxy of these releases; alibaba/nacos#2462, #2831, #3992 and #7067",
+	},
+	{
+		Library: JavaClient, Versions: "1.2.0", When: LogsIn, IsCertain: true,
+		Evidence: "With Spring Cloud Alibaba, client 1.2.0 sends its login without the context path, unless context-path is set.",
+		Next:     "Use client 1.4.1 or later.",
+		Source:   "SecurityProxy of these releases; alibaba/nacos#2462, #2831, #3992 and #7067",
+	},
+	{
+		Library: JavaClient, Versions: "1.2..1.3.0", When: PasswordWithURLSyntax, IsCertain: true,
+		Evidence: "Clients up to 1.3.0 do not encode the password, and this one has one of & + %.",
+		Next:     "Use client 1.4.1 or later.",
+		Source:   "SecurityProxy of these releases; alibaba/nacos#2462, #2831, #3992 and #7067",
+	},
+	{
+		Library: JavaClient, Versions: "1.3.1..1.3.3", When: PasswordWithSpecials, IsCertain: true,
+		Evidence: "Clients 1.3.1 to 1.3.3 encode the password twice, and this one has special characters.",
+		Next:     "Use client 1.4.1 or later.",
+		Source:   "SecurityProxy of these releases; alibaba/nacos#2462, #2831, #3992 and #7067",
+	},
+	{
+		Library: JavaClient, Versions: "..2.2.0", When: AddressWithoutPort, IsCertain: true,
+		Evidence: "For services, clients before 2.2.1 send their login to port 80 if the address has no port.",
+		Next:     "Write the port in the address, as in nacos:8848.",
+		Source:   "SecurityProxy and HttpLoginProcessor",
+	},
+	{
+		Library: JavaClient, Versions: "0.1..0.7", When: UsesServices,
+		Title:    "Clients before 0.8.0 cannot register with this server.",
+		Evidence: "They send PUT, with which servers since 1.0 only update an instance. The client has version {version}.",
+		Next:     "Upgrade the client, or the starter that brings it.",
+		Source:   "NamingProxy.registerService; alibaba/nacos#930",
+	},
+	{
+		Library: JavaClient, Versions: "1.0..1.4.0", When: OtherContextPath,
+		Title:    "For services, clients before 1.4.1 ignore the context path in their settings.",
+		Evidence: "The server does not answer below /nacos. The client has version {version}.",
+		Next:     "Name the path with -Dnacos.naming.web.context, or use client 1.4.2 or later.",
+		Source:   "InitUtils.initWebRootContext",
+	},
+	{
+		Library: JavaClient, Versions: "1.4.1", When: ServerByName,
+		Title:    "After one failed DNS query, client 1.4.1 sends no more heartbeats, and the server removes its instances.",
+		Evidence: "The address of the server is a name. The client has version {version}.",
+		Next:     "Use client 1.4.2 or later.",
+		Source:   "IPUtil.splitIPPortStr and BeatReactor; alibaba/nacos#5291",
+	},
+	{
+		Library: JavaClient, Versions: "2.0..2.1.1", When: ServerByIPv6,
+		Title:    "Clients 2.0.0 to 2.1.1 cannot connect to an IPv6 address.",
+		Evidence: "They take its first colon for the start of the port. The client has version {version}.",
+		Next:     "Use client 2.1.2 or later, or a host name.",
+		Source:   "RpcClient.resolveServerInfo; alibaba/spring-cloud-alibaba#3805",
+	},
+	{
+		Library: JavaClient, Versions: "0.2.1", When: NoUsableInstance, IsCertain: true,
+		Title:    "Client 0.2.1-RC1 ignores a list without a usable instance, even in getAllInstances.",
+		Evidence: "The client has version {version}. The starter 0.2.1 for Spring Boot brings 0.2.1-RC1.",
+		Next:     "Use client 0.8.0 or later: earlier ones also cannot register with servers since 1.0.",
+		Source:   "ServiceInfo.validate of 0.2.1-RC1 and 0.2.1; alibaba/nacos#836",
+	},
+	{
+		Library: JavaClient, Versions: "1", When: LoadsCacheAtStart, IsCertain: true,
+		Title:    "After a start, the first lookup of a service returns the old instances in the cache folder.",
+		Evidence: "{value} is true. Clients of 1.x ask the server one second later, and a load balancer can keep the old list for longer.",
+		Next:     "If the first calls go to old addresses, remove the setting.",
+		Source:   "HostReactor of 1.1.4 to 1.4.6",
+	},
+	{
+		Library: JavaClient, Versions: "2.0.0..2.0.3", When: LoadsCacheAtStart,
+		Title:    "Clients 2.0.0 to 2.0.3 do not subscribe to a service in their cache folder, and keep its old instances.",
+		Evidence: "{value} is true.",
+		Next:     "Remove the setting, or use client 2.0.4 or later.",
+		Source:   "NacosNamingService of 2.0.3 and 2.0.4",
+	},
+	{
+		Library: Alibaba, Versions: "..2.0.1 2.1.0..2.1.1", When: LogsIn, IsCertain: true,
+		Evidence: "Spring Cloud Alibaba {version} has no settings for a user and a password, and ignores them.",
+		Next:     "Upgrade it to 2.1.4 or 2.2.5, or later. A newer nacos-client alone does not help.",
+		Source:   "NacosDiscoveryProperties and NacosConfigProperties",
+	},
+	{
+		Library: Alibaba, Versions: EarlyAlibaba, When: OtherGroup,
+		Title:    "The application registers and looks for services in DEFAULT_GROUP, not in {value}.",
+		Evidence: "Spring Cloud Alibaba {version} ignores spring.cloud.nacos.discovery.group.",
+		Next:     "Upgrade it to 1.5.1, 2.0.1 or 2.1.1, or later.",
+		Source:   "NacosDiscoveryProperties",
+	},
+	{
+		Library: Alibaba, Versions: EarlyAlibaba, When: OnlyCommonAddress,
+		Title:    "The client for services has no address.",
+		Evidence: "Spring Cloud Alibaba {version} ignores spring.cloud.nacos.server-addr.",
+		Next:     "Upgrade it to 1.5.1, 2.0.1 or 2.1.1, or later.",
+		Source:   "NacosDiscoveryProperties",
+	},
+	{
+		Library: Alibaba, Versions: "2020..", When: HasRibbon, ID: "app-dependency",
+		Title:    "Ribbon gets no instances from Nacos, so calls can fail with \"No instances available\".",
+		Evidence: "The build has spring-cloud-starter-netflix-ribbon, which Spring Cloud Alibaba no longer supports since 2021.1.",
+		Next:     "Replace it with spring-cloud-starter-loadbalancer.",
+	},
+	{
+		Library: Alibaba, Versions: "2025.1..", When: HasBootstrapFile, ID: "app-import",
+		Title:    "This release of Spring Cloud Alibaba does not support bootstrap files.",
+		Evidence: "It is {version}. Without a bootstrap phase the file is not read, and with one, changes of configurations do not arrive.",
+		Next:     "Move the settings to application.yml, name the configurations in spring.config.import, and remove spring-cloud-starter-bootstrap.",
+		Source:   "alibaba/spring-cloud-alibaba#4259",
+	},
+	{
+		Library: BootStarter, Versions: "..0.2", When: OtherContextPath,
+		Title:    "Before its release 0.3.0, the starter for Spring Boot ignores nacos.config.context-path.",
+		Evidence: "Its client then logs in and reads below /nacos, not below /{value}.",
+		Next:     "Use 0.3.0-RC or later, which needs Spring Boot 3, or let the server answer below /nacos.",
+		Source:   "NacosPropertiesBuilder of 0.2.3 to 0.3.0-RC; alibaba/nacos#7617",
+	},
+	{
+		Library: Dubbo, Versions: "2.6..2.7.7", When: LogsIn,
+		Evidence: "Dubbo {version} passes no user and no password to the Nacos client.",
+		Next:     "Upgrade Dubbo to 2.7.16 or later. A newer nacos-client alone does not help.",
+		Source:   "UrlUtils.parseURL and NacosNamingServiceUtils",
+	},
+	{
+		Library: Dubbo, Versions: "2.7.8..2.7.15 3.0.0..3.0.7", When: AccountNotInParameters,
+		Evidence: "Dubbo {version} passes the account to the Nacos client only from the parameters of the address.",
+		Next:     "Add ?username=USER&password=PASSWORD to {value}, or upgrade Dubbo to 2.7.16 or 3.0.8, or later.",
+		Source:   "UrlUtils.parseURL and NacosNamingServiceUtils",
+	},
+	{
+		Library: Dubbo, Versions: "2.7.6", When: ShortName,
+		Title:    "Dubbo {version} can lose the providers of a service that has no version or no group.",
+		Evidence: "It also subscribes to the name without the empty parts, and takes that empty list for the list of providers.",
+		Next:     "Upgrade Dubbo, or give the service both a version and a group.",
+		Source:   "apache/dubbo#5885, #6080, #9661, #10393 and #11053",
+	},
+	{
+		Library: Dubbo, Versions: "2.7.7..2.7", When: ShortNameAndOldClient,
+		Title:    "Dubbo {version} can lose the providers of a service that has no version or no group.",
+		Evidence: "It also subscribes to the name without the empty parts. Users report the loss with the Java client 1.3.3, and not with 2.0.4.",
+		Next:     "Upgrade the Java client, or give the service both a version and a group.",
+		Source:   "apache/dubbo#5885, #6080, #9661, #10393 and #11053",
+	},
+	{
+		Library: Dubbo, Versions: "2.7.15..2.7.18", When: ShortName,
+		Title:    "Dubbo {version} can lose the providers of a service that has no version or no group.",
+		Evidence: "Users of 2.7.15 to 2.7.18 report \"No provider available\" after a consumer has restarted.",
+		Next:     "Upgrade Dubbo to 2.7.20 or later.",
+		Source:   "apache/dubbo#5885, #6080, #9661, #10393 and #11053",
+	},
+	{
+		Library: Dubbo, Versions: "2.7.19", When: UsesServices,
+		Title:    "After a provider has restarted, consumers can fail with \"No provider available\" although it is registered.",
+		Evidence: "Dubbo 2.7.19 has that defect with Nacos 1.x.",
+		Next:     "Upgrade Dubbo to 2.7.20 or later.",
+		Source:   "apache/dubbo#11238",
+	},
+}
