@@ -59,8 +59,9 @@ func parseSeataConf(text string) spring.Properties {
 		case block != nil:
 			blocks = append(blocks, block[1])
 		case setting != nil:
-			name, quoted, plain := setting[1], setting[2], setting[3]
-			settings[strings.Join(blocks, ".")+"."+name] = cmp.Or(quoted, plain)
+			name := strings.Join(blocks, ".") + "." + setting[1]
+			quoted, plain := setting[2], setting[3]
+			settings[name] = cmp.Or(quoted, plain)
 		case blockEnd.MatchString(line) && len(blocks) > 1:
 			blocks = blocks[:len(blocks)-1]
 		case !emptyLine.MatchString(line):
