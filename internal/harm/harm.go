@@ -20,6 +20,9 @@ import (
 // rule is a row of the table: a write harms a deployment that has one of the releases and meets all conditions.
 type rule struct {
 	write Write
+	// defect is the id of the cause in the catalogue of requirements, which has the same releases. It is empty if the cause is the
+	// state of a cluster.
+	defect string
 	// releases is empty for all.
 	releases   []releases
 	conditions []condition
@@ -35,6 +38,7 @@ var table = []rule{
 		// ConfigRowMapperInjector lacks the mapper for the table config_info_gray, which only reads through Raft need. A node reads
 		// that table when it starts. Source: alibaba/nacos#13744; measured on 2.5.1, and the fix on 2.5.2.
 		write:      GrayRelease,
+		defect:     "gray-release-stops-nodes",
 		releases:   []releases{{"2.5.0", "2.5.2"}, {"3.0.0", "3.1.0"}},
 		conditions: []condition{isCluster, hasEmbeddedStorage},
 		effect: "a cluster of Nacos 2.5.0, 2.5.1 or 3.0 with embedded storage cannot delete a beta or another gray release, " +
@@ -69,6 +73,7 @@ var table = []rule{
 		// The double write for Nacos 1.x stores a service in a file with its name. The slash makes a directory, which a deletion leaves
 		// and RaftStore.loadDatums cannot read. 2.1 has the double write only on request, which it does not show. Measured on 2.0.4.
 		write:      SlashInName,
+		defect:     "slash-in-name-stops-nodes",
 		releases:   []releases{{"2.0.0", "2.2.0"}},
 		conditions: []condition{isCluster},
 		effect:     "the nodes of a cluster of Nacos 2.0 or 2.1 may not start after a write for a service with a slash in its name",

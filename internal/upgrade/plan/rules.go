@@ -25,7 +25,7 @@ type knowledge struct {
 }
 
 type rule struct {
-	ID, Probe           string
+	ID, Defect, Probe   string
 	From, To            versionRange
 	New                 *versionRange
 	If, Names           []string

@@ -5,6 +5,7 @@
 #   if        conditions (rules.go), all of which must hold
 #   probe     what to look for (probes.go), with the arguments in "names". Without one, the rule always gives a finding.
 #   level     problem by default. It is note whenever a condition or the probe is not certain.
+#   defect    the id of the cause in the catalogue of requirements. A test compares the ranges and the title with its releases.
 #   source    classes and files are those of alibaba/nacos; "measured" is on real servers
 #
 # A rule that begins with a release which was not recorded (internal/release) says in its finding that no run has confirmed it.
@@ -295,6 +296,7 @@ rules:
     next: Give both columns the type that they have in the schema file of the new version.
     source: upgrade manual of 3.3
   - id: database-case
+    defect: mysql-schema-ignores-case
     to: {since: 3.2.0}
     if: [external database]
     probe: ignores case
@@ -328,11 +330,12 @@ rules:
       writes a snapshot every 30 minutes if the group has changed, and the command doSnapshot of /core/ops/raft writes one now.
     source: release notes of 3.3.0; alibaba/nacos#15854
   - id: beta-configurations
+    defect: gray-release-stops-nodes
     to: {since: 2.5.0}
     from: {before: 3.1.0}
     if: [cluster, embedded storage]
     level: note
-    title: With embedded storage, 2.5.1 and 3.0.3 cannot read beta configurations, and a start can fail ("RowMapper must not be null").
+    title: With embedded storage, 2.5.0 to 2.5.1 and 3.0.0 to 3.0.3 cannot read beta configurations, and a start can fail ("RowMapper must not be null").
     next: Stop all beta releases first.
     source: measured on 2.5.1 and 3.0.3; ConfigRowMapperInjector
   - id: embedded-storage
@@ -391,12 +394,13 @@ rules:
     next: Take a snapshot before the step, and afterwards put the tags back with nacos-tck snapshot restore --update --apply.
     source: measured from 2.5.1 to 3.0.3
   - id: data-merged
+    defect: mysql-schema-ignores-case
     from: {before: 3.2.0}
     to: {since: 3.2.0}
     if: [external database]
     probe: differing in case
     level: note
-    title: In a new MySQL database with the schema of 3.2.0 to 3.2.2, names that differ only in case are one configuration.
+    title: In a new MySQL database with the schema of 3.2.0 to 3.2.2 and presumably 3.2.3, names that differ only in case are one configuration.
     next: Keep your tables, or convert the new ones to the collation utf8mb4_bin before you move the data.
     source: measured on 3.2.2; alibaba/nacos#15543
   - id: names
