@@ -48,24 +48,14 @@ func (r *runner) reconnect(ctx context.Context, nodes []*fixtures.Target) (sourc
 
 // joinCleanups adds what other runs have left to the clean-up of a run. Any of them is nil if nothing was left.
 func joinCleanups(all *reports.Cleanup, others []*reports.Cleanup) *reports.Cleanup {
+	// Only the Raft snapshot at the end of the run counts. It covers the changes of the other runs too.
+	hasSnapshot := all != nil && all.RaftSnapshot != ""
+	isCovered := func(l reports.Leftover) bool { return hasSnapshot && l.Description == string(undo.UncompactedChanges) }
+
 	for _, other := range others {
-		if other == nil {
-			continue
-		}
-		if all == nil {
-			all = &reports.Cleanup{}
-		}
-		all.Left = append(all.Left, other.Left...)
-		all.Damage = append(all.Damage, other.Damage...)
-		for _, amount := range other.Expiring {
-			if amount.Description == string(undo.UncompactedChanges) && all.RaftSnapshot != "" {
-				continue // the snapshot at the end of the run covers those changes too
-			}
-			if at := slices.IndexFunc(all.Expiring, func(l reports.Leftover) bool { return l.Description == amount.Description }); at >= 0 {
-				all.Expiring[at].Count += amount.Count
-			} else {
-				all.Expiring = append(all.Expiring, amount)
-			}
+		if other != nil {
+			expiring := slices.DeleteFunc(slices.Clone(other.Expiring), isCovered)
+			all = all.Join(&reports.Cleanup{Left: other.Left, Damage: other.Damage, Expiring: expiring})
 		}
 	}
 	return all

@@ -2,7 +2,6 @@
 package merge
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -126,12 +125,7 @@ func checkTargets(merged *result.Run, parts []Part) {
 // cleanup returns what all parts have left on the server.
 func cleanup(parts []Part) (all *reports.Cleanup) {
 	for _, p := range parts {
-		if c := p.Run.Cleanup; c != nil {
-			all = cmp.Or(all, &reports.Cleanup{})
-			all.Left = append(all.Left, c.Left...)
-			all.Damage = append(all.Damage, c.Damage...)
-			all.Expiring = append(all.Expiring, c.Expiring...)
-		}
+		all = all.Join(p.Run.Cleanup)
 	}
 	return all
 }

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/client"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 )
 
 // Nacos 2 and 3 remove the instances of an address after three minutes without a request, whatever their metadata says. Two periods and
@@ -17,7 +18,7 @@ func (s *Session) keepAlive() {
 	s.connections.Go(func() {
 		for next := time.Now(); s.open.Err() == nil; {
 			next = next.Add(keepAlivePeriod)
-			sleep(s.open, time.Until(next))
+			poll.Sleep(s.open, time.Until(next))
 			if s.beats.Swap(0) < int64(s.size()) {
 				s.beatAll(sender)
 			}
@@ -32,6 +33,6 @@ func (s *Session) beatAll(sender *client.HTTP) {
 	for number := 0; number < s.size() && s.open.Err() == nil; number++ {
 		_, _ = s.askHTTP(s.open, sender, s.api.Beat(s.instance("http", number))) // the load notices an instance that is gone
 		due = due.Add(pause)
-		sleep(s.open, time.Until(due))
+		poll.Sleep(s.open, time.Until(due))
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/load"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -38,7 +39,7 @@ func (s *Session) checkWhenIdle(connections []*connection) error {
 	}
 	for i, c := range connections {
 		s.connections.Go(func() {
-			for sleep(s.open, keepAlive*time.Duration(i+1)/time.Duration(len(connections))); s.open.Err() == nil; sleep(s.open, keepAlive) {
+			for poll.Sleep(s.open, keepAlive*time.Duration(i+1)/time.Duration(len(connections))); s.open.Err() == nil; poll.Sleep(s.open, keepAlive) {
 				if message, err := check.get(0); err == nil && !c.used.Load() {
 					_, _ = c.send(s.open, message, succeeded()) // the load shows what is wrong with a connection
 				}

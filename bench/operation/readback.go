@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 )
 
 // readPauses are the pauses before each read of a write, until one shows it. They begin with the previous answer, so a server that
@@ -98,13 +99,13 @@ func (r *ReadBack) pause(ctx context.Context, d time.Duration) bool {
 func (m marker) check(ctx context.Context, version int64) result.ReadBack {
 	err := m.write(ctx, version)
 	if err != nil {
-		sleep(ctx, readPauses[0])
+		poll.Sleep(ctx, readPauses[0])
 		return result.ReadBack{Name: m.name, Unknown: 1, Error: err.Error()}
 	}
 	late := false
 	var found int64
 	for i, pause := range readPauses {
-		sleep(ctx, pause)
+		poll.Sleep(ctx, pause)
 		switch found, err = m.read(ctx); {
 		case err != nil:
 		case found != version:
@@ -122,11 +123,4 @@ func (m marker) check(ctx context.Context, version int64) result.ReadBack {
 		return result.ReadBack{Name: m.name, Lost: 1, LostMetadata: 1}
 	}
 	return result.ReadBack{Name: m.name, Lost: 1}
-}
-
-func sleep(ctx context.Context, d time.Duration) {
-	select {
-	case <-time.After(d):
-	case <-ctx.Done():
-	}
 }

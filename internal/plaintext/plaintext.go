@@ -43,6 +43,14 @@ func Cut(text string, most int) string {
 	return text
 }
 
+// List joins the first items, and counts the others: "a, b and 3 more".
+func List(items []string, separator string, most int) string {
+	if len(items) <= most {
+		return strings.Join(items, separator)
+	}
+	return fmt.Sprintf("%s and %d more", strings.Join(items[:most], separator), len(items)-most)
+}
+
 // Code returns Markdown that shows a text as it is. Otherwise parts of it could be links or HTML, or mention people.
 func Code(text string) string {
 	return "`" + strings.ReplaceAll(Line(text), "`", "'") + "`"

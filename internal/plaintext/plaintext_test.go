@@ -52,3 +52,11 @@ func TestCut(t *testing.T) {
 		t.Errorf("found %q", got)
 	}
 }
+
+func TestList(t *testing.T) {
+	for items, want := range map[string]string{"": "", "a": "a", "a b": "a, b", "a b c d": "a, b and 2 more"} {
+		if found := plaintext.List(strings.Fields(items), ", ", 2); found != want {
+			t.Errorf("expected %q, found %q", want, found)
+		}
+	}
+}

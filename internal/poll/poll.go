@@ -12,11 +12,22 @@ func Until(ctx context.Context, limit, pause time.Duration, done func() bool) bo
 		if !time.Now().Before(deadline) {
 			return false
 		}
-		select {
-		case <-time.After(pause):
-		case <-ctx.Done():
+
+		goesOn := Sleep(ctx, pause)
+		if !goesOn {
 			return false
 		}
 	}
 	return true
+}
+
+// Sleep waits for d, or until ctx ends. It returns false if ctx has ended.
+func Sleep(ctx context.Context, d time.Duration) bool {
+	if d > 0 {
+		select {
+		case <-time.After(d):
+		case <-ctx.Done():
+		}
+	}
+	return ctx.Err() == nil
 }

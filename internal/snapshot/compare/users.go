@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/generic"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/permission"
@@ -240,8 +241,5 @@ func (c *comparison) replacedRights() map[snapshot.Key]bool {
 // some lists the first of some names.
 func some(names []string) string {
 	const most = 5
-	if len(names) > most {
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
-	}
-	return strings.Join(names, ", ")
+	return plaintext.List(names, ", ", most)
 }

@@ -3,13 +3,14 @@ package cli
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"io"
 	"os"
 	"sync"
 	"syscall"
 
 	"golang.org/x/term"
+
+	"github.com/nacos-tck/nacos-tck/internal/session/neterror"
 )
 
 // NewOutput returns stdout or stderr for commands. It calls stop when the reader is gone.
@@ -32,7 +33,7 @@ func (o *output) Write(p []byte) (int, error) {
 		return len(p), nil
 	}
 	n, err := o.Writer.Write(p)
-	if errors.Is(err, syscall.EPIPE) || errors.Is(err, syscall.EIO) {
+	if neterror.Is(err, syscall.EPIPE) || neterror.Is(err, syscall.EIO) {
 		o.closed = true
 		o.stop()
 		return len(p), nil
