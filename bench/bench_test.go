@@ -157,7 +157,10 @@ func TestServerWithPause(t *testing.T) {
 // TestErrorAnswers: they are counted, and make the figures doubtful.
 func TestErrorAnswers(t *testing.T) {
 	r := run(t, "2.5", mix, func(s *refserver.Server, _ func()) {
-		isBeat := func(r refserver.Request) bool { return strings.HasSuffix(r.Operation, "/beat") } // nothing is read back with these
+		isBeat := func(r refserver.Request) bool {
+			isOfMarker := strings.Contains(r.Query, "10.255.255.")
+			return strings.HasSuffix(r.Operation, "/beat") && !isOfMarker
+		}
 		s.FailNext(50, isBeat, refserver.Failure{Status: 503, Message: "overloaded"})
 	})
 	if r.Total.Failed != 50 || r.Total.OK != 1950 || r.Verdict.Value != result.NotExercised {

@@ -5,7 +5,6 @@ import (
 	"context"
 	"math/rand/v2"
 	"net/http"
-	"net/netip"
 	"regexp"
 	"slices"
 	"strings"
@@ -20,7 +19,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
-	"github.com/nacos-tck/nacos-tck/wire/memnet"
 )
 
 // changedServer is a server that differs from the reference server during the load.
@@ -147,14 +145,7 @@ func startInMemory(t *testing.T, fault func(*call)) (fixtures.Source, *meter.Met
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(p.close)
-	network := &memnet.Network{}
-	listener, err := network.Listen(netip.MustParseAddrPort("127.0.0.1:8848"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	go p.front.Serve(listener)
-	return p.source(network.Dial, listener.Addr().String()), &meter.Meter{Remote: true, Read: func(context.Context) (meter.Usage, error) {
+	return p.serveInMemory(t), &meter.Meter{Remote: true, Read: func(context.Context) (meter.Usage, error) {
 		return meter.Usage{CPU: time.Duration(cpu.Load()), Memory: 50<<20 + memory.Load()}, nil
 	}}
 }

@@ -23,8 +23,8 @@ func TestTurnsGoOnWithTheNextInstance(t *testing.T) {
 		if _, err := bench.Pair(t.Context(), bench.Options{Scenario: parse(t, load)}, first, second, 10); err != nil {
 			t.Fatal(err)
 		}
-		if len(beats) != 40 {
-			t.Errorf("expected heartbeats of 40 instances, found %d", len(beats))
+		if len(beats) != 40+1 {
+			t.Errorf("expected heartbeats of 40 instances and of the marker, found %d", len(beats))
 		}
 	})
 }

@@ -11,8 +11,10 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
+	"net/netip"
 	"strings"
 	"sync"
+	"testing"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -22,6 +24,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/grpcpb"
+	"github.com/nacos-tck/nacos-tck/wire/memnet"
 )
 
 // proxy is a reference server in memory behind a proxy for HTTP and gRPC, which changes how it answers. It works in virtual and in
@@ -35,7 +38,7 @@ type proxy struct {
 	front *http.Server
 
 	mu         sync.Mutex
-	began      time.Time // the first heartbeat over HTTP, which only the load sends
+	began      time.Time // the call of begin, or the first heartbeat over HTTP, which only the load sends
 	counts     map[string]int
 	cache      map[string]cached
 	transports []*http.Transport
@@ -159,6 +162,14 @@ func (p *proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	w.Write(c.answer.Body.Bytes())
 }
 
+// begin starts the fault, and returns the time.
+func (p *proxy) begin() time.Time {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.began = time.Now()
+	return p.began
+}
+
 func (p *proxy) isOfLoad(c *call) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -179,6 +190,8 @@ func operationOf(r *http.Request, body []byte) string {
 		{"POST /nacos/v1/cs/configs ", "publish-config/http"}, {"GET /nacos/v1/cs/configs ", "get-config/http"},
 		{"ServiceQueryRequest", "query/grpc"}, {wire.VerbDeregister, "deregister/grpc"}, {wire.VerbRegister, "register/grpc"},
 		{"ConfigPublishRequest", "publish-config/grpc"}, {"ConfigQueryRequest", "get-config/grpc"},
+		{"BatchInstanceRequest", "register-batch/grpc"}, {"SubscribeServiceRequest", "subscribe/grpc"}, {"/configs/listener ", "listen/http"},
+		{"HealthCheckRequest", "beat/grpc"}, {"ServerCheckRequest", "check/grpc"},
 	} {
 		if strings.Contains(text, o[0]) {
 			return o[1]
@@ -222,6 +235,21 @@ func (p *proxy) source(dial func(context.Context, string) (net.Conn, error), add
 	target.Dial = dial
 	target.Undo = nil
 	return disposable{fixtures.NewRemote(&target)}
+}
+
+// serveInMemory serves until the test ends.
+func (p *proxy) serveInMemory(t *testing.T) fixtures.Source {
+	t.Helper()
+	t.Cleanup(p.close)
+
+	network := &memnet.Network{}
+	listener, err := network.Listen(netip.MustParseAddrPort("127.0.0.1:8848"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	go p.front.Serve(listener)
+
+	return p.source(network.Dial, listener.Addr().String())
 }
 
 type disposable struct{ *fixtures.Remote }

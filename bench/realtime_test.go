@@ -7,6 +7,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	"golang.org/x/sync/errgroup"
 
 	"github.com/nacos-tck/nacos-tck/bench"
 	"github.com/nacos-tck/nacos-tck/bench/operation"
@@ -128,6 +129,12 @@ func TestInRealTime(t *testing.T) {
 
 func testOperationsInRealTime(t *testing.T) {
 	t.Parallel()
+
+	// These tests mostly wait for the writes that are read back, so more run at once than -parallel allows.
+	var tests errgroup.Group
+	tests.SetLimit(16)
+	defer tests.Wait()
+
 	covered := []string{withSDK}
 	for _, brief := range briefScenarios(t) {
 		for _, o := range brief.Operations {
@@ -143,9 +150,9 @@ func testOperationsInRealTime(t *testing.T) {
 				}
 				s.Workers = 1
 			}
-			t.Run(fmt.Sprintf("%s with %s", s.Name, pace), func(t *testing.T) {
-				t.Parallel()
-				runUntilAllAreAnswered(t, s)
+			tests.Go(func() error {
+				t.Run(fmt.Sprintf("%s with %s", s.Name, pace), func(t *testing.T) { runUntilAllAreAnswered(t, s) })
+				return nil
 			})
 		}
 	}

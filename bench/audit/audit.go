@@ -101,12 +101,8 @@ func TooManyLost(c result.Counts) bool {
 func WrongAnswers(r *result.Run) (reasons []string) {
 	for _, b := range r.ReadBack {
 		if TooManyLost(result.Counts{OK: b.Visible + b.Late, Failed: b.Lost}) {
-			cause := "they are lost, or reads are stale"
-			if b.LostMetadata == b.Lost {
-				cause = "the server shows the new weight of an instance, but not its new metadata"
-			}
 			reasons = append(reasons, fmt.Sprintf("%s: %d of %d acknowledged writes were not visible after %g s: %s",
-				b.Name, b.Lost, b.Checked(), result.LostAfter.Seconds(), cause))
+				b.Name, b.Lost, b.Checked(), result.LostAfter.Seconds(), causeOfLoss(b)))
 		}
 	}
 	sent := r.Total.OK + r.Total.Failed
@@ -114,6 +110,18 @@ func WrongAnswers(r *result.Run) (reasons []string) {
 		reasons = append(reasons, fmt.Sprintf("the server closed the connection of %d of %d requests without an answer", r.Unanswered, sent))
 	}
 	return reasons
+}
+
+func causeOfLoss(b result.ReadBack) string {
+	switch {
+	case b.LostMetadata == b.Lost:
+		return "the server shows the new weight of an instance, but not its new metadata"
+	case b.Name == result.Heartbeats:
+		return "the server acknowledges heartbeats, but their instance is unhealthy or missing"
+	case b.Name == result.Subscriptions:
+		return "the server acknowledges subscriptions, but does not push changes in time"
+	}
+	return "they are lost, or reads are stale"
 }
 
 // isLate reports whether the load generator released requests too late.

@@ -133,12 +133,18 @@ func (s *Session) beatHTTP(context.Context) (Operation, error) {
 	return s.overHTTP(all, counted, check{
 		isRight: func(body []byte) bool { return bytes.Contains(body, known) },
 		explain: func(a api.Answer) error {
-			if code, isNumber := a.JSON()["code"].(float64); isNumber && int(code) == s.api.BeatAccepted {
+			if s.acceptsBeat(a) {
 				return nil
 			}
 			return fmt.Errorf("the server does not know the instance of a heartbeat: %s", a.Body)
 		},
 	}), err
+}
+
+// acceptsBeat reports whether the server knows the instance of a heartbeat.
+func (s *Session) acceptsBeat(a api.Answer) bool {
+	code, isNumber := a.JSON()["code"].(float64)
+	return isNumber && int(code) == s.api.BeatAccepted
 }
 
 func (s *Session) queryHTTP(context.Context) (Operation, error) {

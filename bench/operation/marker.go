@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/bench/client"
+	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -19,6 +20,7 @@ type marker struct {
 	removable bool
 	write     func(ctx context.Context, version int64) error
 	read      func(ctx context.Context) (version int64, err error)
+	close     func() // may be nil
 }
 
 const (
@@ -47,20 +49,22 @@ type markerKind struct {
 	// data is the kind of the services or configurations.
 	data  string
 	build func(s *Session, ctx context.Context, data string, number int) (marker, error)
+	// isSingle limits the kind to one marker. That marker avoids the last of three nodes, which a failover kills.
+	isSingle bool
 }
 
 var markerKinds = []markerKind{
 	{name: "instances/http", operations: []string{"register/http", "query/http"}, data: "http", build: (*Session).httpMarker},
 	{name: "instances/http", operations: []string{"churn/http"}, data: churningHTTP, build: (*Session).httpMarker},
-	{name: "instances/http", operations: []string{"deregister/http"}, data: leavingHTTP, build: (*Session).httpMarker},
+	{name: "instances/http", operations: []string{"deregister/http", "reregister/http"}, data: leavingHTTP, build: (*Session).httpMarker},
 	{name: "persistent-instances/http", operations: []string{"churn-persistent/http"}, data: persistent, build: (*Session).httpMarker},
 	{name: "instances/grpc", operations: []string{"register/grpc", "query/grpc"}, data: "grpc", build: (*Session).grpcMarker},
 	{name: "instances/grpc", operations: []string{"churn/grpc"}, data: churningGRPC, build: (*Session).grpcMarker},
-	{name: "instances/grpc", operations: []string{"deregister/grpc"}, data: leavingGRPC, build: (*Session).grpcMarker},
+	{name: "instances/grpc", operations: []string{"deregister/grpc", "reregister/grpc"}, data: leavingGRPC, build: (*Session).grpcMarker},
 	{name: "instances/grpc", operations: []string{"register/sdk"}, data: "sdk", build: (*Session).grpcMarker},
 	{name: "batches/grpc", operations: []string{"register-batch/grpc"}, data: batch, build: (*Session).grpcMarker},
 	{
-		name: "instances/grpc", operations: []string{"deregister/" + NacosBench, "query/" + NacosBench},
+		name: "instances/grpc", operations: []string{"deregister/" + NacosBench, "reregister/" + NacosBench, "query/" + NacosBench},
 		data: NacosBench, build: (*Session).grpcMarker,
 	},
 	{
@@ -73,6 +77,15 @@ var markerKinds = []markerKind{
 		data:       "read-back-grpc", build: (*Session).grpcConfigMarker,
 	},
 	{name: "gray-releases/http", operations: []string{"publish-gray/http"}, data: "read-back-gray", build: (*Session).grayMarker},
+	{name: result.Heartbeats, operations: []string{"beat/http"}, data: "http", build: (*Session).heartbeatMarker, isSingle: true},
+	{
+		name: "instances/grpc", operations: []string{"join/grpc", "restart/grpc", "release/grpc", "probe/grpc"},
+		data: "read-back", build: (*Session).separateMarker, isSingle: true,
+	},
+	{
+		name: result.Subscriptions, operations: []string{"subscribe/grpc", "connect/grpc", "reconnect/grpc", "failover/grpc"},
+		data: "read-back-pushes", build: (*Session).subscriptionMarker, isSingle: true,
+	},
 }
 
 // prepareMarkers adds the markers for some operations. Each causes about two requests per second, so a low rate gets few.
@@ -86,7 +99,12 @@ func (s *Session) prepareMarkers(ctx context.Context, operations []string) error
 		all = min(mostMarkers, rate/rateForOne)
 	}
 	for _, kind := range needed {
-		for number := range max(1, all/len(needed)) {
+		count := max(1, all/len(needed))
+		if kind.isSingle {
+			count = 1
+		}
+
+		for number := range count {
 			m, err := kind.build(s, ctx, kind.data, number)
 			if err != nil {
 				return fmt.Errorf("prepare to read %s back: %w", kind.name, err)
@@ -180,14 +198,30 @@ func (s *Session) grpcMarker(ctx context.Context, kind string, number int) (mark
 	}, nil
 }
 
-func versionInList(v *api.Version, answer api.Answer, i api.Instance) (int64, error) {
+// separateMarker is a grpcMarker in a service that the load does not use. In the services of these loads, a marker would cause
+// thousands of pushes, or would read ever longer lists.
+func (s *Session) separateMarker(ctx context.Context, kind string, number int) (marker, error) {
+	if err := s.deleteServiceLater(s.markerInstance(kind, number, removed).Service); err != nil {
+		return marker{}, err
+	}
+	return s.grpcMarker(ctx, kind, number)
+}
+
+// findInList returns an error if the answer is no list of instances.
+func findInList(v *api.Version, answer api.Answer, i api.Instance) (host api.Host, isListed bool, err error) {
 	answer = answer.Parsed()
 	if _, isList := answer.Hosts(); !isList && !answer.IsNotFound() {
-		return 0, refused(v, answer)
+		return api.Host{}, false, refused(v, answer)
 	}
-	host, listed := answer.Host(i.Address())
-	if !listed {
-		return removed, nil
+
+	host, isListed = answer.Host(i.Address())
+	return host, isListed, nil
+}
+
+func versionInList(v *api.Version, answer api.Answer, i api.Instance) (int64, error) {
+	host, isListed, err := findInList(v, answer, i)
+	if !isListed {
+		return removed, err
 	}
 	if host.Weight <= 1 { // the server has ignored the weight
 		return unknown, nil

@@ -60,38 +60,54 @@ func (r *ReadBack) Finish() []result.ReadBack {
 }
 
 // keepChecking creates, changes and removes a marker, again and again.
+//
+// It goes on after a short load until the result is clear: each kind of write is checked once, and once more after a first loss,
+// because a single loss does not count.
 func (r *ReadBack) keepChecking(ctx context.Context, m marker, offset time.Duration) {
+	if m.close != nil {
+		defer m.close()
+	}
+	sleep(ctx, offset)
+
 	exists := false
-	for step := int64(1); r.pause(ctx, offset); step++ {
+	var lost int64
+	neededSteps := int64(cycle)
+	for step := int64(1); ctx.Err() == nil && (step <= neededSteps || !r.isEnding()); step++ {
 		version := 1 + step%mostVersions
 		// Deregistering a persistent instance that is not there can stop Raft on Nacos 2.0.
 		if m.removable && exists && step%cycle == 0 {
 			version = removed
 		}
+
 		counts := m.check(ctx, version)
 		if ctx.Err() != nil {
 			return
 		}
+		r.add(counts)
+
 		exists = version != removed && counts.Visible+counts.Late > 0
-		offset = 0
-		r.mu.Lock()
-		r.counts = result.AddReadBack(r.counts, counts)
-		r.mu.Unlock()
+		lost += counts.Lost
+		switch {
+		case counts.Unknown > 0 || lost > 1:
+			neededSteps = 0
+		case counts.Lost > 0:
+			neededSteps = step + cycle
+		}
 	}
 }
 
-// pause waits, and reports whether another check may begin.
-func (r *ReadBack) pause(ctx context.Context, d time.Duration) bool {
+func (r *ReadBack) add(counts result.ReadBack) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.counts = result.AddReadBack(r.counts, counts)
+}
+
+func (r *ReadBack) isEnding() bool {
 	select {
-	case <-time.After(d):
 	case <-r.ending:
-	case <-ctx.Done():
-	}
-	select {
-	case <-r.ending:
-		return false
+		return true
 	default:
-		return ctx.Err() == nil
+		return false
 	}
 }
 

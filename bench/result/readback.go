@@ -13,6 +13,12 @@ const (
 	LostAfter = 5 * time.Second
 )
 
+// Names of ReadBack for the requests that write no data.
+const (
+	Heartbeats    = "heartbeats/http"    // visible as the health of an instance
+	Subscriptions = "subscriptions/grpc" // visible as the push of a change
+)
+
 // ReadBack counts writes beside the load by when a read showed them.
 type ReadBack struct {
 	// Name is the kind of data and the API: "instances/http".

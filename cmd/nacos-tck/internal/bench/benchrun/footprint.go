@@ -13,6 +13,9 @@ const Large = 10_000
 // writesReadBack is the largest number of writes per second beside the load.
 const writesReadBack = 4
 
+// leastSecondsReadBack is how long those writes go on after the start of a shorter load.
+const leastSecondsReadBack = 3
+
 // Footprint holds the largest amounts that a scenario creates on a server.
 type Footprint struct {
 	Services, Instances, Configs, HistoryRows int
@@ -70,7 +73,7 @@ func FootprintOf(s *scenario.Scenario, findsLimit bool) Footprint {
 		f.Services = min(s.Services, f.Instances+s.Connections*s.Subscriptions)
 	}
 	if configs["shared"] || configs["gray"] {
-		f.HistoryRows += writesReadBack * int(s.Length.Seconds())
+		f.HistoryRows += writesReadBack * max(int(s.Length.Seconds()), leastSecondsReadBack)
 	}
 	f.Configs = len(configs) * s.Services
 	f.HistoryRows += 2 * f.Configs // creation and deletion
