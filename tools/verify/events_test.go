@@ -3,6 +3,8 @@ package main
 import (
 	"bytes"
 	"context"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -64,7 +66,25 @@ func TestCountTests(t *testing.T) {
 	}
 }
 
+func TestOnlyAFailedRunKeepsItsLog(t *testing.T) {
+	dir := t.TempDir()
+	t.Setenv("TMPDIR", dir)
+
+	var out bytes.Buffer
+	run(t.Context(), []string{"good=true"}, &out)
+	run(t.Context(), []string{"bad=false"}, &out)
+
+	logs, _ := filepath.Glob(filepath.Join(dir, "*.log"))
+	if len(logs) != 1 || !strings.Contains(out.String(), logs[0]) {
+		t.Fatalf("expected one log that the output names, found %q and:\n%s", logs, &out)
+	}
+	if content, err := os.ReadFile(logs[0]); !bytes.Contains(content, []byte("FAIL false")) {
+		t.Errorf("expected the failure in the log, found %q, %v", content, err)
+	}
+}
+
 func TestRun(t *testing.T) {
+	t.Setenv("TMPDIR", t.TempDir())
 	var out bytes.Buffer
 	if code := run(context.Background(), []string{"good=true", "bad=false"}, &out); code != 1 {
 		t.Errorf("exit code %d, want 1", code)

@@ -2,10 +2,11 @@
 // that one run shows all of them. Its last line is "N passed, N failed", followed by ", N skipped" if tests lacked a prerequisite.
 //
 // Each argument is one step, NAME=COMMAND. The output of "go test -json" is counted test by test; any other command
-// counts as one.
+// counts as one. The output of a failed run is also kept in a temporary file.
 package main
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -39,6 +40,9 @@ func (c count) String() string {
 }
 
 func run(ctx context.Context, args []string, out io.Writer) int {
+	var log bytes.Buffer
+	out = &syncWriter{to: io.MultiWriter(&log, out)}
+
 	var total count
 	for _, arg := range args {
 		name, command, ok := strings.Cut(arg, "=")
@@ -51,6 +55,10 @@ func run(ctx context.Context, args []string, out io.Writer) int {
 		c := step(ctx, strings.Fields(command), out)
 		fmt.Fprintf(out, "    %s in %.1f s\n", c, time.Since(start).Seconds())
 		total.add(c)
+	}
+
+	if total.failed > 0 {
+		fmt.Fprintln(out, keepLog(log.Bytes()))
 	}
 	fmt.Fprintln(out, total)
 	if total.failed > 0 || total.passed == 0 {

@@ -1,0 +1,52 @@
+# The flags of tests and linters, and the tests of each step.
+
+# Linters and tests spend much of their time collecting garbage, unless they may use more memory.
+test test-all check lint types cross: export GOGC ?= 400
+test test-all check lint types cross: export GOMEMLIMIT ?= 3GiB
+# The compiler is faster without debug information. Packages from github.com are also compiled without inlining (-l), except
+# hdrhistogram, where tests spend much time. The linters have the flags too, to reuse what the tests have compiled.
+# With -trimpath, all clones share the build cache.
+COMPILER := -trimpath -gcflags=all=-dwarf=false '-gcflags=github.com/...=-dwarf=false -l' -gcflags=github.com/HdrHistogram/...=-dwarf=false
+# The compiler and the linker end soon, so they collect garbage only near a limit. Each needs one thread, because there is a
+# process for each core.
+TOOLCHAIN := '-toolexec=env GOGC=off GOMEMLIMIT=1GiB GOMAXPROCS=1'
+test test-all check lint types cross: export GOFLAGS := $(shell $(GO) env GOFLAGS) $(COMPILER) $(TOOLCHAIN)
+# By default, each test program and each process that it starts sleeps for a second at its end.
+check: export GORACE ?= atexit_sleep_ms=0
+
+# The linters of "make check" include vet, which would otherwise analyse every dependency once more. Without debug information,
+# about a hundred test programs link in half the time.
+TEST = test -json -vet=off -ldflags=-s -timeout 20m
+# Many tests mostly wait, so more of them run at once than there are cores. Ginkgo refuses that flag.
+PARALLEL := -parallel 4
+# The same holds for packages.
+PACKAGES := -p $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 2)))
+GINKGO := ./conformance/specs
+# marked gives the names of the tests that call a function of testenv, as in TestA|TestB.
+marked = $(shell grep -rhoE --include='*_test.go' '^func [A-Za-z0-9_]*|testenv\.$(1)\b' . | \
+	awk '/^func/ { name = $$2; next } { print name }' | sort -u | paste -sd '|' -)
+LONG = ($(call marked,Long))
+LONG_PACKAGES = $(sort $(dir $(shell grep -rlwE --include='*_test.go' '^func $(LONG)' .)))
+
+# These run many servers in virtual time: too heavy for the race detector, which sees the same code in other tests, such as REAL_TIME.
+VIRTUAL := ./bench ./chaos ./clients/internal/selftest ./conformance/selftest ./conformance/specs ./conformance/suites/... \
+	./internal/test/compat/... ./internal/test/matrix/... ./refserver/internal/replay
+# These start no goroutines.
+SEQUENTIAL := ./bench/compare ./bench/history ./bench/merge ./bench/report ./bench/result ./bench/scenario ./chaos/invariant \
+	./chaos/scenario ./conformance/internal/components ./conformance/match ./conformance/requirements ./docs \
+	./internal/test/architecture ./internal/launch/archive ./cmd/nacos-tck/internal/bench/benchdiff ./internal/mutants ./internal/spring ./internal/yamlfile \
+	./internal/redact ./internal/upgrade/runbook ./refserver/behaviour/...
+# The official Go client replaces its connection without a lock.
+RACY := ./fixtures/nacossdk
+PLAIN := $(VIRTUAL) $(SEQUENTIAL) $(RACY)
+except = $(filter-out $(shell $(GO) list $(1)),$(shell $(GO) list ./...))
+
+# These share no memory, and the race detector makes them up to 20 times slower. Add no package that uses sync.Map or atomic
+# values: its copies of their generic code can replace the instrumented ones, which gives false reports everywhere.
+PURE := golang.org/x/crypto/blowfish github.com/HdrHistogram/hdrhistogram-go compress/flate go.yaml.in/yaml/v3
+# The race detector crashes when two threads fire timers of one virtual clock: https://go.dev/issue/78156. It finds races with one
+# thread too, because it looks for accesses without synchronization, not for simultaneous ones.
+RACE := -race $(PURE:%=-gcflags=%=-race=false)
+ONE_THREAD = -cpu 1 -skip ^TestInRealTime|^($(call marked,Repetitive))$$
+# These run the workloads of bench and chaos briefly without a virtual clock, so they can have several threads. They mostly wait.
+REAL_TIME := -cpu 4 -parallel 16 -p 3 -run ^TestInRealTime ./bench ./chaos ./chaos/workload

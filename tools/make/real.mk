@@ -1,0 +1,75 @@
+# Runs with real servers, clients and platforms.
+
+# Scenarios and recordings are in refserver/internal/replay/testdata; the package comment of refserver/internal/replay explains them.
+LINES ?=
+AREAS ?=
+ONLY ?=
+SERVER ?=
+CONSOLE ?=
+PROFILE ?= plain
+REPLAY = $(GO) -C refserver/internal/replay test -count=1 -timeout 60m -run '^TestRecordings$$' -args -areas '$(AREAS)' -only '$(ONLY)' \
+	-server '$(SERVER)' -console '$(CONSOLE)' -profile '$(PROFILE)'
+.PHONY: golden
+golden: ## Compare the reference server, or your own SERVER, with recordings of real ones: LINES, AREAS, ONLY, DESTRUCTIVE (1 minute)
+	$(REPLAY) $(if $(LINES),-lines '$(LINES)') $(if $(DESTRUCTIVE),-destructive)
+
+.PHONY: record
+record: ## Record SERVER, which nothing else uses, as VERSION of Nacos: AREAS, ONLY, PROFILE, CONSOLE (5 minutes)
+	@test -n '$(SERVER)' -a -n '$(VERSION)' || { echo 'expected a server and its version, as in: make record SERVER=http://127.0.0.1:8848 VERSION=2.5.1'; exit 64; }
+	$(REPLAY) -record '$(VERSION)' -destructive
+
+CLIENTS ?=
+AUTH ?=
+.PHONY: clients
+clients: ## Run a scenario with real clients and applications: CLIENTS, LINES, AUTH, or your own SERVER (10 minutes)
+	@$(GO) run ./clients/adapters/runner -clients '$(CLIENTS)' $(if $(LINES),-lines '$(LINES)') -auth '$(AUTH)' -server '$(SERVER)'
+
+SDKS ?= java-3.2.1 java-1.4.8 golang-2.3.5 python-3.2.0 node-2.6.3 rust-0.8.3
+# The exit codes 1 and 2 are results, which the page shows.
+.PHONY: client-results
+client-results: build ## Test the official SDKs, and write docs/results/clients.md: SDKS (15 minutes)
+	@set -e; for sdk in $(SDKS); do \
+		adapter=$$(clients/adapters/install $${sdk%%-*} $${sdk#*-}); \
+		rm -rf results/clients/$$sdk; \
+		bin/nacos-tck client --adapter "$$adapter" --out results/clients/$$sdk || test $$? -le 2; \
+	done
+	$(GO) run ./clients/adapters/results docs/results/clients.md clients/adapters/expectations $(SDKS:%=results/clients/%)
+
+DISTS ?=
+CELLS ?=
+JOBS ?= 1
+REPEAT ?=
+OUT ?= results/matrix
+.PHONY: matrix
+matrix: build ## Run the matrix of deployments on the distributions in the folder DISTS: CELLS, JOBS, REPEAT, OUT; needs Linux (two hours)
+	@$(GO) build -o bin/matrix ./internal/test/matrix/runner
+	@bin/matrix -dists '$(DISTS)' -cells '$(value CELLS)' -jobs '$(JOBS)' -out '$(OUT)' -page docs/results/matrix.md \
+		-commit "$$(git describe --always --exclude '*')$$(git diff --quiet HEAD -- . ':!docs' || echo -dirty)" \
+		$(if $(REPEAT),-repeat) $(if $(DESTRUCTIVE),-destructive)
+
+VERSIONS ?= 1.4.8 2.0.4 2.5.1
+DATABASES ?= mariadbd mysqld
+BACK ?= all
+.PHONY: runbook
+runbook: build ## Follow a runbook on the distributions in the folder DISTS: VERSIONS, DATABASES, BACK, JAVA17_HOME; needs Linux (an hour)
+	@$(GO) build -o bin/runbook ./internal/test/operator/runner
+	@bin/runbook -dists '$(DISTS)' -versions '$(VERSIONS)' -databases '$(DATABASES)' -back '$(BACK)' -java17 '$(JAVA17_HOME)'
+
+IMAGE ?= nacos-tck
+.PHONY: image
+image: ## Build the container image IMAGE (nacos-tck) and start it in a test; needs a Docker engine
+	@context=$$(mktemp -d) && trap 'rm -rf "$$context"' EXIT && set -e; \
+		CGO_ENABLED=0 GOOS=linux $(GO) build -trimpath -ldflags="-s $(STAMP)" -o "$$context/nacos-tck" ./cmd/nacos-tck; \
+		cp Dockerfile "$$context"; \
+		docker build --tag $(IMAGE) "$$context"
+	NACOS_TCK_IMAGE=$(IMAGE) $(GO) test -count=1 -tags docker ./fixtures/container ./internal/launch/containers
+
+CONTEXT ?=
+.PHONY: kube
+kube: build ## Run all commands in a new namespace of the Kubernetes of CONTEXT, whose nodes have IMAGE (10 minutes)
+	@test -n '$(CONTEXT)' || { echo 'expected a context of kubectl, as in: make kube CONTEXT=kind-kind'; exit 64; }
+	tools/kube/run.sh bin/nacos-tck '$(CONTEXT)' '$(IMAGE)' results/kube
+
+.PHONY: screenshots
+screenshots: ## Renew the pictures in docs/images; needs Chromium and a quiet machine (4 minutes)
+	$(GO) test -count=1 -tags screenshots -run TestScreenshots -timeout 15m ./cmd/nacos-tck
