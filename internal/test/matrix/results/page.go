@@ -25,8 +25,8 @@ var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{"jo
 type page struct {
 	Rules []plan.Rule
 	Rows  []row
-	// Ran counts the cells with a result. RightAtFirst and Right count those whose first and latest result is right.
-	Ran, RightAtFirst, Right int
+	// Ran counts the cells with a result. Right counts those whose latest result is right.
+	Ran, Right int
 	// Harmless counts the cells in whose latest result all proofs hold.
 	Harmless int
 }
@@ -34,8 +34,8 @@ type page struct {
 // row is a cell in the table.
 type row struct {
 	plan.Cell
-	First, Latest string
-	// Reasons has a line for each step of these two results that is not simply right.
+	Latest string
+	// Reasons has a line for each step of the latest result that is not simply right.
 	Reasons []string
 }
 
@@ -87,29 +87,20 @@ func (s Store) part(name string, cells []plan.Cell, rules []plan.Rule, old strin
 
 func (p *page) add(cell plan.Cell, history History) {
 	if len(history) == 0 {
-		p.Rows = append(p.Rows, row{Cell: cell, First: "not run", Latest: "not run"})
+		p.Rows = append(p.Rows, row{Cell: cell, Latest: "not run"})
 		return
 	}
 	p.Ran++
-	if history[:1].IsRight() {
-		p.RightAtFirst++
-	}
 	if history.IsRight() {
 		p.Right++
 	}
 	if history.latest().isHarmless() {
 		p.Harmless++
 	}
-	r := row{Cell: cell, First: summary(history[0]), Latest: "the same run", Reasons: reasons("first run", history[0])}
-	if len(history) > 1 {
-		label := fmt.Sprintf("run %d", len(history))
-		r.Latest = label + ": " + summary(history.latest())
-		r.Reasons = append(r.Reasons, reasons(label, history.latest())...)
-	}
-	p.Rows = append(p.Rows, r)
+	p.Rows = append(p.Rows, row{Cell: cell, Latest: summary(history.latest()), Reasons: reasons(history.latest())})
 }
 
-// summary names the steps of each grade other than right: "**wrong**: doctor; explained: snapshot, upgrade (2026-12-26, 658cf973)".
+// summary names the steps of each grade other than right: "**wrong**: doctor; explained: snapshot, upgrade (2026-12-26)".
 func summary(a Attempt) string {
 	var parts []string
 	switch {
@@ -126,7 +117,7 @@ func summary(a Attempt) string {
 	if names := stepsWith(a, matrix.Explained); names != "" {
 		parts = append(parts, "explained: "+names)
 	}
-	return fmt.Sprintf("%s (%s, %s)", strings.Join(parts, "; "), a.Start.Format(time.DateOnly), a.Commit)
+	return fmt.Sprintf("%s (%s)", strings.Join(parts, "; "), a.Start.Format(time.DateOnly))
 }
 
 func stepsWith(a Attempt, grade matrix.Grade) string {
@@ -139,7 +130,7 @@ func stepsWith(a Attempt, grade matrix.Grade) string {
 	return strings.Join(names, ", ")
 }
 
-func reasons(label string, a Attempt) (lines []string) {
+func reasons(a Attempt) (lines []string) {
 	texts := a.Problems()
 	for _, step := range a.Steps() {
 		if step.Grade == matrix.Explained {
@@ -147,7 +138,7 @@ func reasons(label string, a Attempt) (lines []string) {
 		}
 	}
 	for _, text := range texts {
-		lines = append(lines, label+", "+strings.Join(strings.Fields(text), " "))
+		lines = append(lines, strings.Join(strings.Fields(text), " "))
 	}
 	return lines
 }

@@ -61,7 +61,7 @@ func TestAResultWithoutAllStepsIsNotRight(t *testing.T) {
 	g.Expect(History{{Result: wrong}, {Result: right}}.IsRight()).To(BeTrue())
 }
 
-func TestThePageKeepsTheFirstResultBesideTheLatest(t *testing.T) {
+func TestThePageHasTheLatestResultOfEachCell(t *testing.T) {
 	g := NewWithT(t)
 	s := Store{t.TempDir()}
 	cells := plan.Official().Cells()
@@ -76,16 +76,15 @@ func TestThePageKeepsTheFirstResultBesideTheLatest(t *testing.T) {
 	content, err := os.ReadFile(file)
 	g.Expect(err).NotTo(HaveOccurred())
 	for _, text := range []string{
-		"3 of 26 cells have run. 1 were right in their first run, and 2 are right in their latest.",
-		"| **wrong**: doctor (2030-01-02, first) | run 3: right (2030-01-02, third) |",
-		"first run, doctor: wrong: the port is closed",
-		"| right; explained: doctor (2030-01-02, first) | the same run |",
-		"first run, doctor: explained: no login",
-		"first run, not started: no Java",
+		"3 of 26 cells have run, and 2 are right in their latest run.",
+		"| right (2030-01-02) |",
+		"| right; explained: doctor (2030-01-02) |",
+		"doctor: explained: no login",
+		"not started: no Java",
 	} {
 		g.Expect(string(content)).To(ContainSubstring(text))
 	}
-	g.Expect(strings.Count(string(content), "| not run | not run |")).To(Equal(len(cells) - 3 + len(plan.Official().WritingCells())))
+	g.Expect(strings.Count(string(content), "| not run |")).To(Equal(len(cells) - 3 + len(plan.Official().WritingCells())))
 }
 
 func TestThePageKeepsTheGroupThatTheStoreLacks(t *testing.T) {
@@ -101,7 +100,7 @@ func TestThePageKeepsTheGroupThatTheStoreLacks(t *testing.T) {
 	g.Expect(writing.WritePage(file, m)).To(Succeed())
 	both, err := os.ReadFile(file)
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(string(both)).To(And(ContainSubstring("(2030-01-02, older)"), ContainSubstring("(2030-01-02, newer)")))
+	g.Expect(string(both)).To(And(ContainSubstring("doctor: wrong: the port is closed"), ContainSubstring("not started: no Java")))
 	g.Expect(string(both)).To(ContainSubstring("1 of 13 cells have run. In their latest run, the proofs of no harm hold in 0,"))
 
 	g.Expect(everyday.WritePage(file, m)).To(Succeed())
