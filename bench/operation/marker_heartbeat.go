@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/client"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -67,7 +68,7 @@ func (b *beatingInstance) outliveRegistration(ctx context.Context) error {
 
 	end := time.Now().Add(markerBeatTimeout + beatCheckPeriod)
 	for time.Now().Before(end) {
-		sleep(ctx, markerBeatInterval)
+		poll.Sleep(ctx, markerBeatInterval)
 		if err := b.beat(ctx); err != nil {
 			return err
 		}

@@ -67,7 +67,7 @@ func (r *ReadBack) keepChecking(ctx context.Context, m marker, offset time.Durat
 	if m.close != nil {
 		defer m.close()
 	}
-	sleep(ctx, offset)
+	poll.Sleep(ctx, offset)
 
 	exists := false
 	var lost int64
