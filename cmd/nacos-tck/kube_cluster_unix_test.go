@@ -3,6 +3,8 @@
 package main
 
 import (
+	"context"
+	"crypto/rand"
 	"encoding/binary"
 	"fmt"
 	"io"
@@ -18,15 +20,18 @@ import (
 	"github.com/gorilla/websocket"
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/internal/launch/kube/kubectl"
 	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
 // standIn is a Kubernetes with the official chart: the script testdata/kubectl/kubectl, and an API server whose port-forwards lead to
-// reference servers. It changes the PATH, so its tests do not run in parallel.
+// reference servers.
 type standIn struct {
 	*WithT
+	// ctx makes commands use the script.
+	ctx     context.Context
 	dir     string
 	servers []*refserver.Server
 	// refusal names the recorded answer to all port-forwards, unless it is nil.
@@ -41,7 +46,16 @@ func newStandIn(t *testing.T, replicas int, options ...refserver.Option) *standI
 	k.Expect(err).To(Succeed())
 	t.Cleanup(func() { os.RemoveAll(dir) })
 	k.Expect(os.CopyFS(dir, os.DirFS("testdata/kubectl"))).To(Succeed())
-	t.Setenv("PATH", dir+string(os.PathListSeparator)+os.Getenv("PATH"))
+
+	// The copy of the script could not run while a process that another test forks has it open for writing.
+	script, err := filepath.Abs("testdata/kubectl/kubectl")
+	k.Expect(err).To(Succeed())
+	link := filepath.Join(dir, "kubectl-link")
+	k.Expect(os.Symlink(script, link)).To(Succeed())
+	k.ctx = kubectl.WithProgram(t.Context(), link)
+
+	// The journal of a run belongs to the UID of its StatefulSet.
+	k.edit("statefulsets.json", `"uid":"`, `"uid":"`+strings.ToLower(rand.Text()))
 	k.write("denied", "")
 	k.edit("statefulsets.json", `"replicas":3`, fmt.Sprint(`"replicas":`, replicas))
 	if replicas == 1 {
@@ -61,6 +75,11 @@ func newStandIn(t *testing.T, replicas int, options ...refserver.Option) *standI
 	go http.Serve(l, routes)
 	t.Cleanup(func() { l.Close() })
 	return k
+}
+
+func (k *standIn) run(t *testing.T, args ...string) result {
+	t.Helper()
+	return runIn(k.ctx, t, args...)
 }
 
 func (k *standIn) read(name string) string {

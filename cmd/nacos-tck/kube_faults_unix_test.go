@@ -23,13 +23,14 @@ func threePods(t *testing.T) *standIn {
 var disposable = target.Spec{Kube: "nacos", KubeImage: "nacos-tck", Disposable: true}
 
 func (k *standIn) open(t *testing.T, s target.Spec) cluster.Cluster {
-	servers, err := target.Open(t.Context(), s, target.Options{Use: target.Faults})
+	servers, err := target.Open(k.ctx, s, target.Options{Use: target.Faults})
 	k.Expect(err).To(Succeed())
 	t.Cleanup(func() { k.Expect(servers.Close()).To(Succeed()) })
 	return servers.Cluster
 }
 
 func TestKubeCallsEachFaultWhatItIs(t *testing.T) {
+	t.Parallel()
 	k := threePods(t)
 	c := k.open(t, disposable)
 	for _, each := range []struct {
@@ -52,6 +53,7 @@ func TestKubeCallsEachFaultWhatItIs(t *testing.T) {
 }
 
 func TestKubeRefusesToRemoveAMemberThatItCannotTellFromTheOthers(t *testing.T) {
+	t.Parallel()
 	k := threePods(t)
 	_, err := k.open(t, disposable).Inject(t.Context(), cluster.Fault{Kind: cluster.Remove, Nodes: []int{2}})
 	k.Expect(err).To(MatchError(ContainSubstring("expected a member for each of the 2 pods that stay")))
@@ -62,11 +64,12 @@ func TestKubeWithoutAContextAsksNoServer(t *testing.T) {
 	k := threePods(t)
 	k.write("no-context", "")
 	t.Setenv("KUBERNETES_SERVICE_HOST", "")
-	run(t, "conformance", "--kube", "nacos").check(t, reports.ExitTarget, "expected a current context of kubectl")
+	k.run(t, "conformance", "--kube", "nacos").check(t, reports.ExitTarget, "expected a current context of kubectl")
 	k.Expect(k.read("calls")).NotTo(ContainSubstring("create"))
 }
 
 func TestKubeRefusesFaultsWithTheReason(t *testing.T) {
+	t.Parallel()
 	baseline := func(k *standIn) {
 		k.use("dry-run.err", "no-host-pid.err")
 		k.use("ephemeral-container.err", "no-net-admin.err")
@@ -93,6 +96,7 @@ func TestKubeRefusesFaultsWithTheReason(t *testing.T) {
 		}, map[cluster.Kind]string{cluster.Kill: "on no volume", cluster.Erase: "rights to delete pods", cluster.Pause: ""}},
 	} {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			k := threePods(t)
 			c.change(k)
 			nodes := k.open(t, c.spec)
@@ -108,6 +112,7 @@ func TestKubeRefusesFaultsWithTheReason(t *testing.T) {
 }
 
 func TestKubeRefusesAnUnhealthyCluster(t *testing.T) {
+	t.Parallel()
 	s := disposable
 	s.Wait = time.Nanosecond
 	for says, change := range map[string]func(*standIn){
@@ -115,18 +120,20 @@ func TestKubeRefusesAnUnhealthyCluster(t *testing.T) {
 		"does not list nacos-0": func(k *standIn) { k.edit("pods.json", "127.0.0.1", "10.0.0.1") },
 	} {
 		t.Run(says, func(t *testing.T) {
+			t.Parallel()
 			k := threePods(t)
 			change(k)
-			_, err := target.Open(t.Context(), s, target.Options{Use: target.Faults})
+			_, err := target.Open(k.ctx, s, target.Options{Use: target.Faults})
 			k.Expect(err).To(MatchError(ContainSubstring(says)))
 		})
 	}
 }
 
 func TestUndoFindsTheJobsOfOtherMachines(t *testing.T) {
+	t.Parallel()
 	k := newStandIn(t, 1)
 	k.write("jobs.json", `{"items":[{"metadata":{"name":"nacos-tck-abcd-signals-0"}}]}`)
-	r := run(t, "chaos", "undo", "--kube", "nacos")
+	r := k.run(t, "chaos", "undo", "--kube", "nacos")
 	r.check(t, reports.ExitExpected)
 	k.Expect(r.stdout).To(ContainSubstring("done: delete the Job nacos-tck-abcd-signals-0"))
 	k.Expect(k.read("calls")).To(ContainSubstring("get jobs --output=json --selector=nacos-tck/run"))

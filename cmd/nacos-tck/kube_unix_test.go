@@ -23,9 +23,10 @@ import (
 const quickCheck = "--select=naming.lifecycle.default-weight.v1"
 
 func TestKubeReachesThePodsOfOneContext(t *testing.T) {
+	t.Parallel()
 	k := newStandIn(t, 1, refserver.WithAuthentication(refserver.PasswordAuthentication("s3cret")))
 	out := t.TempDir()
-	r := run(t, "conformance", "--kube", "nacos", "--password-from", "nacos-admin/password", quickCheck, "--out", out)
+	r := k.run(t, "conformance", "--kube", "nacos", "--password-from", "nacos-admin/password", quickCheck, "--out", out)
 	r.check(t, reports.ExitExpected)
 	k.Expect(r.stdout).To(ContainSubstring("StatefulSet nacos (context test, namespace nacos)"))
 	log, _ := os.ReadFile(filepath.Join(out, reports.LogFile))
@@ -39,19 +40,21 @@ func TestKubeReachesThePodsOfOneContext(t *testing.T) {
 }
 
 func TestSnapshotsTakeKube(t *testing.T) {
+	t.Parallel()
 	k := newStandIn(t, 1, refserver.WithSeed(refserver.Seed{Configs: []seed.Config{{DataID: "app.yaml", Content: "a: 1"}}}))
 	file := filepath.Join(t.TempDir(), "before.yaml")
-	saved := run(t, "snapshot", "--kube", "nacos", "--contents", "--out", file)
+	saved := k.run(t, "snapshot", "--kube", "nacos", "--contents", "--out", file)
 	saved.check(t, reports.ExitExpected)
 	k.Expect(saved.stdout).To(ContainSubstring("1 configuration"))
-	run(t, "snapshot", "diff", file, "kube://nacos", "--kube-context", "test").check(t, reports.ExitExpected)
-	restored := run(t, "snapshot", "restore", file, "--kube", "nacos")
+	k.run(t, "snapshot", "diff", file, "kube://nacos", "--kube-context", "test").check(t, reports.ExitExpected)
+	restored := k.run(t, "snapshot", "restore", file, "--kube", "nacos")
 	restored.check(t, reports.ExitExpected)
 	k.Expect(restored.stdout).To(ContainSubstring("Nothing to create"))
-	run(t, "upgrade", "check", "--kube", "nacos", "--to", "2.5.2").check(t, reports.ExitExpected)
+	k.run(t, "upgrade", "check", "--kube", "nacos", "--to", "2.5.2").check(t, reports.ExitExpected)
 }
 
 func TestKubeSaysWhyItCannotBegin(t *testing.T) {
+	t.Parallel()
 	for says, change := range map[string]func(*standIn){
 		"was refused - did you specify the right host or port?": func(k *standIn) { k.use("statefulsets.err", "no-api-server.err") },
 		"resources: [pods/portforward], verbs: [get, create]":   func(k *standIn) { k.deny("portforward") },
@@ -62,9 +65,10 @@ func TestKubeSaysWhyItCannotBegin(t *testing.T) {
 		"connection refused":                                    func(k *standIn) { k.edit("statefulsets.json", `"value":"8848"`, `"value":"1"`) },
 	} {
 		t.Run("", func(t *testing.T) {
+			t.Parallel()
 			k := newStandIn(t, 1)
 			change(k)
-			r := run(t, "conformance", "--kube", "nacos")
+			r := k.run(t, "conformance", "--kube", "nacos")
 			k.Expect(r.stderr).To(ContainSubstring(says))
 			k.Expect(r.code).To(Equal(reports.ExitTarget))
 		})
@@ -72,8 +76,9 @@ func TestKubeSaysWhyItCannotBegin(t *testing.T) {
 }
 
 func TestOnlyAFailureOfTheTunnelIsAnInterruption(t *testing.T) {
+	t.Parallel()
 	k := newStandIn(t, 1)
-	servers, err := target.Open(t.Context(), target.Spec{Kube: "nacos"}, target.Options{})
+	servers, err := target.Open(k.ctx, target.Spec{Kube: "nacos"}, target.Options{})
 	k.Expect(err).To(Succeed())
 	defer servers.Close()
 	node := servers.Source.Target()
@@ -94,6 +99,7 @@ func TestOnlyAFailureOfTheTunnelIsAnInterruption(t *testing.T) {
 }
 
 func TestDoctorKnowsTheCausesOnKubernetes(t *testing.T) {
+	t.Parallel()
 	withProbe := func(k *standIn) { k.edit("statefulsets.json", `"startupProbe"`, `"readinessProbe"`) }
 	for name, c := range map[string]struct {
 		change func(*standIn)
@@ -121,9 +127,10 @@ func TestDoctorKnowsTheCausesOnKubernetes(t *testing.T) {
 		}, []string{"note kube-storage"}},
 	} {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			k := newStandIn(t, 1)
 			c.change(k)
-			r := run(t, "doctor", "--kube", "nacos/nacos", "--json")
+			r := k.run(t, "doctor", "--kube", "nacos/nacos", "--json")
 			var report doctor.Report
 			k.Expect(json.Unmarshal([]byte(r.stdout), &report)).To(Succeed(), r.stderr)
 			var found []string
@@ -137,11 +144,12 @@ func TestDoctorKnowsTheCausesOnKubernetes(t *testing.T) {
 }
 
 func TestInClusterBringsTheFilesBack(t *testing.T) {
+	t.Parallel()
 	k := newStandIn(t, 1)
 	k.runPodsHere()
 	out := t.TempDir()
 	known := filepath.Join(t.TempDir(), "known.yaml")
-	r := run(t, "conformance", "--kube=nacos", "--in-cluster", "--kube-image=nacos-tck", quickCheck, "--out", out, "--write-expectations", known)
+	r := k.run(t, "conformance", "--kube=nacos", "--in-cluster", "--kube-image=nacos-tck", quickCheck, "--out", out, "--write-expectations", known)
 	r.check(t, reports.ExitExpected, "Written to "+out, "Written: "+known)
 	k.Expect(known).To(BeARegularFile())
 	k.Expect(os.ReadFile(filepath.Join(out, reports.LogFile))).To(ContainSubstring("nacos-tck conformance --kube nacos --in-cluster=true"))
@@ -149,23 +157,26 @@ func TestInClusterBringsTheFilesBack(t *testing.T) {
 }
 
 func TestPodsShareALoad(t *testing.T) {
+	t.Parallel()
 	k := newStandIn(t, 1)
 	k.runPodsHere()
 	k.use("job-pods.json", "two-job-pods.json")
 	out := t.TempDir()
 	small := smallScenario(t, "query/http")
-	checkBench(t, out, run(t, "bench", "run", small, "--kube=nacos", "--kube-image=nacos-tck", "--pods=2", "--rate=200", "--out", out))
+	checkBench(t, out, k.run(t, "bench", "run", small, "--kube=nacos", "--kube-image=nacos-tck", "--pods=2", "--rate=200", "--out", out))
 	k.Expect(k.read("calls")).To(ContainSubstring(`"completionMode":"Indexed","completions":2`))
 	k.Expect(k.servers[0].Services()).To(BeEmpty())
 	k.Expect(filepath.Join(k.dir, "job-exists")).NotTo(BeAnExistingFile())
 }
 
 func TestAPodThatCannotStartEndsTheLoadAtOnce(t *testing.T) {
+	t.Parallel()
 	for recording, says := range map[string]string{"unschedulable.json": "Insufficient cpu", "no-image.json": "ErrImagePull"} {
 		t.Run(recording, func(t *testing.T) {
+			t.Parallel()
 			k := newStandIn(t, 1)
 			k.use("job-pods.json", recording)
-			run(t, "bench", "--kube=nacos", "--kube-image=nacos-tck", "--rate=1").check(t, reports.ExitTarget, says)
+			k.run(t, "bench", "--kube=nacos", "--kube-image=nacos-tck", "--rate=1").check(t, reports.ExitTarget, says)
 			k.Expect(filepath.Join(k.dir, "job-exists")).NotTo(BeAnExistingFile())
 		})
 	}

@@ -105,11 +105,11 @@ func (c *Cluster) probe(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	_, noProgram := d.options.programToSend()
+	noProgram := d.checkProgram(ctx, d.Pods...)
 	c.noDeletion = lackOf(toDeletePods, missing)
 	c.noClaimDeletion = lackOf(toDeleteClaims, missing)
 	if c.noSignals = cmp.Or(noProgram, lackOf(ToRunPods, missing)); c.noSignals == nil {
-		if err := d.admit(ctx, d.signalPod(d.Pods[0].Spec.NodeName)); err != nil {
+		if _, err := d.planSignals(ctx, d.Pods[0]); err != nil {
 			c.noSignals = fmt.Errorf("it needs a pod with hostPID, which is refused: %w", err)
 		}
 	}

@@ -62,12 +62,3 @@ func (d *Deployment) startFilterAgent(ctx context.Context, name string) (*Sessio
 	}
 	return d.openSession(ctx, name, container)
 }
-
-// signalPod returns the spec of a pod that sees and signals the processes of a node. It is not privileged.
-func (d *Deployment) signalPod(node string) kubectl.Object {
-	spec := d.podSpec(asRoot("KILL"), "10m")
-	spec["nodeName"] = node
-	spec["hostPID"] = true
-	spec["tolerations"] = d.Set.Spec.Template.Spec.Tolerations
-	return spec
-}

@@ -28,7 +28,7 @@ type Forward struct {
 
 // Forward opens the way to the pods. The caller closes it.
 func (d *Deployment) Forward(ctx context.Context) (*Forward, error) {
-	t, err := tunnel.Open(ctx, d.client, d.PodNames())
+	t, err := tunnel.Open(ctx, d.client, d.PodNames(), d.Port)
 	if err != nil {
 		return nil, err
 	}

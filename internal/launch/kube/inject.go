@@ -154,7 +154,12 @@ func (c *Cluster) signalAgent(ctx context.Context, pod kubectl.Pod) (*Session, e
 	defer c.starting.Unlock()
 	node := pod.Spec.NodeName
 	if c.signalAgents[node] == nil {
-		job, err := d.startJob(ctx, fmt.Sprintf("%s%s-signals-%d", namePrefix, d.run, len(c.signalAgents)), 1, d.signalPod(node))
+		planned, err := d.planSignals(ctx, pod)
+		if err != nil {
+			return nil, err
+		}
+
+		job, err := d.startJob(ctx, fmt.Sprintf("%s%s-signals-%d", namePrefix, d.run, len(c.signalAgents)), 1, planned)
 		if err != nil {
 			return nil, err
 		}

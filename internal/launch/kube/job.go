@@ -5,14 +5,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/nacos-tck/nacos-tck/internal/launch/kube/agent"
 	"github.com/nacos-tck/nacos-tck/internal/launch/kube/kubectl"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 )
@@ -48,63 +47,30 @@ type Job struct {
 	name       string
 }
 
-// podSpec returns what all pods of a run have in common. They have no token, and so no rights.
-func (d *Deployment) podSpec(security kubectl.Object, cpu string) kubectl.Object {
-	maps.Copy(security, kubectl.Object{"allowPrivilegeEscalation": false, "readOnlyRootFilesystem": true})
-	container := d.agentContainer(agentName, security)
-	container["volumeMounts"] = []kubectl.Object{{"name": "tmp", "mountPath": agent.Dir}}
-	container["resources"] = kubectl.Object{"requests": kubectl.Object{"cpu": cpu, "memory": "128Mi"}} // a limit would show as latency
-	return kubectl.Object{
-		"restartPolicy": "Never", "automountServiceAccountToken": false, "enableServiceLinks": false,
-		"terminationGracePeriodSeconds": int(cleanUpTime.Seconds()), "imagePullSecrets": d.Set.Spec.Template.Spec.ImagePullSecrets,
-		"containers": []kubectl.Object{container}, "volumes": []kubectl.Object{{"name": "tmp", "emptyDir": kubectl.Object{}}},
-	}
-}
-
-// admit returns why the rules of the namespace refuse a pod, or nil. They would accept its Job, which then never gets a pod.
-func (d *Deployment) admit(ctx context.Context, spec kubectl.Object) error {
-	metadata := kubectl.Object{"name": namePrefix + d.run, "labels": d.labels(namePrefix + d.run)}
-	_, err := d.client.Create(ctx, kubectl.Object{"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}, "--dry-run=server")
-	return err
-}
-
 func (d *Deployment) labels(job string) map[string]string {
 	return map[string]string{managerLabel: "nacos-tck", runLabel: d.run, jobLabel: job}
 }
 
-// StartRunners starts pods for commands, if possible on other nodes than Nacos and than each other. They meet the Pod Security
-// Standard "restricted". The caller closes the Job.
+// StartRunners starts pods for commands. Nacos must run in at least one pod. The caller closes the Job.
 func (d *Deployment) StartRunners(ctx context.Context, count int) (*Job, error) {
-	const nobody = 65534
-	spec := d.podSpec(kubectl.Object{
-		"runAsNonRoot": true, "runAsUser": nobody, "capabilities": kubectl.Object{"drop": []string{"ALL"}},
-		"seccompProfile": kubectl.Object{"type": "RuntimeDefault"},
-	}, "250m")
-	avoid := func(labels map[string]string, weight int) kubectl.Object {
-		term := kubectl.Object{"topologyKey": "kubernetes.io/hostname", "labelSelector": kubectl.Object{"matchLabels": labels}}
-		return kubectl.Object{"weight": weight, "podAffinityTerm": term}
-	}
-	avoided := []kubectl.Object{avoid(d.Set.Spec.Selector.MatchLabels, 100), avoid(map[string]string{runLabel: d.run}, 30)}
-	spec["affinity"] = kubectl.Object{"podAntiAffinity": kubectl.Object{"preferredDuringSchedulingIgnoredDuringExecution": avoided}}
-	if _, err := d.options.programToSend(); err != nil {
+	pod, err := d.planRunners(ctx, count)
+	if err != nil {
 		return nil, err
 	}
-	if err := d.admit(ctx, spec); err != nil {
-		return nil, fmt.Errorf("expected %s to admit a pod of nacos-tck: %w", d.client.Place(), err)
-	}
+
 	d.options.say("starting the Job %s%s in %s; pods: %d", namePrefix, d.run, d.client.Place(), count)
-	return d.startJob(ctx, namePrefix+d.run, count, spec)
+	return d.startJob(ctx, namePrefix+d.run, count, pod)
 }
 
 // startJob returns when the agents of all pods answer. After an error nothing is left.
-func (d *Deployment) startJob(ctx context.Context, name string, count int, spec kubectl.Object) (*Job, error) {
+func (d *Deployment) startJob(ctx context.Context, name string, count int, pod template) (*Job, error) {
 	j := &Job{deployment: d, name: name}
 	_, err := d.client.Create(ctx, kubectl.Object{
 		"apiVersion": "batch/v1", "kind": "Job", "metadata": kubectl.Object{"name": name, "labels": d.labels(name)},
 		"spec": kubectl.Object{
 			"completionMode": "Indexed", "completions": count, "parallelism": count, "backoffLimit": 0,
 			"activeDeadlineSeconds": int(jobDeadline.Seconds()), "ttlSecondsAfterFinished": int(timeToLive.Seconds()),
-			"template": kubectl.Object{"metadata": kubectl.Object{"labels": d.labels(name)}, "spec": spec},
+			"template": pod.labelled(d.labels(name)),
 		},
 	})
 	if err == nil {
@@ -217,7 +183,7 @@ func (j *Job) Close() error {
 	}
 	closing.Wait()
 	ctx := context.Background()
-	if err := j.deployment.client.Delete(ctx, "job/"+j.name); err != nil {
+	if err := deleteJob(ctx, j.deployment.client, j.name); err != nil {
 		return fmt.Errorf("delete the Job %s, which nacos-tck chaos undo --kube %s also does: %w", j.name, j.deployment.options.Name, err)
 	}
 	poll.Until(ctx, closingTime, podPause/2, func() bool { // Kubernetes goes on by itself after that
@@ -225,4 +191,38 @@ func (j *Job) Close() error {
 		return err != nil || len(pods) == 0
 	})
 	return nil
+}
+
+// deleteJob returns when reads show that the Job is gone, and that its pods are gone or shut down.
+func deleteJob(ctx context.Context, client *kubectl.Client, name string) error {
+	if err := client.Delete(ctx, "job/"+name); err != nil {
+		return err
+	}
+
+	var left error
+	poll.Until(ctx, closingTime, podPause/2, func() bool {
+		left = confirmDeletion(ctx, client, name)
+		return left == nil
+	})
+	return left
+}
+
+func confirmDeletion(ctx context.Context, client *kubectl.Client, job string) error {
+	selector := "--selector=" + jobLabel + "=" + job
+	jobs, err := kubectl.List[identity](ctx, client, "jobs", selector)
+	// Without the right to list Jobs, the pods are the only evidence.
+	if err != nil && !strings.Contains(err.Error(), "(Forbidden)") {
+		return err
+	}
+	if len(jobs) > 0 {
+		return errors.New("kubectl has reported no error, but the Job is still there: look at its finalizers")
+	}
+
+	pods, err := kubectl.List[identity](ctx, client, "pods", selector)
+	for _, pod := range pods {
+		if pod.Metadata.DeletionTimestamp == "" {
+			return fmt.Errorf("kubectl has reported no error, but the pod %s is still there", pod.Metadata.Name)
+		}
+	}
+	return err
 }

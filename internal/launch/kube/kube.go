@@ -27,6 +27,8 @@ type Options struct {
 	PasswordFrom string
 	// Image has nacos-tck at /nacos-tck. Without it, pods of the run have the image of Nacos, and get Binary or else this program.
 	Image, Binary string
+	// Overrides is a strategic merge patch for the pods of the run, as JSON, or empty.
+	Overrides string
 	// DeleteClaims allows the fault cluster.Erase to delete a PersistentVolumeClaim.
 	DeleteClaims bool
 	// Wait is how long pods may take to run. 0 is no time for those of Nacos, and a default for those of the run.
@@ -57,7 +59,7 @@ func (o Options) Check() error {
 	case o.Image != "" && o.Binary != "":
 		return errors.New("expected one of --kube-image and --kube-binary, found both")
 	}
-	return nil
+	return checkOverrides(o.Overrides)
 }
 
 // Namespace returns that of Name.

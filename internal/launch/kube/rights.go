@@ -25,6 +25,10 @@ var (
 	ToRunPods = slices.Concat(
 		kubectl.Rights("batch", "jobs", "create", "delete"), kubectl.Rights("", "pods", "create"), toExec, kubectl.Rights("", "events", "list"),
 	)
+	// ToFitPods adds to ToRunPods, and no run requires it: pods then fit the quotas, and a read of the Job confirms its deletion.
+	ToFitPods = slices.Concat(
+		kubectl.Rights("", "resourcequotas", "list"), kubectl.Rights("", "limitranges", "list"), kubectl.Rights("batch", "jobs", "list"),
+	)
 	// ToUndo is for Undo.
 	ToUndo = slices.Concat(kubectl.Rights("batch", "jobs", "list", "delete"), kubectl.Rights("", "pods", "list"), toExec)
 

@@ -9,7 +9,6 @@ import (
 	"io"
 	"os"
 	"os/exec"
-	"runtime"
 	"strconv"
 	"time"
 
@@ -47,19 +46,6 @@ func (d *Deployment) agentContainer(name string, security kubectl.Object) kubect
 	return container
 }
 
-// programToSend returns the path of the nacos-tck that containers get, "" if their image has one.
-func (o Options) programToSend() (string, error) {
-	switch {
-	case o.Image != "":
-		return "", nil
-	case o.Binary != "":
-		return o.Binary, nil
-	case runtime.GOOS != "linux":
-		return "", errors.New("pods need nacos-tck for Linux: name that file with --kube-binary, or an image with --kube-image")
-	}
-	return os.Executable()
-}
-
 // Session is the connection to an agent in a pod.
 type Session struct {
 	*agent.Client
@@ -71,11 +57,11 @@ type Session struct {
 // openSession starts the agent in a container of agentContainer.
 func (d *Deployment) openSession(ctx context.Context, pod, container string) (*Session, error) {
 	start := []string{ownProgram, "kube", "agent", "session"}
-	var program []byte
-	path, err := d.options.programToSend()
-	if path != "" {
-		program, err = os.ReadFile(path)
-		start = []string{"sh", "-c", receiveProgram, strconv.Itoa(len(program))}
+	var content []byte
+	sent, err := d.options.programToSend()
+	if sent.path != "" {
+		content, err = os.ReadFile(sent.path)
+		start = []string{"sh", "-c", receiveProgram, strconv.Itoa(len(content))}
 	}
 	if err != nil {
 		return nil, err
@@ -90,7 +76,7 @@ func (d *Deployment) openSession(ctx context.Context, pod, container string) (*S
 		return nil, err
 	}
 	defer context.AfterFunc(ctx, s.kill)()
-	_, _ = io.Copy(in, bytes.NewReader(program)) // if that fails, no agent answers
+	_, _ = io.Copy(in, bytes.NewReader(content)) // if that fails, no agent answers
 	if s.Client, err = agent.Connect(in, out); err == nil {
 		return s, nil
 	}

@@ -31,7 +31,7 @@ func Undo(ctx context.Context, o Options) (done []string, err error) {
 		}
 	}
 	for _, job := range jobs {
-		step("delete the Job "+job.Metadata.Name, client.Delete(ctx, "job/"+job.Metadata.Name))
+		step("delete the Job "+job.Metadata.Name, deleteJob(ctx, client, job.Metadata.Name))
 	}
 	for _, pod := range pods {
 		for _, container := range agentsIn(pod) {

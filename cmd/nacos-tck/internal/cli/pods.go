@@ -38,6 +38,7 @@ func (f *TargetFlags) RegisterPods(c *cobra.Command) {
 	f.AddGroup(c, PodsGroup, func(flags *pflag.FlagSet) {
 		flags.StringVar(&f.KubeImage, "kube-image", "", "`image` of nacos-tck; default: the image of Nacos, into which this program is copied")
 		flags.StringVar(&f.KubeBinary, "kube-binary", "", "`file` of nacos-tck for Linux, to copy in place of this program")
+		flags.StringVar(&f.KubeOverrides, "kube-overrides", "", "`JSON` that is merged into the pods, as by kubectl patch")
 	})
 }
 
@@ -118,7 +119,8 @@ func InputPath(role, local string) string {
 var (
 	// localFlags are those that a pod never gets. The environment has its secrets.
 	localFlags = []string{
-		"kube", "kube-context", "kube-image", "kube-binary", "in-cluster", "password-from", "user", "password", "access-key", "secret-key",
+		"kube", "kube-context", "kube-image", "kube-binary", "kube-overrides", "in-cluster",
+		"password-from", "user", "password", "access-key", "secret-key",
 	}
 	// fileFlags name files to read.
 	fileFlags = []string{"expectations", "ca-cert", "client-cert", "client-key"}

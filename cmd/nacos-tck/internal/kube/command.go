@@ -38,8 +38,8 @@ func rightsOf(o kube.Options) map[string]kube.Rights {
 		"conformance": kube.ToForward,
 		"snapshot":    kube.ToForward,
 		"upgrade":     kube.ToForward,
-		"bench":       slices.Concat(kube.ToForward, kube.ToRunPods),
-		"chaos":       slices.Concat(kube.ToForward, o.ToCauseFaults(), kube.ToUndo),
+		"bench":       slices.Concat(kube.ToForward, kube.ToRunPods, kube.ToFitPods),
+		"chaos":       slices.Concat(kube.ToForward, o.ToCauseFaults(), kube.ToFitPods, kube.ToUndo),
 	}
 }
 
@@ -69,7 +69,7 @@ The Role for upgrade lacks the rights of your own command, such as helm.`,
 				return exit.Usage("%w", err)
 			}
 			if inCluster {
-				rights = append(rights, kube.ToRunPods...)
+				rights = slices.Concat(rights, kube.ToRunPods, kube.ToFitPods)
 			}
 			_, err := fmt.Fprint(c.OutOrStdout(), o.Role(rights))
 			return exit.Defect(err)

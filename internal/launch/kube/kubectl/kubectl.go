@@ -28,9 +28,17 @@ type Client struct {
 // answerTime is the time limit of a call. A login plugin may wait for a browser.
 const answerTime = 2 * time.Minute
 
+type programKey struct{}
+
+// WithProgram makes New use this file in place of the kubectl on the PATH, so that parallel tests of commands have a cluster each.
+func WithProgram(ctx context.Context, path string) context.Context {
+	return context.WithValue(ctx, programKey{}, path)
+}
+
 // New finds kubectl. Without a context it takes the current one, so that the run stays there when the user switches to another.
 func New(ctx context.Context, kubeContext, namespace string) (*Client, error) {
-	program, err := exec.LookPath("kubectl")
+	chosen, _ := ctx.Value(programKey{}).(string)
+	program, err := exec.LookPath(cmp.Or(chosen, "kubectl"))
 	if err != nil {
 		return nil, fmt.Errorf("--kube: expected kubectl on the PATH: %w", err)
 	}
@@ -79,6 +87,10 @@ func (c *Client) Run(ctx context.Context, input any, args ...string) ([]byte, er
 	defer cancel()
 	command := exec.CommandContext(ctx, c.program, c.arguments(args)...)
 	command.WaitDelay = time.Second
+	if args[0] == "delete" {
+		// A preference can make kubectl ask first. Without an answer it deletes nothing, and exits with 0.
+		command.Env = append(os.Environ(), "KUBERC=off")
+	}
 	if input != nil {
 		content, err := json.Marshal(input)
 		if err != nil {
@@ -147,6 +159,7 @@ func (c *Client) Create(ctx context.Context, object any, flags ...string) ([]byt
 }
 
 // Delete begins to delete an object, such as "pod/nacos-0". It does not wait: kubectl can wait forever for a pod that has been replaced.
+// The caller confirms the deletion with a read.
 func (c *Client) Delete(ctx context.Context, object string) error {
 	_, err := c.Run(ctx, nil, "delete", object, "--wait=false", "--ignore-not-found")
 	return err

@@ -57,15 +57,38 @@ type Pod struct {
 	}
 }
 
-// PodSpec is that of a pod or of a template.
+// PodSpec describes a pod, or the pods of a template.
 type PodSpec struct {
 	NodeName            string
 	HostNetwork         bool
+	InitContainers      []Container
 	Containers          []Container
 	EphemeralContainers []Container
 	Volumes             []Volume
 	ImagePullSecrets    []Object
 	Tolerations         []Object
+	NodeSelector        map[string]string
+	Affinity            struct{ NodeAffinity Object }
+	SecurityContext     User
+}
+
+// LastingContainers returns the containers that run as long as the pod, which include sidecars among the init containers.
+func (s PodSpec) LastingContainers() []Container {
+	lasting := slices.Clone(s.Containers)
+	for _, c := range s.InitContainers {
+		if c.RestartPolicy == "Always" {
+			lasting = append(lasting, c)
+		}
+	}
+	return lasting
+}
+
+// User has the ids of a security context. An id is 0 for root, and if it is not set.
+type User struct {
+	RunAsUser          int64   `json:"runAsUser,omitempty"`
+	RunAsGroup         int64   `json:"runAsGroup,omitempty"`
+	FSGroup            int64   `json:"fsGroup,omitempty"`
+	SupplementalGroups []int64 `json:"supplementalGroups,omitempty"`
 }
 
 // Volume is a volume of a pod.
@@ -89,6 +112,9 @@ type Container struct {
 	Lifecycle                                   struct {
 		PreStop struct{ Exec struct{ Command []string } }
 	}
+	RestartPolicy   string
+	SecurityContext User
+	Resources       struct{ Requests, Limits Quantities }
 }
 
 // Variable returns the value of an environment variable, "" if it has none or takes it from another object.

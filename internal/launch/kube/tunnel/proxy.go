@@ -40,7 +40,7 @@ type proxy struct {
 }
 
 // startProxy calls interrupted each time that kubectl ends by itself.
-func startProxy(ctx context.Context, client *kubectl.Client, pods []string, interrupted func(error) error) (*proxy, error) {
+func startProxy(ctx context.Context, client *kubectl.Client, pods, flags []string, interrupted func(error) error) (*proxy, error) {
 	dir, err := launch.NewTempDir(ctx)
 	if err != nil {
 		return nil, err
@@ -48,6 +48,7 @@ func startProxy(ctx context.Context, client *kubectl.Client, pods []string, inte
 	p := &proxy{dir: dir, socket: filepath.Join(dir.Path, "proxy")}
 	p.open, p.end = context.WithCancel(context.Background())
 	args := client.Command("proxy", "--unix-socket="+p.socket, "--append-server-path", "--accept-paths="+pathsOf(client.Namespace, pods)).Args
+	args = append(args, flags...)
 	job, err := p.start(ctx, args)
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("kubectl proxy: %w", err), p.close())

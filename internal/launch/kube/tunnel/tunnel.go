@@ -29,6 +29,7 @@ import (
 type Tunnel struct {
 	namespace string
 	proxy     *proxy
+	relay     *relay // nil for a direct connection
 	opening   chan struct{}
 
 	mu sync.Mutex
@@ -36,18 +37,76 @@ type Tunnel struct {
 	interruption string
 }
 
-// Open starts the tunnel to the pods with these names.
-func Open(ctx context.Context, client *kubectl.Client, pods []string) (*Tunnel, error) {
-	t := &Tunnel{namespace: client.Namespace, opening: make(chan struct{}, mostOpening)}
-	var err error
-	if t.proxy, err = startProxy(ctx, client, pods, t.interrupt); err != nil {
-		return nil, err
+// Open starts the tunnel to the pods with these names. If kubectl has a proxy, Open tries a connection to the port of the first pod.
+func Open(ctx context.Context, client *kubectl.Client, pods []string, port int) (*Tunnel, error) {
+	route, err := client.Route(ctx)
+	if err != nil || route.Proxy == nil { // kubectl accepts more forms of addresses than Route
+		return start(ctx, client, pods, kubectl.Route{})
+	}
+
+	// The second attempt leaves the route to kubectl. That helps if a gateway refuses the address of the relay as a Host header.
+	var failure error
+	for _, attempt := range []kubectl.Route{route, {}} {
+		t, err := start(ctx, client, pods, attempt)
+		if err != nil {
+			return nil, err
+		}
+
+		err = t.try(ctx, pods[0], port)
+		if err == nil {
+			return t, nil
+		}
+		failure = cmp.Or(failure, errors.Join(err, t.Close()))
+	}
+	return nil, fmt.Errorf("expected to reach the pods through the proxy %s, but %w; conformance --in-cluster and bench need no port-forwards",
+		route.Proxy.Host, failure)
+}
+
+func start(ctx context.Context, client *kubectl.Client, pods []string, route kubectl.Route) (t *Tunnel, err error) {
+	t = &Tunnel{namespace: client.Namespace, opening: make(chan struct{}, mostOpening)}
+
+	var flags []string
+	if route.Proxy != nil {
+		t.relay, err = startRelay(route, t.interrupt)
+		if err != nil {
+			return nil, err
+		}
+		flags = t.relay.flags()
+	}
+
+	t.proxy, err = startProxy(ctx, client, pods, flags, t.interrupt)
+	if err != nil {
+		return nil, errors.Join(err, t.Close())
 	}
 	return t, nil
 }
 
+// try returns an error if the tunnel itself fails. The pod need not run.
+func (t *Tunnel) try(ctx context.Context, pod string, port int) error {
+	const answerTime = 20 * time.Second
+	ctx, cancel := context.WithTimeout(ctx, answerTime)
+	defer cancel()
+
+	conn, err := t.Dial(ctx, pod, port)
+	if err == nil {
+		return conn.Close()
+	}
+	if t.Interruption() != "" {
+		return errors.New(t.Interruption())
+	}
+	return nil
+}
+
 // Close ends all connections.
-func (t *Tunnel) Close() error { return t.proxy.close() }
+func (t *Tunnel) Close() error {
+	if t.relay != nil {
+		defer t.relay.Close()
+	}
+	if t.proxy == nil {
+		return nil
+	}
+	return t.proxy.close()
+}
 
 // Interruption returns a clause about the first failure of the tunnel itself, "" if it has always worked.
 func (t *Tunnel) Interruption() string {
