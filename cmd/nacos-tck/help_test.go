@@ -22,9 +22,6 @@ func TestHelpPagesAreShort(t *testing.T) {
 	const mostLines = 70
 
 	for _, c := range commandTree(newRoot()) {
-		if c.Name() == "serve" { // its page is still too long
-			continue
-		}
 		lines := strings.Count(helpPage(t, c), "\n")
 		if lines == 0 || lines > mostLines {
 			t.Errorf("%s: expected a help page of 1 to %d lines, found %d", c.CommandPath(), mostLines, lines)

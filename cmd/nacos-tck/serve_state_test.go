@@ -33,7 +33,7 @@ func TestServeSeedAndDump(t *testing.T) {
 	dumps := []string{filepath.Join(work, "1.yaml"), filepath.Join(work, "2.yaml"), filepath.Join(work, "3.yaml")}
 	const app, mine = "/nacos/v1/cs/configs?dataId=application.yaml&group=DEFAULT_GROUP", "/nacos/v1/cs/configs?dataId=mine&group=G"
 	for i, args := range [][]string{
-		{"--seed", "../../docs/seed/data.yaml", "--dump", dumps[0]},
+		{"--snapshot", "../../docs/seed/data.yaml", "--dump", dumps[0]},
 		{"--seed", dumps[0], "--data", data, "--dump", dumps[1]},
 		{"--data", data, "--dump", dumps[2]},
 	} {
@@ -76,14 +76,14 @@ func TestWrongStates(t *testing.T) {
 	seed := writeFile(t, "configs:\n  - dataId: a\n    content: x\n")
 	dir := t.TempDir()
 	for args, says := range map[string]string{
-		"--seed " + seed + ".none": "expected a seed that can be read: open " + seed + ".none: no such file or directory: correct the name",
-		"--seed " + dir:            "expected a seed that can be read: read " + dir + ": is a directory",
-		"--seed " + writeFile(t, "configs:\n  - dataId: a\n    content: [5]\n"): "/file:3: configs[0].content: expected a text, found a list: put it in quotes",
-		"--seed " + writeFile(t, "configs:\n  - dataId: a b\n    content: x\n"): `/file:2: configs[0]: this line rejects it with "invalid dataId : a b": correct it`,
-		"--seed " + writeFile(t, ""):                "/file:1: expected some of the keys capacities, configs",
-		"--dump " + dir:                             "--dump: expected a file that can be written: " + dir + " is a directory: choose another",
-		"--dump " + filepath.Join(dir, "none", "x"): "--dump: expected a file that can be written",
-		"--seed " + seed + " --dump " + seed:        "--dump: expected a file beside that of --seed, found the same",
+		"--snapshot " + seed + ".none": "expected a seed that can be read: open " + seed + ".none: no such file or directory: correct the name",
+		"--snapshot " + dir:            "expected a seed that can be read: read " + dir + ": is a directory",
+		"--snapshot " + writeFile(t, "configs:\n  - dataId: a\n    content: [5]\n"): "/file:3: configs[0].content: expected a text, found a list: put it in quotes",
+		"--snapshot " + writeFile(t, "configs:\n  - dataId: a b\n    content: x\n"): `/file:2: configs[0]: this line rejects it with "invalid dataId : a b": correct it`,
+		"--snapshot " + writeFile(t, ""):                                            "/file:1: expected some of the keys capacities, configs",
+		"--dump " + dir:                                                             "--dump: expected a file that can be written: " + dir + " is a directory: choose another",
+		"--dump " + filepath.Join(dir, "none", "x"):                                 "--dump: expected a file that can be written",
+		"--snapshot " + seed + " --dump " + seed:                                    "--dump: expected a file beside that of --snapshot, found the same",
 	} {
 		run(t, append([]string{"serve", "--port", "0"}, strings.Fields(args)...)...).check(t, reports.ExitUsage, says)
 	}

@@ -32,7 +32,7 @@ func (o *Options) announceAndWait(ctx context.Context, all []*fixtures.Target, l
 	if len(all) > 1 {
 		greeting = o.clusterGreeting(all, line)
 	}
-	if _, err := fmt.Fprint(o.Stdout, greeting); err != nil {
+	if _, err := fmt.Fprint(o.Stdout, greeting+o.startedLines(all[0])); err != nil {
 		return exit.With(reports.ExitDefect, fmt.Errorf("print the addresses: %w", err))
 	}
 	<-ctx.Done()

@@ -2,6 +2,7 @@ package serve
 
 import (
 	"strings"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/refserver"
@@ -11,7 +12,15 @@ import (
 type Auth struct {
 	Mode, Secret, Identity, Admin string
 	Cache, Hardened               bool
+
+	// The other fields come from the variables of the image. switches, unless nil, replace the switches of Mode.
+	isOfImage bool
+	switches  *switches
+	tokenLife time.Duration
 }
+
+// switches say which APIs need a login.
+type switches struct{ clients, admin, console bool }
 
 func (o *Auth) options() ([]refserver.Option, error) {
 	a := refserver.Authentication{}
@@ -24,12 +33,22 @@ func (o *Auth) options() ([]refserver.Option, error) {
 	case "shipped":
 		a.Shipped = true
 	case "off":
-		if o.Secret != "" || o.Identity != "" || o.Hardened || !o.Cache {
+		hasSettings := o.Secret != "" || o.Identity != "" || !o.Cache
+		if o.Hardened || (hasSettings && !o.isOfImage) {
 			return nil, exit.Usage("--auth-secret, --auth-identity, --auth-cache, --hardened: expected --auth on or shipped beside them")
 		}
 	default:
 		return nil, exit.Usage("--auth: expected on, shipped or off, found %q", o.Mode)
 	}
+
+	if o.switches != nil {
+		a.Shipped = false
+		a.Open = o.switches.clients
+		a.Admin = o.switches.admin
+		a.Console = o.switches.console
+	}
+
+	a.TokenLife = o.tokenLife
 	a.Secret = o.Secret
 	a.Uncached = !o.Cache
 	a.Hardened = o.Hardened

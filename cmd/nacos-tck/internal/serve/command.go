@@ -2,6 +2,7 @@
 package serve
 
 import (
+	"os"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -22,32 +23,20 @@ func New() *cobra.Command {
 
 Ports: HTTP on --port, gRPC on --port + 1000 for clients and + 1001 for other servers, as in Nacos.
 
-State: without --data it is lost when the server ends. With --data, the directory keeps what real servers keep:
-configurations with their history, persistent instances, settings of services, clusters and instances, namespaces,
-switches, users, roles and permissions. A write that was answered is on disk, even if the server is killed. Ephemeral
-instances and subscriptions are not kept.
-
---seed loads a YAML file at the start, all of it or, if the server refuses an item, nothing. Items in the file replace
-those in --data; other items stay. Ephemeral instances in the file get no heartbeats and expire unless their clients send
-some. --dump writes such a file when the server ends, with passwords as bcrypt hashes.
-
-Limits are those of real servers: 8192 connections, 100 requests on each, 100 headers of together 512 KiB, 10,000
-parameters, forms of 2 MiB. A connection that is idle for a minute is closed.
-
-Logs: the server logs to standard error (--log-level). --access-log writes a line per HTTP request in the pattern of Nacos:
-%h %l %u %t "%r" %s %b %D %{User-Agent}i %{Request-Source}i, with %D in milliseconds (from line 3.0 on: microseconds).`,
+Without --data, the state is lost when the server ends. With it, the directory keeps what real servers keep,
+also after kill -9. Items of --snapshot replace items of --data; other items stay.`,
 		Example: `  nacos-tck serve
   nacos-tck serve --port 0 --ready-file ready       # use free ports; the file names them
-  nacos-tck serve --host 0.0.0.0                    # accept clients from other machines
-  nacos-tck serve --log-level info --access-log -   # show what happens
-  nacos-tck serve --seed data.yaml                  # start with configurations, services and users
-  nacos-tck serve --data dir --dump state.yaml      # write the state to a file at the end
+  nacos-tck serve --snapshot data.yaml              # start with configurations, services and users
   nacos-tck serve --nodes 3 --data dir              # run a cluster`,
-		Args: help.NoArguments("set the port with --port, and the state with --data or --seed"),
+		Args: help.NoArguments("set the port with --port, and the state with --data or --snapshot"),
 		RunE: func(c *cobra.Command, _ []string) error {
 			o.ConsoleGiven = c.Flags().Changed("console-port")
 			o.Stdout = c.OutOrStdout()
 			o.Stderr = c.ErrOrStderr()
+			if err := o.readImageVariables(os.Environ(), c.Flags().Changed); err != nil {
+				return err
+			}
 			return Run(c.Context(), o)
 		},
 	}
@@ -69,7 +58,8 @@ Logs: the server logs to standard error (--log-level). --access-log writes a lin
 	})
 	help.AddFlags(c, "State", func(flags *pflag.FlagSet) {
 		flags.StringVar(&o.Data, "data", "", "`directory` for the state, created if missing; only one server can use it")
-		flags.StringVar(&o.State.Seed, "seed", "", "start with the state in a YAML `file`, as --dump writes it")
+		flags.StringVar(&o.State.Seed, "snapshot", "", "start with the state in a YAML `file` of nacos-tck snapshot or --dump")
+		help.Alias(flags, "seed", "snapshot")
 		flags.StringVar(&o.State.Dump, "dump", "", "write the state to a YAML `file` when the server ends")
 	})
 	help.AddFlags(c, "Authentication", func(flags *pflag.FlagSet) {

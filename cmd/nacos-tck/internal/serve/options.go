@@ -44,6 +44,9 @@ type Options struct {
 	ReadyFile      string
 	StartupDelay   time.Duration
 	Stdout, Stderr io.Writer
+
+	// imageStart is when the server began to start in our image. It is zero elsewhere.
+	imageStart time.Time
 }
 
 func (o *Options) check() error {

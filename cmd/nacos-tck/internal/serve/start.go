@@ -58,6 +58,9 @@ func (o *Options) explainFailedStart(err error) error {
 		return exit.Usage("%w", seed)
 	}
 	if auth, found := errors.AsType[*accounts.SettingError](err); found {
+		if o.Auth.switches != nil {
+			return exit.Usage("%s: %w", authVariables[string(auth.Setting)], auth)
+		}
 		return exit.Usage("--auth-%s: %w", auth.Setting, auth)
 	}
 	// A wrong host also makes a port fail to open, so this comes before the errors of ports.

@@ -38,7 +38,7 @@ func (o *State) checkDump() error {
 		return nil
 	}
 	if same(o.Seed, o.Dump) {
-		return exit.Usage("--dump: expected a file beside that of --seed, found the same (%s): "+
+		return exit.Usage("--dump: expected a file beside that of --snapshot, found the same (%s): "+
 			"choose another, so that what you wrote there stays", o.Dump)
 	}
 	if err := atomicfile.Check(o.Dump); err != nil {
