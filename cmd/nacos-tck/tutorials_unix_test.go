@@ -26,6 +26,10 @@ var (
 )
 
 // TestTutorials follows each English tutorial in an empty folder. A test in docs compares the translations with these pages.
+//
+//   - It runs each block "sh". The lines of the block "text" after it must be in the output, in the same order.
+//   - "…" and "‹a value›" match any text. The width of spaces does not count.
+//   - The exit code must be 0, or the code in a line "(exit code 1)". With "(exit code ‹1›)", it may be 0, 1 or 2.
 func TestTutorials(t *testing.T) {
 	testenv.Long(t)
 	testenv.Repetitive(t)

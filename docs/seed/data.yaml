@@ -1,4 +1,4 @@
-# A seed: the state that a server starts with. Use it with `nacos-tck serve --seed docs/seed/data.yaml` or refserver.WithSeed.
+# A seed: the state that a server starts with. Use it with `nacos-tck serve --snapshot docs/seed/data.yaml` or refserver.WithSeed.
 # Comments at the end of a line give the default. `nacos-tck serve --dump FILE` writes such a file.
 #
 # At every start these items overwrite what --data holds; other items stay. If the release line refuses one item, the server

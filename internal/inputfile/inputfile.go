@@ -1,5 +1,5 @@
 // Package inputfile reads the files that users name, with limits, so that a wrong file ends in an error and not in a lack of
-// memory. docs/limits.md lists the limits.
+// memory. docs/reference/limits.md lists the limits.
 package inputfile
 
 import (
