@@ -39,6 +39,9 @@ var unsimulatedDefects = []defectRow{
 	{"v2-reader-refused", `(get-config|list-history)\.v2\.outcome`, byOtherUser},
 	{"health-route-always-forbidden", `set-health\.v1\.outcome`, ``},
 	{"authentication-swallows-errors", `.*\.v3\.outcome`, inLastStep(`metadata=malformed`)},
+	{"beta-keeps-addresses", `get-beta\..*\.betaIps|(get-config|notifications)\..*`, `publish-beta.*publish-beta`},
+	{"batch-publisher-unlisted", `list-publishers\.v2\.entries`, `register-batch`},
+	{"cas-fails-on-stale-copy", `publish\.\w+\.outcome`, `(import-config|clone-config|delete-config-by-id).*` + inLastStep(`cas=`)},
 }
 
 // simulatedDefects are in the reference server. They excuse a server that does better: another implementation, or a release with
@@ -57,20 +60,6 @@ var simulatedDefects = []defectRow{
 	{"form-lost-in-distro-filter", `.*\.v3\.outcome`, inLastStep(`spelling=form`)},
 	{"pushes-ignore-clusters", `pushes\..*`, `clusters=`},
 	{"subscription-lists-disabled", `subscribe\.grpc\.entries`, `enabled=false`},
-}
-
-// furtherDefects have no requirement in the catalogue. They excuse official releases.
-var furtherDefects = []releaseRow{
-	// Source: nacos 2.0.4 config/server/service/repository, where the statement of updateConfigInfo4Beta lacks beta_ips
-	{"2.0", "Nacos 2.0 does not store the new addresses of a beta that is published again, and can serve it to the old ones.",
-		`get-beta\..*\.betaIps|(get-config|notifications)\..*`, `publish-beta.*publish-beta`},
-	// Source: nacos 2.2.3 naming/controllers/v2/ClientInfoControllerV2.java
-	{"2.2", "Nacos 2.2 does not list a client as the publisher of an instance in its batch.",
-		`list-publishers\.v2\.entries`, `register-batch`},
-	// Source: nacos 3.0.3 config/server/service/ConfigMigrateService.java, publishConfigMigrate
-	{"3.0..3.2", "Nacos 3 keeps a copy of the default namespace for older nodes. An import, a clone or a deletion by id leaves that copy " +
-		"as it is, and a compare-and-set then fails on it.",
-		`publish\.\w+\.outcome`, `(import-config|clone-config|delete-config-by-id).*` + inLastStep(`cas=`)},
 }
 
 // divergences are faults of the reference server. They excuse any server.
@@ -134,12 +123,8 @@ func knownDifferences(target *fixtures.Target, d requirements.Deployment) (known
 			add(fmt.Sprintf("The server has the setting %s=%s.", name, value), `.*\.`+property, ``)
 		}
 	}
-	rows := divergences
-	if target.IsRelease {
-		rows = slices.Concat(divergences, furtherDefects)
-	}
 	tested, _ := release.Find(target.TestedAs())
-	for _, row := range rows {
+	for _, row := range divergences {
 		if release.MustRange(row.releases).Contains(tested) {
 			add(row.why, row.differences, row.steps)
 		}

@@ -28,7 +28,7 @@ func TestKnownDifferencesNameWhatExists(t *testing.T) {
 		g.Expect(exists).To(BeTrue(), row.defect)
 		check(row.differences, row.steps)
 	}
-	for _, row := range slices.Concat(furtherDefects, divergences) {
+	for _, row := range divergences {
 		g.Expect(release.ParseRange(row.releases)).Error().To(Succeed())
 		check(row.differences, row.steps)
 	}

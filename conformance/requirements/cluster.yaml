@@ -28,6 +28,13 @@ requirements:
     variants: [list]
     sources:
       - measured on 1.4.8, 2.5.1 and 3.0.3
+    defects:
+      - id: raft-read-taken-for-write
+        versions: [1.4.1..1.4.3, 2.0.0..2.0.4]
+        only: [cluster]
+        simulatedIn: []
+        effect: Hundreds of new services can stop Raft for good on a busy cluster, because followers take a read in the log for a write.
+        sources: [measured on 2.0.4; ProtoMessageUtil.parse tells reads from writes since 1.4.4 and 2.1.0]
 
   - section: Ephemeral instances
     id: naming.cluster.registration-replicated

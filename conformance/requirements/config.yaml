@@ -224,6 +224,14 @@ requirements:
       "2.0": {expected: the new content; casMd5 is ignored over HTTP, exceptChecks: [legacy]}
       "2.5": {expected: the new content}
     defects:
+      - id: cas-fails-on-stale-copy
+        versions: [3.0..3.2]
+        fixUnknown: true
+        simulatedIn: []
+        effect: >-
+          A compare-and-set in the default namespace fails after an import, a clone or a deletion by id, which leave the copy for older
+          nodes as it is.
+        sources: [measured on 3.0.3; see ConfigMigrateService.publishConfigMigrate]
       - id: cas-over-http-lost
         versions: [2.3.0..2.3.1]
         effect: Over HTTP, a publication that names the right MD5 is acknowledged, but has no effect.
@@ -434,6 +442,13 @@ requirements:
     violation: A beta release is not served to exactly the addresses that it names
     expected: the beta content only for a listed address
     sources: [spec config-publish-query §3a, *all]
+    defects:
+      - id: beta-keeps-addresses
+        versions: ["2.0"]
+        fixUnknown: true
+        simulatedIn: []
+        effect: The new addresses of a beta that is published again are not stored, and the server can serve it to the old ones.
+        sources: ["measured on 2.0.4, whose statement in updateConfigInfo4Beta lacks beta_ips"]
 
   - id: config.beta-stopped
     description: The server should serve the formal content again when a beta release is stopped.

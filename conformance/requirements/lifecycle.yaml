@@ -287,7 +287,7 @@ requirements:
     defects:
       - id: registration-in-form-rejected
         versions: [1.4.4..1.4]
-        effect: A registration with its parameters in the request body is rejected, because the server does not read them.
+        effect: Unless nacos.core.auth.enabled is true, a registration with its parameters in the request body is rejected.
         checks: [v1]
       - id: form-lost-in-distro-filter
         versions: [3.2.2..]

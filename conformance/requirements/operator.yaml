@@ -304,6 +304,12 @@ requirements:
     expected: the client of the instance
     variants: [v2, v3]
     defects:
+      - id: batch-publisher-unlisted
+        versions: ["2.2"]
+        fixUnknown: true
+        simulatedIn: []
+        effect: A client is not listed as the publisher of an instance in its batch.
+        sources: [measured on 2.2.3; see ClientInfoControllerV2]
       - id: publishers-need-address
         versions: [2.2.0..2.5]
         effect: Without an address in the request, the list of clients that have registered a service is empty.
