@@ -99,6 +99,8 @@ type Config struct {
 	// Source: nacos 2.5.1 and 3.0.3
 	// plugin/datasource/src/main/java/com/alibaba/nacos/plugin/datasource/impl/derby/ConfigInfoTagsRelationMapperByDerby.java:115-122.
 	BlursTags bool
+	// In a search with wildcards, _ stands for itself. Otherwise it matches any character. Source: measured on 3.2.2.
+	EscapesUnderscore bool
 
 	// Stored changes are served, and listeners notified, at this interval.
 	// Source: nacos 1.4.8 CFG/manager/TaskManager.java:48, nacos 2.5.1 CFG/service/dump/DumpService.java; measured.

@@ -24,6 +24,7 @@ func line32() Behaviour {
 	}
 	b.ConfigHTTP.TagSearchTellsMD5 = true
 	b.Config.GrayCASWrites = true
+	b.Config.EscapesUnderscore = true
 	b.Config.KeepsDescription = true
 	b.Config.LabelRemovalFails = true
 	b.Auth.EnvelopesRefusals = true

@@ -42,6 +42,10 @@ func (d *Directory) hash(password string) (string, error) {
 }
 
 func (d *Directory) matches(hash, password string) bool {
+	if d.b.RefusesLongPasswords && java.Length(password) > maxPasswordBytes {
+		return false
+	}
+
 	d.hashing <- struct{}{}
 	defer func() { <-d.hashing }()
 	return bcrypt.CompareHashAndPassword([]byte(hash), truncated(password)) == nil

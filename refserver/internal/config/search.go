@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/java"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/table"
 )
@@ -27,7 +28,7 @@ type Search struct {
 // matching tag.
 func (c *Store) Search(s Search) (table.Page[Config], error) {
 	s.Namespace = c.stored(Key{Namespace: s.Namespace}).Namespace
-	m := newMatcher(s, c.b.BlursTags)
+	m := newMatcher(s, c.b)
 	c.mu.RLock()
 	defer c.mu.RUnlock()
 	var found []*Config
@@ -47,12 +48,12 @@ type matcher struct {
 	tags []func(string) bool
 }
 
-func newMatcher(s Search, blursTags bool) matcher {
+func newMatcher(s Search, b behaviour.Config) matcher {
 	compare := func(pattern string) func(string) bool {
 		if !s.Blur {
 			return func(v string) bool { return v == pattern }
 		}
-		return wildcard(pattern)
+		return wildcard(pattern, b)
 	}
 	optional := func(pattern string) func(string) bool {
 		if java.IsBlank(pattern) {
@@ -69,7 +70,7 @@ func newMatcher(s Search, blursTags bool) matcher {
 	}
 	for _, tag := range s.Tags {
 		same := func(v string) bool { return v == tag }
-		if s.Blur && blursTags {
+		if s.Blur && b.BlursTags {
 			same = compare(tag)
 		}
 		m.tags = append(m.tags, same)
@@ -80,9 +81,12 @@ func newMatcher(s Search, blursTags bool) matcher {
 	return m
 }
 
-// wildcard returns a function that matches a pattern: * and % match any text, _ one character.
-func wildcard(pattern string) func(string) bool {
-	return table.Like(strings.ReplaceAll(pattern, "*", "%"), false)
+// wildcard returns a function that matches a pattern: * and % match any text, and on some lines _ one character.
+func wildcard(pattern string, b behaviour.Config) func(string) bool {
+	if b.EscapesUnderscore {
+		pattern = strings.ReplaceAll(pattern, "_", `\_`)
+	}
+	return table.Like(strings.ReplaceAll(pattern, "*", "%"), b.EscapesUnderscore)
 }
 
 // times returns how often a row is listed.
@@ -173,7 +177,7 @@ type Export struct {
 
 // Export returns the selected configurations by id.
 func (c *Store) Export(e Export) []Config {
-	dataID := wildcard(e.DataID)
+	dataID := wildcard(e.DataID, c.b)
 	namespace := c.stored(Key{Namespace: e.Namespace}).Namespace
 	c.mu.RLock()
 	defer c.mu.RUnlock()
