@@ -166,7 +166,7 @@ func (s *Session) RestartServer() {
 	if s.rehearsal != nil {
 		s.rehearsal.restart()
 	} else {
-		s.Require(s.target.Restart != nil, "a server that nacos-tck can restart is needed: use --dist, --process or the embedded server")
+		s.Assume(s.target.Restart != nil, "the check restarts the server: use --dist, --process or the embedded server")
 		err := engine.Restart(s.ctx, s.target.Restart)
 		s.Require(err == nil, "a server that can be restarted is needed: %v", err)
 		s.http.Close() // a write on a connection to the old server would fail, and not be repeated
@@ -241,7 +241,7 @@ func (s *Session) do(ctx context.Context, name string, r api.Request) wire.HTTPE
 		s.rehearsal.send(r)
 	case !s.isUnresponsive():
 		x = s.http.Do(ctx, s.withDefaults(r).HTTPRequest)
-		s.note(x.Status != 0)
+		s.noteHTTP(x)
 		x.Body = s.withoutOthers(r.Path, x.Body)
 	}
 	return x
@@ -256,6 +256,15 @@ func (s *Session) isUnresponsive() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.unanswered >= maxUnanswered
+}
+
+// noteHTTP does not count a connection that the server closes at once. That costs no time, and says nothing about the next request.
+func (s *Session) noteHTTP(x wire.HTTPExchange) {
+	if x.Status == 0 && x.Received.Sub(x.Sent) < time.Second {
+		s.missedAnswer.Store(true)
+		return
+	}
+	s.note(x.Status != 0)
 }
 
 // note counts requests without an answer, except those that the end of the run interrupted.
