@@ -11,6 +11,9 @@ import (
 // ClientCrashed is the reason code of a check whose client has ended or stopped answering.
 const ClientCrashed = "client-crashed"
 
+// CaseDiffers is the reason code of a check with many generated cases. The step of its deviation says which one has failed, and how.
+const CaseDiffers = "case-differs"
+
 // Headline says what is wrong with a server that has failed the check. That is the violation of the requirement, unless something
 // else has happened: a step before it went wrong, or the server does what is required, but at another time or with another error.
 func (c CheckResult) Headline() string {
@@ -21,6 +24,8 @@ func (c CheckResult) Headline() string {
 		d = *c.Deviation
 	}
 	switch {
+	case c.Code == CaseDiffers && d.Step != "" && !d.Kind.IsCause():
+		return d.Step
 	case d.Kind == Refused && d.Blocks:
 		return d.sentence() + inCheck
 	case d.Kind.IsCause() && d.Kind != Refused: // the refusal of the step that a check is about is its violation
