@@ -534,7 +534,7 @@ func TestServeOnATakenPort(t *testing.T) {
 }
 
 func TestHelpAndVersion(t *testing.T) {
-	for _, args := range [][]string{nil, {"--help"}, {"conformance", "--help"}, {"serve", "--help"}, {"list"}, {"report"}, {"version"}, {"--version"}, {"completion", "bash"}} {
+	for _, args := range [][]string{{}, {"--help"}, {"conformance", "--help"}, {"serve", "--help"}, {"list"}, {"report"}, {"version"}, {"--version"}, {"completion", "bash"}} {
 		r := run(t, args...)
 		r.check(t, reports.ExitExpected)
 		if r.stdout == "" || r.stderr != "" {

@@ -22,7 +22,7 @@ func TestSafetyPageHasEveryCommand(t *testing.T) {
 	// No subcommand of these contacts a server, so the page names only the command.
 	offline := []string{"list", "report", "kube"}
 	eachCommand(newRoot(), func(c *cobra.Command) {
-		if !c.HasParent() || c.Hidden {
+		if !c.HasParent() || c.Hidden || c.IsAdditionalHelpTopicCommand() {
 			return
 		}
 		name := strings.TrimPrefix(c.CommandPath(), "nacos-tck ")
