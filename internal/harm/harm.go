@@ -83,6 +83,7 @@ var table = []rule{
 		// Each new service causes a read through Raft. One that times out goes into the log, where followers take it for a write and
 		// throw. Source: ProtoMessageUtil.parse, which distinguishes reads from writes since 1.4.4 and 2.1.0; measured on 2.0.4.
 		write:      ManyServices,
+		defect:     "raft-read-taken-for-write",
 		releases:   []releases{{"1.4.0", "1.4.4"}, {"2.0.0", "2.1.0"}},
 		conditions: []condition{isCluster},
 		effect:     "hundreds of new services can stop Raft for good on a busy cluster of Nacos 1.4.0 to 1.4.3 or 2.0",

@@ -176,6 +176,7 @@ rules:
     source: measured from 1.4.8 to 2.0.4
   - &reads
     id: raft-log
+    defect: raft-read-taken-for-write
     from: {since: 1.4.0, before: 2.0.0}
     to: {since: 2.0.0, before: 2.1.0}
     if: [cluster]
@@ -183,7 +184,8 @@ rules:
     title: The new version cannot replay reads in the Raft log of the old one, and then answers naming requests with 503.
     next: Have each node write a Raft snapshot (Nacos does so every 30 minutes), and watch the first new node for 15 s before you go on.
     source: measured from 1.4.8 to 2.0.4; ProtoMessageUtil tells reads from writes only since 1.4.4 and 2.1.0
-  - {<<: *reads, from: {since: 1.4.0, before: 1.4.4}, to: {since: 2.1.0, before: 2.2.0}}
+  # This range ends with the last release that reads the data of 1.x, and not with the defect.
+  - {<<: *reads, defect: "", from: {since: 1.4.0, before: 1.4.4}, to: {since: 2.1.0, before: 2.2.0}}
   - &raft-format
     id: raft-format
     from: &new-rocksdb {since: 1.4.4, before: 2.0.0}
