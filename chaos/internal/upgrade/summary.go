@@ -29,10 +29,6 @@ func (r *Record) Statements() (all []reports.Statement) {
 	if omitted := last.Data.NotComparedLine(); omitted != "" {
 		add("upgrade-not-compared", reports.StatementSummary, omitted, nil)
 	}
-	if last.Data.CountingSQL != "" {
-		add("upgrade-sql", reports.StatementNote, "This statement counts what was not compared. Run it before and after the upgrade.",
-			[]string{last.Data.CountingSQL})
-	}
 	if lines := republished(last.Data); len(lines) > 0 && !last.ManyRepublished {
 		add("upgrade-republished", reports.StatementWarning,
 			"These items were published meanwhile. Make sure that this was intended; with --freeze, it fails the run.", first(lines))
