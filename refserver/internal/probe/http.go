@@ -15,6 +15,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/session/neterror"
 )
 
@@ -42,8 +43,8 @@ func (p *Prober) getFinal(ctx context.Context, t Target) (answer, error) {
 	for {
 		a, err := p.get(ctx, t)
 		if again, wait := p.retries(a, err); again {
-			if err := sleep(ctx, wait); err != nil {
-				return answer{}, err
+			if !poll.Sleep(ctx, wait) {
+				return answer{}, ctx.Err()
 			}
 			a, err = p.get(ctx, t)
 		}
@@ -128,15 +129,6 @@ func (a answer) retryAfter() time.Duration {
 		return min(time.Duration(seconds)*time.Second, maxAnswer)
 	}
 	return time.Second
-}
-
-func sleep(ctx context.Context, d time.Duration) error {
-	select {
-	case <-time.After(d):
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
 }
 
 // connectError is the error of a connection that could not be opened.
