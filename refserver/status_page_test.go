@@ -76,6 +76,7 @@ func TestOnlyBrowsersAreLedToTheStatusPage(t *testing.T) {
 		want         int
 	}{
 		{with, refserver.StatusPath, "*/*", 200}, {with, "/", "text/html,*/*", 200}, {with, "/", "*/*", 404},
+		{with, "/", "text/html, image/gif, image/jpeg, *; q=.2, */*; q=.2", 404}, // the default of Java
 		{with, "/nacos" + refserver.StatusPath, "text/html", 404}, {without, refserver.StatusPath, "text/html", 404},
 	} {
 		if status, _ := visit(t, test.server, test.path, test.accept, ""); status != test.want {

@@ -41,12 +41,19 @@ func (p Page) Before(next http.Handler) http.Handler {
 			next.ServeHTTP(w, r)
 		case r.URL.Path == Path:
 			p.serve(w, r)
-		case r.URL.Path == "/" && strings.HasPrefix(r.Header.Get("Accept"), "text/html"):
+		case r.URL.Path == "/" && isOfBrowser(r):
 			http.Redirect(w, r, Path, http.StatusFound)
 		default:
 			next.ServeHTTP(w, r)
 		}
 	})
+}
+
+// isOfBrowser is false for Java's HttpURLConnection, which also asks for HTML first. Testcontainers probes the root of the console
+// with it, and must not be led to a page that needs a login.
+func isOfBrowser(r *http.Request) bool {
+	accepted := r.Header.Get("Accept")
+	return strings.HasPrefix(accepted, "text/html") && !strings.HasPrefix(accepted, "text/html, image/gif")
 }
 
 func (p Page) serve(w http.ResponseWriter, r *http.Request) {
