@@ -51,10 +51,11 @@ func TestOverridesCannotHideAPodFromItsRun(t *testing.T) {
 	k := newStandIn(t, 1)
 	const overrides = `{"metadata":{"labels":{"team":"a","nacos-tck/run":"other"}},"spec":{}}`
 	k.write("patched.json", overrides)
+	file := writeFile(t, overrides)
 
-	k.tryLoad(t, "--kube-image=nacos-tck", "--kube-overrides="+overrides)
+	k.tryLoad(t, "--kube-image=nacos-tck", "--kube-overrides="+file)
 
-	k.Expect(k.read("calls")).To(ContainSubstring("--patch=" + overrides))
+	k.Expect(k.read("calls")).To(ContainSubstring("--patch-file=" + file))
 	k.Expect(k.read("job")).To(MatchRegexp(`"nacos-tck/run":"\w{8}","team":"a"`))
 }
 
@@ -65,7 +66,7 @@ func TestWhatCannotWorkCreatesNoJob(t *testing.T) {
 
 	k.tryLoad(t, "--kube-image=nacos-tck", "--pods=3").check(t, reports.ExitTarget, "room for pods=3", "found 2")
 	k.tryLoad(t, "--kube-binary="+writeFile(t, "an archive")).check(t, reports.ExitTarget, "expected the unpacked nacos-tck for Linux")
-	k.tryLoad(t, `--kube-overrides={"tolerations":[]}`).check(t, reports.ExitUsage, `unknown field "tolerations"`)
+	k.tryLoad(t, "--kube-overrides="+writeFile(t, "tolerations: []")).check(t, reports.ExitUsage, "field tolerations not found")
 
 	k.Expect(k.read("job")).To(BeEmpty())
 }

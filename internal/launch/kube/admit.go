@@ -1,6 +1,7 @@
 package kube
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -8,7 +9,11 @@ import (
 	"slices"
 	"strings"
 
+	"go.yaml.in/yaml/v3"
+
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/launch/kube/kubectl"
+	"github.com/nacos-tck/nacos-tck/internal/yamlfile"
 )
 
 // What the pods of a run request, in processors.
@@ -94,7 +99,7 @@ func (d *Deployment) override(ctx context.Context, wanted template) (t template,
 	}
 
 	pod := wanted.asPod(namePrefix + d.run)
-	output, err := d.client.Run(ctx, pod, "patch", "--local", "--filename=-", "--output=json", "--patch="+d.options.Overrides)
+	output, err := d.client.Run(ctx, pod, "patch", "--local", "--filename=-", "--output=json", "--patch-file="+d.options.Overrides)
 	if err != nil {
 		return t, err
 	}
@@ -105,19 +110,28 @@ func (d *Deployment) override(ctx context.Context, wanted template) (t template,
 }
 
 // checkOverrides refuses the fields that a template would drop. The API server checks the spec.
-func checkOverrides(text string) error {
-	if text == "" {
+func checkOverrides(file string) error {
+	if file == "" {
 		return nil
 	}
 
-	var pod struct {
-		APIVersion, Kind string
-		template
+	content, err := inputfile.Read(file, yamlfile.MaxSize)
+	if err != nil {
+		return fmt.Errorf("--kube-overrides: expected a file: %w", err)
 	}
-	decoder := json.NewDecoder(strings.NewReader(text))
-	decoder.DisallowUnknownFields()
-	if err := decoder.Decode(&pod); err != nil {
-		return fmt.Errorf(`--kube-overrides: expected a part of a pod as JSON, such as {"spec":{"priorityClassName":"low"}}: %w`, err)
+
+	type metadata struct{ Labels, Annotations map[string]string }
+	type pod struct {
+		APIVersion string `yaml:"apiVersion"`
+		Kind       string
+		Metadata   metadata
+		Spec       kubectl.Object
+	}
+	decoder := yaml.NewDecoder(bytes.NewReader(content))
+	decoder.KnownFields(true)
+	if err := decoder.Decode(&pod{}); err != nil {
+		cause := strings.Join(strings.Fields(err.Error()), " ")
+		return fmt.Errorf("--kube-overrides: expected a part of a pod in %s, such as spec: {priorityClassName: low}: %s", file, cause)
 	}
 	return nil
 }

@@ -27,7 +27,7 @@ type Options struct {
 	PasswordFrom string
 	// Image has nacos-tck at /nacos-tck. Without it, pods of the run have the image of Nacos, and get Binary or else this program.
 	Image, Binary string
-	// Overrides is a strategic merge patch for the pods of the run, as JSON, or empty.
+	// Overrides is a file with a strategic merge patch for the pods of the run, or empty.
 	Overrides string
 	// DeleteClaims allows the fault cluster.Erase to delete a PersistentVolumeClaim.
 	DeleteClaims bool

@@ -38,7 +38,7 @@ func (f *TargetFlags) RegisterPods(c *cobra.Command) {
 	f.AddGroup(c, PodsGroup, func(flags *pflag.FlagSet) {
 		flags.StringVar(&f.KubeImage, "kube-image", "", "`image` of nacos-tck; default: the image of Nacos, into which this program is copied")
 		flags.StringVar(&f.KubeBinary, "kube-binary", "", "`file` of nacos-tck for Linux, to copy in place of this program")
-		flags.StringVar(&f.KubeOverrides, "kube-overrides", "", "`JSON` that is merged into the pods, as by kubectl patch")
+		flags.StringVar(&f.KubeOverrides, "kube-overrides", "", "YAML or JSON `file` that is merged into the pods, as by kubectl patch")
 	})
 }
 
