@@ -84,7 +84,9 @@ func TestTheSettingsFollowTheRaftSnapshotsAndKeepTheirValues(t *testing.T) {
 
 		const snapshots = 5 // one request for each member, of which the first node passes two on
 		g.Expect(s.writes[:snapshots]).To(HaveEach("Raft snapshot"))
-		g.Expect(s.writes[snapshots:]).To(ConsistOf(HaveSuffix("protected"), HaveSuffix("selected"), HaveSuffix("unchecked")))
+		firstPass := s.writes[snapshots:][:3]
+		g.Expect(firstPass).To(ConsistOf(HaveSuffix("protected"), HaveSuffix("selected"), HaveSuffix("unchecked")))
+		g.Expect(s.writes[snapshots+3:]).To(Equal(firstPass), "the first write may only create the service at a node of 2.0")
 		after, _ := capture.Take(t.Context(), s.Nodes(), capture.Options{})
 		g.Expect(compare.Snapshots(before, after).Changes).To(BeEmpty())
 	})
