@@ -445,7 +445,6 @@ requirements:
     defects:
       - id: beta-keeps-addresses
         versions: ["2.0"]
-        fixUnknown: true
         simulatedIn: []
         effect: The new addresses of a beta that is published again are not stored, and the server can serve it to the old ones.
         sources: ["measured on 2.0.4, whose statement in updateConfigInfo4Beta lacks beta_ips"]

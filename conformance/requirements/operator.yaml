@@ -306,7 +306,6 @@ requirements:
     defects:
       - id: batch-publisher-unlisted
         versions: ["2.2"]
-        fixUnknown: true
         simulatedIn: []
         effect: A client is not listed as the publisher of an instance in its batch.
         sources: [measured on 2.2.3; see ClientInfoControllerV2]
