@@ -78,7 +78,7 @@ var divergences = []releaseRow{
 	// Source: nacos 3.0.3 config/server/remote/RpcConfigChangeNotifier.java:99
 	{"3.0..", "Nacos 3 omits the namespace public from a notification if an earlier listener has not named it. The order is random.",
 		`notifications\.grpc\.tenant`, `listen\.grpc\([^)]*namespace=public`},
-	{"3.0..", "The reference server takes the application of a subscriber from its request, and Nacos from its connection.",
+	{"3.0", "The reference server takes the application of a subscriber from its request, and Nacos from its connection.",
 		`list-subscribers\.v3\.appName`, ``},
 }
 

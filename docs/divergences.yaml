@@ -5,6 +5,16 @@
 #   lines      the lines of the reference server that differ; 3.1 stands for the releases 3.1 of line 3.0
 #   differs    for each step (* for any step), what `make golden` prints for it; * stands for any text
 #   why        the reason for not doing what the real server does
+#
+# No recording has the following differences of lines 3.2 and 3.3, on which no client depends. Paths are below /nacos/v3/admin.
+#
+#   /core/plugin             is not served, nor are the routes of the console for plugins
+#   /core/cluster/node       the Raft groups lack plugin_state
+#   /cs/config/gray          errors name another missing parameter first, in other words; grayRule has = in place of \u003d
+#   /cs/ops/derby/import     an empty file gets code 30000 at once; Nacos 3.2 answers after 20 s, and 3.3 with code 500
+#   /cs/capacity             id is a text on line 3.3 too
+#   malformed values         a space as a number or a boolean, a grayPriority that is no number and serviceNameParam={ are mostly accepted
+#   values of 300 letters    appName, srcUser, configTags and desc are refused where Nacos acknowledges them
 divergences:
   - scenario: blank-service-name
     lines: ["2.5"]

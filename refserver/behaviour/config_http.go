@@ -55,7 +55,7 @@ type ConfigHTTP struct {
 	// plugin/datasource/src/main/java/com/alibaba/nacos/plugin/datasource/impl/derby/ConfigInfoMapperByDerby.java:186-260;
 	// measured 2.5.1 (it is null), 3.0.3.
 	SearchTellsMD5 bool
-	// Results of searches by tag contain the md5 too.
+	// Results of searches by tag contain the md5 and the type too.
 	// Source: the integration tests of nacos 3.3, ConfigListAdminApiOpenApiITCase.java; measured 3.0.3, 3.1.0 (it is null).
 	TagSearchTellsMD5 bool
 	// The response to a beta query contains its md5. Source: measured 1.4.8, 2.5.1.

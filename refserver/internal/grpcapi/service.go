@@ -59,6 +59,9 @@ func (s *Server) subscribe(c call, r *wire.SubscribeServiceRequest) (any, *error
 	if !ok {
 		app = "unknown"
 	}
+	if s.line.V3.SubscribersHaveAppLabel && client.App != "-" && client.App != "" {
+		app = client.App
+	}
 	return s.outcome(s.naming.Subscribe(c.id, key, naming.Subscriber{
 		Clusters: text(r.Clusters), App: app, Agent: client.Version, IP: client.ClientIP,
 	}), answer)

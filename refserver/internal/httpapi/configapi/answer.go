@@ -45,7 +45,7 @@ func (c call) found(row config.Config, by config.Search) configInfo {
 		view.Type = nil
 	case by.Tags == nil && by.Blur:
 		view.EncryptedDataKey = c.encryption(&row.EncryptedDataKey)
-	case by.Tags != nil && !by.Blur:
+	case by.Tags != nil && !by.Blur && !c.B.ConfigHTTP.TagSearchTellsMD5:
 		view.Type = nil
 	}
 	if c.B.ConfigHTTP.SearchTellsMD5 && (by.Tags == nil || c.B.ConfigHTTP.TagSearchTellsMD5) {
