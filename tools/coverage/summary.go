@@ -1,0 +1,112 @@
+package main
+
+import (
+	"encoding/xml"
+	"fmt"
+	"io"
+	"path"
+	"regexp"
+	"strings"
+)
+
+var (
+	handler = regexp.MustCompile(`(Controller(V\d)?|RequestHandler)$`)
+	// outOfScope matches the classes for AI, plugins, the pages of the console and the traffic between nodes.
+	outOfScope = regexp.MustCompile(`/ai/|Copilot|Plugin|Redirect|/(Raft|Distro\w*|Communication|UpgradeOps)(Controller|RequestHandler)|` +
+		`ClusterSync|ServerLoaderInfo|ServerReloader`)
+)
+
+// unreached has the methods in scope that no run is meant to reach. The patterns are for "Class.method".
+var unreached = []struct {
+	methods *regexp.Regexp
+	reason  string
+}{
+	{regexp.MustCompile(`NacosCluster\w+\.(leave|report|\w+Lookup|updateNodes|deleteNodes)`), "changes the members"},
+	{regexp.MustCompile(`CoreOps\w+\.raftOps`), "changes Raft"},
+	{regexp.MustCompile(`ConfigOps\w+\.(.*importDerby|updateLocalCache|convertToResult)`), "replaces the database or the cache"},
+	{regexp.MustCompile(`ServerLoader\w+\..*smartReload`), "moves clients between nodes"},
+	{regexp.MustCompile(`\.(getAnnouncement|getConsoleUiGuide|updatePassword)$`), "serves the pages of the console"},
+	{regexp.MustCompile(`^ApiController\.`), "serves clients before Nacos 1.0"},
+}
+
+// report is the XML report of JaCoCo.
+type report struct {
+	Classes []struct {
+		Name    string   `xml:"name,attr"`
+		Methods []method `xml:"method"`
+	} `xml:"package>class"`
+}
+
+type method struct {
+	Name     string    `xml:"name,attr"`
+	Line     int       `xml:"line,attr"`
+	Counters []counter `xml:"counter"`
+}
+
+type counter struct {
+	Type    string `xml:"type,attr"`
+	Missed  int    `xml:"missed,attr"`
+	Covered int    `xml:"covered,attr"`
+}
+
+func (m method) counter(kind string) counter {
+	for _, c := range m.Counters {
+		if c.Type == kind {
+			return c
+		}
+	}
+	return counter{}
+}
+
+func (c *counter) add(other counter) {
+	c.Missed += other.Missed
+	c.Covered += other.Covered
+}
+
+func (c counter) String() string {
+	total := c.Covered + c.Missed
+	return fmt.Sprintf("%d of %d (%d %%)", c.Covered, total, 100*c.Covered/max(total, 1))
+}
+
+func reasonFor(name string) string {
+	for _, row := range unreached {
+		if row.methods.MatchString(name) {
+			return row.reason
+		}
+	}
+	return ""
+}
+
+// summarize prints each method in scope that is not fully reached, and the totals without the methods that have a reason.
+func summarize(out io.Writer, content []byte) error {
+	var r report
+	if err := xml.Unmarshal(content, &r); err != nil {
+		return fmt.Errorf("read the report of JaCoCo: %w", err)
+	}
+
+	var methods, branches counter
+	for _, class := range r.Classes {
+		if !handler.MatchString(class.Name) || outOfScope.MatchString(class.Name) {
+			continue
+		}
+		for _, m := range class.Methods {
+			name := path.Base(class.Name) + "." + m.Name
+			switch {
+			case strings.HasPrefix(m.Name, "<"): // a constructor
+				continue
+			case reasonFor(name) != "":
+				fmt.Fprintf(out, "left out  %s: %s\n", name, reasonFor(name))
+				continue
+			case m.counter("METHOD").Covered == 0:
+				fmt.Fprintf(out, "missed    %s:%d, branches %s\n", name, m.Line, m.counter("BRANCH"))
+			case m.counter("BRANCH").Missed > 0:
+				fmt.Fprintf(out, "in part   %s:%d, branches %s\n", name, m.Line, m.counter("BRANCH"))
+			}
+			methods.add(m.counter("METHOD"))
+			branches.add(m.counter("BRANCH"))
+		}
+	}
+
+	fmt.Fprintf(out, "methods %s, branches %s\n", methods, branches)
+	return nil
+}
