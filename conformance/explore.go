@@ -183,15 +183,7 @@ func (p explorePair) Alive(ctx context.Context) error {
 func (p explorePair) newCleanUp(ctx context.Context) func() *reports.Cleanup {
 	first := fixtures.NewCleaner(ctx, 0, p.Target().All()...)
 	second := fixtures.NewCleaner(ctx, 0, p.other.Target().All()...)
-	return func() *reports.Cleanup {
-		a, b := first.Finish(), second.Finish()
-		if a == nil || b == nil {
-			return cmp.Or(a, b)
-		}
-		return &reports.Cleanup{
-			Left: slices.Concat(a.Left, b.Left), Expiring: slices.Concat(a.Expiring, b.Expiring), Damage: slices.Concat(a.Damage, b.Damage),
-		}
-	}
+	return func() *reports.Cleanup { return first.Finish().Join(second.Finish()) }
 }
 
 // disposable is a server that ends with the run.

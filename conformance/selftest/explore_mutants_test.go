@@ -1,6 +1,7 @@
 package selftest
 
 import (
+	"cmp"
 	"os"
 	"regexp"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/internal/mutants"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
 // beyondSequences has the mutants whose change no sequence can show, by the reason. The patterns match the starts of their ids.
@@ -55,12 +57,11 @@ func exploreMutant(t *testing.T, m mutants.Mutant, budget time.Duration, areas .
 	return 0
 }
 
-// TestExplorationFindsMutants is the measurement of docs/explore.md. The variable has a pattern for the ids of the mutants.
+// TestExplorationFindsMutants is the measurement of docs/results/explore.md. The variable has a pattern for the ids of the mutants.
+// Without it, one mutant must be found.
 func TestExplorationFindsMutants(t *testing.T) {
-	pattern := os.Getenv("NACOS_TCK_EXPLORE_MUTANTS")
-	if pattern == "" {
-		return
-	}
+	testenv.Long(t)
+	pattern := cmp.Or(os.Getenv("NACOS_TCK_EXPLORE_MUTANTS"), `^config\.publications-lost$`)
 	var lengths []int
 	var missed []string
 	for _, m := range mutants.All() {
