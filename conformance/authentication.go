@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/auth"
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -98,9 +99,14 @@ func (e environment) leaseWithAuthentication(
 	return e.withAPI(target), stop, nil
 }
 
-// NotTested returns a statement about the checks that the settings of the server or a missing login have left untested, if there are
-// any. Their number alone would hide that a whole area is missing.
+// NotTested returns statements about the checks and routes that a run has not tested.
 func NotTested(run *reports.Run) []reports.Statement {
+	return append(untestedChecks(run), sweep.Statements(run)...)
+}
+
+// untestedChecks returns a statement about the checks that the settings of the server or a missing login have left untested, if there are
+// any. Their number alone would hide that a whole area is missing.
+func untestedChecks(run *reports.Run) []reports.Statement {
 	var reasons []string
 	count := map[string]int{}
 	for _, c := range run.Checks {

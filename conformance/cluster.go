@@ -76,7 +76,7 @@ func SuitesOf(log *reports.Log) ([]Suite, error) {
 	if !hadAuthentication(log) {
 		excludeAuthentication(all)
 	}
-	return all, err
+	return append(all, recordedSweep(log)...), err
 }
 
 func (e environment) leaseCluster(ctx context.Context) (target *fixtures.Target, release func(), err error) {

@@ -10,6 +10,7 @@ import (
 
 // deployment is what the nodes of a target show about themselves before a run.
 type deployment struct {
+	shown      harm.Deployment
 	conditions requirements.Deployment
 	risks      risks
 	// overload is the certain risk of a run for a cluster that is slow, nil if there is none.
@@ -22,7 +23,7 @@ func deploymentOf(ctx context.Context, source fixtures.Source) deployment {
 		return deployment{}
 	}
 	shown := harm.Examine(ctx, fixtures.HTTPOptionsOf(target.All()))
-	d := deployment{conditions: requirements.DeploymentWith(target, shown), risks: risksOf(shown, source)}
+	d := deployment{shown: shown, conditions: requirements.DeploymentWith(target, shown), risks: risksOf(shown, source)}
 	if risk := shown.RiskOf(harm.ManyServices); risk.IsCertain() {
 		d.overload = risk
 	}

@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -73,13 +74,21 @@ func mostRequests(log *reports.Log) int {
 	counts := map[slot]int{}
 	servers := serversOf(log)
 	for _, e := range log.Events {
-		if e.Kind == reports.KindRequest || e.Kind == reports.KindSample {
+		if requests := requestsIn(e); requests > 0 {
 			at := slot{server: servers[e.Timeline], second: e.Sent.Truncate(time.Second)}
-			counts[at]++
+			counts[at] += requests
 			most = max(most, counts[at])
 		}
 	}
 	return most
+}
+
+// requestsIn returns the number of requests that an event stands for.
+func requestsIn(e reports.Event) int {
+	if e.Kind == reports.KindRequest || e.Kind == reports.KindSample {
+		return 1
+	}
+	return sweep.RequestsIn(e)
 }
 
 // serversOf returns the hosts of the scenarios that did not use the shared server, which is the one with the most scenarios. The host

@@ -21,16 +21,14 @@ import (
 
 // TestAllChecksHaveAVersion compares the ids in the order of their addition with the suites. Checks are never removed.
 func TestAllChecksHaveAVersion(t *testing.T) {
-	all, err := conformance.Suites(fixtures.DefaultLine)
+	plan, err := conformance.Plan(conformance.Options{Source: fixtures.NewRemote(&fixtures.Target{Line: fixtures.DefaultLine}), Sweep: true})
 	if err != nil {
 		t.Fatal(err)
 	}
 	ids := checkid.Since(0)
-	for _, suite := range all {
-		for _, check := range suite.Checks {
-			if !slices.Contains(ids, check.ID) {
-				ids = append(ids, check.ID)
-			}
+	for _, check := range plan.Checks() {
+		if !slices.Contains(ids, check.ID) {
+			ids = append(ids, check.ID)
 		}
 	}
 	golden.Check(t, "../internal/checkid/checks.txt", []byte(strings.Join(ids, "\n")+"\n"))

@@ -8,6 +8,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
@@ -30,6 +31,8 @@ type Options struct {
 	// OneWay leaves out the checks for which the server must reach this machine: those of health checks and of pushes over UDP. Run
 	// does so by itself if the server is certainly behind a tunnel.
 	OneWay bool
+	// Sweep adds the area sweep, which sends thousands of generated cases to all routes; see docs/reference/sweep.md.
+	Sweep bool
 	// Header is the first record of the log.
 	Header reports.Header
 	// Expectations list the known failures of the server.
@@ -44,10 +47,11 @@ type Options struct {
 
 // Plan returns what Run will do. It fails if the selection matches nothing. It reads from the server which writes would harm it.
 func Plan(o Options) (*engine.Plan[*fixtures.Target], error) {
-	return planFor(o, deploymentOf(context.Background(), o.Source), reach{isOneWay: o.OneWay})
+	d := deploymentOf(context.Background(), o.Source)
+	return planFor(o, d, reach{isOneWay: o.OneWay}, sweepFor(o, d))
 }
 
-func planFor(o Options, d deployment, reach reach) (*engine.Plan[*fixtures.Target], error) {
+func planFor(o Options, d deployment, reach reach, generated *sweep.Sweep) (*engine.Plan[*fixtures.Target], error) {
 	suites, err := suitesFor(o.Source.Target())
 	if err != nil {
 		return nil, err
@@ -69,6 +73,9 @@ func planFor(o Options, d deployment, reach reach) (*engine.Plan[*fixtures.Targe
 		doubtHiddenSwitches(suites)
 	}
 	reach.adapt(suites)
+	if generated != nil {
+		suites = append(suites, generated.Suite())
+	}
 	o.OneTargetEach = o.Source.CanStartNew()
 	o.MaxLive = d.maxLive(o)
 	o.Forbidden = d.risks.forbidden(o)
@@ -97,7 +104,8 @@ func Trust() engine.LatenessPolicy { return engine.LatenessPolicy{TimedReasons: 
 // come from the selection and the sink, or say that the run would harm the server.
 func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	d := deploymentOf(ctx, o.Source)
-	plan, err := planFor(o, d, reach{})
+	generated := sweepFor(o, d)
+	plan, err := planFor(o, d, reach{}, generated)
 	if err := cmp.Or(err, d.risks.refusal(o)); err != nil {
 		return nil, err
 	}
@@ -120,7 +128,7 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	announced.Stop()
 	ctx = reach.inform(ctx)
 	if reach.affected > 0 {
-		if plan, err = planFor(o, d, reach); err != nil {
+		if plan, err = planFor(o, d, reach, generated); err != nil {
 			cleaner.Finish()
 			return nil, err
 		}
@@ -133,6 +141,10 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	o.Header = describe(o, warm)
 	named := requirements.DefectStatements(o.Source.Target().Version, defectsToName(o, defects, plan.Record()))
 	o.Header.Statements = slices.Concat(reach.statements(), o.Header.Statements, named, d.risks.statements(plan))
+	if generated != nil {
+		generated.Select(plan.Record())
+		o.Header.Statements = append(o.Header.Statements, generated.LeftOut()...)
+	}
 	dropDoubt(&o.Header.Target, plan.Record())
 	return engine.Run(client.WithQueues(ctx), engine.Session[*fixtures.Target]{
 		Plan: plan, Environment: env, Header: o.Header,
@@ -163,7 +175,8 @@ func (e environment) Lease(ctx context.Context, scenario string, class engine.Cl
 	if cluster.HasScenario(scenario) {
 		return e.leaseCluster(ctx)
 	}
-	if source, starts := e.Source.(fixtures.AuthenticationSource); starts && auth.HasScenario(scenario) {
+	needsLogin := auth.HasScenario(scenario) || scenario == sweep.AuthScenario
+	if source, starts := e.Source.(fixtures.AuthenticationSource); starts && needsLogin {
 		return e.leaseWithAuthentication(ctx, source, scenario)
 	}
 	if !class.ChangesWholeTarget() || !e.CanStartNew() {

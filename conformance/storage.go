@@ -4,15 +4,18 @@ import (
 	"context"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/config"
 	"github.com/nacos-tck/nacos-tck/conformance/suites/redo"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
+const noStorage = "the check restarts a server that stores data: use --process with {data}"
+
 // needsStorage reports whether a scenario restarts a server and looks for its data.
 func needsStorage(scenario string) bool {
-	return scenario == redo.StoredData || scenario == config.StoredData
+	return scenario == redo.StoredData || scenario == config.StoredData || scenario == sweep.RestartScenario
 }
 
 // hasStorage reports whether the source has a server with a data directory, or can start one.
@@ -34,7 +37,7 @@ func excludeStorage(all []Suite) {
 		for i := range suite.Checks {
 			if rule := &suite.Checks[i].Rule; rule.Applies && slices.ContainsFunc(suite.Checks[i].Scenarios, needsStorage) {
 				rule.Applies = false
-				rule.NotApplicableReason = "the check restarts a server that stores data: use --process with {data}"
+				rule.NotApplicableReason = noStorage
 			}
 		}
 	}

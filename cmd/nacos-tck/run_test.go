@@ -232,8 +232,8 @@ func TestErrorsHiddenByAuthentication(t *testing.T) {
 		check(t, reports.ExitExpected)
 }
 
-// withoutSDK leaves out the official Go client, which has data races when it reconnects.
-const withoutSDK = "--label=!client:sdk"
+// withoutSDK leaves out the official Go client, which has data races when it reconnects, and the sweep, which takes long.
+const withoutSDK = "--label=!client:sdk && !area:sweep"
 
 // trigger is a writer that acts once when it sees a text.
 type trigger struct {

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"net"
 	"strings"
 	"time"
 
@@ -28,6 +29,7 @@ type conformanceFlags struct {
 	target    cli.TargetFlags
 	selection cli.SelectionFlags
 	oneWay    bool
+	console   string
 	cli.ResultFlags
 }
 
@@ -39,7 +41,7 @@ func New() *cobra.Command {
 		Short: "Test whether a server behaves like Nacos",
 		Long: `Test whether a server behaves like Nacos.
 
-Without a target, the built-in reference server is tested. A run with --target takes under a minute. Authentication is
+Without a target, the built-in reference server is tested. A run with --target takes about a minute. Authentication is
 tested if --user names an administrator.
 
 A run writes to the server, so do not point it at production. It uses unique names and removes what it creates. Only the
@@ -62,6 +64,7 @@ server add up to three minutes, and run only with --destructive or on a server t
 	f.target.RegisterInCluster(c)
 	help.AddFlags(c, "Checks", func(flags *pflag.FlagSet) {
 		f.selection.Register(flags)
+		flags.StringVar(&f.console, "console", "", "`host:port` of the console of Nacos 3, to test its API too")
 		flags.BoolVar(&f.oneWay, "one-way", false,
 			"the server cannot reach this machine, as behind a tunnel or firewall: leave out what tests health checks and pushes over UDP")
 	})
@@ -76,6 +79,9 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 	if err := cmp.Or(err, f.target.Complete()); err != nil {
 		return err
 	}
+	if _, _, err := net.SplitHostPort(f.console); f.console != "" && err != nil {
+		return exit.Usage("--console: expected host:port, found %q", f.console)
+	}
 	known, err := f.loadExpectations(options)
 	if err != nil {
 		return err
@@ -89,7 +95,7 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 	return f.target.Use(c, target.Options{Unsupported: known.DeclaresUnsupported(), LogDir: f.Out}, func(servers *target.Servers) error {
 		code, err := f.test(c, conformance.Options{
 			Options: options, Source: servers.Source, SDK: nacossdk.SDK{}, Expectations: known.Reports(), Catalogue: known.Catalogue,
-			OneWay: f.oneWay,
+			OneWay: f.oneWay, Sweep: true,
 		}, known)
 		return cmp.Or(err, exit.With(code, nil))
 	})
@@ -101,7 +107,9 @@ func (f *conformanceFlags) loadExpectations(o engine.Options) (*fixtures.Expecta
 	if _, err := conformance.Suites(line); err != nil {
 		return nil, exit.With(reports.ExitDefect, err)
 	}
-	plan, err := conformance.Plan(conformance.Options{Options: o, Source: fixtures.NewRemote(&fixtures.Target{Line: line}), SDK: nacossdk.SDK{}})
+	plan, err := conformance.Plan(conformance.Options{
+		Options: o, Source: fixtures.NewRemote(&fixtures.Target{Line: line}), SDK: nacossdk.SDK{}, Sweep: true,
+	})
 	if err != nil {
 		return nil, exit.With(reports.ExitUsage, err)
 	}
@@ -111,6 +119,7 @@ func (f *conformanceFlags) loadExpectations(o engine.Options) (*fixtures.Expecta
 // test runs the tests, then prints and saves the results. It returns the exit code of the run.
 func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *fixtures.Expectations) (code int, err error) {
 	target := o.Source.Target()
+	target.Console = cmp.Or(f.console, target.Console)
 	o.Header = headerOf(target, f.target.Command("nacos-tck", "conformance"))
 	o.Observer = reports.NewProgress(c.ErrOrStderr(), cli.IsTerminal(c.ErrOrStderr()))
 	if f.Out != "" {

@@ -58,7 +58,7 @@ func (o Options) planOf(selection engine.Options) (plan reports.Plan, subject st
 		return plan, "a correct client", err
 	}
 	made, err := conformance.Plan(conformance.Options{
-		Options: selection, Source: fixtures.NewRemote(&fixtures.Target{Line: o.Line}), SDK: nacossdk.SDK{},
+		Options: selection, Source: fixtures.NewRemote(&fixtures.Target{Line: o.Line}), SDK: nacossdk.SDK{}, Sweep: true,
 	})
 	if err != nil {
 		return reports.Plan{}, "", err

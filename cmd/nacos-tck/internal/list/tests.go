@@ -83,7 +83,7 @@ func (o Options) plan() (reports.Plan, error) {
 	plan, err := conformance.Plan(conformance.Options{
 		Options: engine.Options{All: true, Destructive: true, Defects: true},
 		Source:  fixtures.NewRemote(&fixtures.Target{Line: o.Line, Nodes: []*fixtures.Target{{}, {}}}),
-		SDK:     nacossdk.SDK{},
+		SDK:     nacossdk.SDK{}, Sweep: true,
 	})
 	if err != nil {
 		return reports.Plan{}, err

@@ -1,0 +1,105 @@
+package sweep
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/conformance/client"
+	"github.com/nacos-tck/nacos-tck/wire"
+)
+
+// caller is somebody other than the administrator.
+type caller struct {
+	name, description string
+	// permitted are the values of operation.Access that the caller has for the data of the cases.
+	permitted []string
+	// hasAccount is true for the users that the state callersState creates.
+	hasAccount bool
+}
+
+const (
+	anybody      = "anybody"
+	callersState = "callers"
+)
+
+var callers = []caller{
+	{name: "nobody", description: "without a token"},
+	{name: "forger", description: "with an invalid token"},
+	{name: "stranger", description: "from a user of another namespace", hasAccount: true},
+	{name: "reader", description: "from a user who may only read", permitted: []string{"read"}, hasAccount: true},
+	{name: "writer", description: "from a user who may read and write", permitted: []string{"read", "write"}, hasAccount: true},
+}
+
+// callerCases returns the ordinary request of a route from each caller. Permissions do not depend on data, so none is created.
+func callerCases(r *route) (all []*testCase) {
+	if r.Access == anybody {
+		return nil
+	}
+	for i, who := range callers {
+		all = append(all, &testCase{route: r, name: who.description, class: byCaller, caller: &callers[i]})
+	}
+	return all
+}
+
+// wrongPermission accepts what Nacos does, and also what the permissions say: Nacos leaves some routes open, and closes others.
+func (c *testCase) wrongPermission(found, nacos observation) *difference {
+	isPermitted := slices.Contains(c.caller.permitted, c.route.Access)
+	isForbidden := found.Answer.Outcome == forbidden
+	nacosForbids := nacos.Answer.Outcome == forbidden
+
+	switch {
+	case isForbidden == nacosForbids || isForbidden != isPermitted:
+		return nil
+	case found.Answer.Outcome == noRoute:
+		return blockedAt(c.route.String(), noRoute)
+	case isForbidden:
+		return wrongData(c.route, "is forbidden", "Nacos permits it")
+	}
+	return wrongData(c.route, "is not forbidden", "Nacos forbids it")
+}
+
+// logIn gets the tokens of the users that the attempt has created.
+func (a *attempt) logIn(ctx context.Context) {
+	a.tokens = map[string]wire.Credentials{"forger": client.Token("forged")}
+	login := a.line.steps["login"]
+
+	for _, who := range callers {
+		if !who.hasAccount || a.observed.Blocked != "" {
+			continue
+		}
+		token := a.send(ctx, login, variables{"username": "tck-" + who.name + "-{id}"}).Grant().AccessToken
+		if token == "" {
+			a.observed = observation{Blocked: login.String(), Answer: view{Outcome: refused}}
+		}
+		a.tokens[who.name] = client.Token(token)
+	}
+}
+
+// authSwitch names the routes whose authentication one setting of Nacos turns on.
+func (r *route) authSwitch() string {
+	for _, prefix := range []string{"/v3/admin", "/v3/console", "/v3/auth"} {
+		if strings.HasPrefix(r.path, prefix) {
+			return prefix
+		}
+	}
+	return ""
+}
+
+// protectedAPIs returns the values of authSwitch for which the server forbids any read without a token.
+func (r *run) protectedAPIs(ctx context.Context) map[string]bool {
+	a := r.newAttempt(false)
+	a.credentials = nil
+	defer a.close(ctx)
+
+	protected := map[string]bool{}
+	for _, c := range r.ordinary {
+		probe := c.route
+		isRead := !probe.isWrite() && probe.Access != anybody && probe.Shows == nil
+		hasPort := probe.api != consoleAPI || r.target.Console != ""
+		if isRead && hasPort && !protected[probe.authSwitch()] && r.obstacleTo(c) == "" && !r.lacksFeatureOf(c) {
+			protected[probe.authSwitch()] = a.send(ctx, probe, nil).IsRefused()
+		}
+	}
+	return protected
+}

@@ -1,0 +1,235 @@
+package sweep
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// class says how closely a server must follow Nacos in a case; see differenceFrom.
+type class int
+
+const (
+	exact     class = iota // the ordinary request, or a situation of the description
+	missing                // the ordinary request for data that does not exist
+	valid                  // a value that clients send
+	unusual                // a value that a server may refuse
+	invalid                // a value that must not be stored
+	malformed              // a value that only needs an answer
+	racing                 // two requests at the same moment
+	byCaller               // the ordinary request of another caller than the administrator
+)
+
+// testCase is one request, with the data that it meets and the reads that show its effect.
+type testCase struct {
+	route *route
+	// name is unique for the route, and follows it in reports.
+	name  string
+	class class
+	// state is the name of the steps in given.
+	state        string
+	given, reads []step
+	// subject has the variables of all steps, with those of the request and the reads, and broken those of the request alone.
+	subject, with, broken variables
+	// isPage is true if the answer is a part of a list, and readsAllPages if the request is repeated for each page.
+	isPage, readsAllPages bool
+	// isVariation is true for a case that was generated from the values of parameters.
+	isVariation bool
+	// isExempt is true for a case of exemptions.yaml.
+	isExempt bool
+	// rival is sent delay after the request of a race.
+	rival step
+	delay time.Duration
+	// caller is nil for the user of the run.
+	caller *caller
+}
+
+const ordinaryCase = "in its ordinary form"
+
+func (c *testCase) id() string { return c.route.id() + " " + c.name }
+
+// requests returns the steps of the case without its waits.
+func (c *testCase) requests() []step {
+	all := slices.Concat(c.given, []step{{route: c.route, with: c.with}, c.rival}, c.reads)
+	return slices.DeleteFunc(all, func(s step) bool { return s.route == nil })
+}
+
+// cases returns all cases of a route that the user of the run sends. The ordinary one is the first.
+func (l *line) cases(r *route) []*testCase {
+	base := l.inState(testCase{route: r, name: ordinaryCase, reads: l.parse(r.Reads)}, r.Given)
+	all := []*testCase{base}
+
+	if r.Given != "" {
+		c := l.inState(*base, "")
+		c.name = "for data that does not exist"
+		c.class = missing
+		all = append(all, c)
+	}
+
+	if slices.Contains(r.Pairs, "pageNo") {
+		c := *base
+		c.name = "page by page"
+		c.readsAllPages = true
+		all = append(all, &c)
+	}
+
+	all = append(all, l.situations(base)...)
+	for _, key := range r.Parameters {
+		all = append(all, variations(base, key)...)
+	}
+	return slices.Concat(all, pairs(base), l.races(base))
+}
+
+func (l *line) inState(c testCase, state string) *testCase {
+	c.state = state
+	c.given = l.parse(c.route.area.States[state])
+	return &c
+}
+
+func (l *line) situations(base *testCase) (all []*testCase) {
+	for _, name := range slices.Sorted(maps.Keys(base.route.Cases)) {
+		s := base.route.Cases[name]
+		if s.Over != "" && base.route.api == grpcAPI {
+			continue
+		}
+
+		c := l.inState(*base, cmp.Or(s.Given, base.state))
+		c.name = "(" + name + ")"
+		c.with = parseVariables(s.With)
+		if s.Reads != nil {
+			c.reads = l.parse(s.Reads)
+		}
+		all = append(all, c)
+	}
+	return all
+}
+
+// variations returns a case for each value of a parameter.
+func variations(base *testCase, key string) (all []*testCase) {
+	r := base.route
+	p := r.area.Parameters[key]
+	if r.nameOf(key) == "" {
+		return nil
+	}
+
+	seen := map[string]bool{p.ordinary(): true}
+	add := func(class class, values ...string) {
+		for _, value := range values {
+			if !seen[value] && isWorthSending(base, p, class, value) {
+				all = append(all, base.varied(class, key, value))
+			}
+			seen[value] = true
+		}
+	}
+
+	if p.Default && r.api != grpcAPI {
+		add(valid, absent)
+	}
+	add(valid, p.Values.Valid...)
+	add(unusual, p.Values.Unusual...)
+	add(invalid, p.Values.Invalid...)
+	add(malformed, p.Values.Malformed...)
+	return all
+}
+
+// isWorthSending limits the names that writes get.
+func isWorthSending(base *testCase, p *parameter, class class, value string) bool {
+	switch {
+	case !p.Names || !base.route.isWrite() || (class == valid && value == absent):
+		return true
+	case class == malformed:
+		// Nacos can store an item with an empty name, which breaks lists for all users. Destructive scenarios test that.
+		return value == absent && !p.Default && base.route.api != grpcAPI
+	}
+	return base.state == "" // the operation that creates an item decides which names it can have
+}
+
+// varied returns a copy of the case with another value of a parameter.
+func (c *testCase) varied(class class, key, value string) *testCase {
+	p := c.route.area.Parameters[key]
+	v := *c
+	v.class = class
+	v.isVariation = true
+	v.isPage = c.isPage || p.Pages
+
+	v.name = describeValue(c.route.nameOf(key), p, value)
+	if c.isVariation {
+		v.name = c.name + " and " + v.name
+	}
+
+	change := variables{key: value}
+	switch {
+	case class == malformed:
+		v.broken = change
+		v.reads = nil
+		if c.route.isWrite() && p.Names { // the request names no item
+			v.given = nil
+		}
+	case p.Names && c.route.isWrite():
+		v.subject = change
+	default:
+		v.with = c.with.and(change)
+	}
+	return &v
+}
+
+func describeValue(name string, p *parameter, value string) string {
+	name = strings.TrimSuffix(name, ":")
+	if length, isPadded := paddedLength(value); isPadded {
+		return fmt.Sprintf("with %d characters as %s", length, name)
+	}
+	if suffix, isLonger := strings.CutPrefix(value, "$"); isLonger {
+		value = strings.TrimPrefix(p.ordinary(), absent) + suffix
+	}
+
+	switch {
+	case value == absent:
+		return "without " + name
+	case value == upper:
+		return "with " + name + " in capitals"
+	case value == "" || strings.ContainsFunc(value, func(r rune) bool { return r <= ' ' }):
+		value = strconv.Quote(value)
+	}
+	return "with " + name + "=" + value
+}
+
+// pairs returns a case for every two parameters that change the effect together. Each has its first valid value.
+func pairs(base *testCase) (all []*testCase) {
+	r := base.route
+	keys := slices.DeleteFunc(slices.Clone(r.Pairs), func(key string) bool { return r.nameOf(key) == "" })
+	vary := func(c *testCase, key string) *testCase {
+		return c.varied(valid, key, r.area.Parameters[key].Values.Valid[0])
+	}
+
+	for i, first := range keys {
+		for _, second := range keys[i+1:] {
+			all = append(all, vary(vary(base, first), second))
+		}
+	}
+	return all
+}
+
+// races returns the races that begin with the route of a case. Each is repeated with several delays.
+func (l *line) races(base *testCase) (all []*testCase) {
+	for _, race := range base.route.area.Races {
+		steps := l.parse(race.Steps[:])
+		if len(steps) < 2 || steps[0].route != base.route {
+			continue
+		}
+
+		for _, delay := range []time.Duration{0, time.Millisecond, 4 * time.Millisecond, 10 * time.Millisecond} {
+			c := l.inState(*base, race.Given)
+			c.name = fmt.Sprintf("%d ms before %q", delay.Milliseconds(), race.Steps[1])
+			c.class = racing
+			c.with = steps[0].with
+			c.rival = steps[1]
+			c.delay = delay
+			all = append(all, c)
+		}
+	}
+	return all
+}

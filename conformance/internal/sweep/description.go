@@ -1,0 +1,208 @@
+// Package sweep sends a fixed list of cases to every route of a server, and compares the answers with those of an official release.
+// The cases are derived from the description of the API in the folder operations; docs/reference/sweep.md has the rules.
+package sweep
+
+import (
+	"embed"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/goccy/go-yaml"
+
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+//go:embed operations recorded
+var files embed.FS
+
+// area is a kind of data, and one file of the description.
+type area struct {
+	name string
+	// InDatabase is true if Nacos keeps the data in its SQL database.
+	InDatabase bool                  `yaml:"inDatabase"`
+	Parameters map[string]*parameter `yaml:"parameters"`
+	// States are lists of steps that create data.
+	States     map[string][]string `yaml:"states"`
+	Operations []*operation        `yaml:"operations"`
+	// Stored has the kinds of items that outlast restarts, each with its state and its reads.
+	Stored map[string]situation `yaml:"stored"`
+	Races  []race               `yaml:"races"`
+}
+
+// The areas that the code treats in a special way.
+const (
+	namingArea = "naming"
+	configArea = "config"
+	authArea   = "auth"
+)
+
+// values are what a parameter gets besides its ordinary value, by class.
+type values struct {
+	Valid     []string `yaml:"valid"`
+	Unusual   []string `yaml:"unusual"`
+	Invalid   []string `yaml:"invalid"`
+	Malformed []string `yaml:"malformed"`
+	// IsJSON is true if gRPC has the value without quotes.
+	IsJSON bool `yaml:"isJSON"`
+}
+
+// parameter is a parameter, a header or a property of requests. Templates can also use it as a variable.
+type parameter struct {
+	Values values `yaml:",inline"`
+	// As has the name in requests by API, or for "all", if that is not the key of the parameter. An API with an empty name lacks it.
+	As map[string]string `yaml:"as"`
+	// Kind adds the values of an entry of kinds.yaml.
+	Kind string `yaml:"kind"`
+	// Ordinary is nil for a parameter that the ordinary request leaves out.
+	Ordinary *string `yaml:"ordinary"`
+	// Limit is the greatest length, 0 for none.
+	Limit int `yaml:"limit"`
+	// Names is true if the parameter says which item is meant, and Default if the HTTP API has a default for that name.
+	Names   bool `yaml:"names"`
+	Default bool `yaml:"default"`
+	// Pages is true if the parameter selects a part of a list.
+	Pages bool `yaml:"pages"`
+}
+
+// operation is something that a client or an administrator does, with its route in each API.
+type operation struct {
+	Name string `yaml:"name"`
+	// Access is the permission that a caller needs: anybody, read, write or admin.
+	Access string `yaml:"access"`
+	// Routes are by variant, which begins with the API and has the word "client" if clients use the route.
+	Routes     map[string]string `yaml:"routes"`
+	Parameters []string          `yaml:"parameters"`
+	// Pairs are the parameters of which every two are also varied together.
+	Pairs []string `yaml:"pairs"`
+	// Given is the state that the operation acts on. Needs is a state that all its cases share.
+	Given string `yaml:"given"`
+	Needs string `yaml:"needs"`
+	// Reads are the steps that show the effect of a write.
+	Reads []string `yaml:"reads"`
+	// Undo are the steps that delete what the operation may create, the last one first. Item is what a deletion deletes.
+	Undo []string `yaml:"undo"`
+	Item api.Item `yaml:"item"`
+	// Lasts is true if no request undoes the operation on every release.
+	Lasts bool `yaml:"lasts"`
+	// Cases are the situations that no parameter describes, by name.
+	Cases map[string]situation `yaml:"cases"`
+	// Yields has the variables that get a property of the answer, if the operation is a step of a state.
+	Yields map[string]string `yaml:"yields"`
+	// Shows, unless nil, limits the comparison to the presence of these properties.
+	Shows *[]string `yaml:"shows"`
+	// ShowsOthers is true if lists also have the data of other users, and Ordered if their order counts.
+	ShowsOthers bool `yaml:"showsOthers"`
+	Ordered     bool `yaml:"ordered"`
+
+	area   *area
+	routes []*route
+}
+
+func (op *operation) isWrite() bool { return len(op.Reads) > 0 }
+
+// situation is a case that is written by hand. Its empty fields are taken from the operation.
+type situation struct {
+	Given string   `yaml:"given"`
+	With  string   `yaml:"with"`
+	Reads []string `yaml:"reads"`
+	// Over is "http" for a case that gRPC does not have.
+	Over string `yaml:"over"`
+}
+
+// race has two steps that are sent at the same moment.
+type race struct {
+	Given string    `yaml:"given"`
+	Steps [2]string `yaml:"steps"`
+}
+
+// description is the whole API.
+type description struct {
+	areas      []*area
+	operations map[string]*operation
+	routes     []*route
+}
+
+// described returns the description, which the caller must not change.
+var described = sync.OnceValue(func() *description {
+	d := &description{operations: map[string]*operation{}}
+	kinds := mustRead[map[string]values]("kinds")
+
+	for _, name := range []string{namingArea, configArea, "namespace", authArea, "ops"} {
+		a := new(mustRead[area](name))
+		a.name = name
+		d.areas = append(d.areas, a)
+
+		for _, p := range a.Parameters {
+			p.complete(kinds[p.Kind])
+		}
+		for _, op := range a.Operations {
+			op.area = a
+			for _, variant := range slices.Sorted(maps.Keys(op.Routes)) {
+				op.routes = append(op.routes, newRoute(op, variant))
+			}
+			d.operations[op.Name] = op
+			d.routes = append(d.routes, op.routes...)
+		}
+	}
+	return d
+})
+
+// mustRead panics on an error, because the files are part of the program.
+func mustRead[T any](name string) (content T) {
+	text, err := files.ReadFile("operations/" + name + ".yaml")
+	if err == nil {
+		err = yaml.UnmarshalWithOptions(text, &content, yaml.DisallowUnknownField())
+	}
+	if err != nil {
+		panic(fmt.Sprintf("read %s.yaml of the sweep: %v", name, err))
+	}
+	return content
+}
+
+// complete adds the values that follow from the kind and the limit.
+func (p *parameter) complete(kind values) {
+	v := &p.Values
+	v.IsJSON = v.IsJSON || kind.IsJSON
+	v.Valid = append(v.Valid, kind.Valid...)
+	v.Unusual = append(v.Unusual, kind.Unusual...)
+	v.Malformed = append(v.Malformed, kind.Malformed...)
+
+	if p.Limit > 0 {
+		v.Unusual = append(v.Unusual, fmt.Sprintf("<%d>", p.Limit))
+		v.Invalid = append(v.Invalid, fmt.Sprintf("<%d>", p.Limit+1))
+	}
+}
+
+func (p *parameter) ordinary() string {
+	if p == nil || p.Ordinary == nil {
+		return absent
+	}
+	return *p.Ordinary
+}
+
+// step is a request with the variables that differ from their ordinary values, or a time without requests.
+type step struct {
+	// route is nil for a wait.
+	route *route
+	with  variables
+	wait  string
+}
+
+// The steps that wait.
+const (
+	pause  = "pause"  // until reads show the writes before it
+	reload = "reload" // until the server has reloaded its cache of accounts
+)
+
+// parseVariables reads "weight=2 port=12".
+func parseVariables(text string) variables {
+	with := variables{}
+	for field := range strings.FieldsSeq(text) {
+		name, value, _ := strings.Cut(field, "=")
+		with[name] = value
+	}
+	return with
+}

@@ -1,0 +1,142 @@
+package sweep
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/sequence"
+	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/internal/test/golden"
+	"github.com/nacos-tck/nacos-tck/wire"
+)
+
+// checksByRoute returns the ids of the checks that send each described route.
+func checksByRoute() map[string][]string {
+	checks := map[string][]string{}
+	for _, r := range described().routes {
+		checks[r.String()] = append(checks[r.String()], "`"+(&testCase{route: r}).check()+"`")
+	}
+	return checks
+}
+
+func TestEachRouteIsDescribedOrOmitted(t *testing.T) {
+	checks := checksByRoute()
+	lines, reasons := map[string][]string{}, map[string]string{}
+	for _, name := range release.Lines() {
+		l := newLine(name)
+		maps.Copy(reasons, l.omissions())
+		for _, route := range l.served {
+			lines[route] = append(lines[route], name)
+		}
+	}
+	for route := range checks {
+		if lines[route] == nil {
+			t.Errorf("%s is described, but no line serves it", route)
+		}
+	}
+
+	page := []byte("# Routes\n\nAll routes of the reference server, and the checks of [the sweep](sweep.md) that send them. " +
+		"`make generate` writes this page.\n\n| route | lines | checks, or why the sweep leaves such routes out |\n|---|---|---|\n")
+	for _, route := range slices.Sorted(maps.Keys(lines)) {
+		text := cmp.Or(strings.Join(checks[route], ", "), reasons[route])
+		if text == "" {
+			t.Errorf("%s: expected an operation or a row in omitted.yaml, found neither", route)
+		}
+		page = fmt.Appendf(page, "| `%s` | %s | %s |\n", route, strings.Join(lines[route], ", "), text)
+	}
+	golden.Check(t, "../../../docs/reference/routes.md", page)
+}
+
+// TestOperationsOfExploreAgree keeps the description equal to the requests of package api, which explore sends.
+func TestOperationsOfExploreAgree(t *testing.T) {
+	for _, explored := range sequence.Operations() {
+		for _, v := range explored.APIs {
+			request, _ := sequence.Call{Step: sequence.Step{Do: explored.Name, API: v.Name}}.Request()
+			sent := request.Method + " " + request.Path
+			if request.Payload != nil {
+				sent = wire.TypeOf(request.Payload)
+			}
+			if sent == " " || explored.Area == sequence.Locks {
+				continue
+			}
+
+			isDescribed := slices.ContainsFunc(described().routes, func(r *route) bool {
+				stem, hasVariable := strings.CutSuffix(r.String(), "*")
+				return sent == stem || (hasVariable && strings.HasPrefix(sent, stem))
+			})
+			if !isDescribed {
+				t.Errorf("%s over %s sends %s, which is not described", explored.Name, v.Name, sent)
+			}
+		}
+	}
+}
+
+// TestStepsNameWhatExists matters because a line leaves out the steps that it does not know.
+func TestStepsNameWhatExists(t *testing.T) {
+	for _, a := range described().areas {
+		steps := slices.Concat(slices.Collect(maps.Values(a.States))...)
+		situations := slices.Collect(maps.Values(a.Stored))
+		for _, race := range a.Races {
+			situations = append(situations, situation{Given: race.Given, Reads: race.Steps[:]})
+		}
+		for _, op := range a.Operations {
+			situations = append(situations, situation{Given: op.Given, Reads: op.Reads}, situation{Given: op.Needs, Reads: op.Undo})
+			for _, s := range op.Cases {
+				situations = append(situations, s)
+				steps = append(steps, op.Name+" "+s.With)
+			}
+		}
+
+		for _, s := range situations {
+			steps = append(steps, s.Reads...)
+			if s.Given != "" && a.States[s.Given] == nil {
+				t.Errorf("the area %s has no state %s", a.name, s.Given)
+			}
+		}
+		for _, text := range steps {
+			checkStep(t, text)
+		}
+	}
+}
+
+func checkStep(t *testing.T, text string) {
+	name, with, _ := strings.Cut(text, " ")
+	name, _, _ = strings.Cut(name, ".")
+	op := described().operations[name]
+	if op == nil && name != pause && name != reload {
+		t.Fatalf("%q names no operation", text)
+	}
+
+	for key := range parseVariables(with) {
+		if op.area.Parameters[key] == nil && key != "connection" {
+			t.Errorf("%q: the area has no parameter %s", text, key)
+		}
+	}
+}
+
+func TestRecordingsAndExemptionsFitTheCases(t *testing.T) {
+	unused := mustRead[[]exemption]("exemptions")
+	for _, line := range recordedLines() {
+		l := confirmedOn(line)
+		ids := map[string]bool{}
+		for _, c := range l.allCases() {
+			_, isRecorded := l.recorded[c.id()]
+			if ids[c.id()] || !isRecorded {
+				t.Fatalf("line %s: expected %q once and with a recording; docs/reference/sweep.md says how to record it", line, c.id())
+			}
+			ids[c.id()] = true
+		}
+
+		unused = slices.DeleteFunc(unused, func(e exemption) bool {
+			return e.Reason != "" && e.holdsFor(l.Release) && slices.ContainsFunc(slices.Collect(maps.Keys(ids)), e.pattern().MatchString)
+		})
+	}
+
+	for _, e := range unused {
+		t.Errorf("the exemption %q has no case or no reason", e.Cases)
+	}
+}

@@ -1,0 +1,84 @@
+package sweep
+
+import (
+	"context"
+	"net"
+	"net/netip"
+	"runtime/debug"
+	"testing"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/wire/memnet"
+)
+
+// TestMain reduces garbage collection, because the runs allocate much.
+func TestMain(m *testing.M) {
+	debug.SetGCPercent(400)
+	m.Run()
+}
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return value
+}
+
+// startReference starts a reference server in memory, with authentication and with its console.
+func startReference(t *testing.T, line string) *embedded.Source {
+	t.Helper()
+	const console = "127.0.0.1:8080"
+	consoleNetwork := &memnet.Network{}
+	options := []refserver.Option{refserver.WithAuthentication(refserver.PasswordAuthentication("secret"))}
+	if embedded.HasConsole(line) {
+		options = append(options, refserver.WithConsoleListener(must(consoleNetwork.Listen(netip.MustParseAddrPort(console)))))
+	}
+	source := must(embedded.StartInMemory(embedded.Options{Line: line, Options: options}))
+	t.Cleanup(func() { source.Close() })
+
+	target := source.Target()
+	dial := target.Dial
+	target.Dial = func(ctx context.Context, address string) (net.Conn, error) {
+		if address == console {
+			return consoleNetwork.Dial(ctx, address)
+		}
+		return dial(ctx, address)
+	}
+
+	target.User, target.Password = "nacos", "secret"
+	if err := target.LogIn(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	return source
+}
+
+// fullSweep returns a sweep that leaves no case out.
+func fullSweep(line string) *Sweep {
+	hasAll := func(string) fixtures.Support { return fixtures.Answered }
+	return New(Options{Line: line, HasConsole: true, MayLeaveData: true, Feature: hasAll})
+}
+
+// allCases returns the cases of a line, whether or not they were recorded.
+func (l *line) allCases() (all []*testCase) {
+	for _, r := range described().routes {
+		if l.serves(r) {
+			all = append(all, l.cases(r)...)
+			all = append(all, callerCases(r)...)
+		}
+	}
+	return all
+}
+
+// observe makes one attempt at each case.
+func observe(t *testing.T, s *Sweep, target *fixtures.Target, cases []*testCase, isPatient bool) map[*testCase]*attempt {
+	r := s.newRun(target)
+	defer r.closeClients()
+
+	attempts := map[*testCase]*attempt{}
+	r.round(t.Context(), cases, isPatient, func(c *testCase, a *attempt) { attempts[c] = a })
+	return attempts
+}
+
+func recordedLines() []string { return []string{"1.4", "2.5", "3.2"} }

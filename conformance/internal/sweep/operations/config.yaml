@@ -1,0 +1,378 @@
+inDatabase: true
+
+parameters:
+  namespace: {as: {all: namespaceId, v1: tenant, grpc: tenant}, kind: name, names: true, ordinary: "tck-sweep_{space}", limit: 64, default: true}
+  group: {as: {v3: groupName, console: groupName}, kind: name, names: true, ordinary: "tck-g_{id}", valid: ["$.x:x"], limit: 128}
+  dataId: {kind: name, names: true, ordinary: "tck-c_{id}", valid: ["$.x:x", <200>], invalid: [<257>]}
+  content: {ordinary: "new=1", valid: [" a\r\n\tb+c&d=%41'\"\\ \n", 中文, "null", <70000>], invalid: [<absent>, "", " "]}
+  type: {as: {grpc: additionMap.type}, kind: word, ordinary: properties, valid: [<absent>, yaml], unusual: [json, text]}
+  desc: {as: {grpc: additionMap.desc}, kind: text, ordinary: new, limit: 128}
+  appName: {as: {grpc: additionMap.appName}, ordinary: new-app, valid: [<absent>], unusual: ["", 中文, <128>]}
+  tags:
+    as: {all: configTags, v1: config_tags, grpc: additionMap.config_tags}
+    ordinary: red
+    valid: [<absent>, "a,b,c,d,e"]
+    unusual: [""]
+    invalid: ["a,b,c,d,e,f"]
+    limit: 64
+  use: {as: {grpc: additionMap.use, v3: "", console: ""}, ordinary: new-use, limit: 32}
+  effect: {as: {grpc: additionMap.effect, v3: "", console: ""}, ordinary: new-effect, limit: 32}
+  schema: {as: {grpc: additionMap.schema, v3: "", console: ""}, ordinary: new-schema}
+  srcUser: {as: {v1: src_user, grpc: additionMap.src_user}, unusual: [somebody]}
+  encryptedDataKey: {as: {grpc: additionMap.encryptedDataKey}, unusual: [key]}
+  casMd5: {as: {all: "header:casMd5", grpc: casMd5}, unusual: [""]}
+  betaIps: {as: {all: "header:betaIps", grpc: additionMap.betaIps}, ordinary: 127.1.0.2, valid: ["127.1.0.2,127.1.0.3"]}
+  tag: {as: {grpc: additionMap.tag}, names: true, ordinary: blue, limit: 16}
+  readTag: {as: {all: tag}, ordinary: "{tag}", malformed: [unknown, "a b"]}
+  grayName: {kind: name, names: true, ordinary: blue}
+  grayRuleExp: {kind: word, ordinary: region=hz, valid: [region=sh], malformed: [<absent>]}
+  grayPriority: {kind: number, ordinary: "3"}
+  # Ids are either those of the case, or so high that no server has them.
+  configId: {ordinary: "9000000000000000001"}
+  historyId: {ordinary: "9000000000000000001"}
+  ids: {ordinary: "{configId}", valid: ["9000000000000000001,{configId}", "{configId},9000000000000000001"], malformed: [x]}
+  exportedIds: {as: {all: ids}, ordinary: "", valid: ["{configId}"], malformed: [x]}
+  nid: {ordinary: "{historyId}", malformed: [<absent>, x, "-1"]}
+  previousOf: {as: {all: id}, ordinary: "{configId}", malformed: [<absent>, x, "-1"]}
+  policy: {kind: word, ordinary: OVERWRITE, valid: [SKIP, ABORT, <absent>]}
+  archive:
+    as: {all: "file:"}
+    ordinary: "{group}/{dataId}|imported|.metadata.yml|metadata:\n- {dataId: {dataId}, group: {group}, type: yaml, appName: imported, desc: imported}"
+    unusual:
+      - "{group}/{dataId}|without metadata"
+      - "{group}/{dataId}|old format|.meta.yml|{group}.{dataId}.app=imported"
+      - "$|stray|a|{group}/unlisted|a"
+      - "$\n- {dataId: missing, group: {group}, type: text}"
+    malformed: [<absent>, "stray|a", ".metadata.yml|metadata: []", ".metadata.yml|metadata:\n- {dataId: a}", ".meta.yml|a"]
+  clones:
+    as: {all: "body:"}
+    ordinary: '[{"cfgId":"{configId}","dataId":"{copy}","group":"{group}","configId":"{configId}","targetDataId":"{copy}","targetGroupName":"{group}"}]'
+    # Not [null]: without any id, a server can clone a whole namespace.
+    malformed: ["[]", "{", '[{"cfgId":"{configId}","configId":"{configId}"}]']
+  copy: {ordinary: "tck-copy_{id}"}
+  search: {ordinary: blur, valid: [accurate]}
+  dataIdPattern: {as: {all: dataId}, kind: pattern, ordinary: "", valid: ["tck-c_{id}", "tck-c_*", "tck-d-*", "*_x", "tck-*{id}", "*", tck-c]}
+  groupPattern: {as: {all: group, v3: groupName, console: groupName}, kind: pattern, ordinary: "tck-g_{id}", valid: ["", "*_x", "*{id}", tck-g]}
+  appFilter: {as: {all: appName}, valid: [old-app, old, ""], malformed: ["'"]}
+  tagFilter: {as: {all: configTags, v1: config_tags, v2: config_tags}, valid: [green, "green,red", none, ""], malformed: ["'", ","]}
+  typeFilter: {as: {all: type, v1: types, v2: ""}, valid: [yaml, "yaml,json", ""], malformed: ["'"]}
+  contentFilter: {as: {all: configDetail, v2: config_detail}, ordinary: "*old*", valid: ["*new*", "*none*", ""], malformed: ["'"]}
+  md5: {ordinary: 149603e6c03516362a8da23f624db945}
+  listened:
+    as: {grpc: configListenContexts}
+    kind: json
+    ordinary: '[{"dataId":"{dataId}","group":"{group}","tenant":"{namespace}","md5":"{md5}"}]'
+  polled:
+    as: {all: Listening-Configs}
+    ordinary: "{dataId}\x02{group}\x02{md5}\x02{namespace}\x01"
+    malformed: [<absent>, "", "a\x01", "a\x02b\x02c\x02d\x02e\x01"]
+  ip: {ordinary: "{address}", malformed: [<absent>, ""]}
+  all: {kind: boolean}
+  aggregation: {as: {v1: ""}, kind: boolean}
+  quota: {kind: number, ordinary: "7", valid: [<absent>]}
+  maxSize: {ordinary: "70000", valid: [<absent>]}
+  pageNo: {kind: number, pages: true, ordinary: "1", valid: ["2"], malformed: [<absent>]}
+  pageSize: {kind: number, pages: true, ordinary: "100", valid: ["2", "1"], malformed: [<absent>, "501"]}
+
+states:
+  namespace: ["create-namespace namespace=tck-sweep_{space}"]
+  config: [&old publish content=old type=yaml desc=old appName=old-app tags=green use=old effect=old schema=old]
+  identified: [*old, get-config-details]
+  copied: [*old, get-config-details, "publish dataId={copy}"]
+  beta: [*old, publish-beta content=beta betaIps=127.1.0.9]
+  deleted: [*old, delete-config]
+  tagged: [*old, publish-tagged]
+  gray: [*old, publish-gray]
+  history: [*old, pause, publish content=second, pause, publish content=third, get-config-details, list-history]
+  listened: [*old, pause, listen]
+  quota: [set-capacity]
+  twins:
+    - publish dataId=tck-z_{id} type=json
+    - *old
+    - publish dataId=tck-d-{id}
+    - publish dataId=tck-c_{id}_x tags=<absent> appName=<absent>
+    - publish dataId=tck-a_{id}
+    - publish group=$_x
+    - publish namespace=$_x
+    - get-config-details
+  # In SQL, the _ of the ordinary names matches these names too.
+  lookalikes: [*old, "publish dataId=tck-c-{id}", "publish group=tck-g-{id}", "publish namespace=tck-sweep-{space}"]
+
+operations:
+  - name: publish
+    access: write
+    routes: &publish
+      v1-client: POST /v1/cs/configs
+      v2: POST /v2/cs/config
+      v3: POST /v3/admin/cs/config
+      console: POST /v3/console/cs/config
+      grpc: ConfigPublishRequest
+    parameters: [namespace, group, dataId, content, type, desc, appName, tags, use, effect, schema, srcUser, encryptedDataKey, casMd5]
+    pairs: [type, desc, appName, tags]
+    reads: &configReads [get-config, get-config-details]
+    undo: [delete-config]
+    cases:
+      again: {given: config}
+      again with the same content: {given: config, with: content=old}
+      again with only content: {given: config, with: type=<absent> desc=<absent> appName=<absent> tags=<absent>}
+      with the current checksum: {given: config, with: "casMd5={md5}"}
+      with an outdated checksum: {given: config, with: casMd5=0, over: http}
+      beside a beta: {given: beta}
+  - name: delete-config
+    access: write
+    item: stored-config # without reads, because the cache of a busy server can lack what is stored
+    routes:
+      v1-client: DELETE /v1/cs/configs
+      v2: DELETE /v2/cs/config
+      v3: DELETE /v3/admin/cs/config
+      console: DELETE /v3/console/cs/config
+      grpc: ConfigRemoveRequest
+    parameters: &config [namespace, group, dataId]
+    given: config
+    reads: *configReads
+    cases:
+      of a similar name: {with: "dataId=tck-c-{id}", reads: ["get-config dataId=tck-c_{id}"]}
+  - name: delete-config-by-id
+    access: write
+    routes:
+      v1: DELETE /v1/cs/configs?delType=ids&tenant={namespace}
+      v3: DELETE /v3/admin/cs/config/batch?namespaceId={namespace}
+      console: DELETE /v3/console/cs/config/batchDelete?namespaceId={namespace}
+    parameters: [ids]
+    given: identified
+    reads: *configReads
+  - name: describe-config
+    access: write
+    routes: {v3: PUT /v3/admin/cs/config/metadata}
+    parameters: [namespace, group, dataId, desc, tags]
+    pairs: [desc, tags]
+    given: config
+    reads: *configReads
+  - name: publish-beta
+    access: write
+    routes: *publish
+    parameters: [namespace, group, dataId, content, betaIps, casMd5]
+    given: config
+    reads: &betaReads [get-config, get-beta]
+    undo: [delete-config, delete-beta]
+    cases:
+      again: {given: beta}
+  - name: delete-beta
+    access: write
+    item: beta
+    routes: {v1: "DELETE /v1/cs/configs?beta=true", v3: DELETE /v3/admin/cs/config/beta, console: DELETE /v3/console/cs/config/beta}
+    parameters: *config
+    given: beta
+    reads: *betaReads
+  - name: publish-tagged
+    access: write
+    routes: *publish
+    parameters: [namespace, group, dataId, content, tag]
+    given: config
+    reads: &tagReads [get-config, get-tagged]
+    undo: [delete-config, delete-tagged]
+    lasts: true
+  - name: delete-tagged
+    access: write
+    routes: {v1-client: "DELETE /v1/cs/configs?tag={tag}", v2: "DELETE /v2/cs/config?tag={tag}", v3: "DELETE /v3/admin/cs/config?tag={tag}", grpc: "ConfigRemoveRequest?tag={tag}"}
+    parameters: *config
+    given: tagged
+    reads: *tagReads
+  - name: publish-gray
+    access: write
+    routes: {v3: "POST /v3/admin/cs/config/gray?grayType=tagv2&grayVersion=1.0.0"}
+    parameters: [namespace, group, dataId, content, grayName, grayRuleExp, grayPriority]
+    given: config
+    reads: &grayReads [get-config, get-gray]
+    undo: [delete-config, delete-gray]
+    lasts: true
+  - name: delete-gray
+    access: write
+    routes: {v3: DELETE /v3/admin/cs/config/gray}
+    parameters: [namespace, group, dataId, grayName]
+    given: gray
+    reads: *grayReads
+  - name: import-config
+    access: write
+    routes:
+      v1: POST /v1/cs/configs?import=true&namespace={namespace}
+      v3: POST /v3/admin/cs/config/import?namespaceId={namespace}
+      console: POST /v3/console/cs/config/import?namespaceId={namespace}
+    parameters: [policy, archive]
+    needs: namespace
+    given: config
+    reads: *configReads
+    undo: [delete-config]
+    cases: &unknownNamespace
+      into an unknown namespace: {with: "namespace=tck-sweep-{space}"}
+  - name: clone-config
+    access: write
+    routes:
+      v1: POST /v1/cs/configs?clone=true&tenant={namespace}
+      v3: POST /v3/admin/cs/config/clone?namespaceId={namespace}
+      console: POST /v3/console/cs/config/clone?targetNamespaceId={namespace}&namespaceId={namespace}
+    parameters: [policy, clones]
+    needs: namespace
+    given: copied
+    reads: [get-config, "get-config-details dataId={copy}"]
+    undo: ["delete-config dataId={copy}"]
+    cases: *unknownNamespace
+  - name: listen
+    access: read
+    routes: {grpc: "ConfigBatchListenRequest?listen=true"}
+    parameters: [listened]
+    given: config
+    reads: [list-listeners]
+    cases: &outdated
+      with an outdated checksum: {with: md5=0}
+  - name: stop-listening
+    access: read
+    routes: {grpc: "ConfigBatchListenRequest?listen=false"}
+    parameters: [listened]
+    given: listened
+    reads: [list-listeners]
+  - name: set-capacity
+    access: admin
+    routes: {v1: "POST /v1/cs/capacity?tenant=tck-quota-{id}", v3: "POST /v3/admin/cs/capacity?namespaceId=tck-quota-{id}"}
+    parameters: [quota, maxSize]
+    pairs: [quota, maxSize]
+    reads: [get-capacity]
+    lasts: true
+  - name: set-group-capacity
+    access: admin
+    routes: {v1: POST /v1/cs/capacity, v3: POST /v3/admin/cs/capacity}
+    parameters: [group, quota, maxSize]
+    reads: [get-group-capacity]
+    lasts: true
+
+  - name: get-config
+    access: read
+    routes: {v1-client: GET /v1/cs/configs, v2: GET /v2/cs/config, v3-client: GET /v3/client/cs/config, grpc: ConfigQueryRequest}
+    parameters: *config
+    given: twins
+  - name: get-config-details
+    access: read
+    routes: {v1: "GET /v1/cs/configs?show=all", v1-catalog: GET /v1/cs/configs/catalog, v3: GET /v3/admin/cs/config, console: GET /v3/console/cs/config}
+    parameters: *config
+    given: twins
+    yields: {configId: id}
+  - name: get-beta
+    access: read
+    routes: {v1: "GET /v1/cs/configs?beta=true", v3: GET /v3/admin/cs/config/beta, console: GET /v3/console/cs/config/beta}
+    parameters: *config
+    given: beta
+  - name: get-tagged
+    access: read
+    routes: {v1-client: GET /v1/cs/configs, v2: GET /v2/cs/config, grpc: ConfigQueryRequest}
+    parameters: [namespace, group, dataId, readTag]
+    given: tagged
+  - name: get-gray
+    access: read
+    routes: {v3: GET /v3/admin/cs/config/gray}
+    parameters: [namespace, group, dataId, grayName]
+    given: gray
+  - name: poll
+    access: read
+    routes: {v1-client: "POST /v1/cs/configs/listener?header:Long-Pulling-Timeout=30000&header:Long-Pulling-Timeout-No-Hangup=true&Listening-Configs=tck-none\x02{group}\x020\x02{namespace}\x01{polled}"}
+    given: twins
+    cases: *outdated
+  - name: poll-briefly
+    access: read
+    routes: {v1-client: POST /v1/cs/configs/listener}
+    parameters: [polled]
+    given: twins
+    shows: []
+  - name: search-configs
+    access: read
+    routes: {v1: GET /v1/cs/configs, v3: GET /v3/admin/cs/config/list, console: GET /v3/console/cs/config/list}
+    parameters: [namespace, search, dataIdPattern, groupPattern, appFilter, tagFilter, typeFilter, pageNo, pageSize]
+    pairs: [search, dataIdPattern, groupPattern, appFilter, tagFilter, typeFilter, pageNo, pageSize]
+    given: twins
+    cases: &lookalikes
+      for a pattern with _ beside names with -: {given: lookalikes, with: dataIdPattern=tck-c_*}
+      for a name with _ beside names with -: {given: lookalikes, with: "search=accurate dataIdPattern={dataId}"}
+  - name: search-contents
+    access: read
+    routes: {v2: "GET /v2/cs/config/searchDetail?tenant={namespace}", v3: "GET /v3/admin/cs/config/list?namespaceId={namespace}", console: "GET /v3/console/cs/config/searchDetail?namespaceId={namespace}"}
+    parameters: [contentFilter, search, dataIdPattern, groupPattern, appFilter, tagFilter, typeFilter, pageNo, pageSize]
+    pairs: [contentFilter, dataIdPattern, groupPattern, appFilter, tagFilter, typeFilter, pageSize]
+    given: twins
+    cases: *lookalikes
+  - name: list-configs
+    access: read
+    routes:
+      v1: GET /v1/cs/history/configs?tenant={namespace}
+      v2: GET /v2/cs/history/configs?namespaceId={namespace}
+      v3: GET /v3/admin/cs/history/configs?namespaceId={namespace}
+      console: GET /v3/console/cs/history/configs?namespaceId={namespace}
+    given: twins
+  - name: export-config
+    access: read
+    routes:
+      v1: GET /v1/cs/configs?exportV2=true&tenant={namespace}
+      v1-old: GET /v1/cs/configs?export=true&tenant={namespace}
+      v3: GET /v3/admin/cs/config/export?namespaceId={namespace}
+      console: GET /v3/console/cs/config/export2?namespaceId={namespace}
+    parameters: [exportedIds, dataIdPattern, groupPattern, appFilter]
+    pairs: [dataIdPattern, groupPattern, appFilter]
+    given: twins
+  - name: list-history
+    access: read
+    routes: {v1: "GET /v1/cs/history?search=accurate", v2: GET /v2/cs/history/list, v3: GET /v3/admin/cs/history/list, console: GET /v3/console/cs/history/list}
+    parameters: [namespace, group, dataId, pageNo, pageSize]
+    pairs: [pageNo, pageSize]
+    given: history
+    ordered: true
+    yields: {historyId: id}
+  - name: get-history
+    access: read
+    routes: {v1: GET /v1/cs/history, v2: GET /v2/cs/history, v2-detail: GET /v2/cs/history/detail, v3: GET /v3/admin/cs/history, console: GET /v3/console/cs/history}
+    parameters: [namespace, group, dataId, nid]
+    given: history
+    cases: &foreignRow
+      in another namespace: {with: "namespace=tck-sweep-{space}"}
+      of another configuration: {with: "dataId=tck-c-{id}"}
+  - name: get-previous
+    access: read
+    routes: {v1: GET /v1/cs/history/previous, v2: GET /v2/cs/history/previous, v3: GET /v3/admin/cs/history/previous, console: GET /v3/console/cs/history/previous}
+    parameters: [namespace, group, dataId, previousOf]
+    given: history
+    cases: *foreignRow
+  - name: list-listeners
+    access: read
+    routes: {v1: GET /v1/cs/configs/listener, v3: GET /v3/admin/cs/config/listener, console: GET /v3/console/cs/config/listener}
+    parameters: [namespace, group, dataId, aggregation]
+    given: listened
+  - name: list-listened
+    access: read
+    routes: {v1: GET /v1/cs/listener, v3: GET /v3/admin/cs/listener, console: GET /v3/console/cs/config/listener/ip}
+    parameters: [ip, namespace, all, aggregation]
+    given: listened
+    cases:
+      of all namespaces: {with: namespace=<absent> all=true}
+  - name: get-client-copies
+    access: admin
+    routes: {v1: GET /v1/cs/metrics/current, v1-cluster: GET /v1/cs/metrics/cluster, v3: GET /v3/admin/cs/metrics/ip, v3-cluster: GET /v3/admin/cs/metrics/cluster}
+    parameters: [ip, namespace, group, dataId]
+    shows: []
+  # Nacos adds a row for a quota when it is read.
+  - name: get-capacity
+    access: admin
+    routes: {v1: "GET /v1/cs/capacity?tenant=tck-quota-{id}", v3: "GET /v3/admin/cs/capacity?namespaceId=tck-quota-{id}"}
+    given: quota
+    lasts: true
+  - name: get-group-capacity
+    access: admin
+    routes: {v1: GET /v1/cs/capacity, v3: GET /v3/admin/cs/capacity}
+    parameters: [group]
+    lasts: true
+
+races:
+  - {given: config, steps: [publish content=a, publish content=b]}
+  - {given: config, steps: [delete-config, "publish dataId={copy}"]}
+  - {given: listened, steps: [stop-listening, listen connection=b]}
+
+stored:
+  configuration: {given: config, reads: [get-config, get-config-details, list-history]}
+  beta: {given: beta, reads: [get-beta]}
+  deletion: {given: deleted, reads: [get-config, list-history]}

@@ -1,0 +1,67 @@
+inDatabase: true
+
+parameters:
+  namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-n_{id}", valid: [$-x, $_x], unusual: [$*, $%, "$'"]}
+  # Without an id, Nacos would choose one that the run could not delete.
+  newId: {as: {all: namespaceId, v1: customNamespaceId, console: customNamespaceId}, ordinary: "{namespace}"}
+  name: {as: {all: namespaceName}, ordinary: "tck-new-{id}", valid: [$ 中文, "$'", <128>], invalid: [$@, $*], malformed: [<absent>, ""]}
+  newName: {as: {all: namespaceName, v1: namespaceShowName}, ordinary: "tck-new-{id}", valid: [$ 中文, "$'", <128>], invalid: [$@, $*], malformed: [<absent>, ""]}
+  namespaceDesc: {kind: text, ordinary: new, valid: [<256>]}
+
+states:
+  namespace: [&old "create-namespace name=tck-old-{id} namespaceDesc=old"]
+  similar: [*old, &twin "create-namespace namespace=tck-n-{id} name=tck-twin-{id}"]
+  twins: [*old, *twin, "publish namespace=tck-n_{id}"]
+
+operations:
+  - name: create-namespace
+    access: admin
+    routes: {v1: POST /v1/console/namespaces, v2: POST /v2/console/namespace, v3: POST /v3/admin/core/namespace, console: POST /v3/console/core/namespace}
+    parameters: [newId, name, namespaceDesc]
+    reads: [get-namespace]
+    undo: [delete-namespace]
+    cases:
+      again: {given: namespace}
+      beside a similar id: {given: namespace, with: "namespace=tck-n-{id}"}
+      with the longest id: {with: namespace=<64>}
+      with too long an id: {with: namespace=<129>}
+      with a wildcard in the id: {with: namespace=$*}
+  - name: rename-namespace
+    access: admin
+    routes: {v1: "PUT /v1/console/namespaces?namespace={namespace}", v2: PUT /v2/console/namespace, v3: PUT /v3/admin/core/namespace, console: PUT /v3/console/core/namespace}
+    parameters: [namespace, newName, namespaceDesc]
+    given: namespace
+    reads: [get-namespace]
+    undo: [delete-namespace]
+    cases: &similar
+      beside a similar id: {given: similar, reads: [list-namespaces]}
+  - name: delete-namespace
+    access: admin
+    item: namespace
+    routes: {v1: DELETE /v1/console/namespaces, v2: DELETE /v2/console/namespace, v3: DELETE /v3/admin/core/namespace, console: DELETE /v3/console/core/namespace}
+    parameters: [namespace]
+    given: namespace
+    reads: [get-namespace, check-namespace]
+    cases: *similar
+  - name: get-namespace
+    access: admin
+    routes: {v1: "GET /v1/console/namespaces?show=all", v2: GET /v2/console/namespace, v3: GET /v3/admin/core/namespace, console: GET /v3/console/core/namespace}
+    parameters: [namespace]
+    given: twins
+  - name: check-namespace
+    access: admin
+    routes: {v1: "GET /v1/console/namespaces?checkNamespaceIdExist=true", v3: GET /v3/admin/core/namespace/check, console: GET /v3/console/core/namespace/exist}
+    parameters: [newId]
+    given: twins
+  - name: list-namespaces
+    access: admin
+    routes: {v1: GET /v1/console/namespaces, v2: GET /v2/console/namespace/list, v3: GET /v3/admin/core/namespace/list, console: GET /v3/console/core/namespace/list}
+    given: twins
+    showsOthers: true
+
+races:
+  - {given: namespace, steps: [rename-namespace, delete-namespace]}
+  - {steps: [create-namespace, "create-namespace name=tck-other-{id} namespaceDesc=other"]}
+
+stored:
+  namespace: {given: namespace, reads: [get-namespace]}

@@ -1,0 +1,399 @@
+parameters:
+  namespace: {as: {all: namespaceId, grpc: namespace}, kind: name, names: true, ordinary: "tck-sweep_{space}", limit: 64, valid: [public], default: true}
+  group: {as: {all: groupName}, kind: name, names: true, ordinary: "tck-g_{id}", limit: 128, default: true}
+  service: {as: {all: serviceName}, kind: name, names: true, ordinary: "tck-s_{id}", valid: ["$.x:x"], limit: 512}
+  groupedService: {as: {all: serviceName}, ordinary: "{group}@@{service}", malformed: [<absent>]}
+  cluster: {as: {all: clusterName, grpc: instance.clusterName}, names: true, ordinary: east, limit: 64, valid: [East, east-1], invalid: ["a,b"], default: true}
+  ip: {as: {grpc: instance.ip}, names: true, ordinary: "{address}", malformed: [<absent>, ""]}
+  port: {as: {grpc: instance.port}, isJSON: true, names: true, ordinary: "11", valid: ["65535"], invalid: ["65536", "-1"], malformed: [<absent>, "", x]}
+  ephemeral: {as: {grpc: instance.ephemeral}, isJSON: true, ordinary: "true"}
+  weight:
+    as: {grpc: instance.weight}
+    isJSON: true
+    ordinary: "3"
+    valid: ["0", "0.01", "2.5", "10000", <absent>]
+    invalid: ["-1", "10001"]
+    malformed: ["", x]
+  healthy: {as: {grpc: instance.healthy}, kind: boolean, ordinary: "true"}
+  enabled: {as: {grpc: instance.enabled}, kind: boolean, ordinary: "true"}
+  metadata:
+    as: {grpc: instance.metadata}
+    kind: json
+    ordinary: '{"zone":"new","added":"1"}'
+    valid: [<absent>, "{}", '{"zone":""}', '{"a.b/c":"x=1,y &+%41\"","中":"文"}', '{"Zone":"A","zone":"a"}']
+    unusual: ["zone=b,added=2"]
+  instances:
+    kind: json
+    ordinary: '[{"ip":"{ip}","port":{port},"clusterName":"{cluster}"}]'
+    valid:
+      - <absent>
+      - '[{"ip":"{ip}","port":19,"clusterName":"east"},{"ip":"{ip}","port":12,"clusterName":"east"}]'
+    unusual: ['[{"ip":"{ip}","port":11}]']
+  consistencyType: {kind: word, ordinary: ephemeral, unusual: [persist, <absent>]}
+  beat:
+    kind: json
+    valid: ['{"ip":"{ip}","port":{port},"cluster":"{cluster}","serviceName":"{group}@@{service}","weight":1,"metadata":{"zone":"beat"}}']
+  clusters: {as: {all: clusterName, v1: clusters, grpc: cluster}, kind: pattern, ordinary: east, valid: [west, "east,west", East, eas, "", <absent>]}
+  subscribedClusters: {as: {all: clusters}, ordinary: "", valid: [east, west, "east,west"]}
+  healthyOnly: {kind: boolean, ordinary: "false", valid: ["true"]}
+  # Nacos fails if one of these two removes an instance from the page.
+  onlyHealthy: {as: {all: healthyOnly}, malformed: ["true", "false"]}
+  enabledOnly: {malformed: ["true", "false"]}
+  protectThreshold: {ordinary: "0.25", valid: ["0", "1", <absent>], malformed: ["", x, "-1", "2"]}
+  selector:
+    kind: json
+    valid: ['{"type":"label","expression":"CONSUMER.label.a = PROVIDER.label.a"}', '{"type":"none"}']
+    malformed: ['{"type":"unknown"}', "{}"]
+  serviceType: {as: {all: ephemeral, v1: ""}, kind: boolean, ordinary: "true"}
+  healthChecker:
+    kind: json
+    ordinary: '{"type":"NONE"}'
+    valid: ['{"type":"TCP"}', '{"type":"HTTP","path":"/a","headers":"a:b","expectedResponseCode":204}']
+    malformed: [<absent>, '{"type":"unknown"}']
+  checkPort: {ordinary: "14", valid: ["15"], malformed: [<absent>, " ", x]}
+  useInstancePort4Check: {kind: boolean, ordinary: "false"}
+  serviceNameParam: {kind: pattern, ordinary: "tck-s_{id}", valid: [<absent>, "tck-s-{id}", "s_{id}", none]}
+  groupNameParam: {kind: pattern, ordinary: "tck-g_{id}", valid: [<absent>, "tck-g-{id}", none]}
+  ignoreEmptyService: {as: {v1: hasIpCount}, kind: boolean, valid: ["true"]}
+  withInstances: {malformed: ["true", maybe]}
+  expr: {kind: pattern, ordinary: "tck-s_{id}", valid: [none]}
+  aggregation: {kind: boolean}
+  clientId: {kind: word, ordinary: "{connectionId}", valid: ["{ip}:12#true"], malformed: [<absent>]}
+  clientIP: {as: {all: ip}, valid: ["{address}"]}
+  clientPort: {as: {all: port}, valid: ["12"], malformed: [x]}
+  pageNo: {kind: number, pages: true, ordinary: "1", valid: ["2"], malformed: [<absent>]}
+  pageSize: {kind: number, pages: true, ordinary: "100", valid: ["2", "1"], malformed: [<absent>]}
+  # The metadata of an instance that outlasts all reads without heartbeats.
+  lasting: {ordinary: '{"zone":"old","preserved.heart.beat.timeout":"600000","preserved.ip.delete.timeout":"600000"}'}
+
+states:
+  instances:
+    - register weight=2 metadata={"zone":"old","kept":"1"}
+    - register port=12 weight=1 metadata={"zone":"other"}
+  service:
+    - create-service protectThreshold=0.5 metadata={"zone":"old","kept":"1"}
+  persistent:
+    - create-service serviceType=false protectThreshold=0
+    - pause
+    - update-cluster
+    - pause
+    - register ephemeral=false healthy=false weight=2
+  updated: [register, register port=12, pause, update, update port=12]
+  kept:
+    - create-service serviceType=false
+    - register ephemeral=false healthy=false
+    - register ephemeral=false healthy=false port=12
+    - pause
+    - deregister ephemeral=false port=12
+  connected: [register.grpc weight=2]
+  subscribed: [register, subscribe]
+  clients: [register.grpc, "register port=12 metadata={lasting}", subscribe, subscribe connection=b, subscribe connection=c]
+  twins:
+    - create-service service=tck-z_{id}
+    - register port=13 healthy=false metadata={lasting}
+    - register metadata={lasting}
+    - register port=12 enabled=false metadata={lasting}
+    - register port=14 cluster=west metadata={lasting}
+    - register port=15 cluster=East metadata={lasting}
+    - register port=16 service=tck-s-{id} metadata={lasting}
+    - register port=17 service=tck-S_{id} metadata={lasting}
+    - register port=18 service=tck-s_{id}_x metadata={lasting}
+    - register port=19 group=tck-g-{id} metadata={lasting}
+    - register port=20 namespace=tck-sweep-{space} metadata={lasting}
+    - update-service protectThreshold=0.125
+
+operations:
+  - name: register
+    access: write
+    routes:
+      v1-client: POST /v1/ns/instance
+      v2: POST /v2/ns/instance
+      v3-client: POST /v3/client/ns/instance
+      v3: POST /v3/admin/ns/instance
+      grpc: InstanceRequest?type=registerInstance
+    parameters: [namespace, group, service, cluster, ip, port, ephemeral, weight, healthy, enabled, metadata]
+    pairs: [weight, healthy, enabled, metadata]
+    reads: &instanceReads ["list-instances clusters={cluster}", get-instance]
+    undo: &deregister [delete-service, deregister]
+    cases:
+      again: {given: instances, over: http}
+      persistent: {with: ephemeral=false healthy=false, over: http}
+      beside a persistent instance: {given: persistent, with: port=12}
+  - name: deregister
+    access: write
+    item: instance
+    routes:
+      v1-client: DELETE /v1/ns/instance
+      v2: DELETE /v2/ns/instance
+      v3-client: DELETE /v3/client/ns/instance
+      v3: DELETE /v3/admin/ns/instance
+    parameters: &address [namespace, group, service, cluster, ip, port, ephemeral]
+    given: instances
+    reads: *instanceReads
+    cases:
+      persistent: {given: persistent, with: ephemeral=false}
+      another port: {with: port=19}
+  - name: deregister-own
+    access: write
+    routes: {grpc: "InstanceRequest?type=deregisterInstance"}
+    parameters: *address
+    given: connected
+    reads: *instanceReads
+    cases:
+      another connection: {with: connection=b}
+  - name: register-batch
+    access: write
+    routes:
+      grpc: BatchInstanceRequest?type=batchRegisterInstance&instances=[{"ip":"{ip}","port":12,"clusterName":"east","weight":2,"healthy":true,"enabled":true,"ephemeral":true,"metadata":{}}]
+    parameters: &service [namespace, group, service]
+    reads: *instanceReads
+    undo: [delete-service]
+    cases:
+      after one instance: {given: connected}
+  - name: register-persistent
+    access: write
+    routes: {grpc: "PersistentInstanceRequest?type=registerInstance&instance.ip={ip}&instance.port=11&instance.ephemeral=false&instance.healthy=false"}
+    parameters: [namespace, group, service, cluster, weight, enabled, metadata]
+    given: persistent
+    reads: *instanceReads
+    undo: [delete-service, deregister ephemeral=false]
+  - name: deregister-persistent
+    access: write
+    routes:
+      grpc: PersistentInstanceRequest?type=deregisterInstance&instance.ip={ip}&instance.port=11&instance.ephemeral=false
+      console: DELETE /v3/console/ns/instance?ip={ip}&port=11&ephemeral=false
+    parameters: [namespace, group, service, cluster]
+    given: persistent
+    reads: *instanceReads
+  - name: update
+    access: write
+    routes: {v1: PUT /v1/ns/instance, v2: PUT /v2/ns/instance, v3: PUT /v3/admin/ns/instance, console: PUT /v3/console/ns/instance}
+    parameters: [namespace, group, service, cluster, ip, port, ephemeral, weight, enabled, metadata]
+    pairs: [weight, enabled, metadata]
+    given: instances
+    reads: *instanceReads
+    undo: *deregister
+    cases:
+      persistent: {given: persistent, with: ephemeral=false}
+  - name: update-partly
+    access: write
+    routes: {v1: PATCH /v1/ns/instance, v2: "PATCH /v2/ns/instance?serviceName={groupedService}&cluster={cluster}", v3: PUT /v3/admin/ns/instance/partial}
+    parameters: [namespace, group, service, cluster, ip, port, weight, enabled, metadata]
+    pairs: [weight, enabled, metadata]
+    given: instances
+    reads: *instanceReads
+  - name: update-metadata
+    access: write
+    routes:
+      v1: PUT /v1/ns/instance/metadata/batch
+      v2: PUT /v2/ns/instance/metadata/batch
+      v3: PUT /v3/admin/ns/instance/metadata/batch
+    parameters: &batch [namespace, group, service, instances, consistencyType, metadata]
+    given: instances
+    reads: *instanceReads
+  - name: delete-metadata
+    access: write
+    routes:
+      v1: DELETE /v1/ns/instance/metadata/batch
+      v2: DELETE /v2/ns/instance/metadata/batch
+      v3: DELETE /v3/admin/ns/instance/metadata/batch
+    parameters: *batch
+    given: updated
+    reads: *instanceReads
+  - name: beat
+    access: write
+    routes: {v1-client: PUT /v1/ns/instance/beat, v2: PUT /v2/ns/instance/beat}
+    parameters: [namespace, groupedService, cluster, ip, port, beat]
+    given: instances
+    reads: *instanceReads
+    undo: *deregister
+    cases:
+      unknown instance: {with: port=19}
+      unknown instance with its data: {with: 'port=19 beat={"ip":"{ip}","port":19,"cluster":"east","weight":1,"metadata":{"zone":"beat"}}'}
+  - name: renew
+    access: write
+    routes: {v3-client: "POST /v3/client/ns/instance?heartBeat=true"}
+    parameters: *address
+    given: instances
+    reads: *instanceReads
+    undo: *deregister
+  - name: set-health
+    access: write
+    routes:
+      v1: PUT /v1/ns/health/instance
+      v1-short: PUT /v1/ns/health
+      v2: PUT /v2/ns/health/instance
+      v2-short: PUT /v2/ns/health
+      v3: PUT /v3/admin/ns/health/instance
+    parameters: [namespace, group, service, cluster, ip, port, healthy]
+    given: persistent
+    reads: [get-instance]
+
+  - name: create-service
+    access: write
+    routes: {v1: POST /v1/ns/service, v2: POST /v2/ns/service, v3: POST /v3/admin/ns/service, console: POST /v3/console/ns/service}
+    parameters: [namespace, group, service, serviceType, protectThreshold, metadata, selector]
+    pairs: [protectThreshold, metadata, selector]
+    reads: [get-service]
+    undo: [delete-service]
+    cases:
+      again: {given: service}
+  - name: update-service
+    access: write
+    routes: {v1: PUT /v1/ns/service, v2: PUT /v2/ns/service, v3: PUT /v3/admin/ns/service, console: PUT /v3/console/ns/service}
+    parameters: [namespace, group, service, protectThreshold, metadata, selector]
+    pairs: [protectThreshold, metadata, selector]
+    given: service
+    reads: [get-service]
+    undo: [delete-service]
+  - name: delete-service
+    access: write
+    item: service
+    routes: {v1: DELETE /v1/ns/service, v2: DELETE /v2/ns/service, v3: DELETE /v3/admin/ns/service, console: DELETE /v3/console/ns/service}
+    parameters: *service
+    given: service
+    reads: [get-service]
+    cases:
+      with instances: {given: instances}
+  - name: update-cluster
+    access: write
+    routes: {v1: PUT /v1/ns/cluster, v3: PUT /v3/admin/ns/cluster, console: PUT /v3/console/ns/service/cluster}
+    parameters: [namespace, group, service, cluster, healthChecker, checkPort, useInstancePort4Check, metadata]
+    given: instances
+    reads: ["list-instances clusters={cluster}", get-service, describe-service]
+    undo: [delete-service]
+  - name: subscribe
+    access: read
+    routes: {grpc: "SubscribeServiceRequest?subscribe=true"}
+    parameters: [namespace, group, service, subscribedClusters]
+    given: instances
+    reads: [list-subscribers]
+  - name: unsubscribe
+    access: read
+    routes: {grpc: "SubscribeServiceRequest?subscribe=false&clusters="}
+    parameters: *service
+    given: subscribed
+    reads: [list-subscribers]
+    cases:
+      another connection: {with: connection=b}
+
+  - name: list-instances
+    access: read
+    routes:
+      v1-client: GET /v1/ns/instance/list
+      v2: GET /v2/ns/instance/list
+      v3-client: GET /v3/client/ns/instance/list
+      v3: GET /v3/admin/ns/instance/list
+      grpc: ServiceQueryRequest
+    parameters: [namespace, group, service, clusters, healthyOnly]
+    pairs: [clusters, healthyOnly]
+    given: twins
+  - name: get-instance
+    access: read
+    routes: {v1: GET /v1/ns/instance, v2: GET /v2/ns/instance, v3: GET /v3/admin/ns/instance}
+    parameters: [namespace, group, service, cluster, ip, port]
+    given: twins
+    cases:
+      disabled: {with: port=12}
+      unhealthy: {with: port=13}
+      of another cluster: {with: port=14}
+      of another service: {with: port=16}
+  - name: list-statuses
+    access: read
+    routes:
+      v1: GET /v1/ns/instance/statuses?key={namespace}##{groupedService}
+      v2: GET /v2/ns/instance/statuses/{namespace}%23%23{groupedService}
+    given: twins
+  - name: list-cluster
+    access: read
+    routes: {v1: GET /v1/ns/catalog/instances, console: GET /v3/console/ns/instance/list}
+    parameters: [namespace, group, service, cluster, pageNo, pageSize]
+    pairs: &page [pageNo, pageSize]
+    given: twins
+  - name: filter-instances
+    access: read
+    routes: {v2: GET /v2/ns/catalog/instances}
+    parameters: [namespace, groupedService, onlyHealthy, enabledOnly, pageNo, pageSize]
+    pairs: *page
+    given: twins
+  - name: get-service
+    access: read
+    routes: {v1: "GET /v1/ns/service", v2: GET /v2/ns/service, v3: GET /v3/admin/ns/service, console: GET /v3/console/ns/service}
+    parameters: *service
+    given: twins
+  - name: describe-service
+    access: read
+    routes: {v1: GET /v1/ns/catalog/service}
+    parameters: *service
+    given: twins
+  - name: list-services
+    access: read
+    routes: {v1-client: GET /v1/ns/service/list, v2: GET /v2/ns/service/list, grpc: ServiceListRequest}
+    parameters: [namespace, group, pageNo, pageSize]
+    pairs: *page
+    given: twins
+  - name: summarize-services
+    access: read
+    routes: {v1: GET /v1/ns/catalog/services, v3: GET /v3/admin/ns/service/list, console: GET /v3/console/ns/service/list}
+    parameters: [namespace, serviceNameParam, groupNameParam, ignoreEmptyService, withInstances, pageNo, pageSize]
+    pairs: [serviceNameParam, groupNameParam, ignoreEmptyService, pageNo, pageSize]
+    given: twins
+  - name: search-services
+    access: read
+    routes: {v1: "GET /v1/ns/service/names?namespaceId={namespace}"}
+    parameters: [expr]
+    given: twins
+  - name: list-subscribers
+    access: read
+    routes: {v1: GET /v1/ns/service/subscribers, v3: GET /v3/admin/ns/service/subscribers, console: GET /v3/console/ns/service/subscribers}
+    parameters: [namespace, group, service, aggregation, pageNo, pageSize]
+    pairs: *page
+    given: clients
+  - name: list-publishers
+    access: read
+    routes: {v2: GET /v2/ns/client/service/publisher/list, v3: GET /v3/admin/ns/client/service/publisher/list}
+    parameters: [namespace, group, service, ip, port]
+    given: clients
+    cases:
+      of an instance of HTTP: {with: port=12}
+  - name: list-subscribing-clients
+    access: read
+    routes: {v2: GET /v2/ns/client/service/subscriber/list, v3: GET /v3/admin/ns/client/service/subscriber/list}
+    parameters: [namespace, group, service, clientIP, clientPort]
+    given: clients
+  - name: list-clients
+    access: admin
+    routes: {v2: GET /v2/ns/client/list, v3: GET /v3/admin/ns/client/list}
+    given: clients
+    showsOthers: true
+  - name: get-client
+    access: admin
+    routes: {v2: GET /v2/ns/client, v3: GET /v3/admin/ns/client}
+    parameters: [clientId]
+    given: clients
+  - name: list-published
+    access: admin
+    routes: {v2: GET /v2/ns/client/publish/list, v3: GET /v3/admin/ns/client/publish/list}
+    parameters: [clientId]
+    given: clients
+  - name: list-subscribed
+    access: admin
+    routes: {v2: GET /v2/ns/client/subscribe/list, v3: GET /v3/admin/ns/client/subscribe/list}
+    parameters: [clientId]
+    given: clients
+
+races:
+  - {given: instances, steps: [register weight=5, register weight=6 metadata=<absent>]}
+  - {given: instances, steps: [deregister, register]}
+  - {given: instances, steps: [deregister, deregister port=12]}
+  - {given: instances, steps: [update weight=5, update weight=6 metadata=<absent>]}
+  - {given: instances, steps: [update, update port=12]}
+  - {given: connected, steps: [deregister-own, register.grpc port=12 connection=b]}
+  - {steps: [register, register port=12]}
+  - {given: service, steps: [update-service, update-service protectThreshold=1 metadata=<absent>]}
+  - {given: subscribed, steps: [unsubscribe, subscribe connection=b]}
+  - {given: instances, steps: [subscribe, subscribe connection=b]}
+
+stored:
+  service: {given: kept, reads: [get-service]}
+  instance: {given: kept, reads: [get-instance, get-instance port=12]}

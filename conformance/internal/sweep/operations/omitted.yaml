@@ -1,0 +1,23 @@
+# The routes that the sweep does not send. The first row whose pattern is found in a route gives the reason.
+- routes: ^(HealthCheck|ServerCheck|LockOperation|\w+FuzzyWatch)Request$|^PUT .*/switches$|/reloadClient$
+  reason: time, pushes or the whole server matter, so scenarios test them
+- routes: /ai/|Mcp|Agent|/cmdb/
+  reason: AI and CMDB are out of scope
+- routes: /index.html|/next$|/server/(announcement|guide)$|/auth(/users)?/password$
+  reason: they serve the pages of the console
+- routes: /actuator|/prometheus
+  reason: Nacos serves them only with a setting
+- routes: /communication/|/ns/raft/|/distro/|/cluster/(report|state)$|/service/(status|checksum)$|/server/status$|/upgrade/|^(Distro|Member|Server|ConfigChangeCluster|Plugin)\w*Request$
+  reason: they are for the traffic between nodes, or for their upgrade
+- routes: /lookup$|/server/leave$|^(PUT|DELETE) .*/cluster/node|/ops/raft$
+  reason: they change the members of the cluster
+- routes: /reloadCurrent$|/smartReloadCluster$
+  reason: they disconnect other clients
+- routes: /ops/(derby|data/removal|localCache)
+  reason: they read or replace the whole database or cache
+- routes: /auth.*/admin$
+  reason: they create the administrator
+- routes: /v[12]/ns/ops/|/v1/ns/api|/v1/auth(/search)?$|/catalog/rt/
+  reason: they are older paths of other routes
+- routes: /v2/ns/service/\*$|/v2/core/cluster/nodes
+  reason: only Nacos 2.0 and 2.1 have them, and no client uses them

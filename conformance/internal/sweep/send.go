@@ -1,0 +1,225 @@
+package sweep
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/conformance/client"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/session"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+const (
+	// slowAnswer is the time after which an answer shows that the server is overloaded.
+	slowAnswer = 3 * time.Second
+	// undoTime is how long an attempt waits until its data is gone. The end of the run takes care of the rest.
+	undoTime = 2 * time.Second
+)
+
+// exchange is a request with its response, as evidence.
+type exchange struct {
+	sent, received time.Time
+	data           any
+}
+
+func (a *attempt) send(ctx context.Context, r *route, with variables) api.Answer {
+	return a.sendBroken(ctx, r, with, nil)
+}
+
+// sendBroken is send with further variables that the undo does not get.
+func (a *attempt) sendBroken(ctx context.Context, r *route, with, broken variables) api.Answer {
+	send := a.prepare(ctx, r, with, broken)
+	defer a.takeTurn()()
+	return send()
+}
+
+// prepare opens the connection for a request and records how to undo it. It returns the function that sends the request.
+func (a *attempt) prepare(ctx context.Context, r *route, with, broken variables) func() api.Answer {
+	v := a.variables.and(with)
+	conn, err := a.connect(ctx, r, v["connection"])
+	if err != nil {
+		return func() api.Answer { return api.Answer{Err: err.Error()} }
+	}
+	changes := a.recordUndo(r, v)
+
+	transmit := func(sent request) api.Answer { return a.transmit(ctx, conn, sent) }
+	if a.intercept != nil {
+		transmit = a.intercept(transmit)
+	}
+
+	return func() api.Answer {
+		answer := transmit(r.request(v.and(broken)))
+		if answer.IsRefused() || answer.LacksRoute() {
+			for _, change := range changes {
+				change.Forget()
+			}
+		}
+		a.countRemains(r, v, answer)
+		return answer
+	}
+}
+
+// connect returns the gRPC connection with a name, and nil for a route of HTTP.
+func (a *attempt) connect(ctx context.Context, r *route, name string) (*session.Conn, error) {
+	if ctx.Err() != nil || r.api != grpcAPI {
+		return nil, ctx.Err()
+	}
+	if conn := a.connections[name]; conn != nil {
+		return conn, nil
+	}
+
+	o := a.target.GRPCOptions()
+	o.Credentials = a.credentials
+	o.ClientIP = a.variables["address"]
+	if name != "" { // lists show clients with one address as one
+		o.ClientIP = fmt.Sprintf("127.1.1.%d", name[0])
+	}
+
+	endTurn := a.takeTurn()
+	conn, err := session.Open(ctx, o, session.Setup("nacos-tck", r.area.name), client.RequestTimeout)
+	endTurn()
+	if err != nil {
+		a.isSlow = true // scenarios test the set-up
+		return nil, err
+	}
+
+	conn.AwaitModules(ctx)
+	a.connections[name] = conn
+	return conn, nil
+}
+
+// transmit sends a request. One that has begun outlasts the run by a moment, so that its undo does not overtake it.
+func (a *attempt) transmit(ctx context.Context, conn *session.Conn, r request) api.Answer {
+	if ctx.Err() != nil {
+		return api.Answer{Err: ctx.Err().Error()}
+	}
+	limited, cancel := context.WithTimeout(context.WithoutCancel(ctx), client.RequestTimeout)
+	defer cancel()
+	defer context.AfterFunc(ctx, func() { time.AfterFunc(time.Second, cancel) })()
+
+	if conn != nil {
+		x := conn.Call(limited, r.path, r.payload(), nil)
+		answer := api.GRPCAnswer(x)
+		x.RequestBody = a.printable(x.RequestBody)
+		x.Body = a.printable(x.Body)
+		a.keep(exchange{x.Sent, x.Received, x})
+		return answer
+	}
+
+	credentials := a.credentials
+	if r.route.Name == "login" {
+		credentials = nil // with a token, Nacos does not look at the password
+	}
+	x := a.httpClient(r.route.api == consoleAPI, credentials).Do(limited, r.http())
+	answer := api.HTTPAnswer(x)
+
+	x.RequestBody = a.printable(x.RequestBody)
+	x.Body = a.printable(x.Body)
+	x.ResponseHeader = nil // a login repeats its token there
+	if x.Status == http.StatusOK && (r.route.ShowsOthers || r.route.Shows != nil) {
+		x.Body = "(left out, because it is also about other users)"
+	}
+	a.keep(exchange{x.Sent, x.Received, x})
+	return answer
+}
+
+var tokenProperty = regexp.MustCompile(`("accessToken":\s*")[^"]*`)
+
+// printable returns the beginning of a body, without secrets.
+func (a *attempt) printable(body string) string {
+	const longest = 4000
+	if strings.Contains(body, "accessToken") {
+		body = tokenProperty.ReplaceAllString(body, "$1***")
+	}
+	body = strings.ReplaceAll(body, a.secret, "***")
+	body = strings.ReplaceAll(body, strings.ToUpper(a.secret), "***")
+	return plaintext.Cut(body, longest)
+}
+
+func (a *attempt) keep(x exchange) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.exchanges = append(a.exchanges, x)
+	a.isSlow = a.isSlow || x.received.Sub(x.sent) > slowAnswer
+}
+
+// recordUndo writes the deletions of all that a request may create to the journal, and returns the new entries.
+func (a *attempt) recordUndo(r *route, v variables) (added []*undo.Entry) {
+	for _, s := range a.line.parse(r.Undo) {
+		deletion := api.Request{HTTPRequest: s.route.request(v.and(s.with)).http(), Item: s.route.Item}
+		endsWithConnection := r.api == grpcAPI && deletion.Item == api.InstanceItem && api.IsEphemeral(deletion)
+		isKnown := slices.ContainsFunc(a.changes, func(e *undo.Entry) bool {
+			return e.Undo.Path == deletion.Path && e.Undo.Query.Encode() == deletion.Query.Encode()
+		})
+		if endsWithConnection || isKnown {
+			continue
+		}
+
+		change := undo.NewChange(fmt.Sprintf("delete an item of a test (%s)", s.route.Name), deletion)
+		change.Expires = deletion.Item == api.ServiceItem
+		entry, _ := a.target.Undo.Record(change) // the entry also works without its file
+		added = append(added, entry)
+	}
+
+	a.changes = append(a.changes, added...)
+	return added
+}
+
+// countRemains tells the journal about the data of a write that no request removes.
+func (a *attempt) countRemains(r *route, v variables, answer api.Answer) {
+	switch {
+	case a.target.Undo == nil || !r.isWrite():
+	case r.writesConfig():
+		config := api.Config{Namespace: r.area.expand("{namespace}", v), Group: r.area.expand("{group}", v)}
+		a.target.Undo.Wrote(api.V1.PublishConfig(config, "").HTTPRequest, answer)
+	case r.api != grpcAPI:
+		a.target.Undo.Wrote(r.request(v).http(), answer)
+	}
+}
+
+func (r *route) writesConfig() bool { return r.area.name == configArea && r.Access == "write" }
+
+// close closes the connections of the attempt and deletes its data. After an interruption, the end of the run deletes it.
+func (a *attempt) close(ctx context.Context) {
+	for _, conn := range a.connections {
+		conn.Close()
+	}
+
+	// A server that ends with the run may keep configurations and empty services, which disturb nothing.
+	if a.target.Undo == nil {
+		a.changes = slices.DeleteFunc(a.changes, func(e *undo.Entry) bool {
+			return e.Item == api.ServiceItem || strings.Contains(e.Undo.Path, "/cs/")
+		})
+	}
+
+	administrator := a.httpClient(false, a.target.HTTPOptions().Credentials)
+	send := func(r wire.HTTPRequest) wire.HTTPExchange {
+		defer a.takeTurn()()
+		limited, cancel := context.WithTimeout(context.WithoutCancel(ctx), client.RequestTimeout)
+		defer cancel()
+		return administrator.Do(limited, r)
+	}
+
+	for _, change := range slices.Backward(a.changes) {
+		if ctx.Err() == nil {
+			change.Begin(send)
+		}
+	}
+	waiting, cancel := context.WithTimeout(ctx, undoTime)
+	defer cancel()
+	undo.Revert(waiting, a.changes, undo.Options{Send: send})
+
+	if a.isSlow || ctx.Err() != nil {
+		for _, change := range a.changes {
+			change.LookAgain()
+		}
+	}
+}

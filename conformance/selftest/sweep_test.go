@@ -1,0 +1,121 @@
+package selftest
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/conformance"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// withServer runs a test in virtual time.
+func withServer(t *testing.T, options []refserver.Option, test func(*testing.T, *embedded.Source)) {
+	synctest.Test(t, func(t *testing.T) {
+		source, err := embedded.StartInMemory(embedded.Options{Line: line, Options: options})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer source.Close()
+		test(t, source)
+	})
+}
+
+func recordSweep(t *testing.T, source fixtures.Source, selected ...string) *reports.Log {
+	return record(t, conformance.Options{
+		Source: source, Sweep: true, Options: engine.Options{Select: selected}, Header: reports.Header{Line: line},
+	})
+}
+
+func titlesOf(run *reports.Run) (titles []string) {
+	for _, p := range run.Problems() {
+		titles = append(titles, p.Title)
+	}
+	return titles
+}
+
+func TestSweepNamesTheFailingCase(t *testing.T) {
+	b, _ := behaviour.ForLine(line)
+	b.Mutation.Rewrites = []behaviour.Rewrite{{When: `^PUT /nacos/v\d/ns/instance\?`, Old: `weight=2\.5`, New: `weight=2`}}
+
+	withServer(t, []refserver.Option{refserver.WithBehaviour(b)}, func(t *testing.T, source *embedded.Source) {
+		g := NewWithT(t)
+		log := recordSweep(t, source, "naming.sweep.update", "naming.sweep.get-instance")
+		run := reports.Assemble(log)
+		g.Expect(titlesOf(run)).To(ConsistOf("PUT /v1/ns/instance with weight=2.5 has another effect"))
+		g.Expect(conformance.NotTested(run)).To(ContainElement(HaveField("Text", HavePrefix("The sweep has tested 4 of the "))))
+
+		suites, err := conformance.SuitesOf(log)
+		g.Expect(err).To(Succeed())
+		again := engine.EvaluateLog(suites[len(suites)-1].Checks, log, conformance.Trust())
+		g.Expect(titlesOf(reports.Assemble(again))).To(Equal(titlesOf(run)))
+	})
+}
+
+func TestSweepCleansUpARunningServer(t *testing.T) {
+	testenv.Long(t)
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	options := []refserver.Option{refserver.WithAuthentication(refserver.PasswordAuthentication("secret"))}
+
+	withServer(t, options, func(t *testing.T, source *embedded.Source) {
+		g := NewWithT(t)
+		target := source.Target()
+		target.User, target.Password = "nacos", "secret"
+		target.Undo = undo.NewLog(t.Name())
+		g.Expect(target.LogIn(t.Context())).To(Succeed())
+
+		run := reports.Assemble(recordSweep(t, fixtures.NewRemote(target), "sweep"))
+		g.Expect(titlesOf(run)).To(BeEmpty())
+		g.Expect(run.Exit).To(BeZero())
+
+		time.Sleep(5 * time.Minute) // in virtual time, until the metadata of instances has expired
+		var dump strings.Builder
+		g.Expect(source.Server().Dump(&dump)).To(Succeed())
+		g.Expect(dump.String()).NotTo(ContainSubstring("tck-"))
+	})
+}
+
+func TestSweepNoticesWhatRestartsLose(t *testing.T) {
+	withServer(t, nil, func(t *testing.T, source *embedded.Source) {
+		g := NewWithT(t)
+		stored := []string{"naming.sweep.stored", "config.sweep.stored", "namespace.sweep.stored"}
+		g.Expect(reports.Assemble(recordSweep(t, source, stored...)).Exit).To(BeZero())
+
+		// This server has no data directory, and so loses all with the last restart, the only real one.
+		target := *source.Target()
+		target.StoresData = true
+		restarts := 0
+		target.Restart = func(ctx context.Context) error {
+			restarts++
+			if restarts < 4 {
+				return nil
+			}
+			return source.Target().Restart(ctx)
+		}
+		g.Expect(failures(reports.Assemble(recordSweep(t, oneServer{source, &target}, stored...)))).To(HaveLen(6))
+	})
+}
+
+func TestServerThatCannotBeRestartedDoesNotFail(t *testing.T) {
+	withServer(t, nil, func(t *testing.T, source *embedded.Source) {
+		target := *source.Target()
+		target.Restart = nil
+		chosen := everything
+		chosen.Select = append(checksOfRestarts(t), "config.sweep.stored")
+		chosen.Destructive = true
+
+		log := record(t, conformance.Options{Source: fixtures.NewRemote(&target), Sweep: true, Options: chosen})
+		NewWithT(t).Expect(titlesOf(reports.Assemble(log))).To(BeEmpty())
+	})
+}
