@@ -53,7 +53,7 @@ func measure(tck, work string, args []string) error {
 	var runErr error
 	if tck != "" {
 		option := fmt.Sprintf("-javaagent:%s=destfile=%s.exec,includes=com.alibaba.nacos.*Controller*:com.alibaba.nacos.*Handler", agent, stem)
-		flags := []string{"conformance", "--dist", dist, "--user", "nacos", "--password", "coverage", "--jvm-option", option}
+		flags := []string{"conformance", "--dist", dist, "--user", "nacos", "--password", "nacos", "--jvm-option", option}
 		runErr = run(tck, append(flags, args[1:]...)...)
 	}
 

@@ -1,16 +1,10 @@
 package sweep
 
 import (
-	"context"
-	"net"
-	"net/netip"
 	"runtime/debug"
 	"testing"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
-	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
-	"github.com/nacos-tck/nacos-tck/refserver"
-	"github.com/nacos-tck/nacos-tck/wire/memnet"
 )
 
 // TestMain reduces garbage collection, because the runs allocate much.
@@ -24,34 +18,6 @@ func must[T any](value T, err error) T {
 		panic(err)
 	}
 	return value
-}
-
-// startReference starts a reference server in memory, with authentication and with its console.
-func startReference(t *testing.T, line string) *embedded.Source {
-	t.Helper()
-	const console = "127.0.0.1:8080"
-	consoleNetwork := &memnet.Network{}
-	options := []refserver.Option{refserver.WithAuthentication(refserver.PasswordAuthentication("secret"))}
-	if embedded.HasConsole(line) {
-		options = append(options, refserver.WithConsoleListener(must(consoleNetwork.Listen(netip.MustParseAddrPort(console)))))
-	}
-	source := must(embedded.StartInMemory(embedded.Options{Line: line, Options: options}))
-	t.Cleanup(func() { source.Close() })
-
-	target := source.Target()
-	dial := target.Dial
-	target.Dial = func(ctx context.Context, address string) (net.Conn, error) {
-		if address == console {
-			return consoleNetwork.Dial(ctx, address)
-		}
-		return dial(ctx, address)
-	}
-
-	target.User, target.Password = "nacos", "secret"
-	if err := target.LogIn(t.Context()); err != nil {
-		t.Fatal(err)
-	}
-	return source
 }
 
 // fullSweep returns a sweep that leaves no case out.

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
@@ -27,7 +28,7 @@ func TestReferenceServerAnswersAsTheReleases(t *testing.T) {
 				cases = everySeventh(cases)
 			}
 			synctest.Test(t, func(t *testing.T) {
-				for c, a := range observe(t, s, startReference(t, line).Target(), cases, false) {
+				for c, a := range observe(t, s, protected.Start(t, line), cases, false) {
 					if d := c.difference(a.observed, s.recorded[c.id()]); d != nil {
 						t.Errorf("%s %s: %s", c.id(), d.claim, d.proof)
 					}

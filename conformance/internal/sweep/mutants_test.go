@@ -10,6 +10,7 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -106,7 +107,7 @@ func (m mutant) isNoticed(t *testing.T, line string) (isNoticed bool) {
 	}
 
 	synctest.Test(t, func(t *testing.T) {
-		r := s.newRun(startReference(t, line).Target())
+		r := s.newRun(protected.Start(t, line))
 		defer r.closeClients()
 		differ := func(cases []*testCase) bool {
 			return len(r.round(t.Context(), cases, false, func(*testCase, *attempt) {})) > 0

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 )
 
 var (
@@ -87,7 +88,7 @@ func (c *testCase) delayed(delay time.Duration) *testCase {
 func observeSteadily(t *testing.T, s *Sweep, target *fixtures.Target, cases []*testCase) map[*testCase]observation {
 	const mostRounds = 4
 	var before map[*testCase]*attempt
-	synctest.Test(t, func(t *testing.T) { before = observe(t, s, startReference(t, target.Line).Target(), cases, false) })
+	synctest.Test(t, func(t *testing.T) { before = observe(t, s, protected.Start(t, target.Line), cases, false) })
 
 	steady := map[*testCase]observation{}
 	for round := range mostRounds {

@@ -20,7 +20,7 @@ import (
 const RestartScenario = Area + ".restarts"
 
 // loadTime is how long a server that has started may answer before it has read all its data.
-const loadTime = 30 * time.Second
+const loadTime = time.Minute
 
 // storedItem is a kind of data that must outlast restarts.
 type storedItem struct {

@@ -10,7 +10,7 @@ import (
 )
 
 func TestSweepKnowsAllRoutes(t *testing.T) {
-	routetest.Check(t, "grpc", func(line behaviour.Line) []string {
+	routetest.Check(t, "grpc", behaviour.Lines(), func(line behaviour.Line) []string {
 		if line == behaviour.Line14 {
 			return nil
 		}

@@ -24,7 +24,7 @@ func TestSweepKnowsAllRoutes(t *testing.T) {
 		}
 	}
 
-	routetest.Check(t, "http", func(line behaviour.Line) (routes []string) {
+	routetest.Check(t, "http", behaviour.Lines(), func(line behaviour.Line) (routes []string) {
 		h := apitest.With(t, withAccounts, apitest.On(line)).Handler
 		for _, port := range httpapi.Faces(h) {
 			for _, r := range port.Routes.All() {

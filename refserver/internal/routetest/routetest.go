@@ -13,10 +13,10 @@ import (
 )
 
 // Check compares the routes of a transport with its list. The test must be in the package of that transport.
-func Check(t *testing.T, transport string, routesOf func(behaviour.Line) []string) {
+func Check(t *testing.T, transport string, all []behaviour.Line, routesOf func(behaviour.Line) []string) {
 	t.Helper()
 	lines := map[string][]string{}
-	for _, line := range behaviour.Lines() {
+	for _, line := range all {
 		for _, route := range routesOf(line) {
 			lines[route] = append(lines[route], string(line))
 		}
