@@ -22,6 +22,9 @@ const RestartScenario = Area + ".restarts"
 // loadTime is how long a server that has started may answer before it has read all its data.
 const loadTime = time.Minute
 
+// restartsConfirmed are the lines whose recorded release has passed the scenario.
+var restartsConfirmed = []string{"1.4", "2.5"}
+
 // storedItem is a kind of data that must outlast restarts.
 type storedItem struct {
 	check string
@@ -134,6 +137,9 @@ func (c *storedCopy) isLost(ctx context.Context) bool {
 
 func (s *Sweep) obstacleToItem(item storedItem) string {
 	reason := cmp.Or(s.unrecorded(), s.Excluded, s.NoStorage)
+	if !slices.Contains(restartsConfirmed, s.Options.Line) {
+		reason = cmp.Or(reason, "the check was not confirmed on Nacos "+s.Version)
+	}
 	if item.area.InDatabase {
 		reason = cmp.Or(reason, s.OtherDatabase)
 	}
