@@ -157,6 +157,10 @@ func (h *Handler) serve(port *web.Port, w http.ResponseWriter, r *http.Request) 
 	if v1 && !h.naming.PassTraffic(c) || !h.compat.pass(c) || !h.auth.Authorize(c) {
 		return
 	}
+	// A filter of Nacos 1.4 consumes the body, unless authentication has read the parameters before.
+	if v1 && r.Method == http.MethodPost && c.Access.User == nil && !c.B.HTTP.ReadsPostForms {
+		c.IgnoreBody()
+	}
 	if v1 && !h.naming.PassNames(c) || c.InNamingV3() && !h.naming.PassV3(c) || !h.naming.PassOwner(c) {
 		return
 	}

@@ -52,9 +52,9 @@ func ReadQuery(r *http.Request) Form {
 	return f
 }
 
-// ReadForm reads the parameters of a request. It ignores all bodies if bodies is false, and those of POST requests if posts is
-// false. It fails with ErrChunks, and for malformed escapes in the form of a PUT, PATCH or DELETE.
-func ReadForm(r *http.Request, bodies, posts bool) (f Form, err error) {
+// ReadForm reads the parameters of a request. It ignores all bodies if bodies is false.
+// It fails with ErrChunks, and for malformed escapes in the form of a PUT, PATCH or DELETE.
+func ReadForm(r *http.Request, bodies bool) (f Form, err error) {
 	f = ReadQuery(r)
 	if r.Body == nil || r.Body == http.NoBody || !bodies {
 		return f, nil
@@ -62,9 +62,9 @@ func ReadForm(r *http.Request, bodies, posts bool) (f Form, err error) {
 	kind, parameters, _ := mime.ParseMediaType(r.Header.Get("Content-Type"))
 	switch {
 	case kind == "multipart/form-data":
-		f.Multipart = f.addParts(r, parameters["boundary"], posts || r.Method != http.MethodPost)
+		f.Multipart = f.addParts(r, parameters["boundary"])
 	case kind != "application/x-www-form-urlencoded":
-	case r.Method == http.MethodPost && posts:
+	case r.Method == http.MethodPost:
 		text, err := readForm(r, MaxForm)
 		f.add(text)
 		return f, err

@@ -26,7 +26,7 @@ func FuzzForm(f *testing.F) {
 		r := httptest.NewRequest(methods[int(method)%len(methods)], "/nacos/v2/ns/instance", strings.NewReader(string(body)))
 		r.URL.RawQuery = query
 		r.Header.Set("Content-Type", kind)
-		form, err := ReadForm(r, true, true)
+		form, err := ReadForm(r, true)
 		if err != nil && err.Error() == "" {
 			t.Error("expected a reason")
 		}

@@ -56,17 +56,14 @@ func interrupted() *MultipartError {
 	return malformed("impl.IOFileUploadException", "Processing of multipart/form-data request failed. "+endedStream, endedStream)
 }
 
-// addParts adds the parts of a multipart body, or none if one of them is unreadable. If read is false, it only checks the
-// headers.
-func (f *Form) addParts(r *http.Request, boundary string, read bool) *MultipartError {
+// addParts adds the parts of a multipart body, or none if one of them is unreadable.
+func (f *Form) addParts(r *http.Request, boundary string) *MultipartError {
 	switch {
 	case r.ContentLength > MaxUpload:
 		return tooLarge("impl.SizeLimitExceededException", "the request was rejected because its size ("+
 			strconv.FormatInt(r.ContentLength, 10)+") exceeds the configured maximum ("+strconv.Itoa(MaxUpload)+")")
 	case boundary == "":
 		return malformed("FileUploadException", "the request was rejected because no multipart boundary was found", "")
-	case !read:
-		return nil
 	}
 	parts := Form{First: map[string]string{}}
 	var seen bytes.Buffer

@@ -99,9 +99,8 @@ func (c *Call) Resolve() bool {
 	if !c.passFormSize() {
 		return false
 	}
-	http := c.B.HTTP
 	var err error
-	c.form, err = tomcat.ReadForm(c.Request, http.ReadsForms, http.ReadsPostForms || !strings.HasPrefix(c.Path+"/", "/v1/ns/"))
+	c.form, err = tomcat.ReadForm(c.Request, c.B.HTTP.ReadsForms)
 	c.Params = c.form.First
 	c.File = c.form.File
 	if err != nil {
