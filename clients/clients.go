@@ -1,5 +1,5 @@
 // Package clients tests whether a client library does its part of the Nacos protocol. The library runs in an adapter, a small program
-// that docs/adapters.md specifies. Reference servers inject faults, and record what the library does.
+// that docs/adapters.md describes. Reference servers inject faults, and record what the library does.
 //
 //	log, err := clients.Run(ctx, clients.Options{Adapter: clients.Command("python adapter.py")})
 package clients
@@ -33,7 +33,7 @@ type Options struct {
 	// Options select the checks. MaxLive limits how many scenarios run at once; each has an adapter process.
 	engine.Options
 	Adapter Adapter
-	// Line is the release line of the servers. The default is 3.0, and 1.4 for a client without gRPC.
+	// Line is the release line of the servers. The default is 3.0, and 1.4 for a client that uses only the HTTP API v1.
 	Line string
 	// Header is the first record of the log. Run fills in its kind, target and line.
 	Header reports.Header
@@ -51,18 +51,22 @@ type LineError struct{ error }
 
 // Plan returns what Run will do. It fails if the selection matches nothing.
 func Plan(o engine.Options) (reports.Plan, error) {
-	plan, err := planFor(o)
+	plan, err := planFor(o, suite.Probe{})
 	if err != nil {
 		return reports.Plan{}, err
 	}
 	return plan.Record(), nil
 }
 
-func planFor(o engine.Options) (*engine.Plan[harness.Lease], error) {
+func planFor(o engine.Options, probe suite.Probe) (*engine.Plan[harness.Lease], error) {
 	suites, err := suite.Load()
 	if err != nil {
 		return nil, err
 	}
+	if probe.Problem != "" {
+		probe.Stop(suites)
+	}
+
 	o.LatenessPolicy = suite.Trust()
 	return engine.NewPlan(suites, o)
 }
@@ -80,7 +84,7 @@ func Checks() ([]engine.Check, error) {
 // Run runs the scenarios and evaluates the checks. An adapter that fails is a result, and the log is complete even if ctx ends. Errors
 // come from the selection and the sink, or are a LineError.
 func Run(ctx context.Context, o Options) (*reports.Log, error) {
-	plan, err := planFor(o.Options)
+	plan, err := planFor(o.Options, suite.Probe{})
 	if err != nil {
 		return nil, err
 	}
@@ -89,7 +93,22 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	if env.lease.Line, err = lineFor(hello, o.Line); err != nil {
 		return nil, err
 	}
+
+	probe := env.probe(ctx, plan.Record())
+	if o.Line == "" && env.lease.Line != defaultLine && probe.UsesNewerAPI() {
+		env.lease.Line = defaultLine
+		env.lease.Lacks = nil
+		probe = env.probe(ctx, plan.Record())
+	}
+	if probe.Problem != "" {
+		plan, err = planFor(o.Options, probe)
+		if err != nil {
+			return nil, err
+		}
+	}
+
 	header := o.Header
+	header.Statements = slices.Concat(header.Statements, statementsOn(probe))
 	header.Kind = reports.ClientRun
 	header.Line = env.lease.Line
 	header.Target = reports.Target{Name: cmp.Or(hello.SDK, "the adapter"), Version: hello.Version, Notes: notesOn(hello)}
@@ -98,10 +117,13 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	})
 }
 
+// defaultLine serves the clients of 2.x and of 3.x.
+// Clients of 3.x call the default namespace of configurations "public", older ones "". Only servers of 3.x take both in listeners.
+const defaultLine = "3.0"
+
 func lineFor(hello adapter.Hello, chosen string) (string, error) {
 	lines := release.LinesWith("grpc")
-	// Clients of 3.x call the default namespace of configurations "public", older ones "". Only servers of 3.x take both in listeners.
-	fallback := "3.0"
+	fallback := defaultLine
 	if hello.Has(adapter.HTTP) {
 		lines = release.LinesWith("http.v1")
 		fallback = "1.4"
@@ -112,6 +134,36 @@ func lineFor(hello adapter.Hello, chosen string) (string, error) {
 		return "", LineError{fmt.Errorf("expected a line with the API that %s uses (%s), found %q", hello.SDK, possible, line)}
 	}
 	return line, nil
+}
+
+// TopicFirstCalls is the topic of the statement that a run was stopped, because the first calls of the library do not work.
+const TopicFirstCalls = "first-calls"
+
+func statementsOn(probe suite.Probe) (statements []reports.Statement) {
+	if probe.Problem != "" {
+		statements = append(statements, reports.Statement{
+			Topic: TopicFirstCalls, Kind: reports.StatementSummary,
+			Text: "The run was stopped, because the first calls do not work. Make client.connection.calls-arrive pass first.",
+		})
+	}
+
+	var lacks []string
+	for _, capability := range probe.Library.Lacks {
+		lacks = append(lacks, string(capability))
+	}
+	if len(lacks) > 0 {
+		statements = append(statements, reports.Statement{
+			Topic: "missing-operations", Kind: reports.StatementSummary, Text: "The library was tested without: " + strings.Join(lacks, ", ") + ".",
+		})
+	}
+	return statements
+}
+
+// plannedIn leaves out the checks that are newer than a log. Its scenarios have not recorded what they need.
+func plannedIn(log *reports.Log, checks []engine.Check) []engine.Check {
+	return slices.DeleteFunc(checks, func(c engine.Check) bool {
+		return !slices.ContainsFunc(log.Plan.Checks, func(p reports.PlannedCheck) bool { return p.ID == c.ID })
+	})
 }
 
 func notesOn(hello adapter.Hello) (notes []string) {
@@ -129,7 +181,7 @@ func Judge(recording *reports.Recording) (*reports.Run, error) {
 	if err != nil {
 		return nil, err
 	}
-	log, err := engine.EvaluateRecording(checks, recording, suite.Trust())
+	log, err := engine.EvaluateRecording(plannedIn(recording.Log, checks), recording, suite.Trust())
 	if err != nil {
 		return nil, err
 	}

@@ -133,5 +133,5 @@ func JudgeWatch(recording *reports.Recording) (*reports.Run, error) {
 	if log.Events, err = recording.Events(watch.ScenarioID); err != nil {
 		return nil, err
 	}
-	return Assemble(engine.EvaluateLog(checks, &log, suite.Trust())), nil
+	return Assemble(engine.EvaluateLog(plannedIn(&log, checks), &log, suite.Trust())), nil
 }

@@ -35,6 +35,10 @@ type shop struct {
 	knowsOneServer bool
 	// busyFor is how long after its start it uses a processor.
 	busyFor time.Duration
+	// shutDown makes the calls after SIGTERM. It may be nil.
+	shutDown func(*session)
+	// isKilled puts it on a system without SIGTERM.
+	isKilled bool
 }
 
 // session makes the calls of a shop.
@@ -42,6 +46,7 @@ type session struct {
 	ctx     context.Context
 	conn    *adapter.Conn
 	servers []string
+	network *memnet.Network
 }
 
 func (s *session) call(client adapter.Capability, command adapter.Command) {
@@ -85,17 +90,20 @@ func (a shop) starter(t *testing.T) watch.Starter {
 		go func() {
 			defer close(done)
 			defer conn.Close()
-			if status = a.run(&session{ctx, conn, servers}); status == "" {
+			if status = a.run(&session{ctx, conn, servers, network}); status == "" {
 				<-ctx.Done()
 			}
 		}()
 		stop := sync.OnceFunc(func() {
+			if a.shutDown != nil && !a.isKilled {
+				a.shutDown(&session{ctx, conn, servers, network})
+			}
 			cancel()
 			<-done
 		})
 		begin := time.Now()
 		return &watch.Application{
-			Done: done, Stop: stop,
+			Done: done, Stop: stop, StopKills: a.isKilled,
 			Exit:          func() watch.Exit { return watch.Exit{Status: status, Output: "bye"} },
 			ProcessorTime: func() time.Duration { return min(time.Since(begin), a.busyFor) },
 		}, err
@@ -352,4 +360,13 @@ func TestWatchDoesNotPassWhatItHadNoTimeFor(t *testing.T) {
 	g.Expect(w.Exit).To(Equal(reports.ExitInconclusive))
 	g.Expect(w.with(reports.Inconclusive)).To(ContainElement("redo.instances.outage"))
 	g.Expect(w.says("faults-not-tested")).To(ContainSubstring("All servers are down"))
+}
+
+func TestWatchNamesTheBudgetThatCutARecoveryShort(t *testing.T) {
+	g := NewWithT(t)
+	client := refclient.Adapter{Defects: refclient.Defects{NeverReconnects: true}}
+	w := watchShop(t, shop{client: client, run: orders(t)}, WatchOptions{Timeout: 45 * time.Second})
+	g.Expect(w.says("fault-cut")).To(HaveSuffix("was over: give --budget 3m."))
+	g.Expect(w.says("faults-not-tested")).To(ContainSubstring("All servers are down"))
+	g.Expect(w.says("faults-prevented")).To(BeEmpty())
 }

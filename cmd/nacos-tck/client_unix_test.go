@@ -26,6 +26,9 @@ func TestClientFromRunToReports(t *testing.T) {
 func TestClientWithABrokenAdapter(t *testing.T) {
 	r := run(t, "client", "--select", "client.redo.instances", "--adapter", "echo no module nacos >&2; exit 3")
 	expectOutput(t, r, reports.ExitFailed, "the adapter has ended (exit status 3); its output: no module nacos (3 checks)")
+	if strings.Contains(r.stderr, "--write-expectations") {
+		t.Errorf("expected no advice to accept a broken adapter, found %s", r.stderr)
+	}
 }
 
 func TestClientRefusesBadFlags(t *testing.T) {

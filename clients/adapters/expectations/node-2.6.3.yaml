@@ -4,6 +4,9 @@ known:
   - checks:
       - client.connection.pauses-between-attempts.outage
       - client.config.failed-read-pauses.wire
+      - client.lifecycle.request-rate.outage
+      - client.lifecycle.request-rate.errors
+      - client.lifecycle.request-rate.forbidden
       - client.lifecycle.silent-after-close.outage
     verdict: fail
     reason: >-

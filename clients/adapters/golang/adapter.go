@@ -1,4 +1,4 @@
-// Package golang is the adapter of nacos-sdk-go, the official Go client. nacos-tck has it built in. docs/adapters.md specifies the
+// Package golang is the adapter of nacos-sdk-go, the official Go client. nacos-tck has it built in. docs/adapters.md describes the
 // protocol that it speaks.
 package golang
 
@@ -44,7 +44,7 @@ func hello() adapter.Hello {
 	capabilities := []adapter.Capability{
 		adapter.Naming, adapter.Config, adapter.GRPC, adapter.Batch, adapter.Persistent, adapter.Clusters, adapter.Selection,
 		adapter.Picking, adapter.EmptyProtection, adapter.DiskCache, adapter.CompareAndSwap, adapter.Snapshot, adapter.ConfigFailover,
-		adapter.AddressServer, adapter.Login,
+		adapter.AddressServer, adapter.Login, adapter.KeptArguments,
 	}
 	if _, err := processorTime(); err == nil {
 		capabilities = append(capabilities, adapter.ProcessorTime)

@@ -18,6 +18,8 @@ type namingClient struct {
 	sdk     naming_client.INamingClient
 	// subscriptions has the *vo.SubscribeParam of each listener: the SDK knows a listener by the address of its callback.
 	subscriptions sync.Map
+	// arguments has the parameters of the commands that name their arguments.
+	arguments sync.Map
 }
 
 func newNamingClient(s *session, param vo.NacosClientParam) (client, error) {
@@ -28,13 +30,13 @@ func newNamingClient(s *session, param vo.NacosClientParam) (client, error) {
 func (n *namingClient) do(c adapter.Command) (adapter.Message, error) {
 	switch c.Op {
 	case adapter.OpRegister:
-		return written(n.sdk.RegisterInstance(registration(c, *c.Instance)))
+		return written(n.sdk.RegisterInstance(kept(n, c, registration(c, *c.Instance))))
 	case adapter.OpBatchRegister:
 		batch := vo.BatchRegisterInstanceParam{ServiceName: c.Service, GroupName: c.Group}
 		for _, i := range c.Instances {
 			batch.Instances = append(batch.Instances, registration(c, i))
 		}
-		return written(n.sdk.BatchRegisterInstance(batch))
+		return written(n.sdk.BatchRegisterInstance(kept(n, c, batch)))
 	case adapter.OpDeregister:
 		i := c.Instance
 		return written(n.sdk.DeregisterInstance(vo.DeregisterInstanceParam{
@@ -59,6 +61,16 @@ func (n *namingClient) do(c adapter.Command) (adapter.Message, error) {
 	return adapter.Message{}, errors.ErrUnsupported
 }
 
+// kept returns the parameter of an earlier command with the same name for its arguments, or else the new parameter.
+func kept[T any](n *namingClient, c adapter.Command, param T) T {
+	if c.Arguments == "" {
+		return param
+	}
+
+	first, _ := n.arguments.LoadOrStore(c.Arguments, param)
+	return first.(T)
+}
+
 func (n *namingClient) subscribe(c adapter.Command) error {
 	param := &vo.SubscribeParam{ServiceName: c.Service, GroupName: c.Group, Clusters: c.Clusters}
 	param.SubscribeCallback = func(instances []model.Instance, err error) {
@@ -67,6 +79,8 @@ func (n *namingClient) subscribe(c adapter.Command) error {
 		}
 		n.session.notify(c, list(instances))
 	}
+
+	param = kept(n, c, param)
 	n.subscriptions.Store(c.Listener, param)
 	return n.sdk.Subscribe(param)
 }

@@ -1,4 +1,4 @@
-// The adapter of nacos, the official client for Node.js. docs/adapters.md specifies the protocol that it speaks.
+// The adapter of nacos, the official client for Node.js. docs/adapters.md describes the protocol that it speaks.
 import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';
 import { failure, send } from './protocol.js';
@@ -13,7 +13,9 @@ const { createNamingClient } = await import('./naming.js');
 const { version } = createRequire(import.meta.url)('nacos/package.json');
 
 // Without "throwing-listener": in Node.js, an exception in the listener of an event ends the process.
-const capabilities = ['naming', 'config', 'http', 'udp', 'persistent', 'clusters', 'select', 'snapshot', 'address-server', 'login', 'cpu-time'];
+const capabilities = [
+  'naming', 'config', 'http', 'udp', 'persistent', 'clusters', 'select', 'snapshot', 'address-server', 'login', 'cpu-time', 'kept-arguments',
+];
 
 /** @type {Record<string, Client>} */
 const clients = {};

@@ -21,6 +21,20 @@ export async function createNamingClient({ servers, addressServer, namespace, us
   /** @type {Record<string, (hosts: Host[]) => void>} */
   const listeners = {};
 
+  const named = new Map();
+
+  /**
+   * Returns the argument of an earlier command with the same name for its arguments, or else the new argument.
+   * @template T
+   * @param {Command & {arguments?: string}} c
+   * @param {T} argument
+   * @returns {T}
+   */
+  function kept(c, argument) {
+    if (c.arguments && !named.has(c.arguments)) named.set(c.arguments, argument);
+    return named.get(c.arguments) ?? argument;
+  }
+
   /** @type {Client} */
   const client = {
     async instances(c) {
@@ -30,14 +44,14 @@ export async function createNamingClient({ servers, addressServer, namespace, us
       return listing(await sdk.selectInstances(c.service, c.group, c.clusters?.join()));
     },
     async register(c) {
-      await sdk.registerInstance(c.service, registration(c.instance), c.group);
+      await sdk.registerInstance(c.service, kept(c, registration(c.instance)), c.group);
     },
     async deregister(c) {
       await sdk.deregisterInstance(c.service, registration(c.instance), c.group);
     },
     async subscribe(c) {
       listeners[c.listener] = (hosts) => notify(c, listing(hosts), client);
-      sdk.subscribe(subscription(c), listeners[c.listener]);
+      sdk.subscribe(kept(c, subscription(c)), listeners[c.listener]);
     },
     async unsubscribe(c) {
       sdk.unSubscribe(subscription(c), listeners[c.listener]);

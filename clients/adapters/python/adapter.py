@@ -1,4 +1,4 @@
-"""The adapter of nacos-sdk-python 2 and 3. docs/adapters.md specifies the protocol that it speaks."""
+"""The adapter of nacos-sdk-python 2 and 3. docs/adapters.md describes the protocol that it speaks."""
 
 import asyncio
 import json
@@ -17,7 +17,7 @@ from protocol import Fields, Unsupported, describe, send
 SDK = "nacos-sdk-python"
 CAPABILITIES = [
     "naming", "config", "grpc", "batch", "persistent", "clusters", "select", "empty-protection", "disk-cache",
-    "cas", "snapshot", "config-failover", "address-server", "login", "throwing-listener", "cpu-time",
+    "cas", "snapshot", "config-failover", "address-server", "login", "throwing-listener", "cpu-time", "kept-arguments",
 ]  # fmt: skip
 
 clients: dict[str, NamingClient | ConfigClient] = {}

@@ -1,5 +1,7 @@
 """The operations of a naming client."""
 
+from typing import Any
+
 from v2.nacos import (
     BatchRegisterInstanceParam,
     DeregisterInstanceParam,
@@ -17,16 +19,23 @@ class NamingClient:
     def __init__(self, sdk: NacosNamingService) -> None:
         self.sdk = sdk
         self.subscriptions: dict[str, SubscribeServiceParam] = {}
+        self.arguments: dict[str, Any] = {}
+
+    def kept(self, command: Fields, param: Any) -> Any:
+        """Returns the parameter of an earlier command with the same name for its arguments, or else the new one."""
+        if "arguments" not in command:
+            return param
+        return self.arguments.setdefault(command["arguments"], param)
 
     async def do(self, command: Fields) -> Fields:
         match command["op"]:
             case "register":
                 param = RegisterInstanceParam(**registration(command, command["instance"]))
-                return written(await self.sdk.register_instance(param))
+                return written(await self.sdk.register_instance(self.kept(command, param)))
             case "batchRegister":
                 members = [RegisterInstanceParam(**registration(command, i)) for i in command["instances"]]
                 batch = BatchRegisterInstanceParam(**service(command), instances=members)
-                return written(await self.sdk.batch_register_instances(batch))
+                return written(await self.sdk.batch_register_instances(self.kept(command, batch)))
             case "deregister":
                 removal = DeregisterInstanceParam(**registration(command, command["instance"]))
                 return written(await self.sdk.deregister_instance(removal))
@@ -59,6 +68,7 @@ class NamingClient:
 
         clusters = command.get("clusters", [])
         param = SubscribeServiceParam(**service(command), clusters=clusters, subscribe_callback=callback)
+        param = self.kept(command, param)
         self.subscriptions[command["listener"]] = param
         await self.sdk.subscribe(param)
 

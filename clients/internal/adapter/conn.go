@@ -29,7 +29,7 @@ type Conn struct {
 
 	process  *Process
 	onEvent  func(Message)
-	log      tail
+	log      Tail
 	commands chan Command
 	greeted  chan struct{}
 	workers  sync.WaitGroup
@@ -51,7 +51,7 @@ func Open(ctx context.Context, start Starter, env Environment, onEvent func(Mess
 		return nil, fmt.Errorf("the adapter cannot be started: %w", err)
 	}
 	c := &Conn{
-		process: process, onEvent: onEvent, log: tail{secrets: process.Secrets},
+		process: process, onEvent: onEvent, log: Tail{secrets: process.Secrets},
 		commands: make(chan Command), greeted: make(chan struct{}), waiting: map[int]chan Message{},
 	}
 	c.life, c.end = context.WithCancelCause(context.Background())
@@ -78,12 +78,22 @@ func Open(ctx context.Context, start Starter, env Environment, onEvent func(Mess
 	return nil, err
 }
 
+// NextID returns an unused id, for a caller that records its command before it sends it.
+func (c *Conn) NextID() int {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.lastID++
+	return c.lastID
+}
+
 // Call sends a command and returns its answer, which can have an error of the library. It fails if the adapter fails or ctx ends.
 func (c *Conn) Call(ctx context.Context, command Command) (Message, error) {
+	if command.ID == 0 {
+		command.ID = c.NextID()
+	}
+
 	answer := make(chan Message, 1)
 	c.mu.Lock()
-	c.lastID++
-	command.ID = c.lastID
 	c.waiting[command.ID] = answer
 	c.mu.Unlock()
 	for commands := c.commands; ; {

@@ -46,8 +46,8 @@ func readMessages(output io.Reader, log io.Writer, secrets redact.Secrets, use f
 	return nil
 }
 
-// tail keeps the end of what an adapter prints beside its messages.
-type tail struct {
+// Tail keeps the end of what a program prints.
+type Tail struct {
 	secrets redact.Secrets
 
 	mu   sync.Mutex
@@ -56,7 +56,7 @@ type tail struct {
 
 const tailSize = 64 << 10
 
-func (t *tail) Write(p []byte) (int, error) {
+func (t *Tail) Write(p []byte) (int, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.text = append(t.text, p...)
@@ -70,7 +70,7 @@ func (t *tail) Write(p []byte) (int, error) {
 var panicLine = regexp.MustCompile(`(?m)^(panic: |fatal error: |thread '.*' panicked).*$`)
 
 // String returns the part that explains a crash best, as one line.
-func (t *tail) String() string {
+func (t *Tail) String() string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	text := t.secrets.Hide(string(t.text))

@@ -1,5 +1,5 @@
 // Package adapter has the protocol between nacos-tck and the programs that wrap a client library, and runs such programs.
-// docs/adapters.md specifies the protocol.
+// docs/reference/adapter-protocol.md specifies the protocol.
 package adapter
 
 import (
@@ -48,12 +48,13 @@ const (
 	Login            Capability = "login"
 	ThrowingListener Capability = "throwing-listener"
 	ProcessorTime    Capability = "cpu-time"
+	KeptArguments    Capability = "kept-arguments"
 )
 
-// Capabilities are all that this version of nacos-tck knows.
+// Capabilities are all that an adapter can declare to this version of nacos-tck.
 var Capabilities = []Capability{
 	Naming, Config, GRPC, HTTP, UDP, Batch, Persistent, Clusters, Selection, Picking, EmptyProtection, DiskCache, NamingFailover,
-	CompareAndSwap, Snapshot, ConfigFailover, FuzzyWatching, AddressServer, Login, ThrowingListener, ProcessorTime,
+	CompareAndSwap, Snapshot, ConfigFailover, FuzzyWatching, AddressServer, Login, ThrowingListener, ProcessorTime, KeptArguments,
 }
 
 // Op is the operation of a command.
@@ -118,6 +119,8 @@ type Command struct {
 	Instances []Instance `json:"instances,omitempty"`
 	Subscribe *bool      `json:"subscribe,omitempty"`
 	Count     int        `json:"count,omitempty"`
+	// Arguments names the objects that the adapter gives to the library. A later command with that name reuses them.
+	Arguments string `json:"arguments,omitempty"`
 
 	DataID  string `json:"dataId,omitempty"`
 	Content string `json:"content,omitempty"`

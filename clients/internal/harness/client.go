@@ -57,6 +57,7 @@ func (e *Env) NewProcess() *Process {
 		})
 	})
 	if errors.Is(err, adapter.ErrSilent) { // it has started in time before the run, so the machine is slow
+		e.mark(slowSetUp, "")
 		e.Check(err)
 	}
 	if err != nil {
@@ -97,6 +98,8 @@ func (p *Process) watch(ctx context.Context) {
 			return
 		case counts && took > latePing:
 			p.env.mark(AdapterLate, "the adapter took "+reports.Duration(took)+" to answer a ping")
+		case took > latePing:
+			p.env.mark(slowSetUp, "")
 		}
 	}
 }
@@ -109,6 +112,7 @@ func (p *Process) Call(name string, command adapter.Command) *trace.Call {
 }
 
 func (p *Process) call(name string, command adapter.Command, limit time.Duration) *trace.Call {
+	command.ID = p.conn.NextID()
 	call := &trace.Call{Name: name, Command: command}
 	p.env.update(func(t *trace.Trace) {
 		call.At = t.End
@@ -124,13 +128,19 @@ func (p *Process) call(name string, command adapter.Command, limit time.Duration
 		call.Answer = answer
 		call.Took = t.End - call.At
 	})
+
+	if answer.Unsupported && !p.env.IsProbing {
+		p.env.end(Unsupported, fmt.Sprintf("the adapter does not support the call %s of this scenario", command.Op))
+	}
 	return call
 }
 
-// Client is a naming client or a configuration client.
+// Client is a naming client or a configuration client. It leaves out the calls that its library is known to lack, so that a scenario
+// goes on for the checks that do not need them.
 type Client struct {
 	Process *Process
 	name    string
+	kind    adapter.Capability
 }
 
 // Naming creates a naming client for some servers in the first adapter.
@@ -155,34 +165,62 @@ func (p *Process) Create(settings adapter.Command) *Client {
 
 // TryCreate is Create for a call that may fail.
 func (p *Process) TryCreate(name string, settings adapter.Command) (*Client, *trace.Call) {
-	p.env.clients++
-	client := &Client{Process: p, name: fmt.Sprintf("%s-%d", settings.Kind, p.env.clients)}
+	client := p.NewClient(settings.Kind)
 	settings.Op = adapter.OpCreate
-	if settings.CacheDir == "" {
-		settings.CacheDir = p.env.CacheDir()
-	}
 	return client, client.Call(name, settings)
+}
+
+// NewClient names a client. Its first call must create it.
+func (p *Process) NewClient(kind adapter.Capability) *Client {
+	p.env.clients++
+	return &Client{Process: p, name: fmt.Sprintf("%s-%d", kind, p.env.clients), kind: kind}
 }
 
 // Call is Process.Call for this client. A command for a service or a configuration gets the default group if it has none.
 func (c *Client) Call(name string, command adapter.Command) *trace.Call {
-	return c.Process.Call(name, c.complete(command))
+	return c.CallWithin(CallTime, name, command)
 }
+
+// CallWithin is Call with another limit.
+func (c *Client) CallWithin(limit time.Duration, name string, command adapter.Command) *trace.Call {
+	if !c.Can(command) {
+		return &trace.Call{Name: name, Command: command, Answer: adapter.Message{Type: adapter.TypeAnswer, Unsupported: true}}
+	}
+
+	env := c.Process.env
+	call := c.Process.call(name, c.complete(command), limit)
+	env.endIfOver()
+
+	if call.Answer.Unsupported {
+		env.Lack(command.Needs(c.kind))
+	}
+	return call
+}
+
+// Can reports whether the library has the operation of a command.
+func (c *Client) Can(command adapter.Command) bool { return c.Process.env.Has(command.Needs(c.kind)) }
 
 // Must is Call for a step of the set-up, which aborts the scenario if it fails. The call has the name of its operation.
 func (c *Client) Must(command adapter.Command) *trace.Call {
 	call := c.Call(string(command.Op), command)
-	c.Process.env.must(call)
+	if c.Can(command) {
+		c.Process.env.must(call)
+	}
 	return call
 }
 
 // Start begins a call and does not wait for it. The trace has its answer if that comes within the limit.
 func (c *Client) Start(name string, command adapter.Command, limit time.Duration) {
-	c.Process.env.Go(func() { c.Process.call(name, c.complete(command), limit) })
+	if c.Can(command) {
+		c.Process.env.Go(func() { c.Process.call(name, c.complete(command), limit) })
+	}
 }
 
 func (c *Client) complete(command adapter.Command) adapter.Command {
 	command.Client = c.name
+	if command.Op == adapter.OpCreate {
+		command.CacheDir = c.Process.env.CacheDir()
+	}
 	if command.Group == "" && command.Service+command.DataID+command.Pattern != "" {
 		command.Group = trace.DefaultGroup
 	}

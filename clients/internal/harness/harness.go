@@ -21,7 +21,9 @@ import (
 // Lease is what a scenario gets from its run.
 type Lease struct {
 	Start adapter.Starter
-	Hello adapter.Hello
+	adapter.Library
+	// IsProbing lets a scenario go on after the answer "unsupported", and adds the capability to Lacks.
+	IsProbing bool
 	// Broken says why the adapter cannot be used at all, nil if it can.
 	Broken error
 	// Line is the release line of the servers.
@@ -40,8 +42,14 @@ const (
 	AdapterFailed = "adapter failed"
 	// AdapterLate says that an adapter was short of processor time.
 	AdapterLate = "adapter late"
+	// Unsupported says that the adapter lacks something that the scenario needs, which its first calls had not shown.
+	Unsupported = "unsupported"
+	// Flooded says that the observation has ended early, because the client was in a busy loop.
+	Flooded = "too many events"
 	// SetUpDone is the moment of the first fault or mark.
 	SetUpDone = "set-up done"
+	// slowSetUp says that an adapter was short of processor time or memory during the set-up.
+	slowSetUp = "slow set-up"
 )
 
 // maxEvents ends the observation of a client in a busy loop, whose trace would otherwise fill the memory.
@@ -78,15 +86,32 @@ type Env struct {
 type ended struct{}
 
 // Run runs a scenario, records its trace, and removes all that it has started.
-func Run(ctx context.Context, lease Lease, rec *engine.Recorder, scenario func(*Env)) (err error) {
+func Run(ctx context.Context, lease Lease, rec *engine.Recorder, scenario func(*Env)) error {
 	if lease.Broken != nil {
 		return engine.Untestable("%w", lease.Broken)
 	}
+
+	start := time.Now()
+	t, err := Observe(ctx, lease, scenario)
+	if err != nil {
+		return err
+	}
+
+	if MayHaveBeenSlow(t) {
+		rec.Delayed()
+	}
+	t.Record(rec, start)
+	return nil
+}
+
+// Observe is Run outside of a run: it returns the trace.
+func Observe(ctx context.Context, lease Lease, scenario func(*Env)) (*trace.Trace, error) {
 	home, err := os.MkdirTemp("", "nacos-tck-client-")
 	if err != nil {
-		return fmt.Errorf("make a folder for the client: %w", err)
+		return nil, fmt.Errorf("make a folder for the client: %w", err)
 	}
 	defer os.RemoveAll(home)
+
 	e := &Env{Lease: lease, start: time.Now(), record: new(refserver.Record), changed: make(chan struct{}, 1)}
 	e.ctx, e.cancel = context.WithCancel(ctx)
 	e.builder.Start = e.start
@@ -94,28 +119,40 @@ func Run(ctx context.Context, lease Lease, rec *engine.Recorder, scenario func(*
 	if lease.InMemory {
 		e.adapterEnv.Network = new(memnet.Network)
 	}
+	if !lease.Has(adapter.Notifications) {
+		e.mark(trace.PollsConfigurations, "")
+	}
+
+	e.run(scenario)
+	return &e.trace, nil
+}
+
+func (e *Env) run(scenario func(*Env)) {
 	e.workers.Go(e.follow)
 	defer func() {
 		e.finish()
-		if mayHaveBeenSlow(&e.trace) {
-			rec.Delayed()
-		}
-		e.trace.Record(rec, e.start)
 		if value := recover(); value != nil && value != (ended{}) {
 			panic(value)
 		}
 	}()
 	scenario(e)
-	return nil
 }
 
-// mayHaveBeenSlow reports whether a busy machine can explain a failure, so that a second recording is worth its time. A call that
-// fails slowly before any fault has probably met a timeout of the library.
-func mayHaveBeenSlow(t *trace.Trace) bool {
-	hasTimedOut := slices.ContainsFunc(t.Calls, func(c *trace.Call) bool {
-		return c.Answer.Error != "" && c.Took > latePing && (len(t.Faults) == 0 || c.At < t.Faults[0].At)
-	})
-	return hasTimedOut || t.Mark(AdapterLate) != nil || t.Mark(SetUpFailed) != nil
+// MayHaveBeenSlow reports whether a busy machine can explain a failure, so that a second recording is worth its time. If calls are slow
+// before any fault, and one fails although no server has refused it, it has probably met a timeout of the library.
+func MayHaveBeenSlow(t *trace.Trace) bool {
+	var wasSlow bool
+	for _, c := range t.Calls {
+		if len(t.Faults) > 0 && c.At >= t.Faults[0].At {
+			break
+		}
+
+		wasSlow = wasSlow || (c.Returned() && c.Took > latePing)
+		if wasSlow && c.Answer.Error != "" && !slices.ContainsFunc(t.Caused(c), (*trace.Event).IsRejected) {
+			return true
+		}
+	}
+	return t.Mark(AdapterLate) != nil || (t.Mark(SetUpFailed) != nil && t.Mark(slowSetUp) != nil)
 }
 
 // finish ends the observation, and then the adapters and servers.
@@ -149,6 +186,7 @@ func (e *Env) update(change func(*trace.Trace)) {
 	e.catchUp()
 	change(&e.trace)
 	if e.record.Lost() > 0 || len(e.trace.Wire) > maxEvents || len(e.trace.Callbacks) > maxEvents {
+		e.trace.Marks = append(e.trace.Marks, &trace.Mark{Entry: trace.Entry{At: e.trace.End}, Name: Flooded})
 		e.isOver = true
 		e.cancel()
 	}
@@ -173,8 +211,8 @@ func (e *Env) catchUp() {
 // Context ends with the scenario.
 func (e *Env) Context() context.Context { return e.ctx }
 
-// Has reports whether the adapter has declared a capability.
-func (e *Env) Has(c adapter.Capability) bool { return e.Hello.Has(c) }
+// Lack notes that the library lacks a capability.
+func (e *Env) Lack(c adapter.Capability) { e.Lacks = append(slices.Clip(e.Lacks), c) }
 
 // Now returns the present as a time of the trace.
 func (e *Env) Now() time.Duration { return time.Since(e.start) }
@@ -292,8 +330,8 @@ func (e *Env) AwaitPass(limit time.Duration, checks ...func(*trace.Trace) trace.
 	})
 }
 
-// SetUpTime is how long a step of a set-up may take.
-const SetUpTime = 30 * time.Second
+// SetUpTime is how long a step of a set-up may take. A new listener can have to wait for the end of a long poll.
+const SetUpTime = 40 * time.Second
 
 // Require is Await for a step of the set-up, which aborts the scenario if it does not happen. What is a clause such as "the server had
 // no listener".
@@ -305,14 +343,21 @@ func (e *Env) Require(what string, condition func(*trace.Trace) bool) {
 
 // fail ends the scenario because of its adapter. Any goroutine may call it.
 func (e *Env) fail(err error) {
-	name := SetUpFailed
-	isFault := errors.Is(err, adapter.ErrEnded) || errors.Is(err, adapter.ErrProtocol) || errors.Is(err, adapter.ErrSilent)
-	// The system kills processes when it is out of memory.
-	if isFault && !strings.Contains(err.Error(), "(signal: killed)") && !strings.Contains(err.Error(), "(exit status 137)") {
-		name = AdapterFailed
+	switch {
+	case strings.Contains(err.Error(), "(signal: killed)"), strings.Contains(err.Error(), "(exit status 137)"):
+		e.mark(slowSetUp, "") // the system kills processes when it is out of memory
+		e.end(SetUpFailed, err.Error())
+	case errors.Is(err, adapter.ErrEnded), errors.Is(err, adapter.ErrProtocol), errors.Is(err, adapter.ErrSilent):
+		e.end(AdapterFailed, err.Error())
+	default:
+		e.end(SetUpFailed, err.Error())
 	}
+}
+
+// end ends the scenario with a mark. Any goroutine may call it.
+func (e *Env) end(mark, value string) {
 	if e.ctx.Err() == nil {
-		e.mark(name, err.Error())
+		e.mark(mark, value)
 	}
 	e.update(func(*trace.Trace) { e.isOver = true })
 	e.cancel()

@@ -14,7 +14,7 @@ import (
 // Several servers know nothing of each other.
 func (e *Env) Server(options ...refserver.Option) *refserver.Server {
 	e.hosts++
-	own := []refserver.Option{refserver.WithLine(behaviour.Line(e.Line)), refserver.WithHost(fmt.Sprintf("127.0.0.%d", e.hosts))}
+	own := []refserver.Option{refserver.WithBehaviour(e.Behaviour(behaviour.Line(e.Line))), refserver.WithHost(fmt.Sprintf("127.0.0.%d", e.hosts))}
 	own = append(own, e.network()...)
 	own = append(own, refserver.WithDialer(noHealthCheck))
 	server, err := refserver.New(append(own, options...)...)

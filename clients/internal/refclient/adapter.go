@@ -1,12 +1,14 @@
 package refclient
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"sync"
 	"time"
 
@@ -21,6 +23,8 @@ type Adapter struct {
 	HTTP    bool
 	Defects Defects
 	Habits  Habits
+	// Lacks has the operations that are answered with "unsupported", although Hello may declare them.
+	Lacks []adapter.Capability
 }
 
 // errUnsupported is the error for an operation that a client does not have.
@@ -35,6 +39,8 @@ type process struct {
 	tasks   sync.WaitGroup
 	// output takes the messages. It is a channel, because writing can wait.
 	output chan adapter.Message
+	// usedArguments has the values of Command.Arguments so far.
+	usedArguments sync.Map
 
 	mu      sync.Mutex
 	clients map[string]*client
@@ -74,7 +80,7 @@ func (a Adapter) Hello() adapter.Hello {
 	capabilities := []adapter.Capability{
 		adapter.Naming, adapter.Config, adapter.Persistent, adapter.Clusters, adapter.Selection, adapter.Picking, adapter.EmptyProtection,
 		adapter.DiskCache, adapter.NamingFailover, adapter.CompareAndSwap, adapter.Snapshot, adapter.ConfigFailover, adapter.AddressServer,
-		adapter.Login, adapter.ThrowingListener, adapter.ProcessorTime,
+		adapter.Login, adapter.ThrowingListener, adapter.ProcessorTime, adapter.KeptArguments,
 	}
 	switch {
 	case a.HTTP && a.Habits.PollsOnly:
@@ -124,7 +130,15 @@ func (p *process) execute(command adapter.Command) (adapter.Message, error) {
 	p.mu.Lock()
 	c := p.clients[command.Client]
 	p.mu.Unlock()
+
+	kind := command.Kind
+	if c != nil {
+		kind = c.settings.Kind
+	}
+
 	switch {
+	case slices.Contains(p.Lacks, command.Needs(kind)):
+		return adapter.Message{}, errUnsupported
 	case command.Op == adapter.OpCreate:
 		return adapter.Message{}, p.create(command)
 	case command.Op == adapter.OpCPUTime:
@@ -141,7 +155,14 @@ func (p *process) execute(command adapter.Command) (adapter.Message, error) {
 
 // processorTime returns milliseconds. In virtual time, work takes none, and a busy loop all that has passed.
 func (p *process) processorTime() float64 {
-	if p.Defects.SpinsWhenIdle {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+
+	spins := p.Defects.SpinsWhenIdle
+	for _, c := range p.clients {
+		spins = spins || (p.Defects.SpinsAfterError && c.wasRefused.Load())
+	}
+	if spins {
 		return float64(time.Since(p.started).Milliseconds())
 	}
 	return 0
@@ -181,6 +202,11 @@ func (c *client) close() error {
 }
 
 func (p *process) executeNaming(n *naming, command adapter.Command) (m adapter.Message, err error) {
+	_, isReused := p.usedArguments.LoadOrStore(command.Arguments, true)
+	if p.Defects.ChangesArguments && command.Arguments != "" && isReused {
+		command.Service = command.Group + "_" + command.Service
+	}
+
 	s := n.service(command.Group, command.Service)
 	grpc, overGRPC := n.transport.(*grpcNaming)
 	switch op := command.Op; {
@@ -215,13 +241,14 @@ func (p *process) executeNaming(n *naming, command adapter.Command) (m adapter.M
 }
 
 func countPicks(n *naming, s api.Service, command adapter.Command) (map[string]int, error) {
+	instances, err := n.usable(s, command.Clusters)
+	if err != nil || len(instances) == 0 {
+		return nil, cmp.Or(err, errors.New("no instance can take requests"))
+	}
+
 	counts := map[string]int{}
 	for range command.Count {
-		instance, err := n.pick(s, command.Clusters)
-		if err != nil {
-			return nil, err
-		}
-		counts[instance.Address()]++
+		counts[n.pick(instances).Address()]++
 	}
 	return counts, nil
 }

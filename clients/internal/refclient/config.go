@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -84,6 +85,9 @@ func (c *config) get(key api.Config) (string, error) {
 	content, err := c.fetch(key)
 	if err == nil && content == "" && c.habits.ReportsMissingAsError {
 		return "", errors.New("the configuration does not exist")
+	}
+	if c.defects.TakesZeroAsEmpty && content == "0" {
+		content = ""
 	}
 	if c.defects.TrimsContent {
 		content = strings.TrimSpace(content)
@@ -172,12 +176,14 @@ func (c *config) watch() {
 		switch {
 		case err != nil && len(changed) > 0 && c.defects.GivesUpFailedRead:
 			<-c.ctx.Done()
+		case err != nil && c.defects.FloodsAfterError:
+			poll.Sleep(c.ctx, busyPause/2)
 		case err != nil && c.defects.RetriesWithoutPause:
-			pause(c.ctx, busyPause)
+			poll.Sleep(c.ctx, busyPause)
 		case len(changed) > 0 && c.defects.NormalizesLineEnds: // the server reports a change each time
-			pause(c.ctx, 5*busyPause)
+			poll.Sleep(c.ctx, 5*busyPause)
 		case err != nil:
-			pause(c.ctx, retryPause)
+			poll.Sleep(c.ctx, retryPause)
 		}
 	}
 }

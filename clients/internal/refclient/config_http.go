@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -24,6 +25,10 @@ func (h httpConfig) awaitChanges(known []api.KnownConfig) ([]api.Config, error) 
 		h.changed.wait(h.ctx, pollHold)
 		return nil, nil
 	}
+	if h.habits.PollsConfigurations {
+		return h.awaitNextRead(), nil
+	}
+
 	limit := pollHold + pollHold/2
 	if h.defects.AbortsLongPoll {
 		limit = pollHold / 2
@@ -56,6 +61,15 @@ func (h httpConfig) awaitChanges(known []api.KnownConfig) ([]api.Config, error) 
 		<-h.ctx.Done()
 	}
 	return answer.ChangedConfigs(), nil
+}
+
+// awaitNextRead takes all configurations as changed after a pause.
+func (h httpConfig) awaitNextRead() (all []api.Config) {
+	poll.Sleep(h.ctx, 3*time.Second)
+	for _, known := range h.known() {
+		all = append(all, known.Config)
+	}
+	return all
 }
 
 // forget begins a poll without the configuration.

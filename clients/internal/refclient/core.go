@@ -12,10 +12,13 @@ import (
 	"maps"
 	"math/rand/v2"
 	"net/http"
+	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 	"github.com/nacos-tck/nacos-tck/wire/memnet"
@@ -42,6 +45,8 @@ type core struct {
 	habits   Habits
 	servers  serverList
 	login    login
+	// wasRefused is set, for a defect, when a server has answered with an error.
+	wasRefused atomic.Bool
 
 	// ctx ends when the client is closed, and with it all tasks.
 	ctx    context.Context
@@ -77,20 +82,10 @@ func (c *core) start(process context.Context) {
 // every runs a task again and again until the client is closed, with a pause before each run.
 func (c *core) every(interval time.Duration, task func()) {
 	c.tasks.Go(func() {
-		for pause(c.ctx, interval) {
+		for poll.Sleep(c.ctx, interval) {
 			task()
 		}
 	})
-}
-
-// pause waits, and reports false if ctx ends first.
-func pause(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-time.After(d):
-		return ctx.Err() == nil
-	case <-ctx.Done():
-		return false
-	}
 }
 
 // signal wakes a task. Signals that arrive before the task looks count as one.
@@ -140,6 +135,7 @@ func codeOf(err error) int {
 
 // refused returns the error for an answer with a code, and asks for a new token if the server has not accepted the present one.
 func (c *core) refused(code int, text string) error {
+	c.wasRefused.Store(true)
 	if code == http.StatusForbidden && !c.defects.KeepsRefusedToken {
 		c.login.expire()
 	}
@@ -154,6 +150,9 @@ func (c *core) sendHTTP(ctx context.Context, r api.Request, limit time.Duration)
 	}
 	if c.defects.SendsPassword {
 		r = r.With("username", c.settings.Username).With("password", c.settings.Password)
+	}
+	if c.habits.SendsForms && strings.HasPrefix(r.Path, "/v1/ns/") && (r.Method == http.MethodPost || r.Method == http.MethodPut) {
+		r = r.InForm()
 	}
 	c.mu.Lock()
 	servers := c.servers.from(c.httpServer)

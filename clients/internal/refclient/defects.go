@@ -44,6 +44,7 @@ type Defects struct {
 
 	// Redo.
 	DoesNotRegisterAgain         bool
+	DoesNotRedoAfterSilence      bool
 	DoesNotRedoBatch             bool
 	DoesNotSubscribeAgain        bool
 	DoesNotListenAgain           bool
@@ -82,6 +83,7 @@ type Defects struct {
 	StopsAfterPanic               bool
 
 	// Lists of instances.
+	OmitsServiceName           bool // in a registration over HTTP, and hides the answer of the server
 	LosesWeight                bool // of an instance that it registers
 	KeepsListFromFirstListener bool
 	KeepsListFromLateListener  bool // does not give the present list to the second listener of a service
@@ -104,10 +106,12 @@ type Defects struct {
 	KeepsFailoverList          bool // after the switch is turned off
 	HasOtherDefaultNamespace   bool
 	SendsEmptyNamespace        bool
+	DropsIPv6                  bool
 
 	// Configurations.
 	IgnoresNotification            bool
 	LosesNotificationDuringListen  bool
+	TakesZeroAsEmpty               bool
 	TrimsContent                   bool
 	TakesErrorAsDeletion           bool
 	NormalizesLineEnds             bool // before it computes a checksum
@@ -139,6 +143,9 @@ type Defects struct {
 	// The process.
 	SharesClient              bool // gives the application the first client of a kind again, whatever the settings
 	SpinsWhenIdle             bool
+	SpinsAfterError           bool
+	FloodsAfterError          bool
+	ChangesArguments          bool // puts the group before the service name in the object of the application
 	IgnoresClose              bool
 	KeepsReadingAddressServer bool // after it is closed
 	FailsSecondClose          bool

@@ -12,4 +12,12 @@ type Habits struct {
 	ComparesOften bool
 	// ChecksHealthFirst sends a health check on a new connection before the server check.
 	ChecksHealthFirst bool
+	// SendsForms puts the parameters of registrations and heartbeats into the body.
+	SendsForms bool
+	// FiltersAtServer asks over HTTP for the healthy instances of some clusters, each time that it selects or begins to pick.
+	FiltersAtServer bool
+	// PollsConfigurations reads its configurations every 3 s over HTTP, in place of long polls.
+	PollsConfigurations bool
+	// BeatsInFull sends only full heartbeats, whose JSON names no service.
+	BeatsInFull bool
 }

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -33,6 +34,8 @@ type link struct {
 	current atomic.Pointer[connection]
 	// doubt is raised by a request that has failed, and causes a health check.
 	doubt signal
+	// wasSilent is set, for a defect, when a health check has got no answer.
+	wasSilent atomic.Bool
 }
 
 // connection is a connection that is set up.
@@ -96,7 +99,7 @@ func (l *link) connect(server string, onlyThisServer bool) *connection {
 		if l.defects.ReconnectsWithoutPause {
 			wait = busyPause
 		}
-		pause(l.ctx, wait)
+		poll.Sleep(l.ctx, wait)
 	}
 	return nil
 }
@@ -185,6 +188,7 @@ func (l *link) isHealthy(conn *connection) bool {
 	answer := api.GRPCAnswer(conn.Request(ctx, wire.HealthCheckRequest{Request: wire.NewRequest(wire.ModuleInternal)}))
 	switch {
 	case answer.IsMissing():
+		l.wasSilent.Store(true)
 		return l.defects.StaysOnSilentConnection
 	case api.GRPC.Result(answer).Code == wire.CodeUnregistered:
 		return l.defects.StaysOnForgottenConnection
@@ -230,7 +234,7 @@ func (l *link) await(ctx context.Context) (*connection, error) {
 		if conn := l.current.Load(); conn != nil {
 			return conn, nil
 		}
-		if !pause(ctx, interval) {
+		if !poll.Sleep(ctx, interval) {
 			return nil, errors.New("the client is not connected")
 		}
 	}

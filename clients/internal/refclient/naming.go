@@ -3,7 +3,6 @@ package refclient
 import (
 	"cmp"
 	"encoding/json"
-	"errors"
 	"math/rand/v2"
 	"reflect"
 	"slices"
@@ -110,6 +109,10 @@ func (n *naming) view(s api.Service) *view {
 // update takes a list from the server.
 func (n *naming) update(s api.Service, info wire.ServiceInfo) {
 	instances := instancesOf(info)
+	if n.defects.DropsIPv6 {
+		instances = slices.DeleteFunc(instances, func(i adapter.Instance) bool { return strings.Contains(i.IP, ":") })
+	}
+
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	v := n.view(s)
@@ -231,6 +234,11 @@ func (n *naming) query(s api.Service, clusters []string) ([]adapter.Instance, er
 
 // usable returns the instances that can take requests.
 func (n *naming) usable(s api.Service, clusters []string) ([]adapter.Instance, error) {
+	if h, overHTTP := n.transport.(*httpNaming); overHTTP && n.habits.FiltersAtServer {
+		instances, err := h.healthy(s, clusters)
+		return slices.DeleteFunc(instances, func(i adapter.Instance) bool { return i.Weight <= 0 }), err
+	}
+
 	instances, err := n.instances(s, clusters)
 	return slices.DeleteFunc(instances, func(i adapter.Instance) bool {
 		return !i.Healthy && !n.defects.SelectsUnhealthy ||
@@ -239,14 +247,10 @@ func (n *naming) usable(s api.Service, clusters []string) ([]adapter.Instance, e
 	}), err
 }
 
-// pick chooses a usable instance at random, in proportion to the weights.
-func (n *naming) pick(s api.Service, clusters []string) (adapter.Instance, error) {
-	instances, err := n.usable(s, clusters)
-	if err != nil || len(instances) == 0 {
-		return adapter.Instance{}, cmp.Or(err, errors.New("no instance can take requests"))
-	}
+// pick chooses an instance at random, in proportion to the weights.
+func (n *naming) pick(instances []adapter.Instance) adapter.Instance {
 	if n.defects.PicksEvenly {
-		return instances[rand.N(len(instances))], nil
+		return instances[rand.N(len(instances))]
 	}
 	var total float64
 	for _, instance := range instances {
@@ -255,10 +259,10 @@ func (n *naming) pick(s api.Service, clusters []string) (adapter.Instance, error
 	rest := rand.Float64() * total
 	for _, instance := range instances {
 		if rest -= instance.Weight; rest < 0 {
-			return instance, nil
+			return instance
 		}
 	}
-	return instances[0], nil // by rounding
+	return instances[0] // by rounding
 }
 
 // readFailoverFiles replaces the lists of services that have a failover file. The file is its own switch.

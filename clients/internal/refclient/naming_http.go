@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"fmt"
 	"net"
 	"net/netip"
 	"strconv"
@@ -12,6 +13,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -64,6 +66,11 @@ func beatsKey(s api.Service, instance adapter.Instance) string {
 }
 
 func (h *httpNaming) register(s api.Service, instance adapter.Instance) error {
+	if h.defects.OmitsServiceName {
+		_, err := h.sendHTTP(h.ctx, api.V1.Register(described(s, instance)).Without("serviceName"), requestTimeout)
+		return fmt.Errorf("error code %d", codeOf(err))
+	}
+
 	if instance.Ephemeral && !h.defects.NeverBeats || h.defects.BeatsForPersistent {
 		// The beats begin even if the registration fails: the answer to the first one then leads to a registration.
 		h.replaceLoop(beatsKey(s, instance), func(ctx context.Context) { h.beat(ctx, s, instance) })
@@ -95,9 +102,11 @@ func (h *httpNaming) beat(ctx context.Context, s api.Service, instance adapter.I
 	if h.defects.RedoesWithoutMetadata {
 		instance.Metadata = map[string]string{}
 	}
-	for pause(ctx, interval) {
+	for poll.Sleep(ctx, interval) {
 		request := api.V1.FullBeat(address, map[string]any{"cluster": cluster, "weight": instance.Weight, "metadata": instance.Metadata})
-		if last.LightBeatEnabled || h.defects.IgnoresUnknownInstance {
+		if h.habits.BeatsInFull {
+			request = withoutServiceInBeat(request)
+		} else if last.LightBeatEnabled || h.defects.IgnoresUnknownInstance {
 			request = api.V1.Beat(address)
 		}
 		answer, err := h.sendHTTP(ctx, request, requestTimeout)
@@ -116,6 +125,22 @@ func (h *httpNaming) beat(ctx context.Context, s api.Service, instance adapter.I
 	}
 }
 
+func withoutServiceInBeat(r api.Request) api.Request {
+	var beat map[string]any
+	_ = json.Unmarshal([]byte(r.Query.Get("beat")), &beat) // FullBeat has written it
+	delete(beat, "serviceName")
+
+	text, _ := json.Marshal(beat)
+	return r.With("beat", string(text))
+}
+
+// healthy lets the server filter the instances of a service.
+func (h *httpNaming) healthy(s api.Service, clusters []string) ([]adapter.Instance, error) {
+	request := api.V1.ListInstances(s).With("healthyOnly", "true").With("clusters", strings.Join(clusters, ","))
+	answer, err := h.sendHTTP(h.ctx, request, requestTimeout)
+	return instancesOf(decode[wire.ServiceInfo](answer.Body)), err
+}
+
 func (h *httpNaming) subscribe(s api.Service) error {
 	if !h.defects.NeverPolls {
 		h.replaceLoop(s.Grouped(), func(ctx context.Context) {
@@ -123,7 +148,7 @@ func (h *httpNaming) subscribe(s api.Service) error {
 			if h.defects.PollsEmptyServices && h.ignoresEmptyLists() {
 				interval = time.Second
 			}
-			for pause(ctx, interval) {
+			for poll.Sleep(ctx, interval) {
 				_ = h.poll(ctx, s) // the view stays as it is
 			}
 		})

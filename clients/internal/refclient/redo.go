@@ -96,7 +96,8 @@ func (r *redo) send(key string, in *intent) error {
 		return errors.New("an earlier request has no answer yet")
 	}
 	isRedo := in.doneOn != nil
-	if r.all()[key] != in || in.doneOn == conn || isRedo && in.once {
+	skipsRedo := in.once || (r.link.defects.DoesNotRedoAfterSilence && r.link.wasSilent.Load())
+	if r.all()[key] != in || in.doneOn == conn || (isRedo && skipsRedo) {
 		return nil
 	}
 

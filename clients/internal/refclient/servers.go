@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
@@ -64,7 +65,7 @@ func (l *serverList) withHost(host string) string {
 func (c *core) followAddressServer(ctx context.Context) {
 	c.readAddressServer(ctx)
 	c.tasks.Go(func() {
-		for pause(ctx, addressInterval) {
+		for poll.Sleep(ctx, addressInterval) {
 			c.readAddressServer(ctx)
 		}
 	})

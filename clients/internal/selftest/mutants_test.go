@@ -33,6 +33,14 @@ func (m mutant) defectNames() (names []string) {
 	return names
 }
 
+// verdict returns what the check must say about the mutant.
+func (m mutant) verdict() reports.Verdict {
+	if m.defects.IgnoresRedirect { // a client may do that
+		return reports.Inapplicable
+	}
+	return reports.Fail
+}
+
 func TestEachMutantFailsItsCheckForTheRightReason(t *testing.T) {
 	t.Parallel()
 	for _, m := range mutants {
@@ -45,10 +53,7 @@ func TestEachMutantFailsItsCheckForTheRightReason(t *testing.T) {
 				t.Fatalf("expected a result of %s, found %v", id, results)
 			}
 			result := results[at]
-			expected := reports.Fail
-			if m.defects.IgnoresRedirect { // a client may do that
-				expected = reports.Inapplicable
-			}
+			expected := m.verdict()
 			if result.Verdict != expected || !strings.Contains(result.Reason, m.reason) {
 				t.Errorf("expected %s with %q, found %s: %s", expected, m.reason, result.Verdict, result.Reason)
 			}

@@ -7,16 +7,15 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients"
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/clients/internal/refclient"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -37,25 +36,35 @@ func (over transport) client(d refclient.Defects) refclient.Adapter {
 type serveFunc = func(context.Context, adapter.Environment, io.Reader, io.Writer) error
 
 // run runs the selected checks, or all of them with the slow ones.
-func run(t *testing.T, serve serveFunc, line string, selected ...string) (results []reports.Result) {
+func run(t *testing.T, serve serveFunc, line string, selected ...string) []reports.Result {
+	t.Helper()
+	log, _ := record(t, serve, line, engine.Options{Select: selected, All: true})
+	return log.Results
+}
+
+// record returns the log of a run, and its length in virtual time.
+func record(t *testing.T, serve serveFunc, line string, o engine.Options) (log *reports.Log, took time.Duration) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
-		log, err := clients.Run(t.Context(), clients.Options{
-			Options: engine.Options{Select: selected, All: true}, Adapter: adapter.InProcess(serve), Line: line, InMemory: true,
-		})
+		begin := time.Now()
+		var err error
+		log, err = clients.Run(t.Context(), clients.Options{Options: o, Adapter: adapter.InProcess(serve), Line: line, InMemory: true})
 		if err != nil {
 			t.Fatal(err)
 		}
-		results = log.Results
+		took = time.Since(begin)
 	})
-	return results
+	return log, took
 }
 
 func TestCorrectClientPassesEverything(t *testing.T) {
 	t.Parallel()
 	passed := map[string]bool{}
 	for _, over := range transports {
-		for _, result := range run(t, over.client(defects{}).Serve, "") {
+		log, _ := record(t, over.client(defects{}).Serve, "", engine.Options{All: true})
+		expectCorrectServers(t, log)
+
+		for _, result := range log.Results {
 			switch {
 			case result.Verdict == reports.Pass:
 				passed[result.Check] = true
@@ -88,30 +97,6 @@ func TestInapplicableChecksAreNoSuccess(t *testing.T) {
 			t.Errorf("expected that nothing was tested, found the conclusion %q", run.Conclusion())
 		}
 	})
-}
-
-// everyLineVariable makes TestUnusualClientsFailNothing use each release line, which takes about a second of processor time for each.
-const everyLineVariable = "NACOS_TCK_EVERY_LINE"
-
-func TestUnusualClientsFailNothing(t *testing.T) {
-	t.Parallel()
-	unusual := refclient.Habits{PollsOnly: true, LogsInWithinCall: true, ReportsMissingAsError: true, ComparesOften: true, ChecksHealthFirst: true}
-	lines := map[transport][]string{overGRPC: {"2.0"}, overHTTP: {"2.5"}}
-	if os.Getenv(everyLineVariable) != "" {
-		lines = map[transport][]string{overGRPC: release.LinesWith("grpc"), overHTTP: release.LinesWith("http.v1")}
-	}
-	for over, ofTransport := range lines {
-		for _, line := range ofTransport {
-			t.Run(string(over)+","+line, func(t *testing.T) {
-				t.Parallel()
-				for _, result := range run(t, refclient.Adapter{HTTP: over == overHTTP, Habits: unusual}.Serve, line) {
-					if !slices.Contains([]reports.Verdict{reports.Pass, reports.Unsupported, reports.Inapplicable}, result.Verdict) {
-						t.Errorf("%s is %s: %s", result.Check, result.Verdict, result.Reason)
-					}
-				}
-			})
-		}
-	}
 }
 
 func allChecks(t *testing.T) []engine.Check {
@@ -162,7 +147,12 @@ func TestClientThatDoesNothingPassesNothing(t *testing.T) {
 		for _, over := range transports {
 			t.Run(name+","+string(over), func(t *testing.T) {
 				t.Parallel()
-				results := run(t, stub(over, answer), "")
+				log, took := record(t, stub(over, answer), "", engine.Options{All: true})
+				if took > 15*time.Second {
+					t.Errorf("expected that the run stops within 15 s, found %v", took)
+				}
+
+				results := log.Results
 				if len(results) != len(allChecks(t)) {
 					t.Fatalf("expected a result for each of %d checks, found %d", len(allChecks(t)), len(results))
 				}

@@ -4,6 +4,7 @@ package selftest
 var mutants = []mutant{
 	// Connections.
 	{"connection.calls-arrive.instance", overGRPC, defects{LosesWeight: true}, "weight 1 in place of 2.5"},
+	{"connection.calls-arrive.instance", overHTTP, defects{OmitsServiceName: true}, "register failed: error code 400"},
 	{"connection.handshake.grpc", overGRPC, defects{SkipsServerCheck: true}, "on a connection without a server check"},
 	{"connection.request-id.http", overHTTP, defects{RepeatsRequestID: true}, "two requests have the id"},
 	{"connection.health-check.grpc", overGRPC, defects{NeverChecksHealth: true}, "no requests of the naming client"},
@@ -44,6 +45,8 @@ var mutants = []mutant{
 	{"redo.subscriptions.outage", overHTTP, defects{NeverPolls: true}, "the subscription to stock"},
 	{"redo.listeners.cut", overGRPC, defects{DoesNotListenAgain: true}, "the listener on app.yaml"},
 	{"redo.after-any-reconnection.reset", overGRPC, defects{DoesNotSubscribeAgain: true}, "the subscription to stock was still lost"},
+	{"redo.after-any-reconnection.silence", overGRPC, defects{DoesNotRedoAfterSilence: true}, "was still lost"},
+	{"redo.after-any-reconnection.redirect", overGRPC, defects{DoesNotRegisterAgain: true}, "was still lost"},
 	{"redo.missed-changes.config", overGRPC, defects{DoesNotListenAgain: true}, "did not have the change"},
 	{"redo.later-changes.naming", overGRPC, defects{IgnoresPushesAfterReconnecting: true}, "did not have the change"},
 	{"redo.batch.cut", overGRPC, defects{DoesNotRedoBatch: true}, "was still lost"},
@@ -79,6 +82,7 @@ var mutants = []mutant{
 	{"discovery.changes.weight", overGRPC, defects{ComparesOnlyAddresses: true}, "weight 2.5"},
 	{"discovery.changes.health", overHTTP, defects{ComparesOnlyAddresses: true}, "192.0.2.12:8080 unhealthy"},
 	{"discovery.reads-follow.instances", overGRPC, defects{DropsPushedLists: true}, "still returned"},
+	{"discovery.unusual-data.ipv6", overGRPC, defects{DropsIPv6: true}, "but the call returned 192.0.2.1:8080"},
 	{"discovery.clusters.listeners", overGRPC, defects{IgnoresClustersOfListeners: true}, "east got 192.0.2.1:8080 in east, 192.0.2.3:8080 in west"},
 	{"discovery.all-clusters.listener", overGRPC, defects{ListensToDefaultCluster: true}, `"all clusters" had not been called`},
 	{"discovery.default-namespace.requests", overGRPC, defects{SendsEmptyNamespace: true}, "InstanceRequest has no namespace"},
@@ -90,12 +94,13 @@ var mutants = []mutant{
 	{"discovery.empty-list-pauses.wire", overHTTP, defects{PollsEmptyServices: true}, "times in 10s"},
 	{"discovery.empty-list-ignored.option", overHTTP, defects{DeliversEmptyLists: true}, "was called with nothing"},
 	{"discovery.usable-only.pick-unhealthy", overGRPC, defects{SelectsUnhealthy: true}, "chose the unhealthy instance"},
-	{"discovery.usable-only.select-disabled", overHTTP, defects{SelectsDisabled: true}, "chose the disabled instance"},
+	{"discovery.usable-only.select-disabled", overGRPC, defects{SelectsDisabled: true}, "chose the disabled instance"},
 	{"discovery.usable-only.select-weightless", overGRPC, defects{SelectsWeightless: true}, "chose the weightless instance"},
 	{"discovery.weights.whole", overGRPC, defects{PicksEvenly: true}, "picks in place of about 400"},
 
 	// Configurations.
 	{"config.content-intact.read", overGRPC, defects{TrimsContent: true}, "from the read of line-ends"},
+	{"config.unusual-data.number", overHTTP, defects{TakesZeroAsEmpty: true}, "but the call returned nothing"},
 	{"config.reads-server.changed", overGRPC, defects{PrefersSnapshot: true}, `still returned "owner: 0, version: 1"`},
 	{"config.reads-after-notification.wire", overGRPC, defects{IgnoresNotification: true}, "had not read"},
 	{"config.reads-after-notification.wire", overHTTP, defects{IgnoresNotification: true}, "had not read"},
@@ -155,4 +160,9 @@ var mutants = []mutant{
 	{"lifecycle.close-succeeds.naming", overGRPC, defects{FailsSecondClose: true}, "close 2 of 4 failed"},
 	{"lifecycle.files-kept.snapshot", overGRPC, defects{DeletesFilesOnClose: true}, "was gone"},
 	{"lifecycle.processor-time.idle", overGRPC, defects{SpinsWhenIdle: true}, "100% of a core"},
+	{"lifecycle.processor-time.errors", overGRPC, defects{SpinsAfterError: true}, "100% of a core"},
+	{"lifecycle.request-rate.forbidden", overHTTP, defects{FloodsAfterError: true}, "requests and attempts to connect in 10 s"},
+	{"lifecycle.arguments-reused.instance", overHTTP, defects{ChangesArguments: true}, "after the second use of the instance"},
+	{"lifecycle.arguments-reused.batch", overGRPC, defects{ChangesArguments: true}, "did not have the instance 192.0.2.2:8080"},
+	{"lifecycle.arguments-reused.subscription", overGRPC, defects{ChangesArguments: true}, "did not have the change"},
 }

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
@@ -36,11 +34,11 @@ const (
 )
 
 func authenticationScenarios() []Scenario {
-	logsIn := needs{adapter.Login}
+	logsIn := needs{adapter.Login, asksAny}
 	return []Scenario{
 		{
 			ID: "auth.identity", Description: "Clients with an account make all kinds of calls, and go on while they renew their tokens.",
-			Duration: 28 * time.Second, Needs: logsIn, Run: callWithAccount,
+			Duration: 28 * time.Second, Needs: needs{adapter.Login, asksAny + adapter.Or + listensToAny}, Run: callWithAccount,
 			Checks: []Check{
 				{ID: "auth.identity-sent.wire", Verify: sendsIdentity},
 				{ID: "auth.requests-permitted.namespace", Verify: provided(sendsIdentity, staysWithinPermissions)},
@@ -49,24 +47,24 @@ func authenticationScenarios() []Scenario {
 		},
 		{
 			ID: "auth.address-server", Description: "Clients with an account get their server from an address server, and write.",
-			Duration: 2 * time.Second, Needs: needs{adapter.Login, adapter.AddressServer}, Run: writeByAddressServer,
+			Duration: 2 * time.Second, Needs: needs{adapter.Login, adapter.AddressServer, asksAny}, Run: writeByAddressServer,
 			Checks: []Check{{ID: "auth.identity-sent.address-server", Verify: allOf(writesArrive, sendsIdentity)}},
 		},
 		{
 			ID: "auth.expiry", Description: "Clients write, stay idle for longer than their tokens live, and write again.",
 			Duration: 42 * time.Second, Needs: logsIn, Run: outliveToken,
-			Checks: append(perKind("auth.token-renewed", renewsToken), Check{ID: "auth.token-reused.writes", Verify: reusesToken}),
+			Checks: append(perKind("auth.token-renewed", renewsToken, toAsk), Check{ID: "auth.token-reused.writes", Verify: reusesToken}),
 		},
 		{
 			ID: "auth.revocation", Description: "The server stops accepting the tokens of clients, which keep trying to write.",
-			Duration: reloginTime, Needs: logsIn, Run: revokeTokens, Checks: perKind("auth.login-after-refusal", logsInAfterRefusal),
+			Duration: reloginTime, Needs: logsIn, Run: revokeTokens, Checks: perKind("auth.login-after-refusal", logsInAfterRefusal, toAsk),
 		},
 		{
 			ID: "auth.login-failures", Description: "The logins of one client fail for 6 s, those of another at one of two servers.",
 			Duration: 12 * time.Second, Needs: logsIn, Run: failLogins,
 			Checks: []Check{
 				{ID: "auth.login-repeated.later", Verify: overcomesFailedLogin(loginsFailAtAll)},
-				{ID: "auth.login-repeated.other-server", Verify: overcomesFailedLogin(loginsFailAtOne)},
+				{ID: "auth.login-repeated.other-server", Needs: needs{adapter.SeveralServers}, Verify: overcomesFailedLogin(loginsFailAtOne)},
 			},
 		},
 	}
@@ -146,7 +144,7 @@ func callWithAccount(e *harness.Env) {
 	}
 	for end := e.Now() + tokenLife; e.Now() < end; e.Sleep(interval) {
 		for _, s := range subjects {
-			call(s, s.write("busy"))
+			call(s, s.ask("busy"))
 		}
 	}
 	for _, s := range subjects {
@@ -160,8 +158,8 @@ func writeByAddressServer(e *harness.Env) {
 	server := guardedServer(e, 0, nil)
 	settings := account
 	settings.AddressServer = e.AddressServer(server).Addr()
-	for _, s := range subjectsOfEachKind(e, e.Process(), server, settings) {
-		s.client.Call(writeOfListed, s.write(ownService))
+	for _, s := range subjectsOfEachKind(e, e.Process(), server, settings, toAsk) {
+		s.client.Call(writeOfListed, s.ask(ownService))
 	}
 }
 
@@ -232,22 +230,22 @@ const rowLength = 5
 func outliveToken(e *harness.Env) {
 	// The Java client looks at its token every 5 s, so with so short a life it can renew it that much too late.
 	const tokenLife, allowance = 30 * time.Second, 8 * time.Second
-	subjects := subjectsOfEachKind(e, e.Process(), guardedServer(e, tokenLife, nil), account)
+	subjects := subjectsOfEachKind(e, e.Process(), guardedServer(e, tokenLife, nil), account, toAsk)
 	for _, s := range subjects {
-		s.client.Must(s.write(ownService))
+		s.client.Must(s.ask(ownService))
 	}
 	e.Mark(writesInARow)
 	for _, s := range subjects {
 		for i := range rowLength {
 			name := fmt.Sprint(ownService, i)
-			s.client.Call(writesInARow, s.write(name))
+			s.client.Call(writesInARow, s.ask(name))
 			s.client.Call(writesInARow, s.undoWrite(name))
 		}
 		s.client.Must(s.undoWrite(ownService)) // without heartbeats, no refusal reminds the client of its token
 	}
 	e.Sleep(tokenLife + allowance)
 	for _, s := range subjects {
-		s.client.Call(ofKind(s.kind, writeAfterExpiry), s.write(ownService))
+		s.client.Call(ofKind(s.kind, writeAfterExpiry), s.ask("after-expiry"))
 	}
 }
 
@@ -258,7 +256,7 @@ func acceptedWrite(t *trace.Trace, call *trace.Call) *trace.Event {
 	}
 	item := itemOfCommand(call.Command, account.Namespace)
 	return trace.First(t.Between(call.At, t.End), func(e *trace.Event) bool {
-		return e.OK() && (e.Does(trace.Add, item) || e.Does(trace.Publish, item))
+		return e.OK() && (e.Does(trace.Add, item) || e.Does(trace.Publish, item) || e.Does(trace.Read, item))
 	})
 }
 
@@ -275,7 +273,7 @@ func renewsToken(kind adapter.Capability) Verify {
 		case accepted != nil && carries(accepted, "password"):
 			return trace.NotApplicable("the client sends its password in place of a token")
 		case accepted != nil:
-			return trace.Pass("the write had a new token")
+			return trace.Pass("the %s had a new token", writeOrRead(call))
 		case refused != nil:
 			return trace.Fail(trace.TooLate, "the client sent a token that had expired, and the call %s", call.Problem()).
 				With(trace.Last(logins), refused, call)
@@ -293,7 +291,7 @@ func reusesToken(t *trace.Trace) trace.Result {
 	}
 	last := trace.Last(calls)
 	logins := trace.Filter(successfulLogins(t), func(e *trace.Event) bool { return e.At >= calls[0].At && e.At <= last.At+last.Took })
-	if len(logins) > rowLength {
+	if len(logins) >= rowLength {
 		return trace.Fail(trace.TooOften, "the client logged in %d times for %d calls", len(logins), len(calls)).With(logins[0], logins[1])
 	}
 	return trace.Pass("the client made %d calls with the tokens that it had", len(calls))
@@ -302,7 +300,7 @@ func reusesToken(t *trace.Trace) trace.Result {
 // writing returns the attempt to write; see writesInTime.
 func (s *subject) writing(step, name string) attempt {
 	s.Mark(step)
-	return attempt{step: step, client: s.client, command: s.write(name), until: writesInTime(step, "")}
+	return attempt{step: step, client: s.client, command: s.ask(name), until: writesInTime(step, "")}
 }
 
 // writesInTime returns a check that the server has accepted some call of a step. Since names its mark, in words that follow "after".
@@ -316,25 +314,25 @@ func writesInTime(step, since string) Verify {
 		deadline := t.After(mark.At, since)
 		for _, call := range calls {
 			if accepted := acceptedWrite(t, call); accepted != nil {
-				return deadline.Met(accepted.At, "the server accepted a write").With(mark, accepted)
+				return deadline.Met(accepted.At, "the server accepted a "+writeOrRead(call)).With(mark, accepted)
 			}
 		}
 		lastLogin := trace.Last(trace.Filter(t.Wire, isLogin))
-		return deadline.Missed("the server had accepted no write").With(mark, lastLogin, trace.Last(calls))
+		return deadline.Missed("the server had accepted no "+writeOrRead(calls[0])).With(mark, lastLogin, trace.Last(calls))
 	}
 }
 
 func revokeTokens(e *harness.Env) {
 	server := guardedServer(e, 0, nil)
-	subjects := subjectsOfEachKind(e, e.Process(), server, account)
+	subjects := subjectsOfEachKind(e, e.Process(), server, account, toAsk)
 	for _, s := range subjects {
-		s.client.Must(s.write(ownService))
+		s.client.Must(s.ask(ownService))
 	}
 	e.Sleep(settlingTime)
 	server.RevokeTokens()
 	var attempts []attempt
 	for _, s := range subjects {
-		attempts = append(attempts, s.writing(ofKind(s.kind, writeAfterRevoke), ownService))
+		attempts = append(attempts, s.writing(ofKind(s.kind, writeAfterRevoke), "after-revocation"))
 	}
 	keepTrying(e, reloginTime, attempts...)
 }
@@ -345,63 +343,5 @@ func logsInAfterRefusal(kind adapter.Capability) Verify {
 			return trace.NotApplicable("the client did not log in")
 		}
 		return writesInTime(ofKind(kind, writeAfterRevoke), "the token was revoked")(t)
-	}
-}
-
-func failLogins(e *harness.Env) {
-	const failureTime = 6 * time.Second
-	failure := &refserver.Failure{Message: "the database does not answer"}
-
-	firstLogin := sync.OnceValue(time.Now)
-	recovering := guardedServer(e, 0, func() *refserver.Failure {
-		if time.Since(firstLogin()) < failureTime {
-			return failure
-		}
-		return nil
-	})
-	// Clients begin with any server, so the one that gets the first login is the broken one.
-	var broken atomic.Int32
-	oneOfTwo := func(number int32) *refserver.Server {
-		return guardedServer(e, 0, func() *refserver.Failure {
-			if broken.CompareAndSwap(0, number); broken.Load() == number {
-				return failure
-			}
-			return nil
-		})
-	}
-
-	var attempts []attempt
-	try := func(step string, servers ...*refserver.Server) {
-		settings := account
-		settings.Kind = anyKind(e)
-		settings.Servers = harness.Addresses(servers...)
-		if client, creation := e.Process().TryCreate("create for "+step, settings); creation.Succeeded() {
-			s := &subject{Env: e, kind: settings.Kind, client: client}
-			attempts = append(attempts, s.writing(step, step))
-		}
-	}
-	try(loginsFailAtOne, oneOfTwo(1), oneOfTwo(2))
-	try(loginsFailAtAll, recovering)
-	keepTrying(e, loginRetryTime, attempts...)
-}
-
-func overcomesFailedLogin(step string) Verify {
-	return func(t *trace.Trace) trace.Result {
-		creation := t.Call("create for " + step)
-		if creation == nil {
-			return notReached(step)
-		}
-		failed := trace.First(t.Wire, func(e *trace.Event) bool {
-			return isLogin(e) && e.Injected && slices.Contains(creation.Command.Servers, e.Server)
-		})
-		switch {
-		case failed == nil:
-			return trace.NotApplicable("the client did not try to log in")
-		case creation.Answer.Error != "" && len(creation.Command.Servers) == 1:
-			return trace.NotApplicable("the client tells its application of the failed login: the call create %s", creation.Problem())
-		case !creation.Succeeded():
-			return callFailed(creation).With(failed)
-		}
-		return writesInTime(step, "the client was created")(t).With(failed)
 	}
 }

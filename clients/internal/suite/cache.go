@@ -26,10 +26,10 @@ const (
 var readsOfLists = []struct {
 	op   adapter.Op
 	need adapter.Capability
-}{{adapter.OpInstances, adapter.Naming}, {adapter.OpSelect, adapter.Selection}, {adapter.OpPick, adapter.Picking}}
+}{{adapter.OpInstances, adapter.CanList}, {adapter.OpSelect, adapter.Selection}, {adapter.OpPick, adapter.Picking}}
 
 func cacheScenarios() []Scenario {
-	disk := []Check{{ID: "cache.disk-list-used.outage", Verify: returnsAtOnce(readAfterRestart)}}
+	disk := []Check{{ID: "cache.disk-list-used.outage", Needs: needs{readsService}, Verify: returnsAtOnce(readAfterRestart)}}
 	for _, read := range readsOfLists {
 		replaced := returnsInTime(string(read.op)+" after the restart", "the start of the new process")
 		disk = append(disk, Check{ID: "cache.disk-list-replaced." + string(read.op), Needs: needs{read.need}, Verify: replaced})
@@ -41,8 +41,8 @@ func cacheScenarios() []Scenario {
 			ID: "cache.outage", Description: "The server of a subscribed service cannot be reached for a while.",
 			Duration: 16 * time.Second, Needs: needs{adapter.Naming}, Run: readServiceInOutage,
 			Checks: []Check{
-				{ID: "cache.view-kept.read", Verify: returnsAtOnce(readInOutage)},
-				{ID: "cache.view-kept.listener", Verify: getsNoEmptyList},
+				{ID: "cache.view-kept.read", Needs: needs{adapter.CanSubscribe, readsService}, Verify: returnsAtOnce(readInOutage)},
+				{ID: "cache.view-kept.listener", Needs: subscribes, Verify: getsNoEmptyList},
 			},
 		},
 		{
@@ -51,7 +51,7 @@ func cacheScenarios() []Scenario {
 		},
 		{
 			ID: "cache.snapshot", Description: "Configurations are read, one is deleted, and both are read during an outage, also by a new process.",
-			Duration: 16 * time.Second, Needs: needs{adapter.Config, adapter.Snapshot}, Run: readSnapshots,
+			Duration: 16 * time.Second, Needs: needs{adapter.CanGet, adapter.Snapshot}, Run: readSnapshots,
 			Checks: []Check{
 				{ID: "cache.snapshot-read.same-process", Verify: returnsAtOnce(readInOutage)},
 				{ID: "cache.snapshot-read.new-process", Verify: startsFromSnapshot},
@@ -60,7 +60,7 @@ func cacheScenarios() []Scenario {
 		},
 		{
 			ID: "cache.naming-failover", Description: "A subscribed service gets a failover file, whose switch is turned on and off.",
-			Duration: 14 * time.Second, Needs: needs{adapter.Naming, adapter.NamingFailover},
+			Duration: 14 * time.Second, Needs: needs{readsService, adapter.NamingFailover},
 			Run: func(e *harness.Env) { useFailoverFile(namingSubject(e)) },
 			Checks: []Check{
 				{ID: "cache.failover-list.read", Verify: failoverRead},
@@ -72,9 +72,9 @@ func cacheScenarios() []Scenario {
 			Duration: 8 * time.Second, Needs: needs{adapter.Config, adapter.ConfigFailover},
 			Run: func(e *harness.Env) { useFailoverFile(configSubject(e)) },
 			Checks: []Check{
-				{ID: "cache.failover-content.read", Verify: failoverRead},
-				{ID: "cache.failover-listener.config", Verify: isTold(failoverWritten, watchedName)},
-				{ID: "cache.failover-ends.config", Verify: failoverEnds},
+				{ID: "cache.failover-content.read", Needs: gets, Verify: failoverRead},
+				{ID: "cache.failover-listener.config", Needs: listens, Verify: isTold(failoverWritten, watchedName)},
+				{ID: "cache.failover-ends.config", Needs: gets, Verify: failoverEnds},
 			},
 		},
 	}
@@ -120,6 +120,12 @@ func restartWithLists(e *harness.Env) {
 	}
 	old.store(1, services...)
 	old.listenTo(services...)
+	if !old.canListen() {
+		old.client.Must(old.read(untouched))
+		for _, read := range readsOfLists {
+			old.client.Must(adapter.Command{Op: read.op, Service: string(read.op), Count: 1})
+		}
+	}
 	e.Sleep(settlingTime) // some clients write their files in the background
 	e.Process().Stop()
 
@@ -206,7 +212,7 @@ func useFailoverFile(s *subject) {
 	expectCallback(e, watchedName, failoverWritten, s.valueAt(local))
 	s.client.Must(begin)
 	keepTrying(e, deliveryTime, reading(e, s.client, readOfFailover, s.valueAt(local), s.read(watchedName)))
-	if s.kind == adapter.Config {
+	if s.kind == adapter.Config && s.canListen() {
 		e.AwaitPass(failoverDeliveryTime, isTold(failoverWritten, watchedName))
 	}
 

@@ -36,26 +36,29 @@ const (
 )
 
 func closingScenarios() []Scenario {
-	measurable := needs{adapter.ProcessorTime}
+	measurable := needs{adapter.ProcessorTime, closesAny}
 	return []Scenario{
 		{
 			ID: "lifecycle.close", Description: "Clients are idle, and are then closed four times.", Duration: 24 * time.Second, Run: closeRepeatedly,
-			Checks: slices.Concat(perKind("lifecycle.close-succeeds", closesWithoutError), []Check{
-				{ID: "lifecycle.silent-after-close.connected", Verify: isSilentAfterClose},
-				{ID: "lifecycle.files-kept.snapshot", Needs: needs{adapter.Config, adapter.Snapshot}, Verify: keepsSnapshots},
-				{ID: "lifecycle.processor-time.idle", Needs: measurable, Verify: usesLittleProcessorTime(cpuWhileIdle)},
+			Checks: slices.Concat(perKind("lifecycle.close-succeeds", closesWithoutError, toClose), []Check{
+				{ID: "lifecycle.silent-after-close.connected", Needs: needs{closesAny}, Verify: isSilentAfterClose},
+				{ID: "lifecycle.files-kept.snapshot", Needs: needs{adapter.CanCloseConfig, adapter.Snapshot}, Verify: keepsSnapshots},
+				{ID: "lifecycle.processor-time.idle", Needs: needs{adapter.ProcessorTime, makesFirstCalls}, Verify: usesLittleProcessorTime(cpuWhileIdle)},
 				{ID: "lifecycle.processor-time.closed", Needs: measurable, Verify: usesLittleProcessorTime(cpuAfterClose)},
 			}),
 		},
 		{
 			ID: "lifecycle.close-in-outage", Description: "Clients are closed while their server cannot be reached. Then it is back.",
 			Duration: 20 * time.Second, Run: closeInOutage,
-			Checks: []Check{{ID: "lifecycle.silent-after-close.outage", Verify: isSilentAfterClose}},
+			Checks: []Check{
+				{ID: "lifecycle.silent-after-close.outage", Needs: needs{closesAny}, Verify: isSilentAfterClose},
+				{ID: "lifecycle.processor-time.closed-in-outage", Needs: measurable, Verify: usesLittleProcessorTime(cpuAfterClose)},
+			},
 		},
 		{
 			ID: "lifecycle.close-with-address-server", Description: "Clients that have their server from an address server are closed.",
 			Duration: 2*refreshInterval + 5*time.Second, Needs: needs{adapter.AddressServer}, Run: closeWithAddressServer,
-			Checks: []Check{{ID: "lifecycle.silent-after-close.address-server", Verify: leavesAddressServer}},
+			Checks: []Check{{ID: "lifecycle.silent-after-close.address-server", Needs: needs{closesAny}, Verify: leavesAddressServer}},
 		},
 	}
 }
@@ -73,9 +76,21 @@ func (w *workload) closeClients() {
 	}
 }
 
+// startClosable leaves out a kind of client that cannot be closed, whose traffic would count against the other kind.
+func startClosable(e *harness.Env) *workload {
+	if !e.Has(closesAny) {
+		return startWorkload(e)
+	}
+	return newWorkload(e, "", e.Server()).start(kindsFor(e, toClose)...)
+}
+
 func closeRepeatedly(e *harness.Env) {
-	w := startWorkload(e)
+	w := startClosable(e)
 	measureProcessorTime(e, cpuWhileIdle)
+	if !e.Has(closesAny) {
+		return
+	}
+
 	snapshot := w.content()
 	e.Mark(filesBefore, filesWith(e.CacheDir(), snapshot)...)
 	w.closeClients()
@@ -94,22 +109,26 @@ func closeRepeatedly(e *harness.Env) {
 }
 
 func closeInOutage(e *harness.Env) {
-	w := startWorkload(e)
+	w := startClosable(e)
 	e.Unreachable(trace.Fault{Kind: trace.Cut}, func() {
 		e.Sleep(2 * time.Second)
 		w.closeClients()
 		e.Mark(clientsClosed)
 		e.Sleep(finishingTime)
 	}, w.servers...)
-	e.Sleep(silenceTime)
+
+	end := e.Now() + silenceTime
+	measureProcessorTime(e, cpuAfterClose)
+	e.Sleep(end - e.Now())
 }
 
 func closeWithAddressServer(e *harness.Env) {
 	w := newWorkload(e, "", e.Server())
 	w.settings = adapter.Command{AddressServer: e.AddressServer(w.servers...).Addr()}
-	for _, kind := range bothKinds {
-		if e.Has(kind) {
-			w.create(kind).Must(w.commands(kind)[0]) // some clients read the list only for their first call
+	for _, kind := range kindsFor(e, toClose) {
+		client := w.create(kind)
+		if commands := w.commands(kind); len(commands) > 0 {
+			client.Must(commands[0]) // some clients read the list only for their first call
 		}
 	}
 	w.closeClients()
@@ -172,6 +191,9 @@ func isSilentAfterClose(t *trace.Trace) trace.Result {
 	}
 	if open := trace.First(t.Connections(), func(c *trace.Connection) bool { return c.Closed == nil }); open != nil {
 		return trace.Fail(trace.Unexpected, "a gRPC connection was still open %s", since(t.End)).With(closed, open.SetUp)
+	}
+	if len(t.Wire) == 0 {
+		return trace.NotApplicable("the client had sent nothing before the close either")
 	}
 	return trace.Pass("the client was silent and had no gRPC connection until %s", since(t.End))
 }
@@ -243,6 +265,9 @@ func usesLittleProcessorTime(step string) Verify {
 	const allowed = 0.15 // of one core
 	return func(t *trace.Trace) trace.Result {
 		calls := callsOf(t, step)
+		if t.Mark(harness.Flooded) != nil {
+			return busyLoop(t)
+		}
 		if len(calls) < 2 || slices.ContainsFunc(calls, func(c *trace.Call) bool { return !c.Succeeded() }) {
 			return trace.NotExercised("the adapter did not report its processor time")
 		}

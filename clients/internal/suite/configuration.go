@@ -58,46 +58,48 @@ func configScenarios() []Scenario {
 	for _, name := range awkward {
 		awkwardReads = append(awkwardReads, "read of "+name)
 	}
+	isNotified := needs{adapter.CanListen, adapter.Notifications}
+	hearsChange := isTold(firstChange, isChanged)
 	return []Scenario{
 		{
 			ID: "config.changes", Description: "Configurations with listeners are created, changed and deleted, some with awkward contents.",
 			Duration: 25 * time.Second, Needs: needs{adapter.Config}, Run: changeConfigurations,
 			Checks: []Check{
-				{ID: "config.content-intact.read", Verify: returnsAtOnce(awkwardReads...)},
-				{ID: "config.content-intact.listener", Verify: provided(isTold(firstChange, isChanged), isTold(firstChange, awkward...))},
-				{ID: "config.content-intact.published", Verify: publishesIntact},
-				{ID: "config.reads-server.changed", Verify: returnsInTime(readOfUnwatched, "the change")},
-				{ID: "config.reads-server.missing", Verify: findsNothing},
-				{ID: "config.reads-after-notification.wire", Verify: readsAfterNotification},
-				{ID: "config.checksum.wire", Verify: listensWithChecksum},
-				{ID: "config.quiet.idle", Verify: isQuiet},
-				{ID: "config.changes.created", Verify: isTold(firstChange, isCreated)},
-				{ID: "config.changes.changed", Verify: isTold(firstChange, isChanged)},
-				{ID: "config.changes.deleted", Verify: isTold(firstChange, isDeleted)},
-				{ID: "config.changes.quickly", Verify: endsWithLastChange},
-				{ID: "config.changes.back", Verify: provided(isTold(firstChange, changesBack), isTold(changeBack, changesBack))},
-				{ID: "config.every-listener.two", Verify: provided(isTold(firstChange, isChanged), isTold(firstChange, hasTwoListeners, secondListener))},
+				{ID: "config.content-intact.read", Needs: gets, Verify: returnsAtOnce(awkwardReads...)},
+				{ID: "config.content-intact.listener", Needs: listens, Verify: provided(hearsChange, isTold(firstChange, awkward...))},
+				{ID: "config.content-intact.published", Needs: needs{adapter.CanPublish}, Verify: publishesIntact},
+				{ID: "config.reads-server.changed", Needs: gets, Verify: returnsInTime(readOfUnwatched, "the change")},
+				{ID: "config.reads-server.missing", Needs: gets, Verify: findsNothing},
+				{ID: "config.reads-after-notification.wire", Needs: isNotified, Verify: readsAfterNotification},
+				{ID: "config.checksum.wire", Needs: isNotified, Verify: listensWithChecksum},
+				{ID: "config.quiet.idle", Needs: isNotified, Verify: isQuiet},
+				{ID: "config.changes.created", Needs: listens, Verify: isTold(firstChange, isCreated)},
+				{ID: "config.changes.changed", Needs: listens, Verify: isTold(firstChange, isChanged)},
+				{ID: "config.changes.deleted", Needs: listens, Verify: isTold(firstChange, isDeleted)},
+				{ID: "config.changes.quickly", Needs: listens, Verify: endsWithLastChange},
+				{ID: "config.changes.back", Needs: listens, Verify: provided(isTold(firstChange, changesBack), isTold(changeBack, changesBack))},
+				{ID: "config.every-listener.two", Needs: listens, Verify: provided(hearsChange, isTold(firstChange, hasTwoListeners, secondListener))},
 			},
 		},
 		{
 			ID: "config.read-errors", Description: "A read is refused for lack of permission. Then reads fail for 10 s after a notification.",
 			Duration: 18 * time.Second, Needs: needs{adapter.Config}, Run: failReads,
 			Checks: []Check{
-				{ID: "auth.refusal-visible.config", Verify: showsRefusal},
-				{ID: "config.failed-read-repeated.wire", Verify: repeatsFailedRead},
-				{ID: "config.failed-read-pauses.wire", Verify: pausesBetweenReads},
-				{ID: "config.failed-read-not-delivered.listener", Verify: deliversNoFailure},
+				{ID: "auth.refusal-visible.config", Needs: gets, Verify: showsRefusal},
+				{ID: "config.failed-read-repeated.wire", Needs: listens, Verify: repeatsFailedRead},
+				{ID: "config.failed-read-pauses.wire", Needs: listens, Verify: pausesBetweenReads},
+				{ID: "config.failed-read-not-delivered.listener", Needs: listens, Verify: deliversNoFailure},
 			},
 		},
 		{
 			ID:          "config.change-during-listen",
 			Description: "A configuration changes while the client waits for the answer to the request for another listener.",
-			Duration:    6 * time.Second, Needs: needs{adapter.Config, adapter.GRPC}, Run: changeDuringListen,
+			Duration:    6 * time.Second, Needs: needs{adapter.CanListen, adapter.GRPC}, Run: changeDuringListen,
 			Checks: []Check{{ID: "config.notification-during-listen.grpc", Verify: allOf(overlapsListen, isTold(changeInListen, watchedName))}},
 		},
 		{
 			ID: "config.lost-notification", Description: "A configuration changes, and its notification is lost.",
-			Duration: 190 * time.Second, IsSlow: true, Needs: needs{adapter.Config, adapter.GRPC}, Run: loseNotification,
+			Duration: 190 * time.Second, IsSlow: true, Needs: needs{adapter.CanListen, adapter.GRPC}, Run: loseNotification,
 			Checks: []Check{{ID: "config.lost-notification.grpc", Verify: isTold(lostNotification, watchedName)}},
 		},
 	}
@@ -141,10 +143,10 @@ func changeConfigurations(e *harness.Env) {
 		s.store(version, changesQuickly)
 		e.Sleep(time.Duration(version) * time.Millisecond) // some changes come while the client reads an earlier one
 	}
-	e.AwaitPass(deliveryTime, isTold(firstChange, slices.Concat(existing, awkward, []string{isCreated, secondListener})...))
+	s.awaitCallbacks(firstChange, slices.Concat(existing, awkward, []string{isCreated, secondListener})...)
 
 	s.change(changeBack, 1, changesBack)
-	e.AwaitPass(deliveryTime, isTold(changeBack, changesBack))
+	s.awaitCallbacks(changeBack, changesBack)
 	keepTrying(e, deliveryTime, reading(e, s.client, readOfUnwatched, s.valueAt(2), s.read(unwatched)))
 	s.publishAwkward()
 
@@ -227,6 +229,9 @@ func failReads(e *harness.Env) {
 	s.server.FailNext(refserver.Always, isConfigRead, forbidden)
 	s.client.Call(refusedRead, s.read(secret))
 	s.server.ClearFaults()
+	if !s.canListen() {
+		return
+	}
 
 	e.Mark(readsFail)
 	s.server.FailNext(refserver.Always, isConfigRead, refserver.Failure{Message: "the database does not answer", Typed: true})

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -147,7 +148,7 @@ func isQuiet(t *trace.Trace) trace.Result {
 	requests := trace.Filter(t.Between(begin.At, t.End), func(e *trace.Event) bool { return len(e.Actions) > 0 })
 	length := reports.Duration(t.End - begin.At)
 	if len(requests) > allowed {
-		return trace.Fail(trace.TooOften, "the client sent %d requests in %s without a change", len(requests), length).
+		return trace.Fail(trace.TooOften, "the client sent at least %d requests in %s without a change", len(requests), length).
 			With(begin, requests[0], requests[1])
 	}
 	return trace.Pass("the client sent %d requests in %s without a change", len(requests), length)
@@ -156,6 +157,9 @@ func isQuiet(t *trace.Trace) trace.Result {
 // failedReads returns the reads of configurations with listeners that got an injected error.
 func failedReads(t *trace.Trace) (failed []*trace.Event) {
 	listened := map[trace.Item]bool{}
+	if t.Mark(trace.PollsConfigurations) != nil {
+		listened[itemOfCommand(adapter.Command{DataID: watchedName}, "")] = true
+	}
 	for _, e := range t.Wire {
 		for _, a := range actionsOn(e, trace.Add) {
 			listened[a.Item] = true
@@ -194,7 +198,7 @@ func pausesBetweenReads(t *trace.Trace) trace.Result {
 	item := first.Actions[0].Item
 	counted := trace.Filter(failed, func(e *trace.Event) bool { return e.Does(trace.Read, item) && e.At <= first.At+readRateTime })
 	if len(counted) > allowed {
-		return trace.Fail(trace.TooOften, "the client read %s %d times in %v while that failed", item.Name, len(counted), readRateTime).
+		return trace.Fail(trace.TooOften, "the client read %s at least %d times in %v while that failed", item.Name, len(counted), readRateTime).
 			With(first, counted[1], counted[2])
 	}
 	return trace.Pass("the client read %s %d times in %v while that failed", item.Name, len(counted), readRateTime)

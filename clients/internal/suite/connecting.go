@@ -1,13 +1,14 @@
 package suite
 
 import (
-	"fmt"
 	"regexp"
+	"slices"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -16,27 +17,7 @@ import (
 func connectingScenarios() []Scenario {
 	return []Scenario{
 		{
-			ID: "connection.first-calls", Description: "A client registers, subscribes and listens in a namespace of a healthy server.",
-			Duration: 2 * time.Second, Run: firstCalls,
-			Checks: []Check{
-				{
-					ID: "connection.calls-arrive.instance", Needs: needs{adapter.Naming},
-					Verify: callsArrive(adapter.Naming, adapter.OpRegister),
-				},
-				{
-					ID: "connection.calls-arrive.subscription", Needs: needs{adapter.Naming},
-					Verify: callsArrive(adapter.Naming, adapter.OpSubscribe),
-				},
-				{
-					ID: "connection.calls-arrive.listener", Needs: needs{adapter.Config},
-					Verify: callsArrive(adapter.Config, adapter.OpListen),
-				},
-				{ID: "connection.handshake.grpc", Needs: needs{adapter.GRPC}, Verify: shakesHands},
-				{ID: "connection.request-id.http", Verify: hasNewRequestIDs},
-			},
-		},
-		{
-			ID: "connection.idle", Description: "A client is left alone.", Duration: idleTime + 2*time.Second, Needs: needs{adapter.GRPC},
+			ID: "connection.idle", Description: "A client is left alone.", Duration: idleTime + 2*time.Second, Needs: holdsOverGRPC,
 			Run: func(e *harness.Env) {
 				startWorkload(e)
 				e.Mark(idle)
@@ -50,17 +31,17 @@ func connectingScenarios() []Scenario {
 		{
 			ID: "connection.no-abilities", Description: "A server promises its abilities, and does not send them.",
 			Duration: 8 * time.Second,
-			Needs:    needs{adapter.GRPC}, Since: "2.5", Run: withholdAbilities,
+			Needs:    holdsOverGRPC, Since: "2.5", Run: withholdAbilities,
 			Checks: []Check{{ID: "connection.missing-abilities.grpc", Verify: leavesWithoutAbilities}},
 		},
 		{
 			ID: "connection.lost-ability", Description: "After a cut, a server no longer announces persistent instances over gRPC.",
-			Duration: 8 * time.Second, Needs: needs{adapter.GRPC, adapter.Naming, adapter.Persistent}, Since: "2.5", Run: loseAbility,
+			Duration: 8 * time.Second, Needs: needs{adapter.GRPC, adapter.CanRegister, adapter.Persistent}, Since: "2.5", Run: loseAbility,
 			Checks: []Check{{ID: "connection.abilities-renewed.grpc", Verify: renewsAbilities}},
 		},
 		{
 			ID: "connection.persistent", Description: "Clients register persistent instances on servers of the lines 2.0 and 3.2.",
-			Duration: 2 * time.Second, Needs: needs{adapter.GRPC, adapter.Naming, adapter.Persistent}, Run: registerOnTwoLines,
+			Duration: 2 * time.Second, Needs: needs{adapter.GRPC, adapter.CanRegister, adapter.Persistent}, Run: registerOnTwoLines,
 			Checks: []Check{
 				{ID: "connection.persistent-by-ability.with-ability", Verify: registersPersistent(lineWithAbility)},
 				{ID: "connection.persistent-by-ability.without-ability", Verify: registersPersistent(lineWithoutAbility)},
@@ -71,60 +52,6 @@ func connectingScenarios() []Scenario {
 
 // ownNamespace is that of the scenarios which do not use the default one.
 const ownNamespace = "staging"
-
-// firstCalls makes the calls that other scenarios have in their set-up. Here their failure is a finding.
-func firstCalls(e *harness.Env) {
-	w := newWorkload(e, ownNamespace, e.Server())
-	var checks []Verify
-	for _, kind := range clientKinds {
-		if !e.Has(kind) {
-			continue
-		}
-		settings := w.settings
-		settings.Kind = kind
-		client, call := e.Process().TryCreate("create "+string(kind), settings)
-		for _, command := range w.commands(kind) {
-			if call.Returned() { // more calls to a client that hangs would only take time
-				call = client.Call(string(command.Op), command)
-				checks = append(checks, callsArrive(kind, command.Op))
-			}
-		}
-	}
-	e.AwaitPass(30*time.Second, checks...)
-}
-
-func callsArrive(kind adapter.Capability, op adapter.Op) Verify {
-	return func(t *trace.Trace) trace.Result {
-		if create := t.Call("create " + string(kind)); create != nil && !create.Succeeded() {
-			return callFailed(create)
-		}
-		held := t.Gained(0, t.End)
-		var results []trace.Result
-		for _, call := range trace.Filter(t.Calls, func(c *trace.Call) bool { return c.Command.Op == op }) {
-			results = append(results, callArrives(t, call, held))
-		}
-		return worst(results...)
-	}
-}
-
-func callArrives(t *trace.Trace, call *trace.Call, held []*trace.Holding) trace.Result {
-	item := itemOfCommand(call.Command, ownNamespace)
-	deadline := t.After(call.At, "the call")
-	arrived := trace.Find(held, item)
-	switch {
-	case !call.Succeeded():
-		return callFailed(call)
-	case call.Command.Op == adapter.OpGet: // leaves nothing on the server
-		return trace.Pass("the call has returned")
-	case arrived == nil:
-		sent := trace.First(t.Between(call.At, t.End), func(e *trace.Event) bool { return len(e.Actions) > 0 })
-		return deadline.Missed(fmt.Sprintf("the server did not have %s", item)).With(call, sent)
-	}
-	if difference := differenceOf(call.Command.Instance, arrived.Instance); difference != "" {
-		return trace.Fail(trace.Wrong, "%s arrived with %s", item, difference).With(call, arrived.First)
-	}
-	return deadline.Met(arrived.First.At, fmt.Sprintf("%s arrived", item)).With(call, arrived.First)
-}
 
 // callFailed is the failure of a call that had to succeed.
 func callFailed(call *trace.Call) trace.Result {
@@ -294,6 +221,11 @@ func leavesWithoutAbilities(t *trace.Trace) trace.Result {
 const persistentOverGRPC = "PersistentInstanceRequest"
 
 func loseAbility(e *harness.Env) {
+	// Every real server without the ability takes persistent instances over v1.
+	if lines := release.LinesWith("http.v1"); !slices.Contains(lines, e.Line) {
+		e.Line = lines[len(lines)-1]
+	}
+
 	server := e.Server()
 	client := e.Naming(server)
 	client.Must(adapter.Command{Op: adapter.OpRegister, Service: ownService, Instance: ephemeral(1)}) // so that it needs a connection
@@ -330,7 +262,7 @@ const (
 
 func registerOnTwoLines(e *harness.Env) {
 	for _, line := range []behaviour.Line{lineWithAbility, lineWithoutAbility} {
-		client := e.Naming(e.Server(refserver.WithLine(line)))
+		client := e.Naming(e.Server(refserver.WithBehaviour(e.Behaviour(line))))
 		client.Must(adapter.Command{Op: adapter.OpRegister, Service: ownService, Instance: ephemeral(1)}) // shows that it is connected
 		register := adapter.Command{Op: adapter.OpRegister, Service: "on-" + string(line), Instance: persistent(2)}
 		client.Call("register on "+string(line), register)

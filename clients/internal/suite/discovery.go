@@ -1,9 +1,11 @@
 package suite
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -46,26 +48,29 @@ const (
 )
 
 func discoveryScenarios() []Scenario {
+	subscribesAndReads := needs{adapter.CanSubscribe, readsService}
+	hearsChange := isTold(firstChange, changesWeight)
 	changes := []Check{
-		{ID: "discovery.first-list.listener", Verify: isTold(subscribing, changingServices...)},
-		{ID: "discovery.late-listener.listener", Verify: provided(isTold(firstChange, changesWeight), isTold(subscribing, lateListener))},
-		{ID: "discovery.late-listener.after-read", Verify: provided(isTold(firstChange, changesWeight), isTold(subscribing, afterRead))},
-		{ID: "discovery.changes.added", Verify: isTold(firstChange, getsInstance)},
-		{ID: "discovery.changes.removed", Verify: isTold(firstChange, losesInstance)},
-		{ID: "discovery.changes.weight", Verify: isTold(firstChange, changesWeight)},
-		{ID: "discovery.changes.metadata", Verify: isTold(firstChange, changesLabels)},
-		{ID: "discovery.changes.health", Verify: isTold(firstChange, losesHealth)},
-		{ID: "discovery.reads-follow.instances", Verify: returnsInTime(readOfChanged, "the change")},
-		{ID: "discovery.default-namespace.requests", Verify: allOf(registersInDefaultNamespace, namesDefaultNamespace)},
+		{ID: "discovery.first-list.listener", Needs: subscribes, Verify: isTold(subscribing, changingServices...)},
+		{ID: "discovery.late-listener.listener", Needs: subscribes, Verify: provided(hearsChange, isTold(subscribing, lateListener))},
+		{ID: "discovery.late-listener.after-read", Needs: subscribesAndReads, Verify: provided(hearsChange, isTold(subscribing, afterRead))},
+		{ID: "discovery.changes.added", Needs: subscribes, Verify: isTold(firstChange, getsInstance)},
+		{ID: "discovery.changes.removed", Needs: subscribes, Verify: isTold(firstChange, losesInstance)},
+		{ID: "discovery.changes.weight", Needs: subscribes, Verify: isTold(firstChange, changesWeight)},
+		{ID: "discovery.changes.metadata", Needs: subscribes, Verify: isTold(firstChange, changesLabels)},
+		{ID: "discovery.changes.health", Needs: subscribes, Verify: isTold(firstChange, losesHealth)},
+		{ID: "discovery.reads-follow.instances", Needs: needs{readsService}, Verify: returnsInTime(readOfChanged, "the change")},
+		{ID: "discovery.default-namespace.requests", Needs: needs{asksNaming}, Verify: allOf(registersInDefaultNamespace, namesDefaultNamespace)},
 	}
 	for _, transport := range []adapter.Capability{adapter.GRPC, adapter.UDP} {
 		unchanged := provided(isTold(firstChange, changesLabels), isNotTold(repeatedPush, changesLabels, "the "+repeatedPush))
 		notDelivered := provided(isTold(firstChange, getsInstance), isNotTold(olderPush, getsInstance, "the "+olderPush))
 		notRead := provided(returnsInTime(readOfChanged, "the change"), returnsAtOnce(readAfterOlder))
+		pushed := needs{transport, adapter.CanSubscribe}
 		changes = append(changes,
-			Check{ID: "discovery.unchanged-list." + string(transport), Needs: needs{transport}, Verify: unchanged},
-			Check{ID: "discovery.older-list-not-delivered." + string(transport), Needs: needs{transport}, Verify: notDelivered},
-			Check{ID: "discovery.older-list-not-read." + string(transport), Needs: needs{transport}, Verify: notRead},
+			Check{ID: "discovery.unchanged-list." + string(transport), Needs: pushed, Verify: ifPushed(unchanged)},
+			Check{ID: "discovery.older-list-not-delivered." + string(transport), Needs: pushed, Verify: ifPushed(notDelivered)},
+			Check{ID: "discovery.older-list-not-read." + string(transport), Needs: needs{transport, readsService}, Verify: ifPushed(notRead)},
 		)
 	}
 	return []Scenario{
@@ -77,30 +82,40 @@ func discoveryScenarios() []Scenario {
 			ID: "discovery.clusters", Description: "A service has listeners for two clusters and for all. Each cluster gets an instance.",
 			Duration: 5 * time.Second, Needs: needs{adapter.Naming, adapter.Clusters}, Run: changeClusters,
 			Checks: []Check{
-				{ID: "discovery.clusters.listeners", Verify: allOf(getOnlyTheirCluster, isTold(firstChange, "east", "west"))},
-				{ID: "discovery.all-clusters.listener", Verify: isTold(firstChange, allClusters)},
-				{ID: "discovery.clusters.read", Verify: returnsInTime(readOfCluster, "the change")},
+				{ID: "discovery.clusters.listeners", Needs: subscribes, Verify: allOf(getOnlyTheirCluster, isTold(firstChange, "east", "west"))},
+				{ID: "discovery.all-clusters.listener", Needs: subscribes, Verify: isTold(firstChange, allClusters)},
+				{ID: "discovery.clusters.read", Needs: needs{readsService}, Verify: returnsInTime(readOfCluster, "the change")},
 			},
 		},
 		{
 			ID: "discovery.empty", Description: "Services lose their last instance, for clients with and without protection from empty lists.",
 			Duration: 8 * time.Second, Needs: needs{adapter.Naming}, Run: emptyServices,
 			Checks: []Check{
-				{ID: "discovery.empty-list-delivered.listener", Verify: isTold(lastRemoval, unprotectedListener)},
-				{ID: "discovery.empty-list-ignored.option", Needs: needs{adapter.EmptyProtection}, Verify: ignoresEmptyList},
+				{ID: "discovery.empty-list-delivered.listener", Needs: subscribes, Verify: isTold(lastRemoval, unprotectedListener)},
+				{ID: "discovery.empty-list-ignored.option", Needs: needs{adapter.EmptyProtection, adapter.CanSubscribe}, Verify: ignoresEmptyList},
 			},
 		},
 		{
 			ID: "discovery.never-filled", Description: "A client with protection from empty lists subscribes to a service without instances.",
-			Duration: readRateTime + 2*time.Second, Needs: needs{adapter.Naming, adapter.EmptyProtection}, Run: subscribeToNothing,
+			Duration: readRateTime + 2*time.Second, Needs: needs{adapter.CanSubscribe, adapter.EmptyProtection}, Run: subscribeToNothing,
 			Checks: []Check{{ID: "discovery.empty-list-pauses.wire", Verify: pausesAfterEmptyList}},
 		},
 	}
 }
 
+// ifPushed returns a check that does not apply to a client which only polls.
+func ifPushed(check Verify) Verify {
+	return func(t *trace.Trace) trace.Result {
+		if t.Mark(olderPush) == nil && t.Mark(listenerStep(lateListener, subscribing)) != nil {
+			return trace.NotApplicable("the client got no pushes")
+		}
+		return check(t)
+	}
+}
+
 func changeServices(e *harness.Env) {
 	s := namingSubject(e)
-	e.Naming(s.server).Call(withoutNamespace, s.write(ownService))
+	e.Naming(s.server).Call(withoutNamespace, s.ask(ownService))
 	// Since 2.0, a heartbeat for one service can make its address healthy in all, so one service has addresses of its own.
 	ownAddresses := []adapter.Instance{*ephemeral(11), *ephemeral(12)}
 	for _, service := range changingServices {
@@ -113,7 +128,7 @@ func changeServices(e *harness.Env) {
 	}
 	s.store(1, readFirst)
 	s.listenTo(changingServices...)
-	e.AwaitPass(deliveryTime, isTold(subscribing, changingServices...))
+	s.awaitCallbacks(subscribing, changingServices...)
 	s.client.Call("read before the change", s.read(getsInstance)) // so that pushes also reach a subscription that reads have of their own
 
 	first := *ephemeral(1)
@@ -136,7 +151,7 @@ func changeServices(e *harness.Env) {
 	s.removeInstance(losesInstance, *ephemeral(2))
 	expectCallback(e, getsInstance, firstChange, s.valueAt(3))
 	s.store(3, getsInstance)
-	e.AwaitPass(deliveryTime, isTold(firstChange, changingServices...))
+	s.awaitCallbacks(firstChange, changingServices...)
 	keepTrying(e, deliveryTime, reading(e, s.client, readOfChanged, s.valueAt(3), s.read(getsInstance)))
 	s.client.Call("read before listening", s.read(readFirst))
 
@@ -162,18 +177,16 @@ func changeServices(e *harness.Env) {
 	expectCallback(e, afterRead, subscribing, s.valueAt(1))
 	s.listen(readFirst, afterRead)
 	e.Sleep(settlingTime)
-	e.AwaitPass(deliveryTime, isTold(subscribing, lateListener, afterRead))
+	s.awaitCallbacks(subscribing, lateListener, afterRead)
 }
 
 // pushedList is the list of a service in a push.
 type pushedList struct {
-	Name        string            `json:"name"`
-	GroupName   string            `json:"groupName,omitempty"`
-	Clusters    string            `json:"clusters"`
-	CacheMillis int               `json:"cacheMillis"`
-	Hosts       []json.RawMessage `json:"hosts"`
-	LastRefTime int64             `json:"lastRefTime"`
-	Checksum    string            `json:"checksum"`
+	Name, Clusters string
+	Hosts          []json.RawMessage
+	LastRefTime    int64
+	// properties are all that the server has sent. They differ between the lines.
+	properties map[string]json.RawMessage
 }
 
 // withSortedProperties returns a JSON object in alphabetical order, which is not that of the servers.
@@ -185,14 +198,17 @@ func withSortedProperties(object json.RawMessage) json.RawMessage {
 }
 
 // listIn reads a push over gRPC or UDP.
-func listIn(push *trace.Event) pushedList {
+func listIn(push *trace.Event) (list pushedList) {
 	var body struct {
-		ServiceInfo pushedList
+		ServiceInfo json.RawMessage
 		Data        string
 	}
-	_ = json.Unmarshal([]byte(push.RequestBody), &body)      // other pushes have no list
-	_ = json.Unmarshal([]byte(body.Data), &body.ServiceInfo) // only datagrams have data
-	return body.ServiceInfo
+	_ = json.Unmarshal([]byte(push.RequestBody), &body) // other pushes have no list
+
+	text := []byte(cmp.Or(body.Data, string(body.ServiceInfo))) // only datagrams have data
+	_ = json.Unmarshal(text, &list)
+	_ = json.Unmarshal(text, &list.properties)
+	return list
 }
 
 // pushAgain makes a mark and repeats the last push of a service, with a change. A client can subscribe to a service several times,
@@ -221,8 +237,11 @@ func (s *subject) pushAgain(mark, service string, change func(*pushedList)) bool
 
 // pushList leaves the acknowledgement to other checks.
 func (s *subject) pushList(protocol, connection string, list pushedList) {
-	text, err := json.Marshal(list)
+	list.properties["hosts"], _ = json.Marshal(list.Hosts) // they were JSON
+	list.properties["lastRefTime"] = strconv.AppendInt(nil, list.LastRefTime, 10)
+	text, err := json.Marshal(list.properties)
 	s.Check(err)
+
 	ctx, cancel := context.WithTimeout(s.Context(), answerTime)
 	defer cancel()
 	if protocol == refserver.UDP {
@@ -242,14 +261,14 @@ func registersInDefaultNamespace(t *trace.Trace) trace.Result {
 	if !call.Succeeded() {
 		return callFailed(call)
 	}
-	request := trace.First(t.Wire, func(e *trace.Event) bool { return len(e.Actions) > 0 && e.Actions[0].Item.Kind == trace.Instance })
+	request := trace.First(t.Wire, func(e *trace.Event) bool { return len(e.Actions) > 0 && e.Actions[0].Item.Name == ownService })
 	if request == nil {
-		return trace.NotExercised("the client without a namespace sent no registration")
+		return trace.NotExercised("the client without a namespace sent no request")
 	}
 	if namespace := request.Actions[0].Item.Namespace; namespace != "" {
-		return trace.Fail(trace.Wrong, `the client registered in the namespace %q in place of "public"`, namespace).With(call, request)
+		return trace.Fail(trace.Wrong, `the client worked in the namespace %q in place of "public"`, namespace).With(call, request)
 	}
-	return trace.Pass("the client registered in the default namespace")
+	return trace.Pass("the client worked in the default namespace")
 }
 
 // namesDefaultNamespace judges the naming requests that are not for another namespace. Over HTTP, servers fill in the default themselves.
@@ -299,8 +318,8 @@ func changeClusters(e *harness.Env) {
 	expectCallback(e, "west", firstChange, shownList(west...))
 	expectCallback(e, allClusters, firstChange, shownList(instances...))
 	s.putInstances(watchedService, east[1], west[1])
-	e.AwaitPass(deliveryTime, isTold(firstChange, clusterListeners...))
-	read := adapter.Command{Op: adapter.OpInstances, Service: watchedService, Clusters: []string{"east"}}
+	s.awaitCallbacks(firstChange, clusterListeners...)
+	read := adapter.Command{Op: readOp(e), Service: watchedService, Clusters: []string{"east"}}
 	keepTrying(e, deliveryTime, reading(e, s.client, readOfCluster, shownList(east...), read))
 }
 

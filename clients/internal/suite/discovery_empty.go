@@ -9,9 +9,10 @@ import (
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
 )
 
+const protectedService, unprotectedService = "protected", "unprotected"
+
 // emptyServices uses two services, because the clients share their cache folder.
 func emptyServices(e *harness.Env) {
-	const protectedService, unprotectedService = "protected", "unprotected"
 	server := e.Server()
 	subscribe := func(protection *bool, service, listener string) *subject {
 		s := newSubject(e, server, adapter.Command{Kind: adapter.Naming, EmptyProtection: protection})
@@ -54,11 +55,10 @@ func emptyListFor(t *trace.Trace, service string) *trace.Event {
 }
 
 func ignoresEmptyList(t *trace.Trace) trace.Result {
-	read := t.Call(readOfProtected)
-	if read == nil || emptyListFor(t, read.Command.Service) == nil {
+	if t.Mark(readOfProtected) == nil || emptyListFor(t, protectedService) == nil {
 		return trace.NotExercised("the client with protection got no empty list")
 	}
-	return allOf(isNotTold(lastRemoval, protectedListener, "the "+lastRemoval), returnsAtOnce(readOfProtected))(t)
+	return allOf(isNotTold(lastRemoval, protectedListener, "the "+lastRemoval), ifCalled(readOfProtected, returnsAtOnce(readOfProtected)))(t)
 }
 
 // neverFilled is a service without instances.
@@ -85,7 +85,8 @@ func pausesAfterEmptyList(t *trace.Trace) trace.Result {
 		return e.Does(trace.Read, item) || e.Does(trace.Add, item)
 	})
 	if len(queries) > allowed {
-		return trace.Fail(trace.TooOften, "the client asked for %s %d times in %v", item.Name, len(queries), readRateTime).With(queries[1], queries[2])
+		return trace.Fail(trace.TooOften, "the client asked for %s at least %d times in %v", item.Name, len(queries), readRateTime).
+			With(queries[1], queries[2])
 	}
 	return trace.Pass("the client asked for %s %d times in %v", item.Name, len(queries), readRateTime)
 }

@@ -14,20 +14,20 @@ import (
 )
 
 func heartbeatScenarios() []Scenario {
-	naming := needs{adapter.HTTP, adapter.Naming}
+	beats := needs{adapter.HTTP, adapter.CanRegister}
 	return []Scenario{
 		{
 			ID: "heartbeat.idle", Description: "A client with ephemeral, persistent and deregistered instances is left alone.",
-			Duration: 28 * time.Second, Needs: naming, Run: beatUndisturbed,
+			Duration: 28 * time.Second, Needs: beats, Run: beatUndisturbed,
 			Checks: []Check{
 				{ID: "heartbeat.interval.http", Verify: beatsRegularly},
 				{ID: "heartbeat.only-registered.persistent", Needs: needs{adapter.Persistent}, Verify: sendsNoBeats(storedInstance)},
-				{ID: "heartbeat.only-registered.deregistered", Verify: sendsNoBeats(string(adapter.OpDeregister))},
+				{ID: "heartbeat.only-registered.deregistered", Needs: needs{adapter.CanDeregister}, Verify: sendsNoBeats(string(adapter.OpDeregister))},
 			},
 		},
 		{
 			ID: "heartbeat.other-interval", Description: "A server asks for a heartbeat every 2 s.",
-			Duration: 28 * time.Second, Needs: naming,
+			Duration: 28 * time.Second, Needs: beats,
 			Run: func(e *harness.Env) {
 				startNaming(e).servers[0].SetBeatInterval(2 * time.Second)
 				e.Mark("the server asks for 2 s")
@@ -36,7 +36,7 @@ func heartbeatScenarios() []Scenario {
 			Checks: []Check{{ID: "heartbeat.follows-server.http", Verify: followsBeatInterval}},
 		},
 		{
-			ID: "heartbeat.eviction", Description: "A server removes the instances of a client.", Duration: 15 * time.Second, Needs: naming,
+			ID: "heartbeat.eviction", Description: "A server removes the instances of a client.", Duration: 15 * time.Second, Needs: beats,
 			Run: func(e *harness.Env) {
 				w := newWorkload(e, ownNamespace, e.Server()).start(adapter.Naming)
 				// The first heartbeat is a full one, which would restore the instance in any client.
@@ -50,13 +50,13 @@ func heartbeatScenarios() []Scenario {
 		},
 		{
 			ID: "heartbeat.errors", Description: "A server answers heartbeats with errors for 12 s.",
-			Duration: 20 * time.Second, Needs: naming,
+			Duration: 20 * time.Second, Needs: beats,
 			Run:    rejectBeats,
 			Checks: []Check{{ID: "heartbeat.survives-errors.http", Verify: restores(trace.Refusal, trace.Instance)}},
 		},
 		{
 			ID: "heartbeat.udp", Description: "A server pushes a short and a long list over UDP.", Duration: 6 * time.Second,
-			Needs: needs{adapter.HTTP, adapter.Naming, adapter.UDP}, Run: pushDatagrams,
+			Needs: needs{adapter.HTTP, adapter.CanSubscribe, adapter.UDP}, Run: pushDatagrams,
 			Checks: []Check{
 				{ID: "heartbeat.udp-acknowledged.plain", Verify: acknowledgesDatagram(false)},
 				{ID: "heartbeat.udp-acknowledged.gzip", Verify: acknowledgesDatagram(true)},
@@ -64,7 +64,7 @@ func heartbeatScenarios() []Scenario {
 		},
 		{
 			ID: "heartbeat.lost-push", Description: "A service changes, and all pushes are lost.",
-			Duration: 15 * time.Second, Needs: naming,
+			Duration: 15 * time.Second, Needs: needs{adapter.HTTP, adapter.CanSubscribe},
 			Run: func(e *harness.Env) {
 				w := startNaming(e)
 				w.servers[0].DropPushes(refserver.Always, nil)
@@ -75,7 +75,7 @@ func heartbeatScenarios() []Scenario {
 		},
 		{
 			ID: "heartbeat.long-poll", Description: "A server holds a long poll to its end.", Duration: 32 * time.Second,
-			Needs: needs{adapter.HTTP, adapter.Config}, Run: holdLongPoll,
+			Needs: needs{adapter.HTTP, adapter.CanListen, adapter.Notifications}, Run: holdLongPoll,
 			Checks: []Check{{ID: "heartbeat.long-poll.http", Verify: waitsForLongPoll}},
 		},
 	}
@@ -198,14 +198,14 @@ func pushDatagrams(e *harness.Env) {
 	w.create(adapter.Naming).Must(subscribe)
 	w.require(w.itemOf(subscribe))
 	e.Sleep(settlingTime)
-	for _, isLong := range []bool{false, true} {
-		var metadata map[string]string
-		if isLong { // servers compress what is longer than 1 KiB
-			metadata = map[string]string{"description": strings.Repeat("long ", 400)}
-		}
+
+	// Servers compress a list that is longer than 1 KiB.
+	for _, length := range []int{1, 6} {
 		e.Mark(firstChange)
-		e.Check(w.servers[0].Register(subscribe.Service, "192.0.2.100", 8080, refserver.WithMetadata(metadata)))
-		e.AwaitPass(2*answerTime, acknowledgesDatagram(isLong))
+		for i := range length {
+			e.Check(w.servers[0].Register(subscribe.Service, ephemeral(100+i).IP, 8080))
+		}
+		e.AwaitPass(2*answerTime, acknowledgesDatagram(length > 1))
 	}
 }
 

@@ -27,9 +27,11 @@ func isolationScenarios() []Scenario {
 		Checks: slices.Concat(
 			perKind("lifecycle.clients-apart", func(kind adapter.Capability) Verify {
 				return seeOnlyTheirData(kind, firstClient, otherNamespace, otherServer)
-			}),
-			perKind("lifecycle.processes-apart", func(kind adapter.Capability) Verify { return seeOnlyTheirData(kind, otherProcess) }),
-			[]Check{{ID: "lifecycle.snapshots-apart.namespaces", Needs: needs{adapter.Config, adapter.Snapshot}, Verify: readsOwnSnapshot}},
+			}, toReadOrListen),
+			perKind("lifecycle.processes-apart", func(kind adapter.Capability) Verify {
+				return seeOnlyTheirData(kind, otherProcess)
+			}, toReadOrListen),
+			[]Check{{ID: "lifecycle.snapshots-apart.namespaces", Needs: needs{adapter.CanGet, adapter.Snapshot}, Verify: readsOwnSnapshot}},
 		),
 	}}
 }
@@ -62,16 +64,18 @@ func useSameNames(e *harness.Env) {
 		s.listen(watchedName, name)
 	})
 	e.Sleep(settlingTime)
-	var listeners []string
+	var callbacks []Verify
 	each(func(s *subject, name string) {
-		listeners = append(listeners, name)
+		if s.canListen() {
+			callbacks = append(callbacks, isTold(firstChange, name))
+		}
 		expectCallback(e, name, firstChange, s.valueAt(2))
 		s.store(2, watchedName)
 	})
-	e.AwaitPass(deliveryTime, isTold(firstChange, listeners...))
+	e.AwaitPass(deliveryTime, callbacks...)
 	e.Sleep(time.Second)
 
-	if e.Has(adapter.Config) && e.Has(adapter.Snapshot) {
+	if e.Has(adapter.CanGet) && e.Has(adapter.Snapshot) {
 		first := trace.Last(clients[0].subjects)
 		second := trace.Last(clients[1].subjects)
 		first.client.Call("read for the snapshot", first.read(stored))
@@ -84,7 +88,8 @@ func useSameNames(e *harness.Env) {
 func seeOnlyTheirData(kind adapter.Capability, clients ...string) Verify {
 	var checks []Verify
 	for _, name := range listenersOf(kind, clients...) {
-		checks = append(checks, returnsAtOnce("read of "+name), hearsNoOther(name), isTold(firstChange, name))
+		read := "read of " + name
+		checks = append(checks, ifCalled(read, returnsAtOnce(read)), ifListening(name, allOf(hearsNoOther(name), isTold(firstChange, name))))
 	}
 	return allOf(checks...)
 }

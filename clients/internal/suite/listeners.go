@@ -39,15 +39,15 @@ func listenerScenarios() []Scenario {
 			ID: "listeners.removal", Description: "One of two listeners is removed, and the only listener of another service or configuration.",
 			Duration: 10 * time.Second, Run: removeListeners,
 			Checks: slices.Concat(
-				perKind("listeners.remaining", remainingIsTold),
-				perKind("listeners.removed", removedAreNotTold),
-				perKind("listeners.unsubscribes", unsubscribes),
+				perKind("listeners.remaining", remainingIsTold, toListen, toUnlisten),
+				perKind("listeners.removed", removedAreNotTold, toListen, toUnlisten),
+				perKind("listeners.unsubscribes", unsubscribes, toListen, toUnlisten),
 			),
 		},
 		{
 			ID: "listeners.calling", Description: "Listeners call their own client.", Duration: 6 * time.Second,
-			Run:    func(e *harness.Env) { misbehave(e, adapter.Calls, readOwn) },
-			Checks: perKind("listeners.calling", survivesCalls),
+			Run:    func(e *harness.Env) { misbehave(e, adapter.Calls, readOwn, toRead) },
+			Checks: perKind("listeners.calling", survivesCalls, toListen, toRead),
 		},
 		{
 			ID: "listeners.adding", Description: "Listeners add listeners to their own client.", Duration: 6 * time.Second,
@@ -55,13 +55,13 @@ func listenerScenarios() []Scenario {
 				subjects := misbehave(e, adapter.Calls, addAnother)
 				awaitEachKind(e, subjects, deliveryTime, serverLearnsOfListener)
 			},
-			Checks: perKind("listeners.adding", addsListener),
+			Checks: perKind("listeners.adding", addsListener, toListen),
 		},
 		{
 			ID: "listeners.throwing", Description: "Listeners throw exceptions.", Duration: 6 * time.Second,
 			Needs:  needs{adapter.ThrowingListener},
 			Run:    func(e *harness.Env) { misbehave(e, adapter.Throws, nil) },
-			Checks: perKind("listeners.throwing", carriesOn),
+			Checks: perKind("listeners.throwing", carriesOn, toListen),
 		},
 	}
 }
@@ -88,7 +88,7 @@ func removeListeners(e *harness.Env) {
 	names := []string{losesOneListener, losesLastListener, keepsListener}
 	nameOf := map[string]string{removedFirst: losesOneListener, remaining: losesOneListener, removedOnly: losesLastListener, undisturbed: keepsListener}
 	listeners := []string{removedFirst, remaining, removedOnly, undisturbed}
-	subjects := subjectsOfEachKind(e, e.Process(), e.Server(), adapter.Command{})
+	subjects := subjectsOfEachKind(e, e.Process(), e.Server(), adapter.Command{}, toListen, toUnlisten)
 	for _, s := range subjects {
 		s.store(1, names...)
 		for _, listener := range listeners {
@@ -173,9 +173,9 @@ func addAnother(s *subject) adapter.Command {
 
 // misbehave has a listener with a behaviour, and an ordinary one for another service or configuration. call returns the command for
 // the behaviour adapter.Calls.
-func misbehave(e *harness.Env, behaviour adapter.Behaviour, call func(*subject) adapter.Command) []*subject {
+func misbehave(e *harness.Env, behaviour adapter.Behaviour, call func(*subject) adapter.Command, jobs ...byKind) []*subject {
 	names := []string{misbehaving, undisturbed}
-	subjects := subjectsOfEachKind(e, e.Process(), e.Server(), adapter.Command{})
+	subjects := subjectsOfEachKind(e, e.Process(), e.Server(), adapter.Command{}, append(jobs, toListen)...)
 	for _, s := range subjects {
 		s.store(1, names...)
 		s.listen(undisturbed, ofKind(s.kind, undisturbed))
@@ -214,7 +214,7 @@ func serverLearnsOfListener(kind adapter.Capability) Verify {
 		if returned == nil || returned.Error != "" {
 			return trace.Pass("the client did not accept the new listener")
 		}
-		item := itemOfCommand((&subject{kind: kind}).read(addedByListener), "")
+		item := itemOfCommand((&subject{kind: kind}).command(adapter.OpSubscribe, adapter.OpListen, addedByListener), "")
 		deadline := t.After(returned.At, "the call returned")
 		if request := firstInterest(t, kind, item); request != nil {
 			return deadline.Met(max(request.At, returned.At), "the server had the new listener").With(returned, request)

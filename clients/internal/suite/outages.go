@@ -11,44 +11,42 @@ import (
 )
 
 func outageScenarios() []Scenario {
-	naming := needs{adapter.Naming}
-	config := needs{adapter.Config}
 	return []Scenario{
 		{
 			ID: "connection.outage", Description: "The only server is down for 35 s, and loses the data of its clients.",
 			// That is longer than the slowest known redo task sleeps, so each wakes at least once without a connection.
-			Duration: 45 * time.Second, Run: outageOf(35 * time.Second),
+			Duration: 45 * time.Second, Needs: needs{holdsAny}, Run: outageOf(35 * time.Second),
 			Checks: []Check{
 				{ID: "connection.pauses-between-attempts.outage", Verify: pausesBetweenAttempts},
 				{ID: "connection.never-gives-up.outage", Verify: comesBack(trace.Outage)},
-				{ID: "redo.instances.outage", Needs: naming, Verify: restores(trace.Outage, trace.Instance)},
-				{ID: "redo.subscriptions.outage", Needs: naming, Verify: restores(trace.Outage, trace.Subscription)},
-				{ID: "redo.listeners.outage", Needs: config, Verify: relistens(trace.Outage)},
+				{ID: "redo.instances.outage", Needs: registers, Verify: restores(trace.Outage, trace.Instance)},
+				{ID: "redo.subscriptions.outage", Needs: subscribes, Verify: restores(trace.Outage, trace.Subscription)},
+				{ID: "redo.listeners.outage", Needs: listens, Verify: relistens(trace.Outage)},
 			},
 		},
 		{
 			ID: "connection.long-outage", Description: "The only server is down for four minutes.",
-			Duration: 250 * time.Second, IsSlow: true,
+			Duration: 250 * time.Second, IsSlow: true, Needs: needs{holdsAny},
 			Run:    outageOf(4 * time.Minute),
 			Checks: []Check{{ID: "connection.never-gives-up.long-outage", Verify: comesBack(trace.Outage)}},
 		},
 		{
 			ID: "connection.failover", Description: "The servers that a client uses stop, and others go on.",
-			Duration: 30 * time.Second, Run: stopInTurn,
+			Duration: 30 * time.Second, Needs: needs{adapter.SeveralServers}, Run: stopInTurn,
 			Checks: []Check{
-				{ID: "connection.fails-over.naming", Needs: naming, Verify: comesBack(trace.Stop, trace.Instance, trace.Subscription)},
-				{ID: "connection.fails-over.config", Needs: config, Verify: comesBack(trace.Stop, trace.Listener)},
-				{ID: "redo.instances.failover", Needs: naming, Verify: restores(trace.Stop, trace.Instance)},
-				{ID: "redo.subscriptions.failover", Needs: naming, Verify: restores(trace.Stop, trace.Subscription)},
-				{ID: "redo.listeners.failover", Needs: config, Verify: relistens(trace.Stop)},
+				{ID: "connection.fails-over.naming", Needs: needs{holdsService}, Verify: comesBack(trace.Stop, trace.Instance, trace.Subscription)},
+				{ID: "connection.fails-over.config", Needs: listens, Verify: comesBack(trace.Stop, trace.Listener)},
+				{ID: "redo.instances.failover", Needs: registers, Verify: restores(trace.Stop, trace.Instance)},
+				{ID: "redo.subscriptions.failover", Needs: subscribes, Verify: restores(trace.Stop, trace.Subscription)},
+				{ID: "redo.listeners.failover", Needs: listens, Verify: relistens(trace.Stop)},
 			},
 		},
 		{
 			ID: "connection.dead-first-server", Description: "Clients are created while the first server of their list is down.",
-			Duration: 5 * time.Second, Run: createWithDeadServer,
+			Duration: 5 * time.Second, Needs: needs{adapter.SeveralServers}, Run: createWithDeadServer,
 			Checks: []Check{
-				{ID: "connection.skips-dead-server.naming", Needs: naming, Verify: worksBesideDeadServer(adapter.Naming)},
-				{ID: "connection.skips-dead-server.config", Needs: config, Verify: worksBesideDeadServer(adapter.Config)},
+				{ID: "connection.skips-dead-server.naming", Needs: needs{asksNaming}, Verify: worksBesideDeadServer(adapter.Naming)},
+				{ID: "connection.skips-dead-server.config", Needs: needs{asksConfig}, Verify: worksBesideDeadServer(adapter.Config)},
 			},
 		},
 		{
@@ -56,28 +54,28 @@ func outageScenarios() []Scenario {
 			Duration: 35 * time.Second,
 			Needs:    needs{adapter.AddressServer}, Run: replaceListedServer,
 			Checks: []Check{
-				{ID: "connection.follows-address-server.naming", Needs: naming, Verify: namingMoves},
+				{ID: "connection.follows-address-server.naming", Needs: needs{holdsService}, Verify: namingMoves},
 				// A client over HTTP moves only between two long polls, which would take another 30 s.
-				{ID: "connection.follows-address-server.config", Needs: needs{adapter.Config, adapter.GRPC}, Verify: configMoves},
+				{ID: "connection.follows-address-server.config", Needs: needs{adapter.CanListen, adapter.GRPC}, Verify: configMoves},
 			},
 		},
 		{
 			ID: "connection.calls-in-outage", Description: "An application makes calls while the only server is down.",
 			Duration: 10 * time.Second, Run: callInOutage,
 			Checks: []Check{
-				{ID: "connection.calls-fail-in-outage.register", Needs: naming, Verify: returnsInOutage(adapter.OpRegister)},
-				{ID: "connection.calls-fail-in-outage.instances", Needs: naming, Verify: returnsInOutage(adapter.OpInstances)},
-				{ID: "connection.calls-fail-in-outage.publish", Needs: config, Verify: returnsInOutage(adapter.OpPublish)},
-				{ID: "connection.calls-fail-in-outage.get", Needs: config, Verify: returnsInOutage(adapter.OpGet)},
-				{ID: "redo.listeners.added-in-outage", Needs: config, Verify: afterEach(trace.Outage, listensAfterOutage)},
+				{ID: "connection.calls-fail-in-outage.register", Needs: registers, Verify: returnsInOutage(adapter.OpRegister)},
+				{ID: "connection.calls-fail-in-outage.instances", Needs: needs{adapter.CanList}, Verify: returnsInOutage(adapter.OpInstances)},
+				{ID: "connection.calls-fail-in-outage.publish", Needs: needs{adapter.CanPublish}, Verify: returnsInOutage(adapter.OpPublish)},
+				{ID: "connection.calls-fail-in-outage.get", Needs: gets, Verify: returnsInOutage(adapter.OpGet)},
+				{ID: "redo.listeners.added-in-outage", Needs: listens, Verify: afterEach(trace.Outage, listensAfterOutage)},
 			},
 		},
 		{
 			ID: "connection.late-server", Description: "Clients are created before their server answers.", Duration: 15 * time.Second,
 			Run: createInOutage,
 			Checks: []Check{
-				{ID: "connection.late-server.naming", Needs: naming, Verify: worksAfterOutage(adapter.Naming)},
-				{ID: "connection.late-server.config", Needs: config, Verify: worksAfterOutage(adapter.Config)},
+				{ID: "connection.late-server.naming", Needs: needs{asksNaming}, Verify: worksAfterOutage(adapter.Naming)},
+				{ID: "connection.late-server.config", Needs: needs{asksConfig}, Verify: worksAfterOutage(adapter.Config)},
 			},
 		},
 	}
@@ -86,7 +84,7 @@ func outageScenarios() []Scenario {
 // awaitAll waits until the client has restored all items after a fault, and read the configurations that have changed.
 func (w *workload) awaitAll(kind trace.FaultKind, more ...Verify) bool {
 	more = append(more, restores(kind))
-	if w.config != nil {
+	if w.hasListeners(adapter.Config) {
 		more = append(more, relistens(kind))
 	}
 	return awaitRecovery(w.Env, recoveryTime, more...)
@@ -155,7 +153,7 @@ func replaceListedServer(e *harness.Env) {
 	}
 	e.Fault(trace.Fault{Kind: trace.Unlisted, Server: old.Addr(), Target: next.Addr()}, func() { list.SetServers(next.Addr()) })
 	e.Await(recoveryTime, func(t *trace.Trace) bool {
-		return (w.naming == nil || namingMoves(t).Passed()) && (w.config == nil || configMoves(t).Passed())
+		return (!e.Has(holdsService) || namingMoves(t).Passed()) && (!w.hasListeners(adapter.Config) || configMoves(t).Passed())
 	})
 }
 
@@ -168,7 +166,7 @@ func callInOutage(e *harness.Env) {
 		e.Sleep(time.Second) // so that the client has noticed
 		var checks []Verify
 		start := func(client *harness.Client, command adapter.Command) {
-			if client != nil {
+			if client != nil && client.Can(command) {
 				client.Start(inOutage(command.Op), command, limit)
 				checks = append(checks, func(t *trace.Trace) trace.Result { return returned(t, command.Op) })
 			}
@@ -180,7 +178,7 @@ func callInOutage(e *harness.Env) {
 		start(w.config, adapter.Command{Op: adapter.OpListen, DataID: "added.yaml", Listener: "added"})
 		e.AwaitPass(limit, checks...)
 	}, w.servers...)
-	if w.config != nil {
+	if w.hasListeners(adapter.Config) {
 		awaitVerdict(e, recoveryTime, afterEach(trace.Outage, listensAfterOutage))
 	}
 }
@@ -220,40 +218,23 @@ func returnsInOutage(op adapter.Op) Verify {
 	}
 }
 
-// writes are calls that succeed only if a server accepts them.
-var writes = map[adapter.Capability]adapter.Command{
-	adapter.Naming: {Op: adapter.OpRegister, Service: ownService, Instance: ephemeral(1)},
-	adapter.Config: {Op: adapter.OpPublish, DataID: watchedConfig, Content: "a: 1"},
-}
-
-var clientKinds = []adapter.Capability{adapter.Naming, adapter.Config}
-
-// tryCreateAll creates a client of each kind that the adapter has, and returns those whose creation has succeeded.
-func tryCreateAll(e *harness.Env, servers []string) map[adapter.Capability]*harness.Client {
-	created := map[adapter.Capability]*harness.Client{}
-	for _, kind := range clientKinds {
-		if !e.Has(kind) {
+// tryCreateAll creates a client of each kind for some addresses, of which one has a server. It returns a call for each client whose
+// creation has succeeded, which an application would repeat until the server accepts it.
+func tryCreateAll(e *harness.Env, server *refserver.Server, addresses []string) (attempts []attempt) {
+	for _, kind := range kindsFor(e, toAsk) {
+		client, creation := e.Process().TryCreate("create "+string(kind), adapter.Command{Kind: kind, Servers: addresses})
+		if !creation.Succeeded() {
 			continue
 		}
-		if client, call := e.Process().TryCreate("create "+string(kind), adapter.Command{Kind: kind, Servers: servers}); call.Succeeded() {
-			created[kind] = client
-		}
+
+		s := &subject{Env: e, kind: kind, server: server}
+		isAccepted := func(t *trace.Trace) trace.Result { return writeAccepted(t, kind, trace.Deadline{}) }
+		attempts = append(attempts, attempt{step: "write of " + string(kind), client: client, command: s.ask(ownService), until: isAccepted})
 	}
-	return created
+	return attempts
 }
 
-// writeUntilAccepted repeats a write with each client, as an application would.
-func writeUntilAccepted(e *harness.Env, waiting map[adapter.Capability]*harness.Client) {
-	for end := e.Now() + recoveryTime; len(waiting) > 0 && e.Now() <= end; e.Sleep(time.Second) {
-		for _, kind := range clientKinds {
-			if client := waiting[kind]; client != nil && client.Call("write of "+string(kind), writes[kind]).Succeeded() {
-				delete(waiting, kind)
-			}
-		}
-	}
-}
-
-// writeAccepted judges the calls of writeUntilAccepted.
+// writeAccepted judges the calls of tryCreateAll.
 func writeAccepted(t *trace.Trace, kind adapter.Capability, deadline trace.Deadline) trace.Result {
 	last := trace.Last(trace.Filter(t.Calls, func(c *trace.Call) bool { return c.Name == "write of "+string(kind) }))
 	if last == nil {
@@ -261,23 +242,23 @@ func writeAccepted(t *trace.Trace, kind adapter.Capability, deadline trace.Deadl
 	}
 	accepted := trace.First(t.Wire, func(e *trace.Event) bool { return e.OK() && e.IsAbout(itemOfCommand(last.Command, "")) })
 	if !last.Succeeded() || accepted == nil {
-		return deadline.Missed("no write had succeeded").With(last)
+		return deadline.Missed("no " + writeOrRead(last) + " had succeeded").With(last)
 	}
-	return deadline.Met(last.At, "a write succeeded").With(last)
+	return deadline.Met(last.At, "a "+writeOrRead(last)+" succeeded").With(last)
 }
 
 func createInOutage(e *harness.Env) {
 	server := e.Server()
 	e.Process()
-	var created map[adapter.Capability]*harness.Client
+	var attempts []attempt
 	e.Unreachable(trace.Fault{Kind: trace.Outage}, func() {
-		created = tryCreateAll(e, harness.Addresses(server))
-		for kind, client := range created {
-			client.Start(inOutage(writes[kind].Op), writes[kind], harness.CallTime) // some clients connect only for a call
+		attempts = tryCreateAll(e, server, harness.Addresses(server))
+		for _, a := range attempts {
+			a.client.Start(inOutage(a.command.Op), a.command, harness.CallTime) // some clients connect only for a call
 		}
 		e.Sleep(5 * time.Second)
 	}, server)
-	writeUntilAccepted(e, created)
+	keepTrying(e, recoveryTime, attempts...)
 }
 
 func worksAfterOutage(kind adapter.Capability) Verify {
@@ -291,9 +272,10 @@ func worksAfterOutage(kind adapter.Capability) Verify {
 
 func createWithDeadServer(e *harness.Env) {
 	dead := serverThatStops(e, 10)
-	addresses := harness.Addresses(dead, e.Server())
+	alive := e.Server()
+	addresses := harness.Addresses(dead, alive)
 	e.Check(dead.Close())
-	writeUntilAccepted(e, tryCreateAll(e, addresses))
+	keepTrying(e, recoveryTime, tryCreateAll(e, alive, addresses)...)
 }
 
 func worksBesideDeadServer(kind adapter.Capability) Verify {

@@ -31,21 +31,21 @@ func pushScenarios() []Scenario {
 		{
 			ID: "connection.pushes", Description: "A server asks whether the client is alive, and pushes changes.",
 			Duration: 5 * time.Second,
-			Needs:    needs{adapter.GRPC}, Run: detectAndPush,
+			Needs:    holdsOverGRPC, Run: detectAndPush,
 			Checks: []Check{
 				{ID: "connection.detection-answered.grpc", Verify: acknowledges(detection)},
-				{ID: "connection.pushes-acknowledged.naming", Needs: needs{adapter.Naming}, Verify: acknowledges(servicePush)},
-				{ID: "connection.pushes-acknowledged.config", Needs: needs{adapter.Config}, Verify: acknowledges(configPush)},
+				{ID: "connection.pushes-acknowledged.naming", Needs: subscribes, Verify: acknowledges(servicePush)},
+				{ID: "connection.pushes-acknowledged.config", Needs: listens, Verify: acknowledges(configPush)},
 			},
 		},
 		{
 			ID: "connection.unknown-type", Description: "A server pushes a message of an unknown type, and then changes.",
-			Duration: 5 * time.Second, Needs: needs{adapter.GRPC}, Run: pushUnknownType,
+			Duration: 5 * time.Second, Needs: needs{adapter.GRPC, listensToAny}, Run: pushUnknownType,
 			Checks: []Check{{ID: "connection.unknown-pushes.type", Verify: provided(hearsBoth(ordinaryChange), hearsBoth(firstChange))}},
 		},
 		{
 			ID: "connection.unknown-fields", Description: "A server pushes changes with an unknown field and an unknown header.",
-			Duration: 5 * time.Second, Needs: needs{adapter.GRPC}, Run: pushUnknownFields,
+			Duration: 5 * time.Second, Needs: needs{adapter.GRPC, listensToAny}, Run: pushUnknownFields,
 			Checks: []Check{{ID: "connection.unknown-pushes.fields", Verify: provided(hearsBoth(ordinaryChange), hearsBoth(firstChange))}},
 		},
 	}
@@ -67,10 +67,10 @@ func detectAndPush(e *harness.Env) {
 	w.change(firstChange)
 	w.pushToAll(refserver.Message{Operation: detection, Body: `{"headers":{},"module":"internal"}`})
 	checks := []Verify{acknowledges(detection)}
-	if w.naming != nil {
+	if w.hasListeners(adapter.Naming) {
 		checks = append(checks, acknowledges(servicePush))
 	}
-	if w.config != nil {
+	if w.hasListeners(adapter.Config) {
 		checks = append(checks, acknowledges(configPush))
 	}
 	awaitRecovery(e, 2*answerTime, checks...)

@@ -11,11 +11,11 @@ import (
 )
 
 func reconnectionScenarios() []Scenario {
-	overGRPC := needs{adapter.GRPC}
+	canMove := needs{adapter.GRPC, holdsAny, adapter.SeveralServers}
 	return []Scenario{
 		{
 			ID: "connection.stream-end", Description: "A server ends the streams, and leaves the TCP connections open.",
-			Duration: 10 * time.Second, Needs: overGRPC, Run: disturb((*harness.Env).EndStreams, trace.StreamEnd, recoveryTime),
+			Duration: 10 * time.Second, Needs: holdsOverGRPC, Run: disturb((*harness.Env).EndStreams, trace.StreamEnd, recoveryTime),
 			Checks: []Check{
 				{ID: "connection.reconnects.stream-end", Verify: reconnects(trace.StreamEnd)},
 				{ID: "connection.one-replacement.stream-end", Verify: replacesOnce(trace.StreamEnd)},
@@ -23,23 +23,27 @@ func reconnectionScenarios() []Scenario {
 			},
 		},
 		{
-			ID: "connection.silence", Description: "All data of the connections is dropped.", Duration: 35 * time.Second, Needs: overGRPC,
+			ID: "connection.silence", Description: "All data of the connections is dropped.", Duration: 35 * time.Second, Needs: holdsOverGRPC,
 			Run: func(e *harness.Env) {
 				e.Silence(startWorkload(e).servers...)
 				e.AwaitPass(recoveryTime, reconnects(trace.Silence))
+				awaitRedo(e, trace.Silence)
 			},
-			Checks: []Check{{ID: "connection.leaves-silent.grpc", Verify: reconnects(trace.Silence)}},
+			Checks: []Check{
+				{ID: "connection.leaves-silent.grpc", Verify: reconnects(trace.Silence)},
+				{ID: "redo.after-any-reconnection.silence", Verify: restoresOnNewConnection(trace.Silence)},
+			},
 		},
 		{
 			ID: "connection.forgotten", Description: "A server forgets the connections, and answers their requests with error 301.",
-			Duration: 20 * time.Second, Needs: overGRPC, Run: disturb((*harness.Env).Forget, trace.Forgotten, 45*time.Second),
+			Duration: 20 * time.Second, Needs: holdsOverGRPC, Run: disturb((*harness.Env).Forget, trace.Forgotten, 45*time.Second),
 			Checks: []Check{
 				{ID: "connection.leaves-forgotten.grpc", Verify: reconnects(trace.Forgotten)},
 				{ID: "redo.after-any-reconnection.forgotten", Verify: restoresIfReconnected(trace.Forgotten)},
 			},
 		},
 		{
-			ID: "connection.reset", Description: "A server asks the client to reconnect.", Duration: 10 * time.Second, Needs: overGRPC,
+			ID: "connection.reset", Description: "A server asks the client to reconnect.", Duration: 10 * time.Second, Needs: holdsOverGRPC,
 			Run: disturb((*harness.Env).Reset, trace.Reset, resetTime),
 			Checks: []Check{
 				{ID: "connection.reset.without-address", Verify: obeysReset(trace.Reset)},
@@ -49,21 +53,25 @@ func reconnectionScenarios() []Scenario {
 		},
 		{
 			ID: "connection.redirect", Description: "A server asks the client to move to another one.", Duration: 5 * time.Second,
-			Needs: overGRPC, Run: redirect,
+			Needs: canMove, Run: redirect,
 			Checks: []Check{
 				{ID: "connection.reset.with-address", Verify: obeysReset(trace.Redirect)},
 				{ID: "connection.follows-redirect.grpc", Verify: afterEach(trace.Redirect, movesToTarget)},
+				{ID: "redo.after-any-reconnection.redirect", Verify: restoresOnNewConnection(trace.Redirect)},
 			},
 		},
 		{
 			ID: "connection.dead-redirect", Description: "A server asks the client to move to a dead one, and then closes the connection.",
-			Duration: 8 * time.Second, Needs: overGRPC, Run: redirectToDead,
-			Checks: []Check{{ID: "connection.dead-redirect.grpc", Verify: provided(reconnects(trace.Cut), reconnects(trace.DeadRedirect))}},
+			Duration: 8 * time.Second, Needs: canMove, Run: redirectToDead,
+			Checks: []Check{
+				{ID: "connection.dead-redirect.grpc", Verify: provided(reconnects(trace.Cut), reconnects(trace.DeadRedirect))},
+				{ID: "redo.after-any-reconnection.dead-redirect", Verify: provided(restores(trace.Cut), restoresOnNewConnection(trace.DeadRedirect))},
+			},
 		},
 		{
 			ID: "connection.starting", Description: "A server restarts, and answers for 10 s that it is starting.",
 			Duration: 20 * time.Second,
-			Needs:    overGRPC, Run: restartSlowly,
+			Needs:    holdsOverGRPC, Run: restartSlowly,
 			Checks: []Check{
 				{ID: "connection.waits-for-start.grpc", Verify: reconnects(trace.Starting)},
 				{ID: "redo.after-any-reconnection.starting", Verify: restoresIfReconnected(trace.Starting)},
@@ -71,10 +79,10 @@ func reconnectionScenarios() []Scenario {
 		},
 		{
 			ID: "connection.repeated-cuts", Description: "The connections are cut eight times, for 2 to 7 s, while configurations change.",
-			Duration: 55 * time.Second, Needs: overGRPC, Run: cutRepeatedly,
+			Duration: 55 * time.Second, Needs: holdsOverGRPC, Run: cutRepeatedly,
 			Checks: []Check{
 				{ID: "connection.one-replacement.repeated-cuts", Verify: replacesOnce(trace.Cut)},
-				{ID: "redo.listeners.repeated-cuts", Needs: needs{adapter.Config}, Verify: relistens(trace.Cut)},
+				{ID: "redo.listeners.repeated-cuts", Needs: listens, Verify: relistens(trace.Cut)},
 			},
 		},
 	}
@@ -102,6 +110,28 @@ func disturb(inject func(*harness.Env, ...*refserver.Server), kind trace.FaultKi
 
 func restoresIfReconnected(kind trace.FaultKind) Verify {
 	return provided(reconnects(kind), restores(kind))
+}
+
+// restoresOnNewConnection counts the limit from the reconnection, for faults after which that can take most of the limit.
+func restoresOnNewConnection(kind trace.FaultKind) Verify {
+	return provided(reconnects(kind), afterEach(kind, func(t *trace.Trace, f *trace.Fault) []trace.Result {
+		extended := *t
+		for _, old := range t.Hit(f) {
+			if next := replacement(t, f, old); next != nil && t.Limit > 0 {
+				extended.Limit = max(extended.Limit, t.Limit+next.SetUp.At-f.Until())
+			}
+		}
+		return restoration(&extended, f, t.Lost(f))
+	}))
+}
+
+// awaitRedo waits until a client that has reconnected after a fault has restored what it lost.
+func awaitRedo(e *harness.Env, kind trace.FaultKind) {
+	if e.Holds(func(t *trace.Trace) bool {
+		return reconnects(kind)(t).Passed() && len(t.Lost(trace.Last(t.Faults))) > 0
+	}) {
+		awaitRecovery(e, recoveryTime, restores(kind))
+	}
 }
 
 func obeysReset(kind trace.FaultKind) Verify {
@@ -135,6 +165,7 @@ func redirect(e *harness.Env) {
 	other := servers[(at+2)%len(servers)] // not the next one, to which a client would go anyway
 	e.Fault(trace.Fault{Kind: trace.Redirect, Server: chosen.Addr(), Target: other.Addr()}, func() { e.SendResets(other.Addr(), chosen) })
 	awaitRecovery(e, resetTime, obeysReset(trace.Redirect))
+	awaitRedo(e, trace.Redirect)
 }
 
 func movesToTarget(t *trace.Trace, f *trace.Fault) (results []trace.Result) {
@@ -155,6 +186,8 @@ func redirectToDead(e *harness.Env) {
 	if !awaitRecovery(e, resetTime, reconnects(trace.Cut)) {
 		return
 	}
+	e.AwaitPass(closingTime, restores(trace.Cut))
+
 	chosen, dead := chosenFirst(w)
 	old := chosen.Connections()
 	e.Fault(trace.Fault{Kind: trace.DeadRedirect, Server: chosen.Addr(), Target: dead.Addr()}, func() {
@@ -166,6 +199,7 @@ func redirectToDead(e *harness.Env) {
 		}
 	})
 	e.AwaitPass(45*time.Second, reconnects(trace.DeadRedirect))
+	awaitRedo(e, trace.DeadRedirect)
 }
 
 func restartSlowly(e *harness.Env) {
@@ -185,7 +219,7 @@ func cutRepeatedly(e *harness.Env) {
 	const longest = 60 * time.Second
 	w := startWorkload(e)
 	checks := []Verify{reconnects(trace.Cut)}
-	if w.config != nil {
+	if w.hasListeners(adapter.Config) {
 		checks = append(checks, relistens(trace.Cut))
 	}
 	end := e.Now() + longest

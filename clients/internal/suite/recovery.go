@@ -168,11 +168,19 @@ func comesBack(kind trace.FaultKind, items ...trace.ItemKind) Verify {
 		}
 		if len(firsts) == 0 {
 			missed := t.AfterFault(f).Missed("the client had not come to a working server")
+			if kind == trace.Stop && usedOneServer(t, lost[0]) {
+				missed.Reason += "; it has only ever used " + f.Server + ", so it may know no other address"
+			}
 			return []trace.Result{missed.With(f, trace.Last(t.Following(f)))}
 		}
 		first := slices.MinFunc(firsts, func(a, b *trace.Event) int { return cmp.Compare(a.At, b.At) })
 		return []trace.Result{t.AfterFault(f).Met(first.At, "the client came to a working server").With(f, first)}
 	})
+}
+
+// usedOneServer reports whether all requests for an item went to the same server.
+func usedOneServer(t *trace.Trace, h *trace.Holding) bool {
+	return !slices.ContainsFunc(t.Wire, func(e *trace.Event) bool { return e.IsAbout(h.Item) && e.Server != h.Last.Server })
 }
 
 // replacesOnce returns a check that the client opens no more connections than a fault has hit, and closes those.

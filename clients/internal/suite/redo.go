@@ -1,8 +1,7 @@
 package suite
 
 import (
-	"fmt"
-	"strings"
+	"slices"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
@@ -13,36 +12,37 @@ import (
 )
 
 func redoScenarios() []Scenario {
-	naming := needs{adapter.Naming}
-	config := needs{adapter.Config}
+	deregisters := needs{adapter.CanRegister, adapter.CanDeregister}
+	unsubscribes := needs{adapter.GRPC, adapter.CanSubscribe, adapter.CanUnsubscribe}
+	unlistens := needs{adapter.GRPC, adapter.CanListen, adapter.CanUnlisten}
 	return []Scenario{
 		{
 			ID: "redo.cut", Description: "The connections are cut for 2 s. The data changes during the cut and after it.",
 			Duration: 15 * time.Second, Run: cutOnce,
 			Checks: []Check{
-				{ID: "connection.reconnects.cut", Needs: needs{adapter.GRPC}, Verify: reconnects(trace.Cut)},
-				{ID: "redo.instances.cut", Needs: naming, Verify: restores(trace.Cut, trace.Instance)},
-				{ID: "redo.prompt.cut", Needs: naming, Verify: restores(trace.Cut, trace.Instance)},
-				{ID: "redo.subscriptions.cut", Needs: naming, Verify: restores(trace.Cut, trace.Subscription)},
-				{ID: "redo.listeners.cut", Needs: config, Verify: relistens(trace.Cut)},
-				{ID: "redo.missed-changes.naming", Needs: naming, Verify: hears(changeInCut, serviceListener)},
-				{ID: "redo.missed-changes.config", Needs: config, Verify: hears(changeInCut, configListener)},
-				{ID: "redo.later-changes.naming", Needs: naming, Verify: hearsLater(serviceListener)},
-				{ID: "redo.later-changes.config", Needs: config, Verify: hearsLater(configListener)},
+				{ID: "connection.reconnects.cut", Needs: holdsOverGRPC, Verify: reconnects(trace.Cut)},
+				{ID: "redo.instances.cut", Needs: registers, Verify: restores(trace.Cut, trace.Instance)},
+				{ID: "redo.prompt.cut", Needs: registers, Verify: restores(trace.Cut, trace.Instance)},
+				{ID: "redo.subscriptions.cut", Needs: subscribes, Verify: restores(trace.Cut, trace.Subscription)},
+				{ID: "redo.listeners.cut", Needs: listens, Verify: relistens(trace.Cut)},
+				{ID: "redo.missed-changes.naming", Needs: subscribes, Verify: hears(changeInCut, serviceListener)},
+				{ID: "redo.missed-changes.config", Needs: listens, Verify: hears(changeInCut, configListener)},
+				{ID: "redo.later-changes.naming", Needs: subscribes, Verify: hearsLater(serviceListener)},
+				{ID: "redo.later-changes.config", Needs: listens, Verify: hearsLater(configListener)},
 			},
 		},
 		{
 			ID: "redo.withdrawn", Description: "An application changes and withdraws items before an outage and during it.",
-			Duration: 25 * time.Second, Needs: naming, Run: withdrawAroundOutage,
+			Duration: 25 * time.Second, Run: withdrawAroundOutage,
 			Checks: []Check{
 				{
-					ID:     "redo.last-intent.outage",
+					ID: "redo.last-intent.outage", Needs: registers,
 					Verify: provided(restoresAny(trace.Instance), restores(trace.Outage, trace.Instance)),
 				},
-				{ID: "redo.nothing-withdrawn.instance", Verify: staysAway(withdrawnInstance)},
-				{ID: "redo.nothing-withdrawn.instance-in-outage", Verify: staysAway(withdrawnInOutage)},
-				{ID: "redo.nothing-cancelled.subscription", Needs: needs{adapter.GRPC}, Verify: staysAway(withdrawnSubscription)},
-				{ID: "redo.nothing-cancelled.listener", Needs: needs{adapter.GRPC, adapter.Config}, Verify: staysAway(withdrawnListener)},
+				{ID: "redo.nothing-withdrawn.instance", Needs: deregisters, Verify: staysAway(withdrawnInstance)},
+				{ID: "redo.nothing-withdrawn.instance-in-outage", Needs: deregisters, Verify: staysAway(withdrawnInOutage)},
+				{ID: "redo.nothing-cancelled.subscription", Needs: unsubscribes, Verify: staysAway(withdrawnSubscription)},
+				{ID: "redo.nothing-cancelled.listener", Needs: unlistens, Verify: staysAway(withdrawnListener)},
 			},
 		},
 		{
@@ -50,10 +50,10 @@ func redoScenarios() []Scenario {
 			Duration: 15 * time.Second, Run: storeAndCut,
 			Checks: []Check{
 				{
-					ID: "redo.nothing-stored.persistent", Needs: needs{adapter.Naming, adapter.Persistent},
+					ID: "redo.nothing-stored.persistent", Needs: needs{adapter.CanRegister, adapter.Persistent},
 					Verify: isNotRepeated(storedInstance, trace.Add),
 				},
-				{ID: "redo.nothing-stored.publication", Needs: config, Verify: isNotRepeated(storedConfig, trace.Publish)},
+				{ID: "redo.nothing-stored.publication", Needs: needs{adapter.CanPublish, holdsAny}, Verify: isNotRepeated(storedConfig, trace.Publish)},
 			},
 		},
 		{
@@ -61,30 +61,30 @@ func redoScenarios() []Scenario {
 			Duration: 10 * time.Second, Needs: needs{adapter.GRPC, adapter.Naming, adapter.Batch}, Since: "2.5", Run: cutBatches,
 			Checks: []Check{
 				{ID: "redo.batch.cut", Verify: restores(trace.Cut, trace.Instance)},
-				{ID: "redo.batch-member.deregistered", Verify: keepsRestOfBatch},
+				{ID: "redo.batch-member.deregistered", Needs: needs{adapter.CanDeregister}, Verify: keepsRestOfBatch},
 			},
 		},
 		{
 			ID: "redo.fuzzy-watches", Description: "An application watches patterns. Then the connections are cut.",
 			Duration: 10 * time.Second,
-			Needs:    needs{adapter.GRPC, adapter.FuzzyWatching}, Since: "3.0", Run: cutFuzzyWatches,
+			Needs:    needs{adapter.GRPC, adapter.FuzzyWatching, adapter.Naming + adapter.Or + adapter.Config}, Since: "3.0", Run: cutFuzzyWatches,
 			Checks: []Check{{ID: "redo.fuzzy-watches.cut", Verify: restores(trace.Cut, trace.FuzzyWatch)}},
 		},
 		{
 			ID: "redo.error-response", Description: "A server restarts, and answers the first redo with errors.",
 			Duration: 15 * time.Second,
 			Run:      rejectFirstRedo(refserver.Failure{}),
-			Checks:   []Check{{ID: "redo.repeated.error-response", Verify: afterEach(trace.Refusal, repeatsRejected)}},
+			Checks:   []Check{{ID: "redo.repeated.error-response", Needs: needs{holdsAny}, Verify: afterEach(trace.Refusal, repeatsRejected)}},
 		},
 		{
 			ID:          "redo.typed-error",
 			Description: "A server restarts, and answers the first redo with errors in the usual types of responses.",
-			Duration:    15 * time.Second, Needs: needs{adapter.GRPC}, Run: rejectFirstRedo(refserver.Failure{Typed: true}),
+			Duration:    15 * time.Second, Needs: holdsOverGRPC, Run: rejectFirstRedo(refserver.Failure{Typed: true}),
 			Checks: []Check{{ID: "redo.repeated.typed-error", Verify: afterEach(trace.Refusal, repeatsRejected)}},
 		},
 		{
 			ID: "redo.rejected", Description: "A server restarts, and rejects all registrations.",
-			Duration: 22 * time.Second, Needs: naming,
+			Duration: 22 * time.Second, Needs: registers,
 			Run:    rejectForGood,
 			Checks: []Check{{ID: "redo.pauses.error-response", Verify: pausesBetweenRejections}},
 		},
@@ -96,6 +96,11 @@ const laterChange = "change after the cut"
 func cutOnce(e *harness.Env) {
 	w := newWorkload(e, ownNamespace, e.Server()).start(adapter.Naming, adapter.Config)
 	w.cutAndChange(2 * time.Second)
+	if !e.Has(listensToAny) {
+		w.awaitAll(trace.Cut)
+		return
+	}
+
 	if w.awaitAll(trace.Cut, hearsBoth(changeInCut)) {
 		w.change(laterChange)
 		e.AwaitPass(25*time.Second, hearsBoth(laterChange))
@@ -157,12 +162,13 @@ func (w *workload) changeAndWithdraw() {
 		subscribe := adapter.Command{Op: adapter.OpSubscribe, Service: "prices", Listener: "prices"}
 		withdrawals = append(withdrawals, withdrawal{w.naming, subscribe, withdrawnSubscription, adapter.OpUnsubscribe})
 	}
-	if w.Has(adapter.GRPC) && w.config != nil {
+	if w.Has(adapter.GRPC) {
 		listen := adapter.Command{Op: adapter.OpListen, DataID: "old.yaml", Listener: "old"}
 		withdrawals = append(withdrawals, withdrawal{w.config, listen, withdrawnListener, adapter.OpUnlisten})
 	}
+	withdrawals = slices.DeleteFunc(withdrawals, func(each withdrawal) bool { return each.client == nil || !each.client.Can(each.command) })
 
-	w.naming.Must(changing)
+	w.register(changing)
 	for _, each := range withdrawals {
 		each.client.Must(each.command)
 		w.require(w.itemOf(each.command))
@@ -173,10 +179,17 @@ func (w *workload) changeAndWithdraw() {
 		each.client.Call(each.name, each.command)
 	}
 
-	w.naming.Must(returning)
+	w.register(returning)
 	changing.Instance = ephemeral(5)
 	changing.Instance.Weight = 7
-	w.naming.Must(changing)
+	w.register(changing)
+}
+
+// register is a step of the set-up that a library without registrations leaves out.
+func (w *workload) register(command adapter.Command) {
+	if w.Has(adapter.CanRegister) {
+		w.naming.Must(command)
+	}
 }
 
 // outwaitRedoTask separates two calls for the same item. The redo task of the Java client repeats a request that has no answer yet,
@@ -187,10 +200,14 @@ func withdrawAroundOutage(e *harness.Env) {
 	w := startWorkload(e)
 	w.changeAndWithdraw()
 	leaving := registration("shipping", 6)
-	w.naming.Must(leaving)
+	w.register(leaving)
 	e.Sleep(settlingTime)
 	w.outage(trace.Fault{Kind: trace.Outage}, func() {
 		e.Sleep(time.Second) // so that the client has noticed
+		if !e.Has(adapter.CanRegister) || !e.Has(adapter.CanDeregister) {
+			return
+		}
+
 		leaving.Op = adapter.OpDeregister
 		w.naming.Start(withdrawnInOutage, leaving, harness.CallTime)
 		e.Await(15*time.Second, func(t *trace.Trace) bool {
@@ -199,8 +216,14 @@ func withdrawAroundOutage(e *harness.Env) {
 		})
 	})
 	// Not all that the server had is awaited, because a client may not have told it of a withdrawal.
-	checks := []Verify{restores(trace.Outage, trace.Instance), restoresAny(trace.Subscription)}
-	if w.config != nil {
+	var checks []Verify
+	if e.Has(adapter.CanRegister) {
+		checks = append(checks, restores(trace.Outage, trace.Instance))
+	}
+	if w.hasListeners(adapter.Naming) {
+		checks = append(checks, restoresAny(trace.Subscription))
+	}
+	if w.hasListeners(adapter.Config) {
 		checks = append(checks, restoresAny(trace.Listener))
 	}
 	e.AwaitPass(recoveryTime, checks...)
@@ -315,7 +338,7 @@ func keepsRestOfBatch(t *trace.Trace) trace.Result {
 func cutFuzzyWatches(e *harness.Env) {
 	w := newWorkload(e, "", e.Server())
 	watches := 0
-	for _, kind := range clientKinds {
+	for _, kind := range bothKinds {
 		if e.Has(kind) {
 			w.create(kind).Must(adapter.Command{Op: adapter.OpFuzzyWatch, Pattern: string(kind) + "*", Listener: string(kind)})
 			watches++
@@ -325,90 +348,4 @@ func cutFuzzyWatches(e *harness.Env) {
 	e.Sleep(settlingTime)
 	e.Cut(time.Second, w.servers...)
 	awaitRecovery(e, recoveryTime, restores(trace.Cut))
-}
-
-// isForData tells the requests of a redo from those that keep a connection.
-func isForData(r refserver.Request) bool {
-	return r.Operation != "ServerCheckRequest" && r.Operation != "HealthCheckRequest"
-}
-
-// rejections returns the requests for an item that got an injected error.
-func rejections(t *trace.Trace, item trace.Item) []*trace.Event {
-	return trace.Filter(t.Wire, func(e *trace.Event) bool { return e.Injected && e.IsAbout(item) })
-}
-
-// isRegistration also matches heartbeats, with which a client over HTTP can register.
-func isRegistration(r refserver.Request) bool {
-	endsWith := func(suffix string) bool { return strings.HasSuffix(r.Operation, suffix) }
-	return endsWith("InstanceRequest") || endsWith("/instance") || endsWith("/beat")
-}
-
-// rejectRedo restarts the server, and answers some requests with errors. That ends some time after the first error for an instance or,
-// in a client without naming, for a listener.
-func (w *workload) rejectRedo(match func(refserver.Request) bool, failure refserver.Failure, length time.Duration) {
-	server := w.servers[0]
-	awaited := trace.Instance
-	if w.naming == nil {
-		awaited = trace.Listener
-	}
-	isRejected := func(e *trace.Event) bool {
-		return e.Injected && len(e.Actions) > 0 && e.Actions[0].Item.Kind == awaited
-	}
-	w.Fault(trace.Fault{Kind: trace.Refusal}, func() {
-		server.FailNext(refserver.Always, match, failure)
-		w.restart()
-		if w.Await(45*time.Second, func(t *trace.Trace) bool { return trace.First(t.Wire, isRejected) != nil }) {
-			w.Sleep(length)
-		}
-		server.ClearFaults()
-	})
-}
-
-func rejectFirstRedo(failure refserver.Failure) func(*harness.Env) {
-	return func(e *harness.Env) {
-		startWorkload(e).rejectRedo(isForData, failure, 2*time.Second)
-		awaitVerdict(e, recoveryTime, afterEach(trace.Refusal, repeatsRejected))
-	}
-}
-
-// repeatsRejected looks only at items whose redo has met an error.
-func repeatsRejected(t *trace.Trace, f *trace.Fault) []trace.Result {
-	rejected := trace.Filter(t.Lost(f), func(h *trace.Holding) bool { return len(rejections(t, h.Item)) > 0 })
-	if len(rejected) == 0 {
-		return []trace.Result{trace.NotApplicable("the client has not tried to restore anything")}
-	}
-	return restoration(t, f, rejected)
-}
-
-const rejectionTime = 15 * time.Second
-
-// rejectForGood has a single instance, because a loop over several would make fewer requests for each.
-func rejectForGood(e *harness.Env) {
-	w := newWorkload(e, "", e.Server())
-	register := registration(ownService, 1)
-	w.create(adapter.Naming).Must(register)
-	w.require(w.itemOf(register))
-	e.Sleep(settlingTime)
-	w.rejectRedo(isRegistration, refserver.Failure{}, rejectionTime)
-}
-
-func pausesBetweenRejections(t *trace.Trace) trace.Result {
-	const most = 35
-	return afterEach(trace.Refusal, func(t *trace.Trace, f *trace.Fault) (results []trace.Result) {
-		for _, h := range t.Lost(f, trace.Instance) {
-			all := rejections(t, h.Item)
-			if len(all) == 0 {
-				results = append(results, trace.NotApplicable("the client has not tried to restore its instances"))
-				continue
-			}
-			counted := trace.Filter(all, func(e *trace.Event) bool { return e.At < all[0].At+rejectionTime })
-			found := fmt.Sprintf("%d requests for %s in %s", len(counted), h.Item, reports.Duration(rejectionTime))
-			if len(counted) > most {
-				results = append(results, trace.Fail(trace.TooOften, "%s", found).With(f, counted[0], counted[1], trace.Last(counted)))
-			} else {
-				results = append(results, trace.Pass("%s", found))
-			}
-		}
-		return results
-	})(t)
 }

@@ -1,7 +1,6 @@
 package suite
 
 import (
-	"encoding/json"
 	"maps"
 	"math"
 	"slices"
@@ -12,6 +11,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
 	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
 
 // The services of the scenario discovery.selection. The first three have two ordinary instances, and a third that takes no requests.
@@ -25,17 +26,20 @@ const (
 )
 
 // weightsOf has the weights of the instances of a service.
-var weightsOf = map[string][]float64{wholeWeights: {1, 3, 6}, fractionalWeights: {0.5, 1, 2.5}}
+var weightsOf = map[string][]float64{withWeightless: {1, 1, 0}, wholeWeights: {1, 3, 6}, fractionalWeights: {0.5, 1, 2.5}}
 
 // pickCount is how often a scenario lets the client choose an instance.
 const pickCount = 4000
+
+// fewPicks are enough to show whether a client chooses an instance at all.
+const fewPicks = 400
 
 func selectionScenarios() []Scenario {
 	selects := needs{adapter.Selection}
 	picks := needs{adapter.Picking}
 	return []Scenario{{
 		ID: "discovery.selection", Description: "A client selects and picks among instances of different health and weight.",
-		Duration: 3 * time.Second, Needs: needs{adapter.Naming}, Run: selectAndPick,
+		Duration: 4 * time.Second, Needs: needs{adapter.Naming}, Run: selectAndPick,
 		Checks: []Check{
 			{ID: "discovery.usable-only.select-unhealthy", Needs: selects, Verify: leavesOutThird(adapter.OpSelect, withUnhealthy)},
 			{ID: "discovery.usable-only.select-weightless", Needs: selects, Verify: leavesOutThird(adapter.OpSelect, withWeightless)},
@@ -50,35 +54,24 @@ func selectionScenarios() []Scenario {
 
 func choiceStep(op adapter.Op, service string) string { return string(op) + " in " + service }
 
-// flaws has the property by which the third instance of a service differs.
-var flaws = map[string]map[string]any{withUnhealthy: {"healthy": false}, withWeightless: {"weight": 0}, withDisabled: {"enabled": false}}
-
-// withFlaw changes the third instance in an answer or a push, if that has the list of a service with a flaw.
-func withFlaw(body string) string {
-	var message map[string]any
-	decoder := json.NewDecoder(strings.NewReader(body))
-	decoder.UseNumber()
-	if decoder.Decode(&message) != nil {
-		return body
-	}
-	list := message
-	if inner, overGRPC := message["serviceInfo"].(map[string]any); overGRPC {
-		list = inner
-	}
-	name, _ := list["name"].(string)
-	hosts, _ := list["hosts"].([]any)
-	for _, host := range hosts {
-		if properties, _ := host.(map[string]any); properties["ip"] == ephemeral(3).IP {
-			maps.Copy(properties, flaws[strings.TrimPrefix(name, trace.DefaultGroup+"@@")])
-		}
-	}
-	changed, _ := json.Marshal(message) // it was JSON
-	return string(changed)
-}
-
+// selectAndPick changes no answer, so a client may leave the filtering to the server.
 func selectAndPick(e *harness.Env) {
-	s := namingSubject(e)
-	s.store(3, withUnhealthy, withWeightless, withDisabled)
+	// The check of disabled instances is about this defect of Nacos 2.0. The first push would correct the list.
+	b := e.Behaviour(behaviour.Line(e.Line))
+	b.Requests.SubscribingListsDisabled = true
+	s := newSubject(e, e.Server(refserver.WithBehaviour(b)), adapter.Command{Kind: adapter.Naming})
+	s.server.DropPushes(refserver.Always, func(m refserver.Message) bool { return strings.Contains(m.Body, withDisabled) })
+
+	// This service comes first, because a heartbeat for another one can make the same address healthy.
+	third := *ephemeral(3)
+	s.store(3, withUnhealthy)
+	s.makeUnhealthy(withUnhealthy, third)
+	e.Sleep(settlingTime) // until the server lists the instances
+	s.choose(adapter.OpSelect, 0, withUnhealthy)
+	s.choose(adapter.OpPick, fewPicks, withUnhealthy)
+
+	s.store(2, withDisabled)
+	e.Check(s.server.Register(withDisabled, third.IP, third.Port, func(_ *seed.Service, i *seed.Instance) { i.Enabled = new(false) }))
 	for service, weights := range weightsOf {
 		instances := s.instancesAt(len(weights))
 		for i, weight := range weights {
@@ -87,28 +80,19 @@ func selectAndPick(e *harness.Env) {
 		s.putInstances(service, instances...)
 	}
 
-	// The lists are changed on their way, because only some releases list disabled instances. Datagrams cannot be changed.
-	isList := func(r refserver.Request) bool { return isForData(r) && strings.Contains(r.Query+r.Body, "with-") }
-	s.server.ChangeNext(refserver.Always, isList, withFlaw)
-	s.server.ChangePushes(refserver.Always, nil, func(m refserver.Message) refserver.Message {
-		m.Body = withFlaw(m.Body)
-		return m
-	})
-	if !e.Has(adapter.GRPC) {
-		s.server.DropPushes(refserver.Always, nil)
-	}
-	e.Sleep(settlingTime) // until the server lists the instances
+	e.Sleep(settlingTime)
+	s.choose(adapter.OpSelect, 0, withWeightless, withDisabled)
+	s.choose(adapter.OpPick, fewPicks, withWeightless)
+	s.choose(adapter.OpPick, pickCount, wholeWeights, fractionalWeights)
+}
 
-	choose := func(op adapter.Op, services ...string) {
-		for _, service := range services {
-			s.client.Call(choiceStep(op, service), adapter.Command{Op: op, Service: service, Count: pickCount})
-		}
-	}
-	if e.Has(adapter.Selection) {
-		choose(adapter.OpSelect, withUnhealthy, withWeightless, withDisabled)
-	}
-	if e.Has(adapter.Picking) {
-		choose(adapter.OpPick, withUnhealthy, withWeightless, wholeWeights, fractionalWeights)
+func (s *subject) choose(op adapter.Op, count int, services ...string) {
+	// Some libraries ask the server for each pick.
+	const timePerPick = 20 * time.Millisecond
+	limit := harness.CallTime + time.Duration(count)*timePerPick
+
+	for _, service := range services {
+		s.client.CallWithin(limit, choiceStep(op, service), adapter.Command{Op: op, Service: service, Count: count})
 	}
 }
 

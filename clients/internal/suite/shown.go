@@ -172,6 +172,7 @@ func reading(e *harness.Env, client *harness.Client, step, value string, command
 
 // keepTrying makes each call once a second until its check passes. The last round begins when the limit is over.
 func keepTrying(e *harness.Env, limit time.Duration, attempts ...attempt) {
+	attempts = slices.DeleteFunc(attempts, func(a attempt) bool { return !a.client.Can(a.command) })
 	for end := e.Now() + limit; ; e.Sleep(time.Second) {
 		isLast := e.Now() > end
 		for _, a := range attempts {
@@ -207,5 +208,25 @@ func returnsInTime(step, since string) Verify {
 		deadline.Observed = last.At + last.Took
 		return deadline.Missed(fmt.Sprintf("expected %s, but the call %s still %s", mark.Value, last.Command.Op, outcomeOf(last))).
 			With(mark, last)
+	}
+}
+
+// ifCalled returns a check that applies only if the library has the call of a step.
+func ifCalled(step string, check Verify) Verify {
+	return func(t *trace.Trace) trace.Result {
+		if t.Mark(step) != nil && t.Call(step) == nil {
+			return trace.NotApplicable("the library has no call for the %s", step)
+		}
+		return check(t)
+	}
+}
+
+// ifListening returns a check that applies only if the library has added a listener.
+func ifListening(listener string, check Verify) Verify {
+	return func(t *trace.Trace) trace.Result {
+		if !slices.ContainsFunc(t.Calls, func(c *trace.Call) bool { return c.Command.Listener == listener }) {
+			return trace.NotApplicable("the library has no listeners")
+		}
+		return check(t)
 	}
 }

@@ -55,20 +55,20 @@ func configSubject(e *harness.Env) *subject {
 	return newSubject(e, e.Server(), adapter.Command{Kind: adapter.Config})
 }
 
-// subjectsOfEachKind creates a client of each kind that the adapter has.
-func subjectsOfEachKind(e *harness.Env, process *harness.Process, server *refserver.Server, settings adapter.Command) (all []*subject) {
-	for _, kind := range bothKinds {
-		if settings.Kind = kind; e.Has(kind) {
-			all = append(all, newSubjectIn(e, process, server, settings))
-		}
+// subjectsOfEachKind creates a client of each kind with which the library can do some jobs.
+func subjectsOfEachKind(e *harness.Env, p *harness.Process, server *refserver.Server, settings adapter.Command, jobs ...byKind) []*subject {
+	var all []*subject
+	for _, kind := range kindsFor(e, jobs...) {
+		settings.Kind = kind
+		all = append(all, newSubjectIn(e, p, server, settings))
 	}
 	return all
 }
 
 // perKind returns the variants naming and config of a requirement.
-func perKind(requirement string, check func(kind adapter.Capability) Verify) (checks []Check) {
+func perKind(requirement string, check func(kind adapter.Capability) Verify, jobs ...byKind) (checks []Check) {
 	for _, kind := range bothKinds {
-		checks = append(checks, Check{ID: requirement + "." + string(kind), Needs: needs{kind}, Verify: check(kind)})
+		checks = append(checks, Check{ID: requirement + "." + string(kind), Needs: needsOf(kind, jobs...), Verify: check(kind)})
 	}
 	return checks
 }
@@ -94,7 +94,42 @@ func (s *subject) command(forService, forConfig adapter.Op, name string) adapter
 }
 
 func (s *subject) read(name string) adapter.Command {
-	return s.command(adapter.OpInstances, adapter.OpGet, name)
+	return s.command(readOp(s.Env), adapter.OpGet, name)
+}
+
+// readOp returns the operation that reads a service whose instances are all usable.
+func readOp(e *harness.Env) adapter.Op {
+	if e.Has(adapter.CanList) {
+		return adapter.OpInstances
+	}
+	return adapter.OpSelect
+}
+
+// ask returns a command that needs the answer of the server: a write or, in a library without writes, the read of new data.
+func (s *subject) ask(name string) adapter.Command {
+	if write := s.write(name); s.Has(write.Needs(s.kind)) {
+		return write
+	}
+
+	s.store(1, name)
+	return s.read(name)
+}
+
+// writeOrRead names a call of ask.
+func writeOrRead(call *trace.Call) string {
+	if call.Command.Op == adapter.OpRegister || call.Command.Op == adapter.OpPublish {
+		return "write"
+	}
+	return "read"
+}
+
+func (s *subject) canListen() bool { return s.Has(toListen[s.kind]) }
+
+// awaitCallbacks waits until listeners have got the value of a step, if the library has listeners.
+func (s *subject) awaitCallbacks(step string, listeners ...string) {
+	if s.canListen() {
+		s.AwaitPass(deliveryTime, isTold(step, listeners...))
+	}
 }
 
 // write returns a command that the client cannot do without the server.
@@ -139,6 +174,10 @@ func (s *subject) listenTo(names ...string) {
 
 // requireInterest waits until the client has told the server that it listens.
 func (s *subject) requireInterest(names ...string) {
+	if !s.canListen() {
+		return
+	}
+
 	for _, name := range names {
 		item := itemOfCommand(s.read(name), s.namespace)
 		s.Require(fmt.Sprintf("the server did not have %s", item), func(t *trace.Trace) bool { return firstInterest(t, s.kind, item) != nil })
@@ -147,8 +186,9 @@ func (s *subject) requireInterest(names ...string) {
 
 // firstInterest returns the first request with which a client listens to an item, or nil. Over HTTP, clients poll their services.
 func firstInterest(t *trace.Trace, kind adapter.Capability, item trace.Item) *trace.Event {
+	polls := kind == adapter.Naming || t.Mark(trace.PollsConfigurations) != nil
 	return trace.First(t.Wire, func(e *trace.Event) bool {
-		return e.Does(trace.Add, item) || kind == adapter.Naming && e.Does(trace.Read, item)
+		return e.Does(trace.Add, item) || (polls && e.Does(trace.Read, item))
 	})
 }
 

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
@@ -47,19 +46,10 @@ type Check struct {
 // Verify evaluates a trace. The same trace must always give the same result.
 type Verify = func(*trace.Trace) trace.Result
 
-// needs are capabilities of an adapter.
-type needs []adapter.Capability
-
-func (n needs) features() (names []string) {
-	for _, c := range n {
-		names = append(names, string(c))
-	}
-	return names
-}
-
 // Scenarios returns all scenarios.
 func Scenarios() []Scenario {
 	return slices.Concat(
+		[]Scenario{firstCallsScenario()},
 		connectingScenarios(),
 		pushScenarios(),
 		reconnectionScenarios(),
@@ -74,6 +64,9 @@ func Scenarios() []Scenario {
 		authenticationScenarios(),
 		isolationScenarios(),
 		closingScenarios(),
+		stateScenarios(),
+		unusualScenarios(),
+		argumentScenarios(),
 	)
 }
 
@@ -158,6 +151,10 @@ func (s Scenario) ForEngine() engine.Scenario[harness.Lease] {
 		ID: s.ID, Description: s.Description, Class: engine.Shared, Duration: s.Duration, Waiting: longestWait, Repeatable: true,
 		Features: s.Needs.features(),
 		Run: func(ctx context.Context, lease harness.Lease, rec *engine.Recorder) error {
+			if lease.Broken == nil && !slices.ContainsFunc(s.Checks, func(c Check) bool { return c.Needs.areMetBy(lease.Library) }) {
+				return nil // the engine reports what each check lacks
+			}
+
 			if lines := release.Lines(); slices.Index(lines, lease.Line) < slices.Index(lines, s.Since) {
 				lease.Line = s.Since
 			}
@@ -173,12 +170,8 @@ func (s Scenario) ForEngine() engine.Scenario[harness.Lease] {
 // ForEngine returns the check as the engine evaluates it, on the trace of a scenario.
 func (c Check) ForEngine(rule engine.Rule, scenario Scenario) engine.Check {
 	id := requirements.ClientPrefix + c.ID
-	check := engine.Check{
+	return engine.Check{
 		ID: id, Requirement: id[:strings.LastIndex(id, ".")], Rule: rule, Scenarios: []string{scenario.ID}, Features: c.Needs.features(),
-		WithFaults: true, Verify: decide(c.Verify),
+		WithFaults: true, Verify: decide(c.Verify), Labels: slices.Concat(scenario.Needs, c.Needs).labels(),
 	}
-	for _, capability := range slices.Concat(scenario.Needs, c.Needs).features() {
-		check.Labels = append(check.Labels, "needs:"+capability)
-	}
-	return check
 }

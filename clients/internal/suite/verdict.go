@@ -20,9 +20,10 @@ func Trust() engine.LatenessPolicy {
 
 func decide(verify Verify) func(gomega.Gomega, engine.History) {
 	return func(_ gomega.Gomega, h engine.History) {
-		result := judge(trace.Of(h), verify)
+		t := trace.Of(h)
+		result := unlessStopped(t, judge(t, verify))
 		if !result.Passed() {
-			h.AddEvidence(result.Evidence...)
+			h.AddEvidence(t.Explain(result).Evidence...)
 		}
 		h.Decide(result.Verdict, result.Code, result.Reason)
 	}
@@ -36,11 +37,17 @@ func judge(t *trace.Trace, verify Verify) trace.Result {
 		}
 		return trace.Fail(reports.ClientCrashed, "%s", failed.Value).With(trace.Last(t.Faults), trace.Last(t.Wire), failed)
 	}
+	if lacking := t.Mark(harness.Unsupported); lacking != nil {
+		return trace.Result{Verdict: reports.Unsupported, Code: "declared", Reason: lacking.Value}
+	}
 	if failed := t.Mark(harness.SetUpFailed); failed != nil {
 		result := trace.Result{Verdict: reports.Inconclusive, Code: "set-up", Reason: "the set-up failed: " + failed.Value}
-		return result.With(trace.Last(t.Calls), failed)
+		return result.With(failed, trace.Last(t.Calls))
 	}
 	result := verify(t)
+	if t.Mark(harness.Flooded) != nil && result.Verdict == reports.Inconclusive {
+		result.Reason += "; the observation ended early, because the client was in a busy loop"
+	}
 	if late := t.Mark(harness.AdapterLate); late != nil && result.Failed() && slices.Contains(trace.TimedCodes, result.Code) {
 		result.Verdict = reports.Inconclusive
 		result.Reason += "; this proves nothing, because " + late.Value

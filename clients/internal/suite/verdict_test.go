@@ -86,6 +86,7 @@ func TestTroubleOfTheAdapterDecidesTheVerdict(t *testing.T) {
 				var events []reports.Event
 				rec := engine.NewRecorder("test", time.Now(), func(e reports.Event) { events = append(events, e) })
 				lease := harness.Lease{Start: adapter.InProcess(serve), InMemory: true, Started: func() {}}
+				lease.Hello.Capabilities = []adapter.Capability{adapter.Naming}
 				if err := harness.Run(t.Context(), lease, rec, scenario); err != nil {
 					t.Fatal(err)
 				}

@@ -64,7 +64,10 @@ func (w *workload) start(kinds ...adapter.Capability) *workload {
 		}
 		client := w.create(kind)
 		for _, command := range w.commands(kind) {
-			items = append(items, w.itemOf(client.Must(command).Command))
+			client.Must(command)
+			if leavesItem(command) {
+				items = append(items, w.itemOf(command))
+			}
 		}
 	}
 	w.require(items...)
@@ -75,29 +78,45 @@ func (w *workload) start(kinds ...adapter.Capability) *workload {
 // settlingTime lets the first pushes and reads of a client end.
 const settlingTime = 1500 * time.Millisecond
 
-// anyKind returns a kind of client that the adapter has, for scenarios that need a single connection.
-func anyKind(e *harness.Env) adapter.Capability {
-	if e.Has(adapter.Naming) {
-		return adapter.Naming
-	}
-	return adapter.Config
-}
+// anyKind returns a kind of client that holds items, for scenarios that need a single connection.
+func anyKind(e *harness.Env) adapter.Capability { return kindsFor(e, toHold)[0] }
 
 func (w *workload) create(kind adapter.Capability) *harness.Client {
 	settings := w.settings
 	settings.Kind = kind
 	client := w.Process().Create(settings)
+	w.keep(kind, client)
+	return client
+}
+
+func (w *workload) keep(kind adapter.Capability, client *harness.Client) {
 	if kind == adapter.Naming {
 		w.naming = client
 	} else {
 		w.config = client
 	}
-	return client
 }
 
-// commands returns the calls of an application. They use the same names in two groups, and fields that are not the defaults, because
-// a client can lose either when it repeats them.
+func (w *workload) client(kind adapter.Capability) *harness.Client {
+	if kind == adapter.Naming {
+		return w.naming
+	}
+	return w.config
+}
+
+// hasListeners reports whether the workload has a client of a kind that listens.
+func (w *workload) hasListeners(kind adapter.Capability) bool {
+	return w.client(kind) != nil && w.Has(toListen[kind])
+}
+
+// commands returns the calls of allCommands that the library has.
 func (w *workload) commands(kind adapter.Capability) []adapter.Command {
+	return slices.DeleteFunc(w.allCommands(kind), func(c adapter.Command) bool { return !w.Has(c.Needs(kind)) })
+}
+
+// allCommands returns the calls of an application. They use the same names in two groups, and fields that are not the defaults, because
+// a client can lose either when it repeats them.
+func (w *workload) allCommands(kind adapter.Capability) []adapter.Command {
 	if kind == adapter.Config {
 		return []adapter.Command{
 			{Op: adapter.OpGet, DataID: watchedConfig},
@@ -197,10 +216,10 @@ func (w *workload) configurations() []trace.Item {
 func (w *workload) change(step string) {
 	w.version++
 	added := ephemeral(100 + w.version)
-	if w.naming != nil {
+	if w.hasListeners(adapter.Naming) {
 		w.Mark(step+" of the "+serviceListener, added.Address())
 	}
-	if w.config != nil {
+	if w.hasListeners(adapter.Config) {
 		w.Mark(step+" of the "+configListener, w.content())
 	}
 	for _, server := range w.servers {

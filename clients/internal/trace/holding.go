@@ -2,6 +2,7 @@ package trace
 
 import (
 	"cmp"
+	"net/http"
 	"slices"
 	"time"
 
@@ -11,6 +12,9 @@ import (
 
 // InstanceNotFound is the code in the answer to a heartbeat for an instance that the server does not have.
 const InstanceNotFound = 20404
+
+// PollsConfigurations marks the trace of a client whose listeners read their configurations at intervals.
+const PollsConfigurations = "the client polls its configurations"
 
 // Holding is an item that a client has on a server, and that is lost with its connection or with the server.
 type Holding struct {
@@ -38,15 +42,23 @@ func (h *Holding) hasLapsed(at time.Duration) bool {
 // Gained returns what the client has put on the servers from one time on, and still had there just before another.
 func (t *Trace) Gained(from, until time.Duration) []*Holding {
 	var all holdings
+	polls := t.Mark(PollsConfigurations) != nil
 	for _, e := range t.Between(from, until) {
 		switch {
 		case e.IsEnd() && e.Protocol == refserver.GRPC && e.At < until:
 			all.remove(e, func(Item) bool { return true })
+		case polls && e.ReadsConfiguration() && (e.OK() || e.Status == http.StatusNotFound):
+			all.confirm(e, e.Actions[0])
 		case e.isAccepted():
 			all.apply(e)
 		}
 	}
 	return all
+}
+
+// ReadsConfiguration reports whether the event is a request for the content of a configuration.
+func (e *Event) ReadsConfiguration() bool {
+	return len(e.Actions) > 0 && e.Actions[0].Verb == Read && e.Actions[0].Item.Kind == Listener
 }
 
 // isAccepted reports whether the server has done what a request asks for.

@@ -3,6 +3,7 @@ package trace
 import (
 	"fmt"
 	"reflect"
+	"slices"
 
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -29,6 +30,8 @@ type Result struct {
 	Verdict      reports.Verdict
 	Code, Reason string
 	Evidence     []reports.Event
+	// parts is the evidence as the trace has it.
+	parts []Evidence
 }
 
 // Pass returns a pass. The sentence says what was measured.
@@ -51,10 +54,11 @@ func NotApplicable(format string, args ...any) Result {
 	return Result{Verdict: reports.Inapplicable, Code: "setting", Reason: fmt.Sprintf(format, args...)}
 }
 
-// With adds evidence, which reports show. Nil pointers are left out.
+// With adds evidence, which reports show. Nil pointers and repetitions are left out.
 func (r Result) With(evidence ...Evidence) Result {
 	for _, e := range evidence {
-		if e != nil && !reflect.ValueOf(e).IsNil() {
+		if e != nil && !reflect.ValueOf(e).IsNil() && !slices.Contains(r.parts, e) {
+			r.parts = append(r.parts, e)
 			r.Evidence = append(r.Evidence, e.entry().logged)
 		}
 	}

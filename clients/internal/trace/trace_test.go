@@ -153,3 +153,15 @@ func TestABusyLoopOfConnectionsLeavesRoomInTheTrace(t *testing.T) {
 		t.Errorf("expected %d refused connections, found %d", AllRefusals+50, kept)
 	}
 }
+
+func TestBusyLoopIsThinnedOutButItsEndStays(t *testing.T) {
+	var b Builder
+	for i, status := range append(slices.Repeat([]int{500}, 1000), 200) {
+		b.Add(refserver.Event{Seq: i + 1, Kind: refserver.EventRequest, Protocol: refserver.HTTP})
+		b.Add(refserver.Event{ReplyTo: i + 1, Kind: refserver.EventResponse, Protocol: refserver.HTTP, Status: status})
+	}
+
+	if len(b.Wire) != 101 || !Last(b.Wire).OK() {
+		t.Errorf("expected 100 errors and the success, found %d events", len(b.Wire))
+	}
+}

@@ -5,10 +5,12 @@ import (
 	"encoding/json"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/wire"
 )
 
 // Event is what a server has seen: a request with its response, a push with its acknowledgement, or a change of a connection.
@@ -74,6 +76,12 @@ func (e *Event) IsEnd() bool {
 // OK reports whether the answer is a success.
 func (e *Event) OK() bool { return e.Answered && e.Status == http.StatusOK }
 
+// IsRejected reports whether a server has answered a request with an error. A request that has overtaken the set-up of its
+// connection does not count.
+func (e *Event) IsRejected() bool {
+	return e.IsRequest() && e.Answered && !e.OK() && e.ErrorCode != wire.CodeUnregistered
+}
+
 // Header returns the value of a header, whatever the case of its name.
 func (e *Event) Header(name string) string { return e.original().Header(name) }
 
@@ -96,9 +104,10 @@ type Builder struct {
 	Start time.Time
 	Wire  []*Event
 
-	requests map[int]*Event
-	pushes   map[pushKey]*Event
-	refused  int
+	requests    map[int]*Event
+	pushes      map[pushKey]*Event
+	refused     int
+	repetitions map[repetition]int
 }
 
 // A client that reconnects in a busy loop would fill the trace before its server is back. So beyond AllRefusals refused
@@ -122,6 +131,7 @@ func keyOf(e refserver.Event) pushKey {
 func (b *Builder) Add(e refserver.Event) {
 	if b.requests == nil {
 		b.requests = map[int]*Event{}
+		b.repetitions = map[repetition]int{}
 		b.pushes = map[pushKey]*Event{}
 	}
 	if e.Kind == refserver.EventRefused {
@@ -134,6 +144,7 @@ func (b *Builder) Add(e refserver.Event) {
 	if request := b.requests[e.ReplyTo]; request != nil {
 		delete(b.requests, e.ReplyTo)
 		request.complete(e, at)
+		b.thinOut(request)
 		return
 	}
 	if push := b.pushes[keyOf(e)]; push != nil && e.Kind == refserver.EventReceived {
@@ -156,6 +167,42 @@ func (b *Builder) Add(e refserver.Event) {
 		b.requests[e.Seq] = event
 	case event.IsPush() && e.RequestID != "":
 		b.pushes[keyOf(e)] = event
+	case event.Protocol == refserver.HTTP && !event.IsRefused():
+		b.thinOut(event)
+	}
+}
+
+// repetition is what the events of a busy loop have in common within one second.
+type repetition struct {
+	second    time.Duration
+	kind      refserver.EventKind
+	place     place
+	operation string
+	verb      Verb
+	item      Item
+	status    int
+}
+
+// thinOut removes an event that only repeats many others, so that a busy loop does not fill the trace before its scenario has ended.
+// What stays is still above every limit for rates.
+func (b *Builder) thinOut(e *Event) {
+	const mostPerSecond = 100
+	key := repetition{second: e.At.Truncate(time.Second), kind: e.Kind, place: e.place(), operation: e.Operation, status: e.Status}
+	if len(e.Actions) > 0 {
+		key.verb = e.Actions[0].Verb
+		key.item = e.Actions[0].Item
+	}
+
+	b.repetitions[key]++
+	if b.repetitions[key] <= mostPerSecond {
+		return
+	}
+
+	for i, other := range slices.Backward(b.Wire) {
+		if other == e {
+			b.Wire = slices.Delete(b.Wire, i, i+1)
+			return
+		}
 	}
 }
 

@@ -5,13 +5,14 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"runtime"
 	"strings"
 	"syscall"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 	"github.com/nacos-tck/nacos-tck/internal/launch/process/supervisor"
-	"github.com/nacos-tck/nacos-tck/internal/launch/shell"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/wire/memnet"
@@ -27,6 +28,8 @@ type Application struct {
 	ProcessorTime func() time.Duration
 	// Stop asks it to end, kills it after shutdownTime, and waits for Done. It can be called several times.
 	Stop func()
+	// StopKills says that Stop cannot ask, because the system has no SIGTERM.
+	StopKills bool
 }
 
 // Exit is how an application has ended.
@@ -83,7 +86,7 @@ func Command(command []string, screen, log io.Writer) Starter {
 			return nil, errors.Join(err, parent.Close())
 		}
 
-		var last tail
+		var last adapter.Tail
 		copied := make(chan struct{})
 		go func() {
 			defer close(copied)
@@ -122,9 +125,9 @@ func Command(command []string, screen, log io.Writer) Starter {
 			}
 			<-done
 		}
-		exit := func() Exit { return Exit{Status: job.Status(), Output: shell.LastLines(string(last))} }
+		exit := func() Exit { return Exit{Status: job.Status(), Output: last.String()} }
 		used := func() time.Duration { return processorTime(parent.Pid()) }
-		return &Application{Done: done, Exit: exit, ProcessorTime: used, Stop: stop}, nil
+		return &Application{Done: done, Exit: exit, ProcessorTime: used, Stop: stop, StopKills: runtime.GOOS == "windows"}, nil
 	}
 }
 
@@ -134,16 +137,6 @@ func processorTime(parent int) (used time.Duration) {
 		used += time.Duration(p.CPUTime() * float64(time.Second))
 	}
 	return used
-}
-
-// tail keeps the end of an output.
-type tail []byte
-
-func (t *tail) Write(p []byte) (int, error) {
-	const size = 64 << 10
-	*t = append(*t, p...)
-	*t = (*t)[max(0, len(*t)-size):]
-	return len(p), nil
 }
 
 // lenient ignores the errors of a writer, which may be nil. An application would block if its output were no longer read.

@@ -21,6 +21,7 @@ const ScenarioID = suite.ApplicationArea + ".watch"
 // The checks that only an application has.
 const (
 	connectsID     = suite.ApplicationArea + ".connects.watch"
+	keepsItemsID   = suite.ApplicationArea + ".keeps-items.watch"
 	keepsRunningID = suite.ApplicationArea + ".keeps-running.watch"
 )
 
@@ -67,6 +68,7 @@ func (c *checks) suites(scenario engine.Scenario[harness.Lease]) []suite.Suite {
 		all[i].Checks = append(all[i].Checks, suite.Check{ID: id, Verify: verify}.ForEngine(c.rules[id], suite.Scenario{ID: ScenarioID}))
 	}
 	add(connectsID, connects)
+	add(keepsItemsID, keepsItems)
 	add(keepsRunningID, keepsRunning)
 	for _, s := range allSteps() {
 		for _, id := range s.checks {
@@ -176,14 +178,33 @@ func (c *checks) final(t *trace.Trace, s *step, id string) trace.Result {
 	if skipped := t.Mark(skippedMark + s.name); skipped != nil {
 		return notExercised("%s", skipped.Value)
 	}
-	result := inconclusive(tooShort, "the run ended before this step; see --timeout")
+	result := inconclusive(tooShort, "the run ended before this step")
 	if view := viewOf(t, s); view != nil {
 		result = evaluate(view, c.verify[id])
 	}
+	if id == beatIntervalID {
+		result = byTheirEffect(t, result)
+	}
+
 	if isPending(result) && t.Mark(endedMark) != nil { // keepsRunning reports that
 		return notExercised("the application had ended")
 	}
+	if isPending(result) {
+		result.Reason += budgetAdvice(t)
+	}
 	return result
+}
+
+// budgetAdvice returns the end of a sentence about a run whose time was over, "" for another run.
+func budgetAdvice(t *trace.Trace) string {
+	over := t.Mark(budgetMark)
+	if over == nil {
+		return ""
+	}
+
+	limit, _ := time.ParseDuration(over.Value) // noteTimeOver has written it
+	enough := max(2*limit, 3*time.Minute)
+	return fmt.Sprintf("; the time of %s was over: give --budget %.0fm", reports.Duration(limit), enough.Minutes())
 }
 
 const beatIntervalID = "heartbeat.interval.http"
@@ -241,7 +262,7 @@ func keepsRunning(t *trace.Trace) trace.Result {
 	case ended == nil && t.Mark(shutdownMark) == nil:
 		return inconclusive(tooShort, "the observation ended early, because the application sent too many requests")
 	case t.Mark(startingMark) != nil && survivedNothing && !isCrashAtStart(t):
-		return inconclusive("starting", "it seemed to be still starting after half of the run; see --timeout. %s", lastOutput(t))
+		return inconclusive("starting", "it seemed to be still starting after half of the run; see --budget. %s", lastOutput(t))
 	case ended == nil && len(t.Faults) == 0:
 		return notExercised("no fault was injected")
 	case ended == nil:

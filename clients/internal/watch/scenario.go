@@ -43,6 +43,15 @@ const (
 	silentMark = "no request"
 	// startingMark says that the application was still busy, and had not registered, when the faults had to begin.
 	startingMark = "still starting"
+	// lostMark has the condition of an item that was lost before the faults. comparedMark ends the search for such items.
+	lostMark     = "lost "
+	comparedMark = "compared"
+	// givenUpMark names an item that the application seems to have ended on purpose.
+	givenUpMark = "given up "
+	// budgetMark says that a step has run out of time, and has the limit of the run.
+	budgetMark = "time over"
+	// killedMark says that the application got no chance to shut down.
+	killedMark = "killed"
 	// shutdownMark is the moment of SIGTERM.
 	shutdownMark = "shutdown"
 	// createdMark names a configuration that the run has created. hintMark has what the seed says about a missing item.
@@ -79,10 +88,20 @@ func watch(e *harness.Env, c Config, checks *checks) (err error) {
 
 	if r.awaitStart() {
 		r.awaitVerdicts(startStep)
-		for _, s := range laterSteps {
+		r.compare()
+
+		firstFault := slices.IndexFunc(laterSteps, func(s *step) bool { return s.isFault })
+		for i, s := range laterSteps {
+			if i == firstFault { // a listener can have ended with its first poll or its first change
+				r.compare()
+			}
 			r.take(s)
 		}
 	}
+	if r.Now() >= r.deadline {
+		r.noteTimeOver()
+	}
+
 	r.noteHints()
 	r.shutDown()
 	return nil
@@ -91,25 +110,26 @@ func watch(e *harness.Env, c Config, checks *checks) (err error) {
 // notRecovered is the obstacle of a step that would have affected the application before the faults.
 const notRecovered = "the application had not recovered from an earlier fault"
 
+// lostBefore is the obstacle of a step that would have affected an item which the application has lost by itself.
+const lostBefore = "what they affect was lost before the first fault"
+
 // take takes a step, unless it is not selected, would not affect the application, or does not fit into the time that is left.
 func (r *run) take(s *step) {
 	if !r.checks.isSelected(s) || r.hasEnded() {
 		return
 	}
 	var obstacle string
-	r.read(func(t *trace.Trace) {
-		obstacle = s.obstacle(r, t)
-		if obstacle != "" && len(t.Faults) > 0 && s.obstacle(r, upTo(t, t.Faults[0].At-1)) == "" {
-			obstacle = notRecovered
-		}
-	})
-	if obstacle != "" {
+	r.read(func(t *trace.Trace) { obstacle = r.obstacleOf(s, t) })
+	isRecoveryCutShort := obstacle == notRecovered && r.Now() >= r.deadline
+	if obstacle != "" && !isRecoveryCutShort {
 		r.note(skippedMark+s.name, obstacle)
 		return
 	}
 	if r.Now()+s.takes > r.deadline {
+		r.noteTimeOver()
 		return
 	}
+
 	r.Progress(s.title + ".")
 	r.Sleep(time.Millisecond) // in virtual time, the step before would otherwise end at its own start
 	r.Mark(stepMark + s.name)
@@ -119,6 +139,30 @@ func (r *run) take(s *step) {
 	}
 	r.clearFaults()
 }
+
+// obstacleOf tells a step that does not concern the application from one that finds nothing left to disturb.
+func (r *run) obstacleOf(s *step, t *trace.Trace) string {
+	obstacle := s.obstacle(r, t)
+	if obstacle == "" {
+		return ""
+	}
+	if len(t.Faults) > 0 && s.obstacle(r, upTo(t, t.Faults[0].At-1)) == "" {
+		return notRecovered
+	}
+
+	for _, l := range lossesIn(t) {
+		withItem := s.obstacle(r, &trace.Trace{Wire: []*trace.Event{l.request}, End: l.request.At})
+		if withItem == "" {
+			return lostBefore
+		}
+		if withItem == oneServer {
+			return oneServer
+		}
+	}
+	return obstacle
+}
+
+func (r *run) noteTimeOver() { r.note(budgetMark, r.Limit.String()) }
 
 // awaitVerdicts waits until the checks of a step are decided, and still are a moment later: a client that connects twice can lose
 // again what it has restored. It reports whether none of them has failed.
@@ -180,6 +224,10 @@ func (r *run) shutDown() {
 	} else {
 		r.Progress("Stopping the application.")
 		r.note(shutdownMark, "")
+		if r.app.StopKills {
+			r.note(killedMark, "")
+		}
+		r.Sleep(time.Millisecond) // in virtual time, the shutdown would otherwise seem to precede its mark
 		r.app.Stop()
 	}
 	r.note(outputMark, r.app.Exit().Output)

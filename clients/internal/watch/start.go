@@ -25,7 +25,8 @@ func (r *run) awaitStart() bool {
 		news = lastNews(t).At
 		isBusy := load.isBusy(t.End, r.app.ProcessorTime)
 		isStarting = isBusy && !hasRegistered(t)
-		return t.End-news >= r.Settle && (hasRegistered(t) || !isBusy && len(holdings(t)) > 0)
+		wantsItems := len(holdings(t)) > 0 || len(wishesIn(t)) > 0
+		return t.End-news >= r.Settle && (hasRegistered(t) || (!isBusy && wantsItems))
 	})
 	if isStarting {
 		r.note(startingMark, "")

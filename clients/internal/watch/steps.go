@@ -107,7 +107,7 @@ var laterSteps = []*step{
 	{
 		name: "silence", title: "A firewall silently drops its connections", isFault: true, takes: 20 * time.Second,
 		obstacle: withoutGRPC, inject: onAllServers((*harness.Env).Silence),
-		checks: []string{"connection.leaves-silent.grpc"},
+		checks: []string{"connection.leaves-silent.grpc", "redo.after-any-reconnection.silence"},
 	},
 	{
 		name: "reset", title: "The server asks it to reconnect, to balance the load", isFault: true, takes: 5 * time.Second,
@@ -152,6 +152,8 @@ func withoutHolding(lacks, protocol string, kind trace.ItemKind) func(*run, *tra
 	}
 }
 
+const oneServer = "the application seems to know only one server; " + listPlaceholder + " gives it all"
+
 // withoutSecondServer protects an application that has one address, such as that of a load balancer. One with a list has tried
 // another server during the outage at the latest.
 func withoutSecondServer(r *run, t *trace.Trace) string {
@@ -161,7 +163,7 @@ func withoutSecondServer(r *run, t *trace.Trace) string {
 	if r.GetsList || slices.ContainsFunc(t.Wire, func(e *trace.Event) bool { return e.Server != r.servers[0].Addr() }) {
 		return ""
 	}
-	return "the application seems to know only one server; " + listPlaceholder + " gives it all"
+	return oneServer
 }
 
 func onAllServers(inject func(*harness.Env, ...*refserver.Server)) func(*run, *step) {

@@ -20,7 +20,14 @@ func Statements(events []reports.Event, run *reports.Run) []reports.Statement {
 	if len(t.Wire) == 0 {
 		return s
 	}
-	var untouched, untested, prevented []string
+
+	var lost []string
+	for _, l := range lossesIn(t) {
+		lost = append(lost, l.failure.Reason)
+	}
+	s.list(reports.StatementSummary, "lost", "Before any fault, it has lost:", lost)
+
+	var untouched, untested, prevented, pointless []string
 	for _, step := range laterSteps {
 		view := viewOf(t, step)
 		results := resultsOf(run, step)
@@ -31,25 +38,28 @@ func Statements(events []reports.Event, run *reports.Run) []reports.Statement {
 			s.say(reports.StatementSummary, "fault-"+step.name, step.title+": "+outcome(view, step, results))
 		case skipped != nil && skipped.Value == notRecovered:
 			prevented = append(prevented, step.title)
+		case skipped != nil && skipped.Value == lostBefore:
+			pointless = append(pointless, step.title)
 		case skipped != nil:
 			untouched = append(untouched, step.title+": "+skipped.Value)
 		case slices.ContainsFunc(results, func(r reports.CheckResult) bool { return r.Verdict != reports.NotRun }):
 			untested = append(untested, step.title)
 		}
 	}
-	if len(t.Faults) == 0 && len(holdings(t)) == 0 && len(untouched) > 0 {
+	if len(t.Faults) == 0 && len(holdings(t)) == 0 && len(untouched) > 0 && len(lost) == 0 {
 		s.say(reports.StatementWarning, "no-faults", "No fault was injected, because the application keeps nothing on the servers: "+
-			"no ephemeral instance, subscription or listener. If it needs longer to start, raise --timeout.")
+			"no ephemeral instance, subscription or listener. If it needs longer to start, raise --budget.")
 	}
 	if text := shutdown(t); text != "" {
 		s.say(reports.StatementSummary, "shutdown", text)
 	}
-	why := "the time was over (see --timeout)"
+	why := "the time was over (see --budget)"
 	if t.Mark(endedMark) != nil {
 		why = "the application had ended"
 	}
 	s.list(reports.StatementWarning, "faults-not-tested", "These faults were not tested, because "+why+":", untested)
 	s.list(reports.StatementWarning, "faults-prevented", "These faults were not tested, because "+notRecovered+":", prevented)
+	s.list(reports.StatementWarning, "faults-after-loss", "These faults were not tested, because "+lostBefore+":", pointless)
 	s.list(reports.StatementNote, "faults-not-exercised", "These faults would not have affected the application:", untouched)
 	return s
 }
@@ -147,14 +157,31 @@ func shutdown(t *trace.Trace) string {
 		return ""
 	}
 	instances := holdings(upTo(t, signal.At), trace.Instance)
-	left := trace.First(instances, func(h *trace.Holding) bool { return len(t.Requests(signal.At, trace.Withdraw, h.Item)) == 0 })
+	left := trace.First(instances, func(h *trace.Holding) bool { return !isDeregistered(t, h) })
 	switch {
 	case len(instances) == 0:
 		return ""
+	case t.Mark(killedMark) != nil:
+		return "Its shutdown was not tested: this system has no SIGTERM, so the application was killed."
 	case left == nil:
 		return "At its shutdown, it deregisters its instances."
+	case trace.First(t.Between(signal.At, t.End), isDeregistration) != nil:
+		return "At its shutdown, it deregisters, but " + left.Item.String() + " stays. " +
+			"A deregistration must have the names of the registration, and come after the last heartbeat."
 	case left.Last.Protocol == refserver.HTTP:
 		return "At its shutdown, it does not deregister. Other services keep calling it until its instances expire, by default after 15 s."
 	}
 	return "At its shutdown, it does not deregister. Its instances go only when its process has ended."
+}
+
+func isDeregistration(e *trace.Event) bool {
+	return len(e.Actions) > 0 && e.Actions[0].Verb == trace.Withdraw && e.Actions[0].Item.Kind == trace.Instance
+}
+
+// isDeregistered reports whether the last request that has had an effect on an instance has removed it.
+func isDeregistered(t *trace.Trace, h *trace.Holding) bool {
+	last := trace.Last(trace.Filter(t.Wire, func(e *trace.Event) bool {
+		return e.IsAbout(h.Item) && !e.IsRejected() && e.BeatCode() != trace.InstanceNotFound
+	}))
+	return last != nil && isDeregistration(last)
 }

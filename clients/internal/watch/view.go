@@ -26,8 +26,13 @@ func viewOf(t *trace.Trace, s *step) *trace.Trace {
 			end = min(end, m.At)
 		}
 	}
+
+	seen := upTo(t, end)
+	if s == startStep { // only the later steps must not be blamed for a loss at the start
+		seen.Marks = nil
+	}
 	return &trace.Trace{
-		Wire:   intended(t.Between(0, end)),
+		Wire:   intended(seen),
 		Faults: trace.Filter(t.Faults, func(f *trace.Fault) bool { return f.At < end }),
 		Marks:  t.Marks,
 		End:    end,
@@ -37,20 +42,24 @@ func viewOf(t *trace.Trace, s *step) *trace.Trace {
 
 // upTo returns what the servers had seen at a time.
 func upTo(t *trace.Trace, end time.Duration) *trace.Trace {
-	return &trace.Trace{Wire: t.Between(0, end), End: end}
+	return &trace.Trace{Wire: t.Between(0, end), Marks: t.Marks, End: end}
 }
 
 // holdings returns what the application has on the servers now, of some kinds or of all.
 func holdings(t *trace.Trace, kinds ...trace.ItemKind) []*trace.Holding {
-	view := trace.Trace{Wire: intended(t.Wire), End: t.End}
+	view := trace.Trace{Wire: intended(t), End: t.End}
 	return view.Lost(&trace.Fault{Entry: trace.Entry{At: t.End}}, kinds...)
 }
 
-// intended returns the events without the actions on items that the application does not keep, and with steady metadata.
-func intended(wire []*trace.Event) []*trace.Event {
-	dropped := notKept(wire)
+// intended returns the events without the actions on items that the application does not keep or has lost by itself, and with steady metadata.
+func intended(t *trace.Trace) []*trace.Event {
+	dropped := notKept(t.Wire)
+	for item := range dropped {
+		dropped[item] = dropped[item] || isWrittenOff(t, item)
+	}
+
 	first := firstMetadata{}
-	events := slices.Clone(wire)
+	events := slices.Clone(t.Wire)
 	for i, e := range events {
 		if len(e.Actions) == 0 {
 			continue
@@ -70,7 +79,7 @@ func intended(wire []*trace.Event) []*trace.Event {
 // pollingSpan is how long a service must be listed again and again to count as polled. Applications often list one twice as they start.
 const pollingSpan = 5 * time.Second
 
-// notKept returns the items that the application has withdrawn, and the services that it has listed over HTTP without polling them.
+// notKept says for each item whether the application has withdrawn it, or has listed it over HTTP without polling it.
 func notKept(wire []*trace.Event) map[trace.Item]bool {
 	dropped := map[trace.Item]bool{}
 	firstSeen := map[trace.Item]time.Duration{}
@@ -79,6 +88,7 @@ func notKept(wire []*trace.Event) map[trace.Item]bool {
 			first, isKnown := firstSeen[a.Item]
 			if !isKnown {
 				firstSeen[a.Item] = e.At
+				dropped[a.Item] = false
 			}
 			isList := a.Verb == trace.Read && a.Item.Kind == trace.Subscription && e.Protocol == refserver.HTTP
 			switch {

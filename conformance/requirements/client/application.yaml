@@ -14,6 +14,14 @@ requirements:
     sources:
       - spec client-connection-failover §2
 
+  - id: client.application.keeps-items
+    description: While nothing fails, the servers must have the instances, subscriptions and listeners that an application has asked for.
+    violation: The application loses an instance, a subscription or a listener without any fault
+    expected: before the first fault, each instance that was not deregistered is listed and healthy, and each subscription and listener is alive
+    tier: core
+    sources:
+      - spec client-local-cache-redo §6
+
   - id: client.application.keeps-running
     description: An application must keep running while its servers fail.
     violation: The application ends

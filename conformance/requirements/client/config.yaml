@@ -20,6 +20,18 @@ requirements:
       - spec config-spec §4
       - nacos 2.5.1 client/config/impl/ClientWorker.java:333
 
+  - id: client.config.unusual-data
+    description: A client must read and follow every valid configuration.
+    violation: The client loses or changes a configuration with an unusual but valid name or content
+    expected: >-
+      reads return the content, and listeners get it {window} after a change: for a data id with colons and dots, a content that looks
+      like the number 0, and a content of 90 kB
+    window: (0s, 20s]
+    variants: [name, number, long]
+    sources:
+      - spec config-spec §4
+      - nacos 2.5.1 client/config/impl/ClientWorker.java:333
+
   - id: client.config.reads-server
     description: A client must read a configuration from its server while that answers.
     violation: Reads return other content than the server has

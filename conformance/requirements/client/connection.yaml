@@ -8,12 +8,12 @@ requirements:
 
   - section: Connecting
     id: client.connection.calls-arrive
-    description: A client must send the instances, subscriptions and listeners of its application to the server, with their names and fields.
+    description: A client must send the instances, subscriptions, listeners and reads of its application to the server, with their names and fields.
     violation: A call of the application does not reach a healthy server as it was made
-    expected: the call succeeds, and the server has the item {window} after it
-    window: (0s, 30s]
+    expected: the call succeeds, and the server has the item {window} after it; before a run, a call that adds no listener has 10 s
+    window: (0s, 40s]
     tier: core
-    variants: [instance, subscription, listener]
+    variants: [instance, subscription, listener, service-read, config-read]
     sources:
       - nacos 2.5.1 client/naming/remote/gprc/NamingGrpcClientProxy.java:134
 

@@ -37,6 +37,17 @@ requirements:
       - spec runtime-push-reconnect §2a
       - nacos 2.5.1 client/naming/cache/InstancesDiffer.java:79
 
+  - id: client.discovery.unusual-data
+    description: A client must show every valid list of instances as the server sends it.
+    violation: The client drops or changes instances with unusual but valid data
+    expected: >-
+      reads return the list, and listeners get it {window} after a change: with IPv6 addresses, host names, the lowest and highest
+      ports of one host, extreme weights, metadata that needs escaping, and 100 instances
+    window: (0s, 20s]
+    variants: [ipv6, host-names, one-host, weights, metadata, long]
+    sources:
+      - nacos 2.5.1 client/naming/NacosNamingService.java:365
+
   - id: client.discovery.reads-follow
     description: A read of a subscribed service must show its changes.
     violation: Reads keep returning an old list of a subscribed service
@@ -130,8 +141,8 @@ requirements:
     description: A client must not choose an instance that is unhealthy, disabled or has the weight 0.
     violation: The client sends traffic to instances that cannot take it
     expected: >-
-      only the other instances. Most releases of the server leave disabled instances out of their lists, and the Java client relies on
-      that when it picks one instance, so only the selection of all usable instances is tested with them
+      only the other instances. A client may let the server leave out unhealthy instances. Servers list a disabled instance only by a
+      defect of Nacos 2.0, in the answer to a subscription, so only the selection of all usable instances is tested with one
     tier: core
     variants: [select-unhealthy, select-weightless, select-disabled, pick-unhealthy, pick-weightless]
     sources:

@@ -62,10 +62,29 @@ requirements:
     sources:
       - spec client-local-cache-redo §9
 
-  - id: client.lifecycle.processor-time
-    description: A client should use almost no processor time while it is idle or closed.
-    violation: An idle or closed client keeps a processor busy
+  - section: Waiting
+    id: client.lifecycle.processor-time
+    description: A client should use almost no processor time while it has nothing to do but wait.
+    violation: A client that only has to wait keeps a processor busy
     expected: at most 15% of a core, in the best of three intervals of 4 s
-    variants: [idle, closed]
+    variants: [idle, closed, closed-in-outage, unused, missing, withdrawn, outage, reconnected, errors, forbidden]
     sources:
       - nacos 2.5.1 client/config/impl/ClientWorker.java:779
+
+  - id: client.lifecycle.request-rate
+    description: A client should send few requests while it has nothing to do but wait.
+    violation: A client that only has to wait floods its server
+    expected: at most 250 requests and attempts to connect in 10 s, for up to seven instances and listeners
+    variants: [unused, missing, withdrawn, outage, reconnected, errors, forbidden]
+    sources:
+      - nacos 2.5.1 client/config/impl/ClientWorker.java:779
+
+  - section: Arguments
+    id: client.lifecycle.arguments-reused
+    description: A call should have the same effect when the application makes it again with the same objects.
+    violation: A call with objects that were used before has another effect
+    expected: the server has all instances again, and the listener gets a change {window} after it
+    window: (0s, 20s]
+    variants: [instance, batch, subscription]
+    sources:
+      - nacos 2.5.1 client/naming/remote/gprc/NamingGrpcClientProxy.java:134

@@ -51,10 +51,12 @@ requirements:
   - id: client.redo.after-any-reconnection
     description: A client must restore its instances, subscriptions and listeners whatever has made it reconnect.
     violation: Some kinds of reconnections lose instances, subscriptions or listeners
-    expected: all are back {window} after the fault; for a client that does not reconnect, the check does not apply
+    expected: >-
+      all are back {window} after the fault, or after the reconnection that follows silence or a redirect; for a client that does not
+      reconnect, the check does not apply
     window: (0s, 60s]
     tier: core
-    variants: [stream-end, forgotten, reset, starting]
+    variants: [stream-end, forgotten, reset, starting, silence, redirect, dead-redirect]
     sources:
       - spec client-local-cache-redo §6
 

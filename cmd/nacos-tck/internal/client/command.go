@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
@@ -49,14 +50,14 @@ the built-in nacos-sdk-go is tested. That run fails, because the library has def
 No server is needed: each scenario has its own reference servers on loopback addresses, its own process of the adapter, and its
 own folder. Scenarios of several minutes are skipped unless --all is given.
 
-Checks that need a capability which the adapter does not declare are unsupported. A scenario whose set-up fails is inconclusive.
+Checks that need an operation which the library lacks are unsupported. If its first calls do not work, the run stops at once.
 Exit codes are those of conformance runs.`,
 		Example: `  # test the built-in nacos-sdk-go, then another library
   nacos-tck client
   nacos-tck client --adapter 'python adapter.py' --out results
 
   # see the checks, and run some of them
-  nacos-tck list checks --client
+  nacos-tck list checks --clients
   nacos-tck client --select redo --level must
 
   # accept the failures of today, and find new ones from then on
@@ -69,7 +70,7 @@ Exit codes are those of conformance runs.`,
 		flags.StringVar(&f.adapter, "adapter", "",
 			"shell `command` that starts the adapter of a library; default: the built-in nacos-sdk-go")
 		flags.StringVar(&f.line, "line", "",
-			"release `line` of the servers ("+strings.Join(fixtures.Lines(), ", ")+"); default: 3.0, and 1.4 for a client without gRPC")
+			"release `line` of the servers ("+strings.Join(fixtures.Lines(), ", ")+"); default: 3.0, and 1.4 for a client of the HTTP API v1")
 		flags.IntVar(&f.parallel, "parallel", defaultParallel, "run at most this `number` of scenarios at once; lower it to save memory")
 	})
 	help.AddFlags(c, "Checks", func(flags *pflag.FlagSet) {
@@ -204,7 +205,14 @@ func runAndReport(c *cobra.Command, f *cli.ResultFlags, checks []engine.Check, r
 		return exit.Defect(err)
 	}
 	for _, step := range f.NextSteps(run) {
-		fmt.Fprintln(c.ErrOrStderr(), step)
+		if !wasStopped(run) || !strings.Contains(step, "--write-expectations") {
+			fmt.Fprintln(c.ErrOrStderr(), step)
+		}
 	}
 	return exit.With(run.Exit, nil)
+}
+
+// wasStopped reports whether a run has ended at the first calls. A list of its failures would be of no use.
+func wasStopped(run *reports.Run) bool {
+	return slices.ContainsFunc(run.Statements, func(s reports.Statement) bool { return s.Topic == clients.TopicFirstCalls })
 }

@@ -30,11 +30,11 @@ const applicationLog = "application.log"
 
 // watchFlags are the flags as given.
 type watchFlags struct {
-	line, seed      string
-	port            int
-	settle, timeout time.Duration
-	showOutput      bool
-	selection       cli.SelectionFlags
+	line, snapshot string
+	port           int
+	settle, budget time.Duration
+	showOutput     bool
+	selection      cli.SelectionFlags
 	cli.ResultFlags
 }
 
@@ -44,7 +44,8 @@ func newWatch() *cobra.Command {
 		Use:   "watch [flags] -- COMMAND [ARGUMENT...]",
 		Short: "Show what an unchanged application does with Nacos, and which faults it survives",
 		Long: `Start three reference servers and an application, and show what the application registers, subscribes to and reads, and
-what it does not find. Then inject one fault after the other, and say what the application survived and how long it took to recover.
+what it does not find. Check that the servers hold all that it has asked for. Then inject one fault after the other, and say what
+the application survived and how long it took to recover.
 
 The command gets the servers in the usual variables, such as NACOS_SERVER_ADDR, SPRING_CLOUD_NACOS_SERVER_ADDR and
 DUBBO_REGISTRY_ADDRESS. In its arguments, {address} is host:port of the first server, {host} and {port} are its parts, and
@@ -57,20 +58,22 @@ The application is stopped at the end, however the run ends. Exit codes are thos
 
   # with the data of your servers
   nacos-tck snapshot --target http://10.0.0.5:8848 --contents --out data.yaml
-  nacos-tck client watch --seed data.yaml --out results -- java -jar orders.jar`,
+  nacos-tck client watch --snapshot data.yaml --out results -- java -jar orders.jar`,
 		RunE: f.run,
 	}
 	c.Flags().SetInterspersed(false) // the flags after the program are its own
 	help.AddFlags(c, "Servers", func(flags *pflag.FlagSet) {
-		flags.StringVar(&f.seed, "seed", "", "start the servers with the data in a YAML `file`, such as a snapshot")
+		flags.StringVar(&f.snapshot, "snapshot", "", "start the servers with the data in a YAML `file`: a snapshot or a seed")
+		help.Alias(flags, "seed", "snapshot")
 		flags.StringVar(&f.line, "line", "", "release `line` of the servers ("+strings.Join(fixtures.Lines(), ", ")+
 			"); default: that of the snapshot, or "+clients.DefaultWatchLine)
 		flags.IntVar(&f.port, "port", 0, "HTTP `port` of the first server, for an application with a fixed address; default: a free one")
 	})
 	help.AddFlags(c, "Application", func(flags *pflag.FlagSet) {
 		flags.DurationVar(&f.settle, "settle", clients.DefaultSettle, "begin the faults when the application has done nothing new for this `time`")
-		flags.DurationVar(&f.timeout, "timeout", clients.DefaultTimeout,
+		flags.DurationVar(&f.budget, "budget", clients.DefaultTimeout,
 			"end the run after this `time`; the application has half of it for its first request")
+		help.Alias(flags, "timeout", "budget")
 		flags.BoolVar(&f.showOutput, "show-output", false, "print the output of the application; --out keeps it in "+applicationLog)
 	})
 	help.AddFlags(c, "Checks", func(flags *pflag.FlagSet) {
@@ -121,10 +124,10 @@ func (f *watchFlags) run(c *cobra.Command, command []string) error {
 }
 
 func (f *watchFlags) options(command []string) (clients.WatchOptions, error) {
-	const shortestTimeout = 20 * time.Second
+	const shortestBudget = 20 * time.Second
 	const highestPort = refserver.MaxPort - 2*refserver.PortStep
 	selection, err := f.selection.Options()
-	o := clients.WatchOptions{Options: selection, Command: command, Line: f.line, Port: f.port, Settle: f.settle, Timeout: f.timeout}
+	o := clients.WatchOptions{Options: selection, Command: command, Line: f.line, Port: f.port, Settle: f.settle, Timeout: f.budget}
 	switch {
 	case err != nil:
 		return o, err
@@ -132,17 +135,17 @@ func (f *watchFlags) options(command []string) (clients.WatchOptions, error) {
 		return o, exit.Usage("expected the command of an application after --, such as: nacos-tck client watch -- java -jar orders.jar")
 	case f.port < 0 || f.port > highestPort:
 		return o, exit.Usage("--port: expected a number up to %d, found %d", highestPort, f.port)
-	case f.timeout < shortestTimeout:
-		return o, exit.Usage("--timeout: expected at least %s, found %s", shortestTimeout, f.timeout)
-	case f.settle <= 0 || f.settle > f.timeout/2:
-		return o, exit.Usage("--settle: expected a time above 0 and up to half of --timeout (%s), found %s", f.timeout, f.settle)
+	case f.budget < shortestBudget:
+		return o, exit.Usage("--budget: expected at least %s, found %s", shortestBudget, f.budget)
+	case f.settle <= 0 || f.settle > f.budget/2:
+		return o, exit.Usage("--settle: expected a time above 0 and up to half of --budget (%s), found %s", f.budget, f.settle)
 	}
 	if _, err := exec.LookPath(command[0]); err != nil {
 		return o, exit.Usage("expected a program after --: %w; for a command of the shell, write: -- sh -c 'COMMAND'", err)
 	}
-	if f.seed != "" {
-		if o.Seed, err = refserver.ReadSeed(f.seed); err != nil {
-			return o, exit.Usage("--seed: %w", err)
+	if f.snapshot != "" {
+		if o.Seed, err = refserver.ReadSeed(f.snapshot); err != nil {
+			return o, exit.Usage("--snapshot: %w", err)
 		}
 	}
 	o.Line = cmp.Or(f.line, lineOfSnapshot(o.Seed), clients.DefaultWatchLine)
@@ -180,10 +183,10 @@ func (f *watchFlags) command() string {
 			words = append(words, flag, plaintext.ShellWord(value))
 		}
 	}
-	add(f.seed != "", "--seed", f.seed)
+	add(f.snapshot != "", "--snapshot", f.snapshot)
 	add(f.line != "", "--line", f.line)
 	add(f.port != 0, "--port", strconv.Itoa(f.port))
 	add(f.settle != clients.DefaultSettle, "--settle", f.settle.String())
-	add(f.timeout != clients.DefaultTimeout, "--timeout", f.timeout.String())
+	add(f.budget != clients.DefaultTimeout, "--budget", f.budget.String())
 	return strings.Join(words, " ")
 }

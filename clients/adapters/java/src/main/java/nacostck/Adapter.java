@@ -17,7 +17,7 @@ import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The adapter of nacos-client. docs/adapters.md specifies the protocol that it speaks. It is compiled with the newest client, and runs
+ * The adapter of nacos-client. docs/adapters.md describes the protocol that it speaks. It is compiled with the newest client, and runs
  * with each since 1.4: the JVM looks for a method only when it is called, and the capabilities say which ones exist.
  */
 public final class Adapter {
@@ -39,7 +39,8 @@ public final class Adapter {
 
     private static List<String> capabilities() {
         List<String> all = new ArrayList<>(List.of("naming", "config", "persistent", "clusters", "select", "pick", "disk-cache",
-                "naming-failover", "config-failover", "snapshot", "address-server", "login", "throwing-listener", "cpu-time"));
+                "naming-failover", "config-failover", "snapshot", "address-server", "login", "throwing-listener", "cpu-time",
+                "kept-arguments"));
         all.addAll(VersionUtils.version.startsWith("1.") ? List.of("http", "udp") : List.of("grpc"));
         if (has(PropertyKeyConst.class.getFields(), "NAMING_PUSH_EMPTY_PROTECTION")) {
             all.add("empty-protection");

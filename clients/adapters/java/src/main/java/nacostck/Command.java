@@ -13,7 +13,7 @@ record Command(
         Boolean emptyProtection, Boolean loadCacheAtStart,
         String group, String service, List<String> clusters, Host instance, List<Host> instances, Boolean subscribe, int count,
         String dataId, String content, String type, String casMd5,
-        String listener, String behaviour, Command call, String pattern) {
+        String arguments, String listener, String behaviour, Command call, String pattern) {
 
     Command {
         clusters = clusters == null ? new ArrayList<>() : clusters;

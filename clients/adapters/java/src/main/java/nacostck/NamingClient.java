@@ -26,6 +26,7 @@ final class NamingClient implements Protocol.Client {
     private final NamingService sdk;
     private final String namespace;
     private final Map<String, EventListener> listeners = new ConcurrentHashMap<>();
+    private final Map<String, Object> arguments = new ConcurrentHashMap<>();
 
     NamingClient(Properties settings) throws NacosException {
         namespace = settings.getProperty("namespace", "public");
@@ -36,8 +37,8 @@ final class NamingClient implements Protocol.Client {
     public Map<String, ?> perform(Command c) throws Exception {
         Map<String, ?> result = Protocol.DONE;
         switch (c.op()) {
-            case "register" -> sdk.registerInstance(c.service(), c.group(), c.instance().toInstance());
-            case "batchRegister" -> sdk.batchRegisterInstance(c.service(), c.group(), toInstances(c.instances()));
+            case "register" -> sdk.registerInstance(c.service(), c.group(), kept(c, c.instance().toInstance()));
+            case "batchRegister" -> sdk.batchRegisterInstance(c.service(), c.group(), kept(c, toInstances(c.instances())));
             case "deregister" -> sdk.deregisterInstance(c.service(), c.group(), c.instance().toInstance());
             case "subscribe" -> subscribe(c);
             case "unsubscribe" -> sdk.unsubscribe(c.service(), c.group(), c.clusters(), listeners.get(c.listener()));
@@ -52,8 +53,15 @@ final class NamingClient implements Protocol.Client {
         return result;
     }
 
+    /** Returns the argument of an earlier command with the same name for its arguments, or else the new argument. */
+    @SuppressWarnings("unchecked")
+    private <T> T kept(Command c, T argument) {
+        return c.arguments() == null ? argument : (T) arguments.computeIfAbsent(c.arguments(), name -> argument);
+    }
+
     private void subscribe(Command c) throws NacosException {
         EventListener listener = event -> Protocol.notify(c, listing(((NamingEvent) event).getInstances()), this);
+        listener = kept(c, listener);
         listeners.put(c.listener(), listener);
         sdk.subscribe(c.service(), c.group(), c.clusters(), listener);
     }
