@@ -165,6 +165,7 @@ func TestWatchDescribesTheShutdown(t *testing.T) {
 
 	for name, c := range map[string]conduct{
 		"deregisters":            {end: []deed{deregisters}, words: "it deregisters its instances"},
+		"names another port":     {end: []deed{withInstance(adapter.OpDeregister, atPort(9090))}, words: "it deregisters its instances"},
 		"only closes":            {end: []deed{closesNaming}, words: "it does not deregister"},
 		"names another group":    {overHTTP: true, end: []deed{sends("DELETE", "", "serviceName=SHOP@@orders")}, words: stays},
 		"sends a last heartbeat": {overHTTP: true, end: []deed{deregisters, fullBeat}, words: stays},

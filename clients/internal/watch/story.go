@@ -180,8 +180,13 @@ func isDeregistration(e *trace.Event) bool {
 
 // isDeregistered reports whether the last request that has had an effect on an instance has removed it.
 func isDeregistered(t *trace.Trace, h *trace.Holding) bool {
+	item := h.Item
+	if h.Last.Protocol == refserver.GRPC { // a deregistration removes all that the connection has in the service
+		item.Detail = ""
+	}
+
 	last := trace.Last(trace.Filter(t.Wire, func(e *trace.Event) bool {
-		return e.IsAbout(h.Item) && !e.IsRejected() && e.BeatCode() != trace.InstanceNotFound
+		return e.IsAbout(item) && !e.IsRejected() && e.BeatCode() != trace.InstanceNotFound
 	}))
 	return last != nil && isDeregistration(last)
 }
