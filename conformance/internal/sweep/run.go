@@ -24,6 +24,8 @@ const (
 	mostRequests = 3
 	// repetitions is how often a difference must show again before it counts.
 	repetitions = 2
+	// raceChances is how many attempts one repetition of a race can have.
+	raceChances = 5
 )
 
 // run sends the cases of one scenario to a server.
@@ -162,7 +164,7 @@ func (r *run) round(ctx context.Context, cases []*testCase, isPatient bool, reco
 
 				attempts.Go(func() {
 					defer func() { <-places }()
-					owner.try(ctx, c, note)
+					owner.tryUntilDifferent(ctx, c, note)
 				})
 			}
 			attempts.Wait()
@@ -190,6 +192,24 @@ func (r *run) createShared(ctx context.Context, state sharedState, isPatient boo
 		r.waitOutVisibility(ctx) // hundreds of cases would have to be repeated
 	}
 	return owner
+}
+
+// tryUntilDifferent is try, but gives the repetition of a race several chances to differ again. It records the last attempt.
+func (a *attempt) tryUntilDifferent(ctx context.Context, c *testCase, record func(*testCase, *attempt)) {
+	chances := 1
+	if c.class == racing && a.isPatient {
+		chances = raceChances
+	}
+
+	for chances > 0 {
+		chances--
+		a.try(ctx, c, func(c *testCase, own *attempt) {
+			if chances == 0 || own.differs(c) {
+				chances = 0
+				record(c, own)
+			}
+		})
+	}
 }
 
 // try makes an attempt at a case, beside the shared state that the receiver has created.
