@@ -3,9 +3,12 @@ package shell
 import (
 	"strings"
 	"testing"
+
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
 func TestValuesStayText(t *testing.T) {
+	testenv.Program(t, "sh")
 	const value = `a b'; $(echo x) {port}`
 	command := Expand(`printf '%s|' {data} ${port} {other} {port}; exit 3`, map[string]string{"{data}": value, "{port}": "1"})
 	err := Run(t.Context(), command, "", []string{"port=2"})
@@ -18,6 +21,7 @@ func TestValuesStayText(t *testing.T) {
 }
 
 func TestAnEmptyValueStaysAnArgument(t *testing.T) {
+	testenv.Program(t, "sh")
 	command := Expand(`set -- --password {db-password} --port; test $# = 3`, map[string]string{"{db-password}": ""})
 	if err := Run(t.Context(), command, "", nil); err != nil {
 		t.Error(err)
@@ -25,6 +29,7 @@ func TestAnEmptyValueStaysAnArgument(t *testing.T) {
 }
 
 func TestAFailureHasNoSecret(t *testing.T) {
+	testenv.Program(t, "sh")
 	t.Setenv("DB_PASSWORD", "of-the-environment")
 	err := Run(t.Context(), `TOKEN='of the command' printenv TOKEN DB_PASSWORD; exit 1`, "", nil)
 	const want = `the command "TOKEN=*** printenv TOKEN DB_PASSWORD; exit 1" failed (exit status 1); its output ends with: *** ⏎ ***`

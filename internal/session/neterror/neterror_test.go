@@ -1,8 +1,11 @@
 package neterror
 
 import (
+	"errors"
+	"io"
 	"net"
 	"os"
+	"runtime"
 	"syscall"
 	"testing"
 
@@ -29,6 +32,9 @@ func TestErrorsOfThisSystemAreRecognized(t *testing.T) {
 	server.(*net.TCPConn).SetLinger(0)
 	server.Close()
 	_, caused[syscall.ECONNRESET] = client.Read(make([]byte, 1))
+	if runtime.GOOS == "windows" && errors.Is(caused[syscall.ECONNRESET], io.EOF) { // Wine 8 reports this reset as an orderly end
+		delete(caused, syscall.ECONNRESET)
+	}
 
 	reader, writer, err := os.Pipe()
 	g.Expect(err).To(Succeed())

@@ -6,15 +6,17 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"reflect"
+	"runtime"
 	"slices"
 	"strings"
-	"syscall"
 	"testing"
 
 	bolt "go.etcd.io/bbolt"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/accounts"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/config"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/durable"
@@ -38,7 +40,7 @@ func TestUnusableFilesAreRefused(t *testing.T) {
 			[]string{"is damaged", "which belongs on the other page"}},
 		"last byte gone": {holding(whole[:len(whole)-1]), []string{"is damaged"}},
 		"directory":      {func(t *testing.T, path string) { must(t, os.Mkdir(path, 0o755)) }, []string{"expected a data file, found a d"}},
-		"pipe":           {func(t *testing.T, path string) { must(t, syscall.Mkfifo(path, 0o600)) }, []string{"expected a data file, found a p"}},
+		"pipe":           {makePipe, []string{"expected a data file, found a p"}},
 		"newer format":   {about(whole, keyFormat, []byte{format + 1}), []string{fmt.Sprintf("has format [%d]", format+1), "use the newer version that wrote it"}},
 		"other model":    {about(whole, keyModel, []byte("1.x")), []string{`lines of the model "1.x"`, `start a line of "1.x"`}},
 	} {
@@ -72,7 +74,7 @@ func TestDirectoryMustBeWritable(t *testing.T) {
 	dir := t.TempDir()
 	must(t, os.WriteFile(filepath.Join(dir, File), dataFile(t, 1), 0))
 	_, err := Open(dir, "2.x")
-	readable := os.Geteuid() == 0 // to whom nothing is forbidden
+	readable := os.Geteuid() <= 0 // root, or Windows, which has no such permissions
 	if !readable && (!errors.Is(err, os.ErrPermission) || !strings.Contains(err.Error(), dir)) {
 		t.Errorf("expected a file without permissions to be refused by name, found: %v", err)
 	}
@@ -253,4 +255,11 @@ func must(t testing.TB, err error) {
 	if err != nil {
 		t.Fatal(err)
 	}
+}
+
+func makePipe(t *testing.T, path string) {
+	if runtime.GOOS == "windows" {
+		testenv.Missing(t, "named pipes in the file system")
+	}
+	must(t, exec.Command("mkfifo", path).Run())
 }

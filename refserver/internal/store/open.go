@@ -128,7 +128,14 @@ func syncDir(dir string) error {
 }
 
 func openFile(path, model string) (*Store, error) {
-	db, err := openBolt(path)
+	// On Windows, bbolt extends a file that it opens for writing. That would change a damaged file, and hide that it was cut.
+	if runtime.GOOS == "windows" {
+		if err := examineReadOnly(path, model); err != nil {
+			return nil, err
+		}
+	}
+
+	db, err := openBolt(path, false)
 	if err != nil {
 		return nil, err
 	}
@@ -146,11 +153,23 @@ func openFile(path, model string) (*Store, error) {
 	return s, nil
 }
 
+func examineReadOnly(path, model string) error {
+	db, err := openBolt(path, true)
+	if err != nil {
+		return err
+	}
+
+	if _, err := examine(db, model); err != nil {
+		return errors.Join(openError(path, err), db.Close())
+	}
+	return db.Close()
+}
+
 // openBolt opens the file. If bbolt panics on a damaged file, openBolt closes it.
-func openBolt(path string) (db *bolt.DB, err error) {
+func openBolt(path string, readOnly bool) (db *bolt.DB, err error) {
 	var file *os.File
 	options := &bolt.Options{
-		Timeout: lockTimeout, PageSize: pageSize, FreelistType: bolt.FreelistMapType,
+		Timeout: lockTimeout, PageSize: pageSize, FreelistType: bolt.FreelistMapType, ReadOnly: readOnly,
 		OpenFile: func(name string, flag int, mode os.FileMode) (_ *os.File, err error) {
 			file, err = os.OpenFile(name, flag&^os.O_CREATE, mode)
 			return file, err
