@@ -1,4 +1,4 @@
-# Three reference servers for run.sh, which fills in the image.
+# Three reference servers for run.sh, which fills in the image and the settings of an environment.
 apiVersion: v1
 kind: Service
 metadata: {name: nacos-hs}
@@ -21,14 +21,14 @@ spec:
     metadata:
       labels: {app: nacos}
     spec:
+      # SETTINGS
       containers:
         - name: nacos
           image: IMAGE
           imagePullPolicy: IfNotPresent
-          command: [/nacos-tck, serve, --host=0.0.0.0, --line=$(LINE), --data=/home/nacos/data, --members=$(NACOS_SERVERS)]
           env:
-            - {name: LINE, value: "2.2"}
-            - {name: NACOS_SERVERS, value: "nacos-0.nacos-hs,nacos-1.nacos-hs,nacos-2.nacos-hs"}
+            - {name: NACOS_TCK_LINE, value: "2.2"}
+            - {name: NACOS_SERVERS, value: "nacos-0.nacos-hs nacos-1.nacos-hs nacos-2.nacos-hs"}
           readinessProbe:
             httpGet: {path: /nacos/v1/console/health/readiness, port: 8848}
             periodSeconds: 2

@@ -56,19 +56,28 @@ runbook: build ## Follow a runbook on the distributions in the folder DISTS: VER
 	@bin/runbook -dists '$(DISTS)' -versions '$(VERSIONS)' -databases '$(DATABASES)' -back '$(BACK)' -java17 '$(JAVA17_HOME)'
 
 IMAGE ?= nacos-tck
+BASE ?=
 .PHONY: image
-image: ## Build the container image IMAGE (nacos-tck) and start it in a test; needs a Docker engine
+image: ## Build the container image IMAGE (nacos-tck), whose tag chooses the line, and start it in a test; needs a Docker engine
 	@context=$$(mktemp -d) && trap 'rm -rf "$$context"' EXIT && set -e; \
 		CGO_ENABLED=0 GOOS=linux $(GO) build -trimpath -ldflags="-s $(STAMP)" -o "$$context/nacos-tck" ./cmd/nacos-tck; \
 		cp Dockerfile "$$context"; \
-		docker build --tag $(IMAGE) "$$context"
-	NACOS_TCK_IMAGE=$(IMAGE) $(GO) test -count=1 -tags docker ./fixtures/container ./internal/launch/containers
+		docker build --tag $(IMAGE) --build-arg TAG=$(lastword $(subst :, ,$(notdir $(IMAGE)))) $(if $(BASE),--build-arg BASE=$(BASE)) "$$context"
+	$(if $(findstring :,$(notdir $(IMAGE))),@echo 'not tested: the tests need the default line and so an IMAGE without a tag', \
+		NACOS_TCK_IMAGE=$(IMAGE) $(GO) test -count=1 -tags docker ./fixtures/container ./internal/launch/containers)
 
 CONTEXT ?=
+ENVIRONMENTS ?=
 .PHONY: kube
-kube: build ## Run all commands in a new namespace of the Kubernetes of CONTEXT, whose nodes have IMAGE (10 minutes)
+kube: build ## Run five commands in the ENVIRONMENTS (all) of tools/kube, on the test cluster of CONTEXT, whose nodes have IMAGE
 	@test -n '$(CONTEXT)' || { echo 'expected a context of kubectl, as in: make kube CONTEXT=kind-kind'; exit 64; }
-	tools/kube/run.sh bin/nacos-tck '$(CONTEXT)' '$(IMAGE)' results/kube
+	CGO_ENABLED=1 $(GO) build -trimpath -o bin/nacos-tck-dynamic ./cmd/nacos-tck
+	$(GO) build -C tools -o ../bin/ ./kube/company
+	tools/kube/run.sh bin '$(CONTEXT)' '$(IMAGE)' results/kube $(ENVIRONMENTS)
+
+.PHONY: wine
+wine: ## Run the main commands and the tests of the code for Windows under Wine
+	GO='$(GO)' tools/platforms/wine.sh
 
 .PHONY: screenshots
 screenshots: ## Renew the pictures in docs/images; needs Chromium and a quiet machine (4 minutes)
