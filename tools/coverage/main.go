@@ -3,7 +3,8 @@
 //
 //	coverage -tck bin/nacos-tck -work DIR DISTRIBUTION [flags of nacos-tck conformance]
 //
-// Runs with the same folder add up.
+// Runs with the same folder add up. JaCoCo writes its data when the server shuts down, which it does only for a restart. So a run
+// must include checks with a restart, as a default run does, and what it sends after the last restart is not counted.
 package main
 
 import (
