@@ -30,12 +30,12 @@ LONG_PACKAGES = $(sort $(dir $(shell grep -rlwE --include='*_test.go' '^func $(L
 
 # These run many servers in virtual time: too heavy for the race detector, which sees the same code in other tests, such as REAL_TIME.
 VIRTUAL := ./bench ./chaos ./clients/internal/selftest ./conformance/selftest ./conformance/specs ./conformance/suites/... \
-	./internal/test/compat/... ./internal/test/matrix/... ./refserver/internal/replay
+	./conformance/internal/sweep ./internal/test/compat/... ./internal/test/matrix/... ./refserver/internal/replay
 # These start no goroutines.
 SEQUENTIAL := ./bench/compare ./bench/history ./bench/merge ./bench/report ./bench/result ./bench/scenario ./chaos/invariant \
 	./chaos/scenario ./conformance/internal/components ./conformance/match ./conformance/requirements ./docs \
 	./internal/test/architecture ./internal/launch/archive ./cmd/nacos-tck/internal/bench/benchdiff ./internal/mutants ./internal/spring ./internal/yamlfile \
-	./internal/redact ./internal/upgrade/runbook ./refserver/behaviour/...
+	./doctor/internal/app/... ./internal/redact ./internal/upgrade/runbook ./refserver/behaviour/...
 # The official Go client replaces its connection without a lock.
 RACY := ./fixtures/nacossdk
 PLAIN := $(VIRTUAL) $(SEQUENTIAL) $(RACY)
@@ -48,5 +48,5 @@ PURE := golang.org/x/crypto/blowfish github.com/HdrHistogram/hdrhistogram-go com
 # thread too, because it looks for accesses without synchronization, not for simultaneous ones.
 RACE := -race $(PURE:%=-gcflags=%=-race=false)
 ONE_THREAD = -cpu 1 -skip ^TestInRealTime|^($(call marked,Repetitive))$$
-# These run the workloads of bench and chaos briefly without a virtual clock, so they can have several threads. They mostly wait.
-REAL_TIME := -cpu 4 -parallel 16 -p 3 -run ^TestInRealTime ./bench ./chaos ./chaos/workload
+# These run the workloads of bench, chaos and conformance briefly without a virtual clock, so they can have several threads. They mostly wait.
+REAL_TIME := -cpu 4 -parallel 16 -p 3 -run ^TestInRealTime ./bench ./chaos ./chaos/workload ./conformance

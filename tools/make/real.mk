@@ -47,6 +47,15 @@ matrix: build ## Run the matrix of deployments on the distributions in the folde
 		-commit "$$(git describe --always --exclude '*')$$(git diff --quiet HEAD -- . ':!docs' || echo -dirty)" \
 		$(if $(REPEAT),-repeat) $(if $(DESTRUCTIVE),-destructive)
 
+COVERED ?= 1.4.8 2.5.1 3.2.2
+.PHONY: coverage
+coverage: build ## List what no run reaches in the handlers of the releases COVERED, unpacked in DISTS; needs Java and Maven
+	@test -n '$(DISTS)' || { echo 'expected a folder with nacos-server-2.5.1 and the like, as in: make coverage DISTS=folder'; exit 64; }
+	@$(GO) build -C tools -buildvcs=false -o $(BIN)/ ./coverage
+	@set -e; for version in $(COVERED); do \
+		$(BIN)/coverage -tck bin/nacos-tck -work $(BIN)/jacoco '$(DISTS)'/nacos-server-$$version --all --tier core,complete,strict; \
+	done
+
 VERSIONS ?= 1.4.8 2.0.4 2.5.1
 DATABASES ?= mariadbd mysqld
 BACK ?= all
