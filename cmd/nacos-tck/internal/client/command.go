@@ -186,7 +186,7 @@ func runAndReport(c *cobra.Command, f *cli.ResultFlags, checks []engine.Check, r
 	if err := f.CheckFiles(); err != nil {
 		return err
 	}
-	out := results{expectations: known.Reports()}
+	out := results{expectations: expectationsOf(known, checks)}
 	closeLog := func() error { return nil }
 	if f.Out != "" {
 		file, err := reports.CreateLog(f.Out)
