@@ -18,11 +18,11 @@ import (
 	"strconv"
 	"strings"
 	"sync/atomic"
-	"syscall"
 	"testing"
 
 	"google.golang.org/grpc"
 
+	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/grpcpb"
@@ -64,18 +64,14 @@ func serveForBenchmark(kind string) int {
 	}
 	fmt.Println(http, grpc)
 	for in := bufio.NewScanner(os.Stdin); in.Scan(); {
-		var usage syscall.Rusage
-		if err := syscall.Getrusage(syscall.RUSAGE_SELF, &usage); err != nil {
-			fmt.Fprintln(os.Stderr, err)
-			return 1
-		}
+		cpu := meter.OwnTime()
 		var m runtime.MemStats
 		if in.Text() == "memory" {
 			runtime.GC()
 			runtime.GC()
 		}
 		runtime.ReadMemStats(&m)
-		fmt.Println(usage.Utime.Nano()+usage.Stime.Nano(), m.Mallocs, m.HeapAlloc+m.StackInuse)
+		fmt.Println(cpu.Nanoseconds(), m.Mallocs, m.HeapAlloc+m.StackInuse)
 	}
 	return 0
 }
@@ -251,16 +247,6 @@ func (c *child) usage(collected bool) (u usage) {
 func (c *child) cpu() float64 {
 	c.b.Helper()
 	return c.usage(false).cpu
-}
-
-// ownCPU is the CPU time in nanoseconds that this process, with the clients, has used.
-func ownCPU(b *testing.B) float64 {
-	b.Helper()
-	var usage syscall.Rusage
-	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &usage); err != nil {
-		b.Fatal(err)
-	}
-	return float64(usage.Utime.Nano() + usage.Stime.Nano())
 }
 
 // client is an HTTP client of a server.

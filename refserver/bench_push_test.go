@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
@@ -26,7 +27,7 @@ func BenchmarkFanOut(b *testing.B) {
 	all.await() // the push that follows each subscription
 	publisher := connect(b, server.grpc, wire.TCP)
 	var latencies []float64
-	before, own := server.usage(true), ownCPU(b) // what setting up so many left behind is no part of a push
+	before, own := server.usage(true), meter.OwnTime() // what setting up so many left behind is no part of a push
 	for round := 0; b.Loop(); round++ {
 		ip := "10.7.7." + strconv.Itoa(round%250)
 		all.expect(ip)
@@ -44,7 +45,7 @@ func BenchmarkFanOut(b *testing.B) {
 	b.ReportMetric(latencies[len(latencies)/2], "ms-p50")
 	b.ReportMetric(latencies[len(latencies)-1], "ms-max")
 	b.ReportMetric((after.cpu-before.cpu)/float64(len(latencies)), "ns-CPU/push")
-	b.ReportMetric((ownCPU(b)-own)/float64(len(latencies)), "ns-CPU/receipt")
+	b.ReportMetric(float64(meter.OwnTime()-own)/float64(len(latencies)), "ns-CPU/receipt")
 	b.ReportMetric((after.allocs-before.allocs)/float64(len(latencies)), "allocs/push")
 	reportAtMost(b, latencies[len(latencies)*999/1000], 1000, "ms-p99.9")
 }
