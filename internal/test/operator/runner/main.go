@@ -121,6 +121,10 @@ func (f flags) options(ctx context.Context, temp string) (o options, err error) 
 	if o.Back, err = parseSteps(f.back, len(versions)-1); err != nil {
 		return o, err
 	}
+	if filepath.Base(f.program) != "nacos-tck" {
+		return o, fmt.Errorf("-program: expected a file named nacos-tck, as the runbook calls it, found %s", f.program)
+	}
+
 	o.Java17 = f.java17
 	o.Program, err = filepath.Abs(f.program)
 	return o, err
