@@ -21,7 +21,7 @@ func withCheckValue(digits string) string {
 }
 
 // possibleID finds the random digits and the check value. Some scenarios add text to a name, or change its case.
-var possibleID = regexp.MustCompile(`-([0-9a-f]{8})([a-f][0-9a-f]{3})`)
+var possibleID = regexp.MustCompile(`[-_]([0-9a-f]{8})([a-f][0-9a-f]{3})`)
 
 // IsOfTests reports whether the name of a namespace, group, service, configuration or account has an id from TestID. Such an item is
 // no data of the user: a run is going on, or the server has not yet removed an empty service of a run. The names of releases before

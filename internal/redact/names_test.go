@@ -19,7 +19,7 @@ func TestTheCheckValueStaysTheSame(t *testing.T) {
 func TestOnlyTheCheckValueMakesANameOneOfTests(t *testing.T) {
 	shapes := []string{
 		"tck-literal-%s", "DEFAULT_GROUP@@tck-a/b-%s", "tck-chaos-%s-persistent", "tck-chaos-%s.yaml", "tck-long-%saaaa",
-		"nacos-tck-bench-%s-list-1",
+		"nacos-tck-bench-%s-list-1", "tck-s_%s",
 	}
 	random := rand.New(rand.NewPCG(1, 2))
 	for range 200 {
