@@ -66,6 +66,12 @@
     the schema file of 2.5 lacks that table; without the column, a server with a beta does not start.
 - from: 2.0.4
   to: 2.5.1
+  setup: *mysql
+  how: after the step from 1.4.8 and a restart of 2.0.4
+  result: On new nodes, the Raft group naming_persistent_service stopped with ERROR_TYPE_LOG, because RocksDB could not compact the old log.
+  advice: Stop that node, move its folder data/protocol/raft/naming_persistent_service/log away, and start it. Only then go on to the next node.
+- from: 2.0.4
+  to: 2.5.1
   setup: [single server, external database]
   result: The switches were lost, and all other data was kept.
   advice: Set the switches again with snapshot restore.
