@@ -22,7 +22,9 @@ func whyNotComparable(before, after *result.Run) []string {
 		reasons = append(reasons, fmt.Sprintf("the targets differ: %s, and %s: use bench pair for servers of different kinds",
 			before.Target.Kind(), after.Target.Kind()))
 	}
-	if before.Environment != after.Environment {
+	if before.Environment.Sidecars != after.Environment.Sidecars {
+		reasons = append(reasons, "the sidecars of the load generators differ: a proxy adds to the latency")
+	} else if before.Environment != after.Environment {
 		reasons = append(reasons, "the machines or their Go versions differ: figures are comparable only on equal ones")
 	}
 	if before.Stop != nil {

@@ -6,11 +6,14 @@ import (
 	"strings"
 )
 
+// SidecarsVariable is the environment variable with Environment.Sidecars, because a process cannot see the containers of its pod.
+const SidecarsVariable = "NACOS_TCK_SIDECARS"
+
 // ThisEnvironment describes the machine of the running process.
 func ThisEnvironment() Environment {
 	return Environment{
 		OS: runtime.GOOS, Arch: runtime.GOARCH, CPUs: runtime.NumCPU(), Go: runtime.Version(),
-		Kernel: firstLine("/proc/sys/kernel/osrelease"), CPU: cpuModel(),
+		Kernel: firstLine("/proc/sys/kernel/osrelease"), CPU: cpuModel(), Sidecars: os.Getenv(SidecarsVariable),
 	}
 }
 

@@ -81,5 +81,8 @@ func (r *Run) Observations() (lines []string) {
 	if r.Reconnections > 0 {
 		lines = append(lines, fmt.Sprintf("Clients lost their gRPC connections and opened them again: %d times.", r.Reconnections))
 	}
+	if r.Environment.Sidecars != "" {
+		lines = append(lines, "The pod of the load generator also had "+r.Environment.Sidecars+". A proxy adds to the measured latency.")
+	}
 	return lines
 }

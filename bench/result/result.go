@@ -132,6 +132,8 @@ type Environment struct {
 	CPU    string `json:"cpu,omitempty"`
 	CPUs   int    `json:"cpus"`
 	Go     string `json:"go"`
+	// Sidecars names the other containers in the pod of the load generator, such as the proxy of a service mesh.
+	Sidecars string `json:"sidecars,omitempty"`
 }
 
 // Stop is the reason for an early end.

@@ -161,10 +161,12 @@ func TestPodsShareALoad(t *testing.T) {
 	k := newStandIn(t, 1)
 	k.runPodsHere()
 	k.use("job-pods.json", "two-job-pods.json")
+	k.write("dry-run.json", `{"spec":{"containers":[{"name":"agent"},{"name":"istio-proxy"}]}}`)
 	out := t.TempDir()
 	small := smallScenario(t, "query/http")
 	checkBench(t, out, k.run(t, "bench", "run", small, "--kube=nacos", "--kube-image=nacos-tck", "--pods=2", "--rate=200", "--out", out))
 	k.Expect(k.read("calls")).To(ContainSubstring(`"completionMode":"Indexed","completions":2`))
+	k.Expect(os.ReadFile(filepath.Join(out, "report.html"))).To(ContainSubstring("also had istio-proxy"))
 	k.Expect(k.servers[0].Services()).To(BeEmpty())
 	k.Expect(filepath.Join(k.dir, "job-exists")).NotTo(BeAnExistingFile())
 }

@@ -107,7 +107,7 @@ in_sidecar() {
 	commands_pass
 	fault_passes kill
 	expect 0 'the pods of nacos-tck are not' 'doctor --in-cluster'
-	expect 0 'the pods get the sidecar istio-proxy' bench "${load[@]}" \
+	expect 0 'also had istio-proxy' bench "${load[@]}" \
 		--kube-overrides "$(file_with '{"metadata":{"labels":{"sidecar.istio.io/inject":"true"}}}')"
 }
 

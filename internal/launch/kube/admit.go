@@ -43,6 +43,7 @@ func (d *Deployment) planRunners(ctx context.Context, count int) (template, erro
 		return t, err
 	}
 
+	d.RunnerSidecars = sidecarsOf(admitted)
 	d.warnAbout(admitted, nacos)
 	return t, nil
 }
@@ -138,6 +139,15 @@ func checkOverrides(file string) error {
 
 // meshProxies are the containers that Istio, Linkerd, Kuma and Consul inject.
 var meshProxies = []string{"istio-proxy", "linkerd-proxy", "kuma-sidecar", "consul-dataplane"}
+
+func sidecarsOf(runner kubectl.Pod) (names []string) {
+	for _, c := range runner.Spec.LastingContainers() {
+		if c.Name != agentName {
+			names = append(names, c.Name)
+		}
+	}
+	return names
+}
 
 // warnAbout tells the user what in an admitted pod can change the result of a run.
 func (d *Deployment) warnAbout(admitted, nacos kubectl.Pod) {

@@ -25,6 +25,8 @@ type Deployment struct {
 	Port      int
 	// Pods has a pod for each replica, in order. One that does not exist has only its name.
 	Pods []kubectl.Pod
+	// RunnerSidecars are the containers that the cluster has added to the pods of StartRunners.
+	RunnerSidecars []string
 
 	options Options
 	client  *kubectl.Client

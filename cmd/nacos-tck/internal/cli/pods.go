@@ -17,6 +17,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
@@ -94,6 +95,8 @@ func (f *TargetFlags) WithRunners(c *cobra.Command, d *kube.Deployment, count in
 			err = exit.With(cmp.Or(exit.Code(err), reports.ExitFailed), errors.Join(errors.Unwrap(err), left))
 		}
 	}()
+
+	r.env = append(r.env, benchresult.SidecarsVariable+"="+strings.Join(d.RunnerSidecars, ", "))
 	return exit.Defect(use(r))
 }
 
