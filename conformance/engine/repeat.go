@@ -182,8 +182,10 @@ func (b *evaluation) evaluateLast(c Check) reports.Result {
 		return first
 	}
 	second := b.evaluate(repeated)
+	// A slow recording without the prerequisite is inconclusive, and its reason begins in the same way.
+	hadPrerequisite := first.Verdict != reports.Untestable && !strings.HasPrefix(first.Reason, second.Reason)
 	switch {
-	case second.Verdict == reports.Untestable && first.Verdict != reports.Untestable:
+	case second.Verdict == reports.Untestable && hadPrerequisite:
 		return inconclusive(second, "the first recording, which was too slow, had this prerequisite")
 	case second.Verdict == reports.Fail && b.trust.timed(second.Code) && b.unsteady(repeated) && b.passesLater(repeated):
 		return inconclusive(second, "the server or the test machine was still busy during the second recording")

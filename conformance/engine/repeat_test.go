@@ -52,6 +52,25 @@ func TestOnlyDoubtfulFailuresAreRecordedAgain(t *testing.T) {
 	}
 }
 
+func TestAPrerequisiteThatIsMissingTwiceIsNotBlamedOnSlowness(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		answerTime := 5 * time.Second
+		scenario := scenarioOf("a.one", func(_ context.Context, _ string, rec *engine.Recorder) error {
+			sent := time.Now()
+			time.Sleep(answerTime)
+			rec.Record(reports.KindRequest, "read", sent, time.Now(), nil)
+
+			answerTime = 0
+			return engine.Untestable("a UDP port is needed")
+		})
+		scenario.Repeatable = true
+
+		log := run(t, t.Context(), &world{}, engine.Options{}, alone(scenario))
+
+		NewWithT(t).Expect(verdicts(log)).To(HaveKeyWithValue("rule.a.one.v1", reports.Untestable))
+	})
+}
+
 func TestAPauseOfTheTargetIsNoLoss(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		resumed := time.Now().Add(40 * time.Second)
