@@ -7,6 +7,8 @@ import (
 	"sync"
 	"syscall"
 	"time"
+
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 )
 
 // runningService is the service of a member from one start to the next stop.
@@ -109,11 +111,11 @@ func (n *Node) Forward(to string, r *http.Request, timeout time.Duration) (*Resp
 	answered := make(chan *Response, 1)
 	go func() {
 		defer service.requests.Done()
-		if !sleep(ctx, there) {
+		if !poll.Sleep(ctx, there) {
 			return
 		}
 		rec := &recorder{header: http.Header{}, Response: Response{Status: http.StatusOK}}
-		if rec.serve(service.HTTP, r) && sleep(ctx, back) {
+		if rec.serve(service.HTTP, r) && poll.Sleep(ctx, back) {
 			answered <- rec.response()
 		}
 	}()
@@ -133,19 +135,6 @@ func (n *Node) setConnected(to string, open bool) (before bool) {
 	before = n.connected[to]
 	n.connected[to] = open
 	return before
-}
-
-// sleep waits, and reports whether the context has not ended.
-func sleep(ctx context.Context, d time.Duration) bool {
-	if d <= 0 {
-		return ctx.Err() == nil
-	}
-	select {
-	case <-time.After(d):
-		return true
-	case <-ctx.Done():
-		return false
-	}
 }
 
 // recorder records a response.
