@@ -56,6 +56,7 @@ func (d deployment) refusalAfter(warm warmth, o Options) error {
 	isSlow := !warm.steady || warm.answer > steadyAnswer
 	if d.overload != nil && isSlow && !o.Destructive && !o.Source.IsDisposable() {
 		refusal := *d.overload
+		refusal.IsOfLoad = true
 		refusal.Remedy = "try again when this one answers faster, or " + refusal.Remedy
 		return &refusal
 	}

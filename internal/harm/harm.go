@@ -110,6 +110,8 @@ type Risk struct {
 	Effect, Remedy string
 	// Unknown names the facts that the deployment does not show. They were assumed to be the harmful ones.
 	Unknown []string
+	// IsOfLoad is true if a run refuses only because the servers are busy now.
+	IsOfLoad bool
 }
 
 // IsCertain reports whether the deployment has shown all facts. It is false for no risk.

@@ -2,11 +2,12 @@ package upgrade
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
-	"regexp"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -16,6 +17,8 @@ type Conformance struct {
 	Node string `json:"node,omitempty"`
 	// Problem says why the checks could not run.
 	Problem string `json:"problem,omitempty"`
+	// DangerOfLoad is set if the problem is that the checks have refused to load a busy cluster.
+	DangerOfLoad string `json:"dangerOfLoad,omitempty"`
 	// Skipped is true if the upgrade had already failed, so that the operator did not have to wait for the checks.
 	Skipped bool `json:"skipped,omitempty"`
 	// HasBaseline is false for an upgrade from 1.x, before which only some of the checks can run.
@@ -107,9 +110,9 @@ func (c *Conformance) passes() bool { return c.result().Verdict == reports.Pass 
 
 func (c *Conformance) result() invariant.Result {
 	switch {
-	case c.dangerOfLoad() != "":
+	case c.DangerOfLoad != "":
 		return result(reports.Inconclusive, "unread", "the conformance checks were skipped%s, because the cluster was busy: %s",
-			c.place(), c.dangerOfLoad())
+			c.place(), c.DangerOfLoad)
 	case c.Problem != "":
 		return result(reports.Inconclusive, "unread", "the conformance checks could not run%s: %s", c.place(), c.Problem)
 	case len(c.Failed) > 0:
@@ -124,14 +127,15 @@ func (c *Conformance) result() invariant.Result {
 	return passed
 }
 
-var refusalOfBusyCluster = regexp.MustCompile(`cannot harm, but (.*): try again when this one answers faster`)
+// couldNotRun is the result of checks that have not begun.
+func couldNotRun(err error) Conformance {
+	found := Conformance{Problem: err.Error()}
 
-// dangerOfLoad returns why the checks have refused to load a busy cluster, or "". It leaves out their advice to use another release.
-func (c *Conformance) dangerOfLoad() string {
-	if found := refusalOfBusyCluster.FindStringSubmatch(c.Problem); found != nil {
-		return found[1]
+	var refusal *harm.Risk
+	if errors.As(err, &refusal) && refusal.IsOfLoad {
+		found.DangerOfLoad = refusal.Reason()
 	}
-	return ""
+	return found
 }
 
 // place is empty for the first node.
@@ -147,7 +151,7 @@ func (c *Conformance) sentence() string {
 	switch {
 	case c == nil:
 		return ""
-	case c.dangerOfLoad() != "":
+	case c.DangerOfLoad != "":
 		return "The conformance checks were skipped" + c.place() + ", because the cluster was busy."
 	case c.Problem != "":
 		return "The conformance checks could not run" + c.place() + "."

@@ -75,7 +75,7 @@ func (r *runner) recordConformance(ctx context.Context, before []baseline, basel
 	}
 
 	if baselineErr != nil {
-		r.rec.Fact(EventConformance, Conformance{Problem: baselineErr.Error()})
+		r.rec.Fact(EventConformance, couldNotRun(baselineErr))
 		return
 	}
 
@@ -116,7 +116,7 @@ func (r *runner) compareAt(ctx context.Context, node int, selection engine.Optio
 	for run := 1; ; run++ {
 		checks, err := r.RunChecks(ctx, node, selection)
 		if err != nil {
-			return Conformance{Problem: err.Error()}
+			return couldNotRun(err)
 		}
 		failed := found.add(checks, before)
 		if len(failed) == 0 || run == mostRuns {

@@ -142,8 +142,9 @@ func TestEachOutcomeHasItsSummaryAndItsCommands(t *testing.T) {
 		},
 		"a busy cluster of 2.0": {
 			change: func(r *Record, run *reports.Run) {
-				refusal := harm.Risk{Effect: "load can stop Raft", Remedy: "try again when this one answers faster, or use 2.1.0"}
-				r.Conformance = &Conformance{Problem: refusal.Error()}
+				refusal := harm.Risk{Effect: "load can stop Raft", Remedy: "use 2.1.0", IsOfLoad: true}
+				refused := couldNotRun(&refusal)
+				r.Conformance = &refused
 				r.Stops[0].State = stateOf("2.0.4", "2.0.4", "2.0.4")
 				addCheck(run, "own-data", reports.Pass, "", "")
 				addCheck(run, "conformance", reports.Inconclusive, "unread", "")
