@@ -126,13 +126,20 @@ func (d *deployment) RaftSnapshots() (newest []string) {
 	return newest
 }
 
+// modeFile lets a node of 2.0 start in the mode of 2.x. The first node that starts can still fall back to the mode of 1.x, and then
+// waits forever for the others, which announce nothing. Without the file, all nodes compare their data and change their mode again.
+// Source: nacos 2.0.4 UpgradeJudgement.onEvent and checkForUpgrade; seen on 2.0.4.
+const modeFile = "upgrade.state"
+
 // Restart implements matrix.Deployment.
 func (d *deployment) Restart(ctx context.Context) error {
 	var stopping errgroup.Group
 	for _, n := range d.nodes {
 		stopping.Go(func() error {
-			_, err := n.Stop(ctx)
-			return err
+			if _, err := n.Stop(ctx); err != nil {
+				return err
+			}
+			return n.Supervisor.Remove(n.Place.Data(), modeFile)
 		})
 	}
 	if err := cmp.Or(stopping.Wait(), ctx.Err()); err != nil {
