@@ -289,6 +289,7 @@ func TestClusters(t *testing.T) {
 	expect(t, with(fmt.Sprintf(list, unreadableLog, ""), "{}"), "raft-format", doctor.Problem, "naming_persistent_service at 10.0.0.1:8848")
 	newer := strings.Replace(fmt.Sprintf(list, unreadableLog, ""), "2.0.3", "2.2.3", 1)
 	expect(t, with(newer, "{}"), "raft-leader", doctor.Problem, "ERROR_TYPE_LOG")
+	expect(t, with(strings.Replace(newer, "2.2.3", "2.5.1", 1), "{}"), "raft-format", doctor.Problem, "Compaction number of input keys")
 	const down = `,{"address":"10.0.0.2:8848","state":"DOWN"},{"address":"10.0.0.3:8848","state":"DOWN"}`
 	NewWithT(t).Expect(with(fmt.Sprintf(list, leader, down), "{}").Findings).To(ContainElement(HaveField("ID", "raft-leader")))
 	oneDown := strings.Replace(down, "DOWN", "UP", 1)

@@ -114,14 +114,16 @@ func (x *examination) raftGroups(ctx context.Context, node wire.HTTPOptions) {
 			"changed, stop them and move the folder data/protocol away, which loses persistent instances.")
 }
 
-// hasUnreadableRaftLog explains nodes of 2.0 or 2.1 that have kept the Raft log of 1.4. The general advice for a stopped group would lose
+// hasUnreadableRaftLog explains nodes that have kept the Raft log of another release. The general advice for a stopped group would lose
 // their persistent instances.
 func (x *examination) hasUnreadableRaftLog() bool {
 	var stopped []string
+	var cause, repair string
 	for _, m := range x.members {
 		for _, name := range slices.Sorted(maps.Keys(m.RaftGroups)) {
 			if upgrade.IsUnreadableRaftLog(m.Version, m.RaftGroups[name].ErrMsg) {
 				stopped = append(stopped, name+" at "+m.Address)
+				cause, repair = upgrade.ExplainUnreadableRaftLog(m.Version)
 			}
 		}
 	}
@@ -129,9 +131,9 @@ func (x *examination) hasUnreadableRaftLog() bool {
 		return false
 	}
 
-	x.add(Problem, "raft-format", "Raft cannot read its log, as after an upgrade from 1.4 to 2.0 or 2.1.",
-		"The error ERROR_TYPE_LOG has stopped "+lists.Enumerate(stopped)+". "+upgrade.UnreadableRaftLogCause,
-		"Look for those words; without them, check the disk instead. "+upgrade.UnreadableRaftLogRepair)
+	x.add(Problem, "raft-format", "Raft cannot use its log, as after an upgrade to or from 2.0 or 2.1, or on a failing disk.",
+		"The error ERROR_TYPE_LOG has stopped "+lists.Enumerate(stopped)+". "+cause,
+		"Look for those words; without them, check the disk instead. "+repair)
 
 	// That a node is not ready follows from this, and has other advice.
 	x.Findings = slices.DeleteFunc(x.Findings, func(f Finding) bool { return f.Title == notReadyTitle })

@@ -200,10 +200,8 @@ func examineGroups(r *Record, s Stop) invariant.Result {
 	if names := s.Groups.stoppedSince(before); len(names) > 0 {
 		problem := s.Groups.Stopped[names[0]]
 		lines := []string{"the Raft group " + names[0] + " " + problem}
-		if facts.IsUnreadableRaftLog(s.label(), problem) {
-			lines = append(lines, facts.UnreadableRaftLogCause, facts.UnreadableRaftLogRepair)
-		}
-		return failure("stopped", lines)
+		isSuspect := func(n Node) bool { return facts.IsUnreadableRaftLog(n.Version, problem) }
+		return failure("stopped", append(lines, explainRaftLogs(s.Nodes, isSuspect)...))
 	}
 	if r.Cleaned != nil {
 		if names := r.Cleaned.stoppedSince(before); len(names) > 0 {

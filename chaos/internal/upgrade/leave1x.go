@@ -25,16 +25,23 @@ func (r *runner) isHalfway(ctx context.Context) bool {
 	return facts.StageOf(ctx, r.observer.Addresses()) == facts.Leaving1x
 }
 
-// prepareCluster does what "upgrade prepare" does, if the step needs that.
+// prepareCluster does what the runbook does before nodes leave their Raft logs behind.
 func (r *runner) prepareCluster(ctx context.Context, step cluster.UpgradeStep) {
-	from := members.Version(ctx, r.Nodes[0].HTTPOptions())
-	if len(r.Nodes) == 1 || !prepare.IsNeeded(from, step.Version) {
+	if len(r.Nodes) == 1 {
 		return
 	}
+	from := members.Version(ctx, r.Nodes[0].HTTPOptions())
 
-	_, err := prepare.Cluster(ctx, r.Nodes[0], r.Rate, r.scenario.ShowProgress)
+	var err error
+	switch {
+	case prepare.IsNeeded(from, step.Version):
+		_, err = prepare.Cluster(ctx, r.Nodes[0], r.Rate, r.scenario.ShowProgress)
+	case facts.CannotReadRaftLog(from, step.Version):
+		err = prepare.WriteRaftSnapshots(ctx, r.Nodes[0].HTTPOptions(), r.scenario.ShowProgress)
+	}
+
 	if err != nil { // the comparison shows what that costs
-		r.rec.Fact(history.EventNote, "The cluster was not prepared for the step from 1.x: "+err.Error())
+		r.rec.Fact(history.EventNote, "The cluster was not prepared for the step from "+from+": "+err.Error())
 	}
 }
 

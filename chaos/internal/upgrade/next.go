@@ -244,7 +244,7 @@ func (p report) goBack() steps {
 func (p report) restart() (next steps) {
 	last := p.Stops[len(p.Stops)-1]
 	if p.mayHaveUnreadableRaftLog(last) {
-		next = step("If the nodes were started with the Raft logs of the old version, first repair that, as the warning on restarts says.", "")
+		next = step("If the nodes were started with the Raft logs of the old version, first read the warning on restarts, which has the repair.", "")
 	}
 
 	what := "restart one node after the other"

@@ -19,8 +19,8 @@ func (r *Record) restartStatements() []reports.Statement {
 	case len(last.down()) > 0: // that is the larger problem
 		return nil
 	case r.mayHaveUnreadableRaftLog(last):
-		statement.Text = "Not shown: whether the servers survive a restart. If the nodes have kept their Raft logs, they will not."
-		statement.Details = []string{facts.UnreadableRaftLogCause, facts.UnreadableRaftLogRepair}
+		statement.Text = "Not shown: whether the servers survive a restart. If the nodes have kept their Raft logs, they can fail then."
+		statement.Details = explainRaftLogs(last.Nodes, r.cannotReadOldRaftLog)
 	default:
 		statement.Text = "Not shown: whether the servers survive a restart. Some damage shows only at the second start of a new version."
 	}
@@ -29,6 +29,21 @@ func (r *Record) restartStatements() []reports.Statement {
 
 // mayHaveUnreadableRaftLog is false in a rehearsal, which leaves these logs behind.
 func (r *Record) mayHaveUnreadableRaftLog(s Stop) bool {
-	isAffected := func(n Node) bool { return facts.CannotReadRaftLog(r.versionBefore(n), n.Version) }
-	return r.Start.Steps == 0 && len(s.Nodes) > 1 && slices.ContainsFunc(s.Nodes, isAffected)
+	return r.Start.Steps == 0 && slices.ContainsFunc(s.Nodes, r.cannotReadOldRaftLog)
+}
+
+func (r *Record) cannotReadOldRaftLog(n Node) bool {
+	before := r.versionBefore(n)
+	return facts.HasRaftLog(before, len(r.Start.Nodes) > 1) && facts.CannotReadRaftLog(before, n.Version)
+}
+
+// explainRaftLogs returns each cause of an unreadable Raft log that the versions of some nodes can have, followed by its repair.
+func explainRaftLogs(nodes []Node, isSuspect func(Node) bool) (lines []string) {
+	for _, n := range nodes {
+		cause, repair := facts.ExplainUnreadableRaftLog(n.Version)
+		if isSuspect(n) && !slices.Contains(lines, cause) {
+			lines = append(lines, cause, repair)
+		}
+	}
+	return lines
 }

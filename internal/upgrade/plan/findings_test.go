@@ -30,7 +30,7 @@ func expectProblems(t *testing.T, d Deployment, from, to, expected string) {
 
 func TestPaths(t *testing.T) {
 	for _, c := range [][3]string{
-		{"1.4.8", "2.0.4", "raft-format"}, {"1.4.8", "v2.5.1", "path raft-format"},
+		{"1.4.8", "2.0.4", "raft-format"}, {"1.4.8", "v2.5.1", "path raft-format raft-format"},
 		{"1.1.4", "2.0.4", "path raft-format"}, {"2.0.4", "1.4.8", "downgrade"},
 		{"2.3.2-OEM", "3.2", ""}, {"2.5.1", "3.3.0", "namespace-migration"},
 	} {
@@ -78,9 +78,9 @@ func TestSchema(t *testing.T) {
 		}
 		return Deployment{Schema: tables}
 	}
-	expectProblems(t, schema("`other` text"), "2.0", "2.3", "database")
-	expectProblems(t, schema("`encrypted_data_key` text NOT NULL"), "2.0", "2.3", "database-default")
-	expectProblems(t, schema("`encrypted_data_key` varchar(1024) NOT NULL DEFAULT ''"), "2.0", "2.3", "")
+	expectProblems(t, schema("`other` text"), "2.0", "2.2", "database")
+	expectProblems(t, schema("`encrypted_data_key` text NOT NULL"), "2.0", "2.2", "database-default")
+	expectProblems(t, schema("`encrypted_data_key` varchar(1024) NOT NULL DEFAULT ''"), "2.0", "2.2", "")
 	expectProblems(t, schema("`encrypted_data_key` text"), "2.3", "2.5", "database")
 }
 
@@ -89,7 +89,7 @@ func TestRunningServers(t *testing.T) {
 		{"2.5", "3.2", "/instance?serviceName=orders&ip=127.0.0.9&port=9", "", "old-clients"},
 		{"3.0", "3.2", "/instance?serviceName=orders&ip=127.0.0.9&port=9", "", "old-clients"},
 		{"1.4", "2.0", "/service?serviceName=empty", "raft-format", "empty-services raft-format"},
-		{"2.0", "2.5", "/service?serviceName=empty", "double-write", "double-write"},
+		{"2.0", "2.5", "/service?serviceName=empty", "double-write raft-format", "double-write raft-format"},
 	} {
 		server := refserver.RunT(t, refserver.WithLine(behaviour.Line(c.line)))
 		read := func() Deployment {

@@ -72,8 +72,9 @@ func TestRulesAreComplete(t *testing.T) {
 func TestStopsAndRehearsals(t *testing.T) {
 	const untried = "This step was not rehearsed"
 	var d Deployment
-	expectPlan(t, d, "1.4.8", "3.0.3", "path raft-format", "1.4.8 through 2.0.4 through 2.5.1 to 3.0.3", "Close double write", "!"+untried)
-	expectPlan(t, d, "1.1.4", "3.3", "path path raft-format namespace-migration", "Step 5 of 5: 3.0.3 to 3.3 "+untried)
+	expectPlan(t, d, "1.4.8", "3.0.3", "path raft-format raft-format",
+		"1.4.8 through 2.0.4 through 2.5.1 to 3.0.3", "Close double write", "!"+untried)
+	expectPlan(t, d, "1.1.4", "3.3", "path path raft-format raft-format namespace-migration", "Step 5 of 5: 3.0.3 to 3.3 "+untried)
 	expectPlan(t, d, "1.4.8", "2.1.2", "raft-format", untried, "A single server loses", "Derby", "Unknown Footer")
 	expectPlan(t, d, "2.5.0", "3.0.3", "", untried, "tried 2.5.1 to 3.0.3")
 	expectPlan(t, withHome(t, ready, derby, ""), "2.5.1", "3.0.3", "", untried)
@@ -104,10 +105,10 @@ func TestProperties(t *testing.T) {
 		{"2.0.4", "2.1.0", "management.endpoints.web.exposure.include=*", "", "!/actuator/prometheus"},
 		{"2.1.0", "2.1.1", "server.tomcat.basedir=", "tomcat-basedir"},
 		{"1.4.3", "1.4.4", "server.tomcat.base-dir=", "tomcat-basedir"},
-		{"2.0.4", "2.5.1", "server.tomcat.basedir=", "tomcat-basedir"},
-		{"2.0.4", "2.5.1", login + oldSecret, "token-secret"},
-		{"2.0.4", "2.5.1", "x=ON \nnacos.core.auth.enabled=${x}\n" + oldSecret, "token-secret"},
-		{"2.0.4", "2.5.1", "nacos.core.auth.enabled=${AUTH:false}\n" + oldSecret, "", "applies: authentication", "values of AUTH"},
+		{"2.0.4", "2.3.0", "server.tomcat.basedir=", "tomcat-basedir"},
+		{"2.0.4", "2.3.0", login + oldSecret, "token-secret"},
+		{"2.0.4", "2.3.0", "x=ON \nnacos.core.auth.enabled=${x}\n" + oldSecret, "token-secret"},
+		{"2.0.4", "2.3.0", "nacos.core.auth.enabled=${AUTH:false}\n" + oldSecret, "", "applies: authentication", "values of AUTH"},
 		{"2.0.4", "2.2.0", login + oldSecret, "", "key that is public"},
 		{"2.2.0", "2.2.0.1", oldSecret, "token-secret"},
 		{"2.2.0", "2.2.2", oldSecret, ""},
@@ -138,8 +139,8 @@ func TestProperties(t *testing.T) {
 func TestStorage(t *testing.T) {
 	expectPlan(t, withHome(t, "", derby, ""), "2.0.4", "2.2.3", "derby", "!external database")
 	expectPlan(t, withHome(t, "", derby, ""), "1.4.8", "2.5.1", "derby", "!through")
-	expectPlan(t, withHome(t, "", derby, ""), "2.1.0", "2.5.1", "")
-	expectPlan(t, withHome(t, "spring.datasource.platform=mysql", derby, ""), "2.0.4", "2.5.1", "")
+	expectPlan(t, withHome(t, "", derby, ""), "2.1.0", "2.3.0", "")
+	expectPlan(t, withHome(t, "spring.datasource.platform=mysql", derby, ""), "2.0.4", "2.3.0", "")
 	expectPlan(t, withHome(t, "", sst, ""), "1.4.4", "2.0.4", "raft-format")
 	expectPlan(t, withHome(t, "", sst, ""), "1.4.3", "2.0.4", "")
 	reads := withHome(t, "nacos.core.support.upgrade.from.1x=true", "logs/protocol-raft.log", leaderRead)
@@ -158,12 +159,13 @@ func TestStorage(t *testing.T) {
 func TestAnUnreadableRaftLogIsAProblemOfEveryCluster(t *testing.T) {
 	for _, d := range []Deployment{{}, withHome(t, ""), withHome(t, "", sst, "")} {
 		expectPlan(t, d, "1.4.8", "2.0.4", "raft-format", "at the next restart", "upgrade prepare", "without data/"+upgrade.RaftLogs)
+		expectPlan(t, d, "2.1.2", "2.3.1", "raft-format", "Compaction number", "without data/"+upgrade.RaftLogs)
 	}
 	expectPlan(t, withHome(t, "", derby, ""), "1.4.8", "2.0.4", "", "!RocksDB", "!Run nacos-tck upgrade prepare")
 }
 
 func TestThePlanAndTheRehearsalLeaveTheSameRaftLogsBehind(t *testing.T) {
-	versions := []string{"1.3.2", "1.4.3", "1.4.4", "1.4.8", "2.0.0", "2.0.4", "2.1.2", "2.2.0", "2.2.1", "2.5.1"}
+	versions := []string{"1.3.2", "1.4.3", "1.4.4", "1.4.8", "2.0.0", "2.0.4", "2.1.2", "2.2.0", "2.2.1", "2.3.0", "2.3.1", "2.5.1", "3.2.2"}
 	for _, from := range versions {
 		for _, to := range versions {
 			old, _ := ParseRelease(from)
@@ -195,7 +197,7 @@ func TestTheStepTo33(t *testing.T) {
 	expectPlan(t, withHome(t, ldap), "3.2.2", "3.3.0", "", "nacos.plugin.auth.type is not")
 	expectPlan(t, withHome(t, ldap+"nacos.plugin.auth.type=nacos"), "3.2.2", "3.3.0", "overridden-property")
 	expectPlan(t, withHome(t, ldap+"nacos.plugin.auth.type=ldap"), "3.2.2", "3.3.0", "", "!override the old names")
-	expectPlan(t, Deployment{}, "2.0.4", "3.3.1", "namespace-migration", "refuses Raft entries that 2.0 has written")
+	expectPlan(t, Deployment{}, "2.0.4", "3.3.1", "raft-format namespace-migration", "refuses Raft entries that 2.0 has written")
 
 	expectPlan(t, withHome(t, ready+"spring.sql.init.platform=mysql"), "3.2.2", "3.3.0", "", "!c_desc")
 	expectPlan(t, withHome(t, ready+"spring.sql.init.platform=oracle"), "3.2.2", "3.3.0", "", "c_desc")
@@ -271,7 +273,7 @@ func TestDoubleWriteOf21NeedsItsProperty(t *testing.T) {
 	for properties, problems := range map[string]string{"": "", "nacos.core.support.upgrade.from.1x=true": "double-write"} {
 		d := withHome(t, properties)
 		d.Nodes = []Node{{DoubleWrite: true}, {DoubleWrite: true}}
-		expectPlan(t, d, "2.1.2", "2.5.1", problems)
+		expectPlan(t, d, "2.1.2", "2.3.0", problems)
 	}
 }
 

@@ -199,8 +199,17 @@ rules:
     source: measured from 1.4.8 to 2.0.4; pom.xml has JRaft 1.3.9 since 1.4.4, but at most 1.3.8 from 2.0.0 to 2.2.0.1
   - <<: *raft-format
     from: {since: 2.2.1}
-    next: For each node in turn, write a Raft snapshot, and start the other version without the folders data/protocol/raft/*/log.
+    if: []
+    next: &without-logs For each node in turn, write a Raft snapshot, and start the other version without the folders data/protocol/raft/*/log.
     source: the same releases of JRaft, on the way back
+  - id: raft-format
+    from: *old-rocksdb
+    to: &rocksdb8 {since: 2.3.1}
+    probe: RocksDB tables
+    title: The RocksDB of the new version cannot compact a Raft log that the old version has shortened before a restart. That Raft group
+      then stops with ERROR_TYPE_LOG ("Compaction number of input keys does not match").
+    next: *without-logs
+    source: measured from 2.0.4 to 2.5.1; pom.xml has JRaft 1.3.14, with RocksDB 8.8, since 2.3.1
   - id: service-settings
     from: &with-jraft {since: 1.4.0, before: 2.0.0}
     to: &with-modes {since: 2.0.0, before: 2.2.0}
@@ -608,6 +617,9 @@ during:
     to: *old-rocksdb
     if: [cluster]
     next: Give each new node the folder data of the old one without data/protocol/raft/*/log.
+  - from: *old-rocksdb
+    to: *rocksdb8
+    next: Let each node write a Raft snapshot before it stops, and give the new node its folder data without data/protocol/raft/*/log.
   - if: [cluster]
     next: Replace one node at a time, keeping its address. Go on when all members are UP and every Raft group has a leader.
 after:

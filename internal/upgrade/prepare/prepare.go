@@ -35,6 +35,8 @@ func is14(version string) bool { return release.Between(version, "1.4.0", "2.0.0
 // ErrNotReady is the cause of the errors before the first write.
 var ErrNotReady = errors.New("nothing was written")
 
+var errNoMemberList = errors.New("expected the member list, found none: name an administrator with --user")
+
 // Cluster prepares all members of the cluster of a node, and returns the number of services that it has written. It changes no value,
 // and can be repeated. rate limits the requests per second, and is 0 for no limit.
 func Cluster(ctx context.Context, node *fixtures.Target, rate int, progress func(string)) (services int, err error) {
@@ -43,11 +45,8 @@ func Cluster(ctx context.Context, node *fixtures.Target, rate int, progress func
 		return 0, fmt.Errorf("%w; %w", err, ErrNotReady)
 	}
 
-	for _, member := range listed {
-		progress("writing a Raft snapshot at " + member.Address)
-		if err := writeRaftSnapshot(ctx, node.HTTPOptions(), member); err != nil {
-			return 0, err
-		}
+	if err := WriteRaftSnapshots(ctx, node.HTTPOptions(), progress); err != nil {
+		return 0, err
 	}
 
 	progress("writing the settings of the services again, with their present values")
@@ -58,7 +57,7 @@ func Cluster(ctx context.Context, node *fixtures.Target, rate int, progress func
 func checkMembers(listed []api.Member) error {
 	switch len(listed) {
 	case 0:
-		return errors.New("expected the member list, found none: name an administrator with --user")
+		return errNoMemberList
 	case 1:
 		return errors.New("expected a cluster, found a single server: it needs snapshot restore after the upgrade instead")
 	}
@@ -76,6 +75,22 @@ func checkMembers(listed []api.Member) error {
 	stopped := members.StoppedGroupsIn(listed)
 	if names := slices.Sorted(maps.Keys(stopped)); len(names) > 0 {
 		return fmt.Errorf("expected Raft to work, but the group %s %s: repair that first", names[0], stopped[names[0]])
+	}
+	return nil
+}
+
+// WriteRaftSnapshots lets each member of the cluster of a node write a snapshot of each Raft group. The node must have HTTP v1.
+func WriteRaftSnapshots(ctx context.Context, node wire.HTTPOptions, progress func(string)) error {
+	listed := members.List(ctx, node)
+	if len(listed) == 0 {
+		return errNoMemberList
+	}
+
+	for _, member := range listed {
+		progress("writing a Raft snapshot at " + member.Address)
+		if err := writeRaftSnapshot(ctx, node, member); err != nil {
+			return err
+		}
 	}
 	return nil
 }

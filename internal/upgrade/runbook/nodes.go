@@ -6,7 +6,15 @@ const oneByOne = "Paste both blocks on one node, and only then go on to the next
 
 // raftLogs returns the argument with which a copy of the data leaves out the Raft logs, if the receiving release cannot read them.
 func (h hop) raftLogs(writer, reader string) string {
-	return when(h.IsCluster && upgrade.CannotReadRaftLog(writer, reader), " "+shellWord(upgrade.RaftLogs))
+	isUnreadable := upgrade.HasRaftLog(writer, h.IsCluster) && upgrade.CannotReadRaftLog(writer, reader)
+	return when(isUnreadable, " "+shellWord(upgrade.RaftLogs))
+}
+
+func (h hop) changesAfterRaftSnapshot() string {
+	if h.IsCluster {
+		return "The latest changes come from the other nodes."
+	}
+	return "Stop all writes of persistent instances and services first: a change in the seconds before the server stops would be lost."
 }
 
 func (h hop) replace() *step {
@@ -19,8 +27,8 @@ func (h hop) replace() *step {
 
 	leftOut := h.raftLogs(h.From, h.To)
 	if leftOut != "" {
-		s.say("The new version cannot read the Raft logs of the old one, and would fail only at its second start. " +
-			"So the new node gets its data with the Raft snapshots and without the logs, and the latest changes from the others.")
+		s.say("The new version would fail on the Raft logs of the old one, perhaps only at a later start. "+
+			"So the new node gets its data with the Raft snapshots and without the logs. %s", h.changesAfterRaftSnapshot())
 	}
 
 	s.say("The first block checks all that it can, and then stops the node:")

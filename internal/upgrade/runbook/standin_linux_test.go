@@ -61,8 +61,9 @@ func runStandIn(home string) {
 	if os.Getenv("NACOS_TCK_PASSWORD") != "" {
 		log.Fatal("the node has inherited the password of the operator")
 	}
-	if writer := n.read(raftLogFile); writer != "" && writer != n.version && release.Name(n.version) == "2.0.4" {
-		n.raftError = "Unknown Footer version"
+	switch release.Name(n.read(raftLogFile)) + " to " + release.Name(n.version) {
+	case "1.4.8 to 2.0.4", "2.0.4 to 2.5.1", "2.5.1 to 2.0.4":
+		n.raftError = "ERROR_TYPE_LOG"
 	}
 	n.write(raftLogFile, n.version)
 	n.note("start")
