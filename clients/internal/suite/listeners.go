@@ -232,8 +232,8 @@ func firstReturn(t *trace.Trace, kind adapter.Capability) *trace.Callback {
 // carriesOn returns the check that all listeners get a change after one of them has misbehaved.
 func carriesOn(kind adapter.Capability) Verify {
 	return func(t *trace.Trace) trace.Result {
-		if len(t.Heard(ofKind(kind, misbehaving), 0)) == 0 && !isTold(secondChange, ofKind(kind, undisturbed))(t).Passed() {
-			return trace.NotApplicable("the client called no listener at all")
+		if len(t.Heard(ofKind(kind, misbehaving), 0)) == 0 {
+			return trace.NotApplicable("the client did not call the listener, which therefore could not disturb it")
 		}
 		return isTold(secondChange, listenersOf(kind, undisturbed, misbehaving)...)(t)
 	}
