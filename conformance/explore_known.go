@@ -71,6 +71,9 @@ var divergences = []releaseRow{
 	// Source: nacos 2.0.4 config/server/service/ConfigCacheService.java, removeBeta
 	{"2.0..2.2", "Nacos notifies listeners over gRPC when a beta that does not exist is stopped, and the reference server does not.",
 		`notifications\.grpc\.entries`, `delete-beta`},
+	// Source: nacos 2.5.1 EmbeddedConfigInfoGrayPersistServiceImpl.removeConfigInfoGray, and the same method for external storage
+	{"2.5..", "The reference server fails to stop a beta that does not exist, as Nacos does only with embedded storage.",
+		`delete-beta\..*\.outcome`, ``},
 	// Source: nacos 2.2.3 naming/core/v2/service/impl/PersistentClientOperationServiceImpl.java, onInstanceDeregister
 	{"2.0..", "Nacos can push after the deregistration of a persistent instance that does not exist, and the reference server does not. " +
 		"That push shows the effect of a new protect threshold.",
