@@ -23,10 +23,10 @@ type cluster struct {
 	restarted func(*refserver.Server)
 }
 
-func startCluster(t *testing.T) *cluster {
+func startCluster(t *testing.T, more ...refserver.Option) *cluster {
 	t.Helper()
 	network := &memnet.Network{}
-	options := embedded.Options{Line: "2.5", Options: []refserver.Option{refserver.WithMemoryNetwork(network)}}
+	options := embedded.Options{Line: "2.5", Options: append(more, refserver.WithMemoryNetwork(network))}
 	servers, err := embedded.StartCluster(t.Context(), 3, options)
 	if err != nil {
 		t.Fatal(err)

@@ -54,6 +54,11 @@ func (s *limitSearch) add(isGood bool) {
 	} else {
 		s.bad = s.next
 	}
+	s.choose()
+}
+
+// choose sets the value to try next.
+func (s *limitSearch) choose() {
 	switch {
 	case s.bad == 0:
 		s.next = s.good + max(s.good/2, 1)

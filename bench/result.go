@@ -15,6 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/record"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 )
 
 // result assembles the figures and judges them. cause is the reason for an early end, nil for none.
@@ -24,7 +25,7 @@ func (t *test) result(stats load.Stats, cause error) *result.Run {
 		Schema: result.Schema, Tool: t.Tool, Command: t.Command, Start: t.start, Environment: result.ThisEnvironment(), Stop: stopped(cause),
 		Scenario: result.Scenario{Name: t.Scenario.Name, Description: t.Scenario.Description, Published: t.Scenario.Published},
 		Load:     t.describeLoad(),
-		Target:   t.describeTarget(),
+		Target:   describeTarget(t.Source),
 		Seconds:  t.recorder.Seconds(),
 	}
 	run.Scenario.Content = identity.Content(t.Scenario)
@@ -115,9 +116,9 @@ func (t *test) describeLoad() result.Load {
 	return l
 }
 
-func (t *test) describeTarget() result.Target {
-	target := t.Source.Target()
+func describeTarget(source fixtures.Source) result.Target {
+	target := source.Target()
 	return result.Target{
-		Name: target.Name, Version: target.Version, Line: target.Line, Addresses: target.Addresses(), Own: t.Source.IsDisposable(),
+		Name: target.Name, Version: target.Version, Line: target.Line, Addresses: target.Addresses(), Own: source.IsDisposable(),
 	}
 }

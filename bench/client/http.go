@@ -73,6 +73,10 @@ func NewHTTP(o wire.HTTPOptions, timeout time.Duration) *HTTP {
 	return &HTTP{address: o.Address, dial: o.Dialer(), timeout: timeout, reader: bufio.NewReaderSize(nil, 16<<10)}
 }
 
+// SetBufferSize replaces the read buffer of 16 KiB, which is too large for thousands of clients. A line of a header must fit into it.
+// Call it before the first request.
+func (c *HTTP) SetBufferSize(size int) { c.reader = bufio.NewReaderSize(nil, size) }
+
 // Do sends an encoded request and returns the status and the body of the response. The body is valid until the next call.
 func (c *HTTP) Do(ctx context.Context, request []byte) (status int, body []byte, err error) {
 	reused := c.answers > 0

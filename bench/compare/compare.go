@@ -31,6 +31,8 @@ type Comparison struct {
 	maxRegression       float64
 	latencyResolutionMs float64
 	warmUpTurns         int
+	// capacityUpTo is the size at which the old search for the capacity ended without a limit, or 0.
+	capacityUpTo int
 }
 
 // Outcome is Unresolved if there are doubts, Worse if any figure is, and Better if a main figure is.
@@ -49,6 +51,9 @@ func ResultsWithin(before, after *result.Run, maxRegression float64) Comparison 
 	if reasons := whyNotComparable(before, after); len(reasons) > 0 {
 		return Comparison{Doubts: reasons}
 	}
+	if areCapacities(before, after) {
+		return Capacities(before, after, maxRegression)
+	}
 	t := trial{
 		design:        separate,
 		before:        []*result.Run{before},
@@ -62,6 +67,9 @@ func ResultsWithin(before, after *result.Run, maxRegression float64) Comparison 
 
 // Series compares the results before and after a point of a history, with DefaultChange. They must be of equal tests.
 func Series(before, after []*result.Run) Comparison {
+	if areCapacities(before...) && areCapacities(after...) {
+		return capacitySeries(before, after)
+	}
 	t := trial{
 		design:        repeated,
 		before:        before,

@@ -21,6 +21,7 @@ const (
 	stalls          kind = "stalls"
 	operationStalls kind = "stalls of an operation"
 	memory          kind = "memory"
+	capacity        kind = "capacity"
 	traffic         kind = "traffic" // only shown
 	control         kind = "control" // only shown
 )
@@ -172,7 +173,7 @@ func readBackOf(run *result.Run, kindOfWrite string) result.ReadBack {
 	return result.ReadBack{}
 }
 
-// Value is a figure of a whole load test. Smaller is better.
+// Value is a figure of a whole load test. Smaller is better, except for a capacity.
 type Value struct {
 	Name  string
 	Value float64
@@ -182,6 +183,10 @@ type Value struct {
 
 // OfRun returns the figures of a result that are known. Only those that count failures can be 0.
 func OfRun(r *result.Run) []Value {
+	if r.Capacity != nil {
+		return []Value{{Name: capacityName, Value: float64(r.Capacity.Applications)}}
+	}
+
 	var values []Value
 	for _, d := range definitionsFor(r) {
 		if d.kind == operationStalls {

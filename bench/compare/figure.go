@@ -5,7 +5,7 @@ import (
 	"math"
 )
 
-// Figure is one measured quantity of the old and the new server. Smaller is better.
+// Figure is one measured quantity of the old and the new server. Smaller is better, except for a capacity.
 type Figure struct {
 	Name string
 	// Old and New are trimmed means over slices of the tests. For failures, stalls and memory, they are values of the whole tests.

@@ -35,6 +35,10 @@ func (c Comparison) describeFigures(verdict Outcome) []string {
 
 // describePass says what the comparison of a server that passes has shown, and what it has not.
 func (c Comparison) describePass() []string {
+	if c.Figures[0].kind == capacity {
+		return c.describeCapacityPass()
+	}
+
 	lines := []string{c.describeRuledOut()}
 	for _, f := range c.Figures {
 		if f.main && f.logChangeOnEqualMachine != nil {

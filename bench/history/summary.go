@@ -43,7 +43,7 @@ func (p Point) String() string {
 	return fmt.Sprintf("%s (%s)", cmp.Or(p.Commit, "Nacos "+p.Version), p.Start.Format(time.DateOnly))
 }
 
-// Figure has a value for each result. Smaller is better.
+// Figure has a value for each result. Smaller is better, except for a capacity.
 type Figure struct {
 	Name string `json:"name"`
 	// Control is true for a figure of the load generator.
@@ -150,6 +150,9 @@ func (s *Series) findingOf(c Change, figure Figure, acceptedUntil time.Time) Fin
 	}
 	if c.Outcome == compare.Worse {
 		f.Undone = figure.Now <= c.Old*(1+compare.DefaultChange)
+		if c.After.Capacity != nil {
+			f.Undone = figure.Now >= c.Old*(1-compare.DefaultChange)
+		}
 		f.Accepted = !acceptedUntil.IsZero() && !c.After.Start.After(acceptedUntil)
 	} else if c.Outcome != compare.Better {
 		// The values have shifted, but not beyond the noise, or the figure is only shown.

@@ -9,7 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/result"
 )
 
-// Trend is the history of a figure. Smaller is better.
+// Trend is the history of a figure. Smaller is better, except for a capacity.
 type Trend struct {
 	Name string
 	// Control is true for a figure of the load generator.

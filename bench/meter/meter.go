@@ -12,6 +12,8 @@ type Usage struct {
 	CPU time.Duration
 	// Memory is in bytes.
 	Memory int64
+	// Quota is only known for a process.
+	Quota Quota
 }
 
 // Meter measures one server. It is not safe for concurrent use.

@@ -62,6 +62,7 @@ func processes(leader int, ids []int) *Meter {
 				u.Memory += resident(fields)
 			}
 		}
+		u.Quota = QuotaOf(leader)
 		if u.Memory == 0 {
 			err = fmt.Errorf("expected a running process of Linux, found none in /proc/%d", leader)
 		}

@@ -35,3 +35,16 @@ func (s *Session) risk(ctx context.Context) *harm.Risk {
 	}
 	return nil
 }
+
+// riskOfFleet returns why a fleet, which has hundreds of services, must not run on a server that stays, or nil.
+func (s *Session) riskOfFleet(ctx context.Context) *harm.Risk {
+	if s.target.Undo == nil {
+		return nil
+	}
+
+	risk := harm.Examine(ctx, fixtures.HTTPOptionsOf(s.target.All())).RiskOf(harm.ManyServices)
+	if !risk.IsCertain() {
+		return nil
+	}
+	return risk
+}

@@ -34,9 +34,14 @@ type login interface {
 // maxAge is the age at which a signature, which includes the time, is replaced.
 const maxAge = 30 * time.Second
 
-func (s *Session) newRequests(count int, encode func(number int) ([]byte, error)) (*requests, error) {
+func (s *Session) unencoded(count int, encode func(number int) ([]byte, error)) *requests {
 	r := &requests{encode: encode, signed: s.target.Credentials != nil, all: make([]atomic.Pointer[encoded], count)}
 	r.login, _ = s.target.Credentials.(login)
+	return r
+}
+
+func (s *Session) newRequests(count int, encode func(number int) ([]byte, error)) (*requests, error) {
+	r := s.unencoded(count, encode)
 	for number := range count {
 		if err := s.open.Err(); err != nil {
 			return nil, err
@@ -46,6 +51,11 @@ func (s *Session) newRequests(count int, encode func(number int) ([]byte, error)
 		}
 	}
 	return r, nil
+}
+
+// lazyRequest returns a single request that is encoded at its first use.
+func (s *Session) lazyRequest(encode func() ([]byte, error)) request {
+	return request{requests: s.unencoded(1, func(int) ([]byte, error) { return encode() })}
 }
 
 func (r *requests) get(number int) ([]byte, error) {

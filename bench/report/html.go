@@ -25,6 +25,11 @@ var pageTemplate = template.Must(template.New("page").Funcs(functions).Parse(pag
 
 // WriteHTML writes a page that needs no other files and no scripts, about one result, or about an old and a new one.
 func WriteHTML(w io.Writer, results ...*Result) error {
+	hasRequests := slices.ContainsFunc(results, func(r *Result) bool { return r.Capacity == nil })
+	if !hasRequests {
+		return writeCapacityPage(w, comparison(results), results)
+	}
+
 	last := results[len(results)-1]
 	title := fmt.Sprintf("Load test %s: %s", last.Scenario.Name, conclusion(last))
 	content := struct {

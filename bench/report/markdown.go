@@ -29,6 +29,10 @@ func (s Summary) WriteMarkdown(w io.Writer) error {
 		fmt.Fprintf(&b, "- Failed: %s\n", plaintext.Code(failure))
 	}
 	for _, r := range s.Results {
+		if r.Capacity != nil {
+			markdownCapacity(&b, r)
+			continue
+		}
 		fmt.Fprintf(&b, "### %s %s: %s\n\n", r.Label("Load test"), plaintext.Code(r.Scenario.Name), conclusion(r))
 		fmt.Fprintf(&b, "The verdict is **%s**: %s.\n", r.Verdict.Value, r.Verdict.Value.Meaning())
 		for _, reason := range r.Verdict.Reasons {
@@ -50,16 +54,20 @@ func (s Summary) WriteMarkdown(w io.Writer) error {
 			fmt.Fprintf(&b, "| %s | %d | %d | %d | %s | %s | %s | %s | %s |\n", cell(o.Name), o.Planned, o.Failed, o.Dropped, number(o.Rate),
 				latency(o.Response.Mean), latency(o.Response.P50), latency(o.Response.P99), latency(o.Response.Max))
 		}
-		b.WriteString("\n<details><summary>Test and environment</summary>\n\n")
-		for _, fact := range r.Facts() {
-			for _, value := range fact.Values {
-				fmt.Fprintf(&b, "- %s: %s\n", fact.Label, plaintext.Code(value))
-			}
-		}
-		b.WriteString("\n</details>\n\n")
+		markdownFacts(&b, r)
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
+}
+
+func markdownFacts(b *strings.Builder, r *Result) {
+	b.WriteString("\n<details><summary>Test and environment</summary>\n\n")
+	for _, fact := range r.Facts() {
+		for _, value := range fact.Values {
+			fmt.Fprintf(b, "- %s: %s\n", fact.Label, plaintext.Code(value))
+		}
+	}
+	b.WriteString("\n</details>\n\n")
 }
 
 func markdownComparison(b *strings.Builder, c compare.Comparison, thresholds []result.Threshold) {

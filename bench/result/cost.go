@@ -4,6 +4,10 @@ import "fmt"
 
 // GeneratorCost describes what the load generator needed, and what it adds to latencies.
 func (r *Run) GeneratorCost() []string {
+	if r.Capacity != nil { // each step has its own cost
+		return nil
+	}
+
 	g := r.Generator
 	lines := []string{
 		fmt.Sprintf("%.0f µs of CPU time per request, %.0f %% of the machine; other programs %.0f %%", g.CPU, 100*g.CPUShare, 100*g.OthersShare),

@@ -53,6 +53,8 @@ type Run struct {
 	Drift *Drift `json:"drift,omitempty"`
 	// Steps are the rates that were tried to find the highest one that the server keeps up with.
 	Steps []Step `json:"steps,omitempty"`
+	// Capacity is only present in the result of a search for the largest fleet, which has no operations and no seconds.
+	Capacity *Capacity `json:"capacity,omitempty"`
 	// Problems are other things to know, such as a file that could not be written or requests that the server does not support.
 	Problems []string `json:"problems,omitempty"`
 	// Cleanup is absent if the test has left nothing on the server.
@@ -93,6 +95,8 @@ type Load struct {
 	// Nodes is the number of nodes that were started or named, absent for a single server. With OneNode, only the first had clients.
 	Nodes   int  `json:"nodes,omitempty"`
 	OneNode bool `json:"oneNode,omitempty"`
+	// Fleet describes the applications of a search for the capacity.
+	Fleet string `json:"fleet,omitempty"`
 	// Part is present when the load generator sent only a part of the requests.
 	Part Part `json:"part,omitzero"`
 }

@@ -30,6 +30,10 @@ func Values() []Value {
 
 // WriteText writes the result for people.
 func (r *Run) WriteText(w io.Writer) error {
+	if r.Capacity != nil {
+		return r.writeCapacity(w)
+	}
+
 	var b strings.Builder
 	fmt.Fprintf(&b, "\n%s: %s\n", r.Scenario.Name, r.Scenario.Description)
 	fmt.Fprintf(&b, "Server:  %s (Nacos %s)\n", r.Target.Name, r.Target.Version)
@@ -72,6 +76,10 @@ func (r *Run) WriteText(w io.Writer) error {
 }
 
 func (l Load) String() string {
+	if l.Fleet != "" {
+		return l.Fleet
+	}
+
 	text := fmt.Sprintf("%d workers, each with one request after the other,", l.Workers)
 	switch {
 	case l.Rate == 0 && l.Workers == 1:

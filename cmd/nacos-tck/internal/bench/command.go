@@ -70,7 +70,7 @@ other users of a server, so --target needs --rate. "nacos-tck bench run --help" 
 	}
 	f.register(c)
 	f.registerPods(c)
-	c.AddCommand(newRun(), newList(), newWorker(), newMerge(), newNacos(),
+	c.AddCommand(newRun(), newCapacity(), newList(), newWorker(), newMerge(), newNacos(),
 		newPair(), newCompare(), newGate(), newReport(), newHistory())
 	return c
 }
@@ -213,8 +213,8 @@ func (f *benchFlags) runScenario(c *cobra.Command, s *scenario.Scenario) error {
 	})
 }
 
-// runAndRead runs a scenario, and calls read with the directory of its result, if there is one. Without --out, that is a temporary one.
-func (f *benchFlags) runAndRead(c *cobra.Command, name string, read func(directory string) error) (err error) {
+// runAndRead runs a test, and calls read with the directory of its result, if there is one. Without --out, that is a temporary one.
+func (f *benchFlags) runAndRead(test func() error, read func(directory string) error) (err error) {
 	if f.temporary = f.out == ""; f.temporary {
 		if f.out, err = os.MkdirTemp("", "nacos-tck-bench-"); err != nil {
 			return exit.Defect(err)
@@ -224,7 +224,7 @@ func (f *benchFlags) runAndRead(c *cobra.Command, name string, read func(directo
 	if err := benchrun.PrepareOut(f.out); err != nil {
 		return err
 	}
-	err = f.run(c, name)
+	err = test()
 	if _, missing := os.Stat(filepath.Join(f.out, bench.ResultFile)); missing != nil {
 		return err
 	}

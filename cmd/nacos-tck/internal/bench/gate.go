@@ -58,7 +58,10 @@ Exit codes: 0 if a regression above --max is ruled out for the main figures, 1 i
 			if f.target.IsOwned() {
 				f.target.Nodes = cmp.Or(f.target.Nodes, old.Load.Nodes)
 			}
-			return f.runAndRead(c, old.Scenario.Name, judge)
+			if old.Capacity != nil {
+				return f.runAndRead(func() error { return f.repeatCapacity(c, old.Capacity) }, judge)
+			}
+			return f.runAndRead(func() error { return f.run(c, old.Scenario.Name) }, judge)
 		},
 	}
 	c.Flags().StringVar(&baseline, "baseline", "", "`directory` of the result to compare with")
@@ -67,6 +70,7 @@ Exit codes: 0 if a regression above --max is ruled out for the main figures, 1 i
 	f.registerThresholds(c.Flags())
 	f.registerCommon(c.Flags())
 	f.target.Register(c)
+	f.registerOverload(c)
 	help.AddFlags(c, "Cost of the server", f.registerCost)
 	return c
 }

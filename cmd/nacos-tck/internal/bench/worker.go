@@ -32,7 +32,8 @@ The exit code is 0 if the part was sent to its end, whatever the verdict: bench 
 			if f.out == "" {
 				c.SetOut(io.Discard)
 			}
-			err := f.runAndRead(c, scenarioName(args), func(directory string) error {
+			test := func() error { return f.run(c, scenarioName(args)) }
+			err := f.runAndRead(test, func(directory string) error {
 				parts, err := benchrun.ReadParts(directory)
 				if err == nil && f.temporary {
 					err = parts[0].WriteLine(out)

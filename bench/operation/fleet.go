@@ -1,0 +1,240 @@
+package operation
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"net"
+	"slices"
+	"sync/atomic"
+	"syscall"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/internal/session/neterror"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// Fleet is a changing number of applications that behave as the official Java clients do. Call one method at a time.
+type Fleet struct {
+	session *Session
+	shape   result.Shape
+	port    int // of all instances
+	random  *rand.Rand
+
+	layout
+	applications []*application
+	published    int          // the number of configurations that the server has
+	recorded     int          // the number of services that the clean-up knows
+	addresses    atomic.Int64 // the number of addresses that applications have had
+
+	observers   []*observer // of each node
+	receivers   receivers
+	healthCheck *requests
+
+	tally    atomic.Pointer[tally]
+	shortage atomic.Pointer[string]
+}
+
+const (
+	// fleetKind is the kind of the services and configurations of a fleet.
+	fleetKind = "fleet"
+	// startInterval lets 200 applications start in a second.
+	startInterval = 5 * time.Millisecond
+	// mostStarting is the number of applications that start or stop at the same time.
+	mostStarting = 32
+	// startLimit is how long an application may need to connect, register, subscribe and read its configurations.
+	startLimit = 30 * time.Second
+)
+
+// CheckFleet returns an error if the server lacks an API that the clients of a shape need.
+func CheckFleet(source fixtures.Source, shape result.Shape) error {
+	t := source.Target()
+	switch {
+	case shape.Share1x > 0 && source.Feature(api.V1.Client) != fixtures.Answered:
+		return fmt.Errorf("expected the HTTP API v1 for clients of 1.x, found Nacos %s without it: add --share-1x 0%%", t.Version)
+	case shape.Share1x < 1 && t.GRPC == "":
+		return fmt.Errorf("expected a gRPC port for clients of 2.x, found Nacos %s without it: add --share-1x 100%%", t.Version)
+	case shape.Share1x < 1 && t.GRPCError != nil:
+		return t.GRPCError
+	}
+	return shape.Check()
+}
+
+// OpenFleet returns a fleet without applications. Fleets on the same server need different numbers as their part.
+func OpenFleet(ctx context.Context, source fixtures.Source, shape result.Shape, part int) (*Fleet, error) {
+	if err := CheckFleet(source, shape); err != nil {
+		return nil, err
+	}
+
+	s, _, err := Open(ctx, source, nil, Population{}, mostStarting, startLimit)
+	f := &Fleet{session: s, shape: shape, port: 8080 + part, random: rand.New(rand.NewPCG(1, uint64(part)))}
+	if err == nil {
+		err = f.prepare(ctx)
+	}
+	if err != nil {
+		f.Close()
+		return nil, err
+	}
+	return f, nil
+}
+
+func (f *Fleet) prepare(ctx context.Context) (err error) {
+	s := f.session
+	if risk := s.riskOfFleet(ctx); risk != nil {
+		return risk
+	}
+	if err := s.checkDeletion(ctx, s.config(fleetKind, 0)); err != nil {
+		return err
+	}
+
+	s.api = api.V1 // the only HTTP API that applications use
+	f.beginTally()
+	f.extendLayout(1)
+	f.healthCheck, err = s.healthCheck()
+	if err != nil {
+		return err
+	}
+	if err := f.openObservers(ctx); err != nil {
+		return err
+	}
+
+	// A server that refuses the first write is not overloaded. It may need a login.
+	return f.createData(ctx, 1)
+}
+
+// Close ends the applications, and removes their data.
+func (f *Fleet) Close() { f.session.Close() }
+
+// LargestWith returns the number of applications for which a number of open files is enough.
+func (f *Fleet) LargestWith(files int) int {
+	const connectionsEach, otherFiles = 2, 100
+	files = max(0, files-otherFiles-mostReading*len(f.observers))
+	if f.shape.Share1x > 0 {
+		files -= min(mostReceivers, files/(connectionsEach+1)+1)
+	}
+	return files / connectionsEach
+}
+
+// Resize starts or stops applications. The step has a broken promise if the server did not let them all start.
+func (f *Fleet) Resize(ctx context.Context, size int) result.FleetStep {
+	f.shortage.Store(nil)
+	f.shrink(ctx, min(size, len(f.applications)))
+	f.extendLayout(size)
+
+	err := f.createData(ctx, size)
+	if err == nil {
+		err = f.grow(ctx, size)
+	}
+
+	// So many starts are no usual load, so their single calls do not count.
+	t := f.beginTally()
+	if err != nil {
+		t.breakPromise(result.Calls, err)
+	}
+	return f.stepOf(t, size)
+}
+
+func (f *Fleet) shrink(ctx context.Context, size int) {
+	leaving := slices.Clone(f.applications[size:])
+	f.applications = slices.Delete(f.applications, size, len(f.applications))
+	for _, a := range leaving {
+		a.crash() // takes the load off the server before it gets the deregistrations
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, startLimit) // by then, the other instances expire
+	defer cancel()
+	_ = inParallel(ctx, len(leaving), mostStarting, func(ctx context.Context, number int) error {
+		_ = leaving[number].deregister(ctx)
+		return nil
+	})
+}
+
+func (f *Fleet) grow(ctx context.Context, size int) error {
+	starting, ctx := errgroup.WithContext(ctx)
+	starting.SetLimit(mostStarting)
+	for len(f.applications) < size && ctx.Err() == nil {
+		a := f.newApplication(len(f.applications))
+		f.applications = append(f.applications, a)
+		starting.Go(func() error { return a.start(ctx) })
+		poll.Sleep(ctx, startInterval)
+	}
+	return starting.Wait()
+}
+
+// createData records the new services of the layout for the clean-up, and publishes the configurations that a size adds.
+func (f *Fleet) createData(ctx context.Context, size int) error {
+	if size == 0 {
+		return nil
+	}
+
+	for ; f.recorded < len(f.services); f.recorded++ {
+		if err := f.session.deleteServiceLater(f.services[f.recorded].Service); err != nil {
+			return f.ownFailure(err)
+		}
+	}
+
+	const mostPublishing = 4 // embedded storage refuses many concurrent writes
+	needed := max(f.published, f.programs[size-1].configsSoFar)
+	fresh := f.configs[f.published:needed]
+	err := inParallel(ctx, len(fresh), mostPublishing, func(ctx context.Context, number int) error {
+		c := fresh[number]
+		if err := f.session.deleteConfigLater(c.Config); err != nil {
+			return f.ownFailure(err)
+		}
+		return f.publish(ctx, c, c.nextContent())
+	})
+	if err == nil {
+		f.published = needed
+	}
+	return err
+}
+
+func (f *Fleet) stepOf(t *tally, size int) result.FleetStep {
+	step := result.FleetStep{Applications: size, Promises: t.judge(1)}
+	for _, p := range f.programs[:size] {
+		step.Instances += len(p.provides)
+	}
+	if shortage := f.shortage.Load(); shortage != nil {
+		step.Disturbance = *shortage
+	}
+	return step
+}
+
+// ownFailure notes an error that is no fault of the server, and returns it.
+func (f *Fleet) ownFailure(err error) error {
+	f.shortage.Store(new("the load generator failed: " + err.Error()))
+	return err
+}
+
+// dialer returns the dialer for a node, which notices when this machine has no more files or ports.
+func (f *Fleet) dialer(node int) wire.Dialer {
+	dial := wire.HTTPOptions{Dial: f.session.node(node).Dial}.Dialer()
+	return func(ctx context.Context, address string) (net.Conn, error) {
+		conn, err := dial(ctx, address)
+		switch {
+		case neterror.Is(err, syscall.EMFILE), neterror.Is(err, syscall.ENFILE):
+			err = f.ownFailure(errors.New("it has reached the limit of open files (ulimit -n)"))
+		case neterror.Is(err, syscall.EADDRNOTAVAIL), neterror.Is(err, syscall.EADDRINUSE), neterror.Is(err, syscall.ENOBUFS):
+			err = f.ownFailure(errors.New("its machine has no more local ports"))
+		}
+		return conn, err
+	}
+}
+
+// inParallel calls do for the numbers below count, until the first error.
+func inParallel(ctx context.Context, count, atOnce int, do func(ctx context.Context, number int) error) error {
+	group, running := errgroup.WithContext(ctx)
+	group.SetLimit(atOnce)
+	for number := 0; number < count && running.Err() == nil; number++ {
+		group.Go(func() error { return do(running, number) })
+	}
+	return cmp.Or(group.Wait(), ctx.Err())
+}

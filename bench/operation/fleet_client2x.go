@@ -1,0 +1,238 @@
+package operation
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/bench/client"
+	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/internal/session"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// The behaviour of the Java client 2.5.1: see RpcClient and ClientWorker. It has one connection for each module.
+const (
+	agent2x = "Nacos-Java-Client:v2.5.1"
+	// attempts2x is how often a request is sent before the client gives its connection up.
+	attempts2x = 3
+	// listenInterval is how often the client compares all its checksums with the server.
+	listenInterval = 3 * time.Minute
+)
+
+// connection2x is the connection of a client of 2.x for one module.
+type connection2x struct {
+	*application
+	state  *clientState
+	module string
+	// onPush gets the messages of the server. It must not block.
+	onPush func(payloadType, body []byte)
+	// synchronize tells the server what the client needs: on each new connection, and after a signal on outdated.
+	synchronize func() error
+	outdated    chan struct{}
+
+	grpc *client.GRPC
+}
+
+// run keeps a connection open until the application ends.
+func (c *connection2x) run() {
+	for {
+		isOpen := session.Reconnect(c.alive, len(c.fleet.session.nodes), c.open)
+		if !isOpen {
+			return
+		}
+
+		c.giveUp(c.hold())
+		c.grpc.Close()
+		poll.Sleep(c.alive, retryPause)
+	}
+}
+
+func (c *connection2x) giveUp(err error) {
+	c.state.fail(err)
+	c.state.moves.Add(1)
+}
+
+func (c *connection2x) open() error {
+	node := c.nodeOf(c.state)
+	o := c.fleet.session.node(node).GRPCOptions()
+	o.Dial = c.fleet.dialer(node)
+	o.Received = func(m wire.StreamMessage) { c.onPush([]byte(m.Type), []byte(m.Body)) }
+
+	c.grpc = nil
+	err := c.fleet.call(c.alive, "connect", func() (err error) {
+		c.grpc, err = client.DialGRPC(c.alive, o, result.Calls.Limit())
+		return err
+	})
+	if err == nil {
+		err = c.synchronize()
+	}
+	if err == nil {
+		return nil
+	}
+
+	c.giveUp(err)
+	if c.grpc != nil {
+		c.grpc.Close()
+	}
+	return err
+}
+
+// hold sends a health check whenever the connection has been idle, and returns why the connection has ended.
+func (c *connection2x) hold() (err error) {
+	idle := time.NewTimer(c.phase(keepAlive))
+	defer idle.Stop()
+	nextListen := time.Now().Add(c.phase(listenInterval))
+
+	for err == nil {
+		select {
+		case <-c.alive.Done():
+			return c.alive.Err()
+		case <-c.grpc.Lost():
+			return c.fleet.call(c.alive, "hold a connection", func() error { return client.ErrLost })
+		case <-c.outdated:
+			err = c.synchronize()
+		case now := <-idle.C:
+			if c.module == wire.ModuleConfig && now.After(nextListen) {
+				nextListen = now.Add(listenInterval)
+				err = c.synchronize()
+			} else {
+				_, err = c.call("send a health check", request{c.fleet.healthCheck, 0})
+			}
+		}
+		idle.Reset(untilTick(time.Now().Add(keepAlive)))
+	}
+	return err
+}
+
+// call returns the body of a successful answer.
+func (c *connection2x) call(what string, r request) (body []byte, err error) {
+	for range attempts2x {
+		err = c.fleet.call(c.alive, what, func() (err error) {
+			body, err = c.exchange(r)
+			return err
+		})
+		if err == nil || errors.Is(err, client.ErrLost) {
+			break
+		}
+		poll.Sleep(c.alive, retryPause)
+	}
+	return body, err
+}
+
+func (c *connection2x) exchange(r request) ([]byte, error) {
+	message, err := r.get(r.number)
+	if err != nil {
+		return nil, err
+	}
+
+	payloadType, body, err := c.grpc.Do(c.alive, message)
+	if err != nil {
+		return nil, err
+	}
+	return body, succeeded().of(func() api.Answer { return api.Answer{Type: string(payloadType), Body: string(body)} }, body)
+}
+
+func (f *Fleet) request2x(r api.Request) request {
+	return f.session.lazyRequest(func() ([]byte, error) { return client.EncodeGRPC(f.session.target.GRPCOptions(), r.Payload) })
+}
+
+func (a *application) runNaming2x() {
+	c := &connection2x{application: a, state: &a.naming, module: wire.ModuleNaming}
+	c.synchronize = c.registerAndSubscribe
+	c.onPush = func(payloadType, body []byte) {
+		if string(payloadType) == "NotifySubscriberRequest" {
+			a.receivePush(body)
+		}
+	}
+	c.run()
+}
+
+func (c *connection2x) registerAndSubscribe() error {
+	for _, s := range c.subscribes {
+		list, err := c.call("subscribe", c.fleet.request2x(api.Subscribe(s.Service, true)))
+		if err != nil {
+			return err
+		}
+		s.receive(c.application, list)
+	}
+
+	for _, s := range c.provides {
+		r := api.GRPC.Register(withMetadata(c.instance(s), s.metadata))
+		if _, err := c.call("register an instance", c.fleet.request2x(r)); err != nil {
+			return err
+		}
+	}
+
+	c.namingIsReady()
+	return nil
+}
+
+func (a *application) runConfig2x() {
+	known := a.unreadConfigs()
+	c := &connection2x{application: a, state: &a.config, module: wire.ModuleConfig, outdated: make(chan struct{}, 1)}
+	c.synchronize = func() error { return c.listen(known) }
+	c.onPush = func(payloadType, _ []byte) {
+		if string(payloadType) != "ConfigChangeNotifyRequest" {
+			return
+		}
+		select {
+		case c.outdated <- struct{}{}:
+		default:
+		}
+	}
+	c.run()
+}
+
+// listen sends the checksums and reads the configurations that differ, until the server names no more.
+func (c *connection2x) listen(known []api.KnownConfig) error {
+	for {
+		if err := c.readConfigs(known); err != nil {
+			return err
+		}
+		changed, err := c.call("listen", c.fleet.request2x(api.Listen(true, known...)))
+		if err != nil {
+			return err
+		}
+
+		isCurrent := true
+		for i := range known {
+			if bytes.Contains(changed, []byte(known[i].DataID+`"`)) {
+				known[i].MD5 = ""
+				isCurrent = false
+			}
+		}
+		if isCurrent {
+			c.configIsReady()
+			return nil
+		}
+		poll.Sleep(c.alive, retryPause) // against a server whose checksums never match
+	}
+}
+
+// readConfigs reads the configurations without a checksum.
+func (c *connection2x) readConfigs(known []api.KnownConfig) error {
+	for i, config := range c.listens {
+		if known[i].MD5 != "" {
+			continue
+		}
+
+		body, err := c.call("read a configuration", c.fleet.request2x(api.GRPC.GetConfig(config.Config)))
+		if err != nil {
+			return err
+		}
+		var answer struct{ Content string }
+		if err := json.Unmarshal(body, &answer); err != nil {
+			return fmt.Errorf("expected a configuration: %w", err)
+		}
+
+		content := []byte(answer.Content)
+		known[i].MD5 = checksum(content)
+		config.receive(c.application, content)
+	}
+	return nil
+}

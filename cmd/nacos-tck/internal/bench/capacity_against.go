@@ -1,0 +1,84 @@
+package bench
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+
+	"github.com/nacos-tck/nacos-tck/bench"
+	"github.com/nacos-tck/nacos-tck/bench/compare"
+	"github.com/nacos-tck/nacos-tck/bench/operation"
+	"github.com/nacos-tck/nacos-tck/bench/report"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchdiff"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchrun"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// compareCapacities opens both servers first, so that a mistake shows at once, and so that both can get the same clients.
+func (f *capacityFlags) compareCapacities(c *cobra.Command) error {
+	var old, next cli.TargetFlags
+	next.Spec, old.Spec = f.target.Against(f.against)
+	if err := cmp.Or(checkOverload(&old), checkOverload(&next)); err != nil {
+		return err
+	}
+
+	forOld := f.options
+	forOld.Thresholds = nil
+	forNext := f.options
+	if f.out != "" {
+		forOld.Out = filepath.Join(f.out, "old")
+		forNext.Out = filepath.Join(f.out, "new")
+	}
+	if err := cmp.Or(benchrun.PrepareOut(forOld.Out), benchrun.PrepareOut(forNext.Out)); err != nil {
+		return err
+	}
+
+	return old.Use(c, target.Options{Use: target.Load, LogDir: forOld.Out}, func(first *target.Servers) error {
+		return next.Use(c, target.Options{Use: target.Load, LogDir: forNext.Out}, func(second *target.Servers) error {
+			forOld.Source = first.Source
+			forNext.Source = second.Source
+			return f.searchBoth(c, forOld, forNext)
+		})
+	})
+}
+
+func (f *capacityFlags) searchBoth(c *cobra.Command, old, next bench.CapacityOptions) error {
+	if old.FitClients && (old.Source.Target().GRPC == "" || next.Source.Target().GRPC == "") {
+		old.Shape.Share1x = 1
+		next.Shape.Share1x = 1
+	}
+	if err := operation.CheckFleet(next.Source, next.Shape); err != nil {
+		return cli.Explain(c.Context(), err)
+	}
+
+	results := []*report.Result{{Name: "old"}, {Name: "new"}}
+	for i, o := range []bench.CapacityOptions{old, next} {
+		run, err := f.search(c, o)
+		if err != nil {
+			return err
+		}
+		if run.Stop != nil {
+			return exit.With(reports.ExitInterrupted, errors.New("interrupted: the servers are not compared"))
+		}
+		results[i].Run = run
+		fmt.Fprintln(c.OutOrStdout())
+	}
+
+	comparison := compare.Capacities(results[0].Run, results[1].Run, compare.DefaultMax)
+	verdict := benchdiff.Judge(printer(c), comparison, results[1].Thresholds...)
+	if results[0].Cleanup.Failed() || results[1].Cleanup.Failed() {
+		verdict = exit.With(reports.ExitFailed, nil)
+	}
+	if f.out == "" {
+		return verdict
+	}
+
+	summary := report.Summary{Comparison: &comparison, Results: results}
+	return cmp.Or(benchdiff.Save(f.out, summary), exit.Defect(summary.SaveCapacities(f.out)), verdict)
+}
