@@ -116,7 +116,7 @@ func TestCapacityFindsABuiltInLimit(t *testing.T) {
 		"discarded heartbeats":  {"1.4", 1, answer("/beat", http.StatusOK, `{"code":10200}`), result.LiveInstances},
 		"lost lists":            {"2.5", 0, dropPushes("NotifySubscriberRequest"), result.PushedChanges},
 		"lost notifications":    {"3.2", 0, dropPushes("ConfigChangeNotifyRequest"), result.PushedChanges},
-		"refused heartbeats":    {"2.0", 1, answer("/beat", http.StatusServiceUnavailable, "busy"), result.Calls},
+		"refused polls":         {"2.0", 1, answer("/instance/list", http.StatusServiceUnavailable, "busy"), result.Calls},
 		"refused registrations": {"2.5", 0, answer("InstanceRequest", http.StatusInternalServerError, "full"), result.Calls},
 	} {
 		t.Run(name, func(t *testing.T) {

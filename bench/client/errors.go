@@ -8,11 +8,12 @@ import (
 	"os"
 	"syscall"
 
+	"github.com/nacos-tck/nacos-tck/bench/internal/leangrpc"
 	"github.com/nacos-tck/nacos-tck/internal/session/neterror"
 )
 
 // ErrTimeout means that no answer came in time.
-var ErrTimeout = errors.New("no answer in time")
+var ErrTimeout = leangrpc.ErrTimeout
 
 // ErrUnreachable means that the server accepts no connection.
 var ErrUnreachable = errors.New("could not connect")

@@ -14,6 +14,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/nacos-tck/nacos-tck/bench/internal/leangrpc"
 	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/grpcpb"
@@ -58,7 +59,7 @@ func DialGRPC(ctx context.Context, o wire.GRPCOptions, timeout time.Duration) (*
 }
 
 // ErrLost means that a gRPC connection has ended and is not open again yet.
-var ErrLost = errors.New("the gRPC connection is lost")
+var ErrLost = leangrpc.ErrLost
 
 // Do sends an encoded message and returns the type and the body of the answer.
 func (c *GRPC) Do(ctx context.Context, message []byte) (payloadType, body []byte, err error) {

@@ -35,7 +35,7 @@ type connection2x struct {
 	synchronize func() error
 	outdated    chan struct{}
 
-	grpc *client.GRPC
+	grpc *client.LeanGRPC
 }
 
 // run keeps a connection open until the application ends.
@@ -61,11 +61,12 @@ func (c *connection2x) open() error {
 	node := c.nodeOf(c.state)
 	o := c.fleet.session.node(node).GRPCOptions()
 	o.Dial = c.fleet.dialer(node)
-	o.Received = func(m wire.StreamMessage) { c.onPush([]byte(m.Type), []byte(m.Body)) }
+	setup := session.Setup("nacos-tck-bench", c.module)
+	setup.ClientVersion = new(wire.Text(agent2x))
 
 	c.grpc = nil
 	err := c.fleet.call(c.alive, "connect", func() (err error) {
-		c.grpc, err = client.DialGRPC(c.alive, o, result.Calls.Limit())
+		c.grpc, err = client.DialLeanGRPC(c.alive, o, setup, result.Calls.Limit(), c.onPush)
 		return err
 	})
 	if err == nil {

@@ -35,7 +35,7 @@ func TypicalShape() Shape {
 
 // Check returns an error for a shape that no fleet can have.
 func (s Shape) Check() error {
-	const mostItems, mostBytes = 100_000, 100 << 20
+	const mostItems, mostMetadata, mostContent = 100_000, 30_000, 30 << 20
 	for _, field := range []struct {
 		name    string
 		isValid bool
@@ -46,8 +46,8 @@ func (s Shape) Check() error {
 		{"subscriptions", s.Subscriptions > 0 && s.Subscriptions <= mostItems},
 		{"listeners", s.Listeners > 0 && s.Listeners <= mostItems},
 		{"serviceSizes", s.ServiceSizes.isWithin(1, mostItems)},
-		{"metadataLengths", s.MetadataLengths.isWithin(0, mostBytes)},
-		{"configLengths", s.ConfigLengths.isWithin(0, mostBytes)},
+		{"metadataLengths", s.MetadataLengths.isWithin(0, mostMetadata)},
+		{"configLengths", s.ConfigLengths.isWithin(0, mostContent)},
 	} {
 		if !field.isValid {
 			return fmt.Errorf("expected the shape of a fleet, found that its %q is missing or out of range", field.name)

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"runtime/debug"
 	"strconv"
 	"strings"
 
@@ -50,6 +51,8 @@ was the limit, or the limit was not confirmed. With --against, they are as in "n
   nacos-tck bench capacity --dist nacos-server-2.5.1.zip --against nacos-server-1.4.8.zip`,
 		Args: help.NoArguments("name the server with --target"),
 		RunE: func(c *cobra.Command, _ []string) error {
+			defer debug.SetGCPercent(debug.SetGCPercent(50)) // a fleet holds much memory, and makes little garbage
+
 			if f.isWorker {
 				return f.serve(c)
 			}
