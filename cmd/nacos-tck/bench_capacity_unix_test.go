@@ -4,6 +4,7 @@ package main
 
 import (
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -59,4 +60,17 @@ func TestCapacityChecksTheFilesOfAWorker(t *testing.T) {
 
 	r.check(t, reports.ExitTarget, "may open 100 files")
 	NewWithT(t).Expect(server.Configs()).To(BeEmpty())
+}
+
+// TestCapacityGivesOrdersToPods uses a server that refuses the first order, because a step takes a minute.
+func TestCapacityGivesOrdersToPods(t *testing.T) {
+	t.Parallel()
+	k := newStandIn(t, 1, refserver.WithLine("3.2"))
+	k.runPodsHere()
+	k.use("job-pods.json", "two-job-pods.json")
+
+	r := k.run(t, "bench", "capacity", "--kube=nacos", "--kube-image=nacos-tck", "--pods=2", "--disposable", "--share-1x=50%")
+
+	r.check(t, reports.ExitTarget, "expected the HTTP API v1 for clients of 1.x")
+	k.Expect(filepath.Join(k.dir, "job-exists")).NotTo(BeAnExistingFile())
 }

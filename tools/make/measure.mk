@@ -5,15 +5,15 @@ bench: ## Run all benchmarks
 	$(GO) test -run '^$$' -bench . -benchmem ./...
 
 .PHONY: bench-refserver
-bench-refserver: ## Measure the reference server next to bare servers, also under wrk, and to r-nacos when RNACOS names its program
-	set -o pipefail; { \
-		$(GO) test -run '^$$' -bench . -skip Wrk -benchtime 5s -timeout 30m ./refserver && \
-		$(GO) test -run '^$$' -bench Wrk -benchtime 7x ./refserver; \
-	} | $(GO) run -C tools ./benchtable
+bench-refserver: ## Measure the reference server under wrk, next to r-nacos when RNACOS names its program
+	set -o pipefail; $(GO) test -run '^$$' -bench Server -benchtime 7x ./bench/cost | $(GO) run -C tools ./benchtable
 
 .PHONY: bench-client
-bench-client: ## Measure what the load generator costs next to wrk, fortio, vegeta and a bare gRPC client
-	set -o pipefail; $(GO) test -C bench/cost -run '^$$' -bench . -benchtime 7x | $(GO) run -C tools ./benchtable
+bench-client: ## Measure what the load generator costs: for a request next to wrk, and for a fleet
+	set -o pipefail; { \
+		$(GO) test -run '^$$' -bench Generator/query -benchtime 7x ./bench/cost && \
+		$(GO) test -run '^$$' -bench Generator/fleet -benchtime 1x ./bench/cost; \
+	} | $(GO) run -C tools ./benchtable
 
 FUZZTIME ?= 30s
 .PHONY: fuzz
