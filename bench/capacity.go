@@ -58,7 +58,7 @@ const (
 	// mostSteps ends the search for a limit that keeps moving.
 	mostSteps = 30
 	// settleLimit is how long a server gets to catch up after a growth, recoveryLimit after an overload, and bootLimit after a kill.
-	settleLimit, recoveryLimit, bootLimit = 15 * time.Second, time.Minute, 5 * time.Minute
+	settleLimit, recoveryLimit, bootLimit = 30 * time.Second, time.Minute, 5 * time.Minute
 )
 
 // Check returns an error for options that cannot work on any server.

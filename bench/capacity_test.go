@@ -119,6 +119,10 @@ func TestCapacityFindsABuiltInLimit(t *testing.T) {
 		"refused polls":         {"2.0", 1, answer("/instance/list", http.StatusServiceUnavailable, "busy"), result.Calls},
 		"refused registrations": {"2.5", 0, answer("InstanceRequest", http.StatusInternalServerError, "full"), result.Calls},
 	} {
+		if testing.Short() && (c.line == "2.0" || c.line == "3.2") { // other cases have the same causes
+			continue
+		}
+
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				source := startLine(t, c.line)

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"net"
 	"slices"
@@ -48,11 +49,13 @@ const (
 	fleetKind = "fleet"
 	// startInterval lets 200 applications start in a second.
 	startInterval = 5 * time.Millisecond
-	// mostStarting is the number of applications that start or stop at the same time.
-	mostStarting = 32
 	// startLimit is how long an application may need to connect, register, subscribe and read its configurations.
-	startLimit = 30 * time.Second
+	startLimit = 15 * time.Second
 )
+
+// startingAtOnce returns how many applications of a fleet start or stop at the same time. With a fixed number, a small server would
+// be busy with its backlog long after a growth, and a large fleet would grow for many minutes on a server that is nearly full.
+func startingAtOnce(size int) int { return max(4, size/40) }
 
 // CheckFleet returns an error if the server lacks an API that the clients of a shape need.
 func CheckFleet(source fixtures.Source, shape result.Shape) error {
@@ -74,7 +77,7 @@ func OpenFleet(ctx context.Context, source fixtures.Source, shape result.Shape, 
 		return nil, err
 	}
 
-	s, _, err := Open(ctx, source, nil, Population{}, mostStarting, startLimit)
+	s, _, err := Open(ctx, source, nil, Population{}, 1, startLimit)
 	f := &Fleet{session: s, shape: shape, port: 8080 + part, random: rand.New(rand.NewPCG(1, uint64(part)))}
 	if err == nil {
 		err = f.prepare(ctx)
@@ -129,17 +132,20 @@ func (f *Fleet) Resize(ctx context.Context, size int) result.FleetStep {
 	f.shrink(ctx, min(size, len(f.applications)))
 	f.extendLayout(size)
 
+	t := f.beginTally()
 	err := f.createData(ctx, size)
 	if err == nil {
 		err = f.grow(ctx, size)
 	}
 
-	// So many starts are no usual load, so their single calls do not count.
-	t := f.beginTally()
 	if err != nil {
 		t.breakPromise(result.Calls, err)
 	}
-	return f.stepOf(t, size)
+
+	// So many starts are no usual load, so nothing else counts against the server.
+	step := f.stepOf(t, size)
+	maps.DeleteFunc(step.Promises, func(p result.Promise, _ result.Checks) bool { return err == nil || p != result.Calls })
+	return step
 }
 
 func (f *Fleet) shrink(ctx context.Context, size int) {
@@ -149,9 +155,9 @@ func (f *Fleet) shrink(ctx context.Context, size int) {
 		a.crash() // takes the load off the server before it gets the deregistrations
 	}
 
-	ctx, cancel := context.WithTimeout(ctx, startLimit) // by then, the other instances expire
+	ctx, cancel := context.WithTimeout(ctx, 30*time.Second) // by then, the other instances expire
 	defer cancel()
-	_ = inParallel(ctx, len(leaving), mostStarting, func(ctx context.Context, number int) error {
+	_ = inParallel(ctx, len(leaving), startingAtOnce(size+len(leaving)), func(ctx context.Context, number int) error {
 		_ = leaving[number].deregister(ctx)
 		return nil
 	})
@@ -159,7 +165,7 @@ func (f *Fleet) shrink(ctx context.Context, size int) {
 
 func (f *Fleet) grow(ctx context.Context, size int) error {
 	starting, ctx := errgroup.WithContext(ctx)
-	starting.SetLimit(mostStarting)
+	starting.SetLimit(startingAtOnce(size))
 	for len(f.applications) < size && ctx.Err() == nil {
 		a := f.newApplication(len(f.applications))
 		f.applications = append(f.applications, a)

@@ -188,7 +188,7 @@ func (f *Fleet) Rebalance(ctx context.Context, limit time.Duration) (err error) 
 	}
 
 	moved := slices.DeleteFunc(slices.Clone(f.applications), func(a *application) bool { return a.naming.moves.Load()+a.config.moves.Load() == 0 })
-	return inParallel(ctx, len(moved), mostStarting, func(ctx context.Context, number int) error {
+	return inParallel(ctx, len(moved), startingAtOnce(len(f.applications)), func(ctx context.Context, number int) error {
 		return f.replace(ctx, moved[number], f.newApplication(moved[number].number))
 	})
 }

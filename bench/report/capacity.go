@@ -5,6 +5,7 @@ import (
 	"io"
 	"maps"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -83,6 +84,11 @@ func bySize(results []*Result, title string, limit float64, value func(result.Fl
 	}
 	return c, true
 }
+
+// keepUnits prevents a line break between a number and its unit.
+func keepUnits(cell string) string { return spaceAfterNumber.ReplaceAllString(cell, "$1\u00a0") }
+
+var spaceAfterNumber = regexp.MustCompile(`([\d<]) `)
 
 // writeCapacityPage is WriteHTML for searches for the capacity.
 func writeCapacityPage(w io.Writer, c *compare.Comparison, results []*Result) error {

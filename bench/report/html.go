@@ -17,7 +17,7 @@ import (
 var pageText string
 
 var functions = template.FuncMap{
-	"number": number, "latency": latency, "headline": headline, "missesThreshold": missesThreshold,
+	"number": number, "latency": latency, "headline": headline, "missesThreshold": missesThreshold, "keepUnits": keepUnits,
 	"coordinate": func(v float64) string { return fmt.Sprintf("%.1f", v) },
 }
 

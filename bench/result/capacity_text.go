@@ -91,6 +91,9 @@ func (p Promise) cell(c Checks) string {
 		return "-"
 	}
 	value, unit := p.Figure(c)
+	if c.Violated > 0 && value < 0.1 {
+		return "< 0.1 " + unit
+	}
 	return fmt.Sprintf("%.1f %s", value, unit)
 }
 
