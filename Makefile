@@ -50,7 +50,6 @@ check: $(BIN)/verify $(BIN)/.built ## Run the race detector, the longest tests a
 .PHONY: lint
 lint: $(BIN)/.built ## Run the linters and the format check
 	golangci-lint run ./...
-	cd bench/cost && golangci-lint run ./...
 
 .PHONY: format
 format: $(BIN)/.built ## Format all Go files

@@ -146,6 +146,7 @@ func (s *secretSearch) inAllFlags() {
 func (s *secretSearch) argumentsFor(c *cobra.Command, flag *pflag.Flag, form secretForm) []string {
 	needs := map[string][]string{
 		"nacos-tck bench":            {"--rate", "100"},
+		"nacos-tck bench capacity":   {"--disposable"},
 		"nacos-tck bench pair":       {"--a", s.closed, "--b", s.closed + "/other", "--rate", "100"},
 		"nacos-tck client":           {"--select", "client.redo.batch-member"},
 		"nacos-tck serve":            {"--port", "0", "--ready-file", "missing/ready"}, // so that it ends after its start
