@@ -62,9 +62,9 @@ func CheckFleet(source fixtures.Source, shape result.Shape) error {
 	t := source.Target()
 	switch {
 	case shape.Share1x > 0 && source.Feature(api.V1.Client) != fixtures.Answered:
-		return fmt.Errorf("expected the HTTP API v1 for clients of 1.x, found Nacos %s without it: add --share-1x 0%%", t.Version)
+		return fmt.Errorf("expected the HTTP API v1 for clients of 1.x, found Nacos %s without it: add --old-clients 0%%", t.Version)
 	case shape.Share1x < 1 && t.GRPC == "":
-		return fmt.Errorf("expected a gRPC port for clients of 2.x, found Nacos %s without it: add --share-1x 100%%", t.Version)
+		return fmt.Errorf("expected a gRPC port for clients of 2.x, found Nacos %s without it: add --old-clients 100%%", t.Version)
 	case shape.Share1x < 1 && t.GRPCError != nil:
 		return t.GRPCError
 	}

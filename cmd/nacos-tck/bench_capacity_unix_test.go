@@ -23,7 +23,7 @@ func TestCapacityRefusesWrongUsageBeforeAnyRequest(t *testing.T) {
 		"--against http://" + server.Addr():     "--disposable",
 		"--from 3":                              "--from: expected at least 10",
 		"--from 100 --up-to 50":                 "--up-to: expected at least 100",
-		"--share-1x 0.5":                        "expected a percentage",
+		"--old-clients 0.5":                     "expected a percentage",
 		"--threshold p99<20ms":                  "such as capacity>=5000",
 		"--threshold capacity>2x":               "--like",
 		"--worker true":                         "--target",
@@ -69,7 +69,7 @@ func TestCapacityGivesOrdersToPods(t *testing.T) {
 	k.runPodsHere()
 	k.use("job-pods.json", "two-job-pods.json")
 
-	r := k.run(t, "bench", "capacity", "--kube=nacos", "--kube-image=nacos-tck", "--pods=2", "--disposable", "--share-1x=50%")
+	r := k.run(t, "bench", "capacity", "--kube=nacos", "--kube-image=nacos-tck", "--pods=2", "--disposable", "--old-clients=50%")
 
 	r.check(t, reports.ExitTarget, "expected the HTTP API v1 for clients of 1.x")
 	k.Expect(filepath.Join(k.dir, "job-exists")).NotTo(BeAnExistingFile())

@@ -65,8 +65,8 @@ was the limit, or the limit was not confirmed. With --against, they are as in "n
 
 	f.target.Register(c)
 	help.AddFlags(c, "Fleet", func(flags *pflag.FlagSet) {
-		flags.StringVar(&f.like, "like", "", "take the shape of the fleet from a `snapshot`; default: a typical shape")
-		flags.StringVar(&f.share1x, "share-1x", "", "`percentage` of clients of 1.x; default: as in --like, or 0%, and 100% without gRPC")
+		flags.StringVar(&f.like, "like", "", "snapshot `file` with the shape of the fleet; default: a typical shape")
+		flags.StringVar(&f.share1x, "old-clients", "", "`percentage` of clients of 1.x; default: as in --like, or 0%, and 100% without gRPC")
 		flags.IntVar(&f.options.From, "from", 0, "`applications` of the first step; default: as in --like, or 500")
 		flags.IntVar(&f.options.UpTo, "up-to", 0, "most `applications` to try")
 	})
@@ -115,7 +115,7 @@ func (f *capacityFlags) readShape() error {
 	number, isPercentage := strings.CutSuffix(f.share1x, "%")
 	percent, err := strconv.ParseFloat(number, 64)
 	if !isPercentage || err != nil || !(percent >= 0 && percent <= 100) {
-		return exit.Usage("--share-1x: expected a percentage from 0%% to 100%%, found %q", f.share1x)
+		return exit.Usage("--old-clients: expected a percentage from 0%% to 100%%, found %q", f.share1x)
 	}
 	o.Shape.Share1x = percent / 100
 	return nil
@@ -136,7 +136,7 @@ func (f *capacityFlags) check() error {
 	case isSpread && len(f.target.Faults) > 0:
 		return exit.Usage("--fault: expected a fleet on this machine: leave out --worker and --kube")
 	case f.against != "" && (isSpread || len(f.target.Faults) > 0 || f.cost != benchrun.Cost{}):
-		return exit.Usage("--against: --worker, --kube, --fault and --server-… are for one server: test each with --out, then use bench compare")
+		return exit.Usage("--against: --worker, --kube, --fault and the cost flags are for one server: test each, then use bench compare")
 	}
 	return exit.Default(reports.ExitUsage, o.Check())
 }
@@ -212,7 +212,7 @@ func (f *capacityFlags) searchFromHere(c *cobra.Command) error {
 // command returns the command that repeats the test. It lacks the commands of workers, which may have secrets.
 func (f *capacityFlags) command(c *cobra.Command) string {
 	words := []string{c.CommandPath()}
-	for _, name := range []string{"baseline", "like", "share-1x", "from", "up-to", "against"} {
+	for _, name := range []string{"baseline", "like", "old-clients", "from", "up-to", "against"} {
 		if c.Flags().Changed(name) {
 			words = append(words, "--"+name, plaintext.ShellWord(f.target.With(f.against).Hide(c.Flag(name).Value.String())))
 		}

@@ -54,7 +54,7 @@ func ShapeOf(s snapshot.Snapshot) (shape result.Shape, notes []string, err error
 	case of1x+of2x > 0:
 		shape.Share1x = float64(of1x) / float64(of1x+of2x)
 	default:
-		notes = append(notes, "the snapshot shows no clients: if some are of 1.x, add --share-1x")
+		notes = append(notes, "the snapshot shows no clients: if some are of 1.x, add --old-clients")
 	}
 
 	notes = append(notes, addConfigs(&shape, s)...)
@@ -87,7 +87,7 @@ func addConfigs(shape *result.Shape, s snapshot.Snapshot) (notes []string) {
 	if len(lengths) > 0 {
 		shape.ConfigLengths = lengths
 	} else if configs > 0 {
-		notes = append(notes, "the configurations have the typical size: for their own sizes, take the snapshot with --contents")
+		notes = append(notes, "the configurations have the typical size: for their own sizes, use nacos-tck snapshot --contents")
 	}
 	return notes
 }
