@@ -2,21 +2,37 @@
 # every other difference, and on an entry that is out of date.
 #
 #   scenario   its name in refserver/internal/replay/testdata/scenarios
+#   defect     the id of a known defect of Nacos in the catalogue, if that is the cause; a test keeps the lines equal to its releases
 #   lines      the lines of the reference server that differ; 3.1 stands for the releases 3.1 of line 3.0
 #   differs    for each step (* for any step), what `make golden` prints for it; * stands for any text
 #   why        the reason for not doing what the real server does
 #
-# No recording has the following differences of lines 3.2 and 3.3, on which no client depends. Paths are below /nacos/v3/admin.
-#
-#   /core/plugin             is not served, nor are the routes of the console for plugins
-#   /core/cluster/node       the Raft groups lack plugin_state
-#   /cs/config/gray          errors name another missing parameter first, in other words; grayRule has = in place of \u003d
-#   /cs/ops/derby/import     an empty file gets code 30000 at once; Nacos 3.2 answers after 20 s, and 3.3 with code 500
-#   /cs/capacity             id is a text on line 3.3 too
-#   malformed values         a space as a number or a boolean, a grayPriority that is no number and serviceNameParam={ are mostly accepted
-#   values of 300 letters    appName, srcUser, configTags and desc are refused where Nacos acknowledges them
+# The differences in the cases of the sweep are at the end of conformance/internal/sweep/operations/exemptions.yaml.
+
+# No test compares these differences, on which no client depends. Paths are below /nacos/v3/admin.
+uncompared:
+  - lines: ["3.2", "3.3"]
+    differs: /core/plugin and the routes of the console for plugins are not served, and the Raft groups of members lack plugin_state.
+    why: The reference server has no plugins.
+  - lines: ["3.2", "3.3"]
+    differs: The grayRule of /cs/config/gray has = in place of \u003d.
+    why: Both are the same JSON.
+  - lines: ["3.2", "3.3"]
+    differs: An empty file at /cs/ops/derby/import gets code 30000 at once. Nacos 3.2 answers after more than 20 s, and 3.3 with code 500.
+    why: The reference server has no embedded database.
+  - lines: ["3.3"]
+    differs: The id of /cs/capacity is a text, and on the snapshot of 3.3 a number.
+    why: It is a text on 3.2.2, and the release 3.3.0 was not measured.
+  - lines: ["3.2", "3.3"]
+    differs: A grayPriority that is no number is ignored outside /cs/config/gray, as are an empty all and serviceNameParam={.
+    why: Nacos fails in a converter of Spring, or in a regular expression of Java.
+  - lines: ["3.2", "3.3"]
+    differs: 300 letters as appName, srcUser, configTags or desc are refused, where Nacos with embedded storage acknowledges them.
+    why: They do not fit the columns of the database.
+
 divergences:
   - scenario: blank-service-name
+    defect: nameless-service-breaks-lists
     lines: ["2.5"]
     differs:
       "2": &listing
@@ -49,6 +65,7 @@ divergences:
       A real 2.0.4 resets the stream of a call whose message is too big, which clients report as CANCELLED. The reference
       server ends the call with the status CANCELLED, so that only the text differs.
   - scenario: poisoned-service
+    defect: empty-beat-freezes-service
     lines: ["1.4"]
     differs:
       "6": [".body: 1 items ≠ 2 items"]
@@ -190,10 +207,12 @@ divergences:
     differs: *abilities
     why: *announced
   - scenario: v3-service
+    defect: one-page-too-many
     lines: ["3.3"]
     differs: {"18": [".body.data.pagesAvailable: 2 ≠ 1"]}
     why: The release notes of 3.3.0 say that a full last page is no longer followed by an empty one.
   - scenario: cfg-v3-admin-ids-and-namespaces
+    defect: ids-cross-namespaces
     lines: ["3.3"]
     differs: {"export": [".body*"], "clone": [".body*"], "cloned": ["*"], "removed": ["*"]}
     why: &namespaces >-

@@ -29,6 +29,8 @@ type divergence struct {
 	// Differs holds, for each step, what differs there as Difference.What has it; * stands for any text, as a step for any step.
 	Differs map[string][]string `yaml:"differs"`
 	Why     string              `yaml:"why"`
+	// Defect is an id of the catalogue, whose tests compare it with Lines.
+	Defect string `yaml:"defect"`
 }
 
 // claim is one pattern of one entry for one of its lines: the smallest part that can be out of date.
@@ -41,6 +43,11 @@ type claim struct {
 func ParseDeclared(content []byte) (*Declared, error) {
 	var file struct {
 		Divergences []divergence `yaml:"divergences"`
+		// Uncompared is only for readers.
+		Uncompared []struct {
+			Lines        []string
+			Differs, Why string
+		} `yaml:"uncompared"`
 	}
 	if err := yaml.NewDecoder(bytes.NewReader(content), yaml.DisallowUnknownField()).Decode(&file); err != nil {
 		return nil, err
