@@ -81,8 +81,6 @@ var divergences = []releaseRow{
 	// Source: nacos 3.0.3 config/server/remote/RpcConfigChangeNotifier.java:99
 	{"3.0..", "Nacos 3 omits the namespace public from a notification if an earlier listener has not named it. The order is random.",
 		`notifications\.grpc\.tenant`, `listen\.grpc\([^)]*namespace=public`},
-	{"3.0", "The reference server takes the application of a subscriber from its request, and Nacos from its connection.",
-		`list-subscribers\.v3\.appName`, ``},
 }
 
 // shownSettings has the switches whose only effect on a sequence is a property that repeats them, with the pattern for that property.

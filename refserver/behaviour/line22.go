@@ -68,6 +68,8 @@ func (b *Behaviour) configs22() {
 	h.TellsEncryption = true
 	h.ReadsUser = true
 	h.BetaFound = configHTTP25().BetaFound
+	h.ComparesNamespace = true
+	h.HistoryRefusal = configHTTP25().HistoryRefusal
 	h.HearsMembers = false
 }
 

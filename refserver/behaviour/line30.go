@@ -22,6 +22,7 @@ func line30() Behaviour {
 		Hardens: true, NamesEndpoints: true, RefusesMethods: true, NamesArguments: true, PagesErrors: true, PagesStatuses: true, RedactsSource: true,
 		KeepsFirstError: true, ListsTypes: true, BindsBrackets: true, RefusesUploads: true,
 	}
+	b.V3.SubscribersHaveAppLabel = true
 	b.Metadata.SkipsNulls = true
 	b.Services.NamesGroupApart = true
 	b.HTTP.SecuresAnswers = false

@@ -3,7 +3,7 @@ package behaviour
 // V3 decides what the v3 API does differently in later releases of Nacos 3. CFG/ stands for
 // config/src/main/java/com/alibaba/nacos/config/server/.
 type V3 struct {
-	// The application of a subscriber is the label AppName of its connection, if it has one. Source: measured on 3.2.2.
+	// The application of a subscriber is the label AppName of its connection, if it has one. Source: measured on 3.0.3 and 3.2.2.
 	SubscribersHaveAppLabel bool
 	// Illegal names, addresses and metadata are answered with code 20002 in the envelope. Otherwise they are answered with text.
 	// Source: nacos 3.2.0 core/src/main/java/com/alibaba/nacos/core/paramcheck/ParamCheckerFilter.java:121-137; measured 3.2.2.

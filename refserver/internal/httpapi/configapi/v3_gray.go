@@ -14,10 +14,15 @@ import (
 
 // grayKey reads the name of a variant and its configuration.
 func (c call) grayKey() (key config.Key, name string, err error) {
+	name, isGiven := c.Params["grayName"]
+	if !isGiven {
+		return key, "", &spring.Missing{Name: "grayName", Kind: "String"}
+	}
+
 	if key, err = c.v3ConfigKey(); err != nil {
 		return key, "", err
 	}
-	if name, err = c.Params.Field("grayName"); err != nil {
+	if _, err = c.Params.Field("grayName"); err != nil {
 		return key, "", err
 	}
 	return key, name, c.configs.CheckGrayName(name)
@@ -25,7 +30,8 @@ func (c call) grayKey() (key config.Key, name string, err error) {
 
 func v3PublishGray(c call) (any, error) {
 	content, contentErr := c.Params.Field("content")
-	key, name, err := c.grayKey()
+	key, keyErr := c.v3ConfigKey()
+	name, nameErr := c.Params.Field("grayName")
 	if expression := c.Params["grayMatchRuleExp"]; expression != "" {
 		c.SetParam("grayRuleExp", expression)
 	}
@@ -35,7 +41,9 @@ func v3PublishGray(c call) (any, error) {
 	rule.Version, versionErr = c.Params.Field("grayVersion")
 	rule.Priority, priorityErr = spring.Int.Bind(c.Params, "configFormV3", "grayPriority", 0)
 	all := c.configs
-	if err := cmp.Or(contentErr, priorityErr, err, ruleErr, versionErr, all.CheckNames(&key.DataID, &key.Group), all.CheckContent(&content)); err != nil {
+	err := cmp.Or(priorityErr, keyErr, contentErr, nameErr, all.CheckGrayName(name), ruleErr, versionErr,
+		all.CheckNames(&key.DataID, &key.Group), all.CheckContent(&content))
+	if err != nil {
 		return nil, err
 	}
 	return true, all.PublishGray(c.publication(key, "srcUser", "configTags"), name, rule)

@@ -148,7 +148,7 @@ func v2SetHealth(c call) (any, error) {
 
 // requireField rejects a form without a field that is not a string.
 func requireField(p web.Params, name, kind string) error {
-	if p[name] == "" {
+	if web.Blank(p[name]) {
 		return &spring.Missing{Name: name, Kind: kind, Form: true}
 	}
 	return nil
