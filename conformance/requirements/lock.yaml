@@ -1,7 +1,7 @@
 area: lock
 about: >-
   The distributed locks of Nacos 3, over gRPC. The checks apply if the server announces the ability lock. Nacos 3.3 adds owners,
-  renewal and a queue. Their requirements were confirmed on a snapshot of 3.3.
+  renewal and a queue. Their requirements were confirmed on a snapshot of 3.3, except for the last section.
 variants: [grpc]
 
 requirements:
@@ -110,3 +110,41 @@ requirements:
     violation: A lock does not become free in time when the connection of its holder closes
     lines: {"2.0": *none, "3.0": *ownerless, "3.3": {expected: "granted to another client {window} after the end", window: "(0s, 5s]"}}
     sources: [spec lock §7a]
+
+  - section: The queue of a lock
+    id: lock.wait-position
+    description: The server should tell a client that waits for a lock its position in the queue.
+    violation: A client that waits for a lock gets a wrong position, or none
+    lines:
+      "2.0": *none
+      "3.0": *ownerless
+      "3.3": &unmeasured {notTested: no run on the snapshot has confirmed it}
+      "3.3.0": {expected: "0 for the first client, 1 for the second"}
+    sources: *owners
+
+  - id: lock.wait-cancelled
+    description: The server should remove a client that cancels its wait from the queue of a lock.
+    violation: A client that has cancelled its wait keeps the next one from getting the lock
+    lines: {"2.0": *none, "3.0": *ownerless, "3.3": *unmeasured, "3.3.0": {expected: granted to the next client}}
+    sources: *owners
+
+  - id: lock.waiter-follows-lease
+    description: The server should offer a lock to the first client that waits for it when its lease ends.
+    violation: The first client that waits for a lock does not get it in time after the end of its lease
+    lines:
+      "2.0": *none
+      "3.0": *ownerless
+      "3.3": *unmeasured
+      "3.3.0": {expected: "AVAILABLE {window} after a request for 4 s", window: "(3.9s, 9s]"}
+    sources: &scanner
+      - https://github.com/alibaba/nacos/blob/3.3.0/lock/src/main/java/com/alibaba/nacos/lock/schedule/LockExpireScanner.java
+
+  - id: lock.wait-ends
+    description: The server should notify a client whose wait time has ended, and remove it from the queue of the lock.
+    violation: A client whose wait time has ended is not notified in time, or stays in the queue
+    lines:
+      "2.0": *none
+      "3.0": *ownerless
+      "3.3": *unmeasured
+      "3.3.0": {expected: "TIMEOUT {window} after a request to wait for 4 s", window: "(3.9s, 9s]"}
+    sources: *scanner

@@ -31,6 +31,10 @@ var officialClients = []struct{ feature, names string }{
 
 // clients returns the official clients that use the APIs of the checks. A check that names no API concerns all.
 func (r Requirement) clients() string {
+	if strings.HasPrefix(r.ID, "lock.") { // no other client has locks
+		return "nacos-client 3.x"
+	}
+
 	var names []string
 	for _, client := range officialClients {
 		uses := func(check string) bool {

@@ -137,6 +137,18 @@ func lockMutants() []Mutant {
 		mutant("lock.outlives-connection", "A lock stays until the end of its lease when its client has gone.",
 			func(b *behaviour.Behaviour) { b.Mutation.KeepsLocks = true }).
 			ofLine(behaviour.Line33).mustFail("never", "ends-with-connection.grpc"),
+		mutant("lock.always-first", "Each waiting client is told that it is the first.",
+			rewriting(inResponse(locks, `"waitPosition":1`, `"waitPosition":0`))).
+			ofLine(behaviour.Line33).mustFail("wrong-body", "wait-position.grpc"),
+		mutant("lock.cancellation-lost", "A client that cancels its wait stays in the queue.",
+			rewriting(misreading(locks+`.*CANCEL_WAIT`, "key"))).
+			ofLine(behaviour.Line33).mustFail("wrong-body", "wait-cancelled.grpc"),
+		mutant("lock.short-lease-extended", "A lease of seconds lasts for minutes.",
+			rewriting(inRequest(locks, `"expiredTime":4000`, `"expiredTime":400000`))).
+			ofLine(behaviour.Line33).mustFail("never", "waiter-follows-lease.grpc"),
+		mutant("lock.endless-wait", "The wait time of a client never ends.",
+			rewriting(inRequest(locks, `"waitTime":\d+`, `"waitTime":9000000`))).
+			ofLine(behaviour.Line33).mustFail("never", "wait-ends.grpc"),
 	}
 }
 

@@ -26,6 +26,7 @@ func Suite() engine.Suite[*fixtures.Target] {
 	return suites.NewSuite("lock", []scenario{
 		exclusion(), race(), expiry("expires", 3*time.Second, 3*time.Second), expiry("default-lease", -time.Millisecond, 30*time.Second),
 		ownership("reentrant", wire.LockReentrant), ownership("non-reentrant", wire.LockNonReentrant), renewal(), queue(), disconnection(),
+		cancellation(), endOfLease(), endOfWait(),
 	})
 }
 
