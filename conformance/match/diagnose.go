@@ -138,6 +138,10 @@ func (d diagnosis) missingIn(step Answer) (reports.Deviation, bool) {
 func (d diagnosis) refusalIn(step Answer) (reports.Deviation, bool) {
 	findsNothing := !step.isWrite() && step.isError() && (step.IsNotFound() || step.Config().IsAbsent)
 	switch {
+	case d.isExamined(step) && step.isExchange() && step.IsMissing() && d.isProvoked(step): // it was neither accepted nor rejected
+		found := deviation(reports.Refused, step, "Invalid requests", "get no answer")
+		found.Blocks = true
+		return found, true
 	case !step.isError() || findsNothing || d.isProvoked(step):
 		return reports.Deviation{}, false
 	case !d.isExamined(step) && step.request.isCompareAndSet(): // a refusal is one of its two regular outcomes
