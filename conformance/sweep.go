@@ -2,6 +2,7 @@ package conformance
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
@@ -19,35 +20,52 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 
 	target := o.Source.Target()
 	options := sweep.Options{
-		Line: target.Line, Excluded: obstacleToSweep(target, d.shown), HasConsole: target.Console != "", Feature: o.Source.Feature,
-		MayLeaveData: o.Destructive || o.Source.IsDisposable(), Forbidden: d.risks.forbidden(o),
+		Line: target.Line, Excluded: obstacleToSweep(target), HasConsole: target.Console != "", Feature: o.Source.Feature,
+		MayLeaveData: o.Destructive || o.Source.IsDisposable(), Forbidden: map[string]string{},
+		IsCluster: target.Cluster != nil || d.shown.Cluster == harm.Yes, Settings: target.Settings,
+		OtherDatabase: unrecordedDatabase(target, d.shown),
 	}
+
+	maps.Copy(options.Forbidden, d.risks.forbidden(o))
+	if d.overload != nil {
+		options.Forbidden[string(harm.ManyServices)] = d.overload.Reason()
+	}
+
 	if !hasAuthentication(o.Source) {
 		options.NoLogin = noLogin
 	}
 	if !hasStorage(o.Source) {
 		options.NoStorage = noStorage
 	}
-	if target.IsRelease && d.shown.EmbeddedStorage != harm.Yes {
-		options.OtherDatabase = "the sweep has the answers of the embedded database, and the server does not show that it uses it"
-	}
 	return sweep.New(options)
 }
 
-// obstacleToSweep returns why the recorded answers may not hold for a healthy target, or why the cases may harm it. It is "" otherwise.
-func obstacleToSweep(target *fixtures.Target, shown harm.Deployment) string {
+// unrecordedDatabase returns why the recorded answers may not hold for the database of a target, "" if they do. The releases that do
+// not show their database support only the embedded one and MySQL.
+func unrecordedDatabase(target *fixtures.Target, shown harm.Deployment) string {
+	switch {
+	case shown.Cluster == harm.Yes && shown.EmbeddedStorage != harm.No:
+		return "the sweep is not known to be harmless for the embedded database of a cluster"
+	case !target.IsRelease || shown.EmbeddedStorage == harm.Yes:
+		return ""
+	case shown.MySQL == harm.No || !sweep.KnowsMySQL(target.Line):
+		return "the sweep has no recorded answers for the database that the server has, or may have"
+	}
+	return ""
+}
+
+// obstacleToSweep returns why the recorded answers may not hold for a healthy target, "" if they do.
+func obstacleToSweep(target *fixtures.Target) string {
 	recorded, _ := release.Find(target.Line)
 	tested, _ := release.Find(target.TestedAs())
 
 	switch {
-	case target.Cluster != nil || shown.Cluster == harm.Yes:
-		return "the sweep is only known to be harmless on a single server"
+	case target.Doubt() != "":
+		return "the sweep needs one known node of a complete cluster"
 	case tested != recorded || (target.IsRelease && !recorded.Is(target.Version)):
 		return fmt.Sprintf("the sweep has the answers of Nacos %s, and other releases differ; --line %s runs it", recorded.Version, target.Line)
 	case lacksAdministrator(target):
 		return noAdministrator
-	case target.Settings.FunctionMode != "" || len(target.Settings.Changed) > 0:
-		return "the sweep has the answers of a server with the default settings"
 	}
 	return ""
 }

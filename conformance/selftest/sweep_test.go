@@ -22,19 +22,23 @@ import (
 
 // withServer runs a test in virtual time.
 func withServer(t *testing.T, options []refserver.Option, test func(*testing.T, *embedded.Source)) {
+	withServerOf(t, line, options, test)
+}
+
+func withServerOf(t *testing.T, line string, options []refserver.Option, test func(*testing.T, *embedded.Source)) {
 	synctest.Test(t, func(t *testing.T) {
 		source, err := embedded.StartInMemory(embedded.Options{Line: line, Options: options})
 		if err != nil {
 			t.Fatal(err)
 		}
-		defer source.Close()
+		t.Cleanup(func() { source.Close() })
 		test(t, source)
 	})
 }
 
 func recordSweep(t *testing.T, source fixtures.Source, selected ...string) *reports.Log {
 	return record(t, conformance.Options{
-		Source: source, Sweep: true, Options: engine.Options{Select: selected}, Header: reports.Header{Line: line},
+		Source: source, Sweep: true, Options: engine.Options{Select: selected}, Header: reports.Header{Line: source.Target().Line},
 	})
 }
 
@@ -65,10 +69,21 @@ func TestSweepNamesTheFailingCase(t *testing.T) {
 
 func TestSweepCleansUpARunningServer(t *testing.T) {
 	testenv.Long(t)
+	lines := []string{"1.4", "2.0", "2.2", "2.5", "3.0", "3.2"}
+	if testing.Short() {
+		lines = []string{line}
+	}
+
+	for _, line := range lines {
+		t.Run(line, func(t *testing.T) { checkCleanUpOfSweep(t, line) })
+	}
+}
+
+func checkCleanUpOfSweep(t *testing.T, line string) {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	options := []refserver.Option{refserver.WithAuthentication(refserver.PasswordAuthentication("secret"))}
 
-	withServer(t, options, func(t *testing.T, source *embedded.Source) {
+	withServerOf(t, line, options, func(t *testing.T, source *embedded.Source) {
 		g := NewWithT(t)
 		target := source.Target()
 		target.User, target.Password = "nacos", "secret"
@@ -107,15 +122,22 @@ func TestSweepNoticesWhatRestartsLose(t *testing.T) {
 	})
 }
 
-func TestServerThatCannotBeRestartedDoesNotFail(t *testing.T) {
-	withServer(t, nil, func(t *testing.T, source *embedded.Source) {
-		target := *source.Target()
-		target.Restart = nil
-		chosen := everything
-		chosen.Select = append(checksOfRestarts(t), "config.sweep.stored")
-		chosen.Destructive = true
+func TestOnlyTheStrictSweepComparesTexts(t *testing.T) {
+	b, _ := behaviour.ForLine(line)
+	b.Mutation.Rewrites = []behaviour.Rewrite{{When: `^POST /nacos/v1/ns/service\?`, InResponse: true, Old: `already exists`, New: `exists already`}}
 
-		log := record(t, conformance.Options{Source: fixtures.NewRemote(&target), Sweep: true, Options: chosen})
-		NewWithT(t).Expect(titlesOf(reports.Assemble(log))).To(BeEmpty())
+	withServer(t, []refserver.Option{refserver.WithBehaviour(b)}, func(t *testing.T, source *embedded.Source) {
+		run := reports.Assemble(recordSweep(t, source, "naming.sweep.create-service.v1", "naming.sweep.wording.create-service-v1"))
+		NewWithT(t).Expect(titlesOf(run)).To(ConsistOf("POST /v1/ns/service (again) has another text"))
+	})
+}
+
+func TestSweepPassesOnANodeOfACluster(t *testing.T) {
+	testenv.Long(t)
+	withServer(t, nil, func(t *testing.T, source *embedded.Source) {
+		g := NewWithT(t)
+		run := reports.Assemble(recordSweep(t, kindsOfTargets["a running cluster"](t, source), "sweep"))
+		g.Expect(run.Exit).To(BeZero(), "%q", titlesOf(run))
+		g.Expect(run.Checks).To(ContainElement(And(HaveField("ID", "naming.sweep.register.grpc"), HaveField("Verdict", reports.Pass))))
 	})
 }

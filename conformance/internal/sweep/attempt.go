@@ -130,7 +130,12 @@ func (a *attempt) read(ctx context.Context, c *testCase) {
 		a.observed.Answer = a.readAllPages(ctx, v)
 		return
 	}
-	a.observed.Answer = v.view(a.send(ctx, c.route, c.with.and(c.broken)))
+	a.observe(v, a.send(ctx, c.route, c.with.and(c.broken)))
+}
+
+func (a *attempt) observe(v viewer, answer api.Answer) {
+	a.observed.Answer = v.view(answer)
+	a.observed.Wording = v.wording(answer, a.observed.Answer.Outcome)
 }
 
 // readAllPages returns the entries of all pages. It stops at the first page that is not full, because servers differ beyond the end.
@@ -164,10 +169,16 @@ func (a *attempt) write(ctx context.Context, c *testCase) {
 		return
 	}
 
-	if c.class == racing {
+	switch {
+	case c.inOrder != nil:
+		for _, s := range c.inOrder {
+			a.send(ctx, s.route, s.with)
+			a.wait(ctx, pause)
+		}
+	case c.class == racing:
 		a.race(ctx, c)
-	} else {
-		a.observed.Answer = a.viewer(c.route).view(a.sendBroken(ctx, c.route, c.with, c.broken))
+	default:
+		a.observe(a.viewer(c.route), a.sendBroken(ctx, c.route, c.with, c.broken))
 	}
 	if len(c.reads) == 0 {
 		return
@@ -203,17 +214,14 @@ func (a *attempt) readEffect(ctx context.Context, c *testCase) {
 	}
 }
 
-// race sends the request and its rival. A negative delay sends the rival first.
+// race sends the request and its rival.
 func (a *attempt) race(ctx context.Context, c *testCase) {
 	request := a.prepare(ctx, c.route, c.with, nil)
 	rival := a.prepare(ctx, c.rival.route, c.rival.with, nil)
 	defer a.takeTurn()()
 
 	var both sync.WaitGroup
-	both.Go(func() {
-		poll.Sleep(ctx, -c.delay)
-		request()
-	})
+	both.Go(func() { request() })
 	both.Go(func() {
 		poll.Sleep(ctx, c.delay)
 		rival()

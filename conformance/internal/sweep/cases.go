@@ -41,9 +41,15 @@ type testCase struct {
 	isVariation bool
 	// isExempt is true for a case of exemptions.yaml.
 	isExempt bool
+	// isInvalidSituation is true for a situation of the description that breaks a rule for names.
+	isInvalidSituation bool
+	// isStrict is true for the copy of a case that compares only its wording. Both have the same id, and so the same recording.
+	isStrict bool
 	// rival is sent delay after the request of a race.
 	rival step
 	delay time.Duration
+	// inOrder has the two requests of a race, to record their effect when one follows the other.
+	inOrder []step
 	// caller is nil for the user of the run.
 	caller *caller
 }
@@ -100,6 +106,7 @@ func (l *line) situations(base *testCase) (all []*testCase) {
 		c := l.inState(*base, cmp.Or(s.Given, base.state))
 		c.name = "(" + name + ")"
 		c.with = parseVariables(s.With)
+		c.isInvalidSituation = s.Invalid
 		if s.Reads != nil {
 			c.reads = l.parse(s.Reads)
 		}
@@ -213,23 +220,38 @@ func pairs(base *testCase) (all []*testCase) {
 	return all
 }
 
-// races returns the races that begin with the route of a case. Each is repeated with several delays.
+// races returns the races that begin with the route of a case.
 func (l *line) races(base *testCase) (all []*testCase) {
 	for _, race := range base.route.area.Races {
-		steps := l.parse(race.Steps[:])
-		if len(steps) < 2 || steps[0].route != base.route {
-			continue
+		inState := l.inState(*base, race.Given)
+		if race.Reads != nil {
+			inState.reads = l.parse(race.Reads)
 		}
 
-		for _, delay := range []time.Duration{0, time.Millisecond, 4 * time.Millisecond, 10 * time.Millisecond} {
-			c := l.inState(*base, race.Given)
-			c.name = fmt.Sprintf("%d ms before %q", delay.Milliseconds(), race.Steps[1])
-			c.class = racing
-			c.with = steps[0].with
-			c.rival = steps[1]
-			c.delay = delay
-			all = append(all, c)
+		for i, first := range race.Steps {
+			for _, second := range race.Steps[i+1:] {
+				all = append(all, l.racesOf(inState, first, second)...)
+			}
 		}
+	}
+	return all
+}
+
+// racesOf returns two steps with several delays between them, or nothing if the first step has another route than the case.
+func (l *line) racesOf(base *testCase, first, second string) (all []*testCase) {
+	steps := l.parse([]string{first, second})
+	if len(steps) < 2 || steps[0].route != base.route {
+		return nil
+	}
+
+	for _, delay := range []time.Duration{0, time.Millisecond, 4 * time.Millisecond, 10 * time.Millisecond} {
+		c := *base
+		c.name = fmt.Sprintf("%d ms before %q", delay.Milliseconds(), second)
+		c.class = racing
+		c.with = steps[0].with
+		c.rival = steps[1]
+		c.delay = delay
+		all = append(all, &c)
 	}
 	return all
 }

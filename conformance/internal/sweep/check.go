@@ -37,14 +37,25 @@ func (c *testCase) requirement() string {
 	if c.class == byCaller {
 		return authArea + "." + Area + ".callers"
 	}
+	if c.isStrict {
+		return c.route.area.name + "." + Area + ".wording"
+	}
 	return c.route.area.name + "." + Area + "." + c.route.Name
 }
 
 func (c *testCase) check() string {
-	if c.class == byCaller {
+	if c.class == byCaller || c.isStrict {
 		return c.requirement() + "." + c.route.Name + "-" + c.route.variant
 	}
 	return c.requirement() + "." + c.route.variant
+}
+
+// exchangesEvent returns the name of the events with the requests of a case.
+func (c *testCase) exchangesEvent() string {
+	if c.isStrict {
+		return c.id() + ", for its wording"
+	}
+	return c.id()
 }
 
 // newCheck returns the check that a case belongs to.
@@ -68,7 +79,14 @@ func (s *Sweep) newCheck(example *testCase) engine.Check {
 		check.Rule.Level = reports.Must
 	}
 
-	reason := cmp.Or(s.unrecorded(), fmt.Sprintf("Nacos %s does not accept this request with its default settings", s.Version))
+	withoutCases := "does not accept this request with its default settings"
+	if example.isStrict {
+		check.Rule.Description = "The server should refuse and acknowledge requests with the statuses, codes and texts of Nacos."
+		check.Rule.Tier = "strict"
+		withoutCases = "has no fixed wording for this request"
+	}
+
+	reason := cmp.Or(s.unrecorded(), fmt.Sprintf("Nacos %s %s", s.Version, withoutCases))
 	if cases := s.byCheck[id]; len(cases) > 0 {
 		reason = cmp.Or(s.Excluded, s.obstacleTo(cases[0]))
 		if check.Scenarios[0] == AuthScenario {
@@ -171,7 +189,7 @@ func (e evaluation) decide(h engine.History) {
 
 // evidence returns the exchanges of the last attempt at the failed case, without the repetitions of its reads.
 func (e evaluation) evidence(h engine.History) []reports.Event {
-	exchanges := h.Named(e.failed.id()).Events()
+	exchanges := h.Named(e.failed.exchangesEvent()).Events()
 	exchanges = exchanges[max(0, len(exchanges)-e.requests):]
 
 	switch {

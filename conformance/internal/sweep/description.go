@@ -110,12 +110,16 @@ type situation struct {
 	Reads []string `yaml:"reads"`
 	// Over is "http" for a case that gRPC does not have.
 	Over string `yaml:"over"`
+	// Invalid is true if the request breaks a rule for names.
+	Invalid bool `yaml:"invalid"`
 }
 
-// race has two steps that are sent at the same moment.
+// race has steps that conflict. Every two of them are sent at the same moment.
 type race struct {
-	Given string    `yaml:"given"`
-	Steps [2]string `yaml:"steps"`
+	Given string   `yaml:"given"`
+	Steps []string `yaml:"steps"`
+	// Reads replace the reads of the first operation of a pair.
+	Reads []string `yaml:"reads"`
 }
 
 // description is the whole API.

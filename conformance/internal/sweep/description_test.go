@@ -81,7 +81,7 @@ func TestStepsNameWhatExists(t *testing.T) {
 		steps := slices.Concat(slices.Collect(maps.Values(a.States))...)
 		situations := slices.Collect(maps.Values(a.Stored))
 		for _, race := range a.Races {
-			situations = append(situations, situation{Given: race.Given, Reads: race.Steps[:]})
+			situations = append(situations, situation{Given: race.Given, Reads: slices.Concat(race.Steps, race.Reads)})
 		}
 		for _, op := range a.Operations {
 			situations = append(situations, situation{Given: op.Given, Reads: op.Reads}, situation{Given: op.Needs, Reads: op.Undo})
@@ -132,7 +132,7 @@ func TestRecordingsAndExemptionsFitTheCases(t *testing.T) {
 		}
 
 		unused = slices.DeleteFunc(unused, func(e exemption) bool {
-			return e.Reason != "" && e.holdsFor(l.Release) && slices.ContainsFunc(slices.Collect(maps.Keys(ids)), e.pattern().MatchString)
+			return cmp.Or(e.Reason, e.Defect) != "" && e.holdsFor(l.Release) && slices.ContainsFunc(slices.Collect(maps.Keys(ids)), e.pattern().MatchString)
 		})
 	}
 

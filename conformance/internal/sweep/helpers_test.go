@@ -47,4 +47,4 @@ func observe(t *testing.T, s *Sweep, target *fixtures.Target, cases []*testCase,
 	return attempts
 }
 
-func recordedLines() []string { return []string{"1.4", "2.5", "3.2"} }
+func recordedLines() []string { return []string{"1.4", "2.0", "2.2", "2.5", "3.0", "3.2"} }

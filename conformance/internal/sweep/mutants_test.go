@@ -157,8 +157,9 @@ var unnoticed = map[string]string{
 		`^(register\.grpc|deregister-own|update\.|renew)\S* ignores ephemeral|ignores consistencyType`,
 	"the route has the same value under another name": `^update-partly\.v2 ignores (group|cluster)|^rename-namespace\.v1 ignores namespace`,
 	"it matters only in a cluster":                    `ignores aggregation|^list-members\S+ ignores`,
-	"Nacos has a defect there":                        `^filter-instances\S+ ignores \w*[oO]nly|^list-instances\.v3-client ignores healthyOnly`,
+	"Nacos has a defect there":                        `^filter-instances\S+ ignores \w*[oO]nly|^list-instances\.v3-client ignores healthyOnly|ignores serviceSelector`,
 	"scenarios test it":                               `^renew\S+ does nothing|^publish\.grpc ignores casMd5`,
 	"a gap: the sweep sends it, but compares nothing that it changes": `ignores (srcUser|encryptedDataKey|withInstances|serviceType|detail|schema)|` +
+		`ignores (importer|agent|readerIP|isCheck|patchedHealth)|^list-addresses\S+ ignores healthy|` +
 		`^publish-beta\S+ ignores casMd5|^get-client-copies\S+ ignores namespace|^list-publishers\S+ ignores ip`,
 }

@@ -7,12 +7,12 @@ import (
 	"compress/gzip"
 	"encoding/json"
 	"flag"
+	"maps"
 	"os"
 	"regexp"
 	"slices"
 	"testing"
 	"testing/synctest"
-	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
@@ -21,6 +21,7 @@ import (
 var (
 	serverFlag  = flag.String("server", "", "the URL of a single server with authentication, whose user nacos has the password nacos")
 	consoleFlag = flag.String("console", "", "host:port of its console, since Nacos 3")
+	mysqlFlag   = flag.Bool("mysql", false, "the server has MySQL: record where it differs from the recording with embedded storage")
 	againFlag   = flag.String("again", "^$", "a regular expression for the ids of recorded cases to record again")
 )
 
@@ -39,48 +40,94 @@ func TestRecord(t *testing.T) {
 		t.Fatalf("expected Nacos %s, found %s", l.Version, target.Version)
 	}
 
+	if *mysqlFlag {
+		recordMySQL(t, l, target)
+		return
+	}
+
 	old, renewed := readRecording(l.Version), recording{}
 	again := regexp.MustCompile(*againFlag)
 	var pending []*testCase
 	for _, c := range l.allCases() {
-		switch {
-		case old[c.id()] != nil && !again.MatchString(c.id()):
+		if old[c.id()] != nil && !again.MatchString(c.id()) {
 			renewed[c.id()] = old[c.id()]
-		case c.class == racing:
-			pending = append(pending, c.delayed(time.Second), c.delayed(-time.Second))
-		default:
+		} else {
 			pending = append(pending, c)
 		}
 	}
 
+	maps.Copy(renewed, recordCases(t, l, target, pending))
+	writeRecording(t, l.Version, renewed)
+}
+
+func recordMySQL(t *testing.T, l *line, target *fixtures.Target) {
+	embedded := readRecording(l.Version)
+	cases := slices.DeleteFunc(l.allCases(), func(c *testCase) bool {
+		return !c.route.area.InDatabase || c.class == byCaller || embedded[c.id()] == nil
+	})
+
+	recorded := recordCases(t, l, target, cases)
+	maps.DeleteFunc(recorded, func(id string, observed []observation) bool { return slices.EqualFunc(observed, embedded[id], isSame) })
+	writeRecording(t, l.Version+onMySQL, recorded)
+}
+
+// isSame ignores a wording that no check compares.
+func isSame(a, b observation) bool {
+	if !a.Wording.isDeliberate() && !b.Wording.isDeliberate() {
+		a.Wording = b.Wording
+	}
+	return bytes.Equal(must(json.Marshal(a)), must(json.Marshal(b)))
+}
+
+// recordCases returns nil for a case without a steady answer.
+func recordCases(t *testing.T, l *line, target *fixtures.Target, cases []*testCase) recording {
+	var pending []*testCase
+	for _, c := range cases {
+		if c.class == racing {
+			own := step{route: c.route, with: c.with}
+			pending = append(pending, c.ordered(own, c.rival), c.ordered(c.rival, own))
+		} else {
+			pending = append(pending, c)
+		}
+	}
+
+	renewed := recording{}
+	var unsteady []string
 	steady := observeSteadily(t, &Sweep{confirmed: &confirmed{line: l}}, target, pending)
 	for _, c := range pending {
 		observed, isSteady := steady[c]
 		switch {
 		case !isSteady:
 			t.Errorf("%s has another result each time", c.id())
-			renewed[c.id()] = nil
+			unsteady = append(unsteady, c.id())
 		case observed.Blocked != "" || observed.Answer.Outcome == unanswered:
 			t.Logf("%s is left out: %+v", c.id(), observed)
-			renewed[c.id()] = nil
+			unsteady = append(unsteady, c.id())
 		default:
 			renewed[c.id()] = append(renewed[c.id()], observed)
 		}
 	}
 
+	for _, id := range unsteady {
+		renewed[id] = nil
+	}
+	return renewed
+}
+
+func writeRecording(t *testing.T, name string, recorded recording) {
 	var file bytes.Buffer
 	zipped := must(gzip.NewWriterLevel(&file, gzip.BestCompression))
-	must(zipped.Write(must(json.Marshal(renewed))))
+	must(zipped.Write(must(json.Marshal(recorded))))
 	zipped.Close()
-	if err := os.WriteFile(recordingFile(l.Version), file.Bytes(), 0o644); err != nil {
+	if err := os.WriteFile(recordingFile(name), file.Bytes(), 0o644); err != nil {
 		t.Fatal(err)
 	}
 }
 
-// delayed returns a race whose requests are sent one after the other.
-func (c *testCase) delayed(delay time.Duration) *testCase {
+// ordered returns a race whose requests are sent one after the other.
+func (c *testCase) ordered(first, second step) *testCase {
 	ordered := *c
-	ordered.delay = delay
+	ordered.inOrder = []step{first, second}
 	return &ordered
 }
 
@@ -95,7 +142,7 @@ func observeSteadily(t *testing.T, s *Sweep, target *fixtures.Target, cases []*t
 		t.Logf("round %d has %d cases", round, len(cases))
 		attempts := observe(t, s, target, cases, round > 1)
 		cases = slices.DeleteFunc(slices.Clone(cases), func(c *testCase) bool {
-			isSteady := bytes.Equal(must(json.Marshal(attempts[c].observed)), must(json.Marshal(before[c].observed)))
+			isSteady := isSame(attempts[c].observed, before[c].observed)
 			if isSteady {
 				steady[c] = attempts[c].observed
 			}

@@ -4,23 +4,35 @@ import (
 	"compress/gzip"
 	"encoding/json"
 	"fmt"
+	"io/fs"
 	"maps"
 	"regexp"
 	"slices"
 	"sync"
 
+	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
 // recording has what an official release has done, by the ids of the cases. TestRecord writes it.
 type recording map[string][]observation
 
-func recordingFile(version string) string { return "recorded/" + version + ".json.gz" }
+// onMySQL ends the name of a recording that has only the cases in which a release with MySQL differs from one with embedded storage.
+const onMySQL = "-mysql"
+
+func recordingFile(name string) string { return "recorded/" + name + ".json.gz" }
+
+// KnowsMySQL reports whether the release of a line was also recorded with MySQL.
+func KnowsMySQL(line string) bool {
+	recorded, _ := release.Find(line)
+	_, err := fs.Stat(files, recordingFile(recorded.Version+onMySQL))
+	return err == nil
+}
 
 // readRecording returns an empty recording for a release that has none.
-func readRecording(version string) recording {
+func readRecording(name string) recording {
 	recorded := recording{}
-	file, err := files.Open(recordingFile(version))
+	file, err := files.Open(recordingFile(name))
 	if err != nil {
 		return recorded
 	}
@@ -31,7 +43,7 @@ func readRecording(version string) recording {
 		err = json.NewDecoder(unzipped).Decode(&recorded)
 	}
 	if err != nil {
-		panic(fmt.Sprintf("read the embedded answers of Nacos %s: %v", version, err))
+		panic(fmt.Sprintf("read the embedded answers of Nacos %s: %v", name, err))
 	}
 	return recorded
 }
@@ -40,10 +52,14 @@ func readRecording(version string) recording {
 type exemption struct {
 	// Cases is a regular expression for the start of their ids.
 	Cases string `yaml:"cases"`
+	// Defect is an id of the catalogue, which then has the releases and the reason.
+	Defect string `yaml:"defect"`
 	// Releases is a range, empty for all.
 	Releases string `yaml:"releases"`
 	// Properties are not compared. Without any, the cases only need an answer.
 	Properties []string `yaml:"properties"`
+	// Wording is true if only the strict tier leaves the cases out.
+	Wording bool `yaml:"wording"`
 	// Unsent is true for cases that may harm the release.
 	Unsent bool   `yaml:"unsent"`
 	Reason string `yaml:"reason"`
@@ -52,6 +68,12 @@ type exemption struct {
 func (e exemption) pattern() *regexp.Regexp { return regexp.MustCompile("^(" + e.Cases + ")") }
 
 func (e exemption) holdsFor(r release.Release) bool {
+	if e.Defect != "" {
+		areas, _ := requirements.Load() // the plan reports the error
+		return slices.ContainsFunc(requirements.Defects(areas), func(d requirements.Defect) bool {
+			return d.ID == e.Defect && d.Affects(r.Version)
+		})
+	}
 	return e.Releases == "" || release.MustRange(e.Releases).Contains(r)
 }
 
@@ -59,6 +81,13 @@ func (e exemption) holdsFor(r release.Release) bool {
 func (e exemption) apply(c *testCase, recorded []observation) []observation {
 	if e.Unsent {
 		return nil
+	}
+
+	if e.Wording {
+		for i := range recorded {
+			recorded[i].Wording = wording{}
+		}
+		return recorded
 	}
 
 	c.isExempt = c.isExempt || len(e.Properties) == 0
@@ -89,6 +118,14 @@ func confirmedOn(name string) *confirmed {
 
 func confirm(l *line) *confirmed {
 	all := &confirmed{line: l, recorded: readRecording(l.Version), byCheck: map[string][]*testCase{}}
+	for id, observed := range readRecording(l.Version + onMySQL) {
+		if len(observed) == 0 { // the case gets no steady answer there
+			all.recorded[id] = nil
+		} else if len(all.recorded[id]) > 0 {
+			all.recorded[id] = append(all.recorded[id], observed...)
+		}
+	}
+
 	exempt := map[*regexp.Regexp]exemption{}
 	for _, e := range mustRead[[]exemption]("exemptions") {
 		if e.holdsFor(l.Release) {
@@ -112,10 +149,21 @@ func confirm(l *line) *confirmed {
 					all.recorded[id] = e.apply(c, all.recorded[id])
 				}
 			}
-			if len(all.recorded[id]) > 0 {
-				all.byCheck[c.check()] = append(all.byCheck[c.check()], c)
-			}
+			all.add(c)
 		}
 	}
 	return all
+}
+
+// add gives a recorded case to its checks.
+func (l *confirmed) add(c *testCase) {
+	recorded := l.recorded[c.id()]
+	if len(recorded) == 0 {
+		return
+	}
+
+	l.byCheck[c.check()] = append(l.byCheck[c.check()], c)
+	if strict := c.strictCopy(recorded); strict != nil {
+		l.byCheck[strict.check()] = append(l.byCheck[strict.check()], strict)
+	}
 }

@@ -136,7 +136,10 @@ func (c *storedCopy) isLost(ctx context.Context) bool {
 }
 
 func (s *Sweep) obstacleToItem(item storedItem) string {
-	reason := cmp.Or(s.unrecorded(), s.Excluded, s.NoStorage)
+	reason := cmp.Or(s.unrecorded(), s.Excluded, s.NoStorage, s.changingSetting(item.testCase))
+	if s.IsCluster {
+		reason = cmp.Or(reason, "the check restarts a single server")
+	}
 	if !slices.Contains(restartsConfirmed, s.Options.Line) {
 		reason = cmp.Or(reason, "the check was not confirmed on Nacos "+s.Version)
 	}

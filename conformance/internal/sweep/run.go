@@ -238,6 +238,9 @@ func (a *attempt) try(ctx context.Context, c *testCase, record func(*testCase, *
 	if c.class == malformed || c.class == byCaller {
 		own.observed.Answer.Facts = nil
 	}
+	if c.class == byCaller {
+		own.observed.Wording = wording{}
+	}
 	if ctx.Err() == nil {
 		record(c, own)
 	}

@@ -19,6 +19,9 @@ func (s *Sweep) obstacleTo(c *testCase) string {
 	if c.route.api == consoleAPI && !s.HasConsole {
 		return noConsole
 	}
+	if reason := s.obstacleInDeployment(c); reason != "" {
+		return reason
+	}
 	if !s.MayLeaveData && !c.isHarmless() {
 		return onlyDisposable
 	}
@@ -38,6 +41,10 @@ func (s *Sweep) harmOf(step step) string {
 	}
 
 	r := step.route
+	if reason := s.Forbidden[string(harm.ManyServices)]; reason != "" && r.area.name == namingArea {
+		return reason
+	}
+
 	if overHTTP := s.steps[r.Name]; r.api == grpcAPI && overHTTP != nil {
 		r = overHTTP
 	}
@@ -47,7 +54,7 @@ func (s *Sweep) harmOf(step step) string {
 // isHarmless reports whether a case may be sent to a server that outlasts the run.
 func (c *testCase) isHarmless() bool {
 	r := c.route
-	if slices.ContainsFunc(c.requests(), func(s step) bool { return s.route.Lasts }) {
+	if c.sends(func(r *route) bool { return r.Lasts }) {
 		return false
 	}
 	if !r.isWrite() {
@@ -62,6 +69,11 @@ func (c *testCase) isHarmless() bool {
 
 	// Deregistering a persistent instance that does not exist can stop Raft.
 	if r.Given == "persistent" && c.state == "" && r.Undo == nil {
+		return false
+	}
+
+	// The metadata that an operator sets just after a deregistration never expires.
+	if c.class == racing && r.Item == api.InstanceItem && !c.rival.route.isForClients() {
 		return false
 	}
 

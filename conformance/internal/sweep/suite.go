@@ -29,6 +29,8 @@ type Options struct {
 	// OtherDatabase is why the checks of data in the database do not apply, or empty.
 	OtherDatabase string
 	HasConsole    bool
+	IsCluster     bool
+	Settings      fixtures.Settings
 	// MayLeaveData is true if the server ends with the run, or the user allows destructive checks.
 	MayLeaveData bool
 	// Forbidden has the kinds of writes that would harm the server, each with the reason.
@@ -68,7 +70,7 @@ const (
 	timeLimit = 5 * time.Minute
 )
 
-// Suite returns a scenario for each kind of data, and two checks for each route: for its cases, and for its callers.
+// Suite returns a scenario for each kind of data, and checks for each route: for its cases, their wording, and its callers.
 func (s *Sweep) Suite() engine.Suite[*fixtures.Target] {
 	suite := engine.Suite[*fixtures.Target]{Area: Area}
 	for _, a := range described().areas {
@@ -84,6 +86,9 @@ func (s *Sweep) Suite() engine.Suite[*fixtures.Target] {
 
 	for _, r := range described().routes {
 		suite.Checks = append(suite.Checks, s.newCheck(&testCase{route: r}))
+		if r.Shows == nil {
+			suite.Checks = append(suite.Checks, s.newCheck(&testCase{route: r, isStrict: true}))
+		}
 		if r.Access != anybody {
 			suite.Checks = append(suite.Checks, s.newCheck(&testCase{route: r, class: byCaller}))
 		}
@@ -126,10 +131,15 @@ func (r *run) record(ctx context.Context, cases []*testCase, rec *engine.Recorde
 		// The exchanges of all cases would make the log ten times as large.
 		if a.isPatient && a.differs(c) {
 			for _, x := range a.exchanges {
-				rec.Record(reports.KindRequest, c.id(), x.sent, x.received, x.data)
+				rec.Record(reports.KindRequest, c.exchangesEvent(), x.sent, x.received, x.data)
 			}
 		}
-		rec.Fact(c.check(), attemptEvent{Case: c.name, Observed: a.observed, IsSlow: a.isSlow, Requests: len(a.exchanges)})
+
+		observed := a.observed
+		if !c.isStrict {
+			observed.Wording = wording{}
+		}
+		rec.Fact(c.check(), attemptEvent{Case: c.name, Observed: observed, IsSlow: a.isSlow, Requests: len(a.exchanges)})
 	})
 	return nil
 }

@@ -13,9 +13,10 @@ import (
 // observation is what a server has done in one attempt at a case.
 type observation struct {
 	// Blocked is the route of a step that has failed to create the state. Answer is then the view of that step.
-	Blocked string `json:"blocked,omitempty"`
-	Answer  view   `json:"answer"`
-	Reads   []view `json:"reads,omitempty"`
+	Blocked string  `json:"blocked,omitempty"`
+	Answer  view    `json:"answer"`
+	Wording wording `json:"wording,omitzero"`
+	Reads   []view  `json:"reads,omitempty"`
 }
 
 // difference is why a server fails a case.
@@ -26,9 +27,10 @@ type difference struct {
 	cause reports.Deviation
 }
 
-// difference returns nil if the observation fits one of the recorded ones. A race has one for each order.
+// difference returns nil if the observation fits one of the recorded ones. A race has one for each order, and other cases can
+// have one for each database. The difference is from the first.
 func (c *testCase) difference(found observation, recorded []observation) (d *difference) {
-	for _, expected := range recorded {
+	for _, expected := range slices.Backward(recorded) {
 		d = c.differenceFrom(found, expected)
 		if d == nil {
 			return nil
@@ -49,6 +51,10 @@ func (c *testCase) differenceFrom(found, nacos observation) *difference {
 		return c.wrongOutcome(found, nacos)
 	case found.Answer.Outcome == noRoute && c.name == ordinaryCase:
 		return c.wrongOutcome(found, nacos)
+	case c.isStrict && isAccepted != nacosAccepts:
+		return c.wrongOutcome(found, nacos)
+	case c.isStrict:
+		return c.wrongWording(found.Wording, nacos.Wording)
 	case c.class == malformed || c.isExempt:
 		return nil
 	case c.class == byCaller:

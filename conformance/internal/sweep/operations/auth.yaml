@@ -53,6 +53,8 @@ operations:
     parameters: [username, password]
     reads: [reload, list-users, login]
     undo: [delete-user]
+    cases:
+      again: {given: user, with: "password={secret}-new"}
   - name: delete-user
     access: admin
     item: user

@@ -19,6 +19,7 @@ parameters:
   effect: {as: {grpc: additionMap.effect, v3: "", console: ""}, ordinary: new-effect, limit: 32}
   schema: {as: {grpc: additionMap.schema, v3: "", console: ""}, ordinary: new-schema}
   srcUser: {as: {v1: src_user, grpc: additionMap.src_user}, unusual: [somebody]}
+  importer: {as: {all: src_user, console: srcUser}, unusual: [somebody]}
   encryptedDataKey: {as: {grpc: additionMap.encryptedDataKey}, unusual: [key]}
   casMd5: {as: {all: "header:casMd5", grpc: casMd5}, unusual: [""]}
   betaIps: {as: {all: "header:betaIps", grpc: additionMap.betaIps}, ordinary: 127.1.0.2, valid: ["127.1.0.2,127.1.0.3"]}
@@ -43,12 +44,14 @@ parameters:
       - "{group}/{dataId}|old format|.meta.yml|{group}.{dataId}.app=imported"
       - "$|stray|a|{group}/unlisted|a"
       - "$\n- {dataId: missing, group: {group}, type: text}"
-    malformed: [<absent>, "stray|a", ".metadata.yml|metadata: []", ".metadata.yml|metadata:\n- {dataId: a}", ".meta.yml|a"]
+    malformed: [<absent>, "stray|a", ".metadata.yml|metadata: []", ".metadata.yml|metadata:\n- {dataId: a}", ".metadata.yml|metadata:\n- {group: a}",
+      ".metadata.yml|metadata:\n- {dataId: a, group: a}", ".meta.yml|a"]
   clones:
     as: {all: "body:"}
     ordinary: '[{"cfgId":"{configId}","dataId":"{copy}","group":"{group}","configId":"{configId}","targetDataId":"{copy}","targetGroupName":"{group}"}]'
     # Not [null]: without any id, a server can clone a whole namespace.
-    malformed: ["[]", "{", '[{"cfgId":"{configId}","configId":"{configId}"}]']
+    malformed: ["[]", "{", '[{"cfgId":"{configId}","configId":"{configId}"}]',
+      '[{"cfgId":"{configId}","configId":"{configId}"},{"cfgId":"{configId}","configId":"{configId}"}]']
   copy: {ordinary: "tck-copy_{id}"}
   search: {ordinary: blur, valid: [accurate]}
   dataIdPattern: {as: {all: dataId}, kind: pattern, ordinary: "", valid: ["tck-c_{id}", "tck-c_*", "tck-d-*", "*_x", "tck-*{id}", "*", tck-c]}
@@ -85,6 +88,8 @@ states:
   gray: [*old, publish-gray]
   history: [*old, pause, publish content=second, pause, publish content=third, get-config-details, list-history]
   listened: [*old, pause, listen]
+  listenedInDefault: [publish namespace=<absent> content=old, pause, listen namespace=<absent>]
+  dotted: [publish dataId=$.yaml]
   quota: [set-capacity]
   twins:
     - publish dataId=tck-z_{id} type=json
@@ -198,25 +203,26 @@ operations:
       v1: POST /v1/cs/configs?import=true&namespace={namespace}
       v3: POST /v3/admin/cs/config/import?namespaceId={namespace}
       console: POST /v3/console/cs/config/import?namespaceId={namespace}
-    parameters: [policy, archive]
+    parameters: [policy, archive, importer]
     needs: namespace
     given: config
     reads: *configReads
     undo: [delete-config]
-    cases: &unknownNamespace
-      into an unknown namespace: {with: "namespace=tck-sweep-{space}"}
+    cases:
+      into an unknown namespace: &unknownNamespace {with: "namespace=tck-sweep-{space}"}
   - name: clone-config
     access: write
     routes:
       v1: POST /v1/cs/configs?clone=true&tenant={namespace}
       v3: POST /v3/admin/cs/config/clone?namespaceId={namespace}
       console: POST /v3/console/cs/config/clone?targetNamespaceId={namespace}&namespaceId={namespace}
-    parameters: [policy, clones]
+    parameters: [policy, clones, importer]
     needs: namespace
     given: copied
     reads: [get-config, "get-config-details dataId={copy}"]
     undo: ["delete-config dataId={copy}"]
-    cases: *unknownNamespace
+    cases:
+      into an unknown namespace: *unknownNamespace
   - name: listen
     access: read
     routes: {grpc: "ConfigBatchListenRequest?listen=true"}
@@ -316,6 +322,8 @@ operations:
     parameters: [exportedIds, dataIdPattern, groupPattern, appFilter]
     pairs: [dataIdPattern, groupPattern, appFilter]
     given: twins
+    cases:
+      of a name with a dot: {given: dotted}
   - name: list-history
     access: read
     routes: {v1: "GET /v1/cs/history?search=accurate", v2: GET /v2/cs/history/list, v3: GET /v3/admin/cs/history/list, console: GET /v3/console/cs/history/list}
@@ -350,6 +358,7 @@ operations:
     given: listened
     cases:
       of all namespaces: {with: namespace=<absent> all=true}
+      of the default namespace: {given: listenedInDefault, with: namespace=<absent>}
   - name: get-client-copies
     access: admin
     routes: {v1: GET /v1/cs/metrics/current, v1-cluster: GET /v1/cs/metrics/cluster, v3: GET /v3/admin/cs/metrics/ip, v3-cluster: GET /v3/admin/cs/metrics/cluster}
@@ -368,6 +377,11 @@ operations:
     lasts: true
 
 races:
+  - given: identified
+    steps: [delete-config, delete-config-by-id, publish content=c, "publish.grpc content=d casMd5={md5}", describe-config, publish-beta]
+    reads: [get-config, get-config-details]
+  - {given: beta, steps: [delete-beta, publish-beta, publish content=e]}
+  - {given: beta, steps: [publish-beta content=a, publish-beta content=b]}
   - {given: config, steps: [publish content=a, publish content=b]}
   - {given: config, steps: [delete-config, "publish dataId={copy}"]}
   - {given: listened, steps: [stop-listening, listen connection=b]}

@@ -11,9 +11,11 @@
   reason: Nacos ignores all but the first 72 bytes of a password.
 - cases: update-partly\S+ .*without weight
   properties: [weight]
-  reason: The defect first-partial-update-resets-weight.
+  defect: first-partial-update-resets-weight
 - cases: list-instances\.v3-client .*healthyOnly=true
-  reason: The defect healthy-only-ignored.
+  defect: healthy-only-ignored
+- cases: list-services\S+ with selector
+  defect: service-selector-ignored
 - cases: (import|clone)-config
   properties: [succCount, skipCount]
   reason: The defect skipped-import-counted.
@@ -23,9 +25,50 @@
   releases: "3.2"
   reason: With its embedded database, Nacos exports nothing for a data id that has _ in it.
 - cases: (register|create-service)\S+ with (\d+ characters as )?(namespaceId|groupName|serviceName)
-  releases: "1.4"
+  releases: ..2.0
   unsent: true
   reason: Nacos stores a service in a file with its name, which the file system may not allow.
 - cases: list-(users|roles|permissions)
   releases: "1.4"
   reason: Nacos ignores most filters of these lists.
+- cases: list-publishe\S+ \(of .*a batch
+  defect: batch-publisher-unlisted
+- cases: update\.\S+ \(persistent
+  unsent: true
+  defect: persistent-metadata-stays
+- cases: list-subscribing-clients
+  defect: subscribers-need-address
+- cases: publish-beta\S+ (\(again|\d+ ms before)
+  properties: [betaIps]
+  defect: beta-keeps-addresses
+- cases: get-(history|previous)\S+ (\(in another namespace|with.* tenant)
+  releases: ..2.0
+  reason: Nacos shows the history of other namespaces.
+- cases: list-subscribers\S+ with pageNo=2$
+  releases: "2.0"
+  properties: [count]
+  reason: Nacos counts no subscribers for a page beyond the end.
+- cases: update\S+ \d+ ms before "(update-partly|\w+-metadata)
+  reason: Nacos reads the old values before it writes, so one of the two changes can be lost.
+- cases: \S+ \d+ ms before "(update-partly|\w+-metadata)
+  releases: "1.4"
+  reason: Nacos writes the whole instance back, so it can also undo a registration or a deregistration.
+- cases: delete-service\S+ \d+ ms before "update-service
+  reason: Nacos looks for the service before it writes, so the update can bring it back.
+
+# The reference server differs from the release in these details, on which no client depends.
+- cases: get-beta\.v1
+  releases: 2.0..2.2
+  properties: [lastModified]
+  reason: Only these releases show the time of a beta.
+- cases: (get-service|list-cluster)\.v1 with serviceName=" ?"
+  wording: true
+  reason: The error for a blank name has the default group in it.
+- cases: \S+\.grpc with \S+=" "|publish\.grpc with .*additionMap
+  releases: "2.2"
+  wording: true
+  reason: A space counts as no value, and a refused publication has the code 500 in place of 400.
+- cases: import-config\.console with file=(stray|.*without metadata)
+  releases: "3.2"
+  wording: true
+  reason: An archive without metadata is refused with status 500 in place of 200.

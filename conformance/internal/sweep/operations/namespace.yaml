@@ -1,7 +1,7 @@
 inDatabase: true
 
 parameters:
-  namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-n_{id}", valid: [$-x, $_x], unusual: [$*, $%, "$'"]}
+  namespace: {as: {all: namespaceId}, names: true, ordinary: "tck-n_{id}", valid: [$-x, $_x], unusual: [$*, $%, "$'"], malformed: [""]}
   # Without an id, Nacos would choose one that the run could not delete.
   newId: {as: {all: namespaceId, v1: customNamespaceId, console: customNamespaceId}, ordinary: "{namespace}"}
   name: {as: {all: namespaceName}, ordinary: "tck-new-{id}", valid: [$ 中文, "$'", <128>], invalid: [$@, $*], malformed: [<absent>, ""]}
@@ -24,8 +24,8 @@ operations:
       again: {given: namespace}
       beside a similar id: {given: namespace, with: "namespace=tck-n-{id}"}
       with the longest id: {with: namespace=<64>}
-      with too long an id: {with: namespace=<129>}
-      with a wildcard in the id: {with: namespace=$*}
+      with too long an id: {with: namespace=<129>, invalid: true}
+      with a wildcard in the id: {with: namespace=$*, invalid: true}
   - name: rename-namespace
     access: admin
     routes: {v1: "PUT /v1/console/namespaces?namespace={namespace}", v2: PUT /v2/console/namespace, v3: PUT /v3/admin/core/namespace, console: PUT /v3/console/core/namespace}
@@ -60,7 +60,8 @@ operations:
     showsOthers: true
 
 races:
-  - {given: namespace, steps: [rename-namespace, delete-namespace]}
+  - {given: namespace, steps: [rename-namespace, delete-namespace, create-namespace]}
+  - {given: namespace, steps: [rename-namespace, "rename-namespace newName=tck-other-{id} namespaceDesc=other"]}
   - {steps: [create-namespace, "create-namespace name=tck-other-{id} namespaceDesc=other"]}
 
 stored:

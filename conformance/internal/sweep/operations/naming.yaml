@@ -33,6 +33,20 @@ parameters:
   beat:
     kind: json
     valid: ['{"ip":"{ip}","port":{port},"cluster":"{cluster}","serviceName":"{group}@@{service}","weight":1,"metadata":{"zone":"beat"}}']
+    unusual: ['{"ip":"{ip}","port":{port}}']
+  agent: {as: {all: "", v1: "header:User-Agent"}, valid: ["Nacos-Java-Client:v1.4.1"], malformed: ["Nacos-Java-Client:v0.9.0", "Nacos-Java-Client:vx"]}
+  isCheck: {as: {all: "", v1: isCheck}, malformed: ["true"]}
+  readerIP: {as: {all: "", v1: clientIP}, valid: ["{address}"], malformed: [x]}
+  patchedHealth: {as: {all: "", v1: healthy}, valid: ["true"], malformed: [maybe]}
+  serviceSelector:
+    as: {all: "", v1: selector}
+    kind: json
+    unusual:
+      - '{"type":"label","expression":"INSTANCE.metadata.zone = old"}'
+      - '{"type":"label","expression":"INSTANCE.metadata.zone = none"}'
+      - '{"type":"label","expression":"SERVICE.metadata.zone = new"}'
+    malformed: ['{"type":"none","expression":""}', '{"type":"label","expression":""}', '{"type":"label","expression":"a=b"}']
+  searchedNamespace: {as: {all: namespaceId}, ordinary: "{namespace}", malformed: [<absent>]}
   clusters: {as: {all: clusterName, v1: clusters, grpc: cluster}, kind: pattern, ordinary: east, valid: [west, "east,west", East, eas, "", <absent>]}
   subscribedClusters: {as: {all: clusters}, ordinary: "", valid: [east, west, "east,west"]}
   healthyOnly: {kind: boolean, ordinary: "false", valid: ["true"]}
@@ -86,6 +100,7 @@ states:
     - pause
     - deregister ephemeral=false port=12
   connected: [register.grpc weight=2]
+  batch: [register-batch]
   subscribed: [register, subscribe]
   clients: [register.grpc, "register port=12 metadata={lasting}", subscribe, subscribe connection=b, subscribe connection=c]
   twins:
@@ -168,7 +183,7 @@ operations:
   - name: update
     access: write
     routes: {v1: PUT /v1/ns/instance, v2: PUT /v2/ns/instance, v3: PUT /v3/admin/ns/instance, console: PUT /v3/console/ns/instance}
-    parameters: [namespace, group, service, cluster, ip, port, ephemeral, weight, enabled, metadata]
+    parameters: [namespace, group, service, cluster, ip, port, ephemeral, weight, enabled, metadata, agent]
     pairs: [weight, enabled, metadata]
     given: instances
     reads: *instanceReads
@@ -178,7 +193,7 @@ operations:
   - name: update-partly
     access: write
     routes: {v1: PATCH /v1/ns/instance, v2: "PATCH /v2/ns/instance?serviceName={groupedService}&cluster={cluster}", v3: PUT /v3/admin/ns/instance/partial}
-    parameters: [namespace, group, service, cluster, ip, port, weight, enabled, metadata]
+    parameters: [namespace, group, service, cluster, ip, port, weight, enabled, metadata, patchedHealth]
     pairs: [weight, enabled, metadata]
     given: instances
     reads: *instanceReads
@@ -285,8 +300,8 @@ operations:
       v3-client: GET /v3/client/ns/instance/list
       v3: GET /v3/admin/ns/instance/list
       grpc: ServiceQueryRequest
-    parameters: [namespace, group, service, clusters, healthyOnly]
-    pairs: [clusters, healthyOnly]
+    parameters: [namespace, group, service, clusters, healthyOnly, agent, readerIP, isCheck]
+    pairs: [clusters, healthyOnly, agent]
     given: twins
   - name: get-instance
     access: read
@@ -329,7 +344,7 @@ operations:
   - name: list-services
     access: read
     routes: {v1-client: GET /v1/ns/service/list, v2: GET /v2/ns/service/list, grpc: ServiceListRequest}
-    parameters: [namespace, group, pageNo, pageSize]
+    parameters: [namespace, group, serviceSelector, pageNo, pageSize]
     pairs: *page
     given: twins
   - name: summarize-services
@@ -340,8 +355,8 @@ operations:
     given: twins
   - name: search-services
     access: read
-    routes: {v1: "GET /v1/ns/service/names?namespaceId={namespace}"}
-    parameters: [expr]
+    routes: {v1: GET /v1/ns/service/names}
+    parameters: [searchedNamespace, expr]
     given: twins
   - name: list-subscribers
     access: read
@@ -356,6 +371,9 @@ operations:
     given: clients
     cases:
       of an instance of HTTP: {with: port=12}
+      of an instance of a batch: {given: batch, with: port=12}
+      of a port that a batch lacks: {given: batch}
+      of an address that a batch lacks: {given: batch, with: ip=127.1.0.9 port=12}
   - name: list-subscribing-clients
     access: read
     routes: {v2: GET /v2/ns/client/service/subscriber/list, v3: GET /v3/admin/ns/client/service/subscriber/list}
@@ -376,6 +394,8 @@ operations:
     routes: {v2: GET /v2/ns/client/publish/list, v3: GET /v3/admin/ns/client/publish/list}
     parameters: [clientId]
     given: clients
+    cases:
+      of a batch: {given: batch}
   - name: list-subscribed
     access: admin
     routes: {v2: GET /v2/ns/client/subscribe/list, v3: GET /v3/admin/ns/client/subscribe/list}
@@ -383,13 +403,19 @@ operations:
     given: clients
 
 races:
+  - given: instances
+    steps: [deregister, register weight=5, update weight=6, update-partly weight=7, update-metadata, delete-metadata, beat, renew]
+  - given: service
+    steps: [delete-service, update-service, create-service protectThreshold=0.75]
+  - given: connected
+    steps: [deregister-own, register.grpc weight=5, register-batch]
   - {given: instances, steps: [register weight=5, register weight=6 metadata=<absent>]}
-  - {given: instances, steps: [deregister, register]}
   - {given: instances, steps: [deregister, deregister port=12]}
   - {given: instances, steps: [update weight=5, update weight=6 metadata=<absent>]}
   - {given: instances, steps: [update, update port=12]}
   - {given: connected, steps: [deregister-own, register.grpc port=12 connection=b]}
   - {steps: [register, register port=12]}
+  - {steps: [create-service, create-service protectThreshold=1 metadata=<absent>]}
   - {given: service, steps: [update-service, update-service protectThreshold=1 metadata=<absent>]}
   - {given: subscribed, steps: [unsubscribe, subscribe connection=b]}
   - {given: instances, steps: [subscribe, subscribe connection=b]}

@@ -1,6 +1,7 @@
 # The answers of these operations are about the whole server, so only the presence of some properties is compared.
 parameters:
   onlyStatus: {kind: boolean, ordinary: "false"}
+  healthy: {kind: boolean}
   detail: {kind: boolean}
   keyword: {as: {v2: address, v3: address}, malformed: [none, "1"]}
   state: {as: {v1: "", console: ""}, kind: word, valid: [UP, DOWN]}
@@ -40,6 +41,7 @@ operations:
   - name: list-addresses
     access: admin
     routes: {v1: GET /v1/core/cluster/simple/nodes, v1-naming: GET /v1/ns/operator/servers}
+    parameters: [healthy]
     shows: []
   - name: get-metrics
     access: admin

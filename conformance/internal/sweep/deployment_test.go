@@ -1,0 +1,59 @@
+package sweep
+
+import (
+	"testing"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/harm"
+)
+
+func TestEachSettingHasARow(t *testing.T) {
+	for _, name := range fixtures.SettingNames() {
+		if _, hasRow := affectedBy[name]; !hasRow && name != fixtures.FunctionMode {
+			t.Errorf("expected a row for the setting %s in affectedBy", name)
+		}
+	}
+}
+
+func TestDeploymentLeavesOutOnlyWhatItAffects(t *testing.T) {
+	const (
+		overHTTP   = "register.v2 in its ordinary form"
+		overGRPC   = "register.grpc in its ordinary form"
+		service    = "create-service.v1 in its ordinary form"
+		config     = "publish.v2 in its ordinary form"
+		variation  = "publish.v2 with type=yaml"
+		badContent = "publish.v2 without content"
+	)
+	changed := func(name string) Options {
+		return Options{Settings: fixtures.Settings{Changed: map[string]string{name: "false"}}}
+	}
+
+	cases := map[string]*testCase{}
+	for _, c := range newLine("2.5").allCases() {
+		cases[c.id()] = c
+	}
+
+	for name, test := range map[string]struct {
+		options       Options
+		sent, leftOut string
+	}{
+		"a switch without an effect": {changed("lightBeatEnabled"), overHTTP, ""},
+		"no pushes":                  {changed("pushEnabled"), service, overGRPC},
+		"no checks of parameters":    {changed("nacos.core.param.check.enabled"), variation, badContent},
+		"only configurations":        {Options{Settings: fixtures.Settings{FunctionMode: "config"}}, config, service},
+		"instances in a cluster":     {Options{IsCluster: true}, overGRPC, overHTTP},
+		"a running cluster":          {Options{IsCluster: true}, config, variation},
+		"a cluster of the run":       {Options{IsCluster: true, MayLeaveData: true}, variation, badContent},
+		"a risk of many services":    {Options{Forbidden: map[string]string{string(harm.ManyServices): "risk"}}, config, service},
+	} {
+		test.options.Line = "2.5"
+		s := New(test.options)
+
+		if reason := s.obstacleTo(cases[test.sent]); reason != "" {
+			t.Errorf("%s: %s is left out: %s", name, test.sent, reason)
+		}
+		if test.leftOut != "" && s.obstacleTo(cases[test.leftOut]) == "" {
+			t.Errorf("%s: %s is sent", name, test.leftOut)
+		}
+	}
+}

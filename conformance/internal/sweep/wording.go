@@ -1,0 +1,90 @@
+package sweep
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"regexp"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// wording is how a server refuses a request or acknowledges a write. Only the strict tier compares it.
+type wording struct {
+	// Status is 0 over gRPC.
+	Status int    `json:"status,omitempty"`
+	Code   int    `json:"code,omitempty"`
+	Text   string `json:"text,omitempty"`
+}
+
+// longNumber matches ids and times.
+var longNumber = regexp.MustCompile(`\d{11,}`)
+
+// wording returns the zero value for a successful read.
+func (v viewer) wording(a api.Answer, result outcome) wording {
+	const longestText = 200
+	if result == accepted && !v.route.isWrite() {
+		return wording{}
+	}
+
+	body := decode(v.names.Replace(a.Body))
+	code, _ := body["code"].(float64)
+	errorCode, _ := body["errorCode"].(float64)
+
+	text := fmt.Sprint(scalar(body["message"]), " ", scalar(body[wholeBody]))
+	text = longNumber.ReplaceAllString(strings.TrimSpace(text), "{number}")
+	return wording{Status: a.Status, Code: int(cmp.Or(code, errorCode)), Text: plaintext.Cut(text, longestText)}
+}
+
+// scalar returns "" for all values but texts and booleans.
+func scalar(value any) any {
+	switch value.(type) {
+	case string, bool:
+		return value
+	}
+	return ""
+}
+
+// fromJava matches the texts that the JVM, a framework or a database has written, which change with their versions.
+var fromJava = regexp.MustCompile(`(?i)exception|java\.|com\.alibaba|org\.spring|SQL|JSON|<html|<!doctype|` +
+	`For input string|empty String|Failed to convert|near index|(from|to)Index`)
+
+// isDeliberate reports whether Nacos itself has chosen the wording.
+func (w wording) isDeliberate() bool {
+	isCrash := w.Status >= http.StatusInternalServerError || w.Code == http.StatusInternalServerError
+	return w != wording{} && !isCrash && !fromJava.MatchString(w.Text)
+}
+
+// strictCopy returns the case that compares only the wording, or nil if the recorded answers set no standard for it.
+func (c *testCase) strictCopy(recorded []observation) *testCase {
+	if c.class == racing || c.class == byCaller || c.isExempt || c.route.Shows != nil {
+		return nil
+	}
+
+	for _, o := range recorded {
+		// The ordinary case already has the acknowledgement, and a server without authentication forbids nothing.
+		isOfInterest := o.Answer.Outcome == refused || c.name == ordinaryCase
+		if !isOfInterest || !o.Wording.isDeliberate() {
+			return nil
+		}
+	}
+
+	strict := *c
+	strict.isStrict = true
+	strict.reads = nil
+	return &strict
+}
+
+func (c *testCase) wrongWording(found, nacos wording) *difference {
+	switch {
+	case found.Status != nacos.Status:
+		return wrongData(c.route, "has another status", fmt.Sprintf("the status is %d, and on Nacos %d", found.Status, nacos.Status))
+	case found.Code != nacos.Code:
+		return wrongData(c.route, "has another code", fmt.Sprintf("the code is %d, and on Nacos %d", found.Code, nacos.Code))
+	case found.Text != nacos.Text:
+		return wrongData(c.route, "has another text", fmt.Sprintf("the text is %q, and on Nacos %q", found.Text, nacos.Text))
+	}
+	return nil
+}
