@@ -7,10 +7,12 @@ import (
 	"net"
 	"os"
 	"sync"
+	"syscall"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 )
 
@@ -58,7 +60,7 @@ func (c conditions) disturbance() string {
 
 // audited runs a step, and adds the cost of the load generator and what has disturbed it.
 func (p *localPart) audited(ctx context.Context, run func(context.Context) result.FleetStep) result.FleetStep {
-	if p.source.Target().Dial != nil { // the server runs in this process, where time may be virtual
+	if p.isInMemory {
 		return run(ctx)
 	}
 
@@ -85,6 +87,22 @@ func (p *localPart) audited(ctx context.Context, run func(context.Context) resul
 	step.Generator = result.Resources{Cores: cores(after.generator-before.generator, length), Memory: int64(after.memory)}
 	step.Disturbance = cmp.Or(step.Disturbance, c.disturbance())
 	return step
+}
+
+// isInMemory reports whether a server is reached without sockets. It then runs in this process, where time may be virtual.
+func isInMemory(ctx context.Context, t *fixtures.Target) bool {
+	if t.Dial == nil {
+		return false
+	}
+
+	conn, err := t.Dial(ctx, cmp.Or(t.HTTP, t.GRPC))
+	if err != nil {
+		return false
+	}
+	defer conn.Close()
+
+	_, isSocket := conn.(syscall.Conn)
+	return !isSocket
 }
 
 func (p *localPart) sharesMachine() bool {

@@ -71,6 +71,8 @@ type localPart struct {
 	meter   *meter.Meter // may be nil
 	fleet   *operation.Fleet
 	cleaner *fixtures.Cleaner
+
+	isInMemory bool
 }
 
 func (p *localPart) do(ctx context.Context, o order) (r reply, err error) {
@@ -105,6 +107,7 @@ func (p *localPart) open(ctx context.Context, o order) (s fleetSetup, err error)
 		o.Shape.Share1x = 1
 	}
 
+	p.isInMemory = isInMemory(ctx, t)
 	p.cleaner = fixtures.NewCleaner(ctx, 0, t.All()...)
 	p.fleet, err = operation.OpenFleet(ctx, p.source, o.Shape, o.Part.Index)
 	if err != nil {

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/refserver"
 )
 
 // TestSizeSearchSurvivesOneWrongStep gives each step of each search the wrong outcome once.
@@ -46,5 +48,14 @@ func TestWhoWasTheLimit(t *testing.T) {
 		if found := c.disturbance(); !strings.Contains(found, c.says) || (found == "") != (c.says == "") {
 			t.Errorf("%+v: found %q", c, found)
 		}
+	}
+}
+
+// TestFleetOnARealNetworkIsAudited uses a target with a dialer, as clusters with faults have.
+func TestFleetOnARealNetworkIsAudited(t *testing.T) {
+	server := &fixtures.Target{HTTP: refserver.RunT(t).Addr()}
+	server.UseSystemNetwork()
+	if isInMemory(t.Context(), server) {
+		t.Error("expected a server behind a socket not to count as in memory")
 	}
 }

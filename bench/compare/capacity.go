@@ -91,9 +91,9 @@ func areCapacities(runs ...*result.Run) bool {
 }
 
 func (c Comparison) describeCapacityPass() []string {
-	lines := []string{fmt.Sprintf("a loss of more than %.4g %% of the capacity is ruled out", 100*c.maxRegression)}
+	text := fmt.Sprintf("a loss of more than %.4g %% of the capacity is ruled out", 100*c.maxRegression)
 	if c.capacityUpTo > 0 {
-		lines = append(lines, fmt.Sprintf("not compared: fleets of more than %d applications", c.capacityUpTo))
+		text += fmt.Sprintf(" only for fleets of up to %d applications: the old server got no larger fleet", c.capacityUpTo)
 	}
-	return lines
+	return []string{text}
 }

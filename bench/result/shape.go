@@ -64,7 +64,7 @@ func (s Shape) String() string {
 	case 1:
 		clients = "clients of 1.x"
 	}
-	return fmt.Sprintf("%s; each application has %.3g instances, %d subscriptions and %d listeners",
+	return fmt.Sprintf("%s; per application: instances %.3g, subscriptions %d, listeners %d",
 		clients, s.Instances, s.Subscriptions, s.Listeners)
 }
 
