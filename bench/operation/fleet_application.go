@@ -136,6 +136,7 @@ func (a *application) crash() {
 
 // receivePush passes a list of instances to the service that it names.
 func (a *application) receivePush(list []byte) {
+	a.fleet.session.pushes.Add(1)
 	for _, s := range a.subscribes {
 		if s.isAwaited() && bytes.Contains(list, []byte(s.Name+`"`)) {
 			s.receive(a, list)

@@ -23,6 +23,8 @@ const (
 	applicationsPerRestart, applicationsPerPublication, fewestChanges = 40, 200, 5
 	// crashes is the number of applications of each generation that crash in an observation.
 	crashes = 2
+	// crashInterval keeps the crashes apart from each other and from the first changes. Such a burst would decide each step.
+	crashInterval = 3 * time.Second
 	// listRounds is how often the observers read each service in an observation.
 	listRounds = 3
 )
@@ -116,7 +118,7 @@ func (o *observation) planRestarts(ctx context.Context) {
 	for _, a := range providers[count:] {
 		if crashed[a.is1x] < crashes {
 			crashed[a.is1x]++
-			o.after(ctx, 0, func() error { return o.crashAndWatch(ctx, o.checks, a) })
+			o.after(ctx, time.Duration(crashed[a.is1x])*crashInterval, func() error { return o.crashAndWatch(ctx, o.checks, a) })
 		}
 	}
 }
@@ -127,7 +129,21 @@ func (f *Fleet) Settle(ctx context.Context, limit time.Duration) (err error) {
 		err = f.checkWhole(ctx, len(f.observers))
 		return err == nil
 	})
+	if err == nil {
+		f.awaitLastPush(ctx)
+	}
 	return err
+}
+
+// awaitLastPush waits until the server has sent the pushes about earlier changes, behind which the next changes would queue. It gives
+// up on a server that pushes all the time.
+func (f *Fleet) awaitLastPush(ctx context.Context) {
+	const silence, limit = 2 * time.Second, 20 * time.Second
+	poll.Until(ctx, limit, 0, func() bool {
+		before := f.session.Pushes()
+		poll.Sleep(ctx, silence)
+		return f.session.Pushes() == before
+	})
 }
 
 // checkWhole watches the fleet for some seconds. It returns an error unless all applications are connected, their calls succeed, and
