@@ -62,6 +62,9 @@ func measureFleets(b *testing.B, share1x float64) {
 	defer fleet.Close()
 
 	small := costOf(b, fleet, 800)
+	for size := 1200; size < 8000; size += size / 2 { // as the search grows
+		fleet.Resize(b.Context(), size)
+	}
 	large := costOf(b, fleet, 8000)
 
 	b.ReportMetric(0, "ns/op")
