@@ -20,9 +20,9 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 
 	target := o.Source.Target()
 	options := sweep.Options{
-		Line: target.Line, Excluded: obstacleToSweep(target), HasConsole: target.Console != "", Feature: o.Source.Feature,
+		Line: target.Line, Excluded: obstacleToSweep(target, d.shown), HasConsole: target.Console != "", Feature: o.Source.Feature,
 		MayLeaveData: o.Destructive || o.Source.IsDisposable(), Forbidden: map[string]string{},
-		IsCluster: target.Cluster != nil || d.shown.Cluster == harm.Yes, Settings: target.Settings,
+		IsCluster: isCluster(target, d.shown), Settings: target.Settings,
 		OtherDatabase: unrecordedDatabase(target, d.shown),
 	}
 
@@ -40,12 +40,19 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 	return sweep.New(options)
 }
 
+// sweptClusters are the lines whose clusters get a part of the sweep. A line needs a cell with the sweep in the matrix of deployments.
+var sweptClusters = []string{"2.5"}
+
+func isCluster(target *fixtures.Target, shown harm.Deployment) bool {
+	return target.Cluster != nil || shown.Cluster == harm.Yes
+}
+
 // unrecordedDatabase returns why the recorded answers may not hold for the database of a target, "" if they do. The releases that do
 // not show their database support only the embedded one and MySQL.
 func unrecordedDatabase(target *fixtures.Target, shown harm.Deployment) string {
 	switch {
-	case shown.Cluster == harm.Yes && shown.EmbeddedStorage != harm.No:
-		return "the sweep is not known to be harmless for the embedded database of a cluster"
+	case isCluster(target, shown):
+		return "no run has shown the sweep to be harmless and right for the database of a cluster"
 	case !target.IsRelease || shown.EmbeddedStorage == harm.Yes:
 		return ""
 	case shown.MySQL == harm.No || !sweep.KnowsMySQL(target.Line):
@@ -55,11 +62,13 @@ func unrecordedDatabase(target *fixtures.Target, shown harm.Deployment) string {
 }
 
 // obstacleToSweep returns why the recorded answers may not hold for a healthy target, "" if they do.
-func obstacleToSweep(target *fixtures.Target) string {
+func obstacleToSweep(target *fixtures.Target, shown harm.Deployment) string {
 	recorded, _ := release.Find(target.Line)
 	tested, _ := release.Find(target.TestedAs())
 
 	switch {
+	case isCluster(target, shown) && !slices.Contains(sweptClusters, target.Line):
+		return "no run has shown the sweep to be harmless and right on a cluster of line " + target.Line
 	case target.Doubt() != "":
 		return "the sweep needs one known node of a complete cluster"
 	case tested != recorded || (target.IsRelease && !recorded.Is(target.Version)):

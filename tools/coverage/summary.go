@@ -23,7 +23,7 @@ var unreached = []struct {
 }{
 	{regexp.MustCompile(`NacosCluster\w+\.(leave|report|\w+Lookup|updateNodes|deleteNodes)`), "changes the members"},
 	{regexp.MustCompile(`CoreOps\w+\.raftOps`), "changes Raft"},
-	{regexp.MustCompile(`ConfigOps\w+\.(.*importDerby|updateLocalCache|convertToResult|lambda\$null)`), "replaces the database or the cache"},
+	{regexp.MustCompile(`ConfigOps\w+\.(.*importDerby|updateLocalCache|.*convertToResult|lambda\$null)`), "replaces the database or the cache"},
 	{regexp.MustCompile(`ServerLoader\w+\..*smartReload`), "moves clients between nodes"},
 	{regexp.MustCompile(`\.(getAnnouncement|getConsoleUiGuide|updatePassword)$`), "serves the pages of the console"},
 	{regexp.MustCompile(`Controller\.(serviceStatus|checksum|serverStatus|distroStatus|getClusterStates)$`), "serves other nodes"},

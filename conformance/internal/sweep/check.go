@@ -207,6 +207,6 @@ func (e evaluation) diagnosis(h engine.History) (_ engine.Diagnosis, found bool)
 	}
 
 	cause := e.difference.cause
-	cause.Step = fmt.Sprintf("%s %s %s", e.failed.route, e.failed.name, e.difference.claim)
+	cause.Step = fmt.Sprintf("%s %s %s", e.failed.route.title(), e.failed.name, e.difference.claim)
 	return engine.Diagnosis{Deviation: cause, Event: e.evidence(h)[0].Ref()}, true
 }

@@ -12,7 +12,7 @@ import (
 func (s *Sweep) obstacleInDeployment(c *testCase) string {
 	reason := s.changingSetting(c)
 	if reason == "" && s.IsCluster {
-		return s.obstacleInCluster(c)
+		return obstacleInCluster(c)
 	}
 	return reason
 }
@@ -57,18 +57,16 @@ func (s *Sweep) changingSetting(c *testCase) string {
 // Reasons why a cluster does not get a case.
 const (
 	otherOwner = "in a cluster, other nodes are responsible for most instances of HTTP, which changes the answers"
-	onlySingle = "races and unusual input are only known to be harmless on a single server"
+	onlySingle = "they are only known to be harmless on a single server"
 )
 
 // obstacleInCluster returns why a cluster must not get a case, "" if it may.
-func (s *Sweep) obstacleInCluster(c *testCase) string {
+func obstacleInCluster(c *testCase) string {
 	switch {
 	case c.sends(func(r *route) bool { return r.api != grpcAPI && r.writesInstance() }):
 		return otherOwner
-	case c.class == racing || !c.hasValidInput():
+	case c.class == racing || !c.hasValidInput() || !c.isHarmless() || (c.isVariation && c.route.isWrite()):
 		return onlySingle
-	case c.isVariation && c.route.isWrite() && !s.MayLeaveData:
-		return onlyDisposable
 	}
 	return ""
 }

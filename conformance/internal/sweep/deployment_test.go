@@ -43,7 +43,7 @@ func TestDeploymentLeavesOutOnlyWhatItAffects(t *testing.T) {
 		"only configurations":        {Options{Settings: fixtures.Settings{FunctionMode: "config"}}, config, service},
 		"instances in a cluster":     {Options{IsCluster: true}, overGRPC, overHTTP},
 		"a running cluster":          {Options{IsCluster: true}, config, variation},
-		"a cluster of the run":       {Options{IsCluster: true, MayLeaveData: true}, variation, badContent},
+		"a cluster of the run":       {Options{IsCluster: true, MayLeaveData: true}, config, variation},
 		"a risk of many services":    {Options{Forbidden: map[string]string{string(harm.ManyServices): "risk"}}, config, service},
 	} {
 		test.options.Line = "2.5"

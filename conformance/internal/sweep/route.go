@@ -54,6 +54,17 @@ func (r *route) String() string {
 	return strings.TrimSpace(r.method + " " + pathVariable.ReplaceAllString(r.path, "*"))
 }
 
+// title returns the route for a headline. It adds the operation if another operation has the same route.
+func (r *route) title() string {
+	isShared := slices.ContainsFunc(described().routes, func(other *route) bool {
+		return other.operation != r.operation && other.method == r.method && other.path == r.path
+	})
+	if isShared {
+		return r.String() + " for " + r.Name
+	}
+	return r.String()
+}
+
 func (r *route) isForClients() bool { return r.api == grpcAPI || strings.Contains(r.variant, "client") }
 
 // feature returns the feature that a server needs for the route.

@@ -54,7 +54,8 @@ var fromJava = regexp.MustCompile(`(?i)exception|java\.|com\.alibaba|org\.spring
 // isDeliberate reports whether Nacos itself has chosen the wording.
 func (w wording) isDeliberate() bool {
 	isCrash := w.Status >= http.StatusInternalServerError || w.Code == http.StatusInternalServerError
-	return w != wording{} && !isCrash && !fromJava.MatchString(w.Text)
+	isSwallowed := w == wording{Status: http.StatusOK} // the defect authentication-swallows-errors
+	return w != wording{} && !isCrash && !isSwallowed && !fromJava.MatchString(w.Text)
 }
 
 // strictCopy returns the case that compares only the wording, or nil if the recorded answers set no standard for it.
