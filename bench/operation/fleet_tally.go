@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math"
 	"sync"
 	"time"
 
@@ -60,7 +61,11 @@ func (t *tally) judge(elapsed float64) map[result.Promise]result.Checks {
 	judged := maps.Clone(t.checks)
 	for p, c := range judged {
 		tolerated := 0.0
-		if p == result.Calls {
+		switch {
+		case p != result.Calls:
+		case elapsed < 0.25: // during a short pause of the server, too few calls end to estimate their total
+			tolerated = math.Inf(1)
+		default:
 			tolerated = result.ToleratedCalls * float64(c.Total) / elapsed
 		}
 		c.Broken = c.Broken || float64(c.Violated) > tolerated
