@@ -37,9 +37,9 @@ func read(t *testing.T, open func(string) (*meter.Meter, error), name string) st
 
 func TestPrometheus(t *testing.T) {
 	for body, want := range map[string]string{
-		"# TYPE process_cpu_seconds_total counter\nprocess_cpu_seconds_total 1.5\nprocess_resident_memory_bytes 2e3":  "{1.5s 2000}",
-		"process_cpu_time_ns_total 2.0E9\njvm_memory_used_bytes{id=\"a\",} 1.0\njvm_memory_used_bytes{id=\"b\",} 2.0": "{2s 3}",
-		"process_cpu_usage NaN\nsystem_cpu_count 2": "{0s 0}",
+		"# TYPE process_cpu_seconds_total counter\nprocess_cpu_seconds_total 1.5\nprocess_resident_memory_bytes 2e3":  "{1.5s 2000 { 0 0}}",
+		"process_cpu_time_ns_total 2.0E9\njvm_memory_used_bytes{id=\"a\",} 1.0\njvm_memory_used_bytes{id=\"b\",} 2.0": "{2s 3 { 0 0}}",
+		"process_cpu_usage NaN\nsystem_cpu_count 2": "{0s 0 { 0 0}}",
 		"process_cpu_usage much":                    "read the metrics",
 		"<html>":                                    "expected the metric process_cpu_seconds_total",
 	} {
@@ -68,7 +68,7 @@ func TestContainer(t *testing.T) {
 	t.Setenv("DOCKER_API_VERSION", "1.44")
 	t.Setenv("DOCKER_CERT_PATH", "")
 	for _, c := range []struct{ name, body, want string }{
-		{"nacos", `{"cpu_stats":{"cpu_usage":{"total_usage":3000}},"memory_stats":{"usage":900,"stats":{"inactive_file":200}}}`, "{3µs 700}"},
+		{"nacos", `{"cpu_stats":{"cpu_usage":{"total_usage":3000}},"memory_stats":{"usage":900,"stats":{"inactive_file":200}}}`, "{3µs 700 { 0 0}}"},
 		{"nacos", `{}`, "expected a running container"},
 		{"other", `No such container`, "No such container"},
 		{"a/b", ``, "expected the name or id of a container"},
