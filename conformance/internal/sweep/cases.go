@@ -48,6 +48,8 @@ type testCase struct {
 	// rival is sent delay after the request of a race.
 	rival step
 	delay time.Duration
+	// lasts is race.Lasts.
+	lasts bool
 	// inOrder has the two requests of a race, to record their effect when one follows the other.
 	inOrder []step
 	// caller is nil for the user of the run.
@@ -224,6 +226,7 @@ func pairs(base *testCase) (all []*testCase) {
 func (l *line) races(base *testCase) (all []*testCase) {
 	for _, race := range base.route.area.Races {
 		inState := l.inState(*base, race.Given)
+		inState.lasts = race.Lasts
 		if race.Reads != nil {
 			inState.reads = l.parse(race.Reads)
 		}

@@ -120,6 +120,8 @@ type race struct {
 	Steps []string `yaml:"steps"`
 	// Reads replace the reads of the first operation of a pair.
 	Reads []string `yaml:"reads"`
+	// Lasts is true if some of the pairs can leave what no request removes.
+	Lasts bool `yaml:"lasts"`
 }
 
 // description is the whole API.

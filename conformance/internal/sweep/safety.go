@@ -54,7 +54,7 @@ func (s *Sweep) harmOf(step step) string {
 // isHarmless reports whether a case may be sent to a server that outlasts the run.
 func (c *testCase) isHarmless() bool {
 	r := c.route
-	if c.sends(func(r *route) bool { return r.Lasts }) {
+	if c.lasts || c.sends(func(r *route) bool { return r.Lasts }) {
 		return false
 	}
 	if !r.isWrite() {

@@ -377,11 +377,13 @@ operations:
     lasts: true
 
 races:
+  # Nacos can keep the cached file of a beta whose configuration is deleted at the same moment, and each pair adds rows of history.
   - given: identified
     steps: [delete-config, delete-config-by-id, publish content=c, "publish.grpc content=d casMd5={md5}", describe-config, publish-beta]
     reads: [get-config, get-config-details]
-  - {given: beta, steps: [delete-beta, publish-beta, publish content=e]}
-  - {given: beta, steps: [publish-beta content=a, publish-beta content=b]}
+    lasts: true
+  - {given: beta, steps: [delete-beta, publish-beta, publish content=e], lasts: true}
+  - {given: beta, steps: [publish-beta content=a, publish-beta content=b], lasts: true}
   - {given: config, steps: [publish content=a, publish content=b]}
   - {given: config, steps: [delete-config, "publish dataId={copy}"]}
   - {given: listened, steps: [stop-listening, listen connection=b]}
