@@ -23,7 +23,7 @@ const RestartScenario = Area + ".restarts"
 const loadTime = time.Minute
 
 // restartsConfirmed are the lines whose recorded release has passed the scenario.
-var restartsConfirmed = []string{"1.4", "2.5"}
+var restartsConfirmed = []string{"1.4", "2.5", "3.2"}
 
 // storedItem is a kind of data that must outlast restarts.
 type storedItem struct {
