@@ -134,6 +134,8 @@ func (w *writer) problems(left *Plan) (problems []Problem) {
 		switch cause := w.failed[s.Key]; {
 		case cause != nil:
 			add(s.Key, "was not %sd: %w", s.verb(), cause).Refusal = cause.Error()
+		case s.Obstacle == "" && s.Fields != nil:
+			add(s.Key, "was written, but the server shows another value for %s", strings.Join(s.Fields, ", "))
 		case s.Obstacle == "":
 			add(s.Key, "was written, but the server does not show it")
 		case w.written[s.Key]:

@@ -30,6 +30,12 @@ func (r *Plan) LeftOut() []string {
 		if s.Without != "" && r.written[s.Key] {
 			lines = append(lines, s.String()+" was created without "+s.Without)
 		}
+
+		// An item of a missing namespace is known to be missing. The server may hide such items once the namespace exists.
+		wasBlocked := s.Obstacle != "" && !r.attempted[s.Key]
+		if wasBlocked && !hasStep[s.Key] && latest.hasUnreadDataIn(s.Namespace) {
+			lines = append(lines, s.String()+": "+s.Obstacle)
+		}
 	}
 
 	for _, key := range slices.SortedFunc(maps.Keys(latest.droppedFields), snapshot.CompareKeys) {
@@ -51,6 +57,10 @@ func (r *Plan) LeftOut() []string {
 	}
 
 	return lines
+}
+
+func (r *Plan) hasUnreadDataIn(namespace string) bool {
+	return slices.ContainsFunc(r.Diff.UnreadAfter, func(u seed.Unread) bool { return u.Namespace == namespace })
 }
 
 // isWanted reports whether the nodes disagree on a durable item of the snapshot.
