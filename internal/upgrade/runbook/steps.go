@@ -97,7 +97,8 @@ func (h hop) openPorts() *step {
 
 func (h hop) watch() *step {
 	s := newStep("Start watching").say(`Go on when this says "Upgrade the servers now". It only reads.`)
-	return s.run(SecondShell, fmt.Sprintf(`tck upgrade --target "$NODES" --to %s --read-only --out step-%d`, h.newVersion, h.number))
+	const command = `tck upgrade --target "$NODES" --to %s --read-only --wait "${WAIT:-300}s" --out step-%d`
+	return s.run(SecondShell, fmt.Sprintf(command, h.newVersion, h.number))
 }
 
 func (h hop) prepareRaft() *step {
