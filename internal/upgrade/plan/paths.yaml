@@ -61,15 +61,18 @@
 - from: 2.0.4
   to: 2.5.1
   setup: *mysql
+  how: after a Raft snapshot, without the old Raft logs
+  restarts: true
   result: All data was kept.
-  advice: Rehearse it first. Close double write and change the schema first. The table config_info_beta needs the column encrypted_data_key too, although
-    the schema file of 2.5 lacks that table; without the column, a server with a beta does not start.
+  recommended: true
+  advice: Follow the runbook. Close double write and change the schema first. The table config_info_beta needs the column encrypted_data_key too,
+    although the schema file of 2.5 lacks that table; without the column, a server with a beta does not start.
 - from: 2.0.4
   to: 2.5.1
   setup: *mysql
-  how: after the step from 1.4.8 and a restart of 2.0.4
-  result: On new nodes, the Raft group naming_persistent_service stopped with ERROR_TYPE_LOG, because RocksDB could not compact the old log.
-  advice: Stop that node, move its folder data/protocol/raft/naming_persistent_service/log away, and start it. Only then go on to the next node.
+  how: with the old Raft logs, after a restart of 2.0.4
+  result: On every new node, a Raft group stopped with ERROR_TYPE_LOG, because RocksDB could not compact the old log.
+  advice: Leave the Raft logs behind.
 - from: 2.0.4
   to: 2.5.1
   setup: [single server, external database]
