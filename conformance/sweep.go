@@ -19,11 +19,12 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 	}
 
 	target := o.Source.Target()
+	mayLeaveData := o.Destructive || o.Source.IsDisposable()
 	options := sweep.Options{
 		Line: target.Line, Excluded: obstacleToSweep(target, d.shown), HasConsole: target.Console != "", Feature: o.Source.Feature,
-		MayLeaveData: o.Destructive || o.Source.IsDisposable(), Forbidden: map[string]string{},
+		MayLeaveData: mayLeaveData, Forbidden: map[string]string{},
 		IsCluster: isCluster(target, d.shown), Settings: target.Settings,
-		OtherDatabase: unrecordedDatabase(target, d.shown),
+		OtherDatabase: unrecordedDatabase(target, d.shown, mayLeaveData),
 	}
 
 	maps.Copy(options.Forbidden, d.risks.forbidden(o))
@@ -41,7 +42,7 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 }
 
 // sweptClusters are the lines whose clusters get a part of the sweep. A line needs a cell with the sweep in the matrix of deployments.
-var sweptClusters = []string{"2.5"}
+var sweptClusters []string
 
 func isCluster(target *fixtures.Target, shown harm.Deployment) bool {
 	return target.Cluster != nil || shown.Cluster == harm.Yes
@@ -49,7 +50,7 @@ func isCluster(target *fixtures.Target, shown harm.Deployment) bool {
 
 // unrecordedDatabase returns why the recorded answers may not hold for the database of a target, "" if they do. The releases that do
 // not show their database support only the embedded one and MySQL.
-func unrecordedDatabase(target *fixtures.Target, shown harm.Deployment) string {
+func unrecordedDatabase(target *fixtures.Target, shown harm.Deployment, mayLeaveData bool) string {
 	switch {
 	case isCluster(target, shown):
 		return "no run has shown the sweep to be harmless and right for the database of a cluster"
@@ -57,6 +58,8 @@ func unrecordedDatabase(target *fixtures.Target, shown harm.Deployment) string {
 		return ""
 	case shown.MySQL == harm.No || !sweep.KnowsMySQL(target.Line):
 		return "the sweep has no recorded answers for the database that the server has, or may have"
+	case !mayLeaveData:
+		return "no run has shown the sweep to be harmless for MySQL; --destructive runs it"
 	}
 	return ""
 }
