@@ -51,8 +51,12 @@ type CapacityOptions struct {
 	Notify func(string)
 }
 
-// DefaultFleet is the first size of a fleet, and SmallestFleet the smallest size for each load generator.
-const DefaultFleet, SmallestFleet = 500, 10
+const (
+	// DefaultFleet is the first size of a fleet.
+	DefaultFleet = 500
+	// SmallestFleet is the smallest size for each load generator.
+	SmallestFleet = 10
+)
 
 const (
 	// mostSteps ends the search for a limit that keeps moving.

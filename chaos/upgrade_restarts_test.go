@@ -163,7 +163,8 @@ func TestANodeThatHangsWithEmbeddedStorageIsStartedAgain(t *testing.T) {
 
 func TestAWatchedUpgradeSaysThatItShowsNoRestart(t *testing.T) {
 	expectSuccesses(t, []upgradeCase{
-		{name: "any path", script: upgradeAnd(), says: "Not shown: whether the servers survive a restart. Some damage"},
+		{name: "from 2.0 to 2.5", from: "2.0", script: func(s *site) { s.upgrade("2.5") }, says: "Compaction number"},
+		{name: "any path", from: "2.2", script: upgradeAnd(), says: "Not shown: whether the servers survive a restart. Some damage"},
 		{name: "from 1.4.8 to 2.0", from: "1.4", nodes: 3, script: func(s *site) { s.upgrade("2.0") }, says: "Unknown Footer version"},
 	})
 }
