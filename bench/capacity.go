@@ -61,8 +61,11 @@ const (
 const (
 	// mostSteps ends the search for a limit that keeps moving.
 	mostSteps = 30
-	// settleLimit is how long a server gets to catch up after a growth, recoveryLimit after an overload, and bootLimit after a kill.
-	settleLimit, recoveryLimit, bootLimit = 30 * time.Second, time.Minute, 5 * time.Minute
+
+	// A server gets these times to catch up.
+	settleLimit   = 30 * time.Second // after a growth
+	recoveryLimit = time.Minute      // after an overload
+	bootLimit     = 5 * time.Minute  // after a kill
 )
 
 // Check returns an error for options that cannot work on any server.

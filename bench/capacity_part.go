@@ -54,7 +54,7 @@ type reply struct {
 	Cleanup *reports.Cleanup
 }
 
-// fleetSetup is what a load generator has found out about the server and itself.
+// fleetSetup describes a load generator and its server.
 type fleetSetup struct {
 	Target      result.Target
 	Nodes       int

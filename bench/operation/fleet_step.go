@@ -20,7 +20,9 @@ const (
 	// changesLength is the part of an observation in which changes begin.
 	changesLength = 35 * time.Second
 	// An observation has one restart and one changed configuration for so many applications, but at least fewestChanges of each.
-	applicationsPerRestart, applicationsPerPublication, fewestChanges = 40, 200, 5
+	applicationsPerRestart     = 40
+	applicationsPerPublication = 200
+	fewestChanges              = 5
 	// crashes is the number of applications of each generation that crash in an observation.
 	crashes = 2
 	// crashInterval keeps the crashes apart from each other and from the first changes. Such a burst would decide each step.
