@@ -10,6 +10,7 @@ import (
 	"net"
 	"net/netip"
 	"os"
+	"runtime"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/launch/dist"
@@ -56,6 +57,8 @@ type database interface {
 // Run runs a cell in a process that was started with Isolation. The servers run until that process ends.
 func Run(ctx context.Context, o Options) matrix.Result {
 	d := &deployment{Options: o}
+	defer runtime.KeepAlive(d) // a server ends when the garbage collector closes the connection to its supervisor
+
 	if err := d.start(ctx); err != nil {
 		return matrix.Result{Error: err.Error()}
 	}

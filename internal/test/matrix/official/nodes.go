@@ -12,6 +12,7 @@ import (
 	"net/netip"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -97,14 +98,15 @@ func (d *deployment) startNodes(ctx context.Context, release *dist.Distribution)
 		}
 		d.nodes = append(d.nodes, node{server})
 	}
-	return d.startAndAwait(ctx)
+	return d.startAndAwait(ctx, d.nodes)
 }
 
 // startTime allows for a machine that runs several cells beside other work.
 const startTime = 15 * time.Minute
 
-func (d *deployment) startAndAwait(ctx context.Context) (err error) {
-	for _, n := range d.nodes {
+// startAndAwait starts some nodes, and waits for all.
+func (d *deployment) startAndAwait(ctx context.Context, stopped []node) (err error) {
+	for _, n := range stopped {
 		if err := n.Start(); err != nil {
 			return err
 		}
@@ -126,24 +128,32 @@ func (d *deployment) RaftSnapshots() (newest []string) {
 	return newest
 }
 
-// modeFile lets a node of 2.0 start in the mode of 2.x. The first node that starts can still fall back to the mode of 1.x, and then
-// waits forever for the others, which announce nothing. Without the file, all nodes compare their data and change their mode again.
-// Source: nacos 2.0.4 UpgradeJudgement.onEvent and checkForUpgrade; seen on 2.0.4.
-const modeFile = "upgrade.state"
-
-// Restart implements matrix.Deployment.
+// Restart implements matrix.Deployment. The nodes of 2.0 restart one by one, because they can stay in the mode of 1.x if they start
+// together while double write is on. Source: nacos 2.0.4 UpgradeJudgement.onEvent and checkForUpgrade; seen on 2.0.4.
 func (d *deployment) Restart(ctx context.Context) error {
+	atOnce := len(d.nodes)
+	if fixtures.LineOf(d.Cell.Release) == "2.0" {
+		atOnce = 1
+	}
+
+	for nodes := range slices.Chunk(d.nodes, atOnce) {
+		if err := stopAll(ctx, nodes); err != nil {
+			return err
+		}
+		if err := d.startAndAwait(ctx, nodes); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func stopAll(ctx context.Context, nodes []node) error {
 	var stopping errgroup.Group
-	for _, n := range d.nodes {
+	for _, n := range nodes {
 		stopping.Go(func() error {
-			if _, err := n.Stop(ctx); err != nil {
-				return err
-			}
-			return n.Supervisor.Remove(n.Place.Data(), modeFile)
+			_, err := n.Stop(ctx)
+			return err
 		})
 	}
-	if err := cmp.Or(stopping.Wait(), ctx.Err()); err != nil {
-		return err
-	}
-	return d.startAndAwait(ctx)
+	return cmp.Or(stopping.Wait(), ctx.Err())
 }
