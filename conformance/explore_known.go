@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/compare"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/release"
@@ -71,9 +72,6 @@ var divergences = []releaseRow{
 	// Source: nacos 2.0.4 config/server/service/ConfigCacheService.java, removeBeta
 	{"2.0..2.2", "Nacos notifies listeners over gRPC when a beta that does not exist is stopped, and the reference server does not.",
 		`notifications\.grpc\.entries`, `delete-beta`},
-	// Source: nacos 2.5.1 EmbeddedConfigInfoGrayPersistServiceImpl.removeConfigInfoGray, and the same method for external storage
-	{"2.5..", "The reference server fails to stop a beta that does not exist, as Nacos does only with embedded storage.",
-		`delete-beta\..*\.outcome`, ``},
 	// Source: nacos 2.2.3 naming/core/v2/service/impl/PersistentClientOperationServiceImpl.java, onInstanceDeregister
 	{"2.0..", "Nacos can push after the deregistration of a persistent instance that does not exist, and the reference server does not. " +
 		"That push shows the effect of a new protect threshold.",
@@ -81,6 +79,39 @@ var divergences = []releaseRow{
 	// Source: nacos 3.0.3 config/server/remote/RpcConfigChangeNotifier.java:99
 	{"3.0..", "Nacos 3 omits the namespace public from a notification if an earlier listener has not named it. The order is random.",
 		`notifications\.grpc\.tenant`, `listen\.grpc\([^)]*namespace=public`},
+}
+
+// databaseRow is about an answer that depends on the database. The reference server answers as Nacos does with the embedded one.
+type databaseRow struct {
+	releaseRow
+	// found is the answer with another database, and expected that of the reference server, if it is always the same.
+	found, expected string
+	// equalWith are the databases with which Nacos answers as the reference server does.
+	equalWith []requirements.Condition
+}
+
+var databaseDifferences = []databaseRow{
+	// Source: nacos 2.5.1 EmbeddedConfigInfoGrayPersistServiceImpl.removeConfigInfoGray, and the same method for external storage
+	{
+		releaseRow: releaseRow{"2.5..", "With an external database, Nacos acknowledges the deletion of a beta that does not exist.",
+			`delete-beta\..*\.outcome`, ``},
+		found:     compare.Accepted,
+		expected:  compare.Rejected,
+		equalWith: []requirements.Condition{requirements.EmbeddedStorage},
+	},
+	// Source: nacos 3.2.2 ConfigInfoMapperByMySql selects the tags, and the mapper for PostgreSQL does not
+	{
+		releaseRow: releaseRow{"3.2..", "With PostgreSQL, a search of Nacos does not show tags.", `search-configs\..*\.configTags`, ``},
+		found:      compare.Nothing,
+		equalWith:  []requirements.Condition{requirements.EmbeddedStorage, requirements.MySQL},
+	},
+}
+
+// excuses reports whether a target may have another database than those of the row. What other implementations report says nothing.
+func (row databaseRow) excuses(target *fixtures.Target, d requirements.Deployment) bool {
+	tested, _ := release.Find(target.TestedAs())
+	mustBeEqual := target.IsRelease && slices.ContainsFunc(row.equalWith, func(c requirements.Condition) bool { return d[c] })
+	return release.MustRange(row.releases).Contains(tested) && !mustBeEqual
 }
 
 // shownSettings has the switches whose only effect on a sequence is a property that repeats them, with the pattern for that property.
@@ -128,6 +159,14 @@ func knownDifferences(target *fixtures.Target, d requirements.Deployment) (known
 	for _, row := range divergences {
 		if release.MustRange(row.releases).Contains(tested) {
 			add(row.why, row.differences, row.steps)
+		}
+	}
+
+	for _, row := range databaseDifferences {
+		if row.excuses(target, d) {
+			add(row.why, row.differences, row.steps)
+			known[len(known)-1].Found = row.found
+			known[len(known)-1].Expected = row.expected
 		}
 	}
 	return known, err

@@ -9,6 +9,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/compare"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/release"
@@ -90,5 +91,36 @@ func TestADefectOfClustersDoesNotExcuseASingleServer(t *testing.T) {
 		excuse := ContainElement(Satisfy(func(k explore.Known) bool { return k.Differences.MatchString(id) }))
 		g.Expect(knownDifferences(target, cluster)).To(excuse, id)
 		g.Expect(knownDifferences(target, single)).NotTo(excuse, id)
+	}
+}
+
+func TestAnotherDatabaseExcusesOnlyItsOwnAnswers(t *testing.T) {
+	const beta, tags = "delete-beta.v3.outcome", "search-configs.v3.configTags"
+	target := &fixtures.Target{Version: "3.2.2", Release: "3.2.2", Line: "3.2", IsRelease: true}
+	databases := map[string]requirements.Deployment{
+		"embedded":   {requirements.EmbeddedStorage: true, requirements.MySQL: false},
+		"MySQL":      {requirements.EmbeddedStorage: false, requirements.MySQL: true},
+		"PostgreSQL": {requirements.EmbeddedStorage: false, requirements.MySQL: false},
+	}
+
+	for _, c := range []struct {
+		database, id, found, expected string
+		isExcused                     bool
+	}{
+		{"MySQL", beta, compare.Accepted, compare.Rejected, true},
+		{"MySQL", beta, compare.Rejected, compare.Accepted, false},
+		{"MySQL", beta, compare.Accepted, compare.Forbidden, false},
+		{"embedded", beta, compare.Accepted, compare.Rejected, false},
+		{"PostgreSQL", tags, compare.Nothing, "red", true},
+		{"PostgreSQL", tags, "green", "red", false},
+		{"MySQL", tags, compare.Nothing, "red", false},
+	} {
+		known, err := knownDifferences(target, databases[c.database])
+		difference := compare.Difference{Found: c.found, Expected: c.expected}
+		isExcused := slices.ContainsFunc(known, func(k explore.Known) bool { return k.Covers(c.id, "", difference) })
+
+		if err != nil || isExcused != c.isExcused {
+			t.Errorf("expected %+v, found %t (%v)", c, isExcused, err)
+		}
 	}
 }

@@ -66,7 +66,7 @@ func (e *explorer) try(ctx context.Context, q sequence.Sequence, wait pace) *att
 	var differences []compare.Difference
 	differences, a.compared = compare.Sequences(a.target.views, a.other.views, func(i int) bool { return a.steps[i].Operation().IsWrite })
 	for _, d := range slices.Backward(differences) {
-		if id := checkID(a.steps[d.Step]) + "." + d.Property; !e.isKnown(id, a.steps, d.Step) {
+		if id := checkID(a.steps[d.Step]) + "." + d.Property; !e.isKnown(id, a.steps, d) {
 			a.differences[id] = d
 		}
 	}

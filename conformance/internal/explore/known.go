@@ -1,9 +1,11 @@
 package explore
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/compare"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/sequence"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -15,13 +17,21 @@ type Known struct {
 	Differences *regexp.Regexp
 	// Steps matches the text of the steps up to the one that differs; see sequence.Sequence.String.
 	Steps *regexp.Regexp
+	// Found and Expected, unless empty, limit the excuse to these values of compare.Difference.
+	Found, Expected string
+}
+
+// Covers reports whether the excuse holds for a difference. The id has no prefix, and steps end with the one that differs.
+func (k Known) Covers(id, steps string, d compare.Difference) bool {
+	hasValues := cmp.Or(k.Found, d.Found) == d.Found && cmp.Or(k.Expected, d.Expected) == d.Expected
+	return hasValues && k.Differences.MatchString(id) && k.Steps.MatchString(steps)
 }
 
 // isKnown reports whether a difference at a step is known from the expectations or for the release, and notes that it has shown.
-func (e *explorer) isKnown(id string, steps sequence.Sequence, step int) bool {
+func (e *explorer) isKnown(id string, steps sequence.Sequence, d compare.Difference) bool {
 	reason := ""
 	for _, k := range e.Known {
-		if k.Differences.MatchString(id[len(prefix):]) && k.Steps.MatchString(steps[:step+1].String()) {
+		if k.Covers(id[len(prefix):], steps[:d.Step+1].String(), d) {
 			reason = k.Reason
 		}
 	}

@@ -25,8 +25,8 @@ const (
 // The values of Outcome.
 const (
 	Accepted  = "accepted"
-	rejected  = "rejected"
-	forbidden = "forbidden"
+	Rejected  = "rejected"
+	Forbidden = "forbidden"
 	notFound  = "not found"
 	// NotSent is for a request that needs the id of a configuration which the server does not show.
 	NotSent    = "not sent for lack of an id"
@@ -47,6 +47,9 @@ type Difference struct {
 	// Found and Expected are the values that only the first server has, and only the second.
 	Found, Expected string
 }
+
+// Nothing is the value of a Difference for a server that lacks the property.
+const Nothing = "nothing"
 
 // Sequences compares the answers of two servers to the same steps. It also returns the number of steps that it has compared: after a
 // write that only one server has accepted, their data differs, and further differences would only follow from that.
@@ -86,7 +89,7 @@ func onlyIn(a, b []string) string {
 			rest = slices.Delete(rest, i, i+1)
 		}
 	}
-	return cmp.Or(strings.Join(rest, "; "), "nothing")
+	return cmp.Or(strings.Join(rest, "; "), Nothing)
 }
 
 // HasData reports whether the answer shows something of what an attempt has written, or grants a lock.

@@ -63,8 +63,8 @@ func TestWhichAnswersDiffer(t *testing.T) {
 }
 
 func TestOnlyADifferentWriteEndsTheComparison(t *testing.T) {
-	yes, no := View{Outcome: {Accepted}}, View{Outcome: {rejected}}
+	yes, no := View{Outcome: {Accepted}}, View{Outcome: {Rejected}}
 	differences, steps := Sequences([]View{no, no, no}, []View{yes, yes, yes}, func(step int) bool { return step == 1 })
 	NewWithT(t).Expect(steps).To(Equal(2))
-	NewWithT(t).Expect(differences).To(Equal([]Difference{{0, Outcome, rejected, Accepted}, {1, Outcome, rejected, Accepted}}))
+	NewWithT(t).Expect(differences).To(Equal([]Difference{{0, Outcome, Rejected, Accepted}, {1, Outcome, Rejected, Accepted}}))
 }

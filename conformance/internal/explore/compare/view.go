@@ -51,7 +51,7 @@ func (r Reader) View(version *api.Version, format Format, a api.Answer, header m
 	_ = json.Unmarshal([]byte(a.Body), &body) // a text has no properties
 	outcome := outcomeOf(version, a, body)
 	switch {
-	case format == Content && outcome != Unanswered && outcome != forbidden:
+	case format == Content && outcome != Unanswered && outcome != Forbidden:
 		outcome = v.addContent(version.ServedConfig(a, header))
 	// The answer to a beat of an unknown instance has properties that clients read, so it is compared too.
 	case outcome != Accepted && outcome != notFound || format == Ambiguous:
@@ -77,17 +77,17 @@ func outcomeOf(version *api.Version, a api.Answer, body any) string {
 	case a.IsMissing():
 		return Unanswered
 	case a.IsRefused():
-		return forbidden
+		return Forbidden
 	case a.Acknowledged():
 		return Accepted
 	case a.Status == http.StatusOK && a.Content()["code"] == float64(version.BeatUnknown): // the client then registers again
 		return notFound
 	case a.Status != http.StatusOK || a.Body == "false" || strings.HasPrefix(a.Body, "caused:"):
-		return rejected
+		return Rejected
 	}
 	// Reads over v1 have no code of success, and the result of a write may be an object.
 	if object, _ := body.(map[string]any); object["code"] != nil {
-		return rejected
+		return Rejected
 	}
 	return Accepted
 }
@@ -98,7 +98,7 @@ func (v View) addContent(c api.ServedConfig) (outcome string) {
 	case c.NotFound:
 		return notFound
 	case c.Content == "":
-		return rejected
+		return Rejected
 	}
 	v.add("content", fmt.Sprintf("%q", c.Content))
 	v.add("md5", fmt.Sprintf("%q", c.MD5))
