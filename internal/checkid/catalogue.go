@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // checks has the ids of all checks, oldest first. Lines are only appended, by make generate, so their number identifies a version
@@ -23,3 +25,15 @@ func Version() int { return len(ordered()) }
 
 // Since returns the ids of the checks that a version of the catalogue does not have. Version 0 has none.
 func Since(version int) []string { return slices.Clone(ordered()[min(version, Version()):]) }
+
+// ExcuseNewer returns an expectation for each of the checks that a version of the catalogue lacks, so that an update of nacos-tck
+// breaks no build.
+func ExcuseNewer(version int, ids []string) (expectations []reports.Expectation) {
+	newer := Since(version)
+	for _, id := range ids {
+		if slices.Contains(newer, id) {
+			expectations = append(expectations, reports.Expectation{Check: id, Reason: reports.ReasonNewCheck, MayPass: true})
+		}
+	}
+	return expectations
+}
