@@ -54,6 +54,9 @@ func (j judge) ofReport(o Output) Outcome {
 
 const onlyForAdministrators = "the release shows its data only to an administrator"
 
+// singleReference is the reason for which the differences that explore finds on a cluster prove nothing.
+const singleReference = "the reference server simulates a single server"
+
 // hiddenMembers is the reason for which failures prove nothing on a cluster without a list of members.
 var hiddenMembers = (&fixtures.Target{Cluster: &fixtures.Cluster{}}).Doubt()
 
@@ -68,6 +71,8 @@ func (j judge) explain(check reports.CheckResult) string {
 		return onlyForAdministrators
 	case j.lacksAdministrator() && j.cell.Size == plan.Cluster && strings.HasSuffix(check.Reason, hiddenMembers):
 		return "the release shows the members of a cluster only to an administrator"
+	case j.cell.Size == plan.Cluster && strings.Contains(check.Reason, singleReference):
+		return singleReference
 	}
 	return ""
 }
