@@ -24,9 +24,10 @@ var unreached = []struct {
 	{regexp.MustCompile(`NacosCluster\w+\.(leave|report|\w+Lookup|updateNodes|deleteNodes)`), "changes the members"},
 	{regexp.MustCompile(`CoreOps\w+\.raftOps`), "changes Raft"},
 	{regexp.MustCompile(`ConfigOps\w+\.(.*importDerby|updateLocalCache|.*convertToResult|lambda\$null)`), "replaces the database or the cache"},
-	{regexp.MustCompile(`ServerLoader\w+\..*smartReload`), "moves clients between nodes"},
+	{regexp.MustCompile(`ConfigOps\w+\.derbyOps`), "runs SQL on the whole database"},
+	{regexp.MustCompile(`ServerLoader\w+\.(.*smartReload|reloadCount)`), "disconnects other clients"},
 	{regexp.MustCompile(`\.(getAnnouncement|getConsoleUiGuide|updatePassword)$`), "serves the pages of the console"},
-	{regexp.MustCompile(`Controller\.(serviceStatus|checksum|serverStatus|distroStatus|getClusterStates)$`), "serves other nodes"},
+	{regexp.MustCompile(`Controller\.(serviceStatus|checksum|serverStatus|distroStatus|getClusterStates|getResponsibleServer4Service)$`), "serves other nodes"},
 	{regexp.MustCompile(`\.handlerConfigConflict$`), "needs a read while the server replaces its copy of a configuration"},
 	{regexp.MustCompile(`^ApiController\.`), "serves clients before Nacos 1.0"},
 }

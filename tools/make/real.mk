@@ -54,6 +54,7 @@ coverage: build ## List what no run reaches in the handlers of the releases COVE
 	@$(GO) build -C tools -buildvcs=false -o $(BIN)/ ./coverage
 	@set -e; for version in $(COVERED); do \
 		$(BIN)/coverage -tck bin/nacos-tck -work $(BIN)/jacoco '$(DISTS)'/nacos-server-$$version --all --tier core,complete,strict; \
+		$(GO) test -count=1 -tags realservers ./conformance/internal/sweep -run RealRoutes -routes $(BIN)/jacoco/nacos-server-$$version.routes; \
 	done
 
 VERSIONS ?= 1.4.8 2.0.4 2.5.1

@@ -1,9 +1,9 @@
 # The routes that the sweep does not send. The first row whose pattern is found in a route gives the reason.
 - routes: ^(HealthCheck|ServerCheck|LockOperation|\w+FuzzyWatch)Request$|^PUT .*/switches$|/reloadClient$
   reason: time, pushes or the whole server matter, so scenarios test them
-- routes: /ai/|Mcp|Agent|/cmdb/
-  reason: AI and CMDB are out of scope
-- routes: /index.html|/next$|/server/(announcement|guide)$|/auth(/users)?/password$
+- routes: /ai/|Mcp|Agent|/copilot/|/cmdb/|/plugin
+  reason: AI, CMDB and plugins are out of scope
+- routes: ^GET /(legacy)?$|/index.html|/next$|/server/(announcement|guide)$|/auth(/users)?/password$
   reason: they serve the pages of the console
 - routes: /actuator|/prometheus
   reason: Nacos serves them only with a setting

@@ -1,0 +1,36 @@
+//go:build realservers
+
+package sweep
+
+import (
+	"flag"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/nacos-tck/nacos-tck/fixtures"
+)
+
+var routesFlag = flag.String("routes", "", "a file of tools/coverage, such as nacos-server-2.5.1.routes")
+
+// TestRealRoutes compares the description with the routes that the classes of a distribution declare.
+func TestRealRoutes(t *testing.T) {
+	version := strings.TrimSuffix(strings.TrimPrefix(filepath.Base(*routesFlag), "nacos-server-"), ".routes")
+	list := strings.ReplaceAll(string(must(os.ReadFile(*routesFlag))), "ANY ", "GET ")
+	official := &line{served: strings.Split(strings.TrimSpace(list), "\n")}
+	checks, reasons := checksByRoute(), official.omissions()
+
+	for _, route := range official.served {
+		if checks[route] == nil && reasons[route] == "" {
+			t.Errorf("%s of Nacos %s: expected an operation or a row in omitted.yaml, found neither", route, version)
+		}
+	}
+
+	for _, c := range confirmedOn(fixtures.LineOf(version)).ordinary {
+		if !slices.Contains(official.served, c.route.String()) {
+			t.Errorf("the sweep sends %s, which Nacos %s does not declare", c.route, version)
+		}
+	}
+}
