@@ -18,6 +18,7 @@ in_plain() {
 	expect 0 '' doctor
 	expect 0 '' 'conformance --in-cluster' --kube-image "$image"
 	expect 0 '' bench --kube-image "$image" --pods 2 "${load[@]}"
+	expect 0 'Holds at least 20 applications' 'bench capacity' --kube-image "$image" --pods 2 --up-to 20 --old-clients 50% --disposable
 	expect 0 '' 'chaos run kill partition' --kube-image "$image" --disposable
 	expect 0 '' upgrade --to 2.5.1 -- bash -c '"$@" set env statefulset/nacos NACOS_TCK_LINE=2.5 && "$@" rollout status statefulset/nacos' \
 		upgrade kubectl --context "$context" --namespace "$namespace"

@@ -29,6 +29,18 @@ create() {
 deploy() {
 	sed "s|image: IMAGE|image: $image|; s|# SETTINGS|${1-}|" "$here/reference.yaml" | create
 	k rollout status statefulset/nacos --timeout 5m >/dev/null
+	for pod in nacos-{0..2}; do await_members "$pod"; done
+}
+
+# await_members POD waits until a server sees all three members. A pod can be ready before the DNS has the names of the others.
+await_members() {
+	local members=/api/v1/namespaces/$namespace/pods/$1:8848/proxy/nacos/v1/core/cluster/nodes
+	for _ in {1..120}; do
+		[ "$(k get --raw "$members" | grep -o '"state":"UP"' | wc -l)" -ne 3 ] || return 0
+		sleep 1
+	done
+	echo "$environment: $1 does not see all members"
+	return 1
 }
 
 # company ARGUMENT... starts that program, and sets the variable address.
