@@ -12,7 +12,6 @@ import (
 	"net/netip"
 	"os"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -98,15 +97,14 @@ func (d *deployment) startNodes(ctx context.Context, release *dist.Distribution)
 		}
 		d.nodes = append(d.nodes, node{server})
 	}
-	return d.startAndAwait(ctx, d.nodes)
+	return d.startAndAwait(ctx)
 }
 
 // startTime allows for a machine that runs several cells beside other work.
 const startTime = 15 * time.Minute
 
-// startAndAwait starts some nodes, and waits for all.
-func (d *deployment) startAndAwait(ctx context.Context, stopped []node) (err error) {
-	for _, n := range stopped {
+func (d *deployment) startAndAwait(ctx context.Context) (err error) {
+	for _, n := range d.nodes {
 		if err := n.Start(); err != nil {
 			return err
 		}
@@ -131,29 +129,28 @@ func (d *deployment) RaftSnapshots() (newest []string) {
 // Restart implements matrix.Deployment. The nodes of 2.0 restart one by one, because they can stay in the mode of 1.x if they start
 // together while double write is on. Source: nacos 2.0.4 UpgradeJudgement.onEvent and checkForUpgrade; seen on 2.0.4.
 func (d *deployment) Restart(ctx context.Context) error {
-	atOnce := len(d.nodes)
-	if fixtures.LineOf(d.Cell.Release) == "2.0" {
-		atOnce = 1
+	if fixtures.LineOf(d.Cell.Release) != "2.0" {
+		return d.restartTogether(ctx)
 	}
 
-	for nodes := range slices.Chunk(d.nodes, atOnce) {
-		if err := stopAll(ctx, nodes); err != nil {
-			return err
-		}
-		if err := d.startAndAwait(ctx, nodes); err != nil {
+	for _, target := range d.targets {
+		if err := target.Restart(ctx); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func stopAll(ctx context.Context, nodes []node) error {
+func (d *deployment) restartTogether(ctx context.Context) error {
 	var stopping errgroup.Group
-	for _, n := range nodes {
+	for _, n := range d.nodes {
 		stopping.Go(func() error {
 			_, err := n.Stop(ctx)
 			return err
 		})
 	}
-	return cmp.Or(stopping.Wait(), ctx.Err())
+	if err := cmp.Or(stopping.Wait(), ctx.Err()); err != nil {
+		return err
+	}
+	return d.startAndAwait(ctx)
 }
