@@ -22,7 +22,7 @@ import (
 // CompactedReleases are the releases on which the matrix of deployments has shown that the snapshot is written, and does no harm. To
 // try a release, add it here and in docs/safety.md, and run its cell with "cluster-embedded" and "writing" in the name. Only tests
 // change the list.
-var CompactedReleases = []string{"2.5.1"}
+var CompactedReleases = []string{"2.0.4", "2.5.1", "3.0.3", "3.2.2"}
 
 // Compaction is the result of Compact.
 type Compaction int
