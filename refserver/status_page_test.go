@@ -20,11 +20,18 @@ import (
 // hostile is text of users that a page must not interpret.
 const hostile = `"><img src=x onerror=alert(1)><script>alert(2)</script>`
 
+// deleteTimeout and anHour keep an instance without heartbeats listed on a busy machine.
+const deleteTimeout, anHour = "preserved.ip.delete.timeout", "3600000"
+
 var shop = refserver.Seed{
 	Namespaces: []seed.Namespace{{ID: "hr", Name: "hr"}},
 	Services: []seed.Service{
-		{Name: "orders", Ephemeral: true, Instances: []seed.Instance{{IP: "10.0.0.1", Port: 80, Metadata: map[string]string{"note": hostile}}}},
-		{Name: "salaries", Namespace: "hr", Ephemeral: true, Instances: []seed.Instance{{IP: "10.0.0.2", Port: 80}}},
+		{Name: "orders", Ephemeral: true, Instances: []seed.Instance{
+			{IP: "10.0.0.1", Port: 80, Metadata: map[string]string{"note": hostile, deleteTimeout: anHour}},
+		}},
+		{Name: "salaries", Namespace: "hr", Ephemeral: true, Instances: []seed.Instance{
+			{IP: "10.0.0.2", Port: 80, Metadata: map[string]string{deleteTimeout: anHour}},
+		}},
 	},
 	Configs: []seed.Config{{DataID: "orders.yaml", Content: hostile}, {DataID: "salaries.yaml", Namespace: "hr", Content: "boss: 1"}},
 }
@@ -130,11 +137,12 @@ func TestTheStatusPageInABrowser(t *testing.T) {
 	t.Parallel()
 	const patience = 3 * time.Minute // several browsers start at once, maybe from a cold disk
 	browser := testenv.Program(t, "chromium", "chromium-browser", "google-chrome", "chrome")
-	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(browser), chromedp.WSURLReadTimeout(patience))
+	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(browser), chromedp.StartTimeout(patience))
 	if os.Geteuid() == 0 { // Chromium refuses to run its sandbox as root
 		options = append(options, chromedp.NoSandbox)
 	}
-	s := refserver.RunT(t, refserver.WithStatusPage(), refserver.WithSeed(shop))
+	start := time.Now()
+	s := refserver.RunT(t, refserver.WithStatusPage(), refserver.WithSeed(shop), refserver.WithClock(func() time.Time { return start }))
 	for name, ip := range map[string]string{"orders": "10.0.0.1", "payments": "10.0.0.3"} {
 		if err := s.Register(name, ip, 81); err != nil {
 			t.Fatal(err)

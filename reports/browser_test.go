@@ -30,7 +30,7 @@ func openHTML(t testing.TB, page, hash string) context.Context {
 		t.Fatal(err)
 	}
 	const timeout = 3 * time.Minute // several browsers start at once, maybe from a cold disk
-	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(browser), chromedp.WSURLReadTimeout(timeout))
+	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(browser), chromedp.StartTimeout(timeout))
 	if os.Geteuid() == 0 { // Chromium refuses to run its sandbox as root
 		options = append(options, chromedp.NoSandbox)
 	}
