@@ -1,6 +1,7 @@
 package bench_test
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"testing"
@@ -216,4 +217,28 @@ func testCleanUpInRealTime(t *testing.T) {
 	g.Expect(server.Server().RequestCount("ConfigPublishRequest")).To(BeNumerically(">", 0))
 	g.Expect(server.Server().Configs()).To(BeEmpty())
 	g.Expect(source.Target().Undo.Changes()).To(BeEmpty())
+}
+
+func TestInRealTimeFleet(t *testing.T) {
+	t.Parallel()
+	g := NewWithT(t)
+	source, err := embedded.StartInMemory(embedded.Options{Line: "2.5"})
+	g.Expect(err).To(Succeed())
+	defer source.Close()
+
+	shape := result.TypicalShape()
+	shape.Share1x = 0.5
+	fleet, err := operation.OpenFleet(t.Context(), source, shape, 0)
+	g.Expect(err).To(Succeed())
+	defer fleet.Close()
+
+	g.Eventually(func() bool { return fleet.Resize(t.Context(), 20).Held() }, patience).Should(BeTrue())
+
+	// The first seconds of an observation have heartbeats, a restart, a publication and crashes.
+	ctx, cancel := context.WithTimeout(t.Context(), 8*time.Second)
+	defer cancel()
+	step := fleet.Observe(ctx)
+	fleet.Resize(t.Context(), 5)
+
+	g.Expect(step.Promises[result.Calls].Total).To(BeNumerically(">", 0))
 }
