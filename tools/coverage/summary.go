@@ -29,7 +29,8 @@ var unreached = []struct {
 	{regexp.MustCompile(`\.(getAnnouncement|getConsoleUiGuide|updatePassword)$`), "serves the pages of the console"},
 	{regexp.MustCompile(`Controller\.(serviceStatus|checksum|serverStatus|distroStatus|getClusterStates|getResponsibleServer4Service)$`), "serves other nodes"},
 	{regexp.MustCompile(`\.handlerConfigConflict$`), "needs a read while the server replaces its copy of a configuration"},
-	{regexp.MustCompile(`^ApiController\.`), "serves clients before Nacos 1.0"},
+	{regexp.MustCompile(`^ApiController\.|\.rt4Service$`), "serves clients or consoles before Nacos 1.0"},
+	{regexp.MustCompile(`^HealthController\.(update|checkers)$`), "Nacos 1.4 with authentication refuses the request in a filter"},
 }
 
 // report is the XML report of JaCoCo.
@@ -80,7 +81,7 @@ func reasonFor(name string) string {
 	return ""
 }
 
-// summarize prints each method in scope that is not fully reached, and the totals without the methods that have a reason.
+// summarize prints each method in scope that is not fully reached, and the totals without the missed methods that have a reason.
 func summarize(out io.Writer, content []byte) error {
 	var r report
 	if err := xml.Unmarshal(content, &r); err != nil {
@@ -97,7 +98,7 @@ func summarize(out io.Writer, content []byte) error {
 			switch {
 			case strings.HasPrefix(m.Name, "<"): // a constructor
 				continue
-			case reasonFor(name) != "":
+			case m.counter("METHOD").Covered == 0 && reasonFor(name) != "":
 				fmt.Fprintf(out, "left out  %s: %s\n", name, reasonFor(name))
 				continue
 			case m.counter("METHOD").Covered == 0:
