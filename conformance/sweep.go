@@ -24,7 +24,7 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 		Line: target.Line, Excluded: obstacleToSweep(target, d.shown), HasConsole: target.Console != "", Feature: o.Source.Feature,
 		MayLeaveData: mayLeaveData, Forbidden: map[string]string{},
 		IsCluster: isCluster(target, d.shown), Settings: target.Settings,
-		OtherDatabase: unrecordedDatabase(target, d.shown, mayLeaveData),
+		OtherDatabase: unrecordedDatabase(target, d.shown),
 	}
 
 	maps.Copy(options.Forbidden, d.risks.forbidden(o))
@@ -42,7 +42,7 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 }
 
 // sweptClusters are the lines whose clusters get a part of the sweep. A line needs a cell with the sweep in the matrix of deployments.
-var sweptClusters []string
+var sweptClusters = []string{"2.5"}
 
 func isCluster(target *fixtures.Target, shown harm.Deployment) bool {
 	return target.Cluster != nil || shown.Cluster == harm.Yes
@@ -50,16 +50,14 @@ func isCluster(target *fixtures.Target, shown harm.Deployment) bool {
 
 // unrecordedDatabase returns why the recorded answers may not hold for the database of a target, "" if they do. The releases that do
 // not show their database support only the embedded one and MySQL.
-func unrecordedDatabase(target *fixtures.Target, shown harm.Deployment, mayLeaveData bool) string {
+func unrecordedDatabase(target *fixtures.Target, shown harm.Deployment) string {
 	switch {
 	case isCluster(target, shown):
 		return "no run has shown the sweep to be harmless and right for the database of a cluster"
 	case !target.IsRelease || shown.EmbeddedStorage == harm.Yes:
 		return ""
-	case shown.MySQL == harm.No || !sweep.KnowsMySQL(target.Line):
-		return "the sweep has no recorded answers for the database that the server has, or may have"
-	case !mayLeaveData:
-		return "no run has shown the sweep to be harmless for MySQL; --destructive runs it"
+	case shown.MySQL == harm.No:
+		return "the sweep has no recorded answers for the database that the server has"
 	}
 	return ""
 }

@@ -131,3 +131,13 @@ func TestOnlyTheStrictSweepComparesTexts(t *testing.T) {
 		NewWithT(t).Expect(titlesOf(run)).To(ConsistOf("POST /v1/ns/service (again) has another text"))
 	})
 }
+
+func TestSweepPassesOnANodeOfACluster(t *testing.T) {
+	testenv.Long(t)
+	withServer(t, nil, func(t *testing.T, source *embedded.Source) {
+		g := NewWithT(t)
+		run := reports.Assemble(recordSweep(t, kindsOfTargets["a running cluster"](t, source), "sweep"))
+		g.Expect(run.Exit).To(BeZero(), "%q", titlesOf(run))
+		g.Expect(run.Checks).To(ContainElement(And(HaveField("ID", "naming.sweep.register.grpc"), HaveField("Verdict", reports.Pass))))
+	})
+}

@@ -4,7 +4,6 @@ import (
 	"compress/gzip"
 	"encoding/json"
 	"fmt"
-	"io/fs"
 	"maps"
 	"regexp"
 	"slices"
@@ -21,13 +20,6 @@ type recording map[string][]observation
 const onMySQL = "-mysql"
 
 func recordingFile(name string) string { return "recorded/" + name + ".json.gz" }
-
-// KnowsMySQL reports whether the release of a line was also recorded with MySQL.
-func KnowsMySQL(line string) bool {
-	recorded, _ := release.Find(line)
-	_, err := fs.Stat(files, recordingFile(recorded.Version+onMySQL))
-	return err == nil
-}
 
 // readRecording returns an empty recording for a release that has none.
 func readRecording(name string) recording {

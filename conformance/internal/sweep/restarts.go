@@ -22,9 +22,6 @@ const RestartScenario = Area + ".restarts"
 // loadTime is how long a server that has started may answer before it has read all its data.
 const loadTime = time.Minute
 
-// restartsConfirmed are the lines whose recorded release has passed the scenario.
-var restartsConfirmed = []string{"1.4", "2.5", "3.2"}
-
 // storedItem is a kind of data that must outlast restarts.
 type storedItem struct {
 	check string
@@ -139,9 +136,6 @@ func (s *Sweep) obstacleToItem(item storedItem) string {
 	reason := cmp.Or(s.unrecorded(), s.Excluded, s.NoStorage, s.changingSetting(item.testCase))
 	if s.IsCluster {
 		reason = cmp.Or(reason, "the check restarts a single server")
-	}
-	if !slices.Contains(restartsConfirmed, s.Options.Line) {
-		reason = cmp.Or(reason, "the check was not confirmed on Nacos "+s.Version)
 	}
 	if item.area.InDatabase {
 		reason = cmp.Or(reason, s.OtherDatabase)
