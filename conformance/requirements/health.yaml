@@ -385,7 +385,7 @@ requirements:
         simulatedIn: []
         effect: With authentication on, nobody can set the health of an instance. The error is "resource name invalid!".
         checks: [v1]
-        alsoFails: [naming.compat.operations.set-health]
+        alsoFails: [naming.compat.operations.set-health, naming.health.set-only-if-unchecked-text.v1]
         sources: ["nacos 1.4.8 naming/controllers/HealthController.java:90", measured on 1.4.8]
     sources:
       - spec naming-health-protection §3.2
