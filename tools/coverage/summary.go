@@ -25,12 +25,13 @@ var unreached = []struct {
 	{regexp.MustCompile(`CoreOps\w+\.raftOps`), "changes Raft"},
 	{regexp.MustCompile(`ConfigOps\w+\.(.*importDerby|updateLocalCache|.*convertToResult|lambda\$null)`), "replaces the database or the cache"},
 	{regexp.MustCompile(`ConfigOps\w+\.derbyOps`), "runs SQL on the whole database"},
-	{regexp.MustCompile(`ServerLoader\w+\.(.*smartReload|reloadCount)`), "disconnects other clients"},
+	{regexp.MustCompile(`ServerLoader\w+\.(.*smartReload|getRemoteIp|reloadCount)`), "disconnects other clients"},
 	{regexp.MustCompile(`\.(getAnnouncement|getConsoleUiGuide|updatePassword)$`), "serves the pages of the console"},
 	{regexp.MustCompile(`Controller\.(serviceStatus|checksum|serverStatus|distroStatus|getClusterStates|getResponsibleServer4Service)$`), "serves other nodes"},
 	{regexp.MustCompile(`\.handlerConfigConflict$`), "needs a read while the server replaces its copy of a configuration"},
 	{regexp.MustCompile(`^ApiController\.|\.rt4Service$`), "serves clients or consoles before Nacos 1.0"},
 	{regexp.MustCompile(`^HealthController\.(update|checkers)$`), "Nacos 1.4 with authentication refuses the request in a filter"},
+	{regexp.MustCompile(`^CapacityController\.|\.getConfigHistoryInfoDetail$`), "its SQL fails on the embedded database of this release"},
 }
 
 // report is the XML report of JaCoCo.

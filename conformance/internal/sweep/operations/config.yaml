@@ -27,6 +27,7 @@ parameters:
   readTag: {as: {all: tag}, ordinary: "{tag}", malformed: [unknown, "a b"]}
   grayName: {kind: name, names: true, ordinary: blue}
   grayRuleExp: {kind: word, ordinary: region=hz, valid: [region=sh], malformed: [<absent>]}
+  grayMatchRuleExp: {valid: [region=bj, ""]}
   grayPriority: {kind: number, ordinary: "3"}
   # Ids are either those of the case, or so high that no server has them.
   configId: {ordinary: "9000000000000000001"}
@@ -186,7 +187,7 @@ operations:
   - name: publish-gray
     access: write
     routes: {v3: "POST /v3/admin/cs/config/gray?grayType=tagv2&grayVersion=1.0.0"}
-    parameters: [namespace, group, dataId, content, grayName, grayRuleExp, grayPriority]
+    parameters: [namespace, group, dataId, content, grayName, grayRuleExp, grayMatchRuleExp, grayPriority, srcUser, encryptedDataKey]
     given: config
     reads: &grayReads [get-config, get-gray]
     undo: [delete-config, delete-gray]

@@ -48,6 +48,11 @@ operations:
     routes: {v1-client: GET /v1/ns/operator/metrics, v2: GET /v2/ns/operator/metrics, v3: GET /v3/admin/ns/ops/metrics}
     parameters: [onlyStatus]
     shows: [status, serviceCount, instanceCount, clientCount]
+  # Nacos 3.2 keeps this route of v1, with which the Java client asks whether the server is up.
+  - name: get-status
+    access: anybody
+    routes: {v3-client: GET /v1/ns/operator/metrics}
+    shows: [status]
   - name: get-switches
     access: admin
     routes: {v1: GET /v1/ns/operator/switches, v2: GET /v2/ns/operator/switches, v3: GET /v3/admin/ns/ops/switches}
