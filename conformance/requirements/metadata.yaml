@@ -249,6 +249,15 @@ requirements:
       "2.0": {notTested: not verified against a real server of this line yet}
       "2.5": {expected: "as set, for a persistent instance and for an ephemeral one that registers again"}
     variants: [persistent, ephemeral]
+    defects:
+      - id: update-hidden-after-restart
+        versions: ["2.5"]
+        fixUnknown: true
+        simulatedIn: []
+        effect: >-
+          A node that starts from a Raft snapshot can list a persistent instance without the weight and metadata that an operator has set,
+          until its service changes.
+        sources: [measured on 2.5.1]
     sources:
       - nacos 2.5.1 naming/core/v2/metadata/InstanceMetadataProcessor.java:88
       - measured on 2.3.2 and 3.1.0
