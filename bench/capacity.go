@@ -65,6 +65,7 @@ const (
 	// A server gets these times to catch up.
 	settleLimit   = 30 * time.Second // after a growth
 	recoveryLimit = time.Minute      // after an overload
+	drainLimit    = 5 * time.Minute  // after the end of the whole fleet, whose connections and instances it must remove
 	bootLimit     = 5 * time.Minute  // after a kill
 )
 
@@ -256,13 +257,18 @@ func (t *capacityTest) recoverFrom(ctx context.Context, step result.FleetStep) (
 
 	// Clients that reconnect can keep a server overloaded at a size that it has held before.
 	good, _ := t.search.bounds()
-	for _, size := range []int{good, 0} {
+	for _, size := range slices.Compact([]int{good, 0}) {
+		limit := recoveryLimit
+		if size == 0 {
+			limit = drainLimit
+		}
+
 		_, err = t.tell(ctx, order{Action: resizeFleet, Size: size})
 		if err == nil && hasLostNode {
 			_, err = t.tell(ctx, order{Action: rebalanceFleet, Limit: bootLimit})
 		}
 		if err == nil {
-			_, err = t.tell(ctx, order{Action: settleFleet, Limit: recoveryLimit})
+			_, err = t.tell(ctx, order{Action: settleFleet, Limit: limit})
 		}
 		if err == nil || errors.Is(err, errWorkerLost) {
 			return err

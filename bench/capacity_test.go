@@ -326,3 +326,18 @@ func TestFleetHasTheTimingOfRealClients(t *testing.T) {
 		g.Expect(server.ConfigListeners()).To(HaveLen(60))
 	})
 }
+
+func TestCapacityWaitsForAServerThatRecoversSlowly(t *testing.T) {
+	const limit = 20
+	synctest.Test(t, func(t *testing.T) {
+		source := startLine(t, "2.5")
+		limitTo(t, source.Server(), limit, func(s *refserver.Server) {
+			answer("ServiceQueryRequest", http.StatusInternalServerError, "busy")(s)
+			poll.Sleep(t.Context(), 4*time.Minute)
+		})
+
+		r := findCapacity(t, bench.CapacityOptions{Source: source, Shape: smallShape(0), From: 16, UpTo: 30})
+
+		expectLimit(t, r, limit, result.Calls)
+	})
+}
