@@ -84,7 +84,7 @@ var divergences = []releaseRow{
 // databaseRow is about an answer that depends on the database. The reference server answers as Nacos does with the embedded one.
 type databaseRow struct {
 	releaseRow
-	// found is the answer with another database, and expected that of the reference server, if it is always the same.
+	// found is the answer with another database. expected is the answer of the reference server, or empty for any answer.
 	found, expected string
 	// equalWith are the databases with which Nacos answers as the reference server does.
 	equalWith []requirements.Condition
@@ -107,7 +107,7 @@ var databaseDifferences = []databaseRow{
 	},
 }
 
-// excuses reports whether a target may have another database than those of the row. What other implementations report says nothing.
+// excuses reports whether the row applies to a target. Another implementation may give either answer, whichever database it reports.
 func (row databaseRow) excuses(target *fixtures.Target, d requirements.Deployment) bool {
 	tested, _ := release.Find(target.TestedAs())
 	mustBeEqual := target.IsRelease && slices.ContainsFunc(row.equalWith, func(c requirements.Condition) bool { return d[c] })

@@ -19,10 +19,9 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 	}
 
 	target := o.Source.Target()
-	mayLeaveData := o.Destructive || o.Source.IsDisposable()
 	options := sweep.Options{
 		Line: target.Line, Excluded: obstacleToSweep(target, d.shown), HasConsole: target.Console != "", Feature: o.Source.Feature,
-		MayLeaveData: mayLeaveData, Forbidden: map[string]string{},
+		MayLeaveData: o.Destructive || o.Source.IsDisposable(), Forbidden: map[string]string{},
 		IsCluster: isCluster(target, d.shown), Settings: target.Settings,
 		OtherDatabase: unrecordedDatabase(target, d.shown),
 	}

@@ -1,5 +1,6 @@
 // Command coverage runs nacos-tck on an unpacked distribution of Nacos under JaCoCo, and lists the methods and branches of its
-// controllers and gRPC handlers that the run does not reach. It also writes all routes of those classes to DIR/DISTRIBUTION.routes. It needs a JDK and Maven.
+// controllers and gRPC handlers that the run does not reach. It also writes all routes of those classes to
+// DIR/DISTRIBUTION.routes. It needs a JDK and Maven.
 //
 //	coverage -tck bin/nacos-tck -work DIR DISTRIBUTION [flags of nacos-tck conformance]
 //

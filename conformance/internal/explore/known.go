@@ -1,7 +1,6 @@
 package explore
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
 
@@ -23,15 +22,17 @@ type Known struct {
 
 // Covers reports whether the excuse holds for a difference. The id has no prefix, and steps end with the one that differs.
 func (k Known) Covers(id, steps string, d compare.Difference) bool {
-	hasValues := cmp.Or(k.Found, d.Found) == d.Found && cmp.Or(k.Expected, d.Expected) == d.Expected
-	return hasValues && k.Differences.MatchString(id) && k.Steps.MatchString(steps)
+	matchesFound := k.Found == "" || k.Found == d.Found
+	matchesExpected := k.Expected == "" || k.Expected == d.Expected
+	return matchesFound && matchesExpected && k.Differences.MatchString(id) && k.Steps.MatchString(steps)
 }
 
 // isKnown reports whether a difference at a step is known from the expectations or for the release, and notes that it has shown.
 func (e *explorer) isKnown(id string, steps sequence.Sequence, d compare.Difference) bool {
 	reason := ""
+	sent := steps[:d.Step+1].String()
 	for _, k := range e.Known {
-		if k.Covers(id[len(prefix):], steps[:d.Step+1].String(), d) {
+		if k.Covers(id[len(prefix):], sent, d) {
 			reason = k.Reason
 		}
 	}
