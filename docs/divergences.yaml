@@ -7,7 +7,7 @@
 #   differs    for each step (* for any step), what `make golden` prints for it; * stands for any text
 #   why        the reason for not doing what the real server does
 #
-# The differences in the cases of the sweep are at the end of conformance/internal/sweep/operations/exemptions.yaml.
+# The differences in the cases of the sweep are at the end of conformance/internal/sweep/exemptions.yaml.
 
 # No test compares these differences, on which no client depends. Paths are below /nacos/v3/admin.
 uncompared:

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
@@ -34,7 +35,7 @@ const (
 type attempt struct {
 	*run
 	isPatient   bool
-	variables   variables
+	variables   description.Variables
 	credentials wire.Credentials
 	// tokens are set in the state callersState.
 	tokens   map[string]wire.Credentials
@@ -55,11 +56,11 @@ func (r *run) newAttempt(isPatient bool) *attempt {
 	address := fmt.Sprintf("127.%d.%d.%d", 128+rand.N(64), 100+rand.N(155), 100+rand.N(155))
 	return &attempt{
 		run: r, isPatient: isPatient, credentials: r.target.HTTPOptions().Credentials, connections: map[string]*session.Conn{},
-		variables: variables{"id": newID(), "space": r.space, "address": address, "secret": r.secret, "connectionId": "none"},
+		variables: description.Variables{"id": newID(), "space": r.space, "address": address, "secret": r.secret, "connectionId": "none"},
 	}
 }
 
-func (a *attempt) viewer(r *route) viewer {
+func (a *attempt) viewer(r *description.Route) viewer {
 	var pairs []string
 	for _, name := range []string{"id", "space", "address", "secret"} {
 		value := a.variables[name]
@@ -114,7 +115,7 @@ func (a *attempt) sendPastCache(ctx context.Context, s step) api.Answer {
 	deadline := time.Now().Add(reloadTime)
 	for {
 		answer := a.send(ctx, s.route, s.with)
-		isEarly := s.route.area.name == authArea && strings.Contains(answer.Body, "not found")
+		isEarly := s.route.Area.Name == description.AuthArea && strings.Contains(answer.Body, "not found")
 		if !isEarly || time.Now().After(deadline) {
 			return answer
 		}
@@ -130,7 +131,7 @@ func (a *attempt) read(ctx context.Context, c *testCase) {
 		a.observed.Answer = a.readAllPages(ctx, v)
 		return
 	}
-	a.observe(v, a.send(ctx, c.route, c.with.and(c.broken)))
+	a.observe(v, a.send(ctx, c.route, c.with.And(c.broken)))
 }
 
 func (a *attempt) observe(v viewer, answer api.Answer) {
@@ -144,7 +145,7 @@ func (a *attempt) readAllPages(ctx context.Context, v viewer) view {
 	all := view{Outcome: accepted, Facts: map[string]string{}}
 
 	for number := 1; number <= mostPages; number++ {
-		page := v.view(a.send(ctx, v.route, variables{"pageNo": strconv.Itoa(number), "pageSize": strconv.Itoa(pageSize)}))
+		page := v.view(a.send(ctx, v.route, description.Variables{"pageNo": strconv.Itoa(number), "pageSize": strconv.Itoa(pageSize)}))
 		entries := 0
 		for path, value := range page.Facts {
 			if isEntry(path) {
@@ -187,7 +188,7 @@ func (a *attempt) write(ctx context.Context, c *testCase) {
 	a.wait(ctx, pause)
 	deadline := time.Now().Add(lateEffect)
 	a.readEffect(ctx, c)
-	if c.route.area.name == namingArea && c.state != "persistent" && time.Since(began) > instanceLife {
+	if c.route.Area.Name == description.NamingArea && c.state != "persistent" && time.Since(began) > instanceLife {
 		a.isSlow = true
 	}
 
@@ -210,7 +211,7 @@ func (a *attempt) readEffect(ctx context.Context, c *testCase) {
 		}
 		v := a.viewer(s.route)
 		v.showsEffect = true
-		a.observed.Reads = append(a.observed.Reads, v.view(a.send(ctx, s.route, c.with.and(s.with))))
+		a.observed.Reads = append(a.observed.Reads, v.view(a.send(ctx, s.route, c.with.And(s.with))))
 	}
 }
 

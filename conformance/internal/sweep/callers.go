@@ -3,9 +3,9 @@ package sweep
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
@@ -32,7 +32,7 @@ var callers = []caller{
 }
 
 // callerCases returns the ordinary request of a route from each caller. Permissions do not depend on data, so none is created.
-func callerCases(r *route) (all []*testCase) {
+func callerCases(r *description.Route) (all []*testCase) {
 	if r.Access == anybody {
 		return nil
 	}
@@ -68,22 +68,12 @@ func (a *attempt) logIn(ctx context.Context) {
 		if !who.hasAccount || a.observed.Blocked != "" {
 			continue
 		}
-		token := a.send(ctx, login, variables{"username": "tck-" + who.name + "-{id}"}).Grant().AccessToken
+		token := a.send(ctx, login, description.Variables{"username": "tck-" + who.name + "-{id}"}).Grant().AccessToken
 		if token == "" {
 			a.observed = observation{Blocked: login.String(), Answer: view{Outcome: refused}}
 		}
 		a.tokens[who.name] = client.Token(token)
 	}
-}
-
-// authSwitch names the routes whose authentication one setting of Nacos turns on.
-func (r *route) authSwitch() string {
-	for _, prefix := range []string{"/v3/admin", "/v3/console", "/v3/auth"} {
-		if strings.HasPrefix(r.path, prefix) {
-			return prefix
-		}
-	}
-	return ""
 }
 
 // protectedAPIs returns the values of authSwitch for which the server forbids any read without a token.
@@ -95,10 +85,10 @@ func (r *run) protectedAPIs(ctx context.Context) map[string]bool {
 	protected := map[string]bool{}
 	for _, c := range r.ordinary {
 		probe := c.route
-		isRead := !probe.isWrite() && probe.Access != anybody && probe.Shows == nil
-		hasPort := probe.api != consoleAPI || r.target.Console != ""
-		if isRead && hasPort && !protected[probe.authSwitch()] && r.obstacleTo(c) == "" && !r.lacksFeatureOf(c) {
-			protected[probe.authSwitch()] = a.send(ctx, probe, nil).IsRefused()
+		isRead := !probe.IsWrite() && probe.Access != anybody && probe.Shows == nil
+		hasPort := probe.API != description.Console || r.target.Console != ""
+		if isRead && hasPort && !protected[probe.AuthSwitch()] && r.obstacleTo(c) == "" && !r.lacksFeatureOf(c) {
+			protected[probe.AuthSwitch()] = a.send(ctx, probe, nil).IsRefused()
 		}
 	}
 	return protected

@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 )
 
 // class says how closely a server must follow Nacos in a case; see differenceFrom.
@@ -26,7 +28,7 @@ const (
 
 // testCase is one request, with the data that it meets and the reads that show its effect.
 type testCase struct {
-	route *route
+	route *description.Route
 	// name is unique for the route, and follows it in reports.
 	name  string
 	class class
@@ -34,7 +36,7 @@ type testCase struct {
 	state        string
 	given, reads []step
 	// subject has the variables of all steps, with those of the request and the reads, and broken those of the request alone.
-	subject, with, broken variables
+	subject, with, broken description.Variables
 	// isPage is true if the answer is a part of a list, and readsAllPages if the request is repeated for each page.
 	isPage, readsAllPages bool
 	// isVariation is true for a case that was generated from the values of parameters.
@@ -48,7 +50,7 @@ type testCase struct {
 	// rival is sent delay after the request of a race.
 	rival step
 	delay time.Duration
-	// lasts is race.Lasts.
+	// lasts is Lasts of the race or the situation.
 	lasts bool
 	// inOrder has the two requests of a race, to record their effect when one follows the other.
 	inOrder []step
@@ -58,7 +60,7 @@ type testCase struct {
 
 const ordinaryCase = "in its ordinary form"
 
-func (c *testCase) id() string { return c.route.id() + " " + c.name }
+func (c *testCase) id() string { return c.route.ID() + " " + c.name }
 
 // requests returns the steps of the case without its waits.
 func (c *testCase) requests() []step {
@@ -67,7 +69,7 @@ func (c *testCase) requests() []step {
 }
 
 // cases returns all cases of a route that the user of the run sends. The ordinary one is the first.
-func (l *line) cases(r *route) []*testCase {
+func (l *line) cases(r *description.Route) []*testCase {
 	base := l.inState(testCase{route: r, name: ordinaryCase, reads: l.parse(r.Reads)}, r.Given)
 	all := []*testCase{base}
 
@@ -94,14 +96,14 @@ func (l *line) cases(r *route) []*testCase {
 
 func (l *line) inState(c testCase, state string) *testCase {
 	c.state = state
-	c.given = l.parse(c.route.area.States[state])
+	c.given = l.parse(c.route.Area.States[state])
 	return &c
 }
 
 func (l *line) situations(base *testCase) (all []*testCase) {
 	for _, name := range slices.Sorted(maps.Keys(base.route.Cases)) {
 		s := base.route.Cases[name]
-		if s.Over != "" && base.route.api == grpcAPI {
+		if s.Over != "" && base.route.API == description.GRPC {
 			continue
 		}
 
@@ -109,6 +111,7 @@ func (l *line) situations(base *testCase) (all []*testCase) {
 		c.name = "(" + name + ")"
 		c.with = parseVariables(s.With)
 		c.isInvalidSituation = s.Invalid
+		c.lasts = s.Lasts
 		if s.Reads != nil {
 			c.reads = l.parse(s.Reads)
 		}
@@ -120,12 +123,12 @@ func (l *line) situations(base *testCase) (all []*testCase) {
 // variations returns a case for each value of a parameter.
 func variations(base *testCase, key string) (all []*testCase) {
 	r := base.route
-	p := r.area.Parameters[key]
-	if r.nameOf(key) == "" {
+	p := r.Area.Parameters[key]
+	if r.NameOf(key) == "" {
 		return nil
 	}
 
-	seen := map[string]bool{p.ordinary(): true}
+	seen := map[string]bool{p.OrdinaryValue(): true}
 	add := func(class class, values ...string) {
 		for _, value := range values {
 			if !seen[value] && isWorthSending(base, p, class, value) {
@@ -135,8 +138,8 @@ func variations(base *testCase, key string) (all []*testCase) {
 		}
 	}
 
-	if p.Default && r.api != grpcAPI {
-		add(valid, absent)
+	if p.Default && r.API != description.GRPC {
+		add(valid, description.Absent)
 	}
 	add(valid, p.Values.Valid...)
 	add(unusual, p.Values.Unusual...)
@@ -146,59 +149,59 @@ func variations(base *testCase, key string) (all []*testCase) {
 }
 
 // isWorthSending limits the names that writes get.
-func isWorthSending(base *testCase, p *parameter, class class, value string) bool {
+func isWorthSending(base *testCase, p *description.Parameter, class class, value string) bool {
 	switch {
-	case !p.Names || !base.route.isWrite() || (class == valid && value == absent):
+	case !p.Names || !base.route.IsWrite() || (class == valid && value == description.Absent):
 		return true
 	case class == malformed:
 		// Nacos can store an item with an empty name, which breaks lists for all users. Destructive scenarios test that.
-		return value == absent && !p.Default && base.route.api != grpcAPI
+		return value == description.Absent && !p.Default && base.route.API != description.GRPC
 	}
 	return base.state == "" // the operation that creates an item decides which names it can have
 }
 
 // varied returns a copy of the case with another value of a parameter.
 func (c *testCase) varied(class class, key, value string) *testCase {
-	p := c.route.area.Parameters[key]
+	p := c.route.Area.Parameters[key]
 	v := *c
 	v.class = class
 	v.isVariation = true
 	v.isPage = c.isPage || p.Pages
 
-	v.name = describeValue(c.route.nameOf(key), p, value)
+	v.name = describeValue(c.route.NameOf(key), p, value)
 	if c.isVariation {
 		v.name = c.name + " and " + v.name
 	}
 
-	change := variables{key: value}
+	change := description.Variables{key: value}
 	switch {
 	case class == malformed:
 		v.broken = change
 		v.reads = nil
-		if c.route.isWrite() && p.Names { // the request names no item
+		if c.route.IsWrite() && p.Names { // the request names no item
 			v.given = nil
 		}
-	case p.Names && c.route.isWrite():
+	case p.Names && c.route.IsWrite():
 		v.subject = change
 	default:
-		v.with = c.with.and(change)
+		v.with = c.with.And(change)
 	}
 	return &v
 }
 
-func describeValue(name string, p *parameter, value string) string {
+func describeValue(name string, p *description.Parameter, value string) string {
 	name = strings.TrimSuffix(name, ":")
-	if length, isPadded := paddedLength(value); isPadded {
+	if length, isPadded := description.PaddedLength(value); isPadded {
 		return fmt.Sprintf("with %d characters as %s", length, name)
 	}
 	if suffix, isLonger := strings.CutPrefix(value, "$"); isLonger {
-		value = strings.TrimPrefix(p.ordinary(), absent) + suffix
+		value = strings.TrimPrefix(p.OrdinaryValue(), description.Absent) + suffix
 	}
 
 	switch {
-	case value == absent:
+	case value == description.Absent:
 		return "without " + name
-	case value == upper:
+	case value == description.Upper:
 		return "with " + name + " in capitals"
 	case value == "" || strings.ContainsFunc(value, func(r rune) bool { return r <= ' ' }):
 		value = strconv.Quote(value)
@@ -209,9 +212,9 @@ func describeValue(name string, p *parameter, value string) string {
 // pairs returns a case for every two parameters that change the effect together. Each has its first valid value.
 func pairs(base *testCase) (all []*testCase) {
 	r := base.route
-	keys := slices.DeleteFunc(slices.Clone(r.Pairs), func(key string) bool { return r.nameOf(key) == "" })
+	keys := slices.DeleteFunc(slices.Clone(r.Pairs), func(key string) bool { return r.NameOf(key) == "" })
 	vary := func(c *testCase, key string) *testCase {
-		return c.varied(valid, key, r.area.Parameters[key].Values.Valid[0])
+		return c.varied(valid, key, r.Area.Parameters[key].Values.Valid[0])
 	}
 
 	for i, first := range keys {
@@ -224,7 +227,7 @@ func pairs(base *testCase) (all []*testCase) {
 
 // races returns the races that begin with the route of a case.
 func (l *line) races(base *testCase) (all []*testCase) {
-	for _, race := range base.route.area.Races {
+	for _, race := range base.route.Area.Races {
 		inState := l.inState(*base, race.Given)
 		inState.lasts = race.Lasts
 		if race.Reads != nil {

@@ -10,6 +10,7 @@ import (
 	"github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -35,19 +36,19 @@ func RequestsIn(e reports.Event) int {
 // requirement is the same for all APIs of an operation, and for all callers, because the checks of a requirement are one finding.
 func (c *testCase) requirement() string {
 	if c.class == byCaller {
-		return authArea + "." + Area + ".callers"
+		return description.AuthArea + "." + Area + ".callers"
 	}
 	if c.isStrict {
-		return c.route.area.name + "." + Area + ".wording"
+		return c.route.Area.Name + "." + Area + ".wording"
 	}
-	return c.route.area.name + "." + Area + "." + c.route.Name
+	return c.route.Area.Name + "." + Area + "." + c.route.Name
 }
 
 func (c *testCase) check() string {
 	if c.class == byCaller || c.isStrict {
-		return c.requirement() + "." + c.route.Name + "-" + c.route.variant
+		return c.requirement() + "." + c.route.Name + "-" + c.route.Variant
 	}
-	return c.requirement() + "." + c.route.variant
+	return c.requirement() + "." + c.route.Variant
 }
 
 // exchangesEvent returns the name of the events with the requests of a case.
@@ -62,7 +63,7 @@ func (c *testCase) exchangesEvent() string {
 func (s *Sweep) newCheck(example *testCase) engine.Check {
 	r, id := example.route, example.check()
 	check := engine.Check{
-		ID: id, Requirement: example.requirement(), Scenarios: []string{Area + "." + r.area.name}, Labels: []string{"transport:" + r.api},
+		ID: id, Requirement: example.requirement(), Scenarios: []string{Area + "." + r.Area.Name}, Labels: []string{"transport:" + r.API},
 		WithFaults: true, // a slow or lost answer concerns only its own case
 		Rule: engine.Rule{
 			Description: fmt.Sprintf("The server should answer all cases of the operation %s as Nacos does.", r.Name),
@@ -93,12 +94,12 @@ func (s *Sweep) newCheck(example *testCase) engine.Check {
 			reason = cmp.Or(reason, s.NoLogin)
 		}
 
-		if example.class == byCaller || r.area.InDatabase {
+		if example.class == byCaller || r.Area.InDatabase {
 			reason = cmp.Or(reason, s.OtherDatabase)
 		}
 
 		check.Features = cases[0].features()
-		if slices.ContainsFunc(cases[0].requests(), func(s step) bool { return s.route.writesConfig() }) {
+		if slices.ContainsFunc(cases[0].requests(), func(s step) bool { return s.route.WritesConfig() }) {
 			check.Labels = append(check.Labels, "leaves:history")
 		}
 	}
@@ -207,6 +208,6 @@ func (e evaluation) diagnosis(h engine.History) (_ engine.Diagnosis, found bool)
 	}
 
 	cause := e.difference.cause
-	cause.Step = fmt.Sprintf("%s %s %s", e.failed.route.title(), e.failed.name, e.difference.claim)
+	cause.Step = fmt.Sprintf("%s %s %s", e.failed.route.Title(), e.failed.name, e.difference.claim)
 	return engine.Diagnosis{Deviation: cause, Event: e.evidence(h)[0].Ref()}, true
 }

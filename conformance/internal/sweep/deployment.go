@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 )
 
@@ -41,7 +42,7 @@ func (s *Sweep) changingSetting(c *testCase) string {
 	const format = "the server has the setting %s=%s"
 
 	mode := s.Settings.FunctionMode
-	isOfOtherFunction := func(r *route) bool { return r.area.name != mode }
+	isOfOtherFunction := func(r *description.Route) bool { return r.Area.Name != mode }
 	if mode != "" && (c.class == byCaller || c.sends(isOfOtherFunction)) {
 		return fmt.Sprintf(format, fixtures.FunctionMode, mode)
 	}
@@ -63,22 +64,19 @@ const (
 // obstacleInCluster returns why a cluster must not get a case, "" if it may.
 func obstacleInCluster(c *testCase) string {
 	switch {
-	case c.sends(func(r *route) bool { return r.api != grpcAPI && r.writesInstance() }):
+	case c.sends(func(r *description.Route) bool { return r.API != description.GRPC && r.WritesInstance() }):
 		return otherOwner
-	case c.class == racing || !c.hasValidInput() || !c.isHarmless() || (c.isVariation && c.route.isWrite()):
+	case c.class == racing || !c.hasValidInput() || !c.isHarmless() || (c.isVariation && c.route.IsWrite()):
 		return onlySingle
 	}
 	return ""
 }
 
-func (c *testCase) sends(matches func(*route) bool) bool {
+func (c *testCase) sends(matches func(*description.Route) bool) bool {
 	return slices.ContainsFunc(c.requests(), func(s step) bool { return matches(s.route) })
 }
 
-func (c *testCase) hasInstances() bool { return c.sends((*route).writesInstance) }
-
-// writesInstance is true for all writes that the list of instances shows.
-func (r *route) writesInstance() bool { return slices.Contains(r.Reads, "get-instance") }
+func (c *testCase) hasInstances() bool { return c.sends((*description.Route).WritesInstance) }
 
 // hasValidInput reports whether clients and operators send such a request.
 func (c *testCase) hasValidInput() bool {

@@ -8,16 +8,15 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/sequence"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/test/golden"
-	"github.com/nacos-tck/nacos-tck/wire"
 )
 
 // checksByRoute returns the ids of the checks that send each described route.
 func checksByRoute() map[string][]string {
 	checks := map[string][]string{}
-	for _, r := range described().routes {
+	for _, r := range description.Load().Routes {
 		checks[r.String()] = append(checks[r.String()], "`"+(&testCase{route: r}).check()+"`")
 	}
 	return checks
@@ -28,7 +27,7 @@ func TestEachRouteIsDescribedOrOmitted(t *testing.T) {
 	lines, reasons := map[string][]string{}, map[string]string{}
 	for _, name := range release.Lines() {
 		l := newLine(name)
-		maps.Copy(reasons, l.omissions())
+		maps.Copy(reasons, description.Omissions(l.served))
 		for _, route := range l.served {
 			lines[route] = append(lines[route], name)
 		}
@@ -51,40 +50,16 @@ func TestEachRouteIsDescribedOrOmitted(t *testing.T) {
 	golden.Check(t, "../../../docs/reference/routes.md", page)
 }
 
-// TestOperationsOfExploreAgree keeps the description equal to the requests of package api, which explore sends.
-func TestOperationsOfExploreAgree(t *testing.T) {
-	for _, explored := range sequence.Operations() {
-		for _, v := range explored.APIs {
-			request, _ := sequence.Call{Step: sequence.Step{Do: explored.Name, API: v.Name}}.Request()
-			sent := request.Method + " " + request.Path
-			if request.Payload != nil {
-				sent = wire.TypeOf(request.Payload)
-			}
-			if sent == " " || explored.Area == sequence.Locks {
-				continue
-			}
-
-			isDescribed := slices.ContainsFunc(described().routes, func(r *route) bool {
-				stem, hasVariable := strings.CutSuffix(r.String(), "*")
-				return sent == stem || (hasVariable && strings.HasPrefix(sent, stem))
-			})
-			if !isDescribed {
-				t.Errorf("%s over %s sends %s, which is not described", explored.Name, v.Name, sent)
-			}
-		}
-	}
-}
-
 // TestStepsNameWhatExists matters because a line leaves out the steps that it does not know.
 func TestStepsNameWhatExists(t *testing.T) {
-	for _, a := range described().areas {
+	for _, a := range description.Load().Areas {
 		steps := slices.Concat(slices.Collect(maps.Values(a.States))...)
 		situations := slices.Collect(maps.Values(a.Stored))
 		for _, race := range a.Races {
-			situations = append(situations, situation{Given: race.Given, Reads: slices.Concat(race.Steps, race.Reads)})
+			situations = append(situations, description.Situation{Given: race.Given, Reads: slices.Concat(race.Steps, race.Reads)})
 		}
 		for _, op := range a.Operations {
-			situations = append(situations, situation{Given: op.Given, Reads: op.Reads}, situation{Given: op.Needs, Reads: op.Undo})
+			situations = append(situations, description.Situation{Given: op.Given, Reads: op.Reads}, description.Situation{Given: op.Needs, Reads: op.Undo})
 			for _, s := range op.Cases {
 				situations = append(situations, s)
 				steps = append(steps, op.Name+" "+s.With)
@@ -94,7 +69,7 @@ func TestStepsNameWhatExists(t *testing.T) {
 		for _, s := range situations {
 			steps = append(steps, s.Reads...)
 			if s.Given != "" && a.States[s.Given] == nil {
-				t.Errorf("the area %s has no state %s", a.name, s.Given)
+				t.Errorf("the area %s has no state %s", a.Name, s.Given)
 			}
 		}
 		for _, text := range steps {
@@ -106,20 +81,20 @@ func TestStepsNameWhatExists(t *testing.T) {
 func checkStep(t *testing.T, text string) {
 	name, with, _ := strings.Cut(text, " ")
 	name, _, _ = strings.Cut(name, ".")
-	op := described().operations[name]
+	op := description.Load().Operations[name]
 	if op == nil && name != pause && name != reload {
 		t.Fatalf("%q names no operation", text)
 	}
 
 	for key := range parseVariables(with) {
-		if op.area.Parameters[key] == nil && key != "connection" {
+		if op.Area.Parameters[key] == nil && key != "connection" {
 			t.Errorf("%q: the area has no parameter %s", text, key)
 		}
 	}
 }
 
 func TestRecordingsAndExemptionsFitTheCases(t *testing.T) {
-	unused := mustRead[[]exemption]("exemptions")
+	unused := exemptions()
 	for _, line := range recordedLines() {
 		l := confirmedOn(line)
 		ids := map[string]bool{}

@@ -4,6 +4,7 @@ import (
 	"runtime/debug"
 	"testing"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 )
 
@@ -28,7 +29,7 @@ func fullSweep(line string) *Sweep {
 
 // allCases returns the cases of a line, whether or not they were recorded.
 func (l *line) allCases() (all []*testCase) {
-	for _, r := range described().routes {
+	for _, r := range description.Load().Routes {
 		if l.serves(r) {
 			all = append(all, l.cases(r)...)
 			all = append(all, callerCases(r)...)

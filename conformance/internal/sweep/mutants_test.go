@@ -10,6 +10,7 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -20,11 +21,11 @@ type mutant struct {
 	name string
 	// cases are the cases of the check that must notice it.
 	cases []*testCase
-	serve func(r request, next transport) api.Answer
+	serve func(r description.Request, next transport) api.Answer
 }
 
-func success(r request) api.Answer {
-	if r.route.api == grpcAPI {
+func success(r description.Request) api.Answer {
+	if r.Route.API == description.GRPC {
 		return api.Answer{Type: "Response", Body: `{"resultCode":200}`}
 	}
 	return api.Answer{Status: http.StatusOK, Body: "ok"}
@@ -34,19 +35,19 @@ func success(r request) api.Answer {
 func (l *confirmed) mutantsOf(ordinary *testCase) (all []mutant) {
 	route := ordinary.route
 	cases := l.byCheck[ordinary.check()]
-	add := func(name string, serve func(request, transport) api.Answer) {
-		all = append(all, mutant{route.id() + " " + name, cases, serve})
+	add := func(name string, serve func(description.Request, transport) api.Answer) {
+		all = append(all, mutant{route.ID() + " " + name, cases, serve})
 	}
 
-	add("is missing", func(request, transport) api.Answer { return api.Answer{Status: http.StatusNotFound} })
-	if route.isWrite() {
-		add("does nothing", func(r request, _ transport) api.Answer { return success(r) })
+	add("is missing", func(description.Request, transport) api.Answer { return api.Answer{Status: http.StatusNotFound} })
+	if route.IsWrite() {
+		add("does nothing", func(r description.Request, _ transport) api.Answer { return success(r) })
 	}
 
 	for _, key := range route.Parameters {
-		if route.nameOf(key) != "" {
-			add("ignores "+key, func(r request, next transport) api.Answer {
-				delete(r.fields, route.nameOf(key))
+		if route.NameOf(key) != "" {
+			add("ignores "+key, func(r description.Request, next transport) api.Answer {
+				delete(r.Fields, route.NameOf(key))
 				return next(r)
 			})
 		}
@@ -59,7 +60,7 @@ func (l *confirmed) mutantsOf(ordinary *testCase) (all []mutant) {
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(properties)) {
-		add("lacks "+name, func(r request, next transport) api.Answer {
+		add("lacks "+name, func(r description.Request, next transport) api.Answer {
 			a := next(r)
 			body := decode(a.Body)
 			removeProperty(body, name)
@@ -69,13 +70,13 @@ func (l *confirmed) mutantsOf(ordinary *testCase) (all []mutant) {
 
 	for _, c := range l.byCheck[(&testCase{route: route, class: byCaller}).check()] {
 		if l.recorded[c.id()][0].Answer.Outcome == forbidden && !slices.Contains(c.caller.permitted, route.Access) {
-			all = append(all, mutant{route.id() + " is open " + c.name, []*testCase{c}, ignoreRefusal})
+			all = append(all, mutant{route.ID() + " is open " + c.name, []*testCase{c}, ignoreRefusal})
 		}
 	}
 	return all
 }
 
-func ignoreRefusal(r request, next transport) api.Answer {
+func ignoreRefusal(r description.Request, next transport) api.Answer {
 	a := next(r)
 	if a.IsRefused() {
 		return success(r)
@@ -98,8 +99,8 @@ func removeProperty(value any, name string) {
 func (m mutant) isNoticed(t *testing.T, line string) (isNoticed bool) {
 	s := fullSweep(line)
 	s.intercept = func(next transport) transport {
-		return func(r request) api.Answer {
-			if r.route != m.cases[0].route {
+		return func(r description.Request) api.Answer {
+			if r.Route != m.cases[0].route {
 				return next(r)
 			}
 			return m.serve(r, next)

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 )
 
@@ -19,17 +20,17 @@ var routesFlag = flag.String("routes", "", "a file of tools/coverage, such as na
 func TestRealRoutes(t *testing.T) {
 	version := strings.TrimSuffix(strings.TrimPrefix(filepath.Base(*routesFlag), "nacos-server-"), ".routes")
 	list := strings.ReplaceAll(string(must(os.ReadFile(*routesFlag))), "ANY ", "GET ")
-	official := &line{served: strings.Split(strings.TrimSpace(list), "\n")}
-	checks, reasons := checksByRoute(), official.omissions()
+	official := strings.Split(strings.TrimSpace(list), "\n")
+	checks, reasons := checksByRoute(), description.Omissions(official)
 
-	for _, route := range official.served {
+	for _, route := range official {
 		if checks[route] == nil && reasons[route] == "" {
 			t.Errorf("%s of Nacos %s: expected an operation or a row in omitted.yaml, found neither", route, version)
 		}
 	}
 
 	for _, c := range confirmedOn(fixtures.LineOf(version)).ordinary {
-		if !slices.Contains(official.served, c.route.String()) {
+		if !slices.Contains(official, c.route.String()) {
 			t.Errorf("the sweep sends %s, which Nacos %s does not declare", c.route, version)
 		}
 	}

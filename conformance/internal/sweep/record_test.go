@@ -63,7 +63,7 @@ func TestRecord(t *testing.T) {
 func recordMySQL(t *testing.T, l *line, target *fixtures.Target) {
 	embedded := readRecording(l.Version)
 	cases := slices.DeleteFunc(l.allCases(), func(c *testCase) bool {
-		return !c.route.area.InDatabase || c.class == byCaller || embedded[c.id()] == nil
+		return !c.route.Area.InDatabase || c.class == byCaller || embedded[c.id()] == nil
 	})
 
 	recorded := recordCases(t, l, target, cases)

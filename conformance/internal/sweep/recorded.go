@@ -2,6 +2,7 @@ package sweep
 
 import (
 	"compress/gzip"
+	"embed"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -9,9 +10,18 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/goccy/go-yaml"
+
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 )
+
+//go:embed recorded
+var files embed.FS
+
+//go:embed exemptions.yaml
+var exemptionsFile []byte
 
 // recording has what an official release has done, by the ids of the cases. TestRecord writes it.
 type recording map[string][]observation
@@ -55,6 +65,15 @@ type exemption struct {
 	// Unsent is true for cases that may harm the release.
 	Unsent bool   `yaml:"unsent"`
 	Reason string `yaml:"reason"`
+}
+
+// exemptions panics on an error, because the file is part of the program.
+func exemptions() (all []exemption) {
+	err := yaml.UnmarshalWithOptions(exemptionsFile, &all, yaml.DisallowUnknownField())
+	if err != nil {
+		panic(fmt.Sprintf("read the exemptions of the sweep: %v", err))
+	}
+	return all
 }
 
 func (e exemption) pattern() *regexp.Regexp { return regexp.MustCompile("^(" + e.Cases + ")") }
@@ -119,15 +138,15 @@ func confirm(l *line) *confirmed {
 	}
 
 	exempt := map[*regexp.Regexp]exemption{}
-	for _, e := range mustRead[[]exemption]("exemptions") {
+	for _, e := range exemptions() {
 		if e.holdsFor(l.Release) {
 			exempt[e.pattern()] = e
 		}
 	}
 
-	for _, r := range described().routes {
+	for _, r := range description.Load().Routes {
 		// A route that Nacos itself refuses in its ordinary form sets no standard.
-		ordinary := all.recorded[r.id()+" "+ordinaryCase]
+		ordinary := all.recorded[r.ID()+" "+ordinaryCase]
 		if len(ordinary) == 0 || ordinary[0].Answer.Outcome != accepted {
 			continue
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -25,16 +26,16 @@ const loadTime = time.Minute
 // storedItem is a kind of data that must outlast restarts.
 type storedItem struct {
 	check string
-	area  *area
+	area  *description.Area
 	// testCase has the steps that create and read the item.
 	*testCase
 }
 
 func (l *line) storedItems() (all []storedItem) {
-	for _, a := range described().areas {
+	for _, a := range description.Load().Areas {
 		for _, name := range slices.Sorted(maps.Keys(a.Stored)) {
 			c := &testCase{name: name, given: l.parse(a.States[a.Stored[name].Given]), reads: l.parse(a.Stored[name].Reads)}
-			all = append(all, storedItem{check: a.name + "." + Area + ".stored." + name, area: a, testCase: c})
+			all = append(all, storedItem{check: a.Name + "." + Area + ".stored." + name, area: a, testCase: c})
 		}
 	}
 	return all
@@ -140,7 +141,7 @@ func (s *Sweep) obstacleToItem(item storedItem) string {
 	if item.area.InDatabase {
 		reason = cmp.Or(reason, s.OtherDatabase)
 	}
-	if item.area.name == authArea {
+	if item.area.Name == description.AuthArea {
 		reason = cmp.Or(reason, s.NoLogin)
 	}
 	for _, step := range item.requests() {
@@ -152,10 +153,10 @@ func (s *Sweep) obstacleToItem(item storedItem) string {
 func (s *Sweep) restartCheck(item storedItem) engine.Check {
 	reason := s.obstacleToItem(item)
 	return engine.Check{
-		ID: item.check, Requirement: item.area.name + "." + Area + ".stored", Scenarios: []string{RestartScenario}, Features: item.features(),
+		ID: item.check, Requirement: item.area.Name + "." + Area + ".stored", Scenarios: []string{RestartScenario}, Features: item.features(),
 		Rule: engine.Rule{
 			Description: "The server must keep what it has stored through a kill and two further restarts.",
-			Violation:   fmt.Sprintf("Data of the area %s changes with a kill and two further restarts", item.area.name),
+			Violation:   fmt.Sprintf("Data of the area %s changes with a kill and two further restarts", item.area.Name),
 			Expected:    "the same answers as before", Level: reports.Must, Tier: "complete", Sources: s.sources(),
 			Applies: reason == "", NotApplicableReason: reason,
 		},

@@ -11,6 +11,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -117,7 +118,7 @@ func (r *run) sendAll(ctx context.Context, cases []*testCase, record func(*testC
 
 // sharedState names a state that several cases use.
 type sharedState struct {
-	area *area
+	area *description.Area
 	name string
 }
 
@@ -125,11 +126,11 @@ type sharedState struct {
 func (c *testCase) shared() sharedState {
 	switch {
 	case c.class == byCaller:
-		return sharedState{described().operations["login"].area, callersState}
-	case c.route.isWrite():
-		return sharedState{c.route.area, c.route.Needs}
+		return sharedState{description.Load().Operations["login"].Area, callersState}
+	case c.route.IsWrite():
+		return sharedState{c.route.Area, c.route.Needs}
 	}
-	return sharedState{c.route.area, c.state}
+	return sharedState{c.route.Area, c.state}
 }
 
 // round makes one attempt at each case, and returns the cases that differ. Calls of record do not overlap.
@@ -225,7 +226,7 @@ func (a *attempt) try(ctx context.Context, c *testCase, record func(*testCase, *
 	case c.class == byCaller:
 		own.credentials = a.tokens[c.caller.name]
 		own.read(ctx, c)
-	case c.route.isWrite():
+	case c.route.IsWrite():
 		own.write(ctx, c)
 	case c.state == "":
 		own.variables["space"] = own.variables["id"] // a namespace without data

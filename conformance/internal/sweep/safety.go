@@ -3,6 +3,7 @@ package sweep
 import (
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -16,7 +17,7 @@ const (
 
 // obstacleTo returns why a case must not be sent to the server, "" if it may.
 func (s *Sweep) obstacleTo(c *testCase) string {
-	if c.route.api == consoleAPI && !s.HasConsole {
+	if c.route.API == description.Console && !s.HasConsole {
 		return noConsole
 	}
 	if reason := s.obstacleInDeployment(c); reason != "" {
@@ -36,28 +37,28 @@ func (s *Sweep) obstacleTo(c *testCase) string {
 
 // harmOf asks the table of harmful writes.
 func (s *Sweep) harmOf(step step) string {
-	if len(s.Forbidden) == 0 || !step.route.isWrite() {
+	if len(s.Forbidden) == 0 || !step.route.IsWrite() {
 		return ""
 	}
 
 	r := step.route
-	if reason := s.Forbidden[string(harm.ManyServices)]; reason != "" && r.area.name == namingArea {
+	if reason := s.Forbidden[string(harm.ManyServices)]; reason != "" && r.Area.Name == description.NamingArea {
 		return reason
 	}
 
-	if overHTTP := s.steps[r.Name]; r.api == grpcAPI && overHTTP != nil {
+	if overHTTP := s.steps[r.Name]; r.API == description.GRPC && overHTTP != nil {
 		r = overHTTP
 	}
-	return s.Forbidden[string(harm.WriteOf(api.Request{HTTPRequest: r.request(step.with).http()}))]
+	return s.Forbidden[string(harm.WriteOf(api.Request{HTTPRequest: r.Request(step.with).HTTP()}))]
 }
 
 // isHarmless reports whether a case may be sent to a server that outlasts the run.
 func (c *testCase) isHarmless() bool {
 	r := c.route
-	if c.lasts || c.sends(func(r *route) bool { return r.Lasts }) {
+	if c.lasts || c.sends(func(r *description.Route) bool { return r.Lasts }) {
 		return false
 	}
-	if !r.isWrite() {
+	if !r.IsWrite() {
 		return true
 	}
 
@@ -73,12 +74,12 @@ func (c *testCase) isHarmless() bool {
 	}
 
 	// The metadata that an operator sets just after a deregistration never expires.
-	if c.class == racing && r.Item == api.InstanceItem && !c.rival.route.isForClients() {
+	if c.class == racing && r.Item == api.InstanceItem && !c.rival.route.IsForClients() {
 		return false
 	}
 
 	// Each write of a configuration leaves a row of history, and each namespace a row for its quota.
-	if r.area.name == configArea && (c.isVariation || c.delay > 0) {
+	if r.Area.Name == description.ConfigArea && (c.isVariation || c.delay > 0) {
 		isCheap := c.state == "" || len(r.Parameters) <= 2
 		return isCheap && c.subject == nil && len(c.with) == 1 && (c.class == valid || c.class == invalid)
 	}
@@ -88,7 +89,7 @@ func (c *testCase) isHarmless() bool {
 // features returns the features that the requests of a case need.
 func (c *testCase) features() (all []string) {
 	for _, s := range c.requests() {
-		all = append(all, s.route.feature())
+		all = append(all, s.route.Feature())
 	}
 	slices.Sort(all)
 	return slices.Compact(all)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/session"
@@ -30,33 +31,33 @@ type exchange struct {
 	data           any
 }
 
-func (a *attempt) send(ctx context.Context, r *route, with variables) api.Answer {
+func (a *attempt) send(ctx context.Context, r *description.Route, with description.Variables) api.Answer {
 	return a.sendBroken(ctx, r, with, nil)
 }
 
 // sendBroken is send with further variables that the undo does not get.
-func (a *attempt) sendBroken(ctx context.Context, r *route, with, broken variables) api.Answer {
+func (a *attempt) sendBroken(ctx context.Context, r *description.Route, with, broken description.Variables) api.Answer {
 	send := a.prepare(ctx, r, with, broken)
 	defer a.takeTurn()()
 	return send()
 }
 
 // prepare opens the connection for a request and records how to undo it. It returns the function that sends the request.
-func (a *attempt) prepare(ctx context.Context, r *route, with, broken variables) func() api.Answer {
-	v := a.variables.and(with)
+func (a *attempt) prepare(ctx context.Context, r *description.Route, with, broken description.Variables) func() api.Answer {
+	v := a.variables.And(with)
 	conn, err := a.connect(ctx, r, v["connection"])
 	if err != nil {
 		return func() api.Answer { return api.Answer{Err: err.Error()} }
 	}
 	changes := a.recordUndo(r, v)
 
-	transmit := func(sent request) api.Answer { return a.transmit(ctx, conn, sent) }
+	transmit := func(sent description.Request) api.Answer { return a.transmit(ctx, conn, sent) }
 	if a.intercept != nil {
 		transmit = a.intercept(transmit)
 	}
 
 	return func() api.Answer {
-		answer := transmit(r.request(v.and(broken)))
+		answer := transmit(r.Request(v.And(broken)))
 		if answer.IsRefused() || answer.LacksRoute() {
 			for _, change := range changes {
 				change.Forget()
@@ -68,8 +69,8 @@ func (a *attempt) prepare(ctx context.Context, r *route, with, broken variables)
 }
 
 // connect returns the gRPC connection with a name, and nil for a route of HTTP.
-func (a *attempt) connect(ctx context.Context, r *route, name string) (*session.Conn, error) {
-	if ctx.Err() != nil || r.api != grpcAPI {
+func (a *attempt) connect(ctx context.Context, r *description.Route, name string) (*session.Conn, error) {
+	if ctx.Err() != nil || r.API != description.GRPC {
 		return nil, ctx.Err()
 	}
 	if conn := a.connections[name]; conn != nil {
@@ -84,7 +85,7 @@ func (a *attempt) connect(ctx context.Context, r *route, name string) (*session.
 	}
 
 	endTurn := a.takeTurn()
-	conn, err := session.Open(ctx, o, session.Setup("nacos-tck", r.area.name), client.RequestTimeout)
+	conn, err := session.Open(ctx, o, session.Setup("nacos-tck", r.Area.Name), client.RequestTimeout)
 	endTurn()
 	if err != nil {
 		a.isSlow = true // scenarios test the set-up
@@ -97,7 +98,7 @@ func (a *attempt) connect(ctx context.Context, r *route, name string) (*session.
 }
 
 // transmit sends a request. One that has begun outlasts the run by a moment, so that its undo does not overtake it.
-func (a *attempt) transmit(ctx context.Context, conn *session.Conn, r request) api.Answer {
+func (a *attempt) transmit(ctx context.Context, conn *session.Conn, r description.Request) api.Answer {
 	if ctx.Err() != nil {
 		return api.Answer{Err: ctx.Err().Error()}
 	}
@@ -106,7 +107,7 @@ func (a *attempt) transmit(ctx context.Context, conn *session.Conn, r request) a
 	defer context.AfterFunc(ctx, func() { time.AfterFunc(time.Second, cancel) })()
 
 	if conn != nil {
-		x := conn.Call(limited, r.path, r.payload(), nil)
+		x := conn.Call(limited, r.Path, r.Payload(), nil)
 		answer := api.GRPCAnswer(x)
 		x.RequestBody = a.printable(x.RequestBody)
 		x.Body = a.printable(x.Body)
@@ -115,16 +116,16 @@ func (a *attempt) transmit(ctx context.Context, conn *session.Conn, r request) a
 	}
 
 	credentials := a.credentials
-	if r.route.Name == "login" {
+	if r.Route.Name == "login" {
 		credentials = nil // with a token, Nacos does not look at the password
 	}
-	x := a.httpClient(r.route.api == consoleAPI, credentials).Do(limited, r.http())
+	x := a.httpClient(r.Route.API == description.Console, credentials).Do(limited, r.HTTP())
 	answer := api.HTTPAnswer(x)
 
 	x.RequestBody = a.printable(x.RequestBody)
 	x.Body = a.printable(x.Body)
 	x.ResponseHeader = nil // a login repeats its token there
-	if x.Status == http.StatusOK && (r.route.ShowsOthers || r.route.Shows != nil) {
+	if x.Status == http.StatusOK && (r.Route.ShowsOthers || r.Route.Shows != nil) {
 		x.Body = "(left out, because it is also about other users)"
 	}
 	a.keep(exchange{x.Sent, x.Received, x})
@@ -152,10 +153,10 @@ func (a *attempt) keep(x exchange) {
 }
 
 // recordUndo writes the deletions of all that a request may create to the journal, and returns the new entries.
-func (a *attempt) recordUndo(r *route, v variables) (added []*undo.Entry) {
+func (a *attempt) recordUndo(r *description.Route, v description.Variables) (added []*undo.Entry) {
 	for _, s := range a.line.parse(r.Undo) {
-		deletion := api.Request{HTTPRequest: s.route.request(v.and(s.with)).http(), Item: s.route.Item}
-		endsWithConnection := r.api == grpcAPI && deletion.Item == api.InstanceItem && api.IsEphemeral(deletion)
+		deletion := api.Request{HTTPRequest: s.route.Request(v.And(s.with)).HTTP(), Item: s.route.Item}
+		endsWithConnection := r.API == description.GRPC && deletion.Item == api.InstanceItem && api.IsEphemeral(deletion)
 		isKnown := slices.ContainsFunc(a.changes, func(e *undo.Entry) bool {
 			return e.Undo.Path == deletion.Path && e.Undo.Query.Encode() == deletion.Query.Encode()
 		})
@@ -174,18 +175,16 @@ func (a *attempt) recordUndo(r *route, v variables) (added []*undo.Entry) {
 }
 
 // countRemains tells the journal about the data of a write that no request removes.
-func (a *attempt) countRemains(r *route, v variables, answer api.Answer) {
+func (a *attempt) countRemains(r *description.Route, v description.Variables, answer api.Answer) {
 	switch {
-	case a.target.Undo == nil || !r.isWrite():
-	case r.writesConfig():
-		config := api.Config{Namespace: r.area.expand("{namespace}", v), Group: r.area.expand("{group}", v)}
+	case a.target.Undo == nil || !r.IsWrite():
+	case r.WritesConfig():
+		config := api.Config{Namespace: r.Area.Expand("{namespace}", v), Group: r.Area.Expand("{group}", v)}
 		a.target.Undo.Wrote(api.V1.PublishConfig(config, "").HTTPRequest, answer)
-	case r.api != grpcAPI:
-		a.target.Undo.Wrote(r.request(v).http(), answer)
+	case r.API != description.GRPC:
+		a.target.Undo.Wrote(r.Request(v).HTTP(), answer)
 	}
 }
-
-func (r *route) writesConfig() bool { return r.area.name == configArea && r.Access == "write" }
 
 // close closes the connections of the attempt and deletes its data. After an interruption, the end of the run deletes it.
 func (a *attempt) close(ctx context.Context) {

@@ -4,33 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
-
-// omission names routes that the description leaves out.
-type omission struct {
-	// Routes is a regular expression.
-	Routes string `yaml:"routes"`
-	Reason string `yaml:"reason"`
-}
-
-// omissions returns the reason for each route of the line that matches a row of omitted.yaml.
-func (l *line) omissions() map[string]string {
-	reasons := map[string]string{}
-	for _, o := range slices.Backward(mustRead[[]omission]("omitted")) {
-		pattern := regexp.MustCompile(o.Routes)
-		for _, route := range l.served {
-			if pattern.MatchString(route) {
-				reasons[route] = o.Reason
-			}
-		}
-	}
-	return reasons
-}
 
 // Statements say which routes and cases the sweep of a run has not tested. A run without the sweep has none.
 func Statements(run *reports.Run) []reports.Statement {
@@ -50,7 +29,7 @@ func Statements(run *reports.Run) []reports.Statement {
 		return []reports.Statement{{Topic: "sweep", Kind: reports.StatementNote, Text: text}}
 	}
 
-	reasons := all.omissions()
+	reasons := description.Omissions(all.served)
 	isTested := map[string]bool{}
 	for _, c := range all.ordinary {
 		route, result := c.route.String(), results[c.check()]

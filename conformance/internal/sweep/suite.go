@@ -1,3 +1,5 @@
+// Package sweep sends a fixed list of cases to every route of a server, and compares the answers with those of an official release.
+// The cases are derived from the description of the API; docs/reference/sweep.md has the rules.
 package sweep
 
 import (
@@ -8,6 +10,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -17,7 +20,7 @@ import (
 const Area = "sweep"
 
 // AuthScenario is the scenario that needs a server with authentication.
-const AuthScenario = Area + "." + authArea
+const AuthScenario = Area + "." + description.AuthArea
 
 // Options describe the server.
 type Options struct {
@@ -49,7 +52,7 @@ type Sweep struct {
 	intercept func(next transport) transport
 }
 
-type transport = func(request) api.Answer
+type transport = func(description.Request) api.Answer
 
 // New returns the sweep for a server. Add its Suite to a plan, and pass that plan to Select.
 func New(o Options) *Sweep { return &Sweep{Options: o, confirmed: confirmedOn(o.Line)} }
@@ -73,18 +76,18 @@ const (
 // Suite returns a scenario for each kind of data, and checks for each route: for its cases, their wording, and its callers.
 func (s *Sweep) Suite() engine.Suite[*fixtures.Target] {
 	suite := engine.Suite[*fixtures.Target]{Area: Area}
-	for _, a := range described().areas {
-		id := Area + "." + a.name
+	for _, a := range description.Load().Areas {
+		id := Area + "." + a.Name
 		suite.Scenarios = append(suite.Scenarios, engine.Scenario[*fixtures.Target]{
 			ID: id, Class: engine.Shared, Duration: plannedTime, Waiting: timeLimit,
-			Description: fmt.Sprintf("Each route of the area %s gets a fixed list of cases. Those that differ from Nacos are repeated.", a.name),
+			Description: fmt.Sprintf("Each route of the area %s gets a fixed list of cases. Those that differ from Nacos are repeated.", a.Name),
 			Run: func(ctx context.Context, target *fixtures.Target, rec *engine.Recorder) error {
 				return s.newRun(target).record(ctx, s.selected[id], rec)
 			},
 		})
 	}
 
-	for _, r := range described().routes {
+	for _, r := range description.Load().Routes {
 		suite.Checks = append(suite.Checks, s.newCheck(&testCase{route: r}))
 		if r.Shows == nil {
 			suite.Checks = append(suite.Checks, s.newCheck(&testCase{route: r, isStrict: true}))
@@ -119,7 +122,7 @@ func (r *run) record(ctx context.Context, cases []*testCase, rec *engine.Recorde
 	var sent []*testCase
 	planned := map[string]int{}
 	for _, c := range cases {
-		isOpen := c.class == byCaller && !protected[c.route.authSwitch()]
+		isOpen := c.class == byCaller && !protected[c.route.AuthSwitch()]
 		if !isOpen && r.obstacleTo(c) == "" && !r.lacksFeatureOf(c) {
 			sent = append(sent, c)
 			planned[c.check()]++
@@ -146,6 +149,6 @@ func (r *run) record(ctx context.Context, cases []*testCase, rec *engine.Recorde
 
 // lacksAdministrator reports whether the server forbids the user of the run to look for an account.
 func (r *run) lacksAdministrator(ctx context.Context) bool {
-	search := r.steps["search-users"].request(variables{"id": r.space})
-	return api.HTTPAnswer(r.target.HTTPOptions().Send(ctx, search.http(), client.RequestTimeout)).IsForbidden()
+	search := r.steps["search-users"].Request(description.Variables{"id": r.space})
+	return api.HTTPAnswer(r.target.HTTPOptions().Send(ctx, search.HTTP(), client.RequestTimeout)).IsForbidden()
 }

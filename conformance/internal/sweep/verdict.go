@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -61,7 +62,7 @@ func (c *testCase) differenceFrom(found, nacos observation) *difference {
 		return c.wrongPermission(found, nacos)
 	case c.class == racing:
 		return c.wrongEffect(found, nacos)
-	case c.class == missing && c.route.isWrite() && isAccepted != nacosAccepts:
+	case c.class == missing && c.route.IsWrite() && isAccepted != nacosAccepts:
 		return c.wrongEffect(found, nacos) // a write that changes nothing may fail or succeed
 	case isAccepted && !nacosAccepts:
 		return c.wronglyAccepted(found, nacos)
@@ -79,7 +80,7 @@ func (c *testCase) differenceFrom(found, nacos observation) *difference {
 func (c *testCase) wronglyAccepted(found, nacos observation) *difference {
 	var matters bool
 	switch {
-	case c.route.isWrite():
+	case c.route.IsWrite():
 		matters = c.class == exact || (c.class == invalid && c.wrongEffect(found, nacos) != nil)
 	case c.isVariation:
 		matters = c.namesOtherItem() && found.Answer.hasData()
@@ -96,7 +97,7 @@ func (c *testCase) wronglyAccepted(found, nacos observation) *difference {
 // namesOtherItem reports whether a read has a valid name that differs from the ordinary one.
 func (c *testCase) namesOtherItem() bool {
 	for key := range c.with {
-		if c.class == valid && c.route.area.Parameters[key].Names {
+		if c.class == valid && c.route.Area.Parameters[key].Names {
 			return true
 		}
 	}
@@ -105,8 +106,8 @@ func (c *testCase) namesOtherItem() bool {
 
 // wronglyRefused is for a request that only Nacos accepts.
 func (c *testCase) wronglyRefused(found, nacos observation) *difference {
-	findsNothing := !c.route.isWrite() && !nacos.Answer.hasData()
-	mayRefuse := findsNothing && (c.class == missing || c.namesOtherItem()) && !c.route.isForClients()
+	findsNothing := !c.route.IsWrite() && !nacos.Answer.hasData()
+	mayRefuse := findsNothing && (c.class == missing || c.namesOtherItem()) && !c.route.IsForClients()
 	if c.class == unusual || mayRefuse {
 		return nil
 	}
@@ -187,7 +188,7 @@ func (c *testCase) wrongEffect(found, nacos observation) *difference {
 }
 
 // wrongFacts compares two answers. Properties that only the server has do not count, but further entries of a list do.
-func wrongFacts(r *route, found, nacos view) *difference {
+func wrongFacts(r *description.Route, found, nacos view) *difference {
 	if maps.Equal(found.Facts, nacos.Facts) {
 		return nil
 	}
@@ -225,7 +226,7 @@ func isEmptyOnPurpose(path string) bool {
 	return !strings.Contains(path, "[") || propertyOf(path) == "metadata"
 }
 
-func wrongData(r *route, claim, proof string) *difference {
+func wrongData(r *description.Route, claim, proof string) *difference {
 	cause := reports.Deviation{Kind: reports.WrongContent, Route: r.String(), Text: r.String() + " " + claim}
 	return &difference{claim: claim, proof: proof, cause: cause}
 }

@@ -13,6 +13,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -66,10 +67,10 @@ const (
 // successCodes are the codes of answers that are no errors. A heartbeat for an unknown instance is none.
 var successCodes = []float64{0, http.StatusOK, float64(api.V1.BeatAccepted), float64(api.V1.BeatUnknown)}
 
-func outcomeOf(r *route, a api.Answer, body map[string]any) outcome {
+func outcomeOf(r *description.Route, a api.Answer, body map[string]any) outcome {
 	code, _ := body["code"].(float64)
 	// Some releases answer a failed write with status 200, and with false, the cause or nothing.
-	isFailedWrite := r.isWrite() && (body[wholeBody] == false || a.Body == "" || strings.HasPrefix(a.Body, "caused:"))
+	isFailedWrite := r.IsWrite() && (body[wholeBody] == false || a.Body == "" || strings.HasPrefix(a.Body, "caused:"))
 
 	switch {
 	case a.IsMissing():
@@ -88,7 +89,7 @@ func outcomeOf(r *route, a api.Answer, body map[string]any) outcome {
 
 // viewer makes the view of one answer.
 type viewer struct {
-	route *route
+	route *description.Route
 	// names replaces the random names of an attempt by their variables.
 	names *strings.Replacer
 	// showsEffect is true for a read after a write. isPage is true for a part of a list, of which only the length counts.
@@ -115,7 +116,7 @@ func (v viewer) view(a api.Answer) view {
 	}
 
 	// The words with which a server acknowledges a write belong to the strict tier.
-	if _, hasDetails := body[wholeBody].(map[string]any); v.route.isWrite() && !hasDetails {
+	if _, hasDetails := body[wholeBody].(map[string]any); v.route.IsWrite() && !hasDetails {
 		delete(body, wholeBody)
 	}
 	if code, _ := body["code"].(float64); code <= http.StatusOK {

@@ -25,7 +25,7 @@ var longNumber = regexp.MustCompile(`\d{11,}`)
 // wording returns the zero value for a successful read.
 func (v viewer) wording(a api.Answer, result outcome) wording {
 	const longestText = 200
-	if result == accepted && !v.route.isWrite() {
+	if result == accepted && !v.route.IsWrite() {
 		return wording{}
 	}
 

@@ -59,7 +59,7 @@ func Load(name string) (Sequence, error) {
 func (s Step) check() error {
 	op := s.Operation()
 	if op == nil {
-		return unexpected("an operation", slices.Collect(maps.Keys(byName)), s.Do)
+		return unexpected("an operation", slices.Collect(maps.Keys(byName())), s.Do)
 	}
 	if !slices.Contains(op.APIs, s.Version()) {
 		var names []string

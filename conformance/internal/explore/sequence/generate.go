@@ -108,7 +108,7 @@ func (g *Generator) watch(random *rand.Rand, t theme) Sequence {
 	if watchers[t.area] == nil || random.Float64() >= watchChance {
 		return nil
 	}
-	op := byName[pick(random, watchers[t.area])]
+	op := byName()[pick(random, watchers[t.area])]
 	if g.plainSteps[op] == nil {
 		return nil
 	}

@@ -19,37 +19,37 @@ const registerBatch = "register-batch"
 var operatorWrites = []string{"update", "update-partly", "update-metadata", "delete-metadata"}
 
 var instanceWrites = []*Operation{
-	write("register", 30, everywhere, func(v *api.Version, c Call) api.Request {
+	write("register", 30, func(v *api.Version, c Call) api.Request {
 		return v.Register(c.instance())
 	}).creating().of(anAddress, itsData).with(lifetime, healthy, timeout, interval, Connection),
-	write("deregister", 10, everywhere, func(v *api.Version, c Call) api.Request {
+	write("deregister", 10, func(v *api.Version, c Call) api.Request {
 		return v.Deregister(c.address())
-	}).of(anAddress).with(lifetime, Connection),
-	write(registerBatch, 4, overGRPC, func(_ *api.Version, c Call) api.Request {
+	}).sending("deregister", "deregister-own").of(anAddress).with(lifetime, Connection),
+	write(registerBatch, 4, func(_ *api.Version, c Call) api.Request {
 		return api.RegisterBatch(c.service(), append(c.neighbours(), c.instance())...)
 	}).creating().of(anAddress, itsData).with(others, Connection),
-	write("register-persistent", 2, overGRPC, func(_ *api.Version, c Call) api.Request {
+	write("register-persistent", 2, func(_ *api.Version, c Call) api.Request {
 		return api.RegisterPersistent(c.instance())
 	}).creating().of(anAddress, itsData).with(Connection),
-	write("deregister-persistent", 2, overGRPC, func(_ *api.Version, c Call) api.Request {
+	write("deregister-persistent", 2, func(_ *api.Version, c Call) api.Request {
 		return api.DeregisterPersistent(c.address())
 	}).of(anAddress).with(Connection),
-	write("update", 10, overHTTP, func(v *api.Version, c Call) api.Request {
+	write("update", 10, func(v *api.Version, c Call) api.Request {
 		return v.Update(c.instance())
 	}).of(anAddress, itsData).with(lifetime, timeout, interval),
-	write("update-partly", 4, v1AndV3, func(v *api.Version, c Call) api.Request {
+	write("update-partly", 4, func(v *api.Version, c Call) api.Request {
 		return v.PartialUpdate(c.instance())
-	}).of(anAddress, itsData).with(lifetime),
-	write("update-metadata", 3, overHTTP, func(v *api.Version, c Call) api.Request {
+	}).sending("update-partly.v1", "update-partly.v3").of(anAddress, itsData).with(lifetime),
+	write("update-metadata", 3, func(v *api.Version, c Call) api.Request {
 		return v.UpdateMetadata(c.service(), cmp.Or(c.metadata(nil), `{"version":"4"}`), c.batch()...)
 	}).of(aService).with(metadata, scope),
-	write("delete-metadata", 2, overHTTP, func(v *api.Version, c Call) api.Request {
+	write("delete-metadata", 2, func(v *api.Version, c Call) api.Request {
 		return v.DeleteMetadata(c.service(), `{"version":""}`, c.batch()...)
 	}).of(aService).with(scope),
-	write("beat", 5, overHTTP, func(v *api.Version, c Call) api.Request {
+	write("beat", 5, func(v *api.Version, c Call) api.Request {
 		return v.Beat(c.address())
-	}).of(anAddress),
-	write("full-beat", 4, []*api.Version{api.V1, api.V2}, func(v *api.Version, c Call) api.Request {
+	}).sending("beat", "renew").of(anAddress),
+	write("full-beat", 4, func(v *api.Version, c Call) api.Request {
 		data := map[string]any{"cluster": c.cluster(), "metadata": c.pairs(c.timeouts()), "weight": nil}
 		if c.With[weight] != "" {
 			data["weight"] = json.Number(c.With[weight])
@@ -59,37 +59,37 @@ var instanceWrites = []*Operation{
 			return r.With("beat", malformedJSON)
 		}
 		return r
-	}).creating().of(anAddress).with(weight, metadata, timeout, interval),
-	write("set-health", 3, overHTTP, func(v *api.Version, c Call) api.Request {
+	}).sending("beat").creating().of(anAddress).with(weight, metadata, timeout, interval),
+	write("set-health", 3, func(v *api.Version, c Call) api.Request {
 		return v.SetHealth(c.address(), c.With[healthy] == "")
 	}).of(anAddress).with(healthy),
 }
 
 var serviceWrites = []*Operation{
-	write("create-service", 7, overHTTP, func(v *api.Version, c Call) api.Request {
+	write("create-service", 7, func(v *api.Version, c Call) api.Request {
 		return v.CreateService(c.service(), c.settings())
 	}).creating().of(aService).with(lifetime, threshold, metadata, selector),
-	write("update-service", 6, overHTTP, func(v *api.Version, c Call) api.Request {
+	write("update-service", 6, func(v *api.Version, c Call) api.Request {
 		return v.UpdateService(c.service(), c.settings())
 	}).of(aService).with(threshold, metadata, selector),
-	write("delete-service", 5, overHTTP, func(v *api.Version, c Call) api.Request {
+	write("delete-service", 5, func(v *api.Version, c Call) api.Request {
 		return v.DeleteService(c.service())
 	}).of(aService),
 	// Any other checker would change the health of persistent instances at a random moment.
-	write("update-cluster", 2, v1AndV3, func(v *api.Version, c Call) api.Request {
+	write("update-cluster", 2, func(v *api.Version, c Call) api.Request {
 		return v.UpdateCluster(c.service(), c.cluster(), api.HealthChecks{Checker: `{"type":"NONE"}`})
 	}).of(aService).with(cluster),
-	write(Subscribe, 12, overGRPC, func(_ *api.Version, c Call) api.Request {
+	write(Subscribe, 12, func(_ *api.Version, c Call) api.Request {
 		return api.Subscribe(c.service(), true, c.clusters()...)
 	}).creating().of(aService).with(clusters, Connection),
-	write("unsubscribe", 3, overGRPC, func(_ *api.Version, c Call) api.Request {
+	write("unsubscribe", 3, func(_ *api.Version, c Call) api.Request {
 		return api.Subscribe(c.service(), false, c.clusters()...)
 	}).of(aService).with(clusters, Connection),
-	write(Close, 3, overGRPC, nil).with(Connection),
+	write(Close, 3, nil).undescribed(api.GRPC).with(Connection),
 }
 
 var namingReads = []*Operation{
-	read("list-instances", everywhere, func(v *api.Version, c Call) api.Request {
+	read("list-instances", func(v *api.Version, c Call) api.Request {
 		r := v.ListInstances(c.service(), c.clusters()...)
 		switch c.With[healthyOnly] {
 		case "true":
@@ -99,37 +99,37 @@ var namingReads = []*Operation{
 		}
 		return r
 	}).often(8).of(aService).with(clusters, healthyOnly),
-	read("list-statuses", overHTTP, func(v *api.Version, c Call) api.Request {
+	read("list-statuses", func(v *api.Version, c Call) api.Request {
 		return v.ListAllInstances(c.service())
-	}).of(aService),
-	read("list-cluster", v1AndV3, func(v *api.Version, c Call) api.Request {
+	}).sending("list-statuses", "list-instances.v3").of(aService),
+	read("list-cluster", func(v *api.Version, c Call) api.Request {
 		return v.ListCluster(c.service(), c.cluster())
-	}).of(aService).with(cluster),
-	read("get-instance", overHTTP, func(v *api.Version, c Call) api.Request {
+	}).sending("list-cluster", "list-instances.v3").of(aService).with(cluster),
+	read("get-instance", func(v *api.Version, c Call) api.Request {
 		return v.GetInstance(c.address())
 	}).of(anAddress),
-	read("get-service", overHTTP, func(v *api.Version, c Call) api.Request {
+	read("get-service", func(v *api.Version, c Call) api.Request {
 		return v.GetService(c.service())
 	}).of(aService),
-	read("list-services", everywhere, func(v *api.Version, c Call) api.Request {
+	read("list-services", func(v *api.Version, c Call) api.Request {
 		if c.With[page] != "" {
 			return v.ListServices(c.ownGroup()).With("pageNo", c.With[page])
 		}
 		return v.ListServices(c.ownGroup())
-	}).often(3).with(namespace, page),
-	read("summarize-services", []*api.Version{api.V1}, func(v *api.Version, c Call) api.Request {
+	}).sending("list-services", "summarize-services.v3").often(3).with(namespace, page),
+	read("summarize-services", func(v *api.Version, c Call) api.Request {
 		return v.SummarizeServices(c.ownGroup())
-	}).with(namespace),
-	read("list-selector-types", v1AndV3, func(v *api.Version, _ Call) api.Request {
+	}).sending("summarize-services.v1").with(namespace),
+	read("list-selector-types", func(v *api.Version, _ Call) api.Request {
 		return v.ListSelectorTypes()
 	}).onlyAfter("create-service"),
-	read("list-subscribers", v1AndV3, func(v *api.Version, c Call) api.Request {
+	read("list-subscribers", func(v *api.Version, c Call) api.Request {
 		return v.ListSubscribers(c.service())
 	}).of(aService).onlyAfter(Subscribe),
-	read("list-publishers", []*api.Version{api.V2, api.V3}, func(v *api.Version, c Call) api.Request {
+	read("list-publishers", func(v *api.Version, c Call) api.Request {
 		return v.ListPublishers(c.address())
 	}).of(anAddress).onlyAfter("register"),
-	read(Pushes, overGRPC, nil).often(0).onlyAfter(Subscribe),
+	read(Pushes, nil).undescribed(api.GRPC).often(0).onlyAfter(Subscribe),
 }
 
 // batch returns the instances that a change of metadata names, none for all of the service.

@@ -2,7 +2,9 @@ package sequence
 
 import (
 	"slices"
+	"sync"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -20,16 +22,19 @@ const (
 // Areas returns all areas.
 func Areas() []Area { return []Area{Naming, Configs, Namespaces, Accounts, Locks} }
 
-// Operation is something that a client or an administrator does.
+// Operation says how sequences use an operation of the description of the API.
 type Operation struct {
 	Name string
 	Area Area
+	// APIs are the versions in which the description has a route for the operation.
 	APIs []*api.Version
 	// IsWrite is true if the operation changes what the server has or does.
 	IsWrite bool
 	// NeedsID is true if the request names a configuration by the id that the server has given it.
 	NeedsID bool
 
+	// described has the names of operations or the ids of routes in the description. It is mostly Name alone.
+	described []string
 	// frequency is how often the generator chooses the operation, relative to the others of its area.
 	frequency int
 	// creates is true if a sequence can begin with the operation.
@@ -52,32 +57,45 @@ const (
 )
 
 var (
-	everywhere = api.Versions()
-	overHTTP   = []*api.Version{api.V1, api.V2, api.V3}
-	overGRPC   = []*api.Version{api.GRPC}
-	v1AndV3    = []*api.Version{api.V1, api.V3}
+	overHTTP = []*api.Version{api.V1, api.V2, api.V3}
+	overGRPC = []*api.Version{api.GRPC}
 )
 
-var (
-	operations = slices.Concat(
+// operations reads the description on its first call, so that other commands start without that delay.
+var operations = sync.OnceValue(func() []*Operation {
+	return slices.Concat(
 		inArea(Naming, instanceWrites, serviceWrites, namingReads),
 		inArea(Configs, configWrites, configReads),
 		inArea(Namespaces, namespaceOperations),
 		inArea(Accounts, accountOperations),
 		inArea(Locks, lockOperations),
 	)
-	byName = index(operations)
-)
+})
+
+var byName = sync.OnceValue(func() map[string]*Operation { return index(operations()) })
 
 // Operations returns all operations. The caller must not change them.
-func Operations() []*Operation { return operations }
+func Operations() []*Operation { return operations() }
 
 func inArea(area Area, lists ...[]*Operation) []*Operation {
 	all := slices.Concat(lists...)
 	for _, op := range all {
 		op.Area = area
+		for _, v := range api.Versions() {
+			if len(op.routesIn(v)) > 0 {
+				op.APIs = append(op.APIs, v)
+			}
+		}
 	}
 	return all
+}
+
+// routesIn returns the described routes of the operation in a version of the API.
+func (op *Operation) routesIn(v *api.Version) (routes []*description.Route) {
+	for _, name := range op.described {
+		routes = append(routes, description.Find(name)...)
+	}
+	return slices.DeleteFunc(routes, func(r *description.Route) bool { return r.API != v.Name })
 }
 
 func index(all []*Operation) map[string]*Operation {
@@ -88,14 +106,27 @@ func index(all []*Operation) map[string]*Operation {
 	return named
 }
 
-func read(name string, apis []*api.Version, request func(*api.Version, Call) api.Request) *Operation {
-	return &Operation{Name: name, APIs: apis, request: request, frequency: 1, arguments: []string{Caller}}
+func read(name string, request func(*api.Version, Call) api.Request) *Operation {
+	return &Operation{Name: name, described: []string{name}, request: request, frequency: 1, arguments: []string{Caller}}
 }
 
-func write(name string, frequency int, apis []*api.Version, request func(*api.Version, Call) api.Request) *Operation {
-	op := read(name, apis, request)
+func write(name string, frequency int, request func(*api.Version, Call) api.Request) *Operation {
+	op := read(name, request)
 	op.IsWrite = true
 	op.frequency = frequency
+	return op
+}
+
+// sending is for an operation that has other names in the description. Its own name is part of files and of the ids of checks.
+func (op *Operation) sending(described ...string) *Operation {
+	op.described = described
+	return op
+}
+
+// undescribed is for an operation without a request, or with one that the description omits.
+func (op *Operation) undescribed(apis ...*api.Version) *Operation {
+	op.described = nil
+	op.APIs = apis
 	return op
 }
 

@@ -25,7 +25,7 @@ type Step struct {
 type Sequence []Step
 
 // Operation returns what the step does, nil if that is unknown.
-func (s Step) Operation() *Operation { return byName[s.Do] }
+func (s Step) Operation() *Operation { return byName()[s.Do] }
 
 // Version returns the version of the API, nil if that is unknown.
 func (s Step) Version() *api.Version {

@@ -73,7 +73,7 @@ func (t topic) isWholeArea() bool { return t.operations == "" }
 // choices returns the operations of the topic, each as often as it should be drawn.
 func (t topic) choices() (all []*Operation) {
 	for name := range strings.FieldsSeq(t.operations) {
-		all = append(all, byName[name])
+		all = append(all, byName()[name])
 	}
 	for _, op := range Operations() {
 		if t.isWholeArea() && op.Area == t.area {

@@ -1,13 +1,12 @@
-// Package sweep sends a fixed list of cases to every route of a server, and compares the answers with those of an official release.
-// The cases are derived from the description of the API in the folder operations; docs/reference/sweep.md has the rules.
-package sweep
+// Package description describes the API of Nacos: each operation with its routes, parameters, callers, states and reads. The sweep
+// derives its cases from the files in the folder operations, and explore takes from them which APIs have an operation.
+package description
 
 import (
 	"embed"
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"sync"
 
 	"github.com/goccy/go-yaml"
@@ -15,32 +14,32 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-//go:embed operations recorded
+//go:embed operations
 var files embed.FS
 
-// area is a kind of data, and one file of the description.
-type area struct {
-	name string
+// Area is a kind of data, and one file of the description.
+type Area struct {
+	Name string `yaml:"-"`
 	// InDatabase is true if Nacos keeps the data in its SQL database.
 	InDatabase bool                  `yaml:"inDatabase"`
-	Parameters map[string]*parameter `yaml:"parameters"`
+	Parameters map[string]*Parameter `yaml:"parameters"`
 	// States are lists of steps that create data.
 	States     map[string][]string `yaml:"states"`
-	Operations []*operation        `yaml:"operations"`
+	Operations []*Operation        `yaml:"operations"`
 	// Stored has the kinds of items that outlast restarts, each with its state and its reads.
-	Stored map[string]situation `yaml:"stored"`
-	Races  []race               `yaml:"races"`
+	Stored map[string]Situation `yaml:"stored"`
+	Races  []Race               `yaml:"races"`
 }
 
 // The areas that the code treats in a special way.
 const (
-	namingArea = "naming"
-	configArea = "config"
-	authArea   = "auth"
+	NamingArea = "naming"
+	ConfigArea = "config"
+	AuthArea   = "auth"
 )
 
-// values are what a parameter gets besides its ordinary value, by class.
-type values struct {
+// Values are what a parameter gets besides its ordinary value, by class.
+type Values struct {
 	Valid     []string `yaml:"valid"`
 	Unusual   []string `yaml:"unusual"`
 	Invalid   []string `yaml:"invalid"`
@@ -49,9 +48,9 @@ type values struct {
 	IsJSON bool `yaml:"isJSON"`
 }
 
-// parameter is a parameter, a header or a property of requests. Templates can also use it as a variable.
-type parameter struct {
-	Values values `yaml:",inline"`
+// Parameter is a parameter, a header or a property of requests. Templates can also use it as a variable.
+type Parameter struct {
+	Values Values `yaml:",inline"`
 	// As has the name in requests by API, or for "all", if that is not the key of the parameter. An API with an empty name lacks it.
 	As map[string]string `yaml:"as"`
 	// Kind adds the values of an entry of kinds.yaml.
@@ -67,8 +66,8 @@ type parameter struct {
 	Pages bool `yaml:"pages"`
 }
 
-// operation is something that a client or an administrator does, with its route in each API.
-type operation struct {
+// Operation is something that a client or an administrator does, with its route in each API.
+type Operation struct {
 	Name string `yaml:"name"`
 	// Access is the permission that a caller needs: anybody, read, write or admin.
 	Access string `yaml:"access"`
@@ -88,7 +87,7 @@ type operation struct {
 	// Lasts is true if no request undoes the operation on every release.
 	Lasts bool `yaml:"lasts"`
 	// Cases are the situations that no parameter describes, by name.
-	Cases map[string]situation `yaml:"cases"`
+	Cases map[string]Situation `yaml:"cases"`
 	// Yields has the variables that get a property of the answer, if the operation is a step of a state.
 	Yields map[string]string `yaml:"yields"`
 	// Shows, unless nil, limits the comparison to the presence of these properties.
@@ -97,25 +96,28 @@ type operation struct {
 	ShowsOthers bool `yaml:"showsOthers"`
 	Ordered     bool `yaml:"ordered"`
 
-	area   *area
-	routes []*route
+	Area   *Area `yaml:"-"`
+	routes []*Route
 }
 
-func (op *operation) isWrite() bool { return len(op.Reads) > 0 }
+// IsWrite reports whether the operation has an effect that reads show.
+func (op *Operation) IsWrite() bool { return len(op.Reads) > 0 }
 
-// situation is a case that is written by hand. Its empty fields are taken from the operation.
-type situation struct {
+// Situation is a case that is written by hand. Its empty fields are taken from the operation.
+type Situation struct {
 	Given string   `yaml:"given"`
 	With  string   `yaml:"with"`
 	Reads []string `yaml:"reads"`
 	// Over is "http" for a case that gRPC does not have.
 	Over string `yaml:"over"`
+	// Lasts is true for a case that only a disposable server gets.
+	Lasts bool `yaml:"lasts"`
 	// Invalid is true if the request breaks a rule for names.
 	Invalid bool `yaml:"invalid"`
 }
 
-// race has steps that conflict. Every two of them are sent at the same moment.
-type race struct {
+// Race has steps that conflict. Every two of them are sent at the same moment.
+type Race struct {
 	Given string   `yaml:"given"`
 	Steps []string `yaml:"steps"`
 	// Reads replace the reads of the first operation of a pair.
@@ -124,33 +126,33 @@ type race struct {
 	Lasts bool `yaml:"lasts"`
 }
 
-// description is the whole API.
-type description struct {
-	areas      []*area
-	operations map[string]*operation
-	routes     []*route
+// API is the whole API.
+type API struct {
+	Areas      []*Area
+	Operations map[string]*Operation
+	Routes     []*Route
 }
 
-// described returns the description, which the caller must not change.
-var described = sync.OnceValue(func() *description {
-	d := &description{operations: map[string]*operation{}}
-	kinds := mustRead[map[string]values]("kinds")
+// Load returns the description, which the caller must not change.
+var Load = sync.OnceValue(func() *API {
+	d := &API{Operations: map[string]*Operation{}}
+	kinds := mustRead[map[string]Values]("kinds")
 
-	for _, name := range []string{namingArea, configArea, "namespace", authArea, "ops"} {
-		a := new(mustRead[area](name))
-		a.name = name
-		d.areas = append(d.areas, a)
+	for _, name := range []string{NamingArea, ConfigArea, "namespace", AuthArea, "ops"} {
+		a := new(mustRead[Area](name))
+		a.Name = name
+		d.Areas = append(d.Areas, a)
 
 		for _, p := range a.Parameters {
 			p.complete(kinds[p.Kind])
 		}
 		for _, op := range a.Operations {
-			op.area = a
+			op.Area = a
 			for _, variant := range slices.Sorted(maps.Keys(op.Routes)) {
 				op.routes = append(op.routes, newRoute(op, variant))
 			}
-			d.operations[op.Name] = op
-			d.routes = append(d.routes, op.routes...)
+			d.Operations[op.Name] = op
+			d.Routes = append(d.Routes, op.routes...)
 		}
 	}
 	return d
@@ -163,13 +165,13 @@ func mustRead[T any](name string) (content T) {
 		err = yaml.UnmarshalWithOptions(text, &content, yaml.DisallowUnknownField())
 	}
 	if err != nil {
-		panic(fmt.Sprintf("read %s.yaml of the sweep: %v", name, err))
+		panic(fmt.Sprintf("read %s.yaml of the description: %v", name, err))
 	}
 	return content
 }
 
 // complete adds the values that follow from the kind and the limit.
-func (p *parameter) complete(kind values) {
+func (p *Parameter) complete(kind Values) {
 	v := &p.Values
 	v.IsJSON = v.IsJSON || kind.IsJSON
 	v.Valid = append(v.Valid, kind.Valid...)
@@ -182,33 +184,10 @@ func (p *parameter) complete(kind values) {
 	}
 }
 
-func (p *parameter) ordinary() string {
+// OrdinaryValue returns the template for the ordinary request, or Absent.
+func (p *Parameter) OrdinaryValue() string {
 	if p == nil || p.Ordinary == nil {
-		return absent
+		return Absent
 	}
 	return *p.Ordinary
-}
-
-// step is a request with the variables that differ from their ordinary values, or a time without requests.
-type step struct {
-	// route is nil for a wait.
-	route *route
-	with  variables
-	wait  string
-}
-
-// The steps that wait.
-const (
-	pause  = "pause"  // until reads show the writes before it
-	reload = "reload" // until the server has reloaded its cache of accounts
-)
-
-// parseVariables reads "weight=2 port=12".
-func parseVariables(text string) variables {
-	with := variables{}
-	for field := range strings.FieldsSeq(text) {
-		name, value, _ := strings.Cut(field, "=")
-		with[name] = value
-	}
-	return with
 }

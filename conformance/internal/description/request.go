@@ -1,4 +1,4 @@
-package sweep
+package description
 
 import (
 	"archive/zip"
@@ -16,24 +16,25 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// variables has templates by the keys of parameters. A parameter without an entry has its ordinary value.
-type variables map[string]string
+// Variables has templates by the keys of parameters. A parameter without an entry has its ordinary value.
+type Variables map[string]string
 
 // Templates with a special meaning. Besides, "<64>" pads the ordinary value to that length, and "$x" appends x to it.
 const (
-	absent = "<absent>"
-	upper  = "<upper>"
+	Absent = "<absent>"
+	Upper  = "<upper>"
 )
 
-// and returns the variables with some more, which replace those of the same name.
-func (v variables) and(more variables) variables {
-	all := make(variables, len(v)+len(more))
+// And returns the variables with some more, which replace those of the same name.
+func (v Variables) And(more Variables) Variables {
+	all := make(Variables, len(v)+len(more))
 	maps.Copy(all, v)
 	maps.Copy(all, more)
 	return all
 }
 
-func paddedLength(template string) (length int, isPadded bool) {
+// PaddedLength returns the number in a template such as "<64>".
+func PaddedLength(template string) (length int, isPadded bool) {
 	digits, begins := strings.CutPrefix(template, "<")
 	if !begins {
 		return 0, false
@@ -43,44 +44,44 @@ func paddedLength(template string) (length int, isPadded bool) {
 }
 
 // value returns the text of a variable, or absent.
-func (a *area) value(key string, v variables) string {
-	ordinary := a.Parameters[key].ordinary()
+func (a *Area) value(key string, v Variables) string {
+	ordinary := a.Parameters[key].OrdinaryValue()
 	template, isSet := v[key]
 	if !isSet {
-		return a.expand(ordinary, v)
+		return a.Expand(ordinary, v)
 	}
 
-	stem := a.expand(strings.TrimPrefix(ordinary, absent), v)
-	length, isPadded := paddedLength(template)
+	stem := a.Expand(strings.TrimPrefix(ordinary, Absent), v)
+	length, isPadded := PaddedLength(template)
 	switch {
 	case isPadded:
 		return stem + strings.Repeat("x", length-len(stem))
-	case template == upper:
+	case template == Upper:
 		return strings.ToUpper(stem)
 	case strings.HasPrefix(template, "$"):
-		return stem + a.expand(template[1:], v)
+		return stem + a.Expand(template[1:], v)
 	}
-	return a.expand(template, v)
+	return a.Expand(template, v)
 }
 
 var reference = regexp.MustCompile(`\{\w+\}`)
 
-// expand replaces each "{key}" in a template.
-func (a *area) expand(template string, v variables) string {
+// Expand replaces each "{key}" in a template.
+func (a *Area) Expand(template string, v Variables) string {
 	if !strings.Contains(template, "{") {
 		return template
 	}
 	return reference.ReplaceAllStringFunc(template, func(found string) string {
-		return strings.TrimPrefix(a.value(strings.Trim(found, "{}"), v), absent)
+		return strings.TrimPrefix(a.value(strings.Trim(found, "{}"), v), Absent)
 	})
 }
 
-// request is a request before it is encoded for HTTP or gRPC.
-type request struct {
-	route *route
-	path  string
-	// fields are by their names in the request. The prefixes "header:", "body:" and "file:" choose another place than a parameter.
-	fields map[string]field
+// Request is a request before it is encoded for HTTP or gRPC.
+type Request struct {
+	Route *Route
+	Path  string
+	// Fields are by their names in the request. The prefixes "header:", "body:" and "file:" choose another place than a parameter.
+	Fields map[string]field
 }
 
 type field struct {
@@ -88,28 +89,30 @@ type field struct {
 	isJSON bool
 }
 
-func (r *route) request(v variables) request {
+// Request returns the ordinary request of the route, changed by the variables.
+func (r *Route) Request(v Variables) Request {
 	fields := map[string]field{}
 	for _, key := range r.Parameters {
-		name := r.nameOf(key)
-		text := r.area.value(key, v)
-		if name != "" && text != absent {
-			fields[name] = field{text, r.area.Parameters[key].Values.IsJSON}
+		name := r.NameOf(key)
+		text := r.Area.value(key, v)
+		if name != "" && text != Absent {
+			fields[name] = field{text, r.Area.Parameters[key].Values.IsJSON}
 		}
 	}
 
 	for name, template := range r.fixed {
-		fields[name] = field{r.area.expand(template, v), true}
+		fields[name] = field{r.Area.Expand(template, v), true}
 	}
-	return request{route: r, path: r.area.expand(r.path, v), fields: fields}
+	return Request{Route: r, Path: r.Area.Expand(r.path, v), Fields: fields}
 }
 
 // formFields are sent in the body, because they are long or secret.
 var formFields = []string{"content", "password", "newPassword", "Listening-Configs"}
 
-func (r request) http() wire.HTTPRequest {
-	sent := wire.HTTPRequest{Method: r.route.method, Path: r.path, Query: url.Values{}, Header: map[string]string{}}
-	for name, f := range r.fields {
+// HTTP encodes the request of an HTTP route.
+func (r Request) HTTP() wire.HTTPRequest {
+	sent := wire.HTTPRequest{Method: r.Route.method, Path: r.Path, Query: url.Values{}, Header: map[string]string{}}
+	for name, f := range r.Fields {
 		header, isHeader := strings.CutPrefix(name, "header:")
 		switch {
 		case isHeader:
@@ -144,10 +147,10 @@ func archive(text string) string {
 	return zipped.String()
 }
 
-// payload returns the body of a gRPC request. A name with a dot is a property of an inner object.
-func (r request) payload() []byte {
-	body := map[string]any{"headers": map[string]any{}, "module": r.route.area.name}
-	for name, f := range r.fields {
+// Payload returns the body of a gRPC request. A name with a dot is a property of an inner object.
+func (r Request) Payload() []byte {
+	body := map[string]any{"headers": map[string]any{}, "module": r.Route.Area.Name}
+	for name, f := range r.Fields {
 		var value any = f.text
 		if f.isJSON && json.Valid([]byte(f.text)) {
 			value = json.RawMessage(f.text)
