@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 )
 
@@ -95,6 +96,7 @@ func runScenario(
 func nothing(*refserver.Server, func()) {}
 
 func TestInstancesOutliveALongTestWithFewHeartbeats(t *testing.T) {
+	testenv.Long(t)
 	const queries = "description: x\nrate: 1\nduration: 10m\nservices: 20\ninstances: 5\noperations:\n- {send: query, over: http, share: 9}\n"
 	for _, content := range []string{queries, queries + "- {send: beat, over: http}\n"} {
 		if total := run(t, "2.5", content, nothing).Total; total.Failed > 0 || total.OK == 0 {
@@ -104,6 +106,7 @@ func TestInstancesOutliveALongTestWithFewHeartbeats(t *testing.T) {
 }
 
 func TestAllLines(t *testing.T) {
+	testenv.Long(t)
 	for _, line := range []string{"2.0", "2.5", "3.0", "3.2"} {
 		t.Run(line, func(t *testing.T) {
 			r := run(t, line, mix, nothing)

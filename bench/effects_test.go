@@ -16,6 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/operation"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 )
 
@@ -55,6 +56,7 @@ var withoutProxy = map[string]string{
 // TestNoOperationPassesAServerThatDoesNothing records the kinds of requests that each operation causes, and then tries the shortcut for
 // each kind. So a new operation is tested without a change here.
 func TestNoOperationPassesAServerThatDoesNothing(t *testing.T) {
+	testenv.Long(t)
 	for _, name := range operation.Names() {
 		if withoutProxy[name] != "" {
 			continue

@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -88,6 +89,7 @@ func TestNoConfigurationIsPublishedThatCannotBeDeleted(t *testing.T) {
 }
 
 func TestPreparationSlowsDownWithTheServer(t *testing.T) {
+	testenv.Long(t)
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	s := parse(t, "description: x\nrate: 1\nduration: 1s\nservices: 640\ninstances: 4\noperations: [{send: query, over: http}]")
 	synctest.Test(t, func(t *testing.T) {

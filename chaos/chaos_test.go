@@ -103,6 +103,7 @@ func (ineffective) Inject(context.Context, cluster.Fault) (cluster.Undo, error) 
 }
 
 func TestNothingPassesIfAFaultHasNoEffect(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	for _, name := range []string{"restart", "one-way", "delay"} {
 		run := simulate(t, threeNodes, shipped(t, name), func(o *chaos.Options) { o.Cluster = ineffective{o.Cluster} })

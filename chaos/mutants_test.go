@@ -77,6 +77,7 @@ func TestEveryMutantFailsItsInvariant(t *testing.T) {
 func strictly(o *chaos.Options) { o.Tiers, o.Period = nil, time.Second }
 
 func TestStrictInvariantsFindTheWeaknessesOfNacos(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	expectVerdict(t, simulate(t, threeNodes, shipped(t, "partition"), strictly), "no-gaps", reports.Fail, "handover-gap")
 	expectVerdict(t, simulate(t, threeNodes, shipped(t, "any-node"), strictly), "any-node", reports.Fail, "not-forwarded")

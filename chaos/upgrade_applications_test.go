@@ -10,6 +10,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -80,6 +81,7 @@ func (s *site) meanwhile(period time.Duration, change func(count int)) {
 }
 
 func TestUpgradesThatHarmApplicationsFail(t *testing.T) {
+	testenv.Long(t)
 	expectFailures(t, []upgradeCase{
 		{
 			name: "one node has an old content for gRPC", nodes: 3, script: lastNodeGets(inResponse(`ConfigQueryRequest`, `"first"`, `"older"`)),

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 )
@@ -50,6 +51,7 @@ func delayedBy(delay time.Duration) func(*site) {
 var ignoresDeregistrations = inRequest(`(?i)deregisterInstance`, `"serviceName":"`, `"serviceName":"x`)
 
 func TestUpgradesThatBreakACallOfClientsFail(t *testing.T) {
+	testenv.Long(t)
 	cases := []upgradeCase{
 		{
 			name: "tokens have no lifetime", login: true, from: "2.2",

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 )
 
@@ -44,6 +45,7 @@ func hanging(route string) refserver.Option {
 var longDataID = "configs: [{dataId: " + strings.Repeat("d", 200) + ", content: x}]"
 
 func TestUpgradesThatHinderOperatorsFail(t *testing.T) {
+	testenv.Long(t)
 	expectFailures(t, []upgradeCase{
 		{
 			name: "the targets for Prometheus are off", from: "2.2", login: true,

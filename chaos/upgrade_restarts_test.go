@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -75,6 +76,7 @@ func (c *rehearsed) rehearse(t *testing.T, servers inprocess.Options) (run *repo
 }
 
 func TestARehearsalRestartsEachNodeAndThenAll(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	g := NewWithT(t)
 	c := &rehearsed{}
@@ -103,6 +105,7 @@ func TestRestartsAddLessThanAThirdToARehearsal(t *testing.T) {
 }
 
 func TestDamageThatShowsOnlyAtARestartFailsARehearsal(t *testing.T) {
+	testenv.Long(t)
 	for _, c := range []struct {
 		name            string
 		nodes           int
@@ -146,6 +149,7 @@ func TestDamageThatShowsOnlyAtARestartFailsARehearsal(t *testing.T) {
 }
 
 func TestANodeThatHangsWithEmbeddedStorageIsStartedAgain(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	g := NewWithT(t)
 	c := &rehearsed{whileStopped: func(servers *refserver.Cluster, nodes []int) error {

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -36,6 +37,7 @@ func permissionOn(resource string) string {
 }
 
 func TestBadUpgradesFail(t *testing.T) {
+	testenv.Long(t)
 	expectFailures(t, []upgradeCase{
 		{
 			name: "nothing", writes: true,
@@ -200,6 +202,7 @@ func expectFailures(t *testing.T, cases []upgradeCase) {
 }
 
 func TestHarmlessUpgradesPass(t *testing.T) {
+	testenv.Long(t)
 	expectSuccesses(t, []upgradeCase{
 		{
 			name: "a single server", writes: true,

@@ -17,6 +17,7 @@ import (
 
 // TestWholeRunsInVirtualTime begins on line 1.4, whose clients do not include the SDK, which needs real time.
 func TestWholeRunsInVirtualTime(t *testing.T) {
+	testenv.Long(t)
 	testenv.Repetitive(t)
 	t.Parallel()
 	data := writeFile(t, "services: [{name: mine, instances: [{ip: 192.0.2.1, port: 80}]}]\nconfigs: [{dataId: a, contentHash: 'sha256:0'}]")

@@ -15,6 +15,7 @@ import (
 
 // TestAnUpgradeCommandIsWatchedWithoutHarm is one test, so that all its runs wait at the same time.
 func TestAnUpgradeCommandIsWatchedWithoutHarm(t *testing.T) {
+	testenv.Long(t)
 	testenv.Repetitive(t)
 	t.Parallel()
 	cases := troubles()

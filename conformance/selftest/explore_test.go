@@ -232,6 +232,7 @@ func TestExplorationSendsRequestsOfOtherCallers(t *testing.T) {
 }
 
 func TestExplorationLeavesNothingOnAUsersServer(t *testing.T) {
+	testenv.Long(t)
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	const rows = 60
 	interrupted := exploring(line, short)

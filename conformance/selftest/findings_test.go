@@ -148,6 +148,7 @@ func TestMissingDetailsAreNoFindingAboutLetterCase(t *testing.T) {
 
 // TestMissingWriteIsFewFindings needs runs, because the later steps depend on a write.
 func TestMissingWriteIsFewFindings(t *testing.T) {
+	testenv.Long(t)
 	for _, c := range []struct{ line, route, area string }{
 		{line, "POST /v1/ns/instance", "lifecycle,heartbeat,discovery,metadata"},
 		{line, "PUT /v1/ns/instance/beat", "heartbeat,protection"},
@@ -176,6 +177,7 @@ func TestMissingWriteIsFewFindings(t *testing.T) {
 
 // TestOnlyTheCheckOfTheAnswerFails: registrations that work do not keep other checks from their own verdicts.
 func TestOnlyTheCheckOfTheAnswerFails(t *testing.T) {
+	testenv.Long(t)
 	c := oneCause{line: line, when: overHTTP(`/v1`, "POST /ns/instance"), old: `^ok$`, replacement: "true"}
 	run := c.evaluate(t, recordLine(t, line))
 	want := []reports.Finding{{Title: "Registrations answer `true` in place of `ok`",

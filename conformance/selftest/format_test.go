@@ -11,12 +11,14 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // TestFormatOfJSONDoesNotMatter evaluates the recording of a correct server again, with white space in its JSON and the
 // properties in another order.
 func TestFormatOfJSONDoesNotMatter(t *testing.T) {
+	testenv.Long(t)
 	for _, line := range []string{line, lineWithV3} {
 		t.Run(line, func(t *testing.T) {
 			log := new(*recordLine(t, line))

@@ -10,10 +10,12 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 func TestAMissingDefaultNamespaceFailsOnlyItsOwnChecks(t *testing.T) {
+	testenv.Long(t)
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		target := behindFilter(t, *startInMemory(t, "3.2").Target(), func(w http.ResponseWriter, r *http.Request) bool {

@@ -18,6 +18,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/suites"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -52,6 +53,7 @@ type deployment struct {
 }
 
 func TestOnlyAServerThatCanReachUsFailsForNotDoingSo(t *testing.T) {
+	testenv.Long(t)
 	const pass, fail, unsure, leftOut = reports.Pass, reports.Fail, reports.Inconclusive, reports.Inapplicable
 	const far = "10.0.0.1"
 	for name, c := range map[string]struct {

@@ -11,6 +11,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/internal/mutants"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -33,6 +34,7 @@ func throughVPN(time.Time) time.Duration { return 150 * time.Millisecond }
 
 // TestSlowNetworkChangesNoVerdict proves that a run through a VPN gives the verdicts of a local one and takes about as long.
 func TestSlowNetworkChangesNoVerdict(t *testing.T) {
+	testenv.Long(t)
 	log := recordSlow(t, "", engine.Options{}, throughVPN)
 	checkAllPass(t, log)
 	t.Logf("planned: %v, lasted: %v", log.Plan.Lasts, log.End.Lasted)
@@ -43,6 +45,7 @@ func TestSlowNetworkChangesNoVerdict(t *testing.T) {
 
 // TestSlowServersFailToo proves that slow answers do not excuse a wrong server.
 func TestSlowServersFailToo(t *testing.T) {
+	testenv.Long(t)
 	for _, id := range []string{"heartbeat.no-recovery", "heartbeat.idle-beats", "lifecycle.close-unnoticed", "lifecycle.no-push-of-registrations"} {
 		t.Run(id, func(t *testing.T) {
 			mutant, err := mutants.Find(id)
@@ -58,6 +61,7 @@ func TestSlowServersFailToo(t *testing.T) {
 
 // TestColdServersAreWarmedUp runs the checks against a server that needs up to 2 s for an answer in its first 20 s.
 func TestColdServersAreWarmedUp(t *testing.T) {
+	testenv.Long(t)
 	started := time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC) // the clock of a synctest bubble
 	log := recordSlow(t, "", engine.Options{}, func(now time.Time) time.Duration {
 		return max(0, time.Second-now.Sub(started)/20) * time.Duration(rand.IntN(2))

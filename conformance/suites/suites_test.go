@@ -7,10 +7,12 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/suites/suitestest"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
 // TestReferenceServerPasses runs each area alone against each release line.
 func TestReferenceServerPasses(t *testing.T) {
+	testenv.Long(t)
 	for _, line := range fixtures.Lines() {
 		all, err := conformance.Suites(line)
 		if err != nil {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/refclient"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -42,6 +43,7 @@ func (m mutant) verdict() reports.Verdict {
 }
 
 func TestEachMutantFailsItsCheckForTheRightReason(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	for _, m := range mutants {
 		t.Run(strings.Join(append([]string{m.check, string(m.transport)}, m.defectNames()...), ","), func(t *testing.T) {

@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -70,6 +71,7 @@ func expectNoRepetition(t *testing.T, log *reports.Log) {
 }
 
 func TestUnusualClientsFailNothing(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	var all refclient.Habits
 	for _, habit := range reflect.ValueOf(&all).Elem().Fields() {
@@ -107,6 +109,7 @@ func TestUnusualClientsFailNothing(t *testing.T) {
 }
 
 func TestMissingOperationsFailNothing(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	sets := []capabilities{{adapter.Naming}, {adapter.Config}}
 	for _, o := range adapter.Operations {

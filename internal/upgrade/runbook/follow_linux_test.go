@@ -11,6 +11,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/internal/test/operator"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/runbook"
 )
 
@@ -60,6 +61,7 @@ func TestAClusterGoesForwardAndBothWaysBack(t *testing.T) {
 }
 
 func TestAClusterTakesTwoStepsAndOneBack(t *testing.T) {
+	testenv.Long(t)
 	c := newCluster(t, "bash", clusterOfOne, "1.4.8", "2.0.4", "2.5.1")
 	c.follow(c.Blocks.Forward(1))
 	c.refuses(0, c.Blocks.BackWithCurrentData(1)[0], "Double write is closed")
@@ -83,6 +85,7 @@ func TestAClusterTakesTwoStepsAndOneBack(t *testing.T) {
 }
 
 func TestTheLoginAndItsSettingsReach33(t *testing.T) {
+	testenv.Long(t)
 	c := newCluster(t, "bash", withLogin, "2.0.4", "3.3.0")
 	c.write(c.file(0, "2.0.4", "conf/application.properties"), c.read(c.file(0, "2.0.4", "conf/application.properties"))+
 		"\nnacos.core.auth.default.token.expire.seconds: 60\nnacos.core.auth.caching.enabled=false\nspring.datasource.platform=mysql")
@@ -108,6 +111,7 @@ func TestTheLoginAndItsSettingsReach33(t *testing.T) {
 }
 
 func TestBlocksThatArePastedTwiceDoNoDamage(t *testing.T) {
+	testenv.Long(t)
 	c := newCluster(t, "bash", singleServer, "2.4.3", "2.5.1")
 	twice := func(blocks operator.Blocks) {
 		for _, b := range blocks {
@@ -115,6 +119,10 @@ func TestBlocksThatArePastedTwiceDoNoDamage(t *testing.T) {
 				continue
 			}
 			c.follow(operator.Blocks{b})
+			if strings.Contains(b.Text, "start_node") { // a node writes files while it starts
+				c.enter(0, `wait_for is_ready "$URL"`)
+			}
+
 			before := c.files()
 			c.Follow(c.ctx, operator.Blocks{b}) // it may refuse
 			after := c.files()
@@ -269,6 +277,7 @@ func TestTheDataOfARunningNodeIsNotCopied(t *testing.T) {
 }
 
 func TestAFailedStartCanBeRepeatedOrTakenBack(t *testing.T) {
+	testenv.Long(t)
 	c, stop, start := prepared(t, "bash", singleServer)
 
 	// The data is on another disk, which the new node must not touch.

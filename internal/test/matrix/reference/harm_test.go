@@ -15,6 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix/plan"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -81,6 +82,7 @@ func loseConfig(n *node) {
 }
 
 func TestEachProofFailsForItsHarmAlone(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	service := func(name string) api.Service {
 		return api.Service{Namespace: api.DefaultNamespace, Group: api.DefaultGroup, Name: name}

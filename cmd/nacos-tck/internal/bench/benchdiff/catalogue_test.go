@@ -203,6 +203,7 @@ func TestSlowServersFail(t *testing.T) {
 }
 
 func TestHealthyServersAreNotWorse(t *testing.T) {
+	testenv.Long(t)
 	const rounds = 10
 	warmingUp := func(r *request) { r.latency, r.cpu = r.latency*(1+9/(1+r.at)), r.cpu*(1+9/(1+r.at)) }
 	for name, c := range map[string]struct {
