@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/internal/test/matrix/plan"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -79,7 +80,9 @@ func awaitUserData(ctx context.Context, d Deployment) (s state, err error) {
 			return err
 		}
 		for node, shown := range s.nodes {
-			if differences := losses(s.nodes[0], shown); len(differences) > 0 {
+			// One node of Nacos 1.4 can keep a write with which the launcher has tested whether the cluster is ready.
+			differences := slices.DeleteFunc(losses(s.nodes[0], shown), redact.IsOfTests)
+			if len(differences) > 0 {
 				return fmt.Errorf("node %d differs from the first one: %s", node, strings.Join(differences, "; "))
 			}
 			if !slices.ContainsFunc(shown.Services, isApplication) {
