@@ -30,12 +30,14 @@ func (d Deviation) cause() cause {
 	return cause{kind: d.Kind, text: d.Text}
 }
 
-// leastSharing returns how many requirements must share a deviation to be one finding. Fewer keep their own, more exact headlines.
-func (k DeviationKind) leastSharing() int {
-	switch {
+// leastSharing returns how many requirements must share the deviation of a check to be one finding. Fewer keep their own, more exact headlines.
+func (c CheckResult) leastSharing() int {
+	switch k := c.Deviation.Kind; {
 	case k.IsCause():
 		return 1
 	case k == WrongError: // says little about any of the requirements
+		return 2
+	case c.Code == CaseDiffers: // names the route and the property
 		return 2
 	}
 	return 3
@@ -52,7 +54,7 @@ func causes(checks []CheckResult) []cause {
 	all := make([]cause, len(checks))
 	for i, c := range checks {
 		switch {
-		case c.deviates() && len(concerned[c.Deviation.cause()]) >= c.Deviation.Kind.leastSharing():
+		case c.deviates() && len(concerned[c.Deviation.cause()]) >= c.leastSharing():
 			all[i] = c.Deviation.cause()
 		case c.Verdict == Fail:
 			all[i] = cause{status: c.Expectation.Status, verdict: Fail, text: c.Requirement}

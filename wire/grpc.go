@@ -50,6 +50,8 @@ type GRPCOptions struct {
 	// Received is called for every message from the server on the stream, and when the stream ends. Sent is called for every
 	// message to the server, including acknowledgements. Both may be nil, and must not block.
 	Received, Sent func(StreamMessage)
+	// ConfigMetrics returns the values for the response to a ClientConfigMetricRequest. If it is nil, that response has none.
+	ConfigMetrics func([]MetricsKey) map[string]any
 }
 
 // GRPCConn is one TCP connection to a gRPC port. When the connection is lost, it does not reconnect, and every call fails.
@@ -229,7 +231,8 @@ func (c *GRPCConn) acknowledge(m StreamMessage) {
 	policy := c.acks
 	c.mu.Unlock()
 	var request struct {
-		RequestID *Text `json:"requestId"`
+		RequestID   *Text        `json:"requestId"`
+		MetricsKeys []MetricsKey `json:"metricsKeys"`
 	}
 	if policy == AckNone || json.Unmarshal([]byte(m.Body), &request) != nil || request.RequestID == nil {
 		return
@@ -241,7 +244,12 @@ func (c *GRPCConn) acknowledge(m StreamMessage) {
 		answer = Response{ResultCode: CodeFail, ErrorCode: -500, Message: new(Text("the client failed on purpose")), RequestID: request.RequestID}
 		answerType = "ErrorResponse"
 	}
-	body, err := Marshal(answer)
+
+	var payload any = answer
+	if answerType == "ClientConfigMetricResponse" && c.options.ConfigMetrics != nil {
+		payload = ClientConfigMetricResponse{Response: answer, Metrics: c.options.ConfigMetrics(request.MetricsKeys)}
+	}
+	body, err := Marshal(payload)
 	if err == nil {
 		_ = c.SendRaw(answerType, body) // the reader reports a stream that has ended
 	}

@@ -36,9 +36,12 @@
 - cases: update\.\S+ \(persistent
   unsent: true
   defect: persistent-metadata-stays
+- cases: get-client-copies\.v1-cluster
+  properties: [cacheData, snapshotData]
+  reason: Nacos asks its members over HTTP, without a token. So the answer depends on the settings of authentication.
 - cases: list-subscribing-clients
   defect: subscribers-need-address
-- cases: publish-beta\S+ (\(again|\d+ ms before)
+- cases: publish-beta\S+ (\(again|\(with an outdated|\d+ ms before)
   properties: [betaIps]
   defect: beta-keeps-addresses
 - cases: get-(history|previous)\S+ (\(in another namespace|with.* tenant)

@@ -22,7 +22,7 @@ func newLine(name string) *line {
 	l.Release, _ = release.Find(name)
 
 	// Routes for clients come first, because more servers have them.
-	for _, variant := range []string{"v3-client", "v3", "v1-client", "v1", description.GRPC} {
+	for _, variant := range []string{"v3-client", "v3", "v1-client", "v1", description.GRPC, "v2"} {
 		for _, r := range description.Load().Routes {
 			if r.Variant != variant || !l.serves(r) {
 				continue

@@ -62,12 +62,19 @@ func TestRecord(t *testing.T) {
 
 func recordMySQL(t *testing.T, l *line, target *fixtures.Target) {
 	embedded := readRecording(l.Version)
+	again := regexp.MustCompile(*againFlag)
 	cases := slices.DeleteFunc(l.allCases(), func(c *testCase) bool {
-		return !c.route.Area.InDatabase || c.class == byCaller || embedded[c.id()] == nil
+		return !c.route.Area.InDatabase || c.class == byCaller || embedded[c.id()] == nil || !again.MatchString(c.id())
 	})
+	if len(cases) == 0 {
+		t.Fatal("expected cases to record: name them with -again, such as -again . for all")
+	}
 
-	recorded := recordCases(t, l, target, cases)
-	maps.DeleteFunc(recorded, func(id string, observed []observation) bool { return slices.EqualFunc(observed, embedded[id], isSame) })
+	recorded := readRecording(l.Version + onMySQL)
+	maps.Copy(recorded, recordCases(t, l, target, cases))
+	maps.DeleteFunc(recorded, func(id string, observed []observation) bool {
+		return embedded[id] == nil || slices.EqualFunc(observed, embedded[id], isSame)
+	})
 	writeRecording(t, l.Version+onMySQL, recorded)
 }
 

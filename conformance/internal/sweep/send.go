@@ -79,6 +79,7 @@ func (a *attempt) connect(ctx context.Context, r *description.Route, name string
 
 	o := a.target.GRPCOptions()
 	o.Credentials = a.credentials
+	o.ConfigMetrics = echoKeys
 	o.ClientIP = a.variables["address"]
 	if name != "" { // lists show clients with one address as one
 		o.ClientIP = fmt.Sprintf("127.1.1.%d", name[0])
@@ -95,6 +96,15 @@ func (a *attempt) connect(ctx context.Context, r *description.Route, name string
 	conn.AwaitModules(ctx)
 	a.connections[name] = conn
 	return conn, nil
+}
+
+// echoKeys answers with the names of the configurations that the server has asked for, so that a case can compare them.
+func echoKeys(keys []wire.MetricsKey) map[string]any {
+	metrics := map[string]any{}
+	for _, key := range keys {
+		metrics[string(key.Type)] = key.Key
+	}
+	return metrics
 }
 
 // transmit sends a request. One that has begun outlasts the run by a moment, so that its undo does not overtake it.

@@ -28,6 +28,9 @@ type difference struct {
 	cause reports.Deviation
 }
 
+// notShown is the claim about a read that lacks an item.
+const notShown = "does not show what was written"
+
 // difference returns nil if the observation fits one of the recorded ones. A race has one for each order, and other cases can
 // have one for each database. The difference is from the first.
 func (c *testCase) difference(found observation, recorded []observation) (d *difference) {
@@ -151,8 +154,10 @@ func (c *testCase) wrongOutcome(found, nacos observation) *difference {
 		d.cause.Kind = reports.MissingRoute
 	case c.isVariation:
 		d.cause.Text = fmt.Sprintf("Requests %s are %s", c.name, result)
+	case result == refused && !c.route.IsWrite() && nacos.Answer.hasData(): // the writes that the read should show fail too
+		d.cause.Text = c.route.Title() + " " + notShown
 	default:
-		d.cause.Text = fmt.Sprintf("%s is %s", c.route, result)
+		d.cause.Text = fmt.Sprintf("%s is %s", c.route.Title(), result)
 	}
 	return d
 }
@@ -167,7 +172,7 @@ func (c *testCase) wrongEffect(found, nacos observation) *difference {
 		var d *difference
 		switch {
 		case !shown.hasData() && !expected.hasData():
-		case shown.Outcome == noRoute && c.name == ordinaryCase:
+		case shown.Outcome == noRoute && !c.isVariation:
 			d = blockedAt(r.String(), noRoute)
 			d.proof = "it is not served"
 		case shown.hasData() == expected.hasData():
@@ -175,7 +180,7 @@ func (c *testCase) wrongEffect(found, nacos observation) *difference {
 		case shown.hasData():
 			d = wrongData(r, "shows data that should not exist", "it shows the item, and on Nacos nothing")
 		default:
-			d = wrongData(r, "does not show what was written", "it shows nothing, and on Nacos the item")
+			d = wrongData(r, notShown, "it shows nothing, and on Nacos the item")
 		}
 
 		if d != nil {
@@ -227,6 +232,6 @@ func isEmptyOnPurpose(path string) bool {
 }
 
 func wrongData(r *description.Route, claim, proof string) *difference {
-	cause := reports.Deviation{Kind: reports.WrongContent, Route: r.String(), Text: r.String() + " " + claim}
+	cause := reports.Deviation{Kind: reports.WrongContent, Route: r.String(), Text: r.Title() + " " + claim}
 	return &difference{claim: claim, proof: proof, cause: cause}
 }

@@ -62,3 +62,22 @@ func TestWhichAnswersDiffer(t *testing.T) {
 		}
 	}
 }
+
+func TestBrokenReadIsOneCauseForItselfAndItsWrites(t *testing.T) {
+	l := newLine("2.5")
+	read, write := l.cases(l.steps["get-service"])[0], l.cases(l.steps["create-service"])[0]
+	shown := view{accepted, map[string]string{"protectThreshold": "0.25"}}
+	after := func(v view) observation { return observation{Answer: view{Outcome: accepted}, Reads: []view{v}} }
+
+	ofRead := read.differenceFrom(observation{Answer: view{Outcome: refused}}, observation{Answer: shown})
+	ofWrite := write.differenceFrom(after(view{Outcome: refused}), after(shown))
+	if ofRead.cause.Text != ofWrite.cause.Text {
+		t.Errorf("expected one cause, found %q and %q", ofRead.cause.Text, ofWrite.cause.Text)
+	}
+
+	write.name = "in a race"
+	write.class = racing
+	if cause := write.differenceFrom(after(view{Outcome: noRoute}), after(shown)).cause; !cause.Blocks {
+		t.Errorf("expected that a missing read blocks a race, found %+v", cause)
+	}
+}

@@ -46,7 +46,9 @@ var (
 	// derived properties count only in the answer to the request of a case.
 	derived = strings.Fields(`ip port clusterName serviceName service name groupName group namespaceId namespace tenant dataId md5 contentType
 		count totalCount pageNumber pagesAvailable ipCount healthyInstanceCount clusterCount configCount succCount skipCount
-		unrecognizedCount opType grayName originalContent updatedContent clientType username role resource action code`)
+		unrecognizedCount opType grayName originalContent updatedContent clientType username role resource action code cacheData snapshotData`)
+	// echoed properties count only if the case has chosen their value. Otherwise they depend on the user and the plugins of the server.
+	echoed = strings.Fields(`createUser encryptedDataKey`)
 	// required properties have other values on each server.
 	required = strings.Fields(`id accessToken tokenTtl clientId clientBeatInterval cacheMillis lastModified lastModifiedTime createTime modifyTime`)
 	// identifying properties tell the entries of a list apart. The first list that an entry has a part of is used.
@@ -222,7 +224,7 @@ func (v viewer) addProperty(path, name string, value any) {
 	}
 
 	switch {
-	case slices.Contains(stored, name):
+	case slices.Contains(stored, name), slices.Contains(echoed, name) && strings.Contains(text, "{id}"):
 		v.facts[path] = text
 	case v.showsEffect || text == "":
 	case slices.Contains(derived, name):

@@ -18,9 +18,9 @@ parameters:
   use: {as: {grpc: additionMap.use, v3: "", console: ""}, ordinary: new-use, limit: 32}
   effect: {as: {grpc: additionMap.effect, v3: "", console: ""}, ordinary: new-effect, limit: 32}
   schema: {as: {grpc: additionMap.schema, v3: "", console: ""}, ordinary: new-schema}
-  srcUser: {as: {v1: src_user, grpc: additionMap.src_user}, unusual: [somebody]}
-  importer: {as: {all: src_user, console: srcUser}, unusual: [somebody]}
-  encryptedDataKey: {as: {grpc: additionMap.encryptedDataKey}, unusual: [key]}
+  srcUser: {as: {v1: src_user, grpc: additionMap.src_user}, unusual: ["tck-author-{id}"]}
+  importer: {as: {all: src_user, console: srcUser}, unusual: ["tck-author-{id}"]}
+  encryptedDataKey: {as: {grpc: additionMap.encryptedDataKey}, unusual: ["tck-key-{id}"]}
   casMd5: {as: {all: "header:casMd5", grpc: casMd5}, unusual: [""]}
   betaIps: {as: {all: "header:betaIps", grpc: additionMap.betaIps}, ordinary: 127.1.0.2, valid: ["127.1.0.2,127.1.0.3"]}
   tag: {as: {grpc: additionMap.tag}, names: true, ordinary: blue, limit: 16}
@@ -163,6 +163,7 @@ operations:
     undo: [delete-config, delete-beta]
     cases:
       again: {given: beta}
+      with an outdated checksum: {given: beta, with: casMd5=0, lasts: true}
   - name: delete-beta
     access: write
     item: beta
@@ -364,7 +365,7 @@ operations:
     access: admin
     routes: {v1: GET /v1/cs/metrics/current, v1-cluster: GET /v1/cs/metrics/cluster, v3: GET /v3/admin/cs/metrics/ip, v3-cluster: GET /v3/admin/cs/metrics/cluster}
     parameters: [ip, namespace, group, dataId]
-    shows: []
+    given: listened
   # Nacos adds a row for a quota when it is read.
   - name: get-capacity
     access: admin

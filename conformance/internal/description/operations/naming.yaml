@@ -69,7 +69,7 @@ parameters:
   serviceNameParam: {kind: pattern, ordinary: "tck-s_{id}", valid: [<absent>, "tck-s-{id}", "s_{id}", none]}
   groupNameParam: {kind: pattern, ordinary: "tck-g_{id}", valid: [<absent>, "tck-g-{id}", none]}
   ignoreEmptyService: {as: {v1: hasIpCount}, kind: boolean, valid: ["true"]}
-  withInstances: {malformed: ["true", maybe]}
+  withInstances: {unusual: ["true"], malformed: [maybe]}
   expr: {kind: pattern, ordinary: "tck-s_{id}", valid: [none]}
   aggregation: {kind: boolean}
   clientId: {kind: word, ordinary: "{connectionId}", valid: ["{ip}:12#true"], malformed: [<absent>]}
@@ -253,6 +253,7 @@ operations:
     undo: [delete-service]
     cases:
       again: {given: service}
+      with its type read back: {reads: [get-service, get-service.v2]} # v1 does not show the type
   - name: update-service
     access: write
     routes: {v1: PUT /v1/ns/service, v2: PUT /v2/ns/service, v3: PUT /v3/admin/ns/service, console: PUT /v3/console/ns/service}
@@ -370,6 +371,7 @@ operations:
     parameters: [namespace, group, service, ip, port]
     given: clients
     cases:
+      of another address: {with: ip=127.1.0.9}
       of an instance of HTTP: {with: port=12}
       of an instance of a batch: {given: batch, with: port=12}
       of a port that a batch lacks: {given: batch}

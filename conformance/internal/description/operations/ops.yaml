@@ -61,7 +61,7 @@ operations:
     access: admin
     routes: {v1: GET /v1/ns/operator/push/state}
     parameters: [detail]
-    shows: [succeed, total]
+    shows: [succeed, total, detail]
   - name: get-responsible
     access: admin
     routes: {v1: GET /v1/ns/operator/distro/client, v3: GET /v3/admin/ns/client/distro}

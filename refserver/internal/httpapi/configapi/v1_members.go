@@ -27,7 +27,7 @@ func v1DataChange(c call) (any, error) {
 	return true, nil
 }
 
-// v1ConfigMetrics checks a request for the configurations of the clients at an address. The result is always empty.
+// v1ConfigMetrics returns the copies of a configuration that the clients at an address have.
 func v1ConfigMetrics(c call) (any, error) {
 	if _, err := c.Params.Present("ip"); err != nil {
 		return nil, err
@@ -41,5 +41,10 @@ func v1ConfigMetrics(c call) (any, error) {
 			return nil, err
 		}
 	}
-	return map[string]any{}, nil
+
+	if web.Blank(c.Params["dataId"]) {
+		return map[string]any{}, nil
+	}
+	key := config.Key{Namespace: c.Params["tenant"], Group: c.Params["group"], DataID: c.Params["dataId"]}
+	return c.clientCopies(c.Params["ip"], key), nil
 }

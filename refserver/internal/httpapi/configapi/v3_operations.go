@@ -29,12 +29,17 @@ func v3ClientMetrics(c call) (any, error) {
 		return nil, err
 	}
 	key := config.Key{Namespace: all.Namespace(p["namespaceId"]), Group: p["groupName"], DataID: p["dataId"]}
+	return c.clientCopies(ip, key), nil
+}
+
+// clientCopies asks the clients at an address for their copies of a configuration.
+func (c call) clientCopies(ip string, key config.Key) map[string]any {
 	name := wire.Text(key.GroupKey())
 	copies := map[string]any{}
 	for _, metrics := range c.configMetrics(ip, []wire.MetricsKey{{Type: wire.MetricsCache, Key: name}, {Type: wire.MetricsSnapshot, Key: name}}) {
 		maps.Copy(copies, metrics)
 	}
-	return copies, nil
+	return copies
 }
 
 // v3ClusterMetrics returns the same for all servers of the cluster. Its data is the whole envelope of v3ClientMetrics.
