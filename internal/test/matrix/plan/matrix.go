@@ -14,6 +14,8 @@ type Matrix struct {
 	Further  []string
 	Storages []Storage
 	Rules    []Rule
+	// Added are everyday cells beyond those that the pairs need.
+	Added []Cell
 }
 
 // Official returns the matrix of official distributions. It has one release of each line up to 3.2, and the given ones.
@@ -22,6 +24,8 @@ func Official(releases ...string) Matrix {
 		Releases: []string{"1.4.8", "2.0.4", "2.2.3", "2.5.1", "3.0.3", "3.2.2"},
 		Storages: []Storage{Embedded, MySQL, PostgreSQL},
 		Rules:    slices.Concat(commonRules, storageRules),
+		// Clusters of 2.5 get a part of the sweep, which needs a proof with each storage.
+		Added: []Cell{{Release: "2.5.1", Size: Cluster, Storage: MySQL, Authentication: On, Access: Direct, Members: ByAddress}},
 	}
 	for _, version := range releases {
 		if !slices.Contains(m.Releases, version) && !slices.Contains(m.Further, version) {
@@ -55,7 +59,7 @@ func (m Matrix) Cells() []Cell {
 	newPairsOf := func(c Cell) []need {
 		return slices.DeleteFunc(pairsOf(c), func(pair need) bool { return covered[pair] })
 	}
-	cells := shared
+	cells := slices.Concat(shared, m.Added)
 	for _, version := range m.Further {
 		cells = append(cells, cover(m.possible(version), newPairsOf)...)
 	}

@@ -54,7 +54,9 @@ func TestRulesExcludeOnlyWhatCannotExist(t *testing.T) {
 // these with PostgreSQL and two for other storage. Each release needs a cluster with names, and one cluster must have addresses.
 func TestNoCellCanBeSaved(t *testing.T) {
 	g := NewWithT(t)
-	official := Official().Cells()
+	forPairs := Official()
+	forPairs.Added = nil
+	official := forPairs.Cells()
 	g.Expect(official).To(HaveLen(6*4 + 2))
 	g.Expect(having(official, "cluster")).To(HaveLen(6 + 1))
 

@@ -76,7 +76,7 @@ func TestThePageHasTheLatestResultOfEachCell(t *testing.T) {
 	content, err := os.ReadFile(file)
 	g.Expect(err).NotTo(HaveOccurred())
 	for _, text := range []string{
-		"3 of 26 cells have run, and 2 are right in their latest run.",
+		"3 of 27 cells have run, and 2 are right in their latest run.",
 		"| right (2030-01-02) |",
 		"| right; explained: doctor (2030-01-02) |",
 		"doctor: explained: no login",
