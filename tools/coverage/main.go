@@ -21,6 +21,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 )
 
 const jacocoVersion = "0.8.12"
@@ -77,7 +78,8 @@ func measure(tck, work string, args []string) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(runErr, summarize(os.Stdout, report))
+	version := strings.TrimPrefix(filepath.Base(dist), "nacos-server-")
+	return errors.Join(runErr, summarize(os.Stdout, version, report))
 }
 
 // consoleFlags make Nacos 3 start its console too. Earlier releases ignore them.

@@ -16,7 +16,7 @@ var (
 		`ClusterSync|ServerLoaderInfo|ServerReloader`)
 )
 
-// unreached has the methods in scope that no run is meant to reach. The patterns are for "Class.method".
+// unreached has the methods in scope that no run is meant to reach. The patterns are for "version Class.method".
 var unreached = []struct {
 	methods *regexp.Regexp
 	reason  string
@@ -29,9 +29,9 @@ var unreached = []struct {
 	{regexp.MustCompile(`\.(getAnnouncement|getConsoleUiGuide|updatePassword)$`), "serves the pages of the console"},
 	{regexp.MustCompile(`Controller\.(serviceStatus|checksum|serverStatus|distroStatus|getClusterStates|getResponsibleServer4Service)$`), "serves other nodes"},
 	{regexp.MustCompile(`\.handlerConfigConflict$`), "needs a read while the server replaces its copy of a configuration"},
-	{regexp.MustCompile(`^ApiController\.|\.rt4Service$`), "serves clients or consoles before Nacos 1.0"},
-	{regexp.MustCompile(`^HealthController\.(update|checkers)$`), "Nacos 1.4 with authentication refuses the request in a filter"},
-	{regexp.MustCompile(`^CapacityController\.|\.getConfigHistoryInfoDetail$`), "its SQL fails on the embedded database of this release"},
+	{regexp.MustCompile(` ApiController\.|\.rt4Service$`), "serves clients or consoles before Nacos 1.0"},
+	{regexp.MustCompile(`^1\.4\S+ HealthController\.(update|checkers)$`), "Nacos 1.4 with authentication refuses the request in a filter"},
+	{regexp.MustCompile(`^1\.4\S+ CapacityController\.|^2\.5.*\.getConfigHistoryInfoDetail$`), "its SQL fails on the embedded database of this release"},
 }
 
 // report is the XML report of JaCoCo.
@@ -73,9 +73,9 @@ func (c counter) String() string {
 	return fmt.Sprintf("%d of %d (%d %%)", c.Covered, total, 100*c.Covered/max(total, 1))
 }
 
-func reasonFor(name string) string {
+func reasonFor(version, name string) string {
 	for _, row := range unreached {
-		if row.methods.MatchString(name) {
+		if row.methods.MatchString(version + " " + name) {
 			return row.reason
 		}
 	}
@@ -83,7 +83,7 @@ func reasonFor(name string) string {
 }
 
 // summarize prints each method in scope that is not fully reached, and the totals without the missed methods that have a reason.
-func summarize(out io.Writer, content []byte) error {
+func summarize(out io.Writer, version string, content []byte) error {
 	var r report
 	if err := xml.Unmarshal(content, &r); err != nil {
 		return fmt.Errorf("read the report of JaCoCo: %w", err)
@@ -99,8 +99,8 @@ func summarize(out io.Writer, content []byte) error {
 			switch {
 			case strings.HasPrefix(m.Name, "<"): // a constructor
 				continue
-			case m.counter("METHOD").Covered == 0 && reasonFor(name) != "":
-				fmt.Fprintf(out, "left out  %s: %s\n", name, reasonFor(name))
+			case m.counter("METHOD").Covered == 0 && reasonFor(version, name) != "":
+				fmt.Fprintf(out, "left out  %s: %s\n", name, reasonFor(version, name))
 				continue
 			case m.counter("METHOD").Covered == 0:
 				fmt.Fprintf(out, "missed    %s:%d, branches %s\n", name, m.Line, m.counter("BRANCH"))

@@ -24,7 +24,7 @@ methods 1 of 2 (50 %), branches 3 of 4 (75 %)
 `
 
 	var out strings.Builder
-	err := summarize(&out, []byte(content))
+	err := summarize(&out, "2.5.1", []byte(content))
 	if err != nil || out.String() != want {
 		t.Errorf("expected\n%sfound\n%s%v", want, &out, err)
 	}
