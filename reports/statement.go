@@ -23,11 +23,13 @@ const (
 	StatementNote    StatementKind = "note"    // how the run was made; at the end
 )
 
-// FirstDetails returns the details that fit on the first screen, and MoreDetails the others. Notes are below it, and have all.
+// FirstDetails returns the details that fit on the first screen, and MoreDetails the others. Notes are below it, and have all,
+// except the list of repeated scenarios.
 func (s Statement) FirstDetails() []string {
 	const most = 5
 	details := s.attached()
-	if s.Kind == StatementNote || len(details) <= most+1 {
+	isWhole := s.Kind == StatementNote && s.Topic != TopicRecordedAgain
+	if isWhole || len(details) <= most+1 {
 		return details
 	}
 	return details[:most]
@@ -86,3 +88,9 @@ const (
 
 // TopicKnownDefects is the topic of the statement that lists the known defects of the tested release.
 const TopicKnownDefects = "known-defects"
+
+// The topics of notes with long lists, which the console shortens.
+const (
+	TopicRecordedAgain = "recorded-again" // the scenarios that were repeated
+	TopicSweep         = "sweep"          // the routes that the sweep has left out, with a detail for each reason
+)

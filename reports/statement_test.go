@@ -33,3 +33,16 @@ func TestALongStepOfARunbookIsPrintedWhole(t *testing.T) {
 	g.Expect(reports.WriteConsole(&console, run, reports.ConsoleOptions{})).To(Succeed())
 	g.Expect(strings.Join(strings.Fields(console.String()), " ")).To(ContainSubstring(step))
 }
+
+func TestOnlyTheVerboseConsoleNamesTheRoutesThatWereNotSwept(t *testing.T) {
+	g := NewWithT(t)
+	note := reports.Statement{Topic: reports.TopicSweep, Kind: reports.StatementNote, Details: []string{"2 routes: no login (GET /a, GET /b)"}}
+	run := &reports.Run{Statements: []reports.Statement{note}}
+
+	var short, verbose bytes.Buffer
+	g.Expect(reports.WriteConsole(&short, run, reports.ConsoleOptions{})).To(Succeed())
+	g.Expect(reports.WriteConsole(&verbose, run, reports.ConsoleOptions{Verbose: true})).To(Succeed())
+
+	g.Expect(short.String()).To(And(ContainSubstring("2 routes: no login"), Not(ContainSubstring("GET /a"))))
+	g.Expect(verbose.String()).To(ContainSubstring("GET /a, GET /b"))
+}

@@ -141,7 +141,7 @@ func repetitionNote[E any](scenarios []Scenario[E], lanes int, o Options) report
 	if lanes > 1 {
 		how = fmt.Sprintf("%d at a time", lanes)
 	}
-	note := reports.Statement{Topic: "recorded-again", Kind: reports.StatementNote}
+	note := reports.Statement{Topic: reports.TopicRecordedAgain, Kind: reports.StatementNote}
 	why := "the server or the test machine was too slow at first"
 	var writes []string
 	for _, t := range scenarios {

@@ -26,7 +26,7 @@ func Statements(run *reports.Run) []reports.Statement {
 	all := confirmedOn(run.Line)
 	if len(all.recorded) == 0 {
 		text := fmt.Sprintf("The sweep of all routes has not run: it has no recorded answers for line %s.", run.Line)
-		return []reports.Statement{{Topic: "sweep", Kind: reports.StatementNote, Text: text}}
+		return []reports.Statement{{Topic: reports.TopicSweep, Kind: reports.StatementNote, Text: text}}
 	}
 
 	reasons := description.Omissions(all.served)
@@ -49,22 +49,15 @@ func Statements(run *reports.Run) []reports.Statement {
 	}
 
 	statement := reports.Statement{
-		Topic: "sweep", Kind: reports.StatementNote,
+		Topic: reports.TopicSweep, Kind: reports.StatementNote,
 		Text: fmt.Sprintf("The sweep has tested %d of the %d routes of line %s. It has left out:", tested, len(all.served), run.Line),
 	}
 	for _, reason := range slices.Sorted(maps.Keys(untested)) {
-		statement.Details = append(statement.Details, fmt.Sprintf("%s: %s", abbreviate(untested[reason]), reason))
+		routes := untested[reason]
+		detail := fmt.Sprintf("%d of them: %s (%s)", len(routes), reason, strings.Join(routes, ", "))
+		statement.Details = append(statement.Details, detail)
 	}
 	return []reports.Statement{statement}
-}
-
-// abbreviate names the first routes of a list. docs/reference/routes.md has all.
-func abbreviate(routes []string) string {
-	const mostNamed = 2
-	if len(routes) <= mostNamed {
-		return strings.Join(routes, " and ")
-	}
-	return fmt.Sprintf("%s and %d more", routes[0], len(routes)-1)
 }
 
 // LeftOut returns a statement about the cases of the selected checks that are not sent, to protect the server.
