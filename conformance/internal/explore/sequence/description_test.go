@@ -42,7 +42,7 @@ func goesTo(request api.Request, r *description.Route) bool {
 var onlySwept = map[string]string{
 	"it needs an id that the server has chosen":    "get-client list-published list-subscribed get-history get-previous",
 	"some releases cannot delete its gray release": "get-tagged delete-tagged get-gray delete-gray",
-	"it names clients by their IP address":         "list-listeners list-listened list-subscribing-clients",
+	"it names clients by their IP address":         "list-listeners list-listened list-subscribing-clients get-client-copies",
 	"it shows the data of other attempts":          "list-clients list-configs",
 	"another operation reads or writes the same data": "filter-instances describe-service search-services describe-config search-contents " +
 		"check-namespace search-users search-roles has-permission",
