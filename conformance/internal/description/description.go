@@ -126,7 +126,7 @@ type Race struct {
 	Lasts bool `yaml:"lasts"`
 }
 
-// API is the whole API.
+// API has all areas, their operations by name, and their routes.
 type API struct {
 	Areas      []*Area
 	Operations map[string]*Operation

@@ -43,7 +43,7 @@ func PaddedLength(template string) (length int, isPadded bool) {
 	return length, err == nil
 }
 
-// value returns the text of a variable, or absent.
+// value returns the text of a variable, or Absent.
 func (a *Area) value(key string, v Variables) string {
 	ordinary := a.Parameters[key].OrdinaryValue()
 	template, isSet := v[key]

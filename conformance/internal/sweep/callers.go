@@ -12,7 +12,7 @@ import (
 // caller is somebody other than the administrator.
 type caller struct {
 	name, description string
-	// permitted are the values of operation.Access that the caller has for the data of the cases.
+	// permitted are the values of Operation.Access that the caller has for the data of the cases.
 	permitted []string
 	// hasAccount is true for the users that the state callersState creates.
 	hasAccount bool

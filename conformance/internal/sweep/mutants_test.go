@@ -156,12 +156,12 @@ func (m mutant) hasReason() bool {
 var unnoticed = map[string]string{
 	"Nacos finds the instance without it": `^(deregister|beat|renew)\S+ ignores cluster|^deregister-own\S+ ignores (ip|port)|` +
 		`^(register\.grpc|deregister-own|update\.|renew)\S* ignores ephemeral|ignores consistencyType`,
-	"the route has the same value under another name":           `^update-partly\.v2 ignores (group|cluster)|^rename-namespace\.v1 ignores namespace`,
-	"it matters only in a cluster":                              `ignores aggregation|^list-(members|addresses)\S+ ignores`,
-	"Nacos has a defect there":                                  `^filter-instances\S+ ignores \w*[oO]nly|^list-instances\.v3-client ignores healthyOnly|ignores serviceSelector`,
-	"scenarios test it":                                         `^renew\S+ does nothing|^publish\.grpc ignores casMd5`,
-	"since Nacos 2 it has no effect":                            `ignores (isCheck|patchedHealth)|^update\S+ ignores agent`,
-	"it matters only for pushes over UDP, which scenarios test": `^list-instances\.v1-client ignores (agent|readerIP)`,
-	"no read of Nacos 3.2 shows it on embedded storage":         `^publish\.grpc ignores schema|^publish-gray\S+ ignores encryptedDataKey`,
-	"with authentication, Nacos 2 answers nothing there":        `^get-client-copies\.v1-cluster ignores namespace`,
+	"the route has the same value under another name": `^update-partly\.v2 ignores (group|cluster)|^rename-namespace\.v1 ignores namespace`,
+	"it matters only in a cluster":                    `ignores aggregation|^list-(members|addresses)\S+ ignores`,
+	"Nacos has a defect there":                        `^filter-instances\S+ ignores \w*[oO]nly|^list-instances\.v3-client ignores healthyOnly|ignores serviceSelector`,
+	"scenarios test it":                               `^renew\S+ does nothing|^publish\.grpc ignores casMd5`,
+	"since Nacos 2 it has no effect":                  `ignores (isCheck|patchedHealth)|^update\S+ ignores agent`,
+	"it matters only for the scenarios of UDP pushes": `^list-instances\.v1-client ignores (agent|readerIP)`,
+	"Nacos 3.2 with embedded storage never shows it":  `^publish\.grpc ignores schema|^publish-gray\S+ ignores encryptedDataKey`,
+	"with authentication, Nacos 2 shows no copies":    `^get-client-copies\.v1-cluster ignores namespace`,
 }
