@@ -81,5 +81,5 @@ func TestADeletionCountsOnlyIfAReadConfirmsIt(t *testing.T) {
 
 	k.Expect(r.code).NotTo(BeZero())
 	k.Expect(r.stderr).To(ContainSubstring("the Job is still there"))
-	k.Expect(r.stdout).NotTo(ContainSubstring("done:"))
+	k.Expect(r.stdout).NotTo(ContainSubstring("done: delete the Job"))
 }

@@ -90,7 +90,7 @@ func TestEveryEndOfARunEndsItsServer(t *testing.T) {
 			t.Parallel()
 			ready := filepath.Join(t.TempDir(), "ready")
 			c := exec.CommandContext(t.Context(), os.Args[0], "conformance", withoutSDK, "--process", "exec '"+os.Args[0]+"' serve --port {port} --ready-file '"+ready+"'")
-			c.Env = append(os.Environ(), asCommand+"=1", "TMPDIR="+t.TempDir())
+			c.Env = append(os.Environ(), asCommand+"=1", "TMPDIR="+t.TempDir(), "XDG_CACHE_HOME="+t.TempDir())
 			if err := c.Start(); err != nil {
 				t.Fatal(err)
 			}
