@@ -45,6 +45,16 @@ requirements:
     violation: A removed configuration is still served, or is not served when published again
     tier: core
     expected: not found, and then the content
+    defects:
+      - id: deletion-lost-during-read
+        versions: ["2.0"]
+        fixUnknown: true
+        only: [cluster, embedded-storage]
+        simulatedIn: []
+        effect: >-
+          In a cluster with embedded storage, a node keeps serving a configuration that a client reads at the moment of its deletion.
+          Publish it, and delete it again.
+        sources: [measured on 2.0.4]
     sources: [*all]
 
   - id: config.removal-of-nothing
