@@ -21,7 +21,6 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/internal/launch/kube/kubectl"
-	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
@@ -59,9 +58,7 @@ func newStandIn(t *testing.T, replicas int, options ...refserver.Option) *standI
 	k.write("denied", "")
 	k.edit("statefulsets.json", `"replicas":3`, fmt.Sprint(`"replicas":`, replicas))
 	if replicas == 1 {
-		address, err := process.FreeAddress()
-		k.Expect(err).To(Succeed())
-		k.servers = append(k.servers, refserver.RunT(t, append(options, refserver.WithPort(int(address.Port())))...))
+		k.servers = append(k.servers, refserver.RunT(t, options...))
 	} else {
 		nodes := refserver.RunCluster(t, replicas, options...)
 		for i := range replicas {
