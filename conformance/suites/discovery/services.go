@@ -15,10 +15,20 @@ import (
 )
 
 // registerThree registers an instance in each of three services of a new group, and returns one of the services.
+//
+// The namespace is new too. Nacos takes each page from a hash set whose order depends on the number of all services in the namespace,
+// so a service of another scenario could change the order between two pages.
+// Source: nacos 2.5.1 naming/remote/rpc/handler/ServiceListRequestHandler.java:68.
 func registerThree(s *client.Session) api.Service {
-	service := s.NewServiceIn("public", "first")
+	service := s.NewServiceIn(s.Name("namespace"), "first")
+
+	// No list of the group may show or count this service.
+	stranger := s.CleanUpAfter(api.Service{Namespace: service.Namespace, Group: s.Name("other-group"), Name: s.Name("stranger")})
+	unlisted := s.NewInstanceAs("stranger-instance", stranger)
+	s.Register("register", unlisted)
+
 	var services []api.Service
-	var instances []api.Instance
+	instances := []api.Instance{unlisted}
 	for _, name := range []string{"first", "second", "third"} {
 		other := service
 		if other.Name = s.Name(name); other != service {
