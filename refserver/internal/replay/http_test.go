@@ -229,11 +229,24 @@ func encodeForm(o object) string {
 // unrecorded are headers of answers that say nothing of the server's decisions.
 var unrecorded = map[string]bool{"Date": true, "Content-Length": true, "Keep-Alive": true, "Connection": true, "Transfer-Encoding": true}
 
+// withoutWriteErrors lets the response decide the result of a request. A server can refuse a long body and close the connection
+// before the client has sent all of it. Package http would then return the response or the error of the write, whichever comes first.
+type withoutWriteErrors struct{ net.Conn }
+
+func (c withoutWriteErrors) Write(data []byte) (int, error) {
+	c.Conn.Write(data) // the next read reports a closed connection
+	return len(data), nil
+}
+
 // exchange sends a request on a connection of its own.
 func (r *runner) exchange(req *http.Request, q *Request) response {
 	transport := &http.Transport{
 		DialContext: func(ctx context.Context, _, address string) (net.Conn, error) {
-			return r.target.Network.Dial(ctx, address)
+			conn, err := r.target.Network.Dial(ctx, address)
+			if err != nil {
+				return nil, err
+			}
+			return withoutWriteErrors{conn}, nil
 		},
 		DisableCompression: true,
 	}
