@@ -30,14 +30,15 @@ func (d Deviation) cause() cause {
 	return cause{kind: d.Kind, text: d.Text}
 }
 
-// leastSharing returns how many requirements must share the deviation of a check to be one finding. Fewer keep their own, more exact headlines.
+// leastSharing returns how many requirements must share the deviation of a check to be one finding.
+// Fewer requirements keep their own, more exact headlines.
 func (c CheckResult) leastSharing() int {
 	switch k := c.Deviation.Kind; {
 	case k.IsCause():
 		return 1
 	case k == WrongError: // says little about any of the requirements
 		return 2
-	case c.Code == CaseDiffers: // names the route and the property
+	case c.Code == CaseDiffers: // the deviation names the route and the property
 		return 2
 	}
 	return 3

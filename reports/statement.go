@@ -23,8 +23,8 @@ const (
 	StatementNote    StatementKind = "note"    // how the run was made; at the end
 )
 
-// FirstDetails returns the details that fit on the first screen, and MoreDetails the others. Notes are below it, and have all,
-// except the list of repeated scenarios.
+// FirstDetails returns the details that fit on the first screen, and MoreDetails the others. Notes come after that screen,
+// so only the note about repeated scenarios is shortened.
 func (s Statement) FirstDetails() []string {
 	const most = 5
 	details := s.attached()

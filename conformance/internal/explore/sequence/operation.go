@@ -33,7 +33,7 @@ type Operation struct {
 	// NeedsID is true if the request names a configuration by the id that the server has given it.
 	NeedsID bool
 
-	// described has the names of operations or the ids of routes in the description. It is mostly Name alone.
+	// described has the names of operations or the ids of routes in the description. The default is Name.
 	described []string
 	// frequency is how often the generator chooses the operation, relative to the others of its area.
 	frequency int
@@ -117,7 +117,7 @@ func write(name string, frequency int, request func(*api.Version, Call) api.Requ
 	return op
 }
 
-// sending is for an operation that has other names in the description. Its own name is part of files and of the ids of checks.
+// sending names the described operations or routes, where they differ from Name. Name cannot change: files and ids of checks have it.
 func (op *Operation) sending(described ...string) *Operation {
 	op.described = described
 	return op
