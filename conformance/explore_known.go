@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/compare"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/view"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/release"
@@ -95,14 +95,14 @@ var databaseDifferences = []databaseRow{
 	{
 		releaseRow: releaseRow{"2.5..", "With an external database, Nacos acknowledges the deletion of a beta that does not exist.",
 			`delete-beta\..*\.outcome`, ``},
-		found:     compare.Accepted,
-		expected:  compare.Rejected,
+		found:     view.Accepted,
+		expected:  view.Rejected,
 		equalWith: []requirements.Condition{requirements.EmbeddedStorage},
 	},
 	// Source: nacos 3.2.2 ConfigInfoMapperByMySql selects the tags, and the mapper for PostgreSQL does not
 	{
 		releaseRow: releaseRow{"3.2..", "With PostgreSQL, a search of Nacos does not show tags.", `search-configs\..*\.configTags`, ``},
-		found:      compare.Nothing,
+		found:      view.Nothing,
 		equalWith:  []requirements.Condition{requirements.EmbeddedStorage, requirements.MySQL},
 	},
 }

@@ -9,7 +9,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/compare"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/view"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/release"
@@ -107,16 +107,16 @@ func TestAnotherDatabaseExcusesOnlyItsOwnAnswers(t *testing.T) {
 		database, id, found, expected string
 		isExcused                     bool
 	}{
-		{"MySQL", beta, compare.Accepted, compare.Rejected, true},
-		{"MySQL", beta, compare.Rejected, compare.Accepted, false},
-		{"MySQL", beta, compare.Accepted, compare.Forbidden, false},
-		{"embedded", beta, compare.Accepted, compare.Rejected, false},
-		{"PostgreSQL", tags, compare.Nothing, "red", true},
+		{"MySQL", beta, view.Accepted, view.Rejected, true},
+		{"MySQL", beta, view.Rejected, view.Accepted, false},
+		{"MySQL", beta, view.Accepted, view.Forbidden, false},
+		{"embedded", beta, view.Accepted, view.Rejected, false},
+		{"PostgreSQL", tags, view.Nothing, "red", true},
 		{"PostgreSQL", tags, "green", "red", false},
-		{"MySQL", tags, compare.Nothing, "red", false},
+		{"MySQL", tags, view.Nothing, "red", false},
 	} {
 		known, err := knownDifferences(target, databases[c.database])
-		difference := compare.Difference{Found: c.found, Expected: c.expected}
+		difference := view.Difference{Found: c.found, Expected: c.expected}
 		isExcused := slices.ContainsFunc(known, func(k explore.Known) bool { return k.Covers(c.id, "", difference) })
 
 		if err != nil || isExcused != c.isExcused {

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/compare"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/sequence"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/view"
 )
 
 // explorer is a run between its preparation and its report.
@@ -36,7 +36,7 @@ type attempt struct {
 	// compared is the number of steps that were compared.
 	compared int
 	// differences has the first difference with each id, without the known ones.
-	differences map[string]compare.Difference
+	differences map[string]view.Difference
 }
 
 func (a *attempt) shows(id string) bool {
@@ -55,7 +55,7 @@ func (e *explorer) try(ctx context.Context, q sequence.Sequence, wait pace) *att
 	case <-ctx.Done():
 		return nil
 	}
-	a := &attempt{sequence: q, steps: q.WithReads(e.permits), differences: map[string]compare.Difference{}}
+	a := &attempt{sequence: q, steps: q.WithReads(e.permits), differences: map[string]view.Difference{}}
 	var both sync.WaitGroup
 	both.Go(func() { a.target = e.target.play(a.steps, wait, e.IsStrict) })
 	both.Go(func() { a.other = e.other.play(a.steps, wait, e.IsStrict) })
@@ -63,8 +63,8 @@ func (e *explorer) try(ctx context.Context, q sequence.Sequence, wait pace) *att
 	if a.target == nil || a.other == nil {
 		return nil
 	}
-	var differences []compare.Difference
-	differences, a.compared = compare.Sequences(a.target.views, a.other.views, func(i int) bool { return a.steps[i].Operation().IsWrite })
+	var differences []view.Difference
+	differences, a.compared = view.Sequences(a.target.views, a.other.views, func(i int) bool { return a.steps[i].Operation().IsWrite })
 	for _, d := range slices.Backward(differences) {
 		if id := checkID(a.steps[d.Step]) + "." + d.Property; !e.isKnown(id, a.steps, d) {
 			a.differences[id] = d

@@ -2,7 +2,6 @@ package explore
 
 import (
 	"fmt"
-	"maps"
 	"math"
 	"os"
 	"path/filepath"
@@ -10,11 +9,11 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/compare"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/sequence"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/view"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
-	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // save writes the sequence of a finding, and its script if it has one. It returns the name of the first file.
@@ -49,8 +48,8 @@ func (e *explorer) script(f finding) (text string, isPossible bool) {
 		if !hasRequest || needsMoreThanCurl || callerOf(step) != "" {
 			return "", false
 		}
-		command := curl(r)
-		if formatOf(step, steps) == compare.Content { // type and checksum are headers
+		command := description.Curl(r.HTTPRequest, "NACOS")
+		if formatOf(step, steps) == view.Content { // type and checksum are headers
 			command += " -i"
 		}
 		lines = append(lines, command)
@@ -60,22 +59,7 @@ func (e *explorer) script(f finding) (text string, isPossible bool) {
 	}
 	lines = append(lines, "# Clean up.")
 	for _, r := range slices.Backward(undoRequests(steps, f.target.names, e.target.Target.API)) {
-		lines = append(lines, curl(r)+" >/dev/null")
+		lines = append(lines, description.Curl(r.HTTPRequest, "NACOS")+" >/dev/null")
 	}
 	return strings.Join(lines, "\n") + "\n", true
-}
-
-func curl(r api.Request) string {
-	path := r.Path
-	if len(r.Query) > 0 {
-		path += "?" + r.Query.Encode()
-	}
-	words := []string{`curl -sS -w ' (status %{http_code})\n' ${TOKEN:+-H "Authorization: Bearer $TOKEN"} -X`, r.Method}
-	for _, name := range slices.Sorted(maps.Keys(r.Header)) {
-		words = append(words, "-H", plaintext.ShellWord(name+": "+r.Header[name]))
-	}
-	if r.Form != nil {
-		words = append(words, "-d", plaintext.ShellWord(r.Form.Encode()))
-	}
-	return strings.Join(append(words, `"$NACOS"`+plaintext.ShellWord(path)), " ")
 }

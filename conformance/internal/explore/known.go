@@ -4,8 +4,8 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/compare"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/sequence"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/view"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -16,19 +16,19 @@ type Known struct {
 	Differences *regexp.Regexp
 	// Steps matches the text of the steps up to the one that differs; see sequence.Sequence.String.
 	Steps *regexp.Regexp
-	// Found and Expected, unless empty, limit the excuse to these values of compare.Difference.
+	// Found and Expected, unless empty, limit the excuse to these values of view.Difference.
 	Found, Expected string
 }
 
 // Covers reports whether the excuse holds for a difference. The id has no prefix, and steps end with the one that differs.
-func (k Known) Covers(id, steps string, d compare.Difference) bool {
+func (k Known) Covers(id, steps string, d view.Difference) bool {
 	matchesFound := k.Found == "" || k.Found == d.Found
 	matchesExpected := k.Expected == "" || k.Expected == d.Expected
 	return matchesFound && matchesExpected && k.Differences.MatchString(id) && k.Steps.MatchString(steps)
 }
 
 // isKnown reports whether a difference at a step is known from the expectations or for the release, and notes that it has shown.
-func (e *explorer) isKnown(id string, steps sequence.Sequence, d compare.Difference) bool {
+func (e *explorer) isKnown(id string, steps sequence.Sequence, d view.Difference) bool {
 	reason := ""
 	sent := steps[:d.Step+1].String()
 	for _, k := range e.Known {

@@ -8,8 +8,8 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/compare"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/sequence"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/view"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -19,7 +19,7 @@ import (
 // recording is what one server has answered to the steps of a sequence.
 type recording struct {
 	names sequence.Names
-	views []compare.View
+	views []view.View
 	// events have the exchange of each step. Their times count from start.
 	events []reports.Event
 	start  time.Time
@@ -69,7 +69,7 @@ type player struct {
 	side    *side
 	rec     *engine.Recorder
 	session *client.Session
-	reader  compare.Reader
+	reader  view.Reader
 	// clients are the open connections by their names.
 	clients  map[string]*client.Connection
 	messages messages
@@ -81,42 +81,42 @@ func (p *player) chooseNames(isStrict bool) {
 		p.names.IPs[i] = p.session.IP(sequence.Ports[0]) // the tested node is responsible for it
 	}
 	user, _ := p.session.User()
-	p.reader = compare.Reader{IsStrict: isStrict, User: user, Names: strings.NewReplacer(
-		p.names.Unique, compare.OwnName, p.names.IPs[0], compare.OwnIP+"1", p.names.IPs[1], compare.OwnIP+"2")}
+	p.reader = view.Reader{IsStrict: isStrict, User: user, Names: strings.NewReplacer(
+		p.names.Unique, view.OwnName, p.names.IPs[0], view.OwnIP+"1", p.names.IPs[1], view.OwnIP+"2")}
 }
 
 // formatOf returns how to read the answer to a step of a sequence.
-func formatOf(s sequence.Step, steps sequence.Sequence) compare.Format {
+func formatOf(s sequence.Step, steps sequence.Sequence) view.Format {
 	switch {
 	case s.Do == "get-config":
-		return compare.Content
+		return view.Content
 	case s.Do == "export-config":
-		return compare.Archive
+		return view.Archive
 	case s.Do == "list-namespaces" || s.Do == "find-account":
-		return compare.SharedList
+		return view.SharedList
 	case s.Do == "get-instance" && steps.HasRivals():
-		return compare.Ambiguous
+		return view.Ambiguous
 	}
-	return compare.JSON
+	return view.JSON
 }
 
 // take sends one step, and keeps its view and its exchange.
-func (p *player) take(c sequence.Call, format compare.Format) {
+func (p *player) take(c sequence.Call, format view.Format) {
 	answer, wasSent := p.answer(c)
-	view := compare.View{}
+	shown := view.View{}
 	if c.Operation().NeedsID && !wasSent {
-		view[compare.Outcome] = []string{compare.NotSent}
+		shown[view.Outcome] = view.NotSent
 	}
 	event := reports.Event{Kind: reports.KindMark, Sent: time.Since(p.start), Received: time.Since(p.start)}
 	if wasSent {
 		event = p.messages.lastExchange()
 		var exchange struct{ ResponseHeader map[string]string }
-		if format == compare.Content {
+		if format == view.Content {
 			_ = json.Unmarshal(event.Data, &exchange) // the recorder has encoded it
 		}
-		view = p.reader.View(c.Version(), format, answer, exchange.ResponseHeader)
+		shown = p.reader.View(c.Version(), format, answer, exchange.ResponseHeader)
 	}
-	p.views = append(p.views, view)
+	p.views = append(p.views, shown)
 	p.events = append(p.events, event)
 }
 

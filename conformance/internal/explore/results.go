@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/compare"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/sequence"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/view"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -90,7 +90,7 @@ func (e *explorer) operationResult(s sequence.Step) result {
 // otherDifferences returns the results for the differences at an operation that are expected or undecided. It also reports whether the
 // operation has differed at all.
 func (e *explorer) otherDifferences(s sequence.Step, undecided map[string]sequence.Sequence) (results []result, hasDiffered bool) {
-	for _, property := range compare.Properties() {
+	for _, property := range view.Properties() {
 		r := e.newResult(checkID(s)+"."+property, s)
 		switch {
 		case e.isFound(r.ID):
@@ -150,7 +150,7 @@ func (e *explorer) headline(f finding) string {
 	steps := f.upTo(d.Step)
 	last := steps[len(steps)-1]
 	text := fmt.Sprintf("%s differs in %s", last.ID(), d.Property)
-	if d.Property == compare.Outcome {
+	if d.Property == view.Outcome {
 		text = fmt.Sprintf("%s is %s instead of %s", last, d.Found, d.Expected)
 	}
 	if len(steps) == 1 {

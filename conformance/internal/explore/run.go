@@ -12,8 +12,8 @@ import (
 	"github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/compare"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/sequence"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/view"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -33,7 +33,7 @@ func checkID(s sequence.Step) string { return prefix + s.ID() }
 func CheckIDs() (ids []string) {
 	for _, op := range sequence.Operations() {
 		for _, v := range op.APIs {
-			for _, property := range compare.Properties() {
+			for _, property := range view.Properties() {
 				ids = append(ids, checkID(sequence.Step{Do: op.Name, API: v.Name})+"."+property)
 			}
 		}

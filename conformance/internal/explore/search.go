@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
-	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/compare"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/sequence"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/view"
 )
 
 // tally counts what the search has exercised.
@@ -99,14 +99,14 @@ func (t *tally) count(a *attempt) {
 	hasWritten, hasRead := false, false
 	for i, step := range a.steps[:a.compared] {
 		found, expected := a.target.views[i], a.other.views[i]
-		if found.Has(compare.Unanswered) && expected.Has(compare.Unanswered) || found.Has(compare.NotSent) {
+		if found.Has(view.Unanswered) && expected.Has(view.Unanswered) || found.Has(view.NotSent) {
 			continue
 		}
 		t.steps[checkID(step)]++
 		for _, write := range writes {
 			t.pairs[[2]string{write, step.Do}] = true
 		}
-		isAccepted := found.Has(compare.Accepted) && expected.Has(compare.Accepted)
+		isAccepted := found.Has(view.Accepted) && expected.Has(view.Accepted)
 		if step.Operation().IsWrite {
 			writes = append(writes, step.Do)
 			hasWritten = hasWritten || isAccepted

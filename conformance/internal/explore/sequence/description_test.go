@@ -40,10 +40,13 @@ func goesTo(request api.Request, r *description.Route) bool {
 
 // onlySwept has the described operations that no sequence has, by the reason.
 var onlySwept = map[string]string{
-	"it needs an id that the server has chosen":    "get-client list-published list-subscribed get-history get-previous",
-	"some releases cannot delete its gray release": "get-tagged delete-tagged get-gray delete-gray",
-	"it names clients by their IP address":         "list-listeners list-listened list-subscribing-clients get-client-copies",
-	"it shows the data of other attempts":          "list-clients list-configs",
+	"it needs an id that the server has chosen":             "get-client list-published list-subscribed get-history get-previous",
+	"some releases cannot delete its gray release":          "get-tagged delete-tagged get-gray delete-gray",
+	"it names clients by their IP address":                  "list-listeners list-listened list-subscribing-clients get-client-copies",
+	"it shows the data of other attempts":                   "list-clients list-configs query-database get-response-times",
+	"it changes the whole server":                           "set-switch reload-cache create-administrator",
+	"its result comes as pushes, which scenarios test":      "watch-services watch-configs",
+	"sequences have locks of their own, with longer leases": "lock unlock",
 	"another operation reads or writes the same data": "filter-instances describe-service search-services describe-config search-contents " +
 		"check-namespace search-users search-roles has-permission",
 }

@@ -1,4 +1,4 @@
-package compare
+package view
 
 import (
 	"strings"
@@ -54,7 +54,7 @@ func TestWhichAnswersDiffer(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			first := func(isStrict bool) string {
 				r := Reader{Names: strings.NewReplacer("0badcafe", OwnName, "127.64.0.1", OwnIP), IsStrict: isStrict}
-				return append(differing(r.View(api.V1, c.format, c.found, nil), r.View(api.V1, c.format, c.expected, nil)), "")[0]
+				return append(differing(r.View(api.V1, c.format, c.found, nil), r.View(api.V1, c.format, c.expected, nil)), Difference{})[0].Property
 			}
 			NewWithT(t).Expect(first(false)).To(Equal(c.differs))
 			NewWithT(t).Expect(first(true)).To(Equal(c.differs + c.ifStrict))
@@ -63,7 +63,7 @@ func TestWhichAnswersDiffer(t *testing.T) {
 }
 
 func TestOnlyADifferentWriteEndsTheComparison(t *testing.T) {
-	yes, no := View{Outcome: {Accepted}}, View{Outcome: {Rejected}}
+	yes, no := View{Outcome: Accepted}, View{Outcome: Rejected}
 	differences, steps := Sequences([]View{no, no, no}, []View{yes, yes, yes}, func(step int) bool { return step == 1 })
 	NewWithT(t).Expect(steps).To(Equal(2))
 	NewWithT(t).Expect(differences).To(Equal([]Difference{{0, Outcome, Rejected, Accepted}, {1, Outcome, Rejected, Accepted}}))
