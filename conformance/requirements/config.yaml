@@ -544,6 +544,15 @@ requirements:
     variants: &management [v1, v3]
     sources: [*all]
 
+  - id: config.details-keep-creation-time
+    description: An update of a configuration should keep its time of creation, and change its time of modification.
+    violation: After an update, a configuration has another time of creation, or the same time of modification
+    lines:
+      "3.0": {notApplicable: the time of creation is that of the last publication}
+      3.2.0: {expected: "the same createTime, and another modifyTime"}
+    variants: [v3]
+    sources: ["https://github.com/alibaba/nacos/pull/14401", measured on 3.2.2]
+
   - id: config.id-is-text
     description: The server should send the id of a configuration as a text, because JavaScript rounds large numbers.
     violation: The id of a configuration is not sent as a string of digits

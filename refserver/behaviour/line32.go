@@ -21,7 +21,7 @@ func line32() Behaviour {
 		EnvelopesChecks: true, ListsAllClusters: true, ConsoleChecksPages: true, ConsoleDeregisters: true, UpdatesMetadata: true,
 		ServesGrays: true, TellsCompleteMetrics: true, ChecksOperations: true, ListsDescriptions: true, ConsoleRedirects: true,
 		NamingRefusesUnknownRoutes: true, NamingListsCauses: true, NamingIgnoresPostForms: true, ConsoleExportsWithoutIDs: true,
-		SubscribersHaveAppLabel: true,
+		SubscribersHaveAppLabel: true, KeepsCreationTime: true,
 	}
 	b.ConfigHTTP.TagSearchTellsMD5 = true
 	b.Config.GrayCASWrites = true

@@ -38,6 +38,9 @@ type V3 struct {
 	ChecksOperations bool
 	// Lists of configurations and rows of the history have a description and tags. Source: measured 3.1.0 (they do not), 3.2.2.
 	ListsDescriptions bool
+	// The details of a configuration have the time of its first publication as createTime. Otherwise they have the time of the last one.
+	// Source: https://github.com/alibaba/nacos/pull/14401; measured 3.2.2.
+	KeepsCreationTime bool
 	// Naming answers an unknown path or a wrong method as it does over v1, with HTTP.UnknownRouteStatus.
 	// Source: nacos 3.2.2 N/web/NamingConfig.java (distroFilterRegistration); measured 3.1.0 (404 and 405), 3.2.2.
 	NamingRefusesUnknownRoutes bool

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/onsi/gomega"
 	"github.com/onsi/gomega/types"
@@ -66,6 +67,35 @@ func history(v *api.Version) scenario {
 				text, _ := a.Content()["extInfo"].(string)
 				return json.Unmarshal([]byte(text), &details) == nil && details.Type == "properties"
 			})),
+		},
+	}
+}
+
+func creationTime(v *api.Version) scenario {
+	return scenario{
+		ID:          "config.creation-time",
+		Description: "The details of a configuration are read before and after an update.",
+		Run: func(s *client.Session) {
+			c := s.Configs(name, v)
+			config := s.NewConfig("config")
+			c.Put("publish", config, first)
+			s.Send("created", v.GetConfigDetails(config))
+
+			s.Sleep(1100 * time.Millisecond) // a database can have whole seconds
+			c.Put("replace", config, second)
+			s.Send("updated", v.GetConfigDetails(config))
+		},
+		Checks: []suites.Check{
+			check("details-keep-creation-time", func(g gomega.Gomega, h engine.History) {
+				g.Expect(h).To(match.HaveResponse("created"))
+				event, _ := h.Named("created").First()
+				before := match.Read(event).Answer.Content()
+
+				g.Expect(h).To(match.HaveResponse("updated").Satisfying("the same createTime, and another modifyTime", func(a match.Answer) bool {
+					after := a.Content()
+					return after["createTime"] != nil && after["createTime"] == before["createTime"] && after["modifyTime"] != before["modifyTime"]
+				}))
+			}),
 		},
 	}
 }

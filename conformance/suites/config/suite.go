@@ -36,6 +36,7 @@ func Suite() engine.Suite[*fixtures.Target] {
 		listeners(), suites.Over(suites.HTTP, history), suites.Over(management, search), suites.Over(management, transfer),
 		suites.Over(management, limits), suites.Over(management, letterCase), suites.Over(all, oversized), suites.Over(all, speed),
 		[]scenario{storedData(), hold(), unlisten(), unacknowledged(), noChecksum(), reconnection(), fuzzyWatch(), application()},
+		suites.Over([]*api.Version{api.V3}, creationTime),
 	)
 	return suites.WritingConfigs(suites.NewSuite("config", scenarios), "config.")
 }

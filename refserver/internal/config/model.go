@@ -32,9 +32,11 @@ type Config struct {
 	// Tags are used by searches.
 	Tags []string
 	Author
-	// Modified is the time of the last publication, in milliseconds since 1970. Real servers with embedded storage also return
-	// it as the creation time, and the last author as the creator.
+	// Modified is the time of the last publication, in milliseconds since 1970. Real servers before 3.2 also return it as the
+	// creation time. All return the last author as the creator.
 	Modified int64
+	// Created is the time of the first publication. It is 0 if that is Modified, and in the files of earlier releases.
+	Created int64 `json:",omitempty"`
 }
 
 // Author is the author of a write.

@@ -1,6 +1,7 @@
 package config
 
 import (
+	"cmp"
 	"net/http"
 	"slices"
 
@@ -104,6 +105,7 @@ func (c *Store) newRow(p Publication, old *Config) Config {
 		row.ID = c.nextID()
 	} else {
 		row.ID = old.ID
+		row.Created = cmp.Or(old.Created, old.Modified)
 		row.App = old.App
 		row.Tags = old.Tags
 		if p.Desc == nil && c.b.KeepsDescription {

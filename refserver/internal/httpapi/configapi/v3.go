@@ -57,10 +57,14 @@ type v3ConfigDetail struct {
 	Tags             *string `json:"configTags"`
 }
 
-func v3Detailed(row config.Config) v3ConfigDetail {
+func (c call) v3Detailed(row config.Config) v3ConfigDetail {
 	basic := v3Listed(row)
 	basic.Created = row.Modified
 	basic.Modified = row.Modified
+	if c.B.V3.KeepsCreationTime {
+		basic.Created = cmp.Or(row.Created, row.Modified)
+	}
+
 	return v3ConfigDetail{
 		basic, row.Content, row.Desc, &row.EncryptedDataKey, web.OrNull(row.User), web.OrNull(row.IP), web.OrNull(strings.Join(row.Tags, ",")),
 	}
@@ -84,7 +88,7 @@ func consoleConfig(c call) (any, error) {
 	if !known {
 		return nil, nil
 	}
-	return v3Detailed(row), nil
+	return c.v3Detailed(row), nil
 }
 
 func v3PublishConfig(c call) (any, error) {
