@@ -20,6 +20,9 @@ func Assemble(log *Log) *Run {
 		Canaries:     append([]Canary{}, log.Canaries...),
 	}
 	run.Unmatched = Apply(log.Expectations, run.Checks)
+	if h.Baseline != nil {
+		run.compareWith(h.Baseline, log.Expectations)
+	}
 	markBlocked(run.Checks)
 	addSteps(run, log)
 	run.Summary = summarize(run.Checks, h.Preparation+lasted(log))
@@ -90,7 +93,7 @@ func checkResults(log *Log) []CheckResult {
 			ID: c.ID, Area: c.Area, Requirement: c.Requirement, Level: c.Level,
 			Sentence: c.Sentence, Violation: c.Violation, Expected: c.Expected,
 			Verdict: r.Verdict, Code: r.Code, Reason: r.Reason, Evidence: evidence.of(r.Evidence),
-			Deviation: r.Deviation, Allowed: evidence.allowed(r.Allowed),
+			Deviation: r.Deviation, Baseline: r.Baseline, Allowed: evidence.allowed(r.Allowed),
 			Timelines: append([]string{}, c.Reads...), Labels: append([]string{}, c.Labels...),
 			Unselected: c.NotRun == notSelected, Select: selectOnly(c),
 		})

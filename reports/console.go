@@ -44,6 +44,7 @@ func WriteConsole(w io.Writer, run *Run, o ConsoleOptions) error {
 	}
 	c.overviews()
 	c.areas()
+	c.differences()
 	c.details(problems)
 	c.knownDefects()
 	c.section("Known failures, as expected:", c.knownFailures())

@@ -23,7 +23,7 @@ func (r *Run) exit() int {
 	}
 	inconclusive := func(c CheckResult) bool {
 		isKnownFailure := c.isUnreachable() && c.Expectation.Status == Expected
-		return c.Verdict == Inconclusive && !c.isExcusedAsNew() && !isKnownFailure
+		return c.Verdict == Inconclusive && !c.isExcusedAsNew() && !c.isExcusedByBaseline() && !isKnownFailure
 	}
 	switch {
 	case v[HarnessError] > 0 || slices.ContainsFunc(r.Canaries, broken):

@@ -45,12 +45,14 @@ func (c *console) headline(at int, p Problem) {
 
 // details explains the most important problems.
 func (c *console) details(problems []Problem) {
-	if !c.Verbose {
-		problems = problems[:min(mostExplained, len(problems))]
-	}
+	explained := 0
 	for i, p := range problems {
-		c.headline(i+1, p)
-		c.explain(p)
+		// The list of differences explains the changes since a baseline.
+		if p.Checks[0].Code != Changed && (c.Verbose || explained < mostExplained) {
+			explained++
+			c.headline(i+1, p)
+			c.explain(p)
+		}
 	}
 }
 
@@ -111,7 +113,7 @@ func (c *console) list(label string, items []string, most int) {
 
 // runAgain returns the command that repeats the check, always on one line. It is empty for a real upgrade.
 func runAgain(run *Run, check CheckResult) string {
-	if run.isRealUpgrade() {
+	if run.isRealUpgrade() || check.Code == Changed { // a run with another selection cannot use the baseline
 		return ""
 	}
 	return plaintext.Line(strings.TrimSpace(run.Command + " " + check.Select + " " + run.CommandEnd))

@@ -42,8 +42,10 @@ type reportPage struct {
 	Runbook *runbook
 	// Worst are the problems of the first screen, More the others.
 	Worst, More []Problem
-	Tallies     []tally
-	Total       tally
+	// Causes are the differences from a baseline.
+	Causes  []differenceGroup
+	Tallies []tally
+	Total   tally
 	// Overviews are the timelines that have one, those with a violation first.
 	Overviews []TimelineResult
 	Areas     []section
@@ -64,7 +66,7 @@ func WriteHTML(w io.Writer, run *Run) error {
 			KnownDefects: run.knownDefects(), Summaries: run.statements(StatementSummary), Warnings: run.statements(StatementWarning),
 			Worst: problems[:worst], More: problems[worst:], Tallies: run.tallies(), Total: run.total(),
 			Overviews: run.overviews(), Areas: run.sections(), Occurring: run.occurring(), Facts: run.facts(), Runbook: run.runbook(),
-			Cover: run.cover(problems),
+			Cover: run.cover(problems), Causes: run.differenceGroups(),
 		},
 	}.Write(w)
 }

@@ -3,6 +3,7 @@ package reports
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
@@ -24,6 +25,8 @@ func WriteMarkdown(w io.Writer, run *Run) error {
 	}
 	b.WriteString(upgradeMarkdown(run))
 	b.WriteString(statementsMarkdown(run.statements(StatementWarning)))
+	b.WriteString(differencesMarkdown(run))
+	problems = slices.DeleteFunc(problems, func(p Problem) bool { return p.Checks[0].Code == Changed })
 	ending := areasMarkdown(run) + defectsMarkdown(run) + statementsMarkdown(run.statements(StatementNote))
 	if tool := run.Tool.Title(); tool != "" {
 		ending = strings.TrimRight(ending, "\n") + "\n\nTested with " + plaintext.Code(tool) + ".\n"

@@ -55,6 +55,8 @@ func causes(checks []CheckResult) []cause {
 	all := make([]cause, len(checks))
 	for i, c := range checks {
 		switch {
+		case c.Code == Changed:
+			all[i] = cause{verdict: Fail, text: c.firstFailing().Cause}
 		case c.deviates() && len(concerned[c.Deviation.cause()]) >= c.leastSharing():
 			all[i] = c.Deviation.cause()
 		case c.Verdict == Fail:

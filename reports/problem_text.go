@@ -15,6 +15,8 @@ func (c CheckResult) title() string {
 	switch {
 	case c.Expectation.Status == Stale:
 		return "A known failure has gone: remove its expectation"
+	case c.Code == Changed:
+		return c.firstFailing().Cause
 	case c.Verdict == Fail, c.deviates():
 		return c.Headline()
 	case c.Verdict == Undeclared: // the answer and the advice come below

@@ -34,6 +34,8 @@ type Header struct {
 	Preparation time.Duration `json:"preparation,omitempty"`
 	// Statements are those that are known before the run. Later ones are records of their own.
 	Statements []Statement `json:"statements,omitempty"`
+	// Baseline is the earlier run that this run is compared with, or nil.
+	Baseline *Baseline `json:"baseline,omitempty"`
 }
 
 // Tool is the program that made the recording.
@@ -213,6 +215,8 @@ type Result struct {
 	Allowed *Allowed `json:"allowed,omitempty"`
 	// Deviation is the step that went wrong, nil if that is not known. A check that has passed has one if it has tolerated the step.
 	Deviation *Deviation `json:"deviation,omitempty"`
+	// Baseline compares the cases of the check with a baseline. It is nil without one, and for a check without cases.
+	Baseline *BaselineComparison `json:"baseline,omitempty"`
 }
 
 // Allowed is the time in which a change may come, or in which a state must last. It counts from an event.

@@ -34,6 +34,8 @@ type Run struct {
 	Stop *RunStop `json:"stop,omitempty"`
 	// Upgrade is absent from other runs, and from reports of earlier releases.
 	Upgrade *UpgradeResult `json:"upgrade,omitempty"`
+	// Baseline is the earlier run that this run is compared with. It is absent if there is none.
+	Baseline *BaselineRun `json:"baseline,omitempty"`
 	// Statements are what readers must know besides the verdicts.
 	Statements []Statement `json:"statements,omitempty"`
 	Summary    Summary     `json:"summary"`
@@ -123,6 +125,8 @@ type CheckResult struct {
 	Evidence    []Evidence `json:"evidence"`
 	// Deviation is the step that went wrong, if that is known. A check that has passed has one if it has tolerated the step.
 	Deviation *Deviation `json:"deviation,omitempty"`
+	// Baseline has what differs from the baseline. It is absent without one.
+	Baseline *BaselineComparison `json:"baseline,omitempty"`
 	// Blocked is true if that step has kept the check from examining its requirement. The verdict is then fail or untestable.
 	Blocked bool `json:"blocked,omitempty"`
 	// Allowed is the time of the requirement. It is absent from verdicts that do not depend on time.

@@ -1,0 +1,240 @@
+package baseline
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+)
+
+// Kind is the way in which an answer has changed.
+type Kind int
+
+const (
+	OfStatus  Kind = iota // the status, the payload type, the code or the outcome
+	OfWording             // the text of an error or of an acknowledgement
+	NewProperty
+	OfValue // another value, or a property that is gone
+	OfEntries
+	OfOrder
+)
+
+// Change is one thing that a server answers differently than the baseline.
+type Change struct {
+	Kind Kind
+	// Answer is 0 for the answer to the request of the case, and then counts the reads.
+	Answer int
+	// Path is that of the fact, empty for the status. Old and New are its values, as JSON if it is a property.
+	Path, Old, New string
+	// Cause is the same for all changes that one edit of the server has probably made: "The status 400 became 500".
+	Cause string
+	// Before and After are the whole answers.
+	Before, After Answer
+}
+
+// Detail returns the change with its values.
+func (c Change) Detail() string {
+	const longest = 200
+	subject := cmp.Or(c.Path, "the status")
+	if c.Kind == OfOrder {
+		subject = "the order of " + c.Path
+	}
+
+	values := [2]string{plaintext.Cut(cmp.Or(c.Old, "absent"), longest), plaintext.Cut(cmp.Or(c.New, "absent"), longest)}
+	if c.Kind == OfEntries && compare.IsEntry(c.Path) {
+		subject = "the number of entries " + c.Path
+	}
+	return fmt.Sprintf("%s was %s, and is %s", subject, values[0], values[1])
+}
+
+// DependsOnOrder reports whether other random names could have made the change.
+func (c Change) DependsOnOrder() bool {
+	return c.Kind == OfOrder || (c.After.IsPage && c.Kind != OfStatus)
+}
+
+func (c Change) isAt(other Change) bool { return c.Answer == other.Answer && c.Path == other.Path }
+
+// explains reports whether a property that varies is the reason for a change.
+func (c Change) explains(other Change) bool {
+	return c.Answer == other.Answer && (c.Kind == OfStatus || general(c.Path) == general(other.Path))
+}
+
+// Changes returns what all attempts answer differently than the baseline. It leaves out what the attempts of the baseline disagree on.
+func (f *File) Changes(old Case, attempts []Attempt) []Change {
+	first := old.Attempts[0]
+	all := f.between(first, attempts[len(attempts)-1])
+	if len(all) == 0 {
+		return nil
+	}
+
+	varying := f.between(first, old.Attempts[len(old.Attempts)-1])
+	all = slices.DeleteFunc(all, func(c Change) bool {
+		isNoise := isRelation(c.Old) && isRelation(c.New) && f.varying().has(c.After, c.Path)
+		return isNoise || slices.ContainsFunc(varying, func(v Change) bool { return v.explains(c) })
+	})
+
+	for _, attempt := range attempts[:len(attempts)-1] {
+		earlier := f.between(first, attempt)
+		all = slices.DeleteFunc(all, func(c Change) bool {
+			at := slices.IndexFunc(earlier, c.isAt)
+			// The two attempts of the baseline can agree by chance on a value that varies in other cases of its route.
+			return at < 0 || (earlier[at].New != c.New && f.varying().has(c.After, c.Path))
+		})
+	}
+	return all
+}
+
+// Agree reports whether two attempts have the same answers, apart from the order of lists that have none.
+func (f *File) Agree(a, b Attempt) bool { return len(f.between(a, b)) == 0 }
+
+// between returns all changes from one attempt to another.
+func (f *File) between(old, now Attempt) (all []Change) {
+	if old.IsBlocked != now.IsBlocked || old.Answer.Route != now.Answer.Route {
+		return []Change{blocked(old, now)}
+	}
+
+	before, after := old.answers(), now.answers()
+	for i := range min(len(before), len(after)) {
+		changes := f.betweenAnswers(before[i], after[i])
+		for _, c := range changes {
+			c.Answer = i
+			c.Before = before[i]
+			c.After = after[i]
+			all = append(all, c)
+		}
+
+		// Another effect would only follow from another outcome.
+		if i == 0 && (before[0].Outcome == compare.Accepted) != (after[0].Outcome == compare.Accepted) {
+			break
+		}
+	}
+	return all
+}
+
+// blocked returns the change of a case whose data only one of two servers has created.
+func blocked(old, now Attempt) Change {
+	c := Change{Kind: OfStatus, Before: old.Answer, After: now.Answer, Old: old.Answer.status(), New: now.Answer.status()}
+	if now.IsBlocked {
+		c.Cause = fmt.Sprintf("%s is now %s, so other cases get no data", now.Answer.operation(), now.Answer.Outcome)
+	} else {
+		c.Cause = fmt.Sprintf("%s is no longer %s, so other cases get their data", old.Answer.operation(), old.Answer.Outcome)
+	}
+	return c
+}
+
+func (f *File) betweenAnswers(old, now Answer) (all []Change) {
+	if old.isSame(now) {
+		return nil
+	}
+
+	// Without a fixed order, a page has any of the entries.
+	onlyCounts := old.IsPage && f.isUnordered(old, "")
+	oldFacts, oldOrders := old.facts(onlyCounts)
+	facts, orders := now.facts(onlyCounts)
+
+	// Another status explains all other differences of an answer.
+	if c, differs := statusChange(old, now, oldFacts, facts); differs {
+		return []Change{c}
+	}
+
+	for _, d := range compare.Differences(facts, oldFacts) {
+		all = append(all, changeOf(d, now))
+	}
+
+	for _, list := range slices.Sorted(maps.Keys(oldOrders)) {
+		was, is := oldOrders[list], orders[list]
+		if !slices.Equal(was, is) && haveSameEntries(was, is) && !f.isUnordered(old, list) {
+			all = append(all, Change{
+				Kind: OfOrder, Path: list, Old: strings.Join(was, ", "), New: strings.Join(is, ", "),
+				Cause: now.operation() + " lists its entries in another order",
+			})
+		}
+	}
+	return all
+}
+
+// isUnordered reports whether the baseline has shown a list of a route in several orders. The empty path stands for any list.
+func (f *File) isUnordered(a Answer, list string) bool {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if list == "" {
+		return f.Unordered.hasRoute(a)
+	}
+	return f.Unordered.has(a, list)
+}
+
+func statusChange(old, now Answer, oldFacts, facts compare.Facts) (_ Change, differs bool) {
+	c := Change{Kind: OfStatus, Old: old.status(), New: now.status()}
+	subject := "status"
+	code := slices.IndexFunc(codeProperties, func(name string) bool {
+		return oldFacts[name] != "" && facts[name] != "" && oldFacts[name] != facts[name]
+	})
+
+	switch {
+	case c.Old != c.New:
+	case code >= 0:
+		subject = "code"
+		c.Path = codeProperties[code]
+		c.Old = oldFacts[c.Path]
+		c.New = facts[c.Path]
+	case old.Outcome != now.Outcome && old.Status < 400: // with an error status, the outcome follows from the wording
+		subject = "outcome"
+		c.Path = "the outcome"
+		c.Old = string(old.Outcome)
+		c.New = string(now.Outcome)
+	default:
+		return c, false
+	}
+
+	// One edit often changes the errors of many routes, but seldom which requests many routes accept.
+	c.Cause = fmt.Sprintf("The %s %s became %s", subject, c.Old, c.New)
+	if old.Outcome == compare.Accepted || now.Outcome == compare.Accepted {
+		c.Cause += " for " + now.operation()
+	}
+	return c, true
+}
+
+func changeOf(d compare.Difference, now Answer) Change {
+	c := Change{Path: d.Path, Old: d.Expected, New: d.Found}
+	name := compare.PropertyOf(d.Path)
+
+	switch {
+	case isWording(d, now):
+		c.Kind = OfWording
+		c.Cause = "The wording of " + now.operation() + " has changed"
+	case d.Kind == compare.OtherEntries:
+		c.Kind = OfEntries
+		c.Cause = now.operation() + " lists other entries"
+	case d.Kind == compare.Added:
+		c.Kind = NewProperty
+		c.New = cmp.Or(c.New, "a list")
+		c.Cause = "The property " + name + " is new"
+	case d.Kind == compare.Missing:
+		c.Kind = OfValue
+		c.Old = cmp.Or(c.Old, "a list")
+		c.Cause = "The property " + name + " is gone"
+	case name == compare.WholeBody || name == compare.EntryValue:
+		c.Kind = OfValue
+		c.Cause = now.operation() + " shows other data"
+	default:
+		c.Kind = OfValue
+		c.Cause = "The property " + name + " has another value"
+	}
+	return c
+}
+
+// isWording reports whether a difference is in a text for people. What a successful read returns is data.
+func isWording(d compare.Difference, now Answer) bool {
+	isText := func(value string) bool { return value == "" || value == "null" || strings.HasPrefix(value, `"`) }
+	if !slices.Contains(textProperties, d.Path) || !isText(d.Found) || !isText(d.Expected) {
+		return false
+	}
+
+	isAcknowledgement := now.IsWrite && d.Path == compare.WholeBody && d.Kind == compare.OtherValue
+	isMessage := d.Path == "message" && d.Kind == compare.OtherValue
+	return now.Outcome != compare.Accepted || isAcknowledgement || isMessage
+}

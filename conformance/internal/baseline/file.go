@@ -1,0 +1,165 @@
+package baseline
+
+import (
+	"compress/gzip"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"sync"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// FileName is the name of a baseline in the directory of its run.
+const FileName = "baseline.json.gz"
+
+// format is the version of the file. It changes if Reader writes answers in another form, and Read must then convert the older ones.
+const format = 1
+
+const (
+	largestFile    = 64 << 20
+	largestContent = 512 << 20
+)
+
+// File has all that a later run needs of its baseline. Its methods are safe for concurrent use.
+type File struct {
+	Format int            `json:"format"`
+	Tool   reports.Tool   `json:"tool"`
+	Target reports.Target `json:"target"`
+	// Line is the release line that the server was tested against.
+	Line      string            `json:"line"`
+	Start     time.Time         `json:"start"`
+	Selection reports.Selection `json:"selection"`
+	// Verdicts are by check. They lack the checks that have not run or did not apply.
+	Verdicts map[string]reports.Verdict `json:"verdicts"`
+	// Cases are by their ids.
+	Cases map[string]Case `json:"cases"`
+	// Unordered has the lists that the server has shown in several orders.
+	Unordered set `json:"unordered"`
+
+	mu sync.Mutex
+	// varying has the properties that the two attempts at any case disagree on.
+	varying func() set
+}
+
+// Case has the answers to a case.
+type Case struct {
+	// Steps is a checksum of its requests. A later release of nacos-tck can send other requests under the same id.
+	Steps string `json:"steps"`
+	// Attempts has one attempt, or two if they disagree.
+	Attempts []Attempt `json:"attempts"`
+}
+
+// New returns a baseline without answers.
+func New() *File {
+	f := &File{Format: format, Verdicts: map[string]reports.Verdict{}, Cases: map[string]Case{}, Unordered: set{}}
+	f.varying = sync.OnceValue(f.findVarying)
+	return f
+}
+
+// Add keeps the answers to a case.
+func (f *File) Add(id string, c Case) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.Cases[id] = c
+}
+
+func (f *File) findVarying() set {
+	varying := set{}
+	for _, c := range f.Cases {
+		for _, change := range f.between(c.Attempts[0], c.Attempts[len(c.Attempts)-1]) {
+			varying.add(change.After, change.Path)
+		}
+	}
+	return varying
+}
+
+// Write writes the baseline to a directory, completely or not at all.
+func (f *File) Write(dir string) error {
+	path := filepath.Join(dir, FileName)
+	err := atomicfile.Write(path, 0o644, func(w io.Writer) error {
+		zipped := gzip.NewWriter(w)
+		e := json.NewEncoder(zipped)
+		e.SetEscapeHTML(false)
+		return errors.Join(e.Encode(f), zipped.Close())
+	})
+	if err != nil {
+		return fmt.Errorf("cannot write the baseline %s: %w; free space there or name another directory", path, err)
+	}
+	return nil
+}
+
+// Locate returns the file for a path, which can also be the directory of a run.
+func Locate(path string) string {
+	if info, err := os.Stat(path); err == nil && info.IsDir() {
+		return filepath.Join(path, FileName)
+	}
+	return path
+}
+
+const remedy = "test the last good build with --out DIRECTORY, and name that directory"
+
+// Read reads a baseline, or the baseline in the directory of a run.
+func Read(path string) (*File, error) {
+	name := Locate(path)
+	file, err := inputfile.Open(name, largestFile)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, missing(path)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%w: %s", err, remedy)
+	}
+	defer file.Close()
+
+	f := New()
+	f.Format = 0
+	unzipped, err := gzip.NewReader(file)
+	if err == nil {
+		err = decode(inputfile.Limit(unzipped, name, largestContent), f)
+	}
+
+	switch {
+	case f.Format > format:
+		return nil, fmt.Errorf("expected a baseline of format %d, found format %d in %s: use nacos-tck %s or later, or %s",
+			format, f.Format, name, f.Tool.Version, remedy)
+	case err != nil:
+		return nil, fmt.Errorf("expected the %s of a run, found another or a damaged file in %s (%w): %s", FileName, name, err, remedy)
+	}
+	return f, nil
+}
+
+// decode also reads the end of the file, where gzip has its checksum.
+func decode(from io.Reader, f *File) error {
+	if err := json.NewDecoder(from).Decode(f); err != nil {
+		return err
+	}
+	if _, err := io.Copy(io.Discard, from); err != nil {
+		return err
+	}
+
+	if f.Format < 1 || f.Line == "" || len(f.Verdicts)+len(f.Cases) == 0 {
+		return errors.New("it has no results")
+	}
+	for id, c := range f.Cases {
+		if len(c.Attempts) == 0 {
+			return fmt.Errorf("the case %q has no answer", id)
+		}
+	}
+	return nil
+}
+
+// missing explains why a path has no baseline.
+func missing(path string) error {
+	if _, err := os.Stat(filepath.Join(path, reports.LogFile)); err == nil {
+		return fmt.Errorf("expected %s in %s, found a run without such answers, which was not complete, was no conformance run, "+
+			"or is older than release 0.6.0: %s", FileName, path, remedy)
+	}
+	return fmt.Errorf("expected the directory of an earlier run, found no %s at %s: %s", FileName, path, remedy)
+}

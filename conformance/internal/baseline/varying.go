@@ -1,0 +1,133 @@
+package baseline
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// varies stands for a value that a comparison ignores.
+const varies = "{varies}"
+
+// ignored has the properties whose values differ between two healthy servers, although one server may show no change. Both patterns
+// must match from the start of a name to its end. A row without operations is for the routes that describe the whole server.
+var ignored = []struct{ operations, properties *regexp.Regexp }{
+	// The version and the database are what the user changes on purpose.
+	{nil, whole(`(?i)(.*_)?version|datasource_platform`)},
+	// Ports and addresses.
+	{nil, whole(`(.*_)?port|.*Port|raftMetaData`)},
+	{whole(`.*`), whole(`remotePort|connectionId`)},
+	// The load.
+	{whole(`get-(metrics|push-state)`), whole(`.*Count|cpu|load|mem|succeed|failed|total|ratio|detail|.*[pP]ush.*`)},
+	{whole(`get-load|list-connections|list-id-generators`), whole(`data|detail|avg|max|min|total|threshold|info`)},
+	// The checksum of a list follows from the random names.
+	{whole(`.*`), whole(`checksum|requestId`)},
+}
+
+func whole(pattern string) *regexp.Regexp { return regexp.MustCompile(`^(` + pattern + `)$`) }
+
+func isVarying(r Reader, property string) bool {
+	operation, _, _ := strings.Cut(r.Route, ".")
+	for _, row := range ignored {
+		isForRoute := (row.operations == nil && r.IsAboutServer) || (row.operations != nil && row.operations.MatchString(operation))
+		if isForRoute && row.properties.MatchString(property) {
+			return true
+		}
+	}
+	return false
+}
+
+// What stands for the id of a connection, and for an address that no case has chosen.
+const (
+	connection = "{connection}"
+	anyHost    = "{host}"
+)
+
+// inTexts has the parts of a text that differ between any two runs. Longer parts come first, because they contain shorter ones.
+var inTexts = []struct {
+	pattern *regexp.Regexp
+	name    string
+}{
+	{regexp.MustCompile(`eyJ[\w-]+\.[\w-]+\.[\w-]*`), "{token}"},
+	{regexp.MustCompile(`\d{12,13}_[\w.:{}]+_\d+`), connection},
+	{regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}`), "{uuid}"},
+	{regexp.MustCompile(`[A-Z][a-z]{2} [A-Z][a-z]{2} \d\d \d\d:\d\d:\d\d \S+ \d{4}`), "{time}"},
+	{regexp.MustCompile(`\d{13,}`), "{number}"},
+	{regexp.MustCompile(`@[0-9a-f]{5,8}\b|\b0x[0-9a-f]{8,}|\(conn=\d+\)`), "{object}"},
+}
+
+// host matches an IP address with its port. The addresses that cases choose begin with 127.1.
+var host = regexp.MustCompile(`\b\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}\b(:\d+)?`)
+
+// maskText replaces the tokens, ids and addresses in a text.
+func maskText(text string) string {
+	if !strings.ContainsAny(text, "0123456789") {
+		return text
+	}
+
+	for _, part := range inTexts {
+		text = part.pattern.ReplaceAllLiteralString(text, part.name)
+	}
+	return host.ReplaceAllStringFunc(text, func(address string) string {
+		if strings.HasPrefix(address, "127.1.") {
+			return address
+		}
+		return anyHost
+	})
+}
+
+// codeProperties have the code of a success or an error, and textProperties its wording.
+var (
+	codeProperties = []string{"code", "errorCode", "resultCode"}
+	textProperties = []string{"message", "error", "data", headerPrefix + "Content-Type"}
+)
+
+// entryNames matches the names of the entries in a path.
+var entryNames = regexp.MustCompile(`\[[^[]*\]`)
+
+// general returns a path without the names of its entries.
+func general(path string) string { return entryNames.ReplaceAllString(path, "[]") }
+
+// set has properties or lists, each with the route that shows it.
+type set map[string]bool
+
+func (s set) add(a Answer, path string)      { s[a.Route+" "+general(path)] = true }
+func (s set) has(a Answer, path string) bool { return s[a.Route+" "+general(path)] }
+
+func (s set) hasRoute(a Answer) bool {
+	for key := range s {
+		if strings.HasPrefix(key, a.Route+" ") {
+			return true
+		}
+	}
+	return false
+}
+
+// NoteOrders remembers the lists that the attempts at one case show with the same entries in different orders.
+func (f *File) NoteOrders(attempts []Attempt) {
+	if len(attempts) < 2 {
+		return
+	}
+
+	first := attempts[0].answers()
+	for _, other := range attempts[1:] {
+		for i, answer := range other.answers() {
+			if i < len(first) && answer.Route == first[i].Route && !answer.isSame(first[i]) {
+				f.noteOrders(first[i], answer)
+			}
+		}
+	}
+}
+
+func (f *File) noteOrders(a, b Answer) {
+	_, ordersOfA := a.facts(false)
+	_, ordersOfB := b.facts(false)
+
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for list, names := range ordersOfA {
+		if !slices.Equal(names, ordersOfB[list]) && haveSameEntries(names, ordersOfB[list]) {
+			f.Unordered.add(a, list)
+		}
+	}
+}

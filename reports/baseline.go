@@ -1,0 +1,259 @@
+package reports
+
+import (
+	"fmt"
+	"slices"
+	"time"
+)
+
+// BaselineRun names the earlier run that a run is compared with.
+type BaselineRun struct {
+	Target Target    `json:"target"`
+	Start  time.Time `json:"start"`
+	// Cases is the number of cases whose whole answers it has.
+	Cases int `json:"cases"`
+}
+
+// Baseline is what the log of a run keeps of its baseline.
+type Baseline struct {
+	Run BaselineRun `json:"run"`
+	// Verdicts are by check. They lack the checks that have not run or did not apply.
+	Verdicts map[string]Verdict `json:"verdicts"`
+	// Accepted are the differences that the user intends.
+	Accepted []Acceptance `json:"accepted,omitempty"`
+}
+
+// Acceptance names a difference from the baseline that does not fail a run.
+type Acceptance struct {
+	// Case and Cause are those of the difference.
+	Case   string `json:"case"`
+	Cause  string `json:"cause"`
+	Reason string `json:"reason"`
+}
+
+// BaselineComparison compares one check with the baseline.
+type BaselineComparison struct {
+	// Compared counts the cases whose whole answers were compared. The server was too slow for the undecided ones.
+	Compared      int `json:"compared,omitempty"`
+	Undecided     int `json:"undecided,omitempty"`
+	NotInBaseline int `json:"notInBaseline,omitempty"`
+
+	Differences []Difference `json:"differences,omitempty"`
+}
+
+// Difference is what a server does differently than the baseline.
+type Difference struct {
+	// Case is the id of a case of the sweep, or else of the check.
+	Case  string         `json:"case"`
+	Route string         `json:"route,omitempty"`
+	Kind  DifferenceKind `json:"kind"`
+	// Cause is the same for the differences that one change of the server has probably made. Detail has the values.
+	Cause  string `json:"cause"`
+	Detail string `json:"detail"`
+	// IsEffect is true if a read after the request of the case differs.
+	IsEffect bool `json:"effect,omitempty"`
+	// Requests are that request and that read, as commands of curl or as payloads. Setup creates their data; only the first case of a check
+	// has it.
+	Setup    []string `json:"setup,omitempty"`
+	Requests []string `json:"requests,omitempty"`
+	// Before and After are the answers of the baseline and of this run.
+	Before string `json:"before,omitempty"`
+	After  string `json:"after,omitempty"`
+	// Fails is true if the difference fails the run. Accepted is the reason of an expectation that accepts it.
+	Fails    bool   `json:"fails,omitempty"`
+	Accepted string `json:"accepted,omitempty"`
+}
+
+// DifferenceKind says whether a difference can break clients. Only ChangedBehaviour fails a run without the strict tier.
+type DifferenceKind string
+
+const (
+	ChangedBehaviour DifferenceKind = "behaviour"
+	NewProperty      DifferenceKind = "new-property"
+	NewWording       DifferenceKind = "new-wording"
+	TowardsNacos     DifferenceKind = "towards-nacos"
+	FailureGone      DifferenceKind = "failure-gone"
+)
+
+// Reason codes of failures in a run with a baseline.
+const (
+	// Changed is for a check with a difference that fails.
+	Changed = "changed"
+	// DiffersFromNacos is for a check whose cases differ from Nacos, but only the baseline decides about them.
+	DiffersFromNacos = "differs-from-nacos"
+)
+
+// The reasons why a failure is expected in a run with a baseline.
+const (
+	failedInBaseline   = "it has failed in the baseline too"
+	decidedByBaseline  = "only its differences from the baseline count"
+	noResultInBaseline = "the baseline has no result for it"
+)
+
+// compareWith makes the run fail for what has changed since the baseline, and for nothing else. The expectations have been applied.
+func (r *Run) compareWith(b *Baseline, expectations []Expectation) {
+	r.Baseline = &b.Run
+	isStrict := slices.Contains(r.Selection.Tiers, "strict")
+	used := map[Acceptance]bool{}
+
+	for i := range r.Checks {
+		c := &r.Checks[i]
+		before := b.Verdicts[c.ID]
+		c.excuse(before)
+		c.addDifferences(c.differenceOfVerdict(before, expectations))
+		if c.Baseline == nil {
+			continue
+		}
+
+		for j := range c.Baseline.Differences {
+			d := &c.Baseline.Differences[j]
+			at := slices.IndexFunc(b.Accepted, func(a Acceptance) bool { return a.Case == d.Case && a.Cause == d.Cause })
+			if at >= 0 {
+				d.Accepted = b.Accepted[at].Reason
+				used[b.Accepted[at]] = true
+			}
+			d.Fails = at < 0 && (d.Kind == ChangedBehaviour || isStrict)
+		}
+		c.failForDifferences()
+	}
+
+	unused := slices.DeleteFunc(slices.Clone(b.Accepted), func(a Acceptance) bool { return used[a] })
+	r.Statements = slices.Concat(r.Statements, r.baselineStatements(b), unusedStatement(unused))
+}
+
+// excuse makes a result expected that is not new, or that cannot be compared.
+func (c *CheckResult) excuse(before Verdict) {
+	if c.Expectation.Status != Unexpected || c.Verdict == HarnessError {
+		return
+	}
+
+	hasUndecidedCases := c.Baseline != nil && c.Baseline.Undecided > 0
+	switch {
+	case hasUndecidedCases && c.Verdict == Inconclusive: // any of those cases could be a change
+	case c.Code == DiffersFromNacos && !failed(before):
+		c.Expectation = Standing{Status: Expected, Reason: decidedByBaseline}
+	case failed(before):
+		c.Expectation = Standing{Status: Expected, Reason: failedInBaseline}
+	case before != Pass:
+		c.Expectation = Standing{Status: Expected, Reason: noResultInBaseline}
+	}
+}
+
+// isExcusedByBaseline reports whether a result would change the exit code without the baseline.
+func (c CheckResult) isExcusedByBaseline() bool {
+	return slices.Contains([]string{failedInBaseline, decidedByBaseline, noResultInBaseline}, c.Expectation.Reason)
+}
+
+// differenceOfVerdict returns the changes of a verdict that are no failures by themselves.
+func (c *CheckResult) differenceOfVerdict(before Verdict, expectations []Expectation) []Difference {
+	// A known defect need not show in every run. The cases of a check of the sweep say more exactly what has changed.
+	mayPass := slices.ContainsFunc(expectations, func(e Expectation) bool { return e.MayPass && e.Covers(c.ID) })
+	hasCases := c.Baseline != nil && c.Baseline.Compared > 0
+
+	switch {
+	case before == Pass && c.Verdict == Inapplicable:
+		return []Difference{{Case: c.ID, Kind: ChangedBehaviour, Cause: "A check that has passed no longer applies", Detail: c.Reason}}
+	case failed(before) && c.Verdict == Pass && !mayPass && !hasCases:
+		return []Difference{{Case: c.ID, Kind: FailureGone, Cause: "A check no longer fails", Detail: c.Sentence}}
+	}
+	return nil
+}
+
+// addDifferences also makes the comparison a copy, because it belongs to the log.
+func (c *CheckResult) addDifferences(more []Difference) {
+	if c.Baseline == nil && len(more) == 0 {
+		return
+	}
+
+	var copied BaselineComparison
+	if c.Baseline != nil {
+		copied = *c.Baseline
+	}
+	copied.Differences = slices.Concat(copied.Differences, more)
+	c.Baseline = &copied
+}
+
+// failForDifferences overrides the expectations of the whole check, because a change is accepted case by case.
+func (c *CheckResult) failForDifferences() {
+	first := c.firstFailing()
+	if !first.Fails {
+		return
+	}
+
+	c.Verdict = Fail
+	c.Code = Changed
+	c.Reason = first.Case + ": " + first.Detail
+	c.Deviation = nil
+	c.Evidence = []Evidence{}
+	c.Expectation = Standing{Status: Unexpected}
+}
+
+// firstFailing returns the zero value if no difference fails.
+func (c CheckResult) firstFailing() Difference {
+	if c.Baseline != nil {
+		for _, d := range c.Baseline.Differences {
+			if d.Fails {
+				return d
+			}
+		}
+	}
+	return Difference{}
+}
+
+// baselineStatements say what the runs could compare, and what not.
+func (r *Run) baselineStatements(b *Baseline) []Statement {
+	var sum BaselineComparison
+	var checks []string
+	for _, c := range r.Checks {
+		if c.Baseline != nil {
+			sum.Compared += c.Baseline.Compared
+			sum.NotInBaseline += c.Baseline.NotInBaseline
+		}
+
+		before := b.Verdicts[c.ID]
+		switch {
+		case c.Expectation.Reason == noResultInBaseline:
+			checks = append(checks, fmt.Sprintf("%s is %s, and %s: %s", c.ID, c.Verdict, noResultInBaseline, c.found()))
+		case before != "" && c.Verdict == NotRun && r.Stop == nil:
+			checks = append(checks, fmt.Sprintf("%s has not run now: %s", c.ID, c.Reason))
+		}
+	}
+
+	all := []Statement{{
+		Topic: "baseline", Kind: StatementSummary,
+		Text: fmt.Sprintf("Compared with the baseline %s of %s UTC, in %s: %s.", b.Run.Target.title(), b.Run.Start.UTC().Format("2006-01-02 15:04"),
+			number(sum.Compared, "case"), r.countDifferences()),
+	}}
+
+	var parts []string
+	if missing := b.Run.Cases - sum.Compared; missing > 0 {
+		parts = append(parts, number(missing, "case")+" of the baseline without an answer now")
+	}
+	if sum.NotInBaseline > 0 {
+		parts = append(parts, number(sum.NotInBaseline, "case")+" without an answer in the baseline")
+	}
+	if len(checks) > 0 {
+		parts = append(parts, number(len(checks), "check"))
+	}
+
+	if len(parts) == 0 {
+		return all
+	}
+	return append(all, Statement{Topic: "not-compared", Kind: StatementSummary, Text: "Not compared: " + joinWithAnd(parts) + ".", Details: checks})
+}
+
+func unusedStatement(unused []Acceptance) []Statement {
+	if len(unused) == 0 {
+		return nil
+	}
+
+	s := Statement{
+		Topic: "unused-acceptances", Kind: StatementWarning,
+		Text: fmt.Sprintf("The expectations accept %s that the run does not have. Remove them, because they could hide a later change.",
+			number(len(unused), "difference")),
+	}
+	for _, a := range unused {
+		s.Details = append(s.Details, a.Case+": "+a.Cause)
+	}
+	return []Statement{s}
+}
