@@ -26,6 +26,9 @@ func describe(o Options, warm warmth) reports.Header {
 	h, target := o.Header, o.Source.Target()
 	h.Target.Release = target.Release
 	h.Target.InCluster = target.Cluster != nil
+	for _, warning := range target.Warnings {
+		h.Statements = append(h.Statements, reports.Statement{Topic: "target", Kind: reports.StatementSummary, Text: warning})
+	}
 	h.Statements = slices.Concat(h.Statements, loginStatements(target), settingStatements(target.Settings))
 	h.Target.Notes = slices.Concat(h.Target.Notes, []string{basisOf(target.TestedAs())}, warm.notes())
 	return h

@@ -101,7 +101,7 @@ func (e environment) leaseWithAuthentication(
 
 // NotTested returns statements about the checks and routes that a run has not tested.
 func NotTested(run *reports.Run) []reports.Statement {
-	return append(untestedChecks(run), sweep.Statements(run)...)
+	return slices.Concat(untestedAreas(run), untestedChecks(run), sweep.Statements(run))
 }
 
 // untestedChecks returns a statement about the checks that the settings of the server or a missing login have left untested, if there are

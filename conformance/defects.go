@@ -11,14 +11,17 @@ import (
 // excuses returns expectations for the checks whose values are unconfirmed, and for those that known defects make fail. A defect is
 // not excused if the user has asked for defects or for the check.
 func excuses(o Options, defects []requirements.KnownDefect) []reports.Expectation {
-	known := unconfirmedValues(o.Source.Target().TestedAs())
+	var known []reports.Expectation
+	if o.Baseline == nil { // a baseline shows which values its server has
+		known = unconfirmedValues(o.Source.Target().TestedAs(), o.Source.Target().Version)
+	}
 	if o.Defects {
 		return known
 	}
 	for _, d := range defects {
 		for _, check := range slices.Concat(d.Checks, d.AlsoFails) {
 			if !o.NamedDefects || !o.Names(check) {
-				known = append(known, d.Excuse(o.Source.Target().Version, check))
+				known = append(known, d.Excuse(versionToExcuse(o), check))
 			}
 		}
 	}

@@ -9,7 +9,8 @@ import (
 
 // newChecks returns an expectation for each check of the plan that is newer than the expectations file.
 func newChecks(o Options, plan reports.Plan) []reports.Expectation {
-	if o.Catalogue == 0 && len(o.Expectations) == 0 {
+	// A baseline knows which checks it has, and the file must not hide their changes.
+	if o.Baseline != nil || (o.Catalogue == 0 && len(o.Expectations) == 0) {
 		return nil
 	}
 

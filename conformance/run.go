@@ -33,6 +33,13 @@ type Options struct {
 	OneWay bool
 	// Sweep adds the area sweep, which sends thousands of generated cases to all routes; see docs/reference/sweep.md.
 	Sweep bool
+	// Baseline makes the run fail only for what has changed since an earlier run with the same selection. It may be nil. Accepted are the
+	// differences from it that are intended.
+	Baseline *Baseline
+	Accepted []reports.Acceptance
+	// Keep gets the verdicts and the whole answers of the run, and may be nil. With Keep or Baseline, a server that may be discarded also
+	// gets the cases of the sweep that have no recorded answers.
+	Keep *Baseline
 	// Header is the first record of the log.
 	Header reports.Header
 	// Expectations list the known failures of the server.
@@ -109,7 +116,7 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	if err := cmp.Or(err, d.risks.refusal(o)); err != nil {
 		return nil, err
 	}
-	defects, err := requirements.DefectsOf(o.Source.Target(), d.conditions)
+	defects, err := defectsOf(o, d)
 	if err != nil {
 		return nil, err
 	}
@@ -139,18 +146,26 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 		return cleaner.Finish()
 	}
 	o.Header = describe(o, warm)
-	named := requirements.DefectStatements(o.Source.Target().Version, defectsToName(o, defects, plan.Record()))
+	named := requirements.DefectStatements(versionToExcuse(o), defectsToName(o, defects, plan.Record()))
 	o.Header.Statements = slices.Concat(reach.statements(), o.Header.Statements, named, d.risks.statements(plan))
 	if generated != nil {
 		generated.Select(plan.Record())
 		o.Header.Statements = append(o.Header.Statements, generated.LeftOut()...)
 	}
 	dropDoubt(&o.Header.Target, plan.Record())
-	return engine.Run(client.WithQueues(ctx), engine.Session[*fixtures.Target]{
+	if o.Baseline != nil {
+		o.Header.Baseline = o.Baseline.record(o.Accepted)
+	}
+
+	log, err := engine.Run(client.WithQueues(ctx), engine.Session[*fixtures.Target]{
 		Plan: plan, Environment: env, Header: o.Header,
 		Expectations: slices.Concat(o.Expectations, excuses(o, defects), newChecks(o, plan.Record())), Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp,
 		Doubt: o.Source.Target().Interruption,
 	})
+	if err == nil && o.Keep != nil {
+		o.Keep.complete(log)
+	}
+	return log, err
 }
 
 // environment provides the servers of a source to scenarios.
@@ -175,7 +190,7 @@ func (e environment) Lease(ctx context.Context, scenario string, class engine.Cl
 	if cluster.HasScenario(scenario) {
 		return e.leaseCluster(ctx)
 	}
-	needsLogin := auth.HasScenario(scenario) || scenario == sweep.AuthScenario
+	needsLogin := auth.HasScenario(scenario) || sweep.NeedsLogin(scenario)
 	if source, starts := e.Source.(fixtures.AuthenticationSource); starts && needsLogin {
 		return e.leaseWithAuthentication(ctx, source, scenario)
 	}

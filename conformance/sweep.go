@@ -1,11 +1,13 @@
 package conformance
 
 import (
-	"fmt"
+	"cmp"
 	"maps"
 	"slices"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
+	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 	"github.com/nacos-tck/nacos-tck/internal/release"
@@ -19,11 +21,16 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 	}
 
 	target := o.Source.Target()
+	isStarted := o.Source.IsDisposable()
 	options := sweep.Options{
-		Line: target.Line, Excluded: obstacleToSweep(target, d.shown), HasConsole: target.Console != "", Feature: o.Source.Feature,
-		MayLeaveData: o.Destructive || o.Source.IsDisposable(), Forbidden: map[string]string{},
-		IsCluster: isCluster(target, d.shown), Settings: target.Settings,
-		OtherDatabase: unrecordedDatabase(target, d.shown),
+		Excluded: obstacleToSweep(target, d.shown, isStarted), HasConsole: target.Console != "", HasLog: target.SQLErrors != nil,
+		IsStarted: isStarted, MayLeaveData: o.Destructive || isStarted, Forbidden: map[string]string{},
+		IsCluster: isCluster(target, d.shown), Settings: target.Settings, Feature: o.Source.Feature,
+		Answers: o.Keep.answers(), Baseline: o.Baseline.answers(),
+	}
+	options.Subject = subjectOf(o, d, options.IsCluster)
+	if options.Baseline != nil && options.Answers == nil {
+		options.Answers = baseline.New()
 	}
 
 	maps.Copy(options.Forbidden, d.risks.forbidden(o))
@@ -31,6 +38,9 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 		options.Forbidden[string(harm.ManyServices)] = d.overload.Reason()
 	}
 
+	if options.IsCluster && !isStarted {
+		options.NoDatabase = "no run has shown the sweep to be harmless for the database of a running cluster"
+	}
 	if !hasAuthentication(o.Source) {
 		options.NoLogin = noLogin
 	}
@@ -40,39 +50,59 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 	return sweep.New(options)
 }
 
-// sweptClusters are the lines whose clusters get a part of the sweep. A line needs a cell with the sweep in the matrix of deployments.
+// subjectOf says which recordings hold for the server of a run.
+func subjectOf(o Options, d deployment, isCluster bool) sweep.Subject {
+	target := o.Source.Target()
+	subject := sweep.Subject{Release: target.TestedAs()}
+
+	// The answers were recorded on single servers. Only the part for running clusters was confirmed on a cluster.
+	isLaterBuild := target.Release != "" && release.IsBuildOfOther(versionToExcuse(o), target.Release)
+	subject.MayDiffer = isLaterBuild || (isCluster && o.Source.IsDisposable())
+
+	defects, _ := defectsOf(o, d) // Run returns the error
+	for _, defect := range defects {
+		subject.Defects = append(subject.Defects, defect.ID)
+	}
+	return subject
+}
+
+// versionToExcuse returns the version whose known defects and differences are no findings.
+func versionToExcuse(o Options) string {
+	if o.Baseline != nil {
+		return o.Baseline.file.Target.Version
+	}
+	return o.Source.Target().Version
+}
+
+// defectsOf returns the known defects of the server. With a baseline they are those of its version, because any other is a change.
+func defectsOf(o Options, d deployment) ([]requirements.KnownDefect, error) {
+	target := *o.Source.Target()
+	target.Version = versionToExcuse(o)
+	defects, err := requirements.DefectsOf(&target, d.conditions)
+
+	// The baseline shows whether such a defect is gone.
+	isDecided := func(defect requirements.KnownDefect) bool { return o.Baseline != nil && defect.PresumedFixed }
+	return slices.DeleteFunc(defects, isDecided), err
+}
+
+// sweptClusters are the lines whose running clusters get a part of the sweep. A line needs a cell with the sweep in the matrix of deployments.
 var sweptClusters = []string{"2.5"}
 
 func isCluster(target *fixtures.Target, shown harm.Deployment) bool {
 	return target.Cluster != nil || shown.Cluster == harm.Yes
 }
 
-// unrecordedDatabase returns why the recorded answers may not hold for the database of a target, "" if they do. The releases that do
-// not show their database support only the embedded one and MySQL.
-func unrecordedDatabase(target *fixtures.Target, shown harm.Deployment) string {
-	switch {
-	case isCluster(target, shown):
-		return "no run has shown the sweep to be harmless and right for the database of a cluster"
-	case !target.IsRelease || shown.EmbeddedStorage == harm.Yes:
-		return ""
-	case shown.MySQL == harm.No:
-		return "the sweep has no recorded answers for the database that the server has"
-	}
-	return ""
-}
-
-// obstacleToSweep returns why the recorded answers may not hold for a healthy target, "" if they do.
-func obstacleToSweep(target *fixtures.Target, shown harm.Deployment) string {
-	recorded, _ := release.Find(target.Line)
-	tested, _ := release.Find(target.TestedAs())
+// obstacleToSweep returns why a target gets no sweep, "" if it gets one.
+func obstacleToSweep(target *fixtures.Target, shown harm.Deployment, isStarted bool) string {
+	// With a baseline or --line, the line of the run need not be that of the server.
+	ownLine := cmp.Or(fixtures.LineOf(target.Version), target.Line)
+	isConfirmed := slices.Contains(sweptClusters, target.Line) && (!target.IsRelease || ownLine == target.Line)
 
 	switch {
-	case isCluster(target, shown) && !slices.Contains(sweptClusters, target.Line):
-		return "no run has shown the sweep to be harmless and right on a cluster of line " + target.Line
+	case isCluster(target, shown) && !isStarted && !isConfirmed:
+		return "no run has shown the sweep to be harmless on a running cluster of line " + ownLine
 	case target.Doubt() != "":
 		return "the sweep needs one known node of a complete cluster"
-	case tested != recorded || (target.IsRelease && !recorded.Is(target.Version)):
-		return fmt.Sprintf("the sweep has the answers of Nacos %s, and other releases differ; --line %s runs it", recorded.Version, target.Line)
 	case lacksAdministrator(target):
 		return noAdministrator
 	}
@@ -92,7 +122,7 @@ func recordedSweep(log *reports.Log) []Suite {
 		}
 	}
 
-	all := []Suite{sweep.New(sweep.Options{Line: log.Header.Line, HasConsole: true, MayLeaveData: true}).Suite()}
+	all := []Suite{sweep.New(sweep.OptionsOf(log)).Suite()}
 	exclude(all, reasons)
 	return all
 }

@@ -114,3 +114,10 @@ func (m *marker) isBehind(since, now time.Time) (behind, waitingHelps bool) {
 	isSlow := m.lag > usual || !m.pending.IsZero() && now.Sub(m.pending) > VisibleWithin()-2*PollInterval
 	return isSlow && !m.isBroken && m.shown.Before(since), !m.shown.IsZero()
 }
+
+// hasShown reports whether the writes before a moment are visible. That is also true for a marker that tells nothing.
+func (m *marker) hasShown(since time.Time) bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.isBroken || !m.shown.Before(since)
+}

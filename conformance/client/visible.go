@@ -102,6 +102,25 @@ func (s *Session) WaitOutVisibilityLimit() {
 	})
 }
 
+// AwaitEarlierWrites sleeps for the least time, and then until a write that is later than the call is visible. It returns false if the
+// server is so slow that it gives up.
+func (s *Session) AwaitEarlierWrites(least time.Duration) (areVisible bool) {
+	since := s.Now()
+	m := s.marker()
+	if m == nil {
+		s.Sleep(least)
+		return true
+	}
+
+	m.want(since)
+	s.Sleep(least)
+	s.Watch(patience, func() bool {
+		areVisible = m.hasShown(since)
+		return areVisible
+	})
+	return areVisible
+}
+
 // marker returns the marker of the server of the session, nil if there is none.
 func (s *Session) marker() *marker {
 	m, _ := s.ctx.Value(markerKey{}).(*marker)

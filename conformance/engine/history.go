@@ -36,6 +36,8 @@ type citedEvents struct {
 	measured string
 	// tolerated is set by History.Tolerate.
 	tolerated *reports.Deviation
+	// comparison is set by History.ReportComparison.
+	comparison *reports.BaselineComparison
 }
 
 // NewHistory makes a history from recorded, replayed or hand-written events.
@@ -137,6 +139,13 @@ func (h History) Allow(since reports.Event, w Window) {
 func (h History) ReportMeasured(sentence string) {
 	if h.cited != nil {
 		h.cited.measured = sentence
+	}
+}
+
+// ReportComparison sets what the cases of the check answer differently than a baseline. It belongs to the result with any verdict.
+func (h History) ReportComparison(c reports.BaselineComparison) {
+	if h.cited != nil {
+		h.cited.comparison = &c
 	}
 }
 

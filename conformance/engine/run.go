@@ -84,14 +84,23 @@ func (r *run[E]) record(ctx context.Context) {
 	var monitors sync.WaitGroup
 	monitors.Go(func() { r.watchTime(recording) })
 	monitors.Go(func() { r.watchTarget(ctx, recording) })
+
+	var last []Scenario[E]
 	for _, phase := range r.Plan.phases {
-		if sharesRestart(phase[0], r.Plan.options) {
+		switch {
+		case phase[0].Last && !r.Plan.options.OneTargetEach:
+			last = append(last, phase...)
+		case sharesRestart(phase[0], r.Plan.options):
 			r.runSharingRestart(ctx, phase)
-		} else {
+		default:
 			r.runPhase(ctx, phase, r.Plan.options.maxLive())
 		}
 	}
+
 	r.repeat(ctx)
+	if len(last) > 0 {
+		r.runPhase(ctx, last, 1)
+	}
 	done()
 	monitors.Wait()
 	if cause := context.Cause(ctx); cause != nil {

@@ -59,6 +59,8 @@ type Scenario[E any] struct {
 	// RestartsAfter is the planned time until an exclusive scenario calls Restart, 0 if it does not. It must change nothing else of the
 	// whole target: all such scenarios run in parallel, and share one restart.
 	RestartsAfter time.Duration
+	// Last is true for a destructive scenario that can spoil the target for good. It also waits for the second recordings of the others.
+	Last bool
 	// Repeatable allows a second recording if the target or the test machine was too slow for the first.
 	Repeatable bool
 	// Features are the features that the target must have: "http.v2", "grpc".

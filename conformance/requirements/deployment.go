@@ -17,11 +17,12 @@ const (
 	Cluster         Condition = "cluster"          // the server is a node of a cluster
 	EmbeddedStorage Condition = "embedded-storage" // the configurations are in Derby
 	MySQL           Condition = "mysql"            // the configurations are in MySQL or MariaDB
+	OtherDatabase   Condition = "other-database"   // the configurations are in any other database, such as PostgreSQL
 	Authentication  Condition = "authentication"   // at least one API asks for a login
 	OpenToClients   Condition = "open-to-clients"  // the v3 API for clients asks for none
 )
 
-var conditions = []Condition{Single, Cluster, EmbeddedStorage, MySQL, Authentication, OpenToClients}
+var conditions = []Condition{Single, Cluster, EmbeddedStorage, MySQL, OtherDatabase, Authentication, OpenToClients}
 
 // Deployment says for each condition whether a server meets it. It lacks the conditions that the server does not show.
 type Deployment map[Condition]bool
@@ -45,6 +46,7 @@ func DeploymentWith(target *fixtures.Target, shown harm.Deployment) Deployment {
 	if shown.MySQL != harm.Unknown {
 		d[MySQL] = shown.MySQL == harm.Yes
 	}
+	d[OtherDatabase] = shown.EmbeddedStorage == harm.No && shown.MySQL == harm.No
 	return d
 }
 

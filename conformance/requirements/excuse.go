@@ -17,7 +17,25 @@ func DefectsOf(target *fixtures.Target, d Deployment) ([]KnownDefect, error) {
 	}
 	known, err := KnownDefects(target.Version)
 	known = append(known, presumedFixed(target.Version)...)
+	known = append(known, notFixedYet(target.Version)...)
 	return slices.DeleteFunc(known, func(defect KnownDefect) bool { return !d.MayMeet(defect.Only) }), err
+}
+
+// notFixedYet returns the defects that the release of a SNAPSHOT fixes. The SNAPSHOT can be older than the fix.
+func notFixedYet(version string) (defects []KnownDefect) {
+	before, isPreview := release.Before(version)
+	if !isPreview {
+		return nil
+	}
+
+	known, _ := KnownDefects(before.Version) // DefectsOf returns the error
+	for _, d := range known {
+		if !d.Affects(version) && !d.MayRemainIn(version) {
+			d.PresumedFixed = true
+			defects = append(defects, d)
+		}
+	}
+	return defects
 }
 
 // Excuse returns the expectation that a check may fail for this defect on the server that reports the version.

@@ -118,7 +118,7 @@ func TestSweepNoticesWhatRestartsLose(t *testing.T) {
 			}
 			return source.Target().Restart(ctx)
 		}
-		g.Expect(failures(reports.Assemble(recordSweep(t, oneServer{source, &target}, stored...)))).To(HaveLen(6))
+		g.Expect(failures(reports.Assemble(recordSweep(t, oneServer{source, &target}, stored...)))).To(HaveLen(7))
 	})
 }
 

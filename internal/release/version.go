@@ -150,6 +150,31 @@ var versions = func() (all []Version) {
 // Is reports whether a reported version is this release, and not only near it.
 func (r Release) Is(version string) bool { return Compare(r.Version, version) == 0 }
 
+// IsBuildOfOther reports whether a server with a version may differ on purpose from the release that it is tested as: it is a SNAPSHOT
+// or another build before a release, or a later release that is not known. The suffix of a fork means no such build.
+func IsBuildOfOther(version, testedAs string) bool {
+	v := reported(version)
+	nearest, _ := Find(version)
+	return nearest.Version == testedAs && (v.IsPreview() || !nearest.Is(version))
+}
+
+// previewSuffix matches the suffixes of the builds before a release.
+var previewSuffix = regexp.MustCompile(`(?i)-(alpha|beta|rc|snapshot)`)
+
+// IsPreview reports whether the version is that of a build before a release, such as 2.5.2-SNAPSHOT.
+func (v Version) IsPreview() bool { return previewSuffix.MatchString(v.Suffix) }
+
+// Before returns the last release before a build that is no release, such as 2.5.1 for 2.5.2-SNAPSHOT. It returns false for a release, and
+// for a build that is known itself.
+func Before(version string) (r Release, found bool) {
+	nearest, _ := Find(version)
+	at := slices.Index(table, nearest)
+	if !reported(version).IsPreview() || nearest.Preview || !nearest.Is(version) || at < 1 {
+		return Release{}, false
+	}
+	return table[at-1], true
+}
+
 // Select is Find for the value of --line. It accepts a line, or a version with three numbers.
 func Select(name string) (Release, error) {
 	r, found := Find(name)

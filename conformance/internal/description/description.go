@@ -29,6 +29,10 @@ type Area struct {
 	// Stored has the kinds of items that outlast restarts, each with its state and its reads.
 	Stored map[string]Situation `yaml:"stored"`
 	Races  []Race               `yaml:"races"`
+	// DefaultNamespace is how clients name the default namespace, nil in an area without namespaces.
+	DefaultNamespace *string `yaml:"defaultNamespace"`
+	// Changes are steps after which each read is sent once more, by their description: "an update".
+	Changes map[string][]string `yaml:"changes"`
 }
 
 // The areas that the code treats in a special way.
@@ -88,13 +92,16 @@ type Operation struct {
 	Lasts bool `yaml:"lasts"`
 	// Cases are the situations that no parameter describes, by name.
 	Cases map[string]Situation `yaml:"cases"`
-	// Yields has the variables that get a property of the answer, if the operation is a step of a state.
+	// Yields has the variables that get a property of the answer, if the operation is a step of a state. A template can name the
+	// property, and the state then needs it.
 	Yields map[string]string `yaml:"yields"`
 	// Shows, unless nil, limits the comparison to the presence of these properties.
 	Shows *[]string `yaml:"shows"`
 	// ShowsOthers is true if lists also have the data of other users, and Ordered if their order counts.
 	ShowsOthers bool `yaml:"showsOthers"`
 	Ordered     bool `yaml:"ordered"`
+	// ChangesServer is true if the operation concerns all users of a server. Its cases come last, one after the other.
+	ChangesServer bool `yaml:"changesServer"`
 
 	Area   *Area `yaml:"-"`
 	routes []*Route
@@ -114,6 +121,10 @@ type Situation struct {
 	Lasts bool `yaml:"lasts"`
 	// Invalid is true if the request breaks a rule for names.
 	Invalid bool `yaml:"invalid"`
+	// BuiltIn is true for a case with an item that exists from the start. Such cases come last, one after the other.
+	BuiltIn bool `yaml:"builtIn"`
+	// NoUndo is true if the undo of the operation would delete that item.
+	NoUndo bool `yaml:"noUndo"`
 }
 
 // Race has steps that conflict. Every two of them are sent at the same moment.
@@ -191,3 +202,6 @@ func (p *Parameter) OrdinaryValue() string {
 	}
 	return *p.Ordinary
 }
+
+// NamesItem reports whether the parameter says which item is meant, by itself or with the names of other parameters.
+func (p *Parameter) NamesItem() bool { return p.Names || reference.MatchString(p.OrdinaryValue()) }

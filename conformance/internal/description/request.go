@@ -80,8 +80,25 @@ func (a *Area) Expand(template string, v Variables) string {
 type Request struct {
 	Route *Route
 	Path  string
-	// Fields are by their names in the request. The prefixes "header:", "body:" and "file:" choose another place than a parameter.
+	// Fields are by their names in the request. The prefixes Header, Label, "body:" and "file:" choose another place than a parameter.
 	Fields map[string]field
+}
+
+// Prefixes of the names of fields.
+const (
+	Header = "header:"
+	Label  = "label:" // of the gRPC connection
+)
+
+// FieldsIn returns the fields with a prefix, by their names without it.
+func (r Request) FieldsIn(prefix string) map[string]string {
+	values := map[string]string{}
+	for name, f := range r.Fields {
+		if name, hasPrefix := strings.CutPrefix(name, prefix); hasPrefix {
+			values[name] = f.text
+		}
+	}
+	return values
 }
 
 type field struct {
@@ -113,7 +130,7 @@ var formFields = []string{"content", "password", "newPassword", "Listening-Confi
 func (r Request) HTTP() wire.HTTPRequest {
 	sent := wire.HTTPRequest{Method: r.Route.method, Path: r.Path, Query: url.Values{}, Header: map[string]string{}}
 	for name, f := range r.Fields {
-		header, isHeader := strings.CutPrefix(name, "header:")
+		header, isHeader := strings.CutPrefix(name, Header)
 		switch {
 		case isHeader:
 			sent.Header[header] = f.text
@@ -135,8 +152,12 @@ func (r Request) HTTP() wire.HTTPRequest {
 	return sent
 }
 
-// archive returns the ZIP file for "name|content|name|content".
+// archive returns the ZIP file for "name|content|name|content". Any other text is no archive, and stays as it is.
 func archive(text string) string {
+	if strings.Count(text, "|")%2 == 0 {
+		return text
+	}
+
 	var zipped strings.Builder // writes to it cannot fail
 	w := zip.NewWriter(&zipped)
 	for entry := range slices.Chunk(strings.Split(text, "|"), 2) {
@@ -151,6 +172,10 @@ func archive(text string) string {
 func (r Request) Payload() []byte {
 	body := map[string]any{"headers": map[string]any{}, "module": r.Route.Area.Name}
 	for name, f := range r.Fields {
+		if strings.HasPrefix(name, Header) || strings.HasPrefix(name, Label) {
+			continue
+		}
+
 		var value any = f.text
 		if f.isJSON && json.Valid([]byte(f.text)) {
 			value = json.RawMessage(f.text)

@@ -120,3 +120,13 @@ func Find(name string) []*Route {
 	}
 	return slices.DeleteFunc(slices.Clone(op.routes), func(r *Route) bool { return hasVariant && r.Variant != variant })
 }
+
+// HasNamespace reports whether the requests of the route name the namespace of their data.
+func (r *Route) HasNamespace() bool {
+	inTemplate := strings.Contains(r.Routes[r.Variant], "{namespace}")
+	return r.Area.DefaultNamespace != nil && (inTemplate || slices.ContainsFunc(r.Parameters, r.Area.mentionsNamespace))
+}
+
+func (a *Area) mentionsNamespace(key string) bool {
+	return key == "namespace" || strings.Contains(a.Parameters[key].OrdinaryValue(), "{namespace}")
+}

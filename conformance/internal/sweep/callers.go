@@ -31,15 +31,38 @@ var callers = []caller{
 	{name: "writer", description: "from a user who may read and write", permitted: []string{"read", "write"}, hasAccount: true},
 }
 
-// callerCases returns the ordinary request of a route from each caller. Permissions do not depend on data, so none is created.
-func callerCases(r *description.Route) (all []*testCase) {
-	if r.Access == anybody {
+// callerCases returns the ordinary request of a route from each caller. Permissions do not depend on data, so only a write that must be
+// forbidden gets any.
+func (l *line) callerCases(r *description.Route) (all []*testCase) {
+	if r.Access == anybody || r.ChangesServer {
 		return nil
 	}
+
 	for i, who := range callers {
-		all = append(all, &testCase{route: r, name: who.description, class: byCaller, caller: &callers[i]})
+		c := &testCase{route: r, name: who.description, class: byCaller, caller: &callers[i]}
+		if r.IsWrite() && !slices.Contains(who.permitted, r.Access) {
+			c.withEffect = l.inState(*c, r.Given)
+			c.withEffect.reads = l.parse(r.Reads)
+			c.withEffect.isKnown = true
+		}
+		all = append(all, c)
 	}
 	return all
+}
+
+// formToSend returns the case with the reads of its effect if the server may get those, and otherwise the case itself.
+func (s *Sweep) formToSend(c *testCase) *testCase {
+	e := c.withEffect
+	if e == nil || s.obstacleTo(e) != "" || s.lacksFeatureOf(e) {
+		return c
+	}
+
+	// The data of such a case leaves rows of history. One caller without a token and one with too few rights are then enough.
+	isCostly := !s.MayLeaveData && e.route.Area.Name == description.ConfigArea && len(e.given) > 0
+	if isCostly && c.caller.name != "nobody" && c.caller.name != "reader" {
+		return c
+	}
+	return e
 }
 
 // wrongPermission accepts what Nacos does, and also what the permissions say: Nacos leaves some routes open, and closes others.
@@ -49,6 +72,8 @@ func (c *testCase) wrongPermission(found, nacos observation) *difference {
 	nacosForbids := nacos.Answer.Outcome == forbidden
 
 	switch {
+	case isForbidden && c.withEffect != nil && c.withEffect.hasEffect(found, c.withEffect.written):
+		return effectOfRefusal(c.route, forbidden)
 	case isForbidden == nacosForbids || isForbidden != isPermitted:
 		return nil
 	case found.Answer.Outcome == noRoute:
@@ -56,7 +81,7 @@ func (c *testCase) wrongPermission(found, nacos observation) *difference {
 	case isForbidden:
 		return wrongData(c.route, "is forbidden", "Nacos permits it")
 	}
-	return wrongData(c.route, "is not forbidden", "Nacos forbids it")
+	return wrongData(c.route, "is not forbidden", "Nacos forbids it").serious()
 }
 
 // logIn gets the tokens of the users that the attempt has created.

@@ -3,6 +3,7 @@ package sweep
 import (
 	"cmp"
 	"fmt"
+	"hash/crc32"
 	"maps"
 	"slices"
 	"strconv"
@@ -56,6 +57,20 @@ type testCase struct {
 	inOrder []step
 	// caller is nil for the user of the run.
 	caller *caller
+	// withEffect is the same case with the data and the reads that show whether a forbidden write has an effect. It can be nil.
+	withEffect *testCase
+	// written is the recorded effect of the ordinary request, in such a case.
+	written observation
+
+	binding binding
+	// isKnown is true if a recorded release has answered the case, so that the rules of safety hold for it.
+	isKnown bool
+	// isExtra is true for a case of extra_cases.go.
+	isExtra bool
+	// isHarmful is true for a case that can spoil a server, and isAlone if other such cases must not run beside it.
+	isHarmful, isAlone bool
+	// noUndo is NoUndo of the situation.
+	noUndo bool
 }
 
 const ordinaryCase = "in its ordinary form"
@@ -68,12 +83,30 @@ func (c *testCase) requests() []step {
 	return slices.DeleteFunc(all, func(s step) bool { return s.route == nil })
 }
 
+// steps returns a checksum of the requests of the case.
+func (c *testCase) steps() string {
+	sum := crc32.NewIEEE()
+	for _, s := range c.requests() {
+		variables := c.subject.And(s.with)
+		if s.route == c.route {
+			variables = variables.And(c.broken)
+		}
+
+		request := s.route.Request(variables)
+		fmt.Fprintln(sum, s.route.String(), request.Path, request.FieldsIn(""))
+	}
+	return fmt.Sprintf("%08x", sum.Sum32())
+}
+
 // cases returns all cases of a route that the user of the run sends. The ordinary one is the first.
 func (l *line) cases(r *description.Route) []*testCase {
 	base := l.inState(testCase{route: r, name: ordinaryCase, reads: l.parse(r.Reads)}, r.Given)
+	base.isHarmful = r.ChangesServer
+	base.isAlone = r.ChangesServer
 	all := []*testCase{base}
 
-	if r.Given != "" {
+	// Without its state, a change of the server could not be undone.
+	if r.Given != "" && !r.ChangesServer {
 		c := l.inState(*base, "")
 		c.name = "for data that does not exist"
 		c.class = missing
@@ -87,11 +120,26 @@ func (l *line) cases(r *description.Route) []*testCase {
 		all = append(all, &c)
 	}
 
+	if r.Given != "" && !r.IsWrite() && r.HasNamespace() {
+		c := inNamespace(base, *r.Area.DefaultNamespace)
+		c.name = inDefaultNamespace
+		all = append(all, c)
+	}
+
 	all = append(all, l.situations(base)...)
 	for _, key := range r.Parameters {
 		all = append(all, variations(base, key)...)
 	}
 	return slices.Concat(all, pairs(base), l.races(base))
+}
+
+const inDefaultNamespace = "for data in the default namespace"
+
+// inNamespace returns a copy of a case whose data is in the default namespace, under one of its names.
+func inNamespace(base *testCase, name string) *testCase {
+	c := *base
+	c.subject = description.Variables{"namespace": name}
+	return &c
 }
 
 func (l *line) inState(c testCase, state string) *testCase {
@@ -112,6 +160,12 @@ func (l *line) situations(base *testCase) (all []*testCase) {
 		c.with = parseVariables(s.With)
 		c.isInvalidSituation = s.Invalid
 		c.lasts = s.Lasts
+		c.noUndo = s.NoUndo
+		c.isHarmful = c.isHarmful || s.BuiltIn
+		c.isAlone = c.isAlone || s.BuiltIn
+		if c.route.ChangesServer { // the state reads the value that the undo needs
+			c.subject = c.with
+		}
 		if s.Reads != nil {
 			c.reads = l.parse(s.Reads)
 		}
@@ -177,7 +231,6 @@ func (c *testCase) varied(class class, key, value string) *testCase {
 	switch {
 	case class == malformed:
 		v.broken = change
-		v.reads = nil
 		if c.route.IsWrite() && p.Names { // the request names no item
 			v.given = nil
 		}
@@ -203,10 +256,16 @@ func describeValue(name string, p *description.Parameter, value string) string {
 		return "without " + name
 	case value == description.Upper:
 		return "with " + name + " in capitals"
-	case value == "" || strings.ContainsFunc(value, func(r rune) bool { return r <= ' ' }):
-		value = strconv.Quote(value)
 	}
-	return "with " + name + "=" + value
+	return "with " + name + "=" + quoted(value)
+}
+
+// quoted puts a value in quotes if it is empty or has white space.
+func quoted(value string) string {
+	if value == "" || strings.ContainsFunc(value, func(r rune) bool { return r <= ' ' }) {
+		return strconv.Quote(value)
+	}
+	return value
 }
 
 // pairs returns a case for every two parameters that change the effect together. Each has its first valid value.

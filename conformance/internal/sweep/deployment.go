@@ -13,7 +13,7 @@ import (
 func (s *Sweep) obstacleInDeployment(c *testCase) string {
 	reason := s.changingSetting(c)
 	if reason == "" && s.IsCluster {
-		return obstacleInCluster(c)
+		return s.obstacleInCluster(c)
 	}
 	return reason
 }
@@ -62,11 +62,13 @@ const (
 )
 
 // obstacleInCluster returns why a cluster must not get a case, "" if it may.
-func obstacleInCluster(c *testCase) string {
+func (s *Sweep) obstacleInCluster(c *testCase) string {
 	switch {
 	case c.sends(func(r *description.Route) bool { return r.API != description.GRPC && r.WritesInstance() }):
 		return otherOwner
-	case c.class == racing || !c.hasValidInput() || !c.isHarmless() || (c.isVariation && c.route.IsWrite()):
+	case c.class == racing || c.isHarmful || !c.isKnown || !c.hasValidInput() || !c.isHarmless():
+		return onlySingle
+	case !s.IsStarted && c.isVariation && c.route.IsWrite():
 		return onlySingle
 	}
 	return ""

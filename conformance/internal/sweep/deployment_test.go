@@ -28,10 +28,7 @@ func TestDeploymentLeavesOutOnlyWhatItAffects(t *testing.T) {
 		return Options{Settings: fixtures.Settings{Changed: map[string]string{name: "false"}}}
 	}
 
-	cases := map[string]*testCase{}
-	for _, c := range newLine("2.5").allCases() {
-		cases[c.id()] = c
-	}
+	cases := standardOf("2.5").casesByID()
 
 	for name, test := range map[string]struct {
 		options       Options
@@ -43,10 +40,11 @@ func TestDeploymentLeavesOutOnlyWhatItAffects(t *testing.T) {
 		"only configurations":        {Options{Settings: fixtures.Settings{FunctionMode: "config"}}, config, service},
 		"instances in a cluster":     {Options{IsCluster: true}, overGRPC, overHTTP},
 		"a running cluster":          {Options{IsCluster: true}, config, variation},
-		"a cluster of the run":       {Options{IsCluster: true, MayLeaveData: true}, config, variation},
+		"with --destructive":         {Options{IsCluster: true, MayLeaveData: true}, config, variation},
+		"a cluster of the run":       {Options{IsCluster: true, MayLeaveData: true, IsStarted: true}, config, overHTTP},
 		"a risk of many services":    {Options{Forbidden: map[string]string{string(harm.ManyServices): "risk"}}, config, service},
 	} {
-		test.options.Line = "2.5"
+		test.options.Subject.Release = "2.5"
 		s := New(test.options)
 
 		if reason := s.obstacleTo(cases[test.sent]); reason != "" {

@@ -4,11 +4,15 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/test/golden"
 )
@@ -17,7 +21,7 @@ import (
 func checksByRoute() map[string][]string {
 	checks := map[string][]string{}
 	for _, r := range description.Load().Routes {
-		checks[r.String()] = append(checks[r.String()], "`"+(&testCase{route: r}).check()+"`")
+		checks[r.String()] = append(checks[r.String()], "`"+examplesOf(r)[0].check()+"`")
 	}
 	return checks
 }
@@ -53,7 +57,7 @@ func TestEachRouteIsDescribedOrOmitted(t *testing.T) {
 // TestStepsNameWhatExists matters because a line leaves out the steps that it does not know.
 func TestStepsNameWhatExists(t *testing.T) {
 	for _, a := range description.Load().Areas {
-		steps := slices.Concat(slices.Collect(maps.Values(a.States))...)
+		steps := slices.Concat(slices.Concat(slices.Collect(maps.Values(a.States)), slices.Collect(maps.Values(a.Changes)))...)
 		situations := slices.Collect(maps.Values(a.Stored))
 		for _, race := range a.Races {
 			situations = append(situations, description.Situation{Given: race.Given, Reads: slices.Concat(race.Steps, race.Reads)})
@@ -93,25 +97,122 @@ func checkStep(t *testing.T, text string) {
 	}
 }
 
-func TestRecordingsAndExemptionsFitTheCases(t *testing.T) {
-	unused := exemptions()
-	for _, line := range recordedLines() {
-		l := confirmedOn(line)
+func TestEachCaseHasOneIDAndOneCheck(t *testing.T) {
+	for _, line := range release.Lines() {
+		s := fullSweep(line)
+		s.Answers = baseline.New()
+
+		checks := map[string]bool{}
+		for _, check := range s.Suite().Checks {
+			checks[check.ID] = true
+		}
+
 		ids := map[string]bool{}
-		for _, c := range l.allCases() {
-			_, isRecorded := l.recorded[c.id()]
-			if ids[c.id()] || !isRecorded {
-				t.Fatalf("line %s: expected %q once and with a recording; docs/reference/sweep.md says how to record it", line, c.id())
+		for _, byCheck := range []map[string][]*testCase{s.byCheck, s.unjudged()} {
+			for check, cases := range byCheck {
+				for _, c := range cases {
+					if !checks[check] || (ids[c.id()] && !c.isStrict) {
+						t.Fatalf("line %s: expected %q once and in a check of the suite, found it in %s", line, c.id(), check)
+					}
+					ids[c.id()] = ids[c.id()] || !c.isStrict
+				}
 			}
-			ids[c.id()] = true
+		}
+	}
+}
+
+// TestRecordingsHaveOnlyCases notices a case that has lost its recording because it has got another name.
+func TestRecordingsHaveOnlyCases(t *testing.T) {
+	for _, r := range recordedReleases() {
+		recorded := readRecording(r.Version)
+		for _, c := range newLine(r.Line).allCases() {
+			delete(recorded, c.id())
+		}
+
+		for id := range recorded {
+			t.Errorf("Nacos %s: the recording has %q, which is no case", r.Version, id)
+		}
+	}
+}
+
+func TestEachExemptionIsUsed(t *testing.T) {
+	unused := slices.Clone(exemptions())
+	for _, r := range recordedReleases() {
+		recorded := readAnswers(r)
+		cases := slices.DeleteFunc(newLine(r.Line).allCases(), func(c *testCase) bool { return len(recorded[c.id()]) == 0 })
+
+		isDefectOfLine := map[string]bool{}
+		for _, d := range requirements.Defects(must(requirements.Load())) {
+			isDefectOfLine[d.ID] = slices.ContainsFunc(release.All(), func(other release.Release) bool {
+				return other.Line == r.Line && d.Affects(other.Version)
+			})
 		}
 
 		unused = slices.DeleteFunc(unused, func(e exemption) bool {
-			return cmp.Or(e.Reason, e.Defect) != "" && e.holdsFor(l.Release) && slices.ContainsFunc(slices.Collect(maps.Keys(ids)), e.pattern().MatchString)
+			isOfRelease := e.holdsFor(r) || isDefectOfLine[e.Defect]
+			return cmp.Or(e.Reason, e.Defect) != "" && isOfRelease && slices.ContainsFunc(cases, func(c *testCase) bool {
+				return e.covers(c) && e.hasPropertyIn(recorded[c.id()])
+			})
 		})
 	}
 
 	for _, e := range unused {
-		t.Errorf("the exemption %q has no case or no reason", e.Cases)
+		t.Errorf("the exemption %q has no recorded case with its properties, or no reason", e.Cases)
+	}
+}
+
+// hasPropertyIn is true for an exemption without properties.
+func (e exemption) hasPropertyIn(recorded []observation) bool {
+	for _, o := range recorded {
+		for _, v := range append([]view{o.Answer}, o.Reads...) {
+			for path := range v.Facts {
+				if slices.Contains(e.Properties, compare.PropertyOf(path)) {
+					return true
+				}
+			}
+		}
+	}
+	return len(e.Properties) == 0
+}
+
+// brokenRoutes has the routes whose ordinary request a release refuses, by the reason. Only their callers are compared with it.
+var brokenRoutes = map[string]string{
+	"the defects health-cannot-be-set and health-route-always-forbidden":                               `^(1\.4|2\.\d|3\.0) set-health`,
+	"the statements for quotas fail on the embedded database":                                          `^(1\.4|2\.[02]) (set-capacity|[gs]et-group-capacity)`,
+	"an administrator cannot set the password of another user":                                         `^(1\.4|2\.0|3\.0) set-password`,
+	"only later releases have the route":                                                               `^(1\.4|2\.[02]) has-permission|^2\.2 (get-(liveness|readiness)\.v2|get-history\.v2-detail)`,
+	"its statement names a column that does not exist":                                                 `^2\.5 get-history\.v2-detail`,
+	"Nacos looks for the gray release of a tag under another name, and fails on the embedded database": `^(2\.5|3\.[02]) delete-tagged`,
+}
+
+func TestRoutesThatNacosRefusesKeepTheirCallers(t *testing.T) {
+	isUsed := map[string]bool{}
+	for _, r := range recordedReleases() {
+		s, recorded := standardOf(r.Line), readAnswers(r)
+		for _, route := range description.Load().Routes {
+			ordinary := recorded[route.ID()+" "+ordinaryCase]
+			if len(ordinary) == 0 || ordinary[0].Answer.Outcome == accepted {
+				continue
+			}
+
+			hasReason := false
+			for reason, pattern := range brokenRoutes {
+				if regexp.MustCompile(pattern).MatchString(r.Line + " " + route.ID()) {
+					hasReason = true
+					isUsed[reason] = true
+				}
+			}
+
+			callers := s.byCheck[(&testCase{route: route, class: byCaller}).check()]
+			if !hasReason || (route.Access != anybody && len(callers) == 0) {
+				t.Errorf("%s %s: expected a reason for %+v and cases of callers, found %d cases", r.Line, route.ID(), ordinary[0].Wording, len(callers))
+			}
+		}
+	}
+
+	for reason := range brokenRoutes {
+		if !isUsed[reason] {
+			t.Errorf("no route has the reason %q", reason)
+		}
 	}
 }

@@ -31,6 +31,8 @@
 - cases: list-(users|roles|permissions)
   releases: "1.4"
   reason: Nacos ignores most filters of these lists.
+- cases: list-listened
+  defect: listened-list-empty
 - cases: list-publishe\S+ \(of .*a batch
   defect: batch-publisher-unlisted
 - cases: update\.\S+ \(persistent
@@ -58,6 +60,9 @@
   reason: Nacos writes the whole instance back, so it can also undo a registration or a deregistration.
 - cases: delete-service\S+ \d+ ms before "update-service
   reason: Nacos looks for the service before it writes, so the update can bring it back.
+- cases: poll-briefly\S+ with Listening-Configs="a
+  wording: true
+  reason: Only the filter for authentication makes a 400 of this error, so a server without authentication answers 500.
 
 # The reference server differs from the release in these details, on which no client depends.
 - cases: get-beta\.v1

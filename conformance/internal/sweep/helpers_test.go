@@ -2,6 +2,7 @@ package sweep
 
 import (
 	"runtime/debug"
+	"slices"
 	"testing"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
@@ -24,7 +25,7 @@ func must[T any](value T, err error) T {
 // fullSweep returns a sweep that leaves no case out.
 func fullSweep(line string) *Sweep {
 	hasAll := func(string) fixtures.Support { return fixtures.Answered }
-	return New(Options{Line: line, HasConsole: true, MayLeaveData: true, Feature: hasAll})
+	return New(Options{Subject: Subject{Release: line}, HasConsole: true, MayLeaveData: true, Feature: hasAll})
 }
 
 // allCases returns the cases of a line, whether or not they were recorded.
@@ -32,7 +33,7 @@ func (l *line) allCases() (all []*testCase) {
 	for _, r := range description.Load().Routes {
 		if l.serves(r) {
 			all = append(all, l.cases(r)...)
-			all = append(all, callerCases(r)...)
+			all = append(all, l.callerCases(r)...)
 		}
 	}
 	return all
@@ -48,4 +49,23 @@ func observe(t *testing.T, s *Sweep, target *fixtures.Target, cases []*testCase,
 	return attempts
 }
 
-func recordedLines() []string { return []string{"1.4", "2.0", "2.2", "2.5", "3.0", "3.2"} }
+func recordedLines() (lines []string) {
+	for _, r := range recordedReleases() {
+		lines = append(lines, r.Line)
+	}
+	return lines
+}
+
+func standardOf(line string) *standard { return standardFor(Subject{Release: line}) }
+
+// caseWithID returns a case with recorded answers, or any other case of the run.
+func (s *Sweep) caseWithID(id string) *testCase {
+	for _, byCheck := range []map[string][]*testCase{s.byCheck, s.unjudged()} {
+		for _, cases := range byCheck {
+			if at := slices.IndexFunc(cases, func(c *testCase) bool { return c.id() == id && !c.isStrict }); at >= 0 {
+				return cases[at]
+			}
+		}
+	}
+	return nil
+}

@@ -25,7 +25,7 @@ func TestReferenceServerAnswersAsTheReleases(t *testing.T) {
 			t.Logf("%d cases", len(cases))
 
 			if testing.Short() {
-				cases = everySeventh(cases)
+				cases = everySeventh(t, cases)
 			}
 			synctest.Test(t, func(t *testing.T) {
 				for c, a := range observe(t, s, protected.Start(t, line), cases, false) {
@@ -38,9 +38,10 @@ func TestReferenceServerAnswersAsTheReleases(t *testing.T) {
 	}
 }
 
-func everySeventh(cases []*testCase) (sample []*testCase) {
+func everySeventh(t *testing.T, cases []*testCase) (sample []*testCase) {
+	random := testenv.Sample(t)
 	for chunk := range slices.Chunk(cases, 7) {
-		sample = append(sample, chunk[0])
+		sample = append(sample, chunk[random.IntN(len(chunk))])
 	}
 	return sample
 }

@@ -3,14 +3,17 @@ package sweep
 import (
 	"encoding/json"
 	"maps"
-	"math/rand/v2"
 	"net/http"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -21,62 +24,105 @@ type mutant struct {
 	name string
 	// cases are the cases of the check that must notice it.
 	cases []*testCase
-	serve func(r description.Request, next transport) api.Answer
+	serve func(r description.Request, next transport) response
 }
 
-func success(r description.Request) api.Answer {
+func success(r description.Request) response {
 	if r.Route.API == description.GRPC {
-		return api.Answer{Type: "Response", Body: `{"resultCode":200}`}
+		return response{Answer: api.Answer{Type: "Response", Body: `{"resultCode":200}`}}
 	}
-	return api.Answer{Status: http.StatusOK, Body: "ok"}
+	return response{Answer: api.Answer{Status: http.StatusOK, Body: "ok"}}
 }
 
-// mutantsOf derives the mutants of a route from its description, and from the properties that its recorded answer has.
-func (l *confirmed) mutantsOf(ordinary *testCase) (all []mutant) {
-	route := ordinary.route
-	cases := l.byCheck[ordinary.check()]
-	add := func(name string, serve func(description.Request, transport) api.Answer) {
+// mutantsOfRequests derives mutants from the description of a route. varies reports whether the cases give a parameter other values.
+func mutantsOfRequests(cases []*testCase, varies func(key string) bool) (all []mutant) {
+	route := cases[0].route
+	add := func(name string, serve func(description.Request, transport) response) {
 		all = append(all, mutant{route.ID() + " " + name, cases, serve})
 	}
 
-	add("is missing", func(description.Request, transport) api.Answer { return api.Answer{Status: http.StatusNotFound} })
+	add("is missing", func(description.Request, transport) response {
+		return response{Answer: api.Answer{Status: http.StatusNotFound}}
+	})
 	if route.IsWrite() {
-		add("does nothing", func(r description.Request, _ transport) api.Answer { return success(r) })
+		add("does nothing", func(r description.Request, _ transport) response { return success(r) })
 	}
 
 	for _, key := range route.Parameters {
-		if route.NameOf(key) != "" {
-			add("ignores "+key, func(r description.Request, next transport) api.Answer {
-				delete(r.Fields, route.NameOf(key))
+		// The labels of a connection are sent before a mutant sees the request.
+		if name := route.NameOf(key); name != "" && !strings.HasPrefix(name, description.Label) && varies(key) {
+			add("ignores "+key, func(r description.Request, next transport) response {
+				r.Fields = maps.Clone(r.Fields)
+				delete(r.Fields, name)
 				return next(r)
 			})
 		}
 	}
+	return all
+}
+
+// editProperty returns a mutant that changes each property with a name in the answers of a route.
+func editProperty(cases []*testCase, title, name string, edit func(object map[string]any)) mutant {
+	var walk func(value any)
+	walk = func(value any) {
+		inner, _ := value.([]any)
+		if object, isObject := value.(map[string]any); isObject {
+			if _, exists := object[name]; exists {
+				edit(object)
+			}
+			inner = slices.Collect(maps.Values(object))
+		}
+		for _, part := range inner {
+			walk(part)
+		}
+	}
+
+	return mutant{cases[0].route.ID() + " " + title + " " + name, cases, func(r description.Request, next transport) response {
+		answer := next(r)
+		decoder := json.NewDecoder(strings.NewReader(answer.Body))
+		decoder.UseNumber()
+
+		var body any
+		if json.Valid([]byte(answer.Body)) && decoder.Decode(&body) == nil {
+			walk(body)
+			answer.Body = string(must(json.Marshal(body)))
+		}
+		return answer
+	}}
+}
+
+func lacksProperty(cases []*testCase, name string) mutant {
+	return editProperty(cases, "lacks", name, func(object map[string]any) { delete(object, name) })
+}
+
+// mutantsOf derives the mutants of a route from its description, and from the properties that its recorded answer has.
+func (s *standard) mutantsOf(ordinary *testCase) []mutant {
+	route := ordinary.route
+	cases := s.byCheck[ordinary.check()]
+	all := mutantsOfRequests(cases, func(key string) bool {
+		isSet := func(c *testCase) bool { return c.with[key] != "" || c.broken[key] != "" }
+		return route.Area.Parameters[key].Ordinary != nil || slices.ContainsFunc(cases, isSet)
+	})
 
 	properties := map[string]bool{}
-	for path, value := range l.recorded[ordinary.id()][0].Answer.Facts {
-		if name := propertyOf(path); value != "" && !isEntry(path) && name != wholeBody && name != "value" {
+	for path, value := range s.recorded[ordinary.id()][0].Answer.Facts {
+		if name := compare.PropertyOf(path); value != "" && !compare.IsEntry(path) && name != compare.WholeBody && name != compare.EntryValue {
 			properties[name] = true
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(properties)) {
-		add("lacks "+name, func(r description.Request, next transport) api.Answer {
-			a := next(r)
-			body := decode(a.Body)
-			removeProperty(body, name)
-			return api.Answer{Status: a.Status, Type: a.Type, Body: string(must(json.Marshal(body)))}
-		})
+		all = append(all, lacksProperty(cases, name))
 	}
 
-	for _, c := range l.byCheck[(&testCase{route: route, class: byCaller}).check()] {
-		if l.recorded[c.id()][0].Answer.Outcome == forbidden && !slices.Contains(c.caller.permitted, route.Access) {
+	for _, c := range s.byCheck[(&testCase{route: route, class: byCaller}).check()] {
+		if s.recorded[c.id()][0].Answer.Outcome == forbidden && !slices.Contains(c.caller.permitted, route.Access) {
 			all = append(all, mutant{route.ID() + " is open " + c.name, []*testCase{c}, ignoreRefusal})
 		}
 	}
 	return all
 }
 
-func ignoreRefusal(r description.Request, next transport) api.Answer {
+func ignoreRefusal(r description.Request, next transport) response {
 	a := next(r)
 	if a.IsRefused() {
 		return success(r)
@@ -84,28 +130,19 @@ func ignoreRefusal(r description.Request, next transport) api.Answer {
 	return a
 }
 
-func removeProperty(value any, name string) {
-	inner, _ := value.([]any)
-	if object, isObject := value.(map[string]any); isObject {
-		delete(object, name)
-		inner = slices.Collect(maps.Values(object))
-	}
-	for _, part := range inner {
-		removeProperty(part, name)
+func (m mutant) intercept(next transport) transport {
+	return func(r description.Request) response {
+		if r.Route != m.cases[0].route {
+			return next(r)
+		}
+		return m.serve(r, next)
 	}
 }
 
 // isNoticed sends the ordinary case first, because it notices most mutants.
 func (m mutant) isNoticed(t *testing.T, line string) (isNoticed bool) {
 	s := fullSweep(line)
-	s.intercept = func(next transport) transport {
-		return func(r description.Request) api.Answer {
-			if r.Route != m.cases[0].route {
-				return next(r)
-			}
-			return m.serve(r, next)
-		}
-	}
+	s.intercept = m.intercept
 
 	synctest.Test(t, func(t *testing.T) {
 		r := s.newRun(protected.Start(t, line))
@@ -118,38 +155,66 @@ func (m mutant) isNoticed(t *testing.T, line string) (isNoticed bool) {
 	return isNoticed
 }
 
-func TestGeneratedMutantsAreNoticed(t *testing.T) {
-	testenv.Repetitive(t)
-	for _, line := range []string{"2.5", "3.2"} {
-		var all []mutant
-		for _, c := range confirmedOn(line).ordinary {
-			all = append(all, confirmedOn(line).mutantsOf(c)...)
-		}
-		if testing.Short() {
-			rand.New(rand.NewPCG(1, 1)).Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
-			all = all[:40]
-		}
+// sampleOf returns all items, or a few in a short run.
+func sampleOf[T any](t *testing.T, all []T, size int) []T {
+	if !testing.Short() {
+		return all
+	}
 
-		noticed := 0
-		for _, m := range all {
-			switch {
-			case m.isNoticed(t, line):
-				noticed++
-			case !m.hasReason():
-				t.Errorf("line %s: no case notices that %s", line, m.name)
-			}
+	all = slices.Clone(all)
+	testenv.Sample(t).Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
+	return all[:size]
+}
+
+// tally counts mutants, and demands a reason for each that is not noticed.
+type tally struct {
+	reasons      map[string]string
+	isUsed       map[string]bool
+	noticed, all int
+}
+
+func (c *tally) add(t *testing.T, line string, m mutant, isNoticed bool) {
+	c.all++
+	if isNoticed {
+		c.noticed++
+		return
+	}
+
+	hasReason := false
+	for reason, pattern := range c.reasons {
+		if regexp.MustCompile(pattern).MatchString(m.name) {
+			c.isUsed[reason] = true
+			hasReason = true
 		}
-		t.Logf("line %s: %d of %d mutants are noticed", line, noticed, len(all))
+	}
+	if !hasReason {
+		t.Errorf("line %s: no case notices that %s", line, m.name)
 	}
 }
 
-func (m mutant) hasReason() bool {
-	for _, pattern := range unnoticed {
-		if regexp.MustCompile(pattern).MatchString(m.name) {
-			return true
+func (c *tally) report(t *testing.T) {
+	t.Logf("%d of %d mutants are noticed, and the others have a reason", c.noticed, c.all)
+	for reason := range c.reasons {
+		if !c.isUsed[reason] && !testing.Short() {
+			t.Errorf("no mutant has the reason %q", reason)
 		}
 	}
-	return false
+}
+
+func TestGeneratedMutantsAreNoticed(t *testing.T) {
+	testenv.Repetitive(t)
+	counts := &tally{reasons: unnoticed, isUsed: map[string]bool{}}
+	for _, line := range recordedLines() {
+		var all []mutant
+		for _, c := range standardOf(line).ordinary {
+			all = append(all, standardOf(line).mutantsOf(c)...)
+		}
+
+		for _, m := range sampleOf(t, all, 12) {
+			counts.add(t, line, m, m.isNoticed(t, line))
+		}
+	}
+	counts.report(t)
 }
 
 // unnoticed has patterns for the mutants that no case notices, by the reason.
@@ -165,3 +230,99 @@ var unnoticed = map[string]string{
 	"Nacos 3.2 with embedded storage never shows it":  `^publish\.grpc ignores schema|^publish-gray\S+ ignores encryptedDataKey`,
 	"with authentication, Nacos 2 shows no copies":    `^get-client-copies\.v1-cluster ignores namespace`,
 }
+
+// keepAnswers sends cases as a run with --out does. It returns the keeper, whose run has the answers.
+func keepAnswers(t *testing.T, s *Sweep, target *fixtures.Target, cases []*testCase) *keeper {
+	s.Answers = baseline.New()
+	r := s.newRun(target)
+	defer r.closeClients()
+
+	ignore := func(*testCase, *attempt) {}
+	k := &keeper{run: r, record: ignore, count: ignore, tries: map[*testCase][]try{}}
+	k.sendAll(t.Context(), cases)
+	return k
+}
+
+// mutantsOfAnswers returns two mutants for each property of the answers of a route: it is gone, and it has another value.
+func mutantsOfAnswers(cases []*testCase, kept *baseline.File) (all []mutant) {
+	examples := map[string][]*testCase{} // by property
+	var collect func(c *testCase, value any)
+	collect = func(c *testCase, value any) {
+		inner, _ := value.([]any)
+		if object, isObject := value.(map[string]any); isObject {
+			for name, member := range object {
+				// The keys of some objects are data, and an archive has no properties.
+				if !strings.ContainsAny(name, "{.") && name != "files" && examples[name] == nil {
+					examples[name] = []*testCase{c}
+				}
+				if name != "files" {
+					inner = append(inner, member)
+				}
+			}
+		}
+		for _, part := range inner {
+			collect(c, part)
+		}
+	}
+
+	for _, c := range cases {
+		if attempts := kept.Cases[c.id()].Attempts; len(attempts) > 0 && !attempts[0].IsBlocked {
+			var body any
+			json.Unmarshal(attempts[0].Answer.Body, &body)
+			collect(c, body)
+		}
+	}
+
+	for _, name := range slices.Sorted(maps.Keys(examples)) {
+		garble := func(object map[string]any) { object[name] = "garbled" }
+		all = append(all, lacksProperty(examples[name], name), editProperty(examples[name], "garbles", name, garble))
+	}
+	return all
+}
+
+// isNoticedWith reports whether an answer differs from a baseline. The ordinary case comes first, because it notices most mutants.
+func (m mutant) isNoticedWith(t *testing.T, kept *baseline.File, line string, target *fixtures.Target) bool {
+	for _, cases := range [][]*testCase{m.cases[:1], m.cases[1:]} {
+		s := fullSweep(line)
+		s.Baseline = kept
+		s.Answers = baseline.New()
+		s.intercept = m.intercept
+
+		r := s.newRun(target)
+		differing := r.round(t.Context(), cases, false, func(*testCase, *attempt) {})
+		r.closeClients()
+		if len(differing) > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+func TestBaselineNoticesGeneratedMutants(t *testing.T) {
+	testenv.Long(t)
+	counts := &tally{reasons: unnoticedWithBaseline, isUsed: map[string]bool{}}
+	for _, line := range recordedLines() {
+		for _, ordinary := range sampleOf(t, standardOf(line).ordinary, 1) {
+			synctest.Test(t, func(t *testing.T) {
+				s := fullSweep(line)
+				s.Answers = baseline.New()
+				cases := slices.DeleteFunc(s.casesOf(ordinary.check()), func(c *testCase) bool { return !c.hasWholeAnswers() })
+
+				target := protected.Start(t, line)
+				kept := keepAnswers(t, s, target, cases).run.Answers
+				unchanged := mutant{cases: cases, serve: func(r description.Request, next transport) response { return next(r) }}
+				if unchanged.isNoticedWith(t, kept, line, target) {
+					t.Errorf("line %s: %s differs without a mutant", line, ordinary.route.ID())
+				}
+
+				for _, m := range slices.Concat(mutantsOfRequests(cases, func(string) bool { return true }), mutantsOfAnswers(cases, kept)) {
+					counts.add(t, line, m, m.isNoticedWith(t, kept, line, target))
+				}
+			})
+		}
+	}
+	counts.report(t)
+}
+
+// unnoticedWithBaseline is unnoticed for a run with a baseline.
+var unnoticedWithBaseline = map[string]string{}

@@ -29,7 +29,7 @@ func TestRealRoutes(t *testing.T) {
 		}
 	}
 
-	for _, c := range confirmedOn(fixtures.LineOf(version)).ordinary {
+	for _, c := range standardOf(fixtures.LineOf(version)).ordinary {
 		if !slices.Contains(official, c.route.String()) {
 			t.Errorf("the sweep sends %s, which Nacos %s does not declare", c.route, version)
 		}

@@ -22,7 +22,7 @@ var (
 	serverFlag  = flag.String("server", "", "the URL of a single server with authentication, whose user nacos has the password nacos")
 	consoleFlag = flag.String("console", "", "host:port of its console, since Nacos 3")
 	mysqlFlag   = flag.Bool("mysql", false, "the server has MySQL: record where it differs from the recording with embedded storage")
-	againFlag   = flag.String("again", "^$", "a regular expression for the ids of recorded cases to record again")
+	casesFlag   = flag.String("cases", "^$", "a regular expression for the ids of the cases to record")
 )
 
 func connect(t *testing.T) *fixtures.Target {
@@ -32,7 +32,7 @@ func connect(t *testing.T) *fixtures.Target {
 	return target
 }
 
-// TestRecord records the cases that the recording of a release lacks. It leaves data on the server.
+// TestRecord adds cases to the recording of a release, or records them again. It leaves data on the server.
 func TestRecord(t *testing.T) {
 	target := connect(t)
 	l := newLine(target.Line)
@@ -46,13 +46,13 @@ func TestRecord(t *testing.T) {
 	}
 
 	old, renewed := readRecording(l.Version), recording{}
-	again := regexp.MustCompile(*againFlag)
+	chosen := regexp.MustCompile(*casesFlag)
 	var pending []*testCase
 	for _, c := range l.allCases() {
-		if old[c.id()] != nil && !again.MatchString(c.id()) {
-			renewed[c.id()] = old[c.id()]
-		} else {
+		if chosen.MatchString(c.id()) && !c.isHarmful {
 			pending = append(pending, c)
+		} else if observed, exists := old[c.id()]; exists {
+			renewed[c.id()] = observed
 		}
 	}
 
@@ -62,12 +62,12 @@ func TestRecord(t *testing.T) {
 
 func recordMySQL(t *testing.T, l *line, target *fixtures.Target) {
 	embedded := readRecording(l.Version)
-	again := regexp.MustCompile(*againFlag)
+	chosen := regexp.MustCompile(*casesFlag)
 	cases := slices.DeleteFunc(l.allCases(), func(c *testCase) bool {
-		return !c.route.Area.InDatabase || c.class == byCaller || embedded[c.id()] == nil || !again.MatchString(c.id())
+		return !c.route.Area.InDatabase || c.class == byCaller || embedded[c.id()] == nil || !chosen.MatchString(c.id())
 	})
 	if len(cases) == 0 {
-		t.Fatal("expected cases to record: name them with -again, such as -again . for all")
+		t.Fatal("expected cases to record: name them with -cases, such as -cases . for all")
 	}
 
 	recorded := readRecording(l.Version + onMySQL)
@@ -100,9 +100,14 @@ func recordCases(t *testing.T, l *line, target *fixtures.Target, cases []*testCa
 
 	renewed := recording{}
 	var unsteady []string
-	steady := observeSteadily(t, &Sweep{confirmed: &confirmed{line: l}}, target, pending)
+	steady := observeSteadily(t, &Sweep{standard: &standard{line: l}}, target, pending)
 	for _, c := range pending {
 		observed, isSteady := steady[c]
+		observed.Before = nil
+		if c.class == byCaller { // only their outcome counts
+			observed = observation{Blocked: observed.Blocked, Answer: observed.Answer}
+		}
+
 		switch {
 		case !isSteady:
 			t.Errorf("%s has another result each time", c.id())

@@ -57,7 +57,7 @@ type storedCopy struct {
 
 func (s *Sweep) restartScenario() engine.Scenario[*fixtures.Target] {
 	return engine.Scenario[*fixtures.Target]{
-		ID: RestartScenario, Class: engine.Exclusive, Duration: plannedTime, RestartsAfter: time.Second, Waiting: timeLimit,
+		ID: RestartScenario, Class: engine.Exclusive, Duration: plannedTime, RestartsAfter: time.Second, Waiting: s.timeLimit(),
 		Description: "Each kind of stored item is written before and after the server is killed. Two more restarts follow.",
 		Run: func(ctx context.Context, target *fixtures.Target, rec *engine.Recorder) error {
 			return s.newRun(target).recordRestarts(ctx, rec)
@@ -73,7 +73,8 @@ func (r *run) recordRestarts(ctx context.Context, rec *engine.Recorder) error {
 	}
 
 	var copies []*storedCopy
-	for _, stage := range []struct {
+	var many []*numberedConfig
+	stages := []struct {
 		written string
 		restart func(context.Context) error
 	}{
@@ -81,7 +82,11 @@ func (r *run) recordRestarts(ctx context.Context, rec *engine.Recorder) error {
 		{"before a kill", kill},
 		{"after a kill", r.target.Restart},
 		{"", r.target.Restart},
-	} {
+	}
+	for i, stage := range stages {
+		if i == len(stages)-1 && r.planned[manyConfigsID] { // they make each start slower
+			many = r.storeMany(ctx)
+		}
 		if stage.written != "" {
 			copies = append(copies, r.store(ctx, stage.written)...)
 		}
@@ -97,6 +102,10 @@ func (r *run) recordRestarts(ctx context.Context, rec *engine.Recorder) error {
 			poll.Sleep(ctx, time.Second)
 		}
 		rec.Fact(c.item.check, c.event)
+	}
+
+	if r.planned[manyConfigsID] {
+		rec.Fact(manyConfigsID, r.readMany(ctx, many, deadline))
 	}
 	return nil
 }
@@ -134,12 +143,12 @@ func (c *storedCopy) isLost(ctx context.Context) bool {
 }
 
 func (s *Sweep) obstacleToItem(item storedItem) string {
-	reason := cmp.Or(s.unrecorded(), s.Excluded, s.NoStorage, s.changingSetting(item.testCase))
+	reason := cmp.Or(s.Excluded, s.NoStorage, s.changingSetting(item.testCase))
 	if s.IsCluster {
 		reason = cmp.Or(reason, "the check restarts a single server")
 	}
 	if item.area.InDatabase {
-		reason = cmp.Or(reason, s.OtherDatabase)
+		reason = cmp.Or(reason, s.NoDatabase)
 	}
 	if item.area.Name == description.AuthArea {
 		reason = cmp.Or(reason, s.NoLogin)

@@ -3,6 +3,7 @@ package sweep
 import (
 	"context"
 	"crypto/rand"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -21,6 +22,8 @@ import (
 const (
 	// mostCases is how many cases of a scenario are under way. Nearly all of them wait.
 	mostCases = 128
+	// mostKeptCases is mostCases for a run that keeps whole answers, and has several times as many attempts.
+	mostKeptCases = 640
 	// mostRequests is how many of them have a request on the server, so that the timed scenarios beside them are not disturbed.
 	mostRequests = 3
 	// repetitions is how often a difference must show again before it counts.
@@ -35,7 +38,8 @@ type run struct {
 	target *fixtures.Target
 	// space is the random part of the namespace that the cases share, and secret the password of their users.
 	space, secret string
-	turns         chan struct{}
+	// turns limits the requests on the server, places the cases under way, and alone the cases that must not run side by side.
+	turns, places, alone chan struct{}
 
 	clientsMu sync.Mutex
 	clients   map[clientKey]*wire.HTTPClient
@@ -47,9 +51,15 @@ type clientKey struct {
 }
 
 func (s *Sweep) newRun(target *fixtures.Target) *run {
+	places := mostCases
+	if s.keepsAnswers() && s.MayLeaveData {
+		places = mostKeptCases
+	}
+
 	return &run{
 		Sweep: s, target: target, space: newID(), secret: strings.ToLower(rand.Text()),
-		turns: make(chan struct{}, mostRequests), clients: map[clientKey]*wire.HTTPClient{},
+		turns: make(chan struct{}, mostRequests), places: make(chan struct{}, places), alone: make(chan struct{}, 1),
+		clients: map[clientKey]*wire.HTTPClient{},
 	}
 }
 
@@ -88,10 +98,16 @@ func (r *run) waitOutVisibility(ctx context.Context) {
 	_ = client.Run(ctx, r.target, unrecorded, api.AnyHTTP, (*client.Session).WaitOutVisibilityLimit) // it has no prerequisites
 }
 
-// sendAll sends each case, and repeats those that differ until their check has one that always does.
-func (r *run) sendAll(ctx context.Context, cases []*testCase, record func(*testCase, *attempt)) {
-	suspects := r.round(ctx, cases, false, record)
+// awaitEarlierWrites waits until the server shows the writes so far. It returns false if the server is too slow for that.
+func (r *run) awaitEarlierWrites(ctx context.Context) (areVisible bool) {
+	unrecorded := engine.NewRecorder("", time.Now(), func(reports.Event) {})
+	wait := func(s *client.Session) { areVisible = s.AwaitEarlierWrites(distinctPause) }
+	_ = client.Run(ctx, r.target, unrecorded, api.AnyHTTP, wait) // it has no prerequisites
+	return areVisible
+}
 
+// repeatSuspects repeats the cases that differ from the recording, until their check has a case that always fails.
+func (r *run) repeatSuspects(ctx context.Context, suspects []*testCase, record func(*testCase, *attempt)) {
 	for perCheck := 4; len(suspects) > 0 && ctx.Err() == nil; perCheck *= 8 {
 		var repeated, later []*testCase
 		taken := map[string]int{}
@@ -104,13 +120,17 @@ func (r *run) sendAll(ctx context.Context, cases []*testCase, record func(*testC
 			}
 		}
 
+		fails := map[*testCase]bool{}
 		for range repetitions {
-			repeated = r.round(ctx, repeated, true, record)
+			repeated = r.round(ctx, repeated, true, func(c *testCase, a *attempt) {
+				fails[c] = c.fails(c.difference(a.observed, r.recorded[c.id()])) || c.binding == noDifferences
+				record(c, a)
+			})
 		}
 
 		hasFailed := map[string]bool{}
 		for _, c := range repeated {
-			hasFailed[c.check()] = true
+			hasFailed[c.check()] = hasFailed[c.check()] || fails[c]
 		}
 		suspects = slices.DeleteFunc(later, func(c *testCase) bool { return hasFailed[c.check()] })
 	}
@@ -120,55 +140,61 @@ func (r *run) sendAll(ctx context.Context, cases []*testCase, record func(*testC
 type sharedState struct {
 	area *description.Area
 	name string
+	// namespace describes the namespace of its data, if that is not the ordinary one.
+	namespace string
+	// hasOwnSpace is true if no other state is in its namespace, so that its lists do not show the data of other cases.
+	hasOwnSpace bool
 }
 
-// shared returns the state that a case does not create for itself. Its name is empty if there is none.
-func (c *testCase) shared() sharedState {
+// twinsState has the data that most reads share.
+const twinsState = "twins"
+
+// shared returns the state that a case does not create for itself, with its steps. The name is empty if there is none.
+func (r *run) shared(c *testCase) (sharedState, []step) {
+	area := c.route.Area
 	switch {
 	case c.class == byCaller:
-		return sharedState{description.Load().Operations["login"].Area, callersState}
+		area = description.Load().Operations["login"].Area
+		return sharedState{area: area, name: callersState, hasOwnSpace: true}, r.parse(area.States[callersState])
 	case c.route.IsWrite():
-		return sharedState{c.route.Area, c.route.Needs}
+		return sharedState{area: area, name: c.route.Needs, hasOwnSpace: c.route.Needs != ""}, r.parse(area.States[c.route.Needs])
 	}
-	return sharedState{c.route.Area, c.state}
+
+	hasOwnSpace := c.state == twinsState || !c.isKnown
+	return sharedState{area: area, name: c.state, namespace: fmt.Sprint(c.subject), hasOwnSpace: hasOwnSpace}, c.given
 }
 
 // round makes one attempt at each case, and returns the cases that differ. Calls of record do not overlap.
 func (r *run) round(ctx context.Context, cases []*testCase, isPatient bool, record func(*testCase, *attempt)) []*testCase {
 	byState := map[sharedState][]*testCase{}
+	steps := map[sharedState][]step{}
 	for _, c := range cases {
-		byState[c.shared()] = append(byState[c.shared()], c)
+		state, given := r.shared(c)
+		byState[state] = append(byState[state], c)
+		steps[state] = given
 	}
 
 	var mu sync.Mutex
 	differs := map[*testCase]bool{}
 	note := func(c *testCase, a *attempt) {
+		isDifferent := a.differs(c)
 		mu.Lock()
 		defer mu.Unlock()
-		differs[c] = a.differs(c)
+		differs[c] = isDifferent
 		record(c, a)
 	}
 
 	var states sync.WaitGroup
-	places := make(chan struct{}, mostCases)
 	for state, group := range byState {
 		states.Go(func() {
-			owner := r.createShared(ctx, state, isPatient)
+			owner := r.newAttempt(isPatient)
 			defer owner.close(ctx)
-
-			var attempts sync.WaitGroup
-			for _, c := range group {
-				// A new case queues behind the requests of the others. So a slow server gets fewer at once, and their instances do not expire.
-				places <- struct{}{}
-				endTurn := r.takeTurn()
-				endTurn()
-
-				attempts.Go(func() {
-					defer func() { <-places }()
-					owner.tryUntilDifferent(ctx, c, note)
-				})
+			if first := group[0]; !first.route.IsWrite() {
+				maps.Copy(owner.variables, first.subject)
 			}
-			attempts.Wait()
+
+			owner.createShared(ctx, state, steps[state])
+			owner.tryAll(ctx, group, note)
 		})
 	}
 	states.Wait()
@@ -176,23 +202,43 @@ func (r *run) round(ctx context.Context, cases []*testCase, isPatient bool, reco
 	return slices.DeleteFunc(slices.Clone(cases), func(c *testCase) bool { return !differs[c] })
 }
 
-// twinsState has a namespace of its own, so that its lists do not show the data of other cases.
-const twinsState = "twins"
-
-func (r *run) createShared(ctx context.Context, state sharedState, isPatient bool) *attempt {
-	owner := r.newAttempt(isPatient)
-	if state.name == twinsState {
-		owner.variables["space"] = owner.variables["id"]
+func (a *attempt) createShared(ctx context.Context, state sharedState, steps []step) {
+	if state.hasOwnSpace {
+		a.variables["space"] = a.variables["id"]
 	}
 
-	owner.create(ctx, r.line.parse(state.area.States[state.name]))
+	a.create(ctx, steps)
 	switch state.name {
 	case callersState:
-		owner.logIn(ctx)
+		a.logIn(ctx)
 	case twinsState:
-		r.waitOutVisibility(ctx) // hundreds of cases would have to be repeated
+		a.waitOutVisibility(ctx) // hundreds of cases would have to be repeated
 	}
-	return owner
+}
+
+// tryAll makes an attempt at each case, beside the shared state that the receiver has created.
+func (a *attempt) tryAll(ctx context.Context, cases []*testCase, record func(*testCase, *attempt)) {
+	var attempts sync.WaitGroup
+	defer attempts.Wait()
+
+	for _, c := range cases {
+		if c.isAlone {
+			a.alone <- struct{}{}
+			a.try(ctx, c, record)
+			<-a.alone
+			continue
+		}
+
+		// A new case queues behind the requests of the others. So a slow server gets fewer at once, and their instances do not expire.
+		a.places <- struct{}{}
+		endTurn := a.takeTurn()
+		endTurn()
+
+		attempts.Go(func() {
+			defer func() { <-a.places }()
+			a.tryUntilDifferent(ctx, c, record)
+		})
+	}
 }
 
 // tryUntilDifferent is try, but gives the repetition of a race several chances to differ again. It records the last attempt.
@@ -218,15 +264,24 @@ func (a *attempt) try(ctx context.Context, c *testCase, record func(*testCase, *
 	own := a.newAttempt(a.isPatient)
 	defer own.close(ctx)
 
-	switch {
+	own.isAlone = c.isAlone
+	own.tokens = a.tokens
+	own.variables["space"] = a.variables["space"]
+	own.sent = slices.Clone(a.sent)
+
+	switch sent := a.formToSend(c); {
 	case a.observed.Blocked != "":
 		own.observed = a.observed
+		own.whole = a.whole
 		own.exchanges = a.exchanges
+		own.request = a.request
 		own.isSlow = a.isSlow
 	case c.class == byCaller:
-		own.credentials = a.tokens[c.caller.name]
-		own.read(ctx, c)
+		own.write(ctx, sent)
 	case c.route.IsWrite():
+		if c.isHarmful && c.route.Needs == "" { // a blank name spoils the lists of its namespace
+			own.variables["space"] = own.variables["id"]
+		}
 		own.write(ctx, c)
 	case c.state == "":
 		own.variables["space"] = own.variables["id"] // a namespace without data
@@ -234,13 +289,11 @@ func (a *attempt) try(ctx context.Context, c *testCase, record func(*testCase, *
 	default:
 		own.variables = maps.Clone(a.variables)
 		own.read(ctx, c)
+		own.isSlow = own.isSlow || (a.isSlow && a.keepsAnswers())
 	}
 
 	if c.class == malformed || c.class == byCaller {
 		own.observed.Answer.Facts = nil
-	}
-	if c.class == byCaller {
-		own.observed.Wording = wording{}
 	}
 	if ctx.Err() == nil {
 		record(c, own)

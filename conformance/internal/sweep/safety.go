@@ -13,6 +13,7 @@ import (
 const (
 	noConsole      = "the port of the console is not known: name it with --console"
 	onlyDisposable = "they could leave data on the server, or much history; --destructive sends them"
+	notRecorded    = "the sweep has no recorded answers for them; a run with --out keeps their answers for --baseline"
 )
 
 // obstacleTo returns why a case must not be sent to the server, "" if it may.
@@ -23,7 +24,7 @@ func (s *Sweep) obstacleTo(c *testCase) string {
 	if reason := s.obstacleInDeployment(c); reason != "" {
 		return reason
 	}
-	if !s.MayLeaveData && !c.isHarmless() {
+	if !s.MayLeaveData && (!c.isKnown || !c.isHarmless()) {
 		return onlyDisposable
 	}
 
@@ -55,7 +56,7 @@ func (s *Sweep) harmOf(step step) string {
 // isHarmless reports whether a case may be sent to a server that outlasts the run.
 func (c *testCase) isHarmless() bool {
 	r := c.route
-	if c.lasts || c.sends(func(r *description.Route) bool { return r.Lasts }) {
+	if c.lasts || c.isHarmful || c.sends(func(r *description.Route) bool { return r.Lasts }) {
 		return false
 	}
 	if !r.IsWrite() {

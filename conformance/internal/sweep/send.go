@@ -5,14 +5,13 @@ import (
 	"fmt"
 	"net/http"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
-	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -21,8 +20,8 @@ import (
 const (
 	// slowAnswer is the time after which an answer shows that the server is overloaded.
 	slowAnswer = 3 * time.Second
-	// undoTime is how long an attempt waits until its data is gone. The end of the run takes care of the rest.
-	undoTime = 2 * time.Second
+	// quickAnswer is the time within which a server that is not overloaded answers an ordinary read.
+	quickAnswer = time.Second
 )
 
 // exchange is a request with its response, as evidence.
@@ -31,49 +30,69 @@ type exchange struct {
 	data           any
 }
 
-func (a *attempt) send(ctx context.Context, r *description.Route, with description.Variables) api.Answer {
+// response is an answer with its HTTP headers.
+type response struct {
+	api.Answer
+	header map[string]string
+}
+
+func failed(err error) response { return response{Answer: api.Answer{Err: err.Error()}} }
+
+func (a *attempt) send(ctx context.Context, r *description.Route, with description.Variables) response {
 	return a.sendBroken(ctx, r, with, nil)
 }
 
 // sendBroken is send with further variables that the undo does not get.
-func (a *attempt) sendBroken(ctx context.Context, r *description.Route, with, broken description.Variables) api.Answer {
+func (a *attempt) sendBroken(ctx context.Context, r *description.Route, with, broken description.Variables) response {
 	send := a.prepare(ctx, r, with, broken)
 	defer a.takeTurn()()
 	return send()
 }
 
 // prepare opens the connection for a request and records how to undo it. It returns the function that sends the request.
-func (a *attempt) prepare(ctx context.Context, r *description.Route, with, broken description.Variables) func() api.Answer {
+func (a *attempt) prepare(ctx context.Context, r *description.Route, with, broken description.Variables) func() response {
 	v := a.variables.And(with)
-	conn, err := a.connect(ctx, r, v["connection"])
+	request := r.Request(v.And(broken))
+	a.sent = append(a.sent, request)
+
+	conn, err := a.connect(ctx, request, v["connection"])
 	if err != nil {
-		return func() api.Answer { return api.Answer{Err: err.Error()} }
+		return func() response { return failed(err) }
 	}
 	changes := a.recordUndo(r, v)
 
-	transmit := func(sent description.Request) api.Answer { return a.transmit(ctx, conn, sent) }
+	transmit := func(sent description.Request) response { return a.transmit(ctx, conn, sent) }
 	if a.intercept != nil {
 		transmit = a.intercept(transmit)
 	}
 
-	return func() api.Answer {
-		answer := transmit(r.Request(v.And(broken)))
+	return func() response {
+		answer := transmit(request)
 		if answer.IsRefused() || answer.LacksRoute() {
-			for _, change := range changes {
-				change.Forget()
-			}
+			a.mu.Lock()
+			a.refused = append(a.refused, changes...)
+			a.mu.Unlock()
 		}
-		a.countRemains(r, v, answer)
+		a.countRemains(r, v, answer.Answer)
 		return answer
 	}
 }
 
-// connect returns the gRPC connection with a name, and nil for a route of HTTP.
-func (a *attempt) connect(ctx context.Context, r *description.Route, name string) (*session.Conn, error) {
-	if ctx.Err() != nil || r.API != description.GRPC {
+// connect returns the gRPC connection with a name and the labels of a request, and nil for a route of HTTP.
+func (a *attempt) connect(ctx context.Context, r description.Request, name string) (*session.Conn, error) {
+	if ctx.Err() != nil || r.Route.API != description.GRPC {
 		return nil, ctx.Err()
 	}
-	if conn := a.connections[name]; conn != nil {
+
+	key := name
+	setup := session.Setup("nacos-tck", r.Route.Area.Name)
+	if labels := r.FieldsIn(description.Label); len(labels) > 0 {
+		key += fmt.Sprint(labels)
+		for label, value := range labels {
+			setup.Labels[label] = wire.Text(value)
+		}
+	}
+	if conn := a.connections[key]; conn != nil {
 		return conn, nil
 	}
 
@@ -86,7 +105,7 @@ func (a *attempt) connect(ctx context.Context, r *description.Route, name string
 	}
 
 	endTurn := a.takeTurn()
-	conn, err := session.Open(ctx, o, session.Setup("nacos-tck", r.Area.Name), client.RequestTimeout)
+	conn, err := session.Open(ctx, o, setup, client.RequestTimeout)
 	endTurn()
 	if err != nil {
 		a.isSlow = true // scenarios test the set-up
@@ -94,7 +113,7 @@ func (a *attempt) connect(ctx context.Context, r *description.Route, name string
 	}
 
 	conn.AwaitModules(ctx)
-	a.connections[name] = conn
+	a.connections[key] = conn
 	return conn, nil
 }
 
@@ -108,29 +127,75 @@ func echoKeys(keys []wire.MetricsKey) map[string]any {
 }
 
 // transmit sends a request. One that has begun outlasts the run by a moment, so that its undo does not overtake it.
-func (a *attempt) transmit(ctx context.Context, conn *session.Conn, r description.Request) api.Answer {
+func (a *attempt) transmit(ctx context.Context, conn *session.Conn, r description.Request) response {
 	if ctx.Err() != nil {
-		return api.Answer{Err: ctx.Err().Error()}
+		return failed(ctx.Err())
 	}
 	limited, cancel := context.WithTimeout(context.WithoutCancel(ctx), client.RequestTimeout)
 	defer cancel()
 	defer context.AfterFunc(ctx, func() { time.AfterFunc(time.Second, cancel) })()
 
+	othersAreAnswered := a.startControl(ctx, r.Route)
+	var answer response
+	var x exchange
 	if conn != nil {
-		x := conn.Call(limited, r.Path, r.Payload(), nil)
-		answer := api.GRPCAnswer(x)
-		x.RequestBody = a.printable(x.RequestBody)
-		x.Body = a.printable(x.Body)
-		a.keep(exchange{x.Sent, x.Received, x})
-		return answer
+		answer, x = a.call(limited, conn, r)
+	} else {
+		answer, x = a.sendHTTP(limited, r)
 	}
 
+	// A request that hangs is the fault of the server, unless the server is slow for all.
+	isHanging := othersAreAnswered() && answer.IsMissing()
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.exchanges = append(a.exchanges, x)
+	a.isSlow = a.isSlow || (x.received.Sub(x.sent) > slowAnswer && !isHanging)
+	return answer
+}
+
+// startControl sends an ordinary read each second while a request is slow. The returned function ends that, and reports whether there
+// were such reads, and all have got quick answers.
+func (a *attempt) startControl(ctx context.Context, r *description.Route) (end func() bool) {
+	control := a.line.steps["list-instances"]
+	if r.Area.InDatabase {
+		control = a.line.steps["get-config"]
+	}
+
+	ctx, cancel := context.WithCancel(ctx)
+	allWereQuick := make(chan bool, 1)
+	timer := time.AfterFunc(slowAnswer, func() {
+		request := control.Request(description.Variables{"id": newID(), "space": a.space}).HTTP()
+		isQuick := true
+		for isQuick && ctx.Err() == nil {
+			x := a.target.HTTPOptions().Send(context.WithoutCancel(ctx), request, quickAnswer)
+			isQuick = x.Status != 0
+			poll.Sleep(ctx, time.Second)
+		}
+		allWereQuick <- isQuick
+	})
+
+	return func() bool {
+		cancel()
+		return !timer.Stop() && <-allWereQuick
+	}
+}
+
+func (a *attempt) call(ctx context.Context, conn *session.Conn, r description.Request) (response, exchange) {
+	x := conn.Call(ctx, r.Path, r.Payload(), r.FieldsIn(description.Header))
+	answer := response{Answer: api.GRPCAnswer(x)}
+
+	x.RequestBody = a.printable(x.RequestBody)
+	x.Body = a.printable(x.Body)
+	return answer, exchange{x.Sent, x.Received, x}
+}
+
+func (a *attempt) sendHTTP(ctx context.Context, r description.Request) (response, exchange) {
 	credentials := a.credentials
 	if r.Route.Name == "login" {
 		credentials = nil // with a token, Nacos does not look at the password
 	}
-	x := a.httpClient(r.Route.API == description.Console, credentials).Do(limited, r.HTTP())
-	answer := api.HTTPAnswer(x)
+	x := a.httpClient(r.Route.API == description.Console, credentials).Do(ctx, r.HTTP())
+	answer := response{Answer: api.HTTPAnswer(x), header: x.ResponseHeader}
 
 	x.RequestBody = a.printable(x.RequestBody)
 	x.Body = a.printable(x.Body)
@@ -138,8 +203,7 @@ func (a *attempt) transmit(ctx context.Context, conn *session.Conn, r descriptio
 	if x.Status == http.StatusOK && (r.Route.ShowsOthers || r.Route.Shows != nil) {
 		x.Body = "(left out, because it is also about other users)"
 	}
-	a.keep(exchange{x.Sent, x.Received, x})
-	return answer
+	return answer, exchange{x.Sent, x.Received, x}
 }
 
 var tokenProperty = regexp.MustCompile(`("accessToken":\s*")[^"]*`)
@@ -153,82 +217,4 @@ func (a *attempt) printable(body string) string {
 	body = strings.ReplaceAll(body, a.secret, "***")
 	body = strings.ReplaceAll(body, strings.ToUpper(a.secret), "***")
 	return plaintext.Cut(body, longest)
-}
-
-func (a *attempt) keep(x exchange) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	a.exchanges = append(a.exchanges, x)
-	a.isSlow = a.isSlow || x.received.Sub(x.sent) > slowAnswer
-}
-
-// recordUndo writes the deletions of all that a request may create to the journal, and returns the new entries.
-func (a *attempt) recordUndo(r *description.Route, v description.Variables) (added []*undo.Entry) {
-	for _, s := range a.line.parse(r.Undo) {
-		deletion := api.Request{HTTPRequest: s.route.Request(v.And(s.with)).HTTP(), Item: s.route.Item}
-		endsWithConnection := r.API == description.GRPC && deletion.Item == api.InstanceItem && api.IsEphemeral(deletion)
-		isKnown := slices.ContainsFunc(a.changes, func(e *undo.Entry) bool {
-			return e.Undo.Path == deletion.Path && e.Undo.Query.Encode() == deletion.Query.Encode()
-		})
-		if endsWithConnection || isKnown {
-			continue
-		}
-
-		change := undo.NewChange(fmt.Sprintf("delete an item of a test (%s)", s.route.Name), deletion)
-		change.Expires = deletion.Item == api.ServiceItem
-		entry, _ := a.target.Undo.Record(change) // the entry also works without its file
-		added = append(added, entry)
-	}
-
-	a.changes = append(a.changes, added...)
-	return added
-}
-
-// countRemains tells the journal about the data of a write that no request removes.
-func (a *attempt) countRemains(r *description.Route, v description.Variables, answer api.Answer) {
-	switch {
-	case a.target.Undo == nil || !r.IsWrite():
-	case r.WritesConfig():
-		config := api.Config{Namespace: r.Area.Expand("{namespace}", v), Group: r.Area.Expand("{group}", v)}
-		a.target.Undo.Wrote(api.V1.PublishConfig(config, "").HTTPRequest, answer)
-	case r.API != description.GRPC:
-		a.target.Undo.Wrote(r.Request(v).HTTP(), answer)
-	}
-}
-
-// close closes the connections of the attempt and deletes its data. After an interruption, the end of the run deletes it.
-func (a *attempt) close(ctx context.Context) {
-	for _, conn := range a.connections {
-		conn.Close()
-	}
-
-	// A server that ends with the run may keep configurations and empty services, which disturb nothing.
-	if a.target.Undo == nil {
-		a.changes = slices.DeleteFunc(a.changes, func(e *undo.Entry) bool {
-			return e.Item == api.ServiceItem || strings.Contains(e.Undo.Path, "/cs/")
-		})
-	}
-
-	administrator := a.httpClient(false, a.target.HTTPOptions().Credentials)
-	send := func(r wire.HTTPRequest) wire.HTTPExchange {
-		defer a.takeTurn()()
-		limited, cancel := context.WithTimeout(context.WithoutCancel(ctx), client.RequestTimeout)
-		defer cancel()
-		return administrator.Do(limited, r)
-	}
-
-	for _, change := range slices.Backward(a.changes) {
-		if ctx.Err() == nil {
-			change.Begin(send)
-		}
-	}
-	waiting, cancel := context.WithTimeout(ctx, undoTime)
-	defer cancel()
-	undo.Revert(waiting, a.changes, undo.Options{Send: send})
-
-	if a.isSlow || ctx.Err() != nil {
-		for _, change := range a.changes {
-			change.LookAgain()
-		}
-	}
 }

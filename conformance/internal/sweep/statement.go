@@ -11,7 +11,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// Statements say which routes and cases the sweep of a run has not tested. A run without the sweep has none.
+// Statements say which routes the sweep of a run has not tested, and where it has only warnings. A run without the sweep has none.
 func Statements(run *reports.Run) []reports.Statement {
 	results := map[string]reports.CheckResult{}
 	for _, c := range run.Checks {
@@ -22,17 +22,54 @@ func Statements(run *reports.Run) []reports.Statement {
 	if len(results) == 0 {
 		return nil
 	}
+	return slices.Concat(warnings(run), repetitionNote(run), []reports.Statement{untestedRoutes(run.Line, results)})
+}
 
-	all := confirmedOn(run.Line)
-	if len(all.recorded) == 0 {
-		text := fmt.Sprintf("The sweep of all routes has not run: it has no recorded answers for line %s.", run.Line)
-		return []reports.Statement{{Topic: reports.TopicSweep, Kind: reports.StatementNote, Text: text}}
+// reasonsWith returns the reasons of the checks with a reason code.
+func reasonsWith(run *reports.Run, code string, prefix func(reports.CheckResult) string) (reasons []string) {
+	for _, c := range run.Checks {
+		if c.Area == Area && c.Code == code {
+			reasons = append(reasons, prefix(c)+c.Reason)
+		}
+	}
+	return reasons
+}
+
+func warnings(run *reports.Run) []reports.Statement {
+	details := reasonsWith(run, mayBeIntended, func(reports.CheckResult) string { return "" })
+	if len(details) == 0 {
+		return nil
 	}
 
+	return []reports.Statement{{
+		Topic: "sweep-warnings", Kind: reports.StatementWarning, Details: details,
+		Text: fmt.Sprintf("The sweep has no recording of this very build. %d of its checks have a difference that may be intended, and "+
+			"does not change the exit code; --baseline compares with the build before it.", len(details)),
+	}}
+}
+
+func repetitionNote(run *reports.Run) []reports.Statement {
+	details := reasonsWith(run, passedWhenRepeated, func(c reports.CheckResult) string { return c.ID + ": " })
+	if len(details) == 0 {
+		return nil
+	}
+
+	return []reports.Statement{{
+		Topic: reports.TopicRecordedAgain, Kind: reports.StatementNote, Details: details,
+		Text: fmt.Sprintf("In %d checks of the sweep, cases have passed only when they were repeated with longer waits.", len(details)),
+	}}
+}
+
+func untestedRoutes(line string, results map[string]reports.CheckResult) reports.Statement {
+	all := newLine(line)
 	reasons := description.Omissions(all.served)
 	isTested := map[string]bool{}
-	for _, c := range all.ordinary {
-		route, result := c.route.String(), results[c.check()]
+
+	for _, r := range description.Load().Routes {
+		if !all.serves(r) {
+			continue
+		}
+		route, result := r.String(), results[examplesOf(r)[0].check()]
 		isTested[route] = isTested[route] || result.Verdict == reports.Pass || result.Verdict == reports.Fail
 		reasons[route] = cmp.Or(result.Reason, "not selected")
 	}
@@ -44,20 +81,20 @@ func Statements(run *reports.Run) []reports.Statement {
 			tested++
 			continue
 		}
-		reason := cmp.Or(reasons[route], "the sweep was not confirmed for them on Nacos "+all.Version)
+		reason := cmp.Or(reasons[route], "Nacos "+all.Version+" does not serve them by default")
 		untested[reason] = append(untested[reason], route)
 	}
 
 	statement := reports.Statement{
 		Topic: reports.TopicSweep, Kind: reports.StatementNote,
-		Text: fmt.Sprintf("The sweep has tested %d of the %d routes of line %s. It has left out:", tested, len(all.served), run.Line),
+		Text: fmt.Sprintf("The sweep has tested %d of the %d routes of line %s. It has left out:", tested, len(all.served), line),
 	}
 	for _, reason := range slices.Sorted(maps.Keys(untested)) {
 		routes := untested[reason]
 		detail := fmt.Sprintf("%d of them: %s (%s)", len(routes), reason, strings.Join(routes, ", "))
 		statement.Details = append(statement.Details, detail)
 	}
-	return []reports.Statement{statement}
+	return statement
 }
 
 // LeftOut returns a statement about the cases of the selected checks that are not sent, to protect the server.

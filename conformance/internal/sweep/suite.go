@@ -1,15 +1,19 @@
-// Package sweep sends a fixed list of cases to every route of a server, and compares the answers with those of an official release.
-// The cases are derived from the description of the API; docs/reference/sweep.md has the rules.
+// Package sweep sends a fixed list of cases to every route of a server, and compares the answers with those of an official release, or
+// with those of a baseline. The cases are derived from the description of the API; docs/reference/sweep.md has the rules.
 package sweep
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -19,136 +23,267 @@ import (
 // Area is the area of all checks of the sweep. Their ids begin with the kind of data: "config.sweep.publish.v2".
 const Area = "sweep"
 
-// AuthScenario is the scenario that needs a server with authentication.
-const AuthScenario = Area + "." + description.AuthArea
+// harmful is in the ids of the scenarios and checks with the cases that can spoil a server.
+const harmful = "harmful"
+
+func scenarioOf(area string, isHarmful bool) string {
+	if isHarmful {
+		return Area + "." + area + "-" + harmful
+	}
+	return Area + "." + area
+}
+
+// NeedsLogin reports whether a scenario needs a server with authentication.
+func NeedsLogin(scenario string) bool {
+	return scenario == scenarioOf(description.AuthArea, false) || scenario == scenarioOf(description.AuthArea, true)
+}
 
 // Options describe the server.
 type Options struct {
-	// Line is its release line.
-	Line string
+	Subject Subject
 	// Excluded is why no check applies to it, NoLogin why the checks of accounts and callers do not, and NoStorage why the checks of
 	// restarts do not. All can be empty.
 	Excluded, NoLogin, NoStorage string
-	// OtherDatabase is why the checks of data in the database do not apply, or empty.
-	OtherDatabase string
-	HasConsole    bool
-	IsCluster     bool
-	Settings      fixtures.Settings
-	// MayLeaveData is true if the server ends with the run, or the user allows destructive checks.
-	MayLeaveData bool
+	// NoDatabase is why the checks of data in the database do not apply, or empty.
+	NoDatabase string
+	HasConsole bool
+	// HasLog is true if the run can read the errors in the log of the server.
+	HasLog    bool
+	IsCluster bool
+	Settings  fixtures.Settings
+	// IsStarted is true if the server ends with the run. MayLeaveData is true then, and if the user allows destructive checks.
+	IsStarted, MayLeaveData bool
 	// Forbidden has the kinds of writes that would harm the server, each with the reason.
 	Forbidden map[string]string
 	// Feature reports whether the server has a feature. Only scenarios call it.
 	Feature func(name string) fixtures.Support
+
+	// Answers gets the whole answers of the run. Without it, only the cases with recorded answers are sent.
+	Answers *baseline.File
+	// Baseline has the answers of an earlier run, or is nil. It needs Answers.
+	Baseline *baseline.File
 }
 
 // Sweep is the sweep of one run.
 type Sweep struct {
 	Options
-	*confirmed
-	// selected has the cases of the planned checks, by scenario.
+	*standard
+	// selected has the cases of the planned checks, by scenario. planned has the ids of those checks.
 	selected map[string][]*testCase
+	planned  map[string]bool
+	// checksums has the results of stepsOf.
+	checksums sync.Map
 	// intercept lets the generated mutants change requests and answers.
 	intercept func(next transport) transport
 }
 
-type transport = func(description.Request) api.Answer
+type transport = func(description.Request) response
 
 // New returns the sweep for a server. Add its Suite to a plan, and pass that plan to Select.
-func New(o Options) *Sweep { return &Sweep{Options: o, confirmed: confirmedOn(o.Line)} }
+func New(o Options) *Sweep { return &Sweep{Options: o, standard: standardFor(o.Subject)} }
+
+// casesOf returns the cases that this run has for a check.
+func (s *Sweep) casesOf(check string) []*testCase {
+	if !s.keepsAnswers() {
+		return s.byCheck[check]
+	}
+	return slices.Concat(s.byCheck[check], s.unjudged()[check])
+}
 
 // Select limits the scenarios to the cases of the checks that a plan runs.
 func (s *Sweep) Select(plan reports.Plan) {
 	s.selected = map[string][]*testCase{}
+	s.planned = map[string]bool{}
 	for _, c := range plan.Checks {
 		if c.Area == Area && c.Applies && c.NotRun == "" {
-			s.selected[c.Reads[0]] = append(s.selected[c.Reads[0]], s.byCheck[c.ID]...)
+			s.planned[c.ID] = true
+			s.selected[c.Reads[0]] = append(s.selected[c.Reads[0]], s.casesOf(c.ID)...)
 		}
 	}
 }
 
-const (
-	plannedTime = 35 * time.Second
-	// timeLimit ends a scenario on a slow server. The checks that lack cases are then inconclusive.
-	timeLimit = 5 * time.Minute
-)
+const plannedTime = 35 * time.Second
+
+// timeLimit ends a scenario on a slow server. The checks that lack cases are then inconclusive.
+func (s *Sweep) timeLimit() time.Duration {
+	if s.keepsAnswers() {
+		return 20 * time.Minute
+	}
+	return 5 * time.Minute
+}
 
 // Suite returns a scenario for each kind of data, and checks for each route: for its cases, their wording, and its callers.
 func (s *Sweep) Suite() engine.Suite[*fixtures.Target] {
 	suite := engine.Suite[*fixtures.Target]{Area: Area}
-	for _, a := range description.Load().Areas {
-		id := Area + "." + a.Name
-		suite.Scenarios = append(suite.Scenarios, engine.Scenario[*fixtures.Target]{
-			ID: id, Class: engine.Shared, Duration: plannedTime, Waiting: timeLimit,
-			Description: fmt.Sprintf("Each route of the area %s gets a fixed list of cases. Those that differ from Nacos are repeated.", a.Name),
-			Run: func(ctx context.Context, target *fixtures.Target, rec *engine.Recorder) error {
-				return s.newRun(target).record(ctx, s.selected[id], rec)
-			},
-		})
-	}
-
-	for _, r := range description.Load().Routes {
-		suite.Checks = append(suite.Checks, s.newCheck(&testCase{route: r}))
-		if r.Shows == nil {
-			suite.Checks = append(suite.Checks, s.newCheck(&testCase{route: r, isStrict: true}))
-		}
-		if r.Access != anybody {
-			suite.Checks = append(suite.Checks, s.newCheck(&testCase{route: r, class: byCaller}))
-		}
+	areas := description.Load().Areas
+	for _, a := range areas {
+		suite.Scenarios = append(suite.Scenarios, s.scenario(a, false))
 	}
 
 	suite.Scenarios = append(suite.Scenarios, s.restartScenario())
+	suite.Scenarios = append(suite.Scenarios, s.logScenarios()...)
+	// Destructive scenarios run in the order of their suites. Names spoil a server for good, so they come last.
+	for _, a := range slices.Backward(areas) {
+		suite.Scenarios = append(suite.Scenarios, s.scenario(a, true))
+	}
+
+	for _, r := range description.Load().Routes {
+		for _, example := range examplesOf(r) {
+			suite.Checks = append(suite.Checks, s.newCheck(example))
+		}
+	}
 	for _, item := range s.storedItems() {
 		suite.Checks = append(suite.Checks, s.restartCheck(item))
 	}
+	suite.Checks = append(suite.Checks, s.manyConfigsCheck())
+	suite.Checks = append(suite.Checks, s.logChecks()...)
 	return suite
+}
+
+// examplesOf returns a case without data for each check of a route.
+func examplesOf(r *description.Route) []*testCase {
+	if r.ChangesServer {
+		return []*testCase{{route: r, isHarmful: true}}
+	}
+
+	examples := []*testCase{{route: r}}
+	if r.Shows == nil {
+		examples = append(examples, &testCase{route: r, isStrict: true})
+	}
+	if r.Access != anybody {
+		examples = append(examples, &testCase{route: r, class: byCaller})
+	}
+
+	namesItem := func(key string) bool { return r.Area.Parameters[key].NamesItem() }
+	if r.IsWrite() && slices.ContainsFunc(r.Parameters, namesItem) {
+		examples = append(examples, &testCase{route: r, isHarmful: true})
+	}
+	return examples
+}
+
+func (s *Sweep) scenario(a *description.Area, isHarmful bool) engine.Scenario[*fixtures.Target] {
+	id := scenarioOf(a.Name, isHarmful)
+	scenario := engine.Scenario[*fixtures.Target]{
+		ID: id, Class: engine.Shared, Duration: plannedTime, Waiting: s.timeLimit(),
+		Description: fmt.Sprintf("Each route of the area %s gets a fixed list of cases. Those that differ from Nacos are repeated.", a.Name),
+		Run: func(ctx context.Context, target *fixtures.Target, rec *engine.Recorder) error {
+			return s.newRun(target).record(ctx, s.selected[id], rec)
+		},
+	}
+
+	if isHarmful {
+		scenario.Class = engine.Destructive
+		scenario.Last = true
+		scenario.Duration = 10 * time.Second
+		scenario.Description = fmt.Sprintf("The routes of the area %s get the cases that can spoil a server, such as blank names.", a.Name)
+	}
+	return scenario
 }
 
 // record sends the cases that the server can get, and writes an event for each attempt.
 func (r *run) record(ctx context.Context, cases []*testCase, rec *engine.Recorder) error {
 	defer r.closeClients()
-	ctx, cancel := context.WithTimeout(ctx, timeLimit)
+	ctx, cancel := context.WithTimeout(ctx, r.timeLimit())
 	defer cancel()
 
 	if r.lacksAdministrator(ctx) {
 		return engine.NotApplicable("the sweep needs an administrator: name one with --user")
 	}
 
+	cases = r.casesToSend(ctx, cases)
+	planned := map[string]int{}
+	for _, c := range cases {
+		if r.isJudged(c) {
+			planned[c.check()]++
+		}
+	}
+	rec.Fact(plannedEvent, planned)
+	rec.Fact(subjectEvent, r.Subject)
+
+	record := func(c *testCase, a *attempt) { a.writeEvents(c, rec) }
+	if !r.keepsAnswers() {
+		r.repeatSuspects(ctx, r.round(ctx, cases, false, record), record)
+		return nil
+	}
+
+	k := &keeper{run: r, record: record, count: func(_ *testCase, a *attempt) { a.writeCount(rec) }, tries: map[*testCase][]try{}}
+	k.sendAll(ctx, cases)
+	if r.Baseline != nil {
+		comparisons := k.comparisons(cases)
+		for _, check := range slices.Sorted(maps.Keys(comparisons)) {
+			rec.Fact(comparedEvent(check), comparisons[check])
+		}
+	}
+	return nil
+}
+
+func (s *Sweep) isJudged(c *testCase) bool { return len(s.recorded[c.id()]) > 0 }
+
+// casesToSend returns the cases that the server can get. The ordinary requests come first, so that a slow server gets at least those.
+func (r *run) casesToSend(ctx context.Context, cases []*testCase) []*testCase {
 	var protected map[string]bool
 	if slices.ContainsFunc(cases, func(c *testCase) bool { return c.class == byCaller }) {
 		protected = r.protectedAPIs(ctx)
 	}
 
-	var sent []*testCase
-	planned := map[string]int{}
-	for _, c := range cases {
+	cases = slices.DeleteFunc(slices.Clone(cases), func(c *testCase) bool {
 		isOpen := c.class == byCaller && !protected[c.route.AuthSwitch()]
-		if !isOpen && r.obstacleTo(c) == "" && !r.lacksFeatureOf(c) {
-			sent = append(sent, c)
-			planned[c.check()]++
+		return isOpen || r.obstacleTo(c) != "" || r.lacksFeatureOf(c)
+	})
+	slices.SortStableFunc(cases, func(a, b *testCase) int { return cmp.Compare(a.rank(), b.rank()) })
+	return cases
+}
+
+// rank is smaller for the cases that matter more.
+func (c *testCase) rank() int {
+	switch {
+	case c.name == ordinaryCase:
+		return 0
+	case c.isKnown:
+		return 1
+	}
+	return 2
+}
+
+// writeEvents records an attempt.
+func (a *attempt) writeEvents(c *testCase, rec *engine.Recorder) {
+	if !a.isJudged(c) {
+		a.writeCount(rec)
+		return
+	}
+
+	// The exchanges of all cases would make the log ten times as large.
+	_, isCompared := a.inBaseline(c)
+	if a.isLost || (a.isPatient && !isCompared && a.differs(c)) {
+		for _, x := range a.exchanges {
+			rec.Record(reports.KindRequest, c.exchangesEvent(), x.sent, x.received, x.data)
 		}
 	}
-	rec.Fact(plannedEvent, planned)
 
-	r.sendAll(ctx, sent, func(c *testCase, a *attempt) {
-		// The exchanges of all cases would make the log ten times as large.
-		if a.isPatient && a.differs(c) {
-			for _, x := range a.exchanges {
-				rec.Record(reports.KindRequest, c.exchangesEvent(), x.sent, x.received, x.data)
-			}
-		}
-
-		observed := a.observed
-		if !c.isStrict {
-			observed.Wording = wording{}
-		}
-		rec.Fact(c.check(), attemptEvent{Case: c.name, Observed: observed, IsSlow: a.isSlow, Requests: len(a.exchanges)})
+	observed := a.observed
+	if !c.isStrict {
+		observed.Wording.Text = ""
+	}
+	rec.Fact(c.check(), attemptEvent{
+		Case: c.name, Observed: observed, IsSlow: a.isSlow, IsLost: a.isLost, Requests: len(a.exchanges),
+		HasBaseline: a.Baseline != nil && c.hasWholeAnswers(), IsCompared: isCompared, HasChanged: isCompared && a.differs(c),
 	})
-	return nil
+}
+
+// writeCount records an attempt that no check evaluates, for the load of the run.
+func (a *attempt) writeCount(rec *engine.Recorder) {
+	rec.Fact("further attempt", struct {
+		Requests int `json:"requests"`
+	}{len(a.exchanges)})
 }
 
 // lacksAdministrator reports whether the server forbids the user of the run to look for an account.
 func (r *run) lacksAdministrator(ctx context.Context) bool {
 	search := r.steps["search-users"].Request(description.Variables{"id": r.space})
 	return api.HTTPAnswer(r.target.HTTPOptions().Send(ctx, search.HTTP(), client.RequestTimeout)).IsForbidden()
+}
+
+// OptionsOf returns the options for the checks of a recorded run. They exclude nothing.
+func OptionsOf(log *reports.Log) Options {
+	return Options{Subject: Subject{Release: log.Header.Line}, HasConsole: true, HasLog: true, MayLeaveData: true, Answers: baseline.New()}
 }

@@ -3,10 +3,10 @@ package sweep
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -18,6 +18,13 @@ type observation struct {
 	Answer  view    `json:"answer"`
 	Wording wording `json:"wording,omitzero"`
 	Reads   []view  `json:"reads,omitempty"`
+	// Before has what the reads show without the write. Recordings lack it.
+	Before []view `json:"before,omitempty"`
+}
+
+// isUnchanged reports whether the reads show the same as without the write.
+func (o observation) isUnchanged() bool {
+	return len(o.Before) > 0 && slices.EqualFunc(o.Before, o.Reads, view.showsSameData)
 }
 
 // difference is why a server fails a case.
@@ -26,6 +33,18 @@ type difference struct {
 	claim, proof string
 	// cause is the same for the differences that are probably one finding.
 	cause reports.Deviation
+	// isSerious is true for what no build does on purpose.
+	isSerious bool
+}
+
+func (d *difference) serious() *difference {
+	d.isSerious = true
+	return d
+}
+
+// fails reports whether a difference is a failure, and not only a warning.
+func (c *testCase) fails(d *difference) bool {
+	return d != nil && (c.binding == allDifferences || (c.binding == seriousDifferences && d.isSerious))
 }
 
 // notShown is the claim about a read that lacks an item.
@@ -43,28 +62,52 @@ func (c *testCase) difference(found observation, recorded []observation) (d *dif
 	return d
 }
 
-// differenceFrom applies the rules of the classes.
+// differenceFrom returns nil if the observation fits a recorded one.
 func (c *testCase) differenceFrom(found, nacos observation) *difference {
+	d := c.differenceByClass(found, nacos)
+	if d == nil {
+		return nil
+	}
+
+	isNewServerError := found.Wording.isServerError() && !nacos.Wording.isServerError() && found.Answer.Outcome != noRoute
+	isLostWrite := found.Answer.Outcome == accepted && nacos.Answer.Outcome == accepted && found.isUnchanged()
+	d.isSerious = d.isSerious || isNewServerError || isLostWrite || found.Answer.Outcome == unanswered
+	return d
+}
+
+// differenceByClass applies the rules of the classes.
+func (c *testCase) differenceByClass(found, nacos observation) *difference {
 	isAccepted := found.Answer.Outcome == accepted
 	nacosAccepts := nacos.Answer.Outcome == accepted
 
 	switch {
+	// Every case needs its data, and an answer.
 	case found.Blocked != "":
 		return blockedAt(found.Blocked, found.Answer.Outcome)
 	case found.Answer.Outcome == unanswered:
 		return c.wrongOutcome(found, nacos)
 	case found.Answer.Outcome == noRoute && c.name == ordinaryCase:
 		return c.wrongOutcome(found, nacos)
+
+	// These cases have one subject each, so no later rule is for them.
 	case c.isStrict && isAccepted != nacosAccepts:
 		return c.wrongOutcome(found, nacos)
 	case c.isStrict:
 		return c.wrongWording(found.Wording, nacos.Wording)
-	case c.class == malformed || c.isExempt:
-		return nil
 	case c.class == byCaller:
 		return c.wrongPermission(found, nacos)
+
+	// This rule comes before the next one, because it also holds for cases that only need an answer.
+	case found.Wording.isServerError() && nacos.Wording.isClientError() && found.Answer.Outcome != noRoute:
+		return c.serverError(found.Wording, nacos.Wording)
+	case c.class == malformed || c.isExempt:
+		return nil
 	case c.class == racing:
 		return c.wrongEffect(found, nacos)
+
+	// The later rules allow some refusals, but none with an effect that Nacos lacks.
+	case !isAccepted && c.hasEffect(found, nacos) && (nacosAccepts || c.wrongEffect(found, nacos) != nil):
+		return effectOfRefusal(c.route, found.Answer.Outcome)
 	case c.class == missing && c.route.IsWrite() && isAccepted != nacosAccepts:
 		return c.wrongEffect(found, nacos) // a write that changes nothing may fail or succeed
 	case isAccepted && !nacosAccepts:
@@ -77,6 +120,28 @@ func (c *testCase) differenceFrom(found, nacos observation) *difference {
 		return nil
 	}
 	return cmp.Or(wrongFacts(c.route, found.Answer, nacos.Answer), c.wrongEffect(found, nacos))
+}
+
+// hasEffect reports whether the reads show a change. Accounts also change when the server reloads them, so for accounts the reads must
+// show the same as after a write that has worked.
+func (c *testCase) hasEffect(found, written observation) bool {
+	if len(found.Before) == 0 || found.isUnchanged() {
+		return false
+	}
+
+	awaitsReload := slices.ContainsFunc(c.reads, func(s step) bool { return s.wait == reload })
+	return !awaitsReload || (written.Answer.Outcome == accepted && c.wrongEffect(found, written) == nil)
+}
+
+func effectOfRefusal(r *description.Route, result compare.Outcome) *difference {
+	return wrongData(r, fmt.Sprintf("is %s, but has an effect", result), "later reads show a change").serious()
+}
+
+// serverError has one cause for all routes, because one handler of exceptions usually answers them.
+func (c *testCase) serverError(found, nacos wording) *difference {
+	d := wrongData(c.route, "gets a server error", fmt.Sprintf("the status is %d, and on Nacos %d", found.status(), nacos.status()))
+	d.cause.Text = "Mistakes of clients get a server error"
+	return d
 }
 
 // wronglyAccepted is for a request that only Nacos refuses.
@@ -117,19 +182,7 @@ func (c *testCase) wronglyRefused(found, nacos observation) *difference {
 	return c.wrongOutcome(found, nacos)
 }
 
-// hasData reports whether a view shows an item, and does not only repeat the request.
-func (v view) hasData() bool {
-	for path, value := range v.Facts {
-		if isEntry(path) || (value != "" && slices.Contains(stored, propertyOf(path))) {
-			return true
-		}
-	}
-	return false
-}
-
-func propertyOf(path string) string { return path[strings.LastIndex(path, ".")+1:] }
-
-func blockedAt(route string, result outcome) *difference {
+func blockedAt(route string, result compare.Outcome) *difference {
 	d := &difference{
 		claim: "could not be sent",
 		proof: fmt.Sprintf("%s, which creates its data, is %s", route, result),
@@ -156,6 +209,7 @@ func (c *testCase) wrongOutcome(found, nacos observation) *difference {
 		d.cause.Text = fmt.Sprintf("Requests %s are %s", c.name, result)
 	case result == refused && !c.route.IsWrite() && nacos.Answer.hasData(): // the writes that the read should show fail too
 		d.cause.Text = c.route.Title() + " " + notShown
+		d.isSerious = c.class == exact
 	default:
 		d.cause.Text = fmt.Sprintf("%s is %s", c.route.Title(), result)
 	}
@@ -181,6 +235,7 @@ func (c *testCase) wrongEffect(found, nacos observation) *difference {
 			d = wrongData(r, "shows data that should not exist", "it shows the item, and on Nacos nothing")
 		default:
 			d = wrongData(r, notShown, "it shows nothing, and on Nacos the item")
+			d.isSerious = found.Answer.Outcome == accepted && c.class == exact
 		}
 
 		if d != nil {
@@ -194,27 +249,18 @@ func (c *testCase) wrongEffect(found, nacos observation) *difference {
 
 // wrongFacts compares two answers. Properties that only the server has do not count, but further entries of a list do.
 func wrongFacts(r *description.Route, found, nacos view) *difference {
-	if maps.Equal(found.Facts, nacos.Facts) {
-		return nil
-	}
-	expectedPaths := slices.Sorted(maps.Keys(nacos.Facts))
+	for _, d := range compare.Differences(found.Facts, nacos.Facts) {
+		name := compare.PropertyOf(d.Path)
 
-	for _, path := range slices.Concat(expectedPaths, slices.Sorted(maps.Keys(found.Facts))) {
-		if !isEntry(path) || found.Facts[path] == nacos.Facts[path] || !nacos.mayList(path) {
-			continue
-		}
-		copies, expected := cmp.Or(found.Facts[path], "0"), cmp.Or(nacos.Facts[path], "0")
-		return wrongData(r, "lists other entries", fmt.Sprintf("the number of entries %s is %s, and on Nacos %s", path, copies, expected))
-	}
-
-	for _, path := range expectedPaths {
-		value, exists := found.Facts[path]
-		switch expected := nacos.Facts[path]; {
-		case value == expected || (expected == "" && !isEmptyOnPurpose(path)):
-		case !exists:
-			return wrongData(r, "lacks "+propertyOf(path), fmt.Sprintf("%s is missing, and on Nacos %q", path, expected))
+		switch {
+		case d.Kind == compare.OtherEntries && nacos.mayList(d.Path):
+			return wrongData(r, "lists other entries", fmt.Sprintf("the number of entries %s is %s, and on Nacos %s", d.Path, d.Found, d.Expected))
+		case d.Kind == compare.OtherEntries || d.Kind == compare.Added:
+		case d.Found == d.Expected || (d.Expected == "" && !isEmptyOnPurpose(d.Path)):
+		case d.Kind == compare.Missing:
+			return wrongData(r, "lacks "+name, fmt.Sprintf("%s is missing, and on Nacos %q", d.Path, d.Expected))
 		default:
-			return wrongData(r, "shows another value of "+propertyOf(path), fmt.Sprintf("%s is %q, and on Nacos %q", path, value, expected))
+			return wrongData(r, "shows another value of "+name, fmt.Sprintf("%s is %q, and on Nacos %q", d.Path, d.Found, d.Expected))
 		}
 	}
 	return nil
@@ -222,13 +268,13 @@ func wrongFacts(r *description.Route, found, nacos view) *difference {
 
 // mayList reports whether an entry belongs to a list that the view has. Other lists are additions of the server.
 func (v view) mayList(entry string) bool {
-	_, hasList := v.Facts[entry[:strings.LastIndex(entry, "[")]]
+	_, hasList := v.Facts[compare.ListOf(entry)]
 	return hasList || v.Facts[entry] != ""
 }
 
 // isEmptyOnPurpose is false for a property of a list, because Nacos leaves many empty there that a server may fill.
 func isEmptyOnPurpose(path string) bool {
-	return !strings.Contains(path, "[") || propertyOf(path) == "metadata"
+	return !strings.Contains(path, "[") || compare.PropertyOf(path) == "metadata"
 }
 
 func wrongData(r *description.Route, claim, proof string) *difference {

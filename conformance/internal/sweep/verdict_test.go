@@ -5,15 +5,24 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 func TestWhichWritesFail(t *testing.T) {
-	wrote := func(result outcome, weight string) observation {
+	wrote := func(result compare.Outcome, weight string) observation {
 		return observation{Answer: view{Outcome: result}, Reads: []view{{accepted, map[string]string{"weight": weight}}}}
 	}
 	changed, ignored, kept := wrote(accepted, "3"), wrote(accepted, "2"), wrote(refused, "2")
 	l := newLine("2.5")
+
+	withStatus := func(status int) observation {
+		o := kept
+		o.Wording.Status = status
+		return o
+	}
+	refusedButDone := wrote(refused, "3")
+	refusedButDone.Before = kept.Reads
 
 	for name, test := range map[string]struct {
 		class        class
@@ -32,6 +41,12 @@ func TestWhichWritesFail(t *testing.T) {
 		"a malformed value gets no answer":    {malformed, wrote(unanswered, "2"), kept, true},
 		"a write of nothing is acknowledged":  {missing, ignored, kept, false},
 		"a write of nothing has an effect":    {missing, changed, kept, true},
+		"a client error is a server error":    {malformed, withStatus(500), withStatus(400), true},
+		"a client error is another one":       {malformed, withStatus(404), withStatus(400), false},
+		"Nacos has a server error too":        {malformed, withStatus(503), withStatus(500), false},
+		"a refused invalid value is stored":   {invalid, refusedButDone, kept, true},
+		"a refused unusual value is stored":   {unusual, refusedButDone, changed, true},
+		"Nacos stores what it refuses too":    {invalid, refusedButDone, wrote(refused, "3"), false},
 		"a conflicting write is acknowledged": {exact, ignored, kept, true},
 	} {
 		c := l.cases(l.steps["update"])[0]

@@ -7,11 +7,12 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// wording is how a server refuses a request or acknowledges a write. Only the strict tier compares it.
+// wording is how a server refuses a request or acknowledges a write. Only the strict tier compares more than the class of its status.
 type wording struct {
 	// Status is 0 over gRPC.
 	Status int    `json:"status,omitempty"`
@@ -23,19 +24,21 @@ type wording struct {
 var longNumber = regexp.MustCompile(`\d{11,}`)
 
 // wording returns the zero value for a successful read.
-func (v viewer) wording(a api.Answer, result outcome) wording {
-	const longestText = 200
+func (v viewer) wording(a api.Answer, result compare.Outcome) wording {
 	if result == accepted && !v.route.IsWrite() {
 		return wording{}
 	}
+	return wordingOf(a.Status, compare.Decode(v.names.Replace(a.Body)))
+}
 
-	body := decode(v.names.Replace(a.Body))
+func wordingOf(status int, body map[string]any) wording {
+	const longestText = 200
 	code, _ := body["code"].(float64)
 	errorCode, _ := body["errorCode"].(float64)
 
-	text := fmt.Sprint(scalar(body["message"]), " ", scalar(body[wholeBody]))
+	text := fmt.Sprint(scalar(body["message"]), " ", scalar(body[compare.WholeBody]))
 	text = longNumber.ReplaceAllString(strings.TrimSpace(text), "{number}")
-	return wording{Status: a.Status, Code: int(cmp.Or(code, errorCode)), Text: plaintext.Cut(text, longestText)}
+	return wording{Status: status, Code: int(cmp.Or(code, errorCode)), Text: plaintext.Cut(text, longestText)}
 }
 
 // scalar returns "" for all values but texts and booleans.
@@ -50,6 +53,16 @@ func scalar(value any) any {
 // fromJava matches the texts that the JVM, a framework or a database has written, which change with their versions.
 var fromJava = regexp.MustCompile(`(?i)exception|java\.|com\.alibaba|org\.spring|SQL|JSON|<html|<!doctype|` +
 	`For input string|empty String|Failed to convert|near index|(from|to)Index`)
+
+// status returns the HTTP status, or the error code of gRPC.
+func (w wording) status() int { return cmp.Or(w.Status, w.Code) }
+
+func (w wording) isServerError() bool { return w.status()/100 == 5 }
+
+// isClientError is false for a missing permission, because a server without authentication goes on with such a request.
+func (w wording) isClientError() bool {
+	return w.status()/100 == 4 && w.status() != http.StatusUnauthorized && w.status() != http.StatusForbidden
+}
 
 // isDeliberate reports whether Nacos itself has chosen the wording.
 func (w wording) isDeliberate() bool {

@@ -32,6 +32,8 @@ type Settings struct {
 	Keys           launch.Keys
 	// UnderLoad chooses the JVM options for a load test.
 	UnderLoad bool
+	// Starting is called with the number and the home directory of a node before it starts. It may be nil.
+	Starting func(node int, home string)
 }
 
 // Program returns the program of the nodes, and a description for reports.
@@ -46,6 +48,9 @@ func (d *Distribution) Program(ctx context.Context, s Settings) (*process.Progra
 		Command: func(p process.Place) (supervisor.Command, error) {
 			if err := d.writeHome(p, s); err != nil {
 				return supervisor.Command{}, fmt.Errorf("write the configuration of node %d: %w", p.Node, err)
+			}
+			if s.Starting != nil {
+				s.Starting(p.Node, p.Home)
 			}
 			return supervisor.Command{Args: d.args(j, p, s), Dir: p.Home}, nil
 		},

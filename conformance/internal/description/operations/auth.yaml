@@ -44,27 +44,41 @@ states:
     - create-permission heldRole=tck-writer-{id} resource=tck-sweep_{space}:*:* action=rw
     - create-permission heldRole=tck-reader-{id} resource=tck-sweep_{space}:*:* action=r
     - create-permission heldRole=tck-stranger-{id} resource=tck-sweep-{space}:*:* action=rw
+    - create-user username={holder}
+    - create-role role={heldRole}
+    - create-namespace namespace=tck-sweep_{space}
     - reload
+
+changes:
+  an update: [set-password, "delete-permission heldRole=tck-r_{id}", reload]
+  a deletion and a new creation: [delete-user, "create-user password={secret}-new", reload]
 
 operations:
   - name: create-user
     access: admin
-    routes: {v1: POST /v1/auth/users, v3: POST /v3/auth/user}
+    routes: {v1: POST /v1/auth/users, v1-short: POST /v1/auth, v3: POST /v3/auth/user}
     parameters: [username, password]
     reads: [reload, list-users, login]
     undo: [delete-user]
     cases:
       again: {given: user, with: "password={secret}-new"}
+      of the administrator: {with: "username={admin}", reads: [list-users], builtIn: true, noUndo: true}
+  # The server has an administrator, so it must refuse the request.
+  - name: create-administrator
+    access: anybody
+    routes: {v1: POST /v1/auth/users/admin, v1-short: POST /v1/auth/admin, v3: POST /v3/auth/user/admin}
+    parameters: [password]
+    changesServer: true
   - name: delete-user
     access: admin
     item: user
-    routes: {v1: DELETE /v1/auth/users, v3: DELETE /v3/auth/user}
+    routes: {v1: DELETE /v1/auth/users, v1-short: DELETE /v1/auth, v3: DELETE /v3/auth/user}
     parameters: [username]
     given: user
     reads: [list-users]
   - name: set-password
     access: admin
-    routes: {v1: PUT /v1/auth/users, v3: PUT /v3/auth/user}
+    routes: {v1: PUT /v1/auth/users, v1-short: PUT /v1/auth, v3: PUT /v3/auth/user}
     parameters: [username, newPassword]
     given: user
     reads: [reload, login, "login triedPassword={newPassword}"]
@@ -78,6 +92,9 @@ operations:
     undo: [delete-role]
     cases:
       for an unknown user: {with: "holder=tck-u_{id}"}
+      of the administrators: {given: user, with: "role=ROLE_ADMIN holder=tck-u_{id}", builtIn: true}
+      for the administrator: {with: "holder={admin}", builtIn: true}
+      that the administrator has: {with: "role=ROLE_ADMIN holder={admin}", builtIn: true, noUndo: true}
   - name: delete-role
     access: admin
     item: role
@@ -89,6 +106,7 @@ operations:
     cases:
       of all users: {with: holder=<absent>}
       of another user: {with: "holder=tck-u_{id}"}
+      of the administrators: {with: role=ROLE_ADMIN, builtIn: true}
   - name: create-permission
     access: admin
     routes: {v1: POST /v1/auth/permissions, v3: POST /v3/auth/permission}
@@ -98,6 +116,7 @@ operations:
     undo: [delete-permission]
     cases:
       for an unknown role: {with: "heldRole=tck-r_{id}"}
+      for the administrators: {with: heldRole=ROLE_ADMIN, builtIn: true}
   - name: delete-permission
     access: admin
     item: permission
@@ -124,14 +143,14 @@ operations:
       with a byte after a password of 72: {with: "username=tck-u-{id} password=<73>"}
   - name: list-users
     access: admin
-    routes: {v1: GET /v1/auth/users, v3: GET /v3/auth/user/list}
+    routes: {v1: GET /v1/auth/users, v1-short: GET /v1/auth, v3: GET /v3/auth/user/list}
     parameters: [search, userFilter, pageNo, pageSize]
     pairs: [search, userFilter]
     given: twins
     showsOthers: true
   - name: search-users
     access: admin
-    routes: {v1: GET /v1/auth/users/search, v3: GET /v3/auth/user/search}
+    routes: {v1: GET /v1/auth/users/search, v1-short: GET /v1/auth/search, v3: GET /v3/auth/user/search}
     parameters: [userFilter]
     given: twins
     showsOthers: true

@@ -1,4 +1,5 @@
 inDatabase: true
+defaultNamespace: ""
 
 parameters:
   namespace: {as: {all: namespaceId, v1: tenant, grpc: tenant}, kind: name, names: true, ordinary: "tck-sweep_{space}", limit: 64, default: true}
@@ -21,10 +22,19 @@ parameters:
   srcUser: {as: {v1: src_user, grpc: additionMap.src_user}, unusual: ["tck-author-{id}"]}
   importer: {as: {all: src_user, console: srcUser}, unusual: ["tck-author-{id}"]}
   encryptedDataKey: {as: {grpc: additionMap.encryptedDataKey}, unusual: ["tck-key-{id}"]}
-  casMd5: {as: {all: "header:casMd5", grpc: casMd5}, unusual: [""]}
+  casMd5: {as: {all: "header:casMd5", grpc: casMd5}, valid: ["{md5}", "0"], unusual: [""]}
   betaIps: {as: {all: "header:betaIps", grpc: additionMap.betaIps}, ordinary: 127.1.0.2, valid: ["127.1.0.2,127.1.0.3"]}
   tag: {as: {grpc: additionMap.tag}, names: true, ordinary: blue, limit: 16}
   readTag: {as: {all: tag}, ordinary: "{tag}", malformed: [unknown, "a b"]}
+  # What a client says about itself decides which release it gets, and who the author is.
+  clientTag: {as: {all: "header:Vipserver-Tag", grpc: "label:Vipserver-Tag"}, valid: [blue, other]}
+  requestTag: {as: {all: "", grpc: "header:Vipserver-Tag"}, valid: [blue, other]}
+  askedTag: {as: {all: tag}, valid: [blue]}
+  region: {as: {all: "", grpc: "label:app_region"}, valid: [hz, sh]}
+  realIP: {as: {all: "header:X-Real-IP", grpc: ""}, valid: ["{address}"]}
+  forwardedFor: {as: {all: "header:X-Forwarded-For", grpc: ""}, valid: ["{address}, 127.1.0.3", 127.1.0.3]}
+  clientApp: {as: {all: "header:Client-AppName", grpc: "label:AppName"}, valid: [tck-app]}
+  notify: {as: {all: "header:notify"}, valid: ["true"]}
   grayName: {kind: name, names: true, ordinary: blue}
   grayRuleExp: {kind: word, ordinary: region=hz, valid: [region=sh], malformed: [<absent>]}
   grayMatchRuleExp: {valid: [region=bj, ""]}
@@ -75,6 +85,7 @@ parameters:
   aggregation: {as: {v1: ""}, kind: boolean}
   quota: {kind: number, ordinary: "7", valid: [<absent>]}
   maxSize: {ordinary: "70000", valid: [<absent>]}
+  sql: {ordinary: "select * from tck_none", valid: ["select count(*) from config_info where 1 = 0", "delete from tck_none"]}
   pageNo: {kind: number, pages: true, ordinary: "1", valid: ["2"], malformed: [<absent>]}
   pageSize: {kind: number, pages: true, ordinary: "100", valid: ["2", "1"], malformed: [<absent>, "501"]}
 
@@ -84,6 +95,7 @@ states:
   identified: [*old, get-config-details]
   copied: [*old, get-config-details, "publish dataId={copy}"]
   beta: [*old, publish-beta content=beta betaIps=127.1.0.9]
+  ownBeta: [*old, "publish-beta content=beta betaIps={address}"]
   deleted: [*old, delete-config]
   tagged: [*old, publish-tagged]
   gray: [*old, publish-gray]
@@ -104,6 +116,11 @@ states:
   # In SQL, the _ of the ordinary names matches these names too.
   lookalikes: [*old, "publish dataId=tck-c-{id}", "publish group=tck-g-{id}", "publish namespace=tck-sweep-{space}"]
 
+changes:
+  an update: [get-config, publish content=changed type=text desc=changed appName=changed tags=changed]
+  a deletion: [get-config, delete-config]
+  a deletion and a new creation: [get-config, delete-config, pause, publish content=again desc=<absent> tags=<absent>, get-config-details]
+
 operations:
   - name: publish
     access: write
@@ -113,7 +130,7 @@ operations:
       v3: POST /v3/admin/cs/config
       console: POST /v3/console/cs/config
       grpc: ConfigPublishRequest
-    parameters: [namespace, group, dataId, content, type, desc, appName, tags, use, effect, schema, srcUser, encryptedDataKey, casMd5]
+    parameters: [namespace, group, dataId, content, type, desc, appName, tags, use, effect, schema, srcUser, encryptedDataKey, casMd5, clientApp, forwardedFor]
     pairs: [type, desc, appName, tags]
     reads: &configReads [get-config, get-config-details]
     undo: [delete-config]
@@ -124,6 +141,9 @@ operations:
       with the current checksum: {given: config, with: "casMd5={md5}"}
       with an outdated checksum: {given: config, with: casMd5=0, over: http}
       beside a beta: {given: beta}
+      beside a tag: {given: tagged, reads: [get-config, get-config-details, get-tagged]}
+      after a deletion: {given: deleted, reads: [get-config, get-config-details, list-history]}
+      again, with its history: {given: config, reads: [get-config-details, list-history]}
   - name: delete-config
     access: write
     item: stored-config # without reads, because the cache of a busy server can lack what is stored
@@ -138,6 +158,7 @@ operations:
     reads: *configReads
     cases:
       of a similar name: {with: "dataId=tck-c-{id}", reads: ["get-config dataId=tck-c_{id}"]}
+      with a beta: {given: beta, reads: [get-config, get-beta, list-history]}
   - name: delete-config-by-id
     access: write
     routes:
@@ -147,6 +168,8 @@ operations:
     parameters: [ids]
     given: identified
     reads: *configReads
+    cases:
+      with its history: {reads: [get-config, list-history]}
   - name: describe-config
     access: write
     routes: {v3: PUT /v3/admin/cs/config/metadata}
@@ -164,6 +187,8 @@ operations:
     cases:
       again: {given: beta}
       with an outdated checksum: {given: beta, with: casMd5=0, lasts: true}
+      with the current checksum: {given: beta, with: casMd5=987bcab01b929eb2c07877b224215c92}
+      with its history: {reads: [get-beta, list-history]}
   - name: delete-beta
     access: write
     item: beta
@@ -171,14 +196,19 @@ operations:
     parameters: *config
     given: beta
     reads: *betaReads
+    cases:
+      with its history: {reads: [get-beta, list-history]}
   - name: publish-tagged
     access: write
     routes: *publish
-    parameters: [namespace, group, dataId, content, tag]
+    parameters: [namespace, group, dataId, content, tag, casMd5]
     given: config
     reads: &tagReads [get-config, get-tagged]
     undo: [delete-config, delete-tagged]
     lasts: true
+    cases:
+      with the current checksum: {given: tagged, with: "content=changed casMd5=b1e9959fc2f1a2b781483ca57d9ff479"}
+      with an outdated checksum: {given: tagged, with: content=changed casMd5=0}
   - name: delete-tagged
     access: write
     routes: {v1-client: "DELETE /v1/cs/configs?tag={tag}", v2: "DELETE /v2/cs/config?tag={tag}", v3: "DELETE /v3/admin/cs/config?tag={tag}", grpc: "ConfigRemoveRequest?tag={tag}"}
@@ -228,11 +258,14 @@ operations:
   - name: listen
     access: read
     routes: {grpc: "ConfigBatchListenRequest?listen=true"}
-    parameters: [listened]
+    parameters: [listened, clientTag, requestTag, region, clientApp]
     given: config
     reads: [list-listeners]
     cases: &outdated
       with an outdated checksum: {with: md5=0}
+      beside a beta for this client: {given: ownBeta}
+      beside a tag: {given: tagged}
+      beside a gray release: {given: gray}
   - name: stop-listening
     access: read
     routes: {grpc: "ConfigBatchListenRequest?listen=false"}
@@ -256,8 +289,13 @@ operations:
   - name: get-config
     access: read
     routes: {v1-client: GET /v1/cs/configs, v2: GET /v2/cs/config, v3-client: GET /v3/client/cs/config, grpc: ConfigQueryRequest}
-    parameters: *config
+    parameters: [namespace, group, dataId, askedTag, clientTag, requestTag, region, realIP, forwardedFor, clientApp, notify]
     given: twins
+    cases:
+      beside a beta for other clients: {given: beta}
+      beside a beta for this client: {given: ownBeta}
+      beside a tag: {given: tagged}
+      beside a gray release: {given: gray}
   - name: get-config-details
     access: read
     routes: {v1: "GET /v1/cs/configs?show=all", v1-catalog: GET /v1/cs/configs/catalog, v3: GET /v3/admin/cs/config, console: GET /v3/console/cs/config}
@@ -282,8 +320,13 @@ operations:
   - name: poll
     access: read
     routes: {v1-client: "POST /v1/cs/configs/listener?header:Long-Pulling-Timeout=30000&header:Long-Pulling-Timeout-No-Hangup=true&Listening-Configs=tck-none\x02{group}\x020\x02{namespace}\x01{polled}"}
+    parameters: [clientTag, realIP]
     given: twins
     cases: *outdated
+  - name: watch-configs
+    access: read
+    routes: {grpc: "ConfigFuzzyWatchRequest?watchType=WATCH&initializing=true&receivedGroupKeys=[]&groupKeyPattern={namespace}>>{group}>>tck-c*"}
+    given: twins
   - name: poll-briefly
     access: read
     routes: {v1-client: POST /v1/cs/configs/listener}
@@ -333,6 +376,8 @@ operations:
     pairs: [pageNo, pageSize]
     given: history
     ordered: true
+    cases:
+      of a beta: {given: beta}
     yields: {historyId: id}
   - name: get-history
     access: read
@@ -366,6 +411,11 @@ operations:
     routes: {v1: GET /v1/cs/metrics/current, v1-cluster: GET /v1/cs/metrics/cluster, v3: GET /v3/admin/cs/metrics/ip, v3-cluster: GET /v3/admin/cs/metrics/cluster}
     parameters: [ip, namespace, group, dataId]
     given: listened
+  # The statements find no row, and change none.
+  - name: query-database
+    access: admin
+    routes: {v1: GET /v1/cs/ops/derby, v3: GET /v3/admin/cs/ops/derby}
+    parameters: [sql]
   # Nacos adds a row for a quota when it is read.
   - name: get-capacity
     access: admin
@@ -377,6 +427,12 @@ operations:
     routes: {v1: GET /v1/cs/capacity, v3: GET /v3/admin/cs/capacity}
     parameters: [group]
     lasts: true
+  - name: reload-cache
+    access: admin
+    routes: {v1: POST /v1/cs/ops/localCache, v3: POST /v3/admin/cs/ops/localCache}
+    given: config
+    reads: *configReads
+    changesServer: true
 
 races:
   # Nacos can keep the cached file of a beta whose configuration is deleted at the same moment, and each pair adds rows of history.

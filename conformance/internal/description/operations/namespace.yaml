@@ -13,6 +13,11 @@ states:
   similar: [*old, &twin "create-namespace namespace=tck-n-{id} name=tck-twin-{id}"]
   twins: [*old, *twin, "publish namespace=tck-n_{id}"]
 
+changes:
+  an update: [get-namespace, rename-namespace]
+  a deletion: [get-namespace, delete-namespace]
+  a deletion and a new creation: [get-namespace, delete-namespace, create-namespace]
+
 operations:
   - name: create-namespace
     access: admin
@@ -26,6 +31,7 @@ operations:
       with the longest id: {with: namespace=<64>}
       with too long an id: {with: namespace=<129>, invalid: true}
       with a wildcard in the id: {with: namespace=$*, invalid: true}
+      of the default namespace: &default {with: namespace=public, builtIn: true}
   - name: rename-namespace
     access: admin
     routes: {v1: "PUT /v1/console/namespaces?namespace={namespace}", v2: PUT /v2/console/namespace, v3: PUT /v3/admin/core/namespace, console: PUT /v3/console/core/namespace}
@@ -35,6 +41,7 @@ operations:
     undo: [delete-namespace]
     cases: &similar
       beside a similar id: {given: similar, reads: [list-namespaces]}
+      of the default namespace: *default
   - name: delete-namespace
     access: admin
     item: namespace
@@ -48,11 +55,14 @@ operations:
     routes: {v1: "GET /v1/console/namespaces?show=all", v2: GET /v2/console/namespace, v3: GET /v3/admin/core/namespace, console: GET /v3/console/core/namespace}
     parameters: [namespace]
     given: twins
+    cases: &defaultRead
+      of the default namespace: {with: namespace=public}
   - name: check-namespace
     access: admin
     routes: {v1: "GET /v1/console/namespaces?checkNamespaceIdExist=true", v3: GET /v3/admin/core/namespace/check, console: GET /v3/console/core/namespace/exist}
     parameters: [newId]
     given: twins
+    cases: *defaultRead
   - name: list-namespaces
     access: admin
     routes: {v1: GET /v1/console/namespaces, v2: GET /v2/console/namespace/list, v3: GET /v3/admin/core/namespace/list, console: GET /v3/console/core/namespace/list}

@@ -1,3 +1,5 @@
+defaultNamespace: public
+
 parameters:
   namespace: {as: {all: namespaceId, grpc: namespace}, kind: name, names: true, ordinary: "tck-sweep_{space}", limit: 64, valid: [public], default: true}
   group: {as: {all: groupName}, kind: name, names: true, ordinary: "tck-g_{id}", limit: 128, default: true}
@@ -35,6 +37,8 @@ parameters:
     valid: ['{"ip":"{ip}","port":{port},"cluster":"{cluster}","serviceName":"{group}@@{service}","weight":1,"metadata":{"zone":"beat"}}']
     unusual: ['{"ip":"{ip}","port":{port}}']
   agent: {as: {all: "", v1: "header:User-Agent"}, valid: ["Nacos-Java-Client:v1.4.1"], malformed: ["Nacos-Java-Client:v0.9.0", "Nacos-Java-Client:vx"]}
+  app: {as: {all: "header:app"}, valid: [tck-app]}
+  appLabel: {as: {all: "", grpc: "label:AppName"}, valid: [tck-app]}
   isCheck: {as: {all: "", v1: isCheck}, malformed: ["true"]}
   readerIP: {as: {all: "", v1: clientIP}, valid: ["{address}"], malformed: [x]}
   patchedHealth: {as: {all: "", v1: healthy}, valid: ["true"], malformed: [maybe]}
@@ -117,16 +121,25 @@ states:
     - register port=20 namespace=tck-sweep-{space} metadata={lasting}
     - update-service protectThreshold=0.125
 
+changes:
+  an update:
+    - list-instances
+    - update weight=7 metadata={lasting}
+    - update-service protectThreshold=0.25
+  a deletion: [list-instances, deregister]
+  a deletion and a new creation: [list-instances, deregister, pause, "register weight=5 metadata={lasting}"]
+
 operations:
   - name: register
     access: write
     routes:
       v1-client: POST /v1/ns/instance
+      v1-api: POST /v1/ns/api
       v2: POST /v2/ns/instance
       v3-client: POST /v3/client/ns/instance
       v3: POST /v3/admin/ns/instance
       grpc: InstanceRequest?type=registerInstance
-    parameters: [namespace, group, service, cluster, ip, port, ephemeral, weight, healthy, enabled, metadata]
+    parameters: [namespace, group, service, cluster, ip, port, ephemeral, weight, healthy, enabled, metadata, app]
     pairs: [weight, healthy, enabled, metadata]
     reads: &instanceReads ["list-instances clusters={cluster}", get-instance]
     undo: &deregister [delete-service, deregister]
@@ -134,11 +147,14 @@ operations:
       again: {given: instances, over: http}
       persistent: {with: ephemeral=false healthy=false, over: http}
       beside a persistent instance: {given: persistent, with: port=12}
+      after an update by an operator: {given: updated}
+      after a batch: {given: batch}
   - name: deregister
     access: write
     item: instance
     routes:
       v1-client: DELETE /v1/ns/instance
+      v1-api: DELETE /v1/ns/api
       v2: DELETE /v2/ns/instance
       v3-client: DELETE /v3/client/ns/instance
       v3: DELETE /v3/admin/ns/instance
@@ -156,6 +172,7 @@ operations:
     reads: *instanceReads
     cases:
       another connection: {with: connection=b}
+      of a batch: {given: batch, with: port=12}
   - name: register-batch
     access: write
     routes:
@@ -182,7 +199,7 @@ operations:
     reads: *instanceReads
   - name: update
     access: write
-    routes: {v1: PUT /v1/ns/instance, v2: PUT /v2/ns/instance, v3: PUT /v3/admin/ns/instance, console: PUT /v3/console/ns/instance}
+    routes: {v1: PUT /v1/ns/instance, v1-api: PUT /v1/ns/api, v2: PUT /v2/ns/instance, v3: PUT /v3/admin/ns/instance, console: PUT /v3/console/ns/instance}
     parameters: [namespace, group, service, cluster, ip, port, ephemeral, weight, enabled, metadata, agent]
     pairs: [weight, enabled, metadata]
     given: instances
@@ -192,7 +209,7 @@ operations:
       persistent: {given: persistent, with: ephemeral=false}
   - name: update-partly
     access: write
-    routes: {v1: PATCH /v1/ns/instance, v2: "PATCH /v2/ns/instance?serviceName={groupedService}&cluster={cluster}", v3: PUT /v3/admin/ns/instance/partial}
+    routes: {v1: PATCH /v1/ns/instance, v1-api: PATCH /v1/ns/api, v2: "PATCH /v2/ns/instance?serviceName={groupedService}&cluster={cluster}", v3: PUT /v3/admin/ns/instance/partial}
     parameters: [namespace, group, service, cluster, ip, port, weight, enabled, metadata, patchedHealth]
     pairs: [weight, enabled, metadata]
     given: instances
@@ -201,6 +218,7 @@ operations:
     access: write
     routes:
       v1: PUT /v1/ns/instance/metadata/batch
+      v1-api: PUT /v1/ns/api/metadata/batch
       v2: PUT /v2/ns/instance/metadata/batch
       v3: PUT /v3/admin/ns/instance/metadata/batch
     parameters: &batch [namespace, group, service, instances, consistencyType, metadata]
@@ -210,6 +228,7 @@ operations:
     access: write
     routes:
       v1: DELETE /v1/ns/instance/metadata/batch
+      v1-api: DELETE /v1/ns/api/metadata/batch
       v2: DELETE /v2/ns/instance/metadata/batch
       v3: DELETE /v3/admin/ns/instance/metadata/batch
     parameters: *batch
@@ -217,7 +236,7 @@ operations:
     reads: *instanceReads
   - name: beat
     access: write
-    routes: {v1-client: PUT /v1/ns/instance/beat, v2: PUT /v2/ns/instance/beat}
+    routes: {v1-client: PUT /v1/ns/instance/beat, v1-api: PUT /v1/ns/api/beat, v2: PUT /v2/ns/instance/beat}
     parameters: [namespace, groupedService, cluster, ip, port, beat]
     given: instances
     reads: *instanceReads
@@ -243,6 +262,8 @@ operations:
     parameters: [namespace, group, service, cluster, ip, port, healthy]
     given: persistent
     reads: [get-instance]
+    cases:
+      of an ephemeral instance: {given: instances, with: healthy=false}
 
   - name: create-service
     access: write
@@ -281,9 +302,13 @@ operations:
   - name: subscribe
     access: read
     routes: {grpc: "SubscribeServiceRequest?subscribe=true"}
-    parameters: [namespace, group, service, subscribedClusters]
+    parameters: [namespace, group, service, subscribedClusters, app, appLabel]
     given: instances
     reads: [list-subscribers]
+  - name: watch-services
+    access: read
+    routes: {grpc: "NamingFuzzyWatchRequest?watchType=WATCH&initializing=true&receivedGroupKeys=[]&groupKeyPattern={namespace}>>{group}>>tck-s*"}
+    given: twins
   - name: unsubscribe
     access: read
     routes: {grpc: "SubscribeServiceRequest?subscribe=false&clusters="}
@@ -297,16 +322,20 @@ operations:
     access: read
     routes:
       v1-client: GET /v1/ns/instance/list
+      v1-api: GET /v1/ns/api/list
       v2: GET /v2/ns/instance/list
       v3-client: GET /v3/client/ns/instance/list
       v3: GET /v3/admin/ns/instance/list
       grpc: ServiceQueryRequest
-    parameters: [namespace, group, service, clusters, healthyOnly, agent, readerIP, isCheck]
+    parameters: [namespace, group, service, clusters, healthyOnly, agent, readerIP, isCheck, app]
     pairs: [clusters, healthyOnly, agent]
     given: twins
+    cases:
+      of a persistent instance: {given: persistent}
+      of a batch: {given: batch}
   - name: get-instance
     access: read
-    routes: {v1: GET /v1/ns/instance, v2: GET /v2/ns/instance, v3: GET /v3/admin/ns/instance}
+    routes: {v1: GET /v1/ns/instance, v1-api: GET /v1/ns/api, v2: GET /v2/ns/instance, v3: GET /v3/admin/ns/instance}
     parameters: [namespace, group, service, cluster, ip, port]
     given: twins
     cases:
@@ -318,6 +347,7 @@ operations:
     access: read
     routes:
       v1: GET /v1/ns/instance/statuses?key={namespace}##{groupedService}
+      v1-api: GET /v1/ns/api/statuses?key={namespace}##{groupedService}
       v2: GET /v2/ns/instance/statuses/{namespace}%23%23{groupedService}
     given: twins
   - name: list-cluster
@@ -340,6 +370,11 @@ operations:
   - name: describe-service
     access: read
     routes: {v1: GET /v1/ns/catalog/service}
+    parameters: *service
+    given: twins
+  - name: get-response-times
+    access: read
+    routes: {v1: GET /v1/ns/catalog/rt/service}
     parameters: *service
     given: twins
   - name: list-services

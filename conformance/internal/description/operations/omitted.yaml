@@ -1,6 +1,4 @@
 # The routes that the sweep does not send. The first row whose pattern is found in a route gives the reason.
-- routes: ^(HealthCheck|ServerCheck|LockOperation|\w+FuzzyWatch)Request$|^PUT .*/switches$|/reloadClient$
-  reason: time, pushes or the whole server matter, so scenarios test them
 - routes: /ai/|Mcp|Agent|/copilot/|/cmdb/|/plugin
   reason: AI, CMDB and plugins are out of scope
 - routes: ^GET /(legacy)?$|/index.html|/next$|/server/(announcement|guide)$|/auth(/users)?/password$
@@ -13,11 +11,9 @@
   reason: they change the members of the cluster
 - routes: /reloadCurrent$|/smartReloadCluster$
   reason: they disconnect other clients
-- routes: /ops/(derby|data/removal|localCache)
-  reason: they read or replace the whole database or cache
-- routes: /auth.*/admin$
-  reason: they create the administrator
-- routes: /v[12]/ns/ops/|/v1/ns/api|/v1/auth(/search)?$|/catalog/rt/
-  reason: they are older paths of other routes
+- routes: /ops/(derby/import|data/removal)
+  reason: they replace the whole database
+- routes: /v1/ns/api/(allDomNames|clientBeat|srvIPXT)
+  reason: they are for the clients of Nacos 0.x
 - routes: /v2/ns/service/\*$|/v2/core/cluster/nodes
   reason: only Nacos 2.0 and 2.1 have them, and no client uses them

@@ -1,4 +1,4 @@
-# The answers of these operations are about the whole server, so only the presence of some properties is compared.
+# Most of these answers are about the whole server, so recordings have only the presence of some properties.
 parameters:
   onlyStatus: {kind: boolean, ordinary: "false"}
   healthy: {kind: boolean}
@@ -11,6 +11,20 @@ parameters:
   logName: {ordinary: "tck-{id}", malformed: [<absent>]}
   logLevel: {kind: word, ordinary: INFO, malformed: [<absent>]}
   logSettings: {as: {all: "body:"}, kind: json, ordinary: '{"logName":"tck-{id}","logLevel":"INFO"}'}
+  # A switch has one name in requests, and is shown under another. The undo sets the previous value.
+  entry: {ordinary: lightBeatEnabled}
+  value: {ordinary: "false"}
+  shown: {ordinary: "{entry}"}
+  previous: {ordinary: ""}
+  restored: {ordinary: "{previous}"}
+  lockKey: {as: {all: lockInstance.key}, ordinary: "tck-l_{id}"}
+  lockType: {as: {all: lockInstance.lockType}, kind: word, ordinary: NACOS_LOCK}
+  expiredTime: {as: {all: lockInstance.expiredTime}, kind: number, ordinary: "30000", valid: ["-1", <absent>]}
+  connectionToReload: {as: {all: connectionId}, ordinary: "tck-{id}"}
+
+states:
+  switches: [get-switches]
+  locked: [lock]
 
 operations:
   - name: get-state
@@ -40,12 +54,17 @@ operations:
     shows: *member
   - name: list-addresses
     access: admin
-    routes: {v1: GET /v1/core/cluster/simple/nodes, v1-naming: GET /v1/ns/operator/servers}
+    routes: {v1: GET /v1/core/cluster/simple/nodes, v1-naming: GET /v1/ns/operator/servers, v1-ops: GET /v1/ns/ops/servers}
     parameters: [healthy]
     shows: []
   - name: get-metrics
     access: admin
-    routes: {v1-client: GET /v1/ns/operator/metrics, v2: GET /v2/ns/operator/metrics, v3: GET /v3/admin/ns/ops/metrics}
+    routes:
+      v1-client: GET /v1/ns/operator/metrics
+      v1-ops: GET /v1/ns/ops/metrics
+      v2: GET /v2/ns/operator/metrics
+      v2-ops: GET /v2/ns/ops/metrics
+      v3: GET /v3/admin/ns/ops/metrics
     parameters: [onlyStatus]
     shows: [status, serviceCount, instanceCount, clientCount]
   # Nacos 3.2 keeps this route of v1, with which the Java client asks whether the server is up.
@@ -55,16 +74,70 @@ operations:
     shows: [status]
   - name: get-switches
     access: admin
-    routes: {v1: GET /v1/ns/operator/switches, v2: GET /v2/ns/operator/switches, v3: GET /v3/admin/ns/ops/switches}
+    routes:
+      v1: GET /v1/ns/operator/switches
+      v1-ops: GET /v1/ns/ops/switches
+      v2: GET /v2/ns/operator/switches
+      v2-ops: GET /v2/ns/ops/switches
+      v3: GET /v3/admin/ns/ops/switches
     shows: [clientBeatInterval, healthCheckEnabled, pushEnabled]
+    yields: {previous: "{shown}"}
+  # Left out are the entries whose default cannot be set again, and those that stop the server from answering.
+  - name: set-switch
+    access: admin
+    routes:
+      v1: PUT /v1/ns/operator/switches?debug=true
+      v1-ops: PUT /v1/ns/ops/switches?debug=true
+      v2: PUT /v2/ns/operator/switches?debug=true
+      v2-ops: PUT /v2/ns/ops/switches?debug=true
+      v3: PUT /v3/admin/ns/ops/switches?debug=true
+    parameters: [entry, value]
+    given: switches
+    reads: [get-switches]
+    undo: ["set-switch value={restored}"]
+    changesServer: true
+    cases:
+      check: {with: entry=check shown=healthCheckEnabled}
+      healthCheckEnabled: {with: entry=healthCheckEnabled}
+      autoChangeHealthCheckEnabled: {with: entry=autoChangeHealthCheckEnabled}
+      distro: {with: entry=distro shown=distroEnabled}
+      distroEnabled: {with: entry=distroEnabled}
+      pushEnabled: {with: entry=pushEnabled}
+      defaultInstanceEphemeral: {with: entry=defaultInstanceEphemeral}
+      enableStandalone: {with: entry=enableStandalone}
+      disableAddIP: {with: entry=disableAddIP value=true}
+      sendBeatOnly: {with: entry=sendBeatOnly value=true}
+      distroThreshold: {with: entry=distroThreshold value=0.5}
+      distroThreshold of zero: {with: entry=distroThreshold value=0}
+      distroServerExpiredMillis: {with: entry=distroServerExpiredMillis value=20000}
+      clientBeatInterval: {with: entry=clientBeatInterval value=6000}
+      clientBeatInterval without a number: {with: entry=clientBeatInterval value=x}
+      healthCheckTimes: {with: entry=healthCheckTimes value=4 shown=checkTimes}
+      checkTimes: {with: entry=checkTimes value=4}
+      pushCacheMillis: {with: entry=pushCacheMillis value=20000 shown=defaultPushCacheMillis}
+      too small a pushCacheMillis: {with: entry=pushCacheMillis value=9999 shown=defaultPushCacheMillis}
+      defaultCacheMillis: {with: entry=defaultCacheMillis value=2000}
+      too small a defaultCacheMillis: {with: entry=defaultCacheMillis value=999}
+      serviceStatusSynchronizationPeriodMillis: {with: entry=serviceStatusSynchronizationPeriodMillis value=6000}
+      pushVersion of Java: {with: "entry=pushVersion value=java:9.0.0 shown=pushJavaVersion restored=java:{previous}"}
+      pushVersion of Go: {with: "entry=pushVersion value=go:9.0.0 shown=pushGoVersion restored=go:{previous}"}
+      pushVersion of Python: {with: "entry=pushVersion value=python:9.0.0 shown=pushPythonVersion restored=python:{previous}"}
+      pushVersion of C: {with: "entry=pushVersion value=c:9.0.0 shown=pushCVersion restored=c:{previous}"}
+      pushVersion of CSharp: {with: "entry=pushVersion value=csharp:9.0.0 shown=pushCSharpVersion restored=csharp:{previous}"}
+      pushVersion of an unknown client: {with: entry=pushVersion value=none:9.0.0 shown=pushEnabled, noUndo: true}
+      tcpHealthParams: {with: 'entry=tcpHealthParams value={"max":6000,"min":600,"factor":0.5}'}
+      httpHealthParams: {with: 'entry=httpHealthParams value={"max":6000,"min":600,"factor":0.5}'}
+      mysqlHealthParams: {with: 'entry=mysqlHealthParams value={"max":6000,"min":600,"factor":0.5}'}
+      too small a check time: {with: 'entry=tcpHealthParams value={"max":6000,"min":1,"factor":0.5}'}
+      an unknown entry: {with: entry=unknown shown=pushEnabled, noUndo: true}
   - name: get-push-state
     access: admin
-    routes: {v1: GET /v1/ns/operator/push/state}
+    routes: {v1: GET /v1/ns/operator/push/state, v1-ops: GET /v1/ns/ops/push/state}
     parameters: [detail]
     shows: [succeed, total, detail]
   - name: get-responsible
     access: admin
-    routes: {v1: GET /v1/ns/operator/distro/client, v3: GET /v3/admin/ns/client/distro}
+    routes: {v1: GET /v1/ns/operator/distro/client, v1-ops: GET /v1/ns/ops/distro/client, v3: GET /v3/admin/ns/client/distro}
     parameters: [ip, port]
     shows: [responsibleServer]
   - name: list-checkers
@@ -83,6 +156,30 @@ operations:
     access: admin
     routes: {v2: GET /v2/core/loader/cluster, v3: GET /v3/admin/core/loader/cluster}
     shows: [memberCount, total]
+  - name: reload-client
+    access: admin
+    routes: {v2: GET /v2/core/loader/reloadClient, v3: POST /v3/admin/core/loader/reloadClient}
+    parameters: [connectionToReload]
+    shows: []
+  - name: check-connection
+    access: anybody
+    routes: {grpc: HealthCheckRequest}
+    shows: []
+  - name: check-server
+    access: anybody
+    routes: {grpc: ServerCheckRequest}
+    shows: []
+  - name: lock
+    access: write
+    routes: {grpc: "LockOperationRequest?lockOperationEnum=ACQUIRE"}
+    parameters: &lock [lockKey, lockType, expiredTime]
+    reads: &lockReads [lock connection=b lockType=NACOS_LOCK expiredTime=30000]
+  - name: unlock
+    access: write
+    routes: {grpc: "LockOperationRequest?lockOperationEnum=RELEASE"}
+    parameters: *lock
+    given: locked
+    reads: *lockReads
   - name: list-id-generators
     access: admin
     routes: {v1: GET /v1/core/ops/idInfo, v2: GET /v2/core/ops/ids, v3: GET /v3/admin/core/ops/ids}
@@ -91,6 +188,7 @@ operations:
     access: admin
     routes:
       v1-naming: PUT /v1/ns/operator/log
+      v1-ops: PUT /v1/ns/ops/log
       v1-config: PUT /v1/cs/ops/log
       v1: PUT /v1/core/ops/log
       v3-naming: PUT /v3/admin/ns/ops/log

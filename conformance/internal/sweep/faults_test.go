@@ -1,0 +1,119 @@
+package sweep
+
+import (
+	"net/http"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/internal/test/protected"
+	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// verdictWith runs one check against a reference server whose route has a fault.
+func verdictWith(t *testing.T, subject Subject, check string, serve func(description.Request, transport) response) (result reports.Result) {
+	s := fullSweep("2.5")
+	s.standard = standardFor(subject)
+	s.Subject = subject
+	s.intercept = mutant{cases: s.byCheck[check], serve: serve}.intercept
+
+	checks := s.Suite().Checks
+	c := checks[slices.IndexFunc(checks, func(c engine.Check) bool { return c.ID == check })]
+
+	synctest.Test(t, func(t *testing.T) {
+		log := &reports.Log{Ends: []reports.TimelineEnd{{Timeline: c.Scenarios[0], Outcome: reports.OutcomeRecorded}}}
+		rec := engine.NewRecorder(c.Scenarios[0], time.Now(), func(e reports.Event) { log.Append(e) })
+		if err := s.newRun(protected.Start(t, "2.5")).record(t.Context(), s.byCheck[check], rec); err != nil {
+			t.Fatal(err)
+		}
+		result = engine.Evaluate([]engine.Check{c}, log, engine.LatenessPolicy{})[0]
+	})
+	return result
+}
+
+func withStatus(status int) response { return response{Answer: api.Answer{Status: status, Body: "no"}} }
+
+func TestWhichFaultsFailWhichBuilds(t *testing.T) {
+	const update = "naming.sweep.update-service.v1"
+	dropOne := func() func(description.Request, transport) response {
+		var count atomic.Int32
+		return func(r description.Request, next transport) response {
+			if len(r.FieldsIn("")) == 5 && r.FieldsIn("")["protectThreshold"] == "1" && count.Add(1) == 1 {
+				return success(r)
+			}
+			return next(r)
+		}
+	}
+
+	for name, test := range map[string]struct {
+		check string
+		// serve returns the fault for one run.
+		serve func() func(description.Request, transport) response
+		// says is a part of the reason. A SNAPSHOT gets only a warning if the fault may be intended.
+		says          string
+		mayBeIntended bool
+	}{
+		"one write is lost": {check: update, serve: dropOne, says: "the same write has worked later"},
+		"all writes are lost": {check: update, says: "afterwards", serve: always(func(r description.Request, _ transport) response {
+			return success(r)
+		})},
+		"a client error is a server error": {check: update, says: "the status is 500", serve: always(func(r description.Request, next transport) response {
+			answer := next(r)
+			if answer.Status == http.StatusBadRequest {
+				return withStatus(http.StatusInternalServerError)
+			}
+			return answer
+		})},
+		"a refused write has an effect": {check: update, says: "later reads show a change", serve: always(func(r description.Request, next transport) response {
+			answer := next(r)
+			if strings.Contains(r.FieldsIn("")["metadata"], "zone=b") {
+				return withStatus(http.StatusBadRequest)
+			}
+			return answer
+		})},
+		"a valid value is refused": {check: update, mayBeIntended: true, says: "on Nacos it is accepted", serve: always(func(r description.Request, next transport) response {
+			if r.FieldsIn("")["protectThreshold"] == "1" {
+				return withStatus(http.StatusBadRequest)
+			}
+			return next(r)
+		})},
+	} {
+		t.Run(name, func(t *testing.T) {
+			onRelease := verdictWith(t, Subject{Release: "2.5.1"}, test.check, test.serve())
+			if onRelease.Verdict != reports.Fail || !strings.Contains(onRelease.Reason, test.says) {
+				t.Errorf("expected a failure with %q, found %s: %s", test.says, onRelease.Verdict, onRelease.Reason)
+			}
+
+			onSnapshot := verdictWith(t, Subject{Release: "2.5.1", MayDiffer: true}, test.check, test.serve())
+			isWarning := onSnapshot.Verdict == reports.Pass && onSnapshot.Code == mayBeIntended
+			if isWarning != test.mayBeIntended || (!isWarning && onSnapshot.Verdict != reports.Fail) {
+				t.Errorf("SNAPSHOT: expected only a warning: %t, found %s: %s", test.mayBeIntended, onSnapshot.Verdict, onSnapshot.Reason)
+			}
+		})
+	}
+}
+
+func always(serve func(description.Request, transport) response) func() func(description.Request, transport) response {
+	return func() func(description.Request, transport) response { return serve }
+}
+
+func TestLateWriteIsNoLoss(t *testing.T) {
+	var count atomic.Int32
+	result := verdictWith(t, Subject{Release: "2.5.1"}, "naming.sweep.update-service.v1", func(r description.Request, next transport) response {
+		if r.FieldsIn("")["protectThreshold"] == "1" && count.Add(1) == 1 {
+			time.AfterFunc(2*time.Second, func() { next(r) })
+			return success(r)
+		}
+		return next(r)
+	})
+
+	if result.Verdict != reports.Pass {
+		t.Errorf("expected a pass, found %s: %s", result.Verdict, result.Reason)
+	}
+}

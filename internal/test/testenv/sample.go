@@ -1,0 +1,23 @@
+package testenv
+
+import (
+	"cmp"
+	"hash/fnv"
+	"math/rand/v2"
+	"os"
+	"testing"
+)
+
+// SampleSeed is the environment variable with any text that chooses the samples of large tables.
+const SampleSeed = "NACOS_TCK_SAMPLE"
+
+// Sample returns the random numbers for a sample of a large table, and logs how to get the same ones again.
+func Sample(t testing.TB) *rand.Rand {
+	t.Helper()
+	seed := cmp.Or(os.Getenv(SampleSeed), "1")
+	t.Logf("the sample is that of %s=%s", SampleSeed, seed)
+
+	hash := fnv.New64a()
+	hash.Write([]byte(seed))
+	return rand.New(rand.NewPCG(hash.Sum64(), 0))
+}
