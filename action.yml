@@ -26,7 +26,9 @@ inputs:
     description: For bench, the name or the file of the scenario
     default: everyday
   baseline:
-    description: For bench, the directory of the result to compare with. If it has none, it gets the new one.
+    description: >-
+      The directory of the result to compare with. For conformance, it must have the results of the last good build. For bench, a
+      directory without a result gets the new one.
     default: ""
   base:
     description: For bench, the server to compare with in the same test, as for bench pair --a
@@ -73,7 +75,8 @@ runs:
         refuse() { echo "::error::$1"; exit 64; }
         case ${COMMAND:=conformance} in conformance | bench | client) ;; *) refuse "command: expected conformance, bench or client" ;; esac
         case ${INCONCLUSIVE:=fail} in fail | warn) ;; *) refuse "inconclusive: expected fail or warn" ;; esac
-        if [ -n "$BASE$BASELINE" ] && [ "$COMMAND" != bench ]; then refuse "base and baseline need command: bench"; fi
+        if [ -n "$BASE" ] && [ "$COMMAND" != bench ]; then refuse "base needs command: bench"; fi
+        if [ -n "$BASELINE" ] && [ "$COMMAND" = client ]; then refuse "baseline needs command: conformance or bench"; fi
         if [ -n "$ADAPTER" ] && [ "$COMMAND" != client ]; then refuse "adapter needs command: client"; fi
         if [ -n "$TARGET$PROCESS" ] && [ "$COMMAND" = client ]; then refuse "command client has its own servers: remove target and process"; fi
         if [ -n "$BASE" ] && [ -n "$BASELINE" ]; then refuse "expected base or baseline, found both"; fi
@@ -99,7 +102,7 @@ runs:
         code=0
         notice=
         if [ "$COMMAND" = conformance ]; then
-          tck conformance "${server[@]}" --out "$RESULTS" "${flags[@]}" || code=$?
+          tck conformance "${server[@]}" ${BASELINE:+--baseline "$BASELINE"} --out "$RESULTS" "${flags[@]}" || code=$?
         elif [ "$COMMAND" = client ]; then
           tck client ${ADAPTER:+--adapter "$ADAPTER"} --out "$RESULTS" "${flags[@]}" || code=$?
         elif [ -n "$BASE" ]; then
@@ -108,7 +111,9 @@ runs:
         else
           tck bench run "$SCENARIO" "${server[@]}" --out "$RESULTS" "${flags[@]}" || code=$?
         fi
-        if [ -n "$BASELINE" ] && [ -f "$BASELINE/result.json" ] && [ "$code" -le 2 ]; then
+        if [ "$COMMAND" != bench ]; then
+          : # only a load test can become its own baseline
+        elif [ -n "$BASELINE" ] && [ -f "$BASELINE/result.json" ] && [ "$code" -le 2 ]; then
           compared=0
           tck bench gate "$RESULTS" --baseline "$BASELINE" ${MAX:+--max "$MAX"} --out "$RESULTS" || compared=$?
           tck bench report "$BASELINE" "$RESULTS" || true

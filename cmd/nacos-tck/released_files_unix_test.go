@@ -68,6 +68,9 @@ func TestReleasedLoadTestsOpen(t *testing.T) {
 		g.Expect(run(t, "bench", "report", result, "--markdown").stdout).To(ContainSubstring("query"))
 		g.Expect(run(t, "bench", "compare", result, result).stdout).To(ContainSubstring("Verdict"))
 	})
+	eachReleased(t, "capacity", func(t *testing.T, result string) {
+		NewWithT(t).Expect(run(t, "bench", "report", result, "--markdown").stdout).To(ContainSubstring("applications"))
+	})
 	eachReleased(t, "history", func(t *testing.T, history string) {
 		NewWithT(t).Expect(run(t, "bench", "history", history).stdout).To(ContainSubstring("has results"))
 	})

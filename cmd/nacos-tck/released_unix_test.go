@@ -14,7 +14,9 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/checkid"
 	"github.com/nacos-tck/nacos-tck/internal/launch/archive"
 )
@@ -31,11 +33,15 @@ type released struct {
 const chaosJournal = "chaos-journal.ndjson"
 
 var releases = []released{
-	{commit: "360dfed", catalogue: checkid.Unversioned, lacks: []string{"data", "known.yaml", "sequences", "snapshots", "undo", "upgrade"}},
-	{commit: "658cf973", catalogue: 1693, lacks: []string{"sequences"}},
+	{commit: "360dfed", catalogue: checkid.Unversioned, lacks: []string{"capacity", "data", "known.yaml", "sequences", "snapshots", "undo", "upgrade"}},
+	{commit: "658cf973", catalogue: 1693, lacks: []string{"capacity", "sequences"}},
 	{
 		commit: "0a2cd529", catalogue: 1761,
-		lacks: []string{"bench", "chaos", chaosJournal, "cluster", "conformance", "data", "history", "known.yaml", "undo"},
+		lacks: []string{"bench", "capacity", "chaos", chaosJournal, "cluster", "conformance", "data", "history", "known.yaml", "undo"},
+	},
+	{
+		commit: "4b909c20", catalogue: 2636,
+		lacks: []string{"bench", "chaos", chaosJournal, "cluster", "data", "history", "known.yaml", "sequences", "snapshots", "undo", "upgrade"},
 	},
 }
 
@@ -132,9 +138,11 @@ func currentIDs(g *WithT) map[string]bool {
 			}
 		}
 	}
+	withSweep, err := conformance.Plan(conformance.Options{Source: fixtures.NewRemote(&fixtures.Target{Line: fixtures.DefaultLine}), Sweep: true})
+	g.Expect(err).To(Succeed())
 	plan, err := chaos.Plan(chaos.Options{Scenarios: append(scenario.Shipped(), chaos.Rehearsal(1))})
 	g.Expect(err).To(Succeed())
-	for _, check := range plan.Checks() {
+	for _, check := range append(plan.Checks(), withSweep.Checks()...) {
 		exists[check.Requirement] = true
 		exists[check.ID] = true
 	}

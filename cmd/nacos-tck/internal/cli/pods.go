@@ -126,7 +126,7 @@ var (
 		"password-from", "user", "password", "access-key", "secret-key",
 	}
 	// fileFlags name files to read.
-	fileFlags = []string{"expectations", "ca-cert", "client-cert", "client-key"}
+	fileFlags = []string{"expectations", "baseline", "ca-cert", "client-cert", "client-key"}
 )
 
 // task returns the command as the agent runs it, and the pairs of PodCommand.Names with those of its files.

@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"os"
+	"path/filepath"
 	"strings"
 	"time"
 
@@ -30,6 +32,7 @@ type conformanceFlags struct {
 	selection cli.SelectionFlags
 	oneWay    bool
 	console   string
+	baseline  string
 	cli.ResultFlags
 }
 
@@ -50,11 +53,11 @@ server add up to three minutes, and run only with --destructive or on a server t
 
 ` + help.ExitCodes,
 		Example: `  nacos-tck conformance --target http://127.0.0.1:8848 --out results
+  nacos-tck conformance --dist pull-request.zip --baseline results          # fail for what has changed since that run
   nacos-tck conformance --target nacos-0,nacos-1,nacos-2 --select cluster   # do the nodes agree?
   nacos-tck conformance --target nacos-0 --write-expectations known.yaml    # accept the failures of today
   nacos-tck conformance --target nacos-0 --expectations known.yaml          # fail only for new ones
   nacos-tck conformance --kube nacos --in-cluster                           # from a pod beside a StatefulSet
-  nacos-tck conformance --dist nacos-server-2.5.1.zip
   nacos-tck conformance --process 'nacos-tck serve --port {port} --data {data}'`,
 		Args: help.NoArguments("name the server with --target, and choose checks with --select"),
 		RunE: func(c *cobra.Command, _ []string) error { return f.run(c) },
@@ -68,7 +71,10 @@ server add up to three minutes, and run only with --destructive or on a server t
 		flags.BoolVar(&f.oneWay, "one-way", false,
 			"the server cannot reach this machine, as behind a tunnel or firewall: leave out what tests health checks and pushes over UDP")
 	})
-	help.AddFlags(c, "Results", f.ResultFlags.Register)
+	help.AddFlags(c, "Results", func(flags *pflag.FlagSet) {
+		f.ResultFlags.Register(flags)
+		flags.StringVar(&f.baseline, "baseline", "", "fail only for what has changed since the run whose --out is this `directory`")
+	})
 	c.AddCommand(newExplore())
 	return c
 }
@@ -86,6 +92,10 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 	if err != nil {
 		return err
 	}
+	baseline, err := f.readBaseline(c, options)
+	if err != nil {
+		return err
+	}
 	if err := f.CheckFiles(); err != nil {
 		return err
 	}
@@ -95,10 +105,35 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 	return f.target.Use(c, target.Options{Unsupported: known.DeclaresUnsupported(), LogDir: f.Out}, func(servers *target.Servers) error {
 		code, err := f.test(c, conformance.Options{
 			Options: options, Source: servers.Source, SDK: nacossdk.SDK{}, Expectations: known.Reports(), Catalogue: known.Catalogue,
-			OneWay: f.oneWay, Sweep: true,
+			OneWay: f.oneWay, Sweep: true, Baseline: baseline, Accepted: known.Acceptances(),
 		}, known)
 		return cmp.Or(err, exit.With(code, nil))
 	})
+}
+
+// readBaseline returns nil without the flag.
+func (f *conformanceFlags) readBaseline(c *cobra.Command, o engine.Options) (*conformance.Baseline, error) {
+	if !c.Flags().Changed("baseline") {
+		return nil, nil
+	}
+	if f.baseline == "" { // such as a variable of CI that is not set
+		return nil, exit.Usage("--baseline: expected the directory of an earlier run, found an empty name")
+	}
+
+	baseline, err := conformance.ReadBaseline(f.baseline)
+	if err == nil {
+		o.Destructive = o.Destructive || f.target.IsOwned()
+		err = baseline.CheckSelection(o.Selection())
+	}
+	if err != nil {
+		return nil, exit.Usage("--baseline: %w", err)
+	}
+
+	// A pod gets only the file.
+	if info, err := os.Stat(f.baseline); err == nil && info.IsDir() {
+		f.baseline = filepath.Join(f.baseline, conformance.BaselineFile)
+	}
+	return baseline, nil
 }
 
 // loadExpectations reads the expectations. It fails if they or the selection match no check.
@@ -120,6 +155,9 @@ func (f *conformanceFlags) loadExpectations(o engine.Options) (*fixtures.Expecta
 func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *fixtures.Expectations) (code int, err error) {
 	target := o.Source.Target()
 	target.Console = cmp.Or(f.console, target.Console)
+	if o.Baseline != nil && f.target.Line == "" && !f.target.IsReference() {
+		o.Baseline.TestAsBaseline(target)
+	}
 	o.Header = headerOf(target, f.target.Command("nacos-tck", "conformance"))
 	o.Observer = reports.NewProgress(c.ErrOrStderr(), cli.IsTerminal(c.ErrOrStderr()))
 	if f.Out != "" {
@@ -129,6 +167,7 @@ func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *
 		}
 		defer func() { err = errors.Join(err, sink.Close()) }()
 		o.Sink = sink
+		o.Keep = conformance.NewBaseline()
 	}
 	load := conformance.MeasureLoad(target)
 	log, err := conformance.Run(c.Context(), o)
@@ -140,7 +179,7 @@ func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *
 	}
 	run := reports.Assemble(log)
 	run.Statements = append(run.Statements, conformance.NotTested(run)...)
-	if err := errors.Join(f.Save(run, known), cli.PrintRun(c, run)); err != nil {
+	if err := errors.Join(f.Save(run, known), f.saveBaseline(o.Keep), cli.PrintRun(c, run)); err != nil {
 		return 0, err
 	}
 	fmt.Fprintf(c.ErrOrStderr(), "Highest load on the server: %s.\n", load.Peak(log))
@@ -151,6 +190,13 @@ func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *
 		fmt.Fprintln(c.ErrOrStderr(), step)
 	}
 	return run.Exit, nil
+}
+
+func (f *conformanceFlags) saveBaseline(kept *conformance.Baseline) error {
+	if kept == nil {
+		return nil
+	}
+	return kept.Write(f.Out)
 }
 
 // headerOf returns the first record of the log of a run that begins now.
