@@ -95,8 +95,8 @@ func (j *job) expect(inputs map[string]any, env string, code int, texts ...strin
 	}
 }
 
-// recipe returns the inputs of the action in the workflow of ci.md that has a certain one.
-func (j *job) recipe(input string) map[string]any {
+// recipe returns the inputs of the action in the workflow of ci.md that has certain ones.
+func (j *job) recipe(inputs ...string) map[string]any {
 	j.t.Helper()
 	for _, block := range regexp.MustCompile("(?ms)^```yaml\n((?:on|name):.*?)^```$").FindAllStringSubmatch(j.read("ci.md"), -1) {
 		var workflow struct {
@@ -107,13 +107,14 @@ func (j *job) recipe(input string) map[string]any {
 		}
 		for _, steps := range workflow.Jobs {
 			for _, step := range steps.Steps {
-				if strings.HasPrefix(step.Uses, "nacos-tck/") && step.With[input] != nil {
+				isMissing := func(input string) bool { return step.With[input] == nil }
+				if strings.HasPrefix(step.Uses, "nacos-tck/") && !slices.ContainsFunc(inputs, isMissing) {
 					return step.With
 				}
 			}
 		}
 	}
-	j.t.Fatalf("expected a workflow with %s in ci.md, found none", input)
+	j.t.Fatalf("expected a workflow with %s in ci.md, found none", inputs)
 	return nil
 }
 
@@ -128,7 +129,17 @@ func TestActionShowsTheResults(t *testing.T) {
 		t.Errorf("expected the summary of the job, found %q", summary)
 	}
 	j.expect(map[string]any{"command": "chaos"}, "", 64, "expected conformance, bench or client")
-	j.expect(map[string]any{"baseline": "old"}, "", 64, "need command: bench")
+	j.expect(map[string]any{"base": "./old"}, "", 64, "needs command: bench")
+}
+
+func TestActionNeverMakesARunItsOwnBaselineOfConformance(t *testing.T) {
+	j := newJob(t)
+	inputs := j.recipe("baseline")
+	j.expect(inputs, "", 0, "ran conformance|--process|head/my-server --port {port}|--baseline|base-results|--out|nacos-tck-results\n")
+	j.expect(inputs, "EXIT_process=64", 64)
+	if kept := j.file("base-results/result.json"); kept != "" {
+		t.Errorf("expected no new baseline, found %s", kept)
+	}
 }
 
 func TestActionTestsAClient(t *testing.T) {
@@ -141,7 +152,7 @@ func TestActionTestsAClient(t *testing.T) {
 
 func TestActionWithBaseline(t *testing.T) {
 	j := newJob(t)
-	inputs := j.recipe("baseline")
+	inputs := j.recipe("baseline", "command")
 	j.expect(inputs, "EXIT_run=2", 2) // a doubtful result is no baseline
 	j.expect(inputs, "VERDICT=target-limited", 2, "only a valid result")
 	j.expect(inputs, "", 0, "ran bench|run|everyday|--process|./my-server --port {port}|--out|", "::notice::Nothing was compared")
