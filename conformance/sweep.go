@@ -59,6 +59,10 @@ func subjectOf(o Options, d deployment, isCluster bool) sweep.Subject {
 	isLaterBuild := target.Release != "" && release.IsBuildOfOther(versionToExcuse(o), target.Release)
 	subject.MayDiffer = isLaterBuild || (isCluster && o.Source.IsDisposable())
 
+	if o.Defects {
+		return subject
+	}
+
 	defects, _ := defectsOf(o, d) // Run returns the error
 	for _, defect := range defects {
 		subject.Defects = append(subject.Defects, defect.ID)

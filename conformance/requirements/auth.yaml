@@ -365,6 +365,14 @@ requirements:
     violation: A new user cannot log in or use its permission in time
     expected: a token, and success
     variants: [request]
+    defects:
+      - id: accounts-not-paged
+        versions: [3.2.2]
+        fixUnknown: true
+        only: [authentication, other-database]
+        simulatedIn: []
+        effect: With PostgreSQL, each page of a list of users, roles or permissions has all entries.
+        sources: [measured on 3.2.2]
     sources: [spec default-auth-plugin §Permission-Resource-Format-a, "measured on 1.4.8, 2.5.1 and 3.0.3: accounts are reloaded every 15 s"]
 
   - id: auth.existing-user

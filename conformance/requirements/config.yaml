@@ -516,14 +516,23 @@ requirements:
     violation: The history of a configuration has missing, incomplete or wrong rows
     expected: three rows, the newest first, and none in another namespace
     variants: [http]
-    sources: [spec config-persistence-history §5, *all]
+    defects:
+      - id: history-clean-up-deletes-new-rows
+        versions: [3.2.2..]
+        only: [other-database]
+        simulatedIn: []
+        effect: >-
+          With PostgreSQL, the clean-up of old history also deletes new rows: all rows of a configuration that has an old one, and the
+          creations of all configurations.
+        sources: [the source of 3.2.2 and of the snapshot of 3.3, measured on 3.2.2]
+    sources: [spec config-persistence-history §5a, *all]
 
   - id: config.history-content
     description: The row of the history for a change should have the content before it, to which the console rolls back.
     violation: The history row of a change lacks the former content of the configuration
     expected: the former content
     variants: [http]
-    sources: [spec config-persistence-history §5, *all]
+    sources: [spec config-persistence-history §5a, *all]
 
   - id: config.history-type
     description: The row of the history for a change should have the type before it, so that a rollback keeps the type.
@@ -566,6 +575,21 @@ requirements:
     violation: A configuration search by data id or pattern returns the wrong matches or count
     expected: exactly the matches, and their number
     variants: *management
+    defects:
+      - id: search-lacks-tags
+        versions: [3.2.2]
+        fixUnknown: true
+        only: [other-database]
+        simulatedIn: []
+        effect: With PostgreSQL, a search lists configurations without their tags.
+        sources: [measured on 3.2.2]
+      - id: search-ignores-type
+        versions: [3.2.2]
+        fixUnknown: true
+        only: [other-database]
+        simulatedIn: []
+        effect: With PostgreSQL, a search by pattern counts the configurations of the requested type, but lists those of all types.
+        sources: [measured on 3.2.2]
     sources: [*all]
 
   - id: config.search-pages

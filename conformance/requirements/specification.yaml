@@ -302,7 +302,9 @@
   file: specs/en/config/config-persistence-history-spec.md
   commit: 00de91ef
   rules:
-    5: The history must say who changed what and when. It is kept for 30 days.
+    5a: The history must say who changed what and when.
+    5b: The history is kept for 30 days.
+  excluded: {5b: No row of a run is old enough.}
 
 - page: config-capacity-ops
   file: specs/en/config/config-capacity-ops-spec.md

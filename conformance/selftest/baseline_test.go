@@ -99,7 +99,7 @@ func TestWhichChangesFailARunWithABaseline(t *testing.T) {
 	}{
 		"nothing":        {},
 		"a new property": {rewriting(route, `"groupName":`, `"owner":"x","groupName":`), "new-property: The property owner is new", reports.ExitExpected},
-		"a new wording":  {rewriting(route, `is not found`, `does not exist`), "new-wording: The wording of get-service has changed", reports.ExitExpected},
+		"a new wording":  {rewriting(route, `not found`, `is unknown`), "new-wording: The wording of get-service has changed", reports.ExitExpected},
 		"another value": {
 			rewriting(route, `"protectThreshold":0\.125`, `"protectThreshold":0.1`), "behaviour: The property protectThreshold has another value",
 			reports.ExitFailed,

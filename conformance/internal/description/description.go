@@ -37,9 +37,10 @@ type Area struct {
 
 // The areas that the code treats in a special way.
 const (
-	NamingArea = "naming"
-	ConfigArea = "config"
-	AuthArea   = "auth"
+	NamingArea    = "naming"
+	ConfigArea    = "config"
+	AuthArea      = "auth"
+	NamespaceArea = "namespace"
 )
 
 // Values are what a parameter gets besides its ordinary value, by class.

@@ -46,6 +46,8 @@ type attempt struct {
 	marks []baseline.Marks
 	// isAlone is true if nothing runs beside the attempt, and its reads show a write at once.
 	isAlone bool
+	// renewAt is when a shared state must be created anew, and zero for one that lasts.
+	renewAt time.Time
 	// skipsUndo is true while the attempt sends a request that must not be undone.
 	skipsUndo bool
 	// isLost is true if a write was acknowledged, and no read has shown it for as long as a write may take.

@@ -158,6 +158,7 @@ func (l *line) situations(base *testCase) (all []*testCase) {
 		c := l.inState(*base, cmp.Or(s.Given, base.state))
 		c.name = "(" + name + ")"
 		c.with = parseVariables(s.With)
+		c.isPage = c.with["pageSize"] != ""
 		c.isInvalidSituation = s.Invalid
 		c.lasts = s.Lasts
 		c.noUndo = s.NoUndo

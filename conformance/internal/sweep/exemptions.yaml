@@ -31,6 +31,13 @@
 - cases: list-(users|roles|permissions)
   releases: "1.4"
   reason: Nacos ignores most filters of these lists.
+- cases: search-(configs|contents)
+  properties: [configTags]
+  defect: search-lacks-tags
+- cases: search-(configs|contents)\S+ .*with type=
+  defect: search-ignores-type
+- cases: list-(users|roles|permissions)\S+ \(on a
+  defect: accounts-not-paged
 - cases: list-listened
   defect: listened-list-empty
 - cases: list-publishe\S+ \(of .*a batch

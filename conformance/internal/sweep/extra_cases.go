@@ -98,6 +98,7 @@ func badInputs(base *testCase) (all []*testCase) {
 			c.isPage = p.Pages
 			c.broken = description.Variables{key: value}
 			c.isHarmful = r.IsWrite() && p.NamesItem()
+			c.isAlone = c.isHarmful && r.Area.Name == description.NamespaceArea // all attempts meet at the namespace with a blank id
 			if c.isHarmful {
 				c.name += ", beside its item"
 			}

@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -116,4 +118,36 @@ func TestLateWriteIsNoLoss(t *testing.T) {
 	if result.Verdict != reports.Pass {
 		t.Errorf("expected a pass, found %s: %s", result.Verdict, result.Reason)
 	}
+}
+
+func TestSlowReadsMeetTheirInstancesOnAServerThatIgnoresLongTimeouts(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		target := protected.Start(t, "2.5")
+		send := func(delay time.Duration) *baseline.File {
+			s := fullSweep("2.5")
+			s.Answers = baseline.New()
+			s.intercept = func(next transport) transport {
+				return func(r description.Request) response {
+					if strings.Contains(r.FieldsIn("")["metadata"], "preserved.") {
+						r.Fields = maps.Clone(r.Fields)
+						delete(r.Fields, "metadata")
+					}
+					if !r.Route.IsWrite() {
+						time.Sleep(delay)
+					}
+					return next(r)
+				}
+			}
+
+			cases := slices.DeleteFunc(s.casesOf("naming.sweep.list-cluster.v1"), func(c *testCase) bool { return !c.hasWholeAnswers() })
+			return keepAnswers(t, s, target, cases).run.Answers
+		}
+
+		quick, slow := send(0), send(time.Second)
+		for id, c := range slow.Cases {
+			if changes := quick.Changes(quick.Cases[id], c.Attempts); len(changes) > 0 {
+				t.Errorf("%s: %s", id, changes[0].Detail())
+			}
+		}
+	})
 }

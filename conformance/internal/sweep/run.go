@@ -187,14 +187,12 @@ func (r *run) round(ctx context.Context, cases []*testCase, isPatient bool, reco
 	var states sync.WaitGroup
 	for state, group := range byState {
 		states.Go(func() {
-			owner := r.newAttempt(isPatient)
-			defer owner.close(ctx)
-			if first := group[0]; !first.route.IsWrite() {
-				maps.Copy(owner.variables, first.subject)
+			for len(group) > 0 && ctx.Err() == nil {
+				owner := r.newAttempt(isPatient)
+				owner.createShared(ctx, state, steps[state], group[0])
+				group = owner.tryAll(ctx, group, note)
+				owner.close(ctx)
 			}
-
-			owner.createShared(ctx, state, steps[state])
-			owner.tryAll(ctx, group, note)
 		})
 	}
 	states.Wait()
@@ -202,9 +200,17 @@ func (r *run) round(ctx context.Context, cases []*testCase, isPatient bool, reco
 	return slices.DeleteFunc(slices.Clone(cases), func(c *testCase) bool { return !differs[c] })
 }
 
-func (a *attempt) createShared(ctx context.Context, state sharedState, steps []step) {
+func (a *attempt) createShared(ctx context.Context, state sharedState, steps []step, example *testCase) {
+	if !example.route.IsWrite() {
+		maps.Copy(a.variables, example.subject)
+	}
 	if state.hasOwnSpace {
 		a.variables["space"] = a.variables["id"]
+	}
+
+	// Not every server keeps instances for as long as their metadata asks, and no recording would show that they have expired.
+	if a.keepsAnswers() && state.area.Name == description.NamingArea && len(steps) > 0 {
+		a.renewAt = time.Now().Add(instanceLife - slowAnswer)
 	}
 
 	a.create(ctx, steps)
@@ -217,11 +223,17 @@ func (a *attempt) createShared(ctx context.Context, state sharedState, steps []s
 }
 
 // tryAll makes an attempt at each case, beside the shared state that the receiver has created.
-func (a *attempt) tryAll(ctx context.Context, cases []*testCase, record func(*testCase, *attempt)) {
+// It returns the cases for which that state has become too old.
+func (a *attempt) tryAll(ctx context.Context, cases []*testCase, record func(*testCase, *attempt)) (rest []*testCase) {
+	const fewestCases = 20 // so that a very slow server does not only create states
 	var attempts sync.WaitGroup
 	defer attempts.Wait()
 
-	for _, c := range cases {
+	for i, c := range cases {
+		if i >= fewestCases && !a.renewAt.IsZero() && time.Now().After(a.renewAt) {
+			return cases[i:]
+		}
+
 		if c.isAlone {
 			a.alone <- struct{}{}
 			a.try(ctx, c, record)
@@ -239,6 +251,7 @@ func (a *attempt) tryAll(ctx context.Context, cases []*testCase, record func(*te
 			a.tryUntilDifferent(ctx, c, record)
 		})
 	}
+	return nil
 }
 
 // tryUntilDifferent is try, but gives the repetition of a race several chances to differ again. It records the last attempt.
@@ -289,7 +302,7 @@ func (a *attempt) try(ctx context.Context, c *testCase, record func(*testCase, *
 	default:
 		own.variables = maps.Clone(a.variables)
 		own.read(ctx, c)
-		own.isSlow = own.isSlow || (a.isSlow && a.keepsAnswers())
+		own.isSlow = own.isSlow || (a.isSlow && a.keepsAnswers()) || a.mayHaveExpired(c)
 	}
 
 	if c.class == malformed || c.class == byCaller {
@@ -298,4 +311,11 @@ func (a *attempt) try(ctx context.Context, c *testCase, record func(*testCase, *
 	if ctx.Err() == nil {
 		record(c, own)
 	}
+}
+
+// mayHaveExpired reports whether a read has come too late for the instances of the shared state. Most reads are of the twins, whose
+// instances ask for long timeouts. Repeating all of those would keep a slow server from finishing.
+func (a *attempt) mayHaveExpired(c *testCase) bool {
+	isOfTwins := c.state == twinsState && c.subject == nil
+	return !isOfTwins && !a.renewAt.IsZero() && time.Since(a.renewAt) > slowAnswer
 }

@@ -148,6 +148,9 @@ operations:
     pairs: [search, userFilter]
     given: twins
     showsOthers: true
+    cases:
+      on a first page: {with: "search=blur userFilter=tck-u*{id} pageSize=1"}
+      on a second page: {with: "search=blur userFilter=tck-u*{id} pageSize=1 pageNo=2"}
   - name: search-users
     access: admin
     routes: {v1: GET /v1/auth/users/search, v1-short: GET /v1/auth/search, v3: GET /v3/auth/user/search}
@@ -161,6 +164,9 @@ operations:
     pairs: [search, userFilter, roleFilter]
     given: twins
     showsOthers: true
+    cases:
+      on a first page: {with: "search=blur userFilter=tck-u*{id} roleFilter=tck-r*{id} pageSize=1"}
+      on a second page: {with: "search=blur userFilter=tck-u*{id} roleFilter=tck-r*{id} pageSize=1 pageNo=2"}
   - name: search-roles
     access: admin
     routes: {v1: GET /v1/auth/roles/search, v3: GET /v3/auth/role/search}
@@ -174,6 +180,9 @@ operations:
     pairs: [search, roleFilter]
     given: twins
     showsOthers: true
+    cases:
+      on a first page: {with: "search=blur roleFilter=tck-r*{id} pageSize=1"}
+      on a second page: {with: "search=blur roleFilter=tck-r*{id} pageSize=1 pageNo=2"}
   - name: has-permission
     access: admin
     routes: {v1: GET /v1/auth/permissions, v3: GET /v3/auth/permission}
