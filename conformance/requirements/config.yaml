@@ -553,7 +553,7 @@ requirements:
     variants: &management [v1, v3]
     sources: [*all]
 
-  - id: config.details-keep-creation-time
+  - id: config.details.creation-time
     description: An update of a configuration should keep its time of creation, and change its time of modification.
     violation: After an update, a configuration has another time of creation, or the same time of modification
     lines:

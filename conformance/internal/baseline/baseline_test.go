@@ -42,6 +42,9 @@ func TestWhichAnswersHaveChanged(t *testing.T) {
 		"other ids":           {`{"id":"7"}`, `{"id":"991234567890123456"}`, ""},
 		"other clients":       {`{"clientId":"1767141234567_10.0.0.1_5000"}`, `{"clientId":"1767149999999_127.0.0.1_61"}`, ""},
 		"other tokens":        {`{"accessToken":"a"}`, `{"accessToken":"b"}`, ""},
+		"other ports":         {`{"clientPort":"44092"}`, `{"clientPort":"5000"}`, ""},
+		"the usage of others": {`{"namespace":"","configCount":35}`, `{"namespace":"","configCount":21}`, ""},
+		"the own usage":       {`{"group":"{id}","usage":1}`, `{"group":"{id}","usage":2}`, "The property usage has another value"},
 		"times become equal":  {times(0, 2000), times(2000, 2000), "The property modifyTime has another value"},
 		"a time in seconds":   {fmt.Sprintf(`{"at":%d}`, now), fmt.Sprintf(`{"at":%d}`, now/1000), "The property at has another value"},
 		"an id loses quotes":  {`{"id":"7"}`, `{"id":7}`, "The property id has another value"},
@@ -59,6 +62,14 @@ func TestWhichAnswersHaveChanged(t *testing.T) {
 		if found := strings.Join(causes(changes), "; "); found != test.cause {
 			t.Errorf("%s: expected %q, found %q", name, test.cause, found)
 		}
+	}
+}
+
+func TestASearchKeepsOnlyTheNamespacesOfItsAttempt(t *testing.T) {
+	reader := Reader{Route: "search-services.v1", Names: strings.NewReplacer("1f", "{id}"), ShowsOthers: true}
+	answer, _ := reader.Read(api.Answer{Status: 200, Body: `{"services":{"payroll":["a"],"empty":[],"public":["a","tck-1f"]}}`}, nil)
+	if expected := `{"services":{"public":["tck-{id}"]}}`; string(answer.Body) != expected {
+		t.Errorf("expected %s, found %s", expected, answer.Body)
 	}
 }
 

@@ -156,6 +156,9 @@ func (m *masker) value(path, name string, value any) any {
 // totals count the data of others, if a list shows that.
 var totals = []string{"count", "totalCount", "pagesAvailable"}
 
+// usages count the configurations of a namespace or a group.
+var usages = []string{"configCount", "usage"}
+
 // canonical writes 1.0 as 1.
 func canonical(number json.Number) json.Number {
 	value, err := number.Float64()
@@ -177,6 +180,9 @@ func (m *masker) object(path string, object map[string]any) map[string]any {
 
 		switch {
 		case m.reader.IsAboutServer && key != name && strings.Contains(key, connection): // a connection of any client
+		case m.isNamespaceOfOthers(path, value):
+		case slices.Contains(usages, name) && !mentionsAttempt(string(encode(object))):
+			masked[key] = varies
 		case isVarying(m.reader, name), name == "port" && masked["ip"] == anyHost: // the system chooses the port of a client
 			masked[key] = varies
 		case isTime && m.reader.IsAboutServer:
@@ -191,6 +197,12 @@ func (m *masker) object(path string, object map[string]any) map[string]any {
 		}
 	}
 	return masked
+}
+
+// isNamespaceOfOthers is for the search for services, whose answer has a property for each namespace of the server.
+func (m *masker) isNamespaceOfOthers(parent string, value any) bool {
+	_, isList := value.([]any)
+	return m.reader.ShowsOthers && isList && strings.HasSuffix(parent, "services") && !mentionsAttempt(string(encode(value)))
 }
 
 func (m *masker) list(path string, list []any) []any {

@@ -16,7 +16,7 @@ var ignored = []struct{ operations, properties *regexp.Regexp }{
 	{nil, whole(`(?i)(.*_)?version|datasource_platform`)},
 	// Ports and addresses.
 	{nil, whole(`(.*_)?port|.*Port|raftMetaData`)},
-	{whole(`.*`), whole(`remotePort|connectionId`)},
+	{whole(`.*`), whole(`remotePort|clientPort|connectionId`)},
 	// The load.
 	{whole(`get-(metrics|push-state)`), whole(`.*Count|cpu|load|mem|succeed|failed|total|ratio|detail|.*[pP]ush.*`)},
 	{whole(`get-load|list-connections|list-id-generators`), whole(`data|detail|avg|max|min|total|threshold|info`)},
@@ -53,6 +53,8 @@ var inTexts = []struct {
 	{regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}`), "{uuid}"},
 	{regexp.MustCompile(`[A-Z][a-z]{2} [A-Z][a-z]{2} \d\d \d\d:\d\d:\d\d \S+ \d{4}`), "{time}"},
 	{regexp.MustCompile(`\d{13,}`), "{number}"},
+	{regexp.MustCompile(`total services: \d+, local port:\d+`), "{load and port}"},
+	{regexp.MustCompile(`Parameter conditions .* not met`), "{conditions in the order of reflection}"},
 	{regexp.MustCompile(`@[0-9a-f]{5,8}\b|\b0x[0-9a-f]{8,}|\(conn=\d+\)`), "{object}"},
 }
 

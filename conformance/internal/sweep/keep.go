@@ -74,6 +74,8 @@ type try struct {
 	whole baseline.Attempt
 	// differs is the result of attempt.differs.
 	differs, differsFromNacos, isPatient bool
+	// showsNoEffect is true for an accepted write after which the reads show what they have shown before.
+	showsNoEffect bool
 	// commands repeat the attempt, if it differs from the baseline. request is the index of the one that the case is about.
 	commands []string
 	request  int
@@ -152,6 +154,7 @@ func (k *keeper) isCostly(c *testCase) bool {
 func (k *keeper) keepAnd(next func(*testCase, *attempt)) func(*testCase, *attempt) {
 	return func(c *testCase, a *attempt) {
 		t := try{whole: a.whole, differs: a.differs(c), differsFromNacos: a.differsFromNacos(c), isPatient: a.isPatient}
+		t.showsNoEffect = a.observed.Answer.Outcome == accepted && a.observed.isUnchanged()
 		if t.differs && k.isCompared(c) {
 			t.commands = a.commands()
 			t.request = a.request
@@ -230,10 +233,11 @@ func (k *keeper) missingTries(c *testCase) int {
 		return 1
 	}
 
-	// What two patient attempts disagree on varies. Two brief attempts that differ from the recording may both have read too early.
+	// What two patient attempts disagree on varies. Two brief attempts may both have read too early.
 	earlier, last := tries[len(tries)-2], tries[len(tries)-1]
 	agree := k.run.Answers.Agree(earlier.whole, last.whole)
-	if (earlier.isPatient && last.isPatient) || (agree && (last.isPatient || !last.differs)) {
+	mayBeEarly := !last.isPatient && (last.differs || last.showsNoEffect)
+	if (earlier.isPatient && last.isPatient) || (agree && !mayBeEarly) {
 		return 0
 	}
 	return 1

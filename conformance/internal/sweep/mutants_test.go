@@ -303,20 +303,20 @@ func TestBaselineNoticesGeneratedMutants(t *testing.T) {
 	counts := &tally{reasons: unnoticedWithBaseline, isUsed: map[string]bool{}}
 	for _, line := range recordedLines() {
 		for _, ordinary := range sampleOf(t, standardOf(line).ordinary, 1) {
-			synctest.Test(t, func(t *testing.T) {
+			synctest.Test(t, func(inner *testing.T) {
 				s := fullSweep(line)
 				s.Answers = baseline.New()
 				cases := slices.DeleteFunc(s.casesOf(ordinary.check()), func(c *testCase) bool { return !c.hasWholeAnswers() })
 
-				target := protected.Start(t, line)
-				kept := keepAnswers(t, s, target, cases).run.Answers
+				target := protected.Start(inner, line)
+				kept := keepAnswers(inner, s, target, cases).run.Answers
 				unchanged := mutant{cases: cases, serve: func(r description.Request, next transport) response { return next(r) }}
-				if unchanged.isNoticedWith(t, kept, line, target) {
+				if unchanged.isNoticedWith(inner, kept, line, target) {
 					t.Errorf("line %s: %s differs without a mutant", line, ordinary.route.ID())
 				}
 
 				for _, m := range slices.Concat(mutantsOfRequests(cases, func(string) bool { return true }), mutantsOfAnswers(cases, kept)) {
-					counts.add(t, line, m, m.isNoticedWith(t, kept, line, target))
+					counts.add(t, line, m, m.isNoticedWith(inner, kept, line, target))
 				}
 			})
 		}

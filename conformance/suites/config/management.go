@@ -86,7 +86,7 @@ func creationTime(v *api.Version) scenario {
 			s.Send("updated", v.GetConfigDetails(config))
 		},
 		Checks: []suites.Check{
-			check("details-keep-creation-time", func(g gomega.Gomega, h engine.History) {
+			check("details.creation-time", func(g gomega.Gomega, h engine.History) {
 				g.Expect(h).To(match.HaveResponse("created"))
 				event, _ := h.Named("created").First()
 				before := match.Read(event).Answer.Content()
