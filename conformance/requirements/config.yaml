@@ -547,27 +547,20 @@ requirements:
     sources: ["https://github.com/alibaba/nacos/issues/2334", &six "measured on 1.4.1, 2.0.3, 2.2.3, 2.4.3, 2.5.1 and 3.0.3"]
 
   - id: config.details
-    description: The server should show administrators the type, description, tags and application of a configuration.
+    description: The server should show administrators the type, description, tags, application and times of a configuration.
     violation: The details of a configuration differ from what was published
-    expected: as published
-    variants: &management [v1, v3]
-    sources: [*all]
-
-  - id: config.details.creation-time
-    description: An update of a configuration should keep its time of creation, and change its time of modification.
-    violation: After an update, a configuration has another time of creation, or the same time of modification
     lines:
-      "3.0": {notApplicable: the time of creation is that of the last publication}
-      3.2.0: {expected: "the same createTime, and another modifyTime"}
-    variants: [v3]
-    sources: ["https://github.com/alibaba/nacos/pull/14401", measured on 3.2.2]
+      "1.4": {expected: as published, exceptChecks: [creation-time]}
+      3.2.0: {expected: "as published, and the same createTime after an update"}
+    variants: [v1, v3, creation-time]
+    sources: [*all, "https://github.com/alibaba/nacos/pull/14401"]
 
   - id: config.id-is-text
     description: The server should send the id of a configuration as a text, because JavaScript rounds large numbers.
     violation: The id of a configuration is not sent as a string of digits
     tier: strict
     expected: digits in quotes
-    variants: *management
+    variants: &management [v1, v3]
     sources: [spec config-resource §1b, *all]
 
   - id: config.search

@@ -75,7 +75,7 @@ func configMutants() []Mutant {
 			mustFail("wrong-body", "search-pages.{v1,v3}"),
 		mutant("config.creation-time-follows", "The time of creation is that of the last publication, as before 3.2.",
 			func(b *behaviour.Behaviour) { b.V3.KeepsCreationTime = false }).
-			ofLine(behaviour.Line32).mustFail("wrong-body", "details.creation-time.v3"),
+			ofLine(behaviour.Line32).mustFail("wrong-body", "details.creation-time"),
 		mutant("config.import-overwrites", "Each import replaces what exists.", rewriting(inRequest(`policy=`, `policy=\w+`, "policy=OVERWRITE"))).
 			mustFail("wrong-body", "import-policy.{v1,v3}"),
 	}

@@ -1,0 +1,48 @@
+package main
+
+import (
+	"path/filepath"
+	"slices"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// storedBaseline is what a run on the reference server has written with withStoredSelection. Never renew the file.
+var storedBaseline = filepath.Join("testdata", "baselines", "format1.json.gz")
+
+func withStoredSelection(args ...string) []string {
+	return slices.Concat([]string{"conformance", "--select", "naming.sweep.get-service.v1,config.details", "--tier", "core,complete"}, args)
+}
+
+func TestAnUnusableBaselineIsRefusedBeforeTheRunConnects(t *testing.T) {
+	server := "http://" + testenv.ClosedAddress(t)
+	for says, baseline := range map[string]string{
+		"found an empty name":                    "",
+		"--out DIRECTORY":                        filepath.Join(t.TempDir(), "missing"),
+		"expected the selection of the baseline": storedBaseline,
+	} {
+		run(t, "conformance", "--target", server, "--baseline", baseline).check(t, reports.ExitUsage, says)
+	}
+}
+
+func TestAStoredBaselineGatesARun(t *testing.T) {
+	t.Parallel()
+	g := NewWithT(t)
+
+	same := run(t, withStoredSelection("--baseline", storedBaseline)...)
+	g.Expect(same.code).To(Equal(reports.ExitExpected), same.stdout)
+	g.Expect(same.stdout).To(ContainSubstring("Compared with the baseline"))
+
+	out := t.TempDir()
+	older := run(t, withStoredSelection("--baseline", storedBaseline, "--line", "1.4", "--out", out)...)
+	g.Expect(older.code).To(Equal(reports.ExitFailed), older.stdout)
+	g.Expect(older.stdout).To(ContainSubstring("CHANGED: "))
+
+	judged := run(t, "report", "judge", out)
+	g.Expect(judged.code).To(Equal(reports.ExitFailed), judged.stderr)
+	g.Expect(judged.stdout).To(ContainSubstring("CHANGED: "))
+}
