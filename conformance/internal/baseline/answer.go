@@ -97,7 +97,7 @@ func (a Answer) facts(onlyCounts bool) (facts compare.Facts, orders map[string][
 	}
 
 	facts = compare.Flatten(compare.Decode(string(a.Body)), compare.Rules{
-		Entry: entry,
+		Entry: entry, CountsObjects: true,
 		Value: func(_, _ string, value any) (string, bool) { return string(encode(value)), true },
 	})
 	for name, value := range a.Header {

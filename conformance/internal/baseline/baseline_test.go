@@ -51,6 +51,7 @@ func TestWhichAnswersHaveChanged(t *testing.T) {
 		"an id is zero":       {`{"id":7}`, `{"id":0}`, "The property id has another value"},
 		"null becomes empty":  {`{"a":null}`, `{"a":""}`, "The property a has another value"},
 		"a property is gone":  {`{"a":{"b":1}}`, `{"a":{}}`, "The property b is gone"},
+		"an object is gone":   {`{"a":{}}`, `{}`, "The property a is gone"},
 		"a new list":          {`{}`, `{"more":[{"name":"a"}]}`, "The property more is new"},
 		"an entry twice":      {`["a"]`, `["a","a"]`, "read lists other entries"},
 		"another order":       {`["a","b"]`, `["b","a"]`, "read lists its entries in another order"},

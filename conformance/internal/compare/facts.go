@@ -33,6 +33,8 @@ type Rules struct {
 	Entry func(list string, index int, entry any) (name string, detail Detail)
 	// Value returns the text of a property, and false if the property does not count.
 	Value func(path, name string, value any) (text string, counts bool)
+	// CountsObjects makes each object a fact, so that an empty one differs from none.
+	CountsObjects bool
 }
 
 // keyed properties are objects whose keys are data. They count as lists.
@@ -74,6 +76,9 @@ func (f flattener) addObject(parent string, object map[string]any) {
 				f.addEntry(EntryPath(path, key), key, entry)
 			}
 		case isObject && enters && name != "metadata":
+			if f.rules.CountsObjects {
+				f.facts[path] = "an object"
+			}
 			f.addObject(path, inner)
 		default:
 			f.addValue(path, name, value)
