@@ -40,6 +40,14 @@ func withInstance(op adapter.Op, instance *adapter.Instance) deed {
 	return calls(adapter.Naming, adapter.Command{Op: op, Service: "orders", Instance: instance})
 }
 
+func batchOf(ports ...int) deed {
+	command := adapter.Command{Op: adapter.OpBatchRegister, Service: "orders"}
+	for _, port := range ports {
+		command.Instances = append(command.Instances, *atPort(port))
+	}
+	return calls(adapter.Naming, command)
+}
+
 // sends is a request about an instance by an application without a library. Of two parameters with the same name, the first counts.
 func sends(method, path, query string) deed {
 	return func(_ *testing.T, s *session) {
@@ -110,6 +118,7 @@ func TestWatchFindsMistakesAtTheStart(t *testing.T) {
 		"stops its long polls":               {overHTTP: true, start: []deed{config, listens, closesConfig}, words: "stopped polling"},
 		"stops polling a service":            {overHTTP: true, start: []deed{naming, subscribes, closesNaming}, words: "stopped polling"},
 		"two ports on one connection":        {start: []deed{naming, registers, withInstance(adapter.OpRegister, atPort(9090))}, words: "replaced it"},
+		"two batches on one connection":      {start: []deed{naming, batchOf(8080), batchOf(9090)}, words: "replaced it"},
 		"ignores a rejection":                {start: []deed{sends("POST", "", "weight=heavy")}, words: "rejected the request"},
 		"no heartbeats":                      {start: []deed{posts}, words: "is unhealthy: no heartbeat"},
 		"heartbeats without the namespace":   {start: []deed{sends("POST", "", "namespaceId=dev"), beats("")}, words: "no heartbeat has named"},
@@ -133,14 +142,14 @@ func TestWatchFindsMistakesAtTheStart(t *testing.T) {
 }
 
 func TestWatchPassesHarmlessHabits(t *testing.T) {
-	batch := adapter.Command{Op: adapter.OpBatchRegister, Service: "orders", Instances: []adapter.Instance{*atPort(8080), *atPort(9090)}}
 	listensToMore := calls(adapter.Config, adapter.Command{Op: adapter.OpListen, DataID: "more.yaml", Listener: "more"})
 	unlistens := calls(adapter.Config, adapter.Command{Op: adapter.OpUnlisten, DataID: "orders.yaml", Listener: "orders"})
 
 	for name, c := range map[string]conduct{
 		"deregisters first":                {start: []deed{naming, deregisters, registers}},
 		"moves to another port":            {start: []deed{naming, registers, deregisters, withInstance(adapter.OpRegister, atPort(9090))}},
-		"shrinks a batch":                  {start: []deed{naming, calls(adapter.Naming, batch), deregisters}},
+		"shrinks a batch":                  {start: []deed{naming, batchOf(8080, 9090), deregisters}},
+		"replaces a member of a batch":     {start: []deed{naming, batchOf(8080, 9090), batchOf(9090, 7070)}},
 		"replaces its client":              {start: []deed{config, listens, closesConfig, config, listens}},
 		"looks up with another client":     {start: []deed{naming, subscribes, closesNaming, naming, registers}},
 		"removes a listener":               {overHTTP: true, start: []deed{config, listens, listensToMore, unlistens}},

@@ -39,6 +39,8 @@ type shop struct {
 	shutDown func(*session)
 	// isKilled puts it on a system without SIGTERM.
 	isKilled bool
+	// ports are those on which it listens. They are unknown if there are none.
+	ports []int
 }
 
 // session makes the calls of a shop.
@@ -104,6 +106,7 @@ func (a shop) starter(t *testing.T) watch.Starter {
 		begin := time.Now()
 		return &watch.Application{
 			Done: done, Stop: stop, StopKills: a.isKilled,
+			Ports:         func() ([]int, bool) { return a.ports, a.ports != nil },
 			Exit:          func() watch.Exit { return watch.Exit{Status: status, Output: "bye"} },
 			ProcessorTime: func() time.Duration { return min(time.Since(begin), a.busyFor) },
 		}, err
@@ -201,6 +204,7 @@ func TestWatchDescribesACorrectApplication(t *testing.T) {
 			g.Expect(w.Exit).To(Equal(reports.ExitExpected))
 			g.Expect(w.says("client")).To(HaveSuffix("in the namespace public."))
 			g.Expect(w.says("registers")).To(Equal("It registers:\norders at 192.0.2.7:8080"))
+			g.Expect(w.says("metadata")).To(HaveSuffix("orders at 192.0.2.7:8080: started=1, user.password=***"))
 			g.Expect(w.says("services")).To(MatchRegexp(`stock: .*subscribes; 1 instance\npayments: .*subscribes; 0 instances$`))
 			g.Expect(w.says("configurations")).To(HaveSuffix("orders.yaml: reads, listens\nshared.yaml: reads, listens"))
 			g.Expect(w.says("not-found")).To(Equal(
@@ -210,9 +214,9 @@ func TestWatchDescribesACorrectApplication(t *testing.T) {
 				g.Expect(w.says("fault-" + fault)).To(ContainSubstring(": survived. All was back"))
 			}
 			// Each check that has not passed is about the other protocol, or about something that the application does not use.
-			otherProtocol := MatchRegexp(`^heartbeat\.|fuzzy`)
+			otherProtocol := MatchRegexp(`^heartbeat\.|fuzzy|deregistration`)
 			if c.overHTTP {
-				otherProtocol = MatchRegexp(`^connection\.|after-any-reconnection|typed-error|fuzzy|udp-acknowledged`)
+				otherProtocol = MatchRegexp(`^connection\.|after-any-reconnection|typed-error|fuzzy|udp-acknowledged|deregistration`)
 			}
 			g.Expect(w.with(reports.Inapplicable)).To(HaveEach(otherProtocol))
 

@@ -38,7 +38,7 @@ func StartAddressServer(ctx context.Context, servers []string, opts ...Option) (
 		return nil, fmt.Errorf("refserver: start an address server: %w", err)
 	}
 	a := &AddressServer{addr: port.Addr().String(), servers: slices.Clone(servers)}
-	a.http = o.http.Server(o.record.recordHTTP(a.addr, http.HandlerFunc(a.list)))
+	a.http = o.http.Server(o.record.recordHTTP(a.addr, noActions, http.HandlerFunc(a.list)))
 	a.serving.Go(func() { _ = a.http.Serve(port) }) // it ends with Close
 	return a, nil
 }

@@ -245,7 +245,7 @@ func (c *clientConn) expect(requestID string) (_ <-chan Message, done func()) {
 
 // grpcEvent returns the event for a payload, with the codes and the request id of its body.
 func grpcEvent(kind EventKind, m Message) Event {
-	e := Event{Kind: kind, Message: m}
+	e := Event{Kind: kind, Protocol: GRPC, Message: m}
 	var head wire.Response
 	if wire.Unmarshal([]byte(m.Body), &head) != nil {
 		return e

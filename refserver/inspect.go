@@ -1,8 +1,12 @@
 package refserver
 
 import (
+	"cmp"
+
+	"github.com/nacos-tck/nacos-tck/refserver/internal/action"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/grpcapi"
 	"github.com/nacos-tck/nacos-tck/refserver/internal/naming"
+	"github.com/nacos-tck/nacos-tck/wire"
 )
 
 // current returns the running process, or the last one of a closed server.
@@ -28,6 +32,24 @@ func (s *Server) Instances(key naming.ServiceKey) []naming.Instance {
 		all = append(all, p.Instances...)
 	}
 	return all
+}
+
+// Hosts returns the instances of a service as its consumers get them, with the settings of operators and the protection threshold
+// applied. Disabled instances are included.
+func (s *Server) Hosts(key naming.ServiceKey) (hosts []Host) {
+	text := func(t *wire.Text) string { return string(*cmp.Or(t, new(wire.Text))) }
+
+	for _, host := range s.current().registry.View(key, naming.Selection{WithDisabled: true}).Hosts {
+		in := naming.Instance{
+			IP: text(host.IP), Port: int(host.Port), Cluster: text(host.ClusterName), Weight: float64(host.Weight),
+			Healthy: bool(host.Healthy), Enabled: bool(host.Enabled), Metadata: map[string]string{},
+		}
+		for name, value := range host.Metadata {
+			in.Metadata[name] = string(value)
+		}
+		hosts = append(hosts, *action.InstanceOf(in, bool(host.Ephemeral)))
+	}
+	return hosts
 }
 
 // Clients returns the clients with instances or subscriptions, ordered by id: gRPC connections and ip:port#ephemeral.

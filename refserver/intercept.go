@@ -123,7 +123,11 @@ func (s *Server) interceptGRPC(p *process, c grpcapi.Call) grpcapi.Decision {
 		return s.injectGRPC(p, c, request)
 	}
 
-	seq := conn.record(grpcEvent(EventRequest, Message{Operation: c.Type, Headers: c.Headers, Body: string(c.Body)}))
+	arrival := grpcEvent(EventRequest, Message{Operation: c.Type, Headers: c.Headers, Body: string(c.Body)})
+	actions, withEffects := s.interpreter(p)(arrival)
+	arrival.Actions = actions
+	seq := conn.record(arrival)
+
 	fault := s.injectGRPC(p, c, request)
 	return grpcapi.Decision{
 		Rejection: fault.Rejection,
@@ -134,6 +138,8 @@ func (s *Server) interceptGRPC(p *process, c grpcapi.Call) grpcapi.Decision {
 			response := grpcEvent(EventResponse, Message(m))
 			response.ReplyTo = seq
 			response.Injected = fault.Rejection != nil || fault.Respond != nil
+			response.Connection = c.Connection
+			response.Actions = withEffects(response)
 			conn.record(response)
 			return m
 		},

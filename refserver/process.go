@@ -68,7 +68,7 @@ func (s *Server) startProcess(st state) *process {
 			return s.interceptHTTP(p, s.withStatusPage(st, rewrite.HTTP(s.b.Mutation, next)))
 		},
 	})
-	p.http = p.newHTTP(s, s.options.record.recordHTTP(s.Addr(), p.handler))
+	p.http = p.newHTTP(s, s.options.record.recordHTTP(s.Addr(), s.interpreter(p), p.handler))
 	p.grpc = grpcapi.New(grpcapi.Options{
 		Behaviour: s.b, Naming: p.registry, Configs: p.configs, Accounts: p.accounts, Locks: p.locks, OwnedLocks: p.ownedLocks,
 		Limits: s.options.limits, Log: s.log,

@@ -2,12 +2,14 @@ package refserver
 
 import (
 	"context"
-	"mime"
+	"maps"
 	"net/url"
 	"slices"
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/nacos-tck/nacos-tck/refserver/internal/httpapi/tomcat"
 )
 
 // EventKind says what happened in an Event.
@@ -92,24 +94,29 @@ type Event struct {
 	Injected bool `json:"injected,omitempty"`
 	// ByClient reports that the client ended the connection or the stream.
 	ByClient bool `json:"byClient,omitempty"`
+	// Actions are what a request asks for. Its response repeats them with their effects. They must not be changed.
+	Actions []Action `json:"actions,omitempty"`
 	// Compressed reports that the datagram was gzipped. Body is not.
 	Compressed bool `json:"compressed,omitempty"`
 }
 
-// Params returns the parameters of an HTTP request: those of its query, then those of its form. It leaves out malformed ones.
+// Params returns the parameters of an HTTP request as the server reads them: those of its query, then those of its form, which can
+// have several parts. It leaves out malformed ones.
 func (e Event) Params() url.Values {
-	text := e.Query
-	if media, _, _ := mime.ParseMediaType(e.Header("Content-Type")); media == "application/x-www-form-urlencoded" {
-		text += "&" + e.Body
+	form, _ := tomcat.ReadForm(e.httpRequest(), true) // the form has all that comes before the error
+
+	params := url.Values{}
+	for name, value := range form.First {
+		params.Set(name, value)
 	}
-	params, _ := url.ParseQuery(text)
+	maps.Copy(params, form.Repeated)
 	return params
 }
 
 // size estimates the memory of an event in bytes.
 func (e Event) size() int {
 	const fixed = 256
-	size := fixed + len(e.Operation) + len(e.Body) + len(e.Query)
+	size := fixed*(1+len(e.Actions)) + len(e.Operation) + len(e.Body) + len(e.Query)
 	for name, value := range e.Headers {
 		size += len(name) + len(value)
 	}

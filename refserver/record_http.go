@@ -22,8 +22,16 @@ func markInjected(r *http.Request) {
 	}
 }
 
+// interpreter returns the actions of a request, and a function that adds their effects once there is a response.
+type interpreter func(request Event) (actions []Action, withEffects func(response Event) []Action)
+
+// noActions is the interpreter of a server without data.
+func noActions(Event) ([]Action, func(Event) []Action) {
+	return nil, func(Event) []Action { return nil }
+}
+
 // recordHTTP adds the requests of a handler and their responses to the record.
-func (r *Record) recordHTTP(server string, next http.Handler) http.Handler {
+func (r *Record) recordHTTP(server string, interpret interpreter, next http.Handler) http.Handler {
 	if r == nil {
 		return next
 	}
@@ -36,6 +44,8 @@ func (r *Record) recordHTTP(server string, next http.Handler) http.Handler {
 		arrival.Query = request.URL.RawQuery
 		arrival.Headers = joinedHeaders(request.Header)
 		arrival.Body = peekBody(request)
+		actions, withEffects := interpret(arrival)
+		arrival.Actions = actions
 		event.ReplyTo = r.add(arrival)
 
 		answered := false
@@ -57,6 +67,7 @@ func (r *Record) recordHTTP(server string, next http.Handler) http.Handler {
 			event.Headers = joinedHeaders(w.Header())
 			event.Body = response.body.String()
 			event.Injected = injected
+			event.Actions = withEffects(event)
 			r.add(event)
 		}
 		response.release()

@@ -111,7 +111,16 @@ func (p *Process) Call(name string, command adapter.Command) *trace.Call {
 	return call
 }
 
+// call ends the scenario if the adapter does not support the command.
 func (p *Process) call(name string, command adapter.Command, limit time.Duration) *trace.Call {
+	call := p.send(name, command, limit)
+	if call.Answer.Unsupported && !p.env.IsProbing {
+		p.env.end(Unsupported, fmt.Sprintf("the adapter does not support the call %s of this scenario", command.Op))
+	}
+	return call
+}
+
+func (p *Process) send(name string, command adapter.Command, limit time.Duration) *trace.Call {
 	command.ID = p.conn.NextID()
 	call := &trace.Call{Name: name, Command: command}
 	p.env.update(func(t *trace.Trace) {
@@ -129,9 +138,6 @@ func (p *Process) call(name string, command adapter.Command, limit time.Duration
 		call.Took = t.End - call.At
 	})
 
-	if answer.Unsupported && !p.env.IsProbing {
-		p.env.end(Unsupported, fmt.Sprintf("the adapter does not support the call %s of this scenario", command.Op))
-	}
 	return call
 }
 
@@ -196,6 +202,16 @@ func (c *Client) CallWithin(limit time.Duration, name string, command adapter.Co
 	}
 	return call
 }
+
+// Offer is Call for a command with an argument that a library may lack. The scenario goes on after the answer "unsupported".
+func (c *Client) Offer(name string, command adapter.Command) *trace.Call {
+	call := c.Process.send(name, c.complete(command), CallTime)
+	c.Process.env.endIfOver()
+	return call
+}
+
+// Name returns a name that no other client of the scenario has.
+func (c *Client) Name() string { return c.name }
 
 // Can reports whether the library has the operation of a command.
 func (c *Client) Can(command adapter.Command) bool { return c.Process.env.Has(command.Needs(c.kind)) }

@@ -1,16 +1,23 @@
 package harness
 
 import (
+	"sync/atomic"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
 	"github.com/nacos-tck/nacos-tck/refserver"
 )
 
-// Unreachable closes all connections of the servers and refuses new ones while a function runs. The fault says how checks see that.
+// Unreachable closes all connections of the servers, refuses new ones and loses their datagrams while a function runs. The fault says
+// how checks see that.
 func (e *Env) Unreachable(fault trace.Fault, meanwhile func(), servers ...*refserver.Server) {
+	var isOver atomic.Bool
+	defer isOver.Store(true)
+	isLostDatagram := func(m refserver.Message) bool { return m.Operation == "dom" && !isOver.Load() }
+
 	e.Fault(fault, func() {
 		for _, server := range servers {
+			server.DropPushes(refserver.Always, isLostDatagram)
 			server.RefuseConnections(true)
 		}
 		for _, server := range servers {

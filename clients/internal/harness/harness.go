@@ -48,6 +48,8 @@ const (
 	Flooded = "too many events"
 	// SetUpDone is the moment of the first fault or mark.
 	SetUpDone = "set-up done"
+	// Disturbed has a fault that begins before the set-up ends, and that no event shows.
+	Disturbed = "disturbed"
 	// slowSetUp says that an adapter was short of processor time or memory during the set-up.
 	slowSetUp = "slow set-up"
 )
@@ -224,6 +226,12 @@ func (e *Env) Go(f func()) { e.workers.Go(f) }
 func (e *Env) Mark(name string, value ...string) {
 	e.endSetUp()
 	e.mark(name, strings.Join(value, " "))
+}
+
+// Disturb notes a fault that the clients meet as they are created. It first starts the adapter, whose start the fault cannot affect.
+func (e *Env) Disturb(fault string) {
+	e.Process()
+	e.mark(Disturbed, fault)
 }
 
 func (e *Env) mark(name, value string) {

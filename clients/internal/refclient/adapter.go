@@ -35,6 +35,7 @@ type process struct {
 	Adapter
 	network *memnet.Network
 	ctx     context.Context
+	crash   func()
 	started time.Time
 	tasks   sync.WaitGroup
 	// output takes the messages. It is a channel, because writing can wait.
@@ -57,6 +58,12 @@ type client struct {
 func (a Adapter) Serve(ctx context.Context, env adapter.Environment, in io.Reader, out io.Writer) error {
 	ctx, cancel := context.WithCancel(ctx)
 	p := &process{Adapter: a, network: env.Network, ctx: ctx, started: time.Now(), output: make(chan adapter.Message), clients: map[string]*client{}}
+	p.crash = func() {
+		cancel()
+		if pipe, canClose := in.(io.Closer); canClose {
+			pipe.Close()
+		}
+	}
 	defer p.tasks.Wait()
 	defer cancel()
 	p.tasks.Go(func() { p.writeMessages(out) })
@@ -169,7 +176,7 @@ func (p *process) processorTime() float64 {
 }
 
 func (p *process) create(command adapter.Command) (err error) {
-	c := &client{core: &core{settings: command, network: p.network, defects: p.Defects, habits: p.Habits, tasks: &p.tasks}}
+	c := &client{core: &core{settings: command, network: p.network, defects: p.Defects, habits: p.Habits, tasks: &p.tasks, crash: p.crash}}
 	c.start(p.ctx)
 	if command.Kind == adapter.Config {
 		c.config = newConfig(c.core, p.HTTP)

@@ -107,6 +107,9 @@ func (c *config) fetch(key api.Config) (string, error) {
 	answer, err := c.transport.send(version.GetConfig(key))
 	served := version.ServedConfig(answer, nil)
 	if err != nil && !served.NotFound {
+		if c.defects.DropsSnapshotAfterError && codeOf(err) >= http.StatusInternalServerError {
+			c.snapshot(key).write("")
+		}
 		return "", err
 	}
 	if !served.NotFound || !c.defects.KeepsSnapshotOfDeleted {
@@ -205,6 +208,10 @@ func (c *config) known() (known []api.KnownConfig) {
 
 // refresh reads a configuration that has changed, and tells its listeners.
 func (c *config) refresh(key api.Config) error {
+	if c.defects.SavesOnlyReads {
+		defer c.snapshot(key).write(c.snapshot(key).read())
+	}
+
 	content, err := c.fetch(key)
 	if err != nil && !c.defects.TakesErrorAsDeletion {
 		return err

@@ -45,6 +45,8 @@ type core struct {
 	habits   Habits
 	servers  serverList
 	login    login
+	// crash ends the process, for a defect.
+	crash func()
 	// wasRefused is set, for a defect, when a server has answered with an error.
 	wasRefused atomic.Bool
 
@@ -156,12 +158,16 @@ func (c *core) sendHTTP(ctx context.Context, r api.Request, limit time.Duration)
 	}
 	c.mu.Lock()
 	servers := c.servers.from(c.httpServer)
+	if c.defects.RotatesWithoutRetry && len(servers) > 0 {
+		c.httpServer = c.servers.after(c.httpServer)
+		servers = []string{c.httpServer}
+	}
 	c.mu.Unlock()
 
 	answer := api.Answer{Err: "the list of servers is empty"}
 	for _, server := range servers {
 		answer = api.HTTPAnswer(c.sendTo(ctx, server, r.HTTPRequest, limit))
-		if answer.Err == "" && answer.Status < http.StatusInternalServerError {
+		if answer.Err == "" && (answer.Status < http.StatusInternalServerError || c.defects.StaysOnFailingServer) {
 			c.mu.Lock()
 			c.httpServer = server
 			c.mu.Unlock()

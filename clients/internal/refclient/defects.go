@@ -41,6 +41,10 @@ type Defects struct {
 	LeavesOldConnectionOpen   bool
 	WaitsForConnectionForever bool
 	HidesFailedWrite          bool
+	RotatesWithoutRetry       bool // sends each HTTP request to the next server, and to no other one
+	StaysOnFailingServer      bool // takes an HTTP status of 500 or more as the final answer
+	ListsEmptyAddress         bool // takes the end of the list of the address server for a further server
+	ForgetsServers            bool // while the address server is down
 
 	// Redo.
 	DoesNotRegisterAgain         bool
@@ -120,6 +124,8 @@ type Defects struct {
 	GivesUpFailedRead              bool
 	RetriesWithoutPause            bool
 	NeverResyncs                   bool
+	SavesOnlyReads                 bool // a change that a listener gets does not reach the snapshot
+	DropsSnapshotAfterError        bool
 	IgnoresSnapshot                bool
 	PrefersSnapshot                bool
 	KeepsSnapshotOfDeleted         bool
@@ -137,6 +143,7 @@ type Defects struct {
 	KeepsRefusedToken     bool
 	HidesRefusal          bool // answers a read with its snapshot after error 403
 	GivesUpLogin          bool
+	CrashesAtFailedLogin  bool
 	LogsInAtOneServer     bool
 	LogsInAtGivenServers  bool // and at none that an address server lists
 

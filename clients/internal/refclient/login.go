@@ -77,6 +77,9 @@ func (c *core) logInIfDue() {
 			c.login.set(token, time.Now().Add(life-life/10-loginInterval))
 			return
 		}
+		if c.defects.CrashesAtFailedLogin {
+			c.crash()
+		}
 		if c.defects.LogsInAtOneServer {
 			break
 		}

@@ -74,7 +74,12 @@ func (c *core) followAddressServer(ctx context.Context) {
 // readAddressServer replaces the list of servers. It keeps the list if the address server fails or names no server.
 func (c *core) readAddressServer(ctx context.Context) {
 	x := c.sendTo(ctx, c.settings.AddressServer, wire.HTTPRequest{Method: http.MethodGet, Path: "/serverlist"}, requestTimeout)
-	if servers := strings.Fields(x.Body); x.Status == http.StatusOK && len(servers) > 0 {
+
+	servers := strings.Fields(x.Body)
+	if c.defects.ListsEmptyAddress {
+		servers = strings.Split(x.Body, "\n")
+	}
+	if (x.Status == http.StatusOK && len(servers) > 0) || c.defects.ForgetsServers {
 		c.servers.replace(servers)
 	}
 }

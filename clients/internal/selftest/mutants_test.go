@@ -71,7 +71,8 @@ func TestEachRequirementHasAMutant(t *testing.T) {
 		detects := func(m mutant) bool {
 			return strings.HasPrefix(requirements.ClientPrefix+m.check, check.Requirement+".")
 		}
-		if !slices.ContainsFunc(mutants, detects) {
+		isGenerated := check.Requirement == "client.connection.optional-arguments" // see TestEachLostCallOrArgumentIsNamed
+		if !slices.ContainsFunc(mutants, detects) && !isGenerated {
 			t.Errorf("no mutant shows that %s (%s) can fail: add a field to refclient.Defects, and a row to mutants",
 				check.Requirement, check.Rule.Level)
 		}

@@ -36,6 +36,19 @@ var mutants = []mutant{
 	{"connection.calls-fail-in-outage.get", overGRPC, defects{WaitsForConnectionForever: true}, "had not returned"},
 	{"connection.calls-fail-in-outage.publish", overGRPC, defects{HidesFailedWrite: true}, "succeeded, although no server"},
 
+	// Each operation meets each fault.
+	{"connection.skips-dead-server.config", overHTTP, defects{RotatesWithoutRetry: true}, "while one of two servers was down, the call publish failed"},
+	{"connection.skips-failing-server.naming", overHTTP, defects{StaysOnFailingServer: true}, "answered 503, the call register failed"},
+	{"connection.skips-failing-server.config", overGRPC, defects{NeverChecksHealth: true}, "no write had succeeded"},
+	{"connection.reads-address-list.config", overHTTP, defects{ListsEmptyAddress: true, RotatesWithoutRetry: true}, "of the address server, the call"},
+	{"connection.outlasts-address-server.naming", overHTTP, defects{ForgetsServers: true}, "was down, the call register failed"},
+	{"connection.survives-refusals.unavailable-config", overGRPC, defects{HidesFailedWrite: true}, "the call publish succeeded, although"},
+	{"connection.survives-refusals.login-refused-naming", overHTTP, defects{CrashesAtFailedLogin: true}, "ended"},
+	{"auth.login-repeated.later", overHTTP, defects{CrashesAtFailedLogin: true}, "ended"},
+	{"cache.last-value.unavailable-config", overHTTP, defects{SavesOnlyReads: true}, `returned "owner: 0, version: 1"`},
+	{"cache.last-value.unavailable-config", overGRPC, defects{DropsSnapshotAfterError: true}, "outage after the errors"},
+	{"connection.call-effect.register", overGRPC, defects{LosesWeight: true}, "understood the weight 1 in place of 2.5"},
+
 	// Redo.
 	{"redo.instances.cut", overGRPC, defects{DoesNotRegisterAgain: true}, "orders in namespace staging was still lost"},
 	{"redo.instances.outage", overGRPC, defects{RedoesWithoutMetadata: true}, "came back with the metadata"},
@@ -109,7 +122,7 @@ var mutants = []mutant{
 	{"config.changes.deleted", overGRPC, defects{HidesDeletion: true}, "had not been told that nothing is left"},
 	{"config.every-listener.two", overGRPC, defects{KeepsOneListener: true}, `"second" had not been called`},
 	{"config.failed-read-repeated.wire", overGRPC, defects{GivesUpFailedRead: true}, "had not read watched again"},
-	{"config.failed-read-pauses.wire", overGRPC, defects{RetriesWithoutPause: true}, "times in 10s"},
+	{"config.failed-read-pauses.wire", overGRPC, defects{RetriesWithoutPause: true}, "with pauses of 40 ms"},
 	{"config.failed-read-not-delivered.listener", overHTTP, defects{TakesErrorAsDeletion: true}, "the listener got nothing"},
 	{"config.notification-during-listen.grpc", overGRPC, defects{LosesNotificationDuringListen: true}, "had not been called"},
 	{"config.lost-notification.grpc", overGRPC, defects{NeverResyncs: true}, "had not been called"},

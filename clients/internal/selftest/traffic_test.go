@@ -3,7 +3,6 @@ package selftest
 import (
 	"encoding/json"
 	"fmt"
-	"net/http"
 	"regexp"
 	"slices"
 	"strings"
@@ -34,6 +33,10 @@ var purposes = map[string]string{
 	"config.change-during-listen": `^ConfigBatchListenRequest 200$`,
 	"auth.revocation":             ` (403|500)$`,
 	"auth.login-failures":         ` (403|500)$`,
+	"connection.failing-server":   ` (503|500)$`,
+	"connection.unavailable":      ` (503|500)$`,
+	"connection.login-refused":    ` (403|500)$`,
+	"connection.effects-config":   `(ConfigPublishRequest|POST /nacos/v1/cs/configs) 500$`,
 	"lifecycle.state-errors":      ` 500$`,
 	"lifecycle.state-forbidden":   ` (403|500)$`,
 }
@@ -59,8 +62,7 @@ func expectCorrectServers(t *testing.T, log *reports.Log) {
 
 // problemOf returns what is wrong with the server's part of an exchange, "" if nothing is.
 func problemOf(scenario string, e *trace.Event) string {
-	isNotFound := e.ReadsConfiguration() && (e.Status == http.StatusNotFound || e.ErrorCode == 300)
-	isRefused := e.IsRejected() && len(e.Actions) > 0 && !isNotFound
+	isRefused := e.IsRejected() && e.Effect() == refserver.EffectRefused
 	if (e.Injected && e.Kind != refserver.EventDropped) || isRefused {
 		purpose, hasPurpose := purposes[scenario]
 		if !hasPurpose || !regexp.MustCompile(purpose).MatchString(fmt.Sprint(e.Operation, " ", e.Status)) {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
@@ -59,20 +60,12 @@ func authenticationScenarios() []Scenario {
 			ID: "auth.revocation", Description: "The server stops accepting the tokens of clients, which keep trying to write.",
 			Duration: reloginTime, Needs: logsIn, Run: revokeTokens, Checks: perKind("auth.login-after-refusal", logsInAfterRefusal, toAsk),
 		},
-		{
-			ID: "auth.login-failures", Description: "The logins of one client fail for 6 s, those of another at one of two servers.",
-			Duration: 12 * time.Second, Needs: logsIn, Run: failLogins,
-			Checks: []Check{
-				{ID: "auth.login-repeated.later", Verify: overcomesFailedLogin(loginsFailAtAll)},
-				{ID: "auth.login-repeated.other-server", Needs: needs{adapter.SeveralServers}, Verify: overcomesFailedLogin(loginsFailAtOne)},
-			},
-		},
 	}
 }
 
 // guardedServer starts a server that has the account. onLogin is called for each login and can make it fail; it may be nil.
 func guardedServer(e *harness.Env, tokenLife time.Duration, onLogin func() *refserver.Failure) *refserver.Server {
-	authentication := refserver.PasswordAuthentication("")
+	authentication := sharedAuthentication()
 	authentication.TokenLife = tokenLife
 	return e.Server(
 		refserver.WithAuthentication(authentication),
@@ -89,6 +82,9 @@ func guardedServer(e *harness.Env, tokenLife time.Duration, onLogin func() *refs
 		}),
 	)
 }
+
+// sharedAuthentication lets each server accept the tokens of the others, as the servers of a cluster do.
+var sharedAuthentication = sync.OnceValue(func() refserver.Authentication { return refserver.PasswordAuthentication("") })
 
 // accountHash is the password of the account as bcrypt with the lowest cost, so that logins take little processor time.
 const accountHash = "$2a$04$Z9m8hEwRySEEIojIrTpou.oR/J8GtSD1KXVNHdEGJZIPeddqKQ62m"
@@ -158,9 +154,13 @@ func writeByAddressServer(e *harness.Env) {
 	server := guardedServer(e, 0, nil)
 	settings := account
 	settings.AddressServer = e.AddressServer(server).Addr()
+
+	// Another check is about a client that finds its server only now and then.
+	var attempts []attempt
 	for _, s := range subjectsOfEachKind(e, e.Process(), server, settings, toAsk) {
-		s.client.Call(writeOfListed, s.ask(ownService))
+		attempts = append(attempts, attempt{step: writeOfListed, client: s.client, command: s.ask(ownService), until: writesArrive})
 	}
+	keepTrying(e, deliveryTime, attempts...)
 }
 
 // writesArrive keeps a check undecided if a client has not found its server, so that nothing shows its identity.

@@ -1,7 +1,6 @@
 package suite
 
 import (
-	"net/url"
 	"testing"
 	"time"
 
@@ -14,12 +13,7 @@ func TestAClosedClientMayOnlyFinishItsLongPoll(t *testing.T) {
 		poll = "POST /nacos/v1/cs/configs/listener"
 		read = "GET /nacos/v1/cs/configs"
 	)
-	params := func(operation, dataID string) string {
-		if operation == poll {
-			return url.Values{"Listening-Configs": {dataID + "\x02g\x02md5\x01"}}.Encode()
-		}
-		return url.Values{"dataId": {dataID}, "group": {"g"}}.Encode()
-	}
+	verbs := map[string]refserver.Verb{poll: refserver.VerbListen, read: refserver.VerbGet}
 	// The poll lasts from 1 s to 10 s, and the close is at 2 s.
 	for name, c := range map[string]struct {
 		operation, dataID string
@@ -36,8 +30,8 @@ func TestAClosedClientMayOnlyFinishItsLongPoll(t *testing.T) {
 		at := func(second int) time.Time { return b.Start.Add(time.Duration(second) * time.Second) }
 		request := func(seq, second int, operation, dataID string) {
 			b.Add(refserver.Event{
-				Seq: seq, Time: at(second), Kind: refserver.EventRequest, Protocol: refserver.HTTP, Query: params(operation, dataID),
-				Message: refserver.Message{Operation: operation},
+				Seq: seq, Time: at(second), Kind: refserver.EventRequest, Protocol: refserver.HTTP,
+				Message: refserver.Message{Operation: operation}, Actions: []refserver.Action{{Verb: verbs[operation], Group: "g", Name: dataID}},
 			})
 		}
 		request(1, 1, poll, "a")

@@ -184,24 +184,22 @@ func repeatsFailedRead(t *trace.Trace) trace.Result {
 	return deadline.Missed("the client had not read " + item.Name + " again").With(last)
 }
 
-// readRateTime is the time in which pausesBetweenReads counts.
+// readRateTime is how long a scenario watches the rate of reads.
 const readRateTime = 10 * time.Second
 
 func pausesBetweenReads(t *trace.Trace) trace.Result {
 	// The Java client limits itself to 5 reads a second.
-	const allowed = 150
+	const shortestPause = 60 * time.Millisecond
+
 	failed := failedReads(t)
 	if len(failed) == 0 {
 		return trace.NotExercised("no read of a configuration with a listener has failed")
 	}
-	first := failed[0]
-	item := first.Actions[0].Item
-	counted := trace.Filter(failed, func(e *trace.Event) bool { return e.Does(trace.Read, item) && e.At <= first.At+readRateTime })
-	if len(counted) > allowed {
-		return trace.Fail(trace.TooOften, "the client read %s at least %d times in %v while that failed", item.Name, len(counted), readRateTime).
-			With(first, counted[1], counted[2])
+
+	if loops := trace.BusyLoops(failed, shortestPause); len(loops) > 0 {
+		return trace.Fail(trace.TooOften, "while reads failed, the client %s", loops[0]).With(loops[0].First, loops[0].Last)
 	}
-	return trace.Pass("the client read %s %d times in %v while that failed", item.Name, len(counted), readRateTime)
+	return trace.Pass("the client paused between its %d reads that failed", len(failed))
 }
 
 // isForbidden reports whether the server has refused a request for its identity or permissions.

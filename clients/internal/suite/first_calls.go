@@ -182,7 +182,22 @@ func callArrives(t *trace.Trace, call *trace.Call) trace.Result {
 	if over := t.Mark(promptTimeOver); over != nil && !mayWaitForTimer {
 		deadline.Limit = over.At - call.At
 	}
-	return deadline.Missed("the server did not have "+what).With(call, trace.Last(requests))
+
+	missed := deadline.Missed("the server did not have " + what)
+	cause, request := misunderstanding(onlyOf(t, call), call.Command, ownNamespace)
+	if cause != "" {
+		missed.Reason += "; " + cause
+	}
+	return missed.With(call, request, trace.Last(requests))
+}
+
+// onlyOf returns the events from a call on, without the requests that are about the items of other calls.
+func onlyOf(t *trace.Trace, call *trace.Call) []*trace.Event {
+	item := itemOfCommand(call.Command, ownNamespace)
+	return trace.Filter(t.Between(call.At, t.End), func(e *trace.Event) bool {
+		isOfOther := func(other *trace.Call) bool { return e.IsAbout(itemOfCommand(other.Command, ownNamespace)) }
+		return e.IsAbout(item) || !slices.ContainsFunc(t.Calls, isOfOther)
+	})
 }
 
 // leavesItem reports whether the server keeps something for a command, which it does not for a read.
@@ -198,7 +213,7 @@ func fieldsArrive(t *trace.Trace) trace.Result {
 			continue
 		}
 		if difference := differenceOf(call.Command.Instance, held.Instance); difference != "" {
-			return trace.Fail(trace.Wrong, "%s arrived with %s", held.Item, difference).With(call, held.First)
+			return trace.Fail(trace.Wrong, "%s arrived with %s, which the call register did not say", held.Item, difference).With(call, held.First)
 		}
 	}
 	return trace.NotApplicable("no field was changed")

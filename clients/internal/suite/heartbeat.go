@@ -138,7 +138,7 @@ func beatsFor(t *trace.Trace, h *trace.Holding) trace.Result {
 	if result := deadline.Met(first.At, fmt.Sprintf("%s had its first heartbeat", h.Item)); result.Failed() {
 		return result.With(h.First, first)
 	}
-	isRejected := func(e *trace.Event) bool { return e.Answered && (!e.OK() || e.BeatCode() == trace.InstanceNotFound) }
+	isRejected := func(e *trace.Event) bool { return e.Answered && !e.IsServed() }
 	if rejected := trace.First(beats, isRejected); rejected != nil {
 		return trace.Fail(trace.Wrong, "the server did not accept a heartbeat for %s", h.Item).With(h.First, rejected)
 	}

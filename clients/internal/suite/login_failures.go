@@ -3,7 +3,6 @@ package suite
 import (
 	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/harness"
@@ -14,42 +13,42 @@ import (
 func failLogins(e *harness.Env) {
 	const failureTime = 6 * time.Second
 	failure := &refserver.Failure{Message: "the database does not answer"}
-
-	firstLogin := sync.OnceValue(time.Now)
-	recovering := guardedServer(e, 0, func() *refserver.Failure {
-		if time.Since(firstLogin()) < failureTime {
-			return failure
-		}
-		return nil
-	})
-	// Clients begin with any server, so the one that gets the first login is the broken one.
-	var broken atomic.Int32
-	oneOfTwo := func(number int32) *refserver.Server {
+	failingIf := func(fails func() bool) *refserver.Server {
 		return guardedServer(e, 0, func() *refserver.Failure {
-			if broken.CompareAndSwap(0, number); broken.Load() == number {
+			if fails() {
 				return failure
 			}
 			return nil
 		})
 	}
 
+	firstLogin := sync.OnceValue(time.Now)
+	serversOf := map[string][]*refserver.Server{
+		loginsFailAtAll: {failingIf(func() bool { return time.Since(firstLogin()) < failureTime })},
+	}
+	for _, isBroken := range chosenFirstOf() {
+		serversOf[loginsFailAtOne] = append(serversOf[loginsFailAtOne], failingIf(func() bool { return isBroken(true) }))
+	}
+
+	var subjects []*subject
 	var attempts []attempt
-	try := func(step string, servers ...*refserver.Server) {
+	for _, step := range []string{loginsFailAtOne, loginsFailAtAll} {
 		settings := account
 		settings.Kind = kindsFor(e, toAsk)[0]
-		settings.Servers = harness.Addresses(servers...)
-		if client, creation := e.Process().TryCreate("create for "+step, settings); creation.Succeeded() {
-			s := &subject{Env: e, kind: settings.Kind, client: client, namespace: settings.Namespace}
-			for _, server := range servers {
-				s.server = server
-				s.ask(step) // each server needs the data for a read
-			}
+		settings.Servers = harness.Addresses(serversOf[step]...)
+		if s := tryCreate(e, "create for "+step, settings, serversOf[step]...); s != nil {
+			s.rounds = 100 * len(subjects) // the clients share their cache folder
+			subjects = append(subjects, s)
 			attempts = append(attempts, s.writing(step, step))
 		}
 	}
-	try(loginsFailAtOne, oneOfTwo(1), oneOfTwo(2))
-	try(loginsFailAtAll, recovering)
-	keepTrying(e, loginRetryTime, attempts...)
+	keepTrying(e, loginRetryTime, slices.Clone(attempts)...)
+
+	for i, a := range attempts {
+		if e.Holds(func(t *trace.Trace) bool { return a.until(t).Passed() }) {
+			subjects[i].callAll(callsInFault + " after " + a.step)
+		}
+	}
 }
 
 func overcomesFailedLogin(step string) Verify {
@@ -69,6 +68,8 @@ func overcomesFailedLogin(step string) Verify {
 		case !creation.Succeeded():
 			return callFailed(creation).With(failed)
 		}
-		return writesInTime(step, "the client was created")(t).With(failed)
+
+		laterCalls := everyCallSucceeds(callsInFault+" after "+step, account.Namespace, "after a login had failed")
+		return allOf(laterCalls, writesInTime(step, "the client was created"))(t).With(failed)
 	}
 }

@@ -42,14 +42,6 @@ func outageScenarios() []Scenario {
 			},
 		},
 		{
-			ID: "connection.dead-first-server", Description: "Clients are created while the first server of their list is down.",
-			Duration: 5 * time.Second, Needs: needs{adapter.SeveralServers}, Run: createWithDeadServer,
-			Checks: []Check{
-				{ID: "connection.skips-dead-server.naming", Needs: needs{asksNaming}, Verify: worksBesideDeadServer(adapter.Naming)},
-				{ID: "connection.skips-dead-server.config", Needs: needs{asksConfig}, Verify: worksBesideDeadServer(adapter.Config)},
-			},
-		},
-		{
 			ID: "connection.address-server", Description: "An address server replaces the only server of its list.",
 			Duration: 35 * time.Second,
 			Needs:    needs{adapter.AddressServer}, Run: replaceListedServer,
@@ -218,23 +210,37 @@ func returnsInOutage(op adapter.Op) Verify {
 	}
 }
 
-// tryCreateAll creates a client of each kind for some addresses, of which one has a server. It returns a call for each client whose
-// creation has succeeded, which an application would repeat until the server accepts it.
-func tryCreateAll(e *harness.Env, server *refserver.Server, addresses []string) (attempts []attempt) {
+// tryCreateAll creates a client of each kind, for servers that each get the data of the clients. It leaves out the clients whose
+// creation has failed.
+func tryCreateAll(e *harness.Env, settings adapter.Command, servers ...*refserver.Server) (subjects []*subject) {
 	for _, kind := range kindsFor(e, toAsk) {
-		client, creation := e.Process().TryCreate("create "+string(kind), adapter.Command{Kind: kind, Servers: addresses})
-		if !creation.Succeeded() {
-			continue
+		settings.Kind = kind
+		if s := tryCreate(e, "create "+string(kind), settings, servers...); s != nil {
+			subjects = append(subjects, s)
 		}
+	}
+	return subjects
+}
 
-		s := &subject{Env: e, kind: kind, server: server}
-		isAccepted := func(t *trace.Trace) trace.Result { return writeAccepted(t, kind, trace.Deadline{}) }
-		attempts = append(attempts, attempt{step: "write of " + string(kind), client: client, command: s.ask(ownService), until: isAccepted})
+// tryCreate returns nil if the creation fails.
+func tryCreate(e *harness.Env, step string, settings adapter.Command, servers ...*refserver.Server) *subject {
+	client, creation := e.Process().TryCreate(step, settings)
+	if !creation.Succeeded() {
+		return nil
+	}
+	return &subject{Env: e, kind: settings.Kind, server: servers[0], peers: servers[1:], namespace: settings.Namespace, settings: settings, client: client}
+}
+
+// firstWrites returns a call for each client, which an application would repeat until a server accepts it.
+func firstWrites(subjects []*subject) (attempts []attempt) {
+	for _, s := range subjects {
+		isAccepted := func(t *trace.Trace) trace.Result { return writeAccepted(t, s.kind, trace.Deadline{}) }
+		attempts = append(attempts, attempt{step: "write of " + string(s.kind), client: s.client, command: s.ask(ownService), until: isAccepted})
 	}
 	return attempts
 }
 
-// writeAccepted judges the calls of tryCreateAll.
+// writeAccepted judges the calls of firstWrites.
 func writeAccepted(t *trace.Trace, kind adapter.Capability, deadline trace.Deadline) trace.Result {
 	last := trace.Last(trace.Filter(t.Calls, func(c *trace.Call) bool { return c.Name == "write of "+string(kind) }))
 	if last == nil {
@@ -252,7 +258,7 @@ func createInOutage(e *harness.Env) {
 	e.Process()
 	var attempts []attempt
 	e.Unreachable(trace.Fault{Kind: trace.Outage}, func() {
-		attempts = tryCreateAll(e, server, harness.Addresses(server))
+		attempts = firstWrites(tryCreateAll(e, adapter.Command{Servers: harness.Addresses(server)}, server))
 		for _, a := range attempts {
 			a.client.Start(inOutage(a.command.Op), a.command, harness.CallTime) // some clients connect only for a call
 		}
@@ -268,25 +274,4 @@ func worksAfterOutage(kind adapter.Capability) Verify {
 		}
 		return []trace.Result{writeAccepted(t, kind, t.AfterFault(f))}
 	})
-}
-
-func createWithDeadServer(e *harness.Env) {
-	dead := serverThatStops(e, 10)
-	alive := e.Server()
-	addresses := harness.Addresses(dead, alive)
-	e.Check(dead.Close())
-	keepTrying(e, recoveryTime, tryCreateAll(e, alive, addresses)...)
-}
-
-func worksBesideDeadServer(kind adapter.Capability) Verify {
-	return func(t *trace.Trace) trace.Result {
-		create := t.Call("create " + string(kind))
-		if create == nil {
-			return worst()
-		}
-		if !create.Succeeded() {
-			return callFailed(create)
-		}
-		return writeAccepted(t, kind, t.After(create.At+create.Took, "the creation of the client"))
-	}
 }

@@ -3,7 +3,6 @@ package suite
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
@@ -85,7 +84,9 @@ func restoration(t *trace.Trace, f *trace.Fault, lost []*trace.Holding) (results
 		after := trace.First(regained, func(h *trace.Holding) bool { return h.Item == before.Item })
 		if after == nil {
 			attempt := trace.Last(trace.Filter(t.Following(f), func(e *trace.Event) bool { return e.IsAbout(before.Item) }))
-			results = append(results, t.AfterFault(f).Missed(fmt.Sprintf("%s was still lost", before.Item)).With(before.Last, f, attempt))
+			missed := t.AfterFault(f).Missed(fmt.Sprintf("%s was still lost", before.Item))
+			missed.Reason += whyInVain(t, f, before)
+			results = append(results, missed.With(before.Last, f, attempt))
 			continue
 		}
 		if difference := differenceOf(before.Instance, after.Instance); difference != "" {
@@ -100,24 +101,37 @@ func restoration(t *trace.Trace, f *trace.Fault, lost []*trace.Holding) (results
 	return results
 }
 
-// differenceOf returns the first field in which an instance differs from the expected one, "" if there is none or either is not known.
-func differenceOf(expected, found *adapter.Instance) string {
-	switch {
-	case expected == nil || found == nil:
-		return ""
-	case found.Cluster != expected.Cluster:
-		return fmt.Sprintf("the cluster %q in place of %q", found.Cluster, expected.Cluster)
-	case found.Weight != expected.Weight:
-		return fmt.Sprintf("the weight %v in place of %v", found.Weight, expected.Weight)
-	case expected.Enabled && !found.Enabled:
-		return "enabled = false"
-	case expected.Healthy && !found.Healthy:
-		return "healthy = false"
+// whyInVain returns the end of a sentence about an instance whose new registration is another than the old one, otherwise "".
+func whyInVain(t *trace.Trace, f *trace.Fault, lost *trace.Holding) string {
+	held := t.Held(f.At)
+	for _, e := range t.Following(f) {
+		for _, a := range e.Actions {
+			if lost.Item.Kind != trace.Instance || a.Item.Kind != trace.Instance || a.Verb != trace.Add {
+				continue
+			}
+
+			isNew := trace.Find(held, a.Item) == nil
+			switch {
+			case a.Item == lost.Item && !a.Instance.Ephemeral:
+				return "; it was registered again as persistent, with ephemeral = false"
+			case isNew && (a.Item.Detail == lost.Item.Detail || a.Item.Whole() == lost.Item.Whole()):
+				return "; a new registration has " + a.Item.InPlaceOf(lost.Item)
+			}
+		}
 	}
-	// A library may add metadata of its own.
-	for _, key := range slices.Sorted(maps.Keys(expected.Metadata)) {
-		if value := found.Metadata[key]; value != expected.Metadata[key] {
-			return fmt.Sprintf("the metadata %s = %q in place of %q", key, value, expected.Metadata[key])
+	return ""
+}
+
+// differenceOf returns the first property in which an instance differs from the expected one, "" if there is none or either is not
+// known. A heartbeat does not say that its instance is disabled or unhealthy.
+func differenceOf(expected, found *adapter.Instance) string {
+	if expected == nil || found == nil {
+		return ""
+	}
+
+	for _, d := range trace.Differences(*expected, *found) {
+		if d.Property.IsMetadata || d.Expected != "false" {
+			return d.String()
 		}
 	}
 	return ""

@@ -114,8 +114,8 @@ func rejectAll(code int) func(*harness.Env, func()) {
 }
 
 func sendsFewRequests(t *trace.Trace) trace.Result {
-	// The Java client 1.4 sends about 75 requests while they fail. Busy loops exceed this limit also on a crowded machine.
-	const allowed = 250
+	// The Java client 1.4 sends about 75 requests while they fail. A busy loop stays below that limit on a slow machine.
+	const allowed, shortestPause = 250, 25 * time.Millisecond
 
 	begin := t.Mark(inState)
 	if begin == nil && t.Mark(harness.Flooded) != nil {
@@ -129,6 +129,9 @@ func sendsFewRequests(t *trace.Trace) trace.Result {
 	found := fmt.Sprintf("%d requests and attempts to connect in %s", len(requests), reports.Duration(stateTime))
 	if len(requests) > allowed {
 		return trace.Fail(trace.TooOften, "at least %s", found).With(begin, requests[allowed-1], requests[allowed])
+	}
+	if loops := trace.BusyLoops(requests, shortestPause); len(loops) > 0 {
+		return trace.Fail(trace.TooOften, "the client %s", loops[0]).With(begin, loops[0].First, loops[0].Last)
 	}
 	return trace.Pass("%s", found)
 }

@@ -18,12 +18,19 @@ import (
 // service or for a configuration.
 type subject struct {
 	*harness.Env
-	kind      adapter.Capability
-	server    *refserver.Server
-	namespace string
-	client    *harness.Client
+	kind   adapter.Capability
+	server *refserver.Server
+	// peers are further servers, which get the same data.
+	peers []*refserver.Server
+	// group is empty for the default group.
+	namespace, group string
+	// settings are those of a client that tryCreate has made.
+	settings adapter.Command
+	client   *harness.Client
 	// number makes its data differ from that of other subjects.
 	number int
+	// rounds counts the rounds of calls that have their data.
+	rounds int
 	// listeners has the names of the listeners of each service or configuration.
 	listeners map[string][]string
 }
@@ -88,9 +95,9 @@ func ofKind(kind adapter.Capability, name string) string { return fmt.Sprintf("%
 // command returns the command with one of two operations, for the service or the configuration with a name.
 func (s *subject) command(forService, forConfig adapter.Op, name string) adapter.Command {
 	if s.kind == adapter.Naming {
-		return adapter.Command{Op: forService, Service: name}
+		return adapter.Command{Op: forService, Service: name, Group: s.group}
 	}
-	return adapter.Command{Op: forConfig, DataID: name}
+	return adapter.Command{Op: forConfig, DataID: name, Group: s.group}
 }
 
 func (s *subject) read(name string) adapter.Command {
@@ -223,11 +230,17 @@ func (s *subject) store(version int, names ...string) {
 	}
 }
 
+func (s *subject) servers() []*refserver.Server {
+	return append([]*refserver.Server{s.server}, s.peers...)
+}
+
 // putInstances adds healthy instances to a service on the server, or replaces them.
 func (s *subject) putInstances(service string, instances ...adapter.Instance) {
-	for _, i := range instances {
-		s.Check(s.server.Register(service, i.IP, i.Port, refserver.InNamespace(s.namespace), refserver.InCluster(i.Cluster),
-			refserver.WithWeight(i.Weight), refserver.WithMetadata(i.Metadata)))
+	for _, server := range s.servers() {
+		for _, i := range instances {
+			s.Check(server.Register(service, i.IP, i.Port, refserver.InNamespace(s.namespace), refserver.InGroup(s.group), refserver.InCluster(i.Cluster),
+				refserver.WithWeight(i.Weight), refserver.WithMetadata(i.Metadata)))
+		}
 	}
 }
 
@@ -245,11 +258,14 @@ func (s *subject) removeInstance(service string, i adapter.Instance) {
 func (s *subject) configKey(dataID string) config.Key {
 	key := s.server.ConfigKey(dataID)
 	key.Namespace = cmp.Or(s.namespace, key.Namespace)
+	key.Group = cmp.Or(s.group, key.Group)
 	return key
 }
 
 func (s *subject) putContent(dataID, content string) {
-	s.Check(s.server.PutConfig(config.Publication{Key: s.configKey(dataID), Content: content}))
+	for _, server := range s.servers() {
+		s.Check(server.PutConfig(config.Publication{Key: s.configKey(dataID), Content: content}))
+	}
 }
 
 // duringOutage keeps the server unreachable while a function runs. The function begins when the client can have noticed that.

@@ -50,10 +50,12 @@ type Verify = func(*trace.Trace) trace.Result
 func Scenarios() []Scenario {
 	return slices.Concat(
 		[]Scenario{firstCallsScenario()},
+		effectScenarios(),
 		connectingScenarios(),
 		pushScenarios(),
 		reconnectionScenarios(),
 		outageScenarios(),
+		faultScenarios(),
 		redoScenarios(),
 		heartbeatScenarios(),
 		discoveryScenarios(),
@@ -155,7 +157,7 @@ func (s Scenario) ForEngine() engine.Scenario[harness.Lease] {
 				return nil // the engine reports what each check lacks
 			}
 
-			if lines := release.Lines(); slices.Index(lines, lease.Line) < slices.Index(lines, s.Since) {
+			if isOlder(lease.Line, s.Since) {
 				lease.Line = s.Since
 			}
 			return harness.Run(ctx, lease, rec, s.Run)
@@ -165,6 +167,12 @@ func (s Scenario) ForEngine() engine.Scenario[harness.Lease] {
 		scenario.Group = "slow"
 	}
 	return scenario
+}
+
+// isOlder compares two release lines. No line is older than "".
+func isOlder(line, than string) bool {
+	lines := release.Lines()
+	return slices.Index(lines, line) < slices.Index(lines, than)
 }
 
 // ForEngine returns the check as the engine evaluates it, on the trace of a scenario.

@@ -32,10 +32,11 @@ func decide(verify Verify) func(gomega.Gomega, engine.History) {
 // judge gives a check only a trace whose adapter and set-up have worked.
 func judge(t *trace.Trace, verify Verify) trace.Result {
 	if failed := t.Mark(harness.AdapterFailed); failed != nil {
-		if t.Mark(harness.SetUpDone) == nil { // the requirement has no part in it
+		injected := trace.Last(trace.Filter(t.Wire, func(e *trace.Event) bool { return e.Injected }))
+		if t.Mark(harness.SetUpDone) == nil && t.Mark(harness.Disturbed) == nil && injected == nil { // the requirement has no part in it
 			return trace.Result{Verdict: reports.Untestable, Code: reports.ClientCrashed, Reason: failed.Value}.With(trace.Last(t.Calls))
 		}
-		return trace.Fail(reports.ClientCrashed, "%s", failed.Value).With(trace.Last(t.Faults), trace.Last(t.Wire), failed)
+		return trace.Fail(reports.ClientCrashed, "%s", failed.Value).With(trace.Last(t.Faults), injected, trace.Last(t.Wire), failed)
 	}
 	if lacking := t.Mark(harness.Unsupported); lacking != nil {
 		return trace.Result{Verdict: reports.Unsupported, Code: "declared", Reason: lacking.Value}

@@ -125,16 +125,12 @@ func (w *workload) allCommands(kind adapter.Capability) []adapter.Command {
 			{Op: adapter.OpListen, DataID: lateConfig, Listener: "missing configuration"},
 		}
 	}
-	detailed := ephemeral(1)
-	detailed.Cluster = "east"
-	detailed.Weight = 2.5
-	detailed.Metadata = map[string]string{"zone": "a", "owner": "支付"}
 	filtered := adapter.Command{Op: adapter.OpSubscribe, Service: watchedService, Group: otherGroup, Listener: "service of another group"}
 	if w.Has(adapter.Clusters) {
 		filtered.Clusters = []string{"east"}
 	}
 	return []adapter.Command{
-		{Op: adapter.OpRegister, Service: ownService, Instance: detailed},
+		{Op: adapter.OpRegister, Service: ownService, Instance: detailed(1)},
 		{Op: adapter.OpRegister, Service: ownService, Group: otherGroup, Instance: ephemeral(2)},
 		{Op: adapter.OpSubscribe, Service: watchedService, Listener: serviceListener},
 		filtered,
@@ -146,6 +142,15 @@ func ephemeral(number int) *adapter.Instance {
 	return &adapter.Instance{
 		IP: fmt.Sprintf("192.0.2.%d", number), Port: 8080, Cluster: "DEFAULT", Weight: 1, Healthy: true, Enabled: true, Ephemeral: true,
 	}
+}
+
+// detailed returns an instance whose properties are not the defaults.
+func detailed(number int) *adapter.Instance {
+	instance := ephemeral(number)
+	instance.Cluster = "east"
+	instance.Weight = 2.5
+	instance.Metadata = map[string]string{"zone": "a", "owner": "支付"}
+	return instance
 }
 
 func persistent(number int) *adapter.Instance {
@@ -168,11 +173,19 @@ func itemOfCommand(command adapter.Command, namespace string) trace.Item {
 	case command.DataID != "":
 		item.Kind = trace.Listener
 		item.Name = command.DataID
-	case command.Instance != nil:
+	case firstInstance(command) != nil:
 		item.Kind = trace.Instance
-		item.Detail = command.Instance.Address()
+		item.Detail = firstInstance(command).Address()
 	}
 	return item
+}
+
+// firstInstance returns the instance of a command or the first of its batch, nil if it has none.
+func firstInstance(command adapter.Command) *adapter.Instance {
+	if command.Instance == nil && len(command.Instances) > 0 {
+		return &command.Instances[0]
+	}
+	return command.Instance
 }
 
 // require waits until the servers have the items.

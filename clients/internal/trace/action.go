@@ -2,15 +2,13 @@ package trace
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
-	"net/url"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // ItemKind is a kind of thing that a client keeps on a server.
@@ -65,8 +63,33 @@ func (i Item) String() string {
 	return fmt.Sprintf("the %s on %s", i.Kind, name)
 }
 
-// covers reports whether two items are the same, or if the first has no detail, whether they differ only in that.
-func (i Item) covers(other Item) bool {
+// InPlaceOf names the first part in which the item differs from the expected one, "" if there is none: `the group "a" in place of "b"`.
+// An expected item without a detail stands for all details.
+func (i Item) InPlaceOf(expected Item) string {
+	detail := map[ItemKind]string{Instance: "address", Subscription: "clusters"}[expected.Kind]
+	name := map[ItemKind]string{Instance: "service", Subscription: "service", Listener: "data id", FuzzyWatch: "pattern"}[expected.Kind]
+
+	for _, part := range []struct{ name, expected, found string }{
+		{name, expected.Name, i.Name},
+		{"group", expected.Group, i.Group},
+		{"namespace", cmp.Or(expected.Namespace, api.DefaultNamespace), cmp.Or(i.Namespace, api.DefaultNamespace)},
+		{detail, cmp.Or(expected.Detail, i.Detail), i.Detail},
+	} {
+		if part.found != part.expected {
+			return fmt.Sprintf("the %s %q in place of %q", part.name, part.found, part.expected)
+		}
+	}
+	return ""
+}
+
+// Whole returns the item without its detail, which stands for all instances or clusters of a service.
+func (i Item) Whole() Item {
+	i.Detail = ""
+	return i
+}
+
+// Covers reports whether two items are the same, or if the first has no detail, whether they differ only in that.
+func (i Item) Covers(other Item) bool {
 	if i.Detail == "" {
 		other.Detail = ""
 	}
@@ -82,6 +105,8 @@ const (
 	Add Verb = "add"
 	// Withdraw undoes Add.
 	Withdraw Verb = "withdraw"
+	// Update changes an instance that exists.
+	Update Verb = "update"
 	// Beat is a heartbeat.
 	Beat Verb = "beat"
 	// Read asks for the instances of a service, or for a configuration.
@@ -91,193 +116,77 @@ const (
 	Remove  Verb = "remove"
 )
 
-// Action is one thing that a request asks for. A batch has several.
+// Action is one thing that a request asks for, as the server has understood it. A batch has several.
 type Action struct {
-	Verb Verb
-	Item Item
-	// Instance has the fields of a registration or a full heartbeat, otherwise it is nil.
-	Instance *adapter.Instance
-	// MD5 is that of a listener.
-	MD5 string
+	Verb Verb `json:"verb"`
+	Item Item `json:"item"`
+	// Instance has the fields of a request for an instance. It is nil for a light heartbeat.
+	Instance *adapter.Instance `json:"instance,omitempty"`
+	// MD5 is the checksum of a listener.
+	MD5 string `json:"md5,omitempty"`
+	// Effect is what the server has made of the action, and Reason says why it has not done it.
+	Effect refserver.Effect `json:"effect,omitempty"`
+	Reason string           `json:"reason,omitempty"`
 }
 
 // Does reports whether the event is a request with such an action. An item without Detail stands for all details.
 func (e *Event) Does(verb Verb, item Item) bool {
-	return slices.ContainsFunc(e.Actions, func(a Action) bool { return a.Verb == verb && item.covers(a.Item) })
+	return slices.ContainsFunc(e.Actions, func(a Action) bool { return a.Verb == verb && item.Covers(a.Item) })
 }
 
 // IsAbout is Does for any verb.
 func (e *Event) IsAbout(item Item) bool {
-	return slices.ContainsFunc(e.Actions, func(a Action) bool { return item.covers(a.Item) })
+	return slices.ContainsFunc(e.Actions, func(a Action) bool { return item.Covers(a.Item) })
 }
 
-func actionsOf(e *Event) []Action {
-	switch {
-	case !e.IsRequest():
-		return nil
-	case e.Protocol == refserver.GRPC:
-		return grpcActions(e.Operation, e.RequestBody)
+// Effect returns what the server has made of a request, "" before its answer and for a request without actions.
+func (e *Event) Effect() refserver.Effect {
+	if len(e.Actions) == 0 {
+		return ""
 	}
-	return httpActions(e.Operation, e.Params())
+	return e.Actions[0].Effect
 }
 
-func newItem(kind ItemKind, namespace, group, name string) Item {
-	if prefix, rest, isGrouped := strings.Cut(name, "@@"); isGrouped && kind != Listener {
-		group = prefix
-		name = rest
-	}
-	if namespace == "public" {
-		namespace = ""
-	}
-	return Item{Kind: kind, Namespace: namespace, Group: cmp.Or(group, DefaultGroup), Name: name}
+// meanings has the verb and the kind of item for each operation of the server.
+var meanings = map[refserver.Verb]struct {
+	verb Verb
+	kind ItemKind
+}{
+	refserver.VerbRegister: {Add, Instance}, refserver.VerbDeregister: {Withdraw, Instance},
+	refserver.VerbUpdate: {Update, Instance}, refserver.VerbBeat: {Beat, Instance},
+
+	refserver.VerbList: {Read, Subscription}, refserver.VerbSubscribe: {Add, Subscription}, refserver.VerbUnsubscribe: {Withdraw, Subscription},
+
+	refserver.VerbGet: {Read, Listener}, refserver.VerbPublish: {Publish, Listener}, refserver.VerbRemove: {Remove, Listener},
+	refserver.VerbListen: {Add, Listener}, refserver.VerbUnlisten: {Withdraw, Listener},
+
+	refserver.VerbWatch: {Add, FuzzyWatch}, refserver.VerbUnwatch: {Withdraw, FuzzyWatch},
 }
 
-func (i Item) with(detail string) Item {
-	i.Detail = detail
-	return i
+// actionsOf converts the actions that a server has recorded. The result is never nil, which tells it from that of an old log.
+func actionsOf(recorded []refserver.Action) []Action {
+	actions := make([]Action, len(recorded))
+	for i, a := range recorded {
+		meaning := meanings[a.Verb]
+		item := Item{Kind: meaning.kind, Group: a.Group, Name: a.Name, Detail: sortedClusters(a.Clusters)}
+		if a.Namespace != api.DefaultNamespace {
+			item.Namespace = a.Namespace
+		}
+
+		instance := (*adapter.Instance)(a.Instance)
+		if instance != nil {
+			item.Detail = instance.Address()
+		}
+		if a.IsLight {
+			instance = nil
+		}
+
+		actions[i] = Action{Verb: meaning.verb, Item: item, Instance: instance, MD5: a.MD5, Effect: a.Effect, Reason: a.Reason}
+	}
+	return actions
 }
 
 // sortedClusters makes lists of clusters comparable.
 func sortedClusters(clusters string) string {
 	return strings.Join(slices.Sorted(strings.SplitSeq(clusters, ",")), ",")
-}
-
-// wireInstance is an instance in a gRPC request or in a full heartbeat.
-type wireInstance struct {
-	IP                          string
-	Port                        json.Number
-	Weight                      json.Number
-	ClusterName, Cluster        string
-	Healthy, Enabled, Ephemeral *bool
-	Metadata                    map[string]string
-}
-
-// instance fills in the defaults of servers.
-func (w wireInstance) instance() *adapter.Instance {
-	port, _ := strconv.Atoi(w.Port.String()) // the server rejects what is no number
-	weight, _ := cmp.Or(w.Weight, "1").Float64()
-	isNotFalse := func(b *bool) bool { return b == nil || *b }
-	return &adapter.Instance{
-		IP: w.IP, Port: port, Cluster: cmp.Or(w.ClusterName, w.Cluster, "DEFAULT"), Weight: weight, Metadata: w.Metadata,
-		Healthy: isNotFalse(w.Healthy), Enabled: isNotFalse(w.Enabled), Ephemeral: isNotFalse(w.Ephemeral),
-	}
-}
-
-func (w wireInstance) action(verb Verb, service Item) Action {
-	instance := w.instance()
-	service.Kind = Instance
-	return Action{Verb: verb, Item: service.with(instance.Address()), Instance: instance}
-}
-
-func addOrWithdraw(adds bool) Verb {
-	if adds {
-		return Add
-	}
-	return Withdraw
-}
-
-func grpcActions(payloadType, body string) (actions []Action) {
-	type configuration struct{ Tenant, Group, DataID, MD5 string }
-	var r struct {
-		configuration
-		Namespace, GroupName, ServiceName, Type, Clusters, Cluster string
-		Instance                                                   wireInstance
-		Instances                                                  []wireInstance
-		Subscribe                                                  bool
-		Listen                                                     *bool
-		ConfigListenContexts                                       []configuration
-		GroupKeyPattern, WatchType                                 string
-	}
-	_ = json.Unmarshal([]byte(body), &r) // fields of other types stay empty, and the server decides about the request
-	service := newItem(Subscription, r.Namespace, r.GroupName, r.ServiceName)
-	config := newItem(Listener, r.Tenant, r.Group, r.DataID)
-	switch payloadType {
-	case "InstanceRequest", "PersistentInstanceRequest":
-		if payloadType == "PersistentInstanceRequest" {
-			r.Instance.Ephemeral = new(false)
-		}
-		return []Action{r.Instance.action(addOrWithdraw(r.Type == "registerInstance"), service)}
-	case "BatchInstanceRequest":
-		for _, instance := range r.Instances {
-			actions = append(actions, instance.action(Add, service))
-		}
-	case "SubscribeServiceRequest":
-		return []Action{{Verb: addOrWithdraw(r.Subscribe), Item: service.with(sortedClusters(r.Clusters))}}
-	case "ServiceQueryRequest":
-		return []Action{{Verb: Read, Item: service.with(sortedClusters(r.Cluster))}}
-	case "ConfigBatchListenRequest":
-		verb := addOrWithdraw(r.Listen == nil || *r.Listen)
-		for _, c := range r.ConfigListenContexts {
-			actions = append(actions, Action{Verb: verb, Item: newItem(Listener, c.Tenant, c.Group, c.DataID), MD5: c.MD5})
-		}
-	case "ConfigQueryRequest":
-		return []Action{{Verb: Read, Item: config}}
-	case "ConfigPublishRequest":
-		return []Action{{Verb: Publish, Item: config}}
-	case "ConfigRemoveRequest":
-		return []Action{{Verb: Remove, Item: config}}
-	case "NamingFuzzyWatchRequest", "ConfigFuzzyWatchRequest":
-		return []Action{{Verb: addOrWithdraw(r.WatchType != "CANCEL_WATCH"), Item: Item{Kind: FuzzyWatch, Name: r.GroupKeyPattern}}}
-	}
-	return actions
-}
-
-func httpActions(operation string, p url.Values) []Action {
-	method, path, _ := strings.Cut(operation, " ")
-	path = strings.TrimSuffix(path, "/")
-	service := newItem(Subscription, p.Get("namespaceId"), p.Get("groupName"), p.Get("serviceName"))
-	switch {
-	case strings.HasSuffix(path, "/ns/instance/beat"):
-		return []Action{beatAction(service, p)}
-	case strings.HasSuffix(path, "/ns/instance") && p.Get("heartBeat") == "true":
-		return []Action{beatAction(service, p)}
-	case strings.HasSuffix(path, "/ns/instance") && (method == "POST" || method == "DELETE"):
-		return []Action{instanceIn(p).action(addOrWithdraw(method == "POST"), service)}
-	case strings.HasSuffix(path, "/ns/instance/list"):
-		service = service.with(sortedClusters(cmp.Or(p.Get("clusters"), p.Get("clusterName"))))
-		if port := p.Get("udpPort"); port != "" && port != "0" {
-			return []Action{{Verb: Read, Item: service}, {Verb: Add, Item: service}}
-		}
-		return []Action{{Verb: Read, Item: service}}
-	case strings.HasSuffix(path, "/cs/configs/listener") && method == "POST":
-		return longPollActions(p.Get("Listening-Configs"))
-	case strings.HasSuffix(path, "/cs/configs"), strings.HasSuffix(path, "/cs/config"):
-		verb := map[string]Verb{"GET": Read, "POST": Publish, "DELETE": Remove}[method]
-		namespace := cmp.Or(p.Get("tenant"), p.Get("namespaceId"))
-		config := newItem(Listener, namespace, cmp.Or(p.Get("group"), p.Get("groupName")), p.Get("dataId"))
-		return []Action{{Verb: verb, Item: config}}
-	}
-	return nil
-}
-
-func instanceIn(p url.Values) wireInstance {
-	flag := func(text string) *bool { return new(!strings.EqualFold(text, "false")) }
-	w := wireInstance{
-		IP: p.Get("ip"), Port: json.Number(p.Get("port")), Weight: json.Number(p.Get("weight")), ClusterName: p.Get("clusterName"),
-		Healthy: flag(p.Get("healthy")), Enabled: flag(cmp.Or(p.Get("enabled"), p.Get("enable"))), Ephemeral: flag(p.Get("ephemeral")),
-	}
-	_ = json.Unmarshal([]byte(p.Get("metadata")), &w.Metadata) // it is optional
-	return w
-}
-
-// beatAction reads a full beat, which has the instance as JSON, or a light one, which has only its address.
-func beatAction(service Item, p url.Values) Action {
-	var full wireInstance
-	if _ = json.Unmarshal([]byte(p.Get("beat")), &full); full.IP != "" {
-		return full.action(Beat, service)
-	}
-	light := instanceIn(p).action(Beat, service)
-	light.Instance = nil
-	return light
-}
-
-// longPollActions reads lines of data id, group, MD5 and an optional namespace.
-func longPollActions(configs string) (actions []Action) {
-	for line := range strings.SplitSeq(configs, "\x01") {
-		if fields := strings.Split(line, "\x02"); len(fields) >= 3 {
-			fields = append(fields, "")
-			actions = append(actions, Action{Verb: Add, Item: newItem(Listener, fields[3], fields[1], fields[0]), MD5: fields[2]})
-		}
-	}
-	return actions
 }

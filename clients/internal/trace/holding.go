@@ -2,16 +2,12 @@ package trace
 
 import (
 	"cmp"
-	"net/http"
 	"slices"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/refserver"
 )
-
-// InstanceNotFound is the code in the answer to a heartbeat for an instance that the server does not have.
-const InstanceNotFound = 20404
 
 // PollsConfigurations marks the trace of a client whose listeners read their configurations at intervals.
 const PollsConfigurations = "the client polls its configurations"
@@ -43,17 +39,24 @@ func (h *Holding) hasLapsed(at time.Duration) bool {
 func (t *Trace) Gained(from, until time.Duration) []*Holding {
 	var all holdings
 	polls := t.Mark(PollsConfigurations) != nil
+	forgotten := Filter(t.FaultsOf(Forgotten), func(f *Fault) bool { return from <= f.At && f.At < until })
 	for _, e := range t.Between(from, until) {
 		switch {
 		case e.IsEnd() && e.Protocol == refserver.GRPC && e.At < until:
 			all.remove(e, func(Item) bool { return true })
-		case polls && e.ReadsConfiguration() && (e.OK() || e.Status == http.StatusNotFound):
+		case polls && e.ReadsConfiguration() && e.IsServed():
 			all.confirm(e, e.Actions[0])
-		case e.isAccepted():
+		case e.IsServed():
 			all.apply(e)
 		}
 	}
-	return all
+
+	// No event shows that a server has forgotten a connection.
+	return slices.DeleteFunc(all, func(h *Holding) bool {
+		return slices.ContainsFunc(forgotten, func(f *Fault) bool {
+			return h.Last.Protocol == refserver.GRPC && h.Last.At <= f.At && f.Affects(h.Last)
+		})
+	})
 }
 
 // ReadsConfiguration reports whether the event is a request for the content of a configuration.
@@ -61,17 +64,13 @@ func (e *Event) ReadsConfiguration() bool {
 	return len(e.Actions) > 0 && e.Actions[0].Verb == Read && e.Actions[0].Item.Kind == Listener
 }
 
-// isAccepted reports whether the server has done what a request asks for.
-func (e *Event) isAccepted() bool {
-	switch {
-	case len(e.Actions) == 0:
-		return false
-	case e.Protocol == refserver.HTTP && e.Actions[0].Verb == Add && e.Actions[0].Item.Kind == Listener:
-		return e.OK() || !e.Answered // the server holds a long poll
-	case e.Actions[0].Verb == Beat:
-		return e.OK() && e.BeatCode() != InstanceNotFound
+// IsServed reports whether the server has done what a request asks for. That includes the read of a configuration that does not exist,
+// and a long poll that the server holds.
+func (e *Event) IsServed() bool {
+	if e.Effect() == "" {
+		return e.IsLongPoll()
 	}
-	return e.OK()
+	return e.Effect() == refserver.EffectDone || e.Effect() == refserver.EffectNotFound
 }
 
 type holdings []*Holding
@@ -88,7 +87,7 @@ func (all *holdings) apply(e *Event) {
 		}
 		if a.Item.Kind == Instance && e.Protocol == refserver.GRPC && i == 0 {
 			// A connection has one instance or one batch in each service, which each request replaces or removes as a whole.
-			all.remove(e, func(item Item) bool { return a.Item.with("").covers(item) && !e.Does(Add, item) })
+			all.remove(e, func(item Item) bool { return a.Item.Whole().Covers(item) && !e.Does(Add, item) })
 		}
 		switch {
 		case a.Verb == Withdraw:
@@ -159,5 +158,5 @@ func (t *Trace) Hit(f *Fault) []*Connection {
 
 // Find returns the first holding of an item, or nil. An item without Detail stands for all details.
 func Find(all []*Holding, item Item) *Holding {
-	return First(all, func(h *Holding) bool { return item.covers(h.Item) })
+	return First(all, func(h *Holding) bool { return item.Covers(h.Item) })
 }

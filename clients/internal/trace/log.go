@@ -122,8 +122,12 @@ func encode(value any) string {
 // Of reads the trace of a scenario from the event log. It panics if the log is damaged, which the engine reports.
 func Of(h engine.History) *Trace {
 	t := &Trace{Limit: h.Window().Until}
+
+	var old oldRequests
+	defer old.close()
+
 	for _, logged := range h.Events() {
-		switch part := h.Once(logged, decode).(type) {
+		switch part := h.Once(logged, old.decode).(type) {
 		case *Event:
 			t.Wire = append(t.Wire, part)
 		case *Fault:
@@ -154,7 +158,6 @@ func decode(logged reports.Event) any {
 	case ofServer:
 		data.Entry = entry
 		data.restoreOperation()
-		data.Actions = actionsOf(data.Event)
 		return data.Event
 	case ofFault:
 		data.Fault.Entry = entry

@@ -1,8 +1,6 @@
 package trace
 
 import (
-	"fmt"
-	"math/rand/v2"
 	"net/url"
 	"slices"
 	"testing"
@@ -40,8 +38,12 @@ func (s *script) http(operation string, params url.Values, answer string) {
 	s.add(refserver.Event{Kind: refserver.EventResponse, ReplyTo: s.add(e), Status: 200, Message: refserver.Message{Body: answer}})
 }
 
-// held returns the items at the end, after the trace has been through the event log.
+// held returns the items at the end, after the trace has been through the event log of a release that recorded no actions.
 func (s *script) held() (items []string) {
+	for _, e := range s.Wire {
+		e.Actions = nil
+	}
+
 	end := time.Duration(len(s.Wire)+2) * time.Second
 	var events []reports.Event
 	rec := engine.NewRecorder("test", s.Start, func(e reports.Event) { events = append(events, e) })
@@ -90,7 +92,20 @@ func TestHeldFollowsTheServer(t *testing.T) {
 			want:  []string{"the instance 192.0.2.1:1 of a in group g"},
 		},
 		"an unknown heartbeat": {write: func(s *script) { s.http("PUT /nacos/v1/ns/instance/beat", beat, `{"code":20404}`) }},
-		"one list":             {write: func(s *script) { s.http("GET /nacos/v1/ns/instance/list", list, "") }},
+		"a deregistration of another kind": {
+			write: func(s *script) {
+				s.http("POST /nacos/v1/ns/instance", beat, "ok")
+				s.http("DELETE /nacos/v1/ns/instance", url.Values{"serviceName": {"g@@a"}, "ip": {"192.0.2.1"}, "port": {"1"}, "ephemeral": {"1"}}, "ok")
+			},
+			want: []string{"the instance 192.0.2.1:1 of a in group g"},
+		},
+		"a poll that is encoded twice": {
+			write: func(s *script) {
+				s.http("POST /nacos/v1/cs/configs/listener", url.Values{"Listening-Configs": {url.QueryEscape("d\x02g\x02\x01")}}, "")
+			},
+			want: []string{"the listener on d in group g"},
+		},
+		"one list": {write: func(s *script) { s.http("GET /nacos/v1/ns/instance/list", list, "") }},
 		"a polled list": {
 			write: func(s *script) {
 				s.http("GET /nacos/v1/ns/instance/list", list, "")
@@ -103,32 +118,6 @@ func TestHeldFollowsTheServer(t *testing.T) {
 		c.write(&s)
 		if found := s.held(); !slices.Equal(found, c.want) {
 			t.Errorf("%s: expected %q, found %q", name, c.want, found)
-		}
-	}
-}
-
-// TestLongPollsAreReadOrIgnored: whole lines give their items, and a request that is cut anywhere gives no others.
-func TestLongPollsAreReadOrIgnored(t *testing.T) {
-	for seed := range uint64(100) {
-		random := rand.New(rand.NewPCG(seed, 0))
-		var text string
-		var want []Action
-		for i := range 1 + random.IntN(4) {
-			item := Item{Kind: Listener, Group: "g", Name: fmt.Sprintf("%d@@%c", i, 0x20+random.IntN(0x5000))}
-			md5 := []string{"", "0cc175b9"}[random.IntN(2)]
-			text += item.Name + "\x02g\x02" + md5
-			if random.IntN(2) == 0 {
-				item.Namespace = "n"
-				text += "\x02n"
-			}
-			text += "\x01"
-			want = append(want, Action{Verb: Add, Item: item, MD5: md5})
-		}
-		if found := longPollActions(text); !slices.Equal(found, want) {
-			t.Fatalf("seed %d: expected %v, found %v", seed, want, found)
-		}
-		if found := longPollActions(text[:random.IntN(len(text))]); len(found) > len(want) {
-			t.Fatalf("seed %d: expected at most %v, found %v", seed, want, found)
 		}
 	}
 }
@@ -163,5 +152,38 @@ func TestBusyLoopIsThinnedOutButItsEndStays(t *testing.T) {
 
 	if len(b.Wire) != 101 || !Last(b.Wire).OK() {
 		t.Errorf("expected 100 errors and the success, found %d events", len(b.Wire))
+	}
+}
+
+func TestBusyLoopsAreJudgedByTheirPauses(t *testing.T) {
+	const ms = time.Millisecond
+	read := []Action{{Verb: Read, Item: Item{Kind: Listener, Name: "d"}}}
+	poll := []Action{{Verb: Add, Item: Item{Kind: Listener, Name: "d"}}}
+
+	for name, c := range map[string]struct {
+		actions []Action
+		// took is the time of the server for each request. The pauses are repeated.
+		took   time.Duration
+		pauses []time.Duration
+		isBusy bool
+	}{
+		"no pause":                     {read, ms, []time.Duration{0}, true},
+		"a slow server":                {read, 300 * ms, []time.Duration{5 * ms}, true},
+		"a machine that stalls":        {read, ms, append(slices.Repeat([]time.Duration{20 * ms}, 20), 5*time.Second), true},
+		"polls that end at once":       {poll, ms, []time.Duration{10 * ms}, true},
+		"five a second":                {read, ms, []time.Duration{200 * ms}, false},
+		"three attempts, then a pause": {read, ms, []time.Duration{0, 0, time.Second}, false},
+		"polls that are held":          {poll, 30 * time.Second, []time.Duration{0}, false},
+	} {
+		var events []*Event
+		var at time.Duration
+		for i := range 60 {
+			events = append(events, &Event{Entry: Entry{At: at}, Protocol: refserver.HTTP, Took: c.took, Actions: c.actions})
+			at += c.took + c.pauses[i%len(c.pauses)]
+		}
+
+		if loops := BusyLoops(events, 60*ms); (len(loops) > 0) != c.isBusy {
+			t.Errorf("%s: expected a busy loop to be %t, found %v", name, c.isBusy, loops)
+		}
 	}
 }

@@ -44,8 +44,8 @@ type Event struct {
 	ErrorCode int    `json:",omitempty"`
 	Body      string `json:",omitempty"`
 
-	// Actions are what a request asks for.
-	Actions []Action `json:"-"`
+	// Actions are what a request asks for. The logs of releases up to 0.5.0 lack them.
+	Actions []Action `json:",omitzero"`
 }
 
 // IsRequest reports whether the client has sent a request.
@@ -82,21 +82,27 @@ func (e *Event) IsRejected() bool {
 	return e.IsRequest() && e.Answered && !e.OK() && e.ErrorCode != wire.CodeUnregistered
 }
 
+// Refusal says why the server has rejected a request.
+func (e *Event) Refusal() string {
+	if len(e.Actions) > 0 {
+		return e.Actions[0].Reason
+	}
+
+	var answer struct{ Message string }
+	_ = json.Unmarshal([]byte(e.Body), &answer) // many errors are plain text
+	return cmp.Or(answer.Message, e.Body)
+}
+
 // Header returns the value of a header, whatever the case of its name.
 func (e *Event) Header(name string) string { return e.original().Header(name) }
 
 // Params returns the parameters of an HTTP request, from its query and its form.
 func (e *Event) Params() url.Values { return e.original().Params() }
 
+// original returns a request as the server has recorded it.
 func (e *Event) original() refserver.Event {
-	return refserver.Event{Message: refserver.Message{Headers: e.Headers, Body: e.RequestBody}, Query: strings.TrimPrefix(e.Query, "?")}
-}
-
-// BeatCode returns the code in the answer to a heartbeat, 0 if there is none.
-func (e *Event) BeatCode() int {
-	var answer struct{ Code int }
-	_ = json.Unmarshal([]byte(e.Body), &answer) // errors are no JSON
-	return answer.Code
+	message := refserver.Message{Operation: e.Operation, Headers: e.Headers, Body: e.RequestBody}
+	return refserver.Event{Protocol: e.Protocol, Message: message, Query: strings.TrimPrefix(e.Query, "?")}
 }
 
 // Builder makes the wire of a trace from the record of the servers. The zero value counts times from the zero time.
@@ -160,7 +166,9 @@ func (b *Builder) Add(e refserver.Event) {
 	if e.Query != "" {
 		event.Query = "?" + e.Query
 	}
-	event.Actions = actionsOf(event)
+	if event.IsRequest() {
+		event.Actions = actionsOf(e.Actions)
+	}
 	b.Wire = append(b.Wire, event)
 	switch {
 	case event.IsRequest():
@@ -214,6 +222,9 @@ func (e *Event) complete(answer refserver.Event, at time.Duration) {
 	e.ErrorCode = answer.Code
 	e.Body = answer.Body
 	e.Injected = e.Injected || answer.Injected
+	if len(answer.Actions) > 0 {
+		e.Actions = actionsOf(answer.Actions)
+	}
 	if answer.Protocol != refserver.HTTP {
 		e.ResponseType = answer.Operation
 	}

@@ -26,6 +26,8 @@ type Application struct {
 	Exit func() Exit
 	// ProcessorTime returns how much its running processes have used, 0 on systems that do not tell.
 	ProcessorTime func() time.Duration
+	// Ports returns the TCP ports on which it listens, and false on systems that do not tell. It may be nil.
+	Ports func() ([]int, bool)
 	// Stop asks it to end, kills it after shutdownTime, and waits for Done. It can be called several times.
 	Stop func()
 	// StopKills says that Stop cannot ask, because the system has no SIGTERM.
@@ -127,7 +129,8 @@ func Command(command []string, screen, log io.Writer) Starter {
 		}
 		exit := func() Exit { return Exit{Status: job.Status(), Output: last.String()} }
 		used := func() time.Duration { return processorTime(parent.Pid()) }
-		return &Application{Done: done, Exit: exit, ProcessorTime: used, Stop: stop, StopKills: runtime.GOOS == "windows"}, nil
+		ports := func() ([]int, bool) { return listeningPorts(parent.Pid()) }
+		return &Application{Done: done, Exit: exit, ProcessorTime: used, Ports: ports, Stop: stop, StopKills: runtime.GOOS == "windows"}, nil
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -21,6 +22,10 @@ const ScenarioID = suite.ApplicationArea + ".watch"
 // The checks that only an application has.
 const (
 	connectsID     = suite.ApplicationArea + ".connects.watch"
+	servedID       = suite.ApplicationArea + ".api-served.watch"
+	callableID     = suite.ApplicationArea + ".callable.watch"
+	pausesID       = suite.ApplicationArea + ".pauses.watch"
+	deregistersID  = suite.ApplicationArea + ".deregistration-works.watch"
 	keepsItemsID   = suite.ApplicationArea + ".keeps-items.watch"
 	keepsRunningID = suite.ApplicationArea + ".keeps-running.watch"
 )
@@ -68,8 +73,12 @@ func (c *checks) suites(scenario engine.Scenario[harness.Lease]) []suite.Suite {
 		all[i].Checks = append(all[i].Checks, suite.Check{ID: id, Verify: verify}.ForEngine(c.rules[id], suite.Scenario{ID: ScenarioID}))
 	}
 	add(connectsID, connects)
+	add(servedID, usesServedAPI)
 	add(keepsItemsID, keepsItems)
+	add(callableID, isCallable)
+	add(pausesID, pausesBetweenRequests)
 	add(keepsRunningID, keepsRunning)
+	add(deregistersID, deregisters)
 	for _, s := range allSteps() {
 		for _, id := range s.checks {
 			add(id, func(t *trace.Trace) trace.Result { return c.final(t, s, id) })
@@ -185,6 +194,9 @@ func (c *checks) final(t *trace.Trace, s *step, id string) trace.Result {
 	if id == beatIntervalID {
 		result = byTheirEffect(t, result)
 	}
+	if id == s.instanceCheck {
+		result = byTheListings(t, s, result)
+	}
 
 	if isPending(result) && t.Mark(endedMark) != nil { // keepsRunning reports that
 		return notExercised("the application had ended")
@@ -229,7 +241,7 @@ func connects(t *trace.Trace) trace.Result {
 	if silent == nil {
 		first := trace.First(t.Wire, isAccepted)
 		if first == nil {
-			return trace.Fail(trace.Wrong, "the servers have accepted no request for a service or a configuration").With(trace.Last(t.Wire))
+			return noneAccepted(t)
 		}
 		return trace.Pass("its first request came %s after its start", reports.Duration(first.At-t.Mark(stepMark+startStep.name).At))
 	}
@@ -243,7 +255,18 @@ func connects(t *trace.Trace) trace.Result {
 
 // isAccepted reports whether an event shows a client that works. "Not found" is an answer too.
 func isAccepted(e *trace.Event) bool {
-	return e.IsSetUp() || len(e.Actions) > 0 && (e.OK() || !e.Answered || e.Actions[0].Verb == trace.Read && isNotFound(e))
+	return e.IsSetUp() || e.IsServed() || e.Effect() == refserver.EffectIgnored
+}
+
+func noneAccepted(t *trace.Trace) trace.Result {
+	result := trace.Fail(trace.Wrong, "the servers have accepted no request for a service or a configuration")
+	rejected := trace.First(t.Wire, func(e *trace.Event) bool { return e.IsRejected() && len(e.Actions) > 0 })
+	if rejected == nil {
+		return result.With(trace.Last(t.Wire))
+	}
+
+	result.Reason += ": " + rejected.Refusal()
+	return result.With(rejected)
 }
 
 func lastOutput(t *trace.Trace) string {

@@ -4,23 +4,25 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"net/http"
+	"maps"
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
-	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // use is what an application has done with one instance, service or configuration.
 type use struct {
 	item trace.Item
 	// verbs are those of all its requests.
-	verbs        map[trace.Verb]bool
-	isPersistent bool
+	verbs map[trace.Verb]bool
+	// isServed says that the servers have accepted one of them.
+	isServed bool
 	// instances is the size of the longest list of a service.
 	instances int
 	isMissing bool
@@ -44,7 +46,7 @@ func usesIn(t *trace.Trace) []*use {
 	for _, u := range uses {
 		switch u.item.Kind {
 		case trace.Subscription:
-			u.isMissing = u.instances == 0 && !slices.ContainsFunc(uses, u.isServiceOf)
+			u.isMissing = u.isServed && u.instances == 0 && !slices.ContainsFunc(uses, u.isServiceOf)
 		case trace.Listener:
 			u.isMissing = !u.verbs[trace.Publish] && (u.isMissing || t.Mark(createdMark+u.item.String()) != nil)
 		default:
@@ -54,17 +56,20 @@ func usesIn(t *trace.Trace) []*use {
 }
 
 func (u *use) add(e *trace.Event, a trace.Action) {
+	u.verbs[a.Verb] = true
+	if !e.IsServed() {
+		return
+	}
+
+	u.isServed = true
 	switch {
-	case a.Item.Kind == trace.Instance && a.Verb == trace.Add:
-		u.isPersistent = !a.Instance.Ephemeral
 	case a.Item.Kind == trace.Subscription:
 		u.instances = max(u.instances, instancesIn(e.Body))
-	case a.Item.Kind == trace.Listener && a.Verb == trace.Read && e.Answered && !e.Injected:
-		u.isMissing = isNotFound(e)
+	case a.Item.Kind == trace.Listener && a.Verb == trace.Read:
+		u.isMissing = a.Effect == refserver.EffectNotFound
 	case a.Item.Kind == trace.Listener && a.Verb == trace.Add && !u.verbs[trace.Read]:
 		u.isMissing = a.MD5 == "" // if it exists, the server reports a change, and the client reads it
 	}
-	u.verbs[a.Verb] = true
 }
 
 // isServiceOf reports whether another use is an instance of this service.
@@ -88,23 +93,6 @@ func instancesIn(body string) int {
 	_ = json.Unmarshal(response.Data, &v2)
 	_ = json.Unmarshal(response.Data, &v3)
 	return len(response.Hosts) + len(response.ServiceInfo.Hosts) + len(v2.Hosts) + len(v3)
-}
-
-// Codes for a configuration that does not exist: over gRPC, and in the envelope of v2 and v3.
-const (
-	configNotFound   = 300
-	resourceNotFound = `{"code":20004,`
-)
-
-func isNotFound(e *trace.Event) bool {
-	if e.Protocol == refserver.GRPC {
-		return e.ResponseType == "ConfigQueryResponse" && e.ErrorCode == configNotFound
-	}
-	return e.Status == http.StatusNotFound || isEnvelopedError(e)
-}
-
-func isEnvelopedError(e *trace.Event) bool {
-	return !strings.Contains(e.Operation, "/v1/") && strings.HasPrefix(e.Body, resourceNotFound)
 }
 
 // namespacesOf returns the ids of the namespaces, with "" for the default one.
@@ -146,14 +134,19 @@ func libraries(t *trace.Trace) (names []string) {
 func inventory(t *trace.Trace) []reports.Statement {
 	uses := usesIn(t)
 	namespaces := namespacesOf(uses)
-	var registers, services, configs, missing []string
+	var registers, metadata, services, configs, missing, unserved []string
 	for _, u := range uses {
 		name := u.name(len(namespaces) > 1)
 		switch {
-		case u.item.Kind == trace.Instance && u.isPersistent:
-			registers = append(registers, name+" at "+u.item.Detail+", persistent")
 		case u.item.Kind == trace.Instance && (u.verbs[trace.Add] || u.verbs[trace.Beat]):
-			registers = append(registers, name+" at "+u.item.Detail)
+			name += " at " + u.item.Detail
+			instance := firstDescription(t, u.item)
+			registers = append(registers, name+unusualProperties(instance))
+			if instance != nil && len(instance.Metadata) > 0 {
+				metadata = append(metadata, name+": "+metadataOf(instance))
+			}
+		case u.item.Kind != trace.Instance && !u.isServed:
+			unserved = append(unserved, name)
 		case u.item.Kind == trace.Subscription:
 			services = append(services, fmt.Sprintf("%s: %s; %s", name, u.deeds("subscribes"), count(u.instances, "instance")))
 		case u.item.Kind == trace.Listener:
@@ -172,11 +165,65 @@ func inventory(t *trace.Trace) []reports.Statement {
 		s.say(reports.StatementSummary, "client", "The application uses "+strings.Join(names, " and ")+inNamespaces(t, namespaces)+".")
 	}
 	s.list(reports.StatementSummary, "registers", "It registers:", registers)
+	s.list(reports.StatementSummary, "metadata", "Its instances have this metadata:", metadata)
 	s.list(reports.StatementSummary, "services", "It looks up these services:", services)
 	s.list(reports.StatementSummary, "configurations", "It uses these configurations:", configs)
 	s.list(reports.StatementSummary, "not-found", "It did not find:", missing)
+	s.list(reports.StatementSummary, "not-served", "The servers have accepted no request for:", unserved)
 	s.list(reports.StatementWarning, "rejected", "The servers rejected these requests:", rejections(t))
 	return s
+}
+
+// firstDescription returns an instance as consumers got it first, nil if they never did. The logs of 0.5.0 have only the requests.
+func firstDescription(t *trace.Trace, item trace.Item) *adapter.Instance {
+	if instances := whileRunning(t).of(item); len(instances) > 0 {
+		return &instances[0]
+	}
+	if t.Mark(listedMark+atStart) != nil || t.Mark(listedMark+beforeShutdown) != nil {
+		return nil
+	}
+
+	for _, e := range t.Wire {
+		for _, a := range e.Actions {
+			if a.Item == item && e.IsServed() {
+				return cmp.Or(a.Instance, &adapter.Instance{Cluster: api.DefaultCluster, Weight: 1, Healthy: true, Enabled: true, Ephemeral: true})
+			}
+		}
+	}
+	return nil
+}
+
+// unusualProperties returns the properties of an instance that are not the defaults, each after a comma.
+func unusualProperties(i *adapter.Instance) (text string) {
+	if i == nil {
+		return ", which the servers did not list after its start"
+	}
+
+	for _, p := range []struct {
+		isUnusual bool
+		words     string
+	}{
+		{i.Cluster != api.DefaultCluster, "cluster " + i.Cluster},
+		{i.Weight != 1, "weight " + trace.Weight.In(*i)},
+		{!i.Enabled, "disabled"},
+		{!i.Healthy, "unhealthy"},
+		{!i.Ephemeral, "persistent"},
+	} {
+		if p.isUnusual {
+			text += ", " + p.words
+		}
+	}
+	return text
+}
+
+func metadataOf(i *adapter.Instance) string {
+	const longestValue, longestLine = 60, 400
+
+	var pairs []string
+	for _, key := range slices.Sorted(maps.Keys(i.Metadata)) {
+		pairs = append(pairs, key+"="+plaintext.Cut(i.Metadata[key], longestValue))
+	}
+	return plaintext.Cut(strings.Join(pairs, ", "), longestLine)
 }
 
 func (u *use) name(withNamespace bool) string {
@@ -228,25 +275,19 @@ func withHint(t *trace.Trace, text, subject string) string {
 
 // rejections lists the errors that no fault explains, one for each operation and status.
 func rejections(t *trace.Trace) (lines []string) {
+	const longestReason = 160
+
 	end := t.End
 	if len(t.Faults) > 0 {
 		end = t.Faults[0].At
 	}
+
 	seen := map[string]bool{}
 	for _, e := range t.Between(0, end) {
-		isMissingItem := len(e.Actions) > 0 && e.Actions[0].Verb == trace.Read && isNotFound(e)
-		isUnchanged := e.Status == http.StatusNotModified || e.ErrorCode == http.StatusNotModified
-		// The first request can overtake the set-up of its connection, and clients repeat it.
-		isEarly := e.ErrorCode == wire.CodeUnregistered
-		if !e.IsRequest() || !e.Answered || e.OK() || isMissingItem || isUnchanged || isEarly {
-			continue
-		}
 		problem := fmt.Sprintf("%s with %d", e.Operation, cmp.Or(e.ErrorCode, e.Status))
-		if !seen[problem] {
+		if e.IsRejected() && !e.IsServed() && !seen[problem] {
 			seen[problem] = true
-			var answer struct{ Message string }
-			_ = json.Unmarshal([]byte(e.Body), &answer) // many errors are plain text
-			lines = append(lines, problem+": "+plaintext.Cut(cmp.Or(answer.Message, e.Body), 160))
+			lines = append(lines, problem+": "+plaintext.Cut(e.Refusal(), longestReason))
 		}
 	}
 	return lines

@@ -1,7 +1,6 @@
 package watch
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -9,8 +8,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
 	"github.com/nacos-tck/nacos-tck/refserver"
-	"github.com/nacos-tck/nacos-tck/refserver/naming"
-	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // This file compares what an application has asked for with what the servers hold, before any fault.
@@ -142,10 +139,9 @@ func (w *wish) isGivenUp(t *trace.Trace, held []*trace.Holding) bool {
 
 // onServers looks an instance up. One server is enough, because the others learn of an instance later.
 func (r *run) onServers(w *wish) condition {
-	key := naming.ServiceKey{Namespace: cmp.Or(w.item.Namespace, api.DefaultNamespace), Group: w.item.Group, Name: w.item.Name}
 	found := gone
 	for _, server := range r.servers {
-		for _, i := range server.Instances(key) {
+		for _, i := range server.Instances(serviceKey(w.item)) {
 			address := adapter.Instance{IP: i.IP, Port: i.Port}.Address()
 			switch {
 			case address != w.item.Detail:

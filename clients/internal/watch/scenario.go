@@ -52,6 +52,9 @@ const (
 	budgetMark = "time over"
 	// killedMark says that the application got no chance to shut down.
 	killedMark = "killed"
+	// listedMark has the listing of a moment, as JSON. portsMark has the ports on which the application listens.
+	listedMark = "listed "
+	portsMark  = "listening ports"
 	// shutdownMark is the moment of SIGTERM.
 	shutdownMark = "shutdown"
 	// createdMark names a configuration that the run has created. hintMark has what the seed says about a missing item.
@@ -87,8 +90,10 @@ func watch(e *harness.Env, c Config, checks *checks) (err error) {
 	e.Defer(r.app.Stop)
 
 	if r.awaitStart() {
+		r.handOver()
 		r.awaitVerdicts(startStep)
 		r.compare()
+		r.noteFirstListing()
 
 		firstFault := slices.IndexFunc(laterSteps, func(s *step) bool { return s.isFault })
 		for i, s := range laterSteps {
@@ -132,10 +137,18 @@ func (r *run) take(s *step) {
 
 	r.Progress(s.title + ".")
 	r.Sleep(time.Millisecond) // in virtual time, the step before would otherwise end at its own start
+	if s.isFault {
+		r.noteListing(beforeStep(s))
+	}
 	r.Mark(stepMark + s.name)
 	s.inject(r, s)
-	if r.awaitVerdicts(s) && s.isFault {
+
+	isWell := r.awaitVerdicts(s)
+	if isWell && s.isFault {
 		r.awaitRest(s)
+	}
+	if s.isFault {
+		r.noteListingAfter(s)
 	}
 	r.clearFaults()
 }
@@ -164,10 +177,12 @@ func (r *run) obstacleOf(s *step, t *trace.Trace) string {
 
 func (r *run) noteTimeOver() { r.note(budgetMark, r.Limit.String()) }
 
+// steadyTime is longer than servers take to list a change.
+const steadyTime = 1500 * time.Millisecond
+
 // awaitVerdicts waits until the checks of a step are decided, and still are a moment later: a client that connects twice can lose
 // again what it has restored. It reports whether none of them has failed.
 func (r *run) awaitVerdicts(s *step) (isWell bool) {
-	const steadyTime = 1500 * time.Millisecond
 	isDecided := func(t *trace.Trace) bool {
 		results := r.checks.ofStep(t, s)
 		isWell = !slices.ContainsFunc(results, trace.Result.Failed)
@@ -213,44 +228,6 @@ func (r *run) hasEnded() bool {
 		return true
 	default:
 		return false
-	}
-}
-
-// shutDown ends the application while the servers still record, to see whether it deregisters.
-func (r *run) shutDown() {
-	r.Sleep(time.Millisecond)
-	if r.hasEnded() {
-		r.note(endedMark, r.app.Exit().Status)
-	} else {
-		r.Progress("Stopping the application.")
-		r.note(shutdownMark, "")
-		if r.app.StopKills {
-			r.note(killedMark, "")
-		}
-		r.Sleep(time.Millisecond) // in virtual time, the shutdown would otherwise seem to precede its mark
-		r.app.Stop()
-	}
-	r.note(outputMark, r.app.Exit().Output)
-}
-
-// noteHints adds what the seed says about the things that the application has not found.
-func (r *run) noteHints() {
-	var uses []*use
-	r.read(func(t *trace.Trace) { uses = usesIn(t) })
-	for _, u := range uses {
-		if !u.isMissing {
-			continue
-		}
-		if u.item.Kind == trace.Listener && u.item.Namespace == "" && r.keyOf(u.item).Namespace != r.servers[0].ConfigKey("").Namespace {
-			r.note(hintMark+u.item.String(), `it asks in "public", which servers before 3.0 keep apart from the default namespace`)
-		} else if place := elsewhere(r.Seed, u.item); place != "" {
-			r.note(hintMark+u.item.String(), "the seed has it in "+place)
-		}
-	}
-	for _, namespace := range namespacesOf(uses) {
-		if problem := unknownNamespace(r.Seed, namespace); problem != "" {
-			r.note(hintMark+namespace, problem)
-		}
 	}
 }
 

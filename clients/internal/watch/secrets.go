@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/refserver"
@@ -30,7 +31,29 @@ func (r *redactor) hide(e *trace.Event) {
 			e.Body = strings.ReplaceAll(e.Body, checksum, maskChecksum)
 		}
 	}
+
+	for i := range e.Actions {
+		a := &e.Actions[i]
+		if slices.Contains(r.checksums, a.MD5) {
+			a.MD5 = maskChecksum
+		}
+		a.Instance = withoutSecrets(a.Instance)
+		a.Reason = redact.Secrets{}.Hide(a.Reason)
+	}
 	hideSecrets(e)
+}
+
+// withoutSecrets returns a copy of an instance, which may be nil.
+func withoutSecrets(instance *adapter.Instance) *adapter.Instance {
+	if instance == nil || len(instance.Metadata) == 0 {
+		return instance
+	}
+
+	hidden := *instance
+	hidden.Metadata = nil
+	text, _ := json.Marshal(instance.Metadata)                              // texts always encode
+	_ = json.Unmarshal([]byte(redact.JSON(string(text))), &hidden.Metadata) // without JSON, the copy has no metadata
+	return &hidden
 }
 
 var maskChecksum = api.MD5(redact.Mask)
@@ -41,7 +64,7 @@ func contentIn(e *trace.Event) string {
 	if e.Protocol == refserver.HTTP {
 		version = api.Of(e.Operation)
 	}
-	if version == nil || !e.OK() || len(e.Actions) == 0 || e.Actions[0].Verb != trace.Read || e.Actions[0].Item.Kind != trace.Listener {
+	if version == nil || !e.OK() || !e.ReadsConfiguration() {
 		return ""
 	}
 	return version.ServedConfig(api.Answer{Status: e.Status, Type: e.ResponseType, Body: e.Body}, nil).Content
@@ -73,7 +96,7 @@ func hideSecrets(e *trace.Event) {
 	default:
 		e.RequestBody = masked(e.RequestBody)
 	}
-	if e.OK() && strings.HasPrefix(e.Operation, "GET ") && strings.Contains(e.Operation, "/cs/") && !isEnvelopedError(e) {
+	if e.OK() && strings.HasPrefix(e.Operation, "GET ") && strings.Contains(e.Operation, "/cs/") && e.Effect() != refserver.EffectNotFound {
 		e.Body = masked(e.Body)
 	}
 }

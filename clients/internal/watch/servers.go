@@ -3,7 +3,6 @@ package watch
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"net/http"
 	"path"
 	"slices"
@@ -79,6 +78,27 @@ func keepAlive(server *refserver.Server, data seed.Seed) error {
 	return nil
 }
 
+// handOver ends the seed's copy of each instance that the application registers itself, as in a snapshot of the servers that it runs
+// on. The copy would hide what the application does.
+func (r *run) handOver() {
+	var wishes []*wish
+	r.read(func(t *trace.Trace) { wishes = keptInstances(t) })
+
+	for _, w := range wishes {
+		if w.instance == nil {
+			continue
+		}
+
+		names := []refserver.InstanceOption{refserver.InNamespace(w.item.Namespace), refserver.InGroup(w.item.Group), refserver.InCluster(w.instance.Cluster)}
+		for _, server := range r.servers {
+			notInSeed := server.StopBeats(w.item.Name, w.instance.IP, w.instance.Port, names...)
+			if notInSeed == nil && w.endsWithConnection() { // over HTTP, the registration has replaced the copy
+				r.Check(server.Deregister(w.item.Name, w.instance.IP, w.instance.Port, names...))
+			}
+		}
+	}
+}
+
 // emptyContents are valid contents without any setting, by the extension of a data id.
 var emptyContents = map[string]string{
 	".yaml": comment, ".yml": comment, ".properties": comment, ".toml": comment, ".json": "{}\n",
@@ -142,12 +162,12 @@ func (r *run) prepareChange() (changed []trace.Item, change func()) {
 	return []trace.Item{item}, func() { r.Check(r.servers[0].PutConfig(publication)) }
 }
 
-// changeService makes the servers push a service that the application subscribes to, and reports whether there is one. The new
+// changeService makes the servers push a service that the application subscribes to, and returns that subscription, or nil. The new
 // instance is disabled, so no client gets it.
-func (r *run) changeService() bool {
+func (r *run) changeService() *trace.Holding {
 	var subscribed []*trace.Holding
 	r.read(func(t *trace.Trace) { subscribed = holdings(t, trace.Subscription) })
-	return slices.ContainsFunc(subscribed, func(h *trace.Holding) bool {
+	return trace.First(subscribed, func(h *trace.Holding) bool {
 		disabled := func(s *seed.Service, i *seed.Instance) {
 			s.Namespace = h.Item.Namespace
 			s.Group = h.Item.Group
@@ -160,42 +180,4 @@ func (r *run) changeService() bool {
 		}
 		return true
 	})
-}
-
-// elsewhere says where a seed has a service or a configuration that an application has not found, "" if nowhere.
-func elsewhere(data seed.Seed, missing trace.Item) string {
-	var places []string
-	add := func(namespace, group string) {
-		namespace = cmp.Or(namespace, "public")
-		group = cmp.Or(group, trace.DefaultGroup)
-		if namespace != cmp.Or(missing.Namespace, "public") || group != missing.Group {
-			places = append(places, fmt.Sprintf("group %s of namespace %s", group, namespace))
-		}
-	}
-	for _, c := range data.Configs {
-		if missing.Kind == trace.Listener && c.DataID == missing.Name {
-			add(c.Namespace, c.Group)
-		}
-	}
-	for _, s := range data.Services {
-		if missing.Kind == trace.Subscription && s.Name == missing.Name && len(s.Instances) > 0 {
-			add(s.Namespace, s.Group)
-		}
-	}
-	slices.Sort(places)
-	return strings.Join(slices.Compact(places), ", and in ")
-}
-
-// unknownNamespace says what is wrong with a namespace that a seed does not have, "" if it has it.
-func unknownNamespace(data seed.Seed, id string) string {
-	if id == "" || len(data.Namespaces) == 0 && data.Snapshot == nil {
-		return ""
-	}
-	if slices.ContainsFunc(data.Namespaces, func(n seed.Namespace) bool { return n.ID == id }) {
-		return ""
-	}
-	if i := slices.IndexFunc(data.Namespaces, func(n seed.Namespace) bool { return n.Name == id }); i >= 0 {
-		return fmt.Sprintf("that is the name of the namespace %s, and clients need the id", data.Namespaces[i].ID)
-	}
-	return "the seed has no such namespace"
 }

@@ -28,6 +28,8 @@ type step struct {
 	inject   func(*run, *step)
 	// checks are the ids of checks of the suite.
 	checks []string
+	// instanceCheck is the one of them that fails if an instance is not listed as before the fault.
+	instanceCheck string
 }
 
 const (
@@ -71,6 +73,7 @@ var laterSteps = []*step{
 			"connection.reconnects.cut", "redo.instances.cut", "redo.prompt.cut", "redo.subscriptions.cut", "redo.listeners.cut",
 			"redo.fuzzy-watches.cut",
 		},
+		instanceCheck: "redo.instances.cut",
 	},
 	{
 		name: "outage", title: "All servers are down for " + reports.Duration(outageTime), isFault: true, takes: 25 * time.Second,
@@ -79,12 +82,14 @@ var laterSteps = []*step{
 			"connection.pauses-between-attempts.outage", "connection.never-gives-up.outage",
 			"redo.instances.outage", "redo.subscriptions.outage", "redo.listeners.outage",
 		},
+		instanceCheck: "redo.instances.outage",
 	},
 	{
 		name: "eviction", title: "The servers lose its instances, as in a restart", isFault: true, takes: 8 * time.Second,
 		obstacle: withoutHolding(noBeats, refserver.HTTP, trace.Instance),
 		inject:   onAllServers((*harness.Env).Evict),
 		hits:     []trace.ItemKind{trace.Instance}, checks: []string{"heartbeat.registers-again.http"},
+		instanceCheck: "heartbeat.registers-again.http",
 	},
 	{
 		name: "failover", title: "Its server stops, and the others keep running", isFault: true, takes: 10 * time.Second,
@@ -93,36 +98,43 @@ var laterSteps = []*step{
 			"connection.fails-over.naming", "connection.fails-over.config",
 			"redo.instances.failover", "redo.subscriptions.failover", "redo.listeners.failover",
 		},
+		instanceCheck: "redo.instances.failover",
 	},
 	{
 		name: "beat-errors", title: "The servers answer its heartbeats with errors for " + reports.Duration(beatErrorTime), isFault: true,
 		takes: 15 * time.Second, obstacle: withoutHolding(noBeats, refserver.HTTP, trace.Instance), inject: rejectBeats,
 		hits: []trace.ItemKind{trace.Instance}, checks: []string{"heartbeat.survives-errors.http"},
+		instanceCheck: "heartbeat.survives-errors.http",
 	},
 	{
 		name: "stream-end", title: "A proxy or the server ends its streams", isFault: true, takes: 5 * time.Second,
 		obstacle: withoutGRPC, inject: onAllServers((*harness.Env).EndStreams),
-		checks: []string{"connection.reconnects.stream-end", "redo.after-any-reconnection.stream-end"},
+		checks:        []string{"connection.reconnects.stream-end", "redo.after-any-reconnection.stream-end"},
+		instanceCheck: "redo.after-any-reconnection.stream-end",
 	},
 	{
 		name: "silence", title: "A firewall silently drops its connections", isFault: true, takes: 20 * time.Second,
 		obstacle: withoutGRPC, inject: onAllServers((*harness.Env).Silence),
-		checks: []string{"connection.leaves-silent.grpc", "redo.after-any-reconnection.silence"},
+		checks:        []string{"connection.leaves-silent.grpc", "redo.after-any-reconnection.silence"},
+		instanceCheck: "redo.after-any-reconnection.silence",
 	},
 	{
 		name: "reset", title: "The server asks it to reconnect, to balance the load", isFault: true, takes: 5 * time.Second,
 		obstacle: withoutGRPC, inject: onAllServers((*harness.Env).Reset),
-		checks: []string{"connection.reset.without-address", "redo.after-any-reconnection.reset"},
+		checks:        []string{"connection.reset.without-address", "redo.after-any-reconnection.reset"},
+		instanceCheck: "redo.after-any-reconnection.reset",
 	},
 	{
 		name: "forgotten", title: "The server forgets its connections, as after a long pause", isFault: true, takes: 10 * time.Second,
 		obstacle: withoutGRPC, inject: onAllServers((*harness.Env).Forget),
-		checks: []string{"connection.leaves-forgotten.grpc", "redo.after-any-reconnection.forgotten"},
+		checks:        []string{"connection.leaves-forgotten.grpc", "redo.after-any-reconnection.forgotten"},
+		instanceCheck: "redo.after-any-reconnection.forgotten",
 	},
 	{
 		name: "errors", title: "The servers restart, and answer with errors for " + reports.Duration(errorTime), isFault: true,
 		takes: 10 * time.Second, obstacle: withoutGRPC, inject: rejectRedo,
-		checks: []string{"redo.repeated.typed-error"},
+		checks:        []string{"redo.repeated.typed-error"},
+		instanceCheck: "redo.repeated.typed-error",
 	},
 }
 
@@ -177,10 +189,15 @@ func holdLongPoll(r *run, _ *step) {
 	})
 }
 
+// pushChanges returns when the servers have sent all that they owe the application, so that the checks wait for its answers.
 func pushChanges(r *run, _ *step) {
-	const pushTime = 4 * time.Second
+	// Nothing tells whether a push over UDP will come. The other pushes and the read do, so only a slow machine uses their time.
+	const datagramTime, pushTime = 4 * time.Second, 20 * time.Second
+
 	begin := r.Now()
+	var detections int
 	harness.EachConnection(r.servers, func(server *refserver.Server, id string) {
+		detections++
 		r.Go(func() {
 			ctx, cancel := context.WithTimeout(r.Context(), pushTime)
 			defer cancel()
@@ -188,13 +205,20 @@ func pushChanges(r *run, _ *step) {
 			_, _ = server.Push(ctx, id, detection) // the trace has the answer
 		})
 	})
+
 	changed, change := r.prepareChange()
 	change()
-	hasService := r.changeService()
+	subscription := r.changeService()
+
 	r.await(begin+pushTime, func(t *trace.Trace) bool {
-		isPushed := slices.ContainsFunc(t.Between(begin, t.End), func(e *trace.Event) bool { return e.IsPush("NotifySubscriberRequest", "dom") })
+		pushes := func(kinds ...string) int {
+			return len(trace.Filter(t.Between(begin, t.End), func(e *trace.Event) bool { return e.IsPush(kinds...) }))
+		}
+
 		isRead := len(changed) == 0 || len(t.Requests(begin, trace.Read, changed[0])) > 0
-		return isRead && (isPushed || !hasService)
+		isPushed := subscription == nil || pushes("NotifySubscriberRequest", "dom") > 0 ||
+			(subscription.Last.Protocol == refserver.HTTP && t.End > begin+datagramTime)
+		return isRead && isPushed && pushes("ClientDetectionRequest") >= detections
 	})
 }
 

@@ -9,7 +9,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
-	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -26,6 +25,9 @@ func Statements(events []reports.Event, run *reports.Run) []reports.Statement {
 		lost = append(lost, l.failure.Reason)
 	}
 	s.list(reports.StatementSummary, "lost", "Before any fault, it has lost:", lost)
+	s.list(reports.StatementSummary, "uncallable", "No consumer can call:", uncallable(t))
+	s.list(reports.StatementWarning, "ports", "It does not listen on the port that it registers. Consumers cannot connect, unless a proxy or a container has that port:",
+		closedPorts(t))
 
 	var untouched, untested, prevented, pointless []string
 	for _, step := range laterSteps {
@@ -35,7 +37,7 @@ func Statements(events []reports.Event, run *reports.Run) []reports.Statement {
 		switch {
 		case !step.isFault:
 		case view != nil:
-			s.say(reports.StatementSummary, "fault-"+step.name, step.title+": "+outcome(view, step, results))
+			s.say(reports.StatementSummary, "fault-"+step.name, step.title+": "+outcome(t, step, results))
 		case skipped != nil && skipped.Value == notRecovered:
 			prevented = append(prevented, step.title)
 		case skipped != nil && skipped.Value == lostBefore:
@@ -87,7 +89,8 @@ func recovery(view *trace.Trace, s *step) (took time.Duration, lost []trace.Item
 }
 
 // outcome says how the application came through a fault.
-func outcome(view *trace.Trace, s *step, results []reports.CheckResult) string {
+func outcome(t *trace.Trace, s *step, results []reports.CheckResult) string {
+	view := viewOf(t, s)
 	first := func(verdict reports.Verdict, levels ...reports.Level) string {
 		for _, r := range results {
 			if r.Verdict == verdict && (len(levels) == 0 || slices.Contains(levels, r.Level)) {
@@ -98,6 +101,7 @@ func outcome(view *trace.Trace, s *step, results []reports.CheckResult) string {
 	}
 	took, lost := recovery(view, s)
 	ended := view.Mark(endedMark)
+	change := changeIn(t, s)
 	switch {
 	case ended != nil && lastStep(view) == s:
 		return "NOT survived. The application ended (" + ended.Value + ")."
@@ -105,6 +109,8 @@ func outcome(view *trace.Trace, s *step, results []reports.CheckResult) string {
 		return "NOT survived: " + first(reports.Fail, reports.Must) + "." + consequences(view, lost)
 	case first(reports.Fail) != "" && len(lost) > 0:
 		return "NOT survived: " + first(reports.Fail) + "." + consequences(view, lost)
+	case change.Code == trace.Wrong, change.Failed() && len(lost) == 0:
+		return "NOT survived: " + change.Reason + "."
 	case first(reports.Inconclusive) != "":
 		return "not decided: " + first(reports.Inconclusive) + "."
 	case len(lost) > 0:
@@ -115,11 +121,19 @@ func outcome(view *trace.Trace, s *step, results []reports.CheckResult) string {
 	isGone := func(h *trace.Holding) bool { return trace.Find(now, h.Item) == nil }
 	if gone := trace.First(heldAtFirstFault(view), isGone); gone != nil {
 		text = fmt.Sprintf("no further loss, but %s was still gone.", gone.Item)
+	} else if earlier := changeBetween(t, atStart, afterStep(s)); earlier.Code == trace.Wrong && hasChangedBefore(t, s) {
+		text = "no further loss, but after an earlier fault " + earlier.Reason + "."
 	}
 	if flaw := first(reports.Fail); flaw != "" {
 		text += " But: " + flaw + "."
 	}
 	return text
+}
+
+// hasChangedBefore reports whether an earlier fault has changed an instance.
+func hasChangedBefore(t *trace.Trace, s *step) bool {
+	earlier := laterSteps[:slices.Index(laterSteps, s)]
+	return slices.ContainsFunc(earlier, func(other *step) bool { return changeIn(t, other).Code == trace.Wrong })
 }
 
 func heldAtFirstFault(view *trace.Trace) []*trace.Holding {
@@ -148,45 +162,4 @@ func consequences(view *trace.Trace, lost []trace.Item) string {
 		}
 	}
 	return text
-}
-
-// shutdown says what has become of the instances of the application after SIGTERM, "" if it had none.
-func shutdown(t *trace.Trace) string {
-	signal := t.Mark(shutdownMark)
-	if signal == nil {
-		return ""
-	}
-	instances := holdings(upTo(t, signal.At), trace.Instance)
-	left := trace.First(instances, func(h *trace.Holding) bool { return !isDeregistered(t, h) })
-	switch {
-	case len(instances) == 0:
-		return ""
-	case t.Mark(killedMark) != nil:
-		return "Its shutdown was not tested: this system has no SIGTERM, so the application was killed."
-	case left == nil:
-		return "At its shutdown, it deregisters its instances."
-	case trace.First(t.Between(signal.At, t.End), isDeregistration) != nil:
-		return "At its shutdown, it deregisters, but " + left.Item.String() + " stays. " +
-			"A deregistration must have the names of the registration, and come after the last heartbeat."
-	case left.Last.Protocol == refserver.HTTP:
-		return "At its shutdown, it does not deregister. Other services keep calling it until its instances expire, by default after 15 s."
-	}
-	return "At its shutdown, it does not deregister. Its instances go only when its process has ended."
-}
-
-func isDeregistration(e *trace.Event) bool {
-	return len(e.Actions) > 0 && e.Actions[0].Verb == trace.Withdraw && e.Actions[0].Item.Kind == trace.Instance
-}
-
-// isDeregistered reports whether the last request that has had an effect on an instance has removed it.
-func isDeregistered(t *trace.Trace, h *trace.Holding) bool {
-	item := h.Item
-	if h.Last.Protocol == refserver.GRPC { // a deregistration removes all that the connection has in the service
-		item.Detail = ""
-	}
-
-	last := trace.Last(trace.Filter(t.Wire, func(e *trace.Event) bool {
-		return e.IsAbout(item) && !e.IsRejected() && e.BeatCode() != trace.InstanceNotFound
-	}))
-	return last != nil && isDeregistration(last)
 }

@@ -1,11 +1,12 @@
 package watch
 
 import (
-	"maps"
+	"cmp"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
 	"github.com/nacos-tck/nacos-tck/clients/internal/trace"
 	"github.com/nacos-tck/nacos-tck/refserver"
 )
@@ -33,7 +34,7 @@ func viewOf(t *trace.Trace, s *step) *trace.Trace {
 	}
 	return &trace.Trace{
 		Wire:   intended(seen),
-		Faults: trace.Filter(t.Faults, func(f *trace.Fault) bool { return f.At < end }),
+		Faults: seen.Faults,
 		Marks:  t.Marks,
 		End:    end,
 		Limit:  t.Limit,
@@ -42,23 +43,25 @@ func viewOf(t *trace.Trace, s *step) *trace.Trace {
 
 // upTo returns what the servers had seen at a time.
 func upTo(t *trace.Trace, end time.Duration) *trace.Trace {
-	return &trace.Trace{Wire: t.Between(0, end), Marks: t.Marks, End: end}
+	faults := trace.Filter(t.Faults, func(f *trace.Fault) bool { return f.At < end })
+	return &trace.Trace{Wire: t.Between(0, end), Faults: faults, Marks: t.Marks, End: end}
 }
 
 // holdings returns what the application has on the servers now, of some kinds or of all.
 func holdings(t *trace.Trace, kinds ...trace.ItemKind) []*trace.Holding {
-	view := trace.Trace{Wire: intended(t), End: t.End}
+	view := trace.Trace{Wire: intended(t), Faults: t.Faults, End: t.End}
 	return view.Lost(&trace.Fault{Entry: trace.Entry{At: t.End}}, kinds...)
 }
 
-// intended returns the events without the actions on items that the application does not keep or has lost by itself, and with steady metadata.
+// intended returns the events without the actions on items that the application does not keep or has lost by itself, and with steady instances.
 func intended(t *trace.Trace) []*trace.Event {
 	dropped := notKept(t.Wire)
 	for item := range dropped {
 		dropped[item] = dropped[item] || isWrittenOff(t, item)
 	}
 
-	first := firstMetadata{}
+	first := firstInstances{}
+	hasListings := t.Mark(listedMark+atStart) != nil
 	events := slices.Clone(t.Wire)
 	for i, e := range events {
 		if len(e.Actions) == 0 {
@@ -68,7 +71,7 @@ func intended(t *trace.Trace) []*trace.Event {
 		changed.Actions = nil
 		for _, a := range e.Actions {
 			if !dropped[a.Item] {
-				changed.Actions = append(changed.Actions, first.steady(a))
+				changed.Actions = append(changed.Actions, first.steady(a, hasListings))
 			}
 		}
 		events[i] = &changed
@@ -102,26 +105,31 @@ func notKept(wire []*trace.Event) map[trace.Item]bool {
 	return dropped
 }
 
-// firstMetadata has the first value of each key of each instance.
-type firstMetadata map[trace.Item]map[string]string
+// firstInstances has the first description of each instance.
+type firstInstances map[trace.Item]adapter.Instance
 
-// steady gives each key of the metadata its first value. Frameworks update timestamps and revisions, so only a lost key is a defect.
-func (all firstMetadata) steady(a trace.Action) trace.Action {
-	if a.Instance == nil || len(a.Instance.Metadata) == 0 {
+// steady keeps the checks of the traffic from comparing the properties of an instance, because the listings show what consumers get.
+// In the logs of 0.5.0, which have no listings, only the values of the metadata stay the same, because frameworks update timestamps.
+func (all firstInstances) steady(a trace.Action, hasListings bool) trace.Action {
+	if a.Instance == nil {
 		return a
 	}
-	if all[a.Item] == nil {
-		all[a.Item] = map[string]string{}
+	first, isKnown := all[a.Item]
+	if !isKnown {
+		first = *a.Instance
+		all[a.Item] = first
 	}
-	first := all[a.Item]
-	instance := *a.Instance
-	instance.Metadata = maps.Clone(instance.Metadata)
-	for key, value := range instance.Metadata {
-		if _, isKnown := first[key]; !isKnown {
-			first[key] = value
+
+	instance := first
+	instance.Ephemeral = a.Instance.Ephemeral // it decides whether a fault takes the instance
+	if !hasListings {
+		instance = *a.Instance
+		instance.Metadata = map[string]string{}
+		for key, value := range a.Instance.Metadata {
+			instance.Metadata[key] = cmp.Or(first.Metadata[key], value)
 		}
-		instance.Metadata[key] = first[key]
 	}
+
 	a.Instance = &instance
 	return a
 }

@@ -69,4 +69,16 @@ func TestHintsFromTheSeed(t *testing.T) {
 
 	missing := trace.Item{Kind: trace.Listener, Namespace: "prod", Group: trace.DefaultGroup, Name: "app.yaml"}
 	g.Expect(elsewhere(data, missing)).To(Equal("group DEFAULT_GROUP of namespace 7f3a"))
+
+	data.Services = []seed.Service{{Name: "orders.grpc", Instances: []seed.Instance{{Cluster: "east"}, {Cluster: "west", Enabled: new(false)}}}}
+	for asked, hint := range map[[2]string]string{
+		{"orders.grpc", "DEFAULT,west"}: "cluster east of group DEFAULT_GROUP of namespace public",
+		{"Orders", ""}:                  "group DEFAULT_GROUP of namespace public as orders.grpc",
+		{"orders.grpc", ""}:             "",
+		{"stock", ""}:                   "",
+	} {
+		missing := trace.Item{Kind: trace.Subscription, Group: trace.DefaultGroup, Name: asked[0], Detail: asked[1]}
+		g.Expect(elsewhere(data, missing)).To(Equal(hint))
+		g.Expect(isDisabled(data, missing)).To(Equal(asked[1] != ""))
+	}
 }

@@ -25,8 +25,8 @@ type wish struct {
 func wishesIn(t *trace.Trace) (wishes []*wish) {
 	known := map[trace.Item]bool{}
 	for _, e := range t.Wire {
-		if e.Operation == "BatchInstanceRequest" { // clients deregister a member by registering the rest of its batch
-			wishes = slices.DeleteFunc(wishes, func(w *wish) bool { return w.isReplacedBy(e) })
+		if e.Operation == "BatchInstanceRequest" {
+			wishes = slices.DeleteFunc(wishes, func(w *wish) bool { return w.isDroppedBy(e) })
 		}
 
 		for _, a := range e.Actions {
@@ -51,10 +51,19 @@ func wishesIn(t *trace.Trace) (wishes []*wish) {
 
 // isReplacedBy reports whether a request on the same gRPC connection is about other instances of the same service.
 func (w *wish) isReplacedBy(e *trace.Event) bool {
-	service := w.item
-	service.Detail = ""
 	isOnSameConnection := e.Protocol == refserver.GRPC && e.Connection == w.request.Connection
-	return w.item.Kind == trace.Instance && isOnSameConnection && e.IsAbout(service) && !e.IsAbout(w.item)
+	return w.item.Kind == trace.Instance && isOnSameConnection && e.IsAbout(w.item.Whole()) && !e.IsAbout(w.item)
+}
+
+// isDroppedBy reports whether a batch leaves out an instance on purpose: clients deregister a member by registering the rest of its
+// batch. A batch with only other members replaces the instance by mistake.
+func (w *wish) isDroppedBy(batch *trace.Event) bool {
+	isKept := func(a trace.Action) bool { return batch.IsAbout(a.Item) }
+	return w.isReplacedBy(batch) && (isDeregistration(batch) || slices.ContainsFunc(w.request.Actions, isKept))
+}
+
+func (w *wish) endsWithConnection() bool {
+	return w.request.Protocol == refserver.GRPC && !w.isPersistent()
 }
 
 func (w *wish) isPersistent() bool { return w.instance != nil && !w.instance.Ephemeral }
@@ -71,7 +80,7 @@ func (w *wish) cause(t *trace.Trace) (string, *trace.Event) {
 
 	switch {
 	case w.request.IsRejected():
-		return "the server rejected the request", w.request
+		return "the server rejected the request: " + w.request.Refusal(), w.request
 	case w.needsBeats():
 		return w.causeInBeats()
 	case w.request.Protocol == refserver.HTTP:
@@ -90,7 +99,7 @@ func (w *wish) causeInBeats() (string, *trace.Event) {
 	switch {
 	case !w.last.Does(trace.Beat, w.item):
 		return "no heartbeat has named its service, group, namespace and address", w.last
-	case w.last.IsRejected() || w.last.BeatCode() == trace.InstanceNotFound:
+	case w.last.Answered && !w.last.IsServed():
 		return "the server does not accept its heartbeats", w.last
 	}
 	return "its heartbeats have stopped, are too rare, or name another cluster or service in their JSON", w.last

@@ -14,6 +14,14 @@ requirements:
     sources:
       - spec client-connection-failover §2
 
+  - id: client.application.api-served
+    description: An application must use an API that the release line of its servers has.
+    violation: The application uses an API that its servers lack
+    expected: each request for a service or a configuration has a route or a handler, or is repeated over another version of the API
+    tier: core
+    sources:
+      - spec client-connection-failover §2
+
   - id: client.application.keeps-items
     description: While nothing fails, the servers must have the instances, subscriptions and listeners that an application has asked for.
     violation: The application loses an instance, a subscription or a listener without any fault
@@ -22,6 +30,21 @@ requirements:
     sources:
       - spec client-local-cache-redo §6
 
+  - id: client.application.callable
+    description: An application must register its instances so that consumers can call them.
+    violation: No consumer can call the application
+    expected: at some time, the servers list each instance as enabled and healthy, with a weight above 0 and the address of a host
+    tier: core
+    sources:
+      - nacos 2.5.1 client/naming/NacosNamingService.java:322
+
+  - id: client.application.pauses
+    description: An application should pause between equal requests.
+    violation: The application sends requests in a busy loop
+    expected: no request is repeated for 5 s with pauses below 60 ms
+    sources:
+      - nacos 2.5.1 client/config/impl/Limiter.java:49
+
   - id: client.application.keeps-running
     description: An application must keep running while its servers fail.
     violation: The application ends
@@ -29,3 +52,10 @@ requirements:
     tier: core
     sources:
       - spec client-connection-failover §3b
+
+  - id: client.application.deregistration-works
+    description: An application that deregisters at its shutdown should remove all its instances.
+    violation: An instance stays although the application deregisters
+    expected: after the end of the application, the servers list none of its instances
+    sources:
+      - nacos 2.5.1 client/naming/NacosNamingService.java:211

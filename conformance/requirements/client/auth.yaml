@@ -77,8 +77,8 @@ requirements:
     description: A client should repeat a login that has failed, at other servers too.
     violation: One failed login locks the client out
     expected: >-
-      a write succeeds {window} after the client was created, if logins fail for 6 s or at one of two servers. The check does not apply to
-      a client that cannot be created while all logins fail
+      a write succeeds {window} after the client was created, if logins fail for 6 s or at one of two servers, and then every call. The
+      check does not apply to a client that cannot be created while all logins fail
     window: (0s, 30s]
     variants: [later, other-server]
     sources:

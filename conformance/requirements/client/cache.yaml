@@ -54,6 +54,18 @@ requirements:
       - spec client-local-cache-redo §2a
       - nacos 2.5.1 client/config/impl/ClientWorker.java:1184
 
+  - section: Errors of the server
+    id: client.cache.last-value
+    description: While its server refuses all requests, a client should show the last list or content that it has got, or an error.
+    violation: After an error of the server, the application gets older data or none
+    expected: >-
+      reads return what the listener had got last, or fail; no listener gets other data; in an outage after the errors, a client with
+      snapshots returns that content
+    variants: [unavailable-naming, unavailable-config, login-refused-naming, login-refused-config]
+    sources:
+      - spec client-local-cache-redo §2a
+      - nacos 2.5.1 client/config/impl/ClientWorker.java:1169
+
   - section: Failover files
     id: client.cache.failover-content
     description: A client must prefer the failover file of a configuration to the server.

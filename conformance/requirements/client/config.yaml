@@ -105,7 +105,7 @@ requirements:
   - id: client.config.failed-read-pauses
     description: A client should pause between reads of a configuration that fail.
     violation: The client floods a server whose reads fail
-    expected: at most 150 reads in 10 s; the Java client limits itself to 5 a second
+    expected: no 16 pauses in a row with a mean below 60 ms; the Java client limits itself to 5 a second
     sources:
       - nacos 2.5.1 client/config/impl/Limiter.java:49
 

@@ -17,6 +17,46 @@ requirements:
     sources:
       - nacos 2.5.1 client/naming/remote/gprc/NamingGrpcClientProxy.java:134
 
+  - id: client.connection.call-effect
+    description: Each call must have its effect, for the namespace, the group and all other arguments that it was given.
+    violation: A call reports success, and does not do what it was told
+    expected: >-
+      the server has what a write says within 10 s; a read returns the data of the server; a listener gets a change within 20 s,
+      and none after its removal
+    tier: core
+    variants:
+      - register
+      - register-persistent
+      - batch-register
+      - deregister
+      - deregister-persistent
+      - instances
+      - select
+      - pick
+      - subscribe
+      - unsubscribe
+      - fuzzy-watch-naming
+      - get
+      - publish
+      - publish-cas
+      - publish-outdated-cas
+      - remove
+      - listen
+      - unlisten
+      - fuzzy-watch-config
+    sources:
+      - nacos 2.5.1 client/naming/NacosNamingService.java:211
+      - nacos 2.5.1 client/config/NacosConfigService.java:221
+
+  - id: client.connection.optional-arguments
+    description: A client should send that an instance is disabled or unhealthy, and the type of a configuration.
+    violation: An argument of a call does not reach the server
+    expected: the server gets the argument. The adapter of a library without such an argument answers "unsupported"
+    variants: [register-disabled, register-unhealthy, publish-type]
+    sources:
+      - nacos 2.5.1 client/naming/NacosNamingService.java:158
+      - nacos 2.5.1 client/config/NacosConfigService.java:227
+
   - id: client.connection.handshake
     description: A client must send a server check and the set-up on each connection before it asks for data.
     violation: The client asks for data on a connection that it has not set up
@@ -203,12 +243,48 @@ requirements:
   - id: client.connection.skips-dead-server
     description: A client must work although the first server of its list is down when it starts.
     violation: The client does not work if the first server of its list is down
-    expected: a write succeeds {window} after the creation of the client
+    expected: every call succeeds; over gRPC, the calls count from the first write that succeeds, {window} after the creation of the client
     window: (0s, 60s]
     tier: core
     variants: [naming, config]
     sources:
       - nacos 2.5.1 common/remote/client/RpcClient.java:337
+
+  - id: client.connection.skips-failing-server
+    description: A client should use another server while one answers all requests with error 503.
+    violation: Calls fail at a server that answers 503, although another server works
+    expected: every call succeeds; over gRPC, the calls count from the first write that succeeds, {window} after the creation of the client
+    window: (0s, 30s]
+    variants: [naming, config]
+    sources:
+      - nacos 2.5.1 client/naming/remote/http/NamingHttpClientProxy.java:351
+      - nacos 2.5.1 common/remote/client/RpcClient.java:633
+
+  - id: client.connection.reads-address-list
+    description: A client must use only the servers in the list of its address server, each of whose lines ends with a line break.
+    violation: Calls fail with the list of an address server
+    expected: every call succeeds; over gRPC, the calls count from the first write that succeeds, {window} after the creation of the client
+    window: (0s, 30s]
+    variants: [naming, config]
+    sources:
+      - nacos 2.5.1 client/address/EndpointServerListProvider.java:191
+
+  - id: client.connection.outlasts-address-server
+    description: A client must keep its list of servers while its address server is down.
+    violation: Calls fail, or the process ends, while the address server is down
+    expected: after 35 s without the address server, every call succeeds; the process also survives the creation of a further client
+    variants: [naming, config]
+    sources:
+      - nacos 2.5.1 client/address/EndpointServerListProvider.java:175
+
+  - id: client.connection.survives-refusals
+    description: While its only server answers 503 or refuses all logins, each call of a client must return, and a write must return an error.
+    violation: A call hangs, hides its failure or ends the process when the server refuses it
+    expected: an answer to each call within 30 s; the process also survives the creation of a further client
+    variants: [unavailable-naming, unavailable-config, login-refused-naming, login-refused-config]
+    sources:
+      - nacos 2.5.1 common/remote/client/RpcClient.java:633
+      - nacos 2.5.1 client/auth/impl/NacosClientAuthServiceImpl.java:114
 
   - id: client.connection.follows-address-server
     description: A client should leave a server that its address server no longer lists.

@@ -74,7 +74,7 @@ requirements:
   - id: client.lifecycle.request-rate
     description: A client should send few requests while it has nothing to do but wait.
     violation: A client that only has to wait floods its server
-    expected: at most 250 requests and attempts to connect in 10 s, for up to seven instances and listeners
+    expected: at most 250 requests and attempts to connect in 10 s, for up to seven instances and listeners, and no loop with pauses below 25 ms
     variants: [unused, missing, withdrawn, outage, reconnected, errors, forbidden]
     sources:
       - nacos 2.5.1 client/config/impl/ClientWorker.java:779

@@ -57,11 +57,12 @@ type Options struct {
 
 // Handler serves HTTP requests. Close stops its timers.
 type Handler struct {
-	server *web.Server
-	status *serverStatus
-	compat compatRoutes
-	auth   *authapi.API
-	naming *namingapi.API
+	server  *web.Server
+	status  *serverStatus
+	compat  compatRoutes
+	auth    *authapi.API
+	naming  *namingapi.API
+	configs *configapi.API
 	// main and console are the two ports, mainEntry and consoleEntry their handlers.
 	main, console           *web.Port
 	mainEntry, consoleEntry http.Handler
@@ -85,15 +86,15 @@ func New(o Options) *Handler {
 		_, created := o.Registry.CreatedNamespace(namespace)
 		return created
 	}
-	configs := configapi.New(configapi.Options{
+	h.configs = configapi.New(configapi.Options{
 		Configs: o.Configs, NamespaceKnown: known, KnownUser: func(c *web.Call) string { return h.auth.KnownUser(c) }, Metrics: o.ConfigMetrics,
 	})
-	h.auth = authapi.New(b, o.Accounts, configs.Polled)
+	h.auth = authapi.New(b, o.Accounts, h.configs.Polled)
 	h.naming = namingapi.New(namingapi.Options{
 		Registry: o.Registry, Datagrams: o.Datagrams, Cluster: o.Cluster, Upgrade: o.Upgrade, Status: h.status.now,
 	})
 	areas := []routeGroup{
-		h.naming, configs, h.auth, mcpapi.API{},
+		h.naming, h.configs, h.auth, mcpapi.API{},
 		coreapi.New(coreapi.Options{
 			Registry: o.Registry, Configs: o.Configs, Cluster: o.Cluster, Leader: o.Leader, Snapshot: o.Snapshot,
 			Loader: o.Loader, Auth: h.auth, ConsolePort: o.ConsolePort, Status: h.status.now,

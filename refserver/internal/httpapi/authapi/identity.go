@@ -87,22 +87,22 @@ func (c call) resource(kind string) accounts.Resource {
 
 // AuthEnabled reports whether the server state shows authentication as on. The console does not count.
 func (a *API) AuthEnabled() bool {
-	return a.authenticates() && (a.accounts.Settings().Open || a.accounts.Settings().Admin)
+	return a.Authenticates() && (a.accounts.Settings().Open || a.accounts.Settings().Admin)
 }
 
 // NeedsAdministrator reports whether there is no administrator yet.
 func (a *API) NeedsAdministrator() bool {
-	return a.authenticates() && !a.accounts.HasAdministrator()
+	return a.Authenticates() && !a.accounts.HasAdministrator()
 }
 
 // LoginPageEnabled reports whether the console has a login page.
 func (a *API) LoginPageEnabled() bool {
-	return a.authenticates() && (a.accounts.Settings().Console || !a.b.Auth.SeparateSwitches)
+	return a.Authenticates() && (a.accounts.Settings().Console || !a.b.Auth.SeparateSwitches)
 }
 
 // AdmitsBasic reports whether a request has the name and password of a user in its Authorization header, or needs none.
 func (a *API) AdmitsBasic(r *http.Request) bool {
-	if !a.authenticates() {
+	if !a.Authenticates() {
 		return true
 	}
 	user, password, _ := r.BasicAuth()

@@ -73,7 +73,7 @@ func (a *API) Forget(r *web.Route) {
 // Source: nacos 1.4.8 and 2.5.1 core/src/main/java/com/alibaba/nacos/core/auth/AuthFilter.java; 3.0.3
 // AbstractWebAuthFilter.java beside it; measured.
 func (c call) authorize() bool {
-	if !c.authenticates() {
+	if !c.Authenticates() {
 		return true
 	}
 	rule, needed := c.permissionRule()
@@ -92,8 +92,8 @@ func (c call) authorize() bool {
 	return err == nil
 }
 
-// authenticates reports whether authentication is on.
-func (a *API) authenticates() bool { return a.accounts != nil && a.accounts.Settings().On() }
+// Authenticates reports whether authentication is on.
+func (a *API) Authenticates() bool { return a.accounts != nil && a.accounts.Settings().On() }
 
 // inForce reports whether authentication is on for an API on this port.
 func (c call) inForce(api string) bool {

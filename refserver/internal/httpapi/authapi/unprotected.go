@@ -17,7 +17,7 @@ type UnprotectedRoute struct {
 
 // UnprotectedRoutes lists what the line leaves unprotected on its ports. It is empty if authentication is off.
 func (a *API) UnprotectedRoutes(ports ...*web.Port) (gaps []UnprotectedRoute) {
-	if !a.authenticates() || a.b.Auth.GuardsAll {
+	if !a.Authenticates() || a.b.Auth.GuardsAll {
 		return nil
 	}
 	add := func(applies bool, what string, where ...string) {
@@ -50,7 +50,7 @@ func (a *API) identityRoutes() (all []string) {
 
 // OpenRoutes lists the methods and paths that need no authentication although it is on, except public routes.
 func (a *API) OpenRoutes(ports ...*web.Port) []string {
-	if !a.authenticates() || a.b.Auth.GuardsAll {
+	if !a.Authenticates() || a.b.Auth.GuardsAll {
 		return nil
 	}
 	open := map[string]bool{}

@@ -68,7 +68,7 @@ func (c call) refusesPassword(user string) (any, error) {
 	const unauthorized = "authorization failed!"
 	rule := c.B.Auth.Passwords
 	switch caller := c.Access.User; {
-	case !c.authenticates():
+	case !c.Authenticates():
 		return nil, nil
 	case rule == behaviour.PasswordsBySession:
 		known := c.sessions.continued(c)

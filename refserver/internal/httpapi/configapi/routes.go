@@ -23,15 +23,20 @@ func choose(fallback web.Serve[call], routes ...byParameter) web.Serve[call] {
 	}
 }
 
+// The operations of the console that share the route /v1/cs/configs with those of clients.
+var (
+	v1Reads = []byParameter{
+		{"show", "all", v1ConfigDetail}, {"search", "accurate", v1SearchAccurate}, {"search", "blur", v1SearchBlur}, {"beta", "true", v1Beta},
+		{"export", "true", v1Export}, {"exportV2", "true", v1ExportV2},
+	}
+	v1Writes   = []byParameter{{"import", "true", v1Import}, {"clone", "true", v1Clone}}
+	v1Removals = []byParameter{{"delType", "ids", v1RemoveByIDs}, {"beta", "true", v1StopBeta}}
+)
+
 func addV1(t routes, b behaviour.ConfigHTTP) {
 	v1 := web.Route{Fail: failConfig, Bound: true}
 	t.Add("/v1/cs", v1, checkConfigV1, handlers{
-		"GET /configs": choose(v1Query,
-			byParameter{"show", "all", v1ConfigDetail}, byParameter{"search", "accurate", v1SearchAccurate},
-			byParameter{"search", "blur", v1SearchBlur}, byParameter{"beta", "true", v1Beta},
-			byParameter{"export", "true", v1Export}, byParameter{"exportV2", "true", v1ExportV2}),
-		"POST /configs":   choose(v1Publish, byParameter{"import", "true", v1Import}, byParameter{"clone", "true", v1Clone}),
-		"DELETE /configs": choose(v1Remove, byParameter{"delType", "ids", v1RemoveByIDs}, byParameter{"beta", "true", v1StopBeta}),
+		"GET /configs": choose(v1Query, v1Reads...), "POST /configs": choose(v1Publish, v1Writes...), "DELETE /configs": choose(v1Remove, v1Removals...),
 
 		"GET /configs/catalog": v1ConfigCatalog, "GET /configs/listener": v1Listeners, "GET /listener": v1Listening,
 		"GET /history": choose(v1HistoryDetail, byParameter{"search", "accurate", v1HistoryList}), "GET /history/previous": v1HistoryPrevious,

@@ -29,6 +29,34 @@ func (c call) storedKey() (config.Key, error) {
 	return key, err
 }
 
+// normalized returns a key with the id of the stored namespace, if the route normalizes it on this line.
+func (c call) normalized(key config.Key, normalizes bool) config.Key {
+	if normalizes {
+		key.Namespace = c.configs.Namespace(key.Namespace)
+	}
+	return key
+}
+
+func (c call) v1PublishKey() (config.Key, error) {
+	key, err := c.configKey()
+	return c.normalized(key, c.B.Config.NormalizesV1Publish), err
+}
+
+func (c call) v1QueryKey() (config.Key, error) {
+	key, err := c.configKey()
+	err = cmp.Or(err, c.checkConfigKey(key, nil))
+
+	if namespace := c.Params["namespaceId"]; c.B.ConfigHTTP.ReadsNamespaceID && !web.Blank(namespace) {
+		key.Namespace = namespace
+	}
+	return c.normalized(key, c.B.Config.NormalizesV1Query), err
+}
+
+func (c call) v1RemoveKey() (config.Key, error) {
+	key, err := c.configKey()
+	return c.normalized(key, c.B.Config.NormalizesV1Removal), cmp.Or(err, c.checkConfigKey(key, nil))
+}
+
 // checkConfigKey rejects invalid names, contents and tags, in the order of v1. A nil content is not checked.
 func (c call) checkConfigKey(key config.Key, content *string) error {
 	err := cmp.Or(c.configs.CheckTenant(key.Namespace), c.configs.CheckNames(&key.DataID, &key.Group))
@@ -49,16 +77,13 @@ func (c call) others(name string) string {
 // v1Publish stores a configuration or a variant.
 // Source: nacos 1.4.8 and 2.5.1 config/src/main/java/com/alibaba/nacos/config/server/controller/ConfigController.java.
 func v1Publish(c call) (any, error) {
-	key, err := c.configKey()
+	key, err := c.v1PublishKey()
 	if err != nil {
 		return nil, err
 	}
 	content, err := c.Params.Present("content")
 	if err != nil {
 		return nil, err
-	}
-	if c.B.Config.NormalizesV1Publish {
-		key.Namespace = c.configs.Namespace(key.Namespace)
 	}
 	if err := c.checkConfigKey(key, &content); err != nil {
 		return nil, err
@@ -77,18 +102,9 @@ func v1Publish(c call) (any, error) {
 
 // v1Query returns a content as the response body.
 func v1Query(c call) (any, error) {
-	key, err := c.configKey()
-	if err == nil {
-		err = c.checkConfigKey(key, nil)
-	}
+	key, err := c.v1QueryKey()
 	if err != nil {
 		return nil, err
-	}
-	if namespace := c.Params["namespaceId"]; c.B.ConfigHTTP.ReadsNamespaceID && !web.Blank(namespace) {
-		key.Namespace = namespace
-	}
-	if c.B.Config.NormalizesV1Query {
-		key.Namespace = c.configs.Namespace(key.Namespace)
 	}
 	a, err := c.configs.Query(config.Query{
 		Key: key, Tag: c.Params["tag"], AutoTag: c.Header.Get("Vipserver-Tag"), IP: c.clientIP(),
@@ -162,15 +178,9 @@ func mediaTypeOf(kind string) string {
 
 // v1Remove removes a configuration, or the variant of a tag.
 func v1Remove(c call) (any, error) {
-	key, err := c.configKey()
-	if err == nil {
-		err = c.checkConfigKey(key, nil)
-	}
+	key, err := c.v1RemoveKey()
 	if err != nil {
 		return nil, err
-	}
-	if c.B.Config.NormalizesV1Removal {
-		key.Namespace = c.configs.Namespace(key.Namespace)
 	}
 	return true, c.configs.Remove(key, c.Params["tag"], c.configAuthor(""))
 }

@@ -21,21 +21,29 @@ func (c call) v2ConfigKey() (key config.Key, err error) {
 	return key, nil
 }
 
+func (c call) v2QueryKey() (config.Key, error) {
+	key, err := c.configKey()
+	all := c.configs
+	err = cmp.Or(err, all.CheckNamespace(c.Params["namespaceId"]), all.CheckNames(&key.DataID, &key.Group), all.CheckTagV2(c.Params["tag"]))
+
+	key.Namespace = c.Params.Alias("namespaceId", "tenant")
+	return c.normalized(key, all.Behaviour().NormalizesV1Query), err
+}
+
+func (c call) v2RemoveKey() (config.Key, error) {
+	key, err := c.configKey()
+	all := c.configs
+	key.Namespace = all.Namespace(c.Params["namespaceId"])
+	return key, cmp.Or(err, all.CheckNamespace(key.Namespace), all.CheckNames(&key.DataID, &key.Group), all.CheckTagV2(c.Params["tag"]))
+}
+
 // v2Config returns a content in an envelope. The response for a missing content has no media type.
 func v2Config(c call) (any, error) {
-	key, err := c.configKey()
+	key, err := c.v2QueryKey()
 	if err != nil {
 		return nil, err
 	}
-	all := c.configs
-	if err := cmp.Or(all.CheckNamespace(c.Params["namespaceId"]), all.CheckNames(&key.DataID, &key.Group), all.CheckTagV2(c.Params["tag"])); err != nil {
-		return nil, err
-	}
-	key.Namespace = c.Params.Alias("namespaceId", "tenant")
-	if all.Behaviour().NormalizesV1Query {
-		key.Namespace = all.Namespace(key.Namespace)
-	}
-	a, err := all.Query(config.Query{Key: key, Tag: c.Params["tag"], AutoTag: c.Header.Get("Vipserver-Tag"), IP: c.clientIP()})
+	a, err := c.configs.Query(config.Query{Key: key, Tag: c.Params["tag"], AutoTag: c.Header.Get("Vipserver-Tag"), IP: c.clientIP()})
 	switch {
 	case err != nil:
 		return nil, err
@@ -66,16 +74,11 @@ func v2PublishConfig(c call) (any, error) {
 }
 
 func v2RemoveConfig(c call) (any, error) {
-	key, err := c.configKey()
+	key, err := c.v2RemoveKey()
 	if err != nil {
 		return nil, err
 	}
-	all := c.configs
-	key.Namespace = all.Namespace(c.Params["namespaceId"])
-	if err := cmp.Or(all.CheckNamespace(key.Namespace), all.CheckNames(&key.DataID, &key.Group), all.CheckTagV2(c.Params["tag"])); err != nil {
-		return nil, err
-	}
-	return true, all.Remove(key, c.Params["tag"], c.configAuthor(""))
+	return true, c.configs.Remove(key, c.Params["tag"], c.configAuthor(""))
 }
 
 // v2SearchDetail also searches contents. Its page has no envelope.

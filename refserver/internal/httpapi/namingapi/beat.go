@@ -35,24 +35,38 @@ func parseBeat(text string) (b *beatInfo, err error) {
 func (b *beatInfo) ip() string      { return textOf(b.IP) }
 func (b *beatInfo) cluster() string { return textOf(b.Cluster) }
 
-func v1Beat(c call) (any, error) {
+// readBeatRequest reads the heartbeat in a request.
+type readBeatRequest = func(call) (beatRequest, error)
+
+func beat(read readBeatRequest) web.Serve[call] {
+	return func(c call) (any, error) {
+		b, err := read(c)
+		if err != nil {
+			return nil, err
+		}
+		return c.beat(b)
+	}
+}
+
+func (c call) v1BeatRequest() (beatRequest, error) {
 	b, beatErr := c.readBeat(c.Params.Optional("clusterName", c.B.Registration.DefaultCluster), c.Params.Optional("ip", ""))
 	port, portErr := web.Number(c.Params.Optional("port", "0"))
 	_, grouped, nameErr := c.groupedService()
-	if err := cmp.Or(beatErr, portErr, nameErr); err != nil {
-		return nil, err
-	}
 	if b.full == nil {
 		b.port = port
 	}
-	return c.beat(c.namespace(), grouped, b)
+
+	b.namespace = c.namespace()
+	b.grouped = grouped
+	return b, cmp.Or(beatErr, portErr, nameErr)
 }
 
 // beatRequest holds the parameters of a heartbeat.
 type beatRequest struct {
-	ip, cluster string
-	port        int
-	full        *beatInfo
+	namespace, grouped string
+	ip, cluster        string
+	port               int
+	full               *beatInfo
 }
 
 // readBeat reads the JSON of a full beat, whose address and cluster override the given ones.
@@ -80,11 +94,11 @@ func (c call) readBeat(cluster, ip string) (beatRequest, error) {
 	return b, nil
 }
 
-func (c call) beat(namespace, grouped string, b beatRequest) (any, error) {
-	k := c.key(namespace, grouped)
+func (c call) beat(b beatRequest) (any, error) {
+	k := c.key(b.namespace, b.grouped)
 	beat := naming.Beat{IP: b.ip, Port: b.port, Cluster: b.cluster, Attributes: c.attributes()}
 	if b.full != nil {
-		full, err := c.fullBeat(namespace, grouped, b)
+		full, err := c.fullBeat(b)
 		if err != nil {
 			return nil, err
 		}
@@ -110,7 +124,7 @@ func (c call) beat(namespace, grouped string, b beatRequest) (any, error) {
 	return web.NoEnvelope{Value: answer}, nil
 }
 
-func (c call) fullBeat(namespace, grouped string, b beatRequest) (*naming.FullBeat, error) {
+func (c call) fullBeat(b beatRequest) (*naming.FullBeat, error) {
 	in := naming.Instance{
 		IP: b.ip, Port: b.port, Cluster: b.cluster, Weight: c.B.Heartbeat.FullBeatWeight,
 		Healthy: true, Enabled: true, Metadata: map[string]string{}, NoIP: b.full.IP == nil && c.B.Heartbeat.FullBeatNeedsAddress,
@@ -124,12 +138,12 @@ func (c call) fullBeat(namespace, grouped string, b beatRequest) (*naming.FullBe
 			in.Metadata[k] = string(v)
 		}
 	}
-	if err := c.setID(&in, grouped); err != nil {
+	if err := c.setID(&in, b.grouped); err != nil {
 		return nil, err
 	}
 	full := &naming.FullBeat{Instance: in, Ephemeral: b.full.Ephemeral == nil || bool(*b.full.Ephemeral)}
 	if b.full.ServiceName != nil {
-		full.Service = c.key(namespace, string(*b.full.ServiceName))
+		full.Service = c.key(b.namespace, string(*b.full.ServiceName))
 	}
 	return full, nil
 }

@@ -17,10 +17,10 @@ var operatorPaths = []string{"/operator", "/ops"}
 // v1Instances adds the routes of instances below a path.
 func v1Instances(t routes, path string) {
 	t.Add(path, plain, checkDefault, handlers{
-		"POST": v1Register, "DELETE": v1Deregister, "PUT": v1Update, "PATCH": v1Patch, "GET": v1Detail, "GET /statuses": v1Statuses,
+		"POST": register(call.v1Registration), "DELETE": v1Deregister, "PUT": v1Update, "PATCH": v1Patch, "GET": v1Detail, "GET /statuses": v1Statuses,
 	})
-	t.Add(path, plain, checkList, handlers{"GET /list": v1List})
-	t.Add(path, plain, checkBeat, handlers{"PUT /beat": v1Beat})
+	t.Add(path, plain, checkList, handlers{"GET /list": list(call.v1ListRequest)})
+	t.Add(path, plain, checkBeat, handlers{"PUT /beat": beat(call.v1BeatRequest)})
 	t.Add(path, plain, checkBatch, handlers{"PUT /metadata/batch": v1BatchUpdate, "DELETE /metadata/batch": v1BatchDelete})
 }
 
@@ -54,8 +54,8 @@ func addV1(t routes, b behaviour.V1) {
 func addAPIRoutes(t routes) {
 	v1Instances(t, "/v1/ns/api")
 	t.Add("/v1/ns/api", plain, checkDefault, handlers{"GET /allDomNames": v1AllNames})
-	t.Add("/v1/ns/api", plain, checkList, handlers{"GET /srvIPXT": named(v1List)})
-	t.Add("/v1/ns/api", plain, checkBeat, handlers{"GET /clientBeat": named(v1Beat)})
+	t.Add("/v1/ns/api", plain, checkList, handlers{"GET /srvIPXT": named(list(call.v1ListRequest))})
+	t.Add("/v1/ns/api", plain, checkBeat, handlers{"GET /clientBeat": named(beat(call.v1BeatRequest))})
 }
 
 // addPeers adds the routes between servers of 1.x. A standalone server has no peers, and its first consensus protocol is
@@ -82,7 +82,7 @@ func addPeers(t routes) {
 func addUpgrade(t routes) {
 	t.Add("/v1/ns/upgrade/ops", plain, nil, handlers{
 		"GET /metrics":   upgradeMetrics,
-		"POST /instance": v1Register, "DELETE /instance": v1Deregister, "PUT /instance": v1Update, "GET /instance": v1Detail, "GET /instance/list": v1List,
+		"POST /instance": register(call.v1Registration), "DELETE /instance": v1Deregister, "PUT /instance": v1Update, "GET /instance": v1Detail, "GET /instance/list": list(call.v1ListRequest),
 		"POST /service": upgradeCreateService, "DELETE /service": v1DeleteService, "PUT /service": v1UpdateService, "GET /service": v1Service,
 		"GET /service/list": v1ServiceList, "GET /service/names": v1ServiceNames,
 	})
@@ -94,7 +94,7 @@ func addUpgrade(t routes) {
 func addV20(t routes) {
 	t.Add("/v2/ns", web.Route{Fail: web.FailCore, Bound: true}, nil, handlers{
 		"POST /instance": register(call.earlyInstance), "DELETE /instance": deregister(call.earlyInstance), "PUT /instance": earlyUpdate, "PATCH /instance": earlyPatch,
-		"GET /instance": earlyDetail, "GET /instance/list": earlyList, "PUT /instance/beat": earlyBeat, "/instance/statuses/*": v2Statuses,
+		"GET /instance": earlyDetail, "GET /instance/list": list(call.earlyListRequest), "PUT /instance/beat": beat(call.earlyBeatRequest), "/instance/statuses/*": v2Statuses,
 		"PUT /instance/metadata/batch": earlyBatch(setKeys), "DELETE /instance/metadata/batch": earlyBatch(removeKeys),
 		"POST /service/*": earlyService(earlyCreate), "DELETE /service/*": earlyService(v2DeleteService), "PUT /service/*": earlyService(earlyChange),
 		"GET /service/*": earlyService(v2Service), "GET /service/list": earlyServiceList,
@@ -110,8 +110,8 @@ func addV2(t routes) {
 		"GET /client": v2Client, "GET /client/list": v2ClientList, "GET /client/publish/list": v2PublishList, "GET /client/subscribe/list": v2SubscribeList,
 		"GET /client/service/publisher/list": v2PublisherList, "GET /client/service/subscriber/list": v2SubscriberList,
 	})
-	t.Add("/v2/ns/instance", web.V2, checkList, handlers{"GET /list": v2List})
-	t.Add("/v2/ns/instance", web.V2, checkBeat, handlers{"PUT /beat": v2Beat})
+	t.Add("/v2/ns/instance", web.V2, checkList, handlers{"GET /list": list(call.v2ListRequest)})
+	t.Add("/v2/ns/instance", web.V2, checkBeat, handlers{"PUT /beat": beat(call.v2BeatRequest)})
 	t.Add("/v2/ns/instance", web.V2, checkBatch, handlers{"PUT /metadata/batch": v2BatchUpdate, "DELETE /metadata/batch": v2BatchDelete})
 	for _, operator := range operatorPaths {
 		t.Add("/v2/ns"+operator, web.V2, checkDefault, handlers{"GET /switches": v1Switches, "PUT /switches": v2SetSwitch, "GET /metrics": v2Metrics})

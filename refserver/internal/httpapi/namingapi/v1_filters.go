@@ -70,7 +70,7 @@ func (c call) passServiceName() bool {
 		if c.Route == nil || !c.B.Services.AcceptsNameless {
 			return false
 		}
-		c.Writer = discardWriter{}
+		c.Writer = web.Discard{}
 	}
 	c.SetParam("serviceName", name)
 	return true
@@ -98,15 +98,6 @@ func (c call) checkFails() bool {
 	_, err := c.Route.Check(c.Call)
 	return err != nil
 }
-
-// discardWriter discards a response.
-type discardWriter struct{}
-
-func (discardWriter) Header() http.Header { return http.Header{} }
-
-func (discardWriter) Write(b []byte) (int, error) { return len(b), nil }
-
-func (discardWriter) WriteHeader(int) {}
 
 // checkGrouped rejects names other than group@@name with both parts.
 func checkGrouped(name string) error {

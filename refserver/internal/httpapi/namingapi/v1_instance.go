@@ -87,13 +87,11 @@ func (c call) setID(in *naming.Instance, grouped string) (err error) {
 	return err
 }
 
-func v1Register(c call) (any, error) {
-	k, grouped, err := c.groupedService()
+// v1Registration reads the instance in a v1 request, with its service.
+func (c call) v1Registration() (naming.ServiceKey, naming.Instance, bool, error) {
+	k, grouped, nameErr := c.groupedService()
 	in, ephemeral, instanceErr := c.v1Instance(grouped)
-	if err := cmp.Or(err, instanceErr); err != nil {
-		return nil, err
-	}
-	return c.OK(), c.registry.Register(k, in, ephemeral, c.attributes())
+	return k, in, ephemeral, cmp.Or(nameErr, instanceErr)
 }
 
 func v1Deregister(c call) (any, error) {
@@ -110,9 +108,8 @@ func v1Deregister(c call) (any, error) {
 }
 
 func v1Update(c call) (any, error) {
-	k, grouped, err := c.groupedService()
-	in, ephemeral, instanceErr := c.v1Instance(grouped)
-	if err := cmp.Or(err, instanceErr); err != nil {
+	k, in, ephemeral, err := c.v1Registration()
+	if err != nil {
 		return nil, err
 	}
 	if c.B.V1.ClassicWrites {
@@ -224,18 +221,34 @@ func detail(in naming.Instance) instanceDetail {
 	return d
 }
 
-func v1List(c call) (any, error) {
+// listRequest holds the parameters of a request for the instances of a service.
+type listRequest struct {
+	key         naming.ServiceKey
+	subscriber  naming.Subscriber
+	healthyOnly bool
+}
+
+type readListRequest = func(call) (listRequest, error)
+
+func list(read readListRequest) web.Serve[call] {
+	return func(c call) (any, error) {
+		l, err := read(c)
+		if err != nil {
+			return nil, err
+		}
+		return c.list(l.key, l.subscriber, l.healthyOnly), nil
+	}
+}
+
+func (c call) v1ListRequest() (listRequest, error) {
 	k, _, nameErr := c.groupedService()
 	udpPort, portErr := web.Number(c.Params.Optional("udpPort", "0"))
-	if err := cmp.Or(nameErr, portErr, c.checkAgent(k)); err != nil {
-		return nil, err
-	}
 	sub := naming.Subscriber{
 		Clusters: c.Params.Optional("clusters", ""), App: c.Params.Optional("app", ""), Agent: c.Agent(),
 		IP: c.Params.Optional("clientIP", ""), Port: udpPort,
 	}
 	healthyOnly := c.Params.Optional("healthyOnly", strconv.FormatBool(c.B.View.HealthyOnlyByDefault))
-	return c.list(k, sub, strings.EqualFold(healthyOnly, "true")), nil
+	return listRequest{k, sub, strings.EqualFold(healthyOnly, "true")}, cmp.Or(nameErr, portErr, c.checkAgent(k))
 }
 
 // list returns the instances of a service to a client, and subscribes the client if it supports pushes over UDP.

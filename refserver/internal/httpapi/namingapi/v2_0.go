@@ -70,26 +70,19 @@ func earlyDetail(c call) (any, error) {
 	return c.findInstance(k, grouped, c.Params.Or("clusterName", c.B.Registration.DefaultCluster), c.Params["ip"], port)
 }
 
-func earlyList(c call) (any, error) {
+func (c call) earlyListRequest() (listRequest, error) {
 	udpPort, portErr := spring.Integer.Read(c.Params, "udpPort", 0)
 	healthyOnly, healthyErr := spring.BoxedBoolean.Read(c.Params, "healthyOnly", false)
 	k, _, keyErr := c.v20Key()
-	if err := cmp.Or(c.requireParams("serviceName"), portErr, healthyErr, keyErr); err != nil {
-		return nil, err
-	}
 	sub := naming.Subscriber{
 		Clusters: c.Params["clusters"], App: c.Params["app"], Agent: c.Agent(), IP: c.Params["clientIP"], Port: udpPort,
 	}
-	return c.list(k, sub, healthyOnly), nil
+	return listRequest{k, sub, healthyOnly}, cmp.Or(c.requireParams("serviceName"), portErr, healthyErr, keyErr)
 }
 
-func earlyBeat(c call) (any, error) {
-	b, beatErr := c.boundBeat()
-	k, grouped, keyErr := c.v20Key()
-	if err := cmp.Or(beatErr, keyErr); err != nil {
-		return nil, err
-	}
-	return c.beat(k.Namespace, grouped, b)
+func (c call) earlyBeatRequest() (beatRequest, error) {
+	b, err := c.boundBeat()
+	return b, cmp.Or(err, checkGrouped(b.grouped))
 }
 
 func earlyBatch(e edit) func(call) (any, error) {

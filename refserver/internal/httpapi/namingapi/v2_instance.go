@@ -168,17 +168,14 @@ func v2Detail(c call) (any, error) {
 	}{k.Grouped(), detail(in)}, err
 }
 
-func v2List(c call) (any, error) {
+func (c call) v2ListRequest() (listRequest, error) {
 	port, portErr := spring.Integer.Read(c.Params, "port", 0)
 	healthyOnly, healthyErr := spring.BoxedBoolean.Read(c.Params, "healthyOnly", c.B.View.HealthyOnlyByDefault)
 	k, keyErr := normalize(c.paramKey(c.Params["serviceName"]))
-	if err := cmp.Or(c.requireParams("serviceName"), portErr, healthyErr, keyErr); err != nil {
-		return nil, err
-	}
 	sub := naming.Subscriber{
 		Clusters: c.Params["clusterName"], App: c.Params["app"], Agent: c.Agent(), IP: c.Params["ip"], Port: port,
 	}
-	return c.list(k, sub, healthyOnly), nil
+	return listRequest{k, sub, healthyOnly}, cmp.Or(c.requireParams("serviceName"), portErr, healthyErr, keyErr)
 }
 
 // boundBeat reads the heartbeat in a v2 request. It requires a service name but does not check it.
@@ -188,19 +185,18 @@ func (c call) boundBeat() (beatRequest, error) {
 	if b.full == nil {
 		b.port = port
 	}
+
+	b.namespace = c.boundNamespace()
+	b.grouped = c.Params["serviceName"]
 	return b, cmp.Or(c.requireParams("serviceName"), portErr, err)
 }
 
-func v2Beat(c call) (any, error) {
+func (c call) v2BeatRequest() (beatRequest, error) {
 	b, err := c.boundBeat()
-	if err != nil {
-		return nil, err
+	if c.B.Heartbeat.NeedsGroupedName {
+		err = cmp.Or(err, checkGrouped(b.grouped))
 	}
-	grouped := c.Params["serviceName"]
-	if err := checkGrouped(grouped); err != nil && c.B.Heartbeat.NeedsGroupedName {
-		return nil, err
-	}
-	return c.beat(c.boundNamespace(), grouped, b)
+	return b, err
 }
 
 func v2Statuses(c call) (any, error) { return c.statuses(c.Variable) }

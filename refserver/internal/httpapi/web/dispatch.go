@@ -18,9 +18,7 @@ func (c *Call) Dispatch() {
 		c.failMultipart(c.form.Multipart)
 		return
 	}
-	if c.Route.Bound {
-		c.bindParams()
-	}
+	c.Bind()
 	result, err := c.Route.Serve(c)
 	c.observe(err)
 	if err != nil {
@@ -61,8 +59,13 @@ var notText = map[string]bool{
 	"sampleTime": true, "all": true, "policy": true,
 }
 
-// bindParams joins the values of repeated strings with commas and, on lines that do this, accepts name[] for name.
-func (c *Call) bindParams() {
+// Bind joins the values of repeated strings with commas and, on lines that do this, accepts name[] for name. It does nothing
+// unless Spring binds the parameters of the route.
+func (c *Call) Bind() {
+	if c.Route == nil || !c.Route.Bound {
+		return
+	}
+
 	for name, all := range c.form.Repeated {
 		if !notText[strings.TrimSuffix(name, "[]")] {
 			c.Params[name] = strings.Join(all, ",")

@@ -289,3 +289,14 @@ func OrNull(text string) *string {
 	}
 	return &text
 }
+
+// Discard discards a response.
+type Discard struct{}
+
+// Header implements http.ResponseWriter.
+func (Discard) Header() http.Header { return http.Header{} }
+
+func (Discard) Write(b []byte) (int, error) { return len(b), nil }
+
+// WriteHeader implements http.ResponseWriter.
+func (Discard) WriteHeader(int) {}
