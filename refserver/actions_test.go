@@ -44,6 +44,7 @@ func startEncoding(t *testing.T, line behaviour.Line, encoding string) encodingS
 	t.Helper()
 	b, _ := behaviour.ForLine(line)
 	b.V3.NamingIgnoresPostForms = false
+	b.API.OpensAdmin = !b.API.RemovesDeprecated
 
 	record := new(refserver.Record)
 	return encodingServer{refserver.RunT(t, refserver.WithBehaviour(b), refserver.WithRecord(record)), record, encoding}

@@ -2,6 +2,7 @@ package refserver
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -94,7 +95,7 @@ func (b *beatSender) register(service, ip string, port int, opts []InstanceOptio
 
 // add registers an instance as clients do over HTTP.
 func (b *beatSender) add(r *registration) error {
-	if err := b.domains.Apply(seed.Seed{Services: []seed.Service{r.service}}); err != nil {
+	if err := b.domains.Apply(context.Background(), seed.Seed{Services: []seed.Service{r.service}}); err != nil {
 		return err
 	}
 	b.domains.Registry.Keep(r.id.service, r.id.ip, r.id.port)

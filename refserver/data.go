@@ -79,7 +79,7 @@ func (s *Server) loadState(ctx context.Context) (state, error) {
 	if s.peers != nil {
 		err = s.joinCluster(ctx, &st)
 	} else {
-		err = s.restore(st)
+		err = s.restore(ctx, st)
 	}
 	if err != nil {
 		st.close()
@@ -89,9 +89,9 @@ func (s *Server) loadState(ctx context.Context) (state, error) {
 }
 
 // restore reads the data directory, if there is one, and adds what the options say. All later changes go to the directory.
-func (s *Server) restore(st state) error {
+func (s *Server) restore(ctx context.Context, st state) error {
 	if s.store == nil {
-		return s.populate(st)
+		return s.populate(ctx, st)
 	}
 	kept, err := s.store.Load()
 	if err != nil {
@@ -102,7 +102,7 @@ func (s *Server) restore(st state) error {
 		domain.Restore(kept)
 		domain.SetLog(d.Log(domain.Apply))
 	}
-	if err := s.populate(st); err != nil {
+	if err := s.populate(ctx, st); err != nil {
 		return err
 	}
 	if err := d.Commit(s.clock.Now()); err != nil {
@@ -112,9 +112,9 @@ func (s *Server) restore(st state) error {
 }
 
 // populate adds the seed and the administrator.
-func (s *Server) populate(st state) error {
+func (s *Server) populate(ctx context.Context, st state) error {
 	if !s.options.seed.IsZero() {
-		if err := s.applySeed(st, s.options.seed); err != nil {
+		if err := s.applySeed(ctx, st, s.options.seed); err != nil {
 			return err
 		}
 	}

@@ -90,3 +90,22 @@ func TestHardenedServersRefuseOverGRPC(t *testing.T) {
 		})
 	}
 }
+
+func TestOnlyAHardenedServerGuardsTheTargetsOfANamespace(t *testing.T) {
+	settings := refserver.DefaultConfigSettings()
+	settings.PrometheusTargets = true
+
+	for isHardened, below := range map[bool]int{false: http.StatusOK, true: http.StatusForbidden} {
+		authentication := refserver.PasswordAuthentication("test-only")
+		authentication.Hardened = isHardened
+		server := refserver.RunT(t, refserver.WithAuthentication(authentication), refserver.WithConfigSettings(settings))
+
+		for path, want := range map[string]int{"": http.StatusForbidden, "/namespaceId/public": below, "/namespaceId/public/service/a": below} {
+			answer, err := http.Get(server.URL() + "/prometheus" + path)
+			if err != nil || answer.StatusCode != want {
+				t.Fatalf("hardened %t, /prometheus%s: expected %d, found %v, %v", isHardened, path, want, answer, err)
+			}
+			answer.Body.Close()
+		}
+	}
+}

@@ -134,7 +134,7 @@ func (s *Server) joinCluster(ctx context.Context, st *state) (err error) {
 	if s.options.seeded {
 		return nil
 	}
-	return s.populate(*st)
+	return s.populate(ctx, *st)
 }
 
 // importSingle gives the cluster the data that a single server has left in the directory.

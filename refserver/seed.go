@@ -2,6 +2,8 @@ package refserver
 
 import (
 	"cmp"
+	"context"
+	"errors"
 	"fmt"
 	"io"
 
@@ -31,14 +33,17 @@ func (e *SeedError) Unwrap() error { return e.Err }
 //	server.Apply(refserver.Seed{Configs: []seed.Config{{DataID: "app.yaml", Content: "port: 8081"}}})
 //
 // Without a data directory, Restart loses them. To add an instance whose beats the server sends, use Register.
-func (s *Server) Apply(state Seed) error { return s.applySeed(s.current().state, state) }
+func (s *Server) Apply(state Seed) error {
+	return s.applySeed(context.Background(), s.current().state, state)
+}
 
-func (s *Server) applySeed(st state, items Seed) error {
+func (s *Server) applySeed(ctx context.Context, st state, items Seed) error {
 	items, _ = items.Applicable()
-	if err := s.domains(st).Apply(items); err != nil {
-		return &SeedError{err}
+	err := s.domains(st).Apply(ctx, items)
+	if err == nil || errors.Is(err, ctx.Err()) {
+		return err
 	}
-	return nil
+	return &SeedError{err}
 }
 
 // domains returns the state for seeds, which do not change the administrator of WithAuthentication.

@@ -2,6 +2,7 @@ package wire
 
 import (
 	"net/http"
+	"strings"
 	"time"
 )
 
@@ -24,6 +25,15 @@ type Renewer interface {
 func renewed(c Credentials, sent time.Time) bool {
 	r, expires := c.(Renewer)
 	return expires && r.Renew(sent)
+}
+
+// hideToken masks the token of a request in a text of its answer, because gateways quote the header that they refuse.
+func hideToken(text, token string) string {
+	const shortestToken = 8 // a shorter one could be a part of other text
+	if len(token) < shortestToken {
+		return text
+	}
+	return strings.ReplaceAll(text, token, "***")
 }
 
 // Token is the access token from a login.

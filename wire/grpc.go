@@ -154,16 +154,17 @@ func isForbidden(x GRPCExchange) bool {
 
 func (c *GRPCConn) call(ctx context.Context, payloadType string, body []byte, headers map[string]string) GRPCExchange {
 	x := GRPCExchange{Type: payloadType, Headers: headers, RequestBody: string(body), Sent: time.Now()}
-	answer, err := c.unary.Request(ctx, Raw(payloadType, body, c.options.ClientIP, c.signed(payloadType, body, headers)))
+	signed := c.signed(payloadType, body, headers)
+	answer, err := c.unary.Request(ctx, Raw(payloadType, body, c.options.ClientIP, signed))
 	x.Received = time.Now()
 	if err != nil {
 		s := status.Convert(err)
 		x.Code = s.Code().String()
-		x.Err = s.Message()
+		x.Err = hideToken(s.Message(), signed["accessToken"])
 		return x
 	}
 	x.ResponseType = answer.GetMetadata().GetType()
-	x.Body = string(answer.GetBody().GetValue())
+	x.Body = hideToken(string(answer.GetBody().GetValue()), signed["accessToken"])
 	x.Envelope = envelopeOf(answer)
 	return x
 }

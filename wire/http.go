@@ -138,6 +138,9 @@ func (c *HTTPClient) send(ctx context.Context, x *HTTPExchange) {
 	if c.credentials != nil {
 		c.credentials.SignHTTP(req, x.RequestBody)
 	}
+	if c.credentials != nil && !strings.HasSuffix(req.URL.Path, "/login") { // a login can return the same token again
+		defer x.hideToken(strings.TrimPrefix(req.Header.Get("Authorization"), "Bearer "))
+	}
 	resp, err := c.client.Do(req)
 	if err != nil {
 		if e, ok := errors.AsType[*url.Error](err); ok {
@@ -155,6 +158,14 @@ func (c *HTTPClient) send(ctx context.Context, x *HTTPExchange) {
 	x.Body, err = readBody(resp.Body)
 	if err != nil {
 		x.Err = fmt.Sprintf("read the body: %v", err)
+	}
+}
+
+func (x *HTTPExchange) hideToken(token string) {
+	x.Body = hideToken(x.Body, token)
+	x.Err = hideToken(x.Err, token)
+	for name, value := range x.ResponseHeader {
+		x.ResponseHeader[name] = hideToken(value, token)
 	}
 }
 

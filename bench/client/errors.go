@@ -1,14 +1,17 @@
 package client
 
 import (
+	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"net"
 	"os"
 	"syscall"
 
 	"github.com/nacos-tck/nacos-tck/bench/internal/leangrpc"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/internal/session/neterror"
 )
 
@@ -37,4 +40,22 @@ func describe(err error) error {
 func isReset(err error) bool {
 	return neterror.Is(err, syscall.ECONNRESET) || neterror.Is(err, syscall.EPIPE) || errors.Is(err, net.ErrClosed) ||
 		errors.Is(err, io.ErrClosedPipe) // in memory
+}
+
+// Quote returns the start of an answer for an error. Gateways quote the token that they refuse, so it is masked before the cut.
+func Quote(answer string) string {
+	const longest, longestToken = 200, 4000
+
+	start := answer[:min(len(answer), longest+longestToken)]
+	return fmt.Sprintf("%.*s", longest, redact.Secrets{}.Hide(start))
+}
+
+// withoutToken masks the token of an encoded request in the body of its error, whatever form the token has.
+func withoutToken(body, request []byte) []byte {
+	_, rest, _ := bytes.Cut(request, []byte("Authorization: Bearer "))
+	token, _, _ := bytes.Cut(rest, []byte("\r\n"))
+	if len(token) == 0 || !bytes.Contains(body, token) {
+		return body
+	}
+	return bytes.ReplaceAll(body, token, []byte(redact.Mask))
 }

@@ -73,7 +73,7 @@ func (c *GRPC) Do(ctx context.Context, message []byte) (payloadType, body []byte
 		case s.Code() == codes.Unavailable || s.Code() == codes.Canceled && ctx.Err() == nil: // lost, or closed after the loss
 			return nil, nil, ErrLost
 		}
-		return nil, nil, fmt.Errorf("%s: %s", s.Code(), s.Message())
+		return nil, nil, fmt.Errorf("%s: %s", s.Code(), Quote(s.Message()))
 	}
 	return decodePayload(answer)
 }

@@ -93,6 +93,9 @@ func (c *HTTP) Do(ctx context.Context, request []byte) (status int, body []byte,
 		status, err = c.exchange(ctx, request)
 	}
 	c.answered = time.Now()
+	if status >= http.StatusBadRequest {
+		return status, withoutToken(c.body, request), err
+	}
 	return status, c.body, err
 }
 

@@ -195,3 +195,28 @@ func TestHangingServer(t *testing.T) {
 		t.Error("expected an error after the end of the run")
 	}
 }
+
+func TestATokenThatAGatewayQuotesIsMasked(t *testing.T) {
+	const token = "an-opaque-token"
+	gateway := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		quoted := strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer ")
+		w.Header().Set("Www-Authenticate", quoted)
+		http.Error(w, "refused: "+quoted, http.StatusUnauthorized)
+	}))
+	defer gateway.Close()
+	options := wire.HTTPOptions{Address: gateway.Listener.Addr().String(), Credentials: wire.Token(token)}
+	request := wire.HTTPRequest{Method: http.MethodGet, Path: "/a"}
+
+	encoded, _ := client.EncodeHTTP(options, request)
+	ofLoad := client.NewHTTP(options, time.Minute)
+	defer ofLoad.Close()
+	_, body, _ := ofLoad.Do(t.Context(), encoded)
+
+	ofAllCommands := options.Send(t.Context(), request, time.Minute)
+	cut := client.Quote("refused: " + strings.Repeat(" ", 170) + "eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiJuYWNvcyJ9.c2ln")
+	for _, text := range []string{string(body), fmt.Sprint(ofAllCommands), cut} {
+		if !strings.Contains(text, "***") || strings.Contains(text, token) || strings.Contains(text, "eyJ") {
+			t.Errorf("expected a masked token, found %s", text)
+		}
+	}
+}

@@ -120,7 +120,7 @@ func (s *fleetService) check(list []byte, sent time.Time) error {
 		ServiceInfo struct{ Hosts []host }
 	}
 	if err := json.Unmarshal(list, &answer); err != nil {
-		return fmt.Errorf("expected a list of instances, found %.200s", list)
+		return fmt.Errorf("expected a list of instances, found %s", client.Quote(string(list)))
 	}
 
 	health := map[string]bool{}

@@ -81,17 +81,16 @@ func (s *Session) exchange(ctx context.Context, worker int, request []byte, c ch
 
 // refused returns the error in an answer.
 func refused(v *api.Version, a api.Answer) error {
-	const longest = 200
 	r := v.Result(a)
 	if a.IsForbidden() || r.Code == wire.CodeForbidden { // without the time in the body, so that equal errors are counted together
 		message, _ := a.JSON()["message"].(string)
-		return fmt.Errorf("%w: %.*s", errForbidden, longest, cmp.Or(message, r.Text))
+		return fmt.Errorf("%w: %s", errForbidden, client.Quote(cmp.Or(message, r.Text)))
 	}
 	text := r.Text
 	if text == "" {
 		text = r.Message
 	}
-	return fmt.Errorf("refused with code %d: %.*s", r.Code, longest, text)
+	return fmt.Errorf("refused with code %d: %s", r.Code, client.Quote(text))
 }
 
 // accepted is the check for writes.
@@ -179,7 +178,7 @@ func listed(instances int) check {
 			hosts = slices.DeleteFunc(hosts, func(h api.Host) bool { return strings.HasPrefix(h.Address, markerNetwork) })
 			switch {
 			case !isList:
-				return fmt.Errorf("expected a list of instances, found %.200s", a.Body)
+				return fmt.Errorf("expected a list of instances, found %s", client.Quote(a.Body))
 			case len(hosts) != instances:
 				return fmt.Errorf("expected %d instances in a list, found %d", instances, len(hosts))
 			}

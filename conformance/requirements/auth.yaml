@@ -247,6 +247,13 @@ requirements:
         versions: [..2.5]
         only: [authentication]
         effect: Anybody can set quotas with POST /v1/cs/capacity, and log levels with PUT /v1/ns/operator/log.
+      - id: prometheus-namespaces-open
+        versions: [2.3.0..]
+        only: [authentication]
+        effect: >-
+          With nacos.prometheus.metrics.enabled, anybody can read the addresses and metadata of all instances below /prometheus/namespaceId.
+          Only /prometheus itself needs a login.
+        sources: [measured on 2.5.1 and 3.2.2; PrometheusAuthFilter is registered for one path]
       - id: console-instances-open
         versions: [3.0..]
         only: [authentication]

@@ -21,12 +21,17 @@ var (
 	longFlag = regexp.MustCompile(`^--[a-z][a-z-]*(=|$)`)
 	// scriptFlag matches the flag with which a shell takes a command.
 	scriptFlag = regexp.MustCompile(`^-[a-z]{0,3}c$`)
+	// Beside a flag for the user, -p is a password, unless a port, a mapping of ports, a path or another flag follows.
+	userFlag   = regexp.MustCompile(`^(-u|--?user(name)?)(=|$)`)
+	noPassword = regexp.MustCompile(`^(\d{1,5}|[\d.:-]+:[\d-]+(/\w+)?|\.{0,2}/.*|-.*)$`)
 	// ownFlags matches the programs whose flags for passwords have no secret name.
 	ownFlags = regexp.MustCompile(`^(curl|sshpass|mysql|mariadb)`)
 )
 
 func inCommand(command string) (places []place) {
 	s := splitWords(command)
+	hasUser := slices.ContainsFunc(s.words, func(w word) bool { return userFlag.MatchString(string(w.text)) })
+
 	var program, previous string
 	for _, w := range s.words {
 		if w.startsCommand {
@@ -35,7 +40,11 @@ func inCommand(command string) (places []place) {
 		}
 
 		text := string(w.text)
-		for _, p := range inWord(program, previous, text) {
+		found := inWord(program, previous, text)
+		if hasUser && previous == "-p" && program == "" && !noPassword.MatchString(text) { // as in nacos-cli -u nacos -p secret
+			found = placeAt(text, 0, len(text))
+		}
+		for _, p := range found {
 			if !s.isExpanded(w, p) {
 				places = append(places, s.inCommand(w, p))
 			}

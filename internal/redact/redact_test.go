@@ -30,7 +30,11 @@ func TestCommand(t *testing.T) {
 		"http://u:12#a;b@h:8848":                                            "http://u:***@h:8848",
 		"sh -c 'TOKEN=a app; sshpass -p b ssh -p 22 h'":                     "sh -c 'TOKEN=*** app; sshpass -p *** ssh -p 22 h'",
 		`x --password '$ecret' 'JSON={"db":{"pwd":"a b"}}'`:                 `x --password *** 'JSON={"db":{"pwd":"***"}}'`,
-		"run known unknown":                                                 "run *** unknown",
+		"nacos-cli get -p s3cret -u nacos":                                  "nacos-cli get -p *** -u nacos",
+		"docker run -u 1000 -p 80:8080 app -p 8848":                         "docker run -u 1000 -p 80:8080 app -p 8848",
+		"app -p profile": "app -p profile",
+		"app eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiJuYWNvcyJ9.c2ln": "app ***",
+		"run known unknown": "run *** unknown",
 	} {
 		if got := Command(command, "known"); got != want {
 			t.Errorf("expected %s, found %s", want, got)

@@ -17,6 +17,7 @@ var (
 	headerLine  = regexp.MustCompile(`^[ \t>]*([\w.-]+)(?::| +=) *(\S[^\r\n]*)`)
 	// The patterns below have the secret as their group.
 	authorization = regexp.MustCompile(`B(?:earer|asic) +([a-z]*[A-Z\d][\w.=+/-]{6,})`)
+	jsonWebToken  = regexp.MustCompile(`(eyJ[\w-]+\.eyJ[\w-]+\.[\w-]*)`)
 	nativeDSN     = regexp.MustCompile(`:([^\s/]\S*)@(?:tcp|unix)\(`)
 )
 
@@ -38,7 +39,7 @@ func inValue(value string) []place {
 }
 
 func inText(text, ends string) []place {
-	places := append(inAssignments(text, ends), inGroups(text, authorization)...)
+	places := slices.Concat(inAssignments(text, ends), inGroups(text, authorization), inGroups(text, jsonWebToken))
 	if !strings.Contains(text, "@") { // saves time in long logs
 		return places
 	}

@@ -1,6 +1,9 @@
 package release
 
-import "slices"
+import (
+	"maps"
+	"slices"
+)
 
 // features has the releases that serve a feature by default. The names are the constants of package fixtures.
 var features = map[string]Range{
@@ -30,4 +33,21 @@ func LinesWith(feature string) []string {
 		r, _ := Find(line)
 		return !r.Has(feature)
 	})
+}
+
+// beyondLine returns the features that the release has and its line lacks, and the first later line that has them all.
+func (r Release) beyondLine() (lacks []string, next string) {
+	later := Lines()[slices.Index(Lines(), r.Line)+1:]
+	for _, feature := range slices.Sorted(maps.Keys(features)) {
+		with := LinesWith(feature)
+		if r.Has(feature) && !slices.Contains(with, r.Line) {
+			lacks = append(lacks, "feature "+feature)
+			later = slices.DeleteFunc(later, func(line string) bool { return !slices.Contains(with, line) })
+		}
+	}
+
+	if len(later) == 0 {
+		return nil, ""
+	}
+	return lacks, later[0]
 }

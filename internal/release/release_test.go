@@ -119,3 +119,14 @@ func TestParseKeepsWhatFollowsThreeNumbers(t *testing.T) {
 		}
 	}
 }
+
+func TestHintNamesWhatALineLacks(t *testing.T) {
+	for name, want := range map[string]string{
+		"2.1.2": ": Nacos 2.1.2 belongs to line 2.0, which lacks its feature grpc.batch; for that, use line 2.2",
+		"2.0.3": ": Nacos 2.0.3 belongs to line 2.0",
+	} {
+		if got := Hint(name); got != want {
+			t.Errorf("expected %q, found %q", want, got)
+		}
+	}
+}

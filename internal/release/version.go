@@ -160,11 +160,17 @@ func Select(name string) (Release, error) {
 		strings.Join(Lines(), ", "), name, Hint(name))
 }
 
-// Hint ends an error about a name that is no line with the line that it belongs to, if its first two numbers are known.
+// Hint ends an error about a name that is no line with the line that it belongs to, if its first two numbers are known. If that line
+// lacks features of the release, it also names the next line that has them.
 func Hint(name string) string {
 	r, found := Find(name)
 	if v, known := reported(name), reported(r.Version); !found || v.Major != known.Major || v.Minor != known.Minor {
 		return ""
 	}
-	return fmt.Sprintf(": Nacos %s belongs to line %s", name, r.Line)
+
+	hint := fmt.Sprintf(": Nacos %s belongs to line %s", name, r.Line)
+	if lacks, next := r.beyondLine(); len(lacks) > 0 {
+		hint += fmt.Sprintf(", which lacks its %s; for that, use line %s", strings.Join(lacks, " and "), next)
+	}
+	return hint
 }

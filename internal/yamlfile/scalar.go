@@ -4,12 +4,14 @@ import (
 	"encoding/base64"
 	"errors"
 	"reflect"
+	"regexp"
 	"strconv"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 )
 
 // The tags that the library gives to values, and the only one that a file may write.
@@ -25,8 +27,11 @@ const (
 func (d *decoder) scalar(n *yaml.Node, path string, v reflect.Value) {
 	if v.Kind() == reflect.String {
 		s, err := text(n)
-		if err != nil {
-			d.addError(n, path, "expected a text, found %s: %v", describe(n), err)
+		if found := describe(n); err != nil {
+			if isTagged(n) && redact.IsSecretName(path[strings.LastIndex(path, ".")+1:]) { // the tag is the start of the secret
+				found = "a value that begins with !"
+			}
+			d.addError(n, path, "expected a text, found %s: %v", found, err)
 		}
 		v.SetString(s)
 		return
@@ -41,10 +46,16 @@ func (d *decoder) scalar(n *yaml.Node, path string, v reflect.Value) {
 		expected = "a whole number"
 		fits = n.Tag == intTag
 	}
+	if fits && leadingZero.MatchString(n.Value) {
+		d.addError(n, path, "expected %s without a leading 0, found %s, which YAML takes as octal", expected, shorten(n.Value))
+		return
+	}
 	if !fits || isTagged(n) || n.Decode(v.Addr().Interface()) != nil {
 		d.addError(n, path, "expected %s, found %s", expected, describe(n))
 	}
 }
+
+var leadingZero = regexp.MustCompile(`^[-+]?0[\d_]+$`)
 
 func isTagged(n *yaml.Node) bool { return n.Style&yaml.TaggedStyle != 0 }
 

@@ -70,6 +70,8 @@ func TestMistakes(t *testing.T) {
 		{"name: a\ntext: [b]\n", "f:2: text: expected a text, found a list: put it in quotes"},
 		{"name: a\ntext:\n", `f:2: text: expected a text, found nothing: write it, or "" for an empty one`},
 		{"name: a\ntexts:\n  <<: {a: b}\n", "f:3: texts: expected a key, found << to merge others: write the keys out here"},
+		{"name: a\ncount: 0443\n", "f:2: count: expected a whole number without a leading 0, found 0443"},
+		{"name: a\ntexts:\n  password: !s3cret\n", "expected a text, found a value that begins with !: put it in quotes"},
 		{"name: &a b\n", "f:1: name: expected a value, found an anchor or a reference to one: write the value out"},
 		{"name:\u00a0a\ncount: 1\n", "(the line has U+00A0 in place of a space, which looks like one: type a space)"},
 		{"name: a\nitems:\n  - id:\u3000a\n", "(the line has U+3000 in place of a space"},

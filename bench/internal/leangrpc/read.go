@@ -6,6 +6,8 @@ import (
 
 	"golang.org/x/net/http2"
 	"golang.org/x/net/http2/hpack"
+
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 )
 
 // maxMessage is the size of the largest message from the server.
@@ -97,7 +99,7 @@ func (r *reader) handleHeaders(id uint32, fragment []byte, isLast bool) error {
 	}
 
 	if r.status != "0" {
-		return r.end(id, fmt.Errorf("gRPC status %q: %.200s", r.status, r.text))
+		return r.end(id, fmt.Errorf("gRPC status %q: %.200s", r.status, redact.Secrets{}.Hide(r.text)))
 	}
 	return r.end(id, nil)
 }

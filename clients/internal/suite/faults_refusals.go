@@ -20,6 +20,7 @@ const (
 	readOfLastValue   = "read before the errors"
 	readInRefusals    = "read during the errors"
 	readAfterRefusals = "read during an outage after the errors"
+	readOfUntouched   = "read of a configuration that has met no error"
 )
 
 // refusingServer starts a server, and returns it with the settings of its clients and the function that begins the fault.
@@ -90,7 +91,10 @@ func callWithoutHealthyServer(e *harness.Env, start refusingServer) {
 
 	for _, s := range subjects {
 		if s.kind == adapter.Config && e.Has(adapter.Snapshot) {
-			s.duringOutage(func() { readOnce(e, s.client, ofKind(s.kind, readAfterRefusals), s.valueAt(2), s.read(watchedName)) })
+			s.duringOutage(func() {
+				readOnce(e, s.client, ofKind(s.kind, readAfterRefusals), s.valueAt(2), s.read(watchedName))
+				readOnce(e, s.client, readOfUntouched, s.valueAt(1), s.read(ordinary))
+			})
 		}
 	}
 }
@@ -100,9 +104,10 @@ const wakesPolls = "wakes-polls"
 
 // prepareRefusals makes the calls that callEachOnce undoes, and lets the client read version 1 and then learn of version 2.
 func (s *subject) prepareRefusals() {
-	s.store(1, watchedName, wakesPolls)
+	s.store(1, watchedName, wakesPolls, ordinary)
 	s.newRounds(2)
 	s.client.Call("first read", s.read(watchedName))
+	s.client.Call("first read", s.read(ordinary))
 
 	listener := ofKind(s.kind, watchedName)
 	s.client.Call("listen", s.newListener(watchedName, listener))
@@ -190,7 +195,8 @@ func keepsLastValue(kind adapter.Capability) Verify {
 		if call.Answer.Error == "" {
 			results[0] = firstRead(t, step)
 		}
-		if after := ofKind(kind, readAfterRefusals); t.Mark(after) != nil {
+		// Another check is about a client whose snapshots never work.
+		if after := ofKind(kind, readAfterRefusals); t.Mark(after) != nil && firstRead(t, readOfUntouched).Passed() {
 			results = append(results, firstRead(t, after))
 		}
 		return worst(results...)

@@ -198,12 +198,16 @@ func (r *run) awaitVerdicts(s *step) (isWell bool) {
 	return isWell
 }
 
-// awaitRest waits for the items that no selected check is about, so that the next step finds the application whole.
+// awaitRest waits for the items that no selected check is about, so that the next step finds the application whole. A selected check
+// can build on a reconnection, and so become undecided only now.
 func (r *run) awaitRest(s *step) {
-	r.await(r.Now()+10*time.Second, func(t *trace.Trace) bool {
+	const restTime = 30 * time.Second
+
+	r.await(r.Now()+restTime, func(t *trace.Trace) bool {
 		_, lost := recovery(viewOf(t, s), s)
 		return len(lost) == 0
 	})
+	r.await(r.deadline, func(t *trace.Trace) bool { return !slices.ContainsFunc(r.checks.ofStep(t, s), isPending) })
 }
 
 // await waits until a condition holds, and reports whether it did before a time and before the end of the application.

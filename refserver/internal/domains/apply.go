@@ -3,6 +3,7 @@
 package domains
 
 import (
+	"context"
 	"errors"
 	"fmt"
 
@@ -30,14 +31,17 @@ type applyStep struct {
 }
 
 // Apply adds or replaces the items of a seed. It does not write items again that the server has. The error has a line for each
-// item that is rejected; the others are applied.
-func (d Domains) Apply(s seed.Seed) error {
+// item that is rejected; the others are applied. If the context ends first, the error is that of the context.
+func (d Domains) Apply(ctx context.Context, s seed.Seed) error {
 	if err := s.Check(); err != nil {
 		return err
 	}
 	steps := d.steps(s)
 	var problems []error
 	for _, step := range steps {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
 		if step.isApplied() {
 			continue
 		}

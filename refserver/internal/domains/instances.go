@@ -25,14 +25,9 @@ func (d Domains) instance(path string, key naming.ServiceKey, ephemeral bool, in
 		wanted.ID, idError = d.generatedID(key, wanted)
 	}
 	return applyStep{path, func() bool {
-		for _, p := range d.Registry.Publications(naming.AddressID(in.IP, in.Port, ephemeral)) {
-			if p.Service == key && slices.ContainsFunc(p.Instances, func(found naming.Instance) bool {
-				return sameInstance(found, wanted) && (in.ID == nil || *in.ID == found.ID)
-			}) {
-				return true
-			}
-		}
-		return false
+		return slices.ContainsFunc(d.Registry.Published(naming.AddressID(in.IP, in.Port, ephemeral), key), func(found naming.Instance) bool {
+			return sameInstance(found, wanted) && (in.ID == nil || *in.ID == found.ID)
+		})
 	}, func() error {
 		if idError != nil {
 			return idError

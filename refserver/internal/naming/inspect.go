@@ -21,6 +21,19 @@ func (r *Registry) Publications(clientID string) []Publication {
 	return all
 }
 
+// Published returns a snapshot of the instances that a client publishes for one service.
+func (r *Registry) Published(clientID string, key ServiceKey) []Instance {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+
+	c := r.clients[clientID]
+	p := c.publication(r.services[r.identity(key)])
+	if p == nil || p.service.key != key {
+		return nil
+	}
+	return p.snapshot(c).Instances
+}
+
 // Publishers returns what each client publishes for a service, in order of registration.
 func (r *Registry) Publishers(key ServiceKey) []Publication {
 	r.mu.Lock()

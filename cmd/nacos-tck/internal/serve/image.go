@@ -120,7 +120,8 @@ func (i *image) readAuthentication() {
 	value := i.env.text("NACOS_CORE_AUTH_SERVER_IDENTITY_VALUE", "NACOS_AUTH_IDENTITY_VALUE")
 	// The official image has no cache by default, but --auth has the same defaults everywhere.
 	caches := i.env.boolean(i.isGiven("auth"), "NACOS_CORE_AUTH_CACHING_ENABLED", "NACOS_AUTH_CACHE_ENABLE")
-	i.Auth.tokenLife = time.Duration(i.env.number("NACOS_AUTH_TOKEN_EXPIRE_SECONDS")) * time.Second
+	seconds := i.env.number("NACOS_CORE_AUTH_PLUGIN_NACOS_TOKEN_EXPIRE_SECONDS", "NACOS_AUTH_TOKEN_EXPIRE_SECONDS")
+	i.Auth.tokenLife = time.Duration(seconds) * time.Second
 
 	i.readSwitches(secret != "")
 	// Line 2.5 has no user at first, but its earliest releases have one.
@@ -150,10 +151,12 @@ func (i *image) readAuthentication() {
 // our image then protects none.
 func (i *image) readSwitches(hasSecret bool) {
 	line, _ := behaviour.ForLine(behaviour.Line(i.Line)) // Options.check reports a wrong flag
+
+	// The official script makes system properties of these three variables, so they win over the names of Spring.
 	on := switches{
-		clients: i.env.boolean(hasSecret && line.Server.GuardsClients, "NACOS_CORE_AUTH_ENABLED", "NACOS_AUTH_ENABLE"),
-		admin:   i.env.boolean(hasSecret, "NACOS_CORE_AUTH_ADMIN_ENABLED", "NACOS_AUTH_ADMIN_ENABLE"),
-		console: i.env.boolean(hasSecret, "NACOS_CORE_AUTH_CONSOLE_ENABLED", "NACOS_AUTH_CONSOLE_ENABLE"),
+		clients: i.env.boolean(hasSecret && line.Server.GuardsClients, "NACOS_AUTH_ENABLE", "NACOS_CORE_AUTH_ENABLED"),
+		admin:   i.env.boolean(hasSecret, "NACOS_AUTH_ADMIN_ENABLE", "NACOS_CORE_AUTH_ADMIN_ENABLED"),
+		console: i.env.boolean(hasSecret, "NACOS_AUTH_CONSOLE_ENABLE", "NACOS_CORE_AUTH_CONSOLE_ENABLED"),
 	}
 	if !line.Auth.SeparateSwitches {
 		on.admin = on.clients

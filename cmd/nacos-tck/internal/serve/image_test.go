@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	"github.com/onsi/gomega/gbytes"
@@ -49,6 +50,7 @@ func TestVariablesBecomeOptions(t *testing.T) {
 		{"latest NACOS_SERVERS=a:8848,b:8848", "", "Members", []string{"a:8848", "b:8848"}},
 		{"latest NACOS_SERVERS=a:8848 MODE=standalone", "", "Members", BeEmpty()},
 		{"latest nacos.core.auth.enabled=TRUE", "", "Auth.Mode", "on"},
+		{"latest NACOS_AUTH_ENABLE=true NACOS_CORE_AUTH_ENABLED=false", "", "Auth.Mode", "on"},
 		{"latest NACOS_AUTH_ENABLE=true", "auth", "Auth.Mode", "off"},
 		{"latest NACOS_AUTH_ENABLE=true", "", "Auth.Cache", false},
 		{"latest NACOS_AUTH_CACHE_ENABLE=true", "", "Auth.Cache", true},
@@ -56,6 +58,11 @@ func TestVariablesBecomeOptions(t *testing.T) {
 		o, _, err := inImage(t, c.environment, c.flag)
 		NewWithT(t).Expect(*o, err).To(HaveField(c.field, c.want), "%s with the flag %q", c.environment, c.flag)
 	}
+}
+
+func TestSpringsNameForTheLifetimeOfTokensWins(t *testing.T) {
+	o, _, err := inImage(t, "latest NACOS_AUTH_TOKEN_EXPIRE_SECONDS=5 NACOS_CORE_AUTH_PLUGIN_NACOS_TOKEN_EXPIRE_SECONDS=60")
+	NewWithT(t).Expect(o.Auth.tokenLife, err).To(Equal(time.Minute))
 }
 
 func TestAWrongValueNamesItsVariable(t *testing.T) {

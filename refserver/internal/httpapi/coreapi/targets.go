@@ -24,7 +24,9 @@ var labelName = strings.NewReplacer(".", "_", "-", "_")
 // Source: nacos 2.5.1 prometheus/src/main/java/com/alibaba/nacos/prometheus/controller/PrometheusController.java,
 // utils/PrometheusUtils.java, filter/PrometheusAuthFilter.java.
 func prometheusTargets(c call) (any, error) {
-	if !c.Auth.AdmitsBasic(c.Request) {
+	// The filter of Nacos is registered for one path, and not for the paths below it. Measured on 2.5.1 and 3.2.2.
+	isGuarded := c.Variable == "" || c.B.Auth.GuardsAll
+	if isGuarded && !c.Auth.AdmitsBasic(c.Request) {
 		c.ErrorPage(http.StatusForbidden, "Access Denied")
 		return web.AlreadyWritten{}, nil
 	}
