@@ -144,6 +144,7 @@ var mutants = []mutant{
 	{"cache.disk-list-replaced.select", overGRPC, defects{TrustsListFromDisk: true}, "select still returned 192.0.2.1:8080"},
 	{"cache.disk-list-used.outage", overGRPC, defects{ReadsWithoutCache: true}, "not connected"},
 	{"cache.snapshot-read.new-process", overGRPC, defects{IgnoresSnapshot: true}, "not connected"},
+	{"cache.snapshot-read.after-change", overHTTP, defects{SavesOnlyReads: true}, `returned "owner: 0, version: 1"`},
 	{"cache.snapshot-dropped.deleted", overGRPC, defects{KeepsSnapshotOfDeleted: true}, "came back"},
 	{"cache.failover-content.read", overGRPC, defects{IgnoresFailoverFile: true}, `still returned "owner: 0, version: 1"`},
 	{"cache.failover-listener.config", overGRPC, defects{HidesFailoverFileFromListeners: true}, "had not been called"},

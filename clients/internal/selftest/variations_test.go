@@ -158,6 +158,7 @@ func TestLibraryWithOneOperationGetsItsChecks(t *testing.T) {
 var concerns = map[string]capabilities{
 	"DoesNotSubscribeAgain": {adapter.CanSubscribe},
 	"DeletesFilesOnClose":   {adapter.CanGet},
+	"SavesOnlyReads":        {adapter.CanListen},
 	"IgnoresClose":          {adapter.CanRegister},
 	"FloodsAfterError":      {adapter.CanListen},
 	"ListensWithoutToken":   {adapter.CanListen},

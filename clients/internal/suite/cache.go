@@ -17,6 +17,7 @@ const (
 	createAfterStop   = "creation of a client during the outage"
 	readOfDeleted     = "read of a deleted configuration"
 	deletedInOutage   = "read of a deleted configuration during the outage"
+	readOfNotified    = "read during the outage of a configuration whose listener got a change"
 	failoverWritten   = "failover file"
 	readOfFailover    = "read with a failover file"
 	readAfterFailover = "read after the end of the failover"
@@ -50,11 +51,15 @@ func cacheScenarios() []Scenario {
 			Duration: 10 * time.Second, Needs: needs{adapter.Naming, adapter.DiskCache}, Run: restartWithLists, Checks: disk,
 		},
 		{
-			ID: "cache.snapshot", Description: "Configurations are read, one is deleted, and both are read during an outage, also by a new process.",
+			ID: "cache.snapshot", Description: "Configurations are read, change or are deleted, and are read during an outage, also by a new process.",
 			Duration: 16 * time.Second, Needs: needs{adapter.CanGet, adapter.Snapshot}, Run: readSnapshots,
 			Checks: []Check{
 				{ID: "cache.snapshot-read.same-process", Verify: returnsAtOnce(readInOutage)},
 				{ID: "cache.snapshot-read.new-process", Verify: startsFromSnapshot},
+				{
+					ID: "cache.snapshot-read.after-change", Needs: listens,
+					Verify: provided(allOf(returnsAtOnce(readInOutage), isTold(firstChange, watchedName)), returnsAtOnce(readOfNotified)),
+				},
 				{ID: "cache.snapshot-dropped.deleted", Verify: provided(returnsAtOnce(readInOutage), staysDeleted)},
 			},
 		},
@@ -149,7 +154,12 @@ func restartWithLists(e *harness.Env) {
 func readSnapshots(e *harness.Env) {
 	const kept, deleted = "kept", "deleted"
 	s := configSubject(e)
-	s.store(1, kept, deleted)
+	s.store(1, kept, deleted, watchedName)
+	s.client.Must(s.read(watchedName))
+	s.listenTo(watchedName)
+	s.change(firstChange, 2, watchedName)
+	s.awaitCallbacks(firstChange, watchedName)
+
 	s.client.Must(s.read(kept))
 	s.client.Must(s.read(deleted))
 	e.Sleep(time.Second)
@@ -162,6 +172,7 @@ func readSnapshots(e *harness.Env) {
 	s.duringOutage(func() {
 		readOnce(e, s.client, readInOutage, s.valueAt(2), s.read(kept))
 		s.client.Call(deletedInOutage, s.read(deleted))
+		readOnce(e, s.client, readOfNotified, s.valueAt(2), s.read(watchedName))
 		e.Process().Stop()
 		client, creation := e.NewProcess().TryCreate(createAfterStop, adapter.Command{Kind: adapter.Config, Servers: harness.Addresses(s.server)})
 		if creation.Succeeded() {

@@ -88,7 +88,7 @@ func findsHealthyServer(during string) func(adapter.Capability) Verify {
 			}
 			return writeAccepted(t, kind, t.After(create.At+create.Took, "the creation of the client"))
 		}
-		return allOf(everyCallSucceeds(ofKind(kind, callsInFault), "", during), isReady)
+		return allOf(isReady, everyCallSucceeds(ofKind(kind, callsInFault), "", during))
 	}
 }
 

@@ -172,7 +172,7 @@ func callArrives(t *trace.Trace, call *trace.Call) trace.Result {
 		}
 	}
 
-	deadline := t.After(call.At, "the call")
+	deadline := t.After(call.At, "the call "+string(call.Command.Op))
 	if arrival != nil {
 		return deadline.Met(arrival.At, what+" arrived").With(call, arrival)
 	}
@@ -184,11 +184,16 @@ func callArrives(t *trace.Trace, call *trace.Call) trace.Result {
 	}
 
 	missed := deadline.Missed("the server did not have " + what)
-	cause, request := misunderstanding(onlyOf(t, call), call.Command, ownNamespace)
-	if cause != "" {
-		missed.Reason += "; " + cause
+
+	// A later call that has lost its group can replace the item.
+	for _, other := range t.Calls[slices.Index(t.Calls, call):] {
+		cause, request := misunderstanding(onlyOf(t, other), other.Command, ownNamespace)
+		if other.Name == call.Name && cause != "" {
+			missed.Reason += "; " + cause
+			return missed.With(call, other, request)
+		}
 	}
-	return missed.With(call, request, trace.Last(requests))
+	return missed.With(call, trace.Last(requests))
 }
 
 // onlyOf returns the events from a call on, without the requests that are about the items of other calls.
@@ -213,7 +218,7 @@ func fieldsArrive(t *trace.Trace) trace.Result {
 			continue
 		}
 		if difference := differenceOf(call.Command.Instance, held.Instance); difference != "" {
-			return trace.Fail(trace.Wrong, "%s arrived with %s, which the call register did not say", held.Item, difference).With(call, held.First)
+			return trace.Fail(trace.Wrong, "after the call register, %s arrived with %s", held.Item, difference).With(call, held.First)
 		}
 	}
 	return trace.NotApplicable("no field was changed")

@@ -237,9 +237,14 @@ func holdLongPoll(e *harness.Env) {
 func waitsForLongPoll(t *trace.Trace) trace.Result {
 	// A poll that ends sooner had a change to report, or was replaced by one for more configurations.
 	const heldAtLeast = 2 * time.Second
-	polls := trace.Filter(t.Wire, func(e *trace.Event) bool { return e.Header("Long-Pulling-Timeout") != "" })
+	millisOf := func(e *trace.Event) int {
+		asked, _ := strconv.Atoi(e.Header("Long-Pulling-Timeout")) // the server rejects what is no number
+		return asked
+	}
+
+	polls := trace.Filter(t.Wire, func(e *trace.Event) bool { return millisOf(e) > 0 })
 	for _, poll := range polls {
-		asked, _ := strconv.Atoi(poll.Header("Long-Pulling-Timeout")) // the server rejects what is no number
+		asked := millisOf(poll)
 		switch {
 		case poll.Took < heldAtLeast || poll.At+poll.Took >= calm(t):
 		case poll.Abandoned && poll.Took < time.Duration(asked)*time.Millisecond-time.Second/2:

@@ -136,7 +136,7 @@ const excused = ", which also fails at a healthy server: "
 // has caused, and reports whether there was none.
 func (s *subject) callAll(step string) bool {
 	// A client over HTTP can choose a server for each request. If that is a matter of chance, one run in 1,000 misses it.
-	const roundsOverHTTP, roundsOverGRPC, longest = 10, 2, 20 * time.Second
+	const roundsOverHTTP, roundsOverGRPC, longest = 10, 2, 25 * time.Second
 
 	count := roundsOverHTTP
 	if s.Has(adapter.GRPC) {
@@ -161,6 +161,9 @@ func (s *subject) callAll(step string) bool {
 
 		if s.Now() > end {
 			break
+		}
+		if count == roundsOverHTTP { // some clients choose by the second of the clock
+			s.Sleep(time.Second)
 		}
 	}
 	return true

@@ -39,8 +39,8 @@ requirements:
     id: client.cache.snapshot-read
     description: A client should read the snapshot of a configuration when no server answers.
     violation: Configurations that were read before are missing during an outage
-    expected: the content of the last read, also in a process that starts during the outage
-    variants: [same-process, new-process]
+    expected: the content of the last read or callback, also in a process that starts during the outage
+    variants: [same-process, new-process, after-change]
     sources:
       - spec client-local-cache-redo §2a
       - nacos 2.5.1 client/config/NacosConfigService.java:203
