@@ -159,7 +159,7 @@ func (r *run) closeSilentConnections(s *step) {
 	r.read(func(t *trace.Trace) {
 		view := viewOf(t, s)
 		_, lost := recovery(view, s)
-		if f := trace.Last(view.Faults); f.Kind == trace.Silence && len(lost) == 0 {
+		if f := trace.Last(view.Faults); f != nil && f.Kind == trace.Silence && len(lost) == 0 {
 			left = view.Hit(f)
 		}
 	})
