@@ -30,8 +30,8 @@ func listeningPorts(parent int) (ports []int, isKnown bool) {
 	if err != nil || len(files) == 0 {
 		return nil, false
 	}
-	v4, err := system.NetTCP()
-	v6, _ := system.NetTCP6() // not each machine has IPv6
+	v4, err := system.NetTCP() //nolint:staticcheck // netlink is faster, but a watch reads the table once
+	v6, _ := system.NetTCP6()  //nolint:staticcheck // as above; not each machine has IPv6
 
 	for _, socket := range slices.Concat(v4, v6) {
 		if socket.St == listening && slices.Contains(files, fmt.Sprintf("socket:[%d]", socket.Inode)) {
