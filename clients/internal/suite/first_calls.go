@@ -172,7 +172,7 @@ func callArrives(t *trace.Trace, call *trace.Call) trace.Result {
 		}
 	}
 
-	deadline := t.After(call.At, "the call")
+	deadline := t.After(call.At, "the call "+string(call.Command.Op))
 	if arrival != nil {
 		return deadline.Met(arrival.At, what+" arrived").With(call, arrival)
 	}
@@ -182,7 +182,27 @@ func callArrives(t *trace.Trace, call *trace.Call) trace.Result {
 	if over := t.Mark(promptTimeOver); over != nil && !mayWaitForTimer {
 		deadline.Limit = over.At - call.At
 	}
-	return deadline.Missed("the server did not have "+what).With(call, trace.Last(requests))
+
+	missed := deadline.Missed("the server did not have " + what)
+
+	// A later call that has lost its group can replace the item.
+	for _, other := range t.Calls[slices.Index(t.Calls, call):] {
+		cause, request := misunderstanding(onlyOf(t, other), other.Command, ownNamespace)
+		if other.Name == call.Name && cause != "" {
+			missed.Reason += "; " + cause
+			return missed.With(call, other, request)
+		}
+	}
+	return missed.With(call, trace.Last(requests))
+}
+
+// onlyOf returns the events from a call on, without the requests that are about the items of other calls.
+func onlyOf(t *trace.Trace, call *trace.Call) []*trace.Event {
+	item := itemOfCommand(call.Command, ownNamespace)
+	return trace.Filter(t.Between(call.At, t.End), func(e *trace.Event) bool {
+		isOfOther := func(other *trace.Call) bool { return e.IsAbout(itemOfCommand(other.Command, ownNamespace)) }
+		return e.IsAbout(item) || !slices.ContainsFunc(t.Calls, isOfOther)
+	})
 }
 
 // leavesItem reports whether the server keeps something for a command, which it does not for a read.
@@ -198,7 +218,7 @@ func fieldsArrive(t *trace.Trace) trace.Result {
 			continue
 		}
 		if difference := differenceOf(call.Command.Instance, held.Instance); difference != "" {
-			return trace.Fail(trace.Wrong, "%s arrived with %s", held.Item, difference).With(call, held.First)
+			return trace.Fail(trace.Wrong, "after the call register, %s arrived with %s", held.Item, difference).With(call, held.First)
 		}
 	}
 	return trace.NotApplicable("no field was changed")

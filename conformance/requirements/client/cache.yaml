@@ -39,8 +39,8 @@ requirements:
     id: client.cache.snapshot-read
     description: A client should read the snapshot of a configuration when no server answers.
     violation: Configurations that were read before are missing during an outage
-    expected: the content of the last read, also in a process that starts during the outage
-    variants: [same-process, new-process]
+    expected: the content of the last read or callback, also in a process that starts during the outage
+    variants: [same-process, new-process, after-change]
     sources:
       - spec client-local-cache-redo §2a
       - nacos 2.5.1 client/config/NacosConfigService.java:203
@@ -53,6 +53,18 @@ requirements:
     sources:
       - spec client-local-cache-redo §2a
       - nacos 2.5.1 client/config/impl/ClientWorker.java:1184
+
+  - section: Errors of the server
+    id: client.cache.last-value
+    description: While its server refuses all requests, a client should show the last list or content that it has got, or an error.
+    violation: After an error of the server, the application gets older data or none
+    expected: >-
+      reads return what the listener had got last, or fail; no listener gets other data; in an outage after the errors, a client with
+      snapshots returns that content
+    variants: [unavailable-naming, unavailable-config, login-refused-naming, login-refused-config]
+    sources:
+      - spec client-local-cache-redo §2a
+      - nacos 2.5.1 client/config/impl/ClientWorker.java:1169
 
   - section: Failover files
     id: client.cache.failover-content
