@@ -311,7 +311,8 @@ func TestBaselineNoticesGeneratedMutants(t *testing.T) {
 				target := protected.Start(inner, line)
 				kept := keepAnswers(inner, s, target, cases).run.Answers
 				unchanged := mutant{cases: cases, serve: func(r description.Request, next transport) response { return next(r) }}
-				if unchanged.isNoticedWith(inner, kept, line, target) {
+				differs := func() bool { return unchanged.isNoticedWith(inner, kept, line, target) }
+				if !slices.Contains([]bool{differs(), differs(), differs()}, false) { // as in a run, a difference must repeat
 					t.Errorf("line %s: %s differs without a mutant", line, ordinary.route.ID())
 				}
 
@@ -325,4 +326,15 @@ func TestBaselineNoticesGeneratedMutants(t *testing.T) {
 }
 
 // unnoticedWithBaseline is unnoticed for a run with a baseline.
-var unnoticedWithBaseline = map[string]string{}
+var unnoticedWithBaseline = map[string]string{
+	"a baseline has no secrets": `garbles (accessToken|password)`,
+	"the value differs between two healthy servers": `garbles (version|datasource_platform|checksum|requestId|raftMetaData|\w*[pP]ort)$|` +
+		`^(get-metrics|get-push-state|get-load|list-connections|list-id-generators)\S+ garbles`,
+	"Nacos finds the instance without it": `^(deregister|beat|renew)\S+ ignores cluster|^deregister-own\S+ ignores (ip|port)|` +
+		`^update\.\S+ ignores ephemeral|ignores consistencyType`,
+	"the route has the same value under another name": `^update-partly\.v2 ignores (group|cluster)|^rename-namespace\.v1 ignores namespace`,
+	"it matters only in a cluster":                    `ignores aggregation|^list-addresses\S+ ignores`,
+	"it describes the caller, which no case shows":    `ignores (agent|app|clientApp|readerIP|realIP|forwardedFor|srcUser|notify|\w+Tag)$`,
+	"the reference server of the line does not use it": `ignores (casMd5|encryptedDataKey|schema|isCheck|patchedHealth|serviceSelector|typeFilter)|` +
+		`^(list-users|list-roles|list-permissions|list-subscribers|list-listene\w+|get-history|get-previous|get-metrics)\.v1\S* ignores`,
+}
