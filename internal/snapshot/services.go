@@ -70,3 +70,15 @@ func CountHealthy(instances []seed.Instance) (count int) {
 func IDOfService(s seed.Service) api.Service {
 	return api.Service{Namespace: NamespaceID(s.Namespace), Group: cmp.Or(s.Group, api.DefaultGroup), Name: s.Name}
 }
+
+// EphemeralSettings returns the settings of each healthy ephemeral instance. Items leaves them out, because clients come and go.
+func (s Snapshot) EphemeralSettings() Items {
+	all := Items{}
+	for _, service := range s.Services {
+		for member, i := range EphemeralOf(service) {
+			all.add(ServiceKey(EphemeralSettings, service, member), InstanceAttributes(i))
+		}
+	}
+
+	return all
+}

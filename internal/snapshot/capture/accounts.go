@@ -3,6 +3,7 @@ package capture
 import (
 	"context"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 
@@ -14,16 +15,19 @@ import (
 
 type accountJSON struct{ Username, Password, Role, Resource, Action string }
 
-func (r *reader) readAccounts(ctx context.Context) {
-	read := func(part string, kind api.AccountKind) []accountJSON {
-		rows, err := client.List(ctx, r.Client, r.API.FindAccount(kind, nil), client.Itself[accountJSON])
-		r.unread(seed.Unread{Part: part}, err)
-		slices.SortFunc(rows, func(a, b accountJSON) int {
-			return slices.Compare([]string{a.Role, a.Username, a.Resource, a.Action}, []string{b.Role, b.Username, b.Resource, b.Action})
-		})
-		return slices.DeleteFunc(rows, func(a accountJSON) bool { return r.leavesOut(a.Username, a.Role) })
-	}
-	for _, a := range read(snapshot.PartUsers, api.User) {
+// listAccounts returns the rows that match a filter, which can be nil. Older servers ignore the filter.
+func (r *reader) listAccounts(ctx context.Context, part string, kind api.AccountKind, filter url.Values) []accountJSON {
+	rows, err := client.List(ctx, r.Client, r.API.FindAccount(kind, filter), client.Itself[accountJSON])
+	r.unread(seed.Unread{Part: part}, err)
+	slices.SortFunc(rows, func(a, b accountJSON) int {
+		return slices.Compare([]string{a.Role, a.Username, a.Resource, a.Action}, []string{b.Role, b.Username, b.Resource, b.Action})
+	})
+
+	return slices.DeleteFunc(rows, func(a accountJSON) bool { return r.leavesOut(a.Username, a.Role) })
+}
+
+func (r *reader) readUsers(ctx context.Context, filter url.Values) {
+	for _, a := range r.listAccounts(ctx, snapshot.PartUsers, api.User, filter) {
 		user := seed.User{Name: a.Username}
 		switch {
 		case !strings.HasPrefix(a.Password, "$2"): // the server hides the hash
@@ -34,10 +38,16 @@ func (r *reader) readAccounts(ctx context.Context) {
 		}
 		r.state.Users = append(r.state.Users, user)
 	}
-	for _, a := range read(snapshot.PartRoles, api.Role) {
+}
+
+func (r *reader) readRoles(ctx context.Context, filter url.Values) {
+	for _, a := range r.listAccounts(ctx, snapshot.PartRoles, api.Role, filter) {
 		r.state.Roles = append(r.state.Roles, seed.Role{Role: a.Role, User: a.Username})
 	}
-	for _, a := range read(snapshot.PartPermissions, api.Permission) {
+}
+
+func (r *reader) readPermissions(ctx context.Context, filter url.Values) {
+	for _, a := range r.listAccounts(ctx, snapshot.PartPermissions, api.Permission, filter) {
 		r.state.Permissions = append(r.state.Permissions, seed.Permission{Role: a.Role, Resource: a.Resource, Action: a.Action})
 	}
 }

@@ -55,15 +55,31 @@ func (r *reader) readConfigs(ctx context.Context, namespace string) {
 
 // readConfig returns a configuration, and its beta if it has one.
 func (r *reader) readConfig(ctx context.Context, id api.Config) ([]seed.Config, error) {
-	found, err := r.ReadConfig(ctx, id)
+	c, isBasic, err := r.readRelease(ctx, id)
 	if err != nil {
 		return nil, err
+	}
+	if isBasic {
+		return []seed.Config{c}, nil
+	}
+
+	betas, err := r.readBeta(ctx, id)
+	r.unread(seed.Unread{Part: snapshot.PartBetas, Namespace: snapshot.KeyOf(c).Namespace}, err)
+
+	return append([]seed.Config{c}, betas...), nil
+}
+
+// readRelease returns a configuration. isBasic is as in client.ConfigJSON.
+func (r *reader) readRelease(ctx context.Context, id api.Config) (c seed.Config, isBasic bool, err error) {
+	found, err := r.ReadConfig(ctx, id)
+	if err != nil {
+		return c, false, err
 	}
 	if found.IsBasic {
 		found.Type = r.completeBasicConfig(ctx, id, found.Type)
 	}
 
-	c := r.config(id, found)
+	c = r.config(id, found)
 	c.Type = unlessEmpty(snapshot.OmitDefault(found.Type, "text"))
 	c.Desc = unlessEmpty(found.Desc)
 	c.Use = unlessEmpty(found.Use)
@@ -74,23 +90,26 @@ func (r *reader) readConfig(ctx context.Context, id api.Config) ([]seed.Config, 
 	r.state.Modified[snapshot.KeyOf(c)] = found.ModifyTime
 	r.state.LargestContent = max(r.state.LargestContent, len(*found.Content))
 	r.shared.Unlock()
-	if found.IsBasic {
-		return []seed.Config{c}, nil
-	}
 
+	return c, found.IsBasic, nil
+}
+
+// readBeta returns the one beta of a configuration, or none.
+func (r *reader) readBeta(ctx context.Context, id api.Config) ([]seed.Config, error) {
 	var gray client.ConfigJSON
-	err = r.GetData(ctx, r.API.GetBeta(id), &gray)
+	err := r.GetData(ctx, r.API.GetBeta(id), &gray)
 	if a := client.AnswerIn(err); err != nil && (a.Status != http.StatusNotFound || !a.IsNotFound()) {
-		r.unread(seed.Unread{Part: snapshot.PartBetas, Namespace: snapshot.KeyOf(c).Namespace}, err)
+		return nil, err
 	}
 	if gray.Content == nil {
-		return []seed.Config{c}, nil
+		return nil, nil
 	}
+
 	var rule struct{ Expr string }
 	_ = json.Unmarshal([]byte(gray.GrayRule), &rule) // only v3 has it
 	beta := r.config(id, gray)
 	beta.Beta = cmp.Or(gray.BetaIPs, rule.Expr, gray.GrayRule)
-	return []seed.Config{c, beta}, nil
+	return []seed.Config{beta}, nil
 }
 
 // tagsIn keeps an empty tag, which "a,,b" makes, at the beginning: a server drops one at the end.

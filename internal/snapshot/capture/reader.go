@@ -41,8 +41,12 @@ type reader struct {
 	shared sync.Mutex
 }
 
+func newState(about *seed.Snapshot) snapshot.Snapshot {
+	return snapshot.Snapshot{Seed: seed.Seed{Snapshot: about}, Modified: map[snapshot.Key]int64{}, CheckPasswords: map[snapshot.Key]string{}}
+}
+
 func (r *reader) read(ctx context.Context) snapshot.Snapshot {
-	r.state = snapshot.Snapshot{Seed: seed.Seed{Snapshot: &r.about}, Modified: map[snapshot.Key]int64{}, CheckPasswords: map[snapshot.Key]string{}}
+	r.state = newState(&r.about)
 	r.about.Format = snapshot.CurrentFormat
 	r.about.Contents = r.options.Contents
 	r.about.DataKeys = true
@@ -55,7 +59,9 @@ func (r *reader) read(ctx context.Context) snapshot.Snapshot {
 	r.about.Nodes = []seed.Node{{Address: r.node.HTTP, Version: members.Version(ctx, r.node.HTTPOptions())}}
 	r.readAnonymous(ctx)
 	r.readSwitches(ctx)
-	r.readAccounts(ctx)
+	r.readUsers(ctx, nil)
+	r.readRoles(ctx, nil)
+	r.readPermissions(ctx, nil)
 	namespaces := r.readNamespaces(ctx)
 	r.refreshViews(ctx)
 	for i, namespace := range namespaces {
@@ -106,23 +112,34 @@ func (r *reader) unread(u seed.Unread, err error) {
 	}
 }
 
-// readNamespaces returns the ids of all namespaces to read. Clients can also use those that were never created.
-func (r *reader) readNamespaces(ctx context.Context) []string {
+// readListedNamespaces adds the namespaces that were created to the state, and reports whether the server has listed them.
+func (r *reader) readListedNamespaces(ctx context.Context) bool {
 	var listed []struct {
 		Namespace, NamespaceShowName string
 		NamespaceDesc                *string
 	}
 	err := r.GetData(ctx, r.API.ListNamespaces(), &listed)
 	r.unread(seed.Unread{Part: snapshot.PartNamespaces}, err)
-	ids := append([]string{""}, r.options.Also...)
+
 	for _, n := range listed {
 		if snapshot.NamespaceID(n.Namespace) != api.DefaultNamespace && !r.leavesOut(n.Namespace) {
 			namespace := seed.Namespace{ID: n.Namespace, Name: n.NamespaceShowName, Description: n.NamespaceDesc}
 			r.readDescription(ctx, &namespace)
 			r.state.Namespaces = append(r.state.Namespaces, namespace)
-			ids = append(ids, n.Namespace)
 		}
 	}
+
+	return err == nil
+}
+
+// readNamespaces returns the ids of all namespaces to read. Clients can also use those that were never created.
+func (r *reader) readNamespaces(ctx context.Context) []string {
+	areListed := r.readListedNamespaces(ctx)
+	ids := append([]string{""}, r.options.Also...)
+	for _, n := range r.state.Namespaces {
+		ids = append(ids, n.ID)
+	}
+
 	switch {
 	case len(r.options.Only) > 0:
 		ids = slices.Clone(r.options.Only)
@@ -137,7 +154,7 @@ func (r *reader) readNamespaces(ctx context.Context) []string {
 		ids[i] = snapshot.NamespaceID(id)
 	}
 	ids = slices.DeleteFunc(generic.SortedSet(ids), func(id string) bool { return r.skips(id) })
-	if err != nil || len(r.options.Only) > 0 {
+	if !areListed || len(r.options.Only) > 0 {
 		r.about.OnlyNamespaces = ids
 	}
 	return ids

@@ -3,6 +3,7 @@ package restore
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"net/http"
@@ -49,6 +50,8 @@ type writer struct {
 	// written has the items whose writes the server has acknowledged. failed has those for which it has not.
 	written map[snapshot.Key]bool
 	failed  map[snapshot.Key]error
+	// kept has the items that somebody else has written since the first plan. The restore leaves them alone from then on.
+	kept map[snapshot.Key]bool
 	// troubled has the services and other items of which a write has failed.
 	troubled map[snapshot.Key]bool
 	// last is the item that was written last.
@@ -63,8 +66,10 @@ func (r *Plan) Apply(ctx context.Context) error {
 	if risk := r.riskOf(ctx, harm.PersistentNaming); risk != nil {
 		return risk
 	}
-	w := writer{written: map[snapshot.Key]bool{}, failed: map[snapshot.Key]error{}, troubled: map[snapshot.Key]bool{}}
-	w.rolesChanged = time.Now()
+	w := writer{
+		written: map[snapshot.Key]bool{}, failed: map[snapshot.Key]error{}, kept: map[snapshot.Key]bool{},
+		troubled: map[snapshot.Key]bool{}, rolesChanged: time.Now(),
+	}
 	left, err := w.writeInRounds(ctx, r)
 	if err != nil {
 		return w.stopped(ctx, r, err)
@@ -72,6 +77,7 @@ func (r *Plan) Apply(ctx context.Context) error {
 
 	r.left = left
 	r.written = w.written
+	r.kept = w.kept
 	r.attempted = maps.Clone(w.written)
 	for key := range w.failed {
 		r.attempted[key] = true
@@ -94,13 +100,34 @@ func (w *writer) writeInRounds(ctx context.Context, r *Plan) (left *Plan, err er
 		}
 		poll.Until(ctx, 3*client.ReplicationTime, time.Second, func() bool {
 			left, err = newPlan(ctx, r.wanted, r.nodes, r.options, w.written)
-			return err != nil || (len(w.openSteps(left)) == 0 && !w.awaitsContent(left))
+			if err != nil {
+				return true
+			}
+
+			w.keepUnplanned(r, left)
+			return len(w.openSteps(left)) == 0 && !w.awaitsContent(left)
 		})
 		if err = cmp.Or(err, ctx.Err()); err != nil {
 			return nil, err
 		}
 	}
 	return left, nil
+}
+
+// keepUnplanned keeps a later round from undoing a deletion or a change of an item for which the first plan had no step.
+func (w *writer) keepUnplanned(first, later *Plan) {
+	isPlanned := map[snapshot.Key]bool{}
+	for _, s := range first.Steps {
+		isPlanned[s.Key] = true
+	}
+
+	for _, s := range later.Steps {
+		// The health of an instance counts only once the restore has turned off the check of its cluster.
+		isOfHealth := slices.Equal(s.Fields, []string{snapshot.HealthyAttribute})
+		if !isPlanned[s.Key] && first.present[s.Key].Count > 0 && !isOfHealth {
+			w.kept[s.Key] = true
+		}
+	}
 }
 
 // awaitsContent reports whether the server lists a written configuration that it does not show yet. A server without the API for
@@ -132,6 +159,7 @@ func (w *writer) problems(left *Plan) (problems []Problem) {
 	}
 	for _, s := range left.Steps {
 		switch cause := w.failed[s.Key]; {
+		case w.kept[s.Key]:
 		case cause != nil:
 			add(s.Key, "was not %sd: %w", s.verb(), cause).Refusal = cause.Error()
 		case s.Obstacle == "" && s.Fields != nil:
@@ -158,7 +186,7 @@ func (w *writer) problems(left *Plan) (problems []Problem) {
 
 // openSteps returns the steps that can be taken and have not failed.
 func (w *writer) openSteps(r *Plan) []Step {
-	return slices.DeleteFunc(slices.Clone(r.Steps), func(s Step) bool { return s.Obstacle != "" || w.failed[s.Key] != nil })
+	return slices.DeleteFunc(slices.Clone(r.Steps), func(s Step) bool { return s.Obstacle != "" || w.failed[s.Key] != nil || w.kept[s.Key] })
 }
 
 // write goes on after an item that the server refuses. It stops if the server seems to take no write at all.
@@ -166,8 +194,9 @@ func (w *writer) write(ctx context.Context, r *Plan) error {
 	const progressPeriod = 2 * time.Second
 	// Servers also answer with status 500 to a value that they do not like, so that needs more failures in a row.
 	const mostUnanswered, mostErrors = 10, 100
-	c := client.New(r.nodes[0], r.options.Rate)
-	defer c.Close()
+	c := r.connect()
+	defer c.close()
+
 	var unanswered, serverErrors int
 	reported := time.Now()
 	steps := w.openSteps(r)
@@ -180,7 +209,12 @@ func (w *writer) write(ctx context.Context, r *Plan) error {
 			w.failed[s.Key] = cause
 			continue
 		}
-		err := w.takeOnceRoleIsKnown(ctx, c, s)
+		err := w.takeOnceRoleIsKnown(ctx, c, s, r.items[s.Key])
+		if errors.Is(err, errWrittenMeanwhile) {
+			// An item of an earlier round is the restore's own, and has only taken long to show.
+			w.kept[s.Key] = !w.written[s.Key]
+			continue
+		}
 		if err == nil {
 			if s.Kind == snapshot.Role {
 				w.rolesChanged = time.Now()
@@ -211,12 +245,12 @@ var unknownRole = regexp.MustCompile(`role .* not found`)
 
 // takeOnceRoleIsKnown repeats a permission until the node must have loaded its roles again, which Nacos does every 15 s. A load that
 // began before the write of a role drops that role from the cache, and other nodes learn of the role only by a load.
-func (w *writer) takeOnceRoleIsKnown(ctx context.Context, c *client.Client, s Step) (err error) {
+func (w *writer) takeOnceRoleIsKnown(ctx context.Context, c connection, s Step, wanted snapshot.Item) (err error) {
 	const cacheTime = 15 * time.Second
 
 	remaining := max(time.Until(w.rolesChanged.Add(cacheTime+client.ReplicationTime)), 0)
 	poll.Until(ctx, remaining, client.RetryPause, func() bool {
-		err = take(ctx, c, s, w.patienceFor(s))
+		err = c.take(ctx, s, wanted, w.patienceFor(s))
 		return s.Kind != snapshot.Permission || !unknownRole.MatchString(client.AnswerIn(err).Body)
 	})
 
@@ -230,43 +264,6 @@ func (w *writer) patienceFor(s Step) time.Duration {
 		return 0
 	}
 	return client.ReplicationTime
-}
-
-// take makes the writes of a step, unless a client has written the item since the plan was made.
-func take(ctx context.Context, c *client.Client, s Step, patience time.Duration) error {
-	isOutdated := func() bool { return s.check.Path != "" && s.isOutdated(c.Ask(ctx, s.check)) }
-	if err := write(ctx, c, s.write, patience, isOutdated); err != nil || s.then.Path == "" {
-		return err
-	}
-	return write(ctx, c, s.then, patience, isOutdated)
-}
-
-func (s Step) isOutdated(checked api.Answer, header map[string]string) bool {
-	content, exists := checked.Content()["content"].(string)
-	if client.IsBareContent(checked, header) {
-		content = checked.Body
-		exists = true
-	}
-
-	return checked.Status == http.StatusOK && exists && (s.content == nil || *s.content != content)
-}
-
-// write repeats a request that the server cannot carry out yet: in 1.x, a new service takes a moment to appear.
-func write(ctx context.Context, c *client.Client, r api.Request, patience time.Duration, isOutdated func() bool) (err error) {
-	poll.Until(ctx, patience, client.RetryPause, func() bool {
-		if isOutdated() {
-			err = nil
-			return true
-		}
-		a := c.Send(ctx, r)
-		if a.Acknowledged() {
-			err = nil
-			return true
-		}
-		err = client.AnswerError{Answer: a}
-		return isRefusal(a)
-	})
-	return err
 }
 
 // refusedValue matches the answers with status 500 in which Nacos 1.x or MySQL refuses a value.

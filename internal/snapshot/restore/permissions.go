@@ -46,6 +46,7 @@ func (p *planner) permissions(wanted snapshot.Snapshot) {
 		id := url.Values{"role": {each.Role}, "resource": {resource}, "action": {each.Action}}
 		p.steps = append(p.steps, Step{
 			Key: snapshot.LiteralKey(each), Remark: m.Remark(each.Resource, resource), write: p.API.CreateAccount(api.Permission, id, ""),
+			guard: guard{key: snapshot.LiteralKey(written)},
 		})
 	}
 }

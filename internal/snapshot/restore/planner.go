@@ -26,10 +26,7 @@ type Step struct {
 
 	// then, if it has a path, follows the write.
 	write, then api.Request
-	// check, if it has a path, reads the item again just before the write, which would replace it.
-	check api.Request
-	// content is what the check must find for an update.
-	content *string
+	guard       guard
 }
 
 func (s Step) verb() string {
@@ -74,7 +71,7 @@ func (p *planner) add(key snapshot.Key, write api.Request) *Step {
 	if !p.missing[key] {
 		return &Step{}
 	}
-	p.steps = append(p.steps, Step{Key: key, write: write})
+	p.steps = append(p.steps, Step{Key: key, write: write, guard: guard{key: key}})
 	return &p.steps[len(p.steps)-1]
 }
 

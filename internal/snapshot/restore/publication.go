@@ -35,7 +35,6 @@ func (p *planner) config(c seed.Config) {
 	switch {
 	case step != nil:
 		c = p.withContentOfServer(c)
-		step.content = new(c.Content)
 	case p.missing[key]:
 		step = p.add(key, api.Request{})
 	default:
@@ -51,12 +50,9 @@ func (p *planner) config(c seed.Config) {
 		step.Obstacle = "this release takes the name of its namespace for the default namespace: move it to another one"
 	}
 	step.write = p.publication(c, id)
-	step.check = p.Details(id)
-	if c.Beta != "" {
-		step.check = p.API.GetBeta(id)
-	}
 	p.dataKey(step, c, id)
 	p.fitSize(step, c, id)
+	p.compareAndSet(step, c)
 	p.fitBasicServer(step, c)
 	if c.ContentHash != "" {
 		step.Obstacle = "the snapshot has only the hash of its content: take it with --contents"
@@ -66,6 +62,29 @@ func (p *planner) config(c seed.Config) {
 	} else if step.Obstacle == "" && p.refused[key.Owner()] { // no list of the server would show such a beta
 		step.Obstacle = "its configuration cannot be created"
 	}
+}
+
+// compareAndSet lets the server refuse a publication if somebody has published since the last read. Older releases ignore that request.
+func (p *planner) compareAndSet(step *Step, c seed.Config) {
+	checksum := noChecksum
+	if step.Fields != nil {
+		current := p.configs[step.Key]
+		// With a checksum, embedded storage drops the update of a beta. The checksum of an encrypted content is not always known.
+		if c.Beta != "" || snapshot.DataKeyOf(c)+snapshot.DataKeyOf(current) != "" {
+			return
+		}
+		checksum = api.MD5(current.Content)
+	}
+
+	if payload, isGRPC := step.write.Payload.(wire.ConfigPublishRequest); isGRPC {
+		payload.CASMD5 = new(wire.Text(checksum))
+		step.write.Payload = payload
+		return
+	}
+
+	header := map[string]string{"casMd5": checksum}
+	maps.Copy(header, step.write.Header)
+	step.write.Header = header
 }
 
 // withContentOfServer lets a snapshot without contents update a configuration: the server has the content that has the same hash.
@@ -83,6 +102,7 @@ func (p *planner) withContentOfServer(c seed.Config) seed.Config {
 // moveToDefaultNamespace is for a row with the tenant "public" on a release that no longer makes such rows.
 func (p *planner) moveToDefaultNamespace(step *Step) {
 	moved := step.InDefaultNamespace()
+	step.guard.key = moved
 	_, wantsTwin := p.wanted[moved]
 	_, hasTwin := p.present[moved]
 	switch {

@@ -17,6 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // Options say how to restore a snapshot. All are optional.
@@ -46,9 +47,14 @@ type Plan struct {
 	// droppedFields has the attributes that the items on the server have lost.
 	droppedFields map[snapshot.Key][]string
 	// left is the plan for what Apply has not achieved. attempted has the items for which it sent a write, and written the items whose
-	// write the server has acknowledged. All three are nil before Apply.
-	left               *Plan
-	attempted, written map[snapshot.Key]bool
+	// write the server has acknowledged. kept has the items that somebody else wrote first. All four are nil before Apply.
+	left                     *Plan
+	attempted, written, kept map[snapshot.Key]bool
+
+	// present, version and api are those of the server.
+	present snapshot.Items
+	version string
+	api     *api.Version
 
 	wanted  snapshot.Snapshot
 	items   snapshot.Items
@@ -92,6 +98,9 @@ func newPlan(ctx context.Context, wanted snapshot.Snapshot, nodes []*fixtures.Ta
 	p.plan(wanted)
 	p.blockNotShown(r.Diff.NotShown)
 	r.items = p.wanted
+	r.present = p.present
+	r.version = found.Version()
+	r.api = p.API
 	r.Steps = p.steps
 	r.Statements = p.statements(wanted)
 	r.omitted = p.omitted
@@ -141,6 +150,17 @@ func (r *Plan) Writes() (count int) {
 		}
 	}
 	return count
+}
+
+// Kept names the items that Apply has left alone because somebody else wrote them meanwhile, and that differ from the snapshot.
+func (r *Plan) Kept() (lines []string) {
+	for _, c := range cmp.Or(r.left, r).Diff.Changes {
+		if r.kept[c.Key] {
+			lines = append(lines, c.String()+"; "+errWrittenMeanwhile.Error())
+		}
+	}
+
+	return lines
 }
 
 // IsComplete reports whether the plan rests on all data: the snapshot has all that its server had, and the server has shown all that

@@ -40,7 +40,14 @@ func (p *planner) update(key snapshot.Key, was, is snapshot.Attributes, write ap
 		p.updatable[key] = true
 		return nil
 	}
-	p.steps = append(p.steps, Step{Key: key, Fields: fields, write: write})
+	return p.change(key, fields, is, write)
+}
+
+// change plans a write of some fields of an item that has the attributes is.
+func (p *planner) change(key snapshot.Key, fields []string, is snapshot.Attributes, write api.Request) *Step {
+	seen := snapshot.Item{Attributes: is, Count: 1}
+	p.steps = append(p.steps, Step{Key: key, Fields: fields, write: write, guard: guard{key: key, seen: seen}})
+
 	return &p.steps[len(p.steps)-1]
 }
 
@@ -49,7 +56,7 @@ func (p *planner) instance(id api.Service, s seed.Service, i seed.Instance) {
 	key := snapshot.InstanceKey(s, i)
 	request := instanceOf(id, i)
 	if p.missing[key] {
-		p.add(key, p.API.Register(request))
+		p.add(key, p.API.Register(request)).guard.probe = p.API.GetInstance(request) // a service can have thousands of instances
 		return
 	}
 	was := p.wanted[key].Attributes
@@ -59,9 +66,9 @@ func (p *planner) instance(id api.Service, s seed.Service, i seed.Instance) {
 	if p.is1x {
 		setHealth = p.API.SetHealth(request, generic.Deref(i.Healthy, true))
 	}
-	if p.created[key] && p.changed[key] && was[snapshot.HealthyAttribute] != is[snapshot.HealthyAttribute] {
+	if p.created[key] && p.changed[key] && isSameButForHealth(p.wanted[key], p.present[key]) && !maps.Equal(was, is) {
 		// The default check has probed the instance before its cluster got the checker NONE.
-		p.steps = append(p.steps, Step{Key: key, Fields: []string{snapshot.HealthyAttribute}, write: setHealth})
+		p.change(key, []string{snapshot.HealthyAttribute}, is, setHealth)
 		return
 	}
 	if step := p.update(key, was, is, p.API.Update(request)); step != nil && slices.Contains(step.Fields, snapshot.HealthyAttribute) {

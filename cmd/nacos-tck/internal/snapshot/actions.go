@@ -215,8 +215,11 @@ func (c Command) carryOut(ctx context.Context, plan *restore.Plan, apply bool) (
 	case !apply:
 		fmt.Fprintf(c.Out, "Nothing was written. To %s these items (%d), add --apply.\n", toDo, writes)
 	default:
-		if err = plan.Apply(ctx); err == nil {
-			fmt.Fprintf(c.Out, "%s, and read again: %d.\n", done, writes)
+		err = plan.Apply(ctx)
+		kept := plan.Kept()
+		c.list("keep", kept)
+		if err == nil {
+			fmt.Fprintf(c.Out, "%s, and read again: %d.\n", done, max(writes-len(kept), 0))
 		}
 	}
 	if ctx.Err() != nil {
@@ -246,11 +249,19 @@ func (c Command) listLeftOut(lines []string) error {
 		return nil
 	}
 
-	var t snapshot.Table
-	for _, line := range lines {
-		t.Add("lost", line)
-	}
-	fmt.Fprint(c.Out, "\n", t.String())
+	c.list("lost", lines)
 
 	return fmt.Errorf("items that were left out or have lost a field: %d", len(lines))
+}
+
+// list prints a paragraph with a label before each line, or nothing for no lines.
+func (c Command) list(label string, lines []string) {
+	var t snapshot.Table
+	for _, line := range lines {
+		t.Add(label, line)
+	}
+
+	if len(lines) > 0 {
+		fmt.Fprint(c.Out, "\n", t.String())
+	}
 }

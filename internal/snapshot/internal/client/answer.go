@@ -1,6 +1,7 @@
 package client
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"net/http"
@@ -51,3 +52,14 @@ func AnswerIn(err error) AnswerError {
 	e, _ := errors.AsType[AnswerError](err)
 	return e
 }
+
+// IsAbsent reports whether the server itself says that it lacks what a request names. The error of a proxy or a busy node does not.
+func IsAbsent(a api.Answer) bool {
+	isOfServer := a.Status == http.StatusNotFound || a.Status == http.StatusBadRequest || a.Status == http.StatusInternalServerError
+	isOfDatabase := strings.Contains(a.Body, "SQL grammar") // "Table/View 'CONFIG_INFO' does not exist"
+
+	return isOfServer && a.Err == "" && a.IsNotFound() && !isOfDatabase
+}
+
+// SaysAbsent sends a read, and returns IsAbsent for its answer.
+func (c *Client) SaysAbsent(ctx context.Context, r api.Request) bool { return IsAbsent(c.Send(ctx, r)) }

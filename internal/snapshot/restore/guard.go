@@ -1,0 +1,113 @@
+package restore
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/internal/poll"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// Nearly every write of Nacos replaces what it finds. So each write follows a read of its item, and is sent only if that read has
+// succeeded and shows the item as the plan saw it.
+
+// errWrittenMeanwhile says that a step was not taken, because somebody else has written its item.
+var errWrittenMeanwhile = errors.New("somebody has written it meanwhile")
+
+// guard is what must be true right before the write of a step.
+type guard struct {
+	// key is the item that the write changes on the server. It is the key of the step, unless the restore converts that key.
+	key snapshot.Key
+	// seen is that item as the plan saw it, or the zero value for an item that was absent.
+	seen snapshot.Item
+	// probe, if it has a path, is a cheap request whose answer "not found" shows that the item is absent.
+	probe api.Request
+}
+
+// noChecksum is the checksum of no content. A compare-and-set with it creates a configuration, and replaces none.
+var noChecksum = strings.Repeat("0", 32)
+
+// connection has the client of a restore, and reads items through it.
+type connection struct {
+	client *client.Client
+	items  *capture.ItemReader
+}
+
+func (r *Plan) connect() connection {
+	c := client.New(r.nodes[0], r.options.Rate)
+	c.API = r.api
+
+	return connection{client: c, items: capture.NewItemReader(c, r.nodes[0], r.version, r.wanted.Services)}
+}
+
+func (c connection) close() {
+	c.items.Close()
+	c.client.Close()
+}
+
+// take makes the writes of a step. wanted is its item in the snapshot.
+func (c connection) take(ctx context.Context, s Step, wanted snapshot.Item, patience time.Duration) error {
+	isAsSeen := func(now snapshot.Item) bool { return isSame(now, s.guard.seen) }
+	if err := c.write(ctx, s.write, s.guard, isAsSeen, patience); err != nil || s.then.Path == "" {
+		return err
+	}
+
+	// The first write may show already.
+	isAsSeenOrWritten := func(now snapshot.Item) bool { return isAsSeen(now) || isSameButForHealth(now, wanted) }
+
+	return c.write(ctx, s.then, s.guard, isAsSeenOrWritten, patience)
+}
+
+// write repeats a request that the server cannot carry out yet: in 1.x, a new service takes a moment to appear.
+func (c connection) write(ctx context.Context, r api.Request, g guard, allows func(snapshot.Item) bool, patience time.Duration) (err error) {
+	poll.Until(ctx, patience, client.RetryPause, func() bool {
+		now, readErr := c.read(ctx, g)
+		switch {
+		case readErr != nil:
+			err = fmt.Errorf("it could not be read first: %w", readErr)
+			return isRefusal(client.AnswerIn(readErr).Answer)
+		case !allows(now):
+			err = errWrittenMeanwhile
+			return true
+		}
+
+		a := c.client.Send(ctx, r)
+		if a.Acknowledged() {
+			err = nil
+			return true
+		}
+
+		err = client.AnswerError{Answer: a}
+		return isRefusal(a)
+	})
+
+	return err
+}
+
+func (c connection) read(ctx context.Context, g guard) (snapshot.Item, error) {
+	if g.probe.Path != "" && c.client.SaysAbsent(ctx, g.probe) {
+		return snapshot.Item{}, nil
+	}
+
+	return c.items.Read(ctx, g.key)
+}
+
+func isSame(a, b snapshot.Item) bool {
+	return a.Count == b.Count && maps.Equal(a.Attributes, b.Attributes)
+}
+
+func isSameButForHealth(a, b snapshot.Item) bool {
+	a.Attributes = maps.Clone(a.Attributes)
+	b.Attributes = maps.Clone(b.Attributes)
+	delete(a.Attributes, snapshot.HealthyAttribute)
+	delete(b.Attributes, snapshot.HealthyAttribute)
+
+	return isSame(a, b)
+}
