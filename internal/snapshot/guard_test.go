@@ -68,7 +68,12 @@ func stateOf(t *testing.T, nodes []*fixtures.Target) []any {
 	settle()
 	s := take(t, nodes, capture.Options{})
 
-	return []any{s.Items(), s.EphemeralSettings(), s.Users}
+	attributes := map[snapshot.Key]snapshot.Attributes{} // the health checks go on meanwhile
+	for key, it := range s.Items() {
+		attributes[key] = it.Attributes
+	}
+
+	return []any{attributes, s.EphemeralSettings(), s.Users}
 }
 
 // The other writer comes between the plan and its step. Then the reads of the restore fail from the first one on, from the second one

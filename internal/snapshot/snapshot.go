@@ -42,6 +42,15 @@ func (s Snapshot) Version() string {
 	return ""
 }
 
+// Addresses returns those of the nodes that were read.
+func (s Snapshot) Addresses() (addresses []string) {
+	for _, n := range s.About().Nodes {
+		addresses = append(addresses, n.Address)
+	}
+
+	return addresses
+}
+
 // NamespaceIDs returns all namespaces that have services or configurations.
 func (s Snapshot) NamespaceIDs() (ids []string) {
 	for _, service := range s.Services {

@@ -82,6 +82,10 @@ func (s Snapshot) Text() string {
 	for _, c := range about.Clients {
 		t.Add("clients", fmt.Sprintf("%d of %s over %s", c.Count, c.Version, c.Protocol))
 	}
+	if hosts := s.ClientHosts(); len(hosts) > 0 {
+		t.Add("clients", fmt.Sprintf("hosts over HTTP: %d, over gRPC: %d; the file lists them as inventory",
+			len(s.ClientHosts(OverHTTP)), len(s.ClientHosts(OverGRPC))))
+	}
 	for _, d := range about.Disagreements {
 		t.Add("disagree", DescribeDisagreement(d))
 	}

@@ -29,6 +29,8 @@ type Snapshot struct {
 	Clients       []Clients         `yaml:"clients,omitempty"`
 	Unread        []Unread          `yaml:"unread,omitempty"`
 	Disagreements []Disagreement    `yaml:"disagreements,omitempty"`
+	// Inventory is nil unless the clients were read. Clients has only their numbers.
+	Inventory *Inventory `yaml:"inventory,omitempty"`
 	// ClientAPIs is empty unless the items were also read as clients read them. Mismatches are the result of that.
 	ClientAPIs []ClientAPI `yaml:"clientAPIs,omitempty"`
 	Mismatches []Mismatch  `yaml:"mismatches,omitempty"`

@@ -3,71 +3,253 @@ package capture
 import (
 	"cmp"
 	"context"
+	"fmt"
+	"net/http"
 	"slices"
 	"strings"
+	"sync"
 
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// subscriber is a client that gets pushes over UDP. Other clients of HTTP leave no trace of their version.
-type subscriber struct {
-	IP, Agent string
-	Port      int
-}
+// mostSampled limits the services whose subscribers are read, and the configurations whose listeners are read. For each request, a
+// server goes through all subscriptions, or takes 200 ms to sample its long polls.
+const mostSampled = 500
 
-// mostSubscribed limits the services whose subscribers are read. For each request, a server goes through all subscriptions.
-const mostSubscribed = 500
+// AddInventory reads the clients of the nodes into a snapshot of them. It asks about the services of Options.Expected too, because a
+// client can subscribe to a service that the server does not have.
+func AddInventory(ctx context.Context, s snapshot.Snapshot, nodes []*fixtures.Target, o Options) {
+	services, ofServices := sample(serviceIDs(slices.Concat(s.Services, o.Expected)), o.AllClients)
+	configs, ofConfigs := sample(slices.DeleteFunc(slices.Clone(s.Configs), func(c seed.Config) bool { return c.Beta != "" }), o.AllClients)
 
-// readSubscribers asks only the first node, which collects those of the others.
-func (r *reader) readSubscribers(ctx context.Context) {
-	services := r.state.Services
-	seen := map[subscriber]bool{}
-	asked := min(len(services), mostSubscribed)
-	for i := range asked {
-		s := services[i*len(services)/asked]
-		id := api.Service{Namespace: snapshot.NamespaceID(s.Namespace), Name: snapshot.ServiceKey(snapshot.Service, s, "").Name}
-		var found struct{ Subscribers []subscriber }
-		if err := r.Get(ctx, api.V1.ListSubscribers(id).With("pageSize", "100000"), &found); err != nil {
-			r.unread(seed.Unread{Part: snapshot.PartClients}, err)
-			return
-		}
-		for _, each := range found.Subscribers {
-			if each.Port != 0 && !seen[each] { // those without a port use gRPC
-				seen[each] = true
-				r.about.Clients = addClients(r.about.Clients, seed.Clients{Version: cmp.Or(each.Agent, "unknown"), Protocol: "udp", Count: 1})
+	readers := make([]*clientReader, len(nodes))
+	var reading sync.WaitGroup
+	for i, node := range nodes {
+		r := &clientReader{client: client.New(node, o.Rate), node: node, asksOthers: len(nodes) == 1}
+		readers[i] = r
+		reading.Go(func() {
+			defer r.client.Close()
+
+			r.readNode(ctx, s.Version(), services)
+			if i == 0 { // that node collects the listeners of the others
+				r.readListeners(ctx, configs, o.Progress)
 			}
+		})
+	}
+	reading.Wait()
+
+	about := s.Seed.Snapshot
+	var all sightings
+	for _, r := range readers {
+		all.add(r.seen)
+		about.Unread = append(about.Unread, r.unread...)
+	}
+
+	about.Clients = all.countByVersion()
+	about.Inventory = &seed.Inventory{Hosts: all.hosts(s), Services: ofServices, Configs: ofConfigs}
+	about.Inventory.Subscriptions = max(all.reportedSubscriptions, len(all.subscribers)*ofServices.Of/max(ofServices.Read, 1))
+}
+
+func serviceIDs(services []seed.Service) (ids []api.Service) {
+	isKnown := map[api.Service]bool{}
+	for _, s := range services {
+		if id := snapshot.IDOfService(s); !isKnown[id] {
+			isKnown[id] = true
+			ids = append(ids, id)
 		}
+	}
+
+	return ids
+}
+
+// sample returns items from all parts of a list.
+func sample[T any](all []T, wantsAll bool) (chosen []T, size seed.Sample) {
+	size = seed.Sample{Read: min(len(all), mostSampled), Of: len(all)}
+	if wantsAll {
+		size.Read = size.Of
+	}
+
+	for i := range size.Read {
+		chosen = append(chosen, all[i*size.Of/size.Read])
+	}
+
+	return chosen, size
+}
+
+// clientReader reads the clients of one node.
+type clientReader struct {
+	client *client.Client
+	node   *fixtures.Target
+	// asksOthers lets the node collect the subscribers of the other members. It then gets at most 1,000 of each member.
+	asksOthers bool
+
+	// shared guards what workers add to seen.
+	shared sync.Mutex
+	seen   sightings
+	unread []seed.Unread
+}
+
+func (r *clientReader) note(what string, err error) {
+	if err != nil {
+		cause := client.AnswerIn(err).Cause()
+		r.unread = append(r.unread, seed.Unread{Part: snapshot.PartClients, Name: what, Node: r.node.HTTP, Cause: cause, Answer: err.Error()})
 	}
 }
 
-func (r *reader) readClients(ctx context.Context) {
-	if r.isFirst && !r.IsV3() {
-		r.readSubscribers(ctx)
-	}
-	if release.Is1x(r.about.Nodes[0].Version) {
+func (r *clientReader) readNode(ctx context.Context, version string, services []api.Service) {
+	if err := r.client.ChooseVersion(ctx); err != nil {
+		r.note("", err)
 		return
 	}
-	var connections map[string]struct{ MetaInfo struct{ Version string } }
-	r.unread(seed.Unread{Part: snapshot.PartClients}, r.Get(ctx, r.API.ListConnections(), &connections))
-	for _, c := range connections {
-		r.about.Clients = addClients(r.about.Clients, seed.Clients{Version: cmp.Or(c.MetaInfo.Version, "unknown"), Protocol: "grpc", Count: 1})
+
+	r.readSubscribers(ctx, services)
+	if release.Is1x(version) {
+		return
+	}
+
+	r.readConnections(ctx)
+	r.readHTTPProviders(ctx)
+
+	var metrics struct {
+		SubscribeCount             int
+		EphemeralIPPortClientCount *int
+	}
+	_ = r.client.Get(ctx, r.client.API.GetMetrics().With("onlyStatus", "false"), &metrics) // the lists give a number too
+	r.seen.reportedSubscriptions = metrics.SubscribeCount
+	if overHTTP := metrics.EphemeralIPPortClientCount; overHTTP != nil && *overHTTP == 0 {
+		r.seen.listsHTTPProviders = true
 	}
 }
 
-// addClients adds to a sorted list.
-func addClients(all []seed.Clients, more ...seed.Clients) []seed.Clients {
-	for _, c := range more {
-		i, found := slices.BinarySearchFunc(all, c, func(a, b seed.Clients) int {
-			return cmp.Or(strings.Compare(a.Version, b.Version), strings.Compare(a.Protocol, b.Protocol))
-		})
-		if found {
-			all[i].Count += c.Count
-		} else {
-			all = slices.Insert(all, i, c)
+func (r *clientReader) readConnections(ctx context.Context) {
+	var listed map[string]struct{ MetaInfo connection }
+	r.note("with gRPC connections", r.client.Get(ctx, r.client.API.ListConnections(), &listed))
+
+	for _, each := range listed {
+		isOfNode := strings.EqualFold(each.MetaInfo.Labels["source"], "cluster")
+		if !isOfNode && each.MetaInfo.Version != ownVersion {
+			r.seen.connections = append(r.seen.connections, each.MetaInfo)
 		}
 	}
-	return all
+}
+
+// ownVersion is what the connections of snapshots and of watched upgrades report.
+const ownVersion = "nacos-tck"
+
+// readHTTPProviders has no result before Nacos 2.2, which is the first release to list its clients.
+func (r *clientReader) readHTTPProviders(ctx context.Context) {
+	listing := api.V2.InspectClients("/list")
+	if r.client.IsV3() {
+		listing = api.V3.InspectClients("/list")
+	}
+
+	var ids []string
+	r.seen.listsHTTPProviders = r.client.GetData(ctx, listing, &ids) == nil
+	for _, id := range ids {
+		if address, isEphemeral := strings.CutSuffix(id, "#true"); isEphemeral {
+			r.seen.httpProviders = append(r.seen.httpProviders, address)
+		}
+	}
+}
+
+func (r *clientReader) readSubscribers(ctx context.Context, services []api.Service) {
+	isKnown := map[subscriber]bool{}
+	err := client.InParallel(ctx, len(services), func(i int) error {
+		rows, err := r.listSubscribers(ctx, services[i])
+
+		r.shared.Lock()
+		defer r.shared.Unlock()
+
+		for _, row := range rows {
+			// Before Nacos 3, the answer has all services whose names contain the one that was asked for.
+			each := row.subscriber(services[i])
+			if !isKnown[each] && each.agent != ownVersion {
+				isKnown[each] = true
+				r.seen.subscribers = append(r.seen.subscribers, each)
+			}
+		}
+
+		return err
+	})
+	r.note("that subscribe", err)
+}
+
+func (r *clientReader) listSubscribers(ctx context.Context, s api.Service) ([]subscriberJSON, error) {
+	if !r.client.IsV3() {
+		s = withGroupInName(s)
+	}
+
+	var page struct{ Subscribers, PageItems []subscriberJSON }
+	listing := r.client.API.ListSubscribers(s).With("pageSize", "100000").With("aggregation", fmt.Sprint(r.asksOthers))
+	err := r.client.Get(ctx, listing, &page)
+	if client.IsAbsent(client.AnswerIn(err).Answer) {
+		return nil, nil
+	}
+
+	return append(page.Subscribers, page.PageItems...), err
+}
+
+func (r *clientReader) readListeners(ctx context.Context, configs []seed.Config, progress func(string)) {
+	if progress != nil && len(configs) >= mostSampled/5 {
+		progress(fmt.Sprintf("reading the listeners of %d configurations", len(configs)))
+	}
+
+	err := client.InParallel(ctx, len(configs), func(i int) error {
+		key := snapshot.KeyOf(configs[i])
+		id := api.Config{Namespace: r.client.Tenant(key.Namespace), Group: configs[i].Group, DataID: configs[i].DataID}
+
+		// The first name is that of v1, with its spelling mistake.
+		var found struct{ LisentersGroupkeyStatus, ListenersStatus map[string]string }
+		err := r.client.Get(ctx, r.client.API.ListListeners(id), &found)
+
+		r.shared.Lock()
+		defer r.shared.Unlock()
+
+		for _, addresses := range []map[string]string{found.LisentersGroupkeyStatus, found.ListenersStatus} {
+			for ip := range addresses {
+				r.seen.listeners = append(r.seen.listeners, listener{ip: ip, config: snapshot.InventoryName(key)})
+			}
+		}
+
+		// Nobody can listen to a name that the release refuses.
+		if client.AnswerIn(err).Status == http.StatusBadRequest {
+			return nil
+		}
+		return err
+	})
+	r.note("that listen", err)
+}
+
+// subscriberJSON has the properties of v1, and then those of v3.
+type subscriberJSON struct {
+	IP, Agent, AddrStr, App, ServiceName string
+	Port                                 int
+	AppName                              string
+}
+
+// subscriber returns a row of the answer for a service.
+func (row subscriberJSON) subscriber(asked api.Service) subscriber {
+	name := asked.Grouped()
+	if strings.Contains(row.ServiceName, "@@") {
+		name = row.ServiceName
+	}
+
+	s := subscriber{ip: row.IP, agent: row.Agent, application: cmp.Or(row.App, row.AppName)}
+	s.service = snapshot.InventoryName(snapshot.Key{Namespace: asked.Namespace, Name: name})
+
+	// Nacos 1.x has the port only in the address. A subscriber without a port uses gRPC.
+	port, hasPort := strings.CutPrefix(row.AddrStr, row.IP+":")
+	switch {
+	case row.Port != 0:
+		s.udpPort = fmt.Sprint(row.Port)
+	case hasPort && port != "0":
+		s.udpPort = port
+	}
+
+	return s
 }

@@ -97,6 +97,9 @@ func (r *reader) readOneConfig(ctx context.Context, key snapshot.Key) error {
 	if isEmpty || client.IsAbsent(a) {
 		return nil
 	}
+	if a.Status != http.StatusOK {
+		return client.AnswerError{Answer: a}
+	}
 
 	c, _, err := r.readRelease(ctx, id)
 	r.state.Configs = []seed.Config{c}

@@ -79,9 +79,6 @@ func (r *reader) read(ctx context.Context) snapshot.Snapshot {
 		}
 	}
 	r.explainUnreadBetas(ctx)
-	if r.options.Clients {
-		r.readClients(ctx)
-	}
 	return r.state
 }
 

@@ -26,8 +26,8 @@ type Options struct {
 	Rate int
 	// Contents keeps the contents and data keys of configurations, the hashes of passwords, and the passwords of health checks.
 	Contents bool
-	// Clients counts the clients by their versions.
-	Clients bool
+	// Clients adds the inventory of clients. It has the subscribers and listeners of a sample of the items, or with AllClients of all.
+	Clients, AllClients bool
 	// Only limits services and configurations to these namespaces. Also adds namespaces that the server may not list.
 	Only, Also []string
 	// Expected are services that the server may have. A server that lists no disabled instances is asked for each of theirs.
@@ -51,7 +51,6 @@ func Take(ctx context.Context, nodes []*fixtures.Target, o Options) (snapshot.Sn
 	about.Disagreements = confirm(ctx, nodes, o, disagreements(all, nodes))
 	for i, other := range all[1:] {
 		about.Nodes = append(about.Nodes, other.About().Nodes...)
-		about.Clients = addClients(about.Clients, other.About().Clients...)
 		for _, unread := range other.About().Unread {
 			if !slices.ContainsFunc(about.Unread, func(u seed.Unread) bool { return u.Node == "" && u.Part == unread.Part }) {
 				unread.Node = nodes[i+1].HTTP
@@ -59,6 +58,11 @@ func Take(ctx context.Context, nodes []*fixtures.Target, o Options) (snapshot.Sn
 			}
 		}
 	}
+
+	if o.Clients {
+		AddInventory(ctx, first, nodes, o)
+	}
+
 	return first, ctx.Err()
 }
 
@@ -102,7 +106,6 @@ func confirm(ctx context.Context, nodes []*fixtures.Target, o Options, suspected
 	// After a round time, each reading could meet a write of a job that publishes every second.
 	const pause = client.ReplicationTime + 310*time.Millisecond
 
-	o.Clients = false
 	poll.Until(ctx, 2*pause, pause, func() bool {
 		if len(suspected) == 0 {
 			return true

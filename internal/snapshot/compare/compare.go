@@ -17,6 +17,9 @@ import (
 func Snapshots(before, after snapshot.Snapshot) Diff {
 	c := newComparison(before, after, isSameDeployment(before, after))
 	c.forgetUnneededAPIs()
+	if !c.isSameDeployment {
+		c.noteOtherAddresses()
+	}
 
 	return c.decide(c.evidence(nil))
 }

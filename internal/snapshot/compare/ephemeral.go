@@ -45,3 +45,23 @@ func (c *comparison) compareEphemeralSettings() {
 		}
 	}
 }
+
+// noteOtherAddresses names the ephemeral instances that only the first of two deployments has, where the second has no fewer.
+func (c *comparison) noteOtherAddresses() {
+	positions := map[snapshot.Key]int{}
+	for i, d := range c.differences {
+		positions[d.Key] = i
+	}
+
+	for key, addresses := range c.goneAddresses() {
+		was, is := c.old[key], c.now[key]
+		detail := "only in the first: " + some(addresses)
+		switch {
+		case is.Count == was.Count:
+			c.differences = append(c.differences, difference{Key: key, how: snapshot.Changed, detail: detail, was: was, is: is})
+		case is.Count > was.Count && was.Count > 0:
+			d := &c.differences[positions[key]]
+			d.detail = joinDetails(d.detail, detail)
+		}
+	}
+}

@@ -38,6 +38,7 @@ const (
 	GainedMetadata       Reason = "gained-metadata"
 	FewInstancesLeft     Reason = "few-instances-left"
 	FewClientsLeft       Reason = "few-clients-left"
+	OtherAddresses       Reason = "other-addresses"
 	Republished          Reason = "republished"
 	BetaReleased         Reason = "beta-released"
 	OtherHash            Reason = "other-hash"
@@ -55,6 +56,7 @@ var excuses = map[Reason]string{
 	GainedMetadata:       "it has only gained metadata, as when its client is deployed again",
 	FewInstancesLeft:     "clients come and go, and the server has at least nine tenths of the earlier number",
 	FewClientsLeft:       "clients come and go, and only one or two have left",
+	OtherAddresses:       "the second has as many at other addresses; after a move, nacos-tck upgrade cutover lists who is left",
 	Republished:          "{author} has published it meanwhile",
 	BetaReleased:         "a client has released it meanwhile",
 	OtherHash:            "another server can have another hash of the same password, so try the login",
@@ -112,6 +114,8 @@ func (e evidence) reasonForStored(d difference) Reason {
 		return EmptyServiceSettings
 	case d.isOfHealthCheck() && !e.usage.seemsUnreachable(d):
 		return HealthCheck
+	case d.Kind == snapshot.Ephemeral && d.was.Count > 0 && d.was.Count == d.is.Count:
+		return OtherAddresses
 	case d.Kind == snapshot.Ephemeral && d.how == snapshot.Changed && mayClientsChange:
 		return e.usage.reasonForDepartures()
 	case d.Kind == snapshot.EphemeralSettings && d.onlyGainsMetadata() && !isFrozen:
@@ -124,7 +128,7 @@ func (e evidence) reasonForStored(d difference) Reason {
 	case e.usage.wasPublished(d):
 		return Republished
 
-	case d.how == snapshot.Missing && isBuiltInAdministrator(d.Key) && !e.hasAdministrator:
+	case d.how == snapshot.Missing && IsBuiltInAdministrator(d.Key) && !e.hasAdministrator:
 		return NoAdministratorYet
 	case d.how == snapshot.Missing && e.grantedNothing[d.Key]:
 		return GrantedNothing
@@ -139,7 +143,8 @@ func (e evidence) reasonForStored(d difference) Reason {
 	return Unexplained
 }
 
-func isBuiltInAdministrator(key snapshot.Key) bool {
+// IsBuiltInAdministrator reports whether an item is the administrator that servers create, or its role.
+func IsBuiltInAdministrator(key snapshot.Key) bool {
 	isItsRole := key.Kind == snapshot.Role && key.Member == snapshot.AdministratorRole
 	return key.Name == snapshot.Administrator && (key.Kind == snapshot.User || isItsRole)
 }

@@ -162,6 +162,8 @@ func (w *writer) problems(left *Plan) (problems []Problem) {
 		case w.kept[s.Key]:
 		case cause != nil:
 			add(s.Key, "was not %sd: %w", s.verb(), cause).Refusal = cause.Error()
+		case s.Obstacle == "" && s.deletes:
+			add(s.Key, "was deleted, but the server still shows it")
 		case s.Obstacle == "" && s.Fields != nil:
 			add(s.Key, "was written, but the server shows another value for %s", strings.Join(s.Fields, ", "))
 		case s.Obstacle == "":

@@ -44,7 +44,7 @@ func (r *Plan) connect() connection {
 	c := client.New(r.nodes[0], r.options.Rate)
 	c.API = r.api
 
-	return connection{client: c, items: capture.NewItemReader(c, r.nodes[0], r.version, r.wanted.Services)}
+	return connection{client: c, items: capture.NewItemReader(c, r.nodes[0], r.found.Version(), r.wanted.Services)}
 }
 
 func (c connection) close() {
@@ -59,8 +59,8 @@ func (c connection) take(ctx context.Context, s Step, wanted snapshot.Item, pati
 		return err
 	}
 
-	// The first write may show already.
-	isAsSeenOrWritten := func(now snapshot.Item) bool { return isAsSeen(now) || isSameButForHealth(now, wanted) }
+	// Some attributes may show the first write already.
+	isAsSeenOrWritten := func(now snapshot.Item) bool { return isBetween(now, s.guard.seen, wanted) }
 
 	return c.write(ctx, s.then, s.guard, isAsSeenOrWritten, patience)
 }
@@ -101,6 +101,19 @@ func (c connection) read(ctx context.Context, g guard) (snapshot.Item, error) {
 
 func isSame(a, b snapshot.Item) bool {
 	return a.Count == b.Count && maps.Equal(a.Attributes, b.Attributes)
+}
+
+// isBetween reports whether an item exists, and each of its attributes is as in one of two other states.
+func isBetween(now, a, b snapshot.Item) bool {
+	for _, attributes := range []snapshot.Attributes{now.Attributes, a.Attributes, b.Attributes} {
+		for name := range attributes {
+			if value := now.Attributes[name]; value != a.Attributes[name] && value != b.Attributes[name] {
+				return false
+			}
+		}
+	}
+
+	return now.Count > 0
 }
 
 func isSameButForHealth(a, b snapshot.Item) bool {

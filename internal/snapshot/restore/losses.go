@@ -91,7 +91,8 @@ func (p *planner) droppedFields(changes []compare.Change) map[snapshot.Key][]str
 	dropped := map[snapshot.Key][]string{}
 	for _, c := range changes {
 		present, exists := p.present[c.Key]
-		if !exists || !p.changed[c.Key] {
+		_, wasCopied := p.copied[c.Key] // then somebody has removed the value on the server
+		if !exists || !p.changed[c.Key] || wasCopied || p.conflicts[c.Key] != "" {
 			continue
 		}
 

@@ -28,7 +28,7 @@ func (p *planner) permissions(wanted snapshot.Snapshot) {
 	}
 	for _, each := range wanted.Permissions {
 		key := snapshot.PermissionKey(each)
-		if !snapshot.WasRead(p.found.About(), key) || disputed[key] {
+		if !snapshot.WasRead(p.found.About(), key) || disputed[key] || p.conflicts[key] != "" {
 			continue
 		}
 		resource, found := m.Translate(each.Resource)

@@ -27,10 +27,15 @@ type Step struct {
 	// then, if it has a path, follows the write.
 	write, then api.Request
 	guard       guard
+	// Only a catch-up has steps that replace values, or that delete their item.
+	replaces, deletes bool
 }
 
 func (s Step) verb() string {
-	if s.Fields != nil {
+	switch {
+	case s.deletes:
+		return "delete"
+	case s.Fields != nil:
 		return "update"
 	}
 	return "create"
@@ -56,6 +61,10 @@ type planner struct {
 	services map[snapshot.Key]seed.Service
 	configs  map[snapshot.Key]seed.Config
 	hidden   map[string]string
+
+	// copied is nil unless the restore catches up. conflicts says why it leaves some items alone.
+	copied    map[snapshot.Key]copiedItem
+	conflicts map[snapshot.Key]string
 
 	steps []Step
 	// updatable has the items for which there would be a step with mayUpdate.
@@ -92,6 +101,9 @@ func (p *planner) plan(s snapshot.Snapshot) {
 	p.hidden = p.found.HiddenAttributes()
 	p.refused = map[snapshot.Key]bool{}
 	p.updatable = map[snapshot.Key]bool{}
+	p.conflicts = map[snapshot.Key]string{}
+	p.keepDeletions()
+
 	for _, n := range s.Namespaces {
 		key := snapshot.Key{Kind: snapshot.Namespace, Name: n.ID}
 		description := generic.Deref(n.Description, "")
@@ -104,7 +116,7 @@ func (p *planner) plan(s snapshot.Snapshot) {
 	p.allConfigs(s.Configs)
 	p.accounts(s)
 	for _, w := range s.Switches {
-		step := p.add(snapshot.SwitchKey(w), p.API.SetSwitch(w.Entry, w.Value).With("debug", "false"))
+		step := p.addOrUpdate(snapshot.SwitchKey(w), p.API.SetSwitch(w.Entry, w.Value).With("debug", "false"))
 		step.Remark = w.Value + ", for the whole server"
 	}
 }
@@ -120,15 +132,7 @@ func (p *planner) service(s seed.Service) {
 	}
 	p.ephemeralSettings(id, s)
 	for _, c := range s.Clusters {
-		checks := api.HealthChecks{Checker: checkerJSON(c.Checker)}
-		if !generic.Deref(c.UseInstancePort, true) {
-			checks.Port = generic.Deref(c.CheckPort, 80)
-		}
-		write := p.API.UpdateCluster(id, c.Name, checks).With("metadata", metadataJSON(c.Metadata, nil))
-		if !p.IsV3() {
-			write = write.With("serviceName", id.Grouped()).Without("groupName") // this route has no parameter for the group
-		}
-		step := p.addOrUpdate(snapshot.ServiceKey(snapshot.Cluster, s, c.Name), write)
+		step := p.addOrUpdate(snapshot.ServiceKey(snapshot.Cluster, s, c.Name), p.updateCluster(id, c))
 		if c.Checker.Type == "MYSQL" && c.Checker.Password == nil && p.lacksPasswords {
 			step.Without = "the password of its check, which only a snapshot with --contents has"
 		}
@@ -140,7 +144,6 @@ func (p *planner) service(s seed.Service) {
 	}
 }
 
-// settings creates a service of the right kind, because since 2.0 it refuses instances of the other.
 // settingsOf returns the parameters that create or update a service.
 func settingsOf(s seed.Service) map[string]string {
 	settings := map[string]string{
@@ -153,6 +156,7 @@ func settingsOf(s seed.Service) map[string]string {
 	return settings
 }
 
+// settings creates a service of the right kind, because since 2.0 it refuses instances of the other.
 func (p *planner) settings(id api.Service, s seed.Service) {
 	key := snapshot.ServiceKey(snapshot.Settings, s, "")
 	settings := settingsOf(s)
@@ -171,6 +175,20 @@ func (p *planner) settings(id api.Service, s seed.Service) {
 	if s.Ephemeral || len(s.Instances) == 0 {
 		step.Remark = "servers remove a service that stays without instances, so repeat this when its clients have registered"
 	}
+}
+
+func (p *planner) updateCluster(id api.Service, c seed.Cluster) api.Request {
+	checks := api.HealthChecks{Checker: checkerJSON(c.Checker)}
+	if !generic.Deref(c.UseInstancePort, true) {
+		checks.Port = generic.Deref(c.CheckPort, 80)
+	}
+
+	write := p.API.UpdateCluster(id, c.Name, checks).With("metadata", metadataJSON(c.Metadata, nil))
+	if p.IsV3() {
+		return write
+	}
+
+	return write.With("serviceName", id.Grouped()).Without("groupName") // this route has no parameter for the group
 }
 
 func instanceOf(s api.Service, i seed.Instance) api.Instance {

@@ -33,6 +33,7 @@ func (p *planner) config(c seed.Config) {
 	key := snapshot.KeyOf(c)
 	step := p.update(key, p.wanted[key].Attributes, p.present[key].Attributes, api.Request{})
 	switch {
+	case step != nil && step.replaces:
 	case step != nil:
 		c = p.withContentOfServer(c)
 	case p.missing[key]:
@@ -50,6 +51,7 @@ func (p *planner) config(c seed.Config) {
 		step.Obstacle = "this release takes the name of its namespace for the default namespace: move it to another one"
 	}
 	step.write = p.publication(c, id)
+	p.clearRemovedFields(step)
 	p.dataKey(step, c, id)
 	p.fitSize(step, c, id)
 	p.compareAndSet(step, c)
@@ -119,14 +121,18 @@ func (p *planner) moveToDefaultNamespace(step *Step) {
 
 func (p *planner) publication(c seed.Config, id api.Config) api.Request {
 	write := p.API.Publish(id, api.Publication{Content: c.Content, BetaIPs: c.Beta})
-	tags := "config_tags"
-	if p.IsV3() {
-		tags = "configTags"
-	}
-	for name, value := range configSettings(c, tags) {
+	for name, value := range configSettings(c, p.tagsParameter()) {
 		write.Form.Set(name, value)
 	}
 	return write
+}
+
+func (p *planner) tagsParameter() string {
+	if p.IsV3() {
+		return "configTags"
+	}
+
+	return "config_tags"
 }
 
 // configSettings returns the parameters of a publication that are not empty. tags is the name of the one for the tags.

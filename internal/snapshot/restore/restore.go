@@ -28,13 +28,15 @@ type Options struct {
 	Only []string
 	// Update puts back the fields that an item on the server has lost.
 	Update bool
+	// CatchUp, unless it is nil, also brings the changes and deletions since that copy.
+	CatchUp *Copy
 	// IsSimulated says that the nodes are reference servers. They report the releases of Nacos, but a restored beta does not harm them.
 	IsSimulated bool
 	// Progress gets a line every few seconds.
 	Progress func(string)
 }
 
-// Plan creates the durable items of a snapshot which a server lacks. It deletes nothing, and replaces no value.
+// Plan creates the durable items of a snapshot which a server lacks. Unless it catches up, it deletes nothing and replaces no value.
 type Plan struct {
 	Steps []Step
 	// Diff goes from the snapshot to the server.
@@ -44,6 +46,7 @@ type Plan struct {
 
 	omitted   []string
 	updatable map[snapshot.Key]bool
+	conflicts map[snapshot.Key]string
 	// droppedFields has the attributes that the items on the server have lost.
 	droppedFields map[snapshot.Key][]string
 	// left is the plan for what Apply has not achieved. attempted has the items for which it sent a write, and written the items whose
@@ -51,9 +54,9 @@ type Plan struct {
 	left                     *Plan
 	attempted, written, kept map[snapshot.Key]bool
 
-	// present, version and api are those of the server.
+	// found is the state of the server, with the items present and the API api.
+	found   snapshot.Snapshot
 	present snapshot.Items
-	version string
 	api     *api.Version
 
 	wanted  snapshot.Snapshot
@@ -69,7 +72,8 @@ func NewPlan(ctx context.Context, wanted snapshot.Snapshot, nodes []*fixtures.Ta
 
 func newPlan(ctx context.Context, wanted snapshot.Snapshot, nodes []*fixtures.Target, o Options, created map[snapshot.Key]bool) (*Plan, error) {
 	reading := capture.Options{
-		Rate: o.Rate, Contents: o.Update, Only: o.Only, Also: wanted.NamespaceIDs(), Expected: wanted.Services, Progress: o.Progress,
+		Rate: o.Rate, Contents: o.Update || o.CatchUp != nil, Only: o.Only, Also: wanted.NamespaceIDs(), Expected: wanted.Services,
+		Progress: o.Progress,
 	}
 	found, err := capture.Take(ctx, nodes, reading)
 	if err != nil {
@@ -95,11 +99,16 @@ func newPlan(ctx context.Context, wanted snapshot.Snapshot, nodes []*fixtures.Ta
 		delete(p.missing, snapshot.KeyOfDisagreement(d))
 		delete(p.changed, snapshot.KeyOfDisagreement(d))
 	}
+	if o.CatchUp != nil {
+		p.copied = o.CatchUp.items
+	}
 	p.plan(wanted)
+	p.deletions(wanted, slices.Concat(r.Diff.DisagreedBefore, r.Diff.DisagreedAfter))
 	p.blockNotShown(r.Diff.NotShown)
 	r.items = p.wanted
 	r.present = p.present
-	r.version = found.Version()
+	r.found = found
+	r.conflicts = p.conflicts
 	r.api = p.API
 	r.Steps = p.steps
 	r.Statements = p.statements(wanted)
@@ -118,7 +127,7 @@ func (r *Plan) blockHarmfulSteps(ctx context.Context) {
 	deployment := sync.OnceValue(func() harm.Deployment { return harm.Examine(ctx, fixtures.HTTPOptionsOf(r.nodes)) })
 	for i, s := range r.Steps {
 		write := s.harmfulWrite()
-		if write == "" || s.Obstacle != "" {
+		if write == "" || s.Obstacle != "" || s.deletes {
 			continue
 		}
 		if risk := deployment().RiskOf(write); risk != nil {
@@ -200,6 +209,10 @@ func (r *Plan) Text() string {
 		switch {
 		case s.Obstacle != "":
 			t.Add("cannot", s.String()+": "+s.Obstacle)
+		case s.deletes:
+			t.Add("delete", s.String())
+		case s.replaces:
+			t.Add("update", s.String()+": replace "+strings.Join(s.Fields, ", "))
 		case s.Fields != nil:
 			t.Add("update", s.String()+": put back "+strings.Join(s.Fields, ", "))
 		case s.Remark != "" && s.Without != "":
@@ -220,7 +233,7 @@ func (r *Plan) Text() string {
 	}
 	for _, c := range r.Diff.Changes {
 		switch {
-		case hasStep[c.Key]:
+		case hasStep[c.Key] || r.conflicts[c.Key] != "":
 		case r.updatable[c.Key]:
 			t.Add("keep", c.String()+"; --update puts that back")
 		case c.How == snapshot.Changed && c.IsLoss() && c.Kind != snapshot.Ephemeral && c.Kind != snapshot.Access:
@@ -228,6 +241,9 @@ func (r *Plan) Text() string {
 		case c.Kind == snapshot.User && c.Excuse != "":
 			t.Add("note", c.String())
 		}
+	}
+	for _, text := range r.Conflicts() {
+		t.Add("conflict", text)
 	}
 	for _, d := range r.Diff.DisagreedAfter {
 		t.Add("keep", snapshot.DescribeDisagreement(d))

@@ -30,16 +30,23 @@ func (p *planner) dropped(key snapshot.Key, was, is snapshot.Attributes) (names 
 	return names
 }
 
-// update plans a write that puts dropped attributes back. It returns nil if there are none, or if that was not asked for.
+// update plans a write that catches up, or that puts dropped attributes back. It returns nil if neither is needed and asked for.
 func (p *planner) update(key snapshot.Key, was, is snapshot.Attributes, write api.Request) *Step {
+	if step := p.catchUp(key, write); step != nil {
+		return step
+	}
+
 	fields := p.dropped(key, was, is)
-	if len(fields) == 0 {
+	if len(fields) == 0 || p.conflicts[key] == changedOnBothSides {
 		return nil
 	}
 	if !p.mayUpdate {
 		p.updatable[key] = true
 		return nil
 	}
+
+	delete(p.conflicts, key)
+
 	return p.change(key, fields, is, write)
 }
 
@@ -71,7 +78,17 @@ func (p *planner) instance(id api.Service, s seed.Service, i seed.Instance) {
 		p.change(key, []string{snapshot.HealthyAttribute}, is, setHealth)
 		return
 	}
-	if step := p.update(key, was, is, p.API.Update(request)); step != nil && slices.Contains(step.Fields, snapshot.HealthyAttribute) {
+
+	step := p.update(key, was, is, p.API.Update(request))
+	if step == nil {
+		return
+	}
+
+	// Since 2.0, an update cannot remove the metadata of a registration, and outlives its instance. A registration does not replace an
+	// earlier update, so a later round sends the update if that has not been enough.
+	if step.replaces && !p.is1x && !p.created[key] {
+		step.write = p.API.Register(request)
+	} else if slices.Contains(step.Fields, snapshot.HealthyAttribute) {
 		step.then = setHealth
 	}
 }

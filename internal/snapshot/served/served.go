@@ -58,7 +58,6 @@ func Read(ctx context.Context, s snapshot.Snapshot, nodes []*fixtures.Target, o 
 // confirm reads both sides of the items again, and returns the mismatches that stay. The others were changes on their way.
 func (r *reader) confirm(ctx context.Context, suspected []seed.Mismatch) []seed.Mismatch {
 	o := r.options.Options
-	o.Clients = false
 	o.Progress = nil
 	poll.Until(ctx, 2*client.ReplicationTime, client.ReplicationTime, func() bool {
 		if len(suspected) == 0 {

@@ -30,9 +30,9 @@ import (
 type Command struct {
 	// Options need a Progress.
 	Options capture.Options
-	// Update is as in restore.Options.
-	Update bool
-	Out    io.Writer
+	// Update and CatchUp are as in restore.Options.
+	Update, CatchUp bool
+	Out             io.Writer
 	// Connect calls use with the servers at some URLs, without any write.
 	Connect func(urls string, use func(*fixtures.Target) error) error
 }
@@ -178,6 +178,17 @@ func (c Command) Restore(ctx context.Context, file, urls string, apply bool) err
 	wanted = wanted.Within(c.Options.Only)
 	return c.withNodes(ctx, urls, func(nodes []*fixtures.Target) error {
 		options := restore.Options{Rate: c.Options.Rate, Only: c.Options.Only, Update: c.Update, Progress: c.Options.Progress}
+		copied, copyErr := findCopy(wanted, addressesOf(nodes))
+		if c.CatchUp {
+			if copyErr == nil {
+				copyErr = copied.CheckOrder(wanted)
+			}
+			if copyErr != nil {
+				return exit.Usage("--catch-up: %w", copyErr)
+			}
+			options.CatchUp = copied
+		}
+
 		plan, err := restore.NewPlan(ctx, wanted, nodes, options)
 		if err != nil {
 			return exit.With(reports.ExitTarget, err)
@@ -188,8 +199,33 @@ func (c Command) Restore(ctx context.Context, file, urls string, apply bool) err
 		if apply && plan.Writes() > 0 && !wasRefused {
 			c.compact(context.WithoutCancel(ctx), nodes)
 		}
+
+		if apply && copyErr == nil {
+			copyErr = copied.Record(plan)
+		}
+		if apply && copyErr != nil {
+			c.Options.Progress("this restore was not recorded, so --catch-up will take each later change for a conflict: " + copyErr.Error())
+		}
+
 		return err
 	})
+}
+
+func findCopy(source snapshot.Snapshot, target []string) (*restore.Copy, error) {
+	dir, err := restore.CopiesDir()
+	if err != nil {
+		return nil, err
+	}
+
+	return restore.FindCopy(dir, source, target)
+}
+
+func addressesOf(nodes []*fixtures.Target) (addresses []string) {
+	for _, node := range nodes {
+		addresses = append(addresses, node.HTTP)
+	}
+
+	return addresses
 }
 
 // compact makes a cluster with embedded storage write a Raft snapshot, as the clean-up of other commands does.
@@ -205,10 +241,15 @@ func (c Command) carryOut(ctx context.Context, plan *restore.Plan, apply bool) (
 	fmt.Fprint(c.Out, plan.Text())
 	toDo := "create"
 	done := "Created"
-	if c.Update {
+	switch {
+	case c.CatchUp:
+		toDo = "create, update or delete"
+		done = "Created, updated or deleted"
+	case c.Update:
 		toDo = "create or update"
 		done = "Created or updated"
 	}
+
 	switch {
 	case writes == 0:
 		fmt.Fprintf(c.Out, "Nothing to %s.\n", toDo)
@@ -227,12 +268,13 @@ func (c Command) carryOut(ctx context.Context, plan *restore.Plan, apply bool) (
 	}
 	fmt.Fprint(c.Out, plan.NotRestored())
 	if apply && len(plan.Statements) > 0 {
-		fmt.Fprintf(c.Out, "\nNo API sets the hash of a password, or the role of administrators. To put them back, run this in the database:\n%s\n",
+		fmt.Fprintf(c.Out, "\nNo API sets the hash of a password, or the role of administrators. To put them back, run this in the database:\n%s\n"+
+			"Until then, these users cannot log in as before.\n",
 			strings.Join(plan.Statements, "\n"))
 	}
 
 	if apply {
-		err = errors.Join(err, c.listLeftOut(plan.LeftOut()))
+		err = errors.Join(err, c.listLeftOut(plan.LeftOut()), c.listConflicts(plan.Conflicts()))
 	}
 	switch {
 	case err != nil:
@@ -252,6 +294,17 @@ func (c Command) listLeftOut(lines []string) error {
 	c.list("lost", lines)
 
 	return fmt.Errorf("items that were left out or have lost a field: %d", len(lines))
+}
+
+// listConflicts is listLeftOut for the conflicts of a catch-up.
+func (c Command) listConflicts(lines []string) error {
+	if len(lines) == 0 {
+		return nil
+	}
+
+	c.list("conflict", lines)
+
+	return fmt.Errorf("conflicts, which stay as they are on the server: %d; give each item the same values on both sides", len(lines))
 }
 
 // list prints a paragraph with a label before each line, or nothing for no lines.

@@ -19,6 +19,7 @@ type snapshotFlags struct {
 	target   cli.TargetFlags
 	options  capture.Options
 	update   bool
+	catchUp  bool
 	rateName string
 }
 
@@ -68,7 +69,7 @@ func (f *snapshotFlags) command(c *cobra.Command) Command {
 		reading := target.Options{Use: target.Reading, Unsupported: []string{fixtures.GRPC}}
 		return servers.Use(c, reading, func(open *target.Servers) error { return use(open.Source.Target()) })
 	}
-	return Command{Options: f.options, Update: f.update, Out: c.OutOrStdout(), Connect: connect}
+	return Command{Options: f.options, Update: f.update, CatchUp: f.catchUp, Out: c.OutOrStdout(), Connect: connect}
 }
 
 // New returns the command "snapshot".
@@ -133,7 +134,10 @@ func newRestore() *cobra.Command {
 It prints its plan, and writes only with --apply. It deletes nothing and replaces no value, so it is safe to repeat.
 With --update it also puts back the fields that an item has lost, such as the tags of a configuration.
 
-With --apply, the exit code is 1 if an item or a field was left out or lost, such as the tags of a configuration. It is 2 if the
+With --catch-up it also changes and deletes the items that the cluster of the snapshot has changed or deleted since the last restore
+from this machine. An item that has also changed on the server is a conflict, and stays.
+
+With --apply, the exit code is 1 for a conflict, and if an item or a field was left out or lost. It is 2 if the
 snapshot or the server did not show all data.`,
 		Example: "  nacos-tck snapshot restore before.yaml --target nacos-0\n  nacos-tck snapshot restore before.yaml --target nacos-0 --apply",
 		RunE: func(c *cobra.Command, args []string) error {
@@ -144,6 +148,7 @@ snapshot or the server did not show all data.`,
 		},
 	}
 	c.Flags().BoolVar(&f.update, "update", false, "also put back the fields that items on the server have lost")
+	c.Flags().BoolVar(&f.catchUp, "catch-up", false, "also bring the changes and deletions since the last restore")
 	c.Flags().BoolVar(&apply, "apply", false, "make the writes of the plan")
 	f.register(c, rateFlag)
 	return c

@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
+	snapshotcmd "github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
@@ -46,7 +47,7 @@ The exit code is 0 if all nodes are upgraded and have kept all, 1 if not, and 2 
   nacos-tck upgrade --target nacos-0,nacos-1,nacos-2 --to 2.5.1 --read-only --out results -- ./upgrade.sh`,
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) > 0 && c.ArgsLenAtDash() != 0 {
-				return exit.Usage("expected check, prepare, or -- before the command that upgrades the servers; found %q", args[0])
+				return exit.Usage("expected check, prepare, cutover, or -- before the command that upgrades the servers; found %q", args[0])
 			}
 			return nil
 		},
@@ -59,7 +60,7 @@ The exit code is 0 if all nodes are upgraded and have kept all, 1 if not, and 2 
 	f.Target.RegisterStart(c)
 	f.Register(c)
 	help.Hide(c, "seed") // an upgrade has no random faults
-	c.AddCommand(newCheck(), newPrepare())
+	c.AddCommand(newCheck(), newPrepare(), snapshotcmd.NewCutover())
 	return c
 }
 

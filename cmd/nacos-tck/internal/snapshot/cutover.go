@@ -1,0 +1,120 @@
+package snapshot
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/cutover"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// NewCutover returns the command "upgrade cutover". It reads two sides as "snapshot diff" does.
+func NewCutover() *cobra.Command {
+	var f snapshotFlags
+	var asJSON bool
+	c := &cobra.Command{
+		Use:   "cutover OLD NEW",
+		Short: "Tell whether the old cluster of a move can be switched off",
+		Long: `Tell whether the old cluster can be switched off after a move to a new cluster. It only reads.
+
+OLD and NEW are the URLs of all nodes, or kube://NAMESPACE. Both get the same login. The command lists the clients that are left at OLD,
+the consumers that do not see their providers, the data that differs, and what no server can show.
+
+The exit code is 0 if the data is equal and no client is seen at OLD, 1 if not, and 2 if not all could be read.`,
+		Example: "  nacos-tck upgrade cutover old-0,old-1,old-2 new-0,new-1,new-2 --user nacos",
+		RunE: func(c *cobra.Command, args []string) error {
+			if f.servers() != "" {
+				args = append(args, f.servers())
+			}
+			if len(args) != 2 {
+				return exit.Usage("expected the old and the new servers, such as: old-0,old-1 new-0,new-1; found %d arguments", len(args))
+			}
+			if len(f.options.Only) > 0 {
+				return exit.Usage("--namespace: expected no namespaces, because a cluster is switched off as a whole")
+			}
+			if at := slices.IndexFunc(args, isFile); at >= 0 {
+				return exit.Usage("expected running servers, because only they show their clients, found the file %s", args[at])
+			}
+
+			return f.command(c).Cutover(c.Context(), args[0], args[1], asJSON)
+		},
+	}
+	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	f.register(c, readRateFlag)
+	help.Hide(c, "namespace")
+
+	return c
+}
+
+// Cutover prints whether the old servers can be switched off.
+func (c Command) Cutover(ctx context.Context, oldURLs, newURLs string, asJSON bool) error {
+	clusters, err := c.readClusters(ctx, oldURLs, newURLs)
+	if err != nil {
+		return err
+	}
+
+	result := cutover.Decide(clusters)
+	if asJSON {
+		err = cli.WriteJSON(c.Out, result)
+	} else {
+		_, err = fmt.Fprint(c.Out, result.Text())
+	}
+
+	switch {
+	case err != nil:
+		return exit.Defect(err)
+	case result.Answer == cutover.No:
+		return exit.With(reports.ExitFailed, nil)
+	case result.Answer == cutover.Unknown:
+		return exit.With(reports.ExitInconclusive, nil)
+	}
+
+	return nil
+}
+
+// readClusters reads the clients of the old servers last, because they may subscribe to services that only the new servers still have.
+func (c Command) readClusters(ctx context.Context, oldURLs, newURLs string) (found cutover.Clusters, err error) {
+	if found.Old, err = c.take(ctx, oldURLs); err != nil {
+		return found, err
+	}
+
+	c.Options.Also = found.Old.NamespaceIDs()
+	c.Options.Expected = found.Old.Services
+	c.Options.Clients = true
+	if found.New, err = c.take(ctx, newURLs); err != nil {
+		return found, err
+	}
+
+	for _, address := range found.New.Addresses() {
+		if slices.Contains(found.Old.Addresses(), address) {
+			return found, exit.Usage("expected two clusters, found %s in both", address)
+		}
+	}
+
+	copied, err := findCopy(found.Old, found.New.Addresses())
+	if err != nil {
+		c.Options.Progress("random passwords of a restore are not recognized: " + err.Error())
+	}
+	found.HasRandomPassword = copied.HasRandomPassword
+
+	c.Options.Expected = found.New.Services
+	c.Options.AllClients = true
+	err = c.Connect(oldURLs, func(t *fixtures.Target) error {
+		if t.Cluster != nil && len(t.Cluster.Members) > len(t.All()) {
+			found.Unnamed = t.Cluster.Members
+		}
+		capture.AddInventory(ctx, found.Old, t.All(), c.Options)
+
+		return exit.Default(reports.ExitInterrupted, ctx.Err())
+	})
+
+	return found, err
+}

@@ -1,0 +1,177 @@
+package restore
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/generic"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+)
+
+// Copy records what the restores from one cluster to another have made equal. A later restore can then tell on which side an item has
+// changed. It has names and hashes, and no values.
+type Copy struct {
+	file  string
+	head  copyHead
+	items map[snapshot.Key]copiedItem
+}
+
+// copyHead is all of a Copy but its items.
+type copyHead struct {
+	// Source and Target have the addresses of the nodes. A seed that someone wrote has no Source.
+	Source []string `json:"source"`
+	Target []string `json:"target"`
+	// Time is that of the newest snapshot.
+	Time string `json:"time"`
+	// RandomPasswords has the fingerprint of each password that a restore has made up, by user.
+	RandomPasswords map[string]string `json:"randomPasswords"`
+}
+
+// copiedItem has the fingerprints that an item had on both sides when they were last equal. Each side shows some attributes differently.
+type copiedItem struct {
+	snapshot.Key
+	Source string `json:"source"`
+	Target string `json:"target"`
+}
+
+type copyFile struct {
+	copyHead
+	Items []copiedItem `json:"items"`
+}
+
+func fingerprint(it snapshot.Item) string { return snapshot.Hash(client.ToJSON(it.Attributes)) }
+
+// CopiesDir returns the directory of the records, in the cache of the user.
+func CopiesDir() (string, error) {
+	cache, err := os.UserCacheDir()
+	return filepath.Join(cache, "nacos-tck", "copies"), err
+}
+
+// FindCopy returns the record in a directory for the cluster of a snapshot and the nodes at some addresses, or an empty record. One
+// common node on each side is enough.
+func FindCopy(dir string, source snapshot.Snapshot, target []string) (*Copy, error) {
+	const mostBytes = inputfile.GiB
+
+	c := &Copy{head: copyHead{Source: source.Addresses(), Target: target}, items: map[snapshot.Key]copiedItem{}}
+	c.head.RandomPasswords = map[string]string{}
+	_, name, _ := strings.Cut(snapshot.Hash(fmt.Sprint(c.head.Source, target)), ":")
+	c.file = filepath.Join(dir, name[:16]+".json")
+
+	entries, _ := os.ReadDir(dir) // the first restore makes the directory
+	for _, entry := range entries {
+		file := filepath.Join(dir, entry.Name())
+		if filepath.Ext(file) != ".json" {
+			continue
+		}
+
+		var stored copyFile
+		text, err := inputfile.Read(file, mostBytes)
+		if err == nil {
+			err = json.Unmarshal(text, &stored)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("expected the record of an earlier restore in %s: %w: remove that file", file, err)
+		}
+
+		isOfSource := haveOneInCommon(stored.Source, c.head.Source) || len(stored.Source)+len(c.head.Source) == 0
+		if isOfSource && haveOneInCommon(stored.Target, target) {
+			c.adopt(file, stored)
+			break
+		}
+	}
+
+	return c, nil
+}
+
+func haveOneInCommon(a, b []string) bool {
+	return slices.ContainsFunc(a, func(address string) bool { return slices.Contains(b, address) })
+}
+
+func (c *Copy) adopt(file string, stored copyFile) {
+	c.file = file
+	c.head.Source = generic.SortedSet(slices.Concat(stored.Source, c.head.Source))
+	c.head.Target = generic.SortedSet(slices.Concat(stored.Target, c.head.Target))
+	c.head.Time = stored.Time
+	maps.Copy(c.head.RandomPasswords, stored.RandomPasswords)
+	for _, each := range stored.Items {
+		c.items[each.Key] = each
+	}
+}
+
+// CheckOrder refuses a snapshot with which a catch-up would undo the changes that an earlier restore has brought.
+func (c *Copy) CheckOrder(s snapshot.Snapshot) error {
+	if taken := s.About().Time; taken != "" && taken < c.head.Time {
+		return fmt.Errorf("expected a snapshot that is not older than the last restored one (%s), found %s: take a new snapshot",
+			c.head.Time, taken)
+	}
+
+	return nil
+}
+
+// HasRandomPassword reports whether a user of the target still has the password that a restore has made up. The Copy may be nil.
+func (c *Copy) HasRandomPassword(u seed.User) bool {
+	shown := snapshot.FingerprintOf(u)
+	return c != nil && shown != "" && shown == c.head.RandomPasswords[u.Name]
+}
+
+// Record adds the result of a restore, and saves the record. An item that still differs keeps its earlier entry.
+func (c *Copy) Record(r *Plan) error {
+	latest := cmp.Or(r.left, r)
+	differs := map[snapshot.Key]bool{}
+	for _, change := range latest.Diff.Changes {
+		differs[change.Key] = change.IsLoss()
+	}
+	for _, d := range latest.Diff.DisagreedAfter {
+		differs[snapshot.KeyOfDisagreement(d)] = true
+	}
+
+	for key, was := range r.items {
+		if is, isPresent := latest.present[key]; isPresent && !differs[key] && slices.Contains(copiedKinds, key.Kind) {
+			c.items[key] = copiedItem{Key: key, Source: fingerprint(was), Target: fingerprint(is)}
+		}
+	}
+	maps.DeleteFunc(c.items, func(key snapshot.Key, _ copiedItem) bool {
+		isOnEitherSide := r.items[key].Count+latest.present[key].Count > 0
+		return !isOnEitherSide && snapshot.WasRead(r.wanted.About(), key) && snapshot.WasRead(latest.found.About(), key)
+	})
+
+	c.recordPasswords(r, latest.found)
+	c.head.Time = max(c.head.Time, r.wanted.About().Time)
+
+	return c.save()
+}
+
+func (c *Copy) recordPasswords(r *Plan, found snapshot.Snapshot) {
+	isMadeUp := map[string]bool{}
+	for _, u := range r.wanted.Users {
+		isMadeUp[u.Name] = u.Password == "" && r.written[snapshot.Key{Kind: snapshot.User, Name: u.Name}]
+	}
+
+	for _, u := range found.Users {
+		if isMadeUp[u.Name] {
+			c.head.RandomPasswords[u.Name] = snapshot.FingerprintOf(u)
+		}
+	}
+}
+
+func (c *Copy) save() error {
+	text, err := json.Marshal(copyFile{copyHead: c.head, Items: slices.Collect(maps.Values(c.items))})
+	if err != nil {
+		return err
+	}
+	if err := os.MkdirAll(filepath.Dir(c.file), 0o700); err != nil {
+		return err
+	}
+
+	return atomicfile.WriteFile(c.file, text, 0o600)
+}

@@ -1,0 +1,200 @@
+// Package cutover decides from snapshots of two clusters whether the old cluster can be switched off.
+package cutover
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+)
+
+// Answer says whether the old cluster can be switched off.
+type Answer string
+
+const (
+	Yes     Answer = "yes"
+	No      Answer = "no"
+	Unknown Answer = "unknown"
+)
+
+// Clusters is what is known of both sides.
+type Clusters struct {
+	// Old and New have inventories of their clients.
+	Old, New snapshot.Snapshot
+	// Unnamed are the members of the old cluster that were not asked for their clients.
+	Unnamed []string
+	// HasRandomPassword reports whether a user of the new cluster still has the password that a restore has made up.
+	HasRandomPassword func(seed.User) bool
+}
+
+// Result is an answer with its reasons.
+type Result struct {
+	Answer Answer `json:"answer"`
+	// Clients are left at the old cluster.
+	Clients []seed.ClientHost `json:"clients"`
+	// CutOff names the consumers that do not see the providers at the other cluster.
+	CutOff []string `json:"cutOff"`
+	// Differences are those of the durable data.
+	Differences []string `json:"differences"`
+	// Unread is what the servers did not show, and NotVisible what no server can show.
+	Unread     []string `json:"unread"`
+	NotVisible []string `json:"notVisible"`
+}
+
+// Decide answers yes only if the durable data is equal, and the old cluster has shown that it has no client.
+func Decide(c Clusters) Result {
+	d := compare.Snapshots(c.Old, c.New)
+	r := Result{
+		Answer: Yes, Clients: append([]seed.ClientHost{}, c.Old.ClientHosts()...),
+		CutOff:      append(cutOff(c.Old, c.New, "old"), cutOff(c.New, c.Old, "new")...),
+		Differences: c.differences(d), Unread: c.unread(d), NotVisible: notVisible(d),
+	}
+
+	switch {
+	case len(r.Clients)+len(r.Differences) > 0:
+		r.Answer = No
+	case len(r.Unread) > 0:
+		r.Answer = Unknown
+	}
+
+	return r
+}
+
+func (c Clusters) differences(d compare.Diff) []string {
+	lines := []string{}
+	oldServices := c.Old.ServicesByKey()
+	for _, change := range d.Changes {
+		_, isOfOldService := oldServices[change.Owner()]
+		switch {
+		case change.Kind == snapshot.Ephemeral || change.Kind == snapshot.Service: // they come and go with the clients
+		case change.Kind == snapshot.Settings && !isOfOldService: // the old cluster has removed the service that its clients have left
+		case change.How == snapshot.New && compare.IsBuiltInAdministrator(change.Key):
+		case change.How == snapshot.New:
+			lines = append(lines, change.String()+": only the new cluster has it")
+		case change.IsLoss() && change.How == snapshot.Missing:
+			lines = append(lines, change.String()+": only the old cluster has it")
+		case change.IsLoss():
+			lines = append(lines, change.String())
+		}
+	}
+
+	for _, each := range d.DisagreedAfter {
+		if snapshot.Kind(each.Kind) != snapshot.Ephemeral {
+			lines = append(lines, "in the new cluster: "+snapshot.DescribeDisagreement(each))
+		}
+	}
+	for _, u := range c.New.Users {
+		if c.HasRandomPassword(u) {
+			lines = append(lines, "user "+u.Name+": still has the random password of the restore; run the SQL that the restore prints")
+		}
+	}
+
+	return lines
+}
+
+func (c Clusters) unread(d compare.Diff) []string {
+	lines := append([]string{}, c.Old.UnseenClients()...)
+	if len(c.Unnamed) > 0 {
+		lines = append(lines, "the clients of some members of the old cluster: name all of "+strings.Join(c.Unnamed, ","))
+	}
+
+	for _, u := range d.NotCompared() {
+		lines = append(lines, snapshot.DescribeUnread(u))
+	}
+	for _, each := range d.DisagreedBefore { // the comparison has only the state of the first node
+		lines = append(lines, "in the old cluster: "+snapshot.DescribeDisagreement(each))
+	}
+
+	return lines
+}
+
+func notVisible(d compare.Diff) []string {
+	lines := []string{
+		"clients that only read or publish over HTTP, that follow only what neither cluster has, or that are not running now; " +
+			"the access log of the old cluster shows most of them",
+		"whether the passwords of users are the same: log in at the new cluster with each account",
+	}
+	if len(d.Omitted) > 0 {
+		lines = append(lines, strings.Join(d.Omitted, "; "))
+	}
+
+	return lines
+}
+
+// cutOff describes the services that have subscribers at one cluster, and providers that only the other cluster has.
+func cutOff(here, other snapshot.Snapshot, name string) []string {
+	const most = 5
+
+	consumers := map[string][]string{}
+	for _, h := range here.ClientHosts() {
+		for _, service := range h.Subscribes {
+			consumers[service] = append(consumers[service], h.Address)
+		}
+	}
+
+	lines := []string{}
+	services := here.ServicesByKey()
+	for _, s := range other.Services {
+		key := snapshot.ServiceKey(snapshot.Service, s, "")
+		service := snapshot.InventoryName(key)
+		seen := snapshot.EphemeralOf(services[key])
+		unseen := snapshot.EphemeralOf(s)
+		maps.DeleteFunc(unseen, func(member string, _ seed.Instance) bool {
+			_, isSeen := seen[member]
+			return isSeen
+		})
+
+		if len(unseen) > 0 && len(consumers[service]) > 0 {
+			lines = append(lines, fmt.Sprintf("%s, at the %s cluster: sees %d of %d providers of %s, and not %s",
+				plaintext.List(slices.Compact(consumers[service]), ", ", most), name, len(seen), len(seen)+len(unseen),
+				snapshot.ShortName(service), plaintext.List(slices.Sorted(maps.Keys(unseen)), ", ", most)))
+		}
+	}
+
+	return lines
+}
+
+// Text returns the result for a terminal. The answer comes last, where a long list does not hide it.
+func (r Result) Text() string {
+	var t snapshot.Table
+	add := func(label string, lines []string) {
+		for _, line := range lines {
+			t.Add(label, line)
+		}
+	}
+
+	for _, h := range r.Clients {
+		t.Add("client", snapshot.DescribeHost(h))
+	}
+	add("cut off", r.CutOff)
+	add("differs", r.Differences)
+	add("not read", r.Unread)
+	add("not seen", r.NotVisible)
+
+	return t.String() + "\nCan the old cluster be switched off? " + r.conclusion() + "\n"
+}
+
+func (r Result) conclusion() string {
+	switch r.Answer {
+	case Yes:
+		return "Yes: the data is equal, and no client is seen there. Check what was not seen, and keep its data for a rollback."
+	case Unknown:
+		return "Not known: no client and no difference was found, but not all could be read."
+	}
+
+	text := "No."
+	if len(r.Clients) > 0 {
+		text += fmt.Sprintf(" Hosts with clients there: %d.", len(r.Clients))
+	}
+	if len(r.Differences) > 0 {
+		text += fmt.Sprintf(" Differences: %d; a new snapshot and snapshot restore --catch-up bring the changes of the old cluster.",
+			len(r.Differences))
+	}
+
+	return text
+}

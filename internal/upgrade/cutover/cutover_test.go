@@ -1,0 +1,59 @@
+package cutover_test
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/cutover"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+)
+
+func TestTheAnswer(t *testing.T) {
+	const (
+		empty    = `{}`
+		web      = `services: [{name: web, ephemeral: true, protectThreshold: 0.5, instances: [{ip: 127.0.0.12, port: 80}]}]`
+		consumer = `hosts: [{address: 127.0.0.13, protocol: http, count: 1, subscribes: ["public/DEFAULT_GROUP@@web"]}], `
+	)
+
+	for name, c := range map[string]struct {
+		old, now, inventory, about string
+		unnamed                    []string
+		answer                     cutover.Answer
+		text                       string
+	}{
+		"equal":             {old: `configs: [{dataId: a, content: x}]`, now: `configs: [{dataId: a, content: x}]`, answer: cutover.Yes, text: "only read"},
+		"all have moved":    {old: empty, now: web, answer: cutover.Yes, text: "passwords"},
+		"an administrator":  {old: empty, now: `{users: [{name: nacos, password: a}], roles: [{user: nacos, role: ROLE_ADMIN}]}`, answer: cutover.Yes},
+		"a consumer":        {old: empty, now: web, inventory: consumer, answer: cutover.No, text: "127.0.0.13, at the old cluster: sees 0 of 1 providers of web"},
+		"an old content":    {old: `configs: [{dataId: a, content: y}]`, now: `configs: [{dataId: a, content: x}]`, answer: cutover.No, text: "content differs"},
+		"a missing item":    {old: `configs: [{dataId: a, content: x}]`, now: empty, answer: cutover.No, text: "only the old cluster"},
+		"a deleted item":    {old: empty, now: `services: [{name: db, instances: [{ip: 127.0.0.9, port: 9}]}]`, answer: cutover.No, text: "only the new cluster"},
+		"a random password": {old: `users: [{name: bob, password: a}]`, now: `users: [{name: bob, password: a}]`, answer: cutover.No, text: "random password"},
+		"unread clients":    {old: empty, now: empty, about: `unread: [{part: clients, cause: forbidden}], `, answer: cutover.Unknown, text: "--user"},
+		"unread data":       {old: empty, now: empty, about: `unread: [{part: configs, cause: failed}], `, answer: cutover.Unknown},
+		"unnamed members":   {old: empty, now: empty, unnamed: []string{"a", "b"}, answer: cutover.Unknown, text: "name all of a,b"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			cluster := func(data, node, inventory, about string) snapshot.Snapshot {
+				s, err := seed.Parse("data", []byte(data), nil)
+				g.Expect(err).To(Succeed())
+				head, err := seed.Parse("about", []byte(`snapshot: {time: now, format: 2, `+about+`nodes: [{address: `+node+`}], `+
+					`inventory: {`+inventory+`services: {read: 0, of: 0}, configs: {read: 0, of: 0}}}`), nil)
+				g.Expect(err).To(Succeed())
+				s.Snapshot = head.Snapshot
+
+				return snapshot.Snapshot{Seed: s}
+			}
+
+			result := cutover.Decide(cutover.Clusters{
+				Old: cluster(c.old, "old", c.inventory, c.about), New: cluster(c.now, "new", "", ""), Unnamed: c.unnamed,
+				HasRandomPassword: func(u seed.User) bool { return u.Name == "bob" },
+			})
+			g.Expect(result.Answer).To(Equal(c.answer), result.Text())
+			g.Expect(result.Text()).To(ContainSubstring(c.text))
+		})
+	}
+}
