@@ -40,6 +40,10 @@ type Options struct {
 	ReadOnly bool
 	// Freeze says that nobody changes the data during an upgrade, so that no publication is excused.
 	Freeze bool
+	// NoRepair leaves the known defect update-hidden-after-restart unrepaired in a rehearsal.
+	NoRepair bool
+	// Snapshot names the file with the data from before a watched upgrade, for the advice in its report. It can be empty.
+	Snapshot string
 	// Conformance, if not nil, runs the conformance suites with a selection. An upgrade that writes then compares their results before
 	// and after it.
 	Conformance func(context.Context, fixtures.Source, engine.Options) (*reports.Log, error)

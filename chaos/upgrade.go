@@ -39,7 +39,8 @@ func (r *runner) runUpgrade(ctx context.Context) error {
 		Nodes: r.Cluster.Nodes(), Steps: steps, IsRehearsal: isRehearsal, BeginsIn1x: r.leaves1x(),
 		Restarts: isRehearsal && r.restartKind() != "", Limits: limitsOf(upgradeScenario, r.line()),
 		To: r.To, ReadOnly: r.ReadOnly, PersistentWrites: r.PersistentWrites, Rate: r.Rate, Wait: r.Wait,
-		Freeze: r.Freeze, Unwritten: r.Unwritten, Unsupported: r.Unsupported, RunChecks: runChecks,
+		Freeze: r.Freeze, NoRepair: r.NoRepair, Unwritten: r.Unwritten, Snapshot: r.Snapshot,
+		Unsupported: r.Unsupported, RunChecks: runChecks,
 	}, r.rec)
 }
 

@@ -16,6 +16,9 @@ const (
 	OverGRPC = "grpc"
 )
 
+// ClientsWithConnections is the name in seed.Unread if a node did not list its connections.
+const ClientsWithConnections = "with gRPC connections"
+
 // InventoryName returns a service or a configuration as seed.ClientHost names it.
 func InventoryName(key Key) string { return RealNamespace(key.Namespace) + "/" + key.Name }
 

@@ -21,6 +21,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/served"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -203,5 +204,38 @@ func TestAValueThatTheDatabaseOf1xRefusesIsExplained(t *testing.T) {
 		err := planOf(t, numberedConfigs("a", 1), nodes, restore.Options{}).Apply(t.Context())
 		NewWithT(t).Expect(err).To(MatchError(ContainSubstring("utf8mb4")))
 		NewWithT(t).Expect(writes.Load()).To(BeEquivalentTo(1))
+	})
+}
+
+// Two servers stand for a node that hides the updates of an operator, and for a node that shows them.
+func TestUpdateRepairsAnInstanceThatSomeNodesListWithoutItsValues(t *testing.T) {
+	instance := func(values string) snapshot.Snapshot {
+		return parse(t, `services: [{name: db, instances: [{ip: 127.0.0.9, port: 9`+values+`}]}]`)
+	}
+
+	for shown, plan := range map[string]string{"": "put back enabled, weight", ", weight: 3": "keep "} {
+		synctest.Test(t, func(t *testing.T) {
+			wanted := instance(", weight: 7, enabled: false")
+			found := planOf(t, wanted, append(start(t, "2.5", wanted), start(t, "2.5", instance(shown))...), restore.Options{Update: true})
+			NewWithT(t).Expect(found.Text()).To(ContainSubstring(plan))
+			NewWithT(t).Expect(found.MayHideUpdates()).To(BeTrue())
+		})
+	}
+}
+
+func TestARepairVerifiesTheListsAndWritesNothing(t *testing.T) {
+	for _, line := range []behaviour.Line{"2.0", "2.5", "3.2"} {
+		synctest.Test(t, func(t *testing.T) {
+			nodes := start(t, line, parse(t, data), filter(func(request string) int {
+				NewWithT(t).Expect(request).NotTo(MatchRegexp(`^(POST|PUT|DELETE|PATCH) |InstanceRequest`))
+				return 0
+			}))
+			NewWithT(t).Expect(served.Repair(t.Context(), nodes[0], capture.Options{})).To(BeEmpty())
+		})
+	}
+
+	synctest.Test(t, func(t *testing.T) {
+		nodes := start(t, "2.5", parse(t, strings.Replace(data, `pushCacheMillis, value: "20000"`, `pushEnabled, value: "false"`, 1)))
+		NewWithT(t).Expect(served.Repair(t.Context(), nodes[0], capture.Options{})).Error().To(MatchError(ContainSubstring("no push")))
 	})
 }

@@ -217,9 +217,14 @@ func examineGroups(r *Record, s Stop) invariant.Result {
 	return result(reports.Inapplicable, "no-data", "the nodes do not show Raft groups")
 }
 
+func isData(k snapshot.Kind) bool { return k != snapshot.Switch && k != snapshot.Access }
+
 func examineData(r *Record, s Stop) invariant.Result {
-	isData := func(k snapshot.Kind) bool { return k != snapshot.Switch && k != snapshot.Access }
 	found := keeps(isData)(r, s)
+	if found.Verdict != reports.Fail && s.hasLostEdits() { // a loss of the user's own data says more
+		code, lines := describeLosses(s.Edited)
+		return failure(code, append([]string{"changes that the rehearsal has made as an operator are lost"}, lines...))
+	}
 	if found.Verdict == reports.Fail || !s.ManyRepublished {
 		return found
 	}

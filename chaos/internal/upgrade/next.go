@@ -17,6 +17,15 @@ import (
 // earlierSnapshot is the name that the manual gives to the snapshot from before an upgrade.
 const earlierSnapshot = "before.yaml"
 
+// snapshotFile returns the name of that snapshot, which a runbook numbers like the folder of the results.
+func (p report) snapshotFile() string {
+	if p.Start != nil && p.Start.Snapshot != "" {
+		return p.Start.Snapshot
+	}
+
+	return earlierSnapshot
+}
+
 const loginAdvice = "Name your administrator with --user, and put the password into NACOS_TCK_PASSWORD."
 
 type steps = []reports.NextStep
@@ -68,9 +77,7 @@ func (p report) afterInterruption() steps {
 }
 
 func (p report) afterFailure() (next steps) {
-	failed := p.checksWith(func(c reports.CheckResult) bool {
-		return c.Verdict == reports.Fail && c.Expectation.Status == reports.Unexpected
-	})
+	failed := p.failedChecks()
 	if len(failed) == 0 { // only the clean-up has failed
 		return p.diagnose()
 	}
@@ -98,10 +105,12 @@ func (p report) afterFailure() (next steps) {
 		})
 	}
 
-	if failed.has("raft-groups", "upgrade-mode") || len(next) == 0 {
+	defects := p.knownDefects()
+	if failed.has("raft-groups", "upgrade-mode") || len(next)+len(defects) == 0 {
 		next = append(next, p.diagnose()...)
 	}
-	return append(next, p.goBack()...)
+
+	return slices.Concat(defects, next, p.goBack())
 }
 
 // recoverData returns nothing if the nodes only disagree, or fail to show data.
@@ -118,8 +127,8 @@ func (p report) recoverData() (next steps) {
 	}
 
 	if hasLostDurable {
-		next = step("Plan how to restore what is lost from your snapshot, here "+earlierSnapshot+". The command only prints that plan.",
-			p.command.on("snapshot restore "+earlierSnapshot))
+		next = step("Plan how to restore what is lost from your snapshot, here "+p.snapshotFile()+". The command only prints that plan.",
+			p.command.on("snapshot restore "+p.snapshotFile()))
 	}
 	if hasLostEphemeral {
 		next = append(next, reports.NextStep{
@@ -236,7 +245,7 @@ func (p report) goBack() steps {
 	if !p.hasChangedNodes() {
 		return nil
 	}
-	return step("If you cannot repair this within your maintenance window, start this command, and go back by your runbook when it asks.",
+	return step("If you cannot repair this within your maintenance window, start this command, and roll back by your runbook when it asks.",
 		p.watch(p.oldVersion()))
 }
 
@@ -279,8 +288,8 @@ func (p report) compareUnread() steps {
 
 // compareData needs a snapshot of the user, because the run keeps none.
 func (p report) compareData(cause string, command commandLine) steps {
-	text := join(cause, "Compare the servers with your snapshot from before the upgrade, here "+earlierSnapshot+".")
-	return step(text, command.diff(earlierSnapshot))
+	text := join(cause, "Compare the servers with your snapshot from before the upgrade, here "+p.snapshotFile()+".")
+	return step(text, command.diff(p.snapshotFile()))
 }
 
 // missedConformance returns nothing if the conformance checks have a result, or were not asked for.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -17,13 +18,13 @@ func (p report) afterRehearsal() steps {
 		firstStop := append(via, to)[0]
 		return p.afterGoodRehearsal(ofUser.on("upgrade") + toFlag(firstStop) + readOnly)
 	case reports.ExitFailed:
-		return steps{
+		return append(p.knownDefects(), steps{
 			{
 				Text:    "Do not upgrade this way. Get the known problems of this path and their remedies; the command only reads.",
 				Command: ofUser.on("upgrade check") + toFlag(to),
 			},
 			{Text: "Change the path or the set-up as the findings and the remedies say, and rehearse again."},
-		}
+		}...)
 	case reports.ExitStale:
 		return step("Remove the outdated expectations from your file, and rehearse again.", p.sameCommand())
 	case reports.ExitInconclusive:
@@ -35,8 +36,14 @@ func (p report) afterRehearsal() steps {
 
 func (p report) afterGoodRehearsal(watch string) steps {
 	if strings.Contains(p.run.Target.Name, "reference") {
+		via, _, _ := p.path()
+		stops := ""
+		for _, version := range via {
+			stops += " --via " + plaintext.ShellWord("nacos-server-"+version+".zip")
+		}
+
 		return step("Rehearse with the official releases and your data. Reference servers cannot show that a path is safe.",
-			"nacos-tck upgrade --from OLD.zip --to NEW.zip --snapshot "+earlierSnapshot+" --home NACOS-HOME --out rehearsal")
+			"nacos-tck upgrade --from OLD.zip"+stops+" --to NEW.zip --snapshot "+earlierSnapshot+" --home NACOS-HOME --out rehearsal")
 	}
 
 	namesRunbook := func(s reports.Statement) bool {

@@ -17,6 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/served"
 	facts "github.com/nacos-tck/nacos-tck/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -37,6 +38,8 @@ type Observer struct {
 	hadDefaultMetrics bool
 	// stopped are the Raft groups that did not work before.
 	stopped map[string]string
+	// operator is nil unless a rehearsal has begun to change data.
+	operator *operator
 }
 
 // Observe reads what the nodes say about themselves before an upgrade.
@@ -70,8 +73,28 @@ func (o *Observer) ReadData(ctx context.Context) (mismatches []string) {
 
 func (o *Observer) take(ctx context.Context, nodes []*fixtures.Target) snapshot.Snapshot {
 	s, _ := capture.Take(ctx, nodes, o.options.Options) // the run notices that ctx has ended
-	served.Read(ctx, s, nodes, o.options)
+	options := o.options
+	options.InDoubt = o.servicesInDoubt(s)
+	served.Read(ctx, s, nodes, options)
+
 	return s
+}
+
+// servicesInDoubt returns the services with a persistent instance that is not as before, or not the same at all nodes.
+func (o *Observer) servicesInDoubt(now snapshot.Snapshot) map[snapshot.Key]bool {
+	services := map[snapshot.Key]bool{}
+	for _, d := range now.About().Disagreements {
+		services[snapshot.KeyOfDisagreement(d).Owner()] = true
+	}
+
+	before := snapshot.Snapshot{Seed: seed.Seed{Services: o.before.Services}}.Items()
+	for key, is := range (snapshot.Snapshot{Seed: seed.Seed{Services: now.Services}}).Items() {
+		if was, existed := before[key]; existed && key.Kind == snapshot.Instance && !maps.Equal(was.Attributes, is.Attributes) {
+			services[key.Owner()] = true
+		}
+	}
+
+	return services
 }
 
 // Addresses returns the options of a client for each node.
@@ -147,7 +170,7 @@ func (o *Observer) Stop(ctx context.Context) Stop {
 
 // isInDoubt reports whether a comparison has found something that a check would not pass.
 func (s Stop) isInDoubt() bool {
-	isDataInDoubt := s.Data.HasLoss() || len(s.Data.DisagreedAfter) > 0 || !s.Data.IsComplete()
+	isDataInDoubt := s.Data.HasLoss() || len(s.Data.DisagreedAfter) > 0 || !s.Data.IsComplete() || s.hasLostEdits()
 	refusesTokens := s.Tokens != nil && len(s.Tokens.Refused) > 0
 	return isDataInDoubt || refusesTokens || len(s.noLongerServed()) > 0
 }
@@ -162,7 +185,7 @@ func (o *Observer) compare(ctx context.Context) Stop {
 	d := compare.InUse(ctx, o.before, after, compare.Deployment{Node: running[0], Rate: o.options.Rate, IsFrozen: o.freeze})
 	endpoints := o.requiredEndpoints(ctx, running)
 	return Stop{
-		Data: d, ClientAPIs: served.APIs(o.before, after),
+		Data: d, Edited: o.operator.losses(ctx, running), ClientAPIs: served.APIs(o.before, after),
 		Tokens:    tryTokens(ctx, o.tokens, running),
 		Endpoints: endpoints, UnreadEndpoints: noLongerRead(o.endpoints, endpoints, running),
 		ChangedSettings: readSettings(ctx, running).changesSince(o.settings),

@@ -59,6 +59,24 @@ func (o *outages) measure(h *history.History, protocol string, chosen func(histo
 	}
 }
 
+// missingInstances is for a node that answers, but without instances whose clients are alive. It is empty if that was not seen.
+func (r *Record) missingInstances() string {
+	var longest time.Duration
+	for _, a := range r.History.Anomalies {
+		read := a.First()
+		isOfClients := read.Kind == history.HTTPInstances || read.Kind == history.GRPCInstances
+		isUnusable := a.Symptom == history.Missing || a.Symptom == history.NotHealthy
+		if isOfClients && isUnusable && read.Client == "" && !r.History.FollowsRestart(read.Start) {
+			longest = max(longest, a.Length())
+		}
+	}
+	if longest == 0 {
+		return ""
+	}
+
+	return "Live instances were missing at a node for up to " + seconds(longest) + "."
+}
+
 // restartOutages names the outages of the restarts apart, because an upgrade node by node does not have them.
 func (r *Record) restartOutages() (sentences []string) {
 	naming := r.namingOutages(inRestarts)

@@ -25,6 +25,9 @@ const (
 	EventConformance = "conformance after the upgrade"
 	// EventInterrupted is the State of the nodes when the run was interrupted.
 	EventInterrupted = "at the interruption"
+	// A rehearsal has an Edit for each version, and a Repair for each start of a node that needed one.
+	EventEdit   = "changes of an operator"
+	EventRepair = "repair after a start"
 	// eventRunbook is a sentence. Only recordings of earlier releases have it.
 	eventRunbook = "step of the runbook"
 )
@@ -39,6 +42,8 @@ type Start struct {
 	ReadOnly bool `json:"readOnly,omitempty"`
 	// Mismatches describes the first items that clients did not get as they were stored.
 	Mismatches []string `json:"mismatches,omitempty"`
+	// Snapshot is the file in which a runbook has saved the data, or empty.
+	Snapshot string `json:"snapshot,omitempty"`
 	// Unwritten counts the items of a snapshot that the old servers of a rehearsal do not have.
 	Unwritten string `json:"unwritten,omitempty"`
 }
@@ -84,6 +89,8 @@ type Stop struct {
 	BeforeRestarts *Stop `json:"-"`
 	// Data compares the data of the user with that before the first step. It may have only the first of many changes.
 	Data compare.Diff `json:"data"`
+	// Edited has the losses among the last changes that the operator of a rehearsal has made.
+	Edited compare.Diff `json:"edited,omitzero"`
 	// Lost, Changed, Republished and NoLongerShown count all items with that fate: "1 of 3 configurations". Kept counts the others.
 	Lost          string `json:"lost,omitempty"`
 	Changed       string `json:"changed,omitempty"`
@@ -105,6 +112,8 @@ type Stop struct {
 	// Stranded are the services with persistent instances that a node has only in its model of 1.x.
 	Stranded []string `json:"stranded,omitempty"`
 }
+
+func (s Stop) hasLostEdits() bool { return s.Edited.HasLoss() || len(s.Edited.DisagreedAfter) > 0 }
 
 // closedAPIs returns the requests of clients that no longer work.
 func (s Stop) closedAPIs() []seed.ClientAPI {
@@ -134,6 +143,8 @@ type Record struct {
 	Conformance *Conformance
 	// Interrupted is nil unless the run was interrupted during the upgrade.
 	Interrupted *State
+	Edits       []Edit
+	Repairs     []Repair
 	Runbook     []string
 }
 
@@ -154,6 +165,12 @@ func Decode(h *history.History, events []reports.Event) (*Record, error) {
 			into = &r.Conformance
 		case EventInterrupted:
 			into = &r.Interrupted
+		case EventEdit:
+			r.Edits = append(r.Edits, Edit{})
+			into = &r.Edits[len(r.Edits)-1]
+		case EventRepair:
+			r.Repairs = append(r.Repairs, Repair{})
+			into = &r.Repairs[len(r.Repairs)-1]
 		case eventRunbook:
 			r.Runbook = append(r.Runbook, "")
 			into = &r.Runbook[len(r.Runbook)-1]

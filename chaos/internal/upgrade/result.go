@@ -147,7 +147,8 @@ func (p report) describeOutages() string {
 		return "Not measured."
 	}
 
-	sentences := slices.Concat(p.namingOutages(inUpgrade).sentences(), p.configOutages(inUpgrade).sentences(), p.restartOutages())
+	sentences := slices.Concat(p.namingOutages(inUpgrade).sentences(), p.configOutages(inUpgrade).sentences(),
+		[]string{p.missingInstances(), p.exposure()}, p.restartOutages())
 	return cmp.Or(join(sentences...), "Not measured.")
 }
 
@@ -197,6 +198,13 @@ func (p report) checksWith(chosen func(reports.CheckResult) bool) checkResults {
 		}
 	}
 	return found
+}
+
+// failedChecks returns the failures that the user does not expect.
+func (p report) failedChecks() checkResults {
+	return p.checksWith(func(c reports.CheckResult) bool {
+		return c.Verdict == reports.Fail && c.Expectation.Status == reports.Unexpected
+	})
 }
 
 // has reports whether one of the checks is among the results.

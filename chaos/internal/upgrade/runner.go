@@ -49,11 +49,11 @@ type Options struct {
 	// RunChecks is nil for an upgrade without conformance checks.
 	RunChecks RunChecks
 
-	To, Unwritten                      string
-	ReadOnly, PersistentWrites, Freeze bool
-	Unsupported                        []string
-	Rate                               int
-	Wait                               time.Duration
+	To, Unwritten, Snapshot                      string
+	ReadOnly, PersistentWrites, Freeze, NoRepair bool
+	Unsupported                                  []string
+	Rate                                         int
+	Wait                                         time.Duration
 }
 
 // runner records one upgrade.
@@ -79,7 +79,7 @@ const healthCheckTime = 15 * time.Second
 func Run(ctx context.Context, scenario Scenario, o Options, rec *engine.Recorder) error {
 	rec.KeepEvents()
 	observer, before := Observe(ctx, o, scenario.ShowProgress)
-	start := Start{State: before, To: o.To, ReadOnly: o.ReadOnly, Unwritten: o.Unwritten}
+	start := Start{State: before, To: o.To, ReadOnly: o.ReadOnly, Unwritten: o.Unwritten, Snapshot: o.Snapshot}
 	if o.IsRehearsal {
 		start.Steps = len(o.Steps)
 	}
@@ -113,6 +113,7 @@ func Run(ctx context.Context, scenario Scenario, o Options, rec *engine.Recorder
 		scenario.ShowProgress("reading the data of the servers")
 		start.Mismatches = observer.ReadData(ctx)
 		r.writesBefore = r.tryWrites(ctx) // they need the size of the largest content
+		r.edit(ctx)
 		rec.Fact(EventStart, start)
 
 		err := r.takeSteps(ctx)
@@ -158,6 +159,10 @@ func (r *runner) takeSteps(ctx context.Context) error {
 		}
 
 		state, err := r.takeStep(ctx, index, next)
+		isFollowed := r.Restarts || index+1 < len(r.Steps)
+		if err == nil && state == ready && isFollowed {
+			r.edit(ctx)
+		}
 		if err == nil && ctx.Err() == nil && state == ready && r.Restarts {
 			state, err = r.restart(ctx, step)
 		}
@@ -173,7 +178,7 @@ func (r *runner) takeStep(ctx context.Context, index int, next cluster.UpgradeSt
 	step := r.Steps[index]
 	r.prepare(ctx, step)
 
-	allCameBack, err := r.scenario.ReplaceNodes(ctx, index)
+	allCameBack, err := r.withRepairs(ctx, func() (bool, error) { return r.scenario.ReplaceNodes(ctx, index) })
 	if err != nil || ctx.Err() != nil {
 		return nodeLost, err
 	}
@@ -200,7 +205,7 @@ func (r *runner) restart(ctx context.Context, step cluster.UpgradeStep) (outcome
 		r.workload.StopPersistentWrites(ctx)
 	}
 
-	allCameBack, err := r.scenario.RestartNodes(ctx)
+	allCameBack, err := r.withRepairs(ctx, func() (bool, error) { return r.scenario.RestartNodes(ctx) })
 	if err != nil || ctx.Err() != nil {
 		return nodeLost, err
 	}

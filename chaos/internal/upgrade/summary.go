@@ -39,8 +39,15 @@ func (r *Record) Statements() (all []reports.Statement) {
 	}
 	if len(last.UnreadEndpoints) > 0 {
 		add("upgrade-monitors", reports.StatementWarning,
-			"These routes now refuse this machine, have moved, or are no longer on by default. Make sure that your monitors still read them.",
+			"These routes now refuse this machine, have moved, or are no longer on by default: "+some(routesIn(last.UnreadEndpoints))+
+				". Make sure that your monitors still read them.",
 			last.UnreadEndpoints)
+	}
+	if lines := r.failedEdits(); len(lines) > 0 {
+		add("upgrade-edits", reports.StatementWarning, "Not shown: whether all changes of operators survive. Some writes have failed.", lines)
+	}
+	if lines := r.failedRepairs(); len(lines) > 0 {
+		add("upgrade-repairs", reports.StatementWarning, "The repair of "+hiddenUpdate+" has failed, and may do so in the runbook too.", first(lines))
 	}
 	if len(last.ChangedSettings) > 0 {
 		add("upgrade-settings", reports.StatementWarning,
@@ -71,6 +78,16 @@ func (r *Record) Statements() (all []reports.Statement) {
 		add(reports.TopicRunbook, reports.StatementNote, "Runbook: the steps that this rehearsal has taken.", steps)
 	}
 	return all
+}
+
+// routesIn returns the beginning of each line of Stop.UnreadEndpoints.
+func routesIn(lines []string) (routes []string) {
+	for _, line := range lines {
+		route, _, _ := strings.Cut(line, " at ")
+		routes = append(routes, route)
+	}
+
+	return routes
 }
 
 // inOneModel names the services that a node has in only one of its data models.
@@ -130,6 +147,8 @@ func (p report) summary() string {
 	if configs.isLasting() || configs.longest() > naming.longest()+5*time.Second { // otherwise they were down together
 		sentences = append(sentences, configs.sentences()...)
 	}
+	sentences = append(sentences, p.missingInstances(), p.exposure())
+
 	return join(append(sentences, p.restartOutages()...)...)
 }
 
@@ -289,6 +308,10 @@ func (r *Record) lostTestData() (subjects []string) {
 			subjects = append(subjects, o.Name)
 		}
 	}
+	if slices.ContainsFunc(r.comparisons(), Stop.hasLostEdits) {
+		subjects = append(subjects, EventEdit)
+	}
+
 	return subjects
 }
 

@@ -128,7 +128,7 @@ func (r *clientReader) readNode(ctx context.Context, version string, services []
 
 func (r *clientReader) readConnections(ctx context.Context) {
 	var listed map[string]struct{ MetaInfo connection }
-	r.note("with gRPC connections", r.client.Get(ctx, r.client.API.ListConnections(), &listed))
+	r.note(snapshot.ClientsWithConnections, r.client.Get(ctx, r.client.API.ListConnections(), &listed))
 
 	for _, each := range listed {
 		isOfNode := strings.EqualFold(each.MetaInfo.Labels["source"], "cluster")

@@ -57,16 +57,23 @@ func (r *reader) read(ctx context.Context) snapshot.Snapshot {
 		return r.state
 	}
 	r.about.Nodes = []seed.Node{{Address: r.node.HTTP, Version: members.Version(ctx, r.node.HTTPOptions())}}
-	r.readAnonymous(ctx)
-	r.readSwitches(ctx)
-	r.readUsers(ctx, nil)
-	r.readRoles(ctx, nil)
-	r.readPermissions(ctx, nil)
+	if !r.options.OnlyServices {
+		r.readAnonymous(ctx)
+		r.readSwitches(ctx)
+		r.readUsers(ctx, nil)
+		r.readRoles(ctx, nil)
+		r.readPermissions(ctx, nil)
+	}
+
 	namespaces := r.readNamespaces(ctx)
 	r.refreshViews(ctx)
 	for i, namespace := range namespaces {
 		r.position = fmt.Sprintf(" (namespace %d of %d)", i+1, len(namespaces))
 		r.readServices(ctx, namespace)
+		if r.options.OnlyServices {
+			continue
+		}
+
 		r.readConfigs(ctx, namespace)
 		if namespace == api.DefaultNamespace && snapshot.IsBefore(r.state.Version(), "3.0.0") {
 			r.readConfigs(ctx, snapshot.TenantPublic)
@@ -144,6 +151,8 @@ func (r *reader) readNamespaces(ctx context.Context) []string {
 		for key := range r.wanted {
 			ids = append(ids, snapshot.RealNamespace(key.Namespace))
 		}
+	case r.options.OnlyServices:
+		ids = append(ids, r.namespacesOfServices(ctx)...)
 	default:
 		ids = slices.Concat(ids, r.namespacesOfServices(ctx), r.namespacesOfConfigs(ctx))
 	}

@@ -28,6 +28,8 @@ type Options struct {
 	Contents bool
 	// Clients adds the inventory of clients. It has the subscribers and listeners of a sample of the items, or with AllClients of all.
 	Clients, AllClients bool
+	// OnlyServices leaves out all other data.
+	OnlyServices bool
 	// Only limits services and configurations to these namespaces. Also adds namespaces that the server may not list.
 	Only, Also []string
 	// Expected are services that the server may have. A server that lists no disabled instances is asked for each of theirs.

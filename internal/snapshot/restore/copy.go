@@ -51,6 +51,11 @@ type copyFile struct {
 
 func fingerprint(it snapshot.Item) string { return snapshot.Hash(client.ToJSON(it.Attributes)) }
 
+// NewCopy returns an empty record that stays in memory.
+func NewCopy() *Copy {
+	return &Copy{head: copyHead{RandomPasswords: map[string]string{}}, items: map[snapshot.Key]copiedItem{}}
+}
+
 // CopiesDir returns the directory of the records, in the cache of the user.
 func CopiesDir() (string, error) {
 	cache, err := os.UserCacheDir()
@@ -62,8 +67,9 @@ func CopiesDir() (string, error) {
 func FindCopy(dir string, source snapshot.Snapshot, target []string) (*Copy, error) {
 	const mostBytes = inputfile.GiB
 
-	c := &Copy{head: copyHead{Source: source.Addresses(), Target: target}, items: map[snapshot.Key]copiedItem{}}
-	c.head.RandomPasswords = map[string]string{}
+	c := NewCopy()
+	c.head.Source = source.Addresses()
+	c.head.Target = target
 	_, name, _ := strings.Cut(snapshot.Hash(fmt.Sprint(c.head.Source, target)), ":")
 	c.file = filepath.Join(dir, name[:16]+".json")
 
@@ -165,6 +171,10 @@ func (c *Copy) recordPasswords(r *Plan, found snapshot.Snapshot) {
 }
 
 func (c *Copy) save() error {
+	if c.file == "" {
+		return nil
+	}
+
 	text, err := json.Marshal(copyFile{copyHead: c.head, Items: slices.Collect(maps.Values(c.items))})
 	if err != nil {
 		return err

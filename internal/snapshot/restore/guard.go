@@ -70,9 +70,12 @@ func (c connection) write(ctx context.Context, r api.Request, g guard, allows fu
 	poll.Until(ctx, patience, client.RetryPause, func() bool {
 		now, readErr := c.read(ctx, g)
 		switch {
+		case readErr != nil && isRefusal(client.AnswerIn(readErr).Answer): // the server refuses the name of the item, or the user
+			err = readErr
+			return true
 		case readErr != nil:
 			err = fmt.Errorf("it could not be read first: %w", readErr)
-			return isRefusal(client.AnswerIn(readErr).Answer)
+			return false
 		case !allows(now):
 			err = errWrittenMeanwhile
 			return true

@@ -53,6 +53,8 @@ type planner struct {
 	mayUpdate      bool
 	// missing and changed are the losses on which all nodes agree. created has what an earlier round of this restore has written.
 	missing, changed, created map[snapshot.Key]bool
+	// disputed has what each node shows of the persistent instances on which they disagree.
+	disputed map[snapshot.Key][]snapshot.Attributes
 	// wanted has the items of the snapshot.
 	wanted snapshot.Items
 	// found is the state of the server. The other fields have its items, and the attributes that it does not show.
@@ -93,7 +95,6 @@ func (p *planner) addOrUpdate(key snapshot.Key, write api.Request) *Step {
 }
 
 func (p *planner) plan(s snapshot.Snapshot) {
-	p.wanted = s.Items()
 	p.lacksPasswords = s.Seed.Snapshot != nil && !s.About().Contents
 	p.present = p.found.Items()
 	p.services = p.found.ServicesByKey()

@@ -99,13 +99,16 @@ func newPlan(ctx context.Context, wanted snapshot.Snapshot, nodes []*fixtures.Ta
 		delete(p.missing, snapshot.KeyOfDisagreement(d))
 		delete(p.changed, snapshot.KeyOfDisagreement(d))
 	}
+
+	r.items = wanted.Items()
+	p.wanted = r.items
+	p.disputed = r.readDisputed(ctx, &p)
 	if o.CatchUp != nil {
 		p.copied = o.CatchUp.items
 	}
 	p.plan(wanted)
 	p.deletions(wanted, slices.Concat(r.Diff.DisagreedBefore, r.Diff.DisagreedAfter))
 	p.blockNotShown(r.Diff.NotShown)
-	r.items = p.wanted
 	r.present = p.present
 	r.found = found
 	r.conflicts = p.conflicts
@@ -246,7 +249,9 @@ func (r *Plan) Text() string {
 		t.Add("conflict", text)
 	}
 	for _, d := range r.Diff.DisagreedAfter {
-		t.Add("keep", snapshot.DescribeDisagreement(d))
+		if !hasStep[snapshot.KeyOfDisagreement(d)] {
+			t.Add("keep", snapshot.DescribeDisagreement(d))
+		}
 	}
 	for _, n := range r.fieldsNotShown() {
 		t.Add("not shown", n.String())

@@ -14,7 +14,7 @@ import (
 // does not have: somebody may have meant that, and the write would replace it.
 func (p *planner) dropped(key snapshot.Key, was, is snapshot.Attributes) (names []string) {
 	if !p.changed[key] {
-		return nil
+		return p.droppedAtSomeNodes(key, was)
 	}
 	for name, value := range is {
 		if was[name] != value {

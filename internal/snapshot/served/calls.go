@@ -47,7 +47,10 @@ func (r *reader) tryOtherCalls(ctx context.Context, v *api.Version, stored snaps
 	if v != api.V3 { // there, only administrators list services
 		r.try(ctx, v, forServices, about(r.tryServiceList))
 	}
-	if v == api.GRPC { // a subscription to an unused name would create that service
+
+	// A subscription to an unused name would create that service.
+	service = r.serviceToSubscribe(stored)
+	if v == api.GRPC && service != nil {
 		r.try(ctx, v, forSubscribers, about(r.trySubscriber))
 	}
 }

@@ -26,6 +26,8 @@ type Options struct {
 	// AllRequests also tries the other reads of the official clients, such as logins, listeners and subscribers.
 	// They change no data, but not all are GET requests.
 	AllRequests bool
+	// InDoubt has the services that are not subscribed to, because a subscription can repair their lists.
+	InDoubt map[snapshot.Key]bool
 }
 
 // Read reads the configurations and services of a snapshot from Take again: at each node, and over each API for clients.

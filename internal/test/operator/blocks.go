@@ -20,8 +20,10 @@ type Block struct {
 	Where, Text string
 }
 
+var comparison = regexp.MustCompile(`\b(compare_|finish_)`)
+
 func (b Block) isComparison() bool {
-	return b.Where == runbook.Once && strings.Contains(b.Text, "compare_with")
+	return b.Where == runbook.Once && comparison.MatchString(b.Text)
 }
 
 // Blocks are in the order of the runbook.
@@ -69,10 +71,10 @@ func (all Blocks) Forward(step int) Blocks { return all.In(`^%d\.\d+ `, step) }
 
 // BackWithCurrentData returns the first way back, with its comparison.
 func (all Blocks) BackWithCurrentData(step int) Blocks {
-	return all.In(`way back from step %d(, with the current data)?$`, step)
+	return all.In(`[Rr]ollback of step %d(, with the current data)?$`, step)
 }
 
 // BackFromBackups returns the second way back, with its comparison.
 func (all Blocks) BackFromBackups(step int) Blocks {
-	return all.In(`way back from step %d(, from the backups)?$`, step)
+	return all.In(`[Rr]ollback of step %d(, from the backups)?$`, step)
 }

@@ -58,7 +58,7 @@ func (f *Failure) Error() string {
 	return fmt.Sprintf("a block of %q has ended with %d at node %d:\n%s\n%s", f.Section, f.Exit, f.Node, f.Text, f.Output)
 }
 
-// New opens the shells, and pastes the variables and the functions of a runbook.
+// New opens the shells, and pastes the first block of a runbook, whose functions must be in the folder WORK.
 func New(ctx context.Context, markdown string, options Options) (*Operator, error) {
 	o := &Operator{Options: options, Blocks: Parse(markdown)}
 	for _, values := range append(slices.Clone(o.Variables), o.Variables[0]) {
@@ -78,7 +78,7 @@ func (o *Operator) open(ctx context.Context, values Variables) error {
 	o.shells = append(o.shells, shell)
 
 	// Root has these aliases on Red Hat and its relatives. Their questions would read the lines that follow.
-	texts := []string{"alias cp='cp -i' mv='mv -i' rm='rm -i'"}
+	texts := []string{"alias cp='cp -i' mv='mv -i' rm='rm -i'", "cd " + plaintext.ShellWord(values["WORK"])}
 	for _, b := range o.Blocks {
 		if b.Where == runbook.EachShell {
 			texts = append(texts, b.Text)
@@ -139,7 +139,7 @@ func (o *Operator) Follow(ctx context.Context, blocks Blocks) error {
 		var err error
 		count := 1
 		switch blocks[0].Where {
-		case runbook.EachNode:
+		case runbook.EachNode, runbook.AfterAllNodes:
 			count = countForOneNode(blocks)
 			err = o.onEachNode(ctx, blocks[:count])
 		case runbook.Once:
@@ -158,7 +158,7 @@ func (o *Operator) Follow(ctx context.Context, blocks Blocks) error {
 // countForOneNode returns how many of the first blocks are pasted on one node before the next node.
 func countForOneNode(blocks Blocks) int {
 	for i, b := range blocks {
-		if b.Where != runbook.EachNode || b.Section != blocks[0].Section {
+		if b.Where != blocks[0].Where || b.Section != blocks[0].Section {
 			return i
 		}
 	}
@@ -186,10 +186,7 @@ func (o *Operator) once(ctx context.Context, b Block, later Blocks) error {
 	result, err := o.Paste(ctx, 0, b)
 	hasFindings := result.Exit == 1
 	offersRestore := len(later) > 0 && later[0].Where == runbook.AfterLoss
-	switch {
-	case hasFindings && strings.Contains(b.Text, "tck upgrade check"): // the later blocks solve them
-		return nil
-	case hasFindings && offersRestore && o.IsAnnounced != nil && o.IsAnnounced(result.Output):
+	if hasFindings && offersRestore && o.IsAnnounced != nil && o.IsAnnounced(result.Output) {
 		applied := later[0]
 		applied.Text += " --apply"
 		return o.pasteAll(ctx, later[0], applied, b)

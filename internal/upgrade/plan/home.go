@@ -3,6 +3,7 @@ package plan
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"fmt"
 	"io/fs"
 	"os"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 	"github.com/nacos-tck/nacos-tck/internal/spring"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 )
 
 // Home is what the directory of a node says.
@@ -23,8 +25,8 @@ type Home struct {
 	// Upgraded is whether the node has run in 2.0 mode before.
 	Upgraded bool
 
-	derby, clustered bool
-	raftTables       int
+	derby, clustered, demandsRaftIdentity bool
+	raftTables                            int
 	// plugins are the libraries below the directory plugins.
 	plugins []string
 	// moreProperties is whether Spring has sources that were not read. They are in unread.
@@ -73,6 +75,7 @@ func ReadHome(dir string) (*Home, error) {
 	home.plugins = slices.Concat(find("plugins/*.jar"), find("plugins/*/*.jar"))
 	home.derby = len(find("data/derby-data")) > 0
 	home.clustered = len(find("conf/cluster.conf"))+len(find("data/protocol/raft/nacos_config")) > 0
+	home.demandsRaftIdentity = len(find("data/"+upgrade.RaftIdentityState)) > 0
 	home.raftTables = len(find("data/protocol/raft/*/log/*.sst"))
 	state, _ := inputfile.Read(filepath.Join(dir, "data", "upgrade.state"), maxProperties) // most nodes have none
 	home.Upgraded = bytes.Contains(state, []byte("upgraded=true"))
@@ -85,4 +88,10 @@ func ReadHome(dir string) (*Home, error) {
 		home.HasRaftLog = lines.Err() == nil
 	}
 	return home, nil
+}
+
+// ContextPath returns the path below which the node has its API.
+func (h *Home) ContextPath() string {
+	u := transition{Deployment: Deployment{Home: h}, variables: map[string]bool{}}
+	return cmp.Or(u.property("nacos.server.contextPath", "server.servlet.context-path").text, "/nacos")
 }

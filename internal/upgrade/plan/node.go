@@ -18,9 +18,10 @@ import (
 // Node is what a running server says. What it does not show stays empty.
 type Node struct {
 	Address, Version string
+	ContextPath      string
 	Members          []Member
 	DoubleWrite      bool
-	// HTTPClients counts the clients with beats or subscriptions over UDP.
+	// HTTPClients counts the clients with beats or subscriptions over UDP. Nacos 1.x does not count them.
 	HTTPClients int
 	// EmptyServices are only read on 1.x.
 	EmptyServices []string
@@ -76,7 +77,7 @@ func readNode(ctx context.Context, t *fixtures.Target, mode string) Node {
 		x := client.Do(ctx, r.HTTPRequest)
 		return x.Status == http.StatusOK && json.Unmarshal([]byte(x.Body), into) == nil
 	}
-	n := Node{Address: t.HTTP, Version: t.Version}
+	n := Node{Address: t.HTTP, Version: t.Version, ContextPath: t.ContextPath}
 	for _, m := range members.List(ctx, t.HTTPOptions()) {
 		n.Members = append(n.Members, memberOf(m))
 	}
@@ -85,7 +86,7 @@ func readNode(ctx context.Context, t *fixtures.Target, mode string) Node {
 	get(&state, api.V1.GetState()) // Nacos 3 does not have it
 	n.mode = cmp.Or(mode, state["startup_mode"], state["standalone_mode"])
 	n.authentication = state["auth_enabled"] == "true"
-	var metrics struct{ ServiceCount, InstanceCount, EphemeralIPPortClientCount int }
+	var metrics struct{ ServiceCount, EphemeralIPPortClientCount int }
 	n.expect("its clients of HTTP v1", get(&metrics, api.V1.GetMetrics().With("onlyStatus", "false")))
 	n.HTTPClients = metrics.EphemeralIPPortClientCount
 	switch line, err := ParseVersion(t.Version); {
@@ -93,7 +94,6 @@ func readNode(ctx context.Context, t *fixtures.Target, mode string) Node {
 		n.expect("its version", false)
 		n.readMode(get, upgrade.ModeOf(ctx, t.HTTPOptions()))
 	case line < 200:
-		n.HTTPClients = metrics.InstanceCount
 		count, complete := n.readServices(get)
 		complete = complete && count >= metrics.ServiceCount // namespaces that were never created are not listed
 		n.expect("all its services", complete)

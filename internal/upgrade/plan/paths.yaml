@@ -63,9 +63,9 @@
   setup: *mysql
   how: after a Raft snapshot, without the old Raft logs
   restarts: true
-  result: All data was kept. But nodes can list a persistent instance without an operator's update, until its service changes.
+  result: All data was kept. But nodes can list a persistent instance without an operator's update, also a disabled one, until upgrade repair.
   recommended: true
-  advice: Follow the runbook. If a comparison shows an old weight or old metadata, update that instance again. Close double write and change the schema first.
+  advice: Follow the runbook. Run upgrade repair after each start of a node. Close double write and change the schema first.
     The table config_info_beta needs the column encrypted_data_key too,
     although the schema file of 2.5 lacks that table; without the column, a server with a beta does not start.
 - from: 2.0.4

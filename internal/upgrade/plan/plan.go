@@ -3,6 +3,7 @@
 package plan
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -23,6 +24,22 @@ type Deployment struct {
 	Data *snapshot.Snapshot
 }
 
+// Addresses returns those of all members, as far as a node lists them, and otherwise those of the nodes.
+func (d Deployment) Addresses() (addresses []string) {
+	if len(d.Nodes[0].Members) > len(d.Nodes) {
+		for _, m := range d.Nodes[0].Members {
+			addresses = append(addresses, m.Address)
+		}
+		return addresses
+	}
+
+	for _, n := range d.Nodes {
+		addresses = append(addresses, n.Address)
+	}
+
+	return addresses
+}
+
 // Plan is the way from one release to another.
 type Plan struct {
 	// Steps has more than one entry if the upgrade needs stops.
@@ -30,6 +47,9 @@ type Plan struct {
 	Findings []Finding
 	// NotExamined is never empty.
 	NotExamined []string
+	Setup       Setup
+	// Move describes the move to a new cluster. It is empty unless the plan leads to a newer release line.
+	Move string
 }
 
 // Step takes all nodes to the next release.
@@ -44,6 +64,8 @@ type Step struct {
 	Before []string `json:"before"`
 	During []string `json:"during"`
 	After  []string `json:"after"`
+	// SQL has the known statements that a MySQL database needs for the step.
+	SQL []string `json:"sql,omitempty"`
 }
 
 // Finding is a problem, which will break this deployment, or a note, which is to be checked by hand.
@@ -52,6 +74,8 @@ type Finding struct {
 	// Step counts from 1. It is 0 for the reason of a stop.
 	Step   int    `json:"step"`
 	Source string `json:"source"`
+	// IsSolvedByRunbook is true if the commands of a runbook solve the finding, or stop before it does harm.
+	IsSolvedByRunbook bool `json:"solvedByRunbook,omitempty"`
 	// Items has all items of a finding of package trial. The evidence has only the first ones. The pointer keeps findings comparable.
 	Items *[]string `json:"items,omitempty"`
 }
@@ -81,13 +105,16 @@ func NewPlan(d Deployment, from, to Release) Plan {
 	}
 	p.addStep(u)
 	p.NotExamined = u.notExamined()
+	p.Setup = u.setup()
+	if from.line() < to.line() {
+		p.Move = moveAdvice
+	}
+
 	return p
 }
 
 // HasProblems reports whether any finding is a problem.
-func (p *Plan) HasProblems() bool {
-	return slices.ContainsFunc(p.Findings, func(f Finding) bool { return f.Level == finding.Problem })
-}
+func (p *Plan) HasProblems() bool { return len(p.Problems()) > 0 }
 
 // transition is the step that is being examined.
 type transition struct {
@@ -100,14 +127,22 @@ type transition struct {
 }
 
 func (p *Plan) addFinding(r rule, u transition, step int) {
-	if f, found := r.examine(u); found {
-		p.Findings = append(p.Findings, Finding{Finding: f, Step: step, Source: r.Source})
+	f, found := r.examine(u)
+	if !found {
+		return
 	}
+
+	// A runbook leaves out the steps for what is not certain, and has no statements for another database than MySQL.
+	isCertain := f.Level == cmp.Or(r.Level, finding.Problem)
+	hasStatements := len(r.SQL) > 0 && len(u.statements()) > 0
+	isSolved := step == 0 || (isCertain && r.Runbook) || hasStatements
+	p.Findings = append(p.Findings, Finding{Finding: f, Step: step, Source: r.Source, IsSolvedByRunbook: isSolved})
 }
 
 func (p *Plan) addStep(u transition) {
 	k := known()
 	s := Step{From: u.from, To: u.to, Rehearsals: []string{}, Before: u.todo(k.Before), During: u.todo(k.During), After: u.todo(k.After)}
+	s.SQL = u.statements()
 	for _, tried := range triedPaths() {
 		if tried.From.line() != u.from.line() || tried.To.line() != u.to.line() {
 			continue

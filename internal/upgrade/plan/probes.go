@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 )
 
@@ -34,6 +35,10 @@ var probes = map[string]probe{
 	"leader reads": leaderReads, "RocksDB tables": rocksDBTables,
 	"upgrade.state": func(u transition, _ []string) (truth, string) {
 		return truthOf(u.Home != nil && u.Home.Upgraded), "data/upgrade.state says upgraded=true"
+	},
+
+	"Raft identity state": func(u transition, _ []string) (truth, string) {
+		return truthOf(u.Home != nil && u.Home.demandsRaftIdentity), "data/" + upgrade.RaftIdentityState + " exists"
 	},
 
 	"missing property": missingProperty, "weak secret": weakSecret, "renamed property": renamedProperty, "old platform": oldPlatform,
@@ -129,13 +134,25 @@ func namingData(u transition, _ []string) (truth, string) {
 	return found, evidence
 }
 
+// httpClients prefers the inventory, which names the clients, to the counters of the nodes.
 func httpClients(u transition, _ []string) (truth, string) {
+	var hosts, unseen []string
+	if u.Data != nil {
+		unseen = u.Data.UnseenClients()
+		for _, h := range u.Data.ClientHosts(snapshot.OverHTTP) {
+			hosts = append(hosts, snapshot.DescribeHost(h))
+		}
+	}
+	if len(hosts) > 0 {
+		return yes, fmt.Sprintf("hosts: %d; %s", len(hosts), ListItems(hosts))
+	}
+
 	for _, n := range u.Nodes {
 		if n.HTTPClients > 0 {
 			return yes, fmt.Sprintf("clients that register or subscribe over HTTP: %d at %s", n.HTTPClients, n.Address)
 		}
 	}
-	return maybe, "none was seen, but those that only read do not show"
+	return maybe, strings.Join(append([]string{"none was seen, but those that only read do not show"}, unseen...), "; ")
 }
 
 func leaderReads(u transition, _ []string) (truth, string) {

@@ -31,6 +31,8 @@ type rule struct {
 	If, Names           []string
 	Via                 Release
 	Level               finding.Level
+	Runbook             bool
+	SQL                 []string
 	Title, Next, Source string
 }
 

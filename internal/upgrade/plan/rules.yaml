@@ -5,6 +5,8 @@
 #   if        conditions (rules.go), all of which must hold
 #   probe     what to look for (probes.go), with the arguments in "names". Without one, the rule always gives a finding.
 #   level     problem by default. It is note whenever a condition or the probe is not certain.
+#   runbook   the commands of a runbook solve the finding, or stop before it does harm
+#   sql       the statements with which a runbook solves it in MySQL
 #   defect    the id of the cause in the catalogue of requirements. A test compares the ranges and the title with its releases.
 #   source    classes and files are those of alibaba/nacos; "measured" is on real servers
 #
@@ -77,6 +79,7 @@ rules:
       the services in service.V1.not.in.V2.
     source: measured on 2.0.4; alibaba/nacos#9185
   - id: double-write
+    runbook: true
     from: {since: 2.0.0, before: 2.1.0}
     to: {since: 2.2.0}
     if: [first step, cluster]
@@ -85,6 +88,7 @@ rules:
     next: &close Set the switch doubleWriteEnabled to false once all nodes are in 2.0 mode. There is no way back to 1.x afterwards.
     source: upgrade manual of 2.0
   - id: double-write
+    runbook: true
     from: {since: 2.1.0, before: 2.2.0}
     to: {since: 2.2.0}
     if: [first step, cluster, support for 1.x]
@@ -125,6 +129,7 @@ rules:
     next: Save them with nacos-tck snapshot before the upgrade, and put them back with snapshot restore afterwards.
     source: measured from 1.4.8 to 2.0.4 and 2.5.1
   - id: upgrade-from-1x
+    runbook: true
     from: {before: 2.0.0}
     to: {since: 2.1.0, before: 2.2.0}
     if: [cluster]
@@ -134,6 +139,7 @@ rules:
     next: Set it to true on every node.
     source: UpgradeJudgement of 2.1.0
   - id: data-warmup
+    runbook: true
     from: {before: 2.0.0}
     to: {since: 2.0.0}
     if: [cluster]
@@ -143,6 +149,7 @@ rules:
     next: Set the property to false for the new nodes; in an image, add -Dnacos.naming.data.warmup=false to JAVA_OPT.
     source: measured from 1.4.8 to 2.0.4 in containers; DistroLoadDataTask waits for data that only 2.x can send
   - id: file-encoding
+    runbook: true
     from: {before: 2.0.0}
     to: {since: 2.0.0, before: 2.2.0}
     if: [cluster]
@@ -176,6 +183,7 @@ rules:
     source: measured from 1.4.8 to 2.0.4
   - &reads
     id: raft-log
+    runbook: true
     defect: raft-read-taken-for-write
     from: {since: 1.4.0, before: 2.0.0}
     to: {since: 2.0.0, before: 2.1.0}
@@ -188,13 +196,14 @@ rules:
   - {<<: *reads, defect: "", from: {since: 1.4.0, before: 1.4.4}, to: {since: 2.1.0, before: 2.2.0}}
   - &raft-format
     id: raft-format
+    runbook: true
     from: &new-rocksdb {since: 1.4.4, before: 2.0.0}
     to: &old-rocksdb {since: 2.0.0, before: 2.2.1}
     if: [cluster]
     probe: RocksDB tables
     title: The new version has an older RocksDB, and cannot read the Raft log of the old one. The upgrade seems to work, but at the next
       restart naming answers 503 on every node ("Unknown Footer version").
-    next: Do as the runbook of a rehearsal does. Run nacos-tck upgrade prepare, and then start the new version on one node after the
+    next: Do as the runbook does. Run nacos-tck upgrade prepare, and then start the new version on one node after the
       other without the folders data/protocol/raft/*/log.
     source: measured from 1.4.8 to 2.0.4; pom.xml has JRaft 1.3.9 since 1.4.4, but at most 1.3.8 from 2.0.0 to 2.2.0.1
   - <<: *raft-format
@@ -203,6 +212,7 @@ rules:
     next: &without-logs For each node in turn, write a Raft snapshot, and start the other version without the folders data/protocol/raft/*/log.
     source: the same releases of JRaft, on the way back
   - id: raft-format
+    runbook: true
     from: *old-rocksdb
     to: &rocksdb8 {since: 2.3.1}
     probe: RocksDB tables
@@ -211,6 +221,7 @@ rules:
     next: *without-logs
     source: measured from 2.0.4 to 2.5.1; pom.xml has JRaft 1.3.14, with RocksDB 8.8, since 2.3.1
   - id: service-settings
+    runbook: true
     from: &with-jraft {since: 1.4.0, before: 2.0.0}
     to: &with-modes {since: 2.0.0, before: 2.2.0}
     if: [cluster]
@@ -220,6 +231,7 @@ rules:
     next: Run nacos-tck upgrade prepare right before you replace the first node.
     source: measured from 1.4.8 to 2.0.4; Service.update of 2.0.4
   - id: ports
+    runbook: true
     new: {since: 2.0.0}
     level: note
     title: Nacos 2 needs two more ports.
@@ -250,6 +262,10 @@ rules:
     title: Nacos 2.1 and later do not start without new columns in an external database.
     next: Add each as varchar(1024) NOT NULL DEFAULT '' before the first node is upgraded.
     source: measured on 2.5.1; nacos-mysql.sql of 2.1.0
+    sql:
+      - ALTER TABLE config_info ADD COLUMN encrypted_data_key varchar(1024) NOT NULL DEFAULT ''
+      - ALTER TABLE config_info_beta ADD COLUMN encrypted_data_key varchar(1024) NOT NULL DEFAULT ''
+      - ALTER TABLE his_config_info ADD COLUMN encrypted_data_key varchar(1024) NOT NULL DEFAULT ''
   - id: database-default
     from: {before: 2.1.0}
     to: {since: 2.1.0}
@@ -267,6 +283,18 @@ rules:
     title: Nacos 2.5 and later do not start without new columns and a new table in an external database.
     next: &add Add them as in the schema file of the new version, before the first node is upgraded.
     source: measured on 2.5.1; mysql-schema.sql of 2.5.0
+    sql:
+      - ALTER TABLE his_config_info ADD COLUMN publish_type varchar(50) DEFAULT 'formal'
+      - ALTER TABLE his_config_info ADD COLUMN gray_name varchar(50) DEFAULT NULL
+      - ALTER TABLE his_config_info ADD COLUMN ext_info longtext DEFAULT NULL
+      - >-
+        CREATE TABLE config_info_gray (id bigint unsigned NOT NULL AUTO_INCREMENT PRIMARY KEY,
+        data_id varchar(255) NOT NULL, group_id varchar(128) NOT NULL, tenant_id varchar(128) DEFAULT '',
+        gray_name varchar(128) NOT NULL, gray_rule text NOT NULL, content longtext NOT NULL, md5 varchar(32),
+        encrypted_data_key varchar(256) NOT NULL DEFAULT '', app_name varchar(128), src_user text, src_ip varchar(100),
+        gmt_create datetime(3) NOT NULL DEFAULT CURRENT_TIMESTAMP(3), gmt_modified datetime(3) NOT NULL DEFAULT CURRENT_TIMESTAMP(3),
+        UNIQUE KEY uk_configinfogray_datagrouptenantgray (data_id, group_id, tenant_id, gray_name),
+        KEY idx_dataid_gmt_modified (data_id, gmt_modified), KEY idx_gmt_modified (gmt_modified)) ENGINE=InnoDB DEFAULT CHARSET=utf8
   - id: database-default
     from: {before: 2.5.0}
     to: {since: 2.5.0}
@@ -466,6 +494,7 @@ rules:
   # Properties
   - &basedir
     id: tomcat-basedir
+    runbook: true
     new: {since: 2.1.1}
     probe: empty property
     names: [server.tomcat.basedir]
@@ -475,6 +504,7 @@ rules:
   - {<<: *basedir, new: {since: 1.4.4, before: 2.0.0}}
   - &secret
     id: token-secret
+    runbook: true
     new: {since: 2.2.2, before: 3.0.0}
     if: [authentication]
     probe: weak secret
@@ -482,7 +512,7 @@ rules:
     title: The new version does not start without a secret for tokens.
     next: Set at least 32 bytes in Base64, the same on every node. Since 2.1.0, nacos.core.auth.default.token.secret.key is ignored.
     source: measured on 2.5.1; JwtTokenManager of 2.2.0.1, 2.2.2 and 3.0.3; alibaba/nacos#10047
-  - {<<: *secret, new: {since: 2.2.0.1, before: 2.2.2}, if: []}
+  - {<<: *secret, new: {since: 2.2.0.1, before: 2.2.2}, if: [], runbook: false}
   - {<<: *secret, new: {since: 3.0.0, before: 3.3.0}, if: [login of clients or console]}
   - <<: *secret
     new: {since: 2.1.0, before: 2.2.0.1}
@@ -505,16 +535,18 @@ rules:
     next: Replace it on every node, apart from the upgrade. Another secret for tokens locks running clients out until they log in again.
     source: the shipped properties and the manuals of Nacos 1.2 to 2.2.0
   - id: overridden-property
+    runbook: true
     new: {since: 3.3.0}
     probe: overridden property
     names: [nacos.core.auth.system.type, nacos.core.auth.caching.enabled, nacos.core.auth.plugin.nacos.token.expire.seconds,
       nacos.core.auth.plugin.nacos.token.cache.enable]
     title: Nacos 3.3 has new names for the settings of authentication. Its shipped file sets them, and they override the old names, so
       LDAP or OIDC turns into built-in accounts, and the lifetime and the cache of tokens get their defaults.
-    next: Give your values to the new names, which begin with nacos.plugin.auth. The runbook of a rehearsal does that.
+    next: Give your values to the new names, which begin with nacos.plugin.auth. The runbook does that.
     source: upgrade manual of 3.3
   - &identity
     id: server-identity
+    runbook: true
     new: {since: 2.2.1, before: 3.0.0}
     if: [cluster, authentication]
     probe: missing property
@@ -535,7 +567,16 @@ rules:
     title: Once all nodes run 3.2.4 or later, Raft demands the server identity for good, and older nodes can no longer join.
     next: Make sure that all nodes have the same identity. Decide on a rollback before you replace the last node.
     source: *raft-identity
+  - id: raft-identity-state
+    runbook: true
+    new: {since: 3.2.4}
+    if: [cluster]
+    probe: Raft identity state
+    title: The node has this file from an earlier attempt. With it, the new version refuses the Raft requests of the old nodes at once.
+    next: Delete the file on every node.
+    source: JRaftAuthUpgradeCoordinator.loadState
   - id: renamed-property
+    runbook: true
     new: {since: 3.0.0}
     probe: property is set
     names: [server.port]
@@ -543,6 +584,7 @@ rules:
     next: Rename it to nacos.server.main.port.
     source: measured on 3.0.3; nacos-console.properties
   - id: renamed-property
+    runbook: true
     new: {since: 3.0.0}
     probe: renamed property
     names: [server.servlet.context-path, nacos.server.contextPath, /nacos]
@@ -550,6 +592,7 @@ rules:
     next: Move the value to the new name, and remove the old one.
     source: nacos-server.properties of 3.0.3
   - id: datasource-platform
+    runbook: true
     new: {since: 3.3.0}
     probe: old platform
     title: Nacos 3.3 ignores spring.datasource.platform. A single server then starts on an empty Derby database.
@@ -581,6 +624,23 @@ rules:
     title: Nacos 3 needs Java 17, and has its console on port 8080.
     next: Install that Java, and open the port or set nacos.console.port.
     source: upgrade manual of 3.0
+  - &start-script
+    id: start-script
+    new: {since: 2.5.2, before: 2.5.3}
+    level: note
+    title: The start script of 2.5.2 opens no packages, so its Tomcat does not start on Java 17.
+    next: Add --add-opens=java.base/java.io=ALL-UNNAMED to JAVA_OPT. The runbook tries a start before it stops a node.
+    source: alibaba/nacos#14030
+  - <<: *start-script
+    new: {since: 2.4.1, before: 2.4.2}
+    title: The start script of 2.4.1 opens no packages, so the server does not start on Java 17.
+    next: Add --add-opens=java.base/java.lang=ALL-UNNAMED to JAVA_OPT. The runbook tries a start before it stops a node.
+    source: alibaba/nacos#12498
+  - <<: *start-script
+    new: {since: 2.0.3, before: 2.0.4}
+    title: The start script of 2.0.3 fails on Java 9 and later.
+    next: Take 2.0.4, or Java 8.
+    source: alibaba/nacos#6730
   - id: closed-routes
     from: {before: 3.0.0}
     to: {since: 3.0.0, before: 3.2.0}
@@ -605,7 +665,7 @@ rules:
 # What to do in each step, after the upgrade manuals and the runs in paths.yaml. These take from, to and if.
 before:
   - next: Back up the database, and conf and data of every node. Save the data with nacos-tck snapshot --contents.
-  - next: Act on the problems and notes of this step, and run this check again.
+  - next: Act on the problems and notes of this step. With --runbook, this check writes the commands for all that it can solve.
 during:
   - if: [no cluster]
     next: Stop the server and start the new version. Clients get no answers meanwhile.
@@ -631,6 +691,9 @@ after:
     to: {since: 2.0.0}
     if: [no cluster]
     next: Create the persistent instances and the settings of services again with nacos-tck snapshot restore.
+  - from: {since: 2.0.0}
+    to: {since: 2.0.0}
+    next: After each start of a node, run nacos-tck upgrade repair, or it can list old weights and disabled instances.
   - next: Compare the data of all nodes with nacos-tck snapshot diff. On each, publish a configuration and register an instance.
   - from: {before: 2.0.0}
     to: {since: 2.0.0, before: 2.2.0}

@@ -30,14 +30,37 @@ func (p *Plan) Text() string {
 		writeItems(&b, "during", s.During...)
 		writeItems(&b, "after", s.After...)
 	}
+	if p.Move != "" {
+		b.WriteString("\n")
+		writeItems(&b, "instead", p.Move)
+	}
 	fmt.Fprintf(&b, "\nWhat changes for clients: nacos-tck list changes %s %s\n", p.Steps[0].From, p.Steps[len(p.Steps)-1].To)
 	b.WriteString("To measure it between two servers: nacos-tck conformance explore --dist NEW.zip --against OLD.zip\n")
 	b.WriteString("\nNot examined\n")
 	writeItems(&b, "       -", p.NotExamined...)
-	if p.HasProblems() {
-		return b.String() + "\nSolve the problems before the upgrade.\n"
+
+	return b.String() + "\n" + p.conclusion() + "\n"
+}
+
+func (p *Plan) conclusion() string {
+	problems := p.Problems()
+	solvable := 0
+	for _, f := range problems {
+		if f.IsSolvedByRunbook && !p.IsDowngrade() {
+			solvable++
+		}
 	}
-	return b.String() + "\nNo problem was found in what was examined. Check the notes and the rest by hand, and rehearse the upgrade.\n"
+
+	switch {
+	case len(problems) == 0:
+		return "No problem was found in what was examined. Check the notes and the rest by hand, and rehearse the upgrade."
+	case solvable == 0:
+		return "Solve the problems before the upgrade."
+	case solvable == len(problems):
+		return "The steps of a runbook solve these problems. Add --runbook DIR to write it; the exit code is then 0."
+	}
+
+	return fmt.Sprintf("The steps of a runbook solve %d of these problems; add --runbook DIR to write it. Solve the others first.", solvable)
 }
 
 // verdict counts the findings, for the reader of the first screen.
@@ -46,11 +69,17 @@ func (p *Plan) verdict() string {
 	for _, f := range p.Findings {
 		counts[f.Level]++
 	}
-	return fmt.Sprintf("Problems: %d. Notes: %d.", counts[finding.Problem], counts[finding.Note])
+
+	verdict := fmt.Sprintf("Problems: %d. Notes: %d.", counts[finding.Problem], counts[finding.Note])
+	if counts[InRunbook] > 0 {
+		verdict += fmt.Sprintf(" Solved by the steps of the runbook: %d.", counts[InRunbook])
+	}
+
+	return verdict
 }
 
 func (p *Plan) writeFindings(b *strings.Builder, step int) {
-	for _, level := range []finding.Level{finding.Problem, finding.Note} {
+	for _, level := range []finding.Level{finding.Problem, InRunbook, finding.Note} {
 		for _, f := range p.Findings {
 			if f.Step == step && f.Level == level {
 				b.WriteString("\n")

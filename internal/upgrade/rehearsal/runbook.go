@@ -3,15 +3,11 @@ package rehearsal
 import (
 	"cmp"
 	"context"
-	"errors"
-	"io"
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
-	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan/trial"
@@ -48,9 +44,10 @@ func (r *Rehearsal) newRunbook(ctx context.Context, nodes []*fixtures.Target, pa
 			continue
 		}
 		to := release.Name(step.Version)
-		hop := runbook.Hop{From: from, To: to, Schema: step.Schema}
-		hop.Findings = findings(ctx, d, from, to)
-		hop.FindingsBack = findingsBack(d, from, to)
+		hop := planHop(ctx, d, from, to)
+		if book.RanOnMySQL || len(step.Schema) > 0 || !book.HasDatabase { // the schemas of the releases outrank the rules
+			hop.Schema = step.Schema
+		}
 		book.Hops = append(book.Hops, hop)
 		book.HasDatabase = book.HasDatabase || len(step.Schema) > 0
 		from = to
@@ -58,41 +55,36 @@ func (r *Rehearsal) newRunbook(ctx context.Context, nodes []*fixtures.Target, pa
 	return book
 }
 
-func parseReleases(from, to string) (older, newer plan.Release, areKnown bool) {
+// planHop has no findings for a version that is not known.
+func planHop(ctx context.Context, d plan.Deployment, from, to string) runbook.Hop {
+	hop := runbook.Hop{From: from, To: to}
 	older, fromErr := plan.ParseRelease(from)
 	newer, toErr := plan.ParseRelease(to)
-	return older, newer, fromErr == nil && toErr == nil
-}
-
-func findings(ctx context.Context, d plan.Deployment, from, to string) []plan.Finding {
-	older, newer, areKnown := parseReleases(from, to)
-	if !areKnown {
-		return nil
+	if fromErr != nil || toErr != nil {
+		return hop
 	}
+
 	p, _ := trial.Plan(ctx, d, older, newer) // an interrupted run writes no runbook to follow
-	return p.Findings
-}
-
-// findingsBack keeps what is known about going back. The other rules are for a version that is new to the deployment.
-func findingsBack(d plan.Deployment, from, to string) []plan.Finding {
-	older, newer, areKnown := parseReleases(from, to)
-	if !areKnown {
-		return nil
+	if len(p.Steps) == 1 {                   // a runbook that skips a stop does not take the steps of the plan
+		p.TakeRunbook()
 	}
-	return slices.DeleteFunc(plan.NewPlan(d, newer, older).Findings, func(f plan.Finding) bool {
-		return f.ID != "downgrade" && f.ID != "raft-identity"
-	})
+
+	hop.Findings = p.Findings
+	hop.FindingsBack = plan.RollbackFindings(d, older, newer)
+	hop.Schema = plan.Statements(d.Home, older, newer)
+
+	return hop
 }
 
 // runbookStatement lists the steps for the report. Without files, it also has the SQL, which would otherwise be lost.
 func runbookStatement(book runbook.Runbook, writesFiles bool) reports.Statement {
 	s := reports.Statement{Topic: reports.TopicRunbook, Kind: reports.StatementNote, Details: book.Outline()}
 	if writesFiles {
-		s.Text = "Runbook: " + reports.RunbookFile + " has these steps with their commands and the way back, and " +
+		s.Text = "Runbook: " + reports.RunbookFile + " has these steps with their rollback, " + runbook.FunctionsFile + " their commands, and " +
 			reports.SchemaFile + " the SQL."
 		return s
 	}
-	s.Text = "Runbook: with --out, the rehearsal writes these steps to a file, with their commands and the way back."
+	s.Text = "Runbook: with --out, the rehearsal writes these steps to a file, with their commands and the rollback."
 	for _, hop := range book.Hops {
 		for _, statement := range hop.Schema {
 			s.Details = append(s.Details, "SQL for "+cmp.Or(hop.To, "the next version")+": "+statement+";")
@@ -110,11 +102,6 @@ func (r *Rehearsal) SaveRunbook(dir string, run *reports.Run) error {
 	if run.Exit != reports.ExitExpected {
 		result += " Do not take these steps before you have read " + reports.HTMLFile + ", and know how to deal with what it says."
 	}
-	write := func(name, text string) error {
-		return atomicfile.Write(filepath.Join(dir, name), 0o644, func(w io.Writer) error {
-			_, err := io.WriteString(w, text)
-			return err
-		})
-	}
-	return errors.Join(write(reports.RunbookFile, r.runbook.Markdown(result)), write(reports.SchemaFile, r.runbook.SQL()))
+
+	return r.runbook.Save(dir, result)
 }

@@ -38,7 +38,9 @@ type cluster struct {
 
 const (
 	awkwardFolder = "Nacos (prod) [a+b]*"
-	ownSecrets    = "nacos.core.auth.default.token.secret.key = own-secret\r\nnacos.core.auth.plugin.nacos.token.secret.key=own-secret\n" +
+	ownSecret     = "own-secret-0123456789-0123456789-0123456789"
+	ownSecrets    = "nacos.core.auth.default.token.secret.key = " + ownSecret + "\r\n" +
+		"nacos.core.auth.plugin.nacos.token.secret.key=" + ownSecret + "\n" +
 		"nacos.core.auth.server.identity.key=own-key\nnacos.core.auth.server.identity.value=own-value\n"
 )
 
@@ -76,7 +78,9 @@ func newCluster(t *testing.T, shell string, s setup, versions ...string) *cluste
 	for i, to := range versions[1:] {
 		book.Hops = append(book.Hops, runbook.Hop{From: versions[i], To: to, Schema: []string{fmt.Sprintf("ALTER TABLE `a` ADD `b%d` int", i)}})
 	}
-	c.write(c.work("schema.sql"), book.SQL())
+	c.Expect(os.MkdirAll(c.work(""), 0o755)).To(Succeed())
+	c.Expect(book.Save(c.work(""), "passed")).To(Succeed())
+	c.write(c.commands(), "")
 	c.write(c.database(), "a row\n")
 
 	options := operator.Options{Shell: testenv.Program(t, shell), Environment: c.environment(), Log: logOnFailure(t)}
@@ -145,6 +149,7 @@ func (c *cluster) environment() []string {
 }
 
 func (c *cluster) database() string        { return filepath.Join(c.dir, "database") }
+func (c *cluster) commands() string        { return filepath.Join(c.dir, "logs", "commands") }
 func (c *cluster) work(name string) string { return filepath.Join(c.dir, "work folder", name) }
 
 // link returns the plain path to the folder of a node. file returns the real path of a file in that folder.
@@ -190,7 +195,7 @@ func (c *cluster) unpack(node int, version string) {
 	shipped := "nacos.core.auth.server.identity.key=serverIdentity\nnacos.core.auth.server.identity.value=security\n" +
 		"nacos.plugin.auth.type=nacos\nnacos.plugin.auth.nacos.token.secret.key="
 	for name, text := range map[string]string{
-		"version": reported, "target/nacos-server.jar": "PK\x00BOOT-INF/lib/nacos-config-" + reported + ".jarPK\x00",
+		"bin/version": reported, "target/nacos-server.jar": "PK\x00BOOT-INF/lib/nacos-config-" + reported + ".jarPK\x00",
 		"bin/startup.sh": c.read("testdata/startup.sh"), "conf/application.properties": shipped,
 	} {
 		c.write(c.file(node, version, name), text)
@@ -210,10 +215,13 @@ func (c *cluster) set(node int, values operator.Variables) {
 	c.Expect(c.Set(c.ctx, node, values)).To(Succeed())
 }
 
+// command returns a block that calls one of the functions behind the blocks of the runbook.
+func command(text string) operator.Block { return operator.Block{Text: text} }
+
 // enter runs a command that is no block of the runbook.
-func (c *cluster) enter(node int, command string) {
+func (c *cluster) enter(node int, text string) {
 	c.t.Helper()
-	c.paste(node, operator.Block{Text: command})
+	c.paste(node, command(text))
 }
 
 func (c *cluster) paste(node int, b operator.Block) {

@@ -3,7 +3,6 @@ package runbook_test
 import (
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -12,6 +11,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/test/operator"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/runbook"
 )
 
@@ -21,30 +21,32 @@ func TestAClusterGoesForwardAndBothWaysBack(t *testing.T) {
 		s = clusterOfOne
 	}
 	c := newCluster(t, "dash", s, "1.4.8", "2.0.4")
-	replacement, rest := c.Blocks.Forward(1).Before("Wait until")
-	preparation, replacement := replacement.Before("Prepare Raft")
+	replacement, rest := c.Blocks.Forward(1).Before("Check the result")
+	preparation, replacement := replacement.Before("Replace")
 	c.follow(preparation)
 	c.write(c.dir+"/not ready", "")
-	c.refuses(0, replacement[0], "not prepared")
-	c.refuses(0, replacement[1], "1-raft has not been verified")
+	c.stops(0, replacement[0], "not prepared")
+	c.Expect(c.history(0, "1.4.8")).To(Equal("start 1.4.8"))
 	os.Remove(c.dir + "/not ready")
 
-	// A later Raft snapshot would hide the writes of the preparation from the new version.
+	// Only the first node prepares the cluster. A later Raft snapshot would hide those writes from the new version.
 	c.follow(replacement)
+	c.Expect(c.read(c.commands())).To(Equal("prepare\n"))
 	c.Expect(c.file(0, "2.0.4", raftSnapshot)).NotTo(BeAnExistingFile())
 	c.Expect(c.read(c.file(0, "1.4.8", raftLogFile))).To(Equal("1.4.8"))
 
-	// The mode of 1.x and a loss keep double write on, and the way back open.
-	check, closing := rest.In("Check the result")[0], rest.In("Close double write")[0]
+	// The mode of 1.x and a loss keep double write on, and the rollback open.
+	check, restart := rest.In("Check the result")[0], rest.In("Restart")[0]
 	c.write(c.dir+"/in 1.x mode", "")
+	c.set(0, operator.Variables{"WAIT": "0"})
 	c.refuses(0, check, "has not left the mode of 1.x")
+	c.set(0, operator.Variables{"WAIT": "60"})
 	os.Remove(c.dir + "/in 1.x mode")
 	c.follow(operator.Blocks{check})
 	c.Expect(c.Watched).To(ConsistOf(HaveField("Exit", 0)))
-	c.refuses(0, rest.In("Restart")[0], "double write is closed")
 	c.write(c.database(), "a later row\n")
 	c.stops(0, check, "To accept the differences, enter: verified 1-compared")
-	c.refuses(0, closing, "1-compared has not been verified")
+	c.refuses(0, restart, "1-compared has not been verified")
 	c.write(c.database(), "a row\na later row\n")
 
 	// The first way back keeps what has happened since the upgrade.
@@ -65,11 +67,12 @@ func TestAClusterTakesTwoStepsAndOneBack(t *testing.T) {
 	c := newCluster(t, "bash", clusterOfOne, "1.4.8", "2.0.4", "2.5.1")
 	c.follow(c.Blocks.Forward(1))
 	c.refuses(0, c.Blocks.BackWithCurrentData(1)[0], "Double write is closed")
-	c.refuses(0, c.Blocks.Forward(2).In("Carry over")[0], "Set OLD and NEW for this step")
+	c.refuses(0, c.Blocks.Forward(2).In("Replace")[0], "Set OLD and NEW for this step")
 
 	c.beginStep(2)
 	replacement, _ := c.Blocks.Forward(2).Before("Restart")
 	c.follow(replacement)
+	c.Expect(strings.Count(c.read(c.commands()), "repair ")).To(Equal(2), "after the restart of 2.0.4, and the start of 2.5.1")
 	c.follow(c.Blocks.BackWithCurrentData(2))
 	c.Expect(c.read(c.file(0, "2.0.4", raftSnapshot))).To(Equal("2.5.1"))
 	c.Expect(c.history(0, "2.0.4")).To(Equal(
@@ -77,11 +80,11 @@ func TestAClusterTakesTwoStepsAndOneBack(t *testing.T) {
 
 	// Another attempt needs a new folder and new backups.
 	c.refuses(0, replacement.In("Replace")[0], "unpack the release to an empty folder")
-	c.refuses(0, replacement.In("Replace")[1], "may-be-replaced has not been verified")
+	c.refuses(0, command("start_new_2"), "may-be-replaced has not been verified")
 	c.Expect(c.PrepareRetry(c.ctx, 2)).To(Succeed())
 	c.beginStep(2)
 	c.refuses(0, replacement.In("Replace")[0], "2-snapshot has not been verified")
-	c.follow(replacement.In("Back up"))
+	c.follow(replacement.In("back up"))
 }
 
 func TestTheLoginAndItsSettingsReach33(t *testing.T) {
@@ -89,11 +92,12 @@ func TestTheLoginAndItsSettingsReach33(t *testing.T) {
 	c := newCluster(t, "bash", withLogin, "2.0.4", "3.3.0")
 	c.write(c.file(0, "2.0.4", "conf/application.properties"), c.read(c.file(0, "2.0.4", "conf/application.properties"))+
 		"\nnacos.core.auth.default.token.expire.seconds: 60\nnacos.core.auth.caching.enabled=false\nspring.datasource.platform=mysql")
-	c.follow(c.Blocks.Forward(1).In("Close double write|Back up|Change the database|Carry over"))
+	c.follow(c.Blocks.Forward(1).In("back up"))
+	c.enter(0, "prepare_node_1")
 
 	carried := properties.MustLoadFile(c.file(0, "3.3.0", "conf/application.properties"), properties.ISO_8859_1).Map()
 	for name, value := range map[string]string{
-		"nacos.plugin.auth.type": "ldap", "nacos.plugin.auth.nacos.token.secret.key": "own-secret",
+		"nacos.plugin.auth.type": "ldap", "nacos.plugin.auth.nacos.token.secret.key": ownSecret,
 		"nacos.plugin.auth.nacos.token.expire.seconds": "60", "nacos.plugin.auth.nacos.caching.enabled": "false",
 		"nacos.plugin.datasource-dialect.type": "mysql", "nacos.core.auth.server.identity.value": "own-value",
 	} {
@@ -108,6 +112,12 @@ func TestTheLoginAndItsSettingsReach33(t *testing.T) {
 	c.refuses(0, replace[0], "check ADMIN")
 	c.set(0, operator.Variables{"NACOS_TCK_PASSWORD": password})
 	c.follow(replace)
+
+	// The nodes of 3.3 refuse older nodes, and their file for that must not reach the next attempt.
+	c.write(c.file(0, "3.3.0", "data/"+upgrade.RaftIdentityState), "true")
+	c.Expect(c.Blocks.BackWithCurrentData(1)[1].Where).To(Equal(runbook.AfterAllNodes))
+	c.follow(c.Blocks.BackWithCurrentData(1))
+	c.Expect(c.file(0, "2.0.4", "data/"+upgrade.RaftIdentityState)).NotTo(BeAnExistingFile())
 }
 
 func TestBlocksThatArePastedTwiceDoNoDamage(t *testing.T) {
@@ -119,7 +129,7 @@ func TestBlocksThatArePastedTwiceDoNoDamage(t *testing.T) {
 				continue
 			}
 			c.follow(operator.Blocks{b})
-			if strings.Contains(b.Text, "start_node") { // a node writes files while it starts
+			if strings.Contains(b.Text, "start_restored") { // a node writes files while it starts
 				c.enter(0, `wait_for is_ready "$URL"`)
 			}
 
@@ -139,11 +149,10 @@ func TestBlocksThatArePastedTwiceDoNoDamage(t *testing.T) {
 
 func TestBlocksOutOfOrderOrWithoutVariablesChangeNothing(t *testing.T) {
 	c := newCluster(t, "dash", clusterOfOne, "1.4.8", "2.0.4", "2.5.1")
-	firstBlocks := operator.Blocks{c.Blocks.Forward(1).In("Back up")[0], c.Blocks.Forward(1).In("Carry over")[0]}
-	for _, b := range c.Blocks.In(`^\d|^The way back`) {
-		isFirst := slices.Contains(firstBlocks, b)
-		onlyReads := b.Where == runbook.SecondShell || b.Where == runbook.AfterLoss || strings.Contains(b.Text, "upgrade check")
-		if !isFirst && !onlyReads {
+	firstBlocks := operator.Blocks{c.Blocks.Forward(1).In("back up")[0], c.Blocks.Forward(1).In("Replace")[0]}
+	for _, b := range c.Blocks.In(`^\d|^Rollback`) {
+		onlyReads := b.Where == runbook.SecondShell || b.Where == runbook.AfterLoss
+		if b != firstBlocks[0] && !onlyReads {
 			c.refuses(0, b, "")
 		}
 	}
@@ -171,9 +180,21 @@ func TestBlocksOutOfOrderOrWithoutVariablesChangeNothing(t *testing.T) {
 func TestNothingFollowsABadBackup(t *testing.T) {
 	c := newCluster(t, "dash", singleServer, "2.0.4", "2.5.1")
 	forward := c.Blocks.Forward(1)
-	snapshot, dump, schema := forward.In("Back up")[0], forward.In("Back up")[1], forward.In("Change the database")[0]
-	c.follow(forward.In("Carry over"))
-	c.paste(0, snapshot)
+	backUp := forward.In("back up")[0]
+	dump, schema := backUp, command("change_tables_1")
+
+	c.write(c.dir+"/has problems", "")
+	c.refuses(0, backUp, "To accept them, enter: verified 1-plan")
+	c.enter(0, "verified 1-plan")
+
+	// Some releases cannot show their betas.
+	c.set(0, operator.Variables{"SNAPSHOT_EXIT": "2"})
+	c.refuses(0, backUp, "enter UNREAD=accept")
+	c.set(0, operator.Variables{"SNAPSHOT_EXIT": "69", "UNREAD": "accept"})
+	c.stops(0, backUp, "The snapshot has failed")
+	c.set(0, operator.Variables{"SNAPSHOT_EXIT": "2"})
+	c.enter(0, "snapshot_1")
+
 	for failure, message := range map[string]string{"empty": "no complete dump", "cut off": "no complete dump", "no tables": "lacks the table"} {
 		c.set(0, operator.Variables{"DUMP": failure})
 		c.refuses(0, dump, message)
@@ -182,8 +203,8 @@ func TestNothingFollowsABadBackup(t *testing.T) {
 	c.refuses(0, forward.In("Replace")[0], "1-dump has not been verified")
 
 	c.set(0, operator.Variables{"DUMP": "", "SQL_ERROR": "ERROR 1142 (42000) at line 1: ALTER command denied"})
-	c.paste(0, dump)
-	c.refuses(0, schema, "ALTER command denied")
+	c.stops(0, backUp, "ALTER command denied")
+	c.refuses(0, backUp, "ALTER command denied")
 	c.refuses(0, forward.In("Replace")[0], "1-schema has not been verified")
 
 	// No node is stopped for a dump that cannot be loaded.
@@ -197,31 +218,55 @@ func TestNothingFollowsABadBackup(t *testing.T) {
 
 func TestPublishedSecretsAreRefused(t *testing.T) {
 	c := newCluster(t, "bash", withLogin, "1.4.8", "2.0.4")
-	carryOver := c.Blocks.Forward(1).In("Carry over")
-	c.paste(0, carryOver[0])
+	prepare := command("prepare_node_1")
+	c.enter(0, "carry_over_1")
 	conf := c.file(0, "2.0.4", "conf/application.properties")
 	carried := c.read(conf)
 	for line, message := range map[string]string{
 		"nacos.core.auth.default.token.secret.key=":                                             "has no value",
+		"nacos.core.auth.default.token.secret.key=short":                                        "fewer than 32 bytes",
 		"nacos.core.auth.default.token.secret.key=SecretKey01234567890123456789012345678901234": "has a published value",
 		"nacos.core.auth.default.token.secret.key=VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg=": "has a published value",
 		"nacos.core.auth.server.identity.value = security\r":                                    "has a published value",
 	} {
 		c.write(conf, carried+line+"\n")
-		c.refuses(0, carryOver[1], message)
+		c.refuses(0, prepare, message)
 	}
 
 	c.write(conf, carried+"nacos.core.auth.server.identity.value=security\n")
 	c.set(0, operator.Variables{"PUBLISHED_SECRETS": "keep"})
-	c.Expect(c.Paste(c.ctx, 0, carryOver[1])).To(HaveField("Output", And(ContainSubstring("WARNING"), Not(ContainSubstring("own-secret")))))
+	c.Expect(c.Paste(c.ctx, 0, prepare)).To(HaveField("Output", And(ContainSubstring("WARNING"), Not(ContainSubstring("own-secret")))))
 }
 
-// prepared returns a cluster in which the first node is about to be replaced, and the two blocks for that.
+// prepared returns a cluster in which the first node is about to be replaced, and the two halves of the command for that.
 func prepared(t *testing.T, shell string, s setup) (c *cluster, stop, start operator.Block) {
 	c = newCluster(t, shell, s, "2.4.3", "2.5.1")
-	preparation, rest := c.Blocks.Forward(1).Before("Start watching")
-	c.follow(preparation)
-	return c, rest.In("Replace")[0], rest.In("Replace")[1]
+	c.follow(c.Blocks.Forward(1).In("back up"))
+	c.enter(0, "prepare_node_1")
+
+	return c, command("stop_old_1"), command("start_new_1")
+}
+
+func TestNoNodeIsStoppedBeforeItsSuccessorHasStarted(t *testing.T) {
+	c, _, _ := prepared(t, "dash", singleServer)
+	replace := c.Blocks.Forward(1).In("Replace")[0]
+	const option = "--add-opens=java.base/java.io=ALL-UNNAMED"
+	c.write(c.file(0, "2.5.1", "bin/needs"), option)
+	c.write(c.dir+"/tmp/other", "")
+	c.set(0, operator.Variables{"TMPDIR": c.dir + "/tmp", "CUSTOM_NACOS_MEMORY": "-Xmx4096m"})
+	c.refuses(0, replace, "a heap of 2048 MB, and would get 4096 MB")
+
+	c.set(0, operator.Variables{"NEW_HEAP": "4096", "WAIT": "1"})
+	c.refuses(0, replace, "A trial of Nacos 2.5.1 has not started")
+
+	c.write(c.dir+"/no gRPC", "")
+	c.set(0, operator.Variables{"JAVA_OPT": option + " -Ddb.url.0=production", "SPRING_DATASOURCE_URL": "production", "WAIT": "60"})
+	c.stops(0, replace, "may list old weights")
+	c.Expect(os.ReadDir(c.dir + "/tmp")).To(HaveLen(1))
+
+	os.Remove(c.dir + "/no gRPC")
+	c.Expect(c.Paste(c.ctx, 0, replace)).To(HaveField("Output", MatchRegexp(`could see them for less than \d+ s`)))
+	c.Expect(c.history(0, "2.5.1")).To(Equal("start 2.4.3, stop 2.4.3, start 2.5.1"))
 }
 
 func TestNoNodeIsStoppedInDoubt(t *testing.T) {
@@ -263,7 +308,7 @@ func TestNoNodeIsStoppedInDoubt(t *testing.T) {
 func TestTheDataOfARunningNodeIsNotCopied(t *testing.T) {
 	c, stop, start := prepared(t, "dash", singleServer)
 	c.write(c.file(0, "2.4.3", "hangs"), "yes")
-	c.set(0, operator.Variables{"WAIT": "0"})
+	c.set(0, operator.Variables{"WAIT": "0", "TRIAL": "skip"})
 	c.stops(0, stop, "The node still runs")
 	c.refuses(0, start, "The node still runs")
 

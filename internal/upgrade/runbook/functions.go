@@ -10,7 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
-// functionFiles has the shell functions that the blocks of a runbook call.
+// functionFiles has the shell functions that all runbooks share.
 //
 // A function is safe by itself, because operators also paste parts of blocks. It reports a failure with "fail", which exits, so its
 // body must be a subshell. It does not rely on "set -e", which a shell ignores in a chain of commands. It has no tab, and no "!"
@@ -25,6 +25,20 @@ var (
 	comment    = regexp.MustCompile(`(?m)^#.*`)
 	word       = regexp.MustCompile(`\w+`)
 )
+
+// Functions returns the content of FunctionsFile: the functions of the steps, and then the shared functions that they call.
+func (r Runbook) Functions() string {
+	var ofSteps, blocks []string
+	for _, h := range r.hops() {
+		for _, s := range append(h.steps(), h.rollbacks()...) {
+			ofSteps = append(ofSteps, s.functions...)
+			blocks = append(blocks, s.commands...)
+		}
+	}
+
+	return "# The commands of runbook.md. Reading this file with . runs none of them.\n\n" + strings.Join(ofSteps, "\n") + "\n" +
+		functionsFor(strings.Join(append(blocks, ofSteps...), "\n"))
+}
 
 // functionsFor returns the definitions of the functions that some commands call, directly or through other functions.
 func functionsFor(commands string) string {

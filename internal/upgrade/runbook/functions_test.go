@@ -15,15 +15,15 @@ func TestTheFunctionsSuitAnInteractiveShell(t *testing.T) {
 
 	// These run in the shell of their caller, so no block may call them.
 	inShellOfCaller := regexp.MustCompile(`(?m)^(\w+)\(\) \{`).FindAllStringSubmatch(library(), -1)
-	g.Expect(inShellOfCaller).To(ConsistOf(ContainElement("fail"), ContainElement("enter_work"), ContainElement("connect_to")))
+	g.Expect(inShellOfCaller).To(ConsistOf(ContainElement("fail"), ContainElement("enter_work"), ContainElement("connect_to"), ContainElement("use_java")))
 	book := Runbook{
 		Deployment: Deployment{IsCluster: true, HasDatabase: true},
 		Hops:       []Hop{{From: "1.4.8", To: "2.1.2", Schema: []string{"ALTER"}}, {From: "2.1.2", To: "3.3.0"}},
 	}
-	introduction, blocks, _ := strings.Cut(book.Markdown("passed"), "</details>")
-	g.Expect(blocks).NotTo(MatchRegexp(`(?m)(^|&& )(fail|enter_work|connect_to|exit)\b`))
+	steps, shared, _ := strings.Cut(book.Functions(), "# Ends the function that calls it.")
+	g.Expect(steps + book.Markdown("passed")).NotTo(MatchRegexp(`(?m)(^ *|&& )(fail|enter_work|connect_to|use_java|exit)\b`))
 
 	for _, found := range definition.FindAllStringSubmatch(library(), -1) {
-		g.Expect(strings.Contains(introduction, found[0])).To(BeTrue(), "no runbook calls %s", found[1])
+		g.Expect(strings.Contains(shared, "\n"+found[1]+"() ")).To(BeTrue(), "no runbook calls %s", found[1])
 	}
 }

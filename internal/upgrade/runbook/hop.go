@@ -68,10 +68,11 @@ func (h hop) crosses(version string) bool {
 	return h.From != "" && release.Compare(h.From, version) < 0 && release.Compare(h.To, version) >= 0
 }
 
+// leaves1x reports whether new nodes join nodes of 1.x.
+func (h hop) leaves1x() bool { return h.IsCluster && h.crosses("2.0.0") }
+
 // changesMode reports whether the nodes start in the mode of 1.x, with double write.
-func (h hop) changesMode() bool {
-	return h.IsCluster && h.crosses("2.0.0") && !upgrade.LacksDoubleWrite(h.To)
-}
+func (h hop) changesMode() bool { return h.leaves1x() && !upgrade.LacksDoubleWrite(h.To) }
 
 // needsPreparation reports whether the cluster would lose the settings of its services without "upgrade prepare".
 func (h hop) needsPreparation() bool { return h.IsCluster && prepare.IsNeeded(h.From, h.To) }
@@ -80,6 +81,11 @@ func (h hop) needsPreparation() bool { return h.IsCluster && prepare.IsNeeded(h.
 func (h hop) dropsDoubleWrite() bool {
 	return h.IsCluster && h.crosses("2.2.0") && !release.Is1x(h.From)
 }
+
+func (h hop) mustCloseDoubleWrite() bool { return h.dropsDoubleWrite() && !h.hasClosedDoubleWrite }
+
+// function returns the name of a shell function for this hop.
+func (h hop) function(name string) string { return fmt.Sprintf("%s_%d", name, h.number) }
 
 // name returns the name under which a verified step of this hop is recorded.
 func (h hop) name(step string) string { return fmt.Sprintf("%d-%s", h.number, step) }

@@ -3,29 +3,24 @@ package runbook
 import (
 	"cmp"
 	"net"
-	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
-// introduction explains the blocks, and defines the variables and the functions that the blocks of the body use.
-func (r Runbook) introduction(body []string) *step {
+// introduction explains the blocks, and defines the variables that they use.
+func (r Runbook) introduction() *step {
 	s := newStep("")
-	s.say("Paste the blocks into sh or bash on Linux, in their order. The first line of a block says where: on each node, or once, on a " +
-		"machine with nacos-tck and, for a database, the clients of MySQL. With containers or a service manager, do the same things " +
-		"with their commands.")
-	s.say("A block ends at its first failure, with a line `STOP:` that says what to do. Your shell stays open, and the blocks that depend " +
-		"on it refuse to run. When you have removed the cause, paste the same block again.")
+	s.say("Copy this folder and `nacos-tck` to each node. Paste the blocks into sh or bash on Linux, in their order. The first line of a "+
+		"block says where: on each node, or once, on a machine that has the clients of MySQL if you use a database. `%s` has "+
+		"what each command does. With containers or a service manager, do the same things with their commands.", FunctionsFile)
+	s.say("A command ends at its first failure, with a line `STOP:` that says what to do. Your shell stays open, and the commands that " +
+		"depend on it refuse to run. When you have removed the cause, paste the same block again; it goes on where it has stopped.")
 
-	s.say("Set these variables to your values. Also export the `JAVA_HOME` and the `JAVA_OPT` with which you start Nacos.")
-	s.code("sh", r.variables())
+	s.say("Go to this folder, and set these variables to your values. Also export the `JAVA_HOME`, `JAVA_OPT`, `JAVA_OPT_EXT` and " +
+		"`CUSTOM_NACOS_MEMORY` with which you start Nacos.")
 
-	commands := slices.DeleteFunc(slices.Clone(body), func(block string) bool { return !strings.HasPrefix(block, "```sh\n") })
-	s.say("Then define the functions that the blocks call. This block runs none of them.")
-	s.say("<details><summary>The functions</summary>")
-	s.code("sh", []string{EachShell, "{", functionsFor(strings.Join(commands, "\n")) + "}"})
-	return s.say("</details>")
+	return s.code("sh", append(r.variables(), `. "$WORK/`+FunctionsFile+`"`))
 }
 
 func (r Runbook) variables() []string {
@@ -51,7 +46,7 @@ func (r Runbook) variables() []string {
 		"OLD=/opt/nacos-old  # its folder",
 		"NEW=/opt/nacos-new  # the unpacked release of the step; in the next step, this is OLD",
 		r.startOptions(),
-		`WORK="$PWD"  # the folder of schema.sql, which gets the backups and the record of verified steps`,
+		`WORK="$PWD"  # this folder, which gets the backups and the record of verified steps`,
 		"WAIT=300  # the limit of each wait, in seconds",
 	}
 	if r.HasDatabase {

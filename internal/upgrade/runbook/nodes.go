@@ -1,64 +1,108 @@
 package runbook
 
-import "github.com/nacos-tck/nacos-tck/internal/upgrade"
+import (
+	"strings"
 
-const oneByOne = "Paste both blocks on one node, and only then go on to the next node."
+	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
+)
 
-// raftLogs returns the argument with which a copy of the data leaves out the Raft logs, if the receiving release cannot read them.
-func (h hop) raftLogs(writer, reader string) string {
-	isUnreadable := upgrade.HasRaftLog(writer, h.IsCluster) && upgrade.CannotReadRaftLog(writer, reader)
-	return when(isUnreadable, " "+shellWord(upgrade.RaftLogs))
+const oneByOne = "Go on to the next node only when the command has passed."
+
+// leavesRaftLogs reports whether the receiving release cannot read the Raft logs of the other.
+func (h hop) leavesRaftLogs(writer, reader string) bool {
+	return upgrade.HasRaftLog(writer, h.IsCluster) && upgrade.CannotReadRaftLog(writer, reader)
 }
 
-func (h hop) changesAfterRaftSnapshot() string {
-	if h.IsCluster {
-		return "The latest changes come from the other nodes."
-	}
-	return "Stop all writes of persistent instances and services first: a change in the seconds before the server stops would be lost."
+// leftOut returns the argument with which a copy of the data leaves out the files that would harm the receiving release.
+func (h hop) leftOut(writer, reader string) string {
+	patterns := nonEmpty(
+		when(h.leavesRaftLogs(writer, reader), upgrade.RaftLogs),
+		when(upgrade.DemandsRaftIdentity(writer) != upgrade.DemandsRaftIdentity(reader), upgrade.RaftIdentityState))
+
+	return when(len(patterns) > 0, " "+shellWord(strings.Join(patterns, " ")))
 }
 
 func (h hop) replace() *step {
 	s := newStep("Replace the server")
 	if h.IsCluster {
-		s = newStep("Replace one node after the other").say(oneByOne)
-	} else {
-		s.say("Clients get no answers meanwhile.")
+		s = newStep("Replace one node after the other")
 	}
 
-	leftOut := h.raftLogs(h.From, h.To)
-	if leftOut != "" {
-		s.say("The new version would fail on the Raft logs of the old one, perhaps only at a later start. "+
-			"So the new node gets its data with the Raft snapshots and without the logs. %s", h.changesAfterRaftSnapshot())
-	}
+	s.say("Unpack the new release to `$NEW`. Carry over your changes of `bin/startup.sh`, and put releases of your plugins that fit " +
+		"the new version into `$NEW/plugins`. The command appends your old properties to the shipped ones, so yours decide.")
+	prepare := h.prepareNode(s)
+	s.say("The command checks all that it can, compares the sizes of the heap, and tries the new version as a single server in a "+
+		"temporary folder. Only then does it stop the node, and start the new version on a copy of the data. %s", h.describeReplacement())
 
-	s.say("The first block checks all that it can, and then stops the node:")
-	s.run(EachNode,
-		h.checkFolders(),
-		h.requireBackups(when(len(h.Schema) > 0, h.name("schema")), when(h.needsPreparation(), h.name("raft"))),
-		"require_on_node "+h.name("prepared"),
+	check := s.define(h.function("check_node"),
 		`is_unused && has_room "$OLD" "$NEW"`,
-		checkPrograms(h.To)+` && can_start "$OLD" && can_start "$NEW"`,
+		checkPrograms(h.To)+` && has_tck && can_start "$OLD" && can_start "$NEW"`,
 		`is_node_at_url "$OLD" && runs_version `+h.oldVersion+` "$URL"`,
 		h.checkHealth(),
-		when(h.dropsDoubleWrite(), "at_all_nodes double_write_is_closed"),
+		when(h.dropsDoubleWrite(), "at_all_nodes double_write_is_closed"))
+
+	// The trial takes a minute, so the checks come before it and after it. A Raft snapshot would hide the writes of the preparation.
+	stop := s.define(h.function("stop_old"),
+		h.requireBackups(when(len(h.Schema) > 0, h.name("schema"))),
+		prepare,
+		check,
+		"check_heap",
 		"adopt_user",
-		when(leftOut != "" && !h.needsPreparation(), "write_raft_snapshot"), // after the preparation, it would hide the new writes
+		"try_start "+h.newVersion+" "+portProperty(h.To),
+		check,
+		when(h.needsPreparation(), "prepare_cluster "+h.newVersion),
+		when(h.leavesRaftLogs(h.From, h.To) && !h.needsPreparation(), "write_raft_snapshot"),
+		"remember_java",
 		"verified_on_node may-be-replaced",
 		`stop_node "$OLD"`)
-
-	s.say("The second block starts the new version on a copy of the data:")
-	return s.run(EachNode,
-		h.checkFolders(),
+	start := s.define(h.function("start_new"),
 		"require_on_node may-be-replaced",
-		"copy_data"+leftOut,
+		"copy_data"+h.leftOut(h.From, h.To),
 		h.startNew(),
-		`await_node "$NEW" `+h.newVersion,
-		when(h.IsCluster, "wait_for "+h.checkHealth()),
-		"verified_on_node replaced")
+		"verified_on_node replaced",
+		when(!h.leaves1x(), repairNode(h.To, `"$NEW"`))) // in the mode of 1.x, a gRPC client would keep other nodes from changing theirs
+
+	return s.run(EachNode, s.define(h.function("upgrade_node"), h.checkFolders(), unless("was_stopped", stop), start))
 }
 
+func (h hop) describeReplacement() string {
+	const (
+		preparation = "Right before the first node, it writes the settings of your services again with their present values, because " +
+			"the new version converts only recent writes."
+		withoutLogs = "The copy has the Raft snapshots and not the Raft logs, on which the new version would fail, perhaps only at a later start."
+		freeze      = "Stop all writes of persistent instances and services first: a change in the seconds before the stop would be lost."
+	)
+
+	leavesLogs := h.leavesRaftLogs(h.From, h.To)
+
+	return strings.Join(nonEmpty(
+		when(leavesLogs, withoutLogs),
+		when(leavesLogs && !h.IsCluster, freeze),
+		when(h.needsPreparation(), preparation),
+		when(h.IsCluster, oneByOne),
+		when(!h.IsCluster, "Clients get no answers meanwhile.")), " ")
+}
+
+func portProperty(version string) string {
+	if release.Compare(version, "3.0.0") >= 0 {
+		return "nacos.server.main.port"
+	}
+
+	return "server.port"
+}
+
+// startNew returns the commands that start the new version, and wait for all nodes.
 func (h hop) startNew() string {
-	return `start_node "$NEW"` + when(h.IsCluster && h.crosses("2.0.0"), " "+shellWord(upgrade.OptionsToLeave1x))
+	return chain(
+		`start_node "$NEW"`+when(h.leaves1x(), " "+shellWord(upgrade.OptionsToLeave1x)),
+		`await_node "$NEW" `+h.newVersion,
+		when(h.IsCluster, "wait_for "+h.checkHealth()))
+}
+
+// repairNode returns the command that follows each start of a version in a folder, or "".
+func repairNode(version, folder string) string {
+	return when(upgrade.MayHideUpdates(version), "repair_node "+folder)
 }
 
 func (h hop) restart() *step {
@@ -66,21 +110,26 @@ func (h hop) restart() *step {
 	if h.IsCluster {
 		s = newStep("Restart one node after the other")
 	}
+
 	s.say("Some damage shows only when a new version starts on files that it has written itself. Find that out while you have "+
 		"the time and the backups.%s", when(h.IsCluster, " "+oneByOne))
+	if h.changesMode() {
+		s.say("**The command first closes double write. That ends a rollback to 1.x with the current data.**")
+	}
 
-	s.run(EachNode,
+	stop := s.define(h.function("stop_new"),
+		checkPrograms(h.To)+` && has_tck && can_start "$NEW" && is_node_at_url "$NEW"`,
+		h.checkHealth(),
+		when(h.changesMode(), "at_all_nodes runs_version "+h.newVersion+" && at_all_nodes has_left_1x"),
+		when(h.changesMode(), unless("at_all_nodes double_write_is_closed", "close_double_write")),
+		`stop_node "$NEW"`,
+		"verified_on_node stopped-for-restart")
+
+	return s.run(EachNode, s.define(h.function("restart_node"),
 		h.checkFolders(),
 		"require "+h.name("compared"),
 		"require_on_node replaced",
-		checkPrograms(h.To)+` && can_start "$NEW" && is_node_at_url "$NEW"`,
-		h.checkHealth(),
-		when(h.changesMode(), "at_all_nodes double_write_is_closed"),
-		`stop_node "$NEW"`)
-	return s.run(EachNode,
-		h.checkFolders(),
-		"require_on_node replaced",
+		unless("require_on_node stopped-for-restart", stop),
 		h.startNew(),
-		`await_node "$NEW" `+h.newVersion,
-		when(h.IsCluster, "wait_for "+h.checkHealth()))
+		repairNode(h.To, `"$NEW"`)))
 }

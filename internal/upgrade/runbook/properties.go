@@ -7,22 +7,22 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 )
 
-// carryOver appends the old properties to the shipped ones, because the last line with a name decides.
-func (h hop) carryOver() *step {
-	s := newStep("Carry over the properties and secrets")
-	s.say("On each node, unpack the new release to `$NEW`. Your old properties come last in its file, so they override the shipped ones.")
-
-	commands := []string{h.checkFolders(), "is_unused", "draft_properties " + h.name("properties")}
-	commands = append(commands, h.renames()...)
-	s.run(EachNode, append(commands,
-		when(h.IsCluster && h.crosses("2.0.0") && upgrade.NeedsFrom1xProperty(h.To), "set_property "+upgrade.From1xProperty+" true"),
+// prepareNode adds what to know about properties to a step, and returns the function that carries them over and checks them.
+func (h hop) prepareNode(s *step) string {
+	carryOver := s.define(h.function("carry_over"),
+		"is_unused",
+		"draft_properties",
+		chain(h.renames()...),
+		when(h.leaves1x() && upgrade.NeedsFrom1xProperty(h.To), "set_property "+upgrade.From1xProperty+" true"),
 		"install_properties",
 		when(h.IsCluster, "copy_members"),
-		"verified_on_node "+h.name("properties"))...)
+		"verified_on_node "+h.name("properties"))
 
-	s.say("Also carry over your changes of `bin/startup.sh`, such as the size of the heap, and put releases of your plugins " +
-		"that fit the new version into `$NEW/plugins`.")
-	return h.checkSecrets(s)
+	return s.define(h.function("prepare_node"),
+		unless("require_on_node "+h.name("properties"), carryOver),
+		h.checkSecrets(s),
+		`can_start "$OLD" && can_start "$NEW"`,
+		"verified_on_node "+h.name("prepared"))
 }
 
 // renames returns the commands that give values their new names.
@@ -40,31 +40,24 @@ func (h hop) renames() (commands []string) {
 	return commands
 }
 
-func (h hop) checkSecrets(s *step) *step {
+// checkSecrets adds what to know about logins to a step, and returns the commands that check their properties.
+func (h hop) checkSecrets(s *step) string {
 	const likelyVersion = "2.1.0" // for a version that is not known
 	secret := upgrade.TokenSecretProperty(cmp.Or(h.To, likelyVersion))
 	needsSecrets := h.NeedsLogin || release.Compare(h.To, "3.0.0") >= 0
 	if needsSecrets {
-		s.say("The new nodes need a secret for tokens and a server identity, each with the same value on every node. Add missing values " +
-			"at the end of `$NEW/conf/application.properties`. `head -c 48 /dev/urandom | base64` makes a value.")
-		s.code("properties", []string{secret + "=…", "nacos.core.auth.server.identity.key=…", "nacos.core.auth.server.identity.value=…"})
-		s.say("Older releases ship values for these three, with which anybody can act as an administrator. The next block refuses " +
-			"such values. If your old nodes use them, change them there before the upgrade: with another secret, the tokens of running " +
-			"clients stop working, and nodes with different identities refuse each other.")
+		s.say("Every node needs the same values for `%s`, `nacos.core.auth.server.identity.key` and `nacos.core.auth.server.identity.value`. "+
+			"If the command misses a value, add it at the end of `$NEW/conf/application.properties`; `head -c 48 /dev/urandom | base64` "+
+			"makes one. The command refuses the values that Nacos has shipped. Change those on the old nodes first: with another secret, "+
+			"the tokens of running clients stop working, and nodes with different identities refuse each other.", secret)
 	}
 
 	startsAskingAdmins := !h.NeedsLogin && h.crosses("3.0.0")
 	if startsAskingAdmins {
-		s.say("Nacos 3 asks administrators to log in. The rehearsal had no login; to keep it so, add these lines. " +
+		s.say("Nacos 3 asks administrators to log in. To go on without a login, add these lines when the command asks. " +
 			"Otherwise, set `ADMIN` and export `NACOS_TCK_PASSWORD` in each shell.")
 		s.code("properties", []string{"nacos.core.auth.admin.enabled=false", "nacos.core.auth.console.enabled=false"})
 	}
 
-	return s.run(EachNode,
-		h.checkFolders(),
-		"require_on_node "+h.name("properties"),
-		when(needsSecrets, "check_secrets "+secret),
-		when(startsAskingAdmins, "check_admin_login"),
-		`can_start "$OLD" && can_start "$NEW"`,
-		"verified_on_node "+h.name("prepared"))
+	return chain(when(needsSecrets, "check_secrets "+secret), when(startsAskingAdmins, "check_admin_login"))
 }

@@ -1,7 +1,7 @@
-// Package runbook writes the instructions for an upgrade that has been rehearsed: what to type, in which order, and how to go back.
+// Package runbook writes the instructions for an upgrade: what to type, in which order, and how to roll back.
 // The commands are for the official distributions on Linux, in sh or bash.
 //
-// Each block of commands is one chain of the shell functions in the folder "functions", so a failure ends the block.
+// Each block calls one generated function. That is a chain of the shell functions in the folder "functions", so a failure ends it.
 package runbook
 
 import (
@@ -46,6 +46,8 @@ type Runbook struct {
 	RanOnMySQL bool
 	// Differences say how the rehearsal was unlike the deployment.
 	Differences []string
+	// Assumptions say what a runbook without a rehearsal takes for granted.
+	Assumptions []string
 }
 
 // step is a numbered instruction.
@@ -53,6 +55,8 @@ type step struct {
 	title string
 	// blocks are paragraphs, lists and commands in Markdown.
 	blocks []string
+	// commands has the text of each block of commands, and functions the definitions of the generated functions.
+	commands, functions []string
 }
 
 func newStep(title string) *step { return &step{title: title} }
@@ -64,18 +68,37 @@ func (s *step) say(format string, args ...any) *step {
 
 // The first line of each block of commands says where to paste it.
 const (
-	EachShell   = "# In each shell"
-	Once        = "# Once"
-	EachNode    = "# On each node"
-	SecondShell = "# Once, in a second shell"
-	AfterLoss   = "# Once, and only if the comparison has found a loss"
-	BeforeRetry = "# Once, and only before another attempt"
+	EachShell     = "# In each shell"
+	Once          = "# Once"
+	EachNode      = "# On each node"
+	AfterAllNodes = "# On each node, after the block before has passed on all nodes"
+	SecondShell   = "# Once, in a second shell"
+	AfterLoss     = "# Once, and only if the comparison has found a loss"
+	BeforeRetry   = "# Once, and only before another attempt"
 )
 
-// run adds a block in which each command runs only if the command before it has succeeded. It leaves out empty commands.
-func (s *step) run(where string, commands ...string) *step {
-	commands = slices.DeleteFunc(commands, func(command string) bool { return command == "" })
-	return s.code("sh", []string{where, strings.Join(commands, " &&\n")})
+// run adds a block with one command.
+func (s *step) run(where, command string) *step {
+	s.commands = append(s.commands, command)
+	return s.code("sh", []string{where, command})
+}
+
+// define adds a function with a chain of commands, and returns its name.
+func (s *step) define(name string, commands ...string) string {
+	s.functions = append(s.functions, fmt.Sprintf("%s() (\n  %s\n)\n", name, chain(commands...)))
+	return name
+}
+
+// chain runs each command only if the command before it has succeeded. It leaves out empty commands.
+func chain(commands ...string) string { return strings.Join(nonEmpty(commands...), " &&\n  ") }
+
+func nonEmpty(texts ...string) []string {
+	return slices.DeleteFunc(slices.Clone(texts), func(text string) bool { return text == "" })
+}
+
+// unless lets a repeated block skip a command that has been done. It returns "" for no command.
+func unless(isDone, command string) string {
+	return when(command != "", fmt.Sprintf("{ %s 2>/dev/null || %s; }", isDone, command))
 }
 
 // when returns a command if it applies, and otherwise "".
@@ -90,10 +113,19 @@ func (s *step) code(language string, lines []string) *step {
 	return s.say("```%s\n%s\n```", language, strings.Join(lines, "\n"))
 }
 
+// list adds the findings that are left to the operator.
 func (s *step) list(findings []plan.Finding) *step {
+	var items []string
 	for _, f := range findings {
-		s.say("- **%s:** %s\n  Found: %s\n  To do: %s", f.Level, escape(f.Title), escape(f.Evidence), escape(f.Next))
+		if f.Level != plan.InRunbook {
+			items = append(items, fmt.Sprintf("- **%s:** %s\n  Found: %s\n  To do: %s", f.Level, escape(f.Title), escape(f.Evidence), escape(f.Next)))
+		}
 	}
+
+	if len(items) > 0 {
+		s.say("%s", strings.Join(items, "\n"))
+	}
+
 	return s
 }
 
@@ -133,14 +165,18 @@ func (r Runbook) Markdown(result string) string {
 			body = append(body, fmt.Sprintf("### %d.%d %s", h.number, j+1, s.title))
 			body = append(body, s.blocks...)
 		}
-		for _, s := range h.waysBack() {
+		for _, s := range h.rollbacks() {
 			body = append(body, "### "+s.title)
 			body = append(body, s.blocks...)
 		}
 	}
 
+	for _, assumption := range r.Assumptions {
+		blocks = append(blocks, "Assumed: "+escape(assumption))
+	}
+
 	blocks = append(blocks, "## Before you begin")
-	blocks = slices.Concat(blocks, r.introduction(body).blocks, body)
+	blocks = slices.Concat(blocks, r.introduction().blocks, body)
 	return strings.Join(blocks, "\n\n") + "\n"
 }
 
@@ -166,7 +202,7 @@ func (r Runbook) SQL() string {
 		if len(h.Schema) == 0 && r.RanOnMySQL {
 			text += "-- This step needs no new table or column.\n"
 		} else if len(h.Schema) == 0 {
-			text += "-- The rehearsal has changed no table in this step. Only a rehearsal with --mysql does.\n"
+			text += "-- No statement is known for this step. Only a rehearsal with --mysql compares the schemas of the releases.\n"
 		}
 		text += fmt.Sprintf("-- End of step %d\n", i+1)
 	}

@@ -3,6 +3,7 @@ package runbook_test
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"io"
 	"log"
 	"net/http"
@@ -54,7 +55,13 @@ func runStandIn(home string) {
 		os.Exit(0)
 	}
 
-	n.version = cmp.Or(n.read("reports"), n.read("version"))
+	n.version = cmp.Or(n.read("reports"), n.read("bin/version"))
+	if needed := n.read("bin/needs"); needed != "" && !slices.Contains(os.Args, needed) {
+		log.Fatal("InaccessibleObjectException")
+	}
+	if isTrial := strings.Contains(home, "nacos-trial"); isTrial && strings.Contains(fmt.Sprint(os.Args, os.Environ()), "production") {
+		log.Fatal("the trial has got the database of the operator")
+	}
 	if n.read("fails") != "" {
 		log.Fatal("Startup errors")
 	}
@@ -127,7 +134,7 @@ func (n *standIn) routes() http.Handler {
 	}
 	secured := func(route api.Request, answer func(*http.Request) any) {
 		open(route, func(r *http.Request) any {
-			if os.Getenv("NEEDS_LOGIN") == "true" && r.Header.Get("Authorization") != "Bearer "+token {
+			if os.Getenv("NEEDS_LOGIN") == "true" && !strings.Contains(n.home, "nacos-trial") && r.Header.Get("Authorization") != "Bearer "+token {
 				return nil
 			}
 			return answer(r)

@@ -23,6 +23,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/served"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -190,6 +191,9 @@ func (c Command) Restore(ctx context.Context, file, urls string, apply bool) err
 		}
 
 		plan, err := restore.NewPlan(ctx, wanted, nodes, options)
+		if err == nil && c.repairLists(ctx, plan, nodes, apply) {
+			plan, err = restore.NewPlan(ctx, wanted, nodes, options)
+		}
 		if err != nil {
 			return exit.With(reports.ExitTarget, err)
 		}
@@ -209,6 +213,35 @@ func (c Command) Restore(ctx context.Context, file, urls string, apply bool) err
 
 		return err
 	})
+}
+
+// repairLists makes the nodes show what they store before an update replaces it. It reports whether a node shows other values now.
+func (c Command) repairLists(ctx context.Context, plan *restore.Plan, nodes []*fixtures.Target, apply bool) (hasChanged bool) {
+	if !c.Update || !upgrade.MayHideUpdates(nodes[0].Version) || !plan.MayHideUpdates() {
+		return false
+	}
+	if !apply {
+		c.list("note", []string{"a restarted node can list old values of persistent instances " +
+			"(the known defect update-hidden-after-restart); --apply repairs that first"})
+		return false
+	}
+	if upgrade.StageOf(ctx, fixtures.HTTPOptionsOf(nodes)) == upgrade.Leaving1x { // the restore refuses such a cluster
+		return false
+	}
+
+	for _, node := range nodes {
+		hidden, err := served.Repair(ctx, node, c.Options)
+		if err != nil {
+			c.Options.Progress("the lists were not repaired: " + err.Error())
+		}
+
+		for _, key := range hidden {
+			fmt.Fprintf(c.Out, "repaired   %s: %s listed its old values\n", plaintext.Line(key.String()), node.HTTP)
+			hasChanged = true
+		}
+	}
+
+	return hasChanged
 }
 
 func findCopy(source snapshot.Snapshot, target []string) (*restore.Copy, error) {

@@ -3,6 +3,7 @@ package upgrade
 import (
 	"cmp"
 	"fmt"
+	"path/filepath"
 
 	"github.com/spf13/cobra"
 
@@ -16,13 +17,14 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan/trial"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/runbook"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 type checkFlags struct {
 	target                 cli.TargetFlags
 	from, to, home, schema string
-	snapshot               string
+	snapshot, runbook      string
 	rate                   int
 	json                   bool
 }
@@ -37,10 +39,12 @@ func newCheck() *cobra.Command {
 With --target or --snapshot, it tries your data on the reference server of each stop, and names what a release refuses or reads differently.
 
 A problem will break this deployment, and makes the exit code 1. A note is something to check by hand: servers do not show their
-properties, logs and database, so name these with --home and --schema.`,
+properties, logs and database, so name these with --home and --schema.
+
+--runbook writes the commands for the plan, without a rehearsal. What they solve is then a step, and no longer a problem.`,
 		Example: `  nacos-tck upgrade check --target nacos-0,nacos-1,nacos-2 --to 3.0.3 --home /opt/nacos --schema schema.sql
   nacos-tck upgrade check --snapshot before.yaml --to 3.2.2
-  nacos-tck upgrade check --from 1.4.8 --to 2.5.1`,
+  nacos-tck upgrade check --from 1.4.8 --to 2.5.1 --runbook upgrade`,
 		Args: help.NoArguments("name the servers with --target, and the new version with --to"),
 		RunE: func(c *cobra.Command, _ []string) error { return f.run(c) },
 	}
@@ -50,6 +54,7 @@ properties, logs and database, so name these with --home and --schema.`,
 	flags.StringVar(&f.home, "home", "", "`directory` of a node, with the conf/application.properties that the new version will get")
 	flags.StringVar(&f.schema, "schema", "", "`file` with the tables of the database, from mysqldump --no-data")
 	flags.StringVar(&f.snapshot, "snapshot", "", "`file` of nacos-tck snapshot with the data to try; default: the data of --target")
+	flags.StringVar(&f.runbook, "runbook", "", "write runbook.md with its functions and SQL to a `directory`")
 	flags.IntVar(&f.rate, "read-rate", capture.DefaultRate, "most `requests` per second while the data of --target is read; 0 for no limit")
 	help.Alias(flags, "rate", "read-rate")
 	flags.BoolVar(&f.json, "json", false, "print JSON")
@@ -70,6 +75,12 @@ func (f *checkFlags) run(c *cobra.Command) error {
 	if f.rate < 0 {
 		return exit.Usage("--read-rate: expected a number of requests per second, or 0 for no limit, found %d", f.rate)
 	}
+	if f.runbook != "" {
+		if err := runbook.CheckReplaceable(f.runbook); err != nil {
+			return exit.Usage("--runbook: %w", err)
+		}
+	}
+
 	d, err := f.read(c)
 	if err != nil {
 		return err
@@ -87,6 +98,15 @@ func (f *checkFlags) run(c *cobra.Command) error {
 	if err != nil {
 		return exit.With(reports.ExitInterrupted, err)
 	}
+
+	written := ""
+	if f.runbook != "" {
+		if err := f.writeRunbook(&p, d); err != nil {
+			return err
+		}
+		written = "Written, and not rehearsed: " + filepath.Join(f.runbook, reports.RunbookFile) + "\n"
+	}
+
 	code := reports.ExitExpected
 	if p.HasProblems() {
 		code = reports.ExitFailed
@@ -94,9 +114,10 @@ func (f *checkFlags) run(c *cobra.Command) error {
 	if f.json {
 		err = cli.WriteJSON(c.OutOrStdout(), map[string]any{
 			"from": f.from, "to": f.to, "findings": p.Findings, "steps": p.Steps, "notExamined": p.NotExamined, "tool": cli.ThisTool(),
+			"move": p.Move,
 		})
 	} else {
-		_, err = fmt.Fprintf(c.OutOrStdout(), "%s\nChecked with %s.\n", p.Text(), cli.ThisTool().Title())
+		_, err = fmt.Fprintf(c.OutOrStdout(), "%s%s\nChecked with %s.\n", p.Text(), written, cli.ThisTool().Title())
 	}
 	return cmp.Or(exit.Defect(err), exit.With(code, nil))
 }
@@ -136,7 +157,11 @@ func (f *checkFlags) read(c *cobra.Command) (d plan.Deployment, err error) {
 		options := capture.Options{Rate: f.rate, Contents: true, Skip: redact.IsOfTests, Progress: cli.Notifier(c)}
 		data, err := capture.Take(c.Context(), servers.Source.Target().All()[:1], options)
 		d.Data = &data
-		return exit.Default(reports.ExitInterrupted, err)
+		if err == nil {
+			capture.AddInventory(c.Context(), data, servers.Source.Target().All(), options)
+		}
+
+		return exit.Default(reports.ExitInterrupted, cmp.Or(err, c.Context().Err()))
 	})
 	return d, err
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade/runbook"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -38,7 +39,7 @@ configurations, services, namespaces, users, roles and permissions with unique n
 With --target, COMMAND upgrades your deployment. Without a command, you upgrade it by hand and then press Enter. The run first
 says what it will write, and asks on a terminal; --read-only writes nothing. Ctrl-C ends COMMAND too, but no trouble of nacos-tck does.
 
-With --from and --to, nacos-tck rehearses the upgrade on a cluster that it starts, and writes runbook.md and schema.sql to --out.
+With --from and --to, nacos-tck rehearses the upgrade on a cluster that it starts, and writes a runbook to --out.
 
 The exit code is 0 if all nodes are upgraded and have kept all, 1 if not, and 2 if that is not known or the command has failed.`,
 		Example: `  nacos-tck upgrade check --target nacos-0,nacos-1,nacos-2 --to 3.0.3
@@ -47,7 +48,7 @@ The exit code is 0 if all nodes are upgraded and have kept all, 1 if not, and 2 
   nacos-tck upgrade --target nacos-0,nacos-1,nacos-2 --to 2.5.1 --read-only --out results -- ./upgrade.sh`,
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) > 0 && c.ArgsLenAtDash() != 0 {
-				return exit.Usage("expected check, prepare, cutover, or -- before the command that upgrades the servers; found %q", args[0])
+				return exit.Usage("expected check, prepare, repair, cutover, or -- before the command that upgrades the servers; found %q", args[0])
 			}
 			return nil
 		},
@@ -60,7 +61,7 @@ The exit code is 0 if all nodes are upgraded and have kept all, 1 if not, and 2 
 	f.Target.RegisterStart(c)
 	f.Register(c)
 	help.Hide(c, "seed") // an upgrade has no random faults
-	c.AddCommand(newCheck(), newPrepare(), snapshotcmd.NewCutover())
+	c.AddCommand(newCheck(), newPrepare(), newRepair(), snapshotcmd.NewCutover())
 	return c
 }
 
@@ -72,12 +73,13 @@ func (f *upgradeFlags) registerModes(c *cobra.Command) {
 			"old `version` to start: a distribution, a container image, a command as for chaos --process, or a release line of the reference server")
 		flags.StringArrayVar(&r.Via, "via", nil, "`version` to stop at on the way; can be repeated")
 		flags.BoolVar(&r.Rollback, "rollback", false, "afterwards go back by one version")
+		flags.BoolVar(&r.NoRepair, "no-repair", false, "do not run upgrade repair after each start of a node, to see what you risk without it")
 		flags.StringVar(&r.Snapshot, "snapshot", "", "`file` of nacos-tck snapshot with the data for the old version; default: a sample")
 		flags.StringVar(&r.Home, "home", "", "`directory` of one of your nodes, whose properties and kind of database the rehearsal gets")
 	})
 	f.Target.AddGroup(c, "Watching your upgrade", func(flags *pflag.FlagSet) {
 		flags.BoolVar(&r.ReadOnly, "read-only", false, "write nothing to --target: no test data, no users, roles or permissions")
-		flags.BoolVar(&r.Yes, "yes", false, "do not ask on a terminal before the first write to --target")
+		flags.BoolVar(&r.Yes, "yes", false, "do not ask on a terminal before the first write, or an upgrade with known problems")
 		flags.IntVar(&r.Rate, "read-rate", capture.DefaultRate,
 			"most `requests` per second to each node of --target for your data; 0 for no limit")
 		help.Alias(flags, "rate", "read-rate")
@@ -115,6 +117,7 @@ func (f *upgradeFlags) upgrade(c *cobra.Command, command []string) error {
 	if err != nil {
 		return err
 	}
+	o.Snapshot = runbook.SnapshotBeside(f.Out)
 	run.Spec = f.Target.Spec // with the secrets of the environment, to hide them
 
 	if run.Spec.IsOwned() {
@@ -127,6 +130,9 @@ func (f *upgradeFlags) upgrade(c *cobra.Command, command []string) error {
 	}
 
 	err = f.WithServers(c, o, run.Use, func(o chaos.Options, servers *target.Servers) error {
+		if err := run.warnOfProblems(c, servers); err != nil {
+			return err
+		}
 		if err := run.Prepare(c.Context(), &o, servers); err != nil {
 			return cli.Explain(c.Context(), err)
 		}

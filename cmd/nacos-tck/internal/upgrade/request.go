@@ -26,7 +26,7 @@ type Request struct {
 	From, To, Snapshot, Home                     string
 	Via                                          []string
 	Rollback, ReadOnly, PersistentWrites, Freeze bool
-	NoConformance, Yes                           bool
+	NoConformance, NoRepair, Yes                 bool
 	// WritesFiles is true with --out.
 	WritesFiles bool
 	Rate        int
@@ -79,6 +79,8 @@ func (r Request) checkWatching(s target.Spec) error {
 		return exit.Usage("expected either --target, or a rehearsal with --from, --via, --snapshot, --home and --rollback; found both")
 	case r.To != "" && !isVersion:
 		return exit.Usage("--to: with --target, expected the version that the servers get, such as 2.5.1; found %q", s.Hide(r.To))
+	case r.NoRepair:
+		return exit.Usage("--no-repair: expected a rehearsal, found --target: a watched upgrade repairs nothing")
 	case r.ReadOnly && r.PersistentWrites:
 		return exit.Usage("expected --read-only or --persistent-writes, found both")
 	case len(r.Command) == 0:
@@ -121,6 +123,7 @@ func (r *Run) prepareRehearsal(ctx context.Context, o *chaos.Options, servers *t
 func (r *Run) Prepare(ctx context.Context, o *chaos.Options, servers *target.Servers) error {
 	o.PersistentWrites = r.PersistentWrites
 	o.Freeze = r.Freeze
+	o.NoRepair = r.NoRepair
 	if !r.NoConformance && !r.Spec.IsReference() { // reference servers are known to pass
 		o.Conformance = runConformance
 	}

@@ -20,7 +20,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/test/operator"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/runbook"
-	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // besideRunbook is the heading in the log for commands that are no blocks of the runbook.
@@ -125,10 +124,10 @@ func (r *round) writeRunbook() error {
 		book.Hops = append(book.Hops, hop)
 	}
 
-	r.markdown = book.Markdown("This runbook was written for a test, without a rehearsal.")
-	return errors.Join(
-		os.WriteFile(filepath.Join(r.Out, reports.RunbookFile), []byte(r.markdown), 0o644),
-		os.WriteFile(filepath.Join(r.Out, reports.SchemaFile), []byte(book.SQL()), 0o644))
+	const result = "This runbook was written for a test, without a rehearsal."
+	r.markdown = book.Markdown(result)
+
+	return book.Save(r.Out, result)
 }
 
 // enter runs a command that is no block of the runbook, and returns its output.

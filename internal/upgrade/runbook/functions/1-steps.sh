@@ -67,21 +67,59 @@ save_snapshot() (
   [ ! -e "$1" ] || fail "$WORK/$1 exists, and is never overwritten. If it is from this attempt, go on. Otherwise move it away."
   rm -f "$1.part"
   WORK=$PWD
-  tck snapshot --target "$NODES" --contents --out "$1.part" && [ -s "$1.part" ] && mv -T "$1.part" "$1" ||
-    fail "The snapshot is not complete. Remove the cause above, and paste the block again."
+  tck snapshot --target "$NODES" --contents --out "$1.part"
+  case $?,${UNREAD-} in
+    0,* | 2,accept) [ -s "$1.part" ] && mv -T "$1.part" "$1" && exit ;;
+    2,*)
+      rm -f "$1.part"
+      fail "The servers did not show what is named \"not read\" above. Remove the cause, and paste the block again. If that is a defect" \
+        "of Nacos, as for betas with embedded storage, and you can do without that data, enter UNREAD=accept first."
+      ;;
+  esac
+  fail "The snapshot has failed. Remove the cause above, and paste the block again."
 )
 
-# Lets each node of 1.4 write a Raft snapshot, and then writes the settings of the services again.
+# check_plan VERSION STEP demands that the servers have no known problem but those that a runbook solves.
+check_plan() (
+  require "$2" 2>/dev/null && exit
+  home=
+  [ ! -f "${OLD-}/conf/application.properties" ] || home=$(readlink -f "$OLD")
+  folder=$(mktemp -d) || exit
+  trap 'rm -rf "$folder"' EXIT
+  tck upgrade check --target "$NODES" --to "$1" --runbook "$folder" ${home:+--home "$home"} ||
+    fail "Solve the problems above, and paste the block again. To accept them, enter: verified $2"
+)
+
+# Demands the program that prepares and repairs a node.
+has_tck() (
+  command -v nacos-tck >/dev/null || fail "The program nacos-tck is missing on this machine. Put it on the PATH."
+)
+
+# prepare_cluster NEW_VERSION lets each node of 1.4 write a Raft snapshot, and then writes the settings of the services again. It does
+# nothing once a node has the new version.
 prepare_cluster() (
+  set -f
+  for node in $(node_urls); do
+    runs_version "$1" "$node" 2>/dev/null && exit
+  done
   tck upgrade prepare --target "$NODES" ||
-    fail "The cluster is not prepared. Remove the cause above, and paste the block again, unless you have replaced a node."
+    fail "The cluster is not prepared. Remove the cause above, and paste the block again."
+)
+
+# Makes the node of a folder list what operators have set for persistent instances, which it can hide after a start.
+repair_node() (
+  process=$(the_process "$1") || exit
+  tck upgrade repair --target "$URL" ||
+    fail "The node serves, but may list old weights and disabled instances. Remove the cause above, and paste the block again."
+  age=$(sed 's/.*) //' "/proc/$process/stat" | awk -v now="$(cut -d ' ' -f 1 /proc/uptime)" '{ print int(now - $20 / 100) + 1 }')
+  echo "OK: if this node had old values, clients could see them for less than $age s, the time since its start"
 )
 
 # compare_with FILE STEP compares the nodes with a snapshot.
 compare_with() (
   withdraw "$2" || exit
   tck snapshot diff "$1" "$NODES" ||
-    fail "The comparison has not passed. Repair what it lists and paste the block again, or take the way back." \
+    fail "The comparison has not passed. Repair what it lists and paste the block again, or roll back." \
       "To accept the differences, enter: verified $2"
   verified "$2"
 )

@@ -143,7 +143,7 @@ double_write_is_closed() (
 # Fails if a node shows that double write is closed. A node that is down must not keep you from going back.
 double_write_is_open() (
   if (connect_to "$1" && send "$url/v1/ns/operator/switches") 2>/dev/null | grep -q '"doubleWriteEnabled": *false'; then
-    fail "Double write is closed at $1, so the data of 1.x is out of date. Take the way back from the backups."
+    fail "Double write is closed at $1, so the data of 1.x is out of date. Roll back from the backups."
   fi
 )
 

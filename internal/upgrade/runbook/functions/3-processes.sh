@@ -59,22 +59,54 @@ stop_node() (
   wait_for is_stopped && echo "OK: the node in $1 has stopped"
 )
 
+# Passes if the runbook has stopped the old node.
+was_stopped() (
+  require_on_node may-be-replaced && has_ended "$OLD"
+)
+
+# Passes if no process runs the jar of a folder.
+has_ended() (
+  [ -z "$(node_processes "$1")" ]
+)
+
+# Exports the JAVA_HOME of the java on the PATH, unless that variable is set. Before 2.3.1, startup.sh looks only for javac.
+use_java() {
+  [ -n "${JAVA_HOME-}" ] || JAVA_HOME=$(readlink -f "$(command -v java)" | sed -n 's|/bin/java$||p')
+  export JAVA_HOME
+}
+
+# Records the Java of the old node for a rollback, because the old version may not start with the Java of the new one.
+remember_java() (
+  process=$(the_process "$OLD") || exit
+  readlink "/proc/$process/exe" | sed -n 's|/bin/java$||p' >|"$NEW/verified/old-java" || fail "Cannot write to $NEW."
+)
+
+# run_start_script FOLDER [PROGRAM] runs bin/startup.sh as the owner of NEW.
+run_start_script() (
+  as_user=
+  [ -O "$NEW" ] || as_user="runuser -u $(stat -L -c %U "$NEW") --"
+  unset MYSQL_PWD NACOS_TCK_PASSWORD # the node must not inherit them
+  use_java
+  cd "$1" >/dev/null && $as_user ${2-} setsid timeout 60 bash "$PWD/bin/startup.sh" ${START-} </dev/null >/dev/null
+)
+
+# Waits until the process of a folder exists.
+await_process() (
+  [ "${WAIT:-300}" -lt 20 ] || WAIT=20
+  wait_for the_process "$1"
+)
+
 # start_node FOLDER [JAVA OPTIONS] starts a node unless it runs, as the owner of NEW.
 start_node() (
   [ -z "$(node_processes "$1")" ] || exit 0
   is_stopped && can_start "$1" || exit
-  [ ! -e "$NEW/verified/returning" ] || [ -d "$OLD/data" ] || fail "$OLD/data is missing. Paste the block before this one again."
+  [ ! -e "$NEW/verified/returning" ] || [ -d "$OLD/data" ] || fail "$OLD/data is missing. Paste the blocks of the rollback again."
 
-  user=$(stat -L -c %U "$NEW")
-  as_user=
-  [ -O "$NEW" ] || as_user="runuser -u $user --"
-  unset MYSQL_PWD NACOS_TCK_PASSWORD # the node must not inherit them
+  java=$(cat "$NEW/verified/old-java" 2>/dev/null)
+  [ "$1" != "$OLD" ] || [ -z "$java" ] || [ ! -x "$java/bin/java" ] || JAVA_HOME=$java
   export JAVA_OPT="${JAVA_OPT-} ${2-}"
-  (cd "$1" >/dev/null && $as_user setsid timeout 60 bash "$PWD/bin/startup.sh" ${START-} </dev/null >/dev/null) ||
-    fail "$1/bin/startup.sh has failed. Check JAVA_HOME and START, and paste the block again."
-
-  [ "${WAIT:-300}" -lt 20 ] || WAIT=20
-  wait_for the_process "$1" || fail "The node has not started. Read $1/logs/start*, and paste the block again or take the way back."
+  run_start_script "$1" || fail "$1/bin/startup.sh has failed. Check JAVA_HOME and START, and paste the block again."
+  await_process "$1" || fail "The node has not started. Read $1/logs/start*, and paste the block again or roll back."
 )
 
 # Passes when the node in a folder is ready, or has ended.
@@ -85,6 +117,6 @@ is_ready_or_ended() (
 # await_node FOLDER VERSION waits until the process of that folder serves at URL, with that version.
 await_node() (
   wait_for is_ready_or_ended "$1" && is_node_at_url "$1" && runs_version "$2" "$URL" ||
-    fail "The node does not serve. Read $1/logs/start* and $1/logs/nacos.log, and paste the block again or take the way back."
+    fail "The node does not serve. Read $1/logs/start* and $1/logs/nacos.log, and paste the block again or roll back."
   echo "OK: Nacos $2 serves at $URL"
 )

@@ -55,7 +55,7 @@ adopt_user() (
 # Demands that no node has run in NEW. The Raft logs of two attempts must not mix.
 is_unused() (
   [ ! -e "$NEW/data" ] && [ ! -L "$NEW/data" ] && [ -z "$(node_processes "$NEW")" ] ||
-    fail "A node has run in $NEW, or has got its data. If you have done this block, go on. Otherwise unpack the release to an empty folder."
+    fail "A node has run in $NEW, or has got its data. Check NEW, or unpack the release to an empty folder."
 )
 
 # has_room FROM TO demands room for a copy of the data, and 100 MB for logs.
@@ -67,11 +67,11 @@ has_room() (
 )
 
 # copy_verified FROM TO [LEFT OUT] copies a folder and compares the copy. It follows links, so that the copy shares no file with
-# the original. Then it removes the paths of a pattern from the copy.
+# the original. Then it removes the paths of some patterns from the copy.
 copy_verified() (
   rm -rf "${2:?}"
   if cp -RLp "$1" "$2" && diff -r "$1" "$2"; then
-    [ -z "${3-}" ] || rm -rf "$2"/$3
+    [ -z "${3-}" ] || (cd "$2" >/dev/null && rm -rf -- $3)
   else
     rm -rf "$2"
     fail "Could not copy $1, which is unchanged. Remove the cause above, such as a full disk, and paste the block again."

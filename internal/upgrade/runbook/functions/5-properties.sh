@@ -11,7 +11,6 @@ property() (
 
 # Begins a draft with the properties of OLD.
 draft_properties() (
-  [ ! -e "$NEW/verified/$1" ] || fail "The properties have been carried over to $NEW. Go on with the next block."
   rm -f "${NEW:?}/conf/draft"
   umask 077
   cat "$OLD/conf/application.properties" >"$NEW/conf/draft" && printf '\n\n' >>"$NEW/conf/draft" || fail "Cannot write to $NEW/conf."
@@ -61,6 +60,7 @@ check_secrets() (
     value=$(property "$conf" "$name")
     [ -n "$value" ] || fail "$name has no value. Add it at the end of $conf, the same on every node, and paste the block again."
     values=$values:$value
+    [ "$name" != "$1" ] || [ ${#value} -ge 43 ] || fail "$name has fewer than 32 bytes in Base64 in $conf. Set a longer value."
 
     case $name=$value in
       *.secret.key=SecretKey0123456789* | *.secret.key=VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg* | \

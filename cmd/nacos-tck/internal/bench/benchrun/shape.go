@@ -8,7 +8,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 )
 
-// ShapeOf returns the shape of the fleet in a snapshot, and sentences about what the snapshot does not show. The shape has only numbers.
+// ShapeOf returns the shape of the fleet in a snapshot, and sentences about what it shows and what is assumed.
+// The shape has only numbers.
 func ShapeOf(s snapshot.Snapshot) (shape result.Shape, notes []string, err error) {
 	shape = result.TypicalShape()
 	shape.ServiceSizes = result.Distribution{}
@@ -44,30 +45,18 @@ func ShapeOf(s snapshot.Snapshot) (shape result.Shape, notes []string, err error
 		notes = append(notes, fmt.Sprintf("the fleet has no persistent instances, of which the snapshot has %d", persistent))
 	}
 
-	// Applications that only subscribe or listen have no address in a service.
-	of1x, of2x := countClients(s)
-	shape.Deployment = max(len(addresses), of1x+of2x)
-	shape.Instances = float64(instances) / float64(shape.Deployment)
-	switch {
-	case snapshot.IsBefore(s.Version(), "2.0.0"):
-		shape.Share1x = 1
-	case of1x+of2x > 0:
-		shape.Share1x = float64(of1x) / float64(of1x+of2x)
-	default:
-		notes = append(notes, "the snapshot shows no clients: if some are of 1.x, add --old-clients")
-	}
-
+	notes = append(notes, addClients(&shape, s, len(addresses))...)
+	applications := float64(shape.Deployment)
+	shape.Instances = float64(instances) / applications
 	notes = append(notes, addConfigs(&shape, s)...)
-	return shape, notes, shape.Check()
-}
 
-// countClients returns the applications of each generation. An application of 2.x has two connections.
-func countClients(s snapshot.Snapshot) (of1x, of2x int) {
-	byProtocol := map[string]int{}
-	for _, c := range s.About().Clients {
-		byProtocol[c.Protocol] += c.Count
+	if !showsClients(s) {
+		shape.Deployment = 0
+		notes = append(notes, "the snapshot does not show the clients, so the result is no multiple of your deployment: "+
+			"take a new snapshot as an administrator, and if some clients are of 1.x, add --old-clients")
 	}
-	return byProtocol["udp"], (byProtocol["grpc"] + 1) / 2
+
+	return shape, notes, shape.Check()
 }
 
 func addConfigs(shape *result.Shape, s snapshot.Snapshot) (notes []string) {

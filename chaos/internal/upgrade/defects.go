@@ -1,0 +1,135 @@
+package upgrade
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/conformance/requirements"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// A failure that fits a known defect of Nacos often has a cheaper remedy than a rollback. The catalogue says which invariants a defect
+// violates. This file adds how it shows in the data and the nodes of an upgrade, and what an operator can do.
+
+const hiddenUpdate = "update-hidden-after-restart"
+
+// remedy is what ends the effect of a defect.
+type remedy struct {
+	// fits is nil for a defect that only the symptoms in the catalogue show.
+	fits func(p report, failed checkResults) bool
+	text string
+	// command is the beginning of a command of nacos-tck, or "".
+	command string
+}
+
+var remedies = map[string]remedy{
+	hiddenUpdate: {
+		fits: func(p report, failed checkResults) bool {
+			return strings.Contains(failed["metadata"].Reason, "persistent instance") || (failed.has("own-data") && p.showsOldValues())
+		},
+		text:    "The values are still stored, so this needs no rollback. Repair the lists after each start of a node, and compare again.",
+		command: "upgrade repair",
+	},
+	"unhealthy-after-restart": {
+		fits: func(p report, failed checkResults) bool {
+			return failed.has("own-data") && p.hasInstanceDetail(func(detail string) bool { return strings.Contains(detail, "healthy") })
+		},
+		text: "Register such instances again, or let snapshot restore --update put their health back.",
+	},
+	"gray-release-stops-nodes": {
+		fits: func(p report, failed checkResults) bool {
+			return failed.has("own-data", "upgraded") && slices.ContainsFunc(p.comparisons(), Stop.cannotReadBetas)
+		},
+		text: "Stop all betas on the old version, or go on to a release without the defect.",
+	},
+	"raft-read-taken-for-write": {
+		fits: func(_ report, failed checkResults) bool {
+			return strings.Contains(failed["raft-groups"].Reason, "ERROR_TYPE_STATE_MACHINE")
+		},
+		text:    "Keep the load low until all nodes have 2.1 or later. The command names the stopped group, and its repair.",
+		command: "doctor",
+	},
+	"persistent-service-becomes-ephemeral": {text: "Restart the node that refuses persistent instances once more."},
+	"large-snapshot-not-loaded":            {text: "Give a node no clients until it lists the instances of the others."},
+	"only-v1-forwarded":                    {text: "Let clients of HTTP use v1, or move them to gRPC."},
+	"gaps-at-handover":                     {text: "The instances come back with their next beat. Move clients of HTTP to gRPC to avoid such gaps."},
+	"cas-loser-served":                     {text: "Publish the configuration again."},
+}
+
+// showsOldValues reports whether a node lists a persistent instance with another weight or other metadata, or a disabled one as enabled.
+func (p report) showsOldValues() bool {
+	return p.hasInstanceDetail(func(detail string) bool {
+		return slices.ContainsFunc([]string{"weight", "enabled", "metadata"}, func(name string) bool { return strings.Contains(detail, name) })
+	})
+}
+
+// hasInstanceDetail reports whether a persistent instance has changed in a way, at all nodes or at some.
+func (p report) hasInstanceDetail(isChosen func(detail string) bool) bool {
+	isChange := func(c compare.Change) bool { return c.Kind == snapshot.Instance && c.IsLoss() && isChosen(c.Detail) }
+	isDisagreement := func(d seed.Disagreement) bool {
+		return snapshot.Kind(d.Kind) == snapshot.Instance && isChosen(d.Detail)
+	}
+
+	return slices.ContainsFunc(p.comparisons(), func(s Stop) bool {
+		return slices.ContainsFunc(slices.Concat(s.Data.Changes, s.Edited.Changes), isChange) ||
+			slices.ContainsFunc(slices.Concat(s.Data.DisagreedAfter, s.Edited.DisagreedAfter), isDisagreement)
+	})
+}
+
+func (s Stop) cannotReadBetas() bool {
+	return slices.ContainsFunc(s.Data.UnreadAfter, func(u seed.Unread) bool { return u.Answer == capture.UnreadableBetas })
+}
+
+// knownDefects returns a step for each defect of a new version that fits a failure of the run.
+func (p report) knownDefects() (next steps) {
+	failed := p.failedChecks()
+	isNamed := map[string]bool{}
+	for _, s := range p.comparisons() {
+		for _, n := range s.Nodes {
+			version := cmp.Or(n.Version, s.To)
+			defects, _ := requirements.KnownDefects(version) // the run has loaded the catalogue before
+			for _, d := range defects {
+				if !isNamed[d.ID] && p.fits(d, failed) {
+					isNamed[d.ID] = true
+					next = append(next, p.remedyOf(d, version))
+				}
+			}
+		}
+	}
+
+	return next
+}
+
+func (p report) fits(d requirements.KnownDefect, failed checkResults) bool {
+	if slices.Contains(d.Only, requirements.Cluster) && len(p.Start.Nodes) == 1 {
+		return false
+	}
+
+	hasSymptom := func(s requirements.Symptom) bool {
+		return failed.has(s.Invariant) && failed[s.Invariant].Code == s.Code
+	}
+	showsInUpgrade := remedies[d.ID].fits
+
+	return slices.ContainsFunc(d.Chaos, hasSymptom) || (showsInUpgrade != nil && showsInUpgrade(p, failed))
+}
+
+// remedyOf has no command in a rehearsal, whose servers are gone.
+func (p report) remedyOf(d requirements.KnownDefect, version string) reports.NextStep {
+	r := remedies[d.ID]
+	step := reports.NextStep{Text: join(fmt.Sprintf("This fits the known defect %s of %s.", d.ID, version), d.Effect, r.text, d.Remedy())}
+	switch {
+	case r.command == "":
+	case p.isRehearsal():
+		step.Text += " On your servers, the command is nacos-tck " + r.command + "."
+	default:
+		step.Command = p.command.on(r.command)
+	}
+
+	return step
+}

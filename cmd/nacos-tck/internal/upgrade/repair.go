@@ -1,0 +1,87 @@
+package upgrade
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/served"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+func newRepair() *cobra.Command {
+	var servers cli.TargetFlags
+	c := &cobra.Command{
+		Use:   "repair",
+		Short: "Make restarted nodes list what operators have set for persistent instances",
+		Long: `Repair the known defect update-hidden-after-restart. Run it after each start of a node of Nacos 2 or later.
+
+Such a node can list a persistent instance with its old weight and metadata, or list it although it is disabled. The command subscribes to
+each service with persistent instances, which makes the node compute its list again, and verifies that list. It writes nothing.
+
+It needs the gRPC port of each node that you name. The exit code is 1 if a node could not be repaired.`,
+		Example: "  nacos-tck upgrade repair --target nacos-0,nacos-1,nacos-2 --user nacos",
+		Args:    help.NoArguments("name the servers with --target"),
+		RunE:    func(c *cobra.Command, _ []string) error { return repairNodes(c, &servers) },
+	}
+	cli.AcceptURLArgument(c)
+	servers.RegisterURL(c)
+	servers.RegisterAccess(c)
+
+	return c
+}
+
+func repairNodes(c *cobra.Command, f *cli.TargetFlags) error {
+	if f.IsReference() {
+		return exit.Usage("expected the nodes that have started: name them with --target")
+	}
+	if err := f.Complete(); err != nil {
+		return err
+	}
+
+	return f.Use(c, target.Options{Use: target.Reading, Unsupported: []string{fixtures.GRPC}}, func(servers *target.Servers) error {
+		nodes := servers.Source.Target().All()
+		if upgrade.StageOf(c.Context(), fixtures.HTTPOptionsOf(nodes)) == upgrade.Leaving1x {
+			return exit.With(reports.ExitTarget, errors.New("expected a cluster that has left the mode of 1.x: a gRPC client can keep it there"))
+		}
+
+		var failures []error
+		for _, node := range nodes {
+			failures = append(failures, repairNode(c, node))
+		}
+		if c.Context().Err() != nil {
+			return exit.With(reports.ExitInterrupted, c.Context().Err())
+		}
+
+		return exit.Default(reports.ExitFailed, errors.Join(failures...))
+	})
+}
+
+func repairNode(c *cobra.Command, node *fixtures.Target) error {
+	out := c.OutOrStdout()
+	if !upgrade.MayHideUpdates(node.Version) {
+		fmt.Fprintf(out, "%s: this version does not have the defect.\n", node.HTTP)
+		return nil
+	}
+
+	hidden, err := served.Repair(c.Context(), node, capture.Options{Rate: capture.DefaultRate, Progress: cli.Notifier(c)})
+	if err != nil {
+		return err
+	}
+
+	for _, key := range hidden {
+		fmt.Fprintf(out, "repaired   %s\n", plaintext.Line(key.String()))
+	}
+	fmt.Fprintf(out, "%s: the lists are verified. Instances that had old values: %d.\n", node.HTTP, len(hidden))
+
+	return nil
+}

@@ -1,0 +1,85 @@
+package plan
+
+import (
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/reports/finding"
+)
+
+// InRunbook is the level of a finding that a runbook solves, for an operator who takes that runbook.
+const InRunbook finding.Level = "step"
+
+// TakeRunbook makes steps of the findings that a runbook solves.
+func (p *Plan) TakeRunbook() {
+	for i, f := range p.Findings {
+		if f.IsSolvedByRunbook {
+			p.Findings[i].Level = InRunbook
+		}
+	}
+}
+
+// Problems returns the findings that will break the deployment.
+func (p *Plan) Problems() []Finding {
+	return slices.DeleteFunc(slices.Clone(p.Findings), func(f Finding) bool { return f.Level != finding.Problem })
+}
+
+// Setup is what a runbook must know of a deployment.
+type Setup struct {
+	IsCluster, NeedsLogin, HasDatabase bool
+	// IsDatabaseAssumed is true for a cluster whose storage is not known.
+	IsDatabaseAssumed bool
+}
+
+func (u transition) setup() Setup {
+	s := Setup{IsCluster: u.cluster() == yes, NeedsLogin: u.authentication() == yes}
+	s.IsDatabaseAssumed = s.IsCluster && u.embedded() == maybe
+	s.HasDatabase = s.IsDatabaseAssumed || u.embedded() == no
+
+	return s
+}
+
+// statements returns the SQL of a step. It is only for MySQL.
+func (u transition) statements() (all []string) {
+	if isOther, _ := otherDatabase(u, []string{"mysql"}); isOther != no || !u.setup().HasDatabase {
+		return nil
+	}
+
+	for _, r := range known().Rules {
+		if len(r.SQL) > 0 && r.applies(u) != no && !r.New.has(u.from) {
+			all = append(all, r.SQL...)
+		}
+	}
+
+	return all
+}
+
+// Statements returns the known SQL for a step of a cluster with the properties of a node, which can be nil.
+func Statements(home *Home, from, to Release) []string {
+	return transition{Deployment: Deployment{Home: home}, from: from, to: to, variables: map[string]bool{}}.statements()
+}
+
+// RollbackFindings returns what is known about the rollback of a step. The other rules are for a version that is new to the deployment.
+func RollbackFindings(d Deployment, from, to Release) []Finding {
+	return slices.DeleteFunc(NewPlan(d, to, from).Findings, func(f Finding) bool {
+		return f.ID != "downgrade" && f.ID != "raft-identity"
+	})
+}
+
+// IsDowngrade reports whether the plan ends with an older release than it begins with.
+func (p *Plan) IsDowngrade() bool { return p.Steps[len(p.Steps)-1].To.before(p.Steps[0].From) }
+
+// Exact returns the version, and for a release line its newest known release.
+func (r Release) Exact() string {
+	if newest, isKnown := release.Find(r.String()); isKnown && newest.Line == r.String() {
+		return newest.Version
+	}
+
+	return r.String()
+}
+
+// moveAdvice is the alternative to each plan from one release line to a newer one.
+const moveAdvice = "Or move to a new cluster beside the old one, with nacos-tck snapshot --contents, snapshot restore --catch-up and " +
+	"upgrade cutover. That needs no stop on the way and no care for Raft logs, and the old cluster is the rollback. It costs a second " +
+	"set of servers and the configuration history. Each client needs the new address, and until all have it, providers at one cluster " +
+	"are invisible at the other."

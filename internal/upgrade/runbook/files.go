@@ -1,0 +1,60 @@
+package runbook
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
+	"github.com/nacos-tck/nacos-tck/internal/inputfile"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// FunctionsFile has the shell functions that the blocks of a runbook call.
+const FunctionsFile = "functions.sh"
+
+// NotRehearsed begins the result in a runbook that was made from a plan alone.
+const NotRehearsed = "NOT REHEARSED: this runbook follows from the plan alone."
+
+// Save writes the runbook, its functions and its SQL to a directory that exists. result is that of the rehearsal.
+func (r Runbook) Save(dir, result string) error {
+	write := func(name, text string) error {
+		return atomicfile.WriteFile(filepath.Join(dir, name), []byte(text), 0o644)
+	}
+
+	return errors.Join(write(reports.RunbookFile, r.Markdown(result)), write(FunctionsFile, r.Functions()), write(reports.SchemaFile, r.SQL()))
+}
+
+// CheckReplaceable refuses a directory with a runbook that has been rehearsed or begun, or with a schema.sql of the user.
+func CheckReplaceable(dir string) error {
+	if _, err := os.Stat(filepath.Join(dir, "verified")); err == nil {
+		return fmt.Errorf("expected a directory without a runbook in use, found verified steps in %s: name another", dir)
+	}
+
+	text, _ := inputfile.Read(filepath.Join(dir, reports.RunbookFile), 16*inputfile.MiB) // most directories have none
+	if strings.Contains(string(text), NotRehearsed) {
+		return nil
+	}
+
+	for _, name := range []string{reports.RunbookFile, FunctionsFile, reports.SchemaFile} {
+		if _, err := os.Stat(filepath.Join(dir, name)); err == nil {
+			return fmt.Errorf("expected a directory without %s, found that file in %s: name another", name, dir)
+		}
+	}
+
+	return nil
+}
+
+// SnapshotBeside returns the snapshot of the step whose watched upgrade writes its results to a directory, or "" for another directory.
+func SnapshotBeside(results string) string {
+	number, err := strconv.Atoi(strings.TrimPrefix(results, "step-"))
+	file := hop{number: number}.snapshotFile()
+	if _, missing := os.Stat(file); err != nil || missing != nil {
+		return ""
+	}
+
+	return file
+}
