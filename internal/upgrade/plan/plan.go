@@ -76,6 +76,8 @@ type Finding struct {
 	Source string `json:"source"`
 	// IsSolvedByRunbook is true if the commands of a runbook solve the finding, or stop before it does harm.
 	IsSolvedByRunbook bool `json:"solvedByRunbook,omitempty"`
+	// IsUncertain is true for a note that would be a problem, or no finding, with more facts.
+	IsUncertain bool `json:"uncertain,omitempty"`
 	// Items has all items of a finding of package trial. The evidence has only the first ones. The pointer keeps findings comparable.
 	Items *[]string `json:"items,omitempty"`
 }
@@ -136,7 +138,7 @@ func (p *Plan) addFinding(r rule, u transition, step int) {
 	isCertain := f.Level == cmp.Or(r.Level, finding.Problem)
 	hasStatements := len(r.SQL) > 0 && len(u.statements()) > 0
 	isSolved := step == 0 || (isCertain && r.Runbook) || hasStatements
-	p.Findings = append(p.Findings, Finding{Finding: f, Step: step, Source: r.Source, IsSolvedByRunbook: isSolved})
+	p.Findings = append(p.Findings, Finding{Finding: f, Step: step, Source: r.Source, IsSolvedByRunbook: isSolved, IsUncertain: !isCertain})
 }
 
 func (p *Plan) addStep(u transition) {

@@ -62,7 +62,8 @@ func Statements(home *Home, from, to Release) []string {
 // RollbackFindings returns what is known about the rollback of a step. The other rules are for a version that is new to the deployment.
 func RollbackFindings(d Deployment, from, to Release) []Finding {
 	return slices.DeleteFunc(NewPlan(d, to, from).Findings, func(f Finding) bool {
-		return f.ID != "downgrade" && f.ID != "raft-identity"
+		isOfAnyDowngrade := f.ID == "downgrade" && f.Level == finding.Note
+		return isOfAnyDowngrade || (f.ID != "downgrade" && f.ID != "raft-identity")
 	})
 }
 

@@ -116,10 +116,9 @@ func (h hop) afterRollback() *step {
 		"wait_for "+h.checkHealth(),
 		when(upgrade.MayHideUpdates(h.From), `{ tck upgrade repair --target "$NODES" || echo "WARNING: the repair has failed."; }`),
 		h.compare("back")))
-	h.offerRestore(s)
 
-	s.say("Another attempt needs new backups, so move the old ones away. Also unpack the new release to an empty `$NEW` on each node, " +
-		"and remove `$WORK/verified` on the other machines.")
+	s.say("If the comparison finds a loss, restore it as in %d.4. Another attempt needs new backups, so move the old ones away. "+
+		"Also unpack the new release to an empty `$NEW` on each node, and remove `$WORK/verified` on the other machines.", h.number)
 
 	return s.run(BeforeRetry, fmt.Sprintf("require %s && archive_attempt %d", h.name("back"), h.number))
 }

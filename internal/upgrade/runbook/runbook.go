@@ -113,11 +113,11 @@ func (s *step) code(language string, lines []string) *step {
 	return s.say("```%s\n%s\n```", language, strings.Join(lines, "\n"))
 }
 
-// list adds the findings that are left to the operator.
+// list adds the findings that are left to the operator. The first command of a step decides the uncertain findings on the real servers.
 func (s *step) list(findings []plan.Finding) *step {
 	var items []string
 	for _, f := range findings {
-		if f.Level != plan.InRunbook {
+		if f.Level != plan.InRunbook && !f.IsUncertain {
 			items = append(items, fmt.Sprintf("- **%s:** %s\n  Found: %s\n  To do: %s", f.Level, escape(f.Title), escape(f.Evidence), escape(f.Next)))
 		}
 	}

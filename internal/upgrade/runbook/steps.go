@@ -23,7 +23,7 @@ func (h hop) backUp() *step {
 
 	s.say("Ask people and pipelines to change no configurations, accounts and persistent instances.%s", when(h.leaves1x(),
 		" Stop all writes of persistent instances and services, which can now stop Raft for good. Let no client use gRPC yet."))
-	s.say("The command checks the plan on your servers, and saves %s. These files have your secrets. %s", h.describeBackups(), strings.Join(nonEmpty(
+	s.say("The command checks the plan on your servers; read its notes. It saves %s. These files have your secrets. %s", h.describeBackups(), strings.Join(nonEmpty(
 		when(h.mustCloseDoubleWrite(), "It closes double write, which ends a rollback to 1.x with the current data."),
 		when(len(h.Schema) > 0, "It then runs the statements of `schema.sql`, while the old nodes keep running."),
 		"The folder `$OLD` of each node stays as it is, and is the backup of its files."), " "))
@@ -95,16 +95,12 @@ func (h hop) check() *step {
 
 	s.say("If items or fields such as tags are missing, this lists what can be put back. Add `--apply` to write that, and compare again.")
 
-	return h.offerRestore(s)
+	return s.run(AfterLoss, "tck snapshot restore "+h.snapshotFile()+` --target "$NODES" --update`)
 }
 
 // compare returns the command that compares the nodes with the backup, and records that as a step.
 func (h hop) compare(step string) string {
 	return "compare_with " + h.snapshotFile() + " " + h.name(step)
-}
-
-func (h hop) offerRestore(s *step) *step {
-	return s.run(AfterLoss, "tck snapshot restore "+h.snapshotFile()+` --target "$NODES" --update`)
 }
 
 func (h hop) checkAgain() *step {

@@ -37,7 +37,7 @@ your data before and after. It also runs clients of every generation, and the co
 configurations, services, namespaces, users, roles and permissions with unique names, which are removed at the end.
 
 With --target, COMMAND upgrades your deployment. Without a command, you upgrade it by hand and then press Enter. The run first
-says what it will write, and asks on a terminal; --read-only writes nothing. Ctrl-C ends COMMAND too, but no trouble of nacos-tck does.
+says what it will write, and asks on a terminal; --read-only writes nothing. Ctrl-C ends COMMAND. If nacos-tck fails, COMMAND goes on.
 
 With --from and --to, nacos-tck rehearses the upgrade on a cluster that it starts, and writes a runbook to --out.
 
