@@ -13,10 +13,12 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
+	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // rehearsed is a cluster in which a restart can do damage.
@@ -87,6 +89,7 @@ func TestARehearsalRestartsEachNodeAndThenAll(t *testing.T) {
 	g.Expect(c.faults[3:]).To(Equal([]string{"stop of node 0", "stop of node 1", "stop of node 2", "stop of nodes 0, 1, 2"}))
 	g.Expect(inOneLine(run)).To(ContainSubstring("1.4.8 → 2.0.4, 3 of 3 nodes."))
 	g.Expect(inOneLine(run)).To(ContainSubstring("restarted one by one and then all together"))
+	g.Expect(inOneLine(run)).NotTo(Or(ContainSubstring("Some writes have failed"), ContainSubstring("The repair of")))
 }
 
 func TestRestartsAddLessThanAThirdToARehearsal(t *testing.T) {
@@ -146,6 +149,26 @@ func TestDamageThatShowsOnlyAtARestartFailsARehearsal(t *testing.T) {
 			NewWithT(t).Expect(inOneLine(run)).To(ContainSubstring(c.says))
 		})
 	}
+}
+
+func TestARehearsalNoticesThatAnUpdateOnTheNewVersionIsLost(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	name := "tck-operator-" + redact.TestID(0)
+	updatedOnNewVersion := api.Instance{Service: api.Service{Namespace: name, Group: name, Name: name}, IP: "127.61.2.4", Port: 9}
+
+	c := &rehearsed{}
+	c.whileStopped = func(_ *refserver.Cluster, nodes []int) error {
+		if slices.Equal(nodes, []int{2}) {
+			enable := api.V1.Update(updatedOnNewVersion.With("ephemeral", "false").With("enabled", "true"))
+			c.Nodes()[0].HTTPOptions().Send(context.WithoutCancel(t.Context()), enable.HTTPRequest, time.Minute)
+		}
+		return nil
+	}
+	run, _ := c.rehearse(t, inprocess.Options{Nodes: 3, Line: "2.2", Upgrade: "2.5"})
+
+	expectVerdict(t, run, "own-data", reports.Fail, "changed")
+	NewWithT(t).Expect(run.Upgrade.Next[0].Text).To(ContainSubstring("update-hidden-after-restart"))
 }
 
 func TestANodeThatHangsWithEmbeddedStorageIsStartedAgain(t *testing.T) {

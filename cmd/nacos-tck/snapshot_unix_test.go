@@ -5,12 +5,15 @@ package main
 import (
 	"path/filepath"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 func TestSnapshotsKeepNamesThatLookLikeTestData(t *testing.T) {
@@ -48,4 +51,32 @@ func TestAMissingSnapshotIsNamed(t *testing.T) {
 	for _, name := range []string{"missing.yaml", "./missing"} {
 		run(t, "snapshot", "diff", name, name).check(t, reports.ExitUsage, "expected a snapshot that can be read")
 	}
+}
+
+func TestAMoveEndsWhenTheDataIsEqualAndTheLastClientHasLeft(t *testing.T) {
+	t.Parallel()
+	old := refserver.RunT(t, refserver.WithLine("1.4")).Addr()
+	now := refserver.RunT(t).Addr()
+	send := func(r api.Request) {
+		x := wire.HTTPOptions{Address: old, ContextPath: "/nacos"}.Send(t.Context(), r.HTTPRequest, time.Minute)
+		NewWithT(t).Expect(api.HTTPAnswer(x).Acknowledged()).To(BeTrue(), x.Body)
+	}
+	copyAll := func(flags ...string) {
+		file := filepath.Join(t.TempDir(), "copy.yaml")
+		run(t, "snapshot", "--target", old, "--contents", "--out", file).check(t, reports.ExitExpected)
+		run(t, append([]string{"snapshot", "restore", file, "--target", now, "--apply"}, flags...)...).check(t, reports.ExitExpected)
+	}
+
+	const lasting = `{"preserved.heart.beat.timeout":"900000","preserved.ip.delete.timeout":"900000"}`
+	provider := api.Instance{Service: api.Service{Name: "web"}, IP: "127.0.0.11", Port: 80}.With("metadata", lasting)
+	send(api.V1.Register(provider))
+	send(api.V1.PublishConfig(api.Config{DataID: "a"}, "first"))
+	copyAll()
+	send(api.V1.PublishConfig(api.Config{DataID: "a"}, "second"))
+	expectOutput(t, run(t, "upgrade", "cutover", old, now), reports.ExitFailed, "provides web at 127.0.0.11:80", "content differs")
+
+	copyAll("--catch-up")
+	send(api.V1.Deregister(provider))
+	NewWithT(t).Eventually(func() string { return run(t, "upgrade", "cutover", old, now).stdout }, "1m").Should(ContainSubstring("off? Yes"))
+	run(t, "upgrade", "cutover", old, old).check(t, reports.ExitUsage, "expected two clusters")
 }

@@ -40,7 +40,7 @@ var remedies = map[string]remedy{
 		fits: func(p report, failed checkResults) bool {
 			return failed.has("own-data") && p.hasInstanceDetail(func(detail string) bool { return strings.Contains(detail, "healthy") })
 		},
-		text: "Register such instances again, or let snapshot restore --update put their health back.",
+		text: "Register such instances again, or let nacos-tck snapshot restore --update put their health back.",
 	},
 	"gray-release-stops-nodes": {
 		fits: func(p report, failed checkResults) bool {
