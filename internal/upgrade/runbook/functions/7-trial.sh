@@ -82,8 +82,8 @@ try_start() (
   if start_trial "$trial" "$2" "$port" && await_process "$trial" && wait_for is_ready_or_ended "$trial" && is_ready "$URL"; then
     echo "OK: Nacos $1 starts with this Java and this start script"
   else
-    tail -n 25 "$trial"/logs/start* >&2
-    fail "A trial of Nacos $1 has not started; the lines above end its log. The node still runs. Export another JAVA_HOME, or add what" \
+    { tail -n 10 "$trial"/logs/start*; grep -h '^Caused by' "$trial"/logs/start* | tail -n 3; } >&2
+    fail "A trial of Nacos $1 has not started; the lines above are from its log. The node still runs. Export another JAVA_HOME, or add what" \
       "the log asks for to JAVA_OPT, such as --add-opens=java.base/java.io=ALL-UNNAMED."
   fi
 )
