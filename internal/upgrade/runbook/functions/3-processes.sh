@@ -81,13 +81,13 @@ remember_java() (
   readlink "/proc/$process/exe" | sed -n 's|/bin/java$||p' >|"$NEW/verified/old-java" || fail "Cannot write to $NEW."
 )
 
-# run_start_script FOLDER [PROGRAM] runs bin/startup.sh as the owner of NEW.
+# run_start_script FOLDER runs bin/startup.sh as the owner of NEW.
 run_start_script() (
   as_user=
   [ -O "$NEW" ] || as_user="runuser -u $(stat -L -c %U "$NEW") --"
   unset MYSQL_PWD NACOS_TCK_PASSWORD # the node must not inherit them
   use_java
-  cd "$1" >/dev/null && $as_user ${2-} setsid timeout 60 bash "$PWD/bin/startup.sh" ${START-} </dev/null >/dev/null
+  cd "$1" >/dev/null && $as_user setsid timeout 60 bash "$PWD/bin/startup.sh" ${START-} </dev/null >/dev/null
 )
 
 # Waits until the process of a folder exists.

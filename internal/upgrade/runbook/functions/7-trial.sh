@@ -40,7 +40,8 @@ check_heap() (
 trial_properties() (
   secret=$(head -c 48 /dev/urandom | base64)
   printf '%s\n' server.address=127.0.0.1 nacos.inetutils.ip-address=127.0.0.1 "nacos.console.port=$(($1 + 1))" \
-    spring.datasource.platform=derby spring.sql.init.platform=derby nacos.plugin.datasource-dialect.type=derby db.num=0 \
+    spring.datasource.platform=derby spring.sql.init.platform=derby nacos.plugin.datasource-dialect.type=derby \
+    db.num=0 db.pool.config.connectionTimeout=120000 \
     nacos.core.auth.enabled=false nacos.core.auth.admin.enabled=false nacos.core.auth.console.enabled=false \
     "nacos.core.auth.plugin.nacos.token.secret.key=$secret" "nacos.plugin.auth.nacos.token.secret.key=$secret" \
     nacos.core.auth.server.identity.key=trial "nacos.core.auth.server.identity.value=$secret"
@@ -64,7 +65,7 @@ start_trial() (
   export _JAVA_OPTIONS="-Xms128m -Xmx512m -Xmn128m -Duser.home=$1 $(sed -e '/auth/d' -e 's/^/-D/' "$1/conf/application.properties" | tr '\n' ' ')"
   echo 1000 2>/dev/null >|/proc/self/oom_score_adj
   START='-m standalone'
-  run_start_script "$1" nice
+  run_start_script "$1"
 )
 
 # try_start VERSION PORT_PROPERTY shows that NEW starts with the Java of this shell: as a single server, in a temporary folder.
@@ -79,7 +80,7 @@ try_start() (
   trap 'exit 1' HUP INT TERM
 
   URL=http://127.0.0.1:$port/nacos ADMIN=
-  if start_trial "$trial" "$2" "$port" && await_process "$trial" && wait_for is_ready_or_ended "$trial" && is_ready "$URL"; then
+  if start_trial "$trial" "$2" "$port" && await_process "$trial" && wait_for is_ready_or_ended "$trial" && is_ready "$URL" 2>/dev/null; then
     echo "OK: Nacos $1 starts with this Java and this start script"
   else
     { tail -n 10 "$trial"/logs/start*; grep -h '^Caused by' "$trial"/logs/start* | tail -n 3; } >&2
