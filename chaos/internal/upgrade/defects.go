@@ -31,9 +31,11 @@ type remedy struct {
 var remedies = map[string]remedy{
 	hiddenUpdate: {
 		fits: func(p report, failed checkResults) bool {
-			return strings.Contains(failed["metadata"].Reason, "persistent instance") || (failed.has("own-data") && p.showsOldValues())
+			// An instance that is gone lacks its values too.
+			hidesTestValues := strings.Contains(failed["metadata"].Reason, "persistent instance") && !failed.has("persistent-instances")
+			return hidesTestValues || (failed.has("own-data") && p.showsOldValues())
 		},
-		text:    "The values are still stored, so this needs no rollback. Repair the lists after each start of a node, and compare again.",
+		text:    "If so, the values are still stored, and need no rollback. Repair the lists after each start of a node, and compare again.",
 		command: "upgrade repair",
 	},
 	"unhealthy-after-restart": {

@@ -82,6 +82,8 @@ func TestAnotherFailureNamesNoDefect(t *testing.T) {
 	record, run := goodUpgrade()
 	record.Stops[0].Data.Changes = []compare.Change{{Key: snapshot.Key{Kind: snapshot.Instance}, How: snapshot.Missing}}
 	addCheck(run, "own-data", reports.Fail, "lost", "")
+	addCheck(run, "persistent-instances", reports.Fail, "missing", "")
+	addCheck(run, "metadata", reports.Fail, "missing", "operator's metadata of a persistent instance")
 	record.AddResult(run)
 
 	NewWithT(t).Expect(run.Upgrade.Next).NotTo(ContainElement(HaveField("Text", ContainSubstring("known defect"))))
