@@ -13,6 +13,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/redact"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
@@ -161,7 +162,17 @@ func TestARehearsalNoticesThatAnUpdateOnTheNewVersionIsLost(t *testing.T) {
 	c.whileStopped = func(_ *refserver.Cluster, nodes []int) error {
 		if slices.Equal(nodes, []int{2}) {
 			enable := api.V1.Update(updatedOnNewVersion.With("ephemeral", "false").With("enabled", "true"))
-			c.Nodes()[0].HTTPOptions().Send(context.WithoutCancel(t.Context()), enable.HTTPRequest, time.Minute)
+			ctx := context.WithoutCancel(t.Context())
+
+			// The node that has stopped may have been the leader.
+			var a api.Answer
+			poll.Until(ctx, time.Minute, time.Second, func() bool {
+				a = api.HTTPAnswer(c.Nodes()[0].HTTPOptions().Send(ctx, enable.HTTPRequest, time.Minute))
+				return a.Acknowledged()
+			})
+			if !a.Acknowledged() {
+				t.Errorf("the update has failed: %+v", a)
+			}
 		}
 		return nil
 	}
