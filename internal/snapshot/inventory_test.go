@@ -154,6 +154,10 @@ func BenchmarkInventory(b *testing.B) {
 				}
 			}
 
+			// Nobody acknowledges the pushes, and their retries would be most of the work.
+			c.Send(b.Context(), api.V1.SetSwitch("pushEnabled", "false"))
+			time.Sleep(10 * time.Second)
+
 			s, _ := capture.Take(b.Context(), nodes, capture.Options{})
 			for b.Loop() {
 				capture.AddInventory(b.Context(), s, nodes, capture.Options{AllClients: true})
