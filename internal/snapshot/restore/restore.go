@@ -17,6 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
+	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // Options say how to restore a snapshot. All are optional.
@@ -27,13 +28,15 @@ type Options struct {
 	Only []string
 	// Update puts back the fields that an item on the server has lost.
 	Update bool
+	// CatchUp, unless it is nil, also brings the changes and deletions since that copy.
+	CatchUp *Copy
 	// IsSimulated says that the nodes are reference servers. They report the releases of Nacos, but a restored beta does not harm them.
 	IsSimulated bool
 	// Progress gets a line every few seconds.
 	Progress func(string)
 }
 
-// Plan creates the durable items of a snapshot which a server lacks. It deletes nothing, and replaces no value.
+// Plan creates the durable items of a snapshot which a server lacks. Unless it catches up, it deletes nothing and replaces no value.
 type Plan struct {
 	Steps []Step
 	// Diff goes from the snapshot to the server.
@@ -43,12 +46,18 @@ type Plan struct {
 
 	omitted   []string
 	updatable map[snapshot.Key]bool
+	conflicts map[snapshot.Key]string
 	// droppedFields has the attributes that the items on the server have lost.
 	droppedFields map[snapshot.Key][]string
 	// left is the plan for what Apply has not achieved. attempted has the items for which it sent a write, and written the items whose
-	// write the server has acknowledged. All three are nil before Apply.
-	left               *Plan
-	attempted, written map[snapshot.Key]bool
+	// write the server has acknowledged. kept has the items that somebody else wrote first. All four are nil before Apply.
+	left                     *Plan
+	attempted, written, kept map[snapshot.Key]bool
+
+	// found is the state of the server, with the items present and the API api.
+	found   snapshot.Snapshot
+	present snapshot.Items
+	api     *api.Version
 
 	wanted  snapshot.Snapshot
 	items   snapshot.Items
@@ -63,7 +72,8 @@ func NewPlan(ctx context.Context, wanted snapshot.Snapshot, nodes []*fixtures.Ta
 
 func newPlan(ctx context.Context, wanted snapshot.Snapshot, nodes []*fixtures.Target, o Options, created map[snapshot.Key]bool) (*Plan, error) {
 	reading := capture.Options{
-		Rate: o.Rate, Contents: o.Update, Only: o.Only, Also: wanted.NamespaceIDs(), Expected: wanted.Services, Progress: o.Progress,
+		Rate: o.Rate, Contents: o.Update || o.CatchUp != nil, Only: o.Only, Also: wanted.NamespaceIDs(), Expected: wanted.Services,
+		Progress: o.Progress,
 	}
 	found, err := capture.Take(ctx, nodes, reading)
 	if err != nil {
@@ -89,9 +99,20 @@ func newPlan(ctx context.Context, wanted snapshot.Snapshot, nodes []*fixtures.Ta
 		delete(p.missing, snapshot.KeyOfDisagreement(d))
 		delete(p.changed, snapshot.KeyOfDisagreement(d))
 	}
+
+	r.items = wanted.Items()
+	p.wanted = r.items
+	p.disputed = r.readDisputed(ctx, &p)
+	if o.CatchUp != nil {
+		p.copied = o.CatchUp.items
+	}
 	p.plan(wanted)
+	p.deletions(wanted, slices.Concat(r.Diff.DisagreedBefore, r.Diff.DisagreedAfter))
 	p.blockNotShown(r.Diff.NotShown)
-	r.items = p.wanted
+	r.present = p.present
+	r.found = found
+	r.conflicts = p.conflicts
+	r.api = p.API
 	r.Steps = p.steps
 	r.Statements = p.statements(wanted)
 	r.omitted = p.omitted
@@ -109,7 +130,7 @@ func (r *Plan) blockHarmfulSteps(ctx context.Context) {
 	deployment := sync.OnceValue(func() harm.Deployment { return harm.Examine(ctx, fixtures.HTTPOptionsOf(r.nodes)) })
 	for i, s := range r.Steps {
 		write := s.harmfulWrite()
-		if write == "" || s.Obstacle != "" {
+		if write == "" || s.Obstacle != "" || s.deletes {
 			continue
 		}
 		if risk := deployment().RiskOf(write); risk != nil {
@@ -141,6 +162,17 @@ func (r *Plan) Writes() (count int) {
 		}
 	}
 	return count
+}
+
+// Kept names the items that Apply has left alone because somebody else wrote them meanwhile, and that differ from the snapshot.
+func (r *Plan) Kept() (lines []string) {
+	for _, c := range cmp.Or(r.left, r).Diff.Changes {
+		if r.kept[c.Key] {
+			lines = append(lines, c.String()+"; "+errWrittenMeanwhile.Error())
+		}
+	}
+
+	return lines
 }
 
 // IsComplete reports whether the plan rests on all data: the snapshot has all that its server had, and the server has shown all that
@@ -180,6 +212,10 @@ func (r *Plan) Text() string {
 		switch {
 		case s.Obstacle != "":
 			t.Add("cannot", s.String()+": "+s.Obstacle)
+		case s.deletes:
+			t.Add("delete", s.String())
+		case s.replaces:
+			t.Add("update", s.String()+": replace "+strings.Join(s.Fields, ", "))
 		case s.Fields != nil:
 			t.Add("update", s.String()+": put back "+strings.Join(s.Fields, ", "))
 		case s.Remark != "" && s.Without != "":
@@ -200,7 +236,7 @@ func (r *Plan) Text() string {
 	}
 	for _, c := range r.Diff.Changes {
 		switch {
-		case hasStep[c.Key]:
+		case hasStep[c.Key] || r.conflicts[c.Key] != "":
 		case r.updatable[c.Key]:
 			t.Add("keep", c.String()+"; --update puts that back")
 		case c.How == snapshot.Changed && c.IsLoss() && c.Kind != snapshot.Ephemeral && c.Kind != snapshot.Access:
@@ -209,8 +245,13 @@ func (r *Plan) Text() string {
 			t.Add("note", c.String())
 		}
 	}
+	for _, text := range r.Conflicts() {
+		t.Add("conflict", text)
+	}
 	for _, d := range r.Diff.DisagreedAfter {
-		t.Add("keep", snapshot.DescribeDisagreement(d))
+		if !hasStep[snapshot.KeyOfDisagreement(d)] {
+			t.Add("keep", snapshot.DescribeDisagreement(d))
+		}
 	}
 	for _, n := range r.fieldsNotShown() {
 		t.Add("not shown", n.String())

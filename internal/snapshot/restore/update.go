@@ -14,7 +14,7 @@ import (
 // does not have: somebody may have meant that, and the write would replace it.
 func (p *planner) dropped(key snapshot.Key, was, is snapshot.Attributes) (names []string) {
 	if !p.changed[key] {
-		return nil
+		return p.droppedAtSomeNodes(key, was)
 	}
 	for name, value := range is {
 		if was[name] != value {
@@ -30,17 +30,31 @@ func (p *planner) dropped(key snapshot.Key, was, is snapshot.Attributes) (names 
 	return names
 }
 
-// update plans a write that puts dropped attributes back. It returns nil if there are none, or if that was not asked for.
+// update plans a write that catches up, or that puts dropped attributes back. It returns nil if neither is needed and asked for.
 func (p *planner) update(key snapshot.Key, was, is snapshot.Attributes, write api.Request) *Step {
+	if step := p.catchUp(key, write); step != nil {
+		return step
+	}
+
 	fields := p.dropped(key, was, is)
-	if len(fields) == 0 {
+	if len(fields) == 0 || p.conflicts[key] == changedOnBothSides {
 		return nil
 	}
 	if !p.mayUpdate {
 		p.updatable[key] = true
 		return nil
 	}
-	p.steps = append(p.steps, Step{Key: key, Fields: fields, write: write})
+
+	delete(p.conflicts, key)
+
+	return p.change(key, fields, is, write)
+}
+
+// change plans a write of some fields of an item that has the attributes is.
+func (p *planner) change(key snapshot.Key, fields []string, is snapshot.Attributes, write api.Request) *Step {
+	seen := snapshot.Item{Attributes: is, Count: 1}
+	p.steps = append(p.steps, Step{Key: key, Fields: fields, write: write, guard: guard{key: key, seen: seen}})
+
 	return &p.steps[len(p.steps)-1]
 }
 
@@ -49,7 +63,7 @@ func (p *planner) instance(id api.Service, s seed.Service, i seed.Instance) {
 	key := snapshot.InstanceKey(s, i)
 	request := instanceOf(id, i)
 	if p.missing[key] {
-		p.add(key, p.API.Register(request))
+		p.add(key, p.API.Register(request)).guard.probe = p.API.GetInstance(request) // a service can have thousands of instances
 		return
 	}
 	was := p.wanted[key].Attributes
@@ -59,12 +73,22 @@ func (p *planner) instance(id api.Service, s seed.Service, i seed.Instance) {
 	if p.is1x {
 		setHealth = p.API.SetHealth(request, generic.Deref(i.Healthy, true))
 	}
-	if p.created[key] && p.changed[key] && was[snapshot.HealthyAttribute] != is[snapshot.HealthyAttribute] {
+	if p.created[key] && p.changed[key] && isSameButForHealth(p.wanted[key], p.present[key]) && !maps.Equal(was, is) {
 		// The default check has probed the instance before its cluster got the checker NONE.
-		p.steps = append(p.steps, Step{Key: key, Fields: []string{snapshot.HealthyAttribute}, write: setHealth})
+		p.change(key, []string{snapshot.HealthyAttribute}, is, setHealth)
 		return
 	}
-	if step := p.update(key, was, is, p.API.Update(request)); step != nil && slices.Contains(step.Fields, snapshot.HealthyAttribute) {
+
+	step := p.update(key, was, is, p.API.Update(request))
+	if step == nil {
+		return
+	}
+
+	// Since 2.0, an update cannot remove the metadata of a registration, and outlives its instance. A registration does not replace an
+	// earlier update, so a later round sends the update if that has not been enough.
+	if step.replaces && !p.is1x && !p.created[key] {
+		step.write = p.API.Register(request)
+	} else if slices.Contains(step.Fields, snapshot.HealthyAttribute) {
 		step.then = setHealth
 	}
 }

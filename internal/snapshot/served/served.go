@@ -26,6 +26,8 @@ type Options struct {
 	// AllRequests also tries the other reads of the official clients, such as logins, listeners and subscribers.
 	// They change no data, but not all are GET requests.
 	AllRequests bool
+	// InDoubt has the services that are not subscribed to, because a subscription can repair their lists.
+	InDoubt map[snapshot.Key]bool
 }
 
 // Read reads the configurations and services of a snapshot from Take again: at each node, and over each API for clients.
@@ -58,7 +60,6 @@ func Read(ctx context.Context, s snapshot.Snapshot, nodes []*fixtures.Target, o 
 // confirm reads both sides of the items again, and returns the mismatches that stay. The others were changes on their way.
 func (r *reader) confirm(ctx context.Context, suspected []seed.Mismatch) []seed.Mismatch {
 	o := r.options.Options
-	o.Clients = false
 	o.Progress = nil
 	poll.Until(ctx, 2*client.ReplicationTime, client.ReplicationTime, func() bool {
 		if len(suspected) == 0 {

@@ -23,6 +23,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/served"
+	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -30,9 +31,9 @@ import (
 type Command struct {
 	// Options need a Progress.
 	Options capture.Options
-	// Update is as in restore.Options.
-	Update bool
-	Out    io.Writer
+	// Update and CatchUp are as in restore.Options.
+	Update, CatchUp bool
+	Out             io.Writer
 	// Connect calls use with the servers at some URLs, without any write.
 	Connect func(urls string, use func(*fixtures.Target) error) error
 }
@@ -178,7 +179,21 @@ func (c Command) Restore(ctx context.Context, file, urls string, apply bool) err
 	wanted = wanted.Within(c.Options.Only)
 	return c.withNodes(ctx, urls, func(nodes []*fixtures.Target) error {
 		options := restore.Options{Rate: c.Options.Rate, Only: c.Options.Only, Update: c.Update, Progress: c.Options.Progress}
+		copied, copyErr := findCopy(wanted, addressesOf(nodes))
+		if c.CatchUp {
+			if copyErr == nil {
+				copyErr = copied.CheckOrder(wanted)
+			}
+			if copyErr != nil {
+				return exit.Usage("--catch-up: %w", copyErr)
+			}
+			options.CatchUp = copied
+		}
+
 		plan, err := restore.NewPlan(ctx, wanted, nodes, options)
+		if err == nil && c.repairLists(ctx, plan, nodes, apply) {
+			plan, err = restore.NewPlan(ctx, wanted, nodes, options)
+		}
 		if err != nil {
 			return exit.With(reports.ExitTarget, err)
 		}
@@ -188,8 +203,62 @@ func (c Command) Restore(ctx context.Context, file, urls string, apply bool) err
 		if apply && plan.Writes() > 0 && !wasRefused {
 			c.compact(context.WithoutCancel(ctx), nodes)
 		}
+
+		if apply && copyErr == nil {
+			copyErr = copied.Record(plan)
+		}
+		if apply && copyErr != nil {
+			c.Options.Progress("this restore was not recorded, so --catch-up will take each later change for a conflict: " + copyErr.Error())
+		}
+
 		return err
 	})
+}
+
+// repairLists makes the nodes show what they store before an update replaces it. It reports whether a node shows other values now.
+func (c Command) repairLists(ctx context.Context, plan *restore.Plan, nodes []*fixtures.Target, apply bool) (hasChanged bool) {
+	if !c.Update || !upgrade.MayHideUpdates(nodes[0].Version) || !plan.MayHideUpdates() {
+		return false
+	}
+	if !apply {
+		c.list("note", []string{"a restarted node can list old values of persistent instances " +
+			"(the known defect update-hidden-after-restart); --apply repairs that first"})
+		return false
+	}
+	if upgrade.StageOf(ctx, fixtures.HTTPOptionsOf(nodes)) == upgrade.Leaving1x { // the restore refuses such a cluster
+		return false
+	}
+
+	for _, node := range nodes {
+		hidden, err := served.Repair(ctx, node, c.Options)
+		if err != nil {
+			c.Options.Progress("the lists were not repaired: " + err.Error())
+		}
+
+		for _, key := range hidden {
+			fmt.Fprintf(c.Out, "repaired   %s: %s listed its old values\n", plaintext.Line(key.String()), node.HTTP)
+			hasChanged = true
+		}
+	}
+
+	return hasChanged
+}
+
+func findCopy(source snapshot.Snapshot, target []string) (*restore.Copy, error) {
+	dir, err := restore.CopiesDir()
+	if err != nil {
+		return nil, err
+	}
+
+	return restore.FindCopy(dir, source, target)
+}
+
+func addressesOf(nodes []*fixtures.Target) (addresses []string) {
+	for _, node := range nodes {
+		addresses = append(addresses, node.HTTP)
+	}
+
+	return addresses
 }
 
 // compact makes a cluster with embedded storage write a Raft snapshot, as the clean-up of other commands does.
@@ -205,18 +274,26 @@ func (c Command) carryOut(ctx context.Context, plan *restore.Plan, apply bool) (
 	fmt.Fprint(c.Out, plan.Text())
 	toDo := "create"
 	done := "Created"
-	if c.Update {
+	switch {
+	case c.CatchUp:
+		toDo = "create, update or delete"
+		done = "Created, updated or deleted"
+	case c.Update:
 		toDo = "create or update"
 		done = "Created or updated"
 	}
+
 	switch {
 	case writes == 0:
 		fmt.Fprintf(c.Out, "Nothing to %s.\n", toDo)
 	case !apply:
 		fmt.Fprintf(c.Out, "Nothing was written. To %s these items (%d), add --apply.\n", toDo, writes)
 	default:
-		if err = plan.Apply(ctx); err == nil {
-			fmt.Fprintf(c.Out, "%s, and read again: %d.\n", done, writes)
+		err = plan.Apply(ctx)
+		kept := plan.Kept()
+		c.list("keep", kept)
+		if err == nil {
+			fmt.Fprintf(c.Out, "%s, and read again: %d.\n", done, max(writes-len(kept), 0))
 		}
 	}
 	if ctx.Err() != nil {
@@ -224,12 +301,13 @@ func (c Command) carryOut(ctx context.Context, plan *restore.Plan, apply bool) (
 	}
 	fmt.Fprint(c.Out, plan.NotRestored())
 	if apply && len(plan.Statements) > 0 {
-		fmt.Fprintf(c.Out, "\nNo API sets the hash of a password, or the role of administrators. To put them back, run this in the database:\n%s\n",
+		fmt.Fprintf(c.Out, "\nNo API sets the hash of a password, or the role of administrators. To put them back, run this in the database:\n%s\n"+
+			"Until then, these users cannot log in as before.\n",
 			strings.Join(plan.Statements, "\n"))
 	}
 
 	if apply {
-		err = errors.Join(err, c.listLeftOut(plan.LeftOut()))
+		err = errors.Join(err, c.listLeftOut(plan.LeftOut()), c.listConflicts(plan.Conflicts()))
 	}
 	switch {
 	case err != nil:
@@ -246,11 +324,30 @@ func (c Command) listLeftOut(lines []string) error {
 		return nil
 	}
 
-	var t snapshot.Table
-	for _, line := range lines {
-		t.Add("lost", line)
-	}
-	fmt.Fprint(c.Out, "\n", t.String())
+	c.list("lost", lines)
 
 	return fmt.Errorf("items that were left out or have lost a field: %d", len(lines))
+}
+
+// listConflicts is listLeftOut for the conflicts of a catch-up.
+func (c Command) listConflicts(lines []string) error {
+	if len(lines) == 0 {
+		return nil
+	}
+
+	c.list("conflict", lines)
+
+	return fmt.Errorf("conflicts, which stay as they are on the server: %d; give each item the same values on both sides", len(lines))
+}
+
+// list prints a paragraph with a label before each line, or nothing for no lines.
+func (c Command) list(label string, lines []string) {
+	var t snapshot.Table
+	for _, line := range lines {
+		t.Add(label, line)
+	}
+
+	if len(lines) > 0 {
+		fmt.Fprint(c.Out, "\n", t.String())
+	}
 }
