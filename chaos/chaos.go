@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
@@ -28,6 +29,8 @@ type Options struct {
 	Cluster cluster.Cluster
 	// StartNew, if not nil, starts another such cluster. Then each scenario has its own, and all run at the same time.
 	StartNew func(context.Context) (cluster.Cluster, error)
+	// Supply, if not nil, replaces Cluster between scenarios, and adds clusters for scenarios that run side by side.
+	Supply *Supply
 	// Upgrade, if not nil, upgrades the nodes in place of the cluster. answers reports whether a node serves clients.
 	Upgrade func(ctx context.Context, answers func(node int) bool) error
 	// PersistentWrites lets clients write persistent instances during an upgrade from 1.x, which can stop Raft on all nodes.
@@ -63,10 +66,15 @@ type Options struct {
 	Observer engine.Observer
 	Notify   func(string)
 
-	// defects, gate and cleanups are set by Run. cleanups gets those of the conformance runs.
-	defects  []releaseDefects
-	gate     *gate
-	cleanups *[]*reports.Cleanup
+	// Finished, if not nil, gets the verdict of each scenario as soon as it has ended, one call at a time.
+	Finished func(Verdict)
+
+	// The other fields are set by Run. cleanups gets the clean-ups of the conformance runs.
+	hidesLeader bool
+	clusters    *pool
+	defects     []releaseDefects
+	gate        *gate
+	cleanups    *[]*reports.Cleanup
 }
 
 const (
@@ -81,11 +89,20 @@ func Plan(o Options) (*engine.Plan[cluster.Cluster], error) {
 	for _, s := range o.Scenarios {
 		suites = append(suites, o.suite(s))
 	}
-	if o.StartNew == nil {
-		o.MaxLive = 1
-	}
+	o.MaxLive = o.parallel()
 	o.LatenessPolicy = trust()
 	return engine.NewPlan(suites, o.Options)
+}
+
+// parallel returns how many scenarios run at the same time.
+func (o Options) parallel() int {
+	switch {
+	case o.StartNew != nil:
+		return o.MaxLive
+	case o.Supply != nil:
+		return max(o.Supply.Parallel, 1)
+	}
+	return 1
 }
 
 // trust makes failures inconclusive if the clients were so late that they may have missed beats. Lost data stays a failure.
@@ -108,10 +125,15 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 	}
 	o.cleanups = new([]*reports.Cleanup)
 	o.gate = &gate{}
+	o.hidesLeader = o.size() > 1 && o.Cluster != nil && !workload.ShowsLeader(ctx, o.Cluster.Nodes())
+	o.clusters = newPool(o)
+	defer o.clusters.close()
+	o.serializeCallbacks()
 	plan, err := Plan(o)
 	if err != nil {
 		return nil, err
 	}
+	o.announce(plan.Record())
 	excuses, statements := o.excuses(plan.Record())
 	*o.gate = gate{checks: plan.Record().Checks, expectations: slices.Concat(o.Expectations, excuses)}
 	o.Header.Statements = slices.Concat(o.Header.Statements, statements)
@@ -126,7 +148,7 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 		cleanUp = func() *reports.Cleanup { return joinCleanups(cleaner.Finish(), *o.cleanups) }
 	}
 	log, err := engine.Run(ctx, engine.Session[cluster.Cluster]{
-		Plan: plan, Environment: environment{o}, Header: o.Header, Expectations: o.gate.expectations,
+		Plan: plan, Environment: environment{}, Header: o.Header, Expectations: o.gate.expectations,
 		Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp, Doubt: doubt,
 	})
 	if err != nil {
@@ -197,19 +219,16 @@ func (o Options) line() string {
 	return o.Cluster.Nodes()[0].Line
 }
 
-// environment gives scenarios their cluster. They find out by themselves what it has, and expect it not to answer at times.
-type environment struct{ o Options }
+// environment leaves all to the scenarios. They take their cluster from the pool, because they may have to replace it. They also find
+// out by themselves what it has, and expect it not to answer at times.
+type environment struct{}
 
-func (e environment) Lease(ctx context.Context, _ string, _ engine.Class) (cluster.Cluster, func(), error) {
-	if !e.CanStartNew() {
-		return e.o.Cluster, nil, nil
-	}
-	c, err := e.o.StartNew(ctx)
-	return c, func() { _ = c.Close() }, err // nothing of it is needed any more
+func (environment) Lease(context.Context, string, engine.Class) (cluster.Cluster, func(), error) {
+	return nil, nil, nil
 }
 
-func (e environment) CanStartNew() bool           { return e.o.StartNew != nil }
-func (e environment) IsDisposable() bool          { return e.CanStartNew() }
+func (environment) CanStartNew() bool             { return false }
+func (environment) IsDisposable() bool            { return false }
 func (environment) Feature(string) engine.Support { return engine.Answered }
 func (environment) FeatureAnswer(string) string   { return "" }
 func (environment) Alive(context.Context) error   { return nil }

@@ -85,6 +85,9 @@ func (o Options) excuses(plan reports.Plan) (known []reports.Expectation, statem
 				if c.code != "" && !isAskedFor {
 					excuse := d.Excuse(release.version, c.id)
 					excuse.Code = c.code
+					if !d.PresumedFixed { // otherwise the reason has the remedy
+						excuse.Reason += " " + d.Remedy()
+					}
 					known = append(known, excuse)
 				}
 			}

@@ -1,8 +1,12 @@
 package chaos
 
 import (
+	"cmp"
+	"encoding/json"
+	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
@@ -16,10 +20,12 @@ import (
 func assemble(log *reports.Log) *reports.Run {
 	run := reports.Assemble(log)
 
-	var withoutMajority []string
+	var withoutMajority, replaced []string
 	for i := range run.Timelines {
 		t := &run.Timelines[i]
 		events := eventsOf(log, t.ID)
+		replaced = append(replaced, failedStarts(t.Area, events)...)
+		events = history.OnLastCluster(events)
 		h, err := history.Decode(events)
 		if err != nil { // the checks report the error
 			continue
@@ -38,7 +44,7 @@ func assemble(log *reports.Log) *reports.Run {
 
 		if len(h.Reads) > 0 {
 			t.Overview = timeline.Overview(h, limitsOf(t.Area, run.Line))
-			t.Overview.Violation = firstViolation(run, t.Area)
+			t.Overview.Violation = firstViolation(run.Checks, t.Area)
 		}
 		for _, line := range timeline.WithoutMajority(h) {
 			withoutMajority = append(withoutMajority, t.Area+": "+line)
@@ -46,12 +52,78 @@ func assemble(log *reports.Log) *reports.Run {
 	}
 
 	if len(withoutMajority) > 0 {
-		run.Statements = append(run.Statements, reports.Statement{
-			Topic: "no-majority", Kind: reports.StatementWarning, Details: withoutMajority,
-			Text: "The cluster lost its majority. Writes that need Raft then fail until enough nodes are back, however long that takes.",
-		})
+		run.Statements = append(run.Statements, lostMajority(run, withoutMajority))
+	}
+	if len(replaced) > 0 {
+		run.Statements = append(run.Statements, FailedStarts(replaced))
+	}
+	if run.Kind == reports.ChaosRun {
+		run.Statements = append(run.Statements, knownFailuresMet(run)...)
 	}
 	return run
+}
+
+// lostMajority is a warning for an upgrade. The scenarios of a chaos run cause the loss on purpose, so it must not read like a finding.
+func lostMajority(run *reports.Run, details []string) reports.Statement {
+	s := reports.Statement{
+		Topic: "no-majority", Kind: reports.StatementWarning, Details: details,
+		Text: "The cluster lost its majority. Writes that need Raft then fail until enough nodes are back, however long that takes.",
+	}
+	if run.Kind == reports.ChaosRun && run.Exit != reports.ExitExpected {
+		s.Kind = reports.StatementNote
+	}
+	return s
+}
+
+// FailedStarts returns the warning about clusters that were replaced, with the reason for each.
+func FailedStarts(reasons []string) reports.Statement {
+	return reports.Statement{
+		Topic: "failed-starts", Kind: reports.StatementWarning, Details: reasons,
+		Text: "Clusters that failed their start were replaced. No check counts these starts.",
+	}
+}
+
+func failedStarts(scenario string, events []reports.Event) (reasons []string) {
+	for _, e := range events {
+		if e.Kind != reports.KindFact || e.Name != history.EventReplaced {
+			continue
+		}
+
+		var reason string
+		_ = json.Unmarshal(e.Data, &reason) // the name of the scenario is enough for a damaged event
+		reasons = append(reasons, scenario+": "+strings.ReplaceAll(reason, "\n", "; "))
+	}
+	return reasons
+}
+
+// knownFailuresMet names the failures that need not show in every run, and have shown in this run.
+func knownFailuresMet(run *reports.Run) []reports.Statement {
+	var reasons []string
+	checks := map[string][]string{}
+	for _, c := range run.Checks {
+		if c.Verdict != reports.Fail || !c.Expectation.KnownDefect {
+			continue
+		}
+
+		reason := c.Expectation.Reason
+		if checks[reason] == nil {
+			reasons = append(reasons, reason)
+		}
+		checks[reason] = append(checks[reason], c.ID)
+	}
+	if len(reasons) == 0 {
+		return nil
+	}
+
+	s := reports.Statement{Topic: reports.TopicKnownFailuresMet, Kind: reports.StatementSummary, Text: "The run has met known failures:"}
+	for _, reason := range reasons {
+		where := checks[reason][0]
+		if more := len(checks[reason]) - 1; more > 0 {
+			where += fmt.Sprintf(" and %d more", more)
+		}
+		s.Details = append(s.Details, where+": "+reason)
+	}
+	return []reports.Statement{s}
 }
 
 func eventsOf(log *reports.Log, timeline string) (events []reports.Event) {
@@ -82,17 +154,20 @@ func startAt(run *reports.Run, t *reports.TimelineResult, first time.Duration) {
 	}
 }
 
-// firstViolation returns the second in which the first check of a scenario failed, or 0.
-func firstViolation(run *reports.Run, scenario string) (first float64) {
-	for _, c := range run.Checks {
+// firstViolation returns the second in which the first check of a scenario failed, or 0. Known failures count only if there is no other.
+func firstViolation(checks []reports.CheckResult, scenario string) float64 {
+	first := map[reports.Status]float64{}
+	for _, c := range checks {
 		if c.Area != scenario || c.Verdict != reports.Fail || len(c.Evidence) == 0 {
 			continue
 		}
-		if at := c.Evidence[len(c.Evidence)-1].Sent; first == 0 || at < first {
-			first = at
+
+		status := c.Expectation.Status
+		if at := c.Evidence[len(c.Evidence)-1].Sent; first[status] == 0 || at < first[status] {
+			first[status] = at
 		}
 	}
-	return first
+	return cmp.Or(first[reports.Unexpected], first[reports.Expected])
 }
 
 // Judge evaluates the recording of an earlier run again.
@@ -115,7 +190,7 @@ func Judge(recording *reports.Recording) (_ *reports.Run, err error) {
 			checks = append(checks, slices.DeleteFunc(upgradeChecks(obstacle), wasNotPlanned)...)
 		}
 		timelines = append(timelines, timelineOf(c.Area))
-		checks = append(checks, checksOf(c.Area, log.Header.Line, obstacle)...)
+		checks = append(checks, slices.DeleteFunc(checksOf(c.Area, log.Header.Line, obstacle), wasNotPlanned)...)
 	}
 	if log.Events, err = recording.Events(timelines...); err != nil {
 		return nil, err

@@ -42,6 +42,15 @@ type runner struct {
 	removed []int
 	// upgraded has the version of each node after its last upgrade.
 	upgraded map[int]string
+	// hindered are the nodes that have started during a fault which can make a start fail.
+	hindered []int
+
+	// began is when the scenario got its cluster.
+	began time.Time
+	// notPrepared is why the cluster has failed before the first fault, or nil.
+	notPrepared error
+	lateness    history.Lateness
+	crashes     []string
 }
 
 func (r *runner) run(ctx context.Context) error {
@@ -68,16 +77,23 @@ func (r *runner) WithWorkload(ctx context.Context, leaves1x bool, faults func(*w
 	r.workload, err = workload.Start(ctx, workload.Options{
 		Nodes: r.Cluster.Nodes(), Unsupported: r.Unsupported, Extras: r.scenario.Workload, SDK: r.SDK, Period: r.Period,
 		Leaves1x: leaves1x && !r.PersistentWrites, PersistentWrites: r.PersistentWrites, ReadOnly: r.ReadOnly,
+		Sets: r.Upgrade == nil, Probes: !isUpgrade(r.scenario),
 		Seed: r.Seed ^ uint64(crc32.ChecksumIEEE([]byte(r.scenario.Name+r.scenario.Description))),
 	}, r.rec)
 	if err != nil {
+		r.notPrepared = err
 		return engine.Untestable("%w", err)
 	}
 	defer r.workload.Close()
 	workload.Sleep(ctx, baseline)
 	r.measure(ctx)
 	defer r.measure(ctx)
-	return faults(r.workload)
+	if err := faults(r.workload); err != nil {
+		return err
+	}
+
+	r.workload.ReadSets(ctx, invariant.LimitsOf(r.line()).Replication)
+	return nil
 }
 
 // AwaitRecovery lets the clients run until the cluster must have recovered, and a little longer.
@@ -110,11 +126,7 @@ func (r *runner) ShowProgress(text string) {
 
 func (r *runner) steps(ctx context.Context, steps []scenario.Step) error {
 	for _, s := range steps {
-		leader, known := r.workload.Leader(ctx)
-		if !known && s.Nodes == "leader" && r.size() > 1 {
-			r.rec.Fact(history.EventNote, "No node says that it is the leader, so node 0 has the fault.")
-		}
-		faults, err := s.Faults(r.size(), leader)
+		faults, err := r.faultsOf(ctx, s)
 		if err != nil {
 			return err
 		}
@@ -128,13 +140,42 @@ func (r *runner) steps(ctx context.Context, steps []scenario.Step) error {
 	return nil
 }
 
+// faultsOf chooses the nodes for the roles of a step. It passes over a node that cannot have the fault at the moment.
+func (r *runner) faultsOf(ctx context.Context, s scenario.Step) (faults []cluster.Fault, err error) {
+	leader, known := r.workload.Leader(ctx)
+	for offset := range r.size() {
+		faults, err = s.Faults(r.size(), (leader+offset)%r.size())
+		if err != nil {
+			return nil, err
+		}
+		if r.excluding(faults[0]) == nil {
+			break
+		}
+	}
+
+	if !known && s.Nodes == "leader" && r.size() > 1 {
+		r.rec.Fact(history.EventNote, fmt.Sprintf("No node says that it is the leader, so node %d has the fault.", faults[0].Nodes[0]))
+	}
+	return faults, nil
+}
+
+// excluding returns the active fault during which a fault cannot begin, or nil.
+func (r *runner) excluding(f cluster.Fault) *cluster.Fault {
+	for _, outer := range r.active {
+		if scenario.Excludes(outer, f) {
+			return &outer
+		}
+	}
+	return nil
+}
+
 // step injects a fault and undoes it, also when ctx ends. If the fault does not work, the history says so.
 func (r *runner) step(ctx context.Context, s scenario.Step, f cluster.Fault) (err error) {
 	if ctx.Err() != nil {
 		return nil
 	}
 	r.ShowProgress(f.String())
-	recorded := history.Fault{Fault: f}
+	recorded := history.Fault{Fault: f, Certain: r.Cluster.Nodes()[0].Undo == nil} // only servers that stay have an undo log
 	start := time.Now()
 	undo, problem := r.inject(ctx, f)
 	if problem == nil {
@@ -150,6 +191,9 @@ func (r *runner) step(ctx context.Context, s scenario.Step, f cluster.Fault) (er
 		undoing, cancel := context.WithTimeout(context.WithoutCancel(ctx), r.Wait)
 		defer cancel()
 		recorded.Effect, problem = undo(undoing)
+	}
+	if f.Kind.EndsNodes() && slices.ContainsFunc(r.active, canFailStart) {
+		r.hindered = append(r.hindered, f.Nodes...)
 	}
 	if problem != nil {
 		recorded.Err = problem.Error()
@@ -184,11 +228,8 @@ func (r *runner) trackRemoved(f cluster.Fault) {
 }
 
 func (r *runner) inject(ctx context.Context, f cluster.Fault) (cluster.Undo, error) {
-	for _, outer := range r.active {
-		shared := slices.ContainsFunc(f.Nodes, func(node int) bool { return slices.Contains(outer.Nodes, node) })
-		if shared && outer.Kind.OfNodes() && f.Kind.OfNodes() {
-			return nil, fmt.Errorf("it cannot begin during the %s", outer)
-		}
+	if outer := r.excluding(f); outer != nil {
+		return nil, fmt.Errorf("it cannot begin during the %s", outer)
 	}
 	switch {
 	case f.Kind.OfClients():
@@ -203,6 +244,9 @@ func (r *runner) inject(ctx context.Context, f cluster.Fault) (cluster.Undo, err
 // hindersStart reports whether nodes may be unable to start during a fault.
 func hindersStart(f cluster.Fault) bool { return f.Port != cluster.HTTPPort && !f.Kind.OfClients() }
 
+// canFailStart reports whether a correct node may end if it starts during a fault.
+func canFailStart(f cluster.Fault) bool { return f.Kind.OfDatabase() || f.Kind == cluster.FullDisk }
+
 // awaitNodes waits until all nodes answer. If one does not, the invariants report it.
 func (r *runner) awaitNodes(ctx context.Context) {
 	deadline := time.Now().Add(r.Wait)
@@ -210,6 +254,11 @@ func (r *runner) awaitNodes(ctx context.Context) {
 		why := r.awaitNode(ctx, node, deadline)
 		if why == timedOut && r.nodesMayHang {
 			r.restartHungNode(ctx, node)
+			deadline = time.Now().Add(r.Wait)
+			why = r.awaitNode(ctx, node, deadline)
+		}
+		if why != "" && why != timedOut && slices.Contains(r.hindered, node) {
+			r.startAgain(ctx, node, why)
 			deadline = time.Now().Add(r.Wait)
 			why = r.awaitNode(ctx, node, deadline)
 		}
@@ -224,6 +273,23 @@ func (r *runner) awaitNodes(ctx context.Context) {
 			return
 		}
 	}
+	r.hindered = nil
+}
+
+// startAgain does what a service manager does with a node that has given up its start during a fault. Only a node that keeps running
+// and stays useless is a failure.
+func (r *runner) startAgain(ctx context.Context, node int, why string) {
+	note := fmt.Sprintf("Node %d could not start during the fault, and was started again after it: %s", node, why)
+	r.ShowProgress(note)
+
+	start, err := r.Cluster.Inject(ctx, cluster.Fault{Kind: cluster.Kill, Nodes: []int{node}})
+	if err == nil {
+		_, err = start(context.WithoutCancel(ctx))
+	}
+	if err != nil {
+		note += " That failed: " + err.Error()
+	}
+	r.rec.Fact(history.EventNote, note)
 }
 
 // timedOut is the result of awaitNode for a node that shows no cause.

@@ -1,7 +1,6 @@
 package chaos
 
 import (
-	"cmp"
 	"context"
 	"strings"
 	"time"
@@ -34,16 +33,14 @@ func (o Options) Length(s scenario.Scenario) time.Duration {
 
 // suite returns a scenario as an area of its own, with a check for each invariant.
 func (o Options) suite(s scenario.Scenario) engine.Suite[cluster.Cluster] {
+	if o.hidesLeader {
+		s.Steps = scenario.InTurn(s.Steps, o.size())
+	}
+
 	const forNodesAndPeople = 30 * 24 * time.Hour // each step has its own time limit, except for an upgrade
 	recorded := engine.Scenario[cluster.Cluster]{
 		ID: timelineOf(s.Name), Description: s.Description, Class: engine.Shared, Duration: o.Length(s), Waiting: forNodesAndPeople,
-		Run: func(ctx context.Context, c cluster.Cluster, rec *engine.Recorder) error {
-			r := runner{Options: o, scenario: s, rec: rec, upgraded: map[int]string{}}
-			r.Cluster = c
-			r.Wait = cmp.Or(o.Wait, DefaultWait)
-			r.Period = cmp.Or(o.Period, DefaultPeriod)
-			return r.run(ctx)
-		},
+		Run: func(ctx context.Context, _ cluster.Cluster, rec *engine.Recorder) error { return o.record(ctx, s, rec) },
 	}
 	if s.Optional {
 		recorded.Group = engine.Optional

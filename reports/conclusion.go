@@ -67,7 +67,7 @@ func (r *Run) doubts() []string {
 // notes are sentences about the server that do not change the outcome.
 func (r *Run) notes() []string {
 	notes := slices.Clone(r.Target.Notes)
-	listed := r.hasStatement(TopicKnownDefects)
+	listed := r.hasStatement(TopicKnownDefects) || r.hasStatement(TopicKnownFailuresMet)
 	for _, c := range r.Checks {
 		if e := c.Expectation; e.KnownDefect && !listed && !slices.Contains(notes, e.Reason) {
 			notes = append(notes, e.Reason)

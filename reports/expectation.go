@@ -63,7 +63,8 @@ func expectationStatus(expectations []Expectation, c CheckResult) Standing {
 
 // describes reports whether the check has the verdict of the expectation, and its reason code if it has one.
 func (e Expectation) describes(c CheckResult) bool {
-	return c.Verdict == e.Verdict && (e.Code == "" || e.Code == c.Code)
+	hasVerdict := c.Verdict == e.Verdict || (e.Verdict == "" && failed(c.Verdict))
+	return hasVerdict && (e.Code == "" || e.Code == c.Code)
 }
 
 // failed reports whether a verdict counts as a failure of the server.

@@ -11,10 +11,15 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
 
-// overviews prints a line for each overview, and the whole of the only one or of the first with a violation.
+// overviews prints a line for each overview, and the whole of the only one or of one with a violation.
 func (c *console) overviews() {
 	timelines := slices.DeleteFunc(slices.Clone(c.run.Timelines), func(t TimelineResult) bool { return t.Overview == nil })
 	violated := slices.IndexFunc(timelines, func(t TimelineResult) bool { return t.Overview.Violation > 0 })
+	if problems := c.run.Problems(); len(problems) > 0 {
+		// The details of the first finding quote that scenario.
+		isQuoted := func(t TimelineResult) bool { return t.Area == problems[0].Checks[0].Area && t.Overview.Violation > 0 }
+		violated = max(violated, slices.IndexFunc(timelines, isQuoted))
+	}
 	summaries := Table{Title: "What clients saw (--verbose prints all time lines)"}
 	for i, t := range timelines {
 		if c.Verbose || len(timelines) == 1 || i == violated {

@@ -89,6 +89,9 @@ const (
 // TopicKnownDefects is the topic of the statement that lists the known defects of the tested release.
 const TopicKnownDefects = "known-defects"
 
+// TopicKnownFailuresMet is the topic of the statement that names the known defects and intermittent failures which a run has met.
+const TopicKnownFailuresMet = "known-failures-met"
+
 // The topics of notes with long lists, which the console shortens.
 const (
 	TopicRecordedAgain = "recorded-again" // the scenarios that were repeated

@@ -16,6 +16,8 @@ type Fault struct {
 	Injected time.Duration  `json:"injected"`
 	Undone   time.Duration  `json:"undone"`
 	Effect   cluster.Effect `json:"effect,omitempty"`
+	// Certain is true if nacos-tck runs the nodes. A command of the user may act late, and a supervisor may start nodes early.
+	Certain bool `json:"certain,omitempty"`
 	// Err is why the fault could not be injected or undone.
 	Err string `json:"err,omitempty"`
 

@@ -14,13 +14,17 @@ import (
 
 // Names of the events that are not operations.
 const (
-	EventNodes      = "nodes"      // the first event: the number of nodes
-	EventReady      = "ready"      // the data is written, and the clients start
-	EventNote       = "note"       // a sentence for the report
-	EventPushes     = "pushes"     // Pushes by the name of a subscriber
-	EventDisconnect = "disconnect" // the node whose gRPC connection has ended
-	EventUsage      = "usage"      // a cluster.Usage for each node
-	EventFault      = "fault"      // a Fault, from its start until its nodes answer again
+	EventNodes       = "nodes"        // the first event: the number of nodes
+	EventReady       = "ready"        // the data is written, and the clients start
+	EventNote        = "note"         // a sentence for the report
+	EventPushes      = "pushes"       // Pushes by the name of a subscriber
+	EventDisconnect  = "disconnect"   // the node whose gRPC connection has ended
+	EventUsage       = "usage"        // a cluster.Usage for each node
+	EventFault       = "fault"        // a Fault, from its start until its nodes answer again
+	EventCrash       = "crash"        // a sentence about a panic or an exception in the output of a node
+	EventLateness    = "lateness"     // the Lateness of the whole scenario
+	EventNotPrepared = "not-prepared" // why the data could not be written before the first fault
+	EventReplaced    = "replaced"     // why the scenario begins again on a new cluster
 )
 
 // Never is later than all times.
@@ -37,12 +41,26 @@ type History struct {
 	Pushes        map[string]Pushes
 	// Usage has measurements of all nodes: before the faults, in each, and at the end.
 	Usage [][]cluster.Usage
+	// Crashes are sentences about the panics and exceptions that the nodes have printed.
+	Crashes  []string
+	Lateness Lateness
+	// NotPrepared is why the clients have not started, or "".
+	NotPrepared string
 	// Anomalies are the periods in which reads were wrong or operations failed.
 	Anomalies []Anomaly
 	// IsUpgrade is true if the faults are the planned steps of an upgrade, with the restarts that may follow them.
 	IsUpgrade bool
+	// Offset is the time of the first event in the log, from which all times count.
+	Offset time.Duration
 	// Start is the time of day from which all times count. The events do not have it, so Decode leaves it zero.
 	Start time.Time
+}
+
+// Lateness says how much later than planned the timers of nacos-tck fired.
+type Lateness struct {
+	// Share is the part of the time that nacos-tck has spent waiting for a processor, from 0 to 1.
+	Share float64       `json:"share"`
+	Worst time.Duration `json:"worst"`
 }
 
 // Pushes counts the pushes to a subscriber. Clients cope with repeated ones, and with those that are older than the one before.
@@ -57,13 +75,27 @@ type series struct{ actor, subject string }
 
 func (e Entry) series() series { return series{e.Actor(), e.Name} }
 
+// OnLastCluster returns the events of a scenario without the events on clusters that have failed their start.
+func OnLastCluster(events []reports.Event) []reports.Event {
+	for i, e := range slices.Backward(events) {
+		if e.Kind == reports.KindFact && e.Name == EventReplaced {
+			return events[i+1:]
+		}
+	}
+	return events
+}
+
 // Decode returns the history in the events of a scenario.
 func Decode(events []reports.Event) (*History, error) {
+	events = OnLastCluster(events)
 	h := &History{}
+	if len(events) > 0 {
+		h.Offset = events[0].Sent
+	}
 	lastRead := map[series]Entry{}
 	for i := range events {
 		e := &events[i]
-		entry := Entry{Start: e.Sent - events[0].Sent, End: e.Received - events[0].Sent, Event: e, Answer: e}
+		entry := Entry{Start: e.Sent - h.Offset, End: e.Received - h.Offset, Event: e, Answer: e}
 		if err := h.add(entry, lastRead); err != nil {
 			return nil, fmt.Errorf("event %d of %s is damaged: %w", e.Seq, e.Timeline, err)
 		}
@@ -120,6 +152,13 @@ func (h *History) add(entry Entry, lastRead map[series]Entry) (err error) {
 		err = json.Unmarshal(e.Data, &h.Usage[len(h.Usage)-1])
 	case e.Name == EventNodes:
 		err = json.Unmarshal(e.Data, &h.Nodes)
+	case e.Name == EventLateness:
+		err = json.Unmarshal(e.Data, &h.Lateness)
+	case e.Name == EventNotPrepared:
+		err = json.Unmarshal(e.Data, &h.NotPrepared)
+	case e.Name == EventCrash:
+		h.Crashes = append(h.Crashes, "")
+		err = json.Unmarshal(e.Data, &h.Crashes[len(h.Crashes)-1])
 	case e.Name == EventReady:
 		h.Ready = entry.End
 	case e.Name == EventNote:
@@ -146,23 +185,28 @@ func (h *History) findDone(w Entry) time.Duration {
 	return Never
 }
 
-// mayBeIgnored reports whether a write removes a persistent instance that some node does not have yet. Such a node acknowledges
-// the removal, and does nothing.
+// mayBeIgnored reports whether a write removes a persistent instance that some node within its reach does not have yet. Such a node
+// acknowledges the removal, and does nothing.
 func (h *History) mayBeIgnored(w Entry) bool {
 	if w.Kind != PersistentInstances || w.Value != Absent {
 		return false
 	}
+
+	unseen := Reachable(h.Nodes, w.Node, h.FaultsCovering(w))
+	if len(unseen) == 0 {
+		return true // the node was thought to be down, so the fault says nothing
+	}
+
 	// Look at the last read of each node before the write.
-	nodesWithInstance := map[int]bool{}
 	for _, r := range slices.Backward(h.Reads[:h.readsBefore(w.Start)]) {
-		if r.Name != w.Name || nodesWithInstance[r.Node] {
+		if r.Name != w.Name || !slices.Contains(unseen, r.Node) {
 			continue
 		}
 		if r.Items[w.Key] == Absent {
 			return true
 		}
-		nodesWithInstance[r.Node] = true
-		if len(nodesWithInstance) == h.Nodes {
+		unseen = slices.DeleteFunc(unseen, func(node int) bool { return node == r.Node })
+		if len(unseen) == 0 {
 			return false
 		}
 	}

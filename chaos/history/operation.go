@@ -21,6 +21,7 @@ const (
 	SDKInstances        Kind = "sdk-instances"      // the same, of a real client library
 	AnyNodeInstances    Kind = "any-node-instances" // ephemeral, sent over v2 or v3 to one node, which need not own them
 	PersistentInstances Kind = "persistent-instances"
+	Health              Kind = "health"   // of persistent instances, with their kind
 	Metadata            Kind = "metadata" // what operators have set for services and instances
 	Configurations      Kind = "configurations"
 	CompareAndSet       Kind = "compare-and-set"
@@ -48,6 +49,11 @@ const (
 	Absent    = ""
 	Present   = "present"
 	Unhealthy = "unhealthy"
+
+	// The values of the kind Health, besides Unhealthy.
+	Healthy   = "healthy"
+	Unchecked = "healthy without a check"
+	Ephemeral = "ephemeral"
 )
 
 // Outcome is how an operation ended.
@@ -78,6 +84,11 @@ type Operation struct {
 	Key   string `json:"key,omitempty"`
 	Value string `json:"value,omitempty"`
 	Old   string `json:"old,omitempty"`
+	// InSet is true for a write that adds a key which nobody overwrites, or that removes such a key.
+	InSet bool `json:"inSet,omitempty"`
+
+	// FromDatabase is true for a read that nodes do not answer from their own memory or disk.
+	FromDatabase bool `json:"fromDatabase,omitempty"`
 
 	// Items are the result of a read. With Same, all is as in the read before, and is not recorded again.
 	Items map[string]string `json:"items,omitempty"`
@@ -101,3 +112,6 @@ type Entry struct {
 	// Answer is the event with the request and the response: for a repeated read, the first one with this result.
 	Answer *reports.Event
 }
+
+// IsWrite reports whether the operation is a write.
+func (e Entry) IsWrite() bool { return e.Event.Kind == reports.KindRequest }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
@@ -25,6 +26,23 @@ func atNodes(symptoms ...history.Symptom) filter {
 
 func failing(_ examination, a history.Anomaly) bool { return a.First().Outcome != history.OK }
 
+// failingClient leaves out the reads of administrators, whose APIs a server may close. In an upgrade it also leaves out their writes,
+// and new configurations, for which quotas have a check of their own.
+func failingClient(e examination, a history.Anomaly) bool {
+	first := a.First()
+	switch {
+	case e.IsUpgrade && first.InSet && first.Kind != history.PersistentInstances:
+		return false
+	case isOfAdministrators(first.Kind) && !first.IsWrite():
+		return false
+	}
+	return failing(e, a)
+}
+
+func isOfAdministrators(kind history.Kind) bool {
+	return kind == history.Metadata || kind == history.Namespaces || kind == history.Accounts
+}
+
 // onlyAtClient chooses what a client has wrong although the nodes have had it right for long enough to tell it.
 func onlyAtClient(e examination, a history.Anomaly) bool {
 	if isOfNode(a.First().Entry) || failing(e, a) {
@@ -44,7 +62,7 @@ func missingMember(e examination, a history.Anomaly) bool { return a.Lasting && 
 
 // beyondLimits forbids the chosen anomalies to last longer than the limits allow.
 func beyondLimits(chosen filter) rule {
-	return rule{limited: true, find: func(e examination) *Result {
+	return rule{limited: true, late: chosen, find: func(e examination) *Result {
 		return e.first(chosen, func(a history.Anomaly) (history.Wrong, bool) { return e.Exceeded(e.History, a) })
 	}}
 }
@@ -78,7 +96,7 @@ func (e examination) first(chosen filter, forbidden func(history.Anomaly) (histo
 func (e examination) describe(a history.Anomaly, o history.Wrong) *Result {
 	code := string(a.Symptom)
 	if a.Lasting && a.Symptom == history.Missing {
-		code = "lost"
+		code = Lost
 	}
 	howLong := "for " + reports.Duration(a.Length())
 	if a.Lasting {
@@ -90,10 +108,10 @@ func (e examination) describe(a history.Anomaly, o history.Wrong) *Result {
 	}
 	first := a.First()
 	return violation(code, evidence, "%s: %s at %s from %s (%s) %s",
-		o.Name, whatWasWrong(a, o), o.Actor(), reports.Duration(first.Start), e.Phase(first.End), howLong)
+		o.Name, e.whatWasWrong(a, o), o.Actor(), reports.Duration(first.Start), e.Phase(first.End), howLong)
 }
 
-func whatWasWrong(a history.Anomaly, o history.Wrong) string {
+func (e examination) whatWasWrong(a history.Anomaly, o history.Wrong) string {
 	value := o.Items[a.Key]
 	switch {
 	case o.Outcome == history.Refused:
@@ -102,13 +120,40 @@ func whatWasWrong(a history.Anomaly, o history.Wrong) string {
 		return "requests failed"
 	case value == history.Absent:
 		return a.Key + " was missing"
+	case o.Kind == history.Health && value == history.Ephemeral:
+		return a.Key + " was listed as ephemeral"
+	case o.Kind == history.Health && a.Symptom == history.NotRemoved:
+		return a.Key + " answered no check, but was healthy"
 	case a.Symptom == history.NotRemoved:
 		return a.Key + " was still listed"
 	case a.Symptom == history.NotHealthy:
 		return a.Key + " was unhealthy"
 	case a.Symptom == history.Stale:
-		return fmt.Sprintf("%s had the old value %q", a.Key, value)
+		return fmt.Sprintf("%s had the old value %s", a.Key, quoted(o.Kind, value))
 	default:
-		return fmt.Sprintf("%s had the value %q, which nobody has written,", a.Key, value)
+		return fmt.Sprintf("%s had the value %s, which nobody has written%s,", a.Key, quoted(o.Kind, value), e.inPlaceOf(a.Key, o))
 	}
+}
+
+// inPlaceOf names the last value that was written for a key before a read, or returns "".
+func (e examination) inPlaceOf(key string, read history.Wrong) string {
+	for _, w := range slices.Backward(e.Writes) {
+		if w.Name == read.Name && w.Key == key && w.Value != history.Absent && w.Start < read.Start {
+			return ", in place of " + quoted(w.Kind, w.Value)
+		}
+	}
+	return ""
+}
+
+// quoted names the fields in the value of an instance.
+func quoted(kind history.Kind, value string) string {
+	if !slices.Contains(ephemeral, kind) && kind != history.PersistentInstances {
+		return strconv.Quote(value)
+	}
+
+	weight, zone, hasZone := strings.Cut(value, " ")
+	if !hasZone {
+		return "(weight " + weight + ", no metadata zone)"
+	}
+	return fmt.Sprintf("(weight %s, metadata zone %q)", weight, zone)
 }

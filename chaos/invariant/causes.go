@@ -3,6 +3,7 @@ package invariant
 import (
 	"bytes"
 	"slices"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
@@ -21,22 +22,35 @@ const (
 	EmptyAfterStart = "empty-after-start"
 	// BecameEphemeral means that a node has refused persistent instances after a restart, because it took their service for ephemeral.
 	BecameEphemeral = "became-ephemeral"
+	// UnhealthyAfterStart means that an instance without health checks has turned unhealthy after a node had started.
+	UnhealthyAfterStart = "unhealthy-after-start"
+	// NotNotified means that a node has missed a change of a configuration which other nodes serve, because the node that made the
+	// change ended soon afterwards.
+	NotNotified = "not-notified"
+	// HiddenAfterStart means that one node does not serve a configuration which the others serve, after all nodes were down.
+	HiddenAfterStart = "hidden-after-start"
 )
 
-// withCause returns the rule for the chosen anomalies, in which those that a cause explains come last and have its reason code.
-func withCause(newRule func(filter) rule, chosen filter, code string, explains filter) rule {
-	unexplained := newRule(func(e examination, a history.Anomaly) bool { return chosen(e, a) && !explains(e, a) })
-	all := newRule(chosen)
-	return rule{limited: all.limited, find: func(e examination) *Result {
-		if result := unexplained.find(e); result != nil {
-			return result
+// explaining returns the rule in which the anomalies that a cause explains come last, and have its reason code.
+func (r rule) explaining(code string, explains filter) rule {
+	find := r.find
+	r.find = func(e examination) *Result {
+		result := find(e)
+		if result == nil {
+			return nil
 		}
-		result := all.find(e)
-		if result != nil {
-			result.Code = code
+
+		without := *e.History
+		without.Anomalies = slices.DeleteFunc(slices.Clone(e.Anomalies), func(a history.Anomaly) bool { return explains(e, a) })
+		e.History = &without
+		if unexplained := find(e); unexplained != nil {
+			return unexplained
 		}
+
+		result.Code = code
 		return result
-	}}
+	}
+	return r
 }
 
 // isNotForwarded reports whether a node lacks an instance that it has never had, and that was only written at other nodes.
@@ -67,4 +81,50 @@ func hasBecomeEphemeral(e examination, a history.Anomaly) bool {
 		return false
 	}
 	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool { return f.StopsNodes() && f.Start <= request.Start })
+}
+
+func isUnhealthyAfterStart(e examination, a history.Anomaly) bool {
+	read := a.First()
+	if a.Symptom != history.NotHealthy || read.Write == nil || read.Write.Value != history.Unchecked {
+		return false
+	}
+	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool {
+		return f.Kind.EndsNodes() && f.Start+f.Undone <= read.End && read.Start <= f.End+e.Recovery
+	})
+}
+
+// isNotNotified looks at the node of the write, which keeps its notifications in memory and retries them up to 50 s apart.
+func isNotNotified(e examination, a history.Anomaly) bool {
+	const retryTime = 2 * time.Minute
+
+	read := a.First()
+	w := read.Write
+	if w == nil || w.Node == read.Node || a.Symptom == history.Missing || e.nodesShowing(*w) == 0 {
+		return false
+	}
+	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool {
+		return f.Kind.EndsNodes() && f.Has(w.Node) && w.Start <= f.Start+f.Injected && f.Start <= w.End+retryTime
+	})
+}
+
+func isHiddenAfterStart(e examination, a history.Anomaly) bool {
+	read := a.First()
+	w := read.Write
+	if w == nil || read.Items[a.Key] != history.Absent || e.Nodes == 1 || e.nodesShowing(*w) != e.Nodes-1 {
+		return false
+	}
+	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool {
+		return f.Kind.EndsNodes() && len(f.Nodes) == e.Nodes && w.Start <= f.Start+f.Injected && f.Start <= read.Start
+	})
+}
+
+// nodesShowing counts the nodes whose last read shows a write.
+func (e examination) nodesShowing(w history.Entry) (count int) {
+	for node := range e.Nodes {
+		last, wasRead := e.lastRead(w.Subject, node)
+		if wasRead && last.Outcome == history.OK && last.Items[w.Key] == w.Value {
+			count++
+		}
+	}
+	return count
 }

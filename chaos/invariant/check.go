@@ -28,12 +28,15 @@ func (e examination) concerns(o history.Entry) bool { return slices.Contains(e.k
 // Check evaluates the invariant. It passes only if all faults had an effect, and the data could be read after them.
 func (i Invariant) Check(h *history.History, l Limits) Result {
 	e := examination{h, l, i.Kinds}
+	if h.NotPrepared != "" {
+		return Result{Verdict: reports.Inconclusive, Code: busy, Reason: h.NotPrepared + "; this proves nothing, because " + Overload(h)}
+	}
 	if !slices.ContainsFunc(h.Reads, e.concerns) {
 		return Result{Verdict: reports.Inapplicable, Code: "no-data", Reason: "the scenario has no such data on this server"}
 	}
 	// A violation counts even if a fault did not work, or if some data could not be read.
 	if result := i.find(e); result != nil {
-		return *result
+		return e.withCircumstances(*result)
 	}
 	if result := e.faultWithoutEffect(); result != nil {
 		return *result
@@ -41,7 +44,51 @@ func (i Invariant) Check(h *history.History, l Limits) Result {
 	if result := e.unread(); result != nil {
 		return *result
 	}
+	if result := e.unreadSet(); result != nil && i.KeepsData() {
+		return *result
+	}
+	if result := e.unfinished(i.late); result != nil {
+		return *result
+	}
 	return Result{Verdict: reports.Pass}
+}
+
+// KeepsData reports whether the invariant is about keeping one kind of durable data.
+func (i Invariant) KeepsData() bool { return i.keepsData }
+
+// withCircumstances adds the crashes of nodes to a failure, or makes the failure inconclusive on an overloaded machine.
+func (e examination) withCircumstances(result Result) Result {
+	if result.Verdict != reports.Fail {
+		return result
+	}
+
+	if overload := Overload(e.History); overload != "" {
+		result.Verdict = reports.Inconclusive
+		result.Reason += "; this proves nothing, because " + overload
+	}
+	for _, crash := range e.Crashes {
+		result.Reason += "\n" + crash
+	}
+	return result
+}
+
+// unfinished finds data that was still wrong when the scenario ended, before its limit.
+func (e examination) unfinished(late filter) *Result {
+	if late == nil {
+		return nil
+	}
+
+	for _, a := range e.Anomalies {
+		last := a.Operations[len(a.Operations)-1]
+		isOverdue := a.Lasting && last.Outcome == history.OK && last.Start > last.Since+e.Replication
+		if !isOverdue || !e.concerns(last.Entry) || !late(e, a) {
+			continue
+		}
+
+		reason := fmt.Sprintf("the scenario ended before the limit: %s at %s", e.whatWasWrong(a, last), last.Actor())
+		return &Result{Verdict: reports.Inapplicable, Code: reports.NotExercised, Reason: reason}
+	}
+	return nil
 }
 
 func violation(code string, evidence []*reports.Event, format string, args ...any) *Result {
@@ -62,23 +109,30 @@ func (e examination) faultWithoutEffect() *Result {
 	return nil
 }
 
+// needsRead is false for the reads of administrators in an invariant that is about more than their data.
+func (e examination) needsRead(read history.Entry) bool {
+	return !slices.Contains(e.kinds, history.Requests) || !isOfAdministrators(read.Kind)
+}
+
 // unread finds data that a node has not shown since it should have recovered.
 func (e examination) unread() *Result {
 	for _, a := range e.Anomalies {
 		first := a.First()
 		nodeFailsToTheEnd := isOfNode(first.Entry) && failing(e, a) && a.Lasting
-		if !nodeFailsToTheEnd || !e.concerns(first.Entry) {
+		if !nodeFailsToTheEnd || !e.concerns(first.Entry) || !e.needsRead(first.Entry) {
 			continue
 		}
-		late, exceeded := e.Exceeded(e.History, a)
-		if !exceeded {
-			continue
+		if late, exceeded := e.Exceeded(e.History, a); exceeded {
+			return unreadResult(late.Entry)
 		}
-		reason := first.Actor() + " gives no answer at the end, so it is not known what it has"
-		if first.Outcome == history.Refused {
-			reason = first.Actor() + " refuses to show the data at the end: its API is closed, or needs a login (--user)"
-		}
-		return &Result{Verdict: reports.Inconclusive, Code: "unread", Reason: reason, Evidence: []*reports.Event{late.Answer}}
 	}
 	return nil
+}
+
+func unreadResult(read history.Entry) *Result {
+	reason := read.Actor() + " gives no answer at the end, so it is not known what it has"
+	if read.Outcome == history.Refused {
+		reason = read.Actor() + " refuses to show the data at the end: its API is closed, or needs a login (--user)"
+	}
+	return &Result{Verdict: reports.Inconclusive, Code: "unread", Reason: reason, Evidence: []*reports.Event{read.Answer}}
 }

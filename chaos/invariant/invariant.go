@@ -28,9 +28,24 @@ type rule struct {
 	find func(examination) *Result
 	// limited is whether the rule allows the times of Limits.
 	limited bool
+	// late, if not nil, chooses the anomalies that must have ended by the limits.
+	late      filter
+	keepsData bool
 }
 
 func always(find func(examination) *Result) rule { return rule{find: find} }
+
+// after returns the rule in which the violations that another function finds come first.
+func (r rule) after(first func(examination) *Result) rule {
+	second := r.find
+	r.find = func(e examination) *Result {
+		if result := first(e); result != nil {
+			return result
+		}
+		return second(e)
+	}
+	return r
+}
 
 // Expected says when the invariant must hold.
 func (i Invariant) Expected(l Limits) string {
@@ -92,31 +107,40 @@ func All() []Invariant {
 			Name: "persistent-instances", Level: reports.Must, Tier: "core",
 			Description: "Every node has all acknowledged writes of persistent instances.",
 			Violation:   "A node lacks an acknowledged write of a persistent instance",
-			Kinds:       only(history.PersistentInstances), rule: beyondLimits(wrong),
+			Kinds:       only(history.PersistentInstances), rule: keepsDurableData(),
+		},
+		{
+			Name: "persistent-health", Level: reports.Must, Tier: "complete",
+			Description: "Persistent instances stay persistent, and are healthy exactly while they answer their checks or have none.",
+			Violation:   "A node lists a persistent instance with the wrong health or kind",
+			Kinds:       only(history.Health),
+			rule: beyondLimits(atNodes(history.NotHealthy, history.NotRemoved)).
+				after(never(atNodes(history.Changed)).find).explaining(UnhealthyAfterStart, isUnhealthyAfterStart),
 		},
 		{
 			Name: "configurations", Level: reports.Must, Tier: "core",
 			Description: "Every node has all acknowledged writes of configurations.",
 			Violation:   "A node lacks an acknowledged write of a configuration",
-			Kinds:       only(history.Configurations), rule: beyondLimits(wrong),
+			Kinds:       only(history.Configurations),
+			rule:        keepsDurableData().explaining(NotNotified, isNotNotified).explaining(HiddenAfterStart, isHiddenAfterStart),
 		},
 		{
 			Name: "metadata", Level: reports.Must, Tier: "core",
 			Description: "Every node keeps what operators have set for services and instances.",
 			Violation:   "A node loses what operators have set for services or instances",
-			Kinds:       only(history.Metadata), rule: beyondLimits(wrong),
+			Kinds:       only(history.Metadata), rule: keepsDurableData(),
 		},
 		{
 			Name: "namespaces", Level: reports.Must, Tier: "core",
 			Description: "Every node keeps the namespaces.",
 			Violation:   "A node loses namespaces",
-			Kinds:       only(history.Namespaces), rule: beyondLimits(wrong),
+			Kinds:       only(history.Namespaces), rule: keepsDurableData(),
 		},
 		{
 			Name: "accounts", Level: reports.Must, Tier: "core",
 			Description: "Every node keeps the users, roles and permissions.",
 			Violation:   "A node loses users, roles or permissions",
-			Kinds:       only(history.Accounts), rule: beyondLimits(wrong),
+			Kinds:       only(history.Accounts), rule: keepsDurableData(),
 		},
 		{
 			Name: "no-rollback", Level: reports.Should, Tier: "complete",
@@ -164,20 +188,20 @@ func All() []Invariant {
 			Name: "availability", Level: reports.Must, Tier: "core",
 			Description: "Reads and writes of clients succeed at every running node.",
 			Violation:   "Requests of clients fail at a node that should be running",
-			Kinds:       slices.Concat(ofClients, only(history.Locks), only(history.Requests)),
-			rule:        withCause(beyondLimits, failing, BecameEphemeral, hasBecomeEphemeral),
+			Kinds:       slices.Concat(ofClients, []history.Kind{history.Locks, history.Requests, history.Metadata, history.Namespaces, history.Accounts}),
+			rule:        beyondLimits(failingClient).explaining(BecameEphemeral, hasBecomeEphemeral),
 		},
 		{
 			Name: "no-gaps", Level: reports.Should, Tier: "strict",
 			Description: "A live instance is never missing or unhealthy, not even for a moment.",
 			Violation:   "A live instance is missing or unhealthy for a moment",
-			Kinds:       ephemeral, rule: withCause(never, atNodes(history.Missing, history.NotHealthy), HandoverGap, isHandoverGap),
+			Kinds:       ephemeral, rule: never(atNodes(history.Missing, history.NotHealthy)).explaining(HandoverGap, isHandoverGap),
 		},
 		{
 			Name: "any-node", Level: reports.Should, Tier: "strict",
 			Description: "Every node gets an instance that any node has accepted over v2 or v3.",
 			Violation:   "An instance that was registered over v2 or v3 does not reach every node",
-			Kinds:       only(history.AnyNodeInstances), rule: withCause(beyondLimits, absent, NotForwarded, isNotForwarded),
+			Kinds:       only(history.AnyNodeInstances), rule: beyondLimits(absent).explaining(NotForwarded, isNotForwarded),
 		},
 		{
 			Name: "open-apis", Level: reports.Should, Tier: "strict",

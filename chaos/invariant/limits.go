@@ -42,34 +42,46 @@ func Backoff(kind cluster.Kind, length time.Duration) time.Duration {
 	return min(length, 2*time.Minute)
 }
 
-// stableSince returns since when nothing has disturbed the cluster at the time of an operation, or Never. A cluster that lacks a
-// minority of its nodes is stable once it has noticed that.
-func (l Limits) stableSince(h *history.History, o history.Entry) time.Duration {
-	since := h.Ready
+// dueBy returns the time from which the faults no longer excuse an operation, or Never. promised returns from when on the operation
+// must work in spite of a fault, counted from the start of that fault.
+func (l Limits) dueBy(h *history.History, o history.Entry, recovery time.Duration, promised func(history.Fault) time.Duration) time.Duration {
+	due := h.Ready + recovery
 	nodesDown := 0
 	for _, f := range h.Faults {
 		if o.End < f.Start {
 			continue // the fault came later
 		}
+
+		after := promised(f)
 		isOver := f.End <= o.Start
-		stopsOnlyOtherNodes := f.StopsNodes() && f.Covers(o) && !f.Has(o.Node)
+		inPlace := f.Start + f.Injected
 		switch {
+		case after == 0: // the fault excuses nothing, also after its end
 		case isOver && slices.Contains(ephemeral, o.Kind):
-			since = max(since, f.End)
+			due = max(due, f.End+recovery)
 		case isOver:
 			// Durable data also waits for the connections of Raft.
-			since = max(since, f.End+Backoff(f.Kind, f.Undone))
-		case stopsOnlyOtherNodes:
-			since = max(since, f.Start+f.Injected+l.Detection)
+			due = max(due, f.End+Backoff(f.Kind, f.Undone)+recovery)
+		case f.Covers(o) && after != history.Never:
+			due = max(due, inPlace+after)
+		case f.Covers(o) && f.StopsNodes() && !f.Has(o.Node):
+			// A cluster that lacks a minority of its nodes recovers once it has noticed that.
+			due = max(due, inPlace+l.Detection+recovery)
 			nodesDown += len(f.Nodes)
 		default:
 			return history.Never // the fault is going on, and can affect the operation
 		}
 	}
+
 	if !isMajority(h.Nodes-nodesDown, h.Nodes) {
 		return history.Never
 	}
-	return since
+	return due
+}
+
+// stableSince returns since when nothing has disturbed the cluster at the time of an operation, or Never.
+func (l Limits) stableSince(h *history.History, o history.Entry) time.Duration {
+	return l.dueBy(h, o, 0, func(history.Fault) time.Duration { return history.Never })
 }
 
 func isMajority(nodes, clusterSize int) bool { return 2*nodes > clusterSize }
@@ -80,10 +92,14 @@ func (l Limits) Exceeded(h *history.History, a history.Anomaly) (history.Wrong, 
 	if l.leftAsCopy(h, a) {
 		recovery = l.CopyExpiry
 	}
+
 	for _, o := range a.Operations {
-		replicatedBy := o.Since + l.Replication
-		recoveredBy := l.stableSince(h, o.Entry) + recovery + o.Delay
-		if o.Start > max(replicatedBy, recoveredBy) {
+		if o.Start <= o.Since+l.Replication {
+			continue
+		}
+
+		promised := func(f history.Fault) time.Duration { return promisedAfter(h, f, a, o) }
+		if o.Start > l.dueBy(h, o.Entry, recovery, promised)+o.Delay {
 			return o, true
 		}
 	}

@@ -110,7 +110,9 @@ func (e examination) describeConflict(w history.Entry, writes []history.Entry) *
 			remark = "; a node served the content of one that had failed"
 		}
 	}
-	slices.SortStableFunc(evidence, func(a, b *reports.Event) int { return cmp.Compare(a.Sent, b.Sent) })
+	slices.SortStableFunc(evidence, bySent)
 	return violation("not-linearizable", evidence, "no order explains the writes that replaced %q at %s (%s)%s",
 		w.Old, reports.Duration(w.Start), e.Phase(w.End), remark)
 }
+
+func bySent(a, b *reports.Event) int { return cmp.Compare(a.Sent, b.Sent) }

@@ -103,62 +103,6 @@ func (e examination) restarted(node int, from, to time.Duration) bool {
 	})
 }
 
-// writeWithoutMajority does not look at configurations, because a database that the nodes share needs no majority. The member list
-// must confirm the fault, because the command of a user may act late, and a supervisor may start nodes early.
-func writeWithoutMajority(e examination) *Result {
-	exercised := false
-	for _, f := range e.Faults {
-		for _, w := range e.Writes {
-			// A node acknowledges the removal of an instance that it does not have, without asking the others.
-			isRegistration := e.concerns(w) && w.Value != history.Absent
-			if !isRegistration || !f.Covers(w) {
-				continue
-			}
-			if !e.separatesFromMajority(f, w.Node) || !e.wasAlone(w) {
-				continue
-			}
-			exercised = true
-			if w.Outcome == history.OK {
-				return violation("no-majority", []*reports.Event{w.Event}, "%s acknowledged a write at %s, during the %s",
-					history.NodeName(w.Node), reports.Duration(w.Start), f)
-			}
-		}
-	}
-	if !exercised {
-		return &Result{Verdict: reports.Inapplicable, Code: "no-data", Reason: "no node was seen without a majority"}
-	}
-	return nil
-}
-
-// separatesFromMajority reports whether a fault leaves a node running, but without a majority that it can reach.
-func (e examination) separatesFromMajority(f history.Fault, node int) bool {
-	isFullPartition := f.Kind == cluster.Partition && f.Port == "" && !f.OneWay
-	stopsOtherNodes := f.StopsNodes() && !f.Has(node)
-	if !isFullPartition && !stopsOtherNodes {
-		return false
-	}
-	nodesOnItsSide := e.Nodes - len(f.Nodes)
-	if f.Has(node) {
-		nodesOnItsSide = len(f.Nodes)
-	}
-	return !isMajority(nodesOnItsSide, e.Nodes)
-}
-
-// wasAlone reports whether the node of a write itself saw no majority of the members as UP, before and after the write.
-func (e examination) wasAlone(w history.Entry) bool {
-	membersDown := 0
-	for _, a := range e.Anomalies {
-		first := a.First()
-		last := a.Operations[len(a.Operations)-1]
-		missesMember := first.Kind == history.Members && a.Symptom == history.Missing && first.Node == w.Node
-		coversWrite := first.End <= w.Start && w.End <= last.Start
-		if missesMember && coversWrite {
-			membersDown++
-		}
-	}
-	return !isMajority(e.Nodes-membersDown, e.Nodes)
-}
-
 // secondLeader finds two reads that name different leaders for a term. It looks only until a node loses its data, because the node
 // then forgets its votes.
 func secondLeader(e examination) *Result {

@@ -100,6 +100,7 @@ func (v *validation) expect(holds bool, path, format string, args ...any) {
 var kinds = []cluster.Kind{
 	cluster.Kill, cluster.Stop, cluster.Erase, cluster.Pause, cluster.FullDisk, cluster.FileLimit, cluster.DatabaseOutage, cluster.ClockJump,
 	cluster.Partition, cluster.Loss, cluster.Delay, cluster.Throttle, cluster.Reset, cluster.HalfOpen, cluster.Remove,
+	cluster.SlowDatabase, cluster.ReadOnlyDatabase,
 }
 
 func (v *validation) steps(list string, steps []Step) {
@@ -108,16 +109,28 @@ func (v *validation) steps(list string, steps []Step) {
 		path := fmt.Sprintf("%s[%d]", list, i)
 		v.expect(slices.Contains(kinds, s.Fault), path, "a fault out of %v, found %q", kinds, s.Fault)
 		v.expect(slices.Contains(roles, s.Nodes) || indexes(s.Nodes) != nil, path, `nodes out of %v, or indexes such as "0,2", found %q`, roles, s.Nodes)
-		for _, d := range []Duration{s.For, s.Then, s.By} {
+		by := s.By
+		if s.Fault == cluster.ClockJump { // a clock can go back
+			by = Duration(strings.TrimPrefix(string(by), "-"))
+		}
+		for _, d := range []Duration{s.For, s.Then, by} {
 			value, err := time.ParseDuration(string(d))
 			v.expect(d == "" || err == nil && value >= 0, path, "a time such as 30s, found %q", d)
 		}
 		v.expect(s.Port == "" || slices.Contains(ports, s.Port), path, "a port out of %v, found %q", ports, s.Port)
 		v.expect(s.Fault.OfNetwork() || s.Port == "" && !s.OneWay, path, `"port" and "oneWay" only with a fault of the network`)
-		needsBy := s.Fault == cluster.Delay || s.Fault == cluster.ClockJump
-		v.expect((s.By != "") == needsBy, path, `"by" with the faults delay and clock-jump, and with no other`)
+		v.expect(s.Peers == "" || (s.Fault.OfNetwork() && s.hasOtherPeers()), path,
+			`"peers" only with a fault of the network, and both "nodes" and "peers" as indexes of different nodes`)
+		needsBy := s.Fault == cluster.Delay || s.Fault == cluster.ClockJump || s.Fault == cluster.SlowDatabase
+		v.expect((s.By != "") == needsBy, path, `"by" with the faults delay, slow-database and clock-jump, and with no other`)
 		v.expect((s.Share > 0) == (s.Fault == cluster.Loss) && s.Share <= 1, path, `a "share" up to 1 with the fault loss, and with no other`)
 		v.expect((s.Rate > 0) == (s.Fault == cluster.Throttle), path, `a "rate" with the fault throttle, and with no other`)
 		v.steps(path+".during", s.During)
 	}
+}
+
+func (s Step) hasOtherPeers() bool {
+	nodes := indexes(s.Nodes)
+	peers := indexes(s.Peers)
+	return nodes != nil && peers != nil && !slices.ContainsFunc(peers, func(peer int) bool { return slices.Contains(nodes, peer) })
 }

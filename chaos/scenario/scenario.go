@@ -36,6 +36,8 @@ type Step struct {
 	During []Step   `yaml:"during,omitempty"`
 	Then   Duration `yaml:"then,omitempty"`
 
+	// Peers are indexes with commas. They limit a fault of the network to the links to these nodes.
+	Peers  string       `yaml:"peers,omitempty"`
 	OneWay bool         `yaml:"oneWay,omitempty"`
 	Port   cluster.Port `yaml:"port,omitempty"`
 	By     Duration     `yaml:"by,omitempty"`
@@ -70,10 +72,13 @@ func (s Step) Faults(size, leader int) ([]cluster.Fault, error) {
 	}
 	var faults []cluster.Fault
 	for _, nodes := range groups {
-		if len(nodes) == 0 || slices.Max(nodes) >= size || s.Fault.OfNetwork() && len(nodes) == size {
+		peers := indexes(s.Peers)
+		if len(nodes) == 0 || slices.Max(slices.Concat(nodes, peers)) >= size || (s.Fault.OfNetwork() && size == 1) {
 			return nil, fmt.Errorf("the fault %s (nodes: %s) needs more nodes than %d", s.Fault, s.Nodes, size)
 		}
-		faults = append(faults, cluster.Fault{Kind: s.Fault, Nodes: nodes, OneWay: s.OneWay, Port: s.Port, By: s.By.Value(), Share: s.Share, Rate: s.Rate})
+		faults = append(faults, cluster.Fault{
+			Kind: s.Fault, Nodes: nodes, Peers: peers, OneWay: s.OneWay, Port: s.Port, By: s.By.Value(), Share: s.Share, Rate: s.Rate,
+		})
 	}
 	if s.Fault == cluster.Remove && 2*len(groups[0]) >= size {
 		return nil, fmt.Errorf("the fault %s (nodes: %s) needs a majority that stays", s.Fault, s.Nodes)
@@ -107,6 +112,10 @@ func Plan(steps []Step, size int) (all []cluster.Fault, length time.Duration, er
 		if err != nil {
 			return nil, 0, err
 		}
+		if err := s.checkOverlaps(faults, s.During, size); err != nil {
+			return nil, 0, err
+		}
+
 		for _, f := range faults {
 			all = slices.Concat(all, []cluster.Fault{f}, inner)
 			if f.Kind == cluster.Remove { // a removed node must restart to come back
@@ -116,6 +125,78 @@ func Plan(steps []Step, size int) (all []cluster.Fault, length time.Duration, er
 		}
 	}
 	return all, length, nil
+}
+
+// checkOverlaps returns an error if an inner step cannot begin during the faults of the step, whichever node is the leader.
+func (s Step) checkOverlaps(faults []cluster.Fault, inner []Step, size int) error {
+	for _, step := range inner {
+		innerFaults, _ := step.Faults(size, 0) // Plan has checked them
+		isCertain := (!s.followsLeader() && !step.followsLeader()) || s.Nodes == "all" || step.Nodes == "all"
+		for _, outer := range faults {
+			for _, f := range innerFaults {
+				if isCertain && Excludes(outer, f) {
+					return fmt.Errorf("the %s cannot begin during the %s: choose other nodes, or let one step follow the other", f, outer)
+				}
+			}
+		}
+
+		if err := s.checkOverlaps(faults, step.During, size); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s Step) followsLeader() bool { return s.Nodes == "leader" || s.Nodes == "follower" }
+
+// Excludes reports whether a fault cannot begin while another fault is in place.
+func Excludes(outer, inner cluster.Fault) bool {
+	sharesNode := slices.ContainsFunc(inner.Nodes, func(node int) bool { return slices.Contains(outer.Nodes, node) })
+	switch {
+	case outer.Kind.OfDatabase() || inner.Kind.OfDatabase():
+		return outer.Kind.OfDatabase() && inner.Kind.OfDatabase()
+	case !sharesNode || !outer.Kind.OfNodes() || !inner.Kind.OfNodes():
+		return false
+	case outer.Kind == cluster.FileLimit: // the limit would end with the process
+		return inner.Kind == outer.Kind || inner.Kind.EndsNodes()
+	case outer.Kind == cluster.FullDisk: // erasing the data would free the disk
+		return inner.Kind == outer.Kind || inner.Kind == cluster.Erase
+	}
+	return inner.Kind == outer.Kind || outer.Kind.EndsNodes() || outer.Kind == cluster.Pause
+}
+
+// betweenLeaders is the least time between two turns of InTurn, in which the cluster elects a leader.
+const betweenLeaders = 10 * time.Second
+
+// InTurn returns the steps for a cluster that shows no leader: each node takes that role in turn. Inner steps stay as they are.
+func InTurn(steps []Step, size int) (all []Step) {
+	for _, s := range steps {
+		if s.Nodes != "leader" {
+			all = append(all, s)
+			continue
+		}
+
+		for node := range size {
+			turn := s
+			turn.Nodes = strconv.Itoa(node)
+			if node < size-1 && s.Then.Value() < betweenLeaders {
+				turn.Then = Duration(betweenLeaders.String())
+			}
+			if _, _, err := Plan([]Step{turn}, size); err == nil { // an inner step can need that node
+				all = append(all, turn)
+			}
+		}
+	}
+	return all
+}
+
+// Kinds returns the kinds of the faults of the steps, each once.
+func Kinds(steps []Step) (all []cluster.Kind) {
+	for _, s := range steps {
+		all = slices.Concat(all, []cluster.Kind{s.Fault}, Kinds(s.During))
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
 }
 
 // Has reports whether the steps have a kind of fault.

@@ -8,7 +8,7 @@ scenarios:
     issues: [4705, 5385, 1873, 4906]
     reported: "1.1 to 1.4"
     steps:
-      - {fault: kill, nodes: leader, for: 25s}
+      - {fault: kill, nodes: leader, for: 45s}
 
   - name: restart
     description: One node shuts down and starts again.
@@ -52,7 +52,7 @@ scenarios:
     reported: "1.x, 2.x"
     reproduced: "2.3.2: the node lacks live instances for seconds after it resumes"
     steps:
-      - {fault: pause, nodes: leader, for: 40s}
+      - {fault: pause, nodes: leader, for: 45s}
 
   - name: partition
     description: A minority is cut off until each side has removed the instances of the other.
@@ -102,9 +102,14 @@ scenarios:
     description: The leader is cut off.
     issues: [3437, 3665]
     reported: "1.3, 1.4"
+    steps:
+      - {fault: partition, nodes: leader, for: 45s}
+
+  - name: one-link
+    description: Two nodes lose each other, but both reach the others.
     optional: true
     steps:
-      - {fault: partition, nodes: leader, for: 40s}
+      - {fault: partition, nodes: 0, peers: 1, for: 30s}
 
   - name: partition-raft-port
     description: The leader is cut off at its Raft port only.
@@ -186,7 +191,6 @@ scenarios:
     description: After a partition, the cluster is watched until all copies have expired.
     issues: [1091, 1331, 7734, 8296, 9836]
     reported: "1.1.3 and later"
-    optional: true
     steps:
       - {fault: partition, nodes: minority, for: 40s, then: 160s}
 
@@ -220,6 +224,13 @@ scenarios:
     steps:
       - {fault: clock-jump, nodes: follower, by: 10m, for: 30s}
 
+  - name: clock-back
+    description: The clock of one node is a minute behind for a while.
+    issues: [1529]
+    optional: true
+    steps:
+      - {fault: clock-jump, nodes: follower, by: -1m, for: 30s}
+
   - name: file-limit
     description: One node can open no more files while the clients connect again.
     issues: [5898, 3071]
@@ -233,6 +244,27 @@ scenarios:
     optional: true
     steps:
       - {fault: database-outage, nodes: all, for: 30s}
+
+  - name: slow-database
+    description: Each answer of the database takes five seconds.
+    issues: [7267]
+    optional: true
+    steps:
+      - {fault: slow-database, nodes: all, by: 5s, for: 40s}
+
+  - name: read-only-database
+    description: The database refuses changes for a while, as a replica does.
+    issues: [12173]
+    optional: true
+    steps:
+      - {fault: read-only-database, nodes: all, for: 30s}
+
+  - name: start-without-database
+    description: One node starts while the database is down.
+    issues: [4970, 4957]
+    optional: true
+    steps:
+      - {fault: database-outage, nodes: all, during: [{fault: kill, nodes: follower, for: 5s, then: 40s}]}
 
   - name: raft-snapshot
     description: All nodes are killed and start again from snapshots of their durable data.

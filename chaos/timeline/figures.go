@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -34,6 +35,22 @@ func convergence(h *history.History) reports.Table {
 	return t
 }
 
+// sets counts the items that nobody overwrites.
+func sets(h *history.History, limits invariant.Limits) reports.Table {
+	t := reports.Table{
+		Title:   "Items that nobody overwrites, at the end",
+		Columns: []string{"items", "acknowledged", "deleted", "lost", "come back", "present although refused"},
+	}
+	for _, s := range limits.Sets(h) {
+		row := []string{s.Name, fmt.Sprint(s.Acknowledged), fmt.Sprint(s.Deleted)}
+		for _, code := range []string{invariant.Lost, invariant.Resurrected, invariant.PresentButRefused} {
+			row = append(row, fmt.Sprint(len(s.Wrong[code])))
+		}
+		t.Rows = append(t.Rows, row)
+	}
+	return t
+}
+
 // delays returns the sorted times from acknowledged writes of new values to their first reads at a node.
 func delays(h *history.History, node int) (times []time.Duration) {
 	type item struct{ key, value string }
@@ -41,7 +58,8 @@ func delays(h *history.History, node int) (times []time.Duration) {
 	atNode := func(r history.Entry) bool { return r.Client == "" && r.Node == node }
 	for _, w := range h.Writes {
 		it := item{key: w.Key, value: w.Value}
-		if w.Outcome != history.OK || w.Value == history.Absent || w.Start <= h.Ready || written[it] {
+		isReadLate := w.Kind == history.Health || (w.InSet && w.Kind != history.PersistentInstances)
+		if isReadLate || w.Outcome != history.OK || w.Value == history.Absent || w.Start <= h.Ready || written[it] {
 			continue
 		}
 		written[it] = true

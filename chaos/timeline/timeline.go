@@ -18,7 +18,7 @@ import (
 func Overview(h *history.History, limits invariant.Limits) *reports.Overview {
 	o := &reports.Overview{
 		Summary: summary(h, limits), Start: h.Start, Seconds: seconds(h.End), Planned: h.IsUpgrade, Lanes: lanes(h, limits),
-		Notes: slices.Concat(closedAPIs(h), remainingCopies(h, limits), h.Notes),
+		Notes: slices.Concat(closedAPIs(h), remainingCopies(h, limits), h.Crashes, h.Notes),
 	}
 	if len(WithoutMajority(h)) > 0 {
 		o.Summary = "The cluster lost its majority. " + o.Summary
@@ -35,7 +35,7 @@ func Overview(h *history.History, limits invariant.Limits) *reports.Overview {
 		faults.Rows = append(faults.Rows, []string{name, moment(h, f.Start), reports.Duration(f.End - f.Start), evidence})
 	}
 
-	tables := []reports.Table{findings(h), faults, convergence(h), subscribers(h), resources(h)}
+	tables := []reports.Table{findings(h), faults, sets(h, limits), convergence(h), subscribers(h), resources(h)}
 	o.Tables = slices.DeleteFunc(tables, func(t reports.Table) bool { return len(t.Rows) == 0 })
 	return o
 }
@@ -60,13 +60,14 @@ func isAboutServers(kind history.Kind) bool {
 // summary names the longest gap in the lists of the nodes, other data that was wrong beyond the limits, and the longest time without writes.
 func summary(h *history.History, limits invariant.Limits) string {
 	var missing, failing time.Duration
-	var lasting, wrong bool
+	var lost, unhealthy, wrong bool
 	for _, a := range h.Anomalies {
 		switch o := a.First(); {
 		case !affectsClients(a):
 		case o.Client == "" && (a.Symptom == history.Missing || a.Symptom == history.NotHealthy):
 			missing = max(missing, a.Length())
-			lasting = lasting || a.Lasting
+			lost = lost || (a.Lasting && a.Symptom == history.Missing)
+			unhealthy = unhealthy || (a.Lasting && a.Symptom == history.NotHealthy)
 		case o.Event.Kind == reports.KindRequest:
 			failing = max(failing, a.Length())
 		case o.Outcome == history.OK:
@@ -82,8 +83,10 @@ func summary(h *history.History, limits invariant.Limits) string {
 
 	text := nothing + " disappeared"
 	switch {
-	case lasting:
+	case lost || slices.ContainsFunc(limits.Sets(h), func(s invariant.Set) bool { return len(s.Wrong[invariant.Lost]) > 0 }):
 		text = data + " was missing at the end"
+	case unhealthy:
+		text = "Instances were unhealthy at the end"
 	case missing > 0:
 		text = data + " was missing or unhealthy for up to " + reports.Duration(missing)
 	case h.IsUpgrade && !hasTestData(h):

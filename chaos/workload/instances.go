@@ -20,8 +20,9 @@ type host struct {
 	Metadata           map[string]string
 }
 
-// value is what the history keeps of an instance. Nothing answers the health checks of persistent ones, so their health is no
-// part of it.
+func (h host) address() string { return fmt.Sprintf("%s:%d", h.IP, h.Port) }
+
+// value is what the history keeps of an instance. The health of persistent instances has a subject of its own.
 func (h host) value() string {
 	if h.Ephemeral && !h.Healthy {
 		return history.Unhealthy
@@ -36,7 +37,10 @@ func valueOf(i api.Instance) string {
 }
 
 // instancesIn returns the instances in a list of v1 or v3, or in a message over gRPC. It returns nil for anything else.
-func instancesIn(body string) items {
+func instancesIn(body string) items { return hostsIn(body, host.value) }
+
+// hostsIn is instancesIn with other values.
+func hostsIn(body string, value func(host) string) items {
 	var list struct {
 		Hosts, Data []host
 		ServiceInfo struct{ Hosts []host }
@@ -51,8 +55,8 @@ func instancesIn(body string) items {
 		found := items{}
 		for _, h := range hosts {
 			// A client that has moved to another node can be listed twice.
-			if address := fmt.Sprintf("%s:%d", h.IP, h.Port); found[address] == history.Absent || found[address] == history.Unhealthy {
-				found[address] = h.value()
+			if address := h.address(); found[address] == history.Absent || found[address] == history.Unhealthy {
+				found[address] = value(h)
 			}
 		}
 		return found

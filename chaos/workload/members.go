@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -55,6 +56,14 @@ func (w *Workload) Leader(ctx context.Context) (int, bool) {
 		}
 	}
 	return 0, false
+}
+
+// ShowsLeader reports whether a node says which member leads a Raft group.
+func ShowsLeader(ctx context.Context, nodes []*fixtures.Target) bool {
+	return slices.ContainsFunc(nodes, func(t *fixtures.Target) bool {
+		self, _ := members.Self(ctx, t.HTTPOptions())
+		return len(self.RaftGroups) > 0
+	})
 }
 
 // Version returns the version of a node, "" if it does not say.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"regexp"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -32,9 +33,13 @@ type recorder struct{ rec *engine.Recorder }
 // longestBody limits the size of the log. The items of a read are always complete.
 const longestBody = 1000
 
+// readsDatabase matches the reads that Nacos does not answer from its cache.
+var readsDatabase = regexp.MustCompile(`/cs/history|beta=true|/config/beta|/namespace|/auth/|/admin/cs/|show=all|search=`)
+
 func (r recorder) record(kind reports.Kind, o history.Operation, a answer) {
 	o.Node = a.node
 	o.Outcome = a.outcome
+	o.FromDatabase = kind == reports.KindSample && readsDatabase.MatchString(a.URL)
 	a.Body = redact.OtherTenants(a.URL, a.Body, "tck-chaos-")
 	a.RequestBody = cut(a.RequestBody, longestBody)
 	a.Body = cut(a.Body, longestBody)

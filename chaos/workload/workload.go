@@ -1,5 +1,5 @@
 // Package workload runs clients of every generation against a cluster, and records what they write and see as a history. All
-// names begin with a random prefix, and all instances have loopback addresses.
+// names begin with a random prefix, and all instances have addresses of this machine.
 package workload
 
 import (
@@ -37,6 +37,10 @@ type Options struct {
 	PersistentWrites bool
 	// ReadOnly writes nothing. The history then shows only whether the nodes answer, and what they say about themselves.
 	ReadOnly bool
+	// Sets adds items of each kind of durable data that nobody overwrites. ReadSets reads them.
+	Sets bool
+	// Probes registers an instance at each node again and again, and starts persistent instances that answer their health checks.
+	Probes bool
 	// Period is the time between two reads of ephemeral instances. Other data is read less often.
 	Period time.Duration
 	// Seed and the time choose names and addresses. So runs in virtual time repeat, and others never share data.
@@ -50,6 +54,11 @@ type Workload struct {
 	prefix string
 	server *fixtures.Remote
 	nodes  []*node
+
+	sets []*set
+	// adding are the writers of the sets.
+	adding     sync.WaitGroup
+	stopAdding context.CancelFunc
 
 	running sync.WaitGroup
 	stop    context.CancelFunc
@@ -98,7 +107,7 @@ func Start(ctx context.Context, o Options, rec *engine.Recorder) (*Workload, err
 		rec.Mark(history.EventReady)
 		return w, nil
 	}
-	for _, prepare := range []func(context.Context) error{w.writeData, w.startExtras} {
+	for _, prepare := range []func(context.Context) error{w.writeData, w.prepareSets, w.startHealthChecks, w.startExtras} {
 		if err := prepare(ctx); err != nil {
 			w.Close()
 			return nil, err
@@ -109,6 +118,8 @@ func Start(ctx context.Context, o Options, rec *engine.Recorder) (*Workload, err
 	w.disturbed = time.Now()
 	w.startProviders(ctx)
 	w.startWriters(ctx)
+	w.startSets(ctx)
+	w.startRegistrations(ctx)
 	return w, nil
 }
 
@@ -133,6 +144,7 @@ func (w *Workload) Close() {
 	w.closing.Store(true)
 	time.Sleep(time.Millisecond) // at the same time as the last reads, the deregistrations would excuse instances that are lost
 	w.stop()
+	w.adding.Wait()
 	w.running.Wait()
 	for c := range w.connections {
 		c.Close()

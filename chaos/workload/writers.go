@@ -73,7 +73,7 @@ func (w *Workload) newPersistent(s api.Service, owner int) api.Instance {
 // writeInstances registers persistent instances, and deregisters every second one again.
 func (w *Workload) writeInstances(ctx context.Context, n *node) {
 	write := func(i api.Instance, value string, request variants) bool {
-		o := history.Operation{Subject: persistent, Client: fmt.Sprint("persistent writer ", n.index), Key: i.Address(), Value: value}
+		o := history.Operation{Subject: persistent, Client: fmt.Sprint("persistent writer ", n.index), Key: i.Address(), Value: value, InSet: true}
 		return w.write(o, n.send(context.WithoutCancel(ctx), durableTime, request))
 	}
 	var stored []api.Instance

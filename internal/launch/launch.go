@@ -68,8 +68,8 @@ type Database interface {
 	Direct() (process.Database, bool)
 	// Through returns it at the address of a listener, whose connections are forwarded.
 	Through(net.Listener) process.Database
-	// Interrupt closes the connections of Through, and new ones at once.
-	Interrupt() cluster.Undo
+	// Inject starts a fault of the database for the connections of Through.
+	Inject(ctx context.Context, f cluster.Fault) (cluster.Undo, error)
 	// Upgrade adds the tables and columns of a later version, counted from 0. Further calls for it do nothing.
 	Upgrade(ctx context.Context, step int) error
 }
@@ -93,7 +93,7 @@ func (o Options) LogFile(dir string, node int) (string, error) {
 	return filepath.Join(dir, name), nil
 }
 
-// CanInterruptDatabase returns why the nodes cannot have the fault cluster.DatabaseOutage, or nil.
+// CanInterruptDatabase returns why the nodes cannot have faults of the database, or nil.
 func (o Options) CanInterruptDatabase() error {
 	if o.Database == nil || !o.ForFaults {
 		return faults.ErrNoDatabase

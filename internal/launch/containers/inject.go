@@ -18,7 +18,7 @@ func (c *Cluster) CanInject(f cluster.Fault) error {
 	switch err := faults.Check(f, c.options.Nodes); {
 	case err != nil:
 		return err
-	case f.Kind == cluster.DatabaseOutage:
+	case f.Kind.OfDatabase():
 		return c.options.CanInterruptDatabase()
 	case f.Kind == cluster.Upgrade && c.options.Upgrade == "":
 		return errors.New("the fault needs the image of the new version")
@@ -40,9 +40,9 @@ func (c *Cluster) Inject(ctx context.Context, f cluster.Fault) (cluster.Undo, er
 	case f.Kind.OfClients():
 		return nil, faults.ErrOfClients
 	case f.Kind == cluster.Partition:
-		return c.partition(ctx, f.Nodes)
-	case f.Kind == cluster.DatabaseOutage:
-		return c.options.Database.Interrupt(), nil
+		return c.partition(ctx, f.Links(len(c.nodes)))
+	case f.Kind.OfDatabase():
+		return c.options.Database.Inject(ctx, f)
 	}
 	if err := c.options.Prepare(ctx, f, int(c.nodes[f.Nodes[0]].upgrades.Load())); err != nil {
 		return nil, err
@@ -64,9 +64,9 @@ func (c *Cluster) Inject(ctx context.Context, f cluster.Fault) (cluster.Undo, er
 	})
 }
 
-func (c *Cluster) partition(ctx context.Context, side []int) (cluster.Undo, error) {
+func (c *Cluster) partition(ctx context.Context, cut []cluster.Link) (cluster.Undo, error) {
 	return faults.OnEach(ctx, c.links, func(l *link) (cluster.Undo, error) {
-		if slices.Contains(side, l.first.index) == slices.Contains(side, l.second.index) {
+		if !slices.Contains(cut, cluster.Link{From: l.first.index, To: l.second.index}) {
 			return nil, nil
 		}
 		if err := l.addCuts(ctx, 1); err != nil {

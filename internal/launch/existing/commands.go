@@ -23,6 +23,7 @@ var undoNames = map[cluster.Kind]string{
 	cluster.Kill: "start", cluster.Stop: "start", cluster.Erase: "start", restart: "", cluster.Upgrade: "",
 	cluster.Pause: "resume", cluster.FullDisk: "free-disk", cluster.ClockJump: "reset-clock",
 	cluster.FileLimit: "reset-file-limit", cluster.DatabaseOutage: "start-database",
+	cluster.SlowDatabase: "reset-database", cluster.ReadOnlyDatabase: "reset-database",
 	cluster.Remove:    "add",
 	cluster.Partition: "heal", cluster.Loss: "heal", cluster.Delay: "heal", cluster.Throttle: "heal",
 }
@@ -91,7 +92,7 @@ func (c command) check(kind cluster.Kind, size int) error {
 	switch {
 	case c.undo == "" && !kind.EndsNodes():
 		return fmt.Errorf("expected a command that undoes it, found none: add --fault '%s=COMMAND'", undoNames[kind])
-	case size > 1 && kind != cluster.DatabaseOutage && !shell.Uses(c.inject, "{node}", "{host}", "{port}"):
+	case size > 1 && !kind.OfDatabase() && !shell.Uses(c.inject, "{node}", "{host}", "{port}"):
 		return fmt.Errorf("expected {node}, {host} or {port} to select one of the %d nodes, found %q", size, redact.Command(c.inject))
 	case c.perLink() && !kind.OfNetwork():
 		return fmt.Errorf("expected a peer only in faults of the network, found %q", redact.Command(c.inject))

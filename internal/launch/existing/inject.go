@@ -32,8 +32,8 @@ func (c *Cluster) CanInject(f cluster.Fault) error {
 		return nil
 	case f.Port != "" && !command.perPort():
 		return fmt.Errorf("a fault of one port needs {peer-port} in --fault %s", f.Kind)
-	case (f.OneWay || len(f.Nodes) > 1) && !command.perLink():
-		return fmt.Errorf("a fault of one direction or of several nodes needs {peer} or {peer-host} in --fault %s", f.Kind)
+	case (f.OneWay || len(f.Nodes) > 1 || len(f.Peers) > 0) && !command.perLink():
+		return fmt.Errorf("a fault of one link, of one direction or of several nodes needs {peer} or {peer-host} in --fault %s", f.Kind)
 	}
 	return nil
 }
@@ -63,7 +63,7 @@ func (c *Cluster) Inject(ctx context.Context, f cluster.Fault) (cluster.Undo, er
 // calls returns the values of the placeholders for each time that the command of a fault runs.
 func (c *Cluster) calls(f cluster.Fault) (calls []map[string]string) {
 	command := c.commands[f.Kind]
-	if f.Kind == cluster.DatabaseOutage {
+	if f.Kind.OfDatabase() {
 		f.Nodes = f.Nodes[:1] // there is one for all
 	}
 	if !command.perLink() {

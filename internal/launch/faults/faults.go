@@ -22,7 +22,10 @@ func Check(f cluster.Fault, size int) error {
 	if _, known := PortOffsets[f.Port]; f.Port != "" && !known {
 		return fmt.Errorf("expected the port http, grpc or raft, found %q", f.Port)
 	}
-	if (f.Kind.OfNetwork() || f.Kind == cluster.Remove) && len(f.Nodes) == size {
+	if slices.ContainsFunc(f.Peers, func(peer int) bool { return peer < 0 || peer >= size }) {
+		return fmt.Errorf("expected peers from 0 to %d for the fault %s, found %v", size-1, f.Kind, f.Peers)
+	}
+	if (f.Kind.OfNetwork() && size == 1) || (f.Kind == cluster.Remove && len(f.Nodes) == size) {
 		return fmt.Errorf("the fault %s needs a cluster with more nodes than %d", f.Kind, size)
 	}
 	return nil
@@ -89,5 +92,5 @@ func Effectf(format string, args ...any) cluster.Effect {
 	return cluster.Effect(fmt.Sprintf(format, args...))
 }
 
-// ErrNoDatabase is why a cluster has no outage of the database.
+// ErrNoDatabase is why a cluster has no fault of the database.
 var ErrNoDatabase = errors.New("the fault needs servers with a database: add --mysql start to --dist, --image or --process")

@@ -160,7 +160,7 @@ func (c *Cluster) Nodes() []*fixtures.Target { return c.nodes }
 
 // CanInject implements cluster.Cluster.
 func (c *Cluster) CanInject(f cluster.Fault) error {
-	if f.Kind == cluster.DatabaseOutage {
+	if f.Kind.OfDatabase() {
 		return faults.ErrNoDatabase
 	}
 	if f.Port != "" || slices.Contains([]cluster.Kind{cluster.Throttle, cluster.FullDisk, cluster.FileLimit, cluster.ClockJump}, f.Kind) {

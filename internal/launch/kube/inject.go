@@ -177,19 +177,25 @@ func (c *Cluster) filter(ctx context.Context, f cluster.Fault, pods []kubectl.Po
 	sessions := map[int]*Session{}
 	for node, pod := range pods {
 		var err error
-		switch addresses := parseAddresses(pod); {
-		case len(addresses) == 0:
+		switch {
+		case len(parseAddresses(pod)) == 0:
 			err = fmt.Errorf("the pod %s has no address", pod.Metadata.Name)
 		case slices.Contains(f.Nodes, node):
 			sessions[node], err = c.filterAgent(ctx, pod)
-		default:
-			rule.Peers = append(rule.Peers, addresses...)
 		}
 		if err != nil {
 			return nil, err
 		}
 	}
 	return faults.OnEach(ctx, f.Nodes, func(node int) (cluster.Undo, error) {
+		rule := rule
+		for _, link := range f.Links(len(pods)) {
+			if link.From == node {
+				rule.Peers = append(rule.Peers, parseAddresses(pods[link.To])...)
+			}
+		}
+		rule.OneWay = f.OneWay || len(f.Nodes) == len(pods) // the peer filters the other direction
+
 		run := sessions[node].Start(agent.Task{Filter: &rule}, nil)
 		if err := run.AwaitFault(ctx); err != nil {
 			run.Stop()

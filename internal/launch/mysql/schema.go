@@ -17,9 +17,7 @@ import (
 
 	driver "github.com/go-sql-driver/mysql"
 
-	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/journal"
-	"github.com/nacos-tck/nacos-tck/internal/launch/faults"
 	"github.com/nacos-tck/nacos-tck/internal/launch/process"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -32,6 +30,7 @@ type Schema struct {
 	// journal is nil on a server that ends with the run.
 	journal *journal.Journal[string]
 	proxy   *wire.Proxy // nil if the nodes connect directly
+	delay   delay
 
 	mu sync.Mutex
 	// changes has the statements for each later version. The first upgraded ones have run.
@@ -110,7 +109,11 @@ func (s *Schema) Direct() (process.Database, bool) { return s.at(s.server.Addr),
 // Through implements launch.Database.
 func (s *Schema) Through(l net.Listener) process.Database {
 	s.proxy = wire.StartProxyOn(l, s.server.Addr, func(ctx context.Context, address string) (net.Conn, error) {
-		return (&net.Dialer{Timeout: 10 * time.Second}).DialContext(ctx, s.server.Net, address)
+		conn, err := (&net.Dialer{Timeout: 10 * time.Second}).DialContext(ctx, s.server.Net, address)
+		if err != nil {
+			return nil, err
+		}
+		return slowConn{Conn: conn, delay: &s.delay}, nil
 	})
 	return s.at(s.proxy.Address())
 }
@@ -121,19 +124,6 @@ func (s *Schema) at(address string) process.Database {
 		Address: address, Name: s.name, User: s.server.User, Password: s.server.Passwd,
 		Parameters: "characterEncoding=utf8&connectTimeout=10000&socketTimeout=30000&autoReconnect=true&useUnicode=true" +
 			"&serverTimezone=UTC&allowPublicKeyRetrieval=true&useSSL=" + strconv.FormatBool(useTLS),
-	}
-}
-
-// Interrupt implements launch.Database. The server keeps running, so its other users notice nothing.
-func (s *Schema) Interrupt() cluster.Undo {
-	open := s.proxy.Clients()
-	s.proxy.Interrupt()
-	return func(context.Context) (cluster.Effect, error) {
-		s.proxy.Resume()
-		if open == 0 {
-			return "", nil
-		}
-		return faults.Effectf("%d connections to the database were closed, and new ones refused", open), nil
 	}
 }
 

@@ -136,6 +136,7 @@ func (s *Server) startProcess(ctx context.Context, program, dir string) error {
 	server.Replace(run([]string{program}, options, []string{
 		"--bind-address=127.0.0.1", fmt.Sprint("--port=", address.Port()), "--socket=socket", "--loose-mysqlx=OFF",
 		"--skip-name-resolve", "--max-connections=500", "--init-file=" + accounts,
+		"--loose-log-bin-trust-function-creators=ON", // for the triggers of a read-only database
 	}))
 	return server.Start()
 }

@@ -45,6 +45,8 @@ type Server struct {
 
 	program atomic.Pointer[Program]
 	job     atomic.Pointer[supervisor.Job]
+	// searched is the length of the output that Crashes has seen.
+	searched atomic.Int64
 }
 
 // New prepares a server, but does not start it.

@@ -31,7 +31,7 @@ func (c *processes) CanInject(f cluster.Fault) error {
 		return errors.New("the fault needs Linux")
 	case f.Kind == cluster.ClockJump:
 		return c.noClock
-	case f.Kind == cluster.DatabaseOutage:
+	case f.Kind.OfDatabase():
 		return c.options.CanInterruptDatabase()
 	case (f.Kind == cluster.Pause || f.Kind == cluster.Stop) && runtime.GOOS == "windows":
 		return errors.New("the fault needs Linux or macOS")
@@ -50,8 +50,8 @@ func (c *processes) Inject(ctx context.Context, f cluster.Fault) (cluster.Undo, 
 		return nil, faults.ErrOfClients
 	case f.Kind.OfNetwork():
 		return c.network.inject(f), nil
-	case f.Kind == cluster.DatabaseOutage:
-		return c.options.Database.Interrupt(), nil
+	case f.Kind.OfDatabase():
+		return c.options.Database.Inject(ctx, f)
 	case f.Kind == cluster.Remove:
 		return c.remove(ctx, f)
 	}

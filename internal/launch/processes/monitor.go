@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path/filepath"
+	"time"
 
 	"github.com/prometheus/procfs"
 
@@ -20,6 +21,9 @@ func (c *processes) Ended(ctx context.Context, node int) string {
 	return ""
 }
 
+// Crashes implements cluster.Logger.
+func (c *processes) Crashes(node int) (lines []string, file string) { return c.nodes[node].Crashes() }
+
 // Usage implements cluster.Monitor. It needs /proc, and leaves out processes and files that disappear meanwhile.
 func (c *processes) Usage(_ context.Context, node int) (u cluster.Usage) {
 	pid := c.nodes[node].Supervisor.Pid()
@@ -28,6 +32,7 @@ func (c *processes) Usage(_ context.Context, node int) (u cluster.Usage) {
 		files, _ := p.FileDescriptorsLen()
 		u.Memory += int64(stat.ResidentMemory())
 		u.Threads += int64(stat.NumThreads)
+		u.CPU += time.Duration(stat.CPUTime() * float64(time.Second))
 		u.Files += int64(files)
 	}
 	_ = filepath.Walk(fmt.Sprintf("/proc/%d/root%s", pid, c.nodes[node].Place.Data()), func(_ string, file fs.FileInfo, err error) error {

@@ -45,7 +45,7 @@ func newRun() *cobra.Command {
 		Long: `Inject faults into a cluster while clients of every generation use it, and check what they have seen.
 
 Without a server of your own, each scenario gets a cluster of built-in reference servers, and the run takes under
-three minutes. On other clusters the scenarios run one after the other, for one to three minutes each.
+five minutes. Other servers that nacos-tck starts run side by side as far as their cost allows.
 
 The nodes of --target get no faults but your own commands of --fault, and these only with --disposable. With --kube,
 --disposable also allows the built-in faults of pods. A run uses unique names, and removes its data.
@@ -87,6 +87,9 @@ func (f *Flags) runScenarios(c *cobra.Command, names []string) error {
 	if err != nil {
 		return err
 	}
+	if err := f.checkSteps(named); err != nil {
+		return err
+	}
 	if len(named) > 0 { // the others stay in the plan, so that one file of expectations serves all
 		o.Labels = "(" + strings.Join(labels, " || ") + ")"
 		if f.selection.Labels != "" {
@@ -101,6 +104,20 @@ func (f *Flags) runScenarios(c *cobra.Command, names []string) error {
 		}
 		return f.Run(c, o)
 	})
+}
+
+// checkSteps refuses, before a server starts, the scenarios that no cluster of the chosen size can have.
+func (f *Flags) checkSteps(scenarios []scenario.Scenario) error {
+	if !f.Target.IsOwned() {
+		return nil // the size is known only after the detection, which changes nothing
+	}
+
+	for _, s := range scenarios {
+		if _, _, err := scenario.Plan(s.Steps, f.Target.Nodes); err != nil {
+			return exit.Usage("scenario %s: %w", s.Name, err)
+		}
+	}
+	return nil
 }
 
 func newList() *cobra.Command {

@@ -5,12 +5,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
-	"path/filepath"
 	"runtime/debug"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -24,7 +21,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures/nacossdk"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
-	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
 	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -35,6 +31,7 @@ type Flags struct {
 	Target    cli.TargetFlags
 	selection cli.SelectionFlags
 	seed      uint32
+	parallel  int
 
 	// Authentication is target.Options.Authentication.
 	Authentication bool
@@ -72,6 +69,7 @@ func (f *Flags) Register(c *cobra.Command) {
 		flags.Uint32Var(&f.seed, "seed", 0, "`number` that chooses lost packets and random faults; default: a random one")
 		if c.Name() == "run" {
 			flags.BoolVar(&s.All, "all", false, "also run the optional scenarios")
+			flags.IntVar(&f.parallel, "parallel", 0, "`number` of clusters that nacos-tck runs at a time; default: as many as their cost allows")
 			flags.DurationVar(&s.Budget, "budget", 0, "skip scenarios that do not fit into a `time` such as 10m")
 		}
 	})
@@ -97,12 +95,7 @@ func (f *Flags) Options(kind reports.RunKind, command string, scenarios []scenar
 	}, cmp.Or(err, f.Target.Complete())
 }
 
-// withCluster checks the selection and the files, and then calls use with a running cluster.
-func (f *Flags) withCluster(c *cobra.Command, o chaos.Options, use func(chaos.Options) error) error {
-	return f.WithServers(c, o, target.Faults, func(o chaos.Options, _ *target.Servers) error { return use(o) })
-}
-
-// WithServers is withCluster for servers that are opened for another purpose than faults.
+// WithServers checks the selection and the files, and then calls use with running servers.
 func (f *Flags) WithServers(c *cobra.Command, o chaos.Options, purpose target.Use, use func(chaos.Options, *target.Servers) error) error {
 	if f.Target.IsReference() && f.Target.Upgrade == "" {
 		o.StartNew = func(ctx context.Context) (cluster.Cluster, error) {
@@ -164,6 +157,11 @@ func (f *Flags) Run(c *cobra.Command, o chaos.Options) (err error) {
 	if f.IsUnrepeatable {
 		return f.runUnrepeatable(c, o)
 	}
+	captures := &captures{dir: f.Out}
+	o.Finished = func(v chaos.Verdict) {
+		printVerdict(c, v, o.Observer != nil)
+		captures.save(v.Scenario, v.Cluster, v.Violation)
+	}
 	closeLog := func() error { return nil }
 	if f.Out != "" {
 		sink, err := reports.CreateLog(f.Out)
@@ -177,7 +175,7 @@ func (f *Flags) Run(c *cobra.Command, o chaos.Options) (err error) {
 	if err := errors.Join(err, closeLog()); err != nil {
 		return err
 	}
-	if err := errors.Join(f.saveCaptures(run, o.Cluster), f.Save(run, f.known), f.saveMore(run), cli.PrintRun(c, run)); err != nil {
+	if err := errors.Join(captures.finish(run, o.Cluster), f.Save(run, f.renewed(run, o)), f.saveMore(run), cli.PrintRun(c, run)); err != nil {
 		return err
 	}
 	for _, step := range f.NextSteps(run) {
@@ -193,21 +191,22 @@ func (f *Flags) saveMore(run *reports.Run) error {
 	return f.SaveMore(f.Out, run)
 }
 
-// saveCaptures writes the packets around the first violation of each scenario, if the cluster has kept them.
-func (f *Flags) saveCaptures(run *reports.Run, servers cluster.Cluster) error {
-	const before, after = time.Minute, 10 * time.Second
-	packets, kept := servers.(cluster.Capturer)
-	for _, t := range run.Timelines {
-		if !kept || f.Out == "" || t.Overview == nil || t.Overview.Violation == 0 {
-			continue
-		}
-		name := t.Area + ".pcap"
-		at := run.Start.Add(time.Duration((t.Started + t.Overview.Violation) * float64(time.Second)))
-		write := func(w io.Writer) error { return packets.WriteCapture(w, at.Add(-before), at.Add(after)) }
-		if err := atomicfile.Write(filepath.Join(f.Out, name), 0o600, write); err != nil {
-			return fmt.Errorf("write the packet capture: %w", err)
-		}
-		t.Overview.Notes = append(t.Overview.Notes, "The packets between the nodes around the first violation are in "+name+".")
+// printVerdict first clears the line that shows the progress on a terminal.
+func printVerdict(c *cobra.Command, v chaos.Verdict, showsProgress bool) {
+	line := v.String()
+	if showsProgress && cli.IsTerminal(c.ErrOrStderr()) {
+		line = "\r\x1b[K" + line
 	}
-	return nil
+	fmt.Fprintln(c.ErrOrStderr(), line)
+}
+
+// renewed returns the expectations from which --write-expectations starts: for a chaos run, they have its failures as intermittent.
+func (f *Flags) renewed(run *reports.Run, o chaos.Options) *fixtures.Expectations {
+	if run.Kind != reports.ChaosRun {
+		return f.known
+	}
+
+	known := *f.known
+	known.Known = slices.Concat(known.Known, chaos.KnownFailures(run, o.Scenarios, known.Known))
+	return &known
 }

@@ -1,0 +1,130 @@
+package chaos
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+)
+
+// MostStarts is how often a cluster is started for one scenario, if its starts fail.
+const MostStarts = 3
+
+// record runs a scenario, and replaces a cluster that fails before the first fault.
+func (o Options) record(ctx context.Context, s scenario.Scenario, rec *engine.Recorder) error {
+	for start := 1; ; start++ {
+		name := s.Name
+		if start > 1 {
+			name = fmt.Sprint(name, ".", start)
+		}
+
+		r := runner{Options: o, scenario: s, rec: rec, upgraded: map[int]string{}}
+		r.Wait = cmp.Or(o.Wait, DefaultWait)
+		r.Period = cmp.Or(o.Period, DefaultPeriod)
+		err := r.runOnCluster(ctx, name)
+		if r.notPrepared == nil || ctx.Err() != nil {
+			return err
+		}
+
+		reason := strings.Join(append([]string{r.notPrepared.Error()}, r.crashes...), "\n")
+		switch {
+		case invariant.Overload(&history.History{Lateness: r.lateness}) != "":
+			rec.Fact(history.EventNotPrepared, reason)
+			return nil
+		case start == MostStarts || !o.clusters.canReplace():
+			return engine.Untestable("%s", reason)
+		}
+
+		rec.Fact(history.EventReplaced, reason)
+		r.ShowProgress("replacing a cluster that has failed its start: " + reason)
+	}
+}
+
+// runOnCluster takes a cluster from the pool, and gives it back.
+func (r *runner) runOnCluster(ctx context.Context, name string) error {
+	stopMeasuring := measureLateness()
+	l, err := r.clusters.take(ctx, name)
+	if err != nil {
+		r.notPrepared = err
+		r.recordLateness(stopMeasuring())
+		return err
+	}
+
+	isSound := false
+	defer func() { r.clusters.giveBack(l, isSound) }()
+	stopMeasuring() // the start of servers keeps any machine busy
+	stopMeasuring = measureLateness()
+
+	needsVerdict := !isUpgrade(r.scenario) && (r.Finished != nil || r.clusters.supply.Reuses)
+	if needsVerdict {
+		r.rec.KeepEvents()
+	}
+
+	r.Cluster = l.Cluster
+	r.began = time.Now()
+	err = r.run(ctx)
+	r.recordLateness(stopMeasuring())
+	r.recordCrashes()
+
+	if needsVerdict && err == nil && ctx.Err() == nil {
+		isSound = r.finish()
+	}
+	return err
+}
+
+func (r *runner) recordLateness(l history.Lateness) {
+	r.lateness = l
+	r.rec.Fact(history.EventLateness, l)
+}
+
+func (r *runner) recordCrashes() {
+	output, isKept := r.Cluster.(cluster.Logger)
+	if !isKept {
+		return
+	}
+
+	for node := range r.size() {
+		lines, file := output.Crashes(node)
+		for _, line := range lines {
+			sentence := fmt.Sprintf("Node %d has printed to %s: %s", node, file, line)
+			r.crashes = append(r.crashes, sentence)
+			r.rec.Fact(history.EventCrash, sentence)
+		}
+	}
+}
+
+// measureLateness sleeps again and again, until the returned function is called.
+func measureLateness() (stop func() history.Lateness) {
+	const tick = 50 * time.Millisecond
+
+	stopped := make(chan struct{})
+	result := make(chan history.Lateness)
+	go func() {
+		var total, worst time.Duration
+		start := time.Now()
+		for due := start.Add(tick); ; due = time.Now().Add(tick) {
+			select {
+			case <-time.After(tick):
+				late := max(time.Since(due), 0)
+				total += late
+				worst = max(worst, late)
+			case <-stopped:
+				// A single delay says nothing about a short time.
+				result <- history.Lateness{Share: total.Seconds() / max(time.Since(start), baseline).Seconds(), Worst: worst}
+				return
+			}
+		}
+	}()
+
+	return func() history.Lateness {
+		close(stopped)
+		return <-result
+	}
+}

@@ -1,0 +1,68 @@
+package chaos
+
+import (
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// delays are the reason codes of durable data that was wrong for too long, but was not shown to be lost.
+var delays = []string{string(history.Missing), string(history.Stale), string(history.NotRemoved)}
+
+// KnownFailures returns the entries of an expectations file for the failures of a run that the given entries do not excuse.
+//
+// Races decide which scenario shows a defect. So an entry covers its invariant in all scenarios, and lets it pass. Lost data is covered
+// only in the scenarios that have the same kinds of faults.
+func KnownFailures(run *reports.Run, scenarios []scenario.Scenario, before []fixtures.KnownFailure) (added []fixtures.KnownFailure) {
+	for _, c := range run.Checks {
+		isExcused := func(k fixtures.KnownFailure) bool { return k.Excuses(c) }
+		if c.Verdict != reports.Fail || slices.ContainsFunc(slices.Concat(before, added), isExcused) {
+			continue
+		}
+
+		k := fixtures.KnownFailure{
+			Checks: []string{c.Requirement}, Verdict: reports.Fail, MayPass: true, Reason: "observed in " + c.Area + ": " + plaintext.Line(c.Cause()),
+		}
+		switch {
+		case c.Expectation.KnownDefect:
+			k.Codes = []string{c.Code}
+			k.Reason = c.Expectation.Reason
+		case isLoss(c):
+			k.Checks = withSameFaults(c, scenarios)
+		case keepsData(c):
+			k.Codes = delays
+		}
+		added = append(added, k)
+	}
+	return added
+}
+
+func keepsData(c reports.CheckResult) bool {
+	return slices.ContainsFunc(invariant.All(), func(i invariant.Invariant) bool { return "chaos."+i.Name == c.Requirement && i.KeepsData() })
+}
+
+// isLoss reports whether a failed check has found durable data that is wrong for good.
+func isLoss(c reports.CheckResult) bool { return keepsData(c) && !slices.Contains(delays, c.Code) }
+
+// withSameFaults returns the checks of an invariant in the scenarios that have all kinds of faults of the scenario of a check.
+func withSameFaults(c reports.CheckResult, scenarios []scenario.Scenario) (ids []string) {
+	own := slices.IndexFunc(scenarios, func(s scenario.Scenario) bool { return s.Name == c.Area })
+	if own < 0 {
+		return []string{c.ID}
+	}
+
+	kinds := scenario.Kinds(scenarios[own].Steps)
+	for _, s := range scenarios {
+		isLacking := func(kind cluster.Kind) bool { return !scenario.Has(s.Steps, kind) }
+		if !slices.ContainsFunc(kinds, isLacking) {
+			ids = append(ids, c.Requirement+"."+s.Name)
+		}
+	}
+	return ids
+}

@@ -1,0 +1,148 @@
+package chaos
+
+import (
+	"context"
+	"runtime"
+	"sync"
+	"time"
+
+	"github.com/prometheus/procfs"
+
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+)
+
+// Supply starts clusters like Options.Cluster, so that a failure does not spoil later scenarios.
+type Supply struct {
+	// Start returns a new cluster, and the function that removes it. name is unique in the run.
+	Start func(ctx context.Context, name string) (_ cluster.Cluster, remove func(), _ error)
+	// RemoveFirst removes Options.Cluster once it has been used. If it is nil, no scenario uses that cluster.
+	RemoveFirst func()
+	// Parallel is the number of clusters that may run at the same time.
+	Parallel int
+	// Reuses is true for costly clusters. They run one scenario after the other while they are sound.
+	Reuses bool
+}
+
+// A node is costly above these figures. At its start, a node of Nacos takes more than 20 s of processor time and 300 MiB.
+const (
+	cheapStart  = 5 * time.Second
+	cheapMemory = 200 << 20
+)
+
+// Fit sets Parallel and Reuses by what a cluster has cost until now. Call it right after the start of the cluster.
+func (s *Supply) Fit(ctx context.Context, c cluster.Cluster) {
+	var total cluster.Usage
+	if m, knows := c.(cluster.Monitor); knows {
+		for node := range c.Nodes() {
+			u := m.Usage(ctx, node)
+			total.CPU += u.CPU
+			total.Memory += u.Memory
+		}
+	}
+	s.Parallel, s.Reuses = fit(total, len(c.Nodes()), runtime.GOMAXPROCS(0), freeMemory())
+
+	// Without a network and a data directory of their own, the nodes of two clusters could share ports or files.
+	_, hasOwnNetwork := c.(cluster.Capturer)
+	if !hasOwnNetwork || !c.Nodes()[0].StoresData {
+		s.Parallel = 1
+	}
+}
+
+// fit takes a cluster whose cost is unknown for costly.
+func fit(total cluster.Usage, nodes, cores int, freeMemory int64) (parallel int, isCostly bool) {
+	const cheapNodesPerCore, coresPerCostlyNode = 12, 2
+
+	if total.Memory == 0 {
+		return 1, true
+	}
+
+	isCostly = total.CPU > time.Duration(nodes)*cheapStart || total.Memory > int64(nodes)*cheapMemory
+	parallel = cores * cheapNodesPerCore / max(nodes, 3) // the clients cost as much for fewer nodes
+	if isCostly {
+		parallel = cores / (nodes * coresPerCostlyNode)
+	}
+
+	byMemory := freeMemory / (3 * total.Memory) // nodes grow, and their disks are in memory
+	return max(min(parallel, int(byMemory)), 1), isCostly
+}
+
+// freeMemory returns 0 if the system does not say.
+func freeMemory() int64 {
+	fs, err := procfs.NewDefaultFS()
+	if err != nil {
+		return 0
+	}
+
+	info, err := fs.Meminfo()
+	if err != nil || info.MemAvailableBytes == nil {
+		return 0
+	}
+	return int64(*info.MemAvailableBytes)
+}
+
+// lease is a cluster that one scenario uses at a time.
+type lease struct {
+	cluster.Cluster
+	// remove is nil for a cluster that cannot be replaced.
+	remove func()
+}
+
+// pool has the clusters that no scenario uses at the moment.
+type pool struct {
+	supply Supply
+
+	mu   sync.Mutex
+	idle []lease
+}
+
+func newPool(o Options) *pool {
+	switch {
+	case o.StartNew != nil:
+		return &pool{supply: Supply{Start: func(ctx context.Context, _ string) (cluster.Cluster, func(), error) {
+			c, err := o.StartNew(ctx)
+			return c, func() { _ = c.Close() }, err // nothing of it is needed any more
+		}}}
+	case o.Supply == nil:
+		return &pool{idle: []lease{{Cluster: o.Cluster}}}
+	case o.Supply.RemoveFirst == nil:
+		return &pool{supply: *o.Supply}
+	}
+	return &pool{supply: *o.Supply, idle: []lease{{Cluster: o.Cluster, remove: o.Supply.RemoveFirst}}}
+}
+
+func (p *pool) canReplace() bool { return p.supply.Start != nil }
+
+// take returns an idle cluster, or else a new cluster.
+func (p *pool) take(ctx context.Context, name string) (l lease, err error) {
+	p.mu.Lock()
+	if len(p.idle) > 0 {
+		defer p.mu.Unlock()
+		l = p.idle[0]
+		p.idle = p.idle[1:]
+		return l, nil
+	}
+	p.mu.Unlock()
+
+	l.Cluster, l.remove, err = p.supply.Start(ctx, name)
+	return l, err
+}
+
+// giveBack removes a cluster, unless it is costly and sound, or cannot be replaced.
+func (p *pool) giveBack(l lease, isSound bool) {
+	if l.remove != nil && (!isSound || !p.supply.Reuses) {
+		l.remove()
+		return
+	}
+
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.idle = append(p.idle, l)
+}
+
+func (p *pool) close() {
+	for _, l := range p.idle {
+		if l.remove != nil {
+			l.remove()
+		}
+	}
+}
