@@ -100,6 +100,7 @@ func TestTheCatalogueNamesOnlyWhatExists(t *testing.T) {
 	g.Expect(err).To(Succeed())
 	causes := []string{
 		invariant.LoserServed, invariant.NotForwarded, invariant.HandoverGap, invariant.EmptyAfterStart, invariant.BecameEphemeral,
+		invariant.UnhealthyAfterStart, invariant.NotNotified, invariant.HiddenAfterStart,
 	}
 	for _, d := range requirements.Defects(areas) {
 		for _, s := range d.Chaos {

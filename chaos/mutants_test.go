@@ -37,17 +37,18 @@ func TestEveryMutantFailsItsInvariant(t *testing.T) {
 	}{
 		{"a minority accepts writes", "partition-leader", "majority", "no-majority", func(b *B) { b.Cluster.NeedsMajority = false }},
 		{"writes are lost in a restart", "kill-all", "configurations", "lost", func(b *B) { b.Cluster.KeepsLog = false }},
-		{"missed writes are never applied", "partition-leader", "persistent-instances", "stale not-removed", func(b *B) { b.Cluster.AppliesMissedWrites = false }},
+		{"missed writes are never applied", "partition-leader", "persistent-instances", "lost", func(b *B) { b.Cluster.AppliesMissedWrites = false }},
 		{"compare-and-set is local", "steady", "compare-and-set", "not-linearizable", func(b *B) { b.Cluster.SharedCAS = false }},
 		{"no snapshot", "restart", "no-empty-list", "empty-after-start", func(b *B) { b.Cluster.LoadsSnapshot = false }},
 		{"no verification after a missing snapshot", "restart", "live-instances", "lost", func(b *B) { b.Cluster.Verifies, b.Cluster.LoadsSnapshot = false, false }},
 		{"removals are not sent", "steady", "dead-instances", "not-removed", func(b *B) { b.Cluster.SyncsRemovals = false }},
 		{"copies never expire", "long-outage", "dead-instances", "not-removed", func(b *B) { b.Cluster.CopiesExpire = false }},
-		{"a removed member misses writes", "remove-node", "persistent-instances", "stale not-removed lost", func(b *B) { b.Cluster.AppliesMissedWrites = false }},
+		{"a removed member misses writes", "remove-node", "persistent-instances", "lost", func(b *B) { b.Cluster.AppliesMissedWrites = false }},
 		{"a new member gets no instances", "add-node", "live-instances", "lost", func(b *B) {
 			b.Cluster.Verifies = false
 			b.Cluster.LoadsSnapshot = false
 		}},
+		{"nobody takes over health checks", "kill", "persistent-health", "not-removed", func(b *B) { b.Cluster.TakesOver = false }},
 		{"wrong owner", "steady", "availability", "unavailable", func(b *B) { b.Cluster.SortsOwners = false }},
 		{"nobody takes over", "long-pause", "availability", "unavailable", func(b *B) { b.Cluster.TakesOver = false }},
 		{"writes are not forwarded", "steady", "live-instances", "stale", func(b *B) { b.Cluster.ForwardsV1 = false }},

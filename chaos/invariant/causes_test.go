@@ -45,6 +45,27 @@ func ephemeralAfterRestart(s script) {
 	s.isRefused("writer", "errCode: 400, errMsg: Current service G@@S is ephemeral service, can't register persistent instance. ")
 }
 
+func itemOfStoppedNode(s script) {
+	s.write(1, Operation{Node: 1, Value: "a", InSet: true})
+	s.fault(cluster.Stop, 10, 20, "stopped", 1)
+	s.shows(1, 100, 100, "a")
+	s.shows(0, 100, 100, Absent)
+}
+
+func hiddenAtOneNode(s script) {
+	s.write(1, Operation{Node: 0, Value: "a", InSet: true})
+	s.fault(cluster.Kill, 10, 20, "killed", 0, 1, 2)
+	s.shows(0, 100, 100, Absent)
+	s.shows(1, 100, 100, "a")
+	s.shows(2, 2, 100, "a")
+}
+
+func uncheckedAfterStart(s script) {
+	s.set(1, Unchecked)
+	s.fault(cluster.Stop, 10, 20, "stopped", 2)
+	s.shows(0, 21, 100, Unhealthy)
+}
+
 // isRefused adds writes that fail for longer than the limits allow.
 func (s script) isRefused(client, body string) {
 	o := Operation{Subject: Subject{Kind: s.kind, Name: "data"}, Client: client, Key: "key", Value: "b", Outcome: Failed}
@@ -88,6 +109,16 @@ func TestACauseHidesNoOtherViolation(t *testing.T) {
 		"another client is refused for another reason": {"availability", PersistentInstances, ephemeralAfterRestart, func(s script) {
 			s.isRefused("other writer", "no leader")
 		}, invariant.BecameEphemeral, string(Unavailable)},
+		"a notification is lost with its node, and then an item": {"configurations", Configurations, itemOfStoppedNode, func(s script) {
+			s.shows(0, 2, 2, "a")
+			s.shows(0, 101, 101, Absent)
+		}, invariant.NotNotified, invariant.Lost},
+		"a second node lacks a configuration": {"configurations", Configurations, hiddenAtOneNode, func(s script) {
+			s.shows(2, 101, 101, Absent)
+		}, invariant.HiddenAfterStart, invariant.Lost},
+		"an instance turns unhealthy long after a start": {"persistent-health", Health, uncheckedAfterStart, func(s script) {
+			s.shows(1, 200, 200, Unhealthy)
+		}, invariant.UnhealthyAfterStart, string(NotHealthy)},
 		"an empty list at a node that kept running": {"no-empty-list", GRPCInstances, emptyAfterRestart, func(s script) {
 			s.showsNothing(1, 25)
 		}, invariant.EmptyAfterStart, "empty"},

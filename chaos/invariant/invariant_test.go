@@ -47,7 +47,7 @@ func (s script) shows(node, from, to int, value string) {
 
 func (s script) fault(kind cluster.Kind, from, to int, effect cluster.Effect, nodes ...int) {
 	s.add(reports.KindMark, EventFault, from, to, Fault{
-		Fault: cluster.Fault{Kind: kind, Nodes: nodes}, Undone: time.Duration(to-from) * time.Second, Effect: effect,
+		Fault: cluster.Fault{Kind: kind, Nodes: nodes}, Undone: time.Duration(to-from) * time.Second, Effect: effect, Certain: true,
 	})
 }
 
@@ -92,17 +92,20 @@ func TestBoundaries(t *testing.T) {
 			s.fault(cluster.Partition, 10, 70, "cut", 2)
 			s.set(20, "a")
 			s.shows(2, 20, 160+bad, Absent)
+			s.shows(2, 170, 170, "a")
 		}},
 		{"the others recover while a minority is down", "live-instances", HTTPInstances, "unhealthy", func(s script, bad int) {
 			s.set(1, "a")
 			s.fault(cluster.Kill, 10, 200, "killed", []int{1, 2}[bad:]...)
 			s.shows(0, 10, 100, Unhealthy)
+			s.shows(0, 101, 101, "a")
 		}},
 		{"copies of dead instances", "dead-instances", GRPCInstances, "not-removed", func(s script, bad int) {
 			s.set(1, "a")
 			s.fault(cluster.Kill, 10, 20, "killed", 2)
 			s.set(11, Absent)
 			s.shows(0, 2, 210+bad, "a")
+			s.shows(0, 220, 220, Absent)
 		}},
 		{"a failed write counts once a node has shown it", "persistent-instances", PersistentInstances, "stale", func(s script, bad int) {
 			s.write(1, Operation{Value: "a", Outcome: Failed})
@@ -149,6 +152,64 @@ func TestBoundaries(t *testing.T) {
 			s.shows(0, 1, 1, "a")
 			s.shows(1, 50, 50, []string{"a", "b"}[bad])
 		}},
+		{"a limit that outlasts the scenario", "dead-instances", GRPCInstances, "not-exercised", func(s script, bad int) {
+			s.set(1, "a")
+			s.fault(cluster.Kill, 10, 20, "killed", 2)
+			s.set(11, Absent)
+			s.shows(0, 2, 64, "a")
+			s.shows(0, 65, 65, []string{Absent, "a"}[bad])
+		}},
+		{"reads need no database", "availability", Configurations, "unavailable", func(s script, bad int) {
+			s.fault(cluster.DatabaseOutage, 40, 70, "closed", 0, 1, 2)
+			s.reads(41, 69, Operation{Outcome: Failed, FromDatabase: bad == 0})
+			s.shows(0, 71, 71, Absent)
+		}},
+		{"the majority takes over", "availability", PersistentInstances, "unavailable", func(s script, bad int) {
+			s.shows(0, 1, 1, Absent)
+			s.fault(cluster.Partition, 40, 90, "cut", 2)
+			for at := 41; at <= 70+bad; at++ {
+				s.write(at, Operation{Node: 0, Value: "a", Outcome: Failed})
+			}
+		}},
+		{"the minority need not write", "availability", PersistentInstances, "unavailable", func(s script, bad int) {
+			s.shows(0, 1, 1, Absent)
+			s.fault(cluster.Partition, 40, 90, "cut", 2)
+			for at := 41; at < 90; at++ {
+				s.write(at, Operation{Node: 2 - bad, Value: "a", Outcome: Failed})
+			}
+		}},
+		{"a node that starts during a partition need not answer", "availability", Configurations, "unavailable", func(s script, bad int) {
+			s.fault(cluster.Partition, 40, 200, "cut", 2)
+			s.fault(cluster.Kill, 41, 50, "killed", 2)
+			s.reads(42, 199, Operation{Node: 2 - bad, Outcome: Failed})
+			s.shows(2-bad, 201, 201, Absent)
+		}},
+		{"a failed item may be there, a refused item may not", "namespaces", Namespaces, "present-although-refused", func(s script, bad int) {
+			s.write(1, Operation{Value: "a", InSet: true, Outcome: []Outcome{Failed, Refused}[bad]})
+			s.shows(0, 100, 100, "a")
+		}},
+		{"an item of the last seconds is not lost yet", "configurations", Configurations, "lost", func(s script, bad int) {
+			s.write(85-bad, Operation{Value: "a", InSet: true})
+			s.shows(0, 100, 100, Absent)
+		}},
+		{"a removal counts if the running nodes had the instance", "persistent-instances", PersistentInstances, "resurrected", func(s script, bad int) {
+			s.write(1, Operation{Value: "a", InSet: true})
+			s.fault(cluster.Kill, 5, 20, "killed", 2)
+			s.shows(1, 9, 9, []string{Absent, "a"}[bad])
+			s.write(10, Operation{InSet: true})
+			s.shows(0, 2, 100, "a")
+		}},
+		{"two faults together leave a node alone", "majority", PersistentInstances, "no-majority", func(s script, bad int) {
+			s.shows(0, 1, 1, Absent)
+			s.fault(cluster.Partition, 10, 50, "cut", 2)
+			s.fault(cluster.Kill, 20, 40, "killed", 1)
+			s.write(15, Operation{Value: "a"})
+			s.write(30, Operation{Value: "b", Outcome: []Outcome{Failed, OK}[bad]})
+		}},
+		{"a persistent instance stays persistent", "persistent-health", Health, "changed", func(s script, bad int) {
+			s.set(1, Healthy)
+			s.shows(0, 2, 2, []string{Healthy, Ephemeral}[bad])
+		}},
 		{"a kill without effect", "configurations", Configurations, "not-exercised", func(s script, bad int) {
 			s.fault(cluster.Kill, 10, 20, "", 2)
 			s.reads(15, 15, Operation{Node: 2 - bad, Outcome: Failed})
@@ -167,6 +228,29 @@ func TestBoundaries(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestAnOverloadedMachineProvesNoFailure(t *testing.T) {
+	for _, c := range []struct {
+		share       float64
+		firstAnswer int
+		verdict     reports.Verdict
+	}{
+		{share: 0.05, firstAnswer: 3, verdict: reports.Fail},
+		{share: 0.3, firstAnswer: 0, verdict: reports.Fail},
+		{share: 0.3, firstAnswer: 3, verdict: reports.Inconclusive},
+		{share: 0.8, firstAnswer: 0, verdict: reports.Inconclusive},
+	} {
+		h := historyOf(t, Configurations, func(s script) {
+			s.add(reports.KindSample, "", 1, 1+c.firstAnswer, Operation{Subject: Subject{Kind: Configurations, Name: "data"}})
+			s.set(10, "a")
+			s.shows(0, 10, 100, Absent)
+			s.add(reports.KindFact, EventLateness, 100, 100, Lateness{Share: c.share})
+		})
+		if result := named("configurations").Check(h, invariant.LimitsOf("2.5")); result.Verdict != c.verdict {
+			t.Errorf("%+v: found %+v", c, result)
+		}
 	}
 }
 

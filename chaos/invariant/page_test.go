@@ -25,8 +25,17 @@ Generated from chaos/invariant by "make generate". Each scenario of a [chaos run
 %s
 After a partition, TCP backs off. So durable data gets as much more time as the partition has lasted, up to %g s.
 
-The limits were measured on three nodes with the default settings, and rounded up. Only the scenarios long-outage and after-partition watch for
-long enough to check the last limit. During faults of the network, while a node is removed, and without a majority, there are no limits.
+The limits were measured on three nodes with the default settings, and rounded up. If a scenario ends before a limit while data is still
+wrong, the check is *not exercised*. The scenarios after-partition and long-outage watch for long enough to check the last limit.
+
+## During a fault
+
+These calls must keep working. A call fails if it does not work for longer than the first limit. Other calls have only the limits above.
+
+| fault | calls | where | from |
+|---|---|---|---|
+%s
+If faults overlap, only the calls of the first row must work, at nodes that have kept running.
 `
 
 func TestPageIsGenerated(t *testing.T) {
@@ -51,5 +60,18 @@ func TestPageIsGenerated(t *testing.T) {
 		row("until all nodes have dropped an instance that died around the time of a fault", usual.CopyExpiry, old.CopyExpiry)
 
 	longestBackoff := invariant.Backoff(cluster.Partition, time.Hour)
-	golden.Check(t, "../../docs/reference/invariants.md", fmt.Appendf(nil, pageFormat, invariants, limits, longestBackoff.Seconds()))
+	golden.Check(t, "../../docs/reference/invariants.md", fmt.Appendf(nil, pageFormat, invariants, limits, longestBackoff.Seconds(), promises()))
+}
+
+func promises() (rows string) {
+	for _, class := range invariant.During {
+		for _, p := range class.Promises {
+			var calls []string
+			for _, call := range p.Calls {
+				calls = append(calls, string(call))
+			}
+			rows += fmt.Sprintf("| %s | %s | %s | %g s |\n", class.Name, strings.Join(calls, "; "), p.Side, p.After.Seconds())
+		}
+	}
+	return rows
 }

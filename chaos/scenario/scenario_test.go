@@ -22,6 +22,9 @@ func TestMistakesNameTheirLine(t *testing.T) {
 		"{fault: loss, nodes: 0, share: 20}":                      `"share" up to 1`,
 		"{fault: delay, nodes: 0}":                                `"by"`,
 		"{fault: partition, nodes: 0, port: 7848}":                "[http grpc raft]",
+		"{fault: delay, nodes: 0, by: -1s}":                       "a time such as 30s",
+		"{fault: partition, nodes: 0, peers: 0}":                  `"peers" only`,
+		"{fault: partition, nodes: leader, peers: 0}":             `"peers" only`,
 		"{fault: kill, nodes: 0, duration: 3s}":                   "duration",
 		"{fault: kill, nodes: 0, during: [{fault: x, nodes: 1}]}": "during[0]",
 	} {
@@ -44,6 +47,42 @@ func TestRoles(t *testing.T) {
 	for _, kind := range []cluster.Kind{cluster.Partition, cluster.Erase} {
 		if _, err := (Step{Fault: kind, Nodes: "leader"}).Faults(1, 0); err == nil {
 			t.Errorf("expected that a single server cannot have the fault %s", kind)
+		}
+	}
+}
+
+func TestWhichStepsCanRun(t *testing.T) {
+	for step, problem := range map[string]string{
+		"{fault: clock-jump, nodes: 1, by: -1m}":                                                         "",
+		"{fault: delay, nodes: all, by: 100ms}":                                                          "",
+		"{fault: database-outage, nodes: all, during: [{fault: kill, nodes: 0}]}":                        "",
+		"{fault: kill, nodes: 0, during: [{fault: database-outage, nodes: all}]}":                        "",
+		"{fault: full-disk, nodes: 0, during: [{fault: kill, nodes: 0}]}":                                "",
+		"{fault: kill, nodes: leader, during: [{fault: kill, nodes: leader}]}":                           "",
+		"{fault: partition, nodes: 0, peers: 3}":                                                         "needs more nodes",
+		"{fault: kill, nodes: all, during: [{fault: pause, nodes: leader}]}":                             "cannot begin during",
+		"{fault: kill, nodes: 0, during: [{fault: reset, nodes: 1, during: [{fault: stop, nodes: 0}]}]}": "cannot begin during",
+	} {
+		all, err := Parse("my.yaml", []byte("scenarios: [{name: mine, steps: ["+step+"]}]"))
+		if err == nil {
+			_, _, err = Plan(all[0].Steps, 3)
+		}
+		if (err == nil) != (problem == "") || !strings.Contains(fmt.Sprint(err), problem) {
+			t.Errorf("%s: expected %q, found %v", step, problem, err)
+		}
+	}
+}
+
+func TestLinks(t *testing.T) {
+	for expected, s := range map[string]Step{
+		"[{0 1} {0 2} {1 0} {1 2} {2 0} {2 1}]": {Nodes: "all"},
+		"[{0 2} {2 0}]":                         {Nodes: "0", Peers: "2"},
+		"[{0 2}]":                               {Nodes: "0", Peers: "2", OneWay: true},
+	} {
+		s.Fault = cluster.Partition
+		faults, _ := s.Faults(3, 0)
+		if found := fmt.Sprint(faults[0].Links(3)); found != expected {
+			t.Errorf("%+v: expected %s, found %s", s, expected, found)
 		}
 	}
 }

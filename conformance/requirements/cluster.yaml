@@ -236,6 +236,22 @@ requirements:
         effect: A cluster with embedded storage cannot read a beta or another gray release, and its nodes do not start while one exists.
         chaos: [{scenario: beta-restart}]
         sources: [measured on 2.5.1 and 2.5.2]
+      - id: notifications-end-with-node
+        versions: [1.4..2.2]
+        only: [cluster, mysql]
+        fixUnknown: true
+        simulatedIn: []
+        effect: If a node ends before it has told its peers of a changed configuration, they serve the old state for up to 6 hours.
+        chaos: [{invariant: configurations, code: not-notified}]
+        sources: ["the source of 1.4.8 and 2.0.4, AsyncNotifyService"]
+      - id: configurations-hidden-after-start
+        versions: [2.5.1]
+        only: [cluster, embedded-storage]
+        fixUnknown: true
+        simulatedIn: []
+        effect: When all nodes start together with many changes in the Raft log, the leader may not serve the newest configurations.
+        chaos: [{invariant: configurations, code: hidden-after-start}]
+        sources: [measured on 2.5.1]
     sources:
       - measured on 1.4.8, 2.5.1 and 3.0.3
 

@@ -3,9 +3,11 @@ package mysql
 import (
 	"net"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 )
 
@@ -48,6 +50,25 @@ func TestSchemasOnARealServer(t *testing.T) {
 	g.Expect(run("DO 1")).To(Succeed(), "other users notice no outage")
 	g.Expect(resume(ctx)).NotTo(BeEmpty())
 	g.Expect(node.Ping()).To(Succeed())
+
+	insert := func() error {
+		_, err := node.ExecContext(ctx, "INSERT INTO d VALUES (1)")
+		return err
+	}
+	resume, err = s.Inject(ctx, cluster.Fault{Kind: cluster.ReadOnlyDatabase})
+	g.Expect(err).To(Succeed())
+	g.Expect(insert()).To(MatchError(ContainSubstring("1290")))
+	g.Expect(node.ExecContext(ctx, "SELECT * FROM d")).NotTo(BeNil())
+	g.Expect(resume(ctx)).NotTo(BeEmpty())
+	g.Expect(insert()).To(Succeed())
+
+	resume, _ = s.Inject(ctx, cluster.Fault{Kind: cluster.SlowDatabase, By: time.Hour})
+	answered := make(chan error)
+	go func() { answered <- insert() }()
+	g.Eventually(s.delay.answers.Load, time.Minute).ShouldNot(BeZero())
+	g.Expect(answered).NotTo(Receive())
+	g.Expect(resume(ctx)).NotTo(BeEmpty())
+	g.Expect(<-answered).To(Succeed())
 
 	g.Expect(s.Close()).To(Succeed())
 	g.Expect(run("USE " + s.name)).NotTo(Succeed())

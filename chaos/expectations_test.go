@@ -1,0 +1,54 @@
+package chaos_test
+
+import (
+	"path/filepath"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+func failedCheck(invariant, scenario, code string) reports.CheckResult {
+	requirement := "chaos." + invariant
+	return reports.CheckResult{ID: requirement + "." + scenario, Requirement: requirement, Area: scenario, Verdict: reports.Fail, Code: code}
+}
+
+func TestWrittenExpectationsAreAStableGate(t *testing.T) {
+	g := NewWithT(t)
+	first := &reports.Run{Checks: []reports.CheckResult{
+		failedCheck("unchanged", "kill", "changed"), failedCheck("unchanged", "pause", "changed"),
+		failedCheck("configurations", "partition-leader", "lost"), failedCheck("metadata", "pause", "stale"),
+	}}
+	before := &fixtures.Expectations{Known: chaos.KnownFailures(first, scenario.Shipped(), nil)}
+	file := filepath.Join(t.TempDir(), "known.yaml")
+	g.Expect(fixtures.ExpectationsFrom(first, before).Write(file)).To(Succeed())
+
+	known, err := fixtures.LoadExpectations(file)
+	g.Expect(err).To(Succeed())
+	g.Expect(known.Known).To(HaveLen(3))
+
+	passed := failedCheck("unchanged", "kill", "")
+	passed.Verdict = reports.Pass
+	for _, c := range []struct {
+		check  reports.CheckResult
+		status reports.Status
+	}{
+		{passed, reports.Expected},
+		{failedCheck("unchanged", "restart", "changed"), reports.Expected},
+		{failedCheck("configurations", "one-way", "lost"), reports.Expected},
+		{failedCheck("metadata", "kill", "missing"), reports.Expected},
+		{failedCheck("configurations", "kill", "lost"), reports.Unexpected},
+		{failedCheck("namespaces", "partition-leader", "lost"), reports.Unexpected},
+		{failedCheck("metadata", "pause", "lost"), reports.Unexpected},
+		{failedCheck("availability", "kill", "unavailable"), reports.Unexpected},
+	} {
+		later := &reports.Run{Checks: []reports.CheckResult{c.check}}
+		reports.Apply(known.Reports(), later.Checks)
+		g.Expect(later.Checks[0].Expectation.Status).To(Equal(c.status), c.check.ID)
+		g.Expect(fixtures.ExpectationsFrom(later, known).Known).To(ContainElements(known.Known), "a renewal keeps intermittent failures")
+	}
+}

@@ -1,0 +1,93 @@
+package chaos_test
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"testing"
+	"testing/synctest"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
+	"github.com/nacos-tck/nacos-tck/refserver"
+	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+var (
+	sound         = inprocess.Options{Nodes: 1, Line: "1.4"}
+	neverStarts   = inprocess.Options{}
+	keepsTheDead  = inprocess.Options{Nodes: 1, Line: "1.4", Defect: func(b *behaviour.Behaviour) { b.Heartbeat.Expires = false }}
+	storesNothing = inprocess.Options{Nodes: 1, Line: "1.4", Servers: func() []refserver.Option {
+		return []refserver.Option{refserver.WithRequestFilter(func(refserver.IncomingRequest) *refserver.Failure {
+			return &refserver.Failure{Status: http.StatusInternalServerError}
+		})}
+	}}
+)
+
+// runOnSupply runs two scenarios on the given clusters, and returns the lines of their verdicts. It expects that all clusters are used.
+func runOnSupply(t *testing.T, reuses bool, clusters ...inprocess.Options) (run *reports.Run, verdicts []string) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		running := 0
+		start := func(ctx context.Context, _ string) (cluster.Cluster, func(), error) {
+			next := clusters[0]
+			clusters = clusters[1:]
+			if next.Nodes == 0 {
+				return nil, nil, errors.New("it ended")
+			}
+
+			c, err := inprocess.Start(ctx, next)
+			running++
+			return c, func() {
+				running--
+				c.Close()
+			}, err
+		}
+
+		first, remove, err := start(t.Context(), "")
+		g.Expect(err).To(Succeed())
+		o := chaos.Options{
+			Scenarios: []scenario.Scenario{{Name: "first"}, {Name: "second"}}, Cluster: first, Period: chaos.ExplorePeriod,
+			Supply:   &chaos.Supply{Start: start, RemoveFirst: remove, Reuses: reuses},
+			Finished: func(v chaos.Verdict) { verdicts = append(verdicts, v.String()) },
+		}
+		o.Header.Kind = reports.ChaosRun
+		run, err = chaos.Run(t.Context(), o)
+
+		g.Expect(err).To(Succeed())
+		g.Expect(clusters).To(BeEmpty())
+		g.Expect(running).To(BeZero())
+	})
+	return run, verdicts
+}
+
+func TestACostlyClusterIsUsedAgainWhileItIsSound(t *testing.T) {
+	testenv.Repetitive(t)
+	t.Parallel()
+	g := NewWithT(t)
+
+	_, verdicts := runOnSupply(t, true, sound)
+	g.Expect(verdicts).To(HaveExactElements("first: passed", "second: passed"))
+
+	_, verdicts = runOnSupply(t, true, keepsTheDead, sound)
+	g.Expect(verdicts).To(HaveExactElements("first: FAILED: dead-instances", "second: passed"))
+}
+
+func TestAClusterThatFailsItsStartIsReplacedTwice(t *testing.T) {
+	t.Parallel()
+	g := NewWithT(t)
+
+	run, verdicts := runOnSupply(t, false, storesNothing, neverStarts, sound, neverStarts, neverStarts, neverStarts)
+
+	g.Expect(verdicts).To(HaveExactElements("first: passed"))
+	g.Expect(run.Timelines).To(HaveExactElements(HaveField("Outcome", reports.OutcomeRecorded), HaveField("Outcome", reports.OutcomeUntestable)))
+	g.Expect(run.Statements).To(ContainElement(HaveField("Details", HaveExactElements(
+		ContainSubstring("first: expected a healthy cluster"), "first: it ended", "second: it ended", "second: it ended",
+	))))
+}
