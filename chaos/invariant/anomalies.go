@@ -57,6 +57,20 @@ func onlyAtClient(e examination, a history.Anomaly) bool {
 	return !nodeExplainsIt
 }
 
+// wrongCheck chooses the wrong results of health checks. It leaves out short errors, because checks time out on a busy machine.
+func wrongCheck(e examination, a history.Anomaly) bool {
+	return a.Symptom == history.NotRemoved || (a.Symptom == history.NotHealthy && a.Length() > e.Replication)
+}
+
+// changedWithoutCheck chooses the changes of a persistent instance that no health check can explain.
+func changedWithoutCheck(_ examination, a history.Anomaly) bool {
+	return a.Symptom == history.Changed || isUncheckedButUnhealthy(a)
+}
+
+func isUncheckedButUnhealthy(a history.Anomaly) bool {
+	return a.Symptom == history.NotHealthy && a.First().Write.Value == history.Unchecked
+}
+
 // missingMember chooses members that are not UP at the end. Earlier, they may really be down.
 func missingMember(e examination, a history.Anomaly) bool { return a.Lasting && !failing(e, a) }
 

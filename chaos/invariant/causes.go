@@ -85,12 +85,10 @@ func hasBecomeEphemeral(e examination, a history.Anomaly) bool {
 
 func isUnhealthyAfterStart(e examination, a history.Anomaly) bool {
 	read := a.First()
-	if a.Symptom != history.NotHealthy || read.Write == nil || read.Write.Value != history.Unchecked {
+	if !isUncheckedButUnhealthy(a) || read.Start > e.stableSince(e.History, read.Entry)+e.Recovery {
 		return false
 	}
-	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool {
-		return f.Kind.EndsNodes() && f.Start+f.Undone <= read.End && read.Start <= f.End+e.Recovery
-	})
+	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool { return f.Kind.EndsNodes() && f.Start+f.Undone <= read.End })
 }
 
 // isNotNotified looks at the node of the write, which keeps its notifications in memory and retries them up to 50 s apart.

@@ -14,6 +14,9 @@ type Result struct {
 	Code, Reason string
 	// Evidence ends with the event that violates the invariant.
 	Evidence []*reports.Event
+
+	// isTimeless is true for a violation that no delay can cause, although its reason code does not say so.
+	isTimeless bool
 }
 
 // examination is what an invariant looks at.
@@ -62,7 +65,8 @@ func (e examination) withCircumstances(result Result) Result {
 		return result
 	}
 
-	if overload := Overload(e.History); overload != "" {
+	isTimeless := result.isTimeless || slices.Contains(timeless, result.Code)
+	if overload := Overload(e.History); overload != "" && !isTimeless {
 		result.Verdict = reports.Inconclusive
 		result.Reason += "; this proves nothing, because " + overload
 	}

@@ -114,8 +114,7 @@ func All() []Invariant {
 			Description: "Persistent instances stay persistent, and are healthy exactly while they answer their checks or have none.",
 			Violation:   "A node lists a persistent instance with the wrong health or kind",
 			Kinds:       only(history.Health),
-			rule: beyondLimits(atNodes(history.NotHealthy, history.NotRemoved)).
-				after(never(atNodes(history.Changed)).find).explaining(UnhealthyAfterStart, isUnhealthyAfterStart),
+			rule:        beyondLimits(wrongCheck).after(never(changedWithoutCheck).find).explaining(UnhealthyAfterStart, isUnhealthyAfterStart),
 		},
 		{
 			Name: "configurations", Level: reports.Must, Tier: "core",

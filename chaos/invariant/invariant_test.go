@@ -243,7 +243,7 @@ func TestAnOverloadedMachineProvesNoFailure(t *testing.T) {
 		{share: 0.8, firstAnswer: 0, verdict: reports.Inconclusive},
 	} {
 		h := historyOf(t, Configurations, func(s script) {
-			s.add(reports.KindSample, "", 1, 1+c.firstAnswer, Operation{Subject: Subject{Kind: Configurations, Name: "data"}})
+			s.add(reports.KindSample, "", 1, 1+c.firstAnswer, Operation{Subject: Subject{Kind: Configurations, Name: "data"}, Outcome: Failed})
 			s.set(10, "a")
 			s.shows(0, 10, 100, Absent)
 			s.add(reports.KindFact, EventLateness, 100, 100, Lateness{Share: c.share})

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
-	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // busy is the reason code of a scenario that could not begin on an overloaded machine.
@@ -14,12 +13,15 @@ const busy = "busy-machine"
 
 const (
 	// starvedShare is the share of its time that nacos-tck spends waiting for a processor when no limit can be trusted.
-	starvedShare = 0.5
-	// busyShare is the share from which slow answers of a cluster without faults are put down to the machine.
+	starvedShare = 0.65
+	// busyShare is the share from which timeouts of a cluster without faults are put down to the machine.
 	busyShare = 0.1
-	// slowAnswer is close to the timeout of the clients.
-	slowAnswer = 2 * time.Second
+	// timeout is the shortest time limit of the clients.
+	timeout = 3 * time.Second
 )
+
+// timeless are the reason codes of violations that no delay can cause.
+var timeless = []string{"no-majority", "two-leaders", "not-linearizable", PresentButRefused}
 
 // Overload returns a clause that says why the test machine was too busy to prove a failure, or "".
 func Overload(h *history.History) string {
@@ -36,10 +38,9 @@ func Overload(h *history.History) string {
 		firstFault = h.Faults[0].Start
 	}
 	for _, o := range slices.Concat(h.Reads, h.Writes) {
-		// Listeners wait for a change on purpose, and the first requests of a Java server are slow on any machine.
-		counts := o.Kind != history.Notifications && h.Ready < o.Start && o.End < firstFault
-		if counts && o.End-o.Start >= slowAnswer {
-			return fmt.Sprintf("%s, and a request took %s before any fault", waited, reports.Duration(o.End-o.Start))
+		isUndisturbed := h.Ready < o.Start && o.End < firstFault
+		if isUndisturbed && o.Outcome == history.Failed && o.End-o.Start >= timeout {
+			return waited + ", and a request timed out before any fault"
 		}
 	}
 	return ""

@@ -153,8 +153,12 @@ func (e examination) describeItem(set Set, code string, w history.Entry, anomali
 		evidence = append(evidence, a.Operations[len(a.Operations)-1].Answer)
 	}
 	slices.SortStableFunc(evidence, bySent)
-	return violation(code, evidence, "%s: %s\n%s %s %s at %s (%s); at the end, %s", set.Name, set,
+	result := violation(code, evidence, "%s: %s\n%s %s %s at %s (%s); at the end, %s", set.Name, set,
 		history.NodeName(w.Node), did, w.Key, reports.Duration(w.Start), e.Phase(w.End), strings.Join(shown, ", "))
+
+	// A node that lags behind cannot explain that not even the node of the write shows it.
+	result.isTimeless = len(anomalies) == e.Nodes
+	return result
 }
 
 func (e examination) lastRead(s history.Subject, node int) (history.Entry, bool) {

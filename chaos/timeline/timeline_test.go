@@ -121,7 +121,7 @@ func TestDataIsNotMissingWhileTheNodeGivesNoAnswer(t *testing.T) {
 // TestMajorityForEveryKindAndSize gives each kind of fault to each number of nodes.
 func TestMajorityForEveryKindAndSize(t *testing.T) {
 	rest := func(size, affected int) bool { return 2*(size-affected) <= size }
-	bothSides := func(size, affected int) bool { return 2*affected == size }
+	bothSides := func(size, affected int) bool { return 2*affected == size || affected == size }
 	never := func(int, int) bool { return false }
 
 	for _, c := range []struct {

@@ -101,14 +101,19 @@ func (w *Workload) startHealthChecks(ctx context.Context) error {
 
 // listenForChecks returns a port and its instance, which the given one of the sorted members owns. The port is nil if none can be opened.
 func (w *Workload) listenForChecks(s api.Service, owner int) (net.Listener, api.Instance) {
-	const tries, firstPort = 40, 20000
+	const tries = 40
 
 	t := *w.Nodes[0]
 	t.UseSystemNetwork()
-	for try := 0; try < tries && t.Listen != nil; try++ {
-		i := w.newPersistent(s, owner)
-		ip := netip.MustParseAddr(i.IP)
-		port, err := t.Listen(netip.AddrPortFrom(ip, firstPort+uint16(ip.As4()[3])+254*uint16(ip.As4()[2]%32)))
+	if t.Listen == nil {
+		return nil, api.Instance{}
+	}
+
+	i := w.newPersistent(s, owner)
+	ip := netip.MustParseAddr(i.IP)
+	firstPort := 20000 + tries*uint16(ip.As4()[3])
+	for try := range uint16(tries) {
+		port, err := t.Listen(netip.AddrPortFrom(ip, firstPort+try))
 		if err != nil {
 			continue
 		}

@@ -10,6 +10,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
@@ -80,4 +81,26 @@ func TestNothingComesOrGoesWhileAClusterLeaves1x(t *testing.T) {
 	if changesInstances(time.Second, resumed) || !changesInstances(resumed, resumed+15*time.Second) {
 		t.Error("expected changes of instances only after Resume")
 	}
+}
+
+func TestSetsAndHealthChecksAreRecorded(t *testing.T) {
+	h := record(t, "2.5", workload.Options{Sets: true, Probes: true}, func(t *testing.T, w *workload.Workload) {
+		time.Sleep(12 * time.Second)
+		w.Disturbed()
+		time.Sleep(30 * time.Second)
+		w.ReadSets(t.Context(), 15*time.Second)
+	})
+	g := NewWithT(t)
+
+	sets := invariant.LimitsOf("2.5").Sets(h)
+	g.Expect(sets).To(HaveLen(5))
+	g.Expect(sets).To(HaveEach(And(HaveField("Deleted", Not(BeZero())), HaveField("Wrong", HaveEach(BeEmpty())))))
+
+	var health []string
+	for _, w := range h.Writes {
+		if w.Kind == history.Health && w.End < h.Ready+20*time.Second {
+			health = append(health, w.Value)
+		}
+	}
+	g.Expect(health).To(ConsistOf(history.Unchecked, history.Healthy, history.Healthy, history.Absent))
 }
