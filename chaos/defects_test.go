@@ -98,15 +98,11 @@ func TestTheCatalogueNamesOnlyWhatExists(t *testing.T) {
 	g := NewWithT(t)
 	areas, err := requirements.Load()
 	g.Expect(err).To(Succeed())
-	causes := []string{
-		invariant.LoserServed, invariant.NotForwarded, invariant.HandoverGap, invariant.EmptyAfterStart, invariant.BecameEphemeral,
-		invariant.UnhealthyAfterStart, invariant.NotNotified, invariant.HiddenAfterStart,
-	}
 	for _, d := range requirements.Defects(areas) {
 		for _, s := range d.Chaos {
 			if s.Invariant != "" {
 				g.Expect(invariant.All()).To(ContainElement(HaveField("Name", s.Invariant)), d.ID)
-				g.Expect(causes).To(ContainElement(s.Code), "%s: another code could hide a violation", d.ID)
+				g.Expect(invariant.Causes()).To(ContainElement(s.Code), "%s: another code could hide a violation", d.ID)
 			}
 			if s.Scenario != "" {
 				g.Expect(scenario.Shipped()).To(ContainElement(HaveField("Name", s.Scenario)), d.ID)

@@ -30,7 +30,7 @@ func KnownFailures(run *reports.Run, scenarios []scenario.Scenario, before []fix
 			Checks: []string{c.Requirement}, Verdict: reports.Fail, MayPass: true, Reason: "observed in " + c.Area + ": " + plaintext.Line(c.Cause()),
 		}
 		switch {
-		case c.Expectation.KnownDefect:
+		case c.Expectation.KnownDefect && slices.Contains(invariant.Causes(), c.Code):
 			k.Codes = []string{c.Code}
 			k.Reason = c.Expectation.Reason
 		case isLoss(c):
@@ -41,6 +41,16 @@ func KnownFailures(run *reports.Run, scenarios []scenario.Scenario, before []fix
 		added = append(added, k)
 	}
 	return added
+}
+
+// Baseline returns expectations that excuse the failures of an earlier run as KnownFailures does, in the given scenarios.
+func Baseline(earlier *reports.Run, scenarios []scenario.Scenario) []reports.Expectation {
+	var known fixtures.Expectations
+	for _, k := range KnownFailures(earlier, scenarios, nil) {
+		k.Reason = "The baseline has this failure too: " + k.Reason
+		known.Known = append(known.Known, k)
+	}
+	return known.Reports()
 }
 
 func keepsData(c reports.CheckResult) bool {
@@ -54,7 +64,7 @@ func isLoss(c reports.CheckResult) bool { return keepsData(c) && !slices.Contain
 func withSameFaults(c reports.CheckResult, scenarios []scenario.Scenario) (ids []string) {
 	own := slices.IndexFunc(scenarios, func(s scenario.Scenario) bool { return s.Name == c.Area })
 	if own < 0 {
-		return []string{c.ID}
+		return nil // the faults of a scenario from another file are not known
 	}
 
 	kinds := scenario.Kinds(scenarios[own].Steps)

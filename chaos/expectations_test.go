@@ -49,6 +49,9 @@ func TestWrittenExpectationsAreAStableGate(t *testing.T) {
 		later := &reports.Run{Checks: []reports.CheckResult{c.check}}
 		reports.Apply(known.Reports(), later.Checks)
 		g.Expect(later.Checks[0].Expectation.Status).To(Equal(c.status), c.check.ID)
+
+		reports.Apply(chaos.Baseline(first, scenario.Shipped()), later.Checks)
+		g.Expect(later.Checks[0].Expectation.Status).To(Equal(c.status), "%s with a baseline", c.check.ID)
 		g.Expect(fixtures.ExpectationsFrom(later, known).Known).To(ContainElements(known.Known), "a renewal keeps intermittent failures")
 	}
 }

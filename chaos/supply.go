@@ -112,6 +112,9 @@ func newPool(o Options) *pool {
 
 func (p *pool) canReplace() bool { return p.supply.Start != nil }
 
+// removesAll reports whether each cluster ends with its scenario.
+func (p *pool) removesAll() bool { return p.canReplace() && !p.supply.Reuses }
+
 // take returns an idle cluster, or else a new cluster.
 func (p *pool) take(ctx context.Context, name string) (l lease, err error) {
 	p.mu.Lock()

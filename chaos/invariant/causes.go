@@ -31,6 +31,11 @@ const (
 	HiddenAfterStart = "hidden-after-start"
 )
 
+// Causes returns these reason codes.
+func Causes() []string {
+	return []string{LoserServed, NotForwarded, HandoverGap, EmptyAfterStart, BecameEphemeral, UnhealthyAfterStart, NotNotified, HiddenAfterStart}
+}
+
 // explaining returns the rule in which the anomalies that a cause explains come last, and have its reason code.
 func (r rule) explaining(code string, explains filter) rule {
 	find := r.find

@@ -54,11 +54,11 @@ const takeover = 30 * time.Second
 var During = []FaultClass{
 	{
 		Name: "kill, stop, erase, pause", Kinds: []cluster.Kind{cluster.Kill, cluster.Stop, cluster.Erase, cluster.Pause},
-		Promises: []Promise{{Calls: local, Side: OtherNodes}, {Calls: replicated, Side: Majority, After: takeover}},
+		Promises: []Promise{{Calls: local, Side: OtherNodes}, replicated, checked},
 	},
 	{
 		Name: "partition", Kinds: []cluster.Kind{cluster.Partition},
-		Promises: []Promise{{Calls: local, Side: AllNodes}, {Calls: replicated, Side: Majority, After: takeover}},
+		Promises: []Promise{{Calls: local, Side: AllNodes}, replicated, checked},
 	},
 	{
 		Name: "loss, delay, throttle; partition of one direction, port or link", Kinds: []cluster.Kind{cluster.Loss, cluster.Delay, cluster.Throttle},
@@ -84,7 +84,9 @@ var (
 	// local are the calls that a node answers without its peers.
 	local = []Call{Reads, GRPCRegistrations}
 	// replicated lacks HTTPLists, because real nodes drop live instances for some seconds while they take them over.
-	replicated = []Call{HTTPRegistrations, GRPCLists, RaftWrites, DatabaseWrites, HealthChecks}
+	replicated = Promise{Calls: []Call{HTTPRegistrations, GRPCLists, RaftWrites, DatabaseWrites}, Side: Majority, After: takeover}
+	// checked leaves time for a check and for a second attempt, because the result of a check is a write through Raft.
+	checked = Promise{Calls: []Call{HealthChecks}, Side: Majority, After: takeover + 10*time.Second}
 )
 
 // PromisesOf returns the promises during a fault.

@@ -26,7 +26,7 @@ Generated from chaos/invariant by "make generate". Each scenario of a [chaos run
 After a partition, TCP backs off. So durable data gets as much more time as the partition has lasted, up to %g s.
 
 The limits were measured on three nodes with the default settings, and rounded up. If a scenario ends before a limit while data is still
-wrong, the check is *not exercised*. The scenarios after-partition and long-outage watch for long enough to check the last limit.
+wrong, the check is *not exercised*. The scenarios long-outage and after-partition watch for long enough to check the last limit.
 
 ## During a fault
 

@@ -175,7 +175,6 @@ scenarios:
     description: One node stays down until the copies of its clients have expired.
     issues: [10693, 11602, 10909]
     reported: "2.1 to 2.5"
-    optional: true
     steps:
       - {fault: kill, nodes: follower, for: 230s}
 
@@ -191,6 +190,7 @@ scenarios:
     description: After a partition, the cluster is watched until all copies have expired.
     issues: [1091, 1331, 7734, 8296, 9836]
     reported: "1.1.3 and later"
+    optional: true
     steps:
       - {fault: partition, nodes: minority, for: 40s, then: 160s}
 

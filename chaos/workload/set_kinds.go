@@ -7,6 +7,10 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"sync/atomic"
+	"time"
+
+	"golang.org/x/sync/errgroup"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -42,24 +46,41 @@ func (w *Workload) configSet() *set {
 
 // readConfigs sends a request for each key. Its answer is the first answer that differs from what is expected, or else the last answer.
 func readConfigs(ctx context.Context, n *node, expected items) (all items, shown answer) {
-	all = items{}
-	start := noRequest().sent
-	hasDifference := false
-	for _, id := range slices.Sorted(maps.Keys(expected)) {
-		found, a := config{group: setGroup, id: id}.reader()(ctx, n)
-		if a.outcome != history.OK {
-			return nil, a
-		}
+	const readers = 4
 
-		all[id] = found[id]
-		if !hasDifference {
-			shown = a
-			hasDifference = found[id] != expected[id]
+	ids := slices.Sorted(maps.Keys(expected))
+	found := make([]items, len(ids))
+	answers := make([]answer, len(ids))
+	start := time.Now()
+
+	var group errgroup.Group
+	var failure atomic.Pointer[answer]
+	group.SetLimit(readers)
+	for i := 0; i < len(ids) && failure.Load() == nil; i++ {
+		group.Go(func() error {
+			found[i], answers[i] = config{group: setGroup, id: ids[i]}.reader()(ctx, n)
+			if answers[i].outcome != history.OK {
+				failure.Store(&answers[i])
+			}
+			return nil
+		})
+	}
+	_ = group.Wait() // failure has the error
+	if failed := failure.Load(); failed != nil {
+		return nil, *failed
+	}
+
+	all = items{}
+	shown = answers[len(ids)-1]
+	for i, id := range slices.Backward(ids) {
+		all[id] = found[i][id]
+		if all[id] != expected[id] {
+			shown = answers[i]
 		}
-		shown.received = a.received
 	}
 
 	shown.sent = start
+	shown.received = time.Now()
 	return all, shown
 }
 

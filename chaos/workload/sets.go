@@ -214,31 +214,35 @@ func (w *Workload) ReadSets(ctx context.Context, replication time.Duration) {
 
 // readSet reports whether all nodes have answered, and agree with the writes and with each other.
 func (w *Workload) readSet(ctx context.Context, s *set) bool {
-	isSettled := true
-	var before items
-	for _, n := range w.nodes {
-		found, a := s.read(ctx, n, s.expected)
-		if ctx.Err() != nil {
-			return true
-		}
+	found := make([]items, len(w.nodes))
+	answers := make([]answer, len(w.nodes))
+	var readers sync.WaitGroup
+	for i, n := range w.nodes {
+		readers.Go(func() { found[i], answers[i] = s.read(ctx, n, s.expected) })
+	}
+	readers.Wait()
+	if ctx.Err() != nil {
+		return true
+	}
 
-		maps.DeleteFunc(found, func(key, value string) bool {
+	isSettled := true
+	for i, a := range answers {
+		maps.DeleteFunc(found[i], func(key, value string) bool {
 			_, isOwn := s.expected[key]
 			return !isOwn || value == history.Absent
 		})
-		w.record(reports.KindSample, history.Operation{Subject: s.Subject, Items: found}, a)
+		w.record(reports.KindSample, history.Operation{Subject: s.Subject, Items: found[i]}, a)
 
 		differs := func(key string) bool {
 			at, isCertain := s.changed[key]
 			if !isCertain {
-				return n.index > 0 && found[key] != before[key]
+				return found[i][key] != found[0][key]
 			}
-			return found[key] != s.expected[key] && time.Since(at) > writePeriod
+			return found[i][key] != s.expected[key] && a.sent.Sub(at) > writePeriod
 		}
 		if a.outcome != history.OK || slices.ContainsFunc(slices.Collect(maps.Keys(s.expected)), differs) {
 			isSettled = false
 		}
-		before = found
 	}
 	return isSettled
 }

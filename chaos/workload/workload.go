@@ -41,6 +41,8 @@ type Options struct {
 	Sets bool
 	// Probes registers an instance at each node again and again, and starts persistent instances that answer their health checks.
 	Probes bool
+	// LeavesData is for nodes that end with the workload, so that removing the data would only cost time.
+	LeavesData bool
 	// Period is the time between two reads of ephemeral instances. Other data is read less often.
 	Period time.Duration
 	// Seed and the time choose names and addresses. So runs in virtual time repeat, and others never share data.
@@ -149,7 +151,7 @@ func (w *Workload) Close() {
 	for c := range w.connections {
 		c.Close()
 	}
-	if !w.ReadOnly {
+	if !w.ReadOnly && !w.LeavesData {
 		fixtures.Revert(w.changes, w.Nodes...)
 	}
 	for _, n := range w.nodes {

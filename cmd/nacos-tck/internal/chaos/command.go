@@ -44,7 +44,7 @@ func newRun() *cobra.Command {
 		Short: "Run scenarios of faults",
 		Long: `Inject faults into a cluster while clients of every generation use it, and check what they have seen.
 
-Without a server of your own, each scenario gets a cluster of built-in reference servers, and the run takes under
+Without a server of your own, each scenario gets a cluster of built-in reference servers, and the run takes about
 five minutes. Other servers that nacos-tck starts run side by side as far as their cost allows.
 
 The nodes of --target get no faults but your own commands of --fault, and these only with --disposable. With --kube,
@@ -90,6 +90,9 @@ func (f *Flags) runScenarios(c *cobra.Command, names []string) error {
 	if err := f.checkSteps(named); err != nil {
 		return err
 	}
+	if o.Expectations, err = f.readBaseline(all); err != nil {
+		return exit.Usage("--baseline: %w", err)
+	}
 	if len(named) > 0 { // the others stay in the plan, so that one file of expectations serves all
 		o.Labels = "(" + strings.Join(labels, " || ") + ")"
 		if f.selection.Labels != "" {
@@ -104,6 +107,22 @@ func (f *Flags) runScenarios(c *cobra.Command, names []string) error {
 		}
 		return f.Run(c, o)
 	})
+}
+
+// readBaseline returns no expectations without --baseline.
+func (f *Flags) readBaseline(scenarios []scenario.Scenario) ([]reports.Expectation, error) {
+	if f.baseline == "" {
+		return nil, nil
+	}
+
+	earlier, err := reports.ReadRun(f.baseline)
+	if err != nil {
+		return nil, err
+	}
+	if earlier.Kind != reports.ChaosRun {
+		return nil, fmt.Errorf("expected the results of a chaos run, found another kind of run in %s: name what chaos has written to --out", f.baseline)
+	}
+	return chaos.Baseline(earlier, scenarios), nil
 }
 
 // checkSteps refuses, before a server starts, the scenarios that no cluster of the chosen size can have.

@@ -31,6 +31,7 @@ type Flags struct {
 	Target    cli.TargetFlags
 	selection cli.SelectionFlags
 	seed      uint32
+	baseline  string
 	parallel  int
 
 	// Authentication is target.Options.Authentication.
@@ -73,7 +74,12 @@ func (f *Flags) Register(c *cobra.Command) {
 			flags.DurationVar(&s.Budget, "budget", 0, "skip scenarios that do not fit into a `time` such as 10m")
 		}
 	})
-	help.AddFlags(c, "Results", f.ResultFlags.Register)
+	help.AddFlags(c, "Results", func(flags *pflag.FlagSet) {
+		f.ResultFlags.Register(flags)
+		if c.Name() == "run" {
+			flags.StringVar(&f.baseline, "baseline", "", "`directory` of an earlier chaos run, whose failures count as known")
+		}
+	})
 }
 
 // Options checks the flags and returns the options of a run without its cluster.
@@ -112,7 +118,7 @@ func (f *Flags) WithServers(c *cobra.Command, o chaos.Options, purpose target.Us
 	if err := f.CheckFiles(); err != nil {
 		return err
 	}
-	o.Expectations = f.known.Reports()
+	o.Expectations = slices.Concat(f.known.Reports(), o.Expectations)
 	o.Unsupported = f.known.DeclaresUnsupported()
 	needs := target.Options{
 		Use: purpose, Unsupported: o.Unsupported, LogDir: f.Out, Seed: o.Seed, ClockJumps: hasClockJump(o.Scenarios, plan.Record()),
