@@ -28,7 +28,15 @@ func TestReleasedEventLogsKeepTheirVerdicts(t *testing.T) {
 			run(t, "report", "judge", dir, "--out", again).check(t, reports.ExitExpected)
 			judged, err := reports.ReadRun(again)
 			g.Expect(err).To(Succeed())
-			g.Expect(passedChecks(judged)).To(ContainElements(passedChecks(old)))
+
+			// Earlier releases passed dead-instances also if the scenario had ended before its limit.
+			kept := passedChecks(judged)
+			for _, c := range judged.Checks {
+				if c.Requirement == "chaos.dead-instances" && c.Code == reports.NotExercised {
+					kept = append(kept, c.ID)
+				}
+			}
+			g.Expect(kept).To(ContainElements(passedChecks(old)))
 			run(t, "report", "merge", dir, again).check(t, reports.ExitExpected)
 		})
 	}
