@@ -74,7 +74,7 @@ type try struct {
 	whole baseline.Attempt
 	// differs is the result of attempt.differs.
 	differs, differsFromNacos, isPatient bool
-	// showsNoEffect is true for an accepted write after which the reads show what they have shown before.
+	// showsNoEffect is true for an accepted write that can take time to show, and after which the reads show no change.
 	showsNoEffect bool
 	// commands repeat the attempt, if it differs from the baseline. request is the index of the one that the case is about.
 	commands []string
@@ -154,7 +154,7 @@ func (k *keeper) isCostly(c *testCase) bool {
 func (k *keeper) keepAnd(next func(*testCase, *attempt)) func(*testCase, *attempt) {
 	return func(c *testCase, a *attempt) {
 		t := try{whole: a.whole, differs: a.differs(c), differsFromNacos: a.differsFromNacos(c), isPatient: a.isPatient}
-		t.showsNoEffect = a.observed.Answer.Outcome == accepted && a.observed.isUnchanged()
+		t.showsNoEffect = !a.isAlone && a.observed.Answer.Outcome == accepted && a.observed.isUnchanged()
 		if t.differs && k.isCompared(c) {
 			t.commands = a.commands()
 			t.request = a.request
