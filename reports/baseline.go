@@ -78,7 +78,7 @@ const (
 // Reason codes of failures in a run with a baseline.
 const (
 	// Changed is for a check with a difference that fails.
-	Changed = "changed"
+	Changed = "differs-from-baseline"
 	// DiffersFromNacos is for a check whose cases differ from Nacos, but only the baseline decides about them.
 	DiffersFromNacos = "differs-from-nacos"
 )

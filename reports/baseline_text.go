@@ -91,7 +91,7 @@ func (r *Run) countDifferences() string {
 	case others == 0:
 		return number(failing, "change")
 	default:
-		return fmt.Sprintf("%s, and %d more that do not fail the run", number(failing, "change"), others)
+		return fmt.Sprintf("%s, and %d more without effect on the verdict", number(failing, "change"), others)
 	}
 }
 

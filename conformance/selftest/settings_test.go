@@ -82,7 +82,7 @@ func TestNewAreasFollowTheSettings(t *testing.T) {
 				}
 			}
 			if test.isLeft != "" {
-				g.Expect(conformance.NotTested(reports.Assemble(log))).To(gomega.HaveLen(1))
+				g.Expect(conformance.NotTested(reports.Assemble(log))).To(gomega.ContainElement(gomega.HaveField("Topic", "not-tested")))
 			}
 			for _, e := range log.Events {
 				if secret := secrets.Find(e.Data); secret != nil {
@@ -118,7 +118,7 @@ func TestAdministratorsNeedALogin(t *testing.T) {
 		g.Expect(log.Header.Statements).To(gomega.ContainElement(gomega.HaveField("Topic", "login")))
 		g.Expect(log.Results).To(result(ofClients, reports.Pass, ""))
 		g.Expect(log.Results).To(result(ofAdministrators, reports.Inapplicable, "--user"))
-		g.Expect(conformance.NotTested(reports.Assemble(log))).To(gomega.ConsistOf(
+		g.Expect(conformance.NotTested(reports.Assemble(log))).To(gomega.ConsistOf(gomega.HaveField("Topic", "areas-not-tested"),
 			gomega.HaveField("Details", gomega.ContainElement(gomega.HavePrefix("the server protects its API for administrators")))))
 	})
 	t.Run("only selected checks count as not tested", func(t *testing.T) {

@@ -141,6 +141,13 @@ func TestEachExemptionIsUsed(t *testing.T) {
 		recorded := readAnswers(r)
 		cases := slices.DeleteFunc(newLine(r.Line).allCases(), func(c *testCase) bool { return len(recorded[c.id()]) == 0 })
 
+		var extra []*testCase
+		for _, c := range cases {
+			if c.name == ordinaryCase {
+				extra = append(extra, badInputs(c)...)
+			}
+		}
+
 		isDefectOfLine := map[string]bool{}
 		for _, d := range requirements.Defects(must(requirements.Load())) {
 			isDefectOfLine[d.ID] = slices.ContainsFunc(release.All(), func(other release.Release) bool {
@@ -149,6 +156,10 @@ func TestEachExemptionIsUsed(t *testing.T) {
 		}
 
 		unused = slices.DeleteFunc(unused, func(e exemption) bool {
+			if e.Unsent && e.Reason != "" && e.holdsFor(r) && slices.ContainsFunc(extra, e.covers) {
+				return true
+			}
+
 			isOfRelease := e.holdsFor(r) || isDefectOfLine[e.Defect]
 			return cmp.Or(e.Reason, e.Defect) != "" && isOfRelease && slices.ContainsFunc(cases, func(c *testCase) bool {
 				return e.covers(c) && e.hasPropertyIn(recorded[c.id()])

@@ -67,6 +67,9 @@
   reason: Nacos writes the whole instance back, so it can also undo a registration or a deregistration.
 - cases: delete-service\S+ \d+ ms before "update-service
   reason: Nacos looks for the service before it writes, so the update can bring it back.
+- cases: set-group-capacity\S+ (without group|with group=" ?"), beside
+  unsent: true
+  reason: Nacos then creates the quotas of all groups and namespaces, which can take minutes.
 - cases: poll-briefly\S+ with Listening-Configs="a
   wording: true
   reason: Only the filter for authentication makes a 400 of this error, so a server without authentication answers 500.

@@ -174,7 +174,9 @@ func factorsOf(base *testCase) (all []factor) {
 
 	states := factor{values: []string{base.state}}
 	for _, name := range slices.Sorted(maps.Keys(r.Cases)) {
-		if s := r.Cases[name]; s.Given != "" && s.With == "" && !slices.Contains(states.values, s.Given) {
+		s := r.Cases[name]
+		isOfRoute := s.Over == "" || r.API != description.GRPC
+		if isOfRoute && s.Given != "" && s.With == "" && !slices.Contains(states.values, s.Given) {
 			states.values = append(states.values, s.Given)
 		}
 	}

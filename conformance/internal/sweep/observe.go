@@ -47,7 +47,18 @@ func (a *attempt) observe(c *testCase, answer response) {
 
 	reader := a.wholeReader(c.route, c.with.And(c.broken))
 	reader.IsPage = c.isPage
+	reader.ShowsOthers = reader.ShowsOthers || c.lacksName()
 	a.whole.Answer, _ = a.readWhole(reader, answer)
+}
+
+// lacksName reports whether a read has a blank or invalid name, which a server may take for a pattern that all items match.
+func (c *testCase) lacksName() bool {
+	for key := range c.broken {
+		if !c.route.IsWrite() && c.route.Area.Parameters[key].NamesItem() {
+			return true
+		}
+	}
+	return false
 }
 
 // readAllPages observes the entries of all pages. It stops at the first page that is not full, because servers differ beyond the end.

@@ -119,7 +119,7 @@ states:
 changes:
   an update: [get-config, publish content=changed type=text desc=changed appName=changed tags=changed]
   a deletion: [get-config, delete-config]
-  a deletion and a new creation: [get-config, delete-config, pause, publish content=again desc=<absent> tags=<absent>, get-config-details]
+  a deletion and a new creation: [get-config, delete-config, pause, publish content=again desc=<absent> tags=<absent>]
 
 operations:
   - name: publish
@@ -326,6 +326,7 @@ operations:
   - name: watch-configs
     access: read
     routes: {grpc: "ConfigFuzzyWatchRequest?watchType=WATCH&initializing=true&receivedGroupKeys=[]&groupKeyPattern={namespace}>>{group}>>tck-c*"}
+    changesServer: true # a server has room for 20 patterns, and frees it late
     given: twins
   - name: poll-briefly
     access: read

@@ -308,6 +308,7 @@ operations:
   - name: watch-services
     access: read
     routes: {grpc: "NamingFuzzyWatchRequest?watchType=WATCH&initializing=true&receivedGroupKeys=[]&groupKeyPattern={namespace}>>{group}>>tck-s*"}
+    changesServer: true # a server has room for 20 patterns, and frees it late
     given: twins
   - name: unsubscribe
     access: read
