@@ -70,6 +70,9 @@
 - cases: set-group-capacity\S+ (without group|with group=" ?"), beside
   unsent: true
   reason: Nacos then creates the quotas of all groups and namespaces, which can take minutes.
+- cases: get-(group-)?capacity\S+ with \w+=" "
+  unsent: true
+  reason: The read creates a row, which Derby then also finds for the empty name.
 - cases: poll-briefly\S+ with Listening-Configs="a
   wording: true
   reason: Only the filter for authentication makes a 400 of this error, so a server without authentication answers 500.

@@ -2,7 +2,6 @@ package sweep
 
 import (
 	"runtime/debug"
-	"slices"
 	"testing"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
@@ -57,15 +56,3 @@ func recordedLines() (lines []string) {
 }
 
 func standardOf(line string) *standard { return standardFor(Subject{Release: line}) }
-
-// caseWithID returns a case with recorded answers, or any other case of the run.
-func (s *Sweep) caseWithID(id string) *testCase {
-	for _, byCheck := range []map[string][]*testCase{s.byCheck, s.unjudged()} {
-		for _, cases := range byCheck {
-			if at := slices.IndexFunc(cases, func(c *testCase) bool { return c.id() == id && !c.isStrict }); at >= 0 {
-				return cases[at]
-			}
-		}
-	}
-	return nil
-}
