@@ -129,7 +129,10 @@ func Run(ctx context.Context, o Options) (*reports.Run, error) {
 	}
 	o.cleanups = new([]*reports.Cleanup)
 	o.gate = &gate{}
-	o.hidesLeader = o.size() > 1 && o.Cluster != nil && !workload.ShowsLeader(ctx, o.Cluster.Nodes())
+	// With StartNew, the run can be in virtual time, from where it cannot reach Cluster.
+	if o.StartNew == nil && o.Cluster != nil && o.size() > 1 {
+		o.hidesLeader = !workload.ShowsLeader(ctx, o.Cluster.Nodes())
+	}
 	o.clusters = newPool(o)
 	defer o.clusters.close()
 	o.serializeCallbacks()

@@ -143,7 +143,7 @@ func TestSlowReadsMeetTheirInstancesOnAServerThatIgnoresLongTimeouts(t *testing.
 			return keepAnswers(t, s, target, cases).run.Answers
 		}
 
-		quick, slow := send(0), send(time.Second)
+		quick, slow := send(0), send(600*time.Millisecond)
 		for id, c := range slow.Cases {
 			if changes := quick.Changes(quick.Cases[id], c.Attempts); len(changes) > 0 {
 				t.Errorf("%s: %s", id, changes[0].Detail())
