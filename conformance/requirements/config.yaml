@@ -574,7 +574,7 @@ requirements:
         fixUnknown: true
         only: [other-database]
         simulatedIn: []
-        effect: With PostgreSQL, a search lists configurations without their tags.
+        effect: With PostgreSQL, a search lists configurations without their tags, and a search by tag also without description, checksum and type.
         sources: [measured on 3.2.2]
       - id: search-ignores-type
         versions: [3.2.2]

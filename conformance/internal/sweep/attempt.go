@@ -46,8 +46,9 @@ type attempt struct {
 	marks []baseline.Marks
 	// isAlone is true if nothing runs beside the attempt, and its reads show a write at once.
 	isAlone bool
-	// renewAt is when a shared state must be created anew, and zero for one that lasts.
-	renewAt time.Time
+	// renewAt is when a shared state must be created anew, and zero for one that lasts. creation is the time that it has taken.
+	renewAt  time.Time
+	creation time.Duration
 	// skipsUndo is true while the attempt sends a request that must not be undone.
 	skipsUndo bool
 	// isLost is true if a write was acknowledged, and no read has shown it for as long as a write may take.

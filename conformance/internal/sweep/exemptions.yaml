@@ -34,6 +34,9 @@
 - cases: search-(configs|contents)
   properties: [configTags]
   defect: search-lacks-tags
+- cases: search-(configs|contents)\S+ .*with configTags=
+  properties: [desc, md5, type]
+  defect: search-lacks-tags
 - cases: search-(configs|contents)\S+ .*with type=
   defect: search-ignores-type
 - cases: list-(users|roles|permissions)\S+ \(on a

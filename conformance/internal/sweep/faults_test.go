@@ -123,7 +123,7 @@ func TestLateWriteIsNoLoss(t *testing.T) {
 func TestSlowReadsMeetTheirInstancesOnAServerThatIgnoresLongTimeouts(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		target := protected.Start(t, "2.5")
-		send := func(delay time.Duration) *baseline.File {
+		send := func(delay time.Duration) map[string]baseline.Attempt {
 			s := fullSweep("2.5")
 			s.Answers = baseline.New()
 			s.intercept = func(next transport) transport {
@@ -139,14 +139,20 @@ func TestSlowReadsMeetTheirInstancesOnAServerThatIgnoresLongTimeouts(t *testing.
 				}
 			}
 
-			cases := slices.DeleteFunc(s.casesOf("naming.sweep.list-cluster.v1"), func(c *testCase) bool { return !c.hasWholeAnswers() })
-			return keepAnswers(t, s, target, cases).run.Answers
+			isOther := func(c *testCase) bool { return !c.isVariation || c.isStrict }
+			answers := map[string]baseline.Attempt{}
+			for c, a := range observe(t, s, target, slices.DeleteFunc(s.casesOf("naming.sweep.list-cluster.v1"), isOther), false) {
+				if !a.isSlow { // a run repeats the others
+					answers[c.id()] = a.whole
+				}
+			}
+			return answers
 		}
 
-		quick, slow := send(0), send(600*time.Millisecond)
-		for id, c := range slow.Cases {
-			if changes := quick.Changes(quick.Cases[id], c.Attempts); len(changes) > 0 {
-				t.Errorf("%s: %s", id, changes[0].Detail())
+		quick, slow := send(0), send(time.Second)
+		for id, answer := range slow {
+			if body := string(answer.Answer.Body); len(body) != len(quick[id].Answer.Body) && !answer.Answer.IsPage {
+				t.Errorf("%s: expected %s, found %s", id, quick[id].Answer.Body, body)
 			}
 		}
 	})

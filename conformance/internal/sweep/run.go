@@ -208,9 +208,10 @@ func (a *attempt) createShared(ctx context.Context, state sharedState, steps []s
 		a.variables["space"] = a.variables["id"]
 	}
 
+	began := time.Now()
 	// Not every server keeps instances for as long as their metadata asks, and no recording would show that they have expired.
 	if a.keepsAnswers() && state.area.Name == description.NamingArea && len(steps) > 0 {
-		a.renewAt = time.Now().Add(instanceLife - slowAnswer)
+		a.renewAt = began.Add(instanceLife - slowAnswer)
 	}
 
 	a.create(ctx, steps)
@@ -220,6 +221,7 @@ func (a *attempt) createShared(ctx context.Context, state sharedState, steps []s
 	case twinsState:
 		a.waitOutVisibility(ctx) // hundreds of cases would have to be repeated
 	}
+	a.creation = time.Since(began)
 }
 
 // tryAll makes an attempt at each case, beside the shared state that the receiver has created.
@@ -314,8 +316,9 @@ func (a *attempt) try(ctx context.Context, c *testCase, record func(*testCase, *
 }
 
 // mayHaveExpired reports whether a read has come too late for the instances of the shared state. Most reads are of the twins, whose
-// instances ask for long timeouts. Repeating all of those would keep a slow server from finishing.
+// instances ask for long timeouts. Repeating those would keep a server that is slow throughout from finishing.
 func (a *attempt) mayHaveExpired(c *testCase) bool {
 	isOfTwins := c.state == twinsState && c.subject == nil
-	return !isOfTwins && !a.renewAt.IsZero() && time.Since(a.renewAt) > slowAnswer
+	isLate := !a.renewAt.IsZero() && time.Since(a.renewAt) > slowAnswer
+	return isLate && !(isOfTwins && a.creation > instanceLife/3)
 }
