@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire/memnet"
@@ -21,6 +22,7 @@ func servicesAtOneAddress(count int) (s refserver.Seed) {
 
 // The seeds are applied already, so each run only compares them with the state.
 func TestSeedsAllocateLinearly(t *testing.T) {
+	testenv.Repetitive(t)
 	allocations := func(count int) float64 {
 		services := servicesAtOneAddress(count)
 		server := refserver.RunT(t, refserver.WithSeed(services))

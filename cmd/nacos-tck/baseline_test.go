@@ -30,6 +30,7 @@ func TestAnUnusableBaselineIsRefusedBeforeTheRunConnects(t *testing.T) {
 }
 
 func TestAStoredBaselineGatesARun(t *testing.T) {
+	testenv.Repetitive(t)
 	t.Parallel()
 	g := NewWithT(t)
 

@@ -12,6 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
@@ -43,6 +44,7 @@ func valuesOf(t *testing.T, kind snapshot.Kind, s snapshot.Snapshot) map[snapsho
 }
 
 func TestACatchUpBringsCreationsChangesAndDeletions(t *testing.T) {
+	testenv.Repetitive(t)
 	onEachKind(t, func(t *testing.T, kind snapshot.Kind, line behaviour.Line) {
 		if kind == snapshot.EphemeralSettings { // they are not durable
 			return
@@ -61,6 +63,7 @@ func TestACatchUpBringsCreationsChangesAndDeletions(t *testing.T) {
 }
 
 func TestACatchUpKeepsWhatHasChangedOnTheServer(t *testing.T) {
+	testenv.Repetitive(t)
 	onEachKind(t, func(t *testing.T, kind snapshot.Kind, line behaviour.Line) {
 		if kind == snapshot.EphemeralSettings || kind == snapshot.User || kind == snapshot.Role || kind == snapshot.Permission {
 			return // they have no durable values

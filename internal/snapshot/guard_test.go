@@ -17,6 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -79,6 +80,7 @@ func stateOf(t *testing.T, nodes []*fixtures.Target) []any {
 // The other writer comes between the plan and its step. Then the reads of the restore fail from the first one on, from the second one
 // on, and so on.
 func TestARestoreKeepsWhatOthersWriteWhicheverReadFails(t *testing.T) {
+	testenv.Repetitive(t)
 	onEachKind(t, func(t *testing.T, kind snapshot.Kind, line behaviour.Line) {
 		for goodReads := range int32(4) {
 			synctest.Test(t, func(t *testing.T) {
