@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"time"
 )
 
@@ -31,14 +32,23 @@ func (c *core) file(kind, group, name string) file {
 	return file(filepath.Join(c.settings.CacheDir, url.QueryEscape(strings.Join(parts, " "))))
 }
 
+// filesMu keeps a client from reading a file that another client has only begun to write.
+var filesMu sync.RWMutex
+
 // read returns the content, "" if there is no file.
 func (f file) read() string {
+	filesMu.RLock()
+	defer filesMu.RUnlock()
+
 	content, _ := os.ReadFile(string(f))
 	return string(content)
 }
 
 // write replaces the content. It deletes the file if the content is empty.
 func (f file) write(content string) {
+	filesMu.Lock()
+	defer filesMu.Unlock()
+
 	if content == "" {
 		_ = os.Remove(string(f))
 		return
