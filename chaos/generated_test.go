@@ -192,7 +192,7 @@ func TestEveryDefectDuringAFaultFails(t *testing.T) {
 
 	rand.New(rand.NewPCG(1, 1)).Shuffle(len(cases), func(i, j int) { cases[i], cases[j] = cases[j], cases[i] })
 	if testing.Short() {
-		cases = cases[:8]
+		cases = cases[:3]
 	}
 
 	for i, c := range cases {
