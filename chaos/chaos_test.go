@@ -61,7 +61,13 @@ func console(run *reports.Run) string {
 
 func TestAHealthyClusterPassesEveryScenario(t *testing.T) {
 	testenv.Long(t)
-	for _, s := range scenario.Shipped() {
+	scenarios := slices.Clone(scenario.Shipped())
+	if testing.Short() {
+		testenv.Sample(t).Shuffle(len(scenarios), func(i, j int) { scenarios[i], scenarios[j] = scenarios[j], scenarios[i] })
+		scenarios = scenarios[:len(scenarios)/2]
+	}
+
+	for _, s := range scenarios {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()
 			run := simulate(t, threeNodes, s)
