@@ -20,7 +20,7 @@ const effectTime = 10 * time.Second
 // trial makes one call, and records the expected and the found effect as texts.
 type trial struct {
 	*subject
-	// name is that of the call, and of its service or configuration.
+	// name names the call, and its service or configuration.
 	name       string
 	isOptional bool
 }

@@ -24,7 +24,7 @@ type subject struct {
 	peers []*refserver.Server
 	// group is empty for the default group.
 	namespace, group string
-	// settings are those of a client that tryCreate has made.
+	// settings is the command with which tryCreate has created the client.
 	settings adapter.Command
 	client   *harness.Client
 	// number makes its data differ from that of other subjects.

@@ -28,7 +28,7 @@ type Change struct {
 	Kind Kind
 	// Answer is 0 for the answer to the request of the case, and then counts the reads.
 	Answer int
-	// Path is that of the fact, empty for the status. Old and New are its values, as JSON if it is a property.
+	// Path is the path of the fact, and empty for the status. Old and New are its values, as JSON if it is a property.
 	Path, Old, New string
 	// Cause is the same for all changes that one edit of the server has probably made: "The status 400 became 500".
 	Cause string

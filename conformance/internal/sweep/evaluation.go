@@ -19,7 +19,7 @@ const (
 type finding struct {
 	testCase   *testCase
 	difference *difference
-	// event is that of the attempt which shows the difference, and requests the number of its requests.
+	// event records the attempt that shows the difference, and requests counts the requests of that attempt.
 	event    reports.Event
 	requests int
 }

@@ -110,7 +110,7 @@ func badInputs(base *testCase) (all []*testCase) {
 
 // factor is an input with its valid values. The first value is the ordinary one.
 type factor struct {
-	// key is that of a parameter, and empty for the state.
+	// key names a parameter, and is empty for the state.
 	key    string
 	values []string
 }
