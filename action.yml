@@ -1,8 +1,8 @@
 name: Nacos conformance
-description: Test whether a server behaves like Nacos, whether it has become slower, or whether a client library conforms
+description: Test whether a server behaves like Nacos, whether it has become slower, whether it survives faults, or whether a client library conforms
 inputs:
   command:
-    description: conformance, bench or client
+    description: conformance, bench, chaos or client
     default: conformance
   target:
     description: Address of the server, such as http://127.0.0.1:8848. Without it, the built-in reference server is tested.
@@ -27,8 +27,8 @@ inputs:
     default: everyday
   baseline:
     description: >-
-      The directory of the result to compare with. For conformance, it must have the results of the last good build. For bench, a
-      directory without a result gets the new one.
+      The directory of the result to compare with. For conformance and chaos, it must have the results of the last good build.
+      For bench, a directory without a result gets the new one.
     default: ""
   base:
     description: For bench, the server to compare with in the same test, as for bench pair --a
@@ -73,10 +73,10 @@ runs:
       run: |
         tck() { "$RUNNER_TEMP/nacos-tck" "$@"; }
         refuse() { echo "::error::$1"; exit 64; }
-        case ${COMMAND:=conformance} in conformance | bench | client) ;; *) refuse "command: expected conformance, bench or client" ;; esac
+        case ${COMMAND:=conformance} in conformance | bench | chaos | client) ;; *) refuse "command: expected conformance, bench, chaos or client" ;; esac
         case ${INCONCLUSIVE:=fail} in fail | warn) ;; *) refuse "inconclusive: expected fail or warn" ;; esac
         if [ -n "$BASE" ] && [ "$COMMAND" != bench ]; then refuse "base needs command: bench"; fi
-        if [ -n "$BASELINE" ] && [ "$COMMAND" = client ]; then refuse "baseline needs command: conformance or bench"; fi
+        if [ -n "$BASELINE" ] && [ "$COMMAND" = client ]; then refuse "baseline needs command: conformance, bench or chaos"; fi
         if [ -n "$ADAPTER" ] && [ "$COMMAND" != client ]; then refuse "adapter needs command: client"; fi
         if [ -n "$TARGET$PROCESS" ] && [ "$COMMAND" = client ]; then refuse "command client has its own servers: remove target and process"; fi
         if [ -n "$BASE" ] && [ -n "$BASELINE" ]; then refuse "expected base or baseline, found both"; fi
@@ -101,8 +101,8 @@ runs:
         echo "::stop-commands::$commands" # what a server answers must not be run as a command
         code=0
         notice=
-        if [ "$COMMAND" = conformance ]; then
-          tck conformance "${server[@]}" ${BASELINE:+--baseline "$BASELINE"} --out "$RESULTS" "${flags[@]}" || code=$?
+        if [ "$COMMAND" = conformance ] || [ "$COMMAND" = chaos ]; then
+          tck "$COMMAND" "${server[@]}" ${BASELINE:+--baseline "$BASELINE"} --out "$RESULTS" "${flags[@]}" || code=$?
         elif [ "$COMMAND" = client ]; then
           tck client ${ADAPTER:+--adapter "$ADAPTER"} --out "$RESULTS" "${flags[@]}" || code=$?
         elif [ -n "$BASE" ]; then

@@ -74,8 +74,10 @@ func (r *runner) WithWorkload(ctx context.Context, leaves1x bool, faults func(*w
 	} else {
 		r.ShowProgress("writing data and starting clients")
 	}
+
+	mover, _ := r.Cluster.(cluster.Mover)
 	r.workload, err = workload.Start(ctx, workload.Options{
-		Nodes: r.Cluster.Nodes(), Unsupported: r.Unsupported, Extras: r.scenario.Workload, SDK: r.SDK, Period: r.Period,
+		Nodes: r.Cluster.Nodes(), Mover: mover, Unsupported: r.Unsupported, Extras: r.scenario.Workload, SDK: r.SDK, Period: r.Period,
 		Leaves1x: leaves1x && !r.PersistentWrites, PersistentWrites: r.PersistentWrites, ReadOnly: r.ReadOnly,
 		Sets: r.Upgrade == nil, Probes: !isUpgrade(r.scenario), LeavesData: r.clusters.removesAll() && !isUpgrade(r.scenario),
 		Seed: r.Seed ^ uint64(crc32.ChecksumIEEE([]byte(r.scenario.Name+r.scenario.Description))),

@@ -128,8 +128,16 @@ func TestActionShowsTheResults(t *testing.T) {
 	if summary := j.file("summary"); summary != "### conformance --target\n" {
 		t.Errorf("expected the summary of the job, found %q", summary)
 	}
-	j.expect(map[string]any{"command": "chaos"}, "", 64, "expected conformance, bench or client")
+	j.expect(map[string]any{"command": "doctor"}, "", 64, "expected conformance, bench, chaos or client")
 	j.expect(map[string]any{"base": "./old"}, "", 64, "needs command: bench")
+}
+
+func TestActionRunsChaos(t *testing.T) {
+	j := newJob(t)
+	inputs := j.recipe("command", "process", "flags")
+	inputs["baseline"] = "main"
+	j.expect(inputs, "EXIT_process=1", 1,
+		"ran chaos|--process|./start.sh {host} {port} {members} {data}|--baseline|main|--out|nacos-tck-results|--expectations|chaos-known.yaml\n")
 }
 
 func TestActionNeverMakesARunItsOwnBaselineOfConformance(t *testing.T) {

@@ -53,7 +53,8 @@ const takeover = 30 * time.Second
 // During is the table of what must keep working during each fault.
 var During = []FaultClass{
 	{
-		Name: "kill, stop, erase, pause", Kinds: []cluster.Kind{cluster.Kill, cluster.Stop, cluster.Erase, cluster.Pause},
+		Name:     "kill, stop, erase, new-address, pause",
+		Kinds:    []cluster.Kind{cluster.Kill, cluster.Stop, cluster.Erase, cluster.NewAddress, cluster.Pause},
 		Promises: []Promise{{Calls: local, Side: OtherNodes}, replicated, checked},
 	},
 	{

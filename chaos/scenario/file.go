@@ -100,7 +100,7 @@ func (v *validation) expect(holds bool, path, format string, args ...any) {
 var kinds = []cluster.Kind{
 	cluster.Kill, cluster.Stop, cluster.Erase, cluster.Pause, cluster.FullDisk, cluster.FileLimit, cluster.DatabaseOutage, cluster.ClockJump,
 	cluster.Partition, cluster.Loss, cluster.Delay, cluster.Throttle, cluster.Reset, cluster.HalfOpen, cluster.Remove,
-	cluster.SlowDatabase, cluster.ReadOnlyDatabase,
+	cluster.SlowDatabase, cluster.ReadOnlyDatabase, cluster.NewAddress,
 }
 
 func (v *validation) steps(list string, steps []Step) {

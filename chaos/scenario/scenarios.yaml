@@ -171,6 +171,13 @@ scenarios:
     steps:
       - {fault: remove, nodes: minority, during: [{fault: erase, nodes: minority, for: 20s, then: 40s}]}
 
+  - name: new-address
+    description: One node is killed, and returns with its data at another IP address.
+    issues: [11645, 11950]
+    optional: true
+    steps:
+      - {fault: new-address, nodes: follower, for: 10s}
+
   - name: long-outage
     description: One node stays down until the copies of its clients have expired.
     issues: [10693, 11602, 10909]

@@ -29,6 +29,21 @@ var readMembers = reading(inV1AndV3((*api.Version).ListMembers), func(body strin
 	return up
 })
 
+// readMembersByNode is readMembers, but names each member by the address that its node had at the start.
+func (w *Workload) readMembersByNode(ctx context.Context, n *node) (items, answer) {
+	up, a := readMembers(ctx, n)
+	if w.Mover == nil || up == nil {
+		return up, a
+	}
+
+	named := items{}
+	for address, value := range up {
+		named[w.Mover.FirstAddress(address)] = value
+	}
+	delete(named, "")
+	return named, a
+}
+
 // self returns what a node says about itself.
 func (n *node) self(ctx context.Context) (api.Member, answer) {
 	a := n.send(ctx, requestTime, inV1AndV3((*api.Version).GetSelf))
@@ -105,7 +120,7 @@ func (w *Workload) watchCluster(ctx context.Context) {
 	if w.with(AllData) {
 		w.expectToStay(ctx, history.Subject{Kind: history.APIs, Name: "APIs"}, w.readAPIs)
 	}
-	if len(w.nodes) > 1 && w.expectToStay(ctx, history.Subject{Kind: history.Members, Name: "members that are UP"}, readMembers) {
+	if len(w.nodes) > 1 && w.expectToStay(ctx, history.Subject{Kind: history.Members, Name: "members that are UP"}, w.readMembersByNode) {
 		w.watch(ctx, history.Subject{Kind: history.Leaders, Name: "leaders"}, w.durablePeriod(), readLeaders)
 	}
 }

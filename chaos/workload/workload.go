@@ -14,6 +14,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
 	"github.com/nacos-tck/nacos-tck/internal/javahash"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
@@ -25,6 +26,8 @@ import (
 // Options describe a workload.
 type Options struct {
 	Nodes []*fixtures.Target
+	// Mover is nil if the nodes keep their addresses.
+	Mover cluster.Mover
 	// Unsupported are features that the clients do not use.
 	Unsupported []string
 	Extras      []Extra

@@ -28,8 +28,17 @@ func (l *line) extraCases(known []*testCase) []*testCase {
 		isKnown := isTaken[c.name]
 		isTaken[c.name] = true
 		c.isExtra = true
+		c.isHarmful = c.isHarmful || c.spoilsLists()
 		return isKnown
 	})
+}
+
+// spoilsLists reports whether a case can spoil the answers to all others, whatever their names. Nacos stores a subscription over gRPC
+// that lacks its namespace. While that connection lasts, every list of subscribers is empty.
+func (c *testCase) spoilsLists() bool {
+	r := c.route
+	isNamingWrite := r.IsWrite() && r.Area.Name == description.NamingArea
+	return c.isExtra && isNamingWrite && r.API == description.GRPC && c.subject.And(c.with).And(c.broken)["namespace"] == description.Absent
 }
 
 // repetitions returns the same write again, or a read after each change of its data.

@@ -14,8 +14,12 @@ const (
 	// orderSamples is how many further sets of random names show whether a list has a fixed order. With six, a list in the order of a
 	// hash map seems to change its order in fewer than one of 10,000 comparisons.
 	orderSamples = 6
+	// manyTries is how many attempts must show a difference that chance can explain.
+	manyTries = 2 + orderSamples
 	// mostRounds limits the rounds for the cases whose answers are not confirmed yet.
 	mostRounds = 4
+	// fewCases is how many cases of a check can differ by chance. One edit of a server mostly changes more.
+	fewCases = 4
 )
 
 func (s *Sweep) keepsAnswers() bool { return s.Answers != nil }
@@ -109,9 +113,10 @@ func (k *keeper) sendAll(ctx context.Context, cases []*testCase) {
 	pending := slices.DeleteFunc(slices.Clone(cases), func(c *testCase) bool { return !c.hasWholeAnswers() })
 	for range mostRounds {
 		pending = slices.DeleteFunc(pending, func(c *testCase) bool { return k.missingTries(c) == 0 })
-		k.repeat(ctx, pending)
+		k.repeat(ctx, pending, k.missingTries)
 		k.noteOrders(pending)
 	}
+	k.repeat(ctx, k.rareDifferences(cases), func(c *testCase) int { return manyTries - len(k.tries[c]) })
 
 	for _, c := range cases {
 		if c.hasWholeAnswers() && k.missingTries(c) == 0 {
@@ -189,11 +194,29 @@ func wholeAnswers(tries []try) (all []baseline.Attempt) {
 	return all
 }
 
-// repeat sends each case as often as tries are missing. Each round has new names.
-func (k *keeper) repeat(ctx context.Context, cases []*testCase) {
+// rareDifferences returns the cases that differ from the baseline, if their check has few such cases. A server may choose between two
+// answers by chance, as between two instances with one address. Three attempts would then differ from the baseline in one run of 16.
+func (k *keeper) rareDifferences(cases []*testCase) (rare []*testCase) {
+	byCheck := map[string][]*testCase{}
+	for _, c := range cases {
+		if k.isCompared(c) && k.missingTries(c) == 0 && !slices.ContainsFunc(k.tries[c], isAsInBaseline) {
+			byCheck[c.check()] = append(byCheck[c.check()], c)
+		}
+	}
+
+	for _, different := range byCheck {
+		if len(different) <= fewCases {
+			rare = append(rare, different...)
+		}
+	}
+	return rare
+}
+
+// repeat sends each case as often as a function says. Each round has new names.
+func (k *keeper) repeat(ctx context.Context, cases []*testCase, times func(*testCase) int) {
 	var lists [][]*testCase
 	for _, c := range cases {
-		for i := range k.missingTries(c) {
+		for i := range times(c) {
 			if i == len(lists) {
 				lists = append(lists, nil)
 			}
@@ -250,7 +273,7 @@ func (k *keeper) missingForComparison(old baseline.Case, tries []try) int {
 	case len(tries) <= repetitions:
 		return 1
 	case slices.ContainsFunc(k.run.Baseline.Changes(old, wholeAnswers(tries)), baseline.Change.DependsOnOrder):
-		return max(0, 2+orderSamples-len(tries))
+		return max(0, manyTries-len(tries))
 	}
 	return 0
 }

@@ -24,8 +24,8 @@ func (c *Cluster) CanInject(f cluster.Fault) error {
 		return errors.New("the fault needs the image of the new version")
 	case f.Kind == cluster.Partition && (f.OneWay || f.Port != ""):
 		return errors.New("containers have no partition of one direction or port; --dist and --process have it on Linux")
-	case f.Kind == cluster.Remove:
-		return errors.New("containers have a fixed member list; --dist has the fault remove")
+	case f.Kind == cluster.Remove || f.Kind == cluster.NewAddress:
+		return fmt.Errorf("containers have a fixed member list; --dist has the fault %s", f.Kind)
 	case f.Kind.EndsNodes() || f.Kind.OfClients() || f.Kind == cluster.Pause || f.Kind == cluster.Partition:
 		return nil
 	}

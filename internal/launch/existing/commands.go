@@ -24,7 +24,7 @@ var undoNames = map[cluster.Kind]string{
 	cluster.Pause: "resume", cluster.FullDisk: "free-disk", cluster.ClockJump: "reset-clock",
 	cluster.FileLimit: "reset-file-limit", cluster.DatabaseOutage: "start-database",
 	cluster.SlowDatabase: "reset-database", cluster.ReadOnlyDatabase: "reset-database",
-	cluster.Remove:    "add",
+	cluster.Remove: "add", cluster.NewAddress: "start",
 	cluster.Partition: "heal", cluster.Loss: "heal", cluster.Delay: "heal", cluster.Throttle: "heal",
 }
 

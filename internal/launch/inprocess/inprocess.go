@@ -163,6 +163,9 @@ func (c *Cluster) CanInject(f cluster.Fault) error {
 	if f.Kind.OfDatabase() {
 		return faults.ErrNoDatabase
 	}
+	if f.Kind == cluster.NewAddress {
+		return fmt.Errorf("the %s needs servers with a network of their own: use --dist", f)
+	}
 	if f.Port != "" || slices.Contains([]cluster.Kind{cluster.Throttle, cluster.FullDisk, cluster.FileLimit, cluster.ClockJump}, f.Kind) {
 		return fmt.Errorf("the %s needs servers in processes of their own: use --process", f)
 	}

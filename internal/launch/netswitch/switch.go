@@ -7,6 +7,7 @@ package netswitch
 import (
 	"errors"
 	"io"
+	"maps"
 	"net/netip"
 	"sync"
 	"sync/atomic"
@@ -24,7 +25,8 @@ type Host struct {
 // Switch connects hosts. Its methods are safe for concurrent use.
 type Switch struct {
 	hosts   []Host
-	links   [][]*link // by sender and receiver
+	links   [][]*link                          // by sender and receiver
+	routes  atomic.Pointer[map[netip.Addr]int] // the index of the host at each address
 	seed    uint64
 	rules   atomic.Uint64 // how many were added
 	readers sync.WaitGroup
@@ -33,32 +35,45 @@ type Switch struct {
 // New starts a switch. With the same seed and sequence of rules, it loses the same packets of each link. The capture may be nil.
 func New(hosts []Host, seed uint64, capture *Capture) *Switch {
 	s := &Switch{hosts: hosts, seed: seed, links: make([][]*link, len(hosts))}
+	routes := map[netip.Addr]int{}
 	for i, from := range hosts {
-		routes := map[netip.Addr]*link{}
+		routes[from.Address] = i
 		for _, to := range hosts {
 			l := &link{out: to.Device}
 			if from.Captured && to.Captured {
 				l.capture = capture
 			}
 			s.links[i] = append(s.links[i], l)
-			routes[to.Address] = l
 		}
-		s.readers.Go(func() { forward(from.Device, routes) })
+	}
+
+	s.routes.Store(&routes)
+	for i := range hosts {
+		s.readers.Go(func() { s.forward(i) })
 	}
 	return s
 }
 
-// forward returns when the device is closed.
-func forward(device io.Reader, routes map[netip.Addr]*link) {
+// Move gives a host another address. Packets to its earlier address are lost. Calls of Move must not overlap.
+func (s *Switch) Move(host int, address netip.Addr) {
+	routes := maps.Clone(*s.routes.Load())
+	maps.DeleteFunc(routes, func(_ netip.Addr, other int) bool { return other == host })
+	routes[address] = host
+	s.routes.Store(&routes)
+}
+
+// forward sends the packets of a host on. It returns when the device is closed.
+func (s *Switch) forward(from int) {
 	buffer := make([]byte, maxFrame)
 	for {
-		n, err := device.Read(buffer)
+		n, err := s.hosts[from].Device.Read(buffer)
 		if err != nil {
 			return
 		}
+
 		f := frame(buffer[:n])
-		if l := routes[f.destination()]; l != nil {
-			l.send(f)
+		if to, exists := (*s.routes.Load())[f.destination()]; exists {
+			s.links[from][to].send(f)
 		}
 	}
 }

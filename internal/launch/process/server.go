@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"net/netip"
 	"os"
 	"path/filepath"
 	"sync/atomic"
@@ -44,7 +45,9 @@ type Server struct {
 	output, log *os.File
 
 	program atomic.Pointer[Program]
-	job     atomic.Pointer[supervisor.Job]
+	// moved is Place with the addresses that the nodes have now, or nil.
+	moved atomic.Pointer[Place]
+	job   atomic.Pointer[supervisor.Job]
 	// searched is the length of the output that Crashes has seen.
 	searched atomic.Int64
 }
@@ -77,9 +80,20 @@ func New(o Options) (*Server, error) {
 // Replace sets the program of the next start. Its secrets must be among those of the first one.
 func (s *Server) Replace(p *Program) { s.program.Store(p) }
 
+// Move sets the address and the members of the next start.
+func (s *Server) Move(address netip.AddrPort, members []string) {
+	p := s.Place
+	p.Address = address
+	p.Members = members
+	s.moved.Store(&p)
+}
+
+// Present returns Place as it is after the last Move.
+func (s *Server) Present() Place { return *cmp.Or(s.moved.Load(), &s.Place) }
+
 // Start runs the program, and does not wait until it answers.
 func (s *Server) Start() error {
-	command, err := s.program.Load().Command(s.Place)
+	command, err := s.program.Load().Command(s.Present())
 	if err != nil {
 		return err
 	}

@@ -41,6 +41,7 @@ type processes struct {
 	nodes   []*node
 	targets []*fixtures.Target
 	closing sync.Once
+	moving  sync.Mutex
 
 	network     *network // nil for nodes on 127.0.0.1
 	libfaketime string
@@ -236,7 +237,7 @@ func (c *processes) addNode(place process.Place) (err error) {
 func (c *processes) detect(ctx context.Context) (err error) {
 	o := c.options.Options
 	if c.network != nil {
-		o.Dial = c.network.dial
+		o.Dial = c.dial
 	}
 	c.targets, err = launch.Await(ctx, c.nodes, o)
 	for _, t := range c.targets {

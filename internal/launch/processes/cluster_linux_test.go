@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"slices"
+	"strings"
 	"syscall"
 	"testing"
 	"time"
@@ -71,6 +72,39 @@ func TestFaultsThatNeedNamespaces(t *testing.T) {
 		g.Eventually(c.ask(1, "/write", "a")).Should(Equal(noError))
 	})).To(ContainSubstring("no space"))
 	g.Eventually(c.ask(0, "/write", "a")).Should(Equal(noError))
+}
+
+func TestNodesReturnWithNewAddresses(t *testing.T) {
+	if !allowsNamespaces() {
+		testenv.Missing(t, "root or user namespaces")
+	}
+
+	g := setUp(t)
+	o := forFaults(2, nodeCommand("old", "{host}"))
+	fault := cluster.Fault{Kind: cluster.NewAddress, Nodes: []int{0}}
+	g.Expect(startCluster(t, g, o).CanInject(fault)).To(MatchError(ContainSubstring("only all at once")))
+
+	var members []string
+	o.Program.SetMembers = func(_ process.Place, all []string) error {
+		members = all
+		return nil
+	}
+	c := startCluster(t, g, o)
+	g.Eventually(c.ask(0, "/write", "a")).Should(Equal(noError))
+
+	const first, other = "198.51.100.1:8848", "198.51.100.101:8848"
+	for _, move := range []struct{ from, to string }{{first, other}, {other, first}} {
+		effect, err := c.during(fault, func() { g.Eventually(c.ask(0, "/version", "")).ShouldNot(Equal("old")) })
+		g.Expect(effect, err).To(Equal("node 0 was killed, and got the address " + strings.TrimSuffix(move.to, ":8848")))
+		g.Expect(members).To(Equal([]string{move.to, c.Nodes()[1].HTTP}))
+
+		g.Eventually(c.ask(0, "/read", "a")).Should(Equal("written"))
+		g.Eventually(c.ask(1, "/tcp", move.to)).Should(Equal(noError))
+		g.Expect(c.ask(1, "/tcp", move.from)()).NotTo(Equal(noError))
+
+		mover := c.Cluster.(cluster.Mover)
+		g.Expect([]string{mover.FirstAddress(move.to), mover.FirstAddress(move.from)}).To(Equal([]string{first, ""}))
+	}
 }
 
 // Namespaces without a name, and their devices and mounts, exist only as long as their processes.

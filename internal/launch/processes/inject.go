@@ -25,6 +25,8 @@ func (c *processes) CanInject(f cluster.Fault) error {
 		return errors.New("the fault needs {data} in the command of --process, where the data directory belongs")
 	case f.Kind == cluster.Remove && c.options.Program.SetMembers == nil:
 		return errors.New("a command gets {members} only at its start; --dist has the fault remove")
+	case f.Kind == cluster.NewAddress:
+		return c.obstacleToMove(f)
 	case f.Kind == cluster.FullDisk:
 		return c.noNamespaces
 	case f.Kind == cluster.FileLimit && runtime.GOOS != "linux":
@@ -54,6 +56,8 @@ func (c *processes) Inject(ctx context.Context, f cluster.Fault) (cluster.Undo, 
 		return c.options.Database.Inject(ctx, f)
 	case f.Kind == cluster.Remove:
 		return c.remove(ctx, f)
+	case f.Kind == cluster.NewAddress:
+		return c.move(ctx, f)
 	}
 	if err := c.options.Prepare(ctx, f, int(c.nodes[f.Nodes[0]].upgrades.Load())); err != nil {
 		return nil, err
@@ -79,7 +83,7 @@ func (c *processes) remove(ctx context.Context, f cluster.Fault) (cluster.Undo, 
 	var members []string
 	for i, n := range c.nodes {
 		if !slices.Contains(f.Nodes, i) {
-			staying = append(staying, n.Place)
+			staying = append(staying, n.Present())
 			members = append(members, n.Address())
 		}
 	}

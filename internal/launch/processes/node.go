@@ -15,7 +15,7 @@ type node struct {
 	upgrades atomic.Int32
 }
 
-func (n *node) Address() string                   { return n.Place.Address.String() }
+func (n *node) Address() string                   { return n.Present().Address.String() }
 func (n *node) Ended(context.Context) string      { return n.Status() }
 func (n *node) LastOutput(context.Context) string { return n.Tail() }
 

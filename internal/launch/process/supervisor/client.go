@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"net/netip"
 	"os"
 	"os/exec"
 	"sync"
@@ -109,6 +110,11 @@ func (s *Supervisor) Pause() error { return s.Signal(syscall.SIGSTOP) }
 
 // Resume undoes Pause.
 func (s *Supervisor) Resume() error { return s.Signal(syscall.SIGCONT) }
+
+// SetAddress replaces Config.Address.
+func (s *Supervisor) SetAddress(address netip.Prefix) error {
+	return s.do(request{Op: opSetAddress, Config: Config{Address: address}})
+}
 
 // Erase removes the content of a directory, which may be one of Config.Disks.
 func (s *Supervisor) Erase(dir string) error { return s.do(request{Op: opErase, Dir: dir}) }

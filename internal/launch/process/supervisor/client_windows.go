@@ -3,6 +3,7 @@ package supervisor
 import (
 	"cmp"
 	"errors"
+	"net/netip"
 	"os"
 	"os/exec"
 	"runtime"
@@ -86,6 +87,9 @@ func (s *Supervisor) Pause() error { return errors.ErrUnsupported }
 
 // Resume needs signals.
 func (s *Supervisor) Resume() error { return errors.ErrUnsupported }
+
+// SetAddress needs a network namespace.
+func (s *Supervisor) SetAddress(netip.Prefix) error { return errNotLinux }
 
 // Erase removes the content of a directory.
 func (s *Supervisor) Erase(dir string) error { return erase(dir) }

@@ -15,13 +15,15 @@ import (
 	"golang.org/x/sys/unix"
 )
 
+const innerDevice = "eth0"
+
 // setUpNetwork makes a veth pair, gives one end the address, and returns a packet socket on the other. A TUN device would be
 // simpler, but often only root can open one.
 //
 // All supervisors have the same hardware address and no ARP, so the frames of one are right for any other.
 func setUpNetwork(address netip.Prefix) (*os.File, error) {
 	attributes := netlink.NewLinkAttrs()
-	attributes.Name = "eth0"
+	attributes.Name = innerDevice
 	attributes.HardwareAddr = net.HardwareAddr{2, 0, 0, 0, 0, 1}
 	inner := netlink.NewVeth(attributes)
 	inner.PeerName = "switch"
@@ -33,10 +35,9 @@ func setUpNetwork(address netip.Prefix) (*os.File, error) {
 		return nil, err
 	}
 	if err := cmp.Or(
-		unix.Sethostname([]byte(address.Addr().String())), // Java looks its name up, and there is no DNS
 		disableOffloads(inner.Name),
 		netlink.LinkSetARPOff(inner),
-		netlink.AddrAdd(inner, &netlink.Addr{IPNet: &net.IPNet{IP: address.Addr().AsSlice(), Mask: net.CIDRMask(address.Bits(), 32)}}),
+		setAddress(address),
 		netlink.LinkSetUp(&netlink.Device{LinkAttrs: netlink.LinkAttrs{Name: "lo"}}),
 		netlink.LinkSetUp(outer),
 		netlink.LinkSetUp(inner),
@@ -44,6 +45,25 @@ func setUpNetwork(address netip.Prefix) (*os.File, error) {
 		return nil, err
 	}
 	return packetSocket(outer.Attrs().Index)
+}
+
+// setAddress replaces the address of the inner device.
+func setAddress(address netip.Prefix) error {
+	device, err := netlink.LinkByName(innerDevice)
+	if err != nil {
+		return err
+	}
+
+	earlier, err := netlink.AddrList(device, netlink.FAMILY_V4)
+	for _, a := range earlier {
+		err = errors.Join(err, netlink.AddrDel(device, &a))
+	}
+
+	return cmp.Or(
+		err,
+		unix.Sethostname([]byte(address.Addr().String())), // Java looks its name up, and there is no DNS
+		netlink.AddrAdd(device, &netlink.Addr{IPNet: &net.IPNet{IP: address.Addr().AsSlice(), Mask: net.CIDRMask(address.Bits(), 32)}}),
+	)
 }
 
 // disableOffloads makes the kernel compute checksums, which also makes it split large segments.

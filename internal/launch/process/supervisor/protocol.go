@@ -22,6 +22,7 @@ const (
 	opFill
 	opFree
 	opSocket
+	opSetAddress
 )
 
 // request is sent as JSON. The response is the text of an error, if any, and a zero byte. It can carry an open file.

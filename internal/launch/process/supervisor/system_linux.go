@@ -38,6 +38,8 @@ func handleForSystem(r request) (*os.File, error) {
 		return nil, free(r.Dir)
 	case opSocket:
 		return socket(unix.AF_INET, r.SocketType)
+	case opSetAddress:
+		return nil, setAddress(r.Config.Address)
 	}
 	return nil, fmt.Errorf("unknown operation %d", r.Op)
 }

@@ -1,0 +1,91 @@
+package sweep
+
+import (
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
+	"github.com/nacos-tck/nacos-tck/internal/test/protected"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// keep sends the cases of some checks to a reference server, and returns their answers and how they differ from a baseline.
+func keep(t *testing.T, old *baseline.File, serve func(description.Request, transport) response, checks ...string) (*baseline.File, []reports.Difference) {
+	s := fullSweep("2.5")
+	s.Answers = baseline.New()
+	s.Baseline = old
+	s.intercept = func(next transport) transport {
+		return func(r description.Request) response { return serve(r, next) }
+	}
+
+	var cases []*testCase
+	for _, check := range checks {
+		cases = append(cases, s.casesOf(check)...)
+	}
+
+	var differences []reports.Difference
+	synctest.Test(t, func(t *testing.T) {
+		rec := engine.NewRecorder("", time.Now(), func(e reports.Event) {
+			if strings.HasSuffix(e.Name, comparedEvent("")) {
+				differences = append(differences, decodeEvent[reports.BaselineComparison](e).(reports.BaselineComparison).Differences...)
+			}
+		})
+		if err := s.newRun(protected.Start(t, "2.5")).record(t.Context(), cases, rec); err != nil {
+			t.Fatal(err)
+		}
+	})
+	return s.Answers, differences
+}
+
+func TestDifferenceOfOneCaseCountsOnlyIfChanceCannotExplainIt(t *testing.T) {
+	const check = "naming.sweep.get-service.v1"
+	refusing := func(times int32) func(description.Request, transport) response {
+		var count atomic.Int32
+		return func(r description.Request, next transport) response {
+			if r.Route.ID() == "get-service.v1" && r.FieldsIn("")["groupName"] == " " && count.Add(1) <= times {
+				return withStatus(418)
+			}
+			return next(r)
+		}
+	}
+
+	old, _ := keep(t, nil, refusing(0), check)
+	for times, expected := range map[int32]int{manyTries - 1: 0, manyTries: 1} {
+		if _, differences := keep(t, old, refusing(times), check); len(differences) != expected {
+			t.Errorf("%d other answers: expected %d differences, found %v", times, expected, differences)
+		}
+	}
+}
+
+func TestSubscriptionWithoutANamespaceSpoilsNoOtherCase(t *testing.T) {
+	var isSpoiled atomic.Bool
+	asNacos := func(r description.Request, next transport) response {
+		if _, hasNamespace := r.FieldsIn("")["namespace"]; r.Route.ID() == "subscribe.grpc" && !hasNamespace {
+			isSpoiled.Store(true)
+		}
+
+		answer := next(r)
+		if r.Route.Name == "list-subscribers" && isSpoiled.Load() {
+			answer.Body = `{"subscribers":[],"count":0}`
+		}
+		return answer
+	}
+
+	answers, _ := keep(t, nil, asNacos, "naming.sweep.subscribe.grpc", "naming.sweep.harmful.subscribe-grpc")
+	reads := answers.Cases["subscribe.grpc with header:app=tck-app"].Attempts[0].Reads
+	if !isSpoiled.Load() || !strings.Contains(string(reads[0].Body), "{address}") {
+		t.Errorf("expected the subscriber, and later a subscription without a namespace; found %s and %t", reads[0].Body, isSpoiled.Load())
+	}
+
+	s := fullSweep("2.5")
+	s.Answers = baseline.New()
+	if slices.ContainsFunc(s.casesOf("naming.sweep.subscribe.grpc"), (*testCase).spoilsLists) {
+		t.Error("expected such a subscription only after the other scenarios")
+	}
+}
