@@ -144,7 +144,7 @@ func (m *masker) value(path, name string, value any) any {
 		return m.list(path, value)
 	case json.Number:
 		if m.reader.ShowsOthers && slices.Contains(totals, name) {
-			return varies
+			return withoutValue(value)
 		}
 		return canonical(value)
 	case string:
@@ -182,9 +182,9 @@ func (m *masker) object(path string, object map[string]any) map[string]any {
 		case m.reader.IsAboutServer && key != name && strings.Contains(key, connection): // a connection of any client
 		case m.isNamespaceOfOthers(path, value):
 		case slices.Contains(usages, name) && !mentionsAttempt(string(encode(object))):
-			masked[key] = varies
+			masked[key] = withoutValue(value)
 		case isVarying(m.reader, name), name == "port" && masked["ip"] == anyHost: // the system chooses the port of a client
-			masked[key] = varies
+			masked[key] = withoutValue(value)
 		case isTime && m.reader.IsAboutServer:
 			masked[key] = "{time}"
 		case isTime:

@@ -1,6 +1,7 @@
 package baseline
 
 import (
+	"encoding/json"
 	"regexp"
 	"slices"
 	"strings"
@@ -8,6 +9,14 @@ import (
 
 // varies stands for a value that a comparison ignores.
 const varies = "{varies}"
+
+// withoutValue keeps the type of a number, on which clients depend. Java writes a figure that it lacks as the text "NaN".
+func withoutValue(value any) string {
+	if _, isNumber := value.(json.Number); isNumber || value == "NaN" {
+		return "{a number}"
+	}
+	return varies
+}
 
 // ignored has the properties whose values differ between two healthy servers, although one server may show no change. Both patterns
 // must match from the start of a name to its end. A row without operations is for the routes that describe the whole server.
