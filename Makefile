@@ -22,6 +22,7 @@ build: ## Build bin/nacos-tck, one static binary
 QUICK = $(GO) $(TEST) -short -skip ^$(LONG)$$ $(PACKAGES)
 .PHONY: test
 test: $(BIN)/verify ## Run all tests but the longest, or those of PKG and its dependants; needs only Go. The last line counts them
+	@echo "samples: NACOS_TCK_SAMPLE=$$NACOS_TCK_SAMPLE"
 ifdef PKG
 	@$(GO) build -C tools -buildvcs=false -o $(BIN)/ ./affected
 	@verify 'tests of $(PKG)=$(QUICK) $(PKG)'
@@ -39,6 +40,7 @@ test-all: $(BIN)/verify ## Run all tests with all their cases, of which "test" a
 
 .PHONY: check
 check: $(BIN)/verify $(BIN)/.built ## Run the race detector, the longest tests and the linters, and check generated files and the Go API; needs a C compiler
+	@echo "samples: NACOS_TCK_SAMPLE=$$NACOS_TCK_SAMPLE"
 	@verify \
 		'race detector=$(GO) $(TEST) -short $(PACKAGES) $(PARALLEL) $(RACE) $(ONE_THREAD) $(call except,$(PLAIN))' \
 		'race detector in real time=$(GO) $(TEST) $(RACE) $(REAL_TIME)' \

@@ -89,9 +89,6 @@ func defectsOf(o Options, d deployment) ([]requirements.KnownDefect, error) {
 	return slices.DeleteFunc(defects, isDecided), err
 }
 
-// sweptClusters are the lines whose running clusters get a part of the sweep. A line needs a cell with the sweep in the matrix of deployments.
-var sweptClusters = []string{"2.5"}
-
 func isCluster(target *fixtures.Target, shown harm.Deployment) bool {
 	return target.Cluster != nil || shown.Cluster == harm.Yes
 }
@@ -100,7 +97,8 @@ func isCluster(target *fixtures.Target, shown harm.Deployment) bool {
 func obstacleToSweep(target *fixtures.Target, shown harm.Deployment, isStarted bool) string {
 	// With a baseline or --line, the line of the run need not be that of the server.
 	ownLine := cmp.Or(fixtures.LineOf(target.Version), target.Line)
-	isConfirmed := slices.Contains(sweptClusters, target.Line) && (!target.IsRelease || ownLine == target.Line)
+	simulated, _ := release.Find(target.Line)
+	isConfirmed := simulated.ClustersAreSwept && (!target.IsRelease || ownLine == target.Line)
 
 	switch {
 	case isCluster(target, shown) && !isStarted && !isConfirmed:

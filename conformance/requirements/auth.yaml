@@ -74,6 +74,7 @@ requirements:
         simulatedIn: []
         effect: Over v2, a permission to read the configurations of a namespace has no effect.
         checks: [config-v2, management-v2]
+        explore: [{differences: '(get-config|list-history)\.v2\.outcome', lastStep: 'caller=(writer|reader|stranger)'}]
         sources: ["https://github.com/alibaba/nacos/issues/12333"]
     sources: [spec grpc-api §6, *all]
 
@@ -90,6 +91,10 @@ requirements:
         simulatedIn: []
         effect: For configurations over v2, the server checks the permission for the default namespace, whichever the request names.
         checks: [config-v2, management-v2]
+        explore:
+          - {differences: '(publish|publish-beta|delete-config|get-config)\.v2\.outcome', lastStep: 'caller=(writer|reader|stranger)'}
+          # An import over v1 names its namespace in the same parameter as v2.
+          - {differences: 'import-config\.v1\.outcome', lastStep: 'caller=(writer|reader|stranger)'}
         sources: ["https://github.com/alibaba/nacos/issues/12333"]
       - id: admin-api-ignores-namespace-permissions
         versions: [3.0.0..3.0.1]
@@ -327,6 +332,14 @@ requirements:
     tier: core
     expected: no token, and a refusal
     variants: [login, request]
+    defects:
+      - id: long-password-cut
+        versions: [..2.5.1]
+        only: [authentication]
+        simulatedIn: ["1.4", "2.0", "2.2", "2.5"]
+        effect: A login compares only the first 72 bytes of a password.
+        sweep: [{cases: 'login\S+ \(with a byte after'}]
+        sources: ["measured on 1.4.8, 2.0.4, 2.2.3 and 2.5.1; SafeBcryptPasswordEncoder came with 2.5.2"]
     sources: [spec default-auth-plugin §Identity-b, *all]
 
   - id: auth.token-accepted
@@ -379,6 +392,7 @@ requirements:
         only: [authentication, other-database]
         simulatedIn: []
         effect: With PostgreSQL, each page of a list of users, roles or permissions has all entries.
+        sweep: [{cases: 'list-(users|roles|permissions)\S+ \(on a'}]
         sources: [measured on 3.2.2]
     sources: [spec default-auth-plugin §Permission-Resource-Format-a, "measured on 1.4.8, 2.5.1 and 3.0.3: accounts are reloaded every 15 s"]
 
@@ -507,3 +521,10 @@ requirements:
     expected: the code 409 afterwards, since 2.4.0; earlier releases have the user nacos from the start
     notTested: A server that violates this would get a new password for its administrator.
     sources: [spec default-auth-plugin §Default-Auth-APIs, measured on 2.5.1 and 3.0.3]
+
+tolerated:
+  - reason: With its embedded database, Nacos finds no role by a pattern for users that has _ in it.
+    sweep: [{cases: 'list-roles\S+ with search=blur($| and with role)'}]
+  - reason: Nacos 1.4 lacks most filters for the lists of users, roles and permissions.
+    releases: "1.4"
+    sweep: [{cases: 'list-(users|roles|permissions)'}]

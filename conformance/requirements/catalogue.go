@@ -4,7 +4,7 @@
 // A value begins at a line or a release, and holds up to the next one. If a release serves none of the APIs that the checks of a
 // requirement use, the requirement does not apply to it and needs no entry.
 //
-// To add a release, add its row to the table in internal/release, and an entry to each requirement whose value it changes.
+// docs/new-release.md says how to add a release.
 //
 // The variants of a requirement name its checks. The variant http stands for one check over each of v1, v2 and v3, legacy
 // for v1 and v2 alone.
@@ -12,7 +12,8 @@
 // The folder client has the requirements for client libraries, in the same format. They are the same for all releases, and their
 // variants are plain names.
 //
-// The file specification.yaml lists the rules of the official specification of Nacos, which the requirements cite.
+// The file specification.yaml lists the rules of the official specification of Nacos, which the requirements cite. The file
+// divergences.yaml lists where the reference server differs from Nacos.
 package requirements
 
 import (
@@ -35,7 +36,8 @@ type Area struct {
 	About        string
 	Requirements []Requirement
 
-	ofClients bool
+	ofClients  bool
+	tolerances []Tolerance
 }
 
 // Requirement is one rule. Ids are never reused or renumbered.
@@ -98,6 +100,7 @@ type Value struct {
 type catalogue struct {
 	areas, clientAreas []Area
 	pages              []Page
+	tolerances         []Tolerance
 }
 
 var embedded = sync.OnceValues(func() (catalogue, error) { return load(files) })
@@ -145,12 +148,18 @@ func load(from fs.FS) (catalogue, error) {
 	var c catalogue
 	var problems []error
 	for _, name := range names {
-		if name == specificationFile {
-			continue
+		switch name {
+		case specificationFile: // it needs all areas, and is read after them
+		case divergencesFile:
+			tolerances, err := readDivergences(from)
+			c.tolerances = append(c.tolerances, tolerances...)
+			problems = append(problems, err)
+		default:
+			area, err := readArea(from, name)
+			c.areas = append(c.areas, area)
+			c.tolerances = append(c.tolerances, area.tolerances...)
+			problems = append(problems, err)
 		}
-		area, err := readArea(from, name)
-		c.areas = append(c.areas, area)
-		problems = append(problems, err)
 	}
 	for _, name := range clientNames {
 		area, err := readArea(from, name)

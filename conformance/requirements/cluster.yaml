@@ -34,6 +34,7 @@ requirements:
         only: [cluster]
         simulatedIn: []
         effect: Hundreds of new services can stop Raft for good on a busy cluster, because followers take a read in the log for a write.
+        workaround: Keep the load low until all nodes have 2.1 or later. nacos-tck doctor names the stopped group, and its repair.
         sources: [measured on 2.0.4; ProtoMessageUtil.parse tells reads from writes since 1.4.4 and 2.1.0]
 
   - section: Ephemeral instances
@@ -52,6 +53,7 @@ requirements:
         simulatedIn: []
         effect: In a cluster with more than 10 MiB of instances, a node that starts serves empty lists for some seconds.
         chaos: [{invariant: no-empty-list, scenario: large-snapshot, code: empty-after-start}]
+        workaround: Give a node no clients until it lists the instances of the others.
         sources: [measured on 2.5.1]
     sources:
       - spec naming-ephemeral-distro-consistency §8
@@ -145,6 +147,7 @@ requirements:
         effect: An instance that registers over v2 or v3 at a node that is not responsible for it never reaches the other nodes.
         checks: [v2, v3]
         chaos: [{invariant: any-node, code: not-forwarded}]
+        workaround: Let clients of HTTP use v1, or move them to gRPC.
     sources:
       - nacos 2.5.1 naming/web/NamingConfig.java:31
       - alibaba/nacos#15262
@@ -163,6 +166,7 @@ requirements:
         fixUnknown: true
         effect: Instances with heartbeats can be unhealthy or missing for some seconds when a node leaves or joins, or a partition ends.
         chaos: [{invariant: no-gaps, code: handover-gap}]
+        workaround: The instances come back with their next beat. Move clients of HTTP to gRPC to avoid such gaps.
         sources: ["measured on 2.3.2, 2.5.1, 3.0.3 and 3.1.0"]
     sources:
       - nacos 1.4.8 naming/web/DistroFilter.java:119
@@ -205,6 +209,7 @@ requirements:
           After an update of a persistent service, a node that restarts can take the service for ephemeral, and then refuses its
           persistent instances. It depends on which of two Raft logs the node replays first.
         chaos: [{invariant: availability, code: became-ephemeral}]
+        workaround: Restart the node that refuses persistent instances once more.
         sources: ["nacos 2.5.1 naming/core/v2/metadata/ServiceMetadataProcessor.java:127", measured on 2.5.1]
     sources:
       - spec naming-persistent-cp-consistency §6
@@ -235,6 +240,8 @@ requirements:
         simulatedIn: []
         effect: A cluster with embedded storage cannot read a beta or another gray release, and its nodes do not start while one exists.
         chaos: [{scenario: beta-restart}]
+        explore: [{differences: 'get-beta\..*\.outcome'}]
+        workaround: Stop all betas on the old version, or go on to a release without the defect.
         sources: [measured on 2.5.1 and 2.5.2]
       - id: notifications-end-with-node
         versions: [1.4..2.2]
@@ -284,6 +291,8 @@ requirements:
           config.cas-one-winner.v1, config.cas-one-winner.v2, config.cas-one-winner.v3, config.cas-one-winner.grpc,
           config.cas-conflict-silent.listener-v1, config.cas-conflict-silent.listener-grpc]
         chaos: [{invariant: compare-and-set, code: loser-served}]
+        explore: [{differences: '(get-config|notifications)\..*', steps: 'publish\.\w+\([^)]*cas='}]
+        workaround: Publish the configuration again.
         sources:
           - nacos 2.5.1 core/persistence/DistributedDatabaseOperateImpl.java:539
           - measured on 2.0.4, 2.3.2, 2.5.1, 2.5.2, 3.0.3 and 3.2.2

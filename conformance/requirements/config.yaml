@@ -106,6 +106,7 @@ requirements:
           In a MySQL database with the schema of this release, App.yml replaces app.yml: the collation utf8mb4_unicode_ci ignores
           the case of namespaces, groups and data ids. Convert the tables to utf8mb4_bin.
         checks: [namespace-v3, group-v3, data-id-v3]
+        explore: [{differences: '.*', steps: dataId=capitals}]
         sources: ["https://github.com/alibaba/nacos/issues/15543", "https://github.com/alibaba/nacos/pull/15544", measured on 3.2.2 with MariaDB]
     sources: [mysql-schema.sql has the collation utf8_bin from 1.4.1 to 3.1.1, measured on 3.1.1 and 3.2.2]
 
@@ -241,6 +242,7 @@ requirements:
         effect: >-
           A compare-and-set in the default namespace fails after an import, a clone or a deletion by id, which leave the copy for older
           nodes as it is.
+        explore: [{differences: 'publish\.\w+\.outcome', steps: 'import-config|clone-config|delete-config-by-id', lastStep: cas=}]
         sources: [measured on 3.0.3; see ConfigMigrateService.publishConfigMigrate]
       - id: cas-over-http-lost
         versions: [2.3.0..2.3.1]
@@ -275,6 +277,10 @@ requirements:
         only: [embedded-storage]
         effect: With embedded storage, a publication that loses a compare-and-set is acknowledged, although it has no effect.
         checks: [grpc]
+        explore:
+          - {differences: 'publish\.grpc\.outcome', lastStep: cas=, ofReference: true}
+          # The publication that loses also adds a row to the history, and changes the tags.
+          - {differences: 'list-history\..*\.entries|.*\.configTags', steps: 'publish\.grpc\([^)]*cas='}
     sources: [spec config-publish-query §1, *grpc]
 
   - id: config.cas-one-winner
@@ -428,6 +434,7 @@ requirements:
         simulatedIn: []
         effect: The query for listeners by IP address finds nothing.
         checks: [grpc]
+        sweep: [{cases: list-listened}]
         sources: ["https://github.com/alibaba/nacos/issues/12282", the source of 2.3.1 and 2.3.2]
     sources: [spec config-listener-watch §2, "measured on 2.0.4, 2.2.3, 2.5.1, 3.0.3 and 3.2.2"]
 
@@ -457,6 +464,8 @@ requirements:
         versions: ["2.0"]
         simulatedIn: []
         effect: The new addresses of a beta that is published again are not stored, and the server can serve it to the old ones.
+        sweep: [{cases: 'publish-beta\S+ (\(again|\(with an outdated|\d+ ms before)', properties: [betaIps]}]
+        explore: [{differences: 'get-beta\..*\.betaIps|(get-config|notifications)\..*', steps: 'publish-beta.*publish-beta'}]
         sources: ["measured on 2.0.4, whose statement in updateConfigInfo4Beta lacks beta_ips"]
 
   - id: config.beta-stopped
@@ -532,6 +541,13 @@ requirements:
     violation: The history row of a change lacks the former content of the configuration
     expected: the former content
     variants: [http]
+    defects:
+      - id: history-crosses-namespaces
+        versions: [..2.0.4]
+        simulatedIn: ["1.4", "2.0"]
+        effect: A read of a row of the history ignores the namespace, and so shows the former content of a configuration in another one.
+        sweep: [{cases: 'get-(history|previous)\S+ (\(in another namespace|with.* tenant)'}]
+        sources: ["measured on 1.4.8 and 2.0.4; HistoryController.checkHistoryInfoPermission compares the namespace since 2.1.0"]
     sources: [spec config-persistence-history §5a, *all]
 
   - id: config.history-type
@@ -575,6 +591,10 @@ requirements:
         only: [other-database]
         simulatedIn: []
         effect: With PostgreSQL, a search lists configurations without their tags, and a search by tag also without description, checksum and type.
+        sweep:
+          - {cases: 'search-(configs|contents)', properties: [configTags]}
+          - {cases: 'search-(configs|contents)\S+ .*with configTags=', properties: [desc, md5, type]}
+        explore: [{differences: 'search-configs\..*\.configTags', found: nothing}]
         sources: [measured on 3.2.2]
       - id: search-ignores-type
         versions: [3.2.2]
@@ -582,6 +602,7 @@ requirements:
         only: [other-database]
         simulatedIn: []
         effect: With PostgreSQL, a search by pattern counts the configurations of the requested type, but lists those of all types.
+        sweep: [{cases: 'search-(configs|contents)\S+ .*with type='}]
         sources: [measured on 3.2.2]
     sources: [*all]
 
@@ -714,6 +735,7 @@ requirements:
         only: [embedded-storage]
         effect: With embedded storage, an import with SKIP or ABORT reports success for configurations that it did not replace.
         checks: [v1]
+        explore: [{differences: '(import|clone)-config\..*', steps: ', (import|clone)-config', ofReference: true}]
     sources: [*all]
 
   - section: Capacity and storage
@@ -744,3 +766,28 @@ requirements:
       2.4.0: {expected: an error}
     variants: *management
     sources: [spec config-capacity-ops §6, *grpc]
+
+tolerated:
+  - reason: With its embedded database, Nacos takes _ in a search for any character.
+    releases: ..3.0
+    sweep: [{cases: 'search-(configs|contents)\S+ \(for a pattern with _|search-(users|roles)\S+ in its'}]
+  - reason: Nacos takes * in the namespace of a search for a wildcard, and so lists other namespaces.
+    sweep: [{cases: 'search-configs\S+ with (tenant|namespaceId)=.*\*$'}]
+  - reason: Whether the case of letters counts depends on the database; see config.case-sensitive.
+    sweep: [{cases: '(get|list|search|export)-(config|content|beta|tagged|gray|history|previous)\S+ .* in capitals'}]
+  - reason: Whether an import counts the configurations that it has skipped depends on the database.
+    sweep: [{cases: '(import|clone)-config', properties: [succCount, skipCount]}]
+  - reason: With its embedded database, Nacos exports nothing for a data id that has _ in it.
+    releases: 3.2..
+    sweep: [{cases: 'export-config\S+ with dataId=tck-c_\{id\}'}]
+  - reason: A quota for a group without a name makes Nacos create the quotas of all groups and namespaces, which can take minutes.
+    sweep: [{cases: 'set-group-capacity\S+ (without group|with group=" ?"), beside', unsent: true}]
+  - reason: The read of a quota with a blank name creates a row, which Derby then also finds for the empty name.
+    sweep: [{cases: 'get-(group-)?capacity\S+ with \w+=" "', unsent: true}]
+  - reason: Only the filter for authentication answers a malformed poll with 400, so a server without authentication answers 500.
+    sweep: [{cases: 'poll-briefly\S+ with Listening-Configs="a', wording: true}]
+  # Source: nacos 2.5.1 EmbeddedConfigInfoGrayPersistServiceImpl.removeConfigInfoGray, and the same method for external storage
+  - reason: With an external database, Nacos acknowledges the deletion of a beta that does not exist.
+    releases: 2.5..
+    unless: [embedded-storage]
+    explore: [{differences: 'delete-beta\..*\.outcome', found: accepted, expected: rejected}]

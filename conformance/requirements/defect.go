@@ -32,6 +32,10 @@ type Defect struct {
 	AlsoFails []string
 	// Chaos says how the defect shows in chaos runs.
 	Chaos []Symptom
+	// Exemptions say how it shows in the sweep and in explore.
+	Exemptions Exemptions
+	// Workaround says what an operator can do without another release. It can be empty.
+	Workaround string
 }
 
 // Symptom is a violation of an invariant in chaos runs. With only a scenario, it stands for a cluster that does not recover from that
@@ -48,6 +52,9 @@ type Symptom struct {
 func (e defectEntry) defect(r Requirement, variants []string, p *problems) Defect {
 	d := Defect{ID: e.ID, Versions: e.Versions, Effect: e.Effect, Sources: r.Sources, AlsoFails: e.AlsoFails}
 	d.FixUnknown = e.FixUnknown
+	d.Workaround = e.Workaround
+	d.Exemptions = e.Exemptions
+	e.Exemptions.check("defect "+e.ID, p)
 	d.Chaos = e.Chaos
 	for _, s := range e.Chaos {
 		if (s.Invariant == "") != (s.Code == "") || s == (Symptom{}) {

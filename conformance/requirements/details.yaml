@@ -521,7 +521,8 @@ requirements:
     lines:
       "2.0": {notApplicable: 'it causes an internal error'}
       "2.5": {expected: 'with `Instance can not be null.`', values: {with: 'Instance can not be null.'}}
-      3.3.0-SNAPSHOT: {expected: "with `Required parameter 'instance' is missing.`", values: {with: "Required parameter 'instance' is missing."}}
+      # Source: alibaba/nacos#15454, of which the client 3.2.4 has the other half
+      3.2.3: {expected: "with `Required parameter 'instance' is missing.`", values: {with: "Required parameter 'instance' is missing."}}
     variants: [grpc]
     sources: [decision Requests.ChecksInstances]
 

@@ -195,6 +195,7 @@ requirements:
         versions: [2.0..]
         effect: A service list over gRPC contains services that its selector excludes.
         checks: [grpc]
+        sweep: [{cases: 'list-services\S+ with selector'}]
     sources:
       - spec grpc-api §7.3c
       - nacos 2.5.1 naming/remote/rpc/handler/ServiceListRequestHandler.java:55
@@ -233,6 +234,7 @@ requirements:
         simulatedIn: ["2.0"]
         effect: Subscribers of one cluster receive the instances of all clusters.
         checks: [grpc]
+        explore: [{differences: 'pushes\..*', steps: clusters=, ofReference: true}]
     sources:
       - nacos 2.5.1 naming/utils/ServiceUtil.java:168
       - measured on 2.0.4, 2.5.1 and 3.1.0

@@ -33,7 +33,7 @@ func TestDivergencesHaveTheLinesOfTheirDefects(t *testing.T) {
 			Lines            []string
 		}
 	}
-	content, err := os.ReadFile("../../docs/divergences.yaml")
+	content, err := os.ReadFile(divergencesFile)
 	g.Expect(err).To(gomega.Succeed())
 	g.Expect(yaml.Unmarshal(content, &file)).To(gomega.Succeed())
 	g.Expect(file.Divergences).To(gomega.ContainElement(gomega.HaveField("Defect", gomega.Not(gomega.BeEmpty()))))

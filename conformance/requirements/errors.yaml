@@ -170,6 +170,7 @@ requirements:
         simulatedIn: []
         effect: Where v3 asks for a login, a request with malformed metadata has no effect, but gets status 200 without a body.
         checks: [v3]
+        explore: [{differences: '.*\.v3\.outcome', lastStep: metadata=malformed}]
         sources: ["nacos 3.0.3 core/auth/AbstractWebAuthFilter.java:137", measured on 3.1.1]
       - id: error-pages-lack-message
         versions: [3.3..]

@@ -28,6 +28,8 @@ type areaFile struct {
 	// Windows are the intervals, by name and line, that several requirements share.
 	Windows      map[string]map[string]string `yaml:"windows"`
 	Requirements []entry                      `yaml:"requirements"`
+	// Tolerated are the exemptions that belong to no defect.
+	Tolerated []Tolerance `yaml:"tolerated"`
 }
 
 // entry is a requirement. It has either one value for all lines (expected, window, values) or a value for each line or release
@@ -92,6 +94,10 @@ type defectEntry struct {
 	Only []Condition `yaml:"only"`
 	// Chaos says how the defect shows in chaos runs.
 	Chaos []Symptom `yaml:"chaos"`
+	// Exemptions are the keys sweep and explore, which say how the defect shows there.
+	Exemptions Exemptions `yaml:",inline"`
+	// Workaround says what an operator can do without another release.
+	Workaround string `yaml:"workaround"`
 	// SimulatedIn are the lines whose reference server has the defect. By default these are the lines that have it to their end.
 	SimulatedIn []string `yaml:"simulatedIn"`
 	// Effect is a sentence about what users notice.
@@ -130,6 +136,8 @@ func readArea(from fs.FS, name string) (Area, error) {
 	}
 	named := f.windows(p)
 	area := Area{Name: f.Area, About: strings.TrimSpace(f.About), ofClients: path.Dir(name) == clientFolder}
+	area.tolerances = f.Tolerated
+	checkTolerances(f.Tolerated, p)
 	prefix := checkid.Prefix(f.Area)
 	if area.ofClients {
 		prefix = ClientPrefix + f.Area + "."

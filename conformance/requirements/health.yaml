@@ -379,6 +379,7 @@ requirements:
         versions: [2.0..3.0]
         effect: Nobody can set the health of a persistent instance. The error says that an ephemeral instance cannot be registered.
         checks: [http]
+        explore: [{differences: 'set-health\..*\.outcome', ofReference: true}]
       - id: health-route-always-forbidden
         versions: ["1.4"]
         only: [authentication]
@@ -386,6 +387,7 @@ requirements:
         effect: With authentication on, nobody can set the health of an instance. The error is "resource name invalid!".
         checks: [v1]
         alsoFails: [naming.compat.operations.set-health, naming.health.set-only-if-unchecked-text.v1]
+        explore: [{differences: 'set-health\.v1\.outcome'}]
         sources: ["nacos 1.4.8 naming/controllers/HealthController.java:90", measured on 1.4.8]
     sources:
       - spec naming-health-protection §3.2
@@ -455,6 +457,7 @@ requirements:
         effect: If the first health check after a restart precedes the loading of the settings, persistent instances whose cluster has other health checks than TCP are listed as unhealthy for about 10 s.
         checks: [restart]
         chaos: [{invariant: persistent-health, code: unhealthy-after-start}]
+        workaround: Register such instances again, or let nacos-tck snapshot restore --update put their health back.
         sources:
           - alibaba/nacos#15477
           - measured on 2.5.1 and 3.0.3

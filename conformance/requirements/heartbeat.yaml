@@ -106,6 +106,8 @@ requirements:
       - id: healthy-only-ignored
         versions: [3.0..]
         effect: An instance list over v3 with healthyOnly=true contains unhealthy instances.
+        sweep: [{cases: 'list-instances\.v3-client .*healthyOnly=true'}]
+        explore: [{differences: 'list-instances\.v3\.entries', lastStep: healthyOnly=, ofReference: true}]
     sources:
       - spec InstanceListOpenApiITCase §healthy
       - nacos 3.0.3 naming/controllers/v3/InstanceOpenApiController.java:150
@@ -873,6 +875,7 @@ requirements:
       - id: beat-registers-without-weight
         versions: [1.4..3.0]
         effect: An instance that returns with a full heartbeat without a weight has weight 0, so that clients send it no requests.
+        explore: [{differences: '.*\.weight', steps: full-beat, ofReference: true}]
     sources:
       - nacos 2.5.1 naming/healthcheck/RsInfo.java:50
       - measured on 2.5.1

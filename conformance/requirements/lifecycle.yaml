@@ -108,6 +108,7 @@ requirements:
         versions: [3.0..3.2.0]
         effect: An instance list over v3 that names no cluster omits the instances of all clusters but DEFAULT.
         checks: [v3]
+        explore: [{differences: 'list-instances\.v3\.entries', steps: cluster=a, ofReference: true}]
     sources:
       - spec InstanceListOpenApiITCase §clusters
       - measured on 3.0.3
@@ -295,6 +296,7 @@ requirements:
           Unless nacos.core.auth.enabled is true, a registration over v3 with its parameters in the request body is rejected with
           "parameter missing". Put them into the query.
         checks: [v3]
+        explore: [{differences: '.*\.v3\.outcome', lastStep: spelling=form, ofReference: true}]
         sources:
           - "https://github.com/alibaba/nacos/pull/15262"
           - nacos 3.2.2 core/utils/ReuseHttpServletRequest.java:59
@@ -858,6 +860,7 @@ requirements:
         versions: ["1.4"]
         effect: A weight below 0.01 becomes 0.01, so that an instance with a weight of 0.001 gets ten times as many requests as intended.
         checks: [v1]
+        explore: [{differences: '.*\.weight', steps: 'weight=0\.001', ofReference: true}]
     sources:
       - spec naming-health-protection §4b
       - nacos 2.5.1 naming/pojo/instance/HttpRequestInstanceBuilder.java:105
@@ -1927,6 +1930,7 @@ requirements:
         versions: [2.0..2.5.0]
         effect: A persistent instance gets the weight and metadata that operators gave an earlier one at its address, however long ago.
         checks: [v1]
+        sweep: [{cases: 'update\.\S+ \(persistent', unsent: true}]
     sources:
       - measured on 2.0.3, 2.5.1 and 3.1.0
 
@@ -2132,3 +2136,10 @@ requirements:
         effect: A registration over a connection that the server has just removed returns success and is lost.
     sources:
       - nacos 2.5.1 naming/core/v2/service/impl/EphemeralClientOperationServiceImpl.java:140
+
+tolerated:
+  - reason: Nacos stores a service in a file with its name, which the file system may not allow.
+    releases: ..2.0
+    sweep: [{cases: '(register|create-service)\S+ with (\d+ characters as )?(namespaceId|groupName|serviceName)', unsent: true}]
+  - reason: Nacos looks for a service before it writes, so an update at the same moment can bring a deleted service back.
+    sweep: [{cases: 'delete-service\S+ \d+ ms before "update-service'}]

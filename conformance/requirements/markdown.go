@@ -1,10 +1,13 @@
 package requirements
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
 	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
 // Markdown returns the page of the area for readers.
@@ -32,6 +35,13 @@ func (a Area) Markdown() string {
 	}
 	for _, r := range a.Requirements {
 		r.markdown(&b)
+	}
+
+	if len(a.tolerances) > 0 {
+		b.WriteString("\n## What the sweep and explore tolerate\n\n")
+	}
+	for _, t := range a.tolerances {
+		fmt.Fprintf(&b, "- Nacos %s: %s\n", release.MustRange(cmp.Or(t.Releases, "1.4..")), t.Reason)
 	}
 	return b.String()
 }
@@ -82,7 +92,7 @@ func (r Requirement) markdown(b *strings.Builder) {
 	r.checksAndSources(b)
 	for _, d := range r.Defects {
 		fmt.Fprintf(b, "\nDefect of Nacos %s: %s\n", d.Releases(), d.Effect)
-		fmt.Fprintln(b, r.Remedy(d))
+		fmt.Fprintln(b, strings.TrimSpace(r.Remedy(d)+" "+d.Workaround))
 		if len(d.Checks) > 0 {
 			fmt.Fprintf(b, "Checks that fail there: `%s`.\n", strings.Join(d.Checks, "`, `"))
 		}

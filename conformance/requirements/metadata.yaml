@@ -257,6 +257,7 @@ requirements:
         effect: >-
           A node that starts from a Raft snapshot can list a persistent instance without the weight and metadata that an operator has set,
           until its service changes.
+        workaround: The values are still stored, and need no rollback. Repair the lists after each start of a node.
         sources: [measured on 2.5.1]
     sources:
       - nacos 2.5.1 naming/core/v2/metadata/InstanceMetadataProcessor.java:88
@@ -354,6 +355,8 @@ requirements:
         versions: [2.0..]
         effect: The first partial update of an instance sets its weight to 1 and enables it.
         checks: [v1, v3]
+        sweep: [{cases: 'update-partly\S+ .*without weight', properties: [weight]}]
+        explore: [{differences: '.*\.(weight|enabled)', steps: update-partly, ofReference: true}]
     sources:
       - spec naming-instance-lifecycle §5b
       - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:155
@@ -408,3 +411,10 @@ requirements:
     sources:
       - nacos 2.5.1 naming/core/InstanceOperatorClientImpl.java:277
       - measured on 1.4.8, 2.0.4, 2.5.1, 3.0.3 and 3.1.0
+
+tolerated:
+  - reason: Nacos reads the old values before it writes, so one of two changes at the same moment can be lost.
+    sweep: [{cases: 'update\S+ \d+ ms before "(update-partly|\w+-metadata)'}]
+  - reason: Nacos writes the whole instance back, so a change can undo a registration or a deregistration at the same moment.
+    releases: "1.4"
+    sweep: [{cases: '\S+ \d+ ms before "(update-partly|\w+-metadata)'}]

@@ -111,6 +111,7 @@ requirements:
         simulatedIn: ["2.5"]
         effect: Over HTTP, a configuration of the default namespace is not found under the name public, not even if it was published so.
         checks: [legacy]
+        explore: [{differences: '(.*-config.*|list-history|get-beta)\..*\.(outcome|entries|tenant)', steps: namespace=public, ofReference: true}]
     sources: [spec config-resource §1a, *all]
 
   - id: namespace.public-listener
@@ -124,6 +125,7 @@ requirements:
         versions: [2.0..2.5]
         effect: A client with the namespace public is never notified, and can read its configuration in a loop. Leave the namespace empty.
         checks: [grpc]
+        explore: [{differences: '(listen|notifications)\..*', steps: namespace=public, ofReference: true}]
     sources: ["https://github.com/alibaba/nacos/issues/5056", measured on 2.5.1 and 3.0.3]
 
   - section: The spellings of the default namespace

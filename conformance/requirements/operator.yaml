@@ -291,6 +291,7 @@ requirements:
         simulatedIn: []
         effect: Without an address in the request, the list of clients that have subscribed a service is empty.
         checks: [v2]
+        sweep: [{cases: list-subscribing-clients}]
         sources:
           - nacos 2.3.2 naming/controllers/v2/ClientInfoControllerV2.java:259
           - measured on 2.3.2
@@ -308,6 +309,8 @@ requirements:
         versions: ["2.2"]
         simulatedIn: []
         effect: A client is not listed as the publisher of an instance in its batch.
+        sweep: [{cases: 'list-publishe\S+ \(of .*a batch'}]
+        explore: [{differences: 'list-publishers\.v2\.entries', steps: register-batch}]
         sources: [measured on 2.2.3; see ClientInfoControllerV2]
       - id: publishers-need-address
         versions: [2.2.0..2.5]
@@ -351,3 +354,10 @@ requirements:
     sources:
       - spec core-operations §2
       - measured on 1.4.8, 2.5.1 and 3.0.3
+
+tolerated:
+  - reason: Nacos asks its members for their copies of a client without a token, so the answer depends on the settings of authentication.
+    sweep: [{cases: 'get-client-copies\.v1-cluster', properties: [cacheData, snapshotData]}]
+  - reason: Nacos counts no subscribers for a page beyond the end.
+    releases: "2.0"
+    sweep: [{cases: 'list-subscribers\S+ with pageNo=2$', properties: [count]}]

@@ -111,6 +111,7 @@ requirements:
         simulatedIn: ["2.0"]
         effect: A new subscriber knows disabled instances until its first push.
         checks: [grpc]
+        explore: [{differences: 'subscribe\.grpc\.entries', steps: enabled=false, ofReference: true}]
         sources: [measured on 2.0.3]
     imprecise:
       statement: Consumers never get disabled instances.

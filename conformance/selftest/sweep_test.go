@@ -69,7 +69,7 @@ func TestSweepNamesTheFailingCase(t *testing.T) {
 
 func TestSweepCleansUpARunningServer(t *testing.T) {
 	testenv.Long(t)
-	lines := []string{"1.4", "2.0", "2.2", "2.5", "3.0", "3.2"}
+	lines := fixtures.Lines()
 	if testing.Short() {
 		lines = []string{line}
 	}

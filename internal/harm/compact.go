@@ -19,10 +19,9 @@ import (
 // which it serves configurations. With many changes in the log, it does not write those files again. A Raft snapshot ends that risk.
 // Source: nacos 2.5.1 EmbeddedDumpService.init and ConfigCacheService.dumpWithMd5; measured on 2.5.1.
 
-// CompactedReleases are the releases on which the matrix of deployments has shown that the snapshot is written, and does no harm. To
-// try a release, add it here and in docs/safety.md, and run its cell with "cluster-embedded" and "writing" in the name. Only tests
-// change the list.
-var CompactedReleases = []string{"2.0.4", "2.5.1", "3.0.3", "3.2.2"}
+// CompactedReleases are the releases that Compact asks for a snapshot. To try a release, set Compacts in its row, name it in
+// docs/safety.md, and run its cell with "cluster-embedded" and "writing" in the name. Only tests change the list.
+var CompactedReleases = release.Versions(func(r release.Release) bool { return r.Compacts })
 
 // Compaction is the result of Compact.
 type Compaction int

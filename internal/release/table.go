@@ -22,6 +22,10 @@ type Release struct {
 	Preview bool
 	// Reports is the version that the server reports, if that is not Version.
 	Reports string
+	// Compacts is true if the matrix of deployments has shown that a cluster writes a Raft snapshot on request, and takes no harm.
+	Compacts bool
+	// ClustersAreSwept is true if the matrix has shown a part of the sweep to be harmless on a running cluster. It holds for the line.
+	ClustersAreSwept bool
 }
 
 // table has the releases, oldest first. Repairs such as 2.4.0.1 are left out: they report the version that they repair.
@@ -38,7 +42,7 @@ var table = []Release{
 	{Version: "2.0.1", Line: "2.0", Recorded: true},
 	{Version: "2.0.2", Line: "2.0", Recorded: true},
 	{Version: "2.0.3", Line: "2.0", Recorded: true},
-	{Version: "2.0.4", Line: "2.0", StandsForLine: true, Recorded: true, Reports: "2.1.0-SNAPSHOT"},
+	{Version: "2.0.4", Line: "2.0", StandsForLine: true, Recorded: true, Reports: "2.1.0-SNAPSHOT", Compacts: true},
 	{Version: "2.1.0", Line: "2.0", Recorded: true},
 	{Version: "2.1.1", Line: "2.0", Recorded: true},
 	{Version: "2.1.2", Line: "2.0", Recorded: true},
@@ -55,7 +59,7 @@ var table = []Release{
 	{Version: "2.4.2", Line: "2.5", Recorded: true},
 	{Version: "2.4.3", Line: "2.5", Recorded: true},
 	{Version: "2.5.0", Line: "2.5", Recorded: true},
-	{Version: "2.5.1", Line: "2.5", StandsForLine: true, Recorded: true},
+	{Version: "2.5.1", Line: "2.5", StandsForLine: true, Recorded: true, Compacts: true, ClustersAreSwept: true},
 	{Version: "2.5.2", Line: "2.5", Recorded: true, FromFork: true},
 	{Version: "2.5.3", Line: "2.5"},
 	{Version: "2.5.4", Line: "2.5"},
@@ -63,13 +67,13 @@ var table = []Release{
 	{Version: "3.0.0", Line: "3.0", Recorded: true},
 	{Version: "3.0.1", Line: "3.0", Recorded: true},
 	{Version: "3.0.2", Line: "3.0", Recorded: true},
-	{Version: "3.0.3", Line: "3.0", StandsForLine: true, Recorded: true},
+	{Version: "3.0.3", Line: "3.0", StandsForLine: true, Recorded: true, Compacts: true},
 	{Version: "3.1.0", Line: "3.0", Recorded: true},
 	{Version: "3.1.1", Line: "3.0", Recorded: true, FromFork: true},
 	{Version: "3.1.2", Line: "3.0"},
 	{Version: "3.2.0", Line: "3.2", Recorded: true, FromFork: true},
 	{Version: "3.2.1", Line: "3.2", Recorded: true, FromFork: true},
-	{Version: "3.2.2", Line: "3.2", StandsForLine: true, Recorded: true, FromFork: true},
+	{Version: "3.2.2", Line: "3.2", StandsForLine: true, Recorded: true, FromFork: true, Compacts: true},
 	{Version: "3.2.3", Line: "3.2"},
 	{Version: "3.2.4", Line: "3.2"},
 	// This build is three months older than 3.3.0. It is also older than 3.2.4, and lacks the fixes of that release.
@@ -90,6 +94,26 @@ func Lines() []string {
 		}
 	}
 	return lines
+}
+
+// Versions returns the versions of the chosen releases, oldest first.
+func Versions(isChosen func(Release) bool) (chosen []string) {
+	for _, r := range table {
+		if isChosen(r) {
+			chosen = append(chosen, r.Version)
+		}
+	}
+	return chosen
+}
+
+// Simulated returns for each line the recorded release that the reference server follows, oldest first.
+func Simulated() (all []Release) {
+	for _, r := range table {
+		if r.StandsForLine && r.LastRecorded().Line == r.Line {
+			all = append(all, r.LastRecorded())
+		}
+	}
+	return all
 }
 
 // BeginsLine reports whether the release is the first of its line.

@@ -11,6 +11,8 @@ COMPILER := -trimpath -gcflags=all=-dwarf=false '-gcflags=github.com/...=-dwarf=
 # process for each core.
 TOOLCHAIN := '-toolexec=env GOGC=off GOMEMLIMIT=1GiB GOMAXPROCS=1'
 test test-all check lint types cross: export GOFLAGS := $(shell $(GO) env GOFLAGS) $(COMPILER) $(TOOLCHAIN)
+# Each commit gets other samples of the large tables, and always the same ones.
+test check: export NACOS_TCK_SAMPLE ?= $(or $(shell git rev-parse --short=8 HEAD 2> /dev/null),1)
 # By default, each test program and each process that it starts sleeps for a second at its end.
 check: export GORACE ?= atexit_sleep_ms=0
 

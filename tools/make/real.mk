@@ -18,6 +18,13 @@ record: ## Record SERVER, which nothing else uses, as VERSION of Nacos: AREAS, O
 	@test -n '$(SERVER)' -a -n '$(VERSION)' || { echo 'expected a server and its version, as in: make record SERVER=http://127.0.0.1:8848 VERSION=2.5.1'; exit 64; }
 	$(REPLAY) -record '$(VERSION)' -destructive
 
+DIST ?=
+STEPS ?= replay sweep sweep-mysql differences reference checks
+.PHONY: new-release
+new-release: ## Record DIST, the distribution of a new Nacos release, and print what is left to do: STEPS; needs Java and MariaDB
+	@test -n '$(DIST)' || { echo 'expected a distribution, as in: make new-release DIST=nacos-server-3.4.0.zip'; exit 64; }
+	@GO='$(GO)' tools/new-release.sh '$(DIST)' results/new-release $(STEPS)
+
 CLIENTS ?=
 AUTH ?=
 .PHONY: clients

@@ -42,7 +42,7 @@ type testCase struct {
 	isPage, readsAllPages bool
 	// isVariation is true for a case that was generated from the values of parameters.
 	isVariation bool
-	// isExempt is true for a case of exemptions.yaml.
+	// isExempt is true for a case that the catalogue exempts, so that it only needs an answer.
 	isExempt bool
 	// isInvalidSituation is true for a situation of the description that breaks a rule for names.
 	isInvalidSituation bool

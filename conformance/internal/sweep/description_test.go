@@ -156,19 +156,19 @@ func TestEachExemptionIsUsed(t *testing.T) {
 		}
 
 		unused = slices.DeleteFunc(unused, func(e exemption) bool {
-			if e.Unsent && e.Reason != "" && e.holdsFor(r) && slices.ContainsFunc(extra, e.covers) {
+			if e.rule.Unsent && e.defect == "" && e.holdsFor(r.Version) && slices.ContainsFunc(extra, e.covers) {
 				return true
 			}
 
-			isOfRelease := e.holdsFor(r) || isDefectOfLine[e.Defect]
-			return cmp.Or(e.Reason, e.Defect) != "" && isOfRelease && slices.ContainsFunc(cases, func(c *testCase) bool {
+			isOfRelease := e.holdsFor(r.Version) || isDefectOfLine[e.defect]
+			return isOfRelease && slices.ContainsFunc(cases, func(c *testCase) bool {
 				return e.covers(c) && e.hasPropertyIn(recorded[c.id()])
 			})
 		})
 	}
 
 	for _, e := range unused {
-		t.Errorf("the exemption %q has no recorded case with its properties, or no reason", e.Cases)
+		t.Errorf("the exemption %q has no recorded case with its properties", e.rule.Cases)
 	}
 }
 
@@ -177,13 +177,13 @@ func (e exemption) hasPropertyIn(recorded []observation) bool {
 	for _, o := range recorded {
 		for _, v := range append([]view{o.Answer}, o.Reads...) {
 			for path := range v.Facts {
-				if slices.Contains(e.Properties, compare.PropertyOf(path)) {
+				if slices.Contains(e.rule.Properties, compare.PropertyOf(path)) {
 					return true
 				}
 			}
 		}
 	}
-	return len(e.Properties) == 0
+	return len(e.rule.Properties) == 0
 }
 
 // brokenRoutes has the routes whose ordinary request a release refuses, by the reason. Only their callers are compared with it.

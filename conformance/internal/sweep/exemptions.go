@@ -1,51 +1,43 @@
 package sweep
 
 import (
-	_ "embed"
-	"fmt"
 	"maps"
 	"regexp"
 	"slices"
 	"sync"
-
-	"github.com/goccy/go-yaml"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
-//go:embed exemptions.yaml
-var exemptionsFile []byte
-
 // exemption names cases in which a correct server may differ from the recording. It never covers the cases of other callers.
 type exemption struct {
-	// Cases is a regular expression for the start of their ids.
-	Cases string `yaml:"cases"`
-	// Defect is an id of the catalogue, which then has the releases and the reason.
-	Defect string `yaml:"defect"`
-	// Releases is a range, empty for all.
-	Releases string `yaml:"releases"`
-	// Properties are not compared. Without any, the cases only need an answer.
-	Properties []string `yaml:"properties"`
-	// Wording is true if only the status, the code and the text of the cases are not compared.
-	Wording bool `yaml:"wording"`
-	// Unsent is true for cases that may harm the release.
-	Unsent bool   `yaml:"unsent"`
-	Reason string `yaml:"reason"`
-
+	rule    requirements.SweepExemption
 	pattern *regexp.Regexp
+	// defect is the id of the cause, empty for a tolerance.
+	defect string
+	// holdsFor reports whether the exemption holds for a version with the databases that were recorded.
+	holdsFor func(version string) bool
 }
 
-// exemptions panics on an error, because the file is part of the program.
+// exemptions returns the exemptions of the catalogue.
 var exemptions = sync.OnceValue(func() (all []exemption) {
-	err := yaml.UnmarshalWithOptions(exemptionsFile, &all, yaml.DisallowUnknownField())
-	if err != nil {
-		panic(fmt.Sprintf("read the exemptions of the sweep: %v", err))
+	add := func(rules []requirements.SweepExemption, defect string, holdsFor func(string) bool) {
+		for _, rule := range rules {
+			all = append(all, exemption{rule: rule, pattern: regexp.MustCompile("^(" + rule.Cases + ")"), defect: defect, holdsFor: holdsFor})
+		}
 	}
 
-	for i := range all {
-		all[i].pattern = regexp.MustCompile("^(" + all[i].Cases + ")")
+	areas, _ := requirements.Load() // the plan reports the error
+	for _, d := range requirements.Defects(areas) {
+		isOnRecordedDatabase := !slices.Contains(d.Only, requirements.OtherDatabase)
+		add(d.Exemptions.Sweep, d.ID, func(version string) bool { return isOnRecordedDatabase && d.Affects(version) })
+	}
+
+	tolerances, _ := requirements.LoadTolerances()
+	for _, t := range tolerances {
+		add(t.Exemptions.Sweep, "", t.HoldsFor)
 	}
 	return all
 })
@@ -56,20 +48,8 @@ type exemptionRules []exemption
 // exemptionsFor returns the exemptions for the answers of a recorded release, and for the release and the defects of a server.
 func exemptionsFor(recorded, tested release.Release, defects []string) exemptionRules {
 	return slices.DeleteFunc(slices.Clone(exemptions()), func(e exemption) bool {
-		isOfServer := slices.Contains(defects, e.Defect) || (e.Defect == "" && e.holdsFor(tested))
-		return !isOfServer && !e.holdsFor(recorded)
-	})
-}
-
-// holdsFor reports whether the exemption holds for a release with the databases that were recorded.
-func (e exemption) holdsFor(r release.Release) bool {
-	if e.Defect == "" {
-		return e.Releases == "" || release.MustRange(e.Releases).Contains(r)
-	}
-
-	areas, _ := requirements.Load() // the plan reports the error
-	return slices.ContainsFunc(requirements.Defects(areas), func(d requirements.Defect) bool {
-		return d.ID == e.Defect && d.Affects(r.Version) && !slices.Contains(d.Only, requirements.OtherDatabase)
+		isOfServer := slices.Contains(defects, e.defect) || (e.defect == "" && e.holdsFor(tested.Version))
+		return !isOfServer && !e.holdsFor(recorded.Version)
 	})
 }
 
@@ -83,11 +63,11 @@ func (rules exemptionRules) apply(c *testCase, recorded recording) (maySend bool
 		if !e.covers(c) {
 			continue
 		}
-		if e.Unsent {
+		if e.rule.Unsent {
 			return false
 		}
 
-		c.isExempt = c.isExempt || (!e.Wording && len(e.Properties) == 0)
+		c.isExempt = c.isExempt || (!e.rule.Wording && len(e.rule.Properties) == 0)
 		for i := range recorded[c.id()] {
 			e.removeFrom(&recorded[c.id()][i])
 		}
@@ -96,10 +76,10 @@ func (rules exemptionRules) apply(c *testCase, recorded recording) (maySend bool
 }
 
 func (e exemption) removeFrom(o *observation) {
-	if e.Wording {
+	if e.rule.Wording {
 		o.Wording = wording{}
 	}
 	for _, v := range append([]view{o.Answer}, o.Reads...) {
-		maps.DeleteFunc(v.Facts, func(path, _ string) bool { return slices.Contains(e.Properties, compare.PropertyOf(path)) })
+		maps.DeleteFunc(v.Facts, func(path, _ string) bool { return slices.Contains(e.rule.Properties, compare.PropertyOf(path)) })
 	}
 }

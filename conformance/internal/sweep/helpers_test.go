@@ -6,6 +6,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
 // TestMain reduces garbage collection, because the runs allocate much.
@@ -24,7 +25,7 @@ func must[T any](value T, err error) T {
 // fullSweep returns a sweep that leaves no case out.
 func fullSweep(line string) *Sweep {
 	hasAll := func(string) fixtures.Support { return fixtures.Answered }
-	return New(Options{Subject: Subject{Release: line}, HasConsole: true, MayLeaveData: true, Feature: hasAll})
+	return New(Options{Subject: subjectOf(line), HasConsole: true, MayLeaveData: true, Feature: hasAll})
 }
 
 // allCases returns the cases of a line, whether or not they were recorded.
@@ -55,4 +56,10 @@ func recordedLines() (lines []string) {
 	return lines
 }
 
-func standardOf(line string) *standard { return standardFor(Subject{Release: line}) }
+// standardOf returns the standard of a version, or of the release that was recorded for a line.
+func standardOf(name string) *standard { return standardFor(subjectOf(name)) }
+
+func subjectOf(name string) Subject {
+	r, _ := release.Find(name)
+	return Subject{Release: r.LastRecorded().Version}
+}

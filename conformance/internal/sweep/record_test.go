@@ -7,14 +7,17 @@ import (
 	"compress/gzip"
 	"encoding/json"
 	"flag"
+	"fmt"
 	"maps"
 	"os"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 )
 
@@ -33,10 +36,12 @@ func connect(t *testing.T) *fixtures.Target {
 }
 
 // TestRecord adds cases to the recording of a release, or records them again. It leaves data on the server.
-func TestRecord(t *testing.T) {
-	target := connect(t)
+func TestRecord(t *testing.T) { record(t, connect(t)) }
+
+func record(t *testing.T, target *fixtures.Target) {
 	l := newLine(target.Line)
-	if !l.Is(target.Version) {
+	l.Release = l.LastRecorded()
+	if release.Name(target.Version) != l.Version {
 		t.Fatalf("expected Nacos %s, found %s", l.Version, target.Version)
 	}
 
@@ -127,9 +132,15 @@ func recordCases(t *testing.T, l *line, target *fixtures.Target, cases []*testCa
 }
 
 func writeRecording(t *testing.T, name string, recorded recording) {
+	// With a line for each case, git can show what a new recording changes.
+	var lines []string
+	for _, id := range slices.Sorted(maps.Keys(recorded)) {
+		lines = append(lines, fmt.Sprintf("%s:%s", must(json.Marshal(id)), must(json.Marshal(recorded[id]))))
+	}
+
 	var file bytes.Buffer
 	zipped := must(gzip.NewWriterLevel(&file, gzip.BestCompression))
-	must(zipped.Write(must(json.Marshal(recorded))))
+	fmt.Fprintf(zipped, "{\n%s\n}\n", strings.Join(lines, ",\n"))
 	zipped.Close()
 	if err := os.WriteFile(recordingFile(name), file.Bytes(), 0o644); err != nil {
 		t.Fatal(err)

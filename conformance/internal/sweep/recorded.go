@@ -14,7 +14,7 @@ import (
 //go:embed recorded
 var files embed.FS
 
-// recording has what an official release has done, by the ids of the cases. TestRecord writes it.
+// recording has what an official release has done, by the ids of the cases. TestRecord writes it, with a line for each case.
 type recording map[string][]observation
 
 // onMySQL ends the name of a recording that has only the cases in which a release with MySQL differs from one with embedded storage.
@@ -54,9 +54,9 @@ func readAnswers(r release.Release) recording {
 	return recorded
 }
 
-// recordedReleases returns the releases that have a recording, oldest first.
+// recordedReleases returns the releases that have a recording, oldest first. A line has at most one.
 func recordedReleases() []release.Release {
-	return slices.DeleteFunc(release.All(), func(r release.Release) bool {
+	return slices.DeleteFunc(release.Simulated(), func(r release.Release) bool {
 		_, err := fs.Stat(files, recordingFile(r.Version))
 		return err != nil
 	})

@@ -51,7 +51,7 @@ func standardFor(subject Subject) *standard {
 	tested, _ := release.Find(subject.Release)
 	subject.Release = tested.Version
 	subject.Defects = slices.DeleteFunc(slices.Clone(subject.Defects), func(id string) bool {
-		return !slices.ContainsFunc(exemptions(), func(e exemption) bool { return e.Defect == id })
+		return !slices.ContainsFunc(exemptions(), func(e exemption) bool { return e.defect == id })
 	})
 
 	load, _ := standards.LoadOrStore(fmt.Sprint(subject), sync.OnceValue(func() *standard { return newStandard(subject) }))
@@ -66,6 +66,10 @@ func newStandard(subject Subject) *standard {
 	known := maps.Clone(s.recorded)
 
 	order := release.Compare(tested.Version, nearest.Version)
+	if nearest.Preview && tested != nearest { // a preview has the numbers of its release
+		order = 1
+	}
+
 	var neighbour *standard
 	if other.Version != "" {
 		neighbour = standardFor(Subject{Release: other.Version})

@@ -8,10 +8,11 @@ import (
 	"testing"
 )
 
-// SampleSeed is the environment variable with any text that chooses the samples of large tables.
+// SampleSeed is the environment variable with any text that chooses the samples of large tables. The Makefile sets it to the commit.
 const SampleSeed = "NACOS_TCK_SAMPLE"
 
-// Sample returns the random numbers for a sample of a large table, and logs how to get the same ones again.
+// Sample returns the random numbers for a sample of a large table, and logs how to get the same ones again. Every row of the
+// table must pass, because any commit can draw it.
 func Sample(t testing.TB) *rand.Rand {
 	t.Helper()
 	seed := cmp.Or(os.Getenv(SampleSeed), "1")

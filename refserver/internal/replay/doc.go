@@ -43,13 +43,14 @@
 //	at        waits until some seconds after the start of the scenario (atStep)
 //	together  runs lists of steps at once (togetherStep)
 //
-// Every step may have an id, which recordings and docs/divergences.yaml use (its position, from 0, if it has none), and
+// Every step may have an id, which recordings and divergences.yaml use (its position, from 0, if it has none), and
 // versions that it is for. The programs of pick, set and until are jq; definitions.jq has functions for them.
 //
 // # Recordings
 //
 // testdata/recordings/VERSION.ndjson.gz has the answers of a version of Nacos: for each scenario a line of JSON about the
-// run, then lines for its steps. To record a new scenario, or another version, start a server that nothing else uses and run
+// run, then lines for its steps. "make new-release" records another version. To record a new scenario,
+// start a server that nothing else uses and run
 //
 //	make record SERVER=http://127.0.0.1:8848 VERSION=2.5.1 ONLY=instance-with-weight
 //

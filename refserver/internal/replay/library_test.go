@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
 // Library is a directory with scenarios/AREA/FILE.yaml and recordings/VERSION.ndjson.gz.
@@ -88,8 +90,10 @@ func (l *Library) recordingsOf(version string) string {
 	return filepath.Join(l.directory, "recordings", version+recordingsSuffix)
 }
 
-// Versions returns the versions of Nacos that have recordings.
-func (l *Library) Versions() []string { return slices.Sorted(maps.Keys(l.recordings)) }
+// Versions returns the versions of Nacos that have recordings, oldest first.
+func (l *Library) Versions() []string {
+	return release.Versions(func(r release.Release) bool { return l.recordings[r.Version] != nil })
+}
 
 // Recording returns what a version of Nacos did, nil when it was not recorded.
 func (l *Library) Recording(version, scenario string) *Recording {

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 )
@@ -21,15 +22,28 @@ var (
 	only  = flag.String("only", "", "replay scenarios whose names match this `pattern`")
 )
 
-// followed are the recorded versions that the reference server behaves like. The others are compared with their neighbours
-// (releases_test.go).
-var followed = []string{"1.4.8", "2.0.4", "2.2.3", "2.5.1", "3.0.3", "3.1.0", "3.2.2", "3.3.0-SNAPSHOT"}
+// followed returns the recorded versions that the reference server behaves like: one for each minor version. The others are compared
+// with their neighbours (releases_test.go).
+func (l *Library) followed() (all []string) {
+	for _, r := range release.Simulated() {
+		all = append(all, r.Version)
+	}
+
+	for _, version := range l.Versions() {
+		hasMinorVersion := slices.ContainsFunc(all, func(other string) bool { return lineOf(other) == lineOf(version) })
+		if !hasMinorVersion {
+			all = append(all, version)
+		}
+	}
+	slices.SortFunc(all, release.Compare)
+	return all
+}
 
 // atOnce is how many scenarios run at a time on one server.
 const atOnce = 24
 
 // TestRecordings replays what real servers were recorded to do against the reference server, in virtual time. It fails on
-// every difference that docs/divergences.yaml does not declare, and on declarations that nothing needs. With -server it
+// every difference that divergences.yaml does not declare, and on declarations that nothing needs. With -server it
 // replays against that server instead, or records it.
 func TestRecordings(t *testing.T) {
 	testenv.Long(t)
@@ -41,7 +55,7 @@ func TestRecordings(t *testing.T) {
 	declared := readDeclared(t)
 	var summary summary
 	t.Run("replay", func(t *testing.T) {
-		for _, version := range followed {
+		for _, version := range library.followed() {
 			b, err := behaviour.ForRelease(version)
 			if err != nil {
 				t.Fatal(err)
@@ -52,11 +66,11 @@ func TestRecordings(t *testing.T) {
 		}
 	})
 	for _, text := range declared.Stale(summary.has, func(line, scenario string) bool {
-		return slices.ContainsFunc(followed, func(version string) bool {
+		return slices.ContainsFunc(library.followed(), func(version string) bool {
 			return covers([]string{line}, version) && library.Recording(version, scenario) != nil
 		})
 	}) {
-		t.Errorf("docs/divergences.yaml: %s: remove it", text)
+		t.Errorf("divergences.yaml: %s: remove it", text)
 	}
 	summary.print(t)
 }
@@ -98,7 +112,7 @@ func open(t *testing.T) (*Library, Selection) {
 		t.Fatal(err)
 	}
 	var recorded []string
-	for _, version := range followed {
+	for _, version := range library.followed() {
 		recorded = append(recorded, lineOf(version))
 	}
 	for _, line := range names(*lines) {
@@ -111,7 +125,7 @@ func open(t *testing.T) (*Library, Selection) {
 
 func readDeclared(t *testing.T) *Declared {
 	t.Helper()
-	const file = "../../../docs/divergences.yaml"
+	const file = "../../../conformance/requirements/divergences.yaml"
 	content, err := os.ReadFile(file)
 	declared, problems := ParseDeclared(content)
 	if err := errors.Join(err, problems); err != nil {

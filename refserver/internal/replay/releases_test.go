@@ -10,8 +10,16 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/test/golden"
 )
 
-// neighbours are the pairs of recorded releases that testdata/releases.md compares.
-var neighbours = [][2]string{{"2.5.1", "2.5.2"}, {"3.1.0", "3.1.1"}, {"3.2.0", "3.2.1"}, {"3.2.1", "3.2.2"}, {"3.2.2", "3.3.0-SNAPSHOT"}}
+// neighbours returns the pairs of recorded releases that testdata/releases.md compares: within a minor version, and the two newest.
+func (l *Library) neighbours() (pairs [][2]string) {
+	versions := l.Versions()
+	for i := 1; i < len(versions); i++ {
+		if lineOf(versions[i-1]) == lineOf(versions[i]) || i == len(versions)-1 {
+			pairs = append(pairs, [2]string{versions[i-1], versions[i]})
+		}
+	}
+	return pairs
+}
 
 const releasesHead = `# What changed between recorded releases
 
@@ -28,7 +36,7 @@ snapshot do not. A release is not compared in scenarios that have no recording o
 func TestReleasesPageIsCurrent(t *testing.T) {
 	library, _ := open(t)
 	page := releasesHead
-	for _, pair := range neighbours {
+	for _, pair := range library.neighbours() {
 		page += releaseChanges(t, library, pair[0], pair[1])
 	}
 	golden.Check(t, filepath.Join("testdata", "releases.md"), []byte(page))
@@ -36,10 +44,9 @@ func TestReleasesPageIsCurrent(t *testing.T) {
 
 func TestEveryRecordedVersionIsCompared(t *testing.T) {
 	library, _ := open(t)
-	for _, version := range library.Versions() {
-		paired := slices.ContainsFunc(neighbours, func(pair [2]string) bool { return slices.Contains(pair[:], version) })
-		if !paired && !slices.Contains(followed, version) {
-			t.Errorf("nothing reads the recordings of %s: add the version to followed or to neighbours", version)
+	for version := range library.recordings {
+		if !slices.Contains(library.Versions(), version) {
+			t.Errorf("nothing reads the recordings of %s: add its row to internal/release/table.go", version)
 		}
 	}
 }

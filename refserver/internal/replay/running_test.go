@@ -37,7 +37,7 @@ func useRunningServer(t *testing.T, library *Library, selection Selection) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		save(t, library, RunAll(t.Context(), reach(t, server), usable(library.For(*record, selection)), *record, atOnce))
+		save(t, library, *record, RunAll(t.Context(), reach(t, server), usable(library.For(*record, selection)), *record, atOnce))
 		return
 	}
 	source, err := fixtures.Connect(t.Context(), fixtures.Address{URL: *address, Line: *lines})
@@ -61,6 +61,7 @@ func recordedLike(t *testing.T, library *Library, server *fixtures.Target) strin
 	if *lines == "" && slices.Contains(library.Versions(), server.Version) {
 		return server.Version
 	}
+	followed := library.followed()
 	i := slices.IndexFunc(followed, func(version string) bool { return lineOf(version) == server.Line })
 	if i < 0 {
 		t.Fatalf("line %s was not recorded: choose another with LINES", server.Line)
@@ -69,7 +70,7 @@ func recordedLike(t *testing.T, library *Library, server *fixtures.Target) strin
 }
 
 // save adds what was recorded to testdata.
-func save(t *testing.T, library *Library, results []Result) {
+func save(t *testing.T, library *Library, version string, results []Result) {
 	var recordings []*Recording
 	for _, r := range results {
 		if r.Err != nil {
@@ -78,10 +79,10 @@ func save(t *testing.T, library *Library, results []Result) {
 		}
 		recordings = append(recordings, r.Recording)
 	}
-	if err := library.Save(*record, recordings); err != nil {
+	if err := library.Save(version, recordings); err != nil {
 		t.Fatal(err)
 	}
-	fmt.Printf("%d scenarios recorded as version %s\n", len(recordings), *record)
+	fmt.Printf("%d scenarios recorded as version %s\n", len(recordings), version)
 }
 
 // reach gives the addresses of a server. The port for other servers of a cluster is the one after that for gRPC clients.

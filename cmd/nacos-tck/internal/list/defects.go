@@ -23,6 +23,8 @@ type defect struct {
 	Requirement string `json:"requirement"`
 	// Remedy is a sentence about the release that ends the defect.
 	Remedy string `json:"remedy"`
+	// Workaround says what an operator can do without another release.
+	Workaround string `json:"workaround,omitempty"`
 	// Fails are the checks that fail on these versions.
 	Fails   []string `json:"fails,omitempty"`
 	Sources []string `json:"sources"`
@@ -54,7 +56,7 @@ func Defects(o Options, out io.Writer) error {
 				}
 				entry := defect{
 					ID: d.ID, Versions: d.Versions, Releases: d.Releases(), Effect: d.Effect, Requirement: r.ID, Fails: d.Checks, Sources: d.Sources,
-					Remedy: r.Remedy(d),
+					Remedy: r.Remedy(d), Workaround: d.Workaround,
 				}
 				entry.Command, entry.Untested = reproduction(r, d, checks)
 				all = append(all, entry)
@@ -65,7 +67,8 @@ func Defects(o Options, out io.Writer) error {
 		return cli.WriteJSON(out, all)
 	}
 	for _, d := range all {
-		fmt.Fprintf(out, "%s (Nacos %s)\n  %s\n  %s\n  Source: %s\n", d.ID, d.Releases, d.Effect, d.Remedy, strings.Join(d.Sources, "; "))
+		remedy := strings.TrimSpace(d.Remedy + " " + d.Workaround)
+		fmt.Fprintf(out, "%s (Nacos %s)\n  %s\n  %s\n  Source: %s\n", d.ID, d.Releases, d.Effect, remedy, strings.Join(d.Sources, "; "))
 		switch {
 		case len(d.Fails) > 0:
 			fmt.Fprintf(out, "  Fails: %s\n\n", d.Command)

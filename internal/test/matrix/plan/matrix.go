@@ -18,10 +18,10 @@ type Matrix struct {
 	Added []Cell
 }
 
-// Official returns the matrix of official distributions. It has one release of each line up to 3.2, and the given ones.
+// Official returns the matrix of official distributions. It has the recorded release of each line, and the given releases.
 func Official(releases ...string) Matrix {
 	m := Matrix{
-		Releases: []string{"1.4.8", "2.0.4", "2.2.3", "2.5.1", "3.0.3", "3.2.2"},
+		Releases: release.Versions(func(r release.Release) bool { return r.StandsForLine && r.Recorded }),
 		Storages: []Storage{Embedded, MySQL, PostgreSQL},
 		Rules:    slices.Concat(commonRules, storageRules),
 		// Clusters of 2.5 get a part of the sweep, which needs a proof with each storage.

@@ -6,8 +6,44 @@
 #   lines      the lines of the reference server that differ; 3.1 stands for the releases 3.1 of line 3.0
 #   differs    for each step (* for any step), what `make golden` prints for it; * stands for any text
 #   why        the reason for not doing what the real server does
-#
-# The differences in the cases of the sweep are at the end of conformance/internal/sweep/exemptions.yaml.
+
+# The differences in the sweep and in explore, on which no client depends. exemption.go explains the keys.
+tolerated:
+  - reason: Only these releases show the time of a beta, and the reference server does not.
+    releases: 2.0..2.2
+    sweep: [{cases: 'get-beta\.v1', properties: [lastModified]}]
+  - reason: The error of Nacos for a blank name has the default group in it.
+    sweep: [{cases: '(get-service|list-cluster)\.v1 with serviceName=" ?"', wording: true}]
+  - reason: A space counts as no value, and a refused publication has the code 500 in place of 400.
+    releases: "2.2"
+    sweep: [{cases: '\S+\.grpc with \S+=" "|publish\.grpc with .*additionMap', wording: true}]
+  - reason: An archive without metadata is refused with status 500 in place of 200.
+    releases: 3.2..
+    sweep: [{cases: 'import-config\.console with file=(stray|.*without metadata)', wording: true}]
+  - reason: The reference server of line 1.4 never reads naming parameters from a form. Nacos 1.4 does if authentication is on.
+    releases: "1.4"
+    explore: [{differences: '.*\.v1\.outcome', lastStep: spelling=form}]
+  - reason: >-
+      Whether Nacos 2.0 shows a persistent instance as ephemeral depends on the last request for its service, which the reference
+      server does not simulate.
+    releases: "2.0"
+    explore: [{differences: '.*\.ephemeral', steps: persistent}]
+  # Source: nacos 2.0.4 config/server/service/ConfigCacheService.java, removeBeta
+  - reason: Nacos notifies listeners over gRPC when a beta that does not exist is stopped, and the reference server does not.
+    releases: 2.0..2.2
+    explore: [{differences: 'notifications\.grpc\.entries', steps: delete-beta}]
+  # Source: nacos 2.2.3 naming/core/v2/service/impl/PersistentClientOperationServiceImpl.java, onInstanceDeregister
+  - reason: >-
+      Nacos can push after the deregistration of a persistent instance that does not exist, and the reference server does not. That
+      push shows the effect of a new protect threshold.
+    releases: 2.0..
+    explore:
+      - differences: 'pushes\..*\.(healthy|reachProtectionThreshold)'
+        steps: '-service.*deregister(-persistent|\.\w+\([^)]*type=persistent)'
+  # Source: nacos 3.0.3 config/server/remote/RpcConfigChangeNotifier.java:99
+  - reason: Nacos 3 omits the namespace public from a notification if an earlier listener has not named it. The order is random.
+    releases: 3.0..
+    explore: [{differences: 'notifications\.grpc\.tenant', steps: 'listen\.grpc\([^)]*namespace=public'}]
 
 # No test compares these differences, on which no client depends. Paths are below /nacos/v3/admin.
 uncompared:

@@ -12,26 +12,27 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/explore/view"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
 func TestKnownDifferencesNameWhatExists(t *testing.T) {
 	g := NewWithT(t)
 	areas, err := requirements.Load()
 	g.Expect(err).To(Succeed())
+	tolerances, err := requirements.LoadTolerances()
+	g.Expect(err).To(Succeed())
+
+	var all []requirements.ExploreExemption
+	for _, d := range requirements.Defects(areas) {
+		all = append(all, d.Exemptions.Explore...)
+	}
+	for _, tolerance := range tolerances {
+		all = append(all, tolerance.Exemptions.Explore...)
+	}
+	g.Expect(all).NotTo(BeEmpty())
+
 	ids := explore.CheckIDs()
-	check := func(differences, steps string) {
-		g.Expect(slices.ContainsFunc(ids, regexp.MustCompile(`^explore\.(`+differences+`)$`).MatchString)).To(BeTrue(), differences)
-		g.Expect(regexp.Compile(steps)).Error().To(Succeed())
-	}
-	for _, row := range slices.Concat(unsimulatedDefects, simulatedDefects) {
-		exists := slices.ContainsFunc(requirements.Defects(areas), func(d requirements.Defect) bool { return d.ID == row.defect })
-		g.Expect(exists).To(BeTrue(), row.defect)
-		check(row.differences, row.steps)
-	}
-	for _, row := range divergences {
-		g.Expect(release.ParseRange(row.releases)).Error().To(Succeed())
-		check(row.differences, row.steps)
+	for _, e := range all {
+		g.Expect(slices.ContainsFunc(ids, regexp.MustCompile(`^explore\.(`+e.Differences+`)$`).MatchString)).To(BeTrue(), e.Differences)
 	}
 }
 
@@ -98,9 +99,9 @@ func TestAnotherDatabaseExcusesOnlyItsOwnAnswers(t *testing.T) {
 	const beta, tags = "delete-beta.v3.outcome", "search-configs.v3.configTags"
 	target := &fixtures.Target{Version: "3.2.2", Release: "3.2.2", Line: "3.2", IsRelease: true}
 	databases := map[string]requirements.Deployment{
-		"embedded":   {requirements.EmbeddedStorage: true, requirements.MySQL: false},
-		"MySQL":      {requirements.EmbeddedStorage: false, requirements.MySQL: true},
-		"PostgreSQL": {requirements.EmbeddedStorage: false, requirements.MySQL: false},
+		"embedded":   {requirements.EmbeddedStorage: true, requirements.MySQL: false, requirements.OtherDatabase: false},
+		"MySQL":      {requirements.EmbeddedStorage: false, requirements.MySQL: true, requirements.OtherDatabase: false},
+		"PostgreSQL": {requirements.EmbeddedStorage: false, requirements.MySQL: false, requirements.OtherDatabase: true},
 	}
 
 	for _, c := range []struct {

@@ -1,0 +1,75 @@
+//go:build realservers
+
+package sweep
+
+import (
+	"flag"
+	"fmt"
+	"maps"
+	"slices"
+	"testing"
+
+	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/internal/test/distribution"
+)
+
+var distFlag = flag.String("dist", "", "the folder or archive of a distribution")
+
+const onlyOnePerLine = "The sweep keeps one recording for each line. The run of the checks shows where %s differs from it.\n"
+
+// TestRecordDistribution is TestRecord for a server that it starts.
+func TestRecordDistribution(t *testing.T) {
+	r := distribution.Release(t, *distFlag)
+	if !slices.Contains(release.Simulated(), r) {
+		fmt.Printf(onlyOnePerLine, r.Version)
+		return
+	}
+
+	spec := target.Spec{Dist: *distFlag}
+	spec.User = "nacos"
+	spec.Password = "nacos"
+	if *mysqlFlag {
+		spec.MySQL = target.StartMySQL
+	}
+
+	server := distribution.Start(t, r, spec)
+	server.Undo = nil
+	record(t, server)
+}
+
+// TestDifferencesOfDistribution prints the routes on which the recording of a release differs from the recording before it.
+func TestDifferencesOfDistribution(t *testing.T) {
+	r := distribution.Release(t, *distFlag)
+	at := slices.Index(recordedReleases(), r)
+	if at < 1 {
+		fmt.Printf(onlyOnePerLine, r.Version)
+		return
+	}
+
+	before := recordedReleases()[at-1]
+	changes := changesByRoute(standardOf(before.Version), standardOf(r.Version))
+	fmt.Printf("\n## The sweep from %s to %s\n\n%d routes differ.\n\n", before.Version, r.Version, len(changes))
+	for _, route := range slices.Sorted(maps.Keys(changes)) {
+		fmt.Printf("- %s (%d in all)\n", slices.Min(changes[route]), len(changes[route]))
+	}
+}
+
+// changesByRoute has a sentence for each case of the older standard that the newer one answers in another way, or not at all.
+func changesByRoute(older, newer *standard) map[string][]string {
+	changes := map[string][]string{}
+	for _, cases := range older.byCheck {
+		for _, c := range cases {
+			change := "has no recorded answer"
+			if answers := newer.recorded[c.id()]; len(answers) > 0 {
+				d := c.difference(answers[0], older.recorded[c.id()])
+				if d == nil {
+					continue
+				}
+				change = d.claim + ": " + d.proof
+			}
+			changes[c.route.ID()] = append(changes[c.route.ID()], c.id()+" "+change)
+		}
+	}
+	return changes
+}
