@@ -2048,6 +2048,16 @@ requirements:
     tier: core
     expected: listed with its data at most 10 s after the restart; a deregistered one stays absent
     variants: [restart]
+    defects:
+      - id: slow-start-hides-data
+        versions: ["1.4"]
+        only: [single]
+        simulatedIn: []
+        effect: If a single server needs more than 5 s to set up its naming, as on a busy machine, it starts without its persistent services and instances.
+        workaround: Restart the server when the machine is less busy.
+        sources:
+          - nacos 1.4.8 naming/consistency/persistent/ClusterVersionJudgement.java:54
+          - measured on 1.4.8
     sources:
       - spec naming-instance-lifecycle §1e
       - nacos 2.5.1 naming/core/v2/service/impl/PersistentClientOperationServiceImpl.java:254

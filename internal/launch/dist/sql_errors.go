@@ -74,7 +74,7 @@ func (e *logEntry) add(line string) {
 	switch {
 	case strings.HasPrefix(line, "\tat "):
 		e.hasStack = true
-		e.isOfRequest = e.isOfRequest || (e.exception != "" && requestFrame.MatchString(line))
+		e.isOfRequest = e.isOfRequest || requestFrame.MatchString(line) // the stack of a cause lacks the frames that it shares
 	case strings.Contains(line, "Exception"):
 		e.isExpected = e.isExpected || expectedError.MatchString(line)
 		if e.exception == "" {

@@ -28,11 +28,18 @@ Caused by: org.postgresql.util.PSQLException: ERROR: duplicate key value violate
 org.springframework.dao.DataIntegrityViolationException: null value in column "quota" at jdbc:postgresql://h/nacos?password=hunter2
 	at javax.servlet.http.HttpServlet.service(HttpServlet.java:555)
 2026-12-31 01:00:00,004 INFO no exception
+2026-12-31 01:00:00,005 ERROR CONSOLE /nacos/v1/cs/configs
+java.lang.RuntimeException: serialize page error
+	at javax.servlet.http.HttpServlet.service(HttpServlet.java:555)
+Caused by: java.sql.SQLSyntaxErrorException: Syntax error
+	at org.apache.derby.impl.jdbc.SQLExceptionFactory.getSQLException(Unknown Source)
+	... 91 common frames omitted
 `)
 
 	NewWithT(t).Expect(SQLErrors(home)).To(HaveExactElements(
 		And(HaveField("Text", HavePrefix("BadSqlGrammarException: ")), HaveField("IsOfRequest", false), HaveField("Line", 1)),
 		And(HaveField("Text", Not(ContainSubstring("hunter2"))), HaveField("IsOfRequest", true)),
+		And(HaveField("Text", HavePrefix("SQLSyntaxErrorException: ")), HaveField("IsOfRequest", true)),
 	))
 }
 
