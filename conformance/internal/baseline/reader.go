@@ -2,6 +2,7 @@ package baseline
 
 import (
 	"encoding/json"
+	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -159,6 +160,11 @@ var totals = []string{"count", "totalCount", "pagesAvailable"}
 // usages count the configurations of a namespace or a group.
 var usages = []string{"configCount", "usage"}
 
+// isScopeOfAttempt reports whether an object describes a namespace or a group that only the attempt uses.
+func isScopeOfAttempt(object map[string]any) bool {
+	return mentionsAttempt(fmt.Sprint(object["namespace"], object["namespaceId"], object["tenant"], object["group"], object["groupName"]))
+}
+
 // canonical writes 1.0 as 1.
 func canonical(number json.Number) json.Number {
 	value, err := number.Float64()
@@ -181,7 +187,7 @@ func (m *masker) object(path string, object map[string]any) map[string]any {
 		switch {
 		case m.reader.IsAboutServer && key != name && strings.Contains(key, connection): // a connection of any client
 		case m.isNamespaceOfOthers(path, value):
-		case slices.Contains(usages, name) && !mentionsAttempt(string(encode(object))):
+		case slices.Contains(usages, name) && !isScopeOfAttempt(object):
 			masked[key] = withoutValue(value)
 		case isVarying(m.reader, name), name == "port" && masked["ip"] == anyHost: // the system chooses the port of a client
 			masked[key] = withoutValue(value)

@@ -28,7 +28,7 @@ var ignored = []struct{ operations, properties *regexp.Regexp }{
 	{whole(`.*`), whole(`remotePort|clientPort|connectionId`)},
 	// The load.
 	{whole(`get-(metrics|push-state)`), whole(`.*Count|cpu|load|mem|succeed|failed|total|ratio|detail|.*[pP]ush.*`)},
-	{whole(`get-load|list-connections|list-id-generators`), whole(`data|detail|avg|max|min|total|threshold|info`)},
+	{whole(`get-load|get-push-state|list-connections|list-id-generators`), whole(`data|detail|avg|max|min|total|threshold|info`)},
 	// The checksum of a list follows from the random names.
 	{whole(`.*`), whole(`checksum|requestId`)},
 }
