@@ -81,6 +81,8 @@ const (
 	Changed = "differs-from-baseline"
 	// DiffersFromNacos is for a check whose cases differ from Nacos, but only the baseline decides about them.
 	DiffersFromNacos = "differs-from-nacos"
+	// NoRequest is for a check that does not apply, because a request of the server has not come in time. Another check judges that.
+	NoRequest = "no-request"
 )
 
 // The reasons why a failure is expected in a run with a baseline.
@@ -151,7 +153,7 @@ func (c *CheckResult) differenceOfVerdict(before Verdict, expectations []Expecta
 	hasCases := c.Baseline != nil && c.Baseline.Compared > 0
 
 	switch {
-	case before == Pass && c.Verdict == Inapplicable:
+	case before == Pass && c.Verdict == Inapplicable && c.Code != NoRequest:
 		return []Difference{{Case: c.ID, Kind: ChangedBehaviour, Cause: "A check that has passed no longer applies", Detail: c.Reason}}
 	case failed(before) && c.Verdict == Pass && !mayPass && !hasCases:
 		return []Difference{{Case: c.ID, Kind: FailureGone, Cause: "A check no longer fails", Detail: c.Sentence}}

@@ -101,7 +101,7 @@ func (e *evaluation) add(c *testCase, attempts []recordedAttempt, recorded []obs
 	switch {
 	case last.data.HasBaseline: // the comparison with the baseline has repeated the case, and says whether it is decided
 		e.decided++
-		if c.fails(d) && (last.data.IsCompared || isConfirmed) {
+		if c.fails(d) && ((last.data.IsCompared && !last.data.IsSlow) || isConfirmed) {
 			e.known = firstOf(e.known, last.finding(c, d))
 		}
 	case !c.fails(d):

@@ -38,7 +38,7 @@ var serviceFields = []field{
 func Check(variant, event string) suites.Check {
 	return suites.NewCheck("request-fields."+variant+"-grpc", func(g gomega.Gomega, h engine.History) {
 		if _, came := h.Named(event).First(); !came {
-			h.Decide(reports.Inapplicable, "no-request", "the server has sent no such request")
+			h.Decide(reports.Inapplicable, reports.NoRequest, "the server has sent no such request")
 		}
 		request := match.HaveResponse(event)
 		for _, f := range slices.Concat(commonFields, requestFields[variant]) {
