@@ -238,3 +238,20 @@ func TestARunningServerEqualsItsOwnBaseline(t *testing.T) {
 		g.Expect(bytes.Contains(content, []byte(secret))).To(BeFalse(), "the baseline has %q", secret)
 	}
 }
+
+func TestChangesOfSwitchesAndBuiltInItemsAreUndone(t *testing.T) {
+	testenv.Long(t)
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	for _, line := range []string{"1.4", "2.2", "3.2"} {
+		withServerOf(t, line, nil, func(t *testing.T, source *embedded.Source) {
+			target := source.Target()
+			target.Undo = undo.NewLog(t.Name())
+
+			o := conformance.Options{Source: fixtures.NewRemote(target), Sweep: true, Header: reports.Header{Line: line}, Keep: conformance.NewBaseline()}
+			o.Destructive = true
+			o.Select = []string{"ops.sweep.harmful", "namespace.sweep.harmful", "namespace.sweep.get-namespace"}
+			run := reports.Assemble(record(t, o))
+			NewWithT(t).Expect(run.Exit).To(BeZero(), "line %s: %v", line, run.Statements)
+		})
+	}
+}

@@ -25,7 +25,8 @@ func (a *attempt) recordUndo(r *description.Route, v description.Variables) (add
 
 	for _, s := range a.line.parse(r.Undo) {
 		deletion := api.Request{HTTPRequest: s.route.Request(v.And(s.with)).HTTP(), Item: s.route.Item}
-		endsWithConnection := r.API == description.GRPC && deletion.Item == api.InstanceItem && api.IsEphemeral(deletion)
+		isEphemeral := deletion.Item == api.InstanceItem && api.IsEphemeral(deletion)
+		endsWithConnection := r.API == description.GRPC && isEphemeral
 		isKnown := slices.ContainsFunc(a.changes, func(e *undo.Entry) bool {
 			return e.Undo.Path == deletion.Path && e.Undo.Query.Encode() == deletion.Query.Encode()
 		})
@@ -34,7 +35,11 @@ func (a *attempt) recordUndo(r *description.Route, v description.Variables) (add
 		}
 
 		change := undo.NewChange(fmt.Sprintf("undo a write of a test (%s)", s.route.Name), deletion)
-		change.Expires = deletion.Item == api.ServiceItem
+		change.Expires = deletion.Item == api.ServiceItem || (isEphemeral && a.MayLeaveData) // blank names can hide an instance from its undo
+		if a.isAlone {
+			change.Reads = nil // a server shows a built-in item also after its deletion
+		}
+
 		entry, _ := a.target.Undo.Record(change) // the entry also works without its file
 		added = append(added, entry)
 	}

@@ -101,6 +101,8 @@ func (a *attempt) write(ctx context.Context, c *testCase) {
 		return
 	}
 
+	changesOfState := len(a.changes)
+
 	// No recording has the effect of a malformed value.
 	readsEffect := len(c.reads) > 0 && (c.class != malformed || a.keepsAnswers())
 	switch {
@@ -130,6 +132,9 @@ func (a *attempt) write(ctx context.Context, c *testCase) {
 	a.isLost = a.seemsLost(c) && !(expires && time.Since(began) > instanceLife)
 	if c.hasEffect(a.observed, c.written) {
 		a.refused = nil // the clean-up must undo it all the same
+	}
+	if a.isAlone && a.observed.Answer.Outcome == refused && a.observed.isUnchanged() {
+		a.refused = a.changes[changesOfState:] // the server would refuse the undo too
 	}
 }
 
