@@ -90,6 +90,11 @@ func measure(ctx context.Context, o Options) (*result.Run, error) {
 	left := o.leaveOut()
 	o.Meter = cmp.Or(o.Meter, meterOf(o.Source))
 	idle := usageNow(ctx, o.Meter, o.Timeout)
+	othersBefore := 0.0
+	if o.Scenario.Workers > 0 && o.Meter == nil && o.Source.Target().Dial == nil && sharesMachine(o.Source, nil) {
+		othersBefore = shareOfIdleMachine(ctx)
+	}
+
 	session, operations, err := open(ctx, &o, max(0, time.Until(o.Start))+o.Scenario.Length)
 	if session != nil {
 		defer session.Close()
@@ -104,6 +109,7 @@ func measure(ctx context.Context, o Options) (*result.Run, error) {
 		}
 	}
 	t := newTest(o, operations)
+	t.othersBefore = othersBefore
 	if err := t.tryNullTarget(ctx); err != nil {
 		return nil, err
 	}

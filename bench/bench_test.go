@@ -212,7 +212,7 @@ func TestBuiltInScenarios(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if s.Operations[0].Over == "sdk" || s.KillsNode() { // see the tests of the command, and TestBoot
+		if s.Operations[0].Over == "sdk" || s.KillsNode() || name == "login" { // see the tests of the command, TestBoot and TestInRealTime
 			continue
 		}
 		s.Rate = 10

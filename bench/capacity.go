@@ -16,6 +16,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench/internal/threshold"
 	"github.com/nacos-tck/nacos-tck/bench/meter"
+	"github.com/nacos-tck/nacos-tck/bench/operation"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -60,7 +61,7 @@ const (
 
 const (
 	// mostSteps ends the search for a limit that keeps moving.
-	mostSteps = 30
+	mostSteps = 40
 
 	// A server gets these times to catch up.
 	settleLimit   = 30 * time.Second // after a growth
@@ -84,8 +85,8 @@ type capacityTest struct {
 	ceiling string
 }
 
-// Capacity grows a fleet until the server breaks a promise to its clients, narrows that limit down, and confirms it. It overloads
-// the server on purpose.
+// Capacity grows a fleet until the server breaks a promise to its clients, narrows that limit down to a range, and confirms both
+// ends. It overloads the server on purpose.
 func Capacity(ctx context.Context, o CapacityOptions) (*result.Run, error) {
 	if err := o.Check(); err != nil {
 		return nil, err
@@ -147,6 +148,10 @@ func (t *capacityTest) open(ctx context.Context) error {
 		return err
 	}
 
+	if slices.ContainsFunc(replies, func(r reply) bool { return r.Setup.FleetVersion != operation.FleetVersion }) {
+		return errors.New("expected load generators with the same fleet, found another version: use the same nacos-tck on all machines")
+	}
+
 	weakest := slices.MinFunc(replies, func(a, b reply) int { return a.Setup.Largest - b.Setup.Largest }).Setup
 	largest := weakest.Largest * len(t.parts)
 	t.ceiling = fmt.Sprintf("a load generator may open %d files, which is enough for %d applications: "+
@@ -170,7 +175,7 @@ func (t *capacityTest) describe(s fleetSetup) {
 	run.Environment = s.Environment
 	run.Problems = slices.Concat(t.Notes, s.Assumptions)
 	run.Load = result.Load{Fleet: s.Shape.String(), Nodes: s.Nodes}
-	run.Capacity = &result.Capacity{Shape: s.Shape, From: t.From, UpTo: t.UpTo}
+	run.Capacity = &result.Capacity{FleetVersion: s.FleetVersion, Shape: s.Shape, From: t.From, UpTo: t.UpTo}
 
 	if s.Nodes < 3 || t.Kill == nil {
 		t.Kill = nil
@@ -225,6 +230,12 @@ func (t *capacityTest) try(ctx context.Context, size int) (result.FleetStep, err
 
 	// If the fleet does not settle, the observation shows which promise is broken.
 	_, _ = t.tell(ctx, order{Action: settleFleet, Limit: settleLimit})
+	if t.search.isFarFromLimit(size) {
+		step, err = t.measure(ctx, order{Action: observeShortly})
+		step.Short = true
+		return step, err
+	}
+
 	step, err = t.measure(ctx, order{Action: observeFleet})
 	if err != nil || !step.Held() || t.Kill == nil {
 		return step, err
@@ -257,6 +268,7 @@ func (t *capacityTest) recoverFrom(ctx context.Context, step result.FleetStep) (
 
 	// Clients that reconnect can keep a server overloaded at a size that it has held before.
 	good, _ := t.search.bounds()
+	good = max(good, t.search.largestShortStep())
 	for _, size := range slices.Compact([]int{good, 0}) {
 		limit := recoveryLimit
 		if size == 0 {

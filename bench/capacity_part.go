@@ -30,6 +30,7 @@ const (
 	resizeFleet    action = "resize"
 	settleFleet    action = "settle"
 	observeFleet   action = "observe"
+	observeShortly action = "observe-shortly"
 	observeLoss    action = "observe-loss"
 	rebalanceFleet action = "rebalance"
 	closeFleet     action = "close"
@@ -56,11 +57,12 @@ type reply struct {
 
 // fleetSetup describes a load generator and its server.
 type fleetSetup struct {
-	Target      result.Target
-	Nodes       int
-	Assumptions []string
-	Shape       result.Shape
-	Environment result.Environment
+	FleetVersion int
+	Target       result.Target
+	Nodes        int
+	Assumptions  []string
+	Shape        result.Shape
+	Environment  result.Environment
 	// Files is its limit of open files, which is enough for Largest applications.
 	Files, Largest int
 }
@@ -89,6 +91,8 @@ func (p *localPart) do(ctx context.Context, o order) (r reply, err error) {
 		err = p.fleet.Settle(ctx, o.Limit)
 	case observeFleet:
 		r.Step = p.audited(ctx, p.fleet.Observe)
+	case observeShortly:
+		r.Step = p.audited(ctx, p.fleet.ObserveShortly)
 	case observeLoss:
 		r.Step = p.audited(ctx, p.fleet.ObserveLoss)
 	case rebalanceFleet:
@@ -117,7 +121,7 @@ func (p *localPart) open(ctx context.Context, o order) (s fleetSetup, err error)
 	files := meter.FileLimit()
 	return fleetSetup{
 		Target: describeTarget(p.source), Nodes: len(t.Nodes), Assumptions: t.Assumptions, Shape: o.Shape,
-		Environment: result.ThisEnvironment(), Files: files, Largest: p.fleet.LargestWith(files),
+		Environment: result.ThisEnvironment(), Files: files, Largest: p.fleet.LargestWith(files), FleetVersion: operation.FleetVersion,
 	}, nil
 }
 

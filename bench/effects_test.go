@@ -50,6 +50,7 @@ var withoutProxy = map[string]string{
 	"boot/grpc":          "TestBoot; a new node has no old data",
 	"boot-and-sync/grpc": "TestBoot",
 	"failover/grpc":      "TestFailoverNeedsSubscriptionsThatWork",
+	"login/http":         "TestEachClientLogsIn; the answer is all the work",
 	"register/sdk":       "the marker of register/grpc; the SDK needs a real network",
 }
 

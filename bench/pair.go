@@ -29,77 +29,102 @@ const LongestPair = 5 * time.Minute
 //
 // With 0 turns, the test ends as soon as the result is clear, which takes longer on a noisy machine.
 func Pair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (compare.Pairs, error) {
-	o.Timeout = cmp.Or(o.Timeout, o.Scenario.RequestTimeout, DefaultTimeout)
-	// Both servers get only the operations that both have.
-	for _, source := range []fixtures.Source{a, b} {
-		o.Source = source
-		o.leaveOut()
-	}
-	turn := *o.Scenario
 	untilClear := turns == 0
 	if untilClear {
-		turns = max(1, int(turn.Length/turnLength(turn.Rate)))
+		turns = max(1, int(o.Scenario.Length/turnLength(o.Scenario.Rate)))
 	}
-	turn.Length /= time.Duration(turns)
-	if turn.Workers > 0 {
-		turn.Length /= 2
+
+	turn := o.Scenario.Length / time.Duration(turns)
+	if o.Scenario.Workers > 0 {
+		turn /= 2
 	}
-	sides := [2]*side{{Options: o}, {Options: o}}
-	for i, source := range []fixtures.Source{a, b} {
-		s := sides[i]
-		s.Source = source
-		s.Out = ""
-		s.Scenario = &turn
-		s.Meter = cmp.Or(o.PairMeters[i], meterOf(source))
-		var err error
-		s.session, s.operations, err = open(ctx, &s.Options, o.Scenario.Length)
-		if s.session != nil {
-			defer s.session.Close()
-		}
-		if err != nil {
-			return compare.Pairs{}, fmt.Errorf("%s: %w", source.Target().Name, err)
-		}
-	}
-	first := sides[0]
-	second := sides[1]
-	err := runTurns(ctx, sides, turns, untilClear)
-	pairs := compare.InTurnsWithin(first.runs, second.runs, o.Max)
+
+	both, err := openSides(ctx, o, [2]fixtures.Source{a, b}, turn)
+	defer both.close()
 	if err != nil {
-		// A second server that stops answering is worse. Nothing else can be said after an early end.
-		onlySecondFellSilent := ctx.Err() == nil && second.silent && !first.silent
-		if !onlySecondFellSilent || pairs.Comparison.Outcome() != compare.Worse {
-			return compare.Pairs{}, err
-		}
+		return compare.Pairs{}, err
+	}
+
+	first := both[0]
+	second := both[1]
+	err = both.runTurns(ctx, func(done int) bool {
+		return done == turns || (untilClear && compare.EnoughWithin(first.runs, second.runs, o.Max))
+	})
+	pairs := compare.InTurnsWithin(first.runs, second.runs, o.Max)
+	if err != nil && !both.onlySecondFailed(ctx, pairs.Comparison) {
+		return compare.Pairs{}, err
 	}
 	pairs.Thresholds = second.thresholds()
 	return pairs, nil
 }
 
-func runTurns(ctx context.Context, sides [2]*side, turns int, untilClear bool) error {
+// sides are the first and the second server.
+type sides [2]*side
+
+// openSides prepares both servers for turns of a length. The caller must close the sides, also after an error.
+func openSides(ctx context.Context, o Options, sources [2]fixtures.Source, length time.Duration) (both sides, err error) {
+	o.Timeout = cmp.Or(o.Timeout, o.Scenario.RequestTimeout, DefaultTimeout)
+	// Both servers get only the operations that both have.
+	for _, source := range sources {
+		o.Source = source
+		o.leaveOut()
+	}
+
+	turn := *o.Scenario
+	turn.Length = length
+	for i, source := range sources {
+		s := &side{Options: o, isFirst: i == 0, earlier: map[string]int64{}}
+		both[i] = s
+		s.Source = source
+		s.Out = ""
+		s.Scenario = &turn
+		s.Meter = cmp.Or(o.PairMeters[i], meterOf(source))
+
+		s.session, s.operations, err = open(ctx, &s.Options, o.Scenario.Length)
+		if err != nil {
+			return both, s.failure(err)
+		}
+		s.total = record.New(namesOf(s.operations)...)
+	}
+	return both, nil
+}
+
+func (both sides) close() {
+	for _, s := range both {
+		if s != nil && s.session != nil {
+			s.session.Close()
+		}
+	}
+}
+
+// runTurns runs turns, and reads writes back, until a number of turns is enough.
+func (both sides) runTurns(ctx context.Context, isEnough func(turns int) bool) error {
 	runTurn := interleaved
-	if sides[0].Scenario.Workers > 0 {
+	if both[0].Scenario.Workers > 0 {
 		runTurn = oneAfterTheOther
 	}
-	for _, s := range sides {
+	for _, s := range both {
 		s.readBack = s.session.StartReadBack(ctx)
 		s.unanswered = s.session.Unanswered()
-		s.total = record.New(namesOf(s.operations)...)
-		s.earlier = map[string]int64{}
 	}
-	for turn := range turns {
+
+	for turn := 0; turn == 0 || !isEnough(turn); turn++ {
 		first := turn % 2 // each server equally often
-		if err := runTurn(ctx, sides[first], sides[1-first]); err != nil {
+		if err := runTurn(ctx, both[first], both[1-first]); err != nil {
 			return err
 		}
-		if untilClear && compare.EnoughWithin(sides[0].runs, sides[1].runs, sides[0].Max) {
-			break
-		}
 	}
-	for _, s := range sides {
+
+	for _, s := range both {
 		last := s.runs[len(s.runs)-1]
 		last.ReadBack = result.AddReadBack(last.ReadBack, s.readBack.Finish()...)
 	}
 	return nil
+}
+
+// onlySecondFailed reports whether the second server is worse because it has stopped answering. Nothing else can be said after an early end.
+func (both sides) onlySecondFailed(ctx context.Context, c compare.Comparison) bool {
+	return ctx.Err() == nil && both[1].silent && !both[0].silent && c.Outcome() == compare.Worse
 }
 
 // turnLength returns the time for 500 requests, within limits.
@@ -110,15 +135,25 @@ func turnLength(rate int) time.Duration {
 // side is one of the two servers.
 type side struct {
 	Options
+	isFirst    bool
 	session    *operation.Session
 	operations []operation.Operation
-	readBack   *operation.ReadBack
-	unanswered int64            // before the current turn
-	earlier    map[string]int64 // the number of requests of each operation before the current turn
+	readBack   *operation.ReadBack // nil while the turns are not measured
+	unanswered int64               // before the current turn
+	earlier    map[string]int64    // the number of requests of each operation before the current turn
 
 	runs   []*result.Run    // of each turn
 	total  *record.Recorder // the requests of all turns
 	silent bool             // whether no request of the last turn succeeded
+}
+
+// failure adds the server to an error.
+func (s *side) failure(err error) error {
+	err = fmt.Errorf("%s: %w", s.Source.Target().Name, err)
+	if s.isFirst {
+		return &firstServerError{err}
+	}
+	return err
 }
 
 func (s *side) newTurn() *test {
@@ -169,7 +204,9 @@ func (s *side) runTurn(ctx context.Context, t *test) error {
 	if t.isPlanned() {
 		run.Generator.CPU = 0 // it is that for both servers
 	}
-	run.ReadBack = s.readBack.Take()
+	if s.readBack != nil {
+		run.ReadBack = s.readBack.Take()
+	}
 	run.Unanswered = s.session.Unanswered() - s.unanswered
 	s.unanswered += run.Unanswered
 	s.runs = append(s.runs, run)
@@ -181,9 +218,9 @@ func (s *side) runTurn(ctx context.Context, t *test) error {
 	s.silent = run.Total.OK == 0 && run.Total.Failed > 0 // turns are too short for the test to notice that
 	switch {
 	case run.Stop != nil:
-		return fmt.Errorf("%s: %s", run.Target.Name, run.Stop.Message)
+		return s.failure(errors.New(run.Stop.Message))
 	case s.silent:
-		return fmt.Errorf("%s: all requests of a turn failed: %s", run.Target.Name, slices.Min(slices.Collect(maps.Keys(run.Total.Errors))))
+		return s.failure(fmt.Errorf("all requests of a turn failed: %s", slices.Min(slices.Collect(maps.Keys(run.Total.Errors)))))
 	}
 	return nil
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/audit"
 	"github.com/nacos-tck/nacos-tck/bench/internal/identity"
 	"github.com/nacos-tck/nacos-tck/bench/load"
-	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/bench/record"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
@@ -37,10 +36,11 @@ func (t *test) result(stats load.Stats, cause error) *result.Run {
 		CPU: record.PerRequest(generator, requests), Lateness: record.LatencyOf(stats.Lateness),
 		Waiting: t.waiting.mean(), Null: t.null,
 	}
+	var machine audit.Machine
 	if !t.inMemory() { // these are real times, and would be those of the server too
-		others := meter.MachineTime() - t.machine - generator
-		run.Generator.CPUShare = share(generator, length)
-		run.Generator.OthersShare = max(0, share(others, length))
+		machine = t.machine.end(t.before, used)
+		run.Generator.CPUShare = machine.Generator
+		run.Generator.OthersShare = machine.Others
 		run.Generator.Pause = float64(longestPause(t.start)) / float64(time.Millisecond)
 		run.Generator.Scheduling = used.schedulingSince(t.before)
 	}
@@ -53,7 +53,6 @@ func (t *test) result(stats load.Stats, cause error) *result.Run {
 		}
 		if !t.Meter.Remote {
 			run.Server.CPUShare = share(server.CPU, length)
-			run.Generator.OthersShare = max(0, run.Generator.OthersShare-run.Server.CPUShare)
 		}
 		if server.CPU == 0 && requests >= noticeableRequests {
 			run.Problems = append(run.Problems, "the measured "+t.Meter.Source+" used no CPU time: check that it belongs to this server")
@@ -64,7 +63,7 @@ func (t *test) result(stats load.Stats, cause error) *result.Run {
 	run.Drift = audit.Drift(run.Seconds)
 	run.Verdict = audit.Judge(audit.Facts{
 		Total: run.Total, Generator: run.Generator, Server: run.Server, Planned: t.isPlanned(),
-		Busy: stats.Busy, Length: stats.Length, Seconds: run.Seconds, Operations: run.Operations,
+		Busy: stats.Busy, Length: stats.Length, Seconds: run.Seconds, Operations: run.Operations, Machine: t.withoutOwnLoad(machine),
 	})
 	if run.Load.RampTo > 0 && run.Verdict.Value == result.TargetLimit {
 		run.Problems = append(run.Problems, fmt.Sprintf(
@@ -74,6 +73,20 @@ func (t *test) result(stats load.Stats, cause error) *result.Run {
 		run.Problems = append(run.Problems, err.Error())
 	}
 	return run
+}
+
+// withoutOwnLoad tells an unmeasured server from other programs in a test with workers. Workers fill any machine, so only what ran before
+// them counts as other programs.
+func (t *test) withoutOwnLoad(m audit.Machine) audit.Machine {
+	if t.isPlanned() || m.KnowsServer {
+		return m
+	}
+
+	others := min(m.Others, t.othersBefore)
+	m.Server = m.Others - others
+	m.Others = others
+	m.KnowsServer = true
+	return m
 }
 
 // highestRate returns the successful requests per second of the best interval. A short one at the end counts as a second.

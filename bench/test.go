@@ -12,7 +12,6 @@ import (
 	vegeta "github.com/tsenart/vegeta/v12/lib"
 
 	"github.com/nacos-tck/nacos-tck/bench/load"
-	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/bench/operation"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
 	"github.com/nacos-tck/nacos-tck/bench/record"
@@ -22,18 +21,19 @@ import (
 // test is one measurement.
 type test struct {
 	Options
-	operations []operation.Operation
-	recorder   *record.Recorder
-	alsoRecord func(record.Sample) // may be nil
-	start      time.Time           // by default when run is called
-	null       *result.Null
-	before     usage         // at the start
-	last       usage         // the newest one
-	reading    chan usage    // the next one, nil unless it is on its way
-	ended      time.Duration // when the last interval ended
-	machine    time.Duration // CPU time of all processes at the start
-	waiting    gauge
-	succeeded  atomic.Bool // whether a request has in this second
+	operations   []operation.Operation
+	recorder     *record.Recorder
+	alsoRecord   func(record.Sample) // may be nil
+	start        time.Time           // by default when run is called
+	null         *result.Null
+	before       usage         // at the start
+	last         usage         // the newest one
+	reading      chan usage    // the next one, nil unless it is on its way
+	ended        time.Duration // when the last interval ended
+	machine      *machineWatch // nil in memory
+	othersBefore float64       // the share of other programs before the preparation, 0 if it was not measured
+	waiting      gauge
+	succeeded    atomic.Bool // whether a request has in this second
 }
 
 func newTest(o Options, operations []operation.Operation) *test {
@@ -67,7 +67,7 @@ func (t *test) run(ctx context.Context) (*result.Run, error) {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	if !t.inMemory() {
-		t.machine = meter.MachineTime()
+		t.machine = watchMachine(ctx, t.Source, t.Meter)
 	}
 	t.before = usageNow(ctx, t.Meter, t.Timeout)
 	t.start = cmp.Or(t.start, time.Now())

@@ -22,6 +22,8 @@ type Facts struct {
 	Busy, Length time.Duration
 	Seconds      []result.Second
 	Operations   []result.Operation
+	// Machine may be empty. The shares in Generator and Server then stand for it.
+	Machine Machine
 }
 
 // Limits of a valid run.
@@ -136,15 +138,24 @@ func (f Facts) serverTakesProcessors() bool {
 	return f.Server != nil && f.Server.CPUShare > maxCPUShare
 }
 
+func (f Facts) machine() Machine {
+	if f.Machine != (Machine{}) {
+		return f.Machine
+	}
+
+	m := Machine{Generator: f.Generator.CPUShare, Others: f.Generator.OthersShare}
+	if f.Server != nil && !f.Server.Remote {
+		m.HasServer = true
+		m.KnowsServer = true
+		m.Server = f.Server.CPUShare
+	}
+	return m
+}
+
 func whyGeneratorLimited(f Facts) (reasons []string) {
 	g := f.Generator
-	if g.CPUShare > maxCPUShare {
-		reasons = append(reasons, fmt.Sprintf("the load generator used %s of all processors", percent(g.CPUShare)))
-	}
-	// A server that is not measured on this machine may itself be among the other programs.
-	serverIsMeasuredHere := f.Server != nil && !f.Server.Remote
-	if serverIsMeasuredHere && g.OthersShare > maxOthersShare {
-		reasons = append(reasons, fmt.Sprintf("other programs used %s of all processors", percent(g.OthersShare)))
+	if reason := f.machine().Disturbance(Latencies); reason != "" {
+		reasons = append(reasons, reason)
 	}
 	// If the server takes the processors, the delays of the load generator are the server's fault; see whyTargetLimited.
 	if !f.serverTakesProcessors() {

@@ -51,6 +51,9 @@ func TestVerdicts(t *testing.T) {
 			f.Server = &result.Server{}
 		}, result.GeneratorLimit, "other programs used 50 %"},
 		{"server of the user on the same machine", func(f *audit.Facts) { f.Generator.OthersShare = 0.5 }, result.Valid, ""},
+		{"busy machine with a server of the user", func(f *audit.Facts) {
+			f.Machine = audit.Machine{HasServer: true, Others: 0.98}
+		}, result.GeneratorLimit, "add --server-pid"},
 		{"late, but small beside a slow server", func(f *audit.Facts) {
 			f.Generator.Lateness.P99 = 10
 			f.Total.Response.P99 = 100

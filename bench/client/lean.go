@@ -17,7 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/grpcpb"
 )
 
-// LeanGRPC is like GRPC, but needs little memory, and allows only one request at a time, of less than 32 KiB.
+// LeanGRPC is like GRPC, but needs little memory, and allows only one request at a time.
 type LeanGRPC struct {
 	conn         *leangrpc.Conn
 	onPush       func(payloadType, body []byte)

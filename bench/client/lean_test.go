@@ -38,10 +38,10 @@ func TestLeanGRPC(t *testing.T) {
 			return string(body), err
 		}
 
-		// Each message has several frames, and all together exceed the initial windows.
-		large := strings.Repeat("x", 30_000)
+		// Each message has several frames, and exceeds the initial windows.
+		large := strings.Repeat("x", 70_000)
 		config := api.Config{DataID: "a"}
-		for range 10 {
+		for range 4 {
 			publish := wire.ConfigPublishRequest{Request: wire.NewRequest(wire.ModuleConfig), ConfigRef: config.Ref(), Content: new(wire.Text(large))}
 			g.Expect(send(publish)).To(ContainSubstring(`"resultCode":200`))
 			g.Eventually(send).WithArguments(api.GRPC.GetConfig(config).Payload).Should(ContainSubstring(large))

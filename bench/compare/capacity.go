@@ -2,6 +2,7 @@ package compare
 
 import (
 	"fmt"
+	"math"
 	"slices"
 
 	"github.com/nacos-tck/nacos-tck/bench/result"
@@ -10,26 +11,40 @@ import (
 const (
 	// capacityName names the only figure of which more is better.
 	capacityName = "Capacity in applications"
-	// capacityNoise is the fraction by which the capacities of equal servers can differ.
-	capacityNoise = 0.2
-	// capacityResolution is the distance between the last two sizes of a search, as a fraction.
+	// capacityResolution is the distance between neighbouring sizes of a search, as a fraction.
 	capacityResolution = 0.1
+	// widestRange is the largest factor between the ends of a range that says where a capacity is: ± 15 %.
+	widestRange = 1.15 / 0.85
+	// noiseOfVersion1 is the loss that such results are allowed, because their ranges leave out the steps that contradicted each other.
+	noiseOfVersion1 = 0.2
 )
 
-// Capacities compares two searches for the capacity with the same fleet. The new capacity may be smaller by maxRegression, a fraction
-// of the old capacity, and always by the noise of such searches.
+// Capacities compares two searches for the capacity with the same fleet, by their ranges. The new capacity may be smaller by
+// maxRegression, a fraction of the old capacity.
 func Capacities(before, after *result.Run, maxRegression float64) Comparison {
-	c := Comparison{maxRegression: max(maxRegression, capacityNoise)}
+	old := before.Capacity
+	now := after.Capacity
+	c := Comparison{maxRegression: maxRegression}
+	if old.Version() == 1 {
+		c.maxRegression = max(maxRegression, noiseOfVersion1)
+	}
+
+	if doubt := FleetDifference(before, after); doubt != "" {
+		c.Doubts = []string{doubt}
+		return c
+	}
 	if before.Scenario.Content != after.Scenario.Content {
 		c.Doubts = []string{fmt.Sprintf("the tests differ: %s, and %s", before.Scenario.Content, after.Scenario.Content)}
 		return c
 	}
 
-	// Each capacity lies between the size that held and the size that broke.
-	old := before.Capacity
-	now := after.Capacity
 	f := capacityFigure(float64(old.Applications), float64(now.Applications))
 	kept := 1 - c.maxRegression
+	oldUpperEnd := float64(max(old.BrokenAt, old.Applications))
+	// Two searches on one server can end one size apart.
+	isInOldPlace := old.Version() > 1 && f.New*(1+capacityResolution) >= kept*f.Old && oldUpperEnd <= widestRange*f.Old
+
+	// A loss is shown by the sizes that have held and broken, even if one of the searches did not reach its end.
 	switch {
 	case now.BrokenAt > 0 && float64(now.BrokenAt) <= kept*f.Old:
 		f.markWorse()
@@ -39,11 +54,13 @@ func Capacities(before, after *result.Run, maxRegression float64) Comparison {
 		c.Doubts = []string{"the new result is " + describeVerdict(after.Verdict)}
 	case old.BrokenAt > 0 && float64(old.BrokenAt) <= kept*f.New:
 		f.Verdict = Better
-	case f.New >= kept*float64(max(old.BrokenAt, old.Applications)):
+	case f.New >= kept*oldUpperEnd, isInOldPlace && now.BrokenAt > 0:
 		f.Verdict = Same
+		c.maxRegression = max(c.maxRegression, math.Ceil(100*(1-f.New/oldUpperEnd))/100)
 	default:
 		c.Doubts = []string{
-			fmt.Sprintf("a loss of %.4g %% is neither shown nor ruled out", 100*c.maxRegression), "old: " + old.Headline(), "new: " + now.Headline(),
+			fmt.Sprintf("a loss of %.4g %% is neither shown nor ruled out: for narrower ranges, use a warm server on a quiet machine", 100*c.maxRegression),
+			"old: " + old.Headline(), "new: " + now.Headline(),
 		}
 	}
 
@@ -54,6 +71,15 @@ func Capacities(before, after *result.Run, maxRegression float64) Comparison {
 	return c
 }
 
+// FleetDifference says why two capacities are not comparable if their fleets have different versions. Otherwise it returns "".
+func FleetDifference(before, after *result.Run) string {
+	if !areCapacities(before, after) || before.Capacity.Version() == after.Capacity.Version() {
+		return ""
+	}
+	return fmt.Sprintf("the fleets have the versions %d and %d, which put different loads on a server: "+
+		"measure the old server again with the same version of nacos-tck", before.Capacity.Version(), after.Capacity.Version())
+}
+
 func capacityFigure(before, after float64) Figure {
 	f := figureWithoutInterval(before, after)
 	f.Name = capacityName
@@ -62,13 +88,15 @@ func capacityFigure(before, after float64) Figure {
 	return f
 }
 
-// capacitySeries compares the medians on both sides of a change point, which has already ruled chance out.
+// capacitySeries compares the medians of the ranges on both sides of a change point, which has already ruled chance out.
 func capacitySeries(before, after []*result.Run) Comparison {
-	f := capacityFigure(medianCapacity(before), medianCapacity(after))
+	oldLow, oldHigh := medianRange(before)
+	newLow, newHigh := medianRange(after)
+	f := capacityFigure(oldLow, newLow)
 	switch {
-	case f.Change() < -capacityResolution:
+	case f.Change() < -capacityResolution && newHigh <= oldLow:
 		f.markWorse()
-	case f.Change() > capacityResolution:
+	case f.Change() > capacityResolution && newLow >= oldHigh:
 		f.Verdict = Better
 	default:
 		f.Verdict = Same
@@ -76,13 +104,16 @@ func capacitySeries(before, after []*result.Run) Comparison {
 	return Comparison{Figures: []Figure{f}, maxRegression: capacityResolution}
 }
 
-func medianCapacity(runs []*result.Run) float64 {
-	var sizes []int
+func medianRange(runs []*result.Run) (low, high float64) {
+	var lows, highs []int
 	for _, r := range runs {
-		sizes = append(sizes, r.Capacity.Applications)
+		lows = append(lows, r.Capacity.Applications)
+		highs = append(highs, max(r.Capacity.Applications, r.Capacity.BrokenAt))
 	}
-	slices.Sort(sizes)
-	return float64(sizes[len(sizes)/2])
+
+	slices.Sort(lows)
+	slices.Sort(highs)
+	return float64(lows[len(lows)/2]), float64(highs[len(highs)/2])
 }
 
 // areCapacities reports whether there are results, and all are searches for the capacity.

@@ -33,6 +33,9 @@ type Comparison struct {
 	warmUpTurns         int
 	// capacityUpTo is the size at which the old search for the capacity ended without a limit, or 0.
 	capacityUpTo int
+	// scenarios counts the compared scenarios of a Set, and leftOut has sentences about the others.
+	scenarios int
+	leftOut   []string
 }
 
 // Outcome is Unresolved if there are doubts, Worse if any figure is, and Better if a main figure is.

@@ -9,6 +9,7 @@
 //
 //   - separate: [Results] has one test of each server. The machine can change between the tests.
 //   - paired: [InTurns] has many short turns, in which both servers ran close in time. A change of the machine affects both.
+//     A [Set] joins several such tests, and corrects each for their number.
 //   - repeated: [Series] has several whole tests of each server, from a history.
 //
 // # From results to a verdict

@@ -12,6 +12,10 @@ import (
 
 // whyNotComparable returns the reasons why two separate tests say nothing about each other.
 func whyNotComparable(before, after *result.Run) []string {
+	if doubt := FleetDifference(before, after); doubt != "" {
+		return []string{doubt}
+	}
+
 	var reasons []string
 	if difference := identity.Difference(before, after); difference != "" {
 		reasons = append(reasons, "the scenarios differ: "+difference)

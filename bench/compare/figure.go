@@ -28,6 +28,8 @@ type Figure struct {
 	ofOneOperation bool
 	// main is true if the figure must be resolved for a server to pass.
 	main bool
+	// inSet is true for a figure of a Set. leadsScenario is true for the one that stands for its scenario in the table.
+	inSet, leadsScenario bool
 	// probablyWorse is true if the evidence is too weak for the verdict Worse, but too strong to let the server pass.
 	probablyWorse bool
 	// stillGrowing is true if a longer test may show that the figure is worse.

@@ -79,8 +79,8 @@ func (t trial) isProbablyWorse(k kind, f Figure, logChange estimate, noiseFactor
 	if !estimateExceedsAllowedChange {
 		return false
 	}
-	// This is the test for Worse at a laxer level, and without the correction for the number of figures.
-	probablyBeyondNoise := logChange.pValueBeyond(math.Log(noiseFactor)) < oneSidedLevel
+	// This is the test for Worse at a laxer level, and without the correction for the number of figures of a scenario.
+	probablyBeyondNoise := logChange.pValueBeyond(math.Log(noiseFactor)) < oneSidedLevel/float64(max(1, t.scenarios))
 	// A median that has certainly grown must not pass, even if noise may be the cause.
 	medianHasGrown := k == median && t.corrected(logChange.pValueBeyond(math.Log1p(f.allowedChange))) < significanceLevel
 	// With very few requests nothing is significant, however large the change is.

@@ -50,9 +50,10 @@ func (t trial) compareMemory(d definition) (f Figure, known bool) {
 	return f, true
 }
 
-// newServerIsNoOlder reports whether nacos-tck started the new server, and tested it no longer than the old one.
+// newServerIsNoOlder reports whether nacos-tck started the new server, and tested it no longer than the old one. In a set, both
+// heaps have grown by chance in the earlier scenarios.
 func (t trial) newServerIsNoOlder() bool {
-	return t.after[0].Target.Own && t.after[0].Load.Duration <= t.before[0].Load.Duration
+	return t.scenarios == 0 && t.after[0].Target.Own && t.after[0].Load.Duration <= t.before[0].Load.Duration
 }
 
 // memoryGrowth says how the lowest value changes from the second quarter of a test to the last. The first quarter is left out,

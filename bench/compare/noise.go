@@ -58,6 +58,9 @@ const (
 // logarithms of the figure in the slices of the old server, and oldValue is their mean in the unit of the figure.
 func (t trial) noiseFactor(k kind, oldValue float64, oldLogs []float64) float64 {
 	factor := max(1, t.tolerance().noiseFactors[k])
+	if t.scenarios > 0 {
+		factor = max(factor, setNoiseFactor)
+	}
 	if half := len(oldLogs) / 2; half >= minSampleSize {
 		firstHalf := trimmedMean(oldLogs[:half])
 		secondHalf := trimmedMean(oldLogs[half:])

@@ -55,28 +55,10 @@ func InTurns(first, second []*result.Run) Pairs { return InTurnsWithin(first, se
 // InTurnsWithin is InTurns for a second server that may be worse by maxRegression, a fraction of the first one's values. With 0,
 // it is worse from 2 %, and DefaultMax must be ruled out.
 func InTurnsWithin(first, second []*result.Run, maxRegression float64) Pairs {
-	turns := min(len(first), len(second))
-	doubts := doubtsAboutTurns("first", first)
-	warmUpTurns, warmedUp := countWarmUpTurns(first[:turns])
-	if !warmedUp {
-		doubts = append(doubts, crowdedDoubt)
-	}
-	t := trial{
-		design:        paired,
-		before:        first[warmUpTurns:turns],
-		after:         second[warmUpTurns:turns],
-		minChange:     cmp.Or(maxRegression, minPairedChange),
-		maxRegression: cmp.Or(maxRegression, DefaultMax),
-		disturbed:     len(doubts) > 0,
-		warmUpLeftOut: warmUpTurns > 0,
-	}
-	// These doubts do not count as a disturbance, because the failures of the second server must not excuse it.
-	doubts = append(doubts, doubtsAboutTurns("second", second)...)
-	doubts = append(doubts, doubtsAboutReadBack(second...)...)
-	comparison := t.compare(doubts)
-	comparison.warmUpTurns = warmUpTurns
+	t := trial{minChange: cmp.Or(maxRegression, minPairedChange), maxRegression: cmp.Or(maxRegression, DefaultMax)}
+	comparison := t.inTurns(first, second)
 
-	pairs := Pairs{Turns: turns, Doubts: comparison.Doubts, Comparison: comparison}
+	pairs := Pairs{Turns: min(len(first), len(second)), Doubts: comparison.Doubts, Comparison: comparison}
 	for _, f := range comparison.Figures {
 		pairs.Ratios = append(pairs.Ratios, Ratio{
 			Name:    f.Name,
@@ -88,6 +70,29 @@ func InTurnsWithin(first, second []*result.Run, maxRegression float64) Pairs {
 		})
 	}
 	return pairs
+}
+
+// inTurns compares turns with the limits of the trial.
+func (t trial) inTurns(first, second []*result.Run) Comparison {
+	turns := min(len(first), len(second))
+	doubts := doubtsAboutTurns("first", first)
+	warmUpTurns, warmedUp := countWarmUpTurns(first[:turns])
+	if !warmedUp {
+		doubts = append(doubts, crowdedDoubt)
+	}
+
+	t.design = paired
+	t.before = first[warmUpTurns:turns]
+	t.after = second[warmUpTurns:turns]
+	t.disturbed = len(doubts) > 0
+	t.warmUpLeftOut = warmUpTurns > 0
+
+	// These doubts do not count as a disturbance, because the failures of the second server must not excuse it.
+	doubts = append(doubts, doubtsAboutTurns("second", second)...)
+	doubts = append(doubts, doubtsAboutReadBack(second...)...)
+	comparison := t.compare(doubts)
+	comparison.warmUpTurns = warmUpTurns
+	return comparison
 }
 
 // Each look at a running test gives chance another try. So the looks are rare, and ending early needs a clearer result than the

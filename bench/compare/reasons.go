@@ -7,7 +7,9 @@ import (
 )
 
 // Reasons explain the outcome: the doubts, or the figures that are worse, or what is ruled out and what is not.
-func (c Comparison) Reasons() []string {
+func (c Comparison) Reasons() []string { return slices.Concat(c.reasonsOfOutcome(), c.leftOut) }
+
+func (c Comparison) reasonsOfOutcome() []string {
 	switch c.Outcome() {
 	case Unresolved:
 		return c.Doubts
@@ -37,6 +39,9 @@ func (c Comparison) describeFigures(verdict Outcome) []string {
 func (c Comparison) describePass() []string {
 	if c.Figures[0].kind == capacity {
 		return c.describeCapacityPass()
+	}
+	if c.scenarios > 0 {
+		return c.describeSetPass()
 	}
 
 	lines := []string{c.describeRuledOut()}

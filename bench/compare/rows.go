@@ -50,6 +50,9 @@ func (c Comparison) MainRows() []Row {
 }
 
 func (f Figure) isMainRow() bool {
+	if f.inSet {
+		return f.leadsScenario || f.Verdict == Worse || (f.Verdict == Better && f.kind == median) || f.preventsPass()
+	}
 	if f.main || f.Verdict == Worse || f.preventsPass() {
 		return true
 	}

@@ -32,6 +32,8 @@ type trial struct {
 	warmUpLeftOut bool
 	// testedFigures is the number of figures with a p-value. compare sets it.
 	testedFigures int
+	// scenarios is the size of the set that the trial belongs to, 0 without a set.
+	scenarios int
 }
 
 // compare is the comparison behind all commands. The given doubts keep a server from passing, but not from being worse.
@@ -87,7 +89,9 @@ func countTested(definitions []definition) int {
 }
 
 // corrected applies Bonferroni's correction to a p-value: each further figure is one more chance of a false alarm.
-func (t trial) corrected(p float64) float64 { return min(1, p*float64(t.testedFigures)) }
+func (t trial) corrected(p float64) float64 {
+	return min(1, p*float64(t.testedFigures*max(1, t.scenarios)))
+}
 
 // compareFigures returns the figures that both servers have, and marks the main ones.
 func (t trial) compareFigures(definitions []definition) []Figure {

@@ -16,6 +16,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/internal/identity"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/internal/atomicfile"
@@ -109,6 +110,9 @@ type Series struct {
 	// Doubtful is the number of results that were left out, because their verdict is not valid or they are partial.
 	Doubtful int
 
+	// otherFleet says why earlier results of the same test are in another series, or is empty.
+	otherFleet string
+
 	last    *result.Run   // the newest result
 	failing []*result.Run // those since the last valid one in which the server failed or fell behind
 }
@@ -119,16 +123,30 @@ type key struct {
 	line        string
 	kind        string
 	environment result.Environment
+	fleet       int // its version, 0 for a load test
 }
 
 func keyOf(r *result.Run) key {
 	k := key{load: r.Load, kind: r.Target.Kind(), line: r.Target.Line, environment: r.Environment}
+	if r.Capacity != nil {
+		k.fleet = r.Capacity.Version()
+	}
 	k.load.Seed = 0
 	k.load.Duration = 0
 	// Updates are named where they may explain a change. With a new series for each, no history would be long enough.
 	k.environment.Kernel = ""
 	k.environment.Go = ""
 	return k
+}
+
+// otherFleet returns why a result cannot be compared with an earlier series of its test, or "".
+func otherFleet(all []*Series, r *result.Run) string {
+	for _, s := range all {
+		if doubt := compare.FleetDifference(s.last, r); doubt != "" && keyOf(s.last).load == keyOf(r).load {
+			return doubt
+		}
+	}
+	return ""
 }
 
 // Group sorts results into series, in the order of their scenarios.
@@ -138,7 +156,7 @@ func Group(runs []*result.Run) []*Series {
 		at := slices.IndexFunc(all, func(s *Series) bool { return keyOf(s.last) == keyOf(r) && identity.Difference(s.last, r) == "" })
 		if at < 0 {
 			at = len(all)
-			all = append(all, &Series{})
+			all = append(all, &Series{otherFleet: otherFleet(all, r)})
 		}
 		s := all[at]
 		s.last = r

@@ -140,6 +140,9 @@ func (s *Series) Summary(acceptedUntil time.Time) Summary {
 		sum.Findings = append(sum.Findings, s.failure())
 	}
 	sum.judge()
+	if sum.Doubt != "" && s.otherFleet != "" {
+		sum.Doubt += "; earlier results do not count: " + s.otherFleet
+	}
 	return sum
 }
 

@@ -15,6 +15,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/nacos-tck/nacos-tck/bench/client"
 	"github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
@@ -22,6 +23,9 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
+
+// FleetVersion grows with each change that makes a fleet heavier or lighter for a server, or that changes what a capacity means.
+const FleetVersion = 2
 
 // Fleet is a changing number of applications that behave as the official Java clients do. Call one method at a time.
 type Fleet struct {
@@ -36,9 +40,11 @@ type Fleet struct {
 	recorded     int          // the number of services that the clean-up knows
 	addresses    atomic.Int64 // the number of addresses that applications have had
 
-	observers   []*observer // of each node
+	dialers     []wire.Dialer // of the applications, for each node
+	login       *fleetLogin   // nil without authentication
+	observers   []*observer   // of each node
 	receivers   receivers
-	healthCheck *requests
+	healthCheck request
 
 	tally    atomic.Pointer[tally]
 	shortage atomic.Pointer[string]
@@ -55,7 +61,15 @@ const (
 
 // startingAtOnce returns how many applications of a fleet start or stop at the same time. With a fixed number, a small server would
 // be busy with its backlog long after a growth, and a large fleet would grow for many minutes on a server that is nearly full.
-func startingAtOnce(size int) int { return max(4, size/40) }
+func (f *Fleet) startingAtOnce(size int) int {
+	const fewest, mostLoggingIn = 4, 8
+
+	atOnce := max(fewest, size/40)
+	if f.login != nil { // a login takes a tenth of a second of a processor, so many at once would not end within startLimit
+		return min(atOnce, mostLoggingIn)
+	}
+	return atOnce
+}
 
 // CheckFleet returns an error if the server lacks an API that the clients of a shape need.
 func CheckFleet(source fixtures.Source, shape result.Shape) error {
@@ -89,7 +103,7 @@ func OpenFleet(ctx context.Context, source fixtures.Source, shape result.Shape, 
 	return f, nil
 }
 
-func (f *Fleet) prepare(ctx context.Context) (err error) {
+func (f *Fleet) prepare(ctx context.Context) error {
 	s := f.session
 	if risk := s.riskOfFleet(ctx); risk != nil {
 		return risk
@@ -101,8 +115,14 @@ func (f *Fleet) prepare(ctx context.Context) (err error) {
 	s.api = api.V1 // the only HTTP API that applications use
 	f.beginTally()
 	f.extendLayout(1)
-	f.healthCheck, err = s.healthCheck()
-	if err != nil {
+	f.healthCheck = s.lazyRequest(func() ([]byte, error) { // Java sends no token with it
+		return client.EncodeGRPC(wire.GRPCOptions{}, wire.HealthCheckRequest{Request: wire.NewRequest(wire.ModuleInternal)})
+	})
+
+	for node := range s.nodes {
+		f.dialers = append(f.dialers, f.dialer(node))
+	}
+	if err := f.prepareLogin(ctx); err != nil {
 		return err
 	}
 	if err := f.openObservers(ctx); err != nil {
@@ -118,12 +138,20 @@ func (f *Fleet) Close() { f.session.Close() }
 
 // LargestWith returns the number of applications for which a number of open files is enough.
 func (f *Fleet) LargestWith(files int) int {
-	const connectionsEach, otherFiles = 2, 100
+	const otherFiles = 100
 	files = max(0, files-otherFiles-mostReading*len(f.observers))
-	if f.shape.Share1x > 0 {
-		files -= min(mostReceivers, files/(connectionsEach+1)+1)
+
+	of1x := float64(len(f.dialers) + 1) // one for each node, and the long poll
+	of2x := float64(clientsPerApplication)
+	if f.login != nil {
+		of2x++ // the connection of the logins stays for a minute
 	}
-	return files / connectionsEach
+	each := f.shape.Share1x*of1x + (1-f.shape.Share1x)*of2x
+
+	if f.shape.Share1x > 0 {
+		files -= min(mostReceivers, int(float64(files)/(each+1))+1)
+	}
+	return int(float64(files) / each)
 }
 
 // Resize starts or stops applications. The step has a broken promise if the server did not let them all start.
@@ -157,7 +185,7 @@ func (f *Fleet) shrink(ctx context.Context, size int) {
 
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second) // by then, the other instances expire
 	defer cancel()
-	_ = inParallel(ctx, len(leaving), startingAtOnce(size+len(leaving)), func(ctx context.Context, number int) error {
+	_ = inParallel(ctx, len(leaving), f.startingAtOnce(size+len(leaving)), func(ctx context.Context, number int) error {
 		_ = leaving[number].deregister(ctx)
 		return nil
 	})
@@ -165,7 +193,7 @@ func (f *Fleet) shrink(ctx context.Context, size int) {
 
 func (f *Fleet) grow(ctx context.Context, size int) error {
 	starting, ctx := errgroup.WithContext(ctx)
-	starting.SetLimit(startingAtOnce(size))
+	starting.SetLimit(f.startingAtOnce(size))
 	for len(f.applications) < size && ctx.Err() == nil {
 		a := f.newApplication(len(f.applications))
 		f.applications = append(f.applications, a)

@@ -30,10 +30,10 @@ type application struct {
 	end     context.CancelFunc
 	running sync.WaitGroup
 
-	naming, config clientState
+	naming, config, login clientState
 }
 
-// clientState is the state of one of the two clients of an application.
+// clientState is the state of one of the two clients of an application, or of their logins.
 type clientState struct {
 	// moves counts how often the client has turned to the next node.
 	moves atomic.Int64
@@ -75,6 +75,12 @@ func (a *application) start(ctx context.Context) error {
 		clients = []func(){naming.run, a.runConfig1x}
 	}
 
+	if a.fleet.login == nil {
+		a.login.isReady.Store(true)
+	} else {
+		clients = append(clients, a.runLogins)
+	}
+
 	for _, run := range clients {
 		a.running.Add(1)
 		a.fleet.session.connections.Go(func() {
@@ -91,7 +97,7 @@ func (a *application) start(ctx context.Context) error {
 }
 
 func (a *application) checkReady() error {
-	for _, c := range []*clientState{&a.naming, &a.config} {
+	for _, c := range []*clientState{&a.login, &a.naming, &a.config} {
 		if !c.isReady.Load() {
 			return *cmp.Or(c.lastError.Load(), &client.ErrTimeout)
 		}

@@ -93,10 +93,15 @@ func (c *fleetChange) await(ctx context.Context, t *tally, what string, made tim
 	}
 }
 
-// replace shuts an application down, and starts its successor.
-func (f *Fleet) replace(ctx context.Context, old, successor *application) error {
+// downtime lies between an application and its successor. Nacos merges the changes of a service within a second into one push, which
+// it cannot do for a process that has to start.
+const downtime = 2 * time.Second
+
+// replace shuts an application down, and starts its successor after a pause.
+func (f *Fleet) replace(ctx context.Context, old, successor *application, pause time.Duration) error {
 	old.crash()
 	err := old.deregister(ctx)
+	poll.Sleep(ctx, pause)
 
 	f.applications[old.number] = successor
 	return cmp.Or(err, successor.start(ctx))
@@ -112,7 +117,7 @@ func (f *Fleet) restart(ctx context.Context, t *tally, old *application) error {
 		changes = append(changes, c)
 	}
 
-	if err := f.replace(ctx, old, successor); err != nil {
+	if err := f.replace(ctx, old, successor, downtime); err != nil {
 		return err
 	}
 

@@ -5,99 +5,20 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"maps"
-	"net/http"
 	"net/url"
 	"strings"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/bench/client"
 	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/internal/javaclient"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// The behaviour of the Java client 1.4.8: see BeatReactor, HostReactor, NamingHttpClientManager and ClientWorker.
-const (
-	agent1x       = "Nacos-Java-Client:v1.4.8" // servers push only to clients that they know
-	beatInterval  = 5 * time.Second
-	listInterval  = 10 * time.Second
-	readTimeout1x = 50 * time.Second
-	penalty1x     = 2 * time.Second // the pause after a failure
-)
-
-// connection1x is the connection of a client of 1.x. After a failure, it turns to the next node.
-type connection1x struct {
-	*application
-	state *clientState
-	http  *client.HTTP
-}
-
-// exchange tries each node once. The body is valid until the next request.
-func (c *connection1x) exchange(ctx context.Context, r request) (body []byte, err error) {
-	message, err := r.get(r.number)
-	if err != nil {
-		return nil, err
-	}
-
-	for range c.fleet.session.nodes {
-		if c.http == nil {
-			c.connect()
-		}
-
-		var status int
-		status, body, err = c.http.Do(ctx, message)
-		if err == nil && status != http.StatusOK {
-			err = refused(api.V1, api.Answer{Status: status, Body: string(body)})
-		}
-		if err == nil || ctx.Err() != nil {
-			break
-		}
-
-		c.close()
-		c.state.moves.Add(1)
-	}
-	return body, err
-}
-
-func (c *connection1x) connect() {
-	node := c.nodeOf(c.state)
-	o := c.fleet.session.node(node).HTTPOptions()
-	o.Dial = c.fleet.dialer(node)
-	c.http = client.NewHTTP(o, readTimeout1x)
-	c.http.SetBufferSize(4 << 10)
-}
-
-func (c *connection1x) close() {
-	if c.http != nil {
-		c.http.Close()
-		c.http = nil
-	}
-}
-
-// call is exchange for a request that must be answered in time.
-func (c *connection1x) call(ctx context.Context, what string, r request) (body []byte, err error) {
-	err = c.fleet.call(ctx, what, func() (err error) {
-		body, err = c.exchange(ctx, r)
-		return err
-	})
-	return body, err
-}
-
-// request1x returns a request of a client of 1.x, which is built and encoded at its first use.
-func (f *Fleet) request1x(build func() api.Request) request {
-	return f.session.lazyRequest(func() ([]byte, error) {
-		r := build().HTTPRequest
-		header := map[string]string{"User-Agent": agent1x}
-		maps.Copy(header, r.Header)
-		r.Header = header
-		return client.EncodeHTTP(f.session.target.HTTPOptions(), r)
-	})
-}
-
 // naming1x sends a heartbeat for each instance, and polls each subscribed service.
 type naming1x struct {
-	connection1x
+	*application
+	http         *httpPool
 	beats, lists []request
 	receiver     *receiver
 	registered   time.Time
@@ -113,18 +34,18 @@ func (a *application) newNaming1x() (*naming1x, error) {
 	}
 
 	n := &naming1x{
-		connection1x: connection1x{application: a, state: &a.naming}, receiver: udp, beatInterval: beatInterval, listInterval: listInterval,
+		application: a, http: a.newPool(nil, 0), receiver: udp, beatInterval: javaclient.BeatInterval, listInterval: javaclient.ListInterval,
 	}
 	for _, s := range a.provides {
 		if err := f.session.undoLater("deregister an instance of a load test", api.V1.Deregister(a.instance(s))); err != nil {
 			return nil, err
 		}
-		n.beats = append(n.beats, f.request1x(func() api.Request {
+		n.beats = append(n.beats, f.request1x(namingHeaders, func() api.Request {
 			return api.V1.Beat(a.instance(s)).With("serviceName", s.Grouped()).With("clusterName", api.DefaultCluster)
 		}))
 	}
 	for _, s := range a.subscribes {
-		n.lists = append(n.lists, f.request1x(func() api.Request {
+		n.lists = append(n.lists, f.request1x(namingHeaders, func() api.Request {
 			return api.V1.ListInstances(s.Service).With("clientIP", udp.ip).With("udpPort", udp.port)
 		}))
 	}
@@ -132,7 +53,7 @@ func (a *application) newNaming1x() (*naming1x, error) {
 }
 
 func (n *naming1x) run() {
-	defer n.close()
+	defer n.http.close()
 	n.receiver.users.add(n.application)
 	defer n.receiver.users.remove(n.application)
 
@@ -143,8 +64,8 @@ func (n *naming1x) run() {
 			n.beatAndPoll()
 			return
 		}
-		n.state.fail(err)
-		poll.Sleep(n.alive, penalty1x)
+		n.naming.fail(err)
+		poll.Sleep(n.alive, javaclient.Penalty)
 	}
 }
 
@@ -161,8 +82,8 @@ func (n *naming1x) registerAndSubscribe() error {
 }
 
 func (n *naming1x) register(s *fleetService) error {
-	r := n.fleet.request1x(func() api.Request { return api.V1.Register(withMetadata(n.instance(s), s.metadata)) })
-	_, err := n.call(n.alive, "register an instance", r)
+	r := n.fleet.request1x(namingHeaders, func() api.Request { return api.V1.Register(withMetadata(n.instance(s), s.metadata)) })
+	_, err := n.http.call(n.alive, "register an instance", r)
 	n.registered = time.Now()
 	return err
 }
@@ -188,7 +109,7 @@ func (n *naming1x) beatAndPoll() {
 func (n *naming1x) beat() {
 	for i, s := range n.provides {
 		mustBeKnown := time.Since(n.registered) > visibleAfter
-		answer, err := n.call(n.alive, "send a heartbeat", n.beats[i])
+		answer, err := n.http.call(n.alive, "send a heartbeat", n.beats[i])
 		if err != nil {
 			continue
 		}
@@ -209,7 +130,7 @@ func (n *naming1x) pollLists() (failure error) {
 	for i, s := range n.subscribes {
 		t := n.fleet.tally.Load()
 		sent := time.Now()
-		list, err := n.call(n.alive, "read a service", n.lists[i])
+		list, err := n.http.call(n.alive, "read a service", n.lists[i])
 		if err != nil {
 			failure = err
 			continue
@@ -240,12 +161,12 @@ func (a *application) deregister(ctx context.Context) error {
 		return nil
 	}
 
-	c := connection1x{application: a, state: &a.naming}
-	defer c.close()
+	pool := a.newPool(nil, 0)
+	defer pool.close()
 	for _, s := range a.provides {
-		r := a.fleet.request1x(func() api.Request { return api.V1.Deregister(a.instance(s)) })
+		r := a.fleet.request1x(namingHeaders, func() api.Request { return api.V1.Deregister(a.instance(s)) })
 		err := persist(ctx, func() error {
-			_, err := c.call(ctx, "deregister an instance", r)
+			_, err := pool.call(ctx, "deregister an instance", r)
 			return err
 		})
 		if err != nil {
@@ -255,10 +176,16 @@ func (a *application) deregister(ctx context.Context) error {
 	return nil
 }
 
+// config1x stays at one node.
+type config1x struct {
+	*application
+	http *httpPool
+}
+
 // runConfig1x reads the configurations, and holds a long poll for them.
 func (a *application) runConfig1x() {
-	c := connection1x{application: a, state: &a.config}
-	defer c.close()
+	c := config1x{application: a, http: a.newPool(&a.config, a.number)}
+	defer c.http.close()
 
 	known := a.unreadConfigs()
 	for a.alive.Err() == nil {
@@ -269,20 +196,20 @@ func (a *application) runConfig1x() {
 		}
 		if err != nil {
 			a.config.fail(err)
-			poll.Sleep(a.alive, penalty1x)
+			poll.Sleep(a.alive, javaclient.Penalty)
 		}
 	}
 }
 
 // readConfigs reads the configurations without a checksum.
-func (c *connection1x) readConfigs(known []api.KnownConfig) error {
+func (c *config1x) readConfigs(known []api.KnownConfig) error {
 	for i, config := range c.listens {
 		if known[i].MD5 != "" {
 			continue
 		}
 
-		r := c.fleet.request1x(func() api.Request { return api.V1.GetConfig(config.Config) })
-		content, err := c.call(c.alive, "read a configuration", r)
+		r := c.fleet.request1x(configHeaders, func() api.Request { return api.V1.GetConfig(config.Config) })
+		content, err := c.http.call(c.alive, "read a configuration", r)
 		if err != nil {
 			return err
 		}
@@ -293,15 +220,15 @@ func (c *connection1x) readConfigs(known []api.KnownConfig) error {
 }
 
 // awaitChange sends long polls until configurations have changed, and removes their checksums.
-func (c *connection1x) awaitChange(known []api.KnownConfig) error {
+func (c *config1x) awaitChange(known []api.KnownConfig) error {
 	const shortestPoll = 100 * time.Millisecond // against a server that holds no request
-	r := c.fleet.request1x(func() api.Request { return api.LongPoll(pollTime, known...) })
+	r := c.fleet.request1x(configHeaders, func() api.Request { return api.LongPoll(javaclient.LongPoll, known...) })
 
 	var answer []byte
 	for len(bytes.TrimSpace(answer)) == 0 {
 		sent := time.Now()
 		err := c.fleet.withLogin(func() (err error) {
-			answer, err = c.exchange(c.alive, r)
+			answer, err = c.http.exchange(c.alive, r)
 			return err
 		})
 

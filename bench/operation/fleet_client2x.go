@@ -8,23 +8,16 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/client"
-	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/internal/javaclient"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// The behaviour of the Java client 2.5.1: see RpcClient and ClientWorker. It has one connection for each module.
-const (
-	agent2x = "Nacos-Java-Client:v2.5.1"
-	// attempts2x is how often a request is sent before the client gives its connection up.
-	attempts2x = 3
-	// listenInterval is how often the client compares all its checksums with the server.
-	listenInterval = 3 * time.Minute
-)
+const agent2x = "Nacos-Java-Client:v2.5.1"
 
-// connection2x is the connection of a client of 2.x for one module.
+// connection2x is the connection of a client of 2.x for one module. It follows RpcClient of the Java client 2.5.1.
 type connection2x struct {
 	*application
 	state  *clientState
@@ -60,68 +53,103 @@ func (c *connection2x) giveUp(err error) {
 func (c *connection2x) open() error {
 	node := c.nodeOf(c.state)
 	o := c.fleet.session.node(node).GRPCOptions()
-	o.Dial = c.fleet.dialer(node)
+	o.Credentials = nil // the set-up has no token
+	o.Dial = c.fleet.dialers[node%len(c.fleet.dialers)]
 	setup := session.Setup("nacos-tck-bench", c.module)
 	setup.ClientVersion = new(wire.Text(agent2x))
 
-	c.grpc = nil
 	err := c.fleet.call(c.alive, "connect", func() (err error) {
-		c.grpc, err = client.DialLeanGRPC(c.alive, o, setup, result.Calls.Limit(), c.onPush)
+		c.grpc, err = client.DialLeanGRPC(c.alive, o, setup, javaclient.RequestTimeout, c.onPush)
 		return err
 	})
-	if err == nil {
-		err = c.synchronize()
-	}
-	if err == nil {
-		return nil
-	}
-
-	c.giveUp(err)
-	if c.grpc != nil {
-		c.grpc.Close()
+	if err != nil {
+		c.giveUp(err)
 	}
 	return err
 }
 
-// hold sends a health check whenever the connection has been idle, and returns why the connection has ended.
-func (c *connection2x) hold() (err error) {
-	idle := time.NewTimer(c.phase(keepAlive))
+// hold keeps the server up to date, and sends a health check whenever the connection has been idle. It returns why the connection has ended.
+func (c *connection2x) hold() error {
+	const idleTime = javaclient.HealthCheckInterval + javaclient.HealthCheckJitter/2
+	nextListen := time.Now().Add(c.phase(javaclient.ListenInterval))
+	wait := c.phase(idleTime)
+	idle := time.NewTimer(wait)
 	defer idle.Stop()
-	nextListen := time.Now().Add(c.phase(listenInterval))
 
-	for err == nil {
+	for isOutdated := true; ; wait = idleTime {
+		var err error
+		if isOutdated {
+			isOutdated, err = c.catchUp()
+		} else {
+			err = c.checkHealth()
+		}
+		if err != nil {
+			return err
+		}
+
+		if isOutdated {
+			wait = javaclient.RedoInterval
+		}
+		idle.Reset(untilTick(time.Now().Add(wait)))
+
 		select {
 		case <-c.alive.Done():
 			return c.alive.Err()
 		case <-c.grpc.Lost():
 			return c.fleet.call(c.alive, "hold a connection", func() error { return client.ErrLost })
 		case <-c.outdated:
-			err = c.synchronize()
+			isOutdated = true
 		case now := <-idle.C:
 			if c.module == wire.ModuleConfig && now.After(nextListen) {
-				nextListen = now.Add(listenInterval)
-				err = c.synchronize()
-			} else {
-				_, err = c.call("send a health check", request{c.fleet.healthCheck, 0})
+				nextListen = now.Add(javaclient.ListenInterval)
+				isOutdated = true
 			}
 		}
-		idle.Reset(untilTick(time.Now().Add(keepAlive)))
+	}
+}
+
+// catchUp synchronizes. After a failure the client keeps its connection, and so its instances, as long as a health check passes.
+func (c *connection2x) catchUp() (isOutdated bool, err error) {
+	err = c.synchronize()
+	if err == nil {
+		return false, nil
+	}
+
+	c.state.fail(err)
+	if errors.Is(err, client.ErrLost) {
+		return true, err
+	}
+	return true, c.checkHealth()
+}
+
+// checkHealth retries only without an answer. A refusal means that the server does not know the connection.
+func (c *connection2x) checkHealth() (err error) {
+	for range javaclient.Attempts {
+		_, err = c.attempt("send a health check", c.fleet.healthCheck)
+		if !errors.Is(err, client.ErrTimeout) {
+			break
+		}
 	}
 	return err
 }
 
-// call returns the body of a successful answer.
+// call returns the body of a successful answer. All its attempts share one timeout.
 func (c *connection2x) call(what string, r request) (body []byte, err error) {
-	for range attempts2x {
-		err = c.fleet.call(c.alive, what, func() (err error) {
-			body, err = c.exchange(r)
-			return err
-		})
-		if err == nil || errors.Is(err, client.ErrLost) {
+	began := time.Now()
+	for range javaclient.Attempts {
+		body, err = c.attempt(what, r)
+		if err == nil || errors.Is(err, client.ErrLost) || time.Since(began) >= javaclient.RequestTimeout {
 			break
 		}
-		poll.Sleep(c.alive, retryPause)
 	}
+	return body, err
+}
+
+func (c *connection2x) attempt(what string, r request) (body []byte, err error) {
+	err = c.fleet.call(c.alive, what, func() (err error) {
+		body, err = c.exchange(r)
+		return err
+	})
 	return body, err
 }
 

@@ -20,6 +20,8 @@ type layout struct {
 	configs  []*fleetConfig
 
 	distinctPrograms, instances int
+	// provided counts the services with a provider. A small fleet subscribes to further services, which a larger fleet provides.
+	provided int
 }
 
 // program is what several successive applications are replicas of.
@@ -63,15 +65,15 @@ func (f *Fleet) extendLayout(size int) {
 // newProgram adds as many services and configurations as keep the fleet closest to its shape.
 func (f *Fleet) newProgram(replicas int) *program {
 	size := float64(len(f.programs) + replicas)
-	first := len(f.services)
+	first := f.provided
 
 	// The first applications have an instance in any shape, so that every fleet has some to restart and some to crash.
 	if len(f.programs) < 2*fewestChanges {
-		f.addService()
+		f.provided++
 		f.instances += replicas
 	}
 	for float64(f.instances)+float64(replicas)/2 <= size*f.shape.Instances {
-		f.addService()
+		f.provided++
 		f.instances += replicas
 	}
 
@@ -80,11 +82,15 @@ func (f *Fleet) newProgram(replicas int) *program {
 		f.configs = append(f.configs, &fleetConfig{Config: f.session.config(fleetKind, number), length: f.shape.ConfigLengths.Draw(number)})
 	}
 
-	// A program subscribes to its own first service and to the services before, which exist in a fleet of any size.
-	end := min(max(first+1, f.shape.Subscriptions), len(f.services))
+	// A program subscribes to its own first service and to the services before. The first programs have too few of those.
+	end := max(min(first+1, f.provided), f.shape.Subscriptions)
+	for len(f.services) < max(f.provided, end) {
+		f.addService()
+	}
+
 	return &program{
-		provides:     f.services[first:],
-		subscribes:   f.services[max(0, end-f.shape.Subscriptions):end],
+		provides:     f.services[first:f.provided],
+		subscribes:   f.services[end-f.shape.Subscriptions : end],
 		listens:      f.configs[len(f.configs)-f.shape.Listeners:],
 		configsSoFar: len(f.configs),
 	}

@@ -19,6 +19,8 @@ const (
 	observationLength = 40 * time.Second
 	// changesLength is the part of an observation in which changes begin.
 	changesLength = 35 * time.Second
+	// shortLength is the length of a short observation, which has the same load, but no crashes.
+	shortLength = 10 * time.Second
 	// An observation has one restart and one changed configuration for so many applications, but at least fewestChanges of each.
 	applicationsPerRestart     = 40
 	applicationsPerPublication = 200
@@ -34,6 +36,7 @@ const (
 // observation is a call of Observe.
 type observation struct {
 	*Fleet
+	length time.Duration
 	checks *tally
 	tasks  sync.WaitGroup
 	open   atomic.Int64 // the number of tasks that have not ended
@@ -41,7 +44,16 @@ type observation struct {
 
 // Observe lets applications restart and crash, changes configurations, and checks the promises. It ends early at a broken promise.
 func (f *Fleet) Observe(ctx context.Context) result.FleetStep {
-	o := &observation{Fleet: f, checks: f.beginTally()}
+	return f.observe(ctx, observationLength)
+}
+
+// ObserveShortly is the start of Observe. It shows whether a server keeps up, but not whether instances expire.
+func (f *Fleet) ObserveShortly(ctx context.Context) result.FleetStep {
+	return f.observe(ctx, shortLength)
+}
+
+func (f *Fleet) observe(ctx context.Context, length time.Duration) result.FleetStep {
+	o := &observation{Fleet: f, length: length, checks: f.beginTally()}
 	ctx, cancel := context.WithCancel(ctx)
 	defer o.tasks.Wait()
 	defer cancel()
@@ -53,7 +65,7 @@ func (f *Fleet) Observe(ctx context.Context) result.FleetStep {
 
 	for ctx.Err() == nil {
 		poll.Sleep(ctx, time.Second)
-		elapsed := min(1, float64(time.Since(began))/float64(observationLength))
+		elapsed := min(1, float64(time.Since(began))/float64(length))
 		soFar := result.FleetStep{Promises: o.checks.judge(elapsed)}
 		if !soFar.Held() || (elapsed == 1 && o.open.Load() == 0) {
 			break
@@ -64,6 +76,10 @@ func (f *Fleet) Observe(ctx context.Context) result.FleetStep {
 
 // after runs a task after a delay. Its error means that a request has failed even when it was repeated.
 func (o *observation) after(ctx context.Context, delay time.Duration, task func() error) {
+	if delay >= o.length {
+		return
+	}
+
 	o.open.Add(1)
 	o.tasks.Go(func() {
 		defer o.open.Add(-1)
@@ -94,7 +110,9 @@ func (o *observation) planReads(ctx context.Context) {
 		}
 		return err
 	}
-	o.after(ctx, 0, func() error { return inParallel(ctx, reads, mostReading, read) })
+
+	inTime := reads * int(o.length.Seconds()) / int(observationLength.Seconds())
+	o.after(ctx, 0, func() error { return inParallel(ctx, inTime, mostReading, read) })
 }
 
 func (o *observation) planPublications(ctx context.Context) {
@@ -114,6 +132,10 @@ func (o *observation) planRestarts(ctx context.Context) {
 	count := min(max(fewestChanges, len(o.applications)/applicationsPerRestart), len(providers)/2)
 	for i, a := range providers[:count] {
 		o.after(ctx, changesLength*time.Duration(i)/time.Duration(count), func() error { return o.restart(ctx, o.checks, a) })
+	}
+
+	if o.length < observationLength {
+		return
 	}
 
 	crashed := map[bool]int{} // by generation
@@ -206,7 +228,7 @@ func (f *Fleet) Rebalance(ctx context.Context, limit time.Duration) (err error) 
 	}
 
 	moved := slices.DeleteFunc(slices.Clone(f.applications), func(a *application) bool { return a.naming.moves.Load()+a.config.moves.Load() == 0 })
-	return inParallel(ctx, len(moved), startingAtOnce(len(f.applications)), func(ctx context.Context, number int) error {
-		return f.replace(ctx, moved[number], f.newApplication(moved[number].number))
+	return inParallel(ctx, len(moved), f.startingAtOnce(len(f.applications)), func(ctx context.Context, number int) error {
+		return f.replace(ctx, moved[number], f.newApplication(moved[number].number), 0)
 	})
 }

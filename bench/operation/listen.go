@@ -15,6 +15,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/client"
 	"github.com/nacos-tck/nacos-tck/bench/load"
 	"github.com/nacos-tck/nacos-tck/bench/plan"
+	"github.com/nacos-tck/nacos-tck/internal/javaclient"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -96,7 +97,7 @@ type poller struct {
 }
 
 // pollTime is how long the server holds a request without a change.
-const pollTime = 30 * time.Second
+const pollTime = javaclient.LongPoll
 
 func (s *Session) newPoller(number int) *poller {
 	p := &poller{s, number, client.NewHTTP(s.node(number).HTTPOptions(), pollTime+s.timeout), make([]string, s.population.Services)}

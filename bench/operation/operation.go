@@ -60,6 +60,7 @@ var kinds = map[string]struct {
 	"deregister/grpc":     {"deregister an instance that is there", rotating("grpc", (*rotation).deregister)},
 	"reregister/grpc":     {"register an instance that was deregistered", rotating("grpc", (*rotation).reregister)},
 	"publish-config/http": {"publish a configuration with new content", (*Session).publishHTTP},
+	"login/http":          {"log in with the password", (*Session).loginHTTP},
 	"get-config/http":     {"read a configuration", (*Session).readHTTP},
 	publishGray:           {"publish new content of a configuration for some clients", (*Session).publishGray},
 

@@ -7,25 +7,32 @@ import (
 
 // Capacity is the result of the search for the largest fleet that a server holds. Sizes are numbers of applications.
 type Capacity struct {
-	Shape Shape `json:"shape"`
+	// FleetVersion says how the applications behaved. Results of different versions are not comparable. It is 0 for version 1.
+	FleetVersion int   `json:"fleetVersion,omitempty"`
+	Shape        Shape `json:"shape"`
 	// From is the first size. UpTo is the largest size that the user has allowed, 0 for any.
 	From int `json:"from"`
 	UpTo int `json:"upTo,omitempty"`
-	// Applications and Instances describe the largest fleet for which the server kept all promises. They are 0 if there was none.
+	// Applications and Instances describe the largest fleet for which the server always kept all promises. They are 0 if there was none.
 	Applications int `json:"applications"`
 	Instances    int `json:"instances"`
-	// BrokenAt is the next size, at which the server broke the promises of Causes. It is 0 if the server was not shown to be the
-	// limit: it then holds at least Applications.
+	// BrokenAt is the smallest size at which the server always broke promises, those of Causes. The capacity lies between both sizes.
+	// It is 0 if the server was not shown to be the limit: it then holds at least Applications.
 	BrokenAt int       `json:"brokenAt,omitempty"`
 	Causes   []Promise `json:"causes,omitempty"`
 	// Steps are in the order in which they ran.
 	Steps []FleetStep `json:"steps"`
 }
 
+// Version returns the version of the fleet, from 1.
+func (c *Capacity) Version() int { return max(1, c.FleetVersion) }
+
 // FleetStep is the test of one size.
 type FleetStep struct {
 	Applications int `json:"applications"`
 	Instances    int `json:"instances"`
+	// Short is true for a step that was too short to show that its size holds.
+	Short bool `json:"short,omitempty"`
 	// Promises lacks the promises that were not checked.
 	Promises map[Promise]Checks `json:"promises"`
 	// Disturbance says why the load generator or its machine may have broken a promise.
@@ -109,3 +116,11 @@ func (s FleetStep) Broken() []Promise {
 
 // Held reports whether no promise was broken.
 func (s FleetStep) Held() bool { return len(s.Broken()) == 0 }
+
+// HeldEasily reports whether the step held without any violation, and with at most half of the time for pushes and calls.
+func (s FleetStep) HeldEasily() bool {
+	isStrained := func(p Promise) bool {
+		return s.Promises[p].Violated > 0 || s.Promises[p].Longest > p.Limit().Seconds()/2
+	}
+	return s.Held() && !isStrained(PushedChanges) && !isStrained(Calls)
+}

@@ -33,6 +33,16 @@ func (c *Capacity) Headline() string {
 	return text
 }
 
+// Range describes the sizes between which the capacity lies, or returns "" if one of them is not known.
+func (c *Capacity) Range() string {
+	if c.Applications == 0 || c.BrokenAt == 0 {
+		return ""
+	}
+
+	width := float64(c.BrokenAt-c.Applications) / float64(c.BrokenAt+c.Applications)
+	return fmt.Sprintf("%s–%s applications (± %.0f %%)", withCommas(c.Applications), withCommas(c.BrokenAt), 100*width)
+}
+
 func withCommas(n int) string {
 	if n < 1000 {
 		return strconv.Itoa(n)
@@ -51,6 +61,8 @@ func breaches(broken []Promise) string {
 // Outcome says in a few words how the step ended.
 func (s FleetStep) Outcome() string {
 	switch {
+	case s.Held() && s.Short:
+		return "held in a short step"
 	case s.Held():
 		return "held"
 	case s.Disturbance != "":
@@ -106,7 +118,12 @@ func (r Resources) String() string {
 
 // Remarks returns what a reader of a capacity must know beside its headline and its steps.
 func (r *Run) Remarks() []string {
-	lines := slices.Clone(r.Verdict.Reasons)
+	var lines []string
+	if r.Capacity != nil && r.Capacity.Range() != "" {
+		lines = append(lines, "Range: "+r.Capacity.Range()+", from the largest fleet that always held to the smallest that always broke")
+	}
+
+	lines = append(lines, r.Verdict.Reasons...)
 	if r.Stop != nil {
 		lines = append(lines, "Partial: "+r.Stop.Message)
 	}
@@ -122,16 +139,27 @@ func (r *Run) Remarks() []string {
 	return lines
 }
 
-func (r *Run) writeCapacity(w io.Writer) error {
+// WriteCapacitySummary is WriteText for a search for the capacity, without the table of its steps.
+func (r *Run) WriteCapacitySummary(w io.Writer) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s\n\n", r.Capacity.Headline())
 	fmt.Fprintf(&b, "Server:  %s (Nacos %s)\n", r.Target.Name, r.Target.Version)
-	fmt.Fprintf(&b, "Fleet:   %s\n", r.Load)
+	fmt.Fprintf(&b, "Fleet:   %s; version %d\n", r.Load, r.Capacity.Version())
 	fmt.Fprintf(&b, "Verdict: %s\n", r.Verdict.Value)
 	for _, line := range r.Remarks() {
 		fmt.Fprintf(&b, "         %s\n", plaintext.Line(line))
 	}
 
+	_, err := io.WriteString(w, plaintext.Escape(b.String()))
+	return err
+}
+
+func (r *Run) writeCapacity(w io.Writer) error {
+	if err := r.WriteCapacitySummary(w); err != nil {
+		return err
+	}
+
+	var b strings.Builder
 	fmt.Fprintf(&b, "\n%s:\n", r.Capacity.Legend())
 	table := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
 	for _, row := range r.Capacity.Table() {

@@ -137,6 +137,10 @@ func Load(name string) (*Scenario, error) {
 	} else if isFile(name) || !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("expected the file of a scenario: %w", err)
 	}
+	if name == SetName {
+		return nil, fmt.Errorf("expected one scenario, found %q, which compares two servers: use nacos-tck bench pair %[1]s", name)
+	}
+
 	hint := "see nacos-tck bench list"
 	if near := suggest.Nearest(name, Names(), 1); len(near) > 0 {
 		hint = "did you mean " + near[0] + "?"

@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/javaclient"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
@@ -78,13 +79,12 @@ func (c *Conn) Loss() wire.StreamMessage {
 // Reconnect calls connect until it succeeds, and returns false if ctx ends first. Like the official clients, it waits longer
 // after each round in which all servers have failed.
 func Reconnect(ctx context.Context, servers int, connect func() error) bool {
-	const step, longest = 100 * time.Millisecond, 5 * time.Second
 	for attempt := 0; ctx.Err() == nil; attempt++ {
 		if connect() == nil {
 			return true
 		}
 		select {
-		case <-time.After(min(time.Duration(1+attempt/servers)*step, longest)):
+		case <-time.After(javaclient.ReconnectPause(attempt / servers)):
 		case <-ctx.Done():
 		}
 	}

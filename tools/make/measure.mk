@@ -15,6 +15,17 @@ bench-client: ## Measure what the load generator costs: for a request next to wr
 		$(GO) test -run '^$$' -bench Generator/fleet -benchtime 1x ./bench/cost; \
 	} | $(GO) run -C tools ./benchtable
 
+.PHONY: bench-growth
+bench-growth: ## Measure how the cost of the reference server grows with ten times the data
+	set -o pipefail; $(GO) test -run '^$$' -bench Growth -benchtime 1x ./bench/cost | $(GO) run -C tools ./benchtable
+
+.PHONY: calibrate
+calibrate: ## Compare a fleet with 30 Java applications on three nodes of the release in DIST, and renew their figures; needs Linux, Java and Maven
+	@test -n '$(DIST)' || { echo 'expected an official release, as in: make calibrate DIST=nacos-server-2.5.1.zip'; exit 64; }
+	@set -e; old=$$(clients/adapters/install java 1.4.8); new=$$(clients/adapters/install java 2.5.1); \
+		$(GO) test -v -count=1 -timeout 60m -tags realservers ./bench/operation -run TestCalibration \
+			-dist '$(abspath $(DIST))' -java-1x "$$old" -java-2x "$$new"
+
 FUZZTIME ?= 30s
 .PHONY: fuzz
 fuzz: ## Run every fuzz target for FUZZTIME (30s) each

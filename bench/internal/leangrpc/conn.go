@@ -1,8 +1,7 @@
 // Package leangrpc is a gRPC client for thousands of connections that are mostly idle. A connection of grpc-go has many goroutines and
 // buffers, which take several times the memory.
 //
-// A connection has one stream in both directions, and one call at a time. It does not wait for the flow control of the server, so a
-// message to the server must be smaller than half of the initial window of HTTP/2.
+// A connection has one stream in both directions, and one call at a time.
 package leangrpc
 
 import (
@@ -60,6 +59,7 @@ type Conn struct {
 	out     bytes.Buffer // the frames for the next write
 	block   bytes.Buffer // the output of encoder
 	encoder *hpack.Encoder
+	sender  sender
 }
 
 // call belongs to the reader until it is done.
@@ -72,6 +72,7 @@ type call struct {
 // New begins HTTP/2 on a connection. After a failure, all calls return ErrLost.
 func New(conn net.Conn, o Options) *Conn {
 	c := &Conn{options: o, conn: conn, lost: make(chan struct{}), nextID: 1, timeout: time.NewTimer(o.Timeout)}
+	c.sender = sender{window: defaultWindow, initialWindow: defaultWindow}
 	c.encoder = hpack.NewEncoder(&c.block)
 	c.frames = http2.NewFramer(&c.out, bufio.NewReaderSize(conn, 512))
 	c.frames.SetMaxReadFrameSize(maxFrame)
@@ -101,7 +102,10 @@ func (c *Conn) Close() {
 func (c *Conn) OpenStream(method string, message []byte) {
 	id := c.newID()
 	c.stream.Store(id)
-	c.write(func() error { return errors.Join(c.addHeaders(id, method), c.addMessage(id, message, false)) })
+	c.write(func() error {
+		c.sender.stream = outbox{id: id}
+		return errors.Join(c.addHeaders(id, method), c.addMessage(&c.sender.stream, message))
+	})
 }
 
 // Call sends a message and returns the answer.
@@ -112,27 +116,39 @@ func (c *Conn) Call(ctx context.Context, method string, message []byte) ([]byte,
 
 	c.timeout.Reset(c.options.Timeout)
 	c.write(func() error {
-		return errors.Join(c.addHeaders(current.id, method), c.addMessage(current.id, message, true))
+		c.sender.call = outbox{id: current.id, endsStream: true}
+		return errors.Join(c.addHeaders(current.id, method), c.addMessage(&c.sender.call, message))
 	})
 
 	select {
 	case err := <-current.done:
-		if err != nil {
-			return nil, err
-		}
-		answer, _, isWhole := cutMessage(current.answer)
-		if !isWhole {
-			return nil, errors.New("the server ended a call without an answer")
-		}
-		return answer, nil
+		return current.result(err)
 	case <-c.timeout.C:
-		c.write(func() error { return c.frames.WriteRSTStream(current.id, http2.ErrCodeCancel) })
+		c.write(func() error {
+			c.sender.call = outbox{}
+			return c.frames.WriteRSTStream(current.id, http2.ErrCodeCancel)
+		})
 		return nil, ErrTimeout
 	case <-c.lost:
+		if len(current.done) > 0 { // the answer came right before the end
+			return current.result(<-current.done)
+		}
 		return nil, ErrLost
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
+}
+
+func (c *call) result(outcome error) ([]byte, error) {
+	if outcome != nil {
+		return nil, outcome
+	}
+
+	answer, _, isWhole := cutMessage(c.answer)
+	if !isWhole {
+		return nil, errors.New("the server ended a call without an answer")
+	}
+	return answer, nil
 }
 
 func (c *Conn) newID() uint32 {
@@ -147,7 +163,7 @@ func (c *Conn) write(add func() error) {
 	defer c.writing.Unlock()
 
 	err := errors.Join(add(), c.conn.SetWriteDeadline(time.Now().Add(time.Minute)))
-	if err == nil {
+	if err == nil && c.out.Len() > 0 {
 		_, err = c.out.WriteTo(c.conn)
 	}
 	if err != nil {
@@ -167,19 +183,6 @@ func (c *Conn) addHeaders(id uint32, method string) error {
 		}
 	}
 	return c.frames.WriteHeaders(http2.HeadersFrameParam{StreamID: id, BlockFragment: c.block.Bytes(), EndHeaders: true})
-}
-
-func (c *Conn) addMessage(id uint32, message []byte, isLast bool) error {
-	data := make([]byte, prefixLength+len(message))
-	binary.BigEndian.PutUint32(data[1:], uint32(len(message)))
-	copy(data[prefixLength:], message)
-
-	for ; len(data) > maxFrame; data = data[maxFrame:] {
-		if err := c.frames.WriteData(id, false, data[:maxFrame]); err != nil {
-			return err
-		}
-	}
-	return c.frames.WriteData(id, isLast, data)
 }
 
 // cutMessage returns the first message in the data of a stream, if all of it has arrived.

@@ -25,6 +25,8 @@ type reader struct {
 	partial []byte
 	// The numbers of bytes that have arrived since the last update of each window.
 	onConnection, onStream uint32
+	// isDraining is true if the connection ends with the current call.
+	isDraining bool
 }
 
 func (c *Conn) read() {
@@ -68,9 +70,22 @@ func (r *reader) handle(frame http2.Frame) error {
 		if !f.IsAck() {
 			r.write(func() error { return r.frames.WritePing(true, f.Data) })
 		}
+	case *http2.WindowUpdateFrame:
+		r.write(func() error { return r.openWindow(f.StreamID, f.Increment) })
 	case *http2.GoAwayFrame:
+		return r.goAway(f)
+	}
+	return nil
+}
+
+// goAway ends the connection, but first awaits the answer to a call that the server has accepted (RFC 9113, 6.8).
+func (r *reader) goAway(f *http2.GoAwayFrame) error {
+	current := r.call.Load()
+	if f.ErrCode != http2.ErrCodeNo || current == nil || current.id > f.LastStreamID {
 		return ErrLost
 	}
+
+	r.isDraining = true
 	return nil
 }
 
@@ -78,7 +93,10 @@ func (r *reader) applySettings(f *http2.SettingsFrame) error {
 	if size, isSet := f.Value(http2.SettingHeaderTableSize); isSet {
 		r.encoder.SetMaxDynamicTableSizeLimit(size)
 	}
-	return r.frames.WriteSettingsAck()
+	if size, isSet := f.Value(http2.SettingInitialWindowSize); isSet {
+		r.sender.initialWindow = int64(size)
+	}
+	return errors.Join(r.frames.WriteSettingsAck(), r.flushAll())
 }
 
 func (r *reader) noteHeader(field hpack.HeaderField) {
@@ -134,7 +152,7 @@ func (r *reader) receive(data []byte) error {
 
 		reply, err := r.options.Received(message)
 		if reply != nil {
-			r.write(func() error { return r.addMessage(r.stream.Load(), reply, false) })
+			r.write(func() error { return r.addMessage(&r.sender.stream, reply) })
 		}
 		if err != nil {
 			return err
@@ -170,6 +188,9 @@ func (r *reader) end(id uint32, outcome error) error {
 	if current := r.call.Load(); current != nil && current.id == id {
 		r.call.CompareAndSwap(current, nil)
 		current.done <- outcome
+	}
+	if r.isDraining && r.call.Load() == nil {
+		return ErrLost
 	}
 	return nil
 }

@@ -22,7 +22,7 @@ func neededApplications(text string, shape result.Shape) (int, error) {
 	limit, _ := strconv.ParseFloat(match[2], 64) // the pattern allows only numbers
 	if isFactor := match[3] != ""; isFactor {
 		if shape.Deployment == 0 {
-			return 0, fmt.Errorf("expected a deployment for the threshold %q: name its snapshot with --like", text)
+			return 0, fmt.Errorf("expected a deployment for the threshold %q: name a snapshot that shows its clients with --like", text)
 		}
 		limit = math.Round(limit * float64(shape.Deployment))
 	}
@@ -56,7 +56,7 @@ func JudgeCapacity(texts []string, run *result.Run) (all []result.Threshold) {
 		case c.BrokenAt == 0:
 			t.Doubt = "the server may hold more"
 		case c.BrokenAt > needed:
-			t.Doubt = fmt.Sprintf("no step had %d applications: add --from %[1]d", needed)
+			t.Doubt = fmt.Sprintf("the capacity lies in a range around it: to test that size, add --from %d --up-to %[1]d", needed)
 		}
 		all = append(all, t)
 	}

@@ -6,14 +6,14 @@ import (
 	"net/http"
 	"strings"
 	"sync"
-	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/javaclient"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // retryPause is the pause after listening or reading has failed.
-const retryPause = 2 * time.Second
+const retryPause = javaclient.Penalty
 
 // configTransport is what differs between gRPC and HTTP in a configuration client.
 type configTransport interface {

@@ -4,12 +4,13 @@ import (
 	"context"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/javaclient"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // pollHold is how long the server is asked to hold a long poll. The client waits half as long again.
-const pollHold = 30 * time.Second
+const pollHold = javaclient.LongPoll
 
 // httpConfig listens with long polls.
 type httpConfig struct{ *config }

@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
+	"github.com/nacos-tck/nacos-tck/internal/javaclient"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -30,7 +31,7 @@ const (
 	// ownIP is the address at which the client receives pushes over UDP.
 	ownIP = "127.0.0.1"
 	// requestTimeout limits each request but a long poll.
-	requestTimeout = 3 * time.Second
+	requestTimeout = javaclient.RequestTimeout
 	// busyPause is the pause of defects that repeat something as fast as they can. Without any pause, virtual time would stand still.
 	busyPause = 40 * time.Millisecond
 	// never is longer than any test.

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/javaclient"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -16,7 +17,7 @@ import (
 
 const (
 	// healthInterval is the time between two health checks of a connection.
-	healthInterval = 5 * time.Second
+	healthInterval = javaclient.HealthCheckInterval
 	// setUpTimeout limits the set-up of a connection. It includes the 5 s for the abilities of the server.
 	setUpTimeout = 11 * time.Second
 )

@@ -6,11 +6,12 @@ import (
 	"sync"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/javaclient"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // loginInterval is how often the client looks whether it needs a new token.
-const loginInterval = 5 * time.Second
+const loginInterval = javaclient.LoginCheckInterval
 
 // login is the token of a client.
 type login struct {

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/clients/internal/adapter"
+	"github.com/nacos-tck/nacos-tck/internal/javaclient"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -20,9 +21,9 @@ import (
 
 const (
 	// beatInterval holds until a server names another one.
-	beatInterval = 5 * time.Second
+	beatInterval = javaclient.BeatInterval
 	// pollInterval is the time between two reads of a subscribed service. They renew the subscription and make up for lost pushes.
-	pollInterval = 10 * time.Second
+	pollInterval = javaclient.ListInterval
 )
 
 // httpNaming keeps instances alive with heartbeats. It gets lists by pushes over UDP, and by polling.

@@ -5,13 +5,13 @@ import (
 	"errors"
 	"maps"
 	"sync"
-	"time"
 
+	"github.com/nacos-tck/nacos-tck/internal/javaclient"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 // redoInterval is the pause before a request that has failed is sent again.
-const redoInterval = 3 * time.Second
+const redoInterval = javaclient.RedoInterval
 
 // intent is the last request of the application about one thing that belongs to a connection: the instances of a service, a
 // subscription, or a fuzzy watch.

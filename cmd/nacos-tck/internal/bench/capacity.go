@@ -31,9 +31,10 @@ type capacityFlags struct {
 	benchFlags
 	options bench.CapacityOptions
 
-	like, share1x, against string
-	workers                []string
-	isWorker               bool
+	like, share1x, against   string
+	subscriptions, listeners int
+	workers                  []string
+	isWorker                 bool
 }
 
 func newCapacity() *cobra.Command {
@@ -42,8 +43,8 @@ func newCapacity() *cobra.Command {
 		Use:   "capacity",
 		Short: "Find how many applications a server holds",
 		Long: `Grow a fleet of applications until the server breaks a promise to them: live instances stay healthy, dead instances go,
-changes arrive, calls succeed, and a cluster survives the loss of a node. Then narrow that limit down, and confirm it.
-Each size takes about a minute. This overloads the server, so a running server needs --disposable.
+changes arrive, calls succeed, and a cluster survives the loss of a node. The result is the range between the largest
+fleet that always held and the smallest that always broke. This overloads the server, so a running one needs --disposable.
 
 Exit codes: 0 for a confirmed capacity, 1 if no fleet held or a threshold failed, 2 if the load generator or the machine
 was the limit, or the limit was not confirmed. With --against, they are as in "nacos-tck bench gate".`,
@@ -56,7 +57,7 @@ was the limit, or the limit was not confirmed. With --against, they are as in "n
 			if f.isWorker {
 				return f.serve(c)
 			}
-			if err := f.readShape(); err != nil {
+			if err := f.readShape(c); err != nil {
 				return err
 			}
 			return f.findCapacity(c)
@@ -67,6 +68,8 @@ was the limit, or the limit was not confirmed. With --against, they are as in "n
 	help.AddFlags(c, "Fleet", func(flags *pflag.FlagSet) {
 		flags.StringVar(&f.like, "like", "", "snapshot `file` with the shape of the fleet; default: a typical shape")
 		flags.StringVar(&f.share1x, "old-clients", "", "`percentage` of clients of 1.x; default: as in --like, or 0%, and 100% without gRPC")
+		flags.IntVar(&f.subscriptions, "subscriptions", 0, "`services` that an application subscribes to; default: as in --like, or 3")
+		flags.IntVar(&f.listeners, "listeners", 0, "`configurations` that an application listens to; default: as in --like, or 3")
 		flags.IntVar(&f.options.From, "from", 0, "`applications` of the first step; default: as in --like, or 500")
 		flags.IntVar(&f.options.UpTo, "up-to", 0, "most `applications` to try")
 	})
@@ -94,9 +97,10 @@ func (f *benchFlags) registerOverload(c *cobra.Command) {
 	})
 }
 
-func (f *capacityFlags) readShape() error {
+func (f *capacityFlags) readShape(c *cobra.Command) error {
 	o := &f.options
 	o.Shape = result.TypicalShape()
+	o.Notes = []string{"assumed: a typical fleet; --like takes the shape from a snapshot of your deployment"}
 	if f.like != "" {
 		s, err := snapshot.Read(f.like)
 		if err == nil {
@@ -105,6 +109,29 @@ func (f *capacityFlags) readShape() error {
 		if err != nil {
 			return exit.Usage("--like: %w", err)
 		}
+	}
+
+	var given []string
+	for _, flag := range []struct {
+		name  string
+		value int
+		field *int
+	}{{"subscriptions", f.subscriptions, &o.Shape.Subscriptions}, {"listeners", f.listeners, &o.Shape.Listeners}} {
+		if !c.Flags().Changed(flag.name) {
+			continue
+		}
+		if flag.value < 1 {
+			return exit.Usage("--%s: expected at least 1 for each application, found %d", flag.name, flag.value)
+		}
+		*flag.field = flag.value
+		given = append(given, "--"+flag.name)
+	}
+
+	if f.share1x != "" {
+		given = append(given, "--old-clients")
+	}
+	if len(given) > 0 {
+		o.Notes = append(o.Notes, "given in place of what was seen or assumed: "+strings.Join(given, ", "))
 	}
 
 	o.FitClients = f.share1x == ""
@@ -212,7 +239,7 @@ func (f *capacityFlags) searchFromHere(c *cobra.Command) error {
 // command returns the command that repeats the test. It lacks the commands of workers, which may have secrets.
 func (f *capacityFlags) command(c *cobra.Command) string {
 	words := []string{c.CommandPath()}
-	for _, name := range []string{"baseline", "like", "old-clients", "from", "up-to", "against"} {
+	for _, name := range []string{"baseline", "like", "old-clients", "subscriptions", "listeners", "from", "up-to", "against"} {
 		if c.Flags().Changed(name) {
 			words = append(words, "--"+name, plaintext.ShellWord(f.target.With(f.against).Hide(c.Flag(name).Value.String())))
 		}
@@ -238,7 +265,16 @@ func (f *capacityFlags) search(c *cobra.Command, o bench.CapacityOptions) (*resu
 		return nil, cli.Explain(c.Context(), err)
 	}
 
-	err = errors.Join(err, run.WriteText(c.OutOrStdout()))
+	write := run.WriteText
+	isSummary := benchrun.ExitCode(run) == reports.ExitExpected && !printer(c).Verbose
+	if isSummary {
+		write = run.WriteCapacitySummary
+	}
+
+	err = errors.Join(err, write(c.OutOrStdout()))
+	if isSummary {
+		fmt.Fprintln(c.OutOrStdout(), "The figures of each step are shown with --verbose, and in the page of --out.")
+	}
 	if err != nil || o.Out == "" || f.temporary {
 		return run, exit.Defect(err)
 	}

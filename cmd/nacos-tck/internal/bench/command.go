@@ -251,8 +251,12 @@ func (f *benchFlags) use(c *cobra.Command, t cli.TargetFlags, s *scenario.Scenar
 
 // confirm says if a scenario creates much on a server that stays, and asks on a terminal.
 func (f *benchFlags) confirm(c *cobra.Command, t cli.TargetFlags, s *scenario.Scenario) error {
-	if items := benchrun.FootprintOf(s, f.FindLimit); !t.IsOwned() && items.IsLarge() {
-		cli.Notifier(c)(fmt.Sprintf("On %s, %s creates up to %s.", t.Hide(t.Server()), s.Name, items))
+	return f.confirmFootprint(c, t, s.Name, benchrun.FootprintOf(s, f.FindLimit))
+}
+
+func (f *benchFlags) confirmFootprint(c *cobra.Command, t cli.TargetFlags, name string, items benchrun.Footprint) error {
+	if !t.IsOwned() && items.IsLarge() {
+		cli.Notifier(c)(fmt.Sprintf("On %s, %s creates up to %s.", t.Hide(t.Server()), name, items))
 		if !f.yes && cli.IsTerminal(c.InOrStdin()) && cli.IsTerminal(c.ErrOrStderr()) {
 			return cli.Confirm(c.Context(), c.InOrStdin(), c.ErrOrStderr())
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/nacos-tck/nacos-tck/bench"
+	"github.com/nacos-tck/nacos-tck/bench/compare"
 	"github.com/nacos-tck/nacos-tck/bench/report"
 	"github.com/nacos-tck/nacos-tck/bench/scenario"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchdiff"
@@ -28,17 +29,20 @@ func newPair() *cobra.Command {
 	var turns int
 	f := benchFlags{}
 	c := &cobra.Command{
-		Use:   "pair [SCENARIO|FILE]",
+		Use:   "pair [all|SCENARIO|FILE]",
 		Short: "Compare two servers in one test",
 		Long: `Compare two servers in one test. They get the same requests alternately, so that changes of the machine affect both.
 The default scenario is everyday. Without --duration and --turns, the test ends when it has found a difference or ruled out one
 above --max: after 20 seconds to 5 minutes of load. The figures are those of "nacos-tck bench compare", with --a as the old server.
 
+"all" runs a fixed set with every operation, small and large data, and authentication, in about 12 minutes. It gives one table
+and one verdict, and allows 10%. --rate is then that of the cheapest requests, and --duration that of the whole set.
+
 Each server is a URL or a list of them, a distribution, an image with its tag, a shell command with {port}, or a line of
 the reference server. The other flags apply to each server that can have them.
 
 Exit codes: 0 if the second server is not worse, 1 if it is or misses a threshold, 2 if that is neither shown nor ruled out.`,
-		Example: `  nacos-tck bench pair --a nacos-server-2.5.1.zip --b nacos-server-3.0.3.zip
+		Example: `  nacos-tck bench pair all --a nacos-server-2.5.1.zip --b nacos-server-3.0.3.zip
   nacos-tck bench pair --a 'old/nacos-tck serve --port {port}' --b 'new/nacos-tck serve --port {port}'`,
 		Args: optionalScenario,
 		RunE: func(c *cobra.Command, args []string) (err error) {
@@ -49,6 +53,9 @@ Exit codes: 0 if the second server is not worse, 1 if it is or misses a threshol
 			}
 			if a == "" || b == "" {
 				return exit.Usage("expected two servers: name them with --a and --b")
+			}
+			if scenarioName(args) == scenario.SetName {
+				return f.pairSet(c, f.target.Pair(a, b))
 			}
 			if turns < minTurns {
 				return exit.Usage("--turns: expected at least %d, found %d", minTurns, turns)
@@ -84,23 +91,34 @@ const (
 	shortestTurn = 10 * time.Millisecond
 )
 
-func (f *benchFlags) pair(c *cobra.Command, name string, servers [2]target.Spec, turns int) error {
-	a := cli.TargetFlags{Spec: servers[0]}
-	b := cli.TargetFlags{Spec: servers[1]}
+// completePair also returns the server that decides which load is allowed.
+func (f *benchFlags) completePair(servers [2]target.Spec) (a, b cli.TargetFlags, guarded target.Spec, err error) {
+	a = cli.TargetFlags{Spec: servers[0]}
+	b = cli.TargetFlags{Spec: servers[1]}
 	if err := cmp.Or(a.Complete(), b.Complete()); err != nil {
-		return err
+		return a, b, guarded, err
 	}
 	if a.GRPC != "" && b.GRPC != "" {
-		return exit.Usage("--grpc: it would be the port of both servers: let each have gRPC at its main port + 1000")
+		return a, b, guarded, exit.Usage("--grpc: it would be the port of both servers: let each have gRPC at its main port + 1000")
 	}
+
 	// One server of the user is enough to make the load need a rate.
-	guarded := f.target.Spec
+	guarded = f.target.Spec
 	for _, server := range servers {
 		if !server.IsOwned() {
 			guarded = server
 			guarded.Nodes = f.target.Nodes
 		}
 	}
+	return a, b, guarded, nil
+}
+
+func (f *benchFlags) pair(c *cobra.Command, name string, servers [2]target.Spec, turns int) error {
+	a, b, guarded, err := f.completePair(servers)
+	if err != nil {
+		return err
+	}
+
 	s, err := f.Scenario(name, guarded)
 	if err != nil {
 		return err
@@ -108,6 +126,22 @@ func (f *benchFlags) pair(c *cobra.Command, name string, servers [2]target.Spec,
 	if most := min(maxTurns, int(s.Length/(2*shortestTurn))); turns > most {
 		return exit.Usage("--turns: expected at most %d in a test of %s, found %d", most, s.Length, turns)
 	}
+
+	length := "for " + reports.Duration(s.Length)
+	if turns == 0 {
+		length = "until the result is clear, at most " + length
+	}
+	return f.useBoth(c, a, b, s, func(first, second fixtures.Source) error {
+		fmt.Fprintln(c.ErrOrStderr(), "sending requests to both servers", length)
+		return f.judgePair(c, first, second, func(o bench.Options) (compare.Pairs, error) {
+			o.Scenario = s
+			return bench.Pair(c.Context(), o, first, second, turns)
+		})
+	})
+}
+
+// useBoth opens two targets for a scenario.
+func (f *benchFlags) useBoth(c *cobra.Command, a, b cli.TargetFlags, s *scenario.Scenario, run func(a, b fixtures.Source) error) (err error) {
 	forA, forB := *f, *f
 	if f.out != "" { // servers of the same kind give their logs the same names
 		forA.out, forB.out = filepath.Join(f.out, "a"), filepath.Join(f.out, "b")
@@ -117,22 +151,18 @@ func (f *benchFlags) pair(c *cobra.Command, name string, servers [2]target.Spec,
 		return err
 	}
 	return forA.use(c, a, s, func(first fixtures.Source) error {
-		return forB.use(c, b, s, func(second fixtures.Source) error { return f.compare(c, s, first, second, turns) })
+		return forB.use(c, b, s, func(second fixtures.Source) error { return run(first, second) })
 	})
 }
 
-func (f *benchFlags) compare(c *cobra.Command, s *scenario.Scenario, a, b fixtures.Source, turns int) error {
-	length := "for " + reports.Duration(s.Length)
-	if turns == 0 {
-		length = "until the result is clear, at most " + length
-	}
-	fmt.Fprintln(c.ErrOrStderr(), "sending requests to both servers", length)
-	o := bench.Options{Scenario: s, Seed: uint64(rand.Uint32()), Timeout: f.Timeout, Max: f.most, PairMeters: f.meters}
+// judgePair runs a comparison, cleans up, and reports.
+func (f *benchFlags) judgePair(c *cobra.Command, a, b fixtures.Source, run func(bench.Options) (compare.Pairs, error)) error {
+	o := bench.Options{Seed: uint64(rand.Uint32()), Timeout: f.Timeout, Max: f.most, PairMeters: f.meters}
 	var cleaners []*fixtures.Cleaner
 	for _, source := range []fixtures.Source{a, b} {
 		cleaners = append(cleaners, fixtures.NewCleaner(c.Context(), 0, source.Target().All()...))
 	}
-	pairs, err := bench.Pair(c.Context(), o, a, b, turns)
+	pairs, err := run(o)
 	summary := report.Summary{Comparison: &pairs.Comparison, Thresholds: pairs.Thresholds}
 	for _, cleaner := range cleaners {
 		left := cleaner.Finish()

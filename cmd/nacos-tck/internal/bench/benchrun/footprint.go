@@ -1,6 +1,8 @@
 package benchrun
 
 import (
+	"time"
+
 	"golang.org/x/text/language"
 	"golang.org/x/text/message"
 
@@ -78,6 +80,22 @@ func FootprintOf(s *scenario.Scenario, findsLimit bool) Footprint {
 	f.Configs = len(configs) * s.Services
 	f.HistoryRows += 2 * f.Configs // creation and deletion
 	return f
+}
+
+// FootprintOfSet adds up the scenarios of a set with a length. Each may have a warm-up and two tests.
+func FootprintOfSet(set []*scenario.Scenario, length time.Duration) (sum Footprint) {
+	const runs = 3
+	for _, s := range set {
+		each := *s
+		each.Length = length / time.Duration(len(set))
+		f := FootprintOf(&each, false)
+
+		sum.Services += runs * f.Services
+		sum.Instances += runs * f.Instances
+		sum.Configs += runs * f.Configs
+		sum.HistoryRows += runs * f.HistoryRows
+	}
+	return sum
 }
 
 // IsLarge reports whether there can be more than Large items.

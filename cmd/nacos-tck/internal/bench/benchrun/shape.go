@@ -45,14 +45,16 @@ func ShapeOf(s snapshot.Snapshot) (shape result.Shape, notes []string, err error
 		notes = append(notes, fmt.Sprintf("the fleet has no persistent instances, of which the snapshot has %d", persistent))
 	}
 
+	notes = append(notes, fmt.Sprintf("seen: instances %d at %d addresses, the sizes of services and metadata, and the number of configurations",
+		instances, len(addresses)))
 	notes = append(notes, addClients(&shape, s, len(addresses))...)
 	applications := float64(shape.Deployment)
 	shape.Instances = float64(instances) / applications
 	notes = append(notes, addConfigs(&shape, s)...)
 
-	if !showsClients(s) {
+	if !recognizesMost(s, shape.Deployment) {
 		shape.Deployment = 0
-		notes = append(notes, "the snapshot does not show the clients, so the result is no multiple of your deployment: "+
+		notes = append(notes, "the snapshot does not show the clients of most applications, so the result is no multiple of your deployment: "+
 			"take a new snapshot as an administrator, and if some clients are of 1.x, add --old-clients")
 	}
 
@@ -76,7 +78,7 @@ func addConfigs(shape *result.Shape, s snapshot.Snapshot) (notes []string) {
 	if len(lengths) > 0 {
 		shape.ConfigLengths = lengths
 	} else if configs > 0 {
-		notes = append(notes, "the configurations have the typical size: for their own sizes, use nacos-tck snapshot --contents")
+		notes = append(notes, "assumed: the configurations have the typical size: for their own sizes, use nacos-tck snapshot --contents")
 	}
 	return notes
 }

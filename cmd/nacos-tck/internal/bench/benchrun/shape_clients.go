@@ -11,7 +11,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
 
-// showsClients reports whether the generation of most applications is known. A server of 1.x has only one generation.
+// showsClients reports whether the connections were read. A server of 1.x has only one generation.
 func showsClients(s snapshot.Snapshot) bool {
 	about := s.About()
 	lacksConnections := slices.ContainsFunc(about.Unread, func(u seed.Unread) bool {
@@ -19,6 +19,12 @@ func showsClients(s snapshot.Snapshot) bool {
 	})
 
 	return snapshot.IsBefore(s.Version(), "2.0.0") || (!lacksConnections && (about.Inventory != nil || len(about.Clients) > 0))
+}
+
+// recognizesMost reports whether at least half of the applications were seen as clients, and not only as addresses of instances.
+func recognizesMost(s snapshot.Snapshot, applications int) bool {
+	of1x, of2x := countClients(s)
+	return snapshot.IsBefore(s.Version(), "2.0.0") || (showsClients(s) && 2*(of1x+of2x) >= applications)
 }
 
 // addClients sets the number of applications, their generations, and what each follows. providers counts the addresses of instances.
@@ -39,6 +45,9 @@ func addClients(shape *result.Shape, s snapshot.Snapshot, providers int) (notes 
 	case of1x+of2x > 0:
 		shape.Share1x = float64(of1x) / float64(of1x+of2x)
 		notes = append(notes, fmt.Sprintf("seen: applications over HTTP %d, over gRPC %d", of1x, of2x))
+		if unexplained > 0 {
+			notes = append(notes, fmt.Sprintf("assumed: %d applications whose client was not seen have the same mix", unexplained))
+		}
 	}
 
 	return append(notes, addFollowed(shape, s)...)

@@ -27,7 +27,8 @@ func TestShapeOfASnapshot(t *testing.T) {
 
 	shape, notes, err := ShapeOf(s)
 	g.Expect(err).To(Succeed())
-	g.Expect(notes).To(ConsistOf(ContainSubstring("persistent"), HavePrefix("seen: applications"), HavePrefix("assumed: 3 subscriptions")))
+	g.Expect(notes).To(ConsistOf(ContainSubstring("persistent"), HavePrefix("seen: instances 3"), HavePrefix("seen: applications"),
+		HavePrefix("assumed: 3 subscriptions")))
 	g.Expect(shape).To(Equal(result.Shape{
 		Deployment: 4, Share1x: 0.25, Instances: 0.75, Configs: 0.25, Subscriptions: 3, Listeners: 3,
 		ServiceSizes: result.Distribution{1: 1, 2: 1}, MetadataLengths: result.Distribution{4: 1, 8: 1}, ConfigLengths: result.Distribution{4: 1},
@@ -62,7 +63,8 @@ func TestTheShapeFollowsTheClients(t *testing.T) {
 		note                                 string
 	}{
 		"an inventory":       {seed.Snapshot{Inventory: inventory}, 10, 20, 4, 0.9, "seen: subscriptions 195"},
-		"an older file":      {seed.Snapshot{Clients: connections}, 9, 3, 3, 8.0 / 9, "assumed: 8 of 9 applications"},
+		"an older file":      {seed.Snapshot{Clients: connections}, 0, 3, 3, 8.0 / 9, "assumed: 8 of 9 applications"},
+		"few clients":        {seed.Snapshot{Inventory: &seed.Inventory{Hosts: inventory.Hosts[9:]}}, 0, 3, 3, 0, "no multiple of your deployment"},
 		"no clients":         {seed.Snapshot{}, 0, 3, 3, 0, "no multiple of your deployment"},
 		"unread connections": {seed.Snapshot{Inventory: &seed.Inventory{}, Unread: unread}, 0, 3, 3, 0, "--old-clients"},
 	} {

@@ -1,0 +1,90 @@
+package compare
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/nacos-tck/nacos-tck/bench/result"
+)
+
+const (
+	// DefaultSetMax is DefaultMax for a set, which has little time for each scenario.
+	DefaultSetMax = 0.1
+	// setNoiseFactor is the least by which two processes of one program differ in some scenario of a set.
+	setNoiseFactor = 1.05
+)
+
+// Set joins the comparisons of several scenarios on one pair of servers into one verdict.
+type Set struct {
+	// Scenarios is the number of scenarios, each of which is one more chance of a false alarm.
+	Scenarios int
+	// Max is the allowed regression as a fraction, by default DefaultSetMax.
+	Max float64
+
+	joined Comparison
+}
+
+// Compare compares the turns of one scenario, with the correction for the whole set.
+func (s *Set) Compare(first, second []*result.Run) Comparison {
+	most := cmp.Or(s.Max, DefaultSetMax)
+	return trial{minChange: most, maxRegression: most, scenarios: s.Scenarios}.inTurns(first, second)
+}
+
+// Add adds the result of Compare for a scenario.
+func (s *Set) Add(name string, c Comparison) {
+	all := &s.joined
+	all.maxRegression = c.maxRegression
+	all.latencyResolutionMs = c.latencyResolutionMs
+	all.scenarios++
+	for _, doubt := range c.Doubts {
+		s.Doubt(name, doubt)
+	}
+
+	figures := slices.SortedFunc(slices.Values(c.Figures), func(a, b Figure) int { return cmp.Compare(a.position, b.position) })
+	leading := slices.IndexFunc(figures, func(f Figure) bool { return f.main })
+	for i, f := range figures {
+		f.Name = name + ": " + f.Name
+		f.position = len(all.Figures)
+		f.inSet = true
+		f.leadsScenario = i == leading
+		all.Figures = append(all.Figures, f)
+	}
+}
+
+// Doubt keeps the second server from passing.
+func (s *Set) Doubt(name, reason string) { s.joined.Doubts = append(s.joined.Doubts, name+": "+reason) }
+
+// LeaveOut notes what was not compared, and why.
+func (s *Set) LeaveOut(name, reason string) {
+	s.joined.leftOut = append(s.joined.leftOut, fmt.Sprintf("not compared: %s: %s", name, reason))
+}
+
+// Comparison returns the verdict of all scenarios. Doubts about one scenario do not excuse a figure that is worse in another.
+func (s *Set) Comparison() Comparison {
+	c := s.joined
+	c.Figures = slices.Clone(c.Figures)
+	sortDecidingFirst(c.Figures)
+
+	switch {
+	case len(c.Figures) == 0:
+		c.Doubts = append(slices.Clone(c.Doubts), "no scenario ran on both servers")
+	case c.Figures[0].Verdict == Worse:
+		c.Doubts = nil
+	}
+	return c
+}
+
+func (c Comparison) describeSetPass() []string {
+	var kinds []string
+	for _, k := range []kind{cpu, median} {
+		if slices.ContainsFunc(c.Figures, func(f Figure) bool { return f.main && f.kind == k }) {
+			kinds = append(kinds, string(k))
+		}
+	}
+	return []string{
+		fmt.Sprintf("a regression above %.4g %% is ruled out in each of %d scenarios, for: %s (above %g ms)",
+			100*c.maxRegression, c.scenarios, strings.Join(kinds, ", "), c.latencyResolutionMs),
+	}
+}

@@ -1,0 +1,202 @@
+package bench
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/bench/compare"
+	"github.com/nacos-tck/nacos-tck/bench/scenario"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+)
+
+// DefaultSetLength leaves time to start two servers within a quarter of an hour.
+const DefaultSetLength = 12 * time.Minute
+
+// SetOptions describe a comparison with several scenarios.
+type SetOptions struct {
+	// Options are as for Pair, without a scenario.
+	Options Options
+	// Scenarios have a rate. They share Length, by default DefaultSetLength.
+	Scenarios []*scenario.Scenario
+	Length    time.Duration
+	// Notify gets lines of progress. It may be nil.
+	Notify func(string)
+}
+
+const (
+	setTurn = 500 * time.Millisecond
+	// A scenario has at least fewestSetTurns. After usualSetTurns, it ends at the first look that finds a clear result.
+	fewestSetTurns       = 10
+	usualSetTurns        = 30
+	setTurnsBetweenLooks = 10
+	// warmUpShare is the part of the time in which the servers get each scenario without a measurement.
+	warmUpShare = 0.2
+)
+
+// setTest is a call of PairSet.
+type setTest struct {
+	SetOptions
+	sources [2]fixtures.Source
+	set     compare.Set
+	end     time.Time
+	// hasRegression is true once a second test of a scenario has confirmed that the second server is worse.
+	hasRegression bool
+}
+
+// PairSet compares two servers as Pair does, with one scenario after the other, and gives one verdict. All scenarios run once before, so
+// that servers that compile their code have done so for the whole mix. Only the end of ctx gives an error.
+func PairSet(ctx context.Context, o SetOptions, a, b fixtures.Source) (compare.Comparison, error) {
+	length := cmp.Or(o.Length, DefaultSetLength)
+	t := &setTest{SetOptions: o, sources: [2]fixtures.Source{a, b}, end: time.Now().Add(length)}
+	if t.Notify == nil {
+		t.Notify = func(string) {}
+	}
+
+	scenarios := t.choose()
+	t.set.Scenarios = len(scenarios)
+	t.set.Max = o.Options.Max
+
+	t.Notify("warming both servers up")
+	warmUp := time.Duration(warmUpShare * float64(length) / float64(max(1, len(scenarios))))
+	failedBefore := map[string]bool{}
+	for _, s := range scenarios {
+		failedBefore[s.Name] = isOfFirstServer(t.warmUp(ctx, s, warmUp))
+	}
+
+	for i, s := range scenarios {
+		if ctx.Err() != nil {
+			break
+		}
+		t.add(ctx, s, len(scenarios)-i, failedBefore[s.Name])
+	}
+	return t.set.Comparison(), ctx.Err()
+}
+
+// choose returns the scenarios with the operations that both servers have.
+func (t *setTest) choose() (chosen []*scenario.Scenario) {
+	a := t.sources[0].Target()
+	b := t.sources[1].Target()
+	hasGRPC := a.GRPC != "" && b.GRPC != ""
+	if !hasGRPC {
+		t.set.LeaveOut("requests over gRPC", "a server has no gRPC port")
+	}
+
+	for _, s := range t.Scenarios {
+		hasHTTP := slices.ContainsFunc(s.Operations, func(o scenario.Operation) bool { return o.Over == "http" })
+		switch {
+		case s.Authentication && (a.User == "" || b.User == ""):
+			t.set.LeaveOut("authentication", "it needs --user and --password")
+		case hasGRPC || hasHTTP:
+			chosen = append(chosen, s)
+		}
+	}
+	return chosen
+}
+
+// open prepares both servers for turns of a scenario. The caller must close the sides.
+func (t *setTest) open(ctx context.Context, s *scenario.Scenario, length time.Duration) (sides, error) {
+	whole := *s
+	whole.Length = length
+	o := t.Options
+	o.Scenario = &whole
+	return openSides(ctx, o, t.sources, setTurn)
+}
+
+func (t *setTest) warmUp(ctx context.Context, s *scenario.Scenario, length time.Duration) error {
+	end := time.Now().Add(length)
+	both, err := t.open(ctx, s, length)
+	defer both.close()
+	if err != nil {
+		return err
+	}
+	return both.runUnmeasured(ctx, end)
+}
+
+// add compares the servers with a scenario. remaining counts it and the scenarios after it.
+func (t *setTest) add(ctx context.Context, s *scenario.Scenario, remaining int, failedBefore bool) {
+	// A scenario may take more than its share, because most end early. The last scenario has only what is left.
+	const mostShares = 1.3
+	left := max(0, time.Until(t.end))
+	length := min(left, time.Duration(mostShares*float64(left)/float64(remaining)))
+
+	c, err := t.measure(ctx, s, length)
+
+	// A pause of one process or a late compilation does not happen twice.
+	if err == nil && c.Outcome() == compare.Worse && !t.hasRegression {
+		t.Notify(s.Name + ": seems worse, so it runs again")
+		c, err = t.measure(ctx, s, length)
+		t.hasRegression = err == nil && c.Outcome() == compare.Worse
+	}
+
+	outcome := string(c.Outcome())
+	switch {
+	case err == nil:
+		t.set.Add(s.Name, c)
+	case failedBefore && isOfFirstServer(err): // there is nothing that the second server could be worse than
+		outcome = "not compared"
+		t.set.LeaveOut(s.Name, firstLine(err))
+	default:
+		t.set.Doubt(s.Name, firstLine(err))
+	}
+	t.Notify(fmt.Sprintf("%s: %s", s.Name, outcome))
+}
+
+func firstLine(err error) string {
+	line, _, _ := strings.Cut(err.Error(), "\n")
+	return line
+}
+
+func (t *setTest) measure(ctx context.Context, s *scenario.Scenario, length time.Duration) (compare.Comparison, error) {
+	began := time.Now()
+	both, err := t.open(ctx, s, length)
+	defer both.close()
+	if err != nil {
+		return compare.Comparison{}, err
+	}
+
+	// The preparation leaves work behind, such as pushes and garbage.
+	const settlingShare = 10
+	err = both.runUnmeasured(ctx, time.Now().Add(length/settlingShare))
+	if err == nil {
+		err = both.runTurns(ctx, func(turns int) bool {
+			isLook := turns >= usualSetTurns && turns%setTurnsBetweenLooks == 0
+			isLate := turns >= fewestSetTurns && time.Since(began) >= length
+			return isLate || (isLook && t.set.Compare(both[0].runs, both[1].runs).Outcome() != compare.Unresolved)
+		})
+	}
+
+	c := t.set.Compare(both[0].runs, both[1].runs)
+	if err != nil && !both.onlySecondFailed(ctx, c) {
+		return compare.Comparison{}, err
+	}
+	return c, nil
+}
+
+// runUnmeasured runs at least one turn, and goes on until a time. It keeps the results only after an error, which they explain.
+func (both sides) runUnmeasured(ctx context.Context, end time.Time) error {
+	for isFirst := true; isFirst || time.Now().Before(end); isFirst = false {
+		if err := interleaved(ctx, both[0], both[1]); err != nil {
+			return err
+		}
+	}
+
+	for _, s := range both {
+		s.runs = nil
+	}
+	return nil
+}
+
+// firstServerError is an error of the first server of a pair.
+type firstServerError struct{ error }
+
+func (e *firstServerError) Unwrap() error { return e.error }
+
+func isOfFirstServer(err error) bool {
+	_, is := errors.AsType[*firstServerError](err)
+	return is
+}

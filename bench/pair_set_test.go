@@ -1,0 +1,75 @@
+// The race detector can crash when many timers fire in virtual time: https://go.dev/issue/78156.
+
+//go:build !race
+
+package bench_test
+
+import (
+	"fmt"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/nacos-tck/nacos-tck/bench"
+	"github.com/nacos-tck/nacos-tck/bench/compare"
+	"github.com/nacos-tck/nacos-tck/bench/meter"
+	"github.com/nacos-tck/nacos-tck/bench/scenario"
+)
+
+// smallSet has a scenario for each kind of request.
+func smallSet(t *testing.T, requests ...string) (set []*scenario.Scenario) {
+	for _, send := range requests {
+		s := parse(t, fmt.Sprintf("{description: x, rate: 2, duration: 1s, services: 1, instances: 1, operations: [{send: %s, over: http}]}", send))
+		s.Name = send
+		s.Authentication = send == "login"
+		set = append(set, s)
+	}
+	return set
+}
+
+func TestASetHasOneVerdict(t *testing.T) {
+	// The faults begin with the first heartbeat of the warm-up.
+	const warmUp = 24 * time.Second
+	slowAtFirst := func(c *call) {
+		if c.at > warmUp && c.at < warmUp+22*time.Second {
+			time.Sleep(5 * time.Millisecond)
+		}
+	}
+	dying := func(c *call) {
+		if c.at > warmUp {
+			refuse(c)
+		}
+	}
+
+	for name, c := range map[string]struct {
+		first, second func(*call)
+		outcome       compare.Outcome
+		reason        string
+	}{
+		"equal":             {healthy, healthy, compare.Same, "above 10 % is ruled out in each of 2 scenarios"},
+		"more CPU time":     {healthy, of("get-config/", func(c *call) { c.spend(30*time.Microsecond, 0) }), compare.Worse, "get-config: CPU time"},
+		"less CPU time":     {of("get-config/", func(c *call) { c.spend(50*time.Microsecond, 0) }), healthy, compare.Better, "get-config: CPU time"},
+		"slow only once":    {healthy, of("beat/", slowAtFirst), compare.Same, "not compared: authentication"},
+		"new operation":     {of("get-config/", refuse), healthy, compare.Same, "not compared: get-config"},
+		"lost operation":    {healthy, of("get-config/", refuse), compare.Unresolved, "get-config: "},
+		"first server dies": {dying, healthy, compare.Unresolved, "get-config: "},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				g := NewWithT(t)
+				first, firstMeter := startInMemory(t, c.first)
+				second, secondMeter := startInMemory(t, c.second)
+				o := bench.SetOptions{Scenarios: smallSet(t, "beat", "get-config", "login"), Length: 2 * time.Minute}
+				o.Options.PairMeters = [2]*meter.Meter{firstMeter, secondMeter}
+
+				found, err := bench.PairSet(t.Context(), o, first, second)
+
+				g.Expect(err).To(Succeed())
+				g.Expect(found.Reasons()).To(ContainElement(ContainSubstring(c.reason)))
+				g.Expect(found.Outcome()).To(Equal(c.outcome), "%q", found.Reasons())
+			})
+		})
+	}
+}

@@ -1,0 +1,35 @@
+package scenario
+
+import (
+	_ "embed"
+	"strings"
+)
+
+const (
+	// SetName stands for the scenarios of Set, in place of the name of one scenario.
+	SetName = "all"
+	// SetRate is the rate of the cheapest requests in Set.
+	SetRate = 1000
+)
+
+// setFile has several documents, each with its name in a comment.
+//
+//go:embed set.yaml
+var setFile string
+
+// Set returns scenarios that together have every kind of request to a single server, with small and large data. Their rates are
+// in proportion to the given rate of the cheapest requests. Their lengths mean nothing.
+func Set(rate int) (set []*Scenario) {
+	for document := range strings.SplitSeq(setFile, "---\n") {
+		heading, _, _ := strings.Cut(document, "\n")
+		s, err := Parse(strings.TrimPrefix(heading, "# "), []byte(document+"duration: 30s\n"))
+		if err != nil {
+			panic(err) // a test reads the file
+		}
+
+		const lowestRate = 2 // one request in each turn
+		s.Rate = max(lowestRate, s.Rate*rate/SetRate)
+		set = append(set, s)
+	}
+	return set
+}

@@ -1,0 +1,72 @@
+package bench
+
+import (
+	"cmp"
+	"crypto/rand"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"github.com/nacos-tck/nacos-tck/bench"
+	"github.com/nacos-tck/nacos-tck/bench/compare"
+	"github.com/nacos-tck/nacos-tck/bench/scenario"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/bench/benchrun"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/cli"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
+	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/internal/launch"
+)
+
+// pairSet is "bench pair all".
+func (f *benchFlags) pairSet(c *cobra.Command, servers [2]target.Spec) error {
+	for _, name := range []string{"workers", "turns", "threshold"} {
+		if c.Flags().Changed(name) {
+			return exit.Usage("--%s: expected a single scenario, found %q: leave the flag out, or name a scenario", name, scenario.SetName)
+		}
+	}
+
+	a, b, guarded, err := f.completePair(servers)
+	if err != nil {
+		return err
+	}
+
+	// The default scenario stands for the set in the checks of the flags, and in the choice of the servers.
+	needs, err := f.Scenario(scenario.Default, guarded)
+	if err != nil {
+		return err
+	}
+	needs.Authentication = logInToBoth(&a.Spec, &b.Spec)
+
+	o := bench.SetOptions{Scenarios: scenario.Set(cmp.Or(f.Rate, scenario.SetRate)), Length: f.Duration, Notify: cli.Notifier(c)}
+	length := cmp.Or(o.Length, bench.DefaultSetLength)
+	for _, server := range []cli.TargetFlags{a, b} {
+		if err := f.confirmFootprint(c, server, "the set", benchrun.FootprintOfSet(o.Scenarios, length)); err != nil {
+			return err
+		}
+	}
+
+	return f.useBoth(c, a, b, needs, func(first, second fixtures.Source) error {
+		return f.judgePair(c, first, second, func(options bench.Options) (compare.Pairs, error) {
+			o.Options = options
+			comparison, err := bench.PairSet(c.Context(), o, first, second)
+			return compare.Pairs{Comparison: comparison}, err
+		})
+	})
+}
+
+// logInToBoth reports whether both servers can have authentication. If so, it gives the distributions among them an administrator.
+func logInToBoth(servers ...*target.Spec) bool {
+	hasNoLogin := func(s *target.Spec) bool { return s.User == "" && !s.IsReference() && s.Kind() != target.Distribution }
+	if slices.ContainsFunc(servers, hasNoLogin) {
+		return false
+	}
+
+	for _, s := range servers {
+		if s.User == "" && s.Kind() == target.Distribution {
+			s.User = launch.Administrator
+			s.Password = rand.Text()
+		}
+	}
+	return true
+}
