@@ -6,10 +6,10 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/javaclient"
 	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -138,7 +138,7 @@ func (c config) isNamedIn(body string) bool {
 }
 
 // longPoll is how long a server holds the request of a listener.
-const longPoll = 30 * time.Second
+const longPoll = javaclient.LongPoll
 
 // listenOverHTTP starts a listener of Nacos 1.x. It reads only if the answer to its poll names the configuration.
 func (w *Workload) listenOverHTTP(ctx context.Context, s history.Subject, c config) {

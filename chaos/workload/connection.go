@@ -9,13 +9,14 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
+	"github.com/nacos-tck/nacos-tck/internal/javaclient"
 	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 const (
-	healthCheckPeriod = 5 * time.Second
+	healthCheckPeriod = javaclient.HealthCheckInterval
 	reconnectDelay    = 500 * time.Millisecond
 )
 

@@ -11,13 +11,14 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/undo"
+	"github.com/nacos-tck/nacos-tck/internal/javaclient"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 const (
 	// requestTime is the time limit of the official clients.
-	requestTime = 3 * time.Second
+	requestTime = javaclient.RequestTimeout
 	// durableTime is the time limit of a write that needs a majority.
 	durableTime = 6 * time.Second
 )

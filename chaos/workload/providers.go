@@ -8,12 +8,13 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/javaclient"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 const (
-	beatPeriod = 5 * time.Second
+	beatPeriod = javaclient.BeatInterval
 	// beatExpiry is how long a server may keep an instance after its last beat.
 	beatExpiry = 35 * time.Second
 	// shortLife is how long the providers live that come and go.

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/internal/javaclient"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -85,7 +86,7 @@ func (w *Workload) subscribeOverGRPC(ctx context.Context, g generation) {
 }
 
 // listPeriod is the time after which a client of Nacos 1.x reads its service again, which renews its subscription.
-const listPeriod = 10 * time.Second
+const listPeriod = javaclient.ListInterval
 
 // subscribeOverUDP starts a subscriber of Nacos 1.x. Where datagrams cannot reach it, it has only its own reads.
 func (w *Workload) subscribeOverUDP(ctx context.Context, g generation) {
