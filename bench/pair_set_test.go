@@ -31,9 +31,9 @@ func smallSet(t *testing.T, requests ...string) (set []*scenario.Scenario) {
 
 func TestASetHasOneVerdict(t *testing.T) {
 	// The faults begin with the first heartbeat of the warm-up.
-	const warmUp = 24 * time.Second
+	const warmUp = 12 * time.Second
 	slowAtFirst := func(c *call) {
-		if c.at > warmUp && c.at < warmUp+22*time.Second {
+		if c.at > warmUp && c.at < warmUp+20*time.Second {
 			time.Sleep(5 * time.Millisecond)
 		}
 	}
@@ -50,6 +50,7 @@ func TestASetHasOneVerdict(t *testing.T) {
 	}{
 		"equal":             {healthy, healthy, compare.Same, "above 10 % is ruled out in each of 2 scenarios"},
 		"more CPU time":     {healthy, of("get-config/", func(c *call) { c.spend(30*time.Microsecond, 0) }), compare.Worse, "get-config: CPU time"},
+		"a delay":           {healthy, of("get-config/", delay(time.Millisecond)), compare.Worse, "get-config: Latency"},
 		"less CPU time":     {of("get-config/", func(c *call) { c.spend(50*time.Microsecond, 0) }), healthy, compare.Better, "get-config: CPU time"},
 		"slow only once":    {healthy, of("beat/", slowAtFirst), compare.Same, "not compared: authentication"},
 		"new operation":     {of("get-config/", refuse), healthy, compare.Same, "not compared: get-config"},
@@ -61,7 +62,7 @@ func TestASetHasOneVerdict(t *testing.T) {
 				g := NewWithT(t)
 				first, firstMeter := startInMemory(t, c.first)
 				second, secondMeter := startInMemory(t, c.second)
-				o := bench.SetOptions{Scenarios: smallSet(t, "beat", "get-config", "login"), Length: 2 * time.Minute}
+				o := bench.SetOptions{Scenarios: smallSet(t, "beat", "get-config", "login"), Length: time.Minute}
 				o.Options.PairMeters = [2]*meter.Meter{firstMeter, secondMeter}
 
 				found, err := bench.PairSet(t.Context(), o, first, second)

@@ -22,7 +22,7 @@ func (t trial) advice(f Figure) string {
 	case certainlyGrown && t.design == separate && machineMayBeCause:
 		return "separate tests of equal servers can differ as much: use bench pair"
 	case t.scenarios > 0:
-		return "too uncertain: give a longer --duration, or use a quieter machine"
+		return setAdvice
 	default:
 		return fmt.Sprintf("too uncertain: test both with about --duration %s, or a higher --rate", t.advisedDuration(f))
 	}

@@ -14,6 +14,7 @@ const (
 	DefaultSetMax = 0.1
 	// setNoiseFactor is the least by which two processes of one program differ in some scenario of a set.
 	setNoiseFactor = 1.05
+	setAdvice      = "too uncertain: give a longer --duration, or use a quieter machine"
 )
 
 // Set joins the comparisons of several scenarios on one pair of servers into one verdict.
@@ -24,6 +25,8 @@ type Set struct {
 	Max float64
 
 	joined Comparison
+	// uncertain has the scenarios that only lack time. They share one doubt.
+	uncertain []string
 }
 
 // Compare compares the turns of one scenario, with the correction for the whole set.
@@ -39,7 +42,12 @@ func (s *Set) Add(name string, c Comparison) {
 	all.latencyResolutionMs = c.latencyResolutionMs
 	all.scenarios++
 	for _, doubt := range c.Doubts {
-		s.Doubt(name, doubt)
+		switch {
+		case !strings.HasSuffix(doubt, setAdvice):
+			s.Doubt(name, doubt)
+		case !slices.Contains(s.uncertain, name):
+			s.uncertain = append(s.uncertain, name)
+		}
 	}
 
 	figures := slices.SortedFunc(slices.Values(c.Figures), func(a, b Figure) int { return cmp.Compare(a.position, b.position) })
@@ -65,11 +73,15 @@ func (s *Set) LeaveOut(name, reason string) {
 func (s *Set) Comparison() Comparison {
 	c := s.joined
 	c.Figures = slices.Clone(c.Figures)
+	c.Doubts = slices.Clone(c.Doubts)
 	sortDecidingFirst(c.Figures)
+	if len(s.uncertain) > 0 {
+		c.Doubts = append(c.Doubts, strings.Join(s.uncertain, ", ")+": "+setAdvice)
+	}
 
 	switch {
 	case len(c.Figures) == 0:
-		c.Doubts = append(slices.Clone(c.Doubts), "no scenario ran on both servers")
+		c.Doubts = append(c.Doubts, "no scenario ran on both servers")
 	case c.Figures[0].Verdict == Worse:
 		c.Doubts = nil
 	}
@@ -77,14 +89,16 @@ func (s *Set) Comparison() Comparison {
 }
 
 func (c Comparison) describeSetPass() []string {
-	var kinds []string
-	for _, k := range []kind{cpu, median} {
-		if slices.ContainsFunc(c.Figures, func(f Figure) bool { return f.main && f.kind == k }) {
-			kinds = append(kinds, string(k))
+	decides := string(cpu)
+	if slices.ContainsFunc(c.Figures, func(f Figure) bool { return f.leadsScenario && f.kind != cpu }) {
+		decides = fmt.Sprintf("%s (only above %g ms)", median, c.latencyResolutionMs)
+	}
+
+	lines := []string{fmt.Sprintf("a regression above %.4g %% is ruled out in each of %d scenarios, for: %s", 100*c.maxRegression, c.scenarios, decides)}
+	for _, f := range c.leastCertainFigures() {
+		if f.kind == median {
+			lines = append(lines, fmt.Sprintf("could have gone unseen: %s: %s", f.Name, describeUpperBound(f)))
 		}
 	}
-	return []string{
-		fmt.Sprintf("a regression above %.4g %% is ruled out in each of %d scenarios, for: %s (above %g ms)",
-			100*c.maxRegression, c.scenarios, strings.Join(kinds, ", "), c.latencyResolutionMs),
-	}
+	return lines
 }

@@ -108,11 +108,18 @@ func (t trial) compareFigures(definitions []definition) []Figure {
 			f.main = len(figures) == 0
 		case median, throughput:
 			// A single operation can have too few requests to rule a regression out.
-			f.main = !f.ofOneOperation
+			f.main = !f.ofOneOperation && !t.mayStayUnresolved(f, figures)
 		}
 		figures = append(figures, f)
 	}
 	return figures
+}
+
+// mayStayUnresolved reports whether a latency lets a set pass without being resolved. Among so many latencies, one is nearly always too
+// uncertain. So it is enough that its estimate is within the allowed change, if the CPU time among the earlier figures decides.
+func (t trial) mayStayUnresolved(f Figure, earlier []Figure) bool {
+	hasCPUTime := len(earlier) > 0 && earlier[0].kind == cpu
+	return t.scenarios > 0 && hasCPUTime && f.Verdict == Unresolved && f.Change() <= f.allowedChange
 }
 
 // compareFigure compares one figure, and reports whether both servers have it.

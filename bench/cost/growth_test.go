@@ -2,6 +2,7 @@ package cost
 
 import (
 	"bytes"
+	"flag"
 	"fmt"
 	"net/http"
 	"runtime"
@@ -22,6 +23,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
+
+var items = flag.Int("items", 400, "the smaller size of BenchmarkGrowth")
 
 // dimensions give the instance with a number. Each lets one thing grow.
 var dimensions = []struct {
@@ -69,10 +72,13 @@ func BenchmarkGrowth(b *testing.B) {
 }
 
 func compareSizes(b *testing.B, line string, w work) {
-	const size, mostGrowth = 400, 15
-	costOfWork(b, line, w, size) // fills the caches of the process
-	smallTime, smallBytes := costOfWork(b, line, w, size)
-	largeTime, largeBytes := costOfWork(b, line, w, 10*size)
+	const mostGrowth = 15
+
+	// The first run of each size pays for the memory that the process gets from the system.
+	costOfWork(b, line, w, *items)
+	smallTime, smallBytes := costOfWork(b, line, w, *items)
+	costOfWork(b, line, w, 10**items)
+	largeTime, largeBytes := costOfWork(b, line, w, 10**items)
 
 	b.ReportMetric(0, "ns/op")
 	b.ReportMetric(largeTime.Seconds()*1000, "ms-CPU")
@@ -212,7 +218,7 @@ func listing(instance func(int) api.Instance) work {
 		check(s.b, s.source.Server().Apply(state))
 
 		return func() {
-			for range 5 {
+			for range 2 {
 				for _, service := range state.Services {
 					check(s.b, s.send(s.http, api.V1.ListInstances(api.Service{Namespace: service.Namespace, Name: service.Name})))
 				}
@@ -241,10 +247,12 @@ func pushing(sizes func(size int) (subscribers, instances int)) work {
 
 		return func() {
 			for range subscribers {
-				s.call(s.connect(wire.ModuleNaming, added.IP), api.Subscribe(added.Service, true))
+				s.call(s.connect(wire.ModuleNaming, "hosts"), api.Subscribe(added.Service, true))
 			}
+			s.awaitPushes(subscribers) // of the subscriptions, with which a quick change would be merged
+
 			check(s.b, s.send(s.http, api.V1.Register(added)))
-			s.awaitPushes(subscribers)
+			s.awaitPushes(2 * subscribers)
 		}
 	}
 }

@@ -27,6 +27,7 @@ func TestCapacityRefusesWrongUsageBeforeAnyRequest(t *testing.T) {
 		"--threshold p99<20ms":                  "such as capacity>=5000",
 		"--threshold capacity>2x":               "--like",
 		"--worker true":                         "--target",
+		"--subscriptions 0":                     "--subscriptions: expected at least 1",
 		"--pods 2":                              "--kube",
 		"--like " + writeFile(t, "configs: []"): "ephemeral instances",
 	} {

@@ -1,8 +1,10 @@
 package leangrpc
 
 import (
+	"encoding/binary"
 	"errors"
 	"fmt"
+	"slices"
 
 	"golang.org/x/net/http2"
 	"golang.org/x/net/http2/hpack"
@@ -134,7 +136,7 @@ func (r *reader) handleData(f *http2.DataFrame) error {
 	}
 
 	if current := r.call.Load(); current != nil && current.id == f.StreamID {
-		current.answer = append(current.answer, f.Data()...)
+		current.answer = extended(current.answer, f.Data())
 		return checkSize(current.answer)
 	}
 	return nil
@@ -142,7 +144,7 @@ func (r *reader) handleData(f *http2.DataFrame) error {
 
 // receive passes the whole messages of the stream on.
 func (r *reader) receive(data []byte) error {
-	r.partial = append(r.partial, data...)
+	r.partial = extended(r.partial, data)
 	for len(r.partial) > 0 {
 		message, rest, isWhole := cutMessage(r.partial)
 		if !isWhole {
@@ -161,6 +163,17 @@ func (r *reader) receive(data []byte) error {
 
 	r.partial = nil // an idle connection keeps no buffer
 	return nil
+}
+
+// extended adds data to the start of a message, and makes room for its rest at once.
+func extended(start, data []byte) []byte {
+	start = append(start, data...)
+	if len(start) < prefixLength {
+		return start
+	}
+
+	whole := prefixLength + int(min(binary.BigEndian.Uint32(start[1:]), maxMessage))
+	return slices.Grow(start, max(0, whole-len(start)))
 }
 
 func checkSize(message []byte) error {
