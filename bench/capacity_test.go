@@ -314,7 +314,7 @@ func TestFleetHasTheTimingOfRealClients(t *testing.T) {
 		server := source.Server()
 		for request, count := range map[string]int{
 			"PUT /nacos/v1/ns/instance/beat": 360, "GET /nacos/v1/ns/instance/list": 180, "POST /nacos/v1/cs/configs/listener": 20,
-			"HealthCheckRequest": 228,
+			"HealthCheckRequest": 225,
 		} {
 			before := server.RequestCount(request)
 			time.Sleep(time.Minute)

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"sync/atomic"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/client"
@@ -29,6 +30,8 @@ type connection2x struct {
 	outdated    chan struct{}
 
 	grpc *client.LeanGRPC
+	// isActive is true if a call or a push has shown since the last tick that the connection works.
+	isActive atomic.Bool
 }
 
 // run keeps a connection open until the application ends.
@@ -59,7 +62,7 @@ func (c *connection2x) open() error {
 	setup.ClientVersion = new(wire.Text(agent2x))
 
 	err := c.fleet.call(c.alive, "connect", func() (err error) {
-		c.grpc, err = client.DialLeanGRPC(c.alive, o, setup, javaclient.RequestTimeout, c.onPush)
+		c.grpc, err = client.DialLeanGRPC(c.alive, o, setup, javaclient.RequestTimeout, c.receive)
 		return err
 	})
 	if err != nil {
@@ -68,58 +71,58 @@ func (c *connection2x) open() error {
 	return err
 }
 
-// hold keeps the server up to date, and sends a health check whenever the connection has been idle. It returns why the connection has ended.
+func (c *connection2x) receive(payloadType, body []byte) {
+	c.isActive.Store(true)
+	c.onPush(payloadType, body)
+}
+
+// hold keeps the server up to date, and sends a health check at each tick before which the connection was idle. It returns why the
+// connection has ended.
 func (c *connection2x) hold() error {
-	const idleTime = javaclient.HealthCheckInterval + javaclient.HealthCheckJitter/2
+	const period = javaclient.HealthCheckInterval + javaclient.HealthCheckJitter/2
 	nextListen := time.Now().Add(c.phase(javaclient.ListenInterval))
-	wait := c.phase(idleTime)
-	idle := time.NewTimer(wait)
-	defer idle.Stop()
+	tick := time.NewTimer(c.phase(period))
+	defer tick.Stop()
 
-	for isOutdated := true; ; wait = idleTime {
-		var err error
-		if isOutdated {
-			isOutdated, err = c.catchUp()
-		} else {
-			err = c.checkHealth()
-		}
-		if err != nil {
-			return err
-		}
-
-		if isOutdated {
-			wait = javaclient.RedoInterval
-		}
-		idle.Reset(untilTick(time.Now().Add(wait)))
-
+	redo, err := c.catchUp()
+	for err == nil {
 		select {
 		case <-c.alive.Done():
 			return c.alive.Err()
 		case <-c.grpc.Lost():
 			return c.fleet.call(c.alive, "hold a connection", func() error { return client.ErrLost })
 		case <-c.outdated:
-			isOutdated = true
-		case now := <-idle.C:
+			redo, err = c.catchUp()
+		case <-redo:
+			redo, err = c.catchUp()
+		case now := <-tick.C:
+			wasActive := c.isActive.Swap(false)
 			if c.module == wire.ModuleConfig && now.After(nextListen) {
 				nextListen = now.Add(javaclient.ListenInterval)
-				isOutdated = true
+				redo, err = c.catchUp()
+			} else if !wasActive {
+				err = c.checkHealth()
 			}
+			tick.Reset(untilTick(time.Now().Add(period)))
 		}
 	}
+	return err
 }
 
-// catchUp synchronizes. After a failure the client keeps its connection, and so its instances, as long as a health check passes.
-func (c *connection2x) catchUp() (isOutdated bool, err error) {
+// catchUp synchronizes. After a failure, redo says when to try again. The client keeps its connection meanwhile, and so its instances,
+// as long as a health check passes.
+func (c *connection2x) catchUp() (redo <-chan time.Time, err error) {
 	err = c.synchronize()
 	if err == nil {
-		return false, nil
+		c.isActive.Store(true)
+		return nil, nil
 	}
 
 	c.state.fail(err)
 	if errors.Is(err, client.ErrLost) {
-		return true, err
+		return nil, err
 	}
-	return true, c.checkHealth()
+	return time.After(javaclient.RedoInterval), c.checkHealth()
 }
 
 // checkHealth retries only without an answer. A refusal means that the server does not know the connection.

@@ -8,9 +8,11 @@ import (
 	"maps"
 	"math/rand/v2"
 	"net/http"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/client"
 	"github.com/nacos-tck/nacos-tck/internal/javaclient"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -21,6 +23,8 @@ type httpPool struct {
 	state *clientState
 	// home is the first node of a client that stays.
 	home int
+	// penalty is the pause before the next node is tried.
+	penalty time.Duration
 
 	random rand.PCG
 	byNode []*client.HTTP
@@ -45,6 +49,10 @@ func (p *httpPool) exchange(ctx context.Context, r request) (body []byte, err er
 	}
 
 	for attempt := range p.byNode {
+		if attempt > 0 {
+			poll.Sleep(ctx, p.penalty)
+		}
+
 		body, err = p.send(ctx, (first+attempt)%len(p.byNode), message)
 		if err == nil || ctx.Err() != nil {
 			break

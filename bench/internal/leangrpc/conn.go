@@ -176,13 +176,15 @@ func (c *Conn) addHeaders(id uint32, method string) error {
 	for _, field := range []hpack.HeaderField{
 		{Name: ":method", Value: "POST"}, {Name: ":scheme", Value: c.options.Scheme},
 		{Name: ":path", Value: method}, {Name: ":authority", Value: c.options.Authority},
-		{Name: "content-type", Value: "application/grpc"}, {Name: "te", Value: "trailers"},
+		{Name: "content-type", Value: "application/grpc"}, {Name: "te", Value: "trailers"}, {Name: "user-agent", Value: "nacos-tck-bench"},
 	} {
 		if err := c.encoder.WriteField(field); err != nil {
 			return err
 		}
 	}
-	return c.frames.WriteHeaders(http2.HeadersFrameParam{StreamID: id, BlockFragment: c.block.Bytes(), EndHeaders: true})
+
+	priority := http2.PriorityParam{Weight: 15} // the default, which grpc-java sends too
+	return c.frames.WriteHeaders(http2.HeadersFrameParam{StreamID: id, BlockFragment: c.block.Bytes(), EndHeaders: true, Priority: priority})
 }
 
 // cutMessage returns the first message in the data of a stream, if all of it has arrived.
