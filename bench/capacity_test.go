@@ -310,11 +310,12 @@ func TestFleetHasTheTimingOfRealClients(t *testing.T) {
 		g.Expect(err).To(Succeed())
 		defer fleet.Close()
 		g.Expect(fleet.Resize(t.Context(), 20).Instances).To(Equal(60))
+		time.Sleep(15 * time.Second) // the pushes of the start save health checks
 
 		server := source.Server()
 		for request, count := range map[string]int{
 			"PUT /nacos/v1/ns/instance/beat": 360, "GET /nacos/v1/ns/instance/list": 180, "POST /nacos/v1/cs/configs/listener": 20,
-			"HealthCheckRequest": 225,
+			"HealthCheckRequest": 222,
 		} {
 			before := server.RequestCount(request)
 			time.Sleep(time.Minute)

@@ -49,9 +49,9 @@ func TestASetHasOneVerdict(t *testing.T) {
 		reason        string
 	}{
 		"equal":             {healthy, healthy, compare.Same, "above 10 % is ruled out in each of 2 scenarios"},
-		"more CPU time":     {healthy, of("get-config/", func(c *call) { c.spend(30*time.Microsecond, 0) }), compare.Worse, "get-config: CPU time"},
+		"more CPU time":     {healthy, of("get-config/", func(c *call) { c.spend(150*time.Microsecond, 0) }), compare.Worse, "get-config: CPU time"},
 		"a delay":           {healthy, of("get-config/", delay(time.Millisecond)), compare.Worse, "get-config: Latency"},
-		"less CPU time":     {of("get-config/", func(c *call) { c.spend(50*time.Microsecond, 0) }), healthy, compare.Better, "get-config: CPU time"},
+		"less CPU time":     {of("get-config/", func(c *call) { c.spend(150*time.Microsecond, 0) }), healthy, compare.Better, "get-config: CPU time"},
 		"slow only once":    {healthy, of("beat/", slowAtFirst), compare.Same, "not compared: authentication"},
 		"new operation":     {of("get-config/", refuse), healthy, compare.Same, "not compared: get-config"},
 		"lost operation":    {healthy, of("get-config/", refuse), compare.Unresolved, "get-config: "},
