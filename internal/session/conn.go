@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/nacos-tck/nacos-tck/internal/javaclient"
+	"github.com/nacos-tck/nacos-tck/internal/session/javaclient"
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
