@@ -32,6 +32,8 @@ type trial struct {
 	warmUpLeftOut bool
 	// testedFigures is the number of figures with a p-value. compare sets it.
 	testedFigures int
+	// scenarios is the size of the set that the trial belongs to, 0 without a set.
+	scenarios int
 }
 
 // compare is the comparison behind all commands. The given doubts keep a server from passing, but not from being worse.
@@ -87,7 +89,9 @@ func countTested(definitions []definition) int {
 }
 
 // corrected applies Bonferroni's correction to a p-value: each further figure is one more chance of a false alarm.
-func (t trial) corrected(p float64) float64 { return min(1, p*float64(t.testedFigures)) }
+func (t trial) corrected(p float64) float64 {
+	return min(1, p*float64(t.testedFigures*max(1, t.scenarios)))
+}
 
 // compareFigures returns the figures that both servers have, and marks the main ones.
 func (t trial) compareFigures(definitions []definition) []Figure {
@@ -104,11 +108,18 @@ func (t trial) compareFigures(definitions []definition) []Figure {
 			f.main = len(figures) == 0
 		case median, throughput:
 			// A single operation can have too few requests to rule a regression out.
-			f.main = !f.ofOneOperation
+			f.main = !f.ofOneOperation && !t.mayStayUnresolved(f, figures)
 		}
 		figures = append(figures, f)
 	}
 	return figures
+}
+
+// mayStayUnresolved reports whether a latency lets a set pass without being resolved. Among so many latencies, one is nearly always too
+// uncertain. So it is enough that its estimate is within the allowed change, if the CPU time among the earlier figures decides.
+func (t trial) mayStayUnresolved(f Figure, earlier []Figure) bool {
+	hasCPUTime := len(earlier) > 0 && earlier[0].kind == cpu
+	return t.scenarios > 0 && hasCPUTime && f.Verdict == Unresolved && f.Change() <= f.allowedChange
 }
 
 // compareFigure compares one figure, and reports whether both servers have it.

@@ -10,12 +10,13 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/internal/session"
+	"github.com/nacos-tck/nacos-tck/internal/session/javaclient"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 const (
-	healthCheckPeriod = 5 * time.Second
+	healthCheckPeriod = javaclient.HealthCheckInterval
 	reconnectDelay    = 500 * time.Millisecond
 )
 

@@ -10,13 +10,14 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/session"
+	"github.com/nacos-tck/nacos-tck/internal/session/javaclient"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
 const (
 	// healthInterval is the time between two health checks of a connection.
-	healthInterval = 5 * time.Second
+	healthInterval = javaclient.HealthCheckInterval
 	// setUpTimeout limits the set-up of a connection. It includes the 5 s for the abilities of the server.
 	setUpTimeout = 11 * time.Second
 )
