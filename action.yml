@@ -23,7 +23,7 @@ inputs:
     description: What exit code 2 does, with which the run could not decide (fail or warn)
     default: fail
   scenario:
-    description: For bench, the name or the file of the scenario
+    description: For bench, the name or the file of the scenario; with base also all
     default: everyday
   baseline:
     description: >-

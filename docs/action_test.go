@@ -175,7 +175,7 @@ func TestActionWithBaseline(t *testing.T) {
 func TestActionWithBaseAndHead(t *testing.T) {
 	j := newJob(t)
 	inputs := j.recipe("base")
-	j.expect(inputs, "EXIT_pair=1", 1, "ran bench|pair|everyday|--a|base/my-server --port {port}|--b|head/my-server --port {port}|--out|")
+	j.expect(inputs, "EXIT_pair=1", 1, "ran bench|pair|all|--a|base/my-server --port {port}|--b|head/my-server --port {port}|--out|")
 	j.expect(inputs, "EXIT_pair=2", 2)
 	inputs["inconclusive"] = "warn"
 	j.expect(inputs, "EXIT_pair=1", 1)

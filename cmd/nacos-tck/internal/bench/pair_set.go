@@ -2,7 +2,6 @@ package bench
 
 import (
 	"cmp"
-	"crypto/rand"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -65,7 +64,7 @@ func logInToBoth(servers ...*target.Spec) bool {
 	for _, s := range servers {
 		if s.User == "" && s.Kind() == target.Distribution {
 			s.User = launch.Administrator
-			s.Password = rand.Text()
+			s.Password = launch.Administrator // releases before 2.4 start with this password only
 		}
 	}
 	return true
