@@ -64,7 +64,7 @@ func logInToBoth(servers ...*target.Spec) bool {
 	for _, s := range servers {
 		if s.User == "" && s.Kind() == target.Distribution {
 			s.User = launch.Administrator
-			s.Password = launch.Administrator // releases before 2.4 start with this password only
+			s.Password = launch.InitialPassword
 		}
 	}
 	return true
