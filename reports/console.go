@@ -36,7 +36,21 @@ func WriteConsole(w io.Writer, run *Run, o ConsoleOptions) error {
 	c := &console{run: run, ConsoleOptions: o}
 	problems := run.Problems()
 	c.heading()
-	if run.Upgrade != nil {
+	if c.isShort(problems) {
+		c.passed()
+	} else {
+		c.whole(problems)
+	}
+	c.ending(problems)
+
+	_, err := io.WriteString(w, jobCommand.ReplaceAllStringFunc(c.out.String(), func(start string) string {
+		return strings.NewReplacer("::", `\x3a:`, "##", `\x23#`).Replace(start)
+	}))
+	return err
+}
+
+func (c *console) whole(problems []Problem) {
+	if c.run.Upgrade != nil {
 		c.upgrade(problems)
 	} else {
 		c.conclusion()
@@ -48,16 +62,11 @@ func WriteConsole(w io.Writer, run *Run, o ConsoleOptions) error {
 	c.details(problems)
 	c.knownDefects()
 	c.section("Known failures, as expected:", c.knownFailures())
-	if o.Verbose {
+	if c.Verbose {
 		c.section("Not tested:", c.notTested())
 		c.legend()
 	}
 	c.notes()
-	c.ending(problems)
-	_, err := io.WriteString(w, jobCommand.ReplaceAllStringFunc(c.out.String(), func(start string) string {
-		return strings.NewReplacer("::", `\x3a:`, "##", `\x23#`).Replace(start)
-	}))
-	return err
 }
 
 // jobCommand matches the start of texts that CI systems run as a command when a job prints them.

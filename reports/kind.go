@@ -32,15 +32,20 @@ type kindInfo struct {
 	ratesClients bool
 	// testsClient is true if the target is a client and not a server.
 	testsClient bool
+	// isShortIfPassed is true if the console shows a passed run in the form of console.passed.
+	isShortIfPassed bool
 }
 
 var runKinds = []kindInfo{
-	{kind: ConformanceRun, command: "conformance", title: "Conformance", areaName: "area", showsUntestedAreas: true, ratesClients: true},
+	{
+		kind: ConformanceRun, command: "conformance", title: "Conformance", areaName: "area",
+		showsUntestedAreas: true, ratesClients: true, isShortIfPassed: true,
+	},
 	{kind: ChaosRun, command: "chaos", title: "Chaos run", areaName: "scenario"},
 	{kind: UpgradeRun, command: "upgrade", title: "Upgrade", areaName: "scenario"},
-	{kind: ExploreRun, command: "conformance explore", title: "Exploration", areaName: "area"},
-	{kind: ClientRun, command: "client", title: "Conformance", areaName: "area", testsClient: true},
-	{kind: WatchRun, command: "client watch", title: "Application", areaName: "area", testsClient: true},
+	{kind: ExploreRun, command: "conformance explore", title: "Exploration", areaName: "area", isShortIfPassed: true},
+	{kind: ClientRun, command: "client", title: "Conformance", areaName: "area", testsClient: true, isShortIfPassed: true},
+	{kind: WatchRun, command: "client watch", title: "Application", areaName: "area", testsClient: true, isShortIfPassed: true},
 }
 
 // RunKinds returns all kinds.

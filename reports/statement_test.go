@@ -46,3 +46,28 @@ func TestOnlyTheVerboseConsoleNamesTheRoutesThatWereNotSwept(t *testing.T) {
 	g.Expect(short.String()).To(And(ContainSubstring("2 routes: no login"), Not(ContainSubstring("GET /a"))))
 	g.Expect(verbose.String()).To(ContainSubstring("GET /a, GET /b"))
 }
+
+func TestAPassedRunFitsOneScreen(t *testing.T) {
+	g := NewWithT(t)
+	many := strings.Split(strings.Repeat("a detail,", 30), ",")
+	run := runOf(1, "2.5.1", reports.Pass, reports.Pass, reports.NotRun)
+	run.Summary.Verdicts = map[reports.Verdict]int{reports.Pass: 2, reports.NotRun: 1}
+	run.Cleanup = &reports.Cleanup{RaftSnapshot: "Restart only one node at a time."}
+	run.Statements = []reports.Statement{
+		{Topic: reports.TopicKnownDefects, Kind: reports.StatementWarning, Text: "It has 30 known defects.", Details: many},
+		{Topic: "settings", Kind: reports.StatementWarning, Text: "These settings differ:", Details: many},
+		{Topic: reports.TopicRecordedAgain, Kind: reports.StatementNote, Text: "Scenarios were repeated.", Details: many},
+		{Topic: reports.TopicSweep, Kind: reports.StatementNote, Text: "The sweep has tested 1 route. It has left out:", Details: many},
+		{Topic: "not-tested", Kind: reports.StatementNote, Text: "Some checks could not be run:", Details: many},
+	}
+
+	var short, verbose bytes.Buffer
+	g.Expect(reports.WriteConsole(&short, run, reports.ConsoleOptions{})).To(Succeed())
+	g.Expect(reports.WriteConsole(&verbose, run, reports.ConsoleOptions{Verbose: true})).To(Succeed())
+
+	g.Expect(strings.Count(short.String(), "\n")).To(BeNumerically("<=", 24), short.String())
+	for _, text := range []string{"PASSED", "30 known", "settings differ", "Checks left out", "1 route.", "not be run", "one node", "--verbose"} {
+		g.Expect(short.String()).To(ContainSubstring(text))
+	}
+	g.Expect(strings.Count(verbose.String(), "a detail")).To(Equal(5 * 30))
+}

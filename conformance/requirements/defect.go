@@ -108,7 +108,7 @@ func (d Defect) ranges() (all []release.Range) {
 	return all
 }
 
-// Releases returns the affected releases for readers: "1.4.1 to 2.0.3, 2.5.1".
+// Releases returns the affected releases for readers: "1.4.1–2.0.3, 2.5.1".
 func (d Defect) Releases() string {
 	var texts []string
 	for _, r := range d.ranges() {

@@ -120,8 +120,9 @@ func overHTTP(root, route string) string {
 // TestOneCauseIsFewFindings changes the responses in a recording of the reference server, which costs much less than a run.
 func TestOneCauseIsFewFindings(t *testing.T) {
 	testenv.Long(t)
+	chosen := testenv.Sample(t).IntN(8)
 	for i, c := range slices.Concat(wrongTexts(), missingProperties(), missingReads()) {
-		if testing.Short() && i%8 != 0 {
+		if testing.Short() && i%8 != chosen {
 			continue
 		}
 		t.Run(c.name, func(t *testing.T) {

@@ -71,7 +71,7 @@ func (r Range) First() Release { return table[r.first] }
 // Last returns the newest known release of the range.
 func (r Range) Last() Release { return table[r.last] }
 
-// String writes the range for readers: "2.2.0 to 2.3.2", "2.4.0 and later", "2.0.0 to 2.5.2 and presumably up to 2.5.5".
+// String writes the range for readers: "2.2.0–2.3.2", "2.4.0 and later", "2.0.0–2.5.2 and presumably up to 2.5.5".
 func (r Range) String() string {
 	recorded := r
 	recorded.last = slices.Index(table, r.Last().LastRecorded())
@@ -90,5 +90,5 @@ func (r Range) ends() string {
 	if r.first == r.last {
 		return r.First().Version
 	}
-	return r.First().Version + " to " + r.Last().Version
+	return r.First().Version + "–" + r.Last().Version
 }

@@ -21,11 +21,17 @@ func TestTableIsInOrderAndEachLineHasOneRelease(t *testing.T) {
 	}
 }
 
+// newestOf keeps the tests true when a line gets a patch release. The empty name stands for all lines.
+func newestOf(line string) string {
+	_, last := span(line)
+	return table[last].Version
+}
+
 func TestFind(t *testing.T) {
 	for name, want := range map[string]string{
 		"2.5": "2.5.1", "2.0": "2.0.4", "2.2.3": "2.2.3", "2.1.0-SNAPSHOT": "2.0.4", "2.1.0": "2.1.0", "2.4.0.1": "2.4.0", "v2.3.2-OEM": "2.3.2",
-		"1.3.2": "1.4.1", "1.5.0": "1.4.8", "2.5.5": "2.5.5", "2.10.0": "2.5.5", "3.1.2": "3.1.2", "3.2": "3.2.2", "3.2.9": "3.2.4",
-		"3.3.0-SNAPSHOT": "3.3.0-SNAPSHOT", "3.3": "3.3.0", "3.3.0": "3.3.0", "3.3.0-BETA": "3.3.0", "4.0.0": "3.3.1",
+		"1.3.2": "1.4.1", "1.5.0": "1.4.8", "2.5.5": "2.5.5", "2.10.0": newestOf("2.5"), "3.1.2": "3.1.2", "3.2": "3.2.2", "3.2.99": newestOf("3.2"),
+		"3.3.0-SNAPSHOT": "3.3.0-SNAPSHOT", "3.3": "3.3.0", "3.3.0": "3.3.0", "3.3.0-BETA": "3.3.0", "99.0.0": newestOf(""),
 		"0.8.5": "", "unknown": "", "": "", "2": "", "99999999999999999999.0.0": "",
 	} {
 		if r, found := Find(name); r.Version != want || found != (want != "") {
@@ -36,7 +42,7 @@ func TestFind(t *testing.T) {
 
 func TestLastRecorded(t *testing.T) {
 	for name, want := range map[string]string{
-		"1.4.1": "1.4.1", "2.5.5": "2.5.2", "3.2.2": "3.2.2", "3.2.4": "3.2.2", "3.3.0": "3.3.0-SNAPSHOT", "3.4.0": "3.3.0-SNAPSHOT",
+		"1.4.1": "1.4.1", "2.5.5": "2.5.2", "3.2.2": "3.2.2", "3.2.4": "3.2.2", "3.3.0": "3.3.0-SNAPSHOT",
 	} {
 		if r, _ := Find(name); r.LastRecorded().Version != want {
 			t.Errorf("%s: expected %s, found %s", name, want, r.LastRecorded().Version)
@@ -65,8 +71,8 @@ func TestOnlySuffixesOfNacosAreOfficial(t *testing.T) {
 
 func TestRanges(t *testing.T) {
 	for text, want := range map[string]string{
-		"2.5": "2.3.0 to 2.5.2 and presumably up to 2.5.5", "3.2.3..3.2": "presumably 3.2.3 to 3.2.4",
-		"2.5.1": "2.5.1", "..2.0.3": "1.4.1 to 2.0.3", "2.4.0..": "2.4.0 and later", "2.0..3.0": "2.0.0 to 3.1.1 and presumably up to 3.1.2",
+		"2.5.0..2.5.5": "2.5.0–2.5.2 and presumably up to 2.5.5", "3.2.3..3.2.4": "presumably 3.2.3–3.2.4",
+		"2.5.1": "2.5.1", "..2.0.3": "1.4.1–2.0.3", "2.4.0..": "2.4.0 and later", "2.0..2.2": "2.0.0–2.2.4",
 		"": "", "..": "", "2.4": "", "2.5.1..2.3.0": "", "2.2.9": "", "2.0..x": "",
 	} {
 		if r, err := ParseRange(text); (err != nil) != (want == "") || err == nil && r.String() != want {

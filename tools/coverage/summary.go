@@ -63,14 +63,23 @@ func (m method) counter(kind string) counter {
 	return counter{}
 }
 
-func (c *counter) add(other counter) {
-	c.Missed += other.Missed
-	c.Covered += other.Covered
+func (c counter) String() string {
+	return fmt.Sprintf("%d of %d", c.Covered, c.Covered+c.Missed)
 }
 
-func (c counter) String() string {
-	total := c.Covered + c.Missed
-	return fmt.Sprintf("%d of %d (%d %%)", c.Covered, total, 100*c.Covered/max(total, 1))
+// tally counts methods or branches. The excused ones are not reached, and are part of the total.
+type tally struct{ reached, excused, total int }
+
+func (t *tally) add(c counter, isExcused bool) {
+	t.reached += c.Covered
+	t.total += c.Covered + c.Missed
+	if isExcused {
+		t.excused += c.Missed
+	}
+}
+
+func (t tally) String() string {
+	return fmt.Sprintf("%d reached (%d %%), %d excused, %d in all", t.reached, 100*t.reached/max(t.total, 1), t.excused, t.total)
 }
 
 func reasonFor(version, name string) string {
@@ -82,36 +91,36 @@ func reasonFor(version, name string) string {
 	return ""
 }
 
-// summarize prints each method in scope that is not fully reached, and the totals without the missed methods that have a reason.
+// summarize prints each method in scope that is not fully reached, and the totals.
 func summarize(out io.Writer, version string, content []byte) error {
 	var r report
 	if err := xml.Unmarshal(content, &r); err != nil {
 		return fmt.Errorf("read the report of JaCoCo: %w", err)
 	}
 
-	var methods, branches counter
+	var methods, branches tally
 	for _, class := range r.Classes {
 		if !handler.MatchString(class.Name) || outOfScope.MatchString(class.Name) {
 			continue
 		}
 		for _, m := range class.Methods {
 			name := path.Base(class.Name) + "." + m.Name
+			isExcused := m.counter("METHOD").Covered == 0 && reasonFor(version, name) != ""
 			switch {
 			case strings.HasPrefix(m.Name, "<"): // a constructor
 				continue
-			case m.counter("METHOD").Covered == 0 && reasonFor(version, name) != "":
-				fmt.Fprintf(out, "left out  %s: %s\n", name, reasonFor(version, name))
-				continue
+			case isExcused:
+				fmt.Fprintf(out, "excused   %s: %s\n", name, reasonFor(version, name))
 			case m.counter("METHOD").Covered == 0:
 				fmt.Fprintf(out, "missed    %s:%d, branches %s\n", name, m.Line, m.counter("BRANCH"))
 			case m.counter("BRANCH").Missed > 0:
 				fmt.Fprintf(out, "in part   %s:%d, branches %s\n", name, m.Line, m.counter("BRANCH"))
 			}
-			methods.add(m.counter("METHOD"))
-			branches.add(m.counter("BRANCH"))
+			methods.add(m.counter("METHOD"), isExcused)
+			branches.add(m.counter("BRANCH"), isExcused)
 		}
 	}
 
-	fmt.Fprintf(out, "methods %s, branches %s\n", methods, branches)
+	fmt.Fprintf(out, "methods: %s\nbranches: %s\n", methods, branches)
 	return nil
 }

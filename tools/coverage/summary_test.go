@@ -17,10 +17,11 @@ func TestSummaryCountsOnlyHandlersInScope(t *testing.T) {
 		<class name="a/RaftController"><method name="vote">` + missed + `</method></class>
 		<class name="a/Service"><method name="run">` + missed + `</method></class>
 	</package></report>`
-	const want = `left out  CoreOpsController.raftOps: changes Raft
-missed    CoreOpsController.ids:7, branches 0 of 0 (0 %)
-in part   CoreOpsController.log:9, branches 3 of 4 (75 %)
-methods 1 of 2 (50 %), branches 3 of 4 (75 %)
+	const want = `excused   CoreOpsController.raftOps: changes Raft
+missed    CoreOpsController.ids:7, branches 0 of 0
+in part   CoreOpsController.log:9, branches 3 of 4
+methods: 1 reached (33 %), 1 excused, 3 in all
+branches: 3 reached (75 %), 0 excused, 4 in all
 `
 
 	var out strings.Builder

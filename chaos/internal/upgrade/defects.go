@@ -15,7 +15,7 @@ import (
 )
 
 // A failure that fits a known defect of Nacos often has a cheaper remedy than a rollback. The catalogue says which invariants a defect
-// violates. This file adds how it shows in the data and the nodes of an upgrade, and what an operator can do.
+// violates, and what an operator can do. This file adds how it shows in the data and the nodes of an upgrade.
 
 const hiddenUpdate = "update-hidden-after-restart"
 
@@ -23,7 +23,6 @@ const hiddenUpdate = "update-hidden-after-restart"
 type remedy struct {
 	// fits is nil for a defect that only the symptoms in the catalogue show.
 	fits func(p report, failed checkResults) bool
-	text string
 	// command is the beginning of a command of nacos-tck, or "".
 	command string
 }
@@ -35,33 +34,24 @@ var remedies = map[string]remedy{
 			hidesTestValues := strings.Contains(failed["metadata"].Reason, "persistent instance") && !failed.has("persistent-instances")
 			return hidesTestValues || (failed.has("own-data") && p.showsOldValues())
 		},
-		text:    "If so, the values are still stored, and need no rollback. Repair the lists after each start of a node, and compare again.",
 		command: "upgrade repair",
 	},
 	"unhealthy-after-restart": {
 		fits: func(p report, failed checkResults) bool {
 			return failed.has("own-data") && p.hasInstanceDetail(func(detail string) bool { return strings.Contains(detail, "healthy") })
 		},
-		text: "Register such instances again, or let nacos-tck snapshot restore --update put their health back.",
 	},
 	"gray-release-stops-nodes": {
 		fits: func(p report, failed checkResults) bool {
 			return failed.has("own-data", "upgraded") && slices.ContainsFunc(p.comparisons(), Stop.cannotReadBetas)
 		},
-		text: "Stop all betas on the old version, or go on to a release without the defect.",
 	},
 	"raft-read-taken-for-write": {
 		fits: func(_ report, failed checkResults) bool {
 			return strings.Contains(failed["raft-groups"].Reason, "ERROR_TYPE_STATE_MACHINE")
 		},
-		text:    "Keep the load low until all nodes have 2.1 or later. The command names the stopped group, and its repair.",
 		command: "doctor",
 	},
-	"persistent-service-becomes-ephemeral": {text: "Restart the node that refuses persistent instances once more."},
-	"large-snapshot-not-loaded":            {text: "Give a node no clients until it lists the instances of the others."},
-	"only-v1-forwarded":                    {text: "Let clients of HTTP use v1, or move them to gRPC."},
-	"gaps-at-handover":                     {text: "The instances come back with their next beat. Move clients of HTTP to gRPC to avoid such gaps."},
-	"cas-loser-served":                     {text: "Publish the configuration again."},
 }
 
 // showsOldValues reports whether a node lists a persistent instance with another weight or other metadata, or a disabled one as enabled.
@@ -124,7 +114,7 @@ func (p report) fits(d requirements.KnownDefect, failed checkResults) bool {
 // remedyOf has no command in a rehearsal, whose servers are gone.
 func (p report) remedyOf(d requirements.KnownDefect, version string) reports.NextStep {
 	r := remedies[d.ID]
-	step := reports.NextStep{Text: join(fmt.Sprintf("This fits the known defect %s of %s.", d.ID, version), d.Effect, r.text, d.Remedy())}
+	step := reports.NextStep{Text: join(fmt.Sprintf("This fits the known defect %s of %s.", d.ID, version), d.Effect, d.Workaround, d.Remedy())}
 	switch {
 	case r.command == "":
 	case p.isRehearsal():

@@ -67,7 +67,7 @@ func TestEachDefectThatAnUpgradeCanShowIsNamedBeforeTheRollback(t *testing.T) {
 
 				record.AddResult(run)
 				next := run.Upgrade.Next
-				g.Expect(next[0].Text).To(And(ContainSubstring(d.ID), ContainSubstring(remedies[d.ID].text), ContainSubstring(d.Remedy())))
+				g.Expect(next[0].Text).To(And(ContainSubstring(d.ID), ContainSubstring(d.Workaround), ContainSubstring(d.Remedy())))
 				g.Expect(next[len(next)-1].Text).To(ContainSubstring("roll back"))
 			})
 		}

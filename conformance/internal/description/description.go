@@ -1,5 +1,6 @@
 // Package description describes the API of Nacos: each operation with its routes, parameters, callers, states and reads. The sweep
-// derives its cases from the files in the folder operations, and explore takes from them which APIs have an operation.
+// derives its cases from the files in the folder operations, and explore takes from them which APIs have an operation, and
+// the values of parameters.
 package description
 
 import (

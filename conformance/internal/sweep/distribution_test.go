@@ -18,12 +18,21 @@ var distFlag = flag.String("dist", "", "the folder or archive of a distribution"
 
 const onlyOnePerLine = "The sweep keeps one recording for each line. The run of the checks shows where %s differs from it.\n"
 
-// TestRecordDistribution is TestRecord for a server that it starts.
+// TestRecordDistribution is TestRecord for a server that it starts. It records the cases that the line before has a recording of,
+// which are known to be harmless, and the cases of new routes.
 func TestRecordDistribution(t *testing.T) {
 	r := distribution.Release(t, *distFlag)
-	if !slices.Contains(release.Simulated(), r) {
+	at := slices.Index(release.Simulated(), r)
+	if at < 0 {
 		fmt.Printf(onlyOnePerLine, r.Version)
 		return
+	}
+
+	before := release.Simulated()[max(at-1, 0)]
+	known, lineBefore := readRecording(before.Version), newLine(before.Line)
+	isChosen := func(c *testCase) bool {
+		_, isKnown := known[c.id()]
+		return isKnown || !lineBefore.serves(c.route)
 	}
 
 	spec := target.Spec{Dist: *distFlag}
@@ -35,7 +44,7 @@ func TestRecordDistribution(t *testing.T) {
 
 	server := distribution.Start(t, r, spec)
 	server.Undo = nil
-	record(t, server)
+	record(t, server, isChosen)
 }
 
 // TestDifferencesOfDistribution prints the routes on which the recording of a release differs from the recording before it.

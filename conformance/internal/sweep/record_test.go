@@ -36,9 +36,12 @@ func connect(t *testing.T) *fixtures.Target {
 }
 
 // TestRecord adds cases to the recording of a release, or records them again. It leaves data on the server.
-func TestRecord(t *testing.T) { record(t, connect(t)) }
+func TestRecord(t *testing.T) {
+	chosen := regexp.MustCompile(*casesFlag)
+	record(t, connect(t), func(c *testCase) bool { return chosen.MatchString(c.id()) })
+}
 
-func record(t *testing.T, target *fixtures.Target) {
+func record(t *testing.T, target *fixtures.Target, isChosen func(*testCase) bool) {
 	l := newLine(target.Line)
 	l.Release = l.LastRecorded()
 	if release.Name(target.Version) != l.Version {
@@ -46,15 +49,14 @@ func record(t *testing.T, target *fixtures.Target) {
 	}
 
 	if *mysqlFlag {
-		recordMySQL(t, l, target)
+		recordMySQL(t, l, target, isChosen)
 		return
 	}
 
 	old, renewed := readRecording(l.Version), recording{}
-	chosen := regexp.MustCompile(*casesFlag)
 	var pending []*testCase
 	for _, c := range l.allCases() {
-		if chosen.MatchString(c.id()) && !c.isHarmful {
+		if isChosen(c) && !c.isHarmful {
 			pending = append(pending, c)
 		} else if observed, exists := old[c.id()]; exists {
 			renewed[c.id()] = observed
@@ -65,11 +67,10 @@ func record(t *testing.T, target *fixtures.Target) {
 	writeRecording(t, l.Version, renewed)
 }
 
-func recordMySQL(t *testing.T, l *line, target *fixtures.Target) {
+func recordMySQL(t *testing.T, l *line, target *fixtures.Target, isChosen func(*testCase) bool) {
 	embedded := readRecording(l.Version)
-	chosen := regexp.MustCompile(*casesFlag)
 	cases := slices.DeleteFunc(l.allCases(), func(c *testCase) bool {
-		return !c.route.Area.InDatabase || c.class == byCaller || embedded[c.id()] == nil || !chosen.MatchString(c.id())
+		return !c.route.Area.InDatabase || c.class == byCaller || embedded[c.id()] == nil || !isChosen(c)
 	})
 	if len(cases) == 0 {
 		t.Fatal("expected cases to record: name them with -cases, such as -cases . for all")
@@ -105,7 +106,9 @@ func recordCases(t *testing.T, l *line, target *fixtures.Target, cases []*testCa
 
 	renewed := recording{}
 	var unsteady []string
-	steady := observeSteadily(t, &Sweep{standard: &standard{line: l}}, target, pending)
+	// Without features, the cases of callers are sent without the reads of their effect, which a recording lacks.
+	hasNone := func(string) fixtures.Support { return fixtures.Unanswered }
+	steady := observeSteadily(t, &Sweep{Options: Options{Feature: hasNone}, standard: &standard{line: l}}, target, pending)
 	for _, c := range pending {
 		observed, isSteady := steady[c]
 		observed.Before = nil

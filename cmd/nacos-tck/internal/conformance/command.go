@@ -182,7 +182,9 @@ func (f *conformanceFlags) test(c *cobra.Command, o conformance.Options, known *
 	if err := errors.Join(f.Save(run, known), f.saveBaseline(o.Keep), cli.PrintRun(c, run)); err != nil {
 		return 0, err
 	}
-	fmt.Fprintf(c.ErrOrStderr(), "Highest load on the server: %s.\n", load.Peak(log))
+	if run.Exit != reports.ExitExpected || cli.Verbose(c) {
+		fmt.Fprintf(c.ErrOrStderr(), "Highest load on the server: %s.\n", load.Peak(log))
+	}
 	if len(target.Nodes) == 0 && (target.Cluster != nil || run.Exit == reports.ExitUsage && strings.Contains(strings.Join(o.Select, ","), "cluster")) {
 		fmt.Fprintln(c.ErrOrStderr(), "To test whether the nodes of a cluster agree, name them all: --target a,b,c")
 	}

@@ -154,7 +154,7 @@ func (q Sequence) Updated(names Names) (instances []api.Instance) {
 		}
 	}
 	for _, s := range q {
-		if !s.Operation().IsWrite || !s.Operation().takes(address) || slices.Contains(pools[cluster].invalid, s.With[cluster]) {
+		if !s.Operation().IsWrite || !s.Operation().takes(address) || slices.Contains(pools()[cluster].invalid, s.With[cluster]) {
 			continue
 		}
 		c := Call{Step: s, Names: names}

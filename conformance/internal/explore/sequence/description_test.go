@@ -76,3 +76,12 @@ func TestEachDescribedOperationIsGeneratedOrExcluded(t *testing.T) {
 		}
 	}
 }
+
+func TestPoolsHaveTheValuesOfTheDescription(t *testing.T) {
+	described := description.Load().Operations["register"].Area.Parameters["weight"].Values
+	for _, value := range slices.Concat(described.Valid, described.Invalid) {
+		if slices.Contains(pools()[weight].all(), value) == (value == description.Absent) {
+			t.Errorf("expected each described weight that a request can have, found %q for %q", pools()[weight].all(), value)
+		}
+	}
+}

@@ -68,12 +68,12 @@ func (s Step) check() error {
 		}
 		return unexpected("an API of "+s.Do, names, s.API)
 	}
-	arguments := slices.DeleteFunc(slices.Clone(op.arguments), func(name string) bool { return !pools[name].isIn(s.Version()) })
+	arguments := slices.DeleteFunc(slices.Clone(op.arguments), func(name string) bool { return !pools()[name].isIn(s.Version()) })
 	for _, name := range slices.Sorted(maps.Keys(s.With)) {
 		if !slices.Contains(arguments, name) {
 			return unexpected("an argument of "+s.ID(), arguments, name)
 		}
-		values := slices.DeleteFunc(pools[name].all(), func(value string) bool { return value == "" })
+		values := slices.DeleteFunc(pools()[name].all(), func(value string) bool { return value == "" })
 		if !slices.Contains(values, s.With[name]) {
 			return unexpected("a value of "+name, values, s.With[name])
 		}

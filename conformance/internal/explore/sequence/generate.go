@@ -85,8 +85,8 @@ func (g *Generator) Sequence(number uint64) Sequence {
 	if t.varying != nil {
 		t.differing = pick(random, t.varying)
 	}
-	for _, name := range slices.Sorted(maps.Keys(pools)) {
-		if p := pools[name]; p.isSubject {
+	for _, name := range slices.Sorted(maps.Keys(pools())) {
+		if p := pools()[name]; p.isSubject {
 			t.subject[name] = pick(random, p.values)
 		}
 	}
@@ -134,7 +134,7 @@ func (g *Generator) step(random *rand.Rand, op *Operation, t theme) Step {
 	}
 	s.With = map[string]string{}
 	for _, name := range op.arguments {
-		p := pools[name]
+		p := pools()[name]
 		value := t.subject[name]
 		if !p.isSubject || name == t.differing || name == deviating {
 			value = pick(random, t.values(name))
@@ -155,6 +155,6 @@ func pickSubject(random *rand.Rand, op *Operation) string {
 	return pick(random, append(slices.DeleteFunc(slices.Clone(op.arguments), isOption), ""))
 }
 
-func isOption(argument string) bool { return !pools[argument].isSubject }
+func isOption(argument string) bool { return !pools()[argument].isSubject }
 
 func pick[T any](random *rand.Rand, values []T) T { return values[random.IntN(len(values))] }

@@ -180,7 +180,7 @@ func (op *Operation) shows(other *Operation) bool {
 func (op *Operation) subjectOf(s Step, v *api.Version) map[string]string {
 	with := map[string]string{}
 	for name, value := range s.With {
-		if p := pools[name]; p.isSubject && p.isIn(v) && op.takes(name) {
+		if p := pools()[name]; p.isSubject && p.isIn(v) && op.takes(name) {
 			with[name] = value
 		}
 	}

@@ -3,7 +3,9 @@ package sequence
 import (
 	"slices"
 	"strings"
+	"sync"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -76,6 +78,17 @@ func option(oneIn int, values ...string) pool {
 	return pool{values: append(make([]string, (oneIn-1)*len(values)), values...)}
 }
 
+// described returns an option with the values that the description has for a parameter, and with further values.
+func described(oneIn int, area, parameter string, further ...string) pool {
+	areas := description.Load().Areas
+	p := areas[slices.IndexFunc(areas, func(a *description.Area) bool { return a.Name == area })].Parameters[parameter]
+
+	valid := slices.DeleteFunc(append([]string{p.OrdinaryValue()}, p.Values.Valid...), func(value string) bool {
+		return value == description.Absent || slices.Contains(further, value)
+	})
+	return option(oneIn, append(valid, further...)...).orInvalid(p.Values.Invalid...)
+}
+
 func (p pool) over(versions []*api.Version) pool {
 	p.only = versions
 	return p
@@ -90,42 +103,45 @@ func (p pool) all() []string { return slices.Concat(p.values, p.invalid) }
 
 func (p pool) isIn(v *api.Version) bool { return p.only == nil || slices.Contains(p.only, v) }
 
-var pools = map[string]pool{
-	namespace:  subject("", "", "empty", "public", "named", "named"),
-	group:      subject("", "default", "named", "named", "other"),
-	service:    subject("", "", "", "second", "second", "capitals").orInvalid("signs"),
-	cluster:    subject("", "", "", "empty", "DEFAULT", "a", "ab").orInvalid("a!b"),
-	address:    subject("", "", "other-port", "other-ip").orInvalid("highest-port"),
-	lifetime:   subject("", "", "ephemeral", "persistent").over(overHTTP),
-	dataID:     subject("", "", "second", "capitals"), // all are valid: an import stores an invalid one, which no deletion by name accepts
-	account:    subject("", "", "role", "permission"),
-	key:        subject("", "", "second"),
-	Connection: option(3, "b").over(overGRPC),
+// pools has the values that go into a request as they are, which come from the description, and names for all other values.
+var pools = sync.OnceValue(func() map[string]pool {
+	return map[string]pool{
+		namespace:  subject("", "", "empty", "public", "named", "named"),
+		group:      subject("", "default", "named", "named", "other"),
+		service:    subject("", "", "", "second", "second", "capitals").orInvalid("signs"),
+		cluster:    subject("", "", "", "empty", "DEFAULT", "a", "ab").orInvalid("a!b"),
+		address:    subject("", "", "other-port", "other-ip").orInvalid("highest-port"),
+		lifetime:   subject("", "", "ephemeral", "persistent").over(overHTTP),
+		dataID:     subject("", "", "second", "capitals"), // all are valid: an import stores an invalid one, which no deletion by name accepts
+		account:    subject("", "", "role", "permission"),
+		key:        subject("", "", "second"),
+		Connection: option(3, "b").over(overGRPC),
 
-	weight:      option(2, "2", "3", "500", "0", "0.001", "10000").orInvalid("10001", "-1"),
-	timeout:     option(40, "unhealthy", "unhealthy", "removed", "removed-healthy", "exempt", "no-number").orInvalid("below-interval"),
-	interval:    option(4, "short", "timeout").over(overHTTP),
-	others:      option(3, "unhealthy", "disabled", "clusters", "many"),
-	metadata:    option(2, "first", "second", "other-key", "signs", "pairs").orInvalid("long", "long", "malformed"),
-	healthy:     option(4, "false"),
-	enabled:     option(5, "false"),
-	scope:       option(2, "instance"),
-	threshold:   option(2, "0.5", "0.5", "0.5", "0.5", "1", "-1"),
-	selector:    option(5, "label").orInvalid("unknown"),
-	clusters:    option(2, "DEFAULT", "a", "ab", "a,DEFAULT"),
-	healthyOnly: option(2, "true", "true", "absent").over(overHTTP),
-	page:        option(2, "2").over(overHTTP),
-	content:     option(2, "second", "signs"),
-	format:      option(4, "yaml"),
-	labels:      option(4, "all"),
-	cas:         option(4, "first", "second"),
-	known:       option(2, "first", "second", "absent"),
-	betaIP:      option(2, "other"),
-	policy:      option(2, "SKIP", "OVERWRITE"),
-	password:    option(2, "second"),
-	spelling:    option(5, "form", "grouped", "capitals", "app", "beat-only").orInvalid("ungrouped").over(overHTTP),
-	Caller:      option(4, Writer, Writer, Reader, Stranger, Nobody, Forger),
-}
+		weight:      described(2, description.NamingArea, "weight", "2", "500", "0.001"),
+		timeout:     option(40, "unhealthy", "unhealthy", "removed", "removed-healthy", "exempt", "no-number").orInvalid("below-interval"),
+		interval:    option(4, "short", "timeout").over(overHTTP),
+		others:      option(3, "unhealthy", "disabled", "clusters", "many"),
+		metadata:    option(2, "first", "second", "other-key", "signs", "pairs").orInvalid("long", "long", "malformed"),
+		healthy:     option(4, "false"),
+		enabled:     option(5, "false"),
+		scope:       option(2, "instance"),
+		threshold:   described(2, description.NamingArea, "protectThreshold", "0.5", "0.5", "0.5", "0.5", "-1"),
+		selector:    option(5, "label").orInvalid("unknown"),
+		clusters:    option(2, "DEFAULT", "a", "ab", "a,DEFAULT"),
+		healthyOnly: option(2, "true", "true", "absent").over(overHTTP),
+		page:        option(2, "2").over(overHTTP),
+		content:     option(2, "second", "signs"),
+		format:      described(4, description.ConfigArea, "type"),
+		labels:      option(4, "all"),
+		cas:         option(4, "first", "second"),
+		known:       option(2, "first", "second", "absent"),
+		betaIP:      option(2, "other"),
+		policy:      described(2, description.ConfigArea, "policy"),
+		password:    option(2, "second"),
+		spelling:    option(5, "form", "grouped", "capitals", "app", "beat-only").orInvalid("ungrouped").over(overHTTP),
+		Caller:      option(4, Writer, Writer, Reader, Stranger, Nobody, Forger),
+	}
+})
 
 // metadataValues are the pairs for the values of metadata. The two that are missing here differ in their format.
 var metadataValues = map[string]map[string]string{

@@ -126,7 +126,7 @@ func TestSequencesHaveEachValueOfEachPool(t *testing.T) {
 			}
 		}
 	}
-	for name, p := range pools {
+	for name, p := range pools() {
 		for _, value := range p.all() {
 			if value != "" && !seen[[2]string{name, value}] {
 				t.Errorf("expected a step with %s=%s, found none", name, value)

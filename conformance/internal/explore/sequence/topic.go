@@ -85,7 +85,7 @@ func (t topic) choices() (all []*Operation) {
 
 // values returns the values from which a step draws an argument, each as often as it should be drawn.
 func (t topic) values(argument string) []string {
-	p := pools[argument]
+	p := pools()[argument]
 	switch {
 	case t.triesInvalid && p.isSubject:
 		return slices.Concat(p.values, slices.Repeat(p.invalid, 3))
