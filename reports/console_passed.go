@@ -51,7 +51,7 @@ func (r *Run) shortNotes() (paragraphs []string) {
 	for _, s := range r.statements(StatementNote) {
 		add(s.shortNote())
 	}
-	add(r.Target.Notes...)
+	paragraphs = append(paragraphs, r.Target.Notes...)
 	add(r.Cleanup.shortNotes()...)
 	return paragraphs
 }

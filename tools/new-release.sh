@@ -17,8 +17,8 @@ with_dist() { "$GO" test -vet=off -count=1 -timeout 60m -tags realservers "$1" -
 
 # Each step writes $out/STEP.txt. Only the first three change the recordings.
 step_replay() { with_dist $replay TestRecordDistribution; }
-step_sweep() { with_dist $sweep TestRecordDistribution; }
-step_sweep-mysql() { with_dist $sweep TestRecordDistribution -mysql; }
+step_sweep() { with_dist $sweep TestRecordDistribution -cases "${CASES:-}"; }
+step_sweep-mysql() { with_dist $sweep TestRecordDistribution -cases "${CASES:-}" -mysql; }
 step_differences() { with_dist $replay TestDifferencesOfDistribution && with_dist $sweep TestDifferencesOfDistribution; }
 step_reference() { "$GO" test -vet=off -timeout 60m $replay $sweep -run '^(TestRecordings|TestReferenceServerAnswersAsTheReleases)$'; }
 step_checks() {

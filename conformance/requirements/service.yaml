@@ -252,6 +252,7 @@ requirements:
         fixSource: The release notes say
         effect: If the last page of a list is full, the server counts one page more, which is empty.
         checks: [v3]
+        sweep: [{cases: '(summarize-services|list-cluster|list-subscribers)\S+ .*with pageSize=', properties: [pagesAvailable]}]
     sources:
       - nacos 3.0.3 core/utils/PageUtil.java:52
       - https://github.com/alibaba/nacos/issues/15446

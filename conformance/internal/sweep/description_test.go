@@ -193,7 +193,7 @@ var brokenRoutes = map[string]string{
 	"an administrator cannot set the password of another user":                                         `^(1\.4|2\.0|3\.0) set-password`,
 	"only later releases have the route":                                                               `^(1\.4|2\.[02]) has-permission|^2\.2 (get-(liveness|readiness)\.v2|get-history\.v2-detail)`,
 	"its statement names a column that does not exist":                                                 `^2\.5 get-history\.v2-detail`,
-	"Nacos looks for the gray release of a tag under another name, and fails on the embedded database": `^(2\.5|3\.[02]) delete-tagged`,
+	"Nacos looks for the gray release of a tag under another name, and fails on the embedded database": `^(2\.5|3\.\d) delete-tagged`,
 }
 
 func TestRoutesThatNacosRefusesKeepTheirCallers(t *testing.T) {

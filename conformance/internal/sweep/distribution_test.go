@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"testing"
 
@@ -30,9 +31,10 @@ func TestRecordDistribution(t *testing.T) {
 
 	before := release.Simulated()[max(at-1, 0)]
 	known, lineBefore := readRecording(before.Version), newLine(before.Line)
+	chosen := regexp.MustCompile(*casesFlag)
 	isChosen := func(c *testCase) bool {
 		_, isKnown := known[c.id()]
-		return isKnown || !lineBefore.serves(c.route)
+		return chosen.MatchString(c.id()) && (isKnown || !lineBefore.serves(c.route))
 	}
 
 	spec := target.Spec{Dist: *distFlag}

@@ -3,6 +3,7 @@ package sweep
 import (
 	"encoding/json"
 	"maps"
+	"math/rand/v2"
 	"net/http"
 	"regexp"
 	"slices"
@@ -156,13 +157,13 @@ func (m mutant) isNoticed(t *testing.T, line string) (isNoticed bool) {
 }
 
 // sampleOf returns all items, or a few in a short run.
-func sampleOf[T any](t *testing.T, all []T, size int) []T {
+func sampleOf[T any](random *rand.Rand, all []T, size int) []T {
 	if !testing.Short() {
 		return all
 	}
 
 	all = slices.Clone(all)
-	testenv.Sample(t).Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
+	random.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
 	return all[:size]
 }
 
@@ -210,7 +211,7 @@ func TestGeneratedMutantsAreNoticed(t *testing.T) {
 			all = append(all, standardOf(line).mutantsOf(c)...)
 		}
 
-		for _, m := range sampleOf(t, all, 12) {
+		for _, m := range sampleOf(testenv.Sample(t), all, 12) {
 			counts.add(t, line, m, m.isNoticed(t, line))
 		}
 	}
@@ -302,7 +303,7 @@ func TestBaselineNoticesGeneratedMutants(t *testing.T) {
 	testenv.Long(t)
 	counts := &tally{reasons: unnoticedWithBaseline, isUsed: map[string]bool{}}
 	for _, line := range recordedLines() {
-		for _, ordinary := range sampleOf(t, standardOf(line).ordinary, 1) {
+		for _, ordinary := range sampleOf(testenv.FixedSample(), standardOf(line).ordinary, 1) {
 			synctest.Test(t, func(inner *testing.T) {
 				s := fullSweep(line)
 				s.Answers = baseline.New()

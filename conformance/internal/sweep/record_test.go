@@ -4,6 +4,7 @@ package sweep
 
 import (
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"encoding/json"
 	"flag"
@@ -25,7 +26,7 @@ var (
 	serverFlag  = flag.String("server", "", "the URL of a single server with authentication, whose user nacos has the password nacos")
 	consoleFlag = flag.String("console", "", "host:port of its console, since Nacos 3")
 	mysqlFlag   = flag.Bool("mysql", false, "the server has MySQL: record where it differs from the recording with embedded storage")
-	casesFlag   = flag.String("cases", "^$", "a regular expression for the ids of the cases to record")
+	casesFlag   = flag.String("cases", "", "a regular expression for the ids of the cases to record")
 )
 
 func connect(t *testing.T) *fixtures.Target {
@@ -37,7 +38,7 @@ func connect(t *testing.T) *fixtures.Target {
 
 // TestRecord adds cases to the recording of a release, or records them again. It leaves data on the server.
 func TestRecord(t *testing.T) {
-	chosen := regexp.MustCompile(*casesFlag)
+	chosen := regexp.MustCompile(cmp.Or(*casesFlag, "^$"))
 	record(t, connect(t), func(c *testCase) bool { return chosen.MatchString(c.id()) })
 }
 
@@ -96,6 +97,7 @@ func isSame(a, b observation) bool {
 func recordCases(t *testing.T, l *line, target *fixtures.Target, cases []*testCase) recording {
 	var pending []*testCase
 	for _, c := range cases {
+		c.isKnown = true // as in later runs, where it decides which namespace the data of the case is in
 		if c.class == racing {
 			own := step{route: c.route, with: c.with}
 			pending = append(pending, c.ordered(own, c.rival), c.ordered(c.rival, own))

@@ -26,7 +26,8 @@ func TestWhichRecordingsHold(t *testing.T) {
 		{Subject{Release: "2.3.2"}, "2.2.3 and 2.5.1", allDifferences},
 		{Subject{Release: "2.1.2"}, "2.0.4 and 2.2.3", seriousDifferences},
 		{Subject{Release: "2.5.5"}, "2.5.1", seriousDifferences},
-		{Subject{Release: "3.3.0-SNAPSHOT"}, "3.2.2", seriousDifferences},
+		{Subject{Release: "3.3.0-SNAPSHOT"}, "3.3.0-SNAPSHOT", allDifferences},
+		{Subject{Release: "3.3.0"}, "3.3.0-SNAPSHOT", seriousDifferences},
 		{Subject{Release: "1.4.1"}, "1.4.8", noDifferences},
 	} {
 		s := standardFor(test.subject)

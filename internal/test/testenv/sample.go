@@ -17,7 +17,13 @@ func Sample(t testing.TB) *rand.Rand {
 	t.Helper()
 	seed := cmp.Or(os.Getenv(SampleSeed), "1")
 	t.Logf("the sample is that of %s=%s", SampleSeed, seed)
+	return randomFor(seed)
+}
 
+// FixedSample is Sample for a table that takes too long to be run whole after each change. Every commit gets the same sample.
+func FixedSample() *rand.Rand { return randomFor("1") }
+
+func randomFor(seed string) *rand.Rand {
 	hash := fnv.New64a()
 	hash.Write([]byte(seed))
 	return rand.New(rand.NewPCG(hash.Sum64(), 0))
