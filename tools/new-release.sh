@@ -21,10 +21,7 @@ step_sweep() { with_dist $sweep TestRecordDistribution -cases "${CASES:-}"; }
 step_sweep-mysql() { with_dist $sweep TestRecordDistribution -cases "${CASES:-}" -mysql; }
 step_differences() { with_dist $replay TestDifferencesOfDistribution && with_dist $sweep TestDifferencesOfDistribution; }
 step_reference() { "$GO" test -vet=off -timeout 60m $replay $sweep -run '^(TestRecordings|TestReferenceServerAnswersAsTheReleases)$'; }
-step_checks() {
-	rm -rf "$out/report"
-	"$GO" run ./cmd/nacos-tck conformance --dist "$dist" --user nacos --password nacos --tier core,complete,strict --out "$out/report"
-}
+step_checks() { "$GO" run ./cmd/nacos-tck conformance --dist "$dist" --user nacos --password nacos --tier core,complete,strict --verbose; }
 
 for step in "$@"; do
 	[[ $(type -t "step_$step") == function ]] && continue

@@ -386,6 +386,13 @@ requirements:
     expected: a token, and success
     variants: [request]
     defects:
+      - id: account-pages-ignored
+        versions: ["2.2"]
+        only: [authentication]
+        simulatedIn: []
+        effect: Each page of a list of users, roles or permissions has all entries.
+        sweep: [{cases: 'list-(users|roles|permissions)\S+ \(on a'}]
+        sources: [measured on 2.2.3; AuthEmbeddedPaginationHelperImpl adds the limit since 2.3.0]
       - id: accounts-not-paged
         versions: [3.2.2]
         fixUnknown: true

@@ -20,7 +20,7 @@ func Sample(t testing.TB) *rand.Rand {
 	return randomFor(seed)
 }
 
-// FixedSample is Sample for a table that takes too long to be run whole after each change. Every commit gets the same sample.
+// FixedSample is Sample for a table that is not known to pass as a whole. Every commit gets the same sample.
 func FixedSample() *rand.Rand { return randomFor("1") }
 
 func randomFor(seed string) *rand.Rand {
