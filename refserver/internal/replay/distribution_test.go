@@ -27,7 +27,12 @@ func TestRecordDistribution(t *testing.T) {
 				spec.Password = "nacos"
 			}
 
-			server := distribution.Start(t, r, spec)
+			start := distribution.Start
+			if group.Profile == AuthenticatedFresh {
+				start = distribution.StartUndetected
+			}
+
+			server := start(t, r, spec)
 			reached := reach(t, server)
 			reached.Console = server.Console
 			save(t, library, r.Version, RunAll(t.Context(), reached, group.Scenarios, r.Version, atOnce))

@@ -43,6 +43,8 @@ type claim struct {
 func ParseDeclared(content []byte) (*Declared, error) {
 	var file struct {
 		Divergences []divergence `yaml:"divergences"`
+		// Tolerated is for the sweep and explore, and the catalogue checks it.
+		Tolerated any `yaml:"tolerated"`
 		// Uncompared is only for readers.
 		Uncompared []struct {
 			Lines        []string
