@@ -4,6 +4,7 @@ package sweep
 
 import (
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"encoding/json"
 	"flag"
@@ -25,7 +26,7 @@ var (
 	serverFlag  = flag.String("server", "", "the URL of a single server with authentication, whose user nacos has the password nacos")
 	consoleFlag = flag.String("console", "", "host:port of its console, since Nacos 3")
 	mysqlFlag   = flag.Bool("mysql", false, "the server has MySQL: record where it differs from the recording with embedded storage")
-	casesFlag   = flag.String("cases", "^$", "a regular expression for the ids of the cases to record")
+	casesFlag   = flag.String("cases", "", "a regular expression for the ids of the cases to record")
 )
 
 func connect(t *testing.T) *fixtures.Target {
@@ -36,9 +37,12 @@ func connect(t *testing.T) *fixtures.Target {
 }
 
 // TestRecord adds cases to the recording of a release, or records them again. It leaves data on the server.
-func TestRecord(t *testing.T) { record(t, connect(t)) }
+func TestRecord(t *testing.T) {
+	chosen := regexp.MustCompile(cmp.Or(*casesFlag, "^$"))
+	record(t, connect(t), func(c *testCase) bool { return chosen.MatchString(c.id()) })
+}
 
-func record(t *testing.T, target *fixtures.Target) {
+func record(t *testing.T, target *fixtures.Target, isChosen func(*testCase) bool) {
 	l := newLine(target.Line)
 	l.Release = l.LastRecorded()
 	if release.Name(target.Version) != l.Version {
@@ -46,15 +50,14 @@ func record(t *testing.T, target *fixtures.Target) {
 	}
 
 	if *mysqlFlag {
-		recordMySQL(t, l, target)
+		recordMySQL(t, l, target, isChosen)
 		return
 	}
 
 	old, renewed := readRecording(l.Version), recording{}
-	chosen := regexp.MustCompile(*casesFlag)
 	var pending []*testCase
 	for _, c := range l.allCases() {
-		if chosen.MatchString(c.id()) && !c.isHarmful {
+		if isChosen(c) && !c.isHarmful {
 			pending = append(pending, c)
 		} else if observed, exists := old[c.id()]; exists {
 			renewed[c.id()] = observed
@@ -65,11 +68,10 @@ func record(t *testing.T, target *fixtures.Target) {
 	writeRecording(t, l.Version, renewed)
 }
 
-func recordMySQL(t *testing.T, l *line, target *fixtures.Target) {
+func recordMySQL(t *testing.T, l *line, target *fixtures.Target, isChosen func(*testCase) bool) {
 	embedded := readRecording(l.Version)
-	chosen := regexp.MustCompile(*casesFlag)
 	cases := slices.DeleteFunc(l.allCases(), func(c *testCase) bool {
-		return !c.route.Area.InDatabase || c.class == byCaller || embedded[c.id()] == nil || !chosen.MatchString(c.id())
+		return !c.route.Area.InDatabase || c.class == byCaller || embedded[c.id()] == nil || !isChosen(c)
 	})
 	if len(cases) == 0 {
 		t.Fatal("expected cases to record: name them with -cases, such as -cases . for all")
@@ -95,6 +97,7 @@ func isSame(a, b observation) bool {
 func recordCases(t *testing.T, l *line, target *fixtures.Target, cases []*testCase) recording {
 	var pending []*testCase
 	for _, c := range cases {
+		c.isKnown = true // as in later runs, where it decides which namespace the data of the case is in
 		if c.class == racing {
 			own := step{route: c.route, with: c.with}
 			pending = append(pending, c.ordered(own, c.rival), c.ordered(c.rival, own))
@@ -105,7 +108,9 @@ func recordCases(t *testing.T, l *line, target *fixtures.Target, cases []*testCa
 
 	renewed := recording{}
 	var unsteady []string
-	steady := observeSteadily(t, &Sweep{standard: &standard{line: l}}, target, pending)
+	// Without features, the cases of callers are sent without the reads of their effect, which a recording lacks.
+	hasNone := func(string) fixtures.Support { return fixtures.Unanswered }
+	steady := observeSteadily(t, &Sweep{Options: Options{Feature: hasNone}, standard: &standard{line: l}}, target, pending)
 	for _, c := range pending {
 		observed, isSteady := steady[c]
 		observed.Before = nil
