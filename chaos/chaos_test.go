@@ -63,7 +63,7 @@ func TestAHealthyClusterPassesEveryScenario(t *testing.T) {
 	testenv.Long(t)
 	scenarios := slices.Clone(scenario.Shipped())
 	if testing.Short() {
-		testenv.Sample(t).Shuffle(len(scenarios), func(i, j int) { scenarios[i], scenarios[j] = scenarios[j], scenarios[i] })
+		testenv.FixedSample().Shuffle(len(scenarios), func(i, j int) { scenarios[i], scenarios[j] = scenarios[j], scenarios[i] })
 		scenarios = scenarios[:len(scenarios)/2]
 	}
 

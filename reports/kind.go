@@ -41,7 +41,7 @@ var runKinds = []kindInfo{
 		kind: ConformanceRun, command: "conformance", title: "Conformance", areaName: "area",
 		showsUntestedAreas: true, ratesClients: true, isShortIfPassed: true,
 	},
-	{kind: ChaosRun, command: "chaos", title: "Chaos run", areaName: "scenario"},
+	{kind: ChaosRun, command: "chaos", title: "Chaos run", areaName: "scenario", isShortIfPassed: true},
 	{kind: UpgradeRun, command: "upgrade", title: "Upgrade", areaName: "scenario"},
 	{kind: ExploreRun, command: "conformance explore", title: "Exploration", areaName: "area", isShortIfPassed: true},
 	{kind: ClientRun, command: "client", title: "Conformance", areaName: "area", testsClient: true, isShortIfPassed: true},

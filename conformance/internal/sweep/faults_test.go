@@ -79,6 +79,14 @@ func TestWhichFaultsFailWhichBuilds(t *testing.T) {
 			}
 			return answer
 		})},
+		"a read finds nothing": {check: "config.sweep.get-beta.v1", mayBeIntended: true, says: "it shows nothing", serve: always(func(description.Request, transport) response {
+			return response{Answer: api.Answer{Status: http.StatusOK, Body: `{"code":200,"data":null}`}}
+		})},
+		"a read finds what does not exist": {check: "config.sweep.get-beta.v1", mayBeIntended: true, says: "it shows the item", serve: always(func(r description.Request, next transport) response {
+			answer := next(r)
+			answer.Body = strings.Replace(answer.Body, `"data":null`, `"data":{"content":"beta"}`, 1)
+			return answer
+		})},
 		"a valid value is refused": {check: update, mayBeIntended: true, says: "on Nacos it is accepted", serve: always(func(r description.Request, next transport) response {
 			if r.FieldsIn("")["protectThreshold"] == "1" {
 				return withStatus(http.StatusBadRequest)

@@ -228,7 +228,11 @@ var unnoticed = map[string]string{
 	"since Nacos 2 it has no effect":                  `ignores (isCheck|patchedHealth)|^update\S+ ignores agent`,
 	"it matters only for the scenarios of UDP pushes": `^list-instances\.v1-client ignores (agent|readerIP)`,
 	"Nacos 3.2 with embedded storage never shows it":  `^publish\.grpc ignores schema|^publish-gray\S+ ignores encryptedDataKey`,
-	"with authentication, Nacos 2 shows no copies":    `^get-client-copies\.v1-cluster ignores namespace`,
+	"with authentication, Nacos 2 shows no copies":    `^get-client-copies\.v1-cluster ignores (namespace|group|dataId)`,
+	"older lines lack the parameter, or do not show it": `^publish\S+ ignores (srcUser|encryptedDataKey|casMd5|schema)|ignores typeFilter|` +
+		`^get-(history|previous)\.v1 ignores namespace|^list-(users|roles|permissions)\.v1 ignores|^get-metrics\.v1-client ignores`,
+	"a gap: the recording of line 1.4 or 2.2 shows no entry": `^list-(subscribers|listeners|listened)\.v1 ignores|` +
+		`^list-subscribing-clients\.v2 ignores|^list-(users|roles|permissions)\.v1 lacks|^get-push-state\.v1 ignores`,
 }
 
 // keepAnswers sends cases as a run with --out does. It returns the keeper, whose run has the answers.

@@ -249,6 +249,14 @@ func (c *testCase) wrongEffect(found, nacos observation) *difference {
 
 // wrongFacts compares two answers. Properties that only the server has do not count, but further entries of a list do.
 func wrongFacts(r *description.Route, found, nacos view) *difference {
+	// Between null and an object, the loop below would see only a further property.
+	switch {
+	case found.isNull() && nacos.hasData():
+		return wrongData(r, notShown, "it shows nothing, and on Nacos the item")
+	case nacos.isNull() && found.hasData():
+		return wrongData(r, "shows data that should not exist", "it shows the item, and on Nacos nothing")
+	}
+
 	for _, d := range compare.Differences(found.Facts, nacos.Facts) {
 		name := compare.PropertyOf(d.Path)
 
@@ -264,6 +272,12 @@ func wrongFacts(r *description.Route, found, nacos view) *difference {
 		}
 	}
 	return nil
+}
+
+// isNull reports whether the answer has nothing but an empty body, or null as its data.
+func (v view) isNull() bool {
+	value, exists := v.Facts[compare.WholeBody]
+	return exists && value == "" && len(v.Facts) == 1
 }
 
 // mayList reports whether an entry belongs to a list that the view has. Other lists are additions of the server.
