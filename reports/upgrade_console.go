@@ -2,6 +2,7 @@ package reports
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
@@ -45,4 +46,30 @@ func (c *console) nextSteps() {
 		}
 	}
 	c.line("")
+}
+
+func (r *Run) isPassedUpgrade() bool {
+	return r.Upgrade != nil && r.Exit == ExitExpected && len(r.Problems()) == 0
+}
+
+// onOneScreen returns a copy of a passed upgrade without its time line, and without the lists of its notes. All warnings stay.
+func (r *Run) onOneScreen() *Run {
+	const mostDetails = 2
+
+	short := *r
+	short.Timelines = nil
+	short.Statements = nil
+	for _, s := range r.Statements {
+		switch more := len(s.Details) - mostDetails; {
+		case s.Topic == TopicRunbook || s.Topic == TopicKnownDefects || s.Topic == topicRestart:
+			s.Details = nil
+		case s.Kind == StatementNote && len(s.Details) > 0:
+			continue
+		case more > 1:
+			s.Details = append(slices.Clone(s.Details[:mostDetails]), fmt.Sprintf("and %d more", more))
+		}
+		short.Statements = append(short.Statements, s)
+	}
+
+	return &short
 }

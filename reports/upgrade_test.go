@@ -54,6 +54,30 @@ func TestTheFirstScreenOfAnUpgrade(t *testing.T) {
 	g.Expect(text).NotTo(MatchRegexp(`\bfaults?\b`))
 }
 
+func TestAPassedUpgradeFitsOneScreen(t *testing.T) {
+	g := NewWithT(t)
+	many := slices.Repeat([]string{"a detail"}, 30)
+	failed := upgradeRun("words")
+	run := runOf(1, "2.5.1", reports.Pass, reports.Pass)
+	run.Kind = reports.UpgradeRun
+	run.Upgrade = failed.Upgrade
+	run.Timelines = failed.Timelines
+	run.Statements = append(failed.Statements,
+		reports.Statement{Topic: reports.TopicKnownDefects, Kind: reports.StatementWarning, Text: "It has 30 known defects.", Details: many},
+		reports.Statement{Topic: "upgrade-settings", Kind: reports.StatementWarning, Text: "These properties have changed.", Details: many},
+		reports.Statement{Topic: "upgrade-changes", Kind: reports.StatementNote, Text: "These changes are no losses.", Details: many},
+		reports.Statement{Topic: reports.TopicRunbook, Kind: reports.StatementNote, Text: "Runbook: runbook.md.", Details: many})
+
+	short := written(t, writeConsole, run)
+	g.Expect(strings.Count(short, "\n")).To(BeNumerically("<=", 24), short)
+	g.Expect(short).To(MatchRegexp(`(?s)PASSED\nwords.*What to do next.*30 known.*have changed.*and 28 more.*runbook.md.*--verbose`))
+
+	var verbose strings.Builder
+	g.Expect(reports.WriteConsole(&verbose, run, reports.ConsoleOptions{Verbose: true})).To(Succeed())
+	g.Expect(verbose.String()).To(ContainSubstring("Time line of"))
+	g.Expect(strings.Count(verbose.String(), "a detail")).To(Equal(4 * 30))
+}
+
 func TestOnlyARehearsalCanBeRunAgain(t *testing.T) {
 	for _, write := range []func(io.Writer, *reports.Run) error{
 		writeConsole, reports.WriteMarkdown, reports.WriteJUnit, reports.WriteAnnotations, reports.WriteHTML,

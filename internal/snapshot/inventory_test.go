@@ -12,13 +12,11 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
-	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -132,39 +130,5 @@ func TestAComparisonOfTwoDeploymentsNamesTheProvidersThatAreLeft(t *testing.T) {
 		d := compare.Snapshots(at("old", "127.0.0.11"), moved)
 		NewWithT(t).Expect(d.Text()).To(ContainSubstring("only in the first: 127.0.0.11:80"))
 		NewWithT(t).Expect(d.HasLoss()).To(BeFalse())
-	}
-}
-
-// BenchmarkInventory has applications that provide one service and subscribe to three. It includes the work of the server.
-func BenchmarkInventory(b *testing.B) {
-	for _, applications := range []int{500, 5000} {
-		b.Run(fmt.Sprint(applications), func(b *testing.B) {
-			server := refserver.RunT(b)
-			nodes := []*fixtures.Target{{HTTP: server.Addr(), ContextPath: "/nacos"}}
-			c := client.New(nodes[0], 0)
-			defer c.Close()
-
-			const lasting = `{"preserved.heart.beat.timeout":"900000","preserved.ip.delete.timeout":"900000"}`
-			service := func(n int) string { return fmt.Sprintf("s%04d", n%(applications/10)) }
-			for n := range applications {
-				ip := fmt.Sprintf("127.9.%d.%d", n/250, n%250+1)
-				c.Send(b.Context(), api.V1.Register(api.Instance{Service: api.Service{Name: service(n)}, IP: ip, Port: 80}.With("metadata", lasting)))
-				for other := range 3 {
-					c.Send(b.Context(), subscribeOverUDP(ip, service(n+other+1)))
-				}
-			}
-
-			// Nobody acknowledges the pushes, and their retries would be most of the work.
-			c.Send(b.Context(), api.V1.SetSwitch("pushEnabled", "false"))
-			time.Sleep(10 * time.Second)
-
-			s, _ := capture.Take(b.Context(), nodes, capture.Options{})
-			for b.Loop() {
-				capture.AddInventory(b.Context(), s, nodes, capture.Options{AllClients: true})
-			}
-			if hosts := len(s.ClientHosts()); hosts != applications {
-				b.Fatalf("found %d hosts", hosts)
-			}
-		})
 	}
 }

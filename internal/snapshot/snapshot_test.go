@@ -318,21 +318,6 @@ func TestAllPagesAreReadAtTheRate(t *testing.T) {
 	})
 }
 
-// BenchmarkTake includes the work of the server, which runs in this process.
-func BenchmarkTake(b *testing.B) {
-	for _, services := range []int{1000, 10000} {
-		b.Run(fmt.Sprint(services), func(b *testing.B) {
-			server := refserver.RunT(b, refserver.WithSeed(large(services).Seed))
-			nodes := []*fixtures.Target{{HTTP: server.Addr(), ContextPath: "/nacos"}}
-			for b.Loop() {
-				if s, _ := capture.Take(b.Context(), nodes, capture.Options{Clients: true}); len(s.Services) != services {
-					b.Fatal(s.Text())
-				}
-			}
-		})
-	}
-}
-
 func TestClientsAreCountedByVersion(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g, nodes := NewWithT(t), start(t, "2.5", parse(t, data))

@@ -84,3 +84,5 @@ const moveAdvice = "Or move to a new cluster beside the old one, with nacos-tck 
 	"upgrade cutover. That needs no stop on the way and no care for Raft logs, and the old cluster is the rollback. It costs a second " +
 	"set of servers and the configuration history. Each client needs the new address, and until all have it, providers at one cluster " +
 	"are invisible at the other."
+
+const shortMoveAdvice = "Or move to a new cluster: no stop on the way, but no history, and providers at one cluster are invisible at the other."

@@ -2,21 +2,54 @@ package plan
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports/finding"
 )
 
+func (p *Plan) heading() string {
+	text := fmt.Sprintf("Upgrade from Nacos %s", p.Steps[0].From)
+	for _, s := range p.Steps[1:] {
+		text += fmt.Sprintf(" through %s", s.From)
+	}
+
+	return fmt.Sprintf("%s to %s\n%s\n", text, p.Steps[len(p.Steps)-1].To, p.verdict())
+}
+
+// ShortText returns one screen for a plan without problems: the notes, and what was not examined.
+func (p *Plan) ShortText() string {
+	var b strings.Builder
+	b.WriteString(p.heading() + "\n")
+
+	var notes []string
+	for _, f := range p.Findings {
+		if f.Level == finding.Note && !slices.Contains(notes, f.Title) {
+			notes = append(notes, f.Title)
+		}
+	}
+	writeItems(&b, string(finding.Note), notes...)
+	if p.Move != "" {
+		writeItems(&b, "instead", shortMoveAdvice)
+	}
+
+	for _, s := range p.Steps {
+		if !s.Rehearsed {
+			fmt.Fprintf(&b, "The step to %s was not rehearsed on real servers with these versions and this setup.\n", s.To)
+		}
+	}
+
+	b.WriteString("\nNot examined\n")
+	writeItems(&b, "       -", p.NotExamined...)
+
+	return b.String() + "\n" + p.conclusion() + "\nWhat to do for each note, and the steps: --verbose\n"
+}
+
 // Text returns a plan of NewPlan for a terminal.
 func (p *Plan) Text() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "Upgrade from Nacos %s", p.Steps[0].From)
-	for _, s := range p.Steps[1:] {
-		fmt.Fprintf(&b, " through %s", s.From)
-	}
-	fmt.Fprintf(&b, " to %s\n", p.Steps[len(p.Steps)-1].To)
-	b.WriteString(p.verdict() + "\n")
+	b.WriteString(p.heading())
 	p.writeFindings(&b, 0)
 	for i, s := range p.Steps {
 		fmt.Fprintf(&b, "\nStep %d of %d: %s to %s\n", i+1, len(p.Steps), s.From, s.To)

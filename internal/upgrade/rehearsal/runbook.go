@@ -80,8 +80,8 @@ func planHop(ctx context.Context, d plan.Deployment, from, to string) runbook.Ho
 func runbookStatement(book runbook.Runbook, writesFiles bool) reports.Statement {
 	s := reports.Statement{Topic: reports.TopicRunbook, Kind: reports.StatementNote, Details: book.Outline()}
 	if writesFiles {
-		s.Text = "Runbook: " + reports.RunbookFile + " has these steps with their rollback, " + runbook.FunctionsFile + " their commands, and " +
-			reports.SchemaFile + " the SQL."
+		s.Text = "Runbook: " + reports.RunbookFile + " has these steps with their rollback, and " + reports.SchemaFile + " the SQL. " +
+			runbook.OtherPlatforms
 		return s
 	}
 	s.Text = "Runbook: with --out, the rehearsal writes these steps to a file, with their commands and the rollback."

@@ -13,19 +13,22 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// FunctionsFile has the shell functions that the blocks of a runbook call.
-const FunctionsFile = "functions.sh"
-
 // NotRehearsed begins the result in a runbook that was made from a plan alone.
 const NotRehearsed = "NOT REHEARSED: this runbook follows from the plan alone."
 
-// Save writes the runbook, its functions and its SQL to a directory that exists. result is that of the rehearsal.
+// Save writes the runbook and the functions of each platform, and the SQL, to a directory that exists. result is that of the
+// rehearsal.
 func (r Runbook) Save(dir, result string) error {
 	write := func(name, text string) error {
 		return atomicfile.WriteFile(filepath.Join(dir, name), []byte(text), 0o644)
 	}
 
-	return errors.Join(write(reports.RunbookFile, r.Markdown(result)), write(FunctionsFile, r.Functions()), write(reports.SchemaFile, r.SQL()))
+	err := write(reports.SchemaFile, r.SQL())
+	for _, r.Platform = range Platforms {
+		err = errors.Join(err, write(r.Platform.RunbookFile(), r.Markdown(result)), write(r.Platform.FunctionsFile(), r.Functions()))
+	}
+
+	return err
 }
 
 // CheckReplaceable refuses a directory with a runbook that has been rehearsed or begun, or with a schema.sql of the user.
@@ -39,7 +42,11 @@ func CheckReplaceable(dir string) error {
 		return nil
 	}
 
-	for _, name := range []string{reports.RunbookFile, FunctionsFile, reports.SchemaFile} {
+	names := []string{reports.SchemaFile}
+	for _, p := range Platforms {
+		names = append(names, p.RunbookFile(), p.FunctionsFile())
+	}
+	for _, name := range names {
 		if _, err := os.Stat(filepath.Join(dir, name)); err == nil {
 			return fmt.Errorf("expected a directory without %s, found that file in %s: name another", name, dir)
 		}

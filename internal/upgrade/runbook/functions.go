@@ -16,7 +16,7 @@ import (
 // body must be a subshell. It does not rely on "set -e", which a shell ignores in a chain of commands. It has no tab, and no "!"
 // before a word, because an interactive bash would expand them.
 //
-//go:embed functions/*.sh
+//go:embed functions/*.sh functions/containers/*.sh
 var functionFiles embed.FS
 
 var (
@@ -26,7 +26,7 @@ var (
 	word       = regexp.MustCompile(`\w+`)
 )
 
-// Functions returns the content of FunctionsFile: the functions of the steps, and then the shared functions that they call.
+// Functions returns the content of the file beside the runbook: the functions of the steps, and then the shared functions that they call.
 func (r Runbook) Functions() string {
 	var ofSteps, blocks []string
 	for _, h := range r.hops() {
@@ -36,13 +36,14 @@ func (r Runbook) Functions() string {
 		}
 	}
 
-	return "# The commands of runbook.md. Reading this file with . runs none of them.\n\n" + strings.Join(ofSteps, "\n") + "\n" +
-		functionsFor(strings.Join(append(blocks, ofSteps...), "\n"))
+	return "# The commands of " + r.Platform.RunbookFile() + ". Reading this file with . runs none of them.\n\n" +
+		strings.Join(ofSteps, "\n") + "\n" + functionsFor(r.Platform, strings.Join(append(blocks, ofSteps...), "\n"))
 }
 
 // functionsFor returns the definitions of the functions that some commands call, directly or through other functions.
-func functionsFor(commands string) string {
-	all := definition.FindAllStringSubmatch(library(), -1)
+// The later of two definitions counts.
+func functionsFor(p Platform, commands string) string {
+	all := definition.FindAllStringSubmatch(library(p), -1)
 	texts := map[string]string{}
 	for _, found := range all {
 		texts[found[1]] = found[0]
@@ -62,17 +63,21 @@ func functionsFor(commands string) string {
 
 	var called []string
 	for _, found := range all {
-		if isCalled[found[1]] {
+		if isCalled[found[1]] && texts[found[1]] == found[0] {
 			called = append(called, found[0])
 		}
 	}
 	return strings.Join(called, "\n")
 }
 
-// library returns all functions.
-func library() string {
-	var text strings.Builder
+// library returns all functions of a platform.
+func library(p Platform) string {
 	names, _ := fs.Glob(functionFiles, "functions/*.sh") // the files are part of the program
+	if p != Distributions {
+		names = append(names, "functions/containers/shared.sh", "functions/containers/"+string(p)+".sh")
+	}
+
+	var text strings.Builder
 	for _, name := range names {
 		content, _ := functionFiles.ReadFile(name)
 		text.WriteString(strings.ReplaceAll(string(content), "\r\n", "\n"))

@@ -3,6 +3,8 @@ package runbook
 import (
 	"cmp"
 	"net"
+	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
@@ -11,19 +13,18 @@ import (
 // introduction explains the blocks, and defines the variables that they use.
 func (r Runbook) introduction() *step {
 	s := newStep("")
-	s.say("Copy this folder and `nacos-tck` to each node. Paste the blocks into sh or bash on Linux, in their order. The first line of a "+
-		"block says where: on each node, or once, on a machine that has the clients of MySQL if you use a database. `%s` has "+
-		"what each command does. With containers or a service manager, do the same things with their commands.", FunctionsFile)
+	s.say("%s `%s` has what each command does.", r.Platform.instructions(), r.Platform.FunctionsFile())
 	s.say("A command ends at its first failure, with a line `STOP:` that says what to do. Your shell stays open, and the commands that " +
 		"depend on it refuse to run. When you have removed the cause, paste the same block again; it goes on where it has stopped.")
 
-	s.say("Go to this folder, and set these variables to your values. Also export the `JAVA_HOME`, `JAVA_OPT`, `JAVA_OPT_EXT` and " +
-		"`CUSTOM_NACOS_MEMORY` with which you start Nacos.")
+	s.say("Go to this folder, and set these variables to your values.%s", when(r.Platform == Distributions,
+		" Also export the `JAVA_HOME`, `JAVA_OPT`, `JAVA_OPT_EXT` and `CUSTOM_NACOS_MEMORY` with which you start Nacos."))
 
-	return s.code("sh", append(r.variables(), `. "$WORK/`+FunctionsFile+`"`))
+	return s.code("sh", append(r.variables(), `. "$WORK/`+r.Platform.FunctionsFile()+`"`))
 }
 
-func (r Runbook) variables() []string {
+// nodeVariables say where the nodes are.
+func (r Runbook) nodeVariables() []string {
 	const usualPath = "/nacos"
 	addresses := r.Addresses
 	if len(addresses) == 0 && r.IsCluster {
@@ -39,16 +40,64 @@ func (r Runbook) variables() []string {
 	_, port, _ := net.SplitHostPort(addresses[0])
 	url := "http://127.0.0.1:" + cmp.Or(port, "8848") + r.ContextPath
 
-	lines := []string{
-		EachShell,
+	switch r.Platform {
+	case Compose:
+		return append([]string{
+			"NODES=" + shellWord(nodes) + "  # all nodes, as this machine reaches them",
+			"URL=" + shellWord(url) + "  # only its scheme and its path count",
+			"PROJECT=/opt/nacos  # the folder of your Compose file",
+			"COMPOSE='docker compose'  # with the options that you always give it, such as -f",
+			"NAMES=" + r.names("nacos", 1) + "  # the services of Nacos on this machine, in the order in which the commands take them",
+		}, r.images()...)
+	case StatefulSet:
+		return append([]string{
+			`CONTEXT="$(kubectl config current-context)"`,
+			"NODES=nacos/nacos  # the namespace and the name of the StatefulSet",
+			"CONTAINER=nacos  # the container of Nacos in its pods",
+			"URL=" + shellWord("http://127.0.0.1:8848"+r.ContextPath) + "  # a node, as its own pod sees it",
+			"NAMES=" + r.names("nacos-", 0) + "  # all pods, in the order in which the commands take them",
+		}, r.images()...)
+	}
+
+	return []string{
 		"NODES=" + shellWord(nodes) + "  # all nodes",
 		"URL=" + shellWord(url) + "  # the node that you work on",
 		"OLD=/opt/nacos-old  # its folder",
 		"NEW=/opt/nacos-new  # the unpacked release of the step; in the next step, this is OLD",
 		r.startOptions(),
+	}
+}
+
+// names returns the names that the official examples give to the nodes.
+func (r Runbook) names(prefix string, first int) string {
+	count := 1
+	if r.IsCluster {
+		count = max(len(r.Addresses), 3)
+	}
+
+	var names []string
+	for i := range count {
+		names = append(names, prefix+strconv.Itoa(first+i))
+	}
+
+	return shellWord(strings.Join(names, " "))
+}
+
+func (r Runbook) images() []string {
+	const official = "nacos/nacos-server:v"
+	versions := r.versions()
+
+	return []string{
+		"OLD=" + shellWord(official+versions[0]) + "  # the image that the nodes run",
+		"NEW=" + shellWord(official+versions[1]) + "  # the image of the step; in the next step, this is OLD",
+	}
+}
+
+func (r Runbook) variables() []string {
+	lines := slices.Concat([]string{EachShell}, r.nodeVariables(), []string{
 		`WORK="$PWD"  # this folder, which gets the backups and the record of verified steps`,
 		"WAIT=300  # the limit of each wait, in seconds",
-	}
+	})
 	if r.HasDatabase {
 		lines = append(lines, "DB='-h 127.0.0.1 -u nacos nacos'  # the options of mysql, and the name of the database",
 			"export MYSQL_PWD='the password of that account'")

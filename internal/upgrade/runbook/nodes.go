@@ -7,7 +7,17 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 )
 
-const oneByOne = "Go on to the next node only when the command has passed."
+// oneByOne returns the sentence that keeps an operator from stopping two nodes at once, or "".
+func (h hop) oneByOne() string {
+	switch {
+	case !h.IsCluster || h.Platform == StatefulSet:
+		return ""
+	case h.Platform == Compose:
+		return "Go on to the next host only when the command has passed."
+	}
+
+	return "Go on to the next node only when the command has passed."
+}
 
 // leavesRaftLogs reports whether the receiving release cannot read the Raft logs of the other.
 func (h hop) leavesRaftLogs(writer, reader string) bool {
@@ -23,12 +33,17 @@ func (h hop) leftOut(writer, reader string) string {
 	return when(len(patterns) > 0, " "+shellWord(strings.Join(patterns, " ")))
 }
 
-func (h hop) replace() *step {
-	s := newStep("Replace the server")
+// stepForNodes returns a step whose title says that it does something to each node.
+func (h hop) stepForNodes(verb string) *step {
 	if h.IsCluster {
-		s = newStep("Replace one node after the other")
+		return newStep(verb + " one node after the other")
 	}
 
+	return newStep(verb + " the server")
+}
+
+func (h hop) replace() *step {
+	s := h.stepForNodes("Replace")
 	s.say("Unpack the new release to `$NEW`. Carry over your changes of `bin/startup.sh`, and put releases of your plugins that fit " +
 		"the new version into `$NEW/plugins`. The command appends your old properties to the shipped ones, so yours decide.")
 	prepare := h.prepareNode(s)
@@ -52,7 +67,7 @@ func (h hop) replace() *step {
 		"try_start "+h.newVersion+" "+portProperty(h.To),
 		check,
 		when(h.needsPreparation(), "prepare_cluster "+h.newVersion),
-		when(h.leavesRaftLogs(h.From, h.To) && !h.needsPreparation(), "write_raft_snapshot"),
+		when(h.leavesRaftLogs(h.From, h.To) && !h.needsPreparation(), `write_raft_snapshot "$URL"`),
 		"remember_java",
 		"verified_on_node may-be-replaced",
 		`stop_node "$OLD"`)
@@ -80,7 +95,7 @@ func (h hop) describeReplacement() string {
 		when(leavesLogs, withoutLogs),
 		when(leavesLogs && !h.IsCluster, freeze),
 		when(h.needsPreparation(), preparation),
-		when(h.IsCluster, oneByOne),
+		h.oneByOne(),
 		when(!h.IsCluster, "Clients get no answers meanwhile.")), " ")
 }
 
@@ -105,23 +120,31 @@ func repairNode(version, folder string) string {
 	return when(upgrade.MayHideUpdates(version), "repair_node "+folder)
 }
 
-func (h hop) restart() *step {
-	s := newStep("Restart the server")
-	if h.IsCluster {
-		s = newStep("Restart one node after the other")
-	}
-
+// explainRestart returns the step of the restart without its commands.
+func (h hop) explainRestart() *step {
+	s := h.stepForNodes("Restart")
 	s.say("Some damage shows only when a new version starts on files that it has written itself. Find that out while you have "+
-		"the time and the backups.%s", when(h.IsCluster, " "+oneByOne))
+		"the time and the backups.%s", when(h.oneByOne() != "", " "+h.oneByOne()))
 	if h.changesMode() {
 		s.say("**The command first closes double write. That ends a rollback to 1.x with the current data.**")
 	}
 
+	return s
+}
+
+// closeDoubleWrite returns the commands that come before the first restart in the mode of 2.x, or "".
+func (h hop) closeDoubleWrite() string {
+	return when(h.changesMode(), chain(
+		"at_all_nodes runs_version "+h.newVersion+" && at_all_nodes has_left_1x",
+		unless("at_all_nodes double_write_is_closed", "close_double_write")))
+}
+
+func (h hop) restart() *step {
+	s := h.explainRestart()
 	stop := s.define(h.function("stop_new"),
 		checkPrograms(h.To)+` && has_tck && can_start "$NEW" && is_node_at_url "$NEW"`,
 		h.checkHealth(),
-		when(h.changesMode(), "at_all_nodes runs_version "+h.newVersion+" && at_all_nodes has_left_1x"),
-		when(h.changesMode(), unless("at_all_nodes double_write_is_closed", "close_double_write")),
+		h.closeDoubleWrite(),
 		`stop_node "$NEW"`,
 		"verified_on_node stopped-for-restart")
 

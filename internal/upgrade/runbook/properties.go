@@ -40,24 +40,28 @@ func (h hop) renames() (commands []string) {
 	return commands
 }
 
+const changeSecretsFirst = "Change those on the old nodes first: with another secret, the tokens of running clients stop working, and " +
+	"nodes with different identities refuse each other."
+
 // checkSecrets adds what to know about logins to a step, and returns the commands that check their properties.
 func (h hop) checkSecrets(s *step) string {
 	const likelyVersion = "2.1.0" // for a version that is not known
 	secret := upgrade.TokenSecretProperty(cmp.Or(h.To, likelyVersion))
-	needsSecrets := h.NeedsLogin || release.Compare(h.To, "3.0.0") >= 0
-	if needsSecrets {
+	if h.needsSecrets() {
 		s.say("Every node needs the same values for `%s`, `nacos.core.auth.server.identity.key` and `nacos.core.auth.server.identity.value`. "+
 			"If the command misses a value, add it at the end of `$NEW/conf/application.properties`; `head -c 48 /dev/urandom | base64` "+
-			"makes one. The command refuses the values that Nacos has shipped. Change those on the old nodes first: with another secret, "+
-			"the tokens of running clients stop working, and nodes with different identities refuse each other.", secret)
+			"makes one. The command refuses the values that Nacos has shipped. "+changeSecretsFirst, secret)
 	}
 
-	startsAskingAdmins := !h.NeedsLogin && h.crosses("3.0.0")
-	if startsAskingAdmins {
+	if h.startsAskingAdmins() {
 		s.say("Nacos 3 asks administrators to log in. To go on without a login, add these lines when the command asks. " +
 			"Otherwise, set `ADMIN` and export `NACOS_TCK_PASSWORD` in each shell.")
 		s.code("properties", []string{"nacos.core.auth.admin.enabled=false", "nacos.core.auth.console.enabled=false"})
 	}
 
-	return chain(when(needsSecrets, "check_secrets "+secret), when(startsAskingAdmins, "check_admin_login"))
+	return chain(when(h.needsSecrets(), "check_secrets "+secret), when(h.startsAskingAdmins(), "check_admin_login"))
 }
+
+func (h hop) needsSecrets() bool { return h.NeedsLogin || release.Compare(h.To, "3.0.0") >= 0 }
+
+func (h hop) startsAskingAdmins() bool { return !h.NeedsLogin && h.crosses("3.0.0") }

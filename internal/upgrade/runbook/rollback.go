@@ -20,6 +20,26 @@ func (h hop) rollbackWithCurrentData() *step {
 	s.say("%s New tables and columns can stay.%s", rehearsed, when(h.changesMode(),
 		" It is open only while double write is on. Stop all writes of persistent instances first, and move gRPC clients to HTTP."))
 
+	if h.Platform == Distributions {
+		h.returnFolders(s)
+	} else {
+		h.returnContainers(s)
+	}
+	if h.crosses("3.0.0") {
+		h.deleteCopies(s)
+	}
+
+	return s
+}
+
+// refusesOldNodes reports whether all new nodes must stop before an old node starts.
+func (h hop) refusesOldNodes() bool {
+	return h.IsCluster && upgrade.DemandsRaftIdentity(h.To) && !upgrade.DemandsRaftIdentity(h.From)
+}
+
+const stopAllFirst = "The new nodes refuse old nodes, so stop all nodes first. Clients get no answers meanwhile."
+
+func (h hop) returnFolders(s *step) {
 	stop := s.define(h.function("return_node"),
 		h.checkFolders(),
 		"require_on_node "+h.name("prepared"),
@@ -32,12 +52,12 @@ func (h hop) rollbackWithCurrentData() *step {
 		"verified_on_node returned")
 	start := chain(h.checkFolders(), "require_on_node returned", `start_node "$OLD"`)
 
-	if h.IsCluster && upgrade.DemandsRaftIdentity(h.To) && !upgrade.DemandsRaftIdentity(h.From) {
-		s.say("The new nodes refuse old nodes, so stop all nodes first. Clients get no answers meanwhile.").run(EachNode, stop)
+	if h.refusesOldNodes() {
+		s.say(stopAllFirst).run(EachNode, stop)
 		s.say("When all have stopped, start them:").run(AfterAllNodes, s.define(h.function("start_returned"), start))
 	} else {
 		if h.IsCluster {
-			s.say("Leave out the nodes that you have not stopped. %s", oneByOne)
+			s.say("Leave out the nodes that you have not stopped. %s", h.oneByOne())
 		}
 		s.run(EachNode, s.define(h.function("roll_back_node"),
 			unless("require_on_node returned", stop),
@@ -45,12 +65,6 @@ func (h hop) rollbackWithCurrentData() *step {
 			`await_node "$OLD" `+h.oldVersion,
 			when(h.IsCluster, "wait_for "+h.checkHealth())))
 	}
-
-	if h.crosses("3.0.0") {
-		h.deleteCopies(s)
-	}
-
-	return s
 }
 
 func (h hop) deleteCopies(s *step) {
@@ -78,6 +92,24 @@ func (h hop) rollbackFromBackups() *step {
 		h.requireBackups(),
 		when(h.HasDatabase, "check_dump "+h.dumpFile()),
 		"verified "+h.name("may-go-back")))
+
+	stop, start := h.restoreFolder, h.startRestoredFolder
+	if h.Platform != Distributions {
+		stop, start = h.stopForBackups, h.startRestoredContainers
+	}
+	stop(s)
+
+	load := "verified " + h.name("loaded")
+	if h.HasDatabase {
+		load = "load_dump " + h.dumpFile() + " " + h.name("loaded")
+	}
+	s.run(Once, s.define(h.function("load_backup"), "require "+h.name("may-go-back"), "at_all_nodes is_closed", load))
+	start(s)
+
+	return s
+}
+
+func (h hop) restoreFolder(s *step) {
 	s.run(EachNode, s.define(h.function("restore_node"),
 		h.checkFolders(),
 		"require "+h.name("may-go-back"),
@@ -86,14 +118,10 @@ func (h hop) rollbackFromBackups() *step {
 		`stop_node "$NEW" && stop_node "$OLD"`,
 		"restore_data",
 		"verified_on_node restored"))
+}
 
-	load := "verified " + h.name("loaded")
-	if h.HasDatabase {
-		load = "load_dump " + h.dumpFile() + " " + h.name("loaded")
-	}
-	s.run(Once, s.define(h.function("load_backup"), "require "+h.name("may-go-back"), "at_all_nodes is_closed", load))
-
-	return s.run(EachNode, s.define(h.function("start_restored"),
+func (h hop) startRestoredFolder(s *step) {
+	s.run(EachNode, s.define(h.function("start_restored"),
 		h.checkFolders(),
 		"require "+h.name("loaded"),
 		"require_on_node restored",
@@ -114,11 +142,12 @@ func (h hop) afterRollback() *step {
 		"withdraw "+h.name("compared")+" "+h.name("done"),
 		"wait_for at_all_nodes runs_version "+h.oldVersion,
 		"wait_for "+h.checkHealth(),
+		h.resumeRollouts(`"$OLD"`),
 		when(upgrade.MayHideUpdates(h.From), `{ tck upgrade repair --target "$NODES" || echo "WARNING: the repair has failed."; }`),
 		h.compare("back")))
 
 	s.say("If the comparison finds a loss, restore it as in %d.4. Another attempt needs new backups, so move the old ones away. "+
-		"Also unpack the new release to an empty `$NEW` on each node, and remove `$WORK/verified` on the other machines.", h.number)
+		"%s", h.number, h.Platform.beforeRetry())
 
 	return s.run(BeforeRetry, fmt.Sprintf("require %s && archive_attempt %d", h.name("back"), h.number))
 }

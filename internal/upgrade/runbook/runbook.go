@@ -1,5 +1,5 @@
 // Package runbook writes the instructions for an upgrade: what to type, in which order, and how to roll back.
-// The commands are for the official distributions on Linux, in sh or bash.
+// The commands are for sh or bash on Linux. Each Platform has its own runbook.
 //
 // Each block calls one generated function. That is a chain of the shell functions in the folder "functions", so a failure ends it.
 package runbook
@@ -15,6 +15,7 @@ import (
 
 // Deployment is what the instructions depend on.
 type Deployment struct {
+	Platform Platform
 	// Addresses are those of the nodes of the operator, if they are known.
 	Addresses []string
 	// Version is the version of these nodes, if it is known. The rehearsal may have begun with another release of their line.
@@ -71,6 +72,7 @@ const (
 	EachShell     = "# In each shell"
 	Once          = "# Once"
 	EachNode      = "# On each node"
+	EachHost      = "# On each Docker host"
 	AfterAllNodes = "# On each node, after the block before has passed on all nodes"
 	SecondShell   = "# Once, in a second shell"
 	AfterLoss     = "# Once, and only if the comparison has found a loss"

@@ -9,13 +9,17 @@ import (
 
 // steps returns the instructions for a hop.
 func (h hop) steps() []*step {
+	if h.Platform != Distributions {
+		return []*step{h.backUp(), h.watch(), h.replaceContainers(), h.check(), h.restartContainers(), h.checkAgain()}
+	}
+
 	return []*step{h.backUp(), h.watch(), h.replace(), h.check(), h.restart(), h.checkAgain()}
 }
 
 func (h hop) backUp() *step {
 	s := newStep("Freeze changes and back up").list(h.Findings)
 	if h.number > 1 {
-		s.say("In each shell, set `OLD` to the folder that was `NEW`, and `NEW` to the folder for this step.")
+		s.say("In each shell, set `OLD` to the %s that was `NEW`, and `NEW` to the %[1]s for this step.", h.Platform.installation())
 	}
 	if ports := h.newPorts(); len(ports) > 0 {
 		s.say("Open the new ports:\n\n%s", strings.Join(ports, "\n"))
@@ -26,7 +30,7 @@ func (h hop) backUp() *step {
 	s.say("The command checks the plan on your servers; read its notes. It saves %s. These files have your secrets. %s", h.describeBackups(), strings.Join(nonEmpty(
 		when(h.mustCloseDoubleWrite(), "It closes double write, which ends a rollback to 1.x with the current data."),
 		when(len(h.Schema) > 0, "It then runs the statements of `schema.sql`, while the old nodes keep running."),
-		"The folder `$OLD` of each node stays as it is, and is the backup of its files."), " "))
+		when(h.Platform == Distributions, "The folder `$OLD` of each node stays as it is, and is the backup of its files.")), " "))
 
 	snapshot := s.define(h.function("snapshot"),
 		"at_all_nodes runs_version "+h.oldVersion,
@@ -109,7 +113,13 @@ func (h hop) checkAgain() *step {
 		"require "+h.name("compared"),
 		"at_all_nodes runs_version "+h.newVersion,
 		h.checkHealth(),
+		h.resumeRollouts(`"$NEW"`),
 		h.compare("done")))
+
+	if h.Platform == StatefulSet {
+		s.say("The StatefulSet has its update strategy again. **Put the image and `JAVA_OPT` into your manifest or the values of your " +
+			"chart now**, or their next use would start the old version.")
+	}
 
 	if release.Compare(h.To, "2.0.0") >= 0 {
 		s.say("By the known defect `unhealthy-after-restart`, a restart can make persistent instances unhealthy although their cluster " +
@@ -117,5 +127,5 @@ func (h hop) checkAgain() *step {
 	}
 
 	return s.say("Allow changes again. Restart one of your applications, and publish a change that it must get. " +
-		"Keep the folder `$OLD` and the backups until you no longer need a rollback.")
+		"Keep the %s `$OLD` and the backups until you no longer need a rollback.", h.Platform.installation())
 }

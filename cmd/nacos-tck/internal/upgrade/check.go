@@ -111,13 +111,19 @@ func (f *checkFlags) run(c *cobra.Command) error {
 	if p.HasProblems() {
 		code = reports.ExitFailed
 	}
+
+	text := p.Text()
+	if !p.HasProblems() && !cli.Verbose(c) {
+		text = p.ShortText()
+	}
+
 	if f.json {
 		err = cli.WriteJSON(c.OutOrStdout(), map[string]any{
 			"from": f.from, "to": f.to, "findings": p.Findings, "steps": p.Steps, "notExamined": p.NotExamined, "tool": cli.ThisTool(),
 			"move": p.Move,
 		})
 	} else {
-		_, err = fmt.Fprintf(c.OutOrStdout(), "%s%s\nChecked with %s.\n", p.Text(), written, cli.ThisTool().Title())
+		_, err = fmt.Fprintf(c.OutOrStdout(), "%s%sChecked with %s.\n", text, written, cli.ThisTool().Title())
 	}
 	return cmp.Or(exit.Defect(err), exit.With(code, nil))
 }

@@ -36,6 +36,9 @@ func TestTheRecommendedPathPassesWithItsRunbook(t *testing.T) {
 			output, err = check(t, "--from", path[0], "--to", path[1], "--runbook", dir)
 			g.Expect(exit.Code(err)).To(Equal(reports.ExitExpected), output)
 		}
+		g.Expect(strings.Count(output, "\n")).To(BeNumerically("<=", 26), output)
+		g.Expect(os.ReadFile(dir + "/runbook-compose.md")).To(ContainSubstring("docker compose"))
+		g.Expect(os.ReadFile(dir + "/functions-statefulset.sh")).To(ContainSubstring("kubectl"))
 		g.Expect(os.ReadFile(dir + "/functions.sh")).To(ContainSubstring("copy_data 'protocol/raft/*/log'"))
 
 		text, _ := os.ReadFile(dir + "/runbook.md")

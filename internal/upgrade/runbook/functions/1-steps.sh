@@ -86,8 +86,10 @@ check_plan() (
   [ ! -f "${OLD-}/conf/application.properties" ] || home=$(readlink -f "$OLD")
   folder=$(mktemp -d) || exit
   trap 'rm -rf "$folder"' EXIT
-  tck upgrade check --target "$NODES" --to "$1" --runbook "$folder" ${home:+--home "$home"} ||
-    fail "Solve the problems above, and paste the block again. To accept them, enter: verified $2"
+  plan=$(tck upgrade check --target "$NODES" --to "$1" --runbook "$folder" --verbose ${home:+--home "$home"})
+  code=$?
+  printf '%s\n' "$plan" | grep -vF "$folder"
+  [ "$code" -eq 0 ] || fail "Solve the problems above, and paste the block again. To accept them, enter: verified $2"
 )
 
 # Demands the program that prepares and repairs a node.
@@ -118,7 +120,7 @@ repair_node() (
 # compare_with FILE STEP compares the nodes with a snapshot.
 compare_with() (
   withdraw "$2" || exit
-  tck snapshot diff "$1" "$NODES" ||
+  tck snapshot diff "$1" --target "$NODES" ||
     fail "The comparison has not passed. Repair what it lists and paste the block again, or roll back." \
       "To accept the differences, enter: verified $2"
   verified "$2"

@@ -1,7 +1,11 @@
+# Runs curl. The URL is the last argument.
+request() (
+  curl -sf --noproxy '*' --max-time 30 "$@"
+)
+
 # Sends a request. The token is passed on the input, so the list of processes does not show it.
 send() (
-  { [ -z "${token-}" ] || printf 'header = "Authorization: Bearer %s"\n' "$token"; } |
-    curl -sf --noproxy '*' --max-time 30 -K - "$@"
+  { [ -z "${token-}" ] || printf 'header = "Authorization: Bearer %s"\n' "$token"; } | request -K - "$@"
 )
 
 # Prints the first text with a name in the JSON on the input.
@@ -15,8 +19,7 @@ connect_to() {
   for route in v1/auth/login v3/auth/user/login; do
     [ -n "${ADMIN-}" ] && [ -z "$token" ] || break
     token=$(printf %s "${NACOS_TCK_PASSWORD-}" |
-      curl -sf --noproxy '*' --max-time 30 --data-urlencode "username=$ADMIN" --data-urlencode password@- "$url/$route" |
-      json_text accessToken)
+      request --data-urlencode "username=$ADMIN" --data-urlencode password@- "$url/$route" | json_text accessToken)
   done
 
   version=$({ send "$url/v1/console/server/state" || send "$url/v3/admin/core/state"; } | json_text version)
@@ -105,9 +108,9 @@ is_closed() (
   [ $? -eq 7 ] || fail "Expected a closed port at $1. Check the address, and stop the node that answers there."
 )
 
-# Lets the node at URL write a snapshot of each Raft group, so that its data is complete without the Raft logs.
+# Lets the node at a URL write a snapshot of each Raft group, so that its data is complete without the Raft logs.
 write_raft_snapshot() (
-  connect_to "$URL"
+  connect_to "$1"
   route=v1/core/cluster/self
   [ "$api" = v1 ] || route=v3/admin/core/cluster/node/self
   address=$(send "$url/$route" | json_text address)

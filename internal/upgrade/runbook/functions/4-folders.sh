@@ -1,12 +1,15 @@
-# is_release FOLDER VERSION reads the version from the names of the libraries, at the end of the jar.
+# is_release FOLDER VERSION demands an unpacked release.
 is_release() (
   [ -f "$1/bin/startup.sh" ] && [ -f "$1/conf/application.properties" ] && [ -f "$1/target/nacos-server.jar" ] ||
     fail "Expected Nacos $2 in \"$1\", with the folders bin, conf and target. Check OLD and NEW."
+  tail -c 1000000 "$1/target/nacos-server.jar" | jar_has_version "$2" "$1"
+)
 
-  found=$(tail -c 1000000 "$1/target/nacos-server.jar" | LC_ALL=C grep -aoE 'lib/nacos-config-[0-9][-.0-9A-Za-z]*\.jar' |
-    sed -n '1s/^lib.nacos-config-\(.*\)\.jar$/\1/p')
-  [ -z "$found" ] || is_version "$(release_name "$found")" "$2" ||
-    fail "Expected Nacos $2 in $1, found $found. Set OLD and NEW for this step."
+# jar_has_version VERSION PLACE reads the version from the names of the libraries, in the end of a jar on the input.
+jar_has_version() (
+  found=$(LC_ALL=C grep -aoE 'lib/nacos-config-[0-9][-.0-9A-Za-z]*\.jar' | sed -n '1s/^lib.nacos-config-\(.*\)\.jar$/\1/p')
+  [ -z "$found" ] || is_version "$(release_name "$found")" "$1" ||
+    fail "Expected Nacos $1 in $2, found $found. Set OLD and NEW for this step."
 )
 
 # check_folders OLD_VERSION NEW_VERSION demands two separate folders with these releases.
@@ -120,7 +123,7 @@ abandon_new() (
 
 # Lets the node in NEW write its Raft snapshots if it is well enough. Otherwise the node will get the latest changes from the others.
 try_raft_snapshot() (
-  [ -z "$(node_processes "$NEW")" ] || write_raft_snapshot 2>/dev/null || echo "WARNING: the node has written no Raft snapshot."
+  [ -z "$(node_processes "$NEW")" ] || write_raft_snapshot "$URL" 2>/dev/null || echo "WARNING: the node has written no Raft snapshot."
 )
 
 # Demands room for the data of NEW in OLD, unless there is nothing to copy.

@@ -51,8 +51,20 @@ copy_members() (
   [ ! -e "$OLD/conf/cluster.conf" ] || cat "$OLD/conf/cluster.conf" >|"${NEW:?}/conf/cluster.conf" || fail "Cannot write to $NEW/conf."
 )
 
-# Demands a token secret with some name and a server identity, and refuses values that are in the files of Nacos, where anybody can
-# read them. It prints a checksum of the three values.
+# is_not_published NAME VALUE PLACE refuses the secrets that are in the files of Nacos, where anybody can read them.
+is_not_published() (
+  case $1=$2 in
+    *=SecretKey0123456789* | *=VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg* | *=U2VjcmV0S2V5MDEyMzQ1Njc4* | \
+      *.value=security | *.value=example | *_VALUE=security | *_VALUE=example)
+      [ "${PUBLISHED_SECRETS-}" = keep ] ||
+        fail "$1 has a published value in $3, with which anybody can act as an administrator. Set your own value as" \
+          "described above. To keep the value for now, enter PUBLISHED_SECRETS=keep. Then paste the block again."
+      echo "WARNING: $1 has a published value. Change it after the upgrade."
+      ;;
+  esac
+)
+
+# Demands a token secret with some name and a server identity, and refuses published values. It prints a checksum of the three values.
 check_secrets() (
   conf=$NEW/conf/application.properties
   values=
@@ -61,16 +73,7 @@ check_secrets() (
     [ -n "$value" ] || fail "$name has no value. Add it at the end of $conf, the same on every node, and paste the block again."
     values=$values:$value
     [ "$name" != "$1" ] || [ ${#value} -ge 43 ] || fail "$name has fewer than 32 bytes in Base64 in $conf. Set a longer value."
-
-    case $name=$value in
-      *.secret.key=SecretKey0123456789* | *.secret.key=VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg* | \
-        *.secret.key=U2VjcmV0S2V5MDEyMzQ1Njc4* | *.identity.value=security | *.identity.value=example)
-        [ "${PUBLISHED_SECRETS-}" = keep ] ||
-          fail "$name has a published value in $conf, with which anybody can act as an administrator. Set your own value as" \
-            "described above. To keep the value for now, enter PUBLISHED_SECRETS=keep. Then paste the block again."
-        echo "WARNING: $name has a published value. Change it after the upgrade."
-        ;;
-    esac
+    is_not_published "$name" "$value" "$conf" || exit
   done
   echo "This checksum must be the same on every node: $(printf %s "$values" | sha256sum | cut -c 1-8)"
 )

@@ -47,15 +47,19 @@ trial_properties() (
     nacos.core.auth.server.identity.key=trial "nacos.core.auth.server.identity.value=$secret"
 )
 
-# start_trial FOLDER PORT_PROPERTY PORT keeps only those options of Java that name no port, file or database of the running node.
+# Prints those options of Java on the input that name no port, file or database of the running node.
+trial_options() (
+  grep -oE -e '--add-(opens|exports|modules)[ =]+[^ ]+|--illegal-access=[^ ]+|-XX:([+-][A-Za-z0-9]+|TieredStopAtLevel=.)' | tr '\n' ' '
+)
+
+# start_trial FOLDER PORT_PROPERTY PORT starts NEW without the variables and the properties of the running node.
 start_trial() (
   { trial_properties "$3" && echo "$2=$3"; } >"$1/conf/application.properties" &&
     ln -s "$(readlink -f "$NEW/target/nacos-server.jar")" "$1/target/" || exit
   [ ! -d "$NEW/plugins" ] || ln -s "$(readlink -f "$NEW/plugins")" "$1/plugins" || exit
   [ -O "$NEW" ] || chown -hR "$(stat -L -c %U "$NEW")" "$1" || exit
 
-  options=$(printf '%s ' "${JAVA_OPT-}" "${JAVA_TOOL_OPTIONS-}" "${JDK_JAVA_OPTIONS-}" "${_JAVA_OPTIONS-}" |
-    grep -oE -e '--add-(opens|exports|modules)[ =]+[^ ]+|--illegal-access=[^ ]+|-XX:([+-][A-Za-z0-9]+|TieredStopAtLevel=.)' | tr '\n' ' ')
+  options=$(printf '%s ' "${JAVA_OPT-}" "${JAVA_TOOL_OPTIONS-}" "${JDK_JAVA_OPTIONS-}" "${_JAVA_OPTIONS-}" | trial_options)
   for name in $(env | sed -nE 's/^((SPRING|NACOS|SERVER|DB|MYSQL|CUSTOM_NACOS|JAVA_OPT|JAVA_TOOL|JDK_JAVA)_[A-Za-z0-9_]*)=.*/\1/p'); do
     unset "$name"
   done
