@@ -52,15 +52,18 @@ func (r *Run) isPassedUpgrade() bool {
 	return r.Upgrade != nil && r.Exit == ExitExpected && len(r.Problems()) == 0
 }
 
-// onOneScreen returns a copy of a passed upgrade without its time line, and without the lists of its notes. All warnings stay.
+// onOneScreen returns a copy of a passed upgrade without its time line, and without the lists of its notes. The warnings stay.
 func (r *Run) onOneScreen() *Run {
 	const mostDetails = 2
 
 	short := *r
 	short.Timelines = nil
 	short.Statements = nil
-	for _, s := range r.Statements {
+	for i, s := range r.Statements {
+		isAboutDefects := func(other Statement) bool { return other.Topic == TopicKnownDefects }
 		switch more := len(s.Details) - mostDetails; {
+		case isAboutDefects(s) && slices.ContainsFunc(r.Statements[i+1:], isAboutDefects): // the cluster has left that version
+			continue
 		case s.Topic == TopicRunbook || s.Topic == TopicKnownDefects || s.Topic == topicRestart:
 			s.Details = nil
 		case s.Kind == StatementNote && len(s.Details) > 0:

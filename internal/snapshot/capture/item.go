@@ -65,7 +65,7 @@ func (r *reader) readItem(ctx context.Context, key snapshot.Key) error {
 		return r.readOneConfig(ctx, key)
 	case snapshot.Namespace:
 		if !r.SaysAbsent(ctx, r.API.GetNamespace(key.Name)) {
-			r.readListedNamespaces(ctx)
+			r.readListedNamespaces(ctx, key.Name)
 		}
 	case snapshot.User:
 		r.readUsers(ctx, url.Values{"username": {key.Name}})

@@ -116,29 +116,55 @@ func (r *reader) unread(u seed.Unread, err error) {
 	}
 }
 
-// readListedNamespaces adds the namespaces that were created to the state, and reports whether the server has listed them.
-func (r *reader) readListedNamespaces(ctx context.Context) bool {
+func (r *reader) listNamespaces(ctx context.Context) (all []seed.Namespace, err error) {
 	var listed []struct {
 		Namespace, NamespaceShowName string
 		NamespaceDesc                *string
 	}
-	err := r.GetData(ctx, r.API.ListNamespaces(), &listed)
+	err = r.GetData(ctx, r.API.ListNamespaces(), &listed)
+
+	for _, n := range listed {
+		if snapshot.NamespaceID(n.Namespace) != api.DefaultNamespace {
+			all = append(all, seed.Namespace{ID: n.Namespace, Name: n.NamespaceShowName, Description: n.NamespaceDesc})
+		}
+	}
+
+	return all, err
+}
+
+// readListedNamespaces adds the namespaces that were created to the state, and reports whether the server has listed them. Unless only
+// is empty, it adds only the namespace with that id.
+func (r *reader) readListedNamespaces(ctx context.Context, only string) bool {
+	listed, err := r.listNamespaces(ctx)
 	r.unread(seed.Unread{Part: snapshot.PartNamespaces}, err)
 
 	for _, n := range listed {
-		if snapshot.NamespaceID(n.Namespace) != api.DefaultNamespace && !r.leavesOut(n.Namespace) {
-			namespace := seed.Namespace{ID: n.Namespace, Name: n.NamespaceShowName, Description: n.NamespaceDesc}
-			r.readDescription(ctx, &namespace)
-			r.state.Namespaces = append(r.state.Namespaces, namespace)
+		if (only != "" && n.ID != only) || r.leavesOut(n.ID) {
+			continue
 		}
+
+		// Old releases answer with status 500 for a namespace that was deleted after the list.
+		problem := r.readDescription(ctx, &n)
+		if problem != nil && r.isDeleted(ctx, n.ID) {
+			continue
+		}
+
+		r.unread(seed.Unread{Part: snapshot.PartNamespaces, Name: n.ID}, problem)
+		r.state.Namespaces = append(r.state.Namespaces, n)
 	}
 
 	return err == nil
 }
 
+func (r *reader) isDeleted(ctx context.Context, namespace string) bool {
+	remaining, err := r.listNamespaces(ctx)
+
+	return err == nil && !slices.ContainsFunc(remaining, func(n seed.Namespace) bool { return n.ID == namespace })
+}
+
 // readNamespaces returns the ids of all namespaces to read. Clients can also use those that were never created.
 func (r *reader) readNamespaces(ctx context.Context) []string {
-	areListed := r.readListedNamespaces(ctx)
+	areListed := r.readListedNamespaces(ctx, "")
 	ids := append([]string{""}, r.options.Also...)
 	for _, n := range r.state.Namespaces {
 		ids = append(ids, n.ID)
@@ -166,13 +192,16 @@ func (r *reader) readNamespaces(ctx context.Context) []string {
 	return ids
 }
 
-func (r *reader) readDescription(ctx context.Context, n *seed.Namespace) {
+func (r *reader) readDescription(ctx context.Context, n *seed.Namespace) error {
 	if n.Description != nil || !snapshot.IsBefore(r.state.Version(), snapshot.FirstListingDescriptions) {
-		return
+		return nil
 	}
+
 	var details struct{ NamespaceDesc *string }
-	r.unread(seed.Unread{Part: snapshot.PartNamespaces, Name: n.ID}, r.Get(ctx, r.API.GetNamespace(n.ID), &details))
+	err := r.Get(ctx, r.API.GetNamespace(n.ID), &details)
 	n.Description = details.NamespaceDesc
+
+	return err
 }
 
 // entry is a service or a configuration in the list of a namespace.

@@ -221,7 +221,7 @@ in_data() (
 # read_data FILE archives the data of the held pod. It compares checksums, because kubectl can cut off a long output.
 read_data() (
   archive='find . -mindepth 1 -maxdepth 1 ! -name lost+found -exec tar -cf - {} +'
-  in_data "$archive" >"$1" && [ "$(in_data "$archive | cksum")" = "$(cksum <"$1")" ]
+  in_data "$archive" >"$1" && [ "$(in_data "$archive | md5sum")" = "$(md5sum <"$1")" ]
 )
 
 # keep_data FILE IMAGE LEFT_OUT removes some paths from the data, which is on the volume of the held pod already.
