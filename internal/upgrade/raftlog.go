@@ -52,13 +52,13 @@ func ExplainUnreadableRaftLog(version string) (cause, repair string) {
 }
 
 const (
-	footerCause = "Nacos 2.0 and 2.1 cannot read the Raft log of 1.4.4 to 1.4.8, or of 2.2.1 and later, and notice that at their " +
+	footerCause = "Nacos 2.0 and 2.1 cannot read the Raft log of 1.4.4–1.4.8, or of 2.2.1 and later, and notice that at their " +
 		`second start. The node then has "Unknown Footer version" in logs/alipay-jraft.log.`
 	footerRepair = "First make sure that all nodes have left the mode of 1.x, and close double write. " +
 		"Stop all nodes, move only the folder data/protocol/raft/naming_persistent_service away on each, and start them. " +
 		"That keeps the persistent instances. Never move nacos_config, which is the embedded storage."
 
-	compactionCause = "Nacos 2.3.1 and later can fail to compact the Raft log of 2.0.0 to 2.2.0. " +
+	compactionCause = "Nacos 2.3.1 and later can fail to compact the Raft log of 2.0.0–2.2.0. " +
 		`The node then has "Compaction number of input keys does not match" in logs/alipay-jraft.log.`
 	compactionRepair = "Stop such a node, move only the folder data/protocol/raft/GROUP/log of each stopped group away, and start the node. " +
 		"Unless that group still works on a majority of the nodes, this loses its changes since the last Raft snapshot."

@@ -110,9 +110,9 @@ func (r *Record) doubleWriteAdvice(last Stop) string {
 	case !r.Start.In1x() || !slices.ContainsFunc(last.Nodes, isOn):
 		return ""
 	case last.Data.HasLoss() || slices.ContainsFunc(last.Nodes, Node.isIn1xMode):
-		return "Double write is still on. Closing it deletes the data of 1.x and ends the way back, so solve the failures first."
+		return "Double write is still on. Closing it deletes the data of 1.x and rules out a rollback, so solve the failures first."
 	}
-	return "Double write is still on. Close it when you no longer need the way back to 1.x: " +
+	return "Double write is still on. Close it when you no longer need a rollback to 1.x: " +
 		"PUT /v1/ns/operator/switches?entry=doubleWriteEnabled&value=false"
 }
 

@@ -52,7 +52,7 @@
   setup: *mysql
   result: Durable data was kept only while double write was on. The instances of gRPC clients were lost, and a node can miss persistent
     writes made while it is down.
-  advice: Only as a way back, without persistent writes, and never after closing double write.
+  advice: Only as a rollback, without persistent writes, and never after closing double write.
 - from: 2.0.4
   to: 2.2.3
   setup: *derby

@@ -49,24 +49,34 @@ node_urls() (
   done
 )
 
-# Runs curl through a port-forward to the pod in its last argument. Each request has its own, because a port-forward ends with the pod.
+# forward POD PORT prints the local port of a port-forward. That is used for at most 30 s, and ends by itself a minute later.
+forward() (
+  log=forwards/$1.$(($(date +%s) / 30))
+  if [ ! -e "$log" ]; then
+    mkdir -p forwards && rm -f "forwards/$1".* && touch "$log" || exit
+    { timeout 90 kubectl --context "$CONTEXT" --namespace "${NODES%/*}" port-forward --address 127.0.0.1 --pod-running-timeout 5s \
+      "pod/$1" ":$2"; echo Ended; } </dev/null >>"$log" 2>&1 &
+  fi
+
+  while [ -e "$log" ] && ! grep -qE '^(Forwarding|Ended)' "$log"; do
+    sleep 0.1
+  done
+  sed -n 's/^Forwarding from 127.0.0.1:\([0-9]*\) .*/\1/p' "$log" | grep .
+)
+
+# Runs curl through a port-forward to the pod in its last argument. A port-forward ends with a refused connection, and with the pod.
 request() (
+  enter_work
+  set +f
   for url; do
     address=${url#*://}
   done
   address=${address%%/*}
-  log=$(mktemp) || exit
-  kubectl --context "$CONTEXT" --namespace "${NODES%/*}" port-forward --address 127.0.0.1 --pod-running-timeout 5s \
-    "pod/${address%:*}" ":${address#*:}" </dev/null >|"$log" 2>&1 &
-  forward=$! # the id of kubectl
-  trap 'kill "$forward" 2>/dev/null; rm -f "$log"' EXIT
 
-  for attempt in $(seq 300); do
-    port=$(sed -n 's/^Forwarding from 127.0.0.1:\([0-9]*\) .*/\1/p' "$log")
-    [ -z "$port" ] && kill -0 "$forward" 2>/dev/null || break
-    sleep 0.1
-  done
-  [ -n "$port" ] && curl -sf --noproxy '*' --max-time 30 --connect-to "::127.0.0.1:$port" "$@"
+  port=$(forward "${address%:*}" "${address#*:}") && curl -sf --noproxy '*' --max-time 30 --connect-to "::127.0.0.1:$port" "$@"
+  code=$?
+  [ "$code" -eq 0 ] || [ "$code" -eq 22 ] || rm -f "forwards/${address%:*}".*
+  exit "$code"
 )
 
 # Demands that Nacos does not run in the pod of a URL.
@@ -196,6 +206,7 @@ stop_container() (
 
   id=$(pod_field .metadata.uid) && kube delete pod "$NODE" --ignore-not-found --wait=false >/dev/null ||
     fail "Cannot delete the pod $NODE. Remove the cause above, and paste the block again."
+  rm -f "$WORK/forwards/$NODE".*
   wait_for is_gone "$id" && echo "OK: $NODE has stopped"
 )
 
