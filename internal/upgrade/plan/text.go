@@ -24,11 +24,20 @@ func (p *Plan) ShortText() string {
 	b.WriteString(p.heading() + "\n")
 
 	var notes []string
+	uncertain := 0
 	for _, f := range p.Findings {
-		if f.Level == finding.Note && !slices.Contains(notes, f.Title) {
+		switch {
+		case f.Level != finding.Note || slices.Contains(notes, f.Title):
+		case f.IsUncertain:
+			uncertain++
+		default:
 			notes = append(notes, f.Title)
 		}
 	}
+	if uncertain > 0 {
+		notes = append(notes, fmt.Sprintf("Further notes depend on what was not examined, and can be problems for you: %d.", uncertain))
+	}
+
 	writeItems(&b, string(finding.Note), notes...)
 	if p.Move != "" {
 		writeItems(&b, "instead", shortMoveAdvice)
@@ -43,7 +52,7 @@ func (p *Plan) ShortText() string {
 	b.WriteString("\nNot examined\n")
 	writeItems(&b, "       -", p.NotExamined...)
 
-	return b.String() + "\n" + p.conclusion() + "\nWhat to do for each note, and the steps: --verbose\n"
+	return b.String() + "\n" + p.conclusion() + "\nAll notes with what to do, and the steps: --verbose\n"
 }
 
 // Text returns a plan of NewPlan for a terminal.

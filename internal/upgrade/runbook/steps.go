@@ -27,7 +27,8 @@ func (h hop) backUp() *step {
 
 	s.say("Ask people and pipelines to change no configurations, accounts and persistent instances.%s", when(h.leaves1x(),
 		" Stop all writes of persistent instances and services, which can now stop Raft for good. Let no client use gRPC yet."))
-	s.say("The command checks the plan on your servers; read its notes. It saves %s. These files have your secrets. %s", h.describeBackups(), strings.Join(nonEmpty(
+	s.say("The command checks the plan on your servers; read its notes. It saves %s. %s", h.describeBackups(), strings.Join(nonEmpty(
+		"These files have your secrets.",
 		when(h.mustCloseDoubleWrite(), "It closes double write, which ends a rollback to 1.x with the current data."),
 		when(len(h.Schema) > 0, "It then runs the statements of `schema.sql`, while the old nodes keep running."),
 		when(h.Platform == Distributions, "The folder `$OLD` of each node stays as it is, and is the backup of its files.")), " "))

@@ -17,6 +17,8 @@ import (
 func check(t *testing.T, args ...string) (output string, err error) {
 	var out strings.Builder
 	c := newCheck()
+	c.SilenceUsage = true
+	c.SilenceErrors = true
 	c.SetArgs(args)
 	c.SetOut(&out)
 	c.SetErr(&out)

@@ -54,8 +54,9 @@ forward() (
   log=forwards/$1.$(($(date +%s) / 30))
   if [ ! -e "$log" ]; then
     mkdir -p forwards && rm -f "forwards/$1".* && touch "$log" || exit
-    { timeout 90 kubectl --context "$CONTEXT" --namespace "${NODES%/*}" port-forward --address 127.0.0.1 --pod-running-timeout 5s \
-      "pod/$1" ":$2"; echo Ended; } </dev/null >>"$log" 2>&1 &
+    # A subshell would keep the pipes of its callers open.
+    sh -c '"$@"; echo Ended' sh timeout 90 kubectl --context "$CONTEXT" --namespace "${NODES%/*}" port-forward --address 127.0.0.1 \
+      --pod-running-timeout 5s "pod/$1" ":$2" </dev/null >>"$log" 2>&1 &
   fi
 
   while [ -e "$log" ] && ! grep -qE '^(Forwarding|Ended)' "$log"; do
