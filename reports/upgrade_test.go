@@ -62,7 +62,8 @@ func TestAPassedUpgradeFitsOneScreen(t *testing.T) {
 	run.Kind = reports.UpgradeRun
 	run.Upgrade = failed.Upgrade
 	run.Timelines = failed.Timelines
-	run.Statements = append(failed.Statements,
+	run.Statements = failed.Statements
+	run.Statements = append(run.Statements,
 		reports.Statement{Topic: reports.TopicKnownDefects, Kind: reports.StatementWarning, Text: "It has 30 known defects.", Details: many},
 		reports.Statement{Topic: "upgrade-settings", Kind: reports.StatementWarning, Text: "These properties have changed.", Details: many},
 		reports.Statement{Topic: "upgrade-changes", Kind: reports.StatementNote, Text: "These changes are no losses.", Details: many},

@@ -43,10 +43,8 @@ func (p *Plan) ShortText() string {
 		writeItems(&b, "instead", shortMoveAdvice)
 	}
 
-	for _, s := range p.Steps {
-		if !s.Rehearsed {
-			fmt.Fprintf(&b, "The step to %s was not rehearsed on real servers with these versions and this setup.\n", s.To)
-		}
+	if slices.ContainsFunc(p.Steps, func(s Step) bool { return !s.Rehearsed }) {
+		b.WriteString("Not every step was rehearsed on real servers with these versions and this setup.\n")
 	}
 
 	b.WriteString("\nNot examined\n")

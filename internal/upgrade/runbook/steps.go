@@ -127,6 +127,6 @@ func (h hop) checkAgain() *step {
 			"has no health check. Register such instances again.")
 	}
 
-	return s.say("Allow changes again. Restart one of your applications, and publish a change that it must get. " +
+	return s.say("Allow changes again. Restart one of your applications, and publish a change that it must get. "+
 		"Keep the %s `$OLD` and the backups until you no longer need a rollback.", h.Platform.installation())
 }
