@@ -33,7 +33,7 @@ configs: [{dataId: a, content: x}, {dataId: "a b", content: x}]`)
 		runbook string
 	}{
 		{args: "chaos run restart --line 1.4", says: []string{"PASSED"}},
-		{args: "upgrade --from 1.4 --to 2.0", says: []string{"1.4.8 → 2.0.4, 3 of 3 nodes. Kept: 3 persistent instances", "1.5 Restart one node after the other"}},
+		{args: "upgrade --from 1.4 --to 2.0", says: []string{"1.4.8 → 2.0.4, 3 of 3 nodes. Kept: 3 persistent instances", "Runbook: runbook.md"}},
 		{
 			args: "upgrade --from 1.4 --via 2.0 --to 2.5 --nodes 1 --rollback --snapshot " + data, code: reports.ExitFailed,
 			says:    []string{"1.4.8 → 2.0.4 → 2.5.1 → back to 2.0.4", "Lost: 1 of 1 persistent instance.", "127.32.0.1:9 of mine"},
