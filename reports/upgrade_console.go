@@ -3,6 +3,7 @@ package reports
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
@@ -52,7 +53,7 @@ func (r *Run) isPassedUpgrade() bool {
 	return r.Upgrade != nil && r.Exit == ExitExpected && len(r.Problems()) == 0
 }
 
-// onOneScreen returns a copy of a passed upgrade without its time line, and without the lists of its notes. The warnings stay.
+// onOneScreen returns a copy of a passed upgrade without its time line, and with only the beginning of each list.
 func (r *Run) onOneScreen() *Run {
 	const mostDetails = 2
 
@@ -66,12 +67,17 @@ func (r *Run) onOneScreen() *Run {
 			continue
 		case s.Topic == TopicRunbook || s.Topic == TopicKnownDefects || s.Topic == topicRestart:
 			s.Details = nil
-		case s.Kind == StatementNote && len(s.Details) > 0:
-			continue
 		case more > 1:
 			s.Details = append(slices.Clone(s.Details[:mostDetails]), fmt.Sprintf("and %d more", more))
 		}
 		short.Statements = append(short.Statements, s)
+	}
+
+	// These notes name the APIs that have closed, and what the run has not tried.
+	for _, t := range r.Timelines {
+		if t.Overview != nil && len(t.Overview.Notes) > 0 {
+			short.Statements = append(short.Statements, Statement{Kind: StatementNote, Text: strings.Join(t.Overview.Notes, " ")})
+		}
 	}
 
 	return &short

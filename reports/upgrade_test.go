@@ -62,21 +62,21 @@ func TestAPassedUpgradeFitsOneScreen(t *testing.T) {
 	run.Kind = reports.UpgradeRun
 	run.Upgrade = failed.Upgrade
 	run.Timelines = failed.Timelines
+	run.Timelines[0].Overview.Notes = []string{"APIs that have closed: v1."}
 	run.Statements = failed.Statements
 	run.Statements = append(run.Statements,
 		reports.Statement{Topic: reports.TopicKnownDefects, Kind: reports.StatementWarning, Text: "It has 30 known defects.", Details: many},
 		reports.Statement{Topic: "upgrade-settings", Kind: reports.StatementWarning, Text: "These properties have changed.", Details: many},
-		reports.Statement{Topic: "upgrade-changes", Kind: reports.StatementNote, Text: "These changes are no losses.", Details: many},
 		reports.Statement{Topic: reports.TopicRunbook, Kind: reports.StatementNote, Text: "Runbook: runbook.md.", Details: many})
 
 	short := written(t, writeConsole, run)
 	g.Expect(strings.Count(short, "\n")).To(BeNumerically("<=", 24), short)
-	g.Expect(short).To(MatchRegexp(`(?s)PASSED\nwords.*What to do next.*30 known.*have changed.*and 28 more.*runbook.md.*--verbose`))
+	g.Expect(short).To(MatchRegexp(`(?s)PASSED\nwords.*What to do next.*30 known.*have changed.*and 28 more.*runbook.md.*closed.*--verbose`))
 
 	var verbose strings.Builder
 	g.Expect(reports.WriteConsole(&verbose, run, reports.ConsoleOptions{Verbose: true})).To(Succeed())
 	g.Expect(verbose.String()).To(ContainSubstring("Time line of"))
-	g.Expect(strings.Count(verbose.String(), "a detail")).To(Equal(4 * 30))
+	g.Expect(strings.Count(verbose.String(), "a detail")).To(Equal(3 * 30))
 }
 
 func TestOnlyARehearsalCanBeRunAgain(t *testing.T) {

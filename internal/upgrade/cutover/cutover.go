@@ -65,6 +65,12 @@ func Decide(c Clusters) Result {
 	return r
 }
 
+// A catch-up keeps what only the new cluster has changed, so it does not repair this defect.
+const (
+	madeUnhealthy   = snapshot.HealthyAttribute + " was the default, is false"
+	unhealthyAdvice = "; after a restart, that is the known defect unhealthy-after-restart: register the instance again"
+)
+
 func (c Clusters) differences(d compare.Diff) []string {
 	lines := []string{}
 	oldServices := c.Old.ServicesByKey()
@@ -78,6 +84,8 @@ func (c Clusters) differences(d compare.Diff) []string {
 			lines = append(lines, change.String()+": only the new cluster has it")
 		case change.IsLoss() && change.How == snapshot.Missing:
 			lines = append(lines, change.String()+": only the old cluster has it")
+		case change.IsLoss() && change.Kind == snapshot.Instance && strings.Contains(change.Detail, madeUnhealthy):
+			lines = append(lines, change.String()+unhealthyAdvice)
 		case change.IsLoss():
 			lines = append(lines, change.String())
 		}

@@ -1,6 +1,7 @@
 package cutover_test
 
 import (
+	"fmt"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -14,6 +15,7 @@ func TestTheAnswer(t *testing.T) {
 	const (
 		empty    = `{}`
 		web      = `services: [{name: web, ephemeral: true, protectThreshold: 0.5, instances: [{ip: 127.0.0.12, port: 80}]}]`
+		db       = `services: [{name: db, clusters: [{name: DEFAULT, checker: {type: NONE}}], instances: [{ip: 127.0.0.9, port: 9, healthy: %t}]}]`
 		consumer = `hosts: [{address: 127.0.0.13, protocol: http, count: 1, subscribes: ["public/DEFAULT_GROUP@@web"]}], `
 	)
 
@@ -30,6 +32,7 @@ func TestTheAnswer(t *testing.T) {
 		"an old content":    {old: `configs: [{dataId: a, content: y}]`, now: `configs: [{dataId: a, content: x}]`, answer: cutover.No, text: "content differs"},
 		"a missing item":    {old: `configs: [{dataId: a, content: x}]`, now: empty, answer: cutover.No, text: "only the old cluster"},
 		"a deleted item":    {old: empty, now: `services: [{name: db, instances: [{ip: 127.0.0.9, port: 9}]}]`, answer: cutover.No, text: "only the new cluster"},
+		"a lost health":     {old: fmt.Sprintf(db, true), now: fmt.Sprintf(db, false), answer: cutover.No, text: "unhealthy-after-restart"},
 		"a random password": {old: `users: [{name: bob, password: a}]`, now: `users: [{name: bob, password: a}]`, answer: cutover.No, text: "random password"},
 		"unread clients":    {old: empty, now: empty, about: `unread: [{part: clients, cause: forbidden}], `, answer: cutover.Unknown, text: "--user"},
 		"unread data":       {old: empty, now: empty, about: `unread: [{part: configs, cause: failed}], `, answer: cutover.Unknown},
