@@ -65,7 +65,7 @@ func (r *Run) onOneScreen() *Run {
 		switch more := len(s.Details) - mostDetails; {
 		case isAboutDefects(s) && slices.ContainsFunc(r.Statements[i+1:], isAboutDefects): // the cluster has left that version
 			continue
-		case s.Topic == TopicRunbook || s.Topic == TopicKnownDefects || s.Topic == topicRestart:
+		case s.Topic == TopicRunbook || s.Topic == TopicKnownDefects:
 			s.Details = nil
 		case more > 1:
 			s.Details = append(slices.Clone(s.Details[:mostDetails]), fmt.Sprintf("and %d more", more))
