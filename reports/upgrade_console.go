@@ -2,6 +2,8 @@ package reports
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 )
@@ -45,4 +47,38 @@ func (c *console) nextSteps() {
 		}
 	}
 	c.line("")
+}
+
+func (r *Run) isPassedUpgrade() bool {
+	return r.Upgrade != nil && r.Exit == ExitExpected && len(r.Problems()) == 0
+}
+
+// onOneScreen returns a copy of a passed upgrade without its time line, and with only the beginning of each list.
+func (r *Run) onOneScreen() *Run {
+	const mostDetails = 2
+
+	short := *r
+	short.Timelines = nil
+	short.Statements = nil
+	for i, s := range r.Statements {
+		isAboutDefects := func(other Statement) bool { return other.Topic == TopicKnownDefects }
+		switch more := len(s.Details) - mostDetails; {
+		case isAboutDefects(s) && slices.ContainsFunc(r.Statements[i+1:], isAboutDefects): // the cluster has left that version
+			continue
+		case s.Topic == TopicRunbook || s.Topic == TopicKnownDefects:
+			s.Details = nil
+		case more > 1:
+			s.Details = append(slices.Clone(s.Details[:mostDetails]), fmt.Sprintf("and %d more", more))
+		}
+		short.Statements = append(short.Statements, s)
+	}
+
+	// These notes name the APIs that have closed, and what the run has not tried.
+	for _, t := range r.Timelines {
+		if t.Overview != nil && len(t.Overview.Notes) > 0 {
+			short.Statements = append(short.Statements, Statement{Kind: StatementNote, Text: strings.Join(t.Overview.Notes, " ")})
+		}
+	}
+
+	return &short
 }

@@ -17,6 +17,8 @@ import (
 func check(t *testing.T, args ...string) (output string, err error) {
 	var out strings.Builder
 	c := newCheck()
+	c.SilenceUsage = true
+	c.SilenceErrors = true
 	c.SetArgs(args)
 	c.SetOut(&out)
 	c.SetErr(&out)
@@ -36,6 +38,9 @@ func TestTheRecommendedPathPassesWithItsRunbook(t *testing.T) {
 			output, err = check(t, "--from", path[0], "--to", path[1], "--runbook", dir)
 			g.Expect(exit.Code(err)).To(Equal(reports.ExitExpected), output)
 		}
+		g.Expect(strings.Count(output, "\n")).To(BeNumerically("<=", 26), output)
+		g.Expect(os.ReadFile(dir + "/runbook-compose.md")).To(ContainSubstring("docker compose"))
+		g.Expect(os.ReadFile(dir + "/functions-statefulset.sh")).To(ContainSubstring("kubectl"))
 		g.Expect(os.ReadFile(dir + "/functions.sh")).To(ContainSubstring("copy_data 'protocol/raft/*/log'"))
 
 		text, _ := os.ReadFile(dir + "/runbook.md")
