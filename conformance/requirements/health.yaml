@@ -457,7 +457,7 @@ requirements:
         effect: If the first health check after a restart precedes the loading of the settings, persistent instances whose cluster has other health checks than TCP are listed as unhealthy for about 10 s.
         checks: [restart]
         chaos: [{invariant: persistent-health, code: unhealthy-after-start}]
-        workaround: Register such instances again, or let nacos-tck snapshot restore --update put their health back.
+        workaround: Register such instances again.
         sources:
           - alibaba/nacos#15477
           - measured on 2.5.1 and 3.0.3
