@@ -2,6 +2,7 @@ package reports
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -51,9 +52,21 @@ func (r *Run) shortNotes() (paragraphs []string) {
 	for _, s := range r.statements(StatementNote) {
 		add(s.shortNote())
 	}
-	paragraphs = append(paragraphs, r.Target.Notes...)
+	paragraphs = slices.Concat(paragraphs, r.notesOfTimelines(), r.Target.Notes)
 	add(r.Cleanup.shortNotes()...)
 	return paragraphs
+}
+
+// notesOfTimelines returns each note of the scenarios once. They say which clients and data a scenario has lacked.
+func (r *Run) notesOfTimelines() (notes []string) {
+	for _, t := range r.Timelines {
+		if t.Overview != nil {
+			notes = append(notes, t.Overview.Notes...)
+		}
+	}
+
+	slices.Sort(notes)
+	return slices.Compact(notes)
 }
 
 // shortNote returns a note without its list. Repetitions do not limit what a passed run has shown, so their notes are empty.

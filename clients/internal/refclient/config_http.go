@@ -2,6 +2,7 @@ package refclient
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/internal/poll"
@@ -53,12 +54,17 @@ func (h httpConfig) awaitChanges(known []api.KnownConfig) ([]api.Config, error) 
 	cancel()
 	<-ended
 
+	// The server also names a configuration that the client has not read yet, which is no notification.
+	hasChanged := func(k api.KnownConfig) bool {
+		return k.MD5 != "" && slices.ContainsFunc(answer.ChangedConfigs(), func(c api.Config) bool { return c.DataID == k.DataID })
+	}
+
 	switch {
 	case interrupted:
 		return nil, nil
 	case err != nil:
 		return nil, err
-	case h.defects.IgnoresNotification && len(answer.ChangedConfigs()) > 0 && known[0].MD5 != "":
+	case h.defects.IgnoresNotification && slices.ContainsFunc(known, hasChanged):
 		<-h.ctx.Done()
 	}
 	return answer.ChangedConfigs(), nil
