@@ -9,7 +9,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver"
 )
 
-// searchWith runs a search. breaks says whether a size breaks in the step with a number.
+// searchWith runs a search. breaks gets the size and the number of a step, and reports whether that step breaks.
 func searchWith(breaks func(size, number int, isShort bool) bool) *sizeSearch {
 	s := &sizeSearch{first: 537, smallest: 10, largest: 9946}
 	for s.next() > 0 && len(s.steps) < mostSteps {

@@ -18,7 +18,7 @@ type Machine struct {
 	GeneratorThrottled, ServerThrottled float64
 }
 
-// Subject is what a test measures.
+// Subject names the measured figure of a test.
 type Subject int
 
 // The subjects of tests.

@@ -22,7 +22,7 @@ import (
 )
 
 // javaApplication is a JVM with the adapter of the Java client, which does what an application of a fleet does. docs/adapters.md has
-// the protocol. It reaches the nodes through listeners of its own, at which the tap counts.
+// the protocol. It reaches the nodes through separate listeners, at which the tap counts.
 type javaApplication struct {
 	model    *application
 	process  *exec.Cmd

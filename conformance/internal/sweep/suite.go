@@ -207,6 +207,8 @@ func (r *run) record(ctx context.Context, cases []*testCase, rec *engine.Recorde
 	}
 
 	k := &keeper{run: r, record: record, count: func(_ *testCase, a *attempt) { a.writeCount(rec) }, tries: map[*testCase][]try{}}
+
+	// The cases that spoil lists begin only when all other answers are confirmed.
 	k.sendAll(ctx, slices.DeleteFunc(slices.Clone(cases), (*testCase).spoilsLists))
 	k.sendAll(ctx, slices.DeleteFunc(slices.Clone(cases), func(c *testCase) bool { return !c.spoilsLists() }))
 	if r.Baseline != nil {

@@ -164,7 +164,7 @@ func (c *Cluster) CanInject(f cluster.Fault) error {
 		return faults.ErrNoDatabase
 	}
 	if f.Kind == cluster.NewAddress {
-		return fmt.Errorf("the %s needs servers with a network of their own: use --dist", f)
+		return fmt.Errorf("the fault %s needs a network namespace for each server: use --dist", f.Kind)
 	}
 	if f.Port != "" || slices.Contains([]cluster.Kind{cluster.Throttle, cluster.FullDisk, cluster.FileLimit, cluster.ClockJump}, f.Kind) {
 		return fmt.Errorf("the %s needs servers in processes of their own: use --process", f)

@@ -10,7 +10,7 @@ const (
 	RequestTimeout = 3 * time.Second
 	// LoginCheckInterval is how often a client looks whether it needs a new token (NamingProxy, NamingClientProxyDelegate).
 	LoginCheckInterval = 5 * time.Second
-	// KeepAlive is how long the JVM keeps an idle HTTP connection, as Tomcat's header Keep-Alive tells it.
+	// KeepAlive is how long the JVM keeps an idle HTTP connection, following Tomcat's header Keep-Alive.
 	KeepAlive = time.Minute
 )
 
