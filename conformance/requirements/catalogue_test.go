@@ -37,6 +37,21 @@ func TestCatalogueIsValidAndItsPagesAreCurrent(t *testing.T) {
 	golden.Check(t, filepath.Join("..", "..", "docs", "reference", "requirements", "specification.md"), []byte(SpecificationMarkdown(pages)))
 }
 
+func TestReleasesOfDefectsAreCurrent(t *testing.T) {
+	areas, err := Load()
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	lines := []string{"# Generated from conformance/requirements by make generate. Do not edit.\n"}
+	for _, d := range Defects(areas) {
+		lines = append(lines, d.ID+" "+strings.Join(d.Versions, " ")+"\n")
+	}
+	slices.Sort(lines)
+
+	golden.Check(t, filepath.Join("..", "..", "internal", "release", "defects.txt"), []byte(strings.Join(lines, "")))
+}
+
 // TestReleasedIDsStay compares the catalogue with the ids of the first release. Programs and files of users name them.
 func TestReleasedIDsStay(t *testing.T) {
 	areas, err := Load()

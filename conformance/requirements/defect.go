@@ -99,7 +99,7 @@ func (r Requirement) FailsOn(lineOrRelease, check string) bool {
 	})
 }
 
-func (d Defect) ranges() (all []release.Range) {
+func (d Defect) ranges() (all release.Ranges) {
 	for _, text := range d.Versions {
 		if r, err := release.ParseRange(text); err == nil {
 			all = append(all, r)
@@ -109,21 +109,10 @@ func (d Defect) ranges() (all []release.Range) {
 }
 
 // Releases returns the affected releases for readers: "1.4.1–2.0.3, 2.5.1".
-func (d Defect) Releases() string {
-	var texts []string
-	for _, r := range d.ranges() {
-		texts = append(texts, r.String())
-	}
-	return strings.Join(texts, ", ")
-}
+func (d Defect) Releases() string { return d.ranges().String() }
 
 // Affects reports whether a line or a version has the defect. A version that is not known counts as the nearest known release.
-func (d Defect) Affects(version string) bool { return anyContains(d.ranges(), version) }
-
-func anyContains(ranges []release.Range, version string) bool {
-	found, _ := release.Find(version)
-	return slices.ContainsFunc(ranges, func(r release.Range) bool { return r.Contains(found) })
-}
+func (d Defect) Affects(version string) bool { return d.ranges().Contain(version) }
 
 // FixedIn returns the first release after a version that does not have the defect, "" if all known ones have it.
 func (d Defect) FixedIn(version string) string {

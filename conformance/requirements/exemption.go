@@ -58,7 +58,7 @@ type Tolerance struct {
 
 // HoldsFor reports whether the tolerance is for a release.
 func (t Tolerance) HoldsFor(version string) bool {
-	return t.Releases == "" || anyContains([]release.Range{release.MustRange(t.Releases)}, version)
+	return t.Releases == "" || release.Ranges{release.MustRange(t.Releases)}.Contain(version)
 }
 
 // LoadTolerances returns the tolerances of all areas, and the tolerances for the reference server. The result must not be changed.

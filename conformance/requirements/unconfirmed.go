@@ -41,7 +41,7 @@ func (d Defect) MayRemainIn(version string) bool {
 func (d Defect) lastAffected(upTo release.Release) (r release.Release, found bool) {
 	ranges := d.ranges()
 	for _, earlier := range slices.Backward(releases[:slices.Index(releases, upTo)+1]) {
-		if anyContains(ranges, earlier.Version) {
+		if ranges.Contain(earlier.Version) {
 			return earlier, true
 		}
 	}

@@ -5,7 +5,7 @@ func DefectsOfTable() map[string]func(version string) bool {
 	defects := map[string]func(string) bool{}
 	for _, r := range table {
 		if r.defect != "" {
-			defects[r.defect] = func(version string) bool { return r.hasRelease(Deployment{Versions: []string{version}}) == Yes }
+			defects[r.defect] = func(version string) bool { return r.riskFor(Deployment{Versions: []string{version}}) != nil }
 		}
 	}
 	return defects

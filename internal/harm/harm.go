@@ -11,27 +11,22 @@
 package harm
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
-// rule is a row of the table: a write harms a deployment that has one of the releases and meets all conditions.
+// rule is a row of the table: a write harms a deployment that has the defect and meets all conditions.
 type rule struct {
 	write Write
-	// defect is the id of the cause in the catalogue of requirements, which has the same releases. It is empty if the cause is the
-	// state of a cluster.
-	defect string
-	// releases is empty for all.
-	releases   []releases
+	// defect is the id of the cause in the catalogue of requirements. It is empty if the cause is the state of a cluster.
+	defect     string
 	conditions []condition
 	// effect is a sentence without its full stop. remedy is what makes the write safe.
 	effect, remedy string
 }
-
-// releases begin with since, and end ahead of before.
-type releases struct{ since, before string }
 
 var table = []rule{
 	{
@@ -39,11 +34,10 @@ var table = []rule{
 		// that table when it starts. Source: alibaba/nacos#13744; measured on 2.5.1, and the fix on 2.5.2.
 		write:      GrayRelease,
 		defect:     "gray-release-stops-nodes",
-		releases:   []releases{{"2.5.0", "2.5.2"}, {"3.0.0", "3.1.0"}},
 		conditions: []condition{isCluster, hasEmbeddedStorage},
-		effect: "a cluster of Nacos 2.5.0, 2.5.1 or 3.0 with embedded storage cannot delete a beta or another gray release, " +
+		effect: "a cluster of this release with embedded storage cannot delete a beta or another gray release, " +
 			"and its nodes do not start while one exists",
-		remedy: "use an external database, or Nacos 2.5.2, 3.1.0 or later",
+		remedy: "use an external database, or another release",
 	},
 	{
 		// The two data models can end up with different clients. Deregistering an instance that a node lacks then throws in the state
@@ -64,8 +58,7 @@ var table = []rule{
 	{
 		// Measured on 1.4.8, which was then upgraded to 2.0.4.
 		write:      PersistentNaming,
-		releases:   []releases{{"1.0.0", "2.0.0"}},
-		conditions: []condition{lacksLeader},
+		conditions: []condition{hasRelease(release.Is1x), lacksLeader},
 		effect:     "a Raft group of Nacos 1.x does not work, and a persistent write can then leave a log entry that Nacos 2.0 cannot read",
 		remedy:     "wait until all Raft groups have a leader",
 	},
@@ -74,20 +67,18 @@ var table = []rule{
 		// and RaftStore.loadDatums cannot read. 2.1 has the double write only on request, which it does not show. Measured on 2.0.4.
 		write:      SlashInName,
 		defect:     "slash-in-name-stops-nodes",
-		releases:   []releases{{"2.0.0", "2.2.0"}},
 		conditions: []condition{isCluster},
-		effect:     "the nodes of a cluster of Nacos 2.0 or 2.1 may not start after a write for a service with a slash in its name",
-		remedy:     "use Nacos 2.2 or later",
+		effect:     "the nodes of a cluster of this release may not start after a write for a service with a slash in its name",
+		remedy:     "use another release",
 	},
 	{
 		// Each new service causes a read through Raft. One that times out goes into the log, where followers take it for a write and
 		// throw. Source: ProtoMessageUtil.parse, which distinguishes reads from writes since 1.4.4 and 2.1.0; measured on 2.0.4.
 		write:      ManyServices,
 		defect:     "raft-read-taken-for-write",
-		releases:   []releases{{"1.4.0", "1.4.4"}, {"2.0.0", "2.1.0"}},
 		conditions: []condition{isCluster},
-		effect:     "hundreds of new services can stop Raft for good on a busy cluster of Nacos 1.4.0 to 1.4.3 or 2.0",
-		remedy:     "use Nacos 1.4.4, 2.1.0 or later",
+		effect:     "hundreds of new services can stop Raft for good on a busy cluster of this release",
+		remedy:     "use another release",
 	},
 }
 
@@ -145,8 +136,14 @@ func (d Deployment) RiskOf(writes ...Write) *Risk {
 
 func (r rule) riskFor(d Deployment) *Risk {
 	risk := &Risk{Effect: r.effect, Remedy: r.remedy}
-	hasRelease := condition{"its release", r.hasRelease}
-	for _, c := range append([]condition{hasRelease}, r.conditions...) {
+	conditions := r.conditions
+	if r.defect != "" {
+		affected := release.WithDefect(r.defect)
+		conditions = append([]condition{hasDefect(affected)}, conditions...)
+		risk.Remedy += fmt.Sprintf(" (the defect %s is in Nacos %s)", r.defect, affected)
+	}
+
+	for _, c := range conditions {
 		switch c.of(d) {
 		case No:
 			return nil
@@ -158,29 +155,32 @@ func (r rule) riskFor(d Deployment) *Risk {
 	return risk
 }
 
-// hasRelease reports whether any node has one of the releases of the rule.
-func (r rule) hasRelease(d Deployment) Fact {
-	if len(r.releases) == 0 {
-		return Yes
+// hasRelease returns the condition that any node has one of the chosen versions.
+func hasRelease(isChosen func(version string) bool) condition {
+	isHidden := func(version string) bool {
+		_, isVersion := release.Parse(version)
+		return !isVersion
 	}
-	if len(d.Versions) == 0 {
-		return Unknown
-	}
-	fact := No
-	for _, version := range d.Versions {
-		if _, isVersion := release.Parse(version); !isVersion {
-			fact = Unknown
-		}
-		if slices.ContainsFunc(r.releases, func(span releases) bool { return span.has(version) }) {
+
+	return condition{"its release", func(d Deployment) Fact {
+		switch {
+		case slices.ContainsFunc(d.Versions, isChosen): // one such node is enough, whatever the others hide
 			return Yes
+		case len(d.Versions) == 0 || slices.ContainsFunc(d.Versions, isHidden):
+			return Unknown
 		}
-	}
-	return fact
+		return No
+	}}
 }
 
-func (span releases) has(version string) bool {
-	v, _ := release.Parse(version)
-	// A snapshot of the release with the fix may be older than the fix.
-	precedesFix := release.Compare(version, span.before) == 0 && strings.Contains(strings.ToUpper(v.Suffix), "SNAPSHOT")
-	return release.Between(version, span.since, span.before) || precedesFix
+func hasDefect(affected release.Ranges) condition {
+	return hasRelease(func(version string) bool {
+		if release.Compare(version, release.Lines()[0]) < 0 {
+			return false // the catalogue knows nothing about older lines
+		}
+
+		// A snapshot of the release with the fix may be older than the fix.
+		previous, isPreview := release.Before(version)
+		return affected.Contain(version) || (isPreview && affected.Contain(previous.Version))
+	})
 }

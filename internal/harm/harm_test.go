@@ -42,6 +42,20 @@ func TestGrayReleasesOnEveryDeployment(t *testing.T) {
 	}
 }
 
+func TestManyServicesOnVersionsThatAreNoKnownRelease(t *testing.T) {
+	for version, isHarmed := range map[string]bool{
+		"1.3.2": false, "1.4.0": true, "1.4.4-SNAPSHOT": true, "1.4.9": false, "2.1.0-SNAPSHOT": true, "2.1.0-OEM": false,
+	} {
+		d := harm.Deployment{Versions: []string{version}, Cluster: harm.Yes}
+		NewWithT(t).Expect(d.RiskOf(harm.ManyServices).IsCertain()).To(Equal(isHarmed), version)
+	}
+}
+
+func TestRemedyHasTheReleasesOfTheCatalogue(t *testing.T) {
+	risk := harm.Deployment{}.RiskOf(harm.GrayRelease)
+	NewWithT(t).Expect(risk.Remedy).To(HaveSuffix("(the defect gray-release-stops-nodes is in Nacos 2.5.0–2.5.1, 3.0.0–3.0.3)"))
+}
+
 func TestAnUpgradeMayBringAnyRelease(t *testing.T) {
 	g := NewWithT(t)
 	d := harm.Deployment{Versions: []string{"2.4.3"}, Cluster: harm.Yes, EmbeddedStorage: harm.Yes}

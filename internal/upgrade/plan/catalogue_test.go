@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"regexp"
 	"slices"
 	"testing"
 
@@ -11,8 +10,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/release"
 )
 
-// A rule is about the way from one release to another, so its ranges are not the ranges of its defect. But they begin and end
-// where the defect does, and a title that names releases names the first and the last of each range.
 func TestRulesHaveTheReleasesOfTheirDefects(t *testing.T) {
 	g := NewWithT(t)
 	areas, err := requirements.Load()
@@ -29,43 +26,25 @@ func TestRulesHaveTheReleasesOfTheirDefects(t *testing.T) {
 	for _, r := range rules {
 		defect, exists := catalogue[r.Defect]
 		g.Expect(exists).To(BeTrue(), "the catalogue lacks %s", r.Defect)
-		changes, ends := boundsOf(defect)
+		g.Expect(r.Title).NotTo(MatchRegexp(`\d+\.\d+\.\d+`), "write {releases}")
 
-		for _, bound := range []*Release{r.From.Since, r.From.Before, r.To.Since, r.To.Before} {
-			if bound != nil {
-				nearest, _ := release.Find(bound.String())
-				g.Expect(changes).To(ContainElement(nearest.Version), r.ID)
+		onlyDefect := rule{Defect: r.Defect, Title: "{releases}"}
+		for _, from := range release.All() {
+			for _, to := range release.All() {
+				u := transition{from: mustParse(t, from.Version), to: mustParse(t, to.Version)}
+				f, isFound := onlyDefect.examine(u)
+
+				g.Expect(isFound).To(Equal(defect.Affects(u.from.String()) || defect.Affects(u.to.String())), "%s: %s to %s", r.ID, u.from, u.to)
+				if isFound {
+					g.Expect(f.Title).To(Equal(defect.Releases()))
+				}
 			}
-		}
-
-		named := regexp.MustCompile(`\d+\.\d+\.\d+`).FindAllString(r.Title, -1)
-		for _, version := range named {
-			g.Expect(defect.Affects(version)).To(BeTrue(), "%s names %s", r.ID, version)
-		}
-		if len(named) > 0 {
-			g.Expect(named).To(ContainElements(ends), r.ID)
 		}
 	}
 }
 
-// boundsOf returns the releases that gain or lose a defect, and the first and last release of each range that has it.
-func boundsOf(defect requirements.Defect) (changes, ends []string) {
-	previous := ""
-	for _, r := range release.All() {
-		if r.Preview {
-			continue
-		}
-
-		had, has := defect.Affects(previous), defect.Affects(r.Version)
-		switch {
-		case has && !had:
-			changes = append(changes, r.Version)
-			ends = append(ends, r.Version)
-		case had && !has:
-			changes = append(changes, r.Version)
-			ends = append(ends, previous)
-		}
-		previous = r.Version
-	}
-	return changes, slices.Compact(ends)
+func mustParse(t *testing.T, version string) Release {
+	r, err := ParseRelease(version)
+	NewWithT(t).Expect(err).To(Succeed())
+	return r
 }

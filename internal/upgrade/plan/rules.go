@@ -66,7 +66,16 @@ func (r rule) applies(u transition) truth {
 	if !r.From.has(u.from) || !r.To.has(u.to) || r.New != nil && !r.New.has(u.to) {
 		return no
 	}
+	if r.Defect != "" && !u.hasDefect(r.Defect) {
+		return no
+	}
 	return u.meets(r.If)
+}
+
+// hasDefect reports whether the old or the new version has a defect of the catalogue.
+func (u transition) hasDefect(id string) bool {
+	affected := release.WithDefect(id)
+	return affected.Contain(u.from.String()) || affected.Contain(u.to.String())
 }
 
 // examine makes a note of whatever is not certain.
@@ -93,6 +102,9 @@ func (r rule) examine(u transition) (f finding.Finding, found bool) {
 		}
 	}
 	f = finding.Finding{ID: r.ID, Level: finding.Note, Title: r.Title, Evidence: evidence, Next: r.Next}
+	if r.Defect != "" {
+		f.Title = strings.ReplaceAll(f.Title, "{releases}", release.WithDefect(r.Defect).String())
+	}
 	if r.isUnconfirmed() {
 		f.Title += " Documents say so; no run has confirmed it."
 	}

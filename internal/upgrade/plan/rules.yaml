@@ -7,7 +7,8 @@
 #   level     problem by default. It is note whenever a condition or the probe is not certain.
 #   runbook   the commands of a runbook solve the finding, or stop before it does harm
 #   sql       the statements with which a runbook solves it in MySQL
-#   defect    the id of the cause in the catalogue of requirements. A test compares the ranges and the title with its releases.
+#   defect    the id of the cause in the catalogue of requirements. The old or the new version must have that defect.
+#             In the title, {releases} stands for its releases.
 #   source    classes and files are those of alibaba/nacos; "measured" is on real servers
 #
 # A rule that begins with a release which was not recorded (internal/release) says in its finding that no run has confirmed it.
@@ -181,19 +182,16 @@ rules:
     title: gRPC clients and persistent writes can keep some nodes in 1.x mode. The writes, removals too, can also stop Raft for good.
     next: Stop both before the first node, and start them only when every node is in 2.0 mode.
     source: measured from 1.4.8 to 2.0.4
-  - &reads
-    id: raft-log
+  - id: raft-log
     runbook: true
     defect: raft-read-taken-for-write
     from: {since: 1.4.0, before: 2.0.0}
-    to: {since: 2.0.0, before: 2.1.0}
+    to: {since: 2.0.0, before: 2.2.0} # the releases that read the data of 1.x
     if: [cluster]
     probe: leader reads
     title: The new version cannot replay reads in the Raft log of the old one, and then answers naming requests with 503.
     next: Have each node write a Raft snapshot (Nacos does so every 30 minutes), and watch the first new node for 15 s before you go on.
     source: measured from 1.4.8 to 2.0.4; ProtoMessageUtil tells reads from writes only since 1.4.4 and 2.1.0
-  # This range ends with the last release that reads the data of 1.x, and not with the defect.
-  - {<<: *reads, defect: "", from: {since: 1.4.0, before: 1.4.4}, to: {since: 2.1.0, before: 2.2.0}}
   - &raft-format
     id: raft-format
     runbook: true
@@ -336,12 +334,11 @@ rules:
     source: upgrade manual of 3.3
   - id: database-case
     defect: mysql-schema-ignores-case
-    to: {since: 3.2.0}
     if: [external database]
     probe: ignores case
     names: [config_info.data_id, config_info.group_id, config_info.tenant_id, tenant_info.tenant_id]
     level: note
-    title: In MySQL tables that ignore case, as in the schema of 3.2.0 to 3.2.2 and presumably 3.2.3, App.yml replaces app.yml.
+    title: In MySQL tables that ignore case, as in the schema of {releases}, App.yml replaces app.yml.
     next: An upgrade does not change existing tables, and the manual advises against converting all tables of a production database.
       If you need names that differ only in case, give just these columns the collation utf8mb4_bin, first in a copy of the database.
     source: measured on 3.2.2; alibaba/nacos#15543 and alibaba/nacos#15544; upgrade manual of 3.3
@@ -370,11 +367,9 @@ rules:
     source: release notes of 3.3.0; alibaba/nacos#15854
   - id: beta-configurations
     defect: gray-release-stops-nodes
-    to: {since: 2.5.0}
-    from: {before: 3.1.0}
     if: [cluster, embedded storage]
     level: note
-    title: With embedded storage, 2.5.0 to 2.5.1 and 3.0.0 to 3.0.3 cannot read beta configurations, and a start can fail ("RowMapper must not be null").
+    title: With embedded storage, the releases {releases} cannot read beta configurations, and a start can fail ("RowMapper must not be null").
     next: Stop all beta releases first.
     source: measured on 2.5.1 and 3.0.3; ConfigRowMapperInjector
   - id: embedded-storage
@@ -434,12 +429,10 @@ rules:
     source: measured from 2.5.1 to 3.0.3
   - id: data-merged
     defect: mysql-schema-ignores-case
-    from: {before: 3.2.0}
-    to: {since: 3.2.0}
     if: [external database]
     probe: differing in case
     level: note
-    title: In a new MySQL database with the schema of 3.2.0 to 3.2.2 and presumably 3.2.3, names that differ only in case are one configuration.
+    title: In a new MySQL database with the schema of {releases}, names that differ only in case are one configuration.
     next: Keep your tables, or convert the new ones to the collation utf8mb4_bin before you move the data.
     source: measured on 3.2.2; alibaba/nacos#15543
   - id: names
