@@ -169,9 +169,17 @@ func (s *Session) RestartServer() {
 		s.Assume(s.target.Restart != nil, "the check restarts the server: use --dist, --process or the embedded server")
 		err := engine.Restart(s.ctx, s.target.Restart)
 		s.Require(err == nil, "a server that can be restarted is needed: %v", err)
+		NoteRestart(s.target, s.rec)
 		s.http.Close() // a write on a connection to the old server would fail, and not be repeated
 	}
 	s.Mark("restarted")
+}
+
+// NoteRestart records whether the restart that has just ended puts the failures of naming in doubt.
+func NoteRestart(target *fixtures.Target, rec *engine.Recorder) {
+	if target.RestartDoubt != nil {
+		rec.Doubt("naming.", target.RestartDoubt())
+	}
 }
 
 // Send sends a request and records it under the name.

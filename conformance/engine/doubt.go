@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"iter"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -14,7 +15,7 @@ import (
 // doubt makes a failure inconclusive if it can have another cause than a wrong server: several servers behind one address, settings
 // that the server hides, a slow test machine or slow answers.
 func (b *evaluation) doubt(c Check, failed reports.Result) reports.Result {
-	if doubt := cmp.Or(b.doubtOfTarget(), c.Rule.Doubt); doubt != "" {
+	if doubt := cmp.Or(b.doubtOfTarget(), c.Rule.Doubt, b.recordedDoubt(c)); doubt != "" {
 		return inconclusive(failed, "%s", doubt)
 	}
 	if b.trust.timed(failed.Code) {
@@ -159,13 +160,41 @@ func (b *evaluation) doubtOfTarget() string {
 	return cmp.Or(b.log.Header.Target.Doubt, b.log.End.Doubt)
 }
 
+// doubtEvent is the name of the events of Recorder.Doubt.
+const doubtEvent = "doubt"
+
+type scenarioDoubt struct {
+	Checks string `json:"checks"`
+	Reason string `json:"reason"`
+}
+
+// Doubt makes the failures of the scenario inconclusive, for the checks whose ids have a prefix. Checks that pass still count.
+// The reason is a clause; if it is empty, nothing is recorded.
+func (r *Recorder) Doubt(prefix, reason string) {
+	if reason != "" {
+		r.Fact(doubtEvent, scenarioDoubt{Checks: prefix, Reason: reason})
+	}
+}
+
+// recordedDoubt returns the first reason that the scenarios of a check have given to Recorder.Doubt, or "".
+func (b *evaluation) recordedDoubt(c Check) string {
+	for _, e := range b.history(c).Named(doubtEvent).Events() {
+		var doubt scenarioDoubt
+		err := json.Unmarshal(e.Data, &doubt)
+		if err == nil && strings.HasPrefix(c.ID, doubt.Checks) {
+			return doubt.Reason
+		}
+	}
+	return ""
+}
+
 // answersTooSlowly is how long an answer may take before a missing prerequisite can be the effect of a slow server.
 const answersTooSlowly = time.Second
 
 // doubtUntestable makes the result of an untestable scenario inconclusive if the target is doubtful or answered slowly, or if the
 // test machine was overloaded.
 func (b *evaluation) doubtUntestable(c Check, timeline string, untestable reports.Result) reports.Result {
-	if doubt := b.doubtOfTarget(); doubt != "" {
+	if doubt := cmp.Or(b.doubtOfTarget(), b.recordedDoubt(c)); doubt != "" {
 		return inconclusive(untestable, "%s", doubt)
 	}
 	slow := b.slowest([]string{timeline})

@@ -122,6 +122,9 @@ func (b *evaluation) evaluate(c Check) reports.Result {
 	if result.Verdict == reports.Fail {
 		result = b.diagnose(c, b.doubt(c, result))
 	}
+	if result.Verdict == reports.Untestable && b.recordedDoubt(c) != "" {
+		result = inconclusive(result, "%s", b.recordedDoubt(c))
+	}
 	if result.Verdict == reports.Fail && !c.WithFaults {
 		result = b.mentionLostRequest(c, result)
 	}

@@ -121,3 +121,32 @@ func TestAnInterruptedRunRestartsNothing(t *testing.T) {
 		g.Expect(log.Results).To(HaveEach(HaveField("Verdict", reports.NotRun)))
 	})
 }
+
+func TestARecordedDoubtChangesOnlyTheFailuresOfItsChecks(t *testing.T) {
+	for name, c := range map[string]struct {
+		prefix, reason string
+		ends           bool
+		err            error
+		expected       reports.Verdict
+	}{
+		"a pass":           {"rule.a.", "a slow restart", true, nil, reports.Pass},
+		"a failure":        {"rule.a.", "a slow restart", false, nil, reports.Inconclusive},
+		"no prerequisite":  {"rule.a.", "a slow restart", false, engine.Untestable("no data"), reports.Inconclusive},
+		"another check":    {"rule.b.", "a slow restart", false, nil, reports.Fail},
+		"without a reason": {"rule.a.", "", false, nil, reports.Fail},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			scenario := scenarioOf("a.restart", func(_ context.Context, _ string, rec *engine.Recorder) error {
+				rec.Mark("begin")
+				rec.Doubt(c.prefix, c.reason)
+				if c.ends {
+					rec.Mark("end")
+				}
+				return c.err
+			})
+
+			log := run(t, t.Context(), &world{}, engine.Options{}, alone(scenario))
+			NewWithT(t).Expect(result(log, "rule.a.restart.v1").Verdict).To(Equal(c.expected), name)
+		})
+	}
+}

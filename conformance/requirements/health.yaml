@@ -454,7 +454,7 @@ requirements:
         versions: [2.0..3.3.0-SNAPSHOT]
         fixSource: The release notes say
         simulatedIn: []
-        effect: If the first health check after a restart precedes the loading of the settings, persistent instances whose cluster has other health checks than TCP are listed as unhealthy for about 10 s.
+        effect: If the first health check after a restart precedes the loading of the settings, persistent instances whose cluster has other health checks than TCP are listed as unhealthy for about 10 s, or for good if their cluster has no health check that could correct that.
         checks: [restart]
         chaos: [{invariant: persistent-health, code: unhealthy-after-start}]
         workaround: Register such instances again.

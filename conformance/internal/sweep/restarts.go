@@ -10,6 +10,7 @@ import (
 
 	"github.com/onsi/gomega"
 
+	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -93,6 +94,7 @@ func (r *run) recordRestarts(ctx context.Context, rec *engine.Recorder) error {
 		if err := engine.Restart(ctx, stage.restart); err != nil {
 			return engine.Untestable("a server that starts again is needed: %w", err)
 		}
+		client.NoteRestart(r.target, rec)
 		r.closeClients()
 	}
 
