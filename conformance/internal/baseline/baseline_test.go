@@ -46,6 +46,9 @@ func TestWhichAnswersHaveChanged(t *testing.T) {
 		"the usage of others":         {`{"namespace":"","configCount":35}`, `{"namespace":"","configCount":21}`, ""},
 		"a renamed default namespace": {`{"namespace":"","namespaceShowName":"{id}","configCount":35}`, `{"namespace":"","namespaceShowName":"{id}","configCount":2}`, ""},
 		"a port becomes a text":       {`{"clientPort":44092}`, `{"clientPort":"44092"}`, "The property clientPort has another value"},
+		"other checksums":             {`{"checksum":"a1"}`, `{"checksum":"b2"}`, ""},
+		"a checksum becomes null":     {`{"checksum":"a1"}`, `{"checksum":null}`, "The property checksum has another value"},
+		"a checksum changes its type": {`{"checksum":[]}`, `{"checksum":{}}`, "The property checksum has another value"},
 		"the own usage":               {`{"group":"{id}","usage":1}`, `{"group":"{id}","usage":2}`, "The property usage has another value"},
 		"times become equal":          {times(0, 2000), times(2000, 2000), "The property modifyTime has another value"},
 		"a time in seconds":           {fmt.Sprintf(`{"at":%d}`, now), fmt.Sprintf(`{"at":%d}`, now/1000), "The property at has another value"},
@@ -65,6 +68,45 @@ func TestWhichAnswersHaveChanged(t *testing.T) {
 		if found := strings.Join(causes(changes), "; "); found != test.cause {
 			t.Errorf("%s: expected %q, found %q", name, test.cause, found)
 		}
+	}
+}
+
+func TestOnlySentencesAboutTheServerLoseTheirNumbers(t *testing.T) {
+	for _, test := range []struct {
+		isAboutServer  bool
+		text, expected string
+	}{
+		{true, "total services: 188, local port:20136", "total services: {number}, local port:{number}"},
+		{true, "total services: raft 188, local port:20136", "total services: raft {number}, local port:{number}"},
+		{true, "v2 of 2.5.1 at 10.0.0.1:8848", "v2 of {number} at {host}"},
+		{true, "30", "30"},
+		{false, "timeout: 30", "timeout: 30"},
+	} {
+		reader := Reader{Route: "read.v1", Names: names, IsAboutServer: test.isAboutServer}
+		answer, _ := reader.Read(api.Answer{Status: 200, Body: fmt.Sprintf(`{"msg":%q}`, test.text)}, nil)
+		NewWithT(t).Expect(string(answer.Body)).To(Equal(fmt.Sprintf(`{"msg":%q}`, test.expected)))
+	}
+}
+
+func TestAnExternalDatabaseChoosesOnlyTheOrderOfUnsortedLists(t *testing.T) {
+	for _, test := range []struct {
+		route, now            string
+		isExternal, isChanged bool
+	}{
+		{"list-namespaces.v3", `["b","a"]`, true, false},
+		{"list-namespaces.v3", `["b"]`, true, true},
+		{"list-namespaces.v3", `["b","a"]`, false, true},
+		{"search-configs.v3", `["b","a"]`, true, true},
+	} {
+		f := New()
+		if test.isExternal {
+			f.NoteExternalDatabase()
+		}
+
+		old, now := attemptWith(200, `["a","b"]`), attemptWith(200, test.now)
+		old.Answer.Route = test.route
+		now.Answer.Route = test.route
+		NewWithT(t).Expect(f.Agree(old, now)).To(Equal(!test.isChanged), "%+v", test)
 	}
 }
 

@@ -157,10 +157,13 @@ func (f *File) betweenAnswers(old, now Answer) (all []Change) {
 	return all
 }
 
-// isUnordered reports whether the baseline has shown a list of a route in several orders. The empty path stands for any list.
+// isUnordered reports whether a list of a route has no fixed order. The empty path stands for any list.
 func (f *File) isUnordered(a Answer, list string) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
+	if f.HasExternalDatabase && withoutOrderBy.MatchString(a.operation()) {
+		return true
+	}
 	if list == "" {
 		return f.Unordered.hasRoute(a)
 	}

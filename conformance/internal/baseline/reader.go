@@ -256,6 +256,8 @@ func (m *masker) text(name, text string) any {
 		return compare.Abbreviate(string(encode(m.value("."+name+"[]", name, decodeJSON(text)))), longest)
 	case m.isError: // the text of an exception can have the address of a database
 		text = redact.Command(text)
+	case m.reader.IsAboutServer:
+		text = maskFigures(maskText(text))
 	}
 	return compare.Abbreviate(maskText(text), longest)
 }

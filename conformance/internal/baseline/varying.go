@@ -10,10 +10,21 @@ import (
 // varies stands for a value that a comparison ignores.
 const varies = "{varies}"
 
-// withoutValue keeps the type of a number, on which clients depend. Java writes a figure that it lacks as the text "NaN".
-func withoutValue(value any) string {
-	if _, isNumber := value.(json.Number); isNumber || value == "NaN" {
+// withoutValue keeps the type of a value, on which clients depend. Java writes a figure that it lacks as the text "NaN".
+func withoutValue(value any) any {
+	if value == "NaN" {
 		return "{a number}"
+	}
+
+	switch value.(type) {
+	case json.Number:
+		return "{a number}"
+	case []any:
+		return "{a list}"
+	case map[string]any:
+		return "{an object}"
+	case nil:
+		return nil
 	}
 	return varies
 }
@@ -31,6 +42,17 @@ var ignored = []struct{ operations, properties *regexp.Regexp }{
 	{whole(`get-load|get-push-state|list-connections|list-id-generators`), whole(`data|detail|avg|max|min|total|threshold|info`)},
 	// The checksum of a list follows from the random names.
 	{whole(`.*`), whole(`checksum|requestId`)},
+}
+
+// withoutOrderBy matches the operations whose statements have no ORDER BY in Nacos. An external database chooses their order by its
+// statistics, so the order can be the same for minutes and still differ between two runs. Measured on 3.2.2 with PostgreSQL.
+var withoutOrderBy = whole(`list-(namespaces|users|roles|permissions)|search-(users|roles)`)
+
+// NoteExternalDatabase stops the comparison of the orders that such a database chooses.
+func (f *File) NoteExternalDatabase() {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.HasExternalDatabase = true
 }
 
 func whole(pattern string) *regexp.Regexp { return regexp.MustCompile(`^(` + pattern + `)$`) }
@@ -62,7 +84,6 @@ var inTexts = []struct {
 	{regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}`), "{uuid}"},
 	{regexp.MustCompile(`[A-Z][a-z]{2} [A-Z][a-z]{2} \d\d \d\d:\d\d:\d\d \S+ \d{4}`), "{time}"},
 	{regexp.MustCompile(`\d{13,}`), "{number}"},
-	{regexp.MustCompile(`total services: \d+, local port:\d+`), "{load and port}"},
 	{regexp.MustCompile(`Parameter conditions .* not met`), "{conditions in the order of reflection}"},
 	{regexp.MustCompile(`@[0-9a-f]{5,8}\b|\b0x[0-9a-f]{8,}|\(conn=\d+\)`), "{object}"},
 }
@@ -85,6 +106,17 @@ func maskText(text string) string {
 		}
 		return anyHost
 	})
+}
+
+// figure matches a number that is no part of a word.
+var figure = regexp.MustCompile(`\b\d+(\.\d+)*\b`)
+
+// maskFigures replaces the numbers in a sentence about the whole server, because they are its load, its ports or its version.
+func maskFigures(text string) string {
+	if !strings.Contains(text, " ") {
+		return text // a value, such as a setting in quotes
+	}
+	return figure.ReplaceAllLiteralString(text, "{number}")
 }
 
 // codeProperties have the code of a success or an error, and textProperties its wording.
