@@ -32,11 +32,6 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 	if options.Baseline != nil && options.Answers == nil {
 		options.Answers = baseline.New()
 	}
-	for _, answers := range []*baseline.File{options.Answers, options.Baseline} {
-		if answers != nil && d.shown.EmbeddedStorage == harm.No {
-			answers.NoteExternalDatabase()
-		}
-	}
 
 	maps.Copy(options.Forbidden, d.risks.forbidden(o))
 	if d.overload != nil {

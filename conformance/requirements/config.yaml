@@ -781,7 +781,7 @@ tolerated:
     releases: 3.2..
     sweep: [{cases: 'export-config\S+ with dataId=tck-c_\{id\}'}]
   - reason: A quota for a group without a name makes Nacos create the quotas of all groups and namespaces, which can take minutes.
-    sweep: [{cases: 'set-group-capacity\S+ (without group|with group=" ?"), beside', unsent: true}]
+    sweep: [{cases: 'set-group-capacity\S+ (without group(Name)?|with group(Name)?=" ?")', unsent: true}]
   - reason: The read of a quota with a blank name creates a row, which Derby then also finds for the empty name.
     sweep: [{cases: 'get-(group-)?capacity\S+ with \w+=" "', unsent: true}]
   - reason: Only the filter for authentication answers a malformed poll with 400, so a server without authentication answers 500.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -19,6 +20,9 @@ const (
 
 // ErrInitialPassword means that the password of the administrator cannot be chosen.
 var ErrInitialPassword = errors.New("expected the password " + InitialPassword + ", which Nacos before 2.4 has at the start")
+
+// passwordOfSchema is for the schemas of database plugins, many of which still have the administrator of Nacos before 2.4.
+const passwordOfSchema = "If the schema of your database creates that user, its password is usually " + InitialPassword
 
 // accountCacheTime is how long Nacos may not know a new user.
 const accountCacheTime = 15 * time.Second
@@ -43,6 +47,9 @@ func (o Options) detect(ctx context.Context, hostPort string) (*fixtures.Target,
 			remote, err = await(address)
 			return err == nil
 		})
+		if err != nil && address.Password != InitialPassword {
+			return nil, fmt.Errorf("%w. %s", err, passwordOfSchema)
+		}
 	}
 	if err != nil {
 		return nil, err

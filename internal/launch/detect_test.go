@@ -21,10 +21,14 @@ import (
 type newServer struct {
 	readsUsers time.Time
 	logins     atomic.Int32
+	// isSince24 gives it the route that creates an administrator, which changes no existing user.
+	isSince24 bool
 }
 
 func (s *newServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch {
+	case s.isSince24 && strings.HasSuffix(r.URL.Path, "/admin"):
+		io.WriteString(w, `{"code":409}`)
 	case strings.Contains(r.URL.Path, "/v3/") || strings.HasSuffix(r.URL.Path, "/admin"):
 		http.NotFound(w, r)
 	case !strings.HasSuffix(r.URL.Path, "/login"):
@@ -44,17 +48,26 @@ func (s *newServer) login(w http.ResponseWriter, r *http.Request) {
 }
 
 func TestStartedServerReadsItsUsersLate(t *testing.T) {
-	for password, outcome := range map[string]OmegaMatcher{InitialPassword: Succeed(), "other": MatchError(ErrInitialPassword)} {
+	for _, test := range []struct {
+		password  string
+		isSince24 bool
+		outcome   OmegaMatcher
+	}{
+		{InitialPassword, false, Succeed()},
+		{"other", false, MatchError(ErrInitialPassword)},
+		{InitialPassword, true, Succeed()},
+		{"other", true, MatchError(HaveSuffix(passwordOfSchema))},
+	} {
 		synctest.Test(t, func(t *testing.T) {
 			const address = "127.0.0.1:8848"
 			network := new(memnet.Network)
 			listener, _ := network.Listen(netip.MustParseAddrPort(address))
-			server := http.Server{Handler: &newServer{readsUsers: time.Now().Add(5 * time.Second)}}
+			server := http.Server{Handler: &newServer{readsUsers: time.Now().Add(5 * time.Second), isSince24: test.isSince24}}
 			go server.Serve(listener)
 			defer server.Close()
-			o := Options{Official: true, Dial: network.Dial, Address: fixtures.Address{User: Administrator, Password: password}}
+			o := Options{Official: true, Dial: network.Dial, Address: fixtures.Address{User: Administrator, Password: test.password}}
 			_, err := o.detect(t.Context(), address)
-			NewWithT(t).Expect(err).To(outcome, password)
+			NewWithT(t).Expect(err).To(test.outcome, test.password)
 		})
 	}
 }

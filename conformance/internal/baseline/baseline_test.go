@@ -88,25 +88,19 @@ func TestOnlySentencesAboutTheServerLoseTheirNumbers(t *testing.T) {
 	}
 }
 
-func TestAnExternalDatabaseChoosesOnlyTheOrderOfUnsortedLists(t *testing.T) {
+func TestTheDatabaseChoosesOnlyTheOrderOfUnsortedLists(t *testing.T) {
 	for _, test := range []struct {
-		route, now            string
-		isExternal, isChanged bool
+		route, now string
+		isChanged  bool
 	}{
-		{"list-namespaces.v3", `["b","a"]`, true, false},
-		{"list-namespaces.v3", `["b"]`, true, true},
-		{"list-namespaces.v3", `["b","a"]`, false, true},
-		{"search-configs.v3", `["b","a"]`, true, true},
+		{"list-namespaces.v3", `["b","a"]`, false},
+		{"list-namespaces.v3", `["b"]`, true},
+		{"search-configs.v3", `["b","a"]`, true},
 	} {
-		f := New()
-		if test.isExternal {
-			f.NoteExternalDatabase()
-		}
-
 		old, now := attemptWith(200, `["a","b"]`), attemptWith(200, test.now)
 		old.Answer.Route = test.route
 		now.Answer.Route = test.route
-		NewWithT(t).Expect(f.Agree(old, now)).To(Equal(!test.isChanged), "%+v", test)
+		NewWithT(t).Expect(New().Agree(old, now)).To(Equal(!test.isChanged), "%+v", test)
 	}
 }
 

@@ -159,11 +159,12 @@ func (f *File) betweenAnswers(old, now Answer) (all []Change) {
 
 // isUnordered reports whether a list of a route has no fixed order. The empty path stands for any list.
 func (f *File) isUnordered(a Answer, list string) bool {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if f.HasExternalDatabase && withoutOrderBy.MatchString(a.operation()) {
+	if withoutOrderBy.MatchString(a.operation()) {
 		return true
 	}
+
+	f.mu.Lock()
+	defer f.mu.Unlock()
 	if list == "" {
 		return f.Unordered.hasRoute(a)
 	}

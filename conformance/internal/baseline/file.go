@@ -43,8 +43,6 @@ type File struct {
 	Cases map[string]Case `json:"cases"`
 	// Unordered has the lists that the server has shown in several orders.
 	Unordered set `json:"unordered"`
-	// HasExternalDatabase is true if the server has such a database, or the server that it is being compared with.
-	HasExternalDatabase bool `json:"externalDatabase,omitempty"`
 
 	mu sync.Mutex
 	// varying has the properties that the two attempts at any case disagree on.

@@ -44,16 +44,9 @@ var ignored = []struct{ operations, properties *regexp.Regexp }{
 	{whole(`.*`), whole(`checksum|requestId`)},
 }
 
-// withoutOrderBy matches the operations whose statements have no ORDER BY in Nacos. An external database chooses their order by its
-// statistics, so the order can be the same for minutes and still differ between two runs. Measured on 3.2.2 with PostgreSQL.
+// withoutOrderBy matches the operations whose statements have no ORDER BY in Nacos. The database chooses their order by its
+// statistics, so the order can be the same for minutes and still differ between two runs. Measured with Derby and PostgreSQL.
 var withoutOrderBy = whole(`list-(namespaces|users|roles|permissions)|search-(users|roles)`)
-
-// NoteExternalDatabase stops the comparison of the orders that such a database chooses.
-func (f *File) NoteExternalDatabase() {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	f.HasExternalDatabase = true
-}
 
 func whole(pattern string) *regexp.Regexp { return regexp.MustCompile(`^(` + pattern + `)$`) }
 

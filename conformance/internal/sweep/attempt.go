@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
@@ -46,6 +47,8 @@ type attempt struct {
 	marks []baseline.Marks
 	// isAlone is true if nothing runs beside the attempt, and its reads show a write at once.
 	isAlone bool
+	// isExtra is true for a case of extra_cases.go.
+	isExtra bool
 	// renewAt is when a shared state must be created anew, and zero for one that lasts. creation is the time that it has taken.
 	renewAt  time.Time
 	creation time.Duration
@@ -65,6 +68,8 @@ type attempt struct {
 	request int
 	// isSlow is true if the server has taken so long that a difference proves nothing.
 	isSlow bool
+	// hasServerError is true if any request has got a status of 500 or above.
+	hasServerError atomic.Bool
 }
 
 func newID() string { return redact.TestID(rand.Uint32()) }

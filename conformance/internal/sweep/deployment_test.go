@@ -1,8 +1,11 @@
 package sweep
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/harm"
 )
@@ -52,6 +55,26 @@ func TestDeploymentLeavesOutOnlyWhatItAffects(t *testing.T) {
 		}
 		if test.leftOut != "" && s.obstacleTo(cases[test.leftOut]) == "" {
 			t.Errorf("%s: %s is sent", name, test.leftOut)
+		}
+	}
+}
+
+// Such a request has timed out on a healthy Nacos 3.0.3, which first works through all its groups.
+func TestNoQuotaIsSetWithoutAGroup(t *testing.T) {
+	for line, variant := range map[string]string{"2.5": "v1", "3.0": "v3"} {
+		s := fullSweep(line)
+		s.Answers = baseline.New()
+
+		cases := slices.Concat(s.casesOf("config.sweep.set-group-capacity."+variant), s.casesOf("config.sweep.harmful.set-group-capacity-"+variant))
+		if len(cases) == 0 {
+			t.Errorf("expected cases on line %s", line)
+		}
+
+		for _, c := range cases {
+			fields := c.route.Request(c.subject.And(c.with).And(c.broken)).FieldsIn("")
+			if strings.TrimSpace(fields[c.route.NameOf("group")]) == "" {
+				t.Errorf("line %s has the case %s", line, c.id())
+			}
 		}
 	}
 }

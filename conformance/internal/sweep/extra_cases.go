@@ -90,12 +90,23 @@ func otherSpellings(base *testCase) (all []*testCase) {
 // invalidValue is no valid name, number, boolean or JSON.
 const invalidValue = "$ a,b@@*"
 
+// nullMember begins a JSON object with a value that Java reads, and that many of its maps refuse.
+const nullMember = `{"unset":null,"`
+
+func badValues(p *description.Parameter) []string {
+	values := []string{description.Absent, "", " ", invalidValue}
+	if members, isObject := strings.CutPrefix(p.OrdinaryValue(), `{"`); isObject {
+		values = append(values, nullMember+members)
+	}
+	return values
+}
+
 // badInputs returns a case for each input that is absent, empty, blank or invalid. The data of the case stays the ordinary one.
 func badInputs(base *testCase) (all []*testCase) {
 	r := base.route
 	for _, key := range r.Parameters {
 		p, name := r.Area.Parameters[key], r.NameOf(key)
-		for _, value := range []string{description.Absent, "", " ", invalidValue} {
+		for _, value := range badValues(p) {
 			if name == "" || value == p.OrdinaryValue() {
 				continue
 			}
@@ -110,6 +121,9 @@ func badInputs(base *testCase) (all []*testCase) {
 			c.isAlone = c.isHarmful && r.Area.Name == description.NamespaceArea // all attempts meet at the namespace with a blank id
 			if c.isHarmful {
 				c.name += ", beside its item"
+			}
+			if r.IsWrite() && r.Area.Name == description.NamingArea && strings.HasPrefix(value, nullMember) { // lists may fail on the stored value
+				c.isHarmful = true
 			}
 			all = append(all, &c)
 		}

@@ -89,3 +89,22 @@ func TestSubscriptionWithoutANamespaceSpoilsNoOtherCase(t *testing.T) {
 		t.Error("expected such a subscription only after the other scenarios")
 	}
 }
+
+func TestExtraCasesHaveAnAbsentLabelAndNullInAnObject(t *testing.T) {
+	s := fullSweep("2.5")
+	s.Answers = baseline.New()
+
+	lacksLabel := func(c *testCase) bool {
+		request := c.route.Request(c.with.And(c.broken))
+		_, hasLabel := (&attempt{isExtra: c.isExtra}).setupFor(request).Labels["AppName"]
+		return !hasLabel && strings.TrimSpace(request.FieldsIn(description.Header)["app"]) != ""
+	}
+	if !slices.ContainsFunc(s.casesOf("naming.sweep.subscribe.grpc"), lacksLabel) {
+		t.Error("expected a subscription with the header app and without the label AppName")
+	}
+
+	hasNull := func(c *testCase) bool { return c.broken["metadata"] == `{"unset":null,"zone":"new","added":"1"}` }
+	if !slices.ContainsFunc(s.casesOf("naming.sweep.harmful.update-v1"), hasNull) {
+		t.Error("expected an update with null in its metadata")
+	}
+}

@@ -280,6 +280,7 @@ func (a *attempt) try(ctx context.Context, c *testCase, record func(*testCase, *
 	defer own.close(ctx)
 
 	own.isAlone = c.isAlone
+	own.isExtra = c.isExtra
 	own.tokens = a.tokens
 	own.variables["space"] = a.variables["space"]
 	own.sent = slices.Clone(a.sent)

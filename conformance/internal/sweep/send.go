@@ -73,6 +73,9 @@ func (a *attempt) prepare(ctx context.Context, r *description.Route, with, broke
 			a.refused = append(a.refused, changes...)
 			a.mu.Unlock()
 		}
+		if answer.Status >= http.StatusInternalServerError {
+			a.hasServerError.Store(true)
+		}
 		a.countRemains(r, v, answer.Answer)
 		return answer
 	}
@@ -85,12 +88,8 @@ func (a *attempt) connect(ctx context.Context, r description.Request, name strin
 	}
 
 	key := name
-	setup := session.Setup("nacos-tck", r.Route.Area.Name)
 	if labels := r.FieldsIn(description.Label); len(labels) > 0 {
 		key += fmt.Sprint(labels)
-		for label, value := range labels {
-			setup.Labels[label] = wire.Text(value)
-		}
 	}
 	if conn := a.connections[key]; conn != nil {
 		return conn, nil
@@ -105,7 +104,7 @@ func (a *attempt) connect(ctx context.Context, r description.Request, name strin
 	}
 
 	endTurn := a.takeTurn()
-	conn, err := session.Open(ctx, o, setup, client.RequestTimeout)
+	conn, err := session.Open(ctx, o, a.setupFor(r), client.RequestTimeout)
 	endTurn()
 	if err != nil {
 		a.isSlow = true // scenarios test the set-up
@@ -115,6 +114,24 @@ func (a *attempt) connect(ctx context.Context, r description.Request, name strin
 	conn.AwaitModules(ctx)
 	a.connections[key] = conn
 	return conn, nil
+}
+
+// setupFor returns the set-up of a connection with the labels of a request.
+func (a *attempt) setupFor(r description.Request) wire.ConnectionSetupRequest {
+	setup := session.Setup("nacos-tck", r.Route.Area.Name)
+
+	// The recorded cases keep the usual labels. In extra cases, a label that is an input is absent unless the case sets it.
+	for _, key := range r.Route.Parameters {
+		label, isLabel := strings.CutPrefix(r.Route.NameOf(key), description.Label)
+		if isLabel && a.isExtra {
+			delete(setup.Labels, label)
+		}
+	}
+
+	for label, value := range r.FieldsIn(description.Label) {
+		setup.Labels[label] = wire.Text(value)
+	}
+	return setup
 }
 
 // echoKeys answers with the names of the configurations that the server has asked for, so that a case can compare them.

@@ -60,11 +60,27 @@ func (r *run) recordLogOfRequests(ctx context.Context, rec *engine.Recorder) {
 		return !area.InDatabase || area.Name == description.AuthArea || r.obstacleTo(c) != "" || r.lacksFeatureOf(c)
 	})
 
+	errors, succeeded := r.errorsOfRound(ctx, cases, rec)
+
+	// The check of its route judges a request that has failed, and knows the defects of the release. So its errors do not count here.
+	if len(errors) > 0 && len(succeeded) < len(cases) {
+		errors, _ = r.errorsOfRound(ctx, succeeded, rec)
+	}
+	rec.Fact(sqlErrorsEvent, errors)
+}
+
+// errorsOfRound sends the cases. It returns the errors of SQL that count, and the cases in which no request has failed.
+func (r *run) errorsOfRound(ctx context.Context, cases []*testCase, rec *engine.Recorder) (errors []string, succeeded []*testCase) {
 	before := r.target.SQLErrors()
-	r.round(ctx, cases, false, func(_ *testCase, a *attempt) { a.writeCount(rec) })
+	r.round(ctx, cases, false, func(c *testCase, a *attempt) {
+		a.writeCount(rec)
+		if a.observed.Answer.Outcome == accepted && !a.hasServerError.Load() {
+			succeeded = append(succeeded, c)
+		}
+	})
 
 	isNew := func(e fixtures.SQLError) bool { return !slices.Contains(before, e) }
-	rec.Fact(sqlErrorsEvent, textsOf(r.target.SQLErrors(), isNew))
+	return textsOf(r.target.SQLErrors(), isNew), succeeded
 }
 
 // textsOf returns the different errors of background jobs, and the errors of requests that count. counts can be nil.
