@@ -6,12 +6,14 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/conformance/client"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
@@ -141,7 +143,20 @@ func (r *run) store(ctx context.Context, written string) (copies []*storedCopy) 
 func (c *storedCopy) isLost(ctx context.Context) bool {
 	c.attempt.readEffect(ctx, c.item.testCase)
 	c.event.After = c.attempt.observed
-	return c.item.wrongEffect(c.event.After, c.event.Before) != nil
+	return c.item.changeIn(c.event) != nil
+}
+
+// changeIn returns nil if the restarts have kept the item. Its health is left out, because that shows when a health check has last run.
+// The requirement naming.health.restart-keeps-health tests the health with the checks turned off.
+func (item storedItem) changeIn(stored storedEvent) *difference {
+	expected := stored.Before
+	expected.Reads = nil
+	for _, read := range stored.Before.Reads {
+		read.Facts = maps.Clone(read.Facts)
+		maps.DeleteFunc(read.Facts, func(path, _ string) bool { return compare.PropertyOf(path) == "healthy" })
+		expected.Reads = append(expected.Reads, read)
+	}
+	return item.wrongEffect(stored.After, expected)
 }
 
 func (s *Sweep) obstacleToItem(item storedItem) string {
@@ -188,8 +203,9 @@ func (item storedItem) verify(h engine.History, event reports.Event) {
 		h.Decide(reports.Untestable, "prerequisite", "a server that stores and shows each kind of item is needed")
 	}
 
-	if d := item.wrongEffect(stored.After, stored.Before); d != nil {
+	if d := item.changeIn(stored); d != nil {
+		proof := strings.Replace(d.proof, "on Nacos", "before the restarts", 1)
 		h.AddEvidence(event)
-		h.Decide(reports.Fail, "not-stored", fmt.Sprintf("%s, written %s: %s", item.name, stored.Written, d.proof))
+		h.Decide(reports.Fail, "not-stored", fmt.Sprintf("%s, written %s: %s", item.name, stored.Written, proof))
 	}
 }
