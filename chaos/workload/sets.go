@@ -121,6 +121,16 @@ func (w *Workload) startSets(ctx context.Context) {
 	}
 }
 
+// periodsBetweenItems slows the additions down in a run as long as a rehearsal. Each item adds to the load until the run ends:
+// Nacos checks the health of each persistent instance, and sends one query to its database for each namespace of a list.
+func (s *set) periodsBetweenItems(elapsed time.Duration) int {
+	const fullSpeedTime, slowdown = 5 * time.Minute, 5
+	if elapsed < fullSpeedTime {
+		return s.every
+	}
+	return slowdown * s.every
+}
+
 // addedItem is an item with the entry that removes it at the end.
 type addedItem struct {
 	setItem
@@ -133,6 +143,7 @@ func (w *Workload) addItems(ctx context.Context, s *set, n *node) {
 	adder := fmt.Sprint("adder of ", s.Kind, " ", n.index)
 	remover := fmt.Sprint("remover of ", s.Kind, " ", n.index)
 
+	began := time.Now()
 	var toDelete []addedItem
 	for round := 1; n.log == nil || round <= MostAdditions; round++ {
 		next := s.newItem(fmt.Sprintf("%d-%04d", n.index, round))
@@ -143,7 +154,7 @@ func (w *Workload) addItems(ctx context.Context, s *set, n *node) {
 			isPrepared = n.send(writing, durableTime, next.prepare).outcome == history.OK
 		}
 
-		for range s.every {
+		for range s.periodsBetweenItems(time.Since(began)) {
 			if !w.pace(ctx) {
 				return
 			}
