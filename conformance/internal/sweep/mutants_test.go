@@ -3,6 +3,7 @@ package sweep
 import (
 	"encoding/json"
 	"maps"
+	"math/rand/v2"
 	"net/http"
 	"regexp"
 	"slices"
@@ -155,14 +156,14 @@ func (m mutant) isNoticed(t *testing.T, line string) (isNoticed bool) {
 	return isNoticed
 }
 
-// sampleOf returns all items, or a few in a short run. The sample is fixed, because some mutants are neither noticed nor have a reason.
-func sampleOf[T any](all []T, size int) []T {
+// sampleOf returns all items, or a few in a short run.
+func sampleOf[T any](random *rand.Rand, all []T, size int) []T {
 	if !testing.Short() {
 		return all
 	}
 
 	all = slices.Clone(all)
-	testenv.FixedSample().Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
+	random.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
 	return all[:size]
 }
 
@@ -203,6 +204,7 @@ func (c *tally) report(t *testing.T) {
 
 func TestGeneratedMutantsAreNoticed(t *testing.T) {
 	testenv.Repetitive(t)
+	random := testenv.Sample(t)
 	counts := &tally{reasons: unnoticed, isUsed: map[string]bool{}}
 	for _, line := range recordedLines() {
 		var all []mutant
@@ -210,7 +212,7 @@ func TestGeneratedMutantsAreNoticed(t *testing.T) {
 			all = append(all, standardOf(line).mutantsOf(c)...)
 		}
 
-		for _, m := range sampleOf(all, 12) {
+		for _, m := range sampleOf(random, all, 12) {
 			counts.add(t, line, m, m.isNoticed(t, line))
 		}
 	}
@@ -306,7 +308,7 @@ func TestBaselineNoticesGeneratedMutants(t *testing.T) {
 	testenv.Long(t)
 	counts := &tally{reasons: unnoticedWithBaseline, isUsed: map[string]bool{}}
 	for _, line := range recordedLines() {
-		for _, ordinary := range sampleOf(standardOf(line).ordinary, 1) {
+		for _, ordinary := range sampleOf(testenv.FixedSample(), standardOf(line).ordinary, 1) {
 			synctest.Test(t, func(inner *testing.T) {
 				s := fullSweep(line)
 				s.Answers = baseline.New()
