@@ -145,3 +145,25 @@ func TestTheRecordKnowsRandomPasswords(t *testing.T) {
 		g.Expect(copied.HasRandomPassword(s.Users[0])).To(BeFalse())
 	})
 }
+
+// Separate servers stand for the nodes of 1.4, which do not show each other's metadata of a cluster.
+func TestEachNodeOf1xGetsTheMetadataOfACluster(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		withMetadata := func(metadata string) snapshot.Snapshot {
+			return parse(t, `services: [{name: db, instances: [{ip: 127.0.0.9, port: 9}],
+  clusters: [{name: DEFAULT, checker: {type: TCP}, metadata: `+metadata+`}]}]`)
+		}
+		nodes := append(start(t, "1.4", withMetadata("{}")), start(t, "1.4", withMetadata("{}"))...)
+		dir := t.TempDir()
+
+		for _, metadata := range []string{"{zone: a}", "{zone: b}", "{}"} {
+			wanted := withMetadata(metadata)
+			catchUp(t, dir, wanted, nodes)
+
+			for i := range nodes {
+				shown := take(t, nodes[i:i+1], capture.Options{})
+				NewWithT(t).Expect(valuesOf(t, snapshot.Cluster, shown)).To(Equal(valuesOf(t, snapshot.Cluster, wanted)), "node %d", i)
+			}
+		}
+	})
+}

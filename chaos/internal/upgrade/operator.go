@@ -76,10 +76,6 @@ func (o *operator) state(isUpdated bool) (s snapshot.Snapshot) {
 
 // takeRound changes the data, and reads the result for later comparisons, also if some writes have failed.
 func (o *operator) takeRound(ctx context.Context, nodes []*fixtures.Target) error {
-	if o.round > 0 {
-		o.recordLateWrites(ctx, nodes)
-	}
-
 	// The updates follow even after a conflict, because they show the most common damage.
 	o.round++
 	notCreated := o.write(ctx, nodes, o.state(false), restore.Options{CatchUp: o.copied})
@@ -87,14 +83,6 @@ func (o *operator) takeRound(ctx context.Context, nodes []*fixtures.Target) erro
 	o.written = o.read(ctx, nodes)
 
 	return cmp.Or(notCreated, notUpdated)
-}
-
-// recordLateWrites notes the items of the last round that all nodes show by now. A catch-up changes no item that it has never found equal.
-func (o *operator) recordLateWrites(ctx context.Context, nodes []*fixtures.Target) {
-	plan, err := restore.NewPlan(ctx, o.state(true), nodes, restore.Options{Only: []string{o.name}})
-	if err == nil { // otherwise the round meets the same error
-		_ = o.copied.Record(plan) // the record has no file
-	}
 }
 
 func (o *operator) write(ctx context.Context, nodes []*fixtures.Target, s snapshot.Snapshot, options restore.Options) error {

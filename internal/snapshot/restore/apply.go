@@ -196,7 +196,7 @@ func (w *writer) write(ctx context.Context, r *Plan) error {
 	const progressPeriod = 2 * time.Second
 	// Servers also answer with status 500 to a value that they do not like, so that needs more failures in a row.
 	const mostUnanswered, mostErrors = 10, 100
-	c := r.connect()
+	c := r.connect(r.nodes[0])
 	defer c.close()
 
 	var unanswered, serverErrors int
@@ -212,6 +212,9 @@ func (w *writer) write(ctx context.Context, r *Plan) error {
 			continue
 		}
 		err := w.takeOnceRoleIsKnown(ctx, c, s, r.items[s.Key])
+		if err == nil && r.isShownOnlyAtOneNode(s) {
+			err = r.repeatAtOtherNodes(ctx, s)
+		}
 		if errors.Is(err, errWrittenMeanwhile) {
 			// An item of an earlier round is the restore's own, and has only taken long to show.
 			w.kept[s.Key] = !w.written[s.Key]

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
@@ -40,11 +41,11 @@ type connection struct {
 	items  *capture.ItemReader
 }
 
-func (r *Plan) connect() connection {
-	c := client.New(r.nodes[0], r.options.Rate)
+func (r *Plan) connect(node *fixtures.Target) connection {
+	c := client.New(node, r.options.Rate)
 	c.API = r.api
 
-	return connection{client: c, items: capture.NewItemReader(c, r.nodes[0], r.found.Version(), r.wanted.Services)}
+	return connection{client: c, items: capture.NewItemReader(c, node, r.found.Version(), r.wanted.Services)}
 }
 
 func (c connection) close() {

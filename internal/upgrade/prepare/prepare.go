@@ -19,6 +19,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -51,6 +53,27 @@ func Cluster(ctx context.Context, node *fixtures.Target, rate int, progress func
 
 	progress("writing the settings of the services again, with their present values")
 	return restore.RewriteServices(ctx, node, restore.Options{Rate: rate, Progress: progress})
+}
+
+// CheckSettings refuses nodes that disagree on the settings of a service, because Cluster would keep only the values of the first node.
+func CheckSettings(ctx context.Context, nodes []*fixtures.Target, rate int) error {
+	found, err := capture.Take(ctx, nodes, capture.Options{Rate: rate, OnlyServices: true})
+	if err != nil || !is14(found.Version()) { // Cluster refuses other releases
+		return err
+	}
+
+	var disputed snapshot.Table
+	for _, d := range found.About().Disagreements {
+		if kind := snapshot.Kind(d.Kind); kind == snapshot.Settings || kind == snapshot.Cluster {
+			disputed.Add("disagree", snapshot.DescribeDisagreement(d))
+		}
+	}
+	if disputed.Len() == 0 {
+		return nil
+	}
+
+	return fmt.Errorf("expected the same settings at all nodes, found:\n%sSave the right values at each node, because Nacos 1.4 shows "+
+		"the metadata of a cluster only at the node that took the write; %w", disputed.String(), ErrNotReady)
 }
 
 // checkMembers demands a healthy cluster, because a write in any other can leave a log entry that 2.0 cannot apply.

@@ -3,6 +3,7 @@ package prepare_test
 import (
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -133,4 +134,23 @@ func TestARefusalIsAnError(t *testing.T) {
 			NewWithT(t).Expect(s.prepare(t)).Error().To(MatchError(ContainSubstring(says)))
 		})
 	}
+}
+
+func TestNodesMustAgreeOnTheSettings(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		first, second := &site{}, &site{}
+		first.start(t, "1.4", 1)
+		second.start(t, "1.4", 1)
+		nodes := slices.Concat(first.Nodes(), second.Nodes())
+		g.Expect(prepare.CheckSettings(t.Context(), nodes, 0)).To(Succeed())
+
+		zoned := seed.Cluster{Name: "DEFAULT", Checker: seed.Checker{Type: "TCP"}, Metadata: map[string]string{"zone": "a"}}
+		service := seed.Service{Name: "plain", Clusters: []seed.Cluster{zoned}, Instances: []seed.Instance{{IP: "127.9.0.1", Port: 9}}}
+		g.Expect(second.Servers().Node(0).Apply(seed.Seed{Services: []seed.Service{service}})).To(Succeed())
+
+		err := prepare.CheckSettings(t.Context(), nodes, 0)
+
+		g.Expect(err).To(And(MatchError(prepare.ErrNotReady), MatchError(ContainSubstring("cluster setting DEFAULT of plain"))))
+	})
 }

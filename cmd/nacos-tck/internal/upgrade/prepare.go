@@ -26,8 +26,9 @@ func newPrepare() *cobra.Command {
 Each member writes a Raft snapshot, so that it can leave its Raft logs behind. Then each service with a threshold, metadata, a selector
 or a health check is written again with its present values, because the new version converts only what it finds in the log.
 
-The command changes no value, and can be repeated. The exit code is 69 if the cluster is not a healthy one of 1.4, and 1 if a write fails.`,
-		Example: "  nacos-tck upgrade prepare --target nacos-0 --user nacos",
+Name all nodes, so that the command can compare their settings first. It changes no value, and can be repeated.
+The exit code is 69 if the cluster is not a healthy one of 1.4 or its nodes disagree, and 1 if a write fails.`,
+		Example: "  nacos-tck upgrade prepare --target nacos-0,nacos-1,nacos-2 --user nacos",
 		Args:    help.NoArguments("name the servers with --target"),
 		RunE:    func(c *cobra.Command, _ []string) error { return prepareCluster(c, &servers) },
 	}
@@ -47,7 +48,12 @@ func prepareCluster(c *cobra.Command, f *cli.TargetFlags) error {
 
 	// Reading keeps the command from deleting the data of killed runs, which is not what the operator has asked for.
 	return f.Use(c, target.Options{Use: target.Reading, Unsupported: []string{fixtures.GRPC}}, func(servers *target.Servers) error {
-		services, err := prepare.Cluster(c.Context(), servers.Source.Target(), capture.DefaultRate, cli.Notifier(c))
+		var services int
+		err := prepare.CheckSettings(c.Context(), servers.Source.Target().All(), capture.DefaultRate)
+		if err == nil {
+			services, err = prepare.Cluster(c.Context(), servers.Source.Target(), capture.DefaultRate, cli.Notifier(c))
+		}
+
 		switch {
 		case c.Context().Err() != nil:
 			return exit.With(reports.ExitInterrupted, errors.New("interrupted: repeat the command before you replace a node"))
