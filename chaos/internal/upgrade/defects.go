@@ -81,6 +81,8 @@ func (s Stop) cannotReadBetas() bool {
 // knownDefects returns a step for each defect of a new version that fits a failure of the run.
 func (p report) knownDefects() (next steps) {
 	failed := p.failedChecks()
+	next = p.oldDerbyTables(failed)
+
 	isNamed := map[string]bool{}
 	for _, s := range p.comparisons() {
 		for _, n := range s.Nodes {
@@ -96,6 +98,21 @@ func (p report) knownDefects() (next steps) {
 	}
 
 	return next
+}
+
+// oldDerbyTables returns a step if a finding has the error with which Derby reports the column that Nacos 2.1 has added.
+func (p report) oldDerbyTables(failed checkResults) steps {
+	if !strings.Contains(failed["own-data"].Reason+failed["client-apis"].Reason, "'ENCRYPTED_DATA_KEY'") {
+		return nil
+	}
+
+	text := "Embedded storage from before 2.1 lacks the column encrypted_data_key, so such servers cannot be upgraded in place. " +
+		"Copy their data to new servers with snapshot restore."
+	if p.isRehearsal() {
+		text += " If your servers use MySQL, rehearse with --mysql start."
+	}
+
+	return step(text, "")
 }
 
 func (p report) fits(d requirements.KnownDefect, failed checkResults) bool {

@@ -105,3 +105,12 @@ func TestTheSummarySaysForHowLongListsWereWrong(t *testing.T) {
 		}
 	}
 }
+
+func TestOldTablesOfDerbyAreNamedFirst(t *testing.T) {
+	record, run := goodUpgrade()
+	addCheck(run, "own-data", reports.Fail, "unreadable", "BadSqlGrammarException:Column 'ENCRYPTED_DATA_KEY' is either not in any table")
+
+	record.AddResult(run)
+
+	NewWithT(t).Expect(run.Upgrade.Next[0].Text).To(HavePrefix("Embedded storage from before 2.1"))
+}

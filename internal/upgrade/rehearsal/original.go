@@ -22,8 +22,9 @@ import (
 
 // original is what is known about the deployment that a rehearsal imitates.
 type original struct {
-	// nodes are those of the snapshot.
-	nodes []seed.Node
+	// nodes and storage are those of the snapshot.
+	nodes   []seed.Node
+	storage string
 	// home is nil without --home.
 	home                      *plan.Home
 	clientsLogIn, adminsLogIn bool
@@ -33,6 +34,7 @@ func newOriginal(s snapshot.Snapshot, home *plan.Home) original {
 	o := original{home: home}
 	if about := s.Seed.Snapshot; about != nil {
 		o.nodes = about.Nodes
+		o.storage = about.Storage
 	}
 	var isKnown bool
 	o.clientsLogIn, o.adminsLogIn, isKnown = s.Logins()
@@ -168,19 +170,37 @@ func isContextPath(property string) bool {
 	return strings.Contains(spring.Canonical(property), "contextpath=")
 }
 
+// copyStorage takes an external database for MySQL, unless the properties name another kind.
 func (i *imitation) copyStorage() {
 	database := i.database()
+	hasDatabase := i.spec.MySQL != "" || i.spec.NamesDatabase()
+
+	switch { // the running servers outrank their files
+	case i.storage == snapshot.EmbeddedStorage:
+		if hasDatabase {
+			i.differs("Your servers use embedded storage, and these a database, which upgrades differently.")
+		}
+	case database != "":
+		i.copyDatabase("the database "+database, database == "mysql")
+	case i.storage == snapshot.ExternalStorage:
+		i.copyDatabase("an external database", true)
+	case len(i.nodes) > 0 && i.home == nil && !hasDatabase && i.spec.Kind() == target.Distribution:
+		i.differs("The snapshot does not show the storage. If your servers use MySQL, add --mysql start: embedded storage upgrades differently.")
+	}
+}
+
+func (i *imitation) copyDatabase(description string, isMySQL bool) {
 	kind := i.spec.Kind()
 	switch {
-	case database == "" || database == "mysql" && i.spec.MySQL != "":
-	case database == "mysql" && kind == target.Distribution && mysql.Installed() != "":
+	case i.spec.NamesDatabase() || (isMySQL && i.spec.MySQL != ""):
+	case isMySQL && kind == target.Distribution && mysql.Installed() != "":
 		i.spec.MySQL = target.StartMySQL
 	case kind == target.Reference:
-		i.differs("Your servers use the database %s. Reference servers have none.", database)
+		i.differs("Your servers use %s. Reference servers have none.", description)
 	case i.spec.MySQL == "":
-		i.differs("Your servers use the database %s. Without --mysql, these may use embedded storage, which upgrades differently.", database)
+		i.differs("Your servers use %s. Without --mysql, these may use embedded storage, which upgrades differently.", description)
 	default:
-		i.differs("Your servers use the database %s, and these MySQL. The statements in the runbook are for MySQL.", database)
+		i.differs("Your servers use %s, and these MySQL. The statements in the runbook are for MySQL.", description)
 	}
 }
 

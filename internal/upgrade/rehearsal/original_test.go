@@ -7,7 +7,9 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/internal/launch/mysql"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
@@ -55,6 +57,38 @@ func TestARehearsalHasTheLoginOfTheSnapshotOrSaysSo(t *testing.T) {
 			g.Expect(like.spec.User).To(Equal(c.user))
 			g.Expect(strings.Join(like.spec.Properties, " ")).To(Equal(c.property))
 			g.Expect(strings.Join(like.differences, " ")).To(ContainSubstring(c.says))
+		})
+	}
+}
+
+func TestARehearsalHasTheStorageOfTheSnapshotOrSaysSo(t *testing.T) {
+	if mysql.Installed() == "" {
+		testenv.Missing(t, "mariadbd or mysqld")
+	}
+
+	const external, embedded = snapshot.ExternalStorage, snapshot.EmbeddedStorage
+	for name, c := range map[string]struct {
+		storage     string
+		spec        target.Spec
+		mysql, says string
+	}{
+		"external":             {storage: external, spec: target.Spec{Dist: "a.zip"}, mysql: target.StartMySQL},
+		"the user's database":  {storage: external, spec: target.Spec{Dist: "a.zip", Properties: []string{"db.url.0=jdbc:postgresql:x"}}},
+		"an image":             {storage: external, spec: target.Spec{Image: "nacos:1"}, says: "Without --mysql"},
+		"embedded":             {storage: embedded, spec: target.Spec{Dist: "a.zip"}},
+		"more than the origin": {storage: embedded, spec: target.Spec{Dist: "a.zip", MySQL: "start"}, mysql: "start", says: "use embedded storage"},
+		"unknown":              {spec: target.Spec{Dist: "a.zip"}, says: "add --mysql start"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			s := snapshot.Snapshot{Seed: seed.Seed{Snapshot: &seed.Snapshot{Storage: c.storage, Nodes: make([]seed.Node, 1)}}}
+
+			like := imitate(newOriginal(s, nil), c.spec)
+
+			said := strings.Join(like.differences, " ")
+			g.Expect(like.spec.MySQL).To(Equal(c.mysql))
+			g.Expect(said).To(ContainSubstring(c.says))
+			g.Expect(strings.Contains(said, "storage")).To(Equal(c.says != ""), said)
 		})
 	}
 }
