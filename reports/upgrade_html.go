@@ -18,7 +18,7 @@ type cover struct {
 const (
 	mostFindingsOnCover = 4
 	mostWarningsOnCover = 5
-	longestFact         = 400
+	longestFact         = 500
 	longestLeftovers    = 750
 	longestItem         = 170
 )

@@ -96,6 +96,15 @@ func TestASingleServerLosesItsSwitches(t *testing.T) {
 	expectPlan(t, cluster, "2.4.0", "2.4.1", "", "!default switches")
 }
 
+func TestASnapshotShowsTheStorageAndTheCluster(t *testing.T) {
+	about := &seed.Snapshot{Storage: snapshot.EmbeddedStorage, Nodes: make([]seed.Node, 3)}
+	d := Deployment{Data: &snapshot.Snapshot{Seed: seed.Seed{Snapshot: about}}}
+	expectPlan(t, d, "2.0.4", "2.1.0", "derby", "!whether this is a cluster")
+
+	about.Storage = snapshot.ExternalStorage
+	expectPlan(t, d, "2.0.4", "2.1.0", "", "!Derby")
+}
+
 func TestProperties(t *testing.T) {
 	const oldSecret = identity + "nacos.core.auth.default.token.secret.key=" + key
 	const newSecretIs = "nacos.plugin.auth.nacos.token.secret.key="

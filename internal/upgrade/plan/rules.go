@@ -11,6 +11,7 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade"
 	"github.com/nacos-tck/nacos-tck/reports/finding"
 )
@@ -175,6 +176,8 @@ func (u transition) single() truth {
 		return truthOf(u.Nodes[0].mode == "standalone")
 	case u.members() == 1:
 		return yes
+	case u.Data != nil && len(u.Data.About().Nodes) > 1:
+		return no
 	case u.Home != nil && u.Home.clustered:
 		return no
 	case u.Home != nil && u.Home.derby:
@@ -204,6 +207,8 @@ func (u transition) embedded() truth {
 		}
 	}
 	switch {
+	case u.Data != nil && u.Data.About().Storage != "":
+		return truthOf(u.Data.About().Storage == snapshot.EmbeddedStorage)
 	case slices.ContainsFunc(platforms, func(name string) bool { v := u.property(name); return v.doubt == "" && isExternal(v.text) }):
 		return no
 	case u.Home != nil && u.Home.derby:
