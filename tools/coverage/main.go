@@ -14,7 +14,6 @@ import (
 	"flag"
 	"fmt"
 	"io/fs"
-	"net"
 	"os"
 	"os/exec"
 	"path"
@@ -61,14 +60,9 @@ func measure(tck, work string, args []string) error {
 	// A run with failures has a coverage too.
 	var runErr error
 	if tck != "" {
-		console, err := consoleFlags()
-		if err != nil {
-			return err
-		}
-
 		option := fmt.Sprintf("-javaagent:%s=destfile=%s.exec,includes=com.alibaba.nacos.*Controller*:com.alibaba.nacos.*Handler", agent, stem)
 		flags := []string{"conformance", "--dist", dist, "--user", "nacos", "--password", "nacos", "--jvm-option", option}
-		runErr = run(tck, slices.Concat(flags, console, args[1:])...)
+		runErr = run(tck, slices.Concat(flags, args[1:])...)
 	}
 
 	if err := run("java", "-jar", cli, "report", stem+".exec", "--quiet", "--classfiles", stem, "--xml", stem+".xml"); err != nil {
@@ -80,20 +74,6 @@ func measure(tck, work string, args []string) error {
 	}
 	version := strings.TrimPrefix(filepath.Base(dist), "nacos-server-")
 	return errors.Join(runErr, summarize(os.Stdout, version, report))
-}
-
-// consoleFlags make Nacos 3 start its console too. Earlier releases ignore them.
-func consoleFlags() ([]string, error) {
-	free, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
-	if err != nil {
-		return nil, fmt.Errorf("find a port for the console: %w", err)
-	}
-
-	port := free.Addr().(*net.TCPAddr).Port
-	return []string{
-		"--jvm-option", "-Dnacos.deployment.type=merged", "--jvm-option", fmt.Sprintf("-Dnacos.console.port=%d", port),
-		"--console", free.Addr().String(),
-	}, free.Close()
 }
 
 func run(program string, args ...string) error {

@@ -44,7 +44,7 @@ func TestRecordDistribution(t *testing.T) {
 		spec.MySQL = target.StartMySQL
 	}
 
-	server := distribution.Start(t, r, spec)
+	server := distribution.Start(t, spec)
 	server.Undo = nil
 	record(t, server, isChosen)
 }

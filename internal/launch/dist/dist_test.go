@@ -151,3 +151,23 @@ func TestPropertiesKeepEveryCharacter(t *testing.T) {
 		t.Errorf("expected %q, found %q and %v", want, text, err)
 	}
 }
+
+func TestTheConsoleStartsUnlessTheUserDecidesAboutIt(t *testing.T) {
+	place := process.Place{Address: netip.MustParseAddrPort("127.0.0.1:12345"), Members: []string{"127.0.0.1:12345"}, Home: t.TempDir()}
+	ownConsole := ContainElements("-Dnacos.deployment.type=merged", "-Dnacos.console.port=12347")
+
+	for name, test := range map[string]struct {
+		version  string
+		settings Settings
+		args     OmegaMatcher
+	}{
+		"asked for":       {"3.0.3", Settings{Console: true}, ownConsole},
+		"not asked for":   {"3.0.3", Settings{}, ContainElement("-Dnacos.deployment.type=server")},
+		"before Nacos 3":  {"2.5.1", Settings{Console: true}, Not(ownConsole)},
+		"with a property": {"3.0.3", Settings{Console: true, Properties: map[string]string{consolePort: "8080"}}, Not(ownConsole)},
+		"with an option":  {"3.0.3", Settings{Console: true, JVMOptions: []string{"-Dnacos.deployment.type=server"}}, Not(ownConsole)},
+	} {
+		args := newRelease(t, test.version).args(java{version: 17}, place, test.settings)
+		NewWithT(t).Expect(args).To(test.args, name)
+	}
+}

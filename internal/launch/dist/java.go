@@ -76,7 +76,8 @@ func openJava(ctx context.Context, name string) (j java, err error) {
 
 // options returns the options of the JVM. Without load, a quick start matters more than the speed of compiled code.
 func (j java) options(underLoad bool) []string {
-	options := []string{"-Xms256m", "-Xmx1g", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"}
+	// With only the first compiler, Java reserves 48 MB for compiled code. Nacos fills that, and then runs in the interpreter.
+	options := []string{"-Xms256m", "-Xmx1g", "-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m", "-XX:+UseSerialGC"}
 	if underLoad {
 		options = []string{"-Xms512m", "-Xmx2g"}
 	}

@@ -32,6 +32,8 @@ type Settings struct {
 	Keys           launch.Keys
 	// UnderLoad chooses the JVM options for a load test.
 	UnderLoad bool
+	// Console asks for the console of Nacos 3; see StartsConsole.
+	Console bool
 	// Starting is called with the number and the home directory of a node before it starts. It may be nil.
 	Starting func(node int, home string)
 }
@@ -66,7 +68,12 @@ func (d *Distribution) args(j java, p process.Place, s Settings) []string {
 	system := map[string]string{
 		"nacos.home": p.Home, "user.home": p.Home, "java.io.tmpdir": p.Home, "loader.path": strings.Join(plugins, ","),
 		"nacos.standalone": strconv.FormatBool(len(p.Members) == 1), "nacos.server.ip": host, "nacos.remote.grpc.listen.ip": host,
-		"nacos.deployment.type": "server", // 3.x without its console, which needs another port
+		deploymentType: "server",
+	}
+	if d.StartsConsole(s) {
+		system[deploymentType] = "merged"
+		system[consolePort] = strconv.Itoa(int(ConsoleOf(p.Address).Port()))
+		system[consoleContextPath] = ""
 	}
 	if len(p.Members) > 1 && p.Database.Name == "" && s.Properties["db.url.0"] == "" {
 		system["embeddedStorage"] = "true"

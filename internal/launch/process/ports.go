@@ -11,6 +11,9 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire"
 )
 
+// ConsoleOffset is added to the main port for the console of Nacos 3, which has no fixed relation to the other ports.
+const ConsoleOffset = 2
+
 // FreePorts returns a main port for which all ports of a server are free on 127.0.0.1.
 func FreePorts() (int, error) {
 	const first, last, tries = 12000, 30000, 200
@@ -25,7 +28,7 @@ func FreePorts() (int, error) {
 
 // AllFree reports whether all ports of a server with this main port are free on 127.0.0.1.
 func AllFree(port int) bool {
-	for _, offset := range []int{0, wire.GRPCOffset, wire.ClusterOffset, wire.RaftOffset} {
+	for _, offset := range []int{0, ConsoleOffset, wire.GRPCOffset, wire.ClusterOffset, wire.RaftOffset} {
 		l, err := net.Listen("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(port+offset)))
 		if err != nil {
 			return false
@@ -41,7 +44,7 @@ func FreeAddress(taken ...netip.AddrPort) (netip.AddrPort, error) {
 		port, err := FreePorts()
 		overlaps := func(other netip.AddrPort) bool {
 			distance := port - int(other.Port())
-			return max(distance, -distance)%wire.GRPCOffset <= 1 // a server has ports at -1000, 0, 1000 and 1001
+			return max(distance, -distance)%wire.GRPCOffset <= ConsoleOffset // a server has ports at -1000, 0, 2, 1000 and 1001
 		}
 		if err != nil || !slices.ContainsFunc(taken, overlaps) {
 			return netip.AddrPortFrom(netip.AddrFrom4([4]byte{127, 0, 0, 1}), uint16(port)), err

@@ -3,10 +3,8 @@ package distribution
 
 import (
 	"cmp"
-	"fmt"
 	"net"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -39,13 +37,11 @@ func Release(t *testing.T, path string) release.Release {
 const startTime = 10 * time.Minute
 
 // Start runs the distribution of a spec until the end of the test, since Nacos 3 with its console.
-func Start(t *testing.T, r release.Release, spec target.Spec) *fixtures.Target {
+func Start(t *testing.T, spec target.Spec) *fixtures.Target {
 	t.Helper()
-	console, properties := consoleOf(t, r)
-	spec.Properties = slices.Concat(spec.Properties, properties)
 	spec.Wait = startTime
 
-	servers, err := target.Open(t.Context(), spec, target.Options{})
+	servers, err := target.Open(t.Context(), spec, target.Options{Console: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -54,18 +50,11 @@ func Start(t *testing.T, r release.Release, spec target.Spec) *fixtures.Target {
 			t.Error(err)
 		}
 	})
-
-	if console != "" { // the console starts after the server
-		awaitPort(t, console)
-	}
-
-	started := servers.Source.Target()
-	started.Console = console
-	return started
+	return servers.Source.Target()
 }
 
 // StartUndetected is Start for a server that refuses every request, because it has no administrator yet. It only waits for the ports.
-func StartUndetected(t *testing.T, r release.Release, spec target.Spec) *fixtures.Target {
+func StartUndetected(t *testing.T, spec target.Spec) *fixtures.Target {
 	t.Helper()
 	check := func(err error) {
 		if err != nil {
@@ -73,9 +62,8 @@ func StartUndetected(t *testing.T, r release.Release, spec target.Spec) *fixture
 		}
 	}
 
-	console, properties := consoleOf(t, r)
-	settings := dist.Settings{ContextPath: "/nacos", Keys: launch.NewKeys(), Properties: map[string]string{}}
-	for _, property := range slices.Concat(spec.Properties, properties) {
+	settings := dist.Settings{ContextPath: "/nacos", Keys: launch.NewKeys(), Properties: map[string]string{}, Console: true}
+	for _, property := range spec.Properties {
 		name, value, _ := strings.Cut(property, "=")
 		settings.Properties[name] = value
 	}
@@ -92,22 +80,15 @@ func StartUndetected(t *testing.T, r release.Release, spec target.Spec) *fixture
 	check(err)
 	t.Cleanup(func() { check(server.Close()) })
 	check(server.Start())
-	awaitPort(t, cmp.Or(console, address.String()))
 
 	started, err := fixtures.Address{URL: address.String()}.Target()
 	check(err)
-	started.Console = console
-	return started
-}
-
-// consoleOf returns a free address for the console, and the properties that start it. Both are empty before Nacos 3.
-func consoleOf(t *testing.T, r release.Release) (address string, properties []string) {
-	if !r.Has(fixtures.HTTPv3) {
-		return "", nil
+	if d.StartsConsole(settings) {
+		started.Console = dist.ConsoleOf(address).String()
 	}
 
-	port := freePort(t)
-	return fmt.Sprintf("127.0.0.1:%d", port), []string{"nacos.deployment.type=merged", fmt.Sprintf("nacos.console.port=%d", port)}
+	awaitPort(t, cmp.Or(started.Console, started.HTTP))
+	return started
 }
 
 func awaitPort(t *testing.T, address string) {
@@ -121,14 +102,4 @@ func awaitPort(t *testing.T, address string) {
 	if !isOpen {
 		t.Fatalf("expected a server at %s within %v, found none", address, startTime)
 	}
-}
-
-func freePort(t *testing.T) int {
-	l, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-
-	return l.Addr().(*net.TCPAddr).Port
 }

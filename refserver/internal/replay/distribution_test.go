@@ -32,7 +32,7 @@ func TestRecordDistribution(t *testing.T) {
 				start = distribution.StartUndetected
 			}
 
-			server := start(t, r, spec)
+			server := start(t, spec)
 			reached := reach(t, server)
 			reached.Console = server.Console
 			save(t, library, r.Version, RunAll(t.Context(), reached, group.Scenarios, r.Version, atOnce))

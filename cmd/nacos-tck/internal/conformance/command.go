@@ -8,6 +8,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"runtime/debug"
 	"strings"
 	"time"
 
@@ -67,7 +68,7 @@ server add up to three minutes, and run only with --destructive or on a server t
 	f.target.RegisterInCluster(c)
 	help.AddFlags(c, "Checks", func(flags *pflag.FlagSet) {
 		f.selection.Register(flags)
-		flags.StringVar(&f.console, "console", "", "`host:port` of the console of Nacos 3, to test its API too")
+		flags.StringVar(&f.console, "console", "", "`host:port` of the console of Nacos 3, to test its API too; --dist starts it")
 		flags.BoolVar(&f.oneWay, "one-way", false,
 			"the server cannot reach this machine, as behind a tunnel or firewall: leave out what tests health checks and pushes over UDP")
 	})
@@ -102,7 +103,13 @@ func (f *conformanceFlags) run(c *cobra.Command) error {
 	if f.target.InCluster {
 		return f.RunInPod(c, &f.target, "conformance")
 	}
-	return f.target.Use(c, target.Options{Unsupported: known.DeclaresUnsupported(), LogDir: f.Out}, func(servers *target.Servers) error {
+
+	if os.Getenv("GOGC") == "" {
+		defer debug.SetGCPercent(debug.SetGCPercent(300)) // the sweep makes much garbage, and holds little memory
+	}
+
+	needs := target.Options{Unsupported: known.DeclaresUnsupported(), LogDir: f.Out, Console: f.console == ""}
+	return f.target.Use(c, needs, func(servers *target.Servers) error {
 		code, err := f.test(c, conformance.Options{
 			Options: options, Source: servers.Source, SDK: nacossdk.SDK{}, Expectations: known.Reports(), Catalogue: known.Catalogue,
 			OneWay: f.oneWay, Sweep: true, Baseline: baseline, Accepted: known.Acceptances(),
