@@ -118,7 +118,11 @@ func (r *Route) Request(v Variables) Request {
 	}
 
 	for name, template := range r.fixed {
-		fields[name] = field{r.Area.Expand(template, v), true}
+		key := strings.Trim(template, "{}")
+		isAbsent := v[key] == Absent && !slices.Contains(r.Parameters, key)
+		if !isAbsent {
+			fields[name] = field{r.Area.Expand(template, v), true}
+		}
 	}
 	return Request{Route: r, Path: r.Area.Expand(r.path, v), Fields: fields}
 }

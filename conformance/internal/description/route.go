@@ -121,6 +121,18 @@ func Find(name string) []*Route {
 	return slices.DeleteFunc(slices.Clone(op.routes), func(r *Route) bool { return hasVariant && r.Variant != variant })
 }
 
+// InTemplates returns the keys of the parameters that only the path or the fixed part of the query has, such as the namespace in
+// "?tenant={namespace}".
+func (r *Route) InTemplates() (keys []string) {
+	for _, found := range reference.FindAllString(r.Routes[r.Variant], -1) {
+		key := strings.Trim(found, "{}")
+		if r.Area.Parameters[key] != nil && !slices.Contains(r.Parameters, key) && !slices.Contains(keys, key) {
+			keys = append(keys, key)
+		}
+	}
+	return keys
+}
+
 // HasNamespace reports whether the requests of the route name the namespace of their data.
 func (r *Route) HasNamespace() bool {
 	inTemplate := strings.Contains(r.Routes[r.Variant], "{namespace}")

@@ -104,7 +104,7 @@ func badValues(p *description.Parameter) []string {
 // badInputs returns a case for each input that is absent, empty, blank or invalid. The data of the case stays the ordinary one.
 func badInputs(base *testCase) (all []*testCase) {
 	r := base.route
-	for _, key := range r.Parameters {
+	for _, key := range slices.Concat(r.Parameters, r.InTemplates()) {
 		p, name := r.Area.Parameters[key], r.NameOf(key)
 		for _, value := range badValues(p) {
 			if name == "" || value == p.OrdinaryValue() {
@@ -140,7 +140,7 @@ type factor struct {
 
 // combinations returns cases in which each value of an input meets each value of every other input, and each state.
 func (l *line) combinations(base *testCase) (all []*testCase) {
-	factors := factorsOf(base)
+	factors := l.factorsOf(base)
 	sizes := make([]int, len(factors))
 	for i, f := range factors {
 		sizes[i] = len(f.values)
@@ -187,7 +187,7 @@ func (l *line) vary(c *testCase, key, value string) string {
 }
 
 // factorsOf returns the inputs of a route that have several values.
-func factorsOf(base *testCase) (all []factor) {
+func (l *line) factorsOf(base *testCase) (all []factor) {
 	r := base.route
 	for _, key := range r.Parameters {
 		if r.NameOf(key) != "" {
@@ -198,12 +198,20 @@ func factorsOf(base *testCase) (all []factor) {
 	states := factor{values: []string{base.state}}
 	for _, name := range slices.Sorted(maps.Keys(r.Cases)) {
 		s := r.Cases[name]
-		isOfRoute := s.Over == "" || r.API != description.GRPC
+		isOfRoute := r.API != description.GRPC || (s.Over == "" && !l.registersOverHTTP(r, s.Given))
 		if isOfRoute && s.Given != "" && s.With == "" && !slices.Contains(states.values, s.Given) {
 			states.values = append(states.values, s.Given)
 		}
 	}
 	return slices.DeleteFunc(append(all, states), func(f factor) bool { return len(f.values) < 2 })
+}
+
+// registersOverHTTP reports whether a state has the instance that a route registers, from a client of HTTP. A registration over gRPC adds
+// a second instance with that address, and chance decides which of them a read shows.
+func (l *line) registersOverHTTP(r *description.Route, state string) bool {
+	return r.WritesInstance() && slices.ContainsFunc(l.parse(r.Area.States[state]), func(s step) bool {
+		return s.route != nil && s.route.Operation == r.Operation && s.route.API != description.GRPC
+	})
 }
 
 func valuesToCombine(r *description.Route, key string) []string {

@@ -108,3 +108,49 @@ func TestExtraCasesHaveAnAbsentLabelAndNullInAnObject(t *testing.T) {
 		t.Error("expected an update with null in its metadata")
 	}
 }
+
+func TestInputsInTheFixedPartOfARouteGetBadValuesToo(t *testing.T) {
+	for _, r := range description.Load().Routes {
+		for _, key := range r.InTemplates() {
+			isBlank := func(c *testCase) bool { return c.broken[key] == " " }
+			if !slices.ContainsFunc(badInputs(&testCase{route: r}), isBlank) {
+				t.Errorf("%s: expected a case with a blank %s, found none", r.ID(), key)
+			}
+		}
+	}
+
+	list := description.Find("list-configs.v1")[0]
+	if fields := list.Request(description.Variables{"namespace": description.Absent}).FieldsIn(""); len(fields) > 0 || len(list.InTemplates()) != 1 {
+		t.Errorf("expected a request without its one input, found %v", fields)
+	}
+}
+
+func TestWhatOtherCallersHaveStoredIsNoDifference(t *testing.T) {
+	const check = "auth.sweep.callers.list-configs-v1"
+	listing := func(entries string) func(description.Request, transport) response {
+		return func(r description.Request, next transport) response {
+			answer := next(r)
+			if r.Route.ID() == "list-configs.v1" && answer.Status == 200 {
+				answer.Body = entries
+			}
+			return answer
+		}
+	}
+
+	old, _ := keep(t, nil, listing(`[{"dataId":"of-another-case"}]`), check)
+	if _, differences := keep(t, old, listing(`[]`), check); len(old.Cases) == 0 || len(differences) > 0 {
+		t.Errorf("expected cases without a difference, found %d cases and %v", len(old.Cases), differences)
+	}
+}
+
+func TestNoCombinationGivesOneAddressTwoOwners(t *testing.T) {
+	l := newLine("2.5")
+	states := map[string]bool{}
+	for _, c := range l.combinations(l.cases(l.steps["register.grpc"])[0]) {
+		states[c.state] = true
+	}
+
+	if !states["batch"] || states["updated"] || states["instances"] {
+		t.Errorf("expected only states without an instance of HTTP at the same address, found %v", states)
+	}
+}

@@ -22,6 +22,8 @@ const (
 	slowAnswer = 3 * time.Second
 	// quickAnswer is the time within which a server that is not overloaded answers an ordinary read.
 	quickAnswer = time.Second
+	// fewestControls is how many such reads show that. Fewer can have followed a pause of the whole server.
+	fewestControls = 3
 )
 
 // exchange is a request with its response, as evidence.
@@ -161,8 +163,8 @@ func (a *attempt) transmit(ctx context.Context, conn *session.Conn, r descriptio
 		answer, x = a.sendHTTP(limited, r)
 	}
 
-	// A request that hangs is the fault of the server, unless the server is slow for all.
-	isHanging := othersAreAnswered() && answer.IsMissing()
+	// A request that hangs, or a read that is always late, is the fault of the server, unless the server is slow for all.
+	isHanging := othersAreAnswered() && (answer.IsMissing() || !r.Route.IsWrite())
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.exchanges = append(a.exchanges, x)
@@ -171,7 +173,7 @@ func (a *attempt) transmit(ctx context.Context, conn *session.Conn, r descriptio
 }
 
 // startControl sends an ordinary read each second while a request is slow. The returned function ends that, and reports whether there
-// were such reads, and all have got quick answers.
+// were enough such reads, and all have got quick answers.
 func (a *attempt) startControl(ctx context.Context, r *description.Route) (end func() bool) {
 	control := a.line.steps["list-instances"]
 	if r.Area.InDatabase {
@@ -183,12 +185,14 @@ func (a *attempt) startControl(ctx context.Context, r *description.Route) (end f
 	timer := time.AfterFunc(slowAnswer, func() {
 		request := control.Request(description.Variables{"id": newID(), "space": a.space}).HTTP()
 		isQuick := true
+		reads := 0
 		for isQuick && ctx.Err() == nil {
 			x := a.target.HTTPOptions().Send(context.WithoutCancel(ctx), request, quickAnswer)
 			isQuick = x.Status != 0
+			reads++
 			poll.Sleep(ctx, time.Second)
 		}
-		allWereQuick <- isQuick
+		allWereQuick <- isQuick && reads >= fewestControls
 	})
 
 	return func() bool {

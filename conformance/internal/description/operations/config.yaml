@@ -76,6 +76,7 @@ parameters:
     as: {grpc: configListenContexts}
     kind: json
     ordinary: '[{"dataId":"{dataId}","group":"{group}","tenant":"{namespace}","md5":"{md5}"}]'
+    malformed: ['[{"group":"{group}","tenant":"{namespace}","md5":"{md5}"}]', '[{"dataId":"{dataId}","group":"{group}","tenant":"{namespace}"}]']
   polled:
     as: {all: Listening-Configs}
     ordinary: "{dataId}\x02{group}\x02{md5}\x02{namespace}\x01"
@@ -85,6 +86,8 @@ parameters:
   aggregation: {as: {v1: ""}, kind: boolean}
   quota: {kind: number, ordinary: "7", valid: [<absent>]}
   maxSize: {ordinary: "70000", valid: [<absent>]}
+  maxAggrCount: {valid: ["9"]}
+  maxAggrSize: {valid: ["90"]}
   sql: {ordinary: "select * from tck_none", valid: ["select count(*) from config_info where 1 = 0", "delete from tck_none"]}
   pageNo: {kind: number, pages: true, ordinary: "1", valid: ["2"], malformed: [<absent>]}
   pageSize: {kind: number, pages: true, ordinary: "100", valid: ["2", "1"], malformed: [<absent>, "501"]}
@@ -159,6 +162,7 @@ operations:
     cases:
       of a similar name: {with: "dataId=tck-c-{id}", reads: ["get-config dataId=tck-c_{id}"]}
       with a beta: {given: beta, reads: [get-config, get-beta, list-history]}
+      with a tag: {given: tagged, reads: [get-config, get-tagged, list-history]}
   - name: delete-config-by-id
     access: write
     routes:
@@ -218,7 +222,7 @@ operations:
   - name: publish-gray
     access: write
     routes: {v3: "POST /v3/admin/cs/config/gray?grayType=tagv2&grayVersion=1.0.0"}
-    parameters: [namespace, group, dataId, content, grayName, grayRuleExp, grayMatchRuleExp, grayPriority, srcUser, encryptedDataKey]
+    parameters: [namespace, group, dataId, content, grayName, grayRuleExp, grayMatchRuleExp, grayPriority, srcUser, encryptedDataKey, casMd5]
     given: config
     reads: &grayReads [get-config, get-gray]
     undo: [delete-config, delete-gray]
@@ -275,7 +279,7 @@ operations:
   - name: set-capacity
     access: admin
     routes: {v1: "POST /v1/cs/capacity?tenant=tck-quota-{id}", v3: "POST /v3/admin/cs/capacity?namespaceId=tck-quota-{id}"}
-    parameters: [quota, maxSize]
+    parameters: [quota, maxSize, maxAggrCount, maxAggrSize]
     pairs: [quota, maxSize]
     reads: [get-capacity]
     lasts: true

@@ -38,10 +38,17 @@ parameters:
     unusual: ['{"ip":"{ip}","port":{port}}']
   agent: {as: {all: "", v1: "header:User-Agent"}, valid: ["Nacos-Java-Client:v1.4.1"], malformed: ["Nacos-Java-Client:v0.9.0", "Nacos-Java-Client:vx"]}
   app: {as: {all: "header:app"}, valid: [tck-app]}
+  # Older clients send these names, which Nacos reads if the usual name is absent.
+  enable: {as: {all: "", v1: enable}, valid: ["false"]}
+  valid: {as: {all: "", v1: valid}, valid: ["true"]}
+  clientVersion: {as: {all: "header:Client-Version", grpc: ""}, valid: ["Nacos-Java-Client:v1.0.0"]}
   appLabel: {as: {all: "", grpc: "label:AppName"}, valid: [tck-app]}
   isCheck: {as: {all: "", v1: isCheck}, malformed: ["true"]}
   readerIP: {as: {all: "", v1: clientIP}, valid: ["{address}"], malformed: [x]}
   patchedHealth: {as: {all: "", v1: healthy}, valid: ["true"], malformed: [maybe]}
+  updatedHealth: {as: {all: healthy}, valid: ["false"]}
+  namedType: {as: {all: ephemeral, v1: ""}, valid: ["true", "false"]}
+  containedInstance: {as: {all: "", v1: instance}, valid: ["{address}", "{address}:12", 127.1.0.9]}
   serviceSelector:
     as: {all: "", v1: selector}
     kind: json
@@ -139,7 +146,7 @@ operations:
       v3-client: POST /v3/client/ns/instance
       v3: POST /v3/admin/ns/instance
       grpc: InstanceRequest?type=registerInstance
-    parameters: [namespace, group, service, cluster, ip, port, ephemeral, weight, healthy, enabled, metadata, app]
+    parameters: [namespace, group, service, cluster, ip, port, ephemeral, weight, healthy, enabled, metadata, app, enable]
     pairs: [weight, healthy, enabled, metadata]
     reads: &instanceReads ["list-instances clusters={cluster}", get-instance]
     undo: &deregister [delete-service, deregister]
@@ -149,6 +156,10 @@ operations:
       beside a persistent instance: {given: persistent, with: port=12}
       after an update by an operator: {given: updated}
       after a batch: {given: batch}
+      with the keys that Nacos reserves: {with: 'metadata={"preserved.heart.beat.interval":"4000","preserved.register.source":"SPRING_CLOUD"}'}
+      with a reserved key that is no number: {with: 'metadata={"preserved.heart.beat.interval":"x"}'}
+      with beats that are slower than their timeout: {with: 'metadata={"preserved.heart.beat.interval":"20000"}'}
+      with a generator for its id: {with: 'metadata={"preserved.instance.id.generator":"snowflake"}'}
   - name: deregister
     access: write
     item: instance
@@ -200,7 +211,7 @@ operations:
   - name: update
     access: write
     routes: {v1: PUT /v1/ns/instance, v1-api: PUT /v1/ns/api, v2: PUT /v2/ns/instance, v3: PUT /v3/admin/ns/instance, console: PUT /v3/console/ns/instance}
-    parameters: [namespace, group, service, cluster, ip, port, ephemeral, weight, enabled, metadata, agent]
+    parameters: [namespace, group, service, cluster, ip, port, ephemeral, weight, enabled, metadata, agent, updatedHealth, enable]
     pairs: [weight, enabled, metadata]
     given: instances
     reads: *instanceReads
@@ -259,11 +270,12 @@ operations:
       v2: PUT /v2/ns/health/instance
       v2-short: PUT /v2/ns/health
       v3: PUT /v3/admin/ns/health/instance
-    parameters: [namespace, group, service, cluster, ip, port, healthy]
+    parameters: [namespace, group, service, cluster, ip, port, healthy, valid]
     given: persistent
     reads: [get-instance]
     cases:
       of an ephemeral instance: {given: instances, with: healthy=false}
+      under the older name: {with: healthy=<absent> valid=true}
 
   - name: create-service
     access: write
@@ -278,7 +290,7 @@ operations:
   - name: update-service
     access: write
     routes: {v1: PUT /v1/ns/service, v2: PUT /v2/ns/service, v3: PUT /v3/admin/ns/service, console: PUT /v3/console/ns/service}
-    parameters: [namespace, group, service, protectThreshold, metadata, selector]
+    parameters: [namespace, group, service, protectThreshold, metadata, selector, namedType]
     pairs: [protectThreshold, metadata, selector]
     given: service
     reads: [get-service]
@@ -328,7 +340,7 @@ operations:
       v3-client: GET /v3/client/ns/instance/list
       v3: GET /v3/admin/ns/instance/list
       grpc: ServiceQueryRequest
-    parameters: [namespace, group, service, clusters, healthyOnly, agent, readerIP, isCheck, app]
+    parameters: [namespace, group, service, clusters, healthyOnly, agent, readerIP, isCheck, app, clientVersion]
     pairs: [clusters, healthyOnly, agent]
     given: twins
     cases:
@@ -387,7 +399,7 @@ operations:
   - name: summarize-services
     access: read
     routes: {v1: GET /v1/ns/catalog/services, v3: GET /v3/admin/ns/service/list, console: GET /v3/console/ns/service/list}
-    parameters: [namespace, serviceNameParam, groupNameParam, ignoreEmptyService, withInstances, pageNo, pageSize]
+    parameters: [namespace, serviceNameParam, groupNameParam, ignoreEmptyService, withInstances, containedInstance, pageNo, pageSize]
     pairs: [serviceNameParam, groupNameParam, ignoreEmptyService, pageNo, pageSize]
     given: twins
   - name: search-services
@@ -404,7 +416,7 @@ operations:
   - name: list-publishers
     access: read
     routes: {v2: GET /v2/ns/client/service/publisher/list, v3: GET /v3/admin/ns/client/service/publisher/list}
-    parameters: [namespace, group, service, ip, port]
+    parameters: [namespace, group, service, ip, port, namedType]
     given: clients
     cases:
       of another address: {with: ip=127.1.0.9}
@@ -415,7 +427,7 @@ operations:
   - name: list-subscribing-clients
     access: read
     routes: {v2: GET /v2/ns/client/service/subscriber/list, v3: GET /v3/admin/ns/client/service/subscriber/list}
-    parameters: [namespace, group, service, clientIP, clientPort]
+    parameters: [namespace, group, service, clientIP, clientPort, namedType]
     given: clients
   - name: list-clients
     access: admin

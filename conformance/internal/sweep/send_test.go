@@ -1,0 +1,60 @@
+package sweep
+
+import (
+	"context"
+	"net"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/internal/test/protected"
+)
+
+// delayedConn sends a request after the time that a function returns for its text.
+type delayedConn struct {
+	net.Conn
+	delay func(request string) time.Duration
+}
+
+func (c delayedConn) Write(request []byte) (int, error) {
+	time.Sleep(c.delay(string(request)))
+	return c.Conn.Write(request)
+}
+
+func TestALateReadCountsOnlyIfOthersAreQuick(t *testing.T) {
+	for name, test := range map[string]struct {
+		search, others time.Duration
+		isSlow         bool
+	}{
+		"only this read is late":      {search: 8 * time.Second},
+		"all reads are late":          {search: 8 * time.Second, others: 2 * time.Second, isSlow: true},
+		"the server may have stalled": {search: 3500 * time.Millisecond, isSlow: true},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			delay := func(request string) time.Duration {
+				if strings.Contains(request, "searchDetail") {
+					return test.search
+				}
+				return test.others
+			}
+
+			target := protected.Start(t, "2.5")
+			dial := target.Dial
+			target.Dial = func(ctx context.Context, address string) (net.Conn, error) {
+				conn, err := dial(ctx, address)
+				return delayedConn{conn, delay}, err
+			}
+
+			r := fullSweep("2.5").newRun(target)
+			defer r.closeClients()
+			a := r.newAttempt(false)
+			a.send(t.Context(), r.steps["search-contents"], nil)
+			time.Sleep(test.others) // a control read may still be under way
+
+			if a.isSlow != test.isSlow {
+				t.Errorf("%s: expected a slow server: %t, found %t", name, test.isSlow, a.isSlow)
+			}
+		})
+	}
+}
