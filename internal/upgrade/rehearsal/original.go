@@ -184,6 +184,9 @@ func (i *imitation) copyStorage() {
 		i.copyDatabase("the database "+database, database == "mysql")
 	case i.storage == snapshot.ExternalStorage:
 		i.copyDatabase("an external database", true)
+		if i.spec.MySQL != "" && !hasDatabase {
+			i.differs("The snapshot does not name your database, so these servers use MySQL. For another database, set it with --property.")
+		}
 	case len(i.nodes) > 0 && i.home == nil && !hasDatabase && i.spec.Kind() == target.Distribution:
 		i.differs("The snapshot does not show the storage. If your servers use MySQL, add --mysql start: embedded storage upgrades differently.")
 	}

@@ -72,7 +72,8 @@ func TestARehearsalHasTheStorageOfTheSnapshotOrSaysSo(t *testing.T) {
 		spec        target.Spec
 		mysql, says string
 	}{
-		"external":             {storage: external, spec: target.Spec{Dist: "a.zip"}, mysql: target.StartMySQL},
+		"external":             {storage: external, spec: target.Spec{Dist: "a.zip"}, mysql: target.StartMySQL, says: "does not name your database"},
+		"MySQL by choice":      {storage: external, spec: target.Spec{Dist: "a.zip", MySQL: "start"}, mysql: "start"},
 		"the user's database":  {storage: external, spec: target.Spec{Dist: "a.zip", Properties: []string{"db.url.0=jdbc:postgresql:x"}}},
 		"an image":             {storage: external, spec: target.Spec{Image: "nacos:1"}, says: "Without --mysql"},
 		"embedded":             {storage: embedded, spec: target.Spec{Dist: "a.zip"}},
@@ -88,7 +89,7 @@ func TestARehearsalHasTheStorageOfTheSnapshotOrSaysSo(t *testing.T) {
 			said := strings.Join(like.differences, " ")
 			g.Expect(like.spec.MySQL).To(Equal(c.mysql))
 			g.Expect(said).To(ContainSubstring(c.says))
-			g.Expect(strings.Contains(said, "storage")).To(Equal(c.says != ""), said)
+			g.Expect(strings.Contains(said, "storage") || strings.Contains(said, "database")).To(Equal(c.says != ""), said)
 		})
 	}
 }
