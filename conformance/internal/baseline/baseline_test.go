@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -123,6 +124,30 @@ func TestOnlyWhatRepeatsAndDoesNotVaryCounts(t *testing.T) {
 
 	status := New().Changes(Case{Attempts: []Attempt{attemptWith(400, "a")}}, []Attempt{attemptWith(500, `{"b":1}`)})
 	g.Expect(causes(status)).To(ConsistOf("The status 400 became 500"))
+}
+
+func TestAVaryingOrderIsAChangeOnlyIfTheBaselineHasShownAFixedOne(t *testing.T) {
+	g := NewWithT(t)
+	old := Case{Attempts: []Attempt{attemptWith(200, `["a","b","c"]`)}}
+	varying := []Attempt{attemptWith(200, `["b","a","c"]`), attemptWith(200, `["c","b","a"]`)}
+	fixed := []Attempt{varying[0], varying[0]}
+
+	f := New()
+	f.NoteOrders(slices.Repeat(old.Attempts, 2))
+	g.Expect(f.Changes(old, varying)).To(BeEmpty())
+	g.Expect(f.Changes(old, fixed)).To(HaveLen(1))
+
+	f.NoteOrders(slices.Repeat(old.Attempts, 1+OrderSamples))
+	g.Expect(f.Changes(old, varying)).To(HaveLen(1))
+}
+
+func TestAListWithoutAnOrderHasNoneInTheNextBaseline(t *testing.T) {
+	earlier := New()
+	earlier.NoteOrders([]Attempt{attemptWith(200, `["a","b"]`), attemptWith(200, `["b","a"]`)})
+
+	next := New()
+	next.InheritOrders(earlier)
+	NewWithT(t).Expect(next.Agree(attemptWith(200, `["x","y"]`), attemptWith(200, `["y","x"]`))).To(BeTrue())
 }
 
 func TestAListWithoutAnOrderHasNoneInAnyCase(t *testing.T) {

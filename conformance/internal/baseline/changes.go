@@ -81,11 +81,19 @@ func (f *File) Changes(old Case, attempts []Attempt) []Change {
 		earlier := f.between(first, attempt)
 		all = slices.DeleteFunc(all, func(c Change) bool {
 			at := slices.IndexFunc(earlier, c.isAt)
-			// The two attempts of the baseline can agree by chance on a value that varies in other cases of its route.
-			return at < 0 || (earlier[at].New != c.New && f.varying().has(c.After, c.Path))
+			return at < 0 || (earlier[at].New != c.New && f.mayAgreeByChance(c))
 		})
 	}
 	return all
+}
+
+// mayAgreeByChance reports whether the baseline may show only by chance no variation in the subject of a change. That is so for a value
+// that varies in other cases of its route, and for the order of a list that only two attempts have shown.
+func (f *File) mayAgreeByChance(c Change) bool {
+	if c.Kind == OfOrder {
+		return !f.Sampled.has(c.After, c.Path)
+	}
+	return f.varying().has(c.After, c.Path)
 }
 
 // Agree reports whether two attempts have the same answers, apart from the order of lists that have none.

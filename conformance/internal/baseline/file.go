@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"sync"
@@ -41,8 +42,9 @@ type File struct {
 	Verdicts map[string]reports.Verdict `json:"verdicts"`
 	// Cases are by their ids.
 	Cases map[string]Case `json:"cases"`
-	// Unordered has the lists that the server has shown in several orders.
+	// Unordered has the lists that the server has shown in several orders, and Sampled the lists that it has shown often enough to tell.
 	Unordered set `json:"unordered"`
+	Sampled   set `json:"sampled"`
 
 	mu sync.Mutex
 	// varying has the properties that the two attempts at any case disagree on.
@@ -59,7 +61,7 @@ type Case struct {
 
 // New returns a baseline without answers.
 func New() *File {
-	f := &File{Format: format, Verdicts: map[string]reports.Verdict{}, Cases: map[string]Case{}, Unordered: set{}}
+	f := &File{Format: format, Verdicts: map[string]reports.Verdict{}, Cases: map[string]Case{}, Unordered: set{}, Sampled: set{}}
 	f.varying = sync.OnceValue(f.findVarying)
 	return f
 }
@@ -69,6 +71,14 @@ func (f *File) Add(id string, c Case) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.Cases[id] = c
+}
+
+// InheritOrders adds the lists without an order of an earlier baseline. A run keeps the earlier answers of each case that has not changed,
+// and their order may be due to chance.
+func (f *File) InheritOrders(earlier *File) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	maps.Copy(f.Unordered, earlier.Unordered)
 }
 
 func (f *File) findVarying() set {

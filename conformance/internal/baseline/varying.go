@@ -139,17 +139,40 @@ func (s set) hasRoute(a Answer) bool {
 	return false
 }
 
-// NoteOrders remembers the lists that the attempts at one case show with the same entries in different orders.
+// OrderSamples is how many further sets of random names show whether a list has a fixed order. With six, a list in the order of a
+// hash map seems to change its order in fewer than one of 10,000 comparisons.
+const OrderSamples = 6
+
+// NoteOrders remembers the lists that the attempts at one case show with the same entries in different orders, and the lists for which
+// there are enough attempts to tell.
 func (f *File) NoteOrders(attempts []Attempt) {
 	if len(attempts) < 2 {
 		return
 	}
 
 	first := attempts[0].answers()
+	if len(attempts) > OrderSamples {
+		f.noteSampled(first)
+	}
+
 	for _, other := range attempts[1:] {
 		for i, answer := range other.answers() {
 			if i < len(first) && answer.Route == first[i].Route && !answer.isSame(first[i]) {
 				f.noteOrders(first[i], answer)
+			}
+		}
+	}
+}
+
+func (f *File) noteSampled(answers []Answer) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+
+	for _, a := range answers {
+		_, orders := a.facts(false)
+		for list, names := range orders {
+			if len(names) > 1 {
+				f.Sampled.add(a, list)
 			}
 		}
 	}

@@ -49,8 +49,10 @@ type attempt struct {
 	isAlone bool
 	// isExtra is true for a case of extra_cases.go.
 	isExtra bool
-	// renewAt is when a shared state must be created anew, and zero for one that lasts. creation is the time that it has taken.
-	renewAt  time.Time
+	// renewAt is when a shared state must be created anew, and zero for one that lasts.
+	renewAt time.Time
+	// began is when the creation of a shared state has begun, and creation the time that it has taken.
+	began    time.Time
 	creation time.Duration
 	// skipsUndo is true while the attempt sends a request that must not be undone.
 	skipsUndo bool

@@ -41,6 +41,11 @@ func (c *testCase) spoilsLists() bool {
 	return c.isExtra && isNamingWrite && r.API == description.GRPC && c.subject.And(c.with).And(c.broken)["namespace"] == description.Absent
 }
 
+// spoilsOwnReads reports whether such a case reads the list that it spoils. Two of them must not run side by side.
+func (c *testCase) spoilsOwnReads() bool {
+	return c.spoilsLists() && slices.Contains(c.route.Reads, "list-subscribers")
+}
+
 // repetitions returns the same write again, or a read after each change of its data.
 func (l *line) repetitions(base *testCase) (all []*testCase) {
 	r := base.route

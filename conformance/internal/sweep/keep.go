@@ -11,11 +11,8 @@ import (
 )
 
 const (
-	// orderSamples is how many further sets of random names show whether a list has a fixed order. With six, a list in the order of a
-	// hash map seems to change its order in fewer than one of 10,000 comparisons.
-	orderSamples = 6
 	// manyTries is how many attempts must show a difference that chance can explain.
-	manyTries = 2 + orderSamples
+	manyTries = 2 + baseline.OrderSamples
 	// mostRounds limits the rounds for the cases whose answers are not confirmed yet.
 	mostRounds = 4
 	// fewCases is how many cases of a check can differ by chance. One edit of a server mostly changes more.
@@ -147,7 +144,7 @@ func (k *keeper) furtherRounds(cases []*testCase) [][]*testCase {
 	}
 
 	slices.Reverse(second) // so that one bad moment of the server does not meet both attempts
-	return append(slices.Repeat([][]*testCase{samples}, orderSamples), second)
+	return append(slices.Repeat([][]*testCase{samples}, baseline.OrderSamples), second)
 }
 
 // isCostly reports whether each attempt leaves rows on a server that outlasts the run. One attempt that fits the recording is then enough.

@@ -3,6 +3,7 @@ package sweep
 import (
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -87,6 +88,23 @@ func TestSubscriptionWithoutANamespaceSpoilsNoOtherCase(t *testing.T) {
 	s.Answers = baseline.New()
 	if slices.ContainsFunc(s.casesOf("naming.sweep.subscribe.grpc"), (*testCase).spoilsLists) {
 		t.Error("expected such a subscription only after the other scenarios")
+	}
+}
+
+func TestSubscriptionsWithoutANamespaceDoNotSpoilEachOther(t *testing.T) {
+	var mu sync.Mutex
+	var sent []time.Time
+	keep(t, nil, func(r description.Request, next transport) response {
+		if _, hasNamespace := r.FieldsIn("")["namespace"]; r.Path == "SubscribeServiceRequest" && !hasNamespace {
+			mu.Lock()
+			sent = append(sent, time.Now())
+			mu.Unlock()
+		}
+		return next(r)
+	}, "naming.sweep.harmful.subscribe-grpc", "naming.sweep.harmful.unsubscribe-grpc")
+
+	if len(sent) < 4 || len(slices.CompactFunc(slices.Clone(sent), time.Time.Equal)) < len(sent) {
+		t.Errorf("expected several subscriptions, one after the other; found them at %v", sent)
 	}
 }
 

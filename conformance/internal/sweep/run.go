@@ -222,6 +222,7 @@ func (a *attempt) createShared(ctx context.Context, state sharedState, steps []s
 		a.waitOutVisibility(ctx) // hundreds of cases would have to be repeated
 	}
 	a.creation = time.Since(began)
+	a.began = began
 }
 
 // tryAll makes an attempt at each case, beside the shared state that the receiver has created.
@@ -232,11 +233,12 @@ func (a *attempt) tryAll(ctx context.Context, cases []*testCase, record func(*te
 	defer attempts.Wait()
 
 	for i, c := range cases {
-		if i >= fewestCases && !a.renewAt.IsZero() && time.Now().After(a.renewAt) {
+		isOld := !a.renewAt.IsZero() && time.Now().After(a.renewAt)
+		if i >= fewestCases && (isOld || a.hasLostIdleConnection()) {
 			return cases[i:]
 		}
 
-		if c.isAlone {
+		if c.isAlone || c.spoilsOwnReads() {
 			a.alone <- struct{}{}
 			a.try(ctx, c, record)
 			<-a.alone
@@ -305,7 +307,7 @@ func (a *attempt) try(ctx context.Context, c *testCase, record func(*testCase, *
 	default:
 		own.variables = maps.Clone(a.variables)
 		own.read(ctx, c)
-		own.isSlow = own.isSlow || (a.isSlow && a.keepsAnswers()) || a.mayHaveExpired(c)
+		own.isSlow = own.isSlow || (a.isSlow && a.keepsAnswers()) || a.mayHaveExpired(c) || a.hasLostIdleConnection()
 	}
 
 	if c.class == malformed || c.class == byCaller {
@@ -322,4 +324,21 @@ func (a *attempt) mayHaveExpired(c *testCase) bool {
 	isOfTwins := c.state == twinsState && c.subject == nil
 	isLate := !a.renewAt.IsZero() && time.Since(a.renewAt) > slowAnswer
 	return isLate && !(isOfTwins && a.creation > instanceLife/3)
+}
+
+// hasLostIdleConnection reports whether the server has closed a connection of a shared state that has lasted for a while. A busy Nacos
+// does that to idle connections, and then forgets their listeners and instances.
+func (a *attempt) hasLostIdleConnection() bool {
+	if time.Since(a.began) < instanceLife {
+		return false
+	}
+
+	for _, conn := range a.connections {
+		select {
+		case <-conn.Lost():
+			return true
+		default:
+		}
+	}
+	return false
 }

@@ -8,6 +8,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 	"github.com/nacos-tck/nacos-tck/internal/test/protected"
 )
 
@@ -57,4 +58,41 @@ func TestALateReadCountsOnlyIfOthersAreQuick(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestReadsGetANewStateAfterTheServerHasClosedItsIdleConnection(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		target := protected.Start(t, "2.5")
+		dial := target.Dial
+		target.Dial = func(ctx context.Context, address string) (net.Conn, error) {
+			conn, err := dial(ctx, address)
+			if err == nil && address == target.GRPC {
+				closing := time.AfterFunc(20*time.Second, func() { conn.Close() })
+				t.Cleanup(func() { closing.Stop() })
+			}
+			return conn, err
+		}
+
+		s := fullSweep("2.5")
+		s.intercept = func(next transport) transport {
+			return func(r description.Request) response {
+				if !r.Route.IsWrite() {
+					time.Sleep(2 * time.Second)
+				}
+				return next(r)
+			}
+		}
+
+		repeated := 0
+		for c, a := range observe(t, s, target, s.casesOf("config.sweep.get-client-copies.v1"), false) {
+			if a.isSlow {
+				repeated++
+			} else if a.differs(c) {
+				t.Errorf("%s: expected the recorded answer, found %+v", c.id(), a.observed.Answer)
+			}
+		}
+		if repeated == 0 {
+			t.Error("expected reads during which the connection was closed")
+		}
+	})
 }

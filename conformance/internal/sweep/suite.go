@@ -212,6 +212,7 @@ func (r *run) record(ctx context.Context, cases []*testCase, rec *engine.Recorde
 	k.sendAll(ctx, slices.DeleteFunc(slices.Clone(cases), (*testCase).spoilsLists))
 	k.sendAll(ctx, slices.DeleteFunc(slices.Clone(cases), func(c *testCase) bool { return !c.spoilsLists() }))
 	if r.Baseline != nil {
+		r.Answers.InheritOrders(r.Baseline)
 		comparisons := k.comparisons(cases)
 		for _, check := range slices.Sorted(maps.Keys(comparisons)) {
 			rec.Fact(comparedEvent(check), comparisons[check])
