@@ -68,3 +68,30 @@ func rowWith(first pair, sizes []int, covered map[pair]bool) []int {
 	}
 	return row
 }
+
+// singlePairs returns a row for every two values of two factors, in which all other factors have their first value. It leaves out the
+// pairs with a first value.
+func singlePairs(sizes []int) (rows [][]int) {
+	type choice struct{ factor, value int }
+
+	var choices []choice
+	for factor, size := range sizes {
+		for value := 1; value < size; value++ {
+			choices = append(choices, choice{factor, value})
+		}
+	}
+
+	for i, first := range choices {
+		for _, second := range choices[i+1:] {
+			if first.factor == second.factor {
+				continue
+			}
+
+			row := make([]int, len(sizes))
+			row[first.factor] = first.value
+			row[second.factor] = second.value
+			rows = append(rows, row)
+		}
+	}
+	return rows
+}

@@ -18,7 +18,7 @@ func (l *line) extraCases(known []*testCase) []*testCase {
 		return nil
 	}
 
-	all := slices.Concat(l.repetitions(base), otherSpellings(base), badInputs(base), l.combinations(base))
+	all := slices.Concat(l.repetitions(base), otherSpellings(base), badInputs(base), l.updates(base), l.combinations(base))
 	isTaken := map[string]bool{}
 	for _, c := range known {
 		isTaken[c.name] = true
@@ -65,6 +65,26 @@ func (l *line) repetitions(base *testCase) (all []*testCase) {
 		c.state = base.state + " " + c.name
 		c.given = slices.Concat(base.given, []step{{wait: pause}}, l.parse(r.Area.Changes[change]))
 		all = append(all, &c)
+	}
+	return all
+}
+
+// updates returns each value of a write once more, for an item that exists. A server has other code for that than for a new item.
+func (l *line) updates(base *testCase) (all []*testCase) {
+	r := base.route
+	again, exists := r.Cases["again"]
+	if !exists || (again.Over != "" && r.API == description.GRPC) {
+		return nil
+	}
+
+	existing := l.inState(*base, again.Given)
+	for _, key := range r.Parameters {
+		for _, c := range variations(existing, key) {
+			if c.subject == nil && (c.class == valid || c.class == unusual) {
+				c.name = "again, " + c.name
+				all = append(all, c)
+			}
+		}
 	}
 	return all
 }
@@ -134,107 +154,4 @@ func badInputs(base *testCase) (all []*testCase) {
 		}
 	}
 	return all
-}
-
-// factor is an input with its valid values. The first value is the ordinary one.
-type factor struct {
-	// key names a parameter, and is empty for the state.
-	key    string
-	values []string
-}
-
-// combinations returns cases in which each value of an input meets each value of every other input, and each state.
-func (l *line) combinations(base *testCase) (all []*testCase) {
-	factors := l.factorsOf(base)
-	sizes := make([]int, len(factors))
-	for i, f := range factors {
-		sizes[i] = len(f.values)
-	}
-
-	for _, row := range coveringArray(sizes) {
-		c := *base
-		c.class = valid
-		c.isVariation = true
-
-		var parts []string
-		for i, f := range factors {
-			if row[i] > 0 {
-				parts = append(parts, l.vary(&c, f.key, f.values[row[i]]))
-			}
-		}
-
-		if len(parts) > 0 {
-			c.name = strings.Join(parts, " and ")
-			all = append(all, &c)
-		}
-	}
-	return all
-}
-
-// vary gives a case a value of a factor, and returns the words for that.
-func (l *line) vary(c *testCase, key, value string) string {
-	r := c.route
-	if key == "" {
-		*c = *l.inState(*c, value)
-		return "in the state " + quoted(value)
-	}
-
-	p := r.Area.Parameters[key]
-	change := description.Variables{key: value}
-	if p.Names && r.IsWrite() {
-		c.subject = c.subject.And(change)
-	} else {
-		c.with = c.with.And(change)
-	}
-
-	c.isPage = c.isPage || p.Pages
-	return describeValue(r.NameOf(key), p, value)
-}
-
-// factorsOf returns the inputs of a route that have several values.
-func (l *line) factorsOf(base *testCase) (all []factor) {
-	r := base.route
-	for _, key := range r.Parameters {
-		if r.NameOf(key) != "" {
-			all = append(all, factor{key, valuesToCombine(r, key)})
-		}
-	}
-
-	states := factor{values: []string{base.state}}
-	for _, name := range slices.Sorted(maps.Keys(r.Cases)) {
-		s := r.Cases[name]
-		isOfRoute := r.API != description.GRPC || (s.Over == "" && !l.registersOverHTTP(r, s.Given))
-		if isOfRoute && s.Given != "" && s.With == "" && !slices.Contains(states.values, s.Given) {
-			states.values = append(states.values, s.Given)
-		}
-	}
-	return slices.DeleteFunc(append(all, states), func(f factor) bool { return len(f.values) < 2 })
-}
-
-// registersOverHTTP reports whether a state has the instance that a route registers, from a client of HTTP. A registration over gRPC adds
-// a second instance with that address, and chance decides which of them a read shows.
-func (l *line) registersOverHTTP(r *description.Route, state string) bool {
-	return r.WritesInstance() && slices.ContainsFunc(l.parse(r.Area.States[state]), func(s step) bool {
-		return s.route != nil && s.route.Operation == r.Operation && s.route.API != description.GRPC
-	})
-}
-
-func valuesToCombine(r *description.Route, key string) []string {
-	const longest = 256
-	p := r.Area.Parameters[key]
-	values := []string{p.OrdinaryValue()}
-	if key == "namespace" && !r.IsWrite() { // in any other namespace, a read would find nothing of its own
-		return values
-	}
-
-	candidates := p.Values.Valid
-	if p.Default {
-		candidates = append([]string{description.Absent}, candidates...)
-	}
-	for _, value := range candidates {
-		if length, _ := description.PaddedLength(value); length <= longest && !slices.Contains(values, value) {
-			values = append(values, value)
-		}
-	}
-	return values
 }

@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -170,5 +171,29 @@ func TestNoCombinationGivesOneAddressTwoOwners(t *testing.T) {
 
 	if !states["batch"] || states["updated"] || states["instances"] {
 		t.Errorf("expected only states without an instance of HTTP at the same address, found %v", states)
+	}
+}
+
+func TestNoOtherValueHidesWhatAnInputDoesInAState(t *testing.T) {
+	for check, names := range map[string][]string{
+		"config.sweep.get-config.v1-client": {"header:Vipserver-Tag", "header:X-Real-IP", "header:X-Forwarded-For"},
+		"config.sweep.publish.v2":           {"srcUser"},
+	} {
+		old, _ := keep(t, nil, func(r description.Request, next transport) response { return next(r) }, check)
+
+		for _, name := range names {
+			_, differences := keep(t, old, func(r description.Request, next transport) response {
+				r.Fields = maps.Clone(r.Fields)
+				delete(r.Fields, name)
+				return next(r)
+			}, check)
+
+			isInState := func(d reports.Difference) bool {
+				return strings.Contains(d.Case, "in the state") || strings.Contains(d.Case, "again,")
+			}
+			if !slices.ContainsFunc(differences, isInState) {
+				t.Errorf("%s: expected a difference if the server ignores %s for an item that exists, found %v", check, name, differences)
+			}
+		}
 	}
 }

@@ -181,6 +181,7 @@ func (c *tally) add(t *testing.T, line string, m mutant, isNoticed bool) {
 		return
 	}
 
+	t.Logf("line %s: not noticed: %s", line, m.name)
 	hasReason := false
 	for reason, pattern := range c.reasons {
 		if regexp.MustCompile(pattern).MatchString(m.name) {
