@@ -175,6 +175,16 @@ func (s *Session) RestartServer() {
 	s.Mark("restarted")
 }
 
+// LoadTime is how long a server that has started may answer before it has read its data. That time grows with all that it has stored.
+const LoadTime = time.Minute
+
+// AwaitLoaded reads after a restart until the server shows stored data, for at most LoadTime.
+func (s *Session) AwaitLoaded(showsData func() bool) {
+	if s.rehearsal == nil { // plans have the usual time
+		s.WatchEvery(time.Second, LoadTime, showsData)
+	}
+}
+
 // NoteRestart records whether the restart that has just ended puts the failures of naming in doubt.
 func NoteRestart(target *fixtures.Target, rec *engine.Recorder) {
 	if target.RestartDoubt != nil {

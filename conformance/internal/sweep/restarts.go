@@ -23,9 +23,6 @@ import (
 // RestartScenario is the scenario that needs a server with a data directory.
 const RestartScenario = Area + ".restarts"
 
-// loadTime is how long a server that has started may answer before it has read all its data.
-const loadTime = time.Minute
-
 // storedItem is a kind of data that must outlast restarts.
 type storedItem struct {
 	check string
@@ -100,7 +97,7 @@ func (r *run) recordRestarts(ctx context.Context, rec *engine.Recorder) error {
 		r.closeClients()
 	}
 
-	deadline := time.Now().Add(loadTime)
+	deadline := time.Now().Add(client.LoadTime)
 	for _, c := range copies {
 		for c.isLost(ctx) && time.Now().Before(deadline) && ctx.Err() == nil {
 			poll.Sleep(ctx, time.Second)
@@ -116,7 +113,7 @@ func (r *run) recordRestarts(ctx context.Context, rec *engine.Recorder) error {
 
 // store writes and reads one item of each kind. It tries again while a server that has just started refuses writes.
 func (r *run) store(ctx context.Context, written string) (copies []*storedCopy) {
-	deadline := time.Now().Add(loadTime)
+	deadline := time.Now().Add(client.LoadTime)
 	for _, item := range r.storedItems() {
 		if r.obstacleToItem(item) != "" {
 			continue

@@ -265,6 +265,7 @@ func storedData() scenario {
 			c.Remove("remove", removed)
 			c.Put("replace", kept, difficultText)
 			s.RestartServer()
+			s.AwaitLoaded(func() bool { return c.Sample("loading", c.API.GetConfig(kept)).Content != "" })
 			c.Await("kept", kept, difficultText)
 			c.Await("removed", removed, none)
 			s.Send("namespaces", s.API.ListNamespaces())

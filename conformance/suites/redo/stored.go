@@ -17,8 +17,8 @@ import (
 // StoredData is the id of the scenario that needs a server with a data directory.
 const StoredData = "redo.stored-data"
 
-// loadTime is how long a restarted server may answer before it has read all its data.
-const loadTime = 10 * time.Second
+// settleTime is how long a restarted server that shows its instances may take for its other data.
+const settleTime = 10 * time.Second
 
 // storedData restarts a server that has what no client restores.
 func storedData() scenario {
@@ -73,14 +73,22 @@ func restartWithData(s *client.Session) {
 
 	s.Send("health-before", s.API.ListAllInstances(service))
 	s.RestartServer()
-	end := s.Now().Add(loadTime) // the first health checks come before it
 	s.Register("register-again", ephemeral)
+	s.AwaitLoaded(func() bool {
+		isLoaded := s.SampleList(service).State(kept.Address()).IsPresent()
+		if !isLoaded {
+			s.Register("register-while-loading", ephemeral) // or it would expire
+		}
+		return isLoaded
+	})
+
+	end := s.Now().Add(settleTime) // the first health checks come before it
 	isUpdated := func(i api.Instance) bool {
 		list := s.SampleList(i.Service)
 		host, _ := list.Host(i.Address())
 		return host.Weight == 2 && !list.State(removed.Address()).IsPresent()
 	}
-	s.WatchEvery(time.Second, loadTime, func() bool {
+	s.WatchEvery(time.Second, settleTime, func() bool {
 		hasSettings := s.Sample("service", s.API.GetService(service)).Content()["protectThreshold"] == 0.5
 		return hasSettings && isUpdated(persistent) && isUpdated(ephemeral)
 	})
