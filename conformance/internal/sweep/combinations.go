@@ -74,7 +74,7 @@ func (l *line) factorsOf(base *testCase) (all []factor) {
 	r := base.route
 	for _, key := range r.Parameters {
 		if r.NameOf(key) != "" && (r.IsWrite() || !r.Area.Parameters[key].Names) {
-			all = append(all, factor{key, valuesToCombine(r.Area.Parameters[key])})
+			all = append(all, factor{key, valuesToCombine(r, r.Area.Parameters[key])})
 		}
 	}
 
@@ -97,12 +97,12 @@ func (l *line) registersOverHTTP(r *description.Route, state string) bool {
 	})
 }
 
-func valuesToCombine(p *description.Parameter) []string {
+func valuesToCombine(r *description.Route, p *description.Parameter) []string {
 	const longest = 256
 	values := []string{p.OrdinaryValue()}
 
 	candidates := p.Values.Valid
-	if p.Default {
+	if p.Default && r.API != description.GRPC {
 		candidates = append([]string{description.Absent}, candidates...)
 	}
 	for _, value := range candidates {

@@ -339,9 +339,11 @@ var unnoticedWithBaseline = map[string]string{
 		`^(get-metrics|get-push-state|get-load|list-connections|list-id-generators)\S+ garbles`,
 	"Nacos finds the instance without it": `^(deregister|beat|renew)\S+ ignores cluster|^deregister-own\S+ ignores (ip|port)|` +
 		`^update\.\S+ ignores ephemeral|ignores consistencyType`,
-	"the route has the same value under another name": `^update-partly\.v2 ignores (group|cluster)|^rename-namespace\.v1 ignores namespace`,
-	"it matters only in a cluster":                    `ignores aggregation|^list-addresses\S+ ignores`,
-	"it describes the caller, which no case shows":    `ignores (agent|app|clientApp|readerIP|realIP|forwardedFor|srcUser|notify|\w+Tag)$`,
+	"the route has the same value under another name":            `^update-partly\.v2 ignores (group|cluster)|^rename-namespace\.v1 ignores namespace`,
+	"it matters only in a cluster":                               `ignores aggregation|^list-addresses\S+ ignores`,
+	"it describes the caller, which no case shows":               `ignores (agent|app|clientApp|clientVersion|readerIP|notify)$`,
+	"a gap: without gRPC, no state has subscribers or listeners": `^(list-subscribers|list-listene\w+)\.v1 ignores (namespace|group|page)`,
 	"the reference server of the line does not use it": `ignores (casMd5|encryptedDataKey|schema|isCheck|patchedHealth|serviceSelector|typeFilter)|` +
-		`^(list-users|list-roles|list-permissions|list-subscribers|list-listene\w+|get-history|get-previous|get-metrics)\.v1\S* ignores`,
+		`ignores (updatedHealth|namedType|containedInstance)|^publish\.v1\S* ignores srcUser|^get-config\.(grpc|v3-client) ignores \w+Tag|` +
+		`^(list-users|list-roles|list-permissions|get-history|get-previous|get-metrics)\.v1\S* ignores`,
 }
