@@ -49,7 +49,7 @@ type attempt struct {
 	isAlone bool
 	// isExtra is true for a case of extra_cases.go.
 	isExtra bool
-	// renewAt is when a shared state must be created anew, and zero for one that lasts.
+	// renewAt is when a shared state must be created again, and zero for a state that lasts.
 	renewAt time.Time
 	// began is when the creation of a shared state has begun, and creation the time that it has taken.
 	began    time.Time
