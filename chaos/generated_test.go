@@ -3,7 +3,6 @@ package chaos_test
 import (
 	"context"
 	"fmt"
-	"math/rand/v2"
 	"net"
 	"net/http"
 	"regexp"
@@ -190,7 +189,7 @@ func TestEveryDefectDuringAFaultFails(t *testing.T) {
 		}
 	}
 
-	rand.New(rand.NewPCG(1, 1)).Shuffle(len(cases), func(i, j int) { cases[i], cases[j] = cases[j], cases[i] })
+	testenv.FixedSample().Shuffle(len(cases), func(i, j int) { cases[i], cases[j] = cases[j], cases[i] })
 	if testing.Short() {
 		cases = cases[:3]
 	}
@@ -201,6 +200,30 @@ func TestEveryDefectDuringAFaultFails(t *testing.T) {
 			servers := &defective{defect: c.defect, hidesMembers: i%2 == 0}
 			expectVerdict(t, servers.run(t, scenarioWith(c.kind)), c.defect.invariant, reports.Fail, c.defect.codes)
 		})
+	}
+}
+
+// TestALossOfTheLastWritesBeforeAKillFails has clusters that store their writes half a second late. The first step only marks that time.
+func TestALossOfTheLastWritesBeforeAKillFails(t *testing.T) {
+	testenv.Long(t)
+	testenv.Repetitive(t)
+
+	s := scenario.Scenario{Name: "late", Steps: []scenario.Step{
+		{Fault: cluster.Reset, Nodes: "1", Then: "500ms"},
+		{Fault: cluster.Kill, Nodes: "all", For: "5s"},
+	}}
+	var adds []string
+	for _, data := range durableData {
+		adds = append(adds, data.adds)
+	}
+	servers := &defective{defect: defect{requests: strings.Join(adds, "|"), answer: acknowledged}}
+
+	run := servers.run(t, s, func(o *chaos.Options) {
+		o.Notify = func(line string) { servers.isFaulty.Store(strings.Contains(line, "reset of node")) }
+	})
+
+	for _, data := range durableData {
+		expectVerdict(t, run, data.invariant, reports.Fail, invariant.Lost)
 	}
 }
 

@@ -176,6 +176,10 @@ func (r *runner) step(ctx context.Context, s scenario.Step, f cluster.Fault) (er
 	if ctx.Err() != nil {
 		return nil
 	}
+	if f.Kind.EndsNodes() && !scenario.Has(r.scenario.Steps, cluster.Upgrade) {
+		r.workload.WriteBeforeFault(ctx)
+	}
+
 	r.ShowProgress(f.String())
 	recorded := history.Fault{Fault: f, Certain: r.Cluster.Nodes()[0].Undo == nil} // only servers that stay have an undo log
 	start := time.Now()

@@ -131,6 +131,9 @@ func (s *set) periodsBetweenItems(elapsed time.Duration) int {
 	return slowdown * s.every
 }
 
+// adder names the client that adds items at a node.
+func (s *set) adder(n *node) string { return fmt.Sprint("adder of ", s.Kind, " ", n.index) }
+
 // addedItem is an item with the entry that removes it at the end.
 type addedItem struct {
 	setItem
@@ -140,7 +143,7 @@ type addedItem struct {
 // addItems adds an item in each round. Every second round, it also deletes an item that is some rounds old.
 func (w *Workload) addItems(ctx context.Context, s *set, n *node) {
 	writing := context.WithoutCancel(ctx) // a cancelled write could arrive after the data is removed
-	adder := fmt.Sprint("adder of ", s.Kind, " ", n.index)
+	adder := s.adder(n)
 	remover := fmt.Sprint("remover of ", s.Kind, " ", n.index)
 
 	began := time.Now()

@@ -64,6 +64,8 @@ type Workload struct {
 	// adding are the writers of the sets.
 	adding     sync.WaitGroup
 	stopAdding context.CancelFunc
+	// faults counts the calls of WriteBeforeFault.
+	faults int
 
 	running sync.WaitGroup
 	stop    context.CancelFunc

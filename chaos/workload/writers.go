@@ -72,10 +72,6 @@ func (w *Workload) newPersistent(s api.Service, owner int) api.Instance {
 
 // writeInstances registers persistent instances, and deregisters every second one again.
 func (w *Workload) writeInstances(ctx context.Context, n *node) {
-	write := func(i api.Instance, value string, request variants) bool {
-		o := history.Operation{Subject: persistent, Client: fmt.Sprint("persistent writer ", n.index), Key: i.Address(), Value: value, InSet: true}
-		return w.write(o, n.send(context.WithoutCancel(ctx), durableTime, request))
-	}
 	var stored []api.Instance
 	var removals []*undo.Entry
 	for owner := n.index; w.pace(ctx); owner++ {
@@ -86,7 +82,8 @@ func (w *Workload) writeInstances(ctx context.Context, n *node) {
 			return
 		}
 		if len(stored) == 2 {
-			if write(stored[0], history.Absent, deregister(stored[0])) {
+			isRemoved := w.writeInstance(ctx, n, stored[0], history.Absent, deregister(stored[0]))
+			if isRemoved {
 				removals[0].Sent()
 			}
 			stored = nil
@@ -95,11 +92,18 @@ func (w *Workload) writeInstances(ctx context.Context, n *node) {
 		}
 		i := w.newPersistent(w.service("persistent"), owner)
 		removal := w.removeAtEnd("a persistent instance", deregister(i), stays)
-		if write(i, valueOf(i), register(i)) {
+		isStored := w.writeInstance(ctx, n, i, valueOf(i), register(i))
+		if isStored {
 			stored = append(stored, i)
 			removals = append(removals, removal)
 		}
 	}
+}
+
+// writeInstance sends and records a write of a persistent instance, and reports whether it has succeeded.
+func (w *Workload) writeInstance(ctx context.Context, n *node, i api.Instance, value string, request variants) bool {
+	o := history.Operation{Subject: persistent, Client: fmt.Sprint("persistent writer ", n.index), Key: i.Address(), Value: value, InSet: true}
+	return w.write(o, n.send(context.WithoutCancel(ctx), durableTime, request))
 }
 
 func (w *Workload) publish(ctx context.Context, n *node) {
