@@ -18,6 +18,9 @@ const (
 	NotForwarded = "not-forwarded"
 	// HandoverGap means that an instance with beats was missing or unhealthy for a while when nodes lost or regained each other.
 	HandoverGap = "handover-gap"
+	// CopyNotRepaired means that some nodes have given up an instance with beats while they were separated from its owner, and have not
+	// got it back afterwards.
+	CopyNotRepaired = "copy-not-repaired"
 	// EmptyAfterStart means that a node has served an empty list while it recovered from its start.
 	EmptyAfterStart = "empty-after-start"
 	// BecameEphemeral means that a node has refused persistent instances after a restart, because it took their service for ephemeral.
@@ -33,7 +36,9 @@ const (
 
 // Causes returns these reason codes.
 func Causes() []string {
-	return []string{LoserServed, NotForwarded, HandoverGap, EmptyAfterStart, BecameEphemeral, UnhealthyAfterStart, NotNotified, HiddenAfterStart}
+	return []string{
+		LoserServed, NotForwarded, HandoverGap, CopyNotRepaired, EmptyAfterStart, BecameEphemeral, UnhealthyAfterStart, NotNotified, HiddenAfterStart,
+	}
 }
 
 // explaining returns the rule in which the anomalies that a cause explains come last, and have its reason code.
@@ -76,6 +81,20 @@ func isHandoverGap(e examination, a history.Anomaly) bool {
 	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool {
 		changesMembers := f.StopsNodes() || f.Kind == cluster.Partition || f.Kind == cluster.Remove
 		return changesMembers && f.Start <= read.End && read.Start <= f.End+e.Recovery
+	})
+}
+
+// isCopyNotRepaired reports whether a node has had an instance with beats wrong since running nodes were separated, while another node
+// has it right.
+func isCopyNotRepaired(e examination, a history.Anomaly) bool {
+	read := a.First()
+	wasGivenUp := a.Symptom == history.Missing || a.Symptom == history.NotHealthy
+	if !wasGivenUp || !a.Lasting || read.Kind != history.HTTPInstances || e.nodesShowing(*read.Write) == 0 {
+		return false
+	}
+	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool {
+		separates := f.Kind == cluster.Partition || f.Kind == cluster.Pause || f.Kind == cluster.Remove
+		return separates && f.Start <= read.End && read.Start <= f.End+e.Recovery
 	})
 }
 

@@ -24,6 +24,14 @@ func gapAfterPartition(s script) {
 	s.shows(0, 61, 61, "a")
 }
 
+func copyGoneAfterPartition(s script) {
+	s.set(1, "a")
+	s.fault(cluster.Partition, 10, 40, "cut", 2)
+	s.shows(0, 2, 40, "a")
+	s.shows(0, 41, 100, Absent)
+	s.shows(2, 2, 100, "a")
+}
+
 func instanceOfOneNode(s script) {
 	s.write(1, Operation{Node: 0, Value: "a"})
 	s.shows(0, 2, 50, "a")
@@ -103,6 +111,13 @@ func TestACauseHidesNoOtherViolation(t *testing.T) {
 		"an instance that does not come back": {"no-gaps", HTTPInstances, gapAfterPartition, func(s script) {
 			s.shows(0, 62, 63, Absent)
 		}, invariant.HandoverGap, "lost"},
+		"the owner loses the instance too": {"live-instances", HTTPInstances, copyGoneAfterPartition, func(s script) {
+			s.shows(2, 101, 101, Absent)
+		}, invariant.CopyNotRepaired, "lost"},
+		"a copy is lost long after the partition": {"live-instances", HTTPInstances, copyGoneAfterPartition, func(s script) {
+			s.shows(1, 2, 80, "a")
+			s.shows(1, 81, 100, Absent)
+		}, invariant.CopyNotRepaired, "lost"},
 		"the node that has accepted the instance loses it": {"any-node", AnyNodeInstances, instanceOfOneNode, func(s script) {
 			s.shows(0, 51, 100, Absent)
 		}, invariant.NotForwarded, "lost"},

@@ -65,13 +65,14 @@ func only(kind history.Kind) []history.Kind { return []history.Kind{kind} }
 // All returns the invariants.
 func All() []Invariant {
 	absent := atNodes(history.Missing, history.NotHealthy, history.Stale)
+	gap := atNodes(history.Missing, history.NotHealthy)
 	wrong := atNodes(history.Missing, history.Stale, history.NotRemoved)
 	return []Invariant{
 		{
 			Name: "live-instances", Level: reports.Must, Tier: "core",
 			Description: "Every node lists each live instance as healthy.",
 			Violation:   "A node does not list a live instance as healthy",
-			Kinds:       ephemeral, rule: beyondLimits(absent),
+			Kinds:       ephemeral, rule: beyondLimits(absent).explaining(CopyNotRepaired, isCopyNotRepaired),
 		},
 		{
 			Name: "dead-instances", Level: reports.Must, Tier: "core",
@@ -194,7 +195,8 @@ func All() []Invariant {
 			Name: "no-gaps", Level: reports.Should, Tier: "strict",
 			Description: "A live instance is never missing or unhealthy, not even for a moment.",
 			Violation:   "A live instance is missing or unhealthy for a moment",
-			Kinds:       ephemeral, rule: never(atNodes(history.Missing, history.NotHealthy)).explaining(HandoverGap, isHandoverGap),
+			Kinds:       ephemeral,
+			rule:        never(gap).explaining(HandoverGap, isHandoverGap).explaining(CopyNotRepaired, isCopyNotRepaired),
 		},
 		{
 			Name: "any-node", Level: reports.Should, Tier: "strict",

@@ -168,6 +168,19 @@ requirements:
         chaos: [{invariant: no-gaps, code: handover-gap}]
         workaround: The instances come back with their next beat. Move clients of HTTP to gRPC to avoid such gaps.
         sources: ["measured on 2.3.2, 2.5.1, 3.0.3 and 3.1.0"]
+      - id: copy-not-repaired
+        versions: [2.0..3.2.2]
+        only: [cluster]
+        fixUnknown: true
+        simulatedIn: []
+        effect: >-
+          After a partition, a live instance with heartbeats can stay missing or unhealthy at some nodes. Its expiry there does not change
+          what the nodes compare.
+        chaos: [{invariant: live-instances, code: copy-not-repaired}, {invariant: no-gaps, code: copy-not-repaired}]
+        workaround: Register the instance again, or move its client to gRPC.
+        sources:
+          - nacos 2.5.1 naming/healthcheck/heartbeat/ExpiredInstanceChecker.java:78
+          - measured on 2.5.1; the source of 2.0.0 to 3.2.2
     sources:
       - nacos 1.4.8 naming/web/DistroFilter.java:119
       - measured on 1.4.8 and 2.5.1
