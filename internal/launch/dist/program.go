@@ -1,6 +1,7 @@
 package dist
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"maps"
@@ -99,21 +100,30 @@ const logSettings = "nacos-logback.xml"
 
 func mainLog(p process.Place) string { return filepath.Join(p.Home, "logs", "nacos.log") }
 
-var (
-	failedStart = regexp.MustCompile(`Startup errors|Application run failed|APPLICATION FAILED TO START`)
-	exception   = regexp.MustCompile(`(?m)^(?:Caused by: |Description:\s+)(.*)`)
-)
+var exception = regexp.MustCompile(`(?m)^(?:Caused by: |Description:\s+)(.*)`)
+
+// fromFailedStart returns a log from the first sign of a failed start on, or nil. The log of a starting node is searched five times a
+// second, for which a regular expression is too slow.
+func fromFailedStart(log []byte) (rest []byte) {
+	for _, sign := range []string{"Startup errors", "Application run failed", "APPLICATION FAILED TO START"} {
+		at := bytes.Index(log, []byte(sign))
+		if at >= 0 && len(log)-at > len(rest) {
+			rest = log[at:]
+		}
+	}
+	return rest
+}
 
 // failure returns the innermost cause of a failed start. A JVM of Nacos 1.4 keeps running after it.
 func failure(p process.Place, j java) string {
 	const newestTried = 17
 	log, _ := inputfile.Read(mainLog(p), LargestFile) // it does not exist at first
-	at := failedStart.FindIndex(log)
-	if at == nil {
+	report := fromFailedStart(log)
+	if report == nil {
 		return ""
 	}
 	cause := shell.LastLines(string(log))
-	if all := exception.FindAllSubmatch(log[at[0]:], -1); all != nil {
+	if all := exception.FindAllSubmatch(report, -1); all != nil {
 		cause = shell.LastLines(string(all[len(all)-1][1]))
 	}
 	if j.version > newestTried {
