@@ -26,6 +26,7 @@ func (o Options) record(ctx context.Context, s scenario.Scenario, rec *engine.Re
 		}
 
 		r := runner{Options: o, scenario: s, rec: rec, upgraded: map[int]string{}}
+		r.canReplace = start < MostStarts && o.clusters.canReplace()
 		r.Wait = cmp.Or(o.Wait, DefaultWait)
 		r.Period = cmp.Or(o.Period, DefaultPeriod)
 		err := r.runOnCluster(ctx, name)
@@ -38,12 +39,12 @@ func (o Options) record(ctx context.Context, s scenario.Scenario, rec *engine.Re
 		case invariant.Overload(&history.History{Lateness: r.lateness}) != "":
 			rec.Fact(history.EventNotPrepared, reason)
 			return nil
-		case start == MostStarts || !o.clusters.canReplace():
+		case !r.canReplace:
 			return engine.Untestable("%s", reason)
 		}
 
 		rec.Fact(history.EventReplaced, reason)
-		r.ShowProgress("replacing a cluster that has failed its start: " + reason)
+		r.ShowProgress("replacing a cluster that has failed its start: " + strings.ReplaceAll(reason, "\n", "; "))
 	}
 }
 
@@ -69,9 +70,14 @@ func (r *runner) runOnCluster(ctx context.Context, name string) error {
 
 	r.Cluster = l.Cluster
 	r.began = time.Now()
+	r.findCrashes()
 	err = r.run(ctx)
+
 	r.recordLateness(stopMeasuring())
-	r.recordCrashes()
+	r.findCrashes()
+	for _, sentence := range r.crashes {
+		r.rec.Fact(history.EventCrash, sentence)
+	}
 
 	if needsVerdict && err == nil && ctx.Err() == nil {
 		isSound = r.finish()
@@ -84,7 +90,8 @@ func (r *runner) recordLateness(l history.Lateness) {
 	r.rec.Fact(history.EventLateness, l)
 }
 
-func (r *runner) recordCrashes() {
+// findCrashes adds the crashes that the nodes have printed since its last call.
+func (r *runner) findCrashes() {
 	output, isKept := r.Cluster.(cluster.Logger)
 	if !isKept {
 		return
@@ -93,38 +100,7 @@ func (r *runner) recordCrashes() {
 	for node := range r.size() {
 		lines, file := output.Crashes(node)
 		for _, line := range lines {
-			sentence := fmt.Sprintf("Node %d has printed to %s: %s", node, file, line)
-			r.crashes = append(r.crashes, sentence)
-			r.rec.Fact(history.EventCrash, sentence)
+			r.crashes = append(r.crashes, fmt.Sprintf("Node %d has printed to %s: %s", node, file, line))
 		}
-	}
-}
-
-// measureLateness sleeps again and again, until the returned function is called.
-func measureLateness() (stop func() history.Lateness) {
-	const tick = 50 * time.Millisecond
-
-	stopped := make(chan struct{})
-	result := make(chan history.Lateness)
-	go func() {
-		var total, worst time.Duration
-		start := time.Now()
-		for due := start.Add(tick); ; due = time.Now().Add(tick) {
-			select {
-			case <-time.After(tick):
-				late := max(time.Since(due), 0)
-				total += late
-				worst = max(worst, late)
-			case <-stopped:
-				// A single delay says nothing about a short time.
-				result <- history.Lateness{Share: total.Seconds() / max(time.Since(start), baseline).Seconds(), Worst: worst}
-				return
-			}
-		}
-	}()
-
-	return func() history.Lateness {
-		close(stopped)
-		return <-result
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -27,7 +28,7 @@ type Options struct {
 	Scenarios []scenario.Scenario
 	// Cluster runs one scenario after the other. The caller closes it.
 	Cluster cluster.Cluster
-	// StartNew, if not nil, starts another such cluster. Then each scenario has its own, and all run at the same time.
+	// StartNew, if not nil, starts another such cluster. Then each scenario has its own, and they run side by side.
 	StartNew func(context.Context) (cluster.Cluster, error)
 	// Supply, if not nil, replaces Cluster between scenarios, and adds clusters for scenarios that run side by side.
 	Supply *Supply
@@ -102,7 +103,7 @@ func Plan(o Options) (*engine.Plan[cluster.Cluster], error) {
 func (o Options) parallel() int {
 	switch {
 	case o.StartNew != nil:
-		return o.MaxLive
+		return cmp.Or(o.MaxLive, cheapClusters(o.size(), runtime.GOMAXPROCS(0)))
 	case o.Supply != nil:
 		return max(o.Supply.Parallel, 1)
 	}
@@ -115,7 +116,7 @@ func trust() engine.LatenessPolicy {
 		TrustedLateness: 5 * time.Second,
 		TimedReasons: []string{
 			string(history.Missing), string(history.NotHealthy), string(history.Stale), string(history.Unavailable),
-			invariant.HandoverGap, invariant.NotForwarded,
+			invariant.HandoverGap, invariant.CopyNotRepaired, invariant.NotForwarded,
 		},
 	}
 }

@@ -34,6 +34,7 @@ func KnownFailures(run *reports.Run, scenarios []scenario.Scenario, before []fix
 			k.Codes = []string{c.Code}
 			k.Reason = c.Expectation.Reason
 		case isLoss(c):
+			added = append(added, delaysOf(c, k, slices.Concat(before, added))...)
 			k.Checks = withSameFaults(c, scenarios)
 		case keepsData(c):
 			k.Codes = delays
@@ -41,6 +42,20 @@ func KnownFailures(run *reports.Run, scenarios []scenario.Scenario, before []fix
 		added = append(added, k)
 	}
 	return added
+}
+
+// delaysOf returns the entry for late data of a kind that the server loses, unless there is such an entry. In another run, a later write
+// can repair the same loss, which then looks like a delay.
+func delaysOf(loss reports.CheckResult, k fixtures.KnownFailure, known []fixtures.KnownFailure) []fixtures.KnownFailure {
+	hasEntry := slices.ContainsFunc(known, func(other fixtures.KnownFailure) bool {
+		return slices.Contains(other.Checks, loss.Requirement) && slices.Equal(other.Codes, delays)
+	})
+	if hasEntry {
+		return nil
+	}
+
+	k.Codes = delays
+	return []fixtures.KnownFailure{k}
 }
 
 // Baseline returns expectations that excuse the failures of an earlier run as KnownFailures does, in the given scenarios.

@@ -29,7 +29,7 @@ func TestWrittenExpectationsAreAStableGate(t *testing.T) {
 
 	known, err := fixtures.LoadExpectations(file)
 	g.Expect(err).To(Succeed())
-	g.Expect(known.Known).To(HaveLen(3))
+	g.Expect(known.Known).To(HaveLen(4))
 
 	passed := failedCheck("unchanged", "kill", "")
 	passed.Verdict = reports.Pass
@@ -41,6 +41,7 @@ func TestWrittenExpectationsAreAStableGate(t *testing.T) {
 		{failedCheck("unchanged", "restart", "changed"), reports.Expected},
 		{failedCheck("configurations", "one-way", "lost"), reports.Expected},
 		{failedCheck("metadata", "kill", "missing"), reports.Expected},
+		{failedCheck("configurations", "kill", "stale"), reports.Expected},
 		{failedCheck("configurations", "kill", "lost"), reports.Unexpected},
 		{failedCheck("namespaces", "partition-leader", "lost"), reports.Unexpected},
 		{failedCheck("metadata", "pause", "lost"), reports.Unexpected},

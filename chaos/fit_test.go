@@ -4,21 +4,46 @@ import (
 	"testing"
 	"time"
 
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 )
+
+func TestTheAnnouncedTimeIncludesTheStartsOfNodes(t *testing.T) {
+	killAll := []scenario.Step{{Fault: cluster.Kill, Nodes: "all", For: "3s"}}
+	var announced string
+	o := Options{
+		Scenarios: []scenario.Scenario{{Name: "a", Steps: killAll}, {Name: "b", Steps: killAll}, {Name: "c", Steps: killAll, Optional: true}},
+		Supply:    &Supply{Parallel: 2, Reuses: true, nodeStart: 40 * time.Second},
+		Notify:    func(line string) { announced = line },
+	}
+	plan, err := Plan(o)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	o.announce(plan.Record())
+
+	// A scenario takes a minute. The second cluster and the two kills start nine nodes, on two cores.
+	if expected := "2 scenarios, 2 at a time: about 4 min"; announced != expected {
+		t.Errorf("expected %q, found %q", expected, announced)
+	}
+}
 
 func TestHowManyClustersFit(t *testing.T) {
 	cheap := cluster.Usage{CPU: time.Second, Memory: 90 << 20}
 	java := cluster.Usage{CPU: 90 * time.Second, Memory: 1500 << 20}
+	slowJava := cluster.Usage{CPU: 200 * time.Second, Memory: 1500 << 20}
 	for _, c := range []struct {
 		cost            cluster.Usage
 		cores, parallel int
 		gibibytes       int64
 		isCostly        bool
 	}{
-		{cost: cheap, cores: 2, gibibytes: 16, parallel: 8},
+		{cost: cheap, cores: 2, gibibytes: 16, parallel: 10},
 		{cost: cheap, cores: 2, gibibytes: 1, parallel: 3},
-		{cost: java, cores: 2, gibibytes: 16, parallel: 1, isCostly: true},
+		{cost: java, cores: 1, gibibytes: 16, parallel: 1, isCostly: true},
+		{cost: java, cores: 2, gibibytes: 16, parallel: 2, isCostly: true},
+		{cost: slowJava, cores: 2, gibibytes: 16, parallel: 1, isCostly: true},
 		{cost: java, cores: 32, gibibytes: 16, parallel: 3, isCostly: true},
 		{cores: 32, gibibytes: 16, parallel: 1, isCostly: true},
 	} {

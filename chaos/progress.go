@@ -10,6 +10,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -121,18 +122,47 @@ func (o *Options) serializeCallbacks() {
 	}
 }
 
+// timeOfStarts estimates how much the starts of nodes prolong a run. Only the start of a costly node is known to be mostly processor time.
+func (o Options) timeOfStarts(plan reports.Plan) (_ time.Duration, isKnown bool) {
+	if o.Supply == nil || !o.Supply.Reuses || o.Supply.nodeStart == 0 {
+		return 0, false
+	}
+
+	clusters := min(len(plan.Timelines), o.parallel())
+	starts := (clusters - 1) * o.size() // the first cluster is running
+	for _, s := range o.Scenarios {
+		if !slices.ContainsFunc(plan.Timelines, func(t reports.PlannedTimeline) bool { return t.Area == s.Name }) {
+			continue
+		}
+
+		faults, _, _ := scenario.Plan(s.Steps, o.size()) // a planned scenario has no error
+		for _, f := range faults {
+			if f.Kind.EndsNodes() {
+				starts += len(f.Nodes)
+			}
+		}
+	}
+	return time.Duration(starts) * o.Supply.nodeStart / time.Duration(clusters), true
+}
+
 // announce says how long the run will take, and what it leaves on servers that stay. An upgrade has an announcement of its own.
 func (o Options) announce(plan reports.Plan) {
 	if o.Notify == nil || len(plan.Timelines) == 0 || slices.ContainsFunc(o.Scenarios, isUpgrade) {
 		return
 	}
 
-	minutes := int(math.Ceil(plan.Lasts.Minutes()))
+	starts, knowsStarts := o.timeOfStarts(plan)
+	minutes := int(math.Ceil((plan.Lasts + starts).Minutes()))
 	scenarios := "1 scenario"
 	if count := len(plan.Timelines); count > 1 {
 		scenarios = fmt.Sprintf("%d scenarios, %d at a time", count, min(count, o.parallel()))
 	}
-	o.Notify(fmt.Sprintf("%s: about %d min, and the time that nodes take to start", scenarios, minutes))
+
+	estimate := fmt.Sprintf("%s: about %d min", scenarios, minutes)
+	if !knowsStarts {
+		estimate += ", and the time that nodes take to start"
+	}
+	o.Notify(estimate)
 
 	if o.Cluster != nil && o.Cluster.Nodes()[0].Undo != nil {
 		rows := workload.HistoryRows(o.size())

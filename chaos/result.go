@@ -11,6 +11,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/chaos/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/chaos/timeline"
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -59,8 +60,20 @@ func assemble(log *reports.Log) *reports.Run {
 	}
 	if run.Kind == reports.ChaosRun {
 		run.Statements = append(run.Statements, knownFailuresMet(run)...)
+		run.Statements = append(run.Statements, overload(run)...)
 	}
 	return run
+}
+
+// overload names the cause and the remedy beside the verdict, if a busy machine has left checks undecided.
+func overload(run *reports.Run) []reports.Statement {
+	if !slices.ContainsFunc(run.Checks, invariant.IsDueToOverload) {
+		return nil
+	}
+	return []reports.Statement{{
+		Topic: "overload", Kind: reports.StatementWarning,
+		Text: "The test machine was overloaded, so some failures prove nothing. Repeat the run on a quieter machine, or with --parallel 1.",
+	}}
 }
 
 // lostMajority is a warning for an upgrade. The scenarios of a chaos run cause the loss on purpose, so it must not read like a finding.

@@ -45,6 +45,8 @@ type runner struct {
 	// hindered are the nodes that have started during a fault which can make a start fail.
 	hindered []int
 
+	// canReplace is true if the scenario gets another cluster after a failed start.
+	canReplace bool
 	// began is when the scenario got its cluster.
 	began time.Time
 	// notPrepared is why the cluster has failed before the first fault, or nil.
@@ -80,7 +82,8 @@ func (r *runner) WithWorkload(ctx context.Context, leaves1x bool, faults func(*w
 		Nodes: r.Cluster.Nodes(), Mover: mover, Unsupported: r.Unsupported, Extras: r.scenario.Workload, SDK: r.SDK, Period: r.Period,
 		Leaves1x: leaves1x && !r.PersistentWrites, PersistentWrites: r.PersistentWrites, ReadOnly: r.ReadOnly,
 		Sets: r.Upgrade == nil, Probes: !isUpgrade(r.scenario), LeavesData: r.clusters.removesAll() && !isUpgrade(r.scenario),
-		Seed: r.Seed ^ uint64(crc32.ChecksumIEEE([]byte(r.scenario.Name+r.scenario.Description))),
+		ShortSetUp: r.canReplace && len(r.crashes) > 0,
+		Seed:       r.Seed ^ uint64(crc32.ChecksumIEEE([]byte(r.scenario.Name+r.scenario.Description))),
 	}, r.rec)
 	if err != nil {
 		r.notPrepared = err
@@ -176,8 +179,8 @@ func (r *runner) step(ctx context.Context, s scenario.Step, f cluster.Fault) (er
 	if ctx.Err() != nil {
 		return nil
 	}
-	if f.Kind.EndsNodes() && !scenario.Has(r.scenario.Steps, cluster.Upgrade) {
-		r.workload.WriteBeforeFault(ctx)
+	if f.Kind == cluster.Kill && !scenario.Has(r.scenario.Steps, cluster.Upgrade) {
+		r.workload.WriteBeforeKill(ctx, f.Nodes)
 	}
 
 	r.ShowProgress(f.String())

@@ -21,6 +21,9 @@ type Supply struct {
 	Parallel int
 	// Reuses is true for costly clusters. They run one scenario after the other while they are sound.
 	Reuses bool
+
+	// nodeStart is the processor time that the start of a node takes, or 0 if it is not known.
+	nodeStart time.Duration
 }
 
 // A node is costly above these figures. At its start, a node of Nacos takes more than 20 s of processor time and 300 MiB.
@@ -40,6 +43,7 @@ func (s *Supply) Fit(ctx context.Context, c cluster.Cluster) {
 		}
 	}
 	s.Parallel, s.Reuses = fit(total, len(c.Nodes()), runtime.GOMAXPROCS(0), freeMemory())
+	s.nodeStart = total.CPU / time.Duration(len(c.Nodes()))
 
 	// Without a network and a data directory of their own, the nodes of two clusters could share ports or files.
 	_, hasOwnNetwork := c.(cluster.Capturer)
@@ -50,20 +54,34 @@ func (s *Supply) Fit(ctx context.Context, c cluster.Cluster) {
 
 // fit takes a cluster whose cost is unknown for costly.
 func fit(total cluster.Usage, nodes, cores int, freeMemory int64) (parallel int, isCostly bool) {
-	const cheapNodesPerCore, coresPerCostlyNode = 12, 2
-
 	if total.Memory == 0 {
 		return 1, true
 	}
 
 	isCostly = total.CPU > time.Duration(nodes)*cheapStart || total.Memory > int64(nodes)*cheapMemory
-	parallel = cores * cheapNodesPerCore / max(nodes, 3) // the clients cost as much for fewer nodes
+	parallel = cheapClusters(nodes, cores)
 	if isCostly {
-		parallel = cores / (nodes * coresPerCostlyNode)
+		parallel = costlyClusters(nodes, cores, total.CPU)
 	}
 
 	byMemory := freeMemory / (3 * total.Memory) // nodes grow, and their disks are in memory
 	return max(min(parallel, int(byMemory)), 1), isCostly
+}
+
+// cheapClusters leaves half of the processors free: three nodes of r-nacos with their clients need a tenth of a core.
+func cheapClusters(nodes, cores int) int {
+	const nodesPerCore = 15
+	return max(cores*nodesPerCore/max(nodes, 3), 1) // the clients cost as much for fewer nodes
+}
+
+// costlyClusters leaves half of the processors for starts: three running nodes of Nacos with their clients need half a core. A cluster
+// gets more cores if its start, which has taken the given processor time, could otherwise outlast the time that nodes may take.
+func costlyClusters(nodes, cores int, start time.Duration) int {
+	const nodesPerCore, startPerCore = 3, 150 * time.Second
+
+	coresForRunning := float64(nodes) / nodesPerCore
+	coresForStart := start.Seconds() / startPerCore.Seconds()
+	return int(float64(cores) / max(coresForRunning, coresForStart, 1))
 }
 
 // freeMemory returns 0 if the system does not say.

@@ -61,6 +61,18 @@ type Lateness struct {
 	// Share is the part of the time that nacos-tck has spent waiting for a processor, from 0 to 1.
 	Share float64       `json:"share"`
 	Worst time.Duration `json:"worst"`
+	// Length is how long the measurement has lasted. Windows are its parts, without those in which no timer was late.
+	Length  time.Duration    `json:"length,omitempty"`
+	Windows []LatenessWindow `json:"windows,omitempty"`
+	// Start is the time in the history at which the measurement began.
+	Start time.Duration `json:"-"`
+}
+
+// LatenessWindow has the share of waiting in some seconds, which count from the start of the measurement.
+type LatenessWindow struct {
+	From  time.Duration `json:"from"`
+	To    time.Duration `json:"to"`
+	Share float64       `json:"share"`
 }
 
 // Pushes counts the pushes to a subscriber. Clients cope with repeated ones, and with those that are older than the one before.
@@ -154,6 +166,7 @@ func (h *History) add(entry Entry, lastRead map[series]Entry) (err error) {
 		err = json.Unmarshal(e.Data, &h.Nodes)
 	case e.Name == EventLateness:
 		err = json.Unmarshal(e.Data, &h.Lateness)
+		h.Lateness.Start = entry.Start - h.Lateness.Length
 	case e.Name == EventNotPrepared:
 		err = json.Unmarshal(e.Data, &h.NotPrepared)
 	case e.Name == EventCrash:

@@ -1,6 +1,7 @@
 package invariant
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -66,7 +67,8 @@ func (e examination) withCircumstances(result Result) Result {
 	}
 
 	isTimeless := result.isTimeless || slices.Contains(timeless, result.Code)
-	if overload := Overload(e.History); overload != "" && !isTimeless {
+	overload := cmp.Or(Overload(e.History), e.overloadBefore(result))
+	if overload != "" && !isTimeless {
 		result.Verdict = reports.Inconclusive
 		result.Reason += "; this proves nothing, because " + overload
 	}

@@ -254,6 +254,26 @@ func TestAnOverloadedMachineProvesNoFailure(t *testing.T) {
 	}
 }
 
+func TestAShortOverloadExcusesOnlyTheViolationsThatFollowItClosely(t *testing.T) {
+	verdicts := map[time.Duration]reports.Verdict{40: reports.Fail, 80: reports.Inconclusive, 110: reports.Inconclusive, 120: reports.Fail}
+	for second, verdict := range verdicts {
+		const earlier = 50 // the measurement begins before the history
+		window := LatenessWindow{From: (earlier + second) * time.Second, To: (earlier + second + 10) * time.Second, Share: 0.8}
+		h := historyOf(t, Configurations, func(s script) {
+			s.set(100, "a")
+			s.shows(0, 100, 120, Absent)
+			s.add(reports.KindFact, EventLateness, 200, 200, Lateness{Share: 0.03, Length: (earlier + 200) * time.Second, Windows: []LatenessWindow{window}})
+		})
+
+		result := named("configurations").Check(h, invariant.LimitsOf("2.5"))
+
+		isDue := invariant.IsDueToOverload(reports.CheckResult{Verdict: result.Verdict, Reason: result.Reason})
+		if result.Verdict != verdict || isDue != (verdict == reports.Inconclusive) {
+			t.Errorf("overload from second %d: expected %s, found %+v", second, verdict, result)
+		}
+	}
+}
+
 // TestRivalWritesAreShownInOrder: the read that shows the success of a failed write comes after the other write.
 func TestRivalWritesAreShownInOrder(t *testing.T) {
 	h := historyOf(t, CompareAndSet, func(s script) {

@@ -3,9 +3,11 @@ package invariant
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // busy is the reason code of a scenario that could not begin on an overloaded machine.
@@ -23,9 +25,39 @@ const (
 // timeless are the reason codes of violations that no delay can cause.
 var timeless = []string{"no-majority", "two-leaders", "not-linearizable", PresentButRefused}
 
+// overloaded is in the reason of each check that an overload has made inconclusive.
+const overloaded = "the test machine was overloaded"
+
+// IsDueToOverload reports whether a check is inconclusive because the test machine was too busy.
+func IsDueToOverload(c reports.CheckResult) bool {
+	return c.Verdict == reports.Inconclusive && strings.Contains(c.Reason, overloaded)
+}
+
+func describeWaiting(share float64) string {
+	return fmt.Sprintf("%s: nacos-tck waited for a processor %.0f %% of the time", overloaded, 100*share)
+}
+
+// overloadBefore is Overload for the time before a violation. After an overload, a cluster may take as long to recover as after a fault.
+func (e examination) overloadBefore(violation Result) string {
+	if len(violation.Evidence) == 0 {
+		return ""
+	}
+
+	proof := violation.Evidence[len(violation.Evidence)-1]
+	for _, w := range e.Lateness.Windows {
+		from := e.Lateness.Start + w.From
+		to := e.Lateness.Start + w.To
+		isRecent := from <= proof.Received-e.Offset && proof.Sent-e.Offset <= to+e.Recovery
+		if isRecent && w.Share >= starvedShare {
+			return describeWaiting(w.Share) + " around " + reports.Duration((from+to)/2)
+		}
+	}
+	return ""
+}
+
 // Overload returns a clause that says why the test machine was too busy to prove a failure, or "".
 func Overload(h *history.History) string {
-	waited := fmt.Sprintf("the test machine was overloaded: nacos-tck waited for a processor %.0f %% of the time", 100*h.Lateness.Share)
+	waited := describeWaiting(h.Lateness.Share)
 	switch {
 	case h.Lateness.Share >= starvedShare:
 		return waited

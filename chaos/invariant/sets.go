@@ -1,6 +1,7 @@
 package invariant
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -103,8 +104,8 @@ func keepsDurableData() rule {
 	return r
 }
 
-// wrongSet describes the first wrong item of a set.
-func wrongSet(e examination) *Result {
+// wrongSet describes the first wrong item of a set. An acknowledged write is the better example, so a failed write comes last.
+func wrongSet(e examination) (ofFailedWrite *Result) {
 	for _, set := range e.Sets(e.History) {
 		if !slices.Contains(e.kinds, set.Kind) {
 			continue
@@ -114,13 +115,19 @@ func wrongSet(e examination) *Result {
 			for _, w := range e.Writes {
 				anomalies := set.Wrong[code][w.Key]
 				isDecisive := w.Name == set.Name && (w.Value == history.Absent) == (code == Resurrected)
-				if isDecisive && len(anomalies) > 0 {
-					return e.describeItem(set, code, w, anomalies)
+				if !isDecisive || len(anomalies) == 0 {
+					continue
 				}
+
+				result := e.describeItem(set, code, w, anomalies)
+				if w.Outcome != history.Failed {
+					return result
+				}
+				ofFailedWrite = cmp.Or(ofFailedWrite, result)
 			}
 		}
 	}
-	return nil
+	return ofFailedWrite
 }
 
 // describeItem says what was written, during which fault, and what each node has shown at the end.

@@ -9,50 +9,73 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 )
 
-// WriteBeforeFault adds an item of each kind of durable data at each node, and returns as soon as the nodes have answered. A fault right
-// afterwards shows a server that acknowledges a write before it has stored or replicated it.
+// WriteBeforeKill adds a few items of each kind of durable data at some nodes, without a pause. It returns once each writer has its first
+// answer, so that a kill right afterwards meets writes in progress. That shows a server that acknowledges a write before it has stored
+// or replicated it.
 //
 // Servers that stay get no such items: the commands for their faults are too slow, and their rows of history are limited.
-func (w *Workload) WriteBeforeFault(ctx context.Context) {
-	const longestWait = time.Second // a node that is cut off must not delay the fault
+func (w *Workload) WriteBeforeKill(ctx context.Context, nodes []int) {
+	const writersPerKind = 6
+	const longestWait = time.Second // a node that is cut off must not delay the kill
 
 	if w.nodes[0].log != nil {
 		return
 	}
 
-	w.faults++
 	writing := context.WithoutCancel(ctx) // a cancelled write could arrive after the data is removed
-	var writers sync.WaitGroup
-	for _, n := range w.nodes {
-		name := fmt.Sprintf("f%04d-%d", w.faults, n.index)
+	var firstAnswers sync.WaitGroup
+	for writer := range max(writersPerKind, len(nodes)) {
+		n := w.nodes[nodes[writer%len(nodes)]]
 		for _, s := range w.sets {
-			writers.Go(func() { w.addOneItem(writing, s, n, s.newItem(name)) })
+			w.startBurst(&firstAnswers, func() bool { return w.addOneItem(writing, s, n) })
 		}
-		writers.Go(func() { w.addOneInstance(writing, n) })
+		w.startBurst(&firstAnswers, func() bool { return w.addOneInstance(writing, n) })
 	}
 
 	waiting, stopWaiting := context.WithTimeout(ctx, longestWait)
 	w.adding.Go(func() {
-		writers.Wait()
+		firstAnswers.Wait()
 		stopWaiting()
 	})
 	<-waiting.Done()
 }
 
-func (w *Workload) addOneItem(ctx context.Context, s *set, n *node, it setItem) {
+// startBurst calls add a few times in the background, while it succeeds.
+func (w *Workload) startBurst(firstAnswer *sync.WaitGroup, add func() bool) {
+	const mostItems = 5
+
+	firstAnswer.Add(1)
+	w.adding.Go(func() {
+		isAdded := add()
+		firstAnswer.Done()
+
+		for count := 1; isAdded && count < mostItems; count++ {
+			isAdded = add()
+		}
+	})
+}
+
+func (w *Workload) addOneItem(ctx context.Context, s *set, n *node) bool {
+	if s.isFull() {
+		return false
+	}
+
+	it := s.newItem(fmt.Sprintf("burst-%04d", w.burstItems.Add(1)))
 	w.removeAtEnd("one of the "+s.Name, it.removalAtEnd(), stays)
 
 	if it.prepare != nil {
 		prepared := n.send(ctx, durableTime, it.prepare)
 		if prepared.outcome != history.OK {
-			return
+			return false
 		}
 	}
-	w.writeItem(s, s.adder(n), it.key, it.value, n.send(ctx, durableTime, it.add))
+
+	outcome := w.writeItem(s, s.adder(n), it.key, it.value, n.send(ctx, durableTime, it.add))
+	return outcome == history.OK
 }
 
-func (w *Workload) addOneInstance(ctx context.Context, n *node) {
+func (w *Workload) addOneInstance(ctx context.Context, n *node) bool {
 	i := w.newPersistent(w.service("persistent"), n.index)
 	w.removeAtEnd("a persistent instance", deregister(i), stays)
-	w.writeInstance(ctx, n, i, valueOf(i), register(i))
+	return w.writeInstance(ctx, n, i, valueOf(i), register(i))
 }

@@ -114,6 +114,7 @@ func (w *Workload) roleSet() *set {
 
 	return &set{
 		Subject: history.Subject{Kind: history.Accounts, Name: "added roles"}, every: 2, needs: []item{found}, read: keysIn(find(api.Role)),
+		most: 450, // the read gets one page of 500, and other clients may be adding
 		newItem: func(role string) setItem {
 			id := url.Values{"username": {name}, "role": {w.setName(role)}}
 			return setItem{

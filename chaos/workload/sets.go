@@ -29,6 +29,8 @@ type set struct {
 	history.Subject
 	// every is the number of write periods between two additions.
 	every int
+	// most, if not 0, is the number of items after which no client adds another.
+	most int
 	// needs are stored before the first item.
 	needs   []item
 	newItem func(name string) setItem
@@ -131,6 +133,12 @@ func (s *set) periodsBetweenItems(elapsed time.Duration) int {
 	return slowdown * s.every
 }
 
+func (s *set) isFull() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.most > 0 && len(s.expected) >= s.most
+}
+
 // adder names the client that adds items at a node.
 func (s *set) adder(n *node) string { return fmt.Sprint("adder of ", s.Kind, " ", n.index) }
 
@@ -149,6 +157,11 @@ func (w *Workload) addItems(ctx context.Context, s *set, n *node) {
 	began := time.Now()
 	var toDelete []addedItem
 	for round := 1; n.log == nil || round <= MostAdditions; round++ {
+		if s.isFull() {
+			w.note("The %s has stopped, because one read cannot show more items.", adder)
+			return
+		}
+
 		next := s.newItem(fmt.Sprintf("%d-%04d", n.index, round))
 		var removal *undo.Entry
 		isPrepared := true

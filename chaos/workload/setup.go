@@ -84,7 +84,7 @@ var errRefused = errors.New("the server does not have this API, or does not allo
 // store writes an item and waits until every node shows it.
 func (w *Workload) store(ctx context.Context, it item) error {
 	deadline := time.Now().Add(optionalTime)
-	if it.required {
+	if it.required && !w.ShortSetUp {
 		deadline = time.Now().Add(requiredTime)
 	}
 	retry := func(problem string, try func() (answer, bool)) error {

@@ -46,6 +46,8 @@ type Options struct {
 	Probes bool
 	// LeavesData is for nodes that end with the workload, so that removing the data would only cost time.
 	LeavesData bool
+	// ShortSetUp waits less for the first writes. It is for a cluster that has crashed in its start, and can be replaced.
+	ShortSetUp bool
 	// Period is the time between two reads of ephemeral instances. Other data is read less often.
 	Period time.Duration
 	// Seed and the time choose names and addresses. So runs in virtual time repeat, and others never share data.
@@ -64,8 +66,8 @@ type Workload struct {
 	// adding are the writers of the sets.
 	adding     sync.WaitGroup
 	stopAdding context.CancelFunc
-	// faults counts the calls of WriteBeforeFault.
-	faults int
+	// burstItems counts the items of WriteBeforeKill.
+	burstItems atomic.Int64
 
 	running sync.WaitGroup
 	stop    context.CancelFunc
