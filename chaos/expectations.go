@@ -13,7 +13,7 @@ import (
 )
 
 // delays are the reason codes of durable data that was wrong for too long, but was not shown to be lost.
-var delays = []string{string(history.Missing), string(history.Stale), string(history.NotRemoved)}
+var delays = []string{string(history.Missing), string(history.Stale), string(history.NotRemoved), invariant.MissingDuringChange}
 
 // KnownFailures returns the entries of an expectations file for the failures of a run that the given entries do not excuse.
 //
@@ -75,7 +75,7 @@ func keepsData(c reports.CheckResult) bool {
 // isLoss reports whether a failed check has found durable data that is wrong for good.
 func isLoss(c reports.CheckResult) bool { return keepsData(c) && !slices.Contains(delays, c.Code) }
 
-// withSameFaults returns the checks of an invariant in the scenarios that have all kinds of faults of the scenario of a check.
+// withSameFaults returns the checks that can show the loss which a check has found, in the scenarios that have all its kinds of faults.
 func withSameFaults(c reports.CheckResult, scenarios []scenario.Scenario) (ids []string) {
 	own := slices.IndexFunc(scenarios, func(s scenario.Scenario) bool { return s.Name == c.Area })
 	if own < 0 {
@@ -85,8 +85,13 @@ func withSameFaults(c reports.CheckResult, scenarios []scenario.Scenario) (ids [
 	kinds := scenario.Kinds(scenarios[own].Steps)
 	for _, s := range scenarios {
 		isLacking := func(kind cluster.Kind) bool { return !scenario.Has(s.Steps, kind) }
-		if !slices.ContainsFunc(kinds, isLacking) {
-			ids = append(ids, c.Requirement+"."+s.Name)
+		if slices.ContainsFunc(kinds, isLacking) {
+			continue
+		}
+
+		ids = append(ids, c.Requirement+"."+s.Name)
+		if c.Requirement == "chaos.configurations" { // a node that loses the newest content serves the older content again
+			ids = append(ids, "chaos.no-rollback."+s.Name)
 		}
 	}
 	return ids

@@ -42,6 +42,8 @@ func TestWrittenExpectationsAreAStableGate(t *testing.T) {
 		{failedCheck("configurations", "one-way", "lost"), reports.Expected},
 		{failedCheck("metadata", "kill", "missing"), reports.Expected},
 		{failedCheck("configurations", "kill", "stale"), reports.Expected},
+		{failedCheck("no-rollback", "partition", "rollback"), reports.Expected},
+		{failedCheck("no-rollback", "kill", "rollback"), reports.Unexpected},
 		{failedCheck("configurations", "kill", "lost"), reports.Unexpected},
 		{failedCheck("namespaces", "partition-leader", "lost"), reports.Unexpected},
 		{failedCheck("metadata", "pause", "lost"), reports.Unexpected},
