@@ -23,8 +23,8 @@ func TestTheAnnouncedTimeIncludesTheStartsOfNodes(t *testing.T) {
 
 	o.announce(plan.Record())
 
-	// A scenario takes a minute. The second cluster and the two kills start nine nodes, on two cores.
-	if expected := "2 scenarios, 2 at a time: about 4 min"; announced != expected {
+	// A scenario takes 75 s with its data. The second cluster and the two kills start nine nodes, on two cores.
+	if expected := "2 scenarios, 2 at a time: about 5 min"; announced != expected {
 		t.Errorf("expected %q, found %q", expected, announced)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"net"
 	"net/http"
 	"regexp"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -238,4 +239,16 @@ func TestWithoutMembersEachNodeIsTheLeaderInTurn(t *testing.T) {
 	if faults := run.Timelines[0].Overview.Faults; run.Exit != reports.ExitExpected || len(faults) != 3 {
 		t.Errorf("expected that three partitions pass:\n%s", console(run))
 	}
+}
+
+func TestManyKillsAddNoMoreRolesThanOneReadShows(t *testing.T) {
+	testenv.Long(t)
+	testenv.Repetitive(t)
+	t.Parallel()
+
+	kills := slices.Repeat([]scenario.Step{{Fault: cluster.Kill, Nodes: "0", For: "1s"}}, 18)
+
+	run := simulate(t, inprocess.Options{Nodes: 1, Line: "2.5"}, scenario.Scenario{Name: "kills", Steps: kills})
+
+	expectVerdict(t, run, "accounts", reports.Pass, "")
 }

@@ -64,7 +64,8 @@ func (r *runner) finish() (isSound bool) {
 			v.Failed = append(v.Failed, name)
 		default:
 			v.Known = append(v.Known, name)
-			hasLostData = hasLostData || isLoss(c)
+			isOnlyInCache := c.Code == invariant.NotNotified // the database has the item, and no later scenario reads it
+			hasLostData = hasLostData || (isLoss(c) && !isOnlyInCache)
 		}
 	}
 
@@ -122,7 +123,8 @@ func (o *Options) serializeCallbacks() {
 	}
 }
 
-// timeOfStarts estimates how much the starts of nodes prolong a run. Only the start of a costly node is known to be mostly processor time.
+// timeOfStarts estimates how much the starts of nodes and scenarios prolong a run.
+// Only the start of a costly node is known to be mostly processor time.
 func (o Options) timeOfStarts(plan reports.Plan) (_ time.Duration, isKnown bool) {
 	if o.Supply == nil || !o.Supply.Reuses || o.Supply.nodeStart == 0 {
 		return 0, false
@@ -142,7 +144,10 @@ func (o Options) timeOfStarts(plan reports.Plan) (_ time.Duration, isKnown bool)
 			}
 		}
 	}
-	return time.Duration(starts) * o.Supply.nodeStart / time.Duration(clusters), true
+
+	const dataTime = 15 * time.Second // to write the data of a scenario, and to remove it
+	total := time.Duration(starts)*o.Supply.nodeStart + time.Duration(len(plan.Timelines))*dataTime
+	return total / time.Duration(clusters), true
 }
 
 // announce says how long the run will take, and what it leaves on servers that stay. An upgrade has an announcement of its own.

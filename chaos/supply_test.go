@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	. "github.com/onsi/gomega"
 
@@ -90,4 +91,29 @@ func TestAClusterThatFailsItsStartIsReplacedTwice(t *testing.T) {
 	g.Expect(run.Statements).To(ContainElement(HaveField("Details", HaveExactElements(
 		ContainSubstring("first: expected a healthy cluster"), "first: it ended", "second: it ended", "second: it ended",
 	))))
+}
+
+// crashed is a cluster whose nodes have printed a panic.
+type crashed struct{ cluster.Cluster }
+
+func (crashed) Crashes(int) ([]string, string) { return []string{"panic: at the start"}, "node.log" }
+
+func TestOnlyTheLastCrashedClusterGetsTheWholeTimeForItsFirstWrites(t *testing.T) {
+	t.Parallel()
+
+	var lifetimes []time.Duration
+	start := func(ctx context.Context, _ string) (cluster.Cluster, func(), error) {
+		c, err := inprocess.Start(ctx, storesNothing)
+		began := time.Now()
+		return crashed{c}, func() {
+			lifetimes = append(lifetimes, time.Since(began).Truncate(15*time.Second))
+			c.Close()
+		}, err
+	}
+
+	run := simulate(t, sound, shipped(t, "steady"), func(o *chaos.Options) { o.Supply = &chaos.Supply{Start: start} })
+
+	g := NewWithT(t)
+	g.Expect(lifetimes).To(HaveExactElements(15*time.Second, 15*time.Second, time.Minute))
+	g.Expect(inOneLine(run)).To(ContainSubstring("Node 0 has printed to node.log: panic: at the start"))
 }
