@@ -116,7 +116,7 @@ func trust() engine.LatenessPolicy {
 		TrustedLateness: 5 * time.Second,
 		TimedReasons: []string{
 			string(history.Missing), string(history.NotHealthy), string(history.Stale), string(history.Unavailable),
-			invariant.HandoverGap, invariant.CopyNotRepaired, invariant.NotForwarded,
+			invariant.HandoverGap, invariant.CopyNotRepaired, invariant.NotForwarded, invariant.MissingDuringChange,
 		},
 	}
 }

@@ -88,6 +88,9 @@ func (o Options) excuses(plan reports.Plan) (known []reports.Expectation, statem
 					if !d.PresumedFixed { // otherwise the reason has the remedy
 						excuse.Reason += " " + d.Remedy()
 					}
+					if d.Workaround != "" {
+						excuse.Reason += " " + d.Workaround
+					}
 					known = append(known, excuse)
 				}
 			}

@@ -32,12 +32,17 @@ const (
 	NotNotified = "not-notified"
 	// HiddenAfterStart means that one node does not serve a configuration which the others serve, after all nodes were down.
 	HiddenAfterStart = "hidden-after-start"
+	// HiddenAfterErase means that a node which has started without its data does not serve earlier writes, which the others serve.
+	HiddenAfterErase = "hidden-after-erase"
+	// MissingDuringChange means that a single read over v3 has not found a configuration that was changed shortly before.
+	MissingDuringChange = "missing-during-change"
 )
 
 // Causes returns these reason codes.
 func Causes() []string {
 	return []string{
-		LoserServed, NotForwarded, HandoverGap, CopyNotRepaired, EmptyAfterStart, BecameEphemeral, UnhealthyAfterStart, NotNotified, HiddenAfterStart,
+		LoserServed, NotForwarded, HandoverGap, CopyNotRepaired, EmptyAfterStart, BecameEphemeral, UnhealthyAfterStart, NotNotified,
+		HiddenAfterStart, HiddenAfterErase, MissingDuringChange,
 	}
 }
 
@@ -137,6 +142,32 @@ func isHiddenAfterStart(e examination, a history.Anomaly) bool {
 	}
 	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool {
 		return f.Kind.EndsNodes() && len(f.Nodes) == e.Nodes && w.Start <= f.Start+f.Injected && f.Start <= read.Start
+	})
+}
+
+func isHiddenAfterErase(e examination, a history.Anomaly) bool {
+	read := a.First()
+	w := read.Write
+	if w == nil || read.Items[a.Key] != history.Absent || e.nodesShowing(*w) != e.Nodes-1 {
+		return false
+	}
+	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool {
+		isSinceStart := f.Start <= read.Start && read.Start <= f.End+e.Recovery
+		return f.Kind == cluster.Erase && f.Has(read.Node) && w.Start <= f.Start && isSinceStart
+	})
+}
+
+// isMissingDuringChange allows for a late change of a node's cache: a node also loads the recent changes every 30 s.
+func isMissingDuringChange(e examination, a history.Anomaly) bool {
+	const loadTime = time.Minute
+
+	read := a.First()
+	isSingleMiss := len(a.Operations) == 1 && !a.Lasting && read.Outcome == history.OK && read.Items[a.Key] == history.Absent
+	if !isSingleMiss || !bytes.Contains(read.Answer.Data, []byte("/v3/client/cs/config")) {
+		return false
+	}
+	return slices.ContainsFunc(e.Writes, func(w history.Entry) bool {
+		return w.Name == read.Name && w.Key == a.Key && w.Start <= read.End && read.Start <= w.End+loadTime
 	})
 }
 

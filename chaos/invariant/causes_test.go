@@ -68,6 +68,30 @@ func hiddenAtOneNode(s script) {
 	s.shows(2, 2, 100, "a")
 }
 
+func hiddenAtErasedNode(s script) {
+	s.set(1, "a")
+	s.fault(cluster.Erase, 10, 20, "erased", 2)
+	s.shows(0, 2, 100, "a")
+	s.shows(1, 2, 100, "a")
+	s.shows(2, 2, 9, "a")
+	s.shows(2, 21, 100, Absent)
+}
+
+func missedOnceOverV3(s script) {
+	s.set(1, "a")
+	s.shows(0, 2, 99, "a")
+	s.set(100, "b")
+	s.missesOverV3(100)
+	s.shows(0, 105, 200, "b")
+}
+
+func (s script) missesOverV3(at int) {
+	s.add(reports.KindSample, "", at, at, struct {
+		Operation
+		URL string `json:"url"`
+	}{Operation{Subject: Subject{Kind: s.kind, Name: "data"}}, "/nacos/v3/client/cs/config"})
+}
+
 func uncheckedAfterStart(s script) {
 	s.set(1, Unchecked)
 	s.fault(cluster.Stop, 10, 20, "stopped", 2)
@@ -131,6 +155,22 @@ func TestACauseHidesNoOtherViolation(t *testing.T) {
 		"a second node lacks a configuration": {"configurations", Configurations, hiddenAtOneNode, func(s script) {
 			s.shows(2, 101, 101, Absent)
 		}, invariant.HiddenAfterStart, invariant.Lost},
+		"a node that has kept its data lacks the metadata too": {"metadata", Metadata, hiddenAtErasedNode, func(s script) {
+			s.shows(1, 101, 101, Absent)
+		}, invariant.HiddenAfterErase, invariant.Lost},
+		"the erased node misses a later write": {"persistent-instances", PersistentInstances, hiddenAtErasedNode, func(s script) {
+			s.set(101, "b")
+			s.shows(0, 102, 130, "b")
+			s.shows(1, 102, 130, "b")
+			s.shows(2, 101, 130, Absent)
+		}, invariant.HiddenAfterErase, invariant.Lost},
+		"a second read misses the configuration": {"configurations", Configurations, missedOnceOverV3, func(s script) {
+			s.missesOverV3(101)
+		}, invariant.MissingDuringChange, "missing"},
+		"a read misses the configuration long after its change": {"configurations", Configurations, missedOnceOverV3, func(s script) {
+			s.missesOverV3(201)
+			s.shows(0, 202, 202, "b")
+		}, invariant.MissingDuringChange, "missing"},
 		"an instance turns unhealthy long after a start": {"persistent-health", Health, uncheckedAfterStart, func(s script) {
 			s.shows(1, 200, 200, Unhealthy)
 		}, invariant.UnhealthyAfterStart, string(NotHealthy)},

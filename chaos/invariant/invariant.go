@@ -108,7 +108,7 @@ func All() []Invariant {
 			Name: "persistent-instances", Level: reports.Must, Tier: "core",
 			Description: "Every node has all acknowledged writes of persistent instances.",
 			Violation:   "A node lacks an acknowledged write of a persistent instance",
-			Kinds:       only(history.PersistentInstances), rule: keepsDurableData(),
+			Kinds:       only(history.PersistentInstances), rule: keepsDurableData().explaining(HiddenAfterErase, isHiddenAfterErase),
 		},
 		{
 			Name: "persistent-health", Level: reports.Must, Tier: "complete",
@@ -122,13 +122,16 @@ func All() []Invariant {
 			Description: "Every node has all acknowledged writes of configurations.",
 			Violation:   "A node lacks an acknowledged write of a configuration",
 			Kinds:       only(history.Configurations),
-			rule:        keepsDurableData().explaining(NotNotified, isNotNotified).explaining(HiddenAfterStart, isHiddenAfterStart),
+			rule: keepsDurableData().
+				explaining(NotNotified, isNotNotified).
+				explaining(HiddenAfterStart, isHiddenAfterStart).
+				explaining(MissingDuringChange, isMissingDuringChange),
 		},
 		{
 			Name: "metadata", Level: reports.Must, Tier: "core",
 			Description: "Every node keeps what operators have set for services and instances.",
 			Violation:   "A node loses what operators have set for services or instances",
-			Kinds:       only(history.Metadata), rule: keepsDurableData(),
+			Kinds:       only(history.Metadata), rule: keepsDurableData().explaining(HiddenAfterErase, isHiddenAfterErase),
 		},
 		{
 			Name: "namespaces", Level: reports.Must, Tier: "core",

@@ -274,6 +274,21 @@ func TestAShortOverloadExcusesOnlyTheViolationsThatFollowItClosely(t *testing.T)
 	}
 }
 
+func TestALossQuotesAnAcknowledgedWriteBeforeAFailedWrite(t *testing.T) {
+	h := historyOf(t, Configurations, func(s script) {
+		s.write(1, Operation{Value: "a", InSet: true, Outcome: Failed})
+		s.add(reports.KindRequest, "", 2, 2, Operation{Subject: Subject{Kind: s.kind, Name: "data"}, Key: "second", Value: "b", InSet: true})
+		s.shows(0, 3, 100, "a")
+		s.shows(1, 3, 100, Absent)
+	})
+
+	result := named("configurations").Check(h, invariant.LimitsOf("2.5"))
+
+	if !strings.Contains(result.Reason, "2 lost") || !strings.Contains(result.Reason, "node 0 acknowledged second") {
+		t.Errorf("expected two lost items, and the second as the example, found %+v", result)
+	}
+}
+
 // TestRivalWritesAreShownInOrder: the read that shows the success of a failed write comes after the other write.
 func TestRivalWritesAreShownInOrder(t *testing.T) {
 	h := historyOf(t, CompareAndSet, func(s script) {

@@ -214,7 +214,7 @@ requirements:
     variants: [register, deregister, service]
     defects:
       - id: persistent-service-becomes-ephemeral
-        versions: [2.2.3..3.0.3]
+        versions: [2.2.3..3.2.2]
         only: [cluster]
         fixUnknown: true
         simulatedIn: []
@@ -223,7 +223,14 @@ requirements:
           persistent instances. It depends on which of two Raft logs the node replays first.
         chaos: [{invariant: availability, code: became-ephemeral}]
         workaround: Restart the node that refuses persistent instances once more.
-        sources: ["nacos 2.5.1 naming/core/v2/metadata/ServiceMetadataProcessor.java:127", measured on 2.5.1]
+        sources: ["nacos 2.5.1 naming/core/v2/metadata/ServiceMetadataProcessor.java:127", measured on 2.5.1 and 3.2.2]
+      - id: naming-hidden-after-data-loss
+        versions: ["1.4"]
+        only: [cluster]
+        simulatedIn: []
+        effect: A node that starts with an empty data directory can lack the settings and persistent instances of a service until they change.
+        chaos: [{invariant: metadata, code: hidden-after-erase}, {invariant: persistent-instances, code: hidden-after-erase}]
+        sources: [measured on 1.4.8; not seen on 2.5.1 and 3.2.2]
     sources:
       - spec naming-persistent-cp-consistency §6
       - measured on 1.4.8, 2.5.1 and 3.0.3
@@ -272,6 +279,15 @@ requirements:
         effect: When all nodes start together with many changes in the Raft log, the leader may not serve the newest configurations.
         chaos: [{invariant: configurations, code: hidden-after-start}]
         sources: [measured on 2.5.1]
+      - id: not-found-during-change
+        versions: [3.0.0..3.2.2]
+        fixUnknown: true
+        simulatedIn: []
+        effect: A read over HTTP v3 answers that a configuration does not exist if the node needs more than 10 ms to store a change of it.
+        chaos: [{invariant: configurations, code: missing-during-change}]
+        workaround: Repeat such a read, or read over gRPC.
+        sources:
+          - measured on 3.2.2; ConfigOpenApiController of 3.0.0 to 3.2.2
     sources:
       - measured on 1.4.8, 2.5.1 and 3.0.3
 
