@@ -129,6 +129,11 @@ func knownFailuresMet(run *reports.Run) []reports.Statement {
 	}
 
 	s := reports.Statement{Topic: reports.TopicKnownFailuresMet, Kind: reports.StatementSummary, Text: "The run has met known failures:"}
+	if run.Exit != reports.ExitExpected {
+		s.Kind = reports.StatementWarning
+		s.Text = "The run has met known failures too, which are not the cause of its verdict:"
+	}
+
 	for _, reason := range reasons {
 		where := checks[reason][0]
 		if more := len(checks[reason]) - 1; more > 0 {
