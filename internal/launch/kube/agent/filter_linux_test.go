@@ -38,11 +38,21 @@ func inNetworks(t *testing.T, test func(network)) {
 			n.Expect(err).To(Succeed())
 			n.Expect(netlink.LinkSetUp(loopback)).To(Succeed())
 			for _, address := range []netip.Addr{n.pod, n.peer, n.client} {
-				n.Expect(netlink.AddrAdd(loopback, &netlink.Addr{IPNet: netlink.NewIPNet(address.AsSlice()), Flags: unix.IFA_F_NODAD})).To(Succeed())
+				n.addAddress(loopback, address)
 			}
 			test(n)
 		})
 	}
+}
+
+// addAddress returns when the address receives packets. Linux adds the local route of an IPv6 address in the background,
+// and drops the packets to that address until then.
+func (n network) addAddress(device netlink.Link, address netip.Addr) {
+	ip := net.IP(address.AsSlice())
+	n.Expect(netlink.AddrAdd(device, &netlink.Addr{IPNet: netlink.NewIPNet(ip), Flags: unix.IFA_F_NODAD})).To(Succeed())
+
+	routes := func() ([]netlink.Route, error) { return netlink.RouteGet(ip) }
+	n.Eventually(routes, time.Minute).Should(ContainElement(HaveField("Type", unix.RTN_LOCAL)))
 }
 
 // dropped returns how many packets of the traffic a filter drops, and expects that the filter leaves nothing.
