@@ -179,8 +179,10 @@ func (r *runner) step(ctx context.Context, s scenario.Step, f cluster.Fault) (er
 	if ctx.Err() != nil {
 		return nil
 	}
-	if f.Kind == cluster.Kill && !scenario.Has(r.scenario.Steps, cluster.Upgrade) {
-		r.workload.WriteBeforeKill(ctx, f.Nodes)
+
+	interruptsWrites := f.Kind == cluster.Kill || f.Kind == cluster.Pause
+	if interruptsWrites && !scenario.Has(r.scenario.Steps, cluster.Upgrade) {
+		r.workload.WriteBeforeFault(ctx, f)
 	}
 
 	r.ShowProgress(f.String())

@@ -149,17 +149,26 @@ func (o *Overview) quietLanes() []string {
 	return names
 }
 
-// overviews returns the timelines that have an overview, those with a violation first.
+// overviews returns the timelines that have an overview: first those with a new failure, then those with a known failure.
 func (r *Run) overviews() []TimelineResult {
-	var violated, others []TimelineResult
+	hasFinding := map[string]bool{}
+	for _, c := range r.Checks {
+		if c.Verdict == Fail && c.Expectation.Status == Unexpected {
+			hasFinding[c.Area] = true
+		}
+	}
+
+	var withFinding, violated, others []TimelineResult
 	for _, t := range r.Timelines {
 		switch {
 		case t.Overview == nil:
+		case hasFinding[t.Area]:
+			withFinding = append(withFinding, t)
 		case t.Overview.Violation > 0:
 			violated = append(violated, t)
 		default:
 			others = append(others, t)
 		}
 	}
-	return append(violated, others...)
+	return slices.Concat(withFinding, violated, others)
 }

@@ -39,6 +39,24 @@ func TestOverviewAsText(t *testing.T) {
 	}
 }
 
+func TestTheTimeLineOfANewFailureComesFirst(t *testing.T) {
+	run := chaosRun("node 0")
+	run.Timelines = append(run.Timelines, reports.TimelineResult{Area: "pause", Overview: run.Timelines[0].Overview})
+	failure := reports.CheckResult{ID: "chaos.metadata.pause", Area: "pause", Verdict: reports.Fail}
+	failure.Expectation.Status = reports.Unexpected
+	run.Checks = append(run.Checks, failure)
+
+	var page strings.Builder
+	if err := reports.WriteHTML(&page, run); err != nil {
+		t.Fatal(err)
+	}
+
+	_, afterPause, _ := strings.Cut(page.String(), `id="timeline-pause"`)
+	if !strings.Contains(afterPause, `id="timeline-kill"`) {
+		t.Error("expected the time line of pause before that of kill")
+	}
+}
+
 func TestOverviewInBrowser(t *testing.T) {
 	t.Parallel()
 	var page strings.Builder

@@ -7,25 +7,27 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 )
 
-// WriteBeforeKill adds a few items of each kind of durable data at some nodes, without a pause. It returns once each writer has its first
-// answer, so that a kill right afterwards meets writes in progress. That shows a server that acknowledges a write before it has stored
+// WriteBeforeFault adds a few items of each kind of durable data at the nodes of a fault, as fast as it can. It returns once each writer
+// has its first answer, so that the fault meets writes in progress. That shows a server that acknowledges a write before it has stored
 // or replicated it.
 //
 // Servers that stay get no such items: the commands for their faults are too slow, and their rows of history are limited.
-func (w *Workload) WriteBeforeKill(ctx context.Context, nodes []int) {
+func (w *Workload) WriteBeforeFault(ctx context.Context, f cluster.Fault) {
 	const writersPerKind = 6
-	const longestWait = time.Second // a node that is cut off must not delay the kill
+	const longestWait = time.Second // a node that is cut off must not delay the fault
 
 	if w.nodes[0].log != nil {
+		w.note("Not tested: writes in progress at the %s, because nacos-tck has not started these servers.", f)
 		return
 	}
 
 	writing := context.WithoutCancel(ctx) // a cancelled write could arrive after the data is removed
 	var firstAnswers sync.WaitGroup
-	for writer := range max(writersPerKind, len(nodes)) {
-		n := w.nodes[nodes[writer%len(nodes)]]
+	for writer := range max(writersPerKind, len(f.Nodes)) {
+		n := w.nodes[f.Nodes[writer%len(f.Nodes)]]
 		for _, s := range w.sets {
 			w.startBurst(&firstAnswers, func() bool { return w.addOneItem(writing, s, n) })
 		}

@@ -66,7 +66,7 @@ type Workload struct {
 	// adding are the writers of the sets.
 	adding     sync.WaitGroup
 	stopAdding context.CancelFunc
-	// burstItems counts the items of WriteBeforeKill.
+	// burstItems counts the items of WriteBeforeFault.
 	burstItems atomic.Int64
 
 	running sync.WaitGroup
