@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -35,20 +36,27 @@ const (
 	mostMissedElections = 2
 )
 
+// hungRestarts coordinates the restarts of the nodes that hang in their start. The zero value allows no restart.
+type hungRestarts struct {
+	// turn lets one node restart at a time.
+	turn  chan struct{}
+	count atomic.Int32
+}
+
 // Await waits until a write can be read at all nodes, or one of them has ended.
 //
 // In a new Nacos cluster with embedded storage, followers can wait forever for their first read from Raft. So nodes that take twice
 // as long as the first are restarted once. They take turns, to keep the leader.
 func Await[N Node](ctx context.Context, nodes []N, o Options) ([]*fixtures.Target, error) {
 	began := time.Now()
-	turn := make(chan struct{}, 1)
-	firstAnswers := sync.OnceFunc(func() { time.AfterFunc(max(minLateness, time.Since(began)), func() { turn <- struct{}{} }) })
+	restarts := &hungRestarts{turn: make(chan struct{}, 1)}
+	firstAnswers := sync.OnceFunc(func() { time.AfterFunc(max(minLateness, time.Since(began)), func() { restarts.turn <- struct{}{} }) })
 	targets := make([]*fixtures.Target, len(nodes))
 	group, starting := errgroup.WithContext(ctx)
 	for i, n := range nodes {
 		group.Go(func() (err error) {
 			defer firstAnswers()
-			targets[i], err = o.await(starting, i, n, turn)
+			targets[i], err = o.await(starting, i, n, restarts)
 			return err
 		})
 	}
@@ -57,7 +65,7 @@ func Await[N Node](ctx context.Context, nodes []N, o Options) ([]*fixtures.Targe
 		err = o.awaitWrites(ctx, targets)
 	}
 	for i := 0; i < len(nodes) && err == nil; i++ { // again, because the first nodes did not see all their peers
-		targets[i], err = o.await(ctx, i, nodes[i], nil)
+		targets[i], err = o.await(ctx, i, nodes[i], &hungRestarts{})
 	}
 	if err != nil {
 		return nil, cmp.Or(ctx.Err(), err)
@@ -67,7 +75,7 @@ func Await[N Node](ctx context.Context, nodes []N, o Options) ([]*fixtures.Targe
 			if err := n.Restart(ctx); err != nil {
 				return err
 			}
-			_, err := o.await(ctx, i, n, nil)
+			_, err := o.await(ctx, i, n, &hungRestarts{})
 			return err
 		}
 	}
@@ -75,14 +83,14 @@ func Await[N Node](ctx context.Context, nodes []N, o Options) ([]*fixtures.Targe
 }
 
 // await detects a node, and restarts it if it gets the turn meanwhile.
-func (o Options) await(ctx context.Context, index int, n Node, turn chan struct{}) (*fixtures.Target, error) {
+func (o Options) await(ctx context.Context, index int, n Node, restarts *hungRestarts) (*fixtures.Target, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	var target *fixtures.Target
 	detected := make(chan error, 1)
 	go func() {
 		var err error
-		target, err = o.detect(ctx, n.Address())
+		target, err = o.detectAcrossRestarts(ctx, n, restarts)
 		detected <- err
 	}()
 	elections := 0 // that the node has missed
@@ -93,7 +101,7 @@ func (o Options) await(ctx context.Context, index int, n Node, turn chan struct{
 				return nil, fmt.Errorf("expected node %d to be a server that can be tested: %w; its output ends with: %s", index, err, n.LastOutput(ctx))
 			}
 			if restarted {
-				turn <- struct{}{}
+				restarts.turn <- struct{}{}
 			}
 			return target, nil
 		case <-time.After(200 * time.Millisecond):
@@ -109,12 +117,25 @@ func (o Options) await(ctx context.Context, index int, n Node, turn chan struct{
 			if err := n.Restart(ctx); err != nil {
 				return nil, err
 			}
-		case <-turn:
+		case <-restarts.turn:
 			restarted = true
+			restarts.count.Add(1)
 			o.Say("node %d seems to hang in its start; restarting it", index)
 			if err := n.Restart(ctx); err != nil {
 				return nil, err
 			}
+		}
+	}
+}
+
+// detectAcrossRestarts waits again if a node was restarted meanwhile. That node needs time for its second start, and other nodes may be
+// waiting for their turn.
+func (o Options) detectAcrossRestarts(ctx context.Context, n Node, restarts *hungRestarts) (*fixtures.Target, error) {
+	for {
+		before := restarts.count.Load()
+		target, err := o.detect(ctx, n.Address())
+		if err == nil || restarts.count.Load() == before {
+			return target, err
 		}
 	}
 }

@@ -53,8 +53,31 @@ func TestHangingNodesAreRestartedInTurn(t *testing.T) {
 				restarts = append(restarts, time.Since(began).Truncate(time.Second))
 			}
 		}
-		g.Expect(Await(t.Context(), nodes, Options{Dial: network.Dial, Notify: notify})).To(HaveLen(3))
+		const wait = 70 * time.Second // enough for each start, but not for all three in a row
+		g.Expect(Await(t.Context(), nodes, Options{Dial: network.Dial, Notify: notify, Wait: wait})).To(HaveLen(3))
 		g.Expect(restarts).To(HaveExactElements(60*time.Second, 90*time.Second))
+	})
+}
+
+// deadNode never answers.
+type deadNode struct{ *slowNode }
+
+func (deadNode) Restart(context.Context) error { return nil }
+
+func TestANodeThatHangsAgainFailsTheStart(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		network := new(memnet.Network)
+		dead := deadNode{&slowNode{address: "127.0.0.1:8849"}}
+		healthy := &slowNode{address: "127.0.0.1:8848", network: network}
+		defer healthy.server.Close()
+		g.Expect(healthy.Restart(t.Context())).To(Succeed())
+		began := time.Now()
+
+		_, err := Await(t.Context(), []Node{healthy, dead}, Options{Dial: network.Dial, Wait: 70 * time.Second})
+
+		g.Expect(err).To(MatchError(ContainSubstring("expected node 1")))
+		g.Expect(time.Since(began)).To(BeNumerically("~", 140*time.Second, 5*time.Second))
 	})
 }
 
