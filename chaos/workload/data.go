@@ -1,6 +1,7 @@
 package workload
 
 import (
+	"context"
 	"crypto/rand"
 	"net/url"
 	"strings"
@@ -114,6 +115,9 @@ func (w *Workload) instanceSettings() item {
 
 func (w *Workload) namespace() item {
 	it := mentioned(history.Namespaces, "namespace", inV1AndV3((*api.Version).ListNamespaces), w.prefix)
+	list := it.read
+	it.read = func(ctx context.Context, n *node) (items, answer) { return list(ctx, n.forLargeReads()) }
+
 	it.write = []variants{inV1AndV3(func(v *api.Version) api.Request {
 		return v.CreateNamespace(w.prefix).With("namespaceDesc", "nacos-tck")
 	})}

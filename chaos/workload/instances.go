@@ -88,7 +88,7 @@ func deleteService(s api.Service) variants {
 // reading returns a reader that sends a request. parse returns nil if it does not understand the response.
 func reading(request variants, parse func(body string) items) reader {
 	return func(ctx context.Context, n *node) (found items, a answer) {
-		switch a = n.send(ctx, requestTime, request); {
+		switch a = n.send(ctx, n.readTime, request); {
 		case a.isUnknown():
 			a.outcome = history.OK
 		case a.outcome == history.OK:

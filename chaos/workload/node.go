@@ -21,6 +21,8 @@ const (
 	requestTime = javaclient.RequestTimeout
 	// durableTime is the time limit of a write that needs a majority.
 	durableTime = 6 * time.Second
+	// largeReadTime is the time limit of a read whose cost grows with the added items. Nacos needs seconds to list 50 namespaces.
+	largeReadTime = 15 * time.Second
 )
 
 // node sends HTTP requests to one server.
@@ -30,7 +32,16 @@ type node struct {
 	log   *undo.Log // of the run
 	http  *wire.HTTPClient
 	// accepted has the index of the variant that the node has last accepted, by the route of the first one.
-	accepted sync.Map
+	accepted *sync.Map
+	// readTime is the time limit of a read.
+	readTime time.Duration
+}
+
+// forLargeReads returns the same node with a longer time limit for reads.
+func (n *node) forLargeReads() *node {
+	changed := *n
+	changed.readTime = largeReadTime
+	return &changed
 }
 
 // route identifies an operation of v1, where the path for configurations also serves their beta releases.

@@ -245,7 +245,7 @@ func (w *Workload) readSet(ctx context.Context, s *set) bool {
 	answers := make([]answer, len(w.nodes))
 	var readers sync.WaitGroup
 	for i, n := range w.nodes {
-		readers.Go(func() { found[i], answers[i] = s.read(ctx, n, s.expected) })
+		readers.Go(func() { found[i], answers[i] = s.read(ctx, n.forLargeReads(), s.expected) })
 	}
 	readers.Wait()
 	if ctx.Err() != nil {

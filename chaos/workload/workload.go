@@ -103,7 +103,9 @@ func Start(ctx context.Context, o Options, rec *engine.Recorder) (*Workload, err
 		server: fixtures.NewRemote(o.Nodes[0], o.Unsupported...), connections: map[*connection]bool{},
 	}
 	for i, t := range o.Nodes {
-		w.nodes = append(w.nodes, &node{Target: t, index: i, log: o.Nodes[0].Undo, http: wire.NewHTTPClient(t.HTTPOptions())})
+		w.nodes = append(w.nodes, &node{
+			Target: t, index: i, log: o.Nodes[0].Undo, http: wire.NewHTTPClient(t.HTTPOptions()), accepted: new(sync.Map), readTime: requestTime,
+		})
 	}
 	ctx, w.stop = context.WithCancel(ctx)
 	w.doomed, w.crash = context.WithCancelCause(ctx)
