@@ -90,8 +90,9 @@ func withSameFaults(c reports.CheckResult, scenarios []scenario.Scenario) (ids [
 		}
 
 		ids = append(ids, c.Requirement+"."+s.Name)
-		if c.Requirement == "chaos.configurations" { // a node that loses the newest content serves the older content again
-			ids = append(ids, "chaos.no-rollback."+s.Name)
+		if c.Requirement == "chaos.configurations" {
+			// A node that loses a change serves the older content again, or never tells its listeners of the change.
+			ids = append(ids, "chaos.no-rollback."+s.Name, "chaos.listeners."+s.Name)
 		}
 	}
 	return ids

@@ -44,6 +44,8 @@ func TestWrittenExpectationsAreAStableGate(t *testing.T) {
 		{failedCheck("configurations", "kill", "stale"), reports.Expected},
 		{failedCheck("no-rollback", "partition", "rollback"), reports.Expected},
 		{failedCheck("no-rollback", "kill", "rollback"), reports.Unexpected},
+		{failedCheck("listeners", "partition", "stale"), reports.Expected},
+		{failedCheck("listeners", "steady", "stale"), reports.Unexpected},
 		{failedCheck("configurations", "kill", "lost"), reports.Unexpected},
 		{failedCheck("namespaces", "partition-leader", "lost"), reports.Unexpected},
 		{failedCheck("metadata", "pause", "lost"), reports.Unexpected},
