@@ -95,6 +95,7 @@ scenarios:
     description: The connections of all gRPC clients fall silent and stay open.
     issues: [10088, 11637]
     reported: "2.1"
+    workload: [many-providers]
     steps:
       - {fault: half-open, nodes: all, for: 10s}
 

@@ -23,13 +23,14 @@ const (
 	Beta           Extra = "beta"            // a beta configuration, even where it keeps nodes from starting
 	Locks          Extra = "locks"           // clients that compete for a lock
 	ManyInstances  Extra = "many-instances"  // more ephemeral data than fits into a message between nodes
+	ManyProviders  Extra = "many-providers"  // gRPC clients that notice a silent connection at different times
 	RaftSnapshot   Extra = "raft-snapshot"   // every node writes a snapshot of the durable data before the clients start
 	UnusualContent Extra = "unusual-content" // listeners of contents whose checksum is easy to get wrong
 )
 
 // Extras returns all extras.
 func Extras() []Extra {
-	return []Extra{AllData, AnyNode, Overridden, Beta, Locks, ManyInstances, RaftSnapshot, UnusualContent}
+	return []Extra{AllData, AnyNode, Overridden, Beta, Locks, ManyInstances, ManyProviders, RaftSnapshot, UnusualContent}
 }
 
 // Needs returns the feature of the release lines on which the extra makes sense, or "".

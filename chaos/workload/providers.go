@@ -65,6 +65,9 @@ func (w *Workload) startProviders(ctx context.Context) {
 		w.startGeneration(ctx, g)
 		w.subscribeOverGRPC(ctx, g)
 		w.startSDK(ctx, g)
+		if w.with(ManyProviders) {
+			w.startManyProviders(ctx, g)
+		}
 	}
 	for _, v := range []*api.Version{api.V2, api.V3} {
 		if w.with(AnyNode) && w.has(v.Client) {
@@ -94,6 +97,24 @@ func (w *Workload) startGeneration(ctx context.Context, g generation) {
 			w.pace(ctx)
 		}
 	})
+}
+
+// startManyProviders spreads the health checks of further providers over their period. After a fault, these providers then move to
+// another node at different times, so some moves coincide with periodic tasks of the servers.
+func (w *Workload) startManyProviders(ctx context.Context, g generation) {
+	const gap = 200 * time.Millisecond
+
+	for node := range w.nodes {
+		for delay := gap; delay < healthCheckPeriod; delay += gap {
+			p := w.newProvider(g, "further provider", node)
+			w.running.Go(func() {
+				isDue := Sleep(ctx, delay)
+				if isDue {
+					g.provide(ctx, p)
+				}
+			})
+		}
+	}
 }
 
 func (w *Workload) watchService(ctx context.Context, g generation) {
