@@ -29,6 +29,15 @@ func TestTheAnnouncedTimeIncludesTheStartsOfNodes(t *testing.T) {
 	}
 }
 
+func TestASlowStartAllowsASlowRestart(t *testing.T) {
+	for start, limit := range map[time.Duration]time.Duration{0: 0, time.Second: 0, 42 * time.Second: 7 * time.Minute} {
+		s := Supply{nodeStart: start}
+		if found := s.RestartLimit(); found != limit {
+			t.Errorf("start of %s: expected %s, found %s", start, limit, found)
+		}
+	}
+}
+
 func TestHowManyClustersFit(t *testing.T) {
 	cheap := cluster.Usage{CPU: time.Second, Memory: 90 << 20}
 	java := cluster.Usage{CPU: 90 * time.Second, Memory: 1500 << 20}

@@ -52,6 +52,12 @@ func (s *Supply) Fit(ctx context.Context, c cluster.Cluster) {
 	}
 }
 
+// RestartLimit returns how long a healthy node may take to restart on this machine, or 0 if Fit has measured nothing. The node shares
+// the processors with other nodes and clusters: Nacos 3.2 has needed five times the processor time of its start.
+func (s *Supply) RestartLimit() time.Duration {
+	return (10 * s.nodeStart).Round(time.Minute)
+}
+
 // fit takes a cluster whose cost is unknown for costly.
 func fit(total cluster.Usage, nodes, cores int, freeMemory int64) (parallel int, isCostly bool) {
 	if total.Memory == 0 {

@@ -40,7 +40,11 @@ func (f *Flags) withCluster(c *cobra.Command, o chaos.Options, use func(chaos.Op
 			if len(failedStarts) > 0 {
 				o.Header.Statements = slices.Concat(o.Header.Statements, []reports.Statement{chaos.FailedStarts(failedStarts)})
 			}
+
 			o.Supply = f.supplyOf(c, servers)
+			if f.Target.Wait == 0 {
+				o.Wait = max(o.Wait, o.Supply.RestartLimit())
+			}
 			return use(o)
 		})
 
