@@ -32,7 +32,7 @@ const (
 	NotNotified = "not-notified"
 	// HiddenAfterStart means that one node does not serve a configuration which the others serve, after all nodes were down.
 	HiddenAfterStart = "hidden-after-start"
-	// HiddenAfterErase means that a node which has started without its data does not serve earlier writes, which the others serve.
+	// HiddenAfterErase means that a node which has started without its data lacks earlier writes or a whole service, which the others serve.
 	HiddenAfterErase = "hidden-after-erase"
 	// MissingDuringChange means that a single read over v3 has not found a configuration that was changed shortly before.
 	MissingDuringChange = "missing-during-change"
@@ -145,8 +145,40 @@ func isHiddenAfterStart(e examination, a history.Anomaly) bool {
 	})
 }
 
+// hasForgottenService reports whether an erased node has shown no item of a subject since its start, while all other nodes have items.
+// Such a node does not know the service, so it ignores later writes too.
+func (e examination) hasForgottenService(read history.Entry) bool {
+	for node := range e.Nodes {
+		last, wasRead := e.lastRead(read.Subject, node)
+		hasItems := wasRead && hasAnyItem(last)
+		if node != read.Node && !hasItems {
+			return false
+		}
+	}
+
+	return slices.ContainsFunc(e.Faults, func(f history.Fault) bool {
+		showsItemAfterStart := func(r history.Entry) bool {
+			return r.Subject == read.Subject && r.Node == read.Node && r.Start >= f.Start+f.Undone && hasAnyItem(r)
+		}
+		return f.Kind == cluster.Erase && f.Has(read.Node) && f.Start <= read.Start && !slices.ContainsFunc(e.Reads, showsItemAfterStart)
+	})
+}
+
+func hasAnyItem(read history.Entry) bool {
+	for _, value := range read.Items {
+		if value != history.Absent {
+			return true
+		}
+	}
+	return false
+}
+
 func isHiddenAfterErase(e examination, a history.Anomaly) bool {
 	read := a.First()
+	if e.hasForgottenService(read.Entry) {
+		return true
+	}
+
 	w := read.Write
 	if w == nil || read.Items[a.Key] != history.Absent || e.nodesShowing(*w) != e.Nodes-1 {
 		return false

@@ -77,6 +77,14 @@ func hiddenAtErasedNode(s script) {
 	s.shows(2, 21, 100, Absent)
 }
 
+func forgottenService(s script) {
+	hiddenAtErasedNode(s)
+	s.set(101, "b")
+	s.shows(0, 102, 130, "b")
+	s.shows(1, 102, 130, "b")
+	s.shows(2, 101, 130, Absent)
+}
+
 func missedOnceOverV3(s script) {
 	s.set(1, "a")
 	s.shows(0, 2, 99, "a")
@@ -158,11 +166,9 @@ func TestACauseHidesNoOtherViolation(t *testing.T) {
 		"a node that has kept its data lacks the metadata too": {"metadata", Metadata, hiddenAtErasedNode, func(s script) {
 			s.shows(1, 101, 101, Absent)
 		}, invariant.HiddenAfterErase, invariant.Lost},
-		"the erased node misses a later write": {"persistent-instances", PersistentInstances, hiddenAtErasedNode, func(s script) {
-			s.set(101, "b")
-			s.shows(0, 102, 130, "b")
-			s.shows(1, 102, 130, "b")
-			s.shows(2, 101, 130, Absent)
+		"the erased node knows the service, and loses a later write": {"persistent-instances", PersistentInstances, forgottenService, func(s script) {
+			s.shows(2, 131, 131, "b")
+			s.shows(2, 132, 160, Absent)
 		}, invariant.HiddenAfterErase, invariant.Lost},
 		"a second read misses the configuration": {"configurations", Configurations, missedOnceOverV3, func(s script) {
 			s.missesOverV3(101)

@@ -228,7 +228,7 @@ requirements:
         versions: ["1.4"]
         only: [cluster]
         simulatedIn: []
-        effect: A node that starts with an empty data directory can lack the settings and persistent instances of a service until they change.
+        effect: A node that starts with an empty data directory can lack the settings and persistent instances of a service, also after later writes.
         chaos: [{invariant: metadata, code: hidden-after-erase}, {invariant: persistent-instances, code: hidden-after-erase}]
         sources: [measured on 1.4.8; not seen on 2.5.1 and 3.2.2]
     sources:
