@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -74,13 +75,33 @@ func openJava(ctx context.Context, name string) (j java, err error) {
 	return j, err
 }
 
-// options returns the options of the JVM. Without load, a quick start matters more than the speed of compiled code.
-func (j java) options(underLoad bool) []string {
-	// With only the first compiler, Java reserves 48 MB for compiled code. Nacos fills that, and then runs in the interpreter.
-	options := []string{"-Xms256m", "-Xmx1g", "-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m", "-XX:+UseSerialGC"}
-	if underLoad {
+// QuickCompiler returns the options with which Java uses only C1, the first of its two compilers. The code is slower than that of C2,
+// but it is ready within seconds, and the same in each process.
+func QuickCompiler() []string {
+	// With only C1, Java reserves 48 MB for compiled code. Nacos fills that, and then runs in the interpreter.
+	return []string{"-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m"}
+}
+
+// conflicts has the default options with which Java may refuse an option of the user: -Xms512m with -Xmx256m, or two garbage collectors.
+var conflicts = []struct{ ofUser, ofDefaults *regexp.Regexp }{
+	{regexp.MustCompile(`^-Xmx|^-XX:MaxHeapSize`), regexp.MustCompile(`^-Xms`)},
+	{regexp.MustCompile(`^-XX:\+Use\w+GC$`), regexp.MustCompile(`^-XX:\+UseSerialGC$`)},
+}
+
+// options returns the default options of the JVM, without those that conflict with the options of the user.
+func (j java) options(s Settings) []string {
+	// Without load, a quick start matters more than the speed of compiled code.
+	options := append(QuickCompiler(), "-Xms256m", "-Xmx1g", "-XX:+UseSerialGC")
+	if s.UnderLoad {
 		options = []string{"-Xms512m", "-Xmx2g"}
 	}
+
+	for _, c := range conflicts {
+		if slices.ContainsFunc(s.JVMOptions, c.ofUser.MatchString) {
+			options = slices.DeleteFunc(options, c.ofDefaults.MatchString)
+		}
+	}
+
 	if j.version > 8 { // Hessian, JRaft and Tomcat use reflection on these
 		for _, name := range []string{"java.lang", "java.lang.reflect", "java.util", "java.io", "java.nio", "java.math", "sun.nio.ch"} {
 			options = append(options, "--add-opens=java.base/"+name+"=ALL-UNNAMED")

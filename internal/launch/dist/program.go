@@ -84,7 +84,7 @@ func (d *Distribution) args(j java, p process.Place, s Settings) []string {
 			system[name] = value
 		}
 	}
-	args := append([]string{j.path}, j.options(s.UnderLoad)...)
+	args := append([]string{j.path}, j.options(s)...)
 	for _, name := range slices.Sorted(maps.Keys(system)) {
 		args = append(args, "-D"+name+"="+system[name])
 	}
