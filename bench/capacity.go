@@ -63,11 +63,8 @@ const (
 	// mostSteps ends the search for a limit that keeps moving.
 	mostSteps = 40
 
-	// A server gets these times to catch up.
-	settleLimit   = 30 * time.Second // after a growth
-	recoveryLimit = time.Minute      // after an overload
-	drainLimit    = 5 * time.Minute  // after the end of the whole fleet, whose connections and instances it must remove
-	bootLimit     = 5 * time.Minute  // after a kill
+	// settleLimit is the time for a server to catch up after a growth.
+	settleLimit = 30 * time.Second
 )
 
 // Check returns an error for options that cannot work on any server.
@@ -257,36 +254,6 @@ func (t *capacityTest) loseNode(ctx context.Context) (result.FleetStep, error) {
 	step, err := t.measure(ctx, order{Action: observeLoss})
 	_, notStarted := start(context.WithoutCancel(ctx))
 	return step, errors.Join(err, notStarted)
-}
-
-// recoverFrom waits until an overload or the loss of a node can no longer affect the next step.
-func (t *capacityTest) recoverFrom(ctx context.Context, step result.FleetStep) (err error) {
-	_, hasLostNode := step.Promises[result.NodeLoss]
-	if step.Held() && !hasLostNode {
-		return nil
-	}
-
-	// Clients that reconnect can keep a server overloaded at a size that it has held before.
-	good, _ := t.search.bounds()
-	good = max(good, t.search.largestShortStep())
-	for _, size := range slices.Compact([]int{good, 0}) {
-		limit := recoveryLimit
-		if size == 0 {
-			limit = drainLimit
-		}
-
-		_, err = t.tell(ctx, order{Action: resizeFleet, Size: size})
-		if err == nil && hasLostNode {
-			_, err = t.tell(ctx, order{Action: rebalanceFleet, Limit: bootLimit})
-		}
-		if err == nil {
-			_, err = t.tell(ctx, order{Action: settleFleet, Limit: limit})
-		}
-		if err == nil || errors.Is(err, errWorkerLost) {
-			return err
-		}
-	}
-	return fmt.Errorf("the server did not recover, even without a fleet: %w", err)
 }
 
 // tell gives an order to all parts at once, and waits for them.

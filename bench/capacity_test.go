@@ -342,3 +342,35 @@ func TestCapacityWaitsForAServerThatRecoversSlowly(t *testing.T) {
 		expectLimit(t, r, limit, result.Calls)
 	})
 }
+
+// exhaustedServer fails from its first overload until it is restarted.
+type exhaustedServer struct {
+	*embedded.Source
+	restarts chan struct{}
+}
+
+func (s exhaustedServer) KillNode(context.Context, int) (faults.Undo, error) {
+	return func(context.Context) (faults.Effect, error) {
+		s.restarts <- struct{}{}
+		return "", nil
+	}, nil
+}
+
+func TestCapacityRestartsItsOwnServerIfThatDoesNotRecover(t *testing.T) {
+	const limit = 20
+	synctest.Test(t, func(t *testing.T) {
+		source := exhaustedServer{Source: startLine(t, "2.5"), restarts: make(chan struct{})}
+		limitTo(t, source.Server(), limit, func(s *refserver.Server) {
+			answer("ServiceQueryRequest", http.StatusInternalServerError, "out of memory")(s)
+			select {
+			case <-source.restarts:
+			case <-t.Context().Done():
+			}
+		})
+
+		r := findCapacity(t, bench.CapacityOptions{Source: source, Shape: smallShape(0), From: 16, UpTo: 30})
+
+		expectLimit(t, r, limit, result.Calls)
+		NewWithT(t).Expect(r.Problems).To(ContainElement("the server was restarted, because it had not recovered from 24 applications"))
+	})
+}

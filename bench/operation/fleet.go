@@ -159,6 +159,9 @@ func (f *Fleet) Resize(ctx context.Context, size int) result.FleetStep {
 	f.shortage.Store(nil)
 	f.shrink(ctx, min(size, len(f.applications)))
 	f.extendLayout(size)
+	if size == 0 { // a restart may follow, in which a server without a disk loses the configurations
+		f.published = 0
+	}
 
 	t := f.beginTally()
 	err := f.createData(ctx, size)

@@ -43,12 +43,13 @@ func (f *capacityFlags) compareCapacities(c *cobra.Command) error {
 		return next.Use(c, target.Options{Use: target.Load, LogDir: forNext.Out}, func(second *target.Servers) error {
 			forOld.Source = first.Source
 			forNext.Source = second.Source
-			return f.searchBoth(c, forOld, forNext)
+			return f.searchBoth(c, forOld, forNext, first.Close)
 		})
 	})
 }
 
-func (f *capacityFlags) searchBoth(c *cobra.Command, old, next bench.CapacityOptions) error {
+// searchBoth closes the old server before it tests the new server. After an overload, Java can keep all processors busy with garbage collection.
+func (f *capacityFlags) searchBoth(c *cobra.Command, old, next bench.CapacityOptions, closeOld func() error) error {
 	if old.FitClients && (old.Source.Target().GRPC == "" || next.Source.Target().GRPC == "") {
 		old.Shape.Share1x = 1
 		next.Shape.Share1x = 1
@@ -57,28 +58,41 @@ func (f *capacityFlags) searchBoth(c *cobra.Command, old, next bench.CapacityOpt
 		return cli.Explain(c.Context(), err)
 	}
 
-	results := []*report.Result{{Name: "old"}, {Name: "new"}}
-	for i, o := range []bench.CapacityOptions{old, next} {
-		run, err := f.search(c, o)
-		if err != nil {
-			return err
-		}
-		if run.Stop != nil {
-			return exit.With(reports.ExitInterrupted, errors.New("interrupted: the servers are not compared"))
-		}
-		results[i].Run = run
-		fmt.Fprintln(c.OutOrStdout())
+	before, err := f.searchOneOfBoth(c, "old", old)
+	if err != nil {
+		return err
+	}
+	if err := closeOld(); err != nil {
+		return exit.With(reports.ExitFailed, err)
 	}
 
-	comparison := compare.Capacities(results[0].Run, results[1].Run, compare.DefaultMax)
-	verdict := benchdiff.Judge(printer(c), comparison, results[1].Thresholds...)
-	if results[0].Cleanup.Failed() || results[1].Cleanup.Failed() {
+	after, err := f.searchOneOfBoth(c, "new", next)
+	if err != nil {
+		return err
+	}
+
+	comparison := compare.Capacities(before.Run, after.Run, compare.DefaultMax)
+	verdict := benchdiff.Judge(printer(c), comparison, after.Thresholds...)
+	if before.Cleanup.Failed() || after.Cleanup.Failed() {
 		verdict = exit.With(reports.ExitFailed, nil)
 	}
 	if f.out == "" {
 		return verdict
 	}
 
-	summary := report.Summary{Comparison: &comparison, Results: results}
+	summary := report.Summary{Comparison: &comparison, Results: []*report.Result{before, after}}
 	return cmp.Or(benchdiff.Save(f.out, summary), exit.Defect(summary.SaveCapacities(f.out)), verdict)
+}
+
+func (f *capacityFlags) searchOneOfBoth(c *cobra.Command, name string, o bench.CapacityOptions) (*report.Result, error) {
+	run, err := f.search(c, o)
+	if err != nil {
+		return nil, err
+	}
+	if run.Stop != nil {
+		return nil, exit.With(reports.ExitInterrupted, errors.New("interrupted: the servers are not compared"))
+	}
+
+	fmt.Fprintln(c.OutOrStdout())
+	return &report.Result{Name: name, Run: run}, nil
 }

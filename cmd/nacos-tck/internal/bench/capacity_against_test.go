@@ -1,0 +1,42 @@
+// The race detector can crash when many timers fire in virtual time: https://go.dev/issue/78156.
+
+//go:build !race
+
+package bench
+
+import (
+	"strings"
+	"testing"
+	"testing/synctest"
+
+	. "github.com/onsi/gomega"
+	"github.com/spf13/cobra"
+
+	"github.com/nacos-tck/nacos-tck/bench"
+	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
+)
+
+func TestTheOldServerIsClosedBetweenBothSearches(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		start := func() bench.CapacityOptions {
+			source, err := embedded.StartInMemory(embedded.Options{Line: "2.5"})
+			g.Expect(err).To(Succeed())
+			t.Cleanup(func() { source.Close() })
+			return bench.CapacityOptions{Source: source, Shape: result.TypicalShape(), UpTo: bench.SmallestFleet}
+		}
+
+		var output strings.Builder
+		c := &cobra.Command{}
+		c.SetContext(t.Context())
+		c.SetOut(&output)
+
+		_ = new(capacityFlags).searchBoth(c, start(), start(), func() error {
+			_, err := output.WriteString("closed\n")
+			return err
+		})
+
+		g.Expect(output.String()).To(MatchRegexp(`(?s)^Holds at least 10 .*\nclosed\nHolds at least 10 `))
+	})
+}
