@@ -187,6 +187,12 @@ func interleaved(ctx context.Context, first, second *side) error {
 	tests := [2]*test{first.newTurn(), second.newTurn()}
 	tests[0].start = time.Now().Add(20 * time.Millisecond) // when both are ready
 	tests[1].start = tests[0].start.Add(time.Second / time.Duration(2*first.Scenario.Rate))
+
+	// At a low rate, the last answer comes early. The next turn must wait, and the later work of the servers belongs to this turn.
+	for _, t := range tests {
+		t.earliestEnd = tests[0].start.Add(first.Scenario.Length)
+	}
+
 	var errs [2]error
 	var both sync.WaitGroup
 	for i, s := range sides {

@@ -21,9 +21,11 @@ const DefaultSetLength = 12 * time.Minute
 type SetOptions struct {
 	// Options are as for Pair, without a scenario.
 	Options Options
-	// Scenarios have a rate. They share Length, by default DefaultSetLength.
+	// Scenarios have a rate, which is lowered if the servers would fill this machine. They share Length, by default DefaultSetLength.
 	Scenarios []*scenario.Scenario
 	Length    time.Duration
+	// OnlyC1 says that both servers run on Java without its compiler C2. They then reach their final speed within seconds.
+	OnlyC1 bool
 	// Notify gets lines of progress. It may be nil.
 	Notify func(string)
 }
@@ -32,10 +34,12 @@ const (
 	setTurn = 500 * time.Millisecond
 	// A scenario has at least fewestSetTurns. After usualSetTurns, it ends at the first look that finds a clear result.
 	fewestSetTurns       = 10
-	usualSetTurns        = 30
+	usualSetTurns        = 20
 	setTurnsBetweenLooks = 10
 	// warmUpShare is the part of the time in which the servers get each scenario without a measurement.
 	warmUpShare = 0.2
+	// shortSettling is enough turns to find the rate of a scenario.
+	shortSettling = 6 * setTurn
 )
 
 // setTest is a call of PairSet.
@@ -44,6 +48,7 @@ type setTest struct {
 	sources [2]fixtures.Source
 	set     compare.Set
 	end     time.Time
+	rate    int // of the last measurement
 	// hasRegression is true once a second test of a scenario has confirmed that the second server is worse.
 	hasRegression bool
 }
@@ -63,6 +68,11 @@ func PairSet(ctx context.Context, o SetOptions, a, b fixtures.Source) (compare.C
 
 	t.Notify("warming both servers up")
 	warmUp := time.Duration(warmUpShare * float64(length) / float64(max(1, len(scenarios))))
+	if o.OnlyC1 {
+		warmUp = 0
+		t.set.LeaveOut("code of Java's compiler C2", "it needs --jvm-option=-XX:TieredStopAtLevel=4 and a longer --duration")
+	}
+
 	failedBefore := map[string]bool{}
 	for _, s := range scenarios {
 		failedBefore[s.Name] = isOfFirstServer(t.warmUp(ctx, s, warmUp))
@@ -114,7 +124,7 @@ func (t *setTest) warmUp(ctx context.Context, s *scenario.Scenario, length time.
 	if err != nil {
 		return err
 	}
-	return both.runUnmeasured(ctx, end)
+	return both.runUnmeasured(ctx, s, end)
 }
 
 // add compares the servers with a scenario. remaining counts it and the scenarios after it.
@@ -136,6 +146,7 @@ func (t *setTest) add(ctx context.Context, s *scenario.Scenario, remaining int, 
 	outcome := string(c.Outcome())
 	switch {
 	case err == nil:
+		outcome += fmt.Sprintf(", at %d requests/s", t.rate)
 		t.set.Add(s.Name, c)
 	case failedBefore && isOfFirstServer(err): // there is nothing that the second server could be worse than
 		outcome = "not compared"
@@ -160,13 +171,18 @@ func (t *setTest) measure(ctx context.Context, s *scenario.Scenario, length time
 	}
 
 	// The preparation leaves work behind, such as pushes and garbage.
-	const settlingShare = 10
-	err = both.runUnmeasured(ctx, time.Now().Add(length/settlingShare))
+	settling := length / 10
+	if t.OnlyC1 {
+		settling = shortSettling
+	}
+
+	err = both.runUnmeasured(ctx, s, time.Now().Add(settling))
+	t.rate = both[0].Scenario.Rate
 	if err == nil {
 		err = both.runTurns(ctx, func(turns int) bool {
 			isLook := turns >= usualSetTurns && turns%setTurnsBetweenLooks == 0
 			isLate := turns >= fewestSetTurns && time.Since(began) >= length
-			return isLate || (isLook && t.set.Compare(both[0].runs, both[1].runs).Outcome() != compare.Unresolved)
+			return isLate || (isLook && t.set.IsClear(both[0].runs, both[1].runs))
 		})
 	}
 
@@ -177,16 +193,22 @@ func (t *setTest) measure(ctx context.Context, s *scenario.Scenario, length time
 	return c, nil
 }
 
-// runUnmeasured runs at least one turn, and goes on until a time. It keeps the results only after an error, which they explain.
-func (both sides) runUnmeasured(ctx context.Context, end time.Time) error {
+// runUnmeasured runs at least one turn, and goes on until a time. Meanwhile it raises the rate as far as the scenario and the machine
+// allow. It keeps the results only after an error, which they explain.
+func (both sides) runUnmeasured(ctx context.Context, s *scenario.Scenario, end time.Time) error {
+	first := both[0]
+	turn := first.Scenario // both sides share it
+	turn.Rate = lowestRate(s)
+
 	for isFirst := true; isFirst || time.Now().Before(end); isFirst = false {
 		if err := interleaved(ctx, both[0], both[1]); err != nil {
 			return err
 		}
+		turn.Rate = fitRate(s, first.runs[len(first.runs)-1])
 	}
 
-	for _, s := range both {
-		s.runs = nil
+	for _, side := range both {
+		side.runs = nil
 	}
 	return nil
 }

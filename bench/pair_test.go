@@ -4,6 +4,7 @@ import (
 	"sync"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench"
 )
@@ -25,6 +26,22 @@ func TestTurnsGoOnWithTheNextInstance(t *testing.T) {
 		}
 		if len(beats) != 40+1 {
 			t.Errorf("expected heartbeats of 40 instances and of the marker, found %d", len(beats))
+		}
+	})
+}
+
+// TestTurnsKeepALowRate has turns of one request, which is answered at once.
+func TestTurnsKeepALowRate(t *testing.T) {
+	const load = "{description: x, rate: 1, duration: 1m, services: 1, instances: 1, operations: [{send: query, over: http}]}"
+	synctest.Test(t, func(t *testing.T) {
+		first, _ := startInMemory(t, healthy)
+		second, _ := startInMemory(t, healthy)
+		began := time.Now()
+
+		_, err := bench.Pair(t.Context(), bench.Options{Scenario: parse(t, load)}, first, second, 60)
+
+		if took := time.Since(began); err != nil || took < time.Minute {
+			t.Errorf("expected 60 requests to take a minute, found %v and the error %v", took, err)
 		}
 	})
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/plan"
 	"github.com/nacos-tck/nacos-tck/bench/record"
 	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 )
 
 // test is one measurement.
@@ -25,6 +26,7 @@ type test struct {
 	recorder     *record.Recorder
 	alsoRecord   func(record.Sample) // may be nil
 	start        time.Time           // by default when run is called
+	earliestEnd  time.Time           // by default the test ends with its last answer
 	null         *result.Null
 	before       usage         // at the start
 	last         usage         // the newest one
@@ -80,6 +82,7 @@ func (t *test) run(ctx context.Context) (*result.Run, error) {
 		Plan: p, Start: t.start, Planned: t.isPlanned(), Duration: t.Scenario.Length, Workers: t.workers(), Timeout: t.Timeout,
 		Sleep: t.sleep, Send: t.send, Record: t.record,
 	})
+	poll.Sleep(ctx, time.Until(t.earliestEnd))
 	close(ended)
 	watching.Wait()
 	end := time.Since(t.start)

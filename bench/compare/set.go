@@ -35,6 +35,15 @@ func (s *Set) Compare(first, second []*result.Run) Comparison {
 	return trial{minChange: most, maxRegression: most, scenarios: s.Scenarios}.inTurns(first, second)
 }
 
+// IsClear reports whether a scenario needs no more turns. It needs more while one operation may be slower, because the other operations
+// hide that in the figures of all requests.
+func (s *Set) IsClear(first, second []*result.Run) bool {
+	c := s.Compare(first, second)
+	maybeSlower := func(f Figure) bool { return f.kind == median && f.Verdict == Unresolved && f.Low > 0 }
+
+	return c.Outcome() == Worse || (c.Outcome() != Unresolved && !slices.ContainsFunc(c.Figures, maybeSlower))
+}
+
 // Add adds the result of Compare for a scenario.
 func (s *Set) Add(name string, c Comparison) {
 	all := &s.joined

@@ -10,9 +10,12 @@ const (
 	SetName = "all"
 	// SetRate is the rate of the cheapest requests in Set.
 	SetRate = 1000
+	// LowestSetRate gives each turn one request.
+	LowestSetRate = 2
 )
 
-// setFile has several documents, each with its name in a comment.
+// setFile has several documents, each with its name in a comment. The scenarios have few services, because Nacos checks each instance of
+// HTTP every 5 s. That work would hide the cost of the requests, also in later scenarios.
 //
 //go:embed set.yaml
 var setFile string
@@ -27,8 +30,7 @@ func Set(rate int) (set []*Scenario) {
 			panic(err) // a test reads the file
 		}
 
-		const lowestRate = 2 // one request in each turn
-		s.Rate = max(lowestRate, s.Rate*rate/SetRate)
+		s.Rate = max(LowestSetRate, s.Rate*rate/SetRate)
 		set = append(set, s)
 	}
 	return set

@@ -1,28 +1,28 @@
 # heartbeats
 description: Heartbeats and repeated registrations over HTTP
 rate: 1000
-services: 100
+services: 10
 instances: 10
 operations: [{send: beat, over: http, share: 3}, {send: register, over: http}]
 ---
 # registrations
 description: Health checks and repeated registrations over gRPC
 rate: 1000
-services: 100
+services: 20
 instances: 10
 operations: [{send: beat, over: grpc}, {send: register, over: grpc}]
 ---
 # small-lists
 description: Reads of services with 5 instances
 rate: 1000
-services: 100
+services: 20
 instances: 5
 operations: [{send: query, over: http}, {send: query, over: grpc}, {send: subscribe, over: grpc}]
 ---
 # large-lists
-description: Reads of services with 200 instances
+description: Reads of a service with 200 instances
 rate: 150
-services: 3
+services: 1
 instances: 200
 metadataLength: 200
 operations: [{send: query, over: http}, {send: query, over: grpc}, {send: subscribe, over: grpc}]
@@ -30,14 +30,14 @@ operations: [{send: query, over: http}, {send: query, over: grpc}, {send: subscr
 # churn-http
 description: Instances that come and go, over HTTP
 rate: 300
-services: 50
+services: 10
 instances: 10
 operations: [{send: churn, over: http}, {send: deregister, over: http}, {send: reregister, over: http}]
 ---
 # churn-grpc
 description: Instances that come and go, over gRPC
 rate: 500
-services: 50
+services: 20
 instances: 10
 operations:
 - {send: churn, over: grpc}
@@ -63,7 +63,7 @@ operations: [{send: register-batch, over: grpc}]
 # small-pushes
 description: Changes of services with 5 instances and 50 subscribers
 rate: 40
-services: 40
+services: 20
 instances: 5
 connections: 50
 operations: [{send: change, over: grpc}]
@@ -71,9 +71,9 @@ operations: [{send: change, over: grpc}]
 # large-pushes
 description: Restarts in services with 100 instances and 20 subscribers
 rate: 20
-services: 10
+services: 5
 instances: 100
-subscriptions: 2
+subscriptions: 1
 operations: [{send: restart, over: grpc}]
 ---
 # connections

@@ -3,6 +3,7 @@ package bench
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -15,6 +16,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/launch"
+	"github.com/nacos-tck/nacos-tck/internal/launch/dist"
 )
 
 // pairSet is "bench pair all".
@@ -38,6 +40,8 @@ func (f *benchFlags) pairSet(c *cobra.Command, servers [2]target.Spec) error {
 	needs.Authentication = logInToBoth(&a.Spec, &b.Spec)
 
 	o := bench.SetOptions{Scenarios: scenario.Set(cmp.Or(f.Rate, scenario.SetRate)), Length: f.Duration, Notify: cli.Notifier(c)}
+	o.OnlyC1 = limitToC1(&a.Spec, &b.Spec)
+
 	length := cmp.Or(o.Length, bench.DefaultSetLength)
 	for _, server := range []cli.TargetFlags{a, b} {
 		if err := f.confirmFootprint(c, server, "the set", benchrun.FootprintOfSet(o.Scenarios, length)); err != nil {
@@ -52,6 +56,21 @@ func (f *benchFlags) pairSet(c *cobra.Command, servers [2]target.Spec) error {
 			return compare.Pairs{Comparison: comparison}, err
 		})
 	})
+}
+
+// limitToC1 gives two distributions options with which their speed is steady after seconds. With its defaults, Java compiles for
+// minutes after each change of the load. No options are added for a single distribution, which they would put at a disadvantage.
+func limitToC1(a, b *target.Spec) (isLimited bool) {
+	choosesCompiler := func(option string) bool { return strings.Contains(option, "Tiered") }
+	if a.Kind() != target.Distribution || b.Kind() != target.Distribution || slices.ContainsFunc(a.JVMOptions, choosesCompiler) {
+		return false
+	}
+
+	const fixedYoungGeneration = "-Xmn256m" // as in the official script for a single server
+	options := append(dist.QuickCompiler(), fixedYoungGeneration)
+	a.JVMOptions = slices.Concat(options, a.JVMOptions)
+	b.JVMOptions = slices.Concat(options, b.JVMOptions)
+	return true
 }
 
 // logInToBoth reports whether both servers can have authentication. If so, it gives the distributions among them an administrator.
