@@ -128,6 +128,9 @@ func (s *sizeSearch) next() int {
 	for _, end := range []limitSearch{o.upperEnd(), o.lowerEnd()} {
 		end.good = max(end.good, s.largestShortStep())
 		end.choose()
+		if end.bad == 0 && slices.Contains(o.broken, end.good) { // a size that has both held and broken is near the limit
+			end.next = end.good + max(end.good/10, 1)
+		}
 		if round := twoDigits(end.next); round > end.good {
 			end.next = round
 		}

@@ -54,6 +54,16 @@ func TestTheRangeCoversALimitThatMoves(t *testing.T) {
 	}
 }
 
+func TestTheSearchStaysNearASizeThatHoldsSometimes(t *testing.T) {
+	const limit = 800 // the size of the second step
+	s := searchWith(func(size, number int, _ bool) bool { return size > limit || number == 1 })
+
+	largest := slices.MaxFunc(s.steps, func(a, b result.FleetStep) int { return a.Applications - b.Applications })
+	if largest.Applications != limit*11/10 {
+		t.Errorf("expected a largest step of a tenth above %d, found %d", limit, largest.Applications)
+	}
+}
+
 func TestStepsFarFromTheLimitAreShort(t *testing.T) {
 	s := searchWith(func(size, _ int, _ bool) bool { return size > 5000 })
 
