@@ -47,6 +47,7 @@ func Pair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (comp
 
 	first := both[0]
 	second := both[1]
+	both.startReadBack(ctx)
 	err = both.runTurns(ctx, func(done int) bool {
 		return done == turns || (untilClear && compare.EnoughWithin(first.runs, second.runs, o.Max))
 	})
@@ -97,14 +98,20 @@ func (both sides) close() {
 	}
 }
 
-// runTurns runs turns, and reads writes back, until a number of turns is enough.
+func (both sides) startReadBack(ctx context.Context) {
+	for _, s := range both {
+		s.readBack = s.session.StartReadBack(ctx)
+	}
+}
+
+// runTurns measures turns until their number is enough. It finishes the read-back, which must have started.
 func (both sides) runTurns(ctx context.Context, isEnough func(turns int) bool) error {
 	runTurn := interleaved
 	if both[0].Scenario.Workers > 0 {
 		runTurn = oneAfterTheOther
 	}
 	for _, s := range both {
-		s.readBack = s.session.StartReadBack(ctx)
+		s.isMeasured = true
 		s.unanswered = s.session.Unanswered()
 	}
 
@@ -138,9 +145,10 @@ type side struct {
 	isFirst    bool
 	session    *operation.Session
 	operations []operation.Operation
-	readBack   *operation.ReadBack // nil while the turns are not measured
-	unanswered int64               // before the current turn
-	earlier    map[string]int64    // the number of requests of each operation before the current turn
+	readBack   *operation.ReadBack
+	isMeasured bool             // false during a warm-up
+	unanswered int64            // before the current turn
+	earlier    map[string]int64 // the number of requests of each operation before the current turn
 
 	runs   []*result.Run    // of each turn
 	total  *record.Recorder // the requests of all turns
@@ -210,7 +218,7 @@ func (s *side) runTurn(ctx context.Context, t *test) error {
 	if t.isPlanned() {
 		run.Generator.CPU = 0 // it is that for both servers
 	}
-	if s.readBack != nil {
+	if s.isMeasured {
 		run.ReadBack = s.readBack.Take()
 	}
 	run.Unanswered = s.session.Unanswered() - s.unanswered

@@ -134,12 +134,12 @@ func (t *setTest) add(ctx context.Context, s *scenario.Scenario, remaining int, 
 	left := max(0, time.Until(t.end))
 	length := min(left, time.Duration(mostShares*float64(left)/float64(remaining)))
 
-	c, err := t.measure(ctx, s, length)
+	c, err := t.measure(ctx, s, length, &t.set)
 
-	// A pause of one process or a late compilation does not happen twice.
+	// A pause of one process or a late compilation does not happen twice. The second test needs no correction for the other scenarios.
 	if err == nil && c.Outcome() == compare.Worse && !t.hasRegression {
 		t.Notify(s.Name + ": seems worse, so it runs again")
-		c, err = t.measure(ctx, s, length)
+		c, err = t.measure(ctx, s, length, &compare.Set{Scenarios: 1, Max: t.set.Max})
 		t.hasRegression = err == nil && c.Outcome() == compare.Worse
 	}
 
@@ -162,13 +162,15 @@ func firstLine(err error) string {
 	return line
 }
 
-func (t *setTest) measure(ctx context.Context, s *scenario.Scenario, length time.Duration) (compare.Comparison, error) {
+func (t *setTest) measure(ctx context.Context, s *scenario.Scenario, length time.Duration, rules *compare.Set) (compare.Comparison, error) {
 	began := time.Now()
 	both, err := t.open(ctx, s, length)
 	defer both.close()
 	if err != nil {
 		return compare.Comparison{}, err
 	}
+
+	both.startReadBack(ctx) // its writes count when the rate is fitted
 
 	// The preparation leaves work behind, such as pushes and garbage.
 	settling := length / 10
@@ -182,11 +184,11 @@ func (t *setTest) measure(ctx context.Context, s *scenario.Scenario, length time
 		err = both.runTurns(ctx, func(turns int) bool {
 			isLook := turns >= usualSetTurns && turns%setTurnsBetweenLooks == 0
 			isLate := turns >= fewestSetTurns && time.Since(began) >= length
-			return isLate || (isLook && t.set.IsClear(both[0].runs, both[1].runs))
+			return isLate || (isLook && rules.IsClear(both[0].runs, both[1].runs))
 		})
 	}
 
-	c := t.set.Compare(both[0].runs, both[1].runs)
+	c := rules.Compare(both[0].runs, both[1].runs)
 	if err != nil && !both.onlySecondFailed(ctx, c) {
 		return compare.Comparison{}, err
 	}

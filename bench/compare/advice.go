@@ -21,6 +21,8 @@ func (t trial) advice(f Figure) string {
 		return "a test was disturbed: repeat it on a quiet machine"
 	case certainlyGrown && t.design == separate && machineMayBeCause:
 		return "separate tests of equal servers can differ as much: use bench pair"
+	case t.scenarios > 0 && f.Low > 0:
+		return "slower, but it is not certain whether by more than is allowed: give a longer --duration"
 	case t.scenarios > 0:
 		return setAdvice
 	default:

@@ -25,7 +25,7 @@ rate: 150
 services: 1
 instances: 200
 metadataLength: 200
-operations: [{send: query, over: http}, {send: query, over: grpc}, {send: subscribe, over: grpc}]
+operations: [{send: query, over: http}, {send: query, over: grpc}]
 ---
 # churn-http
 description: Instances that come and go, over HTTP
