@@ -8,6 +8,7 @@ import (
 	"net/http/httptest"
 	"net/http/httputil"
 	"net/url"
+	"path"
 	"path/filepath"
 	"runtime"
 	"sync"
@@ -84,17 +85,47 @@ func processorTime() time.Duration {
 	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 }
 
+func allocatedBytes() uint64 {
+	var stats runtime.MemStats
+	runtime.ReadMemStats(&stats)
+
+	return stats.TotalAlloc
+}
+
+// smallCosts has the cost at the first size, by dimension and unit.
+var smallCosts = map[[2]string]float64{}
+
+// reportGrowth reports, at the second size of a dimension, by which factor a cost has grown.
+func reportGrowth(b *testing.B, cost float64, unit string) {
+	const mostGrowth = 15
+	key := [2]string{path.Dir(b.Name()), unit}
+
+	small, isSecondSize := smallCosts[key]
+	if !isSecondSize {
+		smallCosts[key] = cost
+		return
+	}
+
+	b.ReportMetric(cost/small, unit)
+	b.ReportMetric(mostGrowth, "max:"+unit)
+}
+
 // measure runs some work once without measuring it, which fills the cache of a proxy.
 func measure(b *testing.B, work func()) {
 	work()
 	runtime.GC()
 
-	b.ReportAllocs()
+	bytesBefore := allocatedBytes()
 	start := processorTime()
 	for b.Loop() {
 		work()
 	}
-	b.ReportMetric((processorTime()-start).Seconds()*1000/float64(b.N), "cpu-ms/op")
+	milliseconds := (processorTime() - start).Seconds() * 1000 / float64(b.N)
+
+	b.ReportMetric(0, "ns/op")
+	b.ReportMetric(milliseconds, "ms-CPU")
+	reportGrowth(b, milliseconds, "times-CPU")
+	reportGrowth(b, float64(allocatedBytes()-bytesBefore)/float64(b.N), "times-memory")
 }
 
 // proxy counts the bytes of the answers of a server.

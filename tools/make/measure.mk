@@ -16,8 +16,11 @@ bench-client: ## Measure what the load generator costs: for a request next to wr
 	} | $(GO) run -C tools ./benchtable
 
 .PHONY: bench-growth
-bench-growth: ## Measure how the cost of the reference server grows with ten times the data
-	set -o pipefail; $(GO) test -run '^$$' -bench Growth -benchtime 1x ./bench/cost | $(GO) run -C tools ./benchtable
+bench-growth: ## Measure how the cost of the reference server and of snapshots grows with ten times the data
+	set -o pipefail; { \
+		$(GO) test -run '^$$' -bench Growth -benchtime 1x ./bench/cost && \
+		$(GO) test -run '^$$' -bench 'Snapshot|Diff|Restore|Inventory' -benchtime 1x ./internal/snapshot; \
+	} | $(GO) run -C tools ./benchtable
 
 .PHONY: calibrate
 calibrate: ## Compare a fleet with 30 Java applications on three nodes of the release in DIST, and renew their figures; needs Linux, Java and Maven
