@@ -17,6 +17,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/bench/meter"
 	"github.com/nacos-tck/nacos-tck/fixtures/cluster"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
+	"github.com/nacos-tck/nacos-tck/internal/launch/dist"
 )
 
 var (
@@ -57,6 +58,7 @@ func TestCalibration(t *testing.T) {
 	spec := target.Spec{Dist: *distribution, Nodes: 3, Wait: 5 * time.Minute}
 	spec.User = "nacos"
 	spec.Password = rand.Text()
+	spec.JVMOptions = dist.QuickCompiler() // C2 would compile during the whole test, and most for the applications that come first
 
 	servers, err := target.Open(t.Context(), spec, target.Options{Use: target.Load, LogDir: t.ArtifactDir()})
 	g.Expect(err).To(Succeed())
