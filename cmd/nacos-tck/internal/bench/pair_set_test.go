@@ -12,7 +12,7 @@ import (
 func TestBothServersOrNeitherAreLimitedToC1(t *testing.T) {
 	release := target.Spec{Dist: "nacos.zip"}
 	withC2 := target.Spec{Dist: "nacos.zip", JVMOptions: []string{"-XX:TieredStopAtLevel=4"}}
-	running := target.Spec{URL: "http://127.0.0.1:8848"}
+	running := target.Spec{}.With("http://127.0.0.1:8848")
 
 	for name, c := range map[string]struct {
 		a, b      target.Spec
