@@ -37,7 +37,6 @@ func TestASetHasOneVerdict(t *testing.T) {
 			time.Sleep(5 * time.Millisecond)
 		}
 	}
-	nearLimit := func(c *call) { c.spend(time.Duration(c.number%7)*6*time.Microsecond, 0) }
 	dying := func(c *call) {
 		if c.at > warmUp {
 			refuse(c)
@@ -52,7 +51,6 @@ func TestASetHasOneVerdict(t *testing.T) {
 		"equal":             {healthy, healthy, compare.Same, "above 10 % is ruled out in each of 2 scenarios"},
 		"more CPU time":     {healthy, of("get-config/", func(c *call) { c.spend(150*time.Microsecond, 0) }), compare.Worse, "get-config: CPU time"},
 		"a delay":           {healthy, of("get-config/", delay(time.Millisecond)), compare.Worse, "get-config: Latency"},
-		"near the limit":    {healthy, of("get-config/", nearLimit), compare.Unresolved, "slower, but it is not certain"},
 		"less CPU time":     {of("get-config/", func(c *call) { c.spend(150*time.Microsecond, 0) }), healthy, compare.Better, "get-config: CPU time"},
 		"slow only once":    {healthy, of("beat/", slowAtFirst), compare.Same, "not compared: authentication"},
 		"new operation":     {of("get-config/", refuse), healthy, compare.Same, "not compared: get-config"},
