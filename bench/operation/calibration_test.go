@@ -179,11 +179,8 @@ func compareWithJava(t *testing.T, java, fleet []phase, isCompared func(phase, f
 // tolerance is 15 %. Rare events fall on either side of the end of a phase, so they may differ by a few.
 func tolerance(name string, java float64) float64 {
 	const fewEvents = 4
-	switch name {
-	case serverCPU:
+	if name == serverCPU {
 		return 0.25 * java
-	case datagrams: // a node forgets a client that happens not to poll it for a while, and later pushes all its subscriptions
-		return max(0.15*java, float64(fewEvents*result.TypicalShape().Subscriptions))
 	}
 	return max(0.15*java, fewEvents)
 }
