@@ -62,7 +62,7 @@ func (t *capacityTest) settleAt(ctx context.Context, size int, hasLostNode bool,
 	return err
 }
 
-// restart ends the fleet, and restarts all nodes. A Java server that has run out of memory has lost threads, and does not recover otherwise.
+// restart restarts all nodes, and ends the fleet. A Java server that has run out of memory has lost threads, and does not recover otherwise.
 func (t *capacityTest) restart(ctx context.Context, nodes nodeKiller, overload int) error {
 	note := fmt.Sprintf("the server was restarted, because it had not recovered from %d applications", overload)
 	t.Notify(note)

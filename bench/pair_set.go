@@ -173,7 +173,8 @@ func (t *setTest) measure(ctx context.Context, s *scenario.Scenario, length time
 	both.startReadBack(ctx) // its writes count when the rate is fitted
 
 	// The preparation leaves work behind, such as pushes and garbage.
-	settling := length / 10
+	const settlingShare = 10
+	settling := length / settlingShare
 	if t.OnlyC1 {
 		settling = shortSettling
 	}
