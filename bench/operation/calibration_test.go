@@ -41,10 +41,10 @@ type calibration struct {
 // downtime returns how long a replaced application was away, which depends on how fast the machine starts a JVM.
 func (c calibration) downtime() time.Duration {
 	const held = "gRPC connections held"
-	atRest := c.Phases[0]
+	resting := c.Phases[0]
 	replacing := c.Phases[1]
 
-	missing := (atRest.Counts[held] - replacing.Counts[held]) * replacing.Seconds
+	missing := (resting.Counts[held] - replacing.Counts[held]) * replacing.Seconds
 	return time.Duration(missing / replacing.Counts["ConnectionSetupRequest"] * float64(time.Second))
 }
 
@@ -54,7 +54,11 @@ type phase struct {
 	Counts  counts  `json:"counts"`
 }
 
+// The names of phases and of figures.
 const (
+	atRest    = "at rest"
+	afterLoss = "after the loss of a node"
+
 	datagrams = "pushes over UDP"
 	serverCPU = "processor seconds of the servers"
 )
@@ -79,9 +83,11 @@ func calibrate(t *testing.T, f *Fleet, d deployment, applications int, model []p
 		seconds float64
 		act     func() error
 	}{
-		{"at rest", 30, func() error { return nil }},
+		// Each periodic request occurs, no matter when the applications started.
+		{atRest, javaclient.ListenInterval.Seconds(), func() error { return nil }},
 		{"while applications are replaced", 60, func() error { return replaceSome(ctx, f, d, applications) }},
-		{"after the loss of a node", 30, func() error { return d.loseNode(ctx) }},
+		// Each client of 1.x sends two long polls, no matter which node it has drawn.
+		{afterLoss, 50, func() error { return d.loseNode(ctx) }},
 	} {
 		if model != nil {
 			step.seconds = model[i].Seconds
@@ -169,7 +175,7 @@ func compareWithJava(t *testing.T, java, fleet []phase, isCompared func(phase, f
 			want := p.Counts[name]
 			found := fleet[i].Counts[name]
 			fmt.Fprintf(t.Output(), "  %-38s %10.1f %10.1f\n", name, want, found)
-			if isCompared(p.Name, name) && math.Abs(found-want) > tolerance(name, want) {
+			if isCompared(p.Name, name) && math.Abs(found-want) > tolerance(p.Name, name, want) {
 				t.Errorf("%s, %s: expected %.1f as of Java, found %.1f", p.Name, name, want, found)
 			}
 		}
@@ -177,12 +183,21 @@ func compareWithJava(t *testing.T, java, fleet []phase, isCompared func(phase, f
 }
 
 // tolerance is 15 %. Rare events fall on either side of the end of a phase, so they may differ by a few.
-func tolerance(name string, java float64) float64 {
+func tolerance(phase, figure string, java float64) float64 {
 	const fewEvents = 4
-	if name == serverCPU {
+
+	switch {
+	case figure == serverCPU:
 		return 0.25 * java
+	case phase == atRest && figure == datagrams:
+		// All nodes forget a subscriber whose polls have by chance missed its responsible node for 30 s. Each of the three nodes then
+		// pushes three services again. That happens about five times, so the count shows only a gross error.
+		const pushesEachTime = 9
+		deviationOfDifference := math.Sqrt(2 * pushesEachTime * java)
+		return 3 * deviationOfDifference
+	default:
+		return max(0.15*java, fewEvents)
 	}
-	return max(0.15*java, fewEvents)
 }
 
 func readJavaFigures(t *testing.T) (java calibration) {
@@ -194,8 +209,8 @@ func readJavaFigures(t *testing.T) (java calibration) {
 // upToTheServers has the figures that only "make calibrate" compares, because they depend on when servers push of their own accord: for
 // subscribers that they have forgotten, and for the clients of a lost node. A push also saves a health check.
 var upToTheServers = map[string][]string{
-	"at rest":                  {datagrams},
-	"after the loss of a node": {datagrams, "NotifySubscriberRequest", "gRPC bytes from the servers", "HealthCheckRequest"},
+	atRest:    {datagrams},
+	afterLoss: {datagrams, "NotifySubscriberRequest", "gRPC bytes from the servers", "HealthCheckRequest"},
 }
 
 func TestTheFleetIsLikeJavaApplications(t *testing.T) {
@@ -231,4 +246,25 @@ func startClusterWithLogin(t *testing.T) (fixtures.Source, *refserver.Cluster) {
 	all.Undo = nil
 	all.ListenPacket = network.ListenPacket
 	return fixtures.NewRemote(&all), servers
+}
+
+func TestClientsRecoverAtThePaceOfJava(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		source, servers := startClusterWithLogin(t)
+		d := startTappedFleet(t, openCalibratedFleet(t, source), readJavaFigures(t), nil)
+		time.Sleep(time.Second)
+		d.tap.take()
+
+		g.Expect(servers.Kill(2)).To(Succeed()) // five applications of each generation use this node
+		time.Sleep(javaclient.RedoInterval / 2)
+		early := d.tap.take()
+		time.Sleep(javaclient.RedoInterval)
+		late := d.tap.take()
+
+		g.Expect(early["POST /v1/cs/configs/listener"]).To(BeNumerically(">=", 5))
+		g.Expect(early["ConfigBatchListenRequest"]).To(BeNumerically(">=", 5))
+		g.Expect(early["InstanceRequest"]).To(BeNumerically("~", 7.5, 5))
+		g.Expect(early["InstanceRequest"] + late["InstanceRequest"]).To(BeEquivalentTo(15))
+	})
 }

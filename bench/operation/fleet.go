@@ -25,7 +25,7 @@ import (
 )
 
 // FleetVersion grows with each change that makes a fleet heavier or lighter for a server, or that changes what a capacity means.
-const FleetVersion = 2
+const FleetVersion = 3
 
 // Fleet is a changing number of applications that behave as the official Java clients do. Call one method at a time.
 type Fleet struct {

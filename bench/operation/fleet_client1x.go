@@ -224,10 +224,6 @@ func (c *config1x) awaitChange(known []api.KnownConfig) error {
 	const shortestPoll = 100 * time.Millisecond // against a server that holds no request
 	r := c.fleet.request1x(configHeaders, func() api.Request { return api.LongPoll(javaclient.LongPoll, known...) })
 
-	// Java goes to the next node at once if it cannot connect, but pauses if a poll is cut off.
-	c.http.penalty = javaclient.Penalty
-	defer func() { c.http.penalty = 0 }()
-
 	var answer []byte
 	for len(bytes.TrimSpace(answer)) == 0 {
 		sent := time.Now()

@@ -28,6 +28,8 @@ type connection2x struct {
 	// synchronize tells the server what the client needs: on each new connection, and after a signal on outdated.
 	synchronize func() error
 	outdated    chan struct{}
+	// redoDelay is the wait before synchronize on each connection but the first.
+	redoDelay time.Duration
 
 	grpc *client.LeanGRPC
 	// isActive is true if a call or a push has shown since the last tick that the connection works.
@@ -36,14 +38,17 @@ type connection2x struct {
 
 // run keeps a connection open until the application ends.
 func (c *connection2x) run() {
+	var delay time.Duration
 	for {
 		isOpen := session.Reconnect(c.alive, len(c.fleet.session.nodes), c.open)
 		if !isOpen {
 			return
 		}
 
-		c.giveUp(c.hold())
+		c.giveUp(c.hold(delay))
 		c.grpc.Close()
+
+		delay = c.redoDelay
 		poll.Sleep(c.alive, retryPause)
 	}
 }
@@ -76,15 +81,16 @@ func (c *connection2x) receive(payloadType, body []byte) {
 	c.onPush(payloadType, body)
 }
 
-// hold keeps the server up to date, and sends a health check at each tick before which the connection was idle. It returns why the
-// connection has ended.
-func (c *connection2x) hold() error {
+// hold keeps the server up to date after a delay, and sends a health check at each tick before which the connection was idle. It
+// returns why the connection has ended.
+func (c *connection2x) hold(delay time.Duration) error {
 	const period = javaclient.HealthCheckInterval + javaclient.HealthCheckJitter/2
 	nextListen := time.Now().Add(c.phase(javaclient.ListenInterval))
 	tick := time.NewTimer(c.phase(period))
 	defer tick.Stop()
 
-	redo, err := c.catchUp()
+	redo := time.After(delay)
+	var err error
 	for err == nil {
 		select {
 		case <-c.alive.Done():
@@ -181,6 +187,9 @@ func (a *application) runNaming2x() {
 			a.receivePush(body)
 		}
 	}
+
+	// Java restores its instances in a periodic task. So they return over some seconds, and a server can merge fewer of its pushes.
+	c.redoDelay = a.phase(javaclient.RedoInterval)
 	c.run()
 }
 

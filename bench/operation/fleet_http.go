@@ -8,10 +8,8 @@ import (
 	"maps"
 	"math/rand/v2"
 	"net/http"
-	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/client"
-	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/session/javaclient"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
@@ -23,8 +21,6 @@ type httpPool struct {
 	state *clientState
 	// home is the first node of a client that stays.
 	home int
-	// penalty is the pause before the next node is tried.
-	penalty time.Duration
 
 	random rand.PCG
 	byNode []*client.HTTP
@@ -36,7 +32,8 @@ func (a *application) newPool(state *clientState, home int) *httpPool {
 	return p
 }
 
-// exchange tries each node once. The body is valid until the next request.
+// exchange tries each node once, without a pause. So does Java, even after a long poll was cut off: the JVM repeats the request, and the
+// client sees only a refused connection. The body is valid until the next request.
 func (p *httpPool) exchange(ctx context.Context, r request) (body []byte, err error) {
 	message, err := r.get(r.number)
 	if err != nil {
@@ -49,10 +46,6 @@ func (p *httpPool) exchange(ctx context.Context, r request) (body []byte, err er
 	}
 
 	for attempt := range p.byNode {
-		if attempt > 0 {
-			poll.Sleep(ctx, p.penalty)
-		}
-
 		body, err = p.send(ctx, (first+attempt)%len(p.byNode), message)
 		if err == nil || ctx.Err() != nil {
 			break

@@ -35,7 +35,8 @@ const (
 	HealthCheckJitter   = 500 * time.Millisecond
 	// Attempts is how often a request or a health check is sent at most (RpcClient).
 	Attempts = 4
-	// RedoInterval is how often failed registrations and subscriptions are sent again (NamingGrpcRedoService).
+	// RedoInterval is how often the client repeats the registrations and subscriptions that failed or lost their connection
+	// (NamingGrpcRedoService).
 	RedoInterval = 3 * time.Second
 	// ListenInterval is how often the client compares all its checksums with the server (ClientWorker).
 	ListenInterval = 3 * time.Minute
