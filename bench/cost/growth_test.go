@@ -59,6 +59,12 @@ func BenchmarkGrowth(b *testing.B) {
 			run("deregister/"+d.name, requesting(d.instance, true, api.V1.Deregister))
 			run("list/"+d.name, listing(d.instance))
 		}
+		run("list-services/namespaces", inEachNamespace(func(namespace string) api.Request {
+			return api.V1.ListServices(api.Service{Namespace: namespace})
+		}))
+		run("list-configurations/namespaces", inEachNamespace(func(namespace string) api.Request {
+			return api.V1.SearchConfigs(api.Config{Namespace: namespace}, "")
+		}))
 		run("long-poll/listeners-per-configuration", longPolling)
 
 		if line == "1.4" {
@@ -222,6 +228,23 @@ func listing(instance func(int) api.Instance) work {
 				for _, service := range state.Services {
 					check(s.b, s.send(s.http, api.V1.ListInstances(api.Service{Namespace: service.Namespace, Name: service.Name})))
 				}
+			}
+		}
+	}
+}
+
+// inEachNamespace sends a request for each namespace, which has one service and one configuration.
+func inEachNamespace(request func(namespace string) api.Request) work {
+	return func(s *growingServer, size int) func() {
+		state := seedOf(dimensions[2].instance, size, true)
+		for _, namespace := range state.Namespaces {
+			state.Configs = append(state.Configs, seed.Config{Namespace: namespace.ID, DataID: "c", Content: "key=value"})
+		}
+		check(s.b, s.source.Server().Apply(state))
+
+		return func() {
+			for _, namespace := range state.Namespaces {
+				check(s.b, s.send(s.http, request(namespace.ID)))
 			}
 		}
 	}

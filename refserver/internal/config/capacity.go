@@ -107,7 +107,7 @@ func (c *Store) newCapacity(key CapacityKey) Capacity {
 
 func (c *Store) withDefaults(capacity Capacity) Capacity {
 	quota := c.settings.TenantQuota
-	usage := c.inTenant[capacity.Tenant]
+	usage := len(c.inTenant[capacity.Tenant])
 	switch {
 	case capacity.CapacityKey == CapacityKey{}:
 		quota = c.settings.ClusterQuota

@@ -24,8 +24,8 @@ func (ch Put) apply(c *Store) {
 	case old == nil:
 		c.remember(&row)
 	case old.ID == row.ID:
-		i, _ := c.position(row.ID)
-		c.rows[i] = &row
+		replaceRow(c.rows, &row)
+		replaceRow(c.inTenant[row.Namespace], &row)
 	default:
 		c.forget(old)
 		c.remember(&row)
@@ -138,18 +138,34 @@ func (ch CapacityPut) apply(c *Store) {
 	c.capacities[capacity.CapacityKey] = &capacity
 }
 
-// remember adds a row to the list of all rows and to the counts; forget removes it.
+// remember adds a row to the lists of rows and to the counts; forget removes it.
 func (c *Store) remember(row *Config) {
-	c.rows = insert(c.rows, row, func(a, b *Config) int { return cmp.Compare(a.ID, b.ID) })
+	c.rows = insert(c.rows, row, compareIDs)
+	c.inTenant[row.Namespace] = insert(c.inTenant[row.Namespace], row, compareIDs)
 	c.lastID = max(c.lastID, row.ID)
 	c.count(row.Key, 1)
 }
 
 func (c *Store) forget(row *Config) {
-	if i, there := c.position(row.ID); there {
-		c.rows = slices.Delete(c.rows, i, i+1)
-	}
+	c.rows = deleteRow(c.rows, row)
+	c.inTenant[row.Namespace] = deleteRow(c.inTenant[row.Namespace], row)
 	c.count(row.Key, -1)
+}
+
+func compareIDs(a, b *Config) int { return cmp.Compare(a.ID, b.ID) }
+
+// replaceRow puts a row in the place of the row with the same id.
+func replaceRow(rows []*Config, row *Config) {
+	i, _ := slices.BinarySearchFunc(rows, row, compareIDs)
+	rows[i] = row
+}
+
+func deleteRow(rows []*Config, row *Config) []*Config {
+	i, isThere := slices.BinarySearchFunc(rows, row, compareIDs)
+	if !isThere {
+		return rows
+	}
+	return slices.Delete(rows, i, i+1)
 }
 
 // position returns the index in rows of the row with an id.
@@ -158,7 +174,6 @@ func (c *Store) position(id int64) (int, bool) {
 }
 
 func (c *Store) count(key Key, n int) {
-	c.inTenant[key.Namespace] += n
 	if key.Namespace == c.b.DefaultNamespace {
 		c.inGroup[key.Group] += n
 	}

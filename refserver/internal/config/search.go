@@ -31,8 +31,14 @@ func (c *Store) Search(s Search) (table.Page[Config], error) {
 	m := newMatcher(s, c.b)
 	c.mu.RLock()
 	defer c.mu.RUnlock()
+
+	candidates := c.inTenant[s.Namespace]
+	if s.Blur && strings.ContainsAny(s.Namespace, `*%_\`) { // the namespace is a pattern
+		candidates = c.rows
+	}
+
 	var found []*Config
-	for _, row := range c.rows {
+	for _, row := range candidates {
 		for range m.times(row) {
 			found = append(found, row)
 		}
@@ -161,7 +167,7 @@ func (c *Store) Grays() []Gray {
 func (c *Store) Count(namespace string) int {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
-	return c.inTenant[namespace]
+	return len(c.inTenant[namespace])
 }
 
 // Export selects the formal configurations of an export.

@@ -29,10 +29,11 @@ type Store struct {
 	// rows are all formal configurations by id, history all rows by number.
 	rows    []*Config
 	history []*History
-	// inTenant and inGroup count formal configurations by namespace, and by group of the default namespace.
-	inTenant, inGroup map[string]int
-	capacities        map[CapacityKey]*Capacity
-	nid               int64
+	// inTenant has the rows of each namespace by id. inGroup counts the rows of the default namespace by group.
+	inTenant   map[string][]*Config
+	inGroup    map[string]int
+	capacities map[CapacityKey]*Capacity
+	nid        int64
 	// named has the removals of the rows that are stored under the name of the default namespace; see commit.
 	named map[Change]bool
 
@@ -52,7 +53,7 @@ type Store struct {
 func New(b behaviour.Config, settings Settings, c *clock.Clock) *Store {
 	store := &Store{
 		b: b, settings: settings, clock: c, epoch: c.Now(), entries: map[Key]*entry{}, named: map[Change]bool{},
-		inTenant: map[string]int{}, inGroup: map[string]int{}, capacities: map[CapacityKey]*Capacity{},
+		inTenant: map[string][]*Config{}, inGroup: map[string]int{}, capacities: map[CapacityKey]*Capacity{},
 		dumps: newDumps(), watchers: newWatchers(), polls: newPolls(),
 	}
 	store.watches = newWatches(store)

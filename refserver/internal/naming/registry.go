@@ -38,6 +38,8 @@ type Registry struct {
 	probeCounts map[string]int
 	// held are the services whose push tasks became due while pushing was switched off.
 	held map[*service]bool
+	// byNamespace has the records of services, so that a list of one namespace does not search the others.
+	byNamespace map[string]map[*service]bool
 	// namespaces are those that ever had a service.
 	namespaces map[string]bool
 	// created are the namespaces that operators set up, in order of creation.
@@ -68,7 +70,7 @@ func New(b behaviour.Behaviour, c *clock.Clock) *Registry {
 	r := &Registry{
 		b: b, clock: c, epoch: c.Now(),
 		clients: map[string]*client{}, services: map[ServiceKey]*service{}, marks: map[expiredMetadata]time.Time{},
-		random: rand.New(rand.NewPCG(1, 1)), probeCounts: map[string]int{},
+		random: rand.New(rand.NewPCG(1, 1)), probeCounts: map[string]int{}, byNamespace: map[string]map[*service]bool{},
 		switches: defaultSwitches(b), pushers: map[Kind]Pusher{}, held: map[*service]bool{}, namespaces: map[string]bool{},
 		names: syntax(b.Services.NameSyntax), clusterNames: syntax(b.Services.ClusterSyntax),
 	}

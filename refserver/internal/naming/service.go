@@ -60,6 +60,11 @@ func (r *Registry) record(key ServiceKey) *service {
 	key = ServiceKey{intern(key.Namespace), intern(key.Group), intern(key.Name)}
 	s := &service{key: key}
 	r.services[key] = s
+
+	if r.byNamespace[key.Namespace] == nil {
+		r.byNamespace[key.Namespace] = map[*service]bool{}
+	}
+	r.byNamespace[key.Namespace][s] = true
 	return s
 }
 
@@ -68,9 +73,16 @@ func (r *Registry) release(s *service) {
 	hasClients := len(s.publishers) > 0 || len(s.subscribers) > 0
 	hasMetadata := s.metadata != nil || len(s.overlays) > 0
 	isInUse := s.exists || hasClients || hasMetadata || s.push != nil
-	if !isInUse {
-		delete(r.services, s.key)
+	if isInUse {
+		return
 	}
+
+	inNamespace := r.byNamespace[s.key.Namespace]
+	delete(inNamespace, r.services[s.key])
+	if len(inNamespace) == 0 {
+		delete(r.byNamespace, s.key.Namespace)
+	}
+	delete(r.services, s.key)
 }
 
 // create returns the service of a key. It creates a missing one; an existing one keeps its kind.
@@ -259,9 +271,9 @@ func (r *Registry) FindServices(namespace string, match func(ServiceKey) bool) [
 	var keys []ServiceKey
 	r.mu.Lock()
 	now := r.clock.Now()
-	for key, s := range r.services {
-		if key.Namespace == namespace && match(key) && s.exists && now.Sub(s.created) >= r.b.Services.ListedAfter {
-			keys = append(keys, key)
+	for s := range r.byNamespace[namespace] {
+		if match(s.key) && s.exists && now.Sub(s.created) >= r.b.Services.ListedAfter {
+			keys = append(keys, s.key)
 		}
 	}
 	r.mu.Unlock()
