@@ -9,8 +9,6 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/bench/audit"
@@ -87,7 +85,7 @@ func Run(ctx context.Context, o Options) (*result.Run, error) {
 
 func measure(ctx context.Context, o Options) (*result.Run, error) {
 	o.Timeout = cmp.Or(o.Timeout, o.Scenario.RequestTimeout, DefaultTimeout)
-	left := o.leaveOut()
+	omissions := o.leaveOut(o.Source)
 	o.Meter = cmp.Or(o.Meter, meterOf(o.Source))
 	idle := usageNow(ctx, o.Meter, o.Timeout)
 	othersBefore := 0.0
@@ -147,8 +145,8 @@ func measure(ctx context.Context, o Options) (*result.Run, error) {
 	}
 	run.Thresholds = threshold.Judge(o.Scenario.Thresholds, run, t.recorder)
 	addMemoryPerConnection(run.Server, idle, session.Clients())
-	if len(left) > 0 {
-		run.Problems = append(run.Problems, "left out, because the server has no gRPC port: "+strings.Join(left, ", "))
+	for _, omitted := range omissions {
+		run.Problems = append(run.Problems, omitted.noteOfRun())
 	}
 	run.Problems = append(run.Problems, o.Source.Target().Assumptions...)
 	return run, nil
@@ -163,25 +161,6 @@ func meterOf(source fixtures.Source) *meter.Meter {
 		return meter.Below(p.Supervisors()...)
 	}
 	return nil
-}
-
-// leaveOut removes the operations over gRPC when the server has no gRPC port and others are left, and returns their names.
-func (o *Options) leaveOut() (names []string) {
-	if o.Source.Target().GRPC != "" {
-		return nil
-	}
-	s := *o.Scenario
-	s.Operations = slices.DeleteFunc(slices.Clone(s.Operations), func(op scenario.Operation) bool {
-		if op.Over != "http" {
-			names = append(names, op.Name())
-		}
-		return op.Over != "http"
-	})
-	if len(s.Operations) == 0 {
-		return nil
-	}
-	o.Scenario = &s
-	return names
 }
 
 // PreparationError means that a server did not accept what the load test needs there.

@@ -56,6 +56,7 @@ func Pair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (comp
 		return compare.Pairs{}, err
 	}
 	pairs.Thresholds = second.thresholds()
+	pairs.Comparison = pairs.Comparison.WithNotes(notesOfPair(o.Scenario, a, b)...)
 	return pairs, nil
 }
 
@@ -65,11 +66,7 @@ type sides [2]*side
 // openSides prepares both servers for turns of a length. The caller must close the sides, also after an error.
 func openSides(ctx context.Context, o Options, sources [2]fixtures.Source, length time.Duration) (both sides, err error) {
 	o.Timeout = cmp.Or(o.Timeout, o.Scenario.RequestTimeout, DefaultTimeout)
-	// Both servers get only the operations that both have.
-	for _, source := range sources {
-		o.Source = source
-		o.leaveOut()
-	}
+	o.leaveOut(sources[:]...)
 
 	turn := *o.Scenario
 	turn.Length = length

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -62,7 +61,7 @@ func PairSet(ctx context.Context, o SetOptions, a, b fixtures.Source) (compare.C
 		t.Notify = func(string) {}
 	}
 
-	scenarios := t.choose()
+	scenarios, notes := t.choose()
 	t.set.Scenarios = len(scenarios)
 	t.set.Max = o.Options.Max
 
@@ -84,28 +83,28 @@ func PairSet(ctx context.Context, o SetOptions, a, b fixtures.Source) (compare.C
 		}
 		t.add(ctx, s, len(scenarios)-i, failedBefore[s.Name])
 	}
-	return t.set.Comparison(), ctx.Err()
+	return t.set.Comparison().WithNotes(notes...), ctx.Err()
 }
 
-// choose returns the scenarios with the operations that both servers have.
-func (t *setTest) choose() (chosen []*scenario.Scenario) {
-	a := t.sources[0].Target()
-	b := t.sources[1].Target()
-	hasGRPC := a.GRPC != "" && b.GRPC != ""
-	if !hasGRPC {
-		t.set.LeaveOut("requests over gRPC", "a server has no gRPC port")
-	}
+// choose returns the scenarios with the operations that both servers have, and notes for the verdict.
+func (t *setTest) choose() (chosen []*scenario.Scenario, notes []string) {
+	a := t.sources[0]
+	b := t.sources[1]
+	canLogIn := a.Target().User != "" && b.Target().User != ""
 
 	for _, s := range t.Scenarios {
-		hasHTTP := slices.ContainsFunc(s.Operations, func(o scenario.Operation) bool { return o.Over == "http" })
-		switch {
-		case s.Authentication && (a.User == "" || b.User == ""):
+		if s.Authentication && !canLogIn {
 			t.set.LeaveOut("authentication", "it needs --user and --password")
-		case hasGRPC || hasHTTP:
-			chosen = append(chosen, s)
+			continue
+		}
+
+		notes = append(notes, notesOfPair(s, a, b)...)
+		served, _ := servedBy(s, a, b)
+		if len(served.Operations) > 0 {
+			chosen = append(chosen, served)
 		}
 	}
-	return chosen
+	return chosen, notes
 }
 
 // open prepares both servers for turns of a scenario. The caller must close the sides.

@@ -6,6 +6,7 @@ package bench_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -43,6 +44,11 @@ func TestASetHasOneVerdict(t *testing.T) {
 		}
 	}
 
+	slowAndIncomplete := func(c *call) {
+		of("beat/", delay(time.Millisecond))(c)
+		of("get-config/", refuse)(c)
+	}
+
 	for name, c := range map[string]struct {
 		first, second func(*call)
 		outcome       compare.Outcome
@@ -55,6 +61,7 @@ func TestASetHasOneVerdict(t *testing.T) {
 		"slow only once":    {healthy, of("beat/", slowAtFirst), compare.Same, "not compared: authentication"},
 		"new operation":     {of("get-config/", refuse), healthy, compare.Same, "not compared: get-config"},
 		"lost operation":    {healthy, of("get-config/", refuse), compare.Unresolved, "get-config: "},
+		"slow, and a loss":  {healthy, slowAndIncomplete, compare.Worse, "unresolved: get-config: "},
 		"first server dies": {dying, healthy, compare.Unresolved, "get-config: "},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -70,6 +77,47 @@ func TestASetHasOneVerdict(t *testing.T) {
 				g.Expect(err).To(Succeed())
 				g.Expect(found.Reasons()).To(ContainElement(ContainSubstring(c.reason)))
 				g.Expect(found.Outcome()).To(Equal(c.outcome), "%q", found.Reasons())
+			})
+		})
+	}
+}
+
+func TestPairsCompareWhatBothLinesHave(t *testing.T) {
+	const (
+		mix = `{description: x, rate: 4, duration: 10s, services: 4, instances: 1,
+			operations: [{send: change-config, over: http}, {send: change-config, over: grpc}, {send: get-config, over: http}]}`
+
+		noGRPC      = "not compared: requests over gRPC: a server has no gRPC port"
+		noLongPolls = "not compared: long polls: a server has no HTTP API v1"
+		otherAPI    = "requests over HTTP differ: the old server got v1, and the new server v3"
+	)
+
+	for lines, notes := range map[[2]string][]string{
+		{"1.4", "2.5"}: {noGRPC},
+		{"1.4", "3.2"}: {noGRPC, noLongPolls, otherAPI},
+		{"2.5", "2.5"}: nil,
+		{"2.5", "3.0"}: {otherAPI},
+		{"2.5", "3.2"}: {noLongPolls, otherAPI},
+		{"3.2", "3.2"}: {noLongPolls},
+	} {
+		t.Run(fmt.Sprint(lines), func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				g := NewWithT(t)
+				first := startLine(t, lines[0])
+				second := startLine(t, lines[1])
+				s := parse(t, mix)
+
+				single, err := bench.Pair(t.Context(), bench.Options{Scenario: s}, first, second, 10)
+				g.Expect(err).To(Succeed())
+				set, err := bench.PairSet(t.Context(), bench.SetOptions{Scenarios: []*scenario.Scenario{s}, Length: s.Length}, first, second)
+				g.Expect(err).To(Succeed())
+
+				for _, found := range []compare.Comparison{single.Comparison, set} {
+					g.Expect(found.Figures).NotTo(BeEmpty())
+					for _, note := range []string{noGRPC, noLongPolls, otherAPI} {
+						g.Expect(slices.Contains(found.Reasons(), note)).To(Equal(slices.Contains(notes, note)), "%q in %q", note, found.Reasons())
+					}
+				}
 			})
 		})
 	}

@@ -33,9 +33,10 @@ type Comparison struct {
 	warmUpTurns         int
 	// capacityUpTo is the size at which the old search for the capacity ended without a limit, or 0.
 	capacityUpTo int
-	// scenarios counts the compared scenarios of a Set, and leftOut has sentences about the others.
+	// scenarios counts the compared scenarios of a Set.
 	scenarios int
-	leftOut   []string
+	// notes are sentences about the limits of the comparison. They do not change its outcome.
+	notes []string
 }
 
 // Outcome is Unresolved if there are doubts, Worse if any figure is, and Better if a main figure is.

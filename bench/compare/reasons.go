@@ -7,7 +7,18 @@ import (
 )
 
 // Reasons explain the outcome: the doubts, or the figures that are worse, or what is ruled out and what is not.
-func (c Comparison) Reasons() []string { return slices.Concat(c.reasonsOfOutcome(), c.leftOut) }
+func (c Comparison) Reasons() []string { return slices.Concat(c.reasonsOfOutcome(), c.notes) }
+
+// WithNotes returns the comparison with further sentences at the end of its reasons, each of them once.
+func (c Comparison) WithNotes(notes ...string) Comparison {
+	c.notes = slices.Clone(c.notes)
+	for _, note := range notes {
+		if !slices.Contains(c.notes, note) {
+			c.notes = append(c.notes, note)
+		}
+	}
+	return c
+}
 
 func (c Comparison) reasonsOfOutcome() []string {
 	switch c.Outcome() {

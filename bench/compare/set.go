@@ -75,7 +75,7 @@ func (s *Set) Doubt(name, reason string) { s.joined.Doubts = append(s.joined.Dou
 
 // LeaveOut notes what was not compared, and why.
 func (s *Set) LeaveOut(name, reason string) {
-	s.joined.leftOut = append(s.joined.leftOut, fmt.Sprintf("not compared: %s: %s", name, reason))
+	s.joined = s.joined.WithNotes(fmt.Sprintf("not compared: %s: %s", name, reason))
 }
 
 // Comparison returns the verdict of all scenarios. Doubts about one scenario do not excuse a figure that is worse in another.
@@ -92,6 +92,9 @@ func (s *Set) Comparison() Comparison {
 	case len(c.Figures) == 0:
 		c.Doubts = append(c.Doubts, "no scenario ran on both servers")
 	case c.Figures[0].Verdict == Worse:
+		for _, doubt := range c.Doubts {
+			c = c.WithNotes("unresolved: " + doubt)
+		}
 		c.Doubts = nil
 	}
 	return c

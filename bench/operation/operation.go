@@ -118,7 +118,7 @@ type Population struct {
 	Connections int
 	// Subscriptions is the number of changing services that each connection subscribes to, 0 for all.
 	Subscriptions int
-	// API is the version of the HTTP API for instances. By default it is v1 if the server has all of it, otherwise v3.
+	// API is the version of the HTTP API for instances. By default it is v3 if the server has that, otherwise v1.
 	API string
 	// MetadataLength is the length of the metadata of instances over gRPC, and ConfigLength that of configurations, in bytes.
 	MetadataLength, ConfigLength int

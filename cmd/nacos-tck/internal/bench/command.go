@@ -143,7 +143,7 @@ func (f *benchFlags) register(c *cobra.Command) {
 			"largest `number` of requests that wait for an answer at a rate; default: that of the scenario, or 64")
 		flags.BoolVar(&f.OneNode, "one-node", false, "connect all clients to the first node of a cluster")
 		f.registerCommon(flags)
-		flags.StringVar(&f.API, "api", "", "`version` of the HTTP API (v1, v2, v3); default: v1 if the server has all of it, otherwise v3")
+		flags.StringVar(&f.API, "api", "", "`version` of the HTTP API (v1, v2, v3); default: v3 if the server has it, otherwise v1")
 		flags.Uint64Var(&f.Seed, "seed", 0, "`number` that gives the same requests in the same order again; default: random, and 1 with --part")
 	})
 	help.AddFlags(c, "Several machines", func(flags *pflag.FlagSet) {
