@@ -13,6 +13,7 @@ import (
 const (
 	recoveryLimit    = time.Minute      // after an overload
 	ownRecoveryLimit = 30 * time.Second // the same, if it can be restarted
+	ownRejoinLimit   = 2 * time.Minute  // the same, if a killed node must start meanwhile
 	drainLimit       = 5 * time.Minute  // after the end of the whole fleet, whose connections and instances it must remove
 	bootLimit        = 5 * time.Minute  // after a kill
 )
@@ -29,9 +30,14 @@ func (t *capacityTest) recoverFrom(ctx context.Context, step result.FleetStep) e
 
 	waiting := ctx
 	nodes, canRestart := t.Source.(nodeKiller)
-	if canRestart && !hasLostNode {
+	if canRestart && !step.Held() {
+		limit := ownRecoveryLimit
+		if hasLostNode {
+			limit = ownRejoinLimit
+		}
+
 		var cancel context.CancelFunc
-		waiting, cancel = context.WithTimeout(ctx, ownRecoveryLimit)
+		waiting, cancel = context.WithTimeout(ctx, limit)
 		defer cancel()
 	}
 

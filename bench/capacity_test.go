@@ -374,3 +374,37 @@ func TestCapacityRestartsItsOwnServerIfThatDoesNotRecover(t *testing.T) {
 		NewWithT(t).Expect(r.Problems).To(ContainElement("the server was restarted, because it had not recovered from 24 applications"))
 	})
 }
+
+// exhaustedCluster is a cluster whose first killed node refuses reads until its next restart.
+type exhaustedCluster struct {
+	*cluster
+	kills []time.Time
+}
+
+func (c *exhaustedCluster) KillNode(ctx context.Context, node int) (faults.Undo, error) {
+	c.kills = append(c.kills, time.Now())
+	c.servers.Node(node).ClearFaults()
+	start, err := c.kill(ctx, node)
+
+	return func(ctx context.Context) (faults.Effect, error) {
+		effect, err := start(ctx)
+		if len(c.kills) == 1 {
+			answer("ServiceQueryRequest", http.StatusInternalServerError, "no leader")(c.servers.Node(node))
+		}
+		return effect, err
+	}, err
+}
+
+func TestCapacityRestartsItsOwnClusterAfterTheLossOfANode(t *testing.T) {
+	testenv.Long(t)
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		c := &exhaustedCluster{cluster: startCluster(t, refserver.WithConnectionLimits(refserver.ConnectionLimits{Total: 11}))}
+
+		r := findCapacity(t, bench.CapacityOptions{Source: c, Shape: smallShape(0), From: 12, UpTo: 12})
+
+		expectLimit(t, r, 10, result.NodeLoss)
+		g.Expect(r.Problems).To(ContainElement("the server was restarted, because it had not recovered from 12 applications"))
+		g.Expect(c.kills[1].Sub(c.kills[0])).To(BeNumerically("<", 4*time.Minute))
+	})
+}
