@@ -76,7 +76,7 @@ func measureFleets(b *testing.B, share1x float64) {
 
 func costOf(b *testing.B, fleet *operation.Fleet, size int) result.Resources {
 	growth := fleet.Resize(b.Context(), size)
-	_ = fleet.Settle(b.Context(), 0) // the observation shows what is wrong
+	_ = fleet.Settle(b.Context(), time.Minute) // lists lag behind a growth; if they keep doing so, the observation fails
 
 	began := time.Now()
 	before := meter.OwnTime()

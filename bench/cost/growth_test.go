@@ -18,6 +18,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/session"
+	"github.com/nacos-tck/nacos-tck/internal/test/wrk"
 	"github.com/nacos-tck/nacos-tck/refserver"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/wire"
@@ -45,8 +46,8 @@ var dimensions = []struct {
 // work prepares a server for a size, and returns what is measured.
 type work func(s *growingServer, size int) (measured func())
 
-// BenchmarkGrowth does each kind of work on the reference server with n and with 10 n items, once whatever b.N is. The output of all work
-// grows linearly, so time and memory may grow by a factor of 15.
+// BenchmarkGrowth does each kind of work on the reference server with n and with 10 n items in turns, and reports medians. The output of
+// all work grows linearly, so time and memory may grow by a factor of 15.
 func BenchmarkGrowth(b *testing.B) {
 	for _, line := range []string{"1.4", "2.5"} {
 		run := func(name string, w work) { b.Run(line+"/"+name, func(b *testing.B) { compareSizes(b, line, w) }) }
@@ -80,16 +81,20 @@ func BenchmarkGrowth(b *testing.B) {
 func compareSizes(b *testing.B, line string, w work) {
 	const mostGrowth = 15
 
-	// The first run of each size pays for the memory that the process gets from the system.
-	costOfWork(b, line, w, *items)
-	smallTime, smallBytes := costOfWork(b, line, w, *items)
-	costOfWork(b, line, w, 10**items)
-	largeTime, largeBytes := costOfWork(b, line, w, 10**items)
+	var smallTimes, largeTimes, memoryGrowth []float64
+	for b.Loop() {
+		smallTime, smallBytes := costOfWork(b, line, w, *items)
+		largeTime, largeBytes := costOfWork(b, line, w, 10**items)
+
+		smallTimes = append(smallTimes, smallTime.Seconds())
+		largeTimes = append(largeTimes, largeTime.Seconds())
+		memoryGrowth = append(memoryGrowth, float64(largeBytes)/float64(smallBytes))
+	}
 
 	b.ReportMetric(0, "ns/op")
-	b.ReportMetric(largeTime.Seconds()*1000, "ms-CPU")
-	reportAtMost(b, float64(largeTime)/float64(smallTime), mostGrowth, "times-CPU")
-	reportAtMost(b, float64(largeBytes)/float64(smallBytes), mostGrowth, "times-memory")
+	b.ReportMetric(wrk.Median(largeTimes)*1000, "ms-CPU")
+	reportAtMost(b, wrk.MedianRatio(largeTimes, smallTimes), mostGrowth, "times-CPU")
+	reportAtMost(b, wrk.Median(memoryGrowth), mostGrowth, "times-memory")
 }
 
 // costOfWork returns the processor time and the allocated bytes. The garbage collector rests meanwhile, because it would not run at all for
