@@ -39,6 +39,8 @@ func (o *Options) start(ctx context.Context, e embedded.Options) (*served, error
 	switch {
 	case err == nil:
 		return server, nil
+	case ctx.Err() != nil && len(o.Members) == 0:
+		return nil, exit.With(reports.ExitInterrupted, errors.New("stopped before the server was ready"))
 	case ctx.Err() != nil:
 		return nil, exit.With(reports.ExitInterrupted, errors.New("stopped while it waited for the other members"))
 	default:
