@@ -62,10 +62,14 @@ func (b *Baseline) complete(log *reports.Log) {
 	f.Line = h.Line
 	f.Start = h.Start
 	f.Selection = h.Selection
+	f.Symptoms = map[string][]reports.Symptom{}
 
 	for _, r := range log.Results {
 		if r.Verdict != reports.NotRun && r.Verdict != reports.Inapplicable {
 			f.Verdicts[r.Check] = r.Verdict
+		}
+		if r.Verdict.IsFailure() {
+			f.Symptoms[r.Check] = r.Observed()
 		}
 	}
 }
@@ -137,5 +141,8 @@ func (b *Baseline) TestAsBaseline(target *fixtures.Target) {
 // record returns what the log of a run keeps of its baseline.
 func (b *Baseline) record(accepted []reports.Acceptance) *reports.Baseline {
 	f := b.file
-	return &reports.Baseline{Run: reports.BaselineRun{Target: f.Target, Start: f.Start, Cases: len(f.Cases)}, Verdicts: f.Verdicts, Accepted: accepted}
+	return &reports.Baseline{
+		Run:      reports.BaselineRun{Target: f.Target, Start: f.Start, Cases: len(f.Cases)},
+		Verdicts: f.Verdicts, Symptoms: f.Symptoms, Accepted: accepted,
+	}
 }

@@ -34,7 +34,7 @@ func Assemble(log *Log) *Run {
 	if log.End != nil {
 		run.Cleanup = log.End.Cleanup
 	}
-	run.Statements = slices.Concat(run.Statements, run.NewChecks(), run.unconfirmed(log.Expectations), clientStatements(run))
+	run.Statements = slices.Concat(run.Statements, run.NewChecks(), run.unconfirmed(), renewals(log.Expectations), clientStatements(run))
 	run.Exit = run.exit()
 	return run
 }
@@ -93,7 +93,7 @@ func checkResults(log *Log) []CheckResult {
 			ID: c.ID, Area: c.Area, Requirement: c.Requirement, Level: c.Level,
 			Sentence: c.Sentence, Violation: c.Violation, Expected: c.Expected,
 			Verdict: r.Verdict, Code: r.Code, Reason: r.Reason, Evidence: evidence.of(r.Evidence),
-			Deviation: r.Deviation, Baseline: r.Baseline, Allowed: evidence.allowed(r.Allowed),
+			Deviation: r.Deviation, Symptoms: r.Symptoms, Baseline: r.Baseline, Allowed: evidence.allowed(r.Allowed),
 			Timelines: append([]string{}, c.Reads...), Labels: append([]string{}, c.Labels...),
 			Unselected: c.NotRun == notSelected, Select: selectOnly(c),
 		})

@@ -19,6 +19,8 @@ type Baseline struct {
 	Run BaselineRun `json:"run"`
 	// Verdicts are by check. They lack the checks that have not run or did not apply.
 	Verdicts map[string]Verdict `json:"verdicts"`
+	// Symptoms are by failed check. Baselines of release 0.6.0 lack them.
+	Symptoms map[string][]Symptom `json:"symptoms,omitempty"`
 	// Accepted are the differences that the user intends.
 	Accepted []Acceptance `json:"accepted,omitempty"`
 }
@@ -85,13 +87,6 @@ const (
 	NoRequest = "no-request"
 )
 
-// The reasons why a failure is expected in a run with a baseline.
-const (
-	failedInBaseline   = "it has failed in the baseline too"
-	decidedByBaseline  = "only its differences from the baseline count"
-	noResultInBaseline = "the baseline has no result for it"
-)
-
 // compareWith makes the run fail for what has changed since the baseline, and for nothing else. The expectations have been applied.
 func (r *Run) compareWith(b *Baseline, expectations []Expectation) {
 	r.Baseline = &b.Run
@@ -101,7 +96,7 @@ func (r *Run) compareWith(b *Baseline, expectations []Expectation) {
 	for i := range r.Checks {
 		c := &r.Checks[i]
 		before := b.Verdicts[c.ID]
-		c.excuse(before)
+		c.Expectation = b.standingOf(*c)
 		c.addDifferences(c.differenceOfVerdict(before, expectations))
 		if c.Baseline == nil {
 			continue
@@ -120,30 +115,7 @@ func (r *Run) compareWith(b *Baseline, expectations []Expectation) {
 	}
 
 	unused := slices.DeleteFunc(slices.Clone(b.Accepted), func(a Acceptance) bool { return used[a] })
-	r.Statements = slices.Concat(r.Statements, r.baselineStatements(b), unusedStatement(unused))
-}
-
-// excuse makes a result expected that is not new, or that cannot be compared.
-func (c *CheckResult) excuse(before Verdict) {
-	if c.Expectation.Status != Unexpected || c.Verdict == HarnessError {
-		return
-	}
-
-	hasUndecidedCases := c.Baseline != nil && c.Baseline.Undecided > 0
-	switch {
-	case hasUndecidedCases && c.Verdict == Inconclusive: // any of those cases could be a change
-	case c.Code == DiffersFromNacos && !failed(before):
-		c.Expectation = Standing{Status: Expected, Reason: decidedByBaseline}
-	case failed(before):
-		c.Expectation = Standing{Status: Expected, Reason: failedInBaseline}
-	case before != Pass:
-		c.Expectation = Standing{Status: Expected, Reason: noResultInBaseline}
-	}
-}
-
-// isExcusedByBaseline reports whether a result would change the exit code without the baseline.
-func (c CheckResult) isExcusedByBaseline() bool {
-	return slices.Contains([]string{failedInBaseline, decidedByBaseline, noResultInBaseline}, c.Expectation.Reason)
+	r.Statements = slices.Concat(r.Statements, r.baselineStatements(b), b.withoutSymptoms(), unusedStatement(unused))
 }
 
 // differenceOfVerdict returns the changes of a verdict that are no failures by themselves.
@@ -186,6 +158,7 @@ func (c *CheckResult) failForDifferences() {
 	c.Code = Changed
 	c.Reason = first.Case + ": " + first.Detail
 	c.Deviation = nil
+	c.Symptoms = nil
 	c.Evidence = []Evidence{}
 	c.Expectation = Standing{Status: Unexpected}
 }
@@ -214,7 +187,7 @@ func (r *Run) baselineStatements(b *Baseline) []Statement {
 
 		before := b.Verdicts[c.ID]
 		switch {
-		case c.Expectation.Reason == noResultInBaseline:
+		case c.Expectation.Excuse == ExcuseNoResultInBaseline:
 			checks = append(checks, fmt.Sprintf("%s is %s, and %s: %s", c.ID, c.Verdict, noResultInBaseline, c.found()))
 		case before != "" && c.Verdict == NotRun && r.Stop == nil:
 			checks = append(checks, fmt.Sprintf("%s has not run now: %s", c.ID, c.Reason))

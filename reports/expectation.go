@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -20,7 +21,7 @@ const (
 const ReasonNewCheck = "the check is newer than the expectations file"
 
 // isExcusedAsNew reports whether the check would change the exit code if the expectations file knew it.
-func (c CheckResult) isExcusedAsNew() bool { return c.Expectation.Reason == ReasonNewCheck }
+func (c CheckResult) isExcusedAsNew() bool { return c.Expectation.Excuse == ExcuseNewCheck }
 
 // CodeUnreachable is the reason code of a check that is inconclusive because the server may be unable to reach nacos-tck.
 const CodeUnreachable = "unreachable"
@@ -33,10 +34,10 @@ func (c CheckResult) isUnreachable() bool {
 func Apply(expectations []Expectation, checks []CheckResult) (unmatched []string) {
 	for i := range checks {
 		c := &checks[i]
-		c.Expectation = expectationStatus(expectations, *c)
-		isNew := func(e Expectation) bool { return e.Reason == ReasonNewCheck && e.Check == c.ID }
+		c.Expectation = standingOf(*c, expectations)
+		isNew := func(e Expectation) bool { return e.Check == c.ID && e.excuse() == ExcuseNewCheck }
 		if c.Expectation.Status != Expected && c.Verdict != HarnessError && slices.ContainsFunc(expectations, isNew) {
-			c.Expectation = Standing{Status: Expected, Reason: ReasonNewCheck}
+			c.Expectation = Standing{Status: Expected, Excuse: ExcuseNewCheck, Reason: ReasonNewCheck}
 		}
 	}
 	unmatched = []string{}
@@ -45,34 +46,56 @@ func Apply(expectations []Expectation, checks []CheckResult) (unmatched []string
 			unmatched = append(unmatched, e.Check)
 		}
 	}
-	return unmatched
+	return slices.Compact(unmatched)
 }
 
-// expectationStatus uses the first expectation that covers the check.
-func expectationStatus(expectations []Expectation, c CheckResult) Standing {
+// standingOf reads the expectations of a check in their order, until they excuse all its symptoms or demand another verdict.
+func standingOf(c CheckResult, expectations []Expectation) Standing {
+	var own []Expectation
 	for _, e := range expectations {
-		if e.Covers(c.ID) && (!e.MayPass || e.describes(c)) {
-			return Standing{Status: e.status(c), Reason: e.Reason, Link: e.Link, KnownDefect: e.MayPass}
+		if !e.Covers(c.ID) {
+			continue
+		}
+		if !e.MayPass && !e.hasVerdict(c.Verdict) {
+			return Standing{Status: statusWithOtherVerdict(c), Reason: e.Reason, Link: e.Link}
+		}
+
+		own = append(own, e)
+		if len(Unexcused(c, own)) == 0 {
+			return Standing{Status: Expected, Excuse: e.excuse(), Reason: e.Reason, Link: e.Link, KnownDefect: e.MayPass}
 		}
 	}
-	if failed(c.Verdict) || c.Verdict == Inconclusive || c.Verdict == HarnessError {
+
+	hasKnownSymptoms := slices.ContainsFunc(own, func(e Expectation) bool { return e.Symptom.Code != "" })
+	switch {
+	case failed(c.Verdict) && hasKnownSymptoms:
+		return Standing{Status: Unexpected, NewSymptoms: describeSymptoms(Unexcused(c, own))}
+	case failed(c.Verdict), c.Verdict == Inconclusive, c.Verdict == HarnessError:
 		return Standing{Status: Unexpected}
 	}
 	return Standing{Status: Expected}
 }
 
-// describes reports whether the check has the verdict of the expectation, and its reason code if it has one.
-func (e Expectation) describes(c CheckResult) bool {
-	hasVerdict := c.Verdict == e.Verdict || (e.Verdict == "" && failed(c.Verdict))
-	return hasVerdict && (e.Code == "" || e.Code == c.Code)
+func (e Expectation) excuse() Excuse {
+	switch {
+	case e.Unconfirmed:
+		return ExcuseUnconfirmed
+	case e.Excuse == "" && e.Reason == ReasonNewCheck: // a log up to release 0.6.0
+		return ExcuseNewCheck
+	}
+	return cmp.Or(e.Excuse, ExcuseKnownFailure)
 }
+
+// IsFailure reports whether the verdict is fail, undeclared or untestable.
+func (v Verdict) IsFailure() bool { return failed(v) }
 
 // failed reports whether a verdict counts as a failure of the server.
 func failed(v Verdict) bool { return v == Fail || v == Undeclared || v == Untestable }
 
-func (e Expectation) status(c CheckResult) Status {
+// statusWithOtherVerdict is for a check that must fail, and lacks the expected verdict.
+func statusWithOtherVerdict(c CheckResult) Status {
 	switch v := c.Verdict; {
-	case v == e.Verdict, e.Verdict == "" && failed(v), v == NotRun, v == Inapplicable:
+	case v == NotRun, v == Inapplicable:
 		return Expected
 	case c.isUnreachable(): // earlier releases failed the check, or called it untestable
 		return Expected
@@ -128,4 +151,22 @@ func (r *Run) NewChecks() []Statement {
 		details = append(details[:mostDetails], fmt.Sprintf("and %d more", more))
 	}
 	return []Statement{{Topic: "new-checks", Kind: StatementWarning, Text: text, Details: details}}
+}
+
+// TopicBroadExcuses is the topic of the warnings about files of earlier releases, which excuse more than their runs have observed.
+const TopicBroadExcuses = "broad-excuses"
+
+// renewals returns a warning for each file whose expectations lack their symptoms.
+func renewals(expectations []Expectation) (all []Statement) {
+	seen := map[string]bool{}
+	for _, e := range expectations {
+		if e.Renewal == "" || seen[e.Renewal] {
+			continue
+		}
+
+		seen[e.Renewal] = true
+		text := "Some known failures are from nacos-tck 0.6.0 or earlier, and also excuse worse failures of their checks. " + e.Renewal
+		all = append(all, Statement{Topic: TopicBroadExcuses, Kind: StatementWarning, Text: text})
+	}
+	return all
 }

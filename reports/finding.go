@@ -149,6 +149,9 @@ func actualText(check CheckResult) string {
 	if check.Expectation.Status == Stale {
 		return fmt.Sprintf("%s, although the expectations say that it fails: remove the expectation", check.Verdict)
 	}
+	if check.Expectation.NewSymptoms != "" {
+		return check.Reason + "\nThe known failure of this check does not cover: " + check.Expectation.NewSymptoms
+	}
 	return check.Reason
 }
 

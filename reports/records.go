@@ -215,6 +215,8 @@ type Result struct {
 	Allowed *Allowed `json:"allowed,omitempty"`
 	// Deviation is the step that went wrong, nil if that is not known. A check that has passed has one if it has tolerated the step.
 	Deviation *Deviation `json:"deviation,omitempty"`
+	// Symptoms are all the ways in which the check has not passed. They are absent if the code and the deviation say everything.
+	Symptoms []Symptom `json:"symptoms,omitempty"`
 	// Baseline compares the cases of the check with a baseline. It is nil without one, and for a check without cases.
 	Baseline *BaselineComparison `json:"baseline,omitempty"`
 }
@@ -246,6 +248,12 @@ type Expectation struct {
 	MayPass bool `json:"mayPass,omitempty"`
 	// Code limits an expectation with MayPass to the failures with this reason code.
 	Code string `json:"code,omitempty"`
+	// Symptom limits the expectation to one symptom. Each symptom of a check then needs an expectation.
+	Symptom KnownSymptom `json:"symptom,omitzero"`
+	// Excuse is empty for a known failure, and in logs up to release 0.6.0.
+	Excuse Excuse `json:"excuse,omitempty"`
+	// Renewal is set if an earlier release has written the expectation without its symptoms. It says how to add them.
+	Renewal string `json:"renewal,omitempty"`
 	// Unconfirmed is true if the check demands a value or a fix that was announced, and that no run has confirmed.
 	Unconfirmed bool `json:"unconfirmed,omitempty"`
 }

@@ -125,6 +125,8 @@ type CheckResult struct {
 	Evidence    []Evidence `json:"evidence"`
 	// Deviation is the step that went wrong, if that is known. A check that has passed has one if it has tolerated the step.
 	Deviation *Deviation `json:"deviation,omitempty"`
+	// Symptoms are all the ways in which the check has not passed. They are absent if the code and the deviation say everything.
+	Symptoms []Symptom `json:"symptoms,omitempty"`
 	// Baseline has what differs from the baseline. It is absent without one.
 	Baseline *BaselineComparison `json:"baseline,omitempty"`
 	// Blocked is true if that step has kept the check from examining its requirement. The verdict is then fail or untestable.
@@ -145,6 +147,11 @@ type Standing struct {
 	// Reason and Link are those of the expectation that matches the check.
 	Reason string `json:"reason,omitempty"`
 	Link   string `json:"link,omitempty"`
+	// Excuse says why a result that is no pass is expected: known-failure, new-check, unconfirmed, failed-in-baseline,
+	// decided-by-baseline or no-result-in-baseline. Reports up to release 0.6.0 lack it.
+	Excuse Excuse `json:"excuse,omitempty"`
+	// NewSymptoms says for people how a failure goes beyond the known failure of its check.
+	NewSymptoms string `json:"newSymptoms,omitempty"`
 	// KnownDefect is true if the failure is expected because the official release has it.
 	KnownDefect bool `json:"knownDefect,omitempty"`
 }

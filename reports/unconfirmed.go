@@ -7,12 +7,11 @@ import (
 
 // unconfirmed returns the warning about failures that do not count because no run has confirmed what their checks demand. It returns
 // none if there are no such failures.
-func (r *Run) unconfirmed(expectations []Expectation) []Statement {
+func (r *Run) unconfirmed() []Statement {
 	var reasons []string
 	failures := 0
 	for _, c := range r.Checks {
-		excuses := func(e Expectation) bool { return e.Unconfirmed && e.Check == c.ID && e.Reason == c.Expectation.Reason }
-		if !slices.ContainsFunc(expectations, excuses) {
+		if c.Expectation.Excuse != ExcuseUnconfirmed {
 			continue
 		}
 		failures++

@@ -36,6 +36,8 @@ type citedEvents struct {
 	measured string
 	// tolerated is set by History.Tolerate.
 	tolerated *reports.Deviation
+	// symptoms are set by History.ReportSymptoms.
+	symptoms []reports.Symptom
 	// comparison is set by History.ReportComparison.
 	comparison *reports.BaselineComparison
 }
@@ -146,6 +148,13 @@ func (h History) ReportMeasured(sentence string) {
 func (h History) ReportComparison(c reports.BaselineComparison) {
 	if h.cited != nil {
 		h.cited.comparison = &c
+	}
+}
+
+// ReportSymptoms sets all the ways in which the check has not passed. An excuse must cover each of them.
+func (h History) ReportSymptoms(symptoms []reports.Symptom) {
+	if h.cited != nil {
+		h.cited.symptoms = symptoms
 	}
 }
 

@@ -26,6 +26,7 @@ func decide(c Check, h History) (result reports.Result) {
 		}
 		result.Evidence = slices.Clone(h.cited.refs)
 		result.Allowed = h.cited.allowed
+		result.Symptoms = h.cited.symptoms
 		result.Baseline = h.cited.comparison
 	}()
 	c.Verify(g, h)

@@ -32,7 +32,9 @@ func ExcuseNewer(version int, ids []string) (expectations []reports.Expectation)
 	newer := Since(version)
 	for _, id := range ids {
 		if slices.Contains(newer, id) {
-			expectations = append(expectations, reports.Expectation{Check: id, Reason: reports.ReasonNewCheck, MayPass: true})
+			expectations = append(expectations, reports.Expectation{
+				Check: id, Excuse: reports.ExcuseNewCheck, Reason: reports.ReasonNewCheck, MayPass: true,
+			})
 		}
 	}
 	return expectations

@@ -40,6 +40,8 @@ type File struct {
 	Selection reports.Selection `json:"selection"`
 	// Verdicts are by check. They lack the checks that have not run or did not apply.
 	Verdicts map[string]reports.Verdict `json:"verdicts"`
+	// Symptoms are by failed check. Files of release 0.6.0 lack them.
+	Symptoms map[string][]reports.Symptom `json:"symptoms,omitempty"`
 	// Cases are by their ids.
 	Cases map[string]Case `json:"cases"`
 	// Unordered has the lists that the server has shown in several orders, and Sampled the lists that it has shown often enough to tell.

@@ -1,0 +1,83 @@
+package reports
+
+import (
+	"cmp"
+	"fmt"
+)
+
+// Symptom is one way in which a check has not passed. It has no names or times of a run, so another run can show it again.
+type Symptom struct {
+	// Code is a reason code.
+	Code string `json:"code"`
+	// Cause is a narrower reason code, if the run shows why this has happened. An excuse can name either code.
+	Cause string `json:"cause,omitempty"`
+	// Case says what has failed: a case of the sweep, the kind of the deviation in a scenario, or a kind of data.
+	Case string `json:"case,omitempty"`
+	// Count is the number of lost or wrong items among Total items. Both are absent if the check does not count.
+	Count int `json:"count,omitempty"`
+	Total int `json:"total,omitempty"`
+}
+
+// String returns the symptom for people.
+func (s Symptom) String() string {
+	text := s.narrowestCode()
+	if s.Case != "" {
+		text += " (" + s.Case + ")"
+	}
+
+	switch {
+	case s.Total > 0:
+		return fmt.Sprintf("%s, %d of %d", text, s.Count, s.Total)
+	case s.Count > 0:
+		return fmt.Sprintf("%s, count %d", text, s.Count)
+	}
+	return text
+}
+
+func (s Symptom) narrowestCode() string { return cmp.Or(s.Cause, s.Code) }
+
+// Known returns the excuse for the symptom. Its limit leaves room for chance, but stays halfway below the total. If nearly all items
+// were wrong, chance decides about the rest, so there is no limit.
+func (s Symptom) Known() KnownSymptom {
+	const factor, margin, nearlyAll = 3, 5, 0.8
+
+	known := KnownSymptom{Code: s.narrowestCode(), Case: s.Case}
+	isNearlyAll := s.Total > 0 && float64(s.Count) >= nearlyAll*float64(s.Total)
+	if s.Count == 0 || isNearlyAll {
+		return known
+	}
+
+	known.Limit = factor*s.Count + margin
+	if s.Total > 0 {
+		known.Limit = min(known.Limit, (s.Count+s.Total)/2)
+	}
+	return known
+}
+
+// KnownSymptom describes the symptoms that an expectation excuses. An empty field allows any value.
+type KnownSymptom struct {
+	Code string `json:"code"`
+	Case string `json:"case,omitempty"`
+	// Limit is the highest count. However high it is, it does not allow all items to be wrong.
+	Limit int `json:"limit,omitempty"`
+}
+
+// Observed returns the symptoms of a result that is no pass. There is at least one.
+func (r Result) Observed() []Symptom {
+	switch {
+	case len(r.Symptoms) > 0:
+		return r.Symptoms
+	case r.Deviation == nil:
+		return []Symptom{{Code: r.Code}}
+	case r.Deviation.Kind == MissingRoute: // only the other selected scenarios tell a missing route from a refusal
+		return []Symptom{{Code: r.Code, Case: string(Refused)}}
+	}
+
+	// A refused write and a lost write have the same reason code, because the check misses the item in both cases.
+	return []Symptom{{Code: r.Code, Case: string(r.Deviation.Kind)}}
+}
+
+// Observed returns the symptoms of a check that has not passed. There is at least one.
+func (c CheckResult) Observed() []Symptom {
+	return Result{Code: c.Code, Deviation: c.Deviation, Symptoms: c.Symptoms}.Observed()
+}
