@@ -17,19 +17,21 @@ func failedCheck(invariant, scenario, code string) reports.CheckResult {
 	return reports.CheckResult{ID: requirement + "." + scenario, Requirement: requirement, Area: scenario, Verdict: reports.Fail, Code: code}
 }
 
-func TestWrittenExpectationsAreAStableGate(t *testing.T) {
+func TestARunWithoutSymptomsKeepsItsBroadExcuses(t *testing.T) {
 	g := NewWithT(t)
 	first := &reports.Run{Checks: []reports.CheckResult{
 		failedCheck("unchanged", "kill", "changed"), failedCheck("unchanged", "pause", "changed"),
 		failedCheck("configurations", "partition-leader", "lost"), failedCheck("metadata", "pause", "stale"),
 	}}
-	before := &fixtures.Expectations{Known: chaos.KnownFailures(first, scenario.Shipped(), nil)}
+	before := &fixtures.Expectations{Format: 2, Known: chaos.KnownFailures(first, scenario.Shipped(), nil)}
 	file := filepath.Join(t.TempDir(), "known.yaml")
 	g.Expect(fixtures.ExpectationsFrom(first, before).Write(file)).To(Succeed())
 
 	known, err := fixtures.LoadExpectations(file)
 	g.Expect(err).To(Succeed())
 	g.Expect(known.Known).To(HaveLen(4))
+
+	g.Expect(chaos.Baseline(first, scenario.Shipped())).To(HaveEach(HaveField("Renewal", ContainSubstring("--out"))))
 
 	passed := failedCheck("unchanged", "kill", "")
 	passed.Verdict = reports.Pass

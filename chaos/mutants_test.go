@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos"
+	"github.com/nacos-tck/nacos-tck/chaos/scenario"
 	"github.com/nacos-tck/nacos-tck/internal/launch/inprocess"
 	"github.com/nacos-tck/nacos-tck/internal/test/testenv"
 	"github.com/nacos-tck/nacos-tck/refserver/behaviour"
@@ -70,7 +71,16 @@ func TestEveryMutantFailsItsInvariant(t *testing.T) {
 			t.Parallel()
 			servers := threeNodes
 			servers.Defect = m.defect
-			expectVerdict(t, simulate(t, servers, shipped(t, m.scenario)), m.invariant, reports.Fail, m.code)
+			run := simulate(t, servers, shipped(t, m.scenario))
+			expectVerdict(t, run, m.invariant, reports.Fail, m.code)
+
+			later := run
+			if !testing.Short() {
+				later = simulate(t, servers, shipped(t, m.scenario), func(o *chaos.Options) { o.Seed++ })
+			}
+			if found := newFailures(chaos.Baseline(run, scenario.Shipped()), later.Checks...); len(found) > 0 {
+				t.Errorf("expected that the mutant passes its own baseline, found %q", found)
+			}
 		})
 	}
 }

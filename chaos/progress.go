@@ -90,6 +90,7 @@ func (r *runner) evaluate(h *history.History) (checks []reports.CheckResult) {
 		result := i.Check(h, invariant.LimitsOf(r.line()))
 		c.Verdict = result.Verdict
 		c.Code = result.Code
+		c.Symptoms = result.Observed()
 		if n := len(result.Evidence); n > 0 {
 			c.Evidence = []reports.Evidence{{Sent: (result.Evidence[n-1].Sent - h.Offset).Seconds()}}
 		}

@@ -118,6 +118,7 @@ func decide(recording engine.History, result invariant.Result) {
 	for _, e := range result.Evidence {
 		recording.AddEvidence(*e)
 	}
+	recording.ReportSymptoms(result.Observed())
 	recording.Decide(result.Verdict, result.Code, result.Reason)
 }
 

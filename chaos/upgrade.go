@@ -65,6 +65,7 @@ func (r *runner) FailsRun(name string, result invariant.Result) bool {
 	check.ID = id
 	check.Verdict = result.Verdict
 	check.Code = result.Code
+	check.Symptoms = result.Observed()
 	checks := []reports.CheckResult{check}
 	reports.Apply(r.gate.expectations, checks)
 	return checks[0].Expectation.Status == reports.Unexpected

@@ -76,26 +76,35 @@ func missingMember(e examination, a history.Anomaly) bool { return a.Lasting && 
 
 // beyondLimits forbids the chosen anomalies to last longer than the limits allow.
 func beyondLimits(chosen filter) rule {
-	return rule{limited: true, late: chosen, find: func(e examination) *Result {
-		return e.first(chosen, func(a history.Anomaly) (history.Wrong, bool) { return e.Exceeded(e.History, a) })
-	}}
+	r := forbidding(func(e examination, a history.Anomaly) (history.Wrong, bool) {
+		proof, isExceeded := e.Exceeded(e.History, a)
+		return proof, isExceeded && chosen(e, a)
+	})
+	r.limited = true
+	r.late = chosen
+	return r
 }
 
 // never forbids the chosen anomalies, however short.
 func never(chosen filter) rule {
-	return always(func(e examination) *Result {
-		return e.first(chosen, func(a history.Anomaly) (history.Wrong, bool) { return a.First(), true })
-	})
+	return forbidding(func(e examination, a history.Anomaly) (history.Wrong, bool) { return a.First(), chosen(e, a) })
 }
 
-// first describes the first chosen anomaly that is forbidden, and names the other subjects that have one.
-func (e examination) first(chosen filter, forbidden func(history.Anomaly) (history.Wrong, bool)) (result *Result) {
+// prohibition reports whether an anomaly is a violation, and returns the operation that proves it.
+type prohibition func(examination, history.Anomaly) (history.Wrong, bool)
+
+func forbidding(forbids prohibition) rule {
+	return rule{forbids: forbids, find: func(e examination) *Result { return e.first(forbids) }}
+}
+
+// first describes the first forbidden anomaly, and names the other subjects that have one.
+func (e examination) first(forbids prohibition) (result *Result) {
 	var subjects []string
 	for _, a := range e.Anomalies {
 		if !e.concerns(a.First().Entry) || slices.Contains(subjects, a.First().Name) {
 			continue
 		}
-		if o, found := forbidden(a); found && chosen(e, a) {
+		if o, found := forbids(e, a); found {
 			result = cmp.Or(result, e.describe(a, o))
 			subjects = append(subjects, o.Name)
 		}
@@ -108,10 +117,6 @@ func (e examination) first(chosen filter, forbidden func(history.Anomaly) (histo
 
 // describe returns the violation that an operation of an anomaly proves.
 func (e examination) describe(a history.Anomaly, o history.Wrong) *Result {
-	code := string(a.Symptom)
-	if a.Lasting && a.Symptom == history.Missing {
-		code = Lost
-	}
 	howLong := "for " + reports.Duration(a.Length())
 	if a.Lasting {
 		howLong = "to the end"
@@ -121,7 +126,7 @@ func (e examination) describe(a history.Anomaly, o history.Wrong) *Result {
 		evidence = slices.Insert(evidence, 0, o.Write.Event)
 	}
 	first := a.First()
-	return violation(code, evidence, "%s: %s at %s from %s (%s) %s",
+	return violation(codeOf(a), evidence, "%s: %s at %s from %s (%s) %s",
 		o.Name, e.whatWasWrong(a, o), o.Actor(), reports.Duration(first.Start), e.Phase(first.End), howLong)
 }
 

@@ -46,8 +46,16 @@ func Causes() []string {
 	}
 }
 
+// cause is a reason code with the anomalies that it explains.
+type cause struct {
+	code     string
+	explains filter
+}
+
 // explaining returns the rule in which the anomalies that a cause explains come last, and have its reason code.
 func (r rule) explaining(code string, explains filter) rule {
+	r.causes = append(slices.Clone(r.causes), cause{code, explains})
+
 	find := r.find
 	r.find = func(e examination) *Result {
 		result := find(e)

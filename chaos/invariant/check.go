@@ -15,6 +15,8 @@ type Result struct {
 	Code, Reason string
 	// Evidence ends with the event that violates the invariant.
 	Evidence []*reports.Event
+	// Symptoms is empty if the code says everything; see Observed.
+	Symptoms []reports.Symptom
 
 	// isTimeless is true for a violation that no delay can cause, although its reason code does not say so.
 	isTimeless bool
@@ -40,6 +42,9 @@ func (i Invariant) Check(h *history.History, l Limits) Result {
 	}
 	// A violation counts even if a fault did not work, or if some data could not be read.
 	if result := i.find(e); result != nil {
+		if i.forbids != nil {
+			result.Symptoms = i.symptoms(e)
+		}
 		return e.withCircumstances(*result)
 	}
 	if result := e.faultWithoutEffect(); result != nil {
@@ -70,6 +75,7 @@ func (e examination) withCircumstances(result Result) Result {
 	overload := cmp.Or(Overload(e.History), e.overloadBefore(result))
 	if overload != "" && !isTimeless {
 		result.Verdict = reports.Inconclusive
+		result.Symptoms = []reports.Symptom{{Code: busy}}
 		result.Reason += "; this proves nothing, because " + overload
 	}
 	for _, crash := range e.Crashes {

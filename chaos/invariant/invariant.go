@@ -31,6 +31,9 @@ type rule struct {
 	// late, if not nil, chooses the anomalies that must have ended by the limits.
 	late      filter
 	keepsData bool
+	// forbids is nil for a rule that is not about anomalies.
+	forbids prohibition
+	causes  []cause
 }
 
 func always(find func(examination) *Result) rule { return rule{find: find} }
@@ -46,6 +49,21 @@ func (r rule) after(first func(examination) *Result) rule {
 	}
 	return r
 }
+
+// afterRule is after for a rule that forbids further anomalies.
+func (r rule) afterRule(first rule) rule {
+	second := r.forbids
+	r.forbids = func(e examination, a history.Anomaly) (history.Wrong, bool) {
+		if proof, isForbidden := first.forbids(e, a); isForbidden {
+			return proof, true
+		}
+		return second(e, a)
+	}
+	return r.after(first.find)
+}
+
+// HasTimeLimits reports whether the invariant allows the times of Limits.
+func (i Invariant) HasTimeLimits() bool { return i.limited }
 
 // Expected says when the invariant must hold.
 func (i Invariant) Expected(l Limits) string {
@@ -115,7 +133,7 @@ func All() []Invariant {
 			Description: "Persistent instances stay persistent, and are healthy exactly while they answer their checks or have none.",
 			Violation:   "A node lists a persistent instance with the wrong health or kind",
 			Kinds:       only(history.Health),
-			rule:        beyondLimits(wrongCheck).after(never(changedWithoutCheck).find).explaining(UnhealthyAfterStart, isUnhealthyAfterStart),
+			rule:        beyondLimits(wrongCheck).afterRule(never(changedWithoutCheck)).explaining(UnhealthyAfterStart, isUnhealthyAfterStart),
 		},
 		{
 			Name: "configurations", Level: reports.Must, Tier: "core",

@@ -1,6 +1,7 @@
 package invariant
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -17,6 +18,7 @@ func wrongLock(e examination) *Result {
 	if slices.ContainsFunc(e.Faults, func(f history.Fault) bool { return f.Kind == cluster.ClockJump }) {
 		return &Result{Verdict: reports.Inapplicable, Code: "no-data", Reason: "locks expire by the clocks of the nodes"}
 	}
+	var twoHolders, notExpired *Result
 	var lastGrant *history.Entry
 	mayBeTakenAt := e.Ready // the last time at which a client may have got the lock
 	for _, attempt := range e.Reads {
@@ -25,8 +27,8 @@ func wrongLock(e examination) *Result {
 		}
 		switch {
 		case attempt.Value == history.Present:
-			if lastGrant != nil && grantedBeforeExpiry(*lastGrant, attempt) {
-				return violation("two-holders", []*reports.Event{lastGrant.Event, attempt.Event}, "%s got the lock at %s (%s), while %s had it",
+			if twoHolders == nil && lastGrant != nil && grantedBeforeExpiry(*lastGrant, attempt) {
+				twoHolders = violation("two-holders", []*reports.Event{lastGrant.Event, attempt.Event}, "%s got the lock at %s (%s), while %s had it",
 					attempt.Client, reports.Duration(attempt.Start), e.Phase(attempt.End), lastGrant.Client)
 			}
 			lastGrant = &attempt
@@ -37,12 +39,19 @@ func wrongLock(e examination) *Result {
 		default:
 			// The server has said that the lock is taken.
 			mustBeFreeBy := max(mayBeTakenAt, e.stableSince(e.History, attempt)) + history.LockExpiry + e.Replication
-			if attempt.Start > mustBeFreeBy {
-				return violation("not-expired", []*reports.Event{attempt.Event},
+			if notExpired == nil && attempt.Start > mustBeFreeBy {
+				notExpired = violation("not-expired", []*reports.Event{attempt.Event},
 					"%s did not get the lock at %s, although no client had acquired it since %s",
 					attempt.Client, reports.Duration(attempt.Start), reports.Duration(mayBeTakenAt))
 			}
 		}
+	}
+
+	if twoHolders != nil && notExpired != nil {
+		twoHolders.Symptoms = slices.Concat(twoHolders.Observed(), notExpired.Observed())
+	}
+	if found := cmp.Or(twoHolders, notExpired); found != nil {
+		return found
 	}
 	if lastGrant == nil {
 		return &Result{Verdict: reports.Inconclusive, Code: "not-exercised", Reason: "no client has got the lock"}

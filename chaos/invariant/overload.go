@@ -10,7 +10,8 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// busy is the reason code of a scenario that could not begin on an overloaded machine.
+// busy is the reason code of a scenario that could not begin on an overloaded machine, and the symptom of each check
+// that an overload has made inconclusive.
 const busy = "busy-machine"
 
 const (
@@ -30,7 +31,10 @@ const overloaded = "the test machine was overloaded"
 
 // IsDueToOverload reports whether a check is inconclusive because the test machine was too busy.
 func IsDueToOverload(c reports.CheckResult) bool {
-	return c.Verdict == reports.Inconclusive && strings.Contains(c.Reason, overloaded)
+	if len(c.Symptoms) == 0 { // a report up to release 0.6.0
+		return c.Verdict == reports.Inconclusive && strings.Contains(c.Reason, overloaded)
+	}
+	return c.Symptoms[0].Code == busy
 }
 
 func describeWaiting(share float64) string {

@@ -33,7 +33,8 @@ type Asserted struct {
 	// IsLast is false if the check has further assertions.
 	IsLast bool
 
-	failed bool
+	// code is the reason code of its failure, and empty if it has held.
+	code string
 }
 
 // Diagnosis is the step that went wrong.
@@ -63,21 +64,35 @@ func (b *evaluation) diagnose(c Check, result reports.Result) reports.Result {
 		return result
 	}
 	f := Failure{Result: result, History: b.history(c), Neighbours: b.neighbours(c), survey: b.survey}
+	var later []Asserted
 	if result.Verdict == reports.Fail {
 		f.Reads = readsOf(c, b.history(c))
 		own := assertionsOf(c, b.history(c))
-		if i := slices.IndexFunc(own, func(a Asserted) bool { return a.failed }); i >= 0 {
+		if i := slices.IndexFunc(own, func(a Asserted) bool { return a.code != "" }); i >= 0 {
 			f.Assertion = own[i]
+			later = own[i+1:]
 		}
 	}
 	diagnosis, found := c.Diagnose(f)
 	if !found {
-		return result
+		return b.withLaterFailures(result, later)
 	}
 	result.Deviation = &diagnosis.Deviation
 	if diagnosis.Kind.IsCause() {
 		others := slices.DeleteFunc(slices.Clone(result.Evidence), func(e reports.EventRef) bool { return e == diagnosis.Event })
 		result.Evidence = append([]reports.EventRef{diagnosis.Event}, others...)
+	}
+	return b.withLaterFailures(result, later)
+}
+
+// withLaterFailures adds a symptom for the assertions that fail after the first, so that its excuse does not hide them. It leaves out
+// failures that depend on time, because only the first failure is tested for a slow machine.
+func (b *evaluation) withLaterFailures(result reports.Result, later []Asserted) reports.Result {
+	for _, a := range later {
+		s := reports.Symptom{Code: a.code, Case: "later-assertion"}
+		if a.code != "" && !b.trust.timed(a.code) && !slices.Contains(result.Symptoms, s) {
+			result.Symptoms = append(result.Observed(), s)
+		}
 	}
 	return result
 }
@@ -114,7 +129,7 @@ func readsOf(c Check, h History) []string {
 // assertionsOf runs a check past its failures, and returns its assertions.
 func assertionsOf(c Check, h History) (all []Asserted) {
 	g := &recordingGomega{cited: h.cited}
-	g.Gomega = gomega.NewGomega(func(string, ...int) { g.assertions[len(g.assertions)-1].failed = true })
+	g.Gomega = gomega.NewGomega(func(message string, _ ...int) { g.assertions[len(g.assertions)-1].code, _ = cutReasonCode(message) })
 	defer func() {
 		_ = recover() // a check may rely on its earlier assertions
 		if all = g.assertions; len(all) > 0 {

@@ -257,3 +257,15 @@ func BenchmarkEvaluate(b *testing.B) {
 		engine.Evaluate(checks, log, engine.LatenessPolicy{})
 	}
 }
+
+func TestTheFirstFailedAssertionHidesNoLaterFailure(t *testing.T) {
+	c := checking(func(g gomega.Gomega, h engine.History) {
+		for _, message := range []string{"text: other", "too-late: after 21 s", "gone: it left"} {
+			g.Expect(h).To(coded{message, false})
+		}
+	})
+	c.Diagnose = func(engine.Failure) (engine.Diagnosis, bool) { return engine.Diagnosis{}, false }
+
+	got := engine.Evaluate([]engine.Check{c}, oneScenario(), engine.LatenessPolicy{TimedReasons: []string{"too-late"}})[0]
+	gomega.NewWithT(t).Expect(got.Observed()).To(gomega.Equal([]reports.Symptom{{Code: "text"}, {Code: "gone", Case: "later-assertion"}}))
+}

@@ -68,12 +68,15 @@ type recordingGomega struct {
 // reasonCodePattern matches the reason code at the start of a failure message: "too-late: unhealthy after 21.3 s".
 var reasonCodePattern = regexp.MustCompile(`^([a-z]+(?:-[a-z]+)*): `)
 
-func (g *recordingGomega) fail(message string, _ ...int) {
-	code := Mismatch
+func cutReasonCode(message string) (code, rest string) {
 	if found := reasonCodePattern.FindStringSubmatch(message); found != nil {
-		code = found[1]
-		message = message[len(found[0]):]
+		return found[1], message[len(found[0]):]
 	}
+	return Mismatch, message
+}
+
+func (g *recordingGomega) fail(message string, _ ...int) {
+	code, message := cutReasonCode(message)
 	panic(decided{Verdict: reports.Fail, Code: code, Reason: g.description + strings.TrimSpace(message)})
 }
 

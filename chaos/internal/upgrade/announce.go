@@ -41,7 +41,7 @@ func (r *runner) failuresAt(stop Stop) (failures []foundFailure) {
 		if c.examine == nil {
 			continue
 		}
-		if found := c.examine(record, stop); r.scenario.FailsRun(c.Name, found) {
+		if found := c.examineStep(record, stop); r.scenario.FailsRun(c.Name, found) {
 			failures = append(failures, foundFailure{check: c, lines: strings.Split(found.Reason, "\n")})
 		}
 	}

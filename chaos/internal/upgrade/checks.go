@@ -23,6 +23,8 @@ type Check struct {
 	// examine returns the result for one step. A check has either that or examineEnd, which is about the state after the last step.
 	examine    func(*Record, Stop) invariant.Result
 	examineEnd func(*Record) invariant.Result
+	// symptoms lists all that is wrong at a step that has failed. It is nil if the reason code says everything.
+	symptoms func(*Record, Stop) []reports.Symptom
 	// needsRecovery is true if the check may fail until the end of the observation, so that an earlier failure says nothing.
 	needsRecovery bool
 }
@@ -37,27 +39,27 @@ func Checks() []Check {
 			Violation:   "A node does not run the new version",
 		},
 		{
-			Name: "upgrade-mode", examine: examineMode, needsRecovery: true,
+			Name: "upgrade-mode", examine: examineMode, symptoms: symptomsOfMode, needsRecovery: true,
 			Description: "Every node must leave the mode of Nacos 1.x with all its data.",
 			Violation:   "A node stays in the mode of Nacos 1.x, or leaves it without all its data",
 		},
 		{
-			Name: "raft-groups", examine: examineGroups, needsRecovery: true,
+			Name: "raft-groups", examine: examineGroups, symptoms: symptomsOfGroups, needsRecovery: true,
 			Description: "Every Raft group must have a leader and no error, also after the clean-up.",
 			Violation:   "A Raft group has no leader, or an error",
 		},
 		{
-			Name: "own-data", examine: examineData,
+			Name: "own-data", examine: examineData, symptoms: symptomsOfData,
 			Description: "Every node must keep the data that the servers had before.",
 			Violation:   "A node has lost or changed data that the servers had before",
 		},
 		{
-			Name: "switches", examine: keeps(isSwitch),
+			Name: "switches", examine: keeps(isSwitch), symptoms: symptomsOfKind(snapshot.Switch),
 			Description: "The switches must keep their values.",
 			Violation:   "A switch has lost its value",
 		},
 		{
-			Name: "authentication", examine: examineAccess,
+			Name: "authentication", examine: examineAccess, symptoms: symptomsOfKind(snapshot.Access),
 			Description: "Requests without a login must get the same access as before.",
 			Violation:   "Requests without a login get other access than before",
 		},
@@ -67,12 +69,12 @@ func Checks() []Check {
 			Violation:   "A node refuses the tokens of running clients",
 		},
 		{
-			Name: "client-apis", examine: examineClientAPIs,
+			Name: "client-apis", examine: examineClientAPIs, symptoms: symptomsOfClientAPIs,
 			Description: "Every node must still serve the requests of clients, over each API that did before.",
 			Violation:   "An API for clients no longer works",
 		},
 		{
-			Name: "monitoring", examine: examineMonitoring,
+			Name: "monitoring", examine: examineMonitoring, symptoms: symptomsOfMonitoring,
 			Description: "Every node must still answer the probes and the requests of Prometheus that it answered before.",
 			Violation:   "A route for monitors or load balancers no longer works",
 		},
@@ -107,7 +109,7 @@ func (c Check) Evaluate(r *Record) invariant.Result {
 	order := []reports.Verdict{reports.Fail, reports.Inconclusive, reports.Pass, reports.Inapplicable}
 	var results []invariant.Result
 	for _, s := range r.comparisons() {
-		results = append(results, c.examine(r, s))
+		results = append(results, c.examineStep(r, s))
 	}
 	worst := slices.MinFunc(results, func(a, b invariant.Result) int {
 		return slices.Index(order, a.Verdict) - slices.Index(order, b.Verdict)
@@ -117,6 +119,7 @@ func (c Check) Evaluate(r *Record) invariant.Result {
 	}
 	if worst.Verdict == reports.Fail && len(results) > 1 {
 		worst.Reason = r.describeFailures(results)
+		worst.Symptoms = symptomsOfSteps(results)
 	}
 	return worst
 }

@@ -29,6 +29,8 @@ type Conformance struct {
 	// Failed and KnownDefects have one check for each violation that is new.
 	Failed       []Violation `json:"failed,omitempty"`
 	KnownDefects []Violation `json:"knownDefects,omitempty"`
+	// Symptoms are those of all new failures. Logs up to release 0.6.0 lack them.
+	Symptoms []reports.Symptom `json:"symptoms,omitempty"`
 }
 
 // Violation is a conformance check that has failed.
@@ -119,7 +121,9 @@ func (c *Conformance) result() invariant.Result {
 		advice := fmt.Sprintf("For the requests and answers, run nacos-tck conformance on %s with --select %s",
 			cmp.Or(c.Node, "these servers"), c.Failed[0].Check)
 		lines := append(first(describeViolations(c.Failed)), advice)
-		return result(reports.Fail, "violated", "%s", strings.Join(lines, "\n"))
+		found := result(reports.Fail, "violated", "%s", strings.Join(lines, "\n"))
+		found.Symptoms = c.Symptoms
+		return found
 	case c.Undecided >= c.Passed:
 		return result(reports.Inconclusive, "unread",
 			"%d conformance checks have passed%s, and %d have no result", c.Passed, c.place(), c.Undecided)

@@ -121,6 +121,7 @@ func (r *runner) compareAt(ctx context.Context, node int, selection engine.Optio
 		failed := found.add(checks, before)
 		if len(failed) == 0 || run == mostRuns {
 			found.Failed = violationsIn(failed)
+			found.Symptoms = symptomsOfChecks(failed)
 			return found
 		}
 		selection.Select = nil

@@ -164,6 +164,7 @@ func (o *Observer) Stop(ctx context.Context) Stop {
 	}
 	s.State = State{Nodes: o.Nodes(ctx), Groups: o.Groups(ctx)}
 	s.Stranded = stranded(s.Nodes, s.Data)
+	s.DataSymptoms = symptomsIn(s.Data.Of(isData))
 	s.Data = s.Data.Shortened(mostChanges)
 	return s
 }

@@ -89,6 +89,8 @@ type Stop struct {
 	BeforeRestarts *Stop `json:"-"`
 	// Data compares the data of the user with that before the first step. It may have only the first of many changes.
 	Data compare.Diff `json:"data"`
+	// DataSymptoms count all those changes. Logs up to release 0.6.0 lack them.
+	DataSymptoms []reports.Symptom `json:"dataSymptoms,omitempty"`
 	// Edited has the losses among the last changes that the operator of a rehearsal has made.
 	Edited compare.Diff `json:"edited,omitzero"`
 	// Lost, Changed, Republished and NoLongerShown count all items with that fate: "1 of 3 configurations". Kept counts the others.

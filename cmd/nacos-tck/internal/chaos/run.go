@@ -206,13 +206,9 @@ func printVerdict(c *cobra.Command, v chaos.Verdict, showsProgress bool) {
 	fmt.Fprintln(c.ErrOrStderr(), line)
 }
 
-// renewed returns the expectations from which --write-expectations starts: for a chaos run, they have its failures as intermittent.
+// renewed returns the expectations from which --write-expectations starts. They have the failures of the run, with room for chance.
 func (f *Flags) renewed(run *reports.Run, o chaos.Options) *fixtures.Expectations {
-	if run.Kind != reports.ChaosRun {
-		return f.known
-	}
-
-	known := *f.known
+	known := f.known.WithoutOutdated(run)
 	known.Known = slices.Concat(known.Known, chaos.KnownFailures(run, o.Scenarios, known.Known))
-	return &known
+	return known
 }

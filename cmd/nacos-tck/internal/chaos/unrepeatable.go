@@ -37,7 +37,7 @@ func (f *Flags) runUnrepeatable(c *cobra.Command, o chaos.Options) error {
 		})
 	}
 
-	saveErr := f.Save(run, f.known)
+	saveErr := f.Save(run, f.renewed(run, o))
 	if err := cli.PrintRun(c, run); err != nil {
 		notify(fmt.Sprintf("%v; the result: %s", err, run.Conclusion()))
 	}

@@ -1,0 +1,145 @@
+package invariant
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/reports"
+)
+
+// CaseTemporary is the case of a symptom of listeners that has ended before the scenario did.
+const CaseTemporary = "temporary"
+
+// Observed returns the symptoms of a result that has failed or is inconclusive, and otherwise none.
+func (r Result) Observed() []reports.Symptom {
+	if r.Verdict != reports.Fail && r.Verdict != reports.Inconclusive {
+		return nil
+	}
+	return reports.Result{Code: r.Code, Symptoms: r.Symptoms}.Observed()
+}
+
+// tally has the items that show each symptom.
+type tally map[reports.Symptom]map[item]bool
+
+func (t tally) add(s reports.Symptom, a history.Anomaly) {
+	if t[s] == nil {
+		t[s] = map[item]bool{}
+	}
+	t[s][itemOf(a)] = true
+}
+
+func itemOf(a history.Anomaly) item { return item{a.First().Name, a.Key} }
+
+// symptoms counts only the data that is wrong for good, because the number of late items depends on chance.
+func (t tally) symptoms() (all []reports.Symptom) {
+	for s, items := range t {
+		if slices.Contains([]string{Lost, Resurrected, PresentButRefused}, s.Code) {
+			s.Count = len(items)
+		}
+		all = append(all, s)
+	}
+
+	slices.SortFunc(all, func(a, b reports.Symptom) int {
+		return cmp.Or(b.Count-a.Count, cmp.Compare(a.Code, b.Code), cmp.Compare(a.Case, b.Case), cmp.Compare(a.Cause, b.Cause))
+	})
+	return all
+}
+
+// symptoms returns all kinds of violations of a rule about anomalies, where find describes only the first violation. It leaves out what
+// an overload of the test machine can explain.
+func (r rule) symptoms(e examination) []reports.Symptom {
+	found := tally{}
+	isOverloaded := Overload(e.History) != ""
+	isProven := func(o history.Wrong) bool {
+		return !isOverloaded && e.overloadBefore(Result{Evidence: []*reports.Event{o.Event}}) == ""
+	}
+
+	var inSets map[item]bool
+	if r.keepsData {
+		inSets = r.countSets(e, found, isProven)
+	}
+
+	for _, a := range e.Anomalies {
+		if !e.concerns(a.First().Entry) || (a.Lasting && inSets[itemOf(a)]) {
+			continue
+		}
+		if proof, isForbidden := r.forbids(e, a); isForbidden && isProven(proof) {
+			found.add(reports.Symptom{Code: codeOf(a), Cause: r.causeOf(e, a), Case: caseOf(a)}, a)
+		}
+	}
+	return found.symptoms()
+}
+
+// countSets adds the wrong items of the sets to a tally, and returns them.
+func (r rule) countSets(e examination, found tally, isProven func(history.Wrong) bool) map[item]bool {
+	wrong := map[item]bool{}
+	for _, set := range e.Sets(e.History) {
+		if !slices.Contains(e.kinds, set.Kind) {
+			continue
+		}
+
+		for code, items := range set.Wrong {
+			for _, anomalies := range items {
+				isTimeless := len(anomalies) == e.Nodes || slices.Contains(timeless, code)
+				for _, a := range anomalies {
+					wrong[itemOf(a)] = true
+					if isTimeless || isProven(a.Operations[len(a.Operations)-1]) {
+						found.add(reports.Symptom{Code: code, Cause: r.causeOf(e, a), Case: "added items", Total: set.total(code)}, a)
+					}
+				}
+			}
+		}
+	}
+	return wrong
+}
+
+// total returns how many items could be wrong in one way, or 0 if that is not known. A failed write can add to them.
+func (s Set) total(code string) int {
+	switch code {
+	case Lost:
+		return max(s.Acknowledged-s.Deleted, len(s.Wrong[code]))
+	case Resurrected:
+		return max(s.Deleted, len(s.Wrong[code]))
+	}
+	return 0
+}
+
+func (r rule) causeOf(e examination, a history.Anomaly) string {
+	for _, c := range slices.Backward(r.causes) { // find leaves out the anomalies of the last cause first
+		if c.explains(e, a) {
+			return c.code
+		}
+	}
+	return ""
+}
+
+func codeOf(a history.Anomaly) string {
+	if a.Lasting && a.Symptom == history.Missing {
+		return Lost
+	}
+	return string(a.Symptom)
+}
+
+// caseOf says what an anomaly concerns. It names no node or subject, because chance decides about those.
+func caseOf(a history.Anomaly) string {
+	o := a.First()
+	data := "durable data"
+	if slices.Contains(ephemeral, o.Kind) {
+		data = "ephemeral instances"
+	}
+
+	switch {
+	case o.Outcome != history.OK && o.IsWrite():
+		return "writes of " + data
+	case o.Outcome != history.OK:
+		return "reads"
+	case o.Kind == history.Configurations && !isOfNode(o.Entry) && !a.Lasting:
+		return CaseTemporary
+	case o.Kind == history.SDKInstances:
+		return string(history.GRPCInstances)
+	case o.Kind == history.APIs:
+		return a.Key
+	}
+	return string(o.Kind)
+}
