@@ -60,6 +60,31 @@ func TestReleasedJournalsOfDataChangesAreUndone(t *testing.T) {
 	})
 }
 
+func TestReleasedRecordOfACopyLetsItCatchUp(t *testing.T) {
+	eachReleased(t, "copy", func(t *testing.T, dir string) {
+		g := NewWithT(t)
+		address := startServing(t, "--port", "0", "--seed", filepath.Join(dir, "target.yaml")).addresses[0]
+		read := func(query string) func() string {
+			return func() string { return get(t, "http://"+address+"/nacos/v1/cs/configs?group=DEFAULT_GROUP&"+query) }
+		}
+		deleted := read("dataId=cipher-aes-db")
+		g.Eventually(deleted, "1m").Should(ContainSubstring("Q0lQSEVS"))
+
+		stored, err := os.ReadFile(filepath.Join(dir, "record.json"))
+		g.Expect(err).To(Succeed())
+		record := strings.ReplaceAll(string(stored), "127.0.0.1:28011", address)
+		g.Expect(os.WriteFile(filepath.Join(ownJournals(t, "copies"), "record.json"), []byte(record), 0o600)).To(Succeed())
+
+		caughtUp := run(t, "snapshot", "restore", filepath.Join(dir, "later.yaml"), "--target", address, "--catch-up", "--apply")
+		g.Expect(caughtUp.code).To(Equal(reports.ExitExpected), caughtUp.stdout)
+
+		// Only the record shows that the source has changed one configuration, and deleted another.
+		g.Eventually(read("tenant=shop&dataId=application.yaml"), "1m").Should(ContainSubstring("port: 9090"))
+		g.Eventually(deleted, "1m").Should(ContainSubstring("not exist"))
+		awaitReleasedData(t, address)
+	})
+}
+
 // copyJournals gives the copies the names that the release would have chosen for a server at the address.
 func copyJournals(g *WithT, from, to, address string) {
 	files, err := os.ReadDir(from)

@@ -14,6 +14,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos"
 	"github.com/nacos-tck/nacos-tck/chaos/scenario"
+	"github.com/nacos-tck/nacos-tck/clients"
 	"github.com/nacos-tck/nacos-tck/conformance"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/fixtures"
@@ -26,22 +27,23 @@ type released struct {
 	commit string
 	// catalogue is the version of the catalogue that its expectations files stand for.
 	catalogue int
-	// lacks names the items that only later releases have, or that this release writes as the one before it does.
-	lacks []string
+	// items names what it has besides its flags and ids. A release lacks most items that it writes as the release before it does.
+	items []string
 }
 
 const chaosJournal = "chaos-journal.ndjson"
 
 var releases = []released{
-	{commit: "360dfed", catalogue: checkid.Unversioned, lacks: []string{"capacity", "data", "known.yaml", "sequences", "snapshots", "undo", "upgrade"}},
-	{commit: "658cf973", catalogue: 1693, lacks: []string{"capacity", "sequences"}},
+	{commit: "360dfed", catalogue: checkid.Unversioned, items: []string{"bench", "chaos", chaosJournal, "cluster", "conformance", "history"}},
 	{
-		commit: "0a2cd529", catalogue: 1761,
-		lacks: []string{"bench", "capacity", "chaos", chaosJournal, "cluster", "conformance", "data", "history", "known.yaml", "undo"},
+		commit: "658cf973", catalogue: 1693,
+		items: []string{"bench", "chaos", chaosJournal, "cluster", "conformance", "data", "history", "known.yaml", "snapshots", "undo", "upgrade"},
 	},
+	{commit: "0a2cd529", catalogue: 1761, items: []string{"sequences", "snapshots", "upgrade"}},
+	{commit: "4b909c20", catalogue: 2636, items: []string{"capacity", "conformance"}},
 	{
-		commit: "4b909c20", catalogue: 2636,
-		lacks: []string{"bench", "chaos", chaosJournal, "cluster", "data", "history", "known.yaml", "sequences", "snapshots", "undo", "upgrade"},
+		commit: "372bf5b1", catalogue: 2908,
+		items: []string{"baseline", "chaos", "chaos-failed", "copy", "known.yaml", "snapshots", "upgrade"},
 	},
 }
 
@@ -55,7 +57,7 @@ func eachRelease(t *testing.T, test func(t *testing.T, r released)) {
 // eachReleaseWith runs a subtest for each release that has an item.
 func eachReleaseWith(t *testing.T, name string, test func(t *testing.T, r released)) {
 	for _, r := range releases {
-		if !slices.Contains(r.lacks, name) {
+		if slices.Contains(r.items, name) {
 			t.Run(r.commit+"/"+name, func(t *testing.T) { test(t, r) })
 		}
 	}
@@ -125,7 +127,7 @@ func TestReleasedIDsStay(t *testing.T) {
 	})
 }
 
-// currentIDs returns the requirements and checks of conformance, chaos and upgrade.
+// currentIDs returns the requirements and checks of conformance, client, chaos and upgrade.
 func currentIDs(g *WithT) map[string]bool {
 	exists := map[string]bool{}
 	areas, err := requirements.Load()
@@ -142,7 +144,11 @@ func currentIDs(g *WithT) map[string]bool {
 	g.Expect(err).To(Succeed())
 	plan, err := chaos.Plan(chaos.Options{Scenarios: append(scenario.Shipped(), chaos.Rehearsal(1))})
 	g.Expect(err).To(Succeed())
-	for _, check := range append(plan.Checks(), withSweep.Checks()...) {
+	ofClients, err := clients.Checks()
+	g.Expect(err).To(Succeed())
+	ofApplications, err := clients.WatchChecks()
+	g.Expect(err).To(Succeed())
+	for _, check := range slices.Concat(plan.Checks(), withSweep.Checks(), ofClients, ofApplications) {
 		exists[check.Requirement] = true
 		exists[check.ID] = true
 	}
