@@ -17,14 +17,14 @@ import (
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 )
 
-// catchUp restores a snapshot as the command does, with the records in a directory.
+// catchUp restores a snapshot as the command does with --same-source, with the records in a directory.
 func catchUp(t *testing.T, dir string, s snapshot.Snapshot, nodes []*fixtures.Target) *restore.Plan {
 	t.Helper()
 	g := NewWithT(t)
 	copied, err := restore.FindCopy(dir, s, []string{nodes[0].HTTP})
 	g.Expect(err).To(Succeed())
 
-	plan := planOf(t, s, nodes, restore.Options{CatchUp: copied, IsSimulated: true})
+	plan := planOf(t, s, nodes, restore.Options{CatchUp: copied, IsSameSource: true, IsSimulated: true})
 	g.Expect(plan.Apply(t.Context())).To(Succeed(), plan.Text())
 	g.Expect(copied.Record(plan)).To(Succeed())
 

@@ -91,7 +91,7 @@ func (s Snapshot) Items() Items {
 		}
 	}
 	for name, result := range s.About().Anonymous {
-		all.add(Key{Kind: Access, Name: "to " + name}, Attributes{"result": result})
+		all.add(AccessKey(name), Attributes{"result": result})
 	}
 	return all
 }

@@ -152,6 +152,9 @@ func KeyOf(c seed.Config) Key {
 	return key
 }
 
+// AccessKey returns the key of a request without a login, such as ReadConfigs.
+func AccessKey(request string) Key { return Key{Kind: Access, Name: "to " + request} }
+
 // RoleKey returns the key of a role of one user.
 func RoleKey(r seed.Role) Key { return Key{Kind: Role, Name: r.User, Member: r.Role} }
 

@@ -94,6 +94,11 @@ func (s namingSwitch) valueIn(found map[string]json.RawMessage) string {
 	return canonical(shown)
 }
 
+// HasSwitches reports whether the answer of a server shows any switch.
+func HasSwitches(found map[string]json.RawMessage) bool {
+	return slices.ContainsFunc(switches, func(s namingSwitch) bool { return s.valueIn(found) != "" })
+}
+
 // ChangedSwitches returns the switches in the answer of a server that someone has changed, as a dump of the reference server does.
 func ChangedSwitches(found map[string]json.RawMessage) (changed []seed.Switch) {
 	for _, s := range switches {

@@ -29,13 +29,17 @@ func (s Snapshot) HasAllConfigs() bool {
 }
 
 var partNames = map[string]string{
-	PartAll:           "all data",
-	PartConfigs:       "configurations",
-	PartDataKeys:      "data key of",
-	PartClusters:      "settings of clusters",
-	PartDisabled:      "disabled instances of",
-	PartConfigDetails: "details of configurations, such as tags and descriptions",
-	PartConfigTypes:   "types of configurations",
+	PartAll:              "all data",
+	PartConfigs:          "configurations",
+	PartUnlistedConfigs:  "configurations in namespaces that were never created",
+	PartUnlistedServices: "services in namespaces that were never created",
+	PartVersion:          "the version of the server",
+	PartClientReads:      "what clients get for",
+	PartDataKeys:         "data key of",
+	PartClusters:         "settings of clusters",
+	PartDisabled:         "disabled instances of",
+	PartConfigDetails:    "details of configurations, such as tags and descriptions",
+	PartConfigTypes:      "types of configurations",
 }
 
 // DescribeUnread says what was not read, and what to do about it.
@@ -83,6 +87,28 @@ func WasRead(about seed.Snapshot, key Key) bool {
 	})
 }
 
+// IsInDoubt reports whether a read has failed, at any node, that could have shown an item or other values of that item.
+func IsInDoubt(about seed.Snapshot, key Key) bool {
+	return slices.ContainsFunc(about.Unread, func(u seed.Unread) bool {
+		u.Node = ""
+		lacksAttributes := u.Part == PartVersion || (key.Kind == Config && AttributesOfPart(u.Part) != nil)
+
+		return u.Cause != Unsupported && (lacksAttributes || HidesItem(u, key))
+	})
+}
+
+// SearchFor returns the part that finds the items of a kind in namespaces that were never created, "" for a kind without namespaces.
+func SearchFor(kind Kind) string {
+	switch kind.Part() {
+	case PartServices:
+		return PartUnlistedServices
+	case PartConfigs, PartBetas:
+		return PartUnlistedConfigs
+	}
+
+	return ""
+}
+
 // isNewInFormat reports whether snapshots of the first format lack an item.
 func isNewInFormat(key Key) bool {
 	if key.Kind == Switch {
@@ -105,6 +131,14 @@ const (
 	PartPermissions = "permissions"
 	PartSwitches    = "switches"
 	PartClients     = "clients"
+
+	// PartVersion decides how permissions and some attributes are read. PartClientReads has the reads over the APIs for clients.
+	PartVersion     = "version"
+	PartClientReads = "clientReads"
+
+	// These parts are the searches over all namespaces. After a failure, OnlyNamespaces says which items the snapshot has.
+	PartUnlistedConfigs  = "unlistedConfigs"
+	PartUnlistedServices = "unlistedServices"
 
 	// Only a server that has no more than the APIs for clients lacks these parts.
 	PartClusters      = "clusters"
@@ -147,7 +181,9 @@ func AttributesOfPart(part string) []string {
 // Concerns reports whether items of a kind were not read whole.
 func Concerns(u seed.Unread, kind Kind) bool {
 	lacksAttributes := kind == Config && AttributesOfPart(u.Part) != nil
-	return lacksAttributes || slices.Contains(kindsOfPart[u.Part], kind) || Covers(u, kind.Part(), u.Namespace, u.Name)
+	lacksNamespaces := u.Part == SearchFor(kind) && Hides(u)
+
+	return lacksAttributes || lacksNamespaces || slices.Contains(kindsOfPart[u.Part], kind) || Covers(u, kind.Part(), u.Namespace, u.Name)
 }
 
 // Lacks reports whether the first node has no API for a part.

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
@@ -17,8 +18,7 @@ type accountJSON struct{ Username, Password, Role, Resource, Action string }
 
 // listAccounts returns the rows that match a filter, which can be nil. Older servers ignore the filter.
 func (r *reader) listAccounts(ctx context.Context, part string, kind api.AccountKind, filter url.Values) []accountJSON {
-	rows, err := client.List(ctx, r.Client, r.API.FindAccount(kind, filter), client.Itself[accountJSON])
-	r.unread(seed.Unread{Part: part}, err)
+	rows, _ := client.List(ctx, r.Client, r.API.FindAccount(kind, filter), client.Itself[accountJSON]).Get(r.record(seed.Unread{Part: part}))
 	slices.SortFunc(rows, func(a, b accountJSON) int {
 		return slices.Compare([]string{a.Role, a.Username, a.Resource, a.Action}, []string{b.Role, b.Username, b.Resource, b.Action})
 	})
@@ -77,13 +77,36 @@ func (r *reader) readAnonymous(ctx context.Context) {
 	versions := slices.Compact([]*api.Version{api.V1, r.API})
 	r.about.Anonymous = map[string]string{}
 	for _, read := range anonymousReads() {
+		var unknown error
 		for _, v := range versions {
-			switch a := anonymous.Send(ctx, read.request(v)); {
-			case a.Status == http.StatusOK || a.IsNotFound():
-				r.about.Anonymous[read.name] = snapshot.Allowed
-			case a.IsForbidden() && r.about.Anonymous[read.name] == "":
-				r.about.Anonymous[read.name] = snapshot.Refused
+			result, isFound := read.try(ctx, anonymous, v).Get(client.Into(&unknown))
+			if isFound && r.about.Anonymous[read.name] != snapshot.Allowed {
+				r.about.Anonymous[read.name] = result
 			}
 		}
+
+		if r.about.Anonymous[read.name] != snapshot.Allowed {
+			r.unread(seed.Unread{Part: snapshot.Access.Part(), Name: snapshot.AccessKey(read.name).Name}, unknown)
+		}
 	}
+}
+
+// try finds snapshot.Allowed or snapshot.Refused, unless the version of the API lacks the read.
+func (read anonymousRead) try(ctx context.Context, anonymous *client.Client, v *api.Version) client.Result[string] {
+	var a api.Answer
+	isAnswered := poll.Until(ctx, client.RetryTime, client.RetryPause, func() bool {
+		a = anonymous.Send(ctx, read.request(v))
+		return !client.MayPass(a)
+	})
+
+	switch {
+	case !isAnswered:
+		return client.Unknown[string](client.AnswerError{Answer: a})
+	case a.Status == http.StatusOK || a.IsNotFound():
+		return client.Found(snapshot.Allowed)
+	case a.IsForbidden():
+		return client.Found(snapshot.Refused)
+	}
+
+	return client.Absent[string]()
 }

@@ -78,13 +78,15 @@ func (t *typeReader) close() {
 // readBasicService reads a service as its clients do. count is the number of its instances in the list of services, which includes the
 // disabled ones.
 func (r *reader) readBasicService(ctx context.Context, id api.Service, count int) ([]seed.Service, error) {
-	var settings settingsJSON
-	if err := r.Get(ctx, api.V1.GetService(withGroupInName(id)), &settings); err != nil {
+	var err error
+	settings, isFound := client.Read(ctx, r.Client, api.V1.GetService(withGroupInName(id)), settingsJSON.check).Get(client.Into(&err))
+	if !isFound {
 		return nil, err
 	}
 
-	var listed struct{ Hosts []instanceJSON }
-	if err := r.Get(ctx, api.V1.ListInstances(withGroupInName(id)), &listed); err != nil {
+	check := func(listed struct{ Hosts []instanceJSON }) error { return requireList(listed.Hosts) }
+	listed, isFound := client.Read(ctx, r.Client, api.V1.ListInstances(withGroupInName(id)), check).Get(client.Into(&err))
+	if !isFound {
 		return nil, err
 	}
 

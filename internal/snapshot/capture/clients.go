@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"net/http"
 	"slices"
 	"strings"
 	"sync"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/internal/client"
@@ -31,6 +31,7 @@ func AddInventory(ctx context.Context, s snapshot.Snapshot, nodes []*fixtures.Ta
 	var reading sync.WaitGroup
 	for i, node := range nodes {
 		r := &clientReader{client: client.New(node, o.Rate), node: node, asksOthers: len(nodes) == 1}
+		r.asksAllServices = ofServices.Read == ofServices.Of && s.About().OnlyNamespaces == nil
 		readers[i] = r
 		reading.Go(func() {
 			defer r.client.Close()
@@ -38,6 +39,9 @@ func AddInventory(ctx context.Context, s snapshot.Snapshot, nodes []*fixtures.Ta
 			r.readNode(ctx, s.Version(), services)
 			if i == 0 { // that node collects the listeners of the others
 				r.readListeners(ctx, configs, o.Progress)
+			}
+			if o.AllClients {
+				r.readOwnListeners(ctx, configs)
 			}
 		})
 	}
@@ -87,6 +91,8 @@ type clientReader struct {
 	node   *fixtures.Target
 	// asksOthers lets the node collect the subscribers of the other members. It then gets at most 1,000 of each member.
 	asksOthers bool
+	// asksAllServices is false if the node may count subscribers of services that are not read.
+	asksAllServices bool
 
 	// shared guards what workers add to seen.
 	shared sync.Mutex
@@ -107,19 +113,37 @@ func (r *clientReader) readNode(ctx context.Context, version string, services []
 		return
 	}
 
-	r.readSubscribers(ctx, services)
-	if release.Is1x(version) {
+	rows, err := r.readSubscribers(ctx, services)
+	r.note(thatSubscribe, err)
+	if release.Is1x(version) { // it has no connections, and counts no subscribers
 		return
 	}
 
 	r.readConnections(ctx)
 	r.readHTTPProviders(ctx)
+	r.readCounters(ctx, rows == 0 && err == nil && r.asksAllServices)
+}
 
-	var metrics struct {
-		SubscribeCount             int
-		EphemeralIPPortClientCount *int
+// The names of clients in seed.Unread.
+const (
+	thatSubscribe = "that subscribe"
+	thatListen    = "that listen"
+)
+
+// readCounters also checks a node that lists no subscriber, because Nacos turns an exception into an empty list.
+//
+// Source: nacos 2.5.1 ServiceController.subscribers.
+func (r *clientReader) readCounters(ctx context.Context, listsNoSubscriber bool) {
+	var metrics metricsJSON
+	var err error
+	poll.Until(ctx, client.RetryTime, client.RetryPause, func() bool {
+		metrics, _ = readMetrics(ctx, r.client).Get(client.Into(&err))
+		return !listsNoSubscriber || metrics.SubscribeCount <= 0
+	})
+	if listsNoSubscriber {
+		r.note(thatSubscribe, cmp.Or(err, client.CheckCount(0, metrics.SubscribeCount)))
 	}
-	_ = r.client.Get(ctx, r.client.API.GetMetrics().With("onlyStatus", "false"), &metrics) // the lists give a number too
+
 	r.seen.reportedSubscriptions = metrics.SubscribeCount
 	if overHTTP := metrics.EphemeralIPPortClientCount; overHTTP != nil && *overHTTP == 0 {
 		r.seen.listsHTTPProviders = true
@@ -127,8 +151,12 @@ func (r *clientReader) readNode(ctx context.Context, version string, services []
 }
 
 func (r *clientReader) readConnections(ctx context.Context) {
-	var listed map[string]struct{ MetaInfo connection }
-	r.note(snapshot.ClientsWithConnections, r.client.Get(ctx, r.client.API.ListConnections(), &listed))
+	var err error
+	check := func(listed map[string]struct{ MetaInfo connection }) error {
+		return client.Require(listed != nil, "connections")
+	}
+	listed, _ := client.Read(ctx, r.client, r.client.API.ListConnections(), check).Get(client.Into(&err))
+	r.note(snapshot.ClientsWithConnections, err)
 
 	for _, each := range listed {
 		isOfNode := strings.EqualFold(each.MetaInfo.Labels["source"], "cluster")
@@ -148,8 +176,9 @@ func (r *clientReader) readHTTPProviders(ctx context.Context) {
 		listing = api.V3.InspectClients("/list")
 	}
 
-	var ids []string
-	r.seen.listsHTTPProviders = r.client.GetData(ctx, listing, &ids) == nil
+	// The snapshot has the providers themselves. Without this list, the connections decide their protocol.
+	r.seen.listsHTTPProviders = true
+	ids, _ := client.ReadData(ctx, r.client, listing, requireList[string]).Get(func(error) { r.seen.listsHTTPProviders = false })
 	for _, id := range ids {
 		if address, isEphemeral := strings.CutSuffix(id, "#true"); isEphemeral {
 			r.seen.httpProviders = append(r.seen.httpProviders, address)
@@ -157,14 +186,16 @@ func (r *clientReader) readHTTPProviders(ctx context.Context) {
 	}
 }
 
-func (r *clientReader) readSubscribers(ctx context.Context, services []api.Service) {
+// readSubscribers returns the number of rows that the node has listed.
+func (r *clientReader) readSubscribers(ctx context.Context, services []api.Service) (listed int, err error) {
 	isKnown := map[subscriber]bool{}
-	err := client.InParallel(ctx, len(services), func(i int) error {
+	err = client.InParallel(ctx, len(services), func(i int) error {
 		rows, err := r.listSubscribers(ctx, services[i])
 
 		r.shared.Lock()
 		defer r.shared.Unlock()
 
+		listed += len(rows)
 		for _, row := range rows {
 			// Before Nacos 3, the answer has all services whose names contain the one that was asked for.
 			each := row.subscriber(services[i])
@@ -176,7 +207,8 @@ func (r *clientReader) readSubscribers(ctx context.Context, services []api.Servi
 
 		return err
 	})
-	r.note("that subscribe", err)
+
+	return listed, err
 }
 
 func (r *clientReader) listSubscribers(ctx context.Context, s api.Service) ([]subscriberJSON, error) {
@@ -184,45 +216,24 @@ func (r *clientReader) listSubscribers(ctx context.Context, s api.Service) ([]su
 		s = withGroupInName(s)
 	}
 
-	var page struct{ Subscribers, PageItems []subscriberJSON }
+	var err error
 	listing := r.client.API.ListSubscribers(s).With("pageSize", "100000").With("aggregation", fmt.Sprint(r.asksOthers))
-	err := r.client.Get(ctx, listing, &page)
-	if client.IsAbsent(client.AnswerIn(err).Answer) {
-		return nil, nil
-	}
+	page, _ := client.Read(ctx, r.client, listing, subscriberPage.check).AbsentIf(client.IsAbsent).Get(client.Into(&err))
 
 	return append(page.Subscribers, page.PageItems...), err
 }
 
-func (r *clientReader) readListeners(ctx context.Context, configs []seed.Config, progress func(string)) {
-	if progress != nil && len(configs) >= mostSampled/5 {
-		progress(fmt.Sprintf("reading the listeners of %d configurations", len(configs)))
-	}
+// subscriberPage has pairs with the names in v1 and v3.
+type subscriberPage struct {
+	Subscribers, PageItems []subscriberJSON
+	Count, TotalCount      int
+}
 
-	err := client.InParallel(ctx, len(configs), func(i int) error {
-		key := snapshot.KeyOf(configs[i])
-		id := api.Config{Namespace: r.client.Tenant(key.Namespace), Group: configs[i].Group, DataID: configs[i].DataID}
-
-		// The first name is that of v1, with its spelling mistake.
-		var found struct{ LisentersGroupkeyStatus, ListenersStatus map[string]string }
-		err := r.client.Get(ctx, r.client.API.ListListeners(id), &found)
-
-		r.shared.Lock()
-		defer r.shared.Unlock()
-
-		for _, addresses := range []map[string]string{found.LisentersGroupkeyStatus, found.ListenersStatus} {
-			for ip := range addresses {
-				r.seen.listeners = append(r.seen.listeners, listener{ip: ip, config: snapshot.InventoryName(key)})
-			}
-		}
-
-		// Nobody can listen to a name that the release refuses.
-		if client.AnswerIn(err).Status == http.StatusBadRequest {
-			return nil
-		}
-		return err
-	})
-	r.note("that listen", err)
+func (p subscriberPage) check() error {
+	return cmp.Or(
+		client.Require(p.Subscribers != nil || p.PageItems != nil, "subscribers"),
+		client.CheckCount(len(p.Subscribers)+len(p.PageItems), p.Count+p.TotalCount),
+	)
 }
 
 // subscriberJSON has the properties of v1, and then those of v3.

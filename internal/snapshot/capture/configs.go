@@ -25,20 +25,17 @@ type configRow struct {
 	Tenant, NamespaceID string
 }
 
-// namespacesOfConfigs searches all namespaces. A server that does not allow that has only those that it lists.
-func (r *reader) namespacesOfConfigs(ctx context.Context) (ids []string) {
-	rows, _ := client.List(ctx, r.Client, r.Search("blur", "*"), client.Itself[configRow])
-	for _, row := range rows {
-		if !r.skips(row.DataID) {
-			ids = append(ids, cmp.Or(row.Tenant, row.NamespaceID))
-		}
-	}
-	return ids
-}
-
 func (r *reader) readConfigs(ctx context.Context, namespace string) {
+	counters := []*counter{&r.configCounts, &r.configSearch}
+	if namespace == snapshot.TenantPublic { // some releases list the default namespace in its place
+		counters = nil
+	}
+
+	list := func() client.Result[[]configRow] {
+		return client.List(ctx, r.Client, r.Search("accurate", namespace), client.Itself[configRow])
+	}
 	listEntries := func() (entries []entry, err error) {
-		rows, err := client.List(ctx, r.Client, r.Search("accurate", namespace), client.Itself[configRow])
+		rows, err := listCounted(ctx, r.Tenant(namespace), list, counters...)
 		for _, row := range rows {
 			if namespace == snapshot.TenantPublic && row.Tenant != api.DefaultNamespace { // the server has answered for the default namespace
 				continue
@@ -71,8 +68,8 @@ func (r *reader) readConfig(ctx context.Context, id api.Config) ([]seed.Config, 
 
 // readRelease returns a configuration. isBasic is as in client.ConfigJSON.
 func (r *reader) readRelease(ctx context.Context, id api.Config) (c seed.Config, isBasic bool, err error) {
-	found, err := r.ReadConfig(ctx, id)
-	if err != nil {
+	found, isFound := r.ReadConfig(ctx, id).Get(client.Into(&err))
+	if !isFound {
 		return c, false, err
 	}
 	if found.IsBasic {
@@ -96,18 +93,20 @@ func (r *reader) readRelease(ctx context.Context, id api.Config) (c seed.Config,
 
 // readBeta returns the one beta of a configuration, or none.
 func (r *reader) readBeta(ctx context.Context, id api.Config) ([]seed.Config, error) {
-	var gray client.ConfigJSON
-	err := r.GetData(ctx, r.API.GetBeta(id), &gray)
-	if a := client.AnswerIn(err); err != nil && (a.Status != http.StatusNotFound || !a.IsNotFound()) {
-		return nil, err
+	check := func(gray *client.ConfigJSON) error {
+		return client.Require(gray == nil || gray.Content != nil, "a content")
 	}
-	if gray.Content == nil {
-		return nil, nil
+	saysAbsent := func(a api.Answer) bool { return a.Status == http.StatusNotFound && a.IsNotFound() }
+
+	var err error
+	gray, _ := client.ReadData(ctx, r.Client, r.API.GetBeta(id), check).AbsentIf(saysAbsent).Get(client.Into(&err))
+	if gray == nil {
+		return nil, err
 	}
 
 	var rule struct{ Expr string }
 	_ = json.Unmarshal([]byte(gray.GrayRule), &rule) // only v3 has it
-	beta := r.config(id, gray)
+	beta := r.config(id, *gray)
 	beta.Beta = cmp.Or(gray.BetaIPs, rule.Expr, gray.GrayRule)
 	return []seed.Config{beta}, nil
 }

@@ -23,19 +23,19 @@ type ItemReader struct {
 
 // NewItemReader sends its requests through a client that has chosen its API. version is that of the node, and expected is as in Options.
 func NewItemReader(c *client.Client, node *fixtures.Target, version string, expected []seed.Service) *ItemReader {
-	return &ItemReader{reader: &reader{Client: c, node: node, options: Options{Expected: expected}}, version: version}
+	return &ItemReader{reader: newReader(c, node, Options{Expected: expected}), version: version}
 }
 
 // Close leaves the client open.
 func (items *ItemReader) Close() { items.reader.types.close() }
 
-// Read returns the zero value only if the node has definitely said that it lacks the item. A permission has its literal key.
-func (items *ItemReader) Read(ctx context.Context, key snapshot.Key) (snapshot.Item, error) {
+// Read reads an item. A permission has its literal key.
+func (items *ItemReader) Read(ctx context.Context, key snapshot.Key) client.Result[snapshot.Item] {
 	r := items.reader
 	r.about = seed.Snapshot{Nodes: []seed.Node{{Version: items.version}}}
 	r.state = newState(&r.about)
 	if err := r.readItem(ctx, key); err != nil {
-		return snapshot.Item{}, err
+		return client.Unknown[snapshot.Item](err)
 	}
 
 	found := r.state.Items()
@@ -52,10 +52,13 @@ func (items *ItemReader) Read(ctx context.Context, key snapshot.Key) (snapshot.I
 	// The reader has asked for each expected instance that a list without disabled instances lacks.
 	at := slices.IndexFunc(r.about.Unread, func(u seed.Unread) bool { return snapshot.Hides(u) && u.Part != snapshot.PartDisabled })
 	if at >= 0 {
-		return snapshot.Item{}, errors.New(snapshot.DescribeUnread(r.about.Unread[at]))
+		return client.Unknown[snapshot.Item](errors.New(snapshot.DescribeUnread(r.about.Unread[at])))
+	}
+	if found[key].Count == 0 {
+		return client.Absent[snapshot.Item]()
 	}
 
-	return found[key], nil
+	return client.Found(found[key])
 }
 
 // readItem adds an item to the state, and perhaps others.
@@ -111,7 +114,7 @@ func (r *reader) readOneConfig(ctx context.Context, key snapshot.Key) error {
 func (r *reader) readOneService(ctx context.Context, key snapshot.Key) {
 	if snapshot.IsNacos(r.state.Version()) {
 		group, name, _ := strings.Cut(key.Name, "@@")
-		services, err := r.readService(ctx, api.Service{Namespace: key.Namespace, Group: group, Name: name})
+		services, err := r.readService(ctx, api.Service{Namespace: key.Namespace, Group: group, Name: name}, unknownCount)
 		if err == nil || client.IsAbsent(client.AnswerIn(err).Answer) {
 			r.state.Services = services
 			return

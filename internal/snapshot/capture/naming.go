@@ -3,7 +3,6 @@ package capture
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -16,87 +15,50 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
-// namespacesOfServices asks v1 for the namespaces that have services. A server that does not say has only those that it lists.
-func (r *reader) namespacesOfServices(ctx context.Context) (ids []string) {
-	if r.IsV3() {
-		return nil
-	}
-	for id, services := range r.Send(ctx, api.ListServicesByNamespace()).ServicesByNamespace() {
-		// Tests also try namespaces with invalid names, which an old release accepts and a newer one refuses to list.
-		if slices.ContainsFunc(services, func(name string) bool { return !r.skips(name) }) {
-			ids = append(ids, id)
-		}
-	}
-	return ids
-}
-
-// namespacesOfClients is for v3, which lists no such namespaces. It asks for the services of each address that has no instance in the
-// snapshot, and of all clients if the server counts more services than it has listed. That count lags by some seconds.
-func (r *reader) namespacesOfClients(ctx context.Context, known []string) (ids []string) {
-	var metrics struct{ ServiceCount int }
-	var clients []string
-	_ = r.Get(ctx, api.V3.GetMetrics().With("onlyStatus", "false"), &metrics) // then the addresses decide
-	r.unread(seed.Unread{Part: snapshot.PartClients}, r.Get(ctx, api.V3.InspectClients("/list"), &clients))
-	if metrics.ServiceCount <= r.listedServices {
-		seen := map[string]bool{}
-		for _, s := range r.state.Services {
-			for _, i := range s.Instances {
-				seen[fmt.Sprint(i.IP, ":", i.Port)] = true
-			}
-		}
-		clients = slices.DeleteFunc(clients, func(id string) bool {
-			address, _, overHTTP := strings.Cut(id, "#")
-			return !overHTTP || seen[address]
-		})
-	}
-	for i, id := range clients {
-		r.progress("clients, for services in namespaces that are not listed: %d of %d", i, len(clients))
-		var services []struct{ NamespaceID, ServiceName string }
-		_ = r.Get(ctx, api.V3.InspectClients("/publish/list").With("clientId", id), &services) // the client may have left
-		for _, s := range services {
-			if !slices.Contains(known, snapshot.NamespaceID(s.NamespaceID)) && !r.skips(s.NamespaceID, s.ServiceName) {
-				ids = append(ids, s.NamespaceID)
-			}
-		}
-	}
-	return generic.SortedSet(ids)
-}
-
 // refreshViews is for 2.0, which lists persistent instances as ephemeral after an operator has changed one. The metrics of the upgrade
 // make it compute all lists again, with the right kind.
 func (r *reader) refreshViews(ctx context.Context) {
 	if known, _ := release.Find(r.about.Nodes[0].Version); known.Line == "2.0" {
-		r.Send(ctx, api.GetUpgradeMetrics())
+		if a := r.Send(ctx, api.GetUpgradeMetrics()); client.MayPass(a) || a.IsForbidden() {
+			r.staleViews = client.AnswerError{Answer: a}
+		}
 	}
 }
 
+// serviceRow is an entry in a list of services.
+type serviceRow struct {
+	GroupName, Name string
+	IPCount         *int
+}
+
+func (row serviceRow) entry() entry { return entry{group: row.GroupName, name: row.Name} }
+
 func (r *reader) readServices(ctx context.Context, namespace string) {
 	instanceCounts := map[entry]int{}
-	listEntries := func() (entries []entry, err error) {
-		type view struct {
-			GroupName, Name string
-			IPCount         *int
-		}
+	list := func() client.Result[[]serviceRow] {
 		listing := r.API.SummarizeServices(api.Service{Namespace: namespace}).Without("groupNameParam")
-		views, err := client.List(ctx, r.Client, listing, client.Itself[view])
+		return client.List(ctx, r.Client, listing, serviceRow.entry)
+	}
+	listEntries := func() (entries []entry, err error) {
+		views, err := listCounted(ctx, namespace, list, &r.serviceSearch)
 		for _, v := range views {
-			e := entry{group: v.GroupName, name: v.Name}
+			e := v.entry()
 			entries = append(entries, e)
 			instanceCounts[e] = generic.Deref(v.IPCount, unknownCount)
 		}
-		r.listedServices += len(entries)
+		r.listedServices[namespace] = len(entries)
 		return entries, err
 	}
 	services := readEach(ctx, r, snapshot.Key{Kind: snapshot.Service, Namespace: namespace}, listEntries, func(e entry) ([]seed.Service, error) {
 		id := api.Service{Namespace: namespace, Group: e.group, Name: e.name}
-		found, err := r.readService(ctx, id)
+		found, err := r.readService(ctx, id, instanceCounts[e])
 		if client.AnswerIn(err).LacksRoute() && !r.IsV3() && !snapshot.IsNacos(r.state.Version()) {
 			found, err = r.readBasicService(ctx, id, instanceCounts[e])
 		}
 
 		// After a race with its deletion, Nacos 2 lists a service for a minute that it no longer has. With an unusual name, the same
 		// answer can mean that the server has misread the request.
-		if client.AnswerIn(err).IsNotFound() && instanceCounts[e] == 0 && usualName.MatchString(e.group+e.name) {
+		if client.IsAbsent(client.AnswerIn(err).Answer) && instanceCounts[e] == 0 && usualName.MatchString(e.group+e.name) {
 			return nil, nil
 		}
 		return found, err
@@ -110,6 +72,9 @@ const unknownCount = -1
 var usualName = regexp.MustCompile(`^[\w.:-]+$`)
 
 type settingsJSON struct {
+	// The pair has the names in v1 and v3.
+	Name, ServiceName string
+
 	ProtectThreshold float32
 	Metadata         map[string]string
 	Selector         struct{ Type, Expression string }
@@ -124,6 +89,12 @@ type serviceJSON struct {
 	ClusterMap map[string]clusterJSON
 	Ephemeral  *bool
 }
+
+func (settings settingsJSON) check() error {
+	return client.Require(settings.Name+settings.ServiceName != "", "a service")
+}
+
+func (s serviceJSON) check() error { return cmp.Or(s.Service, &s.settingsJSON).check() }
 
 type clusterJSON struct {
 	Name          string
@@ -149,15 +120,18 @@ type instanceJSON struct {
 }
 
 // readService reads the catalog, because the lists for clients leave out disabled instances and obey the threshold.
-func (r *reader) readService(ctx context.Context, id api.Service) ([]seed.Service, error) {
+// count is the number of its instances in the list of services.
+func (r *reader) readService(ctx context.Context, id api.Service, count int) ([]seed.Service, error) {
 	inCatalog := id
 	details := r.API.GetService(id)
 	if !r.IsV3() {
 		inCatalog = withGroupInName(id)
 		details = client.Request("/v1/ns/catalog/service", inCatalog.Query())
 	}
-	var found serviceJSON
-	if err := r.Get(ctx, details, &found); err != nil {
+
+	var err error
+	found, isFound := client.Read(ctx, r.Client, details, serviceJSON.check).Get(client.Into(&err))
+	if !isFound {
 		return nil, err
 	}
 	s := cmp.Or(found.Service, &found.settingsJSON).service(id)
@@ -167,6 +141,7 @@ func (r *reader) readService(ctx context.Context, id api.Service) ([]seed.Servic
 	}
 	slices.SortFunc(found.Clusters, func(a, b clusterJSON) int { return strings.Compare(a.Name, b.Name) })
 	var all []instanceJSON
+	rows := 0
 	for _, c := range found.Clusters {
 		if cluster := c.cluster(r.options.Contents); len(snapshot.ClusterAttributes(cluster)) > 0 {
 			s.Clusters = append(s.Clusters, cluster)
@@ -180,10 +155,18 @@ func (r *reader) readService(ctx context.Context, id api.Service) ([]seed.Servic
 		if err != nil {
 			return nil, err
 		}
-		for _, i := range instances {
+		rows += len(instances)
+		for _, i := range oncePerAddress(instances) {
 			i.ClusterName = c.Name
 			all = append(all, i)
 		}
+	}
+
+	// Ephemeral instances come and go, so only a service without them must have its count.
+	if slices.ContainsFunc(all, func(i instanceJSON) bool { return i.Ephemeral }) {
+		r.unread(seed.Unread{Part: snapshot.PartServices, Namespace: id.Namespace}, r.staleViews)
+	} else if err := client.CheckCount(rows, count); err != nil {
+		return nil, err
 	}
 
 	return []seed.Service{withInstances(s, all, generic.Deref(found.Ephemeral, true))}, nil
@@ -230,21 +213,30 @@ func withInstances(s seed.Service, instances []instanceJSON, isEphemeral bool) s
 	return s
 }
 
-// readInstances lists each address once. A client that has moved to another node can have two rows for some minutes.
-func (r *reader) readInstances(ctx context.Context, s api.Service, cluster string) ([]instanceJSON, error) {
-	var found struct{ List []instanceJSON }
-	var err error
-	if all := r.API.ListCluster(s, cluster); r.IsV3() {
-		err = r.Get(ctx, all, &found.List)
-	} else { // one page, because the order changes between requests
-		err = r.Get(ctx, all.With("pageSize", "1000000"), &found)
+// readInstances returns no instance for a cluster whose last instance has just left.
+func (r *reader) readInstances(ctx context.Context, s api.Service, cluster string) (rows []instanceJSON, err error) {
+	all := r.API.ListCluster(s, cluster)
+	if r.IsV3() {
+		rows, _ = client.Read(ctx, r.Client, all, requireList[instanceJSON]).AbsentIf(client.IsAbsent).Get(client.Into(&err))
+		return rows, err
 	}
-	if client.AnswerIn(err).IsNotFound() { // its last instance has just left
-		return nil, nil
+
+	check := func(page client.Page[instanceJSON]) error {
+		return cmp.Or(requireList(page.List), client.CheckCount(len(page.List), generic.Deref(page.Count, 0)))
 	}
+
+	// The list is one page, because the order changes between requests.
+	page, _ := client.Read(ctx, r.Client, all.With("pageSize", "1000000"), check).AbsentIf(client.IsAbsent).Get(client.Into(&err))
+
+	return page.List, err
+}
+
+// oncePerAddress sorts the rows of a cluster. A client that has moved to another node can have two rows for some minutes.
+func oncePerAddress(rows []instanceJSON) []instanceJSON {
 	order := func(a, b instanceJSON) int { return cmp.Or(strings.Compare(a.IP, b.IP), cmp.Compare(a.Port, b.Port)) }
-	slices.SortStableFunc(found.List, order)
-	return slices.CompactFunc(found.List, func(a, b instanceJSON) bool { return order(a, b) == 0 && a.Ephemeral == b.Ephemeral }), err
+	slices.SortStableFunc(rows, order)
+
+	return slices.CompactFunc(rows, func(a, b instanceJSON) bool { return order(a, b) == 0 && a.Ephemeral == b.Ephemeral })
 }
 
 func (c clusterJSON) cluster(withPassword bool) seed.Cluster {

@@ -30,15 +30,28 @@ type reader struct {
 
 	state snapshot.Snapshot
 	about seed.Snapshot
+	// The two searches and the list of namespaces count the items of each namespace.
+	serviceSearch, configSearch, configCounts counter
 	// listedServices includes those that are skipped. reported is the time of the last line of progress.
-	listedServices int
+	listedServices counts
 	reported       time.Time
 	// position ends each line of progress.
 	position string
 	types    typeReader
+	// staleViews, unless it is nil, says why the node may list persistent instances as ephemeral.
+	staleViews error
 
 	// shared guards reported, and what workers add to state and about.
 	shared sync.Mutex
+}
+
+func newReader(c *client.Client, node *fixtures.Target, o Options) *reader {
+	r := &reader{Client: c, node: node, options: o, listedServices: counts{}}
+	r.serviceSearch.read = r.searchServices
+	r.configSearch.read = r.searchConfigs
+	r.configCounts.read = r.countConfigs
+
+	return r
 }
 
 func newState(about *seed.Snapshot) snapshot.Snapshot {
@@ -56,7 +69,7 @@ func (r *reader) read(ctx context.Context) snapshot.Snapshot {
 		r.unread(seed.Unread{Part: snapshot.PartAll}, err)
 		return r.state
 	}
-	r.about.Nodes = []seed.Node{{Address: r.node.HTTP, Version: members.Version(ctx, r.node.HTTPOptions())}}
+	r.about.Nodes = []seed.Node{{Address: r.node.HTTP, Version: r.readVersion(ctx)}}
 	if !r.options.OnlyServices {
 		r.readAnonymous(ctx)
 		r.readSwitches(ctx)
@@ -81,12 +94,31 @@ func (r *reader) read(ctx context.Context) snapshot.Snapshot {
 	}
 	r.position = ""
 	if r.IsV3() && r.about.OnlyNamespaces == nil && r.wanted == nil {
-		for _, namespace := range r.namespacesOfClients(ctx, namespaces) {
-			r.readServices(ctx, namespace)
-		}
+		r.readServicesOfClients(ctx)
 	}
+
+	r.checkEmptySearch(ctx, &r.serviceSearch, snapshot.PartUnlistedServices, len(r.state.Services))
+	r.checkEmptySearch(ctx, &r.configSearch, snapshot.PartUnlistedConfigs, len(r.state.Configs))
+	if r.mayLackNamespaces() {
+		r.about.OnlyNamespaces = namespaces
+	}
+
 	r.explainUnreadBetas(ctx)
 	return r.state
+}
+
+// readVersion tells a server that reports no version from a server that has failed to answer.
+func (r *reader) readVersion(ctx context.Context) string {
+	if version := members.Version(ctx, r.node.HTTPOptions()); version != "" {
+		return version
+	}
+
+	version, _ := client.Decode(ctx, r.Client, r.API.GetState(), func(a api.Answer, _ map[string]string) (string, error) {
+		shown, _ := a.Content()["version"].(string)
+		return shown, client.Require(len(a.Content()) > 0, "a state")
+	}).AbsentIf(api.Answer.LacksRoute).Get(r.record(seed.Unread{Part: snapshot.PartVersion}))
+
+	return version
 }
 
 func (r *reader) skips(names ...string) bool {
@@ -102,6 +134,9 @@ func (r *reader) leavesOut(names ...string) bool {
 	return true
 }
 
+// record returns an argument for client.Result.Get that records an unknown in the snapshot.
+func (r *reader) record(u seed.Unread) func(error) { return func(cause error) { r.unread(u, cause) } }
+
 // unread records that a part could not be read, unless err is nil.
 func (r *reader) unread(u seed.Unread, err error) {
 	if err == nil {
@@ -111,35 +146,43 @@ func (r *reader) unread(u seed.Unread, err error) {
 	u.Answer = err.Error()
 	r.shared.Lock()
 	defer r.shared.Unlock()
-	if !slices.ContainsFunc(r.about.Unread, func(other seed.Unread) bool { return snapshot.Covers(other, u.Part, u.Namespace, u.Name) }) {
+	if !isRecorded(r.about.Unread, u) {
 		r.about.Unread = append(r.about.Unread, u)
 	}
 }
 
-func (r *reader) listNamespaces(ctx context.Context) (all []seed.Namespace, err error) {
-	var listed []struct {
-		Namespace, NamespaceShowName string
-		NamespaceDesc                *string
-	}
-	err = r.GetData(ctx, r.API.ListNamespaces(), &listed)
+// isRecorded reports whether an entry for the first node says all that u says. An API that is lacking does not stand for a failure.
+func isRecorded(all []seed.Unread, u seed.Unread) bool {
+	return slices.ContainsFunc(all, func(other seed.Unread) bool {
+		return other.Node == "" && snapshot.Covers(other, u.Part, u.Namespace, u.Name) && (snapshot.Hides(other) || !snapshot.Hides(u))
+	})
+}
 
-	for _, n := range listed {
-		if snapshot.NamespaceID(n.Namespace) != api.DefaultNamespace {
-			all = append(all, seed.Namespace{ID: n.Namespace, Name: n.NamespaceShowName, Description: n.NamespaceDesc})
+type namespaceJSON struct {
+	Namespace, NamespaceShowName string
+	NamespaceDesc                *string
+	ConfigCount                  int
+}
+
+func (r *reader) listNamespaces(ctx context.Context) client.Result[[]namespaceJSON] {
+	return client.ReadData(ctx, r.Client, r.API.ListNamespaces(), func(listed []namespaceJSON) error {
+		if snapshot.IsNacos(r.state.Version()) {
+			return client.Require(len(listed) > 0, "the default namespace")
 		}
-	}
 
-	return all, err
+		return requireList(listed)
+	})
 }
 
 // readListedNamespaces adds the namespaces that were created to the state, and reports whether the server has listed them. Unless only
 // is empty, it adds only the namespace with that id.
 func (r *reader) readListedNamespaces(ctx context.Context, only string) bool {
-	listed, err := r.listNamespaces(ctx)
-	r.unread(seed.Unread{Part: snapshot.PartNamespaces}, err)
+	listed, areListed := r.listNamespaces(ctx).Get(r.record(seed.Unread{Part: snapshot.PartNamespaces}))
+	r.configCounts.latest = r.configCountsIn(listed)
 
-	for _, n := range listed {
-		if (only != "" && n.ID != only) || r.leavesOut(n.ID) {
+	for _, row := range listed {
+		n := seed.Namespace{ID: row.Namespace, Name: row.NamespaceShowName, Description: row.NamespaceDesc}
+		if snapshot.NamespaceID(n.ID) == api.DefaultNamespace || (only != "" && n.ID != only) || r.leavesOut(n.ID) {
 			continue
 		}
 
@@ -153,13 +196,13 @@ func (r *reader) readListedNamespaces(ctx context.Context, only string) bool {
 		r.state.Namespaces = append(r.state.Namespaces, n)
 	}
 
-	return err == nil
+	return areListed
 }
 
 func (r *reader) isDeleted(ctx context.Context, namespace string) bool {
-	remaining, err := r.listNamespaces(ctx)
+	remaining, areListed := r.listNamespaces(ctx).Get(r.record(seed.Unread{Part: snapshot.PartNamespaces, Name: namespace}))
 
-	return err == nil && !slices.ContainsFunc(remaining, func(n seed.Namespace) bool { return n.ID == namespace })
+	return areListed && !slices.ContainsFunc(remaining, func(n namespaceJSON) bool { return n.Namespace == namespace })
 }
 
 // readNamespaces returns the ids of all namespaces to read. Clients can also use those that were never created.
@@ -177,10 +220,11 @@ func (r *reader) readNamespaces(ctx context.Context) []string {
 		for key := range r.wanted {
 			ids = append(ids, snapshot.RealNamespace(key.Namespace))
 		}
-	case r.options.OnlyServices:
-		ids = append(ids, r.namespacesOfServices(ctx)...)
 	default:
-		ids = slices.Concat(ids, r.namespacesOfServices(ctx), r.namespacesOfConfigs(ctx))
+		ids = append(ids, r.serviceSearch.update(ctx, r.record(seed.Unread{Part: snapshot.PartUnlistedServices}))...)
+		if !r.options.OnlyServices {
+			ids = append(ids, r.configSearch.update(ctx, r.record(seed.Unread{Part: snapshot.PartUnlistedConfigs}))...)
+		}
 	}
 	for i, id := range ids {
 		ids[i] = snapshot.NamespaceID(id)
@@ -197,8 +241,9 @@ func (r *reader) readDescription(ctx context.Context, n *seed.Namespace) error {
 		return nil
 	}
 
-	var details struct{ NamespaceDesc *string }
-	err := r.Get(ctx, r.API.GetNamespace(n.ID), &details)
+	var err error
+	check := func(details namespaceJSON) error { return client.Require(details.Namespace != "", "a namespace") }
+	details, _ := client.Read(ctx, r.Client, r.API.GetNamespace(n.ID), check).Get(client.Into(&err))
 	n.Description = details.NamespaceDesc
 
 	return err
@@ -232,7 +277,7 @@ func readEach[T any](ctx context.Context, r *reader, in snapshot.Key, listEntrie
 		r.shared.Lock()
 		defer r.shared.Unlock()
 		problems[entries[i]] = err
-		if a := client.AnswerIn(err); !a.IsNotFound() && a.Status != http.StatusOK {
+		if a := client.AnswerIn(err); !a.IsNotFound() && a.Status != http.StatusOK && !client.IsShort(err) {
 			failures++
 		}
 		if failures < mostFailures {
@@ -246,6 +291,10 @@ func readEach[T any](ctx context.Context, r *reader, in snapshot.Key, listEntrie
 		r.unread(whole, err)
 		slices.SortFunc(remaining, compareEntries)
 		for _, e := range remaining {
+			if client.IsShort(problems[e]) { // the list has a newer count now
+				at, _ := slices.BinarySearchFunc(entries, e, compareEntries)
+				results[at], problems[e] = read(e)
+			}
 			r.unread(seed.Unread{Part: whole.Part, Namespace: in.Namespace, Name: e.String()}, problems[e])
 		}
 	}
@@ -267,7 +316,9 @@ func (r *reader) progress(format string, args ...any) {
 }
 
 func (r *reader) readSwitches(ctx context.Context) {
-	var found map[string]json.RawMessage
-	r.unread(seed.Unread{Part: snapshot.PartSwitches}, r.Get(ctx, r.API.GetSwitches(), &found))
+	check := func(found map[string]json.RawMessage) error {
+		return client.Require(snapshot.HasSwitches(found), "switches")
+	}
+	found, _ := client.Read(ctx, r.Client, r.API.GetSwitches(), check).Get(r.record(seed.Unread{Part: snapshot.PartSwitches}))
 	r.state.Switches = snapshot.ChangedSwitches(found)
 }

@@ -54,7 +54,7 @@ func Take(ctx context.Context, nodes []*fixtures.Target, o Options) (snapshot.Sn
 	for i, other := range all[1:] {
 		about.Nodes = append(about.Nodes, other.About().Nodes...)
 		for _, unread := range other.About().Unread {
-			if !slices.ContainsFunc(about.Unread, func(u seed.Unread) bool { return u.Node == "" && u.Part == unread.Part }) {
+			if !isRecorded(about.Unread, unread) {
 				unread.Node = nodes[i+1].HTTP
 				about.Unread = append(about.Unread, unread)
 			}
@@ -86,7 +86,9 @@ func ReadAll(ctx context.Context, nodes []*fixtures.Target, o Options, wanted ma
 	var reading sync.WaitGroup
 	for i, node := range nodes {
 		reading.Go(func() {
-			r := &reader{Client: client.New(node, o.Rate), options: o, node: node, isFirst: i == 0, wanted: wanted}
+			r := newReader(client.New(node, o.Rate), node, o)
+			r.isFirst = i == 0
+			r.wanted = wanted
 			defer r.Close()
 			defer r.types.close()
 			all[i] = r.read(ctx)
@@ -103,7 +105,7 @@ func disagreements(all []snapshot.Snapshot, nodes []*fixtures.Target) (found []s
 	return found
 }
 
-// confirm reads the items again, and returns the disagreements that stay. The others were changes on their way.
+// confirm reads the items again, and returns the disagreements that stay or cannot be read. The others were changes on their way.
 func confirm(ctx context.Context, nodes []*fixtures.Target, o Options, suspected []seed.Disagreement) []seed.Disagreement {
 	// After a round time, each reading could meet a write of a job that publishes every second.
 	const pause = client.ReplicationTime + 310*time.Millisecond
@@ -113,13 +115,22 @@ func confirm(ctx context.Context, nodes []*fixtures.Target, o Options, suspected
 			return true
 		}
 		wanted := map[snapshot.Key]bool{}
-		known := map[seed.Disagreement]bool{}
 		for _, d := range suspected {
 			wanted[snapshot.KeyOfDisagreement(d).Owner()] = true
-			known[d] = true
 		}
-		again := disagreements(ReadAll(ctx, nodes, o, wanted), nodes)
-		suspected = slices.DeleteFunc(again, func(d seed.Disagreement) bool { return !known[d] })
+
+		all := ReadAll(ctx, nodes, o, wanted)
+		stays := map[seed.Disagreement]bool{}
+		for _, d := range disagreements(all, nodes) {
+			stays[d] = true
+		}
+
+		suspected = slices.DeleteFunc(suspected, func(d seed.Disagreement) bool {
+			other := all[slices.IndexFunc(nodes, func(node *fixtures.Target) bool { return node.HTTP == d.Node })]
+			key := snapshot.KeyOfDisagreement(d)
+
+			return !stays[d] && !snapshot.IsInDoubt(all[0].About(), key) && !snapshot.IsInDoubt(other.About(), key)
+		})
 		return len(suspected) == 0
 	})
 	return suspected

@@ -20,6 +20,11 @@ type Change struct {
 	Excuse string `json:"excuse,omitempty"`
 	// Republished is true for the reasons Republished and BetaReleased.
 	Republished bool `json:"republished,omitempty"`
+
+	// Areas names the areas in which a permission grants more or less.
+	Areas string `json:"-"`
+	// IsMadeUnhealthy is true for an instance without a health check that is no longer healthy.
+	IsMadeUnhealthy bool `json:"-"`
 }
 
 // IsLoss reports whether something of the first snapshot is missing or changed without an excuse.

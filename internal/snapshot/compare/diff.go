@@ -149,6 +149,10 @@ func (d Diff) NotCompared() []seed.Unread {
 			parts = append(parts, u)
 		}
 	}
+	if len(parts) == 0 { // the second server can fail in a part for which the first has no API
+		return slices.DeleteFunc(slices.Clone(d.UnreadAfter), func(u seed.Unread) bool { return !snapshot.Hides(u) })
+	}
+
 	return parts
 }
 

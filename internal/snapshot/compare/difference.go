@@ -15,9 +15,10 @@ import (
 // difference is an item that differs. It says nothing about the cause.
 type difference struct {
 	snapshot.Key
-	// how, detail and count are as in Change.
+	// how, detail, areas and count are as in Change.
 	how    snapshot.How
 	detail string
+	areas  string
 	count  int
 	// was and is are the item in both snapshots, or the zero value where it is absent.
 	was, is snapshot.Item
@@ -31,6 +32,10 @@ func (d difference) expires() bool {
 // isOfHealthCheck reports whether only the result of a health check differs.
 func (d difference) isOfHealthCheck() bool {
 	return d.how == snapshot.Changed && d.was.IsUnhealthy != d.is.IsUnhealthy && maps.Equal(d.was.Attributes, d.is.Attributes)
+}
+
+func (d difference) isMadeUnhealthy() bool {
+	return d.how == snapshot.Changed && d.was.Attributes[snapshot.HealthyAttribute] == "" && d.is.Attributes[snapshot.HealthyAttribute] != ""
 }
 
 // losesAttribute reports whether an attribute that had a value has its default now.

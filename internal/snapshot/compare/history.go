@@ -121,8 +121,8 @@ func (r historyReader) readPublication(ctx context.Context, d difference) histor
 		return h
 	}
 
-	current, err := r.ReadConfig(ctx, r.idOf(d.Key))
-	if err != nil {
+	current, isFound := r.ReadConfig(ctx, r.idOf(d.Key)).Get(excusesNothing)
+	if !isFound {
 		return h
 	}
 
@@ -132,6 +132,11 @@ func (r historyReader) readPublication(ctx context.Context, d difference) histor
 	return h
 }
 
+// excusesNothing takes a history that is unknown: only a history that was read can excuse a difference.
+func excusesNothing(error) {}
+
+func (r revision) check() error { return client.Require(r.Content != "", "a content") }
+
 func (r historyReader) idOf(key snapshot.Key) api.Config {
 	return api.Config{Namespace: r.Tenant(key.Namespace), Group: r.old[key].Group, DataID: r.old[key].DataID}
 }
@@ -139,8 +144,8 @@ func (r historyReader) idOf(key snapshot.Key) api.Config {
 // replacement returns the newest revision that has replaced the earlier content, or nil. isMigrated is as in history.
 func (r historyReader) replacement(ctx context.Context, key snapshot.Key) (found *revision, isMigrated bool) {
 	listing := r.API.ListHistory(r.idOf(key))
-	var revisions client.Page[revision]
-	if err := r.Get(ctx, listing, &revisions); err != nil {
+	revisions, isListed := client.Read(ctx, r.Client, listing, client.Page[revision].Check).Get(excusesNothing)
+	if !isListed {
 		return nil, false
 	}
 
@@ -154,8 +159,11 @@ func (r historyReader) replacement(ctx context.Context, key snapshot.Key) (found
 
 		details := listing.Without("search", "pageNo", "pageSize").With("nid", string(each.ID))
 		details.Path = strings.TrimSuffix(details.Path, "/list")
-		err := r.Get(ctx, details, &each)
-		if err == nil && snapshot.Hash(each.Content) == snapshot.ContentHash(r.old[key]) {
+		whole, isFound := client.Read(ctx, r.Client, details, revision.check).Get(excusesNothing)
+		each.Content = whole.Content
+		each.SrcUser = cmp.Or(whole.SrcUser, each.SrcUser)
+		each.SrcIP = cmp.Or(whole.SrcIP, each.SrcIP)
+		if isFound && snapshot.Hash(each.Content) == snapshot.ContentHash(r.old[key]) {
 			return &each, isMigrated
 		}
 	}

@@ -75,8 +75,10 @@ func (c *comparison) comparePermissions() {
 		case !found:
 			d.how = snapshot.Missing
 		case gained != "":
+			d.areas = gained
 			d.detail = fmt.Sprintf("it grants more on %s than on %s: %s", m.NewName, m.OldName, gained)
 		case lost != "":
+			d.areas = lost
 			d.detail = fmt.Sprintf("it grants less on %s than on %s: %s", m.NewName, m.OldName, lost)
 		default:
 			continue

@@ -151,15 +151,14 @@ func IsBuiltInAdministrator(key snapshot.Key) bool {
 
 // closesReadOfAdministrators reports whether a request that no client sends needs a login now.
 func (d difference) closesReadOfAdministrators() bool {
-	request := strings.TrimPrefix(d.Name, "to ")
-	isOfClients := request == snapshot.ReadConfigs || request == snapshot.ReadInstances
+	isOfClients := d.Key == snapshot.AccessKey(snapshot.ReadConfigs) || d.Key == snapshot.AccessKey(snapshot.ReadInstances)
 
 	return d.Kind == snapshot.Access && !isOfClients && d.is.Attributes["result"] == snapshot.Refused
 }
 
 // describe puts a difference and its reason into words.
 func (e evidence) describe(d difference, reason Reason) Change {
-	c := Change{Key: d.Key, How: d.how, Detail: d.detail, Count: d.count, Reason: reason}
+	c := Change{Key: d.Key, How: d.how, Detail: d.detail, Count: d.count, Reason: reason, Areas: d.areas, IsMadeUnhealthy: d.isMadeUnhealthy()}
 	c.Republished = reason == Republished || reason == BetaReleased
 	c.Excuse = e.excuse(d, reason)
 

@@ -29,6 +29,8 @@ type Problem struct {
 	snapshot.Key
 	// Err is a sentence that begins with the item.
 	Err error
+	// Detail is that sentence without the item.
+	Detail string
 	// Refusal is the answer of the server if that has refused the write, otherwise "".
 	Refusal string
 }
@@ -63,6 +65,9 @@ type writer struct {
 // Apply makes the writes, and reads the server again. The error is an *Unfinished if only single items have failed. Every other error
 // after the first write says how far the restore has come.
 func (r *Plan) Apply(ctx context.Context) error {
+	if err := r.CheckSource(); err != nil {
+		return err
+	}
 	if risk := r.riskOf(ctx, harm.PersistentNaming); risk != nil {
 		return risk
 	}
@@ -154,7 +159,8 @@ func (w *writer) problems(left *Plan) (problems []Problem) {
 	named := map[snapshot.Key]bool{}
 	add := func(key snapshot.Key, format string, args ...any) *Problem {
 		named[key] = true
-		problems = append(problems, Problem{Key: key, Err: fmt.Errorf("%s "+format, append([]any{key}, args...)...)})
+		detail := fmt.Errorf(format, args...)
+		problems = append(problems, Problem{Key: key, Err: fmt.Errorf("%s %w", key, detail), Detail: detail.Error()})
 		return &problems[len(problems)-1]
 	}
 	for _, s := range left.Steps {
@@ -207,7 +213,7 @@ func (w *writer) write(ctx context.Context, r *Plan) error {
 			reported = time.Now()
 			r.options.Progress(fmt.Sprintf("writing: %d of %d", i, len(steps)))
 		}
-		if cause := w.failed[s.Owner()]; s.Kind == snapshot.Beta && cause != nil { // no list of the server would show such a beta
+		if cause := w.blockerOf(s); cause != nil {
 			w.failed[s.Key] = cause
 			continue
 		}
@@ -242,6 +248,21 @@ func (w *writer) write(ctx context.Context, r *Plan) error {
 			return fmt.Errorf("write %s: %w", s.Key, err)
 		}
 	}
+	return nil
+}
+
+// blockerOf returns an error if a step needs an earlier step that was not taken.
+func (w *writer) blockerOf(s Step) error {
+	if s.Kind == snapshot.Beta { // no list of the server would show a beta without its configuration
+		return w.failed[s.Owner()]
+	}
+
+	for _, key := range s.dependents {
+		if !w.written[key] {
+			return fmt.Errorf("%s stays, and needs it", key)
+		}
+	}
+
 	return nil
 }
 

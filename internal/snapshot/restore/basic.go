@@ -23,13 +23,14 @@ func (p *planner) hasNamingOfV2(ctx context.Context) bool {
 }
 
 // ignoresDetails reports whether the server answers requests for details and betas as it answers clients. For a server without
-// configurations, it asks for a beta that does not exist: Nacos answers with status 200 and no data, r-nacos with 404.
+// configurations, it asks for a beta that does not exist: Nacos answers with status 200 and no data, r-nacos with 404. A failure
+// counts as the latter, because such a server would release a beta to all clients.
 func (p *planner) ignoresDetails(ctx context.Context) bool {
 	if len(p.found.Configs) > 0 || p.IsV3() || snapshot.IsNacos(p.found.Version()) {
 		return p.found.Lacks(snapshot.PartConfigDetails)
 	}
 
-	return p.Send(ctx, p.API.GetBeta(api.Config{DataID: "nacos-tck-unused"})).Status == http.StatusNotFound
+	return p.Send(ctx, p.API.GetBeta(api.Config{DataID: "nacos-tck-unused"})).Status != http.StatusOK
 }
 
 // fitBasicServer keeps a publication from a server that would acknowledge it, and then give clients the wrong content.

@@ -68,57 +68,6 @@ func (p *planner) catchUp(key snapshot.Key, write api.Request) *Step {
 	return step
 }
 
-// deletions plans a step for each copied item that the cluster of the snapshot has deleted since, unless the nodes of either side
-// disagree on that item.
-func (p *planner) deletions(s snapshot.Snapshot, disagreements []seed.Disagreement) {
-	disputed := map[snapshot.Key]bool{}
-	for _, d := range disagreements {
-		disputed[snapshot.KeyOfDisagreement(d)] = true
-	}
-
-	var gone []snapshot.Key
-	for key := range p.copied {
-		if p.wanted[key].Count == 0 && p.present[key].Count > 0 && snapshot.WasRead(s.About(), key) && !disputed[key] {
-			gone = append(gone, key)
-		}
-	}
-	if len(gone) == 0 {
-		return
-	}
-
-	slices.SortFunc(gone, func(a, b snapshot.Key) int {
-		return cmp.Or(slices.Index(copiedKinds, a.Kind)-slices.Index(copiedKinds, b.Kind), snapshot.CompareKeys(a, b))
-	})
-	removals := p.removals(s)
-	hasOwnData := p.namespacesWithOwnData()
-	for _, key := range gone {
-		step, isRemovable := removals[key]
-		isInUse := key.Kind == snapshot.Namespace && hasOwnData[key.Name]
-		switch {
-		case !isRemovable:
-		case p.copied[key].Target != fingerprint(p.present[key]) || isInUse:
-			p.conflicts[key] = deletedAndChanged
-		default:
-			step.Key = key
-			step.deletes = true
-			step.guard = guard{key: cmp.Or(step.guard.key, key), seen: p.present[key]}
-			p.steps = append(p.steps, step)
-		}
-	}
-}
-
-// namespacesWithOwnData returns the namespaces in which the server has durable items that were never copied.
-func (p *planner) namespacesWithOwnData() map[string]bool {
-	namespaces := map[string]bool{}
-	for key := range p.present {
-		if _, wasCopied := p.copied[key]; !wasCopied && (key.Kind == snapshot.Config || key.Kind == snapshot.Instance) {
-			namespaces[key.Namespace] = true
-		}
-	}
-
-	return namespaces
-}
-
 // removals returns the steps that would delete the items of the server, or give them their defaults.
 func (p *planner) removals(s snapshot.Snapshot) map[snapshot.Key]Step {
 	all := map[snapshot.Key]Step{}

@@ -3,7 +3,9 @@ package restore
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"io/fs"
 	"maps"
 	"os"
 	"path/filepath"
@@ -73,7 +75,11 @@ func FindCopy(dir string, source snapshot.Snapshot, target []string) (*Copy, err
 	_, name, _ := strings.Cut(snapshot.Hash(fmt.Sprint(c.head.Source, target)), ":")
 	c.file = filepath.Join(dir, name[:16]+".json")
 
-	entries, _ := os.ReadDir(dir) // the first restore makes the directory
+	entries, err := os.ReadDir(dir)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) { // the first restore makes the directory
+		return nil, fmt.Errorf("expected the records of earlier restores: %w: make that directory readable", err)
+	}
+
 	for _, entry := range entries {
 		file := filepath.Join(dir, entry.Name())
 		if filepath.Ext(file) != ".json" {
@@ -130,9 +136,26 @@ func (c *Copy) HasRandomPassword(u seed.User) bool {
 	return c != nil && shown != "" && shown == c.head.RandomPasswords[u.Name]
 }
 
-// Record adds the result of a restore, and saves the record. An item that still differs keeps its earlier entry.
+// Record adds the result of a restore, and saves the record. The items of two sources never share a record, because a catch-up from the
+// larger source would delete the items of the smaller source.
 func (c *Copy) Record(r *Plan) error {
 	latest := cmp.Or(r.left, r)
+	switch err := c.checkSource(r); {
+	case err == nil:
+		c.recordItems(r, latest)
+	case errors.Is(err, ErrOtherSource) && len(r.written) > 0:
+		clear(c.items)
+		c.recordItems(r, latest)
+	}
+
+	c.recordPasswords(r, latest.found)
+	c.head.Time = max(c.head.Time, r.wanted.About().Time)
+
+	return c.save()
+}
+
+// recordItems keeps the earlier entry of an item that still differs, or that was not read whole.
+func (c *Copy) recordItems(r, latest *Plan) {
 	differs := map[snapshot.Key]bool{}
 	for _, change := range latest.Diff.Changes {
 		differs[change.Key] = change.IsLoss()
@@ -142,7 +165,9 @@ func (c *Copy) Record(r *Plan) error {
 	}
 
 	for key, was := range r.items {
-		if is, isPresent := latest.present[key]; isPresent && !differs[key] && slices.Contains(copiedKinds, key.Kind) {
+		_, wasCopied := c.items[key]
+		isInDoubt := wasCopied && (snapshot.IsInDoubt(r.wanted.About(), key) || snapshot.IsInDoubt(latest.found.About(), key))
+		if is, isPresent := latest.present[key]; isPresent && !differs[key] && !isInDoubt && slices.Contains(copiedKinds, key.Kind) {
 			c.items[key] = copiedItem{Key: key, Source: fingerprint(was), Target: fingerprint(is)}
 		}
 	}
@@ -150,11 +175,6 @@ func (c *Copy) Record(r *Plan) error {
 		isOnEitherSide := r.items[key].Count+latest.present[key].Count > 0
 		return !isOnEitherSide && snapshot.WasRead(r.wanted.About(), key) && snapshot.WasRead(latest.found.About(), key)
 	})
-
-	c.recordPasswords(r, latest.found)
-	c.head.Time = max(c.head.Time, r.wanted.About().Time)
-
-	return c.save()
 }
 
 func (c *Copy) recordPasswords(r *Plan, found snapshot.Snapshot) {

@@ -69,7 +69,8 @@ func (c connection) take(ctx context.Context, s Step, wanted snapshot.Item, pati
 // write repeats a request that the server cannot carry out yet: in 1.x, a new service takes a moment to appear.
 func (c connection) write(ctx context.Context, r api.Request, g guard, allows func(snapshot.Item) bool, patience time.Duration) (err error) {
 	poll.Until(ctx, patience, client.RetryPause, func() bool {
-		now, readErr := c.read(ctx, g)
+		var readErr error
+		now, _ := c.read(ctx, g).Get(client.Into(&readErr))
 		switch {
 		case readErr != nil && isRefusal(client.AnswerIn(readErr).Answer): // the server refuses the name of the item, or the user
 			err = readErr
@@ -95,9 +96,9 @@ func (c connection) write(ctx context.Context, r api.Request, g guard, allows fu
 	return err
 }
 
-func (c connection) read(ctx context.Context, g guard) (snapshot.Item, error) {
+func (c connection) read(ctx context.Context, g guard) client.Result[snapshot.Item] {
 	if g.probe.Path != "" && c.client.SaysAbsent(ctx, g.probe) {
-		return snapshot.Item{}, nil
+		return client.Absent[snapshot.Item]()
 	}
 
 	return c.items.Read(ctx, g.key)

@@ -46,9 +46,13 @@ func (r *Plan) readDisputed(ctx context.Context, p *planner) map[snapshot.Key][]
 		c.API = p.API
 		items := capture.NewItemReader(c, node, p.found.Version(), nil)
 		for key := range keys {
-			it, err := items.Read(ctx, key)
+			it, isFound := items.Read(ctx, key).Get(func(cause error) {
+				r.Diff.UnreadAfter = append(r.Diff.UnreadAfter, seed.Unread{
+					Part: snapshot.PartServices, Namespace: key.Namespace, Name: key.Name, Node: node.HTTP, Cause: snapshot.Failed, Answer: cause.Error(),
+				})
+			})
 			shown[key] = append(shown[key], it.Attributes)
-			if err != nil || it.Count == 0 {
+			if !isFound {
 				delete(keys, key)
 				delete(shown, key)
 			}

@@ -29,6 +29,8 @@ type Step struct {
 	guard       guard
 	// Only a catch-up has steps that replace values, or that delete their item.
 	replaces, deletes bool
+	// dependents are the items that must be deleted before this item.
+	dependents []snapshot.Key
 }
 
 func (s Step) verb() string {
@@ -136,6 +138,9 @@ func (p *planner) service(s seed.Service) {
 		step := p.addOrUpdate(snapshot.ServiceKey(snapshot.Cluster, s, c.Name), p.updateCluster(id, c))
 		if c.Checker.Type == "MYSQL" && c.Checker.Password == nil && p.lacksPasswords {
 			step.Without = "the password of its check, which only a snapshot with --contents has"
+			if step.guard.seen.Attributes[snapshot.CheckPasswordAttribute] != "" {
+				step.Obstacle = "the write would erase " + step.Without
+			}
 		}
 	}
 	if s.EphemeralInstances > 0 && !p.is1x {

@@ -24,12 +24,14 @@ import (
 type Options struct {
 	// Rate limits the requests per second to each node. 0 is no limit.
 	Rate int
-	// Only limits the services and configurations that are read to these namespaces.
+	// Only limits the services and configurations that are read and restored to these namespaces.
 	Only []string
 	// Update puts back the fields that an item on the server has lost.
 	Update bool
 	// CatchUp, unless it is nil, also brings the changes and deletions since that copy.
 	CatchUp *Copy
+	// IsSameSource confirms that the snapshot is of the cluster of that copy, even if it lacks most of the copied items.
+	IsSameSource bool
 	// IsSimulated says that the nodes are reference servers. They report the releases of Nacos, but a restored beta does not harm them.
 	IsSimulated bool
 	// Progress gets a line every few seconds.
@@ -59,6 +61,8 @@ type Plan struct {
 	present snapshot.Items
 	api     *api.Version
 
+	// wanted is the part of source within Options.Only.
+	source  snapshot.Snapshot
 	wanted  snapshot.Snapshot
 	items   snapshot.Items
 	nodes   []*fixtures.Target
@@ -70,16 +74,17 @@ func NewPlan(ctx context.Context, wanted snapshot.Snapshot, nodes []*fixtures.Ta
 	return newPlan(ctx, wanted, nodes, o, nil)
 }
 
-func newPlan(ctx context.Context, wanted snapshot.Snapshot, nodes []*fixtures.Target, o Options, created map[snapshot.Key]bool) (*Plan, error) {
+func newPlan(ctx context.Context, source snapshot.Snapshot, nodes []*fixtures.Target, o Options, created map[snapshot.Key]bool) (*Plan, error) {
+	wanted := source.Within(o.Only)
 	reading := capture.Options{
-		Rate: o.Rate, Contents: o.Update || o.CatchUp != nil, Only: o.Only, Also: wanted.NamespaceIDs(), Expected: wanted.Services,
-		Progress: o.Progress,
+		Rate: o.Rate, Contents: o.Update || o.CatchUp != nil, Only: o.namespacesToRead(wanted), Also: wanted.NamespaceIDs(),
+		Expected: wanted.Services, Progress: o.Progress,
 	}
 	found, err := capture.Take(ctx, nodes, reading)
 	if err != nil {
 		return nil, err
 	}
-	r := &Plan{Diff: compare.Snapshots(wanted, found), wanted: wanted, nodes: nodes, options: o}
+	r := &Plan{Diff: compare.Snapshots(wanted, found), source: source, wanted: wanted, nodes: nodes, options: o}
 	p := planner{
 		Client: client.New(nodes[0], o.Rate), found: found, mayUpdate: o.Update,
 		missing: map[snapshot.Key]bool{}, changed: map[snapshot.Key]bool{}, created: created,
@@ -107,7 +112,8 @@ func newPlan(ctx context.Context, wanted snapshot.Snapshot, nodes []*fixtures.Ta
 		p.copied = o.CatchUp.items
 	}
 	p.plan(wanted)
-	p.deletions(wanted, slices.Concat(r.Diff.DisagreedBefore, r.Diff.DisagreedAfter))
+	p.dropDoubtfulSteps(wanted)
+	p.deletions(wanted, o.Only)
 	p.blockNotShown(r.Diff.NotShown)
 	r.present = p.present
 	r.found = found
@@ -120,6 +126,16 @@ func newPlan(ctx context.Context, wanted snapshot.Snapshot, nodes []*fixtures.Ta
 	r.droppedFields = p.droppedFields(r.Diff.Changes)
 	r.blockHarmfulSteps(ctx)
 	return r, nil
+}
+
+// dropDoubtfulSteps leaves out each update of an item that was not read whole, and each permission whose meaning is not known.
+func (p *planner) dropDoubtfulSteps(wanted snapshot.Snapshot) {
+	isOfVersion := func(u seed.Unread) bool { return u.Part == snapshot.PartVersion && u.Node == "" }
+	lacksVersion := slices.ContainsFunc(slices.Concat(wanted.Unread(), p.found.Unread()), isOfVersion)
+
+	p.steps = slices.DeleteFunc(p.steps, func(s Step) bool {
+		return (s.Fields != nil && p.isInDoubt(wanted, s.Key)) || (s.Kind == snapshot.Permission && lacksVersion)
+	})
 }
 
 // blockHarmfulSteps keeps betas and names with a slash from the clusters that they would damage.
@@ -178,6 +194,11 @@ func (r *Plan) Kept() (lines []string) {
 // IsComplete reports whether the plan rests on all data: the snapshot has all that its server had, and the server has shown all that
 // it has of the snapshot.
 func (r *Plan) IsComplete() bool {
+	// Later rounds make up for a creation that the first plan lacks, but for no update or deletion.
+	if (r.options.Update || r.options.CatchUp != nil) && slices.ContainsFunc(r.Diff.UnreadAfter, snapshot.Hides) {
+		return false
+	}
+
 	latest := cmp.Or(r.left, r)
 	return !slices.ContainsFunc(latest.Diff.UnreadAfter, snapshot.Hides) && len(latest.fieldsNotShown()) == 0 && len(r.unsaved()) == 0
 }
@@ -186,9 +207,24 @@ func (r *Plan) fieldsNotShown() []compare.NotShown {
 	return slices.DeleteFunc(slices.Clone(r.Diff.NotShown), func(n compare.NotShown) bool { return n.Fields == nil })
 }
 
-// unsaved returns the data that the snapshot may lack.
+// unsaved returns the data that the snapshot may lack. A failure at a further node counts only if it can hold back a step.
 func (r *Plan) unsaved() []seed.Unread {
-	return slices.DeleteFunc(slices.Clone(r.Diff.UnreadBefore), func(u seed.Unread) bool { return u.Node != "" || !snapshot.Hides(u) })
+	mayHoldBack := r.options.Update || r.options.CatchUp != nil
+
+	return slices.DeleteFunc(slices.Clone(r.Diff.UnreadBefore), func(u seed.Unread) bool {
+		return !snapshot.Hides(u) || u.Part == snapshot.PartClientReads || (u.Node != "" && !mayHoldBack)
+	})
+}
+
+// NewlyUnread names what the server has shown for the plan, but not after the writes.
+func (r *Plan) NewlyUnread() (lines []string) {
+	for _, u := range cmp.Or(r.left, r).Diff.UnreadAfter {
+		if snapshot.Hides(u) && !slices.Contains(r.Diff.UnreadAfter, u) {
+			lines = append(lines, snapshot.DescribeUnread(u))
+		}
+	}
+
+	return lines
 }
 
 // NotRestored names what no snapshot can have, and what only clients can bring back, for a terminal.

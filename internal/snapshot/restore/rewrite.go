@@ -2,6 +2,7 @@ package restore
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,6 +15,9 @@ import (
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
+// ErrUnreadServices is the cause of an error of RewriteServices before its first write.
+var ErrUnreadServices = errors.New("no service was written")
+
 // RewriteServices writes each service of a node of Nacos 1.x that has settings, with the values that the node shows. Such a write also
 // has the settings of the clusters of that service. It returns the number of the services that it has written.
 //
@@ -21,13 +25,14 @@ import (
 // the first write creates the service there, and only an update converts settings.
 // Source: nacos 2.0.4 ServiceManager.onChange; seen on all nodes of one upgrade from 1.4.8.
 func RewriteServices(ctx context.Context, node *fixtures.Target, o Options) (written int, err error) {
-	found, err := capture.Take(ctx, []*fixtures.Target{node}, capture.Options{Rate: o.Rate, Progress: o.Progress})
+	found, err := capture.Take(ctx, []*fixtures.Target{node}, capture.Options{Rate: o.Rate, OnlyServices: true, Progress: o.Progress})
 	if err != nil {
 		return 0, err
 	}
 	for _, u := range found.Unread() {
-		if snapshot.Concerns(u, snapshot.Settings) || snapshot.Concerns(u, snapshot.Cluster) || snapshot.Concerns(u, snapshot.Namespace) {
-			return 0, fmt.Errorf("expected %s to show all services, but could not read %s", node.HTTP, snapshot.DescribeUnread(u))
+		if snapshot.Hides(u) {
+			return 0, fmt.Errorf("expected %s to show all services, but could not read %s; %w",
+				node.HTTP, snapshot.DescribeUnread(u), ErrUnreadServices)
 		}
 	}
 

@@ -46,6 +46,7 @@ const notificationTime = 10 * time.Second
 
 // tryAPIs finds out which kinds of requests the node answers.
 func (r *reader) tryAPIs(ctx context.Context, stored snapshot.Snapshot, nodeVersion string) {
+	r.hasV3 = release.Compare(nodeVersion, "3.0.0") >= 0
 	r.sample = releasedConfig(stored, func(seed.Config) bool { return true })
 	for _, v := range clientVersions {
 		if r.options.AllRequests && r.node.User != "" && v != api.GRPC { // clients of gRPC log in over HTTP too
@@ -91,17 +92,26 @@ type attempt func(context.Context, *api.Version) (a api.Answer, problem string)
 // try records the result of an attempt, which it repeats while the node is busy.
 func (r *reader) try(ctx context.Context, v *api.Version, request string, send attempt) {
 	found := seed.ClientAPI{Request: request, Version: v.Name, Node: r.node.HTTP}
+	var a api.Answer
 	poll.Until(ctx, client.RetryTime, client.RetryPause, func() bool {
 		if v == api.GRPC && r.noGRPC != nil {
 			found.Problem = r.noGRPC.Error()
 			return true
 		}
-		var a api.Answer
 		a, found.Problem = send(ctx, v)
 		isBusy := a.IsMissing() || a.Status == http.StatusTooManyRequests || a.Status == http.StatusServiceUnavailable
 		return !isBusy && a.Type != "ErrorResponse" // gRPC has no status that says busy
 	})
 	r.apis = append(r.apis, found)
+
+	// A caller that asks for all requests evaluates their problems itself. The port of gRPC is optional.
+	isExpected := v == api.V1 || (v == api.V3 && r.hasV3)
+	if found.Problem != "" && !r.options.AllRequests && isExpected && (client.MayPass(a) || a.IsForbidden()) {
+		r.unread = append(r.unread, seed.Unread{
+			Part: snapshot.PartClientReads, Name: DescribeAPI(found), Node: r.node.HTTP,
+			Cause: client.AnswerError{Answer: a}.Cause(), Answer: found.Problem,
+		})
+	}
 }
 
 func (r *reader) isOpen(v *api.Version, request string) bool {

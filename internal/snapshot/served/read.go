@@ -26,7 +26,10 @@ type reader struct {
 	*client.Client
 	node    *fixtures.Target
 	options Options
+	hasV3   bool
 	apis    []seed.ClientAPI
+	// unread has the reads of items that a failure has prevented.
+	unread []seed.Unread
 	// sample is one of the stored configurations, or nil.
 	sample *seed.Config
 	// token is that of the last login at this node, or empty.

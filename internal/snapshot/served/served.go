@@ -50,6 +50,7 @@ func Read(ctx context.Context, s snapshot.Snapshot, nodes []*fixtures.Target, o 
 	for i, r := range readers {
 		r.tryTokenOf(ctx, readers[(i+1)%len(readers)])
 		s.Seed.Snapshot.ClientAPIs = append(s.Seed.Snapshot.ClientAPIs, r.apis...)
+		s.Seed.Snapshot.Unread = append(s.Seed.Snapshot.Unread, r.unread...)
 	}
 	s.Seed.Snapshot.Mismatches = slices.CompactFunc(slices.Concat(found...), func(a, b seed.Mismatch) bool {
 		b.Example = a.Example // one instance stands for all of a service
@@ -57,7 +58,7 @@ func Read(ctx context.Context, s snapshot.Snapshot, nodes []*fixtures.Target, o 
 	})
 }
 
-// confirm reads both sides of the items again, and returns the mismatches that stay. The others were changes on their way.
+// confirm reads both sides of the items again, and returns the mismatches that stay or cannot be read. The others were changes on their way.
 func (r *reader) confirm(ctx context.Context, suspected []seed.Mismatch) []seed.Mismatch {
 	o := r.options.Options
 	o.Progress = nil
@@ -72,7 +73,9 @@ func (r *reader) confirm(ctx context.Context, suspected []seed.Mismatch) []seed.
 			known[withoutAnswer(m)] = true
 		}
 		stored := capture.ReadAll(ctx, []*fixtures.Target{r.node}, o, wanted)[0]
-		suspected = slices.DeleteFunc(r.read(ctx, stored, false), func(m seed.Mismatch) bool { return !known[withoutAnswer(m)] })
+		isRead := func(m seed.Mismatch) bool { return !snapshot.IsInDoubt(stored.About(), snapshot.KeyOfMismatch(m)) }
+		again := slices.DeleteFunc(r.read(ctx, stored, false), func(m seed.Mismatch) bool { return !known[withoutAnswer(m)] || !isRead(m) })
+		suspected = append(again, slices.DeleteFunc(suspected, isRead)...)
 		return len(suspected) == 0
 	})
 	return suspected

@@ -26,8 +26,8 @@ const (
 type Clusters struct {
 	// Old and New have inventories of their clients.
 	Old, New snapshot.Snapshot
-	// Unnamed are the members of the old cluster that were not asked for their clients.
-	Unnamed []string
+	// Unread describes what else could not be read, such as the clients of members that were not named.
+	Unread []string
 	// HasRandomPassword reports whether a user of the new cluster still has the password that a restore has made up.
 	HasRandomPassword func(seed.User) bool
 }
@@ -66,10 +66,7 @@ func Decide(c Clusters) Result {
 }
 
 // A catch-up keeps what only the new cluster has changed, so it does not repair this defect.
-const (
-	madeUnhealthy   = snapshot.HealthyAttribute + " was the default, is false"
-	unhealthyAdvice = "; after a restart, that is the known defect unhealthy-after-restart: register the instance again"
-)
+const unhealthyAdvice = "; after a restart, that is the known defect unhealthy-after-restart: register the instance again"
 
 func (c Clusters) differences(d compare.Diff) []string {
 	lines := []string{}
@@ -84,7 +81,7 @@ func (c Clusters) differences(d compare.Diff) []string {
 			lines = append(lines, change.String()+": only the new cluster has it")
 		case change.IsLoss() && change.How == snapshot.Missing:
 			lines = append(lines, change.String()+": only the old cluster has it")
-		case change.IsLoss() && change.Kind == snapshot.Instance && strings.Contains(change.Detail, madeUnhealthy):
+		case change.IsLoss() && change.IsMadeUnhealthy:
 			lines = append(lines, change.String()+unhealthyAdvice)
 		case change.IsLoss():
 			lines = append(lines, change.String())
@@ -107,9 +104,7 @@ func (c Clusters) differences(d compare.Diff) []string {
 
 func (c Clusters) unread(d compare.Diff) []string {
 	lines := append([]string{}, c.Old.UnseenClients()...)
-	if len(c.Unnamed) > 0 {
-		lines = append(lines, "the clients of some members of the old cluster: name all of "+strings.Join(c.Unnamed, ","))
-	}
+	lines = append(lines, c.Unread...)
 
 	for _, u := range d.NotCompared() {
 		lines = append(lines, snapshot.DescribeUnread(u))

@@ -36,7 +36,7 @@ func TestTheAnswer(t *testing.T) {
 		"a random password": {old: `users: [{name: bob, password: a}]`, now: `users: [{name: bob, password: a}]`, answer: cutover.No, text: "random password"},
 		"unread clients":    {old: empty, now: empty, about: `unread: [{part: clients, cause: forbidden}], `, answer: cutover.Unknown, text: "--user"},
 		"unread data":       {old: empty, now: empty, about: `unread: [{part: configs, cause: failed}], `, answer: cutover.Unknown},
-		"unnamed members":   {old: empty, now: empty, unnamed: []string{"a", "b"}, answer: cutover.Unknown, text: "name all of a,b"},
+		"unnamed members":   {old: empty, now: empty, unnamed: []string{"name all of a,b"}, answer: cutover.Unknown, text: "name all of a,b"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -52,7 +52,7 @@ func TestTheAnswer(t *testing.T) {
 			}
 
 			result := cutover.Decide(cutover.Clusters{
-				Old: cluster(c.old, "old", c.inventory, c.about), New: cluster(c.now, "new", "", ""), Unnamed: c.unnamed,
+				Old: cluster(c.old, "old", c.inventory, c.about), New: cluster(c.now, "new", "", ""), Unread: c.unnamed,
 				HasRandomPassword: func(u seed.User) bool { return u.Name == "bob" },
 			})
 			g.Expect(result.Answer).To(Equal(c.answer), result.Text())

@@ -39,6 +39,21 @@ var ErrNotReady = errors.New("nothing was written")
 
 var errNoMemberList = errors.New("expected the member list, found none: name an administrator with --user")
 
+// NameAllNodes is the advice for a member that is not named, or cannot be read.
+const NameAllNodes = "name all nodes with --target, and make sure that each can be read, if needed with --user"
+
+// Nodes is Cluster after a check that the nodes are all members, and have the same settings.
+func Nodes(ctx context.Context, nodes []*fixtures.Target, rate int, progress func(string)) (services int, err error) {
+	if err := members.CheckNamed(ctx, fixtures.HTTPOptionsOf(nodes)); err != nil {
+		return 0, fmt.Errorf("%w: %s; %w", err, NameAllNodes, ErrNotReady)
+	}
+	if err := CheckSettings(ctx, nodes, rate); err != nil {
+		return 0, err
+	}
+
+	return Cluster(ctx, nodes[0], rate, progress)
+}
+
 // Cluster prepares all members of the cluster of a node, and returns the number of services that it has written. It changes no value,
 // and can be repeated. rate limits the requests per second, and is 0 for no limit.
 func Cluster(ctx context.Context, node *fixtures.Target, rate int, progress func(string)) (services int, err error) {
@@ -55,11 +70,19 @@ func Cluster(ctx context.Context, node *fixtures.Target, rate int, progress func
 	return restore.RewriteServices(ctx, node, restore.Options{Rate: rate, Progress: progress})
 }
 
-// CheckSettings refuses nodes that disagree on the settings of a service, because Cluster would keep only the values of the first node.
+// CheckSettings refuses nodes that do not show the settings of all services, or disagree on them, because Cluster
+// would keep only the values of the first node.
 func CheckSettings(ctx context.Context, nodes []*fixtures.Target, rate int) error {
 	found, err := capture.Take(ctx, nodes, capture.Options{Rate: rate, OnlyServices: true})
-	if err != nil || !is14(found.Version()) { // Cluster refuses other releases
+	if err != nil || (found.Version() != "" && !is14(found.Version())) { // Cluster refuses other releases
 		return err
+	}
+
+	for _, u := range found.Unread() {
+		if snapshot.Hides(u) {
+			return fmt.Errorf("expected each node to show all services, but could not read %s; %s; %w",
+				snapshot.DescribeUnread(u), NameAllNodes, ErrNotReady)
+		}
 	}
 
 	var disputed snapshot.Table

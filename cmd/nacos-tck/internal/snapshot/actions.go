@@ -31,9 +31,9 @@ import (
 type Command struct {
 	// Options need a Progress.
 	Options capture.Options
-	// Update and CatchUp are as in restore.Options.
-	Update, CatchUp bool
-	Out             io.Writer
+	// Update, CatchUp and IsSameSource are as in restore.Options.
+	Update, CatchUp, IsSameSource bool
+	Out                           io.Writer
 	// Connect calls use with the servers at some URLs, without any write.
 	Connect func(urls string, use func(*fixtures.Target) error) error
 }
@@ -176,7 +176,7 @@ func (c Command) Restore(ctx context.Context, file, urls string, apply bool) err
 	if err != nil {
 		return exit.With(reports.ExitUsage, err)
 	}
-	wanted = wanted.Within(c.Options.Only)
+
 	return c.withNodes(ctx, urls, func(nodes []*fixtures.Target) error {
 		options := restore.Options{Rate: c.Options.Rate, Only: c.Options.Only, Update: c.Update, Progress: c.Options.Progress}
 		copied, copyErr := findCopy(wanted, addressesOf(nodes))
@@ -188,6 +188,7 @@ func (c Command) Restore(ctx context.Context, file, urls string, apply bool) err
 				return exit.Usage("--catch-up: %w", copyErr)
 			}
 			options.CatchUp = copied
+			options.IsSameSource = c.IsSameSource
 		}
 
 		plan, err := restore.NewPlan(ctx, wanted, nodes, options)
@@ -196,6 +197,9 @@ func (c Command) Restore(ctx context.Context, file, urls string, apply bool) err
 		}
 		if err != nil {
 			return exit.With(reports.ExitTarget, err)
+		}
+		if err := plan.CheckSource(); err != nil {
+			return c.refuseSource(plan, err)
 		}
 
 		err = c.carryOut(ctx, plan, apply)
@@ -213,6 +217,17 @@ func (c Command) Restore(ctx context.Context, file, urls string, apply bool) err
 
 		return err
 	})
+}
+
+// refuseSource prints the plan, so that the user sees what a confirmation would do.
+func (c Command) refuseSource(plan *restore.Plan, cause error) error {
+	fmt.Fprintf(c.Out, "%sNothing was written.\n", plan.Text())
+	if errors.Is(cause, restore.ErrUnreadSource) {
+		return exit.With(reports.ExitInconclusive, cause)
+	}
+
+	return exit.With(reports.ExitFailed,
+		fmt.Errorf("%w. If this plan is right, confirm it with --same-source. To only add the items, leave out --catch-up", cause))
 }
 
 // repairLists makes the nodes show what they store before an update replaces it. It reports whether a node shows other values now.
@@ -292,6 +307,7 @@ func (c Command) carryOut(ctx context.Context, plan *restore.Plan, apply bool) (
 		err = plan.Apply(ctx)
 		kept := plan.Kept()
 		c.list("keep", kept)
+		c.list("not read", plan.NewlyUnread())
 		if err == nil {
 			fmt.Fprintf(c.Out, "%s, and read again: %d.\n", done, max(writes-len(kept), 0))
 		}

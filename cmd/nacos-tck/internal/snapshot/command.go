@@ -16,11 +16,12 @@ import (
 
 // snapshotFlags are the flags that all commands for snapshots have.
 type snapshotFlags struct {
-	target   cli.TargetFlags
-	options  capture.Options
-	update   bool
-	catchUp  bool
-	rateName string
+	target     cli.TargetFlags
+	options    capture.Options
+	update     bool
+	catchUp    bool
+	sameSource bool
+	rateName   string
 }
 
 // Names of the flag that limits the requests. Only "restore" also writes at that rate.
@@ -69,7 +70,7 @@ func (f *snapshotFlags) command(c *cobra.Command) Command {
 		reading := target.Options{Use: target.Reading, Unsupported: []string{fixtures.GRPC}}
 		return servers.Use(c, reading, func(open *target.Servers) error { return use(open.Source.Target()) })
 	}
-	return Command{Options: f.options, Update: f.update, CatchUp: f.catchUp, Out: c.OutOrStdout(), Connect: connect}
+	return Command{Options: f.options, Update: f.update, CatchUp: f.catchUp, IsSameSource: f.sameSource, Out: c.OutOrStdout(), Connect: connect}
 }
 
 // New returns the command "snapshot".
@@ -135,7 +136,8 @@ It prints its plan, and writes only with --apply. It deletes nothing and replace
 With --update it also puts back the fields that an item has lost, such as the tags of a configuration.
 
 With --catch-up it also changes and deletes the items that the cluster of the snapshot has changed or deleted since the last restore
-from this machine. An item that has also changed on the server is a conflict, and stays.
+from this machine. An item that has also changed on the server is a conflict, and stays. If the snapshot lacks most of the items
+of that restore, it may be of another cluster: nothing is written, and the exit code is 1, unless you add --same-source.
 
 With --apply, the exit code is 1 for a conflict, and if an item or a field was left out or lost. It is 2 if the
 snapshot or the server did not show all data.`,
@@ -144,11 +146,16 @@ snapshot or the server did not show all data.`,
 			if len(args) != 1 {
 				return exit.Usage("expected one file of nacos-tck snapshot, found %d", len(args))
 			}
+			if f.sameSource && !f.catchUp {
+				return exit.Usage("--same-source: expected --catch-up too, because only a catch-up needs that confirmation")
+			}
+
 			return f.command(c).Restore(c.Context(), args[0], f.servers(), apply)
 		},
 	}
 	c.Flags().BoolVar(&f.update, "update", false, "also put back the fields that items on the server have lost")
 	c.Flags().BoolVar(&f.catchUp, "catch-up", false, "also bring the changes and deletions since the last restore")
+	c.Flags().BoolVar(&f.sameSource, "same-source", false, "confirm a catch-up from a snapshot that lacks most of the copied items")
 	c.Flags().BoolVar(&apply, "apply", false, "make the writes of the plan")
 	f.register(c, rateFlag)
 	return c

@@ -11,6 +11,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/help"
 	"github.com/nacos-tck/nacos-tck/fixtures"
+	"github.com/nacos-tck/nacos-tck/internal/members"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/cutover"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -100,16 +101,16 @@ func (c Command) readClusters(ctx context.Context, oldURLs, newURLs string) (fou
 	}
 
 	copied, err := findCopy(found.Old, found.New.Addresses())
-	if err != nil {
-		c.Options.Progress("random passwords of a restore are not recognized: " + err.Error())
+	if err != nil && len(found.New.Users) > 0 {
+		found.Unread = append(found.Unread, "whether users still have the random passwords of a restore: "+err.Error())
 	}
 	found.HasRandomPassword = copied.HasRandomPassword
 
 	c.Options.Expected = found.New.Services
 	c.Options.AllClients = true
 	err = c.Connect(oldURLs, func(t *fixtures.Target) error {
-		if t.Cluster != nil && len(t.Cluster.Members) > len(t.All()) {
-			found.Unnamed = t.Cluster.Members
+		if err := members.CheckNamed(ctx, fixtures.HTTPOptionsOf(t.All())); err != nil {
+			found.Unread = append(found.Unread, "the clients of some members of the old cluster: "+err.Error()+": name all of its nodes")
 		}
 		capture.AddInventory(ctx, found.Old, t.All(), c.Options)
 

@@ -12,6 +12,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/fixtures/target"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/restore"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/prepare"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -27,7 +28,8 @@ Each member writes a Raft snapshot, so that it can leave its Raft logs behind. T
 or a health check is written again with its present values, because the new version converts only what it finds in the log.
 
 Name all nodes, so that the command can compare their settings first. It changes no value, and can be repeated.
-The exit code is 69 if the cluster is not a healthy one of 1.4 or its nodes disagree, and 1 if a write fails.`,
+The exit code is 69 if a member is not named or cannot be read, if the cluster is not a healthy one of 1.4, or if its nodes disagree.
+It is 1 if a write fails.`,
 		Example: "  nacos-tck upgrade prepare --target nacos-0,nacos-1,nacos-2 --user nacos",
 		Args:    help.NoArguments("name the servers with --target"),
 		RunE:    func(c *cobra.Command, _ []string) error { return prepareCluster(c, &servers) },
@@ -46,19 +48,20 @@ func prepareCluster(c *cobra.Command, f *cli.TargetFlags) error {
 		return err
 	}
 
+	isConnected := false
+
 	// Reading keeps the command from deleting the data of killed runs, which is not what the operator has asked for.
-	return f.Use(c, target.Options{Use: target.Reading, Unsupported: []string{fixtures.GRPC}}, func(servers *target.Servers) error {
-		var services int
-		err := prepare.CheckSettings(c.Context(), servers.Source.Target().All(), capture.DefaultRate)
-		if err == nil {
-			services, err = prepare.Cluster(c.Context(), servers.Source.Target(), capture.DefaultRate, cli.Notifier(c))
-		}
+	err := f.Use(c, target.Options{Use: target.Reading, Unsupported: []string{fixtures.GRPC}}, func(servers *target.Servers) error {
+		isConnected = true
+		services, err := prepare.Nodes(c.Context(), servers.Source.Target().All(), capture.DefaultRate, cli.Notifier(c))
 
 		switch {
 		case c.Context().Err() != nil:
 			return exit.With(reports.ExitInterrupted, errors.New("interrupted: repeat the command before you replace a node"))
 		case errors.Is(err, prepare.ErrNotReady):
 			return exit.With(reports.ExitTarget, err)
+		case errors.Is(err, restore.ErrUnreadServices):
+			return exit.With(reports.ExitTarget, fmt.Errorf("%w; %s", err, prepare.NameAllNodes))
 		case err != nil:
 			return exit.With(reports.ExitFailed, err)
 		}
@@ -68,4 +71,9 @@ func prepareCluster(c *cobra.Command, f *cli.TargetFlags) error {
 			services)
 		return nil
 	})
+	if !isConnected && exit.Code(err) == reports.ExitTarget {
+		return exit.With(reports.ExitTarget, fmt.Errorf("%w; %s", err, prepare.NameAllNodes))
+	}
+
+	return err
 }

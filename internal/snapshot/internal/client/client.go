@@ -10,7 +10,6 @@ import (
 	"golang.org/x/time/rate"
 
 	"github.com/nacos-tck/nacos-tck/fixtures"
-	"github.com/nacos-tck/nacos-tck/internal/poll"
 	"github.com/nacos-tck/nacos-tck/internal/session"
 	"github.com/nacos-tck/nacos-tck/wire"
 	"github.com/nacos-tck/nacos-tck/wire/api"
@@ -116,21 +115,11 @@ func (c *Client) AwaitTurn(ctx context.Context) {
 	}
 }
 
-// Get reads JSON, which v3 has in an envelope.
-func (c *Client) Get(ctx context.Context, r api.Request, into any) error {
-	return c.decode(ctx, r, func(a api.Answer, _ map[string]string) bool { return c.unmarshal(a, into) })
-}
-
 func (c *Client) unmarshal(a api.Answer, into any) bool {
 	if c.IsV3() {
 		return unmarshalData(a, into)
 	}
 	return Unmarshal([]byte(a.Body), into) == nil
-}
-
-// GetData reads JSON in an envelope.
-func (c *Client) GetData(ctx context.Context, r api.Request, into any) error {
-	return c.decode(ctx, r, func(a api.Answer, _ map[string]string) bool { return unmarshalData(a, into) })
 }
 
 func unmarshalData(a api.Answer, into any) bool {
@@ -139,21 +128,6 @@ func unmarshalData(a api.Answer, into any) bool {
 		Data any
 	}{Code: -1, Data: into}
 	return Unmarshal([]byte(a.Body), &envelope) == nil && (envelope.Code == 0 || envelope.Code == http.StatusOK)
-}
-
-func (c *Client) decode(ctx context.Context, r api.Request, understood func(api.Answer, map[string]string) bool) (err error) {
-	poll.Until(ctx, RetryTime, RetryPause, func() bool {
-		a, header := c.Ask(ctx, r)
-		if a.Status == http.StatusOK && a.Err == "" && understood(a, header) {
-			err = nil
-			return true
-		}
-		err = AnswerError{Answer: a}
-		mayPass := a.IsMissing() || a.Status == http.StatusTooManyRequests || a.Status > http.StatusNotImplemented ||
-			(a.Status == http.StatusInternalServerError && !a.IsNotFound())
-		return !mayPass
-	})
-	return err
 }
 
 // Request returns a GET request for a route that package api does not have.

@@ -51,25 +51,20 @@ func (c *Client) Details(id api.Config) api.Request {
 	return r.With("show", "all")
 }
 
-// ReadConfig reads a configuration with its attributes. Without an error, it has a content.
-func (c *Client) ReadConfig(ctx context.Context, id api.Config) (ConfigJSON, error) {
-	var found ConfigJSON
-	err := c.decode(ctx, c.Details(id), func(a api.Answer, header map[string]string) bool {
-		if !IsBareContent(a, header) {
-			return c.unmarshal(a, &found)
+// ReadConfig reads a configuration with its attributes. A configuration that is found has a content.
+func (c *Client) ReadConfig(ctx context.Context, id api.Config) Result[ConfigJSON] {
+	return Decode(ctx, c, c.Details(id), func(a api.Answer, header map[string]string) (found ConfigJSON, err error) {
+		if IsBareContent(a, header) {
+			return ConfigJSON{Content: &a.Body, Type: header["Config-Type"], IsBasic: true}, nil
 		}
 
-		found = ConfigJSON{Content: &a.Body, Type: header["Config-Type"], IsBasic: true}
-		return true
-	})
-	if err != nil {
-		return found, err
-	}
-	if found.Content == nil {
-		return found, AnswerError{Answer: api.Answer{Status: http.StatusOK, Body: "without a content"}}
-	}
+		isUnderstood := c.unmarshal(a, &found)
+		if !isUnderstood {
+			return found, AnswerError{Answer: a}
+		}
 
-	return found, nil
+		return found, Require(found.Content != nil, "a content")
+	})
 }
 
 // IsBareContent reports whether a server has ignored the parameter that asks for the details or the beta of a configuration, as r-nacos

@@ -1,9 +1,8 @@
 package client
 
 import (
+	"cmp"
 	"context"
-	"errors"
-	"fmt"
 	"net/http"
 	"slices"
 	"strconv"
@@ -17,12 +16,17 @@ type Page[T any] struct {
 	List, ServiceList, PageItems []T
 }
 
+// Check is the check for Read.
+func (p Page[T]) Check() error {
+	return Require(p.Count != nil || p.TotalCount != nil, "the total of a list")
+}
+
 // PageSize is the number of entries that List asks for at first.
 const PageSize = 500
 
 // List reads all pages. Entries move between pages while others come and go, so it begins again until it has seen as many as the
 // server counts. Pages that are too long for the client, as those with large contents, become shorter.
-func List[T any, K comparable](ctx context.Context, c *Client, r api.Request, identify func(T) K) ([]T, error) {
+func List[T any, K comparable](ctx context.Context, c *Client, r api.Request, identify func(T) K) Result[[]T] {
 	const mostRounds = 3
 	var all []T
 	seen := map[K]bool{}
@@ -37,11 +41,11 @@ func List[T any, K comparable](ctx context.Context, c *Client, r api.Request, id
 		case a.Status == http.StatusOK && a.Err != "" && size > 1:
 			size = max(size/10, 1)
 		case err != nil:
-			return nil, err
+			return Unknown[[]T](err)
 		case len(all) >= total && (steady || round == mostRounds):
-			return all, nil
+			return Found(all)
 		case round == mostRounds:
-			return nil, fmt.Errorf("the server counts %d, but lists %d", total, len(all))
+			return Unknown[[]T](CheckCount(len(all), total))
 		default:
 			round++
 		}
@@ -52,18 +56,18 @@ func List[T any, K comparable](ctx context.Context, c *Client, r api.Request, id
 func readPages[T any](ctx context.Context, c *Client, r api.Request, size int, add func(T)) (steady bool, least int, err error) {
 	var totals []int
 	for number, read := 1, 0; ; number++ {
-		var p Page[T]
-		if err := c.Get(ctx, r.With("pageNo", strconv.Itoa(number)).With("pageSize", strconv.Itoa(size)), &p); err != nil {
+		page := r.With("pageNo", strconv.Itoa(number)).With("pageSize", strconv.Itoa(size))
+		p, isFound := Read(ctx, c, page, Page[T].Check).Get(Into(&err))
+		if !isFound {
 			return false, 0, err
 		}
-		total := p.Count
-		if total == nil {
-			total = p.TotalCount
-		}
-		if total == nil {
-			return false, 0, errors.New("the answer is no page of a list")
-		}
+
+		total := cmp.Or(p.Count, p.TotalCount)
 		entries := slices.Concat(p.List, p.ServiceList, p.PageItems)
+		if len(entries) == 0 && number > 1 { // Nacos 1.x counts 0 on a page after the last
+			return false, slices.Min(totals), nil
+		}
+
 		for _, entry := range entries {
 			add(entry)
 		}

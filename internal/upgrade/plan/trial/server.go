@@ -123,7 +123,7 @@ func (s server) write(ctx context.Context, data snapshot.Snapshot) (observed []o
 	}
 	for _, step := range restoration.Steps {
 		if step.Obstacle != "" {
-			observed = append(observed, observation{step.Key, refused, step.Obstacle})
+			observed = append(observed, observation{item: step.Key, outcome: refused, reason: step.Obstacle})
 		}
 	}
 	// Nothing is written where nothing can be read, because the write might replace an item.
@@ -135,9 +135,9 @@ func (s server) write(ctx context.Context, data snapshot.Snapshot) (observed []o
 	}
 	for _, p := range unfinished.Problems {
 		if p.Refusal != "" {
-			observed = append(observed, observation{p.Key, refused, reasonIn(p.Refusal)})
+			observed = append(observed, observeAnswer(p.Key, refused, p.Refusal))
 		} else {
-			observed = append(observed, observation{p.Key, storedDifferently, strings.TrimPrefix(p.Err.Error(), p.Key.String()+" ")})
+			observed = append(observed, observation{item: p.Key, outcome: storedDifferently, reason: p.Detail})
 		}
 	}
 	return observed, nil
@@ -166,7 +166,7 @@ func (s server) read(ctx context.Context, data snapshot.Snapshot) (observed []ob
 	d := compare.Snapshots(data, after)
 	for _, c := range d.Changes {
 		if c.How == snapshot.Changed && c.IsLoss() && c.Kind != snapshot.Switch && c.Namespace != snapshot.TenantPublic {
-			observed = append(observed, observation{c.Key, readDifferently, c.Detail})
+			observed = append(observed, observation{item: c.Key, outcome: readDifferently, reason: c.Detail, areas: c.Areas})
 		}
 	}
 	return append(observed, unreadIn(d)...), nil
@@ -175,15 +175,28 @@ func (s server) read(ctx context.Context, data snapshot.Snapshot) (observed []ob
 // unreadIn returns the items, or whole namespaces, that the server has not shown.
 func unreadIn(d compare.Diff) (observed []observation) {
 	for _, u := range d.UnreadAfter {
+		if u.Part == snapshot.PartUnlistedConfigs || u.Part == snapshot.PartUnlistedServices { // a trial names all its namespaces
+			continue
+		}
+
 		key := snapshot.Key{Kind: snapshot.Config, Namespace: u.Namespace, Name: u.Name}
 		if u.Name == "" {
 			key = snapshot.Key{Kind: snapshot.Namespace, Name: u.Namespace}
 		} else if u.Part == "services" {
 			key.Kind = snapshot.Service
 		}
-		observed = append(observed, observation{key, unreadable, reasonIn(u.Answer)})
+		observed = append(observed, observeAnswer(key, unreadable, u.Answer))
 	}
 	return observed
+}
+
+// observeAnswer returns the observation of an error that the server has sent.
+func observeAnswer(item snapshot.Key, o outcome, answer string) observation {
+	const ofParamChecker = "Param '" // all messages of that class of Nacos begin like this
+
+	body := reasonIn(answer)
+
+	return observation{item: item, outcome: o, reason: body, failsParamCheck: strings.Contains(body, ofParamChecker)}
 }
 
 // reasonIn returns the message in an answer, without its status and its envelope.

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/upgrade/plan"
@@ -74,15 +73,13 @@ type observation struct {
 	outcome outcome
 	// reason is the answer of the server, or how the item differs.
 	reason string
+	// areas is as in effect.
+	areas string
+	// failsParamCheck is true if the server has refused a name or metadata.
+	failsParamCheck bool
 }
 
-func (o observation) effect() effect {
-	e := effect{item: o.item, outcome: o.outcome}
-	if o.item.Kind == snapshot.Permission {
-		_, e.areas, _ = strings.Cut(o.reason, ": ")
-	}
-	return e
-}
+func (o observation) effect() effect { return effect{item: o.item, outcome: o.outcome, areas: o.areas} }
 
 // advice is the part of a finding that follows from an observation.
 type advice struct {
@@ -95,7 +92,7 @@ type advice struct {
 func adviceFor(o observation) advice {
 	const refusal = "refuses to register or publish"
 	switch {
-	case o.outcome <= unreadable && strings.Contains(o.reason, "Param '"): // all messages of its ParamChecker begin like this
+	case o.failsParamCheck:
 		return advice{"data-refused", finding.Problem, "checks names and metadata, and refuses requests for",
 			"Rename or shorten them in their applications first, or set nacos.core.param.check.enabled=false on every node."}
 	case o.outcome == refused:
