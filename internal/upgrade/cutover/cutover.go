@@ -109,6 +109,11 @@ func (c Clusters) unread(d compare.Diff) []string {
 	for _, u := range d.NotCompared() {
 		lines = append(lines, snapshot.DescribeUnread(u))
 	}
+	for _, m := range c.New.About().Mismatches {
+		if m.Symptom == snapshot.GetsError {
+			lines = append(lines, snapshot.KeyOfMismatch(m).String()+": "+snapshot.DescribeMismatch(m))
+		}
+	}
 	for _, each := range d.DisagreedBefore { // the comparison has only the state of the first node
 		lines = append(lines, "in the old cluster: "+snapshot.DescribeDisagreement(each))
 	}
