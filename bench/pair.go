@@ -28,7 +28,23 @@ const LongestPair = 5 * time.Minute
 // of results; the length of the scenario is that of all turns together. Source, Meter and Out of the options are not used.
 //
 // With 0 turns, the test ends as soon as the result is clear, which takes longer on a noisy machine.
+//
+// The second server is worse if it lacks an API of the first server, unless it reports a later release that has removed that API.
 func Pair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (compare.Pairs, error) {
+	lost := lostAPIs(a, b)
+	pairs, err := measurePair(ctx, o, a, b, turns)
+	if len(lost) == 0 || ctx.Err() != nil {
+		return pairs, err
+	}
+
+	pairs.Comparison = pairs.Comparison.WithLosses(lost...)
+	if err != nil {
+		pairs.Comparison = pairs.Comparison.WithNotes("not compared: " + firstLine(err))
+	}
+	return pairs, nil
+}
+
+func measurePair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (compare.Pairs, error) {
 	untilClear := turns == 0
 	if untilClear {
 		turns = max(1, int(o.Scenario.Length/turnLength(o.Scenario.Rate)))

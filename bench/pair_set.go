@@ -61,6 +61,11 @@ func PairSet(ctx context.Context, o SetOptions, a, b fixtures.Source) (compare.C
 		t.Notify = func(string) {}
 	}
 
+	lost := lostAPIs(a, b)
+	for _, sentence := range lost {
+		t.Notify(sentence)
+	}
+
 	scenarios, notes := t.choose()
 	t.set.Scenarios = len(scenarios)
 	t.set.Max = o.Options.Max
@@ -83,7 +88,7 @@ func PairSet(ctx context.Context, o SetOptions, a, b fixtures.Source) (compare.C
 		}
 		t.add(ctx, s, len(scenarios)-i, failedBefore[s.Name])
 	}
-	return t.set.Comparison().WithNotes(notes...), ctx.Err()
+	return t.set.Comparison().WithLosses(lost...).WithNotes(notes...), ctx.Err()
 }
 
 // choose returns the scenarios with the operations that both servers have, and notes for the verdict.

@@ -114,11 +114,33 @@ func TestPairsCompareWhatBothLinesHave(t *testing.T) {
 
 				for _, found := range []compare.Comparison{single.Comparison, set} {
 					g.Expect(found.Figures).NotTo(BeEmpty())
+					g.Expect(found.Reasons()).NotTo(ContainElement(ContainSubstring("expected the APIs")))
 					for _, note := range []string{noGRPC, noLongPolls, otherAPI} {
 						g.Expect(slices.Contains(found.Reasons(), note)).To(Equal(slices.Contains(notes, note)), "%q in %q", note, found.Reasons())
 					}
 				}
 			})
+		})
+	}
+}
+
+func TestPairsFailABuildThatHasLostAnAPI(t *testing.T) {
+	for _, operations := range []string{"{send: get-config, over: grpc}", "{send: get-config, over: grpc}, {send: get-config, over: http}"} {
+		synctest.Test(t, func(t *testing.T) {
+			g := NewWithT(t)
+			first := startLine(t, "2.0")
+			second := startLine(t, "1.4")
+			s := parse(t, "{description: x, rate: 4, duration: 10s, services: 1, instances: 1, operations: ["+operations+"]}")
+
+			single, err := bench.Pair(t.Context(), bench.Options{Scenario: s}, first, second, 10)
+			g.Expect(err).To(Succeed())
+			set, err := bench.PairSet(t.Context(), bench.SetOptions{Scenarios: []*scenario.Scenario{s}, Length: s.Length}, first, second)
+			g.Expect(err).To(Succeed())
+
+			for _, found := range []compare.Comparison{single.Comparison, set} {
+				g.Expect(found.Outcome()).To(Equal(compare.Worse), operations)
+				g.Expect(found.Reasons()[0]).To(ContainSubstring("no gRPC port on the new server"), operations)
+			}
 		})
 	}
 }

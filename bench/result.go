@@ -133,5 +133,6 @@ func describeTarget(source fixtures.Source) result.Target {
 	target := source.Target()
 	return result.Target{
 		Name: target.Name, Version: target.Version, Line: target.Line, Addresses: target.Addresses(), Own: source.IsDisposable(),
+		Reference: target.IsReferenceProcess,
 	}
 }

@@ -6,27 +6,27 @@ import (
 	"time"
 )
 
-// advice says what would resolve a figure.
-func (t trial) advice(f Figure) string {
+// advice says what would resolve a figure. setLacksTime is true if a set only needs a longer test.
+func (t trial) advice(f Figure) (text string, setLacksTime bool) {
 	// If the whole confidence interval lies above the allowed change, a longer test would only confirm that. The question is then
 	// whether the server is the cause.
 	certainlyGrown := f.Low > f.allowedChange
 	machineMayBeCause := f.New < disturbanceFactor*f.Old
 	switch {
 	case f.kind == memory:
-		return "the servers may differ in age: let nacos-tck start both, for tests of equal length"
+		return "the servers may differ in age: let nacos-tck start both, for tests of equal length", false
 	case f.kind == cpu && !t.hasOneGenerator():
-		return "the results are of different versions of nacos-tck, so the speed of the machine is not known: measure the old server again"
+		return "the results are of different versions of nacos-tck, so the speed of the machine is not known: measure the old server again", false
 	case certainlyGrown && t.disturbed:
-		return "a test was disturbed: repeat it on a quiet machine"
+		return "a test was disturbed: repeat it on a quiet machine", false
 	case certainlyGrown && t.design == separate && machineMayBeCause:
-		return "separate tests of equal servers can differ as much: use bench pair"
+		return "separate tests of equal servers can differ as much: use bench pair", false
 	case t.scenarios > 0 && f.Low > 0:
-		return "slower, but it is not certain whether by more than is allowed: give a longer --duration"
+		return "slower, but it is not certain whether by more than is allowed: give a longer --duration", false
 	case t.scenarios > 0:
-		return setAdvice
+		return setAdvice, true
 	default:
-		return fmt.Sprintf("too uncertain: test both with about --duration %s, or a higher --rate", t.advisedDuration(f))
+		return fmt.Sprintf("too uncertain: test both with about --duration %s, or a higher --rate", t.advisedDuration(f)), false
 	}
 }
 

@@ -1,6 +1,10 @@
 package compare
 
-import "github.com/nacos-tck/nacos-tck/bench/result"
+import (
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/bench/result"
+)
 
 // DefaultChange is the smallest change that counts in a history, as a fraction of the old value.
 const DefaultChange = 0.03
@@ -37,10 +41,37 @@ type Comparison struct {
 	scenarios int
 	// notes are sentences about the limits of the comparison. They do not change its outcome.
 	notes []string
+	// losses are sentences about what the new server can no longer do.
+	losses []string
+	// lacksTime are the doubts about a scenario of a Set that only a longer test can resolve.
+	lacksTime []string
 }
 
-// Outcome is Unresolved if there are doubts, Worse if any figure is, and Better if a main figure is.
+// WithLosses returns the comparison with sentences about what the new server can no longer do, such as serving an API. Any loss makes
+// that server worse, whatever the figures are.
+func (c Comparison) WithLosses(losses ...string) Comparison {
+	if len(losses) == 0 {
+		return c
+	}
+
+	c.losses = slices.Concat(c.losses, losses)
+	return c.withDoubtsAsNotes()
+}
+
+// withDoubtsAsNotes is for a server that is worse, which no doubt excuses.
+func (c Comparison) withDoubtsAsNotes() Comparison {
+	for _, doubt := range c.Doubts {
+		c = c.WithNotes("unresolved: " + doubt)
+	}
+	c.Doubts = nil
+	return c
+}
+
+// Outcome is Worse after a loss. Otherwise it is Unresolved if there are doubts, Worse if any figure is, and Better if a main figure is.
 func (c Comparison) Outcome() Outcome {
+	if len(c.losses) > 0 {
+		return Worse
+	}
 	if len(c.Doubts) > 0 || len(c.Figures) == 0 {
 		return Unresolved
 	}

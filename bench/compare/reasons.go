@@ -25,7 +25,7 @@ func (c Comparison) reasonsOfOutcome() []string {
 	case Unresolved:
 		return c.Doubts
 	case Worse:
-		return c.describeFigures(Worse)
+		return slices.Concat(c.losses, c.describeFigures(Worse))
 	case Better:
 		return append(c.describeFigures(Better), c.describePass()...)
 	default:

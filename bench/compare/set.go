@@ -52,7 +52,7 @@ func (s *Set) Add(name string, c Comparison) {
 	all.scenarios++
 	for _, doubt := range c.Doubts {
 		switch {
-		case !strings.HasSuffix(doubt, setAdvice):
+		case !slices.Contains(c.lacksTime, doubt):
 			s.Doubt(name, doubt)
 		case !slices.Contains(s.uncertain, name):
 			s.uncertain = append(s.uncertain, name)
@@ -92,10 +92,7 @@ func (s *Set) Comparison() Comparison {
 	case len(c.Figures) == 0:
 		c.Doubts = append(c.Doubts, "no scenario ran on both servers")
 	case c.Figures[0].Verdict == Worse:
-		for _, doubt := range c.Doubts {
-			c = c.WithNotes("unresolved: " + doubt)
-		}
-		c.Doubts = nil
+		c = c.withDoubtsAsNotes()
 	}
 	return c
 }

@@ -56,8 +56,10 @@ func (t trial) compare(doubts []string) Comparison {
 		// The doubts have already widened the noise factors. They do not excuse a figure that is worse even so.
 		return c
 	}
-	doubts = append(doubts, t.doubtsAboutFigures(c.Figures)...)
-	c.Doubts = doubts
+
+	aboutFigures, lacksTime := t.doubtsAboutFigures(c.Figures)
+	c.Doubts = slices.Concat(doubts, aboutFigures)
+	c.lacksTime = lacksTime
 	return c
 }
 
@@ -184,17 +186,23 @@ func (f Figure) preventsPass() bool {
 	return f.main || f.probablyWorse
 }
 
-// doubtsAboutFigures returns the reasons why figures of which none is worse do not let the server pass.
-func (t trial) doubtsAboutFigures(figures []Figure) []string {
-	var doubts []string
+// doubtsAboutFigures returns the reasons why figures of which none is worse do not let the server pass. lacksTime is as in Comparison.
+func (t trial) doubtsAboutFigures(figures []Figure) (doubts, lacksTime []string) {
 	hasMainFigure := slices.ContainsFunc(figures, func(f Figure) bool { return f.main })
 	if !hasMainFigure {
 		doubts = append(doubts, "too few requests succeeded: raise --rate or --duration")
 	}
 	for _, f := range figures {
-		if f.preventsPass() {
-			doubts = append(doubts, fmt.Sprintf("%s: %s: %s", f.inUsualUnit().Name, f.differenceOnBothMachines(), t.advice(f.onEqualMachine())))
+		if !f.preventsPass() {
+			continue
+		}
+
+		advice, setLacksTime := t.advice(f.onEqualMachine())
+		doubt := fmt.Sprintf("%s: %s: %s", f.inUsualUnit().Name, f.differenceOnBothMachines(), advice)
+		doubts = append(doubts, doubt)
+		if setLacksTime {
+			lacksTime = append(lacksTime, doubt)
 		}
 	}
-	return doubts
+	return doubts, lacksTime
 }

@@ -97,7 +97,7 @@ func markdownRows(b *strings.Builder, rows []compare.Row) {
 func cell(text string) string { return strings.ReplaceAll(plaintext.Code(text), "|", `\|`) }
 
 func headline(c compare.Comparison) string {
-	if len(c.Figures) == 0 {
+	if len(c.Figures) == 0 && c.Outcome() == compare.Unresolved {
 		return "The results cannot be compared"
 	}
 	return map[compare.Outcome]string{

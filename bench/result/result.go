@@ -115,6 +115,8 @@ type Target struct {
 	Addresses map[string]string `json:"addresses,omitempty"`
 	// Own reports whether the tool started the server, so that nothing else used it.
 	Own bool `json:"own"`
+	// Reference reports whether it is the built-in reference server, in processes of its own.
+	Reference bool `json:"reference,omitempty"`
 }
 
 // Kind says in words what the target is. Only results of the same kind are comparable.
@@ -122,7 +124,7 @@ func (t Target) Kind() string {
 	switch {
 	case !t.Own:
 		return "a running server (--target)"
-	case strings.HasPrefix(t.Name, "reference server"):
+	case t.Reference, strings.HasPrefix(t.Name, "reference server"): // results up to 0.6.0 have only the name
 		return "the built-in reference server"
 	}
 	return "a server that nacos-tck starts (--process, --dist or --image)"

@@ -41,7 +41,8 @@ and one verdict, and allows 10%. --rate is then that of the cheapest requests, a
 Each server is a URL or a list of them, a distribution, an image with its tag, a shell command with {port}, or a line of
 the reference server. The other flags apply to each server that can have them.
 
-Exit codes: 0 if the second server is not worse, 1 if it is or misses a threshold, 2 if that is neither shown nor ruled out.`,
+Exit codes: 0 if the second server is not worse, 1 if it is or misses a threshold, 2 if that is neither shown nor ruled out.
+An API that only the second server lacks makes it worse, unless it reports a later release that has removed that API.`,
 		Example: `  nacos-tck bench pair all --a nacos-server-2.5.1.zip --b nacos-server-3.0.3.zip
   nacos-tck bench pair --a 'old/nacos-tck serve --port {port}' --b 'new/nacos-tck serve --port {port}'`,
 		Args: optionalScenario,

@@ -137,7 +137,12 @@ type Printer struct {
 func (w Printer) comparison(c compare.Comparison) error {
 	reasons := plaintext.Escape(strings.Join(c.Reasons(), "\n  "))
 	if len(c.Figures) == 0 {
-		_, err := fmt.Fprintf(w, "The results cannot be compared:\n  %s\n", reasons)
+		headline := "The results cannot be compared:"
+		if c.Outcome() == compare.Worse {
+			headline = "Verdict: worse."
+		}
+
+		_, err := fmt.Fprintf(w, "%s\n  %s\n", headline, reasons)
 		return err
 	}
 	rows := c.MainRows()

@@ -184,10 +184,7 @@ func (l *Load) Repeat(old benchresult.Load) {
 
 // CheckKind returns an error if a test of the target would not be comparable with the baseline.
 func CheckKind(t target.Spec, baseline benchresult.Target) error {
-	next := benchresult.Target{Own: t.IsOwned()}
-	if t.IsReference() {
-		next.Name = "reference server"
-	}
+	next := benchresult.Target{Own: t.IsOwned(), Reference: t.IsReference()}
 	if next.Kind() == baseline.Kind() {
 		return nil
 	}
