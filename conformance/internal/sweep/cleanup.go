@@ -3,6 +3,7 @@ package sweep
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -18,19 +19,38 @@ import (
 const undoTime = 2 * time.Second
 
 // recordUndo writes the deletions of all that a request may create to the journal, and returns the new entries.
-func (a *attempt) recordUndo(r *description.Route, v description.Variables) (added []*undo.Entry) {
+func (a *attempt) recordUndo(r *description.Route, v, broken description.Variables) (added []*undo.Entry) {
 	if a.skipsUndo {
 		return nil
 	}
 
+	changes := a.deletions(r, v)
+	if a.target.Undo != nil {
+		changes = append(changes, a.deletionsOfOtherNames(r, v, broken)...)
+		changes = append(changes, deletionsByGrayName(changes)...)
+	}
+
+	for _, change := range changes {
+		isKnown := slices.ContainsFunc(a.changes, func(e *undo.Entry) bool {
+			return e.Undo.Path == change.Undo.Path && e.Undo.Query.Encode() == change.Undo.Query.Encode()
+		})
+		if isKnown {
+			continue
+		}
+
+		entry, _ := a.target.Undo.Record(change) // the entry also works without its file
+		added = append(added, entry)
+		a.changes = append(a.changes, entry)
+	}
+	return added
+}
+
+// deletions returns the changes that undo a request with the variables.
+func (a *attempt) deletions(r *description.Route, v description.Variables) (changes []undo.Change) {
 	for _, s := range a.line.parse(r.Undo) {
 		deletion := api.Request{HTTPRequest: s.route.Request(v.And(s.with)).HTTP(), Item: s.route.Item}
 		isEphemeral := deletion.Item == api.InstanceItem && api.IsEphemeral(deletion)
-		endsWithConnection := r.API == description.GRPC && isEphemeral
-		isKnown := slices.ContainsFunc(a.changes, func(e *undo.Entry) bool {
-			return e.Undo.Path == deletion.Path && e.Undo.Query.Encode() == deletion.Query.Encode()
-		})
-		if endsWithConnection || isKnown {
+		if r.API == description.GRPC && isEphemeral { // the instance ends with its connection
 			continue
 		}
 
@@ -39,13 +59,110 @@ func (a *attempt) recordUndo(r *description.Route, v description.Variables) (add
 		if a.isAlone {
 			change.Reads = nil // a server shows a built-in item also after its deletion
 		}
+		if deletion.Item == api.NamespaceItem {
+			change.Names = []string{r.Area.Expand("{name}", v)}
+		}
+		changes = append(changes, change)
+	}
+	return changes
+}
 
-		entry, _ := a.target.Undo.Record(change) // the entry also works without its file
-		added = append(added, entry)
+// deletionsOfOtherNames returns the changes for the further names under which a server may store the data of a request.
+func (a *attempt) deletionsOfOtherNames(r *description.Route, v, broken description.Variables) (changes []undo.Change) {
+	sent := v.And(broken)
+
+	// Some routes of Nacos 2 store "public" or a blank namespace as the empty namespace, and the deletion over v1 does not.
+	// Source: nacos 2.5.1 config/server/controller/ConfigController.java, publishConfig and deleteConfig
+	if r.WritesConfig() {
+		namespace := strings.TrimSpace(r.Area.Expand("{namespace}", sent))
+		if namespace == "" || namespace == api.DefaultNamespace {
+			changes = a.deletions(r, sent.And(description.Variables{"namespace": description.Absent}))
+		}
 	}
 
-	a.changes = append(a.changes, added...)
-	return added
+	if len(broken) > 0 {
+		for _, change := range a.deletions(r, sent) {
+			change.MayBeInvalid = true
+			if r.Area.Name != description.NamingArea {
+				change.Reads = nil // every answer mentions a blank name
+			}
+			changes = append(changes, change)
+		}
+	}
+	return slices.DeleteFunc(changes, func(c undo.Change) bool { return !c.HasRandomName() })
+}
+
+// deletionsByGrayName repeats the deletions of releases for a tag. Since 2.5, Nacos takes the tag of a deletion for the name of the gray
+// release, which has a prefix. It refuses that name if the prefix makes it too long.
+// Source: nacos 2.5.1 config/server/service/ConfigOperationService.java, deleteConfig; ParamUtils.TAG_MAX_LEN
+func deletionsByGrayName(changes []undo.Change) (repeated []undo.Change) {
+	const longestTag = 16
+	for _, change := range changes {
+		tag := change.Undo.Query.Get("tag")
+		if strings.TrimSpace(tag) == "" {
+			continue
+		}
+
+		name := "tag_" + tag
+		change.Undo = api.Request{HTTPRequest: change.Undo}.With("tag", name).HTTPRequest
+		change.MayBeInvalid = change.MayBeInvalid || len(name) > longestTag
+		repeated = append(repeated, change)
+	}
+	return repeated
+}
+
+// noteAnswer tells the entries of a request what has become of it.
+func (a *attempt) noteAnswer(r *description.Route, entries []*undo.Entry, answer api.Answer) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if answer.IsRefused() || answer.LacksRoute() {
+		a.refused = append(a.refused, entries...)
+	}
+
+	for _, e := range entries {
+		switch {
+		case !e.MayBeInvalid:
+		case outcomeOf(r, answer) == accepted:
+			e.Made()
+		case answer.Status == http.StatusBadRequest:
+			e.Forget()
+		}
+	}
+}
+
+// recordBlankUser records the deletion of a user whose name is blank. Only the acknowledged creation shows that the run owns that name.
+// The user stays until the end of the run, because all attempts share the name.
+func (a *attempt) recordBlankUser(r *description.Route, sent description.Variables, answer api.Answer) {
+	if r.Name != "create-user" || outcomeOf(r, answer) != accepted || strings.TrimSpace(r.Area.Expand("{username}", sent)) != "" {
+		return
+	}
+
+	for _, change := range a.deletions(r, sent) {
+		change.MayBeInvalid = true
+		change.Reads = nil // every answer mentions a blank name
+
+		entry, _ := a.target.Undo.Record(change) // the entry also works without its file
+		entry.Made()
+	}
+}
+
+// recordUndoOverGRPC notes a persistent instance with a blank or invalid name. gRPC stores such a name as it is, while HTTP replaces it
+// with a default, and so cannot deregister the instance.
+// Source: nacos 2.5.1 naming/remote/rpc/handler/PersistentInstanceRequestHandler.java
+func (a *attempt) recordUndoOverGRPC(r *description.Route, sent description.Variables, answer api.Answer) {
+	if a.target.Undo == nil || r.Name != "register-persistent" || outcomeOf(r, answer) != accepted {
+		return
+	}
+
+	deregistration := a.line.steps["deregister-persistent"]
+	isInvalid := func(key string) bool {
+		return sent[key] == invalidValue || strings.TrimSpace(r.Area.Expand("{"+key+"}", sent)) == ""
+	}
+	if slices.ContainsFunc(slices.Concat(deregistration.Parameters, deregistration.InTemplates()), isInvalid) {
+		a.mu.Lock()
+		defer a.mu.Unlock()
+		a.undoOverGRPC = append(a.undoOverGRPC, step{route: deregistration, with: sent})
+	}
 }
 
 // countRemains tells the journal about the data of a write that no request removes.
@@ -62,6 +179,13 @@ func (a *attempt) countRemains(r *description.Route, v description.Variables, an
 
 // close closes the connections of the attempt and deletes its data. After an interruption, the end of the run deletes it.
 func (a *attempt) close(ctx context.Context) {
+	for _, s := range a.undoOverGRPC { // also after an interruption, because the journal has only requests of HTTP
+		answer := a.send(context.WithoutCancel(ctx), s.route, s.with)
+		if !answer.Acknowledged() {
+			a.target.Undo.Leaves(undo.InvalidItems)
+		}
+	}
+
 	for _, conn := range a.connections {
 		conn.Close()
 	}

@@ -44,7 +44,7 @@ func (a *attempt) send(ctx context.Context, r *description.Route, with descripti
 	return a.sendBroken(ctx, r, with, nil)
 }
 
-// sendBroken is send with further variables that the undo does not get.
+// sendBroken is send with further variables that make the request malformed.
 func (a *attempt) sendBroken(ctx context.Context, r *description.Route, with, broken description.Variables) response {
 	send := a.prepare(ctx, r, with, broken)
 	defer a.takeTurn()()
@@ -54,14 +54,15 @@ func (a *attempt) sendBroken(ctx context.Context, r *description.Route, with, br
 // prepare opens the connection for a request and records how to undo it. It returns the function that sends the request.
 func (a *attempt) prepare(ctx context.Context, r *description.Route, with, broken description.Variables) func() response {
 	v := a.variables.And(with)
-	request := r.Request(v.And(broken))
+	sent := v.And(broken)
+	request := r.Request(sent)
 	a.sent = append(a.sent, request)
 
 	conn, err := a.connect(ctx, request, v["connection"])
 	if err != nil {
 		return func() response { return failed(err) }
 	}
-	changes := a.recordUndo(r, v)
+	changes := a.recordUndo(r, v, broken)
 
 	transmit := func(sent description.Request) response { return a.transmit(ctx, conn, sent) }
 	if a.intercept != nil {
@@ -70,11 +71,9 @@ func (a *attempt) prepare(ctx context.Context, r *description.Route, with, broke
 
 	return func() response {
 		answer := transmit(request)
-		if answer.IsRefused() || answer.LacksRoute() {
-			a.mu.Lock()
-			a.refused = append(a.refused, changes...)
-			a.mu.Unlock()
-		}
+		a.noteAnswer(r, changes, answer.Answer)
+		a.recordBlankUser(r, sent, answer.Answer)
+		a.recordUndoOverGRPC(r, sent, answer.Answer)
 		if answer.Status >= http.StatusInternalServerError {
 			a.hasServerError.Store(true)
 		}

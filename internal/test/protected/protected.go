@@ -21,6 +21,13 @@ const (
 // Start starts a reference server in memory, with its console, and logs in as the administrator. The server ends with the test.
 func Start(t *testing.T, line string) *fixtures.Target {
 	t.Helper()
+	target, _ := StartServer(t, line)
+	return target
+}
+
+// StartServer is Start for a test that also inspects the server.
+func StartServer(t *testing.T, line string) (*fixtures.Target, *refserver.Server) {
+	t.Helper()
 	consoleNetwork := &memnet.Network{}
 	options := []refserver.Option{refserver.WithAuthentication(refserver.PasswordAuthentication(password))}
 	if embedded.HasConsole(line) {
@@ -51,5 +58,5 @@ func Start(t *testing.T, line string) *fixtures.Target {
 	if err := target.LogIn(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	return target
+	return target, source.Server()
 }
