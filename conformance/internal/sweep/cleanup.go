@@ -74,8 +74,9 @@ func (a *attempt) deletionsOfOtherNames(r *description.Route, v, broken descript
 	// Some routes of Nacos 2 store "public" or a blank namespace as the empty namespace, and the deletion over v1 does not.
 	// Source: nacos 2.5.1 config/server/controller/ConfigController.java, publishConfig and deleteConfig
 	if r.WritesConfig() {
-		namespace := strings.TrimSpace(r.Area.Expand("{namespace}", sent))
-		if namespace == "" || namespace == api.DefaultNamespace {
+		namespace := r.Area.Expand("{namespace}", sent)
+		isBlank := namespace != "" && strings.TrimSpace(namespace) == ""
+		if isBlank || namespace == api.DefaultNamespace {
 			changes = a.deletions(r, sent.And(description.Variables{"namespace": description.Absent}))
 		}
 	}

@@ -88,6 +88,11 @@ func tags(v *api.Version) scenario {
 				})
 				c.Await("formal", config, first)
 			}
+
+			if stays { // since 2.5, Nacos deletes the release only by its stored name
+				deletion := admin.API.DeleteConfig(config).With("tag", "tag_"+tag)
+				_ = admin.UndoAtEnd("delete a gray release of a test", deletion) // only a killed run would leave it
+			}
 		},
 		Checks: []suites.Check{
 			expect("tag", serves("tagged", tagContent), serves("untagged", first)),
