@@ -18,6 +18,9 @@ import (
 // undoTime is how long an attempt waits until its data is gone. The end of the run takes care of the rest.
 const undoTime = 2 * time.Second
 
+// storedConfig is the item of delete-config in the description.
+const storedConfig api.Item = "stored-config"
+
 // recordUndo writes the deletions of all that a request may create to the journal, and returns the new entries.
 func (a *attempt) recordUndo(r *description.Route, v, broken description.Variables) (added []*undo.Entry) {
 	if a.skipsUndo {
@@ -122,7 +125,7 @@ func (a *attempt) noteAnswer(r *description.Route, entries []*undo.Entry, answer
 
 	for _, e := range entries {
 		switch {
-		case !e.MayBeInvalid:
+		case !e.MayBeInvalid, e.Item == storedConfig: // the search at the end of the run finds a configuration
 		case outcomeOf(r, answer) == accepted:
 			e.Made()
 		case answer.Status == http.StatusBadRequest:

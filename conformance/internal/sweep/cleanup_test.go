@@ -92,7 +92,7 @@ func checkStateAfterCases(t *testing.T, s *Sweep, line string, cases []*testCase
 }
 
 // undeletable matches the items that Nacos creates, and that no request deletes.
-var undeletable = regexp.MustCompile(`^user " ?"|^gray release .*"tag_[^"]{13,}"`)
+var undeletable = regexp.MustCompile(`^user " ?"|^gray release .*("tag_[^"]{13,}"|a,b@@\*)`)
 
 // storedState returns a line for each item of a server.
 func storedState(server *refserver.Server) (items []string) {
