@@ -62,8 +62,6 @@ type attempt struct {
 	mu          sync.Mutex // the two requests of a race run side by side
 	connections map[string]*session.Conn
 	changes     []*undo.Entry
-	// undoOverGRPC deletes the items that no request of HTTP can name.
-	undoOverGRPC []step
 	// refused are the changes of the requests that the server has not admitted.
 	refused   []*undo.Entry
 	exchanges []exchange

@@ -3,6 +3,7 @@ package sweep
 import (
 	"context"
 	"fmt"
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -73,6 +74,9 @@ func (a *attempt) deletions(r *description.Route, v description.Variables) (chan
 // deletionsOfOtherNames returns the changes for the further names under which a server may store the data of a request.
 func (a *attempt) deletionsOfOtherNames(r *description.Route, v, broken description.Variables) (changes []undo.Change) {
 	sent := v.And(broken)
+	if _, isBroken := broken["ephemeral"]; isBroken { // v1 takes an invalid value for false, and the deletion over v3 refuses it
+		sent["ephemeral"] = "false"
+	}
 
 	// Some routes of Nacos 2 store "public" or a blank namespace as the empty namespace, and the deletion over v1 does not.
 	// Source: nacos 2.5.1 config/server/controller/ConfigController.java, publishConfig and deleteConfig
@@ -150,22 +154,30 @@ func (a *attempt) recordBlankUser(r *description.Route, sent description.Variabl
 	}
 }
 
-// recordUndoOverGRPC notes a persistent instance with a blank or invalid name. gRPC stores such a name as it is, while HTTP replaces it
-// with a default, and so cannot deregister the instance.
+// deregisterOverGRPC removes the persistent instance of an extra case. gRPC stores a blank name as it is, while HTTP replaces it with a
+// default, and so cannot name the instance.
 // Source: nacos 2.5.1 naming/remote/rpc/handler/PersistentInstanceRequestHandler.java
-func (a *attempt) recordUndoOverGRPC(r *description.Route, sent description.Variables, answer api.Answer) {
-	if a.target.Undo == nil || r.Name != "register-persistent" || outcomeOf(r, answer) != accepted {
+func (a *attempt) deregisterOverGRPC(ctx context.Context) {
+	if a.target.Undo == nil || !a.isExtra || a.observed.Answer.Outcome != accepted {
+		return
+	}
+	registration := a.sent[a.request]
+	if registration.Route.Name != "register-persistent" {
 		return
 	}
 
-	deregistration := a.line.steps["deregister-persistent"]
-	isInvalid := func(key string) bool {
-		return sent[key] == invalidValue || strings.TrimSpace(r.Area.Expand("{"+key+"}", sent)) == ""
+	request := a.line.steps["deregister-persistent"].Request(a.variables)
+	fields := maps.Clone(registration.Fields)
+	fields["type"] = request.Fields["type"]
+	request.Fields = fields
+
+	conn, err := a.connect(ctx, request, "")
+	answer := response{}
+	if err == nil {
+		answer = a.transmit(ctx, conn, request)
 	}
-	if slices.ContainsFunc(slices.Concat(deregistration.Parameters, deregistration.InTemplates()), isInvalid) {
-		a.mu.Lock()
-		defer a.mu.Unlock()
-		a.undoOverGRPC = append(a.undoOverGRPC, step{route: deregistration, with: sent})
+	if !answer.Acknowledged() {
+		a.target.Undo.Leaves(undo.InvalidItems)
 	}
 }
 
@@ -183,12 +195,7 @@ func (a *attempt) countRemains(r *description.Route, v description.Variables, an
 
 // close closes the connections of the attempt and deletes its data. After an interruption, the end of the run deletes it.
 func (a *attempt) close(ctx context.Context) {
-	for _, s := range a.undoOverGRPC { // also after an interruption, because the journal has only requests of HTTP
-		answer := a.send(context.WithoutCancel(ctx), s.route, s.with)
-		if !answer.Acknowledged() {
-			a.target.Undo.Leaves(undo.InvalidItems)
-		}
-	}
+	a.deregisterOverGRPC(context.WithoutCancel(ctx)) // the journal has only requests of HTTP
 
 	for _, conn := range a.connections {
 		conn.Close()

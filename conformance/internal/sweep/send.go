@@ -73,7 +73,6 @@ func (a *attempt) prepare(ctx context.Context, r *description.Route, with, broke
 		answer := transmit(request)
 		a.noteAnswer(r, changes, answer.Answer)
 		a.recordBlankUser(r, sent, answer.Answer)
-		a.recordUndoOverGRPC(r, sent, answer.Answer)
 		if answer.Status >= http.StatusInternalServerError {
 			a.hasServerError.Store(true)
 		}
