@@ -62,6 +62,7 @@ func (b *Baseline) complete(log *reports.Log) {
 	f.Line = h.Line
 	f.Start = h.Start
 	f.Selection = h.Selection
+	f.Errors = errorsOf(log)
 	f.Symptoms = map[string][]reports.Symptom{}
 
 	for _, r := range log.Results {

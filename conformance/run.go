@@ -160,7 +160,7 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 	log, err := engine.Run(client.WithQueues(ctx), engine.Session[*fixtures.Target]{
 		Plan: plan, Environment: env, Header: o.Header,
 		Expectations: slices.Concat(o.Expectations, excuses(o, defects), newChecks(o, plan.Record())), Sink: o.Sink, Observer: o.Observer, CleanUp: cleanUp,
-		Doubt: o.Source.Target().Interruption,
+		Doubt: o.Source.Target().Interruption, CompareErrors: o.Baseline.compareErrors,
 	})
 	if err == nil && o.Keep != nil {
 		o.Keep.complete(log)

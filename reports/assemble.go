@@ -21,6 +21,7 @@ func Assemble(log *Log) *Run {
 	}
 	run.Unmatched = Apply(log.Expectations, run.Checks)
 	if h.Baseline != nil {
+		run.addErrors(log.End)
 		run.compareWith(h.Baseline, log.Expectations)
 	}
 	markBlocked(run.Checks)
@@ -39,13 +40,14 @@ func Assemble(log *Log) *Run {
 	return run
 }
 
-// Complete returns the record that ends a log with all results. If the log has an end already, it keeps its clean-up and its doubt.
+// Complete returns the record that ends a log with all results. If the log has an end already, it keeps its clean-up, doubt and errors.
 func Complete(log *Log, lasted time.Duration) End {
 	closed := *log
 	closed.End = &End{Lasted: lasted}
 	if log.End != nil {
 		closed.End.Cleanup = log.End.Cleanup
 		closed.End.Doubt = log.End.Doubt
+		closed.End.Errors = log.End.Errors
 	}
 	closed.End.Exit = Assemble(&closed).Exit
 	return *closed.End

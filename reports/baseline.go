@@ -3,6 +3,7 @@ package reports
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -31,6 +32,13 @@ type Acceptance struct {
 	Case   string `json:"case"`
 	Cause  string `json:"cause"`
 	Reason string `json:"reason"`
+	// Value is the value of the difference, and Limit its highest count. An empty field accepts anything.
+	Value string `json:"value,omitempty"`
+	Limit int    `json:"limit,omitempty"`
+}
+
+func (d Difference) isAcceptedBy(a Acceptance) bool {
+	return a.Case == d.Case && a.Cause == d.Cause && (a.Value == "" || a.Value == d.Value) && (a.Limit == 0 || d.Count <= a.Limit)
 }
 
 // BaselineComparison compares one check with the baseline.
@@ -45,13 +53,18 @@ type BaselineComparison struct {
 
 // Difference is what a server does differently than the baseline.
 type Difference struct {
-	// Case is the id of a case of the sweep, or else of the check.
+	// Case is the id of a case of the sweep, or else of the check. For intermittent errors it is the route.
 	Case  string         `json:"case"`
 	Route string         `json:"route,omitempty"`
 	Kind  DifferenceKind `json:"kind"`
 	// Cause is the same for the differences that one change of the server has probably made. Detail has the values.
 	Cause  string `json:"cause"`
 	Detail string `json:"detail"`
+	// Value is what the server now does, in a form that is the same in each run.
+	Value string `json:"value,omitempty"`
+	// Count is the number of intermittent errors, and Check a check that has met them. Other differences lack both.
+	Count int    `json:"count,omitempty"`
+	Check string `json:"check,omitempty"`
 	// IsEffect is true if a read after the request of the case differs.
 	IsEffect bool `json:"effect,omitempty"`
 	// Requests are that request and that read, as commands of curl or as payloads. Setup creates their data; only the first case of a check
@@ -87,6 +100,19 @@ const (
 	NoRequest = "no-request"
 )
 
+// addErrors gives the new errors of the run to their checks.
+func (r *Run) addErrors(end *End) {
+	if end == nil || end.Errors == nil {
+		return
+	}
+
+	for _, d := range end.Errors.Differences {
+		if at := slices.IndexFunc(r.Checks, func(c CheckResult) bool { return c.ID == d.Check }); at >= 0 {
+			r.Checks[at].addDifferences([]Difference{d})
+		}
+	}
+}
+
 // compareWith makes the run fail for what has changed since the baseline, and for nothing else. The expectations have been applied.
 func (r *Run) compareWith(b *Baseline, expectations []Expectation) {
 	r.Baseline = &b.Run
@@ -104,18 +130,19 @@ func (r *Run) compareWith(b *Baseline, expectations []Expectation) {
 
 		for j := range c.Baseline.Differences {
 			d := &c.Baseline.Differences[j]
-			at := slices.IndexFunc(b.Accepted, func(a Acceptance) bool { return a.Case == d.Case && a.Cause == d.Cause })
+			at := slices.IndexFunc(b.Accepted, d.isAcceptedBy)
 			if at >= 0 {
 				d.Accepted = b.Accepted[at].Reason
 				used[b.Accepted[at]] = true
 			}
 			d.Fails = at < 0 && (d.Kind == ChangedBehaviour || isStrict)
 		}
+		c.doubtUndecided()
 		c.failForDifferences()
 	}
 
 	unused := slices.DeleteFunc(slices.Clone(b.Accepted), func(a Acceptance) bool { return used[a] })
-	r.Statements = slices.Concat(r.Statements, r.baselineStatements(b), b.withoutSymptoms(), unusedStatement(unused))
+	r.Statements = slices.Concat(r.Statements, r.baselineStatements(b), b.withoutSymptoms(), b.withoutValues(), unusedStatement(unused))
 }
 
 // differenceOfVerdict returns the changes of a verdict that are no failures by themselves.
@@ -126,9 +153,9 @@ func (c *CheckResult) differenceOfVerdict(before Verdict, expectations []Expecta
 
 	switch {
 	case before == Pass && c.Verdict == Inapplicable && c.Code != NoRequest:
-		return []Difference{{Case: c.ID, Kind: ChangedBehaviour, Cause: "A check that has passed no longer applies", Detail: c.Reason}}
+		return []Difference{{Case: c.ID, Kind: ChangedBehaviour, Cause: "A check that has passed no longer applies", Detail: c.Reason, Value: c.Code}}
 	case failed(before) && c.Verdict == Pass && !mayPass && !hasCases:
-		return []Difference{{Case: c.ID, Kind: FailureGone, Cause: "A check no longer fails", Detail: c.Sentence}}
+		return []Difference{{Case: c.ID, Kind: FailureGone, Cause: "A check no longer fails", Detail: c.Sentence, Value: string(Pass)}}
 	}
 	return nil
 }
@@ -145,6 +172,18 @@ func (c *CheckResult) addDifferences(more []Difference) {
 	}
 	copied.Differences = slices.Concat(copied.Differences, more)
 	c.Baseline = &copied
+}
+
+// doubtUndecided keeps a failure of the baseline from excusing the undecided cases of its check.
+func (c *CheckResult) doubtUndecided() {
+	if c.Baseline.Undecided == 0 || c.Expectation.Excuse != ExcuseFailedInBaseline {
+		return
+	}
+
+	c.Verdict = Inconclusive
+	c.Reason = "the server was too slow for " + number(c.Baseline.Undecided, "case")
+	c.Deviation = nil
+	c.Expectation = Standing{Status: Unexpected}
 }
 
 // failForDifferences overrides the expectations of the whole check, because a change is accepted case by case.
@@ -217,6 +256,18 @@ func (r *Run) baselineStatements(b *Baseline) []Statement {
 	return append(all, Statement{Topic: "not-compared", Kind: StatementSummary, Text: "Not compared: " + joinWithAnd(parts) + ".", Details: checks})
 }
 
+// withoutValues returns the warning about accepted changes that lack their values, or none.
+func (b *Baseline) withoutValues() []Statement {
+	broad := slices.DeleteFunc(slices.Clone(b.Accepted), func(a Acceptance) bool { return a.Value != "" })
+	if len(broad) == 0 {
+		return nil
+	}
+
+	text := fmt.Sprintf("The expectations accept any value for %s, also a wrong one. To renew them with the values of this build, repeat the run: "+
+		"nacos-tck conformance --baseline DIRECTORY --expectations FILE --write-expectations FILE", number(len(broad), "difference"))
+	return []Statement{{Topic: TopicBroadExcuses, Kind: StatementWarning, Text: text}}
+}
+
 func unusedStatement(unused []Acceptance) []Statement {
 	if len(unused) == 0 {
 		return nil
@@ -228,7 +279,7 @@ func unusedStatement(unused []Acceptance) []Statement {
 			number(len(unused), "difference")),
 	}
 	for _, a := range unused {
-		s.Details = append(s.Details, a.Case+": "+a.Cause)
+		s.Details = append(s.Details, strings.TrimSuffix(a.Case+": "+a.Cause+": "+a.Value, ": "))
 	}
 	return []Statement{s}
 }

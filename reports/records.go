@@ -268,6 +268,8 @@ type End struct {
 	Cleanup *Cleanup `json:"cleanup,omitempty"`
 	// Doubt is Target.Doubt for a cause that arose during the run.
 	Doubt string `json:"doubt,omitempty"`
+	// Errors has a difference for each route with errors that the baseline lacks, counted over all checks. It can be nil.
+	Errors *BaselineComparison `json:"errors,omitempty"`
 }
 
 func (Header) kind() string      { return "header" }

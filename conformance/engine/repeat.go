@@ -155,6 +155,9 @@ func repetitionNote[E any](scenarios []Scenario[E], lanes int, o Options) report
 	return note
 }
 
+// ScenarioOf returns the id of the scenario of a timeline, which can be a second recording.
+func ScenarioOf(timeline string) string { return firstRecording(timeline) }
+
 func firstRecording(id string) string { return strings.TrimSuffix(id, secondRecording) }
 
 // again returns the check as it reads the second recordings of its scenarios, false if one of them is not complete.
@@ -182,8 +185,9 @@ func (b *evaluation) evaluateLast(c Check) reports.Result {
 		return first
 	}
 	second := b.evaluate(repeated)
-	// A slow recording without the prerequisite is inconclusive, and its reason begins in the same way.
-	hadPrerequisite := first.Verdict != reports.Untestable && !strings.HasPrefix(first.Reason, second.Reason)
+	// A slow recording without the prerequisite is inconclusive, but has ended in the same way.
+	endsDiffer := slices.ContainsFunc(c.Scenarios, func(id string) bool { return b.ends[id].Reason != b.ends[id+secondRecording].Reason })
+	hadPrerequisite := first.Verdict != reports.Untestable && (first.Code != second.Code || endsDiffer)
 	switch {
 	case second.Verdict == reports.Untestable && hadPrerequisite:
 		return inconclusive(second, "the first recording, which was too slow, had this prerequisite")

@@ -27,6 +27,8 @@ type Session[E any] struct {
 	CleanUp func() *reports.Cleanup
 	// Doubt is called after that, and returns why the failures of this run prove nothing, or "". It may be nil.
 	Doubt func() string
+	// CompareErrors gets the log with its results, and returns reports.End.Errors. It may be nil.
+	CompareErrors func(*reports.Log) *reports.BaselineComparison
 }
 
 // Sink keeps the records of a run. An error ends the run.
@@ -130,6 +132,10 @@ func (r *run[E]) evaluate() {
 	}
 	for _, canary := range Canaries(r.Plan.options.LatenessPolicy) {
 		r.write(canary)
+	}
+	if r.CompareErrors != nil {
+		r.log.End = cmp.Or(r.log.End, &reports.End{})
+		r.log.End.Errors = r.CompareErrors(&r.log)
 	}
 	r.write(reports.Complete(&r.log, time.Since(r.start)))
 }

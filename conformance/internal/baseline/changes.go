@@ -34,6 +34,9 @@ type Change struct {
 	Cause string
 	// Before and After are the whole answers.
 	Before, After Answer
+
+	// hidesReads is true if the reads were not compared, because of this change.
+	hidesReads bool
 }
 
 // Detail returns the change with its values.
@@ -107,16 +110,18 @@ func (f *File) between(old, now Attempt) (all []Change) {
 
 	before, after := old.answers(), now.answers()
 	for i := range min(len(before), len(after)) {
-		changes := f.betweenAnswers(before[i], after[i])
-		for _, c := range changes {
+		// Another effect would only follow from another outcome.
+		hidesReads := i == 0 && (before[0].Outcome == compare.Accepted) != (after[0].Outcome == compare.Accepted)
+
+		for _, c := range f.betweenAnswers(before[i], after[i]) {
+			c.hidesReads = hidesReads
 			c.Answer = i
 			c.Before = before[i]
 			c.After = after[i]
 			all = append(all, c)
 		}
 
-		// Another effect would only follow from another outcome.
-		if i == 0 && (before[0].Outcome == compare.Accepted) != (after[0].Outcome == compare.Accepted) {
+		if hidesReads {
 			break
 		}
 	}
@@ -125,7 +130,7 @@ func (f *File) between(old, now Attempt) (all []Change) {
 
 // blocked returns the change of a case whose data only one of two servers has created.
 func blocked(old, now Attempt) Change {
-	c := Change{Kind: OfStatus, Before: old.Answer, After: now.Answer, Old: old.Answer.status(), New: now.Answer.status()}
+	c := Change{Kind: OfStatus, Before: old.Answer, After: now.Answer, Old: old.Answer.status(), New: now.Answer.status(), hidesReads: true}
 	if now.IsBlocked {
 		c.Cause = fmt.Sprintf("%s is now %s, so other cases get no data", now.Answer.operation(), now.Answer.Outcome)
 	} else {

@@ -42,6 +42,8 @@ type File struct {
 	Verdicts map[string]reports.Verdict `json:"verdicts"`
 	// Symptoms are by failed check. Files of release 0.6.0 lack them.
 	Symptoms map[string][]reports.Symptom `json:"symptoms,omitempty"`
+	// Errors has the errors of the server that Cases does not show. It is nil only in files of release 0.6.0.
+	Errors []Error `json:"errors"`
 	// Cases are by their ids.
 	Cases map[string]Case `json:"cases"`
 	// Unordered has the lists that the server has shown in several orders, and Sampled the lists that it has shown often enough to tell.

@@ -36,7 +36,8 @@ const (
 // attempt sends one case, or creates a state that several cases share. It has names of its own.
 type attempt struct {
 	*run
-	isPatient   bool
+	// waitsLong is true for a repetition, which waits as long as the catalogue allows a write to take.
+	waitsLong   bool
 	variables   description.Variables
 	credentials wire.Credentials
 	// tokens are set in the state callersState.
@@ -58,6 +59,11 @@ type attempt struct {
 	skipsUndo bool
 	// isLost is true if a write was acknowledged, and no read has shown it for as long as a write may take.
 	isLost bool
+	// errorsOf is the case for which errors of the server count, or nil. lastErrors has the kind of the last answer of each route.
+	errorsOf   *testCase
+	lastErrors map[string]string
+	// place is the id of the case, or names the shared state.
+	place string
 
 	mu          sync.Mutex // the two requests of a race run side by side
 	connections map[string]*session.Conn
@@ -76,11 +82,12 @@ type attempt struct {
 
 func newID() string { return redact.TestID(rand.Uint32()) }
 
-func (r *run) newAttempt(isPatient bool) *attempt {
+func (r *run) newAttempt(waitsLong bool) *attempt {
 	// All parts of the address have three digits, so that it is not the beginning of another one.
 	address := fmt.Sprintf("127.%d.%d.%d", 128+rand.N(64), 100+rand.N(155), 100+rand.N(155))
 	return &attempt{
-		run: r, isPatient: isPatient, credentials: r.target.HTTPOptions().Credentials, connections: map[string]*session.Conn{},
+		run: r, waitsLong: waitsLong, credentials: r.target.HTTPOptions().Credentials, connections: map[string]*session.Conn{},
+		lastErrors: map[string]string{},
 		variables: description.Variables{
 			"id": newID(), "space": r.space, "address": address, "secret": r.secret, "connectionId": "none", "admin": r.target.User,
 		},
@@ -105,9 +112,9 @@ func (a *attempt) wait(ctx context.Context, kind string) {
 	switch {
 	case kind == reload:
 		poll.Sleep(ctx, reloadTime)
-	case a.isPatient && !a.isAlone:
+	case a.waitsLong && !a.isAlone:
 		a.waitOutVisibility(ctx)
-	case a.isPatient:
+	case a.waitsLong:
 		poll.Sleep(ctx, briefPause)
 	case a.isAlone:
 	case a.keepsAnswers(): // most of these cases have no recording that would show a read to be too early

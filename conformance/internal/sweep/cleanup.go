@@ -216,7 +216,10 @@ func (a *attempt) close(ctx context.Context) {
 		defer a.takeTurn()()
 		limited, cancel := context.WithTimeout(context.WithoutCancel(ctx), client.RequestTimeout)
 		defer cancel()
-		return administrator.Do(limited, r)
+
+		x := administrator.Do(limited, r)
+		a.noteCleanupError(r, x)
+		return x
 	}
 
 	for _, change := range slices.Backward(a.changes) {

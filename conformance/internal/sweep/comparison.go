@@ -13,7 +13,7 @@ import (
 func comparedEvent(check string) string { return check + ", compared with the baseline" }
 
 // comparisons returns what the cases of each check answer differently than the baseline.
-func (k *keeper) comparisons(cases []*testCase) map[string]*reports.BaselineComparison {
+func (col *collector) comparisons(cases []*testCase) map[string]*reports.BaselineComparison {
 	byCheck := map[string]*reports.BaselineComparison{}
 	for _, c := range cases {
 		if !c.hasWholeAnswers() {
@@ -24,34 +24,31 @@ func (k *keeper) comparisons(cases []*testCase) map[string]*reports.BaselineComp
 		}
 
 		result := byCheck[c.check()]
-		old, isCompared := k.run.inBaseline(c)
-		switch tries := k.tries[c]; {
-		case !isCompared:
+		switch {
+		case !col.isCompared(c):
 			result.NotInBaseline++
-		case k.missingTries(c) > 0:
+		case col.decisions[c].missing > 0:
 			result.Undecided++
-		case slices.ContainsFunc(tries, isAsInBaseline):
-			result.Compared++
 		default:
 			result.Compared++
-			result.Differences = append(result.Differences, k.differences(c, old, result.Differences)...)
+			result.Differences = append(result.Differences, col.differences(c, result.Differences)...)
 		}
 	}
 
 	for _, result := range byCheck {
-		k.followRecordedCases(result.Differences)
+		col.followRecordedCases(result.Differences)
 	}
 	return byCheck
 }
 
 // followRecordedCases finds the changes towards Nacos among the cases without a recording.
 // Such a case must have the very change of a recorded case of its check, and no recorded case may move away from Nacos by that change.
-func (k *keeper) followRecordedCases(differences []reports.Difference) {
+func (col *collector) followRecordedCases(differences []reports.Difference) {
 	type change struct{ cause, detail string }
 
 	kinds := map[change][]reports.DifferenceKind{}
 	for _, d := range differences {
-		if len(k.run.recorded[d.Case]) > 0 {
+		if len(col.run.recorded[d.Case]) > 0 {
 			key := change{d.Cause, d.Detail}
 			kinds[key] = append(kinds[key], d.Kind)
 		}
@@ -67,19 +64,23 @@ func (k *keeper) followRecordedCases(differences []reports.Difference) {
 
 // differences returns a difference for each cause of the changes of a case. Only the first case of a check with a cause has the requests
 // that create its data, because those are long.
-func (k *keeper) differences(c *testCase, old baseline.Case, earlier []reports.Difference) (all []reports.Difference) {
-	tries := k.tries[c]
-	last := tries[len(tries)-1]
-
-	for _, change := range k.run.Baseline.Changes(old, wholeAnswers(tries)) {
+func (col *collector) differences(c *testCase, earlier []reports.Difference) (all []reports.Difference) {
+	decided := col.decisions[c]
+	for _, change := range decided.changes {
+		last := decided.proof[len(decided.proof)-1]
 		d := reports.Difference{
-			Case: c.id(), Route: c.route.Title(), Cause: change.Cause, Detail: change.Detail(), Kind: k.kindOf(c, change, last),
+			Case: c.id(), Route: c.route.Title(), Cause: change.Cause, Detail: change.Detail(), Kind: col.kindOf(c, change, last),
 			Before: change.Before.String(), After: change.After.String(), IsEffect: change.Answer > 0 && c.route.IsWrite(),
 		}
 		hasCause := func(other reports.Difference) bool { return other.Cause == d.Cause && other.Kind == d.Kind }
 		if slices.ContainsFunc(all, hasCause) {
 			continue
 		}
+
+		alike := slices.DeleteFunc(slices.Clone(decided.changes), func(other baseline.Change) bool {
+			return other.Cause != d.Cause || col.kindOf(c, other, last) != d.Kind
+		})
+		d.Value = col.run.Baseline.Value(alike, wholeAnswers(decided.proof))
 
 		// The reads of the effect can have been sent several times. The last of them have given the answers.
 		reads := last.commands[len(last.commands)-len(last.whole.Reads):]
@@ -95,21 +96,21 @@ func (k *keeper) differences(c *testCase, old baseline.Case, earlier []reports.D
 	return all
 }
 
-func (k *keeper) kindOf(c *testCase, change baseline.Change, last try) reports.DifferenceKind {
+func (col *collector) kindOf(c *testCase, change baseline.Change, last attemptResult) reports.DifferenceKind {
 	switch {
 	case change.Kind == baseline.NewProperty:
 		return reports.NewProperty
 	case change.Kind == baseline.OfWording:
 		return reports.NewWording
-	case k.isTowardsNacos(c, change, last):
+	case col.isTowardsNacos(c, change, last):
 		return reports.TowardsNacos
 	}
 	return reports.ChangedBehaviour
 }
 
 // isTowardsNacos reports whether the new value is one that Nacos has, and the old value is none.
-func (k *keeper) isTowardsNacos(c *testCase, change baseline.Change, last try) bool {
-	recorded := k.run.recorded[c.id()]
+func (col *collector) isTowardsNacos(c *testCase, change baseline.Change, last attemptResult) bool {
+	recorded := col.run.recorded[c.id()]
 	if len(recorded) == 0 || c.isExempt || last.whole.IsBlocked {
 		return false
 	}

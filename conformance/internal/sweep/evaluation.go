@@ -15,6 +15,9 @@ const (
 	passedWhenRepeated = "passed-when-repeated"
 )
 
+// lostWrite is the code of the symptom of a check that loses some writes. It has no case, because chance chooses the cases.
+const lostWrite = "lost-write"
+
 // finding is a case with a difference.
 type finding struct {
 	testCase   *testCase
@@ -35,6 +38,9 @@ type evaluation struct {
 	planned, decided, differing, repeated int
 	// Each of these is the first case of its kind, or nil. known differs from Nacos, but only the baseline decides about it.
 	failed, known, warning *finding
+	// symptoms has the cases that always fail, and lost counts the cases that have lost a write.
+	symptoms []reports.Symptom
+	lost     int
 	// comparison is nil without a baseline.
 	comparison *reports.BaselineComparison
 }
@@ -65,6 +71,10 @@ func (s *Sweep) evaluate(example *testCase, h engine.History) evaluation {
 		if len(attempts[c.name]) > 0 {
 			e.add(c, attempts[c.name], expected.recorded[c.id()])
 		}
+	}
+
+	if e.lost > 0 {
+		e.symptoms = append(e.symptoms, reports.Symptom{Code: lostWrite, Count: e.lost})
 	}
 	return e
 }
@@ -111,7 +121,29 @@ func (e *evaluation) add(c *testCase, attempts []recordedAttempt, recorded []obs
 		}
 	case isConfirmed:
 		e.failed = firstOf(e.failed, last.finding(c, d))
+		e.symptoms = append(e.symptoms, reports.Symptom{Code: c.symptomCode(last.data.Observed), Case: c.name})
 	}
+}
+
+// symptomCode says how a case has failed. Baselines and expectations files store the codes.
+func (c *testCase) symptomCode(found observation) string {
+	switch {
+	case found.Blocked != "":
+		return "blocked"
+	case c.class == racing:
+		return "wrong-content"
+	case found.Answer.Outcome == unanswered:
+		return "no-answer"
+	case found.Answer.Outcome == accepted && found.isUnchanged():
+		return "no-effect"
+	case found.Answer.Outcome == accepted:
+		return "wrong-content"
+	case c.hasEffect(found, c.written):
+		return "refused-with-effect"
+	case found.Wording.isServerError():
+		return "server-error"
+	}
+	return "refused"
 }
 
 // addLoss looks for an attempt whose write was lost, although it met the same data as the last attempt, which has worked.
@@ -124,6 +156,7 @@ func (e *evaluation) addLoss(c *testCase, attempts []recordedAttempt) {
 		}
 
 		e.differing++
+		e.lost++
 		d := wrongData(c.route, "loses some of the writes that it acknowledges", "no read has shown the write, and the same write has worked later")
 		e.failed = firstOf(e.failed, a.finding(c, d))
 		return
@@ -156,6 +189,7 @@ func (e evaluation) decide(h engine.History) {
 	// A known failure comes after the undecided cases, because one of those could be a change.
 	switch {
 	case e.failed != nil:
+		h.ReportSymptoms(e.symptoms)
 		h.AddEvidence(e.failed.evidence(h)...)
 		h.Decide(reports.Fail, reports.CaseDiffers, fmt.Sprintf("%s (%s)", e.failed.difference.proof, count))
 	case undecided > 0:

@@ -40,12 +40,12 @@ func (l *line) allCases() (all []*testCase) {
 }
 
 // observe makes one attempt at each case.
-func observe(t *testing.T, s *Sweep, target *fixtures.Target, cases []*testCase, isPatient bool) map[*testCase]*attempt {
+func observe(t *testing.T, s *Sweep, target *fixtures.Target, cases []*testCase, waitsLong bool) map[*testCase]*attempt {
 	r := s.newRun(target)
 	defer r.closeClients()
 
 	attempts := map[*testCase]*attempt{}
-	r.round(t.Context(), cases, isPatient, func(c *testCase, a *attempt) { attempts[c] = a })
+	r.round(t.Context(), cases, waitsLong, func(c *testCase, a *attempt) { attempts[c] = a })
 	return attempts
 }
 

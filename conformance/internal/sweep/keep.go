@@ -10,15 +10,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/internal/description"
 )
 
-const (
-	// manyTries is how many attempts must show a difference that chance can explain.
-	manyTries = 2 + baseline.OrderSamples
-	// mostRounds limits the rounds for the cases whose answers are not confirmed yet.
-	mostRounds = 4
-	// fewCases is how many cases of a check can differ by chance. One edit of a server mostly changes more.
-	fewCases = 4
-)
-
 func (s *Sweep) keepsAnswers() bool { return s.Answers != nil }
 
 // hasWholeAnswers is false for a race, where either order is right, and for a copy of a case that is about its wording.
@@ -70,75 +61,95 @@ func (a *attempt) readWhole(reader baseline.Reader, answer response) (baseline.A
 	return reader.Read(answer.Answer, answer.header)
 }
 
-// try is what a keeper remembers of an attempt.
-type try struct {
-	whole baseline.Attempt
-	// differs is the result of attempt.differs.
-	differs, differsFromNacos, isPatient bool
-	// showsNoEffect is true for an accepted write that can take time to show, and after which the reads show no change.
-	showsNoEffect bool
-	// commands repeat the attempt, if it differs from the baseline. request is the index of the one that the case is about.
-	commands []string
-	request  int
-}
-
-// keeper sends cases until their whole answers are confirmed: by the baseline, or by another attempt.
-type keeper struct {
+// collector sends cases until their whole answers are confirmed: by the baseline, or by another attempt.
+type collector struct {
 	run *run
 	// record is for the attempts that checks evaluate, and count for the others.
 	record, count func(*testCase, *attempt)
 
 	mu sync.Mutex
-	// tries lacks the attempts in which the server was too slow, unless they equal the baseline.
-	tries map[*testCase][]try
+	// attempts lacks the attempts in which the server was too slow, unless they equal the baseline.
+	attempts  map[*testCase][]attemptResult
+	decisions map[*testCase]decision
+}
+
+func (r *run) newCollector(record, count func(*testCase, *attempt)) *collector {
+	return &collector{run: r, record: record, count: count, attempts: map[*testCase][]attemptResult{}, decisions: map[*testCase]decision{}}
 }
 
 // sendAll sends the cases. Afterwards the answers are in Options.Answers.
-func (k *keeper) sendAll(ctx context.Context, cases []*testCase) {
-	var suspects []*testCase
+func (col *collector) sendAll(ctx context.Context, cases []*testCase) {
+	var differing []*testCase
 	var rounds sync.WaitGroup
-	rounds.Go(func() { suspects = k.run.round(ctx, cases, false, k.keepAnd(k.record)) })
-	for _, further := range k.furtherRounds(cases) {
-		rounds.Go(func() { k.run.round(ctx, further, false, k.keepAnd(k.count)) })
+	rounds.Go(func() { differing = col.run.round(ctx, cases, false, col.keepAnd(col.record)) })
+	for _, further := range col.furtherRounds(cases) {
+		rounds.Go(func() { col.run.round(ctx, further, false, col.keepAnd(col.count)) })
 	}
 	rounds.Wait()
 
-	suspects = slices.DeleteFunc(suspects, k.isCompared)
-	k.run.repeatSuspects(ctx, suspects, k.keepAnd(k.record))
-	k.noteOrders(cases)
+	differing = slices.DeleteFunc(differing, col.isCompared)
+	col.run.repeatDiffering(ctx, differing, col.keepAnd(col.record))
+	col.noteOrders(cases)
 
-	pending := slices.DeleteFunc(slices.Clone(cases), func(c *testCase) bool { return !c.hasWholeAnswers() })
-	for range mostRounds {
-		pending = slices.DeleteFunc(pending, func(c *testCase) bool { return k.missingTries(c) == 0 })
-		k.repeat(ctx, pending, k.missingTries)
-		k.noteOrders(pending)
+	// A server that is slow in all rounds leaves cases undecided.
+	const mostRounds = 5
+	cases = slices.DeleteFunc(slices.Clone(cases), func(c *testCase) bool { return !c.hasWholeAnswers() })
+	pending := col.decide(cases)
+	for round := 0; round < mostRounds && len(pending) > 0; round++ {
+		col.repeat(ctx, pending)
+		col.noteOrders(pending)
+		pending = col.decide(cases)
 	}
-	k.repeat(ctx, k.rareDifferences(cases), func(c *testCase) int { return manyTries - len(k.tries[c]) })
+	col.run.round(ctx, col.besideErrors(cases), false, col.keepAnd(col.count))
 
 	for _, c := range cases {
-		if c.hasWholeAnswers() && k.missingTries(c) == 0 {
-			k.run.Answers.Add(c.id(), k.confirmed(c))
+		if d := col.decisions[c]; d.missing == 0 {
+			col.run.Answers.Add(c.id(), baseline.Case{Steps: col.run.stepsOf(c), Attempts: d.answers})
 		}
 	}
 }
 
-func (k *keeper) isCompared(c *testCase) bool {
-	_, exists := k.run.inBaseline(c)
+// decide renews the decisions, and returns the cases that need further attempts.
+func (col *collector) decide(cases []*testCase) (pending []*testCase) {
+	differing := map[string]int{} // by check
+	for _, c := range cases {
+		attempts := col.attempts[c]
+		if col.isCompared(c) && len(attempts) > repetitions && !slices.ContainsFunc(attempts, attemptResult.isAsExpected) {
+			differing[c.check()]++
+		}
+	}
+
+	for _, c := range cases {
+		if old, isCompared := col.run.inBaseline(c); isCompared {
+			col.decisions[c] = decideDifference(col.run.Baseline, old, col.attempts[c], differing[c.check()])
+		} else {
+			col.decisions[c] = decideAnswers(col.run.Answers, col.attempts[c], col.isCostly(c))
+		}
+
+		if col.decisions[c].missing > 0 {
+			pending = append(pending, c)
+		}
+	}
+	return pending
+}
+
+func (col *collector) isCompared(c *testCase) bool {
+	_, exists := col.run.inBaseline(c)
 	return exists
 }
 
 // furtherRounds returns the cases of the rounds beside the first one: a second attempt at each case that the baseline cannot confirm,
 // and samples of the order of each list.
-func (k *keeper) furtherRounds(cases []*testCase) [][]*testCase {
+func (col *collector) furtherRounds(cases []*testCase) [][]*testCase {
 	var second, samples []*testCase
 	for _, c := range cases {
-		if c.hasWholeAnswers() && !k.isCompared(c) && !k.isCostly(c) {
+		if c.hasWholeAnswers() && !col.isCompared(c) && !col.isCostly(c) {
 			second = append(second, c)
 		}
 
 		r := c.route
 		showsItems := c.name == ordinaryCase && !c.isStrict && !r.IsWrite() && r.Given != "" && r.Access != anybody
-		if showsItems && (k.run.MayLeaveData || !r.Area.InDatabase) {
+		if showsItems && (col.run.MayLeaveData || !r.Area.InDatabase) {
 			samples = append(samples, c)
 		}
 	}
@@ -148,24 +159,27 @@ func (k *keeper) furtherRounds(cases []*testCase) [][]*testCase {
 }
 
 // isCostly reports whether each attempt leaves rows on a server that outlasts the run. One attempt that fits the recording is then enough.
-func (k *keeper) isCostly(c *testCase) bool {
-	return !k.run.MayLeaveData && c.route.IsWrite() && c.route.Area.Name == description.ConfigArea
+func (col *collector) isCostly(c *testCase) bool {
+	return !col.run.MayLeaveData && c.route.IsWrite() && c.route.Area.Name == description.ConfigArea
 }
 
 // keepAnd returns a function for round that keeps an attempt, and passes it on.
-func (k *keeper) keepAnd(next func(*testCase, *attempt)) func(*testCase, *attempt) {
+func (col *collector) keepAnd(next func(*testCase, *attempt)) func(*testCase, *attempt) {
 	return func(c *testCase, a *attempt) {
-		t := try{whole: a.whole, differs: a.differs(c), differsFromNacos: a.differsFromNacos(c), isPatient: a.isPatient}
-		t.showsNoEffect = !a.isAlone && a.observed.Answer.Outcome == accepted && a.observed.isUnchanged()
-		if t.differs && k.isCompared(c) {
-			t.commands = a.commands()
-			t.request = a.request
+		r := attemptResult{
+			whole: a.whole, differs: a.differs(c), differsFromNacos: a.differsFromNacos(c), waitsLong: a.waitsLong, before: a.observed.Before,
+			showsNoEffect: !a.isAlone && a.observed.Answer.Outcome == accepted && a.observed.isUnchanged(),
+			mayBeLate:     !a.isLost && !a.waitsLong,
+		}
+		if r.differs && col.isCompared(c) {
+			r.commands = a.commands()
+			r.request = a.request
 		}
 
-		k.mu.Lock()
-		defer k.mu.Unlock()
-		if !a.isSlow || (k.isCompared(c) && !t.differs) {
-			k.tries[c] = append(k.tries[c], t)
+		col.mu.Lock()
+		defer col.mu.Unlock()
+		if !a.isSlow || (col.isCompared(c) && !r.differs) {
+			col.attempts[c] = append(col.attempts[c], r)
 		}
 		next(c, a)
 	}
@@ -178,42 +192,17 @@ func (a *attempt) commands() (all []string) {
 	return all
 }
 
-func (k *keeper) noteOrders(cases []*testCase) {
+func (col *collector) noteOrders(cases []*testCase) {
 	for _, c := range cases {
-		k.run.Answers.NoteOrders(wholeAnswers(k.tries[c]))
+		col.run.Answers.NoteOrders(wholeAnswers(col.attempts[c]))
 	}
 }
 
-func wholeAnswers(tries []try) (all []baseline.Attempt) {
-	for _, t := range tries {
-		all = append(all, t.whole)
-	}
-	return all
-}
-
-// rareDifferences returns the cases that differ from the baseline, if their check has few such cases. A server may choose between two
-// answers by chance, as between two instances with one address. Three attempts would then differ from the baseline in one run of 16.
-func (k *keeper) rareDifferences(cases []*testCase) (rare []*testCase) {
-	byCheck := map[string][]*testCase{}
-	for _, c := range cases {
-		if k.isCompared(c) && k.missingTries(c) == 0 && !slices.ContainsFunc(k.tries[c], isAsInBaseline) {
-			byCheck[c.check()] = append(byCheck[c.check()], c)
-		}
-	}
-
-	for _, different := range byCheck {
-		if len(different) <= fewCases {
-			rare = append(rare, different...)
-		}
-	}
-	return rare
-}
-
-// repeat sends each case as often as a function says. Each round has new names.
-func (k *keeper) repeat(ctx context.Context, cases []*testCase, times func(*testCase) int) {
+// repeat makes the missing attempts at each case. Each round has new names.
+func (col *collector) repeat(ctx context.Context, cases []*testCase) {
 	var lists [][]*testCase
 	for _, c := range cases {
-		for i := range times(c) {
+		for i := range col.decisions[c].missing {
 			if i == len(lists) {
 				lists = append(lists, nil)
 			}
@@ -222,71 +211,17 @@ func (k *keeper) repeat(ctx context.Context, cases []*testCase, times func(*test
 	}
 
 	// A check that has a recording counts the repetitions of its cases, so it does not get these.
-	note := k.keepAnd(func(c *testCase, a *attempt) {
-		if k.isCompared(c) {
-			k.record(c, a)
+	note := col.keepAnd(func(c *testCase, a *attempt) {
+		if col.isCompared(c) {
+			col.record(c, a)
 		} else {
-			k.count(c, a)
+			col.count(c, a)
 		}
 	})
 
 	var rounds sync.WaitGroup
 	for _, list := range lists {
-		rounds.Go(func() { k.run.round(ctx, list, true, note) })
+		rounds.Go(func() { col.run.round(ctx, list, true, note) })
 	}
 	rounds.Wait()
-}
-
-// missingTries returns how many attempts the next round makes at a case, 0 if its answers are confirmed.
-func (k *keeper) missingTries(c *testCase) int {
-	tries := k.tries[c]
-	if old, isCompared := k.run.inBaseline(c); isCompared {
-		return k.missingForComparison(old, tries)
-	}
-
-	switch {
-	case len(tries) == 0:
-		return 1
-	case k.isCostly(c) && (!tries[len(tries)-1].differs || tries[len(tries)-1].isPatient):
-		return 0
-	case len(tries) == 1:
-		return 1
-	}
-
-	// What two patient attempts disagree on varies. Two brief attempts may both have read too early.
-	earlier, last := tries[len(tries)-2], tries[len(tries)-1]
-	agree := k.run.Answers.Agree(earlier.whole, last.whole)
-	mayBeEarly := !last.isPatient && (last.differs || last.showsNoEffect)
-	if (earlier.isPatient && last.isPatient) || (agree && !mayBeEarly) {
-		return 0
-	}
-	return 1
-}
-
-func (k *keeper) missingForComparison(old baseline.Case, tries []try) int {
-	switch {
-	case slices.ContainsFunc(tries, isAsInBaseline):
-		return 0
-	case len(tries) <= repetitions:
-		return 1
-	case slices.ContainsFunc(k.run.Baseline.Changes(old, wholeAnswers(tries)), baseline.Change.DependsOnOrder):
-		return max(0, manyTries-len(tries))
-	}
-	return 0
-}
-
-func isAsInBaseline(t try) bool { return !t.differs }
-
-// confirmed returns the answers to keep for a case.
-func (k *keeper) confirmed(c *testCase) baseline.Case {
-	tries := k.tries[c]
-	if old, isCompared := k.run.inBaseline(c); isCompared && slices.ContainsFunc(tries, isAsInBaseline) {
-		return old
-	}
-
-	attempts := wholeAnswers(tries[max(0, len(tries)-2):])
-	if len(attempts) == 2 && k.run.Answers.Agree(attempts[0], attempts[1]) {
-		attempts = attempts[1:]
-	}
-	return baseline.Case{Steps: k.run.stepsOf(c), Attempts: attempts}
 }

@@ -45,26 +45,6 @@ func keep(t *testing.T, old *baseline.File, serve func(description.Request, tran
 	return s.Answers, differences
 }
 
-func TestDifferenceOfOneCaseCountsOnlyIfChanceCannotExplainIt(t *testing.T) {
-	const check = "naming.sweep.get-service.v1"
-	refusing := func(times int32) func(description.Request, transport) response {
-		var count atomic.Int32
-		return func(r description.Request, next transport) response {
-			if r.Route.ID() == "get-service.v1" && r.FieldsIn("")["groupName"] == " " && count.Add(1) <= times {
-				return withStatus(418)
-			}
-			return next(r)
-		}
-	}
-
-	old, _ := keep(t, nil, refusing(0), check)
-	for times, expected := range map[int32]int{manyTries - 1: 0, manyTries: 1} {
-		if _, differences := keep(t, old, refusing(times), check); len(differences) != expected {
-			t.Errorf("%d other answers: expected %d differences, found %v", times, expected, differences)
-		}
-	}
-}
-
 func TestSubscriptionWithoutANamespaceSpoilsNoOtherCase(t *testing.T) {
 	var isSpoiled atomic.Bool
 	asNacos := func(r description.Request, next transport) response {

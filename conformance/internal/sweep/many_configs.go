@@ -109,6 +109,7 @@ func (s *Sweep) manyConfigsCheck() engine.Check {
 		h.AddEvidence(event)
 		switch {
 		case many.Wrong > 0:
+			h.ReportSymptoms([]reports.Symptom{{Code: "not-stored", Count: many.Wrong, Total: many.Stored}})
 			h.Decide(reports.Fail, "not-stored", fmt.Sprintf("after a restart, %d of %d configurations are missing or outdated: %s",
 				many.Wrong, many.Stored, many.Example))
 		case many.Stored < manyConfigs-updatedConfigs/2:

@@ -105,13 +105,7 @@ func (s *standard) mutantsOf(ordinary *testCase) []mutant {
 		return route.Area.Parameters[key].Ordinary != nil || slices.ContainsFunc(cases, isSet)
 	})
 
-	properties := map[string]bool{}
-	for path, value := range s.recorded[ordinary.id()][0].Answer.Facts {
-		if name := compare.PropertyOf(path); value != "" && !compare.IsEntry(path) && name != compare.WholeBody && name != compare.EntryValue {
-			properties[name] = true
-		}
-	}
-	for _, name := range slices.Sorted(maps.Keys(properties)) {
+	for _, name := range s.propertiesOf(ordinary) {
 		all = append(all, lacksProperty(cases, name))
 	}
 
@@ -121,6 +115,17 @@ func (s *standard) mutantsOf(ordinary *testCase) []mutant {
 		}
 	}
 	return all
+}
+
+// propertiesOf returns the names of the properties of a recorded answer.
+func (s *standard) propertiesOf(ordinary *testCase) []string {
+	properties := map[string]bool{}
+	for path, value := range s.recorded[ordinary.id()][0].Answer.Facts {
+		if name := compare.PropertyOf(path); value != "" && !compare.IsEntry(path) && name != compare.WholeBody && name != compare.EntryValue {
+			properties[name] = true
+		}
+	}
+	return slices.Sorted(maps.Keys(properties))
 }
 
 func ignoreRefusal(r description.Request, next transport) response {
@@ -238,16 +243,16 @@ var unnoticed = map[string]string{
 		`^list-subscribing-clients\.v2 ignores|^list-(users|roles|permissions)\.v1 lacks|^get-push-state\.v1 ignores`,
 }
 
-// keepAnswers sends cases as a run with --out does. It returns the keeper, whose run has the answers.
-func keepAnswers(t *testing.T, s *Sweep, target *fixtures.Target, cases []*testCase) *keeper {
+// keepAnswers sends cases as a run with --out does. It returns the collector, whose run has the answers.
+func keepAnswers(t *testing.T, s *Sweep, target *fixtures.Target, cases []*testCase) *collector {
 	s.Answers = baseline.New()
 	r := s.newRun(target)
 	defer r.closeClients()
 
 	ignore := func(*testCase, *attempt) {}
-	k := &keeper{run: r, record: ignore, count: ignore, tries: map[*testCase][]try{}}
-	k.sendAll(t.Context(), cases)
-	return k
+	col := r.newCollector(ignore, ignore)
+	col.sendAll(t.Context(), cases)
+	return col
 }
 
 // mutantsOfAnswers returns two mutants for each property of the answers of a route: it is gone, and it has another value.

@@ -146,7 +146,7 @@ func (a *attempt) seemsLost(c *testCase) bool {
 
 // awaitLateEffect reads again while the effect differs. A first attempt does so only to tell a late write from a lost one.
 func (a *attempt) awaitLateEffect(ctx context.Context, c *testCase) {
-	if !a.isPatient {
+	if !a.waitsLong {
 		if !a.seemsLost(c) {
 			return
 		}
@@ -239,6 +239,7 @@ func (a *attempt) readOne(ctx context.Context, c *testCase, s step, before basel
 
 // race sends the request and its rival.
 func (a *attempt) race(ctx context.Context, c *testCase) {
+	a.errorsOf = nil // Nacos fails the loser of some races
 	request := a.prepare(ctx, c.route, c.with, nil)
 	rival := a.prepare(ctx, c.rival.route, c.rival.with, nil)
 	defer a.takeTurn()()

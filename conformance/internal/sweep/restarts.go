@@ -187,11 +187,27 @@ func (s *Sweep) restartCheck(item storedItem) engine.Check {
 			events := h.Named(item.check).Events()
 			g.Expect(events).NotTo(gomega.BeEmpty())
 
+			h.ReportSymptoms(item.symptomsIn(events))
 			for _, event := range events {
 				item.verify(h, event)
 			}
 		},
 	}
+}
+
+// symptomsIn returns a symptom for each copy of the item that has changed.
+func (item storedItem) symptomsIn(events []reports.Event) (all []reports.Symptom) {
+	for _, event := range events {
+		stored := decodeEvent[storedEvent](event).(storedEvent)
+		if stored.Before.Blocked != "" || !slices.ContainsFunc(stored.Before.Reads, view.hasData) {
+			break
+		}
+
+		if d := item.changeIn(stored); d != nil {
+			all = append(all, reports.Symptom{Code: "not-stored", Case: stored.Written + ": " + d.cause.Text})
+		}
+	}
+	return all
 }
 
 func (item storedItem) verify(h engine.History, event reports.Event) {

@@ -43,6 +43,9 @@ type run struct {
 
 	clientsMu sync.Mutex
 	clients   map[clientKey]*wire.HTTPClient
+
+	failedMu       sync.Mutex
+	failedRequests []failedRequest
 }
 
 type clientKey struct {
@@ -106,33 +109,26 @@ func (r *run) awaitEarlierWrites(ctx context.Context) (areVisible bool) {
 	return areVisible
 }
 
-// repeatSuspects repeats the cases that differ from the recording, until their check has a case that always fails.
-func (r *run) repeatSuspects(ctx context.Context, suspects []*testCase, record func(*testCase, *attempt)) {
-	for perCheck := 4; len(suspects) > 0 && ctx.Err() == nil; perCheck *= 8 {
-		var repeated, later []*testCase
-		taken := map[string]int{}
-		for _, c := range suspects {
-			taken[c.check()]++
-			if taken[c.check()] <= perCheck {
-				repeated = append(repeated, c)
-			} else {
-				later = append(later, c)
-			}
-		}
+// repeatDiffering repeats all cases that differ from the recording, because an excuse names each failing case.
+// A few cases of each check come first, so that a slow server gets its verdicts.
+func (r *run) repeatDiffering(ctx context.Context, differing []*testCase, record func(*testCase, *attempt)) {
+	const firstCases = 4
 
-		fails := map[*testCase]bool{}
+	var first, later []*testCase
+	taken := map[string]int{}
+	for _, c := range differing {
+		taken[c.check()]++
+		if taken[c.check()] <= firstCases {
+			first = append(first, c)
+		} else if c.binding != noDifferences {
+			later = append(later, c)
+		}
+	}
+
+	for _, cases := range [][]*testCase{first, later} {
 		for range repetitions {
-			repeated = r.round(ctx, repeated, true, func(c *testCase, a *attempt) {
-				fails[c] = c.fails(c.difference(a.observed, r.recorded[c.id()])) || c.binding == noDifferences
-				record(c, a)
-			})
+			cases = r.round(ctx, cases, true, record)
 		}
-
-		hasFailed := map[string]bool{}
-		for _, c := range repeated {
-			hasFailed[c.check()] = hasFailed[c.check()] || fails[c]
-		}
-		suspects = slices.DeleteFunc(later, func(c *testCase) bool { return hasFailed[c.check()] })
 	}
 }
 
@@ -165,7 +161,7 @@ func (r *run) shared(c *testCase) (sharedState, []step) {
 }
 
 // round makes one attempt at each case, and returns the cases that differ. Calls of record do not overlap.
-func (r *run) round(ctx context.Context, cases []*testCase, isPatient bool, record func(*testCase, *attempt)) []*testCase {
+func (r *run) round(ctx context.Context, cases []*testCase, waitsLong bool, record func(*testCase, *attempt)) []*testCase {
 	byState := map[sharedState][]*testCase{}
 	steps := map[sharedState][]step{}
 	for _, c := range cases {
@@ -188,9 +184,9 @@ func (r *run) round(ctx context.Context, cases []*testCase, isPatient bool, reco
 	for state, group := range byState {
 		states.Go(func() {
 			for len(group) > 0 && ctx.Err() == nil {
-				owner := r.newAttempt(isPatient)
+				owner := r.newAttempt(waitsLong)
 				owner.createShared(ctx, state, steps[state], group[0])
-				group = owner.tryAll(ctx, group, note)
+				group = owner.attemptAll(ctx, group, note)
 				owner.close(ctx)
 			}
 		})
@@ -201,6 +197,8 @@ func (r *run) round(ctx context.Context, cases []*testCase, isPatient bool, reco
 }
 
 func (a *attempt) createShared(ctx context.Context, state sharedState, steps []step, example *testCase) {
+	a.errorsOf = example
+	a.place = "the state " + state.name
 	if !example.route.IsWrite() {
 		maps.Copy(a.variables, example.subject)
 	}
@@ -225,9 +223,9 @@ func (a *attempt) createShared(ctx context.Context, state sharedState, steps []s
 	a.began = began
 }
 
-// tryAll makes an attempt at each case, beside the shared state that the receiver has created.
+// attemptAll makes an attempt at each case, beside the shared state that the receiver has created.
 // It returns the cases for which that state has become too old.
-func (a *attempt) tryAll(ctx context.Context, cases []*testCase, record func(*testCase, *attempt)) (rest []*testCase) {
+func (a *attempt) attemptAll(ctx context.Context, cases []*testCase, record func(*testCase, *attempt)) (rest []*testCase) {
 	const fewestCases = 20 // so that a very slow server does not only create states
 	var attempts sync.WaitGroup
 	defer attempts.Wait()
@@ -240,7 +238,7 @@ func (a *attempt) tryAll(ctx context.Context, cases []*testCase, record func(*te
 
 		if c.isAlone || c.spoilsOwnReads() {
 			a.alone <- struct{}{}
-			a.try(ctx, c, record)
+			a.attemptOnce(ctx, c, record)
 			<-a.alone
 			continue
 		}
@@ -252,22 +250,22 @@ func (a *attempt) tryAll(ctx context.Context, cases []*testCase, record func(*te
 
 		attempts.Go(func() {
 			defer func() { <-a.places }()
-			a.tryUntilDifferent(ctx, c, record)
+			a.attemptUntilDifferent(ctx, c, record)
 		})
 	}
 	return nil
 }
 
-// tryUntilDifferent is try, but gives the repetition of a race several chances to differ again. It records the last attempt.
-func (a *attempt) tryUntilDifferent(ctx context.Context, c *testCase, record func(*testCase, *attempt)) {
+// attemptUntilDifferent is attemptOnce, but gives the repetition of a race several chances to differ again. It records the last attempt.
+func (a *attempt) attemptUntilDifferent(ctx context.Context, c *testCase, record func(*testCase, *attempt)) {
 	chances := 1
-	if c.class == racing && a.isPatient {
+	if c.class == racing && a.waitsLong {
 		chances = raceChances
 	}
 
 	for chances > 0 {
 		chances--
-		a.try(ctx, c, func(c *testCase, own *attempt) {
+		a.attemptOnce(ctx, c, func(c *testCase, own *attempt) {
 			if chances == 0 || own.differs(c) {
 				chances = 0
 				record(c, own)
@@ -276,11 +274,13 @@ func (a *attempt) tryUntilDifferent(ctx context.Context, c *testCase, record fun
 	}
 }
 
-// try makes an attempt at a case, beside the shared state that the receiver has created.
-func (a *attempt) try(ctx context.Context, c *testCase, record func(*testCase, *attempt)) {
-	own := a.newAttempt(a.isPatient)
+// attemptOnce makes an attempt at a case, beside the shared state that the receiver has created.
+func (a *attempt) attemptOnce(ctx context.Context, c *testCase, record func(*testCase, *attempt)) {
+	own := a.newAttempt(a.waitsLong)
 	defer own.close(ctx)
 
+	own.errorsOf = c
+	own.place = c.id()
 	own.isAlone = c.isAlone
 	own.isExtra = c.isExtra
 	own.tokens = a.tokens
@@ -334,10 +334,8 @@ func (a *attempt) hasLostIdleConnection() bool {
 	}
 
 	for _, conn := range a.connections {
-		select {
-		case <-conn.Lost():
+		if isClosed(conn) {
 			return true
-		default:
 		}
 	}
 	return false

@@ -70,7 +70,12 @@ func (a *attempt) prepare(ctx context.Context, r *description.Route, with, broke
 	}
 
 	return func() response {
+		began := time.Now()
 		answer := transmit(request)
+		if ctx.Err() == nil {
+			a.noteError(r, conn, answer.Answer, time.Since(began))
+		}
+
 		a.noteAnswer(r, changes, answer.Answer)
 		a.recordBlankUser(r, sent, answer.Answer)
 		if answer.Status >= http.StatusInternalServerError {

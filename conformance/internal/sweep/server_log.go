@@ -122,6 +122,7 @@ func verifyLog(g gomega.Gomega, h engine.History) {
 	g.Expect(exists).To(gomega.BeTrue())
 
 	if errors := decodeEvent[[]string](event).([]string); len(errors) > 0 {
+		h.ReportSymptoms([]reports.Symptom{{Code: "sql-error", Count: len(errors)}})
 		h.AddEvidence(event)
 		h.Decide(reports.Fail, "sql-error", fmt.Sprintf("%s (different errors: %d)", errors[0], len(errors)))
 	}

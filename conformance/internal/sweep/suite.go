@@ -202,18 +202,20 @@ func (r *run) record(ctx context.Context, cases []*testCase, rec *engine.Recorde
 
 	record := func(c *testCase, a *attempt) { a.writeEvents(c, rec) }
 	if !r.keepsAnswers() {
-		r.repeatSuspects(ctx, r.round(ctx, cases, false, record), record)
+		r.repeatDiffering(ctx, r.round(ctx, cases, false, record), record)
 		return nil
 	}
 
-	k := &keeper{run: r, record: record, count: func(_ *testCase, a *attempt) { a.writeCount(rec) }, tries: map[*testCase][]try{}}
+	col := r.newCollector(record, func(_ *testCase, a *attempt) { a.writeCount(rec) })
 
 	// The cases that spoil lists begin only when all other answers are confirmed.
-	k.sendAll(ctx, slices.DeleteFunc(slices.Clone(cases), (*testCase).spoilsLists))
-	k.sendAll(ctx, slices.DeleteFunc(slices.Clone(cases), func(c *testCase) bool { return !c.spoilsLists() }))
+	col.sendAll(ctx, slices.DeleteFunc(slices.Clone(cases), (*testCase).spoilsLists))
+	col.sendAll(ctx, slices.DeleteFunc(slices.Clone(cases), func(c *testCase) bool { return !c.spoilsLists() }))
+	rec.Fact(errorsEvent, col.errors(cases))
+
 	if r.Baseline != nil {
 		r.Answers.InheritOrders(r.Baseline)
-		comparisons := k.comparisons(cases)
+		comparisons := col.comparisons(cases)
 		for _, check := range slices.Sorted(maps.Keys(comparisons)) {
 			rec.Fact(comparedEvent(check), comparisons[check])
 		}
@@ -258,7 +260,7 @@ func (a *attempt) writeEvents(c *testCase, rec *engine.Recorder) {
 
 	// The exchanges of all cases would make the log ten times as large.
 	_, isCompared := a.inBaseline(c)
-	if a.isLost || (a.isPatient && !isCompared && a.differs(c)) {
+	if a.isLost || (a.waitsLong && !isCompared && a.differs(c)) {
 		for _, x := range a.exchanges {
 			rec.Record(reports.KindRequest, c.exchangesEvent(), x.sent, x.received, x.data)
 		}

@@ -1,0 +1,151 @@
+package baseline
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nacos-tck/nacos-tck/conformance/internal/compare"
+	"github.com/nacos-tck/nacos-tck/internal/plaintext"
+	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// The kinds of errors besides the results of ServerError.
+const (
+	NoAnswer  = "no answer"
+	LostWrite = "lost write"
+)
+
+// SlowError is the time after which an error can be a timeout within an overloaded server, and so does not count.
+const SlowError = 3 * time.Second
+
+// Error is one request that a server has failed.
+type Error struct {
+	// Route is the method with the path, or the payload type.
+	Route string `json:"route"`
+	Kind  string `json:"kind"`
+	// Place is a case of the sweep, or a step of a scenario. Check is a check that has sent the request.
+	Place string `json:"place"`
+	Check string `json:"check"`
+	// IsIntermittent is true if the same request has worked in another attempt.
+	IsIntermittent bool `json:"intermittent,omitempty"`
+	// IsNewPlace is true if no baseline of the run has answers for the place.
+	IsNewPlace bool `json:"newPlace,omitempty"`
+}
+
+func (e Error) isLike(other Error) bool { return e.Kind == other.Kind && e.Place == other.Place }
+
+func (e Error) cause() string {
+	if e.Kind == LostWrite {
+		return e.Route + " loses some writes"
+	}
+	return e.Route + " fails some requests"
+}
+
+// aboutData matches what Nacos says about a missing account, and about a service with instances.
+var aboutData = regexp.MustCompile(`(?i)\b(user|role) .*not found|is not empty|has instances`)
+
+// ServerError returns the kind of a server error, such as "status 500", and "" for any other answer. Nacos also has the status 500 for
+// data that does not exist, and for a service that still has instances. A late write explains both, so they are no errors.
+func ServerError(a api.Answer) string {
+	var body struct{ Code, ErrorCode int }
+	_ = json.Unmarshal([]byte(a.Body), &body) // other bodies have no code
+	code := max(body.Code, body.ErrorCode)
+
+	var kind string
+	switch {
+	case a.Status >= http.StatusInternalServerError:
+		kind = fmt.Sprint("status ", a.Status)
+	case code/100 == 5:
+		kind = fmt.Sprint("code ", code)
+	default:
+		return ""
+	}
+
+	if a.IsNotFound() || aboutData.MatchString(a.Body) {
+		return ""
+	}
+	return kind
+}
+
+func (a Answer) errorKind() string {
+	if a.Outcome == compare.Unanswered {
+		return NoAnswer
+	}
+
+	body := string(a.Body)
+	_ = json.Unmarshal(a.Body, &body) // only plain text is a string
+	return ServerError(api.Answer{Status: a.Status, Type: a.Type, Body: body})
+}
+
+// HasError reports whether an answer is a server error, or is missing.
+func (a Attempt) HasError() bool {
+	return slices.ContainsFunc(a.answers(), func(answer Answer) bool { return answer.errorKind() != "" })
+}
+
+// Shows reports whether the route with an id has answered with a kind of error.
+func (a Attempt) Shows(route, kind string) bool {
+	return slices.ContainsFunc(a.answers(), func(answer Answer) bool { return answer.Route == route && answer.errorKind() == kind })
+}
+
+// NewErrors returns a difference for each route that has failed repeatedly in a run, at places where it has not failed in the baseline.
+func (f *File) NewErrors(found []Error, tool reports.Tool) (all []reports.Difference) {
+	const fewestErrors = 3
+
+	// Some requests always get an error. The baseline knows them only if it has kept its errors, and has sent the same requests.
+	isKnowable := func(e Error) bool {
+		verdict := f.Verdicts[e.Check]
+		hasSameRequests := f.Errors != nil && f.Tool.Version == tool.Version && (verdict == reports.Pass || verdict == reports.Fail)
+		return !e.IsNewPlace && (e.IsIntermittent || hasSameRequests)
+	}
+
+	before, now := byCause(f.Errors), byCause(found)
+	for _, cause := range slices.Sorted(maps.Keys(now)) {
+		added := slices.DeleteFunc(without(now[cause], before[cause]), func(e Error) bool { return !isKnowable(e) })
+
+		// Errors of the baseline that have not come again show that the route fails by chance, at other places in each run.
+		gone := without(before[cause], now[cause])
+		if len(added) >= fewestErrors*(1+len(gone)) {
+			all = append(all, differenceOf(added))
+		}
+	}
+	return all
+}
+
+func byCause(errors []Error) map[string][]Error {
+	groups := map[string][]Error{}
+	for _, e := range errors {
+		groups[e.cause()] = append(groups[e.cause()], e)
+	}
+	return groups
+}
+
+func without(errors, others []Error) []Error {
+	return slices.DeleteFunc(slices.Clone(errors), func(e Error) bool { return slices.ContainsFunc(others, e.isLike) })
+}
+
+// differenceOf describes errors with one cause. Its case is the route, because the places differ between runs.
+func differenceOf(errors []Error) reports.Difference {
+	const mostPlaces = 3
+	kinds := map[string]bool{}
+	places := map[string]bool{}
+	for _, e := range errors {
+		kinds[e.Kind] = true
+		places[e.Place] = true
+	}
+
+	first := errors[0]
+	value := strings.Join(slices.Sorted(maps.Keys(kinds)), ", ")
+	return reports.Difference{
+		Case: first.Route, Route: first.Route, Kind: reports.ChangedBehaviour, Cause: first.cause(),
+		Value: value, Count: len(errors), Check: first.Check,
+		Detail: fmt.Sprintf("%d errors that the baseline does not have (%s), in: %s",
+			len(errors), value, plaintext.List(slices.Sorted(maps.Keys(places)), "; ", mostPlaces)),
+	}
+}

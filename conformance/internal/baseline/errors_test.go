@@ -1,0 +1,65 @@
+package baseline
+
+import (
+	"testing"
+
+	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+func TestWhichErrorsAreNew(t *testing.T) {
+	at := func(places string, e Error) []Error {
+		all := []Error{}
+		for _, place := range places {
+			e.Place = string(place)
+			all = append(all, e)
+		}
+		return all
+	}
+	plain := Error{Kind: "status 500"}
+	none := []Error{}
+
+	for name, test := range map[string]struct {
+		before, now []Error
+		differences int
+	}{
+		"two errors":                    {none, at("ab", plain), 0},
+		"three errors":                  {none, at("abc", plain), 1},
+		"three attempts at one case":    {none, at("aaa", plain), 1},
+		"three errors of two routes":    {none, append(at("ab", plain), Error{Route: "other"}), 0},
+		"known errors":                  {at("abc", plain), at("aabbcc", plain), 0},
+		"new errors beside known ones":  {at("abc", plain), at("abcdef", plain), 1},
+		"another kind":                  {at("a", plain), at("aaa", Error{Kind: LostWrite}), 1},
+		"as flaky as before":            {at("ab", plain), at("cdefg", plain), 0},
+		"much flakier":                  {at("ab", plain), at("cdefghijk", plain), 1},
+		"cases that the baseline lacks": {none, at("abc", Error{IsNewPlace: true}), 0},
+		"a check without a verdict":     {none, at("abc", Error{Check: "new"}), 0},
+		"release 0.6.0":                 {nil, at("abc", plain), 0},
+		"release 0.6.0, with answers":   {nil, at("abc", Error{IsIntermittent: true}), 1},
+	} {
+		f := &File{Errors: test.before, Verdicts: map[string]reports.Verdict{"": reports.Pass}}
+		if found := f.NewErrors(test.now, reports.Tool{}); len(found) != test.differences {
+			t.Errorf("%s: expected %d differences, found %v", name, test.differences, found)
+		}
+	}
+}
+
+func TestWhichAnswersAreServerErrors(t *testing.T) {
+	for _, test := range []struct {
+		status     int
+		body, kind string
+	}{
+		{503, "busy", "status 503"},
+		{200, `{"code":500}`, "code 500"},
+		{0, `{"resultCode":500,"errorCode":500}`, "code 500"},
+		{0, `{"resultCode":500,"errorCode":300}`, ""},
+		{500, "caused: service DEFAULT_GROUP@@s is not found!;", ""},
+		{500, "caused: Service s is not empty, can't be delete.", ""},
+		{500, "caused: User u not found;", ""},
+		{400, "no", ""},
+	} {
+		if kind := ServerError(api.Answer{Status: test.status, Body: test.body}); kind != test.kind {
+			t.Errorf("expected %+v, found %q", test, kind)
+		}
+	}
+}

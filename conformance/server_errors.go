@@ -1,0 +1,140 @@
+package conformance
+
+import (
+	"encoding/json"
+	"net/http"
+	"regexp"
+	"slices"
+
+	"github.com/nacos-tck/nacos-tck/conformance/engine"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/baseline"
+	"github.com/nacos-tck/nacos-tck/conformance/internal/sweep"
+	"github.com/nacos-tck/nacos-tck/conformance/suites/cluster"
+	"github.com/nacos-tck/nacos-tck/reports"
+	"github.com/nacos-tck/nacos-tck/wire/api"
+)
+
+// compareErrors returns the routes with new errors in a log that has its results. It returns nil without a baseline, and if the errors
+// need not come from the server.
+func (b *Baseline) compareErrors(log *reports.Log) *reports.BaselineComparison {
+	if b == nil || log.Stop != nil || log.Header.Target.Doubt != "" || log.End.Doubt != "" {
+		return nil
+	}
+	return &reports.BaselineComparison{Differences: b.file.NewErrors(errorsOf(log), log.Header.Tool)}
+}
+
+// errorsOf returns the errors of the server in all recordings of a run, and never nil. It leaves out the scenarios that may stop or
+// spoil a server.
+func errorsOf(log *reports.Log) []baseline.Error {
+	events := map[string][]reports.Event{}
+	for _, e := range log.Events {
+		scenario := engine.ScenarioOf(e.Timeline)
+		events[scenario] = append(events[scenario], e)
+	}
+
+	all := []baseline.Error{}
+	checks := checksForErrors(log)
+	for _, scenario := range log.Plan.Timelines {
+		switch id := scenario.ID; {
+		case scenario.Area == sweep.Area:
+			all = append(all, sweep.ErrorsIn(events[id])...)
+		case scenario.Class == string(engine.Shared) && !cluster.HasScenario(id) && checks[id] != "":
+			all = append(all, errorsOfScenario(id, checks[id], exchangesIn(events[id]))...)
+		}
+	}
+	return all
+}
+
+// checksForErrors returns a check that has run for each scenario. A scenario that shows a known failure has none, because its errors
+// can belong to that failure.
+func checksForErrors(log *reports.Log) map[string]string {
+	verdicts := map[string]reports.Verdict{}
+	for _, r := range log.Results {
+		verdicts[r.Check] = r.Verdict
+	}
+
+	checks := map[string]string{}
+	for _, c := range log.Plan.Checks {
+		verdict := verdicts[c.ID]
+		if verdict == reports.NotRun || verdict == reports.Inapplicable {
+			continue
+		}
+
+		isListed := slices.ContainsFunc(log.Expectations, func(e reports.Expectation) bool { return e.Covers(c.ID) })
+		for _, scenario := range c.Reads {
+			_, isTaken := checks[scenario]
+			switch {
+			case isListed && verdict != reports.Pass && verdict != reports.Unsupported:
+				checks[scenario] = ""
+			case !isTaken && verdict != reports.Unsupported:
+				checks[scenario] = c.ID
+			}
+		}
+	}
+	return checks
+}
+
+// errorsOfScenario counts the errors of a step in a row once, because a scenario reads until a state has passed.
+func errorsOfScenario(scenario, check string, exchanges []recordedExchange) (all []baseline.Error) {
+	type step struct{ recording, name, route string }
+	lastErrors := map[step]string{}
+
+	for _, x := range exchanges {
+		at := step{x.event.Timeline, x.event.Name, x.route()}
+		kind := x.errorKind()
+		if kind != "" && kind != lastErrors[at] && !slices.ContainsFunc(exchanges, x.racesWith) {
+			all = append(all, baseline.Error{Route: at.route, Kind: kind, Place: scenario + ", step " + at.name, Check: check})
+		}
+		lastErrors[at] = kind
+	}
+	return all
+}
+
+// recordedExchange has the fields of a wire.HTTPExchange or of a wire.GRPCExchange.
+type recordedExchange struct {
+	event reports.Event
+
+	Method, URL, Type, ResponseType, Code, Body string
+	Status                                      int
+}
+
+func exchangesIn(events []reports.Event) (all []recordedExchange) {
+	for _, e := range events {
+		if e.Kind == reports.KindRequest || e.Kind == reports.KindSample {
+			x := recordedExchange{event: e}
+			_ = json.Unmarshal(e.Data, &x) // other data has no error
+			all = append(all, x)
+		}
+	}
+	return all
+}
+
+// versionedPath matches the path of a URL without the context path.
+var versionedPath = regexp.MustCompile(`/v\d/[^?]*`)
+
+func (x recordedExchange) route() string {
+	if x.Method == "" {
+		return x.Type
+	}
+	return x.Method + " " + versionedPath.FindString(x.URL)
+}
+
+func (x recordedExchange) errorKind() string {
+	switch {
+	case x.event.Received-x.event.Sent > baseline.SlowError:
+		return ""
+	case x.Code == "Internal" || x.Code == "Unknown": // a closed connection has other statuses of gRPC
+		return baseline.NoAnswer
+	}
+	return baseline.ServerError(api.Answer{Status: x.Status, Type: x.ResponseType, Body: x.Body})
+}
+
+// racesWith reports whether two writes were under way at once. Nacos answers the loser of a race with a server error.
+func (x recordedExchange) racesWith(other recordedExchange) bool {
+	overlap := x.event.Sent < other.event.Received && other.event.Sent < x.event.Received
+	return overlap && x.event.Seq != other.event.Seq && x.mayWrite() && other.mayWrite()
+}
+
+func (x recordedExchange) mayWrite() bool {
+	return x.event.Kind == reports.KindRequest && x.Method != http.MethodGet
+}
