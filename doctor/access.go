@@ -76,7 +76,7 @@ func (x *examination) anyRead(ctx context.Context) {
 	case !listed:
 		x.serviceRefusal(ctx, namespace, instances)
 	case !served.NotFound && served.Content == "":
-		x.refusal(Note, "configurations", namespace, config)
+		x.refusal(Note, configurations, namespace, config)
 	}
 }
 
@@ -164,11 +164,14 @@ func (x *examination) serviceRefusal(ctx context.Context, namespace string, r re
 	x.refusal(Problem, "services", namespace, r)
 }
 
+// configurations is the data of a refusal that concerns the client of configurations.
+const configurations = "configurations"
+
 // refusal explains why the client cannot read or write something in a namespace.
 func (x *examination) refusal(level Level, what, namespace string, r response) {
 	switch {
 	case r.isForbidden():
-		x.forbidden(level, "read "+what, namespace, r)
+		x.forbidden(level, "read", what, namespace, r)
 	case oldMode.MatchString(r.Body):
 		x.add(level, "upgrade-mode", oldModeTitle, r.String(), oldModeAdvice)
 	case r.lacksModule() && libraries.Major(x.ClientVersion) == 1 && libraries.Major(x.Version) > 2:
@@ -189,8 +192,9 @@ func (x *examination) refusal(level Level, what, namespace string, r response) {
 	}
 }
 
-// forbidden explains why the server refuses an action such as "read services".
-func (x *examination) forbidden(level Level, action, namespace string, r response) {
+// forbidden explains why the server refuses an action, such as to "read" the "services".
+func (x *examination) forbidden(level Level, verb, what, namespace string, r response) {
+	action := verb + " " + what
 	switch {
 	case noIdentity.MatchString(r.Body):
 		x.add(level, "server-identity", "The server has authentication without a server identity, so it refuses the request for every account.", r.String(),
@@ -203,7 +207,7 @@ func (x *examination) forbidden(level Level, action, namespace string, r respons
 		x.add(level, "login", "The server refuses the login of "+strconv.Quote(x.target.User)+".", found,
 			"Correct the user or the password ("+x.AccountSettings+"). A new user works after 15 s. Since 2.4, a new server has no "+
 				"user until the password of the administrator is set in the console.")
-	case x.target.Credentials == nil && x.LateAccountAdvice != "" && action == "read configurations":
+	case x.target.Credentials == nil && x.LateAccountAdvice != "" && what == configurations:
 		x.add(level, "login", "The server needs a login, and the account comes too late for the client of configurations.",
 			"The files have a user and a password, but the client starts before Spring has read them. "+r.String(), x.LateAccountAdvice)
 	case x.target.Credentials == nil:

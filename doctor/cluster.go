@@ -136,7 +136,7 @@ func (x *examination) hasUnreadableRaftLog() bool {
 		"Look for those words; without them, check the disk instead. "+repair)
 
 	// That a node is not ready follows from this, and has other advice.
-	x.Findings = slices.DeleteFunc(x.Findings, func(f Finding) bool { return f.Title == notReadyTitle })
+	x.Findings = slices.DeleteFunc(x.Findings, func(f Finding) bool { return x.isNotReady && f.ID == "main-port" })
 	return true
 }
 

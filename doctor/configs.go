@@ -51,7 +51,7 @@ func (x *examination) configurations(ctx context.Context) {
 			x.foundConfig(ctx, wanted, r, served)
 		case x.isOtherServerOnGRPC(ctx, r) || served.NotFound && x.isOnlyOnMainPort(ctx, wanted.Config):
 		case !served.NotFound:
-			x.refusal(Problem, "configurations", cmp.Or(wanted.Namespace, api.DefaultNamespace), r)
+			x.refusal(Problem, configurations, cmp.Or(wanted.Namespace, api.DefaultNamespace), r)
 		case !x.onlyWithEmptyNamespace(ctx, Problem, wanted):
 			missing = append(missing, wanted)
 		}

@@ -39,6 +39,8 @@ type examination struct {
 	// api is the one that the client reads over. conn is its connection if that is gRPC.
 	api  *api.Version
 	conn *session.Conn
+	// isNotReady and namesGRPCPort say what the finding about the main port is.
+	isNotReady, namesGRPCPort bool
 	// loginError says why the client has to go on without its account.
 	loginError error
 	// namespaces is empty if the account may not list them.

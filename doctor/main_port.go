@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"net/http"
 	"regexp"
 	"strings"
 
@@ -39,17 +40,17 @@ func (x *examination) mainPort(ctx context.Context) bool {
 	return false
 }
 
-const notReadyTitle = "The server is not ready."
-
 // notReady explains the status 502, 503 or 504. Nacos itself answers 503 also when Raft does not work.
 func (x *examination) notReady(ctx context.Context, err error) {
 	found, _ := splitAdvice(err)
-	if strings.Contains(found, "answered 502") || strings.Contains(found, "answered 504") {
+	if status := causeOf(err).Status; status == http.StatusBadGateway || status == http.StatusGatewayTimeout {
 		x.add(Problem, "main-port", "A proxy answers, but does not reach the server behind it.", found,
 			"Start the server, or correct its address in the proxy.")
 		return
 	}
-	x.add(Problem, "main-port", notReadyTitle, found,
+
+	x.isNotReady = true
+	x.add(Problem, "main-port", "The server is not ready.", found,
 		"Wait until it has started. If it stays so, Raft has no leader or the database does not answer: look at alipay-jraft.log and "+
 			"nacos.log. In a cluster, cluster.conf must list each node with its own address. "+
 			"A single server needs -m standalone, and after a change of its IP address a new folder data/protocol.")
@@ -60,6 +61,9 @@ func (x *examination) notReady(ctx context.Context, err error) {
 // unusableMainPort explains why the main port is not that of Nacos, and reports whether the client works without it.
 func (x *examination) unusableMainPort(ctx context.Context, err error) bool {
 	found, next := splitAdvice(err)
+	cause := causeOf(err)
+	closesAtOnce := cause.Status == 0 && closedConnection.MatchString(cause.NetworkError)
+
 	title := "Clients cannot use the main port."
 	switch dialError := x.dial(ctx, x.target.HTTP); {
 	case dialError != nil && libraries.Major(x.ClientVersion) > 1 && x.target.User == "" && x.target.FindGRPC(ctx) == nil:
@@ -75,18 +79,19 @@ func (x *examination) unusableMainPort(ctx context.Context, err error) bool {
 				"A proxy for HTTP alone is not enough for clients since 2.0, which also need the gRPC port. " + next
 		}
 	case x.isGRPCPort(ctx):
-		title = grpcForMainPort
+		x.namesGRPCPort = true
+		title = "The address names a gRPC port, not the main port."
 		found = "Nacos answers over gRPC at " + x.target.HTTP + "."
 		next = fmt.Sprintf("Give clients the main port, by default 8848. They add %d to it themselves.", wire.GRPCOffset)
-	case strings.Contains(found, "found the console"):
+	case cause.IsConsole:
 		title = "The address names the console, not the main port."
-	case closedAtOnce.MatchString(found) && x.hasTLSProblem(x.silentTLSError(ctx)):
+	case closesAtOnce && x.hasTLSProblem(x.silentTLSError(ctx)):
 		return false
-	case closedAtOnce.MatchString(found):
+	case closesAtOnce:
 		title = "The port " + x.target.HTTP + " accepts connections, and closes them without an answer."
 		next = "A proxy or the published port of a container does that if nothing listens behind it: start the server, wait for it, " +
 			"or correct the port that is forwarded to."
-	case strings.Contains(found, "HTTP Status 400"):
+	case strings.Contains(cause.Body, "HTTP Status 400"):
 		title = "The web server of Nacos refuses the requests as malformed."
 		next = "It does that for a header Host with an underscore. Rename the host, or the upstream of nginx, which is sent as " +
 			"Host unless proxy_set_header Host $host is set."
@@ -94,7 +99,7 @@ func (x *examination) unusableMainPort(ctx context.Context, err error) bool {
 		if path, exists := x.otherContextPath(ctx); exists {
 			title = "The server has another context path."
 			next = fmt.Sprintf("Nacos answers below %s. %s", path, contextPathAdvice)
-		} else if strings.Contains(found, "answered 404") {
+		} else if cause.Status == http.StatusNotFound {
 			next = "Correct the address, or find the context path of the server and name it with --context-path. " + contextPathAdvice
 		}
 	}
@@ -104,8 +109,6 @@ func (x *examination) unusableMainPort(ctx context.Context, err error) bool {
 
 const contextPathAdvice = "Give clients that context path (contextPath in Java, context-path in Spring). Some frameworks do not pass it " +
 	"on to their client: then set server.servlet.contextPath of the server to /nacos."
-
-const grpcForMainPort = "The address names a gRPC port, not the main port."
 
 // adviseMainPort names the main port that another examination has found on the same host, in place of the default one.
 func (x *examination) adviseMainPort(all []*examination) {
@@ -117,14 +120,14 @@ func (x *examination) adviseMainPort(all []*examination) {
 		}
 	}
 	for i, f := range x.Findings {
-		if f.Title == grpcForMainPort && len(found) > 0 {
+		if x.namesGRPCPort && f.ID == "main-port" && len(found) > 0 {
 			x.Findings[i].Next = fmt.Sprintf("Give clients the main port: one answers at %s. They add %d to it themselves.",
 				lists.Enumerate(found), wire.GRPCOffset)
 		}
 	}
 }
 
-var closedAtOnce = regexp.MustCompile(`could not reach it .*(EOF|reset by peer|forcibly closed|server closed)`)
+var closedConnection = regexp.MustCompile(`EOF|reset by peer|forcibly closed|server closed`)
 
 // silentTLSError finds what a port with TLS does not say if it only closes the connection, as a stream block of nginx does.
 func (x *examination) silentTLSError(ctx context.Context) error {
@@ -205,30 +208,16 @@ func (x *examination) hasTLSProblem(err error) bool {
 
 func sentence(text string) string { return strings.ToUpper(text[:1]) + text[1:] + "." }
 
-// splitAdvice separates an error of package fixtures into what was found and what to do, which is the part after the last colon
-// or semicolon outside of quotes and parentheses.
+// causeOf returns the parts of an error of package fixtures.
+func causeOf(err error) *fixtures.AddressError {
+	if cause, hasParts := errors.AsType[*fixtures.AddressError](err); hasParts {
+		return cause
+	}
+	return &fixtures.AddressError{Found: err.Error(), Advice: "look at the log of the server"}
+}
+
+// splitAdvice returns what such an error has found, and what to do as a sentence.
 func splitAdvice(err error) (found, next string) {
-	text := err.Error()
-	at := -1
-	quoted := false
-	depth := 0
-	for i := 0; i+2 < len(text); i++ {
-		switch c := text[i]; {
-		case c == '\\':
-			i++
-		case c == '"':
-			quoted = !quoted
-		case quoted:
-		case c == '(':
-			depth++
-		case c == ')':
-			depth--
-		case depth == 0 && (c == ':' || c == ';') && text[i+1] == ' ':
-			at = i
-		}
-	}
-	if at < 0 {
-		return text, "Look at the log of the server."
-	}
-	return text[:at], sentence(text[at+2:])
+	cause := causeOf(err)
+	return cause.Found, sentence(cause.Advice)
 }

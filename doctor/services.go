@@ -91,7 +91,7 @@ func (x *examination) mayRegister(ctx context.Context, wanted model.WantedServic
 		instance.IP = "127.0.0.1"
 	}
 	if r := x.send(ctx, x.api.Deregister(instance)); r.isForbidden() {
-		x.forbidden(Problem, "register instances", wanted.Namespace, r)
+		x.forbidden(Problem, "register", "instances", wanted.Namespace, r)
 	}
 }
 

@@ -2,6 +2,7 @@ package yamlfile
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"unicode/utf8"
 
@@ -9,6 +10,9 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/internal/inputfile"
 )
+
+// ErrGBK is in the error for a file in the encoding GBK.
+var ErrGBK = errors.New("expected UTF-8, found GBK")
 
 // Text decodes a file in UTF-8 or UTF-16, with or without byte-order mark. For other encodings it returns an error with the
 // line and, for GBK, its text. name is the file name in errors.
@@ -28,7 +32,7 @@ func Text(name string, b []byte) (string, error) {
 			continue
 		}
 		if text, ok := fromGBK(line); ok {
-			return "", fmt.Errorf("%s:%d: expected UTF-8, found GBK (%s): save the file as UTF-8", name, number, shorten(text))
+			return "", fmt.Errorf("%s:%d: %w (%s): save the file as UTF-8", name, number, ErrGBK, shorten(text))
 		}
 		return "", fmt.Errorf("%s:%d: expected UTF-8, found other bytes: save the file as UTF-8, with binary values as base64 after !!binary", name, number)
 	}

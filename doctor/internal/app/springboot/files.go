@@ -1,6 +1,7 @@
 package springboot
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -133,7 +134,7 @@ func (a *Application) readDocuments(path string) ([]spring.Properties, error) {
 func encodingError(path string, content []byte) error {
 	line := 1 + slices.IndexFunc(strings.Split(string(content), "\n"), func(text string) bool { return !utf8.ValidString(text) })
 	encoding := "another encoding"
-	if _, err := yamlfile.Text(path, content); strings.Contains(err.Error(), "found GBK") {
+	if _, err := yamlfile.Text(path, content); errors.Is(err, yamlfile.ErrGBK) {
 		encoding = "GBK"
 	}
 	return fmt.Errorf("%s:%d: expected UTF-8, found %s", path, line, encoding)
