@@ -25,9 +25,10 @@ func (b *evaluation) results(checks []Check) []reports.Result {
 	return results
 }
 
-// EvaluateLog returns a copy of the log with the results of these checks in place of its own.
+// EvaluateLog returns a copy of the log with the results of these checks in place of its own. A check gets no verdict if the log is
+// older than its steps.
 func EvaluateLog(checks []Check, log *reports.Log, trust LatenessPolicy) *reports.Log {
-	return withResults(checks, log, Evaluate(checks, log, trust), trust)
+	return withResults(checks, log, newStoredEvaluation(log, trust).results(checks), trust)
 }
 
 func withResults(checks []Check, log *reports.Log, results []reports.Result, trust LatenessPolicy) *reports.Log {
@@ -73,6 +74,8 @@ type evaluation struct {
 	// asserted has the results of neighbours.
 	asserted map[string][]Asserted
 	survey   *survey
+	// isStored is false in a live run.
+	isStored bool
 }
 
 func newEvaluation(log *reports.Log, trust LatenessPolicy) *evaluation {
@@ -118,7 +121,10 @@ func (b *evaluation) evaluate(c Check) reports.Result {
 			}
 		}
 	}
-	result := decide(c, b.history(c))
+
+	h := b.history(c)
+	h.mayLackSteps = b.mayLackSteps(c)
+	result := decide(c, h)
 	if result.Verdict == reports.Fail {
 		result = b.diagnose(c, b.doubt(c, result))
 	}
@@ -148,7 +154,7 @@ func (b *evaluation) incompleteResult(c Check, timeline string) (reports.Result,
 	case stop != nil && (!ended || end.Outcome == reports.OutcomeStopped || end.Ended > stop.LastAlive):
 		return reports.Result{Verdict: reports.NotRun, Code: string(stop.Cause), Reason: stop.Reason}, true
 	case !ended:
-		return reports.Result{Verdict: reports.NotRun, Code: "not-recorded",
+		return reports.Result{Verdict: reports.NotRun, Code: NotRecorded,
 			Reason: fmt.Sprintf("the log holds no complete recording of scenario %s", timeline)}, true
 	case end.Outcome == reports.OutcomeRecorded:
 		return reports.Result{}, false

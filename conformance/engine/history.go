@@ -23,6 +23,8 @@ type History struct {
 	names       map[string]bool // the names that a check looks for; only set by Reads
 	// tolerance is set when a failed check runs again; see Tolerance.
 	tolerance time.Duration
+	// mayLackSteps is true if the recording can be older than the check; see ReportMissingStep.
+	mayLackSteps bool
 }
 
 // decodeCache holds decoded events for all checks of one evaluation.

@@ -36,7 +36,7 @@ func EvaluateRecording(checks []Check, recording *reports.Recording, trust Laten
 		if part.Events, err = recording.Events(scenarios...); err != nil {
 			return nil, err
 		}
-		b := newEvaluation(&part, trust)
+		b := newStoredEvaluation(&part, trust)
 		b.survey = ofRun
 		for _, result := range b.results(groups[key]) {
 			results = append(results, result)

@@ -40,6 +40,8 @@ type verdict struct {
 	state api.State
 	// message is the name of an event that did not come.
 	message string
+	// lacked is the name of a step or a fact that the scenario has not recorded.
+	lacked string
 }
 
 func (v verdict) expecting(text string) verdict { v.expected = text; return v }
@@ -49,6 +51,8 @@ func (v verdict) about(property string) verdict { v.property = property; return 
 func (v verdict) awaiting(message string) verdict { v.message = message; return v }
 
 func (v verdict) showing(state api.State) verdict { v.state = state; return v }
+
+func (v verdict) lacking(step string) verdict { v.lacked = step; return v }
 
 func ok() verdict { return verdict{} }
 
@@ -81,7 +85,12 @@ func (j *matcherBase) Match(actual any) (bool, error) {
 }
 
 func (j *matcherBase) FailureMessage(actual any) string {
-	failure := j.decide(actual.(engine.History))
+	h := actual.(engine.History)
+	failure := j.decide(h)
+	if failure.lacked != "" {
+		h.ReportMissingStep(failure.lacked)
+	}
+
 	return failure.code + ": " + failure.text
 }
 
@@ -93,7 +102,7 @@ func (j *matcherBase) NegatedFailureMessage(any) string {
 func stimulus(h engine.History, name string) (reports.Event, verdict) {
 	events := h.Named(name).Events()
 	if len(events) == 0 {
-		return reports.Event{}, wrong(Missing, "the scenario has no step %q to measure from", name)
+		return reports.Event{}, wrong(Missing, "the scenario has no step %q to measure from", name).lacking(name)
 	}
 	return events[len(events)-1], ok()
 }

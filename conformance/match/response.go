@@ -50,7 +50,7 @@ func HaveResponse(step string) *ResponseMatcher {
 func (a *ResponseMatcher) decide(h engine.History) verdict {
 	events := h.Named(a.step).Events()
 	if len(events) == 0 {
-		return wrong(Missing, "the scenario has no step %q", a.step).awaiting(a.step)
+		return wrong(Missing, "the scenario has no step %q", a.step).lacking(a.step).awaiting(a.step)
 	}
 	for _, e := range events {
 		answer := read(h, e)
@@ -76,7 +76,7 @@ func NotSucceed(step string) types.GomegaMatcher {
 	return &matcherBase{what: fmt.Sprintf("%q does not succeed", step), decide: func(h engine.History) verdict {
 		e, found := h.Named(step).First()
 		if !found {
-			return wrong(Missing, "the scenario has no step %q", step)
+			return wrong(Missing, "the scenario has no step %q", step).lacking(step)
 		}
 		answer := read(h, e)
 		if !answer.IsMissing() && answer.Type != errorResponse {

@@ -84,7 +84,7 @@ func (l *StateMatcher) Throughout() *StateMatcher { l.bounded = true; return l }
 func (l *StateMatcher) decide(h engine.History) verdict {
 	who, found := recordedText(h, l.fact)
 	if !found {
-		return wrong(Missing, "the scenario names no %q", l.fact)
+		return wrong(Missing, "the scenario names no %q", l.fact).lacking(l.fact)
 	}
 	if w := h.Window(); !l.bounded && w != (engine.Window{}) {
 		l = new(*l).From(w.After).Until(w.Until)

@@ -93,7 +93,7 @@ func (t *TransitionMatcher) DependingOn(step string, d time.Duration) *Transitio
 func (t *TransitionMatcher) decide(h engine.History) verdict {
 	who, found := recordedText(h, t.fact)
 	if !found {
-		return wrong(Missing, "the scenario names no %q", t.fact)
+		return wrong(Missing, "the scenario names no %q", t.fact).lacking(t.fact)
 	}
 	from, v := stimulus(h, t.since)
 	if v.code != "" {

@@ -14,7 +14,6 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
 	"github.com/nacos-tck/nacos-tck/conformance/match"
 	"github.com/nacos-tck/nacos-tck/internal/checkid"
-	"github.com/nacos-tck/nacos-tck/reports"
 	"github.com/nacos-tck/nacos-tck/wire/api"
 )
 
@@ -113,6 +112,6 @@ func LacksRoute(a api.Answer) bool {
 // RequireRecorded ends a check if the recording is from a release of nacos-tck whose scenario did not have the step yet.
 func RequireRecorded(h engine.History, step string) {
 	if _, isRecorded := h.Named(step).First(); !isRecorded {
-		h.Decide(reports.NotRun, "not-recorded", fmt.Sprintf("the recording is older than the step %q", step))
+		h.ReportMissingStep(step)
 	}
 }

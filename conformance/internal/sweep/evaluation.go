@@ -66,6 +66,13 @@ func (s *Sweep) evaluate(example *testCase, h engine.History) evaluation {
 		expected = standardFor(h.Once(event, decodeEvent[Subject]).(Subject))
 	}
 
+	// A run plans and records only the cases that it evaluates. Any other case is from an earlier release.
+	for name := range attempts {
+		if !slices.ContainsFunc(expected.byCheck[check], func(c *testCase) bool { return c.name == name }) {
+			e.planned--
+		}
+	}
+
 	e.hasRecording = len(expected.byCheck[check]) > 0
 	for _, c := range expected.byCheck[check] {
 		if len(attempts[c.name]) > 0 {

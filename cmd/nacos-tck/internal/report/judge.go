@@ -64,10 +64,27 @@ func judgeConformance(recording *reports.Recording) (*reports.Run, error) {
 	var checks []engine.Check
 	for _, suite := range suites {
 		checks = append(checks, suite.Checks...)
+		leaveOutNewer(&recording.Log.Plan, suite)
 	}
 	log, err := engine.EvaluateRecording(checks, recording, conformance.Trust())
 	if err != nil {
 		return nil, err
 	}
 	return reports.Assemble(log), nil
+}
+
+// leaveOutNewer adds the checks of a suite that a plan lacks as not run. The run has not taken their steps, and neither its selection nor
+// its known defects cover them.
+func leaveOutNewer(plan *reports.Plan, suite conformance.Suite) {
+	isPlanned := map[string]bool{}
+	for _, c := range plan.Checks {
+		isPlanned[c.ID] = true
+	}
+
+	for _, c := range suite.Checks {
+		if !isPlanned[c.ID] {
+			newer := reports.PlannedCheck{ID: c.ID, Area: suite.Area, NotRun: engine.NotRecorded, Why: "the recording is older than the check"}
+			plan.Checks = append(plan.Checks, newer)
+		}
+	}
 }
