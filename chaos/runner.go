@@ -303,8 +303,8 @@ func (r *runner) startAgain(ctx context.Context, node int, why string) {
 	r.rec.Fact(history.EventNote, note)
 }
 
-// timedOut is the result of awaitNode for a node that shows no cause.
-const timedOut = "timed out"
+// timedOut is the code with which awaitNode reports a node that shows no cause. No report has it.
+const timedOut = "timeout"
 
 // awaitNode returns why a node will not answer. It returns "" if the node answers, or if ctx ends.
 func (r *runner) awaitNode(ctx context.Context, node int, deadline time.Time) string {

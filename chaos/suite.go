@@ -119,7 +119,7 @@ func decide(recording engine.History, result invariant.Result) {
 		recording.AddEvidence(*e)
 	}
 	recording.ReportSymptoms(result.Observed())
-	recording.Decide(result.Verdict, result.Code, result.Reason)
+	recording.DecideAs(reports.Result{Verdict: result.Verdict, Code: result.Code, Reason: result.Reason, Obstacle: result.Obstacle})
 }
 
 // limitsOf returns the limits of a scenario. An upgrade begins on one line, and may end on one that keeps copies for longer.

@@ -15,9 +15,9 @@ import (
 )
 
 // Reasons why a check does not apply to a run without an account.
-const (
-	noLogin         = "the check needs a login: name an administrator with --user"
-	noAdministrator = "the server protects its API for administrators: name one with --user"
+var (
+	noLogin         = exclusion{reports.ObstacleNoLogin, "the check needs a login: name an administrator with --user"}
+	noAdministrator = exclusion{reports.ObstacleNoAdministrator, "the server protects its API for administrators: name one with --user"}
 )
 
 // hasAuthentication reports whether the source has a server with a login, or can start one.
@@ -32,7 +32,8 @@ func excludeAuthentication(all []Suite) {
 		for i := range suite.Checks {
 			if rule := &suite.Checks[i].Rule; suite.Area == auth.Area && rule.Applies {
 				rule.Applies = false
-				rule.NotApplicableReason = noLogin
+				rule.NotApplicableReason = noLogin.reason
+				rule.Obstacle = noLogin.obstacle
 			}
 		}
 	}
@@ -72,7 +73,7 @@ func excludeAdministration(all []Suite, source fixtures.Source) {
 			closed[s.ID] = slices.ContainsFunc(s.Features, isClosed)
 		}
 	}
-	reasons := map[string]string{} // by check
+	reasons := map[string]exclusion{} // by check
 	for _, suite := range all {
 		for _, c := range suite.Checks {
 			if slices.ContainsFunc(c.Features, isClosed) || slices.ContainsFunc(c.Scenarios, func(id string) bool { return closed[id] }) {
@@ -110,12 +111,12 @@ func untestedChecks(run *reports.Run) []reports.Statement {
 	var reasons []string
 	count := map[string]int{}
 	for _, c := range run.Checks {
-		isUntested := c.Code == suites.CodeSwitchedOff || c.Reason == noAdministrator || c.Reason == noLogin
+		isUntested := c.Code == suites.CodeSwitchedOff || c.Obstacle == reports.ObstacleNoAdministrator || c.Obstacle == reports.ObstacleNoLogin
 		if c.Verdict != reports.Inapplicable || !isUntested || c.Unselected {
 			continue
 		}
 		reason := c.Reason
-		if reason != noAdministrator { // that one concerns most areas, and gets one line
+		if c.Obstacle != reports.ObstacleNoAdministrator { // that obstacle concerns most areas, and gets one line
 			reason = c.Area + ": " + reason
 		}
 		if count[reason]++; count[reason] == 1 {

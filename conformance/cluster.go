@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 	"sync"
 
 	"github.com/nacos-tck/nacos-tck/conformance/engine"
@@ -110,10 +109,10 @@ func (e environment) warmUpNodes(ctx context.Context) {
 }
 
 // dropDoubt makes failures count if a run only compares nodes: these checks allow for the time that replication takes.
-func dropDoubt(target *reports.Target, plan reports.Plan) {
+func dropDoubt(target *reports.Target, doubtNote string, plan reports.Plan) {
 	other := func(t reports.PlannedTimeline) bool { return !cluster.HasScenario(t.ID) }
-	if doubt := target.Doubt; doubt != "" && !slices.ContainsFunc(plan.Timelines, other) {
+	if target.Doubt != "" && !slices.ContainsFunc(plan.Timelines, other) {
 		target.Doubt = ""
-		target.Notes = slices.DeleteFunc(target.Notes, func(note string) bool { return strings.Contains(note, doubt) })
+		target.Notes = slices.DeleteFunc(target.Notes, func(note string) bool { return note == doubtNote })
 	}
 }

@@ -107,7 +107,7 @@ func Explore(ctx context.Context, o ExploreOptions) (*reports.Log, error) {
 	if o.AgainstReference {
 		parsed.OtherName = "the reference server"
 		parsed.Other.Feature = featuresAs(target.Target(), against)
-		parsed.Doubt = doubtAboutReference(target.Target())
+		parsed.Doubt, parsed.Obstacle = doubtAboutReference(target.Target())
 		if parsed.Known, err = knownDifferences(target.Target(), shown[0].conditions); err != nil {
 			return nil, err
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/fixtures"
 	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/reports"
 )
 
 // shownSettings has the switches whose only effect on a sequence is a property that repeats them, with the pattern for that property.
@@ -94,23 +95,24 @@ func newKnown(reason string, e requirements.ExploreExemption) explore.Known {
 }
 
 // doubtAboutReference returns why the reference server may differ from a healthy target, "" if it must not.
-func doubtAboutReference(target *fixtures.Target) string {
+func doubtAboutReference(target *fixtures.Target) (string, reports.Obstacle) {
 	for _, name := range slices.Sorted(maps.Keys(target.Settings.Changed)) {
 		if _, isOnlyShown := shownSettings[name]; !isOnlyShown {
-			return fmt.Sprintf("the server has the setting %s=%s, and the reference server has the default", name, target.Settings.Changed[name])
+			return fmt.Sprintf("the server has the setting %s=%s, and the reference server has the default", name, target.Settings.Changed[name]), ""
 		}
 	}
 	simulated, _ := release.Find(target.Line)
 	switch {
 	case !target.IsRelease:
-		return ""
+		return "", ""
 	case !simulated.Is(target.Version):
 		return fmt.Sprintf("the reference server simulates Nacos %s, and not %s; with --line %s, the differences count",
-			simulated.Version, target.Version, target.Line)
+			simulated.Version, target.Version, target.Line), ""
 	case target.Cluster != nil:
-		return "the reference server simulates a single server, and not a cluster; with --line " + target.Line + ", the differences count"
+		return "the reference server simulates a single server, and not a cluster; with --line " + target.Line + ", the differences count",
+			reports.ObstacleSingleReference
 	}
-	return ""
+	return "", ""
 }
 
 // featuresAs returns the features of a reference server without those that the release of the target lacks: 3.1 belongs to line 3.0,

@@ -70,7 +70,7 @@ func TestOnlySettingsThatChangeSequencesPutAllDifferencesInDoubt(t *testing.T) {
 	}
 	for _, name := range fixtures.SettingNames() {
 		_, isOnlyShown := shownSettings[name]
-		if doubt := doubtAboutReference(with(name)); strings.Contains(doubt, name+"=7") == isOnlyShown {
+		if doubt, _ := doubtAboutReference(with(name)); strings.Contains(doubt, name+"=7") == isOnlyShown {
 			t.Errorf("%s: expected a doubt that names it: %t, found %q", name, !isOnlyShown, doubt)
 		}
 	}

@@ -100,12 +100,12 @@ func (r reach) inform(ctx context.Context) context.Context {
 // adapt excludes the checks that are left out. Scenarios of inconclusive ones are not repeated, which would change nothing.
 func (r reach) adapt(all []Suite) {
 	unmet := r.unmetLabels()
-	reasons := map[string]string{} // by check
-	isInVain := map[string]bool{}  // by scenario
+	reasons := map[string]exclusion{} // by check
+	isInVain := map[string]bool{}     // by scenario
 	for _, suite := range all {
 		for _, c := range suite.Checks {
 			if hasAny(c.Labels, unmet) {
-				reasons[c.ID] = oneWayReason
+				reasons[c.ID] = exclusion{reason: oneWayReason}
 				isInVain[c.Scenarios[0]] = true
 			}
 		}

@@ -104,6 +104,12 @@ func rule(r requirements.Requirement, name, check, missingFeature string) engine
 	case missingFeature != "":
 		reason = fmt.Sprintf("the check does not apply to %s: %s is not served by default", subject, missingFeature)
 	}
+
+	var obstacle reports.Obstacle
+	if reason != "" && !notExamined {
+		obstacle = reports.ObstacleRelease
+	}
+
 	var sources []reports.Source
 	for _, source := range r.Sources {
 		text, url := requirements.Link(source)
@@ -120,6 +126,7 @@ func rule(r requirements.Requirement, name, check, missingFeature string) engine
 		Values:              value.Values,
 		Applies:             reason == "",
 		NotApplicableReason: reason,
+		Obstacle:            obstacle,
 		NotExamined:         notExamined,
 	}
 }

@@ -152,7 +152,7 @@ func Run(ctx context.Context, o Options) (*reports.Log, error) {
 		generated.Select(plan.Record())
 		o.Header.Statements = append(o.Header.Statements, generated.LeftOut()...)
 	}
-	dropDoubt(&o.Header.Target, plan.Record())
+	dropDoubt(&o.Header.Target, o.Source.Target().DoubtNote(), plan.Record())
 	if o.Baseline != nil {
 		o.Header.Baseline = o.Baseline.record(o.Accepted)
 	}

@@ -11,13 +11,20 @@ import (
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
-// bySetting begins the reason of a check that a setting of the server excludes.
-const bySetting = "the server has the setting "
+// exclusion says why a check does not apply. The zero value excludes nothing.
+type exclusion struct {
+	obstacle reports.Obstacle
+	reason   string
+}
+
+func bySetting(name, value string) exclusion {
+	return exclusion{reports.ObstacleSetting, fmt.Sprintf("the server has the setting %s=%s", name, value)}
+}
 
 // excludeBySettings excludes the checks whose requirements assume other settings than the server has.
 func excludeBySettings(all []Suite, settings fixtures.Settings) error {
 	areas, err := requirements.Load()
-	reasons := map[string]string{} // by check
+	reasons := map[string]exclusion{} // by check
 	for _, area := range areas {
 		for _, r := range area.Requirements {
 			for _, check := range r.Checks {
@@ -29,13 +36,13 @@ func excludeBySettings(all []Suite, settings fixtures.Settings) error {
 	return err
 }
 
-// excludingSetting returns why a requirement does not apply with these settings, "" if it does.
-func excludingSetting(r requirements.Requirement, settings fixtures.Settings) string {
+// excludingSetting returns why a requirement does not apply with these settings.
+func excludingSetting(r requirements.Requirement, settings fixtures.Settings) exclusion {
 	function, _, _ := strings.Cut(r.ID, ".")
 	if mode := settings.FunctionMode; mode != "" {
 		needsOther := (function == "naming" || function == "config") && function != mode
 		if needsOther || slices.Contains(r.Assumes, fixtures.FunctionMode) {
-			return fmt.Sprintf("%s%s=%s", bySetting, fixtures.FunctionMode, mode)
+			return bySetting(fixtures.FunctionMode, mode)
 		}
 	}
 	// A list repeats the value of this switch, which only an administrator can read to compare it.
@@ -44,10 +51,10 @@ func excludingSetting(r requirements.Requirement, settings fixtures.Settings) st
 	}
 	for _, name := range r.Assumes {
 		if value, changed := settings.Changed[name]; changed {
-			return fmt.Sprintf("%s%s=%s", bySetting, name, value)
+			return bySetting(name, value)
 		}
 	}
-	return ""
+	return exclusion{}
 }
 
 // hiddenSwitches is the doubt about a requirement that assumes a switch which the run could not read.
@@ -73,10 +80,10 @@ func doubtHiddenSwitches(all []Suite) {
 
 // excludeAsRecorded is excludeBySettings for the server of a recorded run.
 func excludeAsRecorded(all []Suite, log *reports.Log) {
-	reasons := map[string]string{}
+	reasons := map[string]exclusion{}
 	for _, r := range log.Results {
-		if r.Verdict == reports.Inapplicable && (strings.HasPrefix(r.Reason, bySetting) || r.Reason == noAdministrator) {
-			reasons[r.Check] = r.Reason
+		if r.Verdict == reports.Inapplicable && (r.Obstacle == reports.ObstacleSetting || r.Obstacle == reports.ObstacleNoAdministrator) {
+			reasons[r.Check] = exclusion{r.Obstacle, r.Reason}
 		}
 	}
 	exclude(all, reasons)
@@ -86,12 +93,13 @@ func excludeAsRecorded(all []Suite, log *reports.Log) {
 	}
 }
 
-func exclude(all []Suite, reasons map[string]string) {
+func exclude(all []Suite, reasons map[string]exclusion) {
 	for _, suite := range all {
 		for i := range suite.Checks {
-			if check := &suite.Checks[i]; check.Rule.Applies && reasons[check.ID] != "" {
+			if check := &suite.Checks[i]; check.Rule.Applies && reasons[check.ID].reason != "" {
 				check.Rule.Applies = false
-				check.Rule.NotApplicableReason = reasons[check.ID]
+				check.Rule.NotApplicableReason = reasons[check.ID].reason
+				check.Rule.Obstacle = reasons[check.ID].obstacle
 			}
 		}
 	}

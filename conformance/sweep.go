@@ -22,8 +22,9 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 
 	target := o.Source.Target()
 	isStarted := o.Source.IsDisposable()
+	excluded := obstacleToSweep(target, d.shown, isStarted)
 	options := sweep.Options{
-		Excluded: obstacleToSweep(target, d.shown, isStarted), HasConsole: target.Console != "", HasLog: target.SQLErrors != nil,
+		Excluded: excluded.reason, ExcludedBy: excluded.obstacle, HasConsole: target.Console != "", HasLog: target.SQLErrors != nil,
 		IsStarted: isStarted, MayLeaveData: o.Destructive || isStarted, Forbidden: map[string]string{},
 		IsCluster: isCluster(target, d.shown), Settings: target.Settings, Feature: o.Source.Feature,
 		Answers: o.Keep.answers(), Baseline: o.Baseline.answers(),
@@ -42,7 +43,7 @@ func sweepFor(o Options, d deployment) *sweep.Sweep {
 		options.NoDatabase = "no run has shown the sweep to be harmless for the database of a running cluster"
 	}
 	if !hasAuthentication(o.Source) {
-		options.NoLogin = noLogin
+		options.NoLogin = noLogin.reason
 	}
 	if !hasStorage(o.Source) {
 		options.NoStorage = noStorage
@@ -93,8 +94,8 @@ func isCluster(target *fixtures.Target, shown harm.Deployment) bool {
 	return target.Cluster != nil || shown.Cluster == harm.Yes
 }
 
-// obstacleToSweep returns why a target gets no sweep, "" if it gets one.
-func obstacleToSweep(target *fixtures.Target, shown harm.Deployment, isStarted bool) string {
+// obstacleToSweep returns why a target gets no sweep.
+func obstacleToSweep(target *fixtures.Target, shown harm.Deployment, isStarted bool) exclusion {
 	// With a baseline or --line, the line of the run need not be that of the server.
 	ownLine := cmp.Or(fixtures.LineOf(target.Version), target.Line)
 	simulated, _ := release.Find(target.Line)
@@ -102,13 +103,13 @@ func obstacleToSweep(target *fixtures.Target, shown harm.Deployment, isStarted b
 
 	switch {
 	case isCluster(target, shown) && !isStarted && !isConfirmed:
-		return "no run has shown the sweep to be harmless on a running cluster of line " + ownLine
+		return exclusion{reason: "no run has shown the sweep to be harmless on a running cluster of line " + ownLine}
 	case target.Doubt() != "":
-		return "the sweep needs one known node of a complete cluster"
+		return exclusion{reason: "the sweep needs one known node of a complete cluster"}
 	case lacksAdministrator(target):
 		return noAdministrator
 	}
-	return ""
+	return exclusion{}
 }
 
 // recordedSweep returns the suite of the sweep as a recorded run has planned it, or none.
@@ -117,10 +118,10 @@ func recordedSweep(log *reports.Log) []Suite {
 		return nil
 	}
 
-	reasons := map[string]string{} // by check
+	reasons := map[string]exclusion{} // by check
 	for _, r := range log.Results {
 		if r.Verdict == reports.Inapplicable && r.Code == "line" {
-			reasons[r.Check] = r.Reason
+			reasons[r.Check] = exclusion{r.Obstacle, r.Reason}
 		}
 	}
 

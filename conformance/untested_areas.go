@@ -21,7 +21,7 @@ func untestedAreas(run *reports.Run) []reports.Statement {
 		hasRun[c.Area] = hasRun[c.Area] || !isLeftOut
 
 		// The user has left out other tiers and defects, and a server is not asked for what its line lacks.
-		isOfOtherLine := strings.Contains(c.Reason, "does not apply to") || strings.HasPrefix(c.Reason, "Nacos ")
+		isOfOtherLine := c.Obstacle == reports.ObstacleRelease
 		if !isLeftOut || c.Unselected || c.Code == engine.NotInTier || c.Code == engine.NotDefects || isOfOtherLine {
 			continue
 		}

@@ -48,12 +48,15 @@ func (c *Cleanup) Failures() (sentences []string) {
 
 // Notes returns a sentence for each kind of data that expires, and for the Raft snapshot. The counts are upper limits: a run counts
 // its requests, and a server does not add a row for each of them.
-func (c *Cleanup) Notes() (sentences []string) {
+func (c *Cleanup) Notes() []string { return c.notes("Left on the server: ") }
+
+// notes begins each sentence about data with a label.
+func (c *Cleanup) notes(label string) (sentences []string) {
 	if c == nil {
 		return nil
 	}
 	for _, l := range c.Expiring {
-		sentences = append(sentences, fmt.Sprintf("Left on the server: up to %d %s.", l.Count, l.Description))
+		sentences = append(sentences, fmt.Sprintf("%sup to %d %s.", label, l.Count, l.Description))
 	}
 	if c.RaftSnapshot != "" {
 		sentences = append(sentences, c.RaftSnapshot)

@@ -48,6 +48,7 @@ func ReadRun(path string) (*Run, error) {
 	if err := run.Kind.Check(); err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
+	run.addLaterFields()
 	run.Summary = summarize(run.Checks, time.Duration(run.Summary.Seconds*float64(time.Second)))
 	return &run, nil
 }

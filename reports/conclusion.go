@@ -2,7 +2,6 @@ package reports
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 )
@@ -100,8 +99,24 @@ const notSelected = "selection"
 // isUnselected also works for reports of earlier releases, which have only the reason code.
 func (c CheckResult) isUnselected() bool { return c.Unselected || c.Code == notSelected }
 
-// flagInReason finds the flag in a reason such as "its tier is strict; --tier strict runs it".
-var flagInReason = regexp.MustCompile(`(--[a-z-]+( [a-z]+)?) runs it|run it with (--[a-z-]+)`)
+// flagToRun returns the flag that would run a check which the plan has left out, or "".
+func (r *Run) flagToRun(c CheckResult) string {
+	switch {
+	case c.Code == "slow":
+		return "--all"
+	case c.Code == "defects":
+		return "--defects"
+	case c.Code == "destructive", c.Code == "harm" && !r.Selection.Destructive:
+		return "--destructive"
+	case c.Code == "tier":
+		for _, label := range c.Labels {
+			if tier, isTier := strings.CutPrefix(label, "tier:"); isTier {
+				return "--tier " + tier
+			}
+		}
+	}
+	return ""
+}
 
 // reasonForLeavingOut returns a few words that can follow a number, or "" for a check that has run.
 func (r *Run) reasonForLeavingOut(c CheckResult) string {
@@ -121,8 +136,8 @@ func (r *Run) reasonForLeavingOut(c CheckResult) string {
 	case c.Code == "budget":
 		return "beyond the budget"
 	}
-	if flag := flagInReason.FindStringSubmatch(c.Reason); flag != nil {
-		return "without " + flag[1] + flag[3]
+	if flag := r.flagToRun(c); flag != "" {
+		return "without " + flag
 	}
 	return "not run"
 }

@@ -160,26 +160,11 @@ func (c *console) statements(all []Statement) {
 		if more := len(s.MoreDetails()); more > 0 && !c.Verbose {
 			details = slices.Concat(s.FirstDetails(), []string{fmt.Sprintf("and %d more, which --verbose and %s list", more, HTMLFile)})
 		}
-		if s.Topic == TopicSweep && !c.Verbose {
-			details = withoutLists(details)
+		if len(s.ShortDetails) > 0 && !c.Verbose {
+			details = slices.Concat(s.ShortDetails, []string{fmt.Sprintf("--verbose and %s name them", HTMLFile)})
 		}
 		c.bullets(details)
 	}
-}
-
-// withoutLists removes the list in parentheses from the end of each detail, and says where the lists are.
-func withoutLists(details []string) (short []string) {
-	for _, detail := range details {
-		if list := strings.LastIndex(detail, " ("); list >= 0 {
-			detail = detail[:list]
-		}
-		short = append(short, detail)
-	}
-
-	if len(short) == 0 {
-		return nil
-	}
-	return append(short, fmt.Sprintf("--verbose and %s name them", HTMLFile))
 }
 
 func (c *console) bullets(items []string) {

@@ -74,9 +74,8 @@ func (s Statement) shortNote() string {
 	switch {
 	case s.Topic == TopicRecordedAgain:
 		return ""
-	case s.Topic == TopicSweep:
-		tested, _, _ := strings.Cut(s.Text, " It has left out")
-		return tested
+	case s.ShortText != "":
+		return s.ShortText
 	case !strings.HasSuffix(s.Text, ":") || len(s.Details) == 0:
 		return s.Text
 	case len(s.Details) == 1:

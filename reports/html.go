@@ -39,7 +39,7 @@ type reportPage struct {
 	// Cover is nil unless the run is an upgrade.
 	Cover *cover
 	// Runbook is nil unless the run is a rehearsal.
-	Runbook *runbook
+	Runbook *Statement
 	// Worst are the problems of the first screen, More the others.
 	Worst, More []Problem
 	// Causes are the differences from a baseline.
@@ -71,21 +71,13 @@ func WriteHTML(w io.Writer, run *Run) error {
 	}.Write(w)
 }
 
-// runbook is the section with the steps of an upgrade.
-type runbook struct {
-	Statement
-	// Files are those that the text names.
-	Files []string
-}
-
-func (r *Run) runbook() *runbook {
+// runbook returns the statement with the steps of an upgrade, or nil.
+func (r *Run) runbook() *Statement {
 	at := slices.IndexFunc(r.Statements, func(s Statement) bool { return s.Topic == TopicRunbook })
 	if at < 0 {
 		return nil
 	}
-	s := r.Statements[at]
-	isUnnamed := func(file string) bool { return !strings.Contains(s.Text, file) }
-	return &runbook{Statement: s, Files: slices.DeleteFunc([]string{RunbookFile, SchemaFile}, isUnnamed)}
+	return &r.Statements[at]
 }
 
 // title names the server for people.

@@ -77,7 +77,7 @@ func readRecords(in io.Reader, name string, add func(Record, span)) error {
 		}
 		_, isEnd := record.(End)
 		ended = ended || isEnd
-		add(record, span{start, int64(len(line))})
+		add(withLaterFields(record), span{start, int64(len(line))})
 		start += int64(len(line))
 	}
 }

@@ -57,6 +57,8 @@ type Target struct {
 	Addresses map[string]string `json:"addresses,omitempty"`
 	// Notes are sentences about how the server is tested, such as why a release line was chosen.
 	Notes []string `json:"notes,omitempty"`
+	// IsReference is true if a chaos run or a rehearsal has started reference servers.
+	IsReference bool `json:"reference,omitempty"`
 	// InCluster is true if the server was tested as a node of a cluster.
 	InCluster bool `json:"inCluster,omitempty"`
 	// Doubt says why a failure on this server proves nothing. It is empty as a rule.
@@ -209,6 +211,10 @@ type Result struct {
 	Code string `json:"code,omitempty"`
 	// Reason is the reason for people, one sentence or a few lines. For a pass it is what the check has measured, or empty.
 	Reason string `json:"reason,omitempty"`
+	// Obstacle is what has kept the check from passing or failing, if the code does not say that.
+	Obstacle Obstacle `json:"obstacle,omitempty"`
+	// Took is the time that a passed check of a client has measured, or nil.
+	Took *time.Duration `json:"took,omitempty"`
 	// Evidence are the events that the verdict rests on.
 	Evidence []EventRef `json:"evidence,omitempty"`
 	// Allowed is the time of the requirement. It is nil for verdicts that do not depend on time.

@@ -129,6 +129,10 @@ type CheckResult struct {
 	Symptoms []Symptom `json:"symptoms,omitempty"`
 	// Baseline has what differs from the baseline. It is absent without one.
 	Baseline *BaselineComparison `json:"baseline,omitempty"`
+	// Obstacle is what has kept the check from passing or failing, if the code does not say that.
+	Obstacle Obstacle `json:"obstacle,omitempty"`
+	// Took is the time in seconds that a passed check of a client has measured.
+	Took *float64 `json:"took,omitempty"`
 	// Blocked is true if that step has kept the check from examining its requirement. The verdict is then fail or untestable.
 	Blocked bool `json:"blocked,omitempty"`
 	// Allowed is the time of the requirement. It is absent from verdicts that do not depend on time.

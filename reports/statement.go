@@ -12,6 +12,11 @@ type Statement struct {
 	Text string `json:"text"`
 	// Details are shown as a list below the text.
 	Details []string `json:"details,omitempty"`
+	// ShortText and ShortDetails replace the text and the details where a report has little room. Most statements lack them.
+	ShortText    string   `json:"shortText,omitempty"`
+	ShortDetails []string `json:"shortDetails,omitempty"`
+	// Files are the files beside the report that the text names.
+	Files []string `json:"files,omitempty"`
 }
 
 // StatementKind says where reports show a statement.

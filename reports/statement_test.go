@@ -37,6 +37,7 @@ func TestALongStepOfARunbookIsPrintedWhole(t *testing.T) {
 func TestOnlyTheVerboseConsoleNamesTheRoutesThatWereNotSwept(t *testing.T) {
 	g := NewWithT(t)
 	note := reports.Statement{Topic: reports.TopicSweep, Kind: reports.StatementNote, Details: []string{"2 routes: no login (GET /a, GET /b)"}}
+	note.ShortDetails = []string{"2 routes: no login"}
 	run := &reports.Run{Statements: []reports.Statement{note}}
 
 	var short, verbose bytes.Buffer
@@ -57,7 +58,7 @@ func TestAPassedRunFitsOneScreen(t *testing.T) {
 		{Topic: reports.TopicKnownDefects, Kind: reports.StatementWarning, Text: "It has 30 known defects.", Details: many},
 		{Topic: "settings", Kind: reports.StatementWarning, Text: "These settings differ:", Details: many},
 		{Topic: reports.TopicRecordedAgain, Kind: reports.StatementNote, Text: "Scenarios were repeated.", Details: many},
-		{Topic: reports.TopicSweep, Kind: reports.StatementNote, Text: "The sweep has tested 1 route. It has left out:", Details: many},
+		{Topic: reports.TopicSweep, Kind: reports.StatementNote, Text: "It has left out:", ShortText: "The sweep has tested 1 route.", Details: many},
 		{Topic: "not-tested", Kind: reports.StatementNote, Text: "Some checks could not be run:", Details: many},
 	}
 

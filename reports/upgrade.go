@@ -123,9 +123,9 @@ func (r *Run) isRealUpgrade() bool { return r.Upgrade != nil && !r.Upgrade.Rehea
 
 // leftOnServer returns what remains of the run on the servers of the user.
 func (r *Run) leftOnServer() string {
-	sentences := slices.Concat(r.Cleanup.Failures(), r.Cleanup.Notes())
+	sentences := slices.Concat(r.Cleanup.Failures(), r.Cleanup.notes(""))
 	for i, sentence := range sentences {
-		sentences[i] = capitalize(strings.TrimPrefix(sentence, "Left on the server: "))
+		sentences[i] = capitalize(sentence)
 	}
 
 	switch {

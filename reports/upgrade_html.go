@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -92,7 +93,7 @@ func (r *Run) coverFacts() []fact {
 
 	var notShown []string
 	for _, s := range r.about(topicRestart, topicNotCompared) {
-		notShown = append(notShown, capitalize(strings.TrimPrefix(s.Text, "Not shown: ")))
+		notShown = append(notShown, capitalize(cmp.Or(s.ShortText, s.Text)))
 	}
 	if u.ReadOnly {
 		notShown = append(notShown, "The run has only read, so it does not show that writes work.")

@@ -67,7 +67,8 @@ func TestAPassedUpgradeFitsOneScreen(t *testing.T) {
 	run.Statements = append(run.Statements,
 		reports.Statement{Topic: reports.TopicKnownDefects, Kind: reports.StatementWarning, Text: "It has 30 known defects.", Details: many},
 		reports.Statement{Topic: "upgrade-settings", Kind: reports.StatementWarning, Text: "These properties have changed.", Details: many},
-		reports.Statement{Topic: reports.TopicRunbook, Kind: reports.StatementNote, Text: "Runbook: runbook.md.", Details: many})
+		reports.Statement{Topic: reports.TopicRunbook, Kind: reports.StatementNote, Text: "Runbook: runbook.md.", Details: many,
+			Files: []string{reports.RunbookFile}})
 
 	short := written(t, writeConsole, run)
 	g.Expect(strings.Count(short, "\n")).To(BeNumerically("<=", 24), short)

@@ -13,6 +13,7 @@ import (
 type Result struct {
 	Verdict      reports.Verdict
 	Code, Reason string
+	Obstacle     reports.Obstacle
 	// Evidence ends with the event that violates the invariant.
 	Evidence []*reports.Event
 	// Symptoms is empty if the code says everything; see Observed.
@@ -35,7 +36,8 @@ func (e examination) concerns(o history.Entry) bool { return slices.Contains(e.k
 func (i Invariant) Check(h *history.History, l Limits) Result {
 	e := examination{h, l, i.Kinds}
 	if h.NotPrepared != "" {
-		return Result{Verdict: reports.Inconclusive, Code: busy, Reason: h.NotPrepared + "; this proves nothing, because " + Overload(h)}
+		reason := h.NotPrepared + "; this proves nothing, because " + Overload(h)
+		return Result{Verdict: reports.Inconclusive, Code: busy, Reason: reason, Obstacle: reports.ObstacleOverload}
 	}
 	if !slices.ContainsFunc(h.Reads, e.concerns) {
 		return Result{Verdict: reports.Inapplicable, Code: "no-data", Reason: "the scenario has no such data on this server"}
@@ -77,6 +79,7 @@ func (e examination) withCircumstances(result Result) Result {
 		result.Verdict = reports.Inconclusive
 		result.Symptoms = []reports.Symptom{{Code: busy}}
 		result.Reason += "; this proves nothing, because " + overload
+		result.Obstacle = reports.ObstacleOverload
 	}
 	for _, crash := range e.Crashes {
 		result.Reason += "\n" + crash
@@ -142,9 +145,11 @@ func (e examination) unread() *Result {
 }
 
 func unreadResult(read history.Entry) *Result {
-	reason := read.Actor() + " gives no answer at the end, so it is not known what it has"
+	result := &Result{Verdict: reports.Inconclusive, Code: "unread", Evidence: []*reports.Event{read.Answer}}
+	result.Reason = read.Actor() + " gives no answer at the end, so it is not known what it has"
 	if read.Outcome == history.Refused {
-		reason = read.Actor() + " refuses to show the data at the end: its API is closed, or needs a login (--user)"
+		result.Reason = read.Actor() + " refuses to show the data at the end: its API is closed, or needs a login (--user)"
+		result.Obstacle = reports.ObstacleNoAdministrator
 	}
-	return &Result{Verdict: reports.Inconclusive, Code: "unread", Reason: reason, Evidence: []*reports.Event{read.Answer}}
+	return result
 }

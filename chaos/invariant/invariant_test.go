@@ -267,7 +267,7 @@ func TestAShortOverloadExcusesOnlyTheViolationsThatFollowItClosely(t *testing.T)
 
 		result := named("configurations").Check(h, invariant.LimitsOf("2.5"))
 
-		isDue := invariant.IsDueToOverload(reports.CheckResult{Verdict: result.Verdict, Symptoms: result.Observed()})
+		isDue := invariant.IsDueToOverload(reports.CheckResult{Verdict: result.Verdict, Obstacle: result.Obstacle})
 		if result.Verdict != verdict || isDue != (verdict == reports.Inconclusive) {
 			t.Errorf("overload from second %d: expected %s, found %+v", second, verdict, result)
 		}

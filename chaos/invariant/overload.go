@@ -3,7 +3,6 @@ package invariant
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
@@ -26,19 +25,13 @@ const (
 // timeless are the reason codes of violations that no delay can cause.
 var timeless = []string{"no-majority", "two-leaders", "not-linearizable", PresentButRefused}
 
-// overloaded is in the reason of each check that an overload has made inconclusive.
-const overloaded = "the test machine was overloaded"
-
 // IsDueToOverload reports whether a check is inconclusive because the test machine was too busy.
 func IsDueToOverload(c reports.CheckResult) bool {
-	if len(c.Symptoms) == 0 { // a report up to release 0.6.0
-		return c.Verdict == reports.Inconclusive && strings.Contains(c.Reason, overloaded)
-	}
-	return c.Symptoms[0].Code == busy
+	return c.Obstacle == reports.ObstacleOverload
 }
 
 func describeWaiting(share float64) string {
-	return fmt.Sprintf("%s: nacos-tck waited for a processor %.0f %% of the time", overloaded, 100*share)
+	return fmt.Sprintf("the test machine was overloaded: nacos-tck waited for a processor %.0f %% of the time", 100*share)
 }
 
 // overloadBefore is Overload for the time before a violation. After an overload, a cluster may take as long to recover as after a fault.

@@ -105,9 +105,12 @@ func overrideItem(name string, i api.Instance) item {
 	return it
 }
 
+// PersistentMetadata is the name of a subject. Stored histories have it, so it must not change.
+const PersistentMetadata = "operator's metadata of a persistent instance"
+
 func (w *Workload) instanceSettings() item {
 	i := w.newPersistent(w.service("operated"), 0)
-	it := overrideItem("operator's metadata of a persistent instance", i)
+	it := overrideItem(PersistentMetadata, i)
 	it.write = append([]variants{register(i)}, it.write...)
 	it.remove = []variants{deleteService(i.Service), deregister(i)}
 	return it

@@ -15,7 +15,11 @@ import (
 // doubt makes a failure inconclusive if it can have another cause than a wrong server: several servers behind one address, settings
 // that the server hides, a slow test machine or slow answers.
 func (b *evaluation) doubt(c Check, failed reports.Result) reports.Result {
-	if doubt := cmp.Or(b.doubtOfTarget(), c.Rule.Doubt, b.recordedDoubt(c)); doubt != "" {
+	if doubt := b.doubtOfTarget(); doubt != "" {
+		failed.Obstacle = reports.ObstacleDoubtfulTarget
+		return inconclusive(failed, "%s", doubt)
+	}
+	if doubt := cmp.Or(c.Rule.Doubt, b.recordedDoubt(c)); doubt != "" {
 		return inconclusive(failed, "%s", doubt)
 	}
 	if b.trust.timed(failed.Code) {
@@ -25,6 +29,7 @@ func (b *evaluation) doubt(c Check, failed reports.Result) reports.Result {
 	}
 	for _, id := range c.Scenarios {
 		if overrun := b.overrun(id); overrun > trustedOverrun && b.overloaded(c, id) {
+			failed.Obstacle = reports.ObstacleOverload
 			return inconclusive(failed, "the test machine was overloaded, and %s took %s longer than planned", id, reports.Duration(overrun))
 		}
 	}
@@ -194,7 +199,11 @@ const answersTooSlowly = time.Second
 // doubtUntestable makes the result of an untestable scenario inconclusive if the target is doubtful or answered slowly, or if the
 // test machine was overloaded.
 func (b *evaluation) doubtUntestable(c Check, timeline string, untestable reports.Result) reports.Result {
-	if doubt := cmp.Or(b.doubtOfTarget(), b.recordedDoubt(c)); doubt != "" {
+	if doubt := b.doubtOfTarget(); doubt != "" {
+		untestable.Obstacle = reports.ObstacleDoubtfulTarget
+		return inconclusive(untestable, "%s", doubt)
+	}
+	if doubt := b.recordedDoubt(c); doubt != "" {
 		return inconclusive(untestable, "%s", doubt)
 	}
 	slow := b.slowest([]string{timeline})
@@ -202,6 +211,7 @@ func (b *evaluation) doubtUntestable(c Check, timeline string, untestable report
 		return slowServer(untestable, slow)
 	}
 	if b.overloaded(c, timeline) {
+		untestable.Obstacle = reports.ObstacleOverload
 		return inconclusive(untestable, "the test machine was overloaded")
 	}
 	return untestable

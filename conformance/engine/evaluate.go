@@ -106,7 +106,7 @@ func (b *evaluation) evaluate(c Check) reports.Result {
 		if c.Rule.NotExamined {
 			code = reports.NotExamined
 		}
-		return reports.Result{Verdict: reports.Inapplicable, Code: code, Reason: c.Rule.NotApplicableReason}
+		return reports.Result{Verdict: reports.Inapplicable, Code: code, Reason: c.Rule.NotApplicableReason, Obstacle: c.Rule.Obstacle}
 	}
 	if p := b.planned[c.ID]; p.NotRun != "" {
 		return reports.Result{Verdict: reports.NotRun, Code: p.NotRun, Reason: p.Why}

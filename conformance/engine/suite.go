@@ -113,6 +113,8 @@ type Rule struct {
 	Applies bool
 	// NotApplicableReason is the reason why the rule does not apply.
 	NotApplicableReason string
+	// Obstacle is that reason for programs. It may be empty.
+	Obstacle reports.Obstacle
 	// NotExamined is true when the rule does not apply because it is not known yet what servers of this line do.
 	NotExamined bool
 	// Doubt says why a failure proves nothing on this target, so that it is inconclusive. It is empty as a rule.

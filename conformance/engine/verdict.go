@@ -46,8 +46,11 @@ func resultOfPanic(value any) reports.Result {
 
 // Decide ends a check that finds its verdict without assertions.
 func (h History) Decide(verdict reports.Verdict, code, reason string) {
-	panic(decided{Verdict: verdict, Code: code, Reason: reason})
+	h.DecideAs(reports.Result{Verdict: verdict, Code: code, Reason: reason})
 }
+
+// DecideAs is Decide for a result with an obstacle or a measured time. The history supplies the evidence and the symptoms.
+func (h History) DecideAs(result reports.Result) { panic(decided(result)) }
 
 // decided is the panic value with which an assertion ends its check.
 type decided reports.Result

@@ -38,11 +38,15 @@ type verdict struct {
 	expected, property string
 	// state is the wrong state that a read has shown.
 	state api.State
+	// goal is the state that a transition has not reached.
+	goal api.State
 	// message is the name of an event that did not come.
 	message string
 	// lacked is the name of a step or a fact that the scenario has not recorded.
 	lacked string
 }
+
+func (v verdict) missing(goal api.State) verdict { v.goal = goal; return v }
 
 func (v verdict) expecting(text string) verdict { v.expected = text; return v }
 

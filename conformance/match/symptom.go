@@ -1,6 +1,7 @@
 package match
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -100,8 +101,8 @@ func missingMessages(name string) string {
 
 // wrongState describes the state of an instance or service over time.
 func wrongState(v verdict) string {
-	want := strings.TrimPrefix(v.expected, "turns ")
-	if want == "disappears" || want == string(api.Absent) {
+	want := cmp.Or(v.goal, api.State(v.expected))
+	if want == api.Absent {
 		return "Instances or services stay listed when they should disappear"
 	}
 	return fmt.Sprintf("Instances are %s when they should be %s", v.state, want)

@@ -22,6 +22,7 @@ type TransitionMatcher struct {
 	fact, since, series string
 	window              engine.Window
 	to                  string
+	goal                api.State
 	is                  func(api.State) bool
 	needs               func(api.State) bool // the state before the change, nil for any
 	measured            string               // see Reporting
@@ -35,26 +36,26 @@ var _ types.GomegaMatcher = (*TransitionMatcher)(nil)
 
 // TurnUnhealthy matches if the instance that the scenario recorded under the name ("instance" by default) turns unhealthy.
 func TurnUnhealthy(fact ...string) *TransitionMatcher {
-	return transition(fact, "turns unhealthy", func(s api.State) bool { return s == api.Unhealthy }, nil)
+	return transition(fact, "turns unhealthy", api.Unhealthy, func(s api.State) bool { return s == api.Unhealthy }, nil)
 }
 
 // TurnHealthy matches if the instance turns healthy.
 func TurnHealthy(fact ...string) *TransitionMatcher {
-	return transition(fact, "turns healthy", func(s api.State) bool { return s == api.Healthy }, nil)
+	return transition(fact, "turns healthy", api.Healthy, func(s api.State) bool { return s == api.Healthy }, nil)
 }
 
 // Disappear matches if an instance or service was listed, before or after the step, and then is not.
 func Disappear(fact ...string) *TransitionMatcher {
-	return transition(fact, "disappears", func(s api.State) bool { return s == api.Absent }, api.State.IsPresent)
+	return transition(fact, "disappears", api.Absent, func(s api.State) bool { return s == api.Absent }, api.State.IsPresent)
 }
 
 // Appear matches if the instance or service is listed.
 func Appear(fact ...string) *TransitionMatcher {
-	return transition(fact, "appears", api.State.IsPresent, nil)
+	return transition(fact, "appears", api.Listed, api.State.IsPresent, nil)
 }
 
-func transition(fact []string, to string, is, needs func(api.State) bool) *TransitionMatcher {
-	t := &TransitionMatcher{fact: "instance", to: to, is: is, needs: needs}
+func transition(fact []string, to string, goal api.State, is, needs func(api.State) bool) *TransitionMatcher {
+	t := &TransitionMatcher{fact: "instance", to: to, goal: goal, is: is, needs: needs}
 	if len(fact) > 0 {
 		t.fact = fact[0]
 	}
@@ -205,7 +206,7 @@ func (t *TransitionMatcher) evaluate(h engine.History, who string, from reports.
 		return wrong(Missing, "%s was never seen listed after %q, so it cannot disappear", who, t.since).showing(api.Absent)
 	case tooLate(h, earliest, window):
 		return wrong(Never, "%s was %s after %q, expected that it %s within %s",
-			who, observed(samples, from), t.since, t.to, seconds(until)).expecting(t.to).showing(last.state)
+			who, observed(samples, from), t.since, t.to, seconds(until)).expecting(t.to).missing(t.goal).showing(last.state)
 	}
 	return unobserved(h, "the recording ends %s after %q, before the end of the window at %s", seconds(earliest), t.since, seconds(until))
 }

@@ -88,6 +88,8 @@ type Value struct {
 	ExceptChecks []string
 	// NotApplicable is the reason why the requirement does not apply, for example what servers of the line do instead.
 	NotApplicable string
+	// LacksAPI is true if the requirement does not apply because the release serves none of its APIs by default.
+	LacksAPI bool
 	// NotTested is the reason why the requirement is not tested on the line.
 	NotTested string
 	// Unconfirmed is true if only documents give the value: no recorded release has it.

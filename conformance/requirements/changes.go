@@ -3,7 +3,6 @@ package requirements
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/release"
 )
@@ -54,7 +53,7 @@ func (c Change) order(from, to string) []int {
 
 // behaviour returns what a release does, "" if that is unknown or the release lacks the API.
 func (v Value) behaviour() string {
-	if strings.HasSuffix(v.NotApplicable, notServed) {
+	if v.LacksAPI {
 		return ""
 	}
 	return cmp.Or(v.Expected, v.NotApplicable)

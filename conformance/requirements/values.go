@@ -12,9 +12,6 @@ import (
 // releases are the known releases of Nacos, oldest first.
 var releases = release.All()
 
-// notServed follows the name of an API in the value of a release that lacks it.
-const notServed = " is not served by default"
-
 // windows are the named windows of an area, by name and by the line or release at which they begin.
 type windows map[string]map[string]Window
 
@@ -47,7 +44,7 @@ func (e entry) values(variants []string, named windows, p *problems) map[string]
 		}
 		switch {
 		case missing != "":
-			all[r.Version] = Value{NotApplicable: missing + notServed}
+			all[r.Version] = Value{NotApplicable: missing + " is not served by default", LacksAPI: true}
 			continue
 		case !found && !reported:
 			p.add("line %s: expected a value or the reason for having none (notApplicable, notTested), found nothing", name)

@@ -42,8 +42,8 @@ var partNames = map[string]string{
 	PartConfigTypes:      "types of configurations",
 }
 
-// DescribeUnread says what was not read, and what to do about it.
-func DescribeUnread(u seed.Unread) string {
+// NameOfUnread says what was not read.
+func NameOfUnread(u seed.Unread) string {
 	what := cmp.Or(partNames[u.Part], u.Part)
 	if u.Name != "" {
 		what += " " + u.Name
@@ -54,6 +54,12 @@ func DescribeUnread(u seed.Unread) string {
 	if u.Node != "" {
 		what += " at " + u.Node
 	}
+	return what
+}
+
+// DescribeUnread says what was not read, and what to do about it.
+func DescribeUnread(u seed.Unread) string {
+	what := NameOfUnread(u)
 	switch u.Cause {
 	case Forbidden:
 		return what + ": not allowed; log in as an administrator with --user"

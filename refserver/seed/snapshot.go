@@ -72,6 +72,9 @@ type Disagreement struct {
 	// How is missing, changed or new, seen from the first node.
 	How    string `yaml:"how" json:"how"`
 	Detail string `yaml:"detail,omitempty" json:"detail,omitempty"`
+	// HasOtherHealth and HasOtherValues say how an instance differs. Its values are the weight, the metadata and whether it is enabled.
+	HasOtherHealth bool `yaml:"otherHealth,omitempty" json:"otherHealth,omitempty"`
+	HasOtherValues bool `yaml:"otherValues,omitempty" json:"otherValues,omitempty"`
 }
 
 // noPassword has the form of a bcrypt hash, but no password has it.

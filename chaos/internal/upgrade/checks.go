@@ -9,9 +9,11 @@ import (
 	"github.com/nacos-tck/nacos-tck/chaos/invariant"
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/served"
 	facts "github.com/nacos-tck/nacos-tck/internal/upgrade"
+	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
 
@@ -90,6 +92,21 @@ var passed = invariant.Result{Verdict: reports.Pass}
 
 func result(verdict reports.Verdict, code, format string, args ...any) invariant.Result {
 	return invariant.Result{Verdict: verdict, Code: code, Reason: fmt.Sprintf(format, args...)}
+}
+
+// unreadBecause is the result of a check that could not read what it needs.
+func unreadBecause(obstacle reports.Obstacle, reason string) invariant.Result {
+	return invariant.Result{Verdict: reports.Inconclusive, Code: "unread", Reason: reason, Obstacle: obstacle}
+}
+
+func obstacleOf(u seed.Unread) reports.Obstacle {
+	switch {
+	case u.Cause == snapshot.Forbidden:
+		return reports.ObstacleNoAdministrator
+	case u.Answer == capture.UnreadableBetas:
+		return reports.ObstacleUnreadableBetas
+	}
+	return ""
 }
 
 // failure has the first of the lines as its reason.
@@ -215,7 +232,7 @@ func examineGroups(r *Record, s Stop) invariant.Result {
 	case s.Groups.Shown:
 		return passed
 	case r.Start.Groups.Shown:
-		return result(reports.Inconclusive, "unread", "no node shows its Raft groups any more; Nacos 3 needs an administrator for that (--user)")
+		return unreadBecause(reports.ObstacleNoAdministrator, "no node shows its Raft groups any more; Nacos 3 needs an administrator for that (--user)")
 	}
 	return result(reports.Inapplicable, "no-data", "the nodes do not show Raft groups")
 }
@@ -284,7 +301,7 @@ func keeps(chosen func(snapshot.Kind) bool) func(*Record, Stop) invariant.Result
 		}
 		switch unread := d.NotCompared(); {
 		case len(unread) > 0:
-			return result(reports.Inconclusive, "unread", "not compared: %s", snapshot.DescribeUnread(unread[0]))
+			return unreadBecause(obstacleOf(unread[0]), "not compared: "+snapshot.DescribeUnread(unread[0]))
 		case len(d.UnreadBefore) > 0 && len(d.Compared) == 0:
 			return result(reports.Inapplicable, "no-data", "%s", snapshot.DescribeUnread(d.UnreadBefore[0]))
 		}

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/capture"
-	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/refserver/seed"
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -31,14 +31,14 @@ var remedies = map[string]remedy{
 	hiddenUpdate: {
 		fits: func(p report, failed checkResults) bool {
 			// An instance that is gone lacks its values too.
-			hidesTestValues := strings.Contains(failed["metadata"].Reason, "persistent instance") && !failed.has("persistent-instances")
-			return hidesTestValues || (failed.has("own-data") && p.showsOldValues())
+			hidesTestValues := p.citesReadOf(failed["metadata"], workload.PersistentMetadata) && !failed.has("persistent-instances")
+			return hidesTestValues || (failed.has("own-data") && p.instanceChanges().ofValues)
 		},
 		command: "upgrade repair",
 	},
 	"unhealthy-after-restart": {
 		fits: func(p report, failed checkResults) bool {
-			return failed.has("own-data") && p.hasInstanceDetail(func(detail string) bool { return strings.Contains(detail, "healthy") })
+			return failed.has("own-data") && p.instanceChanges().ofHealth
 		},
 	},
 	"gray-release-stops-nodes": {
@@ -54,24 +54,29 @@ var remedies = map[string]remedy{
 	},
 }
 
-// showsOldValues reports whether a node lists a persistent instance with another weight or other metadata, or a disabled one as enabled.
-func (p report) showsOldValues() bool {
-	return p.hasInstanceDetail(func(detail string) bool {
-		return slices.ContainsFunc([]string{"weight", "enabled", "metadata"}, func(name string) bool { return strings.Contains(detail, name) })
+// citesReadOf reports whether the evidence of a check has a read of a subject.
+func (p report) citesReadOf(c reports.CheckResult, subject string) bool {
+	return slices.ContainsFunc(p.History.Reads, func(read history.Entry) bool {
+		isRead := func(e reports.Evidence) bool { return e.Seq == read.Event.Seq || e.Seq == read.Answer.Seq }
+		return read.Name == subject && slices.ContainsFunc(c.Evidence, isRead)
 	})
 }
 
-// hasInstanceDetail reports whether a persistent instance has changed in a way, at all nodes or at some.
-func (p report) hasInstanceDetail(isChosen func(detail string) bool) bool {
-	isChange := func(c compare.Change) bool { return c.Kind == snapshot.Instance && c.IsLoss() && isChosen(c.Detail) }
-	isDisagreement := func(d seed.Disagreement) bool {
-		return snapshot.Kind(d.Kind) == snapshot.Instance && isChosen(d.Detail)
-	}
+// instanceChanges says how persistent instances have changed, at all nodes or at some.
+type instanceChanges struct{ ofHealth, ofValues bool }
 
-	return slices.ContainsFunc(p.comparisons(), func(s Stop) bool {
-		return slices.ContainsFunc(slices.Concat(s.Data.Changes, s.Edited.Changes), isChange) ||
-			slices.ContainsFunc(slices.Concat(s.Data.DisagreedAfter, s.Edited.DisagreedAfter), isDisagreement)
-	})
+func (p report) instanceChanges() (found instanceChanges) {
+	for _, s := range p.comparisons() {
+		for _, c := range slices.Concat(s.Data.Changes, s.Edited.Changes) {
+			found.ofHealth = found.ofHealth || (c.IsLoss() && c.HasOtherHealth)
+			found.ofValues = found.ofValues || (c.IsLoss() && c.HasOtherValues)
+		}
+		for _, d := range slices.Concat(s.Data.DisagreedAfter, s.Edited.DisagreedAfter) {
+			found.ofHealth = found.ofHealth || d.HasOtherHealth
+			found.ofValues = found.ofValues || d.HasOtherValues
+		}
+	}
+	return found
 }
 
 func (s Stop) cannotReadBetas() bool {

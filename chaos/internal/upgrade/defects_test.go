@@ -10,6 +10,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
+	"github.com/nacos-tck/nacos-tck/chaos/workload"
 	"github.com/nacos-tck/nacos-tck/conformance/requirements"
 	"github.com/nacos-tck/nacos-tck/internal/release"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot"
@@ -60,6 +61,7 @@ func TestEachDefectThatAnUpgradeCanShowIsNamedBeforeTheRollback(t *testing.T) {
 					addCheck(run, d.Chaos[at].Invariant, reports.Fail, d.Chaos[at].Code, "")
 				} else if fail := failWith[d.ID]; fail != nil {
 					fail(&record.Stops[0], run)
+					record.Stops[0].addLaterFields()
 				} else {
 					g.Expect(ofRestarts.MatchString(d.ID)).To(BeFalse(), "add the defect to remedies and to failWith")
 					return // only a scenario of its own shows it
@@ -113,4 +115,16 @@ func TestOldTablesOfDerbyAreNamedFirst(t *testing.T) {
 	record.AddResult(run)
 
 	NewWithT(t).Expect(run.Upgrade.Next[0].Text).To(HavePrefix("Embedded storage from before 2.1"))
+}
+
+func TestOnlyLostMetadataOfAPersistentInstanceFitsTheHiddenUpdate(t *testing.T) {
+	for subject, fits := range map[string]bool{workload.PersistentMetadata: true, "service metadata and threshold": false} {
+		record, run := goodUpgrade()
+		event := &reports.Event{Seq: 7}
+		read := history.Entry{Operation: &history.Operation{Subject: history.Subject{Name: subject}}, Event: event, Answer: event}
+		record.History.Reads = []history.Entry{read}
+		failed := checkResults{"metadata": {Evidence: []reports.Evidence{{Seq: event.Seq}}}}
+
+		NewWithT(t).Expect(remedies[hiddenUpdate].fits(report{Record: record, run: run}, failed)).To(Equal(fits), subject)
+	}
 }

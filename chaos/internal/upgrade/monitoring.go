@@ -108,16 +108,17 @@ func (o *Observer) requiredEndpoints(ctx context.Context, running []*fixtures.Ta
 	return slices.DeleteFunc(all, func(e Endpoint) bool { return e.Name == metricsName && e.isOff })
 }
 
-// noLongerRead names the endpoints that have worked before, and that requiredEndpoints has left out.
-func noLongerRead(before, now []Endpoint, running []*fixtures.Target) (lines []string) {
+// noLongerRead names the endpoints that have worked before, and that requiredEndpoints has left out. Each line adds the node to a route.
+func noLongerRead(before, now []Endpoint, running []*fixtures.Target) (routes, lines []string) {
 	for _, was := range before {
 		isRunning := slices.ContainsFunc(running, func(t *fixtures.Target) bool { return t.HTTP == was.Node })
 		isRead := slices.ContainsFunc(now, func(e Endpoint) bool { return e.Name == was.Name && e.Node == was.Node })
 		if was.Problem == "" && isRunning && !isRead {
+			routes = append(routes, was.Name)
 			lines = append(lines, was.Name+" at "+was.Node)
 		}
 	}
-	return lines
+	return routes, lines
 }
 
 func (s Stop) brokenEndpoints() []Endpoint {

@@ -187,7 +187,7 @@ func (p report) recheckOpen(open checkResults) steps {
 	return p.recheck(advice, command, readOnly)
 }
 
-func needsLogin(c reports.CheckResult) bool { return strings.Contains(c.Reason, "--user") }
+func needsLogin(c reports.CheckResult) bool { return c.Obstacle == reports.ObstacleNoAdministrator }
 
 const readOnly = " --read-only"
 
@@ -331,8 +331,6 @@ func (p report) cleanUp() steps {
 	return step("When all nodes answer, remove the test data that is left.", p.command.on("chaos undo"))
 }
 
-// sameCommand leaves out the reminder with which earlier releases ended the command.
 func (p report) sameCommand() string {
-	end := strings.TrimSuffix(p.run.CommandEnd, "# first restore the old version")
-	return strings.TrimSpace(p.run.Command + " " + end)
+	return strings.TrimSpace(p.run.Command + " " + withoutReminder(p.run.CommandEnd))
 }

@@ -2,7 +2,6 @@ package upgrade
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -35,7 +34,7 @@ func (p report) afterRehearsal() steps {
 }
 
 func (p report) afterGoodRehearsal(watch string) steps {
-	if strings.Contains(p.run.Target.Name, "reference") {
+	if p.run.Target.IsReference {
 		via, _, _ := p.path()
 		stops := ""
 		for _, version := range via {
@@ -47,7 +46,7 @@ func (p report) afterGoodRehearsal(watch string) steps {
 	}
 
 	namesRunbook := func(s reports.Statement) bool {
-		return s.Topic == reports.TopicRunbook && strings.Contains(s.Text, reports.RunbookFile)
+		return s.Topic == reports.TopicRunbook && slices.Contains(s.Files, reports.RunbookFile)
 	}
 	if !slices.ContainsFunc(p.run.Statements, namesRunbook) {
 		return step("Rehearse with --out, which writes the runbook for the real upgrade.", p.sameCommand()+" --out rehearsal")

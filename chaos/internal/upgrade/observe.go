@@ -185,12 +185,16 @@ func (o *Observer) compare(ctx context.Context) Stop {
 	after := o.take(ctx, running)
 	d := compare.InUse(ctx, o.before, after, compare.Deployment{Node: running[0], Rate: o.options.Rate, IsFrozen: o.freeze})
 	endpoints := o.requiredEndpoints(ctx, running)
+	unreadRoutes, unreadEndpoints := noLongerRead(o.endpoints, endpoints, running)
+	isLostEphemeral := func(c compare.Change) bool { return c.Kind == snapshot.Ephemeral && c.IsLoss() && c.Count > 0 }
+
 	return Stop{
 		Data: d, Edited: o.operator.losses(ctx, running), ClientAPIs: served.APIs(o.before, after),
 		Tokens:    tryTokens(ctx, o.tokens, running),
-		Endpoints: endpoints, UnreadEndpoints: noLongerRead(o.endpoints, endpoints, running),
+		Endpoints: endpoints, UnreadEndpoints: unreadEndpoints, UnreadRoutes: unreadRoutes,
 		ChangedSettings: readSettings(ctx, running).changesSince(o.settings),
 		Lost:            d.Losses(snapshot.Missing), Changed: d.Losses(snapshot.Changed), Kept: snapshot.Counts(d.Kept()),
+		KeptItems: d.Kept(), HasLostEphemeral: slices.ContainsFunc(d.Changes, isLostEphemeral),
 		Republished: d.Republished(), ManyRepublished: d.HasManyRepublished(), NoLongerShown: compare.NoLongerShown(o.before, after),
 	}
 }

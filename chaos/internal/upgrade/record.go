@@ -9,6 +9,7 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/chaos/history"
 	"github.com/nacos-tck/nacos-tck/internal/release"
+	"github.com/nacos-tck/nacos-tck/internal/snapshot"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/compare"
 	"github.com/nacos-tck/nacos-tck/internal/snapshot/served"
 	facts "github.com/nacos-tck/nacos-tck/internal/upgrade"
@@ -99,6 +100,9 @@ type Stop struct {
 	Republished   string `json:"republished,omitempty"`
 	NoLongerShown string `json:"noLongerShown,omitempty"`
 	Kept          string `json:"kept,omitempty"`
+	// KeptItems has the numbers of Kept. HasLostEphemeral is true if Lost counts ephemeral instances.
+	KeptItems        map[snapshot.Kind]int `json:"keptItems"`
+	HasLostEphemeral bool                  `json:"lostEphemeral,omitempty"`
 	// ManyRepublished is true for more publications than the daily work of people explains.
 	ManyRepublished bool `json:"manyRepublished,omitempty"`
 	// ClientAPIs are the requests of clients that worked before the upgrade, as each running node answers them now.
@@ -107,8 +111,9 @@ type Stop struct {
 	Tokens *Tokens `json:"tokens,omitempty"`
 	// Endpoints are the routes for monitors that worked before the upgrade, as each running node answers them now.
 	Endpoints []Endpoint `json:"endpoints,omitempty"`
-	// UnreadEndpoints names those that the run can no longer read, although monitors may.
+	// UnreadEndpoints names those that the run can no longer read, although monitors may. UnreadRoutes lacks their nodes.
 	UnreadEndpoints []string `json:"unreadEndpoints,omitempty"`
+	UnreadRoutes    []string `json:"unreadRoutes,omitempty"`
 	// ChangedSettings describes the properties that have other values than before the upgrade.
 	ChangedSettings []string `json:"changedSettings,omitempty"`
 	// Stranded are the services with persistent instances that a node has only in its model of 1.x.
@@ -182,6 +187,10 @@ func Decode(h *history.History, events []reports.Event) (*Record, error) {
 		if err := json.Unmarshal(e.Data, into); err != nil {
 			return nil, fmt.Errorf("event %d of %s is damaged: %w", e.Seq, e.Timeline, err)
 		}
+	}
+
+	for i := range r.Stops {
+		r.Stops[i].addLaterFields()
 	}
 
 	r.Stops = joinRestarts(r.Stops)

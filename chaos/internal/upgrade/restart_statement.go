@@ -16,14 +16,17 @@ func (r *Record) restartStatements() []reports.Statement {
 	case last.Restarted:
 		statement.Kind = reports.StatementNote
 		statement.Text = "The nodes of each version were restarted one by one and then all together, and the data was compared again."
+		return []reports.Statement{statement}
 	case len(last.down()) > 0: // that is the larger problem
 		return nil
 	case r.mayHaveUnreadableRaftLog(last):
-		statement.Text = "Not shown: whether the servers survive a restart. If the nodes have kept their Raft logs, they can fail then."
+		statement.ShortText = "whether the servers survive a restart. If the nodes have kept their Raft logs, they can fail then."
 		statement.Details = explainRaftLogs(last.Nodes, r.cannotReadOldRaftLog)
 	default:
-		statement.Text = "Not shown: whether the servers survive a restart. Some damage shows only at the second start of a new version."
+		statement.ShortText = "whether the servers survive a restart. Some damage shows only at the second start of a new version."
 	}
+
+	statement.Text = "Not shown: " + statement.ShortText
 	return []reports.Statement{statement}
 }
 

@@ -65,7 +65,7 @@ func rehearse(r *Record, run *reports.Run) {
 	r.Start.Steps = 1
 	run.Command = "nacos-tck upgrade --from nacos-server-2.2.3.zip --to dists/nacos-server-2.5.1.zip --seed=1"
 	run.CommandEnd = ""
-	run.Statements = []reports.Statement{{Topic: reports.TopicRunbook, Text: reports.RunbookFile}}
+	run.Statements = []reports.Statement{{Topic: reports.TopicRunbook, Files: []string{reports.RunbookFile}}}
 }
 
 func TestEachOutcomeHasItsSummaryAndItsCommands(t *testing.T) {
@@ -157,7 +157,8 @@ func TestEachOutcomeHasItsSummaryAndItsCommands(t *testing.T) {
 			change: func(r *Record, run *reports.Run) {
 				r.Stops[0].Data.UnreadAfter = []seed.Unread{{Part: "users", Cause: snapshot.Forbidden}}
 				addCheck(run, "own-data", reports.Inconclusive, "unread", "")
-				addCheck(run, "raft-groups", reports.Inconclusive, "unread", "Nacos 3 needs an administrator for that (--user)")
+				addCheck(run, "raft-groups", reports.Inconclusive, "unread", "Nacos 3 needs an administrator for that")
+				run.Checks[1].Obstacle = reports.ObstacleNoAdministrator
 				addCheck(run, "upgraded", reports.Pass, "", "")
 			},
 			summary: "2.2.3 → 2.5.1, 3 of 3 nodes. Not compared: users", shown: "every node runs the new version.",
@@ -228,6 +229,9 @@ func TestEachOutcomeHasItsSummaryAndItsCommands(t *testing.T) {
 	} {
 		r, run := goodUpgrade()
 		c.change(r, run)
+		for i := range r.Stops { // the rows have only the sentences, as earlier releases do
+			r.Stops[i].addLaterFields()
+		}
 		r.AddResult(run)
 
 		at := slices.IndexFunc(run.Statements, func(s reports.Statement) bool { return s.Topic == reports.TopicUpgrade })

@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -39,7 +37,7 @@ func (r *Record) Statements() (all []reports.Statement) {
 	}
 	if len(last.UnreadEndpoints) > 0 {
 		add("upgrade-monitors", reports.StatementWarning,
-			"These routes now refuse this machine, have moved, or are no longer on by default: "+some(routesIn(last.UnreadEndpoints))+
+			"These routes now refuse this machine, have moved, or are no longer on by default: "+some(last.UnreadRoutes)+
 				". Make sure that your monitors still read them.",
 			last.UnreadEndpoints)
 	}
@@ -78,16 +76,6 @@ func (r *Record) Statements() (all []reports.Statement) {
 		add(reports.TopicRunbook, reports.StatementNote, "Runbook: the steps that this rehearsal has taken.", steps)
 	}
 	return all
-}
-
-// routesIn returns the beginning of each line of Stop.UnreadEndpoints.
-func routesIn(lines []string) (routes []string) {
-	for _, line := range lines {
-		route, _, _ := strings.Cut(line, " at ")
-		routes = append(routes, route)
-	}
-
-	return routes
 }
 
 // inOneModel names the services that a node has in only one of its data models.
@@ -322,21 +310,32 @@ func (s Stop) isExplained() bool {
 	return !s.Data.HasLoss() && len(s.Data.DisagreedAfter) == 0 && s.Data.IsComplete() && !s.ManyRepublished
 }
 
-// keptEphemeral finds their number in Stop.Kept, which counts all items. Stop.Data may lack some of the changes.
-var keptEphemeral = regexp.MustCompile(`(\d+) ephemeral instances?(,|$)`)
-
 // fewerEphemeral returns "6 of 12 ephemeral instances" if some are gone, and else "". Their clients may have left, which is no loss.
 func (s Stop) fewerEphemeral() string {
-	found := keptEphemeral.FindStringSubmatch(s.kept())
+	kept := s.KeptItems[snapshot.Ephemeral]
 	before := s.Data.Compared[snapshot.Ephemeral]
-	if found == nil || found[1] == strconv.Itoa(before) {
+	if kept == 0 || kept == before {
 		return ""
 	}
-	return found[1] + " of " + snapshot.Ephemeral.Count(before)
+	return fmt.Sprintf("%d of %s", kept, snapshot.Ephemeral.Count(before))
 }
 
+// kept counts the items that were kept. It is empty for none.
 func (s Stop) kept() string {
-	return cmp.Or(s.Kept, snapshot.Counts(s.Data.Kept())) // recordings of earlier releases do not have it
+	var counts []string
+	for _, kind := range kindsOfData(s.KeptItems) {
+		text := kind.Count(s.KeptItems[kind])
+		if kind == snapshot.Ephemeral {
+			text = cmp.Or(s.fewerEphemeral(), text)
+		}
+		counts = append(counts, text)
+	}
+	return strings.Join(counts, ", ")
+}
+
+// kindsOfData returns the kinds of which there are items.
+func kindsOfData(counts map[snapshot.Kind]int) []snapshot.Kind {
+	return slices.DeleteFunc(slices.Clone(snapshot.Kinds()), func(k snapshot.Kind) bool { return counts[k] == 0 || k == snapshot.Access })
 }
 
 // losses names what was kept only if all else is explained, so that a failure is not read as a success.
@@ -357,17 +356,14 @@ func (s Stop) losses() (sentences []string) {
 		add("Not compared", unreadParts(s.Data))
 	}
 
-	fewer := s.fewerEphemeral()
-	switch nothing := snapshot.Counts(nil); {
+	switch {
 	case !s.isExplained():
-		if !strings.Contains(s.Lost, string(snapshot.Ephemeral)) {
-			add("Still registered", fewer)
+		if !s.HasLostEphemeral {
+			add("Still registered", s.fewerEphemeral())
 		}
-	case snapshot.Counts(s.Data.Compared) == nothing:
+	case len(kindsOfData(s.Data.Compared)) == 0:
 		sentences = append(sentences, "The servers had no data of yours.")
-	case fewer != "":
-		add("Kept", keptEphemeral.ReplaceAllString(s.kept(), fewer+"${2}"))
-	case s.Kept != nothing:
+	default:
 		add("Kept", s.kept())
 	}
 	return sentences
@@ -376,8 +372,7 @@ func (s Stop) losses() (sentences []string) {
 func unreadParts(d compare.Diff) string {
 	var parts []string
 	for _, u := range d.NotCompared() {
-		part, _, _ := strings.Cut(snapshot.DescribeUnread(u), ": ")
-		parts = append(parts, part)
+		parts = append(parts, snapshot.NameOfUnread(u))
 	}
 	return some(parts)
 }

@@ -30,7 +30,7 @@ func examineVersions(r *Record, s Stop) invariant.Result {
 	case isRehearsal && len(r.Stops) < r.Start.Steps && upgraded == len(s.Nodes):
 		return result(reports.Inconclusive, "not-exercised", "the rehearsal ended after %d of %d steps", len(r.Stops), r.Start.Steps)
 	case !isRehearsal && slices.ContainsFunc(s.Nodes, func(n Node) bool { return n.Version == "" }):
-		return result(reports.Inconclusive, "unread", "not all nodes report their version; Nacos 3 may need --user for that: %s", found)
+		return unreadBecause(reports.ObstacleNoAdministrator, "not all nodes report their version; Nacos 3 may need --user for that: "+found)
 	case upgraded == len(s.Nodes):
 		return passed
 	case upgraded > 0:

@@ -4,11 +4,9 @@ import (
 	_ "embed"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 	"text/template"
-	"time"
 
 	"github.com/nacos-tck/nacos-tck/internal/plaintext"
 	"github.com/nacos-tck/nacos-tck/reports"
@@ -103,24 +101,19 @@ func (s sdk) Cell(requirement string) string {
 		return "–"
 	}
 	if longest, ok := longestTime(passed); ok {
-		return fmt.Sprintf("%.1f s", longest.Seconds())
+		return fmt.Sprintf("%.1f s", longest)
 	}
 	return "pass"
 }
 
-// measured finds the time in the reason of a pass, as in "the instance was back 2.1 s after the cut".
-var measured = regexp.MustCompile(`([\d.]+) (ms|s) after `)
-
-func longestTime(checks []reports.CheckResult) (longest time.Duration, found bool) {
+func longestTime(checks []reports.CheckResult) (seconds float64, found bool) {
 	for _, check := range checks {
-		if match := measured.FindStringSubmatch(check.Reason); match != nil {
-			if took, err := time.ParseDuration(match[1] + match[2]); err == nil {
-				longest = max(longest, took)
-				found = true
-			}
+		if check.Took != nil {
+			seconds = max(seconds, *check.Took)
+			found = true
 		}
 	}
-	return longest, found
+	return seconds, found
 }
 
 // area is a table of the page. Requirements has one check of each row.

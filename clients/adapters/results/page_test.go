@@ -28,6 +28,9 @@ func TestPageHasTheWorstVerdictOfEachRequirementAndOneSectionForEachCause(t *tes
 		check("known-too", "cut", reports.Fail, "lost"),
 		check("new", "cut", reports.Fail, "lost"),
 	}}
+	run.Checks[0].Took = new(2.04)
+	run.Checks[1].Took = new(0.95)
+
 	known := []reports.Expectation{{Check: "client.redo.known*", Reason: "It has no redo."}}
 	var page strings.Builder
 	if err := writePage(&page, []sdk{newSDK("ruby-1.0", run, known)}); err != nil {

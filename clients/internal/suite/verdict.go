@@ -25,7 +25,7 @@ func decide(verify Verify) func(gomega.Gomega, engine.History) {
 		if !result.Passed() {
 			h.AddEvidence(t.Explain(result).Evidence...)
 		}
-		h.Decide(result.Verdict, result.Code, result.Reason)
+		h.DecideAs(reports.Result{Verdict: result.Verdict, Code: result.Code, Reason: result.Reason, Took: result.Took})
 	}
 }
 

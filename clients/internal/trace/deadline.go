@@ -48,7 +48,7 @@ func (d Deadline) Met(at time.Duration, what string) Result {
 	if d.Limit > 0 && took > d.Limit {
 		return Fail(TooLate, "%s only %s after %s", what, reports.Duration(took), d.Since)
 	}
-	return Pass("%s %s after %s", what, reports.Duration(took), d.Since)
+	return Pass("%s %s after %s", what, reports.Duration(took), d.Since).After(took)
 }
 
 // Missed judges something that has not happened. What is a clause such as "the client had not reconnected". That is a failure only

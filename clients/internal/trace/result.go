@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"time"
 
 	"github.com/nacos-tck/nacos-tck/reports"
 )
@@ -30,6 +31,8 @@ type Result struct {
 	Verdict      reports.Verdict
 	Code, Reason string
 	Evidence     []reports.Event
+	// Took is the time that a pass has measured, or nil.
+	Took *time.Duration
 	// parts is the evidence as the trace has it.
 	parts []Evidence
 }
@@ -52,6 +55,12 @@ func NotExercised(format string, args ...any) Result {
 // NotApplicable says that the trace shows a permitted choice of the client, for which the requirement does not hold.
 func NotApplicable(format string, args ...any) Result {
 	return Result{Verdict: reports.Inapplicable, Code: "setting", Reason: fmt.Sprintf(format, args...)}
+}
+
+// After adds the time that a pass has measured.
+func (r Result) After(took time.Duration) Result {
+	r.Took = &took
+	return r
 }
 
 // With adds evidence, which reports show. Nil pointers and repetitions are left out.

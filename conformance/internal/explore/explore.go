@@ -39,6 +39,8 @@ type Options struct {
 	Expectations []reports.Expectation
 	// Doubt says why a difference does not prove a fault of the target, "" if it does.
 	Doubt string
+	// Obstacle is that doubt for programs. It may be empty.
+	Obstacle reports.Obstacle
 	// Dir gets the files of findings.
 	Dir string
 	// Notify gets lines about the progress.
@@ -65,6 +67,7 @@ func explore(ctx context.Context, o Options) (e *explorer, err error) {
 	defer closeOther()
 	if e.target.isRestricted || e.other.isRestricted {
 		e.Doubt = "the user of --user is no administrator"
+		e.Obstacle = reports.ObstacleNoAdministrator
 	}
 	defer e.showProgress()()
 	if len(o.Replay) > 0 {

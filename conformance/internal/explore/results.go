@@ -122,6 +122,7 @@ func (e *explorer) differenceResult(f finding, id, file string) result {
 		f.upTo(d.Step), d.Property, plaintext.Cut(d.Found, longest), e.OtherName, plaintext.Cut(d.Expected, longest))
 	r.Again = plaintext.ShellWord(file)
 	if e.Doubt != "" {
+		r.Obstacle = e.Obstacle
 		return r.with(reports.Inconclusive, differs, "%s; this proves nothing, because %s", r.Reason, e.Doubt)
 	}
 	return r

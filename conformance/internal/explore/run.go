@@ -87,11 +87,12 @@ func Run(ctx context.Context, session engine.Session[*fixtures.Target], o Option
 
 // result is a fact in the log: the outcome of the comparisons for one check.
 type result struct {
-	ID      string          `json:"id"`
-	Area    string          `json:"area"`
-	Verdict reports.Verdict `json:"verdict"`
-	Code    string          `json:"code,omitempty"`
-	Reason  string          `json:"reason"`
+	ID       string           `json:"id"`
+	Area     string           `json:"area"`
+	Verdict  reports.Verdict  `json:"verdict"`
+	Code     string           `json:"code,omitempty"`
+	Reason   string           `json:"reason"`
+	Obstacle reports.Obstacle `json:"obstacle,omitempty"`
 	// Sentence is what the check is about.
 	Sentence string `json:"sentence"`
 	// Cause is the same for the differences of one finding, and Headline describes it.
@@ -130,7 +131,7 @@ func checksOf(results []result) (checks []engine.Check) {
 			Rule:       engine.Rule{Description: r.Sentence, Violation: r.Headline, Level: reports.Must, Applies: true},
 			Verify: func(_ gomega.Gomega, h engine.History) {
 				h.AddEvidence(r.events...)
-				h.Decide(r.Verdict, r.Code, r.Reason)
+				h.DecideAs(reports.Result{Verdict: r.Verdict, Code: r.Code, Reason: r.Reason, Obstacle: r.Obstacle})
 			},
 		})
 	}

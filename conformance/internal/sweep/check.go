@@ -103,11 +103,13 @@ func (s *Sweep) newCheck(example *testCase) engine.Check {
 		check.Rule.Expected = "the answers and effects of the baseline"
 	}
 
-	reason := s.reasonForNoCases(example)
+	reason, obstacle := s.reasonForNoCases(example)
 	if cases := s.casesOf(id); len(cases) > 0 {
 		reason = cmp.Or(s.Excluded, s.obstacleTo(cases[0]))
-		if NeedsLogin(check.Scenarios[0]) {
-			reason = cmp.Or(reason, s.NoLogin)
+		obstacle = s.ExcludedBy
+		if reason == "" && s.NoLogin != "" && NeedsLogin(check.Scenarios[0]) {
+			reason = s.NoLogin
+			obstacle = reports.ObstacleNoLogin
 		}
 
 		if example.class == byCaller || r.Area.InDatabase {
@@ -121,18 +123,19 @@ func (s *Sweep) newCheck(example *testCase) engine.Check {
 	}
 	check.Rule.Applies = reason == ""
 	check.Rule.NotApplicableReason = reason
+	check.Rule.Obstacle = obstacle
 	return check
 }
 
 // reasonForNoCases is for a check without cases in this run.
-func (s *Sweep) reasonForNoCases(example *testCase) string {
+func (s *Sweep) reasonForNoCases(example *testCase) (string, reports.Obstacle) {
 	switch {
 	case !s.serves(example.route):
-		return fmt.Sprintf("Nacos %s does not accept this request with its default settings", s.Version)
+		return fmt.Sprintf("Nacos %s does not accept this request with its default settings", s.Version), reports.ObstacleRelease
 	case example.isStrict:
-		return fmt.Sprintf("Nacos %s has no fixed wording for this request", s.source)
+		return fmt.Sprintf("Nacos %s has no fixed wording for this request", s.source), reports.ObstacleRelease
 	}
-	return notRecorded
+	return notRecorded, ""
 }
 
 func (s *Sweep) sources() []reports.Source {

@@ -181,7 +181,7 @@ func (s *Sweep) restartCheck(item storedItem) engine.Check {
 			Description: "The server must keep what it has stored through a kill and two further restarts.",
 			Violation:   fmt.Sprintf("Data of the area %s changes with a kill and two further restarts", item.area.Name),
 			Expected:    "the same answers as before", Level: reports.Must, Tier: "complete", Sources: s.sources(),
-			Applies: reason == "", NotApplicableReason: reason,
+			Applies: reason == "", NotApplicableReason: reason, Obstacle: s.ExcludedBy,
 		},
 		Verify: func(g gomega.Gomega, h engine.History) {
 			events := h.Named(item.check).Events()

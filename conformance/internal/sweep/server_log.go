@@ -109,7 +109,7 @@ func (s *Sweep) logChecks() []engine.Check {
 				Description: "The database should accept the statements of ordinary requests and of background jobs.",
 				Violation:   "The log of the server has errors of SQL",
 				Expected:    "no errors of SQL in the log", Level: reports.Should, Tier: "complete", Sources: s.sources(),
-				Applies: reason == "", NotApplicableReason: reason,
+				Applies: reason == "", NotApplicableReason: reason, Obstacle: s.ExcludedBy,
 			},
 			Verify: verifyLog,
 		}

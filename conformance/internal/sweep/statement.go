@@ -85,14 +85,13 @@ func untestedRoutes(line string, results map[string]reports.CheckResult) reports
 		untested[reason] = append(untested[reason], route)
 	}
 
-	statement := reports.Statement{
-		Topic: reports.TopicSweep, Kind: reports.StatementNote,
-		Text: fmt.Sprintf("The sweep has tested %d of the %d routes of line %s. It has left out:", tested, len(all.served), line),
-	}
+	share := fmt.Sprintf("The sweep has tested %d of the %d routes of line %s.", tested, len(all.served), line)
+	statement := reports.Statement{Topic: reports.TopicSweep, Kind: reports.StatementNote, Text: share + " It has left out:", ShortText: share}
 	for _, reason := range slices.Sorted(maps.Keys(untested)) {
 		routes := untested[reason]
-		detail := fmt.Sprintf("%d of them: %s (%s)", len(routes), reason, strings.Join(routes, ", "))
-		statement.Details = append(statement.Details, detail)
+		detail := fmt.Sprintf("%d of them: %s", len(routes), reason)
+		statement.ShortDetails = append(statement.ShortDetails, detail)
+		statement.Details = append(statement.Details, detail+" ("+strings.Join(routes, ", ")+")")
 	}
 	return statement
 }

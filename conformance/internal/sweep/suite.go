@@ -44,6 +44,8 @@ type Options struct {
 	// Excluded is why no check applies to it, NoLogin why the checks of accounts and callers do not, and NoStorage why the checks of
 	// restarts do not. All can be empty.
 	Excluded, NoLogin, NoStorage string
+	// ExcludedBy is Excluded for programs. It may be empty.
+	ExcludedBy reports.Obstacle
 	// NoDatabase is why the checks of data in the database do not apply, or empty.
 	NoDatabase string
 	HasConsole bool

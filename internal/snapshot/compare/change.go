@@ -23,6 +23,9 @@ type Change struct {
 
 	// Areas names the areas in which a permission grants more or less.
 	Areas string `json:"-"`
+	// HasOtherHealth and HasOtherValues say how an instance differs. Its values are the weight, the metadata and whether it is enabled.
+	HasOtherHealth bool `json:"otherHealth,omitempty"`
+	HasOtherValues bool `json:"otherValues,omitempty"`
 	// IsMadeUnhealthy is true for an instance without a health check that is no longer healthy.
 	IsMadeUnhealthy bool `json:"-"`
 }

@@ -61,7 +61,7 @@ func Nodes(first, other snapshot.Snapshot, address string) (found []seed.Disagre
 
 		found = append(found, seed.Disagreement{
 			Kind: string(d.Kind), Namespace: d.Namespace, Name: d.Name, Member: d.Member,
-			Node: address, How: string(d.how), Detail: d.detail,
+			Node: address, How: string(d.how), Detail: d.detail, HasOtherHealth: d.hasOtherHealth(), HasOtherValues: d.hasOtherValues(),
 		})
 	}
 

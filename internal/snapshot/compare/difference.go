@@ -24,6 +24,26 @@ type difference struct {
 	was, is snapshot.Item
 }
 
+func (d difference) hasOtherHealth() bool {
+	return d.isOfHealthCheck() || d.changesInstance(func(name string) bool { return name == snapshot.HealthyAttribute })
+}
+
+func (d difference) hasOtherValues() bool {
+	return d.changesInstance(func(name string) bool {
+		return name == "weight" || name == "enabled" || strings.HasPrefix(name, snapshot.MetadataPrefix)
+	})
+}
+
+// changesInstance reports whether a persistent instance has another value of a chosen attribute.
+func (d difference) changesInstance(isChosen func(name string) bool) bool {
+	if d.Kind != snapshot.Instance || d.how != snapshot.Changed {
+		return false
+	}
+
+	names := slices.AppendSeq(slices.Collect(maps.Keys(d.was.Attributes)), maps.Keys(d.is.Attributes))
+	return slices.ContainsFunc(names, func(name string) bool { return isChosen(name) && d.was.Attributes[name] != d.is.Attributes[name] })
+}
+
 // expires reports whether the item has come or gone with a service without persistent instances, which servers remove by themselves.
 func (d difference) expires() bool {
 	return (d.how == snapshot.Missing && d.was.Expires) || (d.how == snapshot.New && d.is.Expires)

@@ -159,6 +159,8 @@ func (d difference) closesReadOfAdministrators() bool {
 // describe puts a difference and its reason into words.
 func (e evidence) describe(d difference, reason Reason) Change {
 	c := Change{Key: d.Key, How: d.how, Detail: d.detail, Count: d.count, Reason: reason, Areas: d.areas, IsMadeUnhealthy: d.isMadeUnhealthy()}
+	c.HasOtherHealth = d.hasOtherHealth()
+	c.HasOtherValues = d.hasOtherValues()
 	c.Republished = reason == Republished || reason == BetaReleased
 	c.Excuse = e.excuse(d, reason)
 

@@ -3,7 +3,6 @@ package matrix
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	benchresult "github.com/nacos-tck/nacos-tck/bench/result"
 	"github.com/nacos-tck/nacos-tck/doctor"
@@ -61,17 +60,19 @@ const singleReference = "the reference server simulates a single server"
 var hiddenMembers = (&fixtures.Target{Cluster: &fixtures.Cluster{}}).Doubt()
 
 // explain returns why the deployment makes a check inconclusive, or "" if it does not.
-func (j judge) explain(check reports.CheckResult) string {
+func (j judge) explain(check reports.CheckResult, target reports.Target) string {
+	hasHiddenMembers := check.Obstacle == reports.ObstacleDoubtfulTarget && target.Doubt == hiddenMembers
+
 	switch {
 	case j.cell.Access == plan.Tunnel && check.Code == reports.CodeUnreachable:
 		return "the server cannot reach nacos-tck through the tunnel"
-	case check.Code == "unread" && strings.Contains(check.Reason, capture.UnreadableBetas):
+	case check.Obstacle == reports.ObstacleUnreadableBetas:
 		return capture.UnreadableBetas
 	case j.lacksAdministrator() && check.Code == "unread":
 		return onlyForAdministrators
-	case j.lacksAdministrator() && j.cell.Size == plan.Cluster && strings.HasSuffix(check.Reason, hiddenMembers):
+	case j.lacksAdministrator() && j.cell.Size == plan.Cluster && hasHiddenMembers:
 		return "the release shows the members of a cluster only to an administrator"
-	case j.cell.Size == plan.Cluster && strings.Contains(check.Reason, singleReference):
+	case j.cell.Size == plan.Cluster && check.Obstacle == reports.ObstacleSingleReference:
 		return singleReference
 	}
 	return ""
@@ -84,7 +85,7 @@ func (j judge) ofChecks(run *reports.Run) Outcome {
 	reasons := map[Grade][]string{}
 	for _, check := range run.Checks {
 		description := fmt.Sprintf("%s (%s): %s", check.ID, check.Verdict, check.Reason)
-		explanation := j.explain(check)
+		explanation := j.explain(check, run.Target)
 		switch {
 		case check.Verdict == reports.Inconclusive && explanation != "":
 			reasons[Explained] = append(reasons[Explained], explanation)

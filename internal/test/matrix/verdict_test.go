@@ -41,7 +41,8 @@ func TestVerdictsOnAHealthyDeployment(t *testing.T) {
 	shipped := plan.Cell{Authentication: plan.Shipped}
 	shippedCluster := plan.Cell{Authentication: plan.Shipped, Size: plan.Cluster}
 	inDoubt := checks(2, reports.Inconclusive, "late")
-	inDoubt.Report.Checks[0].Reason = "this proves nothing, because " + hiddenMembers
+	inDoubt.Report.Checks[0].Obstacle = reports.ObstacleDoubtfulTarget
+	inDoubt.Report.Target.Doubt = hiddenMembers
 	configs := []seed.Config{{DataID: "orders.yaml", Content: "limit: 100"}}
 	forbidden := seed.Unread{Part: "configs", Cause: snapshot.Forbidden}
 	failed := seed.Unread{Part: "configs", Cause: snapshot.Failed}

@@ -13,12 +13,14 @@ type value struct {
 	isSet      bool
 	// doubt says why the server may see another text.
 	doubt string
+	// lacksHome is true if no properties were read at all.
+	lacksHome bool
 }
 
 // property returns the first of the names that is set, even to nothing.
 func (u transition) property(names ...string) value {
 	if u.Home == nil {
-		return value{name: names[0], doubt: noHome}
+		return value{name: names[0], doubt: noHome, lacksHome: true}
 	}
 	v := value{name: names[0]}
 	if u.Home.moreProperties {
@@ -57,7 +59,7 @@ func (v value) isOn(byDefault bool) truth {
 
 // judge is the result of a probe. It does not show the text, which can be a secret.
 func (v value) judge(wrong bool, complaint string) (truth, string) {
-	if v.doubt == noHome || wrong && v.doubt != "" {
+	if v.lacksHome || (wrong && v.doubt != "") {
 		return maybe, v.name + " " + v.doubt
 	}
 	return truthOf(wrong), v.name + " " + complaint

@@ -82,6 +82,7 @@ func runbookStatement(book runbook.Runbook, writesFiles bool) reports.Statement 
 	if writesFiles {
 		s.Text = "Runbook: " + reports.RunbookFile + " has these steps with their rollback, and " + reports.SchemaFile + " the SQL. " +
 			runbook.OtherPlatforms
+		s.Files = []string{reports.RunbookFile, reports.SchemaFile}
 		return s
 	}
 	s.Text = "Runbook: with --out, the rehearsal writes these steps to a file, with their commands and the rollback."

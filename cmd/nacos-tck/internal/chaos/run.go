@@ -127,6 +127,7 @@ func (f *Flags) WithServers(c *cobra.Command, o chaos.Options, purpose target.Us
 	return f.Target.Use(c, needs, func(servers *target.Servers) error {
 		o.Cluster = servers.Cluster
 		o.Header.Target = describeCluster(servers.Source.Target())
+		o.Header.Target.IsReference = f.Target.Kind() == target.Reference
 		o.Header.Command = fmt.Sprintf("%s --seed=%d", f.Target.Command(o.Header.Command), o.Seed)
 		return use(o, servers)
 	})

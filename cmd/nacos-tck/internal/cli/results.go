@@ -86,8 +86,8 @@ func (f *ResultFlags) Save(run *reports.Run, known *fixtures.Expectations) error
 	return errors.Join(problems...)
 }
 
-// NextSteps returns lines about the written files and their use.
-func (f *ResultFlags) NextSteps(run *reports.Run) []string {
+// WrittenFiles returns a sentence for each file or directory that the flags have asked for.
+func (f *ResultFlags) WrittenFiles(run *reports.Run) []string {
 	var steps []string
 	if f.Out != "" {
 		steps = append(steps, fmt.Sprintf("Written to %s: open %s in a browser; the files for CI are beside it.", f.Out, filepath.Join(f.Out, reports.HTMLFile)))
@@ -97,6 +97,15 @@ func (f *ResultFlags) NextSteps(run *reports.Run) []string {
 		steps = append(steps, fmt.Sprintf("Not written: %s, because the run is not complete.", file))
 	case file != "":
 		steps = append(steps, fmt.Sprintf("Written: %s. Replace each reason that begins with \"observed\" by the cause, then use the file with --expectations %s", file, plaintext.ShellWord(file)))
+	}
+	return steps
+}
+
+// NextSteps returns lines about the written files and their use.
+func (f *ResultFlags) NextSteps(run *reports.Run) []string {
+	steps := f.WrittenFiles(run)
+	switch {
+	case f.writeExpectations != "":
 	case run.Upgrade != nil && !run.Upgrade.Rehearsal: // the advice below needs another run, and nobody repeats a real upgrade
 	case run.Cleanup.Failed() && len(run.Problems()) == 0: // expectations cannot accept that
 	case run.Exit == reports.ExitFailed && run.Baseline != nil && f.expectations == "":

@@ -204,10 +204,13 @@ func runAndReport(c *cobra.Command, f *cli.ResultFlags, checks []engine.Check, r
 	if err := errors.Join(f.Save(run, known), cli.PrintRun(c, run)); err != nil {
 		return exit.Defect(err)
 	}
-	for _, step := range f.NextSteps(run) {
-		if !wasStopped(run) || !strings.Contains(step, "--write-expectations") {
-			fmt.Fprintln(c.ErrOrStderr(), step)
-		}
+
+	steps := f.NextSteps(run)
+	if wasStopped(run) {
+		steps = f.WrittenFiles(run)
+	}
+	for _, step := range steps {
+		fmt.Fprintln(c.ErrOrStderr(), step)
 	}
 	return exit.With(run.Exit, nil)
 }
