@@ -62,7 +62,7 @@ func TestShortTokensAndWhatStays(t *testing.T) {
 			g.Expect(r.Total.OK).To(BeEquivalentTo(600), "%v", r.Total.Errors)
 			rows := 200 + 2*2 + int(r.ReadBack[0].Checked()) + 1 // the load, creation and deletion, and what was read back
 			g.Expect(r.Cleanup).To(Equal(&reports.Cleanup{Expiring: []reports.Leftover{
-				{Description: string(undo.QuotaRows), Count: 1}, {Description: string(undo.ConfigHistory), Count: rows},
+				undo.QuotaRows.Leftover(1), undo.ConfigHistory.Leftover(rows),
 			}}))
 		})
 	}

@@ -18,6 +18,8 @@ type Cleanup struct {
 type Leftover struct {
 	Description string `json:"description"`
 	Count       int    `json:"count"`
+	// ShortDescription lacks the reason why expiring data stays. It may be empty.
+	ShortDescription string `json:"shortDescription,omitempty"`
 	// Reason is why the first one could not be undone.
 	Reason string `json:"reason,omitempty"`
 	// Requests undo the first hundred.

@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -92,7 +93,7 @@ func (c *Cleanup) shortNotes() []string {
 
 	var kinds []string
 	for _, l := range c.Expiring {
-		what, _, _ := strings.Cut(l.Description, ", which")
+		what := cmp.Or(l.ShortDescription, l.Description)
 		kinds = append(kinds, fmt.Sprintf("%d %s", l.Count, what))
 	}
 	return []string{"Left on the server: up to " + strings.Join(kinds, "; ") + ".", c.RaftSnapshot}

@@ -20,6 +20,8 @@ func withLaterFields(record Record) Record {
 	case Statement:
 		r.addLaterFields()
 		return r
+	case End:
+		r.Cleanup.addLaterFields()
 	case Result:
 		r.Obstacle = cmp.Or(r.Obstacle, earlierObstacle(r.Verdict, r.Reason))
 		return r
@@ -29,6 +31,7 @@ func withLaterFields(record Record) Record {
 
 func (r *Run) addLaterFields() {
 	r.Target.addLaterFields()
+	r.Cleanup.addLaterFields()
 
 	for i := range r.Statements {
 		r.Statements[i].addLaterFields()
@@ -40,6 +43,18 @@ func (r *Run) addLaterFields() {
 
 func (t *Target) addLaterFields() {
 	t.IsReference = t.IsReference || strings.HasPrefix(t.Name, "embedded reference ") || strings.HasPrefix(t.Name, "reference server")
+}
+
+func (c *Cleanup) addLaterFields() {
+	if c == nil {
+		return
+	}
+
+	for i, l := range c.Expiring {
+		if what, _, hasReason := strings.Cut(l.Description, ", which"); hasReason {
+			c.Expiring[i].ShortDescription = cmp.Or(l.ShortDescription, what)
+		}
+	}
 }
 
 var earlierObstacles = []struct {

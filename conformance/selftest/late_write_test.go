@@ -50,7 +50,7 @@ func TestAWriteThatTakesEffectAfterItsScenarioIsUndoneAtTheEndOfTheRun(t *testin
 
 		cleanup := cleaner.Finish()
 		g.Expect(cleanup.Failed()).To(BeFalse())
-		history := reports.Leftover{Description: string(undo.ConfigHistory), Count: 3} // the publication and both deletions
+		history := undo.ConfigHistory.Leftover(3) // the publication and both deletions
 		g.Expect(cleanup.Expiring).To(ContainElement(history))
 		g.Expect(server.Configs()).To(BeEmpty())
 	})
