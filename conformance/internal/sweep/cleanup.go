@@ -190,6 +190,8 @@ func (a *attempt) countRemains(r *description.Route, v description.Variables, an
 		a.target.Undo.Wrote(api.V1.PublishConfig(config, "").HTTPRequest, answer)
 	case r.API != description.GRPC:
 		a.target.Undo.Wrote(r.Request(v).HTTP(), answer)
+	case r.Area.Name == description.NamingArea && answer.Acknowledged() && strings.TrimSpace(r.Area.Expand("{namespace}", v)) == "":
+		a.target.Undo.Leaves(undo.EmptyServices) // no request of HTTP can name a blank namespace
 	}
 }
 

@@ -81,7 +81,7 @@ func (a *attempt) prepare(ctx context.Context, r *description.Route, with, broke
 		if answer.Status >= http.StatusInternalServerError {
 			a.hasServerError.Store(true)
 		}
-		a.countRemains(r, v, answer.Answer)
+		a.countRemains(r, sent, answer.Answer)
 		return answer
 	}
 }
