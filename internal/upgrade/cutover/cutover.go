@@ -74,6 +74,8 @@ func (c Clusters) differences(d compare.Diff) []string {
 	for _, change := range d.Changes {
 		_, isOfOldService := oldServices[change.Owner()]
 		switch {
+		case change.Kind == snapshot.Service && change.How == snapshot.Changed && change.IsLoss(): // clients do not get what is stored
+			lines = append(lines, change.String())
 		case change.Kind == snapshot.Ephemeral || change.Kind == snapshot.Service: // they come and go with the clients
 		case change.Kind == snapshot.Settings && !isOfOldService: // the old cluster has removed the service that its clients have left
 		case change.How == snapshot.New && compare.IsBuiltInAdministrator(change.Key):

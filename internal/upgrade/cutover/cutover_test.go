@@ -16,14 +16,15 @@ func TestTheAnswer(t *testing.T) {
 		empty    = `{}`
 		web      = `services: [{name: web, ephemeral: true, protectThreshold: 0.5, instances: [{ip: 127.0.0.12, port: 80}]}]`
 		db       = `services: [{name: db, clusters: [{name: DEFAULT, checker: {type: NONE}}], instances: [{ip: 127.0.0.9, port: 9, healthy: %t}]}]`
+		mismatch = `mismatches: [{kind: %s, namespace: public, name: "DEFAULT_GROUP@@%s", node: new, version: v1, symptom: %s}], `
 		consumer = `hosts: [{address: 127.0.0.13, protocol: http, count: 1, subscribes: ["public/DEFAULT_GROUP@@web"]}], `
 	)
 
 	for name, c := range map[string]struct {
-		old, now, inventory, about string
-		unnamed                    []string
-		answer                     cutover.Answer
-		text                       string
+		old, now, inventory, about, aboutNew string
+		unnamed                              []string
+		answer                               cutover.Answer
+		text                                 string
 	}{
 		"equal":             {old: `configs: [{dataId: a, content: x}]`, now: `configs: [{dataId: a, content: x}]`, answer: cutover.Yes, text: "only read"},
 		"all have moved":    {old: empty, now: web, answer: cutover.Yes, text: "passwords"},
@@ -37,6 +38,13 @@ func TestTheAnswer(t *testing.T) {
 		"unread clients":    {old: empty, now: empty, about: `unread: [{part: clients, cause: forbidden}], `, answer: cutover.Unknown, text: "--user"},
 		"unread data":       {old: empty, now: empty, about: `unread: [{part: configs, cause: failed}], `, answer: cutover.Unknown},
 		"unnamed members":   {old: empty, now: empty, unnamed: []string{"name all of a,b"}, answer: cutover.Unknown, text: "name all of a,b"},
+		"an error for clients": {
+			old: empty, now: web, aboutNew: fmt.Sprintf(mismatch, snapshot.Service, "web", snapshot.GetsError), answer: cutover.Unknown, text: "an error",
+		},
+		"an instance that clients lack": {
+			old: fmt.Sprintf(db, true), now: fmt.Sprintf(db, true), aboutNew: fmt.Sprintf(mismatch, snapshot.Service, "db", "fewer instances"),
+			answer: cutover.No, text: "fewer instances",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -52,7 +60,7 @@ func TestTheAnswer(t *testing.T) {
 			}
 
 			result := cutover.Decide(cutover.Clusters{
-				Old: cluster(c.old, "old", c.inventory, c.about), New: cluster(c.now, "new", "", ""), Unread: c.unnamed,
+				Old: cluster(c.old, "old", c.inventory, c.about), New: cluster(c.now, "new", "", c.aboutNew), Unread: c.unnamed,
 				HasRandomPassword: func(u seed.User) bool { return u.Name == "bob" },
 			})
 			g.Expect(result.Answer).To(Equal(c.answer), result.Text())
