@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"net/http"
 	"slices"
 	"strings"
 
@@ -54,14 +55,21 @@ func listCounted[T any](ctx context.Context, namespace string, list func() clien
 	return rows, err
 }
 
-// checkEmptySearch records a search that finds nothing, although the lists of the namespaces have items. Other implementations may
-// take the pattern for a name.
+// errNoSearch stands for the answer of another implementation that takes the pattern for the name of a namespace.
+var errNoSearch = client.AnswerError{Answer: api.Answer{Status: http.StatusNotImplemented, Body: "no search over all namespaces"}}
+
+// checkEmptySearch records a search that finds nothing, although the lists of the namespaces have items.
 func (r *reader) checkEmptySearch(ctx context.Context, search *counter, part string, listed int) {
-	if search.latest == nil || len(search.latest) > 0 || listed == 0 || !snapshot.IsNacos(r.state.Version()) {
+	if search.latest == nil || len(search.latest) > 0 || listed == 0 {
 		return
 	}
 
 	u := seed.Unread{Part: part}
+	if !snapshot.IsNacos(r.state.Version()) {
+		r.unread(u, errNoSearch)
+		return
+	}
+
 	namespaces := search.update(ctx, r.record(u))
 	if len(namespaces) == 0 {
 		r.unread(u, client.CheckCount(0, listed))
@@ -78,6 +86,9 @@ func (r *reader) mayLackNamespaces() bool {
 func (r *reader) searchConfigs(ctx context.Context) client.Result[counts] {
 	var err error
 	rows, isFound := client.List(ctx, r.Client, r.Search("blur", "*"), client.Itself[configRow]).Get(client.Into(&err))
+	if client.AnswerIn(err).Status == http.StatusBadRequest && !snapshot.IsNacos(r.state.Version()) {
+		err = errNoSearch
+	}
 	if !isFound {
 		return client.Unknown[counts](err)
 	}
@@ -176,7 +187,7 @@ func (r *reader) readServicesOfClients(ctx context.Context) {
 }
 
 // clientsToAsk returns all clients, unless the count of the services shows that all are listed. That count lags by some seconds, so
-// the addresses without an instance in the snapshot always remain.
+// the addresses of persistent instances, and those without an instance in the snapshot, always remain.
 func (r *reader) clientsToAsk(ctx context.Context, onUnknown func(error)) []string {
 	var metrics metricsJSON
 	clients, _ := client.Read(ctx, r.Client, api.V3.InspectClients("/list"), func(ids []string) error {
@@ -205,8 +216,8 @@ func (r *reader) clientsToAsk(ctx context.Context, onUnknown func(error)) []stri
 	}
 
 	return slices.DeleteFunc(clients, func(id string) bool {
-		address, _, overHTTP := strings.Cut(id, "#")
-		return !overHTTP || seen[address]
+		address, ephemeral, overHTTP := strings.Cut(id, "#")
+		return !overHTTP || (ephemeral == "true" && seen[address])
 	})
 }
 

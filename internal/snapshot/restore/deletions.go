@@ -82,13 +82,14 @@ func (p *planner) isInDoubt(s snapshot.Snapshot, key snapshot.Key) bool {
 	return snapshot.IsInDoubt(s.About(), key) || snapshot.IsInDoubt(p.found.About(), key)
 }
 
-// dependents returns for each item the items of the server that need it. Nacos deletes a user without its roles, and a namespace without
-// its data. So an item does not count if the snapshot has it too, and the server has not changed it.
+// dependents returns for each item the items of the server that need it. Nacos deletes a user without its roles, and a role without its
+// permissions. Such rows of the snapshot do not count, because they would keep a revoked access alive.
 func (p *planner) dependents(gone []snapshot.Key) map[snapshot.Key][]snapshot.Key {
 	lastUsers := p.lastUsersOfRoles(gone)
 	all := map[snapshot.Key][]snapshot.Key{}
 	for key := range p.present {
-		if p.wanted[key].Count > 0 && (!p.changed[key] || p.isAsCopied(key)) {
+		isOfAccount := key.Kind == snapshot.Role || key.Kind == snapshot.Permission
+		if isOfAccount && p.wanted[key].Count > 0 {
 			continue
 		}
 

@@ -20,9 +20,8 @@ var (
 // overlap counts the recorded items by what a snapshot says about them.
 type overlap struct{ found, absent, unknown int }
 
-// check also accepts one deletion among two items, where no majority can remain.
 func (o overlap) check() error {
-	isMost := func(some, others int) bool { return others == 0 || some > others || (some == 1 && others == 1) }
+	isMost := func(some, others int) bool { return others == 0 || some > others }
 	if isMost(o.found, o.absent+o.unknown) {
 		return nil
 	}

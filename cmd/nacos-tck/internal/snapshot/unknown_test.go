@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -333,7 +334,7 @@ func TestACatchUpNeedsMostOfTheCopiedItemsOrAConfirmation(t *testing.T) {
 	for _, c := range []struct {
 		first, second string
 		code          int
-	}{{"abc", "bc", 0}, {"ab", "b", 0}, {"a", "b", 1}, {"abc", "", 1}, {"abcd", "cd", 1}, {"abc", "cdefgh", 1}} {
+	}{{"abc", "bc", 0}, {"ab", "bc", 1}, {"a", "b", 1}, {"abc", "", 1}, {"abcd", "cd", 1}, {"abc", "cdefgh", 1}} {
 		synctest.Test(t, func(t *testing.T) {
 			s := newSite(t)
 			s.start("new", "2.5", "{}")
@@ -376,13 +377,14 @@ services: [{name: db, namespace: prod, protectThreshold: 0.5, instances: [{ip: 1
 	namespace := snapshot.Key{Kind: snapshot.Namespace, Name: "prod"}
 
 	for name, c := range map[string]struct {
-		own, fails string
-		only       []string
-		needed     snapshot.Key
+		own, fails, source string
+		only               []string
+		needed             snapshot.Key
 	}{
 		"nothing stays":      {},
 		"a conflict":         {own: `configs: [{dataId: a, namespace: prod, content: z}]`, needed: namespace},
 		"a changed instance": {own: `services: [{name: db, namespace: prod, instances: [{ip: 127.9.0.1, port: 9, weight: 2}]}]`, needed: namespace},
+		"a copied item":      {source: `configs: [{dataId: a, namespace: prod, content: x}]`, needed: namespace},
 		"a failed deletion":  {fails: "DELETE /nacos/v1/cs/configs", needed: namespace},
 		"an unread list":     {fails: "/catalog/services", needed: namespace},
 		"another namespace":  {only: []string{"public"}, needed: namespace},
@@ -405,11 +407,93 @@ services: [{name: db, namespace: prod, protectThreshold: 0.5, instances: [{ip: 1
 			s.command.IsSameSource = true
 			s.command.Options.Only = c.only
 
-			code := s.restore("{}")
+			code := s.restore(cmp.Or(c.source, "{}"))
 
 			isNeeded := c.needed != snapshot.Key{}
 			s.Expect(code != 0).To(Equal(isNeeded), "%s\n%s", name, &s.out)
 			s.Expect(s.itemsOf(s.nodes["new"])[cmp.Or(c.needed, namespace)].Count > 0).To(Equal(isNeeded), "%s\n%s", name, &s.out)
 		})
 	}
+}
+
+func TestACatchUpDeletesAUserWhoseRoleTheSourceHasKept(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newSite(t)
+		s.start("old", "2.5", allKinds)
+		s.start("new", "2.5", allKinds)
+		s.Expect(s.copyAll()).To(BeZero())
+
+		members.Ask(t.Context(), s.nodes["old"].HTTPOptions(), api.V1.DeleteAccount(api.User, map[string][]string{"username": {"alice"}}))
+
+		s.Expect(s.copyAll()).To(BeZero(), s.out.String)
+		s.Expect(s.itemsOf(s.nodes["new"])).NotTo(HaveKey(snapshot.Key{Kind: snapshot.User, Name: "alice"}))
+	})
+}
+
+func TestAnotherImplementationMayLackTheSearch(t *testing.T) {
+	const data = "configs: [{dataId: a, content: x}, {dataId: b, content: x}, {dataId: c, namespace: nowhere, content: x}]"
+
+	for _, search := range []refserver.Failure{{Status: http.StatusOK, Message: `{"totalCount":0,"pageItems":[]}`}, {Status: http.StatusBadRequest}} {
+		isOther := refserver.WithRequestFilter(func(r refserver.IncomingRequest) *refserver.Failure {
+			switch {
+			case r.Value("tenant") == "*":
+				return &search
+			case strings.HasSuffix(r.Operation, "/state"):
+				return &refserver.Failure{Status: http.StatusOK, Message: `{"version":"0.6.1"}`}
+			}
+			return nil
+		})
+
+		synctest.Test(t, func(t *testing.T) {
+			s := newSite(t)
+			s.start("old", "2.5", data, isOther)
+			s.start("new", "2.5", data)
+			s.command.Options.Only = []string{"public", "nowhere"}
+			s.Expect(s.copyAll()).To(BeZero(), s.out.String)
+
+			s.command.Options.Only = nil
+			s.Expect(s.copyAll()).To(BeZero(), s.out.String)
+			s.Expect(s.itemsOf(s.nodes["new"])).To(HaveKey(snapshot.KeyOf(seed.Config{DataID: "c", Namespace: "nowhere"})))
+
+			s.nodes["old"], s.nodes["new"] = s.nodes["new"], s.nodes["old"]
+			s.Expect(s.cutover().Answer).To(Equal(cutover.Yes), s.out.String)
+		})
+	}
+}
+
+func TestAnOutdatedCountOfServicesHidesNoPersistentInstance(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newSite(t)
+		s.start("old", "3.2", `services: [{name: a, instances: [{ip: 127.9.0.1, port: 9}]},
+  {name: b, namespace: unlisted, instances: [{ip: 127.9.0.1, port: 9}]}]`,
+			answering("/metrics", http.StatusOK, `{"code":0,"data":{"status":"UP","serviceCount":1}}`))
+
+		s.Expect(s.itemsOf(s.nodes["old"])).To(HaveKey(HaveField("Namespace", "unlisted")))
+	})
+}
+
+func TestAnItemThatMovesToAnEarlierPageIsRead(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		data := "configs:"
+		for i := range 501 {
+			data += fmt.Sprintf("\n- {dataId: c%03d, content: x}", i)
+		}
+
+		s := newSite(t)
+		replaceFirst := sync.OnceFunc(func() {
+			members.Ask(t.Context(), s.nodes["old"].HTTPOptions(), api.V1.DeleteConfig(api.Config{DataID: "c000"}))
+			members.Ask(t.Context(), s.nodes["old"].HTTPOptions(), api.V1.PublishConfig(api.Config{DataID: "c999"}, "x"))
+		})
+		s.start("old", "2.5", data, refserver.WithRequestFilter(func(r refserver.IncomingRequest) *refserver.Failure {
+			if r.Value("pageNo") == "2" && r.Value("search") == "accurate" {
+				replaceFirst()
+			}
+			return nil
+		}))
+
+		isEarly := func(name string) bool { return name >= "c000" && name < "c500" }
+		taken, err := capture.Take(t.Context(), []*fixtures.Target{s.nodes["old"]}, capture.Options{Skip: isEarly})
+
+		s.Expect(taken.Items(), err).To(And(HaveKey(configKey("c500")), HaveKey(configKey("c999"))))
+	})
 }

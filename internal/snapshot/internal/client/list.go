@@ -25,7 +25,8 @@ func (p Page[T]) Check() error {
 const PageSize = 500
 
 // List reads all pages. Entries move between pages while others come and go, so it begins again until it has seen as many as the
-// server counts. Pages that are too long for the client, as those with large contents, become shorter.
+// server counts. It reads a list of several pages at least twice, because a deletion and a creation move entries, and keep the total.
+// Pages that are too long for the client, as those with large contents, become shorter.
 func List[T any, K comparable](ctx context.Context, c *Client, r api.Request, identify func(T) K) Result[[]T] {
 	const mostRounds = 3
 	var all []T
@@ -37,12 +38,14 @@ func List[T any, K comparable](ctx context.Context, c *Client, r api.Request, id
 				all = append(all, entry)
 			}
 		})
+
+		isSettled := steady && (total <= size || round > 1)
 		switch a := AnswerIn(err); {
 		case a.Status == http.StatusOK && a.Err != "" && size > 1:
 			size = max(size/10, 1)
 		case err != nil:
 			return Unknown[[]T](err)
-		case len(all) >= total && (steady || round == mostRounds):
+		case len(all) >= total && (isSettled || round == mostRounds):
 			return Found(all)
 		case round == mostRounds:
 			return Unknown[[]T](CheckCount(len(all), total))
