@@ -20,8 +20,8 @@ var comparedAPIs = []struct{ feature, name, partOf string }{
 	{feature: fixtures.HTTPv3Admin, name: "HTTP API v3 for administrators", partOf: fixtures.HTTPv3},
 }
 
-// lostAPIs returns a sentence for each API that only the new server lacks, unless its release has removed that API.
-func lostAPIs(old, next fixtures.Source) (sentences []string) {
+// LostAPIs returns a sentence for each API that only the new server lacks, unless its release has removed that API.
+func LostAPIs(old, next fixtures.Source) (sentences []string) {
 	version := cmp.Or(next.Target().Version, fixtures.UnknownVersion)
 	isLost := map[string]bool{}
 

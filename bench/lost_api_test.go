@@ -43,11 +43,11 @@ func TestLostAPIsBetweenReleases(t *testing.T) {
 				}
 
 				name := old.Version + " to " + next.Version + ", " + feature
-				g.Expect(lostAPIs(buildOf(old.Version, ""), buildOf(next.Version, feature))).To(HaveLen(1), name)
-				g.Expect(lostAPIs(buildOf(old.Version, feature), buildOf(next.Version, ""))).To(BeEmpty(), name)
-				g.Expect(lostAPIs(buildOf(old.Version, feature), buildOf(next.Version, feature))).To(BeEmpty(), name)
+				g.Expect(LostAPIs(buildOf(old.Version, ""), buildOf(next.Version, feature))).To(HaveLen(1), name)
+				g.Expect(LostAPIs(buildOf(old.Version, feature), buildOf(next.Version, ""))).To(BeEmpty(), name)
+				g.Expect(LostAPIs(buildOf(old.Version, feature), buildOf(next.Version, feature))).To(BeEmpty(), name)
 			}
-			g.Expect(lostAPIs(buildOf(old.Version, ""), buildOf(next.Version, ""))).To(BeEmpty(), "%s to %s", old.Version, next.Version)
+			g.Expect(LostAPIs(buildOf(old.Version, ""), buildOf(next.Version, ""))).To(BeEmpty(), "%s to %s", old.Version, next.Version)
 		}
 	}
 }
@@ -74,6 +74,6 @@ func TestLostAPIsOfUnusualBuilds(t *testing.T) {
 		if c.lost != "" {
 			expected = ConsistOf(ContainSubstring(c.lost))
 		}
-		NewWithT(t).Expect(lostAPIs(c.old, c.next)).To(expected, name)
+		NewWithT(t).Expect(LostAPIs(c.old, c.next)).To(expected, name)
 	}
 }

@@ -31,7 +31,7 @@ const LongestPair = 5 * time.Minute
 //
 // The second server is worse if it lacks an API of the first server, unless it reports a later release that has removed that API.
 func Pair(ctx context.Context, o Options, a, b fixtures.Source, turns int) (compare.Pairs, error) {
-	lost := lostAPIs(a, b)
+	lost := LostAPIs(a, b)
 	pairs, err := measurePair(ctx, o, a, b, turns)
 	if len(lost) == 0 || ctx.Err() != nil {
 		return pairs, err

@@ -61,7 +61,7 @@ func PairSet(ctx context.Context, o SetOptions, a, b fixtures.Source) (compare.C
 		t.Notify = func(string) {}
 	}
 
-	lost := lostAPIs(a, b)
+	lost := LostAPIs(a, b)
 	for _, sentence := range lost {
 		t.Notify(sentence)
 	}

@@ -58,6 +58,7 @@ func (f *capacityFlags) searchBoth(c *cobra.Command, old, next bench.CapacityOpt
 		return cli.Explain(c.Context(), err)
 	}
 
+	lost := bench.LostAPIs(old.Source, next.Source)
 	before, err := f.searchOneOfBoth(c, "old", old)
 	if err != nil {
 		return err
@@ -71,7 +72,7 @@ func (f *capacityFlags) searchBoth(c *cobra.Command, old, next bench.CapacityOpt
 		return err
 	}
 
-	comparison := compare.Capacities(before.Run, after.Run, compare.DefaultMax)
+	comparison := compare.Capacities(before.Run, after.Run, compare.DefaultMax).WithLosses(lost...)
 	verdict := benchdiff.Judge(printer(c), comparison, after.Thresholds...)
 	if before.Cleanup.Failed() || after.Cleanup.Failed() {
 		verdict = exit.With(reports.ExitFailed, nil)

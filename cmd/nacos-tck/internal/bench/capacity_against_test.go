@@ -14,14 +14,15 @@ import (
 
 	"github.com/nacos-tck/nacos-tck/bench"
 	"github.com/nacos-tck/nacos-tck/bench/result"
+	"github.com/nacos-tck/nacos-tck/cmd/nacos-tck/internal/exit"
 	"github.com/nacos-tck/nacos-tck/fixtures/embedded"
 )
 
-func TestTheOldServerIsClosedBetweenBothSearches(t *testing.T) {
+func TestTheOldServerIsClosedBetweenBothSearchesAndItsAPIsCount(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
-		start := func() bench.CapacityOptions {
-			source, err := embedded.StartInMemory(embedded.Options{Line: "2.5"})
+		start := func(line string) bench.CapacityOptions {
+			source, err := embedded.StartInMemory(embedded.Options{Line: line})
 			g.Expect(err).To(Succeed())
 			t.Cleanup(func() { source.Close() })
 			return bench.CapacityOptions{Source: source, Shape: result.TypicalShape(), UpTo: bench.SmallestFleet}
@@ -32,11 +33,13 @@ func TestTheOldServerIsClosedBetweenBothSearches(t *testing.T) {
 		c.SetContext(t.Context())
 		c.SetOut(&output)
 
-		_ = new(capacityFlags).searchBoth(c, start(), start(), func() error {
+		verdict := new(capacityFlags).searchBoth(c, start("2.5"), start("2.0"), func() error {
 			_, err := output.WriteString("closed\n")
 			return err
 		})
 
 		g.Expect(output.String()).To(MatchRegexp(`(?s)^Holds at least 10 .*\nclosed\nHolds at least 10 `))
+		g.Expect(output.String()).To(ContainSubstring("no batch registration"))
+		g.Expect(exit.Code(verdict)).To(Equal(1))
 	})
 }
