@@ -3,6 +3,7 @@ package sweep
 import (
 	"fmt"
 	"maps"
+	"net/http"
 	"regexp"
 	"slices"
 	"testing"
@@ -88,6 +89,29 @@ func checkStateAfterCases(t *testing.T, s *Sweep, line string, cases []*testCase
 		default:
 			t.Errorf("the run has left the %s", item)
 		}
+	}
+}
+
+func TestAServiceInABlankNamespaceIsListed(t *testing.T) {
+	t.Setenv("HOME", t.TempDir())
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	s := fullSweep("2.5")
+
+	for namespace, expected := range map[string]int{" ": 1, "public": 0} {
+		synctest.Test(t, func(t *testing.T) {
+			target, _ := protected.StartServer(t, "2.5")
+			target.Undo = undo.NewLog(t.Name())
+			run := s.newRun(target)
+			defer run.closeClients()
+
+			acknowledged := api.Answer{Status: http.StatusOK, Body: "ok"}
+			run.newAttempt(false).countRemains(s.steps["deregister-persistent"], map[string]string{"namespace": namespace}, acknowledged)
+
+			remains := target.Undo.Close(t.Context(), undo.Options{})
+			if found := remains.Expiring[undo.EmptyServices]; found != expected {
+				t.Errorf("expected %d empty services in the namespace %q, found %d", expected, namespace, found)
+			}
+		})
 	}
 }
 
