@@ -152,3 +152,19 @@ func TestAKnownLossHidesNoWorseLoss(t *testing.T) {
 	expectNew(dropping(deletes, briefly), both, invariant.Lost)
 	g.Expect(newFailures(written(t, few, &fixtures.Expectations{}).Reports(), dropping(adds, "35s").Checks...)).To(BeEmpty())
 }
+
+func TestAStoredRunWithoutSymptomsGetsItsBroadEntriesAndAWarning(t *testing.T) {
+	g := NewWithT(t)
+	stored := &reports.Run{Kind: reports.ChaosRun, Checks: []reports.CheckResult{failedCheck("unchanged", "kill", "changed")}}
+	before := &fixtures.Expectations{Known: chaos.KnownFailures(stored, scenario.Shipped(), nil)}
+
+	known := fixtures.ExpectationsFrom(stored, before).Reports()
+
+	g.Expect(newFailures(known, failedCheck("unchanged", "pause", "changed"))).To(BeEmpty())
+	g.Expect(known).To(HaveEach(HaveField("Renewal", Not(BeEmpty()))))
+}
+
+func TestAStoredResultWithoutAnObstacleShowsItsOverload(t *testing.T) {
+	stored := reports.CheckResult{Verdict: reports.Inconclusive, Reason: "this proves nothing, because the test machine was overloaded: 70 %"}
+	NewWithT(t).Expect(invariant.IsDueToOverload(stored)).To(BeTrue())
+}

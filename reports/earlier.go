@@ -38,7 +38,15 @@ func (r *Run) addLaterFields() {
 	}
 	for i, c := range r.Checks {
 		r.Checks[i].Obstacle = cmp.Or(c.Obstacle, earlierObstacle(c.Verdict, c.Reason))
+		r.Checks[i].Expectation.Excuse = cmp.Or(c.Expectation.Excuse, earlierExcuses[c.Expectation.Reason])
 	}
+}
+
+var earlierExcuses = map[string]Excuse{
+	"the check is newer than the expectations file": ExcuseNewCheck,
+	"it has failed in the baseline too":             ExcuseFailedInBaseline,
+	"only its differences from the baseline count":  ExcuseDecidedByBaseline,
+	"the baseline has no result for it":             ExcuseNoResultInBaseline,
 }
 
 func (t *Target) addLaterFields() {

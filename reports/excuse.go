@@ -22,7 +22,7 @@ const (
 // is excused if there are none.
 func Unexcused(c CheckResult, expectations []Expectation) (symptoms []Symptom) {
 	for _, s := range c.Observed() {
-		if !slices.ContainsFunc(expectations, func(e Expectation) bool { return e.allows(c, s) }) {
+		if !s.IsUnproven && !slices.ContainsFunc(expectations, func(e Expectation) bool { return e.allows(c, s) }) {
 			symptoms = append(symptoms, s)
 		}
 	}

@@ -13,6 +13,7 @@ func TestWhichFailuresAreExcused(t *testing.T) {
 		return CheckResult{ID: "a", Verdict: Fail, Code: "absent", Deviation: &Deviation{Kind: kind}}
 	}
 	stale := Symptom{Code: "stale"}
+	unproven := Symptom{Code: "stale", IsUnproven: true}
 	first := Symptom{Code: "refused", Case: "first"}
 	second := Symptom{Code: "refused", Case: "second"}
 	explained := Symptom{Code: "stale", Cause: "not-notified"}
@@ -40,6 +41,11 @@ func TestWhichFailuresAreExcused(t *testing.T) {
 		"a loss above the limit":         {seen(lost(2, 100)), failureWith(lost(12, 100)), false},
 		"nearly all after a half":        {seen(lost(50, 100)), failureWith(lost(90, 100)), false},
 		"all of a smaller set":           {seen(lost(2, 100)), failureWith(lost(8, 8)), false},
+		"all after most":                 {seen(lost(80, 100)), failureWith(lost(100, 100)), false},
+		"most of a larger set":           {seen(lost(80, 100)), failureWith(lost(110, 120)), true},
+		"all after all but two":          {seen(lost(98, 100)), failureWith(lost(100, 100)), true},
+		"a new symptom without a proof":  {seen(first), failureWith(first, unproven), true},
+		"the proof of a known symptom":   {seen(first, unproven), failureWith(first, stale), true},
 		"all after all":                  {seen(lost(8, 8)), failureWith(lost(100, 100)), true},
 		"a loss after a refusal":         {seen(absent(Refused).Observed()...), absent(MissingEntry), false},
 		"a refusal in another selection": {seen(absent(MissingRoute).Observed()...), absent(Refused), true},
@@ -78,5 +84,18 @@ func TestWhatAFailureInTheBaselineExcuses(t *testing.T) {
 		if warnings := b.withoutSymptoms(); (len(warnings) > 0) != (c.known == nil) {
 			t.Errorf("%s: expected a warning only without symptoms, found %v", name, warnings)
 		}
+	}
+}
+
+func TestAReportOfAnEarlierReleaseKeepsItsExcuses(t *testing.T) {
+	stored := func(reason string) CheckResult {
+		return CheckResult{Verdict: Fail, Expectation: Standing{Status: Expected, Reason: reason}}
+	}
+	run := Run{Checks: []CheckResult{stored("the check is newer than the expectations file"), stored("it has failed in the baseline too")}}
+
+	run.addLaterFields()
+
+	if len(run.NewChecks()) != 1 || !run.Checks[1].isExcusedByBaseline() {
+		t.Errorf("expected a new check and a failure of the baseline, found %+v", run.Checks)
 	}
 }

@@ -16,6 +16,8 @@ type Symptom struct {
 	// Count is the number of lost or wrong items among Total items. Both are absent if the check does not count.
 	Count int `json:"count,omitempty"`
 	Total int `json:"total,omitempty"`
+	// IsUnproven is true if a slow machine can explain the symptom. It needs no excuse, but gets one for the runs that prove it.
+	IsUnproven bool `json:"unproven,omitempty"`
 }
 
 // String returns the symptom for people.
@@ -36,19 +38,19 @@ func (s Symptom) String() string {
 
 func (s Symptom) narrowestCode() string { return cmp.Or(s.Cause, s.Code) }
 
-// Known returns the excuse for the symptom. Its limit leaves room for chance, but stays halfway below the total. If nearly all items
-// were wrong, chance decides about the rest, so there is no limit.
+// Known returns the excuse for the symptom. Its limit leaves room for chance, but stays halfway below the total unless nearly all items
+// were wrong. If only a few items were then right, chance decides about those, so there is no limit.
 func (s Symptom) Known() KnownSymptom {
 	const factor, margin, nearlyAll = 3, 5, 0.8
 
 	known := KnownSymptom{Code: s.narrowestCode(), Case: s.Case}
 	isNearlyAll := s.Total > 0 && float64(s.Count) >= nearlyAll*float64(s.Total)
-	if s.Count == 0 || isNearlyAll {
+	if s.Count == 0 || (isNearlyAll && s.Total-s.Count <= margin) {
 		return known
 	}
 
 	known.Limit = factor*s.Count + margin
-	if s.Total > 0 {
+	if s.Total > 0 && !isNearlyAll {
 		known.Limit = min(known.Limit, (s.Count+s.Total)/2)
 	}
 	return known

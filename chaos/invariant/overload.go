@@ -27,7 +27,7 @@ var timeless = []string{"no-majority", "two-leaders", "not-linearizable", Presen
 
 // IsDueToOverload reports whether a check is inconclusive because the test machine was too busy.
 func IsDueToOverload(c reports.CheckResult) bool {
-	return c.Obstacle == reports.ObstacleOverload
+	return c.Obstacle == reports.ObstacleOverload || hasOverloadInReason(c)
 }
 
 func describeWaiting(share float64) string {
